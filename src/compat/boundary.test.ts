@@ -26,7 +26,7 @@ const NODE_BEHAVIOR: Readonly<Record<string, string>> = {
   'sim/linux/process.ts': 'Declares the flag for the tools.',
   'sim/software/shell/builtins.ts': 'On a node, cd enters an unknown path only with a note.',
   'sim/software/shell/commands.ts': "A node has its own programs, prompt and error messages, not an image's.",
-  'sim/software/shell/file-tools.ts': "On a node, cp and mv make no assumptions about an image's files.",
+  'sim/software/shell/file-system.ts': "On a node, cp and mv make no assumptions about an image's files.",
   'sim/software/shell/owners.ts': "On a node, chown does not look names up in an image's accounts.",
   'sim/software/shell/system.ts': "On a node, id does not look names up in an image's accounts.",
 };

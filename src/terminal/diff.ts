@@ -2,7 +2,7 @@
 import { structuredPatch } from 'diff';
 import { unifiedDiff } from '../base/unified-diff.ts';
 import type { Args } from '../shell/programs/args.ts';
-import { baseName } from './directory.ts';
+import { baseName } from '../shell/paths.ts';
 import { NO_OUTPUT, type ProgramResult, failed, out } from './output.ts';
 import { type Process, readAll } from './process.ts';
 import { merged } from './transcript.ts';

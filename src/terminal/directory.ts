@@ -1,7 +1,11 @@
 // The terminal's file system. Its files are the editor's tabs: `web.yaml` is in the home directory, and `/tmp/a` where its name says.
 // A folder exists if it contains a file or if mkdir has made it.
+import { bytesOfText } from '../base/byte-text.ts';
 import type { FileText } from '../protocol/index.ts';
+import type { FileSystem } from '../shell/file-system.ts';
+import { absolute } from '../shell/paths.ts';
 import type { Files } from './files.ts';
+import { withinLimit } from './limits.ts';
 
 export const HOME = '/home/student';
 /** kubectl keeps this file itself, so it is not a tab. */
@@ -23,15 +27,7 @@ export class FileError extends Error {
   }
 }
 
-function resolve(from: string, path: string): string {
-  const expanded = path.replace(/^~(?=\/|$)/, HOME);
-  const parts: string[] = [];
-  for (const part of (expanded.startsWith('/') ? expanded : `${from}/${expanded}`).split('/')) {
-    if (part === '..') parts.pop();
-    else if (part !== '' && part !== '.') parts.push(part);
-  }
-  return `/${parts.join('/')}`;
-}
+const resolve = (from: string, path: string): string => absolute(path.replace(/^~(?=\/|$)/, HOME), from);
 
 /** Returns the rest of an absolute path that lies below a folder. */
 export function pathBelow(folder: string, path: string): string | undefined {
@@ -39,10 +35,8 @@ export function pathBelow(folder: string, path: string): string | undefined {
   return path !== folder && path.startsWith(start) ? path.slice(start.length) : undefined;
 }
 
-export const baseName = (path: string): string => /([^/]*)\/*$/.exec(path)?.[1] ?? '';
-
 /** The tabs as seen from one directory. Paths may be relative to it, absolute, or begin with `~`. */
-export class Directory implements Files {
+export class Directory implements Files, FileSystem {
   readonly path: string;
   readonly attributes: FileAttributes;
   private readonly tabs: Files;
@@ -88,11 +82,27 @@ export class Directory implements Files {
     });
   }
 
-  /** The sorted names of a folder's files and folders. */
   namesIn(path: string): readonly string[] {
     const folder = this.absolute(path);
     const paths = [...this.placed().map(({ name }) => name), ...this.attributes.folders];
     return [...new Set(paths.flatMap((each) => pathBelow(folder, each)?.split('/', 1) ?? []))].toSorted();
+  }
+
+  below(path: string): readonly string[] {
+    return this.namesIn(path).flatMap((name) => {
+      const inner = absolute(name, this.absolute(path));
+      return [inner, ...this.below(inner)];
+    });
+  }
+
+  longListing(folder: string | undefined, names: readonly string[]): string {
+    const lineOf = (name: string): string => {
+      const path = folder === undefined ? name : `${folder}/${name}`;
+      const text = this.read(path);
+      const mode = text === undefined ? 'drwxr-xr-x' : this.isExecutable(path) ? '-rwxr-xr-x' : '-rw-r--r--';
+      return `${mode} 1 student student ${String(text === undefined ? 4096 : bytesOfText(text).length).padStart(5)} ${name}\n`;
+    };
+    return names.map(lineOf).join('');
   }
 
   read(path: string): string | undefined {
@@ -106,6 +116,51 @@ export class Directory implements Files {
 
   exists(path: string): boolean {
     return this.read(path) !== undefined || this.isFolder(path);
+  }
+
+  isEmpty(path: string): boolean {
+    return this.namesIn(path).length === 0;
+  }
+
+  isExecutable(path: string): boolean {
+    return this.isFolder(path) || this.attributes.executables.has(this.absolute(path));
+  }
+
+  // Every file is known and belongs to the user, none is a link, and a new file brings its folders with it.
+  readonly isKnown = (path: string): boolean => this.exists(path);
+  readonly surelyExists = this.isKnown;
+  readonly mayBeFolder = (): boolean => true;
+  readonly hasParent = (): boolean => true;
+  readonly mayRead = (): boolean => true;
+  readonly isLink = (): boolean => false;
+  readonly hiddenNamesIn = (): readonly string[] => [];
+  readonly writeError = (): undefined => undefined;
+  readonly renameError = (): undefined => undefined;
+
+  makeFolder(path: string): void {
+    this.attributes.folders.add(this.absolute(path));
+  }
+
+  /** Keeps only the owner's permission to execute. */
+  changeMode(path: string, change: (mode: number) => number): undefined {
+    const { executables } = this.attributes;
+    const place = this.absolute(path);
+    if (change(executables.has(place) ? 0o755 : 0o644) & 0o100) executables.add(place);
+    else executables.delete(place);
+    return undefined;
+  }
+
+  /** Throws FileError. */
+  copy(from: string, to: string): void {
+    const text = this.read(from);
+    if (text === undefined) this.makeFolder(to);
+    else this.write(to, text);
+    if (this.attributes.executables.has(this.absolute(from))) this.changeMode(to, () => 0o755);
+  }
+
+  /** Throws FileError and LimitError. */
+  writeOutput(path: string, text: string, appends: boolean): void {
+    if (!path.startsWith('/dev/')) this.write(path, withinLimit((appends ? (this.read(path) ?? '') : '') + text));
   }
 
   /** Throws FileError. */

@@ -85,7 +85,7 @@ async function copyToEditor(source: string, target: string, isQuiet: boolean, fi
   const isFolder = target.endsWith('/') || files.isFolder(target);
   for (const { name, content } of unpackTar(result.stdout) ?? []) {
     const path = [target, ...name.split('/').slice(isFolder ? 0 : 1)].join('/');
-    if (content === undefined) files.attributes.folders.add(files.absolute(path));
+    if (content === undefined) files.makeFolder(path);
     else files.write(path, content);
   }
   return { stdout: '', stderr: result.stderr + (isQuiet ? '' : `Successfully copied to ${target}\n`), exitCode: 0 };

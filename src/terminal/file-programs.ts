@@ -1,202 +1,130 @@
-// The programs that list, make, copy and remove files and folders.
-import { byteLength } from '../base/base64.ts';
-import { type Args, readArgs } from '../shell/programs/args.ts';
-import { type Directory, HOME, baseName, pathBelow } from './directory.ts';
+// cd, and the checks that the prompt makes before the common file tools touch the user's tabs.
+import { baseName } from '../shell/paths.ts';
+import { fail, print } from '../shell/program.ts';
+import { type Args, optionsOf, readArgs, unknownOptions } from '../shell/programs/args.ts';
+import { changedMode, chmod } from '../shell/programs/chmod.ts';
+import { copyOrMove, mkdir, rm, rmdir, tee, touch } from '../shell/programs/file-tools.ts';
+import { ls } from '../shell/programs/ls.ts';
+import { forEachPath, report } from '../shell/programs/paths.ts';
+import { cat } from '../shell/programs/text-tools.ts';
+import { NO_SUCH_FILE } from '../shell/wording.ts';
+import { HOME, pathBelow } from './directory.ts';
 import { noSuchFile } from './missing-programs.ts';
-import { NO_OUTPUT, type ProgramResult, failed, out } from './output.ts';
-import { type Process, type TerminalProgram, optionsIn, readAll, refuseOptions } from './process.ts';
-import { merged } from './transcript.ts';
+import { type PromptHost, type TerminalProgram, refuseOption, refuseOptions } from './process.ts';
+
+type CheckedProgram = (args: Args, host: PromptHost, name: string) => ReturnType<TerminalProgram>;
 
 /** Options that change only what a program prints. They are accepted with a remark. */
 const COSMETIC: Readonly<Record<string, RegExp>> = { ls: /^-(?:[trSFpi]|-color)$/ };
 const VERBOSE = /^-(?:v|-verbose)$/;
 
-/** Makes a program that has the given options and requires at least `required` operands. */
-const program =
-  (name: string, options: string, required: number, run: (args: Args, process: Process) => ReturnType<TerminalProgram>): TerminalProgram =>
-  async (words, process) => {
-    const args = readArgs(
-      words.filter((word) => word !== '--'),
-      '',
-      [],
-    );
-    const isShort = args.words.length < required;
-    const isCosmetic = (option: string): boolean => (COSMETIC[name] ?? VERBOSE).test(option);
-    const given = optionsIn(words);
-    const refusal = refuseOptions(
-      name,
-      given.filter((option) => !isCosmetic(option)),
-      options,
-      process,
-    );
-    const result = refusal ?? (isShort ? failed(`${name}: missing operand`) : await run(args, process));
-    const remarks = given.filter(isCosmetic).map((option) => failed(process.around.say('noEffect', { name, option }), 0));
-    return refusal || remarks.length === 0 ? result : { ...merged([...remarks, result]), exitCode: result.exitCode };
+/** Makes a program that has the `known` options and requires at least `required` operands. */
+const checked =
+  (known: string, required: number, run: CheckedProgram): TerminalProgram =>
+  (words, host, name) => {
+    const args = readArgs(words.filter((word) => word !== '--'));
+    const others = [...unknownOptions(args, known), ...args.words.filter((word) => /^-./.test(word))];
+    const refused = others.find((option) => !(COSMETIC[name] ?? VERBOSE).test(option));
+    if (refused !== undefined) return refuseOption(name, refused, known, host);
+    for (const option of others) fail(host, host.around.say('noEffect', { name, option }));
+    return args.words.length < required ? fail(host, `${name}: missing operand`) : run(args, host, name);
   };
 
-/** Handles each path, and fails if any of them fails. */
-function forEach(paths: readonly string[], handle: (path: string) => ProgramResult | void): ProgramResult {
-  const results = paths.map((path) => handle(path) ?? NO_OUTPUT);
-  return { ...merged(results), exitCode: Math.max(0, ...results.map(({ exitCode }) => exitCode)) };
-}
+/** Passes the operands to a tool, with each option that is not `--color` spelled by itself. */
+const withOptions =
+  (tool: TerminalProgram): CheckedProgram =>
+  (args, host, name) =>
+    tool([...optionsOf(args).filter((option) => option !== '--color'), ...args.words], host, name);
 
 const isRecursive = (args: Args): boolean => args.has('r', 'recursive') || args.has('R');
 
-function longEntry(files: Directory, path: string, name: string): string {
-  const text = files.read(path);
-  const mode = text === undefined ? 'drwxr-xr-x' : files.attributes.executables.has(files.absolute(path)) ? '-rwxr-xr-x' : '-rw-r--r--';
-  return `${mode} 1 student student ${String(text === undefined ? 4096 : byteLength(text)).padStart(5)} ${name}`;
-}
-
-function ls(args: Args, process: Process): ProgramResult {
-  const { files } = process;
-  const entry = (path: string, name: string): string => `${args.has('l') ? longEntry(files, path, name) : name}\n`;
-  const sections = (folder: string): readonly string[] => {
-    const names = files.namesIn(folder).filter((name) => args.has('a') || args.has('A') || !name.startsWith('.'));
-    const pathOf = (name: string): string => `${folder.replace(/\/$/, '')}/${name}`;
-    const title = args.has('R') || args.words.length > 1 ? `${folder}:\n` : '';
-    const below = args.has('R') ? names.map(pathOf).filter((path) => files.isFolder(path)) : [];
-    return [title + names.map((name) => entry(pathOf(name), name)).join(''), ...below.flatMap(sections)];
-  };
-  return forEach(args.words.length > 0 ? args.words : ['.'], (path) => {
-    if (!files.exists(path)) return { ...noSuchFile(`ls: cannot access '${path}'`, path, process), exitCode: 2 };
-    return out(files.isFolder(path) ? sections(path).join('\n') : entry(path, path));
-  });
-}
-
-function cd({ words }: Args, process: Process): ProgramResult {
-  const { files, variables } = process;
+const cd: CheckedProgram = ({ words }, host) => {
+  const { files, variables } = host;
   const [given = HOME] = words;
   const path = given === '-' ? (variables.get('OLDPWD') ?? files.path) : given;
-  if (words.length > 1) return failed('cd: too many arguments');
-  if (!files.exists(path)) return noSuchFile(`cd: ${path}`, path, process);
-  if (!files.isFolder(path)) return failed(`cd: ${path}: Not a directory`);
+  if (words.length > 1) return fail(host, 'cd: too many arguments');
+  if (!files.exists(path)) return noSuchFile(`cd: ${path}`, path, host);
+  if (!files.isFolder(path)) return fail(host, `cd: ${path}: Not a directory`);
   variables.set('OLDPWD', files.path);
-  process.changeDirectory(files.absolute(path));
-  return out(given === '-' ? `${path}\n` : '');
-}
+  host.changeDirectory(files.absolute(path));
+  return print(host, given === '-' ? `${path}\n` : '');
+};
 
-function mkdir(args: Args, process: Process): ProgramResult {
-  const { files } = process;
-  const makesParents = args.has('p', 'parents');
-  return forEach(args.words, (path) => {
-    const problem = `mkdir: cannot create directory '${path}'`;
-    if (makesParents ? files.read(path) !== undefined : files.exists(path)) return failed(`${problem}: File exists`);
-    if (!makesParents && !files.isFolder(`${path}/..`)) return noSuchFile(problem, path, process);
-    files.attributes.folders.add(files.absolute(path));
-    return NO_OUTPUT;
-  });
-}
+/** `-` stands for stdin, which cat reads when it has no operand. */
+const catEach: CheckedProgram = ({ words }, host, name) =>
+  forEachPath(words.length > 0 ? words : ['-'], (path) => cat(path === '-' ? [] : [path], host, name));
 
-function rm(args: Args, process: Process): ProgramResult {
-  const { files } = process;
-  return forEach(args.words, (path) => {
-    if (!files.exists(path)) return args.has('f', 'force') ? NO_OUTPUT : noSuchFile(`rm: cannot remove '${path}'`, path, process);
-    if (files.read(path) === undefined && !isRecursive(args)) return failed(`rm: cannot remove '${path}': Is a directory`);
-    if (/^\.\.?$/.test(baseName(path))) return failed(`rm: refusing to remove '.' or '..' directory: skipping '${path}'`);
-    return files.remove(path);
-  });
-}
-
-const rmdir = ({ words }: Args, { files }: Process): ProgramResult =>
-  forEach(words, (path) => {
-    if (!files.isFolder(path)) return failed(`rmdir: failed to remove '${path}': No such file or directory`);
-    return files.namesIn(path).length > 0 ? failed(`rmdir: failed to remove '${path}': Directory not empty`) : files.remove(path);
+const makeFolders: CheckedProgram = (args, host, name) =>
+  forEachPath(args.words, (path) => {
+    if (host.fs.read(path) !== undefined) return report(host, name, 'write', path, 'File exists');
+    if (!args.has('p', 'parents') && !host.fs.isFolder(`${path}/..`)) return report(host, name, 'write', path, NO_SUCH_FILE);
+    return mkdir([...optionsOf(args), path], host, name);
   });
 
-function copyTree(files: Directory, from: string, to: string): void {
-  const { folders, executables } = files.attributes;
-  const text = files.read(from);
-  if (text === undefined) {
-    folders.add(files.absolute(to));
-    for (const name of files.namesIn(from)) copyTree(files, `${from}/${name}`, `${to}/${name}`);
-  } else files.write(to, text);
-  if (executables.has(files.absolute(from))) executables.add(files.absolute(to));
+const remove: CheckedProgram = (args, host, name) =>
+  forEachPath(args.words, (path) =>
+    isRecursive(args) && /^\.\.?$/.test(baseName(path))
+      ? fail(host, `rm: refusing to remove '.' or '..' directory: skipping '${path}'`)
+      : rm([...optionsOf(args), path], host, name),
+  );
+
+/** Returns why a copy or a move would lose a file or never end. */
+function copyProblem(name: string, from: string, to: string, { fs }: PromptHost): string | undefined {
+  if (fs.absolute(from) === fs.absolute(to)) return `'${from}' and '${to}' are the same file`;
+  if (pathBelow(fs.absolute(from), fs.absolute(to)) !== undefined)
+    return `cannot ${name === 'cp' ? 'copy' : 'move'} a directory, '${from}', into itself, '${to}'`;
+  const overwritesFile = fs.read(from) === undefined && fs.read(to) !== undefined;
+  return overwritesFile ? `cannot overwrite non-directory '${to}' with directory '${from}'` : undefined;
 }
 
-function copyOrMove(name: 'cp' | 'mv', args: Args, process: Process): ProgramResult {
-  const { files } = process;
-  const [sources, target] = [args.words.slice(0, -1), args.words.at(-1) ?? ''];
-  const isInto = files.isFolder(target) || target.endsWith('/');
-  if (sources.length > 1 && !isInto) return failed(`${name}: target '${target}' is not a directory`);
-  return forEach(sources, (from) => {
-    const to = isInto ? `${target.replace(/\/$/, '')}/${baseName(from)}` : target;
-    const isFolder = files.read(from) === undefined;
-    if (!files.exists(from)) return noSuchFile(`${name}: cannot stat '${from}'`, from, process);
-    if (isFolder && name === 'cp' && !isRecursive(args) && !args.has('a'))
-      return failed(`cp: -r not specified; omitting directory '${from}'`);
-    if (files.absolute(from) === files.absolute(to)) return failed(`${name}: '${from}' and '${to}' are the same file`);
-    if (pathBelow(files.absolute(from), files.absolute(to)) !== undefined)
-      return failed(`${name}: cannot ${name === 'cp' ? 'copy' : 'move'} a directory, '${from}', into itself, '${to}'`);
-    if (isFolder && files.read(to) !== undefined) return failed(`${name}: cannot overwrite non-directory '${to}' with directory '${from}'`);
-    // -i would ask before it overwrites a file.
-    if (args.has('i') && files.exists(to)) return refuseOptions(name, ['-i'], '-f', process);
-    if (args.has('n') && files.exists(to)) return NO_OUTPUT;
-    copyTree(files, from, to);
-    return name === 'mv' ? files.remove(from) : NO_OUTPUT;
-  });
-}
-
-const MODE = /^(?:[0-7]{3,4}|[ugoa]*[-+=][rwxX]*(?:,[ugoa]*[-+=][rwxX]*)*)$/;
-
-/** Applies a mode such as `755` or `u+x` to the owner's permissions, which are written as letters. */
-function ownerPermissions(mode: string, before: string): string {
-  if (/^\d/.test(mode)) return ['', 'x', 'w', 'wx', 'r', 'rx', 'rw', 'rwx'][Number(mode.at(-3))] ?? '';
-  let letters = before;
-  for (const [, who = '', operator, given = ''] of mode.matchAll(/([ugoa]*)([-+=])([rwxX]*)/g)) {
-    if (/^[go]+$/.test(who)) continue;
-    letters =
-      operator === '='
-        ? given
-        : operator === '+'
-          ? letters + given
-          : letters.replaceAll(/./g, (each) => (given.includes(each) ? '' : each));
-  }
-  return letters;
-}
-
-/** A mode such as `-x` looks like an option, so chmod reads its arguments itself. */
-const chmod: TerminalProgram = (args, process) => {
-  const { files, around } = process;
-  const [mode = '', ...paths] = args.filter((arg) => arg !== '-R');
-  if (paths.length === 0) return failed('chmod: missing operand');
-  if (!MODE.test(mode)) return refuseOptions('chmod', [mode], '-R', process) ?? failed(`chmod: invalid mode: '${mode}'`);
-  const { executables } = files.attributes;
-  return forEach(paths, (path) => {
-    if (!files.exists(path)) return noSuchFile(`chmod: cannot access '${path}'`, path, process);
-    const below = args.includes('-R') ? files.filesBelow(path).map(({ name }) => `${path}/${name}`) : [];
-    for (const each of [path, ...below].map((file) => files.absolute(file)))
-      if (ownerPermissions(mode, executables.has(each) ? 'x' : '').includes('x')) executables.add(each);
-      else executables.delete(each);
-    const letters = ownerPermissions(mode, 'rw');
-    return letters.includes('r') && letters.includes('w') ? NO_OUTPUT : { ...NO_OUTPUT, stderr: `${around.say('modes')}\n` };
+const copy: CheckedProgram = (args, host, name) => {
+  const { fs } = host;
+  const sources = args.words.slice(0, -1);
+  const target = args.words.at(-1) ?? '';
+  const isInto = fs.isFolder(target) || target.endsWith('/');
+  if (sources.length > 1 && !isInto) return fail(host, `${name}: target '${target}' is not a directory`);
+  const targetOf = (from: string): string => (isInto ? `${target.replace(/\/$/, '')}/${baseName(from)}` : target);
+  // -i would ask before it overwrites a file.
+  if (args.has('i') && sources.some((from) => fs.exists(from) && fs.exists(targetOf(from)))) return refuseOption(name, '-i', '-f', host);
+  const options = name === 'mv' || isRecursive(args) || args.has('a') ? ['-r'] : [];
+  return forEachPath(sources, (from) => {
+    const isCopied = fs.exists(from) && (options.length > 0 || !fs.isFolder(from));
+    const problem = isCopied ? copyProblem(name, from, targetOf(from), host) : undefined;
+    if (problem !== undefined) return fail(host, `${name}: ${problem}`);
+    if (isCopied && args.has('n') && fs.exists(targetOf(from))) return 0;
+    return copyOrMove([...options, /^\.\/*$/.test(from) && isCopied ? './.' : from, target], host, name);
   });
 };
 
-function tee(args: Args, process: Process): ProgramResult {
-  const { files } = process;
-  const input = readAll(process);
-  for (const path of args.words)
-    if (!path.startsWith('/dev/')) files.write(path, (args.has('a', 'append') ? (files.read(path) ?? '') : '') + input);
-  return out(input);
-}
+const READ_AND_WRITE = 0o600;
+
+/** A mode such as `-x` looks like an option, so the check reads the arguments itself. */
+const changeModes: TerminalProgram = (args, host, name) => {
+  const [mode = '', ...paths] = args.filter((arg) => arg !== '-R');
+  if (paths.length === 0) return fail(host, 'chmod: missing operand');
+  const changed = changedMode(READ_AND_WRITE, mode);
+  if (changed === undefined) return refuseOptions(name, readArgs([mode]), '-R', host) ?? report(host, name, 'mode', mode);
+  // X concerns folders, which can always be entered here.
+  const code = chmod(
+    args.map((arg) => (arg === mode ? mode.replaceAll('X', '') : arg)),
+    host,
+    name,
+  );
+  return code === 0 && (changed & READ_AND_WRITE) !== READ_AND_WRITE ? fail(host, host.around.say('modes'), 0) : code;
+};
 
 export const FILE_PROGRAMS: Readonly<Record<string, TerminalProgram>> = {
-  cd: program('cd', '', 0, cd),
-  chmod,
-  cp: program('cp', '-r -R --recursive -a -f -i -n -p', 2, (args, process) => copyOrMove('cp', args, process)),
-  diff: program('diff', '-u --unified -q --brief -r --recursive -s', 2, async (args, process) =>
-    (await import('./diff.ts')).diff(args, process),
-  ),
-  ls: program('ls', '-l -a -A -R -1 -h', 0, ls),
-  mkdir: program('mkdir', '-p --parents', 1, mkdir),
-  mv: program('mv', '-f -i -n', 2, (args, process) => copyOrMove('mv', args, process)),
-  pwd: (_, { files }) => out(`${files.path}\n`),
-  rm: program('rm', '-r -R --recursive -f --force', 1, rm),
-  rmdir: program('rmdir', '', 1, rmdir),
-  tee: program('tee', '-a --append', 0, tee),
-  tree: async (args, process) => (await import('./tree.ts')).tree(args, process),
-  touch: program('touch', '', 1, ({ words }, { files }) =>
-    forEach(words, (path) => (files.exists(path) ? NO_OUTPUT : files.write(path, ''))),
-  ),
+  cat: checked('', 0, catEach),
+  cd: checked('', 0, cd),
+  chmod: changeModes,
+  cp: checked('-r -R --recursive -a -f -i -n -p', 2, copy),
+  diff: checked('-u --unified -q --brief -r --recursive -s', 2, async (args, host) => (await import('./diff.ts')).diff(args, host)),
+  ls: checked('-l -a -A -R -1 -h', 0, withOptions(ls)),
+  mkdir: checked('-p --parents', 1, makeFolders),
+  mv: checked('-f -i -n', 2, copy),
+  rm: checked('-r -R --recursive -f --force', 1, remove),
+  rmdir: checked('', 1, withOptions(rmdir)),
+  tee: checked('-a --append', 0, withOptions(tee)),
+  touch: checked('', 1, withOptions(touch)),
+  tree: async (args, host) => (await import('./tree.ts')).tree(args, host),
 };

@@ -53,7 +53,7 @@ interface Line {
 
 const EXIT_CODE_SYNTAX = 2;
 /** These programs process input line by line. The others wait for the end of their input. */
-const LINE_BUFFERED = new Set(['grep', 'egrep', 'cut', 'sed', 'tr', 'rev']);
+const LINE_BUFFERED = ['grep', 'egrep', 'cut', 'sed', 'tr', 'rev'] as const;
 /** After this many updates, the command line is probably a loop, so redraws are throttled. */
 const IMMEDIATE_UPDATES = 100;
 const REDRAW_MS = 100;
@@ -300,9 +300,7 @@ class Frame implements InterpreterHost, AsyncScope {
     const ownStderr = errorsFile ?? screen.stderr;
     (outputToErrors ? (duplicatesFirst ? screen.stderr : ownStderr) : ownStdout).text += said.stdout;
     (errorsToOutput ? (duplicatesFirst ? screen.stdout : ownStdout) : ownStderr).text += said.stderr;
-    for (const file of [outputFile, errorsFile])
-      if (hasEnded && file && !file.path.startsWith('/dev/'))
-        files.write(file.path, withinLimit((file.append ? (files.read(file.path) ?? '') : '') + file.text));
+    for (const file of [outputFile, errorsFile]) if (hasEnded && file) files.writeOutput(file.path, file.text, file.append);
     return { ...said, stdout: screen.stdout.text, stderr: screen.stderr.text };
   }
 
@@ -465,8 +463,9 @@ function filtered(text: string, rest: readonly Stage[]): string {
   let shown = text;
   for (const { node, words } of rest) {
     const [name = '', ...args] = words;
-    if (!LINE_BUFFERED.has(name) || node.kind !== 'command' || node.redirects.output) return '';
-    shown = filters[name]?.(args, shown).text ?? '';
+    const filter = LINE_BUFFERED.find((each) => each === name);
+    if (!filter || node.kind !== 'command' || node.redirects.output) return '';
+    shown = filters[filter](args, shown).text;
   }
   return shown;
 }

@@ -1,5 +1,7 @@
 // jq compiled for browsers. It is large, so it loads on first use.
+import { readFile, readable } from '../shell/programs/paths.ts';
 import type { ProgramResult } from './output.ts';
+import type { TerminalProgram } from './process.ts';
 
 /** The number of arguments that each option takes. */
 const OPTION_ARITY: Readonly<Record<string, number>> = { '--arg': 2, '--argjson': 2, '--indent': 1 };
@@ -10,7 +12,7 @@ interface JqArguments {
   readonly paths: readonly string[];
 }
 
-export function readJq(args: readonly string[]): JqArguments {
+function readJq(args: readonly string[]): JqArguments {
   const [flags, words]: readonly [string[], string[]] = [[], []];
   for (let i = 0; i < args.length; i++) {
     const word = args[i] ?? '';
@@ -28,7 +30,7 @@ function exitCodeOf(problem: string): number {
   return problem.includes('compile error') ? 3 : problem.includes('parse error') ? 2 : 5;
 }
 
-export async function jq({ filter, flags }: JqArguments, text: string): Promise<ProgramResult> {
+async function runJq({ filter, flags }: JqArguments, text: string): Promise<ProgramResult> {
   const { raw } = await import('jq-wasm');
   try {
     const stdout = await raw(text, filter, [...flags]);
@@ -38,3 +40,10 @@ export async function jq({ filter, flags }: JqArguments, text: string): Promise<
     return { stdout: '', stderr: `${problem}\n`, exitCode: exitCodeOf(problem) };
   }
 }
+
+export const jq: TerminalProgram = (words, host, name) => {
+  const args = readJq(words);
+  const paths = args.paths.length > 0 ? args.paths : ['-'];
+  if (readable(host, name, paths).length < paths.length) return 1;
+  return runJq(args, paths.map((path) => readFile(host, path)).join(''));
+};

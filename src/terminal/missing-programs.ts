@@ -1,4 +1,5 @@
 // The programs that the page's terminal lacks, each with a text that says what to do instead.
+import { NOT_FOUND } from '../shell/program.ts';
 import type en from '../i18n/en/terminal.ts';
 import { type ProgramResult, failed } from './output.ts';
 import { type Process, refuse } from './process.ts';
@@ -33,18 +34,22 @@ export const MISSING_PROGRAMS: Readonly<Record<Exclude<Advice, 'other'>, string>
   pagers: 'less more',
 };
 
-const EXIT_CODE_NOT_FOUND = 127;
-
 export function notSimulated(name: string, { around }: Process): ProgramResult {
   const [advice = 'other'] = Object.entries(MISSING_PROGRAMS).find(([, names]) => names.split(' ').includes(name)) ?? [];
-  return refuse(around.say(`missing.${advice as Advice}`, { name }), EXIT_CODE_NOT_FOUND);
+  return refuse(around.say(`missing.${advice as Advice}`, { name }), NOT_FOUND);
 }
 
 const NODE_PATH = /^\/(?:etc|opt|proc|root|run|sys|usr|var)(?:\/|$)/;
 
-/** Reports a missing path after `prefix`, and points to a node if such a path exists only there. */
-export function noSuchFile(prefix: string, path: string, { around, files }: Process): ProgramResult {
+/** Points to a node or to kubectl for a missing path that exists only elsewhere. */
+export function missingPathHint(path: string, { around, files }: Process): string | undefined {
   const place = files.absolute(path);
-  const key = NODE_PATH.test(place) ? 'nodeFile' : place.endsWith('/.docker/config.json') ? 'dockerConfig' : undefined;
-  return failed(`${prefix}: No such file or directory${key ? `\n${around.say(key)}` : ''}`);
+  if (NODE_PATH.test(place)) return around.say('nodeFile');
+  return place.endsWith('/.docker/config.json') ? around.say('dockerConfig') : undefined;
+}
+
+/** Reports a missing path after `prefix`. */
+export function noSuchFile(prefix: string, path: string, process: Process): ProgramResult {
+  const hint = missingPathHint(path, process);
+  return failed(`${prefix}: No such file or directory${hint ? `\n${hint}` : ''}`);
 }

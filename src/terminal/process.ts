@@ -8,7 +8,8 @@ import type { Files } from './files.ts';
 import { EXIT_CODE_INTERRUPTED, type ProgramOutput, type ProgramResult, failed } from './output.ts';
 import type { Web } from './web/requests.ts';
 import type { ClusterOptions } from '../base/compat/versions.ts';
-import type { Program } from '../shell/program.ts';
+import { type Args, unknownOptions } from '../shell/programs/args.ts';
+import type { Host, Program } from '../shell/program.ts';
 
 type Texts = typeof en;
 export type TextKey = { [K in keyof Texts]: Texts[K] extends string ? K : `${K}.${keyof Texts[K] & string}` }[keyof Texts];
@@ -54,7 +55,10 @@ export interface Process {
   runShell(script: ShellNode, words: readonly string[], prepare: (variables: Variables) => void): Promise<ProgramResult>;
 }
 
-export type TerminalProgram = Program<Process, ProgramResult | Promise<ProgramResult>>;
+export interface PromptHost extends Host, Process {}
+
+/** A program that waits for the cluster or for other commands returns its whole output in place of an exit code. */
+export type TerminalProgram = Program<PromptHost, number | ProgramResult | Promise<ProgramResult> | undefined>;
 
 export const asResult = (programOutput: ProgramOutput): ProgramResult => ({
   ...programOutput,
@@ -76,14 +80,12 @@ export function stdinFile(args: readonly string[], process: Process): CommandLin
 /** Fails with one of the terminal's texts. */
 export const refuse = (text: string, exitCode = 1): ProgramResult => ({ ...failed(text, exitCode), isProse: true });
 
-/** The options among the arguments, each by itself: `-rf` gives `-r` and `-f`. */
-export const optionsIn = (args: readonly string[]): readonly string[] =>
-  args.flatMap((arg) =>
-    /^--./.test(arg) ? arg.split('=', 1) : /^-[^-]/.test(arg) ? Array.from(arg.slice(1), (letter) => `-${letter}`) : [],
-  );
+/** `known` has the program's options, written as `-r --recursive`. */
+export const refuseOption = (name: string, option: string, known: string, { around }: Process): ProgramResult =>
+  refuse(around.say(known === '' ? 'noOptions' : 'option', { name, option, known }), 2);
 
-/** Refuses the first option that is not among `known`, which are written as `-r --recursive`. */
-export function refuseOptions(name: string, args: readonly string[], known: string, { around }: Process): ProgramResult | undefined {
-  const option = optionsIn(args).find((each) => !known.split(' ').includes(each));
-  return option === undefined ? undefined : refuse(around.say(known === '' ? 'noOptions' : 'option', { name, option, known }), 2);
+/** Refuses the first option that is not among `known`. */
+export function refuseOptions(name: string, args: Args, known: string, process: Process): ProgramResult | undefined {
+  const [option] = unknownOptions(args, known);
+  return option === undefined ? undefined : refuseOption(name, option, known, process);
 }

@@ -155,6 +155,18 @@ describe('directories', () => {
   });
 });
 
+describe('the tools that containers also have', () => {
+  it.each([
+    ['seq 2 > a; seq 3 > b; grep 2 a b; wc -l a', 'a:2\nb:2\n2 a\n'],
+    ['mkdir d; touch d/.e f; ls d f; ls -a d', 'f\n\nd:\n.\n..\n.e\n'],
+    ['echo a > a; echo b | cat - a', 'b\na\n'],
+    ['mkdir a; mkdir a b; ls', "mkdir: cannot create directory 'a': File exists\na\nb\n"],
+    ['touch a; rm -rf . ""; ls', "rm: refusing to remove '.' or '..' directory: skipping '.'\na\n"],
+    ['touch a; mv a a; ls', "mv: 'a' and 'a' are the same file\na\n"],
+    ['printf -- -a; seq 2 -1 1', '-a2\n1\n'],
+  ])('runs %s', async (line, printed) => expect(await type(line)).toBe(printed));
+});
+
 describe('scripts', () => {
   it('runs a script in a shell of its own, and sources it into this one', async () => {
     terminal.files.set('a.sh', '#!/bin/bash\necho "$0 $1 $# [$own] [$shared]"\nmade=1\ncd /tmp\n');

@@ -1,14 +1,15 @@
 // The programs that run scripts or other commands, and the options of the shell.
+import { NOT_EXECUTABLE, NOT_FOUND } from '../shell/program.ts';
 import { parseShell } from '../shell/parser.ts';
 import { ASSIGNMENT, type Variables } from '../shell/variables.ts';
-import { baseName } from './directory.ts';
+import { baseName } from '../shell/paths.ts';
+import { readLeadingArgs } from '../shell/programs/args.ts';
+import { named } from '../shell/registry.ts';
 import { noSuchFile, notSimulated } from './missing-programs.ts';
 import { type ProgramResult, failed, out } from './output.ts';
-import { type Process, type TerminalProgram, readAll, refuse, refuseOptions } from './process.ts';
+import { type Process, type TerminalProgram, readAll, refuse, refuseOption, refuseOptions } from './process.ts';
 
-const SHELLS = ['sh', 'bash', 'zsh'];
-const EXIT_CODE_CANNOT_EXECUTE = 126;
-const EXIT_CODE_NOT_FOUND = 127;
+const SHELLS = 'sh bash zsh';
 
 /** The shell keeps an option as a variable with this name. */
 export const PIPEFAIL = '-pipefail';
@@ -35,10 +36,10 @@ function readOptions(args: readonly string[]): ShellOptions {
   return { changes, operands: rest };
 }
 
-function refuseUnknown(name: string, { changes }: ShellOptions, { around }: Process, more: readonly string[]): ProgramResult | undefined {
+function refuseUnknown(name: string, { changes }: ShellOptions, process: Process, more: readonly string[]): ProgramResult | undefined {
   const option = [...changes.keys()].find((each) => ![...Object.values(OPTIONS), ...more].includes(each));
   const known = [...more, '-a -e -u -x -o pipefail'].join(' ');
-  return option === undefined || option === '-a' ? undefined : refuse(around.say('option', { name, option, known }), 2);
+  return option === undefined || option === '-a' ? undefined : refuseOption(name, option, known, process);
 }
 
 function applyOptions({ changes }: ShellOptions, variables: Variables): void {
@@ -59,7 +60,7 @@ const set: TerminalProgram = (args, process) => {
   return out(shown.map(({ name, value }) => `${name}=${value}\n`).join(''));
 };
 
-function shell(name: string, args: readonly string[], process: Process): ProgramResult | Promise<ProgramResult> {
+function shell(args: readonly string[], process: Process, name: string): ProgramResult | Promise<ProgramResult> {
   const options = readOptions(args);
   const { changes, operands } = options;
   const [first = '-', ...rest] = operands;
@@ -71,7 +72,7 @@ function shell(name: string, args: readonly string[], process: Process): Program
   if (first === '-' || changes.has('-s'))
     return process.stdin ? run(readAll(process), [name, ...operands]) : refuse(process.around.say('inShell', { name }));
   const text = process.files.read(first);
-  return text === undefined ? { ...noSuchFile(`${name}: ${first}`, first, process), exitCode: EXIT_CODE_NOT_FOUND } : run(text, operands);
+  return text === undefined ? { ...noSuchFile(`${name}: ${first}`, first, process), exitCode: NOT_FOUND } : run(text, operands);
 }
 
 const source: TerminalProgram = ([path, ...args], process) => {
@@ -84,21 +85,23 @@ const source: TerminalProgram = ([path, ...args], process) => {
 export function runPath(path: string, args: readonly string[], process: Process): ProgramResult | Promise<ProgramResult> {
   const { files } = process;
   const text = files.read(path);
-  if (files.isFolder(path)) return failed(`sh: ${path}: Is a directory`, EXIT_CODE_CANNOT_EXECUTE);
+  if (files.isFolder(path)) return failed(`sh: ${path}: Is a directory`, NOT_EXECUTABLE);
   if (text === undefined)
     return /^(?:\/usr(?:\/local)?)?\/s?bin\/[^/]+$/.test(path)
       ? process.run([baseName(path), ...args], process.stdin, process.hear)
-      : failed(`sh: ${path}: No such file or directory`, EXIT_CODE_NOT_FOUND);
-  if (!files.attributes.executables.has(files.absolute(path))) return failed(`sh: ${path}: Permission denied`, EXIT_CODE_CANNOT_EXECUTE);
+      : failed(`sh: ${path}: No such file or directory`, NOT_FOUND);
+  if (!files.isExecutable(path)) return failed(`sh: ${path}: Permission denied`, NOT_EXECUTABLE);
   const [, interpreter = 'sh', option] = /^#![ \t]*(?:\S*\/env[ \t]+)?(\S+)(?:[ \t]+(-\S+))?/.exec(text) ?? [];
   const name = baseName(interpreter);
-  return SHELLS.includes(name) ? shell(name, [...(option ? [option] : []), path, ...args], process) : notSimulated(name, process);
+  return SHELLS.split(' ').includes(name)
+    ? shell([...(option ? [option] : []), path, ...args], process, name)
+    : notSimulated(name, process);
 }
 
 /** Every file and program here belongs to the user, so sudo only runs its command. */
 const sudo: TerminalProgram = (args, process) => {
-  const start = args.findIndex((word) => !word.startsWith('-'));
-  const [options, words] = start < 0 ? [args, []] : [args.slice(0, start), args.slice(start)];
+  const options = readLeadingArgs(args);
+  const { words } = options;
   if (words.length === 0) return refuse(process.around.say('inShell', { name: 'sudo' }));
   const assignments = words.slice(
     0,
@@ -114,10 +117,4 @@ const sudo: TerminalProgram = (args, process) => {
   );
 };
 
-export const SCRIPT_PROGRAMS: Readonly<Record<string, TerminalProgram>> = {
-  ...Object.fromEntries(SHELLS.map((name): [string, TerminalProgram] => [name, (args, process) => shell(name, args, process)])),
-  '.': source,
-  set,
-  source,
-  sudo,
-};
+export const SCRIPT_PROGRAMS: Readonly<Record<string, TerminalProgram>> = { ...named(SHELLS, shell), '.': source, set, source, sudo };

@@ -7,9 +7,9 @@ const counted = (count: number, one: string, many: string): string => `${count} 
 
 export function tree(words: readonly string[], process: Process): ProgramResult {
   const { files } = process;
-  const refusal = refuseOptions('tree', words, '-a -L', process);
+  const args = readArgs(words, 'L');
+  const refusal = refuseOptions('tree', args, '-a -L', process);
   if (refusal) return refusal;
-  const args = readArgs(words, 'L', []);
   const levels = Number(args.value('L') ?? Infinity);
   if (!(levels >= 1)) return failed('tree: Invalid level, must be greater than 0.');
   const roots = args.words.length > 0 ? args.words : ['.'];

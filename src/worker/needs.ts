@@ -59,6 +59,7 @@ const BY_QUERY: Table<Query['type']> = {
   kindExport: [queries, kindExport],
   logPipeline: [queries, loggingQueries],
   logSearch: [queries, loggingQueries],
+  network: [queries, findingsModule, nodeShell],
   snapshot: [queries, snapshotReader],
   storage: [queries, storageQueries],
 };

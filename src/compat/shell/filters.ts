@@ -1,5 +1,6 @@
 // The text filters that differ before version 4.
-import { has, readGrepArgs, searchLines, setOf, sort, type Filter, type FilterResult } from '../../shell/programs/filters.ts';
+import { hasLetter } from '../../shell/programs/args.ts';
+import { readGrepArgs, searchLines, setOf, sort, type Filter, type FilterResult } from '../../shell/programs/filters.ts';
 
 /** Reads only the last pattern. */
 function grep(words: readonly string[], text: string): FilterResult {
@@ -10,9 +11,9 @@ function grep(words: readonly string[], text: string): FilterResult {
 /** Lacks -c, most classes, and -s together with a translation. */
 function translate(args: readonly string[], text: string): string {
   const [from = [], to = []] = args.filter((word) => !/^-[a-z]+$/.test(word)).map(setOf);
-  if (has(args, 's') && to.length === 0)
+  if (hasLetter(args, 's') && to.length === 0)
     return text.replaceAll(/(.)\1+/gs, (run, letter: string) => (from.includes(letter) ? letter : run));
-  const replace = (character: string): string => (has(args, 'd') ? '' : (to[from.indexOf(character)] ?? to.at(-1) ?? character));
+  const replace = (character: string): string => (hasLetter(args, 'd') ? '' : (to[from.indexOf(character)] ?? to.at(-1) ?? character));
   return Array.from(text, (character) => (from.includes(character) ? replace(character) : character)).join('');
 }
 

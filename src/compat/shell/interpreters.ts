@@ -32,7 +32,7 @@ export class OlderShell extends ShellInterpreter {
   override note(): void {}
 
   /** A path that only may exist is treated as an ordinary file. */
-  override noteIfAssumed(): boolean {
+  override explain(): boolean {
     return false;
   }
 
@@ -44,14 +44,10 @@ export class OlderShell extends ShellInterpreter {
   override simulate(name: string, args: readonly string[]): number | undefined {
     if (this.isOnMachine && name === 'docker') return olderDockerCli.get().docker(args, this);
     if (this.isOnMachine && (name === 'podman' || name === 'docker-compose')) return notFound(name, this);
-    return OLDER_TOOLS.get(name)?.(args, this, name) ?? super.simulate(name, args);
-  }
-
-  protected override runProgram(name: string, args: readonly string[], isWatched: boolean, isInstalled: boolean): number {
     if (name === 'curl') return olderCurl(args, this);
     if (name === 'wget') return olderWget(args, this);
     if (name === 'start-zookeeper') return olderZookeeper(args, this);
-    return super.runProgram(name, args, isWatched, isInstalled);
+    return OLDER_TOOLS.get(name)?.(args, this, name) ?? super.simulate(name, args);
   }
 
   /** sudo takes `NAME=VALUE` for a program. */
@@ -109,9 +105,12 @@ export class FirstShell extends OlderShell {
     return new FirstShell(host, files);
   }
 
-  protected override runProgram(name: string, args: readonly string[], isWatched: boolean, isInstalled: boolean): number {
+  override simulate(name: string, args: readonly string[]): number | undefined {
     if (name === 'curl') return olderCurl(args, this, ['v', 'D']);
-    if (name === 'wget') return olderWget(args, this, ['S']);
+    return name === 'wget' ? olderWget(args, this, ['S']) : super.simulate(name, args);
+  }
+
+  protected override runProgram(name: string, args: readonly string[], isWatched: boolean, isInstalled: boolean): number {
     if (name !== 'ip') return super.runProgram(name, args, isWatched, isInstalled);
     return isInstalled && args[0]?.startsWith('a') ? printAddresses(this) : runUnknownProgram(name, args, this, isWatched, isInstalled);
   }

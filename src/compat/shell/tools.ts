@@ -1,27 +1,28 @@
 // The file and text tools that differ before version 4.
-import { readArgs } from '../../shell/programs/args.ts';
-import { filesOf, filters, isInPlace } from '../../shell/programs/filters.ts';
-import { pathsOf } from '../../sim/software/shell/arguments.ts';
-import { changePaths, printPathError } from '../../sim/software/shell/file-tools.ts';
-import { absolute } from '../../sim/linux/files.ts';
-import { listPaths, namesIn, stat } from '../../sim/software/shell/listing.ts';
-import type { Tool, ToolProcess } from '../../sim/linux/process.ts';
-import { printFiltered, readAll, readFileOrStdin, readable } from '../../sim/software/shell/text.ts';
-import { tar } from '../../sim/software/shell/tools.ts';
+import { readAll } from '../../shell/program.ts';
+import { operandsOf, readArgs } from '../../shell/programs/args.ts';
+import { foldersOn } from '../../shell/programs/file-tools.ts';
+import { type Filter, filters, isInPlace } from '../../shell/programs/filters.ts';
+import { type EntriesOf, entriesOf, listPaths } from '../../shell/programs/ls.ts';
+import { changePath, forEachPath, readFile, report, writeFile } from '../../shell/programs/paths.ts';
+import { editFiles, printFiltered } from '../../shell/programs/text-tools.ts';
+import type { Tool } from '../../sim/linux/process.ts';
+import { bufferEndlessFile } from '../../sim/software/shell/endless-input.ts';
+import { stat } from '../../sim/software/shell/listing.ts';
+import { packOrUnpack } from '../../sim/software/shell/tar.ts';
 import { OLDER_FILTERS, withoutOption } from './filters.ts';
 
 /** A path that only may exist counts as existing. */
 const mkdir: Tool = (args, process, name) => {
-  const { files, folder, nowUs } = process;
+  const { fs } = process;
   const options = readArgs(args, 'm', ['mode']);
-  const exists = (path: string): boolean => files.exists(absolute(path, folder), nowUs);
-  const make = (path: string): number => changePaths(process, name, [path], (place) => files.makeFolder(place, nowUs));
+  const make = (path: string): number => changePath(process, name, path, () => fs.makeFolder(path));
   let code = 0;
   for (const path of options.words) {
     if (options.has('p', 'parents')) {
-      const folders = Array.from(path.matchAll(/[^/]+\/*/g), (part) => path.slice(0, part.index + part[0].length));
-      if (folders.filter((each) => !exists(each)).some((each) => make(each) !== 0)) code = 1;
-    } else if (exists(path)) code = printPathError(process, name, path, 'File exists');
+      const missing = foldersOn(path).filter((each) => !fs.exists(each));
+      if (missing.some((each) => make(each) !== 0)) code = 1;
+    } else if (fs.exists(path)) code = report(process, name, 'write', path, 'File exists');
     else code ||= make(path);
   }
   return code;
@@ -32,35 +33,31 @@ const tee: Tool = (args, process, name) => {
   const text = readAll(process);
   if (process.over) return 0;
   process.emit(text);
-  return changePaths(process, name, pathsOf(args), (path) => process.files.write(path, text, process.nowUs, args.includes('-a')));
+  const write = (path: string): void => process.files.write(process.fs.absolute(path), text, process.nowUs, args.includes('-a'));
+  return forEachPath(operandsOf(args), (path) => changePath(process, name, path, () => write(path)));
 };
 
 /** With -i, an invalid script empties the file, and no copy is kept. */
-const sed: Tool = (args, process, name) => {
-  if (!isInPlace(name, args)) return printFiltered(process, name, args, filters[name]);
-  const paths = filesOf(name, args);
-  const found = readable(process, name, paths);
-  let code = found.length < paths.length ? 1 : 0;
-  for (const path of found) {
-    const text = filters[name]?.(args, readFileOrStdin(process, path)).text ?? '';
-    code = changePaths(process, name, [path], (place) => process.files.write(place, text, process.nowUs)) || code;
-  }
-  return code;
-};
+const sed: Tool = (args, process, name) =>
+  isInPlace(name, args)
+    ? editFiles(args, process, (path) => writeFile(process, name, path, filters.sed(args, readFile(process, path)).text))
+    : printFiltered(args, process, name, filters.sed);
 
-function namesWithHidden(path: string, options: string, process: ToolProcess): readonly string[] {
-  return /[aA]/.test(options) ? namesIn(path, options, process) : process.files.list(absolute(path, process.folder), process.nowUs);
-}
+const entriesWithHidden: EntriesOf = (folder, options, host) =>
+  /[aA]/.test(options) ? entriesOf(folder, options, host) : host.fs.namesIn(folder);
 
-const olderFilter: Tool = (args, process, name) => printFiltered(process, name, args, OLDER_FILTERS[name]);
+const olderFilter =
+  (apply: Filter): Tool =>
+  (args, process, name) =>
+    (name === 'sort' ? bufferEndlessFile(args, process, name) : undefined) ?? printFiltered(args, process, name, apply);
 
 export const OLDER_TOOLS: ReadonlyMap<string, Tool> = new Map<string, Tool>([
-  ...Object.keys(OLDER_FILTERS).map((name) => [name, olderFilter] as const),
-  ['ls', (args, process) => listPaths(args, process, namesWithHidden)],
+  ...Object.entries(OLDER_FILTERS).map(([name, apply]) => [name, olderFilter(apply)] as const),
+  ['ls', (args, process) => listPaths(args, process, entriesWithHidden)],
   ['mkdir', mkdir],
   ['sed', sed],
   ['stat', (args, process, name) => stat(withoutOption(args, 'f'), process, name)],
   // The archive is always a stream.
-  ['tar', ([option = '', ...rest], process) => tar([option, '-', ...rest], process)],
+  ['tar', ([option = '', ...rest], process) => packOrUnpack([option, '-', ...rest], process)],
   ['tee', tee],
 ]);

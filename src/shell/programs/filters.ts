@@ -3,7 +3,7 @@ import { compare } from '../../base/order.ts';
 import { runAwk } from './awk.ts';
 import { decodeBytes, encodeBytes, latin1Text } from '../../base/base64.ts';
 import { bytesOfText, textOfBytes } from '../../base/byte-text.ts';
-import { readArgs } from './args.ts';
+import { hasLetter, readArgs, valueAfter } from './args.ts';
 import type { Args } from './args.ts';
 import { linearPattern } from './linear-pattern.ts';
 import { decodeEscapes } from './printf.ts';
@@ -21,13 +21,10 @@ export type Filter = (args: readonly string[], text: string) => FilterResult;
 const ok = (text: string): FilterResult => ({ text, exitCode: 0 });
 const linesOf = (text: string): readonly string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
 const join = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
-export const has = (args: readonly string[], letter: string): boolean =>
-  args.some((word) => /^-[a-zA-Z]+$/.test(word) && word.includes(letter));
-
 /** The value of `-n 5`, `-n5` or, for head and tail, `-5`. */
 function valueOf(args: readonly string[], letter: string): string | undefined {
-  const at = args.findIndex((word) => word === `-${letter}`);
-  return at >= 0 ? args[at + 1] : args.find((word) => word.startsWith(`-${letter}`))?.slice(2);
+  const option = `-${letter}`;
+  return args.includes(option) ? valueAfter(args, option) : args.find((word) => word.startsWith(option))?.slice(2);
 }
 
 function countOf(args: readonly string[]): number {
@@ -116,7 +113,7 @@ function withContext(lines: readonly string[], found: readonly number[], args: A
 
 function wc(args: readonly string[], text: string): FilterResult {
   const counts = { l: text.split('\n').length - 1, w: text.split(/\s+/).filter(Boolean).length, c: bytesOfText(text).length };
-  const asked = (['l', 'w', 'c'] as const).filter((letter) => has(args, letter));
+  const asked = (['l', 'w', 'c'] as const).filter((letter) => hasLetter(args, letter));
   return ok(
     `${(asked.length > 0 ? asked : (['l', 'w', 'c'] as const))
       .map((letter) => String(counts[letter]).padStart(asked.length === 1 ? 0 : 9))
@@ -140,10 +137,10 @@ export function sort(args: readonly string[], text: string): FilterResult {
       ? line
       : (separator === undefined ? line.trim().split(/\s+/) : line.split(separator)).slice(key - 1).join(separator ?? ' ');
   const bySize = (a: string, b: string): number => sizeIn(a) - sizeIn(b);
-  const order = has(args, 'h') ? bySize : has(args, 'n') ? byNumber : compare<string>;
+  const order = hasLetter(args, 'h') ? bySize : hasLetter(args, 'n') ? byNumber : compare<string>;
   const sorted = [...linesOf(text)].sort((a, b) => order(keyOf(a), keyOf(b)) || compare(a, b));
-  if (has(args, 'r')) sorted.reverse();
-  return ok(join(has(args, 'u') ? [...new Set(sorted)] : sorted));
+  if (hasLetter(args, 'r')) sorted.reverse();
+  return ok(join(hasLetter(args, 'u') ? [...new Set(sorted)] : sorted));
 }
 
 function uniq(args: readonly string[], text: string): FilterResult {
@@ -153,7 +150,7 @@ function uniq(args: readonly string[], text: string): FilterResult {
     if (last?.line === line) last.count++;
     else groups.push({ line, count: 1 });
   }
-  return ok(join(groups.map(({ line, count }) => (has(args, 'c') ? `${String(count).padStart(7)} ${line}` : line))));
+  return ok(join(groups.map(({ line, count }) => (hasLetter(args, 'c') ? `${String(count).padStart(7)} ${line}` : line))));
 }
 
 /** Expands a `tr` character set, including ranges and the common character classes. */
@@ -249,7 +246,7 @@ function base64(words: readonly string[], text: string): FilterResult {
   return ok(width === 0 ? encoded : join(encoded.match(new RegExp(`.{1,${width}}`, 'g')) ?? []));
 }
 
-export const filters: Readonly<Record<string, Filter | undefined>> = {
+export const filters = {
   awk,
   base64,
   grep,
@@ -267,26 +264,24 @@ export const filters: Readonly<Record<string, Filter | undefined>> = {
   tac: (_, text) => ok(join(linesOf(text).toReversed())),
   nl: (_, text) => ok(join(linesOf(text).map((line, i) => (line === '' ? '' : `${String(i + 1).padStart(6)}\t${line}`)))),
   rev: (_, text) => ok(join(linesOf(text).map((line) => Array.from(line).reverse().join('')))),
+} satisfies Readonly<Record<string, Filter>>;
+
+/** The letters of the options whose value is the next word. */
+const VALUE_LETTERS: Readonly<Record<string, string>> = {
+  awk: 'Fv',
+  base64: 'w',
+  cut: 'dfc',
+  egrep: 'eABCm',
+  grep: 'eABCm',
+  head: 'nc',
+  sed: 'e',
+  sort: 'kt',
+  tail: 'nc',
 };
 
 /** Returns a filter's file arguments, skipping options, option values and the pattern. */
 export function filesOf(name: string, args: readonly string[]): readonly string[] {
-  const valued =
-    name === 'head' || name === 'tail'
-      ? ['-n', '-c']
-      : name === 'cut'
-        ? ['-d', '-f', '-c']
-        : name === 'grep' || name === 'egrep'
-          ? ['-e', '-A', '-B', '-C', '-m']
-          : name === 'sort'
-            ? ['-k', '-t']
-            : name === 'sed'
-              ? ['-e']
-              : name === 'awk'
-                ? ['-F', '-v']
-                : name === 'base64'
-                  ? ['-w']
-                  : [];
+  const valued = Array.from(VALUE_LETTERS[name] ?? '', (letter) => `-${letter}`);
   const plain = args.filter((word, i) => !(word.startsWith('-') && word.length > 1) && !valued.includes(args[i - 1] ?? ''));
   const takesPattern = name === 'awk' || ((name === 'grep' || name === 'egrep' || name === 'sed') && !args.includes('-e'));
   return name === 'tr' ? [] : plain.slice(takesPattern ? 1 : 0);

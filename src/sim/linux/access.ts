@@ -39,21 +39,3 @@ export function modeText(mode: number): string {
     })
     .join('');
 }
-
-/** Applies a chmod argument such as `755`, `u+x` or `go-rwx`. Returns undefined if it is invalid. */
-export function changedMode(mode: number, wanted: string): number | undefined {
-  if (/^[0-7]{1,4}$/.test(wanted)) return Number.parseInt(wanted, 8);
-  let next = mode;
-  for (const part of wanted.split(',')) {
-    const [, who = '', how = '', what = ''] = /^([ugoa]*)([-+=])([rwxXst]*)$/.exec(part) ?? [];
-    if (how === '') return undefined;
-    const all = who === '' || who.includes('a') ? 'ugo' : who;
-    const bits = (what.includes('r') ? 4 : 0) | (what.includes('w') ? 2 : 0) | (/x/i.test(what) ? 1 : 0);
-    for (const [i, letter] of ['o', 'g', 'u'].entries()) {
-      if (!all.includes(letter)) continue;
-      const own = bits << (i * 3);
-      next = how === '+' ? next | own : how === '-' ? next & ~own : (next & ~(7 << (i * 3))) | own;
-    }
-  }
-  return next;
-}

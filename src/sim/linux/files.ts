@@ -1,9 +1,12 @@
 // The filesystem seen by a container's processes: its writable layer and its mounted volumes. Only files that were created, changed or
 // deleted are tracked. The image's own files are assumed to exist, with unknown content.
+import { absolute } from '../../shell/paths.ts';
 import { formatTime } from '../../base/time.ts';
 import type { Access, FileEvent, Mount, ProcessUser } from '../wire/files.ts';
 import { NO_FILES, compareFileEvents, sizeOf } from '../wire/files.ts';
 import { OPEN_FOLDER, ROOT_FILE, ROOT_FOLDER, ROOT_PROGRAM, ROOT_USER, allows, newAccess } from './access.ts';
+
+export { absolute };
 
 export const NO_VOLUMES: readonly string[] = [];
 
@@ -54,16 +57,6 @@ const ROOT = ['bin', 'dev', 'etc', 'home', 'proc', 'root', 'sys', 'tmp', 'usr', 
 
 /** The kubelet's timestamped data directory and the `..data` symlink to it. */
 const ATOMIC_WRITER_PATH = /^\.\.(?:data|\d{4}_[\d_.]+)(?:\/|$)/;
-
-/** Resolves a path against a directory and normalizes it: `/a/../b/` becomes `/b`. */
-export function absolute(path: string, from: string): string {
-  const parts: string[] = [];
-  for (const part of (path.startsWith('/') ? path : `${from}/${path}`).split('/')) {
-    if (part === '..') parts.pop();
-    else if (part !== '' && part !== '.') parts.push(part);
-  }
-  return `/${parts.join('/')}`;
-}
 
 function isWithin(path: string, folder: string): boolean {
   return folder === '' || folder === '/' || path === folder || path.startsWith(`${folder}/`);

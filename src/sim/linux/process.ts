@@ -12,10 +12,10 @@ import type { Unsimulated } from '../../base/unsimulated.ts';
 import type { ServerSetup } from '../wire/servers.ts';
 import type { BareMachine } from '../wire/setup.ts';
 import type { Dialect } from '../../shell/dialect.ts';
-import type { Program } from '../../shell/program.ts';
+import type { Host, Program } from '../../shell/program.ts';
 
-/** A program's environment: its files, streams and host. */
-export interface ToolProcess {
+/** The host of a program on a node or in a container. It adds the clock, the processes and the history of the files. */
+export interface ToolProcess extends Host {
   readonly nowUs: number;
   readonly files: Files;
   readonly folder: string;
@@ -26,21 +26,12 @@ export interface ToolProcess {
   /** Whether it runs in a container that has only the paths and programs of its real image. */
   readonly hasImageContents: boolean;
   /** Whether that image has GNU's tools and procps in place of busybox. */
-  readonly hasGnuTools?: boolean;
-  /** Turns an error message of busybox into that of the image's own program. */
-  reword?(message: string): string;
+  readonly hasGnuTools: boolean;
   /** The container's image name with its tag, or '' if unknown. */
   readonly image: string;
-  /** Whether evaluation has stopped because the process is blocked, interrupted or exiting. */
-  readonly over: boolean;
-  emit(text: string, to?: 'out' | 'err'): void;
   /** Prints a line about a limit of the simulation on stderr. */
   note(line: string): void;
-  /** Says so if a path is only assumed to exist, and returns whether it is. */
-  noteIfAssumed(path: string): boolean;
   readonly dialect: Dialect;
-  /** Reads the next chunk of stdin. Returns undefined at EOF or when `over`. */
-  chunk(): string | undefined;
   /** Advances time, unless interrupted. */
   advanceTime(us: number): void;
   /** Runs until it is stopped. */
@@ -61,8 +52,6 @@ export type Tool = Program<ToolProcess, number>;
 
 /** The extended environment of larger programs, such as servers and network clients. */
 export interface ProgramProcess extends ToolProcess, Connections {
-  /** The name of its image, with the tag. */
-  readonly image: string;
   /** Returns the shell's "not found" message for a program. */
   missing(name: string): string;
   /** Whether all of stdin has arrived, as from a pipe or a file, so that reading it does not block. */

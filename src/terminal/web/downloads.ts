@@ -1,6 +1,7 @@
 // Runs `kubectl -f URL`, `curl URL` and `wget URL`. The file goes into a tab, and kubectl is given that tab, so the session holds the text.
 import i18next from 'i18next';
-import { type Args, readArgs } from '../../shell/programs/args.ts';
+import { type Args, unknownOptions } from '../../shell/programs/args.ts';
+import { type HttpClient, readHttpArgs } from '../../shell/programs/http-syntax.ts';
 import { EXIT_CODE_INTERRUPTED, type ProgramOutput, type ProgramResult, NO_OUTPUT, failed, out } from '../output.ts';
 import type { Process } from '../process.ts';
 import { merged } from '../transcript.ts';
@@ -74,30 +75,18 @@ export async function withDownloads(
   );
 }
 
-/** The options that choose the file, or that change nothing about a plain GET. Those with `=` take a value. Any other is refused. */
-const OPTIONS = {
-  curl: 'o= output= O remote-name s silent S show-error f fail L location k insecure progress-bar no-progress-meter compressed create-dirs retry= m= max-time= connect-timeout=',
-  wget: 'O= output-document= P= directory-prefix= q quiet c continue n v no-verbose show-progress https-only no-check-certificate T= timeout= t= tries=',
+/** The options that choose the file, or that change nothing about a plain GET. Any other is refused. */
+const OPTIONS: Readonly<Record<HttpClient, string>> = {
+  curl:
+    '-o --output -O --remote-name -s --silent -S --show-error -f --fail -L --location -k --insecure -# --progress-bar --no-progress-meter ' +
+    '--compressed --create-dirs --retry -m --max-time --connect-timeout',
+  wget:
+    '-O --output-document -P --directory-prefix -q --quiet -c --continue -n -v --no-verbose --show-progress --https-only ' +
+    '--no-check-certificate -T --timeout -t --tries',
 };
 
-function readOptions(program: keyof typeof OPTIONS, words: readonly string[]): Args | { readonly unknown: string } {
-  const options = OPTIONS[program].split(' ');
-  const withValue = options.filter((option) => option.endsWith('=')).map((option) => option.slice(0, -1));
-  const letters = withValue.filter((name) => name.length === 1).join('');
-  const isKnown = (name: string): boolean => options.includes(name) || withValue.includes(name);
-  const namesIn = (word: string): readonly string[] =>
-    /^--([\w.-]+)/.exec(word)?.slice(1) ?? new RegExp(`^-([^${letters}#]*)`).exec(word)?.[1]?.split('') ?? [];
-  const unknown = words.flatMap(namesIn).find((name) => !isKnown(name));
-  if (unknown !== undefined) return { unknown: (unknown.length === 1 ? '-' : '--') + unknown };
-  return readArgs(
-    words.filter((word) => word !== '-#'),
-    letters,
-    withValue,
-  );
-}
-
 /** Where an address's text goes: to a file that the user named, to a file named after the address, or to standard output. */
-function targetOf(program: keyof typeof OPTIONS, args: Args, index: number): { readonly path: string } | { readonly folder: string } {
+function targetOf(program: HttpClient, args: Args, index: number): { readonly path: string } | { readonly folder: string } {
   if (program === 'wget') {
     const path = args.value('O', 'output-document');
     return path === undefined ? { folder: args.value('P', 'directory-prefix')?.replace(/\/*$/, '/') ?? '' } : { path };
@@ -107,9 +96,14 @@ function targetOf(program: keyof typeof OPTIONS, args: Args, index: number): { r
   return isSaved ? { folder: '' } : { path: paths[index] ?? '-' };
 }
 
-export async function download(program: keyof typeof OPTIONS, words: readonly string[], process: Process): Promise<ProgramResult> {
-  const args = readOptions(program, words);
-  if ('unknown' in args) return failed(i18next.t('option', { ns: 'web', program, option: args.unknown }), 2);
+export async function download(program: HttpClient, words: readonly string[], process: Process): Promise<ProgramResult> {
+  const args = readHttpArgs(
+    program,
+    words.filter((word) => word !== '-#'),
+    ['directory-prefix'],
+  );
+  const option = unknownOptions(args, OPTIONS[program])[0] ?? args.words.find((word) => /^--./.test(word));
+  if (option !== undefined) return failed(i18next.t('option', { ns: 'web', program, option }), 2);
   const stray = args.words.find((word) => !isWebAddress(word));
   if (stray !== undefined) return failed(i18next.t('mixed', { ns: 'web', program, word: stray }), 2);
   const downloads = new Downloads(process);

@@ -1,19 +1,17 @@
 // Network clients in containers: their requests, and their output on success and failure.
+import { outputPath } from '../../../shell/programs/http-syntax.ts';
 import { byteLength } from '../../../base/base64.ts';
 import { readArgs } from '../../../shell/programs/args.ts';
 import type { Args } from '../../../shell/programs/args.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
 import { absolute } from '../../linux/files.ts';
-import { mysql, nodetool, redisCli, startZookeeper, xbstream } from './databases.ts';
 import { readCurlOptions, readWgetOptions, type HttpOptions } from './http-options.ts';
-import { nslookup } from './nslookup.ts';
 import { CONNECTION_RESET } from '../../wire/network.ts';
 import type { DialResult } from '../../wire/network.ts';
-import { ping } from './ping.ts';
 import { LOOPBACK, SYN_TIMEOUT_US, limitationNote, reach } from '../../linux/reach.ts';
 import type { ClientProcess } from '../../linux/reach.ts';
 import { listen } from '../../node/process/start-errors.ts';
-import type { Program } from '../../../shell/program.ts';
+import { type Program, fail, print } from '../../../shell/program.ts';
 import { isOnNode } from '../shell/unknown-paths.ts';
 
 type Client = Program<ClientProcess>;
@@ -171,7 +169,7 @@ function reportRedirect(program: string, { head, status }: HttpResponse, process
 
 /** Prints or saves the response that curl has received. */
 function deliver(args: Args, url: Url, answer: HttpResponse, process: ClientProcess): void {
-  const path = args.value('o', 'output') ?? (args.has('O', 'remote-name') ? remoteName(url) : '-');
+  const path = outputPath('curl', args, remoteName(url));
   writeOutput(process, path, `${args.has('I', 'head') || args.has('i', 'include') ? answer.head : ''}${answer.body}`);
   if (args.has('L', 'location')) reportRedirect('curl', answer, process);
 }
@@ -201,10 +199,7 @@ export function wget({ args, headers, body: sent, unreadable }: HttpOptions, pro
   const say = (text: string): void => {
     if (!args.has('q', 'quiet')) process.emit(`${text}\n`, 'err');
   };
-  const complain = (text: string): number => {
-    process.emit(`wget: ${text}\n`, 'err');
-    return 1;
-  };
+  const complain = (text: string): number => fail(process, `wget: ${text}`);
   if (!url) return complain('missing URL');
   if (unreadable !== undefined) return complain(`can't open '${unreadable}': No such file or directory`);
   const seconds = Number(args.value('T', 'timeout') ?? 0);
@@ -240,20 +235,22 @@ export function wget({ args, headers, body: sent, unreadable }: HttpOptions, pro
   return 0;
 }
 
+export const httpClient: Client = (words, process, name) =>
+  name === 'curl' ? curl(readCurlOptions(words, process), process) : wget(readWgetOptions(words, process), process);
+
 // ---- names and ports ----
 
-function getent([database = '', host = '']: readonly string[], process: ClientProcess): number | undefined {
+export function getent([database = '', host = '']: readonly string[], process: ClientProcess): number | undefined {
   const dialled = database.endsWith('hosts')
     ? process.dial({ host, protocol: 'DNS', port: 0, asked: undefined, timeoutUs: SYN_TIMEOUT_US })
     : undefined;
   if (dialled?.outcome !== 'answered') return dialled ? 2 : 0;
-  process.emit(dialled.addresses.map((address) => `${address.padEnd(15)} ${dialled.name}  ${host}\n`).join(''));
-  return 0;
+  return print(process, dialled.addresses.map((address) => `${address.padEnd(15)} ${dialled.name}  ${host}\n`).join(''));
 }
 
 /** Models busybox nc and nmap's ncat. */
-function nc(words: readonly string[], process: ClientProcess): number | undefined {
-  const args = readArgs(words, 'wpiecs', []);
+export function nc(words: readonly string[], process: ClientProcess): number | undefined {
+  const args = readArgs(words, 'wpiecs');
   if (args.has('l', 'listen')) {
     const port = Number(args.value('p') ?? args.words.at(-1) ?? 0);
     return listen(process, 'nc', { address: args.value('s') ?? args.words[0] ?? '', port });
@@ -291,33 +288,11 @@ function reachabilityClient(port: number, failure: number, say: (ok: boolean, ho
   };
 }
 
-const isAlive = (ok: boolean): string => (ok ? 'mysqld is alive\n' : '');
-
-const CLIENTS: Readonly<Record<string, Client>> = {
-  curl: (words, process) => curl(readCurlOptions(words, process), process),
-  wget: (words, process) => wget(readWgetOptions(words, process), process),
-  nslookup,
-  getent,
-  nc,
-  ncat: nc,
-  ping,
-  'redis-cli': redisCli,
-  mysql,
-  mariadb: mysql,
-  nodetool,
-  xbstream,
-  'start-zookeeper': startZookeeper,
-  pg_isready: reachabilityClient(
-    5432,
-    2,
-    (ok, host) => `${host === '127.0.0.1' ? '/var/run/postgresql' : host}:5432 - ${ok ? 'accepting connections' : 'no response'}\n`,
-  ),
-  mysqladmin: reachabilityClient(3306, 1, isAlive),
-  'mariadb-admin': reachabilityClient(3306, 1, isAlive),
-  'healthcheck.sh': reachabilityClient(3306, 1, () => ''),
-  mongosh: reachabilityClient(27_017, 1, () => ''),
-};
-
-export function clientOf(name: string): Client | undefined {
-  return Object.hasOwn(CLIENTS, name) ? CLIENTS[name] : undefined;
-}
+export const pgIsReady = reachabilityClient(
+  5432,
+  2,
+  (ok, host) => `${host === '127.0.0.1' ? '/var/run/postgresql' : host}:5432 - ${ok ? 'accepting connections' : 'no response'}\n`,
+);
+export const mysqlAdmin = reachabilityClient(3306, 1, (ok) => (ok ? 'mysqld is alive\n' : ''));
+export const mariadbHealthCheck = reachabilityClient(3306, 1, () => '');
+export const mongosh = reachabilityClient(27_017, 1, () => '');

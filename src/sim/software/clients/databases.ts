@@ -1,4 +1,5 @@
 // Minimal database clients for connectivity checks: redis-cli with a small store, mysql without tables, and Cassandra's nodetool.
+import { fail } from '../../../shell/program.ts';
 import { readArgs } from '../../../shell/programs/args.ts';
 import { sha256Hex } from '../../../base/sha256.ts';
 import { absolute } from '../../linux/files.ts';
@@ -77,14 +78,11 @@ function startupConfiguration(process: ClientProcess): Readonly<Record<string, s
 }
 
 export function redisCli(words: readonly string[], process: ClientProcess): number {
-  const args = readArgs(words, 'hpan', []);
+  const args = readArgs(words, 'hpan');
   const [host, port] = [args.value('h') ?? '127.0.0.1', Number(args.value('p') ?? 6379)];
   const problem = isServerReachable(process, host, port);
   if (problem === undefined) return 0;
-  if (problem !== '') {
-    process.emit(`Could not connect to Redis at ${host}:${port}: ${problem}\n`, 'err');
-    return 1;
-  }
+  if (problem !== '') return fail(process, `Could not connect to Redis at ${host}:${port}: ${problem}`);
   const needsPassword = (): boolean => process.machine.processes().some(({ command }) => command.includes('--requirepass'));
   if (args.has('a') || needsPassword()) process.note(NO_PASSWORDS);
   const say = (line: string): boolean => {
@@ -188,8 +186,7 @@ export function mysql(words: readonly string[], process: ClientProcess): number 
     const code = problem.startsWith('Name')
       ? `2005 (HY000): Unknown MySQL server host '${host}'`
       : `2003 (HY000): Can't connect to MySQL server on '${host}:3306'`;
-    process.emit(`ERROR ${code} (111)\n`, 'err');
-    return 1;
+    return fail(process, `ERROR ${code} (111)`);
   }
   if (args.has('p', 'password') || process.environment.has('MYSQL_ROOT_PASSWORD')) process.note(NO_PASSWORDS);
   let failures = 0;

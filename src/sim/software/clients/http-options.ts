@@ -1,9 +1,11 @@
 // Reads the options of curl and wget that shape a request.
+import { noEffect } from '../system/hints.ts';
+import { readHttpArgs } from '../../../shell/programs/http-syntax.ts';
+import { readAll } from '../../../shell/program.ts';
 import { encodeBytes } from '../../../base/base64.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
-import { type Args, readArgs } from '../../../shell/programs/args.ts';
+import { type Args, unknownOptions } from '../../../shell/programs/args.ts';
 import { absolute } from '../../linux/files.ts';
-import { readAll } from '../shell/text.ts';
 import type { ClientProcess } from '../../linux/reach.ts';
 
 export interface HttpOptions {
@@ -15,29 +17,20 @@ export interface HttpOptions {
   readonly unreadable?: string | undefined;
 }
 
-const listOf = (text: string): readonly string[] => text.split(' ');
+export const CURL_DATA = ['d', 'data', 'data-raw', 'data-binary'];
 
-export const CURL_DATA = listOf('d data data-raw data-binary');
-export const CURL_VALUES = listOf(
-  'output dump-header header request data data-raw data-binary max-time connect-timeout user write-out user-agent retry retry-delay ' +
-    'cacert cert key resolve form cookie url',
-);
-const MORE_CURL_VALUES = listOf('json data-urlencode referer proxy noproxy upload-file cookie-jar range interface limit-rate max-redirs');
 /** The options that are obeyed, or that would change nothing here. */
-const CURL_OBEYED = listOf(
-  'o output O remote-name D dump-header H header X request d data data-raw data-binary json u user b cookie m max-time connect-timeout ' +
-    'w write-out A user-agent cacert E cert key resolve url s silent S show-error I head i include v verbose k insecure f fail ' +
-    'L location 4 ipv4 g globoff N no-buffer q compressed noproxy no-progress-meter progress-bar no-keepalive',
-);
-export const WGET_VALUES = listOf('timeout tries header post-data user-agent output-document');
-const WGET_OBEYED = listOf(
-  'O output-document T timeout t tries header post-data post-file U user-agent q quiet S server-response spider no-check-certificate ' +
-    'c continue Y n v no-verbose',
-);
+const CURL_OBEYED =
+  '-o --output -O --remote-name -D --dump-header -H --header -X --request -d --data --data-raw --data-binary --json -u --user -b --cookie ' +
+  '-m --max-time --connect-timeout -w --write-out -A --user-agent --cacert -E --cert --key --resolve --url -s --silent -S --show-error ' +
+  '-I --head -i --include -v --verbose -k --insecure -f --fail -L --location -4 --ipv4 -g --globoff -N --no-buffer -q --compressed ' +
+  '--noproxy --no-progress-meter --progress-bar --no-keepalive';
+const WGET_OBEYED =
+  '-O --output-document -T --timeout -t --tries --header --post-data --post-file -U --user-agent -q --quiet -S --server-response --spider ' +
+  '--no-check-certificate -c --continue -Y -n -v --no-verbose';
 
-function reportIgnored(program: string, { names }: Args, obeyed: readonly string[], process: ClientProcess): void {
-  for (const name of names.filter((each) => !obeyed.includes(each)))
-    process.emit(`${program}: Wheelhouse does not simulate ${name.length > 1 ? '--' : '-'}${name}, so it has no effect here.\n`, 'err');
+function reportIgnored(program: string, args: Args, obeyed: string, process: ClientProcess): void {
+  for (const option of unknownOptions(args, obeyed)) process.emit(`${program}: ${noEffect(option)}\n`, 'err');
 }
 
 const readFile = (path: string, process: ClientProcess): string | undefined =>
@@ -57,7 +50,7 @@ function curlBody(args: Args, process: ClientProcess): Pick<HttpOptions, 'body' 
 }
 
 export function readCurlOptions(words: readonly string[], process: ClientProcess): HttpOptions {
-  const args = readArgs(words, 'oDHXdmuwAbFEexTcr', [...CURL_VALUES, ...MORE_CURL_VALUES]);
+  const args = readHttpArgs('curl', words);
   reportIgnored('curl', args, CURL_OBEYED, process);
   if (args.words.length > 1) process.emit('curl: Wheelhouse requests only the first address. Use one command for each.\n', 'err');
   const [user, cookie] = [args.value('u', 'user'), args.value('b', 'cookie')];
@@ -73,7 +66,7 @@ export function readCurlOptions(words: readonly string[], process: ClientProcess
 }
 
 export function readWgetOptions(words: readonly string[], process: ClientProcess): HttpOptions {
-  const args = readArgs(words, 'OTtUPY', [...WGET_VALUES, 'post-file', 'method', 'body-data']);
+  const args = readHttpArgs('wget', words);
   const headers = args.all('header');
   reportIgnored('wget', args, WGET_OBEYED, process);
   const [path, agent] = [args.value('post-file'), args.value('U', 'user-agent')];

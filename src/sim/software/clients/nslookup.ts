@@ -1,4 +1,6 @@
 // busybox nslookup. Since 1.29 it queries the server directly. Earlier versions use the libc resolver and print less.
+import { operandsOf } from '../../../shell/programs/args.ts';
+import { fail } from '../../../shell/program.ts';
 import type { DialResult, Resolver } from '../../wire/network.ts';
 import { isAddress, reverseName } from '../../net/names.ts';
 import { limitationNote } from '../../linux/reach.ts';
@@ -24,7 +26,7 @@ const queryAddress = (process: ClientProcess, address: string, server: string | 
   queryName(process, `${reverseName(address)}.`, server);
 
 export function nslookup(words: readonly string[], process: ClientProcess): number | undefined {
-  const [host = '', given] = words.filter((word) => !word.startsWith('-'));
+  const [host = '', given] = operandsOf(words);
   const server = given === undefined || isAddress(given) ? given : queryName(process, given, undefined)?.addresses[0];
   const isCname = words.some((word) => /^-(?:t|ty|type|q|query|querytype)=cname$/i.test(word));
   if (!isCname && OLD_BUSYBOX.test(process.image)) return legacyNslookup(host, server, process);
@@ -99,6 +101,5 @@ function legacyNslookup(host: string, given: string | undefined, process: Client
     print('Name:', host, dialled.addresses);
     return 0;
   }
-  process.emit(`nslookup: can't resolve '${host}'${dialled.missing === '' ? '' : ` (${dialled.missing})`}\n`, 'err');
-  return FAILED;
+  return fail(process, `nslookup: can't resolve '${host}'${dialled.missing === '' ? '' : ` (${dialled.missing})`}`, FAILED);
 }

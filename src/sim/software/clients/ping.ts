@@ -1,4 +1,5 @@
 // busybox ping: one echo request per second, until interrupted or the count is reached.
+import { fail } from '../../../shell/program.ts';
 import { readArgs } from '../../../shell/programs/args.ts';
 import { BRIDGE_TTL, NETWORK_UNREACHABLE } from '../../wire/network.ts';
 import { limitationNote, reach } from '../../linux/reach.ts';
@@ -8,7 +9,7 @@ const ECHO_US = 1_000_000;
 const LAST_WAIT_SECONDS = 10;
 
 export function ping(words: readonly string[], process: ClientProcess): number | undefined {
-  const args = readArgs(words, 'cwWisIt', []);
+  const args = readArgs(words, 'cwWisIt');
   const [host = ''] = args.words;
   const seconds = Number(args.value('W', 'w') ?? LAST_WAIT_SECONDS);
   const count = Number(args.value('c') ?? Infinity);
@@ -25,16 +26,10 @@ export function ping(words: readonly string[], process: ClientProcess): number |
       timeoutUs: sent < count - 1 ? ECHO_US : seconds * 1_000_000,
     });
     if (!dialled) break;
-    if (dialled.outcome === 'unresolved') {
-      process.emit(`ping: bad address '${host}'${limitationNote(dialled)}\n`, 'err');
-      return 1;
-    }
+    if (dialled.outcome === 'unresolved') return fail(process, `ping: bad address '${host}'${limitationNote(dialled)}`);
     [address = host] = dialled.addresses;
     if (sent === 0) process.emit(`PING ${host} (${address}): 56 data bytes\n`);
-    if (dialled.text === NETWORK_UNREACHABLE) {
-      process.emit(`ping: sendto: ${NETWORK_UNREACHABLE}\n`, 'err');
-      return 1;
-    }
+    if (dialled.text === NETWORK_UNREACHABLE) return fail(process, `ping: sendto: ${NETWORK_UNREACHABLE}`);
     const ms = (process.nowUs - beganUs) / 1000;
     if (dialled.outcome === 'answered') {
       process.emit(`64 bytes from ${address}: seq=${sent} ttl=${dialled.text === BRIDGE_TTL ? BRIDGE_TTL : 62} time=${ms.toFixed(3)} ms\n`);

@@ -1,10 +1,11 @@
 // COPY, ADD and WORKDIR.
+import { changedMode } from '../../../shell/programs/chmod.ts';
 import type { BuiltImage } from '../../wire/built-image.ts';
 import type { PackedFile } from '../../wire/docker.ts';
 import type { Access, FileEvent } from '../../wire/files.ts';
 import { resolveUser } from '../images/accounts.ts';
 import { hasUnknownEntries } from '../images/locate.ts';
-import { ROOT_FILE, ROOT_FOLDER, ROOT_PROGRAM, changedMode } from '../../linux/access.ts';
+import { ROOT_FILE, ROOT_FOLDER, ROOT_PROGRAM } from '../../linux/access.ts';
 import { INSTALLED_IN, absolute, fileFromStart } from '../../linux/files.ts';
 import type { HostedProcess } from '../../linux/host.ts';
 import { COPY_US } from './build-steps.ts';

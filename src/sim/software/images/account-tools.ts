@@ -1,8 +1,8 @@
-// useradd, adduser, groupadd and addgroup, in their busybox and Debian forms.
-import { readArgs } from '../../../shell/programs/args.ts';
-import { accountsIn, idIn } from './accounts.ts';
+// useradd, adduser, groupadd and addgroup, in their busybox and Debian forms, and the programs that change the user.
+import { fail } from '../../../shell/program.ts';
+import { readArgs, valueAfter } from '../../../shell/programs/args.ts';
+import { accountsIn, idIn, resolveUser } from './accounts.ts';
 import type { AccountFile } from './accounts.ts';
-import { failWith } from './image-shell.ts';
 import type { ImageProgram, ImageShell } from './image-shell.ts';
 import { baseOf } from './locate.ts';
 
@@ -45,9 +45,9 @@ function addUser(program: string, user: NewUser, shell: ImageShell): number {
   const { name, group, home = `/home/${name}` } = user;
   const listed = accountsIn('/etc/group', shell).find((each) => each.name === name)?.id;
   const given = group === undefined ? listed : idIn('/etc/group', group, shell);
-  if (group !== undefined && given === undefined) return failWith(shell, 1, `${program}: group '${group}' does not exist`);
+  if (group !== undefined && given === undefined) return fail(shell, `${program}: group '${group}' does not exist`);
   const uid = addAccount('/etc/passwd', user, shell, (id) => `${given ?? id}::${home}:/bin/sh`);
-  if (typeof uid === 'string') return failWith(shell, 1, `${program}: ${uid}`);
+  if (typeof uid === 'string') return fail(shell, `${program}: ${uid}`);
   if (given === undefined) files.write('/etc/group', `${name}:x:${uid}:\n`, nowUs, true);
   if (!user.makesHome || files.isFolder(home, nowUs)) return 0;
   files.makeFolder(home, nowUs);
@@ -59,10 +59,10 @@ function addUser(program: string, user: NewUser, shell: ImageShell): number {
 function rejectBusyboxOptions(args: readonly string[], shell: ImageShell): number | undefined {
   const letter = args.flatMap((word) => /^-([DSHGg])$/.exec(word)?.slice(1) ?? [])[0];
   const isDebian = baseOf(shell.userland)?.family === 'debian';
-  return isDebian && letter !== undefined ? failWith(shell, 1, `Option ${letter.toLowerCase()} is ambiguous`) : undefined;
+  return isDebian && letter !== undefined ? fail(shell, `Option ${letter.toLowerCase()} is ambiguous`) : undefined;
 }
 
-const useradd: ImageProgram = (words, shell, program) => {
+export const useradd: ImageProgram = (words, shell, program) => {
   const args = readArgs(words, 'ugGdsckeKfp', LONG_VALUES);
   const isSystem = args.has('r', 'system');
   const makesHome = args.has('m', 'create-home') || (baseOf(shell.userland)?.family === 'redhat' && !isSystem && !args.has('M'));
@@ -70,7 +70,7 @@ const useradd: ImageProgram = (words, shell, program) => {
   return addUser(program, { name: args.words[0] ?? '', id, isSystem, countsDown: isSystem, group, home, makesHome }, shell);
 };
 
-const adduser: ImageProgram = (words, shell, program) => {
+export const adduser: ImageProgram = (words, shell, program) => {
   if (baseOf(shell.userland)?.family === 'redhat') return useradd(words, shell, program);
   const args = readArgs(words, 'ugGhsk', LONG_VALUES);
   // `adduser USER GROUP` only adds a membership.
@@ -87,7 +87,7 @@ const adduser: ImageProgram = (words, shell, program) => {
   return rejectBusyboxOptions(words, shell) ?? addUser(program, user, shell);
 };
 
-const groupadd: ImageProgram = (words, shell, program) => {
+export const groupadd: ImageProgram = (words, shell, program) => {
   const args = readArgs(words, 'g', LONG_VALUES);
   if (args.words.length > 1 || args.has('f', 'force')) return undefined;
   const refusal = program === 'addgroup' ? rejectBusyboxOptions(words, shell) : undefined;
@@ -95,7 +95,16 @@ const groupadd: ImageProgram = (words, shell, program) => {
   const isSystem = args.has('r', 'system') || args.has('S');
   const group = { name: args.words[0] ?? '', id: args.value('g', 'gid'), isSystem, countsDown: isSystem && program === 'groupadd' };
   const gid = addAccount('/etc/group', group, shell, () => '');
-  return typeof gid === 'string' ? failWith(shell, 1, `${program}: ${gid}`) : 0;
+  return typeof gid === 'string' ? fail(shell, `${program}: ${gid}`) : 0;
 };
 
-export const ACCOUNT_TOOLS: Readonly<Record<string, ImageProgram>> = { useradd, adduser, groupadd, addgroup: groupadd };
+/** sudo, gosu and su-exec. The last two take the user as their first argument. */
+export const asUser: ImageProgram = (words, shell, name) => {
+  const args = name === 'sudo' ? words : ['-u', ...words];
+  const at = args.findIndex((word, i) => !word.startsWith('-') && args[i - 1] !== '-u');
+  if (at < 0) return undefined;
+  const user = resolveUser(valueAfter(args.slice(0, at), '-u') ?? 'root', shell);
+  if (typeof user === 'string') return fail(shell, `${name}: ${user}`);
+  if (user.uid !== shell.user.uid) shell.note(`${name}: Wheelhouse cannot change the user here, and runs the command as the current one.`);
+  return shell.command(args.slice(at));
+};

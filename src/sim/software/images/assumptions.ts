@@ -1,6 +1,6 @@
 // A program that is not simulated is refused, or assumed to succeed and to leave unknown files.
+import { fail } from '../../../shell/program.ts';
 import { INSTALLED_IN, absolute } from '../../linux/files.ts';
-import { failWith } from './image-shell.ts';
 import type { ImageShell } from './image-shell.ts';
 import { PACKAGES_MARK, baseOf } from './locate.ts';
 import { isUtility } from './systems.ts';
@@ -41,7 +41,7 @@ export function refuse(name: string, shell: ImageShell, isInstalled = true): num
     : other === undefined
       ? 'Wheelhouse does not simulate this program; try it with real Docker or on a real cluster.'
       : `Wheelhouse does not simulate this program; use ${other} instead.`;
-  return failWith(shell, NOT_SIMULATED, `${name}: ${text}`);
+  return fail(shell, `${name}: ${text}`, NOT_SIMULATED);
 }
 
 /** The programs of an unknown image are its stand-in's business, which has a log line of its own. */

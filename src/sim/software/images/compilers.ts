@@ -1,5 +1,6 @@
 // Compilers, build tools and runtimes in a container. They check for the files that they need, and leave files of unknown content.
-import { readArgs } from '../../../shell/programs/args.ts';
+import { fail } from '../../../shell/program.ts';
+import { readArgs, valueAfter } from '../../../shell/programs/args.ts';
 import { absolute } from '../../linux/files.ts';
 import { parseAddress, runAppServer, serveAt } from './app-servers.ts';
 import {
@@ -13,7 +14,6 @@ import {
   markProgramsUnknown,
   markUnknown,
 } from './assumptions.ts';
-import { failWith } from './image-shell.ts';
 import type { ImageProgram, ImageShell } from './image-shell.ts';
 import { baseOf, hasUnknownEntries } from './locate.ts';
 
@@ -103,7 +103,7 @@ function runProjectTool(tool: ProjectTool, name: string, args: readonly string[]
   if (isVersionQuery(args) || !tool.verbs.test(line)) return undefined;
   const namesProject = args.some((word) => /^(?:-[fCp]|--(?:file|manifest-path|project))\b/.test(word) || tool.file.test(word));
   const folders = /^(?:cargo|poetry|uv|bundle)$/.test(name) ? [folder, absolute('..', folder)] : [folder];
-  if (!namesProject && folders.every((each) => lacks(each, tool.file, shell))) return failWith(shell, 1, tool.error(folder));
+  if (!namesProject && folders.every((each) => lacks(each, tool.file, shell))) return fail(shell, tool.error(folder));
   if (tool.runs?.test(line)) return assumeCode(name, folder, args, shell);
   const hasModules = namesProject || shell.files.contentOf(absolute('pom.xml', folder), shell.nowUs)?.includes('<module>') === true;
   if (tool.makes === 'programs') markProgramsUnknown(shell);
@@ -119,7 +119,7 @@ function compile(name: string, output: string, shell: ImageShell): number {
   const { files, folder, nowUs } = shell;
   const path = absolute(output, folder);
   const problem = files.writeError(path, nowUs);
-  if (problem !== undefined) return failWith(shell, 1, `${name}: open ${output}: ${problem.toLowerCase()}`);
+  if (problem !== undefined) return fail(shell, `${name}: open ${output}: ${problem.toLowerCase()}`);
   if (output.endsWith('/') || files.isFolder(path, nowUs)) markUnknown(path, shell);
   else addProgram(path, shell);
   return assumeSuccess(name, shell);
@@ -141,7 +141,7 @@ function goProblem(verb: string, targets: readonly string[], shell: ImageShell):
   return isLocal && lacks(absolute(target, folder), /\.go$/, shell) ? `no Go files in ${absolute(target, folder)}` : undefined;
 }
 
-const go: ImageProgram = (words, shell) => {
+export const go: ImageProgram = (words, shell) => {
   const [verb = '', ...rest] = words[0] === 'mod' ? words.slice(1) : words;
   const takesValue = /^--?(?:o|C|ldflags|gcflags|tags|mod|installsuffix|buildmode)$/;
   const targets = rest
@@ -151,18 +151,18 @@ const go: ImageProgram = (words, shell) => {
   if (!/^(?:build|run|install|test|vet|get|download|tidy|verify|vendor)$/.test(verb))
     return shell.isWatched && verb !== 'init' ? undefined : assumeSuccess('go', shell);
   const problem = rest.includes('-C') ? undefined : goProblem(verb, targets, shell);
-  if (problem !== undefined) return failWith(shell, 1, problem);
+  if (problem !== undefined) return fail(shell, problem);
   if (verb === 'run') return assumeCode('go', absolute(targets[0] ?? '.', shell.folder), rest, shell);
   if (verb === 'install' || verb === 'get') {
     markUnknown('/go/bin', shell);
     addPackagePrograms('/go/bin', [], shell);
   }
   if (verb !== 'build') return assumeSuccess('go', shell);
-  const output = rest.includes('-o') ? rest[rest.indexOf('-o') + 1] : rest.find((word) => word.startsWith('-o='))?.slice('-o='.length);
+  const output = rest.includes('-o') ? valueAfter(rest, '-o') : rest.find((word) => word.startsWith('-o='))?.slice('-o='.length);
   return compile('go', output ?? /([^/]+)\.go$/.exec(targets[0] ?? '')?.[1] ?? './', shell);
 };
 
-const gcc: ImageProgram = (words, shell, name) => {
+export const gcc: ImageProgram = (words, shell, name) => {
   if (isVersionQuery(words)) return undefined;
   const args = readArgs(
     words.filter((word) => !/^-(?!o)/.test(word)),
@@ -170,25 +170,24 @@ const gcc: ImageProgram = (words, shell, name) => {
     [],
   );
   const source = missingFile(args.words, /\.(?:c|cc|cpp|rs)$/, shell);
-  if (source !== undefined) return failWith(shell, 1, `${name}: fatal error: ${source}: No such file or directory`);
+  if (source !== undefined) return fail(shell, `${name}: fatal error: ${source}: No such file or directory`);
   return compile(name, args.value('o') ?? (name === 'rustc' || words.includes('-c') ? './' : 'a.out'), shell);
 };
 
-const javac: ImageProgram = (args, shell, name) => {
+export const javac: ImageProgram = (args, shell, name) => {
   if (isVersionQuery(args)) return undefined;
   const source = missingFile(args, /\.java$/, shell);
-  if (source !== undefined) return failWith(shell, 2, `error: file not found: ${source}`);
+  if (source !== undefined) return fail(shell, `error: file not found: ${source}`, 2);
   markUnknown('.', shell);
   markArguments(args, shell);
   return assumeSuccess(name, shell);
 };
 
 /** Spring Boot takes its address from options and variables. */
-const java: ImageProgram = (args, shell, name) => {
+export const java: ImageProgram = (args, shell, name) => {
   if (isVersionQuery(args)) return undefined;
   const jar = args.includes('-jar') ? args.slice(args.indexOf('-jar')).find((word) => !word.startsWith('-')) : undefined;
-  if (jar !== undefined && missingFile([jar], /^/, shell) !== undefined)
-    return failWith(shell, 1, `Error: Unable to access jarfile ${jar}`);
+  if (jar !== undefined && missingFile([jar], /^/, shell) !== undefined) return fail(shell, `Error: Unable to access jarfile ${jar}`);
   const setting = (key: string): string | undefined =>
     args.flatMap((word) => new RegExp(String.raw`^(?:--|-D)server\.${key}=(.+)`).exec(word)?.slice(1) ?? [])[0] ??
     shell.environment.get(`SERVER_${key.toUpperCase()}`);
@@ -197,10 +196,10 @@ const java: ImageProgram = (args, shell, name) => {
   return assumeCode(name, jar === undefined ? shell.folder : absolute(jar, shell.folder), args, shell);
 };
 
-const dotnet: ImageProgram = (args, shell, name) => {
+export const dotnet: ImageProgram = (args, shell, name) => {
   const [file = ''] = args;
   if (!file.endsWith('.dll')) return undefined;
-  if (missingFile([file], /^/, shell) !== undefined) return failWith(shell, 145, `The application '${file}' does not exist.`);
+  if (missingFile([file], /^/, shell) !== undefined) return fail(shell, `The application '${file}' does not exist.`, 145);
   const urls = readArgs(args, '', ['urls']).value('urls') ?? shell.environment.get('ASPNETCORE_URLS') ?? '';
   const { host = '', port } = parseAddress(urls.includes(';') ? '' : urls);
   return port === undefined ? assumeCode(name, absolute(file, shell.folder), args, shell) : serveAt(name, { host, port }, shell);
@@ -212,7 +211,7 @@ const interpreter =
   (args, shell, name) => {
     const [file = '-', ...rest] = args;
     if (file.startsWith('-')) return undefined;
-    if (missingFile([file], /^/, shell) !== undefined) return failWith(shell, 1, error(file));
+    if (missingFile([file], /^/, shell) !== undefined) return fail(shell, error(file));
     const own = file.slice(file.lastIndexOf('/') + 1);
     return runAppServer(rest, shell, own) ?? assumeCode(name, absolute(file, shell.folder), rest, shell);
   };
@@ -226,33 +225,18 @@ const inProject: ImageProgram = ([verb, program = '', ...args], shell) => {
 };
 
 /** These tools install programs that the simulator cannot name. */
-const installer: ImageProgram = (args, shell, name) => {
+export const installer: ImageProgram = (args, shell, name) => {
   if (!args.includes('install') && !args.includes('sync')) return inProject(args, shell, name);
   markProgramsUnknown(shell);
   return assumeSuccess(name, shell);
 };
 
-const OTHERS: Readonly<Record<string, ImageProgram>> = {
-  go,
-  gcc,
-  'g++': gcc,
-  cc: gcc,
-  rustc: gcc,
-  javac,
-  java,
-  dotnet,
-  ruby: interpreter((file) => `ruby: No such file or directory -- ${file} (LoadError)`),
-  php: interpreter((file) => `Could not open input file: ${file}`),
-  bundle: installer,
-  cargo: installer,
-  gem: installer,
-  pipenv: installer,
-  pipx: installer,
-  poetry: installer,
-  uv: installer,
-};
+export const ruby = interpreter((file) => `ruby: No such file or directory -- ${file} (LoadError)`);
+export const php = interpreter((file) => `Could not open input file: ${file}`);
 
-export const runCompiler: ImageProgram = (args, shell, name) => {
-  const tool = Object.hasOwn(PROJECT_TOOLS, name) ? PROJECT_TOOLS[name] : undefined;
-  return (tool && runProjectTool(tool, name, args, shell)) ?? (Object.hasOwn(OTHERS, name) ? OTHERS[name]?.(args, shell, name) : undefined);
-};
+export const PROJECT_PROGRAMS: Readonly<Record<string, ImageProgram>> = Object.fromEntries(
+  Object.entries(PROJECT_TOOLS).map(([name, tool]): [string, ImageProgram] => [
+    name,
+    (args, shell) => runProjectTool(tool, name, args, shell),
+  ]),
+);

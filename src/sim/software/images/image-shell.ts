@@ -1,12 +1,11 @@
 // The shell of a container, as the programs of its image use it.
-import type { Variables } from '../../../shell/variables.ts';
 import type { Userland } from '../../linux/host.ts';
 import type { ProgramProcess } from '../../linux/process.ts';
 import type { Program } from '../../../shell/program.ts';
 
 export interface ImageShell extends ProgramProcess {
   readonly userland: Userland;
-  readonly variables: Variables;
+  readonly isOnMachine: boolean;
   /** Whether it runs a step of `docker build`. */
   readonly isBuild: boolean;
   /** Whether a user waits for the output, at a prompt or through exec. */
@@ -22,9 +21,3 @@ export interface ImageShell extends ProgramProcess {
 }
 
 export type ImageProgram = Program<ImageShell>;
-
-/** Prints an error and returns the exit code. */
-export function failWith(shell: ImageShell, exitCode: number, text: string): number {
-  shell.emit(`${text}\n`, 'err');
-  return exitCode;
-}

@@ -53,30 +53,41 @@ function fileAt(path: string, { files, nowUs }: Place): Location | undefined {
   return files.isExecutable(path, nowUs) ? { is: 'file', path } : { is: 'denied' };
 }
 
-function locatePath(path: string, base: BaseImage | undefined, place: Place): Location {
+/** Tells whether the base image has a program. Undefined if the image's contents are not known. */
+type HasProgram = ((name: string) => boolean) | undefined;
+
+function locatePath(path: string, has: HasProgram, place: Place): Location {
   const { files, nowUs } = place;
   if (files.isFolder(path, nowUs)) return { is: 'folder' };
   const file = fileAt(path, place);
   if (file || files.isMounted(path)) return file ?? { is: 'missing' };
-  if (!base) return { is: 'assumed' };
+  if (!has) return { is: 'assumed' };
   if (!SYSTEM_FOLDER.test(absolute('..', path))) return { is: files.exists(path, nowUs) ? 'assumed' : 'missing' };
   // Packages put their programs in /usr/bin here, wherever the real ones go.
-  return locateName(path.slice(path.lastIndexOf('/') + 1), DEFAULT_PATH.split(':'), base, place);
+  return locateName(path.slice(path.lastIndexOf('/') + 1), DEFAULT_PATH.split(':'), has, place);
 }
 
-function locateName(name: string, folders: readonly string[], base: BaseImage | undefined, place: Place): Location {
+function locateName(name: string, folders: readonly string[], has: HasProgram, place: Place): Location {
   const files = folders.flatMap((folder) => fileAt(`${folder}/${name}`, place) ?? []);
   const file = files.find(({ is }) => is === 'file');
   if (file) return file;
-  if (base?.programs.has(plainName(name)) && folders.some((folder) => SYSTEM_FOLDER.test(folder))) return { is: 'image' };
-  return files[0] ?? { is: !base || mayBeInstalled(plainName(name), folders, place) ? 'assumed' : 'missing' };
+  if (has?.(plainName(name)) && folders.some((folder) => SYSTEM_FOLDER.test(folder))) return { is: 'image' };
+  return files[0] ?? { is: !has || mayBeInstalled(plainName(name), folders, place) ? 'assumed' : 'missing' };
 }
 
-export function locate(program: string, userland: Userland, place: Place, searchPath: string | undefined): Location {
+/** `isRegistered` tells whether the registry installs a program in a base image. */
+export function locate(
+  program: string,
+  userland: Userland,
+  place: Place,
+  searchPath: string | undefined,
+  isRegistered?: (name: string, base: BaseImage) => boolean,
+): Location {
   const base = baseOf(userland);
-  if (program.includes('/')) return locatePath(absolute(program, place.folder), base, place);
+  const has: HasProgram = base && ((name) => base.programs.has(name) || isRegistered?.(name, base) === true);
+  if (program.includes('/')) return locatePath(absolute(program, place.folder), has, place);
   // Loops run many commands, so skip the search if it can hardly find anything else.
-  if (userland.base === undefined && (searchPath ?? DEFAULT_PATH) === DEFAULT_PATH && base?.programs.has(program)) return { is: 'image' };
+  if (userland.base === undefined && (searchPath ?? DEFAULT_PATH) === DEFAULT_PATH && has?.(program)) return { is: 'image' };
   const folders = (searchPath ?? DEFAULT_PATH).split(':').map((folder) => absolute(folder, place.folder));
-  return locateName(program, folders, base, place);
+  return locateName(program, folders, has, place);
 }

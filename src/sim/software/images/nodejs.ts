@@ -1,11 +1,11 @@
 // node, npm, npx, yarn and pnpm in a container: the files that they need, the programs that they install, and package scripts.
+import { fail } from '../../../shell/program.ts';
 import { readArgs } from '../../../shell/programs/args.ts';
 import type { Args } from '../../../shell/programs/args.ts';
 import { quote } from '../../../shell/tokens.ts';
 import { absolute } from '../../linux/files.ts';
 import { runAppServer, serveAt } from './app-servers.ts';
 import { addPackagePrograms, assumeCode, assumeProgram, assumeSuccess, isVersionQuery, markUnknown, refuse } from './assumptions.ts';
-import { failWith } from './image-shell.ts';
 import type { ImageProgram, ImageShell } from './image-shell.ts';
 import { nodeAddress } from './source-addresses.ts';
 
@@ -43,16 +43,12 @@ function readManifest(folder: string, shell: ImageShell): Manifest | number | un
   const path = absolute('package.json', folder);
   const { files, nowUs } = shell;
   if (!files.exists(path, nowUs) && (files.layout || files.isMounted(path)))
-    return failWith(
-      shell,
-      ENOENT,
-      `npm error enoent Could not read package.json: Error: ENOENT: no such file or directory, open '${path}'`,
-    );
+    return fail(shell, `npm error enoent Could not read package.json: Error: ENOENT: no such file or directory, open '${path}'`, ENOENT);
   const text = files.contentOf(path, nowUs)?.trim() ?? '';
   try {
     return text === '' ? undefined : { ...(JSON.parse(text) as Manifest) };
   } catch {
-    return failWith(shell, 1, `npm error code EJSONPARSE\nnpm error JSON.parse Invalid package.json: ${path}`);
+    return fail(shell, `npm error code EJSONPARSE\nnpm error JSON.parse Invalid package.json: ${path}`);
   }
 }
 
@@ -61,18 +57,18 @@ function install(name: string, args: Args, folder: string, shell: ImageShell): n
   const [verb, ...named] = args.words;
   if (args.has('g', 'global') || verb === 'global') {
     if (shell.user.uid !== 0 && !shell.environment.has('NPM_CONFIG_PREFIX'))
-      return failWith(shell, EACCES, "npm error Error: EACCES: permission denied, mkdir '/usr/local/lib/node_modules'");
+      return fail(shell, "npm error Error: EACCES: permission denied, mkdir '/usr/local/lib/node_modules'", EACCES);
     addPackagePrograms('/usr/local/bin', programsOf(named), shell);
     return assumeSuccess(name, shell);
   }
   const has = (file: string): boolean => files.exists(absolute(file, folder), nowUs);
   if (verb === 'ci' && !has('package-lock.json') && !has('npm-shrinkwrap.json'))
-    return failWith(shell, 1, 'npm error code EUSAGE\nnpm error The `npm ci` command can only install with an existing package-lock.json');
+    return fail(shell, 'npm error code EUSAGE\nnpm error The `npm ci` command can only install with an existing package-lock.json');
   const manifest = has('package.json') || (named.length === 0 && name !== 'yarn') ? readManifest(folder, shell) : {};
   if (typeof manifest === 'number') return manifest;
   const modules = absolute('node_modules', folder);
   if (!files.isFolder(modules, nowUs) && files.writeError(modules, nowUs) !== undefined)
-    return failWith(shell, EACCES, `npm error code EACCES\nnpm error Error: EACCES: permission denied, mkdir '${modules}'`);
+    return fail(shell, `npm error code EACCES\nnpm error Error: EACCES: permission denied, mkdir '${modules}'`, EACCES);
   const isProduction =
     [...args.all('omit'), ...args.all('only')].some((value) => /^(?:dev|prod)/.test(value)) || args.all('production', 'prod').includes('');
   const wantsDev = args.all('include').includes('dev') || args.all('production', 'prod').includes('false');
@@ -99,7 +95,7 @@ function runScript(name: string, script: string, args: readonly string[], folder
     code = shell.variables.with([path], () =>
       shell.command(['sh', '-c', folder === shell.folder ? line : `cd ${quote(folder)} && ${line}`]),
     );
-  } else if (name === 'npm') return failWith(shell, 1, `npm error Missing script: "${script}"`);
+  } else if (name === 'npm') return fail(shell, `npm error Missing script: "${script}"`);
   else code = runPackageProgram([script, ...args], shell);
   if (TASKS.test(script)) shell.guessed = undefined;
   return code;
@@ -107,16 +103,12 @@ function runScript(name: string, script: string, args: readonly string[], folder
 
 /** Runs a program that npx would download if it were missing. */
 function runPackageProgram(words: readonly string[], shell: ImageShell): number {
-  const [program = '', ...args] = words.slice(
-    Math.max(
-      0,
-      words.findIndex((word) => !word.startsWith('-')),
-    ),
-  );
+  const at = words.findIndex((word) => !word.startsWith('-'));
+  const [program = '', ...args] = words.slice(Math.max(0, at));
   return runAppServer(args, shell, program) ?? assumeProgram(program, args, shell, true);
 }
 
-const packageManager: ImageProgram = (words, shell, name) => {
+export const npm: ImageProgram = (words, shell, name) => {
   if (isVersionQuery(words)) return undefined;
   const args = readArgs(words, '', ['prefix', 'omit', 'only', 'include', 'registry', 'cwd', 'cache', 'network-timeout']);
   const [verb = name === 'yarn' ? 'install' : '', second = ''] = args.words;
@@ -126,7 +118,7 @@ const packageManager: ImageProgram = (words, shell, name) => {
   if (verb === 'init' || HOUSEKEEPING.test(verb)) return shell.isWatched ? refuse(name, shell) : assumeSuccess(name, shell);
   if (verb === 'exec' || verb === 'dlx') return runPackageProgram(words.slice(words.indexOf(verb) + 1), shell);
   const isRun = verb === 'run' || verb === 'run-script';
-  if (name === 'npm' && /^(?:build|dev|serve)$/.test(verb)) return failWith(shell, 1, `Unknown command: "${verb}"`);
+  if (name === 'npm' && /^(?:build|dev|serve)$/.test(verb)) return fail(shell, `Unknown command: "${verb}"`);
   if (verb === '' || (name === 'npm' && !isRun && verb !== 'start' && verb !== 'test')) return undefined;
   const script = isRun ? second : verb;
   // npm keeps the options before `--` for itself.
@@ -135,24 +127,19 @@ const packageManager: ImageProgram = (words, shell, name) => {
   return runScript(name, script, passed, folder, shell);
 };
 
-const node: ImageProgram = (words, shell, name) => {
+export const node: ImageProgram = (words, shell, name) => {
   const { files, folder, nowUs } = shell;
   const at = words.findIndex((word, i) => !word.startsWith('-') && !/^(?:-r|--require|--import|--loader)$/.test(words[i - 1] ?? ''));
   if (words.some((word) => /^(?:-[ep]|--eval|--print)$/.test(word))) return assumeCode(name, `${name} -e`, [], shell);
   if (at < 0) return undefined;
   const given = absolute(words[at] ?? '', folder);
   const path = [given, `${given}.js`].find((each) => files.exists(each, nowUs));
-  if (path === undefined && (files.layout || files.isMounted(given))) return failWith(shell, 1, `Error: Cannot find module '${given}'`);
+  if (path === undefined && (files.layout || files.isMounted(given))) return fail(shell, `Error: Cannot find module '${given}'`);
   const address = nodeAddress(files.contentOf(path ?? given, nowUs) ?? '', shell.environment);
   return address ? serveAt(name, address, shell) : assumeCode(name, path ?? given, words.slice(at + 1), shell);
 };
 
-export const NODE_PROGRAMS: Readonly<Record<string, ImageProgram>> = {
-  node,
-  nodejs: node,
-  nodemon: (words, shell, name) => (words.some((word) => /^-(?!L$)/.test(word)) ? undefined : node(words, shell, name)),
-  npm: packageManager,
-  yarn: packageManager,
-  pnpm: packageManager,
-  npx: (words, shell) => (isVersionQuery(words) ? undefined : runPackageProgram(words, shell)),
-};
+export const nodemon: ImageProgram = (words, shell, name) =>
+  words.some((word) => /^-(?!L$)/.test(word)) ? undefined : node(words, shell, name);
+
+export const npx: ImageProgram = (words, shell) => (isVersionQuery(words) ? undefined : runPackageProgram(words, shell));

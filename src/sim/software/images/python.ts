@@ -1,4 +1,5 @@
 // python and pip in a container: the files that they need, and the programs that they install.
+import { fail, print } from '../../../shell/program.ts';
 import { readArgs } from '../../../shell/programs/args.ts';
 import type { Args } from '../../../shell/programs/args.ts';
 import { runPython } from '../../../shell/programs/python.ts';
@@ -6,7 +7,6 @@ import { INSTALLED_IN, absolute } from '../../linux/files.ts';
 import { runProgram } from '../shell/programs.ts';
 import { runAppServer, serveAt } from './app-servers.ts';
 import { addPackagePrograms, addProgram, assumeCode, assumeSuccess, markProgramsUnknown, markUnknown, refuse } from './assumptions.ts';
-import { failWith } from './image-shell.ts';
 import type { ImageProgram, ImageShell } from './image-shell.ts';
 import { releaseOf } from './releases.ts';
 import { baseOf, locate } from './locate.ts';
@@ -43,15 +43,15 @@ function isExternallyManaged(args: Args, shell: ImageShell): boolean {
 }
 
 /** Returns the requirements, with undefined for one whose packages are unknown, or pip's error for a missing file. */
-function requirementsOf(args: Args, { files, folder, nowUs }: ImageShell): readonly (string | undefined)[] | string {
+function requirementsOf(args: Args, { fs }: ImageShell): readonly (string | undefined)[] | string {
   const lists = args.all('r', 'requirement');
-  const missing = lists.find((name) => !files.exists(absolute(name, folder), nowUs));
+  const missing = lists.find((name) => !fs.exists(name));
   if (missing !== undefined) return `ERROR: Could not open requirements file: [Errno 2] No such file or directory: '${missing}'`;
   const named = [...args.words.slice(1), ...args.all('e', 'editable')];
-  if (named.includes('.') && !['setup.py', 'pyproject.toml'].some((name) => files.exists(absolute(name, folder), nowUs)))
+  if (named.includes('.') && !['setup.py', 'pyproject.toml'].some((name) => fs.exists(name)))
     return "ERROR: Directory '.' is not installable. Neither 'setup.py' nor 'pyproject.toml' found.";
   // An empty file is a placeholder.
-  const listed = lists.flatMap((name) => (files.contentOf(absolute(name, folder), nowUs) || '?').split('\n'));
+  const listed = lists.flatMap((name) => (fs.read(name) || '?').split('\n'));
   const lines = [...named, ...listed].map((line) => line.trim().toLowerCase()).filter((line) => line !== '' && !line.startsWith('#'));
   return lines.map((line) => (/^[a-z]/.test(line) && !line.includes('/') ? line : undefined));
 }
@@ -60,16 +60,16 @@ function requirementsOf(args: Args, { files, folder, nowUs }: ImageShell): reado
 function pipInstall(args: Args, path: string, shell: ImageShell): number {
   const home = absolute('..', path);
   if (home === INSTALLED_IN && isExternallyManaged(args, shell))
-    return failWith(shell, 1, 'error: externally-managed-environment\n\n× This environment is externally managed');
+    return fail(shell, 'error: externally-managed-environment\n\n× This environment is externally managed');
   const requirements = requirementsOf(args, shell);
-  if (typeof requirements === 'string') return failWith(shell, 1, requirements);
+  if (typeof requirements === 'string') return fail(shell, requirements);
   const target = args.value('t', 'target', 'prefix');
   const isForUser = args.has('', 'user') || shell.files.writeError(`${home}/pip`, shell.nowUs, true) !== undefined;
   const prefix = target ?? (isForUser ? `${shell.environment.get('HOME')}/.local` : undefined);
   if (prefix !== undefined) {
     const place = absolute(prefix, shell.folder);
     if (!shell.files.isFolder(place, shell.nowUs) && shell.files.writeError(place, shell.nowUs) !== undefined)
-      return failWith(shell, 1, `ERROR: Could not install packages due to an OSError: [Errno 13] Permission denied: '${place}'`);
+      return fail(shell, `ERROR: Could not install packages due to an OSError: [Errno 13] Permission denied: '${place}'`);
     markUnknown(place, shell);
     shell.files.makeFolder(`${place}/bin`, shell.nowUs);
   }
@@ -88,7 +88,7 @@ function pip(words: readonly string[], shell: ImageShell, program: string): numb
   if (verb === 'install') return pipInstall(args, found.is === 'file' ? found.path : '/usr/local/bin/pip', shell);
   if (verb !== 'wheel' && verb !== 'download') return shell.isWatched ? refuse('pip', shell) : assumeSuccess('pip', shell);
   const requirements = requirementsOf(args, shell);
-  if (typeof requirements === 'string') return failWith(shell, 1, requirements);
+  if (typeof requirements === 'string') return fail(shell, requirements);
   markUnknown(args.value('w', 'wheel-dir') ?? '.', shell);
   return assumeSuccess('pip', shell);
 }
@@ -97,7 +97,7 @@ function makeEnvironment(name: string, shell: ImageShell): number {
   const { files, folder, nowUs } = shell;
   const path = absolute(name, folder);
   if (!files.isFolder(path, nowUs) && files.writeError(path, nowUs) !== undefined)
-    return failWith(shell, 1, `Error: [Errno 13] Permission denied: '${path}'`);
+    return fail(shell, `Error: [Errno 13] Permission denied: '${path}'`);
   markUnknown(path, shell);
   files.makeFolder(`${path}/bin`, nowUs);
   for (const program of wordsOf('python python3 pip pip3')) addProgram(`${path}/bin/${program}`, shell);
@@ -119,7 +119,7 @@ function runFile(file: string, args: readonly string[], shell: ImageShell, progr
   const path = absolute(file, folder);
   const isUnlisted = !files.layout && !files.isMounted(path);
   if (!isUnlisted && !files.exists(path, nowUs))
-    return failWith(shell, 2, `${program}: can't open file '${path}': [Errno 2] No such file or directory`);
+    return fail(shell, `${program}: can't open file '${path}': [Errno 2] No such file or directory`, 2);
   if (path.endsWith('/manage.py'))
     return runAppServer(args, shell, 'manage.py') ?? (shell.isWatched ? refuse('manage.py', shell) : assumeSuccess('manage.py', shell));
   const source = files.contentOf(path, nowUs) ?? '';
@@ -136,10 +136,7 @@ export const runPythonProgram: ImageProgram = (words, shell, program) => {
   if (/(?:^|\/)pip[\d.]*$/.test(program)) return pip(words, shell, program);
   const base = baseOf(shell.userland);
   const version = base?.name === 'python' ? /^\d[\d.]*/.exec(base.tag)?.[0] : undefined;
-  if (/^(?:-V|--version)$/.test(words[0] ?? '') && version !== undefined) {
-    shell.emit(`Python ${version}\n`);
-    return 0;
-  }
+  if (/^(?:-V|--version)$/.test(words[0] ?? '') && version !== undefined) return print(shell, `Python ${version}\n`);
   const at = words.findIndex((word, i) => /^-\w*[mc]$/.test(word) || (!word.startsWith('-') && !/^-[WX]$/.test(words[i - 1] ?? '')));
   const [first = '', second = ''] = words.slice(at);
   if (at < 0) return undefined;

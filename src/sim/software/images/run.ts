@@ -1,27 +1,20 @@
 // Runs a command in a container. A program that the real image lacks is not found. One that it has is simulated, or says that it is not.
-import { clientOf } from '../clients/clients.ts';
+import { NOT_EXECUTABLE, NOT_FOUND, fail, print } from '../../../shell/program.ts';
 import { SERVER_COMMANDS } from '../../../catalog/images/catalogue.ts';
 import { onlyListens } from '../../node/process/server-start.ts';
 import { BUILTINS } from '../shell/builtins.ts';
 import { runProgram } from '../shell/programs.ts';
-import { ACCOUNT_TOOLS } from './account-tools.ts';
 import { runAppServer } from './app-servers.ts';
 import { assumeCode, assumeProgram, markProgramsUnknown, refuse } from './assumptions.ts';
-import { runCompiler } from './compilers.ts';
-import { FILE_PROGRAMS } from './file-programs.ts';
-import { failWith } from './image-shell.ts';
-import type { ImageProgram, ImageShell } from './image-shell.ts';
-import { baseOf, locate, plainName } from './locate.ts';
+import type { ImageShell } from './image-shell.ts';
+import { baseOf, plainName } from './locate.ts';
+import { locateProgram } from './userland.ts';
+import { partlySimulated } from '../shell/unknown-paths.ts';
 import type { Location } from './locate.ts';
-import { NODE_PROGRAMS } from './nodejs.ts';
 import { runPythonProgram } from './python.ts';
-import { PACKAGE_MANAGERS } from './system-packages.ts';
 import { dialectOf, errorPrefix } from './wording.ts';
-import { resolveUser } from './accounts.ts';
 import { decodeEscapes } from '../../../shell/programs/printf.ts';
 
-const NOT_EXECUTABLE = 126;
-const NOT_FOUND = 127;
 const EXEC_FAILED = 255;
 const SHELLS = /^(?:a|ba|da)?sh$/;
 /** Without arguments, these programs prompt for code. */
@@ -29,35 +22,13 @@ const PROMPTS = /^(?:python3?|node|irb|perl|jshell)$/;
 /** Scripts that projects carry, but that are too long to be worth running. An empty placeholder does for them. */
 const PROJECT_SCRIPTS = /^(?:mvnw|gradlew|rails|django-admin)$/;
 
-/** sudo, gosu and su-exec. The last two take the user as their first argument. */
-const asUser: ImageProgram = (words, shell, name) => {
-  const args = name === 'sudo' ? words : ['-u', ...words];
-  const at = args.findIndex((word, i) => !word.startsWith('-') && args[i - 1] !== '-u');
-  if (at < 0) return undefined;
-  const user = resolveUser(args.slice(0, at).includes('-u') ? (args[args.indexOf('-u') + 1] ?? '') : 'root', shell);
-  if (typeof user === 'string') return failWith(shell, 1, `${name}: ${user}`);
-  if (user.uid !== shell.user.uid)
-    shell.emit(`${name}: Wheelhouse cannot change the user here, and runs the command as the current one.\n`, 'err');
-  return shell.command(args.slice(at));
-};
-
-const PROGRAMS: Readonly<Record<string, ImageProgram>> = {
-  ...ACCOUNT_TOOLS,
-  ...PACKAGE_MANAGERS,
-  ...FILE_PROGRAMS,
-  ...NODE_PROGRAMS,
-  sudo: asUser,
-  gosu: asUser,
-  'su-exec': asUser,
-  busybox: ([name, ...args], shell) => (name === undefined || name.startsWith('-') ? undefined : runByName(name, args, shell, true)),
-};
-
-const locateIn = (shell: ImageShell, program: string): Location => locate(program, shell.userland, shell, shell.variables.get('PATH'));
+const locateIn = (shell: ImageShell, program: string): Location =>
+  locateProgram(program, shell.userland, shell, shell.variables.get('PATH'));
 
 function shellError(program: string, shell: ImageShell, isDenied = false): number {
   const missing = dialectOf(shell) !== 'bash' ? 'not found' : program.includes('/') ? 'No such file or directory' : 'command not found';
   const text = `${errorPrefix(shell)}${program}: ${isDenied ? 'Permission denied' : missing}`;
-  return failWith(shell, isDenied ? NOT_EXECUTABLE : NOT_FOUND, text);
+  return fail(shell, text, isDenied ? NOT_EXECUTABLE : NOT_FOUND);
 }
 
 function inShell(program: string, shell: ImageShell, run: () => number): number {
@@ -73,10 +44,8 @@ function runScript(program: string, path: string, text: string, args: readonly s
   const [first = '', ...options] = (text.slice('#!'.length).split('\n')[0] ?? '').split(' ').filter((word) => word !== '');
   const interpreter = first.endsWith('/env') ? (options.find((word) => !word.startsWith('-')) ?? '') : first;
   if (locateIn(shell, interpreter).is === 'missing') {
-    if (interpreter !== first) return failWith(shell, NOT_FOUND, `env: can't execute '${interpreter}': No such file or directory`);
-    return shell.variables.isShell
-      ? shellError(program, shell)
-      : failWith(shell, EXEC_FAILED, `exec ${program}: no such file or directory`);
+    if (interpreter !== first) return fail(shell, `env: can't execute '${interpreter}': No such file or directory`, NOT_FOUND);
+    return shell.variables.isShell ? shellError(program, shell) : fail(shell, `exec ${program}: no such file or directory`, EXEC_FAILED);
   }
   if (!SHELLS.test(plainName(interpreter))) return shell.command([interpreter, path, ...args]);
   const settings = options.filter((word) => /^-[a-z]+$/.test(word)).map((word) => `set ${word}; `);
@@ -96,7 +65,7 @@ function runFile(program: string, path: string, args: readonly string[], shell: 
     return assumeCode(name, path, args, shell);
   }
   // Only a shell runs a file without a shebang as a script.
-  return shell.variables.isShell ? shell.script(text, program, args) : failWith(shell, EXEC_FAILED, `exec ${program}: exec format error`);
+  return shell.variables.isShell ? shell.script(text, program, args) : fail(shell, `exec ${program}: exec format error`, EXEC_FAILED);
 }
 
 /** A prompt stays open until its input ends, so that the container lives as long as the real one. */
@@ -107,7 +76,7 @@ function openPrompt(name: string, shell: ImageShell): number {
   return 0;
 }
 
-/** Runs the servers and clients that every cluster simulates. */
+/** Runs the servers that every cluster simulates. */
 function runNetworkProgram(name: string, args: readonly string[], shell: ImageShell): number | undefined {
   const { image } = shell.userland;
   if (name === 'httpd' && args.some((word) => word.endsWith('FOREGROUND'))) return runProgram('httpd-foreground', [], shell, false);
@@ -118,22 +87,23 @@ function runNetworkProgram(name: string, args: readonly string[], shell: ImageSh
     return 0;
   }
   const isPi = name === 'perl' && /\bbpi\(/.test(args.join(' '));
-  const isClient = clientOf(name) !== undefined && !(name === 'mongosh' && shell.isWatched);
-  const isKnown = isPi || isClient || name === 'ip' || name === 'httpd' || SERVER_COMMANDS.has(name);
+  const isKnown = isPi || name === 'ip' || name === 'httpd' || SERVER_COMMANDS.has(name);
   return isKnown ? runProgram(name, args, shell, shell.isWatched, true) : undefined;
 }
 
 function runByName(program: string, args: readonly string[], shell: ImageShell, isInstalled: boolean): number {
   const name = plainName(program);
   if (SHELLS.test(name)) return inShell(program, shell, () => shell.simulate(name, args) ?? 0);
+  const [applet = '-', ...rest] = args;
+  if (name === 'busybox' && !applet.startsWith('-')) return runByName(applet, rest, shell, true);
+  // The simulated mongosh only checks the connection, which is of use to a probe but not to a user.
+  if (name === 'mongosh' && shell.isWatched) return refuse(name, shell, isInstalled);
   if (PROMPTS.test(name) && args.length === 0) return openPrompt(name, shell);
   if (name === 'docker-entrypoint.sh' && baseOf(shell.userland)?.name === 'node') return shell.command(args);
   return (
     (/^(?:python|pip)3?$/.test(name) ? runPythonProgram(args, shell, program) : undefined) ??
-    (Object.hasOwn(PROGRAMS, name) ? PROGRAMS[name]?.(args, shell, name) : undefined) ??
-    shell.simulate(name, args) ??
     (name === 'serve' && !isInstalled && !baseOf(shell.userland) ? undefined : runAppServer(args, shell, name)) ??
-    runCompiler(args, shell, name) ??
+    shell.simulate(name, args) ??
     runNetworkProgram(name, args, shell) ??
     assumeProgram(name, args, shell, isInstalled)
   );
@@ -141,8 +111,7 @@ function runByName(program: string, args: readonly string[], shell: ImageShell, 
 
 /** The echo of dash always decodes escapes, and prints `-e` like any other word. */
 function dashEcho(args: readonly string[], shell: ImageShell): 0 {
-  shell.emit(args[0] === '-n' ? decodeEscapes(args.slice(1).join(' ')) : `${decodeEscapes(args.join(' '))}\n`);
-  return 0;
+  return print(shell, args[0] === '-n' ? decodeEscapes(args.slice(1).join(' ')) : `${decodeEscapes(args.join(' '))}\n`);
 }
 
 export function runInImage(program: string, args: readonly string[], shell: ImageShell): number {
@@ -171,6 +140,5 @@ const PROCESS_TOOLS = /^(?:ps|top|pgrep|pidof|pkill|killall)$/;
 /** Warns a user who has looked for the processes of a server that only listens, or has failed to remove one of its files. */
 export function noteMissingServer(name: string, exitCode: number, shell: ImageShell): void {
   const isAffected = PROCESS_TOOLS.test(name) ? exitCode !== NOT_FOUND : name === 'rm' && exitCode !== 0;
-  if (isAffected && shell.isWatched && onlyListens(shell.userland.image))
-    shell.emit(`Wheelhouse only partly simulates ${shell.image}: its processes and files differ from the real ones.\n`, 'err');
+  if (isAffected && shell.isWatched && onlyListens(shell.userland.image)) shell.note(partlySimulated(shell.image));
 }

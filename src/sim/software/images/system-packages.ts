@@ -1,40 +1,35 @@
 // apt, apk and yum in a container. Only the programs of the packages are recorded.
+import { fail, print } from '../../../shell/program.ts';
 import { readArgs } from '../../../shell/programs/args.ts';
 import type { Args } from '../../../shell/programs/args.ts';
 import { INSTALLED_IN } from '../../linux/files.ts';
 import { addPackagePrograms, assumeSuccess, markProgramsUnknown, markSystemUnknown } from './assumptions.ts';
-import { failWith } from './image-shell.ts';
-import type { ImageProgram, ImageShell } from './image-shell.ts';
+import type { ImageShell } from './image-shell.ts';
 import { baseOf } from './locate.ts';
 import { PROCPS, wordsOf } from './systems.ts';
 
 type Manager = 'apt' | 'apk' | 'yum';
+/** Returns the registered programs of a package. */
+type Registered = (name: string) => readonly string[];
 
-const LISTS = '/var/lib/apt/lists/packages';
-const READING = 'Reading package lists...\nBuilding dependency tree...\nReading state information...\n';
-const UPDATE_US = 2_000_000;
-const INSTALL_US = 3_000_000;
-const APT_FAILED = 100;
+export const LISTS = '/var/lib/apt/lists/packages';
+export const READING = 'Reading package lists...\nBuilding dependency tree...\nReading state information...\n';
+export const UPDATE_US = 2_000_000;
+export const INSTALL_US = 3_000_000;
+export const APT_FAILED = 100;
 const COMPILERS = 'gcc g++ cc make patch';
 
-/** Packages that are named after their only well-known program. */
-const PLAIN = new Set(
-  wordsOf(
-    'bash curl wget git jq make nano nginx sudo telnet tree unzip zip zsh less htop tini dumb-init gosu stress tcpdump traceroute go php',
-  ),
-);
+/** Packages that are named after their only well-known program, which is not in the registry. */
+const PLAIN = new Set(wordsOf('bash jq make nano nginx telnet tree unzip zip zsh less htop tini dumb-init tcpdump traceroute'));
 /** The programs of other well-known packages. */
 const PROGRAMS: readonly (readonly [RegExp, string])[] = [
   [/^procps(?:-ng)?$/, PROCPS],
-  [/^iputils(?:-ping)?$/, 'ping'],
   [/^(?:(?:bind9-)?dnsutils|bind-(?:utils|tools))$/, 'nslookup dig host'],
   [/^net-tools$/, 'netstat ifconfig route arp'],
   [/^iproute2?$/, 'ip ss tc'],
-  [/^(?:netcat(?:-openbsd|-traditional)?|nmap-ncat|nc)$/, 'nc'],
   [/^vim(?:-tiny|-enhanced)?$/, 'vi vim'],
   [/^busybox-extras$/, 'httpd telnet'],
   [/^shadow(?:-utils)?$/, 'useradd groupadd usermod groupmod'],
-  [/^gettext(?:-base)?$/, 'envsubst'],
   [/^(?:build-essential|build-base|g\+\+|gcc-c\+\+)$/, COMPILERS],
   [/^gcc$/, 'gcc cc'],
   [/^python3(?:-dev|-venv)?$/, 'python3'],
@@ -44,7 +39,6 @@ const PROGRAMS: readonly (readonly [RegExp, string])[] = [
   [/^npm$/, 'node npm npx'],
   [/^postgresql-client$/, 'psql pg_isready'],
   [/^(?:default-mysql|mysql|mariadb)-client$/, 'mysql mysqladmin'],
-  [/^redis-tools$/, 'redis-cli'],
   [/^(?:ca-certificates|tzdata|locales|openssl|gnupg2?|apt-transport-https|epel-release|linux-headers|musl-dev|lib.*|fonts?-.*)$/, ''],
 ];
 /** Names that belong to another distribution. */
@@ -58,20 +52,20 @@ const HAS_DEPENDENCIES =
   /^(?:curl|wget|git|vim|nginx|apache2|gcc|g\+\+|build-essential|python3.*|nodejs|npm|jq|dnsutils|.*j(?:dk|re).*|php.*)$/;
 
 /** Returns undefined for a package that is not known. */
-function programsOf(name: string, manager: Manager): readonly string[] | undefined {
-  if (PLAIN.has(name)) return [name];
-  const programs = PROGRAMS.find(([names]) => names.test(name))?.[1];
-  if (programs === undefined) return undefined;
+function programsOf(name: string, manager: Manager, registered: Registered): readonly string[] | undefined {
+  const programs = PLAIN.has(name) ? name : PROGRAMS.find(([names]) => names.test(name))?.[1];
+  const simulated = registered(name);
+  if (programs === undefined) return simulated.length > 0 ? simulated : undefined;
   // Alpine's Python also answers to `python`, and Red Hat's Node.js includes npm.
   const more = manager === 'apk' && programs.startsWith('python3') ? 'python' : manager === 'yum' && name === 'nodejs' ? 'npm npx' : '';
-  return wordsOf(`${programs} ${more}`);
+  return [...wordsOf(`${programs} ${more}`), ...simulated];
 }
 
-function missingError(manager: Manager, names: readonly string[]): readonly [number, string] {
-  if (manager === 'apt') return [APT_FAILED, READING + names.map((name) => `E: Unable to locate package ${name}`).join('\n')];
-  if (manager === 'yum') return [1, `Error: Unable to find a match: ${names.join(' ')}`];
+function missingError(manager: Manager, names: readonly string[]): readonly [message: string, exitCode: number] {
+  if (manager === 'apt') return [READING + names.map((name) => `E: Unable to locate package ${name}`).join('\n'), APT_FAILED];
+  if (manager === 'yum') return [`Error: Unable to find a match: ${names.join(' ')}`, 1];
   const lines = names.map((name) => `  ${name} (no such package):\n    required by: world[${name}]`);
-  return [names.length, `ERROR: unable to select packages:\n${lines.join('\n')}`];
+  return [`ERROR: unable to select packages:\n${lines.join('\n')}`, names.length];
 }
 
 /** Returns the error of a package manager that asks for confirmation and gets no answer. */
@@ -84,18 +78,18 @@ function confirmationError(manager: Manager, args: Args, names: readonly string[
   return asks ? `${READING}Do you want to continue? [Y/n] Abort.` : undefined;
 }
 
-function install(manager: Manager, program: string, args: Args, shell: ImageShell): number {
+function install(manager: Manager, program: string, args: Args, shell: ImageShell, registered: Registered): number {
   const { files, nowUs } = shell;
   const names = args.words.slice(1).map((word) => word.replace(/[=<>~].*/, ''));
   // Images ship without apt's package lists.
   const hasLists = manager !== 'apt' || files.isKnown(LISTS, nowUs) || args.has('U', 'update');
   const missing = names.filter((name) => (!hasLists && !name.includes('/') && !shell.hasProgram(name)) || FOREIGN[manager].test(name));
-  if (missing.length > 0) return failWith(shell, ...missingError(manager, missing));
+  if (missing.length > 0) return fail(shell, ...missingError(manager, missing));
   const unconfirmed = program === 'microdnf' ? undefined : confirmationError(manager, args, names, shell);
-  if (unconfirmed !== undefined) return failWith(shell, 1, unconfirmed);
+  if (unconfirmed !== undefined) return fail(shell, unconfirmed);
   shell.advanceTime(INSTALL_US);
   if (shell.over) return 0;
-  const programs = names.map((name) => programsOf(name, manager));
+  const programs = names.map((name) => programsOf(name, manager, registered));
   const unknown = names.filter((_, i) => programs[i] === undefined);
   addPackagePrograms(
     INSTALLED_IN,
@@ -110,43 +104,38 @@ function install(manager: Manager, program: string, args: Args, shell: ImageShel
     shell.emit(`${program}: Wheelhouse does not check the versions of packages.\n`, 'err');
   if (unknown.length === 0) return 0;
   markProgramsUnknown(shell);
-  return failWith(shell, 0, `${program}: Wheelhouse does not know these packages, and assumes that they exist: ${unknown.join(' ')}`);
+  return fail(shell, `${program}: Wheelhouse does not know these packages, and assumes that they exist: ${unknown.join(' ')}`, 0);
 }
 
-function remove(manager: Manager, { words }: Args, { files, nowUs }: ImageShell): number {
+function remove(manager: Manager, { words }: Args, { files, nowUs }: ImageShell, registered: Registered): number {
   for (const name of words.slice(1))
-    for (const path of (programsOf(name, manager) ?? [name]).map((program) => `${INSTALLED_IN}/${program}`))
+    for (const path of (programsOf(name, manager, registered) ?? [name]).map((program) => `${INSTALLED_IN}/${program}`))
       if (files.isKnown(path, nowUs)) files.remove(path, nowUs);
   return 0;
 }
 
-const NOT_ROOT: Readonly<Record<Manager, readonly [number, string]>> = {
-  apt: [APT_FAILED, 'E: Could not open lock file /var/lib/apt/lists/lock - open (13: Permission denied)'],
-  apk: [99, 'ERROR: Unable to lock database: Permission denied'],
-  yum: [1, 'Error: This command has to be run with superuser privileges (under the root user on most systems).'],
+export const NOT_ROOT: Readonly<Record<Manager, readonly [message: string, exitCode: number]>> = {
+  apt: ['E: Could not open lock file /var/lib/apt/lists/lock - open (13: Permission denied)', APT_FAILED],
+  apk: ['ERROR: Unable to lock database: Permission denied', 99],
+  yum: ['Error: This command has to be run with superuser privileges (under the root user on most systems).', 1],
 };
 
-const managePackages: ImageProgram = (words, shell, program) => {
+export function managePackages(words: readonly string[], shell: ImageShell, program: string, registered: Registered): number | undefined {
   const manager = program === 'apk' ? 'apk' : program.startsWith('apt') ? 'apt' : 'yum';
   const args = readArgs(words, 'otX', ['virtual', 'repository', 'option', 'enablerepo', 'disablerepo']);
   const [verb = ''] = args.words;
-  if (manager === 'apk' && verb === 'install') return failWith(shell, 1, "ERROR: 'install' is not an apk command. See 'apk --help'.");
-  if (manager === 'apt' && verb === 'add') return failWith(shell, APT_FAILED, 'E: Invalid operation add');
+  if (manager === 'apk' && verb === 'install') return fail(shell, "ERROR: 'install' is not an apk command. See 'apk --help'.");
+  if (manager === 'apt' && verb === 'add') return fail(shell, 'E: Invalid operation add', APT_FAILED);
   if (!/^(?:add|install|del|remove|purge|update|makecache|(?:dist-|full-)?upgrade|(?:auto)?clean|autoremove|cache)$/.test(verb)) {
     if (verb.endsWith('install') || verb === 'build-dep') markProgramsUnknown(shell);
     return undefined;
   }
-  if (shell.user.uid !== 0) return failWith(shell, ...NOT_ROOT[manager]);
-  if (verb === 'add' || verb === 'install') return install(manager, program, args, shell);
-  if (/^(?:del|remove|purge)$/.test(verb)) return remove(manager, args, shell);
+  if (shell.user.uid !== 0) return fail(shell, ...NOT_ROOT[manager]);
+  if (verb === 'add' || verb === 'install') return install(manager, program, args, shell, registered);
+  if (/^(?:del|remove|purge)$/.test(verb)) return remove(manager, args, shell, registered);
   if (verb !== 'update') return verb.endsWith('upgrade') ? assumeSuccess(program, shell) : 0;
   shell.advanceTime(UPDATE_US);
   if (shell.over) return 0;
   if (manager === 'apt') shell.files.write(LISTS, '', shell.nowUs);
-  shell.emit(manager === 'apt' ? 'Reading package lists...\n' : 'OK\n');
-  return 0;
-};
-
-export const PACKAGE_MANAGERS: Readonly<Record<string, ImageProgram>> = Object.fromEntries(
-  wordsOf('apt apt-get apk yum dnf microdnf').map((name) => [name, managePackages]),
-);
+  return print(shell, manager === 'apt' ? 'Reading package lists...\n' : 'OK\n');
+}

@@ -1,18 +1,16 @@
 // The programs in each image, and runc's errors for those that it cannot execute.
 // These lists serve nodes, images that base-images.ts lacks, and every image before version 4.
-import { MACHINE_PROGRAMS } from '../system/basic-programs.ts';
-import { clientOf } from '../clients/clients.ts';
 import { absolute } from '../../linux/files.ts';
 import type { HostedProcess, Userland } from '../../linux/host.ts';
 import { SERVER_COMMANDS } from '../../../catalog/images/catalogue.ts';
-import { isTool } from '../shell/tools.ts';
+import { PROGRAMS, isBasicTool } from '../registry.ts';
 import { baseImageOf } from './base-images.ts';
-import { baseOf, locate } from './locate.ts';
+import { type Location, type Place, baseOf, locate } from './locate.ts';
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(' '));
 
 /** Shell builtins and command wrappers that also exist as executables. */
-const WRAPPERS = words('sh ash dash bash env nohup time timeout xargs setsid true false test sleep kill killall pkill stress stress-ng');
+const WRAPPERS = words('sh ash dash bash nohup time timeout setsid kill killall pkill');
 /** Programs that every image with a shell has, but that are not simulated. */
 const COMMON = words(
   'chroot cksum cmp comm cpio diff expand factor fold fuser gunzip gzip install join less link logger login ln lsof md5sum mkfifo mknod mktemp more mount nice od openssl passwd paste patch renice reset sha1sum sha256sum sha512sum shuf split strings stty su sum sysctl taskset tsort tty truncate umount unlink unzip usleep vi watch xxd yes zcat',
@@ -77,12 +75,12 @@ export function isAbsent(userland: Userland, program: string): boolean {
 
 /** Whether this is one of the small simulated programs that every image has. */
 export function isSimulated(program: string): boolean {
-  return WRAPPERS.has(program) || isTool(program) || clientOf(program) !== undefined || program === 'httpd';
+  return WRAPPERS.has(program) || isBasicTool('container', program) || program === 'httpd';
 }
 
 /** Whether an image has a program beyond the simulated basic tools. */
 export function hasImageProgram({ image, name, isMachine, programs: added }: Userland, program: string): boolean {
-  if (isMachine) return added?.has(program) === true || COMMON.has(program) || NODE_PROGRAMS.has(program) || MACHINE_PROGRAMS.has(program);
+  if (isMachine) return added?.has(program) === true || COMMON.has(program) || NODE_PROGRAMS.has(program) || isBasicTool('node', program);
   if (SERVER_COMMANDS.has(program)) return image.kind === 'server';
   return (
     COMMON.has(program) ||
@@ -97,13 +95,16 @@ export function promptProgram(image: string): string | undefined {
 
 export function isInstalled(userland: Userland, program: string): boolean {
   const base = userland.hasImageContents && !userland.isMachine ? baseOf(userland) : undefined;
-  if (base) return base.programs.has(program);
+  if (base) return base.programs.has(program) || PROGRAMS.isInImage(program, base);
   if (userland.image.bare || lacksProgram(userland, program)) return false;
   return !isPublic(userland) || isSimulated(program) || hasImageProgram(userland, program);
 }
 
+export const locateProgram = (program: string, userland: Userland, place: Place, searchPath: string | undefined): Location =>
+  locate(program, userland, place, searchPath, (name, base) => PROGRAMS.isInImage(name, base));
+
 function imageExecProblem(userland: Userland, program: string, process: HostedProcess): string | undefined {
-  const { is } = locate(program, userland, process, process.searchPath);
+  const { is } = locateProgram(program, userland, process, process.searchPath);
   if (is === 'file' || is === 'image' || is === 'assumed') return undefined;
   const reasons = { missing: `stat ${program}: no such file or directory`, denied: 'permission denied', folder: 'is a directory' };
   return `exec: ${JSON.stringify(program)}: ${program.includes('/') ? reasons[is] : 'executable file not found in $PATH'}`;

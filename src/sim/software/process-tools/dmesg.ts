@@ -2,7 +2,7 @@
 import { formatDate } from '../../../base/time.ts';
 import { KERNEL } from '../shell/system.ts';
 import type { OomKill } from '../../linux/model.ts';
-import { fail, printLines } from './shell.ts';
+import { fail, printLines } from '../../../shell/program.ts';
 import type { LinuxTool } from './shell.ts';
 
 function oomReport({ pid, name, uid, memoryBytes, cgroup, limitedCgroup }: OomKill): readonly string[] {

@@ -1,15 +1,14 @@
 // lsns, unshare and nsenter, with util-linux's options and output, and other commands whose output depends on a namespace.
-import { readArgs } from '../../../shell/programs/args.ts';
+import { type Args, operandsOf, readArgs, readLeadingArgs, unknownOptions } from '../../../shell/programs/args.ts';
 import { NAMESPACE_TYPES } from '../../wire/kernel.ts';
 import type { NamespaceType } from '../../wire/kernel.ts';
 import { netnsPath } from '../../linux/namespaces.ts';
 import { nameOf } from '../shell/system.ts';
 import type { KernelView, LinuxProcess } from '../../linux/model.ts';
 import { FIRST_PROCESS_NAMESPACE, HOST_NAMESPACES, SHARED_NAMESPACES, pidIn } from '../../linux/names.ts';
-import { fail, printLines } from './shell.ts';
+import { NOT_FOUND, fail, printLines } from '../../../shell/program.ts';
 import type { LinuxShell, LinuxTool } from './shell.ts';
 
-const NOT_FOUND = 127;
 const FLAGS: Readonly<Record<NamespaceType, readonly [string, string]>> = {
   ipc: ['i', 'ipc'],
   mnt: ['m', 'mount'],
@@ -61,9 +60,9 @@ function lsnsRows({ snapshot, self }: KernelView, types: readonly string[], task
 
 export const lsns: LinuxTool = (words, shell) => {
   const { kernel } = shell;
-  const unknown = unknownOption('lsns', words, 'tpolnu', ['type', 'task', 'output', 'list', 'noheadings', 'notruncate'], 'tpo');
-  if (unknown) return fail(shell, unknown);
   const args = readArgs(words, 'tpo', ['type', 'task', 'output']);
+  const usage = usageError('lsns', args, '-t -p -o -l -n -u --type --task --output --list --noheadings --notruncate');
+  if (usage) return fail(shell, usage);
   const types = args.all('t', 'type');
   const wrongType = types.find((type) => !Object.hasOwn(FLAGS, type) && !Object.hasOwn(SHARED_NAMESPACES, type));
   if (wrongType !== undefined) return fail(shell, `lsns: unknown namespace type: ${wrongType}`);
@@ -81,47 +80,34 @@ export const lsns: LinuxTool = (words, shell) => {
   return printLines(shell, rows.length === 0 ? [] : lines.slice(args.has('n', 'noheadings') ? 1 : 0));
 };
 
-/** Returns getopt's error for the first option that is not listed. The letters in `valued` take the rest of their word as a value. */
-function unknownOption(name: string, words: readonly string[], letters: string, longs: readonly string[], valued = ''): string | undefined {
-  const help = `\nTry '${name} --help' for more information.`;
-  for (const word of words.filter((each) => /^--?\w/.test(each))) {
-    if (word === '--help' || word === '-h')
-      return `Usage: ${name} [options]\nWheelhouse simulates: ${longs.map((long) => `--${long}`).join(' ')}`;
-    if (word.startsWith('--') && !longs.includes(word.slice(2).split('=')[0] ?? '')) return `${name}: unrecognized option '${word}'${help}`;
-    for (const letter of word.startsWith('--') ? '' : word.slice(1)) {
-      if (!letters.includes(letter)) return `${name}: invalid option -- '${letter}'${help}`;
-      if (valued.includes(letter)) break;
-    }
-  }
-  return undefined;
+/** Returns getopt's error for the first option that is not `known`. */
+function usageError(name: string, args: Args, known: string): string | undefined {
+  const [option] = unknownOptions(args, known);
+  if (option === undefined) return undefined;
+  if (option === '--help' || option === '-h') return `Usage: ${name} [options]\nWheelhouse simulates: ${known.slice(known.indexOf('--'))}`;
+  const problem = option.startsWith('--') ? `unrecognized option '${option}'` : `invalid option -- '${option.slice(1)}'`;
+  return `${name}: ${problem}\nTry '${name} --help' for more information.`;
 }
 
-/** Splits the words into options and the program, which defaults to the user's shell. */
-function splitCommand(words: readonly string[], shell: LinuxShell): { options: readonly string[]; program: readonly string[] } {
-  const at = words.findIndex((word, i) => (word === '--' || !word.startsWith('-')) && !/^(?:-[a-z]*t|--target)$/.test(words[i - 1] ?? ''));
-  const program = at < 0 ? [] : words.slice(words[at] === '--' ? at + 1 : at);
-  return {
-    options: at < 0 ? words : words.slice(0, at),
-    program: program.length > 0 ? program : [shell.environment.get('SHELL') ?? '/bin/sh'],
-  };
-}
+/** The program to run defaults to the user's shell. */
+const programIn = ({ words }: Args, shell: LinuxShell): readonly string[] =>
+  words.length > 0 ? words : [shell.environment.get('SHELL') ?? '/bin/sh'];
 
-const LONG_FLAGS = Object.values(FLAGS).map(([, long]) => long);
+const NAMESPACE_OPTIONS = '-i -m -n -p -u --ipc --mount --net --pid --uts';
 
 /** Runs the program, or prints the error of the tool `name` if the program is missing from the current root filesystem. */
 function execute(shell: LinuxShell, name: string, program: readonly string[]): number {
   const [path = ''] = program;
   const isThere = /^\.|^\/(?!(?:usr\/)?s?bin\/)/.test(path) || shell.hasProgram(path.slice(path.lastIndexOf('/') + 1));
   if (isThere) return shell.command(program);
-  fail(shell, `${name}: failed to execute ${path}: No such file or directory`);
-  return NOT_FOUND;
+  return fail(shell, `${name}: failed to execute ${path}: No such file or directory`, NOT_FOUND);
 }
 
 export const unshare: LinuxTool = (words, shell, name) => {
-  const { options, program } = splitCommand(words, shell);
-  const unknown = unknownOption(name, options, 'imnpuf', [...LONG_FLAGS, 'fork', 'mount-proc']);
-  if (unknown) return fail(shell, unknown);
-  const args = readArgs(options, '', []);
+  const args = readLeadingArgs(words);
+  const usage = usageError(name, args, `-f ${NAMESPACE_OPTIONS} --fork --mount-proc`);
+  if (usage) return fail(shell, usage);
+  const program = programIn(args, shell);
   const mountsProc = args.has('', 'mount-proc');
   const types = NAMESPACE_TYPES.filter((type) => args.has(...FLAGS[type]) || (type === 'mnt' && mountsProc));
   if (types.length > 0 && !shell.isCapable('SYS_ADMIN')) return fail(shell, 'unshare: unshare failed: Operation not permitted');
@@ -133,10 +119,10 @@ export const unshare: LinuxTool = (words, shell, name) => {
 
 export const nsenter: LinuxTool = (words, shell, name) => {
   const { snapshot, self } = shell.kernel;
-  const { options, program } = splitCommand(words, shell);
-  const unknown = unknownOption(name, options, 'imnputa', [...LONG_FLAGS, 'target', 'all'], 't');
-  if (unknown) return fail(shell, unknown);
-  const args = readArgs(options, 't', ['target']);
+  const args = readLeadingArgs(words, 't', ['target']);
+  const usage = usageError(name, args, `-t -a ${NAMESPACE_OPTIONS} --target --all`);
+  if (usage) return fail(shell, usage);
+  const program = programIn(args, shell);
   const types = NAMESPACE_TYPES.filter((type) => args.has(...FLAGS[type]) || args.has('a', 'all'));
   const [pid, [firstType]] = [args.value('t', 'target'), types];
   if (pid !== undefined && !/^\d+$/.test(pid)) return fail(shell, `nsenter: failed to parse pid: '${pid}'`);
@@ -153,7 +139,7 @@ export const nsenter: LinuxTool = (words, shell, name) => {
   return shell.runTask([name, ...words], changes, () => shell.runTask(program, { forks: true }, run));
 };
 
-export const hostname: LinuxTool = (args, shell) => {
+export const namespaceHostname: LinuxTool = (args, shell) => {
   const { snapshot, self } = shell.kernel;
   const [name] = args;
   if (name === undefined)
@@ -169,9 +155,9 @@ export const hostname: LinuxTool = (args, shell) => {
  * Handles `ip` in a network namespace that no plugin has set up, which has only a loopback device that is down. The network plugin handles
  * all other namespaces.
  */
-export const ip: LinuxTool = (args, shell) => {
+export const ipWithoutPlugin: LinuxTool = (args, shell) => {
   const { self } = shell.kernel;
-  const [object = '', verb = 'show'] = args.filter((word) => !word.startsWith('-'));
+  const [object = '', verb = 'show'] = operandsOf(args);
   if (self.namespaces.net < FIRST_PROCESS_NAMESPACE || !/^(?:sh|l)/.test(verb)) return undefined;
   if (object.startsWith('r')) return 0;
   return printLines(shell, [

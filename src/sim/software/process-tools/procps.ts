@@ -1,12 +1,12 @@
-// ps, top and watch with the output of procps. Containers without GNU's tools have busybox's ps and top.
+// ps, top, watch and pgrep. Nodes and images with GNU's tools have those of procps, and the others those of busybox.
+import type { Tool, ToolProcess } from '../../linux/process.ts';
 import { formatDate, SECOND_US } from '../../../base/time.ts';
-import { readArgs } from '../../../shell/programs/args.ts';
-import { accountName, busyboxTop, nameOf, uptimeLine } from '../shell/system.ts';
+import { readArgs, readLeadingArgs } from '../../../shell/programs/args.ts';
+import { SHARED_BYTES, accountName, kib, loadAverage, nameOf, uptimeLine } from '../shell/system.ts';
 import type { KernelView, LinuxProcess, LinuxSnapshot } from '../../linux/model.ts';
-import { isInteractiveShell, visibleProcesses } from '../../linux/names.ts';
-import { fail, printLines } from './shell.ts';
+import { ZOMBIE_SUFFIX, isInteractiveShell, visibleProcesses } from '../../linux/names.ts';
+import { type Program, fail, printLines } from '../../../shell/program.ts';
 import type { LinuxShell, LinuxTool } from './shell.ts';
-import type { Program } from '../../../shell/program.ts';
 
 const KIB = 1024;
 const MIB = KIB * KIB;
@@ -14,19 +14,37 @@ const MIB = KIB * KIB;
 const SCREEN_ROWS = 15;
 
 const twoDigits = (value: number): string => String(Math.floor(value)).padStart(2, '0');
-const residentKib = ({ memoryBytes }: LinuxProcess): number => Math.round(memoryBytes / KIB);
+type ProcessEntry = Pick<LinuxProcess, 'pid' | 'parent' | 'uid' | 'name' | 'command' | 'state' | 'cpuUs' | 'cpuMilli' | 'memoryBytes'>;
+
+function processesSeenBy({ kernel, machine }: ToolProcess): readonly ProcessEntry[] {
+  return kernel ? visibleProcesses(kernel.snapshot.processes, kernel.self) : machine.processes();
+}
+
+/** Lists the existing processes plus the calling command. */
+function withBusyboxCaller(name: string, args: readonly string[], process: ToolProcess): readonly ProcessEntry[] {
+  const processes = processesSeenBy(process);
+  const command = [name, ...args].join(' ');
+  if (process.kernel?.self.role === 'task' && process.kernel.self.command === command) return processes;
+  const pid = processes.length === 0 ? 1 : Math.max(6, ...processes.map((each) => each.pid)) + 1;
+  return [
+    ...processes,
+    { pid, parent: 0, uid: process.user.uid, name, command, state: 'R', cpuUs: 0, cpuMilli: 0, memoryBytes: KIB * KIB },
+  ];
+}
+
+const residentKib = ({ memoryBytes }: ProcessEntry): number => kib(memoryBytes);
 /** Mapped but unused memory is not simulated, so the virtual size is the resident size plus that of a small program. */
 const virtualKib = (process: LinuxProcess): number => (process.state === 'Z' ? 0 : residentKib(process) + 2048);
 const memoryPercent = (process: LinuxProcess, { memoryBytes }: LinuxSnapshot): string =>
   ((process.memoryBytes / memoryBytes) * 100).toFixed(1);
-const minutesOf = ({ cpuUs }: LinuxProcess): string => `${Math.floor(cpuUs / 60 / SECOND_US)}:${twoDigits((cpuUs / SECOND_US) % 60)}`;
+const minutesOf = ({ cpuUs }: ProcessEntry): string => `${Math.floor(cpuUs / 60 / SECOND_US)}:${twoDigits((cpuUs / SECOND_US) % 60)}`;
 const hasTerminal = ({ role, parent }: LinuxProcess): boolean => role === 'session' || (role === 'task' && parent !== 1);
 /** Returns the average CPU use over the process's lifetime, as ps reports it. top reports current use instead. */
 const lifetimePercent = ({ cpuUs, startedUnixUs }: LinuxProcess, { unixUs }: LinuxSnapshot): number =>
   (cpuUs / Math.max(SECOND_US, unixUs - startedUnixUs)) * 100;
 
 /** The title, the width (negative: aligned right) and the value. */
-type Column = readonly [string, number, (process: LinuxProcess, snapshot: LinuxSnapshot) => string | number];
+type Column<Row = LinuxProcess, Context = LinuxSnapshot> = readonly [string, number, (process: Row, context: Context) => string | number];
 
 const startOf: Column[2] = ({ startedUnixUs }) => formatDate(startedUnixUs).slice(11, 16);
 const COLUMNS: Readonly<Record<string, Column>> = {
@@ -74,9 +92,22 @@ const FORMATS = {
   user: 'user,pid,pcpu,pmem,vsz,rss,tty,stat,start,bsdtime,args',
 };
 
-function formatRow(columns: readonly Column[], cell: (column: Column, i: number) => string | number): string {
+const BUSYBOX_COLUMNS = new Map<string, Column<ProcessEntry, ToolProcess>>([
+  ['pid', ['PID', -5, ({ pid }) => pid]],
+  ['ppid', ['PPID', -5, ({ parent }) => parent]],
+  ['user', ['USER', 8, ({ uid }, process) => accountName('/etc/passwd', uid, process) ?? uid]],
+  ['time', ['TIME', -5, minutesOf]],
+  ['comm', ['COMMAND', 16, ({ name }) => name]],
+  ['args', ['COMMAND', 0, ({ command }) => command.replace(ZOMBIE_SUFFIX, '')]],
+  ['vsz', ['VSZ', -4, residentKib]],
+  ['rss', ['RSS', -4, residentKib]],
+  ['stat', ['STAT', 4, ({ state }) => state]],
+]);
+
+function formatRow<C extends Column<never, never>>(columns: readonly C[], cell: (column: C, i: number) => string | number): string {
+  const pad = (text: string, width: number): string => (width < 0 ? text.padStart(-width) : text.padEnd(width));
   return columns
-    .map((column, i) => (column[1] < 0 ? String(cell(column, i)).padStart(-column[1]) : String(cell(column, i)).padEnd(column[1])))
+    .map((column, i) => pad(String(cell(column, i)), column[1]))
     .join(' ')
     .trimEnd();
 }
@@ -113,12 +144,20 @@ function viewOfLonePs(words: readonly string[], { machine, user }: LinuxShell): 
   return { snapshot: { ...snapshot, processes: [self] }, self };
 }
 
-const hasProcps = (shell: LinuxShell): boolean => shell.isOnMachine || shell.hasGnuTools === true;
+const hasProcps = (shell: LinuxShell): boolean => shell.isOnMachine || shell.hasGnuTools;
+
+/** busybox's ps lists every process, ignores unknown columns, and aligns all titles left. */
+function listAll(words: readonly string[], shell: LinuxShell, name: string): number {
+  const fields = (readArgs(words, 'o').value('o') ?? 'pid,user,time,args').split(',');
+  const columns = fields.map((field) => BUSYBOX_COLUMNS.get(field === 'cmd' ? 'args' : field)).filter((column) => column !== undefined);
+  const rows = withBusyboxCaller(name, words, shell).map((row) => formatRow(columns, ([, , of]) => of(row, shell)));
+  return printLines(shell, [formatRow(columns, ([title, width]) => title.padEnd(Math.abs(width))), ...rows]);
+}
 
 export const ps: Program<LinuxShell> = (words, shell, name) => {
-  const kernel = shell.kernel ?? viewOfLonePs([name, ...words], shell);
-  if (!kernel) return undefined;
-  if (!hasProcps(shell)) return undefined;
+  const isProcps = shell.hasGnuTools ? shell.hasProgram(name) : shell.isOnMachine && shell.isSession;
+  const kernel = isProcps ? (shell.kernel ?? (shell.hasGnuTools ? viewOfLonePs([name, ...words], shell) : undefined)) : undefined;
+  if (!kernel) return listAll(words, shell, name);
   const bsd = /^-?[auxwf]*[ux][auxwf]*o?$/.exec(words[0] ?? '')?.[0];
   const args = readArgs(bsd === undefined ? words : [...(bsd.endsWith('o') ? ['-o'] : []), ...words.slice(1)], 'opC', [
     'pid',
@@ -190,8 +229,37 @@ function secondsUs(text: string | undefined, usual: number): number | undefined 
   return seconds >= 0 ? Math.round(Math.max(0.1, seconds) * SECOND_US) : undefined;
 }
 
+/** Returns one screen of busybox's top. 100 % is one CPU, as in procps, so that it can be compared with kubectl top. */
+function busyboxTop(args: readonly string[], process: ToolProcess, name: string): string {
+  const { machine } = process;
+  const load = loadAverage(process);
+  const cached = kib(machine.usedBytes / 2);
+  const busy = Math.round((process.kernel?.snapshot.cgroups[0]?.cpuMilli ?? 0) / machine.cores / 10);
+  const processes = withBusyboxCaller(name, args, process);
+  const rows = processes
+    .toSorted((a, b) => b.cpuMilli - a.cpuMilli)
+    .map(({ pid, parent, uid, command, state, cpuMilli, memoryBytes }) => {
+      const share = `${Math.round((memoryBytes / machine.memoryBytes) * 100)}%`;
+      const cpu = `${Math.round(cpuMilli / 10)}%`;
+      return `${String(pid).padStart(5)} ${String(parent).padStart(5)} ${nameOf(uid).padEnd(8)} ${state}    ${String(kib(memoryBytes)).padStart(5)} ${share.padStart(4)}   0 ${cpu.padStart(4)} ${command}\n`;
+    });
+  return (
+    `Mem: ${kib(machine.usedBytes) + cached}K used, ${kib(machine.memoryBytes - machine.usedBytes) - cached}K free, ${kib(SHARED_BYTES)}K shrd, ${Math.round(cached / 8)}K buff, ${cached}K cached\n` +
+    `CPU: ${String(busy).padStart(3)}% usr   0% sys   0% nic ${String(100 - busy).padStart(3)}% idle   0% io   0% irq   0% sirq\n` +
+    `Load average: ${load} ${load} ${load} 1/${100 + processes.length} ${processes.at(-1)?.pid}\n` +
+    `  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND\n${rows.join('')}`
+  );
+}
+
+/** Outside a session, top draws one screen. Without -n it then runs until it is interrupted. */
+export const topOnce: Tool = (args, process, name) => {
+  process.emit(busyboxTop(args, process, name));
+  if (!args.some((word) => /^-\w*n/.test(word))) process.runForever();
+  return 0;
+};
+
 export const top: LinuxTool = (words, shell, name) => {
-  const args = readArgs(words, 'ndpo', []);
+  const args = readArgs(words, 'ndpo');
   const [intervalUs, count] = [secondsUs(args.value('d'), 3), Number(args.value('n') ?? Infinity)];
   if (intervalUs === undefined) return fail(shell, `top: bad delay interval '${args.value('d')}'`);
   if (!(count >= 1)) return fail(shell, `top: bad iterations argument '${args.value('n')}'`);
@@ -212,12 +280,11 @@ export const top: LinuxTool = (words, shell, name) => {
 };
 
 export const watch: LinuxTool = (words, shell) => {
-  const at = words.findIndex((word, i) => !word.startsWith('-') && !/^(?:-[a-z]*n|--interval)$/.test(words[i - 1] ?? ''));
-  if (at < 0) return fail(shell, 'Usage: watch [-n SECONDS] [-t] COMMAND');
-  const args = readArgs(words.slice(0, at), 'n', ['interval']);
+  const args = readLeadingArgs(words, 'n', ['interval']);
+  if (args.words.length === 0) return fail(shell, 'Usage: watch [-n SECONDS] [-t] COMMAND');
   const intervalUs = secondsUs(args.value('n', 'interval'), 2);
   if (intervalUs === undefined) return fail(shell, `watch: failed to parse argument: '${args.value('n', 'interval')}'`);
-  const command = words.slice(at).join(' ');
+  const command = args.words.join(' ');
   shell.refreshScreen({ intervalUs, count: Infinity, isBatch: false }, () => {
     const date = formatDate(shell.startedUnixUs + shell.nowUs).replace(' UTC', '');
     if (!args.has('t', 'no-title'))
@@ -225,4 +292,18 @@ export const watch: LinuxTool = (words, shell) => {
     shell.command(['sh', '-c', command]);
   });
   return 0;
+};
+
+/** `pgrep NAME` and `pidof NAME`. */
+export const pgrep: Tool = (args, process, name) => {
+  const wanted = args.findLast((word) => !word.startsWith('-')) ?? '';
+  const inFull = args.includes('-f');
+  const pids = processesSeenBy(process)
+    .filter((each) =>
+      name === 'pidof' || args.includes('-x') ? each.name === wanted : (inFull ? each.command : each.name).includes(wanted),
+    )
+    .map(({ pid }) => pid);
+  const chosen = args.includes('-o') ? pids.slice(0, 1) : args.includes('-n') ? pids.slice(-1) : pids;
+  if (pids.length > 0) process.emit(`${chosen.join(name === 'pidof' ? ' ' : '\n')}\n`);
+  return pids.length > 0 ? 0 : 1;
 };

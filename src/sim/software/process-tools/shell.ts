@@ -29,6 +29,8 @@ export interface LinuxShell extends ProgramProcess {
   runTask(words: readonly string[], options: SpawnOptions, program: () => number): number;
   refreshScreen(options: { intervalUs: number; count: number; isBatch: boolean }, draw: () => void): void;
   adoptHostname(hostname: string): void;
+  /** Reads the next line of stdin. Returns undefined at its end. */
+  nextLine(): string | undefined;
   command(words: readonly string[]): number;
   exitBySignal(signal: number): void;
 }
@@ -36,14 +38,10 @@ export interface LinuxShell extends ProgramProcess {
 type ShellWithKernel = LinuxShell & { readonly kernel: KernelView };
 export type LinuxTool = Program<ShellWithKernel>;
 
-export const hasKernel = (shell: LinuxShell): shell is ShellWithKernel => shell.kernel !== undefined;
+const hasKernel = (shell: LinuxShell): shell is ShellWithKernel => shell.kernel !== undefined;
 
-export function fail(shell: LinuxShell, message: string): number {
-  shell.emit(`${message}\n`, 'err');
-  return 1;
-}
-
-export function printLines(shell: LinuxShell, lines: readonly string[]): number {
-  shell.emit(lines.map((line) => `${line}\n`).join(''));
-  return 0;
-}
+/** Lets a tool run only in a login or exec session that has it. `jobs` is part of every shell. */
+export const inSession =
+  (tool: LinuxTool): Program<LinuxShell> =>
+  (args, shell, name) =>
+    shell.isSession && (name === 'jobs' || shell.hasProgram(name)) && hasKernel(shell) ? tool(args, shell, name) : undefined;

@@ -1,7 +1,8 @@
 // kill, pkill, killall and jobs in a session.
+import { operandsOf } from '../../../shell/programs/args.ts';
 import type { KernelView, LinuxProcess } from '../../linux/model.ts';
 import { SIGNALS, isInteractiveShell, pidIn } from '../../linux/names.ts';
-import { fail, printLines } from './shell.ts';
+import { fail, printLines } from '../../../shell/program.ts';
 import type { LinuxShell, LinuxTool } from './shell.ts';
 
 const LAST_SIGNAL = 64;
@@ -68,7 +69,7 @@ export const killByName: LinuxTool = (args, shell, name) => {
   const { kernel } = shell;
   const { signal: text, rest } = splitSignal(args);
   const signal = signalNumber(text);
-  const wanted = rest.filter((word) => !word.startsWith('-'));
+  const wanted = operandsOf(rest);
   if (signal === undefined) return fail(shell, `${name}: unknown signal ${text}`);
   if (wanted.length === 0) return fail(shell, `${name}: no matching criteria specified`);
   const { snapshot, self } = kernel;

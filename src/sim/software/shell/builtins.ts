@@ -1,18 +1,17 @@
 // A container's built-in commands, except those that start, end or repeat other commands.
-import { changeVariables, matchPattern } from '../../../shell/builtins.ts';
+import { operandsOf } from '../../../shell/programs/args.ts';
+import { fail } from '../../../shell/program.ts';
+import { changeVariables } from '../../../shell/builtins.ts';
 import { absolute } from '../../linux/files.ts';
 import type { ToolProcess } from '../../linux/process.ts';
-import type { Variables } from '../../../shell/variables.ts';
 import { SIGNALS } from '../../linux/names.ts';
-import { printError } from './arguments.ts';
-import { parseDurationUs } from '../../linux/durations.ts';
 
 export interface BuiltinShell extends ToolProcess {
-  readonly variables: Variables;
   folder: string;
   /** Reads the next line of stdin. Returns undefined at EOF. */
   nextLine(): string | undefined;
-  advanceTime(us: number): void;
+  /** Prints one of ash's error messages in the wording of the image's shell. */
+  printShellError(message: string): void;
   /** Whether the shell is interactive, in which case errors have no line numbers. */
   readonly isTyped: boolean;
   stopMain(): void;
@@ -33,7 +32,6 @@ export function runBuiltin(name: string, args: readonly string[], shell: Builtin
   if (name === 'export' && args.every((word) => word === '-p')) shell.emit(printExports(shell));
   if (changeVariables(name, args, variables)) return 0;
   switch (name) {
-    case 'true':
     case ':':
     case 'jobs':
     case 'alias':
@@ -43,8 +41,6 @@ export function runBuiltin(name: string, args: readonly string[], shell: Builtin
     case 'ulimit':
       if (args.length < 2 && !/^\d/.test(args[0] ?? '')) shell.emit(name === 'umask' ? '0022\n' : 'unlimited\n');
       return 0;
-    case 'false':
-      return 1;
     case 'set':
       for (const word of args) if (/^[-+]\w+$/.test(word)) variables.setOptions(word);
       // `set -o pipefail`, alone or with letters before the o.
@@ -52,20 +48,13 @@ export function runBuiltin(name: string, args: readonly string[], shell: Builtin
       if (args[0] === '--') variables.arguments = args.slice(1);
       return 0;
     case 'read':
-      return readLine(
-        args.filter((word) => !word.startsWith('-')),
-        shell,
-      );
+      return readLine(operandsOf(args), shell);
     case 'cd':
       return changeDirectory(args[0] ?? variables.get('HOME') ?? '/', shell);
-    case 'sleep':
-      return sleep(args, shell);
     case 'kill':
     case 'pkill':
     case 'killall':
       return kill(name, args, shell);
-    case '[[':
-      return matchPattern(args.slice(0, -1), variables);
     default:
       return undefined;
   }
@@ -78,13 +67,10 @@ const TERMINATING_SIGNALS = /^(?:SIG)?(?:TERM|INT|QUIT|2|3|15)$/i;
 function kill(name: string, args: readonly string[], shell: BuiltinShell): number | undefined {
   if (shell.machine.node) return undefined;
   const processes = shell.machine.processes();
-  if (args.length === 0) {
-    shell.emit('sh: you need to specify whom to kill\n', 'err');
-    return 1;
-  }
+  if (args.length === 0) return fail(shell, 'sh: you need to specify whom to kill');
   const option = args[0]?.startsWith('-') ? args[0].slice(1) : 'TERM';
   const signal = option === 's' ? (args[1] ?? '') : /^(?:SIG)?[A-Z]+$|^\d+$/.test(option) ? option : 'TERM';
-  const targets = args.slice(args[0]?.startsWith('-') ? (option === 's' ? 2 : 1) : 0).filter((word) => !word.startsWith('-'));
+  const targets = operandsOf(args.slice(option === 's' ? 2 : 0));
   if (name === 'kill' && targets.includes(shell.variable('$') ?? '') && !targets.includes('1')) {
     shell.exitBySignal(new Map(Object.entries(SIGNALS)).get(signal.replace('SIG', '')) ?? Number(signal));
     return 0;
@@ -93,10 +79,8 @@ function kill(name: string, args: readonly string[], shell: BuiltinShell): numbe
   if (targets.includes(shell.variable('!') ?? '')) return 0;
   const missing = name === 'kill' ? targets.find((pid) => pid !== '1' && !processes.some((each) => String(each.pid) === pid)) : undefined;
   // The main script cannot see its own children in the process list, so skip the check for it.
-  if (missing !== undefined && processes.length > 0 && (shell.isTyped || shell.variable('$') !== '1')) {
-    shell.emit(`sh: can't kill pid ${missing}: No such process\n`, 'err');
-    return 1;
-  }
+  if (missing !== undefined && processes.length > 0 && (shell.isTyped || shell.variable('$') !== '1'))
+    return fail(shell, `sh: can't kill pid ${missing}: No such process`);
   if (TERMINATING_SIGNALS.test(signal) && targets.some((target) => target === '1' || /^[a-z]/.test(target))) shell.stopMain();
   return 0;
 }
@@ -106,8 +90,8 @@ function changeDirectory(name: string, shell: BuiltinShell): number {
   const path = name === '-' ? before : absolute(name, shell.folder);
   const { files, nowUs } = shell;
   const mayBeFolder = shell.hasImageContents && files.exists(path, nowUs) && files.contentOf(path, nowUs) === undefined;
-  if (!shell.noteIfAssumed(path) && !mayBeFolder && !files.isFolder(path, nowUs)) {
-    printError(shell, `sh: cd: ${shell.isTyped ? '' : 'line 0: '}can't cd to ${name}: No such file or directory`);
+  if (!shell.explain('assumed', path) && !mayBeFolder && !files.isFolder(path, nowUs)) {
+    shell.printShellError(`cd: ${shell.isTyped ? '' : 'line 0: '}can't cd to ${name}: No such file or directory`);
     return 2;
   }
   if (name === '-') shell.emit(`${path}\n`);
@@ -131,17 +115,5 @@ function readLine(names: readonly string[], shell: BuiltinShell): number {
   if (line === undefined) return 1;
   const words = line.trim().split(/\s+/);
   for (const [i, name] of names.entries()) shell.variables.set(name, i === names.length - 1 ? words.slice(i).join(' ') : (words[i] ?? ''));
-  return 0;
-}
-
-function sleep(args: readonly string[], shell: BuiltinShell): number {
-  const wrong = args.find((word) => !/^(?:inf|infinity|[\d.]+[smhd]?)$/.test(word));
-  if (wrong !== undefined || args.length === 0) {
-    shell.emit(wrong === undefined ? 'Usage: sleep [N]...\n' : `sleep: invalid number '${wrong}'\n`, 'err');
-    return 1;
-  }
-  const totalUs = args.map(parseDurationUs).reduce<number>((sum, us) => sum + (us ?? 0), 0);
-  if (args[0] === 'infinity' || args[0] === 'inf') shell.runForever();
-  else shell.advanceTime(totalUs);
   return 0;
 }

@@ -1,28 +1,29 @@
 // Resolves a simple command in a container to a function, a built-in or a program, and runs it.
-import { MACHINE_PROGRAMS } from '../system/basic-programs.ts';
 import { BUILTINS, runBuiltin } from './builtins.ts';
 import { isPathPattern, matchingPaths } from './pathnames.ts';
 import type { BuiltinShell } from './builtins.ts';
 import { absolute } from '../../linux/files.ts';
 import { isForkBomb } from './fork-bomb.ts';
 import type { KernelFiles } from '../../linux/kernel-files.ts';
-import { LAB_PROGRAMS, isLinuxTool, runLinuxTool } from '../process-tools/index.ts';
 import type { ShellHost, Userland } from '../../linux/host.ts';
-import { isBusyWork, runStress } from '../../linux/load.ts';
+import { isBusyWork } from '../../linux/load.ts';
 import type { Dialect } from '../../../shell/dialect.ts';
 import { parseShell } from '../../../shell/parser.ts';
 import { isUnfinished } from '../../../shell/tokens.ts';
 import type { ShellNode } from '../../../shell/syntax.ts';
 import { AS_FILE, withoutProcessSubstitution } from './process-substitution.ts';
 import { notFound, runProgram } from './programs.ts';
+import { fileSystemOf } from './file-system.ts';
+import { noteText } from './unknown-paths.ts';
+import { LAB_PROGRAMS, isSessionTool, runRegistered } from '../registry.ts';
+import type { FileSystem } from '../../../shell/file-system.ts';
+import { type PathNote, NOT_EXECUTABLE, NOT_FOUND } from '../../../shell/program.ts';
+import { BUSYBOX, GNU, type Wording } from '../../../shell/wording.ts';
 import { SessionProcess } from './session.ts';
-import { runTool } from './tools.ts';
-import { noteIfAssumed, noteUnknownContent } from './unknown-paths.ts';
 import { ASSIGNMENT, Variables, environmentIn } from '../../../shell/variables.ts';
 import type { Variable } from '../../wire/cri.ts';
 import { expandText, expandWord } from '../../../shell/words.ts';
 import type { ShellScope } from '../../../shell/words.ts';
-import { EXIT_CODE_XARGS_FAILED, xargsCommands } from '../../../shell/programs/xargs.ts';
 import { accountWith } from '../images/accounts.ts';
 import type { ImageShell } from '../images/image-shell.ts';
 import { baseOf } from '../images/locate.ts';
@@ -33,10 +34,8 @@ import { dialectOf, errorInImage, hasGnuTools, promptInImage } from '../images/w
 import { parseDurationUs } from '../../linux/durations.ts';
 
 export const COMMAND_US = 3_000;
-const NOT_FOUND = 127;
-const NOT_EXECUTABLE = 126;
 const FORMAT_ERROR = 255;
-const EXIT_CODE_SIGTERM = 143;
+export const EXIT_CODE_SIGTERM = 143;
 /** Exit code of a command interrupted by Control-C. */
 export const EXIT_CODE_SIGINT = 130;
 /** Exit code for a shell syntax error. */
@@ -58,6 +57,7 @@ const BRACE_WORDS_MAX = 10_000;
 const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word}'`);
 
 export abstract class CommandRunner extends SessionProcess implements ImageShell, BuiltinShell, ShellScope {
+  readonly fs: FileSystem = fileSystemOf(this);
   exitCode: number | undefined;
   leaving: 'break' | 'continue' | 'return' | undefined;
   functions: ReadonlyMap<string, ShellNode> = new Map();
@@ -108,8 +108,10 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     this.emit(`${line}\n`, 'err');
   }
 
-  noteIfAssumed(path: string): boolean {
-    return noteIfAssumed(this, path);
+  explain(note: PathNote, path: string): boolean {
+    const text = noteText(this, note, this.fs.absolute(path));
+    if (text) this.note(text);
+    return text !== false;
   }
 
   get isBuild(): boolean {
@@ -124,12 +126,17 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     return this.hasImageContents && hasGnuTools(this);
   }
 
-  reword(message: string): string {
-    return this.hasImageContents ? errorInImage(message, this) : message;
+  get wording(): Wording {
+    return this.hasGnuTools ? GNU : BUSYBOX;
+  }
+
+  printShellError(message: string): void {
+    this.emit(`${this.hasImageContents ? errorInImage(message, this) : `sh: ${message}`}\n`, 'err');
   }
 
   simulate(name: string, args: readonly string[]): number | undefined {
-    return runLinuxTool(name, args, this) ?? this.builtin(name, args) ?? runTool(name, args, this);
+    if (isBusyWork(name, args, this.plumbing.output?.isLost === true)) return this.runTask([name, ...args], {}, () => this.burnCpu());
+    return runRegistered(args, this, name, this.hasImageContents) ?? this.builtin(name, args);
   }
 
   abstract run(node: ShellNode): number;
@@ -190,7 +197,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     if (/^"\$(?:@|\{@\})"$/.test(word) && (this.hasImageContents || this.isNodeBash)) return this.variables.arguments;
     const expandsBraces = (this.hasImageContents ? dialectOf(this) === 'bash' : this.isNodeBash) && hasBraces(word);
     const words = expandWord(word, this).flatMap((each) => (expandsBraces ? (expandBraces(each, BRACE_WORDS_MAX) ?? each) : each));
-    return isPathPattern(word) ? words.flatMap((each) => matchingPaths(each, this)) : words;
+    return isPathPattern(word) ? words.flatMap((each) => matchingPaths(each, this.fs)) : words;
   }
 
   private parseAssignment(word: string): Variable {
@@ -272,7 +279,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
   private labProgram(program: string, name: string, args: readonly string[]): number | undefined {
     const isLab =
       LAB_PROGRAMS.includes(name) && program.startsWith('./') && !this.files.isKnown(absolute(program, this.folder), this.nowUs);
-    return isLab ? runLinuxTool(name, args, this) : undefined;
+    return isLab ? runRegistered(args, this, name) : undefined;
   }
 
   /** Simulates a fork bomb, which fills its cgroup immediately. Returns undefined if the function is not one. */
@@ -290,12 +297,12 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
   hasProgram(name: string): boolean {
     const { userland } = this.host;
     if (this.hasImageContents) return hasProgramInImage(name, this);
-    if (this.isOnMachine && this.isSession && isLinuxTool(name)) return true;
+    if (this.isOnMachine && this.isSession && isSessionTool(name)) return true;
     return userland ? isInstalled(userland, name) || this.isAdded(name) : isSimulated(name);
   }
 
   missing(name: string): string {
-    if (this.host.userland?.isMachine !== true) return `sh: ${name}: not found`;
+    if (!this.isOnMachine) return `sh: ${name}: not found`;
     return `${this.interactive ? '-bash' : 'bash: line 1'}: ${name}: command not found`;
   }
 
@@ -306,7 +313,6 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     return (
       userland?.programs?.get(name)?.(args, this, name) ??
       this.simulate(name, args) ??
-      (userland?.isMachine === true ? MACHINE_PROGRAMS.get(name)?.(args, this, name) : undefined) ??
       (userland && isAbsent(userland, program) ? notFound(name, this) : undefined) ??
       this.runProgram(
         name,
@@ -401,9 +407,9 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
         return this.login();
       case 'su':
       case 'sudo':
-        return this.host.userland?.isMachine === true ? this.asRoot(name === 'sudo' ? args : []) : undefined;
+        return this.isOnMachine ? this.asRoot(name === 'sudo' ? args : []) : undefined;
       case 'env':
-        return args.length === 0 ? undefined : this.withEnvironment(args);
+        return this.withEnvironment(args);
       case 'command':
         if (/^-[vV]$/.test(args[0] ?? '')) return this.describeCommands(args.slice(1));
         return this.command(args.filter((word) => word !== '--'));
@@ -418,8 +424,6 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
         return this.command(args.filter((word) => word !== '--'));
       case 'timeout':
         return this.timeout(args);
-      case 'xargs':
-        return this.xargs(args);
       case '.':
       case 'source':
         return this.readScript(args[0] ?? '', (text) => this.runText(text), '.: line 0: ') ?? (this.isNodeBash ? 1 : this.exit('2'));
@@ -444,12 +448,8 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
         if (this.busyUntilUs === Infinity) this.runForever();
         else this.advanceTime(Math.max(0, this.busyUntilUs - this.nowUs));
         return 0;
-      case 'stress':
-      case 'stress-ng':
-        return this.runTask([name, ...args], {}, () => runStress(args, this));
       default:
-        if (!isBusyWork(name, args, this.plumbing.output?.isLost === true)) return runBuiltin(name, args, this);
-        return this.runTask([name, ...args], {}, () => this.burnCpu());
+        return runBuiltin(name, args, this);
     }
   }
 
@@ -508,7 +508,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     const isThere = this.files.exists(path, this.nowUs);
     if (isThere && this.files.mayRead(path, this.nowUs)) {
       const text = this.files.contentOf(path, this.nowUs);
-      if (text === undefined && this.isNodeBash) noteUnknownContent(this, path);
+      if (text === undefined && this.isNodeBash) this.explain('unknownContent', path);
       return run(text ?? '');
     }
     this.emit(`sh: ${who}can't open '${file}': ${isThere ? 'Permission denied' : 'No such file or directory'}\n`, 'err');
@@ -623,14 +623,6 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     const code = this.variables.with(given, () => this.command(command));
     this.variables = outer;
     return code;
-  }
-
-  /** Runs commands with arguments read from stdin. */
-  private xargs(args: readonly string[]): number {
-    const lines: string[] = [];
-    for (let line = this.nextLine(); line !== undefined; line = this.nextLine()) lines.push(line.replace(/\n$/, ''));
-    if (this.over) return 0;
-    return xargsCommands(args, lines).filter((each) => this.command(each) !== 0).length > 0 ? EXIT_CODE_XARGS_FAILED : 0;
   }
 
   protected exit(code: string | undefined): number {

@@ -1,4 +1,5 @@
 // `date`: prints the container's time or a given one.
+import { fail, print } from '../../../shell/program.ts';
 import { formatDate, formatTime, parseTime } from '../../../base/time.ts';
 import type { ToolProcess } from '../../linux/process.ts';
 import { UTC, formatOffset, localZone } from './time-zones.ts';
@@ -66,12 +67,8 @@ export function date(args: readonly string[], process: ToolProcess): number {
   const isUtc = args.some((word) => /^-[a-zA-Z]*u[a-zA-Z]*$|^--(?:utc|universal)$/.test(word));
   const zoneAt = (atUs: number): LocalZone => (isUtc ? UTC : localZone(process, Math.floor(atUs / S)));
   const unixUs = given === undefined || given === 'now' ? process.startedUnixUs + process.nowUs : parseDate(given, zoneAt);
-  if (unixUs === undefined) {
-    process.emit(`date: invalid date '${given}'\n`, 'err');
-    return 1;
-  }
+  if (unixUs === undefined) return fail(process, `date: invalid date '${given}'`);
   const format = args.find((word) => word.startsWith('+'))?.slice(1);
   const preset = PRESETS.find(([option]) => args.some((word) => option.test(word)))?.[1];
-  process.emit(`${strftime(unixUs, format ?? preset ?? DEFAULT_FORMAT, zoneAt(unixUs))}\n`);
-  return 0;
+  return print(process, `${strftime(unixUs, format ?? preset ?? DEFAULT_FORMAT, zoneAt(unixUs))}\n`);
 }

@@ -1,90 +1,19 @@
-// ls and readlink, with busybox's output. The only symlinks are the kubelet's: it writes ConfigMap, Secret and downward API files to a
+// The long format of ls, stat and readlink, with busybox's output. The only symlinks are the kubelet's: it writes ConfigMap, Secret and downward API files to a
 // timestamped directory, and the names that containers see link into it.
+import { checkPaths } from '../../../shell/programs/paths.ts';
+import { fail, print } from '../../../shell/program.ts';
 import { readArgs } from '../../../shell/programs/args.ts';
 import { formatDate, formatTime } from '../../../base/time.ts';
 import { modeText } from '../../linux/access.ts';
 import type { Access } from '../../wire/files.ts';
-import { printError, unreadablePathError, pathsOf } from './arguments.ts';
 import { absolute } from '../../linux/files.ts';
 import type { Files } from '../../linux/files.ts';
 import { accountName } from './system.ts';
 import type { Tool, ToolProcess } from '../../linux/process.ts';
-import { noteUnlisted } from './unknown-paths.ts';
 import { leaveOut } from '../system/hints.ts';
 import { CGROUP_MOUNT } from '../../linux/paths.ts';
 
 const BLOCK_BYTES = 4096;
-
-/** One folder, or the files that were named. */
-interface Group {
-  /** '' for a group of files. */
-  readonly folder: string;
-  readonly title: string;
-  readonly names: readonly string[];
-}
-
-export const ls: Tool = (args, process) => listPaths(args, process, namesIn);
-
-export function listPaths(args: readonly string[], process: ToolProcess, entriesOf: typeof namesIn): number {
-  const { files, folder, nowUs } = process;
-  const given = pathsOf(args);
-  const paths = given.filter((path) => printError(process, unreadablePathError(process, 'ls', [path])) === undefined);
-  const failed = process.hasGnuTools ? 2 : 1;
-  if (paths.length === 0 && given.length > 0) return failed;
-  const options = args.filter((word) => word.startsWith('-')).join('');
-  const isFolder = (path: string): boolean => {
-    const place = absolute(path, folder);
-    return !options.includes('d') && (place === folder || files.isFolder(place, nowUs));
-  };
-  const asked = paths.length > 0 ? paths.toSorted() : ['.'];
-  const named = asked.filter((path) => !isFolder(path) && !process.noteIfAssumed(absolute(path, folder)));
-  const folders = asked
-    .filter(isFolder)
-    .flatMap((path) => (options.includes('R') ? [path, ...foldersBelow(path, options, process)] : [path]));
-  const groups = [
-    ...(named.length > 0 ? [{ folder: '', title: '', names: named }] : []),
-    ...folders.map((title): Group => ({ folder: absolute(title, folder), title, names: entriesOf(title, options, process) })),
-  ];
-  const hasTitles = given.length > 1 || options.includes('R');
-  process.emit(
-    groups
-      .map((group) => {
-        const title = hasTitles && group.title !== '' ? `${group.title}:\n` : '';
-        return (
-          title +
-          (options.includes('l')
-            ? formatLongListing(group, process, options.includes('L'))
-            : group.names.map((name) => `${name}\n`).join(''))
-        );
-      })
-      .join('\n'),
-  );
-  for (const path of options.includes('d') ? [] : asked) noteUnlisted(process, absolute(path, folder), options.includes('R'));
-  return paths.length < given.length ? failed : 0;
-}
-
-export function namesIn(path: string, options: string, process: ToolProcess): readonly string[] {
-  const { files, folder, nowUs } = process;
-  const place = absolute(path, folder);
-  const names = files.list(place, nowUs).filter((name) => !name.startsWith('.') || /[aA]/.test(options));
-  return /[aA]/.test(options) ? [...(options.includes('a') ? ['.', '..'] : []), ...files.hiddenEntriesIn(place, nowUs), ...names] : names;
-}
-
-/** Lists directories recursively, without following symlinks. */
-function foldersBelow(path: string, options: string, process: ToolProcess): readonly string[] {
-  const { files, folder, nowUs } = process;
-  const top = absolute(path, folder);
-  const published = /[aA]/.test(options)
-    ? files.hiddenEntriesIn(top, nowUs).filter((name) => files.linkOf(absolute(name, top), nowUs) === undefined)
-    : [];
-  const folders = files
-    .list(top, nowUs)
-    .filter((name) => files.isFolder(absolute(name, top), nowUs) && files.linkOf(absolute(name, top), nowUs) === undefined);
-  return [...published, ...folders].flatMap((name) => {
-    const inner = `${path === '/' ? '' : path}/${name}`;
-    return [inner, ...foldersBelow(inner, options, process)];
-  });
-}
 
 const ownerNames = (uid: number, gid: number, process: ToolProcess): readonly [owner: string, group: string] => [
   accountName('/etc/passwd', uid, process) ?? String(uid),
@@ -92,10 +21,10 @@ const ownerNames = (uid: number, gid: number, process: ToolProcess): readonly [o
 ];
 
 /** Formats entries as `ls -l` does. */
-function formatLongListing({ folder, names }: Group, process: ToolProcess, isFollowed: boolean): string {
+export function formatLongListing(folder: string | undefined, names: readonly string[], process: ToolProcess, isFollowed: boolean): string {
   const { startedUnixUs } = process;
-  const found = names.map((name) => detailsOf(absolute(name, folder === '' ? process.folder : folder), process, isFollowed));
-  if (folder.startsWith('/proc/') && process.machine.node) return formatProcListing(names, found, startedUnixUs + process.nowUs);
+  const found = names.map((name) => detailsOf(absolute(name, folder ?? process.folder), process, isFollowed));
+  if (folder?.startsWith('/proc/') && process.machine.node) return formatProcListing(names, found, startedUnixUs + process.nowUs);
   const lines = names.map((name, i) => {
     const { kind, mode, uid, gid, links, sizeBytes, unixUs, link } = found[i] as Details;
     const date = formatDate(unixUs ?? startedUnixUs).slice(4, 16);
@@ -103,7 +32,7 @@ function formatLongListing({ folder, names }: Group, process: ToolProcess, isFol
     return `${kind}${modeText(mode)} ${String(links).padStart(4)} ${owner.padEnd(8)} ${group.padEnd(8)} ${String(sizeBytes).padStart(9)} ${date} ${name}${link === undefined ? '' : ` -> ${link}`}\n`;
   });
   const blocks = found.reduce((sum, { kind, sizeBytes }) => sum + (kind === 'l' ? 0 : Math.ceil(sizeBytes / BLOCK_BYTES) * 4), 0);
-  return `${folder === '' ? '' : `total ${blocks}\n`}${lines.join('')}`;
+  return `${folder === undefined ? '' : `total ${blocks}\n`}${lines.join('')}`;
 }
 
 /** Formats a directory in /proc as a node's ls does, with narrow columns and no sizes. */
@@ -156,20 +85,19 @@ const KINDS = { d: 'directory', l: 'symbolic link', '-': 'regular file' };
 
 /** Supports only `stat -fc %T /sys/fs/cgroup`, which tells the version of cgroups. */
 function statFilesystem(format: string | undefined, [name = '']: readonly string[], process: ToolProcess): number {
-  if (format !== '%T' || absolute(name, process.folder) !== CGROUP_MOUNT) return printError(process, leaveOut(`stat -f ${name}`)) ?? 1;
-  process.emit(process.kernel?.snapshot.cgroupVersion === 1 ? 'tmpfs\n' : 'cgroup2fs\n');
-  return 0;
+  if (format !== '%T' || absolute(name, process.folder) !== CGROUP_MOUNT) return fail(process, leaveOut(`stat -f ${name}`));
+  return print(process, process.kernel?.snapshot.cgroupVersion === 1 ? 'tmpfs\n' : 'cgroup2fs\n');
 }
 
 /** `-c FORMAT` supports the common specifiers. `-L` follows symlinks. */
 export const stat: Tool = (words, process) => {
-  const args = readArgs(words, 'c', []);
+  const args = readArgs(words, 'c');
   const format = args.value('c');
   if (args.has('f')) return statFilesystem(format, args.words, process);
-  const failed = printError(process, unreadablePathError(process, 'stat', args.words));
+  const failed = checkPaths(process, 'stat', args.words);
   for (const name of args.words) {
     const path = absolute(name, process.folder);
-    if (!process.files.exists(path, process.nowUs) || process.noteIfAssumed(path)) continue;
+    if (!process.files.exists(path, process.nowUs) || process.explain('assumed', path)) continue;
     const { kind, mode, uid, gid, links, sizeBytes, unixUs, link } = detailsOf(path, process, args.has('L'));
     const modified = formatTime(unixUs ?? process.startedUnixUs).replace(/T(.*)Z$/, ' $1.000000000 +0000');
     const what = kind === '-' && sizeBytes === 0 ? 'regular empty file' : KINDS[kind];
@@ -192,7 +120,7 @@ export const stat: Tool = (words, process) => {
     const usual = `  File: %N\n  Size: ${String(sizeBytes).padEnd(10)}\tBlocks: ${String(Math.ceil(sizeBytes / BLOCK_BYTES) * 8).padEnd(10)} IO Block: 4096   %F\nAccess: (${mode.toString(8).padStart(4, '0')}/%A)  Uid: (${String(uid).padStart(5)}/${owner.padStart(8)})   Gid: (${String(gid).padStart(5)}/${group.padStart(8)})\nModify: %y`;
     process.emit(`${(format ?? usual).replaceAll(/%([a-zA-Z])/g, (whole, sign: string) => signs[sign] ?? whole)}\n`);
   }
-  return failed ?? 0;
+  return failed;
 };
 
 /** Returns the target of a /proc/PID/ns link. The host's namespaces have the lowest inode numbers. */
@@ -209,8 +137,7 @@ export const readlink: Tool = (args, process) => {
     ? (namespaceAt(path, process) ?? process.files.linkOf(path, process.nowUs))
     : (process.files.linkOf(path, process.nowUs) ?? namespaceAt(path, process));
   const isFull = args.some((word) => /^-\w*[fe]/.test(word));
-  if (link === undefined) process.noteIfAssumed(path);
+  if (link === undefined) process.explain('assumed', path);
   if (!isFull && link === undefined) return 1;
-  process.emit(`${isFull ? process.files.realPath(path, process.nowUs) : link}\n`);
-  return 0;
+  return print(process, `${isFull ? process.files.realPath(path, process.nowUs) : link}\n`);
 };

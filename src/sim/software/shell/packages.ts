@@ -1,4 +1,7 @@
 // apt, apk and yum install programs that an image lacks. Only the programs' names are recorded, in /usr/bin.
+import { operandsOf } from '../../../shell/programs/args.ts';
+import { APT_FAILED, INSTALL_US, LISTS, NOT_ROOT, READING, UPDATE_US } from '../images/system-packages.ts';
+import { fail, print } from '../../../shell/program.ts';
 import type { ToolProcess } from '../../linux/process.ts';
 import { INSTALLED_IN } from '../../linux/files.ts';
 
@@ -20,32 +23,19 @@ const PACKAGES: Readonly<Record<string, string>> = {
   'default-mysql-client': 'mysql',
   'redis-tools': 'redis-cli',
 };
-const LISTS = '/var/lib/apt/lists/packages';
-const READING = 'Reading package lists...\nBuilding dependency tree...\nReading state information...\n';
-const UPDATE_US = 2_000_000;
-const INSTALL_US = 3_000_000;
-const APT_FAILED = 100;
-
 /** Returns the exit code, or undefined if this is not a package manager or the subcommand is unsupported. */
 export function managePackages(name: string, args: readonly string[], process: ToolProcess): number | undefined {
   const isApt = name === 'apt' || name === 'apt-get';
   if (!isApt && !/^(?:apk|yum|dnf|microdnf)$/.test(name)) return undefined;
-  const [verb, ...packages] = args.filter((word) => !word.startsWith('-'));
+  const [verb, ...packages] = operandsOf(args);
   const isInstall = verb === (name === 'apk' ? 'add' : 'install');
   if (!isInstall && verb !== 'update') return undefined;
-  if (process.user.uid !== 0) {
-    const [problem, code] = isApt
-      ? ['E: Could not open lock file /var/lib/apt/lists/lock - open (13: Permission denied)', APT_FAILED]
-      : [`${name}: you have to be root for this`, 1];
-    process.emit(`${problem}\n`, 'err');
-    return code;
-  }
+  if (process.user.uid !== 0) return isApt ? fail(process, ...NOT_ROOT.apt) : fail(process, `${name}: you have to be root for this`);
   process.advanceTime(isInstall ? INSTALL_US : UPDATE_US);
   if (process.over) return 0;
   if (!isInstall) {
     process.files.write(LISTS, '', process.nowUs);
-    process.emit(isApt ? 'Reading package lists...\n' : 'OK\n');
-    return 0;
+    return print(process, isApt ? 'Reading package lists...\n' : 'OK\n');
   }
   // Container images ship without apt package lists.
   if (isApt && !process.machine.node && !process.files.isUserProvided(LISTS, process.nowUs)) {

@@ -1,10 +1,10 @@
-// Programs shipped in images: foreground servers, their clients, and unknown programs.
-import { readArgs } from '../../../shell/programs/args.ts';
+// Programs shipped in images: servers and interpreters, whose behaviour depends on the image, and unknown programs.
+import { NOT_FOUND, fail, print } from '../../../shell/program.ts';
+import { readArgs, valueAfter } from '../../../shell/programs/args.ts';
 import { piTo } from '../../../shell/programs/pi.ts';
 import { runPython } from '../../../shell/programs/python.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import { ip } from '../clients/netlink.ts';
-import { clientOf } from '../clients/clients.ts';
 import { absolute } from '../../linux/files.ts';
 import { runCode, runsCodeOfImage } from './interpreters.ts';
 import { managePackages } from './packages.ts';
@@ -24,7 +24,6 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   ipvsadm: ON_THE_MACHINE,
 };
 
-const NOT_FOUND = 127;
 /** An unknown program is assumed to succeed after this long. */
 const UNKNOWN_COMMAND_US = 50_000;
 
@@ -42,7 +41,7 @@ export function runProgram(
   const isStandIn = process.image !== '' && pulledImage(process.image).isStandIn;
   if (isStandIn && runsCodeOfImage(name, args, process)) return runUnknownProgram(name, args, process, isWatched, true);
   const packages = isInstalled || !isWatched ? managePackages(name, args, process) : undefined;
-  const code = packages ?? clientOf(name)?.(args, process, name) ?? runCode(name, args, process);
+  const code = packages ?? runCode(name, args, process);
   if (code !== undefined) return code;
   switch (name) {
     case 'nginx':
@@ -70,8 +69,7 @@ function runServer(name: string, args: readonly string[], process: ProgramProces
 }
 
 export function notFound(name: string, process: ProgramProcess): number {
-  process.emit(`${process.missing(name)}\n`, 'err');
-  return NOT_FOUND;
+  return fail(process, process.missing(name), NOT_FOUND);
 }
 
 /**
@@ -86,10 +84,7 @@ export function runUnknownProgram(
   isInstalled: boolean,
 ): number {
   if (isWatched && !isInstalled) return notFound(name, process);
-  if (isWatched) {
-    process.emit(`${name}: Wheelhouse does not simulate this program${ALTERNATIVES[name] ?? ''}\n`, 'err');
-    return NOT_FOUND;
-  }
+  if (isWatched) return fail(process, `${name}: Wheelhouse does not simulate this program${ALTERNATIVES[name] ?? ''}`, NOT_FOUND);
   process.advanceTime(UNKNOWN_COMMAND_US);
   if (!process.unsimulated.some((note) => note.name === name)) process.unsimulated.push({ kind: 'command', name });
   process.guessed = { untilUs: process.nowUs, args };
@@ -99,22 +94,17 @@ export function runUnknownProgram(
 }
 
 function nginx(args: readonly string[], process: ProgramProcess): number {
-  if (args.includes('-v') || args.includes('-V')) return printLine(process, `nginx version: ${versionOf('nginx/', process)}`);
-  const signal = args.includes('-s') ? args[args.indexOf('-s') + 1] : undefined;
+  if (args.includes('-v') || args.includes('-V')) return fail(process, `nginx version: ${versionOf('nginx/', process)}`, 0);
+  const signal = valueAfter(args, '-s');
   if (pulledImage(process.image).isOfficialNginx && (signal ?? 'reload') === 'reload') return runNginx(args, process);
   if (args.includes('-t')) {
     const file = '/etc/nginx/nginx.conf';
-    return printLine(process, `nginx: the configuration file ${file} syntax is ok\nnginx: configuration file ${file} test is successful`);
+    return fail(process, `nginx: the configuration file ${file} syntax is ok\nnginx: configuration file ${file} test is successful`, 0);
   }
   if (signal === undefined) {
     process.unsimulated.push({ kind: 'configuration', name: '/etc/nginx' });
     process.serve([80]);
   } else if (signal === 'quit' || signal === 'stop') process.stopMain();
-  return 0;
-}
-
-function printLine(process: ProgramProcess, text: string): number {
-  process.emit(`${text}\n`, 'err');
   return 0;
 }
 
@@ -126,7 +116,7 @@ function versionOf(title: string, { image }: ProgramProcess): string {
 
 /** busybox httpd, which runs in the background unless given -f. */
 function httpd(words: readonly string[], process: ProgramProcess): number {
-  const args = readArgs(words, 'phcur', []);
+  const args = readArgs(words, 'phcur');
   const [, address = '', port = 80] = /^(?:(.*):)?(\d+)$/.exec(args.value('p') ?? '') ?? [];
   const root = absolute(args.value('h') ?? '.', process.folder);
   return listen(process, 'busybox httpd', { address, port: Number(port), root, inBackground: !args.has('f') });
@@ -143,10 +133,7 @@ function perl(args: readonly string[], process: ProgramProcess): number {
 }
 
 function python(words: readonly string[], process: ProgramProcess): number {
-  if (/^(?:-V|--version)$/.test(words[0] ?? '')) {
-    process.emit(`${versionOf('Python ', process)}\n`);
-    return 0;
-  }
+  if (/^(?:-V|--version)$/.test(words[0] ?? '')) return print(process, `${versionOf('Python ', process)}\n`);
   const args = readArgs(words, 'mcdb', ['directory', 'bind']);
   if (args.value('m') === 'http.server') {
     const root = absolute(args.value('d', 'directory') ?? '.', process.folder);

@@ -1,6 +1,7 @@
 // Hosts the shell in containers and on nodes. It runs scripts in virtual time and reports when and how they end, which files
 // they change, and what they print. A command that uses the network waits for the response.
-import { COMMAND_US, CommandRunner, EXIT_CODE_SIGINT } from './commands.ts';
+import { readFile } from '../../../shell/programs/paths.ts';
+import { COMMAND_US, CommandRunner, EXIT_CODE_SIGINT, EXIT_CODE_SIGTERM } from './commands.ts';
 import { absolute } from '../../linux/files.ts';
 import { interpretSync } from '../../../shell/interpreter.ts';
 import type { InterpreterHost, ListControl, LoopControl } from '../../../shell/interpreter.ts';
@@ -15,8 +16,6 @@ import { closeSink, sinkAt } from '../../linux/sinks.ts';
 import type { Sink } from '../../linux/sinks.ts';
 import { Variables } from '../../../shell/variables.ts';
 import { expandText } from '../../../shell/words.ts';
-import { printError } from './arguments.ts';
-import { readFileOrStdin } from './text.ts';
 import { noteIfIgnored, noteNetworkSwitch } from './unknown-paths.ts';
 import type { KernelFiles } from '../../linux/kernel-files.ts';
 
@@ -28,7 +27,6 @@ const RECORDED_LOOPS_MAX = 200_000;
 /** Number of output parts between two checkpoints. */
 const CHECKPOINT_PARTS = 64;
 const CHECKPOINT_US = 60_000_000;
-const EXIT_CODE_SIGTERM = 143;
 
 const interpreterFor = (host: ShellHost): Interpreter => host.interpreter?.(host) ?? new ShellInterpreter(host);
 
@@ -403,7 +401,7 @@ export class ShellInterpreter extends CommandRunner implements InterpreterHost {
     const input = this.inputOf(redirects);
     const targets = [redirects.output, redirects.errors].map((target) => target && { ...target, name: expandText(target.path, this) });
     const refused = targets.map((target) => target && this.writeError(target.name)).find((problem) => problem !== undefined);
-    if (refused !== undefined) printError(this, `sh: can't create ${refused}`);
+    if (refused !== undefined) this.printShellError(`can't create ${refused}`);
     if (refused !== undefined) this.hintAtCgroupVersion(targets.flatMap((target) => target?.name ?? []));
     if (!input || refused !== undefined) return this.command(['false']);
     const [output, errors] = targets.map((target) => target && this.openSink(target.name, target.append));
@@ -424,7 +422,7 @@ export class ShellInterpreter extends CommandRunner implements InterpreterHost {
   }
 
   protected readRedirected(path: string): string {
-    return readFileOrStdin(this, path);
+    return readFile(this, path);
   }
 
   protected openSink(name: string, adds: boolean): Sink {

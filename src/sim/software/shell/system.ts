@@ -1,24 +1,22 @@
-// Tools that report on the machine, its processes and its disks, with busybox's output.
-import { readArgs } from '../../../shell/programs/args.ts';
+// Tools that report on the machine, its users and its disks, with busybox's output.
+import { forEachPath } from '../../../shell/programs/paths.ts';
+import { NOT_FOUND, fail, print } from '../../../shell/program.ts';
+import { operandsOf, readArgs, valueAfter } from '../../../shell/programs/args.ts';
 import { formatDate } from '../../../base/time.ts';
 import { accountWith, resolveUser } from '../images/accounts.ts';
 import type { AccountFile } from '../images/accounts.ts';
 import { absolute } from '../../linux/files.ts';
 import { globOf } from '../../../shell/globs.ts';
 import type { Tool, ToolProcess } from '../../linux/process.ts';
-import type { LinuxProcess } from '../../linux/model.ts';
-import { ZOMBIE_SUFFIX, visibleProcesses } from '../../linux/names.ts';
-import { printError } from './arguments.ts';
-import { isOnNode, noteUnlisted } from './unknown-paths.ts';
+import { isOnNode } from './unknown-paths.ts';
 
 const KIB = 1024;
-const NOT_FOUND = 127;
 const MINUTE_US = 60_000_000;
 /** The amount of memory reported as shared. */
-const SHARED_BYTES = 3 * KIB * KIB;
+export const SHARED_BYTES = 3 * KIB * KIB;
 export const KERNEL = '6.12.48+deb13-amd64';
 
-const kib = (bytes: number): number => Math.round(bytes / KIB);
+export const kib = (bytes: number): number => Math.round(bytes / KIB);
 export const nameOf = (id: number): string => (id === 0 ? 'root' : String(id));
 /** Formats a size in the largest unit that keeps it at least 1, such as `58.4G`. */
 function formatSize(bytes: number): string {
@@ -28,105 +26,11 @@ function formatSize(bytes: number): string {
   return `${size.toFixed(1)}${'KMGT'.charAt(unit)}`;
 }
 
-type ProcessEntry = Pick<LinuxProcess, 'pid' | 'parent' | 'uid' | 'name' | 'command' | 'state' | 'cpuUs' | 'cpuMilli' | 'memoryBytes'>;
-
-function processesSeenBy({ kernel, machine }: ToolProcess): readonly ProcessEntry[] {
-  return kernel ? visibleProcesses(kernel.snapshot.processes, kernel.self) : machine.processes();
-}
-
-/** Lists the existing processes plus the calling command. */
-function withCaller(name: string, args: readonly string[], process: ToolProcess): readonly ProcessEntry[] {
-  const processes = processesSeenBy(process);
-  const command = [name, ...args].join(' ');
-  if (process.kernel?.self.role === 'task' && process.kernel.self.command === command) return processes;
-  const pid = processes.length === 0 ? 1 : Math.max(6, ...processes.map((each) => each.pid)) + 1;
-  return [
-    ...processes,
-    { pid, parent: 0, uid: process.user.uid, name, command, state: 'R', cpuUs: 0, cpuMilli: 0, memoryBytes: KIB * KIB },
-  ];
-}
-
-function formatCpuTime(cpuUs: number): string {
-  const minutes = Math.floor(cpuUs / MINUTE_US);
-  return `${minutes}:${String(Math.floor((cpuUs % MINUTE_US) / 1_000_000)).padStart(2, '0')}`;
-}
-
-interface Column {
-  readonly title: string;
-  readonly width: number;
-  readonly of: (entry: ProcessEntry, process: ToolProcess) => string;
-}
-const COLUMNS: Readonly<Record<string, Column>> = {
-  pid: { title: 'PID', width: -5, of: ({ pid }) => String(pid) },
-  ppid: { title: 'PPID', width: -5, of: ({ parent }) => String(parent) },
-  user: { title: 'USER', width: 8, of: ({ uid }, process) => accountName('/etc/passwd', uid, process) ?? String(uid) },
-  time: { title: 'TIME', width: -5, of: ({ cpuUs }) => formatCpuTime(cpuUs) },
-  comm: { title: 'COMMAND', width: 16, of: ({ name }) => name },
-  args: { title: 'COMMAND', width: 0, of: ({ command }) => command.replace(ZOMBIE_SUFFIX, '') },
-  vsz: { title: 'VSZ', width: -4, of: ({ memoryBytes }) => String(kib(memoryBytes)) },
-  rss: { title: 'RSS', width: -4, of: ({ memoryBytes }) => String(kib(memoryBytes)) },
-  stat: { title: 'STAT', width: 4, of: ({ state }) => state },
-};
-
-const ps: Tool = (args, process, name) => {
-  const wanted = readArgs(args, 'o', []).value('o')?.split(',') ?? ['pid', 'user', 'time', 'args'];
-  const columns = wanted.flatMap((each) => COLUMNS[each === 'cmd' ? 'args' : each] ?? []);
-  const line = (cells: readonly string[], isTitle: boolean): string =>
-    `${columns
-      .map(({ width }, i) => (width < 0 && !isTitle ? (cells[i] ?? '').padStart(-width) : (cells[i] ?? '').padEnd(Math.abs(width))))
-      .join(' ')
-      .trimEnd()}\n`;
-  process.emit(
-    line(
-      columns.map(({ title }) => title),
-      true,
-    ) +
-      withCaller(name, args, process)
-        .map((entry) =>
-          line(
-            columns.map((column) => column.of(entry, process)),
-            false,
-          ),
-        )
-        .join(''),
-  );
-  return 0;
-};
-
 /** Returns the current CPU demand, in CPUs. Unlike a real load average, it is not averaged over time. */
-function loadAverage({ kernel }: ToolProcess): string {
+export function loadAverage({ kernel }: ToolProcess): string {
   const running = kernel?.snapshot.processes.filter(({ state }) => state === 'R') ?? [];
   return (running.reduce((sum, { wantedMilli }) => sum + wantedMilli, 0) / 1000).toFixed(2);
 }
-
-/** Returns one screen of busybox's top. 100 % is one CPU, as in procps, so that it can be compared with kubectl top. */
-export function busyboxTop(args: readonly string[], process: ToolProcess, name: string): string {
-  const { machine } = process;
-  const load = loadAverage(process);
-  const cached = kib(machine.usedBytes / 2);
-  const busy = Math.round((process.kernel?.snapshot.cgroups[0]?.cpuMilli ?? 0) / machine.cores / 10);
-  const processes = withCaller(name, args, process);
-  const rows = processes
-    .toSorted((a, b) => b.cpuMilli - a.cpuMilli)
-    .map(({ pid, parent, uid, command, state, cpuMilli, memoryBytes }) => {
-      const share = `${Math.round((memoryBytes / machine.memoryBytes) * 100)}%`;
-      const cpu = `${Math.round(cpuMilli / 10)}%`;
-      return `${String(pid).padStart(5)} ${String(parent).padStart(5)} ${nameOf(uid).padEnd(8)} ${state}    ${String(kib(memoryBytes)).padStart(5)} ${share.padStart(4)}   0 ${cpu.padStart(4)} ${command}\n`;
-    });
-  return (
-    `Mem: ${kib(machine.usedBytes) + cached}K used, ${kib(machine.memoryBytes - machine.usedBytes) - cached}K free, ${kib(SHARED_BYTES)}K shrd, ${Math.round(cached / 8)}K buff, ${cached}K cached\n` +
-    `CPU: ${String(busy).padStart(3)}% usr   0% sys   0% nic ${String(100 - busy).padStart(3)}% idle   0% io   0% irq   0% sirq\n` +
-    `Load average: ${load} ${load} ${load} 1/${100 + processes.length} ${processes.at(-1)?.pid}\n` +
-    `  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND\n${rows.join('')}`
-  );
-}
-
-const top: Tool = (args, process, name) => {
-  process.emit(busyboxTop(args, process, name));
-  // Without -n it runs until interrupted.
-  if (!args.some((word) => /^-\w*n/.test(word))) process.runForever();
-  return 0;
-};
 
 /** The size of a bare machine's swap file. */
 const SWAP_BYTES = 2 * KIB ** 3;
@@ -138,7 +42,7 @@ function formatBinarySize(bytes: number): string {
   return `${short.length > 4 ? short.replace(/\.\d/, '') : short}i`;
 }
 
-const free: Tool = (args, process) => {
+export const free: Tool = (args, process) => {
   const { machine } = process;
   const format = process.hasGnuTools || isOnNode(process) ? formatBinarySize : formatSize;
   const letter = /[bkmgh]/.exec(args.join('').replaceAll('-', ''))?.[0] ?? 'k';
@@ -165,19 +69,18 @@ export function uptimeLine(process: ToolProcess): string {
   return ` ${formatDate(unixUs).slice(11, 19)} up ${since},  0 users,  load average: ${load}, ${load}, ${load}`;
 }
 
-const uptime: Tool = (_, process) => {
-  process.emit(`${uptimeLine(process)}\n`);
-  return 0;
+export const uptime: Tool = (_, process) => {
+  return print(process, `${uptimeLine(process)}\n`);
 };
 
 export function accountName(file: AccountFile, number: number, process: ToolProcess): string | undefined {
   return number === 0 ? 'root' : process.hasImageContents ? accountWith(file, number, process)?.name : undefined;
 }
 
-const id: Tool = (args, process) => {
+export const id: Tool = (args, process) => {
   const name = process.hasImageContents ? args.find((word) => !word.startsWith('-')) : undefined;
   const user = name === undefined ? process.user : resolveUser(name, process);
-  if (typeof user === 'string') return printError(process, `id: '${name}': no such user`) ?? 1;
+  if (typeof user === 'string') return fail(process, `id: '${name}': no such user`);
   const { uid, gid, supplementalGroups } = user;
   const named = (each: number, file: AccountFile = '/etc/group'): string =>
     `${each}${accountName(file, each, process)?.replace(/.+/, '($&)') ?? ''}`;
@@ -193,38 +96,22 @@ const id: Tool = (args, process) => {
   return 0;
 };
 
-const whoami: Tool = (_, process) => {
+export const whoami: Tool = (_, process) => {
   const { uid } = process.user;
   const name = accountName('/etc/passwd', uid, process);
-  process.emit(`${name ?? `whoami: unknown uid ${uid}`}\n`, name === undefined ? 'err' : 'out');
-  return name === undefined ? 1 : 0;
+  return name === undefined ? fail(process, `whoami: unknown uid ${uid}`) : print(process, `${name}\n`);
 };
 
-const uname: Tool = (args, process) => {
+export const uname: Tool = (args, process) => {
   const letters = args.join('').replaceAll('-', '') || 's';
   const all = { s: 'Linux', n: process.hostname, r: KERNEL, v: '#1 SMP PREEMPT_DYNAMIC Debian 6.12.48-1', m: 'x86_64', o: 'GNU/Linux' };
   const parts = Object.entries(all).filter(([letter]) => letters.includes('a') || letters.includes(letter));
-  process.emit(`${parts.map(([, text]) => text).join(' ')}\n`);
-  return 0;
-};
-
-/** `pgrep NAME` and `pidof NAME`. */
-const pgrep: Tool = (args, process, name) => {
-  const wanted = args.findLast((word) => !word.startsWith('-')) ?? '';
-  const inFull = args.includes('-f');
-  const pids = processesSeenBy(process)
-    .filter((each) =>
-      name === 'pidof' || args.includes('-x') ? each.name === wanted : (inFull ? each.command : each.name).includes(wanted),
-    )
-    .map(({ pid }) => pid);
-  const chosen = args.includes('-o') ? pids.slice(0, 1) : args.includes('-n') ? pids.slice(-1) : pids;
-  if (pids.length > 0) process.emit(`${chosen.join(name === 'pidof' ? ' ' : '\n')}\n`);
-  return pids.length > 0 ? 0 : 1;
+  return print(process, `${parts.map(([, text]) => text).join(' ')}\n`);
 };
 
 // ---- disks and files ----
 
-const df: Tool = (args, process) => {
+export const df: Tool = (args, process) => {
   const { diskBytes, diskUsedBytes } = process.machine;
   const isShort = args.some((word) => /^-\w*h/.test(word));
   const show = (bytes: number): string => (isShort ? formatSize(bytes) : String(kib(bytes))).padStart(9);
@@ -255,15 +142,10 @@ const df: Tool = (args, process) => {
 };
 
 /** Lists mounts when given no arguments. Mounting needs privileges and is not simulated. */
-const mount: Tool = (args, process) => {
-  if (process.machine.node || (args.length > 0 && process.isCapable('SYS_ADMIN'))) {
-    process.emit('mount: Wheelhouse does not simulate this program\n', 'err');
-    return NOT_FOUND;
-  }
-  if (args.length > 0) {
-    process.emit('mount: permission denied (are you root?)\n', 'err');
-    return 1;
-  }
+export const mount: Tool = (args, process) => {
+  if (process.machine.node || (args.length > 0 && process.isCapable('SYS_ADMIN')))
+    return fail(process, 'mount: Wheelhouse does not simulate this program', NOT_FOUND);
+  if (args.length > 0) return fail(process, 'mount: permission denied (are you root?)');
   const ofVolumes = process.files.mounted.map(({ containerPath, readOnly, memory, accesses }) => {
     const access = readOnly ? 'ro' : 'rw';
     const size = memory?.limitBytes ?? process.machine.memoryBytes;
@@ -275,28 +157,25 @@ const mount: Tool = (args, process) => {
     'proc on /proc type proc (rw,nosuid,nodev,noexec,relatime)',
     'tmpfs on /dev type tmpfs (rw,nosuid,size=65536k,mode=755)',
   ];
-  process.emit(`overlay on / type overlay (rw,relatime)\n${kernels.map((line) => `${line}\n`).join('')}${ofVolumes.join('')}`);
-  return 0;
+  return print(process, `overlay on / type overlay (rw,relatime)\n${kernels.map((line) => `${line}\n`).join('')}${ofVolumes.join('')}`);
 };
 
 const isBelow = (path: string, folder: string): boolean => folder === '/' || path === folder || path.startsWith(`${folder}/`);
 
 /** Counts only tracked files, because the sizes of the image's files are unknown. */
-const du: Tool = (args, process) => {
+export const du: Tool = (args, process) => {
   const isShort = args.some((word) => /^-\w*h/.test(word));
-  for (const path of [...args.filter((word) => !word.startsWith('-')), '.'].slice(
-    0,
-    Math.max(1, args.filter((word) => !word.startsWith('-')).length),
-  )) {
+  const paths = operandsOf(args);
+  for (const path of paths.length > 0 ? paths : ['.']) {
     const bytes = process.files.usedAt(absolute(path, process.folder), process.nowUs) + 4 * KIB;
     process.emit(`${isShort ? formatSize(bytes) : kib(bytes)}\t${path}\n`);
-    noteUnlisted(process, absolute(path, process.folder), true);
+    process.explain('unlistedBelow', path);
   }
   return 0;
 };
 
 /** `dd if=/dev/zero of=FILE bs=1M count=100` creates a file of that size, with unknown content. */
-const dd: Tool = (args, process) => {
+export const dd: Tool = (args, process) => {
   const option = (name: string): string | undefined => args.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1);
   const [blockBytes, count, name] = [bytesOf(option('bs') ?? '512'), Number(option('count') ?? 1), option('of')];
   const begunUs = process.nowUs;
@@ -309,16 +188,14 @@ const dd: Tool = (args, process) => {
   if (!isWhole) return 1;
   const tookUs = process.nowUs - begunUs;
   const [seconds, speed] = [tookUs / 1_000_000, formatSize((writtenBytes / tookUs) * 1_000_000)];
-  process.emit(`${writtenBytes} bytes (${formatSize(writtenBytes)}B) copied, ${seconds.toFixed(6)} seconds, ${speed}B/s\n`, 'err');
-  return 0;
+  return fail(process, `${writtenBytes} bytes (${formatSize(writtenBytes)}B) copied, ${seconds.toFixed(6)} seconds, ${speed}B/s`, 0);
 };
 
 /** Reserves space without writing, so it takes no write time. */
-const fallocate: Tool = (args, process) => {
+export const fallocate: Tool = (args, process) => {
   const bytes = bytesOf(readArgs(args, 'lo', ['length']).value('l', 'length') ?? '0');
   if (makeFile(args.at(-1), bytes, process, Infinity) === bytes) return 0;
-  process.emit(`fallocate: fallocate '${args.at(-1)}': No space left on device\n`, 'err');
-  return 1;
+  return fail(process, `fallocate: fallocate '${args.at(-1)}': No space left on device`);
 };
 
 function bytesOf(text: string): number {
@@ -343,32 +220,24 @@ function makeFile(name: string | undefined, bytes: number, process: ToolProcess,
 
 /** Removes children before their directory. */
 function removeAll(paths: readonly string[], process: ToolProcess): number {
-  const { files, nowUs } = process;
-  let code = 0;
-  for (const path of paths.toReversed()) {
-    const refusal = files.writeError(path, nowUs, true);
-    if (refusal === undefined) files.remove(path, nowUs);
-    else {
-      process.emit(`find: cannot delete '${path}': ${refusal}\n`, 'err');
-      code = 1;
-    }
-  }
-  return code;
+  return forEachPath(paths.toReversed(), (path) => {
+    const refusal = process.fs.writeError(path, true);
+    if (refusal !== undefined) return fail(process, `find: cannot delete '${path}': ${refusal}`);
+    process.fs.remove(path);
+    return 0;
+  });
 }
 
 /** `find FOLDER -mindepth 1 -name PATTERN -type f -delete`, over tracked files only. */
-const find: Tool = (args, process) => {
+export const find: Tool = (args, process) => {
   const { files, folder, nowUs } = process;
-  const option = (name: string): string | undefined => (args.includes(name) ? args[args.indexOf(name) + 1] : undefined);
+  const option = (name: string): string | undefined => valueAfter(args, name);
   const start = args[0]?.startsWith('-') === false ? args[0] : '.';
   const top = absolute(start, folder);
   const pattern = option('-name');
   const glob = pattern === undefined ? undefined : globOf(pattern);
-  if (!files.exists(top, nowUs)) {
-    process.emit(`find: ${start}: No such file or directory\n`, 'err');
-    return 1;
-  }
-  if (process.noteIfAssumed(top)) return 0;
+  if (!files.exists(top, nowUs)) return fail(process, `find: ${start}: No such file or directory`);
+  if (process.explain('assumed', top)) return 0;
   const depthOf = (path: string): number => (path === top ? 0 : path.slice(top === '/' ? 0 : top.length).split('/').length - 1);
   const depths = { least: Number(option('-mindepth') ?? 0), most: Number(option('-maxdepth') ?? Infinity) };
   const found = [top, ...files.below(top, nowUs)].filter(
@@ -378,52 +247,9 @@ const find: Tool = (args, process) => {
       (glob === undefined || glob.test(path.slice(path.lastIndexOf('/') + 1))) &&
       (option('-type') === undefined || files.isFolder(path, nowUs) === (option('-type') === 'd')),
   );
-  noteUnlisted(process, top, true);
+  process.explain('unlistedBelow', top);
   if (args.includes('-delete')) return removeAll(found, process);
-  process.emit(found.map((path) => `${start === '/' ? '' : start}${path.slice(top === '/' ? 0 : top.length)}\n`).join(''));
-  return 0;
+  return print(process, found.map((path) => `${start === '/' ? '' : start}${path.slice(top === '/' ? 0 : top.length)}\n`).join(''));
 };
 
-const noOp: Tool = () => 0;
-const baseName = (path: string): string => path.replace(/\/+$/, '').split('/').at(-1) || '/';
-
-export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
-  ps,
-  top,
-  free,
-  uptime,
-  id,
-  whoami,
-  uname,
-  pgrep,
-  pidof: pgrep,
-  df,
-  mount,
-  du,
-  dd,
-  fallocate,
-  find,
-  nproc: (_, process) => {
-    process.emit(`${process.machine.cores}\n`);
-    return 0;
-  },
-  which: (names, process) => {
-    const found = names.filter((name) => process.hasProgram(name));
-    process.emit(found.map((name) => `/bin/${name}\n`).join(''));
-    return found.length === names.length ? 0 : 1;
-  },
-  basename: ([path = '', suffix = ''], process) => {
-    const name = baseName(path);
-    process.emit(`${suffix !== '' && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name}\n`);
-    return 0;
-  },
-  dirname: ([path = ''], process) => {
-    process.emit(`${path.includes('/') ? path.replace(/\/[^/]*\/*$/, '') || '/' : '.'}\n`);
-    return 0;
-  },
-  realpath: (args, process) => {
-    process.emit(`${process.files.realPath(absolute(args.at(-1) ?? '', process.folder), process.nowUs)}\n`);
-    return 0;
-  },
-  sync: noOp,
-};
+export const nproc: Tool = (_, process) => print(process, `${process.machine.cores}\n`);

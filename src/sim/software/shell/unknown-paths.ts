@@ -1,4 +1,5 @@
 // Notes for the paths that the simulator knows only in part: most of /proc and /sys, and the system files of images and nodes.
+import type { PathNote } from '../../../shell/program.ts';
 import { noEffect } from '../system/hints.ts';
 import { CGROUP_MOUNT } from '../../linux/paths.ts';
 import { absolute } from '../../linux/files.ts';
@@ -12,38 +13,55 @@ const NETWORK_SWITCH = /^\/proc\/sys\/net\/(?:ipv4\/ip_forward$|bridge\/)/;
 
 export const isOnNode = ({ machine, dialect }: ToolProcess): boolean => dialect === 'bash' && machine.node !== undefined;
 
-export function noteUnknownContent(process: ToolProcess, path: string): void {
-  if (!path.startsWith('/dev/') && !process.files.isFolder(path, process.nowUs))
-    process.note(`Wheelhouse does not simulate the contents of ${path}.`);
-}
-
-export function notePartialFiles(process: ToolProcess, names: readonly string[]): void {
-  for (const path of names.map((name) => absolute(name, process.folder)))
-    if (PARTIAL_FILE.test(path)) process.note(`Wheelhouse simulates only some lines of ${path}.`);
-}
-
-/** Says that a directory holds more than the listed entries. A search below the system's directories always does. */
-export function noteUnlisted(process: ToolProcess, path: string, isDeep = false): void {
+/** Whether a directory holds more than the listed entries. A search below the system's directories always does. */
+function hasUnlistedEntries(process: ToolProcess, path: string, isDeep: boolean): boolean {
   const { files, nowUs } = process;
-  if (process.image === '' || path.startsWith('/dev/') || files.contentOf(path, nowUs)) return;
+  if (process.image === '' || path.startsWith('/dev/') || files.contentOf(path, nowUs)) return false;
   const isUnknown =
     KERNEL_FILE.test(path) || isOnNode(process)
       ? files.isFolder(path, nowUs) && (path.startsWith(CGROUP_MOUNT) || files.exists(absolute('any file', path), nowUs))
       : (!files.isMounted(path) || files.isKnown(path, nowUs)) && files.exists(absolute('any file', path), nowUs);
-  if (isUnknown || ((isDeep || isOnNode(process)) && /^\/(?:etc|usr|var)?$/.test(path)))
-    process.note(`Wheelhouse does not know all the files in ${path}.`);
+  return isUnknown || ((isDeep || isOnNode(process)) && /^\/(?:etc|usr|var)?$/.test(path));
 }
 
-/** Implements `ToolProcess.noteIfAssumed`, which is the one for tools to call. */
-export function noteIfAssumed(process: ToolProcess, path: string): boolean {
+/** Whether a path is only assumed to exist. */
+function isAssumed(process: ToolProcess, path: string): boolean {
   const { files, nowUs } = process;
   const isCovered = isOnNode(process) || KERNEL_FILE.test(path);
   if (!isCovered || PARTIAL_FILE.test(path) || DEVICE.test(path)) return false;
   if (files.isKnown(path, nowUs) || files.isFolder(path, nowUs) || !files.exists(path, nowUs)) return false;
   const [, program] = /^(?:\/usr)?\/s?bin\/([^/]+)$/.exec(path) ?? [];
-  if (program !== undefined && process.hasProgram(program)) return false;
-  process.note(`Wheelhouse does not know whether ${path} exists, or what it holds.`);
-  return true;
+  return program === undefined || !process.hasProgram(program);
+}
+
+export const partlySimulated = (image: string): string =>
+  `Wheelhouse only partly simulates ${image}: its processes and files differ from the real ones.`;
+
+/** Returns the text of a note about an absolute path, or false if it does not apply. */
+export function noteText(process: ToolProcess, note: PathNote, path: string): string | false {
+  const { files, nowUs } = process;
+  switch (note) {
+    case 'missing':
+      return false;
+    case 'assumed':
+      return isAssumed(process, path) && `Wheelhouse does not know whether ${path} exists, or what it holds.`;
+    case 'unknownContent':
+      return !path.startsWith('/dev/') && !files.isFolder(path, nowUs) && `Wheelhouse does not simulate the contents of ${path}.`;
+    case 'partialContent':
+      return PARTIAL_FILE.test(path) && `Wheelhouse simulates only some lines of ${path}.`;
+    case 'unlisted':
+    case 'unlistedBelow':
+      return hasUnlistedEntries(process, path, note === 'unlistedBelow') && `Wheelhouse does not know all the files in ${path}.`;
+    case 'moved':
+      // A server's clients stay available without their files.
+      return (
+        process.dialect !== 'bash' &&
+        process.image !== '' &&
+        /^\/(?:usr\/)?s?bin\/./.test(path) &&
+        !files.isUserProvided(path, nowUs) &&
+        partlySimulated(process.image)
+      );
+  }
 }
 
 /** Says so if the kernel ignores a write to a path, and returns whether it does. Only cgroups and a node's parameters can be written. */

@@ -1,7 +1,6 @@
 // Real programs that a node does not simulate, and what each says to do instead.
 import { isSimulated } from '../images/userland.ts';
-import { isLinuxTool } from '../process-tools/index.ts';
-import { MACHINE_PROGRAMS } from './basic-programs.ts';
+import { PROGRAMS } from '../registry.ts';
 import type { MachineProgram } from '../../linux/process.ts';
 import { leaveOut, noEffect, alternativeHint, terminalHint } from './hints.ts';
 import { exitWith, warn } from './output.ts';
@@ -47,9 +46,7 @@ const OTHERS = `
   kubeadm firewall-cmd getenforce setenforce sestatus`;
 
 function programsOf(names: string, run: (name: string) => MachineProgram): readonly (readonly [string, MachineProgram])[] {
-  const missing = names
-    .split(/\s+/)
-    .filter((name) => name !== '' && !isSimulated(name) && !isLinuxTool(name) && !MACHINE_PROGRAMS.has(name));
+  const missing = names.split(/\s+/).filter((name) => name !== '' && !isSimulated(name) && PROGRAMS.find('node', name).length === 0);
   return missing.map((name) => [name, run(name)]);
 }
 

@@ -3,7 +3,7 @@ import { readArgs } from '../../../shell/programs/args.ts';
 import { KUBELET_VERSION } from '../../node/kubelet/node-object.ts';
 import { RUNTIME_VERSION } from '../../node/runtime/runtime.ts';
 import type { ProgramProcess } from '../../linux/process.ts';
-import { readAll } from '../shell/text.ts';
+import { readAll } from '../../../shell/program.ts';
 import { processDisk, settingLines } from './disk.ts';
 import { goesOnWith, leaveOut, noEffect } from './hints.ts';
 import { exitWith, joinLines, warn } from './output.ts';

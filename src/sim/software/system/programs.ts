@@ -1,4 +1,5 @@
-// The administration programs of every node. One that returns undefined leaves the command to the shell's own program.
+// The administration programs of every node, which load at the first login. One that returns undefined leaves the command to the registry.
+import { named } from '../../../shell/registry.ts';
 import { KUBELET_VERSION } from '../../node/kubelet/node-object.ts';
 import { CRI_SOCKET } from '../../node/machine/paths.ts';
 import type { MachineProgram, MachinePrograms, ProgramProcess } from '../../linux/process.ts';
@@ -20,7 +21,7 @@ const kubelet: MachineProgram = (args, process) =>
     : exitWith(process, alternativeHint(['kubelet', ...args].join(' '), 'systemctl restart kubelet, journalctl -u kubelet'), 1);
 
 /** Every login is root, so sudo and su only start a command or a shell. There is no other user to become. */
-function asUser(name: string, given: readonly string[], process: ProgramProcess): number | undefined {
+function asUser(given: readonly string[], process: ProgramProcess, name: string): number | undefined {
   const at = given.findIndex((word) => !word.startsWith('-'));
   const isOther =
     name === 'su' ? at >= 0 && (given[at] !== 'root' || at < given.length - 1) : /^(?:-[ug]|--user)$/.test(given[at - 1] ?? '');
@@ -29,10 +30,6 @@ function asUser(name: string, given: readonly string[], process: ProgramProcess)
 
 const alias: MachineProgram = (args, process) =>
   args.length === 0 ? 0 : warn(process, alternativeHint('alias', 'NAME() { COMMAND "$@"; }'));
-
-/** The shared tar reads and writes only streams, as kubectl cp needs. */
-const tar: MachineProgram = (args, process) =>
-  args.includes('-') ? undefined : exitWith(process, alternativeHint(['tar', ...args].join(' '), 'cp -r'), 2);
 
 const grep: MachineProgram = (args, process) =>
   args.some((word) => /^-[a-zA-Z]*P|^--perl-regexp$/.test(word))
@@ -53,15 +50,15 @@ const crictl: MachineProgram = (args, process) => {
   return exitWith(process, `/etc/crictl.yaml: ${alternativeHint(endpoint, `unix://${CRI_SOCKET}`)}`, 1);
 };
 
-type Entry = readonly [string, MachineProgram];
-
-export const NODE_PROGRAMS: MachinePrograms = new Map<string, MachineProgram>([
+export const NODE_PROGRAMS: MachinePrograms = new Map([
   ...MISSING_PROGRAMS,
-  ...['apt', 'apt-get', 'apt-cache', 'yum', 'dnf'].map((name): Entry => [name, (args, process) => managePackages(name, args, process)]),
-  ...['apt-key', 'add-apt-repository', 'apt-add-repository', 'yum-config-manager'].map((name): Entry => [name, addRepository]),
-  ...['vi', 'vim', 'nvim', 'nano', 'emacs', 'editor', 'sudoedit'].map((name): Entry => [name, editor]),
-  ...Object.entries({
+  ...Object.entries<MachineProgram>({
+    ...named<MachineProgram>('apt apt-get apt-cache yum dnf', (args, process, name) => managePackages(name, args, process)),
+    ...named('apt-key add-apt-repository apt-add-repository yum-config-manager', addRepository),
+    ...named('vi vim nvim nano emacs editor sudoedit', editor),
+    ...named('su sudo', asUser),
     alias,
+    'apt-mark': aptMark,
     chown,
     containerd,
     cp,
@@ -72,16 +69,13 @@ export const NODE_PROGRAMS: MachinePrograms = new Map<string, MachineProgram>([
     grep,
     hostnamectl,
     install,
+    kubectl: (_args, process) => exitWith(process, terminalHint('kubectl'), 1),
     kubelet,
+    lsb_release: lsbRelease,
     lsmod,
     modprobe,
     rpm,
     sysctl,
-    tar,
+    systemctl: manageUnits,
   }),
-  ...['su', 'sudo'].map((name): Entry => [name, (args, process) => asUser(name, args, process)]),
-  ['apt-mark', aptMark],
-  ['kubectl', (_args, process) => exitWith(process, terminalHint('kubectl'), 1)],
-  ['lsb_release', lsbRelease],
-  ['systemctl', manageUnits],
 ]);

@@ -4,7 +4,7 @@ import { sendServiceRequest } from '../../node/machine/services.ts';
 import { absolute } from '../../linux/files.ts';
 import type { ProgramProcess } from '../../linux/process.ts';
 import { KERNEL } from '../shell/system.ts';
-import { readAll } from '../shell/text.ts';
+import { readAll } from '../../../shell/program.ts';
 import { processDisk } from './disk.ts';
 import { leaveOut, alternativeHint } from './hints.ts';
 import { exitWith, unknownOption, warn } from './output.ts';

@@ -4,7 +4,7 @@ import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { RequestSender, RequestTarget } from '../../../protocol/index.ts';
 import type { Ingress, Pod, Service } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
-import { isInstalled } from '../../../sim/software/images/userland.ts';
+import { nodeShell } from '../../../sim/software/lazy-modules.ts';
 import { userlandOf } from '../../../sim/node/process/process.ts';
 import { runningContainers } from '../apps-ports.ts';
 import { addressOf } from './cluster.ts';
@@ -15,6 +15,7 @@ const HTTP = 80;
 
 /** Lists the pods that can send a request. Pods that only run a shell come first, because they are usually meant as clients. */
 export function sendersOf(state: NetworkState): readonly RequestSender[] {
+  const { isInstalled } = nodeShell.get();
   const imageOf = ({ spec }: Pod): string => spec?.containers[0]?.image ?? '';
   const rank = (pod: Pod): number => (isBuiltInWorkload(workloadOf(pod)) ? 2 : Number(pulledImage(imageOf(pod)).kind !== 'shell'));
   return state

@@ -1,7 +1,5 @@
 // Describes a command on a node that changed no file and nothing in the kernel.
 import type { MachineCaptionCode } from '../../../protocol/machine-captions.ts';
-import type { LinuxToolName } from '../../../sim/software/process-tools/index.ts';
-import type { MachineProgramName } from '../../../sim/software/system/basic-programs.ts';
 import type { ServiceName } from '../../../sim/wire/machine.ts';
 import type { Outcome } from '../outcome.ts';
 import { commandsIn, done, problem } from './command.ts';
@@ -14,9 +12,6 @@ const says =
   (code: MachineCaptionCode): Describe =>
   ({ node }) =>
     done(code, { node });
-
-/** The effects of these programs are system calls, which `kernel.ts` describes. */
-const bySystemCalls: Describe = () => undefined;
 
 const systemctl: Describe = ({ before, after, node }, args) => {
   const named = args
@@ -44,18 +39,11 @@ const crictl: Describe = (command, args) => {
   return changed && done(after.containers.has(changed.id) ? 'container_stopped' : 'container_removed', { name: changed.name, node });
 };
 
-const TOOLS: Readonly<Record<LinuxToolName | MachineProgramName, Describe>> = {
-  busyloop: bySystemCalls,
-  malloc: bySystemCalls,
-  kill: bySystemCalls,
-  killall: bySystemCalls,
-  pkill: bySystemCalls,
-  nsenter: bySystemCalls,
-  unshare: bySystemCalls,
+/** Programs whose effects are system calls, such as kill and unshare, are described by `kernel.ts`. */
+const TOOLS: Readonly<Record<string, Describe>> = {
   crictl,
   docker: (command) => dockerOutcome(command, false),
   podman: (command) => dockerOutcome(command, false),
-  'docker-compose': () => undefined,
   systemctl,
   dmesg: says('machine_readLog'),
   journalctl: says('machine_readLog'),
@@ -80,7 +68,7 @@ export function toolOutcome(command: MachineCommand): Outcome | undefined {
   if (command.printed.includes(' in the editor of the page.')) return done('machine_editing', { node: command.node });
   const commands = commandsIn(command.line);
   for (const [program = '', ...args] of commands.toReversed()) {
-    const outcome = Object.hasOwn(TOOLS, program) ? TOOLS[program as keyof typeof TOOLS](command, args) : undefined;
+    const outcome = Object.hasOwn(TOOLS, program) ? TOOLS[program]?.(command, args) : undefined;
     if (outcome) return outcome;
   }
   const onlyReads = commands.length > 0 && commands.every(([program = '']) => READERS.test(program));

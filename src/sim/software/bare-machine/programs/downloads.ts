@@ -1,12 +1,11 @@
 // curl and wget for the addresses that set-up guides download from. The machines have no internet, so a few files have stand-ins.
+import { outputPath, readHttpArgs } from '../../../../shell/programs/http-syntax.ts';
 import { FLANNEL } from '../../../../catalog/addons/flannel.ts';
-import { readArgs } from '../../../../shell/programs/args.ts';
 import { isAddress } from '../../../net/names.ts';
 import { NO_INTERNET, externalHostHint, siteNamed } from '../../../net/sites.ts';
 import { processDisk, resolveHost } from '../../system/disk.ts';
 import { exitWith, warn } from '../../system/output.ts';
-import { clientOf } from '../../clients/clients.ts';
-import { absolute } from '../../../linux/files.ts';
+import { httpClient } from '../../clients/clients.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
 import { machineOf } from './call.ts';
 
@@ -41,7 +40,7 @@ export function fetchFile(name: 'curl' | 'wget', given: readonly string[], proce
   const url = given.find(isUrl) ?? '';
   if (LOCAL_API.test(url)) {
     const address = machineOf(process).report?.address ?? '';
-    return clientOf(name)?.(
+    return httpClient(
       given.map((word) => word.replace(LOCAL_API, `https://${address}`)),
       process,
       name,
@@ -51,13 +50,8 @@ export function fetchFile(name: 'curl' | 'wget', given: readonly string[], proce
   if (isAddress(host) || siteNamed(host) || externalHostHint(host) === '' || given.includes('--resolve')) return undefined;
   const text = download(url, process);
   if (text === undefined) return exitWith(process, `${name}: Could not resolve host: ${host}`, NO_HOST[name]);
-  const args = readArgs(given, name === 'curl' ? 'o' : 'OP', ['output', 'output-document']);
-  const file = url.slice(url.lastIndexOf('/') + 1);
-  const path =
-    name === 'curl'
-      ? (args.value('o', 'output') ?? (args.has('O', 'remote-name') ? file : '-'))
-      : (args.value('O', 'output-document') ?? `${args.value('P') ?? '.'}/${file}`);
+  const path = outputPath(name, readHttpArgs(name, given), url.slice(url.lastIndexOf('/') + 1));
   if (path === '-') process.emit(text);
-  else process.files.write(absolute(path, process.folder), text, process.nowUs);
+  else process.fs.write(path, text);
   return 0;
 }

@@ -9,7 +9,7 @@ import type { Kubeconfig } from '../../system/kubeconfig.ts';
 import { exitWith, warn } from '../../system/output.ts';
 import { absolute } from '../../../linux/files.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
-import { readAll } from '../../shell/text.ts';
+import { readAll } from '../../../../shell/program.ts';
 import { ADMIN, ADMIN_KUBECONFIG, certificateData } from '../../kubeadm/credentials.ts';
 import { callMachine, machineOf } from './call.ts';
 import { download, isUrl } from './downloads.ts';

@@ -4,7 +4,7 @@ import type { Variable } from '../../../wire/cri.ts';
 import type { BuildSpec, PackedFile } from '../../../wire/docker.ts';
 import { absolute } from '../../../linux/files.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
-import { readAll } from '../../shell/text.ts';
+import { readAll } from '../../../../shell/program.ts';
 import { CliError, Suspended } from '../../system/command.ts';
 import { packFiles, pathPattern } from '../files.ts';
 import { splitPair } from '../text.ts';

@@ -9,7 +9,7 @@ import type { AttachOptions, DockerAnswers, DockerRequest, Labels, SessionOutput
 import { sendServiceRequest } from '../../../node/machine/services.ts';
 import { absolute } from '../../../linux/files.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
-import { readAll } from '../../shell/text.ts';
+import { readAll } from '../../../../shell/program.ts';
 import { CliError, Suspended, callService } from '../../system/command.ts';
 import { exitWith } from '../../system/output.ts';
 import { splitPair } from '../text.ts';

@@ -1,0 +1,12 @@
+/** Resolves a path against a directory and normalizes it: `/a/../b/` becomes `/b`. */
+export function absolute(path: string, from: string): string {
+  const parts: string[] = [];
+  for (const part of (path.startsWith('/') ? path : `${from}/${path}`).split('/')) {
+    if (part === '..') parts.pop();
+    else if (part !== '' && part !== '.') parts.push(part);
+  }
+  return `/${parts.join('/')}`;
+}
+
+/** Returns the last part of a path, or '' for the root. */
+export const baseName = (path: string): string => /([^/]*)\/*$/.exec(path)?.[1] ?? '';

@@ -1,0 +1,11 @@
+import type { Program } from '../../../shell/program.ts';
+import { EXIT_CODE_XARGS_FAILED, xargsCommands } from '../../../shell/programs/xargs.ts';
+import type { LinuxShell } from './shell.ts';
+
+/** Runs commands with arguments read from stdin. */
+export const xargs: Program<LinuxShell> = (args, shell) => {
+  const lines: string[] = [];
+  for (let line = shell.nextLine(); line !== undefined; line = shell.nextLine()) lines.push(line.replace(/\n$/, ''));
+  if (shell.over) return 0;
+  return xargsCommands(args, lines).filter((each) => shell.command(each) !== 0).length > 0 ? EXIT_CODE_XARGS_FAILED : 0;
+};
