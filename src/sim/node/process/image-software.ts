@@ -24,8 +24,8 @@ interface Contents {
   /** The title of its default process, and the program that receives a container's args. Both default to the image's name. */
   readonly title?: string;
   readonly entrypoint?: string;
-  /** Lists the processes of a server that has workers, the main one first. `words` is the container's command line. */
-  readonly processes?: (words: Words, config: ContainerConfig, cores: number) => readonly string[];
+  /** Lists the processes of a server that has workers, the main one first. In shell form, `words` start a shell that runs the server. */
+  readonly processes?: (words: Words, isShellForm: boolean, cores: number) => readonly string[];
   /** Returns a shell script that takes the place of its program, or undefined if this command line needs none. */
   readonly script?: (words: Words, config: ContainerConfig) => string | undefined;
   /** Reads an instruction from a request's path, as test servers do. */

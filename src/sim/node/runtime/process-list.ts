@@ -27,7 +27,8 @@ export const staticCommands: CommandsOf = (state, record, image) => {
   const { config, plan } = record;
   const words = commandLineOf(state, record, image);
   const { processes, title = lastPartOf(image.repository) } = contentsOf(image);
-  if (processes && plan.listensFromUs < Infinity && config.command.length === 0) return processes(words, config, state.cores);
+  const isShellForm = !config.hasGenericImage && words[0] === '/bin/sh' && words[1] === '-c';
+  if (processes && plan.listensFromUs < Infinity && config.command.length === 0) return processes(words, isShellForm, state.cores);
   if (words.length > 0) return [words.join(' ')];
   return image.kind === 'shell' ? ((config.stdin ? defaultShell(image, config) : undefined) ?? ['sh']) : [title];
 };

@@ -11,9 +11,9 @@ import { configuredNginx } from './lazy-modules.ts';
 import { NGINX_BIND_ERROR, errorLogLine } from './messages.ts';
 import { NGINX_INDEX, UNPRIVILEGED_NGINX_FILES, hasStockNginxSetup, nginxFilesOf } from './stock-files.ts';
 
-export function nginxProcesses(words: readonly string[], { hasGenericImage }: ContainerConfig, cores: number): readonly string[] {
+export function nginxProcesses(words: readonly string[], isShellForm: boolean, cores: number): readonly string[] {
   const workers = Array.from({ length: cores }, () => 'nginx: worker process');
-  if (!hasGenericImage && words[1] === '-c' && words[0] === '/bin/sh') return [words.join(' '), 'nginx: master process nginx', ...workers];
+  if (isShellForm) return [words.join(' '), 'nginx: master process nginx', ...workers];
   return [`nginx: master process ${words.length > 0 ? words.join(' ') : 'nginx -g daemon off;'}`, ...workers];
 }
 
