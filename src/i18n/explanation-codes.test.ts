@@ -34,7 +34,7 @@ describe('every code of an explanation has words in both languages', () => {
     sourcesOf('controllers', 'node/kubelet'),
     /\baction\(\s*([^,{]+),/g,
     /\bcode: ([^,}]+),\s+params/g,
-    /\bexplain\(\s*(?:worker,\s+ctx|pair),\s+([^,)]+)[,)]/g,
+    /\bexplain(?:Action)?\(\s*(?:worker,\s+ctx|pair),\s+([^,)]+)[,)]/g,
     /const code =\s([^;]+);/g,
     /\bend\(\s*state,\s+worker,\s+ctx,\s+([^)]+)\)/g,
   );
