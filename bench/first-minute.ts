@@ -3,7 +3,7 @@ import type { Browser } from '@playwright/test';
 import { OUT_DIR, TIMEOUT_MS, VIEWPORT, withBrowser } from './browser.ts';
 import { median } from './lib.ts';
 import type { Reading } from './lib.ts';
-import { SlowLink } from './slow-link.ts';
+import { ENCODINGS, SlowLink } from './slow-link.ts';
 import { withWheelhouse } from './wheelhouse-command.ts';
 
 const VISITS = 5;
@@ -48,13 +48,22 @@ async function visit(browser: Browser, link: SlowLink): Promise<Visit> {
 
 const medianOf = (visits: readonly Visit[], field: keyof Visit): number => median(visits.map((each) => each[field]));
 
-function comparison(own: readonly Visit[], baseline: readonly Visit[]): Reading['further'] {
-  const ratio = (field: keyof Visit): number => medianOf(own, field) / medianOf(baseline, field);
+/** The visits to this build and to the baseline by a browser that accepts the same encodings. */
+interface Sides {
+  readonly own: Visit[];
+  readonly baseline: Visit[];
+}
+
+const ratioOf = ({ own, baseline }: Sides, field: keyof Visit): number => medianOf(own, field) / medianOf(baseline, field);
+
+function comparison(gzip: Sides, brotli: Sides): Reading['further'] {
   const better = 'lower';
+  const target = { unit: '×', limit: 0.75, better } as const;
   return [
-    { name: 'slow link: first Apply answered, against the baseline', value: ratio('answerSeconds'), unit: '×', limit: 0.75, better },
-    { name: 'slow link: first view, against the baseline', value: ratio('viewSeconds'), unit: '×', better },
-    { name: 'slow link: the baseline’s bytes until then, as served', value: medianOf(baseline, 'answerKiB'), unit: 'KiB', better },
+    { name: 'slow link: first Apply answered, against the baseline', value: ratioOf(gzip, 'answerSeconds'), ...target },
+    { name: 'slow link: the same where brotli is accepted', value: ratioOf(brotli, 'answerSeconds'), ...target },
+    { name: 'slow link: first view, against the baseline', value: ratioOf(gzip, 'viewSeconds'), unit: '×', better },
+    { name: 'slow link: the baseline’s bytes until then, as served', value: medianOf(gzip.baseline, 'answerKiB'), unit: 'KiB', better },
   ];
 }
 
@@ -62,17 +71,22 @@ function comparison(own: readonly Visit[], baseline: readonly Visit[]): Reading[
 export function firstMinute(): Promise<Reading> {
   const baselineSite = process.env['BASELINE_SITE'];
   return withBrowser(async (browser) => {
-    const visitSite = (site: string): Promise<Visit> => withWheelhouse(site, (url) => visit(browser, new SlowLink(url)));
-    const [own, baseline]: [Visit[], Visit[]] = [[], []];
-    for (let round = 0; round < VISITS; round++) {
-      own.push(await visitSite(OUT_DIR));
-      if (baselineSite) baseline.push(await visitSite(baselineSite));
-    }
+    const visitSite = (site: string, encodings: string): Promise<Visit> =>
+      withWheelhouse(site, (url) => visit(browser, new SlowLink(url, encodings)));
+    const visitSides = async (encodings: string): Promise<Sides> => {
+      const sides: Sides = { own: [], baseline: [] };
+      for (let round = 0; round < VISITS; round++) {
+        sides.own.push(await visitSite(OUT_DIR, encodings));
+        if (baselineSite) sides.baseline.push(await visitSite(baselineSite, encodings));
+      }
+      return sides;
+    };
+    const gzip = await visitSides(ENCODINGS.gzip);
     const further: Reading['further'] = [
-      { name: 'slow link: first Apply answered', value: medianOf(own, 'answerSeconds'), unit: 's', better: 'lower' },
-      { name: 'slow link: first view', value: medianOf(own, 'viewSeconds'), unit: 's', better: 'lower' },
-      ...(baselineSite ? comparison(own, baseline) : []),
+      { name: 'slow link: first Apply answered', value: medianOf(gzip.own, 'answerSeconds'), unit: 's', better: 'lower' },
+      { name: 'slow link: first view', value: medianOf(gzip.own, 'viewSeconds'), unit: 's', better: 'lower' },
+      ...(baselineSite ? comparison(gzip, await visitSides(ENCODINGS.brotli)) : []),
     ];
-    return { value: medianOf(own, 'answerKiB'), further };
+    return { value: medianOf(gzip.own, 'answerKiB'), further };
   });
 }

@@ -10,6 +10,9 @@ const BYTES_PER_MS = 200;
 const ROUND_TRIP_MS = 150;
 const TICK_MS = 10;
 
+/** Browsers accept brotli only over https and from localhost. */
+export const ENCODINGS = { gzip: 'gzip, deflate', brotli: 'gzip, deflate, br' } as const;
+
 export interface SentPart {
   readonly path: string;
   readonly bytes: number;
@@ -26,14 +29,16 @@ interface Transfer {
 export class SlowLink {
   readonly sent: SentPart[] = [];
   private readonly origin: string;
+  private readonly encodings: string;
   private readonly transfers = new Set<Transfer>();
   private readonly server = createServer((incoming, response) => void this.forward(incoming, response).catch(() => response.destroy()));
   private timer: ReturnType<typeof setInterval> | undefined;
   private tickMs = 0;
 
   /** `origin` is the address of the server at the far end. */
-  constructor(origin: string) {
+  constructor(origin: string, encodings: string) {
     this.origin = origin;
+    this.encodings = encodings;
   }
 
   /** Returns the address of the near end. */
@@ -51,12 +56,12 @@ export class SlowLink {
   }
 
   /**
-   * Sends the request as a browser on another machine would: for a host that is not loopback, and without brotli, which needs https.
+   * Sends the request as a browser on another machine would: for a host that is not loopback.
    * The server's time overlaps with the round trip, so that compressing on the fly costs it little.
    */
   private async forward({ url: path = '/', headers }: IncomingMessage, response: ServerResponse): Promise<void> {
     const roundTrip = new Promise((resolve) => void setTimeout(resolve, ROUND_TRIP_MS));
-    const outgoing = request(this.origin, { path, headers: { ...headers, host: 'classroom.test', 'accept-encoding': 'gzip, deflate' } });
+    const outgoing = request(this.origin, { path, headers: { ...headers, host: 'classroom.test', 'accept-encoding': this.encodings } });
     const [answer] = (await once(outgoing.end(), 'response')) as [IncomingMessage];
     const [body] = await Promise.all([buffer(answer), roundTrip]);
     response.writeHead(answer.statusCode ?? 502, answer.headers);
