@@ -1,6 +1,6 @@
 // Writes a brotli and a gzip copy beside each text asset, which the `wheelhouse` command serves to browsers that accept them.
 import { readFile, readdir, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import type { Plugin } from 'vite';
@@ -8,13 +8,15 @@ import type { Plugin } from 'vite';
 const COMPRESSIBLE = /\.(js|css|json|svg|ttf|wasm)$/;
 /** A smaller file fits in one packet as it is. */
 const SIZE_MIN_BYTES = 1024;
-/** The highest quality, 11, takes ten times as long as this. */
-const BROTLI_QUALITY = 9;
+/** The highest quality takes ten times as long as the usual one, so it is kept for the two large files that a first Apply waits for. */
+const BROTLI_QUALITY = { usual: 9, highest: 11 };
+const FIRST_DOWNLOAD = /^(first|simulator)-.*\.js$/;
 
 async function writeCopies(path: string): Promise<void> {
   const content = await readFile(path);
   if (content.length < SIZE_MIN_BYTES) return;
-  const params = { [constants.BROTLI_PARAM_QUALITY]: BROTLI_QUALITY, [constants.BROTLI_PARAM_SIZE_HINT]: content.length };
+  const quality = FIRST_DOWNLOAD.test(basename(path)) ? BROTLI_QUALITY.highest : BROTLI_QUALITY.usual;
+  const params = { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_SIZE_HINT]: content.length };
   await writeFile(`${path}.br`, await promisify(brotliCompress)(content, { params }));
   await writeFile(`${path}.gz`, await promisify(gzip)(content, { level: constants.Z_BEST_COMPRESSION }));
 }
