@@ -154,5 +154,6 @@ test('the terminal stays at its last line when presenter mode enlarges it', asyn
   await run(page, 'kubectl api-resources');
   await page.keyboard.press('Alt+Shift+P');
   await expect(page.locator('html')).toHaveAttribute('data-presenter', 'on');
+  await page.keyboard.press('Control+Backquote');
   await expect(page.getByTestId('terminal-input')).toBeInViewport();
 });
