@@ -3,10 +3,10 @@ import type { FileSystem } from './file-system.ts';
 import type { Variables } from './variables.ts';
 import type { Wording } from './wording.ts';
 
-/** What a host may have to tell the user about a path, mostly because it simulates the path only in part. */
+/** A notice about a path, mostly because the host simulates the path only in part. */
 export type PathNote = 'missing' | 'assumed' | 'unknownContent' | 'partialContent' | 'unlisted' | 'unlistedBelow' | 'moved';
 
-/** What every host offers. Nodes and containers add processes, the network and the clock, in src/sim/linux/process.ts. */
+/** The interface of every host. Nodes and containers add processes, the network and the clock, in src/sim/linux/process.ts. */
 export interface Host {
   readonly fs: FileSystem;
   readonly variables: Variables;

@@ -1,4 +1,4 @@
-// What a catalogue entry declares about an image.
+// The fields of an image's catalogue entry.
 
 export interface CatalogueImage {
   readonly repository: string;

@@ -1,4 +1,4 @@
-// What the runtime asks of the software that an image's catalogue entry names. src/sim/software/servers supplies it.
+// The runtime's interface to the software that an image's catalogue entry names. src/sim/software/servers supplies it.
 import type { CatalogueImage } from '../../../catalog/images/entry.ts';
 import type { Files } from '../../linux/files.ts';
 import type { ServerProcess } from '../../linux/process.ts';
