@@ -8,17 +8,31 @@ import type { Plugin } from 'vite';
 const COMPRESSIBLE = /\.(js|css|json|svg|ttf|wasm)$/;
 /** A smaller file fits in one packet as it is. */
 const SIZE_MIN_BYTES = 1024;
-/** The highest quality takes ten times as long as the usual one, so it is kept for the two large files that a first Apply waits for. */
 const BROTLI_QUALITY = { usual: 9, highest: 11 };
-const FIRST_DOWNLOAD = /^(first|simulator)-.*\.js$/;
+/** The best compression takes over ten times as long as the usual one, so it is kept for the files that a first Apply waits for. */
+const FIRST_DOWNLOAD = /^(first|simulator)-/;
+
+const usualGzip = (content: Buffer): Promise<Uint8Array> => promisify(gzip)(content, { level: constants.Z_BEST_COMPRESSION });
+
+/** Zopfli writes ordinary gzip files that are about 4% smaller. */
+async function smallestGzip(content: Buffer): Promise<Uint8Array> {
+  // The library adds error handlers to the process, so the development server must not load it.
+  const { gzipAsync } = await import('@gfx/zopfli');
+  return gzipAsync(content, { numiterations: 1 });
+}
 
 async function writeCopies(path: string): Promise<void> {
   const content = await readFile(path);
   if (content.length < SIZE_MIN_BYTES) return;
-  const quality = FIRST_DOWNLOAD.test(basename(path)) ? BROTLI_QUALITY.highest : BROTLI_QUALITY.usual;
+  const isFirst = FIRST_DOWNLOAD.test(basename(path));
+  const quality = isFirst ? BROTLI_QUALITY.highest : BROTLI_QUALITY.usual;
   const params = { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_SIZE_HINT]: content.length };
-  await writeFile(`${path}.br`, await promisify(brotliCompress)(content, { params }));
-  await writeFile(`${path}.gz`, await promisify(gzip)(content, { level: constants.Z_BEST_COMPRESSION }));
+  const [brotli, gzipped] = await Promise.all([
+    promisify(brotliCompress)(content, { params }),
+    isFirst ? smallestGzip(content) : usualGzip(content),
+  ]);
+  await writeFile(`${path}.br`, brotli);
+  await writeFile(`${path}.gz`, gzipped);
 }
 
 /** Only assets get copies, because the server changes index.html and sw.js for its flags. */
