@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import type { Connect, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
@@ -22,8 +21,6 @@ function inlineScriptSource(): string {
   const [, script = ''] = /<script>(.*?)<\/script>/s.exec(readFileSync(new URL('index.html', import.meta.url), 'utf8')) ?? [];
   return `'sha256-${createHash('sha256').update(script.replaceAll('\r\n', '\n')).digest('base64')}'`;
 }
-
-const FONTS = fileURLToPath(new URL('src/ui/kit/fonts', import.meta.url));
 
 const SCRIPT_POLICY = "script-src 'self' 'wasm-unsafe-eval'";
 
@@ -102,8 +99,6 @@ export default defineConfig({
     alias: [
       // monaco-worker-manager still imports the paths from before Monaco's exports map.
       { find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' },
-      // Every visit downloads the Latin fonts, so Fontsource's style sheets get the smaller ones from tools/subset-fonts.sh.
-      { find: /^\.\/files\/(.*-latin-wght-normal\.woff2)$/, replacement: `${FONTS}/$1` },
     ],
   },
   worker: {
@@ -115,12 +110,17 @@ export default defineConfig({
       output: {
         // Vite drops annotations such as `@__PURE__` only from the page's scripts.
         comments: { annotation: false },
-        // The simulator's static imports are one chunk, because workers cannot preload their imports.
+        // These chunks arrive while the worker waits for the last one. V8's hint has them compiled then, and not during the boot.
+        postBanner: ({ name }) => (name.startsWith('simulator-') ? '//# allFunctionsCalledOnLoad' : ''),
         codeSplitting: {
           groups: [
+            // The simulator's static imports are four chunks, which src/worker/worker.ts requests together.
+            { name: 'simulator-kinds', test: (id) => id.endsWith('src/sim/api/kinds/index.ts'), priority: 7 },
+            { name: 'simulator-controllers', test: (id) => id.endsWith('src/sim/controllers/controller-manager.ts'), priority: 6 },
+            { name: 'simulator-kubelet', test: (id) => id.endsWith('src/sim/node/kubelet/kubelet.ts'), priority: 5 },
             { name: 'simulator', test: (id) => id.endsWith('src/worker/simulator.ts'), priority: 4 },
-            // So is kubectl: while the cluster boots, the worker cannot request the imports of a chunk that has arrived.
-            { name: 'kubectl', test: (id) => id.endsWith('src/workstation/run.ts'), priority: 3 },
+            // kubectl and the stories are one: while the cluster boots, the worker cannot request the imports of a chunk that has arrived.
+            { name: 'first-action', test: /src\/(workstation\/run|worker\/story\/storyteller)\.ts$/, priority: 3 },
             // The first story's queries come before the larger rest, and must not import it.
             { name: 'queries', test: (id) => id.endsWith('src/worker/queries/entry.ts'), priority: 2 },
             { name: 'findings', test: (id) => id.endsWith('src/worker/queries/diagnosis/findings.ts'), priority: 1 },
@@ -144,8 +144,9 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
-            // The first view is a single chunk, because many small ones would use up the browser's connections.
-            { name: 'index', tags: ['$initial'], priority: 1 },
+            // The first view is only two chunks, because many small ones would use up the browser's connections.
+            { name: 'index', tags: ['$initial'], priority: 2 },
+            { name: 'first-libraries', test: (id) => id.endsWith('src/ui/app/libraries.ts'), priority: 1 },
             { name: 'first', test: (id) => FIRST_VIEW.some((module) => id.endsWith(module)) },
           ],
         },

@@ -47,14 +47,20 @@ function unpackRelease({ site }: StaticHost) {
   }
 }
 
-/** Workers have no init script, so their entries get the removal. The styles get names that no browser knows. */
+/** Gives the newer features of CSS a name that no browser knows. */
+function removeNewerStyles(path: string) {
+  writeFileSync(path, readFileSync(path, 'utf8').replaceAll(/color-mix|subgrid/g, 'unknown'));
+}
+
+/** Workers have no init script, so their entries get the removal. */
 async function removeNewerFeatures(page: Page, { site }: StaticHost) {
   await page.addInitScript(REMOVAL);
+  removeNewerStyles(join(site, 'index.html'));
   let entries = 0;
   for (const name of readdirSync(join(site, 'assets'))) {
     const path = join(site, 'assets', name);
     const text = readFileSync(path, 'utf8');
-    if (name.endsWith('.css')) writeFileSync(path, text.replaceAll(/color-mix|subgrid/g, 'unknown'));
+    if (name.endsWith('.css')) removeNewerStyles(path);
     if (!name.includes('worker-') || !text.includes('./polyfills-')) continue;
     writeFileSync(path, REMOVAL + text);
     entries++;

@@ -1,12 +1,13 @@
 /** The first minute: what a first visit shows, accepts and downloads before the simulator has arrived. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
+import { basename } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, openPage, test } from './support.ts';
 import { pods, setSpeed } from './world.ts';
 
 const FIRST_APPLY_MAX_KIB = 1000;
-const WORKER_START = /assets\/(worker|rolldown-runtime|simulator|kubectl)-/;
+const WORKER_START = /assets\/(worker|rolldown-runtime|simulator|first-action)-/;
 const EDITOR = /Monaco|editor\.api/;
 
 /** Holds back the files that match, until the returned function is called. */
@@ -48,12 +49,36 @@ test('a first visit shows the cluster, takes an edit and queues Apply while the 
   const bytes = needed.reduce((sum, path) => sum + gzipSync(readFileSync(`dist${path}`)).length, 0);
   expect(bytes / 1024, needed.join('\n')).toBeLessThanOrEqual(FIRST_APPLY_MAX_KIB);
   // The simulator has loaded the bundler's runtime. Any other import of kubectl's file would cost a round trip after the cluster has booted.
-  const kubectl = readFileSync(`dist${needed.find((path) => path.includes('/kubectl-'))}`, 'utf8');
-  expect(kubectl.match(/(?<=from"\.\/)[a-z]+/g)).toEqual(['rolldown', 'simulator']);
+  const kubectl = readFileSync(`dist${needed.find((path) => path.includes('/first-action-'))}`, 'utf8');
+  expect(new Set(kubectl.match(/(?<=from"\.\/)[a-z]+/g))).toEqual(new Set(['rolldown', 'simulator']));
   await expect(pods(page, 'Running')).toHaveCount(2);
 
   releaseEditor();
   await expect(page.getByTestId('monaco-editor').locator('.view-lines')).toContainText('replicas: 2');
+});
+
+test('all parts of the simulator are requested after the libraries, without waiting for the page or for each other', async ({ page }) => {
+  const parts = readdirSync('dist/assets').filter((file) => /^simulator-.*\.js$/.test(file));
+  const requested: string[] = [];
+  page.on('request', (request) => requested.push(basename(request.url())));
+  const requestedParts = () => parts.filter((file) => requested.includes(file));
+  const releaseLibraries = await holdBack(page, /assets\/first-libraries-/);
+  const releasePage = await holdBack(page, /assets\/first-(?!libraries|action).*\.js/);
+  const releaseSimulator = await holdBack(page, /assets\/simulator-/);
+  await Promise.all([page.waitForEvent('worker'), page.goto('./', { waitUntil: 'commit' })]);
+  expect(requestedParts()).toEqual([]);
+  releaseLibraries();
+  await expect.poll(requestedParts).toEqual(parts);
+
+  // The simulator may be ready before the page listens to it.
+  const started = page.waitForResponse(/assets\/first-action-/);
+  releaseSimulator();
+  await started;
+  releasePage();
+  await expect(page.getByTestId('monaco-editor')).toBeVisible();
+  await page.getByTestId('apply').click();
+  await expect(page.getByTestId('answer')).toContainText('deployment.apps/web created');
+  expect(requested.filter((file) => file.startsWith('worker-'))).toHaveLength(1);
 });
 
 test('a lesson that is chosen during the download starts when the simulator has arrived', async ({ page }) => {

@@ -5,9 +5,12 @@ import { prepareWorker } from './state/world-worker.ts';
 /** Without the page's code, only the static message in index.html can report the failure. */
 const reportNotLoaded = (): void => document.getElementById('not-loaded')?.removeAttribute('hidden');
 
-/** Loads the page, which then downloads the simulator. Downloading both at once would halve the speed of the first view. */
+/** Loads the page and then the simulator. Downloading both at once would halve the speed of the first view. */
 async function startSimulator(root: HTMLElement): Promise<void> {
-  prepareWorker();
+  const downloadSimulator = prepareWorker();
+  // The rest of the page keeps the link busy while the request for the simulator is on its way.
+  await import('./ui/app/libraries.ts');
+  downloadSimulator();
   const [{ startPage, connectToHost, reportStartupError }, { connectSession }] = await Promise.all([
     import('./ui/app/start.tsx'),
     import('./ui/app/connect.ts'),

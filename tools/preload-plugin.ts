@@ -1,7 +1,8 @@
-// Preloads the scripts and styles of the first view, so that they download in parallel.
+// Preloads the scripts of the first view, so that they download in parallel, and puts its styles in index.html.
 import type { HtmlTagDescriptor, Plugin, Rollup } from 'vite';
+import { FIRST_STYLES_ID } from '../src/ui/app/first-styles.ts';
 
-/** The modules of the first view, apart from the entry. They and their imports form one chunk. */
+/** The modules of the first view, apart from the entry. They and their imports, but for the larger libraries, form one chunk. */
 export const FIRST_VIEW = [
   'src/ui/app/start.tsx',
   'src/ui/app/connect.ts',
@@ -24,11 +25,24 @@ function withImports(bundle: Bundle, fileName: string, found: Set<string>): void
 }
 
 /** Creates a link tag, which is placed after the Content-Security-Policy and the entry script. */
-const link = (attrs: Readonly<Record<string, string>>): HtmlTagDescriptor => ({
+const preloadLink = (href: string): HtmlTagDescriptor => ({
   tag: 'link',
-  attrs: { ...attrs, crossorigin: true },
+  attrs: { rel: 'modulepreload', href, crossorigin: true },
   injectTo: 'head',
 });
+
+/** Removes a chunk's style sheets from the bundle, and returns their text with URLs that are relative to index.html. */
+function takeStyles(bundle: Bundle, { viteMetadata }: Rollup.OutputChunk): string {
+  let text = '';
+  for (const fileName of viteMetadata?.importedCss ?? []) {
+    const sheet = bundle[fileName];
+    if (sheet?.type !== 'asset') throw new Error(`preload-first-view: there is no style sheet ${fileName}`);
+    text += Buffer.from(sheet.source).toString().replaceAll('url(./', 'url(./assets/');
+    delete bundle[fileName];
+  }
+  viteMetadata?.importedCss.clear();
+  return text;
+}
 
 export function preloadFirstView(): Plugin {
   let base = '/';
@@ -51,17 +65,14 @@ export function preloadFirstView(): Plugin {
           const facade = chunks.find(({ facadeModuleId }) => facadeModuleId?.endsWith(module));
           if (facade) scripts.add(facade.fileName);
         }
-        const styles = new Set(
-          chunks.filter(({ fileName }) => scripts.has(fileName)).flatMap((chunk) => [...(chunk.viteMetadata?.importedCss ?? [])]),
-        );
+        const styles = chunks.filter(({ fileName }) => scripts.has(fileName)).map((chunk) => takeStyles(bundle, chunk));
         // The simulator imports this small file. Without a copy in the HTTP cache, it would cost a round trip after the simulator has arrived.
         for (const { type, fileName } of Object.values(bundle))
           if (type === 'asset' && WORKER_RUNTIME.test(fileName)) scripts.add(fileName);
-        const notInHtml = (files: Iterable<string>): string[] => [...files].filter((file) => !html.includes(file));
         return [
-          // Preload the styles, because a stylesheet link would block the entry script.
-          ...notInHtml(styles).map((file) => link({ rel: 'preload', as: 'style', href: base + file })),
-          ...notInHtml(scripts).map((file) => link({ rel: 'modulepreload', href: base + file })),
+          ...[...scripts].filter((file) => !html.includes(file)).map((file) => preloadLink(base + file)),
+          // The styles arrive while the requests for the scripts are on their way, when the link would otherwise be idle.
+          { tag: 'style', attrs: { id: FIRST_STYLES_ID, media: 'not all' }, children: styles.join(''), injectTo: 'head' },
         ];
       },
     },

@@ -25,17 +25,21 @@ function createWorker(suffix = ''): Worker {
   });
 }
 
-/** Creates the first worker in advance. Otherwise the link would be idle for a round trip, and while the page draws its first view. */
-export function prepareWorker(): void {
-  early = createWorker(EARLY_SUFFIX);
-  // A message before the signal is a failure too. The next worker reports it again, when the page can show it.
-  for (const type of ['error', 'message']) early.addEventListener(type, () => (early = undefined));
+/** Creates the first worker in advance, and returns a function that lets it download the simulator. */
+export function prepareWorker(): () => void {
+  const worker = createWorker(EARLY_SUFFIX);
+  early = worker;
+  // If it fails before the page can show that, the next worker tries again.
+  worker.addEventListener('error', () => (early = undefined));
+  worker.addEventListener('message', ({ data }) => {
+    if (data === 'missingSimulator') early = undefined;
+  });
+  return () => worker.postMessage(DOWNLOAD_SIGNAL);
 }
 
 /** Starts a simulator's worker. */
 export function startWorker(): Worker {
   const worker = early ?? createWorker();
-  early?.postMessage(DOWNLOAD_SIGNAL);
   early = undefined;
   reportMissingChunks(worker);
   return worker;

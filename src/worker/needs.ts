@@ -29,6 +29,7 @@ import { loggingQueries } from './queries/logging/lazy-modules.ts';
 import { storageQueries } from './queries/storage/lazy-modules.ts';
 import { kindExport, snapshotLoader, snapshotReader } from './real-cluster/lazy-modules.ts';
 import { machineOutcomes } from './story/lazy-modules.ts';
+import { stories } from './story/lazy-storyteller.ts';
 import { olderModulesOf } from '../compat/index.ts';
 import { dockerDaemon, imageLayouts, nodeShell } from '../sim/software/lazy-modules.ts';
 import { PRELOADED_SOFTWARE } from '../sim/software/servers/index.ts';
@@ -42,9 +43,9 @@ const SHELL: Needs = [nodeShell, onDemandSoftware, re2, imageLayouts, machineOut
 /** A query that is not listed needs `queries` and the diagnosis. Those that the first story asks wait for as little as possible. */
 const BY_QUERY: Table<Query['type']> = {
   look: [],
-  nextStep: [],
+  nextStep: [stories],
   nodeUsage: [],
-  storyStep: [],
+  storyStep: [stories],
   apiExchange: [queries, explorers],
   controllerLoop: [queries, explorers],
   etcdKeys: [queries, explorers],
@@ -182,6 +183,9 @@ export function needsOf(command: Command): Needs {
       return requestNeeds(command.http);
     case 'query':
       return queryNeeds(command.query);
+    case 'story':
+    case 'show':
+      return [stories];
     default:
       return [];
   }

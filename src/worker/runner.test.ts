@@ -10,6 +10,7 @@ import { DEFAULT_CONFIG, bareConfigOf, configOf, withControlPlanes, withEtcdMemb
 import { firstDeployment } from '../ui/panels/editor/samples/firstDeployment.ts';
 import { DEFERRED } from './all-deferred.ts';
 import { CommandRunner, HISTORY_SIZE_MAX } from './runner.ts';
+import { stories } from './story/lazy-storyteller.ts';
 
 const DECLARATIONS = import.meta.glob<object>(
   ['../{sim,kubectl,workstation,compat,go,worker}/**/lazy-*.ts', './**/lazy-*.ts', '!**/*.test.ts'],
@@ -31,15 +32,15 @@ function unloadModules(download: (module: LazyModule) => Promise<void> | void): 
 }
 
 /** The connection fails after the worker's first downloads. */
-function onlyKubectl(module: LazyModule): void {
-  if (module !== kubectlCommands) throw new Error('offline');
+function onlyFirstAction(module: LazyModule): void {
+  if (module !== kubectlCommands && module !== stories) throw new Error('offline');
   arrive(module);
 }
 
 /** The connection fails after the downloads that every visit makes. */
 function onlyPreloaded(module: LazyModule): void {
   if (DEFERRED.includes(module)) arrive(module);
-  else onlyKubectl(module);
+  else onlyFirstAction(module);
 }
 
 afterEach(() => {
@@ -146,8 +147,14 @@ it('loads the remaining modules and forgets its commands when it has recorded ma
   expect((await runner.run(advance(1))).type).toBe('update');
 });
 
-it('needs only kubectl for the first Apply, its story and an idle hour', async () => {
-  unloadModules(onlyKubectl);
+it('boots without any lazy module', async () => {
+  unloadModules(() => Promise.reject(new Error('offline')));
+  const replies = await runAll([open(DEFAULT_CONFIG), { type: 'query', query: { type: 'nodeUsage', node: 'node-1' } }, SAVE]);
+  expect(replies.map(({ type }) => type)).toEqual(['update', 'nodeUsage', 'saved']);
+});
+
+it('needs only kubectl and the stories for the first Apply, its story and an idle hour', async () => {
+  unloadModules(onlyFirstAction);
   const replies = await runAll([
     open(DEFAULT_CONFIG),
     { type: 'query', query: { type: 'nodeUsage', node: 'node-1' } },
@@ -169,6 +176,9 @@ it('needs no download for kubectl get once the deferred modules have arrived', a
 
 it.each<[string, readonly Command[]]>([
   ['three etcd members', [open(withEtcdMembers(DEFAULT_CONFIG, 3)), advance(5)]],
+  ['the step at the playhead', [open(configOf(1)), { type: 'query', query: { type: 'storyStep' } }]],
+  ['the next step', [open(configOf(1)), { type: 'query', query: { type: 'nextStep' } }]],
+  ['the told state', [open(configOf(1)), { type: 'show', state: 'told' }]],
   ['a Service', [open(configOf(1)), kubectl('create service clusterip web --tcp=80'), RESULT]],
   ['three control planes', [open(withControlPlanes(DEFAULT_CONFIG, 3)), advance(5)]],
   ['a federation', [open(withMemberClusters(DEFAULT_CONFIG, 1)), advance(5)]],

@@ -1,8 +1,7 @@
 // The worker's side of the protocol. The simulation runs only here.
-import { commands } from '../workstation/lazy-modules.ts';
 import { holdWhileAlive } from '../protocol/liveness.ts';
 import { buffersOf } from './marks.ts';
-import { preloadModules } from './preload.ts';
+import { preloadFirstAction, preloadModules } from './preload.ts';
 import { CommandRunner } from './runner.ts';
 import type { CommandEnvelope, DownloadReport, LivenessMessage, ReplayProgressReport, ReplyEnvelope } from '../protocol/index.ts';
 
@@ -68,5 +67,5 @@ self.addEventListener('message', ({ data }: MessageEvent<CommandEnvelope>) => {
   last = last.then(announceLock).then(() => handle(data));
 });
 reportDownload(false);
-// kubectl downloads while the cluster boots. A failure is reported by the first command that needs it.
-commands.load().catch(() => undefined);
+// An import during this module's evaluation can make V8 parse the whole chunk again, for a stack trace.
+queueMicrotask(() => void preloadFirstAction());

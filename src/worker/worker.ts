@@ -18,7 +18,18 @@ function whenSignalled(): Promise<void> {
 
 const mayDownload = self.name.endsWith(EARLY_SUFFIX) ? whenSignalled() : Promise.resolve();
 
-startAfterPolyfills(() => mayDownload.then(() => import('./simulator.ts'))).catch((error: unknown) => {
+/** Workers cannot preload imports, so this names each of the simulator's chunks. One is compiled while the others still download. */
+async function importSimulator(): Promise<void> {
+  await mayDownload;
+  await Promise.all([
+    import('../sim/api/kinds/index.ts'),
+    import('../sim/controllers/controller-manager.ts'),
+    import('../sim/node/kubelet/kubelet.ts'),
+    import('./simulator.ts'),
+  ]);
+}
+
+startAfterPolyfills(importSimulator).catch((error: unknown) => {
   if (NOT_DOWNLOADED.test(String(error))) self.postMessage('missingSimulator');
   else reportError(error);
 });

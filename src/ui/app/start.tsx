@@ -1,6 +1,5 @@
 // Starts the page: preferences before the first paint, then the frame, then the saved files.
-import '@fontsource-variable/inter/wght.css';
-import '@fontsource-variable/jetbrains-mono/wght.css';
+import { loadBasicFonts } from '../kit/fonts/index.ts';
 import '../kit/tokens.css';
 import '../kit/base.css';
 import i18next from 'i18next';
@@ -8,26 +7,26 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { isEmbedded } from '../../state/embed.ts';
 import { registerServiceWorker, reloadPage, watchForReplacement } from '../../state/release.ts';
-import { runLaterDownloads } from '../actions/defer.ts';
+import { downloadLater, runLaterDownloads } from '../actions/defer.ts';
+import { enableStyles } from './first-styles.ts';
 import { App } from './App.tsx';
 import { startPersistence } from '../actions/files/persistence.ts';
 import { firstDeployment } from '../panels/editor/samples/firstDeployment.ts';
 import { sampleText } from '../panels/editor/samples/sample.ts';
 import { ReloadBanner } from './ReloadBanner.tsx';
+import { loadGlossary } from '../kit/Glossed.tsx';
 import { notify, reasonOf } from '../kit/notices.ts';
 import { startPreferences, usePreferences } from '../kit/preferences.ts';
 import { setFileOpener } from '../actions/files/actions.ts';
 import { lazyModule } from '../kit/lazy.tsx';
 
-const FONTS = ['Inter Variable', 'JetBrains Mono Variable'];
-
 const opening = lazyModule(() => import('./open-files.ts'));
 
 /** Resolves once the page can render in the user's language. */
 export async function startPage(root: HTMLElement): Promise<void> {
+  enableStyles();
   await startPreferences();
-  // The network is idle until the worker has started, so the fonts need not wait for the first layout.
-  for (const family of FONTS) document.fonts.load(`1em '${family}'`).catch(() => undefined);
+  loadBasicFonts();
   setFileOpener((files, folders) => opening.load().then(() => opening.value?.openFiles(files, folders)));
   void startPersistence(() => ({ name: firstDeployment.fileName, text: sampleText(firstDeployment, usePreferences.getState().language) }));
   createRoot(root).render(
@@ -40,6 +39,7 @@ export async function startPage(root: HTMLElement): Promise<void> {
 
 /** Downloads the rest of the page, and starts the features that need the web server: offline caching and the bridge. */
 export function connectToHost(opened: Promise<void>): void {
+  downloadLater(loadGlossary);
   const downloaded = runLaterDownloads(opened);
   if (import.meta.env.DEV || isEmbedded) return;
   watchForReplacement();

@@ -1,4 +1,4 @@
-import { type ComponentType, useEffect } from 'react';
+import type { ComponentType } from 'react';
 import { create } from 'zustand';
 
 interface GlossedProps {
@@ -8,11 +8,10 @@ interface GlossedProps {
 }
 
 const useGlossary = create<{ readonly Terms?: ComponentType<Required<GlossedProps>> }>()(() => ({}));
-let loading: Promise<void> | undefined;
 
-/** If the download fails, texts stay plain. */
-function loadGlossary(): void {
-  loading ??= import('./TextWithTerms.tsx').then(
+/** Texts are plain until this download ends, and stay so if it fails. */
+export function loadGlossary(): Promise<void> {
+  return import('./TextWithTerms.tsx').then(
     ({ TextWithTerms }) => useGlossary.setState({ Terms: TextWithTerms }),
     () => undefined,
   );
@@ -21,6 +20,5 @@ function loadGlossary(): void {
 /** Renders plain text with tooltips on its Kubernetes terms. Do not use it inside a button or a link. */
 export function Glossed({ text, context = text }: GlossedProps): React.JSX.Element {
   const { Terms } = useGlossary();
-  useEffect(loadGlossary, []);
   return Terms ? <Terms text={text} context={context} /> : <>{text}</>;
 }

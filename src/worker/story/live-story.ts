@@ -5,8 +5,8 @@ import type { CommandLine, RunOutput } from '../../kubectl/messages.ts';
 import { isQuiet } from '../../protocol/index.ts';
 import type { ReadOnlyAnswer, StoryFrame, StoryMove, StoryStep, StoryStepAnswer, UserInput } from '../../protocol/index.ts';
 import { runReadOnlyCommand } from '../queries/dry-run.ts';
-import { Storyteller } from './storyteller.ts';
-import type { StorySource } from './storyteller.ts';
+import { stories } from './lazy-storyteller.ts';
+import type { StorySource, Storyteller } from './storyteller.ts';
 import { ToldCluster } from './told-cluster.ts';
 
 /** A story does not look further ahead than this for the end of a command. */
@@ -22,7 +22,7 @@ export class LiveStory {
   /** Set while the picture shows less than the exact state, because the story has not told the rest. */
   told: ToldCluster | undefined;
   private readonly source: StorySource;
-  private readonly teller: Storyteller;
+  private loadedTeller: Storyteller | undefined;
   private isPlaying = false;
   /** By input index: the output that commands will have once the story reaches their end. */
   private readonly previews = new Map<number, RunOutput>();
@@ -33,7 +33,11 @@ export class LiveStory {
 
   constructor(source: StorySource) {
     this.source = source;
-    this.teller = new Storyteller(source);
+  }
+
+  private get teller(): Storyteller {
+    this.loadedTeller ??= new (stories.get().Storyteller)(this.source);
+    return this.loadedTeller;
   }
 
   private get session(): Session {
@@ -94,7 +98,7 @@ export class LiveStory {
 
   /** Call when the history after the playhead is discarded. */
   reset(): void {
-    this.teller.reset();
+    this.loadedTeller?.reset();
     this.forgetPrinted();
   }
 

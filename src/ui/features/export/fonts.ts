@@ -1,8 +1,8 @@
 // An image rendered from the DOM cannot load files, so its fonts must be inlined. The library's own font discovery sets a base URL, which
 // the page's Content Security Policy forbids.
 
-/** Matches the Latin subset of a font. Other writing systems fall back to system fonts, as Chinese does on the page. */
-const LATIN_FILE = /url\("?([^")]*-latin-wght[^")]*)"?\)/;
+/** Matches the Latin subsets of a font. Other writing systems fall back to system fonts, as Chinese does on the page. */
+const LATIN_FILE = /url\("?([^")]*-(?:basic|latin-wght)[^")]*)"?\)/;
 
 function dataUrlOf(blob: Blob): Promise<string> {
   return new Promise((resolve, reject) => {
