@@ -1,4 +1,5 @@
 // The user's objects and their connections, for the Apps view.
+import type { ProbePart } from './pod-parts.ts';
 import type { AutoscalerFacts } from './traffic.ts';
 
 /** An object's role in an application, which determines where its card is placed. */
@@ -87,6 +88,14 @@ export interface Controller {
   readonly cron?: { readonly schedule: string; readonly comingUs: readonly number[]; readonly suspended: boolean };
 }
 
+/** The containers and probes of a pod that has several containers or any probe. */
+export interface PodContents {
+  /** Empty if there is only one. Sidecars count, as in kubectl's READY column. */
+  readonly containers: readonly { readonly name: string; readonly isReady: boolean }[];
+  /** One for each type. Of several containers' probes, it is the one that does worst. */
+  readonly probes: readonly Omit<ProbePart, 'answer'>[];
+}
+
 export interface AppObject {
   /** `deployments.apps/default/web` */
   readonly key: string;
@@ -111,6 +120,7 @@ export interface AppObject {
   readonly isReadOnly?: boolean;
   /** The node that a pod runs on or is meant for. */
   readonly node?: string;
+  readonly contents?: PodContents | undefined;
   /** The selector of a Service, or of a ReplicaSet or ReplicationController that the user wrote, one requirement each. */
   readonly selector?: readonly string[];
   /** Set for a Service: its ports, such as `80, 443`, and how it is reached from outside, such as `NodePort 30080`. */

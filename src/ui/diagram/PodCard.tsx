@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodSummary } from '../../protocol/index.ts';
 import { useWorld } from '../../state/store.ts';
-import { fidelityLabel } from '../../view/diagram/pods.ts';
+import { fidelityLabel, isPodDown, readyContainers } from '../../view/diagram/pods.ts';
 import { isOlderPod, revisionBadge } from '../../view/diagram/revisions.ts';
 import { openInNodeView } from '../actions/open-node.ts';
 import { PhaseGlyph } from '../kit/PhaseGlyph.tsx';
@@ -20,22 +20,24 @@ interface PodCardProps extends CardProps {
   /** Replaces the status on the second line while the pod is Running. */
   readonly detail?: ReactNode;
   readonly hasBadge?: boolean;
-  /** The pod's node is powered off, whatever the API server reports. */
-  readonly isDown?: boolean | undefined;
+  /** Names the pod's node beside a status, for a view that does not draw the pod inside it. */
+  readonly namesNode?: boolean;
   /** More lines for the tooltip. */
   readonly hint?: string;
 }
 
 export function PodCard(props: PodCardProps): React.JSX.Element {
-  const { pod, size = 'card', detail, hasBadge = true, isDown, hint, aside, ...rest } = props;
+  const { pod, size = 'card', detail, hasBadge = true, namesNode, hint, aside, ...rest } = props;
   const { t } = useTranslation(['stage', 'phases']);
   const isOlder = useWorld(({ model }) => isOlderPod(pod, model.objects));
   const badge = useWorld(({ model }) => revisionBadge(pod, model.objects));
   const status = pod.phase === 'NotReady' && pod.status === 'Running' ? t('phases:NotReady') : (pod.status ?? t(`phases:${pod.phase}`));
+  const isDown = useWorld(({ model }) => isPodDown(pod, model));
   const fidelity = fidelityLabel(pod);
   const summary = [pod.name, pod.status, pod.containers && `${pod.ready}/${pod.containers}`, pod.version].filter(Boolean).join(' · ');
   const notes = [summary, isDown && t('pod.downHint', { status }), isOlder && t('pod.older'), fidelity && t(`pod.${fidelity}Hint`)];
-  const tag = isDown ? t('pod.down') : hasBadge && badge;
+  const tag = isDown ? t(namesNode ? 'pod.nodeOff' : 'pod.down', { node: pod.node }) : hasBadge && badge;
+  const statusLine = [status, readyContainers(pod), namesNode && pod.node].filter(Boolean).join(' · ');
   const badgeElement = tag && <span className={styles['badge']}>{tag}</span>;
   const heading = (
     <>
@@ -49,7 +51,7 @@ export function PodCard(props: PodCardProps): React.JSX.Element {
   );
   const body = (size === 'card' || size === 'large') && (
     <span className={styles['facts']}>
-      <span className={styles['status']}>{isDown ? t('pod.believed', { status }) : (pod.phase === 'Running' && detail) || status}</span>
+      <span className={styles['status']}>{isDown ? t('pod.believed', { status }) : (pod.phase === 'Running' && detail) || statusLine}</span>
       {fidelity && <i>{t(`pod.${fidelity}`)}</i>}
       {badgeElement}
     </span>

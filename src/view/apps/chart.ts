@@ -1,5 +1,5 @@
 // The geometry of the chart of pods by revision.
-import type { AppObject, ObjectSummary, RolloutAnswer, RolloutSample } from '../../protocol/index.ts';
+import type { AppObject, ObjectSummary, PodSummary, RolloutAnswer, RolloutSample } from '../../protocol/index.ts';
 import type { Box } from '../diagram/curve.ts';
 import { revisionsOf } from '../diagram/revisions.ts';
 
@@ -92,4 +92,17 @@ export function chartedDeployment(objects: readonly AppObject[], selectedKey: st
     of(objects.findLast(({ controller }) => controller?.revision)) ??
     deployments[0]
   );
+}
+
+/** Whether a Deployment's rollout is what the picture is about: it is under way, or it is over and none of the pods has had trouble. */
+export function isRolloutTopical({ controller }: AppObject, objects: readonly AppObject[], pods: ReadonlyMap<string, PodSummary>): boolean {
+  if (!controller?.rollout?.canUndo) return false;
+
+  const hasTrouble = ({ role, namespace, name, contents }: AppObject): boolean => {
+    const pod = role === 'pod' ? pods.get(`${namespace}/${name}`) : undefined;
+    if (!pod) return false;
+    const failsProbe = contents?.probes.some(({ state }) => state === 'failing') ?? false;
+    return failsProbe || pod.restarts > 0 || pod.phase === 'Failed';
+  };
+  return controller.rollout.updating || !objects.some(hasTrouble);
 }

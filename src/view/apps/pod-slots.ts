@@ -3,7 +3,7 @@ import type { AppObject, PodSummary } from '../../protocol/index.ts';
 import { claimSlot } from './bands.ts';
 
 /** The distance from one card to the next, in px. */
-export const PITCH = { card: 46, line: 26 } as const;
+export const PITCH = { contents: 64, card: 46, line: 26 } as const;
 /** The room for the partition line above each ordinal. */
 const PARTITION_HEIGHT = 20;
 const MAX_ORDINALS = 12;
@@ -12,7 +12,8 @@ const DOTS = { perRow: 7, pitch: 22, header: 40, max: 84 } as const;
 export interface Slot {
   readonly id: string;
   readonly top: number;
-  readonly size: 'card' | 'line';
+  /** `contents` is a card with one more line, for the pod's containers and probes. */
+  readonly size: keyof typeof PITCH;
   readonly pod?: AppObject | undefined;
   /** Says why the slot of a node or an ordinal has no pod. */
   readonly vacancy?: { readonly label: string; readonly reason: 'waiting' | 'excluded' | 'scaledDown' };
@@ -30,6 +31,11 @@ export interface PodSlots {
 
 type Unplaced = Omit<Slot, 'top' | 'size'>;
 const slotOf = (pod: AppObject): Unplaced => ({ id: pod.key, pod, claims: [] });
+
+/** Returns the size of a card for each of `count` pods that share the height `space`. */
+function cardSize(pods: readonly AppObject[], count: number, space: number): 'contents' | 'card' {
+  return pods.some(({ contents }) => contents) && count * PITCH.contents <= space ? 'contents' : 'card';
+}
 
 /** Gives each node of a DaemonSet one slot. A second pod on a node goes to the end. */
 function nodeSlots({ controller }: AppObject, pods: readonly AppObject[]): readonly Unplaced[] {
@@ -52,7 +58,7 @@ function ordinalSlots(set: AppObject, pods: readonly AppObject[], members: reado
   if (!(count <= MAX_ORDINALS) || pods.some((pod) => ordinalOf(pod) < start)) return undefined;
   const above = partition === undefined ? 0 : PARTITION_HEIGHT;
   const around = above + claimTemplates.length * PITCH.line;
-  const size = count * (around + PITCH.card) <= space ? 'card' : 'line';
+  const size = count * (around + PITCH.card) <= space ? cardSize(pods, count, space - count * around) : 'line';
   const ordinalPitch = around + PITCH[size];
   const slots = Array.from({ length: count }, (_, row): Slot => {
     const label = `${set.name}-${start + row}`;
@@ -76,7 +82,7 @@ export function podSlotsOf(root: AppObject | undefined, members: readonly AppObj
     const capacity = Math.min(DOTS.max, Math.max(count, pods.length));
     return { height: DOTS.header + Math.ceil(capacity / DOTS.perRow) * DOTS.pitch, slots: [], dots: { pods, capacity } };
   }
-  const full = count <= Math.max(2, Math.min(8, space / PITCH.card)) ? 'card' : 'line';
+  const full = count <= Math.max(2, Math.min(8, space / PITCH.card)) ? cardSize(pods, count, space) : 'line';
   const isRolling = root.kind === 'Deployment';
   let top = 0;
   const slots = nodeSlots(root, pods).map((slot): Slot => {

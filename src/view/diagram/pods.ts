@@ -1,6 +1,7 @@
 // Labels and states of pods and nodes.
 import { isSystemNamespace } from '../../base/workload.ts';
 import type { NodeSummary, PodSummary } from '../../protocol/index.ts';
+import type { Model } from '../model.ts';
 
 /** A ReplicaSet's template hash or a CronJob's scheduled minute, before a pod's random suffix. */
 const HASH = /-(?:[4-9bcdf]{6,10}|\d{8})(?=-[b-df-hj-np-tv-xz24-9]{5}(?![\w-]))/g;
@@ -42,6 +43,16 @@ export function fidelityLabel({ standIn, partlySimulated }: Partial<PodSummary>)
   return partlySimulated ? 'partlySimulated' : undefined;
 }
 
+/** Returns kubectl's READY column, such as `1/2`, for a pod that has several containers. */
+export function readyContainers({ ready, containers = 0 }: Partial<PodSummary>): string | undefined {
+  return containers > 1 ? `${ready}/${containers}` : undefined;
+}
+
+/** Whether a pod of this cluster has lost power with its node, whatever the API server reports. */
+export function isPodDown({ key = '', uid, node = '', phase }: Partial<PodSummary>, { pods, nodes }: Pick<Model, 'pods' | 'nodes'>): boolean {
+  return nodes.get(node)?.up === false && phase !== 'Succeeded' && pods.get(key)?.uid === uid;
+}
+
 const NO_PODS: readonly PodSummary[] = [];
 
 /** Filters out pods in system namespaces unless `showSystem` is set. Returns the same array if none are removed. */
@@ -56,7 +67,7 @@ const PRESSURES = {
   'node.kubernetes.io/memory-pressure:NoSchedule': 'memoryPressure',
   'node.kubernetes.io/disk-pressure:NoSchedule': 'diskPressure',
 } as const;
-const STATE_TAINT = /^node\.kubernetes\.io\/(?:not-ready|unreachable|unschedulable|memory-pressure|disk-pressure):/;
+const STATE_TAINT = /^node\.kubernetes\.io\/(?:not-ready|unreachable|unschedulable|memory-pressure|disk-pressure):NoSchedule$/;
 export type NodeState = 'ready' | 'notReady' | 'unknown' | 'off' | 'cordoned' | (typeof PRESSURES)[keyof typeof PRESSURES];
 
 export function nodeState(summary: NodeSummary | undefined): NodeState {
@@ -67,7 +78,21 @@ export function nodeState(summary: NodeSummary | undefined): NodeState {
   return pressure?.[1] ?? (summary.unschedulable ? 'cordoned' : 'ready');
 }
 
-/** Returns a node's taints, except those that only repeat its state. */
+/** Returns a node's taints, except those that only repeat its state. The taint that evicts the pods of a lost node stays. */
 export function drawnTaints(summary: Pick<NodeSummary, 'taints'> | undefined): readonly string[] {
   return summary?.taints.filter((taint) => !STATE_TAINT.test(taint)) ?? [];
+}
+
+/** Shortens a taint's domain: `node.kubernetes.io/unreachable:NoExecute` becomes `…/unreachable:NoExecute`. */
+export const shortTaint = (taint: string): string => taint.replace(/^[^/]+\//, '…/');
+
+/** Whether kubectl lists a node as NotReady although its drawn state says something else. */
+export function isAlsoNotReady(summary: NodeSummary | undefined): boolean {
+  return summary !== undefined && summary.ready !== 'True' && nodeState(summary) !== 'notReady';
+}
+
+/** Returns the nodes that hold visible pods and are off, not ready, cordoned or under pressure. */
+export function troubledNodes({ nodes, podsByNode }: Pick<Model, 'nodes' | 'podsByNode'>, showSystem: boolean): readonly NodeSummary[] {
+  const holdsPods = ({ name }: NodeSummary): boolean => visiblePods(podsByNode.get(name), showSystem).length > 0;
+  return [...nodes.values()].filter((node) => nodeState(node) !== 'ready' && holdsPods(node));
 }

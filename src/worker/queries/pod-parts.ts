@@ -10,17 +10,18 @@ import type {
   ReasonCode,
   VolumePart,
 } from '../../protocol/index.ts';
-import type { EndpointSlice, Event, PersistentVolume, Pod, Probe, Volume } from '../../sim/api/generated/types.ts';
+import type { EndpointSlice, Event, PersistentVolume, Pod, Volume } from '../../sim/api/generated/types.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import { backoffLeftUs } from '../../sim/node/kubelet/backoff.ts';
-import { isExited, isHostNetwork, newViews, probeOf, specOf } from '../../sim/node/kubelet/containers.ts';
-import type { ContainerView, KillProgress, KubeletState, PodWorker } from '../../sim/node/kubelet/state.ts';
+import { isExited, isHostNetwork, newViews, specOf } from '../../sim/node/kubelet/containers.ts';
+import type { ContainerView, KillProgress, PodWorker } from '../../sim/node/kubelet/state.ts';
 import type { RuntimeState } from '../../sim/node/runtime/state.ts';
-import { kubeletId, runtimeId } from '../../sim/wire/actors.ts';
+import { runtimeId } from '../../sim/wire/actors.ts';
 import type { RuntimeContainer } from '../../sim/wire/cri.ts';
 import { containerStatusesOf } from '../story/pod-milestones.ts';
 import { reasonOf } from '../diagnosis/reasons.ts';
 import { ClusterReader } from '../reading/cluster-reader.ts';
+import { podWorkerOf, probeStates, uidOnNode } from '../reading/probes.ts';
 
 interface PodSources {
   readonly cluster: ClusterReader;
@@ -32,7 +33,6 @@ interface PodSources {
   readonly warnings: readonly Event[];
 }
 
-const PROBE_TYPES = ['startup', 'liveness', 'readiness'] as const;
 const VOLUME_WARNINGS: ReadonlySet<string> = new Set(['FailedMount', 'FailedAttachVolume']);
 const START_ERRORS: ReadonlySet<string> = new Set(['CreateContainerConfigError', 'RunContainerError']);
 
@@ -40,23 +40,12 @@ function problemOf(source: Pick<Event, 'reason' | 'message'> | undefined, fallba
   return source && { reason: source.reason ?? '', message: source.message ?? '', cause: reasonOf(source.message, fallback) };
 }
 
-function probeTarget({ httpGet, tcpSocket, grpc }: Probe): string {
-  const port = (httpGet ?? tcpSocket ?? grpc)?.port;
-  return port === undefined ? 'exec' : `:${port}${httpGet?.path ?? ''}`;
-}
-
 function probesOf({ pod, warnings }: PodSources, view: ContainerView, run: RuntimeContainer | undefined): readonly ProbePart[] {
-  return PROBE_TYPES.flatMap((type): readonly ProbePart[] => {
-    const spec = specOf(pod, view)[`${type}Probe`];
-    if (!spec) return [];
-    const probe = probeOf(view, type);
-    const outcome = probe?.containerId === run?.id ? probe?.outcome : '';
-    const common = { type, target: probeTarget(spec), answer: '' };
-    if (outcome !== 'failure') return [{ ...common, state: outcome === 'success' && !isExited(run) ? 'passing' : 'waiting' }];
-    const warning = warnings.find(
-      ({ message = '', involvedObject }) => message.toLowerCase().startsWith(type) && involvedObject.fieldPath?.endsWith(`{${view.name}}`),
-    );
-    return [{ ...common, state: 'failing', answer: warning?.message?.split(': ').at(-1)?.trim() ?? '' }];
+  return probeStates(pod, view, run).map((probe) => {
+    const isOwn = ({ message = '', involvedObject }: Event): boolean | undefined =>
+      message.toLowerCase().startsWith(probe.type) && involvedObject.fieldPath?.endsWith(`{${view.name}}`);
+    const warning = probe.state === 'failing' ? warnings.find(isOwn) : undefined;
+    return { ...probe, answer: warning?.message?.split(': ').at(-1)?.trim() ?? '' };
   });
 }
 
@@ -165,9 +154,8 @@ export function podPartsAnswer(kernel: Kernel, key: string): PodPartsAnswer {
   const pod = cluster.get(`/registry/pods/${key}`) as Pod | undefined;
   if (!pod) return { type: 'podParts', parts: undefined };
   const node = pod.spec?.nodeName ?? '';
-  // A mirror pod has another UID than the static pod that it stands for.
-  const uid = pod.metadata.annotations?.['kubernetes.io/config.mirror'] ?? pod.metadata.uid ?? '';
-  const worker = (kernel.stateOf(kubeletId(node)) as KubeletState | undefined)?.pods.get(uid);
+  const uid = uidOnNode(pod);
+  const worker = podWorkerOf(kernel, pod);
   const runtime = kernel.stateOf(runtimeId(node)) as RuntimeState | undefined;
   const runs = [...(runtime?.containers.values() ?? [])]
     .map(({ container }) => container)

@@ -31,6 +31,7 @@ export function summarisePod(pod: Pod, fidelity: Pick<PodSummary, 'standIn' | 'p
   const { metadata, spec, status } = pod;
   const { requests } = podInfoOf(pod);
   const statuses = status?.containerStatuses ?? [];
+  const row = podSummary(pod);
   const owner = controllerOf(pod);
   const app = metadata.labels?.['app'];
   return {
@@ -40,9 +41,9 @@ export function summarisePod(pod: Pod, fidelity: Pick<PodSummary, 'standIn' | 'p
     uid: metadata.uid ?? '',
     node: spec?.nodeName ?? '',
     phase: phaseOf(pod),
-    status: podSummary(pod).reason,
-    ready: statuses.filter((each) => each.ready).length,
-    containers: spec?.containers.length ?? 0,
+    status: row.reason,
+    ready: row.ready,
+    containers: row.total,
     restarts: statuses.reduce((sum, each) => sum + each.restartCount, 0),
     owner: owner ? `${owner.kind}/${owner.name}` : '',
     workload: workloadOf(pod),

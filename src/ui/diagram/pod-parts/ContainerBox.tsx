@@ -6,6 +6,7 @@ import { formatBytes } from '../../../view/node/units.ts';
 import { Note } from '../Card.tsx';
 import { Countdown, CountdownRing } from '../Countdown.tsx';
 import { KindIcon } from '../icons.tsx';
+import { PROBE_LOOKS } from '../probe-looks.ts';
 import type { Tone } from '../subject.ts';
 import { useLesson } from '../../../lessons/state.ts';
 import styles from './PodParts.module.css';
@@ -43,12 +44,6 @@ function stateOf({ state, exitCode = 0, exits, problem }: ContainerPart, t: TFun
     }
   }
 }
-
-const PROBE_LOOKS = {
-  waiting: { sign: '○', tone: undefined },
-  passing: { sign: '✓', tone: 'good' },
-  failing: { sign: '✕', tone: 'bad' },
-} as const;
 
 function Probe({ probe: { type, target, state, answer } }: { readonly probe: ProbePart }): React.JSX.Element {
   const { t } = useTranslation('stage');

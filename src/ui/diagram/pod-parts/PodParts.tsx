@@ -41,7 +41,6 @@ export function PodParts({ pod, parts, active, isDown, isComplete = false }: Pod
         pod={pod}
         objectKey={undefined}
         onSelect={() => inspectObject(`pods/${pod.key}`)}
-        isDown={isDown}
         size="line"
         className={cx(styles['pod'], 'nowheel')}
         highlight={active === 'sandbox' ? 'now' : undefined}

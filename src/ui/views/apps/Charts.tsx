@@ -2,7 +2,8 @@
 import { use, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppsAnswer } from '../../../protocol/index.ts';
-import { chartedDeployment } from '../../../view/apps/chart.ts';
+import { useWorld } from '../../../state/store.ts';
+import { chartedDeployment, isRolloutTopical } from '../../../view/apps/chart.ts';
 import { chartedVisitors } from '../../../view/traffic/chart.ts';
 import { ViewHeader } from '../../diagram/ViewHeader.tsx';
 import { IconButton } from '../../kit/Button.tsx';
@@ -31,7 +32,8 @@ export function Charts({ graph, height, hasRoom, isNarrow }: ChartsProps): React
 
   const [wantsChart, setWantsChart] = useState<boolean>();
   const fits = visitors ? !isNarrow : hasRoom;
-  const showsChart = deployment !== undefined && (wantsChart ?? (fits && deployment.controller?.rollout?.canUndo === true));
+  const isTopical = useWorld(({ model }) => deployment !== undefined && isRolloutTopical(deployment, graph.objects, model.pods));
+  const showsChart = deployment !== undefined && (wantsChart ?? (fits && isTopical));
 
   return (
     <div className={styles['charts']} style={{ minHeight: showsChart || visitors ? height : 0 }}>

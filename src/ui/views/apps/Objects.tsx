@@ -21,6 +21,7 @@ import { MapPicture } from './map/MapPicture.tsx';
 import { Empty, More, useSelectedKey } from './parts.tsx';
 import { TrafficContext, useCalls, useGraphWithTraffic } from './traffic/context.ts';
 import { SceneDots } from './traffic/Dots.tsx';
+import { TroubledNodes } from './TroubledNodes.tsx';
 import { Zones } from './Zones.tsx';
 
 interface PictureProps {
@@ -122,10 +123,13 @@ export function Objects(): React.ReactNode {
   const room = { width: width / floor, height: height / floor };
   const isEmpty = graph?.objects.length === 0 && graph.namespaces.length === 0;
   return (
+    <div className={styles['picture']}>
+    <TroubledNodes />
     <div ref={place} className={styles['picture']}>
       <TrafficContext value={traffic}>
         {isEmpty ? <Empty picture="objects" /> : graph && width > 0 && <Picture graph={graph} calls={calls} room={room} />}
       </TrafficContext>
+    </div>
     </div>
   );
 }

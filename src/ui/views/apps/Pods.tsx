@@ -13,6 +13,7 @@ import styles from './Apps.module.css';
 import { ActionMenu } from './Controls.tsx';
 import { Partition } from './Partition.tsx';
 import { cardProps, usePod, useSelectedKey } from './parts.tsx';
+import { PodContentsLine } from './PodContentsLine.tsx';
 import { useFormat } from './texts.ts';
 import { usePodTraffic } from './traffic/context.ts';
 import { Cpu, Share } from './traffic/PodLoad.tsx';
@@ -25,7 +26,8 @@ interface PodProps {
   readonly cpuTarget?: number | undefined;
 }
 
-export function Pod({ object, size = 'card', hasAddress, cpuTarget }: PodProps): React.ReactNode {
+export function Pod({ object, size: slotSize = 'card', hasAddress, cpuTarget }: PodProps): React.ReactNode {
+  const size = slotSize === 'line' ? 'line' : 'card';
   const pod = usePod(object.key);
   const traffic = usePodTraffic(object.key);
   const isSelected = useSelectedKey() === object.key;
@@ -38,6 +40,7 @@ export function Pod({ object, size = 'card', hasAddress, cpuTarget }: PodProps):
     <PodCard
       pod={pod}
       size={size}
+      namesNode
       detail={
         isGauge ? (
           cpu
@@ -57,7 +60,9 @@ export function Pod({ object, size = 'card', hasAddress, cpuTarget }: PodProps):
       }
       data-testid={`object-Pod-${pod.name}`}
       data-selected={isSelected || undefined}
-    />
+    >
+      {slotSize === 'contents' && object.contents && <PodContentsLine contents={object.contents} />}
+    </PodCard>
   );
 }
 

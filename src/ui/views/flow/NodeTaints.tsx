@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { NodeSummary } from '../../../protocol/index.ts';
 import type { Box } from '../../../view/diagram/curve.ts';
 import { Chip } from '../../diagram/Card.tsx';
-import { drawnTaints } from '../../../view/diagram/pods.ts';
+import { drawnTaints, shortTaint } from '../../../view/diagram/pods.ts';
 import { TAINTS_HEIGHT } from '../../../view/flow/taints.ts';
 import styles from './NodeTaints.module.css';
 
@@ -28,7 +28,7 @@ export function NodeTaints({ summary, area, podBox }: NodeTaintsProps): React.Re
       title={taints.join('\n')}
       data-testid="node-taints"
     >
-      <span>{t('node.taint', { taint: first.replace(/^[^/]+\//, '…/') })}</span>
+      <span>{t('node.taint', { taint: shortTaint(first) })}</span>
       {others.length > 0 && <b>+{others.length}</b>}
     </Chip>
   );

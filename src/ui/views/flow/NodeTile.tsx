@@ -27,7 +27,7 @@ import { openInNodeView } from '../../actions/open-node.ts';
 import { isWatching } from '../../../state/watch.ts';
 import { MachineStatus } from './setup/lazy.ts';
 import { useMachineTile } from './setup/machines.ts';
-import { useIsSlide } from '../../actions/demos/slide.ts';
+import { isAlsoNotReady } from '../../../view/diagram/pods.ts';
 import { Chip } from '../../diagram/Card.tsx';
 
 const GIB = 1024 ** 3;
@@ -57,7 +57,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   );
   const wait = useWait();
   const countdown = hasParts && !open && wait && !isFocused && waitsForPods && <Countdown shown={wait} />;
-  const condition = hasParts && state === 'off' && summary?.ready === 'Unknown' && <NotReadyChip />;
+  const condition = hasParts && isAlsoNotReady(summary) && <Chip tone="bad">NotReady</Chip>;
   const hasBars = tile.style === 'stacked' && summary && state === 'ready' && !(wait && isFocused) && !hasVerdict;
   const isNear = !isWatching && !hasVerdict && hasParts && nearness > 1 && state !== 'off' && insideFits(pods.length, tile.pods);
   return (
@@ -95,18 +95,13 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
       {isNear ? (
         <PodDetails node={node} pods={pods} top={tile.pods.y} />
       ) : (
-        <PodList pods={listed} grid={grid} box={podBox} isOff={state === 'off'} label={t('node.pods', { node, count: pods.length })} />
+        <PodList pods={listed} grid={grid} box={podBox} label={t('node.pods', { node, count: pods.length })} />
       )}
       {!isNear && !status && !open && !hasVerdict && <NodeTaints summary={summary} area={tile.pods} podBox={podBox} />}
       {status && !hasVerdict && !isNear && <MachineStatus {...status} />}
       {hasParts && !open && <NodeDisks node={node} />}
     </NodeFrame>
   );
-}
-
-/** A presented demo has no terminal to show the status of a node that is powered off, so the node's heading does. */
-function NotReadyChip(): React.ReactNode {
-  return useIsSlide() && <Chip tone="bad">NotReady</Chip>;
 }
 
 function openOnDoubleClick({ target, shiftKey }: React.MouseEvent, node: string, lookInside: TileData['lookInside']): void {

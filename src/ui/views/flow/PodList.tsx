@@ -28,11 +28,10 @@ interface PodListProps {
   /** Relative to the card or tile around it. */
   readonly box: Box;
   readonly label: string;
-  readonly isOff?: boolean;
   readonly testId?: string;
 }
 
-export function PodList({ pods, grid, box, label, isOff = false, testId }: PodListProps): React.JSX.Element {
+export function PodList({ pods, grid, box, label, testId }: PodListProps): React.JSX.Element {
   const followed = useFollowedPod();
   const { density, shown, width, height, gap } = grid;
   return (
@@ -51,7 +50,6 @@ export function PodList({ pods, grid, box, label, isOff = false, testId }: PodLi
             width={width}
             height={height}
             isFollowed={followed === `pods/${pod.key}`}
-            isDown={isOff && pod.phase !== 'Succeeded'}
           />
           {density === 'card' && pod.node !== '' && !isWatching && <OpenButton pod={pod} />}
         </li>
@@ -84,8 +82,6 @@ interface PodProps {
   readonly density: Density;
   readonly width: number;
   readonly height: number;
-  /** The pod's node is powered off, even if the API server still reports it as Ready. */
-  readonly isDown: boolean;
   readonly isFollowed: boolean;
 }
 
@@ -93,7 +89,7 @@ const SIZES: Readonly<Partial<Record<Density, 'card' | 'line'>>> = { card: 'card
 /** The widths of a letter, of the glyph with the padding, and of a short badge. */
 const LINE_PX = { letter: 6.9, glyph: 27, badge: 36 } as const;
 
-const Pod = memo(function Pod({ pod, density, width, height, isDown, isFollowed }: PodProps): React.JSX.Element {
+const Pod = memo(function Pod({ pod, density, width, height, isFollowed }: PodProps): React.JSX.Element {
   const isTravelling = useFocus(({ travellers }) => travellers.some((each) => each.pod.key === pod.key));
   const isStuck = useWorld(
     ({ model, story }) =>
@@ -115,7 +111,6 @@ const Pod = memo(function Pod({ pod, density, width, height, isDown, isFollowed 
       pod={pod}
       size={SIZES[density] ?? 'dot'}
       hasBadge={density === 'card' || width >= shortPodName(pod.name).length * LINE_PX.letter + LINE_PX.glyph + LINE_PX.badge}
-      isDown={isDown}
       hint={reason}
       aside={density === 'line' && (width >= CHOICE_FROM.width || height >= CHOICE_FROM.height) ? choice : undefined}
       onSelect={decision && !isFollowed ? () => followPod(key) : undefined}

@@ -20,7 +20,7 @@ export function PodChip({ pod }: { readonly pod: StoragePod }): React.JSX.Elemen
   const isTerminating = phase === 'Terminating';
   const canWrite = pod.isMounted && !pod.readOnly && pod.mountPath !== '' && (phase === 'Running' || phase === 'NotReady');
   return (
-    <PodCard pod={summary} size="line" hasBadge={false} isDown={isNodeOff} data-testid="storage-pod">
+    <PodCard pod={summary} size="line" hasBadge={false} data-testid="storage-pod">
       <div className={styles['actions']}>
         <span>{pod.node === '' ? t('pod.noNode', { status }) : status}</span>
         {canWrite && (

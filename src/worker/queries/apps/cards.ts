@@ -9,6 +9,7 @@ import { targetNode } from '../../../sim/controllers/daemonset/daemon.ts';
 import { builtInKindOf, cellsOf } from '../../reading/picture-kinds.ts';
 import { type Cluster, type Stored, phrase, text } from './cluster.ts';
 import { describeController, isOutdated } from './controllers.ts';
+import { podContentsOf } from './pod-contents.ts';
 import { autoscalerDecision } from './autoscaler.ts';
 
 const ROLES: Readonly<Record<string, AppRole>> = {
@@ -69,7 +70,7 @@ export function describeObject(stored: Stored, cluster: Cluster): AppObject {
 function describeKind({ object, kind }: Stored, cluster: Cluster): Partial<AppObject> {
   switch (builtInKindOf(object)) {
     case 'Pod':
-      return { node: targetNode(object as Api.Pod) ?? '' };
+      return { node: targetNode(object as Api.Pod) ?? '', contents: podContentsOf(cluster.kernel, object as Api.Pod) };
     case 'Service':
       return { ...describeService(object as Api.Service), address: serviceAddress(object as Api.Service) };
     case 'Ingress':
