@@ -43,7 +43,7 @@ setup:
 tasks:
   - ask:
       en: 'This pod keeps files in an emptyDir on its node’s disk: 100 GiB shared by all pods there. Fill most of it by running `fallocate -l 90G /cache/big` in `deploy/cache`. Then watch its node.'
-      zh-CN: 这个 Pod 把文件放在 emptyDir 里，也就是所在节点的磁盘上：100 GiB，大家共用。在 `deploy/cache` 里运行 `fallocate -l 90G /cache/big`，把磁盘几乎占满，然后留意它的节点。
+      zh-CN: 这个 Pod 把文件放在 emptyDir 里，也就是所在节点的磁盘上：磁盘共 100 GiB，由节点上的所有 Pod 共用。在 `deploy/cache` 里运行 `fallocate -l 90G /cache/big`，把磁盘几乎占满，然后留意它的节点。
     hints:
       - text:
           en: '`exec` runs a command in a pod. `fallocate` creates a file of the given size.'
@@ -53,7 +53,7 @@ tasks:
           zh-CN: 输入 `$ kubectl exec deploy/cache -- fallocate -l 90G /cache/big`，再让时间走一会儿。kubelet 每十秒检查一次磁盘。
     wanted:
       en: A 90G file in `/cache`, until the kubelet reacts.
-      zh-CN: '`/cache` 里有一个 90G 的文件，直到 kubelet 作出反应。'
+      zh-CN: '往 `/cache` 写入一个 90G 的文件，等待 kubelet 处理。'
     goal:
       - output:
           of: kubectl get pods --field-selector status.phase=Failed -o 'jsonpath={.items[*].status.reason}'
@@ -96,7 +96,7 @@ tasks:
 
   - ask:
       en: One pod should not put a whole node at risk. In `cache.yaml`, give the `emptyDir` a `sizeLimit` of `1Gi`, and apply the file.
-      zh-CN: 一个 Pod 不该让整个节点陷入麻烦。在 `cache.yaml` 里给 `emptyDir` 加上 `sizeLimit`，值为 `1Gi`，然后应用。
+      zh-CN: 一个 Pod 不该拖累整个节点。在 `cache.yaml` 里给 `emptyDir` 加上 `sizeLimit`，值为 `1Gi`，然后应用。
     hints:
       - text:
           en: The field goes between the empty braces in the last line.
@@ -163,7 +163,7 @@ tasks:
           zh-CN: 输入 `$ kubectl exec deploy/cache -- fallocate -l 2G /cache/big`
     wanted:
       en: A 2G file in `/cache` of the pod with the limit, until the kubelet reacts.
-      zh-CN: 带限制的 Pod 的 `/cache` 里有一个 2G 的文件，直到 kubelet 作出反应。
+      zh-CN: 在设了限制的 Pod 里，往 `/cache` 写入一个 2G 的文件，等待 kubelet 处理。
     goal:
       output:
         of: kubectl get pods --field-selector status.phase=Failed -o 'jsonpath={.items[*].status.message}'

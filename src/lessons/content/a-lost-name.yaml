@@ -309,7 +309,7 @@ tasks:
 
   - ask:
       en: The customer’s `/etc/resolv.conf` has the address of its DNS server. Which Service, in any namespace, has that address? Enter its name.
-      zh-CN: '`customer` 的 `/etc/resolv.conf` 里写着 DNS 服务器的地址。在所有命名空间里，哪个 Service 用的是这个地址？输入它的名字。'
+      zh-CN: '`customer` 的 `/etc/resolv.conf` 里写着 DNS 服务器的地址。在所有命名空间里，哪个 Service 用的是这个地址？填入它的名字。'
     view: { name: network, section: overview, system: true }
     hints:
       - text:
@@ -357,7 +357,7 @@ tasks:
     hints:
       - text:
           en: A new pod has no back-off. Delete the old ones, or restart the rollout.
-          zh-CN: 新 Pod 不用等退避。可以删掉旧的，也可以重新上线一次。
+          zh-CN: 新 Pod 不用等退避。可以删掉旧的，也可以触发一次滚动更新。
       - text:
           en: Type `$ kubectl rollout restart deployment coredns -n kube-system`
           zh-CN: 输入 `$ kubectl rollout restart deployment coredns -n kube-system`

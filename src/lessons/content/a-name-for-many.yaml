@@ -110,7 +110,7 @@ tasks:
     predict:
       - ask:
           en: You will scale the shop to zero pods, and the customer will call `http://shop` again. What happens to that request?
-          zh-CN: 你将把商店缩容到零个 Pod，再让顾客访问 `http://shop`。这个请求会怎样？
+          zh-CN: 接下来你要把商店缩容到零个 Pod，再让顾客访问 `http://shop`。这个请求会怎样？
         options:
           - text:
               en: DNS no longer knows the name
@@ -140,7 +140,7 @@ tasks:
     hints:
       - text:
           en: Use `$ kubectl scale` with `--replicas`. The up arrow brings back earlier commands.
-          zh-CN: 用 `$ kubectl scale` 和 `--replicas`。按上方向键可以调出之前的命令。
+          zh-CN: 用 `$ kubectl scale` 和 `--replicas`。按 ↑ 可以调出之前的命令。
       - text:
           en: Type `$ kubectl scale deployment shop --replicas=0`, then `$ kubectl exec customer -- wget -qO- http://shop`
           zh-CN: 先输入 `$ kubectl scale deployment shop --replicas=0`，再输入 `$ kubectl exec customer -- wget -qO- http://shop`
@@ -157,7 +157,7 @@ tasks:
 
   - ask:
       en: Reopen the shop with three pods. Then press **Send visitors** on the Service’s card, and follow the dots.
-      zh-CN: 让商店带着三个 Pod 重新开张，再点击 Service 卡片上的**发送访客流量**，看看圆点去了哪里。
+      zh-CN: 商店重新开张：扩容回三个 Pod，再点击 Service 卡片上的**发送访客流量**，看看圆点去了哪里。
     view: apps
     hints:
       - when: { objects: { kind: deployment, name: shop, where: { spec.replicas: { max: 1 } } } }

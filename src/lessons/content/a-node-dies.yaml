@@ -40,10 +40,10 @@ setup:
 
 tasks:
   - ask:
-      en: 'A pod runs on every node. Cut the power to node-2: “Faults”, then “Stop a node”. Wait until the cluster notices.'
-      zh-CN: 每个节点上都有一个 Pod。给 node-2 断电：“故障”→“停止节点”。等待集群察觉。
+      en: 'A pod runs on every node. Power off node-2: “Faults”, then “Power off a node”. Wait until the cluster notices.'
+      zh-CN: 每个节点上都有一个 Pod。给 node-2 断电：“故障”→“给节点断电”。等待集群察觉。
     wanted:
-      en: node-2 without power, until the cluster has noticed.
+      en: node-2 powered off, until the cluster has noticed.
       zh-CN: node-2 保持断电，直到集群察觉。
     goal:
       objects:
@@ -59,7 +59,7 @@ tasks:
 
   - ask:
       en: '`kubectl get pods` still says Running for the pod on node-2. Why?'
-      zh-CN: '`kubectl get pods` 仍然说 node-2 上的 Pod 是 Running。为什么？'
+      zh-CN: '`kubectl get pods` 仍然显示 node-2 上的 Pod 是 Running。为什么？'
     options:
       - text:
           en: It really is still running
@@ -91,7 +91,7 @@ tasks:
 
   - ask:
       en: Only two of the three desired pods are serving, yet nothing happens. Wait, and watch the clock.
-      zh-CN: 现在只有两个 Pod 在服务，要求是三个，却什么都没发生。等一等，留意时钟。
+      zh-CN: 期望有三个 Pod，现在只有两个在提供服务，集群却没有任何动作。等一等，留意时钟。
     wanted:
       en: Three ready pods of `web` again.
       zh-CN: '`web` 重新有三个就绪的 Pod。'
@@ -106,12 +106,12 @@ tasks:
       zh-CN: Pod 默认容忍节点失联 300 秒，因为节点也许还会回来。时间一到，Pod 被驱逐，ReplicaSet 再建一个。
 
   - ask:
-      en: 'The power is back: start node-2 again. Once it is Ready, how many pods of `web` run on it? Enter the number.'
-      zh-CN: 恢复供电：重新启动 node-2。等它 Ready 之后，上面运行着几个 `web` 的 Pod？请填入数字。
+      en: 'Power on node-2 again. Once it is Ready, how many pods of `web` run on it? Enter the number.'
+      zh-CN: 重新给 node-2 通电。等它 Ready 之后，上面运行着几个 `web` 的 Pod？请填入数字。
     predict:
       - ask:
-          en: One node now runs two pods of `web`. You are about to start node-2 again. What will run on it a few minutes later?
-          zh-CN: 现在有一个节点运行着两个 `web` 的 Pod。接下来你要重新启动 node-2。几分钟后，它上面会运行什么？
+          en: One node now runs two pods of `web`. You are about to power on node-2 again. What will run on it a few minutes later?
+          zh-CN: 现在有一个节点运行着两个 `web` 的 Pod。接下来你要重新给 node-2 通电。几分钟后，它上面会运行什么？
         options:
           - text:
               en: No pod of `web`
@@ -131,7 +131,7 @@ tasks:
               zh-CN: 从较满的节点搬来的一个 Pod
             because:
               en: Nothing in Kubernetes evens out running pods. You would have to replace them, for example with a rollout.
-              zh-CN: Kubernetes 不会自动均衡正在运行的 Pod。想要均衡就得重建它们，比如重新上线一次。
+              zh-CN: Kubernetes 不会自动均衡正在运行的 Pod。想要均衡就得重建它们，比如触发一次滚动更新。
         experiment:
           actions:
             - fault: { type: nodeStart, node: node-2 }
@@ -141,8 +141,8 @@ tasks:
             - objects: { kind: pods, where: { spec.nodeName: node-2 }, count: 0 }
     hints:
       - text:
-          en: “Faults”, then “Start a node”.
-          zh-CN: “故障”→“启动节点”。
+          en: “Faults”, then “Power on a node”.
+          zh-CN: “故障”→“给节点通电”。
       - text:
           en: Count them in the picture, or type `$ kubectl get pods -o wide`
           zh-CN: 在图里数一数，或者输入 `$ kubectl get pods -o wide`

@@ -5,7 +5,7 @@ title:
   zh-CN: 望远镜无处安放
 about:
   en: A pod is Pending, and each node is ruled out for a different reason. Learn to read the scheduler’s message.
-  zh-CN: 一个 Pod 在等待，每个节点各有各的理由。学会读懂调度器的消息。
+  zh-CN: 一个 Pod 停在 Pending，每个节点被排除的理由各不相同。学会读懂调度器的消息。
 cluster:
   nodes: 3
 view: scheduling
@@ -119,14 +119,14 @@ tasks:
           zh-CN: 末尾加减号表示删除污点：`$ kubectl taint nodes node-2 cleaning-`
     wanted:
       en: The obstacle from the cleaning removed, and `telescope` ready.
-      zh-CN: 清扫遗留的障碍已去掉，`telescope` 已就绪。
+      zh-CN: 打扫时留下的障碍已去掉，`telescope` 已就绪。
     goal:
       - objects: { kind: node, name: node-2, where: { 'spec.taints[*].key': { not: cleaning } } }
       - objects: { kind: deployment, name: telescope, where: { status.readyReplicas: 1 } }
     solution: *untaint
     learned:
       en: The scheduler watches the nodes, and retries a pending pod as soon as a change could help it. The other two obstacles were too little CPU on node-1, and no label `roof=open` on node-3.
-      zh-CN: 调度器监视着节点，一有可能帮上忙的变化，就重试等待中的 Pod。另外两个障碍分别是 node-1 的 CPU 不够，以及 node-3 没有 `roof=open` 标签。
+      zh-CN: 调度器监视着节点，一旦出现可能让 Pod 放得下的变化，就重新尝试调度。另外两个障碍分别是 node-1 的 CPU 不够，以及 node-3 没有 `roof=open` 标签。
 
 debrief:
   en: For a pod without a node, the scheduler’s event counts the nodes by the reason that ruled them out. Make one node fit, and the pod is scheduled by itself.

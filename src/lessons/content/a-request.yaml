@@ -2,7 +2,7 @@ id: a-request
 revision: 2
 title:
   en: What happens to a request
-  zh-CN: 一个请求走过的路
+  zh-CN: 一个请求的处理过程
 about:
   en: What the API server checks before it stores anything.
   zh-CN: API 服务器在存储任何东西之前，会先检查些什么。
@@ -48,10 +48,10 @@ tasks:
     look: reason
     hint:
       en: At the Messages level, every mark in the timeline leads there too.
-      zh-CN: 在“消息”级别，点时间线上的任何标记也能到那里。
+      zh-CN: 在“消息”级别，点击时间线上的任何标记也能查看。
     learned:
       en: You can inspect any message this way, even those between cluster components. Its causes are listed below it, all the way back to your command.
-      zh-CN: 每条消息都可以这样查看，包括集群各组件之间的消息。往下是它的起因，一直追溯到你的命令。
+      zh-CN: 每条消息都可以这样查看，包括集群各组件之间的消息。消息下方列出了它的起因，一直追溯到你的命令。
 
   - ask:
       en: 'Apply `greeter.yaml`. One stage rejects it: find out which, correct the file, and apply it again.'

@@ -156,11 +156,11 @@ tasks:
     predict:
       - ask:
           en: Each version has one pod. In the route, you will give version 1 the weight 3, and version 2 the weight 1. How many of 100 requests reach version 2?
-          zh-CN: 两个版本各有一个 Pod。你将在路由里把版本 1 的权重设为 3，版本 2 设为 1。100 个请求中有多少会到达版本 2？
+          zh-CN: 两个版本各有一个 Pod。接下来你要在路由里把版本 1 的权重设为 3，版本 2 设为 1。100 个请求中有多少会到达版本 2？
         options:
           - text:
               en: 'None: the weights must add up to 100'
-              zh-CN: 一个也没有：权重之和必须是 100
+              zh-CN: 一个也没有：权重之和必须为 100
             because:
               en: A weight is not a percentage, so the route is valid. Each weight is divided by the sum of the weights.
               zh-CN: 权重不是百分比，所以这条路由是有效的。每个权重都要除以所有权重之和。

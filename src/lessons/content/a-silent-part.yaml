@@ -5,7 +5,7 @@ title:
   zh-CN: 失联的控制平面组件
 about:
   en: Work out which component has failed from what no longer happens.
-  zh-CN: 从“什么不再发生”推断是哪个组件出了问题。
+  zh-CN: 根据哪些事情没有发生，推断是哪个组件出了问题。
 cluster:
   nodes: 3
 # The Flow view marks the cut link, so it opens only after the prediction.
@@ -91,7 +91,7 @@ tasks:
     solution: *scale
     learned:
       en: Five pods exist, so the API server, etcd and the controllers are working. The first step that leaves no trace points to the fault.
-      zh-CN: 五个 Pod 都已创建，说明 API 服务器、etcd 和控制器都正常。哪一步开始没有留下痕迹，故障就在哪里。
+      zh-CN: 五个 Pod 都已创建，说明 API 服务器、etcd 和控制器都正常。流程从哪一步起没了动静，故障就在哪一步。
 
   - ask:
       en: The scheduler still runs, but cannot reach the API server. Repair that, and wait until all five pods are ready.
@@ -113,5 +113,5 @@ tasks:
 
 debrief:
   en: A component that has failed reports nothing, and running pods do not miss it. Make a change, and look for the first step that does not happen.
-  zh-CN: 出了故障的组件不会报告任何事，运行中的 Pod 也不受影响。做一次变更，看看最先没有发生的是哪一步。
+  zh-CN: 出了故障的组件不会报告任何事，运行中的 Pod 也不受影响。做一次变更，看看流程停在了哪一步。
 docs: /docs/tasks/debug/debug-cluster/

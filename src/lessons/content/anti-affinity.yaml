@@ -124,7 +124,7 @@ tasks:
     predict:
       - ask:
           en: Each node now runs one web pod, and has room for more. You will add a fourth with the same anti-affinity. Where does it end up?
-          zh-CN: 现在每个节点上都有一个 web Pod，也都还有空间。你将再加第四个，反亲和性规则不变。它最后会在哪里？
+          zh-CN: 现在每个节点上都有一个 web Pod，也都还有空间。接下来你要加上第四个，反亲和性规则不变。它最后会在哪里？
         options:
           - text:
               en: node-1, next to `web-1`

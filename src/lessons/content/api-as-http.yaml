@@ -5,7 +5,7 @@ title:
   zh-CN: API 就是 HTTP 加 JSON
 about:
   en: Read and change the cluster without kubectl, one request at a time.
-  zh-CN: 不用 kubectl，一个请求一个请求地读取和修改集群。
+  zh-CN: 不用 kubectl，直接发送 HTTP 请求来读取和修改集群。
 cluster:
   nodes: 2
 view: flow
@@ -48,7 +48,7 @@ tasks:
     predict:
       - ask:
           en: '`web` has one ready pod. You are about to send a PATCH that asks for three, and the response will be the Deployment. How many ready pods will it report?'
-          zh-CN: '`web` 现在有一个就绪的 Pod。接下来你要发送 PATCH，要求三个，响应的内容就是这个 Deployment。它会报告几个就绪的 Pod？'
+          zh-CN: '`web` 现在有一个就绪的 Pod。接下来你要发送 PATCH，把副本数改成三，响应的内容就是这个 Deployment。它会报告几个就绪的 Pod？'
         options:
           - text:
               en: One, as before
@@ -106,7 +106,7 @@ tasks:
       request: { method: DELETE, url: /apis/apps/v1/namespaces/default/deployments/web, user: alice }
     learned:
       en: Authenticate accepted who she is, but Authorize found no rule for her. A wrong token fails one stage earlier, with 401.
-      zh-CN: 认证阶段确认了她的身份，但鉴权阶段找不到允许她的规则。令牌错误则会早一步失败，返回 401。
+      zh-CN: 认证阶段确认了她的身份，但鉴权阶段找不到允许她这样做的规则。令牌错误则会早一步失败，返回 401。
 
   - ask:
       en: The administrator may do anything. Send this POST, which creates a pod in a namespace that does not exist. Enter the name of the stage that refuses it.
@@ -159,7 +159,7 @@ tasks:
       request: { url: /apis/batch/v1 }
     learned:
       en: This is discovery. It is how kubectl finds the URL for `jobs`, and for kinds that are added later.
-      zh-CN: 这就是 API 发现。kubectl 靠它找到 `jobs` 的 URL，以及后来添加的类型。
+      zh-CN: 这就是 API 发现。kubectl 靠它找到 `jobs` 的 URL，后来添加的资源类型也是这样找到的。
 
   - ask:
       en: Behind the Deployment’s URL is one key in etcd, now open on the right. Several components follow its changes, but only one talks to etcd itself. Enter its name.

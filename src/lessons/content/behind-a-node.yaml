@@ -78,7 +78,7 @@ tasks:
           zh-CN: 在终端里输入这条命令。`<` 把你的 `hello.yaml` 传给它，`tee` 再把内容写进节点上的文件。
     wanted:
       en: A running static pod `hello-node-2`, from a file on node-2.
-      zh-CN: 由 node-2 上的文件产生的静态 Pod `hello-node-2` 在运行。
+      zh-CN: node-2 上放好了清单文件，静态 Pod `hello-node-2` 正在运行。
     goal:
       objects:
         kind: pods
@@ -142,7 +142,7 @@ tasks:
       run: kubectl delete pod hello-node-2
     learned:
       en: The API server only holds a mirror pod for a static pod. The kubelet recreated it at once, and the container kept running.
-      zh-CN: 静态 Pod 在 API 里只有一个镜像 Pod（Mirror Pod）。kubelet 马上又建了一个，容器毫无察觉。
+      zh-CN: 静态 Pod 在 API 里只有一个镜像 Pod（Mirror Pod）。kubelet 马上又建了一个，容器一直在运行，不受影响。
 
   - ask:
       en: 'Get rid of the static pod for good. To look around the machine, open a shell there: `ssh node-2`. Type `exit` to leave.'
@@ -150,13 +150,13 @@ tasks:
     hints:
       - text:
           en: The kubelet does what the files in `/etc/kubernetes/manifests` say.
-          zh-CN: kubelet 只听 `/etc/kubernetes/manifests` 里那些文件的。
+          zh-CN: kubelet 以 `/etc/kubernetes/manifests` 里的文件为准。
       - text:
           en: In the node’s shell, type `$ rm /etc/kubernetes/manifests/hello.yaml`
           zh-CN: 在节点的 shell 里输入 `$ rm /etc/kubernetes/manifests/hello.yaml`
     wanted:
       en: The static pod stopped by its kubelet, with nothing left on node-2 that would start it again.
-      zh-CN: kubelet 停掉这个静态 Pod，且 node-2 上不再有会让它重新启动的东西。
+      zh-CN: kubelet 停掉这个静态 Pod，而且以后也不会再启动它。
     goal:
       - output:
           of: kubectl get events --field-selector involvedObject.name=hello-node-2,reason=Killing -o name

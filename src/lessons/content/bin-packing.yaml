@@ -124,7 +124,7 @@ tasks:
     predict:
       - ask:
           en: The scheduler still favours full nodes. Of 4 CPUs each, pods request 0 on node-1, 3 on node-2 and 1 on node-3, but are idle. You will add a pod that requests 2. Which node gets it?
-          zh-CN: 调度器仍然偏爱较满的节点。每个节点有 4 个 CPU，node-1、node-2、node-3 上的 Pod 分别请求了 0、3、1 个，但都很空闲。你将再加一个请求 2 个 CPU 的 Pod。它会去哪个节点？
+          zh-CN: 调度器仍然偏爱较满的节点。每个节点有 4 个 CPU，node-1、node-2、node-3 上的 Pod 分别请求了 0、3、1 个，但都很空闲。接下来你要再加一个请求 2 个 CPU 的 Pod。它会去哪个节点？
         options:
           - text: node-1
             at: nodes//node-1
@@ -149,7 +149,7 @@ tasks:
 
   - ask:
       en: This is the decision for `web-2`. Follow it, and enter the name of the plugin that rejected node-2.
-      zh-CN: 这是 `web-2` 的调度决策。逐步查看，然后输入排除了 node-2 的那个插件的名字。
+      zh-CN: 这是 `web-2` 的调度决策。逐步查看，然后填入排除了 node-2 的那个插件的名字。
     view: { name: scheduling, select: pods/default/web-2 }
     wanted:
       en: In the answer box, the plugin that rejected node-2.
@@ -159,7 +159,7 @@ tasks:
     hints:
       - text:
           en: Go to the step in which the nodes are filtered.
-          zh-CN: 走到过滤节点的那一步。
+          zh-CN: 翻到过滤节点的那一步。
       - text:
           en: The name is at the foot of node-2’s card, next to the reason. It starts with `Node`.
           zh-CN: 名字在 node-2 卡片的底部，紧挨着原因，以 `Node` 开头。

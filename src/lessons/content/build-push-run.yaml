@@ -31,7 +31,7 @@ files:
 tasks:
   - ask:
       en: 'The Dockerfile starts FROM a small image, sets a variable, adds two files and names the program to start. Build it: `docker build -t student/hello:v1 .`'
-      zh-CN: 这个 Dockerfile 以一个小镜像为基础（FROM），设置一个变量，加入两个文件，并指定要启动的程序。构建它：`docker build -t student/hello:v1 .`
+      zh-CN: 这个 Dockerfile 以一个小镜像为基础（FROM），设置一个变量，加入两个文件，并指定要启动的程序。用它构建镜像：`docker build -t student/hello:v1 .`
     wanted:
       en: An image named exactly `student/hello:v1`.
       zh-CN: 一个名字正好是 `student/hello:v1` 的镜像。
@@ -41,7 +41,7 @@ tasks:
       run: docker build -t student/hello:v1 .
     learned:
       en: 'The image is a stack of layers, one for each instruction that changes files: `docker history student/hello:v1`'
-      zh-CN: 镜像由一层层叠成，每条改动文件的指令产生一层：`docker history student/hello:v1`
+      zh-CN: 镜像是一层层叠起来的，每条改动文件的指令产生一层：`docker history student/hello:v1`
 
   - ask:
       en: 'Run the image: `$ docker run -d -p 8080:80 student/hello:v1`. `-d` keeps it in the background, and `-p` leads the machine’s port 8080 to the container’s port 80. Then request its page: `$ curl localhost:8080`'
@@ -50,7 +50,7 @@ tasks:
     hints:
       - text:
           en: Type both commands in the terminal. The options go before the image’s name, and the machine’s port comes first.
-          zh-CN: 在终端里依次输入这两条命令。选项要写在镜像名前面，两个端口中机器的写在前面。
+          zh-CN: 在终端里依次输入这两条命令。选项要写在镜像名前面，`-p` 的冒号前面是机器的端口。
     wanted:
       en: The container’s page, fetched with `curl` from port 8080.
       zh-CN: 用 `curl` 从 8080 端口取到容器的页面。
@@ -61,7 +61,7 @@ tasks:
       - run: curl localhost:8080
     learned:
       en: The container ran the ENTRYPOINT with the image’s files and its ENV. One image can start any number of containers. Here, localhost stands for the Docker host.
-      zh-CN: 容器带着镜像里的文件和 ENV 运行了 ENTRYPOINT。一个镜像可以启动任意多个容器。这里的 localhost 指的是 Docker 主机。
+      zh-CN: 容器运行的是 ENTRYPOINT 指定的程序，文件和 ENV 变量都来自镜像。一个镜像可以启动任意多个容器。这里的 localhost 指的是 Docker 主机。
 
   - ask:
       en: 'Edit start.sh, for example by adding a comment, and build again: `$ docker build -t student/hello:v2 .` Which ADD comes from the cache?'
@@ -96,7 +96,7 @@ tasks:
 
   - ask:
       en: 'A Deployment asks Kubernetes for several copies of a pod. Ask for three: `kubectl create deployment hello --image=student/hello:v1 --replicas=3`'
-      zh-CN: Deployment 可以让 Kubernetes 运行同一个 Pod 的多个副本。来三个：`kubectl create deployment hello --image=student/hello:v1 --replicas=3`
+      zh-CN: Deployment 可以让 Kubernetes 运行同一个 Pod 的多个副本。创建一个三副本的 Deployment：`kubectl create deployment hello --image=student/hello:v1 --replicas=3`
     view: flow
     predict:
       - ask:
@@ -147,7 +147,7 @@ tasks:
           - run: kubectl create deployment hello --image=student/hello:v9 --replicas=3
     learned:
       en: The kubelet uses containerd, which does not see Docker’s images, even on node-1. Every node asks the registry, so no pod can start until the image has been uploaded there.
-      zh-CN: kubelet 用的是 containerd，即使在 node-1 上，它也看不到 Docker 的镜像。每个节点都向镜像仓库要，所以镜像上传到仓库之前，Pod 一个也启动不了。
+      zh-CN: kubelet 用的是 containerd，即使在 node-1 上，它也看不到 Docker 的镜像。每个节点都从镜像仓库拉取镜像，所以镜像上传到仓库之前，Pod 一个也启动不了。
 
   - ask:
       en: 'Upload the image to the registry: `docker push student/hello:v1`. The kubelets try again by themselves, until all three pods run.'
@@ -155,7 +155,7 @@ tasks:
     view: { name: node, section: images }
     wanted:
       en: Three ready pods of `hello`. The pushed image must have the name that they ask for.
-      zh-CN: '`hello` 有三个就绪的 Pod。推送的镜像必须与它们要的镜像同名。'
+      zh-CN: '`hello` 有三个就绪的 Pod。推送的镜像必须与 Pod 里写的镜像同名。'
     goal:
       - objects: { kind: deployment, name: hello, where: { status.readyReplicas: 3 } }
       - objects: { kind: deployment, name: hello, where: { 'spec.template.spec.containers[0].image': { matches: 'student/hello:v[12]$' } } }
@@ -170,5 +170,5 @@ tasks:
 
 debrief:
   en: Build, push, run is how every application reaches a cluster. Older texts have the kubelet call Docker, but since Kubernetes 1.24 it calls a runtime such as containerd, which runs the same images.
-  zh-CN: 构建、推送、运行，所有应用程序都是这样进入集群的。旧资料里 kubelet 调用的是 Docker；从 Kubernetes 1.24 起，它改为调用 containerd 等运行时，镜像仍然通用。
+  zh-CN: 构建、推送、运行，所有应用程序都是这样进入集群的。旧教材里 kubelet 调用的是 Docker；从 Kubernetes 1.24 起，它改为调用 containerd 等运行时，镜像仍然通用。
 docs: /docs/concepts/containers/images/

@@ -143,7 +143,7 @@ tasks:
       - *type
     wanted:
       en: A NetworkPolicy for `app=web`, and then a `wget` that it blocks.
-      zh-CN: 有针对 `app=web` 的 NetworkPolicy，之后的一次 `wget` 被它拦下。
+      zh-CN: 创建针对 `app=web` 的 NetworkPolicy，再运行一次 `wget`，被它拦下。
     goal:
       - objects: { kind: networkpolicies }
       - ran: { command: wget, output: { contains: timed out } }

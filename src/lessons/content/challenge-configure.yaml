@@ -95,7 +95,7 @@ tasks:
       - when: { objects: { kind: deployment, name: $APP, count: 0 } }
         text:
           en: 'This prints a Deployment to start from: `$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份 Deployment，可以在它的基础上改：`$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`
+          zh-CN: 这条命令会打印一份 Deployment 的清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`
       - when: { objects: { kind: pods, where: { 'status.containerStatuses[*].restartCount': { min: 1 } } } }
         text:
           en: 'nginx exits, and its log says why. For a writable `/tmp`, mount a volume with `emptyDir: {}` there.'
@@ -186,5 +186,5 @@ tasks:
 
 debrief:
   en: One image serves anywhere when its settings and passwords come from ConfigMaps and Secrets. Limits and a `securityContext` bound the harm that it can do.
-  zh-CN: 配置和密码都来自 ConfigMap 与 Secret，同一个镜像就能到处使用。资源限制和 `securityContext` 则约束它可能造成的破坏。
+  zh-CN: 配置和密码都来自 ConfigMap 与 Secret，同一个镜像就能用于各种环境。资源限制和 `securityContext` 则约束它可能造成的破坏。
 docs: /docs/tasks/configure-pod-container/configure-pod-configmap/

@@ -59,7 +59,7 @@ tasks:
           objects: { kind: pdb, where: { status.expectedPods: { min: 1 }, status.disruptionsAllowed: 0 }, count: 0 }
         unmet:
           - en: A disruption budget has no pod to spare.
-            zh-CN: 有干扰预算没有富余的 Pod。
+            zh-CN: 某个干扰预算已经没有余量，不允许再驱逐 Pod。
       - text:
           en: '$NODE is cordoned, and has no pod of `$APP`'
           zh-CN: '$NODE 已封锁，上面没有 `$APP` 的 Pod'
@@ -82,7 +82,7 @@ tasks:
       - when: { objects: { kind: pdb, count: 0 } }
         text:
           en: 'This prints a budget to start from: `$ kubectl create pdb $APP --selector=app=$APP --min-available=1 --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份干扰预算，可以在它的基础上改：`$ kubectl create pdb $APP --selector=app=$APP --min-available=1 --dry-run=client -o yaml`
+          zh-CN: 这条命令会打印一份干扰预算的清单，可以在它的基础上改：`$ kubectl create pdb $APP --selector=app=$APP --min-available=1 --dry-run=client -o yaml`
       - when: { objects: { kind: pdb, where: { status.expectedPods: 0 } } }
         text:
           en: 'The budget selects no pod. Its `selector` needs `matchLabels: {app: $APP}`.'

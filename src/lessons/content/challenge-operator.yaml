@@ -39,7 +39,7 @@ tasks:
         unmet:
           - null
           - en: Its status does not show that number.
-            zh-CN: 它的状态里还不是这个数。
+            zh-CN: 它的状态里报告的还不是这个数。
       - text:
           en: All its pods run `nginx:1.28`
           zh-CN: 它的 Pod 全都运行 `nginx:1.28`

@@ -53,7 +53,7 @@ tasks:
             where: { 'spec.containers[*].image': { contains: student/$APP }, 'status.conditions[type=Ready].status': 'True' }
       - text:
           en: The pod serves the page from its image
-          zh-CN: 这个 Pod 能提供镜像里的该网页
+          zh-CN: 这个 Pod 能提供网页，且网页来自镜像
         needs: [3]
         after: ['kubectl debug $APP --copy-to=test-copy --image=busybox:1.36 --container=test-client -- sleep 1d']
         goal:
@@ -83,11 +83,11 @@ tasks:
       - when: { objects: { kind: pod, name: $APP, count: 0 } }
         text:
           en: 'This prints a pod for `pod.yaml`: `$ kubectl run $APP --image=student/$APP:v1 --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份 Pod，可以写进 `pod.yaml`：`$ kubectl run $APP --image=student/$APP:v1 --dry-run=client -o yaml`
+          zh-CN: 这条命令会打印一份 Pod 的清单，可以写进 `pod.yaml`：`$ kubectl run $APP --image=student/$APP:v1 --dry-run=client -o yaml`
       - when: { objects: { kind: pods, where: { 'status.containerStatuses[*].state.waiting.reason': { matches: ImagePull } } } }
         text:
           en: The node asks the registry for the image. Upload it with `$ docker push`, with the same name and tag as in the pod.
-          zh-CN: 节点是向镜像仓库要镜像的。用 `$ docker push` 上传，名称和镜像标签都要与 Pod 里写的一致。
+          zh-CN: 节点只从镜像仓库拉取镜像。用 `$ docker push` 上传，名称和镜像标签都要与 Pod 里写的一致。
     solution:
       - &build
         run: docker build -t student/$APP:v1 .

@@ -52,9 +52,9 @@ tasks:
           - en: The test scaled to five, and all five pods got a node.
             zh-CN: 测试扩容到五个，结果五个 Pod 都分到了节点。
           - en: The test tried to scale Deployment `$APP` to five. Fewer than four pods ran.
-            zh-CN: 测试尝试把 Deployment `$APP` 扩容到五个，运行起来的不到四个。
+            zh-CN: 测试尝试把 Deployment `$APP` 扩容到五个，运行起来的 Pod 不到四个。
           - en: The test tried to scale Deployment `$APP` to five. No pod lacked CPU on all four nodes.
-            zh-CN: 测试尝试把 Deployment `$APP` 扩容到五个，没有 Pod 在四个节点上都遇到 CPU 不足。
+            zh-CN: 测试尝试把 Deployment `$APP` 扩容到五个，但没有哪个 Pod 是因为四个节点的 CPU 都不够而无法调度。
     hints:
       - text:
           en: The scheduler adds up requests. Which amount fits into 4 CPUs once, but not twice?
@@ -62,7 +62,7 @@ tasks:
       - when: { objects: { kind: deployment, name: $APP, count: 0 } }
         text:
           en: 'This prints a Deployment to start from: `$ kubectl create deployment $APP --image=$IMAGE --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份 Deployment，可以在它的基础上改：`$ kubectl create deployment $APP --image=$IMAGE --dry-run=client -o yaml`
+          zh-CN: 这条命令会打印一份 Deployment 的清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=$IMAGE --dry-run=client -o yaml`
       - when: { objects: { kind: deployment, name: $APP, where: { spec.replicas: { not: $COUNT } } } }
         text:
           en: The number of pods is `replicas`, directly under `spec`.

@@ -9,7 +9,7 @@ title:
   zh-CN: 挑战：不让外人碰数据库
 about:
   en: Publish an application, and let nobody else near its database.
-  zh-CN: 对外发布应用程序，同时只允许它访问自己的数据库。
+  zh-CN: 对外发布应用程序，同时不让其他任何 Pod 访问它的数据库。
 view: { name: network, section: overview }
 
 files:

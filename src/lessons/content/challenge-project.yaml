@@ -447,7 +447,7 @@ tasks:
 
   - ask:
       en: Add the word `$TAG` to `index.html`, and release it as `student/$APP:$TAG` while the visitors keep coming. No request may fail. If some do, repair the Deployment and roll it out again.
-      zh-CN: 在 `index.html` 里加上 `$TAG` 这个词，在访客不断的情况下发布为 `student/$APP:$TAG`。不能有任何请求失败；如果有，就改好 Deployment，再上线一次。
+      zh-CN: 在 `index.html` 里加上 `$TAG` 这个词，在访客不断的情况下发布为 `student/$APP:$TAG`。不能有任何请求失败；如果有，就改好 Deployment，再滚动更新一次。
     checklist:
       - text:
           en: The Deployment asks for the new image
@@ -479,7 +479,7 @@ tasks:
           exec: { selector: app=$APP, command: cat /www/index.html, matches: (?i)$TAG }
         unmet:
           - en: 'A pod’s page lacks the word. Build and push again, and roll out with `imagePullPolicy: Always`, because nodes keep the image of a tag.'
-            zh-CN: '有 Pod 的网页里没有这个词。请重新构建、推送，并用 `imagePullPolicy: Always` 上线，因为节点还留着同名的旧镜像。'
+            zh-CN: '有 Pod 的网页里没有这个词。请重新构建、推送，并设置 `imagePullPolicy: Always` 后再更新，因为节点还留着同名的旧镜像。'
       - text:
           en: No request has failed for two minutes
           zh-CN: 两分钟内没有请求失败
@@ -494,7 +494,7 @@ tasks:
         goal: *noFailure
         unmet:
           - en: The test rolled the Deployment out again, and requests failed. Can a new pod answer as soon as an old one goes?
-            zh-CN: 测试让 Deployment 重新上线了一次，有请求失败。旧 Pod 退场时，新 Pod 已经能应答了吗？
+            zh-CN: 测试让 Deployment 又滚动更新了一次，有请求失败。旧 Pod 停止时，新 Pod 已经能应答了吗？
     hints:
       - text:
           en: Read `start.sh` again. How long after its start can a container answer, and how would Kubernetes know?
@@ -585,15 +585,15 @@ tasks:
         fails: 5
     learned:
       en: An old pod now goes only when a new one can answer, so in an update the visitors notice nothing but the new page.
-      zh-CN: 现在要等新 Pod 能应答了，旧 Pod 才退场，所以更新时访客只会发现网页变了。
+      zh-CN: 现在要等新 Pod 能应答了，旧 Pod 才会停止，所以更新时访客只会发现网页变了。
 
   - ask:
-      en: Prepare `$APP` for the loss of a node. Then stop `node-2` or `node-3`, whichever runs one of its pods. If the service stays down, start the node, repair, and try again.
-      zh-CN: 先让 `$APP` 经得起节点故障，再从 `node-2` 和 `node-3` 中选一个运行着它的 Pod 的节点，把它停掉。如果服务一直不恢复，就启动节点，改好后重来。
+      en: Prepare `$APP` for the loss of a node. Then power off `node-2` or `node-3`, whichever runs one of its pods. If the service stays down, power the node on, repair, and try again.
+      zh-CN: 先让 `$APP` 经得起节点故障，再从 `node-2` 和 `node-3` 中选一个运行着它的 Pod 的节点，给它断电。如果服务一直不恢复，就重新通电，改好后重来。
     checklist:
       - text:
-          en: You have stopped `node-2` or `node-3`
-          zh-CN: 你已经停止了 `node-2` 或 `node-3`
+          en: You have powered off `node-2` or `node-3`
+          zh-CN: 你已经给 `node-2` 或 `node-3` 断电
         goal:
           any: [{ fault: { type: nodeStop, node: node-2 } }, { fault: { type: nodeStop, node: node-3 } }]
       - text:
@@ -623,8 +623,8 @@ tasks:
         goal:
           traffic: { service: $APP, rate: { min: 10 }, failed: { max: 0 }, seconds: 20 }
       - text:
-          en: A pod on another node was ready before the stop, and still is
-          zh-CN: 节点停止之前，其他节点上已有 Pod 就绪，并且一直就绪
+          en: A pod on another node was ready before the power went off, and still is
+          zh-CN: 节点断电之前，其他节点上已有 Pod 就绪，并且一直就绪
         needs: [1]
         goal:
           survives: { selector: app=$APP }
@@ -637,8 +637,8 @@ tasks:
           en: With so little load, the autoscaler keeps a single pod. Raise its `minReplicas`.
           zh-CN: 负载这么低，自动扩缩器只会留一个 Pod。调高它的 `minReplicas`。
       - text:
-          en: '`topologySpreadConstraints` or pod anti-affinity keep the pods on different nodes. **Stop a node** is in the **Faults** menu.'
-          zh-CN: 用 `topologySpreadConstraints` 或 Pod 反亲和性，可以让 Pod 分散在不同节点上。**停止节点**在**故障**菜单里。
+          en: '`topologySpreadConstraints` or pod anti-affinity keep the pods on different nodes. **Power off a node** is in the **Faults** menu.'
+          zh-CN: 用 `topologySpreadConstraints` 或 Pod 反亲和性，可以让 Pod 分散在不同节点上。**给节点断电**在**故障**菜单里。
     solution:
       - &three
         apply: app.yaml

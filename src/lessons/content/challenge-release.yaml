@@ -79,11 +79,11 @@ tasks:
       - when: { objects: { kind: deployment, name: $APP, count: 0 } }
         text:
           en: 'This prints a Deployment to start from: `$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份 Deployment，可以在它的基础上改：`$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`
+          zh-CN: 这条命令会打印一份 Deployment 的清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`
       - when: { objects: { kind: hpa, count: 0 } }
         text:
           en: 'Once the Deployment exists, this prints an autoscaler: `$ kubectl autoscale deployment $APP --min=$COUNT --max=$MOST --cpu=50% --dry-run=client -o yaml`'
-          zh-CN: 有了 Deployment 之后，这条命令会打印一份自动扩缩器：`$ kubectl autoscale deployment $APP --min=$COUNT --max=$MOST --cpu=50% --dry-run=client -o yaml`
+          zh-CN: 有了 Deployment 之后，这条命令会打印一份自动扩缩器的清单：`$ kubectl autoscale deployment $APP --min=$COUNT --max=$MOST --cpu=50% --dry-run=client -o yaml`
       - when: { objects: { kind: deployment, name: $APP, where: { 'spec.template.spec.containers[0].resources.requests.cpu': { exists: false } } } }
         text:
           en: 'Utilisation is a share of the CPU request. Give the container `resources: {requests: {cpu: 100m}}`.'

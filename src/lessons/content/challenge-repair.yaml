@@ -118,7 +118,7 @@ tasks:
       - when: { objects: { kind: pods, selector: app=$APP, where: { spec.nodeName: { exists: false } } } }
         text:
           en: The pods ask for a node label that no node has. Give it to a node, or remove the `nodeSelector` with `$ kubectl edit deployment $APP`
-          zh-CN: Pod 要求的节点标签哪个节点都没有。给某个节点加上，或者用 `$ kubectl edit deployment $APP` 去掉 `nodeSelector`。
+          zh-CN: 没有哪个节点带有 Pod 要求的标签。给某个节点加上，或者用 `$ kubectl edit deployment $APP` 去掉 `nodeSelector`。
       - when: { objects: { kind: pods, where: { 'status.containerStatuses[*].state.waiting.reason': CreateContainerConfigError } } }
         text:
           en: A variable comes from the key `$KEY` of the ConfigMap `settings`. Create it with that key.
@@ -186,5 +186,5 @@ tasks:
 
 debrief:
   en: One fault hides the next, so follow a pod from scheduling to its first request. Remove the cause, and not the protection that is in your way.
-  zh-CN: 前一个故障会遮住后一个，所以要从调度一路查到第一次请求。要消除的是原因，而不是挡住你的那道防护。
+  zh-CN: 前一个故障会遮住后一个，所以要从调度一路查到第一次请求。要解决的是故障的根源，不要为了省事把防护措施一并删掉。
 docs: /docs/tasks/debug/debug-application/debug-pods/

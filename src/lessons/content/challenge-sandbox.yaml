@@ -65,7 +65,7 @@ tasks:
       - when: { objects: { kind: pod, name: $APP, count: 0 } }
         text:
           en: 'This prints a pod to start from: `$ kubectl run $APP --image=busybox:1.36 --dry-run=client -o yaml -- sleep 1d`'
-          zh-CN: 这条命令会打印一份 Pod，可以在它的基础上改：`$ kubectl run $APP --image=busybox:1.36 --dry-run=client -o yaml -- sleep 1d`
+          zh-CN: 这条命令会打印一份 Pod 的清单，可以在它的基础上改：`$ kubectl run $APP --image=busybox:1.36 --dry-run=client -o yaml -- sleep 1d`
       - when: { objects: { kind: pod, name: $APP, where: { 'spec.containers[0].resources.limits.cpu': { exists: false } } } }
         text:
           en: '`cpu.max` and `memory.max` come from the container’s `resources.limits`, not from its requests. One whole CPU is `1000m`.'

@@ -65,7 +65,7 @@ tasks:
       - when: { objects: { kind: deployments, count: 0 } }
         text:
           en: 'This prints a Deployment to start from: `$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份 Deployment，可以在它的基础上改：`$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`
+          zh-CN: 这条命令会打印一份 Deployment 的清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`
       - when: { objects: { kind: service, name: $APP, where: { 'spec.selector.app': { not: $APP } } } }
         text:
           en: The Service’s `selector` does not name the label of the pods.

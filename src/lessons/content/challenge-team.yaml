@@ -81,7 +81,7 @@ tasks:
       - when: { objects: { kind: resourcequotas, namespace: $TEAM, count: 0 } }
         text:
           en: 'This prints a quota to start from: `$ kubectl create quota budget -n $TEAM --hard=requests.cpu=$CPUS --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份配额，可以直接拿来用：`$ kubectl create quota budget -n $TEAM --hard=requests.cpu=$CPUS --dry-run=client -o yaml`
+          zh-CN: 这条命令会打印一份配额的清单，可以直接拿来用：`$ kubectl create quota budget -n $TEAM --hard=requests.cpu=$CPUS --dry-run=client -o yaml`
       - when: { objects: { kind: limitranges, namespace: $TEAM, count: 0 } }
         text:
           en: 'A LimitRange (`apiVersion: v1`) fills in requests. Its `spec` is `limits: [{type: Container, defaultRequest: {cpu: 250m}}]`.'

@@ -96,7 +96,7 @@ tasks:
       - when: { objects: { kind: deployments, count: 0 } }
         text:
           en: 'This prints a Deployment to start from: `$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份 Deployment，可以在它的基础上改：`$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`
+          zh-CN: 这条命令会打印一份 Deployment 的清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`
       - when: { objects: { kind: deployments, where: { 'spec.template.spec.containers[*].volumeMounts[*].mountPath': { not: $DIR } } } }
         text:
           en: 'Name the claim under the pod’s `volumes`. Then list that volume under the container’s `volumeMounts`, with `mountPath: $DIR`.'

@@ -114,7 +114,7 @@ tasks:
       - when: { objects: { kind: deployments, count: 0 } }
         text:
           en: 'This prints a Deployment to start from: `$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份 Deployment，可以在它的基础上改：`$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`
+          zh-CN: 这条命令会打印一份 Deployment 的清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`
       - when: { objects: { kind: deployments, where: { spec.template.spec.tolerations: { exists: false } } } }
         text:
           en: 'No pod may enter zone-c yet. Next to `containers`, add `tolerations: [{key: pool, value: $POOL, effect: NoSchedule}]`.'
@@ -130,7 +130,7 @@ tasks:
       - when: { objects: { kind: deployments, where: { metadata.generation: { min: 2 } } } }
         text:
           en: 'During an update the old pods count too, which can leave a zone empty. Have all placed afresh: `$ kubectl delete pods -l app=$APP`'
-          zh-CN: 更新期间旧 Pod 也参与计数，可能让某个可用区落空。让它们全部重新调度：`$ kubectl delete pods -l app=$APP`
+          zh-CN: 更新期间旧 Pod 也参与计数，可能导致某个可用区分不到 Pod。让它们全部重新调度：`$ kubectl delete pods -l app=$APP`
     solution:
       apply: $APP.yaml
       text: &solution |

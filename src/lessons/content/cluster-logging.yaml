@@ -68,7 +68,7 @@ tasks:
               zh-CN: 它的日志，来自 Elasticsearch
             because:
               en: kubectl knows nothing about Elasticsearch. The API server asks the pod’s kubelet, with or without a logging add-on.
-              zh-CN: kubectl 并不知道 Elasticsearch。不管装没装日志组件，API 服务器都是向 Pod 所在节点的 kubelet 要日志。
+              zh-CN: kubectl 并不知道有 Elasticsearch。不管装没装日志组件，API 服务器都是向 Pod 所在节点的 kubelet 要日志。
           - text:
               en: Its lines, but only with `--previous`
               zh-CN: 它的日志，但要加 `--previous`
@@ -113,7 +113,7 @@ tasks:
 
   - ask:
       en: Before it was deleted, `payment` logged that a card was **declined**. Search for that line. What is its ticket number?
-      zh-CN: '`payment` 被删除之前记录过一次刷卡被拒（**declined**）。搜索这行日志，其中的 ticket 编号是多少？'
+      zh-CN: '`payment` 被删除之前记录过一次刷卡被拒（**declined**）。搜索这行日志，其中的单号（ticket）是多少？'
     wanted:
       en: In the answer box, the ticket number in the line with `declined`.
       zh-CN: 在答案框里填入含有 `declined` 的那一行里的单号。

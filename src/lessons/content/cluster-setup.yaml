@@ -75,7 +75,7 @@ tasks:
       run: ssh cp-1 kubeadm init
     learned:
       en: 'For kubeadm, swap is only a warning. It is the kubelet that by default refuses to run with swap on: `ssh cp-1 journalctl -u kubelet -n 4`. Without a kubelet, nothing starts the control plane.'
-      zh-CN: 对 kubeadm 来说，swap 只是一条警告。默认情况下拒绝运行的是 kubelet：`ssh cp-1 journalctl -u kubelet -n 4`。没有 kubelet，就没有人启动控制平面。
+      zh-CN: 对 kubeadm 来说，swap 只是一条警告。真正拒绝运行的是 kubelet，它默认不允许开启 swap：`ssh cp-1 journalctl -u kubelet -n 4`。没有 kubelet，控制平面也就启动不了。
 
   - ask:
       en: 'Undo the attempt with `ssh cp-1 kubeadm reset --force`. Then turn swap off now, `ssh cp-1 swapoff -a`, and for later boots: `ssh cp-1 sed -i /swap/d /etc/fstab`'
@@ -98,17 +98,17 @@ tasks:
 
   - ask:
       en: Run `kubeadm init` on cp-1 again. This time name the range of pod addresses, with `--pod-network-cidr=10.244.0.0/16`.
-      zh-CN: 在 cp-1 上再运行一次 `kubeadm init`，这次用 `--pod-network-cidr=10.244.0.0/16` 指定 Pod 的地址范围。
+      zh-CN: 在 cp-1 上再运行一次 `kubeadm init`，这次用 `--pod-network-cidr=10.244.0.0/16` 指定 Pod 网段。
     hints:
       - text:
           en: Type `$ ssh cp-1 kubeadm init --pod-network-cidr=10.244.0.0/16`
           zh-CN: 输入 `$ ssh cp-1 kubeadm init --pod-network-cidr=10.244.0.0/16`
       - text:
           en: If it fails, or you left out the range, run `$ ssh cp-1 kubeadm reset --force` first.
-          zh-CN: 如果失败了，或者漏写了地址范围，先运行 `$ ssh cp-1 kubeadm reset --force`。
+          zh-CN: 如果失败了，或者漏写了网段，先运行 `$ ssh cp-1 kubeadm reset --force`。
     wanted:
       en: A control plane on cp-1, with the pod range `10.244.0.0/16`.
-      zh-CN: cp-1 上有控制平面，Pod 地址段是 `10.244.0.0/16`。
+      zh-CN: cp-1 上有控制平面，Pod 网段是 `10.244.0.0/16`。
     goal:
       - objects: { kind: node, name: cp-1, where: { spec.podCIDR: { matches: '^10\.244\.' } } }
       - objects: { kind: deployment, name: coredns, namespace: kube-system }
@@ -143,7 +143,7 @@ tasks:
       - apply: flannel.yaml
     learned:
       en: Flannel is a DaemonSet, so every node that joins will get it too. To keep SELinux permissive after a reboot, you would also edit /etc/selinux/config.
-      zh-CN: Flannel 是一个 DaemonSet，以后加入的每个节点都会得到它。要让 SELinux 重启后仍是 permissive，还得修改 /etc/selinux/config。
+      zh-CN: Flannel 是一个 DaemonSet，以后加入的每个节点都会运行它。要让 SELinux 重启后仍是 permissive，还得修改 /etc/selinux/config。
 
   - ask:
       en: 'Prepare the first worker, and turn off its firewall too: `ssh node-1 "swapoff -a; sed -i /swap/d /etc/fstab; setenforce 0; systemctl disable --now firewalld"`. Then do the same on node-2.'
@@ -151,7 +151,7 @@ tasks:
     hints:
       - text:
           en: In the terminal, the Up key brings back the last command. Change the name of the machine.
-          zh-CN: 在终端里按向上键可以调出上一条命令，改掉机器名即可。
+          zh-CN: 在终端里按 ↑ 可以调出上一条命令，改掉机器名即可。
       - text:
           en: Type `$ ssh node-2 "swapoff -a; sed -i /swap/d /etc/fstab; setenforce 0; systemctl disable --now firewalld"`
           zh-CN: 输入 `$ ssh node-2 "swapoff -a; sed -i /swap/d /etc/fstab; setenforce 0; systemctl disable --now firewalld"`
@@ -170,7 +170,7 @@ tasks:
 
   - ask:
       en: 'kubeadm on cp-1 prints the command that joins a worker. Run that command on node-1, and read how it ends: `ssh node-1 $(ssh cp-1 kubeadm token create --print-join-command)`'
-      zh-CN: cp-1 上的 kubeadm 会打印加入集群的命令。在 node-1 上运行这条命令，看看它如何结束：`ssh node-1 $(ssh cp-1 kubeadm token create --print-join-command)`
+      zh-CN: cp-1 上的 kubeadm 会打印加入集群的命令。在 node-1 上运行这条命令，看看最后的结果：`ssh node-1 $(ssh cp-1 kubeadm token create --print-join-command)`
     hints:
       - text:
           en: The part in `$(…)` runs first, and its output becomes the command for node-1. kubeadm keeps trying for five minutes.

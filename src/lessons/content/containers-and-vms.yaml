@@ -51,7 +51,7 @@ tasks:
 
   - ask:
       en: 'Print the machine’s kernel version: `ssh node-1 uname -r`. Then type this, to print an Alpine container’s: `$ docker run --rm alpine uname -r`'
-      zh-CN: 查看这台机器的内核版本：`ssh node-1 uname -r`。再自己输入命令，查看 Alpine 容器的：`$ docker run --rm alpine uname -r`
+      zh-CN: 查看这台机器的内核版本：`ssh node-1 uname -r`。再自己输入命令，查看 Alpine 容器的内核版本：`$ docker run --rm alpine uname -r`
     predict:
       - ask:
           en: node-1 runs Debian. You are about to start an Alpine Linux container on it, and ask for its kernel version. Which kernel will it report?
@@ -62,7 +62,7 @@ tasks:
               zh-CN: Alpine 镜像自带的内核
             because:
               en: An image brings the files of a distribution, but no kernel. Try ubuntu or busybox, and the version stays the same.
-              zh-CN: 镜像带来的是发行版的文件，不含内核。换成 ubuntu 或 busybox，版本还是一样。
+              zh-CN: 镜像里只有发行版的文件，不含内核。换成 ubuntu 或 busybox，版本还是一样。
           - text:
               en: The kernel of node-1
               zh-CN: node-1 的内核
@@ -86,7 +86,7 @@ tasks:
     hints:
       - text:
           en: A command that is not a button is for you to type. Type it in the terminal, and press Enter.
-          zh-CN: 不是按钮的命令需要你自己输入。在终端里输入它，再按回车。
+          zh-CN: 没有显示成按钮的命令，需要你自己在终端里输入，再按回车。
     wanted:
       en: A kernel version, printed by `uname -r` in a Docker container.
       zh-CN: 在 Docker 容器里用 `uname -r` 输出内核版本。
@@ -119,7 +119,7 @@ tasks:
 
   - ask:
       en: 'A virtual machine’s disk takes gigabytes. Compare that with `docker images`. What does a second nginx container add on this node’s disk?'
-      zh-CN: 一台虚拟机的磁盘要占好几个 GB。和 `docker images` 比一比。再启动一个 nginx 容器，这个节点的磁盘要多用多少？
+      zh-CN: 一台虚拟机的磁盘要占好几个 GB，用 `docker images` 看看镜像有多大。再启动一个 nginx 容器，这个节点的磁盘要多用多少？
     view: { name: node, section: virtual-machines }
     options:
       - text:
@@ -151,5 +151,5 @@ tasks:
 
 debrief:
   en: Containers are small and start fast because they share a kernel. That also isolates them less than virtual machines, so clusters often run containers inside virtual machines.
-  zh-CN: 容器又小又快，是因为共用一个内核。也正因如此，它的隔离不如虚拟机，所以集群常常把容器运行在虚拟机里。
+  zh-CN: 容器又小又快，是因为共用一个内核。也正因如此，它的隔离性不如虚拟机，所以集群里的容器常常运行在虚拟机中。
 docs: /docs/concepts/containers/

@@ -52,7 +52,7 @@ tasks:
       zh-CN: 修改计划，让备份在每天凌晨 02:30 运行，然后应用。
     wanted:
       en: A schedule of `backup` that means 02:30 every day. The minute comes first.
-      zh-CN: '`backup` 的时间表表示每天 02:30。分钟写在最前面。'
+      zh-CN: '`backup` 的计划是每天 02:30 运行。分钟写在最前面。'
     goal:
       objects: { kind: cronjob, name: backup, where: { spec.schedule: { matches: '^30 +0?2 +\* +\* +\*$' } } }
     hints:
@@ -104,7 +104,7 @@ tasks:
     predict:
       - ask:
           en: You will schedule a backup every minute, and each takes 150 seconds. What happens when the next one is due and the first is still running?
-          zh-CN: 你将安排每分钟一次的备份，而每次要花 150 秒。第二次到点时第一次还没结束，会怎样？
+          zh-CN: 接下来你要改成每分钟备份一次，而每次要花 150 秒。第二次到点时第一次还没结束，会怎样？
         options:
           - text:
               en: Both run at once

@@ -70,7 +70,7 @@ tasks:
           zh-CN: '在 `website.yaml` 里加一行 `spec:`，下一行缩进后写 `replicas: 2`。镜像有默认值，可以不写。'
     wanted:
       en: The kind Website, and a Website `blog` that asks for two replicas.
-      zh-CN: 有 Website 这个类别，且名为 `blog` 的 Website 要求两个副本。
+      zh-CN: 已定义 Website 这种资源，且名为 `blog` 的 Website 要求两个副本。
     goal:
       objects: { kind: websites, name: blog, where: { spec.replicas: 2 } }
     solution: [*define, *create]
@@ -160,7 +160,7 @@ tasks:
     hints:
       - text:
           en: The finalizer waits for the one who added it.
-          zh-CN: Finalizer 是谁加上的，就在等谁。
+          zh-CN: Finalizer 是谁加上的，就得由谁来移除。
       - text:
           en: 'Start the operator again: `$ kubectl scale deployment website-operator -n website-system --replicas=1`'
           zh-CN: 重新启动 Operator：`$ kubectl scale deployment website-operator -n website-system --replicas=1`

@@ -59,7 +59,7 @@ tasks:
     predict:
       - ask:
           en: A DaemonSet runs one pod per node. You will create one in this cluster of two nodes, where node-2 has the taint `only=data:NoSchedule`. Which pods do you get?
-          zh-CN: DaemonSet 在每个节点上运行一个 Pod。这个集群有两个节点，其中 node-2 带有污点 `only=data:NoSchedule`。你将创建一个 DaemonSet，会得到哪些 Pod？
+          zh-CN: DaemonSet 在每个节点上运行一个 Pod。这个集群有两个节点，其中 node-2 带有污点 `only=data:NoSchedule`。接下来你要创建一个 DaemonSet，会得到哪些 Pod？
         options:
           - text:
               en: One running on each node
@@ -120,7 +120,7 @@ tasks:
       zh-CN: 在“故障”菜单里添加一个节点。
     wanted:
       en: A third node, with a ready agent on each of the three.
-      zh-CN: 有第三个节点，三个节点上都有就绪的 agent。
+      zh-CN: 添加第三个节点，三个节点上都有就绪的 agent。
     goal:
       objects: { kind: daemonset, name: agent, where: { status.numberReady: { min: 3 } } }
     solution:
@@ -131,7 +131,7 @@ tasks:
 
   - ask:
       en: 'Now remove a node: click its name, then **Remove this node** in the inspector.'
-      zh-CN: 现在移除一个节点：点击它的名字，再在检查器里点击 **移除这个节点**。
+      zh-CN: 现在移除一个节点：点击它的名字，再在检查器里点击**移除这个节点**。
     wanted:
       en: A node removed, and at most two agents left.
       zh-CN: 移除一个节点，最多剩下两个 agent。

@@ -90,7 +90,7 @@ tasks:
             right: true
             because:
               en: The chart shows measured use. The scheduler still counts only 200m for this pod.
-              zh-CN: 图表显示的是实测用量。调度器仍然只按 200m 给这个 Pod 记账。
+              zh-CN: 图表显示的是实测用量。调度器仍然只按 200m 计算这个 Pod 的占用。
           - text:
               en: A whole CPU, 1000m
               zh-CN: 一整个 CPU，即 1000m
@@ -117,7 +117,7 @@ tasks:
       answer: { is: [600m, 600, 600 m, 599m, 599, 601m, 601] }
     learned:
       en: Each kubelet measures its containers, and metrics-server collects the latest values for autoscalers and `kubectl top pods`. In older books this is the job of Heapster, which was retired in 1.13.
-      zh-CN: 每个 kubelet 测量自己的容器，metrics-server 收集最新的数值，供自动扩缩器和 `kubectl top pods` 使用。旧书里做这件事的是 Heapster，它已在 1.13 退役。
+      zh-CN: 每个 kubelet 测量自己的容器，metrics-server 收集最新的数值，供自动扩缩器和 `kubectl top pods` 使用。旧教材里做这件事的是 Heapster，它已在 1.13 退役。
 
   - ask:
       en: Set **View as** to `default:intern`, and read the refusal. Then give this ServiceAccount the built-in ClusterRole `view`, in this namespace only.

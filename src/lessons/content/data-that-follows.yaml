@@ -46,16 +46,16 @@ tasks:
       apply: three-disks.yaml
     learned:
       en: Compare how wide the disks are. One node can use the local disk, one zone the cloud disk, and every node the shared file system, whose claim asks for ReadWriteMany.
-      zh-CN: 比较三块磁盘的宽度：本地磁盘只有一个节点能用，云盘限于一个可用区，共享文件系统则所有节点都能用，它的 PVC 申领的是 ReadWriteMany。
+      zh-CN: 比较三块磁盘的宽度：本地磁盘只有一个节点能用，云盘限于一个可用区，共享文件系统则所有节点都能用，它的 PVC 申领的访问模式是 ReadWriteMany。
 
   - ask:
       en: Power off `node-1` with the switch on its card, and wait until its pods are replaced.
-      zh-CN: 用卡片上的开关关掉 `node-1`，等它上面的 Pod 被替换。
+      zh-CN: 用卡片上的电源开关给 `node-1` 断电，等它上面的 Pod 被替换。
     hint:
       en: The switch is also in the **Faults** menu. Pods tolerate a lost node for five minutes.
-      zh-CN: 也可以在**故障**菜单里关机。Pod 可以容忍节点失联五分钟。
+      zh-CN: 也可以在**故障**菜单里给节点断电。Pod 可以容忍节点失联五分钟。
     wanted:
-      en: node-1 without power, until `db` has a new pod on node-2.
+      en: node-1 powered off, until `db` has a new pod on node-2.
       zh-CN: node-1 保持断电，直到 `db` 在 node-2 上有新的 Pod。
     goal:
       - objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-2 } }
@@ -65,7 +65,7 @@ tasks:
     predict:
       - ask:
           en: You will power off `node-1`, and its three pods will be replaced. One replacement is given a node, but cannot start there. Which pod does it replace?
-          zh-CN: 你将关掉 `node-1`，它上面的三个 Pod 都会被替换。其中一个新 Pod 能分到节点，却启动不了。它替换的是哪个 Pod？
+          zh-CN: 接下来你要给 `node-1` 断电，它上面的三个 Pod 都会被替换。其中一个新 Pod 能分到节点，却启动不了。它替换的是哪个 Pod？
         options:
           - text:
               en: '`cache`, on the local disk'
@@ -88,7 +88,7 @@ tasks:
             at: pods/default/photos-*
             because:
               en: Many nodes can mount this volume at once, so the dead one holds nothing up.
-              zh-CN: 这种卷可以同时被多个节点挂载，宕机的节点不会妨碍别人。
+              zh-CN: 这种卷可以同时被多个节点挂载，一个节点宕机不影响其他节点使用。
         experiment:
           actions: [*off, { run: sleep 160 }, { run: sleep 160 }, { run: sleep 160 }]
           goal:
@@ -126,7 +126,7 @@ tasks:
 
   - ask:
       en: You know that the machine is off, so say so instead of waiting. Give `node-1` the taint `node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`.
-      zh-CN: 你知道机器已经关了，那就不必等，直接告诉集群：给 `node-1` 加上污点 `node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`。
+      zh-CN: 你知道机器已经断电，那就不必等，直接告诉集群：给 `node-1` 加上污点 `node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`。
     wanted:
       en: The `out-of-service` taint on node-1, and `db` Running on node-2.
       zh-CN: node-1 带有 `out-of-service` 污点，`db` 在 node-2 上运行。
@@ -152,7 +152,7 @@ tasks:
     view: flow
     wanted:
       en: The pod `old-ceph` applied as it is, and given a node.
-      zh-CN: 原样应用 Pod `old-ceph`，并分到节点。
+      zh-CN: 原样应用 Pod `old-ceph`，等它分到节点。
     goal:
       objects: { kind: pod, name: old-ceph, where: { status.phase: Pending, spec.nodeName: { exists: true } } }
     solution:

@@ -115,7 +115,7 @@ tasks:
           - run: kubectl delete -f diary.yaml
     learned:
       en: Nothing is running any more. The Deployment did not own the claim, which is still Bound, and the volume still holds the diary.
-      zh-CN: 已经没有东西在运行了。Deployment 不是 PVC 的属主，所以 PVC 仍然是 Bound，日记还在卷里。
+      zh-CN: 现在没有 Pod 在运行了。Deployment 不是 PVC 的属主，所以 PVC 仍然是 Bound，日记还在卷里。
 
   - ask:
       en: Delete the claim `book`, and watch its volume. For kubectl, its kind is `pvc`.
@@ -139,7 +139,7 @@ tasks:
     predict:
       - ask:
           en: You will now delete the claim. What happens to the PersistentVolume, with the diary on it?
-          zh-CN: 接下来你将删除 PVC。存着日记的持久卷会怎样？
+          zh-CN: 接下来接下来你要删除 PVC。存着日记的持久卷会怎样？
         options:
           - text:
               en: It is deleted, with the diary
@@ -147,7 +147,7 @@ tasks:
             right: true
             because:
               en: “Persistent” means that it outlives pods, not that it outlives its claim.
-              zh-CN: “持久”是说它比 Pod 活得久，而不是比 PVC 活得久。
+              zh-CN: “持久”指的是 Pod 删除后它还在，并不保证 PVC 删除后它还在。
           - text:
               en: It waits for a new claim named `book`
               zh-CN: 等待下一个名为 `book` 的 PVC

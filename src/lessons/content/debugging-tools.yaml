@@ -127,7 +127,7 @@ tasks:
           zh-CN: 如果列表里没有服务器，说明漏了 `--target`。加进去的容器不能修改，请换个名字再加一个。
     wanted:
       en: A debug container with `--target=app`, and `ps` run in it.
-      zh-CN: 有带 `--target=app` 的调试容器，并在其中运行 `ps`。
+      zh-CN: 添加带 `--target=app` 的调试容器，并在其中运行 `ps`。
     goal:
       - objects: { kind: pod, name: menu, where: { 'spec.ephemeralContainers[*].targetContainerName': app } }
       - ran: { command: '\bps\b', output: { contains: whoami } }
@@ -166,8 +166,8 @@ tasks:
           - run: kubectl port-forward pod/menu 8080:9000
           - run: curl localhost:8080
     learned:
-      en: The request went through kubectl, the API server and the kubelet to this one pod. If a pod answers this way but not through its Service, look at the Service and the network.
-      zh-CN: 请求经过 kubectl、API 服务器和 kubelet，到达了这一个 Pod。如果这样能访问，通过 Service 却不行，就该去检查 Service 和网络。
+      en: The tunnel runs through the API server and the kubelet to the pod’s localhost. If a pod answers only this way, check that it is ready, that it listens on more than 127.0.0.1, and then its Service and the network.
+      zh-CN: 隧道经过 API 服务器和 kubelet，直通 Pod 内部的 localhost。如果只有这样才能访问，先看 Pod 是否就绪、程序是否只监听了 127.0.0.1，再检查 Service 和网络。
 
 debrief:
   en: Use `logs --previous` after a restart, and `debug` when an image has no tools. `port-forward` reaches one pod without publishing it, for as long as the command runs.

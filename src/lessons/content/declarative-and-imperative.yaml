@@ -5,7 +5,7 @@ title:
   zh-CN: 声明式与命令式
 about:
   en: Get two web servers in two ways, then break both.
-  zh-CN: 用两种方式各得到两个 Web 服务器，再让它们都出故障。
+  zh-CN: 用两种方式各启动两个 Web 服务器，再让它们都出故障。
 cluster:
   nodes: 2
 view: flow
@@ -51,7 +51,7 @@ tasks:
 
   - ask:
       en: '**Declarative** means stating the result. Make `web.yaml` ask for two web servers, and apply it.'
-      zh-CN: '**声明式**就是说明结果。修改 `web.yaml`，让它要求两个 Web 服务器，然后应用。'
+      zh-CN: '**声明式**就是说明结果。修改 `web.yaml`，声明需要两个 Web 服务器，然后应用。'
     hints:
       - text:
           en: One field says how many pods there should be.
@@ -96,7 +96,7 @@ tasks:
           - run: kubectl delete pods one two
     learned:
       en: '`one` and `two` have no controller. The controller of `web` saw too few pods and created new ones, so now it has nothing to do. Scroll down to **Recent passes**, and choose one that creates pods.'
-      zh-CN: '`one` 和 `two` 没有控制器管理。`web` 的控制器发现 Pod 少了，已经补上，所以现在无事可做。向下滚动到**最近几轮**，选一轮创建 Pod 的看看。'
+      zh-CN: '`one` 和 `two` 没有控制器管理。`web` 的控制器发现 Pod 少了，已经补上，所以现在无事可做。向下滚动到**最近几轮**，选中创建了 Pod 的那一轮看看。'
 
   - ask:
       en: 'Repair it by hand: run the pod `one` again. Suppose that your script breaks off there. Start it from the top, by giving the same command a **second** time.'
@@ -119,7 +119,7 @@ tasks:
       - run: kubectl run one --image=nginx:1.27
     learned:
       en: The step fails, because it assumed where you start. You must find out what is missing yourself.
-      zh-CN: 这一步失败了，因为它假定了起点。还缺什么，只能由你自己查清楚。
+      zh-CN: 这一步失败了，因为它假定 Pod 还不存在。还缺什么，只能由你自己查清楚。
 
   - ask:
       en: Scale `web` to five with a command. Then apply `web.yaml` again, without changing it.
@@ -175,5 +175,5 @@ tasks:
 
 debrief:
   en: A command assumes where you start, and a declaration is safe to repeat. Healing comes from a controller, whichever way you created its object.
-  zh-CN: 命令假定了起点，声明则可以放心重复。自愈靠的是控制器，与对象用哪种方式创建无关。
+  zh-CN: 命令能否成功取决于当时的状态，声明则可以放心地重复应用。自愈靠的是控制器，与对象用哪种方式创建无关。
 docs: /docs/concepts/overview/working-with-objects/object-management/

@@ -116,7 +116,7 @@ tasks:
           zh-CN: '`livenessProbe` 要和 `image` 对齐。里面的值先不要改。'
     wanted:
       en: The probe applied as the colleague wrote it, until it has an effect on a pod.
-      zh-CN: 原样应用同事写的探针，直到它对 Pod 产生影响。
+      zh-CN: 原样应用同事写的探针，等到它对 Pod 起作用。
     goal:
       objects: { kind: pods, selector: app=bakery, where: { 'status.containerStatuses[0].restartCount': { min: 1 } } }
     solution: *probe

@@ -37,10 +37,10 @@ files:
 tasks:
   - ask:
       en: '`servers.yaml` in the editor asks for three web servers. Apply it, and follow the steps until all three are running.'
-      zh-CN: 编辑器里的 `servers.yaml` 要求三个 Web 服务器。应用它，跟着各个步骤看，直到三个都运行起来。
+      zh-CN: 编辑器里的 `servers.yaml` 要求运行三个 Web 服务器。应用它，一步步看下去，直到三个都运行起来。
     hint:
       en: The Apply button is below the editor; Ctrl+Enter does the same. “Skip to result” goes straight to the end.
-      zh-CN: “应用”按钮在编辑器下方，也可以按 Ctrl+Enter。点“跳到结果”可直接看结局。
+      zh-CN: “应用”按钮在编辑器下方，也可以按 Ctrl+Enter。点“跳到结果”可以直接看到结果。
     wanted:
       en: A Deployment `web` with exactly three ready pods.
       zh-CN: 名为 `web` 的 Deployment 正好有三个就绪的 Pod。
@@ -58,14 +58,14 @@ tasks:
 
   - ask:
       en: A new pod has no node yet. Which component assigns one?
-      zh-CN: 新建的 Pod 还没有节点。由谁来决定？
+      zh-CN: 新建的 Pod 还没有节点。由哪个组件来为它分配？
     options:
       - text:
           en: The Deployment controller
           zh-CN: Deployment 控制器
         because:
           en: It only manages ReplicaSets, and never looks at nodes.
-          zh-CN: 它只管 ReplicaSet，从不看节点。
+          zh-CN: 它只管 ReplicaSet，不关心节点。
       - text:
           en: The scheduler
           zh-CN: 调度器
@@ -78,7 +78,7 @@ tasks:
           zh-CN: 最空闲的 kubelet
         because:
           en: A kubelet runs the pods that are bound to its node. It never chooses them.
-          zh-CN: kubelet 只接手绑定到本节点的 Pod，从不主动去要。
+          zh-CN: kubelet 只接手绑定到本节点的 Pod，不会自己挑选 Pod。
     experiment:
       actions:
         - fault: { type: componentStop, component: kube-scheduler }
@@ -97,7 +97,7 @@ tasks:
 
   - ask:
       en: 'Scale to five: set `replicas: 5` in `servers.yaml` and apply it again.'
-      zh-CN: '改成五个：在 `servers.yaml` 里写上 `replicas: 5`，再应用一次。'
+      zh-CN: '扩容到五个：在 `servers.yaml` 里写上 `replicas: 5`，再应用一次。'
     hint:
       en: 'In the terminal it is one line: `kubectl scale deployment web --replicas=5`'
       zh-CN: 在终端里只要一行：`kubectl scale deployment web --replicas=5`

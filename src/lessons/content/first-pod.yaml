@@ -3,8 +3,8 @@ title:
   en: A first pod
   zh-CN: 第一个 Pod
 about:
-  en: Learn what Kubernetes is for, then start a program, look inside it and delete it.
-  zh-CN: 了解 Kubernetes 的用途，然后启动一个程序，看看它的内部，再把它删掉。
+  en: Let Kubernetes find a machine for a program, then look inside the program and delete it.
+  zh-CN: 让 Kubernetes 替程序找一台机器来运行，再看看它的内部，最后把它删掉。
 cluster:
   nodes: 2
 view: flow
@@ -24,11 +24,11 @@ files:
 
 tasks:
   - ask:
-      en: Kubernetes (K8s, born of Google’s Borg) orchestrates containers across machines. Its control plane, once called Master, decides; nodes run the containers in pods. Apply `hello.yaml` to start one.
-      zh-CN: Kubernetes（简称 K8s，源自 Google 的 Borg）在多台机器上编排容器。控制平面负责决策，旧称 Master（主节点）；工作节点把容器放在 Pod 中运行。应用 `hello.yaml`，启动一个 Pod。
+      en: With many programs and many machines, somebody must decide what runs where, and start it there. Kubernetes does that for you. `hello.yaml` asks for one web server and names no machine. Apply it, and watch where it goes.
+      zh-CN: 程序多、机器也多的时候，总得有人决定哪个程序放在哪台机器上，再去把它启动起来。Kubernetes 就是替你做这件事的。`hello.yaml` 只要求运行一个 Web 服务器，没有指定机器。应用它，看看它去了哪里。
     wanted:
       en: A pod named `hello` that is Running.
-      zh-CN: 一个名为 `hello`、处于 Running 的 Pod。
+      zh-CN: 一个名为 `hello`、状态为 Running 的 Pod。
     goal:
       objects:
         kind: pods
@@ -38,8 +38,8 @@ tasks:
     solution:
       apply: hello.yaml
     learned:
-      en: kubectl only told the API server what you want. The scheduler chose a node for the pod, and the kubelet on that node asked the runtime to start the container.
-      zh-CN: kubectl 只是把你的要求告诉 API 服务器。调度器为 Pod 选了一个节点，那里的 kubelet 再请容器运行时启动容器。
+      en: You only said what you want. The control plane chose a machine, called a node, and the kubelet on that node started the web server there, in a container inside a pod.
+      zh-CN: 你只是提出了要求。控制平面选出一台机器（称为节点），再由这个节点上的 kubelet 启动 Web 服务器：它运行在容器里，容器又包在 Pod 里。
 
   - ask:
       en: 'See what has happened to the pod: `kubectl describe pod hello`. Which event comes last?'
@@ -50,13 +50,13 @@ tasks:
           zh-CN: Scheduled
         because:
           en: 'That came first: the pod was assigned to a node.'
-          zh-CN: 那是第一个：Pod 有了节点。
+          zh-CN: 这是最早的事件，表示 Pod 分到了节点。
       - text:
           en: Pulled
           zh-CN: Pulled
         because:
           en: By then the image was there, but nothing was running yet.
-          zh-CN: 那时镜像已经拉取好，但还没有东西在运行。
+          zh-CN: 那时镜像已经拉取好，但容器还没有启动。
       - text:
           en: Started
           zh-CN: Started
@@ -103,14 +103,14 @@ tasks:
               zh-CN: 在另一个节点上新建一个来顶替它
             because:
               en: Kubernetes does not replace every lost pod. Another object has to ask for one, and you created only the pod.
-              zh-CN: 并不是少了哪个 Pod，Kubernetes 都会补上。得有别的对象提出这个要求，而你只创建了 Pod 本身。
+              zh-CN: Kubernetes 并不会补建每一个消失的 Pod。只有别的对象提出要求时才会补建，而你只创建了这个 Pod。
           - text:
               en: 'Nothing at all: the pod stays deleted'
               zh-CN: 什么也不做，删了就没了
             right: true
             because:
               en: The pod object was the only record that you wanted this program to run.
-              zh-CN: 你想运行这个程序，这件事只记录在 Pod 对象里。
+              zh-CN: “要运行这个程序”这个要求只记录在 Pod 对象里，删掉它，要求也就没有了。
         experiment:
           actions:
             - run: kubectl delete pod hello
@@ -131,6 +131,6 @@ tasks:
       zh-CN: 没有控制器管理这个 Pod，也就没有谁来重建它。所以很少有人直接创建 Pod，以后你会把这件事交给 Deployment。
 
 debrief:
-  en: 'Kubernetes runs containers in pods: the control plane chooses a node, and that node’s kubelet starts them. A pod that you create directly is not replaced when it is deleted.'
-  zh-CN: Kubernetes 把容器放在 Pod 中运行：控制平面选出节点，再由那个节点的 kubelet 启动容器。直接创建的 Pod 删除后不会重建。
+  en: Placing and running containers on many machines is called orchestration, and Kubernetes (K8s) learned it from Google’s Borg. Its control plane, once called Master, chooses a node for each pod, and that node’s kubelet starts it.
+  zh-CN: 在多台机器上安排和运行容器，叫作容器编排；Kubernetes（简称 K8s）的这套做法源自 Google 的 Borg。它的控制平面旧称 Master（主节点），负责为每个 Pod 选择节点，再由那个节点的 kubelet 启动。
 docs: /docs/concepts/overview/

@@ -72,7 +72,7 @@ tasks:
     predict:
       - ask:
           en: You will publish the shop on a node port, and connect to that port of node-1. The shop’s pods run on node-2 and node-3. What does node-1 do with the connection?
-          zh-CN: 你将通过节点端口发布商店，再访问 node-1 的这个端口。商店的 Pod 在 node-2 和 node-3 上。node-1 会怎样处理这个连接？
+          zh-CN: 接下来你要通过节点端口发布商店，再访问 node-1 的这个端口。商店的 Pod 在 node-2 和 node-3 上。node-1 会怎样处理这个连接？
         options:
           - text:
               en: Refuses it, because it runs no shop pod

@@ -77,7 +77,7 @@ tasks:
       - run: sleep 20
     learned:
       en: The leader did not renew its Lease, so a standby took it. A leader that is cut off stops itself a few seconds before its Lease expires.
-      zh-CN: 领导者没有续期 Lease，于是备用实例接手了。被切断的领导者会在 Lease 过期前几秒自行退出。
+      zh-CN: 领导者没能续约 Lease，于是备用实例接手了。被切断的领导者会在 Lease 过期前几秒自行退出。
 
   - ask:
       en: The Lease is an ordinary object, called `kube-scheduler`, in the namespace `kube-system`. Read it. For how many seconds does it last without a renewal?
@@ -97,7 +97,7 @@ tasks:
       answer: { from: "kubectl get lease kube-scheduler -n kube-system -o 'jsonpath={.spec.leaseDurationSeconds}'" }
     learned:
       en: That is how long a standby waits before it takes over. `holderIdentity` names the leader, and `renewTime` is its last sign of life.
-      zh-CN: 待命的实例要等这么久才会接手。`holderIdentity` 记着谁是 leader，`renewTime` 是它最近一次续约的时间。
+      zh-CN: 备用实例要等这么久才会接手。`holderIdentity` 记着谁是 leader，`renewTime` 是它最近一次续约的时间。
 
   - ask:
       en: 'Now lose a whole machine: click the power switch of **cp-1**. Then test the cluster by scaling `web` to four.'
@@ -121,15 +121,15 @@ tasks:
       - run: kubectl scale deployment web --replicas=4
     learned:
       en: The load balancer moved cp-1’s clients to the other API servers, and a standby controller manager took over. Two etcd members of three are a quorum, so every write was stored.
-      zh-CN: 负载均衡器把 cp-1 的客户端转到了其他 API 服务器，待命的控制器管理器接替了工作。三个 etcd 成员还剩两个，够法定人数，所以每次写入都成功了。
+      zh-CN: 负载均衡器把 cp-1 的客户端转到了其他 API 服务器，备用的控制器管理器接替了工作。三个 etcd 成员还剩两个，够法定人数，所以每次写入都成功了。
 
   - ask:
       en: Power off **cp-2** as well. Then try to scale `web` to five.
-      zh-CN: 把 **cp-2** 也关掉，再试着把 `web` 扩容到五个。
+      zh-CN: 给 **cp-2** 也断电，再试着把 `web` 扩容到五个。
     hints:
       - text:
           en: Each machine has its own power switch. Use it before you type the command.
-          zh-CN: 每台机器都有自己的电源开关。先关机，再输入命令。
+          zh-CN: 每台机器都有自己的电源开关。先断电，再输入命令。
       - text:
           en: Type `$ kubectl scale deployment web --replicas=5`
           zh-CN: 输入 `$ kubectl scale deployment web --replicas=5`
@@ -154,7 +154,7 @@ tasks:
     hints:
       - text:
           en: Follow a request from the visitors to a pod. Does it pass through the control plane?
-          zh-CN: 顺着一个请求从访客看到 Pod：它经过控制平面吗？
+          zh-CN: 想一想请求从访客到 Pod 的路径：它经过控制平面吗？
     wanted:
       en: In the answer box, the number of requests that fail now.
       zh-CN: 在答案框里填入现在失败的请求数。
@@ -166,7 +166,7 @@ tasks:
 
   - ask:
       en: Power one machine on again, and scale `web` to five once more.
-      zh-CN: 重新开启一台机器，再试一次把 `web` 扩容到五个。
+      zh-CN: 给其中一台机器重新通电，再试一次把 `web` 扩容到五个。
     view: flow
     hints:
       - text:

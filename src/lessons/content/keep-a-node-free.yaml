@@ -53,7 +53,7 @@ setup:
 tasks:
   - ask:
       en: 'node-1 has a fast disk and should be reserved for databases. Taint it: `kubectl taint nodes node-1 only=data:NoSchedule`'
-      zh-CN: node-1 有快速磁盘，要留给数据库。给它加一个污点：`kubectl taint nodes node-1 only=data:NoSchedule`
+      zh-CN: node-1 有高速磁盘，要留给数据库。给它加一个污点：`kubectl taint nodes node-1 only=data:NoSchedule`
     wanted:
       en: The taint `only=data:NoSchedule` on node-1.
       zh-CN: node-1 带有污点 `only=data:NoSchedule`。
@@ -118,7 +118,7 @@ tasks:
     predict:
       - ask:
           en: You will start a database that tolerates the taint of node-1. Half of node-1 and of node-2 is requested, and next to nothing of node-3. Which node gets the database?
-          zh-CN: 你将启动一个数据库，它容忍 node-1 的污点。按资源请求算，node-1 和 node-2 都占了一半，node-3 几乎没有占用。数据库会去哪个节点？
+          zh-CN: 接下来你要启动一个数据库，它容忍 node-1 的污点。按资源请求算，node-1 和 node-2 都占了一半，node-3 几乎没有占用。数据库会去哪个节点？
         options:
           - text: node-1
             at: nodes//node-1

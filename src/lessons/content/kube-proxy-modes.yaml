@@ -134,7 +134,7 @@ tasks:
     predict:
       - ask:
           en: You will stop kube-proxy on node-1, and then call the Service from a pod on that node. What happens to the request?
-          zh-CN: 你将停止 node-1 上的 kube-proxy，再从这个节点上的 Pod 访问 Service。请求会怎样？
+          zh-CN: 接下来你要停止 node-1 上的 kube-proxy，再从这个节点上的 Pod 访问 Service。请求会怎样？
         options:
           - text:
               en: It fails, because it must pass through kube-proxy
@@ -180,7 +180,7 @@ tasks:
     solution: [*stop, *call]
     learned:
       en: kube-proxy only writes rules, and the kernel forwards the packets. Only the userspace mode, removed in 1.26, carried the traffic itself, taking the pods in turn.
-      zh-CN: kube-proxy 只负责写规则，转发数据包的是内核。只有 1.26 中已移除的 userspace 模式才由它亲自转发，轮流发给各个 Pod。
+      zh-CN: kube-proxy 只负责写规则，转发数据包的是内核。只有 1.26 中已移除的 userspace 模式才由它自己转发，轮流发给各个 Pod。
 
 debrief:
   en: kube-proxy turns Services and their endpoints into rules in each node’s kernel, and carries no traffic itself. iptables and nftables pick a pod at random, and IPVS takes them in turn.

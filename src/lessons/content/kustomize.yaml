@@ -141,7 +141,7 @@ tasks:
     predict:
       - ask:
           en: The pods read `COLOR` from the generated ConfigMap, as a variable. You will change the colour in the base, and apply `prod`. What happens to the pods there?
-          zh-CN: Pod 以环境变量的形式，从生成的 ConfigMap 里读取 `COLOR`。你将在 `base` 里修改颜色，再应用 `prod`。那里的 Pod 会怎样？
+          zh-CN: Pod 以环境变量的形式，从生成的 ConfigMap 里读取 `COLOR`。接下来你要在 `base` 里修改颜色，再应用 `prod`。那里的 Pod 会怎样？
         options:
           - text:
               en: They stay blue until you restart them
@@ -151,7 +151,7 @@ tasks:
               zh-CN: ConfigMap 名字不变时确实如此，但生成的 ConfigMap 会换一个名字。
           - text:
               en: Green pods replace them
-              zh-CN: 被 green 的新 Pod 替换
+              zh-CN: 被替换成 green 的新 Pod
             right: true
             because:
               en: The Deployment changes too, although you did not edit it.

@@ -107,7 +107,7 @@ tasks:
 
   - ask:
       en: '`replicaset.yaml` wants three pods with that selector. Apply it, and count the new pods.'
-      zh-CN: '`replicaset.yaml` 用这个选择算符要求三个 Pod。应用它，数一数新出现的 Pod。'
+      zh-CN: '`replicaset.yaml` 要求有三个符合这个选择算符的 Pod。应用它，数一数新出现的 Pod。'
     predict:
       - ask:
           en: You are about to create a ReplicaSet that wants three pods with `track in (stable,canary)`. Two such pods were made by hand. How many pods will it create?
@@ -161,7 +161,7 @@ tasks:
 
   - ask:
       en: 'Take a pod out of the set without deleting it: `kubectl label pod canary track=debug --overwrite`'
-      zh-CN: 不删除 Pod，把它移出这个集合：`kubectl label pod canary track=debug --overwrite`
+      zh-CN: 把一个 Pod 移出这个集合，但不删除它：`kubectl label pod canary track=debug --overwrite`
     wanted:
       en: The pod `canary` outside the set, and three ready pods in it.
       zh-CN: Pod `canary` 还在，但已离开集合；集合里有三个就绪的 Pod。
@@ -182,7 +182,7 @@ tasks:
       run: kubectl label pod canary track=debug --overwrite
     learned:
       en: The ReplicaSet released it and created a replacement. The old pod still runs, so you can examine it in peace.
-      zh-CN: ReplicaSet 放开了它，并补建了一个。旧的 Pod 还在运行，你可以慢慢检查它。
+      zh-CN: ReplicaSet 不再管理它，另外补建了一个。旧的 Pod 还在运行，你可以慢慢检查它。
 
   - ask:
       en: Now the other way round. Change the label `track` of the pod `trial` to `stable`, so that four pods match.
@@ -209,7 +209,7 @@ tasks:
 
   - ask:
       en: Older texts use a ReplicationController for the same job. It can only test equality, so `controller.yaml` is refused. Make it select just the value `blog`, and apply it.
-      zh-CN: 较早的教材用 ReplicationController 做同样的事。它只能判断相等，所以 `controller.yaml` 会被拒绝。改成只选择 `blog` 这一个值，再应用。
+      zh-CN: 旧教材里用 ReplicationController 做同样的事。它只能判断相等，所以 `controller.yaml` 会被拒绝。改成只选择 `blog` 这一个值，再应用。
     hints:
       - text:
           en: Its `selector` has one value for each key, and cannot take a list.

@@ -55,7 +55,7 @@ tasks:
       zh-CN: 每 100,000 微秒只允许它使用 10,000 微秒 CPU：`$ echo "10000 100000" > /sys/fs/cgroup/cpudemo/cpu.max`。然后再看看 `$ top`。
     wanted:
       en: One `busyloop` in `cpudemo`, with a quota of 10000 in 100000.
-      zh-CN: '`cpudemo` 里有一个 `busyloop`，配额是每 100000 中的 10000。'
+      zh-CN: '`cpudemo` 里有一个 `busyloop`，每 100000 微秒的配额是 10000 微秒。'
     goal: &tenth
       output:
         of: ssh node-1 top -bn1
@@ -69,7 +69,7 @@ tasks:
     predict:
       - ask:
           en: busyloop has two threads, and the node’s other CPUs are idle. You will allow its cgroup 10,000 µs of CPU time in every 100,000 µs. What will top show for it?
-          zh-CN: busyloop 有两个线程，节点的其他 CPU 都闲着。你将规定它的 cgroup 每 100,000 微秒只能用 10,000 微秒 CPU。top 会显示它用了多少？
+          zh-CN: busyloop 有两个线程，节点的其他 CPU 都闲着。接下来你要规定它的 cgroup 每 100,000 微秒只能用 10,000 微秒 CPU。top 会显示它用了多少？
         options:
           - text:
               en: 20 %, a tenth for each thread

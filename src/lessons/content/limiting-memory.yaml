@@ -75,7 +75,7 @@ tasks:
     predict:
       - ask:
           en: You will put a program that keeps allocating memory into this cgroup. The node has gigabytes free. What happens when the program reaches 100 MiB?
-          zh-CN: 你将把一个不断申请内存的程序放进这个 cgroup。节点还有好几 GB 空闲内存。程序用到 100 MiB 时会怎样？
+          zh-CN: 接下来你要把一个不断申请内存的程序放进这个 cgroup。节点还有好几 GB 空闲内存。程序用到 100 MiB 时会怎样？
         options:
           - text:
               en: The kernel kills it
@@ -119,7 +119,7 @@ tasks:
 
   - ask:
       en: Find the exit code of the container in `leak`, and enter it.
-      zh-CN: 查出 `leak` 里容器的退出码，并输入。
+      zh-CN: 查出 `leak` 里容器的退出码，填入答案框。
     wanted:
       en: In the answer box, the exit code of the container in `leak`.
       zh-CN: 在答案框里填入 `leak` 中容器的退出码。

@@ -5,7 +5,7 @@ title:
   zh-CN: Linux 命名空间
 about:
   en: A container is an ordinary process with its own view of the machine. Enter that view, then make one yourself.
-  zh-CN: 容器只是一个普通进程，但它看到的机器与众不同。先进入它的视角，再亲手创建一个。
+  zh-CN: 容器只是一个普通进程，但它看到的系统和别的进程不一样。先进入它的视角，再亲手创建一个。
 cluster:
   nodes: 1
 view: node
@@ -27,7 +27,7 @@ tasks:
     hints:
       - text:
           en: Enter the number that the command prints.
-          zh-CN: 输入这条命令打印的数字。
+          zh-CN: 填入这条命令打印的数字。
     learned:
       en: One process has two numbers. Its pid namespace hides the node’s other processes and counts from 1 again.
       zh-CN: 同一个进程有两个编号。PID 命名空间隐藏了节点上的其他进程，并从 1 重新编号。
@@ -44,7 +44,7 @@ tasks:
     hints:
       - text:
           en: Enter only the digits between the brackets of `ipc:[…]`.
-          zh-CN: 只输入 `ipc:[…]` 方括号里的数字。
+          zh-CN: 只填入 `ipc:[…]` 方括号里的数字。
       - text:
           en: 'The node can fill in the PID: `$ ssh node-1 ''ls -la /proc/$(pgrep -o nginx)/ns''`'
           zh-CN: 可以让节点自己填入 PID：`$ ssh node-1 'ls -la /proc/$(pgrep -o nginx)/ns'`
@@ -95,14 +95,14 @@ tasks:
     predict:
       - ask:
           en: You will enter the network namespace of pod `web` again, and run `hostname` there. What does it print?
-          zh-CN: 你将再次进入 Pod `web` 的网络命名空间，在里面运行 `hostname`。它会打印什么？
+          zh-CN: 接下来你要再次进入 Pod `web` 的网络命名空间，在里面运行 `hostname`。它会打印什么？
         options:
           - text:
               en: '`web`'
               zh-CN: '`web`'
             because:
               en: A container is not one box that you are in or out of. You entered one of its namespaces, and the name is in another.
-              zh-CN: 容器不是一个非进即出的盒子。你只进入了它的一个命名空间，而主机名在另一个里。
+              zh-CN: 容器并不是一个整体，可以只进入它的一部分。你进入的是网络命名空间，而主机名属于另一个命名空间。
           - text:
               en: '`node-1`'
               zh-CN: '`node-1`'

@@ -76,7 +76,7 @@ tasks:
       replace: [{ from: 'minAvailable: 1', to: 'minAvailable: 3' }]
     learned:
       en: Like a Service, the budget finds its pods by their labels. It counts three healthy ones, and wants three.
-      zh-CN: 和 Service 一样，干扰预算按标签找到 Pod。它数到三个健康的 Pod，要求的也是三个。
+      zh-CN: 和 Service 一样，干扰预算按标签找到 Pod。目前健康的 Pod 有三个，它要求的也是三个。
 
   - ask:
       en: 'Now try to drain the node: `kubectl drain node-1 --ignore-daemonsets`'
@@ -125,7 +125,7 @@ tasks:
       run: kubectl drain node-1 --ignore-daemonsets
     learned:
       en: The node is cordoned, so no new pods are scheduled there. A drain then evicts its pods. While that would violate a budget, kubectl retries every five seconds; leave it running.
-      zh-CN: 节点已被标记为不可调度，新的 Pod 不会再来。腾空的下一步是驱逐 Pod；只要驱逐会违反干扰预算，kubectl 就每五秒重试一次。让它继续运行。
+      zh-CN: 节点已被封锁，新的 Pod 不会再调度到这里。腾空的下一步是驱逐 Pod；只要驱逐会违反干扰预算，kubectl 就每五秒重试一次。让它继续运行。
 
   - ask:
       en: 'kubectl is still trying to drain the node. Let it succeed without touching the budget: change `servers.yaml`, and apply it.'
@@ -179,7 +179,7 @@ tasks:
       run: kubectl uncordon node-1
     learned:
       en: Its pod does not come back by itself, but the next new pod will find the most room here.
-      zh-CN: 原来的 Pod 不会自己回来，但下一个 Pod 会发现这里最空。
+      zh-CN: 原来的 Pod 不会自己回来，但这个节点现在最空，之后新建的 Pod 会优先调度过来。
 
 debrief:
   en: A drain cordons a node and evicts its pods, as far as their budgets allow. A budget needs a spare replica, and does not protect against a node failure or a direct deletion.

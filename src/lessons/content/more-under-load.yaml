@@ -117,11 +117,11 @@ tasks:
 
   - ask:
       en: 'Let the crowd in: press **Send visitors** on the Service’s card. Watch the pod’s CPU, the latency and the autoscaler’s arithmetic.'
-      zh-CN: 让人群进来：点击 Service 卡片上的**发送访客流量**。注意 Pod 的 CPU、请求延迟和自动扩缩器的算式。
+      zh-CN: 让访客涌进来：点击 Service 卡片上的**发送访客流量**。注意 Pod 的 CPU、请求延迟和自动扩缩器的算式。
     predict:
       - ask:
           en: You will send visitors who need 600m of CPU in all. Each pod has a request of 500m and a limit of 700m, and the target is 50%. At how many pods does the autoscaler settle?
-          zh-CN: 你将发送访客流量，总共需要 600m CPU。每个 Pod 的 CPU 请求是 500m，限制是 700m，目标利用率是 50%。自动扩缩器最终会稳定在几个 Pod？
+          zh-CN: 接下来你要发送访客流量，总共需要 600m CPU。每个 Pod 的 CPU 请求是 500m，限制是 700m，目标利用率是 50%。自动扩缩器最终会稳定在几个 Pod？
         options:
           - text:
               en: Two
@@ -141,7 +141,7 @@ tasks:
               zh-CN: 六个，即最大值
             because:
               en: The target is not an alarm that starts all pods. The autoscaler computes how many it takes to get back to it.
-              zh-CN: 目标不是一超过就全部启动的警戒线。自动扩缩器会算出回到目标需要几个 Pod。
+              zh-CN: 并不是一超过目标就扩到最大。自动扩缩器会计算需要几个 Pod 才能让利用率回到目标值。
         experiment:
           actions:
             - &crowd
@@ -166,17 +166,17 @@ tasks:
 
   - ask:
       en: 'Send the crowd home: drag the slider of the Visitors card to 0, or delete the pod `crowd` if you used it. Watch the autoscaler’s countdown.'
-      zh-CN: 让人群散去：把访客卡片的滑块拖到 0；如果用的是 `crowd` 这个 Pod，就删除它。注意自动扩缩器的倒计时。
+      zh-CN: 让访客散去：把访客卡片的滑块拖到 0；如果用的是 `crowd` 这个 Pod，就删除它。注意自动扩缩器的倒计时。
     wanted:
       en: No load, until `counter` is back to one pod.
-      zh-CN: 没有负载，直到 `counter` 回到一个 Pod。
+      zh-CN: 停止所有负载，等到 `counter` 回到一个 Pod。
     goal:
       objects: { kind: deployment, name: counter, where: { status.replicas: 1 } }
     solution:
       visitors: { service: counter, rate: 0 }
     learned:
       en: Scaling up is quick, but scaling down waits for a five-minute stabilisation window in case the load returns. The clock skips idle time.
-      zh-CN: 扩容很快，缩容却要等五分钟的稳定窗口，以防负载再次升高。没有事情发生的时间，时钟会直接跳过。
+      zh-CN: 扩容很快，缩容却要等五分钟的稳定窗口，以防负载再次升高。这段时间里没有别的事发生，时钟会直接跳过。
 
 debrief:
   en: An autoscaler sets the number of replicas so that the pods’ average usage meets a target, as a share of their request. It scales up quickly, and down only after five quiet minutes.

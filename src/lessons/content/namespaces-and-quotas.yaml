@@ -5,7 +5,7 @@ title:
   zh-CN: 命名空间、配额与 LimitRange
 about:
   en: Give a team its own names, permissions and share of the cluster.
-  zh-CN: 让一个团队拥有自己的名字、权限和一份集群资源。
+  zh-CN: 给一个团队划出自己的空间：名字互不冲突，权限和资源配额各自独立。
 cluster:
   nodes: 2
 view: apps
@@ -67,7 +67,7 @@ tasks:
 
   - ask:
       en: 'Let the user mei work in `team`: `kubectl create rolebinding mei -n team --clusterrole=edit --user=mei`. Then act as her with `--as=mei`, and list the pods in `team` and in `default`.'
-      zh-CN: 允许用户 mei 在 `team` 里工作：`kubectl create rolebinding mei -n team --clusterrole=edit --user=mei`。然后用 `--as=mei` 扮演她，分别列出 `team` 和 `default` 里的 Pod。
+      zh-CN: 允许用户 mei 在 `team` 里工作：`kubectl create rolebinding mei -n team --clusterrole=edit --user=mei`。然后加上 `--as=mei`，以她的身份分别列出 `team` 和 `default` 里的 Pod。
     hints:
       - text:
           en: '`--as=mei` can be added to any kubectl command. Run one with `-n team`, and one without.'
@@ -77,7 +77,7 @@ tasks:
           zh-CN: 先输入 `$ kubectl get pods -n team --as=mei`，再输入 `$ kubectl get pods --as=mei`
     wanted:
       en: 'The binding for mei, and two lists with `--as=mei`: in `team` and in `default`.'
-      zh-CN: 有给 mei 的绑定，并用 `--as=mei` 在 `team` 和 `default` 里各列一次。
+      zh-CN: 为 mei 创建绑定，再用 `--as=mei` 在 `team` 和 `default` 里各列一次。
     goal:
       - ran: { command: '--as[= ]mei', exitCode: 0 }
       - ran: { command: '--as[= ]mei', output: { contains: in the namespace "default" } }
@@ -88,7 +88,7 @@ tasks:
       - run: kubectl get pods --as=mei
     learned:
       en: A RoleBinding gives a role, such as the built-in `edit`, in one namespace. Her permissions in `team` do not reach `default`.
-      zh-CN: RoleBinding 只在一个命名空间里授予角色，比如内置的 `edit`。她在 `team` 里的权限到不了 `default`。
+      zh-CN: RoleBinding 只在一个命名空间里授予角色，比如内置的 `edit`。她在 `team` 里的权限对 `default` 无效。
 
   - ask:
       en: 'Give the team one CPU: apply `quota.yaml`. Then scale `web` in the namespace `team` to seven.'
@@ -109,7 +109,7 @@ tasks:
               zh-CN: 能创建，但一直是 Pending
             because:
               en: Pending pods exist and wait for a node. A quota acts earlier, before the API server stores the pod.
-              zh-CN: Pending 的 Pod 已经存在，只是在等节点。配额起作用更早，在 API 服务器存储 Pod 之前。
+              zh-CN: Pending 的 Pod 已经存在，只是在等节点。配额的检查要早得多，发生在 API 服务器存储 Pod 之前。
           - text:
               en: They are refused, and not even created
               zh-CN: 全被拒绝，根本创建不出来

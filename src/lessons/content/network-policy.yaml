@@ -143,7 +143,7 @@ tasks:
       - *type
     wanted:
       en: A NetworkPolicy for `app=web`, and then a `wget` that it blocks.
-      zh-CN: 有针对 `app=web` 的 NetworkPolicy，之后的一次 `wget` 被它拦下。
+      zh-CN: 创建针对 `app=web` 的 NetworkPolicy，再运行一次 `wget`，被它拦下。
     goal:
       - objects: { kind: networkpolicies, where: { spec.podSelector.matchLabels.app: web } }
       - ran: { command: wget, output: { contains: timed out } }
@@ -179,7 +179,7 @@ tasks:
       - *call
     learned:
       en: 'Policies only add up: one rule that allows a connection is enough. Send a request from `stranger` too, and compare the two paths.'
-      zh-CN: 策略只做加法：只要有一条规则允许，连接就能通过。再从 `stranger` 发一次请求，比较两条路径。
+      zh-CN: 多条策略是叠加的：只要有一条规则允许，连接就能通过。再从 `stranger` 发一次请求，比较两条路径。
 
   - ask:
       en: Egress rules limit where a pod may connect. Complete `egress.yaml`, so that `client` may connect only to pods with `app=web`, on port 8080. Apply it, and call `web` by name again.
@@ -195,7 +195,7 @@ tasks:
             at: pods/default/web-a
             because:
               en: That connection is allowed, but the client must first ask DNS for the address, and DNS gets no exception.
-              zh-CN: 这个连接本身是允许的，但客户端得先向 DNS 查询地址，而 DNS 并不例外。
+              zh-CN: 这个连接本身是允许的，但客户端得先向 DNS 查询地址，而这条策略把 DNS 查询也拦下了。
           - text:
               en: It does not leave the client
               zh-CN: 出不了客户端
@@ -247,7 +247,7 @@ tasks:
     hints:
       - text:
           en: A rule without `to` allows every destination, on the ports that it lists. A port is TCP unless you give its `protocol`.
-          zh-CN: 不写 `to` 的规则，对它列出的端口放行所有目的地。不写 `protocol` 时，端口默认是 TCP。
+          zh-CN: 不写 `to` 的规则，允许连接任何地址上它所列出的端口。不写 `protocol` 时，端口默认是 TCP。
       - text:
           en: 'At the end, in line with `- to:`, add `- ports: [{port: 53, protocol: UDP}]`.'
           zh-CN: '在末尾加一行 `- ports: [{port: 53, protocol: UDP}]`，与 `- to:` 对齐。'

@@ -5,7 +5,7 @@ title:
   zh-CN: 没有歌手的合唱团
 about:
   en: A Deployment has no pods, not even pending ones. Where is the error reported?
-  zh-CN: Deployment 一个 Pod 都没有，连等待中的也没有。错误记录在哪里？
+  zh-CN: Deployment 一个 Pod 都没有，连 Pending 的也没有。错误记录在哪里？
 cluster:
   nodes: 2
 view: apps

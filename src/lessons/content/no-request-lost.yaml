@@ -59,7 +59,7 @@ tasks:
     predict:
       - ask:
           en: This shop needs five seconds after its start before it listens. You will roll out a new image while visitors send requests. What happens to their requests?
-          zh-CN: 这个商店启动后要过五秒才开始监听。你将在访客不断发来请求的同时，滚动更新它的镜像。这些请求会怎样？
+          zh-CN: 这个商店启动后要过五秒才开始监听。接下来你要在访客不断发来请求的同时，滚动更新它的镜像。这些请求会怎样？
         options:
           - text:
               en: Some are refused by the new pods
@@ -79,7 +79,7 @@ tasks:
               zh-CN: Service 会换一个 Pod 重试
             because:
               en: The node picks one pod for each connection. If that pod refuses, the client gets the error.
-              zh-CN: 节点为每个连接只选一次 Pod。被它拒绝，错误就直接返回给客户端。
+              zh-CN: 节点为每个连接只选一次 Pod。这个 Pod 一旦拒绝，错误就直接返回给客户端。
         experiment:
           actions: &release
             - visitors: { service: shop, rate: 10 }
@@ -97,7 +97,7 @@ tasks:
           zh-CN: 如果访客到来之前更新就结束了，再触发一次：`$ kubectl rollout restart deployment/shop`
     wanted:
       en: Visitors first, and then an update of all three pods, still without a probe.
-      zh-CN: 先有访客，再更新全部三个 Pod，此时还不加探针。
+      zh-CN: 先发送访客流量，再更新全部三个 Pod，此时还不加探针。
     goal:
       - objects:
           kind: pods

@@ -51,7 +51,7 @@ setup:
 tasks:
   - ask:
       en: The pod requires `disk=ssd` and prefers `network=fast`. Apply `node-affinity.yaml`, then follow the decision.
-      zh-CN: 这个 Pod 要求节点带有 `disk=ssd`，并且偏好 `network=fast`。应用 `node-affinity.yaml`，然后观察这次决策。
+      zh-CN: 这个 Pod 要求节点必须带有 `disk=ssd`，并且最好带有 `network=fast`。应用 `node-affinity.yaml`，然后观察这次决策。
     wanted:
       en: The pod `web` scheduled, with the file and the nodes unchanged.
       zh-CN: 在文件和节点都不改动的情况下，Pod `web` 完成调度。

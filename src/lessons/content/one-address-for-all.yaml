@@ -5,7 +5,7 @@ title:
   zh-CN: 共用一个地址
 about:
   en: 'What an Ingress does, and what implements it: requests are routed to Services by host and path.'
-  zh-CN: Ingress 做什么，由谁来做：请求按域名和路径找到各自的 Service。
+  zh-CN: Ingress 有什么用，由谁来实现：请求按域名和路径找到各自的 Service。
 cluster:
   nodes: 3
 view: {name: network, section: overview}
@@ -149,7 +149,7 @@ tasks:
           zh-CN: 输入 `$ curl -H Host:example.com http://203.0.113.2/`
     wanted:
       en: A request for the host example.com that the controller passes to `shop`.
-      zh-CN: 一个主机名为 example.com 的请求由控制器转给 `shop`。
+      zh-CN: 向域名 example.com 发出请求，由控制器转给 `shop`。
     goal:
       output:
         of: kubectl logs -n ingress-nginx -l app.kubernetes.io/name=ingress-nginx --tail=-1
@@ -166,7 +166,7 @@ tasks:
     predict:
       - ask:
           en: Below the path `/` for the shop, you will add `/blog` for the blog, both of type Prefix. Who answers a request for `/blog/today`?
-          zh-CN: 你将在商店的路径 `/` 下面，为博客加一条 `/blog`，两条的类型都是 Prefix。请求 `/blog/today` 由谁应答？
+          zh-CN: 接下来你要在商店的路径 `/` 下面，为博客加一条 `/blog`，两条的类型都是 Prefix。请求 `/blog/today` 由谁应答？
         options:
           - text:
               en: The blog, whose path is longer
@@ -226,7 +226,7 @@ tasks:
 
   - ask:
       en: Find out which Service gets a request for `/blogger`, and enter its name.
-      zh-CN: 试试 `/blogger` 的请求会交给哪个 Service，填写它的名字。
+      zh-CN: 试试 `/blogger` 的请求会交给哪个 Service，填入它的名字。
     hints:
       - text:
           en: 'The answer names the pod after `Hostname`: `$ curl -H Host:example.com http://203.0.113.2/blogger`'

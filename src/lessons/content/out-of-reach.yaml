@@ -5,7 +5,7 @@ title:
   zh-CN: 渡船不来
 about:
   en: Refused or timed out? What a failed connection says about its cause.
-  zh-CN: 被拒绝，还是超时？从连接失败的样子看出原因。
+  zh-CN: 被拒绝，还是超时？根据连接失败的现象判断原因。
 cluster:
   nodes: 3
 view: {name: network, section: overview}
@@ -173,7 +173,7 @@ tasks:
 
   - ask:
       en: '`night.yaml` is a second Service for the same pods. Apply it, and have the passenger request `http://night`. Work out the fault from how that fails, correct it, and try once more.'
-      zh-CN: '`night.yaml` 是同一批 Pod 的第二个 Service。应用它，让乘客请求 `http://night`。根据失败的样子判断问题，改好后再请求一次。'
+      zh-CN: '`night.yaml` 是同一批 Pod 的第二个 Service。应用它，让乘客请求 `http://night`。根据失败的现象判断问题，改好后再请求一次。'
     hints:
       - text:
           en: 'Refused, although the pods are ready: so the connection reaches a pod, and nothing listens there.'

@@ -62,7 +62,7 @@ tasks:
     predict:
       - ask:
           en: The pod `client` on node-1 will call a Service, whose pod runs on node-2. Which sender address does that pod see?
-          zh-CN: node-1 上的 Pod `client` 将访问一个 Service，后者的 Pod 在 node-2 上。这个 Pod 看到的发送方地址是什么？
+          zh-CN: node-1 上的 Pod `client` 要访问一个 Service，而 Service 后面的 Pod 在 node-2 上。node-2 上的这个 Pod 看到的发送方地址是什么？
         options:
           - text:
               en: The address of node-1
@@ -75,7 +75,7 @@ tasks:
               zh-CN: Service 的集群 IP
             because:
               en: A Service is no proxy that calls again. node-1 only replaced the cluster IP, as the destination, with the pod’s address.
-              zh-CN: Service 不是替客户端再发一次请求的代理。node-1 只是把目标地址从集群 IP 换成了 Pod 的地址。
+              zh-CN: Service 不是替客户端再发一次请求的代理。node-1 只是把目的地址从集群 IP 换成了 Pod 的地址。
           - text:
               en: The client pod’s own
               zh-CN: 客户端 Pod 的地址
@@ -146,7 +146,7 @@ tasks:
       run: ssh node-1 ip route
     learned:
       en: Each node has a block of pod addresses, and Flannel adds one route for each other node. `flannel.1` is the entrance of a VXLAN tunnel.
-      zh-CN: 每个节点有一段 Pod 地址，Flannel 为其他每个节点各添加一条路由。`flannel.1` 是 VXLAN 隧道的入口。
+      zh-CN: 每个节点有自己的 Pod 网段，Flannel 为其他每个节点各添加一条路由。`flannel.1` 是 VXLAN 隧道的入口。
 
   - ask:
       en: Select the tunnel hop. The packet travels inside another one. To which IP address is that outer packet sent?

@@ -62,7 +62,7 @@ tasks:
     predict:
       - ask:
           en: A network namespace lasts only while something holds it. Pod `alone` declares one container, and you will kill its program. What happens to the pod’s IP address?
-          zh-CN: 网络命名空间要有人持有才会存在。Pod `alone` 只声明了一个容器，你将杀死其中的程序。这个 Pod 的 IP 地址会怎样？
+          zh-CN: 网络命名空间只在有进程使用时才存在。Pod `alone` 只声明了一个容器，接下来你要杀死其中的程序。这个 Pod 的 IP 地址会怎样？
         options:
           - text:
               en: The new container gets a new one
@@ -72,7 +72,7 @@ tasks:
               zh-CN: Pod 被替换时才会这样。地址属于 Pod，而不属于它的容器。
           - text:
               en: The pod keeps it throughout
-              zh-CN: Pod 自始至终保有它
+              zh-CN: 地址始终保持不变
             right: true
             because:
               en: The program was not the only process in that namespace.
@@ -145,7 +145,7 @@ tasks:
 
   - ask:
       en: '`shared` has no zombie, so its PID 1 collected the orphan. List the pod’s processes, and enter the name of that program.'
-      zh-CN: '`shared` 里没有僵尸进程，说明它的 PID 1 回收了孤儿进程。列出这个 Pod 的进程，输入那个程序的名字。'
+      zh-CN: '`shared` 里没有僵尸进程，说明它的 PID 1 回收了孤儿进程。列出这个 Pod 的进程，填入那个程序的名字。'
     wanted:
       en: In the answer box, the program with PID 1 in `shared`.
       zh-CN: 在答案框里填入 `shared` 中 PID 为 1 的程序。

@@ -114,13 +114,13 @@ tasks:
     predict:
       - ask:
           en: '`web` requires a pod labelled `app=cache` on its node. You will delete the one on node-2, and give that label to a pod on node-3. Where is `web` afterwards?'
-          zh-CN: '`web` 要求所在节点上有带 `app=cache` 标签的 Pod。你将删除 node-2 上的那个，再把这个标签打给 node-3 上的一个 Pod。之后 `web` 会在哪里？'
+          zh-CN: '`web` 要求所在节点上有带 `app=cache` 标签的 Pod。接下来你要删除 node-2 上的那个，再把这个标签打给 node-3 上的一个 Pod。之后 `web` 会在哪里？'
         options:
           - text: node-3
             at: nodes//node-3
             because:
               en: A pod is bound to one node for its whole life. Nothing moves it.
-              zh-CN: Pod 一旦绑定到节点，就终生不变，没有谁会搬动它。
+              zh-CN: Pod 一旦绑定到节点，就不会再换节点，没有谁会搬动它。
           - text: node-2
             at: nodes//node-2
             right: true

@@ -5,7 +5,7 @@ title:
   zh-CN: Pod 与模板
 about:
   en: What separates pods on one node, and what ties a pod to its template.
-  zh-CN: 同一节点上的 Pod 之间隔着什么，Pod 和它的模板又是什么关系。
+  zh-CN: 同一节点上的 Pod 怎样彼此隔开，Pod 和它的模板又是什么关系。
 cluster:
   nodes: 1
 view: apps
@@ -46,7 +46,7 @@ tasks:
           zh-CN: 输入 `$ kubectl exec neighbour -- wget -qO- -T 3 localhost`
     wanted:
       en: A `wget` to `localhost`, run with `kubectl exec` in `neighbour`.
-      zh-CN: 用 `kubectl exec` 在 `neighbour` 里以 `wget` 访问 `localhost`。
+      zh-CN: 用 `kubectl exec` 在 `neighbour` 里运行 `wget`，访问 `localhost`。
     goal:
       - ran: { command: 'neighbour.*wget.*localhost', output: { contains: refused } }
     solution:

@@ -45,11 +45,11 @@ tasks:
     predict:
       - ask:
           en: A Deployment runs three web servers. You are about to tell the program in one of them to quit. What will take its place?
-          zh-CN: 一个 Deployment 运行着三个 Web 服务器。接下来你要让其中一个的程序退出。什么会来接替它？
+          zh-CN: 一个 Deployment 运行着三个 Web 服务器。接下来你要让其中一个的程序退出。之后由什么来接替它？
         options:
           - text:
               en: A new container in the same pod
-              zh-CN: 原来的 Pod 里的新容器
+              zh-CN: 原来那个 Pod 里的一个新容器
             right: true
             because:
               en: The ReplicaSet counts pods, and there were three all along, so it had nothing to do.
@@ -62,7 +62,7 @@ tasks:
               zh-CN: 容器退出不等于 Pod 结束，Pod 也从不换节点。ReplicaSet 数到的仍然是三个。
           - text:
               en: Nothing, as it quit without an error
-              zh-CN: 没有接替，因为它是正常退出的
+              zh-CN: 不会有接替者，因为它是正常退出的
             because:
               en: 'A Deployment’s pods have `restartPolicy: Always`, which also covers exit code 0.'
               zh-CN: 'Deployment 的 Pod 使用 `restartPolicy: Always`，退出码为 0 也照样重启。'
@@ -115,7 +115,7 @@ tasks:
           - run: kubectl scale deployment web --replicas=4
     learned:
       en: The ReplicaSet controller created another pod, with a new name and none of the old one’s files. That suits a **stateless** application like this. A **stateful** one, such as a database, needs storage that outlives its pods.
-      zh-CN: ReplicaSet 控制器补建了一个 Pod：名字是新的，旧 Pod 写的文件一个也没有。像这样的**无状态**应用不在乎这一点；数据库之类的**有状态**应用，则需要不随 Pod 消失的存储。
+      zh-CN: ReplicaSet 控制器补建了一个 Pod：名字是新的，旧 Pod 写下的文件也都不在了。像这样的**无状态**应用不在乎这一点；数据库之类的**有状态**应用，则需要不随 Pod 消失的存储。
 
   - ask:
       en: The pods belong to a ReplicaSet, and the ReplicaSet belongs to the Deployment. Find its name with `$ kubectl get replicasets`, and delete it as you deleted the pod.

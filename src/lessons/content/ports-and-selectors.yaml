@@ -103,7 +103,7 @@ tasks:
     predict:
       - ask:
           en: 'You will fix only the selector, and call `web` again. The Service has `targetPort: 80`, but the pods listen on 8080. Where does the request fail?'
-          zh-CN: '你将只修好选择算符，再访问一次 `web`。Service 写的是 `targetPort: 80`，而 Pod 监听 8080。请求会在哪里失败？'
+          zh-CN: '接下来你只修好选择算符，再访问一次 `web`。Service 写的是 `targetPort: 80`，而 Pod 监听 8080。请求会在哪里失败？'
         options:
           - text:
               en: 'At the client: the name does not resolve'
@@ -114,7 +114,7 @@ tasks:
               zh-CN: 只要 Service 存在，名字就能解析，与端口写得对不对无关。
           - text:
               en: 'At the Service: it leaves out pods without port 80'
-              zh-CN: 在 Service：它不收录没有 80 端口的 Pod
+              zh-CN: 在 Service：没有 80 端口的 Pod 不会成为端点
             at: services/default/web
             because:
               en: Nobody compares a `targetPort` number with the pod’s `containerPort`. Both pods became endpoints.

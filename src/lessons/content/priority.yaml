@@ -91,7 +91,7 @@ tasks:
     predict:
       - ask:
           en: You will start `shop`, which has the high priority 1000 and requests 2 CPUs. No node has that much free, so one running pod has to go. Which one?
-          zh-CN: 你将启动 `shop`，它的优先级高达 1000，请求 2 个 CPU。没有节点还剩这么多，所以得有一个运行中的 Pod 让位。是哪一个？
+          zh-CN: 接下来你要启动 `shop`，它的优先级高达 1000，请求 2 个 CPU。没有节点还剩这么多，所以得有一个运行中的 Pod 让位。是哪一个？
         options:
           - text:
               en: '`db`: priority 1000, 3.5 CPUs'
@@ -114,7 +114,7 @@ tasks:
             at: pods/default/report
             because:
               en: It is the smallest that would do, but the scheduler compares the victims’ priorities, not their sizes.
-              zh-CN: 它是够用的当中最小的，但调度器比较的是被抢占者的优先级，而不是大小。
+              zh-CN: 在腾得出足够空间的 Pod 里，它是最小的，但调度器比较的是被抢占者的优先级，而不是大小。
         experiment:
           actions: *shop
           goal: [*placed, { objects: { kind: pod, name: mail, count: 0 } }]

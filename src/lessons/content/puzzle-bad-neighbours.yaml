@@ -5,7 +5,7 @@ title:
   zh-CN: 谜题：不做邻居
 about:
   en: Keep replicas away from each other and from a noisy pod, even if one must wait.
-  zh-CN: 让副本彼此分开，也避开吵闹的 Pod，哪怕有一个只能等待。
+  zh-CN: 让副本彼此分开，也避开抢资源的 Pod，哪怕有一个只能等待。
 cluster:
   addons: [cloud-controller-manager, kube-proxy]
   nodes:

@@ -303,5 +303,5 @@ tasks:
 
 debrief:
   en: A pod can preempt only pods of strictly lower priority, and the scheduler picks the least important victims. Preemption makes room, but the pod’s other rules still apply.
-  zh-CN: Pod 只能抢占优先级严格低于自己的 Pod，调度器会挑最不重要的下手。抢占只负责腾出位置，Pod 的其他规则依然有效。
+  zh-CN: Pod 只能抢占优先级严格低于自己的 Pod，调度器会优先抢占最不重要的。抢占只负责腾出位置，Pod 的其他规则依然有效。
 docs: /docs/concepts/scheduling-eviction/pod-priority-preemption/

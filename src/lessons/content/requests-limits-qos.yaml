@@ -176,7 +176,7 @@ tasks:
               zh-CN: CPU 限制才是这样。CPU 时间可以等，正在用的内存却少不得。
           - text:
               en: It is killed and restarted
-              zh-CN: 被杀掉，然后重启
+              zh-CN: 被杀死，然后重启
             right: true
             because:
               en: The limit applies to the container alone, however much the node has free.
@@ -194,7 +194,7 @@ tasks:
             objects: { kind: pods, selector: app=hungry, where: { 'status.containerStatuses[*].lastState.terminated.reason': OOMKilled } }
     wanted:
       en: '`hungry` running with its limit of 100Mi, until it reaches that.'
-      zh-CN: '`hungry` 带着 100Mi 的限制值运行，直到用满。'
+      zh-CN: '`hungry` 以 100Mi 的内存限制运行，直到用量达到限制值。'
     goal:
       objects:
         kind: pods
@@ -205,7 +205,7 @@ tasks:
       apply: hungry.yaml
     learned:
       en: At a memory limit, the kernel kills the process if it cannot free enough. The status says OOMKilled, and the kubelet restarts the container.
-      zh-CN: 达到内存限制后，如果回收不出足够的内存，内核就会杀掉进程。状态显示 OOMKilled，随后 kubelet 重启容器。
+      zh-CN: 达到内存限制后，如果回收不出足够的内存，内核就会杀死进程。状态显示 OOMKilled，随后 kubelet 重启容器。
 
   - ask:
       en: Give `hungry` enough memory to keep running.
@@ -240,5 +240,5 @@ tasks:
 
 debrief:
   en: A request reserves room on a node, and pods that use more than they requested are evicted first. At its CPU limit a container is slowed down, and at its memory limit it is killed.
-  zh-CN: 资源请求在节点上预留位置，用量超出请求值的 Pod 会先被驱逐。容器达到 CPU 限制会被限流，达到内存限制则会被杀掉。
+  zh-CN: 资源请求在节点上预留位置，用量超出请求值的 Pod 会先被驱逐。容器达到 CPU 限制会被限流，达到内存限制则会被杀死。
 docs: /docs/concepts/configuration/manage-resources-containers/

@@ -5,7 +5,7 @@ title:
   zh-CN: 滚动更新与回滚
 about:
   en: How a Deployment replaces its pods, and what it does with a bad version.
-  zh-CN: Deployment 怎样更换 Pod，遇到坏版本又会怎样。
+  zh-CN: Deployment 怎样更换 Pod，遇到有问题的版本又会怎样。
 cluster:
   nodes: 3
 view: apps
@@ -62,11 +62,11 @@ tasks:
 
   - ask:
       en: 'Now make a typo: use `nginx:1.82`, which does not exist, and apply it. Wait until the pull fails and the kubelets back off.'
-      zh-CN: 现在故意打错：写成并不存在的 `nginx:1.82`，再应用。等到 kubelet 拉取失败，开始退避。
+      zh-CN: 现在故意把镜像写成并不存在的 `nginx:1.82`，再应用。等到 kubelet 拉取失败，开始退避。
     predict:
       - ask:
           en: 'You will apply a typo: `nginx:1.82`, an image that does not exist. A quarter of an hour later, how many of the four working pods are running?'
-          zh-CN: 你将应用一个打错的镜像 `nginx:1.82`，它并不存在。一刻钟之后，原来四个正常的 Pod 还有几个在运行？
+          zh-CN: 接下来你要把镜像误写成并不存在的 `nginx:1.82`。一刻钟之后，原来四个正常的 Pod 还有几个在运行？
         options:
           - text:
               en: 'None: all have been replaced'
@@ -142,7 +142,7 @@ tasks:
 
   - ask:
       en: 'The file still says 1.82, so applying it repeats the mistake. Make that harmless: under `spec`, set `strategy.rollingUpdate.maxUnavailable` so that all four old pods stay. Apply it, with the typo.'
-      zh-CN: 文件里仍然写着 1.82，再应用就会重蹈覆辙。让这种错误不再有害：在 `spec` 下设置 `strategy.rollingUpdate.maxUnavailable`，使四个旧 Pod 全部保留。留着错误的镜像，应用试试。
+      zh-CN: 文件里仍然写着 1.82，再应用就会重蹈覆辙。想办法让这种错误不影响服务：在 `spec` 下设置 `strategy.rollingUpdate.maxUnavailable`，使四个旧 Pod 全部保留。镜像先不要改正，直接应用。
     hints:
       - text:
           en: The field says how many of the four pods may be missing during a rollout.
@@ -174,5 +174,5 @@ tasks:
 
 debrief:
   en: A Deployment replaces its pods step by step, within `maxSurge` and `maxUnavailable`. A bad version stalls the rollout, and it stays stalled until you roll back or apply a good one.
-  zh-CN: Deployment 在 `maxSurge` 和 `maxUnavailable` 允许的范围内逐步更换 Pod。坏版本会让更新卡住，直到你回滚或者应用一个正常的版本。
+  zh-CN: Deployment 在 `maxSurge` 和 `maxUnavailable` 允许的范围内逐步更换 Pod。有问题的版本会让更新卡住，直到你回滚或者应用一个正常的版本。
 docs: /docs/concepts/workloads/controllers/deployment/

@@ -78,7 +78,7 @@ setup:
 tasks:
   - ask:
       en: Every node has 4 CPUs. The pod in `report.yaml` requests 6. Apply it.
-      zh-CN: 每个节点有 4 个 CPU，而 `report.yaml` 里的 Pod 要 6 个。应用它。
+      zh-CN: 每个节点有 4 个 CPU，而 `report.yaml` 里的 Pod 请求了 6 个。应用这个文件。
     wanted:
       en: A pod of `report` that stays Pending, because it requests 6 CPUs.
       zh-CN: '`report` 的 Pod 因为请求 6 个 CPU 而保持 Pending。'
@@ -90,7 +90,7 @@ tasks:
       apply: report.yaml
     learned:
       en: The pod stays Pending, because no node has enough CPU for it. The scheduler records why in the pod’s status and waits for something to change.
-      zh-CN: Pod 停在 Pending：没有哪个节点的 CPU 够它用。调度器把原因写进了 Pod，等情况有变再试。
+      zh-CN: Pod 停在 Pending：没有哪个节点的 CPU 够它用。调度器把原因写进了 Pod 的状态，等情况有变再试。
 
   - ask:
       en: 'Look at the decision itself: click the pending pod in the scheduler’s box, then “Scheduling” in the inspector.'
@@ -98,14 +98,14 @@ tasks:
     look: decision
     hint:
       en: The pod is the small card with a ring. “Decisions” above it leads there, too.
-      zh-CN: Pod 就是那张带圆环的小卡片。它上方的“调度决策”也能到那里。
+      zh-CN: Pod 就是那张带圆环的小卡片。也可以点击它上方的“调度决策”。
     learned:
       en: Each card is a node. One that cannot take the pod names the plugin that rejected it, and one rejection is enough. “Details” goes through the decision in full.
       zh-CN: 每张卡片是一个节点。放不下这个 Pod 的节点上写着拒绝它的插件，只要有一个插件拒绝，节点就出局。“详情”里有完整的决策过程。
 
   - ask:
       en: The report does not need so much. Make it request 2 CPUs in `report.yaml`, and apply it again.
-      zh-CN: 这个报表用不了这么多。在 `report.yaml` 里把 CPU 请求改成 2，再应用一次。
+      zh-CN: 这个报表程序用不了这么多 CPU。在 `report.yaml` 里把 CPU 请求改成 2，再应用一次。
     view: flow
     predict:
       - ask:
@@ -118,7 +118,7 @@ tasks:
             at: nodes//node-1
             because:
               en: The scheduler does not take the first node that fits. It scores them all, and this one has the most CPU requested.
-              zh-CN: 调度器不是碰到放得下的节点就选，而是给所有节点打分。这个节点被请求的 CPU 最多。
+              zh-CN: 调度器不是碰到放得下的节点就选，而是给所有节点打分。这个节点上已请求的 CPU 最多。
           - text:
               en: 'node-2: 0.5 CPUs requested, 3 in use'
               zh-CN: node-2：已请求 0.5 个 CPU，实际用 3 个
@@ -150,7 +150,7 @@ tasks:
           zh-CN: '改成 `cpu: "2"`，再点击**应用**。'
     wanted:
       en: One running pod of `report` that requests `2` CPUs. `2m` would be two thousandths of one.
-      zh-CN: '`report` 有一个运行中的 Pod，请求 `2` 个 CPU。`2m` 只是千分之二个。'
+      zh-CN: '`report` 有一个运行中的 Pod，请求 `2` 个 CPU。注意 `2m` 只是千分之二个 CPU。'
     goal:
       - objects: { kind: deployment, name: report, where: { status.readyReplicas: 1, status.replicas: 1 } }
       - objects: { kind: pods, selector: app=report, where: { 'spec.containers[0].resources.requests.cpu': '2', status.phase: Running } }
@@ -170,7 +170,7 @@ tasks:
           zh-CN: 输入 `$ kubectl scale deployment report --replicas=4`
       - text:
           en: Count the `report` pods that have a node in `$ kubectl get pods -o wide`
-          zh-CN: 在 `$ kubectl get pods -o wide` 的输出里，数一数有节点的 `report` Pod。
+          zh-CN: 在 `$ kubectl get pods -o wide` 的输出里，数一数已分到节点的 `report` Pod。
     wanted:
       en: Four replicas of `report`, and in the answer box how many of them have a node.
       zh-CN: '`report` 有四个副本，并在答案框里填入分到节点的个数。'

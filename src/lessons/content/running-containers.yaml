@@ -78,7 +78,7 @@ tasks:
       - run: docker exec web touch /note
     learned:
       en: 'Such a command sees the container’s host name and files, not the machine’s. For a shell, add a terminal: `docker exec -it web sh`. Leave it with `exit`.'
-      zh-CN: 这样运行的命令看到的是容器的主机名和文件，而不是机器的。想要 shell，就加上终端：`docker exec -it web sh`，用 `exit` 退出。
+      zh-CN: 这样运行的命令看到的是容器的主机名和文件，而不是机器的。想打开 shell，要加上 `-it` 来分配终端：`docker exec -it web sh`，用 `exit` 退出。
 
   - ask:
       en: 'Stop the container: `docker stop web`'
@@ -139,7 +139,7 @@ tasks:
           zh-CN: 输入 `$ docker exec web ls /note /usr/share/nginx/html`
     wanted:
       en: '`web` running again, and `ls /note` run inside it.'
-      zh-CN: '`web` 再次运行，并在其中运行过 `ls /note`。'
+      zh-CN: '重新启动 `web`，并在其中运行 `ls /note`。'
     goal:
       - output: { of: 'docker inspect --format {{.State.Status}} web', equals: running }
       - ran: { command: 'ls|cat', output: { contains: note } }

@@ -5,7 +5,7 @@ title:
   zh-CN: Secret
 about:
   en: Give a pod a password as a file and as a variable, and find out how well it is protected.
-  zh-CN: 把密码以文件和环境变量两种方式交给 Pod，再看看它保护得怎么样。
+  zh-CN: 把密码以文件和环境变量两种方式交给 Pod，再看看它是否真的安全。
 cluster:
   nodes: 1
 view:

@@ -85,7 +85,7 @@ tasks:
               zh-CN: 照常运行，只是权限小了
             because:
               en: Kubernetes does not hand the image’s files to the new user. The image has to be built for that.
-              zh-CN: Kubernetes 不会把镜像里的文件转给新用户。镜像得事先为此做好准备。
+              zh-CN: Kubernetes 不会把镜像里的文件转给新用户。镜像在构建时就得支持非 root 用户。
           - text:
               en: Not start, as the user is unknown
               zh-CN: 没有这个用户，无法启动
@@ -174,5 +174,5 @@ tasks:
 
 debrief:
   en: A `securityContext` limits what a container may do, such as being root or changing its own files. The image must be built for that, and needs a volume wherever it still writes.
-  zh-CN: '`securityContext` 限制容器能做的事，比如以 root 运行、改动自己的文件。镜像要为此做好准备，仍需写入的地方则要挂载卷。'
+  zh-CN: '`securityContext` 限制容器能做的事，比如以 root 运行、改动自己的文件。镜像本身要支持这些限制，仍需写入的地方则要挂载卷。'
 docs: /docs/tasks/configure-pod-container/security-context/

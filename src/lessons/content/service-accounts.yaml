@@ -33,7 +33,7 @@ files:
 tasks:
   - ask:
       en: People are users; programs in pods are ServiceAccounts. `monitor.yaml` has an account and a pod. Make the pod use the account, with `serviceAccountName` in its `spec`, and apply the file.
-      zh-CN: 人是用户，Pod 里的程序则是 ServiceAccount。`monitor.yaml` 里有一个账号和一个 Pod。在 Pod 的 `spec` 里用 `serviceAccountName` 指定这个账号，然后应用。
+      zh-CN: 人以用户的身份访问集群，Pod 里的程序则使用 ServiceAccount。`monitor.yaml` 里有一个账号和一个 Pod。在 Pod 的 `spec` 里用 `serviceAccountName` 指定这个账号，然后应用。
     hints:
       - text:
           en: 'Add `serviceAccountName: monitor` above `containers`, with the same indentation.'
@@ -134,7 +134,7 @@ tasks:
           zh-CN: 先输入 `$ kubectl create rolebinding monitor --clusterrole=node-reader --serviceaccount=default:monitor`，再输入 `$ kubectl get nodes --as=system:serviceaccount:default:monitor`
     wanted:
       en: A RoleBinding of `node-reader` to `monitor`, and a `kubectl get` as that account.
-      zh-CN: 有把 `node-reader` 给 `monitor` 的 RoleBinding，并以该账号运行 `kubectl get`。
+      zh-CN: 用 RoleBinding 把 `node-reader` 授予 `monitor`，再以该账号运行 `kubectl get`。
     goal:
       - objects: { kind: rolebindings, where: { roleRef.name: node-reader, 'subjects[*].name': monitor } }
       - ran: { command: 'get .*--as[= ].*:monitor|--as[= ].*:monitor.* get ' }

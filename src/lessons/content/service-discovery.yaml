@@ -154,10 +154,10 @@ tasks:
           zh-CN: 输入 `$ kubectl exec late -- env`
       - text:
           en: Enter the name of the variable that starts with WEB and ends with HOST.
-          zh-CN: 填写以 WEB 开头、以 HOST 结尾的那个变量名。
+          zh-CN: 填入以 WEB 开头、以 HOST 结尾的那个变量名。
     wanted:
       en: The pod `late`, and the variable’s name in the answer box.
-      zh-CN: 有 Pod `late`，并在答案框里填入变量的名字。
+      zh-CN: 创建 Pod `late`，并在答案框里填入变量的名字。
     goal:
       - objects: { kind: pod, name: late }
       - answer: { is: [WEB_SERVICE_HOST, WEB_PORT_80_TCP_ADDR] }

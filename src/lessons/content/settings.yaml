@@ -89,7 +89,7 @@ tasks:
               zh-CN: 文件和环境变量都会变
             because:
               en: That would take a new container, and changing a ConfigMap restarts nothing.
-              zh-CN: 那需要新的容器，而修改 ConfigMap 不会触发任何重启。
+              zh-CN: 环境变量要换了新容器才会变，而修改 ConfigMap 不会触发任何重启。
           - text:
               en: Neither, until a restart
               zh-CN: 重启之前都不会变
@@ -110,7 +110,7 @@ tasks:
           zh-CN: 'ConfigMap 在 `painter.yaml` 的开头。把 `data` 下的值改成 `color: green`，再点击**应用**。'
     wanted:
       en: The ConfigMap changed to `green`, while the container that started with blue keeps running.
-      zh-CN: ConfigMap 改成 `green`，而以蓝色启动的那个容器继续运行。
+      zh-CN: ConfigMap 改成 `green`，而启动时读到 blue 的那个容器仍在运行。
     goal:
       output:
         of: kubectl logs deploy/painter --tail=1

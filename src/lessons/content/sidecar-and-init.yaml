@@ -102,7 +102,7 @@ tasks:
           - run: kubectl exec shop -- curl -s localhost
     learned:
       en: 'The sidecar reached nginx as `localhost`. Volumes carry the rest: `prepare` wrote the page, and `kubectl logs shop -c log-reader` shows the line that nginx wrote.'
-      zh-CN: 边车容器通过 `localhost` 访问到了 nginx。其余靠卷传递：页面是 `prepare` 写的，`kubectl logs shop -c log-reader` 能看到 nginx 写下的那行日志。
+      zh-CN: 边车容器通过 `localhost` 访问到了 nginx。文件则通过卷共享：页面是 `prepare` 写的，`kubectl logs shop -c log-reader` 能看到 nginx 写下的那行日志。
 
   - ask:
       en: Apply `twins.yaml`, and wait until one of its containers restarts. Then read the log of that container.
@@ -191,5 +191,5 @@ tasks:
 
 debrief:
   en: The containers of a pod share one address and its ports, and can share volumes. An init container finishes before the others start, and a sidecar keeps running beside them.
-  zh-CN: 同一个 Pod 的容器共用一个地址和一套端口，还可以共用卷。Init 容器在其他容器启动前运行结束，边车容器则一直陪着它们运行。
+  zh-CN: 同一个 Pod 的容器共用一个地址和一套端口，还可以共用卷。Init 容器在其他容器启动前运行结束，边车容器则一直和它们一起运行。
 docs: /docs/concepts/workloads/pods/sidecar-containers/

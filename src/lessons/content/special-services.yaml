@@ -5,7 +5,7 @@ title:
   zh-CN: 无头、无选择算符与 ExternalName
 about:
   en: 'Four Services that each leave something out: the cluster IP, the selector, or both.'
-  zh-CN: 四个 Service 各有省略：或者没有集群 IP，或者没有选择算符，或者两者都没有。
+  zh-CN: 四种特殊的 Service：有的没有集群 IP，有的没有选择算符，有的两者都没有。
 view: {name: apps, section: objects}
 
 files:
@@ -112,7 +112,7 @@ tasks:
     predict:
       - ask:
           en: You will create a Service that selects both web pods, but has no cluster IP. What does DNS return for its name?
-          zh-CN: 你将创建一个选中两个 web Pod、但没有集群 IP 的 Service。查询它的名字，DNS 会返回什么？
+          zh-CN: 接下来你要创建一个选中两个 web Pod、但没有集群 IP 的 Service。查询它的名字，DNS 会返回什么？
         options:
           - text:
               en: 'An error: it has no address'
@@ -155,7 +155,7 @@ tasks:
     solution: *headless
     learned:
       en: 'DNS returns both pods’ addresses, and the client picks one. No rule matches, and no address is rewritten: `kubectl exec client -- wget -qO- -T 3 peers:8080`'
-      zh-CN: DNS 返回两个 Pod 的地址，由客户端自己选一个。没有规则参与，也没有地址被改写：`kubectl exec client -- wget -qO- -T 3 peers:8080`
+      zh-CN: DNS 返回两个 Pod 的地址，由客户端自己选一个。这个过程不经过转发规则，也不改写地址：`kubectl exec client -- wget -qO- -T 3 peers:8080`
 
   - ask:
       en: '`legacy` has no selector, so you must list its endpoints. In `endpoints.yaml`, fill in the Service’s name and the outside server 188.184.67.127. Apply it, and call `legacy` from `client`.'

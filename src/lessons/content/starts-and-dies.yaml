@@ -132,7 +132,7 @@ tasks:
     hints:
       - text:
           en: A program that is killed has no time to say why. Read “Last State” in `$ kubectl describe pods -l app=mill`
-          zh-CN: 被杀掉的程序来不及说明原因。看看 `$ kubectl describe pods -l app=mill` 里的 “Last State”。
+          zh-CN: 被杀死的程序来不及说明原因。看看 `$ kubectl describe pods -l app=mill` 里的 “Last State”。
       - text:
           en: It needs over 150 MB. Raise `memory` under `limits`, for example to `200Mi`.
           zh-CN: 它要用 150 MB 以上的内存。调高 `limits` 下的 `memory`，比如改成 `200Mi`。
@@ -152,5 +152,5 @@ tasks:
 
 debrief:
   en: If a container was never created, read the pod’s events. If it exited, read its log, and if it was killed, its last state.
-  zh-CN: 容器没能创建，就看 Pod 的事件。容器自己退出，看日志；被杀掉，看它的 Last State。
+  zh-CN: 容器没能创建，就看 Pod 的事件。容器自己退出，看日志；被杀死，看它的 Last State。
 docs: /docs/tasks/debug/debug-application/determine-reason-pod-failure/

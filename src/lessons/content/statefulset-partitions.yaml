@@ -5,7 +5,7 @@ title:
   zh-CN: StatefulSet：顺序与分区
 about:
   en: What a stateful application needs, and an update that you release one pod at a time.
-  zh-CN: 有状态的应用程序需要什么，以及如何逐个 Pod 放行一次更新。
+  zh-CN: 有状态的应用程序需要什么，以及怎样控制更新，一次只更新一个 Pod。
 cluster:
   nodes: 3
 view: apps
@@ -89,7 +89,7 @@ tasks:
 
   - ask:
       en: 'Stage an update: change the image to `nginx:1.28` and apply it. Leave `partition: 5` as it is.'
-      zh-CN: '预备一次更新：把镜像改成 `nginx:1.28` 并应用。`partition: 5` 保持不变。'
+      zh-CN: '先把更新准备好：把镜像改成 `nginx:1.28` 并应用。`partition: 5` 保持不变。'
     wanted:
       en: The image `nginx:1.28` in the template of `db`, with the partition still 5.
       zh-CN: '`db` 的模板里镜像是 `nginx:1.28`，分区仍是 5。'
@@ -156,31 +156,31 @@ tasks:
     predict:
       - ask:
           en: The template says 1.28, the partition is 3, and `db-1` runs 1.27. You will delete `db-1`. What happens?
-          zh-CN: 模板里是 1.28，`partition` 是 3，`db-1` 运行着 1.27。你将删除 `db-1`。结果会怎样？
+          zh-CN: 模板里是 1.28，`partition` 是 3，`db-1` 运行着 1.27。接下来你要删除 `db-1`。结果会怎样？
         options:
           - text:
               en: It returns with 1.28
-              zh-CN: 它以 1.28 版本回来
+              zh-CN: 重建后是 1.28
             because:
               en: A new pod is not always made from the newest template. The StatefulSet keeps the old revision as well.
               zh-CN: 新 Pod 不一定按最新的模板创建。StatefulSet 还保存着旧的修订版本。
           - text:
               en: It returns with 1.27
-              zh-CN: 它以 1.27 版本回来
+              zh-CN: 重建后是 1.27
             right: true
             because:
               en: Below the partition, pods are made from the old revision, which the StatefulSet keeps.
               zh-CN: 序号低于 `partition` 的 Pod，按 StatefulSet 保存的旧修订版本创建。
           - text:
               en: It waits until the partition is lowered
-              zh-CN: 要等 `partition` 调低后才回来
+              zh-CN: 要等 `partition` 调低后才重建
             because:
               en: The partition holds back updates, not repairs. A missing pod is always recreated.
               zh-CN: '`partition` 拦住的是更新，而不是修复。缺少的 Pod 总会被重建。'
         experiment: { actions: *delete, goal: *returned }
     learned:
       en: The pod is back with 1.27, so a failure in the middle of a canary does not spread the new version.
-      zh-CN: Pod 回来后仍是 1.27。所以，即使金丝雀发布期间出了故障，新版本也不会扩散。
+      zh-CN: Pod 重建后仍是 1.27。所以，即使金丝雀发布期间出了故障，新版本也不会扩散。
 
   - ask:
       en: Finish the rollout, at once or in phases, and watch the order.

@@ -123,7 +123,7 @@ tasks:
           zh-CN: 'Service 仍然是 `sessionAffinity: None`。修改这一行并应用。'
       - text:
           en: 'The up arrow brings the loop back: `$ kubectl exec client -- sh -c ''for i in $(seq 6); do wget -qO- 10.96.0.80; done''`'
-          zh-CN: 按上方向键可以调出刚才的循环：`$ kubectl exec client -- sh -c 'for i in $(seq 6); do wget -qO- 10.96.0.80; done'`
+          zh-CN: 按 ↑ 可以调出刚才的循环：`$ kubectl exec client -- sh -c 'for i in $(seq 6); do wget -qO- 10.96.0.80; done'`
     wanted:
       en: '`sessionAffinity: ClientIP` in the Service, and the requests sent again.'
       zh-CN: 'Service 带有 `sessionAffinity: ClientIP`，并重新发送这些请求。'

@@ -149,7 +149,7 @@ tasks:
 
   - ask:
       en: Remove the page from one pod again, with the same command, and watch until the pod is ready again.
-      zh-CN: 用同一条命令再删一次页面，一直看到那个 Pod 重新就绪。
+      zh-CN: 用同一条命令再删一次页面，观察那个 Pod，直到它重新就绪。
     hints:
       - text:
           en: Type `$ kubectl exec deploy/shop -- rm /usr/share/nginx/html/index.html`
@@ -166,7 +166,7 @@ tasks:
     solution: *break
     learned:
       en: 'The kubelet started a new container from the image, so the page is back. Use liveness only for faults that a restart cures: a database that is down is not one.'
-      zh-CN: kubelet 用镜像启动了一个新容器，页面也就回来了。存活探针只该检查重启能解决的故障；数据库连不上，重启自己是没有用的。
+      zh-CN: kubelet 用镜像启动了一个新容器，页面也就回来了。存活探针只该检查重启能解决的故障；数据库连不上，重启应用程序的容器是没有用的。
 
   - ask:
       en: The server in `slow.yaml` is healthy, but needs 30 seconds before it listens. It has both probes. Apply it as it is, and watch its pod.
@@ -206,7 +206,7 @@ tasks:
               where: { 'status.containerStatuses[0].restartCount': { min: 4 }, 'status.conditions[type=Ready].status': 'False' }
     wanted:
       en: '`slow.yaml` applied unchanged, until a probe has an effect.'
-      zh-CN: 原样应用 `slow.yaml`，直到探针产生影响。
+      zh-CN: 原样应用 `slow.yaml`，等到探针起作用。
     goal:
       - objects: { kind: pods, selector: app=slow, where: { 'status.containerStatuses[0].restartCount': { min: 1 } } }
       - objects: { kind: events, where: { involvedObject.name: { matches: ^slow- }, message: { contains: failed liveness probe } } }

@@ -174,14 +174,14 @@ tasks:
             - objects: { kind: deployment, name: api, where: { status.readyReplicas: 2 } }
     wanted:
       en: The Deployment `api`, with its pods ready.
-      zh-CN: 有 Deployment `api`，且它的 Pod 已就绪。
+      zh-CN: Deployment `api` 的 Pod 已就绪。
     goal:
       - objects: { kind: deployment, name: api, where: { status.readyReplicas: { min: 2 } } }
     solution:
       apply: api.yaml
     learned:
       en: The pods are ready, and yet the API cannot work. Kubernetes does not check addresses. Wheelhouse reads them from the settings, and draws each as a dashed arrow.
-      zh-CN: Pod 都已就绪，API 却无法工作。Kubernetes 不会检查地址。Wheelhouse 从配置里读出这些地址，把每个画成一条虚线箭头。
+      zh-CN: Pod 都已就绪，API 却无法工作。Kubernetes 不会检查地址。Wheelhouse 从配置里读出这些地址，各画成一条虚线箭头。
 
   - ask:
       en: On the laptop the database was at `localhost`. In a pod, that is the pod itself. Select the red `DB_HOST` on the map to go to its line, enter the right host, and apply.
@@ -189,7 +189,7 @@ tasks:
     hints:
       - text:
           en: A pod reaches another tier by the name of that tier’s Service. It is at the top of the database’s card.
-          zh-CN: Pod 通过另一层的 Service 的名字来访问它。这个名字就在数据库卡片的顶部。
+          zh-CN: 要访问另一层，就用那一层的 Service 名字。这个名字就在数据库卡片的顶部。
       - text:
           en: In `api.yaml`, change `localhost` to `mysql`, and click **Apply**.
           zh-CN: 在 `api.yaml` 里把 `localhost` 改成 `mysql`，再点击**应用**。

@@ -88,7 +88,7 @@ tasks:
     predict:
       - ask:
           en: 'Each node runs one web pod. node-1 and node-2 are in zone-a; node-3, the fullest, is in zone-b. You will add a web pod with `maxSkew: 1`, a limit on how uneven the zones may be. Where does it end up?'
-          zh-CN: '每个节点上各有一个 web Pod。node-1 和 node-2 在 zone-a，最满的 node-3 在 zone-b。你将再加一个 web Pod，用 `maxSkew: 1` 限制可用区之间的不均衡程度。它最后会在哪里？'
+          zh-CN: '每个节点上各有一个 web Pod。node-1 和 node-2 在 zone-a，最满的 node-3 在 zone-b。接下来你要再加一个 web Pod，用 `maxSkew: 1` 限制可用区之间的不均衡程度。它最后会在哪里？'
         options:
           - text: node-1
             at: nodes//node-1
@@ -111,7 +111,7 @@ tasks:
         experiment: { actions: *fourth, goal: *placed }
     learned:
       en: In zone-a the pod would make 3 against 1 in zone-b, a skew of 2. Only zone-b is allowed.
-      zh-CN: 如果放进 zone-a，就是 3 个对 zone-b 的 1 个，偏差为 2。所以只能去 zone-b。
+      zh-CN: 如果放进 zone-a，两个可用区就是 3 比 1，相差 2 个。所以只能去 zone-b。
 
   - ask:
       en: Each zone now has two web pods, and node-3 has no room for more. Add `web-5` and then `web-6` with the same rule, and follow the decisions.

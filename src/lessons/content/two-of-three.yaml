@@ -67,7 +67,7 @@ tasks:
 
   - ask:
       en: Start etcd-1 again and watch it catch up.
-      zh-CN: 重新启动 etcd-1，看它怎样赶上来。
+      zh-CN: 重新启动 etcd-1，看它怎样追上进度。
     hint:
       en: “Faults”, then “Start a control plane component”.
       zh-CN: “故障”→“启动控制平面的组件”。
@@ -116,7 +116,7 @@ tasks:
         right: true
         because:
           en: An election ends well before a request times out. But a write that went to the old leader, in the second or two before anyone noticed that it was gone, is lost and must be retried.
-          zh-CN: 选举远比请求超时要快。不过，在大家发现旧 leader 停止之前的一两秒里，转发给它的写入会丢失，需要重试。
+          zh-CN: 选举很快就会结束，请求不至于超时。不过，在大家发现旧 leader 停止之前的一两秒里，转发给它的写入会丢失，需要重试。
       - text:
           en: It failed at once with an error
           zh-CN: 立刻报错，写入失败
@@ -197,7 +197,7 @@ tasks:
 
   - ask:
       en: 'Start one of the two stopped members. Then check that writes work again: scale `web` to five.'
-      zh-CN: 把停掉的两个成员启动一个。然后确认写入已经恢复：把 `web` 扩容到五个。
+      zh-CN: 在停掉的两个成员中启动一个。然后确认写入已经恢复：把 `web` 扩容到五个。
     hints:
       - text:
           en: “Faults”, then “Start a control plane component”.

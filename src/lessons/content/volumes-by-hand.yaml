@@ -112,7 +112,7 @@ tasks:
     predict:
       - ask:
           en: The claim asks for 1Gi. You are about to write a PersistentVolume of 5Gi in its class. What will the claim get?
-          zh-CN: PVC 申领的是 1Gi。接下来你要写一个同类的持久卷，容量为 5Gi。PVC 会得到什么？
+          zh-CN: PVC 申领的是 1Gi。接下来你要写一个属于同一 StorageClass 的持久卷，容量为 5Gi。PVC 会得到什么？
         options:
           - text:
               en: The whole volume of 5Gi
@@ -204,7 +204,7 @@ tasks:
           zh-CN: 补丁只改动它写到的字段，`null` 表示删除该字段。单引号和双引号都不能少。
     wanted:
       en: The volume `disk` bound again, and `diary` Running on it.
-      zh-CN: 卷 `disk` 再次绑定，`diary` 用它运行。
+      zh-CN: 卷 `disk` 再次绑定，`diary` 挂载它并正常运行。
     goal:
       - objects: { kind: pv, name: disk, where: { status.phase: Bound } }
       - objects: { kind: pod, name: diary, where: { status.phase: Running } }
@@ -217,5 +217,5 @@ tasks:
 
 debrief:
   en: Without a provisioner, you write a PersistentVolume for each disk, and a claim binds to one whose class, access mode and size fit. With Retain, the volume outlives its claim and stays Released until you free it.
-  zh-CN: 没有制备器时，每块磁盘都要手写一个持久卷，PVC 会绑定到类别、访问模式和容量都合适的那个。使用 Retain 时，PVC 删除后卷仍然保留，并停在 Released，直到你手动处理。
+  zh-CN: 没有制备器时，每块磁盘都要手写一个持久卷，PVC 会绑定到 StorageClass、访问模式和容量都合适的那个。使用 Retain 时，PVC 删除后卷仍然保留，并停在 Released，直到你手动处理。
 docs: /docs/concepts/storage/persistent-volumes/

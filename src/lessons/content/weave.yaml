@@ -75,7 +75,7 @@ tasks:
     predict:
       - ask:
           en: Weave joins the bridges of all three nodes, as if they were one switch. You will list the routes of node-1. How many lead to pods?
-          zh-CN: Weave 把三个节点的网桥连在一起，就像一台交换机。你将列出 node-1 的路由，其中通往 Pod 的有几条？
+          zh-CN: Weave 把三个节点的网桥连在一起，就像一台交换机。接下来你要列出 node-1 的路由，其中通往 Pod 的有几条？
         options:
           - text:
               en: One for each node
@@ -102,10 +102,10 @@ tasks:
     hints:
       - text:
           en: Find the line with `dev weave`, and enter the range at its start, with the slash and the number.
-          zh-CN: 找到带 `dev weave` 的那一行，填写行首的网段，包括斜杠和后面的数字。
+          zh-CN: 找到带 `dev weave` 的那一行，填入行首的网段，包括斜杠和后面的数字。
     wanted:
       en: In the answer box, the range with its prefix length, as the route gives it.
-      zh-CN: 在答案框里照路由填入地址段，要带前缀长度。
+      zh-CN: 在答案框里填入路由中的网段，要带前缀长度。
     goal:
       answer: { is: 10.32.0.0/12 }
     solution:

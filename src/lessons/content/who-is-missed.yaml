@@ -5,7 +5,7 @@ title:
   zh-CN: 组件停止之后
 about:
   en: 'What each control plane component does: stop one and see what no longer happens.'
-  zh-CN: 控制平面的各个组件各管什么：停掉一个，看看什么不再发生。
+  zh-CN: 控制平面的各个组件各管什么：停掉一个，看看集群少了哪些功能。
 cluster:
   nodes: 3
 view: flow
@@ -152,7 +152,7 @@ tasks:
       fault: { type: componentStart, component: kube-controller-manager }
     learned:
       en: 'It did not need to be told what it had missed: it compares desired and current state and makes up the difference. First it waited for the old process’s leader Lease to expire, so that two are never active at once.'
-      zh-CN: 没有人需要告诉它错过了什么：它比较期望状态与当前状态，补上差额。在那之前，它先等旧进程的 Lease 到期，这样就不会有两个同时工作。
+      zh-CN: 不必告诉它停止期间发生了什么：它会比较期望状态与当前状态，补上差额。在那之前，它先等旧进程的 Lease 到期，这样就不会有两个实例同时工作。
 
   - ask:
       en: 'Now stop the API server itself. Then try both: list the pods with kubectl, and request `http://203.0.113.2` with curl.'

@@ -80,7 +80,7 @@ tasks:
     hints:
       - text:
           en: '`--as` sends the request in somebody else’s name, as it did for mei.'
-          zh-CN: '`--as` 会以别人的身份发出请求，和扮演 mei 时一样。'
+          zh-CN: '`--as` 会以别人的身份发出请求，和之前的 `--as=mei` 一样。'
       - text:
           en: Type `$ kubectl auth can-i list pods --as=system:serviceaccount:default:robot`
           zh-CN: 输入 `$ kubectl auth can-i list pods --as=system:serviceaccount:default:robot`
@@ -121,7 +121,7 @@ tasks:
         - { from: 'verbs: []', to: 'verbs: [get, list, watch]' }
     learned:
       en: A Role says what is allowed in one namespace, but not for whom, so by itself it gives the robot nothing. The API group `""` is that of pods; Deployments are in `apps`.
-      zh-CN: Role 只说明在一个命名空间里允许做什么，不说明允许谁，所以光有它，robot 还得不到权限。API 组 `""` 是 Pod 所在的组；Deployment 在 `apps` 组。
+      zh-CN: Role 只说明在一个命名空间里允许做什么，不说明允许谁来做，所以光有它，robot 还得不到权限。API 组 `""` 是 Pod 所在的组；Deployment 在 `apps` 组。
 
   - ask:
       en: Create a RoleBinding, with any name, that gives the Role `reader` to the service account `default:robot`.

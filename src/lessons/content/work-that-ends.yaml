@@ -5,7 +5,7 @@ title:
   zh-CN: 运行到完成的任务
 about:
   en: A Job counts successes, and knows when to give up.
-  zh-CN: Job 数的是成功次数，也知道什么时候该放弃。
+  zh-CN: Job 统计成功的次数，也知道什么时候该放弃。
 cluster:
   nodes: 2
 view: apps
@@ -46,7 +46,7 @@ files:
 tasks:
   - ask:
       en: Each pod of the Job in `letters.yaml` writes one letter. Change it so that five are written, two at a time. Apply it, and watch until all are done.
-      zh-CN: '`letters.yaml` 里的 Job，每个 Pod 写一封信。修改它，让它一共写五封，每次两封。应用后一直看到全部写完。'
+      zh-CN: '`letters.yaml` 里有一个 Job，它的每个 Pod 写一封信。把它改成一共写五封、每次同时写两封。应用后，观察到全部写完为止。'
     wanted:
       en: A Job `letters` with five succeeded pods, run two at a time.
       zh-CN: 名为 `letters` 的 Job 每次运行两个 Pod，共成功五个。
@@ -93,7 +93,7 @@ tasks:
       run: kubectl logs job/letters
     learned:
       en: That is why they are kept. They use no CPU or memory, and are deleted with the Job, which is cleaned up automatically if it sets `ttlSecondsAfterFinished`.
-      zh-CN: 保留它们就是为了这个。它们不占 CPU 和内存，删除 Job 时一起消失；设了 `ttlSecondsAfterFinished` 的 Job 会被自动清理。
+      zh-CN: 保留它们，就是为了方便查看日志。它们不占 CPU 和内存，删除 Job 时一起消失；设了 `ttlSecondsAfterFinished` 的 Job 会被自动清理。
 
   - ask:
       en: Lower `backoffLimit` in `stamps.yaml` to 2, and apply it. Wait until the Job gives up.
@@ -117,7 +117,7 @@ tasks:
     predict:
       - ask:
           en: 'You will run a Job whose program always fails, with `restartPolicy: Never` and `backoffLimit: 2`. How many pods does it create in all?'
-          zh-CN: '你将运行一个程序总是失败的 Job，它设置了 `restartPolicy: Never` 和 `backoffLimit: 2`。它一共会创建几个 Pod？'
+          zh-CN: '接下来你要运行一个 Job，其中的程序总是失败。它设置了 `restartPolicy: Never` 和 `backoffLimit: 2`。它一共会创建几个 Pod？'
         options:
           - text:
               en: One, as it never restarts

@@ -134,7 +134,7 @@ tasks:
           zh-CN: 在终端里输入或粘贴整条命令。`--dry-run=client` 表示不提交给集群，`-o yaml` 表示把对象打印出来。
     wanted:
       en: The YAML of a Deployment `hello` with that image, printed by `--dry-run=client -o yaml`.
-      zh-CN: 用 `--dry-run=client -o yaml` 输出使用该镜像的 Deployment `hello` 的 YAML。
+      zh-CN: 用 `--dry-run=client -o yaml` 打印出 Deployment `hello` 的 YAML，镜像与任务里的一致。
     goal:
       ran: { command: create deploy.*--dry-run, output: { matches: '(?s)kind: Deployment.*name: hello\n.*gcr\.io/google-samples/hello-app:1\.0' } }
     solution: *generate

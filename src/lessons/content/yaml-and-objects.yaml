@@ -76,7 +76,7 @@ tasks:
           zh-CN: 在第 4 行的行首输入两个空格。冒号和空格都要用半角，冒号后面的空格不能省。
     wanted:
       en: A pod named `page` that is Running.
-      zh-CN: 一个名为 `page`、处于 Running 的 Pod。
+      zh-CN: 一个名为 `page`、状态为 Running 的 Pod。
     goal:
       objects: { kind: pod, name: page, where: { status.phase: Running } }
     solution:
@@ -90,7 +90,7 @@ tasks:
 
   - ask:
       en: 'Documentation names a field by its path: `metadata.name` is `name` inside `metadata`. In `page.yaml`, add the field `metadata.labels.team` with the value `blue`, and apply it.'
-      zh-CN: 文档用路径来指称字段：`metadata.name` 就是 `metadata` 里的 `name`。在 `page.yaml` 里加上字段 `metadata.labels.team`，值为 `blue`，然后应用。
+      zh-CN: 文档里用路径来表示字段：`metadata.name` 就是 `metadata` 里的 `name`。在 `page.yaml` 里加上字段 `metadata.labels.team`，值为 `blue`，然后应用。
     view: { name: apps, section: labels }
     hints:
       - text:
@@ -229,5 +229,5 @@ tasks:
 
 debrief:
   en: Indentation nests fields, a dash starts a list item, and `---` starts another object. You write `apiVersion`, `kind`, `metadata` and `spec`, and the cluster reports in `status`.
-  zh-CN: 缩进表示层级，短横线开始列表中的一项，`---` 开始另一个对象。`apiVersion`、`kind`、`metadata` 和 `spec` 由你来写，`status` 由集群填写。
+  zh-CN: 缩进表示层级，短横线表示列表中的一项，`---` 用来分隔对象。`apiVersion`、`kind`、`metadata` 和 `spec` 由你来写，`status` 由集群填写。
 docs: /docs/concepts/overview/working-with-objects/
