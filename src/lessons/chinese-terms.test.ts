@@ -1,6 +1,8 @@
-// Checks that all Chinese text uses one term for each thing. The terms follow the Chinese Kubernetes documentation.
+// Checks that all Chinese text uses one term for each thing, as the Chinese Kubernetes documentation does, and a few English terms too.
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import * as en from '../i18n/en/index.ts';
+import type { Language } from '../i18n/index.ts';
 import * as zhCN from '../i18n/zh-CN/index.ts';
 import { parseLesson } from './format/parse.ts';
 import { TERMS } from './glossary/terms.ts';
@@ -52,6 +54,15 @@ const REJECTED: Readonly<Record<string, string>> = {
   投影模式: '演示模式',
   主视图: '舞台',
   解说: '字幕|说明文字',
+  '断电, 通电':
+    '关机|(?:停止|停掉|关闭|关掉|启动|开启)(?:此|这个|一个)?(?:节点|机器)(?![上的])|(?:停止|停掉|关闭|关掉) (?:node|cp)-\\d(?! [上的])',
+  杀死: '杀掉',
+  '领导者, 跟随者': 'leader|follower',
+  备用实例: '待命的',
+  续约: '续期 Lease',
+  回调: '钩子',
+  网段: '地址段',
+  StorageClass: '存储类(?!型)',
 };
 
 /** An English variant counts only as a word of its own, so not in kube-scheduler or resources.limits. */
@@ -75,10 +86,11 @@ function rejectedIn(texts: readonly string[]): readonly string[] {
   });
 }
 
-function stringsIn(value: unknown, isChinese: boolean): readonly string[] {
-  if (typeof value === 'string') return isChinese ? [value] : [];
+/** Collects the strings below a language's key. `isInside` says that the whole value is in that language. */
+function stringsIn(value: unknown, isInside: boolean, language: Language = 'zh-CN'): readonly string[] {
+  if (typeof value === 'string') return isInside ? [value] : [];
   if (typeof value !== 'object' || value === null) return [];
-  return Object.entries(value).flatMap(([key, each]) => stringsIn(each, isChinese || key === 'zh-CN'));
+  return Object.entries(value).flatMap(([key, each]) => stringsIn(each, isInside || key === language, language));
 }
 
 const HAN = /\p{Script=Han}/u;
@@ -110,8 +122,17 @@ test('the page and the glossary', () => {
   expect(rejectedIn([...stringsIn(zhCN, true), ...stringsIn(TERMS, false)])).toEqual([]);
 });
 
+/** A node is powered off and on. Only a program, such as its kubelet, is stopped and started. */
+const STOPPED_NODE = /\b(?:stop(?:ped)?|start) (?:(?:a|the|this) (?:node|machine)\b(?!’s)|`?(?:node|cp)-\d)|\b(?:node|machine) is stopped/i;
+
+test('the page in English', () => {
+  expect(stringsIn(en, true).filter((text) => STOPPED_NODE.test(text))).toEqual([]);
+});
+
 test.each(PATHS.filter((path) => /^lessons\/content\/[^/]+\.yaml$/.test(path)))('%s', (path) => {
-  expect(rejectedIn(stringsIn(parseLesson(read(path), { builtIn: true }), false))).toEqual([]);
+  const lesson = parseLesson(read(path), { builtIn: true });
+  expect(rejectedIn(stringsIn(lesson, false))).toEqual([]);
+  expect(stringsIn(lesson, false, 'en').filter((text) => STOPPED_NODE.test(text))).toEqual([]);
 });
 
 test.each(PATHS.filter((path) => /\.tsx?$/.test(path) && !NOT_SCANNED.test(path) && HAN.test(read(path))))('%s', (path) => {

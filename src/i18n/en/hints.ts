@@ -30,7 +30,7 @@ export default {
   cgroupDirectory:
     'hint: this machine uses cgroup v2, which has no {{name}} directory. Make the cgroup directly in {{path}}, and use cpu.max and memory.max.',
   cgroupSwitch:
-    'hint: for cgroup v1, run "echo systemd.unified_cgroup_hierarchy=0 > /etc/kernel/cmdline", then stop and start the machine.',
+    'hint: for cgroup v1, run "echo systemd.unified_cgroup_hierarchy=0 > /etc/kernel/cmdline", then power the machine off and on.',
 
   // Programs on a node or in a container
   programOnMachine: 'Wheelhouse does not simulate this program; log in to the machine instead: ssh NODE',

@@ -185,7 +185,7 @@ export default {
     },
     nodeNotReady: {
       what: 'Node {{node}} is not ready.',
-      fix: 'Start the node or its kubelet, or restore its link. Otherwise its pods are evicted, by default after five minutes.',
+      fix: 'Power on the node, start its kubelet, or restore its link. Otherwise its pods are evicted, by default after five minutes.',
     },
     nodeOff: {
       what: 'Node {{node}} is powered off, which the control plane has not noticed.',

@@ -14,7 +14,7 @@ export default {
     follower: 'follower',
     candidate: 'no leader',
     stopped: 'stopped',
-    off: 'no power',
+    off: 'powered off',
   },
   roleHint: {
     serving: 'All API servers work at once. Each has its own watch cache.',

@@ -10,7 +10,7 @@ export default {
   down: {
     title: 'Dashboard 没有在运行',
     noPod: '命名空间 kubernetes-dashboard 里的 Deployment 此刻没有 Pod。',
-    nodeOff: '它的 Pod 所在的节点已关机。节点恢复或 Pod 被替换后即可使用。',
+    nodeOff: '它的 Pod 所在的节点已断电。节点恢复或 Pod 被替换后即可使用。',
     status: '它在命名空间 kubernetes-dashboard 里的 Pod 处于 {{status}} 状态。Pod 运行起来后，这个视图就能用了。',
   },
   namespace: '命名空间',

@@ -17,7 +17,7 @@ export default {
     imageName: { title: '镜像名拼错了', why: 'API 服务器不检查镜像。只有去拉取的 kubelet 才会发现它不存在。' },
     imageTag: { title: '镜像标签不存在', why: '镜像名没错，但仓库里没有这个镜像标签，所以每次拉取都失败。' },
     command: { title: '启动命令有误', why: 'command 会取代镜像的入口程序，而它指定的程序在镜像里并不存在。' },
-    memoryLimit: { title: '内存限制太低', why: '服务器需要的内存超过了限制，每次一启动就被内核终止。' },
+    memoryLimit: { title: '内存限制太低', why: '服务器需要的内存超过了限制，每次一启动就被内核杀死。' },
     livenessProbe: { title: '存活探针端口有误', why: '服务器本身是健康的，但探针访问的端口无人监听，kubelet 便不断重启它。' },
     readinessProbe: { title: '就绪探针路径有误', why: '探针得到的是 404，Pod 虽在运行却始终未就绪，Service 不会给它们任何流量。' },
     initContainer: { title: 'Init 容器失败', why: 'Init 容器访问了一个不存在的 Service。它不成功，主容器就不会启动。' },
@@ -27,7 +27,7 @@ export default {
     cpuRequest: { title: 'CPU 请求漏了单位', why: '少了 m，CPU 请求的单位就从千分之一核变成了整核，没有哪个节点有这么多。' },
     nodeSelector: { title: '没有节点符合 nodeSelector', why: '没有节点带有 Pod 要求的标签，调度器把所有节点都过滤掉了。' },
     taint: { title: '所有节点都有污点', why: 'NoSchedule 污点不影响已在运行的 Pod，所以直到 Pod 被替换时问题才暴露。' },
-    cordon: { title: '所有节点都被封锁', why: '被封锁的节点保留现有 Pod，但不再接收新的，替换的 Pod 因此无处可去。' },
+    cordon: { title: '所有节点都被封锁', why: '被封锁的节点保留现有 Pod，但不再接收新的，新建的 Pod 因此无处可去。' },
     quota: { title: '配额已用完', why: '新 Pod 在准入阶段就被拒绝，所以根本没有 Pod 可查。原因记在 ReplicaSet 的事件里。' },
     serviceAccount: {
       title: 'ServiceAccount 被删除',

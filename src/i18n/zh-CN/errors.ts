@@ -40,7 +40,7 @@ export default {
     internalError: 'Wheelhouse 因自身的缺陷没能完成这一步。',
     notOpen: '控制平面还在启动，请稍后再试。',
     noSuchNode: '此刻没有这个节点。',
-    machineOff: '这个组件所在的机器已断电，请先开启机器。',
+    machineOff: '这个组件所在的机器已断电，请先给它通电。',
     noSuchComponent: '控制平面没有这个组件。',
     nodeExists: '已有同名的节点。',
     podNotRunning: '此刻这个 Pod 不在任何节点上。',

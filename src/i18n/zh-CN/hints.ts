@@ -25,7 +25,7 @@ export default {
   cgroupWeight: '提示：这台机器使用 cgroup v2，{{name}} 已改为 cpu.weight（取值 1 到 10000，默认 100）。',
   cgroupNewName: '提示：这台机器使用 cgroup v2，{{name}} 已改为 {{file}}。',
   cgroupDirectory: '提示：这台机器使用 cgroup v2，没有 {{name}} 目录。请直接在 {{path}} 下创建 cgroup，并使用 cpu.max 和 memory.max。',
-  cgroupSwitch: '提示：要改用 cgroup v1，请运行 "echo systemd.unified_cgroup_hierarchy=0 > /etc/kernel/cmdline"，再关机并重新开机。',
+  cgroupSwitch: '提示：要改用 cgroup v1，请运行 "echo systemd.unified_cgroup_hierarchy=0 > /etc/kernel/cmdline"，再给机器断电并重新通电。',
 
   // Programs on a node or in a container
   programOnMachine: 'Wheelhouse 没有模拟这个程序。请登录到机器上运行：ssh NODE',
@@ -88,7 +88,7 @@ export default {
   standInReply: '（{{image}} 的替身）',
 
   // docker
-  dockerNoNode: 'docker 要在节点上运行，但现在没有开机的节点。请添加或启动一个。',
+  dockerNoNode: 'docker 要在节点上运行，但现在没有通电的节点。请添加节点，或给一个节点通电。',
   dockerVersion: '（由 Wheelhouse 模拟）',
   dockerCommands: 'Wheelhouse 支持的命令：',
   dockerOptions: 'Wheelhouse 支持的选项：',
@@ -132,7 +132,7 @@ export default {
   dockerOldImages: 'Wheelhouse 认为所有公共镜像都早于过滤条件中的时间。',
   dockerImageSettings: 'Wheelhouse 只知道公共镜像 {{name}} 的部分配置。',
   loadStandIn: '这里没有用 docker build 构建过 {{image}}，所以 Wheelhouse 加载了一个 HTTP 服务器作为替身。',
-  loadSkipped: '{{node}} 已关机，Wheelhouse 跳过了它。等它恢复后请再加载一次镜像。',
+  loadSkipped: '{{node}} 已断电，Wheelhouse 跳过了它。等它恢复后请再加载一次镜像。',
   loadArchive: 'Wheelhouse 没有模拟镜像归档文件。请给出镜像的名字。',
   dockerStandIn: 'Wheelhouse 不认识 {{image}}，所以拉取一个替身 HTTP 服务器来代替。',
   dockerTraffic: 'Wheelhouse 不统计网络和磁盘流量。',
@@ -206,8 +206,8 @@ export default {
   settingIgnored: 'Wheelhouse 没有模拟这项设置，会忽略它。请在真实集群上尝试',
   settingAnnotation: 'Wheelhouse 没有模拟这个注解，它不会生效。这类注解中只支持 rewrite-target、use-regex 和 ssl-redirect',
   settingCertificate: 'Wheelhouse 没有模拟证书，总是使用自签名证书。请用 curl -k',
-  settingVolume: 'Wheelhouse 没有模拟这种服务器或驱动，所以这个卷无法挂载。请改用存储类为 standard 的 PVC',
-  settingProvisioner: 'Wheelhouse 没有模拟这个制备器，所以这个存储类不会创建卷。请改用存储类 standard',
+  settingVolume: 'Wheelhouse 没有模拟这种服务器或驱动，所以这个卷无法挂载。请改用 StorageClass 为 standard 的 PVC',
+  settingProvisioner: 'Wheelhouse 没有模拟这个制备器，所以这个 StorageClass 不会创建卷。请改用 StorageClass standard',
   settingImage: 'Wheelhouse 没有模拟镜像卷里的文件。请把文件放进 ConfigMap',
   settingBlock: 'Wheelhouse 没有模拟容器里的块设备。请改用 volumeMode Filesystem 和 volumeMounts',
 

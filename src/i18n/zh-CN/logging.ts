@@ -22,7 +22,7 @@ export default {
   deletePod: '删除 Pod {{pod}}',
   emptyFile: '（空）',
   noPods: '这里没有你的 Pod。',
-  nodeOff: '节点已关机，读不到它的文件。',
+  nodeOff: '节点已断电，读不到它的文件。',
   noNodes: '集群里没有节点。',
   moreFiles_other: '另有 {{count}} 个容器',
   moreNodes_other: '另有 {{count, number}} 个节点',

@@ -9,10 +9,10 @@ export default {
   clients_other: '{{count}} 个客户端',
   role: {
     unready: '未就绪',
-    leader: 'leader',
+    leader: '领导者',
     standby: '待命',
-    follower: 'follower',
-    candidate: '没有 leader',
+    follower: '跟随者',
+    candidate: '没有领导者',
     stopped: '已停止',
     off: '已断电',
   },
@@ -22,8 +22,8 @@ export default {
     leader: '持有 Lease，每 2 秒续约一次，所有工作都由它完成。',
     standby: '只读取 Lease，不做其他工作。Lease 过期后由它接替。',
     raftLeader: '决定所有写入的顺序。3 个成员中有 2 个收到，写入才算成功。',
-    follower: '保存一份完整的数据，并把写入转发给 leader。',
-    candidate: '没有收到 leader 的消息，正在请求投票。',
+    follower: '保存一份完整的数据，并把写入转发给领导者。',
+    candidate: '没有收到领导者的消息，正在请求投票。',
     stopped: '进程没有运行。',
   },
   lease: {
@@ -31,6 +31,6 @@ export default {
     none: '无人持有',
     expired: '已过期',
     left: '如果不续约，Lease 还有多久过期',
-    hint: 'Lease 是记录谁是 leader 的对象。leader 不再续约，它就会过期，由待命的实例接替。',
+    hint: 'Lease 是记录谁是领导者的对象。领导者不再续约，它就会过期，由备用实例接替。',
   },
 };

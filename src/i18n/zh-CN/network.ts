@@ -225,7 +225,7 @@ export default {
     },
     toNode: { title: '发往 {{node}}', text: '目的地是节点自己的地址，用不到 Pod 网络。' },
     noRoute: { title: '地址 {{address}} 不存在', text: '没有 Service、Pod 或节点使用这个地址。数据包从默认路由发出后丢失。' },
-    nodeDown: { title: '无法到达 {{node}}', text: '数据包离开了 {{from}}，但 {{node}} 已关机或网络不通。' },
+    nodeDown: { title: '无法到达 {{node}}', text: '数据包离开了 {{from}}，但 {{node}} 已断电或网络不通。' },
     podGone: {
       title: '没有 Pod 使用 {{address}}',
       text: '数据包发给了已不存在的 Pod。如果是 Service 选中了它，说明端点已过时：请检查 {{node}} 上的 kube-proxy 是否在运行。',

@@ -2,7 +2,7 @@ export default {
   label: '进程与命名空间',
   pick: '节点',
   idea: '只有一个 Linux 内核。容器就是拥有独立命名空间和 cgroup 的普通进程。',
-  off: '{{node}} 已关机，上面没有任何进程在运行。',
+  off: '{{node}} 已断电，上面没有任何进程在运行。',
   noNodes: '这个集群没有节点。',
   host: '宿主机的命名空间',
   vacant: '这个节点上还没有你的容器在运行。试试：\nkubectl run web --image=nginx',
@@ -64,7 +64,7 @@ export default {
     oomKills: 'OOM kill {{number}} 次',
     hint: '{{path}}\nCPU 权重：{{weight}}\n进程数：{{processCount}}',
     throttledNote: '{{group}} 中的 {{name}} 每 {{period}} ms 只能运行 {{quota}} ms，所以只用到一个 CPU 的 {{used}}。',
-    oomNote: '内核杀掉了 {{name}}：它所在的 cgroup 达到了 {{limit}} 的内存限制。',
+    oomNote: '内核杀死了 {{name}}：它所在的 cgroup 达到了 {{limit}} 的内存限制。',
   },
   section: { label: '图示', processes: '进程', images: '镜像', docker: 'Docker', 'virtual-machines': '虚拟机' },
   docker: {

@@ -34,7 +34,7 @@ export default {
   },
   gatewayController: {
     title: 'Gateway API',
-    watch: 'Ingress 的后继者。包含所需的 CRD 和 NGINX Gateway Fabric，后者会为每个 Gateway 创建一个 nginx。',
+    watch: 'Ingress 的继任者。包含所需的 CRD 和 NGINX Gateway Fabric，后者会为每个 Gateway 创建一个 nginx。',
   },
   gateway: {
     title: '把一成流量分给新版本',

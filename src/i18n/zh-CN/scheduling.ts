@@ -341,7 +341,8 @@ export default {
   needs: {
     NodeAffinity: 'Pod 只能在这些节点上运行，而它们都不存在：需要在它的节点亲和性里指定别的节点。',
     VolumeRestrictions: 'Pod 引用的每个 PVC 都必须存在：请创建缺少的那个。',
-    VolumeBinding: '除非存储类会等到 Pod 出现才绑定，否则每个 PVC 都要先有卷：要么有合适的 PersistentVolume，要么由制备器创建一个。',
+    VolumeBinding:
+      '除非 StorageClass 会等到 Pod 出现才绑定，否则每个 PVC 都要先有卷：要么有合适的 PersistentVolume，要么由制备器创建一个。',
   },
   whatIf: {
     intro: '改动一个条件，看看这次决策会有什么不同。你的会话不受影响。',

@@ -32,11 +32,11 @@ curl 和 wget 从集群外访问：节点的端口，或 Service 的外部地址
 
 helm 用来安装、升级和回滚 Chart。helm create NAME 会生成一个 Chart，helm --help 会列出所有命令。
 
-docker 在第一台开着的节点上构建、推送和运行镜像，编辑器里的文件就是它的当前目录。docker help 会列出所有命令。minikube image load IMAGE 或 kind load docker-image IMAGE 把镜像复制到节点上，minikube addons enable ingress 安装 Ingress 控制器。
+docker 在第一个通电的节点上构建、推送和运行镜像，编辑器里的文件就是它的当前目录。docker help 会列出所有命令。minikube image load IMAGE 或 kind load docker-image IMAGE 把镜像复制到节点上，minikube addons enable ingress 安装 Ingress 控制器。
 
 ssh node-1 登录到一台机器：可以查看它的文件，用 systemctl 和 journalctl 管理 kubelet，用 crictl 查看容器。输入 exit 返回。
 
-Tab 补全，上箭头找回输入过的命令，Ctrl+C 结束命令，Ctrl+L 清屏。
+Tab 补全，↑ 调出输入过的命令，Ctrl+C 结束命令，Ctrl+L 清屏。
 `,
   edit: '已在编辑器中打开 {{name}}。修改后按 Ctrl+Enter 应用。',
   editNew: '已在编辑器中打开 {{name}}，目前还没有创建任何对象。修改后按 Ctrl+Enter 应用。',

@@ -94,7 +94,7 @@ tasks:
       apply: bin-packing.yaml
     learned:
       en: The fullest node wins, so node-1 stays empty and could be shut down. The default, LeastAllocated, would have chosen node-1.
-      zh-CN: 最满的节点胜出，node-1 仍然空着，可以关机省钱。默认的 LeastAllocated 则会选 node-1。
+      zh-CN: 最满的节点胜出，node-1 仍然空着，可以停用它来省钱。默认的 LeastAllocated 则会选 node-1。
 
   - ask:
       en: In `bin-packing.yaml`, rename the pod to `web-2`, make it request 2 CPUs, and apply it.

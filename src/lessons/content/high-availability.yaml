@@ -5,7 +5,7 @@ title:
   zh-CN: 高可用
 about:
   en: Three control-plane machines, their leaders, and what happens when one or two fail.
-  zh-CN: 三台控制平面机器、它们的 leader，以及坏掉一台或两台时会发生什么。
+  zh-CN: 三台控制平面机器、它们的领导者，以及坏掉一台或两台时会发生什么。
 cluster:
   controlPlanes: 3
 view: flow
@@ -22,21 +22,21 @@ tasks:
     predict:
       - ask:
           en: Three machines each run a scheduler, and only the leader on cp-1 works. You are about to cut it off from the API server, although it is healthy. What happens?
-          zh-CN: 三台机器上各有一个调度器，只有 cp-1 上的 leader 在工作。它本身没有故障，但接下来你要切断它与 API 服务器的连接。会发生什么？
+          zh-CN: 三台机器上各有一个调度器，只有 cp-1 上的领导者在工作。它本身没有故障，但接下来你要切断它与 API 服务器的连接。会发生什么？
         options:
           - text:
               en: It stays the leader, and scheduling waits for it
-              zh-CN: 它仍是 leader，调度暂停，等它恢复
+              zh-CN: 它仍是领导者，调度暂停，等它恢复
             because:
               en: Being alive is not enough. A leader must keep renewing its Lease through the API server.
-              zh-CN: 光是进程活着还不够，leader 必须不断通过 API 服务器为 Lease 续约。
+              zh-CN: 光是进程活着还不够，领导者必须不断通过 API 服务器为 Lease 续约。
           - text:
               en: It gives up, and another takes over
               zh-CN: 它自行退出，由另一个接手
             right: true
             because:
               en: Two schedulers could give the same free space to different pods. A leader therefore gives up before its Lease can expire.
-              zh-CN: 两个调度器可能把同一块空闲资源分给不同的 Pod，所以 leader 会赶在 Lease 过期之前退出。
+              zh-CN: 两个调度器可能把同一块空闲资源分给不同的 Pod，所以领导者会赶在 Lease 过期之前退出。
           - text:
               en: The other two vote it out, and tell it to stop
               zh-CN: 另外两个投票罢免它，通知它停下
@@ -97,7 +97,7 @@ tasks:
       answer: { from: "kubectl get lease kube-scheduler -n kube-system -o 'jsonpath={.spec.leaseDurationSeconds}'" }
     learned:
       en: That is how long a standby waits before it takes over. `holderIdentity` names the leader, and `renewTime` is its last sign of life.
-      zh-CN: 备用实例要等这么久才会接手。`holderIdentity` 记着谁是 leader，`renewTime` 是它最近一次续约的时间。
+      zh-CN: 备用实例要等这么久才会接手。`holderIdentity` 记着谁是领导者，`renewTime` 是它最近一次续约的时间。
 
   - ask:
       en: 'Now lose a whole machine: click the power switch of **cp-1**. Then test the cluster by scaling `web` to four.'
@@ -186,9 +186,9 @@ tasks:
       - run: kubectl scale deployment web --replicas=5
     learned:
       en: With a quorum, etcd accepted writes again and new leaders took the Leases. Nothing that had been stored was lost.
-      zh-CN: 有了法定人数，etcd 恢复写入，新的 leader 接过了 Lease。已经写入的数据一条也没丢。
+      zh-CN: 有了法定人数，etcd 恢复写入，新的领导者接过了 Lease。已经写入的数据一条也没丢。
 
 debrief:
   en: All API servers work at once behind a load balancer, while controller managers and schedulers each elect one leader through a Lease. etcd needs a majority, so three machines survive the loss of one.
-  zh-CN: 多个 API 服务器在负载均衡器后面同时工作，控制器管理器和调度器则各自通过 Lease 选出一个 leader。etcd 需要过半的成员，所以三台机器可以坏掉一台。
+  zh-CN: 多个 API 服务器在负载均衡器后面同时工作，控制器管理器和调度器则各自通过 Lease 选出一个领导者。etcd 需要过半的成员，所以三台机器可以坏掉一台。
 docs: /docs/setup/production-environment/tools/kubeadm/ha-topology/

@@ -162,7 +162,7 @@ tasks:
           zh-CN: 探针保护的是 Pod 的启动，而不是停止。
       - text:
           en: The old pods would be killed without SIGTERM
-          zh-CN: 旧 Pod 收不到 SIGTERM 就被强制终止
+          zh-CN: 旧 Pod 收不到 SIGTERM 就被杀死
         because:
           en: The kubelet sends SIGTERM in either case. `preStop` only delays it.
           zh-CN: 无论如何 kubelet 都会发送 SIGTERM，`preStop` 只是把它推迟了。

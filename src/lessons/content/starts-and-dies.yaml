@@ -148,7 +148,7 @@ tasks:
         replace: [{ from: 'memory: 100Mi', to: 'memory: 200Mi' }]
     learned:
       en: '`150M` does not fit a limit of 100Mi. The node’s kernel kills such a container, and its status says OOMKilled. A container that reaches its CPU limit is only throttled.'
-      zh-CN: '`150M` 超出了 100Mi 的内存限制。节点的内核会终止这样的容器，状态显示为 OOMKilled。达到 CPU 限制的容器则只会被限流。'
+      zh-CN: '`150M` 超出了 100Mi 的内存限制。节点的内核会杀死这样的容器，状态显示为 OOMKilled。达到 CPU 限制的容器则只会被限流。'
 
 debrief:
   en: If a container was never created, read the pod’s events. If it exited, read its log, and if it was killed, its last state.

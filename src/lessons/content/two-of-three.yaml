@@ -42,7 +42,7 @@ setup:
 tasks:
   - ask:
       en: 'etcd keeps three copies of the state, with one leader and two followers. Stop etcd-1, a follower: “Faults”, then “Stop a control plane component”. Then scale `web` to four.'
-      zh-CN: etcd 把状态存了三份：一个 leader，两个 follower。停掉其中的 follower etcd-1：“故障”→“停止控制平面的组件”。然后把 `web` 扩容到四个。
+      zh-CN: etcd 把状态存了三份：一个领导者，两个跟随者。停掉其中的跟随者 etcd-1：“故障”→“停止控制平面的组件”。然后把 `web` 扩容到四个。
     hints:
       - text:
           en: Stop the member first, so that the write has to do without it.
@@ -63,7 +63,7 @@ tasks:
       - run: kubectl scale deployment web --replicas=4
     learned:
       en: The members agree through **Raft**, a consensus algorithm. The leader adds each write to a log and sends it to the followers. The write is committed once a quorum, more than half of the members, has it.
-      zh-CN: 成员之间靠共识算法 **Raft** 达成一致：leader 把每次写入追加到日志，再发给 follower。只要达到法定人数（quorum），即过半的成员存下了它，写入就算提交。
+      zh-CN: 成员之间靠共识算法 **Raft** 达成一致：领导者把每次写入追加到日志，再发给跟随者。只要达到法定人数（quorum），即过半的成员存下了它，写入就算提交。
 
   - ask:
       en: Start etcd-1 again and watch it catch up.
@@ -82,11 +82,11 @@ tasks:
       fault: { type: componentStart, component: etcd/etcd-1 }
     learned:
       en: The leader sent it the log entries it had missed. All three members are in sync again.
-      zh-CN: leader 把它错过的日志补发给了它。现在三个成员又完全一致了。
+      zh-CN: 领导者把它错过的日志补发给了它。现在三个成员又完全一致了。
 
   - ask:
       en: Now stop the leader, marked with a star. To see the votes, open the “Story” menu and choose Messages.
-      zh-CN: 现在停掉 leader，就是带星号的那个。想看投票过程，可以打开“概要”菜单，切换到消息级别。
+      zh-CN: 现在停掉领导者，就是带星号的那个。想看投票过程，可以打开“概要”菜单，切换到消息级别。
     wanted:
       en: 'Exactly one member of etcd stopped: the leader.'
       zh-CN: etcd 正好停止一个成员，即领导者。
@@ -102,27 +102,27 @@ tasks:
 
   - ask:
       en: For a moment there was no leader. What happened to a write that arrived during the election?
-      zh-CN: 有那么一会儿没有 leader。选举期间到达的写入会怎样？
+      zh-CN: 有那么一会儿没有领导者。选举期间到达的写入会怎样？
     options:
       - text:
           en: A follower committed it
-          zh-CN: 由某个 follower 提交
+          zh-CN: 由某个跟随者提交
         because:
           en: Then two followers could commit conflicting entries. Only the leader adds new entries to the log.
-          zh-CN: 那样两个 follower 就可能在同一处写下不同的内容。只有 leader 能往日志里写。
+          zh-CN: 那样两个跟随者就可能在同一处写下不同的内容。只有领导者能往日志里写。
       - text:
           en: It waited for the new leader
-          zh-CN: 等新 leader 选出来
+          zh-CN: 等新领导者选出来
         right: true
         because:
           en: An election ends well before a request times out. But a write that went to the old leader, in the second or two before anyone noticed that it was gone, is lost and must be retried.
-          zh-CN: 选举很快就会结束，请求不至于超时。不过，在大家发现旧 leader 停止之前的一两秒里，转发给它的写入会丢失，需要重试。
+          zh-CN: 选举很快就会结束，请求不至于超时。不过，在大家发现旧领导者停止之前的一两秒里，转发给它的写入会丢失，需要重试。
       - text:
           en: It failed at once with an error
           zh-CN: 立刻报错，写入失败
         because:
           en: The request is held while there is no leader. It fails only if none is elected before it times out.
-          zh-CN: 没有 leader 时，请求会先等着。只有到超时还没选出 leader，它才会失败。
+          zh-CN: 没有领导者时，请求会先等着。只有到超时还没选出领导者，它才会失败。
     experiment:
       # The cluster counts as idle 12 seconds after a write, so the next write arrives just after etcd-2 starts, before a leader is elected.
       actions:
@@ -147,10 +147,10 @@ tasks:
         options:
           - text:
               en: Read and write, as the last one will lead
-              zh-CN: 读写都行，剩下的那个会当 leader
+              zh-CN: 读写都行，剩下的那个会当领导者
             because:
               en: It needs two votes to lead. The stopped members still count towards the total of three.
-              zh-CN: 当 leader 需要两票。停掉的成员仍然计入总数三个。
+              zh-CN: 当领导者需要两票。停掉的成员仍然计入总数三个。
           - text:
               en: Read objects, but not change them
               zh-CN: 能读取对象，但不能修改
@@ -215,9 +215,9 @@ tasks:
       - run: kubectl scale deployment web --replicas=5
     learned:
       en: 'Quorum is restored: the two members elected a leader, and everything resumed where it left off. Nothing had to be repaired.'
-      zh-CN: 法定人数恢复了：两个成员选出 leader，一切从中断处继续，不需要任何修复。
+      zh-CN: 法定人数恢复了：两个成员选出领导者，一切从中断处继续，不需要任何修复。
 
 debrief:
   en: With Raft, etcd elects a leader and commits a write once a majority has it. Three members therefore survive the loss of one, and five the loss of two.
-  zh-CN: etcd 用 Raft 选出 leader，过半的成员存下一次写入后才提交。所以三个成员可以坏一个，五个成员可以坏两个。
+  zh-CN: etcd 用 Raft 选出领导者，过半的成员存下一次写入后才提交。所以三个成员可以坏一个，五个成员可以坏两个。
 docs: /docs/tasks/administer-cluster/configure-upgrade-etcd/

@@ -148,7 +148,7 @@ export const autoscaling: DemoScript = {
       subject: [AUTOSCALER_KEY],
       note: text(
         'The autoscaler uses its highest recommendation of the last five minutes, so that a short lull does not remove pods that are needed again a moment later. Watch the clock skip ahead. Then we are back at one replica. Scaling up is quick because overload hurts users, and scaling down is slow because waiting only costs money.',
-        '自动扩缩器采用最近五分钟内最高的建议值，以免短暂的低谷删掉马上又要用的 Pod。注意时钟会向前跳，之后副本数回到 1。扩容要快，因为过载会影响用户；缩容可以慢，因为多等一会儿只是多花点钱。',
+        '自动扩缩器采用最近五分钟内最高的建议值，以免负载刚一回落就删掉马上又要用的 Pod。注意时钟会向前跳，之后副本数回到 1。扩容要快，因为过载会影响用户；缩容可以慢，因为多等一会儿只是多花点钱。',
       ),
     },
   ],

@@ -62,8 +62,8 @@ export const containers: DemoScript = {
     {
       input: ssh('pkill -9 hello-app'),
       ...inside('node-1'),
-      name: text('Kill the app', '杀掉 app 的进程'),
-      question: text('We kill app’s process from the host. What happens to the pod?', '在主机上杀掉 app 的进程，这个 Pod 会怎样？'),
+      name: text('Kill the app', '杀死 app 的进程'),
+      question: text('We kill app’s process from the host. What happens to the pod?', '在主机上杀死 app 的进程，这个 Pod 会怎样？'),
       options: [
         text('app restarts; same IP', 'app 重启，IP 不变'),
         text('app restarts; new IP', 'app 重启，换了新 IP'),
@@ -77,14 +77,14 @@ export const containers: DemoScript = {
       check: object('pod', 'web', { 'status.containerStatuses[0].restartCount': 1, 'status.containerStatuses[1].restartCount': 0 }),
       note: text(
         'The host can kill it like any other process. The kubelet starts app again, with a new PID on the host. It joins the namespaces that pause still holds, so the IP address stays. shell runs on untouched.',
-        '在主机上可以像对待普通进程一样杀掉它。kubelet 重新启动 app，它在主机上的 PID 变了。新进程加入 pause 仍然持有的命名空间，所以 IP 不变。shell 完全不受影响。',
+        '在主机上可以像对待普通进程一样杀死它。kubelet 重新启动 app，它在主机上的 PID 变了。新进程加入 pause 仍然持有的命名空间，所以 IP 不变。shell 完全不受影响。',
       ),
     },
     {
       input: ssh('pkill -9 pause'),
       ...inside('node-1'),
-      name: text('Kill pause', '杀掉 pause'),
-      question: text('pause does nothing but sleep. What happens if we kill it?', 'pause 只是一直在休眠。杀掉它会怎样？'),
+      name: text('Kill pause', '杀死 pause'),
+      question: text('pause does nothing but sleep. What happens if we kill it?', 'pause 只是一直在休眠。杀死它会怎样？'),
       options: [
         text('Nothing at all', '什么也不会发生'),
         text('Only pause is restarted', '只有 pause 自己会重启'),
@@ -120,7 +120,7 @@ export const containers: DemoScript = {
       ...inside('node-2'),
       name: text('At the CPU limit', '达到 CPU 限制'),
       question: text('The node is idle. What happens when busy wants 2 CPUs?', '节点很空闲。busy 马上要用 2 个 CPU，会怎样？'),
-      options: [text('It is killed', '被杀掉'), text('It is slowed down', '运行变慢'), text('It borrows the idle CPUs', '借用空闲的 CPU')],
+      options: [text('It is killed', '被杀死'), text('It is slowed down', '运行变慢'), text('It borrows the idle CPUs', '借用空闲的 CPU')],
       right: 1,
       closing: text(
         'The kernel holds busy at 50% of one CPU, although the node has CPUs to spare.',
@@ -148,16 +148,16 @@ export const containers: DemoScript = {
       ...inside('node-3'),
       name: text('At the memory limit', '达到内存限制'),
       question: text('The node is idle. What happens when greedy wants 200 MiB?', '节点很空闲。greedy 马上要用 200 MiB 内存，会怎样？'),
-      options: [text('It is killed', '被杀掉'), text('It is slowed down', '运行变慢'), text('It borrows memory', '借用空闲的内存')],
+      options: [text('It is killed', '被杀死'), text('It is slowed down', '运行变慢'), text('It borrows memory', '借用空闲的内存')],
       right: 0,
       closing: text(
         'The kernel killed greedy at its 100 MiB limit: OOMKilled. Its cgroup is gone too.',
-        'greedy 达到 100 MiB 的限制值，被内核杀掉（OOMKilled），它的 cgroup 也已删除。',
+        'greedy 达到 100 MiB 的限制值，被内核杀死（OOMKilled），它的 cgroup 也已删除。',
       ),
       check: object('pod', 'greedy', { 'status.containerStatuses[0].state.terminated.reason': 'OOMKilled' }),
       note: text(
         'A process can wait for CPU time, but not for memory. The kernel kills it, although the node has memory to spare, and the container shows OOMKilled. To sum up: a container is a process, with namespaces for what it sees and cgroups for what it uses.',
-        'CPU 时间不够可以等，内存不够却等不来。即使节点还有空闲的内存，内核也会直接杀掉进程，容器显示 OOMKilled。总结：容器就是进程，命名空间管它能看到什么，cgroup 管它能用多少。',
+        'CPU 时间不够可以等，内存不够却等不来。即使节点还有空闲的内存，内核也会直接杀死进程，容器显示 OOMKilled。总结：容器就是进程，命名空间管它能看到什么，cgroup 管它能用多少。',
       ),
     },
   ],

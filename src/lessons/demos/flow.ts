@@ -16,7 +16,7 @@ export const flow: DemoScript = {
       check: [pods(0), { objects: { kind: 'nodes', count: 3 } }],
       note: text(
         'Point out the two halves of the picture. The control plane decides: the API server, etcd, the controller manager and the scheduler. The three worker nodes run containers, and each has a kubelet. None of our pods exists yet. We will ask for three web servers and follow that request through every component.',
-        '先指出图的左右两部分。控制平面负责决策，包括 API 服务器、etcd、控制器管理器和调度器。三个工作节点负责运行容器，每个节点上都有 kubelet。现在还没有我们的 Pod。接下来申请三个 Web 服务器，看这个请求如何经过每个组件。',
+        '先指出图的左右两部分。控制平面负责决策，包括 API 服务器、etcd、控制器管理器和调度器。三个工作节点负责运行容器，每个节点上都有 kubelet。现在还没有我们的 Pod。接下来我们要求运行三个 Web 服务器，看这个请求如何经过每个组件。',
       ),
     },
     {
@@ -69,7 +69,7 @@ export const flow: DemoScript = {
       right: 1,
       closing: text(
         'It scores the nodes for each pod. The pod for node-1 went first, when all nodes were tied.',
-        '调度器为每个 Pod 给节点打分。去 node-1 的 Pod 最先调度，当时三个节点同分。',
+        '每调度一个 Pod，都要给节点打分。node-1 上的 Pod 最先调度，当时三个节点同分。',
       ),
       check: pods(3, { 'status.phase': 'Pending' }),
       note: text(

@@ -70,7 +70,7 @@ export const rollingUpdate: DemoScript = {
       check: [pods(3, { 'spec.containers[0].image': 'nginx:1.28' }), NO_FAILURES],
       note: text(
         'An old pod may go only when a new one is ready. Watch one ReplicaSet grow while the other shrinks. For a moment both versions serve traffic, so they must be compatible. At the end all three pods run 1.28, and the old ReplicaSet stays, scaled to zero, as history.',
-        '只有新 Pod 就绪后，才能停掉一个旧 Pod。注意看一个 ReplicaSet 扩大，另一个缩小。有一段时间两个版本同时接收流量，所以它们必须兼容。最后三个 Pod 都运行 1.28，旧的 ReplicaSet 缩到零，作为历史保留。',
+        '只有新 Pod 就绪后，才能停掉一个旧 Pod。注意看一个 ReplicaSet 在扩容，另一个在缩容。有一段时间两个版本同时接收流量，所以它们必须兼容。最后三个 Pod 都运行 1.28，旧的 ReplicaSet 缩到零，作为历史保留。',
       ),
     },
     {
@@ -104,7 +104,7 @@ export const rollingUpdate: DemoScript = {
       check: [pods(3), pods(3, { 'spec.containers[0].image': 'nginx:1.28' }), NO_FAILURES],
       note: text(
         'Undo copies the previous template back into the Deployment. Its ReplicaSet still has three ready pods, so the controller only scales the broken one to zero. No request failed: the readiness probe kept visitors from pods that were still starting, and a preStop pause let the old ones leave the Service before they stopped.',
-        '回滚就是把上一个模板写回 Deployment。对应的 ReplicaSet 仍有三个就绪的 Pod，控制器只需把出错的 ReplicaSet 缩到零。全程没有请求失败：就绪探针不让访客访问还在启动的 Pod，preStop 的等待则让旧 Pod 先退出 Service 再停止。',
+        '回滚就是把上一个模板写回 Deployment。对应的 ReplicaSet 仍有三个就绪的 Pod，控制器只需把出错的 ReplicaSet 缩到零。全程没有请求失败：就绪探针使请求不会发给还在启动的 Pod，preStop 的等待则让旧 Pod 先退出 Service 再停止。',
       ),
     },
   ],

@@ -119,7 +119,7 @@ export const scheduling: DemoScript = {
       check: object('pod', 'huge', { 'status.conditions[type=PodScheduled].reason': 'Unschedulable' }),
       note: text(
         'The API server accepts the pod, because the manifest is valid. Only the scheduler finds the problem, and the pod stays Pending.',
-        '清单本身合法，所以 API 服务器接受了它。问题要到调度器才会发现，Pod 一直处于 Pending。',
+        '清单本身合法，所以 API 服务器接受了它。直到调度时才会发现问题，Pod 一直处于 Pending。',
       ),
     },
     {

@@ -13,7 +13,7 @@ function podOnNode({ podsByNode }: Model): PodSummary {
 export const selfHealing: DemoScript = {
   id: 'self-healing',
   title: text('Self-healing', '自愈'),
-  about: text('Kill a container, delete a pod, power off a node: who repairs each?', '杀掉容器、删除 Pod、关掉节点：分别由谁来修复？'),
+  about: text('Kill a container, delete a pod, power off a node: who repairs each?', '杀死容器、删除 Pod、给节点断电：分别由谁来修复？'),
   chapters: [
     {
       input: apply('three-servers.yaml', deployment(3)),
@@ -23,14 +23,14 @@ export const selfHealing: DemoScript = {
       check: ONE_ON_EACH_NODE,
       note: text(
         'We ask for three replicas and get one on each node. Kubernetes keeps comparing that number with reality. We will break three things, each larger than the last, and ask who notices.',
-        '我们申请三个副本，每个节点上各有一个。Kubernetes 会不断把这个数字与实际情况比较。接下来制造三次故障，一次比一次大，看看分别由谁发现。',
+        '我们要求三个副本，每个节点上各有一个。Kubernetes 会不断把这个数字与实际情况比较。接下来制造三次故障，一次比一次大，看看分别由谁发现。',
       ),
     },
     {
       input: (model) => ({ type: 'containerKill', namespace: 'default', pod: podOnNode(model).name, container: 'web' }),
       view: 'apps',
       name: text('A container dies', '容器崩溃'),
-      question: text('What happens if we kill the container on node-2?', '如果杀掉 node-2 上的容器，会怎样？'),
+      question: text('What happens if we kill the container on node-2?', '如果杀死 node-2 上的容器，会怎样？'),
       options: [
         text('It restarts in place', '在原来的 Pod 里重启'),
         text('The whole pod is replaced', '整个 Pod 被新的 Pod 取代'),
@@ -100,13 +100,13 @@ export const selfHealing: DemoScript = {
       subject: 'newPods',
       note: text(
         'By default a pod tolerates an unreachable node for five minutes, and the other two replicas carry the load. Then the pod is evicted and replaced on a healthy node. The old one stays Terminating, because only its kubelet can confirm that it has stopped.',
-        '默认情况下，Pod 能容忍节点失联五分钟，这期间由另外两个副本承担负载。之后它被驱逐，替代者在健康的节点上启动。旧 Pod 一直是 Terminating，因为只有它的 kubelet 才能确认它已停止。',
+        '默认情况下，Pod 能容忍节点失联五分钟，这期间由另外两个副本承担负载。之后它被驱逐，新 Pod 在健康的节点上启动。旧 Pod 一直是 Terminating，因为只有它的 kubelet 才能确认它已停止。',
       ),
     },
     {
       input: { type: 'nodeStart', node: NODE },
       name: text('The node returns', '节点恢复'),
-      question: text('If we power node-2 on, which of our pods will run there?', 'node-2 恢复供电后，我们的哪个 Pod 会在上面运行？'),
+      question: text('If we power node-2 on, which of our pods will run there?', '给 node-2 重新通电后，哪个 Pod 会在上面运行？'),
       options: [
         text('One that moves back', '搬回去的一个'),
         text('None', '一个也没有'),

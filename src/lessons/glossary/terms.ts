@@ -279,7 +279,7 @@ export const TERMS: readonly Term[] = [
     'Lease',
     '租约',
     'An object that its holder renews regularly: a node to show that it is alive, or a component to stay the elected leader.',
-    '由持有者定期续约的对象：节点用它上报心跳，组件用它保住选举得来的 leader 身份。',
+    '由持有者定期续约的对象：节点用它上报心跳，组件用它保住选举得来的领导者身份。',
   ),
   term(
     'Linux namespace',

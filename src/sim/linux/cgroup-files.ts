@@ -171,6 +171,6 @@ export function versionHint(version: 1 | 2, path: string): string | undefined {
   const [, controller] = /^\/(cpu|cpu,cpuacct|cpuacct|memory|pids)(?:\/|$)/.exec(path.slice(CGROUP_MOUNT.length)) ?? [];
   return (
     controller &&
-    `hint: this machine uses cgroup v2, which has no ${controller} directory. Make the cgroup directly in ${CGROUP_MOUNT}, and use cpu.max and memory.max.\nhint: for cgroup v1, run "echo systemd.unified_cgroup_hierarchy=0 > /etc/kernel/cmdline", then stop and start the machine.`
+    `hint: this machine uses cgroup v2, which has no ${controller} directory. Make the cgroup directly in ${CGROUP_MOUNT}, and use cpu.max and memory.max.\nhint: for cgroup v1, run "echo systemd.unified_cgroup_hierarchy=0 > /etc/kernel/cmdline", then power the machine off and on.`
   );
 }

@@ -23,11 +23,11 @@ tasks:
   - from: 4
     same: solution
     ask:
-      en: "The power is back: start node-2 again. Does its pod come back, too?"
-      zh-CN: 恢复供电：重新启动 node-2。它的 Pod 会回来吗？
+      en: "Power on node-2 again. Does its pod come back, too?"
+      zh-CN: 重新给 node-2 通电。它的 Pod 会回来吗？
     hint:
-      en: “Faults”, then “Start a node”.
-      zh-CN: “故障”→“启动节点”。
+      en: “Faults”, then “Power on a node”.
+      zh-CN: “故障”→“给节点通电”。
     goal:
       objects:
         kind: node
