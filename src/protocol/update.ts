@@ -57,6 +57,8 @@ export interface Update extends PictureChange {
   readonly facts: ComponentFacts;
   /** All inputs. Undefined if unchanged since the last update, because they may contain long files. */
   readonly inputs: readonly SessionInput[] | undefined;
+  /** The session's workloads as `namespace/name`, in the order of their creation. Set only if they have changed. */
+  readonly workloads?: readonly string[] | undefined;
   /** The output of commands that printed more or ended since the last update, or of all commands if `full` is set. */
   readonly outputs: readonly CommandOutput[];
   /** No foreground messages are in flight. */

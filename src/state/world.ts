@@ -14,7 +14,7 @@ import type {
 import { MarkStore } from '../view/mark-store.ts';
 import { EMPTY_MODEL, applyUpdate } from '../view/model.ts';
 import type { Model } from '../view/model.ts';
-import { shareIdentities } from './identity.ts';
+import { orderIdentities, shareIdentities } from './identity.ts';
 import { levelFromAddress } from './level.ts';
 import type { Level } from './level.ts';
 import { paceOf } from './player.ts';
@@ -196,6 +196,7 @@ export function commitUpdate(update: Update, showMs: number, passes = false, sho
   if (update.truncateAfter !== undefined) marks.truncate(update.truncateAfter);
   marks.append(update.marks, update.actors);
   shareIdentities(update.pods);
+  if (update.workloads) orderIdentities(update.workloads);
   // After a jump, draw the messages as already delivered.
   const [startedMs, durationMs] = update.full ? [0, STEP_SHOW_MS] : [performance.now(), showMs];
   const began = update.beat.length > 0 && durationMs > 0 ? { ids: update.beat, count: update.beatCount, startedMs, durationMs } : undefined;

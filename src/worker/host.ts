@@ -25,6 +25,7 @@ import { collectMarks } from './presenters/marks.ts';
 import { MemoryBudget, MemoryBudgetError } from './session/memory-budget.ts';
 import { narrate } from './presenters/index.ts';
 import { Picture } from './reading/picture.ts';
+import { WorkloadOrder } from './reading/workload-order.ts';
 import { nodeUsageAnswer } from './queries/node/usage.ts';
 import type { ObservedSession } from './session/observe.ts';
 import { Replay, momentOf } from './session/replay.ts';
@@ -84,6 +85,7 @@ export class WorldHost {
   private toldInputs: readonly SessionInput[] | undefined;
   private sentOutputs: (CommandOutput | undefined)[] = [];
   private picture = new Picture();
+  private workloadOrder = new WorkloadOrder();
   private reportedPosition = 0;
   /** Identifies the etcd store that the page has been told about. `kubeadm reset` deletes it. */
   private storeGeneration: number | undefined;
@@ -210,6 +212,7 @@ export class WorldHost {
 
   /** Returns a full update instead of a difference. */
   fullUpdate(): Update {
+    this.workloadOrder = new WorkloadOrder();
     this.picture.reset();
     return this.update(describePlayhead(this.session));
   }
@@ -429,6 +432,7 @@ export class WorldHost {
     this.inputs = this.inputs.slice(0, this.session.log.length - 1);
     this.inputMessages.length = this.inputs.length;
     this.failed.truncate(this.inputs.length);
+    this.workloadOrder.truncate(this.session.position);
   }
 
   private seek(to: Extract<Command, { readonly type: 'seek' }>['to']): void {
@@ -496,6 +500,7 @@ export class WorldHost {
       narration: entry && entry.from !== entry.to ? narrate(kernel, entry) : undefined,
       facts: { ...facts, ...(this.federation && { federation: this.federation.facts }) },
       inputs: this.newInputs(),
+      workloads: this.workloadOrder.report(kernel.trace),
       outputs: this.outputs(change.full),
       quiet: moved.quiet,
       ...(told && { isHeldBack: true }),

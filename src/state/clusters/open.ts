@@ -3,7 +3,6 @@ import { isQuiet } from '../../protocol/index.ts';
 import type { SavedSession, WorldConfig } from '../../protocol/index.ts';
 import { DEFAULT_CONFIG, configFromAddress, isSameShape } from '../config.ts';
 import { loadDemo, withDemo } from '../demo.ts';
-import { resetIdentities } from '../identity.ts';
 import { player } from '../playback.ts';
 import { useSaveStatus } from '../save-status.ts';
 import { requestPersistentStorage, webStorage } from '../storage.ts';
@@ -123,7 +122,6 @@ function replay(cluster: Cluster, needsNewWorker: boolean): Promise<boolean> {
       // Clear the inputs, or the terminal would confuse the new cluster's inputs with the previous cluster's at the same positions.
       if (cluster !== displayed) useWorld.setState(({ model }) => ({ model: { ...model, inputs: [] } }));
       displayed = cluster;
-      resetIdentities();
       marks.clear();
       useWorld.setState({ replayProblem: update.divergence && { kind: 'diverged', ...update.divergence } });
       return update;
