@@ -90,6 +90,7 @@ export default {
     secretAddress: 'an address in a Secret',
     noAnswer: 'gets no answer',
     stated: 'A call that the settings name',
+    made: 'A call that is made',
     notInCode: 'Calls in code are not drawn.',
     showDetails: 'Show details',
     showAll: 'Show all ({{count}} out of view)',

@@ -373,6 +373,7 @@ export default {
     atLeast: 'at least {{value}}',
   },
   note: 'Note: ',
+  readNote: 'Read the note',
   openProblems_one: '{{count}} problem is still open.',
   openProblems_other: '{{count}} problems are still open.',
   why: {

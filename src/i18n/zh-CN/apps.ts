@@ -78,6 +78,7 @@ export default {
     secretAddress: 'Secret 中的地址',
     noAnswer: '得不到响应',
     stated: '配置中写明的调用',
+    made: '实际发出的调用',
     notInCode: '写在代码里的调用不会画出。',
     showDetails: '显示详情',
     showAll: '显示全部（{{count}} 个在视野外）',

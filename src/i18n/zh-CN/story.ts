@@ -331,6 +331,7 @@ export default {
     atLeast: '至少 {{value}}',
   },
   note: '注意：',
+  readNote: '查看提示',
   openProblems_other: '还有 {{count}} 个问题没有解决。',
   why: {
     ...reasons,

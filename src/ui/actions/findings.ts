@@ -1,4 +1,5 @@
 // Keeps the cluster's findings as of the last time that it was at rest.
+import i18next from 'i18next';
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import { useLesson } from '../../lessons/state.ts';
@@ -6,6 +7,7 @@ import type { DiagnosisAnswer, Finding } from '../../protocol/diagnosis.ts';
 import type { Caption, StoryFrame } from '../../protocol/index.ts';
 import { useWorld, world } from '../../state/store.ts';
 import { symptomOf } from '../../view/findings/symptom.ts';
+import { withoutLongNote } from '../../view/story/caption.ts';
 import { useAnswer } from './useAnswer.ts';
 
 const NONE: readonly Finding[] = [];
@@ -16,6 +18,9 @@ export const useFindings = create<{ readonly findings: readonly Finding[]; reado
   findings: NONE,
   position: 0,
 }));
+
+export const useFindingsDialog = create<{ readonly isOpen: boolean }>()(() => ({ isOpen: false }));
+export const showFindings = (isOpen: boolean): void => useFindingsDialog.setState({ isOpen });
 
 /** The findings whose causes the student may see. */
 export function useShownFindings(): readonly Finding[] {
@@ -30,7 +35,7 @@ export function useObjectDiagnosis(key: string): DiagnosisAnswer | undefined {
 }
 
 export const shownCaption = (frame: StoryFrame, hidesCauses = useLesson.getState().hidesCauses): Caption =>
-  hidesCauses ? symptomOf(frame) : frame.caption;
+  hidesCauses ? symptomOf(frame) : withoutLongNote(frame.caption, i18next);
 
 /** Updates the store. One component of a layout calls it. */
 export function useFindingsUpdates(): void {

@@ -1,7 +1,7 @@
-import { useState } from 'react';
+import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useLesson } from '../../lessons/state.ts';
-import { useFindings } from '../actions/findings.ts';
+import { showFindings, useFindings, useFindingsDialog } from '../actions/findings.ts';
 import { FindingCard } from '../diagram/findings/FindingCard.tsx';
 import { HiddenCause } from '../diagram/findings/HiddenCause.tsx';
 import { useLocated } from '../diagram/findings/useLocated.ts';
@@ -29,7 +29,8 @@ function FindingsDialog({ onClose }: { readonly onClose: () => void }): React.JS
 export function ProblemCount({ isShort }: { readonly isShort: boolean }): React.JSX.Element {
   const { t } = useTranslation('findings');
   const findings = useFindings((state) => state.findings);
-  const [isOpen, setOpen] = useState(false);
+  const { isOpen } = useFindingsDialog();
+  useEffect(() => () => showFindings(false), []);
   const verdict = findings[0]?.verdict ?? 'note';
   const count = findings.filter((finding) => finding.verdict === verdict).length;
   const label = t(`count.${verdict}`, { count });
@@ -44,11 +45,11 @@ export function ProblemCount({ isShort }: { readonly isShort: boolean }): React.
         data-verdict={verdict}
         data-testid="problem-count"
         data-auto-hide
-        onClick={() => setOpen(true)}
+        onClick={() => showFindings(true)}
       >
         {isShort ? count : label}
       </Button>
-      {isOpen && <FindingsDialog onClose={() => setOpen(false)} />}
+      {isOpen && <FindingsDialog onClose={() => showFindings(false)} />}
     </>
   );
 }

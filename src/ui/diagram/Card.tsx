@@ -1,4 +1,6 @@
 // The frame that all cards share, and the small parts that go inside them.
+//
+// A card that is short of room first drops its extras, last one first. Then its name is shortened. Its status goes last.
 import type { HTMLAttributes, MouseEvent, ReactNode } from 'react';
 import { identityOf } from '../../state/identity.ts';
 import { useWorld } from '../../state/store.ts';
@@ -7,6 +9,7 @@ import { cx } from '../kit/classNames.ts';
 import styles from './Card.module.css';
 import { Countdown } from './Countdown.tsx';
 import { ObjectIcon } from './icons.tsx';
+import { Name } from './Name.tsx';
 import { type Highlight, type Tone, highlightAttributes, useObjectHighlight } from './subject.ts';
 
 interface PartProps extends HTMLAttributes<HTMLElement> {
@@ -27,8 +30,10 @@ export interface CardProps extends Omit<PartProps, 'onSelect'> {
   readonly objectKey?: string | undefined;
   /** Called on a click anywhere on the card except its controls. By default a card with an `objectKey` opens the inspector. */
   readonly onSelect?: (() => void) | undefined;
-  /** Text at the end of the heading's line. */
+  /** Text at the end of the heading's line, such as a status. It stays whole. */
   readonly aside?: ReactNode;
+  /** Text after the heading, which is shortened and then dropped before the name is. */
+  readonly extra?: ReactNode;
   /** Buttons after the heading. */
   readonly controls?: ReactNode;
   /** Draws a dashed outline, for something that does not exist yet or any more. */
@@ -55,7 +60,7 @@ function Wait(): ReactNode {
 }
 
 export function Frame(props: FrameProps): React.JSX.Element {
-  const { shape, size, heading, body, objectKey, onSelect: ownSelect, aside, controls, isAbsent, children, ...rest } = props;
+  const { shape, size, heading, body, objectKey, onSelect: ownSelect, aside, extra, controls, isAbsent, children, ...rest } = props;
   const onSelect = ownSelect ?? (objectKey ? () => inspectObject(objectKey) : undefined);
   const followed = useObjectHighlight(objectKey);
   const highlight = rest.highlight ?? followed;
@@ -73,7 +78,7 @@ export function Frame(props: FrameProps): React.JSX.Element {
   const current = highlight === 'selected' || undefined;
   return (
     <Root {...(isButton ? { type: 'button', 'aria-current': current } : { role: 'group' })} {...attributes}>
-      <span className={styles['head']} data-head>
+      <span className={styles['head']} data-head data-has-extra={extra ? '' : undefined}>
         {onSelect && !isButton ? (
           <button type="button" className={styles['heading']} aria-current={current} data-heading>
             {heading}
@@ -81,6 +86,11 @@ export function Frame(props: FrameProps): React.JSX.Element {
         ) : (
           <span className={styles['heading']} data-heading>
             {heading}
+          </span>
+        )}
+        {extra && (
+          <span className={styles['extras']} data-extras>
+            <span className={styles['extra']}>{extra}</span>
           </span>
         )}
         {followed === 'now' && size !== 'dot' && <Wait />}
@@ -110,6 +120,7 @@ interface ObjectCardProps extends CardProps {
 export function ObjectCard({ kind, name, icon: ownIcon, size = 'card', ...rest }: ObjectCardProps): React.JSX.Element {
   const icon = ownIcon ?? (rest.objectKey && <ObjectIcon objectKey={rest.objectKey} />);
   const isLine = size === 'line';
+  const isObjectName = typeof name === 'string' && !name.includes(' ') && (isLine || Boolean(kind) || !icon);
   const heading = (
     <>
       {isLine && icon}
@@ -121,7 +132,7 @@ export function ObjectCard({ kind, name, icon: ownIcon, size = 'card', ...rest }
       )}
       <b className={styles['name']}>
         {!isLine && !kind && icon}
-        {name}
+        {isObjectName ? <Name name={name} /> : name}
       </b>
     </>
   );

@@ -3,12 +3,13 @@ import { useTranslation } from 'react-i18next';
 import type { PodSummary } from '../../protocol/index.ts';
 import { useWorld } from '../../state/store.ts';
 import { fidelityLabel, isPodDown, readyContainers } from '../../view/diagram/pods.ts';
+import { shortTag } from '../../view/diagram/names.ts';
 import { isOlderPod, revisionBadge } from '../../view/diagram/revisions.ts';
 import { openInNodeView } from '../actions/open-node.ts';
 import { PhaseGlyph } from '../kit/PhaseGlyph.tsx';
 import styles from './Card.module.css';
 import { type CardProps, Frame } from './Card.tsx';
-import { PodName } from './PodName.tsx';
+import { PodName, Status } from './Name.tsx';
 
 /** A pod that is not in the cluster, such as one in a what-if, needs only a name, a workload and a phase. */
 type Pod = Pick<PodSummary, 'name' | 'workload' | 'phase'> & Partial<PodSummary>;
@@ -37,8 +38,7 @@ export function PodCard(props: PodCardProps): React.JSX.Element {
   const summary = [pod.name, pod.status, pod.containers && `${pod.ready}/${pod.containers}`, pod.version].filter(Boolean).join(' · ');
   const notes = [summary, isDown && t('pod.downHint', { status }), isOlder && t('pod.older'), fidelity && t(`pod.${fidelity}Hint`)];
   const tag = isDown ? t(namesNode ? 'pod.nodeOff' : 'pod.down', { node: pod.node }) : hasBadge && badge;
-  const statusLine = [status, readyContainers(pod), namesNode && pod.node].filter(Boolean).join(' · ');
-  const badgeElement = tag && <span className={styles['badge']}>{tag}</span>;
+  const badgeElement = tag && <span className={styles['badge']}>{isDown ? tag : shortTag(tag)}</span>;
   const heading = (
     <>
       <PhaseGlyph phase={isDown ? 'Unknown' : pod.phase} decorative />
@@ -49,11 +49,21 @@ export function PodCard(props: PodCardProps): React.JSX.Element {
       )}
     </>
   );
+  const ownDetail = !isDown && pod.phase === 'Running' && detail;
+  const place = !isDown && !ownDetail && [readyContainers(pod), namesNode && pod.node].filter(Boolean).join(' · ');
   const body = (size === 'card' || size === 'large') && (
-    <span className={styles['facts']}>
-      <span className={styles['status']}>{isDown ? t('pod.believed', { status }) : (pod.phase === 'Running' && detail) || statusLine}</span>
+    <span className={styles['facts']} data-extras>
+      {ownDetail ? (
+        <span className={styles['detail']}>
+          <span>{ownDetail}</span>
+          {badgeElement}
+        </span>
+      ) : (
+        <Status status={isDown ? t('pod.believed', { status }) : status} phase={t(`phases:${isDown ? 'Unknown' : pod.phase}`)} />
+      )}
+      {place && <span>· {place}</span>}
+      {!ownDetail && badgeElement}
       {fidelity && <i>{t(`pod.${fidelity}`)}</i>}
-      {badgeElement}
     </span>
   );
   return (
@@ -70,7 +80,8 @@ export function PodCard(props: PodCardProps): React.JSX.Element {
       shape="pod"
       size={size}
       heading={heading}
-      aside={aside ?? (size === 'line' && badgeElement)}
+      aside={aside}
+      extra={size === 'line' && !aside && badgeElement}
       body={body}
     />
   );

@@ -61,6 +61,7 @@ export class Fitter {
   private layOut(step: number): boolean {
     const { viewport, scene } = this;
     const [width, height] = [Math.floor(viewport.offsetWidth / this.scaleAt(step)), Math.floor(viewport.offsetHeight / this.scaleAt(step))];
+    scene.toggleAttribute('data-enlarged', step > 0);
     scene.style.width = `${width}px`;
     scene.style.minHeight = `${height}px`;
     return scene.scrollWidth <= width + 1 && scene.scrollHeight <= height + 1;

@@ -6,6 +6,8 @@ import { claimSlot } from './bands.ts';
 export const PITCH = { contents: 64, card: 46, line: 26 } as const;
 /** The room for the partition line above each ordinal. */
 const PARTITION_HEIGHT = 20;
+/** So many pods keep their names and their shares of the traffic, even if the picture must then be panned. */
+const LEAST_LINES = 6;
 const MAX_ORDINALS = 12;
 const DOTS = { perRow: 7, pitch: 22, header: 40, max: 84 } as const;
 
@@ -78,7 +80,7 @@ export function podSlotsOf(root: AppObject | undefined, members: readonly AppObj
   if (ordinals) return ordinals;
   const active = pods.filter(({ terminating }) => !terminating).length;
   const count = Math.max(1, root.controller?.plannedPods ?? 0, active, Math.ceil(pods.length / 2));
-  if (count > Math.max(4, Math.min(16, space / PITCH.line))) {
+  if (count > Math.max(LEAST_LINES, Math.min(16, space / PITCH.line))) {
     const capacity = Math.min(DOTS.max, Math.max(count, pods.length));
     return { height: DOTS.header + Math.ceil(capacity / DOTS.perRow) * DOTS.pitch, slots: [], dots: { pods, capacity } };
   }

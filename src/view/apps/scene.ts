@@ -1,5 +1,6 @@
 // Arranges the Apps view's objects: one zone for each namespace, and in it one row for each workload. CSS places the cards.
 import type { AppObject, AppRole, AppsAnswer } from '../../protocol/index.ts';
+import { textWidth } from '../diagram/text-width.ts';
 import { type Band, LinkIndex, bandsOf } from './bands.ts';
 import { type Edge, anchorsOf, edgesOf } from './edges.ts';
 import { PITCH } from './pod-slots.ts';
@@ -45,6 +46,16 @@ const LONE_POD = { width: 130, height: 32 } as const;
 const MAX_ROWS = 48;
 const MAX_LOOSE = 36;
 
+interface NameSize {
+  readonly fontPx: number;
+  /** The room for the rest of the name's line: padding, and for a pod also its glyph and suffix. */
+  readonly beside: number;
+}
+const NAMES = { card: { fontPx: 15, beside: 30 }, pod: { fontPx: 12, beside: 95 } } as const;
+
+/** The widths up to which names may widen their columns. The shape is chosen for the usual one. */
+const WIDEST = { usual: 200, choices: [320, 240, 200, 0] } as const;
+
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
 
 interface Group {
@@ -68,20 +79,29 @@ function groupsOf({ namespaces }: AppsAnswer, bands: readonly Band[]): ReadonlyM
   return groups;
 }
 
-function columnsOf({ objects }: AppsAnswer, foldsManager: boolean): readonly number[] {
-  const widthOf = (role: AppRole, least: number, perLetter: number, extra: number, among = objects): number => {
-    const lengths = among.filter((each) => each.role === role).map(({ name, controller }) => (controller?.revision ? 0 : name.length));
-    return lengths.length === 0 ? 0 : Math.min(240, Math.max(least, extra + perLetter * Math.max(...lengths)));
+/** Returns the least width of each column. A name widens its column up to `widest`, and is shortened beyond that. */
+function columnsOf({ objects }: AppsAnswer, foldsManager: boolean, widest: number): readonly number[] {
+  const widthOf = (role: AppRole, least: number, { fontPx, beside }: NameSize, among = objects): number => {
+    const names = among.filter((each) => each.role === role).map(({ name, controller }) => (controller?.revision ? '' : name));
+    if (names.length === 0) return 0;
+
+    const longest = names.reduce((a, b) => (b.length > a.length ? b : a));
+    return Math.max(least, Math.min(widest, Math.ceil(beside + textWidth(longest, fontPx))));
   };
+
   const roots = objects.filter(({ kind, controller }) => controller && kind !== 'Job');
   const hasPods = objects.some(({ role, controller }) => role === 'pod' || controller);
   const hasManagers = roots.some(({ kind, controller }) => kind === 'CronJob' || (kind === 'Deployment' && controller?.rollout?.canUndo));
   const least = objects.some(({ controller }) => controller?.ordinals) ? 215 : objects.some(({ visitors }) => visitors) ? 190 : 175;
-  const owner = Math.max(widthOf('owner', 165, 8.5, 30, roots), widthOf('policy', 165, 8.5, 30), widthOf('owner', 165, 0, 0));
+  const owner = Math.max(
+    widthOf('owner', 165, NAMES.card, roots),
+    widthOf('policy', 165, NAMES.card),
+    objects.some(({ role }) => role === 'owner') ? 165 : 0,
+  );
   return [
-    widthOf('entry', objects.some(({ role, visitors }) => role === 'entry' && !visitors) ? 150 : 120, 8.5, 30),
-    widthOf('service', 128, 8.5, 30),
-    hasPods ? Math.max(least, widthOf('owner', 0, 7, 95, roots)) : 0,
+    widthOf('entry', objects.some(({ role, visitors }) => role === 'entry' && !visitors) ? 150 : 120, NAMES.card),
+    widthOf('service', 128, NAMES.card),
+    hasPods ? Math.max(least, widthOf('owner', 0, NAMES.pod, roots)) : 0,
     hasManagers || (!foldsManager && roots.some(({ kind }) => kind === 'Deployment')) ? 118 : 0,
     objects.some(({ autoscaler }) => autoscaler) ? Math.max(owner, 235) : owner,
   ];
@@ -116,12 +136,16 @@ function shapeOf(graph: AppsAnswer, { width, height }: Room): Pick<Scene, 'shape
     widthOfColumns(columns) + PADDING.scene + (height < LOW_BELOW ? 0 : PADDING.zoneWidth) <= width;
   // Visitors alone fold nothing, because they often come just before a rollout, which needs the column.
   const mayFold = graph.objects.some(({ role, visitors, autoscaler }) => autoscaler ?? (role === 'entry' && !visitors));
-  const foldsManager = mayFold && (height < LOW_BELOW || !fits(columnsOf(graph, false)));
-  const columns = columnsOf(graph, foldsManager);
-  if (width < NARROW_BELOW) return { shape: 'narrow', columns, foldsManager };
-  const [entry = 0, service = 0, ...rest] = columns;
-  if (entry === 0 || fits(columns)) return { shape: 'wide', columns, foldsManager };
-  return { shape: 'stacked', columns: [0, Math.max(entry, service), ...rest], foldsManager };
+  const foldsManager = mayFold && (height < LOW_BELOW || !fits(columnsOf(graph, false, WIDEST.usual)));
+  const usual = columnsOf(graph, foldsManager, WIDEST.usual);
+  if (width < NARROW_BELOW) return { shape: 'narrow', columns: usual, foldsManager };
+
+  const shape = usual[0] === 0 || fits(usual) ? 'wide' : 'stacked';
+  const choices = WIDEST.choices.map((widest) => {
+    const [entry = 0, service = 0, ...rest] = columnsOf(graph, foldsManager, widest);
+    return shape === 'wide' ? [entry, service, ...rest] : [0, Math.max(entry, service), ...rest];
+  });
+  return { shape, columns: choices.find(fits) ?? choices.at(-1) ?? usual, foldsManager };
 }
 
 /** Estimates a row's height from what stays the same during a story. */

@@ -3,7 +3,8 @@ import type { ObjectSummary } from '../../protocol/index.ts';
 import { endOf, startOf } from './curve.ts';
 import { connect } from './edges.ts';
 import { scrollToShow } from './fit.ts';
-import { drawnTaints, fittedCaption, fittedPodName, shortPodName } from './pods.ts';
+import { drawnTaints, fittedCaption } from './pods.ts';
+import { fittedName, fittedPodName, fittedStatus, inLetters, shortPodName } from './names.ts';
 import { revisionBadge } from './revisions.ts';
 
 describe('the short name of a pod', () => {
@@ -20,16 +21,42 @@ describe('the short name of a pod', () => {
 });
 
 it('shortens a pod name by its hash, then its suffix, then its application', () => {
-  const names = [27, 26, 17, 13, 8].map((letters) => fittedPodName('cartservice-5d8f9c7b6-k2x8p', letters));
+  const names = [27, 26, 17, 13, 8].map((letters) => fittedPodName('cartservice-5d8f9c7b6-k2x8p', inLetters(letters)));
   expect(names).toEqual(['cartservice-5d8f9c7b6-k2x8p', 'cartservice-…-k2x8p', 'cartservice…k2x8p', 'cartservice-…', 'cartser…']);
-  expect(fittedPodName('elasticsearch-2', 10)).toBe('elastic…-2');
+  expect(fittedPodName('elasticsearch-2', inLetters(10))).toBe('elastic…-2');
+});
+
+it('keeps the suffix of a pod whose application has a long name, also without a dash before it', () => {
+  const cut = `${'warehouse-inventory-'.repeat(3).slice(0, 58)}k2x8p`;
+  expect(fittedPodName(cut, inLetters(20))).toBe('warehouse-inve…k2x8p');
+  expect(fittedPodName('warehouse-inventory-5d8f9c7b6-k2x8p', inLetters(20))).toBe('warehouse-inve…k2x8p');
+});
+
+it('shortens the pods of one ReplicaSet alike, whatever the width of their suffixes', () => {
+  const widthOf = (text: string) => text.length + (text.match(/[mw]/g)?.length ?? 0);
+  for (let room = 8; room < 40; room++) {
+    const [narrow, wide] = ['ljlt2', 'mw9dx'].map((suffix) =>
+      fittedPodName(`shop-stable-5d8f9c7b6-${suffix}`, (text) => widthOf(text) <= room),
+    );
+    expect(narrow?.replace('ljlt2', 'mw9dx')).toBe(wide);
+  }
+});
+
+it('shortens other names in their middle', () => {
+  const names = ['my-release-shop-worker', 'my-release-shop-search'].map((name) => fittedName(name, inLetters(16)));
+  expect(names).toEqual(['my-releas…worker', 'my-releas…search']);
+});
+
+it('shortens a status by whole words, and then names the phase', () => {
+  const statuses = [26, 21, 12, 11].map((letters) => fittedStatus('CreateContainerConfigError', 'Failed', inLetters(letters)));
+  expect(statuses).toEqual(['CreateContainerConfigError', '…ContainerConfigError', '…ConfigError', 'Failed']);
 });
 
 it.each(['web-7867c9d5f-9dw7x', 'agent-x7k2p', 'database-12', 'backup-29453761-x7k2p', 'standalone'])(
   'marks every omission from %s with an ellipsis',
   (name) => {
     for (let letters = 5; letters <= name.length; letters++) {
-      const fitted = fittedPodName(name, letters);
+      const fitted = fittedPodName(name, inLetters(letters));
       expect(fitted.length).toBeLessThanOrEqual(letters);
       expect(name).toMatch(new RegExp(`^${fitted.replace('…', '.+')}$`));
     }

@@ -2,39 +2,14 @@
 import { isSystemNamespace } from '../../base/workload.ts';
 import type { NodeSummary, PodSummary } from '../../protocol/index.ts';
 import type { Model } from '../model.ts';
+import { lettersIn, shortPodName } from './names.ts';
 
-/** A ReplicaSet's template hash or a CronJob's scheduled minute, before a pod's random suffix. */
-const HASH = /-(?:[4-9bcdf]{6,10}|\d{8})(?=-[b-df-hj-np-tv-xz24-9]{5}(?![\w-]))/g;
-
-const SUFFIX = /-[b-df-hj-np-tv-xz24-9]{5}$/;
-
-const ORDINAL = /-\d{1,3}$/;
-
-/** The number of Latin letters that a caption has room for on a phone. A Chinese character takes the room of two. */
+/** The number of Latin letters that a caption has room for on a phone. */
 const CAPTION_LETTERS = 110;
-
-/** Elides the hash in a pod's name, or in the pod names in a text: `web-7867c9d5f-9dw7x` becomes `web-…-9dw7x`. */
-export const shortPodName = (name: string): string => name.replace(HASH, '-…');
-
-/**
- * Returns the longest form of a pod's name that fits into `room`, which is in letters unless `widthOf` measures otherwise. An ellipsis
- * replaces the hash first, then the random suffix, and then the end of the application's name. An ordinal stays.
- */
-export function fittedPodName(name: string, room: number, widthOf = (text: string): number => text.length): string {
-  const fits = (text: string): boolean => widthOf(text) <= room;
-  const short = shortPodName(name);
-  const withSuffix = [name, short, short.replace('-…-', '…')].find(fits);
-  if (withSuffix !== undefined) return withSuffix;
-  const ordinal = ORDINAL.exec(name)?.[0] ?? '';
-  let start = name.replace(HASH, '').replace(SUFFIX, '-').replace(ORDINAL, '');
-  while (start.length > 1 && !fits(`${start}…${ordinal}`)) start = start.slice(0, -1);
-  return `${start}…${ordinal}`;
-}
 
 /** Shortens the pod names in a caption if it is too long with whole names. */
 export function fittedCaption(text: string): string {
-  const wideCharacters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
-  return text.length + wideCharacters <= CAPTION_LETTERS ? text : shortPodName(text);
+  return lettersIn(text) <= CAPTION_LETTERS ? text : shortPodName(text);
 }
 
 /** Names the label of a pod that does not behave exactly as a real one would. */
@@ -49,7 +24,10 @@ export function readyContainers({ ready, containers = 0 }: Partial<PodSummary>):
 }
 
 /** Whether a pod of this cluster has lost power with its node, whatever the API server reports. */
-export function isPodDown({ key = '', uid, node = '', phase }: Partial<PodSummary>, { pods, nodes }: Pick<Model, 'pods' | 'nodes'>): boolean {
+export function isPodDown(
+  { key = '', uid, node = '', phase }: Partial<PodSummary>,
+  { pods, nodes }: Pick<Model, 'pods' | 'nodes'>,
+): boolean {
   return nodes.get(node)?.up === false && phase !== 'Succeeded' && pods.get(key)?.uid === uid;
 }
 

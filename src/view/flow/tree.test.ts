@@ -3,7 +3,7 @@ import type { Update } from '../../protocol/index.ts';
 import { configOf } from '../../state/config.ts';
 import { WorldHost } from '../../worker/host.ts';
 import { EMPTY_MODEL, applyUpdate } from '../model.ts';
-import { shortPodName } from '../diagram/pods.ts';
+import { shortPodName } from '../diagram/names.ts';
 import { isOlderPod } from '../diagram/revisions.ts';
 import { objectTree } from './tree.ts';
 

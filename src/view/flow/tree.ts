@@ -3,6 +3,7 @@ import { isSystemNamespace } from '../../base/workload.ts';
 import type { ObjectSummary, PodSummary } from '../../protocol/index.ts';
 import type { Model } from '../model.ts';
 import { isOlderPod, revisionsOf } from '../diagram/revisions.ts';
+import { textWidth } from '../diagram/text-width.ts';
 
 type Content =
   | { readonly type: 'object'; readonly object: ObjectSummary }
@@ -135,16 +136,16 @@ const KIND_MAX = 6;
 /** A tree in focus gets this many rows even if the list must then scroll. */
 const FOCUS_ROWS = 5;
 
-/** The width of a letter and of the rest of a name's card, and the part of etcd's card that the tree cannot use, in px. */
-const NAME_PX = { letter: 6.9, rest: 32, frame: 24 } as const;
+/** The width of a name's card without the name, and the part of etcd's card that the tree cannot use, in px. */
+const NAME_PX = { rest: 32, frame: 24 } as const;
 
 /** Lets a group of workloads name its members, if they fit in `room` lines of `width` px. */
 function withNames(row: TreeRow, roots: readonly Item[], width: number, room: number): TreeRow {
   if (width === 0 || row.type !== 'group' || !WORKLOADS.includes(row.kind)) return row;
   const named = roots.flatMap(({ kind, content }) => (kind === row.kind && content.type === 'object' ? content.object : []));
   let [lines, left] = [1, width - NAME_PX.frame];
-  for (const { length } of [`${row.kind} ×${row.count} `, ...named.map(({ name }) => name)]) {
-    const px = length * NAME_PX.letter + NAME_PX.rest;
+  for (const text of [`${row.kind} ×${row.count} `, ...named.map(({ name }) => name)]) {
+    const px = textWidth(text) + NAME_PX.rest;
     if (px > left) [lines, left] = [lines + 1, width - NAME_PX.frame];
     left -= px;
   }

@@ -1,5 +1,6 @@
 // Chooses the largest cards with which the overview fits its room. Sizes are estimates in scene px.
-import { shortPodName } from '../diagram/pods.ts';
+import { leastName, leastPodName } from '../diagram/names.ts';
+import { textWidth } from '../diagram/text-width.ts';
 import type { Enclosure, Member, Overview, ServiceRow } from './overview.ts';
 
 export type PodSize = 'card' | 'line' | 'dot';
@@ -25,13 +26,12 @@ const POD_SIZES: readonly PodSize[] = ['card', 'line', 'dot'];
 /** The most pods that one group draws at each size. */
 const PODS_MAX = { card: 6, line: 10, dot: 24 } as const;
 const POD_HEIGHT = { card: 50, line: 26, dot: 4 } as const;
-const LETTER = 7;
 const VARIABLE = { width: 190, height: 34 } as const;
 /** The sizes that go with each size of a Service: its own, the gap beside it, and the columns of doors and routers. */
 const SIZES = {
-  card: { height: 104, row: 20, name: 150, letter: 8.5, gap: 36, door: 146, router: 140 },
-  brief: { height: 48, row: 20, name: 115, letter: LETTER, gap: 24, door: 116, router: 130 },
-  line: { height: 26, row: 0, name: 0, letter: LETTER, gap: 24, door: 116, router: 130 },
+  card: { height: 104, row: 20, name: 150, fontPx: 15, gap: 36, door: 146, router: 140 },
+  brief: { height: 48, row: 20, name: 115, fontPx: 12, gap: 24, door: 116, router: 130 },
+  line: { height: 26, row: 0, name: 0, fontPx: 12, gap: 24, door: 116, router: 130 },
 } as const;
 const NODE_PORT_WIDTH = 100;
 const DOTS_WIDTH = 147;
@@ -60,7 +60,7 @@ function heightOf(enclosure: Enclosure, wanted: PodSize): number {
 
 function widthOf(enclosure: Enclosure, wanted: PodSize): number {
   const size = podSizeOf(enclosure, wanted);
-  const names = size === 'dot' ? [] : enclosure.members.map(({ id }) => 34 + LETTER * shortPodName(id.replace(/.*\//, '')).length);
+  const names = size === 'dot' ? [] : enclosure.members.map(({ id }) => 34 + textWidth(leastPodName(id.replace(/.*\//, ''))));
   const variables = enclosure.members.some(({ environment }) => environment.length > 0) ? VARIABLE.width : 0;
   const pods = Math.max(
     variables,
@@ -73,13 +73,13 @@ function widthOf(enclosure: Enclosure, wanted: PodSize): number {
 type Level = Pick<Density, 'service' | 'pod'>;
 
 function sizeOfRows(rows: readonly ServiceRow[], { service, pod }: Level): Room {
-  const { height, row, name, letter, gap } = SIZES[service];
+  const { height, row, name, fontPx, gap } = SIZES[service];
   const heights = rows.map(({ services, enclosures }) => {
     const cards = sum(services.map(({ ports, isSticky }) => height + row * (ports.length + Number(isSticky))));
     return Math.max(cards, sum(enclosures.map((each) => heightOf(each, pod))));
   });
   const names = rows.flatMap(({ services }) =>
-    services.map((each) => Math.max(name, (service === 'card' ? 24 : 74) + letter * each.name.length)),
+    services.map((each) => Math.max(name, (service === 'card' ? 24 : 74) + textWidth(leastName(each.name), fontPx))),
   );
   const pods = rows.flatMap(({ enclosures }) => (enclosures.length > 0 ? enclosures.map((each) => widthOf(each, pod)) : 100));
   return { width: Math.max(0, ...names) + gap + Math.max(0, ...pods), height: sum(heights) };

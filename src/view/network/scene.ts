@@ -2,7 +2,8 @@
 import { isBuiltInWorkload } from '../../base/workload.ts';
 import type { NetworkNode, PathPod, PodSummary, RequestPath, Station } from '../../protocol/index.ts';
 import type { Box } from '../diagram/curve.ts';
-import { shortPodName } from '../diagram/pods.ts';
+import { leastPodName } from '../diagram/names.ts';
+import { textWidth } from '../diagram/text-width.ts';
 
 export interface PlacedPod extends Box, Omit<PathPod, 'role'> {
   /** Undefined for a pod that the request has nothing to do with. */
@@ -49,9 +50,9 @@ export interface SceneInput {
 export const TOP = 8;
 const COLUMN_MIN = 164;
 const COLUMN_MAX = 200;
-/** The width of a letter, and of everything beside a pod's name in its column. */
-const LETTER = 6.8;
+/** The width of everything beside a pod's name in its column, and of its share. */
 const BESIDE_NAME = 76;
+const SHARE = 34;
 const COLUMN_GAP = 10;
 const HEADER = 32;
 const ROW = 48;
@@ -101,7 +102,7 @@ export function sceneOf(input: SceneInput): NetworkScene {
 
 const spanOf = (widths: readonly number[]): number => widths.reduce((sum, each) => sum + each + COLUMN_GAP, -COLUMN_GAP);
 const widthFor = (pods: readonly ListedPod[]): number =>
-  Math.max(COLUMN_MIN, ...pods.map(({ name, share }) => Math.ceil(BESIDE_NAME + LETTER * (shortPodName(name).length + (share ? 5 : 0)))));
+  Math.max(COLUMN_MIN, ...pods.map(({ name, share }) => Math.ceil(BESIDE_NAME + textWidth(leastPodName(name)) + (share ? SHARE : 0))));
 
 const nodeOf = (station: Station): readonly string[] => ('node' in station ? [station.node] : []);
 

@@ -4,6 +4,7 @@ import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import type en from '../../i18n/en/story.ts';
 import type { Cause } from '../../protocol/root-causes.ts';
 import type { Caption, CaptionCode } from '../../protocol/index.ts';
+import { lettersIn } from '../diagram/names.ts';
 import { fittedCaption } from '../diagram/pods.ts';
 import { formatBytes, formatCpu } from '../node/units.ts';
 import { MACHINE, isOnMachine } from '../../base/control-plane.ts';
@@ -71,6 +72,18 @@ export function captionParts(
       return workload === undefined ? { text: piece } : { text: nameOf(workload), workload };
     })
     .filter((part) => part.text !== '');
+}
+
+/** The letters that two lines have beside the buttons, on a laptop and on a projector. */
+const TWO_LINES = 150;
+
+/** Leaves out a note that would make the caption longer than two lines. */
+export function withoutLongNote(caption: Caption, i18n: I18n): Caption {
+  const { note, ...rest } = caption;
+  if (!note) return caption;
+
+  const text = captionParts(caption, i18n).map((part) => part.text);
+  return lettersIn(text.join('')) <= TWO_LINES ? caption : rest;
 }
 
 /**

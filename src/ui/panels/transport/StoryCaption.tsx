@@ -1,12 +1,12 @@
 import { useTranslation } from 'react-i18next';
-import { shownCaption } from '../../actions/findings.ts';
+import { showFindings, shownCaption } from '../../actions/findings.ts';
 import { useLesson } from '../../../lessons/state.ts';
 import type { StoryFrame } from '../../../protocol/index.ts';
 import { isEmbedded } from '../../../state/embed.ts';
 import { identityOf } from '../../../state/identity.ts';
 import { select } from '../../../state/selection.ts';
 import { useWorld, world } from '../../../state/store.ts';
-import { captionParts } from '../../../view/story/caption.ts';
+import { captionParts, causeText } from '../../../view/story/caption.ts';
 import { openInspector } from '../../actions/layout.ts';
 import { Glossed } from '../../kit/Glossed.tsx';
 import styles from './Narrator.module.css';
@@ -62,6 +62,20 @@ export function ResultSign({ result }: { readonly result: NonNullable<StoryFrame
   );
 }
 
+/** Stands for a note that is too long for the caption, and opens the findings. */
+function MovedNote({ frame }: { readonly frame: StoryFrame }): React.ReactNode {
+  const { t, i18n } = useTranslation('story');
+  const hidesCauses = useLesson((state) => state.hidesCauses);
+  const { note } = frame.caption;
+  if (!note || hidesCauses || shownCaption(frame).note) return undefined;
+
+  return (
+    <Button small look="outlined" icon="alert" hint={causeText(note, i18n)} data-testid="caption-note" onClick={() => showFindings(true)}>
+      {t('readNote')}
+    </Button>
+  );
+}
+
 /** Buttons that explain the step, show its messages, and skip to the end of the chapter. */
 export function StoryActions({ frame, offer }: { readonly frame: StoryFrame; readonly offer: React.ReactNode }): React.JSX.Element {
   const { t } = useTranslation(['story', 'narrator']);
@@ -73,6 +87,7 @@ export function StoryActions({ frame, offer }: { readonly frame: StoryFrame; rea
   return (
     <div className={styles['ways']} data-auto-hide>
       {offer}
+      <MovedNote frame={frame} />
       {frame.messageId > 0 && (
         <Button small look="outlined" onClick={explain} data-testid="why">
           {t('narrator:why')}

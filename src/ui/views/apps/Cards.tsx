@@ -5,6 +5,7 @@ import { useWorld } from '../../../state/store.ts';
 import { ROW_ROLES, isRetired } from '../../../view/apps/rows.ts';
 import type { Density } from '../../../view/apps/scene.ts';
 import { formatWait } from '../../../view/apps/schedule.ts';
+import { shortTag } from '../../../view/diagram/names.ts';
 import { revisionsOf } from '../../../view/diagram/revisions.ts';
 import { Chip, Note, ObjectCard } from '../../diagram/Card.tsx';
 import { Gauge } from '../../diagram/Gauge.tsx';
@@ -94,7 +95,7 @@ export function ManagerCard({ object }: Props): React.JSX.Element {
   const badge = useWorld(({ model }) => revisionsOf(model.objects).get(`${namespace}/${name}`)?.badge);
   const revision = controller?.revision && t('revision', { number: controller.revision.number });
   return (
-    <BaseCard object={object} size="line" name={badge ?? name.replace(/^.+-/, '…-')} data-older={object.outdated}>
+    <BaseCard object={object} size="line" name={badge ? shortTag(badge) : name.replace(/^.+-/, '…-')} data-older={object.outdated}>
       <Note>{[revision, ...(isRetired(object) ? [t('noPods')] : facts.map(format))].filter(Boolean).join(' · ')}</Note>
     </BaseCard>
   );

@@ -97,7 +97,11 @@ export function ActionMenu({ object }: Props): React.JSX.Element | null {
         <MenuItem onSelect={() => runKubectl(scaleCommand(object, replicas + 1))}>{t('action.scaleUp', { name })}</MenuItem>
       )}
       {!!replicas && <MenuItem onSelect={() => runKubectl(scaleCommand(object, replicas - 1))}>{t('action.scaleDown', { name })}</MenuItem>}
-      {object.acceptsVisitors && <MenuItem onSelect={() => sendVisitors(object)}>{t('traffic:visitors.send')}</MenuItem>}
+      {object.acceptsVisitors && (
+        <MenuItem testId="card-visitors" onSelect={() => sendVisitors(object)}>
+          {t('traffic:visitors.send')}
+        </MenuItem>
+      )}
       {containers && <MenuItem onSelect={() => setEdit({ field: 'image', object })}>{t('action.image')}</MenuItem>}
       {rollout && (
         <>

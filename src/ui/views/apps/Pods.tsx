@@ -17,6 +17,7 @@ import { PodContentsLine } from './PodContentsLine.tsx';
 import { useFormat } from './texts.ts';
 import { usePodTraffic } from './traffic/context.ts';
 import { Cpu, Share } from './traffic/PodLoad.tsx';
+import { Status } from '../../diagram/Name.tsx';
 
 interface PodProps {
   readonly object: AppObject;
@@ -51,7 +52,9 @@ export function Pod({ object, size: slotSize = 'card', hasAddress, cpuTarget }: 
         )
       }
       hasBadge={!isGauge || object.outdated === true}
-      aside={size === 'card' ? undefined : pod.phase === 'Failed' ? pod.status : isGauge ? cpu : undefined}
+      aside={
+        size === 'card' ? undefined : pod.phase === 'Failed' ? <Status status={pod.status} phase={pod.phase} /> : isGauge ? cpu : undefined
+      }
       controls={
         <>
           {traffic && (isRunning || traffic.share > 0) && <Share traffic={traffic} />}

@@ -17,6 +17,7 @@ import { Part } from './Part.tsx';
 import { SchedulerCard } from './SchedulerCard.tsx';
 import type { CardData } from './flow-nodes.ts';
 import { MissingCard } from './setup/lazy.ts';
+import { Name } from '../../diagram/Name.tsx';
 
 /** The kinds with a card of their own. Any other listed component is drawn as a chip. */
 const CARDS: Readonly<Record<string, ComponentType<CardData>>> = {
@@ -102,7 +103,10 @@ function Reconciled(): React.JSX.Element {
   const counts = t('controllers.replicas', { desired: object.replicas.desired, current });
   return (
     <p className={styles['status']} data-identity={identityOf(object.workload)} title={`${object.name}: ${counts}`}>
-      <b>{object.name}</b> <span>{counts}</span>
+      <b>
+        <Name name={object.name} />
+      </b>{' '}
+      <span>{counts}</span>
     </p>
   );
 }

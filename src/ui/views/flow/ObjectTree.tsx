@@ -16,8 +16,9 @@ import { ObjectCard } from '../../diagram/Card.tsx';
 import { KindIcon } from '../../diagram/icons.tsx';
 import { useIsInspected } from '../../diagram/subject.ts';
 import { inspectComponent, inspectObject } from '../../actions/inspect.ts';
-import { PodName } from '../../diagram/PodName.tsx';
+import { PodName } from '../../diagram/Name.tsx';
 import styles from './ObjectTree.module.css';
+import { LEAST_LETTERS } from '../../../view/diagram/names.ts';
 
 /** The minimum, preferred and maximum height of a row, including its gap. */
 const PITCH = { least: 18, comfortable: 21, most: 30 } as const;
@@ -70,7 +71,15 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
 /** The end of a provisioned volume's name, which is too long for any row. */
 const VOLUME_UID = /[\da-f]{4}(?:-[\da-f]{4}){3}-[\da-f]{12}$/;
 
-const SHORT_KINDS: Readonly<Record<string, string>> = { PersistentVolumeClaim: 'PVC', PersistentVolume: 'PV' };
+const SHORT_KINDS: Readonly<Record<string, string>> = {
+  PersistentVolumeClaim: 'PVC',
+  PersistentVolume: 'PV',
+  HorizontalPodAutoscaler: 'HPA',
+  CustomResourceDefinition: 'CRD',
+};
+
+/** A longer detail, such as an image or a role, gives way to the name. */
+const STATUS_LETTERS = { narrow: 11, wide: 18 } as const;
 
 function nameOf(row: TreeRow): string {
   if (row.type === 'group') return `×${row.count}`;
@@ -93,6 +102,8 @@ function Row({
   const isCreated = useWorld(({ story }) => story?.step.submission?.state === 'stored' && story.step.submission.isCreation);
   const isArriving = useFocus(({ arrived }) => isCreated && arrived === 0);
   const fullName = nameOf(row);
+  const detail = useDetail(row, isNarrow);
+  const isStatus = detail.length <= (isNarrow ? STATUS_LETTERS.narrow : STATUS_LETTERS.wide);
   // A scheduled pod shows its countdown on its node instead.
   const hasCountdown =
     wait && isFocused && (row.type === 'pod' ? row.pod.node === '' : wait.step.focus.every((key) => !/^(?:pods|nodes)\//.test(key)));
@@ -107,7 +118,7 @@ function Row({
       <ObjectCard
         size="line"
         icon={<KindIcon kind={row.kind} />}
-        kind={(isNarrow && SHORT_KINDS[row.kind]) || row.kind}
+        kind={((isNarrow || fullName.length > LEAST_LETTERS) && SHORT_KINDS[row.kind]) || row.kind}
         name={row.type === 'pod' ? <PodName name={fullName} /> : fullName.replace(VOLUME_UID, '…')}
         className={styles['row']}
         highlight={isFocused && !isOnNode ? 'now' : inspected ? 'selected' : undefined}
@@ -117,9 +128,10 @@ function Row({
         data-testid={`stored-${row.kind}-${fullName}`}
         title={`${row.kind} ${fullName}`}
         onSelect={() => (row.type === 'group' ? inspectComponent('etcd') : inspectObject(row.key))}
+        extra={!hasCountdown && !isStatus && detail}
         aside={
           <>
-            {hasCountdown ? <Countdown shown={wait} /> : <Detail row={row} isNarrow={isNarrow} />}
+            {hasCountdown ? <Countdown shown={wait} /> : isStatus && detail}
             {row.type === 'pod' && <PhaseGlyph phase={row.pod.phase} />}
           </>
         }
@@ -141,7 +153,7 @@ function countReady(pods: Model['pods'], workload: string): number {
   return count;
 }
 
-function Detail({ row, isNarrow }: { readonly row: TreeRow; readonly isNarrow: boolean }): string {
+function useDetail(row: TreeRow, isNarrow: boolean): string {
   const { t } = useTranslation('stage');
   const ready = (count: number, desired: number): string => (isNarrow ? `${count}/${desired}` : t('tree.ready', { ready: count, desired }));
   const attachedTo = useWorld(({ model }) =>

@@ -9,7 +9,7 @@ import { useViews } from '../../../state/views.ts';
 import type { Box } from '../../../view/diagram/curve.ts';
 import { CHOICE_FROM } from '../../../view/flow/density.ts';
 import type { Density, PodGrid } from '../../../view/flow/density.ts';
-import { shortPodName, visiblePods } from '../../../view/diagram/pods.ts';
+import { visiblePods } from '../../../view/diagram/pods.ts';
 import { PodCard } from '../../diagram/PodCard.tsx';
 import { useLesson } from '../../../lessons/state.ts';
 import { useFocus } from './focus.ts';
@@ -44,13 +44,7 @@ export function PodList({ pods, grid, box, label, testId }: PodListProps): React
     >
       {pods.slice(0, shown).map((pod) => (
         <li key={pod.key} style={{ width, height }}>
-          <Pod
-            pod={pod}
-            density={density}
-            width={width}
-            height={height}
-            isFollowed={followed === `pods/${pod.key}`}
-          />
+          <Pod pod={pod} density={density} width={width} height={height} isFollowed={followed === `pods/${pod.key}`} />
           {density === 'card' && pod.node !== '' && !isWatching && <OpenButton pod={pod} />}
         </li>
       ))}
@@ -86,8 +80,6 @@ interface PodProps {
 }
 
 const SIZES: Readonly<Partial<Record<Density, 'card' | 'line'>>> = { card: 'card', line: 'line', narrow: 'line' };
-/** The widths of a letter, of the glyph with the padding, and of a short badge. */
-const LINE_PX = { letter: 6.9, glyph: 27, badge: 36 } as const;
 
 const Pod = memo(function Pod({ pod, density, width, height, isFollowed }: PodProps): React.JSX.Element {
   const isTravelling = useFocus(({ travellers }) => travellers.some((each) => each.pod.key === pod.key));
@@ -110,7 +102,6 @@ const Pod = memo(function Pod({ pod, density, width, height, isFollowed }: PodPr
     <PodCard
       pod={pod}
       size={SIZES[density] ?? 'dot'}
-      hasBadge={density === 'card' || width >= shortPodName(pod.name).length * LINE_PX.letter + LINE_PX.glyph + LINE_PX.badge}
       hint={reason}
       aside={density === 'line' && (width >= CHOICE_FROM.width || height >= CHOICE_FROM.height) ? choice : undefined}
       onSelect={decision && !isFollowed ? () => followPod(key) : undefined}

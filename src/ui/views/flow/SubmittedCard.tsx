@@ -32,7 +32,7 @@ export function SubmittedCard({ scene, submission, travelMs }: SubmittedCardProp
     <div
       ref={element}
       className={styles['submitted']}
-      style={{ maxWidth: Math.max(150, scene.slots.api.width - 124) }}
+      style={{ maxWidth: Math.max(150, Math.min(scene.slots.api.width - 124, scene.slots.store.width - 8)) }}
       data-testid="submitted-object"
       data-state={state}
     >

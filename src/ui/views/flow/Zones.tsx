@@ -6,7 +6,7 @@ import { useInject } from '../../actions/useInject.ts';
 import { Zone } from '../../diagram/Card.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
 import { Chip } from './ComponentCard.tsx';
-import { fittedPodName } from '../../../view/diagram/pods.ts';
+import { fittedPodName, inLetters } from '../../../view/diagram/names.ts';
 import { useDecision } from './decision.ts';
 import { useFocus, useWait } from './focus.ts';
 import styles from './Stage.module.css';
@@ -41,7 +41,9 @@ export function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
         <p style={title}>
           {isWatching ? t('shell:facts.nodes') : isBare ? <ZoneTitle zone="workers" /> : t('zone.workers')}
           {scene.open && hiddenNodes > 0 && ` · ${t('follow.moreNodes', { nodes: hiddenNodes })}`}
-          {decision && !scene.open && ` · ${t('verdict.about', { pod: fittedPodName(decision.key.split('/')[2] ?? '', POD_LETTERS) })}`}
+          {decision &&
+            !scene.open &&
+            ` · ${t('verdict.about', { pod: fittedPodName(decision.key.split('/')[2] ?? '', inLetters(POD_LETTERS)) })}`}
           {/* Small tiles have no room for a countdown. */}
           {wait && scene.shown !== 'parts' && wait.step.focus.some((key) => /^(?:pods|nodes)\//.test(key)) && <Countdown shown={wait} />}
         </p>

@@ -9,7 +9,7 @@ import { type Enclosure, gateAnchor } from '../../../view/network/overview.ts';
 import { type CardProps, Note, ObjectCard, Row } from '../../diagram/Card.tsx';
 import { PodCard } from '../../diagram/PodCard.tsx';
 import { highlightAttributes } from '../../diagram/subject.ts';
-import { PodName } from '../../diagram/PodName.tsx';
+import { PodName } from '../../diagram/Name.tsx';
 import styles from './Overview.module.css';
 
 interface Traffic {

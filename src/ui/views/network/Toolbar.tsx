@@ -1,7 +1,7 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NetworkAnswer, RequestSender } from '../../../protocol/index.ts';
-import { shortPodName } from '../../../view/diagram/pods.ts';
+import { shortPodName } from '../../../view/diagram/names.ts';
 import {
   PROXY_CHOICES,
   addressProblem,

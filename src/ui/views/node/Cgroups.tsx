@@ -3,7 +3,7 @@ import type { LinuxSnapshot, NodeWorkload } from '../../../protocol/index.ts';
 import { cgroupNote, cgroupRows, cpuScaleOf } from '../../../view/node/cgroups.ts';
 import type { CgroupNote, CgroupRow } from '../../../view/node/cgroups.ts';
 import { formatBytes, formatCpu } from '../../../view/node/units.ts';
-import { shortPodName } from '../../../view/diagram/pods.ts';
+import { shortPodName } from '../../../view/diagram/names.ts';
 import { Note, Row, Zone } from '../../diagram/Card.tsx';
 import { Gauge } from '../../diagram/Gauge.tsx';
 import styles from './NodeView.module.css';

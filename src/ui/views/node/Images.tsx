@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { FollowedImage, FollowedLayer } from '../../../protocol/index.ts';
+import { fittedName, inLetters } from '../../../view/diagram/names.ts';
 import { formatBytes } from '../../../view/node/units.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { Canvas } from '../../diagram/Canvas.tsx';
@@ -14,8 +15,10 @@ import styles from './NodeView.module.css';
 import { useMachines } from './useMachines.ts';
 
 const NODES_MAX = 3;
+const LABEL_LETTERS = 32;
 
-const labelOf = ({ id, createdBy, isBase }: FollowedLayer): string => (isBase ? createdBy : id.slice('sha256:'.length, 14));
+const labelOf = ({ id, createdBy, isBase }: FollowedLayer): string =>
+  isBase ? fittedName(createdBy, inLetters(LABEL_LETTERS)) : id.slice('sha256:'.length, 14);
 
 function Layer({ layer }: { readonly layer: FollowedLayer }): React.JSX.Element {
   const { id, createdBy, sizeBytes, isCached, sharedWith } = layer;

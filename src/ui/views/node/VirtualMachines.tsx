@@ -5,7 +5,7 @@ import { GUEST, compareCosts } from '../../../view/node/virtual-machines.ts';
 import type { Comparison, Cost } from '../../../view/node/virtual-machines.ts';
 import { Note, ObjectCard, Row, Zone } from '../../diagram/Card.tsx';
 import { Gauge } from '../../diagram/Gauge.tsx';
-import { PodName } from '../../diagram/PodName.tsx';
+import { PodName } from '../../diagram/Name.tsx';
 import styles from './NodeView.module.css';
 import { usePod } from './usePod.ts';
 import { useIsSlide } from '../../actions/demos/slide.ts';

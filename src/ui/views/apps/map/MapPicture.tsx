@@ -72,7 +72,7 @@ interface FooterProps {
   readonly onShowDetails: (() => void) | undefined;
 }
 
-/** Explains the dashed edges, and counts the cards that are out of sight. */
+/** Explains the edges of calls, and counts the cards that are out of sight. */
 function Footer({ map, layout, onShowAll, onShowDetails }: FooterProps): React.JSX.Element {
   const { t } = useTranslation('apps');
   const hidden = useStore(({ transform: [left, top, zoom], width, height }) => {
@@ -84,7 +84,12 @@ function Footer({ map, layout, onShowAll, onShowDetails }: FooterProps): React.J
 
   return (
     <div className={styles['footer']}>
-      {map.edges.some(({ isStated }) => isStated) && <Note className={styles['legend']}>{t('map.stated')}</Note>}
+      {map.edges.some(({ isStated }) => isStated) && (
+        <Note className={styles['legend']} data-stated>
+          {t('map.stated')}
+        </Note>
+      )}
+      {map.edges.some(({ type, isStated }) => type === 'calls' && !isStated) && <Note className={styles['legend']}>{t('map.made')}</Note>}
       <Note className={styles['limit']}>{t('map.notInCode')}</Note>
       <More count={map.more} />
       {onShowDetails && (

@@ -9,6 +9,7 @@ import { type MapEdge, isProblem } from '../../../../view/apps/map/map.ts';
 import { dotsOf } from '../../../../view/apps/pod-slots.ts';
 import { Note } from '../../../diagram/Card.tsx';
 import { wordsOf } from '../../../diagram/findings/texts.ts';
+import { Name } from '../../../diagram/Name.tsx';
 import { BaseCard } from '../Cards.tsx';
 import { ActionMenu, Control, Controls } from '../Controls.tsx';
 import { Dot } from '../Pods.tsx';
@@ -40,17 +41,17 @@ function Reason({ object, finding }: { readonly object: AppObject; readonly find
 
 interface ServiceProps {
   readonly object: AppObject;
-  readonly workload: string;
   readonly children: React.ReactNode;
 }
 
-/** A long name is shortened only if the workload below it has the same. */
-function ServiceTab({ object, workload, children }: ServiceProps): React.JSX.Element {
+function ServiceTab({ object, children }: ServiceProps): React.JSX.Element {
   const problem = useProblem(object.key);
   const ports = object.address?.ports;
   const name = (
     <>
-      <span data-repeated={object.name === workload || undefined}>{object.name}</span>
+      <span>
+        <Name name={object.name} />
+      </span>
       {ports && <span>:{ports}</span>}
     </>
   );
@@ -63,7 +64,7 @@ function ServiceTab({ object, workload, children }: ServiceProps): React.JSX.Ele
   );
 }
 
-/** The pods as dots on one line, whose size does not depend on them. */
+/** The pods as dots on one line. Only their status can widen the card. */
 function PodLine({ card: { root, pods } }: { readonly card: WorkloadCard }): React.JSX.Element {
   const { t } = useTranslation('apps');
   const format = useFormat();
@@ -75,11 +76,13 @@ function PodLine({ card: { root, pods } }: { readonly card: WorkloadCard }): Rea
   const dots = failure ? shown.filter(({ phase }) => phase === 'Failed').slice(0, 1) : shown;
   return (
     <div className={styles['pods']} data-testid="pod-grid">
-      {dots.map((pod) => (
-        <Dot key={pod.key} pod={pod} />
-      ))}
-      {!failure && total > dots.length && <Note>{`+${total - dots.length}`}</Note>}
-      <Note tone={failure ? 'bad' : undefined} title={status}>
+      <span className={styles['dots']} data-extras>
+        {dots.map((pod) => (
+          <Dot key={pod.key} pod={pod} />
+        ))}
+        {!failure && total > dots.length && <Note>{`+${total - dots.length}`}</Note>}
+      </span>
+      <Note tone={failure ? 'bad' : undefined} data-status>
         {status}
       </Note>
     </div>
@@ -107,12 +110,13 @@ interface WorkloadProps {
 }
 
 export function Workload({ card, edges, isCalled }: WorkloadProps): React.JSX.Element {
-  const { t } = useTranslation('apps');
+  const { t } = useTranslation(['apps', 'stage']);
   const { open } = use(MapContext);
   const { id, root, services, attachments, folded } = card;
   const { kind, name, controller, isReadOnly } = root;
 
   const isNow = useWorld(({ story }) => folded.some((key) => story?.step.focus.includes(key)));
+  const isStandIn = useWorld(({ model }) => card.pods.some((pod) => model.pods.get(`${pod.namespace}/${pod.name}`)?.standIn));
   const problem = useProblem(id);
   const isAboutCall = edges.some(({ outlet }) => outlet?.finding?.id === problem?.id);
   const images = controller?.containers?.map(({ image }) => image.split('/').at(-1)).join(', ');
@@ -130,7 +134,7 @@ export function Workload({ card, edges, isCalled }: WorkloadProps): React.JSX.El
   return (
     <>
       {services.map((service) => (
-        <ServiceTab key={service.key} object={service} workload={name}>
+        <ServiceTab key={service.key} object={service}>
           {!isCalled && service.acceptsVisitors && (
             <div className={styles['controls']} data-optional={edges.length === 0 || undefined}>
               <SendVisitors object={service} />
@@ -150,7 +154,7 @@ export function Workload({ card, edges, isCalled }: WorkloadProps): React.JSX.El
         {...(root.role === 'pod' && { 'data-testid': undefined })}
       >
         <Note className={styles['image']} title={images}>
-          {[kind !== 'Deployment' && kind, images].filter(Boolean).join(' · ')}
+          {[isStandIn && t('stage:pod.standIn'), kind !== 'Deployment' && kind, images].filter(Boolean).join(' · ')}
         </Note>
         <PodLine card={card} />
         {!isAboutCall && <Reason object={root} finding={problem} />}
