@@ -19,8 +19,15 @@ async function startSimulator(root: HTMLElement): Promise<void> {
   connectToHost(connectSession(startPage(root)).catch(reportStartupError));
 }
 
+async function start(root: HTMLElement): Promise<void> {
+  if (import.meta.env.DEV && new URLSearchParams(location.search).has('gallery'))
+    return (await import('./ui/app/start-gallery.tsx')).startGallery(root);
+  if (isWatching) return (await import('./ui/app/watch/start.tsx')).startWatchPage(root);
+  return startSimulator(root);
+}
+
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no element with the id "root"');
 loadPolyfills()
-  .then(() => (isWatching ? import('./ui/app/watch/start.tsx').then(({ startWatchPage }) => startWatchPage(root)) : startSimulator(root)))
+  .then(() => start(root))
   .catch(reportNotLoaded);
