@@ -1,8 +1,9 @@
-/** Finds text that a student cannot read: covered, cut, off the screen or too small. */
+/** Finds text that a student cannot read, cards that overlap and buttons that are covered. */
 import type { Page } from '@playwright/test';
 
 export interface Finding {
-  readonly fault: 'covered' | 'cut' | 'off-screen' | 'too small';
+  /** Text is `shortened` if an ellipsis shows that it is cut. A status, a caption or a mere stump of a name counts as `cut` even then. */
+  readonly fault: 'covered' | 'cut' | 'shortened' | 'off-screen' | 'too small' | 'overlapping card' | 'covered button';
   readonly text: string;
   /** Whether the text is the task, the caption, a demo's title or in a card that the current step is about. */
   readonly isSubject: boolean;
@@ -23,9 +24,9 @@ interface Run {
 }
 
 const WORDS = '[data-testid=lesson], [data-testid=narrator], [data-testid=demo-strip], [data-testid=demo-footer]';
-const SELECTORS = { scope: `${WORDS}, #view-panel`, subject: `${WORDS}, [data-subject]` };
+const SELECTORS = { scope: `${WORDS}, #view-panel`, subject: `${WORDS}, [data-subject]`, whole: '[data-testid=narrator], [data-status]' };
 
-// The functions from here to `inspectPage` run in the page, so they use nothing else from this file.
+// The functions from here to `inspectLayout` run in the page, so they use nothing else from this file.
 
 function overlap(a: Box, b: Box): Box {
   return {
@@ -70,11 +71,25 @@ function windowsOf(element: Element): { readonly seen: Box; readonly own: Box } 
   for (let parent: Element | null = element; parent && parent !== document.body; parent = parent.parentElement) {
     const { overflow, display } = getComputedStyle(parent);
     isMovable ||= /auto|scroll/.test(overflow) || parent.matches('.react-flow, #view-panel');
+    const isOwnCard = parent !== element && parent === element.closest('[data-shape]');
+    if (isOwnCard && !isMovable) own = overlap(own, parent.getBoundingClientRect());
     if (overflow === 'visible' || display === 'inline' || display === 'contents') continue;
     seen = overlap(seen, parent.getBoundingClientRect());
-    if (!isMovable) own = seen;
+    if (!isMovable) own = overlap(own, seen);
   }
   return { own, seen: overlap(seen, { left: 0, top: 0, right: innerWidth, bottom: innerHeight }) };
+}
+
+/** Whether the block that holds an element's text ends it with an ellipsis, and leaves room for a few letters before that. */
+function hasEllipsis(element: Element, own: Box): boolean {
+  let block = element;
+  while (block.parentElement && /^(?:inline|contents)$/.test(getComputedStyle(block).display)) block = block.parentElement;
+
+  const { display, overflowX, textOverflow, webkitLineClamp, fontSize } = getComputedStyle(block);
+  const box = block.getBoundingClientRect();
+  const isWhollySeen = box.left >= own.left - 2 && box.right <= own.right + 2 && box.bottom <= own.bottom + 4;
+  const isMarked = webkitLineClamp !== 'none' || (textOverflow === 'ellipsis' && overflowX !== 'visible' && !/flex|grid/.test(display));
+  return isMarked && isWhollySeen && block.clientWidth >= 2 * Number.parseFloat(fontSize);
 }
 
 /** Returns the size of the letters on the screen, after every transform. */
@@ -104,7 +119,7 @@ function isCovered({ element }: Run, line: Box, others: readonly Run[]): boolean
   return [line.left + 2, (line.left + line.right) / 2, line.right - 2].some(isUnder) || others.some(collides);
 }
 
-function inspectPage({ scope, subject }: typeof SELECTORS, minimumPx: number): readonly Finding[] {
+function inspectText({ scope, subject, whole }: typeof SELECTORS, minimumPx: number): readonly Finding[] {
   // Hit testing skips elements that ignore the pointer, although they can hide text.
   const solid = new CSSStyleSheet();
   solid.replaceSync('* { pointer-events: auto !important; }');
@@ -118,7 +133,9 @@ function inspectPage({ scope, subject }: typeof SELECTORS, minimumPx: number): r
     const { element, text, lines, own, seen } = run;
     const leaves = (box: Box): boolean => lines.some((line) => areaOf(overlap(line, box)) < areaOf(line) - 8);
     const isSubject = element.closest(subject) !== null;
-    if (leaves(own)) return [{ fault: 'cut', text, isSubject }];
+    const isDropped = element.closest('[data-extras]') && lines.every((line) => areaOf(overlap(line, own)) === 0);
+    if (isDropped && !element.closest(whole)) return [];
+    if (leaves(own)) return [{ fault: hasEllipsis(element, own) && !element.closest(whole) ? 'shortened' : 'cut', text, isSubject }];
     if (leaves(seen)) return [{ fault: 'off-screen', text, isSubject }];
     if (sizePx(element) < minimumPx - 0.25) return [{ fault: 'too small', text, isSubject }];
     return shown[index]?.lines.some((line) => isCovered(run, line, shown)) ? [{ fault: 'covered', text, isSubject }] : [];
@@ -127,11 +144,84 @@ function inspectPage({ scope, subject }: typeof SELECTORS, minimumPx: number): r
   return findings;
 }
 
+function isDrawn(element: Element): boolean {
+  return element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && !element.closest('[inert]');
+}
+
+function labelOf(element: Element): string {
+  const text = element.getAttribute('aria-label') ?? element.textContent ?? '';
+  return `${element.getAttribute('data-testid') ?? element.localName}: ${text.slice(0, 30)}`;
+}
+
+/** Returns the part of an element that can be seen by panning its picture. */
+function boxInPicture(element: Element): Box {
+  let box: Box = element.getBoundingClientRect();
+  for (
+    let parent = element.parentElement;
+    parent && !parent.matches('[data-canvas], .react-flow, #view-panel');
+    parent = parent.parentElement
+  )
+    if (getComputedStyle(parent).overflow !== 'visible') box = overlap(box, parent.getBoundingClientRect());
+  return box;
+}
+
+/** Finds the cards that lie across one another. A card may lie within a larger one, such as a pod in its node. */
+function overlappingCards(): readonly string[] {
+  const cards = [...document.querySelectorAll('#view-panel [data-shape]')]
+    .filter(isDrawn)
+    .map((card) => ({ card, box: boxInPicture(card) }));
+  const encloses = (outer: Box, inner: Box): boolean =>
+    areaOf(overlap(outer, inner)) > 0.9 * areaOf(inner) && areaOf(outer) > 2 * areaOf(inner);
+
+  return cards.flatMap(({ card, box }, index) =>
+    cards.slice(index + 1).flatMap((other) => {
+      const { left, top, right, bottom } = overlap(box, other.box);
+      const isInside = card.contains(other.card) || encloses(box, other.box) || encloses(other.box, box);
+      return right - left > 2 && bottom - top > 2 && !isInside ? `${labelOf(card)} and ${labelOf(other.card)}` : [];
+    }),
+  );
+}
+
+/** Finds the controls whose middle is in view, but would not get a click. */
+function coveredButtons(): readonly string[] {
+  const isOutOfReach = (control: Element): boolean => {
+    // Other cards may lie within a card, below its heading.
+    const { x, y, width, height } = (control.querySelector('[data-heading]') ?? control).getBoundingClientRect();
+    const middle = { left: x + width / 2 - 1, top: y + height / 2 - 1, right: x + width / 2 + 1, bottom: y + height / 2 + 1 };
+    const { own, seen } = windowsOf(control);
+    if (areaOf(own) <= 4 || width <= 2) return false;
+    if (areaOf(overlap(middle, own)) === 0) return !control.closest('[data-extras]');
+    if (areaOf(overlap(middle, seen)) < 4 || getComputedStyle(control).pointerEvents === 'none') return false;
+
+    // A button that appears on hover hides nothing until then.
+    const hit = document.elementsFromPoint(x + width / 2, y + height / 2).find(isDrawn);
+    return !control.contains(hit ?? null);
+  };
+  return [...document.querySelectorAll('button, select, summary')].filter(isDrawn).filter(isOutOfReach).map(labelOf);
+}
+
+function inspectLayout(): readonly Finding[] {
+  return [
+    ...overlappingCards().map((text): Finding => ({ fault: 'overlapping card', text, isSubject: false })),
+    ...coveredButtons().map((text): Finding => ({ fault: 'covered button', text, isSubject: false })),
+  ];
+}
+
+/** Evaluates an expression in the page, with the functions above in scope. */
+function inspect(page: Page, expression: string): Promise<readonly Finding[]> {
+  const text = [overlap, areaOf, textRuns, windowsOf, hasEllipsis, sizePx, isCovered, inspectText];
+  const layout = [isDrawn, labelOf, boxInPicture, overlappingCards, coveredButtons, inspectLayout];
+  // tsx wraps inner functions in calls of `__name`, which the page does not have.
+  return page.evaluate(`(() => { const __name = (named) => named; ${[...text, ...layout].join('\n')}; return ${expression}; })()`);
+}
+
 /** Checks the task, the caption and the view as they are now. */
 export function findIllegibleText(page: Page, minimumPx: number): Promise<readonly Finding[]> {
-  const helpers = [overlap, areaOf, textRuns, windowsOf, sizePx, isCovered].join('\n');
-  // tsx wraps inner functions in calls of `__name`, which the page does not have.
-  return page.evaluate(
-    `(() => { const __name = (named) => named; ${helpers}; return (${String(inspectPage)})(${JSON.stringify(SELECTORS)}, ${minimumPx}); })()`,
-  );
+  return inspect(page, `inspectText(${JSON.stringify(SELECTORS)}, ${minimumPx})`);
+}
+
+/** Checks the text of the view and of the editor's answers, the view's cards, and all of the page's buttons. */
+export function findLayoutFaults(page: Page, minimumPx: number): Promise<readonly Finding[]> {
+  const selectors = { ...SELECTORS, scope: `${SELECTORS.scope}, [data-testid=answer], [data-testid=file-findings]` };
+  return inspect(page, `[...inspectText(${JSON.stringify(selectors)}, ${minimumPx}), ...inspectLayout()]`);
 }

@@ -16,7 +16,7 @@ export interface Look {
 }
 
 /** The smallest text that the design allows. */
-const MINIMUM_PX = { usual: 12, presenter: 18 };
+export const MINIMUM_PX = { usual: 12, presenter: 18 };
 /** Time for a layout change and the fit that follows it. */
 const SETTLE_MS = 700;
 
@@ -31,7 +31,7 @@ export function parseScreen(name: string): Screen | undefined {
 
 const isPresenting = (page: Page): Promise<boolean> => page.evaluate(() => document.documentElement.dataset['presenter'] === 'on');
 
-async function switchTo(page: Page, { viewport, isPresenter }: Screen): Promise<void> {
+export async function switchTo(page: Page, { viewport, isPresenter }: Screen): Promise<void> {
   await page.setViewportSize(viewport);
   if (isPresenter !== (await isPresenting(page))) await page.keyboard.press('Alt+Shift+P');
 }

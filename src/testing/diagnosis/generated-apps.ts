@@ -30,15 +30,17 @@ export interface Software {
   readonly passwordVariable?: string;
   readonly dataPath?: string;
   readonly runsAsRoot?: true;
+  /** The end of a longer tag of the same version. */
+  readonly variant?: string;
 }
 
 const WEB_SERVERS: readonly Software[] = [
-  { image: 'nginx:1.27', role: 'web', port: 80, runsAsRoot: true },
-  { image: 'httpd:2.4', role: 'web', port: 80, runsAsRoot: true },
+  { image: 'nginx:1.27', role: 'web', port: 80, runsAsRoot: true, variant: '.3-alpine3.20-slim' },
+  { image: 'httpd:2.4', role: 'web', port: 80, runsAsRoot: true, variant: '.62-bookworm' },
   { image: 'nginxinc/nginx-unprivileged:1.27', role: 'web', port: 8080 },
 ];
 const DATABASES: readonly Software[] = [
-  { image: 'redis:7.4', role: 'database', port: 6379, dataPath: '/data' },
+  { image: 'redis:7.4', role: 'database', port: 6379, dataPath: '/data', variant: '.1-alpine3.20' },
   { image: 'postgres:16', role: 'database', port: 5432, passwordVariable: 'POSTGRES_PASSWORD', dataPath: '/var/lib/postgresql/data' },
   { image: 'mysql:8.4', role: 'database', port: 3306, passwordVariable: 'MYSQL_ROOT_PASSWORD', dataPath: '/var/lib/mysql' },
   { image: 'mongo:7.0', role: 'database', port: 27_017, dataPath: '/data/db' },
@@ -93,6 +95,16 @@ interface PodPart {
 
 const unlessEmpty = <T>(items: readonly T[]): readonly T[] | undefined => (items.length > 0 ? items : undefined);
 
+/** Replaces the usual number of workloads, their short names and tags, and their few replicas. */
+export interface Proportions {
+  readonly workloads: readonly { readonly name: string; readonly tagSuffix: string; readonly replicas: number }[];
+}
+
+/** Kubernetes adds a suffix to the names of these kinds, in a label or a name of at most 63 characters. */
+const MAX_NAME_LENGTHS: Partial<Record<WorkloadKind, number>> = { StatefulSet: 52, CronJob: 52 };
+
+const shortened = (name: string, length = 63): string => name.slice(0, length).replace(/-$/, 'x');
+
 class Generator {
   readonly namespace: string;
   readonly objects: ApiObject[] = [];
@@ -100,13 +112,14 @@ class Generator {
   private readonly dice: Dice;
   private readonly project: string;
 
-  constructor(seed: number) {
+  constructor(seed: number, proportions?: Proportions) {
     this.dice = new Dice(seed, 'application');
     this.project = this.dice.pick(PROJECTS);
     this.namespace = this.dice.oneIn(2) ? this.project : 'default';
     if (this.namespace !== 'default') this.objects.push({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: this.namespace } });
 
-    for (let count = this.dice.pick([1, 2, 2, 3, 3, 4]); count > 0; count--) this.tiers.push(this.addTier());
+    const count = proportions?.workloads.length ?? this.dice.pick([1, 2, 2, 3, 3, 4]);
+    for (let index = 0; index < count; index++) this.tiers.push(this.addTier(proportions?.workloads[index]));
   }
 
   private add<T = ApiObject>(apiVersion: string, kind: string, name: string, body: object): T {
@@ -116,14 +129,17 @@ class Generator {
     return object as T;
   }
 
-  private addTier(): Tier {
+  private addTier(given?: Proportions['workloads'][number]): Tier {
     const { dice, project } = this;
-    const part = dice.pick(PARTS.filter((each) => !this.tiers.some(({ name }) => name.endsWith(each))));
-    const name = dice.oneIn(2) ? `${project}-${part}` : part;
+    const part = dice.pick(given ? PARTS : PARTS.filter((each) => !this.tiers.some(({ name }) => name.endsWith(each))));
+    const usualName = dice.oneIn(2) ? `${project}-${part}` : part;
     const own: Software = { image: `${project}team/${part}:1.${dice.pick([0, 2, 7])}`, role: 'own', port: dice.pick([3000, 5000, 8000]) };
-    const software = dice.pick([dice.pick(WEB_SERVERS), dice.pick(DATABASES), own, dice.pick([SCRIPT, dice.pick(WEB_SERVERS)])]);
+    const picked = dice.pick([dice.pick(WEB_SERVERS), dice.pick(DATABASES), own, dice.pick([SCRIPT, dice.pick(WEB_SERVERS)])]);
+    const software = given ? { ...picked, image: picked.image + (picked === own ? given.tagSuffix : (picked.variant ?? '')) } : picked;
     const kind = dice.pick(KINDS[software.role]);
-    const replicas = software.role !== 'database' && (kind === 'Deployment' || kind === 'StatefulSet') ? dice.pick([1, 2]) : 1;
+    const name = shortened(given?.name ?? usualName, MAX_NAME_LENGTHS[kind]);
+    const isScalable = software.role !== 'database' && (kind === 'Deployment' || kind === 'StatefulSet');
+    const replicas = isScalable ? (given?.replicas ?? dice.pick([1, 2])) : 1;
 
     const served = this.tiers.filter((tier) => tier.service);
     const isPolling = software.role === 'script' && kind !== 'Job' && kind !== 'CronJob';
@@ -308,7 +324,7 @@ class Generator {
     const isInternal = role === 'database';
     const type = isInternal ? 'ClusterIP' : dice.pick(['ClusterIP', 'ClusterIP', 'NodePort', 'LoadBalancer']);
     const ports = [{ port: isInternal ? port : dice.pick([80, port]), targetPort }];
-    return this.add('v1', 'Service', dice.pick([name, `${name}-service`]), { spec: { type, selector, ports } });
+    return this.add('v1', 'Service', dice.pick([name, shortened(`${name}-service`)]), { spec: { type, selector, ports } });
   }
 
   private addIngress(tier: Tier): Api.Ingress {
@@ -342,7 +358,7 @@ function scriptOf(kind: WorkloadKind, callee: Tier | undefined): readonly string
     : ['sleep', '86400'];
 }
 
-export function generateApplication(seed: number): Application {
-  const { namespace, tiers, objects } = new Generator(seed);
+export function generateApplication(seed: number, proportions?: Proportions): Application {
+  const { namespace, tiers, objects } = new Generator(seed, proportions);
   return { namespace, tiers, objects };
 }
