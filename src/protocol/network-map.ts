@@ -36,6 +36,8 @@ export interface MapPod {
   readonly workload: string;
   /** The labels that the user wrote, as `key=value`. */
   readonly labels: readonly string[];
+  /** The ports on which it listens, such as `:8080 http`, if a Service in front of it names none of them by number. */
+  readonly ports?: readonly string[];
   /** The keys of the policies that select the pod. */
   readonly policies: readonly string[];
   /** Present if the query asks for them. */
@@ -64,6 +66,8 @@ export interface MapService {
   readonly balancer: string | undefined;
   /** The pods that it selects, ready or not, and the addresses that were written by hand. */
   readonly endpoints: readonly MapEndpoint[];
+  /** The name of a workload without replicas whose pods it would select. */
+  readonly idle?: string | undefined;
 }
 
 export interface MapRule {

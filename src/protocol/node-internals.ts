@@ -35,6 +35,10 @@ export interface NodeContainer {
   readonly restarts: number;
   readonly mounts: readonly { readonly volume: string; readonly path: string; readonly readOnly: boolean }[];
   readonly hasReadOnlyRoot?: boolean;
+  /** The limit in its spec; 0 if it has none. */
+  readonly memoryLimitBytes?: number;
+  /** The user that its security context names. */
+  readonly runAsUser?: number | undefined;
   readonly probes: readonly NodeProbe[];
   readonly backoff: (TimeSpan & { readonly of: 'restart' | 'pull' | 'policy' }) | undefined;
 }
@@ -54,6 +58,8 @@ export interface DockerSettings {
   readonly ports: readonly { readonly hostPort: number; readonly containerPort: number }[];
   /** As given to `--restart`; '' for none. */
   readonly restartPolicy: string;
+  /** The files that the container has written outside its volumes, newest first. They last until it is removed. */
+  readonly layerFiles: NodeVolume['files'];
 }
 
 export interface NodeNetwork {
@@ -144,4 +150,6 @@ export interface ImagesAnswer {
   readonly type: 'images';
   readonly names: readonly string[];
   readonly image: FollowedImage | undefined;
+  /** The pods on the nodes that use the image, as `namespace/name`. */
+  readonly pods: readonly string[];
 }

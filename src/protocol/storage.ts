@@ -1,6 +1,7 @@
 // The Storage view's query: claims, volumes and their files, and the nodes and pods that use them.
 import type { AddonStorage } from '../base/storage-drivers.ts';
 import type { Verdict } from './diagnosis.ts';
+import type { Cause } from './root-causes.ts';
 import type { Symptom } from './symptoms.ts';
 
 export interface StorageQuery {
@@ -26,6 +27,7 @@ export interface StorageClaim {
   readonly namespace: string;
   readonly name: string;
   readonly status: string;
+  /** The size that it asks for. */
   readonly size: string;
   readonly accessModes: readonly string[];
   readonly className: string;
@@ -45,6 +47,8 @@ export interface StorageVolume {
   readonly key: string;
   readonly name: string;
   readonly status: string;
+  /** Its capacity; '' if it states none. */
+  readonly size: string;
   readonly reclaimPolicy: string;
   readonly system: StorageSystem;
   /** A directory on the nodes is a separate disk on each of them. Any other volume has one disk. */
@@ -76,7 +80,7 @@ export interface StorageLink {
 }
 
 /** The symptom of a claim's finding, or of the pod that `pod` names. */
-export type StorageProblem = Symptom & { readonly verdict: Verdict; readonly pod?: string };
+export type StorageProblem = Symptom & { readonly verdict: Verdict; readonly cause?: Cause | undefined; readonly pod?: string };
 
 /** A claim with its volume. Either may be missing. */
 export interface StorageRow {
@@ -90,12 +94,29 @@ export interface StorageRow {
   readonly problem: StorageProblem | undefined;
 }
 
+/** A directory under a node's `/mnt` that no PersistentVolume and no pod uses. */
+export interface FreeDisk {
+  readonly node: string;
+  readonly path: string;
+}
+
+/** A StorageClass that the user wrote. */
+export interface OwnClass {
+  readonly key: string;
+  readonly name: string;
+  readonly provisions: boolean;
+  readonly waitsForPod: boolean;
+}
+
 export interface StorageAnswer {
   readonly type: 'storage';
   /** Sorted by zone. Nodes that use volumes are chosen first. */
   readonly nodes: readonly string[];
   readonly rows: readonly StorageRow[];
   readonly moreRows: number;
+  readonly freeDisks: readonly FreeDisk[];
+  /** Only the classes that have no volume yet. */
+  readonly classes: readonly OwnClass[];
   /** Pods with a volume that names a removed plugin directly, without a claim. */
   readonly inlineProblems: readonly StorageProblem[];
 }

@@ -124,8 +124,15 @@ export type RailState = 'todo' | 'active' | 'open' | 'done' | 'failed';
 export interface Rail {
   /** In the order of RAIL_STAGES. */
   readonly states: readonly RailState[];
-  /** `reason` is a status as kubectl prints it, or a key under `failure` in the story texts. */
-  readonly failure: { readonly stage: RailStage; readonly reason: string } | undefined;
+  readonly failure: RailFailure | undefined;
+}
+
+export interface RailFailure {
+  readonly stage: RailStage;
+  /** A status as kubectl prints it, or a key under `failure` in the story texts. */
+  readonly reason: string;
+  /** The API server's own stage that refused the request, such as `Authorize`. */
+  readonly refusedAt?: string;
 }
 
 /** A step with everything that the page shows around it. */

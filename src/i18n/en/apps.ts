@@ -105,7 +105,7 @@ export default {
   phrase: {
     text: '{{text}}',
     ready: '{{ready}}/{{desired}} ready',
-    updating: 'Updating: {{updated}} of {{desired}} new',
+    updating: 'Updating: {{updated}} of {{desired}} new, {{ready}} ready',
     paused: 'Paused · {{ready}}/{{desired}} ready',
     nodesReady: 'Ready on {{ready}} of {{desired}} nodes',
     completions: '{{succeeded}}/{{completions}} completed',

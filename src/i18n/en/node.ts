@@ -92,6 +92,7 @@ export default {
       host: 'the node’s own network',
       none: 'only loopback',
     },
+    layer: 'writable layer',
     bind: 'a path on the node',
     empty: 'empty',
     port: 'port {{hostPort}} → {{containerPort}}',

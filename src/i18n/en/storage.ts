@@ -23,7 +23,13 @@ export default {
     untaint: 'Remove out-of-service taint',
     untaintHint: 'Lets pods run on this node again once it is back.',
   },
-  pvc: { kind: 'Claim', delete: 'Delete claim {{name}}' },
+  class: {
+    provisions: 'Creates a volume for each claim',
+    byHand: 'Creates no volumes',
+    waitsForPod: 'Binds once a pod uses the claim',
+    bindsAtOnce: 'Binds a claim at once',
+  },
+  pvc: { kind: 'Claim', class: 'class {{name}}', asks: 'asks for {{size}}', delete: 'Delete claim {{name}}' },
   pv: { kind: 'Volume', reclaim: 'reclaim: {{policy}}', delete: 'Delete volume {{name}}' },
   direct: { name: 'nfs', text: 'Named in the pod, without a claim' },
   pod: {
@@ -44,6 +50,7 @@ export default {
     lost: 'node is off',
   },
   disk: {
+    free: 'Free disk: no volume describes it',
     none: 'No volume yet.',
     waitsForPod: 'No volume yet. Most classes create one only when a pod needs it.',
     lost: 'The claim’s volume no longer exists.',

@@ -273,6 +273,7 @@ export default {
     doneRunning_one: 'Done: {{count}} pod is running for {{app}} on {{node}}, and it is ready.',
     doneRunning_other: 'Done: {{count}} pods are running for {{app}}, and all are ready.',
     doneRunning_pod: 'Done: pod {{app}} is running on {{node}}, and it is ready.',
+    doneUpdated_namespace: 'Done: in the namespace {{namespace}}, {{app}} now runs {{image}} and no other version.',
     doneUpdated_one: 'Done: {{count}} pod is running {{image}} for {{app}}, and no other version is left.',
     doneUpdated_other: 'Done: {{count}} pods are running {{image}} for {{app}}, and no other version is left.',
     doneReplaced_one: 'Done: {{count}} pod is ready. Any old pod on {{node}} stays Terminating until that node reports back.',

@@ -32,6 +32,7 @@ export default {
     title: 'Requests',
     answered: '{{amount}} answered',
     failed: '{{amount}} failed',
+    failedEarlier: '{{amount}} failed earlier',
     latency: 'latency',
     summary: 'Requests to {{name}} from {{from}} to {{until}}: {{answered}} answered and {{failed}} failed.',
   },

@@ -93,7 +93,7 @@ export default {
   phrase: {
     text: '{{text}}',
     ready: '{{ready}}/{{desired}} 就绪',
-    updating: '更新中：{{updated}}/{{desired}} 为新版本',
+    updating: '更新中：{{updated}}/{{desired}} 为新版本，{{ready}} 个就绪',
     paused: '已暂停 · {{ready}}/{{desired}} 就绪',
     nodesReady: '{{ready}}/{{desired}} 个节点上就绪',
     completions: '已完成 {{succeeded}}/{{completions}}',

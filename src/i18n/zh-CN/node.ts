@@ -80,6 +80,7 @@ export default {
       host: '节点自己的网络',
       none: '只有回环接口',
     },
+    layer: '可写层',
     bind: '节点上的路径',
     empty: '空',
     port: '端口 {{hostPort}} → {{containerPort}}',

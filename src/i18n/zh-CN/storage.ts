@@ -19,7 +19,8 @@ export default {
     untaint: '去掉 out-of-service 污点',
     untaintHint: '节点恢复后，Pod 可以重新在上面运行。',
   },
-  pvc: { kind: 'PVC', delete: '删除 PVC {{name}}' },
+  class: { provisions: '为每个 PVC 创建卷', byHand: '不会自动创建卷', waitsForPod: '等到有 Pod 使用时才绑定', bindsAtOnce: '立即绑定 PVC' },
+  pvc: { kind: 'PVC', class: 'StorageClass {{name}}', asks: '申领 {{size}}', delete: '删除 PVC {{name}}' },
   pv: { kind: '卷', reclaim: '回收策略 {{policy}}', delete: '删除卷 {{name}}' },
   direct: { name: 'nfs', text: '直接写在 Pod 里，不经过 PVC' },
   pod: { noNode: '{{status}}，没有节点', write: '从 {{name}} 写入文件', delete: '删除 Pod {{name}}', force: '强制删除 Pod {{name}}' },
@@ -35,6 +36,7 @@ export default {
     lost: '节点已断电',
   },
   disk: {
+    free: '空闲磁盘，还没有写成持久卷',
     none: '还没有卷。',
     waitsForPod: '还没有卷。多数 StorageClass 要等 Pod 用到时才创建。',
     lost: '这个 PVC 的卷已不存在。',

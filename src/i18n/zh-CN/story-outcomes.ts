@@ -92,6 +92,7 @@ export default {
   label_only: '{{kind}} {{name}} 的标签已修改（{{labels}}），可供选择算符使用，其余不变。',
   label_annotated: '只有 {{kind}} {{name}} 的元数据变了，标签和内容都与之前相同。',
   label_adopted: '{{pod}} 现在符合 {{owner}} {{name}} 的选择算符，已被它接管。',
+  label_adopted_surplus: '{{pod}} 符合选择算符，被 {{owner}} {{name}} 接管。副本因此多出一个，于是它删除了一个 Pod。',
   label_released: '{{owner}} {{name}} 不再选中 {{pod}}，已将它释放。这个 Pod 没有了属主，但仍在运行。',
   label_selected: '{{pod}} 现在符合 Service {{name}} 的选择算符。',
   label_deselected: '{{pod}} 仍在运行，但 Service {{name}} 不再选中它。',

@@ -246,6 +246,7 @@ export default {
     doneRunning_one: '完成：{{count}} 个 Pod 正在运行（{{app}}，位于 {{node}}），已就绪。',
     doneRunning_other: '完成：{{count}} 个 Pod 正在运行（{{app}}），全部就绪。',
     doneRunning_pod: '完成：Pod {{app}} 正在 {{node}} 上运行，已就绪。',
+    doneUpdated_namespace: '完成：命名空间 {{namespace}} 里的 {{app}} 现在只运行 {{image}}。',
     doneUpdated_other: '完成：{{count}} 个 Pod 正在运行 {{image}}（{{app}}），不再有其他版本。',
     doneReplaced_other: '完成：{{count}} 个 Pod 已就绪。{{node}} 上的旧 Pod 保持 Terminating，直到该节点恢复上报。',
     doneCompleted_other: '完成：{{app}} 的 {{count}} 个 Pod 已运行结束。',

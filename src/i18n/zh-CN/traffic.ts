@@ -32,6 +32,7 @@ export default {
     title: '请求',
     answered: '{{amount}} 个成功',
     failed: '{{amount}} 个失败',
+    failedEarlier: '此前 {{amount}} 个失败',
     latency: '延迟',
     summary: '{{from}} 到 {{until}} 发往 {{name}} 的请求：{{answered}} 个成功，{{failed}} 个失败。',
   },

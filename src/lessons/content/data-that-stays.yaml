@@ -120,7 +120,6 @@ tasks:
   - ask:
       en: Delete the claim `book`, and watch its volume. For kubectl, its kind is `pvc`.
       zh-CN: 删除 PVC `book`，看看它的卷会怎样。在 kubectl 里，这种类型写作 `pvc`。
-    view: flow
     wanted:
       en: The claim `book` deleted, with no pod that still uses it.
       zh-CN: PVC `book` 已删除，也没有 Pod 还在用它。

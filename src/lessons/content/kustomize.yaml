@@ -138,6 +138,7 @@ tasks:
   - ask:
       en: Change the colour to `green` in `base/kustomization.yaml`. Then send the folder `prod` again with `-k`, and watch its pods.
       zh-CN: 在 `base/kustomization.yaml` 里把颜色改成 `green`，再用 `-k` 提交 `prod` 目录，观察它的 Pod。
+    view: { name: apps, section: settings }
     predict:
       - ask:
           en: The pods read `COLOR` from the generated ConfigMap, as a variable. You will change the colour in the base, and apply `prod`. What happens to the pods there?

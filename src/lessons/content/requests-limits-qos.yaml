@@ -136,8 +136,8 @@ tasks:
           matches: ^event/no-numbers\.
 
   - ask:
-      en: '`busy.yaml` tries to use two whole CPUs. Give it a CPU limit of `500m`, half a CPU, and apply it. Wait until `kubectl top pod busy` shows what it gets.'
-      zh-CN: '`busy.yaml` 想用满两个 CPU。把它的 CPU 限制设为 `500m`（半个 CPU）并应用，等 `kubectl top pod busy` 显示出它实际得到多少。'
+      en: '`busy.yaml` tries to use two whole CPUs. Give it a CPU limit of `500m`, half a CPU, and apply it. Wait until `kubectl top pod busy` shows what it gets: at first it says NotFound, because the pod has not been measured yet.'
+      zh-CN: '`busy.yaml` 想用满两个 CPU。把它的 CPU 限制设为 `500m`（半个 CPU）并应用，等 `kubectl top pod busy` 显示出它实际得到多少：刚开始还没有采集到数据，它会报 NotFound。'
     hints:
       - text:
           en: '`limits` is written like `requests` above it: `limits: { cpu: 500m }`'

@@ -172,7 +172,6 @@ tasks:
   - ask:
       en: DNS is asked at each request, so the order does not matter. From the pod `early`, call `web` by name.
       zh-CN: DNS 在每次请求时才查询，所以与先后顺序无关。从 Pod `early` 用名字访问 `web`。
-    view: { name: network, section: path }
     hints:
       - text:
           en: Run `wget` inside `early`.
@@ -193,17 +192,16 @@ tasks:
           - run: kubectl exec early -- wget -qO- -T 3 wbe
           - run: kubectl exec late -- sh -c 'wget -qO- $WEB_SERVICE_HOST'
     learned:
-      en: Scroll up to the first hop, and select it. The pod added its first search domain, and asked CoreDNS for web.default.svc.cluster.local. Older texts describe kube-dns, which CoreDNS has replaced.
-      zh-CN: 向上滚动，选中第一跳。Pod 加上了第一个搜索域，向 CoreDNS 查询 web.default.svc.cluster.local。旧教材里讲的 kube-dns 已被 CoreDNS 取代。
+      en: See the DNS card: the pod added its first search domain, and asked CoreDNS for web.default.svc.cluster.local. Older texts describe kube-dns, which CoreDNS has replaced.
+      zh-CN: 看 DNS 卡片：Pod 加上了第一个搜索域，向 CoreDNS 查询 web.default.svc.cluster.local。旧教材里讲的 kube-dns 已被 CoreDNS 取代。
 
   - ask:
       en: The pod `guest` is in the namespace `team`, and `web` is in `default`. `$ kubectl exec guest -n team -- wget -qO- -T 3 web` fails. Find a name that works from there.
       zh-CN: Pod `guest` 在命名空间 `team` 里，而 `web` 在 `default` 里。`$ kubectl exec guest -n team -- wget -qO- -T 3 web` 会失败。找一个在那里也能用的名字。
-    view: { name: network, section: path }
     hints:
       - text:
-          en: The first hop lists the names that were tried. Add the Service’s namespace after a dot.
-          zh-CN: 第一跳列出了尝试过的名字。在名字后面加一个点，再写上 Service 的命名空间。
+          en: Hop 1, below the picture, lists the names that were tried. Add the Service’s namespace after a dot.
+          zh-CN: 图下方的第 1 跳列出了尝试过的名字。在名字后面加一个点，再写上 Service 的命名空间。
       - text:
           en: Type `$ kubectl exec guest -n team -- wget -qO- -T 3 web.default`
           zh-CN: 输入 `$ kubectl exec guest -n team -- wget -qO- -T 3 web.default`

@@ -6,7 +6,7 @@ title:
 about:
   en: 'Four Services that each leave something out: the cluster IP, the selector, or both.'
   zh-CN: 四种特殊的 Service：有的没有集群 IP，有的没有选择算符，有的两者都没有。
-view: {name: apps, section: objects}
+view: {name: network, section: overview}
 
 files:
   - name: peers.yaml
@@ -160,7 +160,6 @@ tasks:
   - ask:
       en: '`legacy` has no selector, so you must list its endpoints. In `endpoints.yaml`, fill in the Service’s name and the outside server 188.184.67.127. Apply it, and call `legacy` from `client`.'
       zh-CN: '`legacy` 没有选择算符，端点得由你来写。在 `endpoints.yaml` 里填上 Service 的名字和集群外服务器的地址 188.184.67.127。应用后从 `client` 访问 `legacy`。'
-    view: {name: network, section: overview}
     hints:
       - text:
           en: Replace each `TODO`. The label ties the EndpointSlice to its Service.

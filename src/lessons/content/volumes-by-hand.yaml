@@ -157,8 +157,8 @@ tasks:
     nearMisses:
       - actions: { apply: volume.yaml, replace: [*fields, { from: "  storageClassName: manual\n", to: '' }] }
     learned:
-      en: Class, access mode and size all fit, so the claim is Bound. Its card shows what it asked for, and `kubectl get pvc` what it got. The volume’s `nodeAffinity` brought the pod to node-2.
-      zh-CN: StorageClass、访问模式和容量都符合，PVC 就绑定了。卡片上是它申领的大小，实际得到多少要看 `kubectl get pvc`。卷的 `nodeAffinity` 把 Pod 带到了 node-2。
+      en: Class, access mode and size all fit, so the claim is Bound. It asked for 1Gi and got the whole 5Gi. The volume’s `nodeAffinity` brought the pod to node-2.
+      zh-CN: StorageClass、访问模式和容量都符合，PVC 就绑定了。它申领的是 1Gi，得到的是整个 5Gi。卷的 `nodeAffinity` 把 Pod 带到了 node-2。
 
   - ask:
       en: 'Delete the pod and the claim, and watch the volume: `$ kubectl delete -f diary.yaml`'

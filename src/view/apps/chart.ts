@@ -59,6 +59,17 @@ export function chartOf(
   return { blocks, max: { path: pathOf('maxPods'), labelY: maxY }, min: { path: pathOf('minAvailable'), labelY: minY } };
 }
 
+/** Drops the samples of a Deployment's first start once a rollout has followed, because they would look like an outage at its beginning. */
+export function withoutFirstStart(samples: readonly RolloutSample[]): readonly RolloutSample[] {
+  const revisionsIn = ({ ready, starting }: RolloutSample): readonly number[] =>
+    ready.flatMap((count, index) => (count + (starting[index] ?? 0) > 0 ? [index] : []));
+  const [first] = samples.flatMap(revisionsIn);
+  const rollout = samples.findIndex((sample) => revisionsIn(sample).some((index) => index !== first));
+  const isSteady = (sample: RolloutSample): boolean => revisionsIn(sample).length > 0 && sample.starting.every((count) => count === 0);
+  const steady = samples.findIndex(isSteady);
+  return steady >= 0 && steady < rollout ? samples.slice(steady) : samples;
+}
+
 /** Returns the latest counts of pods, and the bounds of a rollout. */
 export function totalsOf(samples: readonly RolloutSample[]): Readonly<Record<'ready' | 'total' | 'min' | 'max', number>> {
   const { ready = [], starting = [], minAvailable = 0, maxPods = 0 } = samples.at(-1) ?? {};

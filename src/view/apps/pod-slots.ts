@@ -9,6 +9,7 @@ const PARTITION_HEIGHT = 20;
 /** So many pods keep their names and their shares of the traffic, even if the picture must then be panned. */
 const LEAST_LINES = 6;
 const MAX_ORDINALS = 12;
+const MAX_WITH_CONTENTS = 4;
 const DOTS = { perRow: 7, pitch: 22, header: 40, max: 84 } as const;
 
 export interface Slot {
@@ -36,7 +37,8 @@ const slotOf = (pod: AppObject): Unplaced => ({ id: pod.key, pod, claims: [] });
 
 /** Returns the size of a card for each of `count` pods that share the height `space`. */
 function cardSize(pods: readonly AppObject[], count: number, space: number): 'contents' | 'card' {
-  return pods.some(({ contents }) => contents) && count * PITCH.contents <= space ? 'contents' : 'card';
+  const fits = count <= MAX_WITH_CONTENTS && count * PITCH.contents <= space;
+  return fits && pods.some(({ contents }) => contents) ? 'contents' : 'card';
 }
 
 /** Gives each node of a DaemonSet one slot. A second pod on a node goes to the end. */

@@ -166,6 +166,11 @@ function gridHeight(count: number, card: Room, room: Room): number {
   return Math.ceil(count / perLine) * card.height;
 }
 
+/** The line for a pod's containers and probes is the first thing to go when the rows do not fit. */
+function withoutContents(band: Band): Band {
+  return { ...band, members: band.members.map((each) => (each.contents ? { ...each, contents: undefined } : each)) };
+}
+
 export function sceneOf(graph: AppsAnswer, room: Room): Scene {
   const index = new LinkIndex(graph);
   const groups = [...groupsOf(graph, bandsOf(graph, index))];
@@ -180,8 +185,8 @@ export function sceneOf(graph: AppsAnswer, room: Room): Scene {
       rows: group.bands.filter((band) => kept.has(band)).map(arrange),
       loose: inChainOrder(group.loose.slice(0, MAX_LOOSE)),
     }));
-  const attempt = (density: Density, space: number): Pick<Scene, 'density' | 'zones' | 'spareHeight'> => {
-    const zones = zonesOf((band) => rowOf(band, { index, space, foldsManager }));
+  const attempt = (density: Density, space: number, hasContents = false): Pick<Scene, 'density' | 'zones' | 'spareHeight'> => {
+    const zones = zonesOf((band) => rowOf(hasContents ? band : withoutContents(band), { index, space, foldsManager }));
     const isLine = density === 'line';
     const heights = zones.flatMap(({ rows, loose }) => [
       ...rows.filter((row) => !sharesLine(row, density)).map((row) => heightOf(row, shape, isLine)),
@@ -190,7 +195,8 @@ export function sceneOf(graph: AppsAnswer, room: Room): Scene {
     ]);
     return { density, zones, spareHeight: free - sum(heights) };
   };
-  let chosen = attempt('card', free);
+  let chosen = attempt('card', free, true);
+  if (chosen.spareHeight < 0) chosen = attempt('card', free);
   const workloads = chosen.zones.flatMap(({ rows }) => rows).filter((row) => row.root && !row.isLonePod).length;
   if (chosen.spareHeight < 0) chosen = attempt('line', Math.max(4 * PITCH.line, free / Math.max(1, workloads)));
   else if (chosen.spareHeight > room.height / 4) chosen = { ...chosen, density: 'large' };

@@ -5,7 +5,9 @@ export function withoutCauses(graph: AppsAnswer): AppsAnswer {
   const isStored = (key: string): boolean => !/^(?:missing|unmatched):/.test(key);
   return {
     ...graph,
-    objects: graph.objects.filter(({ key }) => isStored(key)).map(({ problem: _problem, contents, ...object }) => ({ ...object, contents: contents && { ...contents, probes: [] } })),
+    objects: graph.objects
+      .filter(({ key }) => isStored(key))
+      .map(({ problem: _problem, contents, ...object }) => ({ ...object, contents: contents && { ...contents, probes: [] } })),
     links: graph.links
       .filter(({ from, to }) => isStored(from) && isStored(to))
       .map((link) => (link.state === 'broken' ? { ...link, state: 'idle' } : link)),

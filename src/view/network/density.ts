@@ -34,6 +34,7 @@ const SIZES = {
   line: { height: 26, row: 0, name: 0, fontPx: 12, gap: 24, door: 116, router: 130 },
 } as const;
 const NODE_PORT_WIDTH = 100;
+const DNS = { width: 146, height: 100 } as const;
 const DOTS_WIDTH = 147;
 const PADDING = 38;
 /** The height of the zones' labels, which a lower room does without. */
@@ -96,10 +97,13 @@ const LEVELS: readonly Level[] = [
   { service: 'line', pod: 'line' },
 ];
 
-export function densityOf({ doors, nodePorts, routers, others, rows }: Overview, room: Room, isPortrait: boolean): Density {
+export function densityOf({ doors, nodePorts, routers, others, rows, hasDns }: Overview, room: Room, isPortrait: boolean): Density {
   const hasSpareRoom = room.height >= LABELS.from;
   const free = room.height - PADDING - (hasSpareRoom ? LABELS.height : 0);
-  const entries = 64 * nodePorts.length + sum(routers.map(({ rules }) => 70 + 46 * rules.flatMap(({ backends }) => backends).length));
+  const entries =
+    (hasDns ? DNS.height : 0) +
+    64 * nodePorts.length +
+    sum(routers.map(({ rules }) => 70 + 46 * rules.flatMap(({ backends }) => backends).length));
   const othersHeight = (size: PodSize): number => sum(others.map((each) => heightOf(each, size)));
   const othersWidth = (size: PodSize): number => Math.max(0, ...others.map((each) => widthOf(each, size)));
   const othersShare = rows.length > 0 ? room.width / (isPortrait ? 2 : 3.5) : room.width / 2;
@@ -111,6 +115,7 @@ export function densityOf({ doors, nodePorts, routers, others, rows }: Overview,
     const middle = Math.max(
       routers.length && router,
       nodePorts.length && NODE_PORT_WIDTH,
+      hasDns ? DNS.width : 0,
       others.length && Math.max(100, othersWidth(other)),
     );
     return room.width - PADDING - (isPortrait ? 10 : (doors.length && door) + (middle && middle + gap));

@@ -1,7 +1,8 @@
 // The edges of the overview, and the way that one request took along them.
 import type { MapService, PacketHop, RequestPath } from '../../protocol/index.ts';
+import type { Route } from '../diagram/edges.ts';
 import { type PodSize, podSizeOf } from './density.ts';
-import { backendAnchor, gateAnchor, nodePortAnchor } from './overview.ts';
+import { backendAnchor, gateAnchor, lookupOf, nodePortAnchor } from './overview.ts';
 import type { Enclosure, Overview } from './overview.ts';
 
 export type Mark = 'now' | 'refused';
@@ -9,10 +10,11 @@ export type Mark = 'now' | 'refused';
 export interface OverviewLink {
   readonly from: string;
   readonly to: string;
-  readonly route?: 'across' | 'down' | 'branch' | undefined;
+  readonly route?: Route | undefined;
   readonly state?: Mark | 'faint' | undefined;
   readonly workload?: string | undefined;
   readonly end?: 'arrow' | undefined;
+  readonly isDashed?: boolean;
   readonly label?: string | undefined;
 }
 
@@ -24,6 +26,8 @@ export interface Wiring {
 
 /** The anchor of the Outside zone. */
 export const OUTSIDE = 'outside';
+/** The anchor of the DNS card. */
+export const DNS = 'dns';
 
 /** Returns the openings of a wall that restricts incoming connections, the wall itself if it has none, and otherwise nothing. */
 function gatesOf(enclosure: Enclosure, { enforcesPolicy }: Overview): readonly string[] {
@@ -142,17 +146,37 @@ function isNested(overview: Overview, from: string, to: string): boolean {
   });
 }
 
+/** Returns the dashed edge from the client to DNS. A blocked query starts at the wall that stopped it. */
+function lookupLinks({ others }: Overview, lookup: PacketHop | undefined, way: readonly string[]): readonly OverviewLink[] {
+  const from = lookup?.code === 'dnsBlocked' ? way.at(-1) : way[0];
+  if (!lookup || !from) return [];
+
+  // Other pods may lie between DNS and a client in its column.
+  const sharesColumn = others.some(({ members }) => members.some(({ anchor }) => anchor === way[0]));
+  return [{ from, to: DNS, route: sharesColumn ? 'around' : undefined, state: lookup.failed ? 'refused' : 'now', isDashed: true }];
+}
+
 /** `path` is the request to light up, if there is one. */
 export function wiringOf(overview: Overview, size: PodSize, path: RequestPath | undefined): Wiring {
   const resting = restingLinks(overview, size);
   const way = path ? wayOf(overview, path) : [];
   const isFailed = path?.result === 'failed' || path?.hops.at(-1)?.failed === true;
-  const marks = new Map(way.map((anchor, i): [string, Mark] => [anchor, isFailed && i === way.length - 1 ? 'refused' : 'now']));
-  const lit = way.slice(1).flatMap((to, i): readonly OverviewLink[] => {
+  const lookup = lookupOf(path);
+  const endsAtDns = lookup !== undefined && path?.hops.length === 1;
+  const passed = lookup && endsAtDns && lookup.code !== 'dnsBlocked' ? [...way, DNS] : way;
+  const marks = new Map([
+    ...(lookup && !endsAtDns ? [[DNS, 'now'] as const] : []),
+    ...passed.map((anchor, i): [string, Mark] => [anchor, isFailed && i === passed.length - 1 ? 'refused' : 'now']),
+  ]);
+
+  // A lookup alone only names the Service, and sends it nothing.
+  const travelled = endsAtDns ? [] : way;
+  const lit = travelled.slice(1).flatMap((to, i): readonly OverviewLink[] => {
     const from = way[i] ?? '';
     const route =
       resting.find((link) => link.from === from && link.to === to)?.route ?? (from.startsWith('services/') ? 'across' : undefined);
     return isNested(overview, from, to) ? [] : [{ from, to, route, state: marks.get(to) }];
   });
-  return { marks, links: [...resting.filter(({ from, to }) => !lit.some((link) => link.from === from && link.to === to)), ...lit] };
+  const unlit = resting.filter(({ from, to }) => !lit.some((link) => link.from === from && link.to === to));
+  return { marks, links: [...unlit, ...lit, ...lookupLinks(overview, lookup, way)] };
 }

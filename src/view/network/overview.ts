@@ -1,11 +1,22 @@
 // Arranges the Network view's overview: the ways in, then Services, then pods inside the walls of their NetworkPolicies.
-import type { MapEndpoint, MapPod, MapPolicy, MapRouter, MapService, NetworkMap, ServiceVariables } from '../../protocol/index.ts';
+import type {
+  MapEndpoint,
+  MapPod,
+  MapPolicy,
+  MapRouter,
+  MapService,
+  NetworkMap,
+  PacketHop,
+  RequestPath,
+  ServiceVariables,
+} from '../../protocol/index.ts';
 
 /** A pod or an outside address. A pod behind two different Services is drawn twice, so each drawing has its own anchor. */
 export interface Member extends MapEndpoint {
   readonly anchor: string;
   /** The labels that fit on a card. */
   readonly labels: readonly string[];
+  readonly ports: readonly string[];
   readonly environment: readonly ServiceVariables[];
   readonly workload: string | undefined;
 }
@@ -46,10 +57,18 @@ export interface Overview {
   readonly others: readonly Enclosure[];
   readonly rows: readonly ServiceRow[];
   readonly enforcesPolicy: boolean;
+  /** A request has looked up a name, or a policy limits where pods may connect, which includes DNS. */
+  readonly hasDns: boolean;
 }
 
 const LABELS_MAX = 3;
 const LABEL_LENGTH = 24;
+
+/** Returns the hop at which a pod looked up the request's name. */
+export function lookupOf(path: RequestPath | undefined): PacketHop | undefined {
+  const first = path?.hops[0];
+  return first?.code.startsWith('dns') && path?.from !== '' ? first : undefined;
+}
 
 export const nodePortAnchor = ({ key }: MapService): string => `nodePort ${key}`;
 export const backendAnchor = ({ key }: MapRouter, rule: number, backend: number): string => `${key} ${rule} ${backend}`;
@@ -65,8 +84,8 @@ function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMa
   return groups;
 }
 
-/** `nodeAddress` is the address of any node. */
-export function overviewOf(map: NetworkMap, nodeAddress: string): Overview {
+/** `nodeAddress` is the address of any node, and `path` the request to light up. */
+export function overviewOf(map: NetworkMap, nodeAddress: string, path?: RequestPath): Overview {
   const pods = new Map(map.pods.map((pod) => [pod.key, pod]));
   const enclose = (owner: string, endpoints: readonly MapEndpoint[]): readonly Enclosure[] => enclosuresOf(owner, endpoints, pods, map);
   // The Service in front of an ingress controller or a Gateway is drawn as that router's load balancer.
@@ -97,7 +116,16 @@ export function overviewOf(map: NetworkMap, nodeAddress: string): Overview {
   const applied = new Set(map.pods.flatMap(({ policies }) => policies));
   const unused = map.policies.filter(({ key }) => !applied.has(key)).map((each) => ({ anchor: each.key, policies: [each], members: [] }));
   const others = [...enclose('others', loose), ...unused];
-  return { doors, nodePorts, routers, others, rows: rows.toSorted((a, b) => rank(a) - rank(b)), enforcesPolicy: map.enforcesPolicy };
+  const hasDns = lookupOf(path) !== undefined || map.policies.some(({ egress }) => egress);
+  return {
+    doors,
+    nodePorts,
+    routers,
+    others,
+    rows: rows.toSorted((a, b) => rank(a) - rank(b)),
+    enforcesPolicy: map.enforcesPolicy,
+    hasDns,
+  };
 }
 
 function enclosuresOf(owner: string, endpoints: readonly MapEndpoint[], pods: ReadonlyMap<string, MapPod>, map: NetworkMap): Enclosure[] {
@@ -105,11 +133,12 @@ function enclosuresOf(owner: string, endpoints: readonly MapEndpoint[], pods: Re
     anchor: `${owner} wall ${keys}`,
     policies: map.policies.filter(({ key }) => keys.split(',').includes(key)),
     members: group.map((each) => {
-      const { labels = [], environment = [], workload } = pods.get(each.id) ?? {};
+      const { labels = [], ports = [], environment = [], workload } = pods.get(each.id) ?? {};
       return {
         ...each,
         anchor: `${owner} ${each.id}`,
         labels: labels.filter(({ length }) => length <= LABEL_LENGTH).slice(0, LABELS_MAX),
+        ports,
         environment,
         workload,
       };

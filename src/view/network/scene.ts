@@ -1,7 +1,7 @@
 // Lays out the Network view: a column for each node, with its pods above its bridge, rules and network card.
 import { isBuiltInWorkload } from '../../base/workload.ts';
 import type { NetworkNode, PathPod, PodSummary, RequestPath, Station } from '../../protocol/index.ts';
-import type { Box } from '../diagram/curve.ts';
+import { type Box, clamp } from '../diagram/curve.ts';
 import { leastPodName } from '../diagram/names.ts';
 import { textWidth } from '../diagram/text-width.ts';
 
@@ -33,6 +33,8 @@ export interface NetworkScene {
   readonly height: number;
   readonly columns: readonly NodeColumn[];
   readonly hiddenNodes: number;
+  /** The number of the Service's pods that could have been picked and are not drawn. */
+  readonly hiddenCandidates: number;
   /** The y of the network between the nodes. */
   readonly wireY: number;
   readonly externals: readonly ExternalBox[];
@@ -70,11 +72,14 @@ export function sceneOf(input: SceneInput): NetworkScene {
   const lists = shown.map(({ name }) => podsOn(name, input));
   const kinds = EXTERNALS.filter((kind) => path?.hops.some(({ stations }) => stations.some((each) => each.kind === kind)));
   const fixed = TOP + HEADER + BRIDGE + RULES + UPLINK + WIRE_LABEL + (kinds.length > 0 ? EXTERNAL : 0);
-  const needed = Math.max(1, ...lists.map((pods) => pods.filter(({ role }) => role === 'client' || role === 'server').length));
+  const involved = Math.max(1, ...lists.map((pods) => pods.filter(({ role }) => role !== undefined).length));
+  const needed = Math.min(ROWS_MAX, involved);
   const fitting = Math.min(ROWS_MAX, Math.floor((height - fixed - 20) / ROW), Math.max(...lists.map((pods) => pods.length)));
   const rows = Math.max(needed, fitting);
   const gap = Math.max(4, Math.min(24, Math.floor((height - fixed - rows * ROW) / 5)));
-  const widths = lists.map((pods) => widthFor(pods.slice(0, rows)));
+  const wished = lists.map((pods) => widthFor(pods.slice(0, rows)));
+  const share = Math.floor((width + COLUMN_GAP) / shown.length) - COLUMN_GAP;
+  const widths = spanOf(wished) <= width ? wished : wished.map((each) => clamp(share, COLUMN_MIN, each));
   const spare = Math.max(0, (width - spanOf(widths)) / Math.max(1, shown.length));
   const grown = widths.map((each) => Math.max(each, Math.min(COLUMN_MAX, Math.floor(each + spare))));
   const columns = shown.map((node, i) =>
@@ -95,18 +100,20 @@ export function sceneOf(input: SceneInput): NetworkScene {
     height: bottom,
     columns,
     hiddenNodes: nodes.length - shown.length,
+    hiddenCandidates: countCandidates(path?.pods ?? []) - countCandidates(columns.flatMap(({ pods }) => pods)),
     wireY,
     externals,
   };
 }
 
 const spanOf = (widths: readonly number[]): number => widths.reduce((sum, each) => sum + each + COLUMN_GAP, -COLUMN_GAP);
+const countCandidates = (pods: readonly Pick<ListedPod, 'role'>[]): number => pods.filter(({ role }) => role === 'candidate').length;
 const widthFor = (pods: readonly ListedPod[]): number =>
   Math.max(COLUMN_MIN, ...pods.map(({ name, share }) => Math.ceil(BESIDE_NAME + textWidth(leastPodName(name)) + (share ? SHARE : 0))));
 
 const nodeOf = (station: Station): readonly string[] => ('node' in station ? [station.node] : []);
 
-/** Chooses every node that the packet passes, then as many others as fit, starting with those involved in the request. */
+/** Chooses every node that the packet passes, then as many others as fit. Those involved in the request come first, and columns narrow for them. */
 function chooseNodes(input: SceneInput): readonly NetworkNode[] {
   const { nodes, path, width } = input;
   const wanted = [...new Set(path?.hops.flatMap(({ stations }) => stations.flatMap(nodeOf)))];
@@ -114,14 +121,15 @@ function chooseNodes(input: SceneInput): readonly NetworkNode[] {
   const widthOf = (node: string): number => widthFor(podsOn(node, input).slice(0, ROWS_MAX));
   for (const node of new Set([...involved, ...nodes.map(({ name }) => name)])) {
     if (node === '' || wanted.includes(node)) continue;
-    if (wanted.length > 0 && spanOf([...wanted, node].map(widthOf)) > width) break;
+    const widths = [...wanted, node].map(involved.includes(node) ? () => COLUMN_MIN : widthOf);
+    if (wanted.length > 0 && spanOf(widths) > width) break;
     wanted.push(node);
   }
   return nodes.filter(({ name }) => wanted.includes(name));
 }
 
 /** Roles in order of priority, for when the pods do not all fit. */
-const ROLES: readonly (PathPod['role'] | undefined)[] = ['client', 'server', 'dns', 'candidate', undefined];
+const ROLES: readonly (PathPod['role'] | undefined)[] = ['client', 'server', 'candidate', 'dns', undefined];
 
 type ListedPod = Omit<PlacedPod, keyof Box>;
 

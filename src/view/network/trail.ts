@@ -1,5 +1,5 @@
 // Traces a request's hops through the scene, as one line for each hop.
-import type { PacketHop, Station } from '../../protocol/index.ts';
+import type { HopCode, PacketHop, Station } from '../../protocol/index.ts';
 import { type Box, type Curve, type Point, through } from '../diagram/curve.ts';
 import { TOP } from './scene.ts';
 import type { NetworkScene, NodeColumn } from './scene.ts';
@@ -15,6 +15,15 @@ const middleOf = ({ y, height }: Box): number => y + height / 2;
 export function boxKeyOf(station: Station): string {
   if ('pod' in station) return `pod ${station.pod}`;
   return 'node' in station ? `${station.kind} ${station.node}` : station.kind;
+}
+
+/** The hops at which one of several pods is picked by chance. */
+const PICKS: ReadonlySet<HopCode> = new Set(['ruleRandom', 'ruleRandomFirst']);
+
+/** Counts the hops that may be named while the packet is at hop `active`. Those after a coming pick would give its result away. */
+export function countKnownHops(hops: readonly PacketHop[], active: number): number {
+  const pick = hops.findIndex(({ code }, index) => index > active && PICKS.has(code));
+  return pick < 0 ? hops.length : pick + 1;
 }
 
 export function trailOf(hops: readonly PacketHop[], scene: NetworkScene): readonly TrailSegment[] {

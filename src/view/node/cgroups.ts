@@ -18,6 +18,17 @@ const RECENT_US = 120e6;
 const isBelow = (path: string, ancestor: string): boolean => path.startsWith(`${ancestor}/`);
 const topOf = (path: string): string => `/${path.split('/')[1] ?? ''}`;
 
+/** Returns a cgroup's memory limit. A pod keeps the limit of its containers while they wait to be restarted. */
+function memoryLimitOf({ kind, ownerId, memoryLimitBytes }: LinuxCgroup, workloads: readonly NodeWorkload[]): number {
+  if (kind !== 'pod' || memoryLimitBytes > 0) return memoryLimitBytes;
+  const containers = workloads.find(({ sandboxId }) => sandboxId === ownerId)?.containers ?? [];
+  const limits = containers.filter((each) => each.kind === 'container').map((each) => each.memoryLimitBytes ?? 0);
+  return limits.includes(0) ? 0 : limits.reduce((sum, limit) => sum + limit, 0);
+}
+
+/** Whether a cgroup is that of a Guaranteed pod, which is the one class without a slice of its own. */
+export const isGuaranteed = ({ kind, path }: LinuxCgroup): boolean => kind === 'pod' && !/burstable|besteffort/.test(path);
+
 /** Lists the user's own cgroups first, then the slices with the given workloads below them. */
 export function cgroupRows({ cgroups }: LinuxSnapshot, workloads: readonly NodeWorkload[]): readonly CgroupRow[] {
   const pods = cgroups.filter(({ kind, ownerId }) => kind === 'pod' && workloads.some(({ sandboxId }) => sandboxId === ownerId));
@@ -34,7 +45,11 @@ export function cgroupRows({ cgroups }: LinuxSnapshot, workloads: readonly NodeW
   const shown = cgroups.filter(isShown);
   return shown
     .toSorted((a, b) => SLICES.indexOf(topOf(a.path)) - SLICES.indexOf(topOf(b.path)))
-    .map((cgroup) => ({ ...cgroup, depth: shown.filter(({ path }) => isBelow(cgroup.path, path)).length }));
+    .map((cgroup) => ({
+      ...cgroup,
+      memoryLimitBytes: memoryLimitOf(cgroup, workloads),
+      depth: shown.filter(({ path }) => isBelow(cgroup.path, path)).length,
+    }));
 }
 
 /** Returns the millicores of a full CPU gauge: whole CPUs, the same for all rows so that they can be compared. */
@@ -45,7 +60,9 @@ export function cpuScaleOf(rows: readonly LinuxCgroup[], cores: number): number 
 
 export function cgroupNote(linux: LinuxSnapshot, rows: readonly LinuxCgroup[]): CgroupNote | undefined {
   const kill = linux.oomKills.at(-1);
-  const limited = linux.cgroups.find(({ path }) => path === kill?.limitedCgroup);
+  // The killed container's cgroup is gone with it, so its pod's row stands for it.
+  const podRow = rows.find(({ kind, path }) => kind === 'pod' && isBelow(kill?.limitedCgroup ?? '', path));
+  const limited = linux.cgroups.find(({ path }) => path === kill?.limitedCgroup) ?? podRow;
   if (kill && limited && limited.memoryLimitBytes > 0 && linux.unixUs - kill.unixUs < RECENT_US)
     return { type: 'oomKill', name: kill.name, cgroup: limited };
   const cgroup = rows.find(({ isThrottled }) => isThrottled);

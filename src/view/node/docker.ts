@@ -34,7 +34,7 @@ export function dockerScene({ workloads, networks, volumes, linux }: NodeInterna
 }
 
 /** Names a volume's first files, with their sizes. */
-export function describeFiles({ files }: NodeVolume): string {
+export function describeFiles({ files }: Pick<NodeVolume, 'files'>): string {
   const named = files.slice(0, NAMED_FILES).map(({ path, sizeBytes }) => `${path} ${formatBytes(sizeBytes)}`);
   return [...named, ...(files.length > NAMED_FILES ? [`+${files.length - NAMED_FILES}`] : [])].join(', ');
 }

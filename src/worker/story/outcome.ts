@@ -1,10 +1,10 @@
 // The last step of a story: what the action means now, or what is stuck and why.
-import type { Caption, CaptionCode, CaptionParams, RailStage } from '../../protocol/index.ts';
+import type { Caption, CaptionCode, CaptionParams, RailFailure, RailStage } from '../../protocol/index.ts';
 
 export interface Outcome {
   readonly caption: Caption;
   /** The stage at which the action is stuck, and a short reason for the rail. */
-  readonly failure?: { readonly stage: RailStage; readonly reason: string };
+  readonly failure?: RailFailure;
   /** The cluster is not in the state that the action asked for. */
   readonly isProblem: boolean;
 }

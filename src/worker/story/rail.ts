@@ -1,9 +1,9 @@
 // Tracks a story's progress through the seven documented steps of a deployment.
 import { RAIL_STAGES } from '../../protocol/index.ts';
-import type { Rail, RailStage, RailState } from '../../protocol/index.ts';
+import type { Rail, RailFailure, RailStage, RailState } from '../../protocol/index.ts';
 import type { Group } from './group.ts';
 import { isOwnedBy } from './milestone.ts';
-import type { Milestone, MilestoneType, WarningReason } from './milestone.ts';
+import type { Milestone, MilestoneOf, MilestoneType, WarningReason } from './milestone.ts';
 
 const MILESTONES: Readonly<Record<RailStage, readonly MilestoneType[]>> = {
   submit: ['submit'],
@@ -53,7 +53,6 @@ const STAGE_OF = new Map(RAIL_STAGES.flatMap((stage) => MILESTONES[stage].map((t
 
 /** The reasons that the rail shows for a step that fails. */
 const FAILURES: Partial<Readonly<Record<MilestoneType, string>>> = {
-  refused: 'refused',
   blocked: 'refused',
   unschedulable: 'Pending',
   pullFailed: 'ErrImagePull',
@@ -82,11 +81,18 @@ export function stagesOf(milestones: readonly Milestone[]): readonly RailStage[]
   return RAIL_STAGES.filter((stage) => types.has(stage));
 }
 
+/** A request that got no answer or a server error was not refused by any one of the API server's stages. */
+export function refusalOf({ statusCode, stage }: MilestoneOf<'refused'>): RailFailure {
+  const isDecided = statusCode > 0 && statusCode < 500;
+  return { stage: 'store', reason: 'refused', ...(isDecided && { refusedAt: stage }) };
+}
+
 export function failureOf({ kind, members, wait }: Group): Rail['failure'] {
   const [first] = members;
   const stage = first && stageOf(first);
   const backOff = wait?.reason === 'crashBackOff' ? 'CrashLoopBackOff' : wait?.reason === 'pullBackOff' ? 'ImagePullBackOff' : undefined;
   const reason = kind === 'warning' && first?.type === 'warning' ? first.reason : (backOff ?? FAILURES[kind as MilestoneType]);
+  if (first?.type === 'refused' && kind === 'refused') return refusalOf(first);
   return stage && reason ? { stage, reason } : undefined;
 }
 

@@ -15,7 +15,7 @@ import { withFiles } from './workspace.ts';
 
 const COMMIT_US = 200_000;
 /** Docker mounts these, so they are not in the writable layer. */
-const MOUNTED = /^(?:etc\/(?:hosts|hostname|resolv\.conf)$|(?:dev|proc|sys)\/)/;
+export const MOUNTED = /^(?:etc\/(?:hosts|hostname|resolv\.conf)$|(?:dev|proc|sys)\/)/;
 
 /** Returns the state of each path that a container has changed so far. Volumes are not part of it. */
 export function changesOf({ state, ctx }: DockerCall, { id, record }: FoundContainer): readonly FileEvent[] {

@@ -3,6 +3,7 @@ import { RAIL_STAGES } from '../../../protocol/index.ts';
 import type { RailStage, StoryFrame } from '../../../protocol/index.ts';
 import { select } from '../../../state/selection.ts';
 import { useWorld } from '../../../state/store.ts';
+import { PHASES } from '../../../view/flow/stages.ts';
 import { openInspector } from '../../actions/layout.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import styles from './Rail.module.css';
@@ -41,9 +42,11 @@ function actorOf(stage: RailStage, frame: StoryFrame | undefined): string {
 
 function Stage({ stage, frame }: { readonly stage: RailStage; readonly frame: StoryFrame | undefined }): React.JSX.Element {
   const { t } = useTranslation('story');
+  const { t: ts } = useTranslation('stage');
   const state = frame?.rail.states[RAIL_STAGES.indexOf(stage)] ?? 'todo';
   const reason = state === 'failed' ? (frame?.rail.failure?.reason ?? '') : '';
   const worded = WORDED_FAILURES.find((each) => each === reason);
+  const refusedAt = reason && PHASES.find((phase) => phase === frame?.rail.failure?.refusedAt);
   const inspect = (): void => {
     select({ type: 'component', actor: actorOf(stage, frame) });
     openInspector();
@@ -59,7 +62,7 @@ function Stage({ stage, frame }: { readonly stage: RailStage; readonly frame: St
         onClick={inspect}
       >
         {NUMBERS[stage] && <b>{NUMBERS[stage]}</b>}
-        <span className={styles['name']}>{t(`stage.${stage}`)}</span>
+        <span className={styles['name']}>{refusedAt ? ts(`apiserver.phaseName.${refusedAt}`) : t(`stage.${stage}`)}</span>
         {reason && <span className={styles['reason']}>✕ {worded ? t(`failure.${worded}`) : reason}</span>}
         <span className="sr-only">{t(`state.${state}`)}</span>
       </button>

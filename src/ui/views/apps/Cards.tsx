@@ -88,14 +88,16 @@ export function AppCard({ object, density }: Props & { readonly density: Density
 }
 
 /** A ReplicaSet of a Deployment, or a Job of a CronJob. */
-export function ManagerCard({ object }: Props): React.JSX.Element {
+export function ManagerCard({ object, density }: Props & { readonly density: Density }): React.JSX.Element {
   const { t } = useTranslation('apps');
   const format = useFormat();
   const { namespace, name, facts, controller } = object;
   const badge = useWorld(({ model }) => revisionsOf(model.objects).get(`${namespace}/${name}`)?.badge);
+  const suffix = name.replace(/^.+-/, '…-');
   const revision = controller?.revision && t('revision', { number: controller.revision.number });
   return (
-    <BaseCard object={object} size="line" name={badge ? shortTag(badge) : name.replace(/^.+-/, '…-')} data-older={object.outdated}>
+    <BaseCard object={object} size="line" name={badge ? <Chip tone="identity">{shortTag(badge)}</Chip> : suffix} data-older={object.outdated}>
+      {badge && density === 'large' && <b>{suffix}</b>}
       <Note>{[revision, ...(isRetired(object) ? [t('noPods')] : facts.map(format))].filter(Boolean).join(' · ')}</Note>
     </BaseCard>
   );

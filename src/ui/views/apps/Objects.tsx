@@ -124,12 +124,12 @@ export function Objects(): React.ReactNode {
   const isEmpty = graph?.objects.length === 0 && graph.namespaces.length === 0;
   return (
     <div className={styles['picture']}>
-    <TroubledNodes />
-    <div ref={place} className={styles['picture']}>
-      <TrafficContext value={traffic}>
-        {isEmpty ? <Empty picture="objects" /> : graph && width > 0 && <Picture graph={graph} calls={calls} room={room} />}
-      </TrafficContext>
-    </div>
+      <TroubledNodes />
+      <div ref={place} className={styles['picture']}>
+        <TrafficContext value={traffic}>
+          {isEmpty ? <Empty picture="objects" /> : graph && width > 0 && <Picture graph={graph} calls={calls} room={room} />}
+        </TrafficContext>
+      </div>
     </div>
   );
 }

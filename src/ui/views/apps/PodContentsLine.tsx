@@ -10,7 +10,13 @@ export function PodContentsLine({ contents: { containers, probes } }: { readonly
   const { t } = useTranslation('stage');
   const wording = containers.length + probes.length > 1 ? 'shortProbe' : 'probe';
   const probeNote = ({ type, target, state }: PodContents['probes'][number]): React.JSX.Element => (
-    <Note key={type} tone={PROBE_LOOKS[state].tone} title={`${t(`pod.probe.${type}`)} ${target}`} data-testid="pod-probe" data-state={state}>
+    <Note
+      key={type}
+      tone={PROBE_LOOKS[state].tone}
+      title={`${t(`pod.probe.${type}`)} ${target}`}
+      data-testid="pod-probe"
+      data-state={state}
+    >
       {PROBE_LOOKS[state].sign} {t(`pod.${wording}.${type}`)}
     </Note>
   );

@@ -34,7 +34,8 @@ export function Pod({ object, size: slotSize = 'card', hasAddress, cpuTarget }: 
   const isSelected = useSelectedKey() === object.key;
   if (!pod) return undefined;
   const isRunning = pod.phase === 'Running';
-  const place = [pod.node, pod.restarts > 0 ? `↻${pod.restarts}` : hasAddress && !traffic && pod.ip].filter(Boolean).join(' · ');
+  const place = [pod.node, hasAddress && !traffic && pod.ip].filter(Boolean).join(' · ');
+  const restarts = pod.restarts > 0 ? `↻${pod.restarts}` : undefined;
   const cpu = traffic && isRunning && <Cpu traffic={traffic} target={size === 'card' ? cpuTarget : undefined} />;
   const isGauge = cpu && cpuTarget !== undefined;
   return (
@@ -53,7 +54,7 @@ export function Pod({ object, size: slotSize = 'card', hasAddress, cpuTarget }: 
       }
       hasBadge={!isGauge || object.outdated === true}
       aside={
-        size === 'card' ? undefined : pod.phase === 'Failed' ? <Status status={pod.status} phase={pod.phase} /> : isGauge ? cpu : undefined
+        size === 'card' ? restarts : pod.phase === 'Failed' ? <Status status={pod.status} phase={pod.phase} /> : isGauge ? cpu : undefined
       }
       controls={
         <>

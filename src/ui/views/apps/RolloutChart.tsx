@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { AppObject } from '../../../protocol/index.ts';
 import { identityOf } from '../../../state/identity.ts';
 import { useWorld } from '../../../state/store.ts';
-import { chartOf, legendOf, totalsOf } from '../../../view/apps/chart.ts';
+import { chartOf, legendOf, totalsOf, withoutFirstStart } from '../../../view/apps/chart.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { Chart } from '../../diagram/Chart.tsx';
 import styles from './Apps.module.css';
@@ -14,7 +14,8 @@ const LABEL_WIDTH = 100;
 export function RolloutChart({ deployment }: { readonly deployment: AppObject }): React.JSX.Element {
   const { t } = useTranslation('apps');
   const { key, name, workload } = deployment;
-  const { revisions = [], samples = [] } = useAnswer({ type: 'rollout', key }) ?? {};
+  const { revisions = [], samples: history = [] } = useAnswer({ type: 'rollout', key }) ?? {};
+  const samples = withoutFirstStart(history);
   const objects = useWorld(({ model }) => model.objects);
   const totals = totalsOf(samples);
   const legend = legendOf(deployment, revisions, objects).map(({ label, age }) => (
@@ -25,7 +26,7 @@ export function RolloutChart({ deployment }: { readonly deployment: AppObject })
   return (
     <Chart
       className={styles['rollout']}
-      title={t('chart.title')}
+      title={`${t('chart.title')} · ${name}`}
       aside={legend}
       summary={t('chart.summary', { name, ...totals })}
       data-identity={identityOf(workload)}

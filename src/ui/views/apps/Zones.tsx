@@ -39,7 +39,7 @@ function WorkloadRow({ row, scene }: { readonly row: Row; readonly scene: Scene 
       <Pods row={row} density={density} />
       <div data-area="managers" style={{ gridArea: 'managers' }}>
         {row.managers.map((object) => (
-          <ManagerCard key={object.key} object={object} />
+          <ManagerCard key={object.key} object={object} density={density} />
         ))}
       </div>
       <Cards area="owners" objects={row.owners} density={density} />

@@ -14,6 +14,7 @@ import { Card } from './Card.tsx';
 import type { CardData } from './flow-nodes.ts';
 import { useFocus, useIsDetailed } from './focus.ts';
 import { inspectMessage } from '../../actions/inspect.ts';
+import { useFrame } from '../../actions/useFrame.ts';
 import { OUTCOME_TONES } from '../../diagram/subject.ts';
 
 interface Request {
@@ -71,6 +72,11 @@ export function ApiServerCard({ actor, box, scene }: CardData): React.JSX.Elemen
   const hasCard = useWorld(({ story }) => story?.step.submission !== undefined);
   const request = useRequest(actor);
   const stages = request?.stages ?? NO_STAGES;
+
+  // A refusal stays marked after its message has gone, for as long as the rail shows it.
+  const refusedAt = useFrame()?.rail.failure?.refusedAt;
+  const outcomeAt = (phase: RequestPhase): ReturnType<typeof outcomeOf> =>
+    !request && !isDetailed && phase === refusedAt ? 'refused' : outcomeOf(phase, stages);
   return (
     <Card
       actor={actor}
@@ -89,8 +95,8 @@ export function ApiServerCard({ actor, box, scene }: CardData): React.JSX.Elemen
         {PHASES.map((phase, order) => (
           <li
             key={phase}
-            data-outcome={outcomeOf(phase, stages)}
-            data-tone={OUTCOME_TONES[outcomeOf(phase, stages) ?? '']}
+            data-outcome={outcomeAt(phase)}
+            data-tone={OUTCOME_TONES[outcomeAt(phase) ?? '']}
             data-testid={`api-stage-${phase}`}
             style={{ '--order': order } as CSSProperties}
           >

@@ -6,6 +6,7 @@ import type { Box } from '../../../view/diagram/curve.ts';
 import { insideFits, podGridFor, stripGridFor } from '../../../view/flow/density.ts';
 import { nameOnTile } from '../../../view/flow/grid.ts';
 import { partName, verdictLayoutOf } from '../../../view/flow/tile.ts';
+import { hasTaintsRow } from '../../../view/flow/taints.ts';
 import { tileLayoutOf } from '../../../view/flow/scene.ts';
 import { useOpenPod } from '../../../state/followed-pod.ts';
 import { useDecision } from './decision.ts';
@@ -57,7 +58,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   );
   const wait = useWait();
   const countdown = hasParts && !open && wait && !isFocused && waitsForPods && <Countdown shown={wait} />;
-  const condition = hasParts && isAlsoNotReady(summary) && <Chip tone="bad">NotReady</Chip>;
+  const condition = hasParts && isAlsoNotReady(summary) && (status || !hasTaintsRow(tile.pods, podBox)) && <Chip tone="bad">NotReady</Chip>;
   const hasBars = tile.style === 'stacked' && summary && state === 'ready' && !(wait && isFocused) && !hasVerdict;
   const isNear = !isWatching && !hasVerdict && hasParts && nearness > 1 && state !== 'off' && insideFits(pods.length, tile.pods);
   return (

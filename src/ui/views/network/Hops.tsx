@@ -32,9 +32,8 @@ export function HopButton({ hop: { code, failed, before, after }, index, childre
   );
 }
 
-export function HopList({ hops, active, select }: HopCursor & { readonly hops: readonly PacketHop[] }): React.JSX.Element {
+export function HopList({ hops, active, known, select }: HopCursor & { readonly hops: readonly PacketHop[] }): React.JSX.Element {
   const { t } = useTranslation('network');
-  const text = useHopText();
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
     // Scrolls only the list, because below the drawing it would otherwise push the drawing out of sight.
@@ -43,22 +42,30 @@ export function HopList({ hops, active, select }: HopCursor & { readonly hops: r
   }, [active]);
   return (
     <ol ref={list} className={styles['hops']} aria-label={t('hops')}>
-      {hops.map((hop, index) => {
-        const { code, before, after, params } = hop;
-        const isTunnel = code === 'tunnel';
-        const isChanged = before.source !== after.source || before.destination !== after.destination;
-        return (
-          <li key={`${index} ${code}`}>
-            <HopButton hop={hop} index={index} aria-current={index === active ? 'step' : undefined} onClick={() => select(index)}>
-              <strong>{text(hop, 'title')}</strong>
-              {isTunnel && <AddressRow label={t('outer')}>{params['outer']}</AddressRow>}
-              <Header header={before} other={after} label={isTunnel ? t('inner') : isChanged ? t('before') : undefined} />
-              {isChanged && <Header header={after} other={before} label={t('after')} />}
-            </HopButton>
-          </li>
-        );
-      })}
+      {hops.map((hop, index) => (
+        <li key={`${index} ${hop.code}`}>
+          <HopButton hop={hop} index={index} aria-current={index === active ? 'step' : undefined} onClick={() => select(index)}>
+            {index < known ? <HopSummary hop={hop} /> : '…'}
+          </HopButton>
+        </li>
+      ))}
     </ol>
+  );
+}
+
+function HopSummary({ hop }: { readonly hop: PacketHop }): React.JSX.Element {
+  const { t } = useTranslation('network');
+  const text = useHopText();
+  const { code, before, after, params } = hop;
+  const isTunnel = code === 'tunnel';
+  const isChanged = before.source !== after.source || before.destination !== after.destination;
+  return (
+    <>
+      <strong>{text(hop, 'title')}</strong>
+      {isTunnel && <AddressRow label={t('outer')}>{params['outer']}</AddressRow>}
+      <Header header={before} other={after} label={isTunnel ? t('inner') : isChanged ? t('before') : undefined} />
+      {isChanged && <Header header={after} other={before} label={t('after')} />}
+    </>
   );
 }
 

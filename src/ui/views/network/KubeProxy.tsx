@@ -146,7 +146,13 @@ function NodeRules({ rules, port }: ChoiceProps): React.JSX.Element {
         size="line"
         name="kube-proxy"
         icon={<ComponentIcon component="proxy" />}
-        aside={!isUserspace && !isStopped && <span className={styles['optional']}>{t('rules.writes')}</span>}
+        aside={
+          isStopped ? (
+            <Note tone="bad">{t('proxy.stopped')}</Note>
+          ) : (
+            !isUserspace && <span className={styles['optional']}>{t('rules.writes')}</span>
+          )
+        }
         isAbsent={isStopped}
         controls={<ProxySwitch node={node} isStopped={isStopped} />}
       >
@@ -157,7 +163,7 @@ function NodeRules({ rules, port }: ChoiceProps): React.JSX.Element {
         highlight={isAsking ? undefined : 'now'}
         kind={t('rules.kernel')}
         name={t('box.modeRules', { mode: isUserspace ? 'iptables' : mode })}
-        aside={isStopped && <Note tone="bad">{t('proxy.stale')}</Note>}
+        aside={isStopped && <Note tone="warn">{t('proxy.stale')}</Note>}
       >
         {isUserspace ? <Row>{t('rules.redirect', { port: port.proxyPort })}</Row> : choice}
       </ObjectCard>

@@ -60,6 +60,7 @@ export function NetworkView(): React.JSX.Element {
               requests={answer.requests}
               path={path}
               isOld={isOld}
+              isUndecided={picture === 'path' && hops.known < path.hops.length}
               onPick={(id) => setPicked({ id, given })}
               onOpenHop={picture === 'path' ? undefined : hops.select}
             />

@@ -1,25 +1,28 @@
 // The network at rest: from outside through load balancers, node ports and routing rules to Services and their pods.
 import { use, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { MapService, NetworkAnswer, NetworkMap, RequestPath, SessionInput } from '../../../protocol/index.ts';
+import type { MapService, NetworkAnswer, NetworkMap, PacketHop, RequestPath, SessionInput } from '../../../protocol/index.ts';
 import { type Density, densityOf } from '../../../view/network/density.ts';
-import { OUTSIDE, wiringOf } from '../../../view/network/overview-links.ts';
+import { DNS, OUTSIDE, wiringOf } from '../../../view/network/overview-links.ts';
 import {
   type Overview as Scene,
   type ServiceRow,
   backendAnchor,
+  lookupOf,
   nodePortAnchor,
   nodePortsOf,
   overviewOf,
 } from '../../../view/network/overview.ts';
 import { tallyOf } from '../../../view/network/requests.ts';
 import { inspectObject } from '../../actions/inspect.ts';
+import { Breakable } from '../../diagram/Breakable.tsx';
 import { Canvas, type Room } from '../../diagram/Canvas.tsx';
 import { Chip, Note, ObjectCard, Row, Zone } from '../../diagram/Card.tsx';
 import { Edges } from '../../diagram/Edge.tsx';
 import { usePortrait } from '../../kit/portrait.ts';
 import styles from './Overview.module.css';
 import { PodGroup, TrafficContext, markOf } from './Pods.tsx';
+import { useHopText } from './texts.ts';
 
 interface OverviewProps {
   readonly answer: NetworkAnswer;
@@ -46,7 +49,7 @@ export function Overview(props: OverviewProps): React.JSX.Element {
 function Zones({ answer: { nodes, requests }, map, path, inputs, width, height }: OverviewProps & Room): React.JSX.Element {
   const { t } = useTranslation('network');
   const isPortrait = usePortrait();
-  const scene = useMemo(() => overviewOf(map, nodes[0]?.address ?? ''), [map, nodes]);
+  const scene = useMemo(() => overviewOf(map, nodes[0]?.address ?? '', path), [map, nodes, path]);
   const density = densityOf(scene, { width, height }, isPortrait);
   const { links, marks } = wiringOf(scene, density.pod, path);
   const { doors, rows, enforcesPolicy } = scene;
@@ -79,7 +82,7 @@ function Zones({ answer: { nodes, requests }, map, path, inputs, width, height }
       )}
       <Zone label={density.hasSpareRoom && t('overview.cluster')} className={styles['inside']}>
         <div className={styles['cluster']} data-size={density.service}>
-          <Callers scene={scene} size={size} podSize={density.other} />
+          <Callers scene={scene} path={path} size={size} podSize={density.other} />
           <div className={styles['rows']} style={{ gridTemplateColumns: `repeat(${2 * density.columns}, auto)` }}>
             {rows.map((row) => (
               <Backends key={row.anchor} row={row} density={density} />
@@ -112,17 +115,21 @@ function Entrance({
   );
 }
 
-/** The clients of Services: routers, node ports, and pods that are behind none. */
+/** The clients of Services: routers, node ports, and pods that are behind none. DNS comes last. */
 function Callers({
   scene,
+  path,
   size,
   podSize,
 }: {
   readonly scene: Scene;
+  readonly path: RequestPath | undefined;
   readonly size: Size;
   readonly podSize: Density['other'];
 }): React.JSX.Element {
   const { t } = useTranslation('network');
+  const { marks } = use(TrafficContext);
+  const entry = path?.hops.find(({ code }) => code === 'enterNode' || code === 'balancer' || code === 'balancerLocal');
   return (
     <div className={styles['stack']}>
       {scene.routers.map((router) => (
@@ -137,6 +144,11 @@ function Callers({
           name={`:${nodePortsOf(each).join(' :')}`}
         >
           <Note>{t('overview.everyNode')}</Note>
+          {entry && marks.has(nodePortAnchor(each)) && (
+            <Note tone="now" className={styles['entry']}>
+              {t('overview.viaNode', { node: String(entry.params['node']) })}
+            </Note>
+          )}
         </Entrance>
       ))}
       {scene.others.length > 0 && (
@@ -147,7 +159,36 @@ function Callers({
           ))}
         </div>
       )}
+      {scene.hasDns && <Dns lookup={lookupOf(path)} />}
     </div>
+  );
+}
+
+/** The cluster's DNS, with the name that the request asked for and the answer. */
+function Dns({ lookup }: { readonly lookup: PacketHop | undefined }): React.JSX.Element {
+  const { t } = useTranslation('network');
+  const text = useHopText();
+  const mark = markOf(use(TrafficContext).marks, DNS);
+  const { host, name, addresses } = lookup?.params ?? {};
+  const [asked = '', fullName = ''] = [host, name].map((each) => String(each).replace(/\.$/, ''));
+  return (
+    <ObjectCard {...mark} size="line" name="DNS" aside=":53/UDP" className={styles['dns']} data-testid="network-dns">
+      {!lookup && <Note>{t('overview.dns')}</Note>}
+      {lookup?.failed && <Note tone="bad">{text(lookup, 'title')}</Note>}
+      {lookup && !lookup.failed && (
+        <>
+          <Note>
+            <Breakable text={asked} />
+          </Note>
+          {fullName.startsWith(`${asked}.`) && (
+            <Note>
+              = <Breakable text={fullName} />
+            </Note>
+          )}
+          <Note tone="now">→ {addresses}</Note>
+        </>
+      )}
+    </ObjectCard>
   );
 }
 
@@ -160,7 +201,9 @@ function Router({ router, size }: { readonly router: Scene['routers'][number]; r
       {address === '' && <Note tone="warn">{t(`overview.unserved.${kind}`)}</Note>}
       {proxies.map((each) => (
         <div key={each.anchor} className={styles['proxy']}>
-          <Note>{t('overview.proxy')}</Note>
+          <Note className={styles['proxyName']} title={each.members[0]?.id}>
+            {each.members[0]?.workload?.split('/')[1] ?? t('overview.proxy')}
+          </Note>
           <PodGroup enclosure={each} size="dot" />
         </div>
       ))}
@@ -183,6 +226,7 @@ function Router({ router, size }: { readonly router: Scene['routers'][number]; r
 function Backends({ row, density }: { readonly row: ServiceRow; readonly density: Density }): React.JSX.Element {
   const { t } = useTranslation('network');
   const { anchor, services, enclosures, workload } = row;
+  const idle = services[0]?.idle;
   return (
     <>
       <div className={styles['group']}>
@@ -202,7 +246,9 @@ function Backends({ row, density }: { readonly row: ServiceRow; readonly density
             name={<Note tone="bad">{t('overview.noEndpoints')}</Note>}
             data-testid="network-no-endpoints"
           >
-            {services[0]?.selector && density.service !== 'line' && <Note>{t('overview.noMatch')}</Note>}
+            {services[0]?.selector && density.service !== 'line' && (
+              <Note className={styles['selector']}>{idle ? t('overview.scaledToZero', { name: idle }) : t('overview.noMatch')}</Note>
+            )}
           </ObjectCard>
         )}
       </div>
@@ -218,7 +264,7 @@ interface ServiceProps {
 
 function Service({ service, size, workload }: ServiceProps): React.JSX.Element {
   const { t } = useTranslation('network');
-  const { key, namespace, name, type, clusterIp, ports, selector, isSticky, endpoints } = service;
+  const { key, namespace, name, type, clusterIp, ports, selector, isSticky, endpoints, idle } = service;
   const card = { objectKey: key, workload, ...markOf(use(TrafficContext).marks, key), name, 'data-testid': `network-service-${name}` };
   const lines = ports.map(({ port, target }) => (clusterIp ? `:${port} → :${target}` : `:${target}`));
   const title = [`${namespace}/${name}`, type, clusterIp, ...lines, selector].filter(Boolean).join('\n');
@@ -236,7 +282,7 @@ function Service({ service, size, workload }: ServiceProps): React.JSX.Element {
       ))}
       <Note className={styles['selector']}>
         {t(type === 'ExternalName' ? 'overview.alias' : selector ? 'overview.selects' : 'overview.noSelector')}{' '}
-        {selector && <Note tone={endpoints.length > 0 ? 'identity' : 'bad'}>{selector.replaceAll(',', ', ')}</Note>}
+        {selector && <Note tone={endpoints.length > 0 || idle ? 'identity' : 'bad'}>{selector.replaceAll(',', ', ')}</Note>}
       </Note>
       {isSticky && <Chip tone="now">{t('overview.sticky')}</Chip>}
       {endpoints.length > 0 && !endpoints.some(({ isReady }) => isReady) && <Note tone="bad">{t('overview.noneReady')}</Note>}

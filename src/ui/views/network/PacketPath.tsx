@@ -76,6 +76,7 @@ function Drawing({ answer, active, isOld, room: { width, height } }: PathProps &
       <Note className={styles['wireLabel']} style={{ top: scene.wireY + 3 }}>
         {t(`network.${podNetwork}`)}
         {scene.hiddenNodes > 0 && ` · ${t('moreNodes', { count: scene.hiddenNodes })}`}
+        {scene.hiddenCandidates > 0 && ` · ${t('moreCandidates', { count: scene.hiddenCandidates })}`}
       </Note>
       {scene.externals.map((box) => (
         <ObjectCard key={box.kind} size="line" name={t(`box.${box.kind}`)} {...place(box, box.kind)} />
@@ -142,7 +143,7 @@ interface TrailProps extends Pick<PathProps, 'active' | 'isOld'> {
 }
 
 function Trail({ scene, hops, active, isOld }: TrailProps): React.JSX.Element {
-  const trail = trailOf(hops, scene);
+  const trail = trailOf(hops.slice(0, active + 1), scene);
   const current = isOld ? undefined : trail[active];
   return (
     <EdgeLayer>
@@ -151,7 +152,7 @@ function Trail({ scene, hops, active, isOld }: TrailProps): React.JSX.Element {
       ))}
       {trail.map(({ curve, kind }, index) => {
         const { code, failed } = hops[index] ?? {};
-        const look = { end: failed ? 'cross' : 'none', isDashed: kind === 'lookup' || index > active } as const;
+        const look = { end: failed ? 'cross' : 'none', isDashed: kind === 'lookup' } as const;
         const state = isOld ? 'stale' : failed ? 'refused' : 'now';
         const tunnel = code === 'tunnel' && <path className={styles['tunnel']} d={svgPath(curve)} />;
         return (

@@ -1,6 +1,7 @@
 // Pods, and the walls that NetworkPolicies put around them.
 import { createContext, use } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useLesson } from '../../../lessons/state.ts';
 import type { MapPolicy, Opening, ServiceVariables } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import { type PodSize, drawnMembers, podSizeOf } from '../../../view/network/density.ts';
@@ -98,16 +99,29 @@ export function PodGroup({ enclosure, size: wanted, hasLabels }: GroupProps): Re
   const { anchor, policies, members } = enclosure;
   const size = podSizeOf(enclosure, wanted);
   const drawn = drawnMembers(enclosure, (member) => marks.has(member.anchor));
+  const hidesCauses = useLesson((state) => state.hidesCauses);
+  const portsText = (ports: readonly string[]): string | undefined =>
+    ports.length > 0 && !hidesCauses ? t('overview.listens', { ports: ports.join(', ') }) : undefined;
+  const asideOf = (id: string): React.ReactNode => {
+    if (tally.has(id)) return size !== 'dot' && <Note tone="now">×{tally.get(id)}</Note>;
+    const [namespace] = id.split('/');
+    // The pods behind a Service have their namespace on its card.
+    return hasLabels && size !== 'dot' && namespace !== 'default' ? (
+      <span className={styles['namespace']} title={`namespace: ${namespace}`}>
+        ns: {namespace}
+      </span>
+    ) : undefined;
+  };
   const pods = (
     <div className={styles['pods']} data-size={size} data-anchor={policies.length > 0 ? undefined : anchor}>
-      {drawn.map(({ id, anchor: own, labels, environment }) => (
+      {drawn.map(({ id, anchor: own, labels, ports, environment }) => (
         <Pod
           key={id}
           id={id}
           size={size === 'dot' && environment.length > 0 ? 'line' : size}
           {...markOf(marks, own)}
-          detail={hasLabels && labels.length > 0 ? labels.map((label) => <div key={label}>{label}</div>) : undefined}
-          aside={tally.has(id) && size !== 'dot' ? <Note tone="now">×{tally.get(id)}</Note> : undefined}
+          detail={hasLabels && labels.length > 0 ? labels.map((label) => <div key={label}>{label}</div>) : portsText(ports)}
+          aside={asideOf(id)}
         >
           {environment.length > 0 && <Variables environment={environment} />}
         </Pod>

@@ -14,6 +14,8 @@ interface RequestBarProps {
   readonly requests: readonly RequestSummary[];
   readonly path: RequestPath;
   readonly isOld: boolean;
+  /** The packet in the picture has yet to reach the pick of a pod. */
+  readonly isUndecided: boolean;
   readonly onPick: (id: number) => void;
   /** With it, the bar has a button for each hop. */
   readonly onOpenHop: ((index: number) => void) | undefined;
@@ -22,7 +24,7 @@ interface RequestBarProps {
 const MARKS = { answered: '✓', failed: '✕', pending: '…' } as const;
 const TONES = { answered: 'good', failed: 'bad', pending: 'soft' } as const;
 
-export function RequestBar({ requests, path, isOld, onPick, onOpenHop }: RequestBarProps): React.JSX.Element {
+export function RequestBar({ requests, path, isOld, isUndecided, onPick, onOpenHop }: RequestBarProps): React.JSX.Element {
   const { t } = useTranslation('network');
   const text = useHopText();
   const last = path.hops.at(-1);
@@ -53,10 +55,10 @@ export function RequestBar({ requests, path, isOld, onPick, onOpenHop }: Request
         data-testid="network-verdict"
         data-result={result}
         data-earlier={isOld || undefined}
-        data-tone={isOld ? 'warn' : TONES[result]}
+        data-tone={isOld ? 'warn' : TONES[isUndecided ? 'pending' : result]}
       >
         {isOld && t('old')}
-        <span className={isOld ? 'sr-only' : undefined}> {verdict}</span>
+        <span className={isOld ? 'sr-only' : undefined}> {isUndecided ? t('verdict.pending') : verdict}</span>
       </p>
       {onOpenHop && (
         <div className={styles['numbers']} role="group" aria-label={t('hops')} data-no-export>

@@ -2,6 +2,7 @@
 import { useEffect } from 'react';
 import type { RequestPath, SessionInput } from '../../../protocol/index.ts';
 import { playSequence, useSequence } from '../../../state/sequence.ts';
+import { countKnownHops } from '../../../view/network/trail.ts';
 import { showPicture } from './actions.ts';
 import { useHopText } from './texts.ts';
 import { useDemo } from '../../../state/demo.ts';
@@ -10,6 +11,8 @@ import { useViews } from '../../../state/views.ts';
 export interface HopCursor {
   /** The index of the hop that the packet has reached. */
   readonly active: number;
+  /** The number of hops that may be named yet. */
+  readonly known: number;
   readonly select: (index: number) => void;
 }
 
@@ -25,12 +28,13 @@ export function useHops(path: RequestPath | undefined, inputs: readonly SessionI
   const last = hops.length - 1;
   const active = Math.min(last, isHeld ? cursor.index : isNew ? 0 : last);
   const hop = hops[active];
+  const known = countKnownHops(hops, active);
   const goTo = (index: number): void => useViews.setState({ hop: { id, index, inputs: inputs.length } });
   const isLent = isShown && !isOld && (isNew || isHeld);
   useSequence(
     hop && isLent
       ? {
-          names: hops.map((each) => text(each, 'title')),
+          names: hops.map((each, index) => (index < known ? text(each, 'title') : '…')),
           step: active,
           goTo,
           caption: text(hop, 'text'),
@@ -48,5 +52,5 @@ export function useHops(path: RequestPath | undefined, inputs: readonly SessionI
     showPicture('path');
     goTo(index);
   };
-  return { active, select };
+  return { active, known, select };
 }

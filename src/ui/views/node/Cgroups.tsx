@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { LinuxSnapshot, NodeWorkload } from '../../../protocol/index.ts';
-import { cgroupNote, cgroupRows, cpuScaleOf } from '../../../view/node/cgroups.ts';
+import { cgroupNote, cgroupRows, cpuScaleOf, isGuaranteed } from '../../../view/node/cgroups.ts';
 import type { CgroupNote, CgroupRow } from '../../../view/node/cgroups.ts';
 import { formatBytes, formatCpu } from '../../../view/node/units.ts';
 import { shortPodName } from '../../../view/diagram/names.ts';
@@ -44,9 +44,11 @@ interface RowProps {
   readonly workload: NodeWorkload | undefined;
   readonly cpuScale: number;
   readonly nodeBytes: number;
+  /** The note above the rows is about this cgroup. */
+  readonly isNoted: boolean;
 }
 
-function Cgroup({ row, workload, cpuScale, nodeBytes }: RowProps): React.JSX.Element {
+function Cgroup({ row, workload, cpuScale, nodeBytes, isNoted }: RowProps): React.JSX.Element {
   const { t } = useTranslation('node');
   const { path, kind, depth, weight, cpuMilli, cpuLimitMilli, isThrottled, memoryBytes, memoryLimitBytes, oomKills, processCount } = row;
   const amount = (format: (value: number) => string, used: number, limit: number): string =>
@@ -56,12 +58,12 @@ function Cgroup({ row, workload, cpuScale, nodeBytes }: RowProps): React.JSX.Ele
     <Row
       className={styles['cgroup']}
       workload={usePod(workload)?.workload}
-      highlight={kind === 'custom' || isThrottled ? 'selected' : undefined}
+      highlight={kind === 'custom' || isNoted ? 'selected' : undefined}
       data-testid={`cgroup-${name}`}
       data-kind={kind}
     >
       <span style={{ paddingLeft: depth * 8 }} title={t('cgroups.hint', { path, weight: Math.round(weight), processCount })}>
-        <code title={name}>{shortPodName(name)}</code>{' '}
+        <code title={name}>{shortPodName(name)}</code> {isGuaranteed(row) && <Note>Guaranteed </Note>}
         {oomKills > 0 && (kind === 'custom' || workload) && <Note tone="bad">{t('cgroups.oomKills', { number: oomKills })}</Note>}
       </span>
       <Usage
@@ -125,7 +127,14 @@ export function Cgroups({ linux, workloads }: CgroupsProps): React.JSX.Element {
       </p>
       <div className={styles['cgroups']} data-many={shown.length > 5 || undefined}>
         {shown.map((row) => (
-          <Cgroup key={row.path} row={row} workload={workloadOf(row)} cpuScale={cpuScale} nodeBytes={linux.memoryBytes} />
+          <Cgroup
+            key={row.path}
+            row={row}
+            workload={workloadOf(row)}
+            cpuScale={cpuScale}
+            nodeBytes={linux.memoryBytes}
+            isNoted={row.path === note?.cgroup.path}
+          />
         ))}
       </div>
     </Zone>

@@ -79,7 +79,7 @@ interface ContainerBoxProps {
 export function ContainerBox({ container, showsBackoff }: ContainerBoxProps): React.JSX.Element {
   const { t } = useTranslation('node');
   const { name, kind, image, state, own, processes, listeners, probes, backoff, mounts } = container;
-  const uid = processes[0]?.process.uid;
+  const uid = processes[0]?.process.uid ?? container.runAsUser;
   const details = [
     uid !== undefined && (uid === 0 ? t('asRoot') : t('asUser', { uid })),
     container.hasReadOnlyRoot === true && `/ ${t('readOnly')}`,

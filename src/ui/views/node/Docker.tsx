@@ -2,15 +2,15 @@ import { useTranslation } from 'react-i18next';
 import type { DockerSettings, NodeInternalsAnswer } from '../../../protocol/index.ts';
 import { type DockerScene, describeFiles, dockerScene } from '../../../view/node/docker.ts';
 import { formatBytes, formatCpu } from '../../../view/node/units.ts';
-import { Chip, Note, ObjectCard, Zone } from '../../diagram/Card.tsx';
+import { Chip, Note, ObjectCard, Row, Zone } from '../../diagram/Card.tsx';
 import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { usePortrait } from '../../kit/portrait.ts';
 import { KindIcon } from '../../diagram/icons.tsx';
 import { Backoff, ContainerStatus } from './ContainerBox.tsx';
 import styles from './NodeView.module.css';
 
-/** A container's published ports and restart policy. */
-export function DockerChips({ settings: { ports, restartPolicy } }: { readonly settings: DockerSettings }): React.JSX.Element {
+/** A container's published ports, its restart policy, and the files in its writable layer. */
+export function DockerChips({ settings: { ports, restartPolicy, layerFiles } }: { readonly settings: DockerSettings }): React.JSX.Element {
   const { t } = useTranslation('node');
   return (
     <>
@@ -20,6 +20,12 @@ export function DockerChips({ settings: { ports, restartPolicy } }: { readonly s
         </Chip>
       ))}
       {restartPolicy && <Chip data-testid="docker-restart">--restart {restartPolicy}</Chip>}
+      {layerFiles.length > 0 && (
+        <Row className={styles['volume']} data-testid="docker-layer">
+          <span>{t('docker.layer')}</span>
+          <Note>{describeFiles({ files: layerFiles })}</Note>
+        </Row>
+      )}
     </>
   );
 }

@@ -1,13 +1,16 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { FollowedImage, FollowedLayer } from '../../../protocol/index.ts';
+import { useWorld } from '../../../state/store.ts';
 import { fittedName, inLetters } from '../../../view/diagram/names.ts';
 import { formatBytes } from '../../../view/node/units.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { Canvas } from '../../diagram/Canvas.tsx';
 import { Chip, Note, ObjectCard, Row } from '../../diagram/Card.tsx';
 import { Edges, type Link } from '../../diagram/Edge.tsx';
+import { Status } from '../../diagram/Name.tsx';
 import { NodeFrame } from '../../diagram/NodeFrame.tsx';
+import { PodCard } from '../../diagram/PodCard.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { usePortrait } from '../../kit/portrait.ts';
 import { KindIcon } from '../../diagram/icons.tsx';
@@ -50,6 +53,19 @@ function Copies({
           {labelOf(layer)} {has(layer) ? '✓' : '–'}
         </Chip>
       ))}
+    </div>
+  );
+}
+
+/** The first of a node's pods that use the image, and the number of the others. */
+function PodsOn({ node, keys }: { readonly node: string; readonly keys: readonly string[] }): React.ReactNode {
+  const onNode = useWorld(({ model }) => model.podsByNode.get(node));
+  const [pod, ...others] = onNode?.filter(({ key }) => keys.includes(key)) ?? [];
+  if (!pod) return undefined;
+  return (
+    <div className={styles['puller']}>
+      <PodCard pod={pod} size="line" hasBadge={false} aside={<Status status={pod.status} phase={pod.phase} />} data-testid={`pod-${pod.name}`} />
+      {others.length > 0 && <Note>+{others.length}</Note>}
     </div>
   );
 }
@@ -158,6 +174,7 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
             }
           >
             <Copies layers={layers} has={(layer) => layer.onNodes.includes(each)} />
+            <PodsOn node={each} keys={answer.pods} />
           </NodeFrame>
         ))}
       </div>

@@ -101,7 +101,12 @@ export function ClaimRow({ row, nodes, isStacked }: ClaimRowProps): React.JSX.El
     <Zone className={styles['row']} role="group" aria-label={name} data-testid={`storage-row-${name}`} workload={workload}>
       {claim && (
         <ChainCard kind="pvc" object={claim} canDelete={claim.status !== 'Terminating'}>
-          {[claim.size, claim.className, ...claim.accessModes, claim.namespace !== 'default' && claim.namespace]
+          {[
+            claim.size && t('pvc.asks', { size: claim.size }),
+            claim.className && t('pvc.class', { name: claim.className }),
+            ...claim.accessModes,
+            claim.namespace !== 'default' && claim.namespace,
+          ]
             .filter(Boolean)
             .join(' · ')}
         </ChainCard>
@@ -120,6 +125,7 @@ export function ClaimRow({ row, nodes, isStacked }: ClaimRowProps): React.JSX.El
       )}
       {volume && volume.key !== '' && (
         <ChainCard kind="pv" object={volume} canDelete={!claim && volume.status !== 'Terminating'}>
+          {volume.size && `${volume.size} · `}
           {t('pv.reclaim', { policy: volume.reclaimPolicy })}
         </ChainCard>
       )}

@@ -10,6 +10,7 @@ import { Button } from '../../kit/Button.tsx';
 import { notify } from '../../kit/notices.ts';
 import { useLesson } from '../../../lessons/state.ts';
 import { HiddenCause } from '../../diagram/findings/HiddenCause.tsx';
+import { wordsOf } from '../../diagram/findings/texts.ts';
 import styles from './Storage.module.css';
 
 function AddNodeInZone({ zone }: { readonly zone: string }): React.JSX.Element {
@@ -37,17 +38,19 @@ function InstallClass({ addon }: { readonly addon: Addon }): React.JSX.Element {
 
 /** Says why a pod or a claim is waiting for storage, and how to go on. */
 export function ProblemNote({ problem }: { readonly problem: StorageProblem }): React.JSX.Element {
-  const { t } = useTranslation('inspector');
+  // The words change with the language.
+  useTranslation('inspector');
   const hidesCauses = useLesson((state) => state.hidesCauses);
   if (hidesCauses) return <HiddenCause />;
 
   const { code, params, message, pod, verdict } = problem;
+  const { headline, remedy } = wordsOf({ symptom: problem, cause: problem.cause });
   const addon = STORAGE_ADDONS.find(({ id }) => code === 'pluginReplaced' && id === params.addon);
   return (
     <div className={styles['problem']} data-testid="storage-problem" data-code={code} data-verdict={verdict}>
       <p>
         {code.startsWith('plugin') && pod !== undefined && <code>{pod}: </code>}
-        <b>{t(`problem.${code}.what`, { replace: params })}</b> {t(`problem.${code}.fix`, { replace: params })}
+        <b>{headline}</b> {remedy}
         {message !== undefined && !code.startsWith('volume') && <code className={styles['message']}>{message}</code>}
       </p>
       {code === 'volumeZone' && <AddNodeInZone zone={params.zone} />}

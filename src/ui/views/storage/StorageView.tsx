@@ -17,6 +17,7 @@ import { NodeHeader } from './NodeHeader.tsx';
 import { ProblemNote } from './ProblemNote.tsx';
 import styles from './Storage.module.css';
 import './texts.ts';
+import { UnusedRow } from './UnusedRow.tsx';
 
 /** Running programs write files without sending a message, so the view also refreshes at this interval of virtual time. */
 const REFRESH_US = 1_000_000;
@@ -36,14 +37,9 @@ function NoVolumes(): React.JSX.Element {
   return <EmptyState title={t('empty.title')} text={t('empty.text')} action={action} />;
 }
 
-function Claims({
-  answer: { nodes, rows, moreRows },
-  isStacked,
-}: {
-  readonly answer: StorageAnswer;
-  readonly isStacked: boolean;
-}): React.JSX.Element {
+function Claims({ answer, isStacked }: { readonly answer: StorageAnswer; readonly isStacked: boolean }): React.JSX.Element {
   const { t } = useTranslation('storage');
+  const { nodes, rows, moreRows } = answer;
   return (
     <div
       className={styles['table']}
@@ -54,6 +50,7 @@ function Claims({
       {rows.map((row) => (
         <ClaimRow key={row.key} row={row} nodes={nodes} isStacked={isStacked} />
       ))}
+      <UnusedRow answer={answer} />
       {moreRows > 0 && <Note>{t('moreRows', { count: moreRows })}</Note>}
     </div>
   );
@@ -65,13 +62,14 @@ function Scene({ width }: { readonly width: number }): React.ReactNode {
   const showSystem = useViews((state) => state.showSystem);
   const tick = useWorld(({ model }) => Math.floor(model.nowUs / REFRESH_US));
   const answer = useAnswer({ type: 'storage', showSystem, maxNodes }, true, tick);
+  const isEmpty = answer && answer.rows.length + answer.classes.length + answer.freeDisks.length === 0;
   return (
     <>
       {answer?.inlineProblems.map((problem) => (
         <ProblemNote key={problem.pod} problem={problem} />
       ))}
-      {answer && answer.rows.length > 0 && <Claims answer={answer} isStacked={isStacked} />}
-      {answer?.rows.length === 0 && answer.inlineProblems.length === 0 && <NoVolumes />}
+      {answer && !isEmpty && <Claims answer={answer} isStacked={isStacked} />}
+      {isEmpty && answer.inlineProblems.length === 0 && <NoVolumes />}
     </>
   );
 }

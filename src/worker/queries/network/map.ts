@@ -2,6 +2,7 @@
 import { isSystemNamespace, workloadOf } from '../../../base/workload.ts';
 import type { MapEndpoint, MapPod, MapPolicy, MapService, NetworkMap, NetworkQuery, Opening } from '../../../protocol/index.ts';
 import type {
+  Deployment,
   EndpointSlice,
   LabelSelector,
   NetworkPolicy,
@@ -13,12 +14,17 @@ import type {
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { formatSelector, hasLabels, matchesSelector, selectorOf, selectorOfLabels } from '../../../sim/api/selectors.ts';
 import { SERVICE_NAME } from '../../../sim/client/service-slices.ts';
+import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { POD_NETWORK_STYLES } from '../../../sim/node/network/pod-networks.ts';
 import { type NetworkState, keyOf } from '../../connections/network-state.ts';
+import { declaredPorts, listeningPorts, runningContainers } from '../../reading/ports.ts';
 import { routersOf } from './routers.ts';
 import { environmentOf } from './variables.ts';
 
 const SERVICES_MAX = 60;
+const SCALED_KINDS = ['deployments', 'statefulsets'];
+/** More pods than this are drawn too small to show their ports. */
+const PODS_WITH_PORTS_MAX = 6;
 /** Labels that Kubernetes adds to pods. */
 const GENERATED_LABEL = /-hash$|-generation$|controller-uid$|^(?:batch|apps|statefulset|topology)\.kubernetes\.io\//;
 
@@ -38,7 +44,8 @@ export function mapOf(
   const shown = listed.filter((each, index) => index < SERVICES_MAX || isWanted(each));
   const live = state.list<Pod>('pods').filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed');
   const slices = state.list<EndpointSlice>('endpointslices');
-  const services = shown.map((each) => serviceOf(each, live, slices));
+  const scaledToZero = SCALED_KINDS.flatMap((kind) => state.list<Deployment>(kind)).filter(({ spec }) => spec?.replicas === 0);
+  const services = shown.map((each) => ({ ...serviceOf(each, live, slices), idle: selectedAmong(scaledToZero, each) }));
   const behind = new Set(services.flatMap(({ endpoints }) => endpoints.map(({ id }) => id)));
   // With a shortened list of Services, a pod that is behind none of them may still have one.
   const pods = live.filter((pod) => behind.has(podKeyOf(pod)) || (isShown(pod) && shown.length === listed.length));
@@ -47,17 +54,43 @@ export function mapOf(
     (name) => pods.find(({ metadata }) => metadata.name === name) ?? pods.find((pod) => workloadOf(pod).endsWith(`/${name}`)) ?? [],
   );
   const environments = new Map(asked.map((pod) => [podKeyOf(pod), { environment: environmentOf(state.kernel, pod, services) }]));
+  const ports = unstatedPorts(state.kernel, services, pods);
   return {
     services,
     hiddenServices: listed.length - shown.length,
     routers: routersOf(state, new Set(all.map((each) => keyOf('services', each)))),
     policies: policies.map(policyOf),
     enforcesPolicy: POD_NETWORK_STYLES[state.podNetwork].enforcesPolicy,
-    pods: podsOf(pods, policies).map((pod) => ({ ...pod, ...environments.get(pod.key) })),
+    pods: podsOf(pods, policies).map((pod) => ({ ...pod, ...environments.get(pod.key), ...ports.get(pod.key) })),
   };
 }
 
+/** Finds the pods whose ports cannot be read from their Service, because its target is a name or a port on which they do not listen. */
+function unstatedPorts(kernel: Kernel, services: readonly MapService[], pods: readonly Pod[]): ReadonlyMap<string, Pick<MapPod, 'ports'>> {
+  const byKey = new Map(pods.map((pod) => [podKeyOf(pod), pod]));
+  const found = new Map<string, Pick<MapPod, 'ports'>>();
+  for (const { ports, endpoints } of services)
+    for (const pod of endpoints.slice(0, PODS_WITH_PORTS_MAX).flatMap(({ id }) => byKey.get(id) ?? [])) {
+      const listening = listeningPorts(runningContainers(kernel, pod)) ?? [];
+      if (ports.length === 0 || ports.some(({ target }) => listening.includes(Number(target)))) continue;
+
+      const nameOf = (port: number): string => declaredPorts(pod).find(({ containerPort }) => containerPort === port)?.name ?? '';
+      found.set(podKeyOf(pod), { ports: listening.map((port) => `:${port} ${nameOf(port)}`.trim()) });
+    }
+  return found;
+}
+
 const isApiServer = ({ metadata }: Service): boolean => metadata.namespace === 'default' && metadata.name === 'kubernetes';
+
+/** Returns the name of the first workload whose pod template a Service selects. */
+function selectedAmong(
+  workloads: readonly Deployment[],
+  { metadata: { namespace }, spec: { selector } = {} }: Service,
+): string | undefined {
+  const isSelected = ({ metadata, spec }: Deployment): boolean =>
+    metadata.namespace === namespace && selector !== undefined && hasLabels(spec?.template.metadata?.labels ?? {}, selector);
+  return workloads.find(isSelected)?.metadata.name;
+}
 
 function serviceOf(service: Service, pods: readonly Pod[], slices: readonly EndpointSlice[]): MapService {
   const { metadata, spec = {}, status } = service;

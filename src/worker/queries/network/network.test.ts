@@ -44,7 +44,7 @@ function send(cluster: PageCluster, sender: RequestSender | undefined, address: 
 /** Returns what the overview lights up for the last request, without the prefixes of the anchors. */
 function litUp(cluster: PageCluster): string {
   const { map, path } = cluster.query({ type: 'network', map: { showSystem: false } });
-  const { marks } = wiringOf(overviewOf(map as NetworkMap, ''), 'card', path);
+  const { marks } = wiringOf(overviewOf(map as NetworkMap, '', path), 'card', path);
   return [...marks].map(([anchor, mark]) => anchor.replaceAll(/\S*\//g, '') + (mark === 'refused' ? '!' : '')).join(' > ');
 }
 
@@ -263,6 +263,15 @@ describe('a request', () => {
     cluster.apply([policy('quiet', { podSelector: { matchLabels: { app: 'client' } }, policyTypes: ['Egress'] })], 2);
     expect(send(cluster, CLIENT, `${addressOf(cluster, 'a')}:8080`).codes).toBe('leavePod egressDenied');
     expect(send(cluster, CLIENT, 'web', { seconds: 15 }).codes).toBe('dnsBlocked');
+
+    const { map, path } = cluster.query({ type: 'network', map: { showSystem: false } });
+    const scene = overviewOf(map as NetworkMap, '');
+    expect(scene.hasDns).toBe(true);
+    expect(wiringOf(scene, 'card', path).links.at(-1)).toMatchObject({
+      from: expect.stringContaining('wall'),
+      to: 'dns',
+      state: 'refused',
+    });
   });
 });
 
@@ -270,9 +279,21 @@ describe('the pictures of the cluster at rest', () => {
   const cluster = clusterWith('bridge');
   const isOutdated = () => cluster.query({ type: 'network' }).path?.isOutdated;
 
+  it('draws a lookup as one edge to DNS, and marks the Service that it names', () => {
+    type(cluster, 'kubectl exec client -- nslookup web.default.svc.cluster.local');
+    const { map, path } = cluster.query({ type: 'network', map: { showSystem: false } });
+    const scene = overviewOf(map as NetworkMap, '', path);
+    expect(scene.hasDns).toBe(true);
+    expect(wiringOf(scene, 'card', path).links.filter(({ state }) => state === 'now')).toMatchObject([{ to: 'dns', isDashed: true }]);
+    expect(litUp(cluster)).toBe('others client > web > dns');
+
+    send(cluster, CLIENT, 'nowhere');
+    expect(litUp(cluster)).toBe('others client > dns!');
+  });
+
   it('lights the way from a client to a pod, until a policy makes the request old', () => {
     send(cluster, CLIENT, 'web');
-    expect(litUp(cluster)).toBe('others client > web > behind web a');
+    expect(litUp(cluster)).toBe('dns > others client > web > behind web a');
     type(cluster, 'kubectl exec client -- ip route', 60);
     expect(isOutdated()).toBe(false);
     cluster.apply([policy('closed', { podSelector: { matchLabels: { app: 'web' } } })], 2);
@@ -281,11 +302,11 @@ describe('the pictures of the cluster at rest', () => {
 
   it('stops a request at the wall, and lets it through an opening', () => {
     send(cluster, CLIENT, 'web');
-    expect(litUp(cluster)).toBe('others client > web > behind web wall closed!');
+    expect(litUp(cluster)).toBe('dns > others client > web > behind web wall closed!');
     const ingress = [{ from: [{ podSelector: { matchLabels: { app: 'client' } } }], ports: [{ port: 8080 }] }];
     cluster.apply([policy('closed', { podSelector: { matchLabels: { app: 'web' } }, ingress })], 2);
     send(cluster, CLIENT, 'web');
-    expect(litUp(cluster)).toBe('others client > web > behind web wall closed gate closed > behind web a');
+    expect(litUp(cluster)).toBe('dns > others client > web > behind web wall closed gate closed > behind web a');
     const { map } = cluster.query({ type: 'network', map: { showSystem: false } });
     expect(map?.policies[0]?.ingress).toEqual([{ peers: [{ pods: 'app=client' }], ports: [':8080'] }]);
   });
@@ -293,7 +314,16 @@ describe('the pictures of the cluster at rest', () => {
   it('follows an ExternalName Service to its name', () => {
     cluster.apply([serviceWith('zeta', { type: 'ExternalName', externalName: 'example.com' })], 3);
     send(cluster, CLIENT, 'zeta');
-    expect(litUp(cluster)).toBe('others client > zeta > behind zeta example.com');
+    expect(litUp(cluster)).toBe('dns > others client > zeta > behind zeta example.com');
+  });
+
+  it('shows the port of a pod if its Service gives only the name', () => {
+    const portsOfA = () =>
+      cluster.query({ type: 'network', map: { showSystem: false } }).map?.pods.find(({ key }) => key === 'default/a')?.ports;
+    expect(portsOfA()).toBeUndefined();
+    cluster.apply([service('with-name', 'web', 'http')], 2);
+    expect(portsOfA()).toEqual([':8080 http']);
+    type(cluster, 'kubectl delete service with-name');
   });
 
   it('keeps the rules of a stopped kube-proxy, while the overview shows that the pod is gone', () => {

@@ -2,13 +2,14 @@
 import { SECOND_US } from '../../../base/time.ts';
 import type { NodeContainer, NodeProbe, TimeSpan } from '../../../protocol/index.ts';
 import type { Container, Probe } from '../../../sim/api/generated/types.ts';
+import { value } from '../../../sim/api/quantity.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { specOf } from '../../../sim/node/kubelet/containers.ts';
-import type { ContainerView, PodWorker, ProbeState, ProbeType } from '../../../sim/node/kubelet/state.ts';
+import type { ContainerView, PodWorker, ProbeState } from '../../../sim/node/kubelet/state.ts';
 import type { ContainerRecord } from '../../../sim/node/runtime/state.ts';
 import type { RuntimeContainer } from '../../../sim/wire/cri.ts';
+import { PROBE_TYPES } from '../../reading/probes.ts';
 
-const PROBE_TYPES: readonly ProbeType[] = ['startup', 'liveness', 'readiness'];
 const NOT_CREATED = { id: '', state: 'waiting', reason: '', exitCode: undefined, restarts: 0 } as const;
 
 /** Describes a container using only the runtime's state. */
@@ -83,6 +84,8 @@ export function podContainers(kernel: Kernel, worker: Readonly<PodWorker>, recor
       image: spec.image ?? '',
       mounts: (spec.volumeMounts ?? []).map(({ name, mountPath, readOnly = false }) => ({ volume: name, path: mountPath, readOnly })),
       hasReadOnlyRoot: spec.securityContext?.readOnlyRootFilesystem === true,
+      memoryLimitBytes: value(spec.resources?.limits?.['memory'] ?? 0),
+      runAsUser: spec.securityContext?.runAsUser ?? worker.pod.spec?.securityContext?.runAsUser,
       probes: running ? probesOf(kernel, view, spec, running) : [],
       backoff: running ? undefined : backoffOf(kernel, worker, view),
     };

@@ -3,6 +3,7 @@ import type { NodeContainer, NodeInternalsAnswer, NodeNetwork, NodeVolume, NodeW
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { hostPathOf, isRunning, mountTypeOf } from '../../../sim/software/docker/call.ts';
 import type { FoundContainer } from '../../../sim/software/docker/call.ts';
+import { MOUNTED } from '../../../sim/software/docker/commit.ts';
 import { bridgeOf, carriesTraffic, networksOf } from '../../../sim/software/docker/network.ts';
 import type { RuntimeState } from '../../../sim/node/runtime/state.ts';
 import { HOST } from '../../../sim/linux/files.ts';
@@ -23,6 +24,14 @@ function filesIn({ volumes }: RuntimeState, volume: string, prefix: string, unix
 
 const filesOnNode = (runtime: RuntimeState, source: string, unixUs: number): NodeVolume['files'] =>
   filesIn(runtime, HOST, `${hostPathOf(source).slice(1)}/`, unixUs);
+
+function layerFilesOf({ volumes }: RuntimeState, id: string, unixUs: number): NodeVolume['files'] {
+  const events = (volumes.get(id) ?? []).filter((event) => event.unixUs <= unixUs && !MOUNTED.test(event.path));
+  return collapseEvents(events)
+    .filter(({ is }) => is === 'file')
+    .toSorted((a, b) => b.unixUs - a.unixUs)
+    .map((event) => ({ path: `/${event.path}`, sizeBytes: sizeOf(event) }));
+}
 
 function containerOf({ spec, record, restarts, restartUnixUs, backoffUs }: FoundContainer, epochUs: number): NodeContainer {
   const shown = runtimeContainer(record.container);
@@ -62,6 +71,7 @@ export function dockerFields(
     docker: {
       endpoints: endpoints.map(({ network, ip }) => ({ network, ip: runs ? ip : '' })),
       ports: endpoints.some(({ ip }) => runs && ip !== '') ? spec.ports.filter(carriesTraffic) : [],
+      layerFiles: layerFilesOf(runtime, id, epochUs + nowUs),
       restartPolicy: name === 'no' ? '' : `${name}${maxRetries > 0 ? `:${maxRetries}` : ''}`,
     },
   };

@@ -1,6 +1,8 @@
 // Follows one image from its build through the registry to the nodes, for the Node view.
 import { shortName } from '../../../catalog/images/reference.ts';
 import type { FollowedImage, ImagesAnswer, ImagesQuery } from '../../../protocol/index.ts';
+import type { Pod } from '../../../sim/api/generated/types.ts';
+import { keyOf } from '../../../sim/api/meta.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { contentOf, historyOf } from '../../../sim/software/docker/image-cache.ts';
 import type { KubeletState } from '../../../sim/node/kubelet/state.ts';
@@ -59,10 +61,11 @@ function follow(
   };
 }
 
+const imagesOf = ({ spec }: Pod): readonly string[] => spec?.containers.map(({ image = '' }) => image) ?? [];
+
 /** Chooses an image that a pod waits for because it was never pushed, else the user's latest, else the last one pulled. */
-function chooseImage(kernel: Kernel, nodes: readonly string[], users: readonly UserImage[], names: readonly string[]): string {
-  const workers = nodes.flatMap((node) => [...((kernel.stateOf(kubeletId(node)) as KubeletState | undefined)?.pods.values() ?? [])]);
-  const wanted = new Set(workers.flatMap(({ pod }) => pod.spec?.containers.map(({ image }) => image) ?? []));
+function chooseImage(pods: readonly Pod[], users: readonly UserImage[], names: readonly string[]): string {
+  const wanted = new Set(pods.flatMap(imagesOf));
   const own = users.findLast(({ name, pushed }) => !pushed && wanted.has(shortName(name))) ?? users.at(-1);
   return own ? shortName(own.name) : (names.at(-1) ?? '');
 }
@@ -78,9 +81,10 @@ export function imagesAnswer(kernel: Kernel, { name, nodes }: ImagesQuery): Imag
   const stored = [...runtimes.values()].flatMap((runtime) => storedOn(runtime, true)).filter(([each]) => !HIDDEN_IMAGE.test(each));
   const known = new Map([...stored, ...users.map((each) => [shortName(each.name), each.local] as const)]);
   const names = [...known.keys()];
-  return {
-    type: 'images',
-    names,
-    image: follow(known.has(name) ? name : chooseImage(kernel, nodes, users, names), known, users, runtimes),
-  };
+
+  const kubelets = nodes.flatMap((node) => (kernel.stateOf(kubeletId(node)) as KubeletState | undefined) ?? []);
+  const pods = kubelets.flatMap((kubelet) => [...kubelet.pods.values()].map(({ pod }) => pod));
+  const followed = known.has(name) ? name : chooseImage(pods, users, names);
+  const usesFollowed = (pod: Pod): boolean => imagesOf(pod).some((image) => [image, `${image}:latest`].map(shortName).includes(followed));
+  return { type: 'images', names, image: follow(followed, known, users, runtimes), pods: pods.filter(usesFollowed).map(keyOf) };
 }

@@ -37,9 +37,11 @@ import { filesOf } from './files.ts';
 import { Diagnosis } from '../../diagnosis/diagnosis.ts';
 import { ZONE_LABEL, attachmentsOf, forceDetachOf, placeOf, volumeOfClaim } from '../../diagnosis/volume-symptoms.ts';
 import { inlineProblemOf, rowProblemOf } from './problems.ts';
+import { freeDisksOn, unusedClasses } from './unused.ts';
 
 const ROWS_MAX = 40;
 const PODS_PER_NODE_MAX = 3;
+const FREE_DISKS_PER_NODE_MAX = 3;
 const FILES_MAX = 3;
 const INLINE_PROBLEMS_MAX = 3;
 
@@ -83,7 +85,15 @@ export function storageAnswer(kernel: Kernel, { showSystem, maxNodes }: StorageQ
   const diagnosis = new Diagnosis(cluster, 'underWay');
   const inlineProblems = pods.flatMap((pod) => inlineProblemOf(diagnosis, pod) ?? []).slice(0, INLINE_PROBLEMS_MAX);
   const rows = usages.map((usage) => rowOf(diagnosis, usage, nodes));
-  return { type: 'storage', nodes: nodes.map(nameOf), rows, moreRows: pairs.length + shares.length - usages.length, inlineProblems };
+  return {
+    type: 'storage',
+    nodes: nodes.map(nameOf),
+    rows,
+    moreRows: pairs.length + shares.length - usages.length,
+    freeDisks: nodes.flatMap((node) => freeDisksOn(cluster, node, pods).slice(0, FREE_DISKS_PER_NODE_MAX)),
+    classes: unusedClasses(cluster),
+    inlineProblems,
+  };
 }
 
 function podsByClaim(pods: readonly Pod[]): ReadonlyMap<string, readonly Pod[]> {
@@ -193,6 +203,7 @@ function volumeOf(cluster: ClusterReader, volume: PersistentVolume, usage: Usage
     key: metadata.name === undefined ? '' : `persistentvolumes//${metadata.name}`,
     name: metadata.name ?? (spec?.nfs ? addressOf(spec.nfs) : ''),
     status: metadata.deletionTimestamp ? 'Terminating' : (status?.phase ?? 'Pending'),
+    size: String(spec?.capacity?.['storage'] ?? ''),
     reclaimPolicy: spec?.persistentVolumeReclaimPolicy ?? '',
     system: systemOf(volume),
     disks: disksOf(cluster, volume, usage, nodes),

@@ -22,10 +22,10 @@ const OF_STORAGE: ReadonlySet<SymptomCode> = new Set([
 ]);
 
 function problemAmong(findings: readonly Finding[], pod?: Pod): StorageProblem | undefined {
-  for (const { symptom: root, effects, verdict } of findings) {
+  for (const { symptom: root, effects, verdict, cause } of findings) {
     const symptoms: readonly (Symptom | undefined)[] = [root, ...effects.map((effect) => effect.symptom)];
     const symptom = symptoms.find((each) => each && OF_STORAGE.has(each.code));
-    if (symptom) return { ...symptom, verdict, ...(pod && { pod: keyOf(pod) }) };
+    if (symptom) return { ...symptom, verdict, ...(symptom.code === 'claimNoVolume' && { cause }), ...(pod && { pod: keyOf(pod) }) };
   }
   return undefined;
 }

@@ -178,3 +178,24 @@ spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], storageClassName:
     { reach: ['node-3'], files: [{ path: 'from-node-3' }] },
   ]);
 });
+
+it('shows a free disk and a class until a volume uses them, and then both sizes', () => {
+  const { run, answer, row } = cluster();
+  run({ type: 'kubectl', program: 'ssh', args: ['node-2', 'mkdir', '-p', '/mnt/disks/ssd'], files: [] });
+  run(apply('{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: manual}, provisioner: kubernetes.io/no-provisioner}'));
+  expect(answer()).toMatchObject({
+    freeDisks: [{ node: 'node-2', path: '/mnt/disks/ssd' }],
+    classes: [{ name: 'manual', provisions: false, waitsForPod: false }],
+  });
+
+  const common = 'storageClassName: manual, accessModes: [ReadWriteOnce]';
+  const volume = `apiVersion: v1
+kind: PersistentVolume
+metadata: {name: ssd}
+spec: {${common}, capacity: {storage: 5Gi}, hostPath: {path: /mnt/disks/ssd}}
+---
+`;
+  run(apply(volume + claim(common)));
+  expect(answer()).toMatchObject({ freeDisks: [], classes: [] });
+  expect(row('data')).toMatchObject({ claim: { size: '1Gi' }, volume: { size: '5Gi' } });
+});

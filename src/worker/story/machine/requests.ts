@@ -1,5 +1,8 @@
 // The outcome of the network requests that a user's command made.
 import type { CaptionCode, HopCode } from '../../../protocol/index.ts';
+import type { Pod } from '../../../sim/api/generated/types.ts';
+import { isAddress } from '../../../sim/net/names.ts';
+import { ClusterReader } from '../../reading/cluster-reader.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../../sim/kernel/trace.ts';
 import { DEFAULT_MACHINE } from '../../../sim/wire/docker.ts';
@@ -53,6 +56,16 @@ function exchangesIn(kernel: Kernel, entries: readonly TraceEntry[]): readonly E
   return [...byRequest.values()];
 }
 
+/** Names the pod behind a bare address, which the user may never have typed. */
+function withPodName(kernel: Kernel, exchange: Exchange): Exchange {
+  const { dial, result } = exchange;
+  if (!isAddress(dial.host) || result.outcome !== 'answered') return exchange;
+
+  const pods = new ClusterReader(kernel).listAll('pods') as readonly Pod[];
+  const pod = pods.find(({ spec, status }) => status?.phase === 'Running' && status.podIP === dial.host && !spec?.hostNetwork);
+  return pod ? { ...exchange, dial: { ...dial, host: `${pod.metadata.name} (${dial.host})` } } : exchange;
+}
+
 function connectionOutcome({ dial: { host }, result: { outcome, text } }: Exchange): Outcome {
   const status = httpStatusOf(text);
   if (outcome !== 'answered') return problem(`request_${outcome}`, { host });
@@ -91,7 +104,7 @@ function lookupOutcome(lookups: readonly Exchange[]): Outcome | undefined {
 export function requestOutcome(kernel: Kernel, entries: readonly TraceEntry[]): Outcome | undefined {
   const exchanges = exchangesIn(kernel, entries);
   const connections = exchanges.filter(({ dial }) => dial.protocol !== 'DNS');
-  const outcomes = connections.map(connectionOutcome);
+  const outcomes = connections.map((exchange) => connectionOutcome(withPodName(kernel, exchange)));
   const failed = outcomes.filter(({ isProblem }) => isProblem).length;
   if (failed > 0 && failed < outcomes.length) return problem('request_someFailed', { failed, total: outcomes.length });
   return routeFailure(kernel, connections.at(-1)) ?? outcomes.at(-1) ?? lookupOutcome(exchanges);

@@ -7,6 +7,7 @@ import { classifyMessage } from '../../diagnosis/classify.ts';
 import { directOutcome } from '../direct-outcome.ts';
 import { ofType } from '../milestone.ts';
 import { done, stuck } from '../outcome.ts';
+import { refusalOf } from '../rail.ts';
 import type { Outcome } from '../outcome.ts';
 import { reasonOf } from '../../diagnosis/reasons.ts';
 import { apiOutage } from './control-plane.ts';
@@ -176,7 +177,8 @@ function failureOf(ending: Ending): Outcome | undefined {
   // A server error leaves it open whether the write was stored.
   const isRefused = refusal !== undefined && !isUnanswered;
   const code = hasStored ? 'failedPartly' : isRefused && milestones.some(({ type }) => type === 'submit') ? 'failedRefused' : 'failed';
-  return refusal ? stuck(code, reason, 'store', 'refused') : stuck(code, reason, milestones.length === 0 ? 'submit' : undefined, 'error');
+  if (refusal) return { ...stuck(code, reason), failure: refusalOf(refusal) };
+  return stuck(code, reason, milestones.length === 0 ? 'submit' : undefined, 'error');
 }
 
 export function commandOutcome(ending: Ending, line: CommandLine): Outcome {

@@ -2,6 +2,7 @@
 import type { Pod, Service } from '../../../sim/api/generated/types.ts';
 import { controllerOf } from '../../../sim/api/meta.ts';
 import { hasLabels } from '../../../sim/api/selectors.ts';
+import { ofType } from '../milestone.ts';
 import { done, listOf } from '../outcome.ts';
 import type { Outcome } from '../outcome.ts';
 import { ownerOf, topOwnerOf } from '../../reading/owners.ts';
@@ -22,7 +23,10 @@ function serviceChange({ cluster }: Ending, before: Pod, after: Pod): Outcome | 
 function labelChange({ object, before = object }: Subject<Pod>, ending: Ending): Outcome | undefined {
   const [was, is] = [controllerOf(before), controllerOf(object)];
   const pod = nameOf(object);
-  if (is && is.uid !== was?.uid) return done('label_adopted', { pod, owner: is.kind, name: is.name });
+  if (is && is.uid !== was?.uid) {
+    const hasDeleted = ofType(ending.milestones, 'delete').length === 1;
+    return done('label_adopted', { pod, owner: is.kind, name: is.name, ...(hasDeleted && { variant: 'surplus' }) });
+  }
   if (was && !is) return done('label_released', { pod, owner: was.kind, name: was.name });
   return serviceChange(ending, before, object) ?? accessChange(ending.cluster, before, object);
 }

@@ -31,11 +31,18 @@ function proxyMode({ cluster: { kernel } }: Ending): string | undefined {
   return modes.size === 1 ? [...modes][0] : undefined;
 }
 
+/** Whether another namespace has a workload of the same kind and name. */
+function hasNamesake(workload: Replicated, { cluster }: Ending): boolean {
+  const peers = cluster.listAll(`${workload.kind.toLowerCase()}s`);
+  return peers.some((each) => nameOf(each) === nameOf(workload) && namespaceOf(each) !== namespaceOf(workload));
+}
+
 /** Says what is new in the pods after a complete rollout. */
 function rolloutResult({ object, before }: Subject<Replicated>, ending: Ending): readonly [CaptionCode, CaptionParams?] {
   const [old, current] = [before && templateOf(before), templateOf(object)];
   const image = imagesOf(current?.spec).find((each) => !imagesOf(old?.spec).includes(each));
-  if (image) return ['doneUpdated', { image }];
+  if (image)
+    return ['doneUpdated', { image, ...(hasNamesake(object, ending) && { variant: 'namespace', namespace: namespaceOf(object) }) }];
   const mode = workloadOf(object) === `kube-system/${KUBE_PROXY}` ? proxyMode(ending) : undefined;
   if (mode) return ['workload_proxyMode', { mode }];
   return [jsonEqual(old?.spec, current?.spec) ? 'workload_restarted' : 'workload_reconfigured'];

@@ -29,7 +29,10 @@ export function Exchange({ http, answer, isPreview, onFollow }: ExchangeProps): 
   const status = useRef<HTMLParagraphElement>(null);
   const hasResponse = answer?.response !== undefined;
   useEffect(() => {
-    if (hasResponse && !isPreview) status.current?.scrollIntoView({ block: 'nearest' });
+    if (!hasResponse || isPreview) return;
+    // An object's status is the last of its parts, and would otherwise stay out of sight.
+    status.current?.parentElement?.querySelector('[data-part=status]')?.scrollIntoView({ block: 'nearest' });
+    status.current?.scrollIntoView({ block: 'nearest' });
   }, [hasResponse, isPreview]);
   return (
     <>

@@ -2,13 +2,14 @@
 import { type NodeProps, useUpdateNodeInternals } from '@xyflow/react';
 import { memo, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Breakable } from '../../../diagram/Breakable.tsx';
 import { Note, ObjectCard } from '../../../diagram/Card.tsx';
 import { KindIcon } from '../../../diagram/icons.tsx';
 import { AppCard } from '../Cards.tsx';
 import { type CardNode, haveSameContent } from './elements.ts';
 import { Handles } from './Handles.tsx';
 import styles from './Map.module.css';
-import { Breakable, Outlets } from './Outlets.tsx';
+import { Outlets } from './Outlets.tsx';
 import { Workload } from './Workload.tsx';
 
 function Content({ card, edges, isCalled }: CardNode['data']): React.JSX.Element {

@@ -2,15 +2,11 @@
 import { useTranslation } from 'react-i18next';
 import type { Call } from '../../../../protocol/index.ts';
 import type { MapEdge, Outlet } from '../../../../view/apps/map/map.ts';
+import { Breakable } from '../../../diagram/Breakable.tsx';
 import { wordsOf } from '../../../diagram/findings/texts.ts';
 import { Handles } from './Handles.tsx';
 import styles from './Map.module.css';
 import { showSetting } from './show-setting.ts';
-
-/** Lets a long name, such as `SPRING_DATASOURCE_URL`, break after its separators. */
-export function Breakable({ text }: { readonly text: string }): React.ReactNode {
-  return text.split(/(?<=[_.])/).flatMap((part, index) => [part, <wbr key={index} />]);
-}
 
 interface CallProps {
   readonly edge: MapEdge;
@@ -25,7 +21,9 @@ function CallOutlet({ edge, outlet, call }: CallProps): React.JSX.Element {
   const address = call.address || (service ?? targets[0])?.name || t('map.secretAddress');
   const reason = finding && wordsOf(finding).headline;
 
-  const settings = [...new Set(calls.flatMap((each) => each.setting ?? []))];
+  // With a wrong password the address is right, so the line names the setting that is not.
+  const password = finding?.cause?.code === 'callPassword' ? finding.cause.params.setting : undefined;
+  const settings = password ? [password] : [...new Set(calls.flatMap((each) => each.setting ?? []))];
   const sentence = t(edge.isStated ? 'map.setToCall' : 'map.calls', { caller: caller.name, address });
   const hint = [settings.join(', '), sentence, reason, setting && t('map.goToLine')].filter(Boolean).join('\n');
 

@@ -30,7 +30,7 @@ export function AutoscalerDetails({ facts, children }: React.PropsWithChildren<{
       {children}
       {facts.calculation && (
         <b title={t('autoscaler.formula')} data-testid="autoscaler-arithmetic" data-replicas={replicas}>
-          {`${pods} × ${current} ÷ ${target} = ${Number((pods * ratio).toFixed(1))} → ${replicas}`}
+          {`${pods} × ${current} ÷ ${target} = ${Number((pods * ratio).toFixed(1))} → ${facts.bound?.replicas ?? replicas}`}
         </b>
       )}
       <Verdict facts={facts} />

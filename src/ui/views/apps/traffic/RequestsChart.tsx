@@ -1,6 +1,7 @@
 // Answered and failed requests as bars, and their latency as a line, up to the playhead.
 import { useTranslation } from 'react-i18next';
 import type { VisitorsTraffic } from '../../../../protocol/index.ts';
+import { useWorld } from '../../../../state/store.ts';
 import { clamp } from '../../../../view/diagram/curve.ts';
 import { type Column, type Scale, columnsOf, plotOf, scaleOf } from '../../../../view/traffic/chart.ts';
 import { Note } from '../../../diagram/Card.tsx';
@@ -17,13 +18,16 @@ interface PlotProps extends React.PropsWithChildren {
   readonly name: string;
   readonly answered: number;
   readonly failed: number;
+  /** Every failure came before the user's last action. */
+  readonly failedEarlier?: boolean;
   readonly columns: readonly Column[];
   readonly from: number;
   readonly span: number;
   readonly scale: Scale;
 }
 
-export function RequestsPlot({ title, name, answered, failed, columns, from, span, scale, children }: PlotProps): React.JSX.Element {
+export function RequestsPlot(props: PlotProps): React.JSX.Element {
+  const { title, name, answered, failed, failedEarlier, columns, from, span, scale, children } = props;
   const { t } = useTranslation('traffic');
   const latencyMs = columns.at(-1)?.latencyMs;
   const counts = { answered: formatCount(answered), failed: formatCount(failed) };
@@ -33,7 +37,9 @@ export function RequestsPlot({ title, name, answered, failed, columns, from, spa
       aside={
         <>
           <Note tone="good">{t('chart.answered', { amount: counts.answered })}</Note>
-          <Note tone={failed > 0 ? 'bad' : undefined}>{t('chart.failed', { amount: counts.failed })}</Note>
+          <Note tone={failed > 0 && !failedEarlier ? 'bad' : undefined}>
+            {t(failedEarlier ? 'chart.failedEarlier' : 'chart.failed', { amount: counts.failed })}
+          </Note>
           {children}
         </>
       }
@@ -83,8 +89,18 @@ export function RequestsChart({
   const span = Math.max(MIN_SPAN_SECONDS, until - from);
   const columns = columnsOf(visitors.seconds, from, until, span);
   const title = `${t('chart.title')} · ${visitors.name}`;
+  const actionUs = useWorld(({ model }) => model.inputs.findLast(({ atUs }) => atUs < nowUs)?.atUs ?? 0);
+  const failedEarlier = visitors.failed > 0 && !visitors.seconds.some(({ second, failed }) => failed > 0 && (second + 1) * 1e6 > actionUs);
   return (
-    <RequestsPlot {...visitors} title={title} columns={columns} from={from} span={span} scale={scaleOf(columns)}>
+    <RequestsPlot
+      {...visitors}
+      failedEarlier={failedEarlier}
+      title={title}
+      columns={columns}
+      from={from}
+      span={span}
+      scale={scaleOf(columns)}
+    >
       {children}
     </RequestsPlot>
   );
