@@ -23,6 +23,7 @@ type PhraseCode =
   | 'ready'
   | 'updating'
   | 'paused'
+  | 'partitioned'
   | 'nodesReady'
   | 'completions'
   | 'jobFailed'
@@ -85,7 +86,12 @@ export interface Controller {
     readonly createdUs: number;
     readonly isManual: boolean;
   };
-  readonly cron?: { readonly schedule: string; readonly comingUs: readonly number[]; readonly suspended: boolean };
+  readonly cron?: {
+    readonly schedule: string;
+    readonly comingUs: readonly number[];
+    readonly suspended: boolean;
+    readonly concurrencyPolicy: string;
+  };
 }
 
 /** The containers and probes of a pod that has several containers or any probe. */

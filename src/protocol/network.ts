@@ -147,6 +147,8 @@ export interface NetworkNode {
   readonly address: string;
   /** The CIDR block from which the node's pods get their addresses. */
   readonly podBlock: string;
+  /** The address of its bridge, once a pod uses it as its gateway. */
+  readonly gateway?: string | undefined;
   /** The mode of the rules that are on the node. Undefined in a cluster without kube-proxy, and while the node is off. */
   readonly mode: ProxyMode | undefined;
 }

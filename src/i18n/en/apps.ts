@@ -62,6 +62,7 @@ export default {
     month: 'month',
     weekday: 'weekday',
     now: 'now',
+    heldBack: 'held back while a Job runs',
     coming: 'due',
     running: 'Running',
     complete: 'Complete',
@@ -105,6 +106,7 @@ export default {
   phrase: {
     text: '{{text}}',
     ready: '{{ready}}/{{desired}} ready',
+    partitioned: 'Held at partition {{partition}}: {{updated}} of {{desired}} have the new template ({{version}})',
     updating: 'Updating: {{updated}} of {{desired}} new, {{ready}} ready',
     paused: 'Paused · {{ready}}/{{desired}} ready',
     nodesReady: 'Ready on {{ready}} of {{desired}} nodes',

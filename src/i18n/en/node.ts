@@ -48,6 +48,7 @@ export default {
   restarts: 'restarts: {{number}}',
   listens: 'listens on {{addresses}}',
   asRoot: 'as root',
+  memoryLimit: 'limit {{limit}}',
   asUser: 'as user {{uid}}',
   readOnly: '(read-only)',
   probe: {

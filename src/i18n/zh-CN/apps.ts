@@ -51,6 +51,7 @@ export default {
     month: '月',
     weekday: '星期',
     now: '现在',
+    heldBack: '有 Job 在运行时不启动',
     coming: '待运行',
     running: '运行中',
     complete: '已完成',
@@ -93,6 +94,7 @@ export default {
   phrase: {
     text: '{{text}}',
     ready: '{{ready}}/{{desired}} 就绪',
+    partitioned: '停在分区 {{partition}}：{{updated}}/{{desired}} 用上了新模板（{{version}}）',
     updating: '更新中：{{updated}}/{{desired}} 为新版本，{{ready}} 个就绪',
     paused: '已暂停 · {{ready}}/{{desired}} 就绪',
     nodesReady: '{{ready}}/{{desired}} 个节点上就绪',

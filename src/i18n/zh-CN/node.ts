@@ -41,6 +41,7 @@ export default {
   restarts: '已重启 {{number}} 次',
   listens: '监听 {{addresses}}',
   asRoot: '用户 root',
+  memoryLimit: '限制 {{limit}}',
   asUser: '用户 {{uid}}',
   readOnly: '（只读）',
   probe: { none: '尚未探测', success: '✓ 通过', failure: '✕ 失败 {{failures}}/{{failureThreshold}}', next: '距下一次探测的时间' },

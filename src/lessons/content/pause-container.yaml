@@ -8,7 +8,7 @@ about:
   zh-CN: 每个 Pod 里都有一个你没有声明的容器。看看它的两项职责是什么。
 cluster:
   nodes: 1
-view: flow
+view: node
 
 files:
   - name: alone.yaml
@@ -100,7 +100,6 @@ tasks:
   - ask:
       en: 'Leave an orphan behind in the pod: `$ kubectl exec alone -- sh -c "sleep 1 &"`. After it ends, look for state Z: `$ kubectl exec alone -- ps -o pid,ppid,stat,comm`'
       zh-CN: 在 Pod 里留下一个孤儿进程：`$ kubectl exec alone -- sh -c "sleep 1 &"`。等它结束后，找找状态 Z：`$ kubectl exec alone -- ps -o pid,ppid,stat,comm`
-    view: node
     wanted:
       en: A process in state Z in the pod `alone`.
       zh-CN: Pod `alone` 里有状态为 Z 的进程。

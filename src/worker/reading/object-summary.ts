@@ -45,7 +45,9 @@ function connectionsOf(object: ApiObject): Pick<ObjectSummary, 'readyEndpoints' 
 /** Returns the first cell after the name in the kind's kubectl table, such as READY, STATUS or TYPE. */
 function firstCellOf(kind: PictureKind, object: ApiObject, nowMs: number): string {
   const index = kind.columns.findIndex((column) => column.name !== 'Name' && column.name !== 'Age');
-  return index >= 0 ? String(kind.row(object, nowMs)[index] ?? '') : '';
+  const cell = index >= 0 ? String(kind.row(object, nowMs)[index] ?? '') : '';
+  // Without its column's name, such as a CSIDriver's ATTACHREQUIRED, a bare true or false misleads.
+  return cell === 'true' || cell === 'false' ? '' : cell;
 }
 
 function rolloutOf(object: ApiObject): Pick<ObjectSummary, 'image' | 'revision' | 'traits' | 'replicas'> {

@@ -96,7 +96,7 @@ function Column({
   readonly place: Place;
 }): React.JSX.Element {
   const { t } = useTranslation('network');
-  const { name, address, mode } = column.node;
+  const { name, address, podBlock, gateway, mode } = column.node;
   const { bridge, tunnel } = answer.devices;
   const summary = useWorld((state) => state.model.nodes.get(name));
   const service = answer.path?.hops.find(({ params }) => params['node'] === name && 'service' in params)?.params['service'];
@@ -109,6 +109,7 @@ function Column({
         name={name}
         state={nodeState(summary)}
         aside={column.hiddenPods > 0 && t('morePods', { count: column.hiddenPods })}
+        extra={column.hiddenPods === 0 && podBlock}
         {...place(column, name)}
         data-testid={`network-node-${name}`}
         onDoubleClick={() => openInNodeView(`nodes//${name}`)}
@@ -122,7 +123,7 @@ function Column({
           {...place(card, `pod ${card.key}`)}
         />
       ))}
-      <ObjectCard {...part('bridge')} name={bridge === '' ? t('box.routes') : t('box.bridge', { name: bridge })} />
+      <ObjectCard {...part('bridge')} name={bridge === '' ? t('box.routes') : t('box.bridge', { name: bridge })} extra={gateway} />
       <ObjectCard
         {...part('rules')}
         name={mode ? t('box.modeRules', { mode }) : t('box.rules')}

@@ -44,11 +44,10 @@ interface RowProps {
   readonly workload: NodeWorkload | undefined;
   readonly cpuScale: number;
   readonly nodeBytes: number;
-  /** The note above the rows is about this cgroup. */
-  readonly isNoted: boolean;
+  readonly isSubject: boolean;
 }
 
-function Cgroup({ row, workload, cpuScale, nodeBytes, isNoted }: RowProps): React.JSX.Element {
+function Cgroup({ row, workload, cpuScale, nodeBytes, isSubject }: RowProps): React.JSX.Element {
   const { t } = useTranslation('node');
   const { path, kind, depth, weight, cpuMilli, cpuLimitMilli, isThrottled, memoryBytes, memoryLimitBytes, oomKills, processCount } = row;
   const amount = (format: (value: number) => string, used: number, limit: number): string =>
@@ -58,7 +57,7 @@ function Cgroup({ row, workload, cpuScale, nodeBytes, isNoted }: RowProps): Reac
     <Row
       className={styles['cgroup']}
       workload={usePod(workload)?.workload}
-      highlight={kind === 'custom' || isNoted ? 'selected' : undefined}
+      highlight={isSubject ? 'selected' : undefined}
       data-testid={`cgroup-${name}`}
       data-kind={kind}
     >
@@ -120,6 +119,8 @@ export function Cgroups({ linux, workloads }: CgroupsProps): React.JSX.Element {
   // A presented demo has no room for the slices above the user's own cgroups.
   const own = rows.filter((row) => row.kind === 'custom' || workloadOf(row));
   const shown = useIsSlide() && own.length > 0 ? own : rows;
+  // A cgroup made by hand is the subject until the user turns to a pod or a container.
+  const isSubject = ({ kind, path }: CgroupRow): boolean => path === note?.cgroup.path || (kind === 'custom' && workloads.length === 0);
   return (
     <Zone className={styles['zone']} data-testid="cgroups">
       <p>
@@ -133,7 +134,7 @@ export function Cgroups({ linux, workloads }: CgroupsProps): React.JSX.Element {
             workload={workloadOf(row)}
             cpuScale={cpuScale}
             nodeBytes={linux.memoryBytes}
-            isNoted={row.path === note?.cgroup.path}
+            isSubject={isSubject(row)}
           />
         ))}
       </div>

@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { NodeContainer, NodeProbe, TimeSpan } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { ContainerScene, WorkloadScene } from '../../../view/node/scene.ts';
+import { formatBytes } from '../../../view/node/units.ts';
 import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
 import type { Phase } from '../../kit/phases.ts';
 import { CountdownRing } from '../../diagram/Countdown.tsx';
@@ -78,10 +79,11 @@ interface ContainerBoxProps {
 
 export function ContainerBox({ container, showsBackoff }: ContainerBoxProps): React.JSX.Element {
   const { t } = useTranslation('node');
-  const { name, kind, image, state, own, processes, listeners, probes, backoff, mounts } = container;
+  const { name, kind, image, state, own, processes, listeners, probes, backoff, mounts, memoryLimitBytes = 0 } = container;
   const uid = processes[0]?.process.uid ?? container.runAsUser;
   const details = [
     uid !== undefined && (uid === 0 ? t('asRoot') : t('asUser', { uid })),
+    container.reason === 'OOMKilled' && memoryLimitBytes > 0 && t('memoryLimit', { limit: formatBytes(memoryLimitBytes) }),
     container.hasReadOnlyRoot === true && `/ ${t('readOnly')}`,
     listeners.length > 0 && t('listens', { addresses: listeners.join(' ') }),
   ];

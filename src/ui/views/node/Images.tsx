@@ -64,7 +64,13 @@ function PodsOn({ node, keys }: { readonly node: string; readonly keys: readonly
   if (!pod) return undefined;
   return (
     <div className={styles['puller']}>
-      <PodCard pod={pod} size="line" hasBadge={false} aside={<Status status={pod.status} phase={pod.phase} />} data-testid={`pod-${pod.name}`} />
+      <PodCard
+        pod={pod}
+        size="line"
+        hasBadge={false}
+        aside={<Status status={pod.status} phase={pod.phase} />}
+        data-testid={`pod-${pod.name}`}
+      />
       {others.length > 0 && <Note>+{others.length}</Note>}
     </div>
   );

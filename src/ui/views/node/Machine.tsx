@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useLesson } from '../../../lessons/state.ts';
 import type { NodeInternalsAnswer } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import { showSystemNamespaces, useViews } from '../../../state/views.ts';
@@ -86,6 +87,13 @@ interface MachineProps {
   readonly room: Room;
 }
 
+/** Suggests a first pod, except in a lesson, where that would lead away from the task. */
+function Vacant(): React.ReactNode {
+  const { t } = useTranslation('node');
+  const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
+  return !isInLesson && <Note className={styles['vacant']}>{t('vacant')}</Note>;
+}
+
 /** Shows the host's processes, and beside them the processes that have their own namespaces. */
 export function Machine({ scene: { host, groups, workloads, folded }, answer, selected, room }: MachineProps): React.JSX.Element {
   const { t } = useTranslation('node');
@@ -125,7 +133,7 @@ export function Machine({ scene: { host, groups, workloads, folded }, answer, se
         {shown.map((workload) => (
           <WorkloadBox key={workload.id} workload={workload} />
         ))}
-        {workloads.length + groups.length === 0 && <Note className={styles['vacant']}>{t('vacant')}</Note>}
+        {workloads.length + groups.length === 0 && <Vacant />}
         <div className={styles['line']}>
           {workloads.map(
             (each) =>

@@ -57,6 +57,22 @@ function ChainCard({ kind, object: { key, name, status }, canDelete, children }:
   );
 }
 
+function ClaimCard({ claim }: { readonly claim: StorageClaim }): React.JSX.Element {
+  const { t } = useTranslation('storage');
+  const { size, className, accessModes, namespace, status } = claim;
+  const facts = [
+    size && t('pvc.asks', { size }),
+    className && t('pvc.class', { name: className }),
+    ...accessModes,
+    namespace !== 'default' && namespace,
+  ];
+  return (
+    <ChainCard kind="pvc" object={claim} canDelete={status !== 'Terminating'}>
+      {facts.filter(Boolean).join(' · ')}
+    </ChainCard>
+  );
+}
+
 const EDGE_STATES: Readonly<Partial<Record<StorageLink['state'], Link['state']>>> = {
   waiting: 'faint',
   lost: 'faint',
@@ -99,18 +115,7 @@ export function ClaimRow({ row, nodes, isStacked }: ClaimRowProps): React.JSX.El
   const beside = isStacked ? undefined : freeSpan(span, used, nodes.length);
   return (
     <Zone className={styles['row']} role="group" aria-label={name} data-testid={`storage-row-${name}`} workload={workload}>
-      {claim && (
-        <ChainCard kind="pvc" object={claim} canDelete={claim.status !== 'Terminating'}>
-          {[
-            claim.size && t('pvc.asks', { size: claim.size }),
-            claim.className && t('pvc.class', { name: claim.className }),
-            ...claim.accessModes,
-            claim.namespace !== 'default' && claim.namespace,
-          ]
-            .filter(Boolean)
-            .join(' · ')}
-        </ChainCard>
-      )}
+      {claim && <ClaimCard claim={claim} />}
       {volume?.key === '' && (
         <ObjectCard
           size="line"

@@ -99,15 +99,19 @@ function describeStatefulSet(stored: Stored, cluster: Cluster): Description {
   const updating = status?.currentRevision !== status?.updateRevision;
   const strategy = spec?.updateStrategy;
   const counts = { ready: status?.readyReplicas ?? 0, updated: status?.updatedReplicas ?? 0, desired: replicas };
+
+  const partition = strategy?.rollingUpdate?.partition ?? 0;
+  const isHeld = updating && partition > 0 && counts.updated >= replicas - partition;
+  const version = versionOf(spec?.template.spec?.containers[0]?.image ?? '');
   return {
-    facts: [phrase(updating ? 'updating' : 'ready', counts)],
+    facts: [isHeld ? phrase('partitioned', { ...counts, partition, version }) : phrase(updating ? 'updating' : 'ready', counts)],
     controller: {
       plannedPods: replicas,
       replicas,
       rollout: { canUndo: controllerRevisions(stored, cluster).length > 1, paused: false, updating },
       ordinals: {
         start: spec?.ordinals?.start ?? 0,
-        partition: strategy?.type === 'OnDelete' ? undefined : (strategy?.rollingUpdate?.partition ?? 0),
+        partition: strategy?.type === 'OnDelete' ? undefined : partition,
         claimTemplates: (spec?.volumeClaimTemplates ?? []).map(({ metadata }) => metadata?.name ?? ''),
       },
     },
@@ -145,7 +149,7 @@ function describeJob({ metadata, spec, status }: Api.Job, { kernel }: Cluster): 
 }
 
 function describeCronJob(cronJob: Api.CronJob, cluster: Cluster): Description {
-  const { schedule, suspend = false, successfulJobsHistoryLimit = 3, jobTemplate } = cronJob.spec;
+  const { schedule, suspend = false, concurrencyPolicy = 'Allow', successfulJobsHistoryLimit = 3, jobTemplate } = cronJob.spec;
   const parsedSchedule = scheduleOf(cronJob);
   const comingUs: number[] = [];
   for (let afterUs: number | undefined = cluster.unixUs; parsedSchedule && !suspend && comingUs.length < COMING_RUNS;) {
@@ -157,7 +161,7 @@ function describeCronJob(cronJob: Api.CronJob, cluster: Cluster): Description {
     facts: [text(schedule)],
     controller: {
       plannedPods: (successfulJobsHistoryLimit + 1) * (jobTemplate.spec?.completions ?? 1),
-      cron: { schedule, comingUs, suspended: suspend },
+      cron: { schedule, comingUs, suspended: suspend, concurrencyPolicy },
     },
   };
 }

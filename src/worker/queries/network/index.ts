@@ -36,7 +36,8 @@ export function networkAnswer(kernel: Kernel, query: NetworkQuery): NetworkAnswe
     nodes: state.nodes.map((node) => {
       const { name = '' } = node.metadata;
       const mode = state.plugin(name)?.agent?.table?.rules.mode;
-      return { name, address: addressOf(node), podBlock: podBlockOf(podNetwork, node.spec?.podCIDR ?? ''), mode };
+      const gateway = bridge === '' ? undefined : state.plugin(name)?.results.values().next().value?.gateway;
+      return { name, gateway, address: addressOf(node), podBlock: podBlockOf(podNetwork, node.spec?.podCIDR ?? ''), mode };
     }),
     proxyConfig: state.list<ConfigMap>('configmaps/kube-system').find(({ metadata }) => metadata.name === 'kube-proxy')?.data?.[
       'config.conf'

@@ -19,6 +19,8 @@ function TimeLine({ schedule: { cronJob, fields, past, comingUs } }: { readonly 
   const epochUs = useWorld(({ model }) => model.epochUs);
   const nowUs = useWorld(({ model }) => model.nowUs - (model.nowUs % 1e6));
   const timeOf = (atUs: number): string => formatRunTime(epochUs + atUs, epochUs + nowUs);
+  const policy = cronJob.controller?.cron?.concurrencyPolicy;
+  const isHeldBack = policy === 'Forbid' && past.some(({ job, state }) => state === 'running' && !job.controller?.job?.isManual);
   return (
     <div>
       <BaseCard object={cronJob}>
@@ -33,6 +35,7 @@ function TimeLine({ schedule: { cronJob, fields, past, comingUs } }: { readonly 
         </div>
         <div data-part="fields">
           <NextRun object={cronJob} />
+          {policy !== 'Allow' && <Chip tone="warn">concurrencyPolicy: {policy}</Chip>}
           {!cronJob.isReadOnly && <Controls object={cronJob} />}
         </div>
       </BaseCard>
@@ -57,9 +60,11 @@ function TimeLine({ schedule: { cronJob, fields, past, comingUs } }: { readonly 
           <Chip tone="now">{t('schedules.now')}</Chip>
           <time>{`${timeOf(nowUs)} UTC`}</time>
         </li>
-        {comingUs.map((atUs) => (
+        {comingUs.map((atUs, index) => (
           <li key={atUs} data-when="coming" data-testid="coming-run">
-            <ObjectCard isAbsent kind="Job" icon={<KindIcon kind="Job" />} name={t('schedules.coming')} />
+            <ObjectCard isAbsent kind="Job" icon={<KindIcon kind="Job" />} name={t('schedules.coming')}>
+              {isHeldBack && index === 0 && <Note tone="warn">{t('schedules.heldBack')}</Note>}
+            </ObjectCard>
             <time>{timeOf(atUs)}</time>
           </li>
         ))}
