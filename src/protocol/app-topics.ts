@@ -97,6 +97,12 @@ export interface RolesAnswer {
   readonly bindings: readonly AccessBinding[];
   readonly roles: readonly AccessRole[];
   /** The latest request of a subject. `allowedNow`: it was refused, but a binding has granted it since. */
-  readonly request?: { readonly subject: string; readonly action: string; readonly result: 'allowed' | 'refused' | 'allowedNow' };
+  readonly request?: {
+    readonly subject: string;
+    readonly action: string;
+    readonly result: 'allowed' | 'refused' | 'allowedNow';
+    /** The key of the binding that grants it. */
+    readonly binding?: string | undefined;
+  };
   readonly more: number;
 }

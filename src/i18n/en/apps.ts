@@ -41,6 +41,7 @@ export default {
     hint: 'Create a ServiceAccount, a Role or a RoleBinding.',
     in: 'in {{namespace}}',
     none: 'none',
+    noGrant: 'No role grants this',
     allowed: '{{action}}: allowed',
     refused: '{{action}}: refused',
     allowedNow: '{{action}}: now allowed',

@@ -119,7 +119,7 @@ export default {
     internet: 'Internet',
     apiserver: 'API server',
     bridge: 'Bridge {{name}}',
-    routes: 'A route per pod',
+    routes: 'A cali… per pod',
     rules: 'Service rules',
     modeRules: '{{mode}} rules',
   },

@@ -36,6 +36,7 @@ export default {
     hint: '请先创建 ServiceAccount、Role 或 RoleBinding。',
     in: '位于 {{namespace}}',
     none: '无',
+    noGrant: '没有角色授予这项权限',
     allowed: '{{action}}：允许',
     refused: '{{action}}：被拒绝',
     allowedNow: '{{action}}：现已允许',

@@ -81,4 +81,10 @@ test('a refused request marks what it lacks: a role, a binding, a cell or a wide
   expect(marked(after('delete pod web --as'))).toEqual(['refused', 'reader: delete pods refused']);
   expect(marked(after('get pods -n kube-system --as'))).toEqual(['refused', 'binding reads']);
   expect(marked(after('get pods --as'))).toEqual(['allowed', 'reader: list pods used']);
+
+  after('create clusterrole viewer --verb=list --resource=nodes');
+  after('create rolebinding local --clusterrole=viewer --serviceaccount=default:robot');
+  after('create clusterrolebinding global --clusterrole=viewer --serviceaccount=default:robot');
+  const lit = accessLinks(after('get nodes --as')).filter(({ state }) => state === 'now');
+  expect(lit.map(({ to }) => to.split('/').at(-1))).toEqual(['global', 'viewer']);
 });

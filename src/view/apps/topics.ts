@@ -50,11 +50,9 @@ export function selectorLinks(selectors: readonly LabelSelectorFacts[], lit: Lab
 }
 
 /** Joins subjects to bindings and bindings to roles, and lights the way that the latest request took. */
-export function accessLinks({ bindings, roles, request }: RolesAnswer): readonly Link[] {
+export function accessLinks({ bindings, request }: RolesAnswer): readonly Link[] {
   return bindings.flatMap(({ key, subjects, role, missing, isRefusing }): Link[] => {
-    const isAsked = request !== undefined && subjects.includes(request.subject);
-    const cells = isAsked ? roles.find((each) => each.key === role)?.rows.flatMap((row) => row.cells) : undefined;
-    const state = cells?.includes('used') ? 'now' : undefined;
+    const state = key === request?.binding ? 'now' : undefined;
     const toBinding = subjects.map((from): Link => {
       if (from !== request?.subject) return { from, to: key, end: 'arrow' };
       return isRefusing ? { from, to: key, state: 'refused' } : { from, to: key, state, end: 'arrow' };

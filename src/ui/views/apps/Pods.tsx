@@ -81,7 +81,7 @@ function Dots({ row }: { readonly row: Row }): React.JSX.Element {
   const { shown, ready, total, failure } = dotsOf(row.pods.dots, summaries);
   return (
     <div className={styles['dots']} data-testid="pod-grid">
-      <b>{t('podsReady', { ready, total })}</b>
+      <b>{t('podsReady', { ready, total: Math.max(total, row.root?.controller?.replicas ?? 0) })}</b>
       {shown.map((pod) => (
         <Dot key={pod.key} pod={pod} />
       ))}

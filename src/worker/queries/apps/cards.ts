@@ -99,6 +99,8 @@ function describeKind({ object, kind }: Stored, cluster: Cluster): Partial<AppOb
     case 'Role':
     case 'ClusterRole':
       return { facts: firstLines(((object as Api.Role).rules ?? []).map(formatRule)) };
+    case 'LimitRange':
+      return { facts: firstLines(limitDefaults(object as Api.LimitRange)) };
     case 'ResourceQuota':
       return { gauges: quotaGauges(object as Api.ResourceQuota) };
     case 'ServiceAccount':
@@ -175,6 +177,15 @@ function autoscalerFacts({ spec, status }: Api.HorizontalPodAutoscaler): readonl
 function cpuTarget({ spec }: Api.HorizontalPodAutoscaler): { readonly cpuTarget?: number } {
   const percent = spec?.metrics?.find(({ resource }) => resource?.name === 'cpu')?.resource?.target.averageUtilization;
   return percent === undefined ? {} : { cpuTarget: percent / 100 };
+}
+
+/** Lists the values that a LimitRange fills in, such as `defaultRequest cpu: 250m`. */
+function limitDefaults({ spec }: Api.LimitRange): readonly string[] {
+  return (spec?.limits ?? []).flatMap((limit) =>
+    (['defaultRequest', 'default'] as const).flatMap((field) =>
+      Object.entries(limit[field] ?? {}).map(([resource, amount]) => `${field} ${resource}: ${amount}`),
+    ),
+  );
 }
 
 function quotaGauges({ spec, status }: Api.ResourceQuota): readonly Gauge[] {

@@ -112,7 +112,7 @@ class Access {
     const granting = own.find((binding) => reaches(binding.namespace) && allows(binding.role));
     if (granting || attempt.isAllowed) {
       const marks = new Map<string, AccessCell>(granting ? [[granting.role, 'used']] : []);
-      return { request: { subject, action, result: attempt.isAllowed ? 'allowed' : 'allowedNow' }, marks };
+      return { request: { subject, action, result: attempt.isAllowed ? 'allowed' : 'allowedNow', binding: granting?.key }, marks };
     }
     for (const binding of own) if (allows(binding.role)) this.bindings[this.bindings.indexOf(binding)] = { ...binding, isRefusing: true };
     const marks = new Map(own.filter(({ role }) => !allows(role)).map(({ role }): [string, AccessCell] => [role, 'refused']));

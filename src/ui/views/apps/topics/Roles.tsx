@@ -89,7 +89,7 @@ export function Roles(): React.ReactNode {
             object={role}
             highlight={role.rows.some(({ cells }) => cells.includes('refused')) ? 'refused' : undefined}
           >
-            {role.rows.length > 0 && <Grid role={role} />}
+            {role.name === '' ? <Note>{t('roles.noGrant')}</Note> : role.rows.length > 0 && <Grid role={role} />}
           </AccessCard>
         ))}
         {roles.length === 0 && none('Role')}
