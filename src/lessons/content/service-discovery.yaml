@@ -192,7 +192,7 @@ tasks:
           - run: kubectl exec early -- wget -qO- -T 3 wbe
           - run: kubectl exec late -- sh -c 'wget -qO- $WEB_SERVICE_HOST'
     learned:
-      en: See the DNS card: the pod added its first search domain, and asked CoreDNS for web.default.svc.cluster.local. Older texts describe kube-dns, which CoreDNS has replaced.
+      en: The DNS card shows that the pod added its first search domain, and asked CoreDNS for web.default.svc.cluster.local. Older texts describe kube-dns, which CoreDNS has replaced.
       zh-CN: 看 DNS 卡片：Pod 加上了第一个搜索域，向 CoreDNS 查询 web.default.svc.cluster.local。旧教材里讲的 kube-dns 已被 CoreDNS 取代。
 
   - ask:
