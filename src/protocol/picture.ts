@@ -14,6 +14,8 @@ export interface PodSummary {
   readonly phase: PodPhase;
   /** The STATUS column of kubectl get pods: Running, ContainerCreating, CrashLoopBackOff, Init:0/1, … */
   readonly status: string;
+  /** The kubelet has evicted it. Its status then often says only how its container ended. */
+  readonly isEvicted?: true;
   readonly ready: number;
   readonly containers: number;
   readonly restarts: number;

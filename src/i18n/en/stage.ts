@@ -216,6 +216,7 @@ export default {
     standIn: 'stand-in',
     standInHint: 'The simulator does not know this image, so a stand-in runs in its place.',
     older: 'From an older revision',
+    static: 'static pod',
     down: 'down',
     nodeOff: '{{node}} off',
     believed: 'API says {{status}}',

@@ -32,7 +32,8 @@ export function PodCard(props: PodCardProps): React.JSX.Element {
   const { t } = useTranslation(['stage', 'phases']);
   const isOlder = useWorld(({ model }) => isOlderPod(pod, model.objects));
   const badge = useWorld(({ model }) => revisionBadge(pod, model.objects));
-  const status = pod.phase === 'NotReady' && pod.status === 'Running' ? t('phases:NotReady') : (pod.status ?? t(`phases:${pod.phase}`));
+  const reported = pod.isEvicted ? 'Evicted' : (pod.status ?? t(`phases:${pod.phase}`));
+  const status = pod.phase === 'NotReady' && pod.status === 'Running' ? t('phases:NotReady') : reported;
   const isDown = useWorld(({ model }) => isPodDown(pod, model));
   const fidelity = fidelityLabel(pod);
   const summary = [pod.name, pod.status, pod.containers && `${pod.ready}/${pod.containers}`, pod.version].filter(Boolean).join(' · ');
@@ -49,8 +50,10 @@ export function PodCard(props: PodCardProps): React.JSX.Element {
       )}
     </>
   );
+  const isStatic = pod.owner?.startsWith('Node/');
   const ownDetail = !isDown && pod.phase === 'Running' && detail;
-  const place = !isDown && !ownDetail && [readyContainers(pod), namesNode && pod.node].filter(Boolean).join(' · ');
+  const place =
+    !isDown && !ownDetail && [readyContainers(pod), isStatic && t('pod.static'), namesNode && pod.node].filter(Boolean).join(' · ');
   const body = (size === 'card' || size === 'large') && (
     <span className={styles['facts']} data-extras>
       {ownDetail ? (
@@ -59,7 +62,7 @@ export function PodCard(props: PodCardProps): React.JSX.Element {
           {badgeElement}
         </span>
       ) : (
-        <Status status={isDown ? t('pod.believed', { status }) : status} phase={t(`phases:${isDown ? 'Unknown' : pod.phase}`)} />
+        <Status status={isDown ? t('pod.believed', { status: reported }) : status} phase={t(`phases:${isDown ? 'Unknown' : pod.phase}`)} />
       )}
       {place && <span>· {place}</span>}
       {!ownDetail && badgeElement}

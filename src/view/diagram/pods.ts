@@ -45,7 +45,7 @@ const PRESSURES = {
   'node.kubernetes.io/memory-pressure:NoSchedule': 'memoryPressure',
   'node.kubernetes.io/disk-pressure:NoSchedule': 'diskPressure',
 } as const;
-const STATE_TAINT = /^node\.kubernetes\.io\/(?:not-ready|unreachable|unschedulable|memory-pressure|disk-pressure):NoSchedule$/;
+const STATE_TAINT = /^node\.kubernetes\.io\/(?:not-ready|unreachable|unschedulable):NoSchedule$/;
 export type NodeState = 'ready' | 'notReady' | 'unknown' | 'off' | 'cordoned' | (typeof PRESSURES)[keyof typeof PRESSURES];
 
 export function nodeState(summary: NodeSummary | undefined): NodeState {
@@ -56,7 +56,7 @@ export function nodeState(summary: NodeSummary | undefined): NodeState {
   return pressure?.[1] ?? (summary.unschedulable ? 'cordoned' : 'ready');
 }
 
-/** Returns a node's taints, except those that only repeat its state. The taint that evicts the pods of a lost node stays. */
+/** Returns a node's taints, except those that only repeat its state. Those of pressure, and the one that evicts a lost node's pods, stay. */
 export function drawnTaints(summary: Pick<NodeSummary, 'taints'> | undefined): readonly string[] {
   return summary?.taints.filter((taint) => !STATE_TAINT.test(taint)) ?? [];
 }

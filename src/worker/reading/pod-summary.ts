@@ -42,6 +42,7 @@ export function summarisePod(pod: Pod, fidelity: Pick<PodSummary, 'standIn' | 'p
     node: spec?.nodeName ?? '',
     phase: phaseOf(pod),
     status: row.reason,
+    ...(status?.reason === 'Evicted' && !metadata.deletionTimestamp && { isEvicted: true }),
     ready: row.ready,
     containers: row.total,
     restarts: statuses.reduce((sum, each) => sum + each.restartCount, 0),
