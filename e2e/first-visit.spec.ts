@@ -59,6 +59,13 @@ test(
       await expect(page.getByTestId('presenter')).toHaveText('Present');
       expect(await countControls(page)).toBeLessThanOrEqual(30);
     },
+    'the page says what it is, and Play does not take away the way to the first lesson': async (page) => {
+      await expect(page).toHaveTitle(/Kubernetes/);
+      await expect(page.getByTestId('play')).toBeDisabled();
+      await page.getByTestId('panel-stage').press('Space');
+      await expect(page.getByTestId('narrator')).toContainText('simulates a Kubernetes cluster');
+      await expect(page.getByTestId('first-lesson')).toBeVisible();
+    },
     'objects are found by the short names of kubectl': async (page) => {
       await page.keyboard.press('ControlOrMeta+K');
       const kinds = page.getByTestId('search-row').locator('span:first-child');

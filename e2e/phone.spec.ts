@@ -24,13 +24,29 @@ function findTouchProblems(): readonly string[] {
   });
 }
 
+/** Lists the flags and names with hyphens that the task or the caption breaks across lines. Runs in the page. */
+function findBrokenWords(): readonly string[] {
+  return [...document.querySelectorAll('[data-testid=lesson], [data-testid=narrator]')].flatMap((element) => {
+    const broken: string[] = [];
+    const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+    for (let text = texts.nextNode(); text; text = texts.nextNode()) {
+      for (const { 0: word, index } of (text.textContent ?? '').matchAll(/\w*-[\w-]+/g)) {
+        const range = new Range();
+        range.setStart(text, index);
+        range.setEnd(text, index + word.length);
+        if (new Set([...range.getClientRects()].map(({ top }) => top)).size > 1) broken.push(word);
+      }
+    }
+    return broken;
+  });
+}
+
 async function expectFitsFingers(page: Page): Promise<void> {
   await settled(page);
   expect(await page.evaluate(findTouchProblems)).toEqual([]);
 }
 
 async function typeCommand(page: Page, command: string): Promise<void> {
-  await page.getByTestId('panel-tab-terminal').tap();
   await page.getByTestId('terminal-input').tap();
   await page.keyboard.insertText(command);
   await page.getByTestId('key-run').tap();
@@ -42,11 +58,19 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
   await openPage(page);
   await tap('first-lesson');
   await expect(page.getByTestId('lesson')).toContainText('Task 1 of 4');
-  await expect(page.getByTestId('tour-next')).toBeVisible();
+  await expect(page.getByTestId('apply')).toBeInViewport();
+  const editor = page.getByTestId('plain-editor');
+
+  await test.step('a refused file comes back with the line of its error on screen', async () => {
+    const text = await editor.inputValue();
+    await editor.fill('# A comment\n'.repeat(30) + text.replace('image:', 'imag:'));
+    await editor.evaluate((area) => area.scrollTo(0, 0));
+    await tap('apply');
+    await expect(page.getByTestId('field-underline').filter({ hasText: 'imag' })).toBeInViewport();
+    await editor.fill(text);
+  });
 
   await test.step('the file is edited and applied, which brings up the view', async () => {
-    await tap('panel-tab-editor');
-    const editor = page.getByTestId('plain-editor');
     // Tap below the last line.
     await editor.tap({ position: { x: 300, y: 260 } });
     await tap('key-indent');
@@ -90,6 +114,8 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
     await tap('lesson-predict-2');
     await tap('lesson-watch');
     await typeCommand(page, 'kubectl delete pod hello');
+    for (const node of ['node-1', 'node-2']) await expect(page.getByTestId(`node-${node}`)).toBeInViewport();
+    await expect(page.getByTestId('node-node-1')).toBeVisible();
     await tap('lesson-next');
     await expect(page.getByTestId('lesson-following')).toBeVisible();
     await expectFitsFingers(page);
@@ -106,4 +132,13 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
     };
     await expect.poll(gaps).toBeLessThan(16);
   });
+});
+
+test('no flag and no name wraps, whatever the width of the phone', async ({ page }) => {
+  await openPage(page, '?lesson=containers-and-vms');
+  await expect(page.getByTestId('lesson')).toContainText('docker run -d --name web');
+  for (let width = 320; width <= 430; width += 10) {
+    await page.setViewportSize({ width, height: 844 });
+    expect(await page.evaluate(findBrokenWords)).toEqual([]);
+  }
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Act, Deed } from './lesson.ts';
-import { toolsOf } from './tools.ts';
+import { firstPanelOf, toolsOf } from './tools.ts';
 
 const lesson = { files: [{ name: 'app.yaml', text: '' }] };
 const task = (ask: string, ...solution: Act[]): Deed =>
@@ -15,4 +15,13 @@ test.each([
   [task('Watch `web`.', { command: 'sleep 60' }), []],
 ])('finds the tools of “$ask.en”', (given, tools) => {
   expect(toolsOf(given, lesson)).toEqual(tools);
+});
+
+test.each([
+  [task('Apply `app.yaml`, then run `kubectl get pods`.'), 'editor'],
+  [task('Run `kubectl get pods`.'), 'terminal'],
+  [task('Power off node-1, then change `app.yaml`.', { input: { type: 'nodeStop', node: 'node-1' } }, { apply: 'app.yaml' }), 'view'],
+  [task('Watch `web`.', { command: 'sleep 60' }), 'view'],
+])('finds the panel in which “$ask.en” begins', (given, panel) => {
+  expect(firstPanelOf(given, lesson)).toBe(panel);
 });

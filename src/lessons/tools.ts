@@ -23,3 +23,10 @@ export function toolsOf(task: Task, { files }: Pick<Lesson, 'files'>): readonly 
   const needsTerminal = commands.length > 0 || solution.some((act) => 'command' in act && !WAIT.test(act.command));
   return [...(needsEditor ? (['editor'] as const) : []), ...(needsTerminal ? (['terminal'] as const) : [])];
 }
+
+/** Returns the panel in which the work on a task begins, for a screen that shows one. A question without a tool is about what is on screen. */
+export function firstPanelOf(task: Task, lesson: Pick<Lesson, 'files'>): Tool | 'view' | undefined {
+  const [firstAct] = task.kind === 'deed' ? task.solution : [];
+  if (task.kind === 'look' || (firstAct && 'input' in firstAct)) return 'view';
+  return toolsOf(task, lesson)[0] ?? (task.kind === 'question' ? undefined : 'view');
+}

@@ -1,5 +1,6 @@
 export default {
   product: 'Wheelhouse',
+  pageTitle: 'Wheelhouse: see how Kubernetes works',
   topBar: 'Session',
   facts: {
     label: 'Cluster',

@@ -8,6 +8,7 @@ export default {
   stepBack: 'Step back (←)',
   step: 'Step (→)',
   play: 'Play',
+  nothingToPlay: 'Nothing to play yet. Apply a file or run a command first.',
   pause: 'Pause',
   by: 'Step by',
   granularity: { message: 'message', request: 'request', phase: 'pod phase', quiet: 'until quiet' },

@@ -1,5 +1,6 @@
 export default {
   product: 'Wheelhouse',
+  pageTitle: 'Wheelhouse：看懂 Kubernetes',
   topBar: '会话',
   facts: {
     label: '集群',

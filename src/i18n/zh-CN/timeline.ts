@@ -8,6 +8,7 @@ export default {
   stepBack: '后退一步（←）',
   step: '前进一步（→）',
   play: '播放',
+  nothingToPlay: '还没有可播放的内容。请先应用一个文件，或运行一条命令。',
   pause: '暂停',
   by: '每步',
   granularity: { message: '一条消息', request: '一个请求', phase: 'Pod 的一个阶段', quiet: '直到静止' },

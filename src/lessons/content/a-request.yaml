@@ -43,8 +43,8 @@ tasks:
       zh-CN: API 服务器要检查是谁在请求、有没有权限、对象是否合格。每个阶段都通过，才会写进 etcd。
 
   - ask:
-      en: 'See what each stage decided: step back with ←, then click “Why?” beside the caption.'
-      zh-CN: 看看每个阶段的决定：按 ← 退回一步，再点解说旁边的“为什么？”。
+      en: 'See what each stage decided: step back with the button to the left of Play, then click “Why?” beside the caption.'
+      zh-CN: 看看每个阶段的决定：用播放按钮左边的后退按钮退回一步，再点解说旁边的“为什么？”。
     look: reason
     hint:
       en: At the Messages level, every mark in the timeline leads there too.

@@ -88,8 +88,8 @@ tasks:
         - objects: { kind: events, where: { reason: Scheduled, reportingComponent: default-scheduler }, count: 3 }
 
   - ask:
-      en: 'Now go back in time: press ←, or click the chapter below the caption. Go back far enough, and the pods disappear.'
-      zh-CN: 现在回到过去：按 ←，或点解说下方的章节。退得足够远，Pod 就会消失。
+      en: Now go back in time, with the button to the left of Play, or the ← key. Go back far enough, and the pods disappear.
+      zh-CN: 现在回到过去：点击播放按钮左边的后退按钮，或按 ← 键。退得足够远，Pod 就会消失。
     look: past
     learned:
       en: You can go back to any moment, and what came after it is kept. “Next” takes you back to the present.

@@ -208,8 +208,8 @@ tasks:
       zh-CN: 任何类型、任何路径都能用 `explain` 查，它还会给出字段的数据类型。`ports` 是 `<[]ServicePort>`，`[]` 表示列表，所以每个端口都以短横线开头。
 
   - ask:
-      en: In the empty `service.yaml`, write a Service `hello` that sends its port 80 to port 8080 of the pods with `app=hello`, and apply it. The editor suggests fields as you type, and Ctrl+Space lists them.
-      zh-CN: 在空白的 `service.yaml` 里写一个名为 `hello` 的 Service，把 80 端口转到带 `app=hello` 标签的 Pod 的 8080 端口，然后应用。输入字段的头几个字母或按 Ctrl+Space，编辑器就会给出补全。
+      en: In the empty `service.yaml`, write a Service `hello` that sends its port 80 to port 8080 of the pods with `app=hello`, and apply it. On a computer, the editor suggests fields, and Ctrl+Space lists them.
+      zh-CN: 在空白的 `service.yaml` 里写一个名为 `hello` 的 Service，把 80 端口转到带 `app=hello` 标签的 Pod 的 8080 端口，然后应用。在电脑上，输入字段的头几个字母或按 Ctrl+Space，编辑器就会给出补全。
     view: { name: network, section: overview }
     hints:
       - text:

@@ -1,6 +1,6 @@
 // The layout for phones, tablets and embeds. A small screen shows one panel at a time; a wide embed shows its panels side by side.
 import { type ReactNode, useEffect, useState } from 'react';
-import { useIsHidden } from '../../lessons/state.ts';
+import { useIsHidden, useLesson } from '../../lessons/state.ts';
 import { EMBED_PANELS, embedPanelsOf, isEmbedded } from '../../state/embed.ts';
 import { useWorld } from '../../state/store.ts';
 import { useCurrentView } from '../../state/views.ts';
@@ -35,6 +35,21 @@ function useFollowApply(isActive: boolean): void {
   }, [isActive]);
 }
 
+/** In a lesson, shows the view when a command sends a change to the API server, and the terminal again if the change is refused. */
+function useFollowCommand(isActive: boolean): void {
+  useEffect(() => {
+    if (!isActive) return undefined;
+    let hasLeftTerminal = false;
+    return useWorld.subscribe(({ frame, playing }, before) => {
+      if (frame === before.frame || !playing || !useLesson.getState().lesson) return;
+      const state = frame?.step.submission?.state;
+      if (state === 'sent') hasLeftTerminal = useLayout.getState().tab === 'terminal';
+      if (hasLeftTerminal && state === 'sent') showTab('view');
+      if (hasLeftTerminal && state === 'refused') showTab('terminal');
+    });
+  }, [isActive]);
+}
+
 /** A hidden panel stays mounted at its size, so that it keeps its scroll position and its layout. */
 function Pane({ tab, isShown, children }: { readonly tab: PanelTab; readonly isShown: boolean; readonly children: ReactNode }): ReactNode {
   return (
@@ -63,6 +78,7 @@ export function PanelTabs(): React.JSX.Element {
   const isFolded = useLayout((state) => state.timelineFolded);
   const hasViewTabs = useViewTabs();
   useFollowApply(isTabbed && !isTablet);
+  useFollowCommand(isTabbed && !isTablet);
   useKeyboardRoom();
   const arrangement = !isTabbed && tabs.length > 1 ? 'beside' : isTablet && tab !== 'view' ? 'above' : 'single';
   const isShown = (each: PanelTab): boolean => arrangement === 'beside' || each === tab || (arrangement === 'above' && each === 'view');

@@ -1,5 +1,6 @@
 import type { ComponentType } from 'react';
 import { create } from 'zustand';
+import { Unbroken } from './Unbroken.tsx';
 
 interface GlossedProps {
   readonly text: string;
@@ -20,5 +21,5 @@ export function loadGlossary(): Promise<void> {
 /** Renders plain text with tooltips on its Kubernetes terms. Do not use it inside a button or a link. */
 export function Glossed({ text, context = text }: GlossedProps): React.JSX.Element {
   const { Terms } = useGlossary();
-  return Terms ? <Terms text={text} context={context} /> : <>{text}</>;
+  return Terms ? <Terms text={text} context={context} /> : <Unbroken text={text} />;
 }

@@ -4,6 +4,7 @@ import { findTerms } from '../../lessons/glossary/find-terms.ts';
 import type { Term } from '../../lessons/glossary/terms.ts';
 import { usePreferences } from './preferences.ts';
 import { overlays } from './overlays.ts';
+import { Unbroken } from './Unbroken.tsx';
 import styles from './Glossary.module.css';
 
 /** A word with its definition on hover, tap and keyboard focus. It is a span, because a button cannot wrap with its line. */
@@ -22,7 +23,7 @@ function TermMention({ term, text }: { readonly term: Term; readonly text: strin
     <Tooltip.Root open={open} onOpenChange={setOpen}>
       <Tooltip.Trigger asChild>
         <span role="button" tabIndex={0} className={styles['term']} data-term={term.name} onClick={show} onKeyDown={onKeyDown}>
-          {text}
+          <Unbroken text={text} />
         </span>
       </Tooltip.Trigger>
       <Tooltip.Portal container={overlays()}>
@@ -37,8 +38,8 @@ function TermMention({ term, text }: { readonly term: Term; readonly text: strin
 export function TextWithTerms({ text, context }: { readonly text: string; readonly context: string }): React.JSX.Element {
   return (
     <>
-      {findTerms(text, context).map((part) =>
-        part.term ? <TermMention key={part.term.name} term={part.term} text={part.text} /> : part.text,
+      {findTerms(text, context).map((part, index) =>
+        part.term ? <TermMention key={part.term.name} term={part.term} text={part.text} /> : <Unbroken key={index} text={part.text} />,
       )}
     </>
   );

@@ -77,6 +77,7 @@ async function show(preferences: Preferences): Promise<void> {
   root.dataset['presenter'] = preferences.presenter ? 'on' : 'off';
   await setLanguage(preferences.language).catch(() => reportMissingLanguage(preferences.language));
   root.lang = i18next.language;
+  document.title = i18next.t('pageTitle', { ns: 'shell' });
 }
 
 function dropParameter(key: keyof Preferences): void {

@@ -5,6 +5,7 @@ import { revealRange } from '../../actions/files/answers.ts';
 import { inspectObject } from '../../actions/inspect.ts';
 import { showEditor } from '../../actions/layout.ts';
 import { Button } from '../../kit/Button.tsx';
+import { Unbroken } from '../../kit/Unbroken.tsx';
 import styles from './Findings.module.css';
 import { Fix } from './Fix.tsx';
 import { Reasons } from './Reasons.tsx';
@@ -67,7 +68,7 @@ export function FindingActions({ finding, fileId, onLeave }: ActionsProps): Reac
       {remedyCommand !== undefined && <RemedyCommand command={remedyCommand} onLeave={onLeave} />}
       {showsCommands && (
         <pre className={styles['output']} data-testid="finding-commands">
-          {commands.join('\n')}
+          <Unbroken text={commands.join('\n')} />
         </pre>
       )}
     </div>

@@ -47,7 +47,8 @@ const stateOf = (lesson: Lesson, { progress, next }: MapProps): string =>
   progress.finished.has(lesson.id) ? 'finished' : lesson === next ? 'next' : 'open';
 const chapterId = (index: number): string => `course-chapter-${index}`;
 
-function Marker({ state, number }: { readonly state: string; readonly number: number }): React.JSX.Element {
+/** A tick, or the lesson's number. That is its place in the whole course, also on the core path. */
+function Marker({ state, lesson }: { readonly state: string; readonly lesson: Lesson }): React.JSX.Element {
   const { t } = useTranslation('lessons');
   return state === 'finished' ? (
     <span className={styles['number']} data-state={state} role="img" aria-label={t('finished')}>
@@ -55,7 +56,7 @@ function Marker({ state, number }: { readonly state: string; readonly number: nu
     </span>
   ) : (
     <span className={styles['number']} data-state={state}>
-      {number}
+      {LESSONS.indexOf(lesson) + 1}
     </span>
   );
 }
@@ -69,7 +70,7 @@ function CorePath(map: MapProps): React.JSX.Element {
       <h3>{t('coreTitle')}</h3>
       <p className={styles['note']}>{t('corePath', { lessons: CORE_LESSONS.length })}</p>
       <ol className={styles['path']}>
-        {CORE_LESSONS.map((lesson, index) => (
+        {CORE_LESSONS.map((lesson) => (
           <li key={lesson.id}>
             <button
               type="button"
@@ -79,7 +80,7 @@ function CorePath(map: MapProps): React.JSX.Element {
               data-testid={`core-${lesson.id}`}
               onClick={() => map.onStart(lesson)}
             >
-              <Marker state={stateOf(lesson, map)} number={index + 1} />
+              <Marker state={stateOf(lesson, map)} lesson={lesson} />
               {lesson.title[language]}
             </button>
           </li>
@@ -104,7 +105,7 @@ function Item({ lesson, ...map }: MapProps & { readonly lesson: Lesson }): React
       data-testid={`lesson-${lesson.id}`}
       onClick={() => map.onStart(lesson)}
     >
-      <Marker state={state} number={LESSONS.indexOf(lesson) + 1} />
+      <Marker state={state} lesson={lesson} />
       <span>
         <strong>{lesson.title[language]}</strong>{' '}
         <span className={styles['depth']} data-core={CORE_PATH.includes(lesson.id)}>

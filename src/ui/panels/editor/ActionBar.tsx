@@ -6,6 +6,7 @@ import { roleOf } from '../../../view/project/roles.ts';
 import type { ApplyTarget } from '../../../view/project/targets.ts';
 import { applyFile, applyTarget, useAnswers } from '../../actions/files/answers.ts';
 import { type EditorFile, activeFile, useFiles } from '../../actions/files/files.ts';
+import { useIsNewcomer } from '../../actions/newcomer.ts';
 import { usePorts } from '../../actions/ports.ts';
 import { Button } from '../../kit/Button.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
@@ -86,6 +87,7 @@ export function ActionBar({ onDiff }: { readonly onDiff: () => void }): React.JS
   const pending = useAnswers((state) => state.pending);
   const downloading = useWorld((state) => state.downloading);
   const presenter = usePreferences((state) => state.presenter);
+  const isNewcomer = useIsNewcomer();
   const hint = (words: string): string => (connected ? words : t('notConnected'));
 
   const targets = useTargets();
@@ -110,7 +112,7 @@ export function ActionBar({ onDiff }: { readonly onDiff: () => void }): React.JS
       )}
       {(hasManifest || action !== 'apply') && (
         <Button
-          look={target ? 'outlined' : 'primary'}
+          look={target || isNewcomer ? 'outlined' : 'primary'}
           data-testid={TEST_IDS[action]}
           unavailable={!connected}
           hint={hint(t(`${action}Title`))}

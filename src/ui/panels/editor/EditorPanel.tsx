@@ -31,7 +31,7 @@ const DiffDialog = lazyComponent(async () => (await import('./DiffDialog.tsx')).
 const FileFindings = lazyComponent(async () => (await import('./findings/FileFindings.tsx')).FileFindings);
 const FileList = lazyComponent(async () => (await import('./files/FileList.tsx')).FileList);
 const EditorKeys = lazyComponent(async () => (await import('./EditorKeys.tsx')).EditorKeys);
-const PlainUnderlines = lazyComponent(async () => (await import('./findings/PlainUnderlines.tsx')).PlainUnderlines);
+const PlainLines = lazyComponent(async () => (await import('./PlainLines.tsx')).PlainLines);
 const PlainFieldMarks = lazyComponent(async () => (await import('./story/PlainFieldMarks.tsx')).PlainFieldMarks);
 const SampleGallery = lazyComponent(async () => (await import('./SampleGallery.tsx')).SampleGallery);
 
@@ -109,12 +109,11 @@ function useEditorKeys(onDiff: () => void): void {
 /** Monaco does not support on-screen keyboards, so a touch screen gets the browser's own text field. */
 function TouchText({ file }: { readonly file: EditorFile }): React.JSX.Element {
   const hasStory = useWorld((state) => state.model.inputs.length > 0);
-  const hasFindings = useShownFindings().length > 0;
   return (
     <>
       <div key={file.id} className={styles['text']}>
         <PlainText file={file} />
-        {hasFindings && <PlainUnderlines file={file} />}
+        <PlainLines file={file} />
         {hasStory && <PlainFieldMarks text={file.text} />}
       </div>
       <EditorKeys file={file} />

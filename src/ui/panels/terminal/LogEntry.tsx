@@ -9,6 +9,7 @@ import { type CommandAdvice, type Entry, isFullScreen, isReading, useOfferedLine
 import { namesIn } from '../../../terminal/names.ts';
 import { stop } from '../../actions/terminal/session.ts';
 import { type ProgramOutput, inPrintedOrder } from '../../../terminal/output.ts';
+import { Unbroken } from '../../kit/Unbroken.tsx';
 import styles from './Terminal.module.css';
 
 /** Limits the displayed lines to keep the page fast. Pipes and files still get the full output. */
@@ -140,7 +141,9 @@ export const LogEntry = memo(function LogEntry({ entry, inEditor }: LogEntryProp
         <span className={styles['sign']} aria-hidden="true">
           ${' '}
         </span>
-        <code>{typed}</code>
+        <code>
+          <Unbroken text={typed} />
+        </code>
         {undone && <span className={styles['mark']}>{t('undone')}</span>}
         {state === 'waiting' && <span className={styles['mark']}>{t('waiting')}</span>}
       </p>

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { hasFinishedLessons, useLesson } from '../../../lessons/state.ts';
+import { useLesson } from '../../../lessons/state.ts';
 import { type Sequence, useToldSequence } from '../../../state/sequence.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import type { WorldState } from '../../../state/store.ts';
@@ -7,6 +7,7 @@ import type { Narration, StoryFrame } from '../../../protocol/index.ts';
 import { Glossed } from '../../kit/Glossed.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { inspectMessage } from '../../actions/inspect.ts';
+import { useIsNewcomer } from '../../actions/newcomer.ts';
 import { BackToStory, CaptionSign, CaptionText, ResultSign, StoryActions } from './StoryCaption.tsx';
 import { Tour } from './Tour.tsx';
 import { useFrame } from '../../actions/useFrame.ts';
@@ -28,6 +29,7 @@ function useCaptionState(): CaptionState {
   // In a lesson, the task gives the next action and the learner must find the fault, so hints are suppressed.
   const hasLesson = useLesson((state) => state.lesson !== undefined);
   const setUpInputs = useLesson((state) => state.lesson?.before.length);
+  const isNewcomer = useIsNewcomer();
   const state = useWorld();
   const { status, slow, playing, model, told } = state;
   const isSetUp = model.inputs.length === setUpInputs && model.position === model.endPosition && !state.flight;
@@ -38,6 +40,7 @@ function useCaptionState(): CaptionState {
   if (status === 'opening') return { text: t('opening') };
   if (isFresh(state) && model.facts.setup?.controlPlane === '') return { text: t('freshBare') };
   if (isFresh(state) && !hasLesson && model.facts.federation) return { text: t('say.federationIdle', { ns: 'story' }) };
+  if (isFresh(state) && isNewcomer && model.nodes.size > 0) return { text: t('welcome') };
   if (isFresh(state)) return { text: t(hasLesson ? 'freshLesson' : model.nodes.size === 0 ? 'freshEmpty' : 'fresh') };
   // The outcome comes from the worker. A lesson's set-up has none, because it may give away the solution.
   if (model.inputs.length < (setUpInputs ?? 0)) return { text: t('preparing') };
@@ -143,12 +146,12 @@ function Caption({ offer }: NarratorProps): React.JSX.Element {
   );
 }
 
-/** Offers the first lesson to a new user who has taken no lesson and done nothing yet. */
 function FirstLesson(): React.JSX.Element | null {
   const { t } = useTranslation('narrator');
-  const hasLesson = useLesson((state) => state.lesson !== undefined);
-  const fresh = useWorld((state) => state.status === 'ready' && isFresh(state));
-  if (!fresh || hasLesson || hasFinishedLessons()) return null;
+  const isNewcomer = useIsNewcomer();
+  // At the deeper levels, the caption's own buttons need the room once a message has been played.
+  const hasRoom = useWorld((state) => state.status === 'ready' && (state.level === 'story' || isFresh(state)));
+  if (!isNewcomer || !hasRoom) return null;
   return (
     <div className={styles['ways']}>
       <Button look="primary" className={styles['invitation']} icon="lesson" data-testid="first-lesson" onClick={() => void startCourse()}>

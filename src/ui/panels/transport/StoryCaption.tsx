@@ -9,6 +9,7 @@ import { useWorld, world } from '../../../state/store.ts';
 import { captionParts, causeText } from '../../../view/story/caption.ts';
 import { openInspector } from '../../actions/layout.ts';
 import { Glossed } from '../../kit/Glossed.tsx';
+import { Unbroken } from '../../kit/Unbroken.tsx';
 import styles from './Narrator.module.css';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/Icon.tsx';
@@ -30,7 +31,7 @@ export function CaptionText({ frame }: { readonly frame: StoryFrame }): React.JS
           <Glossed key={index} text={text} context={context} />
         ) : (
           <b key={index} className={styles['workload']} data-identity={identityOf(workload)}>
-            {text}
+            <Unbroken text={text} />
           </b>
         ),
       )}

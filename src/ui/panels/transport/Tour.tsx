@@ -23,7 +23,7 @@ export function Tour(): React.JSX.Element {
         {t(`tour.${part}`)}
       </p>
       <div className={styles['ways']}>
-        <Button small look="primary" data-testid="tour-next" onClick={() => setIndex((index + 1) % PARTS.length)}>
+        <Button small look="outlined" data-testid="tour-next" onClick={() => setIndex((index + 1) % PARTS.length)}>
           {t(index + 1 < PARTS.length ? 'tourNext' : 'tourAgain')}
         </Button>
       </div>

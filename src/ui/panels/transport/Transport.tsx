@@ -13,7 +13,7 @@ import { foldTimeline, useLayout } from '../../actions/layout.ts';
 import { formatVirtualTime } from '../../kit/virtualTime.ts';
 import { ChapterBar, SequenceBar } from './ChapterBar.tsx';
 import { PaceMenu } from './PaceMenu.tsx';
-import { useMoves } from './useMoves.ts';
+import { hasNothingToPlay, useMoves } from './useMoves.ts';
 import styles from './Timeline.module.css';
 
 /** Below these widths, the fields move into the menu. The deeper levels have two fields, and a story has one. */
@@ -88,9 +88,11 @@ export function Transport({ asList, onList }: TransportProps): React.JSX.Element
   const hasBar = !tight && (isStory || sequence !== undefined);
   const named = namer(useSequencePlayer((state) => state.sequence?.movesTestId));
   const label = playing ? t('pause') : t('play');
+  const isEmpty = useWorld(hasNothingToPlay) && !toggle;
   const play = {
     look: 'primary',
     icon: playing ? 'pause' : 'play',
+    hint: isEmpty ? t('nothingToPlay') : undefined,
     'data-playing': playing || undefined,
     ...moveProps('play', toggle),
   } as const;

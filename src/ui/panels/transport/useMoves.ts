@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { advanceSequence, goToStep, hasNextStep, playSequence, useSequencePlayer } from '../../../state/sequence.ts';
-import { useWorld, world } from '../../../state/store.ts';
+import { type WorldState, useWorld, world } from '../../../state/store.ts';
 import { readingMs } from '../../../view/story/caption.ts';
 
 /** The actions of the transport's buttons. An undefined action is unavailable. */
@@ -8,16 +8,23 @@ export interface Moves extends Readonly<Record<'toStart' | 'back' | 'toggle' | '
   readonly playing: boolean;
 }
 
+/** Whether the story has yet to begin. Playing or stepping would only skip empty minutes. */
+export function hasNothingToPlay({ level, pace, playing, model }: WorldState): boolean {
+  const isUntouched = model.inputs.length === 0 && model.quiet && model.position === model.endPosition;
+  return isUntouched && level === 'story' && pace.mode === 'beats' && !playing;
+}
+
 function useClusterMoves(): Moves {
   const playing = useWorld((state) => state.playing);
   const ready = useWorld((state) => state.status === 'ready');
   const past = useWorld((state) => state.model.position < state.model.endPosition);
+  const canGoOn = !useWorld(hasNothingToPlay) && ready;
   return {
     playing,
     toStart: ready ? () => void world.seek({ position: 0 }) : undefined,
     back: ready ? () => void world.stepBack() : undefined,
-    toggle: ready ? () => world.toggle() : undefined,
-    next: ready ? () => void world.step() : undefined,
+    toggle: canGoOn ? () => world.toggle() : undefined,
+    next: canGoOn ? () => void world.step() : undefined,
     toEnd: past ? () => void world.seek({ position: useWorld.getState().model.endPosition }) : undefined,
   };
 }

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import type { Granularity } from '../../../protocol/index.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { isTyping, listShortcuts } from '../../kit/shortcuts.ts';
-import { type Moves, sequenceMoves } from './useMoves.ts';
+import { type Moves, hasNothingToPlay, sequenceMoves } from './useMoves.ts';
 
 listShortcuts([
   { group: 'playback', keys: ['Space'], text: 'play' },
@@ -40,12 +40,15 @@ const MOVE_KEYS: Readonly<Record<string, Exclude<keyof Moves, 'playing'>>> = {
   End: 'toEnd',
 };
 
+const FORWARD_KEYS: ReadonlySet<string> = new Set([' ', 'ArrowRight', 'q']);
+
 function handle(event: KeyboardEvent): boolean {
   const [moves, move] = [sequenceMoves(), MOVE_KEYS[event.key]];
   if (moves && move && !event.shiftKey && !event.altKey) {
     moves[move]?.();
     return true;
   }
+  if (FORWARD_KEYS.has(event.key) && !event.shiftKey && hasNothingToPlay(useWorld.getState())) return true;
   switch (event.key) {
     case ' ':
       world.toggle();

@@ -4,7 +4,7 @@ import { seedOf } from '../../../../lessons/drills/seed.ts';
 import type { Lesson, Task } from '../../../../lessons/lesson.ts';
 import { currentRecord } from '../../../../lessons/progress.ts';
 import { useLesson } from '../../../../lessons/state.ts';
-import { toolsOf } from '../../../../lessons/tools.ts';
+import { firstPanelOf, toolsOf } from '../../../../lessons/tools.ts';
 import { showPictureStep, useIsDecisionAhead, useScheduling } from '../../../../state/scheduling.ts';
 import { HandInButton } from '../homework/HandInButton.tsx';
 import { Button, IconButton } from '../../../kit/Button.tsx';
@@ -12,7 +12,7 @@ import { Icon } from '../../../kit/Icon.tsx';
 import { lazyComponent } from '../../../kit/lazy.tsx';
 import { usePreferences } from '../../../kit/preferences.ts';
 import { useTabbed } from '../../../kit/screen.ts';
-import { closeInspector, PANEL_IDS, showTaskTools, useLayout } from '../../../actions/layout.ts';
+import { closeInspector, PANEL_IDS, showTab, showTaskTools, useLayout } from '../../../actions/layout.ts';
 import styles from './Lessons.module.css';
 import { goOn, leaveLesson } from '../../../actions/start-lesson.ts';
 import { Checklist } from './Checklist.tsx';
@@ -107,11 +107,24 @@ function CurrentTask({ task }: { readonly task: Task }): React.JSX.Element {
   );
 }
 
+/** Brings up the panel in which a task begins, on a phone or a tablet. A prediction that opens the task is about the picture. */
+function useTaskTab(lesson: Lesson | undefined, task: Task | undefined): void {
+  const isPredicting = useLesson(({ prediction }) => {
+    const asked = prediction && task?.kind === 'deed' ? task.predictions[prediction.index] : undefined;
+    return asked !== undefined && asked.before === undefined;
+  });
+  useEffect(() => {
+    const tab = isPredicting ? 'view' : lesson && task && firstPanelOf(task, lesson);
+    if (tab) showTab(tab);
+  }, [lesson, task, isPredicting]);
+}
+
 /** Opens the view and the tool of each task. It is apart from the panel, which mounts again when the window changes its layout. */
 export function LessonScene(): null {
   const lesson = useLesson((state) => state.lesson);
   const task = useLesson(({ at }) => lesson?.tasks[at]);
   const isPrepared = useLesson(({ at }) => at >= 0);
+  useTaskTab(lesson, task);
   useEffect(() => {
     if (!lesson) return;
     // A drill has no files, so the work is done in the terminal.

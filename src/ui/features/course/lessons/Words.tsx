@@ -9,6 +9,7 @@ import { showTerminal } from '../../../actions/layout.ts';
 import { Glossed } from '../../../kit/Glossed.tsx';
 import { Icon } from '../../../kit/Icon.tsx';
 import { usePreferences } from '../../../kit/preferences.ts';
+import { Unbroken } from '../../../kit/Unbroken.tsx';
 import styles from './Lessons.module.css';
 
 /** Runs a lesson's command. Unless the lesson is built in, the command can read only the lesson's files and cannot write any. */
@@ -23,28 +24,20 @@ interface Parent {
   readonly children?: ReactNode;
 }
 
-/** Keeps a line from ending within a flag, where a student would type a space. */
-function withWholeFlags(command: string): ReactNode {
-  return command.split(/((?<= )--?[\w-]{1,24})/).map((part, index) =>
-    index % 2 === 0 ? (
-      part
-    ) : (
-      <span key={index} className={styles['flag']}>
-        {part}
-      </span>
-    ),
-  );
-}
-
 function Code({ children }: Parent): React.JSX.Element {
   const { t } = useTranslation('lessons');
   const hasTerminal = !useIsHidden('terminal');
   const text = typeof children === 'string' ? children.trimEnd() : '';
-  if (!hasTerminal || !RUNNABLE.test(text)) return <code>{withWholeFlags(text.replace(PROMPT, ''))}</code>;
+  if (!hasTerminal || !RUNNABLE.test(text))
+    return (
+      <code>
+        <Unbroken text={text.replace(PROMPT, '')} />
+      </code>
+    );
   return (
     <button type="button" className={styles['command']} title={t('run')} onClick={() => void runInTerminal(text)}>
       <Icon name="play" />
-      {text}
+      <Unbroken text={text} />
     </button>
   );
 }
@@ -91,8 +84,11 @@ const COMPONENTS: Components = {
   ),
 };
 
+const unglossed = ({ children }: Parent): ReactNode =>
+  Children.map(children, (child) => (typeof child === 'string' ? <Unbroken text={child} /> : child));
+
 /** Inside a button, nothing else may be interactive. */
-const LABEL_COMPONENTS: Components = { ...COMPONENTS, p: ({ children }) => children, li: ({ children }) => children, code: 'code' };
+const LABEL_COMPONENTS: Components = { ...COMPONENTS, p: unglossed, li: unglossed, code: (props) => <code>{unglossed(props)}</code> };
 
 /** Matches nesting so deep that it could overflow the parser's stack. No lesson needs it. */
 const DEEP_NESTING = /^(?:[ \t>*+-]|\d{1,9}[.)]){60}|[*_[]{40}/m;
