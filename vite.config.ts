@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import react from '@vitejs/plugin-react';
 import type { Connect, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { COURSE } from './src/lessons/content/course.ts';
 import { WEB_ORIGIN } from './src/protocol/web-origin.ts';
 import { bridge } from './src/server/bridge-plugin.ts';
 import { policyHeader } from './src/server/framing.ts';
@@ -80,6 +81,12 @@ function policyHeaders(): Plugin {
   };
 }
 
+/** Names the chunk of a lesson's file. Each chapter is one download. */
+function chapterChunkOf(moduleId: string): string | null {
+  const index = COURSE.findIndex(({ ids }) => ids.some((id) => moduleId.endsWith(`src/lessons/content/${id}.yaml?raw`)));
+  return index < 0 ? null : `chapter-${index + 1}`;
+}
+
 export default defineConfig({
   // Relative URLs let one build work under any path.
   base: './',
@@ -145,6 +152,7 @@ export default defineConfig({
             { name: 'index', tags: ['$initial'], priority: 2 },
             { name: 'first-libraries', test: (id) => id.endsWith('src/ui/app/libraries.ts'), priority: 1 },
             { name: 'first', test: (id) => FIRST_VIEW.some((module) => id.endsWith(module)) },
+            { name: chapterChunkOf },
           ],
         },
       },

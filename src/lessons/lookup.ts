@@ -1,5 +1,5 @@
 import type { LessonProgress } from '../state/clusters/cluster.ts';
-import { builtInLesson, loadEarlierRevisions } from './content/built-in.ts';
+import { loadBuiltInLesson, loadEarlierRevisions, loadedLesson } from './content/on-demand.ts';
 import { drillWithId } from './drills/drill.ts';
 import { parseLesson } from './format/parse.ts';
 import { LessonError } from './format/problems.ts';
@@ -27,13 +27,14 @@ function fromSource(source: string, id: string): Lesson | undefined {
 export function lessonFor(progress: LessonProgress | undefined): Lesson | undefined {
   if (!progress) return undefined;
   const { id, revision = 1, source } = progress;
-  const lesson = source === undefined ? (builtInLesson(id, revision) ?? drillWithId(id)) : fromSource(source, id);
+  const lesson = source === undefined ? (loadedLesson(id, revision) ?? drillWithId(id)) : fromSource(source, id);
   return lesson?.id === id ? lesson : undefined;
 }
 
-/** Downloads the earlier revisions if saved work names one. Until then, `lessonFor` does not find them. */
+/** Downloads the built-in lessons that saved work names, in their revisions. Until then, `lessonFor` does not find them. */
 export async function loadRevisions(named: readonly (Pick<LessonProgress, 'id' | 'revision'> | undefined)[]): Promise<void> {
-  if (named.some((each) => each && (each.revision ?? 1) < (builtInLesson(each.id)?.revision ?? 0))) await loadEarlierRevisions();
+  const latest = await Promise.all(named.map(async (each) => each && loadBuiltInLesson(each.id)));
+  if (named.some((each, index) => (each?.revision ?? 1) < (latest[index]?.revision ?? 0))) await loadEarlierRevisions();
 }
 
 export async function loadLessonFor(progress: LessonProgress | undefined): Promise<Lesson | undefined> {
@@ -43,4 +44,4 @@ export async function loadLessonFor(progress: LessonProgress | undefined): Promi
 
 /** Like `lessonFor`, but returns the latest revision, with which new work starts. */
 export const latestLessonFor = (progress: LessonProgress): Lesson | undefined =>
-  lessonFor({ ...progress, revision: builtInLesson(progress.id)?.revision });
+  lessonFor({ ...progress, revision: loadedLesson(progress.id)?.revision });

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { markingDigest } from '../testing/course-rules.ts';
-import { builtInLesson, loadEarlierRevisions } from './content/built-in.ts';
+import { builtInLesson } from './content/built-in.ts';
+import { loadEarlierRevisions } from './content/on-demand.ts';
 import { LESSONS } from './content/index.ts';
 
 const RECORDED = readFileSync(new URL('content/revisions.txt', import.meta.url), 'utf8')

@@ -1,4 +1,4 @@
-// All built-in lessons, parsed. Code that needs only one of them uses built-in.ts.
+// All built-in lessons, parsed. Code that needs only some of them uses built-in.ts or on-demand.ts.
 import type { Chapter } from '../lesson.ts';
 import { builtInLesson } from './built-in.ts';
 import { COURSE } from './course.ts';

@@ -1,4 +1,5 @@
 // Marks the attempts of a table, for the page and for `wheelhouse mark`.
+import '../content/built-in.ts';
 import type { Lesson } from '../lesson.ts';
 import { latestLessonFor, lessonFor, loadRevisions } from '../lookup.ts';
 import { splitVariantId } from '../variant.ts';

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { hostDriver } from '../../server/host-driver.ts';
-import { builtInLesson, loadEarlierRevisions } from '../content/built-in.ts';
+import { builtInLesson } from '../content/built-in.ts';
+import { loadEarlierRevisions } from '../content/on-demand.ts';
 import type { Lesson } from '../lesson.ts';
 import { lessonFor } from '../lookup.ts';
 import { solveLesson } from '../run/solve.ts';

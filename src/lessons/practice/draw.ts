@@ -1,5 +1,6 @@
 // Draws the items of a practice test.
 import { Prng } from '../../base/prng.ts';
+import '../content/built-in.ts';
 import { CORE_PATH } from '../content/course.ts';
 import { FAULT_KINDS } from '../drills/plan.ts';
 import { drillId } from '../drills/seed.ts';

@@ -47,6 +47,8 @@ export function downloadLater(download: () => Promise<unknown>): void {
 export async function runLaterDownloads(opened: Promise<unknown>): Promise<void> {
   await until(useWorld, ({ downloading }) => !downloading);
   await Promise.race([Promise.allSettled([opened]), delay(OPEN_TIMEOUT_MS)]);
+  // A lesson's file can be applied only once it has been drawn.
+  await whenIdle();
   await Promise.race([until(useAnswers, ({ pending }) => pending === undefined), delay(ANSWER_TIMEOUT_MS)]);
   await whenIdle();
   endStartUp();

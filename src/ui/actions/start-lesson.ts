@@ -1,8 +1,8 @@
 // Starts, continues and leaves lessons. A lesson adds its files to the editor and removes those that the user did not edit.
 import '../kit/texts/lessons.ts';
 import i18next from 'i18next';
-import { builtInLesson } from '../../lessons/content/built-in.ts';
 import { LESSON_IDS } from '../../lessons/content/course.ts';
+import { loadBuiltInLesson } from '../../lessons/content/on-demand.ts';
 import { type Lesson, filesBefore } from '../../lessons/lesson.ts';
 import { latestLessonFor, lessonFor, loadLessonFor, loadRevisions } from '../../lessons/lookup.ts';
 import { begin, isFinished, lastCluster, next, showClusterLesson } from '../../lessons/player.ts';
@@ -233,7 +233,7 @@ export async function startLesson(lesson: Lesson, assigned?: Assigned): Promise<
 }
 
 export async function startFirstLesson(): Promise<void> {
-  const lesson = builtInLesson(LESSON_IDS[0] ?? '');
+  const lesson = await loadBuiltInLesson(LESSON_IDS[0] ?? '');
   if (lesson) await startLesson(lesson);
 }
 
@@ -280,7 +280,7 @@ function firstUnanswered(progress: LessonProgress): number {
 
 /** Opens the lesson that the address named when the page loaded. */
 export async function openAddressedLesson(asked: LessonProgress): Promise<void> {
-  await loadRevisions([useCluster.getState().info?.lesson]);
+  await Promise.all([loadRevisions([useCluster.getState().info?.lesson]), loadBuiltInLesson(asked.id)]);
   const open = useCluster.getState().info?.lesson;
   const saved = open?.id === asked.id ? open : (await library.list()).find(({ lesson }) => lesson?.id === asked.id)?.lesson;
   const lesson = latestLessonFor(saved ?? asked);

@@ -1,5 +1,5 @@
 // The layout for a large screen: the task and the tools beside the view, in panels that can be resized.
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Group, Panel, useDefaultLayout, usePanelRef } from 'react-resizable-panels';
 import { useIsHidden, useLesson } from '../../lessons/state.ts';
@@ -141,6 +141,9 @@ function TabbedTools({ hasInspector }: ColumnsProps): React.JSX.Element | null {
   const [hasEditor, hasTerminal] = [!useIsHidden('editor'), !useIsHidden('terminal')];
   const folded = useLayout((state) => state.editorFolded && !(hasInspector && state.inspectorOpen));
   const isTerminalShown = useLayout((state) => state.tool === 'terminal') || !hasEditor;
+  // The terminal is downloaded when it is first shown, so that it does not delay a lesson's first Apply.
+  const [wasTerminalShown, setTerminalShown] = useState(false);
+  if (isTerminalShown && !wasTerminalShown) setTerminalShown(true);
   if (!hasEditor && !hasTerminal && !hasInspector) return null;
   return (
     <div className={styles['tools']} data-tool={isTerminalShown && hasTerminal ? 'terminal' : 'editor'} inert={folded}>
@@ -151,7 +154,7 @@ function TabbedTools({ hasInspector }: ColumnsProps): React.JSX.Element | null {
       )}
       {hasTerminal && (
         <Region panel="terminal" className={hasEditor ? styles['overFile'] : undefined} inert={!isTerminalShown}>
-          <Terminal place="tab" />
+          {wasTerminalShown && <Terminal place="tab" />}
         </Region>
       )}
       {hasInspector && <InspectorRegion />}

@@ -16,13 +16,13 @@ import { closeInspector, PANEL_IDS, showTab, showTaskTools, useLayout } from '..
 import styles from './Lessons.module.css';
 import { goOn, leaveLesson } from '../../../actions/start-lesson.ts';
 import { Checklist } from './Checklist.tsx';
-import { LessonEnd } from './LessonEnd.tsx';
 import { Ask, PredictionPanel, TaskControls, Verdict } from './TaskPanels.tsx';
 import { showLessonView } from '../../../actions/lesson-view.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
 import { restartTask } from '../../../actions/task-help.ts';
 import { Words } from './Words.tsx';
 
+const LessonEnd = lazyComponent(async () => (await import('./LessonEnd.tsx')).LessonEnd);
 const PracticePanel = lazyComponent(async () => (await import('../practice/PracticePanel.tsx')).PracticePanel, { preload: false });
 
 function Progress({ lesson, at }: { readonly lesson: Lesson; readonly at: number }): React.JSX.Element {

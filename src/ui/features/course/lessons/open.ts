@@ -71,10 +71,13 @@ async function openLessonUrl(path: string): Promise<OpenOutcome> {
   return openLessonBlob(blob, path);
 }
 
+/** Downloads the task's panel beside the lesson, and so before the full editor. The panel reports a failed download itself. */
+const loadPanel = (): Promise<unknown> => import('./LessonPanel.tsx').catch(() => undefined);
+
 /** Opens the lesson that the URL named or contained when the page loaded. */
 export async function openFromAddress(asked: LessonProgress | undefined): Promise<OpenOutcome> {
   if (!asked || hasLessonLink()) return openLessonLink();
   if (/\.(?:ya?ml|json)$/i.test(asked.id)) return openLessonUrl(asked.id);
-  await openAddressedLesson(asked);
+  await Promise.all([openAddressedLesson(asked), loadPanel()]);
   return 'opened';
 }
