@@ -134,6 +134,19 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
   });
 });
 
+test('a waiting pod and the step back, which tasks of the core path name, take a tap', async ({ page }) => {
+  const tap = (testId: string): Promise<void> => page.getByTestId(testId).tap();
+  await page.addInitScript(() => sessionStorage.setItem('wheelhouse.pace', 'beats 256'));
+  await openPage(page, '?lesson=room-on-a-node');
+  await expect(page.getByTestId('plain-editor')).toBeVisible();
+  await tap('apply');
+  await tap('lesson-next');
+  await expect(page.getByTestId('step-back')).toBeInViewport();
+  await page.getByTestId('pending-pods').getByRole('button').tap();
+  await tap('open-scheduling');
+  await expect(page.getByTestId('lesson-next')).toBeInViewport();
+});
+
 test('no flag and no name wraps, whatever the width of the phone', async ({ page }) => {
   await openPage(page, '?lesson=containers-and-vms');
   await expect(page.getByTestId('lesson')).toContainText('docker run -d --name web');
