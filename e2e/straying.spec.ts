@@ -26,7 +26,8 @@ test('Undo, Restart and "Do it for me" lead on after the pod of a lesson was del
   await page.getByTestId('lesson-next').click();
 
   await run(page, 'kubectl delete pod hello');
-  await expect(page.getByTestId('lesson-missed')).toContainText('not found');
+  await expect(page.getByTestId('lesson-missed')).toContainText('There is no Pod named hello.');
+  await expect(page.getByTestId('lesson-missed-restart')).toBeVisible();
   await expectAccessible(page, '[data-testid=lesson]');
   await page.getByTestId('lesson-restart-task').click();
   await expect(pods(page, 'Running')).toHaveCount(1);
@@ -62,7 +63,8 @@ test('hints and an error leave room for the file, and a restart keeps its edits'
   await expect(page.getByTestId('lesson-earlier-hint')).toContainText('matchLabels');
   await expect(page.getByTestId('lesson-hint')).toHaveCount(0);
 
-  await page.getByTestId('lesson-missed-restart').click();
+  await expect(page.getByTestId('lesson-missed-restart')).toHaveCount(0);
+  await page.getByTestId('lesson-restart-task').click();
   await expect(page.getByText('Your edits are kept in service-2.yaml')).toBeVisible();
   await expect(editor).not.toContainText('app=shop');
   await page.getByTestId('undo').click();

@@ -88,6 +88,12 @@ export interface Item {
   readonly waits: boolean;
 }
 
+/** One action of a task that has several. It is ticked on the page, and earns no mark. */
+export interface Step {
+  readonly text: Text;
+  readonly goal: readonly Goal[];
+}
+
 /** A wrong solution that the goal must reject. */
 export interface NearMiss {
   readonly actions: readonly Act[];
@@ -111,6 +117,11 @@ export interface Deed extends TaskBase {
   /** The goal in words, shown after an attempt that misses. */
   readonly wanted?: Text;
   readonly checklist?: readonly Item[];
+  readonly steps?: readonly Step[];
+  /** Conditions that a right attempt meets. They decide nothing, but after a miss the first that fails explains it. */
+  readonly clues?: Goal;
+  /** The goal may hold for only a moment. Any other must still hold when the cluster comes to rest. */
+  readonly isPassing: boolean;
   readonly predictions: readonly Prediction[];
   /** One way to reach the goal, for learners who are stuck and for checking the lesson. Empty if waiting is enough. */
   readonly solution: readonly Act[];

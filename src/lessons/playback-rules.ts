@@ -3,6 +3,7 @@ import type { StoryStep, UserInput, WaitReason } from '../protocol/index.ts';
 import type { Moment } from '../state/clusters/cluster.ts';
 import type { WorldClient } from '../state/worker-client.ts';
 import type { Verdict } from '../state/player.ts';
+import { type Feedback, feedbackOn } from './feedback/feedback.ts';
 import { type TaskContext, checkGoal, willHold } from './goals/check.ts';
 import { type TaskCheck, checkTask } from './goals/checklist.ts';
 import { type Goal, hasCondition } from './goals/goal.ts';
@@ -25,6 +26,7 @@ const isLongWait = ({ wait }: StoryStep): boolean =>
 /**
  * The playback rules for one open task.
  *
+ * - A goal counts only if it also holds where the story comes to rest, unless it is passing. So pausing on the way changes no verdict.
  * - Until the goal is reached, playback goes on past an outcome if waiting will reach it.
  * - After that, and during a question, the story plays on to its outcome. It holds before a long wait, and before a step that would solve
  *   a later task.
@@ -37,6 +39,10 @@ export class TaskPlayback {
   /** The time at which the goal was met in the checking copy of the cluster. The task is done if it still holds when playback gets there. */
   private reachedUs = Infinity;
   private checkedUs = Infinity;
+  /** Whether the goal holds where the current story ends. It is kept because looking there is slow. */
+  private atRest: { readonly position: number; readonly holds: boolean } | undefined;
+  /** The steps that held at each check, in the order of the positions. */
+  private stepHistory: readonly Pick<TaskCheck, 'at' | 'steps'>[] = [];
   /** The end of the last story step that was found harmless. The deeper levels take many beats to get there. */
   private harmlessUntil = 0;
   /** The last check found that the goal lacks a command, a fault or an answer. */
@@ -77,6 +83,7 @@ export class TaskPlayback {
     const goal = this.openGoal;
     this.lastCheck = undefined;
     this.reachedUs = Infinity;
+    this.atRest = undefined;
     this.harmlessUntil = 0;
     this.isWaitingFutile &&= input?.type === 'kubectl' && input.looks === true && goal !== undefined && !hasCondition(goal, 'ran');
   }
@@ -104,13 +111,46 @@ export class TaskPlayback {
     const now = await checkTask(task, this.cluster, this.context(), !isPlaying, isSameMoment ? last : undefined);
     this.lastCheck = now;
     this.needsInput = now.needsInput;
-    const { atUs } = now.at;
+    const { position, atUs } = now.at;
+    this.stepHistory = [...this.stepHistory.filter(({ at }) => at.position < position), now];
     const hasLasted = atUs - this.checkedUs >= LASTING_US && now.seenUs - atUs <= PROMPT_US;
     this.checkedUs = atUs;
-    this.reachedUs = now.holds ? Math.min(this.reachedUs, hasLasted ? atUs : now.seenUs) : Infinity;
-    if (!now.holds) return;
+
+    const end = now.holds ? (await this.cluster.query({ type: 'storyEnd' })).position : undefined;
+    const lasts = now.holds && (end === undefined || (await this.holdsAt(end, task)));
+    if (!lasts && !(now.holds && task.isPassing)) {
+      this.reachedUs = Infinity;
+      return;
+    }
+
+    // A pause hastens only a verdict that is certain to come.
+    this.reachedUs = Math.min(this.reachedUs, hasLasted ? atUs : now.seenUs);
+    if ((isPlaying || !lasts) && atUs < this.reachedUs) return;
+
     // While the next goal still holds from before, the student must not be able to open that task.
-    if (!isPlaying || (atUs >= this.reachedUs && !(await this.laterGoalHolds(now.at.position)))) this.solvedAt ??= now.at;
+    const isOver = !isPlaying && end === undefined;
+    if (isOver || !(await this.laterGoalHolds(position))) this.solvedAt ??= now.at;
+  }
+
+  private async holdsAt(position: number, task: Deed): Promise<boolean> {
+    if (this.atRest?.position === position) return this.atRest.holds;
+
+    const holds = await willHold(task, this.cluster, this.context(), position);
+    this.atRest = { position, holds };
+    return holds;
+  }
+
+  /** Judges the student's work on an open task. Returns undefined in the middle of a story, and for a checklist, which speaks for itself. */
+  async feedback(hidesCauses: boolean): Promise<Feedback | undefined> {
+    const { lesson, at, cluster, openTask: task } = this;
+    if (!task || task.checklist || (await cluster.query({ type: 'storyEnd' })).position !== undefined) return undefined;
+
+    const stepsAt = (position: number): readonly boolean[] =>
+      this.stepHistory.findLast((check) => check.at.position <= position)?.steps ?? [];
+    return feedbackOn(
+      { lesson, at, task, cluster, context: this.context(), hidesCauses },
+      { stepsAt, isWorthWaiting: () => this.isWorthWaiting() },
+    );
   }
 
   /** Decides what follows the step that has just been shown. `isAtRest` means that playback would otherwise end here. */
@@ -119,6 +159,9 @@ export class TaskPlayback {
     if (isAtRest) return (await this.isWorthWaiting()) ? 'play' : 'rest';
     if (this.openGoal && this.reachedUs > playhead.atUs + PROMPT_US) return 'play';
     if (!(await this.isNextStepHarmful(playhead.position))) return 'play';
+
+    // Playback stops here, so a passing goal has no further step in which to be seen.
+    this.reachedUs = Math.min(this.reachedUs, playhead.atUs);
     await this.check(false, playhead);
     return 'hold';
   }

@@ -1,5 +1,4 @@
 // Takes the user through a lesson: prepares its cluster, detects finished tasks, and saves the progress with the cluster.
-import { isQuiet } from '../protocol/index.ts';
 import {
   type Assigned,
   type ClusterInfo,
@@ -21,7 +20,8 @@ import { TROUBLESHOOTING_IDS } from './content/course.ts';
 import { seedOf } from './drills/seed.ts';
 import { splitVariantId } from './variant.ts';
 import { checkGoal } from './goals/check.ts';
-import { hasCondition } from './goals/goal.ts';
+import { stepGoalsOf } from './goals/checklist.ts';
+import { conditionsOf, hasCondition } from './goals/goal.ts';
 import { type Hint, type Lesson, type Look, type Task, hasId, inputOf, progressAt } from './lesson.ts';
 import { lessonFor } from './lookup.ts';
 import { TaskPlayback } from './playback-rules.ts';
@@ -41,8 +41,8 @@ const isTroubleshooting = ({ id }: Lesson): boolean => seedOf(id) !== undefined 
 
 /** The playback rules of the open task. */
 let rules: TaskPlayback | undefined;
-/** Whether the student has given the cluster an input since the task was opened. */
-let hasActed = false;
+/** The state of the work that the feedback on screen is about. */
+let judged: string | undefined;
 
 /** Shows the lesson and task of the open cluster, or none, on the page and in the address. */
 export function showClusterLesson(): void {
@@ -50,7 +50,7 @@ export function showClusterLesson(): void {
   const lesson = lessonFor(progress);
   const at = Math.min(progress?.task ?? 0, lesson?.tasks.length ?? 0);
   seenHints.clear();
-  hasActed = false;
+  judged = undefined;
   const task = lesson?.tasks[at];
   rules = lesson && task && new TaskPlayback(lesson, at, world, () => currentContext(lesson));
   setGuide(rules && afterStep);
@@ -61,7 +61,7 @@ export function showClusterLesson(): void {
     assigned: progress?.assigned,
     ...TASK_START,
     hidesCauses,
-    countsCommands: task?.kind === 'deed' && hasCondition(task.goal, 'ran'),
+    countsCommands: task?.kind === 'deed' && hasCondition([task.goal, ...stepGoalsOf(task)], 'ran'),
   });
   showOpeningPrediction();
   editClusterAddress((address) => setLessonInAddress(address, lesson && progressAt(lesson, at)));
@@ -208,6 +208,7 @@ export function askForCauses(): void {
   if (!taskOf(useLesson.getState())) return;
   countHint('causes');
   useLesson.setState({ hidesCauses: false });
+  checkSoon();
 }
 
 /** Returns the hints that fit the cluster's state and are not on screen. It is empty if the task has ended meanwhile. */
@@ -244,8 +245,15 @@ export async function giveAnswer(answer: string): Promise<void> {
   const task = taskOf(useLesson.getState());
   record({ answer, firstAnswer: currentRecord().firstAnswer ?? answer });
   useLesson.setState({ wrongAnswer: undefined });
+  rules?.forget();
   await check(false);
-  if (taskOf(useLesson.getState()) === task && !useLesson.getState().solved) useLesson.setState({ wrongAnswer: answer });
+
+  const { lesson, solved } = useLesson.getState();
+  if (!lesson || solved || task?.kind !== 'deed') return;
+  // A right answer may come before the task's other steps.
+  const asked = conditionsOf(task.goal).filter((condition) => condition.answer);
+  const { holds } = await checkGoal({ any: asked }, world, currentContext(lesson));
+  if (!holds && taskOf(useLesson.getState()) === task) useLesson.setState({ wrongAnswer: answer });
 }
 
 function isSeen(at: Look['at']): boolean {
@@ -269,20 +277,30 @@ async function check(isPlaying: boolean): Promise<void> {
   if (!useLesson.getState().prediction) await rules?.check(isPlaying, { position, atUs: nowUs });
   if (rules) showCheck(rules);
   if (isPlaying) return;
-  useLesson.setState({ finding: hasMissed() ? rules?.lastCheck?.finding : undefined });
+  await showFeedback();
   if (useLesson.getState().hinted) useLesson.setState({ hasMoreHints: (await newHints()).length > 0 });
 }
 
-/** Whether the student has acted in this task, and its story has ended. */
-function hasMissed(): boolean {
-  const { model, playing, frame } = useWorld.getState();
-  const isMidStory = playing || (isPausedByStudent() && frame?.result === undefined);
-  if (isMidStory || model.position < model.endPosition) return false;
-  return currentRecord().answer !== undefined || hasActed;
+function workState(): string {
+  const { position, inputs } = useWorld.getState().model;
+  return JSON.stringify([position, inputs.length, currentRecord().answer, useLesson.getState().hidesCauses]);
+}
+
+async function showFeedback(): Promise<void> {
+  const { model, playing } = useWorld.getState();
+  const state = useLesson.getState();
+  // Feedback is about the present, and stays on screen while the student looks at the past.
+  if (playing || model.position < model.endPosition || state.prediction || isInTest(state) || judged === workState()) return;
+
+  const [asked, work] = [rules, workState()];
+  const feedback = await asked?.feedback(state.hidesCauses);
+  if (asked !== rules || work !== workState()) return;
+  judged = work;
+  useLesson.setState({ feedback });
 }
 
 function showCheck({ lastCheck, solvedAt }: TaskPlayback): void {
-  if (lastCheck) useLesson.setState({ items: lastCheck.items });
+  if (lastCheck) useLesson.setState({ items: lastCheck.items, steps: lastCheck.steps });
   showSolved(solvedAt);
 }
 
@@ -318,9 +336,8 @@ useWorld.subscribe((state, before) => {
   const { inputs, position } = state.model;
   followUndo(state, before);
   if (inputs !== before.model.inputs && before.status === 'ready') {
-    hasActed = inputs.length >= before.model.inputs.length;
-    useLesson.setState({ finding: undefined });
-    if (inputs.slice(before.model.inputs.length).some(({ input }) => !isQuiet(input))) useLesson.setState({ hasChangedCluster: true });
+    judged = undefined;
+    useLesson.setState({ feedback: undefined });
     checkSoon();
   }
   if (position < before.model.position || inputs.length < before.model.inputs.length) rules?.forget();

@@ -1,8 +1,8 @@
 // Records the student's progress in each task. It is saved with the lesson's cluster.
-import { isQuiet } from '../protocol/index.ts';
 import type { TaskRecord } from '../state/clusters/cluster.ts';
 import { useCluster } from '../state/clusters/current.ts';
 import { saveLessonProgress } from '../state/clusters/open.ts';
+import { hasOtherActions, solutionInputs } from './feedback/actions.ts';
 import { type TaskContext, contextOf } from './goals/check.ts';
 import type { Lesson } from './lesson.ts';
 import { useLesson } from './state.ts';
@@ -16,14 +16,19 @@ export const currentRecord = (): TaskRecord => records()[useLesson.getState().at
 export const currentContext = (lesson: Lesson): TaskContext =>
   contextOf(lesson, locateRecords(records(), useWorld.getState().model.inputs), useLesson.getState().at);
 
-/** Whether the student has made more changes in the current task than its solution does. */
-export function hasDoneMore(): boolean {
+/** Whether the student has done something in the current task that its solution does not, so that the result may be another. */
+export function hasTakenOtherSteps(): boolean {
   const { lesson, at } = useLesson.getState();
-  const task = lesson?.tasks[at];
-  if (!lesson || task?.kind !== 'deed') return false;
+  if (!lesson) return false;
+
   const { setupInputs, fromPosition } = currentContext(lesson);
-  const own = useWorld.getState().model.inputs.slice(setupInputs);
-  return own.filter(({ input, position }) => position >= fromPosition && !isQuiet(input)).length > task.solution.length;
+  const { inputs, outputs } = useWorld.getState().model;
+  const failed = new Set(outputs.filter(({ exitCode }) => exitCode).map(({ inputIndex }) => inputIndex));
+  const own = inputs.filter(({ position }, index) => index >= setupInputs && position >= fromPosition && !failed.has(index));
+  return hasOtherActions(
+    own.map(({ input }) => input),
+    solutionInputs(lesson, at),
+  );
 }
 
 /** Changes the record of the current task. */

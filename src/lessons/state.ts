@@ -3,9 +3,9 @@ import { create } from 'zustand';
 import type { Assigned, LessonProgress } from '../state/clusters/cluster.ts';
 import { readStored } from '../state/storage.ts';
 import { drillId } from './drills/seed.ts';
+import type { Feedback } from './feedback/feedback.ts';
 import type { LessonProblem } from './format/problems.ts';
 import type { ItemCheck } from './goals/checklist.ts';
-import type { Finding } from './goals/finding.ts';
 import type { Control, Lesson, Text } from './lesson.ts';
 
 export interface LessonState {
@@ -27,12 +27,12 @@ export interface LessonState {
   readonly hints: readonly Text[];
   /** A hint that fits the cluster's state has not been shown yet. */
   readonly hasMoreHints: boolean;
-  /** The student has changed the cluster since the task was opened. */
-  readonly hasChangedCluster: boolean;
   /** Restart or "Do it for me" is at work. */
   readonly isBusy: boolean;
-  /** After an attempt that has missed: the state that keeps the goal from holding. */
-  readonly finding: Finding | undefined;
+  /** The judgement of the student's work, once the cluster has come to rest after it. */
+  readonly feedback: Feedback | undefined;
+  /** Whether each of the task's steps holds. */
+  readonly steps: readonly boolean[];
   /** The checklist's items, once they have been checked. */
   readonly items: readonly ItemCheck[];
   /** The task is done, and its explanation is on screen. */
@@ -51,9 +51,9 @@ export const TASK_START: Omit<LessonState, 'lesson' | 'at'> = {
   hinted: false,
   hints: [],
   hasMoreHints: false,
-  hasChangedCluster: false,
   isBusy: false,
-  finding: undefined,
+  feedback: undefined,
+  steps: [],
   items: [],
   solved: false,
   chosen: undefined,

@@ -51,6 +51,8 @@ export type Query =
   | ForecastQuery
   /** The story step that playback would show next. */
   | { readonly type: 'nextStep' }
+  /** The position at which the story that the playhead is in comes to rest. */
+  | { readonly type: 'storyEnd' }
   | { readonly type: 'component'; readonly actor: string }
   /** Everything on one node: sandboxes, containers, volumes, addresses. */
   | { readonly type: 'node'; readonly node: string }
@@ -206,9 +208,14 @@ export interface StoredAnswer {
   readonly type: 'stored';
   /** Undefined if the selector is invalid. */
   readonly items: readonly unknown[] | undefined;
+  /** The kind as objects write it, such as `PersistentVolumeClaim` for `pvc`, if it is built in. */
+  readonly kind?: string | undefined;
 }
 
-export type ObservedQuery = Exclude<Query, { readonly type: 'observe' | 'forecast' | 'nextStep' | 'look' | 'storyStep' | 'nodeUsage' }>;
+export type ObservedQuery = Exclude<
+  Query,
+  { readonly type: 'observe' | 'forecast' | 'nextStep' | 'storyEnd' | 'look' | 'storyStep' | 'nodeUsage' }
+>;
 
 /** Collects the data for checking a lesson's goal: several query results and the user's inputs, all from the same moment. */
 export interface ObserveQuery {
@@ -225,6 +232,7 @@ export interface ObserveQuery {
 
 export interface ObservedInput {
   readonly input: UserInput;
+  readonly position: number;
   /** The time of the input on the cluster's clock, as in the timestamps of objects. */
   readonly unixUs: number;
   /** For a line typed into an interactive command, everything that the command has printed. */
@@ -301,4 +309,6 @@ export type Answer =
   | ObserveAnswer
   | ForecastAnswer
   | { readonly type: 'nextStep'; readonly step: StoryStep }
+  /** `position` is undefined if the playhead has got there. */
+  | { readonly type: 'storyEnd'; readonly position: number | undefined }
   | ConfigurationAnswer;

@@ -23,6 +23,7 @@ const API_STAGES_MS = 1_800;
 export const captionPacer = new CaptionPacer();
 
 const isStory = (): boolean => useWorld.getState().level === 'story';
+const isAtOutcome = (): boolean => useWorld.getState().frame?.result !== undefined;
 
 /** Shows an update during message playback. A beat lasts long enough to read its caption. */
 function showMessageUpdate(update: Update, { isTold, beats }: CaptionWeight = { isTold: true, beats: 1 }): StepResult {
@@ -50,6 +51,13 @@ async function playStoryStep(): Promise<StepResult> {
   const { playing, pace } = useWorld.getState();
   commitUpdate(update, 0, false, frame && shownStepOf(frame, playing ? beats * beatMs(pace.speed) : 0, true));
   return { quiet: update.quiet, beats };
+}
+
+/** Takes a story step without showing it. Fast playback does this in a lesson, which must see each step to hold at the right one. */
+async function passStoryStep(): Promise<StepResult> {
+  const { quiet } = commitUpdate(await worker().update({ type: 'story', move: 'next', playing: true }), 0);
+  if (!isStory() && useWorld.getState().model.isHeldBack) showState('exact');
+  return { quiet, beats: 0 };
 }
 
 /** Where `playUntil` stops. */
@@ -124,7 +132,10 @@ export const player = new Player(
       const update = await worker().update({ type: 'step', granularity, background: false, horizonUs });
       return checkGoal(showMessageUpdate(update, update.narration && captionPacer.weigh(update.narration)));
     },
-    advance: async (us, maxMessages) => checkGoal(showMessageUpdate(await worker().update({ type: 'advance', us, maxMessages }))),
+    async advance(us, maxMessages) {
+      if (guide && (player.isFastForwarding || currentPace().mode === 'beats')) return checkGoal(await passStoryStep());
+      return checkGoal(showMessageUpdate(await worker().update({ type: 'advance', us, maxMessages })));
+    },
     finish: playToOutcome,
     isStory,
     schedule(callback, ms) {
@@ -245,6 +256,9 @@ export const playback = {
           granularity === 'quiet' ? 0 : STEP_SHOW_MS,
         ));
     if (granularity !== 'story' && useWorld.getState().model.quiet) describePlayhead();
+    if (useWorld.getState().stopped === 'lesson') useWorld.setState({ stopped: 'quiet' });
+    // The lesson sees every step, however quickly the next one follows.
+    void askGuide(isAtOutcome());
   },
   async stepBack(granularity: Granularity | 'story' = defaultGranularity()): Promise<void> {
     pauseForInteraction();
@@ -258,9 +272,10 @@ export const playback = {
   async skipToResult(): Promise<void> {
     pauseForInteraction();
     const mine = (skipping = Symbol('skip'));
-    let verdict: Verdict | undefined = 'play';
+    // The lesson may already want to hold here.
+    let verdict: Verdict | undefined = !isAtOutcome() && (await askGuide(false)) === 'hold' ? 'hold' : 'play';
     while (verdict === 'play' && skipping === mine)
-      verdict = (await moveStory(guide ? 'next' : 'result')) ? await askGuide(useWorld.getState().frame?.result !== undefined) : 'rest';
+      verdict = (await moveStory(guide ? 'next' : 'result')) ? await askGuide(isAtOutcome()) : 'rest';
     if (skipping !== mine) return;
     skipping = undefined;
     if (verdict === 'hold') holdForLesson();

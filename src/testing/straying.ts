@@ -1,5 +1,8 @@
 // Plays a lesson as a student who strays in every task, and checks that there is always a way on.
-import { type Lesson, filesBefore, inputOf } from '../lessons/lesson.ts';
+import { solutionInputs } from '../lessons/feedback/actions.ts';
+import { contextOf } from '../lessons/goals/check.ts';
+import type { Lesson } from '../lessons/lesson.ts';
+import { TaskPlayback } from '../lessons/playback-rules.ts';
 import { findUndoneTask, reopenFrom } from '../lessons/records.ts';
 import { type ClusterDriver, returnTo, settle } from '../lessons/run/driver.ts';
 import { markSession } from '../lessons/run/mark.ts';
@@ -8,7 +11,9 @@ import { setUp } from '../lessons/run/solve.ts';
 import { type UserInput, isQuiet } from '../protocol/index.ts';
 import { hostDriver } from '../server/host-driver.ts';
 import type { TaskRecord } from '../state/clusters/cluster.ts';
+import { locateRecords } from '../state/clusters/solved-moments.ts';
 import { WorldFailure } from '../state/worker-client.ts';
+import { internalsIn } from './feedback-problems.ts';
 
 const STRAYS = ['slip', 'deletion', 'later step', 'undo', 'reload'] as const;
 type Stray = (typeof STRAYS)[number];
@@ -22,17 +27,12 @@ function withSlip(text: string, seed: number): string {
   return text.slice(0, index + 1) + text.slice(index);
 }
 
-function inputsOf(lesson: Lesson, at: number): readonly UserInput[] {
-  const task = lesson.tasks[at];
-  return task?.kind === 'deed' ? task.solution.map((act) => inputOf(act, filesBefore(lesson, at))) : [];
-}
-
 /** Returns the inputs of a stray. A task in which it has none gets a deletion instead. */
 function strayInputs(stray: Stray, { lesson, at }: LessonWork, seed: number): readonly UserInput[] {
-  const [first] = inputsOf(lesson, at);
+  const [first] = solutionInputs(lesson, at);
   const nextTask = lesson.tasks.findIndex((task, index) => index > at && task.kind === 'deed');
   if (stray === 'reload' && first) return [first];
-  if (stray === 'later step' && nextTask >= 0) return inputsOf(lesson, nextTask);
+  if (stray === 'later step' && nextTask >= 0) return solutionInputs(lesson, nextTask);
   if (stray === 'slip' && first?.type === 'kubectl') {
     const files = first.files.map((file) => ({ ...file, text: withSlip(file.text, seed) }));
     return [files.length > 0 ? { ...first, files } : { ...first, args: withSlip(first.args.join('\0'), seed).split('\0') }];
@@ -62,6 +62,14 @@ async function strayFrom(work: LessonWork, stray: Stray, seed: number, driver: C
   return { ...work, session };
 }
 
+async function checkFeedback({ lesson, at, session, records }: LessonWork, driver: ClusterDriver): Promise<void> {
+  const rules = new TaskPlayback(lesson, at, driver, () => contextOf(lesson, locateRecords(records, session.inputs), at));
+  await rules.check(false);
+
+  const [problem] = internalsIn(await rules.feedback(false), rules);
+  if (problem !== undefined) throw new Error(`Task ${at + 1} ${problem}`);
+}
+
 async function advance(work: LessonWork, record: TaskRecord, driver: ClusterDriver): Promise<LessonWork> {
   const task = work.lesson.tasks[work.at];
   const solved = task?.kind === 'question' ? { choices: [task.options.findIndex(({ right }) => right)] } : record;
@@ -87,6 +95,7 @@ export async function strayThrough(lesson: Lesson, seed: number): Promise<readon
   for (const at of lesson.tasks.keys()) {
     const turn = seed + at;
     work = await strayFrom(work, STRAYS[turn % STRAYS.length] ?? 'slip', seed * 7 + at, driver);
+    await checkFeedback(work, driver);
     while (work.at <= at) work = await finishTask(work, turn % 2 === 0 ? 'Restart' : 'Do it for me', driver);
   }
   const { solved } = await markSession(lesson, work.session, { id: lesson.id, task: work.at, records: work.records }, driver);

@@ -169,6 +169,7 @@ export class WorldHost {
         if (command.query.type === 'observe') return queries.get().observeAnswer(this.session, this.observed, command.query);
         if (command.query.type === 'forecast') return queries.get().forecastAnswer(this.session, this.observed, command.query);
         if (command.query.type === 'nextStep') return { type: 'nextStep', step: this.story.nextStep() };
+        if (command.query.type === 'storyEnd') return { type: 'storyEnd', position: this.story.endPosition() };
         return queries.get().answer(this.session, this.picture, command.query, this.story.told);
     }
   }

@@ -28,13 +28,21 @@ export async function loadEarlierRevisions(): Promise<void> {
   earlier ??= await import('./earlier-revisions.ts');
 }
 
+/** An earlier revision may not say which of its goals are passing, so any may be. */
+function withPassingGoals(lesson: Lesson): Lesson {
+  return { ...lesson, tasks: lesson.tasks.map((task) => (task.kind === 'deed' ? { ...task, isPassing: true } : task)) };
+}
+
 function lessonIn(id: string, earlierRevision?: number): Lesson | undefined {
   const key = `${id} ${earlierRevision}`;
   const { baseId, seed } = splitVariantId(id);
   const latest = sources[pathOf(id)];
   if (latest === undefined || parsed.has(key)) return parsed.get(key);
   const source = earlierRevision === undefined ? latest : earlier?.earlierSource(baseId, earlierRevision, latest);
-  if (source !== undefined) parsed.set(key, parseLesson(source, { builtIn: true, seed }));
+  if (source === undefined) return undefined;
+
+  const lesson = parseLesson(source, { builtIn: true, seed });
+  parsed.set(key, earlierRevision === undefined ? lesson : withPassingGoals(lesson));
   return parsed.get(key);
 }
 

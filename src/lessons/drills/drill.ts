@@ -38,6 +38,7 @@ function taskOf(app: Application, repair: readonly Step[]): Deed {
       },
     ],
     predictions: [],
+    isPassing: false,
     goal: [
       { objects: { kind: 'deployments', name, where: { 'status.readyReplicas': { min: replicas } } } },
       { output: { of: visit, exitCode: 0 } },

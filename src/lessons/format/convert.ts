@@ -2,7 +2,19 @@
 import type { FileText, WorldConfig } from '../../protocol/index.ts';
 import { configOf, withControlPlanes, withEtcdMembers } from '../../state/config.ts';
 import { httpRequestOf } from '../../view/explorers/http.ts';
-import { type Act, type Choice, type Hint, type Item, type Lesson, type LessonView, type Task, type Text, inputOf } from '../lesson.ts';
+import { type Goal, entriesOf } from '../goals/goal.ts';
+import {
+  type Act,
+  type Choice,
+  type Hint,
+  type Item,
+  type Lesson,
+  type LessonView,
+  type Step,
+  type Task,
+  type Text,
+  inputOf,
+} from '../lesson.ts';
 import { includedText } from './includes.ts';
 import { draftOf } from './request.ts';
 import type { ValidDocument } from './schema.ts';
@@ -13,6 +25,9 @@ type WrittenTask = Written<'tasks'>[number];
 type WrittenItem = NonNullable<WrittenTask['checklist']>[number];
 type WrittenMachine = Exclude<NonNullable<Written<'cluster'>['nodes']>, number>[number];
 type Machine = WorldConfig['nodes'][number];
+
+/** Files for earlier versions could not mark a goal as passing, so any of theirs may be. */
+const JUDGED_AT_REST_SINCE: BehaviorVersion = 6;
 
 function textOf(text: Written<'title'> | number): Text {
   if (typeof text !== 'object') return { en: String(text), 'zh-CN': String(text) };
@@ -83,7 +98,11 @@ function itemOf({ text, goal, unmet = [], after = [], needs, waits = false }: Wr
   };
 }
 
-function taskOf(written: WrittenTask): Task {
+function stepOf({ text, entries = [], goal: own = [] }: NonNullable<WrittenTask['steps']>[number], goal: Goal): Step {
+  return { text: textOf(text), goal: [...entriesOf(own), ...entriesOf(goal).filter((_entry, index) => entries.includes(index + 1))] };
+}
+
+function taskOf(written: WrittenTask, isPassingByDefault: boolean): Task {
   const { ask, view, look, hint, hints = [], predict = [], learned } = written;
   const all = hint === undefined ? hints : [...hints, { text: hint, when: undefined }];
   const common = {
@@ -102,6 +121,9 @@ function taskOf(written: WrittenTask): Task {
     goal,
     wanted: optionalText(written.wanted),
     checklist,
+    steps: written.steps?.map((step) => stepOf(step, goal)),
+    clues: written.clues,
+    isPassing: written.passing ?? isPassingByDefault,
     predictions: predict.map((each) => ({ before: each.before, ask: textOf(each.ask), ...choiceOf(each) })),
     solution: actsOf(written.solution),
     alternatives: written.alternatives?.map(actsOf),
@@ -122,7 +144,7 @@ export function lessonOf(document: ValidDocument, identity: Pick<Lesson, 'id' | 
     introductory: document.introductory ?? false,
     files: (document.files ?? []).map((file) => fileOf(file, behaviorOf(config.options))),
     before: (document.setup ?? []).map(actOf),
-    tasks: document.tasks.map(taskOf),
+    tasks: document.tasks.map((task) => taskOf(task, behaviorOf(config.options) < JUDGED_AT_REST_SINCE)),
     debrief: optionalText(document.debrief),
     docs: document.docs,
     hasVariants: document.variables !== undefined,

@@ -4,7 +4,7 @@ import { RAIL_STAGES, VIEW_NAMES } from '../../protocol/index.ts';
 import { DEFAULT_CONFIG } from '../../state/config.ts';
 import { LEVELS } from '../../state/level.ts';
 import { EXPLORER_PANELS } from '../../state/selection.ts';
-import { goalSchema } from '../goals/goal.ts';
+import { entriesOf, goalSchema } from '../goals/goal.ts';
 import { CONTROLS } from '../lesson.ts';
 import { command, fault, machine, oneOf, onlyWith, report, scalar, someOf, word } from './fields.ts';
 import { INCLUDES } from './includes.ts';
@@ -169,6 +169,19 @@ const checklist = z
       if (needs.some((number) => number > index)) report(context, { path: [index, 'needs'], code: 'needsAbove' });
   });
 
+const step = z
+  .strictObject({
+    text,
+    entries: z
+      .array(z.int().min(1))
+      .min(1)
+      .max(20)
+      .optional()
+      .describe('The numbers of the entries of the task’s goal that this step meets.'),
+    goal: goalSchema.optional().describe('Further conditions for the tick. They do not decide the task.'),
+  })
+  .superRefine(someOf('entries', 'goal'));
+
 const nearMiss = z.strictObject({ actions, fails: z.int().min(1).optional().describe('The number of the first item that is not met.') });
 
 const task = z
@@ -177,6 +190,9 @@ const task = z
     view: view.optional(),
     goal: goalSchema.optional(),
     wanted: text.optional().describe('The goal in words, shown after an attempt that misses.'),
+    steps: z.array(step).min(2).max(8).optional().describe('A tick list for a task with several actions.'),
+    clues: goalSchema.optional().describe('After a miss, the first of these conditions that fails explains it.'),
+    passing: z.boolean().optional().describe('The goal is a moment that passes. Otherwise it must hold when the cluster is at rest.'),
     checklist: checklist.optional(),
     options: options.optional(),
     shuffle,
@@ -195,8 +211,21 @@ const task = z
   })
   .superRefine(oneOf('goal', 'options', 'look', 'checklist'))
   .superRefine((written, context) =>
-    onlyWith('goal', 'solution', 'predict', 'alternatives', 'nearMisses')({ ...written, goal: written.goal ?? written.checklist }, context),
+    onlyWith(
+      'goal',
+      'solution',
+      'predict',
+      'alternatives',
+      'nearMisses',
+      'passing',
+    )({ ...written, goal: written.goal ?? written.checklist }, context),
   )
+  .superRefine(onlyWith('goal', 'steps', 'clues'))
+  .superRefine(({ goal = [], steps = [] }, context) => {
+    const max = entriesOf(goal).length;
+    for (const [index, { entries = [] }] of steps.entries())
+      if (entries.some((number) => number > max)) report(context, { path: ['steps', index, 'entries'], code: 'tooBig', params: { max } });
+  })
   .superRefine(onlyWith('options', 'experiment', 'shuffle'));
 
 export const lessonSchema = z

@@ -1,5 +1,5 @@
 // Checks a goal against a cluster. Used by the page, the command line and grading.
-import type { Answer, ObserveAnswer, ObserveQuery, ObservedQuery, UserInput } from '../../protocol/index.ts';
+import type { Answer, ObserveAnswer, ObserveQuery, ObservedInput, ObservedQuery, UserInput } from '../../protocol/index.ts';
 import type { Moment, TaskRecord } from '../../state/clusters/cluster.ts';
 import type { WorldClient } from '../../state/worker-client.ts';
 import type { Deed, Lesson } from '../lesson.ts';
@@ -104,7 +104,7 @@ function judge(goal: Goal, observed: ObserveAnswer, typedAnswer: string | undefi
     return answersOf.get(condition)?.length !== 0 || (condition.ran !== undefined && isRunning) || holds(condition);
   };
   const { position, atUs } = observed;
-  const seenUs = observed.answers.reduce((latest, each) => Math.max(latest, each.type === 'tryOut' ? each.endUs : 0), atUs);
+  const seenUs = [...answersOf.values()].flat().reduce((latest, each) => Math.max(latest, each.type === 'tryOut' ? each.endUs : 0), atUs);
   const [isMet, needsInput, culprit] = [combine(goal, holds), !isPossible(goal, canHold), culpritOf(goal, holds)];
   return { holds: isMet, needsInput, at: { position, atUs }, seenUs, culprit, finding: culprit && findingOf(culprit) };
 }
@@ -112,6 +112,32 @@ function judge(goal: Goal, observed: ObserveAnswer, typedAnswer: string | undefi
 /** Checks a goal at the playhead, with one query, so that playback cannot move between its conditions. */
 export async function checkGoal(goal: Goal, cluster: Cluster, context: TaskContext): Promise<GoalCheck> {
   return judge(goal, await cluster.query(observationOf(goal, context)), context.answer);
+}
+
+/** Checks a goal and its steps at one moment. The steps decide nothing, so they read objects directly. */
+export async function checkWithSteps(
+  goal: Goal,
+  steps: readonly Goal[],
+  cluster: Cluster,
+  context: TaskContext,
+): Promise<GoalCheck & { readonly steps: readonly boolean[] }> {
+  const queries = [...conditionsOf(goal).flatMap(queriesOf), ...conditionsOf(steps).flatMap(quickQueriesOf)];
+  const observed = await cluster.query({ ...observationOf([goal, ...steps], context), queries });
+
+  const remaining = [...observed.answers];
+  const check = judge(goal, observed, context.answer, remaining);
+  return { ...check, steps: steps.map((step) => judge(step, observed, context.answer, remaining).holds) };
+}
+
+/** Returns the student's inputs in a task, with their outputs. */
+export async function observeInputs(cluster: Cluster, context: TaskContext): Promise<readonly ObservedInput[]> {
+  return (await cluster.query({ ...observationOf([], context), outputs: true })).inputs;
+}
+
+/** Whether some inputs meet a condition that asks the cluster nothing, such as `ran`. */
+export function holdsFor(condition: SingleGoal, inputs: readonly ObservedInput[]): boolean {
+  const [kind, spec] = kindOf(condition);
+  return kind.holds(spec, { answers: [], inputs, typedAnswer: undefined, matcher: new Matcher() });
 }
 
 /** Checks the goals of a checklist at one moment: at the playhead, or `after` some inputs in a copy of the cluster. */
@@ -127,9 +153,12 @@ export async function checkGoals(
   return { at, checks: goals.map((goal) => judge(goal, observed, context.answer, remaining)) };
 }
 
-/** Whether a goal will hold if the cluster runs on without further input: at a position, or else at some time while one waits. */
+/**
+ * Whether a goal will hold if the cluster runs on without further input: at a position, or else at some time while one waits. One that is
+ * not passing must go on holding.
+ */
 export async function willHold(
-  { goal, checklist }: Pick<Deed, 'goal' | 'checklist'>,
+  { goal, checklist, isPassing = true }: Pick<Deed, 'goal' | 'checklist'> & { readonly isPassing?: boolean },
   cluster: Cluster,
   context: TaskContext,
   position?: number,
@@ -139,7 +168,8 @@ export async function willHold(
   const foreseen = items?.map((item) => item.goal) ?? goal;
   const observe = observationOf(foreseen, context, checklist ? quickQueriesOf : queriesOf);
   const { moments } = await cluster.query({ type: 'forecast', observe, position });
-  return moments.some((observed) => judge(foreseen, observed, context.answer).holds);
+  const holdsAt = (observed: ObserveAnswer): boolean => judge(foreseen, observed, context.answer).holds;
+  return moments.some((observed, index) => holdsAt(observed) && (isPassing || holdsAt(moments[index + 1] ?? observed)));
 }
 
 /** Returns a correct answer for a goal that requires one. */

@@ -74,7 +74,7 @@ test('a moment is checked once, and its trial runs once, even if checks overlap'
   const asked: string[] = [];
   const query: ClusterDriver['query'] = (each) => {
     const sent: Query = each;
-    asked.push(sent.type === 'observe' && sent.after ? 'trial' : sent.type);
+    if (sent.type === 'observe') asked.push(sent.after ? 'trial' : sent.type);
     return driver.query(each);
   };
   const rules = new TaskPlayback(lesson, 0, { query }, () => ({ setupInputs: 1, fromPosition: 0 }));

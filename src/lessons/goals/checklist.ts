@@ -1,8 +1,8 @@
 // Checks the items of a checklist. It runs at every story step, so it reads objects directly and runs as few commands as it can.
 import type { WorldClient } from '../../state/worker-client.ts';
 import type { Deed, Item, Text } from '../lesson.ts';
-import { type GoalCheck, type TaskContext, checkGoal, checkGoals } from './check.ts';
-import { type Goal, conditionsOf, isList, isSlow } from './goal.ts';
+import { type GoalCheck, type TaskContext, checkGoals, checkWithSteps, willHold } from './check.ts';
+import { type Goal, conditionsOf, entriesOf, isSlow } from './goal.ts';
 
 type Cluster = Pick<WorldClient, 'query'>;
 
@@ -11,31 +11,29 @@ export type ItemCheck = Pick<GoalCheck, 'holds' | 'culprit' | 'finding'>;
 export interface TaskCheck extends GoalCheck {
   /** Empty if the task has no checklist. */
   readonly items: readonly ItemCheck[];
+  /** Whether each step holds. Empty if the task has a checklist. */
+  readonly steps: readonly boolean[];
 }
 
 const AT_REST: ItemCheck = { holds: false, finding: { code: 'atRest' } };
 
-const entriesOf = ({ goal }: Item): readonly Goal[] => (isList(goal) ? goal : [goal]);
+/** Returns the goals of a task's steps. Without the author's, each entry of the goal counts as one. */
+export const stepGoalsOf = ({ goal, steps }: Deed): readonly Goal[] => steps?.map((step) => step.goal) ?? entriesOf(goal);
 
 /** Returns the author's own words for the reason why an item is not met, if there are any. */
 export const unmetText = (item: Item, { culprit }: ItemCheck): Text | undefined =>
-  item.unmet[entriesOf(item).findIndex((entry) => conditionsOf(entry).some((condition) => condition === culprit))];
+  item.unmet[entriesOf(item.goal).findIndex((entry) => conditionsOf(entry).some((condition) => condition === culprit))];
 
 /** Returns the entries of an item's goal that are quick to check. */
-const quickPartOf = (item: Item): Goal => (item.after.length > 0 ? [] : entriesOf(item).filter((entry) => !isSlow(entry)));
+const quickPartOf = (item: Item): Goal => (item.after.length > 0 ? [] : entriesOf(item.goal).filter((entry) => !isSlow(entry)));
 
 /**
  * Checks a task's goal or checklist at the playhead. An item's commands run only at rest, and while its other entries hold. An item
  * waits for those that it `needs`. `last` is an earlier check of the same moment, which is kept if it has nothing left to try.
  */
-export async function checkTask(
-  { goal, checklist }: Deed,
-  cluster: Cluster,
-  context: TaskContext,
-  isAtRest = true,
-  last?: TaskCheck,
-): Promise<TaskCheck> {
-  if (!checklist) return { ...(await checkGoal(goal, cluster, context)), items: [] };
+export async function checkTask(task: Deed, cluster: Cluster, context: TaskContext, isAtRest = true, last?: TaskCheck): Promise<TaskCheck> {
+  const { goal, checklist } = task;
+  if (!checklist) return { ...(await checkWithSteps(goal, stepGoalsOf(task), cluster, context)), items: [] };
   if (last && context.answer === undefined && !(isAtRest && last.items.includes(AT_REST))) return last;
   const { at, checks } = await checkGoals(checklist.map(quickPartOf), cluster, context);
   const items: ItemCheck[] = [];
@@ -49,5 +47,11 @@ export async function checkTask(
   }
   // A forecast is slow, so it is made only when nothing but time may be missing.
   const needsInput = checklist.some(({ waits }, index) => !waits && !items[index]?.holds && items[index]?.finding?.code !== 'later');
-  return { holds: items.every(({ holds }) => holds), needsInput, at, seenUs: at.atUs, items };
+  return { holds: items.every(({ holds }) => holds), needsInput, at, seenUs: at.atUs, items, steps: [] };
+}
+
+/** Whether a goal that holds at the playhead still holds when the story comes to rest. */
+export async function holdsAtRest(task: Deed, cluster: Cluster, context: TaskContext): Promise<boolean> {
+  const { position } = await cluster.query({ type: 'storyEnd' });
+  return position === undefined || willHold(task, cluster, context, position);
 }

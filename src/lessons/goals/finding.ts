@@ -34,6 +34,16 @@ export interface Finding {
     | 'field'
     | 'unset'
     | 'podNotReady'
+    | 'stillThere'
+    | 'notThere'
+    | 'notInNamespace'
+    | 'noneYet'
+    | 'readyPods'
+    | 'onNode'
+    | 'noNode'
+    | 'phase'
+    | 'nodeReady'
+    | 'nodeNotReady'
     | 'prints'
     | 'silent'
     | 'fails'
@@ -57,7 +67,7 @@ export interface Finding {
 const EXCERPT_MAX = 120;
 
 /** Shortens a value or an output to one line. */
-export function excerpt(text: string): string {
+export function excerpt(text: string, max = EXCERPT_MAX): string {
   const line = text.trim().replaceAll(/\s+/g, ' ');
-  return line.length > EXCERPT_MAX ? `${line.slice(0, EXCERPT_MAX)}…` : line;
+  return line.length > max ? `${line.slice(0, max)}…` : line;
 }

@@ -23,6 +23,8 @@ export const CONDITIONS_MAX = 20;
 
 export const isList = (goal: Goal): goal is readonly Goal[] => Array.isArray(goal);
 
+export const entriesOf = (goal: Goal): readonly Goal[] => (isList(goal) ? goal : [goal]);
+
 /** Returns the conditions that a goal combines. */
 export function conditionsOf(goal: Goal): readonly SingleGoal[] {
   if (isList(goal)) return goal.flatMap(conditionsOf);

@@ -102,29 +102,39 @@ const rangeOf = ({ count = { min: 1 } }: ObjectsGoal): { readonly min?: number; 
 
 function fieldFinding(item: unknown, path: string): Finding {
   const [kind, name, value] = [textAt(item, 'kind'), textAt(item, 'metadata.name'), excerpt(textAt(item, path))];
-  if (kind !== 'Pod' || !path.includes('type=Ready'))
+  if (kind !== 'Pod' || !path.includes('type=Ready') || value === 'True')
     return { code: value === '' ? 'unset' : 'field', params: { kind, name, path, value } };
   return { code: 'podNotReady', params: { name }, objectKey: `pods/${textAt(item, 'metadata.namespace')}/${name}` };
 }
 
+function noObjectFinding({ kind, name, selector, namespace }: ObjectsGoal, { answers: [answer] }: Evidence): Finding {
+  const isNamed = namespace !== undefined && namespace !== '*';
+  const what = [kind, name, selector && `-l ${selector}`, isNamed && `-n ${namespace}`].filter(Boolean).join(' ');
+  const kindName = (answer?.type === 'stored' && answer.kind) || kind;
+  return { code: 'noObject', params: { what, kind: kindName, ...(name && { name }), ...(isNamed && { namespace }) } };
+}
+
+/** The newest object shows the student's last change. */
+const newestFirst = (a: unknown, b: unknown): number =>
+  textAt(b, 'metadata.creationTimestamp').localeCompare(textAt(a, 'metadata.creationTimestamp'));
+
 function findingOf(spec: ObjectsGoal, evidence: Evidence): Finding {
-  const items = selectedIn(evidence) ?? [];
-  const what = [
-    spec.kind,
-    spec.name,
-    spec.selector && `-l ${spec.selector}`,
-    spec.namespace && spec.namespace !== '*' && `-n ${spec.namespace}`,
-  ];
-  if (items.length === 0) return { code: 'noObject', params: { what: what.filter(Boolean).join(' ') } };
+  const items = selectedIn(evidence)?.toSorted(newestFirst) ?? [];
+  if (items.length === 0) return noObjectFinding(spec, evidence);
+
   const paths = items.map((item) => unmetPath(item, spec, evidence.matcher));
   const fitting = items.filter((_item, index) => paths[index] === undefined);
   const unfit = paths.findIndex((path) => path !== undefined);
   if (unfit >= 0 && (spec.every || fitting.length < (rangeOf(spec).min ?? 0))) return fieldFinding(items[unfit], paths[unfit] ?? '');
+
   const [path] = Object.keys(spec.where ?? {});
   // One object too many is best explained by the field that makes it count.
-  if (path !== undefined && fitting.length === 1 && !path.includes('type=Ready')) return fieldFinding(fitting[0], path);
+  const isOneTooMany = fitting.length === 1 && (rangeOf(spec).min ?? 0) <= 1;
+  if (path !== undefined && isOneTooMany && !path.includes('type=Ready')) return fieldFinding(fitting[0], path);
+
   const names = excerpt(fitting.map((item) => textAt(item, 'metadata.name')).join(', '));
-  return { code: 'objects', params: { number: fitting.length, names } };
+  const code = rangeOf(spec).max === 0 && fitting.length > 0 ? 'stillThere' : 'objects';
+  return { code, params: { kind: textAt(items[0], 'kind'), number: fitting.length, names } };
 }
 
 export const objects = defineGoal({

@@ -2,10 +2,10 @@
 import type { StoryFrame, UserInput } from '../../protocol/index.ts';
 import type { TaskRecord } from '../../state/clusters/cluster.ts';
 import type { Verdict } from '../../state/player.ts';
+import { solutionInputs } from '../feedback/actions.ts';
 import { type TaskContext, contextOf, rightAnswer } from '../goals/check.ts';
 import { checkTask } from '../goals/checklist.ts';
-import { conditionsOf } from '../goals/goal.ts';
-import { type Act, type Deed, type Lesson, type Task, filesAfter, filesBefore, inputOf } from '../lesson.ts';
+import type { Deed, Lesson, Task } from '../lesson.ts';
 import { TaskPlayback } from '../playback-rules.ts';
 import type { ClusterDriver } from './driver.ts';
 import { setUp } from './solve.ts';
@@ -49,13 +49,9 @@ export async function playUntilStop(
 }
 
 /** Marks a read-only command, as the terminal does. */
-async function asTyped(input: UserInput, driver: ClusterDriver): Promise<UserInput> {
+export async function asTyped(input: UserInput, driver: ClusterDriver): Promise<UserInput> {
   return input.type === 'kubectl' && !(await driver.query({ ...input, type: 'look' })).changes ? { ...input, looks: true } : input;
 }
-
-/** A solution may sleep where a student just watches the story. */
-const isNeeded = (act: Act, { goal }: Deed): boolean =>
-  !('command' in act && act.command.startsWith('sleep ')) || conditionsOf(goal).some(({ ran }) => ran?.command.includes('sleep'));
 
 async function playDeed(lesson: Lesson, task: Deed, records: TaskRecord[], driver: ClusterDriver): Promise<Omit<PlayedTask, 'task'>> {
   const at = records.length - 1;
@@ -63,13 +59,11 @@ async function playDeed(lesson: Lesson, task: Deed, records: TaskRecord[], drive
   const rules = new TaskPlayback(lesson, at, driver, context);
   const isEarly = (await checkTask(task, driver, context())).holds;
   const acts = (await rules.startsByItself()) ? [await playUntilStop(undefined, true, rules, driver)] : [];
-  let files = filesBefore(lesson, at);
-  const solution = task.solution.filter((act) => isNeeded(act, task));
-  for (const [index, act] of solution.entries()) {
-    const input = await asTyped(inputOf(act, files), driver);
+  const solution = solutionInputs(lesson, at);
+  for (const [index, given] of solution.entries()) {
+    const input = await asTyped(given, driver);
     await driver.update({ type: 'input', input });
     rules.forget(input);
-    files = filesAfter(files, act);
     acts.push(await playUntilStop(input, index === solution.length - 1, rules, driver));
   }
   records[at] = { answer: await rightAnswer(task.goal, driver) };

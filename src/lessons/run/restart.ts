@@ -1,13 +1,13 @@
 // Finds a state from which a task can be solved, whatever the student has done. It works in a copy of the cluster.
-import type { SavedSession } from '../../protocol/index.ts';
+import type { ObservedInput, SavedSession } from '../../protocol/index.ts';
 import type { TaskRecord } from '../../state/clusters/cluster.ts';
 import { anchor, locate, locateRecords } from '../../state/clusters/solved-moments.ts';
 import { WorldFailure } from '../../state/worker-client.ts';
-import { contextOf, rightAnswer } from '../goals/check.ts';
-import { type Lesson, filesBefore } from '../lesson.ts';
+import { contextOf, observeInputs, rightAnswer } from '../goals/check.ts';
+import { type Act, type Lesson, filesBefore } from '../lesson.ts';
 import { TaskPlayback } from '../playback-rules.ts';
 import { reopenFrom } from '../records.ts';
-import type { ClusterDriver } from './driver.ts';
+import { type ClusterDriver, returnTo } from './driver.ts';
 import { playLesson, playUntilStop } from './play.ts';
 import { performAll } from './solve-task.ts';
 import { setUp } from './solve.ts';
@@ -43,6 +43,30 @@ export async function trySolution({ lesson, at, session, records }: LessonWork, 
   answer = await rightAnswer(task.goal, driver);
   await rules.check(false);
   return rules.solvedAt && { answer, solvedAt: anchor(rules.solvedAt, (await driver.save()).inputs) };
+}
+
+/** Returns the commands that delete what an input created: `pod/web created` gives `kubectl delete pod/web`. */
+function deletionsOf({ input, output }: ObservedInput): readonly Act[] {
+  if (input.type !== 'kubectl') return [];
+  return [...(output?.stdout ?? '').matchAll(/^(\S+\/\S+) created$/gm)].map(([, object]) => ({ command: `kubectl delete ${object}` }));
+}
+
+/** Whether the task's solution still reaches the goal: whole, without its first actions, or once the student's new objects are deleted. */
+export async function canBeFinished(work: LessonWork, driver: ClusterDriver): Promise<boolean> {
+  const { lesson, at, session, records } = work;
+  const task = lesson.tasks[at];
+  if (task?.kind !== 'deed') return true;
+
+  await driver.open(session.config, session);
+  const inputs = await observeInputs(driver, contextOf(lesson, locateRecords(records, session.inputs), at));
+  const deletions = inputs.flatMap(deletionsOf);
+  const shortened = task.solution.slice(1).map((_act, index) => task.solution.slice(index + 1));
+
+  for (const solution of [task.solution, ...shortened, ...(deletions.length > 0 ? [[...deletions, ...task.solution]] : [])]) {
+    await returnTo(session, driver);
+    if (await trySolution({ ...work, lesson: { ...lesson, tasks: lesson.tasks.with(at, { ...task, solution }) } }, driver)) return true;
+  }
+  return false;
 }
 
 /** Returns to the moment at which the student solved a task, and plays the rest of its story. Fails if that moment is unknown. */

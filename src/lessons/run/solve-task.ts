@@ -2,7 +2,7 @@
 import type { FileText } from '../../protocol/index.ts';
 import type { TaskRecord } from '../../state/clusters/cluster.ts';
 import { type TaskContext, rightAnswer } from '../goals/check.ts';
-import { checkTask } from '../goals/checklist.ts';
+import { checkTask, holdsAtRest } from '../goals/checklist.ts';
 import { type Act, type Deed, filesAfter, inputOf } from '../lesson.ts';
 import { type ClusterDriver, settle } from './driver.ts';
 
@@ -35,7 +35,8 @@ export async function solveTask(
     messages += memoryPause ? MESSAGES_MAX : beatCount;
     const answer = await rightAnswer(task.goal, driver);
     const { holds, at } = await checkTask(task, driver, { ...context, answer });
-    if (holds) return { solvedAt: at, ...(answer !== undefined && { answer }) };
+    const counts = holds && (task.isPassing || (await holdsAtRest(task, driver, { ...context, answer })));
+    if (counts) return { solvedAt: at, ...(answer !== undefined && { answer }) };
   }
   return undefined;
 }

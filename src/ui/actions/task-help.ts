@@ -7,7 +7,7 @@ import { type Deed, type Lesson, filesAfter, filesBefore, inputOf, writtenFiles 
 import { giveAnswer, reopenTask, resume } from '../../lessons/player.ts';
 import { record, records } from '../../lessons/progress.ts';
 import type { ClusterDriver } from '../../lessons/run/driver.ts';
-import { type LessonWork, type TaskStart, findTaskStart, trySolution } from '../../lessons/run/restart.ts';
+import { type LessonWork, type TaskStart, canBeFinished, findTaskStart, trySolution } from '../../lessons/run/restart.ts';
 import { isHidden, useLesson } from '../../lessons/state.ts';
 import { type FileText, isQuiet } from '../../protocol/index.ts';
 import { useCluster } from '../../state/clusters/current.ts';
@@ -31,6 +31,23 @@ async function inCopy<Result>(examine: (work: LessonWork, driver: ClusterDriver)
   } finally {
     copy.close();
     useLesson.setState({ isBusy: false });
+  }
+}
+
+/** Whether the open task can no longer be finished. It is tried in a second worker, while the student goes on, until `signal` ends it. */
+export async function isTaskLost(signal: AbortSignal): Promise<boolean> {
+  const { lesson, at } = useLesson.getState();
+  const task = lesson?.tasks[at];
+  const session = await world.save();
+  // A teacher may have left out the solution.
+  if (!lesson || task?.kind !== 'deed' || (!lesson.builtIn && task.solution.length === 0) || signal.aborted) return false;
+
+  const copy = backgroundCluster();
+  signal.addEventListener('abort', () => copy.close());
+  try {
+    return !(await canBeFinished({ lesson, at, session, records: records() }, copy));
+  } finally {
+    copy.close();
   }
 }
 

@@ -72,7 +72,10 @@ import { kindExport, snapshotReader } from './real-cluster/lazy-modules.ts';
 const EFFECTS_MAX = 50;
 const EFFECTS_WINDOW = 20_000;
 
-type PlayheadQuery = Exclude<Query, { readonly type: 'look' | 'storyStep' | 'observe' | 'forecast' | 'nextStep' | 'nodeUsage' }>;
+type PlayheadQuery = Exclude<
+  Query,
+  { readonly type: 'look' | 'storyStep' | 'observe' | 'forecast' | 'nextStep' | 'storyEnd' | 'nodeUsage' }
+>;
 
 const VIEW_QUERIES = [
   'object',

@@ -38,7 +38,8 @@ export function storedAnswer(kernel: Kernel, { kind, namespace, name, selector =
     const isWanted = ({ metadata }: ApiObject): boolean =>
       (name ?? metadata.name) === metadata.name && matchesSelector(labels, metadata.labels);
     const objects = kind.split(',').flatMap((each) => objectsOf(kernel, each, namespace).filter(isWanted));
-    return { type: 'stored', items: objects.map((object) => ({ ...object, metadata: { ...object.metadata, managedFields: undefined } })) };
+    const items = objects.map((object) => ({ ...object, metadata: { ...object.metadata, managedFields: undefined } }));
+    return { type: 'stored', items, kind: BUILT_IN.get(kind.toLowerCase())?.kind };
   } catch (error) {
     if (!(error instanceof SelectorError)) throw error;
     return { type: 'stored', items: undefined };

@@ -38,6 +38,7 @@ const BY_QUERY: Table<Query['type']> = {
   look: [],
   nextStep: [stories],
   nodeUsage: [],
+  storyEnd: [stories],
   storyStep: [stories],
   apiExchange: [queries, explorers],
   controllerLoop: [queries, explorers],

@@ -73,6 +73,7 @@ export function observeAnswer(
       return [
         {
           input,
+          position,
           unixUs: session.kernel.config.epochUs + atUs,
           ...(outputs && { output: outputOf(input.type === 'kubectlType' ? input.inputIndex : index, session) }),
         },

@@ -90,6 +90,10 @@ export class LiveStory {
     return this.teller.nextStep();
   }
 
+  endPosition(): number | undefined {
+    return this.teller.endPosition();
+  }
+
   /** Call when something other than the story moves the playhead. */
   interrupt(): void {
     this.told = undefined;

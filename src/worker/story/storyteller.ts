@@ -94,6 +94,15 @@ export class Storyteller {
     return plannedAt(this.target('next') as StepLocation).step;
   }
 
+  /** Returns the position of the outcome that the playhead has yet to reach, or undefined at rest. */
+  endPosition(): number | undefined {
+    const { position } = this.source.session;
+    this.validate();
+    const hasNewInput = this.source.inputs().at(-1)?.position === position;
+    const end = this.target(hasNewInput ? 'next' : 'stay')?.episode.steps.at(-1)?.step.toPosition ?? 0;
+    return end > position ? end : undefined;
+  }
+
   /** Returns what the newest command will have printed once the cluster is idle. */
   previewOutput(): RunOutput | undefined {
     this.validate();

@@ -31,7 +31,7 @@ function Question({ card, prediction }: { readonly card: Card; readonly predicti
         <Words text={prediction.ask} label />
       </p>
       <Options choice={prediction} seed={String(card.dueAt + card.reviews)} chosen={chosen} testId="review-option" onChoose={choose} />
-      {option && <Verdict option={option} />}
+      {option && <Verdict option={option} options={prediction.options} />}
     </div>
   );
 }

@@ -80,6 +80,7 @@ function MovedNote({ frame }: { readonly frame: StoryFrame }): React.ReactNode {
 /** Buttons that explain the step, show its messages, and skip to the end of the chapter. */
 export function StoryActions({ frame, offer }: { readonly frame: StoryFrame; readonly offer: React.ReactNode }): React.JSX.Element {
   const { t } = useTranslation(['story', 'narrator']);
+  const isHeldByLesson = useWorld(({ held, stopped }) => held && stopped === 'lesson');
   const explain = (): void => {
     world.pause();
     select({ type: 'message', id: frame.messageId });
@@ -106,7 +107,7 @@ export function StoryActions({ frame, offer }: { readonly frame: StoryFrame; rea
           >
             {t('everyMessage')}
           </Button>
-          <Button small look="outlined" onClick={() => void world.skipToResult()} data-testid="skip-to-result">
+          <Button small look="outlined" unavailable={isHeldByLesson} onClick={() => void world.skipToResult()} data-testid="skip-to-result">
             {t('skip')}
           </Button>
         </>

@@ -1,7 +1,8 @@
 import { useTranslation } from 'react-i18next';
+import { plainFinding } from '../../../../lessons/feedback/plain.ts';
 import { unmetText } from '../../../../lessons/goals/checklist.ts';
 import type { Finding } from '../../../../lessons/goals/finding.ts';
-import type { Item } from '../../../../lessons/lesson.ts';
+import type { Item, Step } from '../../../../lessons/lesson.ts';
 import { useLesson } from '../../../../lessons/state.ts';
 import { Icon } from '../../../kit/Icon.tsx';
 import { useShownFindings } from '../../../actions/findings.ts';
@@ -19,21 +20,46 @@ const CAUSES: ReadonlySet<Finding['code']> = new Set([
   'unschedulable',
 ]);
 
-export function Found({ finding: { code, params, objectKey } }: { readonly finding: Finding }): React.JSX.Element {
+export function Found({ finding }: { readonly finding: Finding }): React.JSX.Element {
   const { t } = useTranslation('lessons');
+  const { code, params, objectKey } = plainFinding(finding) ?? { code: 'notYet' };
   const isHidden = useLesson((state) => state.hidesCauses) && CAUSES.has(code);
   const hasFindings = useShownFindings().length > 0;
   return (
-    <span className={styles['aside']} title={params?.['command']?.toString()}>
+    <span className={styles['aside']}>
       {String(t(`finding.${isHidden ? 'notYet' : code}`, { replace: { ...params } }))}
       {hasFindings && objectKey && <CauseOf objectKey={objectKey} />}
     </span>
   );
 }
 
+function Tick({ number, isMet }: { readonly number: number; readonly isMet: boolean }): React.JSX.Element {
+  const { t } = useTranslation('lessons');
+  return (
+    <span role="img" aria-label={t(isMet ? 'met' : 'unmet')}>
+      {isMet ? <Icon name="check" /> : <small>{number}</small>}
+    </span>
+  );
+}
+
+export function Steps({ steps }: { readonly steps: readonly Step[] }): React.JSX.Element {
+  const met = useLesson((state) => state.steps);
+  return (
+    <ol className={`${styles['checklist']} ${styles['steps']}`} data-testid="lesson-steps">
+      {steps.map(({ text }, index) => (
+        <li key={index} data-testid={`lesson-step-${index}`} data-met={met[index] === true}>
+          <Tick number={index + 1} isMet={met[index] === true} />
+          <div>
+            <Words text={text} label />
+          </div>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
 /** The items of a challenge. One that is not met says what is true now, or which item it waits for. */
 export function Checklist({ checklist }: { readonly checklist: readonly Item[] }): React.JSX.Element {
-  const { t } = useTranslation('lessons');
   const items = useLesson((state) => state.items);
   return (
     <ol className={styles['checklist']} data-testid="lesson-checklist">
@@ -42,9 +68,7 @@ export function Checklist({ checklist }: { readonly checklist: readonly Item[] }
         const [{ holds, finding }, unmet] = [check, unmetText(item, check)];
         return (
           <li key={index} data-testid={`lesson-item-${index}`} data-met={holds}>
-            <span role="img" aria-label={t(holds ? 'met' : 'unmet')}>
-              {holds ? <Icon name="check" /> : <small>{index + 1}</small>}
-            </span>
+            <Tick number={index + 1} isMet={holds} />
             <div>
               <Words text={item.text} />
               {unmet && (

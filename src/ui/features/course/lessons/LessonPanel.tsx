@@ -15,7 +15,7 @@ import { useTabbed } from '../../../kit/screen.ts';
 import { closeInspector, PANEL_IDS, showTab, showTaskTools, useLayout } from '../../../actions/layout.ts';
 import styles from './Lessons.module.css';
 import { goOn, leaveLesson } from '../../../actions/start-lesson.ts';
-import { Checklist } from './Checklist.tsx';
+import { Checklist, Steps } from './Checklist.tsx';
 import { Ask, PredictionPanel, TaskControls, Verdict } from './TaskPanels.tsx';
 import { showLessonView } from '../../../actions/lesson-view.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
@@ -62,13 +62,14 @@ function Learned({ task, chosen }: { readonly task: Task; readonly chosen: numbe
   const language = usePreferences((state) => state.language);
   const isAhead = useIsDecisionAhead() && task.kind === 'deed';
   const option = task.kind === 'question' ? task.options[chosen ?? -1] : undefined;
-  const predicted = (task.kind === 'deed' && !isAhead ? task.predictions : []).flatMap(
-    ({ before, options }, index) => (before === undefined && options[currentRecord().predictions?.[index] ?? -1]) || [],
-  );
+  const predicted = (task.kind === 'deed' && !isAhead ? task.predictions : []).flatMap(({ before, options }, index) => {
+    const option = options[currentRecord().predictions?.[index] ?? -1];
+    return before === undefined && option ? { option, options } : [];
+  });
   return (
     <div className={styles['learned']} data-testid="lesson-learned">
       {predicted.map((each, index) => (
-        <Verdict key={index} option={each} isQuoted />
+        <Verdict key={index} {...each} isQuoted />
       ))}
       <p>
         <Icon name="check" />
@@ -102,6 +103,7 @@ function CurrentTask({ task }: { readonly task: Task }): React.JSX.Element {
         <Ask asked={task} />
       </p>
       {task.kind === 'deed' && task.checklist && <Checklist checklist={task.checklist} />}
+      {task.kind === 'deed' && task.steps && !solved && <Steps steps={task.steps} />}
       {solved ? <Learned task={task} chosen={chosen} /> : <TaskControls task={task} />}
     </>
   );
@@ -156,8 +158,8 @@ export function LessonScene(): null {
 function TaskPanel(): React.JSX.Element | null {
   const { t } = useTranslation('lessons');
   const language = usePreferences((state) => state.language);
-  const { lesson, at, hinted, hints, finding, chosen, solved, prediction } = useLesson();
-  const hasMissed = finding !== undefined;
+  const { lesson, at, hinted, hints, feedback, chosen, solved, prediction } = useLesson();
+  const hasMissed = feedback?.state === 'missed';
   const isTabbed = useTabbed();
   const task = lesson?.tasks[at];
   const place = useRef<HTMLDivElement>(null);

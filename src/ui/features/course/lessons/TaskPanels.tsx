@@ -5,7 +5,7 @@ import { hasCondition } from '../../../../lessons/goals/goal.ts';
 import type { Choice, Option, Prediction, Task } from '../../../../lessons/lesson.ts';
 import { choose, giveAnswer, watchOutcome } from '../../../../lessons/player.ts';
 import { predict } from '../../../../lessons/predictions.ts';
-import { hasDoneMore } from '../../../../lessons/progress.ts';
+import { hasTakenOtherSteps } from '../../../../lessons/progress.ts';
 import { shownOrder } from '../../../../lessons/shuffle.ts';
 import { useLesson } from '../../../../lessons/state.ts';
 import { useCluster } from '../../../../state/clusters/current.ts';
@@ -105,9 +105,16 @@ export function TaskControls({ task }: { readonly task: Task }): React.JSX.Eleme
   );
 }
 
-/** Says whether a prediction was right, and answers the reasoning behind it. */
-export function Verdict({ option, isQuoted = false }: { readonly option: Option; readonly isQuoted?: boolean }): React.JSX.Element {
+interface VerdictProps {
+  readonly option: Option;
+  readonly options: readonly Option[];
+  readonly isQuoted?: boolean;
+}
+
+/** Says whether a prediction was right, and answers the reasoning behind it. After a wrong one, it names the right option. */
+export function Verdict({ option, options, isQuoted = false }: VerdictProps): React.JSX.Element {
   const { t } = useTranslation('lessons');
+  const right = option.right ? undefined : options.find((each) => each.right);
   return (
     <p data-testid="lesson-prediction-result">
       {isQuoted && (
@@ -116,9 +123,15 @@ export function Verdict({ option, isQuoted = false }: { readonly option: Option;
           <Words text={option.text} label />
         </span>
       )}
-      {hasDoneMore() && <span className={styles['aside']}>{t('predictedForTask')}</span>}
+      {hasTakenOtherSteps() && <span className={styles['aside']}>{t('predictedForTask')}</span>}
       <strong>{t(option.right ? 'predictedRight' : 'predictedWrong')}</strong>
       {option.because && <Words text={option.because} />}
+      {right && (
+        <span className={styles['rightOption']} data-testid="lesson-right-option">
+          <strong>{t('rightOption')}</strong>
+          <Words text={right.text} label />
+        </span>
+      )}
     </p>
   );
 }
@@ -137,7 +150,7 @@ export function PredictionPanel({ prediction, chosen }: { readonly prediction: P
       {(isOpening || !option) && <LessonOptions choice={prediction} chosen={chosen} testId="lesson-predict" onChoose={predict} />}
       {option && (
         <div className={styles['learned']}>
-          {!isOpening && <Verdict option={option} />}
+          {!isOpening && <Verdict option={option} options={prediction.options} />}
           <Button look="primary" data-testid="lesson-watch" onClick={watchOutcome}>
             {t(isOpening ? 'findOut' : 'watch')}
           </Button>

@@ -1,0 +1,102 @@
+// Compares what the student did with the actions that a task gives.
+import { nearest } from '../../base/spelling.ts';
+import { type ObservedInput, type UserInput, isQuiet } from '../../protocol/index.ts';
+import { commandLineOf, splitCommand } from '../format/command.ts';
+import { conditionsOf } from '../goals/goal.ts';
+import { type Act, type Deed, type Lesson, filesAfter, filesBefore, inputOf } from '../lesson.ts';
+import { PROMPT } from '../tools.ts';
+
+/** These verbs of kubectl and docker look at something, or run a program inside a container. */
+const LOOKING_VERBS: ReadonlySet<string> = new Set(['exec', 'port-forward', 'wait', 'logs', 'ps', 'inspect', 'images', 'port', 'top']);
+/** The options that commonly come before the verb, with a value. */
+const LEADING_OPTIONS: ReadonlySet<string> = new Set(['-n', '--namespace', '--context']);
+
+/** Returns a command's words, or a fault's type and targets. */
+export function wordsOf(input: UserInput): readonly string[] {
+  if (input.type === 'kubectl') return [input.program ?? 'kubectl', ...input.args].flatMap((arg) => arg.split(' '));
+  if (input.type === 'kubectlType') return input.sent.text.trim().split(/\s+/);
+  if (input.type === 'request') return [input.http.method, input.http.url];
+  return [input.type, ...Object.entries(input).flatMap(([key, value]) => (key !== 'type' && typeof value === 'string' ? value : []))];
+}
+
+/** Returns the kind of an action, whatever its target: `kubectl scale`, `curl` or `nodeStop`. */
+export function verbOf(input: UserInput): string {
+  if (input.type !== 'kubectl') return input.type;
+
+  const { program = 'kubectl', args } = input;
+  if (program !== 'kubectl' && program !== 'docker' && program !== 'helm') return program;
+  return `${program} ${args.find((arg, index) => !arg.startsWith('-') && !LEADING_OPTIONS.has(args[index - 1] ?? ''))}`;
+}
+
+/** Whether an input is one that students also use to look around, so that it need not bring the goal closer. */
+export function mayBeLook(input: UserInput): boolean {
+  if (isQuiet(input)) return true;
+  if (input.type !== 'kubectl') return false;
+
+  const [program, verb] = verbOf(input).split(' ');
+  return verb === undefined ? program !== 'kind' && program !== 'minikube' : LOOKING_VERBS.has(verb);
+}
+
+/** Returns the file that an input applies. */
+export const appliedBy = (input: UserInput): { readonly name: string; readonly text: string } | undefined =>
+  input.type === 'kubectl' && input.args[0] === 'apply' && input.files.length === 1 ? input.files[0] : undefined;
+
+/** Ignores the order of the arguments. */
+export function isSameAction(a: UserInput, b: UserInput): boolean {
+  const keyOf = (input: UserInput): string => `${wordsOf(input).toSorted().join(' ')} ${appliedBy(input)?.text.trim()}`;
+  return keyOf(a) === keyOf(b);
+}
+
+/** Returns the first line of a failed command's error. */
+export function errorOf({ input, output }: ObservedInput): string | undefined {
+  if (input.type !== 'kubectl' || !output?.exitCode) return undefined;
+  return output.stderr.split('\n').find((line) => line.trim() !== '' && !/^(?:Warning:|Defaulted container|command terminated)/.test(line));
+}
+
+/** A solution may sleep where a student just watches the story. */
+const isNeeded = (act: Act, { goal }: Deed): boolean =>
+  !('command' in act && act.command.startsWith('sleep ')) || conditionsOf(goal).some(({ ran }) => ran?.command.includes('sleep'));
+
+/** Returns the inputs that a student gives for a task's solution. */
+export function solutionInputs(lesson: Lesson, at: number): readonly UserInput[] {
+  const task = lesson.tasks[at];
+  const acts = task?.kind === 'deed' ? task.solution.filter((act) => isNeeded(act, task)) : [];
+  return acts.map((act, index) => inputOf(act, acts.slice(0, index).reduce(filesAfter, filesBefore(lesson, at))));
+}
+
+/** Returns the commands that a task's text quotes. One that is not a program of the terminal is a line for a shell. */
+export function quotedInputs({ ask }: Deed): readonly UserInput[] {
+  return [...ask.en.matchAll(/`([^`]+)`/g)].flatMap(([, code = '']): readonly UserInput[] => {
+    const text = code.replace(PROMPT, '');
+    if (typeof splitCommand(text) !== 'string') return [{ type: 'kubectl', ...commandLineOf(text) }];
+    return PROMPT.test(code) ? [{ type: 'kubectlType', inputIndex: 0, sent: { connection: 0, port: 0, text, end: false } }] : [];
+  });
+}
+
+export interface Slip {
+  readonly typed: string;
+  readonly meant: string;
+}
+
+/**
+ * Finds the one word in which an input differs from a given one, if the task's text has the right word. For `docker stop wbe` and the
+ * given `docker stop web`, it returns `wbe` and `web`.
+ */
+export function findSlip(input: UserInput, given: readonly UserInput[], { ask }: Deed): Slip | undefined {
+  const words = wordsOf(input);
+  const others = given.map(wordsOf).filter(({ length }) => length === words.length);
+  const slips = others.map((other) =>
+    words.flatMap((typed, index) => (typed === other[index] ? [] : { typed, meant: other[index] ?? '' })),
+  );
+  if (slips.some(({ length }) => length === 0)) return undefined;
+
+  const isTyped = input.type === 'kubectl' || input.type === 'kubectlType';
+  const isLikely = ({ typed, meant }: Slip): boolean => (isTyped ? nearest(typed, [meant]) !== undefined : typed !== input.type);
+  return slips.find(([slip, second]) => slip && !second && ask.en.includes(slip.meant) && isLikely(slip))?.[0];
+}
+
+/** Whether some inputs change the cluster in another way than the solution. A correction repeats an action, or first removes its result. */
+export function hasOtherActions(inputs: readonly UserInput[], solution: readonly UserInput[]): boolean {
+  const verbs = new Set([...solution.map(verbOf), 'kubectl delete', 'docker rm']);
+  return inputs.some((input) => !mayBeLook(input) && !verbs.has(verbOf(input)));
+}

@@ -1,0 +1,111 @@
+import { expect, test } from 'vitest';
+import { hostDriver } from '../../server/host-driver.ts';
+import { PlaybackModes } from '../../testing/playback-modes.ts';
+import { parseLesson } from '../format/parse.ts';
+import { type Act, inputOf } from '../lesson.ts';
+import { asTyped } from '../run/play.ts';
+import { canBeFinished } from '../run/restart.ts';
+import { setUp } from '../run/solve.ts';
+import { hasOtherActions } from './actions.ts';
+import { plainFinding } from './plain.ts';
+
+const CREATE = 'kubectl create deployment web --image=nginx:1.27';
+const ready = (count: number): object => ({ objects: { kind: 'deploy', name: 'web', where: { 'status.readyReplicas': count } } });
+const configMap = (name: string): string => JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data: { a: 'red' } });
+const FILES = ['one', 'two'].map((name) => ({ name: `${name}.yaml`, text: configMap(name) }));
+
+/** Opens a lesson of one task. `act` plays an action, and returns the reason for a miss, or else the state. */
+async function open(task: object, setup: readonly string[] = [], behaviorVersion = 6) {
+  const cluster = { nodes: 1, addons: [], behaviorVersion };
+  const lesson = parseLesson(
+    JSON.stringify({ id: 'a', title: 'A', cluster, files: FILES, setup: setup.map((run) => ({ run })), tasks: [task] }),
+  );
+  const driver = hostDriver();
+  await setUp(lesson, driver);
+  const modes = new PlaybackModes(lesson, 0, driver, () => ({ setupInputs: setup.length, fromPosition: 0 }));
+  await modes.accepting();
+
+  const act = async (action: string | Act): Promise<unknown> => {
+    await modes.play(await asTyped(inputOf(typeof action === 'string' ? { command: action } : action, lesson.files), driver));
+    const feedback = await modes.feedback();
+    return feedback?.state === 'missed' ? (feedback.reason ?? 'missed') : (feedback?.state ?? 'solved');
+  };
+  const isLost = async (): Promise<boolean> =>
+    !(await canBeFinished({ lesson, at: 0, session: await driver.save(), records: [] }, hostDriver()));
+  return { act, isLost, modes };
+}
+
+test('a task without any words for feedback names each ordinary mistake', async () => {
+  const { act, isLost } = await open({ ask: 'Run a web server.', goal: ready(1), solution: { run: CREATE } });
+
+  expect(await act('kubectl get pods')).toBe('onTheWay');
+  expect(await act('kubectl create deployment web')).toMatchObject({ code: 'commandFailed' });
+  expect(await act(`${CREATE} -n kube-public`)).toMatchObject({
+    code: 'otherNamespace',
+    params: { typed: 'kube-public', meant: 'default' },
+  });
+  expect(await act(CREATE.replace('web', 'shop'))).toMatchObject({ code: 'otherName', params: { kind: 'Deployment', name: 'shop' } });
+  expect(await act(CREATE.replace('web', 'wbe'))).toEqual({ code: 'slip', params: { typed: 'wbe', meant: 'web' } });
+  expect(await act(CREATE.replace('1.27', '1.72'))).toMatchObject({ code: 'diagnosis', finding: { subject: { name: 'web' } } });
+  expect(await isLost()).toBe(false);
+  expect(await act('kubectl set image deployment/web nginx=nginx:1.27')).toBe('solved');
+});
+
+test('steps are ticked in any order, and only a change that ticks none is a miss', async () => {
+  const has = (name: string): object => ({ objects: { kind: 'cm', name, where: { 'data.a': 'blue' } } });
+  const edited = (apply: string, to: string): Act => ({ apply, changes: [['red', to]] });
+  const { act, modes } = await open({
+    ask: 'Make both blue.',
+    goal: [has('one'), has('two')],
+    steps: [1, 2].map((entry) => ({ text: 'Step', entries: [entry] })),
+    solution: FILES.map(({ name }) => ({ apply: name, replace: [{ from: 'red', to: 'blue' }] })),
+  });
+
+  expect(await act({ apply: 'one.yaml' })).toEqual({ code: 'fileUnchanged', params: { name: 'one.yaml' } });
+  expect(await act(edited('one.yaml', 'pink'))).toMatchObject({ code: 'state', finding: { params: { path: 'data.a', value: 'pink' } } });
+  expect(await act('kubectl create configmap two --from-literal=a=blue')).toBe('onTheWay');
+  expect(modes.playing.lastCheck?.steps).toEqual([false, true]);
+  expect(await act(edited('one.yaml', 'blue'))).toBe('solved');
+});
+
+test('a goal that runs a command is explained by its clues, and is lost with its object', async () => {
+  const { act, isLost } = await open(
+    {
+      ask: 'Label it.',
+      goal: { output: { of: 'kubectl get cm -l a=b -o name', contains: 'note' } },
+      clues: { objects: { kind: 'cm', name: 'note' } },
+      solution: { run: 'kubectl label cm note a=b' },
+    },
+    ['kubectl create configmap note'],
+  );
+
+  expect(await act('kubectl label cm note c=d')).toBe('missed');
+  expect(await isLost()).toBe(false);
+  expect(await act('kubectl delete cm note')).toMatchObject({ finding: { code: 'notThere', params: { kind: 'ConfigMap', name: 'note' } } });
+  expect(await isLost()).toBe(true);
+});
+
+test.each([
+  ['a result', {}, 6, 0],
+  ['a passing goal', { passing: true }, 6, 4],
+  ['any goal of a file for an earlier version', {}, 5, 4],
+])('a state that the cluster passes through has one verdict for %s', async (_title, fields, version, accepting) => {
+  const starting = { objects: { kind: 'pods', where: { 'status.phase': 'Pending' } } };
+  const { act, modes } = await open({ ask: 'A', goal: starting, solution: { run: CREATE }, ...fields }, [], version);
+  await act(CREATE);
+  expect(await modes.accepting()).toHaveLength(accepting);
+});
+
+test('a field is named without selectors, and one that the cluster sets is not named', () => {
+  const plain = (path: string): unknown =>
+    plainFinding({ code: 'field', params: { kind: 'Pod', name: 'a', path, value: 'x' } })?.params?.['path'];
+  expect(plain('spec.containers[*].env[name=DB_HOST].value')).toBe('env.DB_HOST.value');
+  expect(plain('status.conditions[type=PodScheduled].reason')).toBeUndefined();
+});
+
+test('correcting a typo is not another action', () => {
+  const inputs = (...commands: string[]) => commands.map((command) => inputOf({ command }, []));
+  const corrected = inputs(CREATE.replace('web', 'wbe'), 'kubectl delete deployment wbe', CREATE);
+  expect(hasOtherActions(corrected, inputs(CREATE))).toBe(false);
+  expect(hasOtherActions(inputs(CREATE, 'kubectl cordon node-1'), inputs(CREATE))).toBe(true);
+});

@@ -1,0 +1,154 @@
+// Decides whether a student who has not reached the goal is on the way or has missed. A miss needs evidence.
+import type { ObservedInput, UserInput } from '../../protocol/index.ts';
+import { type GoalCheck, checkGoals, holdsFor, observeInputs, willHold } from '../goals/check.ts';
+import { type Goal, type SingleGoal, conditionsOf, entriesOf } from '../goals/goal.ts';
+import { Matcher } from '../goals/matcher.ts';
+import { stepGoalsOf } from '../goals/checklist.ts';
+import { appliedBy, errorOf, findSlip, isSameAction, mayBeLook, quotedInputs, solutionInputs, verbOf, wordsOf } from './actions.ts';
+import { type OpenTask, type Reason, findReason } from './reason.ts';
+
+export type Feedback =
+  /** `waiting`: the student has done their part, and playback has stopped before its effect. */
+  | { readonly state: 'untouched' | 'onTheWay' | 'waiting' }
+  /** Without a reason, the page says only what is still wanted. */
+  | { readonly state: 'missed'; readonly reason: Reason | undefined };
+
+const ON_THE_WAY: Feedback = { state: 'onTheWay' };
+
+/** The student's inputs in a task, beside what the task gives and asks for. */
+class Attempts {
+  private readonly open: OpenTask;
+  private readonly inputs: readonly ObservedInput[];
+  private readonly solution: readonly UserInput[];
+  private readonly given: readonly UserInput[];
+  private readonly commands: readonly SingleGoal[];
+
+  constructor(open: OpenTask, inputs: readonly ObservedInput[]) {
+    const { lesson, at, task } = open;
+    this.open = open;
+    this.inputs = inputs;
+    this.solution = solutionInputs(lesson, at);
+    this.given = [...this.solution, ...quotedInputs(task)];
+    this.commands = conditionsOf([task.goal, ...stepGoalsOf(task)]).filter(({ ran }) => ran);
+  }
+
+  /** Returns the input to judge: the last change, or a later command that went wrong and was not put right. */
+  get last(): ObservedInput | undefined {
+    let isPutRight = false;
+    for (const observed of this.inputs.toReversed()) {
+      if (!mayBeLook(observed.input)) return observed;
+      if (this.meetsCondition(observed) || this.isEarlyAction(observed)) isPutRight = true;
+      else if (!isPutRight && this.aimsAtGoal(observed)) return observed;
+    }
+    return undefined;
+  }
+
+  /** Whether an input is a command that the goal or a step asks for, with the result that it asks for. */
+  meetsCondition(observed: ObservedInput): boolean {
+    return this.commands.some((condition) => holdsFor(condition, [observed]));
+  }
+
+  /** Whether the task gives this action, and more must follow it. */
+  isEarlyAction({ input }: ObservedInput): boolean {
+    const isSame = (other: UserInput): boolean => isSameAction(input, other);
+    const earlier = this.solution.slice(0, -1);
+    if (!this.solution.slice(-1).some(isSame)) return this.given.some(isSame);
+    return this.inputs.filter((each) => isSame(each.input)).length <= earlier.filter(isSame).length;
+  }
+
+  /** Whether an input is of the same kind as an action of the solution that is not its last. */
+  resemblesEarlyAction({ input }: ObservedInput): boolean {
+    return this.solution.slice(0, -1).some((other) => verbOf(other) === verbOf(input) && appliedBy(other)?.name === appliedBy(input)?.name);
+  }
+
+  /** Whether every action of the solution is a change that the student has made, so that only their order can be wrong. */
+  get hasMadeAllChanges(): boolean {
+    const made = this.inputs.filter(({ input, output }) => !mayBeLook(input) && !output?.exitCode).map(({ input }) => input);
+    return made.length >= this.solution.length && this.solution.every((input) => made.some((each) => isSameAction(each, input)));
+  }
+
+  private aimsAtGoal(observed: ObservedInput): boolean {
+    const { input } = observed;
+    if (this.solution.slice(-1).some((last) => isSameAction(input, last)) || findSlip(input, this.given, this.open.task)) return true;
+
+    // A change that fails before it writes anything is recorded as a look.
+    const alike = this.solution.filter((other) => verbOf(other) === verbOf(input));
+    if (errorOf(observed) !== undefined && !alike.every(mayBeLook)) return true;
+
+    const line = wordsOf(input).join(' ');
+    const isAskedFor = ({ ran }: SingleGoal): boolean => new Matcher().satisfies(line, { matches: ran?.command });
+    return alike.length > 0 && this.commands.some(isAskedFor);
+  }
+}
+
+interface Checks {
+  /** The goal's entries that no step names. They hold from the start, and must go on holding. */
+  readonly kept: GoalCheck;
+  readonly clues: GoalCheck;
+  readonly steps: readonly (GoalCheck & { readonly goal: Goal })[];
+}
+
+async function checkParts({ task, cluster, context }: OpenTask): Promise<Checks> {
+  const goals = stepGoalsOf(task);
+  const unnamed = task.steps ? entriesOf(task.goal).filter((entry) => !goals.flatMap(entriesOf).includes(entry)) : [];
+  const { checks } = await checkGoals([unnamed, task.clues ?? [], ...goals], cluster, context);
+  const [kept, clues, ...steps] = checks as readonly [GoalCheck, GoalCheck, ...GoalCheck[]];
+  return { kept, clues, steps: steps.map((check, index) => ({ ...check, goal: goals[index] ?? [] })) };
+}
+
+function hasAdvanced(
+  attempt: ObservedInput,
+  attempts: Attempts,
+  { task }: OpenTask,
+  { steps }: Checks,
+  before: readonly boolean[],
+): boolean {
+  if (attempts.hasMadeAllChanges) return false;
+  if (attempts.isEarlyAction(attempt)) return true;
+
+  const hasSeveralActions = task.steps !== undefined || task.solution.length > 1;
+  const hasLostStep = steps.some(({ holds }, index) => !holds && before[index]);
+  if (!hasSeveralActions || hasLostStep) return false;
+  if (attempts.meetsCondition(attempt)) return true;
+  if (errorOf(attempt) !== undefined) return false;
+
+  // A step that consists of commands was met by one of those, and not by this attempt.
+  const isOfState = (goal: Goal): boolean => conditionsOf(goal).some(({ ran, answer }) => !ran && !answer);
+  const hasMetStep = steps.some(({ holds, goal }, index) => holds && !before[index] && isOfState(goal));
+  // Without the author's steps, nothing tells whether the student's own version of an early action was right.
+  return hasMetStep || (!task.steps && attempts.resemblesEarlyAction(attempt));
+}
+
+/** The playback rules' knowledge of a task. */
+interface Observer {
+  /** Returns which steps held just before a position. */
+  stepsAt(position: number): readonly boolean[];
+  isWorthWaiting(): Promise<boolean>;
+}
+
+/** Whether time alone will meet the next step, or else the goal. */
+function needsOnlyTime({ task, cluster, context }: OpenTask, { kept, steps }: Checks, observer: Observer): Promise<boolean> | boolean {
+  const next = steps.find(({ holds }) => !holds);
+  if (!task.steps || !next) return observer.isWorthWaiting();
+  return kept.holds && !next.needsInput && willHold({ goal: next.goal, isPassing: task.isPassing }, cluster, context);
+}
+
+/** Judges a task whose goal does not hold, with the cluster at rest. */
+export async function feedbackOn(open: OpenTask, observer: Observer): Promise<Feedback> {
+  const { cluster, context } = open;
+  const inputs = await observeInputs(cluster, context);
+  if (inputs.length === 0 && context.answer === undefined) return { state: 'untouched' };
+
+  const checks = await checkParts(open);
+  const attempts = new Attempts(open, inputs);
+  const attempt = attempts.last;
+  const next = checks.steps.find(({ holds }) => !holds);
+  const unmet = [checks.kept, checks.clues, ...checks.steps].filter(({ holds }) => !holds);
+
+  if (checks.kept.holds && next?.culprit?.answer) return context.answer === undefined ? ON_THE_WAY : { state: 'missed', reason: undefined };
+  if (!attempt && context.answer === undefined) return ON_THE_WAY;
+  if (attempt && checks.kept.holds && hasAdvanced(attempt, attempts, open, checks, observer.stepsAt(attempt.position))) return ON_THE_WAY;
+  if (await needsOnlyTime(open, checks, observer)) return { state: 'waiting' };
+
+  return { state: 'missed', reason: await findReason({ ...open, attempt, unmet }) };
+}

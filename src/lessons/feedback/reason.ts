@@ -1,0 +1,182 @@
+// Finds the one reason to give for an attempt that has missed.
+import { parseTime } from '../../base/time.ts';
+import type { Finding as Diagnosis } from '../../protocol/diagnosis.ts';
+import type { ObservedInput, UserInput } from '../../protocol/index.ts';
+import type { ApiObject } from '../../sim/api/meta.ts';
+import type { WorldClient } from '../../state/worker-client.ts';
+import { type GoalCheck, type TaskContext, checkGoal } from '../goals/check.ts';
+import { type Finding, excerpt } from '../goals/finding.ts';
+import type { SingleGoal } from '../goals/goal.ts';
+import { type Deed, type Lesson, type Text, filesBefore } from '../lesson.ts';
+import { type Slip, appliedBy, errorOf, findSlip, quotedInputs, solutionInputs, wordsOf } from './actions.ts';
+import { plainFinding } from './plain.ts';
+
+export type Reason =
+  | { readonly code: 'slip'; readonly params: Slip }
+  | { readonly code: 'commandFailed' | 'applyFailed'; readonly params: { readonly name: string; readonly error: string } }
+  | { readonly code: 'fileUnchanged' | 'otherResult'; readonly params: { readonly name: string } }
+  | { readonly code: 'otherFile'; readonly params: { readonly name: string; readonly meant: string } }
+  | { readonly code: 'otherName' | 'otherNamespace'; readonly params: Slip & { readonly kind: string; readonly name: string } }
+  | { readonly code: 'hint'; readonly text: Text }
+  | { readonly code: 'diagnosis'; readonly finding: Diagnosis }
+  | { readonly code: 'state'; readonly finding: Finding };
+
+/** A student's open task. */
+export interface OpenTask {
+  readonly lesson: Lesson;
+  readonly at: number;
+  readonly task: Deed;
+  readonly cluster: Pick<WorldClient, 'query'>;
+  readonly context: TaskContext;
+  /** Finding the fault is the exercise, so no reason may point at it. */
+  readonly hidesCauses: boolean;
+}
+
+export interface Miss extends OpenTask {
+  /** Undefined if the student has only entered an answer. */
+  readonly attempt: ObservedInput | undefined;
+  /** The checks that fail, starting with the one that the student should see to first. */
+  readonly unmet: readonly GoalCheck[];
+}
+
+const ERROR_MAX = 200;
+/** These states name the fault, and not only its symptom. */
+const CAUSES: ReadonlySet<Finding['code']> = new Set(['field', 'unset', 'closed', 'nameDenied', 'routeDenied', 'servicePortUnknown']);
+/** These states describe the cluster. The others only say that something was not done, as the task's steps do. */
+const NOT_STATES: ReadonlySet<Finding['code']> = new Set([
+  'notYet',
+  'noneYet',
+  'noCommand',
+  'otherCommand',
+  'commandSilent',
+  'noAnswer',
+  'otherAnswer',
+  'noFault',
+]);
+
+const lineOf = (input: UserInput): string => excerpt(wordsOf(input).join(' '), 80);
+
+function slipIn({ lesson, at, task, attempt }: Miss): Reason | undefined {
+  const params = attempt && findSlip(attempt.input, [...solutionInputs(lesson, at), ...quotedInputs(task)], task);
+  return params && { code: 'slip', params };
+}
+
+function failureOf({ attempt }: Miss): Reason | undefined {
+  const error = attempt && errorOf(attempt);
+  if (!attempt || error === undefined) return undefined;
+
+  const file = appliedBy(attempt.input);
+  const params = { name: file?.name ?? lineOf(attempt.input), error: excerpt(error, ERROR_MAX) };
+  return { code: file ? 'applyFailed' : 'commandFailed', params };
+}
+
+/** The command itself was refused, as opposed to a connection that it tried. */
+function refusalOf(miss: Miss): Reason | undefined {
+  const error = (miss.attempt && errorOf(miss.attempt)) ?? '';
+  return /^(?:error|the \S+ .*is invalid)/i.test(error) ? failureOf(miss) : undefined;
+}
+
+function wrongFile({ lesson, at, attempt }: Miss): Reason | undefined {
+  const applied = attempt && appliedBy(attempt.input);
+  const original = filesBefore(lesson, at).find(({ name }) => name === applied?.name);
+  const meant = solutionInputs(lesson, at).flatMap((input) => appliedBy(input) ?? []);
+  if (!applied || !original || !meant[0]) return undefined;
+
+  const { name } = applied;
+  const versions = meant.filter((file) => file.name === name);
+  const isRestoring = attempt.output?.stdout.includes(' created') === true && at > 0;
+  if (versions.length === 0) return isRestoring ? undefined : { code: 'otherFile', params: { name, meant: meant[0].name } };
+
+  const isUnchanged = applied.text.trim() === original.text.trim() && versions.every(({ text }) => text !== original.text);
+  return isUnchanged ? { code: 'fileUnchanged', params: { name } } : undefined;
+}
+
+/** Finds an object that the attempt created under another name, or in another namespace, than the goal looks for. */
+async function misplacedObject({ task, cluster, attempt, unmet }: Miss): Promise<Reason | undefined> {
+  const wanted = unmet[0]?.culprit?.objects;
+  if (!attempt || !wanted || unmet[0]?.finding?.params?.['kind'] === 'Event') return undefined;
+
+  const { namespace = 'default', selector } = wanted;
+  const { items = [] } = await cluster.query({ type: 'stored', kind: wanted.kind, namespace: '*', selector });
+  // Timestamps have whole seconds.
+  const isNew = ({ metadata }: ApiObject): boolean => (parseTime(metadata.creationTimestamp ?? '') ?? 0) > attempt.unixUs - 1_000_000;
+  const isOfAttempt = ({ metadata }: ApiObject): boolean =>
+    selector !== undefined || attempt.output?.stdout.includes(`/${metadata.name} `) === true;
+
+  for (const { kind = '', metadata } of (items as readonly ApiObject[]).filter((object) => isNew(object) && isOfAttempt(object))) {
+    const { name = '', namespace: actual = namespace } = metadata;
+    if (namespace !== '*' && actual !== namespace)
+      return { code: 'otherNamespace', params: { kind, name, typed: actual, meant: namespace } };
+
+    const meant = wanted.name ?? name;
+    if (name !== meant && !task.ask.en.includes(`\`${name}\``)) return { code: 'otherName', params: { kind, name, typed: name, meant } };
+  }
+  return undefined;
+}
+
+async function fittingHint({ task, cluster, context, hidesCauses }: Miss): Promise<Reason | undefined> {
+  for (const { when, text } of hidesCauses ? [] : task.hints)
+    if (when && (await checkGoal(when, cluster, context)).holds) return { code: 'hint', text };
+  return undefined;
+}
+
+function stateOf({ unmet, hidesCauses }: Miss): Extract<Reason, { readonly code: 'state' }> | undefined {
+  const finding = unmet[0]?.finding && plainFinding(unmet[0].finding);
+  const isWithheld = !finding || NOT_STATES.has(finding.code) || (hidesCauses && CAUSES.has(finding.code));
+  return isWithheld ? undefined : { code: 'state', finding };
+}
+
+/** The student wrote another value, or the object is missing. A pod's values may be those of an earlier template, so they come later. */
+function writtenState(miss: Miss): Reason | undefined {
+  const state = stateOf(miss);
+  const { code, params } = state?.finding ?? {};
+  const isValue = (code === 'field' || code === 'unset') && params?.['kind'] !== 'Pod';
+  return isValue || code === 'notThere' || code === 'notInNamespace' ? state : undefined;
+}
+
+/** Returns the words of an attempt, its output and a condition, among which are the names of the objects in question. */
+function namesIn(attempt: ObservedInput | undefined, culprit: SingleGoal | undefined): ReadonlySet<string> {
+  const texts = [...(attempt ? wordsOf(attempt.input) : []), attempt?.output?.stdout.slice(0, 2_000), JSON.stringify(culprit)];
+  return new Set(texts.join(' ').split(/[^\w-]+/));
+}
+
+async function diagnosisOf({ cluster, attempt, unmet, hidesCauses }: Miss): Promise<Reason | undefined> {
+  if (hidesCauses) return undefined;
+
+  const names = namesIn(attempt, unmet[0]?.culprit);
+  const { findings } = await cluster.query<'findings'>({ type: 'findings' });
+  const finding = findings.find(
+    ({ verdict, subject, affected }) => verdict === 'problem' && [subject, ...affected].some(({ name }) => names.has(name)),
+  );
+  return finding && { code: 'diagnosis', finding };
+}
+
+function otherResult({ attempt, unmet }: Miss): Reason | undefined {
+  const isAboutCommand = unmet[0]?.finding?.code === 'commandPrinted' || unmet[0]?.finding?.code === 'commandSilent';
+  const hasEnded = attempt?.input.type === 'kubectl' && attempt.output?.exitCode !== undefined;
+  const isThatCommand = hasEnded && unmet[0]?.finding?.params?.['command'] === excerpt(wordsOf(attempt.input).join(' '));
+  return isAboutCommand && isThatCommand ? { code: 'otherResult', params: { name: lineOf(attempt.input) } } : undefined;
+}
+
+/** The closer a rule is to what the student wrote, the earlier it comes. */
+const RULES: readonly ((miss: Miss) => Reason | undefined | Promise<Reason | undefined>)[] = [
+  slipIn,
+  refusalOf,
+  wrongFile,
+  misplacedObject,
+  fittingHint,
+  writtenState,
+  diagnosisOf,
+  stateOf,
+  failureOf,
+  otherResult,
+];
+
+/** Returns undefined if there is nothing to say but what the task still wants. */
+export async function findReason(miss: Miss): Promise<Reason | undefined> {
+  for (const rule of RULES) {
+    const reason = await rule(miss);
+    if (reason) return reason;
+  }
+  return undefined;
+}

@@ -1,0 +1,130 @@
+// Checks what a lesson tells a student: after each step of its solutions, and after a wrong value.
+import en from '../i18n/en/lessons.ts';
+import { solutionInputs } from '../lessons/feedback/actions.ts';
+import type { Feedback } from '../lessons/feedback/feedback.ts';
+import { plainFinding } from '../lessons/feedback/plain.ts';
+import { type TaskContext, contextOf, rightAnswer } from '../lessons/goals/check.ts';
+import type { Finding } from '../lessons/goals/finding.ts';
+import { type Deed, type Lesson, filesBefore } from '../lessons/lesson.ts';
+import type { TaskPlayback } from '../lessons/playback-rules.ts';
+import { type ClusterDriver, returnTo } from '../lessons/run/driver.ts';
+import { asTyped } from '../lessons/run/play.ts';
+import { setUp } from '../lessons/run/solve.ts';
+import type { UserInput } from '../protocol/index.ts';
+import { hostDriver } from '../server/host-driver.ts';
+import type { TaskRecord } from '../state/clusters/cluster.ts';
+import { PlaybackModes } from './playback-modes.ts';
+
+/** Matches a path's selector, a label selector, a status field, an Event or its name, and a missing value. */
+const INTERNALS = /\[[^\]]*[*=]|jsonpath| -l |\bstatus\.|\bEvent\b|\.[0-9a-f]{16}\b|undefined/;
+const OUTPUT_CODES: readonly Finding['code'][] = ['prints', 'silent', 'fails', 'podPrints', 'podSilent'];
+
+/** Lists the sentences about the cluster's state that show the checker. The other reasons quote the student, the author or the diagnosis. */
+export function internalsIn(feedback: Feedback | undefined, { lastCheck }: TaskPlayback): readonly string[] {
+  const reason = feedback?.state === 'missed' ? feedback.reason : undefined;
+  const ofItems = (lastCheck?.items ?? []).flatMap(({ finding }) => (finding && plainFinding(finding)) ?? []);
+
+  return [...ofItems, ...(reason?.code === 'state' ? [reason.finding] : [])].flatMap(({ code, params }) => {
+    const sentence = en.finding[code].replaceAll(/\{\{(\w+)\}\}/g, (_match, name: string) => String(params?.[name]));
+    return INTERNALS.test(sentence) || OUTPUT_CODES.includes(code) ? `shows internals: ${sentence}` : [];
+  });
+}
+
+/** Changes the last number in a line: by two where it stays positive, so that a rollout passes through the right one. */
+const withOtherNumber = (line: string): string =>
+  line.replace(/\d+(?=\D*$)/, (digits) => String(Number(digits) + (Number(digits) > 2 ? -2 : 2)));
+
+/** Returns the first action of a solution with another number in what the student writes, if it has one. */
+function withWrongValue(lesson: Lesson, at: number): UserInput | undefined {
+  const [first] = solutionInputs(lesson, at);
+  if (first?.type !== 'kubectl') return undefined;
+
+  const [file, ...others] = first.files;
+  if (!file) {
+    const line = first.args.join('\0');
+    return /\d/.test(line) ? { ...first, args: withOtherNumber(line).split('\0') } : undefined;
+  }
+
+  const given =
+    filesBefore(lesson, at)
+      .find(({ name }) => name === file.name)
+      ?.text.split('\n') ?? [];
+  const lines = file.text.split('\n');
+  const index = lines.findLastIndex((line) => /\d/.test(line) && !given.includes(line));
+  const text = lines.map((line, each) => (each === index ? withOtherNumber(line) : line)).join('\n');
+  return index < 0 ? undefined : { ...first, files: [{ ...file, text }, ...others] };
+}
+
+interface Run {
+  readonly lesson: Lesson;
+  readonly at: number;
+  readonly task: Deed;
+  readonly driver: ClusterDriver;
+  readonly records: TaskRecord[];
+}
+
+const contextIn =
+  ({ lesson, at, records }: Run) =>
+  (): TaskContext =>
+    contextOf(lesson, records, at);
+
+async function wrongValueProblems(run: Run): Promise<readonly string[]> {
+  const { lesson, at, task, driver } = run;
+  // The near misses of a checklist are tried with the lessons.
+  const input = task.checklist ? undefined : withWrongValue(lesson, at);
+  if (!input) return [];
+
+  const start = await driver.save();
+  const modes = new PlaybackModes(lesson, at, driver, contextIn(run));
+  await modes.accepting();
+  await modes.play(await asTyped(input, driver));
+
+  const disagreement = (await modes.agree()) ? [] : [`a wrong value passes only by ${(await modes.accepting()).join(', ')}`];
+  const feedback = await modes.feedback();
+  const internals = internalsIn(feedback, modes.playing);
+  await returnTo(start, driver);
+  return [...disagreement, ...internals];
+}
+
+async function solutionProblems(run: Run): Promise<readonly string[]> {
+  const { lesson, at, task, driver, records } = run;
+  const problems: string[] = [];
+  const modes = new PlaybackModes(lesson, at, driver, contextIn(run));
+  const ticks = (): readonly boolean[] => (task.steps && modes.playing.lastCheck?.steps) ?? [];
+
+  await modes.accepting();
+  if (ticks().includes(true)) problems.push(`step ${ticks().indexOf(true) + 1} is ticked at the start`);
+  if (await modes.playing.startsByItself()) await modes.play(undefined);
+
+  const inputs = solutionInputs(lesson, at);
+  for (const [index, input] of inputs.entries()) {
+    await modes.play(await asTyped(input, driver), index < inputs.length - 1);
+    const feedback = await modes.feedback();
+    if (feedback?.state === 'missed') problems.push(`action ${index + 1} is called a miss: ${JSON.stringify(feedback.reason)}`);
+    problems.push(...internalsIn(feedback, modes.playing));
+  }
+
+  records[at] = { answer: await rightAnswer(task.goal, driver) };
+  const accepting = await modes.accepting();
+  if (accepting.length === 0 || !(await modes.agree())) problems.push(`the solution passes only by: ${accepting.join(', ')}`);
+  if (ticks().includes(false)) problems.push(`step ${ticks().indexOf(false) + 1} is not ticked at the end`);
+  records[at] = { ...records[at], solvedAt: modes.playing.solvedAt };
+  return problems;
+}
+
+export async function findFeedbackProblems(lesson: Lesson): Promise<readonly string[]> {
+  const driver = hostDriver();
+  await setUp(lesson, driver);
+
+  const records: TaskRecord[] = [];
+  const problems: string[] = [];
+  for (const [at, task] of lesson.tasks.entries()) {
+    records.push({});
+    if (task.kind !== 'deed') continue;
+
+    const run = { lesson, at, task, driver, records };
+    const found = [...(await wrongValueProblems(run)), ...(await solutionProblems(run))];
+    problems.push(...found.map((problem) => `task ${at + 1}: ${problem}`));
+  }
+  return problems;
+}

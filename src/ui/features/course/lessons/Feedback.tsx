@@ -1,0 +1,107 @@
+// The words for the student's work on an unsolved task.
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { translateHints } from '../../../../i18n/hints.ts';
+import { appliedBy } from '../../../../lessons/feedback/actions.ts';
+import type { Reason } from '../../../../lessons/feedback/reason.ts';
+import type { Deed } from '../../../../lessons/lesson.ts';
+import { useLesson } from '../../../../lessons/state.ts';
+import { isQuiet } from '../../../../protocol/index.ts';
+import { useWorld } from '../../../../state/store.ts';
+import { useFiles } from '../../../actions/files/files.ts';
+import { isTaskLost } from '../../../actions/task-help.ts';
+import { wordsOf } from '../../../diagram/findings/texts.ts';
+import styles from './Lessons.module.css';
+import { Words } from './Words.tsx';
+
+export function ReasonText({ reason }: { readonly reason: Reason }): React.ReactNode {
+  const { t } = useTranslation('lessons');
+  switch (reason.code) {
+    case 'hint':
+      return <Words text={reason.text} label />;
+    case 'diagnosis':
+      return wordsOf(reason.finding).headline;
+    case 'state':
+      return String(t(`finding.${reason.finding.code}`, { replace: { ...reason.finding.params } }));
+    default:
+      return translateHints(String(t(`reason.${reason.code}`, { replace: { ...reason.params } })));
+  }
+}
+
+/** Whether the task can no longer be finished. A miss starts the trial, and each later change repeats it while the answer is yes. */
+export function useIsLost(): boolean {
+  const state = useLesson(({ feedback }) => feedback?.state);
+  // The author's hint for this state shows a way on.
+  const hasWayOn = useLesson(({ feedback }) => feedback?.state === 'missed' && feedback.reason?.code === 'hint');
+  const changes = useWorld(({ model }) => model.inputs.filter(({ input }) => !isQuiet(input)).length);
+  const [trial, setTrial] = useState({ changes: -1, isLost: false });
+  const isDue = !hasWayOn && trial.changes !== changes && (state === 'missed' || (state !== undefined && trial.isLost));
+
+  useEffect(() => {
+    if (!isDue) return undefined;
+    const stop = new AbortController();
+    // A trial that fails, or is stopped, suggests nothing.
+    isTaskLost(stop.signal).then(
+      (isLost) => !stop.signal.aborted && setTrial({ changes, isLost }),
+      () => undefined,
+    );
+    return () => stop.abort();
+  }, [isDue, changes]);
+
+  return trial.isLost && trial.changes === changes;
+}
+
+/** Names the task's file if the editor has a text that the student has not applied. */
+export function UnappliedNote({ task }: { readonly task: Deed }): React.ReactNode {
+  const { t } = useTranslation('lessons');
+  const originals = useLesson(({ lesson }) => lesson?.files);
+  const inputs = useWorld(({ model }) => model.inputs);
+  const name = useFiles(({ files }) => {
+    const known = [...(originals ?? []), ...inputs.flatMap(({ input }) => appliedBy(input) ?? [])];
+    const isEdited = (file: (typeof files)[number]): boolean => known.findLast((each) => each.name === file.name)?.text !== file.text;
+    return files.find((file) => task.solution.some((act) => 'apply' in act && act.apply === file.name) && isEdited(file))?.name;
+  });
+  return (
+    name !== undefined && (
+      <span className={styles['aside']} data-testid="lesson-unapplied">
+        {t('unapplied', { name })}
+      </span>
+    )
+  );
+}
+
+export function FeedbackText({ task, isLost }: { readonly task: Deed; readonly isLost: boolean }): React.ReactNode {
+  const { t } = useTranslation('lessons');
+  const feedback = useLesson((state) => state.feedback);
+  const wanted = task.wanted && (
+    <p>
+      <strong>{t('missed.wanted')}</strong>
+      <Words text={task.wanted} label />
+    </p>
+  );
+
+  if (feedback?.state === 'missed' || isLost) {
+    const reason = feedback?.state === 'missed' ? feedback.reason : undefined;
+    return (
+      <div className={styles['missed']} data-testid="lesson-missed">
+        {(reason || !wanted) && (
+          <p>
+            <strong>{t('missed.now')}</strong>
+            {reason ? <ReasonText reason={reason} /> : t('missed.compare')}
+          </p>
+        )}
+        {isLost ? <p>{t('missed.lost')}</p> : wanted}
+      </div>
+    );
+  }
+
+  // The ticks say what is left, if the task has any.
+  const progress = feedback?.state === 'waiting' ? <p>{t('waiting')}</p> : feedback?.state === 'onTheWay' && !task.steps && wanted;
+  return (
+    progress && (
+      <div className={styles['hints']} data-testid="lesson-on-the-way">
+        {progress}
+      </div>
+    )
+  );
+}
