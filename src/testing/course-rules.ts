@@ -1,10 +1,11 @@
 // The rules that make a built-in lesson one in which the student predicts and builds. Each function returns the breaches that it finds.
 import { parse } from 'yaml';
 import { sha256Hex } from '../base/sha256.ts';
+import { mayBeLook } from '../lessons/feedback/actions.ts';
 import { splitCommand } from '../lessons/format/command.ts';
 import type { ValidDocument } from '../lessons/format/schema.ts';
 import { hasCondition } from '../lessons/goals/goal.ts';
-import type { Act, Choice, Lesson, Task, Text } from '../lessons/lesson.ts';
+import { type Act, type Choice, type Deed, type Lesson, type Task, type Text, inputOf } from '../lessons/lesson.ts';
 import { PROMPT, RUNNABLE, WAIT } from '../lessons/tools.ts';
 
 export const isExercise = ({ id }: Lesson): boolean => /^(?:challenge|puzzle)-/.test(id);
@@ -84,6 +85,12 @@ export function unshownCommands(lessons: readonly Lesson[]): readonly string[] {
   );
 }
 
+/** Counts the actions of a solution that change the cluster, and the answer. */
+function changesIn({ solution, goal }: Deed): number {
+  const isChange = (act: Act): boolean => !('command' in act) || !mayBeLook(inputOf(act, []));
+  return solution.filter(isChange).length + Number(hasCondition(goal, 'answer'));
+}
+
 function taskBreaches(task: Task): readonly string[] {
   const commandsIn = (text: string): string =>
     codeIn(text)
@@ -92,6 +99,8 @@ function taskBreaches(task: Task): readonly string[] {
       .join();
   const rules: Readonly<Record<string, boolean>> = {
     'says what is wanted after a miss': task.kind !== 'deed' || task.checklist !== undefined || task.wanted !== undefined,
+    'has a tick list if it takes several changes':
+      task.kind !== 'deed' || task.checklist !== undefined || task.steps !== undefined || changesIn(task) < 2,
     'has a hint before the solution': isClickable(task) || task.hints.length > 0,
     'has the same commands in both languages': commandsIn(task.ask.en) === commandsIn(task.ask['zh-CN']),
   };

@@ -107,6 +107,8 @@ tasks:
     wanted:
       en: 'One running pod, whose `emptyDir` has `sizeLimit: 1Gi`.'
       zh-CN: '一个运行中的 Pod，它的 `emptyDir` 带有 `sizeLimit: 1Gi`。'
+    clues:
+      objects: { kind: deployment, name: cache, where: { 'spec.template.spec.volumes[*].emptyDir.sizeLimit': { quantity: 1Gi } } }
     goal:
       output:
         of: kubectl get pods --field-selector status.phase=Running -o 'jsonpath={.items[*].spec.volumes[*].emptyDir.sizeLimit}'

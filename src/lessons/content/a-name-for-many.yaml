@@ -67,6 +67,8 @@ tasks:
     wanted:
       en: A Service `shop` whose selector matches the ready pods with `app=shop`.
       zh-CN: 名为 `shop` 的 Service，其选择算符能选中带 `app=shop` 的就绪 Pod。
+    clues:
+      objects: { kind: service, name: shop, where: { spec.selector.app: shop } }
     goal:
       objects:
         kind: endpointslices
@@ -147,6 +149,15 @@ tasks:
     wanted:
       en: Zero replicas of `shop`, and after that a `wget` from `customer`.
       zh-CN: '`shop` 的副本数为零，之后再从 `customer` 运行一次 `wget`。'
+    steps:
+      - text:
+          en: Scale `shop` to zero
+          zh-CN: 把 `shop` 缩到零个副本
+        entries: [1]
+      - text:
+          en: Send the customer’s request again
+          zh-CN: 再从 `customer` 发一次请求
+        entries: [2]
     goal:
       - objects: { kind: deployment, name: shop, where: { spec.replicas: 0 } }
       - ran: { command: wget, output: { contains: refused } }
@@ -170,6 +181,15 @@ tasks:
     wanted:
       en: Ready pods of `shop`, and visitors on its Service.
       zh-CN: '`shop` 有就绪的 Pod，并且有访客在访问它的 Service。'
+    steps:
+      - text:
+          en: Get pods of `shop` ready again
+          zh-CN: 让 `shop` 重新有就绪的 Pod
+        entries: [1, 3]
+      - text:
+          en: Send visitors
+          zh-CN: 让访客访问 Service
+        entries: [2]
     goal:
       - objects: { kind: deployment, name: shop, where: { status.readyReplicas: { min: 2 } } }
       - traffic: { service: shop }

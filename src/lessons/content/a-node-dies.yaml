@@ -149,6 +149,15 @@ tasks:
     wanted:
       en: node-2 Ready, and in the answer box the number of web pods on it.
       zh-CN: node-2 已 Ready，并在答案框里填入它上面 web 的 Pod 数。
+    steps:
+      - text:
+          en: Bring node-2 back
+          zh-CN: 让 node-2 恢复运行
+        entries: [1]
+      - text:
+          en: Enter the number of pods
+          zh-CN: 填入 Pod 的个数
+        entries: [2]
     goal:
       - objects: { kind: node, name: node-2, where: { 'status.conditions[type=Ready].status': 'True' } }
       - answer: { is: [0, none, zero, 零, 0个, 0 个] }

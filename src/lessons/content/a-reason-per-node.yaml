@@ -69,6 +69,16 @@ tasks:
     wanted:
       en: The scheduler’s message about the Pending pod, printed in the terminal.
       zh-CN: 在终端里输出调度器对这个 Pending Pod 的说明。
+    steps:
+      - text:
+          en: Apply `telescope.yaml`
+          zh-CN: 应用 `telescope.yaml`
+        goal:
+          objects: { kind: deployment, name: telescope }
+      - text:
+          en: Print the scheduler’s message
+          zh-CN: 输出调度器的说明
+        entries: [1]
     goal:
       ran: { command: kubectl, output: { contains: 0/3 nodes are available } }
     solution:

@@ -32,6 +32,8 @@ tasks:
     wanted:
       en: A ConfigMap named `greeting`.
       zh-CN: 一个名为 `greeting` 的 ConfigMap。
+    clues:
+      objects: { kind: configmap, name: greeting }
     goal:
       output:
         of: kubectl get configmap greeting -o name
@@ -67,6 +69,16 @@ tasks:
     wanted:
       en: The pod of `greeter.yaml` accepted and Running.
       zh-CN: '`greeter.yaml` 里的 Pod 被接受，并处于 Running。'
+    steps:
+      - text:
+          en: Apply `greeter.yaml`, and read the answer
+          zh-CN: 应用 `greeter.yaml`，看看返回了什么
+        goal:
+          ran: { command: 'apply' }
+      - text:
+          en: Apply a corrected file, so that its pod runs
+          zh-CN: 改正后再应用，让 Pod 运行起来
+        entries: [1]
     goal:
       output:
         of: kubectl get pods -o 'jsonpath={.items[*].status.phase}'

@@ -117,6 +117,8 @@ tasks:
     wanted:
       en: A Gateway `web` that has an address.
       zh-CN: 名为 `web` 的 Gateway 已有地址。
+    clues:
+      objects: { kind: gateway, name: web }
     goal:
       output:
         of: kubectl get gateway web -o jsonpath={.status.addresses[0].value}
@@ -140,6 +142,16 @@ tasks:
     wanted:
       en: The shop’s answer, fetched with `curl` from the Gateway’s address.
       zh-CN: 用 `curl` 从 Gateway 的地址得到商店的响应。
+    steps:
+      - text:
+          en: Apply a route that names the Gateway
+          zh-CN: 应用指向 Gateway 的路由
+        goal:
+          objects: { kind: httproute, where: { 'spec.parentRefs[*].name': web } }
+      - text:
+          en: Get an answer from the Gateway’s address with `curl`
+          zh-CN: 用 `curl` 从 Gateway 的地址得到响应
+        entries: [1]
     goal:
       ran: { command: 'curl.*203\.0\.113\.', output: { contains: Hello } }
     solution:

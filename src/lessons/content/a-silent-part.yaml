@@ -86,6 +86,8 @@ tasks:
     wanted:
       en: Five replicas of `web`, before anything is repaired.
       zh-CN: 在修复任何东西之前，把 `web` 的副本数改成五。
+    clues:
+      objects: { kind: deployment, name: web, where: { spec.replicas: 5 } }
     goal:
       objects: { kind: deployment, name: web, where: { status.replicas: 5, status.readyReplicas: 3 } }
     solution: *scale

@@ -30,6 +30,15 @@ tasks:
     wanted:
       en: A GET of the Deployment `web`, and in the answer box the name of the part.
       zh-CN: 对 Deployment `web` 发一次 GET，并在答案框里填入那一部分的名字。
+    steps:
+      - text:
+          en: Send the GET
+          zh-CN: 发出 GET 请求
+        entries: [1]
+      - text:
+          en: Enter the part’s name
+          zh-CN: 填入那一部分的名字
+        entries: [2]
     goal:
       - request: { method: GET, url: /deployments/web }
       - answer: { is: [status, .status] }
@@ -99,6 +108,15 @@ tasks:
     wanted:
       en: The request sent as `alice`, and its status code in the answer box.
       zh-CN: 以 `alice` 的身份发出请求，并在答案框里填入状态码。
+    steps:
+      - text:
+          en: Send the request as `alice`
+          zh-CN: 以 `alice` 的身份发出请求
+        entries: [1]
+      - text:
+          en: Enter the status code
+          zh-CN: 填入状态码
+        entries: [2]
     goal:
       - request: { url: /deployments, user: alice }
       - answer: { is: [403, 403 Forbidden] }
@@ -127,6 +145,15 @@ tasks:
     wanted:
       en: The POST sent, and the refusing stage in the answer box.
       zh-CN: 发出这个 POST，并在答案框里填入拒绝它的阶段。
+    steps:
+      - text:
+          en: Send the POST
+          zh-CN: 发出 POST 请求
+        entries: [1]
+      - text:
+          en: Enter the stage’s name
+          zh-CN: 填入阶段的名字
+        entries: [2]
     goal:
       - request: { method: POST, url: /pods }
       - answer: { is: [Admit, admission, NamespaceLifecycle, 准入, 准入阶段, 准入控制] }
@@ -152,6 +179,15 @@ tasks:
     wanted:
       en: A GET of `/apis/batch/v1`, and the other resource in the answer box.
       zh-CN: 对 `/apis/batch/v1` 发一次 GET，并在答案框里填入另一种资源。
+    steps:
+      - text:
+          en: Request **batch/v1**
+          zh-CN: 请求 **batch/v1**
+        entries: [1]
+      - text:
+          en: Enter the other resource
+          zh-CN: 填入另一种资源
+        entries: [2]
     goal:
       - request: { method: GET, url: ^/apis/batch/v1 }
       - answer: { is: [cronjobs, cronjob] }

@@ -54,6 +54,16 @@ tasks:
     wanted:
       en: The container’s page, fetched with `curl` from port 8080.
       zh-CN: 用 `curl` 从 8080 端口取到容器的页面。
+    steps:
+      - text:
+          en: Run the image, with port 8080
+          zh-CN: 运行镜像，并发布 8080 端口
+        goal:
+          output: { of: 'docker ps', matches: 'student/hello.*:8080->80/' }
+      - text:
+          en: Request its page
+          zh-CN: 请求它的页面
+        entries: [1]
     goal:
       ran: { command: 'curl .*:8080', output: { contains: ', on ' } }
     solution:
@@ -131,6 +141,8 @@ tasks:
     wanted:
       en: A Deployment `hello` with three replicas of `student/hello:v1`.
       zh-CN: 名为 `hello` 的 Deployment，有三个 `student/hello:v1` 副本。
+    clues:
+      objects: { kind: deployment, name: hello, where: { 'spec.template.spec.containers[0].image': { matches: 'student/hello:v[12]$' } } }
     goal:
       - any:
           - objects:

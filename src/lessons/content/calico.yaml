@@ -144,6 +144,15 @@ tasks:
     wanted:
       en: A NetworkPolicy for `app=web`, and then a `wget` that it blocks.
       zh-CN: 创建针对 `app=web` 的 NetworkPolicy，再运行一次 `wget`，被它拦下。
+    steps:
+      - text:
+          en: Apply a policy for the pods of `web`
+          zh-CN: 应用针对 `web` 的 Pod 的策略
+        entries: [1, 3]
+      - text:
+          en: Send the request again
+          zh-CN: 再发一次请求
+        entries: [2]
     goal:
       - objects: { kind: networkpolicies }
       - ran: { command: wget, output: { contains: timed out } }

@@ -101,6 +101,15 @@ tasks:
     wanted:
       en: The pod `payment` gone, and after that `kubectl logs` for it.
       zh-CN: Pod `payment` 已消失，之后再对它运行 `kubectl logs`。
+    steps:
+      - text:
+          en: Delete the pod `payment`
+          zh-CN: 删除 Pod `payment`
+        entries: [1]
+      - text:
+          en: Ask for its log
+          zh-CN: 查看它的日志
+        entries: [2]
     goal:
       - objects: { kind: pods, name: payment, count: 0 }
       - ran: { command: 'logs.*payment', output: { matches: 'not found|No resources' } }
@@ -140,6 +149,15 @@ tasks:
     wanted:
       en: The pod `elasticsearch-0` gone, and 30 s passed with the button.
       zh-CN: Pod `elasticsearch-0` 已消失，再用按钮让时间过去 30 秒。
+    steps:
+      - text:
+          en: Scale `elasticsearch` to zero
+          zh-CN: 把 `elasticsearch` 缩到零个副本
+        entries: [1]
+      - text:
+          en: Let 30 seconds pass
+          zh-CN: 让时间过去 30 秒
+        entries: [2]
     goal:
       - objects: { kind: pods, name: elasticsearch-0, namespace: logging, count: 0 }
       - ran: { command: sleep }

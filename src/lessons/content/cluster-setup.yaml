@@ -83,6 +83,19 @@ tasks:
     wanted:
       en: cp-1 reset, with swap off and no swap line in `/etc/fstab`.
       zh-CN: cp-1 已重置，swap 已关闭，`/etc/fstab` 里没有 swap 那一行。
+    steps:
+      - text:
+          en: Reset cp-1
+          zh-CN: 重置 cp-1
+        entries: [1]
+      - text:
+          en: Turn swap off now
+          zh-CN: 立即关闭 swap
+        entries: [2]
+      - text:
+          en: Remove swap from `/etc/fstab`
+          zh-CN: 从 `/etc/fstab` 里删掉 swap
+        entries: [3]
     goal:
       - output: { of: ssh cp-1 test -e /etc/kubernetes/kubelet.conf, exitCode: 1 }
       - output: { of: ssh cp-1 free, matches: 'Swap: +0 ' }
@@ -132,6 +145,16 @@ tasks:
     wanted:
       en: Flannel running on cp-1, so that the node is Ready.
       zh-CN: Flannel 在 cp-1 上运行，节点变为 Ready。
+    steps:
+      - text:
+          en: Relax SELinux on cp-1
+          zh-CN: 放宽 cp-1 上的 SELinux
+        goal:
+          output: { of: 'ssh cp-1 getenforce', matches: 'Permissive|Disabled' }
+      - text:
+          en: Apply `flannel.yaml`, so that cp-1 is Ready
+          zh-CN: 应用 `flannel.yaml`，让 cp-1 变为 Ready
+        entries: [1]
     goal:
       objects:
         kind: node
@@ -158,6 +181,15 @@ tasks:
     wanted:
       en: Swap off and SELinux relaxed on both node-1 and node-2.
       zh-CN: node-1 和 node-2 都关闭了 swap，并放宽了 SELinux。
+    steps:
+      - text:
+          en: Prepare node-1
+          zh-CN: 准备好 node-1
+        entries: [1]
+      - text:
+          en: Prepare node-2
+          zh-CN: 准备好 node-2
+        entries: [2]
     goal:
       - output: { of: ssh node-1 "free; getenforce", matches: '(?s)Swap: +0 .*(Permissive|Disabled)' }
       - output: { of: ssh node-2 "free; getenforce", matches: '(?s)Swap: +0 .*(Permissive|Disabled)' }
@@ -202,6 +234,26 @@ tasks:
     wanted:
       en: Three nodes that are Ready.
       zh-CN: 三个节点都是 Ready。
+    steps:
+      - text:
+          en: Turn off `firewalld` on cp-1
+          zh-CN: 关闭 cp-1 上的 `firewalld`
+        goal:
+          output: { of: 'ssh cp-1 systemctl is-active firewalld', equals: inactive }
+      - text:
+          en: Join node-1
+          zh-CN: 让 node-1 加入集群
+        goal:
+          objects: { kind: node, name: node-1 }
+      - text:
+          en: Join node-2
+          zh-CN: 让 node-2 加入集群
+        goal:
+          objects: { kind: node, name: node-2 }
+      - text:
+          en: All three nodes are Ready
+          zh-CN: 三个节点都变为 Ready
+        entries: [1]
     goal:
       objects:
         kind: node

@@ -90,6 +90,16 @@ tasks:
     wanted:
       en: A kernel version, printed by `uname -r` in a Docker container.
       zh-CN: 在 Docker 容器里用 `uname -r` 输出内核版本。
+    steps:
+      - text:
+          en: Print the machine’s kernel version
+          zh-CN: 输出机器的内核版本
+        goal:
+          ran: { command: '^(ssh \S+ )?uname' }
+      - text:
+          en: Print a container’s kernel version
+          zh-CN: 输出容器的内核版本
+        entries: [1]
     goal:
       ran: { command: 'docker .*uname', output: { matches: '\d+\.\d+\.\d+' } }
     solution:

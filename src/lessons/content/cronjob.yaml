@@ -39,6 +39,8 @@ tasks:
     wanted:
       en: Two Jobs of `backup` that have succeeded.
       zh-CN: '`backup` 有两个 Job 已成功。'
+    clues:
+      objects: { kind: cronjob, name: backup }
     goal:
       objects: { kind: jobs, where: { status.succeeded: 1 }, count: { min: 2 } }
     solution:
@@ -89,6 +91,7 @@ tasks:
     wanted:
       en: A backup every minute that takes 150 seconds, with no concurrency policy yet.
       zh-CN: 每分钟一次、每次 150 秒的备份，此时还不设并发策略。
+    passing: true
     goal: &overlap
       objects: { kind: jobs, where: { status.active: 1 }, count: { min: 2 } }
     hints:

@@ -71,6 +71,16 @@ tasks:
     wanted:
       en: The kind Website, and a Website `blog` that asks for two replicas.
       zh-CN: 已定义 Website 这种资源，且名为 `blog` 的 Website 要求两个副本。
+    steps:
+      - text:
+          en: Add the kind Website
+          zh-CN: 添加 Website 这个类别
+        goal:
+          objects: { kind: customresourcedefinitions }
+      - text:
+          en: Apply a Website with two replicas
+          zh-CN: 应用要求两个副本的 Website
+        entries: [1]
     goal:
       objects: { kind: websites, name: blog, where: { spec.replicas: 2 } }
     solution: [*define, *create]
@@ -126,6 +136,15 @@ tasks:
     wanted:
       en: No pod in `website-system`, and no Service `blog`.
       zh-CN: '`website-system` 里没有 Pod，Service `blog` 也不存在。'
+    steps:
+      - text:
+          en: Stop the operator
+          zh-CN: 停止 Operator
+        entries: [1]
+      - text:
+          en: Delete the Service `blog`
+          zh-CN: 删除 Service `blog`
+        entries: [2]
     goal:
       - objects: { kind: pods, namespace: website-system, count: 0 }
       - objects: { kind: services, name: blog, count: 0 }

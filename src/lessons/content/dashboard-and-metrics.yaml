@@ -137,6 +137,8 @@ tasks:
     wanted:
       en: '`intern` may list pods in `default`, but neither delete them nor list those in `kube-system`.'
       zh-CN: '`intern` 能列出 `default` 里的 Pod，但不能删除，也不能列出 `kube-system` 里的。'
+    clues:
+      objects: { kind: rolebindings, where: { roleRef.name: view, 'subjects[*].name': intern, 'subjects[*].kind': ServiceAccount } }
     goal:
       - output:
           of: kubectl auth can-i list pods --as=system:serviceaccount:default:intern

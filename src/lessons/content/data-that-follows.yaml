@@ -57,6 +57,8 @@ tasks:
     wanted:
       en: node-1 powered off, until `db` has a new pod on node-2.
       zh-CN: node-1 保持断电，直到 `db` 在 node-2 上有新的 Pod。
+    clues:
+      objects: { kind: node, name: node-1, where: { 'status.conditions[type=Ready].status': Unknown } }
     goal:
       - objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-2 } }
       - objects: { kind: node, name: node-1, where: { 'status.conditions[type=Ready].status': Unknown } }

@@ -128,6 +128,15 @@ tasks:
     wanted:
       en: A debug container with `--target=app`, and `ps` run in it.
       zh-CN: 添加带 `--target=app` 的调试容器，并在其中运行 `ps`。
+    steps:
+      - text:
+          en: Add the debug container
+          zh-CN: 添加调试容器
+        entries: [1]
+      - text:
+          en: Run `ps` in it
+          zh-CN: 在其中运行 `ps`
+        entries: [2]
     goal:
       - objects: { kind: pod, name: menu, where: { 'spec.ephemeralContainers[*].targetContainerName': app } }
       - ran: { command: '\bps\b', output: { contains: whoami } }
@@ -156,6 +165,16 @@ tasks:
     wanted:
       en: The answer of `menu`, fetched from `localhost` while the tunnel is open.
       zh-CN: 在隧道打开时，从 `localhost` 得到 `menu` 的响应。
+    steps:
+      - text:
+          en: Open the tunnel
+          zh-CN: 打开隧道
+        goal:
+          ran: { command: 'port-forward .*menu .*:8080' }
+      - text:
+          en: Request the page through it
+          zh-CN: 通过隧道请求页面
+        entries: [1]
     goal:
       ran: { command: '^(curl|wget).*(localhost|127\.0\.0\.1)', output: { contains: 'Hostname: menu' } }
     solution:

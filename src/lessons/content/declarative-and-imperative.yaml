@@ -40,6 +40,16 @@ tasks:
     wanted:
       en: Two running pods, each made with `kubectl run`.
       zh-CN: 两个运行中的 Pod，都用 `kubectl run` 创建。
+    steps:
+      - text:
+          en: Run the first pod
+          zh-CN: 运行第一个 Pod
+        goal:
+          objects: { kind: pods, selector: run, where: { status.phase: Running } }
+      - text:
+          en: Run the second pod
+          zh-CN: 运行第二个 Pod
+        entries: [1]
     goal:
       objects: { kind: pods, selector: run, where: { status.phase: Running }, count: { min: 2 } }
     solution:
@@ -112,6 +122,16 @@ tasks:
     wanted:
       en: The same `kubectl run` command, given twice.
       zh-CN: 同一条 `kubectl run` 命令运行两次。
+    steps:
+      - text:
+          en: Run the pod `one`
+          zh-CN: 运行 Pod `one`
+        goal:
+          objects: { kind: pod, name: one }
+      - text:
+          en: Give the same command again
+          zh-CN: 再运行一次同样的命令
+        entries: [1]
     goal:
       ran: { command: 'kubectl run ', output: { contains: AlreadyExists } }
     solution:
@@ -167,6 +187,15 @@ tasks:
     wanted:
       en: '`web` scaled with a command, and then the file with two replicas applied.'
       zh-CN: 先用命令扩缩 `web`，再应用写着两个副本的文件。
+    steps:
+      - text:
+          en: Scale `web` with a command
+          zh-CN: 用命令给 `web` 扩容
+        entries: [1]
+      - text:
+          en: Apply the unchanged `web.yaml`
+          zh-CN: 应用没有改动的 `web.yaml`
+        entries: [2, 3]
     goal: *restored
     solution: *drift
     learned:

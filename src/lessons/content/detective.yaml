@@ -165,6 +165,16 @@ tasks:
     wanted:
       en: A request from `customer` to `http://bakery` that can reach a server.
       zh-CN: 从 `customer` 访问 `http://bakery` 的请求能到达服务器。
+    steps:
+      - text:
+          en: Apply `service.yaml`
+          zh-CN: 应用 `service.yaml`
+        goal:
+          objects: { kind: service, name: bakery }
+      - text:
+          en: Correct it, so that `customer` gets through
+          zh-CN: 改正它，让 `customer` 能访问
+        entries: [1]
     goal:
       connects: { from: run=customer, to: bakery, port: 80 }
     solution:

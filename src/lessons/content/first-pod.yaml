@@ -74,6 +74,8 @@ tasks:
     wanted:
       en: A request to `http://hello` in the pod’s log. Wheelhouse does not log requests to `localhost` here.
       zh-CN: Pod 的日志里有一条发往 `http://hello` 的请求。Wheelhouse 在这里不记录发往 `localhost` 的请求。
+    clues:
+      objects: { kind: pod, name: hello }
     goal:
       output:
         of: kubectl logs hello
@@ -120,6 +122,8 @@ tasks:
     wanted:
       en: No pod at all, also none that you have added.
       zh-CN: 一个 Pod 都不剩，包括你自己另外创建的。
+    clues:
+      objects: { kind: pods, count: 0 }
     goal:
       output:
         of: kubectl get pods -o name

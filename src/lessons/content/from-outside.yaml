@@ -116,6 +116,16 @@ tasks:
     wanted:
       en: The shop’s page, fetched with `curl` from `172.18.0.2:30080`.
       zh-CN: 用 `curl` 从 `172.18.0.2:30080` 取到商店的页面。
+    steps:
+      - text:
+          en: Open node port 30080
+          zh-CN: 开放节点端口 30080
+        goal:
+          objects: { kind: service, name: shop, where: { spec.type: { not: ClusterIP }, 'spec.ports[0].nodePort': 30080 } }
+      - text:
+          en: Get the page from that port of a node
+          zh-CN: 从节点的这个端口取到页面
+        entries: [1]
     goal:
       ran: { command: 'curl.*:30080', output: { matches: Welcome to nginx|200 OK } }
     solution:
@@ -142,6 +152,16 @@ tasks:
     wanted:
       en: The shop’s page, fetched with `curl` from the Service’s EXTERNAL-IP.
       zh-CN: 用 `curl` 从 Service 的 EXTERNAL-IP 取到商店的页面。
+    steps:
+      - text:
+          en: Make the Service a `LoadBalancer`
+          zh-CN: 把 Service 改成 `LoadBalancer`
+        goal:
+          objects: { kind: service, name: shop, where: { spec.type: LoadBalancer } }
+      - text:
+          en: Get the page from its EXTERNAL-IP
+          zh-CN: 从它的 EXTERNAL-IP 取到页面
+        entries: [1]
     goal:
       ran: { command: 'curl.*203\.0\.113\.', output: { matches: Welcome to nginx|200 OK } }
     solution:

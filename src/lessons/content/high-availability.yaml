@@ -112,6 +112,15 @@ tasks:
     wanted:
       en: cp-1 powered off, and four ready pods of `web`.
       zh-CN: cp-1 已断电，`web` 有四个就绪的 Pod。
+    steps:
+      - text:
+          en: Power off cp-1
+          zh-CN: 给 cp-1 断电
+        entries: [1]
+      - text:
+          en: Scale `web` to four
+          zh-CN: 把 `web` 扩到四个副本
+        entries: [2]
     goal:
       - fault: { type: componentStop, component: control-plane/cp-1 }
       - objects: { kind: deployment, name: web, where: { status.readyReplicas: 4 } }
@@ -136,6 +145,15 @@ tasks:
     wanted:
       en: cp-1 and cp-2 both off, and after that a `kubectl scale`.
       zh-CN: cp-1 和 cp-2 都已断电，之后再运行 `kubectl scale`。
+    steps:
+      - text:
+          en: Power off cp-2
+          zh-CN: 给 cp-2 断电
+        entries: [1]
+      - text:
+          en: Try to scale `web` to five
+          zh-CN: 试着把 `web` 扩到五个副本
+        entries: [2]
     goal:
       - fault: { type: componentStop, component: control-plane/cp-2 }
       - ran: { command: scale, exitCode: 1 }
@@ -178,6 +196,16 @@ tasks:
     wanted:
       en: A working control plane, and five ready pods of `web`.
       zh-CN: 控制平面恢复工作，`web` 有五个就绪的 Pod。
+    steps:
+      - text:
+          en: Power one machine on
+          zh-CN: 给一台机器通电
+        goal:
+          fault: { type: componentStart }
+      - text:
+          en: Scale `web` to five
+          zh-CN: 把 `web` 扩到五个副本
+        entries: [1]
     goal:
       objects: { kind: deployment, name: web, where: { status.readyReplicas: 5 } }
     solution:

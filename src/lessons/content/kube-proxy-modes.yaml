@@ -92,6 +92,16 @@ tasks:
     wanted:
       en: The mode `ipvs` applied, and kube-proxy restarted after that.
       zh-CN: 已应用 `ipvs` 模式，之后重启了 kube-proxy。
+    steps:
+      - text:
+          en: Apply the mode `ipvs`
+          zh-CN: 应用 `ipvs` 模式
+        goal:
+          objects: { kind: configmap, name: kube-proxy, namespace: kube-system, where: { 'data["config.conf"]': { matches: 'mode: *"?ipvs' } } }
+      - text:
+          en: Then restart kube-proxy
+          zh-CN: 然后重启 kube-proxy
+        entries: [1, 2, 3]
     goal:
       - output: { of: ssh node-1 sudo ipvsadm -Ln, contains: ':80 rr' }
       - output: { of: ssh node-2 sudo ipvsadm -Ln, contains: ':80 rr' }
@@ -118,6 +128,16 @@ tasks:
     wanted:
       en: The mode `nftables` applied, and kube-proxy restarted after that.
       zh-CN: 已应用 `nftables` 模式，之后重启了 kube-proxy。
+    steps:
+      - text:
+          en: Apply the mode `nftables`
+          zh-CN: 应用 `nftables` 模式
+        goal:
+          objects: { kind: configmap, name: kube-proxy, namespace: kube-system, where: { 'data["config.conf"]': { matches: 'mode: *"?nftables' } } }
+      - text:
+          en: Then restart kube-proxy
+          zh-CN: 然后重启 kube-proxy
+        entries: [1]
     goal:
       output: { of: ssh node-1 sudo nft list ruleset, contains: numgen random }
     solution:
@@ -176,6 +196,15 @@ tasks:
     wanted:
       en: kube-proxy stopped on node-1, and a `wget` from `client` to `shop`.
       zh-CN: 停止 node-1 上的 kube-proxy，再从 `client` 用 `wget` 访问 `shop`。
+    steps:
+      - text:
+          en: Stop kube-proxy on node-1
+          zh-CN: 停止 node-1 上的 kube-proxy
+        entries: [1]
+      - text:
+          en: Call `shop` from `client`
+          zh-CN: 从 `client` 访问 `shop`
+        entries: [2]
     goal: [*stop, *answered]
     solution: [*stop, *call]
     learned:

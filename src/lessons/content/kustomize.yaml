@@ -87,6 +87,16 @@ tasks:
     wanted:
       en: Three ready pods of `shop` in the namespace `prod`.
       zh-CN: 命名空间 `prod` 里的 `shop` 有三个就绪的 Pod。
+    steps:
+      - text:
+          en: Print what `prod` builds
+          zh-CN: 输出 `prod` 构建出的内容
+        goal:
+          ran: { command: 'kustomize .*prod', exitCode: 0 }
+      - text:
+          en: Send `prod` to the cluster
+          zh-CN: 把 `prod` 发送到集群
+        entries: [1]
     goal:
       objects: { kind: deployment, name: shop, namespace: prod, where: { spec.replicas: 3, status.readyReplicas: 3 } }
     solution:

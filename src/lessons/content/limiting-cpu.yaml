@@ -40,6 +40,16 @@ tasks:
     wanted:
       en: The PID of `busyloop` in `cgroup.procs` of the cgroup `cpudemo`.
       zh-CN: '`busyloop` 的 PID 写在 cgroup `cpudemo` 的 `cgroup.procs` 里。'
+    steps:
+      - text:
+          en: Make the cgroup `cpudemo`
+          zh-CN: 创建 cgroup `cpudemo`
+        goal:
+          output: { of: 'ssh node-1 test -d /sys/fs/cgroup/cpudemo', exitCode: 0 }
+      - text:
+          en: Move `busyloop` into it
+          zh-CN: 把 `busyloop` 移进去
+        entries: [1]
     goal:
       output:
         of: ssh node-1 cat /sys/fs/cgroup/cpudemo/cgroup.procs

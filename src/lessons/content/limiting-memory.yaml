@@ -35,6 +35,16 @@ tasks:
     wanted:
       en: '`100M` written to `/sys/fs/cgroup/memorydemo/memory.max` on node-1.'
       zh-CN: 把 `100M` 写入 node-1 的 `/sys/fs/cgroup/memorydemo/memory.max`。
+    steps:
+      - text:
+          en: Make the cgroup `memorydemo` on node-1
+          zh-CN: 在 node-1 上创建 cgroup `memorydemo`
+        goal:
+          output: { of: 'ssh node-1 test -d /sys/fs/cgroup/memorydemo', exitCode: 0 }
+      - text:
+          en: Write `100M` to its `memory.max`
+          zh-CN: 把 `100M` 写入它的 `memory.max`
+        entries: [1]
     goal:
       - output: { of: ssh node-1 cat /sys/fs/cgroup/memorydemo/memory.max, equals: '104857600' }
     hints:
@@ -59,6 +69,16 @@ tasks:
     wanted:
       en: '`malloc` in the cgroup `memorydemo`, until it reaches the limit.'
       zh-CN: '`malloc` 在 cgroup `memorydemo` 里，直到它达到限制值。'
+    steps:
+      - text:
+          en: Start `malloc`
+          zh-CN: 启动 `malloc`
+        goal:
+          ran: { command: 'malloc *&' }
+      - text:
+          en: Move it into `memorydemo`, until it reaches the limit
+          zh-CN: 把它移进 `memorydemo`，等它达到限制值
+        entries: [1]
     goal: &killed
       output:
         of: ssh node-1 cat /sys/fs/cgroup/memorydemo/memory.events

@@ -79,6 +79,15 @@ tasks:
     wanted:
       en: '`hostname` run through `nsenter` twice: with `-n`, and with `-u`.'
       zh-CN: 通过 `nsenter` 运行两次 `hostname`：一次带 `-n`，一次带 `-u`。
+    steps:
+      - text:
+          en: Run `hostname` in the network namespace
+          zh-CN: 在网络命名空间里运行 `hostname`
+        entries: [1]
+      - text:
+          en: Run it in the UTS namespace
+          zh-CN: 在 UTS 命名空间里运行它
+        entries: [2]
     goal:
       - ran: { command: 'nsenter .*(-n|--net) .*hostname' }
       - ran: { command: 'nsenter .*(-u|--uts) .*hostname' }

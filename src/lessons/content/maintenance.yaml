@@ -140,6 +140,8 @@ tasks:
     wanted:
       en: No web pod on node-1, with three always ready and the budget kept. If you stopped the drain, start it again.
       zh-CN: 保留干扰预算，始终有三个 Pod 就绪，而 node-1 上不再有 web 的 Pod。如果腾空被你中止了，请重新运行。
+    clues:
+      objects: { kind: deployment, name: web, where: { spec.replicas: { min: 4 } } }
     goal:
       - output:
           of: kubectl get pods -l app=web --field-selector spec.nodeName=node-1 -o name
@@ -171,6 +173,8 @@ tasks:
     wanted:
       en: node-1 schedulable again.
       zh-CN: node-1 重新可以调度。
+    clues:
+      objects: { kind: node, name: node-1, where: { spec.unschedulable: false } }
     goal:
       output:
         of: kubectl get node node-1 -o jsonpath={.spec.unschedulable}

@@ -51,6 +51,16 @@ tasks:
     wanted:
       en: In the namespace `team`, a Deployment `web` with one ready pod.
       zh-CN: 命名空间 `team` 里名为 `web` 的 Deployment 有一个就绪的 Pod。
+    steps:
+      - text:
+          en: Create the namespace `team`
+          zh-CN: 创建命名空间 `team`
+        goal:
+          objects: { kind: namespace, name: team }
+      - text:
+          en: Create the Deployment `web` in it
+          zh-CN: 在其中创建 Deployment `web`
+        entries: [1]
     goal:
       objects:
         kind: deployment
@@ -78,6 +88,19 @@ tasks:
     wanted:
       en: 'The binding for mei, and two lists with `--as=mei`: in `team` and in `default`.'
       zh-CN: 为 mei 创建绑定，再用 `--as=mei` 在 `team` 和 `default` 里各列一次。
+    steps:
+      - text:
+          en: Let mei work in `team`
+          zh-CN: 允许 mei 在 `team` 里工作
+        entries: [3]
+      - text:
+          en: As mei, list the pods in `team`
+          zh-CN: 以 mei 的身份列出 `team` 里的 Pod
+        entries: [1]
+      - text:
+          en: As mei, try that in `default`
+          zh-CN: 以 mei 的身份在 `default` 里再试一次
+        entries: [2]
     goal:
       - ran: { command: '--as[= ]mei', exitCode: 0 }
       - ran: { command: '--as[= ]mei', output: { contains: in the namespace "default" } }
@@ -138,6 +161,19 @@ tasks:
     wanted:
       en: The quota applied first, and then `web` in `team` scaled to seven.
       zh-CN: 先应用配额，再把 `team` 里的 `web` 扩到七个。
+    steps:
+      - text:
+          en: Apply `quota.yaml`
+          zh-CN: 应用 `quota.yaml`
+        goal:
+          objects: { kind: resourcequotas, namespace: team }
+      - text:
+          en: Then scale `web` in `team` to seven
+          zh-CN: 然后把 `team` 里的 `web` 扩到七个副本
+        entries: [1]
+    clues:
+      - objects: { kind: resourcequotas, namespace: team }
+      - objects: { kind: deployment, name: web, namespace: team, where: { spec.replicas: 7 } }
     goal:
       objects:
         kind: deployment

@@ -144,6 +144,15 @@ tasks:
     wanted:
       en: A NetworkPolicy for `app=web`, and then a `wget` that it blocks.
       zh-CN: 创建针对 `app=web` 的 NetworkPolicy，再运行一次 `wget`，被它拦下。
+    steps:
+      - text:
+          en: Apply the policy for the pods of `web`
+          zh-CN: 应用针对 `web` 的 Pod 的策略
+        entries: [1]
+      - text:
+          en: Send the request again
+          zh-CN: 再发一次请求
+        entries: [2]
     goal:
       - objects: { kind: networkpolicies, where: { spec.podSelector.matchLabels.app: web } }
       - ran: { command: wget, output: { contains: timed out } }
@@ -168,6 +177,16 @@ tasks:
     wanted:
       en: '`client` reaches `web` and `stranger` does not, with `allow.yaml` as it is.'
       zh-CN: 不改 `allow.yaml`，`client` 能访问 `web`，而 `stranger` 不能。
+    steps:
+      - text:
+          en: Apply `allow.yaml`
+          zh-CN: 应用 `allow.yaml`
+        goal:
+          objects: { kind: networkpolicies, where: { spec.ingress: { exists: true } } }
+      - text:
+          en: Let `client` in, without changing a policy
+          zh-CN: 不改策略，让 `client` 能访问
+        entries: [1, 2]
     goal:
       - objects: { kind: pod, name: client, where: { metadata.labels.role: frontend } }
       - &answers
@@ -235,6 +254,17 @@ tasks:
     wanted:
       en: An egress policy that allows only `app=web` on port 8080, and then a `wget` to `web`.
       zh-CN: 出站策略只允许 `app=web` 的 8080 端口，之后再用 `wget` 访问 `web`。
+    steps:
+      - text:
+          en: Apply the egress rule for port 8080 of `web`
+          zh-CN: 应用只允许访问 `web` 的 8080 端口的出站规则
+        entries: [2]
+        goal:
+          objects: { kind: networkpolicies, where: { 'spec.egress[*].ports[*].port': { exists: true } } }
+      - text:
+          en: Call `web` by name
+          zh-CN: 按名字访问 `web`
+        entries: [1]
     goal: [*lost, *byAddress]
     solution: [*confine, *call]
     learned:

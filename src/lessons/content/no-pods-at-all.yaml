@@ -112,6 +112,16 @@ tasks:
     wanted:
       en: Three ready pods of `choir`.
       zh-CN: '`choir` 有三个就绪的 Pod。'
+    steps:
+      - text:
+          en: Scale `choir` to three
+          zh-CN: 把 `choir` 扩到三个副本
+        goal:
+          objects: { kind: deployment, name: choir, where: { spec.replicas: 3 } }
+      - text:
+          en: Get all three pods running
+          zh-CN: 让三个 Pod 都运行起来
+        entries: [1]
     goal:
       objects: { kind: deployment, name: choir, where: { status.readyReplicas: 3 } }
     solution:

@@ -98,6 +98,16 @@ tasks:
     wanted:
       en: Visitors first, and then an update of all three pods, still without a probe.
       zh-CN: 先发送访客流量，再更新全部三个 Pod，此时还不加探针。
+    steps:
+      - text:
+          en: Send visitors
+          zh-CN: 让访客访问 Service
+        goal:
+          traffic: { service: shop }
+      - text:
+          en: Change the image while they shop
+          zh-CN: 在他们访问期间更换镜像
+        entries: [1, 2]
     goal:
       - objects:
           kind: pods

@@ -218,6 +218,16 @@ tasks:
     wanted:
       en: A `curl` to `/blog/today` that a blog pod answers.
       zh-CN: 用 `curl` 访问 `/blog/today`，由博客的 Pod 响应。
+    steps:
+      - text:
+          en: Apply a path for the Service `blog`
+          zh-CN: 应用通向 Service `blog` 的路径
+        goal:
+          objects: { kind: ingress, name: web, where: { 'spec.rules[*].http.paths[*].backend.service.name': blog, 'spec.rules[*].http.paths[*].path': { matches: ^/blog/?$ } } }
+      - text:
+          en: Request `/blog/today` of example.com
+          zh-CN: 请求 example.com 的 `/blog/today`
+        entries: [1]
     goal: *answered
     solution: *blog
     learned:

@@ -161,6 +161,16 @@ tasks:
     wanted:
       en: '`passenger` reaches `http://ferry`, and nothing is deleted.'
       zh-CN: '`passenger` 能访问 `http://ferry`，且没有删除任何对象。'
+    steps:
+      - text:
+          en: Send the passenger’s request again
+          zh-CN: 再从 `passenger` 发一次请求
+        goal:
+          ran: { command: 'passenger.*(curl|wget)' }
+      - text:
+          en: Let the passenger through
+          zh-CN: 让 `passenger` 能够访问
+        entries: [2]
     goal:
       - objects: { kind: networkpolicy, name: ferry }
       - output: { of: 'kubectl exec passenger -- curl -sS -m 2 http://ferry', exitCode: 0 }
@@ -188,6 +198,21 @@ tasks:
     wanted:
       en: A `curl` from `passenger` to `http://night` that succeeds.
       zh-CN: 从 `passenger` 用 `curl` 成功访问 `http://night`。
+    steps:
+      - text:
+          en: Apply `night.yaml`
+          zh-CN: 应用 `night.yaml`
+        goal:
+          objects: { kind: service, name: night }
+      - text:
+          en: Correct the fault
+          zh-CN: 排除故障
+        goal:
+          objects: { kind: service, name: night, where: { 'spec.ports[*].targetPort': { not: 8080 } } }
+      - text:
+          en: Get an answer from `http://night`
+          zh-CN: 从 `http://night` 得到响应
+        entries: [1]
     goal:
       ran: { command: 'curl.*night', exitCode: 0 }
     solution:

@@ -123,6 +123,15 @@ tasks:
     wanted:
       en: 'A pod `shared` with `shareProcessNamespace: true`, and an orphan started in it with `&`.'
       zh-CN: 'Pod `shared` 带有 `shareProcessNamespace: true`，并在其中用 `&` 留下孤儿进程。'
+    steps:
+      - text:
+          en: Apply the pod with `shareProcessNamespace` on
+          zh-CN: 应用开启了 `shareProcessNamespace` 的 Pod
+        entries: [1]
+      - text:
+          en: Leave an orphan in `shared`
+          zh-CN: 在 `shared` 里留下孤儿进程
+        entries: [2]
     goal:
       - objects: { kind: pod, name: shared, where: { spec.shareProcessNamespace: true } }
       - ran: { command: exec .*shared.*&, exitCode: 0 }

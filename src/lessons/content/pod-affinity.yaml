@@ -93,6 +93,15 @@ tasks:
     wanted:
       en: No pod `cache`, the label `app=cache` on `queue`, and `web` left alone.
       zh-CN: Pod `cache` 已删除，`queue` 带有标签 `app=cache`，`web` 保持不动。
+    steps:
+      - text:
+          en: Delete the pod `cache`
+          zh-CN: 删除 Pod `cache`
+        entries: [1]
+      - text:
+          en: Give `queue` the label `app=cache`
+          zh-CN: 给 `queue` 加上标签 `app=cache`
+        entries: [2]
     goal:
       - objects: { kind: pod, name: cache, count: 0 }
       - objects: { kind: pod, name: queue, where: { metadata.labels.app: cache } }

@@ -152,6 +152,10 @@ tasks:
     wanted:
       en: No Deployment, ReplicaSet or pod left.
       zh-CN: 不再有任何 Deployment、ReplicaSet 和 Pod。
+    clues:
+      - objects: { kind: deployments, count: 0 }
+      - objects: { kind: replicasets, count: 0 }
+      - objects: { kind: pods, count: 0 }
     goal:
       output:
         of: kubectl get deployments,replicasets,pods -o name

@@ -151,6 +151,15 @@ tasks:
     wanted:
       en: A selector that matches the web pods, `targetPort` still 80, and another `wget` to `web`.
       zh-CN: 选择算符能选中 web 的 Pod，`targetPort` 仍是 80，再用 `wget` 访问一次 `web`。
+    steps:
+      - text:
+          en: Correct only the selector
+          zh-CN: 只改正选择算符
+        entries: [1]
+      - text:
+          en: Send the request again
+          zh-CN: 再发一次请求
+        entries: [2, 4]
     goal:
       - objects: { kind: service, name: web, where: { spec.selector.app: web, 'spec.ports[0].targetPort': 80 } }
       - ran: { command: wget.*web }
@@ -180,6 +189,16 @@ tasks:
     wanted:
       en: A `wget` from `client` to `web` that gets an answer.
       zh-CN: 从 `client` 用 `wget` 访问 `web` 并得到响应。
+    steps:
+      - text:
+          en: Make the Service send to the pods’ port
+          zh-CN: 让 Service 把请求发到 Pod 监听的端口
+        goal:
+          objects: { kind: service, name: web, where: { 'spec.ports[0].targetPort': { matches: ^(http|8080)$ } } }
+      - text:
+          en: Send the request again
+          zh-CN: 再发一次请求
+        entries: [1]
     goal:
       ran: { command: wget.*web, output: { contains: Hello } }
     solution:
@@ -207,6 +226,16 @@ tasks:
     wanted:
       en: A `wget` from `client` to `web:9000` that gets an answer.
       zh-CN: 从 `client` 用 `wget` 访问 `web:9000` 并得到响应。
+    steps:
+      - text:
+          en: Make `web:9000` lead to the pods
+          zh-CN: 让 `web:9000` 通到 Pod
+        goal:
+          objects: { kind: service, name: web, where: { 'spec.ports[*].port': 9000, 'spec.ports[*].targetPort': { matches: ^(http|8080)$ } } }
+      - text:
+          en: Try it from `client`
+          zh-CN: 从 `client` 试一次
+        entries: [1]
     goal:
       ran: { command: 'wget.*:9000', output: { contains: Hello } }
     solution:

@@ -91,6 +91,15 @@ tasks:
     wanted:
       en: Three running pods, and the QoS class of `request-only` in the answer box.
       zh-CN: 三个 Pod 在运行，并在答案框里填入 `request-only` 的 QoS 类。
+    steps:
+      - text:
+          en: Apply `classes.yaml`
+          zh-CN: 应用 `classes.yaml`
+        entries: [1]
+      - text:
+          en: Enter the QoS class
+          zh-CN: 填入 QoS 类
+        entries: [2]
     goal:
       - objects: { kind: pods, where: { status.phase: Running }, count: { min: 3 } }
       - answer: { is: Burstable }
@@ -149,6 +158,8 @@ tasks:
     wanted:
       en: A running pod `busy` with a CPU limit of `500m`, until it has been measured.
       zh-CN: CPU 限制值为 `500m` 的 Pod `busy` 在运行，直到测出它的用量。
+    clues:
+      objects: { kind: pod, name: busy, where: { 'spec.containers[0].resources.limits.cpu': { quantity: 500m } } }
     goal:
       output:
         of: kubectl top pod busy --no-headers

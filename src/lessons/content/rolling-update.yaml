@@ -49,6 +49,8 @@ tasks:
     wanted:
       en: Exactly four pods of `web`, all ready and with `nginx:1.28`.
       zh-CN: '`web` 正好有四个 Pod，全部就绪，镜像都是 `nginx:1.28`。'
+    clues:
+      objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].image': 'nginx:1.28', spec.replicas: 4 } }
     goal:
       output:
         of: kubectl get pods -l app=web -o 'jsonpath={.items[*].spec.containers[0].image}/{.items[*].status.containerStatuses[0].ready}'
@@ -108,6 +110,9 @@ tasks:
     wanted:
       en: A pod of `web` in ImagePullBackOff.
       zh-CN: '`web` 有 Pod 处于 ImagePullBackOff。'
+    clues:
+      objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].image': 'nginx:1.82' } }
+    passing: true
     goal:
       output:
         of: kubectl get pods -l app=web -o 'jsonpath={.items[*].status.containerStatuses[0].state.waiting.reason}'
@@ -130,6 +135,8 @@ tasks:
     wanted:
       en: Exactly four pods of `web`, all ready and with an image that exists.
       zh-CN: '`web` 正好有四个 Pod，全部就绪，用的是真实存在的镜像。'
+    clues:
+      objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].image': { matches: '^nginx:1\.2\d$' }, spec.replicas: 4 } }
     goal:
       output:
         of: kubectl get pods -l app=web -o 'jsonpath={.items[*].spec.containers[0].image}/{.items[*].status.containerStatuses[0].ready}'

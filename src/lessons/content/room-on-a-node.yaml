@@ -82,6 +82,8 @@ tasks:
     wanted:
       en: A pod of `report` that stays Pending, because it requests 6 CPUs.
       zh-CN: '`report` 的 Pod 因为请求 6 个 CPU 而保持 Pending。'
+    clues:
+      objects: { kind: deployment, name: report, where: { 'spec.template.spec.containers[0].resources.requests.cpu': { quantity: 6 } } }
     goal:
       output:
         of: kubectl get pods -l app=report -o 'jsonpath={.items[*].status.conditions[?(@.type=="PodScheduled")].message}'
@@ -151,6 +153,8 @@ tasks:
     wanted:
       en: One running pod of `report` that requests `2` CPUs. `2m` would be two thousandths of one.
       zh-CN: '`report` 有一个运行中的 Pod，请求 `2` 个 CPU。注意 `2m` 只是千分之二个 CPU。'
+    clues:
+      objects: { kind: deployment, name: report, where: { 'spec.template.spec.containers[0].resources.requests.cpu': { quantity: 2 }, spec.replicas: 1 } }
     goal:
       - objects: { kind: deployment, name: report, where: { status.readyReplicas: 1, status.replicas: 1 } }
       - objects: { kind: pods, selector: app=report, where: { 'spec.containers[0].resources.requests.cpu': '2', status.phase: Running } }
@@ -174,6 +178,15 @@ tasks:
     wanted:
       en: Four replicas of `report`, and in the answer box how many of them have a node.
       zh-CN: '`report` 有四个副本，并在答案框里填入分到节点的个数。'
+    steps:
+      - text:
+          en: Scale `report` to four
+          zh-CN: 把 `report` 扩到四个副本
+        entries: [1, 3]
+      - text:
+          en: Enter how many pods get a node
+          zh-CN: 填入分到节点的 Pod 个数
+        entries: [2]
     goal:
       - objects: { kind: deployment, name: report, where: { spec.replicas: 4 } }
       - answer: { is: [3, three, 三, 三个, 3个, 3 个] }

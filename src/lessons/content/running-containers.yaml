@@ -46,6 +46,16 @@ tasks:
     wanted:
       en: The copied page, fetched with `curl`.
       zh-CN: 用 `curl` 取到复制进去的页面。
+    steps:
+      - text:
+          en: Copy the page into the container
+          zh-CN: 把页面复制进容器
+        goal:
+          output: { of: 'docker exec web cat /usr/share/nginx/html/index.html', contains: Hello }
+      - text:
+          en: Ask for it with `curl`
+          zh-CN: 用 `curl` 请求它
+        entries: [1]
     goal:
       ran:
         command: curl
@@ -71,6 +81,16 @@ tasks:
     wanted:
       en: A file `/note` in the running container `web`.
       zh-CN: 运行中的容器 `web` 里有文件 `/note`。
+    steps:
+      - text:
+          en: Run `hostname` in the container
+          zh-CN: 在容器里运行 `hostname`
+        goal:
+          ran: { command: 'hostname' }
+      - text:
+          en: Create `/note` there
+          zh-CN: 在容器里创建 `/note`
+        entries: [1]
     goal:
       output: { of: docker exec web cat /note, exitCode: 0 }
     solution:
@@ -140,6 +160,15 @@ tasks:
     wanted:
       en: '`web` running again, and `ls /note` run inside it.'
       zh-CN: '重新启动 `web`，并在其中运行 `ls /note`。'
+    steps:
+      - text:
+          en: Start the container
+          zh-CN: 启动容器
+        entries: [1, 3]
+      - text:
+          en: List both files in it
+          zh-CN: 在容器里列出这两个文件
+        entries: [2]
     goal:
       - output: { of: 'docker inspect --format {{.State.Status}} web', equals: running }
       - ran: { command: 'ls|cat', output: { contains: note } }

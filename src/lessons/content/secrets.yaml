@@ -70,6 +70,15 @@ tasks:
     wanted:
       en: 'Two commands in `app`: one prints the user `shop`, the other the password `tulip`.'
       zh-CN: 在 `app` 里运行两条命令：一条输出用户 `shop`，一条输出密码 `tulip`。
+    steps:
+      - text:
+          en: Print the variable
+          zh-CN: 输出环境变量
+        entries: [1]
+      - text:
+          en: Print the file
+          zh-CN: 输出文件内容
+        entries: [2]
     goal:
       - ran: { command: 'env|DB_USER', output: { contains: shop } }
       - ran: { command: cat, output: { contains: tulip } }

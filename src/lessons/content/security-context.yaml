@@ -105,6 +105,8 @@ tasks:
     wanted:
       en: The same nginx image, started as user 1000.
       zh-CN: 同一个 nginx 镜像以用户 1000 启动。
+    clues:
+      any: [{ objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].securityContext.runAsUser': 1000 } } }, { objects: { kind: deployment, name: web, where: { spec.template.spec.securityContext.runAsUser: 1000 } } }]
     goal:
       output:
         of: kubectl logs deploy/web
@@ -124,6 +126,8 @@ tasks:
     wanted:
       en: An nginx that starts its workers, and is not root.
       zh-CN: nginx 成功启动工作进程，而且不是 root。
+    clues:
+      objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].image': { contains: nginxinc/nginx-unprivileged } } }
     goal:
       - output:
           of: kubectl exec deploy/web -- id -u

@@ -135,6 +135,15 @@ tasks:
     wanted:
       en: A RoleBinding of `node-reader` to `monitor`, and a `kubectl get` as that account.
       zh-CN: 用 RoleBinding 把 `node-reader` 授予 `monitor`，再以该账号运行 `kubectl get`。
+    steps:
+      - text:
+          en: Create the RoleBinding
+          zh-CN: 创建 RoleBinding
+        entries: [1]
+      - text:
+          en: Try to list the nodes as that account
+          zh-CN: 以这个账号的身份试着列出节点
+        entries: [2]
     goal:
       - objects: { kind: rolebindings, where: { roleRef.name: node-reader, 'subjects[*].name': monitor } }
       - ran: { command: 'get .*--as[= ].*:monitor|--as[= ].*:monitor.* get ' }

@@ -158,6 +158,15 @@ tasks:
     wanted:
       en: The pod `late`, and the variable’s name in the answer box.
       zh-CN: 创建 Pod `late`，并在答案框里填入变量的名字。
+    steps:
+      - text:
+          en: Apply `late.yaml`
+          zh-CN: 应用 `late.yaml`
+        entries: [1]
+      - text:
+          en: Enter the variable’s name
+          zh-CN: 填入变量的名字
+        entries: [2]
     goal:
       - objects: { kind: pod, name: late }
       - answer: { is: [WEB_SERVICE_HOST, WEB_PORT_80_TCP_ADDR] }

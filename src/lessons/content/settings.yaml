@@ -59,6 +59,8 @@ tasks:
     wanted:
       en: A running `painter` that logs `variable blue, file blue`.
       zh-CN: '`painter` 在运行，日志是 `variable blue, file blue`。'
+    clues:
+      objects: { kind: deployment, name: painter }
     goal:
       output:
         of: kubectl logs deploy/painter --tail=1

@@ -147,6 +147,15 @@ tasks:
     wanted:
       en: The log of the container that restarts in `twins`. Choose it with `-c`.
       zh-CN: 输出 `twins` 里重启的那个容器的日志。用 `-c` 指定容器。
+    steps:
+      - text:
+          en: Apply `twins.yaml`, and wait for a restart
+          zh-CN: 应用 `twins.yaml`，等到有容器重启
+        entries: [1]
+      - text:
+          en: Read the log of that container
+          zh-CN: 查看这个容器的日志
+        entries: [2]
     goal:
       - objects: { kind: pods, name: twins, where: { 'status.containerStatuses[name=second].restartCount': { min: 1 } } }
       - ran: { command: logs, output: { contains: Address already in use } }
@@ -171,6 +180,16 @@ tasks:
     wanted:
       en: A new, ready pod `twins`, whose two servers use different ports.
       zh-CN: 新建的 Pod `twins` 已就绪，两个服务器使用不同的端口。
+    steps:
+      - text:
+          en: Delete the pod `twins`
+          zh-CN: 删除 Pod `twins`
+        goal:
+          ran: { command: 'delete .*twins', exitCode: 0 }
+      - text:
+          en: Apply it with another server in `second`
+          zh-CN: 给 `second` 换一个服务器，再应用
+        entries: [1, 2]
     goal:
       - objects:
           kind: pod

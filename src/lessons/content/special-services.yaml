@@ -151,6 +151,16 @@ tasks:
     wanted:
       en: A headless Service `peers`, and after that a lookup of its name.
       zh-CN: '`peers` 是无头 Service，之后再查询一次它的名字。'
+    steps:
+      - text:
+          en: Make `peers` headless
+          zh-CN: 把 `peers` 改成无头 Service
+        goal:
+          objects: { kind: service, name: peers, where: { spec.clusterIP: None } }
+      - text:
+          en: Look up its name
+          zh-CN: 查询它的名字
+        entries: [1]
     goal: *both
     solution: *headless
     learned:
@@ -174,6 +184,16 @@ tasks:
     wanted:
       en: A `wget` from `client` to `legacy` that the outside server answers.
       zh-CN: 从 `client` 用 `wget` 访问 `legacy`，由外部服务器响应。
+    steps:
+      - text:
+          en: Give `legacy` its endpoint
+          zh-CN: 给 `legacy` 添加端点
+        goal:
+          objects: { kind: endpointslices, selector: kubernetes.io/service-name=legacy, where: { 'endpoints[*].addresses[*]': 188.184.67.127 } }
+      - text:
+          en: Call `legacy` from `client`
+          zh-CN: 从 `client` 访问 `legacy`
+        entries: [1]
     goal:
       ran: { command: wget.*legacy, output: { contains: info.cern.ch } }
     solution:
@@ -203,6 +223,16 @@ tasks:
     wanted:
       en: A lookup of `archive` that returns 188.184.67.127.
       zh-CN: 查询 `archive` 得到 188.184.67.127。
+    steps:
+      - text:
+          en: Give `archive` the same endpoint
+          zh-CN: 给 `archive` 添加同样的端点
+        goal:
+          objects: { kind: endpointslices, selector: kubernetes.io/service-name=archive, where: { 'endpoints[*].addresses[*]': 188.184.67.127 } }
+      - text:
+          en: Look up its name from `client`
+          zh-CN: 从 `client` 查询它的名字
+        entries: [1]
     goal:
       ran: { command: '(?:nslookup|getent|ping).*archive', output: { contains: 188.184.67.127 } }
     solution:
@@ -229,6 +259,16 @@ tasks:
     wanted:
       en: A `wget` from `client` to `partner` that example.com answers.
       zh-CN: 从 `client` 用 `wget` 访问 `partner`，由 example.com 响应。
+    steps:
+      - text:
+          en: Make `partner` a name for example.com
+          zh-CN: 让 `partner` 指向 example.com
+        goal:
+          objects: { kind: service, name: partner, where: { spec.type: ExternalName, spec.externalName: example.com } }
+      - text:
+          en: Call `partner` from `client`
+          zh-CN: 从 `client` 访问 `partner`
+        entries: [1]
     goal:
       ran: { command: wget.*partner, output: { contains: Example Domain } }
     solution:

@@ -139,6 +139,16 @@ tasks:
     wanted:
       en: One pod of `mill` that keeps running with `150M`.
       zh-CN: '`mill` 有一个用 `150M` 也能持续运行的 Pod。'
+    steps:
+      - text:
+          en: Apply the file with `150M`
+          zh-CN: 改成 `150M` 并应用
+        goal:
+          objects: { kind: deployment, name: mill, where: { 'spec.template.spec.containers[0].command[*]': { contains: 150M } } }
+      - text:
+          en: Keep the new pod running
+          zh-CN: 让新的 Pod 持续运行
+        entries: [1]
     goal:
       objects: { kind: replicasets, where: { 'spec.template.spec.containers[0].command[*]': { contains: 150M }, status.availableReplicas: 1 } }
     solution:

@@ -40,6 +40,14 @@ files:
               accessModes: [ReadWriteOnce]
               resources:
                 requests: {storage: 1Gi}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: db
+      spec:
+        clusterIP: None
+        selector: {app: db}
 
 setup:
   - run: kubectl create deployment web --image=nginx:1.27
@@ -60,8 +68,8 @@ tasks:
     solution:
       apply: db.yaml
     learned:
-      en: The pods are db-0 to db-3, and each waits until the one before it is ready. The number is the pod’s ordinal. `volumeClaimTemplates` gave each its own claim.
-      zh-CN: Pod 依次叫 db-0 到 db-3，每一个都等前一个就绪后才启动。这个数字叫作序号。`volumeClaimTemplates` 为每个 Pod 各创建了一个 PVC。
+      en: The pods are db-0 to db-3, and each waits until the one before it is ready. The number is the pod’s ordinal. `volumeClaimTemplates` gave each its own claim, and the Service in the file gives each a DNS name.
+      zh-CN: Pod 依次叫 db-0 到 db-3，每一个都等前一个就绪后才启动。这个数字叫作序号。`volumeClaimTemplates` 为每个 Pod 各创建了一个 PVC，文件里的 Service 则让每个 Pod 有自己的 DNS 名字。
 
   - ask:
       en: Delete the pod of `web`, and then `db-0`. Compare the names of their replacements.
@@ -69,6 +77,15 @@ tasks:
     wanted:
       en: A pod of `web` and one of `db` deleted, and then four ready pods of `db`.
       zh-CN: '`web` 和 `db` 各删除一个 Pod，之后 `db` 有四个就绪的 Pod。'
+    steps:
+      - text:
+          en: Delete the pod of `web`
+          zh-CN: 删除 `web` 的 Pod
+        entries: [1]
+      - text:
+          en: Delete `db-0`
+          zh-CN: 删除 `db-0`
+        entries: [2, 3]
     goal:
       - ran: { command: delete .*web, exitCode: 0 }
       - ran: { command: delete .*db-\d, exitCode: 0 }
@@ -116,6 +133,8 @@ tasks:
     wanted:
       en: Four ready pods of `db`, exactly one of them with `nginx:1.28`.
       zh-CN: '`db` 有四个就绪的 Pod，其中正好一个是 `nginx:1.28`。'
+    clues:
+      objects: { kind: statefulset, name: db, where: { spec.updateStrategy.rollingUpdate.partition: 3, 'spec.template.spec.containers[0].image': 'nginx:1.28' } }
     goal: &canary
       output:
         of: &versions kubectl get pods -l app=db -o 'jsonpath={.items[*].spec.containers[0].image}/{.items[*].status.containerStatuses[0].ready}'
@@ -188,6 +207,8 @@ tasks:
     wanted:
       en: Four ready pods of `db`, all with `nginx:1.28`.
       zh-CN: '`db` 有四个就绪的 Pod，全部是 `nginx:1.28`。'
+    clues:
+      objects: { kind: statefulset, name: db, where: { spec.updateStrategy.rollingUpdate.partition: 0, 'spec.template.spec.containers[0].image': 'nginx:1.28' } }
     goal:
       output:
         of: *versions

@@ -127,6 +127,15 @@ tasks:
     wanted:
       en: '`sessionAffinity: ClientIP` in the Service, and the requests sent again.'
       zh-CN: 'Service 带有 `sessionAffinity: ClientIP`，并重新发送这些请求。'
+    steps:
+      - text:
+          en: 'Apply `sessionAffinity: ClientIP`'
+          zh-CN: '应用 `sessionAffinity: ClientIP`'
+        entries: [1]
+      - text:
+          en: Send the requests again
+          zh-CN: 再发送这些请求
+        entries: [2]
     goal:
       - objects: { kind: service, name: web, where: { spec.sessionAffinity: ClientIP } }
       - *answered

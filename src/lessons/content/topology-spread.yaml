@@ -120,6 +120,18 @@ tasks:
     wanted:
       en: Both `web-5` and `web-6`, with the same labels and rule.
       zh-CN: '`web-5` 和 `web-6` 都已创建，标签和规则不变。'
+    steps:
+      - text:
+          en: Add `web-5`
+          zh-CN: 添加 `web-5`
+        goal:
+          objects: { kind: pod, name: web-5 }
+      - text:
+          en: Add `web-6`
+          zh-CN: 添加 `web-6`
+        entries: [1]
+        goal:
+          objects: { kind: pod, name: web-6 }
     goal:
       objects: { kind: pods, selector: app=web, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
     hints:

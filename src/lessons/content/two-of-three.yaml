@@ -53,6 +53,15 @@ tasks:
     wanted:
       en: Exactly one member of etcd stopped, and four ready pods of `web`.
       zh-CN: etcd 正好停止一个成员，`web` 有四个就绪的 Pod。
+    steps:
+      - text:
+          en: Stop one member of etcd
+          zh-CN: 停止 etcd 的一个成员
+        entries: [2]
+      - text:
+          en: Scale `web` to four
+          zh-CN: 把 `web` 扩到四个副本
+        entries: [1]
     goal:
       - objects: { kind: deployment, name: web, where: { status.readyReplicas: 4 } }
       - output:
@@ -183,6 +192,15 @@ tasks:
     wanted:
       en: Two members of etcd stopped, and after that a kubectl command.
       zh-CN: etcd 停止两个成员，之后再运行一条 kubectl 命令。
+    steps:
+      - text:
+          en: Stop a second member of etcd
+          zh-CN: 再停止 etcd 的一个成员
+        entries: [2]
+      - text:
+          en: Try to list the pods
+          zh-CN: 试着列出 Pod
+        entries: [1]
     goal:
       - ran: { command: ^kubectl, exitCode: 1 }
       - output:
@@ -208,6 +226,16 @@ tasks:
     wanted:
       en: Two members of etcd running, and five ready pods of `web`.
       zh-CN: etcd 有两个成员在运行，`web` 有五个就绪的 Pod。
+    steps:
+      - text:
+          en: Start a stopped member
+          zh-CN: 启动一个已停止的成员
+        goal:
+          fault: { type: componentStart }
+      - text:
+          en: Scale `web` to five
+          zh-CN: 把 `web` 扩到五个副本
+        entries: [1]
     goal:
       objects: { kind: deployment, name: web, where: { status.readyReplicas: 5 } }
     solution:

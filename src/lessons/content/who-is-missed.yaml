@@ -63,6 +63,15 @@ tasks:
     wanted:
       en: The controller manager stopped, and a `curl` to 203.0.113.2.
       zh-CN: 控制器管理器已停止，并用 `curl` 访问 203.0.113.2。
+    steps:
+      - text:
+          en: Stop the controller manager
+          zh-CN: 停止控制器管理器
+        entries: [2]
+      - text:
+          en: Request the page with `curl`
+          zh-CN: 用 `curl` 请求页面
+        entries: [1]
     goal:
       - ran: { command: curl, output: { matches: 'nginx' } }
       - output:
@@ -167,6 +176,19 @@ tasks:
     wanted:
       en: The API server stopped, and then both a kubectl command and a `curl`.
       zh-CN: API 服务器已停止，之后 kubectl 命令和 `curl` 各试一次。
+    steps:
+      - text:
+          en: Stop the API server
+          zh-CN: 停止 API 服务器
+        entries: [1]
+      - text:
+          en: Try to list the pods
+          zh-CN: 试着列出 Pod
+        entries: [2]
+      - text:
+          en: Request the page with `curl`
+          zh-CN: 用 `curl` 请求页面
+        entries: [3]
     goal:
       - fault: { type: componentStop, component: kube-apiserver }
       - ran: { command: ^kubectl, exitCode: 1 }

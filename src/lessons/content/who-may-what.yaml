@@ -34,6 +34,8 @@ tasks:
     wanted:
       en: A service account named `robot`.
       zh-CN: 一个名为 `robot` 的服务账号。
+    clues:
+      objects: { kind: serviceaccount, name: robot }
     goal:
       output:
         of: kubectl get serviceaccount robot -o name
@@ -87,6 +89,16 @@ tasks:
     wanted:
       en: The same question with `--as=system:serviceaccount:default:robot`.
       zh-CN: 带上 `--as=system:serviceaccount:default:robot` 再问一次。
+    steps:
+      - text:
+          en: Ask for yourself
+          zh-CN: 查询你自己的权限
+        goal:
+          ran: { command: 'can-i \S+ \S+$' }
+      - text:
+          en: Ask for the robot
+          zh-CN: 查询 robot 的权限
+        entries: [1]
     goal:
       ran: { command: '--as[= ].?system:serviceaccount:default:robot' }
     solution:
@@ -140,6 +152,8 @@ tasks:
     wanted:
       en: The account `default:robot` may list pods, but not delete them.
       zh-CN: 账号 `default:robot` 可以列出 Pod，但不能删除。
+    clues:
+      objects: { kind: rolebindings, where: { roleRef.kind: Role, roleRef.name: reader, 'subjects[*].name': robot, 'subjects[*].namespace': default } }
     goal:
       - output:
           of: kubectl auth can-i list pods --as=system:serviceaccount:default:robot
