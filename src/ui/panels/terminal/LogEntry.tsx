@@ -76,7 +76,7 @@ function Output({ said }: { readonly said: ProgramOutput }): React.JSX.Element[]
       <Stdout key={index} text={text} isProse={said.isProse ?? false} />
     ) : (
       <pre key={index} className={styles[text.startsWith('Warning:') ? 'warning' : said.exitCode ? 'error' : 'prose']}>
-        {translateHints(text)}
+        {text.length > LINKED_MAX ? translateHints(text) : <Unbroken text={translateHints(text)} />}
       </pre>
     ),
   );
@@ -115,7 +115,9 @@ function Advice({ advice: { sentence, fixed } }: { readonly advice: CommandAdvic
   const { t } = useTranslation('terminal');
   return (
     <p className={cx(styles['note'], styles['advice'])} data-testid="terminal-advice">
-      <span>{sentence}</span>
+      <span>
+        <Unbroken text={sentence} />
+      </span>
       {fixed !== undefined && (
         <Button small look="outlined" hint={t('fixTitle')} onClick={() => useOfferedLine.setState({ text: fixed })}>
           {t('fix')}
