@@ -83,8 +83,11 @@ export type Query =
    * the user sees the result, so no later input may change it.
    */
   | ({ readonly type: 'look'; readonly isPrinted?: true } & CommandLine)
-  /** Scheduling attempts of a pod (`namespace/name`), or of all pods when empty, newest first. With `afterUs`, from the first one since then. */
-  | { readonly type: 'attempts'; readonly pod: string; readonly limit: number; readonly afterUs?: number }
+  /**
+   * Scheduling attempts of a pod (`namespace/name`), or of all pods when empty, newest first. With `rankedAfterUs`, one attempt for each pod
+   * that was tried since then, beginning with the decision that teaches most.
+   */
+  | { readonly type: 'attempts'; readonly pod: string; readonly limit: number; readonly rankedAfterUs?: number }
   /** The full table of one scheduling attempt. */
   | { readonly type: 'attempt'; readonly messageId: number }
   /** A node as the scheduler saw it during a scheduling attempt. */

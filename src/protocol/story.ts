@@ -72,6 +72,7 @@ export interface StepDrawing {
   readonly submission?: Submission | undefined;
   /** Pods that are stored, but of which the scheduler has yet to hear. */
   readonly unnoticed?: readonly string[];
+  /** The decision that teaches most comes first. An outcome has that of a pod that stays Pending. */
   readonly decisions?: readonly PodDecision[];
   readonly disks?: { readonly change: 'attach' | 'detach'; readonly nodes: readonly string[] } | undefined;
   /** The pods that can be followed in this step. The first is the default. */

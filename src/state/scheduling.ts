@@ -1,10 +1,11 @@
 import { create } from 'zustand';
-import { useSequencePlayer } from './sequence.ts';
+import type { AttemptSummary } from '../protocol/index.ts';
+import { playSequence, useSequencePlayer } from './sequence.ts';
 import { useWorld } from './store.ts';
 
 /**
  * Selects the attempt in the scheduling view, by message id or by the pod's attempt number. Defaults to the pod's latest attempt or,
- * without a pod, the first attempt after the latest action.
+ * without a pod, the decision of the latest action that teaches most.
  */
 export interface SchedulingPlace {
   readonly pod: string;
@@ -26,6 +27,10 @@ interface SchedulingState {
   readonly mode: 'watch' | 'predict' | 'whatIf';
   /** The position of the latest action that the view has followed. Undefined until the attempt that was asked for is found. */
   readonly followed: number | undefined;
+  /** The attempt that the view has opened by itself, for its rank. */
+  readonly ranked: AttemptSummary | undefined;
+  /** The user has skipped to the result of the latest action, so its decision opens at the result. */
+  readonly isSkipped: boolean;
   /** The picture is playing because of a new action, and stops at its result. */
   readonly isFollowing: boolean;
 }
@@ -38,8 +43,13 @@ export const useScheduling = create<SchedulingState>(() => ({
   pictureStep: 0,
   mode: 'watch',
   followed: undefined,
+  ranked: undefined,
+  isSkipped: false,
   isFollowing: false,
 }));
+
+/** The picture's step for the result of any decision. */
+export const RESULT_STEP = Number.MAX_SAFE_INTEGER;
 
 /** Returns the tab to open: the picture, unless the user is already in Details. */
 function defaultTab(): SchedulingTab {
@@ -55,6 +65,8 @@ export function openScheduling({ pod = '', messageId = 0, number = 0, tab = defa
     pictureStep: 0,
     mode: 'watch',
     followed: undefined,
+    ranked: undefined,
+    isSkipped: false,
     isFollowing: false,
   });
 }
@@ -71,9 +83,20 @@ export function showSchedulingTab(tab: SchedulingTab): void {
   useScheduling.setState(({ place }) => ({ place: { ...place, tab } }));
 }
 
+const isPictureShown = ({ open, beside, place }: SchedulingState): boolean => open && !beside && place.tab === 'picture';
+
+/** Goes to the result of the decision on screen, and of the one that the latest action is about to cause. False if no picture is open. */
+export function skipDecision(): boolean {
+  if (!isPictureShown(useScheduling.getState())) return false;
+
+  playSequence(false);
+  useScheduling.setState({ pictureStep: RESULT_STEP, isSkipped: true });
+  return true;
+}
+
 /** Whether the picture is open and has yet to reach the result of its decision, which a lesson must not give away. */
 export function useIsDecisionAhead(): boolean {
-  const isShown = useScheduling(({ open, beside, place }) => open && !beside && place.tab === 'picture');
+  const isShown = useScheduling(isPictureShown);
   const hasSteps = useSequencePlayer(({ sequence, playing }) => (sequence ? sequence.step < sequence.names.length - 1 : playing));
   // While the cluster plays, the view may be about to follow the action to a new decision.
   const isPlaying = useWorld(({ playing }) => playing);

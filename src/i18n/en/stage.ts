@@ -193,6 +193,8 @@ export default {
     picked: 'A tie: picked at random',
     tied: 'A tie: not picked',
     lower: '{{winner}} has {{reason}}',
+    siblings_one: 'Already chosen for another pod of {{app}}',
+    siblings_other: 'Already chosen for {{count}} pods of {{app}}',
   },
   pod: {
     sandboxHint: 'The sandbox is the pod’s shared network and namespaces. A pause container holds them open.',

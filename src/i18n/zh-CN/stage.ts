@@ -183,6 +183,7 @@ export default {
     picked: '并列第一：随机选中',
     tied: '并列第一：未被选中',
     lower: '{{winner}} 胜在{{reason}}',
+    siblings_other: '已经分到 {{app}} 的 {{count}} 个 Pod',
   },
   pod: {
     sandboxHint: '沙箱是 Pod 内各容器共用的网络等环境，由 pause 容器维持。',

@@ -40,7 +40,7 @@ const ZONE_LABEL_HEIGHT = 18;
 /** The smallest cell holds a number and one row of pods. More than `most` nodes are drawn on a canvas. */
 const CELL = { widest: 84, narrowest: 34, highest: 64, lowest: 34, gap: 3, most: 60 } as const;
 const DOT = { largest: 32, smallest: 3 } as const;
-/** Up to this many nodes are drawn as large as possible, without zones. */
+/** Up to this many nodes are drawn as large as possible. */
 const FEW = 12;
 const TILE_HIGHEST = 220;
 
@@ -51,7 +51,7 @@ export function gridFor(nodes: readonly SceneNode[], place: Box): Grid {
   const sizes = zones.map((group) => group.length);
   const count = nodes.length;
   const shape =
-    (count <= FEW ? fewFor(count, place) : undefined) ??
+    (count <= FEW ? withZones(fewFor(count, place), zones, sorted, place) : undefined) ??
     (count <= CELL.most ? (cellsFor(sizes, place, true) ?? cellsFor([count], place, false)) : undefined) ??
     dotsFor(sizes, place, true) ??
     dotsFor([count], place, false) ??
@@ -67,6 +67,21 @@ function fewFor(count: number, place: Box): Shape | undefined {
     return { level: hasRoomForParts(width, height) ? 'parts' : 'cells', columns, width, height, gap, zoned: false };
   });
   return shapes.find(({ level }) => level === 'parts') ?? shapes.find(({ height }) => height >= 56);
+}
+
+/** Puts a few nodes under the names of their zones, if the zones are runs of neighbouring nodes, and the tiles keep their components. */
+function withZones(
+  shape: Shape | undefined,
+  zones: readonly (readonly SceneNode[])[],
+  nodes: readonly SceneNode[],
+  place: Box,
+): Shape | undefined {
+  const doZonesGroupNodes = zones.length > 1 && zones.length < nodes.length && zones.flat().every((node, i) => node === nodes[i]);
+  if (!shape || !doZonesGroupNodes) return shape;
+
+  const sizes = zones.map((group) => group.length);
+  const height = Math.min(TILE_HIGHEST, heightFor(sizes, place, { ...shape, zoned: true }));
+  return hasRoomForParts(shape.width, height) ? { ...shape, height, zoned: true } : shape;
 }
 
 /** Sorts numerically, so that node-2 comes before node-10. */

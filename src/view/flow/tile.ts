@@ -80,11 +80,32 @@ export function inScene(box: Box, tile: Box, nearness: number): Box {
   return { x: tile.x + box.x / nearness, y: tile.y + box.y / nearness, width: box.width / nearness, height: box.height / nearness };
 }
 
-/** Divides a tile below its name between the scheduler's verdict and the pods. The verdict takes the place of the components. */
-export function verdictLayoutOf({ style, height, pods }: TileLayout, hasPods: boolean): { readonly verdict: Box; readonly pods: Box } {
+interface VerdictLayout {
+  readonly verdict: Box;
+  readonly pods: Box;
+  /** The components stay where they are. */
+  readonly hasParts: boolean;
+}
+
+/** The height of a verdict that is only a reason, and of a line of pods. */
+const REASON_HEIGHT = 18;
+
+/**
+ * Divides a tile below its name between the scheduler's verdict and the pods. The verdict takes the place of the components, unless it
+ * `isBrief` and a line for it fits below the pods.
+ */
+export function verdictLayoutOf({ style, height, pods }: TileLayout, hasPods: boolean, isBrief: boolean): VerdictLayout {
+  const abovePx = pods.height - REASON_HEIGHT;
+  if (isBrief && abovePx >= (hasPods ? REASON_HEIGHT : 0))
+    return { verdict: { ...pods, y: pods.y + abovePx, height: REASON_HEIGHT }, pods: { ...pods, height: abovePx }, hasParts: true };
+
   const top = style === 'stacked' ? 30 : style === 'inline' ? 24 : 18;
   const free = height - top - (style === 'stacked' ? 6 : 2);
   const verdictHeight = Math.min(free, clamp(hasPods ? free - 22 : free, 16, 96));
   const podsHeight = Math.max(0, free - verdictHeight - 2);
-  return { verdict: { ...pods, y: top, height: verdictHeight }, pods: { ...pods, y: top + verdictHeight + 2, height: podsHeight } };
+  return {
+    verdict: { ...pods, y: top, height: verdictHeight },
+    pods: { ...pods, y: top + verdictHeight + 2, height: podsHeight },
+    hasParts: false,
+  };
 }

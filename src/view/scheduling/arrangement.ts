@@ -10,6 +10,8 @@ export interface Arrangement {
   /** The smallest width of a card, and the smallest height of its columns. */
   readonly cardPx: number;
   readonly columnPx: number;
+  /** The height that is kept free for each part of a total. */
+  readonly partPx: number;
   /** A card has its text beside its columns, because the view is short. */
   readonly isWide: boolean;
   /** Only the current part of a total shows how it came about, because there is no room for all. */
@@ -20,9 +22,10 @@ export interface Arrangement {
 
 const CARD_PX = { min: 120, usual: 190, wide: 250 } as const;
 const [PADDING_PX, TILES_PX, SHORT_PX, LETTER_PX] = [16, 220, 400, 7];
+const COLUMN_PX = { min: 56, max: 150 } as const;
 const GAP_PX = 8;
 /** The height of a part with its explanation, and of everything else above and below the parts. */
-const PART_PX = { usual: 37, wrapped: 52, rest: 290, restWide: 165 } as const;
+const PART_PX = { usual: 52, wrapped: 67, rest: 290, restWide: 165 } as const;
 const [MAX_CARDS, ENLARGED, MIN_CANDIDATES] = [8, 4, 2];
 
 function rank({ node, verdict, victims, tally }: SceneNode, rival: string): number {
@@ -51,7 +54,7 @@ export function arrange(
   scene: readonly SceneNode[],
   { width, height }: Readonly<Record<'width' | 'height', number>>,
   parts: number,
-  { picked = '', rival = '' } = {},
+  { picked = '', rival = '', hasLowColumns = false } = {},
 ): Arrangement {
   const fitting = (px: number): number => clamp(Math.floor(px / CARD_PX.min), 3, MAX_CARDS);
   const isShort = height < SHORT_PX && width > 1.5 * height;
@@ -66,5 +69,6 @@ export function arrange(
   const partPx = isWide || cardPx < CARD_PX.usual ? PART_PX.wrapped : PART_PX.usual;
   const isTerse =
     parts > 1 && parts * partPx > height - (isWide ? PART_PX.restWide : PART_PX.rest) - (tiles === 'below' ? TILES_PX / 2 : 0);
-  return { isTerse, cards, tiles, cardsPerRow, cardPx, columnPx: clamp(height - SHORT_PX, 56, tiles ? 56 : 150), isWide, letters };
+  const columnPx = tiles || hasLowColumns ? COLUMN_PX.min : clamp(height - SHORT_PX, COLUMN_PX.min, COLUMN_PX.max);
+  return { isTerse, cards, tiles, cardsPerRow, cardPx, columnPx, partPx, isWide, letters };
 }

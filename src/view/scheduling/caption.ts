@@ -1,4 +1,5 @@
 // The sentence about a step of a decision, as a code with parameters.
+import { fittedPodName } from '../diagram/pods.ts';
 import type { DecisionFrame } from './scene.ts';
 import { contestOf, measureOf } from './scores.ts';
 
@@ -13,6 +14,8 @@ export interface DecisionCaption {
 }
 
 const MAX_NAMED = 3;
+/** A longer name would leave a caption no room for its sentence. The pod's card has the whole name. */
+const NAME_LETTERS = 32;
 
 function filterCaption({ found: { attempt }, step: { plugin }, scene }: DecisionFrame): DecisionCaption {
   const checked = attempt.detail?.filter?.length ?? scene.length;
@@ -72,8 +75,8 @@ function stepCaption(frame: DecisionFrame): DecisionCaption {
 export function captionOf(frame: DecisionFrame): DecisionCaption {
   const { found, evicted } = frame;
   const caption = stepCaption(frame);
-  const names = (evicted?.pods ?? []).map(({ name }) => name);
+  const names = (evicted?.pods ?? []).map(({ name }) => fittedPodName(name, NAME_LETTERS));
   const victims = names.slice(0, MAX_NAMED).join(', ') + (names.length > MAX_NAMED ? ` +${names.length - MAX_NAMED}` : '');
-  const pod = found.pod.metadata.name ?? '';
+  const pod = fittedPodName(found.pod.metadata.name ?? '', NAME_LETTERS);
   return { ...caption, params: { pod, node: found.attempt.node ?? '', nominated: evicted?.node ?? '', victims, ...caption.params } };
 }

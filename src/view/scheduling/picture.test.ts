@@ -11,7 +11,7 @@ import { pendingOf } from './pending.ts';
 import { remedyPlan, whatIfPlan } from './plans.ts';
 import { helpfulMachine, remediesOf, type Trial } from './remedies.ts';
 import { amountText, MEBI } from './requests.ts';
-import { type DecisionFrame, decisionSteps, frameOf, regionsOf } from './scene.ts';
+import { type DecisionFrame, decisionSteps, frameOf, isDecidedByRules, regionsOf } from './scene.ts';
 import { factsOf } from './scores.ts';
 import { countedPods, podTags, tileMarks } from './tags.ts';
 import { legendOf, squareAt, squaresOf } from './tiles.ts';
@@ -61,12 +61,12 @@ class Cluster {
   attempts(afterUs?: number): readonly { readonly messageId: number; readonly atUs: number; readonly node: string }[] {
     const answer = this.host.handle({
       type: 'query',
-      query: { type: 'attempts', pod: '', limit: 50, ...(afterUs !== undefined && { afterUs }) },
+      query: { type: 'attempts', pod: '', limit: 50, ...(afterUs !== undefined && { rankedAfterUs: afterUs }) },
     });
     return answer.type === 'attempts' ? answer.attempts : [];
   }
 
-  /** The first attempt that the latest action caused. */
+  /** The decision of the latest action that the view opens. */
   get firstId(): number {
     return this.attempts(this.actionUs)[0]?.messageId ?? 0;
   }
@@ -110,12 +110,28 @@ const preferring = (weights: Readonly<Record<string, number>>): Partial<PodSpec>
   },
 });
 
+describe('the CPU and memory columns shrink', () => {
+  const isShrunk = (cluster: Cluster): boolean => isDecidedByRules(cluster.found(cluster.firstId).attempt);
+
+  test('if labels, taints or siblings decide', () => {
+    expect(isShrunk(new Cluster().deploy({ nodeSelector: { disk: 'ssd' } }))).toBe(true);
+    expect(isShrunk(new Cluster().run('kubectl taint node node-1 a=b:NoSchedule').deploy({}))).toBe(true);
+    expect(isShrunk(new Cluster().deploy({}, 2))).toBe(true);
+  });
+
+  test('not if nothing decides, or a node lacks room', () => {
+    const tooLarge = { containers: [container('app', '5')] };
+    expect(isShrunk(new Cluster().deploy({}))).toBe(false);
+    expect(isShrunk(new Cluster().run('kubectl taint node node-1 a=b:NoSchedule').deploy(tooLarge))).toBe(false);
+  });
+});
+
 describe('three small replicas', () => {
   const cluster = new Cluster().deploy({}, 3);
   const found = cluster.found();
 
-  test('the first decision of an action is that of its first pod', () => {
-    expect(cluster.attempts().map(({ messageId }) => messageId === cluster.firstId)).toEqual([false, false, true]);
+  test('the view opens on the second pod, the first whose scores differ', () => {
+    expect(cluster.attempts().map(({ messageId }) => messageId === cluster.firstId)).toEqual([false, true, false]);
   });
 
   test('there is a filter step although every node passes, and totals grow to the scheduler’s', () => {
@@ -155,7 +171,7 @@ test('weights are traced to points, and the caption names the trade-off when the
   );
   const part = frame.scene[1]?.tally?.parts.find(({ plugin }) => plugin === 'NodeAffinity');
   expect(part).toMatchObject({ normalised: 25, weight: 2, points: 50 });
-  expect(part && factsOf(part)).toEqual([{ code: 'weights', params: { raw: '20', best: 80 } }]);
+  expect(part && factsOf(part)).toEqual([{ code: 'weights', params: { raw: 20 } }]);
   expect(captionOf(frame)).toMatchObject({
     code: 'tradeOff',
     params: { node: 'node-2', rival: 'node-1' },

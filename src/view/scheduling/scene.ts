@@ -2,7 +2,8 @@
 import { mainSpreadConstraint } from '../../base/spread.ts';
 import type { AttemptNode, AttemptSummary, FoundAttempt } from '../../protocol/index.ts';
 import type { Attempt, FilterConflict } from '../../sim/scheduler/framework/attempt.ts';
-import { decidingScores, type Tally, talliesOf } from './scores.ts';
+import { differences } from './formulas.ts';
+import { contestOf, decidingScores, type Tally, talliesOf } from './scores.ts';
 
 export interface SceneStep {
   readonly kind: 'start' | 'filter' | 'score' | 'preempt' | 'retry' | 'result';
@@ -33,6 +34,19 @@ export function sceneSteps(attempt: Attempt, filters: readonly string[]): readon
     ...(attempt.preemption?.nominated ? stepsOf('preempt') : []),
     ...stepsOf('result'),
   ];
+}
+
+const isAboutResources = (plugin: string): boolean => plugin.startsWith('NodeResources');
+
+/** Whether labels, taints, neighbours or zones decide an attempt, while CPU and memory neither rule out a node nor make the winner. */
+export function isDecidedByRules(attempt: Attempt): boolean {
+  const { ahead, behind } = contestOf(attempt);
+  // The best nodes may tie, and lead only the others.
+  const last = attempt.detail?.score?.toSorted((a, b) => a.total - b.total)[0];
+  const lead = ahead ?? differences(attempt, attempt.node ?? '', last?.node ?? '')[0];
+
+  const deciding = [...rejectingPlugins(attempt), lead?.plugin, behind?.plugin].flatMap((plugin) => plugin || []);
+  return deciding.length > 0 && !deciding.some(isAboutResources);
 }
 
 /** Returns each node as drawn after the given steps. A node that the scheduler did not evaluate stays `pending`. */

@@ -1,12 +1,10 @@
 // The parts of a node's total, and the comparison that explains the winner.
 import type { Attempt, ScoreRow, ScoreTerm } from '../../sim/scheduler/framework/attempt.ts';
-import { differences, signed } from './formulas.ts';
+import { differences } from './formulas.ts';
 
 export interface ScorePart {
   readonly plugin: string;
   readonly raw: number;
-  /** The highest raw score of all nodes. */
-  readonly best: number;
   readonly normalised: number;
   readonly weight: number;
   readonly points: number;
@@ -32,15 +30,13 @@ export function decidingScores({ detail }: Attempt): readonly string[] {
 export function talliesOf(attempt: Attempt, added: readonly string[]): ReadonlyMap<string, Tally> {
   const { columns = [], score: rows = [] } = attempt.detail ?? {};
   const deciding = decidingScores(attempt);
-  const heads = columns
-    .filter(({ plugin }) => deciding.includes(plugin))
-    .map(({ plugin, weight }) => ({ plugin, weight, best: Math.max(...rows.map((row) => row.plugins[plugin]?.[0] ?? 0)) }));
+  const heads = columns.filter(({ plugin }) => deciding.includes(plugin));
   const most = 100 * Math.max(1, ...heads.map(({ weight }) => weight));
   const sum = (parts: readonly ScorePart[]): number => parts.reduce((total, { points }) => total + points, 0);
   const tallyOf = ({ plugins, how, total }: ScoreRow): Tally => {
-    const all = heads.map(({ plugin, weight, best }): ScorePart => {
+    const all = heads.map(({ plugin, weight }): ScorePart => {
       const [raw = 0, normalised = 0, points = 0] = plugins[plugin] ?? [];
-      return { plugin, weight, best, raw, normalised, points, share: points / most, terms: how?.[plugin] ?? [] };
+      return { plugin, weight, raw, normalised, points, share: points / most, terms: how?.[plugin] ?? [] };
     });
     const [common, parts] = [total - sum(all), all.filter(({ plugin }) => added.includes(plugin))];
     return { common, parts, total: common + sum(parts) };
@@ -55,30 +51,33 @@ export function measureOf({ detail }: Attempt, plugin: string): string {
 }
 
 export interface ScoreFact {
-  readonly code: 'free' | 'full' | 'balance' | 'taints' | 'weights' | 'neighbours' | 'onNode' | 'inDomain' | 'image' | 'noImage' | 'raw';
+  readonly code:
+    | ('free' | 'full' | 'moreEven' | 'asEven' | 'lessEven')
+    | ('taints' | 'noTaints' | 'weights' | 'noWeights' | 'liked' | 'disliked' | 'neutral')
+    | ('onNode' | 'noneOnNode' | 'inDomain' | 'noneInDomain' | 'image' | 'noImage' | 'raw');
   readonly params: ScoreTerm['params'];
 }
 
 /** Returns the facts about a node from which a part's 0 to 100 points follow. */
-export function factsOf({ plugin, raw, best, terms }: ScorePart): readonly ScoreFact[] {
+export function factsOf({ plugin, raw, terms }: ScorePart): readonly ScoreFact[] {
   const fact = (code: ScoreFact['code'], params: ScoreFact['params'] = {}): readonly ScoreFact[] => [
-    { code, params: { raw: signed(raw), best, ...params } },
+    { code, params: { raw: Math.abs(raw), ...params } },
   ];
   const balance = terms.find(({ code }) => code === 'balance');
-  if (balance) return fact('balance', balance.params);
+  const gain = Number(balance?.params['after']) - Number(balance?.params['before']);
+  if (balance) return fact(gain > 0 ? 'moreEven' : gain < 0 ? 'lessEven' : 'asEven');
   if (terms[0]?.code === 'LeastAllocated') return fact('free');
   if (terms[0]?.code === 'MostAllocated') return fact('full');
-  if (plugin === 'TaintToleration') return fact('taints');
-  if (plugin === 'NodeAffinity') return fact('weights');
-  if (plugin === 'InterPodAffinity') return fact('neighbours');
+  if (plugin === 'TaintToleration') return raw > 0 ? fact('taints', { count: raw }) : fact('noTaints');
+  if (plugin === 'NodeAffinity') return fact(raw > 0 ? 'weights' : 'noWeights');
+  if (plugin === 'InterPodAffinity') return fact(raw > 0 ? 'liked' : raw < 0 ? 'disliked' : 'neutral');
   if (plugin === 'ImageLocality') return fact(raw > 0 ? 'image' : 'noImage');
-  if (plugin !== 'PodTopologySpread' || terms[0]?.code !== 'domain') return fact('raw');
-  return terms.flatMap(({ params }) =>
-    fact(params['topologyKey'] === 'kubernetes.io/hostname' ? 'onNode' : 'inDomain', {
-      pods: params['count'] ?? 0,
-      domain: params['domain'] ?? '',
-    }),
-  );
+  if (plugin !== 'PodTopologySpread' || terms[0]?.code !== 'domain') return fact('raw', { raw });
+
+  return terms.flatMap(({ params: { topologyKey, count = 0, domain = '' } }) => {
+    if (topologyKey === 'kubernetes.io/hostname') return fact(count === 0 ? 'noneOnNode' : 'onNode', { count });
+    return fact(count === 0 ? 'noneInDomain' : 'inDomain', { count, domain });
+  });
 }
 
 interface Lead {

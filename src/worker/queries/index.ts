@@ -169,7 +169,7 @@ export function answer(session: Session, picture: Picture, query: PlayheadQuery,
     case 'tryOut':
       return { type: 'tryOut', ...dryRunCommand(session.kernel, query.args, query.files, query) };
     case 'attempts':
-      return attemptsAnswer(session, query.pod, query.limit, query.afterUs);
+      return attemptsAnswer(session, query.pod, query.limit, query.rankedAfterUs);
     case 'attempt':
       return attemptAnswer(session, query.messageId);
     case 'nodeObject':

@@ -1,5 +1,7 @@
 // Decides what the Flow view draws for each step: the submitted object, the scheduler's decisions, and the pod that the story follows.
 import type { PodDecision, PodPart, StepDrawing, Submission, WaitReason } from '../../protocol/index.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import { tracedAttempts } from '../reading/decisions.ts';
 import { distinct, submittedObjects } from './choice.ts';
 import type { Group, GroupKind } from './group.ts';
 import { ofType } from './milestone.ts';
@@ -51,9 +53,12 @@ function partOf(group: Group): PodPart | undefined {
   return group.kind === 'warning' && first?.type === 'warning' ? WARNING_PARTS[first.reason] : PARTS[topicOf(group)];
 }
 
-/** Returns the pods of a story. The pod with the most steps on its node comes first, because it has the most to show. */
+/**
+ * Returns the pods of a story. The pod with the most steps on its node comes first, because it has the most to show. Among equals, that is
+ * the pod whose decision teaches most, so that the story stays with it after the Schedule step.
+ */
 function rankPods(groups: readonly Group[]): readonly string[] {
-  const steps = new Map<string, number>();
+  const steps = new Map(groups.flatMap(decisionsOf).map(({ key }) => [key, 0]));
   for (const group of groups) for (const key of podsOf(group)) steps.set(key, (steps.get(key) ?? 0) + (partOf(group) ? 1 : 0));
   return [...steps].sort(([, a], [, b]) => b - a).map(([key]) => key);
 }
@@ -70,10 +75,18 @@ function openRange(groups: readonly Group[]): readonly [first: number, last: num
   return [groups.findIndex(opens), last];
 }
 
+/** Returns the decisions of a step, beginning with the one that teaches most. */
 function decisionsOf({ kind, members }: Group): readonly PodDecision[] {
   if (kind !== 'schedule' && kind !== 'unschedulable') return [];
   const latest = new Map(ofType(members, kind).map((each) => [each.key, each]));
-  return [...latest.values()].map(({ key, node, attempt }) => ({ key, node, messageId: attempt?.messageId ?? 0 }));
+  const ranked = [...latest.values()].sort((a, b) => (a.attempt?.rank ?? 0) - (b.attempt?.rank ?? 0));
+  return ranked.map(({ key, node, attempt }) => ({ key, node, messageId: attempt?.messageId ?? 0 }));
+}
+
+/** Returns the last attempt at a pod that is still Pending, for the outcome to draw. */
+export function latestDecision(kernel: Kernel, key: string): readonly PodDecision[] {
+  const attempt = tracedAttempts(kernel, (pod) => `pods/${pod}` === key, kernel.nowUs).at(-1);
+  return attempt ? [{ key, node: '', messageId: attempt.id }] : [];
 }
 
 function disksOf({ kind, members }: Group): StepDrawing['disks'] {
@@ -108,13 +121,14 @@ export function drawingsOf(groups: readonly Group[]): readonly StepDrawing[] {
     // A step about something else leaves the open pod on screen.
     const own = new Set(opensNode && !part ? [] : podsOf(group));
     if (opensNode && OPTIONAL.has(topicOf(group))) own.add(ranked[0] ?? '');
-    const pods = own.size > 0 ? ranked.filter((key) => own.has(key)) : ranked;
     const notice = groups.slice(index + 1).find(({ kind }) => kind === 'notice');
     const isScheduling = groups.slice(0, index + 1).some(({ kind }) => kind === 'preempt' || kind === 'unschedulable');
     const unnoticed = notice && !isScheduling ? podsOf(notice) : [];
     // The chosen nodes stay in view while the pods wait for their volumes.
     const previous = group.kind === 'provision' ? groups[index - 1] : undefined;
     const decisions = previous?.kind === 'schedule' ? decisionsOf(previous).map((each) => ({ ...each, messageId: 0 })) : decisionsOf(group);
+    const ownPods = own.size > 0 ? ranked.filter((key) => own.has(key)) : ranked;
+    const pods = distinct([...decisions.map(({ key }) => key), ...ownPods]);
     return { opensNode, part, pods: pods.slice(0, MAX_PODS), decisions, disks: disksOf(group), unnoticed };
   });
 }

@@ -71,6 +71,8 @@ export interface SchedulingAttempt {
   readonly feasibleNodes: number;
   /** The number of nodes that share the best score. */
   readonly tiedNodes: number;
+  /** From `decisionRank`: the lower, the more the decision teaches. */
+  readonly rank: number;
 }
 
 /** The reason of a Warning event or of a waiting container. `PodFailed` stands for a pod that the kubelet has given up. */

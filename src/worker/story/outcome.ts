@@ -5,6 +5,8 @@ export interface Outcome {
   readonly caption: Caption;
   /** The stage at which the action is stuck, and a short reason for the rail. */
   readonly failure?: RailFailure;
+  /** The object key of a pod for which the scheduler has found no node. */
+  readonly unschedulablePod?: string | undefined;
   /** The cluster is not in the state that the action asked for. */
   readonly isProblem: boolean;
 }

@@ -138,8 +138,8 @@ it('gives each node its verdict on each pod, and calls a tie a tie', () => {
       .toSorted(),
   );
   expect(results).toEqual([
-    ['picked', 'rejected', 'tied'],
     ['best', 'lower', 'rejected'],
+    ['picked', 'rejected', 'tied'],
   ]);
 });
 

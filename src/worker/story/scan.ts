@@ -7,6 +7,7 @@ import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { Session } from '../../sim/session.ts';
 import type { AttemptExplanation } from '../../sim/scheduler/actor.ts';
+import { decisionRank } from '../reading/decisions.ts';
 import type { KeyValue } from '../../sim/wire/etcd.ts';
 import { hasType } from '../../sim/wire/message.ts';
 import { KUBECTL } from '../../kubectl/messages.ts';
@@ -176,7 +177,7 @@ class Scanner {
   private noteAttempts({ id, explanations }: TraceEntry): void {
     for (const { attempt } of explanations.filter(isAttempt)) {
       const { pod, tied, feasibleNodes } = attempt;
-      this.attempts.set(`pods/${pod}`, { messageId: id, feasibleNodes, tiedNodes: tied });
+      this.attempts.set(`pods/${pod}`, { messageId: id, feasibleNodes, tiedNodes: tied, rank: decisionRank(attempt) });
     }
   }
 

@@ -3,6 +3,7 @@ import type { Session } from '../../sim/session.ts';
 import type { RunOutput } from '../../kubectl/messages.ts';
 import { isAutoscaled, restHorizonUs } from '../../protocol/idle.ts';
 import type { SessionInput, StoryFrame, StoryMove, StoryStep } from '../../protocol/index.ts';
+import { latestDecision } from './drawings.ts';
 import { episodeOf } from './episode.ts';
 import type { Episode, PlannedStep } from './episode.ts';
 import { outcomeOf, withQuorum } from './outcomes/index.ts';
@@ -250,6 +251,7 @@ export class Storyteller {
       const result = outcome.caption.isNotSimulated ? 'notSimulated' : outcome.isProblem ? 'problem' : 'done';
       return {
         ...common,
+        step: outcome.unschedulablePod ? { ...step, decisions: latestDecision(kernel, outcome.unschedulablePod) } : step,
         caption: outcome.caption,
         rail: railOf(passedStages, [], outcome.failure),
         result,

@@ -8,6 +8,12 @@ import { type Chapter, viewMarkOf } from '../../../view/story/chapters.ts';
 
 const MAX_ATTEMPTS = 200;
 
+/** Returns the pod whose decision teaches most among those since a time. */
+async function findLeadingPod(sinceUs: number): Promise<string | undefined> {
+  const { attempts } = await world.query({ type: 'attempts', pod: '', limit: MAX_ATTEMPTS, rankedAfterUs: sinceUs });
+  return attempts.find(({ later }) => !later)?.pod;
+}
+
 /** Finds a pod's latest decision or, without a pod, the latest of all. */
 async function findDecision(pod: string): Promise<ChapterEnd['steps']> {
   const { attempts } = await world.query({ type: 'attempts', pod, limit: MAX_ATTEMPTS });
@@ -36,7 +42,7 @@ export async function describeEnd(chapters: readonly Chapter[], index: number): 
   const { position = 0, atUs = 0 } = model.inputs[inputIndex] ?? {};
   const problem = await findClosingProblem(mark, world, model, position);
   const closing = problem ? { problem } : { verified: mark };
-  if (mark.view === 'scheduling') return { ...closing, steps: await findDecision(mark.pod ?? '') };
+  if (mark.view === 'scheduling') return { ...closing, steps: await findDecision(mark.pod ?? (await findLeadingPod(atUs)) ?? '') };
   const viewed = viewMarkOf(chapters, index);
   const hasPath = viewed?.view === 'network' && viewed.section === 'path' && (viewed === mark || !mark.offset);
   return hasPath ? { ...closing, steps: await findPath(viewed === mark ? 0 : atUs) } : closing;

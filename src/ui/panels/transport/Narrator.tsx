@@ -8,7 +8,7 @@ import { Glossed } from '../../kit/Glossed.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { inspectMessage } from '../../actions/inspect.ts';
 import { useIsNewcomer } from '../../actions/newcomer.ts';
-import { BackToStory, CaptionSign, CaptionText, ResultSign, StoryActions } from './StoryCaption.tsx';
+import { BackToStory, CaptionSign, CaptionText, ResultSign, SkipButton, StoryActions } from './StoryCaption.tsx';
 import { Tour } from './Tour.tsx';
 import { useFrame } from '../../actions/useFrame.ts';
 import { useSentence } from '../../actions/sentence.ts';
@@ -91,7 +91,8 @@ export function Narrator({ offer }: NarratorProps): React.JSX.Element {
   return isIntroductory && fresh ? <Tour /> : <Caption offer={offer} />;
 }
 
-function SequenceCaption({ sequence: { names, step, caption, result, testId } }: { readonly sequence: Sequence }): React.JSX.Element {
+function SequenceCaption({ sequence }: { readonly sequence: Sequence }): React.JSX.Element {
+  const { names, step, caption, result, testId, skip } = sequence;
   return (
     <div className={styles['narrator']}>
       <span className={styles['sign']}>{`${step + 1}/${names.length}`}</span>
@@ -101,6 +102,11 @@ function SequenceCaption({ sequence: { names, step, caption, result, testId } }:
           <Glossed text={caption} />
         </span>
       </p>
+      {skip && (
+        <div className={styles['ways']} data-auto-hide>
+          <SkipButton onClick={skip} />
+        </div>
+      )}
     </div>
   );
 }

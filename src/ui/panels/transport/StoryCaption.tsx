@@ -8,6 +8,7 @@ import { select } from '../../../state/selection.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { captionParts, causeText } from '../../../view/story/caption.ts';
 import { openInspector } from '../../actions/layout.ts';
+import { skipToResult } from '../../actions/skip-to-result.ts';
 import { Glossed } from '../../kit/Glossed.tsx';
 import { Unbroken } from '../../kit/Unbroken.tsx';
 import styles from './Narrator.module.css';
@@ -107,12 +108,19 @@ export function StoryActions({ frame, offer }: { readonly frame: StoryFrame; rea
           >
             {t('everyMessage')}
           </Button>
-          <Button small look="outlined" unavailable={isHeldByLesson} onClick={() => void world.skipToResult()} data-testid="skip-to-result">
-            {t('skip')}
-          </Button>
+          <SkipButton unavailable={isHeldByLesson} onClick={() => void skipToResult()} />
         </>
       )}
     </div>
+  );
+}
+
+export function SkipButton(props: Pick<React.ComponentProps<typeof Button>, 'onClick' | 'unavailable'>): React.JSX.Element {
+  const { t } = useTranslation('story');
+  return (
+    <Button small look="outlined" {...props} data-testid="skip-to-result">
+      {t('skip')}
+    </Button>
   );
 }
 

@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import type { Granularity } from '../../../protocol/index.ts';
 import { useWorld, world } from '../../../state/store.ts';
+import { skipToResult } from '../../actions/skip-to-result.ts';
 import { isTyping, listShortcuts } from '../../kit/shortcuts.ts';
 import { type Moves, hasNothingToPlay, sequenceMoves } from './useMoves.ts';
 
@@ -68,7 +69,7 @@ function handle(event: KeyboardEvent): boolean {
     case 'q':
     case 'Q':
       if (event.shiftKey) void world.stepBack('quiet');
-      else void (useWorld.getState().level === 'story' ? world.skipToResult() : world.step('quiet'));
+      else void (useWorld.getState().level === 'story' ? skipToResult() : world.step('quiet'));
       return true;
     default:
       return false;

@@ -9,7 +9,7 @@ import { partName, verdictLayoutOf } from '../../../view/flow/tile.ts';
 import { hasTaintsRow } from '../../../view/flow/taints.ts';
 import { tileLayoutOf } from '../../../view/flow/scene.ts';
 import { useOpenPod } from '../../../state/followed-pod.ts';
-import { useDecision } from './decision.ts';
+import { useDecision, useIsOutcome } from './decision.ts';
 import { NodeDisks } from './NodeDisks.tsx';
 import { OpenNode } from './OpenNode.tsx';
 import { PodDetails } from './PodDetail.tsx';
@@ -40,7 +40,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const tile = tileLayoutOf(scene, node);
   const openPod = useOpenPod();
   const decision = useDecision();
-  const hasVerdict = decision !== undefined && !open;
+  const isOutcome = useIsOutcome();
   const { t } = useTranslation('stage');
   const summary = useWorld((state) => state.model.nodes.get(node));
   const pods = usePodsOn(node);
@@ -48,7 +48,9 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const isFocused = useFocus(({ objects }) => objects.has(`nodes//${node}`));
   const { state, podBox: wholeBox, stopped, absent, controlled, status } = useMachineTile(node, summary, tile, pods.length);
   const stateText = t(`node.state.${state}`);
-  const podBox = hasVerdict ? verdictLayoutOf(tile, pods.length > 0).pods : wholeBox;
+  const verdict = decision && !open ? verdictLayoutOf(tile, pods.length > 0, isOutcome) : undefined;
+  const hasVerdict = verdict !== undefined;
+  const podBox = verdict?.pods ?? wholeBox;
   const listed = open ? pods.filter((pod) => pod !== openPod) : pods;
   const grid = (open ? stripGridFor : podGridFor)(listed.length, podBox);
   const hasParts = shown === 'parts';
@@ -58,8 +60,9 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   );
   const wait = useWait();
   const countdown = hasParts && !open && wait && !isFocused && waitsForPods && <Countdown shown={wait} />;
-  const condition = hasParts && isAlsoNotReady(summary) && (status || !hasTaintsRow(tile.pods, podBox)) && <Chip tone="bad">NotReady</Chip>;
-  const hasBars = tile.style === 'stacked' && summary && state === 'ready' && !(wait && isFocused) && !hasVerdict;
+  const showsTaints = !status && !hasVerdict && hasTaintsRow(tile.pods, podBox);
+  const condition = hasParts && isAlsoNotReady(summary) && !showsTaints && <Chip tone="bad">NotReady</Chip>;
+  const hasBars = tile.style === 'stacked' && summary && state === 'ready' && !(wait && isFocused) && verdict?.hasParts !== false;
   const isNear = !isWatching && !hasVerdict && hasParts && nearness > 1 && state !== 'off' && insideFits(pods.length, tile.pods);
   return (
     <NodeFrame
@@ -89,7 +92,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
     >
       {open?.node === node && openPod && <OpenNode tile={open} pod={openPod} stopped={stopped} isOff={state === 'off'} />}
       {!open &&
-        !hasVerdict &&
+        verdict?.hasParts !== false &&
         tile.parts.map(({ kind, box }) => (
           <NodePart key={kind} kind={kind} node={node} box={box} isStopped={stopped.includes(kind)} isAbsent={absent.includes(kind)} />
         ))}

@@ -12,6 +12,7 @@ import type { Density, PodGrid } from '../../../view/flow/density.ts';
 import { visiblePods } from '../../../view/diagram/pods.ts';
 import { PodCard } from '../../diagram/PodCard.tsx';
 import { useLesson } from '../../../lessons/state.ts';
+import { useDecision } from './decision.ts';
 import { useFocus } from './focus.ts';
 import styles from './PodList.module.css';
 
@@ -32,7 +33,8 @@ interface PodListProps {
 }
 
 export function PodList({ pods, grid, box, label, testId }: PodListProps): React.JSX.Element {
-  const followed = useFollowedPod();
+  const followedPod = useFollowedPod();
+  const followed = useDecision()?.key ?? followedPod;
   const { density, shown, width, height, gap } = grid;
   return (
     <ul

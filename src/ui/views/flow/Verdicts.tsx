@@ -13,7 +13,7 @@ import { useAnswer } from '../../actions/useAnswer.ts';
 import { rejectionText } from '../../diagram/rejection-text.ts';
 import { cx } from '../../kit/classNames.ts';
 import { useLesson } from '../../../lessons/state.ts';
-import { openDecision } from './decision.ts';
+import { openDecision, useIsOutcome } from './decision.ts';
 import { usePodsOn } from './PodList.tsx';
 import styles from './Verdicts.module.css';
 
@@ -40,7 +40,7 @@ interface RequestProps {
   readonly requests: FoundAttempt['requests'];
 }
 
-function useVerdictText({ result, rejection, measure }: NodeVerdict, winner: string): string {
+function useVerdictText({ result, rejection, measure, siblings }: NodeVerdict, winner: string): string {
   const { t } = useTranslation('stage');
   const { t: scheduling } = useTranslation('scheduling');
   const hidesCauses = useLesson((state) => state.hidesCauses);
@@ -49,6 +49,8 @@ function useVerdictText({ result, rejection, measure }: NodeVerdict, winner: str
     const { key, value } = rejection.collision.params;
     return t('verdict.taint', { taint: [String(key).replace(/^.*\//, ''), value].filter(Boolean).join('=') });
   }
+  if (siblings[0]) return t('verdict.siblings', { count: siblings.length, app: siblings[0].workload.split('/')[1] });
+
   const reason = rejection ? rejectionText(rejection, scheduling) : scheduling(`picture.has.${measure}`, { defaultValue: measure });
   return t(`verdict.${result}`, { reason, winner });
 }
@@ -57,7 +59,7 @@ function Verdict({ scene, decision, verdict, requests }: VerdictsProps & Request
   const { t } = useTranslation('stage');
   const { node, result, score, share } = verdict;
   const text = useVerdictText(verdict, decision.node);
-  const box = verdictLayoutOf(scene.tile, usePodsOn(node.name).length > 0).verdict;
+  const box = verdictLayoutOf(scene.tile, usePodsOn(node.name).length > 0, useIsOutcome()).verdict;
   const tile = scene.tileOf.get(node.name)?.box;
   if (!tile) return undefined;
   const { x, y } = inScene(box, tile, scene.nearness);

@@ -3,11 +3,14 @@ import { useFollowedPod } from '../../../state/followed-pod.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { showDecision } from '../../actions/show-decision.ts';
 
-/** Returns the scheduler's decision about the followed pod, during the step that tells it. */
+/** Returns the scheduler's decision about the followed pod, during the step that tells it. An outcome follows no pod. */
 export function useDecision(): PodDecision | undefined {
   const followed = useFollowedPod();
-  return useWorld(({ story }) => story?.step.decisions?.find(({ key, messageId }) => key === followed && messageId > 0));
+  return useWorld(({ story }) => story?.step.decisions?.find(({ key, messageId }) => key === (followed ?? key) && messageId > 0));
 }
+
+/** Whether the step is the outcome, in which the nodes keep their components and only add their reasons. */
+export const useIsOutcome = (): boolean => useWorld(({ frame }) => frame?.result !== undefined);
 
 /** Pauses the story, and opens the same decision in the Scheduling view. */
 export function openDecision({ key, messageId }: PodDecision): void {

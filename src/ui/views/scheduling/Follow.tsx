@@ -1,29 +1,35 @@
-// Moves the view to the first decision that the user's latest action causes.
+// Moves the view to the decision that teaches most among those that the user's latest action causes.
 import { useEffect } from 'react';
 import { useLesson } from '../../../lessons/state.ts';
 import { isQuiet } from '../../../protocol/index.ts';
-import { openScheduling, useScheduling } from '../../../state/scheduling.ts';
+import { openScheduling, RESULT_STEP, useScheduling } from '../../../state/scheduling.ts';
 import { playSequence } from '../../../state/sequence.ts';
 import { useWorld } from '../../../state/store.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 
 const NO_ACTION = { position: -1, atUs: Number.MAX_SAFE_INTEGER };
 
-function FirstDecision({ position, atUs, hasTarget }: typeof NO_ACTION & { readonly hasTarget: boolean }): null {
-  const first = useAnswer({ type: 'attempts', pod: '', limit: 1, afterUs: atUs })?.attempts[0];
+function LeadingDecision({ position, atUs, hasTarget }: typeof NO_ACTION & { readonly hasTarget: boolean }): null {
+  const leading = useAnswer({ type: 'attempts', pod: '', limit: 1, rankedAfterUs: atUs })?.attempts[0];
   useEffect(() => {
-    const { place, beside, pictureStep } = useScheduling.getState();
-    const isNew = first !== undefined && first.atUs > atUs;
-    if (!first || ((place.pod !== '' || hasTarget) && (!isNew || first.later))) return;
+    const { place, beside, pictureStep, followed, ranked, isSkipped } = useScheduling.getState();
+    const isNew = leading !== undefined && leading.atUs > atUs;
+    if (!leading || ((place.pod !== '' || hasTarget) && (!isNew || leading.later))) return;
+    // A retry that ends in the same way does not restart the picture.
+    if (followed === position && ranked?.pod === leading.pod && ranked.outcome === leading.outcome) return;
+
     const isFollowing = isNew && useWorld.getState().playing && place.tab === 'picture' && !beside;
-    openScheduling({ pod: first.pod, messageId: first.messageId, tab: place.tab });
+    const firstStep = place.pod === '' ? pictureStep : 0;
+    openScheduling({ pod: leading.pod, messageId: leading.messageId, tab: place.tab });
     useScheduling.setState({
       followed: isNew ? position : NO_ACTION.position,
+      ranked: leading,
       isFollowing,
-      pictureStep: place.pod === '' ? pictureStep : 0,
+      isSkipped,
+      pictureStep: isSkipped ? RESULT_STEP : firstStep,
     });
     playSequence(isFollowing);
-  }, [first, position, atUs, hasTarget]);
+  }, [leading, position, atUs, hasTarget]);
   return null;
 }
 
@@ -32,10 +38,15 @@ export function Follow({ isLoaded, hasTarget }: Readonly<Record<'isLoaded' | 'ha
   // A task's target is shown in place of the set-up's decisions.
   const skipped = useLesson(({ lesson }) => (hasTarget ? (lesson?.before.length ?? 0) : 0));
   const { position, atUs } = useWorld(({ model }) => model.inputs.findLast(({ input }, i) => i >= skipped && !isQuiet(input))) ?? NO_ACTION;
-  const { place, mode, followed } = useScheduling();
+  const { place, mode, followed, ranked } = useScheduling();
   useEffect(() => {
     if (isLoaded && useScheduling.getState().followed === undefined) useScheduling.setState({ followed: position });
   }, [isLoaded, followed, position]);
-  const isBehind = followed !== undefined && followed !== position && place.tab === 'picture' && mode !== 'whatIf';
-  return (place.pod === '' || isBehind) && <FirstDecision position={position} atUs={atUs} hasTarget={hasTarget} />;
+  useEffect(() => useScheduling.setState({ isSkipped: false }), [position]);
+
+  const isBehind = followed !== undefined && followed !== position && mode !== 'whatIf';
+  // The action may go on to cause a decision that teaches more.
+  const mayBeOutranked = ranked?.messageId === place.messageId && mode === 'watch';
+  const isFree = place.pod === '' || (place.tab === 'picture' && (isBehind || mayBeOutranked));
+  return isFree && <LeadingDecision position={position} atUs={atUs} hasTarget={hasTarget} />;
 }

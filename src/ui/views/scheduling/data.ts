@@ -10,6 +10,11 @@ export function useAttempts(pod: string): AttemptsAnswer | undefined {
   return useAnswer({ type: 'attempts', pod, limit: pod === '' ? 1 : ATTEMPTS_MAX });
 }
 
+/** Returns the latest attempts of all pods, newest first. */
+export function useAllAttempts(): AttemptsAnswer['attempts'] {
+  return useAnswer({ type: 'attempts', pod: '', limit: ATTEMPTS_MAX })?.attempts ?? [];
+}
+
 /** Returns a cache key for the current inputs, because message ids are valid only for one sequence of inputs. */
 function useInputsKey(): string {
   return useWorld((state) => state.model.inputs.map((input) => input.position).join());

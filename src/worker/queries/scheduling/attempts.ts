@@ -6,7 +6,6 @@ import { decodeBody } from '../../../sim/api/decode-body.ts';
 import { byKind } from '../../../sim/api/kinds/index.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import type { MessageId } from '../../../sim/kernel/actor.ts';
-import type { AttemptExplanation } from '../../../sim/scheduler/actor.ts';
 import { readConfiguration } from '../../../sim/scheduler/config/configuration.ts';
 import type { SchedulerConfiguration } from '../../../sim/scheduler/config/configuration.ts';
 import { podInfoOf } from '../../../sim/scheduler/pod-info.ts';
@@ -19,6 +18,8 @@ import type { Session } from '../../../sim/session.ts';
 import { parseManifest } from '../../../kubectl/manifest.ts';
 import { placementConstraints, nodesOf } from './attempt-facts.ts';
 import { lineOfField } from '../../../base/locate-field.ts';
+import { rankedDecisions, tracedAttempts } from '../../reading/decisions.ts';
+import type { TracedAttempt } from '../../reading/decisions.ts';
 import { attemptMoment } from '../../reading/moments.ts';
 import type { AttemptMoment } from '../../reading/moments.ts';
 import { narrate } from '../../presenters/index.ts';
@@ -37,33 +38,38 @@ import { activeInstance } from '../../../sim/control-plane.ts';
 
 // ---------------------------------------------------------------- attempt list
 
-/** Lists a pod's attempts, newest first. An empty `pod` selects all pods. With `afterUs`, the list starts at the first attempt since then. */
-export function attemptsAnswer(session: Session, pod: string, limit: number, afterUs?: number): AttemptsAnswer {
-  const found: { readonly id: MessageId; readonly explanation: AttemptExplanation }[] = [];
+/** Lists a pod's attempts, newest first. An empty `pod` selects all pods. With `rankedAfterUs`, it lists the decisions since then by rank. */
+export function attemptsAnswer(session: Session, pod: string, limit: number, rankedAfterUs?: number): AttemptsAnswer {
   const { trace } = session.kernel;
-  // Stop at the session's end, because the trace also holds attempts from the story's lookahead.
   const endUs = trace.get(trace.idAt(session.endPosition))?.deliverUs ?? Infinity;
-  const isListed = (key: string): boolean => (pod === '' ? !isBuiltInWorkload(key) : key === pod);
-  trace.eachExplained((id, explanations) => {
-    for (const each of explanations) {
-      if (each.about === 'attempt' && isListed((each as AttemptExplanation).attempt.pod) && (trace.get(id)?.deliverUs ?? 0) <= endUs)
-        found.push({ id, explanation: each as AttemptExplanation });
-    }
-  });
-  found.sort((a, b) => b.id - a.id);
-  const start = afterUs === undefined ? -1 : found.findLastIndex(({ id }) => (trace.get(id)?.deliverUs ?? 0) > afterUs);
-  const newest = found.slice(Math.max(0, start)).slice(0, limit);
+  const attempts = tracedAttempts(session.kernel, (key) => (pod === '' ? !isBuiltInWorkload(key) : key === pod), endUs);
+  const listed = rankedAfterUs === undefined ? attempts.toReversed() : decisionsSince(session, attempts, rankedAfterUs);
   return {
     type: 'attempts',
     pod,
-    attempts: newest.map(({ id, explanation }) => summaryOf(session, id, explanation)),
+    attempts: listed.slice(0, limit).map((each) => summaryOf(session, each)),
     place: pod === '' ? undefined : queuePlaceOf(session, pod),
   };
 }
 
-function summaryOf({ kernel }: Session, messageId: MessageId, explanation: AttemptExplanation): AttemptSummary {
+/** Ranks the decisions since a time or, if there are none, those of the last input that caused any. */
+function decisionsSince(session: Session, attempts: readonly TracedAttempt[], afterUs: number): readonly TracedAttempt[] {
+  const newestUs = attempts.at(-1)?.atUs ?? 0;
+  const sinceUs = newestUs > afterUs ? afterUs : (session.log.findLast(({ atUs }) => atUs < newestUs)?.atUs ?? -1);
+  const triedBefore = new Set(attempts.filter(({ atUs }) => atUs <= sinceUs).map(({ explanation }) => explanation.attempt.uid));
+
+  // A pod that was Pending already, or has been deleted since, is not what the action has led to.
+  const isResult = ({ atUs, explanation: { attempt } }: TracedAttempt): boolean => {
+    if (attempt.node || attempt.preemption?.nominated) return true;
+    const isWaiting = atUs > session.kernel.nowUs || queuePlaceOf(session, attempt.pod) !== undefined;
+    return isWaiting && !triedBefore.has(attempt.uid);
+  };
+  const decisions = rankedDecisions(attempts.filter(({ atUs }) => atUs > sinceUs));
+  return decisions.some(isResult) ? decisions.filter(isResult) : decisions;
+}
+
+function summaryOf({ kernel }: Session, { id: messageId, atUs, explanation }: TracedAttempt): AttemptSummary {
   const { attempt, attempts, wokenBy, backoff, causedBy, summary } = explanation;
-  const atUs = kernel.trace.get(messageId)?.deliverUs ?? 0;
   const cause = kernel.trace.get(causedBy);
   return {
     messageId,

@@ -40,9 +40,9 @@ const crash: Captioner = ({ params }, { pod }) => {
   return stuck('stuckCrash', { ...params, ...(hasSeveral && { variant: 'container' }) }, 'run', 'CrashLoopBackOff');
 };
 
-const unscheduled: Captioner = ({ rejections }, { pod }) => {
+const unscheduled: Captioner = ({ rejections }, { pod, finding }) => {
   const outcome = stuck('stuckUnschedulable', { why: rejectionOf(pod) ?? 'other' }, 'schedule', 'Pending');
-  return rejections ? { ...outcome, caption: { ...outcome.caption, rejections } } : outcome;
+  return rejections ? { ...outcome, caption: { ...outcome.caption, rejections }, unschedulablePod: finding.pods[0] } : outcome;
 };
 
 const cannotStart =

@@ -5,7 +5,7 @@ import type { Lesson, Task } from '../../../../lessons/lesson.ts';
 import { currentRecord } from '../../../../lessons/progress.ts';
 import { useLesson } from '../../../../lessons/state.ts';
 import { firstPanelOf, toolsOf } from '../../../../lessons/tools.ts';
-import { showPictureStep, useIsDecisionAhead, useScheduling } from '../../../../state/scheduling.ts';
+import { RESULT_STEP, showPictureStep, useIsDecisionAhead, useScheduling } from '../../../../state/scheduling.ts';
 import { HandInButton } from '../homework/HandInButton.tsx';
 import { Button, IconButton } from '../../../kit/Button.tsx';
 import { Icon } from '../../../kit/Icon.tsx';
@@ -149,7 +149,7 @@ export function LessonScene(): null {
   const isDecisionOpened = useLesson(({ solved }) => solved && task?.kind === 'look' && task.at === 'decision');
   useEffect(() => {
     // A decision opens at its first step, but the task's explanation is about its result.
-    if (isDecisionOpened) showPictureStep(Number.MAX_SAFE_INTEGER);
+    if (isDecisionOpened) showPictureStep(RESULT_STEP);
   }, [isDecisionOpened]);
   return null;
 }

@@ -2,7 +2,7 @@ import { type ComponentProps, Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { blockName, blocksOf } from '../../../../view/scheduling/blocks.ts';
 import type { SceneNode, SceneStep } from '../../../../view/scheduling/scene.ts';
-import { factsOf, type Tally } from '../../../../view/scheduling/scores.ts';
+import type { Tally } from '../../../../view/scheduling/scores.ts';
 import { countedPods, nodeTags } from '../../../../view/scheduling/tags.ts';
 import { Chip, Note, Row } from '../../../diagram/Card.tsx';
 import { Gauge } from '../../../diagram/Gauge.tsx';
@@ -10,8 +10,8 @@ import { NodeFrame } from '../../../diagram/NodeFrame.tsx';
 import { PodCard } from '../../../diagram/PodCard.tsx';
 import { rejectionText } from '../../../diagram/rejection-text.ts';
 import { Column, type Ghost } from './Columns.tsx';
-import { useLabel } from './labels.ts';
-import { Tags } from './Tags.tsx';
+import { scoreText, useLabel } from './labels.ts';
+import { NodeTags } from './Tags.tsx';
 import styles from './Picture.module.css';
 
 interface Props {
@@ -27,11 +27,14 @@ function Residents({ scene, ghost, step }: Props): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const unmetered = blocksOf(scene, 'none');
   const isPlaced = ghost.cpu + ghost.memory === 0 && scene.verdict === 'chosen';
+  // A pod's name need not say why it counts, so the selector that it matches is shown, where that is unambiguous.
+  const selectors = Object.keys(scene.node.counted).filter((text) => scene.node.counted[text] !== 0);
+  const selector = selectors.length === 1 ? ` · ${selectors[0]}` : '';
   return (
     <>
       {countedPods(scene, step).map(({ relation, pods, highlight }) => (
         <Fragment key={relation}>
-          <Note tone={highlight && (highlight === 'now' ? 'now' : 'bad')}>{t(`picture.related.${relation}`)}</Note>
+          <Note tone={highlight && (highlight === 'now' ? 'now' : 'bad')}>{t(`picture.related.${relation}`) + (relation === 'spread' ? '' : selector)}</Note>
           {pods.slice(0, MAX_NAMED).map(({ key, workload }) => (
             <PodCard
               key={key}
@@ -48,7 +51,7 @@ function Residents({ scene, ghost, step }: Props): React.JSX.Element {
         <span className={styles['tags']} data-testid="decision-unmetered">
           <Note>{t('picture.related.none')}</Note>
           {unmetered.map((block) => (
-            <Chip key={block.key} workload={block.workload} tone={block.victim ? 'bad' : 'identity'}>
+            <Chip key={block.key} title={blockName(block)} workload={block.workload} tone={block.victim ? 'bad' : 'identity'}>
               {blockName(block)}
             </Chip>
           ))}
@@ -93,12 +96,7 @@ function Parts({ tally: { common, parts }, step }: { readonly tally: Tally } & P
           >
             +{part.points}
           </Gauge>
-          <Note>
-            {factsOf(part)
-              .map(({ code, params }) => t(`picture.fact.${code}`, { replace: params, defaultValue: code }))
-              .join(', ')}
-            {` →\u00a0${part.normalised}\u00a0×\u00a0${part.weight}`}
-          </Note>
+          <Note>{scoreText(part, t)}</Note>
         </div>
       ))}
     </>
@@ -135,7 +133,7 @@ export function NodeCard({
       {...rest}
     >
       <div className={styles['tags']}>
-        {tags ?? <Tags tags={nodeTags(scene)} />}
+        {tags ?? <NodeTags tags={nodeTags(scene)} />}
         <Residents scene={scene} ghost={ghost} step={step} />
         {children}
       </div>

@@ -5,7 +5,7 @@ import type { FoundAttempt } from '../../../../protocol/index.ts';
 import { arrange } from '../../../../view/scheduling/arrangement.ts';
 import { columnTops, columnTopsWithRoom, isThin } from '../../../../view/scheduling/blocks.ts';
 import { RESOURCES } from '../../../../view/scheduling/requests.ts';
-import { byName, type DecisionFrame, type Region, regionsOf, type SceneNode } from '../../../../view/scheduling/scene.ts';
+import { byName, type DecisionFrame, isDecidedByRules, type Region, regionsOf, type SceneNode } from '../../../../view/scheduling/scene.ts';
 import { contestOf, decidingScores } from '../../../../view/scheduling/scores.ts';
 import { tileMarks } from '../../../../view/scheduling/tags.ts';
 import { useIsSlide } from '../../../actions/demos/slide.ts';
@@ -81,8 +81,13 @@ export function Nodes({ frame: { found, scene, step, evicted }, actual, room, wh
   );
   const parts = decidingScores(found.attempt).length;
   const rival = step.kind === 'result' ? contestOf(found.attempt).rival : '';
-  const { isTerse, cards, tiles, cardsPerRow, cardPx, columnPx, isWide, letters } = arrange(scene, room, parts, { picked, rival });
-  const ghost = { ...ghostOf(found, useIsSlide() && !whatIf && step.kind !== 'start'), letters, onResize: whatIf?.resize };
+  // A what-if keeps the columns, because their blocks are dragged.
+  const hasLowColumns = useMemo(() => isDecidedByRules(found.attempt), [found.attempt]) && !whatIf;
+  const layout = arrange(scene, room, parts, { picked, rival, hasLowColumns });
+  const { isTerse, cards, tiles, cardsPerRow, cardPx, columnPx, partPx, isWide, letters } = layout;
+  // On a slide, shrunken columns would answer the question at the first step.
+  const isAsking = useIsSlide() && step.kind === 'start';
+  const ghost = { ...ghostOf(found, !whatIf && !isAsking), letters, onResize: whatIf?.resize };
   const isSmall = RESOURCES.some((resource) => isThin(actual.requests[resource], ghost.tops[resource]));
   const marks = useMemo(() => tileMarks(found.pod, found.nodes), [found.pod, found.nodes]);
   const regions = !tiles && scene.some(({ node }) => node.region) ? regionsOf(found, scene) : undefined;
@@ -102,11 +107,17 @@ export function Nodes({ frame: { found, scene, step, evicted }, actual, room, wh
       </NodeCard>
     );
   };
-  const sizes = { '--cards': cardsPerRow, '--card': `${cardPx}px`, '--column': `${columnPx}px`, '--parts': parts };
+  const sizes = { '--cards': cardsPerRow, '--card': `${cardPx}px`, '--column': `${columnPx}px`, '--parts': parts, '--part': `${partPx}px` };
   return (
     <>
       <div className={styles['cluster']} data-tiles={tiles} style={sizes as React.CSSProperties}>
-        <div className={styles['nodes']} data-wide={isWide || undefined} data-regions={regions && ''} data-terse={isTerse || undefined}>
+        <div
+          className={styles['nodes']}
+          data-wide={isWide || undefined}
+          data-regions={regions && ''}
+          data-terse={isTerse || undefined}
+          data-low-columns={hasLowColumns || undefined}
+        >
           {regions?.map((region) => (
             <Zone
               key={region.name}
@@ -133,7 +144,7 @@ export function Nodes({ frame: { found, scene, step, evicted }, actual, room, wh
         )}
       </div>
       {board && <Slots slots={board.slots} node="" />}
-      {isSmall && <Note data-testid="decision-magnified">{t('picture.toScale')}</Note>}
+      {isSmall && !hasLowColumns && <Note data-testid="decision-magnified">{t('picture.toScale')}</Note>}
       <Edges links={linksTo(cards.slice(0, cardsPerRow), step.kind === 'result', regions ? 'over ' : '')} />
     </>
   );

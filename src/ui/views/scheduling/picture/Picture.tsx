@@ -8,11 +8,13 @@ import { useWorld } from '../../../../state/store.ts';
 import { captionOf } from '../../../../view/scheduling/caption.ts';
 import { type DecisionFrame, decisionSteps, frameOf, preemptionStory } from '../../../../view/scheduling/scene.ts';
 import { openInNodeView } from '../../../actions/open-node.ts';
+import { skipToResult } from '../../../actions/skip-to-result.ts';
 import { Canvas } from '../../../diagram/Canvas.tsx';
 import { isTyping } from '../../../kit/shortcuts.ts';
 import { useAttempt } from '../data.ts';
 import { Steps } from '../Steps.tsx';
 import { useCaption, useLabel } from './labels.ts';
+import { Moment } from './Moment.tsx';
 import { Nodes } from './Nodes.tsx';
 import { Queue } from './Queue.tsx';
 import { Remedies } from './Remedies.tsx';
@@ -104,6 +106,7 @@ const Scene = memo(function Scene({ actual, found, landing, whatIf, messageId, q
             onDoubleClick={() => openInNodeView(`pods/${pod}`)}
           >
             {!whatIf && <Queue keys={queue} current={place} />}
+            {!whatIf && <Moment atUs={frame.found.atUs} pod={pod} />}
           </WaitingPod>
           <Nodes frame={frame} actual={actual} room={room} whatIf={whatIf} guess={guess} onGuess={isAsking ? onGuess : undefined} />
           {isPending && !whatIf && <Remedies found={actual} messageId={messageId} hasLabel={room.height > 400} />}
@@ -121,6 +124,7 @@ const Scene = memo(function Scene({ actual, found, landing, whatIf, messageId, q
         caption={isAsking ? t('picture.ask') : caption}
         result={isResult ? (node ? 'done' : 'problem') : undefined}
         testId="decision-caption"
+        skip={isStill || isResult ? undefined : () => void skipToResult()}
         onward={nextPod ? () => openScheduling({ pod: nextPod }) : undefined}
       />
     </>

@@ -2,18 +2,17 @@ import { useTranslation } from 'react-i18next';
 import { openScheduling } from '../../../../state/scheduling.ts';
 import { playSequence } from '../../../../state/sequence.ts';
 import { useWorld } from '../../../../state/store.ts';
-import { useAnswer } from '../../../actions/useAnswer.ts';
 import { Segments } from '../../../diagram/ViewHeader.tsx';
 import { IconButton } from '../../../kit/Button.tsx';
+import { useAllAttempts } from '../data.ts';
 import styles from './Picture.module.css';
 
-const MAX_ATTEMPTS = 200;
 const MAX_SHOWN = 6;
 
 /** The keys of the pods of the same workload, in the order in which the scheduler took them. */
 export function useQueue(pod: string): readonly string[] {
   const pods = useWorld((state) => state.model.pods);
-  const attempts = useAnswer({ type: 'attempts', pod: '', limit: MAX_ATTEMPTS })?.attempts ?? [];
+  const attempts = useAllAttempts();
   const workload = pods.get(pod)?.workload;
   return [...new Set(attempts.map((each) => each.pod).toReversed())].filter((key) => workload && pods.get(key)?.workload === workload);
 }

@@ -16,10 +16,24 @@ export function useTagText(): (tag: CardTag) => string {
 export function Tags({ tags }: { readonly tags: readonly CardTag[] }): React.ReactNode {
   const textOf = useTagText();
   return tags.map((tag, i) => (
-    <Chip key={i} className={styles['tag']} tone={tag.tone} data-soft={tag.isSoft || undefined}>
+    <Chip key={i} className={styles['tag']} tone={tag.tone} title={textOf(tag)} data-soft={tag.isSoft || undefined}>
       {textOf(tag)}
     </Chip>
   ));
+}
+
+const MAX_NODE_TAGS = 4;
+
+/** A node's taints and labels. If there are many, the last are only counted, but never the cause of a rejection. */
+export function NodeTags({ tags }: { readonly tags: readonly CardTag[] }): React.JSX.Element {
+  const textOf = useTagText();
+  const hidden = tags.length > MAX_NODE_TAGS ? tags.slice(MAX_NODE_TAGS - 1).filter(({ tone }) => !tone) : [];
+  return (
+    <>
+      <Tags tags={tags.filter((tag) => !hidden.includes(tag))} />
+      {hidden.length > 0 && <Chip title={hidden.map(textOf).join('\n')}>+{hidden.length}</Chip>}
+    </>
+  );
 }
 
 interface Props extends Omit<ComponentProps<typeof PodCard>, 'pod'> {
