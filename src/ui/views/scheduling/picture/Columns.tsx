@@ -35,7 +35,8 @@ function drag(start: React.PointerEvent<HTMLElement>, onMove: (share: number) =>
   for (const end of ['pointerup', 'pointercancel']) addEventListener(end, () => control.abort(), { signal });
 }
 
-const quantityText = (resource: Resource, amount: number): string => (resource === 'cpu' && amount >= 1000 && amount % 100 === 0 ? amountText : shortQuantity)(resource, amount);
+const quantityText = (resource: Resource, amount: number): string =>
+  (resource === 'cpu' && amount >= 1000 && amount % 100 === 0 ? amountText : shortQuantity)(resource, amount);
 
 interface ThinLabelsProps extends Omit<Props, 'scene'> {
   readonly blocks: readonly Block[];

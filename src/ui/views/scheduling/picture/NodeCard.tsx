@@ -34,7 +34,9 @@ function Residents({ scene, ghost, step }: Props): React.JSX.Element {
     <>
       {countedPods(scene, step).map(({ relation, pods, highlight }) => (
         <Fragment key={relation}>
-          <Note tone={highlight && (highlight === 'now' ? 'now' : 'bad')}>{t(`picture.related.${relation}`) + (relation === 'spread' ? '' : selector)}</Note>
+          <Note tone={highlight && (highlight === 'now' ? 'now' : 'bad')}>
+            {t(`picture.related.${relation}`) + (relation === 'spread' ? '' : selector)}
+          </Note>
           {pods.slice(0, MAX_NAMED).map(({ key, workload }) => (
             <PodCard
               key={key}
