@@ -91,7 +91,8 @@ test('the view follows each action, and a pending pod is placed by one of its re
   await apply(page, [pod('picky', '1', { nodeSelector: { roof: 'open' } })], 'pod/picky created');
   await expect(page.getByTestId('decision-pod')).toContainText('picky');
   await pause(page);
-  await page.getByTestId('sequence-step').last().click();
+  await page.getByTestId('sequence-step').first().click();
+  await page.getByTestId('skip-to-result').click();
   await expect(page.getByTestId('remedy')).toContainText(['nodeSelector', '+ labels: roof=open', '+ node-4, 4 CPU, roof=open']);
   await expectAccessible(page, '[data-testid=scheduling]');
   await page.getByTestId('add-node').click();

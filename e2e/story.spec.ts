@@ -35,6 +35,7 @@ test(
       await stepTo(page, 'schedule');
       await expect(page.getByTestId('pending-pods').getByRole('button')).toHaveText([/→ node-/, /→ node-/, /→ node-/]);
       await expect(page.getByTestId('verdict-node-1')).toContainText('A tie');
+      await expect(page.getByTestId('verdict-node-2')).toContainText('Already chosen for another pod of web');
       await settled(page);
       await expectAccessible(page);
       await page.getByTestId('verdict-node-1').click();

@@ -39,6 +39,7 @@ export default {
   skew: 'skew {{skew}} if here (max {{max}})',
   toScale: 'The columns are to scale. Small requests are labelled above their blocks.',
   related: { near: 'needed', ratherNear: 'liked', away: 'avoided', ratherAway: 'disliked', spread: 'siblings', none: 'no requests' },
+  victim: '{{name}} (priority {{priority}})',
   preempted: 'preempted: {{names}}',
   decidedAt: 'as it was at {{time}}',
   decidedBefore_one: 'as it was at {{time}}; {{count}} more pod has been placed since',

@@ -39,6 +39,7 @@ export default {
   skew: '放入后偏差 {{skew}}（上限 {{max}}）',
   toScale: '柱状图按真实比例绘制，较小的资源请求标注在色块上方。',
   related: { near: '须靠近', ratherNear: '宜靠近', away: '须避开', ratherAway: '宜避开', spread: '同类', none: '未设资源请求' },
+  victim: '{{name}}（优先级 {{priority}}）',
   preempted: '被抢占：{{names}}',
   decidedAt: '{{time}} 时的情形',
   decidedBefore_other: '{{time}} 时的情形，此后又调度了 {{count}} 个 Pod',

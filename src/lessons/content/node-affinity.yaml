@@ -113,8 +113,8 @@ tasks:
               zh-CN: 权重 100 并不是“百分之百”。只有必需的规则才会排除节点。
         experiment: { actions: *fibre, goal: *placed }
     learned:
-      en: A preference only adds points. When no node earns them, the other scores decide.
-      zh-CN: 偏好只是加分。没有节点能得到这些分时，就由其他得分决定。
+      en: A preference only adds points. When no node earns them, the other scores decide. The Scheduling view has them.
+      zh-CN: 偏好只是加分。没有节点能得到这些分时，就由其他得分决定。这些得分可以在调度视图里看到。
 
   - ask:
       en: Now require something that no node has. Rename the pod to `web-3`, make it require `disk=nvme`, and apply it.

@@ -172,8 +172,8 @@ tasks:
         - { from: web-6, to: web-7 }
         - { from: DoNotSchedule, to: ScheduleAnyway }
     learned:
-      en: 'It has a node. The constraint is now a score: it favours the zone with fewer web pods, but rejects no node.'
-      zh-CN: 它分到节点了。这条约束现在只用来打分：偏向 web Pod 较少的可用区，但不拒绝任何节点。
+      en: 'It has a node. The constraint is now a score: it favours the zone with fewer web pods, but rejects no node. zone-b is full, so the pod goes to zone-a anyway.'
+      zh-CN: 它分到节点了。这条约束现在只用来打分：偏向 web Pod 较少的可用区，但不拒绝任何节点。zone-b 已经满了，所以 Pod 还是去了 zone-a。
 
 debrief:
   en: A spread constraint limits the difference between zones, not the number of pods in one. `DoNotSchedule` makes it a filter, and `ScheduleAnyway` a score.

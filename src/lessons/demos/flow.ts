@@ -68,8 +68,8 @@ export const flow: DemoScript = {
       ],
       right: 1,
       closing: text(
-        'It scores the nodes for each pod. node-1 got the first pod, so it scores lower for the second.',
-        '每调度一个 Pod，都要给节点打分。node-1 已经分到第一个 Pod，轮到第二个时得分就低了。',
+        'It scores the nodes for each pod. The node that got the first pod scores lower for the second.',
+        '每调度一个 Pod，都要给节点打分。分到第一个 Pod 的节点，轮到第二个时得分就低了。',
       ),
       check: pods(3, { 'status.phase': 'Pending' }),
       note: text(

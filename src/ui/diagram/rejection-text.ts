@@ -1,5 +1,5 @@
 import type { TFunction } from 'i18next';
-import { amountText } from '../../view/scheduling/requests.ts';
+import { capacityText } from '../../view/scheduling/requests.ts';
 import type { SceneNode } from '../../view/scheduling/scene.ts';
 
 /** Says in a few words why the scheduler has ruled out a node. */
@@ -7,5 +7,5 @@ export function rejectionText({ collision, reason }: NonNullable<SceneNode['reje
   const { code = '', params: { resource, wanted, key, used = 0, capacity } = {} } = collision ?? {};
   if (code === 'nodeSelector') return t('picture.needs', { text: `${key}=${wanted}`.replace(/^[^=]*\//, '') });
   if (resource !== 'cpu' && resource !== 'memory') return t(`picture.reason.${code}`, { defaultValue: reason });
-  return t('picture.short', { amount: amountText(resource, Number(wanted) + Number(used) - Number(capacity)) });
+  return t('picture.short', { amount: capacityText(resource, Number(wanted) + Number(used) - Number(capacity)) });
 }

@@ -24,8 +24,10 @@ const CARD_PX = { min: 120, usual: 190, wide: 250 } as const;
 const [PADDING_PX, TILES_PX, SHORT_PX, LETTER_PX] = [16, 220, 400, 7];
 const COLUMN_PX = { min: 56, max: 150 } as const;
 const GAP_PX = 8;
+/** The height that many tags take. */
+const CROWD_PX = 150;
 /** The height of a part with its explanation, and of everything else above and below the parts. */
-const PART_PX = { usual: 52, wrapped: 67, rest: 290, restWide: 165 } as const;
+const PART_PX = { usual: 42, wrapped: 56, rest: 290, restWide: 165 } as const;
 const [MAX_CARDS, ENLARGED, MIN_CANDIDATES] = [8, 4, 2];
 
 function rank({ node, verdict, victims, tally }: SceneNode, rival: string): number {
@@ -54,7 +56,7 @@ export function arrange(
   scene: readonly SceneNode[],
   { width, height }: Readonly<Record<'width' | 'height', number>>,
   parts: number,
-  { picked = '', rival = '', hasLowColumns = false } = {},
+  { picked = '', rival = '', hasLowColumns = false, isCrowded = false } = {},
 ): Arrangement {
   const fitting = (px: number): number => clamp(Math.floor(px / CARD_PX.min), 3, MAX_CARDS);
   const isShort = height < SHORT_PX && width > 1.5 * height;
@@ -68,7 +70,9 @@ export function arrange(
   const letters = Math.floor(((isWide ? 0.45 : 1) * cardPx - PADDING_PX / 2) / 2 / LETTER_PX);
   const partPx = isWide || cardPx < CARD_PX.usual ? PART_PX.wrapped : PART_PX.usual;
   const isTerse =
-    parts > 1 && parts * partPx > height - (isWide ? PART_PX.restWide : PART_PX.rest) - (tiles === 'below' ? TILES_PX / 2 : 0);
+    parts > 1 &&
+    parts * partPx >
+      height - (isCrowded ? CROWD_PX : 0) - (isWide ? PART_PX.restWide : PART_PX.rest) - (tiles === 'below' ? TILES_PX / 2 : 0);
   const columnPx = tiles || hasLowColumns ? COLUMN_PX.min : clamp(height - SHORT_PX, COLUMN_PX.min, COLUMN_PX.max);
   return { isTerse, cards, tiles, cardsPerRow, cardPx, columnPx, partPx, isWide, letters };
 }

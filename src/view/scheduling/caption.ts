@@ -1,5 +1,5 @@
 // The sentence about a step of a decision, as a code with parameters.
-import { fittedPodName } from '../diagram/pods.ts';
+import { fittedPodName, inLetters } from '../diagram/names.ts';
 import type { DecisionFrame } from './scene.ts';
 import { contestOf, measureOf } from './scores.ts';
 
@@ -75,8 +75,8 @@ function stepCaption(frame: DecisionFrame): DecisionCaption {
 export function captionOf(frame: DecisionFrame): DecisionCaption {
   const { found, evicted } = frame;
   const caption = stepCaption(frame);
-  const names = (evicted?.pods ?? []).map(({ name }) => fittedPodName(name, NAME_LETTERS));
+  const names = (evicted?.pods ?? []).map(({ name }) => fittedPodName(name, inLetters(NAME_LETTERS)));
   const victims = names.slice(0, MAX_NAMED).join(', ') + (names.length > MAX_NAMED ? ` +${names.length - MAX_NAMED}` : '');
-  const pod = fittedPodName(found.pod.metadata.name ?? '', NAME_LETTERS);
+  const pod = fittedPodName(found.pod.metadata.name ?? '', inLetters(NAME_LETTERS));
   return { ...caption, params: { pod, node: found.attempt.node ?? '', nominated: evicted?.node ?? '', victims, ...caption.params } };
 }

@@ -47,7 +47,7 @@ export function podTags(found: Pick<FoundAttempt, 'pod' | 'requests' | 'asks'>, 
     texts.map((full): CardTag => {
       const code = full.endsWith('ScheduleAnyway') ? 'ratherSpreads' : kind;
       const isSoft = SOFT.has(code);
-      const text = full.replaceAll(/(topology\.)?kubernetes\.io\/|, DoNotSchedule$|: maxSkew \d+, ScheduleAnyway$/g, '');
+      const text = full.replaceAll(/(?<![\w.-])(topology\.)?kubernetes\.io\/|, DoNotSchedule$|: maxSkew \d+, ScheduleAnyway$/g, '');
       return { code, text, isSoft, tone: step?.plugin === PLUGINS[kind] && isSoft === (step.kind === 'score') ? 'now' : undefined };
     }),
   );
@@ -86,6 +86,12 @@ export function nodeTags({ node, rejection }: Pick<SceneNode, 'node' | 'rejectio
     ...(node.ports ?? []).map((port): CardTag => ({ code: 'portTaken', text: String(port), tone: blamed(plugin === 'NodePorts') })),
   ];
 }
+
+export const MAX_TAGS = { pod: 7, node: 4 } as const;
+
+/** Whether the pod or a node has more tags than its card shows. */
+export const hasManyTags = (found: FoundAttempt): boolean =>
+  podTags(found).length > MAX_TAGS.pod || found.nodes.some((node) => nodeTags({ node }).length > MAX_TAGS.node);
 
 export interface CountedPods {
   readonly relation: PodRelation;

@@ -43,6 +43,10 @@ describe('four replicas that must not share one of three nodes', () => {
     expect(verdictsIn(player, scheduleStep(frames)).filter(({ result }) => result === 'rejected')).toHaveLength(1);
   });
 
+  it('the Pending pod has the step beside it', () => {
+    expect(frames.map(({ caption }) => caption.code).join(' ')).toContain('notice schedule unschedulable');
+  });
+
   it('the outcome has the reason of each node', () => {
     const reasons = verdictsIn(player, frames.at(-1)).map(({ rejection }) => rejection?.collision?.code);
     expect(reasons).toEqual(['antiAffinity', 'antiAffinity', 'antiAffinity']);

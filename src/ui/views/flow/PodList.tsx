@@ -12,7 +12,6 @@ import type { Density, PodGrid } from '../../../view/flow/density.ts';
 import { visiblePods } from '../../../view/diagram/pods.ts';
 import { PodCard } from '../../diagram/PodCard.tsx';
 import { useLesson } from '../../../lessons/state.ts';
-import { useDecision } from './decision.ts';
 import { useFocus } from './focus.ts';
 import styles from './PodList.module.css';
 
@@ -33,8 +32,7 @@ interface PodListProps {
 }
 
 export function PodList({ pods, grid, box, label, testId }: PodListProps): React.JSX.Element {
-  const followedPod = useFollowedPod();
-  const followed = useDecision()?.key ?? followedPod;
+  const followed = useFollowedPod();
   const { density, shown, width, height, gap } = grid;
   return (
     <ul

@@ -64,6 +64,7 @@ function Verdict({ scene, decision, verdict, requests }: VerdictsProps & Request
   if (!tile) return undefined;
   const { x, y } = inScene(box, tile, scene.nearness);
   const isChosen = node.name === decision.node;
+  const isRoomRelevant = !verdict.rejection || verdict.rejection.plugin === 'NodeResourcesFit';
   const sign = result === 'rejected' ? '✕' : isChosen && '✓';
   return (
     <button
@@ -78,7 +79,7 @@ function Verdict({ scene, decision, verdict, requests }: VerdictsProps & Request
       onClick={() => openDecision(decision)}
     >
       <span className={styles['rows']}>
-        <Request verdict={verdict} requests={requests} />
+        {isRoomRelevant && <Request verdict={verdict} requests={requests} />}
         {score !== undefined && (
           <span className={styles['score']}>
             <span className={styles['label']}>{t('verdict.score')}</span>

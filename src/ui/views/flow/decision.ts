@@ -3,10 +3,12 @@ import { useFollowedPod } from '../../../state/followed-pod.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { showDecision } from '../../actions/show-decision.ts';
 
-/** Returns the scheduler's decision about the followed pod, during the step that tells it. An outcome follows no pod. */
+/** Returns the scheduler's decision about the followed pod during the step that tells it, or that about an outcome's Pending pod. */
 export function useDecision(): PodDecision | undefined {
   const followed = useFollowedPod();
-  return useWorld(({ story }) => story?.step.decisions?.find(({ key, messageId }) => key === (followed ?? key) && messageId > 0));
+  const ofStep = useWorld(({ story }) => story?.step.decisions?.find(({ key, messageId }) => key === followed && messageId > 0));
+  const ofOutcome = useWorld(({ frame }) => (frame?.result ? frame.step.decisions?.[0] : undefined));
+  return ofStep ?? ofOutcome;
 }
 
 /** Whether the step is the outcome, in which the nodes keep their components and only add their reasons. */

@@ -8,9 +8,12 @@ import { useWorld } from '../../../state/store.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 
 const NO_ACTION = { position: -1, atUs: Number.MAX_SAFE_INTEGER };
+const MAX_TARGET_PODS = 50;
 
 function LeadingDecision({ position, atUs, hasTarget }: typeof NO_ACTION & { readonly hasTarget: boolean }): null {
-  const leading = useAnswer({ type: 'attempts', pod: '', limit: 1, rankedAfterUs: atUs })?.attempts[0];
+  const decisions = useAnswer({ type: 'attempts', pod: '', limit: hasTarget ? MAX_TARGET_PODS : 1, rankedAfterUs: atUs })?.attempts ?? [];
+  // A target is ticked for all its pods, so it goes with the last placement, in which the others are on their nodes.
+  const leading = decisions[0]?.node ? decisions.toSorted((a, b) => b.messageId - a.messageId)[0] : decisions[0];
   useEffect(() => {
     const { place, beside, pictureStep, followed, ranked, isSkipped } = useScheduling.getState();
     const isNew = leading !== undefined && leading.atUs > atUs;

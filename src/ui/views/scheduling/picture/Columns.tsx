@@ -36,7 +36,7 @@ function drag(start: React.PointerEvent<HTMLElement>, onMove: (share: number) =>
 }
 
 const quantityText = (resource: Resource, amount: number): string =>
-  (resource === 'cpu' && amount >= 1000 && amount % 100 === 0 ? amountText : shortQuantity)(resource, amount);
+  resource === 'cpu' && amount >= 1000 && amount % 100 === 0 ? `${amount / 1000} CPU` : shortQuantity(resource, amount);
 
 interface ThinLabelsProps extends Omit<Props, 'scene'> {
   readonly blocks: readonly Block[];

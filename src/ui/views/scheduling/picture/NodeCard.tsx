@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { blockName, blocksOf } from '../../../../view/scheduling/blocks.ts';
 import type { SceneNode, SceneStep } from '../../../../view/scheduling/scene.ts';
 import type { Tally } from '../../../../view/scheduling/scores.ts';
-import { countedPods, nodeTags } from '../../../../view/scheduling/tags.ts';
+import { countedPods, MAX_TAGS, nodeTags } from '../../../../view/scheduling/tags.ts';
 import { Chip, Note, Row } from '../../../diagram/Card.tsx';
 import { Gauge } from '../../../diagram/Gauge.tsx';
 import { NodeFrame } from '../../../diagram/NodeFrame.tsx';
@@ -11,7 +11,7 @@ import { PodCard } from '../../../diagram/PodCard.tsx';
 import { rejectionText } from '../../../diagram/rejection-text.ts';
 import { Column, type Ghost } from './Columns.tsx';
 import { scoreText, useLabel } from './labels.ts';
-import { NodeTags } from './Tags.tsx';
+import { CappedTags } from './Tags.tsx';
 import styles from './Picture.module.css';
 
 interface Props {
@@ -135,7 +135,7 @@ export function NodeCard({
       {...rest}
     >
       <div className={styles['tags']}>
-        {tags ?? <NodeTags tags={nodeTags(scene)} />}
+        {tags ?? <CappedTags tags={nodeTags(scene)} max={MAX_TAGS.node} />}
         <Residents scene={scene} ghost={ghost} step={step} />
         {children}
       </div>

@@ -7,7 +7,7 @@ import { columnTops, columnTopsWithRoom, isThin } from '../../../../view/schedul
 import { RESOURCES } from '../../../../view/scheduling/requests.ts';
 import { byName, type DecisionFrame, isDecidedByRules, type Region, regionsOf, type SceneNode } from '../../../../view/scheduling/scene.ts';
 import { contestOf, decidingScores } from '../../../../view/scheduling/scores.ts';
-import { tileMarks } from '../../../../view/scheduling/tags.ts';
+import { hasManyTags, tileMarks } from '../../../../view/scheduling/tags.ts';
 import { useIsSlide } from '../../../actions/demos/slide.ts';
 import { openInNodeView } from '../../../actions/open-node.ts';
 import type { Room } from '../../../diagram/Canvas.tsx';
@@ -83,7 +83,8 @@ export function Nodes({ frame: { found, scene, step, evicted }, actual, room, wh
   const rival = step.kind === 'result' ? contestOf(found.attempt).rival : '';
   // A what-if keeps the columns, because their blocks are dragged.
   const hasLowColumns = useMemo(() => isDecidedByRules(found.attempt), [found.attempt]) && !whatIf;
-  const layout = arrange(scene, room, parts, { picked, rival, hasLowColumns });
+  const isCrowded = useMemo(() => hasManyTags(found), [found]);
+  const layout = arrange(scene, room, parts, { picked, rival, hasLowColumns, isCrowded });
   const { isTerse, cards, tiles, cardsPerRow, cardPx, columnPx, partPx, isWide, letters } = layout;
   // On a slide, shrunken columns would answer the question at the first step.
   const isAsking = useIsSlide() && step.kind === 'start';
@@ -100,7 +101,9 @@ export function Nodes({ frame: { found, scene, step, evicted }, actual, room, wh
         {board && <Slots slots={board.slots} node={name} />}
         {evicted?.node === name && each.verdict === 'chosen' && (
           <Chip tone="bad" className={styles['tag']}>
-            {t('picture.preempted', { names: evicted.pods.map(({ key }) => key.split('/')[1]).join(', ') })}
+            {t('picture.preempted', {
+              names: evicted.pods.map(({ name, priority }) => t('picture.victim', { name, priority })).join(', '),
+            })}
           </Chip>
         )}
         {guess === name && <Chip tone="warn">{t('picture.guess')}</Chip>}
@@ -117,6 +120,7 @@ export function Nodes({ frame: { found, scene, step, evicted }, actual, room, wh
           data-regions={regions && ''}
           data-terse={isTerse || undefined}
           data-low-columns={hasLowColumns || undefined}
+          data-crowded={isCrowded || undefined}
         >
           {regions?.map((region) => (
             <Zone

@@ -102,6 +102,7 @@ const Scene = memo(function Scene({ actual, found, landing, whatIf, messageId, q
             found={found}
             step={frame.step}
             anchor="pod"
+            aside={isResult && node ? `→ ${node}` : undefined}
             highlight={index === 0 ? 'now' : isResult && !node ? 'refused' : undefined}
             onDoubleClick={() => openInNodeView(`pods/${pod}`)}
           >

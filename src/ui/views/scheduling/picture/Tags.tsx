@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { workloadOf } from '../../../../base/workload.ts';
 import type { FoundAttempt } from '../../../../protocol/index.ts';
 import type { SceneStep } from '../../../../view/scheduling/scene.ts';
-import { type CardTag, podTags } from '../../../../view/scheduling/tags.ts';
+import { type CardTag, MAX_TAGS, podTags } from '../../../../view/scheduling/tags.ts';
 import { Chip } from '../../../diagram/Card.tsx';
 import { PodCard } from '../../../diagram/PodCard.tsx';
 import styles from './Picture.module.css';
@@ -22,12 +22,10 @@ export function Tags({ tags }: { readonly tags: readonly CardTag[] }): React.Rea
   ));
 }
 
-const MAX_NODE_TAGS = 4;
-
-/** A node's taints and labels. If there are many, the last are only counted, but never the cause of a rejection. */
-export function NodeTags({ tags }: { readonly tags: readonly CardTag[] }): React.JSX.Element {
+/** Shows about `max` tags, and counts the others. Those that the step checks, or that cause a rejection, are always shown. */
+export function CappedTags({ tags, max }: { readonly tags: readonly CardTag[]; readonly max: number }): React.JSX.Element {
   const textOf = useTagText();
-  const hidden = tags.length > MAX_NODE_TAGS ? tags.slice(MAX_NODE_TAGS - 1).filter(({ tone }) => !tone) : [];
+  const hidden = tags.length > max ? tags.slice(max - 1).filter(({ tone }) => !tone) : [];
   return (
     <>
       <Tags tags={tags.filter((tag) => !hidden.includes(tag))} />
@@ -46,7 +44,7 @@ export function WaitingPod({ found, step, children, ...rest }: Props): React.JSX
   const pod = { name: found.pod.metadata.name ?? '', workload: workloadOf(found.pod), phase: 'Pending' } as const;
   return (
     <PodCard pod={pod} size="line" className={styles['pod']} data-testid="decision-pod" onDoubleClick={undefined} {...rest}>
-      <Tags tags={podTags(found, step)} />
+      <CappedTags tags={podTags(found, step)} max={MAX_TAGS.pod} />
       {children}
     </PodCard>
   );
