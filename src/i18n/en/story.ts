@@ -159,6 +159,7 @@ export default {
     notice_other: 'The scheduler’s watch has reported {{count}} pods that need a node.',
     schedule_one: 'The scheduler filters and scores the nodes, and chooses {{node}}.',
     schedule_other: 'The scheduler filters and scores the nodes, choosing one per pod.',
+    schedule_partly: 'The scheduler places what it can, but rules out every node for {{pod}}.',
     schedule_pinned: 'A DaemonSet ties each pod to one node, so the scheduler only checks and confirms it.',
     unschedulable_one: 'The scheduler finds no node for {{pod}}: {{why}}.',
     unschedulable_other: 'The scheduler finds no node for {{count}} pods: {{why}}.',

@@ -143,6 +143,7 @@ export default {
     notice_other: '调度器通过 watch 得知 {{count}} 个 Pod 还没有节点。',
     schedule_one: '调度器过滤节点并打分，选中 {{node}}。',
     schedule_other: '调度器过滤节点并打分，为每个 Pod 选出节点。',
+    schedule_partly: '调度器安排好了其他 Pod，但轮到 {{pod}} 时，所有节点都被排除了。',
     schedule_pinned: 'DaemonSet 已把每个 Pod 限定在一个节点上，调度器只需检查并确认。',
     unschedulable_one: '调度器为 {{pod}} 找不到节点：{{why}}。',
     unschedulable_other: '调度器为 {{count}} 个 Pod 找不到节点：{{why}}。',

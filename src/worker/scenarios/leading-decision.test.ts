@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { AttemptSummary, StoryFrame, UserInput } from '../../protocol/index.ts';
 import type { PodSpec } from '../../sim/api/generated/types.ts';
-import { StoryPlayer, apply } from '../../testing/story.ts';
+import { StoryPlayer, apply, captionFaults, captionText } from '../../testing/story.ts';
 import { verdictsOf } from '../../view/flow/verdicts.ts';
 import type { NodeVerdict } from '../../view/flow/verdicts.ts';
 
@@ -39,12 +39,11 @@ describe('four replicas that must not share one of three nodes', () => {
     expect(rankedInView(player).map(({ feasible }) => feasible)).toEqual([0, 2, 1, 3]);
   });
 
-  it('the Schedule step shows a node that is ruled out', () => {
-    expect(verdictsIn(player, scheduleStep(frames)).filter(({ result }) => result === 'rejected')).toHaveLength(1);
-  });
-
-  it('the Pending pod has the step beside it', () => {
-    expect(frames.map(({ caption }) => caption.code).join(' ')).toContain('notice schedule unschedulable');
+  it('the Schedule step opens on the same pod, and has the others in the same order', () => {
+    const step = scheduleStep(frames);
+    expect(step?.step.pods).toEqual(rankedInView(player).map(({ pod }) => `pods/${pod}`));
+    expect(step && captionText(step)).toMatch(/rules out every node for web-/);
+    expect(captionFaults(frames)).toEqual([]);
   });
 
   it('the outcome has the reason of each node', () => {

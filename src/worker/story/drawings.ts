@@ -83,6 +83,16 @@ function decisionsOf({ kind, members }: Group): readonly PodDecision[] {
   return ranked.map(({ key, node, attempt }) => ({ key, node, messageId: attempt?.messageId ?? 0 }));
 }
 
+/** Returns the decisions about pods that stay Pending, if they are made by the end of a Schedule step but are told after it. */
+function failuresDuring(step: Group, groups: readonly Group[]): readonly PodDecision[] {
+  if (step.kind !== 'schedule') return [];
+
+  const placed = new Set(groups.flatMap(({ members }) => ofType(members, 'schedule')).map(({ key }) => key));
+  const later = groups.slice(groups.indexOf(step) + 1).flatMap(({ members }) => ofType(members, 'unschedulable'));
+  const members = later.filter(({ key, attempt }) => !placed.has(key) && attempt && attempt.position <= step.toPosition);
+  return decisionsOf({ ...step, kind: 'unschedulable', members });
+}
+
 /** Returns the last attempt at a pod that is still Pending, for the outcome to draw. */
 export function latestDecision(kernel: Kernel, key: string): readonly PodDecision[] {
   const attempt = tracedAttempts(kernel, (pod) => `pods/${pod}` === key, kernel.nowUs).at(-1);
@@ -126,7 +136,10 @@ export function drawingsOf(groups: readonly Group[]): readonly StepDrawing[] {
     const unnoticed = notice && !isScheduling ? podsOf(notice) : [];
     // The chosen nodes stay in view while the pods wait for their volumes.
     const previous = group.kind === 'provision' ? groups[index - 1] : undefined;
-    const decisions = previous?.kind === 'schedule' ? decisionsOf(previous).map((each) => ({ ...each, messageId: 0 })) : decisionsOf(group);
+    const decisions =
+      previous?.kind === 'schedule'
+        ? decisionsOf(previous).map((each) => ({ ...each, messageId: 0 }))
+        : [...failuresDuring(group, groups), ...decisionsOf(group)];
     const ownPods = own.size > 0 ? ranked.filter((key) => own.has(key)) : ranked;
     const pods = distinct([...decisions.map(({ key }) => key), ...ownPods]);
     return { opensNode, part, pods: pods.slice(0, MAX_PODS), decisions, disks: disksOf(group), unnoticed };

@@ -107,9 +107,13 @@ function detailedDrafts(kernel: Kernel, groups: readonly Group[], { milestones, 
   });
 }
 
-/** Names the workloads of a stage that the followed pod does not have. */
-function captionBesideFollowed({ caption, part, pods = [], focus }: Draft): Draft['caption'] {
-  if (typeof caption === 'string' || !part || part === 'endpoint' || focus.includes(pods[0] ?? '')) return caption;
+/** Names the workloads of a stage that the followed pod does not have, or the followed pod if it is the one that gets no node. */
+function captionBesideFollowed({ caption, part, pods = [], focus, decisions: [leading] = [] }: Draft): Draft['caption'] {
+  if (typeof caption === 'string') return caption;
+  if (caption.code === 'schedule' && leading?.node === '')
+    return { ...caption, params: { ...caption.params, pod: leading.key.split('/')[2] ?? '', variant: 'partly' } };
+
+  if (!part || part === 'endpoint' || focus.includes(pods[0] ?? '')) return caption;
   return { ...caption, params: { ...caption.params, variant: 'elsewhere' } };
 }
 

@@ -68,6 +68,7 @@ interface LogFields {
 
 export interface SchedulingAttempt {
   readonly messageId: number;
+  readonly position: number;
   readonly feasibleNodes: number;
   /** The number of nodes that share the best score. */
   readonly tiedNodes: number;

@@ -160,7 +160,7 @@ class Scanner {
     if (this.reports?.isRepeat(kernel, entry)) return;
     this.noteWrites(entry, position);
     this.kills.note(entry);
-    if (entry.explanations.some(isAttempt)) this.noteAttempts(entry);
+    if (entry.explanations.some(isAttempt)) this.noteAttempts(entry, position);
     if (this.reports) this.add(readFailover(kernel, entry), entry, position);
     if (entry.from === entry.to) return this.add(entry.cause === 0 ? readInput(entry) : readVisitorsChange(entry), entry, position);
     if (isForeground(kernel, entry)) this.count(entry, position);
@@ -174,10 +174,10 @@ class Scanner {
     for (const { kv } of body.events) if (!LEASE_KEY.test(kv.key)) this.writes.push({ kv, position, atUs: deliverUs });
   }
 
-  private noteAttempts({ id, explanations }: TraceEntry): void {
+  private noteAttempts({ id, explanations }: TraceEntry, position: number): void {
     for (const { attempt } of explanations.filter(isAttempt)) {
       const { pod, tied, feasibleNodes } = attempt;
-      this.attempts.set(`pods/${pod}`, { messageId: id, feasibleNodes, tiedNodes: tied, rank: decisionRank(attempt) });
+      this.attempts.set(`pods/${pod}`, { messageId: id, position, feasibleNodes, tiedNodes: tied, rank: decisionRank(attempt) });
     }
   }
 
