@@ -4,7 +4,7 @@ import type { ApiResponse, WatchEvent } from '../sim/wire/api.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
 import type { RawHttpRequest } from '../sim/wire/http.ts';
 import type { LoadImage, LoadedImage } from '../sim/wire/image-load.ts';
-import type { Dial, DialResult } from '../sim/wire/network.ts';
+import type { Dial, DialResult, Waypoint } from '../sim/wire/network.ts';
 import type { Login, ClientData, StreamChunk } from '../sim/wire/streams.ts';
 import type { User } from './default-config.ts';
 
@@ -29,7 +29,7 @@ export type Effect =
   /** Listens on local ports; returns immediately, with 'ended' if a port is in use. Connections arrive on the stream. */
   | { readonly type: 'listen'; readonly stream: number; readonly ports: readonly number[] }
   /** Replies to a connection; returns immediately. */
-  | { readonly type: 'reply'; readonly to: Connection; readonly text: string }
+  | { readonly type: 'reply'; readonly to: Connection; readonly text: string; readonly waypoints?: readonly Waypoint[] }
   /** Copies an image onto nodes. Returns 'time' if one of them does not answer. */
   | { readonly type: 'load-image'; readonly load: Pick<LoadImage, 'image' | 'nodes' | 'overwrites'> }
   | { readonly type: 'sleep'; readonly us: number };

@@ -50,6 +50,10 @@ export type UserInput =
       readonly rate: number;
       readonly remove?: boolean;
     }
+  /** Opens an address in the browser. `via` is absent for a new page, which joins the browser's history. */
+  | { readonly type: 'visit'; readonly url: string; readonly via?: 'reload' | 'back' }
+  /** Makes the browser repeat its visit while time runs, or ends that. */
+  | { readonly type: 'visitRepeat'; readonly isOn: boolean }
   /** Disconnects a member of a federation from the host and from visitors, or reconnects it. */
   | { readonly type: 'clusterCut' | 'clusterRestore'; readonly member: string }
   /** Applies a KubeSchedulerConfiguration from the next scheduling attempt on. An invalid configuration is rejected. */
@@ -76,6 +80,8 @@ export function isQuiet(input: UserInput): boolean {
     case 'kubectlType':
     case 'requestEnd':
     case 'requestSend':
+    case 'visit':
+    case 'visitRepeat':
       return true;
     default:
       return false;

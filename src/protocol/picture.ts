@@ -71,6 +71,8 @@ export interface ObjectSummary {
   readonly brief: string;
   /** The first image of its pod template, if it has one. */
   readonly image?: string;
+  /** The host names of an Ingress or an HTTPRoute. */
+  readonly hosts?: readonly string[] | undefined;
   /** The rollout revision of a ReplicaSet or ControllerRevision. */
   readonly revision?: number;
   /** Short facts about a revision's pod template that may tell it from the others. The first is the image tag. */

@@ -21,6 +21,7 @@ import type { ConnectionAnswer, ConnectionQuery, NetworkAnswer, NetworkQuery } f
 import type { ImagesAnswer, ImagesQuery, NodeInternalsAnswer } from './node-internals.ts';
 import type { PlacementAnswer, PlacementBoardAnswer, PlacementQuery } from './placement.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
+import type { BrowserAddressAnswer, BrowserAnswer, BrowserQuery } from './browser.ts';
 import type { StorageAnswer, StorageQuery } from './storage.ts';
 import type { StoryStep, StoryStepAnswer } from './story.ts';
 import type { FuturesAnswer, TrafficAnswer, TrafficQuery } from './traffic.ts';
@@ -47,6 +48,7 @@ export type Query =
   | GameQuery
   | RealClusterQuery
   | StorageQuery
+  | BrowserQuery
   | ObserveQuery
   | ForecastQuery
   /** The story step that playback would show next. */
@@ -309,6 +311,8 @@ export type Answer =
   | SnapshotAnswer
   | KindExportAnswer
   | StorageAnswer
+  | BrowserAnswer
+  | BrowserAddressAnswer
   | ObserveAnswer
   | ForecastAnswer
   | { readonly type: 'nextStep'; readonly step: StoryStep }

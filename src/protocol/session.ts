@@ -70,6 +70,8 @@ export interface ChapterScene {
     | { readonly type: 'object'; readonly key: string }
     | { readonly type: 'component'; readonly actor: string }
     | undefined;
+  /** Shows the Browser tool beside the view. */
+  readonly browser?: true | undefined;
   readonly emphasis?: 'spotlight' | 'inspector' | undefined;
 }
 

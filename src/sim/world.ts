@@ -82,10 +82,15 @@ export interface WorldOptions {
   readonly replace?: (actor: Actor) => Actor;
 }
 
-/** Lists the objects of a built-in resource as etcd last stored them, even if it is stopped. */
-function storedObjects(world: Pick<Kernel, 'stateOf'>, resource: string): readonly unknown[] | undefined {
-  const prefix = builtInPrefix(resource);
-  const stored = etcdIn(world)?.store.range(prefix, `${prefix.slice(0, -1)}0`, 0, 0);
+/**
+ * Lists objects as etcd last stored them, even if it is stopped. `what` is an etcd key, a folder that ends in a slash, or the built-in
+ * resource of a warm cache.
+ */
+function storedObjects(world: Pick<Kernel, 'stateOf'>, what: string, warmCaches: boolean): readonly unknown[] | undefined {
+  const isKey = what.startsWith('/');
+  if (!isKey && !warmCaches) return undefined;
+  const start = isKey ? what : builtInPrefix(what);
+  const stored = etcdIn(world)?.store.range(start, start.endsWith('/') ? `${start.slice(0, -1)}0` : `${start}\0`, 0, 0);
   return stored?.kvs.map(({ value }) => value);
 }
 
@@ -99,7 +104,7 @@ export function createWorld(options: WorldOptions): Kernel {
     stableRandom,
     proxies: { [API_SERVER]: API_LOAD_BALANCER },
     actors: [...ACTORS.filter((actor) => !replaced.has(actor.kind)), ...extraActors].map((actor) => options.replace?.(actor) ?? actor),
-    ...(warmCaches && { readStore: storedObjects }),
+    readStore: (world, what) => storedObjects(world, what, warmCaches),
     ...(latency && { latency }),
     ...(freeze !== undefined && { freeze }),
     ...(traceLimit !== undefined && { traceLimit }),

@@ -14,6 +14,9 @@ import { LOOPBACK } from '../sim/linux/reach.ts';
 import type { Login, LoginEnd, LoginInput, ClientData, StreamChunk, StreamSent } from '../sim/wire/streams.ts';
 import type { Effect, StreamEvent, Connection, EffectEvent } from '../kubectl/program.ts';
 import type { Repository } from '../helm/settings.ts';
+import type { BrowserHost } from './browser/browser.ts';
+import { browserModule } from './browser/lazy-modules.ts';
+import type { BrowserMessage, BrowserState } from './browser/state.ts';
 import { commands } from './lazy-modules.ts';
 import type { End, Run } from './run.ts';
 import { TERMINAL, receiveInTerminal } from './bridge.ts';
@@ -36,6 +39,8 @@ export interface KubectlState {
   usesDocker?: boolean;
   /** Set by the first `helm repo add`. */
   repositories?: readonly Repository[];
+  /** Set by the first visit. */
+  browser?: BrowserState;
   /** By run: the machine whose kubectl waits for the output. */
   callers?: Readonly<Record<number, { readonly machine: string; readonly requestId: number }>>;
 }
@@ -62,6 +67,7 @@ type Message =
   | TypeInto
   | Configure
   | MachineKubectl
+  | BrowserMessage
   | Timer
   | Connected
   | StreamChunk
@@ -103,6 +109,11 @@ export const kubectlActor: Actor<KubectlState, Message> = {
         state.callers = { ...state.callers, [run.id]: { machine: ctx.from, requestId: message.requestId } };
         return runUntilBlocked(state, run, run.begin(), ctx);
       }
+      case 'browser-visit':
+      case 'browser-repeat':
+      case 'browser-next':
+        state.browser = browserModule.get().receive(state.browser, message, browserHost(state, ctx));
+        return;
       case 'kubectl-stop':
         return stop(state, message.run, ctx);
       case 'kubectl-type':
@@ -184,9 +195,11 @@ function begin(state: KubectlState, run: Run, ask: Effect, ctx: Context): Effect
     case 'sleep':
       ctx.after(ask.us, timer);
       return undefined;
-    case 'dial':
+    case 'dial': {
       ctx.after(ask.dial.timeoutUs, timer);
-      return dial(state, ask.dial, timer, ctx);
+      const dialled = dial(state, ask.dial, timer, true, ctx);
+      return dialled && { type: 'dialled', dialled };
+    }
     case 'load-image':
       ctx.after(LOAD_TIMEOUT_US, timer);
       ctx.send(CLUSTER, { ...ask.load, type: 'load-image', requestId: requestIdOf(timer) });
@@ -210,6 +223,7 @@ function begin(state: KubectlState, run: Run, ask: Effect, ctx: Context): Effect
         name: 'localhost',
         addresses: ['127.0.0.1'],
         text: ask.text,
+        ...(ask.waypoints && { waypoints: ask.waypoints }),
       };
       deliverAt(state, ask.to, { type: 'dialled', dialled }, ctx);
       return { type: 'done' };
@@ -236,7 +250,7 @@ const EMPTY_DIAL_RESULT = { addresses: [], missing: '', secure: false, text: '' 
 const LOOPBACK_US = 50;
 
 /** Opens a connection from outside the cluster. Cluster DNS names do not resolve there, and only kubectl listens on localhost. */
-function dial(state: KubectlState, wanted: Dial, { run, step }: Timer, ctx: Context): EffectEvent | undefined {
+function dial(state: KubectlState, wanted: Dial, { run, step }: Step, isTyped: boolean, ctx: Context): DialResult | undefined {
   const { host, port, asked } = wanted;
   if (LOOPBACK.test(host))
     for (const listener of state.runs.values()) {
@@ -249,7 +263,7 @@ function dial(state: KubectlState, wanted: Dial, { run, step }: Timer, ctx: Cont
   const isForDocker = state.usesDocker === true && LOOPBACK.test(host);
   if (!isForDocker && (!isAddress(host) || host.startsWith('127.'))) {
     const outcome = host === 'localhost' || isAddress(host) ? 'refused' : 'unresolved';
-    return { type: 'dialled', dialled: { ...EMPTY_DIAL_RESULT, outcome, name: host } };
+    return { ...EMPTY_DIAL_RESULT, outcome, name: host };
   }
   const message: NetDial = {
     type: 'net-dial',
@@ -258,7 +272,7 @@ function dial(state: KubectlState, wanted: Dial, { run, step }: Timer, ctx: Cont
     pod: '',
     namespace: '',
     client: CLIENT_ADDRESS,
-    isTyped: true,
+    isTyped,
     outside: ctx.self,
   };
   ctx.send(CLUSTER, message);
@@ -274,8 +288,31 @@ type Step = Pick<Connection, 'run' | 'step'>;
 const requestIdOf = ({ run, step }: Step): number => run * STEPS_PER_RUN + step;
 const stepOf = (requestId: number): Step => ({ run: Math.floor(requestId / STEPS_PER_RUN), step: requestId % STEPS_PER_RUN });
 
+/** The browser connects as a command does. Each page that it loads counts as a run. */
+function browserHost(state: KubectlState, ctx: Context): BrowserHost {
+  return {
+    ctx,
+    requestIdOf: ({ id, step }) => requestIdOf({ run: id, step }),
+    dial(wanted, { id, step }, isTyped) {
+      const timer: Timer = { type: 'kubectl-timer', run: id, step };
+      // A node's own time-out comes first, because it says where the request went.
+      return { timer: ctx.after(wanted.timeoutUs + NODE_TIMEOUT_LEAD_US, timer), result: dial(state, wanted, timer, isTyped, ctx) };
+    },
+  };
+}
+
+const NODE_TIMEOUT_LEAD_US = 100_000;
+
+/** Passes a result to the browser, if it waits at that step. */
+function deliverToBrowser(state: KubectlState, to: Step, dialled: DialResult, ctx: Context): void {
+  const { browser } = state;
+  if (browser?.load?.id === to.run && browser.load.step === to.step)
+    state.browser = browserModule.get().onResult(browser, dialled, browserHost(state, ctx));
+}
+
 /** Resumes a run, unless it has stopped waiting at that step. */
 function deliverAt(state: KubectlState, to: Step, event: EffectEvent, ctx: Context): void {
+  if (event.type === 'dialled') deliverToBrowser(state, to, event.dialled, ctx);
   const run = state.runs.get(to.run);
   if (run?.step !== to.step || run.output.exitCode !== undefined) return;
   runUntilBlocked(state, run, run.deliver(event, ctx.unixUs), ctx);
@@ -327,6 +364,7 @@ function sendStreamInput(end: End | undefined, sent: ClientData, ctx: Context): 
 }
 
 function onTimer(state: KubectlState, { run: id, step }: Timer, ctx: Context): void {
+  deliverToBrowser(state, { run: id, step }, { ...EMPTY_DIAL_RESULT, outcome: 'timeout', name: '' }, ctx);
   const run = state.runs.get(id);
   if (run?.step === step && run.output.exitCode === undefined) runUntilBlocked(state, run, run.deliver(run.timedOut(), ctx.unixUs), ctx);
 }

@@ -1,5 +1,5 @@
 // kubectl port-forward and proxy (models kubectl's pkg/cmd/portforward and proxy). They open ports on kubectl's simulated machine, which
-// the simulated curl can reach but a browser cannot.
+// the simulated curl and browser can reach.
 import type { Pod, Service } from '../../sim/api/generated/types.ts';
 import { isStream } from '../../sim/rest/query-options.ts';
 import type { StreamChunk } from '../../sim/wire/streams.ts';
@@ -86,13 +86,14 @@ function* forward(shell: Shell, pod: Pod, ports: readonly PortMapping[]): Task {
       open.set(count, { to: next.connection, text: '' });
       yield { type: 'send', stream: bytes, sent: { connection: count++, port: remote, text: asked ? requestText(asked) : '', end: true } };
     } else if (next.type !== 'chunk' || next.chunk.done) throw new KubectlError('lost connection to pod');
-    else yield* onPodData(shell, next.chunk, open, ports);
+    else yield* onPodData(shell, pod, next.chunk, open, ports);
   }
 }
 
 /** Handles data from the pod on one connection. */
 function* onPodData(
   shell: Shell,
+  { metadata, spec }: Pod,
   { connection, text, to: side, closes }: StreamChunk,
   open: Map<number, { readonly to: Connection; readonly text: string }>,
   ports: readonly PortMapping[],
@@ -102,8 +103,10 @@ function* onPodData(
   open.set(connection, { to, text: before + text });
   if (!closes) return;
   open.delete(connection);
-  yield { type: 'reply', to, text: side === 'err' ? '' : before + text };
-  if (side !== 'err') return;
+  const isAnswered = side !== 'err';
+  const waypoint = { type: 'connection', node: spec?.nodeName ?? '', pod: `${metadata.namespace}/${metadata.name}`, isAnswered } as const;
+  yield { type: 'reply', to, text: isAnswered ? before + text : '', waypoints: [waypoint] };
+  if (isAnswered) return;
   const remote = ports.find(({ local }) => local === to.port)?.remote ?? 0;
   shell.printStderr(`an error occurred forwarding ${to.port} -> ${remote}: ${text.trim()}`);
   throw new KubectlError('lost connection to pod');

@@ -4,7 +4,10 @@ import { type ClusterDriver, settle } from '../run/driver.ts';
 import { type Fact, type Snapshot, factsBetween, takeSnapshot } from './facts.ts';
 
 export interface RecordedAction {
-  readonly input: Exclude<UserInput, { readonly type: `kubectl${'Stop' | 'Type'}` | `request${'' | 'Send' | 'End'}` }>;
+  readonly input: Exclude<
+    UserInput,
+    { readonly type: `kubectl${'Stop' | 'Type'}` | `request${'' | 'Send' | 'End'}` | `visit${'' | 'Repeat'}` }
+  >;
   readonly position: number;
   /** The virtual time until the next action, or the end. */
   readonly lastedUs: number;

@@ -9,6 +9,8 @@ export interface RawHttpRequest {
   readonly body?: string;
   /** Set if the request is a sample that represents many requests of a flow. It is not part of the HTTP text. */
   readonly sample?: FlowSample;
+  /** Set if the browser asks. The response to a page lists its waypoints. It is not part of the HTTP text. */
+  readonly visit?: 'page' | 'resource';
 }
 
 export interface FlowSample {

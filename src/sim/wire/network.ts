@@ -48,6 +48,23 @@ export interface NameAnswer {
   readonly aliases?: readonly string[];
 }
 
+/** A place that a request has passed. Services and pods are named as `namespace/name`. */
+export type Waypoint =
+  | {
+      readonly type: 'connection';
+      /** The node of the destination. */
+      readonly node: string;
+      readonly service?: string | undefined;
+      /** The number of endpoints that the Service chose from. */
+      readonly endpoints?: number | undefined;
+      readonly pod?: string | undefined;
+      readonly isAnswered: boolean;
+    }
+  /** An ingress controller or a Gateway. `upstream` is '' if no rule matched. */
+  | { readonly type: 'proxy'; readonly upstream: string; readonly endpoints: number }
+  /** A container of Docker. */
+  | { readonly type: 'container'; readonly name: string; readonly image: string; readonly isStandIn: boolean };
+
 /**
  * The result of a Dial. `unresolved`: the name does not exist or no DNS server responded. A DNS-only dial reports the latter as `timeout`.
  */
@@ -65,6 +82,8 @@ export interface DialResult {
   /** The DNS response code if no address was returned. Absent if no server responded. */
   readonly rcode?: NameAnswer['rcode'];
   readonly aliases?: readonly string[];
+  /** Set for a visit in the browser, from the outside in. */
+  readonly waypoints?: readonly Waypoint[];
 }
 
 /** A connection request to a node's network plugin, from a process on that node or from a client outside the cluster. */
@@ -110,7 +129,7 @@ export interface NetConnect extends Request<'net-connect'>, Pick<NetDial, 'isToL
   /** docker-proxy has accepted the connection before it tries the container. */
   readonly isAccepted?: boolean;
 }
-export interface NetConnectResponse extends Request<'net-connect-response'> {
+export interface NetConnectResponse extends Request<'net-connect-response'>, Pick<DialResult, 'waypoints'> {
   readonly outcome: 'answered' | 'refused';
   readonly text: string;
   /** The server uses TLS. */

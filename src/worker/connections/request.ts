@@ -24,6 +24,9 @@ const HTTP = 80;
 /** The number of recent trace messages that the view searches. */
 export const TRACE_WINDOW = 50_000;
 
+/** Whether the user typed a request, or has the browser repeat it. */
+export const isUsersOwn = ({ isTyped, dial }: NetDial): boolean => isTyped || dial.asked?.visit === 'page';
+
 export function summaryOf(connection: Connection | UnroutedRequest): RequestSummary {
   const { id, atUs, request } = connection;
   const { host, port, asked, protocol } = request.dial;
@@ -37,7 +40,7 @@ export function summaryOf(connection: Connection | UnroutedRequest): RequestSumm
     to,
     server: server?.name ? `${server.namespace}/${server.name}` : '',
     result: 'route' in connection ? resultOf(connection) : 'failed',
-    isBackground: !request.isTyped,
+    isBackground: !isUsersOwn(request),
   };
 }
 

@@ -25,6 +25,7 @@ import { rolesAnswer } from './apps/roles.ts';
 import { rolloutAnswer } from './apps/rollout.ts';
 import { settingsAnswer } from './apps/settings.ts';
 import { appsAnswer } from './apps/index.ts';
+import { browserQueries } from './browser/lazy-modules.ts';
 import { dashboardQueries } from './dashboard/lazy-modules.ts';
 import { diagnosisAnswer, findingsAnswer } from './diagnosis.ts';
 import { checkFixAnswer } from '../diagnosis/check-fix.ts';
@@ -197,6 +198,8 @@ function goalAnswer(
 }
 
 type LazyQueryType =
+  | 'browser'
+  | 'browserAddress'
   | 'dashboardTable'
   | 'dashboardMetrics'
   | 'dashboardParse'
@@ -219,6 +222,9 @@ function lazyAnswer(
   told?: ToldCluster,
 ): Answer {
   switch (query.type) {
+    case 'browser':
+    case 'browserAddress':
+      return browserQueries.get().browserAnswer(session, picture, query);
     case 'dashboardTable':
     case 'dashboardMetrics':
     case 'dashboardParse':

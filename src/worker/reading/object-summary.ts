@@ -2,7 +2,16 @@
 import { isSystemNamespace, workloadOf } from '../../base/workload.ts';
 import { versionOf } from '../../catalog/images/reference.ts';
 import type { ObjectSummary } from '../../protocol/index.ts';
-import type { ControllerRevision, DaemonSet, Deployment, EndpointSlice, Service, VolumeAttachment } from '../../sim/api/generated/types.ts';
+import type {
+  ControllerRevision,
+  DaemonSet,
+  Deployment,
+  EndpointSlice,
+  Ingress,
+  Service,
+  VolumeAttachment,
+} from '../../sim/api/generated/types.ts';
+import type { HttpRoute } from '../../sim/addons/nginx-gateway/objects.ts';
 import type { Kind } from '../../sim/api/kind.ts';
 import { type ApiObject, controllerOf } from '../../sim/api/meta.ts';
 import { type PictureKind, builtInKindOf } from './picture-kinds.ts';
@@ -32,10 +41,12 @@ export function summariseObject(kind: PictureKind, object: ApiObject, nowMs: num
 
 export const readyEndpoints = (slice: EndpointSlice): number => slice.endpoints?.filter(({ conditions }) => conditions?.ready).length ?? 0;
 
-function connectionsOf(object: ApiObject): Pick<ObjectSummary, 'readyEndpoints' | 'address' | 'attached'> {
+function connectionsOf(object: ApiObject): Pick<ObjectSummary, 'readyEndpoints' | 'address' | 'attached' | 'hosts'> {
   const kind = builtInKindOf(object);
   if (kind === 'EndpointSlice') return { readyEndpoints: readyEndpoints(object as EndpointSlice) };
   if (kind === 'Service') return { address: (object as Service).status?.loadBalancer?.ingress?.[0]?.ip };
+  if (kind === 'Ingress') return { hosts: (object as Ingress).spec?.rules?.flatMap(({ host }) => host ?? []) };
+  if (object.kind === 'HTTPRoute') return { hosts: (object as Partial<HttpRoute>).spec?.hostnames };
   if (kind !== 'VolumeAttachment') return {};
   const { metadata, spec, status } = object as VolumeAttachment;
   const isAttached = status?.attached && !metadata.deletionTimestamp;

@@ -10,6 +10,8 @@ import { FEDERATION } from '../../sim/wire/federation.ts';
 import { KUBECTL } from '../../kubectl/messages.ts';
 import { TERMINAL } from '../../workstation/bridge.ts';
 import type { TerminalStop } from '../../workstation/bridge.ts';
+import type { BrowserMessage } from '../../workstation/browser/state.ts';
+import { resolveLink, withoutFragment } from '../../base/web-address.ts';
 import { stoppableComponents } from '../reading/component-facts.ts';
 import { terminalRequest, translateHttp } from '../reading/http-requests.ts';
 import type { Configure } from '../../sim/scheduler/actor.ts';
@@ -75,6 +77,9 @@ export function translate(input: UserInput, session: Session, given: readonly Me
       return translateConfiguration(input.yaml, session);
     case 'visitors':
       return translateVisitors(input, session);
+    case 'visit':
+    case 'visitRepeat':
+      return translateVisit(input);
     case 'request': {
       if (input.client === 'dashboard') return translateDashboard([input.http, ...(input.followUps ?? [])], session);
       return inputTo(TERMINAL, terminalRequest(input.http));
@@ -125,6 +130,15 @@ function translateVisitors(input: Extract<UserInput, { readonly type: 'visitors'
     return { problem: 'other', detail: `the rate of visitors must be a whole number from 0 to ${MAX_RATE}, not ${rate}` };
   const body: SetVisitors = { type: 'visitors-set', kind, namespace, name, rate, remove };
   return { to: VISITORS, body };
+}
+
+function translateVisit(input: Extract<UserInput, { readonly type: 'visit' | 'visitRepeat' }>): TranslatedInput {
+  const toBrowser = (body: BrowserMessage): TranslatedInput => ({ to: KUBECTL, body });
+  if (input.type === 'visitRepeat') return toBrowser({ type: 'browser-repeat', isOn: input.isOn });
+  const url = resolveLink(input.url);
+  return url
+    ? toBrowser({ type: 'browser-visit', url: withoutFragment(url) })
+    : { problem: 'other', detail: `not a web address: ${input.url}` };
 }
 
 function translateDashboard(requests: readonly HttpRequest[], session: Session): TranslatedInput {

@@ -16,6 +16,8 @@ import * as sim from '../../sim/lazy-modules.ts';
 import { dockerCli } from '../../sim/software/docker/cli/lazy-modules.ts';
 import { federationModule, openApiDocuments, queries, snapshotLoader } from './lazy-modules.ts';
 import { federationReader, setupFacts } from '../reading/lazy-modules.ts';
+import { browserModule } from '../../workstation/browser/lazy-modules.ts';
+import { browserQueries } from '../queries/browser/lazy-modules.ts';
 import { dashboardQueries } from '../queries/dashboard/lazy-modules.ts';
 import { explorers } from '../queries/explorers/lazy-modules.ts';
 import { loggingQueries } from '../queries/logging/lazy-modules.ts';
@@ -33,6 +35,8 @@ type Table<Key extends string> = Readonly<Partial<Record<Key, Needs>>>;
 
 const SHELL: Needs = [nodeShell, onDemandSoftware, re2, imageLayouts, machineOutcomes];
 
+const BROWSER: Needs = [browserModule, ...SHELL];
+
 /** A query that is not listed needs `queries`. */
 const BY_QUERY: Table<Query['type']> = {
   look: [],
@@ -41,6 +45,8 @@ const BY_QUERY: Table<Query['type']> = {
   storyEnd: [stories],
   storyStep: [stories],
   apiExchange: [queries, explorers],
+  browser: [queries, browserQueries, ...BROWSER],
+  browserAddress: [queries, browserQueries],
   controllerLoop: [queries, explorers],
   etcdKeys: [queries, explorers],
   raft: [queries, explorers],
@@ -128,6 +134,7 @@ const requestNeeds = ({ url }: HttpRequest): Needs => (url.startsWith('/openapi/
 
 function inputNeeds(input: UserInput): Needs {
   if (input.type === 'kubectl') return commandLineNeeds(input);
+  if (input.type === 'visit' || input.type === 'visitRepeat') return BROWSER;
   return input.type === 'request' ? [...requestNeeds(input.http), ...(input.client ? [sim.dashboard] : [])] : [];
 }
 

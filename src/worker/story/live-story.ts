@@ -4,6 +4,7 @@ import type { Session } from '../../sim/session.ts';
 import type { CommandLine, RunOutput } from '../../kubectl/messages.ts';
 import { isQuiet } from '../../protocol/index.ts';
 import type { ReadOnlyAnswer, StoryFrame, StoryMove, StoryStep, StoryStepAnswer, UserInput } from '../../protocol/index.ts';
+import { finishVisit } from '../reading/browser.ts';
 import { runReadOnlyCommand } from '../reading/dry-run.ts';
 import { stories } from './lazy-storyteller.ts';
 import type { StorySource, Storyteller } from './storyteller.ts';
@@ -107,8 +108,8 @@ export class LiveStory {
   }
 
   /**
-   * Before an input, skips ahead until everything that the terminal has printed has happened. Before a command, it also lets the earlier
-   * commands take effect. Otherwise a fault applies at the moment on screen.
+   * Before an input, skips ahead until everything that the terminal has printed has happened. Before a command or a new page in the
+   * browser, it also lets the earlier commands take effect. Otherwise a fault or a reload applies at the moment on screen.
    */
   catchUp(input: UserInput): void {
     const { failedRead } = this;
@@ -116,7 +117,10 @@ export class LiveStory {
     const isRead = input.type === 'kubectl' && isQuiet(input);
     // An input in the past discards the later history, including what was printed from it.
     if (this.isInPast) this.forgetPrinted();
-    if (this.isLive && ['kubectl', 'kubectlType', 'request'].includes(input.type)) this.skipToPresent();
+    // The page has shown the last visit, so the next one must not abandon it.
+    if (input.type === 'visit' && !this.isInPast) finishVisit(this.session.kernel, () => this.session.step());
+    const isNewPage = input.type === 'visit' && input.via !== 'reload';
+    if (this.isLive && (isNewPage || ['kubectl', 'kubectlType', 'request'].includes(input.type))) this.skipToPresent();
     if (!isRead) this.reachPrinted();
     else if (failedRead && !this.isInPast) this.previews.set(this.source.inputs().length, failedRead);
     this.failedRead = undefined;

@@ -135,7 +135,7 @@ export function readImageLoad(_kernel: Kernel, { body }: TraceEntry): readonly O
 }
 
 /** Commands and requests need no milestone of their own, because the messages that they cause have them. */
-const COMMAND_INPUT = /^(?:kubectl|terminal|dashboard)-/;
+const COMMAND_INPUT = /^(?:kubectl|terminal|dashboard|browser)-/;
 
 /** Reads a fault or another change that the user made directly. */
 export function readInput({ body }: TraceEntry): readonly Occurrence[] {

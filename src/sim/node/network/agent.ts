@@ -25,6 +25,7 @@ import type {
   NetDial,
   NetDialResponse,
   RulesListing,
+  Waypoint,
 } from '../../wire/network.ts';
 import { isExternalAlias, lookUp } from '../../net/names.ts';
 import { withConnection } from './connection-log.ts';
@@ -121,7 +122,7 @@ interface OpenConnection {
 }
 
 /** Details of a finished connection other than its outcome. */
-interface ConnectionDetails extends Partial<Pick<DialResult, 'secure' | 'rcode'>> {
+interface ConnectionDetails extends Partial<Pick<DialResult, 'secure' | 'rcode' | 'waypoints'>> {
   readonly afterUs?: number;
 }
 
@@ -139,6 +140,18 @@ const originOf = ({ client, pod, namespace, outside }: NetDial): Origin => ({
   namespace,
   isOutside: outside !== undefined,
 });
+
+function waypointOf(route: Route | undefined, outcome: DialResult['outcome']): Waypoint {
+  const { match, server } = route?.facts ?? {};
+  return {
+    type: 'connection',
+    node: route?.way.to === 'process' ? route.way.node : '',
+    service: match && `${match.service.metadata.namespace}/${match.service.metadata.name}`,
+    endpoints: match?.targets.length,
+    pod: server?.end.name ? `${server.end.namespace}/${server.end.name}` : undefined,
+    isAnswered: outcome === 'answered',
+  };
+}
 
 /** Returns the outcome that a process sees when no DNS server responds. */
 const dnsTimeoutOutcome = ({ protocol }: Dial): DialResult['outcome'] => (protocol === 'DNS' ? 'timeout' : 'unresolved');
@@ -333,7 +346,7 @@ export class NetworkAgent {
     return status?.addresses?.some((each) => each.address === address) ?? false;
   }
 
-  private onConnected({ requestId: id, outcome, text, secure, answer }: NetConnectResponse, ctx: Context): void {
+  private onConnected({ requestId: id, outcome, text, secure, answer, waypoints }: NetConnectResponse, ctx: Context): void {
     const open = this.open.get(id);
     const lookup = open?.lookup;
     const refusals = open?.refusals ?? 0;
@@ -341,7 +354,7 @@ export class NetworkAgent {
     if (open && isProxied && outcome === 'refused' && refusals < USERSPACE_RETRIES) {
       this.open.set(id, { ...open, refusals: refusals + 1 });
       this.route(id, ctx);
-    } else if (!lookup && !answer) this.end(id, outcome, text, ctx, { secure });
+    } else if (!lookup && !answer) this.end(id, outcome, text, ctx, { secure, waypoints });
     // A refused DNS query still waits for its timeout, because another server may come up behind the address.
     else if (answer && lookup?.names[0] === answer.question) this.onDnsResponse(id, lookup, answer, ctx);
   }
@@ -414,7 +427,7 @@ export class NetworkAgent {
     outcome: DialResult['outcome'],
     text: string,
     ctx: Context,
-    { afterUs = 0, secure = false, rcode }: ConnectionDetails = {},
+    { afterUs = 0, secure = false, rcode, waypoints = [] }: ConnectionDetails = {},
   ): void {
     const open = this.open.get(id);
     if (!open) return;
@@ -439,6 +452,7 @@ export class NetworkAgent {
       secure: secure || way?.to === 'apiserver',
       ...(rcode && { rcode }),
       ...(aliases && { aliases }),
+      ...(dial.asked?.visit === 'page' && { waypoints: [waypointOf(route, outcome), ...waypoints] }),
     };
     ctx.sendApart(outside ?? runtimeId(this.node), response, afterUs);
   }

@@ -5,6 +5,7 @@ import { pulledImage } from '../../../catalog/images/registry.ts';
 import { absolute } from '../../linux/files.ts';
 import { headerOf, nginxPage } from '../../net/http-text.ts';
 import type { HttpAnswer } from '../../net/http-text.ts';
+import { mediaTypeOf } from '../../net/media-types.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
 import { contentsOf, isApproximate, serverOf } from './image-software.ts';
@@ -88,7 +89,7 @@ function fromFolder(path: string, root: string, from: ServerContext): HttpAnswer
   if (files.isUserProvided(file, atUs))
     return {
       status: 200,
-      type: HTML,
+      type: mediaTypeOf(file) ?? HTML,
       body:
         files.contentOf(file, atUs) ?? `<p>Wheelhouse does not simulate the contents of this file: the request reached ${hostname}.</p>\n`,
     };

@@ -2,8 +2,9 @@
 import { kindOf } from '../../../base/actor-id.ts';
 import { COREDNS, cniId } from '../../wire/actors.ts';
 import type { Context } from '../../kernel/actor.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 import { CONNECTION_RESET } from '../../wire/network.ts';
-import type { DnsQuery, NetConnect, NetConnectResponse, NetDial } from '../../wire/network.ts';
+import type { DnsQuery, NetConnect, NetConnectResponse, NetDial, Waypoint } from '../../wire/network.ts';
 import { isAddress } from '../../net/names.ts';
 import { LOOPBACK } from '../../linux/reach.ts';
 import { readResolver } from '../../net/resolver.ts';
@@ -117,7 +118,14 @@ export function acceptConnection(state: RuntimeState, incoming: NetConnect, ctx:
   const server = protocol === 'ICMP' ? undefined : serverAt(state, message, ctx);
   const isSecure = TLS_PORTS.has(port) || (server?.componentFlags !== undefined && COMPONENT_TLS_PORTS.has(port));
   const reply = (outcome: NetConnectResponse['outcome'], text: string, processingUs: number): void => {
-    const response: NetConnectResponse = { type: 'net-connect-response', requestId, outcome, text, ...(isSecure && { secure: true }) };
+    const response: NetConnectResponse = {
+      type: 'net-connect-response',
+      requestId,
+      outcome,
+      text,
+      ...(isSecure && { secure: true }),
+      ...(asked?.visit === 'page' && server && { waypoints: dockerWaypoints(state, server) }),
+    };
     ctx.sendApart(ctx.from, response, processingUs);
   };
   if (protocol === 'ICMP') return reply('answered', '', 0);
@@ -138,6 +146,14 @@ export function acceptConnection(state: RuntimeState, incoming: NetConnect, ctx:
     return reply('answered', text, ACCEPT_US + durationUs);
   }
   reply('answered', found.text, ACCEPT_US + requestDurationUs(state, server.container.id, found.requestMs, ctx.unixUs));
+}
+
+/** The network plugin knows which pod has an address, but only the runtime knows Docker's containers. */
+function dockerWaypoints({ sandboxes }: RuntimeState, { container, config: { image }, plan }: ContainerRecord): readonly Waypoint[] {
+  if (sandboxes.get(container.sandboxId)?.podUid !== '') return [];
+  const isStandIn =
+    pulledImage(image).isStandIn === true || (plan.unsimulated ?? []).some(({ kind }) => kind === 'code' || kind === 'program');
+  return [{ type: 'container', name: container.name, image, isStandIn }];
 }
 
 /** Servers on these ports are assumed to use TLS. */

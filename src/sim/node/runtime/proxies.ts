@@ -7,7 +7,7 @@ import type { Context } from '../../kernel/actor.ts';
 import type { HeaderChanges, RawHttpRequest } from '../../wire/http.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import { CONNECTION_RESET, dialResponse } from '../../wire/network.ts';
-import type { NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
+import type { NetConnect, NetConnectResponse, NetDial, NetDialResponse, Waypoint } from '../../wire/network.ts';
 import type { LocalClient, ProgramResponse, ResponseRoute } from '../../wire/programs.ts';
 import { isAddress } from '../../net/names.ts';
 import { withHeaders, writeLocalResponse } from '../../net/proxy-program.ts';
@@ -83,10 +83,12 @@ export function proxy(state: RuntimeState, record: ContainerRecord, connect: Net
   const decision = programFor(state, configuration).decide(configuration, { asked, client, port, secure, id: from.id, random: ctx.random });
   const explanation: ProxyExplanation = { about: 'proxy', kind: configuration.kind, decision };
   ctx.explain(explanation);
+  const endpoints = 'addresses' in decision ? decision.addresses.length : 0;
+  const waypoints: readonly Waypoint[] = [{ type: 'proxy', upstream: decision.upstream, endpoints }];
   if ('status' in decision)
     return finish(
       state,
-      { ...from, upstream: decision.upstream },
+      { ...from, upstream: decision.upstream, waypoints },
       localResponse(state, decision, from, ctx),
       { address: '', tookUs: 0 },
       ctx,
@@ -95,7 +97,7 @@ export function proxy(state: RuntimeState, record: ContainerRecord, connect: Net
   const first = ctx.random.below(addresses.length);
   const turned = [...addresses.slice(first), ...addresses.slice(0, first)].slice(0, TRIES);
   const upstreamRequest = withFlowSharedBy(decision.asked, addresses.length);
-  return tryUpstream(state, { ...from, ...decision, asked: upstreamRequest, addresses: turned, sentUs: ctx.nowUs }, ctx);
+  return tryUpstream(state, { ...from, ...decision, waypoints, asked: upstreamRequest, addresses: turned, sentUs: ctx.nowUs }, ctx);
 }
 
 type ResponseContext = Omit<ProxiedRequest, 'upstream' | 'asked' | 'addresses' | 'answerHeaders' | 'sentUs'>;
@@ -209,7 +211,7 @@ function tryUpstream(state: RuntimeState, proxied: ProxiedRequest, ctx: Context)
 }
 
 /** Handles an upstream's response, or tries the next upstream on failure. */
-export function onUpstreamResponse(state: RuntimeState, { requestId, outcome, text }: NetDialResponse, ctx: Context): void {
+export function onUpstreamResponse(state: RuntimeState, { requestId, outcome, text, waypoints = [] }: NetDialResponse, ctx: Context): void {
   const proxied = state.proxied.get(requestId);
   state.proxied.delete(requestId);
   if (!proxied || !state.containers.has(proxied.containerId)) return;
@@ -219,7 +221,8 @@ export function onUpstreamResponse(state: RuntimeState, { requestId, outcome, te
     outcome === 'answered' && text !== CONNECTION_RESET
       ? withHeaders(text, proxied.answerHeaders)
       : localResponse(state, { status: outcome === 'timeout' ? 504 : 502 }, proxied, ctx);
-  finish(state, proxied, answer, { address, tookUs: ctx.nowUs - proxied.sentUs }, ctx);
+  const passed = { ...proxied, waypoints: [...(proxied.waypoints ?? []), ...waypoints] };
+  finish(state, passed, answer, { address, tookUs: ctx.nowUs - proxied.sentUs }, ctx);
 }
 
 function finish(
@@ -267,12 +270,19 @@ export function onProgramResponse(state: RuntimeState, { route, text }: ProgramR
 }
 
 function reply(
-  { connect: { requestId }, cause, plugin, isSecure }: ResponseContext,
+  { connect: { requestId, asked }, cause, plugin, isSecure, waypoints }: ResponseContext,
   outcome: NetConnectResponse['outcome'],
   text: string,
   ctx: Context,
 ): void {
-  const response: NetConnectResponse = { type: 'net-connect-response', requestId, outcome, text, ...(isSecure && { secure: true }) };
+  const response: NetConnectResponse = {
+    type: 'net-connect-response',
+    requestId,
+    outcome,
+    text,
+    ...(isSecure && { secure: true }),
+    ...(asked?.visit === 'page' && { waypoints }),
+  };
   ctx.cause = cause;
   ctx.send(plugin, response, WORK_US);
 }

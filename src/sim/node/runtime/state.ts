@@ -18,7 +18,7 @@ import type {
   RuntimeSandbox,
 } from '../../wire/cri.ts';
 import type { CniResult } from '../../wire/cni.ts';
-import type { NetConnect, NetDialResponse } from '../../wire/network.ts';
+import type { NetConnect, NetDialResponse, Waypoint } from '../../wire/network.ts';
 import type { LogOptions, StreamPart } from '../../wire/streams.ts';
 import type { KernelDue, LinuxState, SystemCallRequest } from '../../linux/state.ts';
 import type { ProcessPlan } from '../process/process.ts';
@@ -121,6 +121,7 @@ export interface ProxiedRequest {
   readonly addresses: readonly string[];
   readonly answerHeaders: HeaderChanges;
   readonly sentUs: number;
+  readonly waypoints?: readonly Waypoint[];
 }
 
 /** A command that the kubelet waits for; times count from the start of the container's process. */

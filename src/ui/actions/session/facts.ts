@@ -83,11 +83,13 @@ function faultName(input: Exclude<Input, { readonly type: 'kubectl' | 'request' 
       return `${input.name} ${input.rate}/s`;
     case 'schedulerConfigure':
       return 'KubeSchedulerConfiguration';
-    // These inputs only continue an earlier input, and undo reverts that one.
+    // These inputs only read or continue an earlier input, and undo reverts that one.
     case 'kubectlStop':
     case 'kubectlType':
     case 'requestSend':
     case 'requestEnd':
+    case 'visit':
+    case 'visitRepeat':
       return '';
   }
 }

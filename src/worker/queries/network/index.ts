@@ -10,7 +10,7 @@ import { NetworkState, addressOf } from '../../connections/network-state.ts';
 import type { Connection } from '../../connections/network-state.ts';
 import { mapOf } from './map.ts';
 import { portRulesOf } from './port-rules.ts';
-import { TRACE_WINDOW, pathOf, summaryOf } from '../../connections/request.ts';
+import { TRACE_WINDOW, isUsersOwn, pathOf, summaryOf } from '../../connections/request.ts';
 import type { UnroutedRequest } from '../../connections/request.ts';
 
 const TYPED_MAX = 20;
@@ -24,8 +24,8 @@ export function networkAnswer(kernel: Kernel, query: NetworkQuery): NetworkAnswe
   const { bridge, tunnel } = POD_NETWORK_STYLES[podNetwork];
   const all = [...state.connections.filter(isRequest), ...unroutedRequests(kernel)].sort((a, b) => b.id - a.id);
   const listed = [
-    ...all.filter(({ request }) => request.isTyped).slice(0, TYPED_MAX),
-    ...all.filter(({ request }) => !request.isTyped).slice(0, BACKGROUND_MAX),
+    ...all.filter(({ request }) => isUsersOwn(request)).slice(0, TYPED_MAX),
+    ...all.filter(({ request }) => !isUsersOwn(request)).slice(0, BACKGROUND_MAX),
   ];
   const shown = listed.find(({ id }) => id === query.request) ?? listed[0];
   const path = shown && pathOf(shown, state);
@@ -52,8 +52,8 @@ export function networkAnswer(kernel: Kernel, query: NetworkQuery): NetworkAnswe
 }
 
 /** Leaves out the second half of a proxied request, and the API server's own connections. */
-function isRequest({ request: { proxiedFor, pod, isTyped } }: Connection): boolean {
-  return proxiedFor === undefined && (pod !== '' || isTyped);
+function isRequest({ request }: Connection): boolean {
+  return request.proxiedFor === undefined && (request.pod !== '' || isUsersOwn(request));
 }
 
 function unroutedRequests(kernel: Kernel): readonly UnroutedRequest[] {

@@ -39,7 +39,7 @@ function firstIdSince({ trace, lastId }: Kernel, fromUs: number): number {
 
 function isNewRequest(kernel: Kernel, { from }: TraceEntry, { dial, pod }: NetDial): boolean {
   const sender = kindOf(kernel.actorId(from));
-  if (dial.protocol !== 'TCP' || dial.order) return false;
+  if (dial.protocol !== 'TCP' || dial.order || dial.asked?.visit) return false;
   return sender === VISITORS || (sender === 'container-runtime' && pod !== '' && !dial.asked?.sample);
 }
 

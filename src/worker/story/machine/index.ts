@@ -16,6 +16,8 @@ import { toolOutcome } from './tools.ts';
 import type { Outcome } from '../outcome.ts';
 import type { Scan } from '../scan.ts';
 
+export { visitOutcome } from './visit.ts';
+
 const EXIT_CODE_INTERRUPTED = 130;
 /** These programs exit with 1 to say that nothing matched. */
 const SEARCHES = /^(?:e?grep|pgrep|pkill|pidof)$/;

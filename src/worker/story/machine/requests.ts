@@ -9,7 +9,7 @@ import { DEFAULT_MACHINE } from '../../../sim/wire/docker.ts';
 import { hasType } from '../../../sim/wire/message.ts';
 import type { Dial, DialResult } from '../../../sim/wire/network.ts';
 import { findCausingRequest } from '../../reading/causing-request.ts';
-import { NetworkState } from '../../connections/network-state.ts';
+import { type Connection, NetworkState } from '../../connections/network-state.ts';
 import { pathOf } from '../../connections/request.ts';
 import { classifyMessage } from '../../diagnosis/classify.ts';
 import { httpStatusOf } from '../../reading/http-status.ts';
@@ -77,15 +77,20 @@ function connectionOutcome({ dial: { host }, result: { outcome, text } }: Exchan
 /** Says where the network stopped a connection or who sent an HTTP error, as the Network view does. */
 function routeFailure(kernel: Kernel, exchange: Exchange | undefined): Outcome | undefined {
   if (!exchange) return undefined;
-  const { caption } = connectionOutcome(exchange);
-  const isHttpError = caption.code === 'request_serverError';
+  const isHttpError = connectionOutcome(exchange).caption.code === 'request_serverError';
   if (exchange.result.outcome === 'answered' && !isHttpError) return undefined;
   const state = new NetworkState(kernel);
   const connection = state.connections.find(({ id }) => id === exchange.id);
-  const path = connection && pathOf(connection, state);
-  const hop = path?.hops.at(-1);
-  const sender = hop?.code.startsWith('reply') && path?.pods.find(({ name }) => name === hop.params['pod']);
-  if (isHttpError && sender) return problem('request_podError', { ...caption.params, pod: sender.name });
+  return connection && hopFailure(state, connection, httpStatusOf(exchange.result.text));
+}
+
+/** Explains a failed connection by its last hop. `status` is that of its response, if it got one. */
+export function hopFailure(state: NetworkState, connection: Connection, status: string): Outcome | undefined {
+  const path = pathOf(connection, state);
+  const hop = path.hops.at(-1);
+  const sender = hop?.code.startsWith('reply') && path.pods.find(({ name }) => name === hop.params['pod']);
+  if (HTTP_ERROR.test(status) && sender)
+    return problem('request_podError', { host: connection.request.dial.host, status, pod: sender.name });
   const code = hop && REASONS[hop.code];
   return code && problem(code, hop.params);
 }

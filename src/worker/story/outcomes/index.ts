@@ -8,6 +8,7 @@ import type { Node } from '../../../sim/api/generated/types.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { API_SERVER } from '../../../sim/wire/actors.ts';
 import { componentFacts } from '../../reading/component-facts.ts';
+import { machineOutcomes } from '../lazy-modules.ts';
 import { setupOutcome } from '../setup-outcome.ts';
 import { ClusterReader } from '../../reading/cluster-reader.ts';
 import type { Milestone } from '../milestone.ts';
@@ -55,6 +56,11 @@ function containerKillOutcome(ending: Ending, { namespace, pod }: InputOf<'conta
   return sideEffects(ending) ?? apiOutage(ending.facts) ?? combine(statesOf(ending, workloadsOf(victims))) ?? done('settled');
 }
 
+/** A reload may fall into the story of an earlier action, which then keeps its outcome. */
+function browserOutcome(ending: Ending): Outcome {
+  return sideEffects(ending) ?? machineOutcomes.get().visitOutcome(ending.cluster) ?? passTime(ending);
+}
+
 /** The table is exhaustive, so a new type of input does not compile until it has an entry. */
 const INPUTS: Entries = {
   kubectl: commandOutcome,
@@ -78,6 +84,8 @@ const INPUTS: Entries = {
   imageRestore: (ending, { image }) => effectsOr(ending, done('image_restored', { image })),
   schedulerConfigure: (ending) => effectsOr(ending, done('plane_configured')),
   visitors: (ending, { kind, name }) => effectsOr(ending, done('service_noVisitors', { kind, name })),
+  visit: browserOutcome,
+  visitRepeat: browserOutcome,
   // The overview of a federation has outcomes of its own. These apply inside a member.
   clusterCut: (ending) => passTime(ending),
   clusterRestore: (ending) => passTime(ending),

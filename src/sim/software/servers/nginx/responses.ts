@@ -2,6 +2,7 @@
 import { nginxPage, reasonOf } from '../../../net/http-text.ts';
 import type { HttpAnswer } from '../../../net/http-text.ts';
 import { withRequestHeaders } from '../../../net/proxy-program.ts';
+import { mediaTypeOf } from '../../../net/media-types.ts';
 import type { Header, RawHttpRequest } from '../../../wire/http.ts';
 import type { NginxDirective, NginxSite } from '../../../wire/servers.ts';
 import { allows } from '../../../linux/access.ts';
@@ -49,13 +50,6 @@ const REASONS: Readonly<Record<number, string>> = {
   503: 'Service Temporarily Unavailable',
   504: 'Gateway Time-out',
 };
-const TYPES = new Map([
-  ['html', 'text/html'],
-  ['txt', 'text/plain'],
-  ['css', 'text/css'],
-  ['js', 'application/javascript'],
-  ['json', 'application/json'],
-]);
 
 export function statusPage(status: number, server: string): HttpAnswer {
   const reason = REASONS[status] ?? reasonOf(status);
@@ -66,7 +60,7 @@ const uriOf = ({ request }: Route): string => request.values['uri'] ?? '/';
 const firstArgument = (route: Route, name: string): string | undefined => inherited(route, name)[0]?.args[0];
 
 function typeOf(route: Route, path: string): string {
-  return TYPES.get(/\.(\w+)$/.exec(path)?.[1] ?? '') ?? firstArgument(route, 'default_type') ?? 'text/plain';
+  return mediaTypeOf(path) ?? firstArgument(route, 'default_type') ?? 'text/plain';
 }
 
 function redirectTo(target: string, status: number, { request }: Route, { name }: NginxServer): HttpAnswer {

@@ -1,0 +1,130 @@
+// Answers the Browser tool's queries.
+import { BROWSER_LIMITS } from '../../../base/web-address.ts';
+import { versionOf } from '../../../catalog/images/reference.ts';
+import { KUBECTL } from '../../../kubectl/messages.ts';
+import type * as protocol from '../../../protocol/browser.ts';
+import type { Finding } from '../../../protocol/diagnosis.ts';
+import type { ApiObject } from '../../../sim/api/meta.ts';
+import type { Kernel } from '../../../sim/kernel/kernel.ts';
+import type { Session } from '../../../sim/session.ts';
+import type { BrowserMessage, Page, Visit } from '../../../workstation/browser/state.ts';
+import { callFindings } from '../../diagnosis/call-findings.ts';
+import { Diagnosis } from '../../diagnosis/diagnosis.ts';
+import { isBlocking, merged, objectName } from '../../diagnosis/finding.ts';
+import { ClusterReader } from '../../reading/cluster-reader.ts';
+import { topOwnerOf } from '../../reading/owners.ts';
+import type { Picture } from '../../reading/picture.ts';
+import { summarisePod } from '../../reading/pod-summary.ts';
+import { imageUse } from '../../reading/stand-ins.ts';
+import { runsUnsimulatedCode } from '../../reading/unsimulated.ts';
+import { browserOf, finishVisit } from '../../reading/browser.ts';
+import { isFailedVisit, objectsOnPath } from '../../reading/visits.ts';
+import { visitFailure } from '../../story/machine/visit.ts';
+import { addressOf, forwardTo, suggestedAddresses } from './addresses.ts';
+
+const RUNS_MAX = 24;
+
+/** Returns the cluster once the user's visit has ended. The page does not wait for playback, which arrives at the same result. */
+function afterVisit({ kernel, log, position }: Session, url: string | undefined): Kernel {
+  const isInputDue = log.findLast((input) => input.position <= position)?.position === position;
+  if (url === undefined && !isInputDue && !browserOf(kernel)?.load?.isTyped) return kernel;
+
+  const copy = kernel.copy();
+  const visit: BrowserMessage | undefined = url === undefined ? undefined : { type: 'browser-visit', url };
+  if (visit) copy.input(KUBECTL, visit);
+  finishVisit(copy, () => copy.step());
+  return copy;
+}
+
+function serverOf({ pod, waypoints }: Visit): protocol.VisitServer | undefined {
+  if (pod) {
+    const { key, name, namespace, node, workload, version, revisionName } = summarisePod(pod);
+    return { key: `pods/${key}`, name, namespace, node, workload, version, revisionName };
+  }
+  const [connection] = waypoints;
+  const container = waypoints.findLast((each) => each.type === 'container');
+  const node = connection?.type === 'connection' ? connection.node : '';
+  return container && { name: container.name, node, version: versionOf(container.image) };
+}
+
+const summaries = new WeakMap<Visit, protocol.VisitSummary>();
+
+function summaryOf(visit: Visit): protocol.VisitSummary {
+  const { number, status, error } = visit;
+  const summary = summaries.get(visit) ?? { number, status, error, isFailure: isFailedVisit(visit), server: serverOf(visit) };
+  summaries.set(visit, summary);
+  return summary;
+}
+
+function runsOf(visits: readonly Visit[]): readonly protocol.VisitRun[] {
+  const lookOf = ({ status, error, server }: protocol.VisitSummary): string =>
+    [status, error, server?.workload ?? server?.name, server?.revisionName, server?.version].join();
+  const runs: protocol.VisitRun[] = [];
+  for (const summary of visits.map(summaryOf)) {
+    const last = runs.at(-1);
+    if (last && lookOf(last) === lookOf(summary)) runs[runs.length - 1] = { ...summary, count: last.count + 1 };
+    else runs.push({ ...summary, count: 1 });
+  }
+  return runs.slice(-RUNS_MAX);
+}
+
+function standInOf(kernel: Kernel, { pod, waypoints }: Visit): string | undefined {
+  if (!pod) return waypoints.flatMap((each) => (each.type === 'container' && each.isStandIn ? each.image : [])).at(-1);
+  const { containers = [] } = pod.spec ?? {};
+  return containers.find(({ name, image = '' }) => imageUse(kernel, image).standIn || runsUnsimulatedCode(kernel, pod, name))?.image;
+}
+
+function findingsOf(diagnosis: Diagnosis, visit: Visit, path: readonly ApiObject[], isStandIn: boolean): readonly Finding[] {
+  const examined = path.map((object) => (object.kind === 'Pod' ? topOwnerOf(diagnosis.cluster, object) : object));
+  if (isFailedVisit(visit)) return merged(examined.flatMap((object) => diagnosis.of(object))).filter(isBlocking);
+  const ofCalls = isStandIn && visit.pod ? callFindings(diagnosis, topOwnerOf(diagnosis.cluster, visit.pod)) : [];
+  return ofCalls.filter(({ verdict }) => verdict !== 'notSimulated');
+}
+
+function pageOf(diagnosis: Diagnosis, { visit, type, body, resources, failed, isOverLimit }: Page): protocol.VisitedPage {
+  const { cluster } = diagnosis;
+  const path = objectsOnPath(cluster, visit);
+  const standIn = standInOf(cluster.kernel, visit);
+  const reason = isFailedVisit(visit) ? visitFailure(cluster, visit).caption : undefined;
+  return {
+    ...summaryOf(visit),
+    url: visit.url,
+    type,
+    body: body.slice(0, BROWSER_LIMITS.characters),
+    isCut: body.length > BROWSER_LIMITS.characters,
+    resources,
+    failedResources: failed,
+    isOverLimit,
+    isNameAssumed: visit.isNameAssumed,
+    path: path.map((object) => objectName(object).key),
+    standIn,
+    reason,
+    findings: findingsOf(diagnosis, visit, path, standIn !== undefined),
+    forward: reason?.code === 'visit_internal' ? forwardTo(cluster, new URL(visit.url)) : undefined,
+  };
+}
+
+export function browserAnswer(
+  session: Session,
+  picture: Picture,
+  query: protocol.BrowserQuery,
+): protocol.BrowserAnswer | protocol.BrowserAddressAnswer {
+  if (query.type === 'browserAddress') {
+    const cluster = new ClusterReader(session.kernel);
+    const object = cluster.get(picture.etcdKeyOf(query.key) ?? '');
+    return { type: 'browserAddress', url: object && addressOf(cluster, object) };
+  }
+
+  const cluster = new ClusterReader(afterVisit(session, query.url));
+  const { page, visits = [], isRepeating = false } = browserOf(cluster.kernel) ?? {};
+  if (!page) return { type: 'browser', page, runs: [], isRepeating, suggestions: suggestedAddresses(cluster) };
+
+  const site = `${new URL(page.visit.url).origin}/`;
+  return {
+    type: 'browser',
+    page: pageOf(new Diagnosis(cluster, query.isUnderWay ? 'underWay' : 'atRest'), page),
+    runs: runsOf(visits.filter(({ url }) => url.startsWith(site))),
+    isRepeating,
+    suggestions: [],
+  };
+}

@@ -1,0 +1,13 @@
+// Reads the browser's state. The page shows a visit's result at once, although playback has yet to deliver its messages.
+import { KUBECTL } from '../../kubectl/messages.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { KubectlState } from '../../workstation/actor.ts';
+import type { BrowserState } from '../../workstation/browser/state.ts';
+
+export const browserOf = (kernel: Kernel): BrowserState | undefined => (kernel.stateOf(KUBECTL) as KubectlState | undefined)?.browser;
+
+/** Delivers the inputs that are due, and then runs until the user's visit has ended. `step` delivers one event of `kernel`. */
+export function finishVisit(kernel: Kernel, step: () => number): void {
+  const { nowUs } = kernel;
+  while ((kernel.nextTimeUs() <= nowUs || browserOf(kernel)?.load?.isTyped) && step() !== 0);
+}

@@ -1,0 +1,60 @@
+// The outcome of a visit in the browser.
+import { workloadOf } from '../../../base/workload.ts';
+import { KUBECTL } from '../../../kubectl/messages.ts';
+import { namesHost } from '../../../workstation/browser/hosts.ts';
+import type { Visit } from '../../../workstation/browser/state.ts';
+import { NetworkState } from '../../connections/network-state.ts';
+import type { ClusterReader } from '../../reading/cluster-reader.ts';
+import { browserOf } from '../../reading/browser.ts';
+import { entriesOf, internalTarget, isFailedVisit } from '../../reading/visits.ts';
+import { type Outcome, done } from '../outcome.ts';
+import { problem } from './command.ts';
+import { hopFailure } from './requests.ts';
+
+function success({ url, pod, status, waypoints }: Visit): Outcome {
+  if (!pod) return done('request_status', { host: new URL(url).host, status });
+  const endpoints = waypoints.flatMap((each) => (each.type === 'container' ? [] : (each.endpoints ?? []))).at(-1) ?? 1;
+  const params = { pod: pod.metadata.name ?? '', node: pod.spec?.nodeName ?? '', count: endpoints };
+  return done('visit_answered', params, [workloadOf(pod)]);
+}
+
+/** Explains an address that leads nowhere from outside the cluster. */
+function addressFailure(cluster: ClusterReader, { url, error }: Visit): Outcome | undefined {
+  if (error !== 'unresolved' && error !== 'timeout') return undefined;
+  const { hostname: host } = new URL(url);
+
+  const entry = entriesOf(cluster).find((each) => namesHost(each, host));
+  if (entry) return error === 'unresolved' ? problem('visit_noAddress', { host, entry: entry.object.kind }) : undefined;
+
+  const target = internalTarget(cluster, host);
+  const variant = target?.kind === 'Pod' ? 'pod' : error === 'unresolved' ? 'name' : '';
+  if (target) return problem('visit_internal', { host, target: target.metadata.name ?? '', variant });
+  return error === 'unresolved' ? problem('visit_unknownHost', { host }) : undefined;
+}
+
+export function visitFailure(cluster: ClusterReader, visit: Visit): Outcome {
+  const { url, error, status, pod, requestId, waypoints } = visit;
+  const { host, hostname } = new URL(url);
+  if (error === 'redirects' || error === 'notTls' || error === 'empty') return problem(`visit_${error}`, { host });
+  if (error === 'refused' && waypoints.length === 0 && /^(?:localhost|127\.)/.test(hostname)) return problem('visit_noListener', { host });
+
+  const state = new NetworkState(cluster.kernel);
+  const connection = state.connections.findLast(({ request }) => request.outside === KUBECTL && request.requestId === requestId);
+  const known = addressFailure(cluster, visit) ?? (connection && hopFailure(state, connection, status));
+  if (known) return known;
+
+  const last = waypoints.at(-1);
+  const refusing = last?.type === 'connection' && !last.isAnswered ? last.pod?.split('/')[1] : undefined;
+  if (refusing !== undefined && error !== 'timeout') return problem('visit_podSilent', { pod: refusing });
+  if (error) return problem(`request_${error}`, { host });
+  return pod ? problem('request_podError', { pod: pod.metadata.name ?? '', status }) : problem('request_serverError', { host, status });
+}
+
+/** Describes the browser's last visit. Undefined if none has ended. */
+export function visitOutcome(cluster: ClusterReader): Outcome | undefined {
+  const { page, isRepeating } = browserOf(cluster.kernel) ?? {};
+  if (!page) return undefined;
+  const { visit } = page;
+  if (isFailedVisit(visit)) return visitFailure(cluster, visit);
+  return isRepeating ? done('visit_repeats', { host: new URL(visit.url).host }) : success(visit);
+}
