@@ -104,6 +104,7 @@ export interface NearMiss {
 interface TaskBase {
   readonly ask: Text;
   readonly view?: LessonView;
+  readonly showsBrowser?: boolean;
   readonly hints: readonly Hint[];
   /** Shown once the task is done. */
   readonly learned?: Text;

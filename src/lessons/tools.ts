@@ -1,10 +1,13 @@
 // Decides which tool a task needs, so that the page can put it below the task.
 import type { Lesson, Task } from './lesson.ts';
 
-export type Tool = 'editor' | 'terminal';
+export type Tool = 'editor' | 'terminal' | 'browser';
 
 /** Matches the code in a lesson's text that runs in the terminal when it is clicked. */
 export const RUNNABLE = /^(?:kubectl|curl|docker|ssh) [^\n]*$/;
+
+/** Matches the code in a lesson's text that opens an address in the browser when it is clicked. It is shown without the verb. */
+export const OPENABLE = /^open (https?:\/\/\S+)$/;
 
 /** Marks a command that the student types. It is shown without this prompt, and is not a button. */
 export const PROMPT = /^\$ /;
@@ -21,7 +24,12 @@ export function toolsOf(task: Task, { files }: Pick<Lesson, 'files'>): readonly 
   const solution = task.kind === 'deed' ? task.solution : [];
   const needsEditor = solution.some((act) => 'apply' in act) || files.some(({ name }) => prose.includes(name));
   const needsTerminal = commands.length > 0 || solution.some((act) => 'command' in act && !WAIT.test(act.command));
-  return [...(needsEditor ? (['editor'] as const) : []), ...(needsTerminal ? (['terminal'] as const) : [])];
+  const needsBrowser = task.showsBrowser === true;
+  return [
+    ...(needsBrowser ? (['browser'] as const) : []),
+    ...(needsEditor ? (['editor'] as const) : []),
+    ...(needsTerminal ? (['terminal'] as const) : []),
+  ];
 }
 
 /** Returns the panel in which the work on a task begins, for a screen that shows one. A question without a tool is about what is on screen. */

@@ -324,6 +324,19 @@ export const playback = {
   async snapToStep(): Promise<void> {
     if (isStory()) await moveStory('snap');
   },
+  /** Lets time pass in a cluster at rest, and keeps the last action's outcome on screen. Any activity starts playback. */
+  async passTime(us: number): Promise<void> {
+    // Ignore the error, because the next command reports a dead worker.
+    const update = await worker()
+      .update({ type: 'advance', us, maxMessages: 1 })
+      .catch(() => undefined);
+    if (!update) return;
+    const { frame, model, held } = useWorld.getState();
+    const isKept = update.beatCount === 0 && frame?.result !== undefined && frame.inputIndex === model.inputs.length - 1;
+    commitUpdate(isKept ? { ...update, story: frame } : update, 0);
+    if (update.beatCount > 0 && !held) player.play();
+    else if (!isKept) describePlayhead();
+  },
   /** Plays at full speed until the cluster is idle. */
   hurry(): void {
     player.fastForward();

@@ -73,6 +73,7 @@ function markOf(value: unknown): readonly ChapterMark[] {
       section: identifierOf(value['section']),
       pod: identifierOf(value['pod']),
       selection: selectionOf(value['selection']),
+      browser: value['browser'] === true || undefined,
       emphasis: emphasis === 'inspector' || emphasis === 'spotlight' ? emphasis : undefined,
     },
   ];

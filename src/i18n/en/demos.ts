@@ -71,6 +71,7 @@ export default {
     noSubject: 'To highlight its subject, select that in the view first',
     clearSubject: 'Remove the highlight',
     view: 'View',
+    browser: 'Show the browser',
     sameView: 'As before',
     useSelection: 'Attach {{name}}',
     noSelection: 'To attach a part, select it in the view first',

@@ -91,10 +91,12 @@ export default {
   undoAction: 'Undo',
   notices: 'Messages',
   lessons: 'Lessons',
+  browser: { open: 'Open in browser', noAddress: 'This object has no address yet, so the browser cannot open it.' },
   panels: {
     lesson: 'Lesson',
     editor: 'Editor',
     terminal: 'Terminal',
+    browser: 'Browser',
     stage: 'Stage',
     narrator: 'Narrator',
     timeline: 'Timeline',

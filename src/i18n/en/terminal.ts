@@ -53,7 +53,7 @@ Tab completes a word, the up arrow recalls earlier commands, Ctrl+C interrupts a
     runs: '{{name}} is not simulated, and its options have no effect. This page’s cluster is already running: get nodes lists its nodes.',
     context: 'The context {{context}} now refers to this same cluster.',
     dashboard: '{{name}} is not simulated. Open the Dashboard tab above the view.',
-    service: 'A browser cannot reach this cluster: use curl with this URL.',
+    service: 'Open in browser: click the address.',
     noNodePort: 'minikube service: This Service has no node port. Give it the type NodePort, or use kubectl port-forward.',
     tunnel: 'No tunnel is needed: Services of type LoadBalancer get an external IP that curl can reach.',
     addon:

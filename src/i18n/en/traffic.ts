@@ -1,4 +1,5 @@
 export default {
+  browser: { title: 'Your browser', outside: 'outside the cluster' },
   visitors: {
     title: 'Visitors',
     send: 'Send visitors',

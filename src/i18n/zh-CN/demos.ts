@@ -70,6 +70,7 @@ export default {
     noSubject: '要高亮结语所说的部分，请先在视图中选中它',
     clearSubject: '取消高亮',
     view: '视图',
+    browser: '显示浏览器',
     sameView: '保持不变',
     useSelection: '关联 {{name}}',
     noSelection: '要关联某个部分，请先在视图中选中它',

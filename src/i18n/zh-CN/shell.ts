@@ -90,10 +90,12 @@ export default {
   undoAction: '撤销',
   notices: '消息',
   lessons: '课程',
+  browser: { open: '在浏览器中打开', noAddress: '这个对象还没有地址，浏览器无法打开它。' },
   panels: {
     lesson: '课程',
     editor: '编辑器',
     terminal: '终端',
+    browser: '浏览器',
     stage: '主视图',
     narrator: '解说',
     timeline: '时间线',

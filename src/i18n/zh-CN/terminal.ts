@@ -48,7 +48,7 @@ Tab 补全，↑ 调出输入过的命令，Ctrl+C 结束命令，Ctrl+L 清屏�
     runs: '没有模拟 {{name}}，它的选项不会生效。这个页面的集群已经在运行，get nodes 可以查看它的机器。',
     context: '上下文 {{context}} 现在指向的就是这个集群。',
     dashboard: '没有模拟 {{name}}。请打开视图上方的“仪表板”标签页。',
-    service: '浏览器无法进入这个集群，请用 curl 访问这个地址。',
+    service: '点击上面的地址，即可在浏览器中打开。',
     noNodePort: 'minikube service：这个 Service 没有节点端口。请把它的类型改为 NodePort，或使用 kubectl port-forward。',
     tunnel: '不需要隧道：LoadBalancer 类型的 Service 在这里会得到一个 curl 能访问的地址。',
     addon: '{{name}} 只模拟了 enable ingress 和 disable ingress。其他附加组件请使用顶栏 ⋯ 菜单里的“附加组件”，它通过应用清单来安装和移除。',

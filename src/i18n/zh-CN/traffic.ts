@@ -1,4 +1,5 @@
 export default {
+  browser: { title: '你的浏览器', outside: '在集群之外' },
   visitors: {
     title: '访客',
     send: '发送访客流量',

@@ -24,8 +24,9 @@ export async function recordDemo(script: DemoScript, cluster: Pick<WorldClient, 
   };
   take(await cluster.open(DEFAULT_CONFIG, undefined));
   const marks: ChapterMark[] = [];
-  for (const [index, { input, after: _after, check, subject, ...content }] of script.chapters.entries()) {
+  for (const [index, { input, before = [], after: _after, check, subject, ...content }] of script.chapters.entries()) {
     const oldPods = new Set(model.pods.keys());
+    for (const read of before) take(await cluster.update({ type: 'input', input: read }));
     if (input) take(await cluster.update({ type: 'input', input: typeof input === 'function' ? input(model) : input }));
     const anchor = input ? chaptersOf(model.inputs).at(-1)?.mark : markAt(model.inputs, model);
     const next = script.chapters[index + 1];

@@ -9,6 +9,8 @@ type Text = Exclude<DemoText, string>;
 /** A chapter begins with its `input`, or `after` a step of the running story. With neither, it begins at the story's outcome. */
 export interface ScriptChapter extends ChapterScene {
   readonly input?: UserInput | ((model: Model) => UserInput);
+  /** Read-only inputs that come just before `input`, such as a visit in the browser. */
+  readonly before?: readonly UserInput[];
   readonly after?: CaptionCode;
   readonly name: Text;
   readonly note: Text;

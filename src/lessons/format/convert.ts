@@ -65,9 +65,11 @@ function fileOf({ name, text, include }: Written<'files'>[number], version: Beha
   return { name: name ?? include ?? '', text: text ?? includedText(include, version) ?? '' };
 }
 
-function actOf({ run, files, apply = '', text, replace, request, fault, visitors }: Written<'setup'>[number]): Act {
+function actOf({ run, files, apply = '', text, replace, request, fault, visitors, visit, keepReloading }: Written<'setup'>[number]): Act {
   if (run !== undefined) return { command: run, files };
   if (request) return { input: { type: 'request', http: httpRequestOf(draftOf(request)) } };
+  if (visit !== undefined) return { input: { type: 'visit', url: visit } };
+  if (keepReloading !== undefined) return { input: { type: 'visitRepeat', isOn: keepReloading } };
   if (visitors) {
     const { service, ingress = '', namespace, rate } = visitors;
     return { input: { type: 'visitors', kind: service === undefined ? 'Ingress' : 'Service', namespace, name: service ?? ingress, rate } };
@@ -108,6 +110,7 @@ function taskOf(written: WrittenTask, isPassingByDefault: boolean): Task {
   const common = {
     ask: textOf(ask),
     view: view && viewOf(view),
+    ...(written.browser && { showsBrowser: true }),
     hints: all.map(({ text, when }): Hint => ({ text: textOf(text), when })),
     learned: optionalText(learned),
   };

@@ -104,8 +104,14 @@ const action = z
       .superRefine(oneOf('service', 'ingress'))
       .optional()
       .describe('Sets the requests per second of the Visitors card of a Service or an Ingress.'),
+    visit: z
+      .string()
+      .regex(/^https?:\/\/\S+$/)
+      .optional()
+      .describe('Opens this address in the browser.'),
+    keepReloading: z.boolean().optional().describe('Makes the browser repeat its visit, or ends that.'),
   })
-  .superRefine(oneOf('run', 'apply', 'fault', 'visitors', 'request'))
+  .superRefine(oneOf('run', 'apply', 'fault', 'visitors', 'request', 'visit', 'keepReloading'))
   .superRefine(onlyWith('run', 'files'))
   .superRefine(onlyWith('apply', 'text', 'replace'))
   .meta({ id: 'action' });
@@ -188,6 +194,7 @@ const task = z
   .strictObject({
     ask: text,
     view: view.optional(),
+    browser: z.boolean().optional().describe('Shows the browser below the task, in place of the editor or the terminal.'),
     goal: goalSchema.optional(),
     wanted: text.optional().describe('The goal in words, shown after an attempt that misses.'),
     steps: z.array(step).min(2).max(8).optional().describe('A tick list for a task with several actions.'),

@@ -56,6 +56,9 @@ export interface Finding {
     | 'noFault'
     | 'noRequest'
     | 'otherRequest'
+    | 'noVisit'
+    | 'otherVisit'
+    | 'failedVisit'
     | 'noVisitors'
     | PlacementFlaw['code']
     | 'visitors';

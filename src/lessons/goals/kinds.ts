@@ -9,6 +9,21 @@ import { placement } from './placement.ts';
 import { request } from './request.ts';
 import { survives } from './survives.ts';
 import { traffic } from './traffic.ts';
+import { visited } from './visited.ts';
 
 /** Every kind of goal, by its field name in a lesson. Validation, the JSON Schema, checking and grading all derive from this table. */
-export const GOAL_KINDS = { objects, output, ran, request, fault, traffic, connects, placement, answer, exec, permissions, survives };
+export const GOAL_KINDS = {
+  objects,
+  output,
+  ran,
+  visited,
+  request,
+  fault,
+  traffic,
+  connects,
+  placement,
+  answer,
+  exec,
+  permissions,
+  survives,
+};

@@ -4,6 +4,8 @@ import { useLesson } from '../../lessons/state.ts';
 import type { Tool } from '../../lessons/tools.ts';
 import { useScheduling } from '../../state/scheduling.ts';
 import { readStored, writeStored } from '../../state/storage.ts';
+import { useWorld } from '../../state/world.ts';
+import { isRepeating } from '../../view/browser/history.ts';
 import { usePreferences } from '../kit/preferences.ts';
 
 /** The width of the folded editor, including its handle. */
@@ -34,6 +36,8 @@ interface LayoutStore {
   readonly editorFolded: boolean;
   /** Whether the terminal is open below the editor, while exploring. */
   readonly terminalOpen: boolean;
+  /** Whether the browser has the terminal's place, while exploring. */
+  readonly browserOpen: boolean;
   /** The one tool that a lesson or a presentation shows. */
   readonly tool: Tool;
   /** Whether that tool's column has room for 80 characters. */
@@ -64,6 +68,7 @@ export const useLayout = create<LayoutStore>()(() => ({
   lessonFolded: false,
   editorFolded: readStored('folded.editor') === 'yes',
   terminalOpen: readStored('open.terminal') === 'yes',
+  browserOpen: readStored('open.browser', 'tab') === 'yes',
   tool: 'editor',
   isToolWide: false,
   editorWidth: undefined,
@@ -96,11 +101,17 @@ export function showTaskTools(tools: readonly Tool[]): void {
   if (tool) useLayout.setState({ tool, isToolWide: tools.includes('terminal'), editorFolded: false });
 }
 
+function setBrowserOpen(open: boolean): void {
+  writeStored('open.browser', open ? 'yes' : undefined, 'tab');
+  useLayout.setState({ browserOpen: open });
+}
+
 /** The terminal is in the editor's column, so opening it also unfolds the editor. */
 function setTerminalOpen(open: boolean): void {
   if (currentActivity() === 'exploring') {
     writeStored('open.terminal', open ? 'yes' : undefined);
     useLayout.setState({ terminalOpen: open });
+    setBrowserOpen(false);
   }
   chooseTool(open ? 'terminal' : 'editor');
   if (open) foldEditor(false);
@@ -121,24 +132,58 @@ export function showTerminal(open: boolean): void {
   useLayout.setState(open ? { tab: 'terminal', isToolWide: true } : { tab: 'view' });
 }
 
+/** Opens or closes the browser, which takes the place of the terminal. */
+export function showBrowser(open: boolean): void {
+  if (currentActivity() === 'exploring') setBrowserOpen(open);
+  useLayout.setState(open ? { tool: 'browser', tab: 'browser' } : { tool: 'editor', tab: 'view' });
+  if (open) foldEditor(false);
+}
+
+function isBrowserShown(): boolean {
+  const { editorFolded, browserOpen, tool } = useLayout.getState();
+  return !editorFolded && (currentActivity() === 'exploring' ? browserOpen : tool === 'browser');
+}
+
+/** Shows the browser for a demo's chapter, or puts it away. A phone stays on its view. */
+export function showBrowserInDemo(isShown: boolean): void {
+  if (isShown === isBrowserShown()) return;
+  const { tab } = useLayout.getState();
+  showBrowser(isShown);
+  showTab(tab);
+  if (!isShown && currentActivity() === 'presenting') foldEditor(true);
+}
+
+/** Whether the user is watching the browser reload, so that a clicked command should not cover it. */
+export const isWatchingBrowser = (): boolean => isBrowserShown() && isRepeating(useWorld.getState().model.inputs);
+
+function focusTool(tool: Exclude<Tool, 'editor'>): void {
+  requestAnimationFrame(() =>
+    document.querySelector<HTMLElement>(`#${PANEL_IDS[tool]} [data-panel-start]`)?.focus({ preventScroll: true }),
+  );
+}
+
 /** Opens the terminal for typing. */
 export function focusTerminal(): void {
   showTerminal(true);
-  requestAnimationFrame(() =>
-    document.querySelector<HTMLElement>(`#${PANEL_IDS.terminal} [data-panel-start]`)?.focus({ preventScroll: true }),
-  );
+  focusTool('terminal');
+}
+
+export function focusBrowser(): void {
+  showBrowser(true);
+  focusTool('browser');
 }
 
 /** Opens the terminal from a control in a view. On a phone the view stays on screen, and a presentation has the command in its title. */
 export function showTerminalBeside(): void {
-  if (currentActivity() !== 'presenting') setTerminalOpen(true);
+  if (currentActivity() !== 'presenting' && !isBrowserShown()) setTerminalOpen(true);
 }
 
 /** Calls up a tool, or puts it away if it is on screen. */
 export function toggleTool(wanted: Tool): void {
-  const { editorFolded, terminalOpen, tool } = useLayout.getState();
+  if (wanted === 'browser') return isBrowserShown() ? showBrowser(false) : focusBrowser();
+  const { editorFolded, terminalOpen, browserOpen, tool } = useLayout.getState();
   const activity = currentActivity();
-  const isShown = !editorFolded && (activity === 'exploring' ? wanted === 'editor' || terminalOpen : tool === wanted);
+  const isShown = !editorFolded && (activity === 'exploring' ? wanted === 'editor' || (terminalOpen && !browserOpen) : tool === wanted);
   if (isShown && wanted === 'terminal' && activity !== 'presenting') showTerminal(false);
   else if (!isShown && wanted === 'terminal') focusTerminal();
   else {
@@ -179,7 +224,7 @@ let settling: ReturnType<typeof setTimeout> | undefined;
 export function openInspector(): void {
   if (useLayout.getState().inspectorOpen) return;
   // If the inspector was opened from the editor column, the user is still working there.
-  const isAskedFromEditor = [PANEL_IDS.editor, PANEL_IDS.terminal].some((id) =>
+  const isAskedFromEditor = [PANEL_IDS.editor, PANEL_IDS.terminal, PANEL_IDS.browser].some((id) =>
     document.getElementById(id)?.contains(document.activeElement),
   );
   useLayout.setState({ inspectorOpen: true, inspectorNeeded: true });
@@ -252,6 +297,7 @@ export const PANEL_IDS = {
   lesson: 'panel-lesson',
   editor: 'panel-editor',
   terminal: 'panel-terminal',
+  browser: 'panel-browser',
   stage: 'panel-stage',
   narrator: 'panel-narrator',
   timeline: 'panel-timeline',

@@ -22,7 +22,8 @@ import {
   useLayout,
 } from '../actions/layout.ts';
 import { EditorPanel } from '../panels/editor/EditorPanel.tsx';
-import { InspectorRegion, LessonRegion, NarratorRegion, Region, StageRegion, Terminal, Timeline } from './Regions.tsx';
+import { ToolTabs } from '../panels/editor/ToolSwitches.tsx';
+import { Browser, InspectorRegion, LessonRegion, NarratorRegion, Region, StageRegion, Terminal, Timeline } from './Regions.tsx';
 import { useIsSlide } from '../actions/demos/slide.ts';
 import { cx } from '../kit/classNames.ts';
 
@@ -107,23 +108,31 @@ function Right(): React.JSX.Element {
   );
 }
 
-/** The editor, and below it the terminal when it is open. */
+/** The editor, and below it the terminal or the browser when one is open. */
 function StackedTools(): React.JSX.Element {
   const { t } = useTranslation('shell');
   const folded = useLayout((state) => state.editorFolded);
-  const hasTerminal = useLayout((state) => state.terminalOpen);
+  const hasBrowser = useLayout((state) => state.browserOpen);
+  const hasTerminal = useLayout((state) => state.terminalOpen) && !hasBrowser;
   return (
     <Group orientation="vertical" id="editor-rows" className={styles['tools']} inert={folded}>
-      <Panel id="text" minSize="26rem">
+      <Panel id="text" minSize={hasBrowser ? '12rem' : '26rem'}>
         <Region panel="editor">
           <EditorPanel terminal={hasTerminal ? 'below' : undefined} />
         </Region>
       </Panel>
-      {hasTerminal && <SplitHandle id="resize-terminal" label={t('panels.resizeTerminal')} />}
+      {(hasTerminal || hasBrowser) && <SplitHandle id="resize-terminal" label={t('panels.resizeTerminal')} />}
       {hasTerminal && (
         <Panel id="terminal" defaultSize="45%" minSize="8rem">
           <Region panel="terminal">
             <Terminal place="below" />
+          </Region>
+        </Panel>
+      )}
+      {hasBrowser && (
+        <Panel id="browser" defaultSize="58%" minSize="12rem">
+          <Region panel="browser">
+            <Browser canClose />
           </Region>
         </Panel>
       )}
@@ -136,25 +145,32 @@ interface ColumnsProps {
   readonly hasInspector: boolean;
 }
 
-/** A file or the terminal, under one row of tabs. The other stays mounted, so that it keeps its scroll position and its typed text. */
+/** A file, the terminal or the browser, under one row of tabs. The first two stay mounted, and keep their scroll position and text. */
 function TabbedTools({ hasInspector }: ColumnsProps): React.JSX.Element | null {
   const [hasEditor, hasTerminal] = [!useIsHidden('editor'), !useIsHidden('terminal')];
   const folded = useLayout((state) => state.editorFolded && !(hasInspector && state.inspectorOpen));
-  const isTerminalShown = useLayout((state) => state.tool === 'terminal') || !hasEditor;
+  const chosen = useLayout((state) => state.tool);
+  const tool = chosen === 'browser' ? chosen : hasTerminal && (chosen === 'terminal' || !hasEditor) ? 'terminal' : 'editor';
   // The terminal is downloaded when it is first shown, so that it does not delay a lesson's first Apply.
   const [wasTerminalShown, setTerminalShown] = useState(false);
-  if (isTerminalShown && !wasTerminalShown) setTerminalShown(true);
-  if (!hasEditor && !hasTerminal && !hasInspector) return null;
+  if (tool === 'terminal' && !wasTerminalShown) setTerminalShown(true);
+  if (!hasEditor && !hasTerminal && !hasInspector && tool !== 'browser') return null;
   return (
-    <div className={styles['tools']} data-tool={isTerminalShown && hasTerminal ? 'terminal' : 'editor'} inert={folded}>
+    <div className={styles['tools']} data-tool={tool} inert={folded}>
       {hasEditor && (
         <Region panel="editor">
-          <EditorPanel terminal={hasTerminal ? 'tab' : undefined} />
+          <EditorPanel terminal="tab" />
         </Region>
       )}
+      {!hasEditor && (hasTerminal || tool === 'browser') && <ToolTabs />}
       {hasTerminal && (
-        <Region panel="terminal" className={hasEditor ? styles['overFile'] : undefined} inert={!isTerminalShown}>
+        <Region panel="terminal" className={styles['overFile']} inert={tool !== 'terminal'}>
           {wasTerminalShown && <Terminal place="tab" />}
+        </Region>
+      )}
+      {tool === 'browser' && !folded && (
+        <Region panel="browser" className={styles['overFile']}>
+          <Browser />
         </Region>
       )}
       {hasInspector && <InspectorRegion />}

@@ -13,7 +13,7 @@ import { VIEW_NAMES } from '../../protocol/index.ts';
 import { type PanelTab, showTab, useLayout } from '../actions/layout.ts';
 import styles from './PanelTabs.module.css';
 import { EditorPanel } from '../panels/editor/EditorPanel.tsx';
-import { NarratorRegion, Region, StageRegion, Terminal, Timeline } from './Regions.tsx';
+import { Browser, NarratorRegion, Region, StageRegion, Terminal, Timeline } from './Regions.tsx';
 import { TabBar } from './TabBar.tsx';
 
 /** Matches screens with room for the view above the editor or the terminal. */
@@ -72,7 +72,9 @@ export function PanelTabs(): React.JSX.Element {
   const isTabbed = useTabbed();
   const isTablet = useMediaQuery(TABLET);
   const hidden: Partial<Record<PanelTab, boolean>> = { editor: useIsHidden('editor'), terminal: useIsHidden('terminal') };
-  const tabs = TABS.filter((each) => !hidden[each]);
+  // An embed without a terminal gets the browser only while something has opened it.
+  const hasBrowser = useLayout((state) => state.tab === 'browser') || (isTabbed && PANELS.includes('terminal'));
+  const tabs = [...TABS.filter((each) => !hidden[each]), ...(hasBrowser ? (['browser'] as const) : [])];
   const tab = useLayout((state) => (tabs.includes(state.tab) ? state.tab : 'view'));
   const hasLanes = useWorld((state) => state.level !== 'story');
   const isFolded = useLayout((state) => state.timelineFolded);
@@ -81,7 +83,8 @@ export function PanelTabs(): React.JSX.Element {
   useFollowCommand(isTabbed && !isTablet);
   useKeyboardRoom();
   const arrangement = !isTabbed && tabs.length > 1 ? 'beside' : isTablet && tab !== 'view' ? 'above' : 'single';
-  const isShown = (each: PanelTab): boolean => arrangement === 'beside' || each === tab || (arrangement === 'above' && each === 'view');
+  const isShown = (each: PanelTab): boolean =>
+    (arrangement === 'beside' && (tab !== 'browser' || each === 'view')) || each === tab || (arrangement === 'above' && each === 'view');
   const terminal = arrangement === 'beside' && tabs.includes('editor') && tabs.includes('terminal') ? 'below' : undefined;
   return (
     <div className={styles['layout']}>
@@ -104,6 +107,13 @@ export function PanelTabs(): React.JSX.Element {
           <Pane tab="terminal" isShown={isShown('terminal')}>
             <Region panel="terminal">
               <Terminal place={terminal} />
+            </Region>
+          </Pane>
+        )}
+        {tab === 'browser' && (
+          <Pane tab="browser" isShown>
+            <Region panel="browser">
+              <Browser canClose={!isTabbed} />
             </Region>
           </Pane>
         )}

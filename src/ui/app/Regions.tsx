@@ -21,6 +21,7 @@ import styles from './AppLayout.module.css';
 import { besidePx, closeInspector, focusStage, PANEL_IDS, useLayout } from '../actions/layout.ts';
 
 export const Terminal = lazyComponent(async () => (await import('../panels/terminal/TerminalPanel.tsx')).TerminalPanel);
+export const Browser = lazyComponent(async () => (await import('../panels/browser/BrowserPanel.tsx')).BrowserPanel, { preload: false });
 export const Timeline = lazyComponent(async () => (await import('../panels/transport/Timeline.tsx')).Timeline);
 const Narrator = lazyComponent(async () => (await import('../panels/transport/Narrator.tsx')).Narrator);
 const Inspector = lazyComponent(async () => (await import('../panels/inspector/Inspector.tsx')).Inspector);

@@ -7,8 +7,13 @@ import { useLog } from '../actions/terminal/log.ts';
 import { closeInspector, type PanelTab, showTab, useLayout } from '../actions/layout.ts';
 import styles from './PanelTabs.module.css';
 
-const ICONS: Readonly<Record<PanelTab, IconName>> = { view: 'clusters', editor: 'file', terminal: 'terminal' };
-const NAMES = { view: 'frame:view', editor: 'shell:panels.editor', terminal: 'shell:panels.terminal' } as const;
+const ICONS: Readonly<Record<PanelTab, IconName>> = { view: 'clusters', editor: 'file', terminal: 'terminal', browser: 'browser' };
+const NAMES = {
+  view: 'frame:view',
+  editor: 'shell:panels.editor',
+  terminal: 'shell:panels.terminal',
+  browser: 'shell:panels.browser',
+} as const;
 
 /** Whether a command has run since the terminal was last on screen. */
 function useUnseenCommand(isShown: boolean): boolean {
@@ -48,7 +53,7 @@ export function TabBar({ tabs, current, isViewShown }: TabBarProps): React.JSX.E
   const { t } = useTranslation(['frame', 'shell']);
   const inLesson = useLesson((state) => state.lesson !== undefined);
   const isPlaying = useWorld((state) => state.playing);
-  const hasNews = { view: isPlaying && !isViewShown, editor: false, terminal: useUnseenCommand(current === 'terminal') };
+  const hasNews = { view: isPlaying && !isViewShown, editor: false, browser: false, terminal: useUnseenCommand(current === 'terminal') };
   return (
     <nav className={styles['bar']} aria-label={t('frame:tabs')}>
       {tabs.map((tab) => (

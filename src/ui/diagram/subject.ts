@@ -1,6 +1,7 @@
-// Decides which cards are highlighted: those that the current story step is about, and the selected one.
+// Decides which cards are highlighted: those that the current story step or the browser's last visit is about, and the selected one.
 import { useSelection } from '../../state/selection.ts';
 import { useWorld } from '../../state/store.ts';
+import { useIsOnLitPath } from '../../state/visit-path.ts';
 import { useLayout } from '../actions/layout.ts';
 import { useIsDemoSubject } from '../../state/demo-stop.ts';
 
@@ -23,8 +24,9 @@ export function useObjectHighlight(key: string | undefined): 'now' | 'selected' 
   const isNow = useWorld(({ story }) => key !== undefined && (story?.step.focus.includes(key) ?? false));
   const isSelected = useIsInspected(key);
   const isDemoSubject = useIsDemoSubject(key);
+  const isVisited = useIsOnLitPath(key);
   if (isNow || isDemoSubject) return 'now';
-  return isSelected ? 'selected' : undefined;
+  return isSelected ? 'selected' : isVisited ? 'now' : undefined;
 }
 
 /** Returns the attributes that draw a highlight. The canvas keeps elements with `data-subject` in sight. */

@@ -10,7 +10,7 @@ import { NETWORK_PICTURES, NODE_SECTIONS, showView, useViews } from '../../../st
 import { type Chapter, viewMarkOf } from '../../../view/story/chapters.ts';
 import { type Cursor, START, isAtEnd, stopAfter, stopBefore } from '../../../view/story/stops.ts';
 import { flushEdits, showFile } from '../files/files.ts';
-import { closeInspector, openInspector } from '../layout.ts';
+import { closeInspector, openInspector, showBrowserInDemo } from '../layout.ts';
 import { VIEW_NAMES } from '../../../protocol/index.ts';
 import { currentChapters, currentCursor } from './chapters.ts';
 import { showSpotlight } from './panels.ts';
@@ -72,6 +72,7 @@ function showScene(chapters: readonly Chapter[], index: number): void {
   if (view === 'scheduling') showDecision(viewed?.pod ?? '', viewed === chapter.mark ? 0 : LAST_STEP);
   else if (view) showView(view);
   showPicture(viewed?.section);
+  if (chapters.some(({ mark }) => mark.browser)) showBrowserInDemo(index >= 0 && chapter.mark.browser === true);
   const { selection, emphasis } = index < 0 ? { selection: undefined, emphasis: undefined } : chapter.mark;
   if (selection) select(selection);
   else clearSelection();

@@ -85,6 +85,15 @@ function SceneFields({ mark }: { readonly mark: ChapterMark }): React.JSX.Elemen
           ))}
         </select>
       </label>
+      <Button
+        look="outlined"
+        icon={mark.browser ? 'check' : 'browser'}
+        aria-pressed={mark.browser === true}
+        data-testid="chapter-browser"
+        onClick={() => editMark(mark, { browser: mark.browser ? undefined : true })}
+      >
+        {t('edit.browser')}
+      </Button>
       {mark.selection ? (
         <>
           <label>

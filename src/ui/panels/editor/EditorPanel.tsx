@@ -17,6 +17,7 @@ import { AnswerStrip } from './AnswerStrip.tsx';
 import { applyFile, useAnswers } from '../../actions/files/answers.ts';
 import styles from './EditorPanel.module.css';
 import { activateNeighbour, activeFile, addFile, type EditorFile, useFiles, useHiddenFiles } from '../../actions/files/files.ts';
+import { useIsHidden } from '../../../lessons/state.ts';
 import { type TerminalPlace, useLayout } from '../../actions/layout.ts';
 import { PanelBoundary } from '../../kit/PanelBoundary.tsx';
 import { FileTabs } from './FileTabs.tsx';
@@ -167,7 +168,8 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
   const isTouch = useTouchScreen();
   const Editor = isTouch ? TouchText : Text;
   useEditorKeys(openDiff);
-  const isCovered = useLayout((state) => state.tool === 'terminal') && terminal === 'tab';
+  const hasTerminal = !useIsHidden('terminal');
+  const isCovered = useLayout(({ tool }) => tool === 'browser' || (tool === 'terminal' && hasTerminal)) && terminal === 'tab';
   const needsFixing = hasNotes || answer?.lines.some(({ problem }) => problem) === true;
   // A terminal below has the same output. Problems stay here, where they link to their lines.
   const isInTerminal = terminal === 'below' && answer?.dryRun === false && !needsFixing;

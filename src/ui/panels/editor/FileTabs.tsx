@@ -1,12 +1,11 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useIsHidden } from '../../../lessons/state.ts';
 import { isEmbedded } from '../../../state/embed.ts';
 import { baseName } from '../../../shell/paths.ts';
 import { isBelow, projectOf } from '../../../view/project/paths.ts';
 import { download, pickFiles } from '../../actions/files/actions.ts';
 import { tabLabelOf } from '../../../base/file-type.ts';
-import { focusTerminal, foldEditor, type TerminalPlace, toggleTool } from '../../actions/layout.ts';
+import { foldEditor, type TerminalPlace } from '../../actions/layout.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { Menu, MenuItem, MenuLine } from '../../kit/Menu.tsx';
@@ -27,6 +26,7 @@ import {
 } from '../../actions/files/files.ts';
 import { closeWithUndo } from './files/close.ts';
 import type { FileListState } from './files/useFileList.ts';
+import { ToolSwitches } from './ToolSwitches.tsx';
 import styles from './FileTabs.module.css';
 
 const NEW_FILE = 'untitled.yaml';
@@ -167,14 +167,14 @@ function FileMenu({ onSamples, onRename }: { readonly onSamples: () => void; rea
 
 interface FileTabsProps {
   readonly terminal: TerminalPlace | undefined;
-  /** Whether the terminal is in front of the file. */
+  /** Whether another tool is in front of the file. */
   readonly isCovered: boolean;
   /** With a file list, only the open file has a tab. */
   readonly list: FileListState | undefined;
   readonly onSamples: () => void;
 }
 
-/** The file tabs, the file menu, and the terminal's switch or tab. */
+/** The file tabs, the file menu, and the other tools' switches or tabs. */
 export function FileTabs({ terminal, isCovered, list, onSamples }: FileTabsProps): React.JSX.Element {
   const { t } = useTranslation(['editor', 'shell']);
   const { files: all, activeId } = useFiles();
@@ -182,7 +182,6 @@ export function FileTabs({ terminal, isCovered, list, onSamples }: FileTabsProps
   const files = all.filter(({ id }) => !hiddenIds.has(id));
   const tabs = list ? files.filter(({ id }) => id === activeId) : files;
   const [renaming, setRenaming] = useState<string>();
-  const isTerminalHidden = useIsHidden('terminal');
   return (
     <div className={styles['strip']}>
       {list && (
@@ -209,17 +208,7 @@ export function FileTabs({ terminal, isCovered, list, onSamples }: FileTabsProps
         ))}
       </ul>
       <FileMenu onSamples={onSamples} onRename={setRenaming} />
-      <Button
-        icon="terminal"
-        className={terminal === 'tab' ? styles['terminalTab'] : styles['terminalSwitch']}
-        aria-pressed={terminal === 'below' || isCovered}
-        unavailable={isTerminalHidden}
-        data-testid="terminal-toggle"
-        data-panel-control
-        onClick={terminal === 'tab' ? focusTerminal : () => toggleTool('terminal')}
-      >
-        {t('shell:panels.terminal')}
-      </Button>
+      <ToolSwitches place={terminal} />
     </div>
   );
 }

@@ -21,6 +21,7 @@ import { YamlTab } from './YamlTab.tsx';
 import { OpenPodButton } from './OpenPodButton.tsx';
 import styles from '../../diagram/explanation/Details.module.css';
 import { isWatching } from '../../../state/watch.ts';
+import { OpenObjectInBrowser } from '../../diagram/OpenInBrowser.tsx';
 import { ActorIcon, ObjectIcon } from '../../diagram/icons.tsx';
 import { CopyButton } from '../../kit/CopyButton.tsx';
 
@@ -63,6 +64,7 @@ export function Inspector(): React.JSX.Element {
           </Button>
         )}
         {!isWatching && selection.type === 'object' && <OpenPodButton objectKey={selection.key} />}
+        {selection.type === 'object' && <OpenObjectInBrowser objectKey={selection.key} />}
         {!isWatching && <ExplorerButton selection={selection} />}
       </header>
       <Body selection={selection} />

@@ -1,4 +1,4 @@
-import { memo, useEffect, useState } from 'react';
+import { Fragment, memo, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CLEAR_SCREEN } from '../../../base/screen.ts';
 import { translateHints } from '../../../i18n/hints.ts';
@@ -6,6 +6,8 @@ import { useWorld, world } from '../../../state/store.ts';
 import { Button } from '../../kit/Button.tsx';
 import { cx } from '../../kit/classNames.ts';
 import { type CommandAdvice, type Entry, isFullScreen, isReading, useOfferedLine } from '../../actions/terminal/log.ts';
+import { openInBrowser } from '../../actions/browser.ts';
+import { addressesIn } from '../../../terminal/addresses.ts';
 import { namesIn } from '../../../terminal/names.ts';
 import { stop } from '../../actions/terminal/session.ts';
 import { type ProgramOutput, inPrintedOrder } from '../../../terminal/output.ts';
@@ -41,14 +43,34 @@ function withLinkedNames(text: string): React.ReactNode {
   );
 }
 
+function withLinks(text: string, title: string): React.ReactNode {
+  return addressesIn(text, useWorld.getState().model).map(({ text: piece, url }, index) =>
+    url === undefined ? (
+      <Fragment key={index}>{withLinkedNames(piece)}</Fragment>
+    ) : (
+      <button
+        key={index}
+        type="button"
+        className={styles['address']}
+        title={title}
+        data-testid="terminal-address"
+        onClick={() => openInBrowser(url)}
+      >
+        {piece}
+      </button>
+    ),
+  );
+}
+
 function Text({ text, isProse }: { readonly text: string; readonly isProse: boolean }): React.JSX.Element {
+  const { t } = useTranslation('shell');
   return (
     <pre className={styles[isProse ? 'prose' : 'out']}>
       {text.length > LINKED_MAX
         ? text
         : text.split(WRAPPED_LINE).map((part, index) => (
             <span key={index} className={index % 2 === 1 ? styles['wrapped'] : undefined}>
-              {withLinkedNames(part)}
+              {withLinks(part, t('browser.open'))}
             </span>
           ))}
     </pre>

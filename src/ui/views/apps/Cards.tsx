@@ -9,11 +9,14 @@ import { shortTag } from '../../../view/diagram/names.ts';
 import { revisionsOf } from '../../../view/diagram/revisions.ts';
 import { Chip, Note, ObjectCard } from '../../diagram/Card.tsx';
 import { Gauge } from '../../diagram/Gauge.tsx';
+import { OpenInBrowser, opensInBrowser } from '../../diagram/OpenInBrowser.tsx';
 import styles from './Apps.module.css';
 import { ActionMenu, Controls } from './Controls.tsx';
 import { cardProps, useSelectedKey } from './parts.tsx';
 import { useFormat } from './texts.ts';
 import { AutoscalerDetails } from './traffic/AutoscalerDetails.tsx';
+import { BROWSER_KEY } from '../../../view/apps/browser-card.ts';
+import { BrowserCard } from './traffic/BrowserCard.tsx';
 import { SendVisitors, VisitorsCard } from './traffic/VisitorsCard.tsx';
 
 interface Props {
@@ -33,14 +36,22 @@ export function NextRun({ object }: Props): React.ReactNode {
 export function BaseCard({ object, children, ...rest }: Props & Partial<React.ComponentProps<typeof ObjectCard>>): React.JSX.Element {
   const { t } = useTranslation('apps');
   const format = useFormat();
-  const { key, kind, name, problem, controller } = object;
+  const { key, kind, name, problem, controller, address } = object;
+  const hasOutsideAddress = opensInBrowser(kind) && (kind !== 'Service' || address?.entrance !== undefined);
   return (
     <ObjectCard
       {...cardProps(object)}
       {...(object.terminating && { kind: `${kind} · ${t('deleting')}`, isAbsent: true })}
       title={`${kind} ${name}`}
       workload={controller && object.workload}
-      controls={!object.missing && <ActionMenu object={object} />}
+      controls={
+        !object.missing && (
+          <>
+            {hasOutsideAddress && <OpenInBrowser target={{ key }} isCompact />}
+            <ActionMenu object={object} />
+          </>
+        )
+      }
       data-problem={problem?.code}
       data-selected={useSelectedKey() === key || undefined}
       {...rest}
@@ -54,6 +65,7 @@ export function BaseCard({ object, children, ...rest }: Props & Partial<React.Co
 export function AppCard({ object, density }: Props & { readonly density: Density }): React.JSX.Element {
   const format = useFormat();
   const { role, facts, details = [], selector, gauges, controller, autoscaler } = object;
+  if (object.key === BROWSER_KEY) return <BrowserCard />;
   if (object.visitors) return <VisitorsCard object={object} visitors={object.visitors} />;
   const isSmall = density === 'line';
   if (isSmall && !ROW_ROLES.has(role) && !gauges) return <BaseCard object={object} size="line" />;

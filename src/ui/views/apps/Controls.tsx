@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppObject } from '../../../protocol/index.ts';
 import { deleteCommand, rolloutCommand, scaleCommand, suspendCommand } from '../../../view/apps/commands.ts';
+import { openObject, opensInBrowser } from '../../diagram/OpenInBrowser.tsx';
 import { Button, type ButtonProps } from '../../kit/Button.tsx';
 import { Menu, MenuItem, MenuLine } from '../../kit/Menu.tsx';
 import { runKubectl, sendVisitors, setEdit } from '../../actions/objects.ts';
@@ -84,7 +85,7 @@ export function Controls({ object }: Props): React.JSX.Element {
 }
 
 export function ActionMenu({ object }: Props): React.JSX.Element | null {
-  const { t } = useTranslation(['apps', 'traffic']);
+  const { t } = useTranslation(['apps', 'traffic', 'shell']);
   if (isWatching) return null;
   const { kind, name, controller } = object;
   const { rollout, containers, replicas } = controller ?? {};
@@ -97,6 +98,11 @@ export function ActionMenu({ object }: Props): React.JSX.Element | null {
         <MenuItem onSelect={() => runKubectl(scaleCommand(object, replicas + 1))}>{t('action.scaleUp', { name })}</MenuItem>
       )}
       {!!replicas && <MenuItem onSelect={() => runKubectl(scaleCommand(object, replicas - 1))}>{t('action.scaleDown', { name })}</MenuItem>}
+      {opensInBrowser(kind) && (
+        <MenuItem testId="card-open-in-browser" onSelect={() => openObject(object.key)}>
+          {t('shell:browser.open')}
+        </MenuItem>
+      )}
       {object.acceptsVisitors && (
         <MenuItem testId="card-visitors" onSelect={() => sendVisitors(object)}>
           {t('traffic:visitors.send')}

@@ -3,6 +3,7 @@ import { use, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppsAnswer, Call } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
+import { useLitPath } from '../../../state/visit-path.ts';
 import { lookOf } from '../../../view/apps/edges.ts';
 import { graphOfCard } from '../../../view/apps/map/cards.ts';
 import { hasTiers, mapOf } from '../../../view/apps/map/map.ts';
@@ -20,6 +21,7 @@ import { Charts } from './Charts.tsx';
 import { MapPicture } from './map/MapPicture.tsx';
 import { Empty, More, useSelectedKey } from './parts.tsx';
 import { TrafficContext, useCalls, useGraphWithTraffic } from './traffic/context.ts';
+import { useGraphWithBrowser } from './traffic/BrowserCard.tsx';
 import { SceneDots } from './traffic/Dots.tsx';
 import { TroubledNodes } from './TroubledNodes.tsx';
 import { Zones } from './Zones.tsx';
@@ -42,7 +44,8 @@ function useScene(graph: AppsAnswer, room: Room): Scene {
 function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const selected = useSelectedKey();
   const focus = useWorld(({ story }) => story?.step.focus);
-  const links = scene.edges.flatMap((edge) => lookOf(edge, focus ?? [], selected) ?? []);
+  const visited = useLitPath();
+  const links = scene.edges.flatMap((edge) => lookOf(edge, [...(focus ?? []), ...visited], selected) ?? []);
   return <Edges links={links}>{(pathOf) => <SceneDots anchors={scene.anchors} between={pathOf} />}</Edges>;
 }
 
@@ -114,7 +117,8 @@ function Picture({ graph, room, calls }: PictureProps & { readonly calls: readon
 }
 
 export function Objects(): React.ReactNode {
-  const { graph, traffic } = useGraphWithTraffic();
+  const { graph: stored, traffic } = useGraphWithTraffic();
+  const graph = useGraphWithBrowser(stored);
   const calls = useCalls();
   const place = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(place);

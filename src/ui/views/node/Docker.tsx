@@ -7,6 +7,7 @@ import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { usePortrait } from '../../kit/portrait.ts';
 import { KindIcon } from '../../diagram/icons.tsx';
 import { Backoff, ContainerStatus } from './ContainerBox.tsx';
+import { OpenInBrowser } from '../../diagram/OpenInBrowser.tsx';
 import styles from './NodeView.module.css';
 
 /** A container's published ports, its restart policy, and the files in its writable layer. */
@@ -19,6 +20,7 @@ export function DockerChips({ settings: { ports, restartPolicy, layerFiles } }: 
           {t('docker.port', { hostPort, containerPort })}
         </Chip>
       ))}
+      {ports[0] && <OpenInBrowser target={{ url: `http://localhost:${ports[0].hostPort}/` }} isCompact />}
       {restartPolicy && <Chip data-testid="docker-restart">--restart {restartPolicy}</Chip>}
       {layerFiles.length > 0 && (
         <Row className={styles['volume']} data-testid="docker-layer">

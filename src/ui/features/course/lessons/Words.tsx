@@ -4,8 +4,10 @@ import { useTranslation } from 'react-i18next';
 import Markdown, { type Components } from 'react-markdown';
 import type { Text } from '../../../../lessons/lesson.ts';
 import { useIsHidden, useLesson } from '../../../../lessons/state.ts';
-import { PROMPT, RUNNABLE } from '../../../../lessons/tools.ts';
-import { showTerminal } from '../../../actions/layout.ts';
+import { OPENABLE, PROMPT, RUNNABLE } from '../../../../lessons/tools.ts';
+import { resolveLink } from '../../../../base/web-address.ts';
+import { openInBrowser } from '../../../actions/browser.ts';
+import { isWatchingBrowser, showTerminal } from '../../../actions/layout.ts';
 import { Glossed } from '../../../kit/Glossed.tsx';
 import { Icon } from '../../../kit/Icon.tsx';
 import { usePreferences } from '../../../kit/preferences.ts';
@@ -15,7 +17,7 @@ import styles from './Lessons.module.css';
 /** Runs a lesson's command. Unless the lesson is built in, the command can read only the lesson's files and cannot write any. */
 async function runInTerminal(command: string): Promise<void> {
   const { lesson } = useLesson.getState();
-  showTerminal(true);
+  if (!isWatchingBrowser()) showTerminal(true);
   const { start } = await import('../../../actions/terminal/session.ts');
   start(command, lesson?.builtIn ? undefined : (lesson?.files.map(({ name }) => name) ?? []));
 }
@@ -25,9 +27,23 @@ interface Parent {
 }
 
 function Code({ children }: Parent): React.JSX.Element {
-  const { t } = useTranslation('lessons');
+  const { t } = useTranslation(['lessons', 'shell']);
   const hasTerminal = !useIsHidden('terminal');
   const text = typeof children === 'string' ? children.trimEnd() : '';
+  const url = resolveLink(OPENABLE.exec(text)?.[1] ?? '');
+  if (url)
+    return (
+      <button
+        type="button"
+        className={styles['command']}
+        title={t('shell:browser.open')}
+        data-testid="lesson-address"
+        onClick={() => openInBrowser(url.href)}
+      >
+        <Icon name="browser" />
+        {text.replace(OPENABLE, '$1')}
+      </button>
+    );
   if (!hasTerminal || !RUNNABLE.test(text))
     return (
       <code>

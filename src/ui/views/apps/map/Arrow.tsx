@@ -1,6 +1,7 @@
 // An edge of the map, with the requests that travel along it.
 import { EdgeLabelRenderer, type EdgeProps } from '@xyflow/react';
 import { memo, use } from 'react';
+import { useLitPath } from '../../../../state/visit-path.ts';
 import { curveOf } from '../../../../view/apps/map/layout.ts';
 import { type MapEdge, trafficAlong } from '../../../../view/apps/map/map.ts';
 import { svgPath } from '../../../../view/diagram/curve.ts';
@@ -29,19 +30,23 @@ function Requests({ edge, path }: { readonly edge: MapEdge; readonly path: strin
 }
 
 export const Arrow = memo(function Arrow({ data, sourceX, sourceY, targetX, targetY }: EdgeProps<RoutedEdge>): React.ReactNode {
+  const visited = useLitPath();
+  const cardIds = use(CardIdsContext);
   if (!data) return undefined;
 
   const { edge, route, workload } = data;
   const { from, to, service, type, state, isStated, outlet } = edge;
   const curve = curveOf(route, { x: sourceX, y: sourceY }, { x: targetX, y: targetY });
   const path = svgPath(curve);
+  const isOnPath = (id: string): boolean => visited.some((key) => key === id || cardIds.get(key) === id);
+  const isVisited = type !== 'uses' && isOnPath(from) && isOnPath(service ?? to);
   const call = outlet?.calls[0];
 
   return (
     <>
       <Edge
         curve={curve}
-        state={STATES[state]}
+        state={STATES[state] ?? (isVisited ? 'now' : undefined)}
         workload={workload}
         end={state === 'broken' ? 'cross' : type === 'uses' ? 'none' : 'arrow'}
         isDashed={isStated || type === 'uses'}

@@ -1,0 +1,81 @@
+// Follows the simulated browser at the playhead, for as long as the tool is open.
+import { useEffect, useState } from 'react';
+import { RELOAD_INTERVAL_US } from '../../../base/web-address.ts';
+import type { BrowserAnswer } from '../../../protocol/browser.ts';
+import { useWorld, world } from '../../../state/store.ts';
+import { NO_PATH, useVisitPath } from '../../../state/visit-path.ts';
+import { BROWSER_KEY } from '../../../view/apps/browser-card.ts';
+import { isInThePast, usePastVisit } from '../../actions/browser.ts';
+import { useTabbed } from '../../kit/screen.ts';
+
+/** Fast playback moves the playhead in every frame, and a query for each would slow it down. */
+const MIN_GAP_MS = 200;
+
+async function askWorker(): Promise<BrowserAnswer> {
+  const { model, frame } = useWorld.getState();
+  const { url, position } = usePastVisit.getState();
+  const isUnderWay = frame?.result === undefined && !model.quiet;
+  return world.query<'browser'>({ type: 'browser', url: position === model.position ? url : undefined, isUnderWay });
+}
+
+/** Asks at once after an input, and otherwise at intervals while the playhead moves. */
+export function useBrowserAnswer(): BrowserAnswer | undefined {
+  const [answer, setAnswer] = useState<BrowserAnswer>();
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let askedMs = -Infinity;
+    const ask = (): void => {
+      clearTimeout(timer);
+      timer = undefined;
+      askedMs = performance.now();
+      // The next command reports a dead worker.
+      if (useWorld.getState().status === 'ready') askWorker().then(setAnswer, () => undefined);
+    };
+
+    const stopFollowing = useWorld.subscribe(({ model, status }, before) => {
+      if (model.inputs !== before.model.inputs || status !== before.status) ask();
+      else if (model.position !== before.model.position) timer ??= setTimeout(ask, askedMs + MIN_GAP_MS - performance.now());
+    });
+    const stopVisits = usePastVisit.subscribe(ask);
+    ask();
+    return () => {
+      clearTimeout(timer);
+      stopFollowing();
+      stopVisits();
+    };
+  }, []);
+  return answer;
+}
+
+const clearPath = (): void => useVisitPath.setState({ keys: NO_PATH });
+
+function clearPathAtNextInput(): void {
+  const stop = useWorld.subscribe(({ model }, before) => {
+    if (model.inputs === before.model.inputs) return;
+    stop();
+    clearPath();
+  });
+}
+
+/** Lights up a path in the views. A phone shows the view in place of the browser, so there the path stays until the next action. */
+export function usePathInViews(answer: BrowserAnswer | undefined): void {
+  const isTabbed = useTabbed();
+  useEffect(() => {
+    const keys = answer?.page ? [BROWSER_KEY, ...answer.page.path] : NO_PATH;
+    if (keys.join() !== useVisitPath.getState().keys.join()) useVisitPath.setState({ keys });
+  }, [answer]);
+  useEffect(() => (isTabbed ? clearPathAtNextInput : clearPath), [isTabbed]);
+}
+
+/** Lets time run in a cluster at rest while the browser keeps reloading, unless the user has paused. */
+export function useRunningClock(isRepeating: boolean): void {
+  useEffect(() => {
+    if (!isRepeating) return undefined;
+    const timer = setInterval(() => {
+      const state = useWorld.getState();
+      const isAtRest = state.status === 'ready' && !state.playing && !state.held && !state.busy && !isInThePast(state);
+      if (isAtRest && !document.hidden) void world.passTime(RELOAD_INTERVAL_US);
+    }, RELOAD_INTERVAL_US / 1000);
+    return () => clearInterval(timer);
+  }, [isRepeating]);
+}

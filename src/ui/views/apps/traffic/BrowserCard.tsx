@@ -1,0 +1,29 @@
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { AppsAnswer } from '../../../../protocol/index.ts';
+import { useIsOnLitPath, useVisitPath } from '../../../../state/visit-path.ts';
+import { BROWSER_KEY, entranceOn, withBrowserCard } from '../../../../view/apps/browser-card.ts';
+import { Note, ObjectCard } from '../../../diagram/Card.tsx';
+import { Icon } from '../../../kit/Icon.tsx';
+
+/** Adds the browser's card while the Browser tool shows a page. */
+export function useGraphWithBrowser(graph: AppsAnswer | undefined): AppsAnswer | undefined {
+  const entrance = useVisitPath(({ keys }) => graph && entranceOn(graph, keys));
+  return useMemo(() => (graph && entrance ? withBrowserCard(graph, entrance) : graph), [graph, entrance]);
+}
+
+export function BrowserCard(): React.JSX.Element {
+  const { t } = useTranslation('traffic');
+  const isLit = useIsOnLitPath(BROWSER_KEY);
+  return (
+    <ObjectCard
+      anchor={BROWSER_KEY}
+      icon={<Icon name="browser" />}
+      name={t('browser.title')}
+      highlight={isLit ? 'now' : undefined}
+      data-testid="browser-card"
+    >
+      <Note>{t('browser.outside')}</Note>
+    </ObjectCard>
+  );
+}
