@@ -9,6 +9,7 @@ import { benchmarks as realCluster } from './real-cluster.ts';
 import { benchmarks as scale } from './scale.ts';
 import { benchmarks as scheduler } from './scheduler.ts';
 import { benchmarks as traffic } from './traffic.ts';
+import { benchmarks as visits } from './visits.ts';
 
 /** All benchmark modules. Add new ones here. */
 export const BENCHMARKS: readonly Benchmark[] = [
@@ -16,6 +17,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   ...page,
   ...traffic,
   ...map,
+  ...visits,
   ...dashboard,
   ...diagnosis,
   ...calls,

@@ -76,6 +76,21 @@ export const STEPS: Readonly<Record<string, (browser: Driver) => Promise<void>>>
     await browser.press('Escape');
     await click(browser, 'view-tab-flow');
   },
+  'the browser opens its page through a node port': async (browser) => {
+    await click(browser, 'terminal-input');
+    await browser.type('kubectl create service nodeport web --tcp=80 --node-port=30080');
+    await browser.press('Enter');
+    await expectText(browser, 'terminal-log', 'service/web created');
+    await click(browser, 'browser-toggle');
+    await click(browser, 'browser-address');
+    await browser.type('172.18.0.2:30080');
+    await browser.press('Enter');
+    await expectText(browser, 'browser-status', '200 OK');
+    const heading = (one: string): string =>
+      document.querySelector<HTMLIFrameElement>(one)?.contentDocument?.querySelector('h1')?.innerText ?? '';
+    await waitUntil('the page in the frame', async () => (await browser.evaluate(heading, byId('browser-page'))) === 'Welcome to nginx!');
+    await expectPresent(browser, STORY_DONE);
+  },
   'its link opens the same cluster, which a reload keeps': async (browser) => {
     await click(browser, 'share');
     await expectPresent(browser, byId('share-address'));
