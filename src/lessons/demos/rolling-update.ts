@@ -1,3 +1,4 @@
+import { VERSION_PAGE } from '../content/version-page.ts';
 import type { Goal } from '../goals/goal.ts';
 import { type DemoScript, SERVICE, apply, deployment, kubectl, pods, readyPods, text, visitors } from './script.ts';
 
@@ -9,6 +10,15 @@ const SERVER = `${deployment(3)}          readinessProbe:
             preStop:
               sleep:
                 seconds: 2
+          volumeMounts:
+            - {name: page, mountPath: /etc/nginx/conf.d}
+      volumes:
+        - name: page
+          configMap: {name: page}
+`;
+
+const NODE_PORT_SERVICE = `${SERVICE}      nodePort: 30080
+  type: NodePort
 `;
 
 const NO_FAILURES: Goal = { traffic: { service: 'web', namespace: 'default', rate: { min: 10 }, failed: { max: 0 }, seconds: 900 } };
@@ -19,7 +29,7 @@ export const rollingUpdate: DemoScript = {
   about: text('Release a new version without downtime, then survive a bad one.', '不停机发布新版本，再从一次错误发布中恢复。'),
   chapters: [
     {
-      input: apply('web-service.yaml', SERVER, SERVICE),
+      input: apply('web-service.yaml', SERVER, NODE_PORT_SERVICE, VERSION_PAGE),
       view: 'apps',
       name: text('Version one', '第一个版本'),
       closing: text('Three pods run nginx 1.27 behind one Service.', '三个 nginx 1.27 的 Pod 运行在同一个 Service 后面。'),
@@ -30,7 +40,12 @@ export const rollingUpdate: DemoScript = {
       ),
     },
     {
+      before: [
+        { type: 'visit', url: 'http://172.18.0.2:30080/' },
+        { type: 'visitRepeat', isOn: true },
+      ],
       input: visitors(10),
+      browser: true,
       name: text('Visitors arrive', '访客到来'),
       closing: text(
         'The Service spreads ten requests a second over the pods, and none fails.',
@@ -38,8 +53,8 @@ export const rollingUpdate: DemoScript = {
       ),
       check: NO_FAILURES,
       note: text(
-        'Each dot is a request. Keep an eye on the count of failed requests in the chart.',
-        '每个圆点是一个请求。请留意图表中失败请求的数量。',
+        'Each dot is a request. Keep an eye on the count of failed requests in the chart. The browser is one more visitor: it keeps reloading the page, which is yellow for version 1.27.',
+        '每个圆点是一个请求。请留意图表中失败请求的数量。浏览器也是一位访客：它在持续刷新页面，1.27 版的页面是黄色的。',
       ),
     },
     {
@@ -65,12 +80,13 @@ export const rollingUpdate: DemoScript = {
     },
     {
       after: 'createReplicaSet',
+      browser: true,
       name: text('Replace them one by one', '逐个替换'),
       closing: text('All three pods now run 1.28, and no request has failed.', '三个 Pod 都换成了 1.28，没有任何请求失败。'),
       check: [pods(3, { 'spec.containers[0].image': 'nginx:1.28' }), NO_FAILURES],
       note: text(
-        'An old pod may go only when a new one is ready. Watch one ReplicaSet grow while the other shrinks. For a moment both versions serve traffic, so they must be compatible. At the end all three pods run 1.28, and the old ReplicaSet stays, scaled to zero, as history.',
-        '只有新 Pod 就绪后，才能停掉一个旧 Pod。注意看一个 ReplicaSet 在扩容，另一个在缩容。有一段时间两个版本同时接收流量，所以它们必须兼容。最后三个 Pod 都运行 1.28，旧的 ReplicaSet 缩到零，作为历史保留。',
+        'An old pod may go only when a new one is ready. Watch one ReplicaSet grow while the other shrinks. For a moment both versions serve traffic, so they must be compatible: the page changes between yellow and blue. At the end all three pods run 1.28, and the old ReplicaSet stays, scaled to zero, as history.',
+        '只有新 Pod 就绪后，才能停掉一个旧 Pod。注意看一个 ReplicaSet 在扩容，另一个在缩容。有一段时间两个版本同时接收流量，所以它们必须兼容：页面时而是黄色，时而是蓝色。最后三个 Pod 都运行 1.28，旧的 ReplicaSet 缩到零，作为历史保留。',
       ),
     },
     {
