@@ -69,7 +69,9 @@ export function PageFrame({ root, url, onFollow }: PageFrameProps): React.JSX.El
     setFrame(document ? { document, hasListeners: callsListeners(document) } : undefined);
 
   useLayoutEffect(() => frame?.document.documentElement.replaceWith(frame.document.importNode(root, true)), [frame, root]);
-  useLayoutEffect(() => void frame?.document.defaultView?.scrollTo(0, 0), [frame, url]);
+  useLayoutEffect(() => {
+    frame?.document.defaultView?.scrollTo(0, 0);
+  }, [frame, url]);
   useLayoutEffect(() => frame && listenToLinks(frame.document, onFollow), [frame, onFollow]);
 
   return (
