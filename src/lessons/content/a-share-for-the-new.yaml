@@ -1,5 +1,5 @@
 id: a-share-for-the-new
-revision: 2
+revision: 3
 title:
   en: A canary release
   zh-CN: 金丝雀发布
@@ -58,7 +58,6 @@ files:
           app: shop-v1
         ports:
           - port: 80
-            targetPort: 8080
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -75,7 +74,21 @@ files:
           spec:
             containers:
               - name: hello
-                image: gcr.io/google-samples/hello-app:1.0
+                image: nginx:1.27
+                volumeMounts:
+                  - {name: page, mountPath: /usr/share/nginx/html}
+            volumes:
+              - name: page
+                configMap: {name: shop-v1}
+      ---
+      apiVersion: v1
+      kind: ConfigMap
+      metadata:
+        name: shop-v1
+      data:
+        index.html: |
+          <body style="background: #ffe08a; font: bold 18vmin sans-serif; text-align: center">
+          Hello!<br>Version 1.0.0
       ---
       apiVersion: v1
       kind: Service
@@ -86,7 +99,6 @@ files:
           app: shop-v2
         ports:
           - port: 80
-            targetPort: 8080
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -103,7 +115,21 @@ files:
           spec:
             containers:
               - name: hello
-                image: gcr.io/google-samples/hello-app:2.0
+                image: nginx:1.27
+                volumeMounts:
+                  - {name: page, mountPath: /usr/share/nginx/html}
+            volumes:
+              - name: page
+                configMap: {name: shop-v2}
+      ---
+      apiVersion: v1
+      kind: ConfigMap
+      metadata:
+        name: shop-v2
+      data:
+        index.html: |
+          <body style="background: #173f8a; color: white; font: bold 18vmin sans-serif; text-align: center">
+          Hello!<br>Version 2.0.0
   - include: nginx-gateway.yaml
 
 setup:
@@ -130,18 +156,18 @@ tasks:
       zh-CN: 控制器为这个 Gateway 创建了一个 nginx，前面还有负载均衡器：`kubectl get deployments,services`。这个文件由集群运维人员编写，开发者不必操心。
 
   - ask:
-      en: The Gateway has no routes, so it answers 404. In `route.yaml`, name the Gateway under `parentRefs`. Apply it, and connect to the Gateway’s address with `curl`.
-      zh-CN: Gateway 还没有路由，只会返回 404。在 `route.yaml` 的 `parentRefs` 下填上 Gateway 的名字。应用后用 `curl` 访问 Gateway 的地址。
+      en: 'The Gateway has no routes, so it answers 404. In `route.yaml`, name the Gateway under `parentRefs`. Apply it, and open the Gateway’s address: `open http://203.0.113.2`'
+      zh-CN: 'Gateway 还没有路由，所以只会返回 404。在 `route.yaml` 的 `parentRefs` 下写上 Gateway 的名字。应用之后，打开 Gateway 的地址：`open http://203.0.113.2`'
     hints:
       - text:
           en: 'This shows its name and address: `$ kubectl get gateways`'
           zh-CN: 这条命令会显示它的名字和地址：`$ kubectl get gateways`
       - text:
-          en: Replace `TODO` with `web` and apply. Then type `$ curl http://203.0.113.2`
-          zh-CN: 把 `TODO` 换成 `web` 并应用，再输入 `$ curl http://203.0.113.2`
+          en: 'Replace `TODO` with `web` and apply. Then click the address, or type `$ curl http://203.0.113.2`'
+          zh-CN: '把 `TODO` 改成 `web` 并应用。然后点击地址，或者输入 `$ curl http://203.0.113.2`'
     wanted:
-      en: The shop’s answer, fetched with `curl` from the Gateway’s address.
-      zh-CN: 用 `curl` 从 Gateway 的地址得到商店的响应。
+      en: 'The shop’s page from the Gateway’s address, in the browser or with `curl`.'
+      zh-CN: '用浏览器或 `curl` 从 Gateway 的地址取到商店的页面。'
     steps:
       - text:
           en: Apply a route that names the Gateway
@@ -149,15 +175,20 @@ tasks:
         goal:
           objects: { kind: httproute, where: { 'spec.parentRefs[*].name': web } }
       - text:
-          en: Get an answer from the Gateway’s address with `curl`
-          zh-CN: 用 `curl` 从 Gateway 的地址得到响应
+          en: 'Get the page from the Gateway’s address'
+          zh-CN: '从 Gateway 的地址取到页面'
         entries: [1]
     goal:
-      ran: { command: 'curl.*203\.0\.113\.', output: { contains: Hello } }
+      any:
+        - ran: { command: 'curl.*203\.0\.113\.', output: { contains: Hello } }
+        - visited: { url: '//203\.0\.113\.', page: { contains: Hello } }
     solution:
-      - apply: route.yaml
+      - &attach
+        apply: route.yaml
         replace: [{ from: 'name: TODO', to: 'name: web' }]
       - run: curl http://203.0.113.2
+    alternatives:
+      - [*attach, { visit: 'http://203.0.113.2/' }]
     learned:
       en: An HTTPRoute belongs to the team that runs the shop. It asks to attach to a Gateway, and the Gateway decides which routes can.
       zh-CN: HTTPRoute 归负责商店的团队管理。它申请关联到某个 Gateway，接不接受则由 Gateway 决定。
@@ -213,8 +244,8 @@ tasks:
         where: { 'spec.rules[0].backendRefs[name=shop-v1].weight': 3, 'spec.rules[0].backendRefs[name=shop-v2].weight': 1 }
     solution: *quarter
     learned:
-      en: 'No pod was replaced: nginx now picks a version at random, by weight. Count version 2’s answers to 40 requests: `ssh node-1 ''for i in $(seq 40); do curl -s 203.0.113.2; done | grep -c 2.0.0''`'
-      zh-CN: 没有 Pod 被替换，只是 nginx 改为按权重随机选择版本。数数 40 次请求中版本 2 应答了几次：`ssh node-1 'for i in $(seq 40); do curl -s 203.0.113.2; done | grep -c 2.0.0'`
+      en: 'No pod was replaced: nginx now picks a version at random, by weight. Open `open http://203.0.113.2` and tick **Keep reloading**: about one page in four is blue.'
+      zh-CN: '没有任何 Pod 被替换：nginx 现在按权重随机选择版本。打开 `open http://203.0.113.2` 并勾选 **持续刷新**，大约每四个页面里有一个是蓝色的。'
 
   - ask:
       en: Version 2 is losing orders. Send all requests to version 1 again, but keep the faulty pod running, so that it can be examined.

@@ -1,5 +1,5 @@
 id: build-push-run
-revision: 2
+revision: 3
 title:
   en: Build, push and run
   zh-CN: 构建、推送、运行
@@ -25,7 +25,7 @@ files:
   - name: start.sh
     text: |
       #!/bin/sh
-      echo "$GREETING, on $(hostname)" > /www/index.html
+      echo "<h1>$GREETING, on $(hostname)</h1><a href=about.html>About</a>" > /www/index.html
       httpd -f -p 80 -h /www
 
 tasks:
@@ -44,16 +44,16 @@ tasks:
       zh-CN: 镜像是一层层叠起来的，每条改动文件的指令产生一层：`docker history student/hello:v1`
 
   - ask:
-      en: 'Run the image: `$ docker run -d -p 8080:80 student/hello:v1`. `-d` keeps it in the background, and `-p` leads the machine’s port 8080 to the container’s port 80. Then request its page: `$ curl localhost:8080`'
-      zh-CN: 运行这个镜像：`$ docker run -d -p 8080:80 student/hello:v1`。`-d` 表示后台运行，`-p` 把机器的 8080 端口接到容器的 80 端口。然后访问它的页面：`$ curl localhost:8080`
+      en: 'Run the image: `$ docker run -d -p 8080:80 student/hello:v1`. `-d` keeps it in the background, and `-p` leads the machine’s port 8080 to the container’s port 80. Then open its page: `open http://localhost:8080`'
+      zh-CN: '运行这个镜像：`$ docker run -d -p 8080:80 student/hello:v1`。`-d` 表示后台运行，`-p` 把机器的 8080 端口接到容器的 80 端口。然后打开它的页面：`open http://localhost:8080`'
     view: node
     hints:
       - text:
-          en: Type both commands in the terminal. The options go before the image’s name, and the machine’s port comes first.
-          zh-CN: 在终端里依次输入这两条命令。选项要写在镜像名前面，`-p` 的冒号前面是机器的端口。
+          en: 'Type the command in the terminal. The options go before the image’s name, and the machine’s port comes first.'
+          zh-CN: '在终端里输入这条命令。选项要写在镜像名前面，`-p` 的冒号前面是机器的端口。'
     wanted:
-      en: The container’s page, fetched with `curl` from port 8080.
-      zh-CN: 用 `curl` 从 8080 端口取到容器的页面。
+      en: 'The container’s page from port 8080, in the browser or with `curl`.'
+      zh-CN: '用浏览器或 `curl` 从 8080 端口取到容器的页面。'
     steps:
       - text:
           en: Run the image, with port 8080
@@ -65,13 +65,18 @@ tasks:
           zh-CN: 请求它的页面
         entries: [1]
     goal:
-      ran: { command: 'curl .*:8080', output: { contains: ', on ' } }
+      any:
+        - ran: { command: 'curl .*:8080', output: { contains: ', on ' } }
+        - visited: { url: ':8080', page: { contains: ', on ' } }
     solution:
       - run: docker run -d -p 8080:80 student/hello:v1
       - run: curl localhost:8080
+    alternatives:
+      - - run: docker run -d -p 8080:80 student/hello:v1
+        - visit: http://localhost:8080/
     learned:
-      en: The container ran the ENTRYPOINT with the image’s files and its ENV. One image can start any number of containers. Here, localhost stands for the Docker host.
-      zh-CN: 容器运行的是 ENTRYPOINT 指定的程序，文件和 ENV 变量都来自镜像。一个镜像可以启动任意多个容器。这里的 localhost 指的是 Docker 主机。
+      en: 'The container ran the ENTRYPOINT with the image’s files and its ENV. `$ curl localhost:8080` gets the same page as text. Here, localhost stands for the Docker host.'
+      zh-CN: '容器运行的是 ENTRYPOINT 指定的程序，文件和 ENV 变量都来自镜像。`$ curl localhost:8080` 能以文本形式取到同一个页面。这里的 localhost 指的是 Docker 主机。'
 
   - ask:
       en: 'Edit start.sh, for example by adding a comment, and build again: `$ docker build -t student/hello:v2 .` Which ADD comes from the cache?'

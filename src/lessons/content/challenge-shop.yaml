@@ -135,6 +135,9 @@ tasks:
             replace:
               - { from: ', nodePort: $PORT', to: '' }
         fails: 3
+    learned:
+      en: 'Your $APP is open. Visit it, and reload to reach its other pods: `open http://172.18.0.2:$PORT`'
+      zh-CN: '你的 $APP 开张了。去看看，再刷新几次，就能访问到它的其他 Pod：`open http://172.18.0.2:$PORT`'
 
 debrief:
   en: A Service finds its pods by their labels, and sends from its `port` to their `targetPort`. A `nodePort` opens the same way in on every node.

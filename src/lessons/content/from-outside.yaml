@@ -1,5 +1,5 @@
 id: from-outside
-revision: 2
+revision: 3
 title:
   en: Exposing a Service
   zh-CN: 对外暴露 Service
@@ -49,26 +49,31 @@ setup:
 
 tasks:
   - ask:
-      en: The shop is running, and pods can reach it as `http://shop`. Your terminal is outside the cluster. Try that address with `curl`.
-      zh-CN: 商店在运行，Pod 用 `http://shop` 就能访问它。而你的终端在集群外面，用 `curl` 试试这个地址。
+      en: 'The shop is running, and pods can reach it as `http://shop`. Your browser and your terminal are outside the cluster. Try that address in the browser, or with `curl`.'
+      zh-CN: '商店在运行，Pod 用 `http://shop` 就能访问它。而你的浏览器和终端都在集群外面。在浏览器里输入这个地址试试，用 `curl` 也可以。'
+    browser: true
     hints:
       - text:
-          en: 'Run it in your own terminal, not in a pod: `$ curl http://shop`'
-          zh-CN: 直接在你的终端里运行，不要进入 Pod：`$ curl http://shop`
+          en: 'Type the address into the browser’s address bar, and press Enter. In the terminal, it is `$ curl http://shop`'
+          zh-CN: '在浏览器的地址栏里输入这个地址，然后按 Enter。在终端里则是 `$ curl http://shop`'
     wanted:
-      en: A `curl` to `http://shop` from your terminal, not from a pod.
-      zh-CN: 在你的终端里（不是在 Pod 里）用 `curl` 访问 `http://shop`。
+      en: 'A request to `http://shop` from your browser or your terminal, not from a pod.'
+      zh-CN: '用你的浏览器或终端（而不是从 Pod 里）访问 `http://shop`。'
     goal:
-      ran: { command: ^curl.*shop }
+      any:
+        - ran: { command: ^curl.*shop }
+        - visited: { url: //shop }
     solution:
       run: curl http://shop
+    alternatives:
+      - visit: http://shop/
     learned:
-      en: 'Your terminal does not use the cluster’s DNS. The cluster IP would not work either: it is a virtual address that exists only in the nodes’ forwarding rules.'
-      zh-CN: 你的终端不使用集群的 DNS。改用集群 IP 也不行：它是虚拟地址，只存在于节点的转发规则中。
+      en: 'Your machine does not use the cluster’s DNS. The cluster IP would not work either: it is a virtual address that exists only in the nodes’ forwarding rules.'
+      zh-CN: '你的电脑不使用集群的 DNS。改用集群 IP 也不行：它是虚拟地址，只存在于节点的转发规则中。'
 
   - ask:
-      en: 'In `shop.yaml`, set the type to `NodePort`, add `nodePort: 30080` under `port: 80`, and apply it. Then `curl` that port of node-1, whose address is 172.18.0.2.'
-      zh-CN: '在 `shop.yaml` 中把类型改为 `NodePort`，在 `port: 80` 下面加一行 `nodePort: 30080` 并应用。再用 `curl` 访问 node-1（172.18.0.2）的这个端口。'
+      en: 'In `shop.yaml`, set the type to `NodePort`, add `nodePort: 30080` under `port: 80`, and apply it. Then open that port of node-1: `open http://172.18.0.2:30080`'
+      zh-CN: '在 `shop.yaml` 中把类型改为 `NodePort`，在 `port: 80` 下面加一行 `nodePort: 30080` 并应用。再打开 node-1 的这个端口：`open http://172.18.0.2:30080`'
     predict:
       - ask:
           en: You will publish the shop on a node port, and connect to that port of node-1. The shop’s pods run on node-2 and node-3. What does node-1 do with the connection?
@@ -111,11 +116,11 @@ tasks:
           en: 'Align `nodePort` with the p of `port`, without a dash. It also needs `type: NodePort`.'
           zh-CN: '`nodePort` 与 `port` 的 p 对齐，前面不加短横线。同时还要写 `type: NodePort`。'
       - text:
-          en: Type `$ curl http://172.18.0.2:30080`
-          zh-CN: 输入 `$ curl http://172.18.0.2:30080`
+          en: 'Click the address in the task, or type `$ curl http://172.18.0.2:30080`'
+          zh-CN: '点击任务里的地址，或者输入 `$ curl http://172.18.0.2:30080`'
     wanted:
-      en: The shop’s page, fetched with `curl` from `172.18.0.2:30080`.
-      zh-CN: 用 `curl` 从 `172.18.0.2:30080` 取到商店的页面。
+      en: 'The shop’s page from `172.18.0.2:30080`, in the browser or with `curl`.'
+      zh-CN: '用浏览器或 `curl` 从 `172.18.0.2:30080` 取到商店的页面。'
     steps:
       - text:
           en: Open node port 30080
@@ -127,17 +132,21 @@ tasks:
           zh-CN: 从节点的这个端口取到页面
         entries: [1]
     goal:
-      ran: { command: 'curl.*:30080', output: { matches: Welcome to nginx|200 OK } }
+      any:
+        - ran: { command: 'curl.*:30080', output: { matches: Welcome to nginx|200 OK } }
+        - visited: { url: ':30080', page: { contains: Welcome to nginx } }
     solution:
       - *open
       - run: curl http://172.18.0.2:30080
+    alternatives:
+      - [*open, { visit: 'http://172.18.0.2:30080/' }]
     learned:
       en: The shop answers on this port of any node. But customers would need to know a node’s IP address and an unusual port, and if that node fails they cannot reach the shop.
       zh-CN: 通过任何一个节点的这个端口都能访问商店。可是顾客得记住某个节点的地址和一个不常见的端口，而且那个节点一坏，就访问不到了。
 
   - ask:
-      en: 'Put a load balancer in front of the nodes: set the type to `LoadBalancer` and apply it. Find its EXTERNAL-IP with `$ kubectl get service shop`, and `curl` that address.'
-      zh-CN: 在节点前面放一个负载均衡器：把类型改为 `LoadBalancer` 并应用。用 `$ kubectl get service shop` 查出 EXTERNAL-IP，再用 `curl` 访问它。
+      en: 'Put a load balancer in front of the nodes: set the type to `LoadBalancer` and apply it. Find its EXTERNAL-IP with `$ kubectl get service shop`, and click that address to open it.'
+      zh-CN: '在节点前面放一个负载均衡器：把类型改为 `LoadBalancer` 并应用。用 `$ kubectl get service shop` 查出 EXTERNAL-IP，再点击这个地址打开它。'
     hints:
       - when: { objects: { kind: service, name: shop, where: { spec.type: { not: LoadBalancer } } } }
         text:
@@ -150,8 +159,8 @@ tasks:
           en: 'The load balancer listens on the Service’s port, 80: `$ curl http://203.0.113.2`'
           zh-CN: 负载均衡器监听的是 Service 的 80 端口：`$ curl http://203.0.113.2`
     wanted:
-      en: The shop’s page, fetched with `curl` from the Service’s EXTERNAL-IP.
-      zh-CN: 用 `curl` 从 Service 的 EXTERNAL-IP 取到商店的页面。
+      en: 'The shop’s page from the Service’s EXTERNAL-IP, in the browser or with `curl`.'
+      zh-CN: '用浏览器或 `curl` 从 Service 的 EXTERNAL-IP 取到商店的页面。'
     steps:
       - text:
           en: Make the Service a `LoadBalancer`
@@ -163,7 +172,9 @@ tasks:
           zh-CN: 从它的 EXTERNAL-IP 取到页面
         entries: [1]
     goal:
-      ran: { command: 'curl.*203\.0\.113\.', output: { matches: Welcome to nginx|200 OK } }
+      any:
+        - ran: { command: 'curl.*203\.0\.113\.', output: { matches: Welcome to nginx|200 OK } }
+        - visited: { url: '//203\.0\.113\.', page: { contains: Welcome to nginx } }
     solution:
       - apply: shop.yaml
         replace: [{ from: 'type: NodePort', to: 'type: LoadBalancer' }]

@@ -1,5 +1,5 @@
 id: one-address-for-all
-revision: 2
+revision: 3
 title:
   en: One address for all
   zh-CN: 共用一个地址
@@ -137,8 +137,8 @@ tasks:
       zh-CN: 控制器就是一个普通的 Pod：监视 Ingress，据此生成 nginx 配置，并在每个 Ingress 的 `status` 里写上访问地址。这个控制器已于 2026 年 3 月停止维护，新集群不要再用它。
 
   - ask:
-      en: Connect to the Ingress’s address with `curl`. No DNS record points example.com there, so name the host yourself with `-H Host:example.com`.
-      zh-CN: 用 `curl` 访问 Ingress 的地址。没有 DNS 记录把 example.com 指到那里，所以要用 `-H Host:example.com` 手动指定域名。
+      en: 'Open the shop: `open http://example.com/`. This browser finds an Ingress’s host by itself. With `curl`, use the Ingress’s address and add `-H Host:example.com`.'
+      zh-CN: '打开商店：`open http://example.com/`。这个浏览器会自己找到 Ingress 的主机名。用 `curl` 的话，要访问 Ingress 的地址，并加上 `-H Host:example.com`。'
     hints:
       - when: { ran: { command: curl, output: { contains: '404' } } }
         text:
@@ -156,13 +156,15 @@ tasks:
         matches: \[default-shop-80\]
     solution:
       run: curl -H Host:example.com http://203.0.113.2/
+    alternatives:
+      - visit: http://example.com/
     learned:
       en: 'Load balancer, node, then nginx, which read the Host header and proxied the request to a shop pod. Without that host name no rule matches: 404.'
       zh-CN: 请求依次经过负载均衡器、节点和 nginx。nginx 读取 Host 请求头，把请求转发给商店的一个 Pod。不指定这个域名，就没有规则匹配，结果是 404。
 
   - ask:
-      en: 'In `ingress.yaml`, add a second path below the first: `/blog`, for the Service `blog`. Apply it, and request `/blog/today` of example.com.'
-      zh-CN: 在 `ingress.yaml` 的第一条路径下面再加一条：`/blog`，指向 Service `blog`。应用后请求 example.com 的 `/blog/today`。
+      en: 'In `ingress.yaml`, add a second path below the first: `/blog`, for the Service `blog`. Apply it, and open `open http://example.com/blog/today`'
+      zh-CN: '在 `ingress.yaml` 里，在第一条路径下面再加一条 `/blog`，指向 Service `blog`。应用之后，打开 `open http://example.com/blog/today`'
     predict:
       - ask:
           en: Below the path `/` for the shop, you will add `/blog` for the blog, both of type Prefix. Who answers a request for `/blog/today`?
@@ -206,7 +208,9 @@ tasks:
                                       number: 80
             - run: curl -H Host:example.com http://203.0.113.2/blog/today
           goal: &answered
-            ran: { command: curl.*/blog, output: { contains: 'Hostname: blog-' } }
+            any:
+              - ran: { command: curl.*/blog, output: { contains: 'Hostname: blog-' } }
+              - visited: { url: /blog, page: { contains: 'Hostname: blog-' } }
     hints:
       - when: { objects: { kind: ingress, name: web, where: { 'spec.rules[*].http.paths[*].backend.service.name': { not: blog } } } }
         text:
@@ -216,8 +220,8 @@ tasks:
           en: Type `$ curl -H Host:example.com http://203.0.113.2/blog/today`
           zh-CN: 输入 `$ curl -H Host:example.com http://203.0.113.2/blog/today`
     wanted:
-      en: A `curl` to `/blog/today` that a blog pod answers.
-      zh-CN: 用 `curl` 访问 `/blog/today`，由博客的 Pod 响应。
+      en: 'A request for `/blog/today` that a blog pod answers.'
+      zh-CN: '一个由博客的 Pod 应答的 `/blog/today` 请求。'
     steps:
       - text:
           en: Apply a path for the Service `blog`
@@ -237,10 +241,11 @@ tasks:
   - ask:
       en: Find out which Service gets a request for `/blogger`, and enter its name.
       zh-CN: 试试 `/blogger` 的请求会交给哪个 Service，填入它的名字。
+    browser: true
     hints:
       - text:
-          en: 'The answer names the pod after `Hostname`: `$ curl -H Host:example.com http://203.0.113.2/blogger`'
-          zh-CN: 响应里 `Hostname` 后面是应答的 Pod：`$ curl -H Host:example.com http://203.0.113.2/blogger`
+          en: 'Change the path in the browser’s address bar to `/blogger`. The line below the page names the pod.'
+          zh-CN: '把浏览器地址栏里的路径改成 `/blogger`。页面下方的那一行会给出 Pod 的名字。'
     wanted:
       en: In the answer box, the Service that answers `/blogger`.
       zh-CN: 在答案框里填入响应 `/blogger` 的 Service。

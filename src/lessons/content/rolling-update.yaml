@@ -1,5 +1,5 @@
 id: rolling-update
-revision: 2
+revision: 3
 title:
   en: Roll out, roll back
   zh-CN: 滚动更新与回滚
@@ -34,14 +34,24 @@ files:
                   requests:
                     cpu: 100m
                     memory: 64Mi
+                volumeMounts:
+                  - {name: page, mountPath: /etc/nginx/conf.d}
+            volumes:
+              - name: page
+                configMap: {name: page}
+  - include: version-page.yaml
 
 setup:
+  - apply: version-page.yaml
   - apply: servers.yaml
+  - run: kubectl create service nodeport web --tcp=80 --node-port=30080
+  - visit: http://172.18.0.2:30080/
+  - keepReloading: true
 
 tasks:
   - ask:
-      en: Four pods run nginx 1.27. Change the image to `nginx:1.28` in `servers.yaml`, apply it, and watch the pods being replaced.
-      zh-CN: 四个 Pod 运行着 nginx 1.27。在 `servers.yaml` 里把镜像改成 `nginx:1.28` 并应用，看 Pod 如何逐步更换。
+      en: 'Four pods run nginx 1.27. Change the image to `nginx:1.28` in `servers.yaml` and apply it. Then click **Browser**, and watch their page change.'
+      zh-CN: '四个 Pod 运行着 nginx 1.27。在 `servers.yaml` 里把镜像改成 `nginx:1.28` 并应用。然后点击 **浏览器**，看它们的页面怎样变化。'
     hints:
       - text:
           en: 'The image is in the pod template. Change that line to `image: nginx:1.28`, and apply.'
@@ -59,8 +69,8 @@ tasks:
       apply: servers.yaml
       replace: [{ from: 'nginx:1.27', to: 'nginx:1.28' }]
     learned:
-      en: A changed template gets a ReplicaSet of its own. The new one scaled up step by step, while the old one scaled down.
-      zh-CN: 模板一变，Deployment 就为它新建一个 ReplicaSet。新的逐步扩容，旧的逐步缩容。
+      en: 'A changed template gets a ReplicaSet of its own. The new one scaled up step by step while the old one scaled down, so both versions answered for a while: `open http://172.18.0.2:30080`'
+      zh-CN: '模板一变，Deployment 就为它新建一个 ReplicaSet。新的逐步扩容，旧的逐步缩容，所以有一段时间两个版本都在应答：`open http://172.18.0.2:30080`'
 
   - ask:
       en: 'Now make a typo: use `nginx:1.82`, which does not exist, and apply it. Wait until the pull fails and the kubelets back off.'

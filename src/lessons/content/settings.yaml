@@ -37,7 +37,18 @@ files:
             containers:
               - name: painter
                 image: busybox:1.36
-                command: [sh, -c, 'while sleep 5; do echo variable $COLOR, file $(cat /settings/color); done']
+                command:
+                  - sh
+                  - -c
+                  - |
+                    httpd -p 80 -h /tmp
+                    while true; do
+                      FILE=$(cat /settings/color)
+                      echo variable $COLOR, file $FILE
+                      echo "<h1 style=color:$COLOR>Variable: $COLOR</h1>" > /tmp/index.html
+                      echo "<h1 style=color:$FILE>File: $FILE</h1>" >> /tmp/index.html
+                      sleep 5
+                    done
                 env:
                   - name: COLOR
                     valueFrom:
@@ -51,6 +62,18 @@ files:
               - name: settings
                 configMap:
                   name: settings
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: painter
+      spec:
+        type: NodePort
+        selector:
+          app: painter
+        ports:
+          - port: 80
+            nodePort: 30080
 
 tasks:
   - ask:
@@ -68,8 +91,8 @@ tasks:
     solution:
       apply: painter.yaml
     learned:
-      en: 'Read its log: `kubectl logs deploy/painter --tail=3`. Both say blue. `env` takes the variable from the ConfigMap, and a volume shows each of its keys as a file.'
-      zh-CN: 看看它的日志：`kubectl logs deploy/painter --tail=3`。两处都是 blue：`env` 从 ConfigMap 取得环境变量，卷则把每个键变成一个文件。
+      en: 'Open its page: `open http://172.18.0.2:30080`. Both lines are blue. `env` takes the variable from the ConfigMap, and a volume shows each of its keys as a file.'
+      zh-CN: '打开它的页面：`open http://172.18.0.2:30080`。两行字都是蓝色的。`env` 从 ConfigMap 取得变量，卷则把它的每个键呈现为一个文件。'
 
   - ask:
       en: Change the colour in the ConfigMap to `green`, and apply the file. A minute or so then passes.
@@ -119,8 +142,8 @@ tasks:
         equals: variable blue, file green
     solution: *green
     learned:
-      en: 'Only the file is green: `kubectl logs deploy/painter --tail=3`. The kubelet updates volumes about once a minute. A process keeps the environment that it was started with.'
-      zh-CN: 只有文件变成了 green：`kubectl logs deploy/painter --tail=3`。kubelet 大约每分钟更新一次卷；环境变量则在进程启动时是什么，就一直是什么。
+      en: 'Only the file is green: `open http://172.18.0.2:30080`. The kubelet updates volumes about once a minute. A process keeps the environment that it was started with.'
+      zh-CN: '只有文件变成了绿色：`open http://172.18.0.2:30080`。kubelet 大约每分钟更新一次卷，而进程的环境变量在启动之后就不再改变。'
 
   - ask:
       en: Make the variable green as well.
