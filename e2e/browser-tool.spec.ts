@@ -90,6 +90,9 @@ async function browseHostilePages(page: Page): Promise<void> {
   await expect(page.getByTestId('browser-status')).toHaveText('Connection refused');
 }
 
+// Chromium reports an event handler as soon as the sanitiser parses it.
+test.use({ expectedErrors: ['Executing inline event handler violates'] });
+
 test('the browser shows a site, and a hostile page makes no request and has no effect outside its frame', async ({ page, baseURL }) => {
   let connections = 0;
   const server = createServer((_request, response) => response.end()).on('connection', () => connections++);

@@ -8,11 +8,15 @@ export { expect };
 export const FILE_START_KEY = process.platform === 'darwin' ? 'Meta+ArrowUp' : 'Control+Home';
 export const FILE_END_KEY = process.platform === 'darwin' ? 'Meta+ArrowDown' : 'Control+End';
 
+/** Playwright and axe put scripts into every frame, which the sandbox of the Browser tool reports. */
+const SANDBOX_NOTICE = "Blocked script execution in 'about:srcdoc'";
+
 /** Reports a page's uncaught errors, console errors and Content-Security-Policy violations. Returns a function that stops it. */
 export function onPageError(page: Page, report: (error: string) => void): () => void {
   const onError = (error: Error): void => report(`uncaught: ${error.message}`);
   const onMessage = (message: ConsoleMessage): void => {
-    if (message.type() === 'error') report(`console: ${message.text()} (${message.location().url})`);
+    if (message.type() === 'error' && !message.text().startsWith(SANDBOX_NOTICE))
+      report(`console: ${message.text()} (${message.location().url})`);
   };
   page.on('pageerror', onError).on('console', onMessage);
   return () => void page.off('pageerror', onError).off('console', onMessage);
@@ -54,7 +58,7 @@ export async function openPage(page: Page, query = ''): Promise<void> {
 export async function expectAccessible(page: Page, within?: string): Promise<void> {
   // Skip loading axe again, which would take as long as a small check.
   const axeSource = (await page.evaluate(() => 'axe' in window)) ? '/* loaded */' : undefined;
-  // The page has no frames, so axe needs no second tab to merge results in. Details of passed rules are slow to collect.
+  // The only frame holds a visited page, so axe needs no second tab to merge results in. Details of passed rules are slow to collect.
   const builder = new AxeBuilder({ page, axeSource }).setLegacyMode().options({ resultTypes: ['violations'] });
   const { violations } = await (within ? builder.include(within) : builder).analyze();
   const lines = violations.map((v) => `${v.id}: ${v.help} — ${v.nodes.map((n) => n.target.join(' ')).join('; ')}`);
