@@ -38,6 +38,7 @@ class Inspection {
   async useScreen(screen: Screen): Promise<void> {
     this.screen = screen;
     await switchTo(this.page, screen);
+    await this.page.mouse.move(0, 0);
   }
 
   /** Text may end in an ellipsis, and a large picture may have to be panned. */

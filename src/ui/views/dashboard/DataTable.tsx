@@ -47,6 +47,13 @@ interface HeaderProps<Row> {
   readonly onSort: (sorting: Sorting) => void;
 }
 
+/** A column without a width keeps this much, even if the table must then scroll. */
+const LEAST_WIDTH = '14ch';
+
+function leastTableWidth<Row>(columns: readonly Column<Row>[]): string {
+  return `calc(${columns.map(({ width = LEAST_WIDTH }) => `${width} + 2 * var(--space-2)`).join(' + ')})`;
+}
+
 function Header<Row>({ column: { id, title, width, sortKey }, sorting, onSort }: HeaderProps<Row>): React.JSX.Element {
   const order = sorting?.column === id ? (sorting.isDescending ? 'descending' : 'ascending') : undefined;
   return (
@@ -65,11 +72,19 @@ function Header<Row>({ column: { id, title, width, sortKey }, sorting, onSort }:
 
 interface TableContext {
   readonly rowCount: number;
+  readonly minWidth: string;
   readonly current: string | undefined;
 }
 
 function Table({ context, ...props }: TableProps & ContextProp<TableContext>): React.JSX.Element {
-  return <table {...props} className={styles['table']} aria-rowcount={context.rowCount + 1} />;
+  return (
+    <table
+      {...props}
+      style={{ ...props.style, minWidth: context.minWidth }}
+      className={styles['table']}
+      aria-rowcount={context.rowCount + 1}
+    />
+  );
 }
 
 function TableRow({ item, context, ...props }: ItemProps<Named> & ContextProp<TableContext>): React.JSX.Element {
@@ -108,7 +123,7 @@ export function DataTable<Row extends Named>({ label, columns, rows, current }: 
       aria-label={label}
       data-testid="dashboard-table"
       data={sorted}
-      context={{ rowCount: sorted.length, current }}
+      context={{ rowCount: sorted.length, minWidth: leastTableWidth(columns), current }}
       components={COMPONENTS}
       increaseViewportBy={OVERSCAN_PX}
       computeItemKey={(_index, row) => rowKey(row)}

@@ -12,6 +12,7 @@ import { openDialog } from './actions.ts';
 import { type Column, DataTable, rowKey } from './DataTable.tsx';
 import styles from './Resources.module.css';
 import { type ObjectAction, type ObjectRef, keyOf, useDashboard } from './state.ts';
+import { Name, PodName } from '../../diagram/Name.tsx';
 
 export const ACTION_ICONS: Readonly<Record<ObjectAction, IconName>> = { scale: 'wide', edit: 'edit', delete: 'trash' };
 export const actionsOf = ({ scalable }: DashboardKind): readonly ObjectAction[] =>
@@ -37,7 +38,7 @@ function ObjectLink({ object, text }: { readonly object: ObjectRef; readonly tex
       onClick={() => openObject(object)}
     >
       {pod && <PhaseGlyph phase={pod.phase} decorative />}
-      <span>{text}</span>
+      <span>{pod ? <PodName name={text} /> : <Name name={text} />}</span>
     </button>
   );
 }
@@ -60,6 +61,9 @@ function RowButtons({ object }: { readonly object: ObjectRef }): ReactNode {
   ));
 }
 
+/** Longer names get the room that the other columns leave. */
+const LONG_NAME_LETTERS = 30;
+
 function widthOf(title: string, rows: readonly DashboardRow[], cellOf: (row: DashboardRow) => string, extra = 0): string {
   const longest = rows.reduce((most, row) => Math.max(most, cellOf(row).length), 0);
   return `${Math.max(title.length + 1, Math.min(MAX_CHARACTERS, longest) * 0.9 + extra)}ch`;
@@ -73,10 +77,11 @@ function serverColumns({ columns, rows }: DashboardTableAnswer, kind: DashboardK
   );
   return columns.map(({ name, isDuration }, index) => {
     const cellOf = (row: DashboardRow): string => row.cells[index] ?? '';
+    const hasLongNames = index === linked && rows.some((row) => cellOf(row).length > LONG_NAME_LETTERS);
     return {
       id: index === linked ? 'link' : `${index} ${name}`,
       title: name,
-      width: widthOf(name, rows, cellOf, index === linked ? 4 : 1),
+      width: hasLongNames ? undefined : widthOf(name, rows, cellOf, index === linked ? 4 : 1),
       sortKey: (row) => sortKeyOf(cellOf(row), isDuration),
       render: (row) =>
         index === linked ? (

@@ -22,7 +22,7 @@ export function PodChip({ pod }: { readonly pod: StoragePod }): React.JSX.Elemen
   return (
     <PodCard pod={summary} size="line" hasBadge={false} data-testid="storage-pod">
       <div className={styles['actions']}>
-        <span>{pod.node === '' ? t('pod.noNode', { status }) : status}</span>
+        <span data-status>{pod.node === '' ? t('pod.noNode', { status }) : `${status} · ${pod.node}`}</span>
         {canWrite && (
           <IconButton
             small

@@ -66,7 +66,7 @@ export function RequestsPlot(props: PlotProps): React.JSX.Element {
             {latencyMs !== undefined && (
               <text x={width + 6} y={clamp(endY - 7, 7, height - 21)} data-tone="now">
                 {t('chart.latency')}
-                <tspan x={width + 6} dy={14}>
+                <tspan x={width + 6} dy="1.15em">
                   {formatLatency(latencyMs)}
                 </tspan>
               </text>
