@@ -25,6 +25,7 @@ export default {
     slip: 'You used “{{typed}}” where the task has “{{meant}}”.',
     commandFailed: '“{{name}}” failed: {{error}}',
     applyFailed: 'Applying {{name}} gave an error: {{error}}',
+    immutable: '{{kind}} {{name}} already exists, and that field cannot be changed. Delete it first, unless the task asks for a new name.',
     fileUnchanged: 'You applied {{name}} as it was, but this task needs a change in it.',
     otherFile: 'You applied {{name}}, but this task is about {{meant}}.',
     otherName: 'You created {{kind}} {{name}}, but the task needs the name {{meant}}.',

@@ -25,6 +25,7 @@ export default {
     slip: '你用的是“{{typed}}”，任务里写的是“{{meant}}”。',
     commandFailed: '“{{name}}”执行失败：{{error}}',
     applyFailed: '应用 {{name}} 时出错：{{error}}',
+    immutable: '{{kind}} {{name}} 已经存在，而你改的字段在创建后不能修改。如果任务要求换名字，请改名；否则先删除它再应用。',
     fileUnchanged: '你原样应用了 {{name}}，但本任务需要先修改它。',
     otherFile: '你应用的是 {{name}}，本任务要用的是 {{meant}}。',
     otherName: '你创建的 {{kind}} 叫 {{name}}，任务需要的名字是 {{meant}}。',

@@ -57,16 +57,6 @@ tasks:
     wanted:
       en: A running kubelet on node-2, so that the node is Ready.
       zh-CN: node-2 上的 kubelet 在运行，节点变为 Ready。
-    steps:
-      - text:
-          en: List the containers with `crictl`
-          zh-CN: 用 `crictl` 列出容器
-        goal:
-          ran: { command: 'crictl ps' }
-      - text:
-          en: Start the kubelet
-          zh-CN: 启动 kubelet
-        entries: [1]
     goal:
       objects:
         kind: node

@@ -7,7 +7,9 @@ import { type Act, type Deed, type Lesson, filesAfter, filesBefore, inputOf } fr
 import { PROMPT } from '../tools.ts';
 
 /** These verbs of kubectl and docker look at something, or run a program inside a container. */
-const LOOKING_VERBS: ReadonlySet<string> = new Set(['exec', 'port-forward', 'wait', 'logs', 'ps', 'inspect', 'images', 'port', 'top']);
+const LOOKING_VERBS: ReadonlySet<string> = new Set(
+  'get describe explain auth kustomize diff logs top wait exec port-forward ps inspect images port'.split(' '),
+);
 /** The options that commonly come before the verb, with a value. */
 const LEADING_OPTIONS: ReadonlySet<string> = new Set(['-n', '--namespace', '--context']);
 
@@ -32,6 +34,8 @@ export function verbOf(input: UserInput): string {
 export function mayBeLook(input: UserInput): boolean {
   if (isQuiet(input)) return true;
   if (input.type !== 'kubectl') return false;
+
+  if (input.args.some((arg) => arg.startsWith('--dry-run'))) return true;
 
   const [program, verb] = verbOf(input).split(' ');
   return verb === undefined ? program !== 'kind' && program !== 'minikube' : LOOKING_VERBS.has(verb);

@@ -67,13 +67,12 @@ class Attempts {
     return made.length >= this.solution.length && this.solution.every((input) => made.some((each) => isSameAction(each, input)));
   }
 
-  private aimsAtGoal(observed: ObservedInput): boolean {
-    const { input } = observed;
+  private aimsAtGoal({ input }: ObservedInput): boolean {
     if (this.solution.slice(-1).some((last) => isSameAction(input, last)) || findSlip(input, this.given, this.open.task)) return true;
 
-    // A change that fails before it writes anything is recorded as a look.
+    // A change that writes nothing, because it fails or repeats what is there, is recorded as a look.
     const alike = this.solution.filter((other) => verbOf(other) === verbOf(input));
-    if (errorOf(observed) !== undefined && !alike.every(mayBeLook)) return true;
+    if (input.type === 'kubectl' && alike.length > 0 && !mayBeLook({ ...input, looks: false })) return true;
 
     const line = wordsOf(input).join(' ');
     const isAskedFor = ({ ran }: SingleGoal): boolean => new Matcher().satisfies(line, { matches: ran?.command });

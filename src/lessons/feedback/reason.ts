@@ -15,6 +15,7 @@ export type Reason =
   | { readonly code: 'slip'; readonly params: Slip }
   | { readonly code: 'commandFailed' | 'applyFailed'; readonly params: { readonly name: string; readonly error: string } }
   | { readonly code: 'fileUnchanged' | 'otherResult'; readonly params: { readonly name: string } }
+  | { readonly code: 'immutable'; readonly params: { readonly kind: string; readonly name: string } }
   | { readonly code: 'otherFile'; readonly params: { readonly name: string; readonly meant: string } }
   | { readonly code: 'otherName' | 'otherNamespace'; readonly params: Slip & { readonly kind: string; readonly name: string } }
   | { readonly code: 'hint'; readonly text: Text }
@@ -39,7 +40,9 @@ export interface Miss extends OpenTask {
   readonly unmet: readonly GoalCheck[];
 }
 
-const ERROR_MAX = 200;
+const ERROR_MAX = 160;
+/** Matches `The Pod "web" is invalid: spec: Forbidden: pod updates may not change fields…` and `…: field is immutable`. */
+const IMMUTABLE = /^The (\w+) "(.+?)" is invalid: .*(?:updates|immutable|may not change)/;
 /** These states name the fault, and not only its symptom. */
 const CAUSES: ReadonlySet<Finding['code']> = new Set(['field', 'unset', 'closed', 'nameDenied', 'routeDenied', 'servicePortUnknown']);
 /** These states describe the cluster. The others only say that something was not done, as the task's steps do. */
@@ -73,6 +76,9 @@ function failureOf({ attempt }: Miss): Reason | undefined {
 /** The command itself was refused, as opposed to a connection that it tried. */
 function refusalOf(miss: Miss): Reason | undefined {
   const error = (miss.attempt && errorOf(miss.attempt)) ?? '';
+  const [, kind, name] = IMMUTABLE.exec(error) ?? [];
+  if (kind && name) return { code: 'immutable', params: { kind, name } };
+
   return /^(?:error|the \S+ .*is invalid)/i.test(error) ? failureOf(miss) : undefined;
 }
 
@@ -145,9 +151,8 @@ async function diagnosisOf({ cluster, attempt, unmet, hidesCauses }: Miss): Prom
 
   const names = namesIn(attempt, unmet[0]?.culprit);
   const { findings } = await cluster.query<'findings'>({ type: 'findings' });
-  const finding = findings.find(
-    ({ verdict, subject, affected }) => verdict === 'problem' && [subject, ...affected].some(({ name }) => names.has(name)),
-  );
+  const explained = findings.filter(({ verdict, cause, symptom }) => verdict === 'problem' && (cause || symptom?.code !== 'incomplete'));
+  const finding = explained.find(({ subject, affected }) => [subject, ...affected].some(({ name }) => names.has(name)));
   return finding && { code: 'diagnosis', finding };
 }
 
