@@ -151,8 +151,8 @@ tasks:
       zh-CN: node-2 已 Ready，并在答案框里填入它上面 web 的 Pod 数。
     steps:
       - text:
-          en: Bring node-2 back
-          zh-CN: 让 node-2 恢复运行
+          en: Power on node-2
+          zh-CN: 给 node-2 通电
         entries: [1]
       - text:
           en: Enter the number of pods

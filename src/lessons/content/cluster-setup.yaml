@@ -165,8 +165,8 @@ tasks:
       - run: ssh cp-1 setenforce 0
       - apply: flannel.yaml
     learned:
-      en: Flannel is a DaemonSet, so every node that joins will get it too. To keep SELinux permissive after a reboot, you would also edit /etc/selinux/config.
-      zh-CN: Flannel 是一个 DaemonSet，以后加入的每个节点都会运行它。要让 SELinux 重启后仍是 permissive，还得修改 /etc/selinux/config。
+      en: Flannel is a DaemonSet, so every node that joins will get it too. To keep SELinux permissive after a reboot, you would also edit /etc/selinux/config. The grey note means that Wheelhouse simulates only Flannel’s effect.
+      zh-CN: Flannel 是一个 DaemonSet，以后加入的每个节点都会运行它。要让 SELinux 重启后仍是 permissive，还得修改 /etc/selinux/config。灰色的提示表示 Wheelhouse 只模拟了 Flannel 的效果。
 
   - ask:
       en: 'Prepare the first worker, and turn off its firewall too: `ssh node-1 "swapoff -a; sed -i /swap/d /etc/fstab; setenforce 0; systemctl disable --now firewalld"`. Then do the same on node-2.'

@@ -260,7 +260,7 @@ tasks:
           zh-CN: 应用只允许访问 `web` 的 8080 端口的出站规则
         entries: [2]
         goal:
-          objects: { kind: networkpolicies, where: { 'spec.egress[*].ports[*].port': { exists: true } } }
+          objects: { kind: networkpolicies, where: { 'spec.egress[*].ports[*].port': { matches: ^(8080|http)$ } } }
       - text:
           en: Call `web` by name
           zh-CN: 按名字访问 `web`

@@ -29,7 +29,7 @@ function plainField({ code, params = {} }: Finding): Finding | undefined {
   if (kind === 'Node' && path.includes('type=Ready')) return { code: value === 'True' ? 'nodeReady' : 'nodeNotReady', params: about };
 
   // The student does not write these fields, and would not recognise them.
-  const isSetByCluster = /^status|^endpoints|ownerReferences|deletionTimestamp|holderIdentity/.test(path);
+  const isSetByCluster = /^status|\.conditions|ownerReferences|deletionTimestamp|holderIdentity/.test(path);
   const isUnreadable = /^[[{]|…$/.test(String(value)) || path.endsWith(']');
   return isSetByCluster || isUnreadable ? undefined : { code, params: { ...about, value, path: fieldName(path) } };
 }

@@ -55,6 +55,7 @@ const NOT_STATES: ReadonlySet<Finding['code']> = new Set([
   'noAnswer',
   'otherAnswer',
   'noFault',
+  'noVisit',
 ]);
 
 const lineOf = (input: UserInput): string => excerpt(wordsOf(input).join(' '), 80);
