@@ -46,7 +46,7 @@ test(
     },
     async 'one drill is repaired and the next is left, and the test survives a reload'(page) {
       const [repair] = planDrill(Number((await openItem(page, 5)).split(' ')[1])).repair;
-      await run(page, repair as string, /updated|rolled back/);
+      await run(page, repair as string, /updated/);
       await openItem(page, 6);
       await page.reload();
       await expect(page.getByTestId('test-position')).toHaveText('Item 6 of 8', { timeout: 120_000 });
@@ -61,10 +61,15 @@ test(
       await expect(page.getByTestId('test-score')).toHaveText('Time is up. You solved 1 of 8', { timeout: 180_000 });
       await expectAccessible(page, '[data-testid=lesson-list]');
     },
-    async 'each miss has its cause and a lesson to repeat'(page) {
+    async 'the result names causes and faults, and opens an attempt or a lesson'(page) {
       const results = page.getByTestId('test-result');
       await expect(results.first().getByTestId('test-cause')).toContainText('ngnix');
-      await expect(results.nth(5)).toContainText(/Cause: .*The planted fault: /);
+      await expect(results.nth(4)).toContainText(/Solved.*The planted fault: A misspelled image/);
+      await expect(results.nth(5)).toContainText(/Not tried.*The planted fault: /);
+      await results.nth(5).getByTestId('test-open').click();
+      await expect(page.getByTestId('lesson-hint')).toBeVisible();
+      await page.getByTestId('lessons').click();
+      await page.getByTestId('lessons-tab-test').click();
       await results.first().getByTestId('test-repeat').click();
       await expect(page).toHaveURL(/lesson=writing-a-manifest/);
     },

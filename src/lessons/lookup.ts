@@ -27,7 +27,7 @@ function fromSource(source: string, id: string): Lesson | undefined {
 export function lessonFor(progress: LessonProgress | undefined): Lesson | undefined {
   if (!progress) return undefined;
   const { id, revision = 1, source } = progress;
-  const lesson = source === undefined ? (loadedLesson(id, revision) ?? drillWithId(id)) : fromSource(source, id);
+  const lesson = source === undefined ? (loadedLesson(id, revision) ?? drillWithId(id, revision)) : fromSource(source, id);
   return lesson?.id === id ? lesson : undefined;
 }
 
@@ -44,4 +44,4 @@ export async function loadLessonFor(progress: LessonProgress | undefined): Promi
 
 /** Like `lessonFor`, but returns the latest revision, with which new work starts. */
 export const latestLessonFor = (progress: LessonProgress): Lesson | undefined =>
-  lessonFor({ ...progress, revision: loadedLesson(progress.id)?.revision });
+  lessonFor({ ...progress, revision: (loadedLesson(progress.id) ?? drillWithId(progress.id))?.revision });

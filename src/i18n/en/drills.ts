@@ -1,6 +1,6 @@
 export default {
   explain:
-    'A drill plants one fault in a working application and does not say which. Find it and fix it. The debrief then shows what happened, step by step.',
+    'A drill plants one fault in an application and does not say which. Find it and fix it. The debrief then shows what happened, step by step.',
   seed: 'Drill number',
   start: 'Start the drill',
   sameSeed: 'The same number gives everyone the same fault.',
@@ -9,6 +9,12 @@ export default {
   debrief: 'Debrief',
   chain: 'The chain of causes in your cluster',
   planted: 'The change that broke it',
+  plantedFirst: 'The change that was made before the first rollout',
+  undo: {
+    rollout: 'The fault came with a rollout, so kubectl rollout undo also repairs it.',
+    firstRevision: 'The first revision already had the fault, so kubectl rollout undo had nothing to go back to.',
+    outside: 'The fault was not in the pod template, so kubectl rollout undo could not repair it.',
+  },
   replaced:
     'A changed pod template, which includes a restart, replaces the pods. With the {{strategy}} strategy, all {{count}} healthy pods were deleted before any new one was created.',
   showMoment: 'Show',

@@ -1,5 +1,5 @@
 export default {
-  explain: '排障练习会在正常运行的应用程序里埋下一个故障，但不告诉你是哪一种。找到并修好它之后，复盘会一步步展示事情的经过。',
+  explain: '排障练习会在应用程序里埋下一个故障，但不告诉你是哪一种。找到并修好它之后，复盘会一步步展示事情的经过。',
   seed: '练习编号',
   start: '开始练习',
   sameSeed: '编号相同，每个人遇到的故障就相同。',
@@ -8,6 +8,12 @@ export default {
   debrief: '复盘',
   chain: '故障的来龙去脉',
   planted: '引发故障的变更',
+  plantedFirst: '首次发布之前做的变更',
+  undo: {
+    rollout: '故障是一次发布带来的，所以用 kubectl rollout undo 回滚也能修好。',
+    firstRevision: '第一个版本就带着这个故障，所以 kubectl rollout undo 没有版本可以回滚。',
+    outside: '故障不在 Pod 模板里，所以 kubectl rollout undo 修不好它。',
+  },
   replaced: 'Pod 模板一变（重启也算），Pod 就会被替换。在 {{strategy}} 策略下，{{count}} 个健康的 Pod 先被全部删除，之后才创建新的。',
   showMoment: '查看',
   repair: '一种修复方法',

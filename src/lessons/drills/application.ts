@@ -1,4 +1,4 @@
-// The working application that a drill breaks.
+// The application that a drill breaks.
 import type { UserInput } from '../../protocol/index.ts';
 
 export interface Application {
@@ -49,11 +49,11 @@ spec:
 `;
 
 /** `Recreate` stops the old pods first, so that a bad template causes an outage instead of a stalled rollout. */
-const workloadsOf = ({ name, replicas }: Application): string => `apiVersion: apps/v1
+const workloadsOf = ({ name, replicas }: Application, isPaused: boolean): string => `apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: ${name}
-spec:
+spec:${isPaused ? '\n  paused: true' : ''}
   replicas: ${replicas}
   strategy:
     type: Recreate
@@ -108,4 +108,6 @@ export const applyHidden = (name: string, text: string): UserInput => ({
   files: [{ name, text }],
 });
 
-export const deployInput = (app: Application): UserInput => applyHidden(`${app.name}.yaml`, `${supportOf(app)}---\n${workloadsOf(app)}`);
+/** A paused Deployment has no revision until it is resumed. */
+export const deployInput = (app: Application, isPaused: boolean): UserInput =>
+  applyHidden(`${app.name}.yaml`, `${supportOf(app)}---\n${workloadsOf(app, isPaused)}`);

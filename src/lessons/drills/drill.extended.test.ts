@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { hostDriver } from '../../server/host-driver.ts';
 import { checkGoal, contextOf } from '../goals/check.ts';
 import { type Act, type Deed, type Lesson, inputOf } from '../lesson.ts';
-import { type ClusterDriver, settle } from '../run/driver.ts';
+import { type ClusterDriver, returnTo, settle } from '../run/driver.ts';
 import { drillOf, drillWithId } from './drill.ts';
-import { FAULT_KINDS, causesQuery, planDrill } from './plan.ts';
+import { type DrillPlan, FAULT_KINDS, causesQuery, planDrill } from './plan.ts';
 import { nextSeed } from './seed.ts';
 
 const SEEDS = Array.from({ length: 1_000 }, (_, index) => index + 1);
@@ -15,10 +15,11 @@ async function perform(driver: ClusterDriver, act: Act): Promise<void> {
   await driver.update({ type: 'input', input: inputOf(act, []) });
 }
 
-/** Drills with the same application share a cluster, which is rewound to the moment when the application worked. */
+/** Drills with the same first input share a cluster, which is rewound to the moment before the fault. */
 const clusters = new Map<string, { readonly driver: ClusterDriver; readonly position: number; readonly nowUs: number }>();
 
-async function workingApplication(drill: Lesson, name: string): Promise<ClusterDriver> {
+async function beforeFault(drill: Lesson, { origin }: DrillPlan): Promise<ClusterDriver> {
+  const name = JSON.stringify(drill.before[0]);
   const known = clusters.get(name);
   if (known) {
     // Seek to one position earlier, because the exact position would also deliver the input submitted there.
@@ -32,7 +33,7 @@ async function workingApplication(drill: Lesson, name: string): Promise<ClusterD
   await perform(driver, drill.before[0] as Act);
   const { position, nowUs } = await settle(driver);
   clusters.set(name, { driver, position, nowUs });
-  expect(await isSolved(drill, driver)).toBe(true);
+  expect(await isSolved(drill, driver)).toBe(origin !== 'firstRevision');
   return driver;
 }
 
@@ -76,21 +77,28 @@ const EVIDENCE: Readonly<Record<(typeof FAULT_KINDS)[number], string>> = {
 const distinctSeeds = [...new Map(SEEDS.map((seed) => [JSON.stringify(planDrill(seed)), seed])).values()];
 
 test.each(distinctSeeds.map((seed) => [seed, planDrill(seed).kind] as const))(
-  'drill %i (%s) is broken, solved and explained',
+  'drill %i (%s) is broken, undone only if it came with a rollout, solved and explained',
   async (seed) => {
     const [drill, plan] = [drillOf(seed), planDrill(seed)];
-    const driver = await workingApplication(drill, plan.app.name);
+    const driver = await beforeFault(drill, plan);
     for (const act of drill.before.slice(1)) {
       await perform(driver, act);
       await settle(driver);
     }
     expect(await isSolved(drill, driver)).toBe(false);
+
+    const broken = await driver.save();
+    await perform(driver, { command: `kubectl rollout undo deployment ${plan.app.name}` });
+    await settle(driver);
+    expect(await isSolved(drill, driver)).toBe(plan.origin === 'rollout');
+    await returnTo(broken, driver);
+
     for (const act of (drill.tasks[0] as Deed).solution) await perform(driver, act);
     expect(await getsSolved(drill, driver)).toBe(true);
     const causes = await driver.query(causesQuery(plan));
     expect(JSON.stringify(causes)).toContain(EVIDENCE[plan.kind]);
     expect(causes.error).toContain('wget');
-    const keepsPods = ['serviceSelector', 'targetPort', 'networkPolicy'].includes(plan.kind);
+    const keepsPods = plan.origin === 'firstRevision' || ['serviceSelector', 'targetPort', 'networkPolicy'].includes(plan.kind);
     expect(causes.replaced).toEqual(keepsPods ? undefined : { count: plan.app.replicas, strategy: 'Recreate' });
   },
 );

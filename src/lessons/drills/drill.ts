@@ -3,7 +3,7 @@ import { configOf } from '../../state/config.ts';
 import type { Act, Deed, Lesson } from '../lesson.ts';
 import { type Application, fetchCommand } from './application.ts';
 import type { Step } from './faults.ts';
-import { planDrill } from './plan.ts';
+import { DRILL_REVISION, planDrill } from './plan.ts';
 import { drillId, seedOf } from './seed.ts';
 
 const NODES = 3;
@@ -16,8 +16,8 @@ function taskOf(app: Application, repair: readonly Step[]): Deed {
   return {
     kind: 'deed',
     ask: {
-      en: `\`${name}\` worked a moment ago, but now \`${visit}\` fails. Find the cause and fix it, so that ${replicas} replicas serve again.`,
-      'zh-CN': `\`${name}\` 刚才还好好的，现在 \`${visit}\` 却失败了。找出原因并修复，让 ${replicas} 个副本恢复服务。`,
+      en: `The customer cannot reach \`${name}\`: \`${visit}\` fails. Find the cause and fix it, so that ${replicas} replicas serve.`,
+      'zh-CN': `顾客访问不了 \`${name}\`：\`${visit}\` 执行失败。请找出原因并修复，让 ${replicas} 个副本正常提供服务。`,
     },
     wanted: {
       en: `${replicas} ready replicas of \`${name}\`, which answer \`customer\`.`,
@@ -45,24 +45,25 @@ function taskOf(app: Application, repair: readonly Step[]): Deed {
     ],
     solution: repair.map(actOf),
     learned: {
-      en: 'The application serves its customer again. The debrief shows what had happened.',
-      'zh-CN': '服务已恢复。复盘会告诉你刚才发生了什么。',
+      en: 'The application now serves its customer. The debrief shows what had happened.',
+      'zh-CN': '顾客现在可以访问了。复盘会告诉你刚才发生了什么。',
     },
   };
 }
 
-/** Caches drills by seed, because the page compares lessons by identity. */
-const drills = new Map<number, Lesson>();
+/** Caches drills by seed and revision, because the page compares lessons by identity. */
+const drills = new Map<string, Lesson>();
 
-export function drillOf(seed: number): Lesson {
-  const { app, setup, repair } = planDrill(seed);
-  const drill: Lesson = drills.get(seed) ?? {
+export function drillOf(seed: number, revision = DRILL_REVISION): Lesson {
+  const { app, setup, repair } = planDrill(seed, revision);
+  const key = `${seed} ${revision}`;
+  const drill: Lesson = drills.get(key) ?? {
     id: drillId(seed),
-    revision: 1,
+    revision,
     source: '',
     builtIn: true,
     title: { en: `Drill ${seed}`, 'zh-CN': `排障练习 ${seed}` },
-    about: { en: 'Find and fix one fault in a working application.', 'zh-CN': '在原本正常的应用程序里找出并修复一个故障。' },
+    about: { en: 'Find and fix one fault in an application.', 'zh-CN': '在应用程序里找出并修复一个故障。' },
     config: configOf(NODES),
     view: { name: 'apps' },
     hide: [],
@@ -71,11 +72,11 @@ export function drillOf(seed: number): Lesson {
     before: setup.map(actOf),
     tasks: [taskOf(app, repair)],
   };
-  drills.set(seed, drill);
+  drills.set(key, drill);
   return drill;
 }
 
-export function drillWithId(id: string | undefined): Lesson | undefined {
+export function drillWithId(id: string | undefined, revision = DRILL_REVISION): Lesson | undefined {
   const seed = seedOf(id);
-  return seed === undefined ? undefined : drillOf(seed);
+  return seed === undefined || revision > DRILL_REVISION ? undefined : drillOf(seed, revision);
 }

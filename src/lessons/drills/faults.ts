@@ -121,3 +121,34 @@ export const FAULTS = {
 } as const satisfies Record<string, FaultMaker>;
 
 export type FaultKind = keyof typeof FAULTS;
+
+/**
+ * `rollout`: a new revision of a working Deployment has the fault, so `kubectl rollout undo` repairs it.
+ * `firstRevision`: the Deployment has had the fault from the start, so there is no revision to go back to.
+ * `outside`: the pod template is sound.
+ */
+export type FaultOrigin = 'rollout' | 'firstRevision' | 'outside';
+
+/** A practice test has at least three drills, so undoing never solves them all. */
+export const FAULT_ORIGINS: Readonly<Record<FaultKind, FaultOrigin>> = {
+  imageName: 'firstRevision',
+  imageTag: 'rollout',
+  command: 'rollout',
+  memoryLimit: 'firstRevision',
+  livenessProbe: 'firstRevision',
+  readinessProbe: 'firstRevision',
+  initContainer: 'firstRevision',
+  configMap: 'firstRevision',
+  secretKey: 'firstRevision',
+  volumeClaim: 'firstRevision',
+  cpuRequest: 'firstRevision',
+  nodeSelector: 'firstRevision',
+  taint: 'outside',
+  cordon: 'outside',
+  quota: 'outside',
+  serviceAccount: 'outside',
+  serviceSelector: 'outside',
+  targetPort: 'outside',
+  networkPolicy: 'outside',
+  scheduler: 'outside',
+};

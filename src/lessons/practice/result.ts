@@ -1,5 +1,7 @@
 // Marks one item of a practice test, and finds the cause of a miss.
 import type { Finding as Diagnosis } from '../../protocol/diagnosis.ts';
+import { type UserInput, isQuiet } from '../../protocol/index.ts';
+import { seedOf } from '../drills/seed.ts';
 import { contextOf, willHold } from '../goals/check.ts';
 import { checkTask, unmetText } from '../goals/checklist.ts';
 import type { Finding } from '../goals/finding.ts';
@@ -23,14 +25,27 @@ export interface UnmetItem {
 }
 
 export interface ItemResult {
-  readonly verdict: 'solved' | 'missed' | 'skipped' | 'unverified';
+  /** `skipped`: never opened. `untried`: opened, but at most looked at. `missed`: tried without success. */
+  readonly verdict: 'solved' | 'missed' | 'untried' | 'skipped' | 'unverified';
+  /** The saved cluster that was marked. */
+  readonly clusterId?: string;
   readonly unmet?: readonly UnmetItem[];
   /** The faults that are left in the cluster. */
   readonly causes?: readonly Diagnosis[];
 }
 
+function wasTried({ id, before }: Lesson, { session, progress }: Attempt): boolean {
+  // A drill's task shows the failure with `kubectl exec`, which repairs none of the faults.
+  const isProbe = (input: UserInput): boolean => seedOf(id) !== undefined && input.type === 'kubectl' && input.args[0] === 'exec';
+  const hasChangedCluster = session.inputs.slice(before.length).some(({ input }) => !isQuiet(input) && !isProbe(input));
+  return hasChangedCluster || progress.records?.[0]?.answer !== undefined;
+}
+
 /** Every exercise of a test has one task. */
-export async function resultOf(lesson: Lesson, { session, progress }: Attempt, driver: ClusterDriver): Promise<ItemResult> {
+export async function resultOf(lesson: Lesson, attempt: Attempt, driver: ClusterDriver): Promise<ItemResult> {
+  if (!wasTried(lesson, attempt)) return { verdict: 'untried' };
+
+  const { session, progress } = attempt;
   const [task] = lesson.tasks;
   const { matchesLesson, solved, isUnverified } = await markSession(asReleased(lesson, session), session, progress, driver);
   if (solved[0]) return { verdict: 'solved' };

@@ -83,16 +83,17 @@ function TracedLink({ link, onClose }: { readonly link: CauseLink; readonly onCl
 
 interface DebriefProps {
   readonly seed: number;
+  readonly revision: number | undefined;
   readonly onClose: () => void;
   readonly actions: ReactNode;
 }
 
 /** Names a drill's fault, and shows what it caused according to the cluster's trace. */
-export function Debrief({ seed, onClose, actions }: DebriefProps): React.JSX.Element {
+export function Debrief({ seed, revision, onClose, actions }: DebriefProps): React.JSX.Element {
   const { t } = useTranslation(['drills', 'inspector']);
-  const { kind, app, setup, repair } = planDrill(seed);
+  const { kind, origin, app, plant, repair } = planDrill(seed, revision);
   const [causes, setCauses] = useState<DrillCausesAnswer>();
-  useEffect(() => void world.query(causesQuery(planDrill(seed))).then(setCauses, reportFailure), [seed]);
+  useEffect(() => void world.query(causesQuery(planDrill(seed, revision))).then(setCauses, reportFailure), [seed, revision]);
   return (
     <Dialog size="broad" open onClose={onClose} title={t(`faults.${kind}.title`)} testId="debrief" actions={actions}>
       <p className={styles['lead']}>
@@ -100,8 +101,8 @@ export function Debrief({ seed, onClose, actions }: DebriefProps): React.JSX.Ele
       </p>
       <h3 className={styles['heading']}>{t('chain')}</h3>
       <ol className={styles['chain']} aria-busy={!causes} data-testid="debrief-chain">
-        <Link actor={t('planted')}>
-          <Steps steps={setup.slice(1, -1)} />
+        <Link actor={t(origin === 'firstRevision' ? 'plantedFirst' : 'planted')}>
+          <Steps steps={plant} />
         </Link>
         {causes?.replaced && (
           <Link actor={app.name}>
@@ -125,6 +126,9 @@ export function Debrief({ seed, onClose, actions }: DebriefProps): React.JSX.Ele
       </ol>
       <h3 className={styles['heading']}>{t('repair')}</h3>
       <Steps steps={repair} />
+      <p className={styles['reason']} data-testid="debrief-undo">
+        {t(`undo.${origin}`)}
+      </p>
     </Dialog>
   );
 }

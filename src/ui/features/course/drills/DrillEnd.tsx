@@ -15,6 +15,7 @@ export function DrillEnd({ seed }: { readonly seed: number }): React.JSX.Element
   const { t } = useTranslation('drills');
   const [open, setOpen] = useState(true);
   const isAssigned = useLesson(({ assigned }) => assigned !== undefined);
+  const revision = useLesson(({ lesson }) => lesson?.revision);
   const next = (testId: string): React.JSX.Element =>
     isAssigned ? (
       <BackToAssignment onClick={() => setOpen(false)} />
@@ -29,7 +30,7 @@ export function DrillEnd({ seed }: { readonly seed: number }): React.JSX.Element
       <Button look="outlined" data-testid="drill-debrief" onClick={() => setOpen(true)}>
         {t('debrief')}
       </Button>
-      {open && <Debrief seed={seed} onClose={() => setOpen(false)} actions={next('debrief-next')} />}
+      {open && <Debrief seed={seed} revision={revision} onClose={() => setOpen(false)} actions={next('debrief-next')} />}
     </>
   );
 }

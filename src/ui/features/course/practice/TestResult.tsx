@@ -16,16 +16,28 @@ import course from '../Course.module.css';
 import { Found } from '../lessons/Checklist.tsx';
 import { Words } from '../lessons/Words.tsx';
 import styles from './Practice.module.css';
-import { type PracticeTest, isMarked, markTest, usePractice } from './practice.ts';
+import { type PracticeTest, isMarked, markTest, openAttempt, usePractice } from './practice.ts';
 
 interface ItemProps {
   readonly id: string;
   readonly result: ItemResult;
+  /** Undefined if the attempt cannot be opened. */
+  readonly onOpen: (() => void) | undefined;
 }
 
-function Causes({ id, result: { unmet = [], causes = [] } }: ItemProps): React.JSX.Element {
+function PlantedFault({ seed }: { readonly seed: number }): React.JSX.Element {
   const { t } = useTranslation(['practice', 'drills']);
-  const seed = seedOf(id);
+  const { kind } = planDrill(seed);
+  return (
+    <p data-testid="test-fault">
+      <strong>{t('planted')}</strong>
+      {t(`drills:faults.${kind}.title`)} <span className={styles['found']}>{t(`drills:faults.${kind}.why`)}</span>
+    </p>
+  );
+}
+
+function Causes({ result: { unmet = [], causes = [] } }: Pick<ItemProps, 'result'>): React.JSX.Element {
+  const { t } = useTranslation('practice');
   return (
     <>
       {unmet.length > 0 && (
@@ -46,21 +58,17 @@ function Causes({ id, result: { unmet = [], causes = [] } }: ItemProps): React.J
           {wordsOf(diagnosis).headline} <span className={styles['found']}>{wordsOf(diagnosis).remedy}</span>
         </p>
       ))}
-      {seed !== undefined && (
-        <p>
-          <strong>{t('planted')}</strong>
-          {t(`drills:faults.${planDrill(seed).kind}.why`)}
-        </p>
-      )}
     </>
   );
 }
 
-function Item({ id, result }: ItemProps): React.JSX.Element {
+function Item({ id, result, onOpen }: ItemProps): React.JSX.Element {
   const { t } = useTranslation('practice');
   const language = usePreferences((state) => state.language);
   const { verdict, unmet } = result;
-  const repeated = verdict === 'missed' || verdict === 'skipped' ? builtInLesson(lessonToRepeat(id, unmet?.[0]?.index) ?? '') : undefined;
+  const seed = seedOf(id);
+  const isUnsolved = verdict !== 'solved' && verdict !== 'unverified';
+  const repeated = isUnsolved ? builtInLesson(lessonToRepeat(id, unmet?.[0]?.index) ?? '') : undefined;
   const repeat = (): void => {
     closeLessonMenu();
     if (repeated) restartLesson(repeated).catch(reportFailure);
@@ -70,13 +78,19 @@ function Item({ id, result }: ItemProps): React.JSX.Element {
       <div className={styles['head']}>
         <span className={styles['verdict']}>{t(`verdict.${verdict}`)}</span>
         <strong>{latestLessonFor({ id, task: 0 })?.title[language]}</strong>
+        {onOpen && (
+          <Button look="outlined" data-testid="test-open" onClick={onOpen}>
+            {t('openAttempt')}
+          </Button>
+        )}
         {repeated && (
           <Button look="outlined" data-testid="test-repeat" onClick={repeat}>
             {t('repeat', { title: repeated.title[language] })}
           </Button>
         )}
       </div>
-      {verdict === 'missed' && <Causes id={id} result={result} />}
+      {verdict === 'missed' && <Causes result={result} />}
+      {seed !== undefined && <PlantedFault seed={seed} />}
       {verdict === 'unverified' && <p>{t('unverified')}</p>}
     </li>
   );
@@ -90,6 +104,7 @@ export function TestResult({ test }: { readonly test: PracticeTest }): React.JSX
   const { assignment, results = [], hasTimedOut } = test;
   const total = assignment.items.length;
   const solved = results.filter(({ verdict }) => verdict === 'solved').length;
+  const open = (item: number): void => void openAttempt(test, item).catch(reportFailure);
   return (
     <section className={course['chapter']}>
       <h3 aria-live="polite" data-testid="test-score">
@@ -98,7 +113,12 @@ export function TestResult({ test }: { readonly test: PracticeTest }): React.JSX
       </h3>
       <ol>
         {results.map((result, index) => (
-          <Item key={index} id={assignment.items[index]?.id ?? ''} result={result} />
+          <Item
+            key={index}
+            id={assignment.items[index]?.id ?? ''}
+            result={result}
+            onOpen={isMarked(test) && result.verdict !== 'skipped' ? () => open(index) : undefined}
+          />
         ))}
       </ol>
       {!isMarking && !isMarked(test) && (

@@ -5,20 +5,22 @@ import { isObject } from '../../../../base/is-object.ts';
 import en from '../../../../i18n/en/practice.ts';
 import { backgroundCluster } from '../../../../lessons/background.ts';
 import { type Assignment, checkAssignment, createAssignment } from '../../../../lessons/homework/assignment.ts';
-import { collectAttempts } from '../../../../lessons/homework/own-work.ts';
+import { clustersOf, collectAttempts, furthest } from '../../../../lessons/homework/own-work.ts';
 import { parseJson } from '../../../../lessons/homework/text.ts';
 import { loadLessonFor } from '../../../../lessons/lookup.ts';
 import { showClusterLesson } from '../../../../lessons/player.ts';
 import { type Scope, drawItems } from '../../../../lessons/practice/draw.ts';
 import { type ItemResult, resultOf } from '../../../../lessons/practice/result.ts';
 import { useLesson } from '../../../../lessons/state.ts';
+import { listClusters } from '../../../../lessons/saved-clusters.ts';
 import { useCluster } from '../../../../state/clusters/current.ts';
-import { openOwnCluster, saveLessonProgress } from '../../../../state/clusters/open.ts';
+import { openOwnCluster, openSavedCluster, saveLessonProgress } from '../../../../state/clusters/open.ts';
 import { randomId, readStored, writeStored } from '../../../../state/storage.ts';
 import { isNotDownloaded } from '../../../../state/worker-client.ts';
 import { closeLessonMenu, openLessonMenu } from '../../../actions/course-menu.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
-import { startLesson } from '../../../actions/start-lesson.ts';
+import { restoreLessonFiles, startLesson } from '../../../actions/start-lesson.ts';
+import { notify } from '../../../kit/notices.ts';
 
 i18next.addResourceBundle('en', 'practice', en);
 
@@ -97,7 +99,9 @@ export async function markTest(): Promise<void> {
   try {
     let { results } = test;
     if (useLesson.getState().assigned?.id === test.assignment.id) await openOwnCluster();
-    for (const attempt of (await collectAttempts(test.assignment, '')).slice(results.length)) {
+    const attempts = await collectAttempts(test.assignment, '');
+    const clusters = await listClusters();
+    for (const attempt of attempts.slice(results.length)) {
       const lesson = await loadLessonFor(attempt?.progress);
       let result: ItemResult = { verdict: attempt ? 'unverified' : 'skipped' };
       try {
@@ -108,7 +112,8 @@ export async function markTest(): Promise<void> {
       }
       // Another tab may have started a new test.
       if (usePractice.getState().test?.assignment.id !== test.assignment.id) return;
-      results = [...results, result];
+      const clusterId = furthest(clustersOf(test.assignment.id, results.length, clusters))?.id;
+      results = [...results, { ...result, clusterId }];
       store({ ...test, results });
     }
   } catch (error) {
@@ -120,6 +125,19 @@ export async function markTest(): Promise<void> {
 }
 
 export const isMarked = ({ assignment, results }: PracticeTest): boolean => results?.length === assignment.items.length;
+
+/** Opens the cluster of a marked item, where the student can go on with hints and ticks. */
+export async function openAttempt({ assignment, results }: PracticeTest, item: number): Promise<void> {
+  const clusters = await listClusters();
+  // The results of earlier releases do not name their clusters.
+  const clusterId = results?.[item]?.clusterId ?? furthest(clustersOf(assignment.id, item, clusters))?.id;
+  const saved = clusters.find(({ id }) => id === clusterId);
+  if (!saved) return notify(i18next.t('attemptMissing', { ns: 'practice' }), { kind: 'problem' });
+
+  closeLessonMenu();
+  await restoreLessonFiles(saved);
+  if (saved.id !== useCluster.getState().info?.id) await openSavedCluster(saved.id);
+}
 
 /** Turns the open cluster of an earlier test into an ordinary lesson, with its hints and ticks. */
 export function releaseCluster(): void {
