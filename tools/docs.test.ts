@@ -113,7 +113,8 @@ test('the manual’s wheelhouse commands succeed', async () => {
     await main(root);
     expect([command, process.exitCode ?? 0]).toEqual([command, 0]);
   }
-  expect(printed).toHaveLength(commands.length);
+  // The check also names the example's prediction, which has no experiment.
+  expect(printed).toHaveLength(commands.length + 1);
   expect(read(join(root, 'site/index.html'))).toBe('page');
 });
 

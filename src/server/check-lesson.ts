@@ -7,8 +7,9 @@ import zh from '../i18n/zh-CN/lessons.ts';
 import { readLesson } from '../lessons/format/parse.ts';
 import { LessonError } from '../lessons/format/problems.ts';
 import { experimentsOf } from '../lessons/lesson.ts';
-import { problemText, solveProblemText } from '../lessons/messages.ts';
+import { problemText, solveProblemLines, unprovedText } from '../lessons/messages.ts';
 import { solveLesson } from '../lessons/run/solve.ts';
+import { unprovedAnswers } from '../lessons/run/unproved.ts';
 import { hostDriver } from './host-driver.ts';
 import { UsageError } from './users.ts';
 import { CURRENT_BEHAVIOR, behaviorOf } from '../base/compat/versions.ts';
@@ -17,7 +18,7 @@ const USAGE = `Usage: wheelhouse check [--lang en|zh-CN] FILE...
 
 Validates each lesson, runs its set-up, and solves its tasks with their solutions.
 Every goal must fail when its task begins and hold after the solution.
-The experiment of a question must prove its right option.
+The experiment of a question must prove its right option. Answers that were not proved are listed.
 Exits with 0 if all lessons pass, 1 if one does not, and 2 if a file cannot be read.`;
 
 interface Report {
@@ -29,13 +30,18 @@ async function check(file: string, t: TFunction<'lessons'>): Promise<Report> {
   try {
     const lesson = await readLesson(new Blob([readFileSync(file)]));
     if (!lesson) throw new UsageError(t('open.notText', { name: file }));
-    const { problems } = await solveLesson(lesson, hostDriver());
+    const { problems, progress } = await solveLesson(lesson, hostDriver());
     const version = behaviorOf(lesson.config.options);
     const advice = version < CURRENT_BEHAVIOR ? [t('solve.olderVersion', { version, current: CURRENT_BEHAVIOR })] : [];
-    if (problems.length > 0) return { isPassed: false, lines: problems.map((problem) => solveProblemText(problem, t)) };
+
+    const reached = problems.some(({ task }) => task < 0) ? 0 : progress.task + 1;
+    const unproved = unprovedAnswers(lesson, reached).map((answer) => unprovedText(answer, t));
+    if (problems.length > 0)
+      return { isPassed: false, lines: [...problems.flatMap((problem) => solveProblemLines(problem, t)), ...unproved] };
+
     const answers = lesson.tasks.flatMap(experimentsOf).length;
     const summary = t(answers > 0 ? 'solve.proved' : 'solve.passed', { tasks: lesson.tasks.length, answers });
-    return { isPassed: true, lines: [summary, ...advice] };
+    return { isPassed: true, lines: [summary, ...unproved, ...advice] };
   } catch (error) {
     if (!(error instanceof LessonError)) throw error;
     return { isPassed: false, lines: error.problems.map((problem) => problemText(problem, t)) };

@@ -154,6 +154,10 @@ export default {
   },
   problem: {
     syntax: 'This is not valid YAML: {{reason}}',
+    colonInValue:
+      'YAML takes a colon in this text for the start of another field. Put the whole text in quotes, as in ask: "Try this: scale it".',
+    colonInText: 'YAML takes “{{text}}” for a field, because a colon follows it. Put the whole text in quotes.',
+    commaInText: 'Between { and }, a comma ends the text, so YAML takes “{{text}}” for a field. Put the whole text in quotes.',
     tooLarge: 'A lesson may have up to {{max}} KiB. Shorten it, or split it into two.',
     tooComplex: 'The lesson has too many values, or nests them too deeply. Split it, or use fewer aliases.',
     notALesson: 'This is not a lesson. A lesson is one YAML document with id, title and tasks; manifests go under files.',
@@ -202,6 +206,14 @@ export default {
     alternative: '{{where}}: the goal does not hold after alternative {{entry}}, even 20 minutes later. Change one of them.',
     nearMissPasses: '{{where}}: near miss {{entry}} reaches the goal. Add a condition that rejects it.',
     nearMissItem: '{{where}}: near miss {{entry}} first fails item {{condition}}. Correct its fails field or its actions.',
+    failing: 'Failing condition: {{written}}',
+    failingItem: 'Failing condition of item {{item}}: {{written}}',
+    found: 'Actual state: {{state}}',
+    notProved: {
+      noExperiment: '{{where}}: the right option is not proved, because it has no experiment.',
+      fixedAnswer: '{{where}}: the answer is not proved, because it is given with “is”. With “from”, the cluster gives it.',
+      notReached: '{{where}}: the answer is not proved, because the check stopped earlier.',
+    },
     passed: 'OK. Tasks solved: {{tasks}}.',
     olderVersion:
       'Note: this lesson runs on behaviour version {{version}}. Unless students already have the file, set cluster.behaviorVersion to {{current}}.',

@@ -9,6 +9,7 @@ import { fieldIssuesOf } from './issues.ts';
 import { type FieldIssue, LessonError, type LessonProblem } from './problems.ts';
 import { referenceIssues } from './references.ts';
 import { lessonSchema } from './schema.ts';
+import { isColonError, withUnquotedTexts } from './unquoted.ts';
 import { withVariables } from './variables.ts';
 import { sortedJson } from '../../base/sorted-json.ts';
 import { readText } from '../../state/read-text.ts';
@@ -56,7 +57,11 @@ function readYaml(source: string, lines: LineCounter): { readonly document: Docu
     const document = parseDocument(source, { lineCounter: lines, prettyErrors: false, uniqueKeys: false, logLevel: 'error' });
     const [error] = document.errors;
     if (error?.code === 'MULTIPLE_DOCS') throw failure('notALesson', lines.linePos(error.pos[0]).line);
-    if (error) throw failure('syntax', lines.linePos(error.pos[0]).line, { reason: error.message });
+    if (error) {
+      const { line } = lines.linePos(error.pos[0]);
+      if (isColonError(error.code, source.split('\n')[line - 1] ?? '')) throw failure('colonInValue', line);
+      throw failure('syntax', line, { reason: error.message });
+    }
     refuseDuplicateKeys(document, lines);
     return { document, value: document.toJS() };
   } catch (error) {
@@ -111,7 +116,7 @@ export function parseLesson(written: string, { builtIn = false, seed = 0 } = {})
         .toSorted((a, b) => a.line - b.line),
     );
   const result = lessonSchema.safeParse(filled, { reportInput: true });
-  if (!result.success) throw errorOf(fieldIssuesOf(result.error.issues));
+  if (!result.success) throw errorOf(withUnquotedTexts(fieldIssuesOf(result.error.issues), document));
   const { data } = result;
   const ids = builtIn ? [data.id] : hashesOf(value, source).map((hash) => `${data.id}.${hash}`);
   const [id = '', ...aliases] = ids.map((each) => variantId(each, data.variables ? seed : 0));

@@ -4,6 +4,9 @@ import type { CommandProblem } from './command.ts';
 export type ProblemCode =
   | CommandProblem
   | 'syntax'
+  | 'colonInValue'
+  | 'colonInText'
+  | 'commaInText'
   | 'tooLarge'
   | 'tooComplex'
   | 'notALesson'

@@ -86,7 +86,7 @@ test('a moment is checked once, and its trial runs once, even if checks overlap'
 test('a near miss that passes, or that fails another item, is reported', async () => {
   expect((await solveLesson(lesson, hostDriver())).problems).toEqual([
     { task: 0, code: 'nearMissPasses', entry: 0 },
-    { task: 0, code: 'nearMissItem', entry: 1, condition: 1 },
+    { task: 0, code: 'nearMissItem', entry: 1, condition: 1, unmet: expect.objectContaining({ item: 1 }) },
   ]);
 });
 

@@ -4,7 +4,7 @@ import { type TaskContext, checkGoal } from '../goals/check.ts';
 import { isList } from '../goals/goal.ts';
 import { type Experiment, type Lesson, experimentsOf, filesAfter, filesBefore, inputOf } from '../lesson.ts';
 import { type ClusterDriver, returnTo, settle } from './driver.ts';
-import { type SolveProblem, lastError, refusalOf } from './problem.ts';
+import { type SolveProblem, lastError, refusalOf, unmetIn } from './problem.ts';
 
 /** The goal is checked only once after the actions. If it were awaited, a state that the cluster passes through would count as proof. */
 async function problemOf(
@@ -23,8 +23,9 @@ async function problemOf(
     files = filesAfter(files, act);
   }
   for (const [condition, entry] of (isList(goal) ? goal : [goal]).entries()) {
-    const { holds } = await checkGoal(entry, driver, context);
-    if (!holds) return { code: 'unproved', condition, detail: await lastError(driver, start.inputs.length) };
+    const check = await checkGoal(entry, driver, context);
+    if (check.holds) continue;
+    return { code: 'unproved', condition, detail: await lastError(driver, start.inputs.length), unmet: unmetIn(entry, check) };
   }
   return undefined;
 }

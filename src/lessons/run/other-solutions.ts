@@ -4,7 +4,7 @@ import { type TaskContext, rightAnswer } from '../goals/check.ts';
 import { checkTask } from '../goals/checklist.ts';
 import { type Lesson, filesBefore } from '../lesson.ts';
 import { type ClusterDriver, returnTo, settle } from './driver.ts';
-import { type SolveProblem, lastError, refusalOf } from './problem.ts';
+import { type SolveProblem, findUnmet, lastError, refusalOf } from './problem.ts';
 import { performAll, solveTask } from './solve-task.ts';
 
 /** A near miss must still fail after this long. */
@@ -24,8 +24,9 @@ export async function tryOtherSolutions(
   try {
     for (const [entry, solution] of (task.alternatives ?? []).entries()) {
       await returnTo(start, driver);
-      if (!(await solveTask({ ...task, solution }, files, context, driver)))
-        problems.push({ task: at, code: 'alternative', entry, detail: await lastError(driver, start.inputs.length) });
+      if (await solveTask({ ...task, solution }, files, context, driver)) continue;
+      const detail = await lastError(driver, start.inputs.length);
+      problems.push({ task: at, code: 'alternative', entry, detail, unmet: await findUnmet(task, driver, context) });
     }
     for (const [entry, { actions, fails }] of (task.nearMisses ?? []).entries()) {
       await returnTo(start, driver);
@@ -36,7 +37,7 @@ export async function tryOtherSolutions(
       const firstUnmet = items.findIndex((item) => !item.holds) + 1;
       if (holds) problems.push({ task: at, code: 'nearMissPasses', entry });
       else if (fails !== undefined && fails !== firstUnmet)
-        problems.push({ task: at, code: 'nearMissItem', entry, condition: firstUnmet - 1 });
+        problems.push({ task: at, code: 'nearMissItem', entry, condition: firstUnmet - 1, unmet: await findUnmet(task, driver, context) });
     }
   } catch (error) {
     problems.push({ task: at, code: 'refused', detail: refusalOf(error) });

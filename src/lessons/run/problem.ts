@@ -1,6 +1,21 @@
 // The problems found while solving a lesson. messages.ts puts them into words.
 import { WorldFailure } from '../../state/worker-client.ts';
+import { type GoalCheck, type TaskContext, rightAnswer } from '../goals/check.ts';
+import { checkTask } from '../goals/checklist.ts';
+import type { Finding } from '../goals/finding.ts';
+import { type Goal, type SingleGoal, isList } from '../goals/goal.ts';
+import type { Deed } from '../lesson.ts';
 import type { ClusterDriver } from './driver.ts';
+
+/** The condition that keeps a goal from holding, and the state that it found. */
+export interface Unmet {
+  readonly condition: SingleGoal;
+  /** The condition holds, but stands under `not`. */
+  readonly isNegated: boolean;
+  readonly finding: Finding | undefined;
+  /** The index of the checklist's item. */
+  readonly item?: number;
+}
 
 export interface SolveProblem {
   /** The task's index; -1 for the set-up. */
@@ -19,6 +34,31 @@ export interface SolveProblem {
   readonly condition?: number;
   /** The reason why an action was rejected, or the output of a failed command. */
   readonly detail?: string;
+  readonly unmet?: Unmet;
+}
+
+/** Returns the conditions that a goal requires not to hold. */
+function negatedIn(goal: Goal, isNegated = false): readonly SingleGoal[] {
+  if (isList(goal)) return goal.flatMap((each) => negatedIn(each, isNegated));
+  if (goal.not) return negatedIn(goal.not, !isNegated);
+
+  const parts = goal.all ?? goal.any;
+  if (parts) return negatedIn(parts, isNegated);
+  return isNegated ? [goal] : [];
+}
+
+export function unmetIn(goal: Goal, { culprit, finding }: Pick<GoalCheck, 'culprit' | 'finding'>): Unmet | undefined {
+  return culprit && { condition: culprit, isNegated: negatedIn(goal).includes(culprit), finding };
+}
+
+/** Finds the first condition that a task's goal or checklist fails at the playhead, given the right answer. */
+export async function findUnmet(task: Deed, driver: ClusterDriver, context: TaskContext): Promise<Unmet | undefined> {
+  const check = await checkTask(task, driver, { ...context, answer: await rightAnswer(task.goal, driver) });
+  if (!task.checklist) return unmetIn(task.goal, check);
+
+  const item = check.items.findIndex(({ holds }) => !holds);
+  const unmet = unmetIn(task.checklist[item]?.goal ?? [], check.items[item] ?? {});
+  return unmet && { ...unmet, item };
 }
 
 /** Returns the error of the last command that failed, which usually explains why a goal does not hold. */

@@ -123,16 +123,20 @@ test('an experiment that proves nothing is reported with its place, in both lang
   });
   expect((await check(source)).split('\n')).toEqual([
     expect.stringMatching(/^1 Task 1: the experiment does not prove the right option, because entry 2 of its goal/),
+    expect.stringMatching(/^Failing condition: { objects: { kind: pods, count: 0/),
+    expect.stringMatching(/^Actual state: .*web-/),
     expect.stringMatching(/^Task 2: the experiment’s goal holds before its actions/),
     expect.stringMatching(/^Task 3: .* refused/),
     expect.stringMatching(/^Task 4, prediction 1: .* entry 1 .* "wbe" not found/),
+    expect.stringMatching(/^Failing condition/),
+    expect.stringMatching(/^Actual state/),
   ]);
   expect(await check(source, '--lang=zh-CN')).toMatch(/^1 任务 1：实验没能验证正确选项，目标的第 2 项不成立。.*任务 4 的预测 1：/s);
 });
 
 test('wheelhouse check proves the manual’s experiment, and names the field of an invalid one', async () => {
   const withQuestion = (text: string): string => EXAMPLE_LESSON.replace('debrief:', `${text.replaceAll(/^(?=.)/gm, '  ')}debrief:`);
-  expect(await check(withQuestion(EXAMPLE_QUESTION))).toBe('0 OK. Tasks solved: 3. Answers proved: 1.');
+  expect(await check(withQuestion(EXAMPLE_QUESTION))).toMatch(/^0 OK. Tasks solved: 3. Answers proved: 1.\nTask 1, prediction 1: .*$/);
   expect(await check(withQuestion(EXAMPLE_QUESTION.replace(/run: kubectl delete.*/, 'apply: none.yaml')))).toMatch(
     /^1 Line \d+, tasks\[2\]\.experiment\.actions\[1\]\.apply: The lesson has no file none.yaml/,
   );
@@ -178,13 +182,41 @@ test('a lesson is made from a session, and a goal that holds at the start is rep
 });
 
 test('wheelhouse check passes the manual’s example and explains other files', async () => {
-  expect(await check(QUIZ_LESSON)).toMatch(/^0 OK.*\n.*set cluster.behaviorVersion to 6/);
-  expect(await check(EXAMPLE_LESSON)).toBe('0 OK. Tasks solved: 2.');
+  expect(await check(QUIZ_LESSON)).toMatch(/^0 OK.*\nTask 1: .* no experiment.\n.*set cluster.behaviorVersion to 6/);
+  expect(await check(EXAMPLE_LESSON)).toBe(
+    '0 OK. Tasks solved: 2.\nTask 1, prediction 1: the right option is not proved, because it has no experiment.',
+  );
   expect(await check(EXAMPLE_LESSON.replace('view:', 'veiw:'))).toMatch(/^1 Line 3, veiw: There is no such field/);
   expect(await check(EXAMPLE_LESSON.replace('view:', 'veiw:'), '--lang=zh-CN')).toMatch(/^1 第 3 行，veiw：没有这个字段/);
   expect(await check(lessonWith({ setup: [{ fault: { type: 'nodeStop', node: 'none' } }] }).source)).toMatch(/^1 Set-up: .* refused/);
   const unsolvable = lessonWith({ tasks: [{ ask: 'A', goal: { objects: { kind: 'pods' } }, solution: { run: 'kubectl run' } }] });
   expect(await check(unsolvable.source)).toMatch(/^1 Task 1: the goal does not hold .* error: /);
+});
+
+test('wheelhouse check gives the failing condition, its actual value, and the answers that it did not prove', async () => {
+  const hasReplicas = (replicas: number) => ({ objects: { kind: 'deployment', name: 'web', where: { 'spec.replicas': replicas } } });
+  const { source } = lessonWith({
+    setup: [WEB],
+    tasks: [
+      { ask: 'A', goal: { answer: { is: 'web' } } },
+      {
+        ask: 'A',
+        checklist: [
+          { text: 'A', goal: { not: hasReplicas(1) } },
+          { text: 'A', goal: { not: hasReplicas(2) } },
+        ],
+        solution: { run: 'kubectl scale deployment web --replicas=2' },
+      },
+      { ask: 'A', options: OPTIONS, experiment: { goal: ONE_POD } },
+    ],
+  });
+  expect((await check(source)).split('\n')).toEqual([
+    expect.stringMatching(/^1 Task 2: the goal does not hold after the solution/),
+    'Failing condition of item 2: { not: { objects: { kind: deployment, name: web, where: { spec.replicas: 2 } } } }',
+    'Actual state: In Deployment web, spec.replicas is 2.',
+    expect.stringMatching(/^Task 1: the answer is not proved, because it is given with “is”/),
+    'Task 3: the answer is not proved, because the check stopped earlier.',
+  ]);
 });
 
 test('check reads a lesson in any encoding that the page reads', async () => {

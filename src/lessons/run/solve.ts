@@ -9,7 +9,7 @@ import { type Lesson, filesBefore, progressAt } from '../lesson.ts';
 import { type ClusterDriver, settle } from './driver.ts';
 import { runExperiments } from './experiment.ts';
 import { tryOtherSolutions } from './other-solutions.ts';
-import { type SolveProblem, lastError, refusalOf } from './problem.ts';
+import { type SolveProblem, findUnmet, lastError, refusalOf } from './problem.ts';
 import { performAll, solveTask } from './solve-task.ts';
 
 export interface Solved {
@@ -46,7 +46,7 @@ export async function solveLesson(lesson: Lesson, driver: ClusterDriver): Promis
       if ((await checkTask(task, driver, context)).holds) problems.push({ task: at, code: 'early' });
       const record = await solveTask(task, filesBefore(lesson, at), context, driver);
       if (!record) {
-        problems.push({ task: at, code: 'unsolved', detail: await lastError(driver) });
+        problems.push({ task: at, code: 'unsolved', detail: await lastError(driver), unmet: await findUnmet(task, driver, context) });
         break;
       }
       records.push(record);

@@ -7,7 +7,7 @@ import { backgroundCluster } from '../../../../lessons/background.ts';
 import { parseLesson } from '../../../../lessons/format/parse.ts';
 import { LessonError } from '../../../../lessons/format/problems.ts';
 import type { Lesson } from '../../../../lessons/lesson.ts';
-import { problemText, solveProblemText } from '../../../../lessons/messages.ts';
+import { problemText, solveProblemLines } from '../../../../lessons/messages.ts';
 import { solveLesson } from '../../../../lessons/run/solve.ts';
 import { world } from '../../../../state/store.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
@@ -56,7 +56,7 @@ export function useChecked(source: string | undefined, t: TFunction<'lessons'>):
     const check = async (): Promise<Checked> => {
       const lesson = parseLesson(source);
       const { problems } = await solveLesson(lesson, cluster);
-      return problems.length === 0 ? { lesson } : { problems: problems.map((problem) => solveProblemText(problem, t)) };
+      return problems.length === 0 ? { lesson } : { problems: problems.map((problem) => solveProblemLines(problem, t).join(' ')) };
     };
     void check()
       .catch((error: unknown) => ({
