@@ -73,6 +73,15 @@ test.each(LANGUAGES)('the %s manual has a section for every view, and lists ever
   expect(matchesIn(rows, /`(.*?)`/g)).toEqual(LESSON_IDS);
 });
 
+test('the page on certifications names lessons of the course, and the same in both languages', () => {
+  const lessonsByRow = (path: string): string[][] => matchesIn(read(path), /^\|(.*)/gm).map((row) => matchesIn(row, /`(.*?)`/g));
+  const path = 'docs/en/teacher/certifications.md';
+  const named = lessonsByRow(path).flat();
+  expect(named).toContain('first-pod');
+  expect(named.filter((id) => !LESSON_IDS.includes(id))).toEqual([]);
+  expect(lessonsByRow(chineseOf(path))).toEqual(lessonsByRow(path));
+});
+
 /** Commands that start with these programs are for the reader's own computer. All others are for the page's terminal. */
 const isLocal = (command: string): boolean => /^(?:npm|wheelhouse)\b/.test(command);
 

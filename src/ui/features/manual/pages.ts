@@ -12,7 +12,9 @@ export const READERS = [
   },
   {
     title: { en: 'Teachers', 'zh-CN': '老师' },
-    pages: ['first-class', 'demos', 'homework', 'writing-lessons', 'hosting', 'handouts'].map((name) => `teacher/${name}.md`),
+    pages: ['first-class', 'demos', 'homework', 'certifications', 'writing-lessons', 'hosting', 'handouts'].map(
+      (name) => `teacher/${name}.md`,
+    ),
   },
 ] as const;
 
