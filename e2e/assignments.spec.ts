@@ -68,25 +68,34 @@ test(
       await page.getByTestId('hand-in-copy').click();
       made.message = await page.getByTestId('hand-in-text').inputValue();
     },
+    async 'the list counts the items of an unfinished challenge'(page) {
+      await page.getByTestId('assignment-item').last().click();
+      await expect(page.getByTestId('lesson-checklist')).toBeVisible();
+      await page.getByTestId('lesson-hand-in').click();
+      await expect(page.getByTestId('assignment-item').last()).toContainText(/Items met: 0 of [2-9]/);
+    },
     async 'a platform’s ZIP becomes one table'(page) {
       const early = parseHandIn(made.early) as Required<HandIn>;
-      const buffer = platformExport([early, { ...early, name: 'Student B', number: '2023010101' }]);
+      const own = early.attempts.map((attempt) => attempt && { ...attempt, recording: 'own' });
+      const copied = { ...early, name: 'Student B', number: '2023010101' };
+      const buffer = platformExport([early, copied, { ...early, name: 'Student C', number: '2023010102', attempts: own }]);
       await page.getByTestId('mark-files').setInputFiles({ name: 'export.zip', mimeType: 'application/zip', buffer });
-      await expect(page.getByTestId('class-total')).toHaveText([/^0 \//, /^0 \//]);
+      await expect(page.getByTestId('class-total')).toHaveText([/^0 \//, /^0 \//, /^0 \//]);
       await expect(page.getByTestId('class-row').first()).toContainText('The same recording was also handed in by Student B');
-      await expect(page.getByTestId('class-unused')).toContainText('index.html');
+      await expect(page.getByTestId('class-unused')).toContainText('class/index.html');
       await expectAccessible(page, MENU);
     },
     async 'the table survives a reload and takes the late hand-in'(page) {
       await page.reload();
       await openHomework(page);
-      await expect(page.getByTestId('class-total')).toHaveText([/^0 \//, /^0 \//]);
+      await expect(page.getByTestId('class-total')).toHaveText([/^0 \//, /^0 \//, /^0 \//]);
       await page.getByTestId('mark-paste').click();
       await page.getByTestId('mark-text').fill(`Sorry, late: ${made.message}`);
       await page.getByTestId('mark-text-submit').click();
-      await expect(page.getByTestId('class-total')).toHaveText([/^1 \//, /^0 \//]);
+      await expect(page.getByTestId('class-total')).toHaveText([/^1 \//, /^0 \//, /^0 \//]);
       await expect(page.getByTestId('class-row').first()).toContainText('counts: Pasted text');
       expect((await downloadWith(page, 'mark-csv')).buffer.toString()).toContain('"2023010101","Student B",0,0,0,');
+      expect((await downloadWith(page, 'mark-gradebook')).buffer.toString()).toMatch(/"Student C",0,0,0\r\n$/);
     },
     async 'the summary opens a wrong cluster without a name'(page) {
       await page.getByTestId('mark-summary').click();
@@ -94,7 +103,11 @@ test(
       await expectAccessible(page, '[data-testid=class-summary]');
       await page.getByTestId('summary-typical').click();
       await expect(page.getByText('This is a typical wrong cluster')).toBeVisible();
-      await expect(page.getByText('Student B')).toHaveCount(0);
+      await expect(page.getByTestId('attempt')).toContainText(/Task 2: not solved.*Make another/);
+      await expect(page.getByTestId('attempt-reason')).toContainText('second');
+      await expect(page.getByTestId('narrator')).toHaveText('This is the cluster as it was handed in.');
+      await expectAccessible(page, '[data-testid=attempt]');
+      await expect(page.getByText('Student C')).toHaveCount(0);
     },
   }),
 );

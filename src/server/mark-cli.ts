@@ -16,6 +16,7 @@ import {
   worksOf,
 } from '../lessons/homework/book.ts';
 import { classCsv, classRows, columnsOf } from '../lessons/homework/class-table.ts';
+import { gradebookOf } from '../lessons/homework/gradebook.ts';
 import { lessonCsv, lessonRows } from '../lessons/homework/lesson-table.ts';
 import { LIMITS, RefusedError } from '../lessons/homework/limits.ts';
 import { BookMarker } from '../lessons/homework/mark-book.ts';
@@ -31,6 +32,7 @@ const USAGE = `Usage: wheelhouse mark [OPTIONS] PATH...
 Marks the hand-ins in files, folders and ZIP archives, and prints one table as CSV.
 Progress and the class summary go to standard error.
   --out FILE          write the table to FILE
+  --gradebook FILE    also write only the students and their marks to FILE, for a learning platform
   --assignment FILE   the assignment's file; by default, the one that most hand-ins name
   --lesson FILE       a lesson of your own that the assignment's file does not bring; may be repeated
   --lang en|zh-CN     the language of the table
@@ -41,6 +43,7 @@ Exits with 0 if it made the table, 1 if no attempt could be marked, and 2 if the
 const OPTIONS = {
   help: { type: 'boolean', short: 'h' },
   out: { type: 'string', short: 'o' },
+  gradebook: { type: 'string' },
   assignment: { type: 'string' },
   lesson: { type: 'string', multiple: true },
   lang: { type: 'string' },
@@ -63,6 +66,17 @@ function csvOf(book: MarkBook, wording: Wording): string {
   const lesson = !book.assignment && columns.length === 1 ? columns[0]?.lesson : undefined;
   if (lesson) return lessonCsv(lesson, lessonRows(book, lesson, wording), wording);
   return classCsv(columns, classRows(book, columns, wording), wording);
+}
+
+/** Control characters are replaced, so that a file's name cannot send escape sequences to the terminal. */
+const printable = (csv: string): string => csv.replaceAll(/[^\P{Cc}\r\n]/gu, ' ');
+
+/** Returns the lines of its warning. */
+function writeGradebook(file: string, book: MarkBook, wording: Wording): readonly string[] {
+  const columns = columnsOf(book, wording);
+  const { csv, warning } = gradebookOf(columns, classRows(book, columns, wording), wording);
+  writeFileSync(file, printable(csv));
+  return warning === '' ? [] : ['', warning];
 }
 
 function summaryLines(book: MarkBook, { t, language }: Wording): readonly string[] {
@@ -118,12 +132,13 @@ export async function markHandIns(args: string[], stdout: Output = process.stdou
   const wording = await wordingFor(values.lang);
   if (positionals.length === 0) throw new UsageError('expected a file, a folder or a ZIP archive: wheelhouse mark PATH');
   // Fail before the marking, which may take minutes.
-  if (values.out !== undefined) accessSync(dirname(values.out), constants.W_OK);
+  for (const file of [values.out ?? [], values.gradebook ?? []].flat()) accessSync(dirname(file), constants.W_OK);
   const book = await markPaths(positionals, [values.assignment ?? [], values.lesson ?? []].flat(), wording, stderr);
-  // Control characters are replaced, so that a file's name cannot send escape sequences to the terminal.
-  const csv = csvOf(book, wording).replaceAll(/[^\P{Cc}\r\n]/gu, ' ');
+
+  const csv = printable(csvOf(book, wording));
   if (values.out === undefined) stdout.write(csv);
   else writeFileSync(values.out, csv);
-  for (const line of summaryLines(book, wording)) stderr.write(`${line.replaceAll(/\p{Cc}/gu, ' ')}\n`);
+  const warnings = values.gradebook === undefined ? [] : writeGradebook(values.gradebook, book, wording);
+  for (const line of [...summaryLines(book, wording), ...warnings]) stderr.write(`${line.replaceAll(/\p{Cc}/gu, ' ')}\n`);
   return worksOf(book.entries).some(marksIn) ? 0 : 1;
 }

@@ -55,6 +55,20 @@ export default {
   deleteForGood: 'Delete it with all its marks',
   classLegend: 'Click a mark to open that student’s cluster, or a lesson to see its tasks. A dash means not handed in, and counts as 0.',
   separator: ', ',
+  gradebook: {
+    export: 'Export for a gradebook',
+    leftOut: 'Left out of the gradebook, because the student number is missing or shared: {{names}}. Enter these marks yourself.',
+  },
+  attempt: {
+    close: 'Close this attempt',
+    notReached: 'Task {{task}}: not counted, because an earlier task is not solved',
+    wanted: 'Wanted: ',
+    answered: 'Answered: {{answers}}',
+    beforeLater: ', then ',
+    chosenFirst: 'Chosen first: ',
+    chosenLater: 'Chosen later: ',
+    notChosen: 'Not chosen: ',
+  },
   columns: {
     student: 'Student',
     file: 'File',
@@ -132,6 +146,7 @@ export default {
     variesByStudent: 'Enter your student number first: it decides your variants.',
     progress: '{{done}} of {{total}} finished',
     tasksDone: 'Tasks done: {{done}} of {{total}}',
+    itemsMet: 'Items met: {{done}} of {{total}}',
     notStarted: 'Not started',
     download: 'Download my hand-in',
     close: 'Remove from my list',
@@ -153,7 +168,8 @@ export default {
   summary: {
     title: 'Class summary',
     missed: 'Most often missed',
-    missedExplain: 'Students who missed each item, out of those who got as far as it.',
+    missedExplain:
+      'Students who missed each item, out of those who got as far as it. A copied recording counts once. Where variants differ, the wording is that of one student’s.',
     noneMissed: 'No marked attempt misses an item.',
     polls: 'First answers to each question',
     right: '(right)',

@@ -12,6 +12,7 @@ export default {
   preparing: 'The cluster for this lesson is being prepared.',
   welcome: 'Wheelhouse simulates a Kubernetes cluster and draws what happens in it.',
   fresh: 'The cluster is up. Apply the open file and watch it become running pods.',
+  handedIn: 'This is the cluster as it was handed in.',
   freshLesson: 'The cluster for this lesson is up. Read your task to begin.',
   firstLesson: 'Take the first lesson',
   freshBare: 'These machines form no cluster yet. Prepare one over ssh, then run kubeadm init on it.',

@@ -12,6 +12,7 @@ export default {
   preparing: '正在准备这一课的集群。',
   welcome: 'Wheelhouse 模拟一个 Kubernetes 集群，并把其中发生的事画给你看。',
   fresh: '集群已就绪。应用打开的文件，看看 Pod 是怎样运行起来的。',
+  handedIn: '这是交作业时集群的样子。',
   freshLesson: '这一课的集群已就绪。先读一读任务，再动手。',
   firstLesson: '开始第一课',
   freshBare: '这些机器还没有组成集群。先用 ssh 准备其中一台，再在上面运行 kubeadm init。',

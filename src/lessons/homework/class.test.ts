@@ -10,16 +10,21 @@ import { compressedStore, timedDriver } from '../../server/mark-support.ts';
 import { classOf, lessonFromDisk } from '../../testing/class-hand-ins.ts';
 import { platformExport } from '../../testing/platform-export.ts';
 import { QUIZ_LESSON } from '../../testing/example-lesson.ts';
+import { builtInLesson } from '../content/built-in.ts';
 import { drillOf } from '../drills/drill.ts';
 import { parseLesson } from '../format/parse.ts';
+import type { Deed } from '../lesson.ts';
+import { variantId } from '../variant.ts';
 import { assignedLessonId, createAssignment, formatAssignment, isVariantOf, itemOf, parseAssignment } from './assignment.ts';
 import { type Attempt, formatAttempt } from './attempt.ts';
-import { type MarkBook, emptyBook, marksIn, ownLessonOf, withEntries, withLessons } from './book.ts';
+import { type Entry, type MarkBook, emptyBook, marksIn, ownLessonOf, withEntries, withLessons } from './book.ts';
 import { type ClassRow, classCsv, classRows, columnsOf } from './class-table.ts';
 import { evidenceOf } from './evidence.ts';
+import { gradebookOf } from './gradebook.ts';
 import { type HandIn, asMessage, formatHandIn } from './hand-in.ts';
 import { LIMITS, MB } from './limits.ts';
 import { BookMarker } from './mark-book.ts';
+import { type TaskMark, placesOf } from './marker.ts';
 import { fileOfBlob } from '../../state/zip.ts';
 import { type Batch, readBatch } from './read-batch.ts';
 import type { Wording } from './remarks.ts';
@@ -97,11 +102,49 @@ test('without a recording id, only several edits of the student’s own identify
 
 test('a wrong first answer costs only its own mark, and the summary counts it', async () => {
   const progress = { ...solved.progress, records: solved.progress.records?.with(0, { choices: [0, 1] }) };
-  const book = await mark({ retried: formatHandIn({ ...first, number: '1', attempts: [{ ...solved, progress }] }) }, marked);
+  const book = await mark(
+    { retried: formatHandIn({ ...first, number: '1', attempts: [{ ...solved, progress, recording: 'own' }] }) },
+    marked,
+  );
   expect(marksIn(rowsOf(book)[0]?.works?.[0])).toMatchObject({ tasks: ['retried', 'solved'], solved: 1 });
   const { misses, polls } = summaryOf(book);
   expect(polls[0]?.options.map(({ count }) => count)).toEqual([1, 3]);
   expect(misses[1]).toMatchObject({ text: { en: 'Make another.' }, missed: 1, reached: 4, typical: rowsOf(book)[3]?.works?.[0] });
+});
+
+test('the summary counts a copied recording once', async () => {
+  const book = await mark({ copy: formatHandIn({ ...unfinished, name: '学生9', number: '9' }) }, marked);
+  const { misses, polls } = summaryOf(book);
+  expect(misses).toMatchObject([{ missed: 1, reached: 3 }]);
+  expect(polls[0]?.options.map(({ count }) => count)).toEqual([0, 3]);
+});
+
+test('the summary words an item in a variant that a student who missed it had', () => {
+  const lesson = lessonFromDisk('challenge-shop');
+  const firstItemIn = (seed: number): unknown =>
+    (builtInLesson(variantId(lesson.id, seed))?.tasks[0] as Deed | undefined)?.checklist?.[0]?.text;
+  const entryIn = (seed: number, taskMark: TaskMark): Entry => {
+    const places = placesOf(lesson);
+    const result = { places, tasks: places.map(() => taskMark), solved: 0, outOf: 0, hints: 0, solutionsShown: 0, wrongChoices: 0 };
+    const work = { key: `${seed}`, lessonId: variantId(lesson.id, seed), revision: lesson.revision, column: lesson.id, result };
+    return { key: `${seed}`, path: '', name: `学生${seed}`, number: `${seed}`, works: [work] };
+  };
+
+  const { misses } = summaryOf({ ...emptyBook(), entries: [entryIn(2, 'solved'), entryIn(1, 'unsolved')] });
+  expect(misses[0]?.text).toEqual(firstItemIn(1));
+  expect(misses[0]?.text).not.toEqual(firstItemIn(0));
+});
+
+test('the gradebook has only the students whom a number identifies, and names the others', async () => {
+  const gradebook = (book: MarkBook): object => gradebookOf(columnsOf(book, wording), rowsOf(book), wording);
+  const head = '\uFEFF"Student number","Name","Quiz","Total"\r\n';
+  const others = '"2023010102","学生2",2,2\r\n"2023010103","学生3",1,1\r\n';
+  expect(gradebook(marked)).toEqual({ csv: `${head}"2023010101","学生1",2,2\r\n${others}`, warning: '' });
+
+  const unnumbered = { single: formatAttempt({ ...solved, student: 'Ada' }) };
+  const book = await mark({ ...unnumbered, mistyped: formatHandIn({ ...second, name: '学生9', number: first.number }) }, marked);
+  expect(gradebook(book)).toEqual({ csv: head + others, warning: expect.stringContaining('Ada, 学生1 2023010101, 学生9 2023010101') });
+  expect(gradebook(await mark(unnumbered))).toEqual({ csv: `${head}"","Ada",2,2\r\n`, warning: '' });
 });
 
 test('an attempt that could not be verified has no total, and is no miss', async () => {
@@ -183,7 +226,10 @@ test('wheelhouse mark marks a folder with a hand-in of version 1', async () => {
   writeFileSync(join(folder, 'a.zip'), zipSync({ a: readFileSync(`${FIXTURES}/version-1.hand-in.json`) }));
   let printed = '';
   const output = { write: (text: string) => (printed += text) };
-  expect(await markHandIns(['--lang=en', `--assignment=${FIXTURES}/version-1.assignment.json`, folder], output, output)).toBe(0);
+  const gradebook = join(folder, '.gradebook.csv');
+  const flags = ['--lang=en', `--assignment=${FIXTURES}/version-1.assignment.json`, `--gradebook=${gradebook}`];
+  expect(await markHandIns([...flags, folder], output, output)).toBe(0);
+  expect(readFileSync(gradebook, 'utf8')).toMatch(/"Total"\r\n"0012","Student A",1,0,1\r\n$/);
   expect(printed).toMatch(/1 of 1 attempts checked[^]*"0012","Student A",1,0,1,[^]*First answers/);
   expect(await markHandIns(['--lang=en', folder], output, output)).toBe(1);
   expect(printed).toContain('with --assignment or --lesson');

@@ -40,6 +40,9 @@ export type MarkProblem =
  */
 export type TaskMark = 'solved' | 'unsolved' | 'unconfirmed' | 'unrecorded' | 'unmarked' | 'unverified' | 'retried';
 
+/** Marking goes on after these. */
+export const PASSED: ReadonlySet<TaskMark> = new Set(['solved', 'retried', 'unmarked']);
+
 /** One mark can be earned for a task, or for each item if the task has a checklist. Both are indexes. */
 export interface MarkPlace {
   readonly task: number;
@@ -67,6 +70,8 @@ export type ClosableDriver = ClusterDriver & { close(): void };
 export const placesOf = ({ tasks }: Lesson): readonly MarkPlace[] =>
   tasks.flatMap((each, task) => (each.kind === 'deed' && each.checklist?.map((_item, item) => ({ task, item }))) || [{ task }]);
 
+export const hasChecklist = (lesson: Lesson): boolean => placesOf(lesson).some(({ item }) => item !== undefined);
+
 export const marksAvailable = (lesson: Lesson): number => placesOf(lesson).filter(({ task }) => lesson.tasks[task]?.kind !== 'look').length;
 
 function isEqual(a: unknown, b: unknown): boolean {
@@ -88,6 +93,15 @@ function isBackdated({ inputs }: SavedSession, reference: SavedSession): boolean
 }
 
 export const isVerified = ({ tasks }: Marks): boolean => !tasks.includes('unverified');
+
+export const marksOfTask = ({ places, tasks }: Marks, task: number): readonly TaskMark[] =>
+  tasks.filter((_mark, index) => places[index]?.task === task);
+
+/** Returns the first place without its mark. A wrong first answer counts only if nothing else was missed. */
+export function firstMissed({ places, tasks }: Marks): MarkPlace | undefined {
+  const unsolved = tasks.findIndex((mark) => !PASSED.has(mark));
+  return places[unsolved] ?? places[tasks.indexOf('retried')];
+}
 
 const isRecorded = (record: TaskRecord): boolean => Object.keys(record).length > 0;
 

@@ -1,5 +1,6 @@
 // Tracks which panels are open. Panels use it too: the stage opens the inspector, and the timeline collapses itself.
 import { create } from 'zustand';
+import { useOpenedAttempt } from '../../lessons/homework/opened-attempt.ts';
 import { useLesson } from '../../lessons/state.ts';
 import type { Tool } from '../../lessons/tools.ts';
 import { useScheduling } from '../../state/scheduling.ts';
@@ -20,12 +21,17 @@ export type Activity = 'exploring' | 'lesson' | 'presenting';
 export type TerminalPlace = 'below' | 'tab';
 
 const activityOf = (inLesson: boolean, presenter: boolean): Activity => (inLesson ? 'lesson' : presenter ? 'presenting' : 'exploring');
-const currentActivity = (): Activity => activityOf(useLesson.getState().lesson !== undefined, usePreferences.getState().presenter);
+
+function currentActivity(): Activity {
+  const hasTask = useLesson.getState().lesson !== undefined || useOpenedAttempt.getState().attempt !== undefined;
+  return activityOf(hasTask, usePreferences.getState().presenter);
+}
 
 export function useActivity(): Activity {
   const inLesson = useLesson((state) => state.lesson !== undefined);
+  const inAttempt = useOpenedAttempt((state) => state.attempt !== undefined);
   const presenter = usePreferences((state) => state.presenter);
-  return activityOf(inLesson, presenter);
+  return activityOf(inLesson || inAttempt, presenter);
 }
 
 interface LayoutStore {

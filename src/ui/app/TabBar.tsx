@@ -4,7 +4,7 @@ import { useLesson } from '../../lessons/state.ts';
 import { useWorld } from '../../state/store.ts';
 import { Icon, type IconName } from '../kit/Icon.tsx';
 import { useLog } from '../actions/terminal/log.ts';
-import { closeInspector, type PanelTab, showTab, useLayout } from '../actions/layout.ts';
+import { closeInspector, type PanelTab, showTab, useActivity, useLayout } from '../actions/layout.ts';
 import styles from './PanelTabs.module.css';
 
 const ICONS: Readonly<Record<PanelTab, IconName>> = { view: 'clusters', editor: 'file', terminal: 'terminal', browser: 'browser' };
@@ -51,7 +51,7 @@ interface TabBarProps {
 /** One button for each panel. A dot marks a hidden panel in which something is happening. */
 export function TabBar({ tabs, current, isViewShown }: TabBarProps): React.JSX.Element {
   const { t } = useTranslation(['frame', 'shell']);
-  const inLesson = useLesson((state) => state.lesson !== undefined);
+  const inLesson = useActivity() === 'lesson';
   const isPlaying = useWorld((state) => state.playing);
   const hasNews = { view: isPlaying && !isViewShown, editor: false, browser: false, terminal: useUnseenCommand(current === 'terminal') };
   return (

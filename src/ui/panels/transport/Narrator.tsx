@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { useOpenedAttempt } from '../../../lessons/homework/opened-attempt.ts';
 import { useLesson } from '../../../lessons/state.ts';
 import { type Sequence, useToldSequence } from '../../../state/sequence.ts';
 import { useWorld, world } from '../../../state/store.ts';
@@ -75,6 +76,14 @@ function useClosing(): string {
   return useWorld(isResponsive) ? textIn(closing, language) : '';
 }
 
+/** Returns the sentence for the end of a student's attempt, or ''. The success of their last command would read as that of the task. */
+function useAttemptEnd(frame: StoryFrame | undefined): string {
+  const { t } = useTranslation('narrator');
+  const end = useOpenedAttempt(({ attempt }) => attempt?.end.position);
+  const isAtEnd = useWorld((state) => isResponsive(state) && state.model.position === end);
+  return isAtEnd && (frame?.result ?? 'done') === 'done' ? t('handedIn') : '';
+}
+
 interface NarratorProps {
   /** A button that suggests what to do after a story. */
   readonly offer?: React.ReactNode;
@@ -116,7 +125,8 @@ function Caption({ offer }: NarratorProps): React.JSX.Element {
   const { text, message } = useCaptionState();
   const slow = useWorld((state) => state.slow && state.status === 'ready');
   const frame = useVisibleFrame();
-  const closing = useClosing();
+  const attemptEnd = useAttemptEnd(frame);
+  const closing = useClosing() || attemptEnd;
   return (
     <div className={styles['narrator']}>
       {frame && !closing && <CaptionSign frame={frame} />}

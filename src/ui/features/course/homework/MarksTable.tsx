@@ -2,42 +2,14 @@ import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { shallow } from 'zustand/shallow';
 import type { LessonRow } from '../../../../lessons/homework/lesson-table.ts';
-import { numberOf } from '../../../../lessons/homework/remarks.ts';
-import { HELP_COLUMNS, type Marks, type TaskMark, isVerified } from '../../../../lessons/homework/marker.ts';
+import { HELP_COLUMNS, type MarkPlace, isVerified } from '../../../../lessons/homework/marker.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
-import { Icon, type IconName } from '../../../kit/Icon.tsx';
 import styles from './Homework.module.css';
 import { openWork } from './open-work.ts';
+import { TaskMarks } from './TaskMarks.tsx';
 
-function open({ work, name }: LessonRow, task?: number): void {
-  if (work) openWork(work, name, task).catch(reportFailure);
-}
-
-const ICONS: Readonly<Record<TaskMark, IconName>> = {
-  solved: 'check',
-  unsolved: 'close',
-  unconfirmed: 'alert',
-  unrecorded: 'alert',
-  unverified: 'help',
-  retried: 'undo',
-  unmarked: 'minus',
-};
-
-function TaskMarks({ row, marks }: { readonly row: LessonRow; readonly marks: Marks }): React.JSX.Element {
-  const { t } = useTranslation('homework');
-  return (
-    <div className={styles['tasks']}>
-      {marks.places.map((place, index) => {
-        const mark = marks.tasks[index] ?? 'unmarked';
-        const label = t(`marks.${mark}`, { task: numberOf(place) });
-        return (
-          <button key={index} type="button" data-mark={mark} aria-label={label} title={label} onClick={() => open(row, place.task)}>
-            <Icon name={ICONS[mark]} />
-          </button>
-        );
-      })}
-    </div>
-  );
+function open({ work, name }: LessonRow, place?: MarkPlace): void {
+  if (work) openWork(work, name, place).catch(reportFailure);
 }
 
 function Row({ row }: { readonly row: LessonRow }): React.JSX.Element {
@@ -46,9 +18,9 @@ function Row({ row }: { readonly row: LessonRow }): React.JSX.Element {
   const marks = typeof result === 'object' ? result : undefined;
   return (
     <tr data-testid="mark-row" data-result={typeof result === 'object' ? 'marked' : (result ?? 'waiting')}>
-      <th scope="row" title={path}>
+      <th scope="row" colSpan={work ? 1 : 3} title={path}>
         {work === undefined ? (
-          name
+          path
         ) : (
           <button type="button" className={styles['student']} data-testid="mark-open" onClick={() => open(row)}>
             {name}
@@ -61,7 +33,7 @@ function Row({ row }: { readonly row: LessonRow }): React.JSX.Element {
             {isVerified(marks) ? marks.solved : '?'} / {marks.outOf}
           </td>
           <td>
-            <TaskMarks row={row} marks={marks} />
+            <TaskMarks marks={marks} onOpen={(place) => open(row, place)} />
             {remark !== '' && <p className={styles['problem']}>{remark}</p>}
           </td>
           {HELP_COLUMNS.map((column) => (
@@ -71,7 +43,7 @@ function Row({ row }: { readonly row: LessonRow }): React.JSX.Element {
           ))}
         </>
       ) : (
-        <td colSpan={2 + HELP_COLUMNS.length} className={result && styles['problem']}>
+        <td colSpan={(work ? 2 : 0) + HELP_COLUMNS.length} className={result && styles['problem']}>
           {remark}
         </td>
       )}
@@ -83,6 +55,7 @@ const MarksRow = memo(Row, (before, after) => shallow(before.row, after.row));
 
 export function MarksTable({ rows }: { readonly rows: readonly LessonRow[] }): React.JSX.Element {
   const { t } = useTranslation('homework');
+  const strayFiles = rows.filter(({ work }) => !work).toSorted((a, b) => a.path.localeCompare(b.path));
   return (
     <table className={styles['table']} data-testid="marks">
       <thead>
@@ -95,7 +68,7 @@ export function MarksTable({ rows }: { readonly rows: readonly LessonRow[] }): R
         </tr>
       </thead>
       <tbody>
-        {rows.map((row) => (
+        {[...rows.filter(({ work }) => work), ...strayFiles].map((row) => (
           <MarksRow key={row.key} row={row} />
         ))}
       </tbody>

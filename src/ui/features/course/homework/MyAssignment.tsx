@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { type Assignment, assignedLessonId } from '../../../../lessons/homework/assignment.ts';
 import { formatHandIn } from '../../../../lessons/homework/hand-in.ts';
+import { hasChecklist, marksAvailable } from '../../../../lessons/homework/marker.ts';
 import { clustersOf, collectAttempts, furthest, tasksDone } from '../../../../lessons/homework/own-work.ts';
 import { NAME_MAX, cleanNumber } from '../../../../lessons/homework/text.ts';
 import type { Lesson } from '../../../../lessons/lesson.ts';
@@ -17,6 +18,7 @@ import { Icon } from '../../../kit/Icon.tsx';
 import course from '../Course.module.css';
 import { closeAssignment, setStudent, showAssignment, useStudent } from './assignments.ts';
 import { SendButtons } from './SendButtons.tsx';
+import { useItemsMet } from './useItemsMet.ts';
 import { useWording } from './wording.ts';
 
 interface Props {
@@ -58,7 +60,13 @@ function Items({ assignment, onStart }: Props & { readonly onStart: (lesson: Les
   const number = useStudent((state) => state.number);
   const [clusters, setClusters] = useState<readonly ClusterInfo[]>();
   useEffect(() => void loadRevisions(assignment.items).then(listClusters).then(setClusters, reportFailure), [assignment]);
+  const itemsMet = useItemsMet(assignment);
   if (!clusters) return null;
+
+  const progressText = (lesson: Lesson, done: number, met: number | null | undefined): string =>
+    hasChecklist(lesson) && met !== null
+      ? t('assignment.itemsMet', { done: met ?? '…', total: marksAvailable(lesson) })
+      : t('assignment.tasksDone', { done, total: lesson.tasks.length });
   const items = assignment.items.map((item, index) => {
     const progress = furthest(clustersOf(assignment.id, index, clusters))?.lesson;
     const lesson = lessonFor(progress ?? { ...item, id: assignedLessonId(assignment, item, number), task: 0 });
@@ -81,7 +89,7 @@ function Items({ assignment, onStart }: Props & { readonly onStart: (lesson: Les
               </span>
               <strong>{lesson?.title[language] ?? t('assignment.damaged')}</strong>
               <span className={course['about']}>
-                {isStarted ? t('assignment.tasksDone', { done, total: lesson?.tasks.length }) : t('assignment.notStarted')}
+                {isStarted && lesson ? progressText(lesson, done, itemsMet.get(index)) : t('assignment.notStarted')}
               </span>
             </button>
           </li>

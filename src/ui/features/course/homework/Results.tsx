@@ -1,6 +1,7 @@
-import { useDeferredValue, useMemo } from 'react';
+import { useDeferredValue, useMemo, useState } from 'react';
 import { type MarkBook, worksOf } from '../../../../lessons/homework/book.ts';
 import { classCsv, classRows, columnsOf } from '../../../../lessons/homework/class-table.ts';
+import { gradebookOf } from '../../../../lessons/homework/gradebook.ts';
 import { lessonCsv, lessonRows } from '../../../../lessons/homework/lesson-table.ts';
 import { isPending } from '../../../../lessons/homework/mark-book.ts';
 import { downloadText } from '../../../actions/files/download.ts';
@@ -17,10 +18,12 @@ function Progress({
   book,
   isRunning,
   onExport,
+  onExportGradebook,
 }: {
   readonly book: MarkBook;
   readonly isRunning: boolean;
   readonly onExport: () => void;
+  readonly onExportGradebook: () => void;
 }): React.JSX.Element {
   const { t } = useWording();
   const showsSummary = useMarking((state) => state.showsSummary);
@@ -42,6 +45,9 @@ function Progress({
           <Button look="outlined" data-testid="mark-summary" onClick={() => useMarking.setState({ showsSummary: !showsSummary })}>
             {t(showsSummary ? 'backToMarks' : 'summary.title')}
           </Button>
+          <Button look="outlined" icon="download" data-testid="mark-gradebook" onClick={onExportGradebook}>
+            {t('gradebook.export')}
+          </Button>
           <Button look="primary" icon="download" data-testid="mark-csv" onClick={onExport}>
             {t('csv')}
           </Button>
@@ -61,14 +67,25 @@ export function Results(): React.ReactNode {
   const isByTask = chosen !== undefined || (!book.assignment && columns.length <= 1);
   const lesson = isByTask ? (chosen ?? columns[0]?.lesson) : undefined;
   const rows = useMemo(() => (isByTask ? lessonRows(book, lesson, wording) : []), [isByTask, book, lesson, wording]);
+  const [exported, setExported] = useState<{ readonly book: MarkBook; readonly warning: string }>();
   if (book.entries.length === 0) return null;
   const download = (): void => {
     if (lesson) downloadText(`${lesson.id}-marks.csv`, lessonCsv(lesson, rows, wording));
     else downloadText(`${book.assignment?.title ?? 'class'}-marks.csv`, classCsv(columns, classRows(book, columns, wording), wording));
   };
+  const downloadGradebook = (): void => {
+    const { csv, warning } = gradebookOf(columns, classRows(book, columns, wording), wording);
+    downloadText(`${book.assignment?.title ?? 'class'}-gradebook.csv`, csv);
+    setExported({ book, warning });
+  };
   return (
     <>
-      <Progress book={book} isRunning={isRunning} onExport={download} />
+      <Progress book={book} isRunning={isRunning} onExport={download} onExportGradebook={downloadGradebook} />
+      {exported?.book === book && exported.warning !== '' && (
+        <p role="alert" className={styles['problem']} data-testid="mark-gradebook-warning">
+          {exported.warning}
+        </p>
+      )}
       {!lesson && worksOf(book.entries).some(({ result }) => result === 'needsLesson') && (
         <p role="alert" className={styles['problem']} data-testid="mark-needs-lesson">
           {t('needsLesson')}

@@ -1,17 +1,24 @@
 // Opens a student's attempt from the table of marks.
 import i18next from 'i18next';
+import { contextOf } from '../../../../lessons/goals/check.ts';
+import { checkTask } from '../../../../lessons/goals/checklist.ts';
 import type { Attempt } from '../../../../lessons/homework/attempt.ts';
-import type { Work } from '../../../../lessons/homework/book.ts';
+import { type Work, marksIn } from '../../../../lessons/homework/book.ts';
+import { lessonIn } from '../../../../lessons/homework/mark-book.ts';
+import { type MarkPlace, PASSED, firstMissed, marksOfTask } from '../../../../lessons/homework/marker.ts';
+import { useOpenedAttempt } from '../../../../lessons/homework/opened-attempt.ts';
 import type { Miss } from '../../../../lessons/homework/summary.ts';
+import type { Moment } from '../../../../state/clusters/cluster.ts';
 import { useCluster } from '../../../../state/clusters/current.ts';
 import { importCluster, library, openSavedCluster } from '../../../../state/clusters/open.ts';
-import { anchor, locate } from '../../../../state/clusters/solved-moments.ts';
+import { anchorProgress, locateRecords } from '../../../../state/clusters/solved-moments.ts';
 import { useWorld, world } from '../../../../state/store.ts';
 import { closeLessonMenu, openLessonMenu } from '../../../actions/course-menu.ts';
+import { useLayout } from '../../../actions/layout.ts';
 import { showLessonView } from '../../../actions/lesson-view.ts';
 import { showLastFile } from '../../../actions/session/links.ts';
 import { notify } from '../../../kit/notices.ts';
-import { storage } from './marking.ts';
+import { storage, useMarking } from './marking.ts';
 
 const t = i18next.getFixedT(null, 'homework');
 
@@ -36,25 +43,62 @@ async function openCopy({ key }: Work, name: string): Promise<Attempt | undefine
 
 const offerReturn = (text: string): void => notify(text, { action: { label: t('backToMarks'), run: () => openLessonMenu('homework') } });
 
-/** Opens a student's cluster at the time of submission, or at the time when they finished `task`. */
-export async function openWork(work: Work, name: string, task?: number): Promise<void> {
-  const attempt = await openCopy(work, name);
-  if (!attempt) return;
-  const solvedAt = task === undefined ? undefined : attempt.progress.records?.[task]?.solvedAt;
-  const { inputs, position, nowUs } = attempt.session;
-  const moment = locate(anchor(solvedAt ?? { position, atUs: nowUs }, inputs), useWorld.getState().model.inputs);
-  if (moment.position !== useWorld.getState().model.position) await world.seek({ position: moment.position });
-  if (moment.atUs !== useWorld.getState().model.nowUs) await world.seek({ timeUs: moment.atUs });
-  offerReturn(t('opened', { name }));
+async function seekTo({ position, atUs }: Moment): Promise<void> {
+  if (position !== useWorld.getState().model.position) await world.seek({ position });
+  if (atUs !== useWorld.getState().model.nowUs) await world.seek({ timeUs: atUs });
 }
 
-/** Opens a typical wrong cluster in the task's view, with the file that was applied last and without the student's name. */
-export async function openTypical({ typical, lesson, place }: Miss): Promise<void> {
-  const attempt = typical && (await openCopy(typical, t('summary.typicalName')));
-  if (!attempt) return;
-  await world.seek({ position: useWorld.getState().model.endPosition });
+/** Shows a task of the open attempt in its view: at the moment when it was finished, or else at the end, with what it lacks there. */
+export async function showPlace(place: MarkPlace): Promise<void> {
+  const opened = useOpenedAttempt.getState().attempt;
+  if (!opened) return;
+  const { lesson, marks, records, end } = opened;
+  const attempt = { ...opened, place };
+  useOpenedAttempt.setState({ attempt });
+
+  const isPassed = marksOfTask(marks, place.task).every((mark) => PASSED.has(mark));
+  await seekTo((isPassed && records[place.task]?.solvedAt) || end);
   const { name, section } = lesson.tasks.slice(0, place.task + 1).findLast(({ view }) => view)?.view ?? lesson.view;
   showLessonView({ name, section });
+
+  const task = lesson.tasks[place.task];
+  if (isPassed || task?.kind !== 'deed' || firstMissed(marks)?.task !== place.task) return;
+  const check = await checkTask(task, world, contextOf(lesson, records, place.task));
+  if (useOpenedAttempt.getState().attempt === attempt) useOpenedAttempt.setState({ attempt: { ...attempt, check } });
+}
+
+/** Shows an open attempt beside its task, by default the first that was missed. One without marks is shown as a cluster only. */
+async function showMarks(work: Work, { session, progress }: Attempt, name: string, asked: MarkPlace | undefined): Promise<void> {
+  const { inputs, endPosition, endUs } = useWorld.getState().model;
+  const end = { position: endPosition, atUs: endUs };
+  const lesson = lessonIn(useMarking.getState().book, work.lessonId, work.revision);
+  const marks = marksIn(work);
+  if (!lesson || !marks) return seekTo(end);
+
+  const records = locateRecords(anchorProgress(progress, session.inputs).records ?? [], inputs);
+  const place = asked ?? firstMissed(marks) ?? { task: lesson.tasks.length - 1 };
+  useOpenedAttempt.setState({ attempt: { name, lesson, marks, records, end, place } });
+  await showPlace(place);
+}
+
+export async function openWork(work: Work, name: string, place?: MarkPlace): Promise<void> {
+  const attempt = await openCopy(work, name);
+  if (!attempt) return;
+
+  // The editor has the teacher's own files, which could be taken for the student's.
+  useLayout.setState({ tool: 'terminal' });
+  offerReturn(t('opened', { name }));
+  await showMarks(work, attempt, name, place);
+}
+
+/** Opens a typical wrong cluster with the file that was applied last, and without the student's name. */
+export async function openTypical({ typical, lesson, place }: Miss): Promise<void> {
+  const name = t('summary.typicalName');
+  const attempt = typical && (await openCopy(typical, name));
+  if (!attempt) return;
+
   await showLastFile(attempt.session);
+  useLayout.setState({ tool: lesson.files.length > 0 ? 'editor' : 'terminal' });
   offerReturn(t('summary.typicalOpened'));
+  await showMarks(typical, attempt, name, place);
 }

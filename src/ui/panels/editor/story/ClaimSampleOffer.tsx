@@ -1,9 +1,8 @@
 import { useTranslation } from 'react-i18next';
-import { useLesson } from '../../../../lessons/state.ts';
 import { isEmbedded } from '../../../../state/embed.ts';
 import { type WorldState, useWorld } from '../../../../state/store.ts';
 import { activateFile, addFile, useFiles } from '../../../actions/files/files.ts';
-import { showEditor } from '../../../actions/layout.ts';
+import { showEditor, useActivity } from '../../../actions/layout.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { usePreferences } from '../../../kit/preferences.ts';
 import { sampleText } from '../samples/sample.ts';
@@ -26,7 +25,7 @@ function openSample(): void {
 export function ClaimSampleOffer(): React.JSX.Element | null {
   const { t } = useTranslation('editor');
   const isDue = useWorld(hasEndedWithoutClaim);
-  const inLesson = useLesson((state) => state.lesson !== undefined);
+  const inLesson = useActivity() === 'lesson';
   const presenter = usePreferences((state) => state.presenter);
   if (!isDue || inLesson || presenter || isEmbedded) return null;
   return (

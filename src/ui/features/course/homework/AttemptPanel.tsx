@@ -1,0 +1,157 @@
+import { useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type ItemCheck, unmetText } from '../../../../lessons/goals/checklist.ts';
+import { PASSED, type TaskMark, firstMissed, isVerified, marksOfTask } from '../../../../lessons/homework/marker.ts';
+import type { OpenedAttempt } from '../../../../lessons/homework/opened-attempt.ts';
+import type { Deed, Item, Question } from '../../../../lessons/lesson.ts';
+import type { TaskRecord } from '../../../../state/clusters/cluster.ts';
+import { openOwnCluster } from '../../../../state/clusters/open.ts';
+import { openLessonMenu } from '../../../actions/course-menu.ts';
+import { reportFailure } from '../../../actions/files/actions.ts';
+import { IconButton } from '../../../kit/Button.tsx';
+import { Icon } from '../../../kit/Icon.tsx';
+import { Found } from '../lessons/Checklist.tsx';
+import panel from '../lessons/Lessons.module.css';
+import { Words } from '../lessons/Words.tsx';
+import styles from './Homework.module.css';
+import { showPlace } from './open-work.ts';
+import { TaskMarks } from './TaskMarks.tsx';
+import { useWording } from './wording.ts';
+
+interface ItemProps {
+  readonly item: Item;
+  readonly mark: TaskMark | undefined;
+  readonly check: ItemCheck | undefined;
+  /** The teacher opened the attempt for this item. */
+  readonly isAskedFor: boolean;
+}
+
+function MarkedItem({ item, mark, check, isAskedFor }: ItemProps): React.JSX.Element {
+  const { t } = useTranslation('lessons');
+  const row = useRef<HTMLLIElement>(null);
+  useEffect(() => {
+    if (isAskedFor) row.current?.scrollIntoView({ block: 'nearest' });
+  }, [isAskedFor, check]);
+
+  const isMet = mark === 'solved';
+  const unmet = !isMet && check && !check.holds ? check : undefined;
+  const reason = unmet && unmetText(item, unmet);
+  return (
+    <li ref={row} className={styles['item']} aria-current={isAskedFor || undefined} data-testid="attempt-item" data-met={isMet}>
+      <span role="img" aria-label={t(isMet ? 'met' : 'unmet')}>
+        <Icon name={isMet ? 'check' : 'close'} />
+      </span>
+      <div>
+        <Words text={item.text} label />
+        {reason && (
+          <span className={panel['aside']}>
+            <Words text={reason} label />
+          </span>
+        )}
+        {!reason && unmet?.finding && <Found finding={unmet.finding} />}
+      </div>
+    </li>
+  );
+}
+
+function DeedDetails({ task, attempt }: { readonly task: Deed; readonly attempt: OpenedAttempt }): React.JSX.Element {
+  const { t } = useWording();
+  const { marks, place, records } = attempt;
+  const check = firstMissed(marks)?.task === place.task ? attempt.check : undefined;
+  const itemMarks = marksOfTask(marks, place.task);
+  const { answer, firstAnswer = answer } = records[place.task] ?? {};
+  return (
+    <>
+      {task.checklist && (
+        <ol className={panel['checklist']}>
+          {task.checklist.map((item, index) => (
+            <MarkedItem key={index} item={item} mark={itemMarks[index]} check={check?.items[index]} isAskedFor={index === place.item} />
+          ))}
+        </ol>
+      )}
+      {!task.checklist && check && !check.holds && (
+        <div className={panel['missed']} data-testid="attempt-reason">
+          {task.wanted && (
+            <p>
+              <strong>{t('attempt.wanted')}</strong>
+              <Words text={task.wanted} label />
+            </p>
+          )}
+          {check.finding && <Found finding={check.finding} />}
+        </div>
+      )}
+      {answer !== undefined && (
+        <p>{t('attempt.answered', { answers: [...new Set([firstAnswer, answer])].join(t('attempt.beforeLater')) })}</p>
+      )}
+    </>
+  );
+}
+
+/** Lists the options that were chosen, and the right ones. */
+function QuestionDetails({ task, record }: { readonly task: Question; readonly record: TaskRecord | undefined }): React.JSX.Element {
+  const { t } = useWording();
+  const choices = record?.choices ?? [];
+  return (
+    <ul data-testid="attempt-options">
+      {task.options.map(({ text, right }, index) => {
+        if (!right && !choices.includes(index)) return null;
+        const label = index === choices[0] ? 'chosenFirst' : choices.includes(index) ? 'chosenLater' : 'notChosen';
+        return (
+          <li key={index}>
+            <strong>{t(`attempt.${label}`)}</strong>
+            <Words text={text} label /> {right && t('summary.right')}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function Verdict({ attempt: { marks, place } }: { readonly attempt: OpenedAttempt }): React.JSX.Element {
+  const { t } = useWording();
+  const own = marksOfTask(marks, place.task);
+  const mark = own.find((each) => !PASSED.has(each)) ?? own.find((each) => each !== 'solved') ?? 'solved';
+  const isAfterMiss = mark === 'unsolved' && firstMissed(marks)?.task !== place.task;
+  return (
+    <p className={styles['verdict']} data-mark={mark} data-testid="attempt-verdict">
+      {t(isAfterMiss ? 'attempt.notReached' : `marks.${mark}`, { task: place.task + 1 })}
+    </p>
+  );
+}
+
+/** Takes the place of the lesson panel while the teacher looks at a student's cluster. It shows a task, its marks and the reasons. */
+export function AttemptPanel({ attempt }: { readonly attempt: OpenedAttempt }): React.JSX.Element {
+  const { t, language } = useWording();
+  const { name, lesson, marks, place, records } = attempt;
+  const task = lesson.tasks[place.task];
+  return (
+    <div className={panel['panel']} data-testid="attempt">
+      <div className={panel['progress']}>
+        <p className={styles['whose']}>
+          {name} · {lesson.title[language]}
+        </p>
+        <p className={styles['score']}>
+          {isVerified(marks) ? marks.solved : '?'} / {marks.outOf}
+        </p>
+        <IconButton icon="lesson" label={t('backToMarks')} data-testid="attempt-back" onClick={() => openLessonMenu('homework')} />
+        <IconButton
+          icon="close"
+          label={t('attempt.close')}
+          data-testid="attempt-close"
+          onClick={() => void openOwnCluster().catch(reportFailure)}
+        />
+      </div>
+      <div className={panel['task']} aria-live="polite">
+        {lesson.tasks.length > 1 && <TaskMarks marks={marks} onOpen={(other) => void showPlace(other).catch(reportFailure)} />}
+        <Verdict attempt={attempt} />
+        {task && (
+          <p>
+            <Words text={task.ask} label />
+          </p>
+        )}
+        {task?.kind === 'deed' && <DeedDetails task={task} attempt={attempt} />}
+        {task?.kind === 'question' && <QuestionDetails task={task} record={records[place.task]} />}
+      </div>
+    </div>
+  );
+}
