@@ -1,9 +1,11 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ItemCheck, unmetText } from '../../../../lessons/goals/checklist.ts';
-import { PASSED, type TaskMark, firstMissed, isVerified, marksOfTask } from '../../../../lessons/homework/marker.ts';
+import { plainFinding } from '../../../../lessons/feedback/plain.ts';
+import { type ItemCheck, type TaskCheck, unmetText } from '../../../../lessons/goals/checklist.ts';
+import type { Finding } from '../../../../lessons/goals/finding.ts';
+import { PASSED, firstMissed, isVerified, marksOfTask } from '../../../../lessons/homework/marker.ts';
 import type { OpenedAttempt } from '../../../../lessons/homework/opened-attempt.ts';
-import type { Deed, Item, Question } from '../../../../lessons/lesson.ts';
+import type { Deed, Item, Question, Text } from '../../../../lessons/lesson.ts';
 import type { TaskRecord } from '../../../../state/clusters/cluster.ts';
 import { openOwnCluster } from '../../../../state/clusters/open.ts';
 import { openLessonMenu } from '../../../actions/course-menu.ts';
@@ -18,39 +20,75 @@ import { showPlace } from './open-work.ts';
 import { TaskMarks } from './TaskMarks.tsx';
 import { useWording } from './wording.ts';
 
-interface ItemProps {
-  readonly item: Item;
-  readonly mark: TaskMark | undefined;
-  readonly check: ItemCheck | undefined;
-  /** The teacher opened the attempt for this item. */
-  readonly isAskedFor: boolean;
+/** A student is not shown the checker's own paths and outputs, but a teacher is if nothing plainer explains the miss. */
+function Reason({ finding }: { readonly finding: Finding }): React.JSX.Element {
+  const { t } = useTranslation('lessons');
+  if (plainFinding(finding)) return <Found finding={finding} />;
+  return <span className={panel['aside']}>{String(t(`finding.${finding.code}`, { replace: { ...finding.params } }))}</span>;
 }
 
-function MarkedItem({ item, mark, check, isAskedFor }: ItemProps): React.JSX.Element {
+function ItemReason({ item, check }: { readonly item: Item; readonly check: ItemCheck | undefined }): React.ReactNode {
+  if (!check || check.holds) return null;
+
+  const authorsWords = unmetText(item, check);
+  if (!authorsWords) return check.finding && <Reason finding={check.finding} />;
+  return (
+    <span className={panel['aside']}>
+      <Words text={authorsWords} label />
+    </span>
+  );
+}
+
+interface LineProps {
+  readonly text: Text;
+  readonly isMet: boolean;
+  /** The teacher opened the attempt for this item. */
+  readonly isAskedFor?: boolean;
+  readonly children?: React.ReactNode;
+}
+
+/** An item of a checklist, or a step of a task. */
+function Line({ text, isMet, isAskedFor, children }: LineProps): React.JSX.Element {
   const { t } = useTranslation('lessons');
   const row = useRef<HTMLLIElement>(null);
   useEffect(() => {
     if (isAskedFor) row.current?.scrollIntoView({ block: 'nearest' });
-  }, [isAskedFor, check]);
+  }, [isAskedFor, children]);
 
-  const isMet = mark === 'solved';
-  const unmet = !isMet && check && !check.holds ? check : undefined;
-  const reason = unmet && unmetText(item, unmet);
   return (
     <li ref={row} className={styles['item']} aria-current={isAskedFor || undefined} data-testid="attempt-item" data-met={isMet}>
       <span role="img" aria-label={t(isMet ? 'met' : 'unmet')}>
         <Icon name={isMet ? 'check' : 'close'} />
       </span>
       <div>
-        <Words text={item.text} label />
-        {reason && (
-          <span className={panel['aside']}>
-            <Words text={reason} label />
-          </span>
-        )}
-        {!reason && unmet?.finding && <Found finding={unmet.finding} />}
+        <Words text={text} label />
+        {children}
       </div>
     </li>
+  );
+}
+
+function MissedGoal({ task: { steps, wanted }, check }: { readonly task: Deed; readonly check: TaskCheck }): React.JSX.Element {
+  const { t } = useWording();
+  return (
+    <>
+      {steps && (
+        <ol className={panel['checklist']}>
+          {steps.map(({ text }, index) => (
+            <Line key={index} text={text} isMet={check.steps[index] === true} />
+          ))}
+        </ol>
+      )}
+      <div className={panel['missed']} data-testid="attempt-reason">
+        {wanted && (
+          <p>
+            <strong>{t('attempt.wanted')}</strong>
+            <Words text={wanted} label />
+          </p>
+        )}
+        {check.finding && <Reason finding={check.finding} />}
+      </div>
+    </>
   );
 }
 
@@ -65,21 +103,13 @@ function DeedDetails({ task, attempt }: { readonly task: Deed; readonly attempt:
       {task.checklist && (
         <ol className={panel['checklist']}>
           {task.checklist.map((item, index) => (
-            <MarkedItem key={index} item={item} mark={itemMarks[index]} check={check?.items[index]} isAskedFor={index === place.item} />
+            <Line key={index} text={item.text} isMet={itemMarks[index] === 'solved'} isAskedFor={index === place.item}>
+              {itemMarks[index] !== 'solved' && <ItemReason item={item} check={check?.items[index]} />}
+            </Line>
           ))}
         </ol>
       )}
-      {!task.checklist && check && !check.holds && (
-        <div className={panel['missed']} data-testid="attempt-reason">
-          {task.wanted && (
-            <p>
-              <strong>{t('attempt.wanted')}</strong>
-              <Words text={task.wanted} label />
-            </p>
-          )}
-          {check.finding && <Found finding={check.finding} />}
-        </div>
-      )}
+      {!task.checklist && check && !check.holds && <MissedGoal task={task} check={check} />}
       {answer !== undefined && (
         <p>{t('attempt.answered', { answers: [...new Set([firstAnswer, answer])].join(t('attempt.beforeLater')) })}</p>
       )}
