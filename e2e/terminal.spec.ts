@@ -115,9 +115,18 @@ test(
       if (!(await page.getByTestId('terminal-input').isVisible())) await page.getByTestId('terminal-toggle').click();
       expect(await run(page, 'ssh node-1 cat /etc/hosts')).toBe('10.9.8.7 edited\n');
     },
-    'helm is loaded on first use, and installs the chart that it has written': async (page) => {
+    'helm is loaded on first use, and installs, traces and rolls back the chart that it has written': async (page) => {
       expect(await run(page, 'helm create site')).toBe('Creating site\n');
       expect(await run(page, 'helm install site ./site --wait')).toContain('STATUS: deployed');
+      await run(page, 'helm upgrade site ./site --set replicaCount=2');
+      await page.getByTestId('view-tab-apps').click();
+      await page.getByTestId('apps-picture').selectOption('release');
+      await expect(page.getByTestId('apps-release').locator('mark')).toHaveText(['replicaCount: 2', '{{ .Values.replicaCount }}', '2']);
+      await page.getByTestId('release-values').getByRole('listbox').press('ArrowDown');
+      await expect(page.getByTestId('release-object').locator('mark')).toHaveText('nginx');
+      await page.getByTestId('rollback-1').click();
+      await expect(page.getByTestId('revision-3')).toContainText('replicaCount: 2 → 1');
+      await page.getByTestId('view-tab-flow').click();
       expect(await run(page, 'helm uninstall site')).toBe('release "site" uninstalled\n');
     },
   }),

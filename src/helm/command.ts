@@ -35,7 +35,7 @@ export interface HelmCommand {
 }
 
 /** Chance follows from the simulated time at which the command began. */
-export const surroundingsOf = ({ startUs }: Invocation, cluster: ClusterFacts): Surroundings => ({
+export const surroundingsOf = ({ startUs }: Pick<Invocation, 'startUs'>, cluster: ClusterFacts): Surroundings => ({
   cluster,
   unixUs: startUs,
   random: Prng.keyed(0, String(startUs)),

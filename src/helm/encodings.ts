@@ -22,9 +22,12 @@ export function fromJson(json: Json): Value {
   return Object.fromEntries(Object.entries(json).map(([key, item]) => [key, fromJson(item ?? null)]));
 }
 
+/** The parser takes one bare document, so a `---` before it becomes spaces, which keeps the offsets. */
+export const withoutStartMarker = (text: string): string => text.replace(/^((?:[ \t]*(?:#.*)?\r?\n)*)---(?=\s|$)/, '$1   ');
+
 /** Throws HelmError, whose message begins with `context`. */
 export function readYaml(text: string, context: string): Json {
-  const parsed = parseYaml(text);
+  const parsed = parseYaml(withoutStartMarker(text));
   if (parsed.problem) throw new HelmError(`${context}error converting YAML to JSON: ${formatProblem(text, parsed.problem)}`);
   return parsed.value;
 }

@@ -37,6 +37,11 @@ test('names what it does not simulate', () => {
   expect(helm('install a c', '', { 'crds/a.yaml': '' })).toContain('does not install the folder crds');
 });
 
+test('reads a Chart.yaml that begins with a document marker', () => {
+  const others = { 'Chart.yaml': '# The shop\n---\napiVersion: v2\nname: c\nversion: 1.0.0' };
+  expect(helm('template c', 'a: {{ .Chart.Version }}', others)).toContain('a: 1.0.0');
+});
+
 test('renders a chart that mentions a missing function without calling it', () => {
   expect(helm('template c', 'a: {{ if .Values.tls }}{{ genCA "a" 1 }}{{ else }}none{{ end }}')).toContain('a: none');
 });

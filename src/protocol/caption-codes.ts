@@ -51,6 +51,7 @@ export type CaptionCode =
   | 'connect'
   | 'login'
   | 'exchange'
+  | 'renderChart'
   | 'submit'
   | 'submitChange'
   | 'submitDelete'

@@ -1,5 +1,6 @@
 // The queries for the cluster's findings and an object's logs, and their results.
 import type { Unsimulated } from '../base/unsimulated.ts';
+import type { ReleaseOrigin } from './releases.ts';
 import type { Cause } from './root-causes.ts';
 import type { Symptom } from './symptoms.ts';
 
@@ -61,6 +62,8 @@ export interface Finding {
   readonly isUnexplained: boolean;
   /** The field at fault, then the other end of the mismatch. */
   readonly fields: readonly FieldName[];
+  /** For the objects of a Helm release, the values or lines of templates that the fields came from. */
+  readonly origins?: readonly ReleaseOrigin[];
   /** A likely value for the first field. It is offered only after a `checkFix` query has confirmed it. */
   readonly fix?: string | number | undefined;
   /** A command that removes the fault, or is the first step to that. The page offers to run it. */

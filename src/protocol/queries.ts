@@ -20,6 +20,7 @@ import type { LoggingAnswer, LoggingQuery } from './logging.ts';
 import type { ConnectionAnswer, ConnectionQuery, NetworkAnswer, NetworkQuery } from './network.ts';
 import type { ImagesAnswer, ImagesQuery, NodeInternalsAnswer } from './node-internals.ts';
 import type { PlacementAnswer, PlacementBoardAnswer, PlacementQuery } from './placement.ts';
+import type { ReleaseAnswer, ReleaseQuery } from './releases.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
 import type { BrowserAddressAnswer, BrowserAnswer, BrowserQuery } from './browser.ts';
 import type { StorageAnswer, StorageQuery } from './storage.ts';
@@ -47,6 +48,7 @@ export type Query =
   | ExplorerQuery
   | GameQuery
   | RealClusterQuery
+  | ReleaseQuery
   | StorageQuery
   | BrowserQuery
   | ObserveQuery
@@ -270,6 +272,7 @@ export type Answer =
   | StoryStepAnswer
   | ObjectAnswer
   | HistoryAnswer
+  | ReleaseAnswer
   | DiagnosisAnswer
   | FindingsAnswer
   | CheckFixAnswer

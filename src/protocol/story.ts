@@ -70,6 +70,8 @@ export interface PodDecision {
 /** The things that the Flow view draws for a step, besides its arrows. Pods are named by their object keys. */
 export interface StepDrawing {
   readonly submission?: Submission | undefined;
+  /** The actor that works alone in a step without arrows. */
+  readonly actor?: string;
   /** Pods that are stored, but of which the scheduler has yet to hear. */
   readonly unnoticed?: readonly string[];
   /** The decision that teaches most comes first. An outcome has that of a pod that stays Pending. */

@@ -28,7 +28,8 @@ test('says each time that a chart of a repository is a stand-in', async () => {
   expect(await terminal.type('helm upgrade web bitnami/nginx --wait')).toContain('a stand-in for bitnami/nginx');
   expect(await terminal.type('kubectl get deployment web-nginx -o wide')).toMatch(/2\/2.*nginx:1\.28/);
 
-  expect(await terminal.type('helm install queue bitnami/kafka')).toContain('no stand-in for the chart bitnami/kafka');
+  expect(await terminal.type('helm install queue bitnami/kafka')).toContain('only a web server that has the name kafka');
+  expect(await terminal.type('helm install cache bitnami/reddis')).toContain('no stand-in for the chart bitnami/reddis');
   await terminal.type('helm pull bitnami/redis --untar --untardir charts');
   expect(terminal.files.get('charts/redis/Chart.yaml')).toContain('name: redis');
   expect(await terminal.type('helm pull bitnami/redis --untar --untardir charts')).toContain('charts/redis already exists');

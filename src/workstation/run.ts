@@ -56,9 +56,9 @@ export class Run {
   repositories: HelmSettings['repositories'] = [];
   /** Set for helm, which may change them. */
   private helmSettings: HelmSettings | undefined;
-  private readonly command: RunCommand;
+  readonly command: RunCommand;
   private readonly before: KubeConfig;
-  private readonly startUs: number;
+  readonly startUs: number;
   private readonly servers: readonly string[];
   /** The --kubeconfig value, and the configuration that was read from it. */
   private kubeconfig = '';

@@ -1,6 +1,7 @@
 import { formatValue } from './data.ts';
 import type { GoNumber, TemplateFunctions, Value } from './data.ts';
 import { FUNCTIONS } from './functions.ts';
+import type { Tracer } from './tracer.ts';
 
 /** The ways in which the programs that run Go templates differ. */
 export interface Dialect {
@@ -13,6 +14,7 @@ export interface Dialect {
   readonly print: (value: Value) => string;
   /** Called for each piece of output, round of a range and call of a template. It may throw to stop the execution. */
   readonly onProgress?: (written: string, depth: number) => void;
+  readonly tracer?: Tracer | undefined;
 }
 
 /** For templates on JSON, as in kubectl and docker. */

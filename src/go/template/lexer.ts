@@ -67,7 +67,7 @@ function addTokens(source: Source, tokens: Token[]): void {
     const trimsBefore = open >= 0 && TRIMMED_BEFORE.test(template.slice(open));
     const text = trimsBefore ? before.trimEnd() : before;
     const shown = isTrimmed ? text.trimStart() : text;
-    if (shown !== '') tokens.push({ type: 'text', text: shown, at });
+    if (shown !== '') tokens.push({ type: 'text', text: shown, at: at + text.length - shown.length });
     if (open < 0) break;
     const inside = open + (trimsBefore ? 3 : 2);
     const comment = COMMENT.test(template.slice(open)) ? commentEnd(source, inside) : undefined;

@@ -7,10 +7,17 @@ import type { TemplateFunction, Value } from './data.ts';
 import type { Dialect } from './dialect.ts';
 import { CallError, executionError } from './errors.ts';
 import type { Place, Source } from './errors.ts';
+import type { Origin } from './tracer.ts';
 import { isTrue } from './values.ts';
 
+/** The origin is known only to a traced execution. */
+export interface Cell {
+  value: Value;
+  origin?: Origin | undefined;
+}
+
 /** A nested scope is a copy that shares the cells, so that an assignment reaches the outer variable and a declaration does not. */
-export type Scope = Map<string, { value: Value }>;
+export type Scope = Map<string, Cell>;
 
 /** Returns a jump to leave the steps around it, up to the nearest range. */
 export type Step = (frame: Frame) => 'break' | 'continue' | void;
@@ -32,7 +39,7 @@ export interface Execution {
 }
 
 export interface Frame {
-  readonly dot: Value;
+  readonly dot: Readonly<Cell>;
   readonly depth: number;
   readonly scope: Scope;
   readonly template: Template;
@@ -78,10 +85,10 @@ export type Instruction =
   /** The receiver lies directly below the operands. */
   | ({ readonly op: 'method'; readonly key: string } & Call);
 
-export function setVariable(scope: Scope, name: string, isDeclaration: boolean, value: Value): void {
+export function setVariable(scope: Scope, name: string, isDeclaration: boolean, value: Value, origin: Origin | undefined): void {
   const cell = isDeclaration ? undefined : scope.get(name);
-  if (cell) cell.value = value;
-  else scope.set(name, { value });
+  if (cell) Object.assign(cell, { value, origin });
+  else scope.set(name, { value, origin });
 }
 
 function methodOf(receiver: Value, key: string): TemplateFunction | undefined {
@@ -100,6 +107,7 @@ function objectField(object: GoObject, { key, place }: Field, frame: Frame): Val
 function fieldOf(value: Value, field: Field, frame: Frame): Value {
   const { key, place, isChained } = field;
   const { root, dialect } = frame.run;
+  dialect.tracer?.readField(value, key);
   if (isMap(value) && Object.hasOwn(value, key)) return value[key];
   if (value instanceof GoObject) return objectField(value, field, frame);
 
@@ -133,6 +141,7 @@ function invoke(name: string, { parameters, run }: TemplateFunction, call: Call,
 function callFunction(callee: TemplateFunction, call: Call, stack: Value[], frame: Frame): Value {
   const values = stack.splice(stack.length - call.operands.length);
   if (call.isPiped) values.push(stack.pop());
+  frame.run.dialect.tracer?.call(call.name.text, values);
   return invoke(call.name.text, callee, call, values, frame);
 }
 
@@ -149,6 +158,7 @@ function callMethod(key: string, call: Call, stack: Value[], frame: Frame): Valu
 
 export function execute(code: readonly Instruction[], frame: Frame): Value {
   const { dot, scope } = frame;
+  const { tracer } = frame.run.dialect;
   const stack: Value[] = [];
   for (let at = 0; at < code.length; at++) {
     const next = code[at] as Instruction;
@@ -156,11 +166,14 @@ export function execute(code: readonly Instruction[], frame: Frame): Value {
       case 'push':
         stack.push(next.value);
         break;
-      case 'load':
-        stack.push(next.name === '.' ? dot : scope.get(next.name)?.value);
+      case 'load': {
+        const cell = next.name === '.' ? dot : scope.get(next.name);
+        tracer?.load(cell?.value, cell?.origin);
+        stack.push(cell?.value);
         break;
+      }
       case 'store':
-        for (const name of next.targets.names) setVariable(scope, name, next.targets.isDeclaration, stack.at(-1));
+        for (const name of next.targets.names) setVariable(scope, name, next.targets.isDeclaration, stack.at(-1), tracer?.currentOrigin());
         break;
       case 'field':
         stack.push(fieldOf(stack.pop(), next, frame));

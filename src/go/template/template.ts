@@ -10,8 +10,9 @@ import type { Source } from './errors.ts';
 import { compileExpression, constantOf } from './expression.ts';
 import type { Compiler, Expression } from './expression.ts';
 import { execute, setVariable } from './machine.ts';
-import type { Execution, Frame, Step, Template } from './machine.ts';
+import type { Cell, Execution, Frame, Step, Template } from './machine.ts';
 import { Reader } from './reader.ts';
+import type { Span } from './tracer.ts';
 import { isTrue } from './values.ts';
 
 export { TemplateError };
@@ -34,6 +35,13 @@ interface Program extends Compiler {
   /** The innermost is last. */
   readonly blocks: Block[];
   readonly templates: Map<string, Template>;
+  /** The offset of the action that is being read. */
+  actionStart: number;
+}
+
+/** An expression, and the action that has it. */
+interface Action extends Expression {
+  readonly span: Span;
 }
 
 /** Lower than the limit that the message names, which the JavaScript stack could not reach. */
@@ -48,15 +56,30 @@ function runSteps(steps: readonly Step[] | undefined, frame: Frame): ReturnType<
 
 const nested = (frame: Frame, dot = frame.dot): Frame => ({ ...frame, dot, scope: new Map(frame.scope) });
 
-function runTemplate(template: Template, dot: Value, depth: number, run: Execution): void {
+function runTemplate(template: Template, dot: Cell, depth: number, run: Execution): void {
   run.dialect.onProgress?.('', depth);
-  runSteps(template.steps, { dot, depth, template, run, scope: new Map([['$', { value: dot }]]) });
+  runSteps(template.steps, { dot, depth, template, run, scope: new Map([['$', { ...dot }]]) });
 }
 
 /** All output passes through here. */
 function write({ run, depth }: Frame, text: string): void {
   run.dialect.onProgress?.(text, depth);
   run.output += text;
+}
+
+function compileAction(program: Program, where: string): Action {
+  const expression = compileExpression(program, where);
+  const { source, last } = program.reader;
+  return { ...expression, span: { source, start: program.actionStart, end: source.text.indexOf('}}', last.at) + 2 } };
+}
+
+function evaluate({ code, span }: Action, frame: Frame, prints = false): Cell {
+  const { dialect } = frame.run;
+  dialect.tracer?.beginAction(span);
+  const value = execute(code, frame);
+  const printed = prints ? dialect.print(value) : undefined;
+  if (printed !== undefined) write(frame, printed);
+  return { value, origin: dialect.tracer?.endAction(value, printed) };
 }
 
 interface Rounds {
@@ -75,18 +98,20 @@ function roundsOf(value: Value, subject: Expression, { run, template }: Frame): 
   return { count: entries.length, entryAt: (index) => entries[index] as [string, Value] };
 }
 
-function runBlock({ keyword, body, otherwise }: Block, subject: Expression, frame: Frame): ReturnType<Step> {
-  const value = execute(subject.code, frame);
+function runBlock({ keyword, body, otherwise }: Block, subject: Action, frame: Frame): ReturnType<Step> {
+  const result = evaluate(subject, frame);
+  const { value } = result;
   if (keyword !== 'range')
-    return isTrue(value) ? runSteps(body, keyword === 'with' ? { ...frame, dot: value } : frame) : runSteps(otherwise, frame);
+    return isTrue(value) ? runSteps(body, keyword === 'with' ? { ...frame, dot: result } : frame) : runSteps(otherwise, frame);
 
   const { count, entryAt } = roundsOf(value, subject, frame);
   const { names = [], isDeclaration = false } = subject.targets ?? {};
   for (let index = 0; index < count; index++) {
     frame.run.dialect.onProgress?.('', frame.depth);
     const [key, element] = entryAt(index);
-    const round = nested(frame, element);
-    names.forEach((name, at) => setVariable(round.scope, name, isDeclaration, at === names.length - 1 ? element : key));
+    const origin = frame.run.dialect.tracer?.itemOrigin(value, key) ?? result.origin;
+    const round = nested(frame, { value: element, origin });
+    names.forEach((name, at) => setVariable(round.scope, name, isDeclaration, at === names.length - 1 ? element : key, origin));
     if (runSteps(body, round) === 'break') break;
   }
   if (count <= 0) return runSteps(otherwise, frame);
@@ -106,7 +131,7 @@ function expectClose({ reader }: Program, where: string): void {
 
 function openBlock(program: Program, keyword: string): void {
   const block: Block = { keyword, body: [], outerNames: program.names };
-  const subject = compileExpression(program, keyword);
+  const subject = compileAction(program, keyword);
   emit(program, (frame) => runBlock(block, subject, nested(frame)));
   program.blocks.push(block);
 }
@@ -160,13 +185,13 @@ function namedTemplate(program: Program, keyword: string): void {
   const name = formatValue(constantOf(program));
   if (keyword === 'define') expectClose(program, where);
   else {
-    const argument = reader.accept('}}') ? undefined : compileExpression(program, where);
+    const argument = reader.accept('}}') ? undefined : compileAction(program, where);
     const place = { text: `{{template ${goQuote(name)}${argument ? ` ${argument.text}` : ''}}}`, at };
     emit(program, (frame) => {
       const template = frame.run.templates.get(name);
       if (!template) throw executionError(frame.template, place, `template ${goQuote(name)} not defined`);
       if (frame.depth >= MAX_DEPTH) throw executionError(frame.template, place, 'exceeded maximum template depth (100000)');
-      runTemplate(template, argument && execute(argument.code, frame), frame.depth + 1, frame.run);
+      runTemplate(template, argument ? evaluate(argument, frame) : { value: undefined }, frame.depth + 1, frame.run);
     });
   }
   if (keyword === 'template') return;
@@ -175,11 +200,18 @@ function namedTemplate(program: Program, keyword: string): void {
 }
 
 function printing(program: Program): void {
-  const { code, targets } = compileExpression(program, 'command');
-  emit(program, (frame) => {
-    const result = execute(code, frame);
-    if (!targets) write(frame, frame.run.dialect.print(result));
-  });
+  const action = compileAction(program, 'command');
+  emit(program, (frame) => void evaluate(action, frame, !action.targets));
+}
+
+function plainText(program: Program): void {
+  const { source, last } = program.reader;
+  const { text, at } = last;
+  const step: Step = (frame) => {
+    write(frame, text);
+    frame.run.dialect.tracer?.writeText({ source, start: at, end: at + text.length });
+  };
+  emit(program, step, text.trim() === '');
 }
 
 const ACTIONS = new Map<string, (program: Program, keyword: string) => void>([
@@ -194,11 +226,11 @@ const ACTIONS = new Map<string, (program: Program, keyword: string) => void>([
 function compile(source: Source, dialect: Dialect, templates: Map<string, Template>): void {
   const reader = new Reader(source);
   const main: Block = { keyword: '', body: [], outerNames: [] };
-  const program: Program = { reader, dialect, names: ['$'], blocks: [main], templates };
+  const program: Program = { reader, dialect, names: ['$'], blocks: [main], templates, actionStart: 0 };
   while (reader.take().type !== 'end') {
-    const { type, text } = reader.last;
+    program.actionStart = reader.last.at;
     const action = ACTIONS.get(reader.peek().text);
-    if (type === 'text') emit(program, (frame) => write(frame, text), text.trim() === '');
+    if (reader.last.type === 'text') plainText(program);
     else if (action) action(program, reader.take().text);
     else printing(program);
   }
@@ -230,7 +262,9 @@ export class TemplateSet {
 
     const run: Execution = { root, dialect, templates, output: '' };
     try {
-      runTemplate(template, root, 0, run);
+      dialect.tracer?.beginExecution();
+      runTemplate(template, { value: root }, 0, run);
+      dialect.tracer?.endExecution(name);
       return run.output;
     } catch (error) {
       if (error instanceof TemplateError) error.written = run.output;

@@ -11,6 +11,8 @@ import type { Metadata } from './metadata.ts';
 
 /** The names of files are relative to the chart's folder. */
 export interface Chart {
+  /** Its place in the top chart, such as `charts/cache/`. Empty for the top chart. */
+  readonly folder: string;
   readonly metadata: Metadata;
   readonly values: ValueMap;
   readonly templates: readonly FileText[];
@@ -33,7 +35,7 @@ export function filesBelow(files: readonly FileText[], folder: string): readonly
   return files.filter(({ name }) => name.startsWith(`${folder}/`)).map(({ name, text }) => ({ name: name.slice(folder.length + 1), text }));
 }
 
-function loadSubcharts(files: readonly FileText[], parent: string): readonly Chart[] {
+function loadSubcharts(files: readonly FileText[], parent: string, parentFolder: string): readonly Chart[] {
   const below = filesBelow(files, 'charts').filter(({ name }) => !/^[_.]/.test(name));
   const packed = below.find(({ name }) => /^[^/]+\.tgz$/.test(name));
   if (packed) throw packedChart(`charts/${packed.name}`);
@@ -44,14 +46,14 @@ function loadSubcharts(files: readonly FileText[], parent: string): readonly Cha
   );
   return [...folders].map(([folder, own]) => {
     try {
-      return loadFiles(filesBelow(own, folder));
+      return loadFiles(filesBelow(own, folder), `${parentFolder}charts/${folder}/`);
     } catch (error) {
       throw error instanceof HelmError ? new HelmError(`error unpacking subchart ${folder} in ${parent}: ${error.message}`) : error;
     }
   });
 }
 
-function loadFiles(files: readonly FileText[]): Chart {
+function loadFiles(files: readonly FileText[], folder = ''): Chart {
   const text = textOf(files, CHART_FILE);
   if (text === undefined) throw new HelmError('Chart.yaml file is missing');
   const metadata = readMetadata(text, 'cannot load Chart.yaml: ', textOf(files, 'requirements.yaml'));
@@ -59,11 +61,12 @@ function loadFiles(files: readonly FileText[]): Chart {
   validateMetadata(metadata);
 
   return {
+    folder,
     metadata: { ...metadata, apiVersion: metadata.apiVersion ?? 'v1' },
     values,
     templates: files.filter(({ name }) => name.startsWith('templates/')),
     files: files.filter(({ name }) => !RESERVED.has(name) && !/^(?:templates|charts)\//.test(name)),
-    subcharts: loadSubcharts(files, metadata.name),
+    subcharts: loadSubcharts(files, metadata.name, folder),
     hasSchema: textOf(files, SCHEMA_FILE) !== undefined,
   };
 }

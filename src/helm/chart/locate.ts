@@ -4,7 +4,7 @@ import { bool, flag } from '../../kubectl/flags.ts';
 import type { Flag } from '../../kubectl/flags.ts';
 import type { FileText } from '../../kubectl/messages.ts';
 import { baseName, cleanPath } from '../../shell/paths.ts';
-import { STAND_INS, standInNote } from '../charts/repository.ts';
+import { STAND_INS, standInNote, standInsFor } from '../charts/repository.ts';
 import type { StandIn } from '../charts/repository.ts';
 import type { Invocation } from '../command.ts';
 import { HelmError, NotSimulatedError, packedChart } from '../errors.ts';
@@ -34,14 +34,16 @@ export function findStandIn(invocation: Invocation, reference: string): StandIn 
   if (/^https?:/.test(reference)) throw packedChart(reference);
   requireRepository(invocation, reference);
 
-  const [name, tag] = baseName(reference).split(':');
-  const versions = STAND_INS.filter((each) => each.name === name);
+  const [name = '', tag] = baseName(reference).split(':');
+  const versions = standInsFor(name);
   const wanted = tag ?? flags.text('version');
   const matching = versions.find(({ version }) => wanted === '' || isTextInRange(version, wanted));
   const standIn = matching ?? versions.at(-1);
   if (!standIn) throw new NotSimulatedError(`Wheelhouse has no stand-in for the chart ${reference}. It has nginx, redis and mysql.`);
 
   shell.printStderr(standInNote(reference));
+  if (!STAND_INS.includes(standIn))
+    shell.printStderr(`Wheelhouse's stand-in is only a web server that has the name ${name}. It does not run that application.`);
   if (!matching) shell.printStderr(`Wheelhouse's stand-in has no version ${wanted}, so this is its version ${standIn.version}.`);
   return standIn;
 }

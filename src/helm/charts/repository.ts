@@ -1,4 +1,5 @@
 // The charts that stand in for those of every repository.
+import { nearest } from '../../base/spelling.ts';
 import type { FileText } from '../../kubectl/messages.ts';
 import { MYSQL_FILES } from './mysql.ts';
 import { NGINX_FILES } from './nginx.ts';
@@ -46,3 +47,14 @@ export const STAND_INS: readonly StandIn[] = [
   standIn('nginx', '1.0.0', '1.27', 'a web server', NGINX_FILES),
   standIn('redis', '1.0.0', '7.4', 'Redis, with replicas', REDIS_FILES),
 ];
+
+/** Returns the versions of a chart, newest first. The web server stands in for any other name, unless that looks like a slip. */
+export function standInsFor(name: string): readonly StandIn[] {
+  const own = STAND_INS.filter((each) => each.name === name);
+  const names = STAND_INS.map((each) => each.name);
+  if (own.length > 0 || nearest(name, names) !== undefined || !/^[a-z][a-z\d-]*$/.test(name)) return own;
+
+  const renamed = (file: FileText): FileText =>
+    file.name === 'Chart.yaml' ? { ...file, text: file.text.replace('name: nginx', `name: ${name}`) } : file;
+  return STAND_INS.filter((each) => each.name === 'nginx').map((each) => ({ ...each, name, files: each.files.map(renamed) }));
+}

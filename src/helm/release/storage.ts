@@ -38,7 +38,7 @@ function secretOf(release: Release, timeLabel: 'createdAt' | 'modifiedAt', unixU
 }
 
 /** Helm skips a Secret that it cannot decode. */
-function releasesIn({ data }: Secret): readonly Release[] {
+export function releasesIn({ data }: Secret): readonly Release[] {
   try {
     const release = JSON.parse(strFromU8(gunzipSync(bytesOf(fromBase64(data?.['release'] ?? ''))))) as Release;
     return isObject(release.info) && isObject(release.chart.metadata) ? [release] : [];

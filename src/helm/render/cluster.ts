@@ -35,7 +35,7 @@ export const BUILT_IN_APIS = [...new Set(allKinds.map(({ group, version }) => ap
 /** For `helm template` and `helm lint`, which ask no cluster. */
 export const NO_CLUSTER: ClusterFacts = { kubeVersion: 'v1.36.0', hasApi: (api) => BUILT_IN_APIS.includes(api), lookup: () => ({}) };
 
-const SERVER_VERSION = 'v1.36.2';
+export const SERVER_VERSION = 'v1.36.2';
 const MAX_QUESTIONS = 100;
 
 /** Ends a rendering that needs an answer from the API server. */

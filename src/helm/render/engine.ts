@@ -2,10 +2,11 @@
 import type { Prng } from '../../base/prng.ts';
 import { goQuote } from '../../go/format.ts';
 import { GoNumber, GoObject, formatValue, isNil } from '../../go/template/data.ts';
-import type { TemplateFunctions, Value } from '../../go/template/data.ts';
+import type { TemplateFunctions, Value, ValueMap } from '../../go/template/data.ts';
 import type { Dialect } from '../../go/template/dialect.ts';
 import type { Source } from '../../go/template/errors.ts';
 import { TemplateSet } from '../../go/template/template.ts';
+import type { Tracer } from '../../go/template/tracer.ts';
 import { fixed } from '../functions/define.ts';
 import { helmFunctions } from '../functions/index.ts';
 import { clockFunctions, randomFunctions } from '../functions/simulated.ts';
@@ -16,16 +17,22 @@ import { ChartFailure, MissingTemplate, nesting } from './errors.ts';
 /** `required` was given nil or an empty string, or the template called `fail`. */
 export type FailureReason = 'nil' | 'empty' | 'fail';
 
+export interface ValueTracer extends Tracer {
+  /** Gets the top chart's `.Values` before the first template runs. */
+  follow(values: ValueMap): void;
+}
+
 export interface Surroundings {
   readonly cluster: ClusterFacts;
   readonly unixUs: number;
   readonly random: Prng;
   /** If set, `required` and `fail` report here and the template goes on, as in `helm lint`. */
   readonly onFailure?: (reason: FailureReason, message: string) => void;
+  readonly tracer?: ValueTracer;
 }
 
 /** The name under which `tpl` runs its text. */
-const TPL_NAME = 'gotpl';
+export const TPL_NAME = 'gotpl';
 
 export class Engine {
   private readonly budget = new Budget();
@@ -44,6 +51,7 @@ export class Engine {
     this.dialect = {
       functions: helmFunctions(own, budget),
       missingKey: 'zero',
+      tracer: surroundings.tracer,
       number: (type, value) => new GoNumber(type, value),
       print(value) {
         budget.read(value);

@@ -57,7 +57,7 @@ function withHelmErrors<T>(name: string, run: () => T): T {
   try {
     return run();
   } catch (error) {
-    if (error instanceof TemplateError) throw new HelmError(describeTemplateError(error));
+    if (error instanceof TemplateError) throw new HelmError(describeTemplateError(error), { cause: error });
     if (error instanceof NotSimulatedError) throw new NotSimulatedError(`${name}: ${error.message}`);
     // The JavaScript engine has run out of stack, or of room for a string.
     if (error instanceof RangeError) throw new LimitError(`${name}: Wheelhouse stops a template that grows this large.`);
@@ -70,7 +70,9 @@ export function renderChart(chart: Chart, userValues: ValueMap, release: Release
   const { kubeVersion, hasApi } = surroundings.cluster;
   const shared = { Release: releaseObject(release), Capabilities: capabilitiesObject(kubeVersion, hasApi, BUILT_IN_APIS) };
   const templates: ChartTemplate[] = [];
-  collect(chart, chart.metadata.name, deepCopy(computeValues(chart, userValues)), shared, templates);
+  const values = deepCopy(computeValues(chart, userValues));
+  surroundings.tracer?.follow(values);
+  collect(chart, chart.metadata.name, values, shared, templates);
   templates.sort(inEngineOrder);
 
   const engine = new Engine(surroundings);

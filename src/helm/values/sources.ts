@@ -12,7 +12,9 @@ import { overlay } from './merge.ts';
 export const VALUE_FLAGS: readonly Flag[] = [flag('values', 'strings', { short: 'f' }), flag('set', 'array'), flag('set-string', 'array')];
 
 /** One file or flag. It changes the values of the sources before it. */
-interface ValueSource {
+export interface ValueSource {
+  readonly flag: 'values' | 'set' | 'set-string';
+  readonly argument: string;
   /** Begins the message of an error in the source. */
   readonly failure: string;
   readonly apply: (values: ValueMap) => ValueMap;
@@ -30,24 +32,37 @@ function fileSource(path: string, files: readonly FileText[]): ValueSource {
   if (path.includes('://')) throw notSimulated(`-f ${path}`);
   const file = files.find(({ name }) => name === cleanPath(path));
   if (!file) throw new HelmError(`open ${path}: no such file or directory`);
-  return { failure: `failed to parse ${path}`, apply: (values) => overlay(values, readValues(file.text, '')) };
+  return {
+    flag: 'values',
+    argument: path,
+    failure: `failed to parse ${path}`,
+    apply: (values) => overlay(values, readValues(file.text, '')),
+  };
 }
 
-function flagSources(flags: Flags, name: string, convert: (text: string) => Value): readonly ValueSource[] {
+function flagSources(flags: Flags, name: ValueSource['flag'], convert: (text: string) => Value): readonly ValueSource[] {
   return flags
     .all(name)
-    .map((argument) => ({ failure: `failed parsing --${name} data`, apply: (values) => withAssignments(values, argument, convert) }));
+    .map((argument) => ({
+      flag: name,
+      argument,
+      failure: `failed parsing --${name} data`,
+      apply: (values) => withAssignments(values, argument, convert),
+    }));
 }
 
 /** Files come first, then --set, then --set-string, wherever they are in the line. Throws HelmError. */
-export function userValues(flags: Flags, files: readonly FileText[]): ValueMap {
-  const sources = [
+export function valueSources(flags: Flags, files: readonly FileText[]): readonly ValueSource[] {
+  return [
     ...flags.all('values').map((path) => fileSource(path, files)),
     ...flagSources(flags, 'set', typedValue),
     ...flagSources(flags, 'set-string', (text) => text),
   ];
+}
 
-  return sources.reduce<ValueMap>((values, { failure, apply }) => {
+/** Throws HelmError. */
+export function userValues(flags: Flags, files: readonly FileText[]): ValueMap {
+  return valueSources(flags, files).reduce<ValueMap>((values, { failure, apply }) => {
     try {
       return apply(values);
     } catch (error) {

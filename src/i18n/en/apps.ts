@@ -53,6 +53,11 @@ export default {
       used: 'This allows the request',
     },
   },
+  release: {
+    name: 'Release',
+    empty: 'Helm releases appear here',
+    hint: 'Run helm create web, then helm install shop ./web, to see which value became which field.',
+  },
   schedules: {
     name: 'CronJobs',
     empty: 'CronJobs appear here',

@@ -11,6 +11,7 @@ export default {
   helmRepository: 'Wheelhouse contacts no repository. Each one holds its stand-in charts: nginx, redis and mysql.',
   helmStandIn: 'Wheelhouse uses its own small chart as a stand-in for {{name}}.',
   helmNoStandIn: 'Wheelhouse has no stand-in for the chart {{name}}. It has nginx, redis and mysql.',
+  helmOtherChart: "Wheelhouse's stand-in is only a web server that has the name {{name}}. It does not run that application.",
   helmVersion: "Wheelhouse's stand-in has no version {{wanted}}, so this is its version {{version}}.",
   helmIgnored: "Wheelhouse's stand-in ignores these values: ",
   helmDepth: 'Wheelhouse stops at {{limit}} levels of nesting. Look for a template or a value that includes itself.',

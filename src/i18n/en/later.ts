@@ -10,6 +10,7 @@ export { default as game } from './game.ts';
 export { default as course } from './course.ts';
 export { default as drills } from './drills.ts';
 export { default as explorers } from './explorers.ts';
+export { default as helm } from './helm.ts';
 export { default as hints } from './hints.ts';
 export { default as homework } from './homework.ts';
 export { default as findings } from './findings.ts';

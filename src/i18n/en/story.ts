@@ -59,6 +59,7 @@ export default {
     login_typed: 'What you type goes to the program on the machine, bypassing the API server.',
     login_docker: 'docker talks to the Docker daemon on the machine. Kubernetes is not involved.',
     exchange: 'The components exchange messages in the background.',
+    renderChart: 'Helm fills in the templates with your values, on your machine. The cluster gets plain objects.',
     submit_one: '{{client}} sends {{kind}} {{name}} to the API server, the only way in.',
     submit_other: '{{client}} sends {{count}} objects, including {{kind}} {{name}}, to the API server.',
     submitChange_one: '{{client}} sends a change to {{kind}} {{name}} to the API server.',

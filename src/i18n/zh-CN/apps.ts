@@ -42,6 +42,11 @@ export default {
     allowedNow: '{{action}}：现已允许',
     cell: { no: '不允许', yes: '允许', some: '仅限指定名称的对象', refused: '被拒绝的请求需要这项权限', used: '请求凭这项权限获准' },
   },
+  release: {
+    name: 'Release',
+    empty: 'Helm 的 Release 会显示在这里',
+    hint: '先运行 helm create web，再运行 helm install shop ./web，就能看到哪个值变成了哪个字段。',
+  },
   schedules: {
     name: 'CronJob',
     empty: 'CronJob 会显示在这里',

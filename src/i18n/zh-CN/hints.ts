@@ -9,6 +9,7 @@ export default {
   helmRepository: 'Wheelhouse 不会连接任何仓库。每个仓库里都只有它自带的替身 Chart：nginx、redis 和 mysql。',
   helmStandIn: 'Wheelhouse 用自带的一个小型 Chart 作为 {{name}} 的替身。',
   helmNoStandIn: 'Wheelhouse 没有 {{name}} 的替身 Chart，只有 nginx、redis 和 mysql。',
+  helmOtherChart: '这个替身只是一个名叫 {{name}} 的 Web 服务器，并不运行那个应用。',
   helmVersion: 'Wheelhouse 的替身没有 {{wanted}} 版本，这里用的是它的 {{version}} 版本。',
   helmIgnored: 'Wheelhouse 的替身会忽略这些值：',
   helmDepth: 'Wheelhouse 最多允许 {{limit}} 层嵌套。请检查是否有模板或值引用了自己。',

@@ -59,6 +59,7 @@ export default {
     login_typed: '你输入的内容直接交给机器上的程序，不经过 API 服务器。',
     login_docker: 'docker 与机器上的 Docker 守护进程通信，与 Kubernetes 无关。',
     exchange: '各组件在后台交换消息。',
+    renderChart: 'Helm 在你的电脑上把值填进模板，集群收到的只是普通对象。',
     submit_one: '{{client}} 把 {{kind}} {{name}} 提交给 API 服务器。',
     submit_other: '{{client}} 把 {{kind}} {{name}} 等 {{count}} 个对象提交给 API 服务器。',
     submitChange_one: '{{client}} 提交对 {{kind}} {{name}} 的修改。',

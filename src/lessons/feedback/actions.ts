@@ -6,9 +6,9 @@ import { conditionsOf } from '../goals/goal.ts';
 import { type Act, type Deed, type Lesson, filesAfter, filesBefore, inputOf } from '../lesson.ts';
 import { PROMPT } from '../tools.ts';
 
-/** These verbs of kubectl and docker look at something, or run a program inside a container. */
+/** These verbs of kubectl, docker and helm look at something, or run a program inside a container. */
 const LOOKING_VERBS: ReadonlySet<string> = new Set(
-  'get describe explain auth kustomize diff logs top wait exec port-forward ps inspect images port'.split(' '),
+  'get describe explain auth kustomize diff logs top wait exec port-forward ps inspect images port list ls status history show search template lint'.split(' '),
 );
 /** The options that commonly come before the verb, with a value. */
 const LEADING_OPTIONS: ReadonlySet<string> = new Set(['-n', '--namespace', '--context']);

@@ -98,6 +98,8 @@ export class ClusterMirror {
 
   /** Answers the queries that need only objects. `unknownKinds` could not be listed, so a reference to one is not reported as broken. */
   answer(query: Query, unknownKinds: ReadonlySet<string>): Answer | undefined {
+    // A release is kept in Secrets, whose data is never read from a real cluster.
+    if (query.type === 'releases') return { type: 'releases', releases: [] };
     if (!['object', 'diagnosis', 'apps', 'appSettings', 'appLabels', 'appRoles', 'rollout', 'traffic'].includes(query.type))
       return undefined;
     const nowUs = Date.now() * 1000;

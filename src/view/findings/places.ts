@@ -14,7 +14,7 @@ export interface FilePlace<File extends FileText> {
 
 /** The terminal gives `-k` every file, those of other overlays too. */
 function filesRead({ input }: SessionInput): readonly FileText[] {
-  if (input.type !== 'kubectl') return [];
+  if (input.type !== 'kubectl' || input.program === 'helm') return [];
   const flag = input.args.findIndex((arg) => arg === '-k' || arg === '--kustomize');
   return flag < 0 ? input.files : filesOfKustomization(pathFrom('', input.args[flag + 1] ?? ''), input.files);
 }

@@ -50,6 +50,8 @@ import { traceRequest, stagesOf } from './request-path.ts';
 import type { Picture } from '../reading/picture.ts';
 import { cellsOf, kindAt } from '../reading/picture-kinds.ts';
 import { attemptAnswer, attemptsAnswer, configurationAnswer, nodeObjectAnswer, whatIfAnswer } from './scheduling/attempts.ts';
+import { releaseQueries } from './releases/lazy-modules.ts';
+import { withOrigins } from './releases/origins.ts';
 import { storageQueries } from './storage/lazy-modules.ts';
 import { permissionsAnswer } from './permissions.ts';
 import { podCommandAnswer } from './pod-command.ts';
@@ -106,9 +108,9 @@ function viewAnswer(kernel: Kernel, picture: Picture, query: ViewQuery): Answer 
     case 'objectHistory':
       return historyAnswer(kernel, etcdIn(kernel), picture, query.key);
     case 'diagnosis':
-      return diagnosisAnswer(kernel, picture.etcdKeyOf(query.key) ?? '', query.isUnderWay);
+      return withOrigins(diagnosisAnswer(kernel, picture.etcdKeyOf(query.key) ?? '', query.isUnderWay), kernel, picture);
     case 'findings':
-      return findingsAnswer(kernel, query.isUnderWay);
+      return withOrigins(findingsAnswer(kernel, query.isUnderWay), kernel, picture);
     case 'logs':
       return logsAnswer(kernel, picture.etcdKeyOf(query.key) ?? '', query);
     case 'node':
@@ -207,6 +209,9 @@ type LazyQueryType =
   | 'logPipeline'
   | 'logSearch'
   | 'federation'
+  | 'releases'
+  | 'releaseTrace'
+  | 'chartCheck'
   | 'snapshot'
   | 'kindExport'
   | 'etcdKeys'
@@ -235,6 +240,10 @@ function lazyAnswer(
       return loggingQueries.get().loggingAnswer(session.kernel, query);
     case 'federation':
       return federationReader.get().federationAnswer(session.kernel);
+    case 'releases':
+    case 'releaseTrace':
+    case 'chartCheck':
+      return releaseQueries.get().releaseAnswer(new ClusterReader(session.kernel), query);
     case 'snapshot':
       return snapshotReader.get().snapshotAnswer(query.text);
     case 'kindExport':

@@ -21,6 +21,7 @@ import { browserQueries } from '../queries/browser/lazy-modules.ts';
 import { dashboardQueries } from '../queries/dashboard/lazy-modules.ts';
 import { explorers } from '../queries/explorers/lazy-modules.ts';
 import { loggingQueries } from '../queries/logging/lazy-modules.ts';
+import { releaseQueries } from '../queries/releases/lazy-modules.ts';
 import { storageQueries } from '../queries/storage/lazy-modules.ts';
 import { kindExport, snapshotReader } from '../queries/real-cluster/lazy-modules.ts';
 import { machineOutcomes } from '../story/lazy-modules.ts';
@@ -58,6 +59,9 @@ const BY_QUERY: Table<Query['type']> = {
   logPipeline: [queries, loggingQueries],
   logSearch: [queries, loggingQueries],
   network: [queries, nodeShell],
+  releases: [queries, releaseQueries],
+  releaseTrace: [queries, releaseQueries],
+  chartCheck: [queries, releaseQueries, re2],
   snapshot: [queries, snapshotReader],
   storage: [queries, storageQueries],
 };
@@ -65,7 +69,7 @@ const BY_QUERY: Table<Query['type']> = {
 /** The programs beside kubectl run in the shell, and some need more. */
 const BY_PROGRAM: Table<NonNullable<CommandLine['program']>> = {
   docker: [dockerCli, dockerDaemon],
-  helm: [helmModule],
+  helm: [helmModule, releaseQueries],
   ssh: [dockerCli, dockerDaemon, sim.nodeAdmin],
 };
 

@@ -120,6 +120,8 @@ function choose(group: Group, episode: readonly Milestone[]): Choice {
       return [kind, ofType(members, kind).every(({ isNodeNamed }) => isNodeNamed) ? { variant: 'named' } : {}];
     case 'fault':
       return [FAULTS[ofType(members, kind).at(-1)?.action ?? ''] ?? 'setting'];
+    case 'revision':
+      return ['renderChart'];
     case 'submit':
     case 'store':
       return objectChoice(kind, members, episode);
@@ -199,7 +201,7 @@ function loggingChoice({ kind, members }: Group): Choice | undefined {
 
 function objectChoice(kind: 'submit' | 'store', members: readonly Milestone[], episode: readonly Milestone[]): Choice {
   const { leading, count, isRemoval } = submittedObjects(members, episode);
-  const params = { ...paramsOf(leading), count };
+  const params = { ...paramsOf(leading), count, ...(ofType(episode, 'revision').length > 0 && { client: 'helm' }) };
   if (kind === 'submit') return [isRemoval ? 'submitDelete' : leading?.verb === 'create' ? 'submit' : 'submitChange', params];
   return [leading?.verb === 'terminate' ? 'storeTerminate' : isRemoval ? 'storeDelete' : 'store', params];
 }

@@ -1,4 +1,5 @@
 // Turns a scanned episode into steps that cover it without a gap.
+import { KUBECTL } from '../../kubectl/messages.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { Caption, Rail, RailStage, StoryStep, ViewId } from '../../protocol/index.ts';
 import { captionOf, exchangeCaption } from './captions.ts';
@@ -42,6 +43,7 @@ const BEST_VIEW: Partial<Readonly<Record<GroupKind, ViewId>>> = {
   schedule: 'scheduling',
   unschedulable: 'scheduling',
   preempt: 'scheduling',
+  revision: 'apps',
   controllers: 'apps',
   round: 'apps',
   repeat: 'apps',
@@ -65,6 +67,7 @@ function draftOf(kernel: Kernel, group: Group, milestones: readonly Milestone[])
   const stages = stagesOf(members);
   return {
     submission: submissionOf(group, milestones),
+    ...(kind === 'revision' && { actor: KUBECTL }),
     toPosition,
     waves,
     wait,

@@ -139,6 +139,8 @@ function kindChooser(phase: readonly Milestone[], isCondensed: boolean): (milest
     switch (type) {
       case 'setup':
         return undefined;
+      case 'revision':
+        return milestone.isRendered ? type : undefined;
       case 'ready':
         if (crashed.has(key)) return looping.has(key) || !restarted.has(key) ? undefined : 'restart';
         return started.has(key) && !waitReasonOf(milestone) ? (merges.start ?? 'start') : type;

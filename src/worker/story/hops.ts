@@ -37,6 +37,7 @@ const WAVES: Partial<Readonly<Record<GroupKind, readonly Wave[]>>> = {
   reconnect: [['all', 'api-connect']],
   resign: [],
   apiEndpoints: [WRITE],
+  revision: [],
   submit: [REQUEST],
   store: [WRITE],
   refused: REFUSAL,

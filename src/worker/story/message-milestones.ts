@@ -14,7 +14,7 @@ import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import { hasType } from '../../sim/wire/message.ts';
 import { API_EXPLORER } from '../../protocol/explorers.ts';
-import { isUserClient } from '../reading/user-clients.ts';
+import { isUserClient, writesRevision } from '../reading/user-clients.ts';
 import { nearestCause } from './causes.ts';
 import type { LoadImageResponse } from '../../sim/wire/image-load.ts';
 import { NOTHING, nodeKey, podKey } from './milestone.ts';
@@ -37,7 +37,7 @@ export function readRequest(kernel: Kernel, entry: TraceEntry): readonly Occurre
     const node = (request.body as { readonly target?: { readonly name?: string } }).target?.name ?? '';
     return [{ type: 'schedule', key: podKey(request.namespace, request.name), pod: request.name, node }];
   }
-  if (!isUserClient(sender) || !isWrite(request)) return NOTHING;
+  if (!isUserClient(sender) || !isWrite(request) || writesRevision(request)) return NOTHING;
   const object = objectIn(request.body) as Partial<ApiObject> | undefined;
   const kind = request.verb === 'create' && request.subresource === '' ? object?.kind : undefined;
   return [

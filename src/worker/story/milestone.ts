@@ -97,6 +97,8 @@ interface FieldsByType {
     /** The input's text fields, which its caption names. */
     readonly names: CaptionParams;
   };
+  /** Helm has written the Secret of a revision. It creates one as soon as it has filled in the templates. */
+  revision: { readonly isRendered: boolean };
   submit: ObjectFields & { readonly verb: RequestVerb; readonly client: string };
   store: ObjectFields & { readonly verb: 'create' | 'update' | 'terminate' | 'delete'; readonly isEviction: boolean };
   refused: {

@@ -11,7 +11,7 @@ import type { ApiRequest } from '../../sim/wire/api.ts';
 import type { EtcdEvent, EtcdWatchEvent, KeyValue } from '../../sim/wire/etcd.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
-import { isUserClient } from '../reading/user-clients.ts';
+import { isUserClient, writesRevision } from '../reading/user-clients.ts';
 import { nearestCause } from './causes.ts';
 import type { Kills } from './kills.ts';
 import { NOTHING, nodeKey, podKey } from './milestone.ts';
@@ -75,6 +75,10 @@ function readChange({ type, kv, previous }: EtcdEvent, writer: Writer, killOf: K
   const before = previous?.value;
   const after = type === 'DELETE' ? undefined : kv.value;
   const isDeleted = before !== undefined && !before.metadata.deletionTimestamp && (!after || Boolean(after.metadata.deletionTimestamp));
+  if (writer.request && writesRevision(writer.request) && keyOf(stored).startsWith('secrets/')) {
+    const isRendered = !before && stored.value.metadata.labels?.['status'] !== 'pending-rollback';
+    return [{ type: 'revision', key: keyOf(stored), isRendered }];
+  }
   // The API server may write other objects for a request, such as the IPAddress of a Service.
   if (isUserClient(writer.component) && keyOf(stored).split(/[./]/, 1)[0] === writer.request?.resource) {
     // A forced deletion first shortens the grace period, and then removes the object.

@@ -6,7 +6,7 @@ import { isOwnedBy } from './milestone.ts';
 import type { Milestone, MilestoneOf, MilestoneType, WarningReason } from './milestone.ts';
 
 const MILESTONES: Readonly<Record<RailStage, readonly MilestoneType[]>> = {
-  submit: ['submit'],
+  submit: ['revision', 'submit'],
   store: ['store', 'refused'],
   controllers: [
     'operator',

@@ -4,7 +4,7 @@ import type { Group, GroupKind } from './group.ts';
 import { isWarning, ofType } from './milestone.ts';
 
 /** The stages that can repeat much later in the same story, as the evictions of a drain do. */
-const OPENING: readonly GroupKind[] = ['submit', 'store', 'operator', 'controllers', 'notice'];
+const OPENING: readonly GroupKind[] = ['revision', 'submit', 'store', 'operator', 'controllers', 'notice'];
 /** The stages of a pod's start, in order. Kinds in one list may come in any order. */
 const START: readonly (readonly GroupKind[])[] = [
   ...OPENING.map((kind) => [kind]),

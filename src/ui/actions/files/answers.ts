@@ -5,6 +5,7 @@ import { notify, reasonOf } from '../../kit/notices.ts';
 import i18next from 'i18next';
 import type { Progress } from '../../../protocol/index.ts';
 import type { ApplyAnswer, DiffAnswer, FieldProblem } from '../session/editor-port.ts';
+import { useChart } from './chart.ts';
 import { activeFile, type EditorFile, fileWithId, flushEdits, setText, useFiles } from './files.ts';
 import type { TextRange } from '../../../base/text-range.ts';
 import { fileTypeOf } from '../../../base/file-type.ts';
@@ -109,11 +110,13 @@ export async function applyTarget(target: ApplyTarget<EditorFile>, dryRun: boole
   }
 }
 
-/** Applies the active file. Builds a Dockerfile, and saves a machine's file. */
+/** Applies the active file. Builds a Dockerfile, deploys a chart, and saves a machine's file. */
 export async function applyFile(dryRun: boolean): Promise<void> {
   const name = activeFile(useFiles.getState())?.name ?? '';
   if (!dryRun && fileTypeOf(name) === 'dockerfile') return (await import('./build-image.ts')).buildImage(name);
   if (!dryRun && fileTypeOf(name) === 'machine') return (await import('./machine-files.ts')).saveMachineFile(name);
+  const { command } = useChart.getState();
+  if (command) return (await import('./deploy-chart.ts')).deployChart(command, dryRun);
   const target = activeTarget();
   if (target) await applyTarget(target, dryRun);
 }

@@ -8,6 +8,7 @@ import { Button } from '../../kit/Button.tsx';
 import { Unbroken } from '../../kit/Unbroken.tsx';
 import styles from './Findings.module.css';
 import { Fix } from './Fix.tsx';
+import { Origins } from './Origins.tsx';
 import { Reasons } from './Reasons.tsx';
 import { RemedyCommand } from './RemedyCommand.tsx';
 import { wordsOf } from './texts.ts';
@@ -41,8 +42,9 @@ export function FindingActions({ finding, fileId, onLeave }: ActionsProps): Reac
   };
   return (
     <div className={styles['actions']}>
-      {places.map((place) => (
-        <Button key={place.field.key + place.field.path} small look="outlined" data-testid="finding-line" onClick={() => reveal(place)}>
+      {finding.origins && <Origins origins={finding.origins} onLeave={onLeave} />}
+      {places.map((place, index) => (
+        <Button key={index} small look="outlined" data-testid="finding-line" onClick={() => reveal(place)}>
           <span className={styles['value']}>
             {t(place.file.id === fileId ? 'line' : 'fileLine', { file: shortPath(place.file.name), line: place.range.startLine })}
           </span>
@@ -64,7 +66,7 @@ export function FindingActions({ finding, fileId, onLeave }: ActionsProps): Reac
           {t('kubectl')}
         </Button>
       )}
-      {faulty && fix !== undefined && <Fix finding={finding} place={faulty} value={fix} />}
+      {faulty?.field && fix !== undefined && <Fix finding={finding} place={{ ...faulty, field: faulty.field }} value={fix} />}
       {remedyCommand !== undefined && <RemedyCommand command={remedyCommand} onLeave={onLeave} />}
       {showsCommands && (
         <pre className={styles['output']} data-testid="finding-commands">

@@ -31,7 +31,7 @@ function useCheck(finding: string, text: string | undefined): CheckFixAnswer | u
 
 interface FixProps {
   readonly finding: LocatedFinding;
-  readonly place: Place;
+  readonly place: Required<Place>;
   readonly value: string | number;
 }
 

@@ -3,11 +3,13 @@ import type { TextRange } from '../../../base/text-range.ts';
 import type { FieldName, Finding } from '../../../protocol/diagnosis.ts';
 import { useWorld } from '../../../state/store.ts';
 import { appliedFiles, findInFiles } from '../../../view/findings/places.ts';
+import { locatePlace } from '../../../view/project/charts.ts';
 import { type EditorFile, useFiles, useHiddenFiles } from '../../actions/files/files.ts';
 import { useShownFindings } from '../../actions/findings.ts';
 
 export interface Place {
-  readonly field: FieldName;
+  /** Undefined for a value or a line of a Helm chart, which no Fix can edit. */
+  readonly field?: FieldName;
   readonly file: EditorFile;
   readonly range: TextRange;
 }
@@ -25,6 +27,11 @@ function placeOf(field: FieldName, files: readonly EditorFile[]): Place | undefi
   return found && { field, ...found };
 }
 
+function placesInCharts({ origins = [] }: Finding, files: readonly EditorFile[]): readonly Place[] {
+  const places = origins.flatMap(({ place }) => (place && locatePlace(place, files)) ?? []);
+  return [...new Map(places.map((place) => [`${place.file.id} ${place.range.startLine}`, place])).values()];
+}
+
 /** Returns the cluster's findings or the given ones, each with the places of its fields in the open files. */
 export function useLocated(given?: readonly Finding[]): readonly LocatedFinding[] {
   const shown = useShownFindings();
@@ -33,13 +40,12 @@ export function useLocated(given?: readonly Finding[]): readonly LocatedFinding[
   const hidden = useHiddenFiles((state) => state.ids);
   const inputs = useWorld((state) => state.model.inputs);
   return useMemo(() => {
-    const applied = appliedFiles(
-      files.filter(({ id, text }) => !hidden.has(id) && text.length <= MAX_CHARACTERS),
-      inputs,
-    );
-    return findings.map((finding, index) => ({
-      ...finding,
-      places: index < MAX_LOCATED ? finding.fields.flatMap((field) => placeOf(field, applied) ?? []) : [],
-    }));
+    const shownFiles = files.filter(({ id, text }) => !hidden.has(id) && text.length <= MAX_CHARACTERS);
+    const applied = appliedFiles(shownFiles, inputs);
+    const placesOf = (finding: Finding): readonly Place[] => [
+      ...finding.fields.flatMap((field) => placeOf(field, applied) ?? []),
+      ...placesInCharts(finding, shownFiles),
+    ];
+    return findings.map((finding, index) => ({ ...finding, places: index < MAX_LOCATED ? placesOf(finding) : [] }));
   }, [findings, files, hidden, inputs]);
 }

@@ -11,9 +11,12 @@ import { usePorts } from '../../actions/ports.ts';
 import { Button } from '../../kit/Button.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { Menu, MenuItem, MenuLine } from '../../kit/Menu.tsx';
+import { lazyComponent } from '../../kit/lazy.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
 import styles from './ActionBar.module.css';
 import { useTargets } from './files/useTargets.ts';
+
+const ChartButton = lazyComponent(async () => (await import('./chart/ChartButton.tsx')).ChartButton, { preload: false });
 
 type Target = ApplyTarget<EditorFile>;
 
@@ -80,8 +83,13 @@ function ApplyMenu({ targets: [target, ...others], hasManifest, onDiff }: ApplyM
   );
 }
 
-/** Apply for the project and for the open file; for a Dockerfile, build; for a machine's file, save. */
-export function ActionBar({ onDiff }: { readonly onDiff: () => void }): React.JSX.Element {
+interface ActionBarProps {
+  readonly isChart: boolean;
+  readonly onDiff: () => void;
+}
+
+/** Apply for the project and for the open file; for a chart, install or upgrade; for a Dockerfile, build; for a machine's file, save. */
+export function ActionBar({ isChart, onDiff }: ActionBarProps): React.JSX.Element {
   const { t } = useTranslation('editor');
   const connected = usePorts((ports) => ports.editor !== undefined);
   const pending = useAnswers((state) => state.pending);
@@ -95,6 +103,13 @@ export function ActionBar({ onDiff }: { readonly onDiff: () => void }): React.JS
   const action = useFiles((state) => ACTIONS[fileTypeOf(activeFile(state)?.name ?? '')]);
   const isManifest = useFiles((state) => roleOf(activeFile(state) ?? { name: '', text: '' }, state.files) === 'manifest');
   const hasManifest = action === 'apply' && (isManifest || !target);
+
+  if (isChart)
+    return (
+      <div className={styles['bar']}>
+        <ChartButton />
+      </div>
+    );
 
   return (
     <div className={styles['bar']}>

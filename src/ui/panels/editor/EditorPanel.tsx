@@ -15,6 +15,7 @@ import { useSize } from '../../kit/useSize.ts';
 import { ActionBar } from './ActionBar.tsx';
 import { AnswerStrip } from './AnswerStrip.tsx';
 import { applyFile, useAnswers } from '../../actions/files/answers.ts';
+import { isHelmFileOpen } from '../../actions/files/chart.ts';
 import styles from './EditorPanel.module.css';
 import { activateNeighbour, activeFile, addFile, type EditorFile, useFiles, useHiddenFiles } from '../../actions/files/files.ts';
 import { useIsHidden } from '../../../lessons/state.ts';
@@ -28,6 +29,7 @@ import { PlainText } from './PlainText.tsx';
 import { ProgressStrip } from './ProgressStrip.tsx';
 import { StoredFields } from './story/StoredFields.tsx';
 
+const ChartNotes = lazyComponent(async () => (await import('./chart/ChartNotes.tsx')).ChartNotes, { preload: false });
 const DiffDialog = lazyComponent(async () => (await import('./DiffDialog.tsx')).DiffDialog);
 const FileFindings = lazyComponent(async () => (await import('./findings/FileFindings.tsx')).FileFindings);
 const FileList = lazyComponent(async () => (await import('./files/FileList.tsx')).FileList);
@@ -159,7 +161,9 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
   const { t } = useTranslation('editor');
   useHiddenFiles();
   const file = useFiles(activeFile);
-  const hasFindings = useShownFindings().some(({ fields }) => fields.length > 0);
+  const hasFindings = useShownFindings().some(({ fields, origins }) => fields.length > 0 || origins);
+  const inputs = useWorld((state) => state.model.inputs);
+  const isChart = useFiles((state) => isHelmFileOpen(state, inputs));
   const answer = useAnswers((state) => state.answer);
   const hasNotes = useAnswers(({ notes }) => notes.length > 0);
   const [dialog, setDialog] = useState<'samples' | 'diff'>();
@@ -181,7 +185,7 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
       <FileTabs terminal={terminal} isCovered={isCovered} list={list} onSamples={openSamples} />
       <div className={styles['body']} inert={isCovered}>
         {list?.isOpen && <FileList />}
-        {file && <RoleNote file={file} />}
+        {file && !isChart && <RoleNote file={file} />}
         {file === undefined ? (
           <EmptyState
             text={t('noFile')}
@@ -204,8 +208,9 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
           {answer !== undefined && <AnswerStrip answer={answer} />}
         </div>
         {hasFindings && file && <FileFindings fileId={file.id} hasRoom={terminal !== 'tab' && !(answer && needsFixing)} />}
+        {isChart && file && <ChartNotes file={file} />}
         <ProgressStrip />
-        <ActionBar onDiff={openDiff} />
+        <ActionBar isChart={isChart} onDiff={openDiff} />
       </div>
       {dialog === 'samples' && <SampleGallery onClose={() => setDialog(undefined)} />}
       {dialog === 'diff' && file !== undefined && <DiffDialog name={file.name} onClose={() => setDialog(undefined)} />}

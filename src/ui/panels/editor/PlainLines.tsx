@@ -2,8 +2,8 @@ import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { TextRange } from '../../../base/text-range.ts';
 import { useAnswers } from '../../actions/files/answers.ts';
 import type { EditorFile } from '../../actions/files/files.ts';
-import { useLocated } from '../../diagram/findings/useLocated.ts';
 import { cx } from '../../kit/classNames.ts';
+import { useUnderlines } from './findings/useUnderlines.ts';
 import styles from './PlainLines.module.css';
 import plainStyles from './PlainText.module.css';
 
@@ -22,14 +22,6 @@ function useAnswerMarks(file: EditorFile): readonly Mark[] {
   const refused = answer.problems.flatMap(({ fileId, range }) => (fileId === file.id && range ? { ...range, isNote: false } : []));
   const noted = answer.fileId === file.id ? notes.map(({ range }) => ({ ...range, isNote: refused.length === 0 })) : [];
   return [...noted, ...refused];
-}
-
-function useFindingMarks(file: EditorFile): readonly Mark[] {
-  return useLocated().flatMap(({ places, verdict }) =>
-    places
-      .filter((place) => place.file.id === file.id && verdict !== 'notSimulated')
-      .map(({ range }) => ({ ...range, isNote: verdict === 'note' })),
-  );
 }
 
 const textAreaBeside = (copy: HTMLElement | null): HTMLTextAreaElement | null | undefined => copy?.parentElement?.querySelector('textarea');
@@ -57,7 +49,7 @@ function Line({ text, mark }: { readonly text: string; readonly mark: Mark | und
 export function PlainLines({ file }: { readonly file: EditorFile }): React.JSX.Element {
   const copy = useRef<HTMLDivElement>(null);
   const answerMarks = useAnswerMarks(file);
-  const marks = [...answerMarks, ...useFindingMarks(file)];
+  const marks = [...answerMarks, ...useUnderlines(file.id)];
 
   useLayoutEffect(() => {
     const area = textAreaBeside(copy.current);

@@ -1,6 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { quote } from '../../../shell/tokens.ts';
-import { chartOf, isToolRole, roleOf } from '../../../view/project/roles.ts';
+import { isToolRole, roleOf } from '../../../view/project/roles.ts';
 import { type EditorFile, useFiles } from '../../actions/files/files.ts';
 import styles from './EditorPanel.module.css';
 
@@ -11,10 +10,9 @@ export function RoleNote({ file }: { readonly file: EditorFile }): React.JSX.Ele
   const role = roleOf(file, files);
   if (!isToolRole(role)) return null;
 
-  const chart = chartOf(file.name, files);
   return (
     <p className={styles['role']} data-testid="file-role" data-role={role}>
-      {t(`role.${role}.about`)} {chart !== undefined && <code>helm install demo {quote(`./${chart}`)}</code>}
+      {t(`role.${role}.about`)}
     </p>
   );
 }

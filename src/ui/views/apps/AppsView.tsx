@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { APP_PICTURES, useViews } from '../../../state/views.ts';
 import { ViewHeader } from '../../diagram/ViewHeader.tsx';
 import { IconButton } from '../../kit/Button.tsx';
+import { lazyComponent } from '../../kit/lazy.tsx';
 import styles from './Apps.module.css';
 import { EditDialog } from './EditDialog.tsx';
 import { ObjectList } from './ObjectList.tsx';
@@ -12,7 +13,9 @@ import { Roles } from './topics/Roles.tsx';
 import { Schedules } from './topics/Schedules.tsx';
 import { Settings } from './topics/Settings.tsx';
 
-const PICTURES = { objects: Objects, settings: Settings, labels: Labels, roles: Roles, schedules: Schedules };
+const Release = lazyComponent(async () => (await import('./release/ReleasePicture.tsx')).ReleasePicture, { preload: false });
+
+const PICTURES = { objects: Objects, settings: Settings, labels: Labels, roles: Roles, schedules: Schedules, release: Release };
 
 /** The user's objects at the playhead, or one topic of them. */
 export function AppsView(): React.JSX.Element {

@@ -44,9 +44,10 @@ function ClientCard({ actor }: CardData): React.JSX.Element {
     const input = running && model.inputs[running.inputIndex]?.input;
     return input?.type === 'kubectl' ? [...(input.program ? [input.program] : []), ...input.args].join(' ') : '';
   });
-  const isExploring = useWorld(({ model }) => {
+  const otherClient = useWorld(({ model }) => {
     const input = model.inputs.findLast(({ position }) => position <= model.position)?.input;
-    return input?.type === 'request' && input.http.headers['user-agent'] === API_EXPLORER;
+    if (input?.type === 'kubectl' && input.program === 'helm') return 'helm';
+    return input?.type === 'request' && input.http.headers['user-agent'] === API_EXPLORER ? 'HTTP' : undefined;
   });
   const running = (
     <span className={styles['command']} title={`${command}\n${t('client.busy')}`}>
@@ -56,7 +57,7 @@ function ClientCard({ actor }: CardData): React.JSX.Element {
   return (
     <Card
       actor={actor}
-      title={isExploring ? 'HTTP' : t('client.title')}
+      title={otherClient ?? t('client.title')}
       hint={t('client.hint')}
       purpose={command === '' ? t('purpose.kubectl') : running}
     />

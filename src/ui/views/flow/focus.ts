@@ -90,7 +90,7 @@ function showWaves(story: ShownStep): void {
   const elapsedMs = performance.now() - startedMs;
   const arrived = wavesArrived(step.waves, travelMs, travelMs === 0 ? 0 : elapsedMs);
   const done = step.waves.slice(0, arrived).flat();
-  const senders = (step.waves[arrived] ?? []).map(({ from }) => from);
+  const senders = step.actor ? [step.actor] : (step.waves[arrived] ?? []).map(({ from }) => from);
   const failed = done.filter((hop) => hop.failed).flatMap(({ from, to }) => [from, to]);
   useFocus.setState({ marks: NO_MARKS, arrived, ...highlightsOf([...done.flatMap(({ from, to }) => [from, to]), ...senders], failed) });
   if (arrived < step.waves.length)

@@ -136,7 +136,8 @@ const helm: Family = (ending, line) => {
   const written = changesOf(ending);
   const args = line?.args ?? [];
   if (isLocalCommand(rootCommandOf(args))) return local(ending);
-  if (written.length === 0) return args.some((arg) => /^--dry-run(?!=none)/.test(arg)) ? done('command_dryRun') : reads(ending);
+  if (written.length + ofType(ending.milestones, 'revision').length === 0)
+    return args.some((arg) => /^--dry-run(?!=none)/.test(arg)) ? done('command_dryRun') : reads(ending);
 
   const changes = written.filter(({ object }) => isReleaseObject(object, ending));
   const unchanged = lookedUp(ending, written).filter(({ object }) => isReleaseObject(object, ending));

@@ -3,7 +3,9 @@ import '../../../actions/advice/texts.ts';
 import * as monaco from 'monaco-editor/editor/editor.api.js';
 import { configureMonacoYaml, type MonacoYaml, type MonacoYamlOptions } from 'monaco-yaml';
 import type { Language } from '../../../../i18n/index.ts';
+import { useWorld } from '../../../../state/store.ts';
 import { roleOf } from '../../../../view/project/roles.ts';
+import { isGivenToHelm } from '../../../actions/files/chart.ts';
 import { fileWithId, useFiles } from '../../../actions/files/files.ts';
 import { usePreferences } from '../../../kit/preferences.ts';
 import { setSchema } from '../advice/documents.ts';
@@ -99,7 +101,8 @@ interface ServiceConfiguration {
 /** The schema and the advice suit only manifests. A model's path is `/ID/NAME`. */
 function isManifest({ uri }: monaco.editor.ITextModel): boolean {
   const file = fileWithId(uri.path.split('/')[1] ?? '');
-  return file === undefined || roleOf(file, useFiles.getState().files) === 'manifest';
+  if (file === undefined) return true;
+  return roleOf(file, useFiles.getState().files) === 'manifest' && !isGivenToHelm(file.name, useWorld.getState().model.inputs);
 }
 
 function setMarks(model: monaco.editor.ITextModel, owner: string, marks: monaco.editor.IMarkerData[]): void {

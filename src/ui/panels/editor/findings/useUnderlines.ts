@@ -1,0 +1,29 @@
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { TextRange } from '../../../../base/text-range.ts';
+import { useChart } from '../../../actions/files/chart.ts';
+import { wordsOf } from '../../../diagram/findings/texts.ts';
+import { useLocated } from '../../../diagram/findings/useLocated.ts';
+
+interface Underline extends TextRange {
+  readonly isNote: boolean;
+  readonly message: string;
+}
+
+/** Returns the places in a file that the cluster's findings or the check of its chart point at. */
+export function useUnderlines(fileId: string): readonly Underline[] {
+  const { language } = useTranslation().i18n;
+  const findings = useLocated();
+  const notes = useChart((state) => state.notes);
+  return useMemo(() => {
+    const ofFindings = findings.flatMap((finding) =>
+      finding.places
+        .filter(({ file }) => file.id === fileId && finding.verdict !== 'notSimulated')
+        .map(({ range }) => ({ ...range, isNote: finding.verdict === 'note', message: wordsOf(finding).headline })),
+    );
+    const ofChart = notes.flatMap(({ place, verdict, sentence }) =>
+      place?.fileId === fileId ? { ...place.range, isNote: verdict === 'note', message: sentence } : [],
+    );
+    return [...ofFindings, ...ofChart];
+  }, [findings, notes, fileId, language]);
+}

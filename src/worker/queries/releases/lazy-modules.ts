@@ -1,0 +1,3 @@
+import { lazyModule } from '../../../base/lazy-module.ts';
+
+export const releaseQueries = lazyModule(() => import('./index.ts'));
