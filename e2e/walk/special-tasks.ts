@@ -56,6 +56,8 @@ export const SPECIAL_TASKS: Readonly<Record<string, Readonly<Record<number, Step
     3: () => [clicks('All clusters', 'federation-back'), clicks('Send visitors to web', 'federation-visitors-toggle')],
     5: () => [clicks('Failover', 'federation-failover')],
   },
+  'helm-chart': { 2: writeFilesFirst, 4: writeFilesFirst },
+  'helm-releases': { 5: writeFilesFirst },
   'high-availability': {
     1: () => [clicks('the scheduler on cp-1, Cut off from the API server', 'component-kube-scheduler/cp-1', 'link-fault')],
   },

@@ -4,7 +4,7 @@ import type { Lesson, Task } from './lesson.ts';
 export type Tool = 'editor' | 'terminal' | 'browser';
 
 /** Matches the code in a lesson's text that runs in the terminal when it is clicked. */
-export const RUNNABLE = /^(?:kubectl|curl|docker|ssh) [^\n]*$/;
+export const RUNNABLE = /^(?:kubectl|curl|docker|helm|ssh) [^\n]*$/;
 
 /** Matches the code in a lesson's text that opens an address in the browser when it is clicked. It is shown without the verb. */
 export const OPENABLE = /^open (https?:\/\/\S+)$/;

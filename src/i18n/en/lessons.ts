@@ -191,7 +191,7 @@ export default {
     commandQuote: 'A quote is not closed.',
     commandOperator: 'Give one command, without pipes or redirections other than < FILE. Quote special characters.',
     commandProgram:
-      'A command must start with kubectl, curl, wget, docker, ssh, sleep, date, minikube image load or kind load docker-image.',
+      'A command must start with kubectl, curl, wget, docker, helm, ssh, sleep, date, minikube image load or kind load docker-image.',
   },
   solve: {
     setup: 'Set-up',

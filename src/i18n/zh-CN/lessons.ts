@@ -181,7 +181,7 @@ export default {
     fewOptions: '至少要有两个选项。',
     commandQuote: '引号没有闭合。',
     commandOperator: '只能写一条命令，不能用管道，重定向只支持 < FILE。特殊字符请加引号。',
-    commandProgram: '命令必须以 kubectl、curl、wget、docker、ssh、sleep、date、minikube image load 或 kind load docker-image 开头。',
+    commandProgram: '命令必须以 kubectl、curl、wget、docker、helm、ssh、sleep、date、minikube image load 或 kind load docker-image 开头。',
   },
   solve: {
     setup: '准备阶段',

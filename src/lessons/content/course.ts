@@ -65,7 +65,17 @@ export const COURSE: readonly { readonly title: Text; readonly ids: readonly str
   },
   {
     title: { en: 'Updating and scaling', 'zh-CN': '更新与扩缩' },
-    ids: ['rolling-update', 'no-request-lost', 'three-probes', 'more-under-load', 'kustomize', 'challenge-release'],
+    ids: [
+      'rolling-update',
+      'no-request-lost',
+      'three-probes',
+      'more-under-load',
+      'kustomize',
+      'helm-releases',
+      'helm-chart',
+      'challenge-helm',
+      'challenge-release',
+    ],
   },
   {
     title: { en: 'Scheduling', 'zh-CN': '调度' },

@@ -8,7 +8,9 @@ import { PROMPT } from '../tools.ts';
 
 /** These verbs of kubectl, docker and helm look at something, or run a program inside a container. */
 const LOOKING_VERBS: ReadonlySet<string> = new Set(
-  'get describe explain auth kustomize diff logs top wait exec port-forward ps inspect images port list ls status history show search template lint'.split(' '),
+  'get describe explain auth kustomize diff logs top wait exec port-forward ps inspect images port list ls status history show search template lint'.split(
+    ' ',
+  ),
 );
 /** The options that commonly come before the verb, with a value. */
 const LEADING_OPTIONS: ReadonlySet<string> = new Set(['-n', '--namespace', '--context']);

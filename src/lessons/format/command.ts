@@ -1,9 +1,10 @@
 // The commands of a lesson: one program with quoted arguments and an optional `< FILE`. Nothing is expanded.
 import type { CommandLine, FileText } from '../../protocol/index.ts';
+import { cleanPath } from '../../shell/paths.ts';
 import { quote } from '../../shell/tokens.ts';
 import { dockerNeeds } from '../../shell/programs/docker-line.ts';
 
-const OTHER_PROGRAMS = ['curl', 'wget', 'docker', 'kind', 'minikube', 'ssh', 'sleep', 'date'] as const;
+const OTHER_PROGRAMS = ['curl', 'wget', 'docker', 'helm', 'kind', 'minikube', 'ssh', 'sleep', 'date'] as const;
 
 interface SplitCommand {
   readonly program: CommandLine['program'];
@@ -53,7 +54,11 @@ export function commandLineOf(command: string, files: readonly FileText[] = [], 
   const { program, args, stdin } = split;
   const others = files.filter(({ name }) => !ownFiles.some((own) => own.name === name));
   const readsAll = program === 'docker' && dockerNeeds(args).readsFiles;
-  const named = others.filter(({ name }) => readsAll || (!program && args.some((arg) => arg === name || arg.endsWith(`=${name}`))));
+  const isNamed = (name: string): boolean => args.some((arg) => arg === name || arg.endsWith(`=${name}`));
+  const isInChart = (name: string): boolean => args.some((arg) => arg === '.' || name.startsWith(`${cleanPath(arg)}/`));
+  const named = others.filter(
+    ({ name }) => readsAll || (program === 'helm' ? isNamed(name) || isInChart(name) : !program && isNamed(name)),
+  );
   const piped = [...ownFiles, ...others].filter(({ name }) => name === stdin).map(({ text }) => ({ name: '-', text }));
   return { args, files: [...piped, ...named, ...ownFiles.filter(({ name }) => name !== stdin)], ...(program && { program }) };
 }

@@ -61,6 +61,7 @@ const view = z
           'labels',
           'roles',
           'schedules',
+          'release',
           'overview',
           'path',
           'kube-proxy',

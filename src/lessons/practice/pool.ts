@@ -10,6 +10,7 @@ export const EXERCISE_LESSONS: Readonly<Record<string, readonly string[]>> = {
   'challenge-own-nodes': ['first-deployment', 'pods-come-back', 'room-on-a-node'],
   'challenge-configure': ['writing-a-manifest', 'requests-limits-qos', 'security-context', 'secrets', 'settings'],
   'challenge-shop': ['writing-a-manifest', 'ports-and-selectors', 'from-outside', 'pods-come-back'],
+  'challenge-helm': ['helm-releases'],
   'challenge-release': ['writing-a-manifest', 'more-under-load', 'more-under-load', 'no-request-lost'],
   'challenge-zones': ['writing-a-manifest', 'keep-a-node-free', 'topology-spread'],
   'challenge-uploads': ['data-that-stays', 'data-that-stays', 'data-that-follows'],
