@@ -84,7 +84,7 @@ function otherLines({ lines, problems }: ShownAnswer): ShownAnswer['lines'] {
 }
 
 /** More lines of objects that were accepted are folded into one. */
-const RESULTS_SHOWN = 5;
+const RESULTS_SHOWN = 3;
 
 function Line({ text, problem: isProblem }: ShownAnswer['lines'][number]): React.JSX.Element {
   return (
