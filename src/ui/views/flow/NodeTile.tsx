@@ -10,7 +10,7 @@ import { hasTaintsRow } from '../../../view/flow/taints.ts';
 import { tileLayoutOf } from '../../../view/flow/scene.ts';
 import { useOpenPod } from '../../../state/followed-pod.ts';
 import { useDecision, useIsOutcome } from './decision.ts';
-import { NodeDisks } from './NodeDisks.tsx';
+import { NodeDisks, useRoomAboveDisk } from './NodeDisks.tsx';
 import { OpenNode } from './OpenNode.tsx';
 import { PodDetails } from './PodDetail.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
@@ -50,7 +50,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const stateText = t(`node.state.${state}`);
   const verdict = decision && !open ? verdictLayoutOf(tile, pods.length > 0, isOutcome) : undefined;
   const hasVerdict = verdict !== undefined;
-  const podBox = verdict?.pods ?? wholeBox;
+  const podBox = useRoomAboveDisk(node, verdict?.pods ?? wholeBox);
   const listed = open ? pods.filter((pod) => pod !== openPod) : pods;
   const grid = (open ? stripGridFor : podGridFor)(listed.length, podBox);
   const hasParts = shown === 'parts';

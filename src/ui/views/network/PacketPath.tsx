@@ -12,6 +12,7 @@ import { openInNodeView } from '../../actions/open-node.ts';
 import { Canvas, type Room } from '../../diagram/Canvas.tsx';
 import { Note, ObjectCard } from '../../diagram/Card.tsx';
 import { Edge, EdgeLayer } from '../../diagram/Edge.tsx';
+import { Name } from '../../diagram/Name.tsx';
 import { NodeFrame } from '../../diagram/NodeFrame.tsx';
 import type { Highlight } from '../../diagram/subject.ts';
 import { HopDetail, HopList } from './Hops.tsx';
@@ -129,7 +130,15 @@ function Column({
         name={mode ? t('box.modeRules', { mode }) : t('box.rules')}
         controls={mode && <ProxySwitch node={name} isStopped={isStopped} />}
       >
-        {isStopped ? <Note tone="bad">{t('proxy.stale')}</Note> : service !== undefined && <Note tone="now">{service}</Note>}
+        {isStopped ? (
+          <Note tone="bad">{t('proxy.stale')}</Note>
+        ) : (
+          service !== undefined && (
+            <Note tone="now">
+              <Name name={String(service)} />
+            </Note>
+          )
+        )}
       </ObjectCard>
       <ObjectCard {...part('uplink')} name={tunnel === '' ? 'eth0' : `${tunnel} · eth0`}>
         <Note>{address}</Note>
