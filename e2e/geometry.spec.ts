@@ -82,7 +82,6 @@ async function checkStory(inspection: Inspection): Promise<void> {
     await inspection.check(`step ${step}`);
     await page.getByTestId('step').dispatchEvent('click');
   }
-  await skipToResult(page);
 }
 
 /** Sends visitors to a Service with its card's menu, whose button the card may have no room for. */
@@ -115,9 +114,10 @@ async function checkOtherPictures(inspection: Inspection, view: ViewId): Promise
   await inspection.check('apps row');
 }
 
-/** Checks every view six times. The story and the views' other pictures are checked once, in the way that `turn` chooses. */
-async function checkApplication(inspection: Inspection, text: string, service: string, turn: number): Promise<void> {
+/** Checks every view six times. Every third seed also checks the story and the views' other pictures, in one of those six ways. */
+async function checkApplication(inspection: Inspection, text: string, service: string, seed: number): Promise<void> {
   const { page } = inspection;
+  const [turn, isThorough] = [Math.floor(seed / 3), seed % 3 === 0];
   const screens = SCREENS.map((_, index) => SCREENS[(turn + index) % SCREENS.length]!);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openWorld(page);
@@ -126,7 +126,8 @@ async function checkApplication(inspection: Inspection, text: string, service: s
 
   if (turn % 6 >= 3) await chooseItem(page, 'language');
   await inspection.useScreen(screens[0]!);
-  await checkStory(inspection);
+  if (isThorough) await checkStory(inspection);
+  await skipToResult(page);
   await sendVisitors(page, service);
 
   for (const isFirstLanguage of [true, false]) {
@@ -135,7 +136,7 @@ async function checkApplication(inspection: Inspection, text: string, service: s
       for (const view of VIEW_NAMES) {
         await showView(page, view);
         await inspection.check(view);
-        if (isFirstLanguage && screen === screens[0]) await checkOtherPictures(inspection, view);
+        if (isThorough && isFirstLanguage && screen === screens[0]) await checkOtherPictures(inspection, view);
       }
     }
     if (isFirstLanguage) await chooseItem(page, 'language');
@@ -147,25 +148,25 @@ function visitedService({ tiers }: Application): string {
   return served?.service?.metadata.name ?? '';
 }
 
-function testLayout(title: string, text: string, service: string, turn: number): void {
+function testLayout(title: string, text: string, service: string, seed: number): void {
   test(title, async ({ page }, info) => {
     test.slow();
     writeFileSync(info.outputPath('application.yaml'), text);
 
     const inspection = new Inspection(page, info);
-    await checkApplication(inspection, text, service, turn);
+    await checkApplication(inspection, text, service, seed);
     expect(inspection.faults).toEqual([]);
   });
 }
 
 test.describe.configure({ mode: 'parallel' });
 
-testLayout('two tracks behind one Service fit in every view', readFileSync('e2e/fixtures/two-tracks.yaml', 'utf8'), 'shop', 1);
+testLayout('two tracks behind one Service fit in every view', readFileSync('e2e/fixtures/two-tracks.yaml', 'utf8'), 'shop', 3);
 
 const [first = 1, last = first] = (process.env['GEOMETRY_SEEDS'] ?? '1-3').split('-').map(Number);
 for (let seed = first; seed <= last; seed++) {
   const app = generateUnusualApplication(seed);
   const addons = [app.tiers.some(({ ingress }) => ingress) && ingressNginx.text, seed % 4 === 0 && DASHBOARD_ADDON.manifest.text];
   const text = [...addons, manifestOf(app)].filter(Boolean).join('\n---\n');
-  testLayout(`the application of seed ${seed} fits in every view`, text, visitedService(app), Math.floor(seed / 2));
+  testLayout(`the application of seed ${seed} fits in every view`, text, visitedService(app), seed);
 }

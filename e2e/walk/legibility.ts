@@ -99,6 +99,7 @@ function sizePx(element: Element): number {
   let scale = element.currentCSSZoom;
   for (let parent: Element | null = element; parent; parent = parent.parentElement) {
     const style = getComputedStyle(parent);
+    if (style.transform === 'none' && style.scale === 'none') continue;
     const { a, b } = new DOMMatrix(style.transform);
     scale *= Math.hypot(a, b) * (Number.parseFloat(style.scale) || 1);
   }
@@ -119,11 +120,19 @@ function isCovered({ element }: Run, line: Box, others: readonly Run[]): boolean
   return [line.left + 2, (line.left + line.right) / 2, line.right - 2].some(isUnder) || others.some(collides);
 }
 
+/** Lets hit tests find the elements that ignore the pointer, because they too can hide text. Returns a function that undoes it. */
+function makeSolid(): () => void {
+  const ignoresPointer = (element: Element | null): boolean => element !== null && getComputedStyle(element).pointerEvents === 'none';
+  const elements = [...document.querySelectorAll<HTMLElement>('body *:not(.monaco-editor *, svg *)')];
+  const roots = elements.filter((element) => ignoresPointer(element) && !ignoresPointer(element.parentElement));
+
+  const before = roots.map(({ style }) => style.pointerEvents);
+  for (const { style } of roots) style.pointerEvents = 'auto';
+  return () => roots.forEach(({ style }, index) => (style.pointerEvents = before[index] ?? ''));
+}
+
 function inspectText({ scope, subject, whole }: typeof SELECTORS, minimumPx: number): readonly Finding[] {
-  // Hit testing skips elements that ignore the pointer, although they can hide text.
-  const solid = new CSSStyleSheet();
-  solid.replaceSync('* { pointer-events: auto !important; }');
-  document.adoptedStyleSheets.push(solid);
+  const restore = makeSolid();
   // Text for screen readers has a window of one pixel.
   const runs = textRuns(scope)
     .map((run) => ({ ...run, ...windowsOf(run.element) }))
@@ -140,7 +149,7 @@ function inspectText({ scope, subject, whole }: typeof SELECTORS, minimumPx: num
     if (sizePx(element) < minimumPx - 0.25) return [{ fault: 'too small', text, isSubject }];
     return shown[index]?.lines.some((line) => isCovered(run, line, shown)) ? [{ fault: 'covered', text, isSubject }] : [];
   });
-  document.adoptedStyleSheets.pop();
+  restore();
   return findings;
 }
 
@@ -209,7 +218,7 @@ function inspectLayout(): readonly Finding[] {
 
 /** Evaluates an expression in the page, with the functions above in scope. */
 function inspect(page: Page, expression: string): Promise<readonly Finding[]> {
-  const text = [overlap, areaOf, textRuns, windowsOf, hasEllipsis, sizePx, isCovered, inspectText];
+  const text = [overlap, areaOf, textRuns, windowsOf, hasEllipsis, sizePx, isCovered, makeSolid, inspectText];
   const layout = [isDrawn, labelOf, boxInPicture, overlappingCards, coveredButtons, inspectLayout];
   // tsx wraps inner functions in calls of `__name`, which the page does not have.
   return page.evaluate(`(() => { const __name = (named) => named; ${[...text, ...layout].join('\n')}; return ${expression}; })()`);
