@@ -122,6 +122,8 @@ export interface AppObject {
   /** It belongs to an earlier revision of its workload. */
   readonly outdated?: boolean;
   readonly terminating?: boolean;
+  /** The first finalizer that holds up its deletion. */
+  readonly finalizer?: string | undefined;
   /** The object is in a real cluster, so its card has no controls. */
   readonly isReadOnly?: boolean;
   /** The node that a pod runs on or is meant for. */

@@ -81,6 +81,8 @@ export interface ObjectSummary {
   readonly replicas?: { readonly desired: number; readonly current: number; readonly ready: number };
   /** The number of ready endpoints in an EndpointSlice. */
   readonly readyEndpoints?: number;
+  /** The healthy pods that a PodDisruptionBudget counts, and those that it wants. */
+  readonly budget?: { readonly healthy: number; readonly wanted: number };
   /** The address of a Service's load balancer. */
   readonly address?: string | undefined;
   /** Set for a VolumeAttachment whose disk is attached. */

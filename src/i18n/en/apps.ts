@@ -76,6 +76,7 @@ export default {
   },
   showList: 'List',
   showMore: 'Show {{count}} more',
+  waitsForFinalizer: 'waits for the finalizer {{finalizer}}',
   deleting: 'being deleted',
   revision: 'rev {{number}}',
   replicas_one: '{{count}} replica',

@@ -10,6 +10,7 @@ export default {
     'kube-scheduler': 'Chooses a node for each pod',
   },
   tree: {
+    budget: 'has {{healthy}}, needs {{wanted}}',
     attached: 'attached to {{node}}',
     endpoints: '{{ready}} ready',
     label: 'Your objects in etcd',

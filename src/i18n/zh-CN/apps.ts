@@ -65,6 +65,7 @@ export default {
   },
   showList: '列表',
   showMore: '再显示 {{count}} 个',
+  waitsForFinalizer: '等待 Finalizer {{finalizer}}',
   deleting: '正在删除',
   revision: '版本 {{number}}',
   replicas_other: '{{count}} 个副本',

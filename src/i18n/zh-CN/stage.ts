@@ -10,6 +10,7 @@ export default {
     'kube-scheduler': '为每个 Pod 选择节点',
   },
   tree: {
+    budget: '现有 {{healthy}}，需要 {{wanted}}',
     attached: '已挂接到 {{node}}',
     endpoints: '{{ready}} 个就绪',
     label: 'etcd 中属于你的对象',

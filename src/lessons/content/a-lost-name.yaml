@@ -353,7 +353,7 @@ tasks:
   - ask:
       en: 'A pod that has crashed often may restart soon, or only after minutes. To be sure, give the Deployment `coredns` new pods, and watch the customer.'
       zh-CN: 多次崩溃的 Pod 也许很快重启，也许要等几分钟。保险起见，直接给 Deployment `coredns` 换一批新 Pod，再看看顾客。
-    view: { name: network, section: path, system: false }
+    view: { name: network, section: overview, system: true }
     hints:
       - text:
           en: A new pod has no back-off. Delete the old ones, or restart the rollout.

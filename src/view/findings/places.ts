@@ -1,6 +1,6 @@
 // Finds the file that a field was applied from.
 import type { FieldLocation } from '../../base/locate-field.ts';
-import type { FieldName } from '../../protocol/diagnosis.ts';
+import type { FieldName, Finding } from '../../protocol/diagnosis.ts';
 import type { FileText, SessionInput } from '../../protocol/index.ts';
 import { pathFrom } from '../project/paths.ts';
 import { filesOfKustomization } from '../project/references.ts';
@@ -24,6 +24,14 @@ export function appliedFiles<File extends FileText>(files: readonly File[], inpu
   const byName = new Map(files.map((file) => [file.name, file]));
   const read = inputs.flatMap(filesRead).toReversed();
   return [...new Set(read.flatMap(({ name, text }) => byName.get(name) ?? files.find((file) => file.text === text) ?? []))];
+}
+
+/** Whether a finding is about an image that no applied file has named, as after `kubectl set image`. The file's own image is then not at fault. */
+export function isAboutOtherImage({ symptom }: Pick<Finding, 'symptom'>, inputs: readonly SessionInput[]): boolean {
+  if (!symptom || !('image' in symptom.params)) return false;
+  const texts = inputs.flatMap(filesRead).map(({ text }) => text);
+  // A kustomization has the name and the tag apart.
+  return !symptom.params.image.split(':').every((part) => texts.some((text) => text.includes(part)));
 }
 
 /** Undoes `namePrefix` and `nameSuffix`, overlay by overlay. With the prefix `dev-`, `dev-api` gives `dev-api` and `api`. */

@@ -93,13 +93,16 @@ function workloadScene(linux: LinuxSnapshot, workload: NodeWorkload, showSystem:
     POD_NAMESPACES.includes(type) || mains.some(({ namespaces }) => namespaces[type] === pause?.namespaces[type]);
   const shared = pause ? NAMESPACE_TYPES.filter((type) => !ofHost.includes(type) && isShared(type)) : [];
   const own = NAMESPACE_TYPES.filter((type) => !ofHost.includes(type) && !shared.includes(type));
+  // A debug container with a target joins the PID namespace of that container.
+  const joinsPids = ({ kind, id }: NodeContainer): boolean =>
+    kind === 'ephemeral' && mains.some((main) => main.containerId !== id && main.namespaces.pid === processesOf(id)[0]?.namespaces.pid);
   const containers = workload.containers.map((container): ContainerScene => {
     const processes = processesOf(container.id);
     return {
       ...container,
       mounts: container.mounts.filter(({ volume }) => isShown(volume)),
       processes: processRows(processes),
-      own: processes.length > 0 ? own : [],
+      own: processes.length > 0 ? own.filter((type) => type !== 'pid' || !joinsPids(container)) : [],
       listeners: listenersOf(linux, processes),
     };
   });

@@ -8,6 +8,7 @@ import type {
   Deployment,
   EndpointSlice,
   Ingress,
+  PodDisruptionBudget,
   Service,
   VolumeAttachment,
 } from '../../sim/api/generated/types.ts';
@@ -41,12 +42,16 @@ export function summariseObject(kind: PictureKind, object: ApiObject, nowMs: num
 
 export const readyEndpoints = (slice: EndpointSlice): number => slice.endpoints?.filter(({ conditions }) => conditions?.ready).length ?? 0;
 
-function connectionsOf(object: ApiObject): Pick<ObjectSummary, 'readyEndpoints' | 'address' | 'attached' | 'hosts'> {
+function connectionsOf(object: ApiObject): Pick<ObjectSummary, 'readyEndpoints' | 'address' | 'attached' | 'hosts' | 'budget'> {
   const kind = builtInKindOf(object);
   if (kind === 'EndpointSlice') return { readyEndpoints: readyEndpoints(object as EndpointSlice) };
   if (kind === 'Service') return { address: (object as Service).status?.loadBalancer?.ingress?.[0]?.ip };
   if (kind === 'Ingress') return { hosts: (object as Ingress).spec?.rules?.flatMap(({ host }) => host ?? []) };
   if (object.kind === 'HTTPRoute') return { hosts: (object as Partial<HttpRoute>).spec?.hostnames };
+  if (kind === 'PodDisruptionBudget') {
+    const { currentHealthy: healthy = 0, desiredHealthy: wanted = 0 } = (object as PodDisruptionBudget).status ?? {};
+    return { budget: { healthy, wanted } };
+  }
   if (kind !== 'VolumeAttachment') return {};
   const { metadata, spec, status } = object as VolumeAttachment;
   const isAttached = status?.attached && !metadata.deletionTimestamp;

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { TextRange } from '../../../base/text-range.ts';
 import type { FieldName, Finding } from '../../../protocol/diagnosis.ts';
 import { useWorld } from '../../../state/store.ts';
-import { appliedFiles, findInFiles } from '../../../view/findings/places.ts';
+import { appliedFiles, findInFiles, isAboutOtherImage } from '../../../view/findings/places.ts';
 import { locatePlace } from '../../../view/project/charts.ts';
 import { type EditorFile, useFiles, useHiddenFiles } from '../../actions/files/files.ts';
 import { useShownFindings } from '../../actions/findings.ts';
@@ -43,7 +43,7 @@ export function useLocated(given?: readonly Finding[]): readonly LocatedFinding[
     const shownFiles = files.filter(({ id, text }) => !hidden.has(id) && text.length <= MAX_CHARACTERS);
     const applied = appliedFiles(shownFiles, inputs);
     const placesOf = (finding: Finding): readonly Place[] => [
-      ...finding.fields.flatMap((field) => placeOf(field, applied) ?? []),
+      ...(isAboutOtherImage(finding, inputs) ? [] : finding.fields).flatMap((field) => placeOf(field, applied) ?? []),
       ...placesInCharts(finding, shownFiles),
     ];
     return findings.map((finding, index) => ({ ...finding, places: index < MAX_LOCATED ? placesOf(finding) : [] }));

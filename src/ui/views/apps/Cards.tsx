@@ -56,6 +56,11 @@ export function BaseCard({ object, children, ...rest }: Props & Partial<React.Co
       data-selected={useSelectedKey() === key || undefined}
       {...rest}
     >
+      {object.finalizer && (
+        <Note tone="warn" className={styles['finalizer']}>
+          {t('waitsForFinalizer', { finalizer: object.finalizer })}
+        </Note>
+      )}
       {problem && <Note tone="bad">{format(problem)}</Note>}
       {children}
     </ObjectCard>
@@ -91,7 +96,7 @@ export function AppCard({ object, density }: Props & { readonly density: Density
         {!object.isReadOnly && controller?.containers && <Controls object={object} />}
       </div>
       {gauges?.map(({ name, used, limit, fraction }) => (
-        <Gauge key={name} label={name} share={fraction} tone={fraction < 1 ? 'good' : 'bad'}>{`${used} / ${limit}`}</Gauge>
+        <Gauge key={name} label={name} share={fraction} tone={fraction < 1 ? 'good' : 'warn'}>{`${used} / ${limit}`}</Gauge>
       ))}
       {controller?.job && <Gauge share={controller.job.succeeded / controller.job.completions} tone="good" />}
       {object.acceptsVisitors && <SendVisitors object={object} />}

@@ -75,6 +75,7 @@ const SHORT_KINDS: Readonly<Record<string, string>> = {
   PersistentVolumeClaim: 'PVC',
   PersistentVolume: 'PV',
   HorizontalPodAutoscaler: 'HPA',
+  PodDisruptionBudget: 'PDB',
   CustomResourceDefinition: 'CRD',
 };
 
@@ -166,6 +167,7 @@ function useDetail(row: TreeRow, isNarrow: boolean): string {
     story && row.type === 'object' && row.object.replicas ? countReady(model.pods, row.workload) : undefined,
   );
   if (attachedTo) return isNarrow ? attachedTo : t('tree.attached', { node: attachedTo });
+  if (row.type === 'object' && row.object.budget) return t('tree.budget', row.object.budget);
   if (row.type === 'group') {
     const pods = row.named.length > 0 ? 0 : row.covers.filter((key) => key.startsWith('pods/')).length;
     if (row.ready !== undefined) return ready(row.ready, row.count);

@@ -61,7 +61,7 @@ export function describeObject(stored: Stored, cluster: Cluster): AppObject {
     workload: workloadOf(object),
     order,
     facts: [],
-    ...(deletionTimestamp !== undefined && { terminating: true }),
+    ...(deletionTimestamp !== undefined && { terminating: true, finalizer: object.metadata.finalizers?.[0] }),
     ...(isOutdated(stored, cluster) && { outdated: true }),
     ...(describeController(stored, cluster) ?? describeKind(stored, cluster)),
   };
