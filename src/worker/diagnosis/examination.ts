@@ -1,3 +1,4 @@
+import { HOST_CLUSTER } from '../../base/federation.ts';
 import type { Finding } from '../../protocol/diagnosis.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import type { ClusterState } from '../../sim/cluster.ts';
@@ -19,3 +20,8 @@ export interface Examination {
 
 /** Of a real cluster, only the objects are known, and not its machines, components or registries. */
 export const isRealCluster = ({ kernel }: ClusterReader): boolean => (kernel.stateOf(CLUSTER) as ClusterState).boot === undefined;
+
+/** The host of a federation stores workloads only as templates. Their pods run in the members. */
+export function isFederationHost({ kernel }: ClusterReader): boolean {
+  return 'entered' in kernel && (kernel.entered ?? HOST_CLUSTER) === HOST_CLUSTER;
+}

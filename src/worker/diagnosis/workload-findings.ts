@@ -9,7 +9,7 @@ import { censusOf, isActive } from '../reading/census.ts';
 import type { Replicated } from '../reading/census.ts';
 import { topOwnerOf } from '../reading/owners.ts';
 import { CONTROLLER_MANAGER, absenceOf, factsIn } from './control-plane.ts';
-import type { Examination } from './examination.ts';
+import { type Examination, isFederationHost } from './examination.ts';
 import { findingOf, withEffect } from './finding.ts';
 import { podFindings, terminationFindings } from './pod-findings.ts';
 import { refusalFinding } from './refusals.ts';
@@ -69,6 +69,8 @@ function jobFailures(examination: Examination, job: Job, top: ApiObject): readon
 
 /** Takes a workload or a pod. The fields of its findings are those of the top-level workload, which is the one in a file. */
 export function workloadFailures(examination: Examination, workload: ApiObject): readonly Finding[] {
+  if (isFederationHost(examination.cluster)) return [];
+
   const top = topOwnerOf(examination.cluster, workload);
   switch (workload.kind) {
     case 'Pod':

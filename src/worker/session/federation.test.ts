@@ -45,6 +45,10 @@ describe('a federation', () => {
     expect(tryOut('get pods').stderr).toContain('No resources found');
   });
 
+  test('finds no problem in a workload of the host, whose pods run in the members', () => {
+    expect(player.host.handle({ type: 'query', query: { type: 'findings' } })).toMatchObject({ findings: [] });
+  });
+
   test('has a kubectl context for each cluster', () => {
     expect(tryOut('config get-contexts -o name').stdout).toBe('karmada\nmember1\nmember2\nmember3\n');
     expect(tryOut('get clusters --no-headers').stdout.match(/Push +True/g)).toHaveLength(3);

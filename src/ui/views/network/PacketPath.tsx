@@ -131,7 +131,7 @@ function Column({
         controls={mode && <ProxySwitch node={name} isStopped={isStopped} />}
       >
         {isStopped ? (
-          <Note tone="bad">{t('proxy.stale')}</Note>
+          <Note tone="bad">{`kube-proxy ${t('proxy.stopped')}`}</Note>
         ) : (
           service !== undefined && (
             <Note tone="now">

@@ -28,6 +28,7 @@ function Guest({ workload, isMachine }: { readonly workload: NodeWorkload; reado
       workload={usePod(workload)?.workload}
       className={styles['guest']}
     >
+      {workload.containers.length > 1 && <Note>{workload.containers.map(({ name }) => name).join(' + ')}</Note>}
       <Row>{t('machines.libraries')}</Row>
       {isMachine && (
         <>

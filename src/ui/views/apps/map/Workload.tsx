@@ -91,12 +91,14 @@ function PodLine({ card: { root, pods } }: { readonly card: WorkloadCard }): Rea
 
 /** An attachment that several workloads share has its test id on only one of their cards. */
 function Attachment({ object, cardId }: { readonly object: AppObject; readonly cardId: string }): React.JSX.Element {
+  const format = useFormat();
   const isOwn = use(CardIdsContext).get(object.key) === cardId;
   return (
     <BaseCard
       object={object}
       size="line"
-      kind={object.role === 'config' ? object.kind : undefined}
+      kind={object.role === 'config' ? object.kind : object.autoscaler && 'HPA'}
+      extra={object.autoscaler && object.facts.slice(0, 1).map(format)}
       controls={undefined}
       {...(!isOwn && { 'data-testid': undefined })}
     />
