@@ -1,9 +1,13 @@
 import { useTranslation } from 'react-i18next';
 import type { PodContents } from '../../../protocol/index.ts';
+import { fittedName, inLetters } from '../../../view/diagram/names.ts';
 import { Note } from '../../diagram/Card.tsx';
 import { KindIcon } from '../../diagram/icons.tsx';
 import { PROBE_LOOKS } from '../../diagram/probe-looks.ts';
 import styles from './PodContentsLine.module.css';
+
+/** A longer name would push the next container off the line. */
+const NAME_LETTERS = 14;
 
 /** A pod's containers and probes on one line. Failing probes come first, because the end of the line may be cut. */
 export function PodContentsLine({ contents: { containers, probes } }: { readonly contents: PodContents }): React.JSX.Element {
@@ -26,7 +30,7 @@ export function PodContentsLine({ contents: { containers, probes } }: { readonly
       {probes.filter(({ state }) => state === 'failing').map(probeNote)}
       {containers.map(({ name, isReady }) => (
         <Note key={name} title={`${name}: ${t(isReady ? 'pod.ready' : 'pod.notReady')}`} data-testid="pod-container">
-          <KindIcon kind="Container" /> {name}
+          <KindIcon kind="Container" /> {fittedName(name, inLetters(NAME_LETTERS))}
         </Note>
       ))}
       {probes.filter(({ state }) => state !== 'failing').map(probeNote)}

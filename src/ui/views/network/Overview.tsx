@@ -2,6 +2,7 @@
 import { use, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { MapService, NetworkAnswer, NetworkMap, PacketHop, RequestPath, SessionInput } from '../../../protocol/index.ts';
+import { leastName } from '../../../view/diagram/names.ts';
 import { type Density, densityOf } from '../../../view/network/density.ts';
 import { DNS, OUTSIDE, wiringOf } from '../../../view/network/overview-links.ts';
 import {
@@ -164,13 +165,21 @@ function Callers({
   );
 }
 
+/** Shortens each long label of a host name, and drops its final dot. */
+const shortHost = (host: string): string =>
+  host
+    .split('.')
+    .filter(Boolean)
+    .map((label) => leastName(label))
+    .join('.');
+
 /** The cluster's DNS, with the name that the request asked for and the answer. */
 function Dns({ lookup }: { readonly lookup: PacketHop | undefined }): React.JSX.Element {
   const { t } = useTranslation('network');
   const text = useHopText();
   const mark = markOf(use(TrafficContext).marks, DNS);
   const { host, name, addresses } = lookup?.params ?? {};
-  const [asked = '', fullName = ''] = [host, name].map((each) => String(each).replace(/\.$/, ''));
+  const [asked = '', fullName = ''] = [host, name].map((each) => shortHost(String(each)));
   return (
     <ObjectCard {...mark} size="line" name="DNS" aside=":53/UDP" className={styles['dns']} data-testid="network-dns">
       {!lookup && <Note>{t('overview.dns')}</Note>}
