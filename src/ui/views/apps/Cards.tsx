@@ -113,12 +113,7 @@ export function ManagerCard({ object, density }: Props & { readonly density: Den
   const suffix = name.replace(/^.+-/, '…-');
   const revision = controller?.revision && t('revision', { number: controller.revision.number });
   return (
-    <BaseCard
-      object={object}
-      size="line"
-      name={badge ? <Chip tone="identity">{shortTag(badge)}</Chip> : suffix}
-      data-older={object.outdated}
-    >
+    <BaseCard object={object} size="line" name={badge ? shortTag(badge) : suffix} data-older={object.outdated}>
       {badge && density === 'large' && <b>{suffix}</b>}
       <Note>{[revision, ...(isRetired(object) ? [t('noPods')] : facts.map(format))].filter(Boolean).join(' · ')}</Note>
     </BaseCard>
