@@ -140,10 +140,16 @@ export class TaskPlayback {
     return holds;
   }
 
-  /** Judges the student's work on an open task. Returns undefined in the middle of a story, and for a checklist, which speaks for itself. */
-  async feedback(hidesCauses: boolean): Promise<Feedback | undefined> {
+  /**
+   * Judges the student's work on an open task. Returns undefined for a checklist, which speaks for itself, and in the middle of a story.
+   * @param isQuiet whether the cluster is idle. At the deeper levels, that comes a little before the story's end.
+   */
+  async feedback(hidesCauses: boolean, isQuiet = false): Promise<Feedback | undefined> {
     const { lesson, at, cluster, openTask: task } = this;
-    if (!task || task.checklist || (await cluster.query({ type: 'storyEnd' })).position !== undefined) return undefined;
+    if (!task || task.checklist) return undefined;
+
+    const isDue = isQuiet || this.context().answer !== undefined || (await cluster.query({ type: 'storyEnd' })).position === undefined;
+    if (!isDue) return undefined;
 
     const stepsAt = (position: number): readonly boolean[] =>
       this.stepHistory.findLast((check) => check.at.position <= position)?.steps ?? [];

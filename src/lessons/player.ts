@@ -293,7 +293,7 @@ async function showFeedback(): Promise<void> {
   if (playing || model.position < model.endPosition || state.prediction || isInTest(state) || judged === workState()) return;
 
   const [asked, work] = [rules, workState()];
-  const feedback = await asked?.feedback(state.hidesCauses);
+  const feedback = await asked?.feedback(state.hidesCauses, model.quiet);
   if (asked !== rules || work !== workState()) return;
   judged = work;
   useLesson.setState({ feedback });

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { findFeedbackProblems } from '../testing/feedback-problems.ts';
 import { strayThrough } from '../testing/straying.ts';
 import { LESSONS } from './content/index.ts';
 
@@ -10,14 +9,6 @@ test.each(SEEDS.flatMap((seed) => LESSONS.map((lesson) => [lesson.id, seed, less
   'a student who strays in every task finishes %s with full marks (seed %i)',
   async (id, seed, lesson) => {
     expect(await strayThrough(lesson, seed + id.length)).toEqual(lesson.tasks.map(() => true));
-  },
-  600_000,
-);
-
-test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))(
-  '%s calls no correct step a miss, shows no internals, and has one verdict however it is played',
-  async (_id, lesson) => {
-    expect(await findFeedbackProblems(lesson)).toEqual([]);
   },
   600_000,
 );

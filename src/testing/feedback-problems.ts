@@ -13,6 +13,7 @@ import { setUp } from '../lessons/run/solve.ts';
 import type { UserInput } from '../protocol/index.ts';
 import { hostDriver } from '../server/host-driver.ts';
 import type { TaskRecord } from '../state/clusters/cluster.ts';
+import { isExercise } from './course-rules.ts';
 import { PlaybackModes } from './playback-modes.ts';
 
 /** Matches a path's selector, a label selector, a status field, an Event or its name, and a missing value. */
@@ -112,6 +113,27 @@ async function solutionProblems(run: Run): Promise<readonly string[]> {
   return problems;
 }
 
+/** The notes of the diagnosis that a lesson's text explains, by their causes. */
+const EXPLAINED_NOTES: Readonly<Record<string, readonly string[]>> = {
+  'a-name-for-many': ['noReplicas'],
+  calico: ['policyClosed'],
+  'cluster-logging': ['noReplicas'],
+  'cluster-setup': ['unsimulated'],
+  'dashboard-and-metrics': ['unsimulated'],
+  'network-policy': ['policyClosed', 'policyNoDns'],
+  'service-accounts': ['ruleScope'],
+  'special-services': ['noSelector'],
+};
+
+async function unexplainedNotes({ lesson, driver }: Run): Promise<readonly string[]> {
+  // In an exercise, the student writes the files.
+  if (isExercise(lesson)) return [];
+
+  const { findings } = await driver.query<'findings'>({ type: 'findings' });
+  const notes = findings.filter(({ verdict }) => verdict !== 'problem').map(({ cause, symptom }) => cause?.code ?? symptom?.code ?? '');
+  return notes.filter((code) => !EXPLAINED_NOTES[lesson.id]?.includes(code)).map((code) => `raises the note ${code}`);
+}
+
 export async function findFeedbackProblems(lesson: Lesson): Promise<readonly string[]> {
   const driver = hostDriver();
   await setUp(lesson, driver);
@@ -123,7 +145,7 @@ export async function findFeedbackProblems(lesson: Lesson): Promise<readonly str
     if (task.kind !== 'deed') continue;
 
     const run = { lesson, at, task, driver, records };
-    const found = [...(await wrongValueProblems(run)), ...(await solutionProblems(run))];
+    const found = [...(await wrongValueProblems(run)), ...(await solutionProblems(run)), ...(await unexplainedNotes(run))];
     problems.push(...found.map((problem) => `task ${at + 1}: ${problem}`));
   }
   return problems;

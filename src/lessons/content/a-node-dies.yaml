@@ -140,6 +140,10 @@ tasks:
             - objects: { kind: node, name: node-2, where: { 'status.conditions[type=Ready].status': 'True' } }
             - objects: { kind: pods, where: { spec.nodeName: node-2 }, count: 0 }
     hints:
+      - when: { answer: { is: [1, 2, 3] } }
+        text:
+          en: Count only the pods that run on node-2 now. Its old pod was marked for deletion.
+          zh-CN: 只数现在在 node-2 上运行的 Pod。它原来的 Pod 已被标记为删除。
       - text:
           en: “Faults”, then “Power on a node”.
           zh-CN: “故障”→“给节点通电”。

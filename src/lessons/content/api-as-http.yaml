@@ -21,6 +21,10 @@ tasks:
       name: flow
       request: { url: /apis/apps/v1/namespaces/default/deployments/web }
     hints:
+      - when: { answer: { is: spec } }
+        text:
+          en: '`spec` says how many pods are wanted, not how many are ready.'
+          zh-CN: '`spec` 说的是想要几个 Pod，而不是有几个已经就绪。'
       - text:
           en: Scroll down through the response, and look for `readyReplicas`.
           zh-CN: 向下滚动查看响应，找到 `readyReplicas`。
@@ -102,6 +106,10 @@ tasks:
       name: flow
       request: { method: DELETE, url: /apis/apps/v1/namespaces/default/deployments/web, user: alice }
     hints:
+      - when: { answer: { is: 401 } }
+        text:
+          en: 401 would mean that the server does not know who alice is. It does.
+          zh-CN: 401 表示服务器不知道 alice 是谁，但它是知道的。
       - text:
           en: It is the number with three digits at the start of the response, before `Forbidden`.
           zh-CN: 就是响应开头、`Forbidden` 前面的那个三位数。

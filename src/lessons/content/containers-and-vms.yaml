@@ -29,6 +29,10 @@ tasks:
       en: 'Look from outside the container: `ssh node-1 ps -ef` lists nginx among the machine’s processes. What is its PID there? `docker inspect --format "{{.State.Pid}}" web`'
       zh-CN: 从容器外面看：`ssh node-1 ps -ef` 列出的进程里就有 nginx。它在这台机器上的 PID 是多少？`docker inspect --format "{{.State.Pid}}" web`
     hints:
+      - when: { answer: { is: 1 } }
+        text:
+          en: 1 is its PID inside the container. The machine gives the same process another number.
+          zh-CN: 1 是它在容器里的 PID。同一个进程在机器上有另一个编号。
       - when: { output: { of: 'docker inspect --format {{.State.Status}} web', equals: exited } }
         text:
           en: 'A stopped container has no process, so Docker prints 0. Start it again: `$ docker start web`'

@@ -179,6 +179,10 @@ tasks:
       en: Leave member1 cut off. The host reports eight ready replicas. How many pods of `web` really run, in all three members together?
       zh-CN: 让 member1 保持断开。联邦控制平面报告有八个副本就绪。三个成员加起来，实际运行着多少个 `web` 的 Pod？
     hints:
+      - when: { answer: { is: 8 } }
+        text:
+          en: Eight is what the host can see. member1 is cut off, but has not stopped.
+          zh-CN: 八个是主集群看得到的数量。member1 只是断开了，并没有停止运行。
       - text:
           en: 'Ask each member, also the one that is cut off: `$ kubectl --context member1 get pods`'
           zh-CN: 每个成员都问一遍，包括断开的那个：`$ kubectl --context member1 get pods`

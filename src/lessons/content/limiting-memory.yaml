@@ -146,6 +146,10 @@ tasks:
     goal:
       answer: { from: "kubectl get pod leak -o 'jsonpath={.status.containerStatuses[0].state.terminated.exitCode}'" }
     hints:
+      - when: { answer: { is: OOMKilled } }
+        text:
+          en: OOMKilled is the reason. The exit code is the number beside it.
+          zh-CN: OOMKilled 是原因，退出码是它旁边的数字。
       - text:
           en: The kubelet reports it in the pod’s status.
           zh-CN: kubelet 把它记录在 Pod 的状态里。

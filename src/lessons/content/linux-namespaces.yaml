@@ -25,6 +25,10 @@ tasks:
       answer:
         from: ssh node-1 pgrep -o nginx
     hints:
+      - when: { answer: { is: 1 } }
+        text:
+          en: 1 is its PID inside the container. The node gives the same process another number.
+          zh-CN: 1 是它在容器里的 PID。同一个进程在节点上有另一个编号。
       - text:
           en: Enter the number that the command prints.
           zh-CN: 填入这条命令打印的数字。

@@ -243,6 +243,10 @@ tasks:
       zh-CN: 试试 `/blogger` 的请求会交给哪个 Service，填入它的名字。
     browser: true
     hints:
+      - when: { answer: { is: blog } }
+        text:
+          en: A prefix is compared by whole parts of the path, not letter by letter. Send the request, and see who answers.
+          zh-CN: 前缀是按路径的整段来比较的，不是逐个字母比较。发出请求，看看是谁响应的。
       - text:
           en: 'Change the path in the browser’s address bar to `/blogger`. The line below the page names the pod.'
           zh-CN: '把浏览器地址栏里的路径改成 `/blogger`。页面下方的那一行会给出 Pod 的名字。'

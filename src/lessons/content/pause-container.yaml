@@ -160,6 +160,10 @@ tasks:
     goal:
       answer: { is: [pause, /pause] }
     hints:
+      - when: { answer: { is: [sleep, sh] } }
+        text:
+          en: That is PID 1 in a container with its own process namespace. `shared` has one namespace for the whole pod.
+          zh-CN: 容器有自己的进程命名空间时，PID 1 才是它。而 `shared` 的整个 Pod 共用一个进程命名空间。
       - text:
           en: Run `ps` in the pod, and read the row of PID 1.
           zh-CN: 在 Pod 里运行 `ps`，看 PID 为 1 的那一行。

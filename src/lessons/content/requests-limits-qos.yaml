@@ -85,6 +85,10 @@ tasks:
       en: '`classes.yaml` has three pods that differ only in their resources. Apply it. Then describe the pod `request-only`, and enter its quality of service (QoS) class.'
       zh-CN: '`classes.yaml` 里的三个 Pod 只有 `resources` 不同。应用它，再用 `describe` 查看 Pod `request-only`，填入它的服务质量（QoS）类。'
     hints:
+      - when: { answer: { is: [Guaranteed, BestEffort] } }
+        text:
+          en: That is the class of one of the other two pods.
+          zh-CN: 这是另外两个 Pod 之一的 QoS 类。
       - text:
           en: Look for the line `QoS Class` in `$ kubectl describe pod request-only`
           zh-CN: 在 `$ kubectl describe pod request-only` 的输出里找 `QoS Class` 这一行。

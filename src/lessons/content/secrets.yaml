@@ -120,6 +120,10 @@ tasks:
           goal:
             output: { of: "kubectl get secret mail -o 'go-template={{base64decode .data.password}}'", equals: orchid }
     hints:
+      - when: { answer: { is: b3JjaGlk } }
+        text:
+          en: That is still the base64 form. Decode it first.
+          zh-CN: 这还是 base64 编码后的样子，需要先解码。
       - text:
           en: The value is under `data`, after `password:`. Put it in place of VALUE.
           zh-CN: 这个值在 `data` 下的 `password:` 后面，用它替换 VALUE。

@@ -149,6 +149,10 @@ tasks:
       en: Apply `late.yaml`. When the pod `late` runs, list its variables. Which one holds the IP address of `web`, and nothing else?
       zh-CN: 应用 `late.yaml`，等 Pod `late` 运行后列出它的环境变量。哪个变量的值正好是 `web` 的 IP 地址？
     hints:
+      - when: { answer: { is: [WEB_PORT, WEB_PORT_80_TCP, WEB_SERVICE_PORT] } }
+        text:
+          en: That variable holds a port, or more than the address.
+          zh-CN: 这个变量里是端口，或者除了地址还有别的内容。
       - text:
           en: Type `$ kubectl exec late -- env`
           zh-CN: 输入 `$ kubectl exec late -- env`

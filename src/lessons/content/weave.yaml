@@ -100,6 +100,10 @@ tasks:
           goal:
             output: { of: "ssh node-1 'ip route | grep -c ^10.'", equals: 1 }
     hints:
+      - when: { answer: { is: [10.32.0.0, 10.32.0.1] } }
+        text:
+          en: A range also needs the slash and the number after it.
+          zh-CN: 网段还要带上斜杠和后面的数字。
       - text:
           en: Find the line with `dev weave`, and enter the range at its start, with the slash and the number.
           zh-CN: 找到带 `dev weave` 的那一行，填入行首的网段，包括斜杠和后面的数字。

@@ -102,7 +102,8 @@ tasks:
     goal:
       ran: { command: '--as[= ].?system:serviceaccount:default:robot' }
     solution:
-      run: kubectl auth can-i list pods --as=system:serviceaccount:default:robot
+      - run: kubectl auth can-i list pods
+      - run: kubectl auth can-i list pods --as=system:serviceaccount:default:robot
     learned:
       en: Role-based access control (RBAC) only grants permissions, and has no deny rules. Without a matching rule, a request stops at the Authorize stage.
       zh-CN: 基于角色的访问控制（RBAC）只授予权限，没有拒绝规则。找不到匹配的规则，请求就止步于鉴权阶段。

@@ -213,6 +213,10 @@ tasks:
           goal:
             output: { of: kubectl get pod page -o yaml, matches: '(?s)team: blue.*\nspec:.*restartPolicy: Always.*\nstatus:.*podIP' }
     hints:
+      - when: { answer: { is: [172.18.0.2, 172.18.0.3, 172.18.0.4] } }
+        text:
+          en: That is `hostIP`, the address of the node.
+          zh-CN: 这是 `hostIP`，即节点的地址。
       - text:
           en: '`status` is the last part of the output, and `podIP` is a few lines from its end. `hostIP` is the node’s address.'
           zh-CN: '`status` 是输出的最后一部分，`podIP` 就在倒数几行。`hostIP` 是节点的地址，别看错了。'

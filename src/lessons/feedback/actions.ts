@@ -59,6 +59,10 @@ export function errorOf({ input, output }: ObservedInput): string | undefined {
   return output.stderr.split('\n').find((line) => line.trim() !== '' && !/^(?:Warning:|Defaulted container|command terminated)/.test(line));
 }
 
+/** Returns the names of the objects that kubectl has deleted. It prints `pod "web" deleted` for each. */
+export const deletedBy = ({ output }: ObservedInput): readonly string[] =>
+  [...(output?.stdout ?? '').matchAll(/^\S+ "(.+?)" (?:force )?deleted/gm)].map(([, name = '']) => name);
+
 /** A solution may sleep where a student just watches the story. */
 const isNeeded = (act: Act, { goal }: Deed): boolean =>
   !('command' in act && act.command.startsWith('sleep ')) || conditionsOf(goal).some(({ ran }) => ran?.command.includes('sleep'));

@@ -46,6 +46,7 @@ test('a task without any words for feedback names each ordinary mistake', async 
   });
   expect(await act(CREATE.replace('web', 'shop'))).toMatchObject({ code: 'otherName', params: { kind: 'Deployment', name: 'shop' } });
   expect(await act(CREATE.replace('web', 'wbe'))).toEqual({ code: 'slip', params: { typed: 'wbe', meant: 'web' } });
+  expect(await act('kubectl delete deployment wbe')).toBe('onTheWay');
   expect(await act(CREATE.replace('1.27', '1.72'))).toMatchObject({ code: 'diagnosis', finding: { subject: { name: 'web' } } });
   expect(await isLost()).toBe(false);
   expect(await act('kubectl set image deployment/web nginx=nginx:1.27')).toBe('solved');

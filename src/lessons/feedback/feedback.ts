@@ -4,8 +4,19 @@ import { type GoalCheck, checkGoals, holdsFor, observeInputs, willHold } from '.
 import { type Goal, type SingleGoal, conditionsOf, entriesOf } from '../goals/goal.ts';
 import { Matcher } from '../goals/matcher.ts';
 import { stepGoalsOf } from '../goals/checklist.ts';
-import { appliedBy, errorOf, findSlip, isSameAction, mayBeLook, quotedInputs, solutionInputs, verbOf, wordsOf } from './actions.ts';
-import { type OpenTask, type Reason, findReason } from './reason.ts';
+import {
+  appliedBy,
+  deletedBy,
+  errorOf,
+  findSlip,
+  isSameAction,
+  mayBeLook,
+  quotedInputs,
+  solutionInputs,
+  verbOf,
+  wordsOf,
+} from './actions.ts';
+import { type OpenTask, type Reason, findAnswerReason, findReason, unaskedDeletion } from './reason.ts';
 
 export type Feedback =
   /** `waiting`: the student has done their part, and playback has stopped before its effect. */
@@ -61,6 +72,12 @@ class Attempts {
     return this.solution.slice(0, -1).some((other) => verbOf(other) === verbOf(input) && appliedBy(other)?.name === appliedBy(input)?.name);
   }
 
+  /** Whether an input only deletes what the student has created in this task, as a correction begins. */
+  isCleanUp(observed: ObservedInput): boolean {
+    const names = deletedBy(observed);
+    return names.length > 0 && names.every((name) => this.inputs.some(({ output }) => output?.stdout.includes(`/${name} created`)));
+  }
+
   /** Whether every action of the solution is a change that the student has made, so that only their order can be wrong. */
   get hasMadeAllChanges(): boolean {
     const made = this.inputs.filter(({ input, output }) => !mayBeLook(input) && !output?.exitCode).map(({ input }) => input);
@@ -102,11 +119,12 @@ function hasAdvanced(
   { steps }: Checks,
   before: readonly boolean[],
 ): boolean {
+  const hasLostStep = steps.some(({ holds }, index) => !holds && before[index]);
+  if (attempts.isCleanUp(attempt)) return !hasLostStep;
   if (attempts.hasMadeAllChanges) return false;
   if (attempts.isEarlyAction(attempt)) return true;
 
   const hasSeveralActions = task.steps !== undefined || task.solution.length > 1;
-  const hasLostStep = steps.some(({ holds }, index) => !holds && before[index]);
   if (!hasSeveralActions || hasLostStep) return false;
   if (attempts.meetsCondition(attempt)) return true;
   if (errorOf(attempt) !== undefined) return false;
@@ -132,6 +150,13 @@ function needsOnlyTime({ task, cluster, context }: OpenTask, { kept, steps }: Ch
   return kept.holds && !next.needsInput && willHold({ goal: next.goal, isPassing: task.isPassing }, cluster, context);
 }
 
+/** Only the answer is missing, so nothing else is a miss, unless it has removed what the task asks about. */
+async function feedbackOnAnswer(open: OpenTask, attempt: ObservedInput | undefined): Promise<Feedback> {
+  const deletion = unaskedDeletion({ ...open, attempt });
+  if (deletion) return { state: 'missed', reason: deletion };
+  return open.context.answer === undefined ? ON_THE_WAY : { state: 'missed', reason: await findAnswerReason(open) };
+}
+
 /** Judges a task whose goal does not hold, with the cluster at rest. */
 export async function feedbackOn(open: OpenTask, observer: Observer): Promise<Feedback> {
   const { cluster, context } = open;
@@ -144,7 +169,7 @@ export async function feedbackOn(open: OpenTask, observer: Observer): Promise<Fe
   const next = checks.steps.find(({ holds }) => !holds);
   const unmet = [checks.kept, checks.clues, ...checks.steps].filter(({ holds }) => !holds);
 
-  if (checks.kept.holds && next?.culprit?.answer) return context.answer === undefined ? ON_THE_WAY : { state: 'missed', reason: undefined };
+  if (checks.kept.holds && next?.culprit?.answer) return feedbackOnAnswer(open, attempt);
   if (!attempt && (context.answer === undefined || task.steps)) return ON_THE_WAY;
   if (attempt && checks.kept.holds && hasAdvanced(attempt, attempts, open, checks, observer.stepsAt(attempt.position))) return ON_THE_WAY;
   if (await needsOnlyTime(open, checks, observer)) return { state: 'waiting' };

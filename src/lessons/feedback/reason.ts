@@ -8,13 +8,13 @@ import { type GoalCheck, type TaskContext, checkGoal } from '../goals/check.ts';
 import { type Finding, excerpt } from '../goals/finding.ts';
 import type { SingleGoal } from '../goals/goal.ts';
 import { type Deed, type Lesson, type Text, filesBefore } from '../lesson.ts';
-import { type Slip, appliedBy, errorOf, findSlip, quotedInputs, solutionInputs, wordsOf } from './actions.ts';
+import { type Slip, appliedBy, deletedBy, errorOf, findSlip, quotedInputs, solutionInputs, verbOf, wordsOf } from './actions.ts';
 import { plainFinding } from './plain.ts';
 
 export type Reason =
   | { readonly code: 'slip'; readonly params: Slip }
   | { readonly code: 'commandFailed' | 'applyFailed'; readonly params: { readonly name: string; readonly error: string } }
-  | { readonly code: 'fileUnchanged' | 'otherResult'; readonly params: { readonly name: string } }
+  | { readonly code: 'fileUnchanged' | 'otherResult' | 'deleted'; readonly params: { readonly name: string } }
   | { readonly code: 'immutable'; readonly params: { readonly kind: string; readonly name: string } }
   | { readonly code: 'otherFile'; readonly params: { readonly name: string; readonly meant: string } }
   | { readonly code: 'otherName' | 'otherNamespace'; readonly params: Slip & { readonly kind: string; readonly name: string } }
@@ -121,7 +121,7 @@ async function misplacedObject({ task, cluster, attempt, unmet }: Miss): Promise
   return undefined;
 }
 
-async function fittingHint({ task, cluster, context, hidesCauses }: Miss): Promise<Reason | undefined> {
+async function fittingHint({ task, cluster, context, hidesCauses }: OpenTask): Promise<Reason | undefined> {
   for (const { when, text } of hidesCauses ? [] : task.hints)
     if (when && (await checkGoal(when, cluster, context)).holds) return { code: 'hint', text };
   return undefined;
@@ -157,6 +157,12 @@ async function diagnosisOf({ cluster, attempt, unmet, hidesCauses }: Miss): Prom
   return finding && { code: 'diagnosis', finding };
 }
 
+export function unaskedDeletion({ lesson, at, attempt }: Pick<Miss, 'lesson' | 'at' | 'attempt'>): Reason | undefined {
+  const names = attempt ? deletedBy(attempt) : [];
+  const isAskedFor = solutionInputs(lesson, at).some((input) => verbOf(input) === 'kubectl delete');
+  return names.length === 0 || isAskedFor ? undefined : { code: 'deleted', params: { name: excerpt(names.join(', ')) } };
+}
+
 function otherResult({ attempt, unmet }: Miss): Reason | undefined {
   const isAboutCommand = unmet[0]?.finding?.code === 'commandPrinted' || unmet[0]?.finding?.code === 'commandSilent';
   const hasEnded = attempt?.input.type === 'kubectl' && attempt.output?.exitCode !== undefined;
@@ -174,6 +180,7 @@ const RULES: readonly ((miss: Miss) => Reason | undefined | Promise<Reason | und
   writtenState,
   diagnosisOf,
   stateOf,
+  unaskedDeletion,
   failureOf,
   otherResult,
 ];
@@ -185,4 +192,10 @@ export async function findReason(miss: Miss): Promise<Reason | undefined> {
     if (reason) return reason;
   }
   return undefined;
+}
+
+/** Only the author can explain a wrong answer: with a hint for it, or else with the first one, which says where to look. */
+export async function findAnswerReason(open: OpenTask): Promise<Reason | undefined> {
+  const first = open.hidesCauses ? undefined : open.task.hints.find(({ when }) => !when);
+  return (await fittingHint(open)) ?? (first && { code: 'hint', text: first.text });
 }
