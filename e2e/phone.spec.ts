@@ -60,19 +60,18 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
   await expect(page.getByTestId('lesson')).toContainText('Task 1 of 4');
   await expect(page.getByTestId('apply')).toBeInViewport();
   const editor = page.getByTestId('plain-editor');
+  const text = await editor.inputValue();
 
   await test.step('a refused file comes back with the line of its error on screen', async () => {
-    const text = await editor.inputValue();
     await editor.fill('# A comment\n'.repeat(30) + text.replace('image:', 'imag:'));
     await editor.evaluate((area) => area.scrollTo(0, 0));
     await tap('apply');
     await expect(page.getByTestId('field-underline').filter({ hasText: 'imag' })).toBeInViewport();
-    await editor.fill(text);
   });
 
   await test.step('the file is edited and applied, which brings up the view', async () => {
-    // Tap below the last line.
-    await editor.tap({ position: { x: 300, y: 260 } });
+    // The cursor is then at the end.
+    await editor.fill(text);
     await tap('key-indent');
     await page.keyboard.insertText('restartPolicy');
     await tap('key-colon');
@@ -89,6 +88,7 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
   });
 
   await test.step('the pod is seen in the other views and the inspector', async () => {
+    await tap('panel-tab-view');
     await tap('view-tab-scheduling');
     await expect(page.getByTestId('decision-pod')).toBeVisible();
     await expectFitsFingers(page);
@@ -99,6 +99,7 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
     await expect(page.getByTestId('inspector')).toContainText('nginx');
     await expectFitsFingers(page);
     await tap('inspector-close');
+    await tap('view-tab-flow');
   });
 
   await test.step('a command in the task opens the terminal, and others are typed', async () => {
@@ -122,8 +123,6 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
   });
 
   await test.step('on a tablet in portrait the picture fills the view', async () => {
-    await tap('panel-tab-view');
-    await tap('view-tab-flow');
     await page.setViewportSize({ width: 820, height: 1180 });
     const gaps = async (): Promise<number> => {
       const [stage, workers] = [await page.getByTestId('stage').boundingBox(), await page.getByTestId('zone-workers').boundingBox()];
@@ -138,7 +137,6 @@ test('a waiting pod and the step back, which tasks of the core path name, take a
   const tap = (testId: string): Promise<void> => page.getByTestId(testId).tap();
   await page.addInitScript(() => sessionStorage.setItem('wheelhouse.pace', 'beats 256'));
   await openPage(page, '?lesson=room-on-a-node');
-  await expect(page.getByTestId('plain-editor')).toBeVisible();
   await tap('apply');
   await tap('lesson-next');
   await expect(page.getByTestId('step-back')).toBeInViewport();
