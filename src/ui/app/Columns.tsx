@@ -180,6 +180,8 @@ function TabbedTools({ hasInspector }: ColumnsProps): React.JSX.Element | null {
 
 /** The widths of the column in a lesson or a presentation. The wide one fits 80 characters of the terminal, and a scroll bar. */
 const COLUMN_REM = { least: 20, usual: 27, wide: 38.5 } as const;
+/** A page can be narrow, and on a small projector the view beside it needs the rest. */
+const PRESENTED_BROWSER_REM = 14;
 const EXPLORING_PERCENT = 30;
 /** The width at which Flow's text has its full size. */
 const VIEW_REM = 37;
@@ -191,6 +193,9 @@ function useToolWidth(activity: Activity, pageWidth: number, hasInspector: boole
   // In a wide column, help takes fewer lines from the file.
   const needsHelp = useLesson(({ hinted }) => hinted);
   const rem = remPx();
+  if (activity === 'presenting' && tool === 'browser' && !inspectorSettled)
+    return `${Math.max(PRESENTED_BROWSER_REM * rem, Math.min(pageWidth - (VIEW_REM + PRESENTED_BROWSER_REM) * rem, COLUMN_REM.usual * rem))}px`;
+
   const isWide = activity === 'lesson' ? isToolWide || needsHelp : tool === 'terminal';
   const wanted = Math.max(COLUMN_REM[isWide ? 'wide' : 'usual'] * rem, (pageWidth * EXPLORING_PERCENT) / 100);
   const inspector = inspectorSettled && !hasInspector ? (document.getElementById(PANEL_IDS.inspector)?.clientWidth ?? 0) : 0;
@@ -251,7 +256,7 @@ export function Columns({ hasInspector }: ColumnsProps): React.JSX.Element {
           panelRef={fold.ref}
           onResize={fold.onResize}
           defaultSize={`${EXPLORING_PERCENT}%`}
-          minSize="17rem"
+          minSize={activity === 'presenting' ? `${PRESENTED_BROWSER_REM}rem` : '17rem'}
           maxSize="60%"
           collapsible
         >

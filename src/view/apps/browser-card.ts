@@ -4,10 +4,11 @@ import type { AppObject, AppsAnswer } from '../../protocol/index.ts';
 /** The key of the browser's card, which is not an API object. */
 export const BROWSER_KEY = 'browser';
 
-/** Returns the Ingress or Gateway on a path, or else its first Service. */
+/** Returns the Ingress or Gateway on a path, or else its first Service. Undefined if a Visitors card has the place in front of it. */
 export function entranceOn({ objects }: AppsAnswer, path: readonly string[]): AppObject | undefined {
   const passed = path.flatMap((key) => objects.find((object) => object.key === key) ?? []);
-  return passed.find(({ role }) => role === 'entry') ?? passed.find(({ role }) => role === 'service');
+  const entrance = passed.find(({ role }) => role === 'entry') ?? passed.find(({ role }) => role === 'service');
+  return objects.some(({ visitors }) => visitors && visitors.target === entrance?.key) ? undefined : entrance;
 }
 
 export function withBrowserCard(graph: AppsAnswer, entrance: AppObject): AppsAnswer {

@@ -56,7 +56,12 @@ function Tab({
   const { t } = useTranslation(['editor']);
   const tab = useRef<HTMLLIElement>(null);
   useEffect(() => {
-    if (active && tab.current) scrollTabIntoView(tab.current);
+    const part = tab.current;
+    if (!active || !part?.parentElement) return undefined;
+    // The row gets narrower when a lesson adds the tools' tabs. The observer also reports the first size.
+    const observer = new ResizeObserver(() => scrollTabIntoView(part));
+    observer.observe(part.parentElement);
+    return () => observer.disconnect();
   }, [active]);
   const close = (): void => closeWithUndo(file.name, [file]);
   const onKeyDown = (event: React.KeyboardEvent): void => {

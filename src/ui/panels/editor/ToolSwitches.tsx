@@ -18,6 +18,7 @@ export function ToolSwitches({ place }: { readonly place: TerminalPlace | undefi
         aria-pressed={shown === 'terminal' && !isTerminalHidden}
         unavailable={isTerminalHidden}
         data-testid="terminal-toggle"
+        data-tool-switch
         data-panel-control
         onClick={isTab ? focusTerminal : () => toggleTool('terminal')}
       >
@@ -28,6 +29,7 @@ export function ToolSwitches({ place }: { readonly place: TerminalPlace | undefi
         className={isTab ? styles['toolTab'] : undefined}
         aria-pressed={shown === 'browser'}
         data-testid="browser-toggle"
+        data-tool-switch
         data-panel-control
         onClick={isTab ? focusBrowser : () => toggleTool('browser')}
       >

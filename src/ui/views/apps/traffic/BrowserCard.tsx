@@ -4,7 +4,6 @@ import type { AppsAnswer } from '../../../../protocol/index.ts';
 import { useIsOnLitPath, useVisitPath } from '../../../../state/visit-path.ts';
 import { BROWSER_KEY, entranceOn, withBrowserCard } from '../../../../view/apps/browser-card.ts';
 import { Note, ObjectCard } from '../../../diagram/Card.tsx';
-import { Icon } from '../../../kit/Icon.tsx';
 
 /** Adds the browser's card while the Browser tool shows a page. */
 export function useGraphWithBrowser(graph: AppsAnswer | undefined): AppsAnswer | undefined {
@@ -18,7 +17,7 @@ export function BrowserCard(): React.JSX.Element {
   return (
     <ObjectCard
       anchor={BROWSER_KEY}
-      icon={<Icon name="browser" />}
+
       name={t('browser.title')}
       highlight={isLit ? 'now' : undefined}
       data-testid="browser-card"
