@@ -170,7 +170,7 @@ export async function feedbackOn(open: OpenTask, observer: Observer): Promise<Fe
   const unmet = [checks.kept, checks.clues, ...checks.steps].filter(({ holds }) => !holds);
 
   if (checks.kept.holds && next?.culprit?.answer) return feedbackOnAnswer(open, attempt);
-  if (!attempt && (context.answer === undefined || task.steps)) return ON_THE_WAY;
+  if (!attempt && (context.answer === undefined || open.task.steps)) return ON_THE_WAY;
   if (attempt && checks.kept.holds && hasAdvanced(attempt, attempts, open, checks, observer.stepsAt(attempt.position))) return ON_THE_WAY;
   if (await needsOnlyTime(open, checks, observer)) return { state: 'waiting' };
 
