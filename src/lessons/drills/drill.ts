@@ -17,7 +17,7 @@ function taskOf(app: Application, repair: readonly Step[]): Deed {
     kind: 'deed',
     ask: {
       en: `The customer cannot reach \`${name}\`: \`${visit}\` fails. Find the cause and fix it, so that ${replicas} replicas serve.`,
-      'zh-CN': `顾客访问不了 \`${name}\`：\`${visit}\` 执行失败。请找出原因并修复，让 ${replicas} 个副本正常提供服务。`,
+      'zh-CN': `客户端访问不了 \`${name}\`：\`${visit}\` 执行失败。请找出原因并修复，让 ${replicas} 个副本正常提供服务。`,
     },
     wanted: {
       en: `${replicas} ready replicas of \`${name}\`, which answer \`customer\`.`,
@@ -46,7 +46,7 @@ function taskOf(app: Application, repair: readonly Step[]): Deed {
     solution: repair.map(actOf),
     learned: {
       en: 'The application now serves its customer. The debrief shows what had happened.',
-      'zh-CN': '顾客现在可以访问了。复盘会告诉你刚才发生了什么。',
+      'zh-CN': '客户端现在可以访问了。复盘会告诉你刚才发生了什么。',
     },
   };
 }

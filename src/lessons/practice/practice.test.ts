@@ -54,7 +54,9 @@ test('a drill that was only looked at is not tried, and an undo that does not he
   await performAll([{ command: 'kubectl exec customer -- nslookup shop' }], [], driver);
   expect(await verdict()).toBe('untried');
 
-  await performAll([{ command: `kubectl rollout undo deployment ${planDrill(seed).app.name}` }], [], driver);
+  // The terminal records this as read-only, because it fails before it writes.
+  const args = ['rollout', 'undo', 'deployment', planDrill(seed).app.name];
+  await driver.update({ type: 'input', input: { type: 'kubectl', args, files: [], looks: true } });
   expect(await verdict()).toBe('missed');
 });
 

@@ -2,6 +2,7 @@
 import type { Finding as Diagnosis } from '../../protocol/diagnosis.ts';
 import { type UserInput, isQuiet } from '../../protocol/index.ts';
 import { seedOf } from '../drills/seed.ts';
+import { verbOf } from '../feedback/actions.ts';
 import { contextOf, willHold } from '../goals/check.ts';
 import { checkTask, unmetText } from '../goals/checklist.ts';
 import type { Finding } from '../goals/finding.ts';
@@ -34,11 +35,23 @@ export interface ItemResult {
   readonly causes?: readonly Diagnosis[];
 }
 
+/** A command that fails before its first write is recorded as read-only, but with one of these verbs it was meant as a change. */
+const CHANGING_VERBS = 'apply create delete edit expose label patch replace run scale set taint uncordon'.split(' ');
+
+function isMeantAsChange(input: UserInput): boolean {
+  if (!isQuiet(input)) return true;
+  if (input.type !== 'kubectl') return false;
+
+  const verb = verbOf(input);
+  if (verb === 'kubectl rollout') return input.args.includes('undo') || input.args.includes('restart');
+  return CHANGING_VERBS.some((each) => verb === `kubectl ${each}`);
+}
+
 function wasTried({ id, before }: Lesson, { session, progress }: Attempt): boolean {
   // A drill's task shows the failure with `kubectl exec`, which repairs none of the faults.
-  const isProbe = (input: UserInput): boolean => seedOf(id) !== undefined && input.type === 'kubectl' && input.args[0] === 'exec';
-  const hasChangedCluster = session.inputs.slice(before.length).some(({ input }) => !isQuiet(input) && !isProbe(input));
-  return hasChangedCluster || progress.records?.[0]?.answer !== undefined;
+  const isProbe = (input: UserInput): boolean => seedOf(id) !== undefined && verbOf(input) === 'kubectl exec';
+  const hasActed = session.inputs.slice(before.length).some(({ input }) => isMeantAsChange(input) && !isProbe(input));
+  return hasActed || progress.records?.[0]?.answer !== undefined;
 }
 
 /** Every exercise of a test has one task. */
