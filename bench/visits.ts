@@ -24,13 +24,15 @@ async function openSite(page: Page): Promise<void> {
 /** Opens the page with three pods behind a node port, and the terminal. */
 async function withSite(work: (page: Page) => Promise<number>): Promise<number> {
   const { TIMEOUT_MS, VIEWPORT, waitUntilUsable, withBrowser } = await import('./browser.ts');
-  const { applyAndRun } = await import('../e2e/world.ts');
+  const { pods, setSpeed } = await import('../e2e/world.ts');
   return withBrowser(async (browser, url) => {
     const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
     page.setDefaultTimeout(TIMEOUT_MS);
     await page.goto(url);
     await waitUntilUsable(page);
-    await applyAndRun(page, 3);
+    await setSpeed(page, 'beats 256');
+    await page.getByTestId('apply').click();
+    await pods(page, 'Running').nth(2).waitFor();
 
     await page.getByTestId('view-tab-apps').click();
     await page.getByTestId('terminal-toggle').click();

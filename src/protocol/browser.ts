@@ -3,7 +3,7 @@ import type { HttpContent, VisitError } from '../workstation/browser/state.ts';
 import type { Finding } from './diagnosis.ts';
 import type { Caption } from './story.ts';
 
-export type { HttpContent, VisitError };
+export type { HttpContent };
 
 export type BrowserQuery =
   /** The browser at the playhead. With `url`, that address is first visited in a copy of the cluster. */
