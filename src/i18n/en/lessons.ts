@@ -27,6 +27,7 @@ export default {
     applyFailed: 'Applying {{name}} gave an error: {{error}}',
     immutable: '{{kind}} {{name}} already exists, and that field cannot be changed. Delete it first, unless the task asks for a new name.',
     deleted: 'You deleted {{name}}. If that was a mistake, press Undo.',
+    omission: 'Your command lacks the “{{name}}” that the task has.',
     fileUnchanged: 'You applied {{name}} as it was, but this task needs a change in it.',
     otherFile: 'You applied {{name}}, but this task is about {{meant}}.',
     otherName: 'You created {{kind}} {{name}}, but the task needs the name {{meant}}.',

@@ -27,6 +27,7 @@ export default {
     applyFailed: '应用 {{name}} 时出错：{{error}}',
     immutable: '{{kind}} {{name}} 已经存在，而你改的字段在创建后不能修改。如果任务要求换名字，请改名；否则先删除它再应用。',
     deleted: '你删除了 {{name}}。如果是误删，请点击“撤销”。',
+    omission: '你的命令比任务里写的少了“{{name}}”。',
     fileUnchanged: '你原样应用了 {{name}}，但本任务需要先修改它。',
     otherFile: '你应用的是 {{name}}，本任务要用的是 {{meant}}。',
     otherName: '你创建的 {{kind}} 叫 {{name}}，任务需要的名字是 {{meant}}。',

@@ -105,6 +105,18 @@ export function findSlip(input: UserInput, given: readonly UserInput[], { ask }:
   return slips.find(([slip, second]) => slip && !second && ask.en.includes(slip.meant) && isLikely(slip))?.[0];
 }
 
+/** Finds the argument, or the option with its value, that an input leaves out of a given command, if the task's text has it. */
+export function findOmission(input: UserInput, given: readonly UserInput[], { ask }: Deed): string | undefined {
+  const words = wordsOf(input);
+  const omissions = given.map(wordsOf).flatMap((other) => {
+    const count = other.length - words.length;
+    const start = other.findIndex((word, index) => word !== words[index]);
+    const isRestSame = other.toSpliced(start, count).join(' ') === words.join(' ');
+    return count > 0 && count <= 2 && isRestSame ? other.slice(start, start + count).join(' ') : [];
+  });
+  return omissions.find((omitted) => ask.en.includes(omitted));
+}
+
 /** Whether some inputs change the cluster in another way than the solution. A correction repeats an action, or first removes its result. */
 export function hasOtherActions(inputs: readonly UserInput[], solution: readonly UserInput[]): boolean {
   const verbs = new Set([...solution.map(verbOf), 'kubectl delete', 'docker rm']);

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
+import type { UserInput } from '../../protocol/index.ts';
 import { hostDriver } from '../../server/host-driver.ts';
 import { PlaybackModes } from '../../testing/playback-modes.ts';
 import { parseLesson } from '../format/parse.ts';
-import { type Act, inputOf } from '../lesson.ts';
+import { type Act, type Deed, inputOf } from '../lesson.ts';
 import { asTyped } from '../run/play.ts';
 import { canBeFinished } from '../run/restart.ts';
 import { setUp } from '../run/solve.ts';
-import { hasOtherActions } from './actions.ts';
+import { findOmission, hasOtherActions } from './actions.ts';
 import { plainFinding } from './plain.ts';
 
 const CREATE = 'kubectl create deployment web --image=nginx:1.27';
@@ -102,6 +103,13 @@ test('a field is named without selectors, and one that the cluster sets is not n
     plainFinding({ code: 'field', params: { kind: 'Pod', name: 'a', path, value: 'x' } })?.params?.['path'];
   expect(plain('spec.containers[*].env[name=DB_HOST].value')).toBe('env.DB_HOST.value');
   expect(plain('status.conditions[type=PodScheduled].reason')).toBeUndefined();
+});
+
+test('a missing argument is found only if the task has it', () => {
+  const [typed, given] = ['docker build -t a', 'docker build -t a .'].map((command) => inputOf({ command }, [])) as [UserInput, UserInput];
+  const asking = (en: string): Deed => ({ ask: { en } }) as Deed;
+  expect(findOmission(typed, [given], asking('`docker build -t a .`'))).toBe('.');
+  expect(findOmission(typed, [given], asking('Build it'))).toBeUndefined();
 });
 
 test('correcting a typo is not another action', () => {

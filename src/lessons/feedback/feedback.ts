@@ -172,7 +172,9 @@ export async function feedbackOn(open: OpenTask, observer: Observer): Promise<Fe
   if (checks.kept.holds && next?.culprit?.answer) return feedbackOnAnswer(open, attempt);
   if (!attempt && (context.answer === undefined || open.task.steps)) return ON_THE_WAY;
   if (attempt && checks.kept.holds && hasAdvanced(attempt, attempts, open, checks, observer.stepsAt(attempt.position))) return ON_THE_WAY;
-  if (await needsOnlyTime(open, checks, observer)) return { state: 'waiting' };
+
+  const hasFailed = attempt !== undefined && errorOf(attempt) !== undefined;
+  if (!hasFailed && (await needsOnlyTime(open, checks, observer))) return { state: 'waiting' };
 
   return { state: 'missed', reason: await findReason({ ...open, attempt, unmet }) };
 }

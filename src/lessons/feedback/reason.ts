@@ -8,13 +8,25 @@ import { type GoalCheck, type TaskContext, checkGoal } from '../goals/check.ts';
 import { type Finding, excerpt } from '../goals/finding.ts';
 import type { SingleGoal } from '../goals/goal.ts';
 import { type Deed, type Lesson, type Text, filesBefore } from '../lesson.ts';
-import { type Slip, appliedBy, deletedBy, errorOf, findSlip, quotedInputs, solutionInputs, verbOf, wordsOf } from './actions.ts';
+import {
+  type Slip,
+  appliedBy,
+  deletedBy,
+  errorOf,
+  findOmission,
+  findSlip,
+  isSameAction,
+  quotedInputs,
+  solutionInputs,
+  verbOf,
+  wordsOf,
+} from './actions.ts';
 import { plainFinding } from './plain.ts';
 
 export type Reason =
   | { readonly code: 'slip'; readonly params: Slip }
   | { readonly code: 'commandFailed' | 'applyFailed'; readonly params: { readonly name: string; readonly error: string } }
-  | { readonly code: 'fileUnchanged' | 'otherResult' | 'deleted'; readonly params: { readonly name: string } }
+  | { readonly code: 'fileUnchanged' | 'otherResult' | 'deleted' | 'omission'; readonly params: { readonly name: string } }
   | { readonly code: 'immutable'; readonly params: { readonly kind: string; readonly name: string } }
   | { readonly code: 'otherFile'; readonly params: { readonly name: string; readonly meant: string } }
   | { readonly code: 'otherName' | 'otherNamespace'; readonly params: Slip & { readonly kind: string; readonly name: string } }
@@ -61,8 +73,16 @@ const NOT_STATES: ReadonlySet<Finding['code']> = new Set([
 const lineOf = (input: UserInput): string => excerpt(wordsOf(input).join(' '), 80);
 
 function slipIn({ lesson, at, task, attempt }: Miss): Reason | undefined {
-  const params = attempt && findSlip(attempt.input, [...solutionInputs(lesson, at), ...quotedInputs(task)], task);
-  return params && { code: 'slip', params };
+  if (!attempt) return undefined;
+
+  const given = [...solutionInputs(lesson, at), ...quotedInputs(task)];
+  if (given.some((input) => isSameAction(input, attempt.input))) return undefined;
+
+  const params = findSlip(attempt.input, given, task);
+  if (params) return { code: 'slip', params };
+
+  const name = findOmission(attempt.input, given, task);
+  return name === undefined ? undefined : { code: 'omission', params: { name } };
 }
 
 function failureOf({ attempt }: Miss): Reason | undefined {
