@@ -590,6 +590,7 @@ tasks:
   - ask:
       en: Prepare `$APP` for the loss of a node. Then power off `node-2` or `node-3`, whichever runs one of its pods. If the service stays down, power the node on, repair, and try again.
       zh-CN: 先让 `$APP` 经得起节点故障，再从 `node-2` 和 `node-3` 中选一个运行着它的 Pod 的节点，给它断电。如果服务一直不恢复，就重新通电，改好后重来。
+    passing: true
     checklist:
       - text:
           en: You have powered off `node-2` or `node-3`
