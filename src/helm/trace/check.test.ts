@@ -37,6 +37,7 @@ test.each([
   ['{{- toYaml .Values.resources | nindent 12 }}', '{{ toYaml .Values.resources }}', 'note deployment.yaml:25 blockIndentation 12'],
   ['nindent 8', 'indent 8', 'problem deployment.yaml:13 blockIndentation 8'],
   ['nindent 8', 'nindent 6', 'note deployment.yaml:13 blockIndentation 8'],
+  ['version: 0.1.0', 'version: 0.1.0\ndependencies: [{name: db}]', 'notSimulated - missingSubchart db'],
   ['| quote', '| qoute', 'problem banner.yaml:7'],
   ['  tag: "1.27"', '   tag: "1.27"', 'problem values.yaml:4'],
 ])('finds the line and the cause when %j becomes %j', (from, to, expected) => {

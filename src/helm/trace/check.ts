@@ -5,7 +5,7 @@ import type { Source } from '../../go/template/errors.ts';
 import type { Span } from '../../go/template/tracer.ts';
 import type { CommandLine, FileText } from '../../kubectl/messages.ts';
 import { parseYaml } from '../../sim/api/yaml.ts';
-import { resolveDependencies } from '../chart/dependencies.ts';
+import { missingDependencies, resolveDependencies } from '../chart/dependencies.ts';
 import { surroundingsOf } from '../command.ts';
 import { withoutStartMarker } from '../encodings.ts';
 import { HelmError, NotSimulatedError } from '../errors.ts';
@@ -98,6 +98,10 @@ function unreadProblem({ path, unread, place }: TracedValue): readonly ChartProb
 }
 
 function checkOrder(order: ChartOrder): readonly ChartProblem[] {
+  // Opening a folder skips packed subcharts, so they may be missing through no fault of the user's.
+  const name = missingDependencies(order.chart).join(', ');
+  if (name !== '') return [{ verdict: 'notSimulated', place: undefined, cause: { code: 'missingSubchart', name }, message: undefined }];
+
   const chart = resolveDependencies(order.chart, order.values);
   const templates = templatesOf(chart);
   function placed({ span, ...rest }: Fault): ChartProblem {

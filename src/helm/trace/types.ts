@@ -123,7 +123,7 @@ export interface Recipe {
 export type ChartCause =
   | { readonly code: 'misspeltValue'; readonly name: string; readonly meant: string }
   | { readonly code: 'missingValue' | 'emptyValue' | 'movedDot'; readonly name: string }
-  | { readonly code: 'missingEnd'; readonly name: string }
+  | { readonly code: 'missingEnd' | 'missingSubchart'; readonly name: string }
   | { readonly code: 'lineIndentation' }
   | { readonly code: 'blockIndentation'; readonly spaces: number }
   | ({ readonly name: string } & Unread);

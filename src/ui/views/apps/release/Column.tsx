@@ -1,5 +1,6 @@
 // One column of the Release picture: a heading, and a list in which the pointer or the arrow keys select a line.
 import { type KeyboardEvent, type ReactNode, useId, useLayoutEffect, useRef } from 'react';
+import { useSize } from '../../../kit/useSize.ts';
 import styles from './Release.module.css';
 
 interface ColumnProps {
@@ -31,6 +32,7 @@ const RESTING_PLACE = 0.35;
 export function Column({ name, title, subject, aside, footer, rows, marked, contentKey, onSelect }: ColumnProps): React.JSX.Element {
   const id = useId();
   const list = useRef<HTMLDivElement>(null);
+  const { width, height } = useSize(list);
   const [current = -1] = marked;
 
   useLayoutEffect(() => {
@@ -38,7 +40,7 @@ export function Column({ name, title, subject, aside, footer, rows, marked, cont
     if (!box || !row) return;
     const isInView = row.offsetTop >= box.scrollTop && row.offsetTop + row.offsetHeight <= box.scrollTop + box.clientHeight;
     if (!isInView) box.scrollTop = row.offsetTop - Math.max(0, box.clientHeight - row.offsetHeight) * RESTING_PLACE;
-  }, [current, contentKey, Boolean(footer)]);
+  }, [current, contentKey, width, height]);
 
   const move = (event: KeyboardEvent): void => {
     const step = KEY_STEPS[event.key];

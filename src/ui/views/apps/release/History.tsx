@@ -29,10 +29,12 @@ function Revision({ revision, isShown, rollback, onShow }: RevisionProps): React
   const { t } = useTranslation('helm');
   const { number, action, restored, status, changes } = revision;
   const did = restored === undefined ? action : t('history.restored', { restored });
+  // The list scrolls, and may show only its first line.
+  const count = changes.length > 1 ? [t('history.count', { total: changes.length })] : [];
   return (
     <li className={styles['revision']} data-shown={isShown || undefined} data-status={status} data-testid={`revision-${number}`}>
       <button type="button" aria-pressed={isShown} onClick={onShow}>
-        <b>{t('history.revision', { number })}</b> <span>{`${did} · ${status}`}</span>
+        <b>{t('history.revision', { number })}</b> <span>{[did, status, ...count].join(' · ')}</span>
       </button>
       <ul tabIndex={0} aria-label={t('history.changes', { number })}>
         {changes.map((change, index) => (
