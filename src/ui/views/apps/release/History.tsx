@@ -6,6 +6,7 @@ import { quote } from '../../../../shell/tokens.ts';
 import { runCommandLine } from '../../../actions/objects.ts';
 import { Zone } from '../../../diagram/Card.tsx';
 import { Button } from '../../../kit/Button.tsx';
+import { useSize } from '../../../kit/useSize.ts';
 import styles from './Release.module.css';
 
 function Change({ change }: { readonly change: RevisionChange }): React.ReactNode {
@@ -69,10 +70,11 @@ interface HistoryProps {
 export function History({ release: { namespace, name, revisions }, shown, onShow }: HistoryProps): React.JSX.Element {
   const { t } = useTranslation('helm');
   const list = useRef<HTMLOListElement>(null);
+  const { width, height } = useSize(list);
   const newest = revisions.at(-1)?.number;
   useLayoutEffect(() => {
     if (list.current) list.current.scrollLeft = list.current.scrollWidth;
-  }, [newest]);
+  }, [newest, width, height]);
 
   const rollbackTo = (number: number): string =>
     ['helm', 'rollback', name, String(number), ...(namespace === 'default' ? [] : ['-n', namespace])].map(quote).join(' ');
