@@ -12,6 +12,7 @@ import { RUN_START, percentile } from './lib.ts';
 export const OUT_DIR = '.cache/bench/page';
 export const VIEWPORT = { width: 1440, height: 900 };
 const FRAMES_MS = 10_000;
+const IDLE_MS = 3_000;
 export const TIMEOUT_MS = 240_000;
 
 export async function launchBrowser(): Promise<Browser> {
@@ -46,6 +47,13 @@ export const factLocator = (page: Page, name: string, text: string): Locator =>
 /** Waits until all nodes are Ready. */
 export const waitUntilUsable = (page: Page, nodes = 3): Promise<void> =>
   factLocator(page, 'nodes', String(nodes)).waitFor({ timeout: TIMEOUT_MS });
+
+/** Waits until the start-up is over: the nodes are Ready, the editor has loaded, and the page has had time for what it does when idle. */
+export async function waitUntilStarted(page: Page): Promise<void> {
+  await waitUntilUsable(page);
+  await page.getByTestId('monaco-editor').locator('.view-line').first().waitFor({ timeout: TIMEOUT_MS });
+  await page.waitForTimeout(IDLE_MS);
+}
 
 /** Records the time between frames, in ms, for `durationMs`. */
 export function frameTimes(page: Page, durationMs: number): Promise<readonly number[]> {
@@ -86,12 +94,12 @@ spec:
           requests: { cpu: 10m, memory: 16Mi }
 `;
 
-/** Measures the 95th percentile frame time while the first file is rolled out on three nodes at the default speed. */
+/** Measures the 95th percentile frame time after start-up, while the first file is rolled out on three nodes at the default speed. */
 export function defaultSceneMs(view: ViewId): Promise<number> {
   return withBrowser(async (browser, url) => {
     const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
     await page.goto(`${url}?view=${view}`);
-    await waitUntilUsable(page);
+    await waitUntilStarted(page);
     await page.getByTestId('apply').click();
     return percentile(await frameTimes(page, FRAMES_MS), 95);
   });

@@ -1,13 +1,12 @@
 // Measures a first visit on a classroom network, in which the student presses Apply as soon as the page allows it.
 import type { Browser } from '@playwright/test';
 import { OUT_DIR, TIMEOUT_MS, VIEWPORT, withBrowser } from './browser.ts';
-import { median } from './lib.ts';
+import { BASELINE_SITE, median } from './lib.ts';
 import type { Reading } from './lib.ts';
 import { ENCODINGS, SlowLink } from './slow-link.ts';
 import { withWheelhouse } from './wheelhouse-command.ts';
 
 const VISITS = 5;
-const BASELINE_SITE = process.env['BASELINE_SITE'];
 
 /** The page that the student opens, and the file that they apply. */
 interface Scenario {

@@ -4,6 +4,9 @@ import { execFile } from 'node:child_process';
 /** The environment variable that tells a benchmark's process when the run began, in ms since the epoch. */
 export const RUN_START = 'BENCH_START_MS';
 
+/** The `dist` folder of another release, with which some benchmarks compare this build. */
+export const BASELINE_SITE = process.env['BASELINE_SITE'];
+
 /** One measurement. Each module in bench/ exports `benchmarks: readonly Benchmark[]` and is listed in benchmarks.ts. */
 export interface Benchmark {
   readonly name: string;

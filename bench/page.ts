@@ -31,6 +31,18 @@ export const benchmarks: readonly Benchmark[] = [
     better: 'lower',
     run: async () => (await import('./first-minute.ts')).firstAnswer('lesson', 'the first lesson’s Apply', 0.8),
   },
+  {
+    name: 'start-up: until the editor shows the first file',
+    unit: 's',
+    better: 'lower',
+    run: async () => (await import('./first-story.ts')).startUp(),
+  },
+  {
+    name: 'first story: frames over 100 ms, main thread slowed four times',
+    unit: 'frames',
+    better: 'lower',
+    run: async () => (await import('./first-story.ts')).firstStoryFrames(),
+  },
   ...VIEW_NAMES.flatMap(frameRows),
   {
     name: 'decision: p95 what-if redraw, 100 nodes',

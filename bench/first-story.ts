@@ -1,0 +1,111 @@
+// Measures the page's start-up, and the long frames of the first story on a slow computer.
+import type { Browser, Page } from '@playwright/test';
+import { TIMEOUT_MS, VIEWPORT, waitUntilStarted, withBrowser, withSite } from './browser.ts';
+import { BASELINE_SITE, median } from './lib.ts';
+import type { Reading } from './lib.ts';
+
+const VISITS = 3;
+const SLOWDOWN = 4;
+const LONG_FRAME_MS = 100;
+const better = 'lower';
+
+async function withPage<T>(browser: Browser, work: (page: Page) => Promise<T>): Promise<T> {
+  const page = await browser.newPage({ viewport: VIEWPORT, locale: 'en-GB', serviceWorkers: 'block' });
+  page.setDefaultTimeout(TIMEOUT_MS);
+  try {
+    return await work(page);
+  } finally {
+    await page.close();
+  }
+}
+
+/** Runs in the page. Presses Apply, and records the time between frames until a second after the outcome has appeared. */
+function playFirstStory(): Promise<number[]> {
+  return new Promise((resolve) => {
+    const times: number[] = [];
+    let [beforeMs, endMs] = [performance.now(), Infinity];
+    const onFrame = (nowMs: number): void => {
+      times.push(nowMs - beforeMs);
+      beforeMs = nowMs;
+      if (endMs === Infinity && document.querySelector('[data-testid=narrator][data-step=doneRunning]')) endMs = nowMs + 1000;
+      if (nowMs < endMs) requestAnimationFrame(onFrame);
+      else resolve(times);
+    };
+    requestAnimationFrame(onFrame);
+    document.querySelector<HTMLElement>('[data-testid=apply]')?.click();
+  });
+}
+
+/** Returns the long frames of one visit. It relies only on test ids that the baseline has too. */
+function longFrames(browser: Browser, url: string): Promise<readonly number[]> {
+  return withPage(browser, async (page) => {
+    await page.goto(url);
+    await waitUntilStarted(page);
+
+    const devTools = await page.context().newCDPSession(page);
+    await devTools.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
+    return (await page.evaluate(playFirstStory)).filter((ms) => ms > LONG_FRAME_MS);
+  });
+}
+
+/** Counts the first story's long frames. With BASELINE_SITE, the visits alternate between this build and that one. */
+export function firstStoryFrames(): Promise<Reading> {
+  return withBrowser(async (browser, url) => {
+    const own: (readonly number[])[] = [];
+    const baseline: (readonly number[])[] = [];
+    for (let visit = 0; visit < VISITS; visit++) {
+      own.push(await longFrames(browser, url));
+      if (BASELINE_SITE) baseline.push(await withSite(BASELINE_SITE, (baselineUrl) => longFrames(browser, baselineUrl)));
+    }
+
+    const value = median(own.map(({ length }) => length));
+    if (!BASELINE_SITE) return { value, further: [] };
+
+    const baselineCount = median(baseline.map(({ length }) => length));
+    const ratio = value / Math.max(1, baselineCount);
+    return {
+      value,
+      further: [
+        { name: 'first story: frames over 100 ms, against the baseline', value: ratio, unit: '×', limit: 0.5, better },
+        { name: 'first story: the baseline’s frames over 100 ms', value: baselineCount, unit: 'frames', better },
+      ],
+    };
+  });
+}
+
+/** Runs in the page. Measures every frame, and marks those in which the editor shows the file. */
+function markStartUp(): void {
+  let beforeMs = performance.now();
+  const onFrame = (nowMs: number): void => {
+    performance.measure('frame', { start: beforeMs, end: Math.max(beforeMs, nowMs) });
+    beforeMs = nowMs;
+    if (document.querySelector('[data-testid=monaco-editor] .view-line')) performance.mark('editor');
+    requestAnimationFrame(onFrame);
+  };
+  requestAnimationFrame(onFrame);
+}
+
+/** Measures the time until the editor shows the first file, and the longest frame of the start-up, at the computer's own speed. */
+export function startUp(): Promise<Reading> {
+  return withBrowser(async (browser, url) => {
+    const visits: { readonly editorMs: number; readonly longestMs: number }[] = [];
+    for (let visit = 0; visit < VISITS; visit++) {
+      const times = await withPage(browser, async (page) => {
+        await page.addInitScript(markStartUp);
+        await page.goto(url);
+        await waitUntilStarted(page);
+        return page.evaluate(() => ({
+          editorMs: performance.getEntriesByName('editor')[0]?.startTime ?? NaN,
+          longestMs: Math.max(...performance.getEntriesByName('frame').map(({ duration }) => duration)),
+        }));
+      });
+      visits.push(times);
+    }
+
+    const longest = median(visits.map(({ longestMs }) => longestMs));
+    return {
+      value: median(visits.map(({ editorMs }) => editorMs)) / 1000,
+      further: [{ name: 'start-up: longest frame', value: longest, unit: 'ms', better }],
+    };
+  });
+}
