@@ -36,7 +36,8 @@ interface Grid {
   readonly zones: readonly ZoneLabel[];
 }
 
-const ZONE_LABEL_HEIGHT = 18;
+/** Between large tiles a zone's name also clears the ring that marks a tile as a choice. */
+const zoneLabelHeight = (gap: number): number => Math.max(18, 15 + gap);
 /** The smallest cell holds a number and one row of pods. More than `most` nodes are drawn on a canvas. */
 const CELL = { widest: 84, narrowest: 34, highest: 64, lowest: 34, gap: 3, most: 60 } as const;
 const DOT = { largest: 32, smallest: 3 } as const;
@@ -97,7 +98,7 @@ const widthOf = (place: Box, columns: number, gap: number): number => Math.floor
 /** Returns the largest tile height at which groups of these sizes fit. */
 function heightFor(sizes: readonly number[], place: Box, { columns, gap, zoned }: Pick<Shape, 'columns' | 'gap' | 'zoned'>): number {
   const rows = sizes.reduce((sum, size) => sum + Math.ceil(size / columns), 0);
-  return Math.floor((place.height + gap - (zoned ? sizes.length * ZONE_LABEL_HEIGHT : 0)) / rows - gap);
+  return Math.floor((place.height + gap - (zoned ? sizes.length * zoneLabelHeight(gap) : 0)) / rows - gap);
 }
 
 function cellsFor(sizes: readonly number[], place: Box, zoned: boolean): Shape | undefined {
@@ -129,8 +130,8 @@ function placeTiles(groups: readonly (readonly SceneNode[])[], shape: Shape, pla
   let top = place.y;
   for (const group of groups) {
     if (shape.zoned) {
-      zones.push({ zone: group[0]?.zone ?? '', nodes: group.length, box: { ...place, y: top, height: ZONE_LABEL_HEIGHT } });
-      top += ZONE_LABEL_HEIGHT;
+      zones.push({ zone: group[0]?.zone ?? '', nodes: group.length, box: { ...place, y: top, height: zoneLabelHeight(gap) } });
+      top += zoneLabelHeight(gap);
     }
     group.forEach(({ name, zone }, i) => {
       const box = { x: place.x + (i % columns) * (width + gap), y: top + Math.floor(i / columns) * (height + gap), width, height };
