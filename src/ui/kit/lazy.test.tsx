@@ -47,7 +47,7 @@ test('a dialog that fails to load can be closed', async () => {
 
 test('a preloaded component renders immediately', async () => {
   const Part = lazyComponent(async () => () => <p>there</p>);
-  await preloadLazyModules();
+  await preloadLazyModules(() => Promise.resolve());
   act(() => root.render(<Part />));
   expect(place.textContent).toBe('there');
 });

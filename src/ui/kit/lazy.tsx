@@ -74,9 +74,13 @@ export function lazyComponent<P extends object>(
   };
 }
 
-/** Preloads the remaining parts, one at a time. */
-export async function preloadLazyModules(): Promise<void> {
-  for (const load of lazyModules) await load().catch(() => undefined);
+/** Preloads the remaining parts, one at a time, and each only once `whenIdle` has resolved. */
+export async function preloadLazyModules(whenIdle: () => Promise<void>): Promise<void> {
+  for (const load of lazyModules) {
+    // A module's code and its style sheet can each take several frames.
+    await whenIdle();
+    await load().catch(() => undefined);
+  }
 }
 
 function NotLoaded({ onClose }: { readonly onClose: (() => void) | undefined }): React.JSX.Element {

@@ -62,6 +62,17 @@ async function loadMenus(language: Language): Promise<void> {
   if (language === 'zh-CN') await import('monaco-editor/nls/lang/zh-cn.js');
 }
 
+function whenNotPlaying(): Promise<void> {
+  return new Promise((resolve) => {
+    if (!useWorld.getState().playing) return resolve();
+    const unsubscribe = useWorld.subscribe(({ playing }) => {
+      if (playing) return;
+      unsubscribe();
+      resolve();
+    });
+  });
+}
+
 /** Loads the full editor after the simulator, and never shows it during IME composition. */
 function useFullEditor(): Loading {
   const [loading, setLoading] = useState<Loading>({ kind: 'loading' });
@@ -73,7 +84,7 @@ function useFullEditor(): Loading {
           (module) => whenNotComposing(() => setLoading({ kind: 'ready', Full: module.MonacoText })),
           () => setLoading({ kind: 'failed' }),
         )
-        .then(preloadLazyModules),
+        .then(() => preloadLazyModules(whenNotPlaying)),
     );
   }, []);
   return loading;

@@ -1,4 +1,5 @@
 import type { NodeProps } from '@xyflow/react';
+import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeSummary } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
@@ -133,7 +134,7 @@ interface PartProps {
   readonly isAbsent: boolean;
 }
 
-function NodePart({ kind, node, box, isStopped, isAbsent }: PartProps): React.JSX.Element {
+const NodePart = memo(function NodePart({ kind, node, box, isStopped, isAbsent }: PartProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const actor = `${kind}/${node}`;
   const explained = EXPLAINED.find((each) => each === kind);
@@ -149,4 +150,4 @@ function NodePart({ kind, node, box, isStopped, isAbsent }: PartProps): React.JS
       data-testid={`part-${actor}`}
     />
   );
-}
+});

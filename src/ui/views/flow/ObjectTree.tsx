@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef } from 'react';
+import { memo, useEffect, useMemo, useRef } from 'react';
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
 import { identityOf } from '../../../state/identity.ts';
@@ -17,6 +17,7 @@ import { KindIcon } from '../../diagram/icons.tsx';
 import { useIsInspected } from '../../diagram/subject.ts';
 import { inspectComponent, inspectObject } from '../../actions/inspect.ts';
 import { PodName } from '../../diagram/Name.tsx';
+import { useAfterPaint } from '../../kit/useAfterPaint.ts';
 import styles from './ObjectTree.module.css';
 import { LEAST_LETTERS } from '../../../view/diagram/names.ts';
 
@@ -26,13 +27,14 @@ const PITCH = { least: 18, comfortable: 21, most: 30 } as const;
 /** The user's objects by owner, in `height` px. A narrow tree has shorter details. */
 export function ObjectTree({ width, height }: { readonly width: number; readonly height: number }): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const objects = useWorld((state) => state.model.objects);
-  const pods = useWorld((state) => state.model.pods);
+  // The rows change one frame after the rest of a step, because together they would make one long frame.
+  const objects = useAfterPaint(useWorld((state) => state.model.objects));
+  const pods = useAfterPaint(useWorld((state) => state.model.pods));
   const showSystem = useViews((state) => state.showSystem);
-  const recent = useFocus((state) => state.recent);
-  const focus = useFocus((state) => state.objects);
+  const recent = useAfterPaint(useFocus((state) => state.recent));
+  const focus = useAfterPaint(useFocus((state) => state.objects));
   // While one pod is followed, the other workloads are only counted.
-  const followed = useFollowedPod();
+  const followed = useAfterPaint(useFollowedPod());
   const isSubmitting = useWorld(({ story }) => story?.step.submission !== undefined);
   const isNarrow = width < 340;
   const least = height < 130 ? PITCH.least : PITCH.comfortable;
@@ -88,7 +90,7 @@ function nameOf(row: TreeRow): string {
   return row.pod.name;
 }
 
-function Row({
+const Row = memo(function Row({
   row,
   isFocused,
   isNarrow,
@@ -143,7 +145,7 @@ function Row({
         ))}
     </li>
   );
-}
+});
 
 /** First cells that mean nothing without their column's name: counts, `<none>`, timestamps, address families. */
 const UNINFORMATIVE = /^\d+$|^<.*>$|^\d{4}-\d\d-|^IPv\d$/;

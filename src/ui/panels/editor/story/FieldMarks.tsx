@@ -5,6 +5,7 @@ import { useFollowedPod } from '../../../../state/followed-pod.ts';
 import { useWorld } from '../../../../state/store.ts';
 import { type StoryMark, storyMarks } from '../../../../view/file/story-marks.ts';
 import { useFrame } from '../../../actions/useFrame.ts';
+import { useAfterPaint } from '../../../kit/useAfterPaint.ts';
 import { useSize } from '../../../kit/useSize.ts';
 import styles from './FieldMarks.module.css';
 import { type TextSurface, placeMarks, revealMarks } from './textSurface.ts';
@@ -42,7 +43,8 @@ export function FieldMarks({ text, surface }: { readonly text: string; readonly 
   const { t } = useTranslation('editor');
   const layer = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(layer);
-  const marks = useStoryMarks(text);
+  // Placing the marks makes the editor lay out its lines.
+  const marks = useAfterPaint(useStoryMarks(text));
   const isEditing = useIsEditing(surface);
   useLayoutEffect(() => {
     const place = (): void => {
