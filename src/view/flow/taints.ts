@@ -1,6 +1,6 @@
 import type { Box } from '../diagram/curve.ts';
 
-export const TAINTS_HEIGHT = 18;
+const TAINTS_HEIGHT = 18;
 const MIN_WIDTH = 120;
 const POD_HEIGHT = 16;
 
