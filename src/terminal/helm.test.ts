@@ -43,6 +43,8 @@ test('a random password survives an upgrade, and saved work replays it', async (
   const password = await terminal.type(`kubectl ${args.join(' ')}`);
   expect(atob(password)).toMatch(/^\w{10}$/);
   await terminal.type('helm upgrade db bitnami/mysql --set primary.service.type=NodePort');
+  // The upgrade's output is a preview. The playhead is still at its first step, before helm has sent the objects.
+  await terminal.type('sleep 5');
 
   const session = terminal.cluster.host.save();
   const reopened = new WorldHost(session.config, session);
