@@ -14,7 +14,7 @@ export const refusedClusterIp = (errorMessage: string): string | undefined => RE
 
 const REMEDIES: Remedies = [
   [/connection to the server \S+ was refused|(?:from server for|error when \w+).*: unexpected EOF$/, 'stopped'],
-  [/field is immutable/, 'immutable'],
+  [/(?:field|spec) is immutable/, 'immutable'],
   [/namespaces "(.+?)" not found/, 'namespace'],
   [/unknown field "\S*[bB]ackend(?:\.service(?:Name|Port))?"/, 'oldIngress'],
   [/unknown field "spec\.(volumeClaimTemplates|serviceName|podManagementPolicy)"/, 'statefulField'],
