@@ -8,6 +8,7 @@ import type { Caption, StoryFrame } from '../../protocol/index.ts';
 import { useWorld, world } from '../../state/store.ts';
 import { symptomOf } from '../../view/findings/symptom.ts';
 import { withoutLongNote } from '../../view/story/caption.ts';
+import { useIsAsking } from './demos/slide.ts';
 import { useAnswer } from './useAnswer.ts';
 
 const NONE: readonly Finding[] = [];
@@ -22,10 +23,11 @@ export const useFindings = create<{ readonly findings: readonly Finding[]; reado
 export const useFindingsDialog = create<{ readonly isOpen: boolean }>()(() => ({ isOpen: false }));
 export const showFindings = (isOpen: boolean): void => useFindingsDialog.setState({ isOpen });
 
-/** The findings whose causes the student may see. */
+/** The findings whose causes the student may see. Under a demo's question they could give away the answer. */
 export function useShownFindings(): readonly Finding[] {
   const hidesCauses = useLesson((state) => state.hidesCauses);
-  return useFindings(({ findings }) => (hidesCauses ? NONE : findings));
+  const isAsking = useIsAsking();
+  return useFindings(({ findings }) => (hidesCauses || isAsking ? NONE : findings));
 }
 
 /** The findings of one object at the playhead, also in the middle of a story. */

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useIsAsking } from '../actions/demos/slide.ts';
 import { useFindings, useFindingsUpdates } from '../actions/findings.ts';
 import { Button, IconButton } from '../kit/Button.tsx';
 import type { IconName } from '../kit/Icon.tsx';
@@ -172,7 +173,8 @@ function Lessons({ ready, iconOnly }: { readonly ready: boolean; readonly iconOn
 function OpenProblems({ isShort }: { readonly isShort: boolean }): React.JSX.Element | null {
   useFindingsUpdates();
   const isTest = useLesson(isInTest);
-  return useFindings(({ findings }) => findings.length > 0) && !isTest ? <ProblemCount isShort={isShort} /> : null;
+  const isAsking = useIsAsking();
+  return useFindings(({ findings }) => findings.length > 0) && !isTest && !isAsking ? <ProblemCount isShort={isShort} /> : null;
 }
 
 const NARROW = '(max-width: 999px)';
