@@ -50,8 +50,8 @@ tasks:
     solution:
       apply: dashboard.yaml
     learned:
-      en: The Dashboard stores nothing. Each table is the answer to the request that is shown below it. The real project was retired in January 2026 and recommends Headlamp, another web client of the same API. The grey note means that Wheelhouse imitates the Dashboard instead of running it.
-      zh-CN: Dashboard 自己不保存任何数据。每张表都是它下方那个请求的响应。真实的 Dashboard 项目已于 2026 年 1 月停止维护，官方推荐改用 Headlamp，它也是同一套 API 的网页客户端。灰色的提示表示 Wheelhouse 只是模仿 Dashboard，并没有真的运行它。
+      en: The Dashboard stores nothing. Each table answers the request below it. The real project was retired in January 2026, and recommends Headlamp. The grey note means that Wheelhouse only imitates the Dashboard.
+      zh-CN: Dashboard 自己不保存任何数据。每张表都是它下方那个请求的响应。真实的 Dashboard 项目已于 2026 年 1 月停止维护，官方推荐改用 Headlamp。灰色的提示表示 Wheelhouse 只是模仿 Dashboard，并没有真的运行它。
 
   - ask:
       en: Choose the kind **Deployment**, and scale `worker` to two replicas.

@@ -61,6 +61,7 @@ const ask = <T extends Query['type']>({ host }: StoryPlayer, query: Query & { ty
 /** Captions that tell several stages at once. */
 const CONDENSED = /^(?:launch|run|prepare|round)/;
 const ran = ({ containers }: PodParts, kind: string) => containers.some((each) => each.kind === kind && each.state !== 'waiting');
+const sidecarsOf = ({ containers }: PodParts) => containers.filter(({ kind }) => kind === 'sidecar').length;
 
 /** Each stage: whether the picture shows it, and the captions that tell it. */
 const STAGES: Record<string, [(pod: PodSummary, parts: PodParts) => boolean, RegExp]> = {
@@ -76,7 +77,7 @@ const STAGES: Record<string, [(pod: PodSummary, parts: PodParts) => boolean, Reg
     (_, { containers }) => containers.some(({ name, imageState }) => name === 'main' && /pulled|cached/.test(imageState)),
     /^(?:pull|imageCached)$/,
   ],
-  started: [(pod, parts) => pod.ready > 0 || ran(parts, 'container'), /^(?:start|crash$)/],
+  started: [(pod, parts) => pod.ready > sidecarsOf(parts) || ran(parts, 'container'), /^(?:start|crash$)/],
   terminating: [(pod) => pod.phase === 'Terminating', /^(?:storeTerminate|replace|delete|collect|evict)/],
   released: [(_, parts) => parts.sandbox === 'stopped', /^(?:teardown|replace|nodeStop)/],
 };
