@@ -467,4 +467,5 @@ export default {
   seconds: '{{seconds}} seconds',
   minutes: '{{minutes}} minutes',
   andMore: '{{names}} and {{others}} more',
+  andMoreNodes: '{{names}} and {{others}} more',
 } as const;

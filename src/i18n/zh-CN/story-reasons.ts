@@ -50,7 +50,7 @@ export default {
   deadline: '它的运行时间超过了期限',
   rejectedByNode: '节点拒绝了它',
   stoppedForGood: 'kubelet 终止了它',
-  notFound: '{{resource}} 中没有 {{missing}}',
+  notFound: '在 {{resource}} 里找不到名为 {{missing}} 的对象',
   noFile: '没有文件 {{file}}',
   syntax: '文件不是有效的 YAML',
   noResourceType: '集群中没有 {{resource}} 这种资源',

@@ -424,4 +424,5 @@ export default {
   seconds: '{{seconds}} 秒',
   minutes: '{{minutes}} 分钟',
   andMore: '{{names}} 及另外 {{others}} 个',
+  andMoreNodes: '{{names}} 及另外 {{others}} 个节点',
 } as const;

@@ -9,7 +9,7 @@ export function rejectionText(rejection: Rejection, i18n: I18n, memory?: Rejecti
   const others = count - nodes.length;
 
   const listed = isChinese ? nodes.join('、') : nodes.join(', ');
-  const names = others > 0 ? t('story:andMore', { names: listed, others }) : listed.replace(/, (?=[^,]*$)/, ' and ');
+  const names = others > 0 ? t('story:andMoreNodes', { names: listed, others }) : listed.replace(/, (?=[^,]*$)/, ' and ');
   const valueOf = ({ value, isMinimum }: Rejection): string => (isMinimum ? t('story:rejection.atLeast', { value }) : value);
   const values = { nodes: names, count, value: valueOf(rejection), memory: memory && valueOf(memory) };
   return t(`story:rejection.${memory ? 'cpuAndMemory' : reason}`, values);
