@@ -4,6 +4,7 @@ import type { FieldName, Finding } from '../../protocol/diagnosis.ts';
 import type { Pod, Service, ServicePort } from '../../sim/api/generated/types.ts';
 import { controllerOf } from '../../sim/api/meta.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
+import { LAST_APPLIED } from '../../sim/apiserver/managed-fields/conflicts.ts';
 import type { ClusterReader } from '../reading/cluster-reader.ts';
 import { topOwnerOf } from '../reading/owners.ts';
 import { declaredPorts, isAccepted, targetOf } from '../reading/ports.ts';
@@ -61,6 +62,13 @@ function declarationOf({ workload, pod }: Backend): readonly FieldName[] {
   return container ? [specField(workload, `containers[name="${container.name}"].ports[0]`)] : [];
 }
 
+/** Returns the command that sets a target port. A Service that was applied is fixed in its file instead. */
+function targetPortRemedy(service: Service, index: number, value: number | undefined): Pick<Details, 'remedyCommand'> {
+  if (value === undefined || service.metadata.annotations?.[LAST_APPLIED] !== undefined) return {};
+  const patch = JSON.stringify([{ op: 'replace', path: `/spec/ports/${index}/targetPort`, value }]);
+  return { remedyCommand: kubectl(`patch service ${service.metadata.name} --type=json -p '${patch}'`, service) };
+}
+
 function targetCause(service: Service, index: number, backend: Backend): Details {
   const { target, pod } = backend;
   const details = {
@@ -78,7 +86,8 @@ function targetCause(service: Service, index: number, backend: Backend): Details
   const symptom = { code: 'closedPort', params: { port } } as const;
   if (target.state === 'loopback') return { ...details, symptom, cause: { code: 'loopback', params: { port } } };
   if (listening.length === 0) return { ...details, symptom };
-  return { ...details, fix, symptom, cause: { code: 'targetPort', params: { port, listening: listening.join(', ') } } };
+  const remedy = targetPortRemedy(service, index, fix);
+  return { ...details, ...remedy, fix, symptom, cause: { code: 'targetPort', params: { port, listening: listening.join(', ') } } };
 }
 
 /** Whether a closed port may be an optional one: the container declares it, or it is the port for TLS. */
