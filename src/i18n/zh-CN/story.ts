@@ -83,6 +83,7 @@ export default {
     operatorReleases: 'Operator 完成清理并移除 Finalizer，{{kind}} {{name}} 这才消失。',
     createReplicaSet_other: '控制器据此创建 ReplicaSet 和 {{count}} 个 Pod。',
     createReplicaSet_deployment: '控制器据此创建 Deployment，再由它得到 ReplicaSet 和 Pod。',
+    createPods_one: '{{owner}} 控制器发现缺少一个 Pod，于是把它创建出来。',
     createPods_other: '{{owner}} 控制器发现缺少 {{count}} 个 Pod，于是把它们创建出来。',
     createPods_limited: '{{owner}} 控制器创建缺少的 Pod，API 服务器只放行了 {{count}} 个。',
     createPods_ordered: 'StatefulSet 控制器创建第一个缺少的 Pod：{{pod}}。',
