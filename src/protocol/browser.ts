@@ -6,8 +6,15 @@ import type { Caption } from './story.ts';
 export type { HttpContent };
 
 export type BrowserQuery =
-  /** The browser at the playhead. With `url`, that address is first visited in a copy of the cluster. */
-  | { readonly type: 'browser'; readonly url?: string | undefined; readonly isUnderWay?: boolean }
+  /** The browser at the playhead. */
+  | {
+      readonly type: 'browser';
+      /** This address is first visited in a copy of the cluster. */
+      readonly url?: string | undefined;
+      /** The number of the visit on screen. If the page has changed more than once since, the answer has the next of those pages. */
+      readonly shown?: number | undefined;
+      readonly isUnderWay?: boolean;
+    }
   /** The address at which a browser would look for a Service, an Ingress, a Gateway or an HTTPRoute. */
   | { readonly type: 'browserAddress'; readonly key: string };
 
@@ -60,6 +67,8 @@ export interface VisitedPage extends VisitSummary, HttpContent {
 export interface BrowserAnswer {
   readonly type: 'browser';
   readonly page: VisitedPage | undefined;
+  /** The page is one that the playhead has jumped over, and later ones follow. */
+  readonly isEarlier: boolean;
   /** The latest visits to the page's site, oldest first. */
   readonly runs: readonly VisitRun[];
   readonly isRepeating: boolean;

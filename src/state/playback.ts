@@ -11,7 +11,7 @@ import { Player, beatMs } from './player.ts';
 import type { Pace, StepResult, Verdict } from './player.ts';
 import { writeStored } from './storage.ts';
 import { PACE, STEP_SHOW_MS, hooks, run, commitUpdate, useWorld, worker } from './world.ts';
-import type { ShownStep } from './world.ts';
+import type { ShownStep, WorldState } from './world.ts';
 
 const STEP_HORIZON_US = 600_000_000;
 /** The travel time of one wave of arrows, and the maximum fraction of a step's duration that all waves may take. */
@@ -24,6 +24,10 @@ export const captionPacer = new CaptionPacer();
 
 const isStory = (): boolean => useWorld.getState().level === 'story';
 const isAtOutcome = (): boolean => useWorld.getState().frame?.result !== undefined;
+
+/** Whether time passes in a cluster at rest, because the open browser keeps reloading. */
+export const isClockRunning = ({ isReloading, status, playing, held, model }: WorldState): boolean =>
+  isReloading && status === 'ready' && !playing && !held && model.position >= model.endPosition;
 
 /** Shows an update during message playback. A beat lasts long enough to read its caption. */
 function showMessageUpdate(update: Update, { isTold, beats }: CaptionWeight = { isTold: true, beats: 1 }): StepResult {
@@ -270,10 +274,17 @@ export const playback = {
   },
   /** Goes to the outcome of the current chapter. A large rollout gets there in several moves, and a lesson may hold it earlier. */
   async skipToResult(): Promise<void> {
+    const wasUnderWay = player.isPlaying && !isAtOutcome();
     pauseForInteraction();
     const mine = (skipping = Symbol('skip'));
+    // The step that playback has already asked for may be the outcome. A move from there would skip idle time instead.
+    if (wasUnderWay)
+      await worker()
+        .query({ type: 'storyStep' })
+        .catch(() => undefined);
     // The lesson may already want to hold here.
     let verdict: Verdict | undefined = !isAtOutcome() && (await askGuide(false)) === 'hold' ? 'hold' : 'play';
+    if (wasUnderWay && isAtOutcome() && verdict === 'play') verdict = await askGuide(true);
     while (verdict === 'play' && skipping === mine)
       verdict = (await moveStory(guide ? 'next' : 'result')) ? await askGuide(isAtOutcome()) : 'rest';
     if (skipping !== mine) return;
@@ -345,7 +356,9 @@ export const playback = {
     pauseForInteraction();
   },
   toggle(): void {
-    if (player.isPlaying) pauseForInteraction();
+    const state = useWorld.getState();
+    if (player.isPlaying || isClockRunning(state)) pauseForInteraction();
+    else if (isAtOutcome() && isClockRunning({ ...state, held: false })) useWorld.setState({ held: false });
     else playback.play();
   },
   setPace(pace: Pace): void {

@@ -77,6 +77,8 @@ export interface WorldState {
   readonly playing: boolean;
   /** The user has paused or stepped, so external requests do not start playback. */
   readonly held: boolean;
+  /** The Browser tool is open and keeps reloading. */
+  readonly isReloading: boolean;
   /** The reason why playback last stopped. `lesson` means that the open lesson holds it in the middle of a story. */
   readonly stopped: 'asked' | 'quiet' | 'failed' | 'lesson';
   readonly pace: Pace;
@@ -119,6 +121,7 @@ export const useWorld = create<WorldState>(() => ({
   returnPosition: undefined,
   playing: false,
   held: false,
+  isReloading: false,
   stopped: 'asked',
   pace: paceOf(readStored(PACE, 'tab') ?? ''),
   granularity: 'message',

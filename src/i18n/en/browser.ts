@@ -35,6 +35,7 @@ export default {
   fromContainer: 'from container',
   onNode: 'on {{node}}',
   lastVisits: 'Last visits',
+  earlier: 'Just before',
   failedChip: 'Failed',
   failures: '{{failures}} failed',
   keepReloading: 'Keep reloading',

@@ -156,7 +156,7 @@ export default {
   visit_noAddress: 'The {{entry}} for {{host}} has no address, so the name leads nowhere.',
   visit_unknownHost: 'No Ingress or Gateway has the host {{host}}, and this browser reaches only the simulated cluster.',
   visit_noListener: 'Nothing listens on {{host}}: no port-forward runs there, and Docker publishes no such port.',
-  visit_podSilent: 'The request was sent to pod {{pod}}, which did not accept the connection on that port.',
+  visit_podSilent: 'The request was sent to pod {{pod}}, which did not accept the connection on port {{port}}.',
   visit_redirects: '{{host}} kept redirecting, so the browser gave up.',
   visit_notTls: '{{host}} does not use TLS on this port. Try the address with http://.',
   visit_empty: '{{host}} accepted the connection, but sent no page.',

@@ -35,6 +35,7 @@ export default {
   fromContainer: '来自容器',
   onNode: '（{{node}}）',
   lastVisits: '最近的访问',
+  earlier: '刚才的访问',
   failedChip: '失败',
   failures: '失败 {{failures}} 次',
   keepReloading: '持续刷新',

@@ -156,7 +156,7 @@ export default {
   visit_noAddress: '{{host}} 对应的 {{entry}} 还没有地址，所以这个名字解析不出来。',
   visit_unknownHost: '没有哪个 Ingress 或 Gateway 使用主机名 {{host}}，而这个浏览器只能访问模拟的集群。',
   visit_noListener: '{{host}} 上没有程序监听：既没有 port-forward 在运行，Docker 也没有发布这个端口。',
-  visit_podSilent: '请求被发给了 Pod {{pod}}，但它没有在那个端口上接受连接。',
+  visit_podSilent: '请求被发给了 Pod {{pod}}，但它没有在端口 {{port}} 上接受连接。',
   visit_redirects: '{{host}} 不停地重定向，浏览器放弃了。',
   visit_notTls: '{{host}} 的这个端口不使用 TLS。请改用 http:// 开头的地址。',
   visit_empty: '{{host}} 接受了连接，但没有返回页面。',

@@ -58,6 +58,8 @@ export type Waypoint =
       /** The number of endpoints that the Service chose from. */
       readonly endpoints?: number | undefined;
       readonly pod?: string | undefined;
+      /** The port at which the connection arrived in the pod. */
+      readonly port?: number | undefined;
       readonly isAnswered: boolean;
     }
   /** An ingress controller or a Gateway. `upstream` is '' if no rule matched. */

@@ -2,9 +2,11 @@
 import { KUBECTL } from '../../kubectl/messages.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { KubectlState } from '../../workstation/actor.ts';
-import type { BrowserState } from '../../workstation/browser/state.ts';
+import type { BrowserState, Visit } from '../../workstation/browser/state.ts';
 
 export const browserOf = (kernel: Kernel): BrowserState | undefined => (kernel.stateOf(KUBECTL) as KubectlState | undefined)?.browser;
+
+export const isFailedVisit = ({ error, status }: Visit): boolean => error !== undefined || /^[45]/.test(status);
 
 /** Delivers the inputs that are due, and then runs until the user's visit has ended. `step` delivers one event of `kernel`. */
 export function finishVisit(kernel: Kernel, step: () => number): void {

@@ -11,8 +11,6 @@ import type { ClusterReader } from './cluster-reader.ts';
 export const entriesOf = (cluster: ClusterReader): readonly Entry[] => entriesIn((folder) => cluster.listAll(folder));
 export const servicesOf = (cluster: ClusterReader): readonly Service[] => cluster.listAll('services/specs') as readonly Service[];
 
-export const isFailedVisit = ({ error, status }: Visit): boolean => error !== undefined || /^[45]/.test(status);
-
 /** Returns the Service or the pod that a host stands for, if only clients inside the cluster can use that host. */
 export function internalTarget(cluster: ClusterReader, host: string): Service | Pod | undefined {
   const hasHost = ({ metadata: { name, namespace }, spec }: Service): boolean =>

@@ -3,6 +3,7 @@ import type { Caption } from '../../protocol/index.ts';
 import { type VisitorsChanged, targetKey } from '../../sim/addons/visitors/index.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
+import { browserOf, isFailedVisit } from '../reading/browser.ts';
 import { sumOf, visitorGroups, visitorsTraffic } from '../reading/visitors.ts';
 import { NOTHING, isFault } from './milestone.ts';
 import type { Milestone, Occurrence } from './milestone.ts';
@@ -21,7 +22,10 @@ export function readVisitorsChange({ body }: TraceEntry): readonly Occurrence[] 
 const PLAIN_OUTCOMES: ReadonlySet<Caption['code']> = new Set(['settled', 'service_noVisitors']);
 const ROLLOUTS: ReadonlySet<Caption['code']> = new Set(['doneUpdated', 'workload_reconfigured', 'workload_restarted']);
 
-/** Restates an outcome in terms of visitors' requests, if the story was about the visitors or an update ran while they were active. */
+/**
+ * Restates an outcome in terms of visitors' requests, if the story was about the visitors or an update ran while they were active.
+ * A browser that keeps reloading counts as a visitor in an update.
+ */
 export function withTraffic(outcome: Outcome, kernel: Kernel, milestones: readonly Milestone[]): Outcome {
   const [first] = milestones;
   const all = [...visitorGroups(kernel)].map(([target, group]) => visitorsTraffic(target, group, kernel.nowUs));
@@ -32,9 +36,12 @@ export function withTraffic(outcome: Outcome, kernel: Kernel, milestones: readon
     caption: { ...caption, code, params: { ...caption.params, ...params } },
     isProblem,
   });
-  if (active.length > 0 && first && ROLLOUTS.has(caption.code)) {
+  const browser = browserOf(kernel);
+  const reloads = browser?.isRepeating ? browser.visits : [];
+  if (active.length + reloads.length > 0 && first && ROLLOUTS.has(caption.code)) {
     const fromSecond = Math.floor(first.entry.deliverUs / 1e6);
-    const lost = Math.round(sumOf(active.flatMap(({ seconds }) => seconds.filter(({ second }) => second >= fromSecond))).failed);
+    const { failed } = sumOf(active.flatMap(({ seconds }) => seconds.filter(({ second }) => second >= fromSecond)));
+    const lost = Math.round(failed) + reloads.filter((visit) => visit.atUs >= first.entry.deliverUs && isFailedVisit(visit)).length;
     if (caption.code !== 'doneUpdated')
       return say(lost > 0 ? 'workload_lossy' : 'workload_lossless', { lost: lost.toLocaleString('en') }, lost > 0);
     return say(lost > 0 ? 'doneUpdatedLossy' : 'doneUpdatedLossless', { lost: lost.toLocaleString('en') }, lost > 0);

@@ -19,7 +19,8 @@ export interface BrowserHost {
 const TIMEOUT_US = 10_000_000;
 /** Enough for a whole rolling update, and the quiet minute after it. */
 const VISITS_KEPT = 400;
-const NEW_BROWSER: BrowserState = { url: '', load: undefined, page: undefined, visits: [], isRepeating: false, nextTimer: 0 };
+const CHANGES_KEPT = 40;
+const NEW_BROWSER: BrowserState = { url: '', load: undefined, page: undefined, visits: [], changes: [], isRepeating: false, nextTimer: 0 };
 const NEXT: BrowserMessage = { type: 'browser-next' };
 
 export function receive(browser: BrowserState = NEW_BROWSER, message: BrowserMessage, host: BrowserHost): BrowserState {
@@ -132,6 +133,7 @@ export function onResult(browser: BrowserState, result: DialResult, host: Browse
   const { waypoints = [] } = result;
   const visit: Visit = {
     number: (browser.visits.at(-1)?.number ?? 0) + 1,
+    atUs: host.ctx.nowUs,
     url: load.url,
     requestId: host.requestIdOf(load),
     error: target ? 'redirects' : error,
@@ -152,6 +154,11 @@ function withResource(page: Page, url: string, response: HttpResponse): Page {
   return { ...page, resources: { ...page.resources, [url]: { type, body } } };
 }
 
+const revisionOf = ({ pod }: Visit): string | undefined =>
+  pod?.metadata.labels?.['controller-revision-hash'] ?? pod?.metadata.ownerReferences?.[0]?.uid;
+
+const isAlike = (a: Visit, b: Visit): boolean => a.status === b.status && a.error === b.error && revisionOf(a) === revisionOf(b);
+
 /** Requests the page's next style sheet or picture, or else ends the load. */
 function proceed(browser: BrowserState, load: Load, page: Page, latest: HttpResponse, host: BrowserHost): BrowserState {
   const isScanned = latest.body.length <= BROWSER_LIMITS.characters && (!load.page || latest.type === 'text/css');
@@ -162,5 +169,7 @@ function proceed(browser: BrowserState, load: Load, page: Page, latest: HttpResp
   const { visit } = page;
   const visits = [...browser.visits.slice(1 - VISITS_KEPT), visit];
   const loaded = { ...page, isOverLimit: wanted.length > load.requested };
-  return scheduleNext({ ...browser, url: visit.url, load: undefined, page: loaded, visits }, host.ctx);
+  const isChange = browser.page !== undefined && !isAlike(browser.page.visit, visit);
+  const changes = isChange ? [...browser.changes.slice(1 - CHANGES_KEPT), loaded] : browser.changes;
+  return scheduleNext({ ...browser, url: visit.url, load: undefined, page: loaded, visits, changes }, host.ctx);
 }

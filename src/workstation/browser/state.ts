@@ -23,6 +23,7 @@ export interface HttpContent {
 export interface Visit {
   /** Counts from 1. */
   readonly number: number;
+  readonly atUs: number;
   readonly url: string;
   /** The id of the request in its `net-dial` message. */
   readonly requestId: number;
@@ -72,6 +73,8 @@ export interface BrowserState {
   readonly page: Page | undefined;
   /** The latest visits, oldest first. */
   readonly visits: readonly Visit[];
+  /** The latest pages whose status or revision differed from the page before, oldest first. */
+  readonly changes: readonly Page[];
   readonly isRepeating: boolean;
   readonly nextTimer: TimerId;
 }

@@ -149,6 +149,7 @@ function waypointOf(route: Route | undefined, outcome: DialResult['outcome']): W
     service: match && `${match.service.metadata.namespace}/${match.service.metadata.name}`,
     endpoints: match?.targets.length,
     pod: server?.end.name ? `${server.end.namespace}/${server.end.name}` : undefined,
+    port: server?.port,
     isAnswered: outcome === 'answered',
   };
 }

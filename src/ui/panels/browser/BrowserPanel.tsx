@@ -31,7 +31,7 @@ function StartPage({ suggestions }: Pick<BrowserAnswer, 'suggestions'>): React.J
   );
 }
 
-function Visited({ page, runs, isRepeating }: Omit<BrowserAnswer, 'page'> & { readonly page: VisitedPage }): React.JSX.Element {
+function Visited({ page, runs, isEarlier, isRepeating }: Omit<BrowserAnswer, 'page'> & { readonly page: VisitedPage }): React.JSX.Element {
   const { t } = useTranslation('browser');
   const { url, error, type, body, isCut, resources } = page;
 
@@ -44,7 +44,7 @@ function Visited({ page, runs, isRepeating }: Omit<BrowserAnswer, 'page'> & { re
       <PageFrame root={root} url={url} onFollow={follow} />
       <Notes page={page} omissions={omissions} />
       <StatusLine page={page} isRepeating={isRepeating} />
-      <Strip runs={runs} />
+      <Strip runs={runs} isEarlier={isEarlier} />
       <KeepReloading runs={runs} isRepeating={isRepeating} />
     </>
   );

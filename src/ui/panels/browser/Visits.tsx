@@ -68,11 +68,11 @@ function VisitChip({ run }: { readonly run: VisitRun }): React.JSX.Element {
   );
 }
 
-export function Strip({ runs }: Pick<BrowserAnswer, 'runs'>): React.JSX.Element {
+export function Strip({ runs, isEarlier }: Pick<BrowserAnswer, 'runs' | 'isEarlier'>): React.JSX.Element {
   const { t } = useTranslation('browser');
   return (
     <div className={styles['row']}>
-      <span id="browser-visits">{t('lastVisits')}</span>
+      <span id="browser-visits">{t(isEarlier ? 'earlier' : 'lastVisits')}</span>
       <ol className={styles['strip']} aria-labelledby="browser-visits" data-testid="browser-strip">
         {chipsOf(runs).map((run, index) => (
           <VisitChip key={index} run={run} />
@@ -100,7 +100,7 @@ export function KeepReloading({ runs, isRepeating }: Pick<BrowserAnswer, 'runs' 
         {t('keepReloading')}
       </label>
       {isRepeating && isPaused && !isRewound && (
-        <Button small icon="play" onClick={() => world.play()}>
+        <Button small icon="play" onClick={() => world.toggle()}>
           {t('paused')}
         </Button>
       )}

@@ -2,43 +2,64 @@
 import { useEffect, useState } from 'react';
 import { RELOAD_INTERVAL_US } from '../../../base/web-address.ts';
 import type { BrowserAnswer } from '../../../protocol/browser.ts';
+import { isClockRunning } from '../../../state/playback.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { NO_PATH, useVisitPath } from '../../../state/visit-path.ts';
 import { BROWSER_KEY } from '../../../view/apps/browser-card.ts';
-import { isInThePast, usePastVisit } from '../../actions/browser.ts';
+import { usePastVisit } from '../../actions/browser.ts';
 import { useTabbed } from '../../kit/screen.ts';
 
 /** Fast playback moves the playhead in every frame, and a query for each would slow it down. */
 const MIN_GAP_MS = 200;
+/** The time on screen of a page that a story step has jumped over. */
+const SKIPPED_PAGE_MS = { answered: 700, failed: 2_500 } as const;
 
-async function askWorker(): Promise<BrowserAnswer> {
+async function askWorker(shown: number | undefined): Promise<BrowserAnswer> {
   const { model, frame } = useWorld.getState();
   const { url, position } = usePastVisit.getState();
   const isUnderWay = frame?.result === undefined && !model.quiet;
-  return world.query<'browser'>({ type: 'browser', url: position === model.position ? url : undefined, isUnderWay });
+  return world.query<'browser'>({ type: 'browser', url: position === model.position ? url : undefined, shown, isUnderWay });
 }
 
-/** Asks at once after an input, and otherwise at intervals while the playhead moves. */
+/**
+ * Asks at once after an input, and otherwise at intervals while the playhead moves. A story step can jump over many visits, so the
+ * different pages among them are shown one after another.
+ */
 export function useBrowserAnswer(): BrowserAnswer | undefined {
   const [answer, setAnswer] = useState<BrowserAnswer>();
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let askedMs = -Infinity;
+    let shown: number | undefined;
+    let isOpen = true;
+
+    const show = (next: BrowserAnswer): void => {
+      setAnswer(next);
+      shown = next.page?.number;
+      if (!next.isEarlier || !isOpen) return;
+      clearTimeout(timer);
+      timer = setTimeout(ask, SKIPPED_PAGE_MS[next.page?.isFailure ? 'failed' : 'answered']);
+    };
     const ask = (): void => {
       clearTimeout(timer);
       timer = undefined;
       askedMs = performance.now();
       // The next command reports a dead worker.
-      if (useWorld.getState().status === 'ready') askWorker().then(setAnswer, () => undefined);
+      if (useWorld.getState().status === 'ready') askWorker(shown).then(show, () => undefined);
     };
 
-    const stopFollowing = useWorld.subscribe(({ model, status }, before) => {
-      if (model.inputs !== before.model.inputs || status !== before.status) ask();
-      else if (model.position !== before.model.position) timer ??= setTimeout(ask, askedMs + MIN_GAP_MS - performance.now());
+    const stopFollowing = useWorld.subscribe(({ model, status, frame }, before) => {
+      const hasInput = model.inputs !== before.model.inputs || status !== before.status;
+      const hasMoved = model.position !== before.model.position;
+      if (hasInput || (hasMoved && !frame)) shown = undefined;
+
+      if (hasInput) ask();
+      else if (hasMoved) timer ??= setTimeout(ask, askedMs + MIN_GAP_MS - performance.now());
     });
     const stopVisits = usePastVisit.subscribe(ask);
     ask();
     return () => {
+      isOpen = false;
       clearTimeout(timer);
       stopFollowing();
       stopVisits();
@@ -73,9 +94,12 @@ export function useRunningClock(isRepeating: boolean): void {
     if (!isRepeating) return undefined;
     const timer = setInterval(() => {
       const state = useWorld.getState();
-      const isAtRest = state.status === 'ready' && !state.playing && !state.held && !state.busy && !isInThePast(state);
-      if (isAtRest && !document.hidden) void world.passTime(RELOAD_INTERVAL_US);
+      if (isClockRunning(state) && !state.busy && !document.hidden) void world.passTime(RELOAD_INTERVAL_US);
     }, RELOAD_INTERVAL_US / 1000);
-    return () => clearInterval(timer);
+    useWorld.setState({ isReloading: true });
+    return () => {
+      clearInterval(timer);
+      useWorld.setState({ isReloading: false });
+    };
   }, [isRepeating]);
 }

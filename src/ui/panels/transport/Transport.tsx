@@ -3,6 +3,7 @@ import type { RefObject } from 'react';
 import { useTranslation } from 'react-i18next';
 import { BEAT_SPEEDS, GRANULARITIES, REALTIME_SPEEDS, paceOf } from '../../../state/player.ts';
 import { useSequencePlayer, useToldSequence } from '../../../state/sequence.ts';
+import { isClockRunning } from '../../../state/playback.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import type { Granularity } from '../../../protocol/index.ts';
 import { usePreferences, useUiScale } from '../../kit/preferences.ts';
@@ -87,11 +88,13 @@ export function Transport({ asList, onList }: TransportProps): React.JSX.Element
   const hasEnds = !tight && (hasInputs || past || !isStory || sequence !== undefined);
   const hasBar = !tight && (isStory || sequence !== undefined);
   const named = namer(useSequencePlayer((state) => state.sequence?.movesTestId));
-  const label = playing ? t('pause') : t('play');
+  const hasRunningClock = useWorld(isClockRunning) && !sequence;
+  const action = playing || hasRunningClock ? 'pause' : 'play';
+  const label = t(action);
   const isEmpty = useWorld(hasNothingToPlay) && !toggle;
   const play = {
     look: 'primary',
-    icon: playing ? 'pause' : 'play',
+    icon: action,
     hint: isEmpty ? t('nothingToPlay') : undefined,
     'data-playing': playing || undefined,
     ...moveProps('play', toggle),

@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { BROWSER_LIMITS } from '../../../base/web-address.ts';
 import { minikubeIngress } from '../../../catalog/addons/ingress-nginx.ts';
+import { commandLineOf } from '../../../lessons/format/command.ts';
 import type { BrowserAnswer, VisitedPage } from '../../../protocol/browser.ts';
 import type { UserInput } from '../../../protocol/index.ts';
 import { DEFAULT_CONFIG } from '../../../state/config.ts';
 import { StoryPlayer, apply, captionFaults, captionText } from '../../../testing/story.ts';
+import { countFailures } from '../../../view/browser/strip.ts';
 import { chaptersOf } from '../../../view/story/chapters.ts';
 import { WorldHost } from '../../host.ts';
 
@@ -34,8 +36,8 @@ function service(type: string, app = 'web'): object {
 
 const INGRESS = 'create ingress shop --rule=shop.example/*=web:80';
 
-function browser(host: WorldHost, url?: string): BrowserAnswer {
-  return host.handle({ type: 'query', query: { type: 'browser', url } }) as BrowserAnswer;
+function browser(host: WorldHost, shown?: number): BrowserAnswer {
+  return host.handle({ type: 'query', query: { type: 'browser', shown } }) as BrowserAnswer;
 }
 
 function addressOf({ host }: StoryPlayer, key: string): string {
@@ -122,6 +124,19 @@ describe('a visit', () => {
     expect(page.server?.workload).toBe('default/web');
   });
 
+  it('names a wrong target port, and offers a command for a Service that has no file', () => {
+    const player = clusterWith(
+      manifest(deployment({ image: 'nginx:1.27' })),
+      'expose deployment web --type=NodePort --port=80 --target-port=8080',
+    );
+    const url = addressOf(player, 'services/default/web');
+    const { caption, findings } = visit(player, url);
+    expect(caption).toContain('port 8080');
+
+    player.playToOutcome({ type: 'kubectl', ...commandLineOf(findings[0]?.remedyCommand ?? '') });
+    expect(visit(player, url).status).toBe('200 OK');
+  });
+
   it('follows redirects, and gives up on a loop', () => {
     const conf =
       'server { listen 80; location = / { return 302 /new; } location /new { return 200 "new"; } location /loop { return 302 /loop; } }';
@@ -149,10 +164,34 @@ describe('a visit', () => {
       files: [],
     });
     expect(visit(player, 'http://localhost:8080/')).toMatchObject({ status: '200 OK', server: { name: 'site', version: '1.27' } });
+    expect(visit(player, 'http://localhost:8081/').reason?.code).toBe('visit_noListener');
   });
 });
 
 describe('Keep reloading', () => {
+  const slowServer = (image: string): object => deployment({ image, command: ['sh', '-c', 'sleep 5 && exec nginx -g "daemon off;"'] });
+
+  it('shows the failure that a story step has jumped over, and counts it in the outcome', () => {
+    const player = clusterWith(manifest(slowServer('nginx:1.27'), service('NodePort')));
+    const { number } = visit(player, addressOf(player, 'services/default/web'));
+    player.playToOutcome({ type: 'visitRepeat', isOn: true });
+    const outcome = player.playToOutcome(manifest(slowServer('nginx:1.28'))).at(-1);
+
+    const answers = [browser(player.host, number)];
+    while (answers.at(-1)?.isEarlier) answers.push(browser(player.host, answers.at(-1)?.page?.number));
+    expect(answers.slice(-2).map(({ page }) => page?.error ?? page?.server?.version)).toEqual(['refused', '1.28']);
+
+    const lost = countFailures(browser(player.host).runs);
+    expect(outcome?.caption).toMatchObject({ code: 'doneUpdatedLossy', params: { lost: String(lost) } });
+  });
+
+  it('leaves the next command its own outcome', () => {
+    const player = new StoryPlayer();
+    player.submitInput({ type: 'visitRepeat', isOn: true });
+    const frames = player.playToOutcome({ type: 'kubectl', program: 'docker', args: ['pull', 'nginx:1.27'], files: [] });
+    expect(frames.at(-1)?.caption.code).toBe('machine_pulled');
+  });
+
   it('shows a rollout in the strip, costs one input for ten minutes, and survives a replay and Undo', () => {
     const player = clusterWith(
       manifest(files('one', { 'index.html': 'One' }), files('two', { 'index.html': 'Two' }), site('one'), service('NodePort')),

@@ -7,7 +7,7 @@ import type { Finding } from '../../../protocol/diagnosis.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { Session } from '../../../sim/session.ts';
-import type { BrowserMessage, Page, Visit } from '../../../workstation/browser/state.ts';
+import type { BrowserMessage, BrowserState, Page, Visit } from '../../../workstation/browser/state.ts';
 import { callFindings } from '../../diagnosis/call-findings.ts';
 import { Diagnosis } from '../../diagnosis/diagnosis.ts';
 import { isBlocking, merged, objectName } from '../../diagnosis/finding.ts';
@@ -17,12 +17,14 @@ import type { Picture } from '../../reading/picture.ts';
 import { summarisePod } from '../../reading/pod-summary.ts';
 import { imageUse } from '../../reading/stand-ins.ts';
 import { runsUnsimulatedCode } from '../../reading/unsimulated.ts';
-import { browserOf, finishVisit } from '../../reading/browser.ts';
-import { isFailedVisit, objectsOnPath } from '../../reading/visits.ts';
+import { browserOf, finishVisit, isFailedVisit } from '../../reading/browser.ts';
+import { objectsOnPath } from '../../reading/visits.ts';
 import { visitFailure } from '../../story/machine/visit.ts';
 import { addressOf, forwardTo, suggestedAddresses } from './addresses.ts';
 
 const RUNS_MAX = 24;
+/** Limits how far the page falls behind the story. */
+const SKIPPED_PAGES_MAX = 6;
 
 /** Returns the cluster once the user's visit has ended. The page does not wait for playback, which arrives at the same result. */
 function afterVisit({ kernel, log, position }: Session, url: string | undefined): Kernel {
@@ -104,6 +106,16 @@ function pageOf(diagnosis: Diagnosis, { visit, type, body, resources, failed, is
   };
 }
 
+/** Returns the next page to show of those that a story step has jumped over. Among too many, a failure is not left out. */
+function skippedPage({ changes, isRepeating }: BrowserState, shown: number | undefined): Page | undefined {
+  if (!isRepeating || shown === undefined) return undefined;
+
+  // The last change led to the current page.
+  const skipped = changes.slice(0, -1).filter(({ visit }) => visit.number > shown);
+  const older = skipped.slice(0, -SKIPPED_PAGES_MAX);
+  return older.findLast(({ visit }) => isFailedVisit(visit)) ?? skipped[older.length];
+}
+
 export function browserAnswer(
   session: Session,
   picture: Picture,
@@ -116,14 +128,18 @@ export function browserAnswer(
   }
 
   const cluster = new ClusterReader(afterVisit(session, query.url));
-  const { page, visits = [], isRepeating = false } = browserOf(cluster.kernel) ?? {};
-  if (!page) return { type: 'browser', page, runs: [], isRepeating, suggestions: suggestedAddresses(cluster) };
+  const browser = browserOf(cluster.kernel);
+  const { visits = [], isRepeating = false } = browser ?? {};
+  const skipped = browser && skippedPage(browser, query.shown);
+  const page = skipped ?? browser?.page;
+  if (!page) return { type: 'browser', page, isEarlier: false, runs: [], isRepeating, suggestions: suggestedAddresses(cluster) };
 
   const site = `${new URL(page.visit.url).origin}/`;
   return {
     type: 'browser',
     page: pageOf(new Diagnosis(cluster, query.isUnderWay ? 'underWay' : 'atRest'), page),
-    runs: runsOf(visits.filter(({ url }) => url.startsWith(site))),
+    isEarlier: skipped !== undefined,
+    runs: runsOf(visits.filter(({ url, number }) => url.startsWith(site) && number <= page.visit.number)),
     isRepeating,
     suggestions: [],
   };

@@ -111,7 +111,8 @@ export function machineOutcome(
   entries: readonly TraceEntry[],
   output: RunOutput | undefined,
 ): Outcome | undefined {
-  const input = entries.find(({ cause }) => cause === 0)?.body;
+  // Ticking Keep reloading does not start playback, so that input may be delivered together with the next command.
+  const input = entries.find(({ cause, body }) => cause === 0 && body.type !== 'browser-repeat')?.body;
   const request = requestOutcome(kernel, entries);
   if (!input) return laterOomKill(kernel, entries) ?? request;
   if (!input.type.startsWith('kubectl-') && !input.type.startsWith('terminal-')) return undefined;

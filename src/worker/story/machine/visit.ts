@@ -5,8 +5,8 @@ import { namesHost } from '../../../workstation/browser/hosts.ts';
 import type { Visit } from '../../../workstation/browser/state.ts';
 import { NetworkState } from '../../connections/network-state.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
-import { browserOf } from '../../reading/browser.ts';
-import { entriesOf, internalTarget, isFailedVisit } from '../../reading/visits.ts';
+import { browserOf, isFailedVisit } from '../../reading/browser.ts';
+import { entriesOf, internalTarget } from '../../reading/visits.ts';
 import { type Outcome, done } from '../outcome.ts';
 import { problem } from './command.ts';
 import { hopFailure } from './requests.ts';
@@ -36,7 +36,8 @@ export function visitFailure(cluster: ClusterReader, visit: Visit): Outcome {
   const { url, error, status, pod, requestId, waypoints } = visit;
   const { host, hostname } = new URL(url);
   if (error === 'redirects' || error === 'notTls' || error === 'empty') return problem(`visit_${error}`, { host });
-  if (error === 'refused' && waypoints.length === 0 && /^(?:localhost|127\.)/.test(hostname)) return problem('visit_noListener', { host });
+  const hasReachedServer = waypoints.some((each) => each.type !== 'connection' || each.pod !== undefined || each.service !== undefined);
+  if (error === 'refused' && !hasReachedServer && /^(?:localhost|127\.)/.test(hostname)) return problem('visit_noListener', { host });
 
   const state = new NetworkState(cluster.kernel);
   const connection = state.connections.findLast(({ request }) => request.outside === KUBECTL && request.requestId === requestId);
@@ -44,8 +45,9 @@ export function visitFailure(cluster: ClusterReader, visit: Visit): Outcome {
   if (known) return known;
 
   const last = waypoints.at(-1);
-  const refusing = last?.type === 'connection' && !last.isAnswered ? last.pod?.split('/')[1] : undefined;
-  if (refusing !== undefined && error !== 'timeout') return problem('visit_podSilent', { pod: refusing });
+  const refusing = last?.type === 'connection' && !last.isAnswered ? last : undefined;
+  if (refusing?.pod !== undefined && error !== 'timeout')
+    return problem('visit_podSilent', { pod: refusing.pod.split('/')[1] ?? '', port: refusing.port ?? '' });
   if (error) return problem(`request_${error}`, { host });
   return pod ? problem('request_podError', { pod: pod.metadata.name ?? '', status }) : problem('request_serverError', { host, status });
 }
