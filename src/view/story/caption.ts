@@ -31,7 +31,7 @@ const ACTOR_PARAMS = ['component', 'part', 'a', 'b', 'client'];
 const nameOf = (workload: string): string => workload.slice(workload.indexOf('/') + 1);
 const mark = (index: number): string => `${OPEN}${index}${CLOSE}`;
 
-export const causeText = ({ code, params, kind, name }: Cause, i18n: I18n): string =>
+export const causeText = ({ code, params, kind, name }: Cause, i18n: Pick<I18n, 't'>): string =>
   i18n.t(`cause.${code}`, { ns: 'story', replace: { kind, name, ...params } });
 
 export function captionParts(

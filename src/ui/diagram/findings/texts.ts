@@ -7,13 +7,17 @@ import '../../kit/texts/inspector.ts';
 i18next.addResourceBundle('en', 'findings', en);
 
 /** Puts a finding into words, in the current language. */
-export function wordsOf({ cause, symptom }: Pick<Finding, 'cause' | 'symptom'>): { readonly headline: string; readonly remedy: string } {
+export function wordsOf(
+  { cause, symptom }: Pick<Finding, 'cause' | 'symptom'>,
+  language = i18next.language,
+): { readonly headline: string; readonly remedy: string } {
+  const t = i18next.getFixedT(language) as typeof i18next.t;
   if (cause) {
     const remedy = cause.code === 'callUnknown' && cause.params.meant ? 'callUnknown_meant' : cause.code;
-    return { headline: causeText(cause, i18next), remedy: i18next.t(`remedy.${remedy}`, { ns: 'findings', replace: cause.params }) };
+    return { headline: causeText(cause, { t }), remedy: t(`remedy.${remedy}`, { ns: 'findings', replace: cause.params }) };
   }
 
   const say = (part: 'what' | 'fix'): string =>
-    symptom ? i18next.t(`problem.${symptom.code}.${part}`, { ns: 'inspector', replace: symptom.params }) : '';
+    symptom ? t(`problem.${symptom.code}.${part}`, { ns: 'inspector', replace: symptom.params }) : '';
   return { headline: say('what'), remedy: say('fix') };
 }

@@ -34,6 +34,10 @@ import { Chip } from '../../diagram/Card.tsx';
 
 const GIB = 1024 ** 3;
 
+function tileStyle({ head, width, height }: ReturnType<typeof tileLayoutOf>, nearness: number): React.CSSProperties {
+  return { '--strip': `${head.height - 2}px`, width, height, transform: `scale(${1 / nearness})` } as React.CSSProperties;
+}
+
 /** One node: its state, how full it is, its components and its pods. */
 export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const { node, scene, lookInside } = data as TileData;
@@ -72,14 +76,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
       state={state}
       size={hasParts ? 'card' : 'tile'}
       className={`${styles['tile']} nopan`}
-      style={
-        {
-          '--strip': `${tile.head.height - 2}px`,
-          width: tile.width,
-          height: tile.height,
-          transform: `scale(${1 / nearness})`,
-        } as React.CSSProperties
-      }
+      style={tileStyle(tile, nearness)}
       highlight={(isLit && !open) || decision?.node === node ? 'now' : undefined}
       data-level={shown}
       data-style={tile.style}

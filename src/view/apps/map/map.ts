@@ -45,10 +45,12 @@ export const isProblem = (finding: Finding | undefined): finding is Finding => f
  * generator, is a client and not a tier.
  */
 export function hasTiers(calls: readonly Call[]): boolean {
-  return calls.some(({ caller, setting, field, targets }) => {
+  return calls.some(({ caller, setting, field, service, targets }) => {
     const isInCommand = ['.command', '.args'].some((name) => field?.path.includes(name));
     const isClient = caller.kind === 'Pod' && isInCommand;
-    return setting !== undefined && !isClient && targets.some(({ key }) => key !== caller.key);
+    // A Service that has lost its pods is still a tier, so the picture does not change with the fault.
+    const callsAnother = targets.length === 0 ? service !== undefined : targets.some(({ key }) => key !== caller.key);
+    return setting !== undefined && !isClient && callsAnother;
   });
 }
 

@@ -63,7 +63,7 @@ export function ChartNotes({ file }: { readonly file: EditorFile }): React.React
   if (notes.length === 0) return null;
 
   return (
-    <section className={listStyles['list']} aria-label={t('editor.notes')} data-testid="chart-notes" tabIndex={0} data-chart>
+    <div role="region" className={listStyles['list']} aria-label={t('editor.notes')} data-testid="chart-notes" tabIndex={0} data-chart>
       {notes.map(({ verdict, sentence, message, place }, index) => (
         <div
           key={index}
@@ -81,6 +81,6 @@ export function ChartNotes({ file }: { readonly file: EditorFile }): React.React
           )}
         </div>
       ))}
-    </section>
+    </div>
   );
 }

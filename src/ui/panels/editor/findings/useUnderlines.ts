@@ -19,7 +19,7 @@ export function useUnderlines(fileId: string): readonly Underline[] {
     const ofFindings = findings.flatMap((finding) =>
       finding.places
         .filter(({ file }) => file.id === fileId && finding.verdict !== 'notSimulated')
-        .map(({ range }) => ({ ...range, isNote: finding.verdict === 'note', message: wordsOf(finding).headline })),
+        .map(({ range }) => ({ ...range, isNote: finding.verdict === 'note', message: wordsOf(finding, language).headline })),
     );
     const ofChart = notes.flatMap(({ place, verdict, sentence }) =>
       place?.fileId === fileId ? { ...place.range, isNote: verdict === 'note', message: sentence } : [],

@@ -60,7 +60,11 @@ export function Column({ name, title, subject, aside, footer, rows, marked, cont
       <div
         ref={list}
         className={styles['rows']}
-        {...(rows.length > 0 && { role: 'listbox', tabIndex: 0, 'aria-labelledby': id, 'aria-multiselectable': true })}
+        role="listbox"
+        tabIndex={0}
+        hidden={rows.length === 0}
+        aria-labelledby={id}
+        aria-multiselectable
         aria-activedescendant={current < 0 ? undefined : `${id}-${current}`}
         data-rows
         onKeyDown={move}

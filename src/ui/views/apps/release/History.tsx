@@ -37,14 +37,16 @@ function Revision({ revision, isShown, rollback, onShow }: RevisionProps): React
       <button type="button" aria-pressed={isShown} onClick={onShow}>
         <b>{t('history.revision', { number })}</b> <span>{[did, status, ...count].join(' · ')}</span>
       </button>
-      <ul tabIndex={0} aria-label={t('history.changes', { number })}>
-        {changes.map((change, index) => (
-          <li key={index}>
-            <Change change={change} />
-          </li>
-        ))}
-        {changes.length === 0 && <li>{t(action === 'install' ? 'history.defaults' : 'history.same')}</li>}
-      </ul>
+      <div role="region" tabIndex={0} aria-label={t('history.changes', { number })}>
+        <ul>
+          {changes.map((change, index) => (
+            <li key={index}>
+              <Change change={change} />
+            </li>
+          ))}
+          {changes.length === 0 && <li>{t(action === 'install' ? 'history.defaults' : 'history.same')}</li>}
+        </ul>
+      </div>
       {rollback !== undefined && (
         <Button
           small

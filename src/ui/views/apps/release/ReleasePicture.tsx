@@ -1,5 +1,5 @@
 // A Helm release: its values, its templates and the objects that they became, and its history.
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ReleaseName, ReleaseSummary, RevisionSummary, RevisionTrace } from '../../../../protocol/releases.ts';
 import { world } from '../../../../state/store.ts';
@@ -23,12 +23,13 @@ interface TracedRevision {
 /** A trace is large and never changes, so it is asked for once. The last one stays until the next arrives. */
 function useTrace({ namespace, name }: ReleaseName, revision: RevisionSummary): TracedRevision | undefined {
   const [traced, setTraced] = useState<TracedRevision>();
-  useEffect(() => {
+  const ask = useEffectEvent(() => {
     world.query<'releaseTrace'>({ type: 'releaseTrace', namespace, name, revision: revision.number }).then(
       ({ trace }) => setTraced({ revision, trace }),
       () => undefined,
     );
-  }, [namespace, name, revision.number, revision.deployedAt]);
+  });
+  useEffect(() => ask(), [namespace, name, revision.number, revision.deployedAt]);
   return traced;
 }
 

@@ -25,14 +25,17 @@ const MAX_NAMED = 2;
 /** The pods that affinity and spreading count, and those that take no room in the columns because they request nothing. */
 function Residents({ scene, ghost, step }: Props): React.JSX.Element {
   const { t } = useTranslation('scheduling');
-  const unmetered = blocksOf(scene, 'none');
+  const counted = countedPods(scene, step);
+  const countOf = (workload: string): number => counted.flatMap(({ pods }) => pods).filter((pod) => pod.workload === workload).length;
+  // A pod that is drawn as a neighbour is not drawn again.
+  const unmetered = blocksOf(scene, 'none').filter(({ workload, pods, victim }) => victim || countOf(workload) < pods);
   const isPlaced = ghost.cpu + ghost.memory === 0 && scene.verdict === 'chosen';
   // A pod's name need not say why it counts, so the selector that it matches is shown, where that is unambiguous.
   const selectors = Object.keys(scene.node.counted).filter((text) => scene.node.counted[text] !== 0);
   const selector = selectors.length === 1 ? ` · ${selectors[0]}` : '';
   return (
     <>
-      {countedPods(scene, step).map(({ relation, pods, highlight }) => (
+      {counted.map(({ relation, pods, highlight }) => (
         <Fragment key={relation}>
           <Note tone={highlight && (highlight === 'now' ? 'now' : 'bad')}>
             {t(`picture.related.${relation}`) + (relation === 'spread' ? '' : selector)}

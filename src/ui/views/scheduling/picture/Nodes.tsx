@@ -50,6 +50,34 @@ function RegionLabel({ name, count, limit, isJudged }: Region & { readonly isJud
   );
 }
 
+interface RegionZoneProps {
+  readonly region: Region;
+  readonly isJudged: boolean;
+  readonly children: React.ReactNode;
+}
+
+function RegionZone({ region, isJudged, children }: RegionZoneProps): React.JSX.Element {
+  const label = <RegionLabel {...region} isJudged={isJudged} />;
+  return (
+    <Zone className={styles['region']} style={{ gridColumn: `span ${region.nodes.length}` }} label={label}>
+      {region.nodes.map(({ node }, i) => (
+        <i key={i} data-anchor={`over ${node.name}`} style={{ gridColumn: i + 1 }} />
+      ))}
+      {children}
+    </Zone>
+  );
+}
+
+function Preempted({ pods }: Pick<NonNullable<DecisionFrame['evicted']>, 'pods'>): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
+  const names = pods.map(({ name, priority }) => t('picture.victim', { name, priority })).join(', ');
+  return (
+    <Chip tone="bad" className={styles['tag']}>
+      {t('picture.preempted', { names })}
+    </Chip>
+  );
+}
+
 function ghostOf({ pod, requests, nodes }: FoundAttempt, isWhole: boolean): Ghost {
   const tops = isWhole ? columnTopsWithRoom(nodes, requests) : columnTops(nodes);
   return { ...requests, workload: workloadOf(pod), priority: pod.spec?.priority, tops };
@@ -82,7 +110,7 @@ export function Nodes({ frame: { found, scene, step, evicted }, actual, room, wh
   const parts = decidingScores(found.attempt).length;
   const rival = step.kind === 'result' ? contestOf(found.attempt).rival : '';
   // A what-if keeps the columns, because their blocks are dragged.
-  const hasLowColumns = useMemo(() => isDecidedByRules(found.attempt), [found.attempt]) && !whatIf;
+  const hasLowColumns = !whatIf && isDecidedByRules(found.attempt);
   const isCrowded = useMemo(() => hasManyTags(found), [found]);
   const layout = arrange(scene, room, parts, { picked, rival, hasLowColumns, isCrowded });
   const { isTerse, cards, tiles, cardsPerRow, cardPx, columnPx, partPx, isWide, letters } = layout;
@@ -99,17 +127,12 @@ export function Nodes({ frame: { found, scene, step, evicted }, actual, room, wh
     return (
       <NodeCard key={name} scene={withLabels(each, board?.nodes)} ghost={ghost} step={step} tags={tags} {...events}>
         {board && <Slots slots={board.slots} node={name} />}
-        {evicted?.node === name && each.verdict === 'chosen' && (
-          <Chip tone="bad" className={styles['tag']}>
-            {t('picture.preempted', {
-              names: evicted.pods.map(({ name, priority }) => t('picture.victim', { name, priority })).join(', '),
-            })}
-          </Chip>
-        )}
+        {evicted?.node === name && each.verdict === 'chosen' && <Preempted pods={evicted.pods} />}
         {guess === name && <Chip tone="warn">{t('picture.guess')}</Chip>}
       </NodeCard>
     );
   };
+  const tilesLabel = t(onGuess ? 'picture.predict' : 'picture.enlarge');
   const sizes = { '--cards': cardsPerRow, '--card': `${cardPx}px`, '--column': `${columnPx}px`, '--parts': parts, '--part': `${partPx}px` };
   return (
     <>
@@ -123,29 +146,12 @@ export function Nodes({ frame: { found, scene, step, evicted }, actual, room, wh
           data-crowded={isCrowded || undefined}
         >
           {regions?.map((region) => (
-            <Zone
-              key={region.name}
-              className={styles['region']}
-              style={{ gridColumn: `span ${region.nodes.length}` }}
-              label={<RegionLabel {...region} isJudged={step.kind !== 'start'} />}
-            >
-              {region.nodes.map(({ node }, i) => (
-                <i key={i} data-anchor={`over ${node.name}`} style={{ gridColumn: i + 1 }} />
-              ))}
+            <RegionZone key={region.name} region={region} isJudged={step.kind !== 'start'}>
               {region.nodes.map(card)}
-            </Zone>
+            </RegionZone>
           )) ?? cards.map(card)}
         </div>
-        {tiles && (
-          <Tiles
-            scene={scene}
-            cards={cards}
-            marks={marks}
-            nodes={byName(actual.nodes)}
-            label={t(onGuess ? 'picture.predict' : 'picture.enlarge')}
-            onPick={pick}
-          />
-        )}
+        {tiles && <Tiles scene={scene} cards={cards} marks={marks} nodes={byName(actual.nodes)} label={tilesLabel} onPick={pick} />}
       </div>
       {board && <Slots slots={board.slots} node="" />}
       {isSmall && !hasLowColumns && <Note data-testid="decision-magnified">{t('picture.toScale')}</Note>}
