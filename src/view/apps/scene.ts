@@ -15,6 +15,8 @@ export interface Scene {
   readonly shape: 'wide' | 'stacked' | 'narrow';
   /** The least widths of the columns for entries, Services, pods, managers and owners. An unused column has none. */
   readonly columns: readonly number[];
+  /** The least width of a row. */
+  readonly rowWidth: number;
   readonly zones: readonly Zone[];
   /** False if the view is too small for the frame of its only namespace, `default`. */
   readonly isFramed: boolean;
@@ -110,6 +112,12 @@ function columnsOf({ objects }: AppsAnswer, foldsManager: boolean, widest: numbe
 /** The width of a row, with its gutters. */
 const widthOfColumns = (columns: readonly number[]): number => sum(columns.map((width) => width && width + GUTTER)) - GUTTER;
 
+/** A row that is only a little too wide is narrowed to the room, rather than cut off. */
+function rowWidthIn(columns: readonly number[], available: number): number {
+  const wanted = widthOfColumns(columns);
+  return available >= wanted * MIN_SHARE ? Math.min(wanted, Math.floor(available)) : wanted;
+}
+
 const AREAS = {
   wide: ['entries . services . pods . managers . owners', `${'attachments '.repeat(7)}. owners`],
   stacked: ['. . entries . pods . managers . owners', '. . services . pods . managers . owners', `${'attachments '.repeat(7)}. owners`],
@@ -118,7 +126,7 @@ const AREAS = {
 const ROW_HEIGHTS = { wide: 'auto 1fr', stacked: 'auto 1fr auto', narrow: 'auto auto auto 1fr auto' } as const;
 
 /** Returns the CSS of a row. Its columns share the width in proportion to their least widths, with a gutter between those in use. */
-export function gridOf({ shape, columns }: Scene, { pods, root }: Row): Readonly<Record<string, string | number>> {
+export function gridOf({ shape, columns, rowWidth }: Scene, { pods, root }: Row): Readonly<Record<string, string | number>> {
   const grid = { gridTemplateAreas: AREAS[shape].map((line) => `'${line}'`).join(' '), gridTemplateRows: ROW_HEIGHTS[shape] };
   if (shape === 'narrow') return { ...grid, gridTemplateColumns: `minmax(0, 1fr) 14px minmax(0, ${columns.at(-1) ? 1 : 0}fr)` };
   const tracks = columns.map((width, index) => {
@@ -128,7 +136,7 @@ export function gridOf({ shape, columns }: Scene, { pods, root }: Row): Readonly
   });
   // Cards are centred on the pods that the workload wants, so they keep their place while pods come and go.
   const wanted = Math.min(pods.height, Math.max(1, root?.controller?.replicas ?? Infinity) * (pods.ordinalPitch ?? PITCH.card));
-  return { ...grid, gridTemplateColumns: tracks.join(' '), minWidth: widthOfColumns(columns), '--pods-height': `${wanted}px` };
+  return { ...grid, gridTemplateColumns: tracks.join(' '), minWidth: rowWidth, '--pods-height': `${wanted}px` };
 }
 
 function shapeOf(graph: AppsAnswer, { width, height }: Room): Pick<Scene, 'shape' | 'columns'> & { readonly foldsManager: boolean } {
@@ -204,5 +212,6 @@ export function sceneOf(graph: AppsAnswer, room: Room): Scene {
   const anchors = anchorsOf(chosen.zones);
   const more = bands.length - kept.size + sum(groups.map(([, { loose }]) => Math.max(0, loose.length - MAX_LOOSE)));
   const edges = edgesOf(graph.links, chosen.zones, anchors, index, shape === 'narrow');
-  return { ...chosen, shape, columns, isFramed, isCrowded, more, anchors, edges };
+  const rowWidth = rowWidthIn(columns, room.width - PADDING.scene - (isFramed ? PADDING.zoneWidth : 0));
+  return { ...chosen, shape, columns, rowWidth, isFramed, isCrowded, more, anchors, edges };
 }
