@@ -81,6 +81,15 @@ function policyHeaders(): Plugin {
   };
 }
 
+/** By default the development server bundles each dynamic import on its first request, and keeps over 100 MB for each. */
+function bundleAtOnce(): Plugin {
+  return {
+    name: 'bundle-at-once',
+    apply: 'serve',
+    config: () => ({ build: { rolldownOptions: { experimental: { devMode: { lazy: false } } } } }),
+  };
+}
+
 /** Names the chunk of a lesson's file. Each chapter is one download. */
 function chapterChunkOf(moduleId: string): string | null {
   const index = COURSE.findIndex(({ ids }) => ids.some((id) => moduleId.endsWith(`src/lessons/content/${id}.yaml?raw`)));
@@ -95,6 +104,7 @@ export default defineConfig({
     oldestBrowsers(),
     contentSecurityPolicy(),
     policyHeaders(),
+    bundleAtOnce(),
     preloadFirstView(),
     lessonSchemaFile(),
     defaultPicture(),
