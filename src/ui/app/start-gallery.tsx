@@ -5,11 +5,16 @@ import '../kit/base.css';
 import { createRoot } from 'react-dom/client';
 import { Gallery } from '../features/gallery/Gallery.tsx';
 import { startPreferences } from '../kit/preferences.ts';
+import { TooltipProvider } from '../kit/Tooltip.tsx';
 import { enableStyles } from './first-styles.ts';
 
 export async function startGallery(root: HTMLElement): Promise<void> {
   enableStyles();
   await startPreferences();
   loadBasicFonts();
-  createRoot(root).render(<Gallery />);
+  createRoot(root).render(
+    <TooltipProvider>
+      <Gallery />
+    </TooltipProvider>,
+  );
 }
