@@ -33,7 +33,7 @@ function refusalOf({ status }: Pod): string | undefined {
 }
 
 function mismatchOf(pods: readonly Pod[], target: PlacementTarget): PlacementFlaw | undefined {
-  if (pods.length === 0) return { code: 'noObject', params: { what: `pods -l ${target.selector}` } };
+  if (pods.length === 0) return { code: 'noObject', params: { what: `pods -l ${target.selector}`, kind: 'Pod' } };
   const room = roomOf(target);
   for (const node of new Set(pods.map(nodeOf))) {
     const [here, wanted] = [pods.filter((pod) => nodeOf(pod) === node), room.get(node) ?? 0];
