@@ -14,3 +14,12 @@ interface URLSearchParams {
   keys(): IterableIterator<string>;
 }
 declare const URLSearchParams: { new (query: string): URLSearchParams };
+interface URL {
+  readonly href: string;
+  readonly protocol: string;
+  readonly origin: string;
+  readonly port: string;
+  readonly pathname: string;
+  readonly search: string;
+}
+declare const URL: { new (address: string, base?: string): URL };
