@@ -1,4 +1,4 @@
-// What a user can do in the Browser tool. Each visit is an input of the session, like a curl command.
+// The actions of the Browser tool. Each visit is an input of the session, like a curl command.
 import i18next from 'i18next';
 import { create } from 'zustand';
 import type { UserInput } from '../../protocol/index.ts';

@@ -6,7 +6,7 @@ import { claimSlot } from './bands.ts';
 export const PITCH = { contents: 64, card: 46, line: 26 } as const;
 /** The room for the partition line above each ordinal. */
 const PARTITION_HEIGHT = 20;
-/** So many pods keep their names and their shares of the traffic, even if the picture must then be panned. */
+/** The number of pods up to which a workload shows names and traffic shares instead of dots, even if the picture must then be panned. */
 const LEAST_LINES = 6;
 const MAX_ORDINALS = 12;
 const MAX_WITH_CONTENTS = 4;
