@@ -125,6 +125,7 @@ interface Causes {
   noAccount: { account: string };
   ruleGroup: { resource: string; group: string; groups: string };
   ruleResource: { resource: string; plural: string };
+  ruleVerb: { verb: string };
   ruleScope: { resource: string };
   accountUnused: { account: string; other: string; workload: string };
   accountRefused: { account: string; verb: string; resource: string };

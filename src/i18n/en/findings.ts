@@ -106,6 +106,7 @@ export default {
     noSelector: 'Add a selector with the labels of its pods, or write an EndpointSlice for it.',
     endpointPort: 'Ports are matched by name. Give both the same one.',
     ingressSecret: 'Create it there. Until then, the controller presents its default certificate.',
+    ruleVerb: 'The usual verbs are get, list, watch, create, update, patch and delete, in lower case.',
     ruleScope: 'Use a ClusterRole and a ClusterRoleBinding.',
     scaleTarget: 'Check the apiVersion, kind and name in scaleTargetRef, and the namespace.',
     scaleRequests: 'Utilization is a share of the requests. Set them in every container.',

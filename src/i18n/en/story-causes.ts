@@ -74,6 +74,7 @@ export default {
   noSelector: 'Service {{name}} has no selector and no endpoints, so it leads nowhere.',
   endpointPort: 'Service {{name}} calls its port {{port}}, but its endpoints have only {{ports}}.',
   ingressSecret: 'Ingress {{name}} names Secret {{secret}} for TLS, which is not in its namespace.',
+  ruleVerb: '{{kind}} {{name}} names the verb {{verb}}, which the API does not have.',
   ruleScope: 'RoleBinding {{name}} grants nothing on {{resource}}, which belong to no namespace.',
   scaleTarget: 'Autoscaler {{name}} finds no {{target}} to scale.',
   scaleRequests: 'Autoscaler {{name}} cannot measure {{target}}, where a container requests no {{resource}}.',

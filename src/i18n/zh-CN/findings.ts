@@ -97,6 +97,7 @@ export default {
     noSelector: '按 Pod 的标签添加选择算符，或者为它写一个 EndpointSlice。',
     endpointPort: '端口是按名字对应的，请让两边同名。',
     ingressSecret: '请在那里创建它。在此之前，控制器会使用默认证书。',
+    ruleVerb: '常用的动词有 get、list、watch、create、update、patch 和 delete，都要小写。',
     ruleScope: '请使用 ClusterRole 和 ClusterRoleBinding。',
     scaleTarget: '请检查 scaleTargetRef 的 apiVersion、kind 和 name，以及命名空间。',
     scaleRequests: '利用率按资源请求计算，请为每个容器都设置资源请求。',

@@ -74,6 +74,7 @@ export default {
   noSelector: 'Service {{name}} 既没有选择算符也没有端点，所以请求无处可转。',
   endpointPort: 'Service {{name}} 的端口名是 {{port}}，但它的端点只有 {{ports}}。',
   ingressSecret: 'Ingress {{name}} 用于 TLS 的 Secret {{secret}} 不在它的命名空间里。',
+  ruleVerb: '{{kind}} {{name}} 里写了 {{verb}}，但 API 没有这个动词。',
   ruleScope: '{{resource}} 不属于任何命名空间，所以 RoleBinding {{name}} 无法授予它的权限。',
   scaleTarget: '自动扩缩器 {{name}} 找不到要扩缩的 {{target}}。',
   scaleRequests: '自动扩缩器 {{name}} 算不出 {{target}} 的利用率：有容器没有设置 {{resource}} 的资源请求。',

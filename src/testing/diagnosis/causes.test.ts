@@ -160,6 +160,14 @@ const CASES: readonly (readonly [cause: CauseCode, line: string, objects: readon
       object(RBAC, 'RoleBinding', { roleRef: { kind: 'Role', name: 'menu' }, subjects: [{ kind: 'User', name: 'cook' }] }),
     ],
   ],
+  [
+    'ruleVerb',
+    'read',
+    [
+      object(RBAC, 'Role', { rules: [{ apiGroups: [''], resources: ['pods'], verbs: ['list', 'read'] }] }),
+      object(RBAC, 'RoleBinding', { roleRef: { kind: 'Role', name: 'menu' }, subjects: [{ kind: 'User', name: 'cook' }] }),
+    ],
+  ],
   ['probeMissing', 'command', [pod({ readinessProbe: { exec: { command: ['cat', '/ready'] } } })]],
   ['probePortName', 'port: web', [pod({ readinessProbe: { httpGet: { port: 'web' } } })]],
   ['policyPods', 'podSelector', [pod({}, {}, 'other'), policy({})]],

@@ -6,16 +6,10 @@ import { allKinds } from '../../sim/api/kinds/index.ts';
 import { ruleAllows } from '../../sim/apiserver/stages/authorization/rules.ts';
 import type { ClusterReader } from '../reading/cluster-reader.ts';
 import { affecting, describeCommand, fieldOf, findingOf, missingTarget, specField } from './finding.ts';
-import { bindingsIn, roleOf } from '../reading/roles.ts';
+import { bindingsIn, clusterResourcesOf, isExtension, roleOf, unknownVerbsOf } from '../reading/roles.ts';
 import { isPreinstalled } from '../reading/user-objects.ts';
 import { topOwnerOf } from '../reading/owners.ts';
 import type { Examination } from './examination.ts';
-
-/** Older manifests name `extensions`, which no longer has any resources. */
-const BUILT_IN_GROUPS: ReadonlySet<string> = new Set([...allKinds.map(({ group }) => group), 'extensions']);
-
-/** A group with a dot may belong to an extension, whose resources can have any name. */
-const isExtension = (group: string): boolean => group.includes('.') && !group.includes('/') && !BUILT_IN_GROUPS.has(group);
 
 function ruleFindings(role: Role, rule: PolicyRule, path: string): readonly Finding[] {
   const { apiGroups = [], resources = [], verbs, resourceNames } = rule;
@@ -43,6 +37,17 @@ function ruleFindings(role: Role, rule: PolicyRule, path: string): readonly Find
       commands,
     });
   });
+}
+
+/** An unknown verb does no harm beside those that a program needs, so it is only a note. */
+function verbNotes(role: Role, rule: PolicyRule, path: string): readonly Finding[] {
+  return unknownVerbsOf(rule).map((verb) =>
+    findingOf(role, {
+      verdict: 'note',
+      cause: { code: 'ruleVerb', params: { verb } },
+      fields: [fieldOf(role, `${path}.verbs[${rule.verbs.indexOf(verb)}]`)],
+    }),
+  );
 }
 
 function subjectNotes(cluster: ClusterReader, binding: RoleBinding): readonly Finding[] {
@@ -90,10 +95,9 @@ function scopeNotes(cluster: ClusterReader, binding: RoleBinding, role: Role): r
   const clusterBindings = cluster.listAll('clusterrolebindings') as readonly RoleBinding[];
   if (clusterBindings.some(({ subjects }) => subjects?.some(({ name }) => isSubject(name)))) return [];
 
-  // A RoleBinding can grant access to its own Namespace object, and the use of a ClusterRole.
-  const clusterScoped = allKinds.filter(({ namespaced, kind }) => !namespaced && kind !== 'Namespace' && kind !== 'ClusterRole');
-  return (role.rules ?? []).flatMap(({ apiGroups, resources = [] }, index) => {
-    const resource = clusterScoped.find(({ group, plural }) => apiGroups?.includes(group) && resources.includes(plural))?.plural;
+  return (role.rules ?? []).flatMap((rule, index) => {
+    const { resources = [] } = rule;
+    const [resource] = clusterResourcesOf(rule);
     if (!resource) return [];
     const fields = [fieldOf(binding, 'kind'), fieldOf(role, `rules[${index}].resources[${resources.indexOf(resource)}]`)];
     return findingOf(binding, { verdict: 'note', cause: { code: 'ruleScope', params: { resource } }, fields });
@@ -103,7 +107,10 @@ function scopeNotes(cluster: ClusterReader, binding: RoleBinding, role: Role): r
 /** Examines the rules of a Role or ClusterRole, once a binding grants it. */
 export function roleFindings({ cluster }: Examination, role: Role): readonly Finding[] {
   if (isPreinstalled(role) || !bindingsIn(cluster).some((binding) => roleOf(cluster, binding) === role)) return [];
-  return (role.rules ?? []).flatMap((rule, index) => ruleFindings(role, rule, `rules[${index}]`));
+  return (role.rules ?? []).flatMap((rule, index) => [
+    ...ruleFindings(role, rule, `rules[${index}]`),
+    ...verbNotes(role, rule, `rules[${index}]`),
+  ]);
 }
 
 function missingRoleFinding(cluster: ClusterReader, binding: RoleBinding): Finding {

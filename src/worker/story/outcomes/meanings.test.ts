@@ -176,3 +176,52 @@ it('names the workload that was waiting for a node to come back', () => {
   expect(run({ type: 'nodeStop', node: 'node-3' }).outcome).toMatch(/^Stuck: .*disk/);
   expect(run({ type: 'nodeStart', node: 'node-3' }).outcome).toBe('Done: node-3 is Ready, and web now has a running pod on node-1.');
 });
+
+it('says what a change of labels has done to other pods', () => {
+  const run = storyIn();
+  const beside = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { role: 'db' } } };
+  run('run db --image=nginx:1.27');
+  run(file(workload('Deployment', 'web', {}, { affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [beside] } } })));
+  expect(run('label pod db role=db').outcome).toBe('Done: after the label change role=db on Pod db, web is running.');
+  expect(run('label pod db team=a').outcome).toMatch(/^The labels of Pod db have changed/);
+
+  run(file(workload('DaemonSet', 'agent', {}, { nodeSelector: { disk: 'ssd' } })));
+  expect(run('label node node-1 node-2 disk=ssd').outcome).toMatch(/agent is running/);
+  expect(run('label node node-1 disk-').outcome).toMatch(/node-1 no longer fits DaemonSet agent/);
+});
+
+it('names the taints that a node still has', () => {
+  const run = storyIn();
+  run('taint node node-1 gpu:NoSchedule gpu:NoExecute');
+  expect(run('taint node node-1 gpu:NoExecute-').outcome).toBe('A taint is gone from node-1, but it still has gpu:NoSchedule.');
+  expect(run('taint node node-1 gpu-').outcome).toMatch(/no longer keeps pods away/);
+});
+
+it('claims no right that a rule cannot grant', () => {
+  const run = storyIn();
+  const role = (resources: string[], verbs: string[]) =>
+    file({
+      apiVersion: 'rbac.authorization.k8s.io/v1',
+      kind: 'Role',
+      metadata: { name: 'r' },
+      rules: [{ apiGroups: [''], resources, verbs }],
+    });
+  run(role(['pods'], ['read']));
+  expect(run('create rolebinding b --role=r --user=ann').outcome).toMatch(/^RoleBinding b gives User ann no right\. Note: Role r .* read,/);
+  expect(run(role(['pods'], ['get', 'lsit'])).outcome).toMatch(/may now get pods\. Note: .* lsit,/);
+  expect(run(role(['nodes'], ['get'])).outcome).toMatch(/no right\. Note: .* grants nothing on nodes/);
+});
+
+it('says when a budget or an autoscaler has no effect', () => {
+  const run = storyIn();
+  run(file(workload('Deployment', 'web', { replicas: 2 })));
+  expect(run('create pdb web --selector=app=web --min-available=0').outcome).toMatch(/^This budget protects nothing/);
+  run('scale deployment web --replicas=0');
+  expect(run('autoscale deployment web --max=3').outcome).toMatch(/^The autoscaler does nothing/);
+});
+
+it('does not count the pods of a namesake as left behind', () => {
+  const run = storyIn();
+  run(file(workload('StatefulSet', 'web'), workload('Deployment', 'web')));
+  expect(run('delete statefulset web').outcome).toMatch(/^Done: StatefulSet web is deleted/);
+});

@@ -31,7 +31,10 @@ export const nodeMeaning: Meaning<Node> = (subject, ending) => {
   if (added?.effect === 'NoExecute')
     return missingControllers(ending.facts) ?? done('node_taintNoExecute', { node, taint: formatTaint(added) });
   if (added) return done(added.effect === 'NoSchedule' ? 'node_taintNoSchedule' : 'node_taintPrefer', { node, taint: formatTaint(added) });
-  if (removed) return done('node_untainted', { node, taint: formatTaint(removed) });
+  if (removed) {
+    const left = listOf((written.spec?.taints ?? []).map((taint) => `${formatTaint(taint)}:${taint.effect}`));
+    return done('node_untainted', { node, taint: formatTaint(removed), ...(left && { variant: 'partly', left }) });
+  }
   if (hasChanged(subject, ({ spec }) => spec?.unschedulable))
     return done(object.spec?.unschedulable ? 'node_cordoned' : 'node_uncordoned', { node });
   const labels = changedLabels(subject);

@@ -100,6 +100,24 @@ function outcomesOfChanges(changes: readonly Change[], ending: Ending): readonly
   );
 }
 
+/** Names the pods that a deletion or a change of labels has let start, or has taken off a node. */
+function resultForOthers({ caption: { code, params } }: Outcome, changes: readonly Change[], ending: Ending): Outcome | undefined {
+  const statesAfter = (type: 'ready' | 'delete'): readonly Outcome[] => {
+    const workloads = ofType(ending.milestones, type).map(({ workload }) => workload);
+    return statesOf(ending, workloads);
+  };
+
+  const started = statesAfter('ready').find(({ caption }) => caption.code === 'doneRunning')?.caption.workloads;
+  if (started && code === 'pod_goneForGood')
+    return done('pod_madeRoom', { pods: listOf(changes.map(({ object }) => nameOf(object))) }, started);
+  if (started && code === 'node_labelled') return done('node_labelledAndUsed', params, started);
+  if (started && code === 'label_only') return done(code, { ...params, variant: 'used' }, started);
+
+  // Only the DaemonSet controller deletes a pod because of its node's labels.
+  const [reduced] = code === 'node_labelled' ? statesAfter('delete') : [];
+  return reduced && done(code, { ...params, variant: 'daemon' }, reduced.caption.workloads);
+}
+
 /**
  * States the first problem among the changed objects, the unchanged ones of the same file, and the workloads that the change affected.
  * Without a problem, it states what the most important change means.
@@ -114,10 +132,8 @@ export function objectsOutcome(ending: Ending, changes: readonly Change[], uncha
   const problem = effects.find(({ isProblem }) => isProblem) ?? (lead.caption.code.startsWith('done') ? undefined : awaitedRetry(ending));
   if (problem) return problem;
   if (lead.caption.code === 'doneRunning') return combine([lead, ...affected]) as Outcome;
-  const started = affected.find(({ caption }) => caption.code === 'doneRunning')?.caption.workloads;
-  if (started && lead.caption.code === 'pod_goneForGood')
-    return done('pod_madeRoom', { pods: listOf(changes.map(({ object }) => nameOf(object))) }, started);
-  if (started && lead.caption.code === 'node_labelled') return done('node_labelledAndUsed', lead.caption.params, started);
+  const result = resultForOthers(lead, changes, ending);
+  if (result) return result;
   const isBulkRemoval = changes.length > 1 && changes.every(({ isRemoval, stored }) => isRemoval && !stored);
   const isPlain = own.every(({ caption }) => /^(?:doneDeleted|\w+_deleted|access_|policy_open)/.test(caption.code));
   return isBulkRemoval && isPlain ? done('doneDeleted', { ...named((changes[0] as Change).object), count: changes.length }) : lead;

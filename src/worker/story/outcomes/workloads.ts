@@ -3,6 +3,7 @@ import { kindOf } from '../../../base/actor-id.ts';
 import { workloadOf } from '../../../base/workload.ts';
 import type { CaptionCode, CaptionParams } from '../../../protocol/index.ts';
 import type { KubeProxyState } from '../../../sim/addons/kube-proxy/index.ts';
+import { findCondition } from '../../../sim/api/conditions.ts';
 import type { HorizontalPodAutoscaler, Pod, PodDisruptionBudget, PodSpec, PodTemplateSpec } from '../../../sim/api/generated/types.ts';
 import { jsonEqual } from '../../../sim/api/json-equal.ts';
 import { controllerOf } from '../../../sim/api/meta.ts';
@@ -77,7 +78,10 @@ export const stateMeaning: Meaning = ({ object }, ending) => stateOf(ending, obj
 /** Lists the pods that a deleted workload has left behind. An orphaned pod has no owner, but keeps the workload's name as a prefix. */
 function leftPods({ cluster }: Ending, workload: ApiObject): readonly Pod[] {
   const prefix = `${nameOf(workload)}-`;
-  return (cluster.list('pods', namespaceOf(workload)) as readonly Pod[]).filter((pod) =>
+  const pods = cluster.list('pods', namespaceOf(workload)) as readonly Pod[];
+  // A deleted workload leaves pods, ReplicaSets or Jobs. Any other owner is another workload, which may have the same name.
+  const ownerless = pods.filter((pod) => ['Pod', 'ReplicaSet', 'Job'].includes(topOwnerOf(cluster, pod).kind));
+  return ownerless.filter((pod) =>
     controllerOf(pod) ? workloadOf(pod) === workloadOf(workload) : pod.metadata.generateName?.startsWith(prefix),
   );
 }
@@ -105,7 +109,8 @@ export const workloadRemoval: Meaning = ({ object }, ending) => {
 
 export const autoscalerMeaning: Meaning<HorizontalPodAutoscaler> = ({ object }, ending) => {
   const { scaleTargetRef, minReplicas: min = 1, maxReplicas: max } = object.spec;
-  const params = { name: nameOf(object), min, max, count: object.status?.currentReplicas ?? 0 };
+  const isDisabled = findCondition(object.status?.conditions, 'ScalingActive')?.reason === 'ScalingDisabled';
+  const params = { name: nameOf(object), min, max, count: object.status?.currentReplicas ?? 0, ...(isDisabled && { variant: 'disabled' }) };
   return missingControllers(ending.facts) ?? done('autoscaler_active', params, [`${namespaceOf(object)}/${scaleTargetRef.name}`]);
 };
 
@@ -115,10 +120,8 @@ export const budgetMeaning: Meaning<PodDisruptionBudget> = ({ object }, ending) 
   );
   if (pods.length === 0) return done('object_selectsNothing', named(object));
   const count = object.status?.disruptionsAllowed ?? 0;
-  return (
-    missingControllers(ending.facts) ??
-    done(count > 0 ? 'budget_allows' : 'budget_allowsNone', { count, total: pods.length }, workloadsOf(pods))
-  );
+  const params = { count, total: pods.length, ...(count >= pods.length && { variant: 'all' }) };
+  return missingControllers(ending.facts) ?? done(count > 0 ? 'budget_allows' : 'budget_allowsNone', params, workloadsOf(pods));
 };
 
 export const workloadNames = (pods: readonly Pod[]): string => listOf(workloadsOf(pods).map((each) => each.slice(each.indexOf('/') + 1)));
