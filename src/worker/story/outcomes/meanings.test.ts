@@ -225,3 +225,12 @@ it('does not count the pods of a namesake as left behind', () => {
   run(file(workload('StatefulSet', 'web'), workload('Deployment', 'web')));
   expect(run('delete statefulset web').outcome).toMatch(/^Done: StatefulSet web is deleted/);
 });
+
+it('says why a new pod is deleted again', () => {
+  const run = storyIn();
+  run(file(workload('ReplicaSet', 'web')));
+  expect(run('run extra --image=nginx:1.27 --labels=app=web').outcome).toMatch(/^Pod extra matched the selector of web, which had enough/);
+
+  const spec = { nodeName: 'node1', containers: [{ name: 'main', image: 'nginx:1.27' }] };
+  expect(run(file({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'lost' }, spec })).outcome).toMatch(/nodeName node1 is not a node/);
+});

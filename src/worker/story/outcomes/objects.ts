@@ -12,7 +12,7 @@ import type { Ending, Subject } from './ending.ts';
 import { affectedWorkloads, combine, statesOf } from './workload-state.ts';
 import { builtInKindOf } from '../../reading/picture-kinds.ts';
 import { entryOf } from './kinds.ts';
-import { podRemoval } from './pods.ts';
+import { podRemoval, removalCause } from './pods.ts';
 import { failureOutcome, findingOutcome } from './finding-outcome.ts';
 
 interface Change extends Subject {
@@ -71,7 +71,9 @@ function outcomeOfChange(change: Change, ending: Ending): Outcome {
   const { object, before, written, stored, isRemoval } = change;
   if (stored === object && object.metadata.deletionTimestamp) return lingering(ending, object);
   if (stored !== object && !isRemoval)
-    return stored ? meaningOf({ ...change, object: stored }, ending) : done('object_removedAgain', named(object));
+    return stored
+      ? meaningOf({ ...change, object: stored }, ending)
+      : done('object_removedAgain', { ...named(object), ...removalCause(ending, object) });
   if (stored && isRemoval) {
     const state = meaningOf({ object: stored, before: undefined, written: stored }, ending);
     return state.isProblem ? state : done('object_recreated', named(object));

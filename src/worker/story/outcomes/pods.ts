@@ -1,6 +1,8 @@
 // States what a change to a single pod means.
+import type { CaptionParams } from '../../../protocol/index.ts';
 import type { Pod, Service } from '../../../sim/api/generated/types.ts';
 import { controllerOf } from '../../../sim/api/meta.ts';
+import type { ApiObject } from '../../../sim/api/meta.ts';
 import { hasLabels } from '../../../sim/api/selectors.ts';
 import { ofType } from '../milestone.ts';
 import { done, listOf } from '../outcome.ts';
@@ -8,6 +10,9 @@ import type { Outcome } from '../outcome.ts';
 import { ownerOf, topOwnerOf } from '../../reading/owners.ts';
 import { changedLabels, nameOf, namespaceOf, workloadsOf } from './ending.ts';
 import type { Ending, Meaning, Subject } from './ending.ts';
+import { objectName } from '../../diagnosis/finding.ts';
+import { builtInKindOf } from '../../reading/picture-kinds.ts';
+import { nodeNamed } from './nodes.ts';
 import { accessChange } from './policies.ts';
 import { combine, stateOf } from './workload-state.ts';
 
@@ -43,6 +48,17 @@ export const podMeaning: Meaning<Pod> = (subject, ending) => {
   // A pod that belongs to a workload is one replica of several, so the count would mislead.
   return ownerOf(ending.cluster, object) ? stateOf(ending, topOwnerOf(ending.cluster, object)) : state;
 };
+
+/** Chooses the sentence for a pod that was deleted soon after the user wrote it, if the reason is known. */
+export function removalCause({ cluster, milestones }: Ending, object: ApiObject): CaptionParams {
+  if (builtInKindOf(object) !== 'Pod') return {};
+
+  const node = (object as Pod).spec?.nodeName;
+  if (node && !nodeNamed(cluster, node)) return { variant: 'noNode', node };
+
+  const adoption = ofType(milestones, 'adopt').find(({ key }) => key === objectName(object).key);
+  return adoption ? { variant: 'surplus', owner: adoption.workload.slice(adoption.workload.indexOf('/') + 1) } : {};
+}
 
 /** Says which of the deleted pods have been replaced. It describes all pods of the action at once. */
 export function podRemoval(subjects: readonly Subject[], ending: Ending): Outcome {
