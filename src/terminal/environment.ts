@@ -15,7 +15,7 @@ export interface Page extends Pick<TerminalEnvironment, 'kubectl' | 'runReadOnly
 export const terminalText = (key: TextKey, values: Readonly<Record<string, string>> = {}): string =>
   i18next.t(key, { ns: 'terminal', ...values });
 
-/** Commands that open ports which only this terminal can reach. */
+/** Commands that open ports which only this page can reach. */
 const LISTENERS = new Set(['port-forward', 'proxy']);
 
 /** Whether an HTTP client could not resolve a name or timed out, as happens with cluster DNS names and internal addresses. */

@@ -48,7 +48,7 @@ Tab completes a word, the up arrow recalls earlier commands, Ctrl+C interrupts a
     deny: 'Files from GitHub are never downloaded.',
     forget: 'Ask each time',
   },
-  listens: 'You can reach this port with curl in this terminal, but not from a browser.',
+  listens: 'You can reach this port with curl in this terminal or with the Browser beside it, but not from outside this page.',
   minikube: {
     runs: '{{name}} is not simulated, and its options have no effect. This page’s cluster is already running: get nodes lists its nodes.',
     context: 'The context {{context}} now refers to this same cluster.',

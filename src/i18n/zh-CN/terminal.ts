@@ -43,7 +43,7 @@ Tab 补全，↑ 调出输入过的命令，Ctrl+C 结束命令，Ctrl+L 清屏�
   editSubresource: '已在编辑器中打开 {{name}}。修改后用这条命令提交：kubectl replace --subresource {{subresource}} -f {{name}}',
   noDownload: '这节课里的命令不能下载 {{address}}。如果仍要运行，请自己输入这条命令。',
   downloads: { allow: 'GitHub 上的文件会直接下载，不再询问。', deny: 'GitHub 上的文件始终不下载。', forget: '每次询问' },
-  listens: '这个端口只能在本终端里用 curl 访问，浏览器访问不到。',
+  listens: '这个端口可以在本终端里用 curl 访问，也可以用旁边的“浏览器”打开，但在本页面之外访问不到。',
   minikube: {
     runs: '没有模拟 {{name}}，它的选项不会生效。这个页面的集群已经在运行，get nodes 可以查看它的机器。',
     context: '上下文 {{context}} 现在指向的就是这个集群。',
