@@ -67,7 +67,7 @@ tasks:
           - run: kubectl exec deploy/cache -- fallocate -l 2G /cache/big
     learned:
       en: First the kubelet looked for dead containers and unused images to remove. That freed too little, so it evicted the pod using the most disk space, which deleted its files. `kubectl get events` shows the attempt and the eviction.
-      zh-CN: kubelet 先查找可以清理的已结束容器和无用镜像。腾出的空间不够，于是它驱逐了写得最多的 Pod，文件也随之删除。`kubectl get events` 里能看到这次尝试和驱逐。
+      zh-CN: kubelet 先查找可以清理的已结束容器和无用镜像。腾出的空间不够，于是它驱逐了占用磁盘最多的 Pod，文件也随之删除。`kubectl get events` 里能看到这次尝试和驱逐。
 
   - ask:
       en: The disk has free space again, but a taint still keeps new pods off that node. Find the taint, and enter its key.

@@ -1,5 +1,5 @@
 id: a-node-dies
-revision: 2
+revision: 3
 title:
   en: A node dies
   zh-CN: 节点宕机
@@ -42,17 +42,23 @@ tasks:
   - ask:
       en: 'A pod runs on every node. Power off node-2: “Faults”, then “Power off a node”. Wait until the cluster notices.'
       zh-CN: 每个节点上都有一个 Pod。给 node-2 断电：“故障”→“给节点断电”。等待集群察觉。
+    hints:
+      - when:
+          - fault: { type: kubeletStop, node: node-2 }
+          - not: { fault: { type: nodeStop, node: node-2 } }
+        text:
+          en: Stopping the kubelet leaves the machine and its containers running. Choose “Power off a node”.
+          zh-CN: 停止 kubelet 之后，机器和上面的容器仍在运行。请选择“给节点断电”。
     wanted:
       en: node-2 powered off, until the cluster has noticed.
       zh-CN: node-2 保持断电，直到集群察觉。
     goal:
-      objects:
-        kind: node
-        name: node-2
-        where:
-          status.conditions[type=Ready].status: Unknown
+      - fault: { type: nodeStop, node: node-2 }
+      - objects: { kind: node, name: node-2, where: { 'status.conditions[type=Ready].status': Unknown } }
     solution:
       fault: { type: nodeStop, node: node-2 }
+    nearMisses:
+      - actions: { fault: { type: kubeletStop, node: node-2 } }
     learned:
       en: A dead node cannot report its own failure. Its kubelet just stopped renewing its Lease, and 50 seconds after the last renewal the node lifecycle controller set Ready to Unknown.
       zh-CN: 宕机的节点没法报告自己宕机了。它的 kubelet 只是不再续约 Lease；距上次续约 50 秒后，节点生命周期控制器把 Ready 改成了 Unknown。
@@ -90,17 +96,23 @@ tasks:
         - objects: { kind: pods, where: { spec.nodeName: node-2, 'status.containerStatuses[0].lastState.terminated': { exists: true } } }
 
   - ask:
-      en: Only two of the three desired pods are serving, yet nothing happens. Wait, and watch the clock.
-      zh-CN: 期望有三个 Pod，现在只有两个在提供服务，集群却没有任何动作。等一等，留意时钟。
+      en: The pod on node-2 no longer serves, yet nothing replaces it. Leave the node off, wait, and watch the clock.
+      zh-CN: node-2 上的 Pod 已经不能提供服务，集群却没有补建。让节点保持断电，等一等，留意时钟。
+    hints:
+      - when:
+          - objects: { kind: node, name: node-2, where: { 'status.conditions[type=Ready].status': 'True' } }
+          - objects: { kind: pods, where: { spec.nodeName: node-2 } }
+        text:
+          en: node-2 is back, so its pod will not be evicted. Power it off again, and wait.
+          zh-CN: node-2 已经恢复，上面的 Pod 就不会被驱逐了。请再给它断电，然后等待。
     wanted:
-      en: Three ready pods of `web` again.
-      zh-CN: '`web` 重新有三个就绪的 Pod。'
+      en: Three ready pods of `web` on the other nodes.
+      zh-CN: '`web` 在其他节点上有三个就绪的 Pod。'
     goal:
-      objects:
-        kind: deployment
-        name: web
-        where:
-          status.readyReplicas: 3
+      - objects: { kind: deployment, name: web, where: { status.readyReplicas: 3 } }
+      - objects: { kind: pods, where: { spec.nodeName: node-2, metadata.deletionTimestamp: { exists: false } }, count: 0 }
+    nearMisses:
+      - actions: { fault: { type: nodeStart, node: node-2 } }
     learned:
       en: By default, pods tolerate an unreachable node for 300 seconds, in case it comes back. Then the pod is evicted, and the ReplicaSet creates a replacement.
       zh-CN: Pod 默认容忍节点失联 300 秒，因为节点也许还会回来。时间一到，Pod 被驱逐，ReplicaSet 再建一个。
@@ -110,8 +122,8 @@ tasks:
       zh-CN: 重新给 node-2 通电。等它 Ready 之后，上面运行着几个 `web` 的 Pod？请填入数字。
     predict:
       - ask:
-          en: One node now runs two pods of `web`. You are about to power on node-2 again. What will run on it a few minutes later?
-          zh-CN: 现在有一个节点运行着两个 `web` 的 Pod。接下来你要重新给 node-2 通电。几分钟后，它上面会运行什么？
+          en: All three pods of `web` now run on the other nodes. You are about to power on node-2 again. What will run on it a few minutes later?
+          zh-CN: 现在 `web` 的三个 Pod 都在其他节点上运行。接下来你要重新给 node-2 通电。几分钟后，它上面会运行什么？
         options:
           - text:
               en: No pod of `web`

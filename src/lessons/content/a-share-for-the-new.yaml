@@ -253,8 +253,8 @@ tasks:
     hints:
       - when: { objects: { kind: pods, selector: app=shop-v2, count: 0 } }
         text:
-          en: Without its pod, version 2’s share of the requests fails. Bring it back by applying `shop.yaml`, or by scaling it up.
-          zh-CN: 没有了 Pod，分给版本 2 的请求就会失败。应用 `shop.yaml` 或重新扩容，把它恢复。
+          en: Version 2 has no pod left to examine. Scale `shop-v2` up again, or apply `shop.yaml` if you deleted the Deployment.
+          zh-CN: 版本 2 已经没有可供排查的 Pod 了。请给 `shop-v2` 重新扩容；如果删掉了 Deployment，就应用 `shop.yaml`。
       - text:
           en: Only the route has to change.
           zh-CN: 只需要修改路由。

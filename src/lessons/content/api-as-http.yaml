@@ -101,7 +101,7 @@ tasks:
 
   - ask:
       en: Now try to delete the Deployment as the user `alice`, who has no roles. Click **Send**, and enter the HTTP status code of the response.
-      zh-CN: 现在以没有任何角色的用户 `alice` 的身份删除这个 Deployment。点击**发送**，再填入响应的 HTTP 状态码。
+      zh-CN: 现在以没有任何角色的用户 `alice` 的身份，试着删除这个 Deployment。点击**发送**，再填入响应的 HTTP 状态码。
     view:
       name: flow
       request: { method: DELETE, url: /apis/apps/v1/namespaces/default/deployments/web, user: alice }

@@ -1,5 +1,5 @@
 id: build-push-run
-revision: 3
+revision: 4
 title:
   en: Build, push and run
   zh-CN: 构建、推送、运行
@@ -147,7 +147,10 @@ tasks:
       en: A Deployment `hello` with three replicas of `student/hello:v1`.
       zh-CN: 名为 `hello` 的 Deployment，有三个 `student/hello:v1` 副本。
     clues:
-      objects: { kind: deployment, name: hello, where: { 'spec.template.spec.containers[0].image': { matches: 'student/hello:v[12]$' } } }
+      objects:
+        kind: deployment
+        name: hello
+        where: &asked { 'spec.template.spec.containers[0].image': { matches: 'student/hello:v[12]$' }, spec.replicas: 3 }
     goal:
       - any:
           - objects:
@@ -156,7 +159,7 @@ tasks:
               where:
                 status.containerStatuses[*].state.waiting.reason: { matches: ImagePull }
           - objects: { kind: deployment, name: hello, where: { status.readyReplicas: 3 } }
-      - objects: { kind: deployment, name: hello, where: { 'spec.template.spec.containers[0].image': { matches: 'student/hello:v[12]$' } } }
+      - objects: { kind: deployment, name: hello, where: *asked }
     solution:
       run: kubectl create deployment hello --image=student/hello:v1 --replicas=3
     nearMisses:

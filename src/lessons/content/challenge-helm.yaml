@@ -57,6 +57,10 @@ tasks:
       - text:
           en: The history shows what the upgrade changed. Return to the revision before it, or upgrade with the right values.
           zh-CN: 历史里能看到那次升级改了什么。可以回到它之前的修订版本，也可以用正确的值再升级一次。
+      - when: { objects: { kind: deployment, name: $APP-nginx, where: { spec.replicas: 1 } } }
+        text:
+          en: '`$APP` asks for one pod, the chart’s default. An upgrade with `--set` forgets the earlier values, such as `replicaCount`.'
+          zh-CN: '`$APP` 现在只要求一个 Pod，这是 Chart 的默认值。带 `--set` 的升级不会保留以前设置的值，比如 `replicaCount`。'
       - when: { objects: { kind: secrets, namespace: staging, selector: owner=helm, count: 0 } }
         text:
           en: '`-n staging --create-namespace` installs into a new namespace.'

@@ -78,8 +78,8 @@ tasks:
           zh-CN: $PORT 端口还没有程序响应。镜像构建好之后运行：`$ docker run -d -p $PORT:80 student/$APP:v1`
       - when: { output: { of: 'curl -sS -m 2 localhost:$PORT', contains: nginx } }
         text:
-          en: That is nginx’s own page, so yours is in the wrong place. Build again with a new tag, remove the container with `$ docker rm -f NAME`, and run the new image.
-          zh-CN: 这是 nginx 自带的网页，说明你的文件放错了位置。换一个镜像标签重新构建，用 `$ docker rm -f NAME` 删掉容器，再运行新镜像。
+          en: That page is nginx’s own, not yours. Check the folder in the Dockerfile, build with a new tag, remove the container with `$ docker rm -f NAME`, and run the new image.
+          zh-CN: 这是 nginx 自带的网页，不是你的。检查 Dockerfile 里的目录，换一个镜像标签重新构建，用 `$ docker rm -f NAME` 删掉容器，再运行新镜像。
       - when: { objects: { kind: pod, name: $APP, count: 0 } }
         text:
           en: 'This prints a pod for `pod.yaml`: `$ kubectl run $APP --image=student/$APP:v1 --dry-run=client -o yaml`'

@@ -339,14 +339,18 @@ tasks:
     view: apps
     checklist:
       - text:
-          en: Its pods are ready, and have `DB_HOST=db`
-          zh-CN: 它的 Pod 已就绪，并且设置了 `DB_HOST=db`
+          en: At least one of its pods is ready, and those that run have `DB_HOST=db`
+          zh-CN: 它至少有一个 Pod 已就绪，运行中的 Pod 都设置了 `DB_HOST=db`
         goal:
           - objects:
               kind: pods
               selector: app=$APP
               where: { 'status.conditions[type=Ready].status': 'True', 'spec.containers[*].image': { contains: student/$APP } }
           - exec: { selector: app=$APP, command: printenv DB_HOST, matches: '^db\b' }
+        unmet:
+          - null
+          - en: In a running pod, `DB_HOST` is missing or has another value.
+            zh-CN: 有运行中的 Pod 没有设置 `DB_HOST`，或者它的值不对。
       - text:
           en: A load balancer offers it on port 80
           zh-CN: 通过负载均衡器的 80 端口对外提供服务
@@ -524,8 +528,8 @@ tasks:
           zh-CN: 给容器加上 `readinessProbe`，用 `httpGet` 探测 8080 端口。
       - when: { objects: { kind: pods, where: { 'status.containerStatuses[*].state.waiting.reason': { matches: ImagePull } } } }
         text:
-          en: The registry does not have the new image. Build it with the tag `$TAG`, and push it.
-          zh-CN: 镜像仓库里没有新镜像。用镜像标签 `$TAG` 构建，再推送上去。
+          en: A pod cannot pull its image. Check that it names `student/$APP:$TAG`, and that you have built and pushed exactly that.
+          zh-CN: 有 Pod 拉取不到镜像。检查它写的是不是 `student/$APP:$TAG`，以及你是否用这个名字构建并推送过。
       - when: { traffic: { service: $APP, failed: { min: 1 }, seconds: 120 } }
         text:
           en: After the repair, keep playing until the last failure is two minutes old.

@@ -77,8 +77,8 @@ tasks:
           - objects: { kind: pods, selector: app=$APP, where: { 'spec.volumes[*].hostPath': { exists: false } } }
         unmet:
           - null
-          - en: The test saved a file in one pod, and replaced them all. Not every new pod had the file.
-            zh-CN: 测试在一个 Pod 里保存文件，再重建所有 Pod，结果有的新 Pod 看不到它。
+          - en: The test tried to save a file in `$DIR`, and replaced the pods. Not every new pod had it. Is the claim mounted at exactly that path?
+            zh-CN: 测试尝试在 `$DIR` 里保存文件，再重建所有 Pod，结果有的新 Pod 看不到它。PVC 是否正好挂载在这个路径上？
           - en: The pods use a `hostPath`, which is another folder on each node.
             zh-CN: Pod 使用了 `hostPath`，它在每个节点上都是不同的目录。
     hints:

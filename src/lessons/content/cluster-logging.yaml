@@ -107,8 +107,8 @@ tasks:
           zh-CN: 删除 Pod `payment`
         entries: [1]
       - text:
-          en: Ask for its log
-          zh-CN: 查看它的日志
+          en: Once it is gone, ask for its log
+          zh-CN: 等它消失后，查看它的日志
         entries: [2]
     goal:
       - objects: { kind: pods, name: payment, count: 0 }

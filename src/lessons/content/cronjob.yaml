@@ -98,6 +98,18 @@ tasks:
       - text:
           en: Change the `schedule`, and the `sleep` in the container’s command.
           zh-CN: 修改 `schedule`，以及容器命令里的 `sleep`。
+      - when: { not: { objects: { kind: cronjob, name: backup, where: { spec.schedule: { matches: '^\*(/1)?( +\*){4}$' } } } } }
+        text:
+          en: '`backup` is not scheduled for every minute. That takes a `*` in all five fields.'
+          zh-CN: '`backup` 的计划还不是每分钟一次。五个字段都写 `*` 才是每分钟。'
+      - when: { not: { objects: { kind: cronjob, name: backup, where: { 'spec.jobTemplate.spec.template.spec.containers[0].command[*]': { contains: sleep 150 } } } } }
+        text:
+          en: The command of `backup` does not have `sleep 150`. A backup that ends within a minute never meets the next.
+          zh-CN: '`backup` 的命令里还没有 `sleep 150`。备份在一分钟内结束，就不会遇上下一次。'
+      - when: { objects: { kind: cronjob, name: backup, where: { spec.concurrencyPolicy: { not: Allow } } } }
+        text:
+          en: Leave out `concurrencyPolicy` for now, to see what happens by default.
+          zh-CN: 先不要设置 `concurrencyPolicy`，看看默认情况下会怎样。
       - text:
           en: 'Write `schedule: "* * * * *"` and `sleep 150`.'
           zh-CN: '改成 `schedule: "* * * * *"` 和 `sleep 150`。'

@@ -131,6 +131,14 @@ tasks:
         text:
           en: A ClusterRoleBinding applies in every namespace. Delete yours, and use a RoleBinding.
           zh-CN: ClusterRoleBinding 在所有命名空间都生效。把它删掉，改用 RoleBinding。
+      - when: { objects: { kind: rolebindings, where: { 'subjects[*].name': intern, roleRef.kind: Role } } }
+        text:
+          en: Your binding names a Role, but `view` is a ClusterRole. Delete the binding, and create it with `--clusterrole`.
+          zh-CN: 你的绑定引用的是 Role，而 `view` 是 ClusterRole。请删掉这个绑定，改用 `--clusterrole` 重新创建。
+      - when: { objects: { kind: rolebindings, where: { 'subjects[*].name': intern, roleRef.name: { not: view } } } }
+        text:
+          en: A RoleBinding of `intern` names another role than `view`. Its role cannot be changed, so delete that binding.
+          zh-CN: '`intern` 有一个 RoleBinding 引用的角色不是 `view`。绑定的角色不能修改，请删掉这个绑定。'
       - text:
           en: Type `$ kubectl create rolebinding intern --clusterrole=view --serviceaccount=default:intern`
           zh-CN: 输入 `$ kubectl create rolebinding intern --clusterrole=view --serviceaccount=default:intern`

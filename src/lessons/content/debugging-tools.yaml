@@ -130,8 +130,8 @@ tasks:
       zh-CN: 添加带 `--target=app` 的调试容器，并在其中运行 `ps`。
     steps:
       - text:
-          en: Add the debug container
-          zh-CN: 添加调试容器
+          en: Add the debug container, with `--target=app`
+          zh-CN: 添加带 `--target=app` 的调试容器
         entries: [1]
       - text:
           en: Run `ps` in it
@@ -167,10 +167,10 @@ tasks:
       zh-CN: 在隧道打开时，从 `localhost` 得到 `menu` 的响应。
     steps:
       - text:
-          en: Open the tunnel
-          zh-CN: 打开隧道
+          en: Open the tunnel to the pod’s port 8080
+          zh-CN: 打开通往 Pod 8080 端口的隧道
         goal:
-          ran: { command: 'port-forward .*menu .*:8080' }
+          ran: { command: 'port-forward .*menu .*:8080', output: { contains: Forwarding from } }
       - text:
           en: Request the page through it
           zh-CN: 通过隧道请求页面

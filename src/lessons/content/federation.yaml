@@ -46,6 +46,12 @@ tasks:
       - text:
           en: Replicas are divided by `weight`. The second entry gives its weight to each of its two clusters.
           zh-CN: 副本按 `weight` 分配。第二个条目里的两个集群，各自都有这个权重。
+      - when:
+          - output: { of: "kubectl --context karmada get resourcebinding web-deployment -o 'jsonpath={.spec.clusters[*].replicas}'", matches: '\d' }
+          - not: { output: { of: "kubectl --context karmada get resourcebinding web-deployment -o 'jsonpath={.spec.clusters[*].replicas}'", equals: 4 2 2 } }
+        text:
+          en: The policy divides the replicas, but not as 4, 2 and 2. member1 needs twice the weight of each other member.
+          zh-CN: 策略已经分配了副本，但不是 4、2、2。member1 的权重应当是其他每个成员的两倍。
       - text:
           en: 'Give member1 `weight: 2`, and apply the file under **All clusters**.'
           zh-CN: '给 member1 写上 `weight: 2`，在**全部集群**下应用这个文件。'
@@ -135,8 +141,8 @@ tasks:
     goal: *noticed
     solution: *cut
     learned:
-      en: The load balancer avoids member1 within seconds. But half of the replicas are out of reach, and the other half carry all the load.
-      zh-CN: 负载均衡器几秒内就绕开了 member1。但一半副本已无法访问，全部负载都压在另一半上。
+      en: The load balancer avoids member1 within seconds. But its four replicas are out of reach, and the rest carry all the load.
+      zh-CN: 负载均衡器几秒内就绕开了 member1。但它的四个副本已无法访问，全部负载都压在其余副本上。
 
   - ask:
       en: Switch **Failover** on, so that all eight replicas run in the clusters that are left.
@@ -182,7 +188,7 @@ tasks:
       - when: { answer: { is: 8 } }
         text:
           en: Eight is what the host can see. member1 is cut off, but has not stopped.
-          zh-CN: 八个是主集群看得到的数量。member1 只是断开了，并没有停止运行。
+          zh-CN: 八个是联邦控制平面看得到的数量。member1 只是断开了，并没有停止运行。
       - text:
           en: 'Ask each member, also the one that is cut off: `$ kubectl --context member1 get pods`'
           zh-CN: 每个成员都问一遍，包括断开的那个：`$ kubectl --context member1 get pods`

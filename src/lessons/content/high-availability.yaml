@@ -84,6 +84,10 @@ tasks:
       zh-CN: 这个 Lease 是个普通的对象，名叫 `kube-scheduler`，位于 `kube-system` 命名空间。读一读它：如果不续约，它能维持多少秒？
     view: flow
     hints:
+      - when: { answer: { is: [15s, 15 s, 15 seconds, 15秒, 15 秒] } }
+        text:
+          en: Enter only the number, without a unit.
+          zh-CN: 只填数字，不用带单位。
       - text:
           en: Print it as YAML, and look for a duration under `spec`.
           zh-CN: 把它以 YAML 格式打印出来，在 `spec` 下找表示时长的字段。
@@ -103,6 +107,12 @@ tasks:
       en: 'Now lose a whole machine: click the power switch of **cp-1**. Then test the cluster by scaling `web` to four.'
       zh-CN: 现在让一整台机器出故障：点击 **cp-1** 的电源开关。然后把 `web` 扩容到四个，检验集群是否正常。
     hints:
+      - when:
+          - any: [{ fault: { type: componentStop, component: control-plane/cp-2 } }, { fault: { type: componentStop, component: control-plane/cp-3 } }]
+          - not: { output: { of: kubectl get deployment web, exitCode: 0 } }
+        text:
+          en: You have powered off cp-2 or cp-3, and the API does not answer. In this task, both must be on.
+          zh-CN: 你给 cp-2 或 cp-3 断过电，现在 API 没有响应。在这个任务里，这两台都要保持通电。
       - text:
           en: The load balancer needs a few seconds to notice. If your command fails, repeat it.
           zh-CN: 负载均衡器要过几秒才能察觉。如果命令失败了，再执行一次。
@@ -129,8 +139,8 @@ tasks:
       - run: sleep 30
       - run: kubectl scale deployment web --replicas=4
     learned:
-      en: The load balancer moved cp-1’s clients to the other API servers, and a standby controller manager took over. Two etcd members of three are a quorum, so every write was stored.
-      zh-CN: 负载均衡器把 cp-1 的客户端转到了其他 API 服务器，备用的控制器管理器接替了工作。三个 etcd 成员还剩两个，够法定人数，所以每次写入都成功了。
+      en: The load balancer moves cp-1’s clients to the other API servers, and standbys take over its Leases. Two etcd members of three are a quorum, so writes are still stored.
+      zh-CN: 负载均衡器会把 cp-1 的客户端转到其他 API 服务器，它持有的 Lease 由备用实例接手。三个 etcd 成员还剩两个，够法定人数，所以写入照常进行。
 
   - ask:
       en: Power off **cp-2** as well. Then try to scale `web` to five.
@@ -151,8 +161,8 @@ tasks:
           zh-CN: 给 cp-2 断电
         entries: [1]
       - text:
-          en: Try to scale `web` to five
-          zh-CN: 试着把 `web` 扩到五个副本
+          en: After that, try to scale `web` to five
+          zh-CN: 断电之后，试着把 `web` 扩到五个副本
         entries: [2]
     goal:
       - fault: { type: componentStop, component: control-plane/cp-2 }
@@ -162,8 +172,8 @@ tasks:
       - run: sleep 30
       - run: kubectl scale deployment web --replicas=5
     learned:
-      en: cp-3 still runs every component, but one etcd member is no quorum. It cannot tell whether the other two are dead or carrying on without it.
-      zh-CN: cp-3 上的组件都还在运行，但一个 etcd 成员构不成法定人数。它无从判断另外两个是停了，还是撇下它继续在工作。
+      en: One etcd member is no quorum, even if everything on its machine runs. It cannot tell whether the other two are dead or carrying on without it.
+      zh-CN: 一个 etcd 成员构不成法定人数，即使它那台机器上的组件都在运行。它无从判断另外两个是停了，还是撇下它继续在工作。
 
   - ask:
       en: Visitors have been using `web` all along. The card **Visitors** shows how they are doing now, while the chart also counts the past. How many of their requests are failing now? Enter the number.

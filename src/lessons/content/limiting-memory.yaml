@@ -51,6 +51,12 @@ tasks:
       - text:
           en: 'A cgroup is a directory: `$ mkdir /sys/fs/cgroup/memorydemo`'
           zh-CN: cgroup 就是一个目录：`$ mkdir /sys/fs/cgroup/memorydemo`
+      - when:
+          - output: { of: ssh node-1 cat /sys/fs/cgroup/memorydemo/memory.max, matches: '^\d' }
+          - not: { output: { of: ssh node-1 cat /sys/fs/cgroup/memorydemo/memory.max, equals: '104857600' } }
+        text:
+          en: '`memory.max` holds another limit than 100 MiB. Write `100M` to it, with the `M`.'
+          zh-CN: '`memory.max` 里的限制值不是 100 MiB。请写入 `100M`，别漏了 `M`。'
       - text:
           en: '`$ echo 100M > /sys/fs/cgroup/memorydemo/memory.max`'
           zh-CN: '`$ echo 100M > /sys/fs/cgroup/memorydemo/memory.max`'

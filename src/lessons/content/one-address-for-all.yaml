@@ -1,5 +1,5 @@
 id: one-address-for-all
-revision: 3
+revision: 4
 title:
   en: One address for all
   zh-CN: 共用一个地址
@@ -212,6 +212,10 @@ tasks:
               - ran: { command: curl.*/blog, output: { contains: 'Hostname: blog-' } }
               - visited: { url: /blog, page: { contains: 'Hostname: blog-' } }
     hints:
+      - when: { not: &shopKept { objects: { kind: ingress, name: web, where: { 'spec.rules[*].http.paths[path=/].backend.service.name': shop } } } }
+        text:
+          en: The Ingress `web` no longer sends `/` to `shop`. Keep that path, and add `/blog` as a second one, with its own `- path:`.
+          zh-CN: Ingress `web` 不再把 `/` 转给 `shop` 了。请保留这条路径，另起一个 `- path:` 来写 `/blog`。
       - when: { objects: { kind: ingress, name: web, where: { 'spec.rules[*].http.paths[*].backend.service.name': { not: blog } } } }
         text:
           en: 'Copy the seven lines from `- path: /` to the end, and paste them below. Change the copy to `/blog` and `name: blog`.'
@@ -232,8 +236,12 @@ tasks:
           en: Request `/blog/today` of example.com
           zh-CN: 请求 example.com 的 `/blog/today`
         entries: [1]
-    goal: *answered
+    goal: [*answered, *shopKept]
     solution: *blog
+    nearMisses:
+      - actions:
+          - { apply: ingress.yaml, replace: [{ from: 'path: /', to: 'path: /blog' }, { from: 'name: shop', to: 'name: blog' }] }
+          - run: curl -H Host:example.com http://203.0.113.2/blog/today
     learned:
       en: Two Services, one address, one load balancer to pay for. The blog does not need its own entry point.
       zh-CN: 两个 Service 共用一个地址，只需为一个负载均衡器付费。博客不需要单独的入口。

@@ -118,10 +118,21 @@ tasks:
         text:
           en: A preference never leaves a pod Pending. Only a required rule does.
           zh-CN: 偏好不会让 Pod 停在 Pending，只有必需的规则才会。
+      - when:
+          any:
+            - objects: { kind: pods, selector: app=web, where: { 'spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].topologyKey': { exists: true, not: kubernetes.io/hostname } } }
+            - objects: { kind: pods, selector: app=web, where: { 'spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[1].topologyKey': { exists: true, not: kubernetes.io/hostname } } }
+        text:
+          en: 'A rule’s `topologyKey` is not `kubernetes.io/hostname`. Only that label tells these nodes apart: they are all in one zone.'
+          zh-CN: 有规则的 `topologyKey` 不是 `kubernetes.io/hostname`。这些节点都在同一个可用区，只有这个标签能把它们区分开。
+      - when: { objects: { kind: pods, selector: app=web, where: { spec.affinity.podAffinity: { exists: true } } } }
+        text:
+          en: '`podAffinity` draws pods together. `podAntiAffinity` keeps them apart.'
+          zh-CN: '`podAffinity` 让 Pod 聚在一起，`podAntiAffinity` 才让它们分开。'
       - when: { objects: { kind: pods, selector: app=web, where: { spec.nodeName: node-2, spec.affinity: { exists: true } } } }
         text:
-          en: A pod is still next to `noisy`. One `labelSelector` that demands both labels matches no pod, so give each its own entry.
-          zh-CN: 还有 Pod 和 `noisy` 在一起。一个 `labelSelector` 同时要求两个标签值就选不中任何 Pod，请各写一项。
+          en: 'A pod is still next to `noisy`. Check that a required entry selects `app: noisy`. A `labelSelector` that demands both `web` and `noisy` matches no pod.'
+          zh-CN: '还有 Pod 和 `noisy` 在一起。检查必需的规则里是否有一项选中了 `app: noisy`。一个 `labelSelector` 如果同时要求 `web` 和 `noisy`，就选不中任何 Pod。'
       - text:
           en: 'Under `affinity.podAntiAffinity`, write two entries in `requiredDuringSchedulingIgnoredDuringExecution`, for `app: web` and `app: noisy`. Both need `topologyKey: kubernetes.io/hostname`.'
           zh-CN: '在 `affinity.podAntiAffinity` 的 `requiredDuringSchedulingIgnoredDuringExecution` 下写两项，分别选择 `app: web` 和 `app: noisy`，都带上 `topologyKey: kubernetes.io/hostname`。'

@@ -194,10 +194,14 @@ tasks:
       - text:
           en: A pod preempts only pods of lower priority. Compare the classes in `already-running.yaml`.
           zh-CN: Pod 只能抢占优先级比自己低的 Pod。请比较 `already-running.yaml` 里的几个 PriorityClass。
-      - when: { objects: { kind: pods, selector: app=shop, where: { spec.nodeName: node-1 } } }
+      - when: { objects: { kind: pods, selector: app=shop, where: { spec.priority: { min: 1001 } } } }
         text:
           en: That priority is above that of `db`. An equal one cannot preempt it.
           zh-CN: 这个优先级比 `db` 的还高。优先级相等就不会抢占它。
+      - when: { objects: { kind: pods, selector: app=shop, where: { 'spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[*].topologyKey': { exists: true, not: kubernetes.io/hostname } } } }
+        text:
+          en: 'A rule’s `topologyKey` is not `kubernetes.io/hostname`. Only that label tells these nodes apart: they are all in one zone.'
+          zh-CN: 有规则的 `topologyKey` 不是 `kubernetes.io/hostname`。这些节点都在同一个可用区，只有这个标签能把它们区分开。
       - when: { any: [{ objects: { kind: pods, selector: app=shop, where: { spec.nodeName: node-2 }, count: 2 } }, { objects: { kind: pods, selector: app=shop, where: { spec.nodeName: node-3 }, count: 2 } }] }
         text:
           en: A node that has been emptied has room for two. Keep the `shop` pods apart.

@@ -139,6 +139,12 @@ tasks:
       - text:
           en: The Deployment has kept its older ReplicaSets. `$ kubectl rollout --help` lists what you can do with them.
           zh-CN: Deployment 保留着以前的 ReplicaSet。`$ kubectl rollout --help` 会列出可用的操作。
+      - when:
+          - ran: { command: rollout undo, output: { contains: rolled back } }
+          - not: { objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].image': { matches: '^nginx:1\.2\d$' } } } }
+        text:
+          en: That revision has a wrong image too. List the revisions with `$ kubectl rollout history deployment web`, and choose an earlier one with `--to-revision`.
+          zh-CN: 这个修订版本的镜像也是错的。用 `$ kubectl rollout history deployment web` 列出各个修订版本，再用 `--to-revision` 选一个更早的。
       - text:
           en: Type `$ kubectl rollout undo deployment web`
           zh-CN: 输入 `$ kubectl rollout undo deployment web`
@@ -158,8 +164,8 @@ tasks:
       zh-CN: 回滚也是一次普通的更新，只是用回旧模板，所以旧的 ReplicaSet 会缩容到零并保留下来。回滚改的是集群里的对象，不是你的文件。
 
   - ask:
-      en: 'The file still says 1.82, so applying it repeats the mistake. Make that harmless: under `spec`, set `strategy.rollingUpdate.maxUnavailable` so that all four old pods stay. Apply it, with the typo.'
-      zh-CN: 文件里仍然写着 1.82，再应用就会重蹈覆辙。想办法让这种错误不影响服务：在 `spec` 下设置 `strategy.rollingUpdate.maxUnavailable`，使四个旧 Pod 全部保留。镜像先不要改正，直接应用。
+      en: 'A rollback does not correct the file, so `nginx:1.82` may be applied again. Make that harmless: under `spec`, set `strategy.rollingUpdate.maxUnavailable` so that all four old pods stay. Apply it, with that typo.'
+      zh-CN: 回滚不会改正文件，`nginx:1.82` 还可能再被应用一次。想办法让这种错误不影响服务：在 `spec` 下设置 `strategy.rollingUpdate.maxUnavailable`，使四个旧 Pod 全部保留。然后带着这个写错的镜像应用文件。
     hints:
       - text:
           en: The field says how many of the four pods may be missing during a rollout.

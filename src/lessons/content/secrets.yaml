@@ -1,5 +1,5 @@
 id: secrets
-revision: 2
+revision: 3
 title:
   en: Secrets
   zh-CN: Secret
@@ -42,17 +42,23 @@ tasks:
   - ask:
       en: 'Pod `app` cannot start, because its Secret is missing. Create it: `kubectl create secret generic db --from-literal=user=shop --from-literal=password=tulip`'
       zh-CN: Pod `app` 无法启动，因为它需要的 Secret 不存在。创建它：`kubectl create secret generic db --from-literal=user=shop --from-literal=password=tulip`
+    hints:
+      - when:
+          - objects: { kind: secret, name: db }
+          - not: &filled { objects: { kind: secret, name: db, where: { data.user: c2hvcA==, data.password: dHVsaXA= } } }
+        text:
+          en: A key or a value of the Secret `db` differs from the task’s. Run `$ kubectl delete secret db`, and create it again.
+          zh-CN: Secret `db` 的键或值与任务里的不一样。运行 `$ kubectl delete secret db`，再重新创建。
     wanted:
-      en: A Secret `db` with the keys `user` and `password`, so that `app` is ready.
-      zh-CN: 名为 `db` 的 Secret 含有键 `user` 和 `password`，`app` 因此就绪。
+      en: A Secret `db` with `user=shop` and `password=tulip`, so that `app` is ready.
+      zh-CN: 名为 `db` 的 Secret 含有 `user=shop` 和 `password=tulip`，`app` 因此就绪。
     goal:
-      objects:
-        kind: pod
-        name: app
-        where:
-          status.conditions[type=Ready].status: 'True'
+      - *filled
+      - objects: { kind: pod, name: app, where: { 'status.conditions[type=Ready].status': 'True' } }
     solution:
       run: kubectl create secret generic db --from-literal=user=shop --from-literal=password=tulip
+    nearMisses:
+      - actions: { run: kubectl create secret generic db --from-literal=user=shop }
     learned:
       en: The kubelet kept retrying, and started the pod once the Secret existed. The password is in neither the image nor the manifest.
       zh-CN: kubelet 一直在重试，Secret 一出现就启动了 Pod。密码既不在镜像里，也不在清单里。
@@ -61,6 +67,12 @@ tasks:
       en: Look at both forms inside the pod `app`. Print the variable `DB_USER` with `printenv`, and the file `/etc/db/password` with `cat`.
       zh-CN: 在 Pod `app` 里看看这两种形式：用 `printenv` 打印环境变量 `DB_USER`，用 `cat` 打印文件 `/etc/db/password`。
     hints:
+      - when:
+          - output: { of: kubectl exec app -- printenv DB_USER, exitCode: 0 }
+          - not: { output: { of: kubectl exec app -- printenv DB_USER, contains: shop } }
+        text:
+          en: The container started while the Secret had another `user`, and keeps that value. Run `$ kubectl delete pod app`, and apply `app.yaml`.
+          zh-CN: 容器启动时，Secret 里的 `user` 还是别的值，环境变量就一直保持那个值。运行 `$ kubectl delete pod app`，再应用 `app.yaml`。
       - text:
           en: Both commands must run inside the pod, so begin each with `$ kubectl exec app --`
           zh-CN: 两条命令都要在 Pod 里运行，所以都以 `$ kubectl exec app --` 开头。

@@ -1,5 +1,5 @@
 id: service-discovery
-revision: 3
+revision: 4
 title:
   en: Finding a Service
   zh-CN: 服务发现
@@ -131,8 +131,11 @@ tasks:
       en: '`env`, run with `kubectl exec` in `early`.'
       zh-CN: 用 `kubectl exec` 在 `early` 里运行 `env`。
     goal:
-      - ran: { command: exec.*early }
-      - ran: { command: env }
+      - ran: { command: 'exec.*early\b.* -- .*(env|sh$)' }
+      - any:
+          - ran: { command: env, output: { contains: KUBERNETES_ } }
+          # A search for the variables prints nothing.
+          - ran: { command: '(?i)(^| -- .*)(print)?env.*web' }
       - output: { of: kubectl exec early -- printenv WEB_SERVICE_HOST, exitCode: 1 }
     solution:
       run: kubectl exec early -- env
@@ -141,6 +144,7 @@ tasks:
           - run: kubectl delete pod early --now
           - { apply: pods.yaml }
           - run: kubectl exec early -- env
+      - actions: { run: kubectl exec early env }
     learned:
       en: The pod has no WEB variables. The kubelet sets variables for the Services that exist when a container starts, and never updates them.
       zh-CN: 这个 Pod 没有以 WEB 开头的变量。kubelet 只为容器启动时已存在的 Service 设置变量，之后不再更新。
@@ -153,6 +157,10 @@ tasks:
         text:
           en: That variable holds a port, or more than the address.
           zh-CN: 这个变量里是端口，或者除了地址还有别的内容。
+      - when: { answer: { from: "kubectl get service web -o 'jsonpath={.spec.clusterIP}'" } }
+        text:
+          en: That is the address. Enter the name of the variable, which comes before the `=`.
+          zh-CN: 这是地址本身。请填入变量的名字，也就是 `=` 前面的部分。
       - text:
           en: Type `$ kubectl exec late -- env`
           zh-CN: 输入 `$ kubectl exec late -- env`
@@ -196,7 +204,7 @@ tasks:
       en: A `wget` from `early` to `web` that gets an answer.
       zh-CN: 从 `early` 用 `wget` 访问 `web` 并得到响应。
     goal:
-      - ran: { command: exec.*early }
+      - ran: { command: exec.*early, output: { contains: Hello } }
       - ran: { command: 'wget.*\bweb\b', output: { contains: Hello } }
     solution:
       run: kubectl exec early -- wget -qO- -T 3 web
@@ -205,8 +213,8 @@ tasks:
           - run: kubectl exec early -- wget -qO- -T 3 wbe
           - run: kubectl exec late -- sh -c 'wget -qO- $WEB_SERVICE_HOST'
     learned:
-      en: The DNS card shows that the pod added its first search domain, and asked CoreDNS for web.default.svc.cluster.local. Older texts describe kube-dns, which CoreDNS has replaced.
-      zh-CN: 看 DNS 卡片：Pod 加上了第一个搜索域，向 CoreDNS 查询 web.default.svc.cluster.local。旧教材里讲的 kube-dns 已被 CoreDNS 取代。
+      en: For the short name `web`, the pod adds its first search domain, and asks CoreDNS for web.default.svc.cluster.local. The DNS card shows the lookup. Older texts describe kube-dns, which CoreDNS has replaced.
+      zh-CN: 遇到短名字 `web`，Pod 会加上第一个搜索域，向 CoreDNS 查询 web.default.svc.cluster.local。查询过程见 DNS 卡片。旧教材里讲的 kube-dns 已被 CoreDNS 取代。
 
   - ask:
       en: The pod `guest` is in the namespace `team`, and `web` is in `default`. `$ kubectl exec guest -n team -- wget -qO- -T 3 web` fails. Find a name that works from there.
@@ -222,7 +230,7 @@ tasks:
       en: A `wget` from `guest` that reaches `web` by a name, not by its address.
       zh-CN: 从 `guest` 用 `wget` 按名字（不是地址）访问到 `web`。
     goal:
-      - ran: { command: exec.*guest }
+      - ran: { command: exec.*guest, output: { contains: Hello } }
       - ran: { command: 'wget.*web\.default', output: { contains: Hello } }
     solution:
       run: kubectl exec guest -n team -- wget -qO- -T 3 web.default

@@ -1,5 +1,5 @@
 id: special-services
-revision: 2
+revision: 3
 title:
   en: Headless, selector-less and ExternalName
   zh-CN: 无头、无选择算符与 ExternalName
@@ -139,7 +139,7 @@ tasks:
               replace: [{ from: "spec:\n", to: "spec:\n  clusterIP: None\n" }]
             - run: kubectl exec client -- nslookup peers.default.svc.cluster.local
           goal: &both
-            ran: { command: peers, output: { matches: '(?s)10\.244\.\d+\.\d+.*10\.244\.\d+\.\d+' } }
+            ran: { command: '(?:nslookup|getent|dig|host).*peers', output: { matches: '(?s)10\.244\.\d+\.\d+.*10\.244\.\d+\.\d+' } }
     hints:
       - when: { objects: { kind: service, name: peers, where: { spec.clusterIP: { not: None } } } }
         text:
@@ -155,14 +155,17 @@ tasks:
       - text:
           en: Make `peers` headless
           zh-CN: 把 `peers` 改成无头 Service
-        goal:
-          objects: { kind: service, name: peers, where: { spec.clusterIP: None } }
-      - text:
-          en: Look up its name
-          zh-CN: 查询它的名字
         entries: [1]
-    goal: *both
+      - text:
+          en: After that, look up its name
+          zh-CN: 改好之后，查询它的名字
+        entries: [2]
+    goal:
+      - objects: { kind: service, name: peers, where: { spec.clusterIP: None } }
+      - *both
     solution: *headless
+    nearMisses:
+      - actions: [{ apply: peers.yaml }, { run: kubectl describe service peers }]
     learned:
       en: 'DNS returns both pods’ addresses, and the client picks one. No rule matches, and no address is rewritten: `kubectl exec client -- wget -qO- -T 3 peers:8080`'
       zh-CN: DNS 返回两个 Pod 的地址，由客户端自己选一个。这个过程不经过转发规则，也不改写地址：`kubectl exec client -- wget -qO- -T 3 peers:8080`
@@ -230,8 +233,8 @@ tasks:
         goal:
           objects: { kind: endpointslices, selector: kubernetes.io/service-name=archive, where: { 'endpoints[*].addresses[*]': 188.184.67.127 } }
       - text:
-          en: Look up its name from `client`
-          zh-CN: 从 `client` 查询它的名字
+          en: After that, look up its name from `client`
+          zh-CN: 添加之后，从 `client` 查询它的名字
         entries: [1]
     goal:
       ran: { command: '(?:nslookup|getent|ping).*archive', output: { contains: 188.184.67.127 } }

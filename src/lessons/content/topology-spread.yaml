@@ -127,8 +127,8 @@ tasks:
         goal:
           objects: { kind: pod, name: web-5 }
       - text:
-          en: Add `web-6`
-          zh-CN: 添加 `web-6`
+          en: After that, add `web-6` with the same rule
+          zh-CN: 再用同样的规则添加 `web-6`
         entries: [1]
         goal:
           objects: { kind: pod, name: web-6 }
@@ -138,10 +138,18 @@ tasks:
       - text:
           en: Change the pod’s name in `spread.yaml`, and apply it. Do that twice.
           zh-CN: 在 `spread.yaml` 里修改 Pod 的名字并应用，一共做两次。
-      - when: { objects: { kind: pod, name: web-5 } }
+      - when:
+          - objects: { kind: pod, name: web-5, where: { spec.nodeName: { exists: true } } }
+          - objects: { kind: pod, name: web-6, count: 0 }
         text:
           en: '`web-5` was allowed. Now write `name: web-6`, and apply again.'
           zh-CN: '`web-5` 已经调度成功。现在改成 `name: web-6`，再应用一次。'
+      - when:
+          - objects: { kind: pod, name: web-5, where: { spec.nodeName: { exists: true } } }
+          - objects: { kind: pod, name: web-6, where: { spec.nodeName: { exists: true } } }
+        text:
+          en: Both got a node, so more than the name differs from `web-4`, or an earlier pod is gone. Put that back, and create them again.
+          zh-CN: 两个 Pod 都分到了节点，说明它们与 `web-4` 不只是名字不同，或者原有的 Pod 少了。请恢复原样，再重新创建这两个 Pod。
     solution:
       - { apply: spread.yaml, replace: [{ from: web-4, to: web-5 }] }
       - { apply: spread.yaml, replace: [{ from: web-5, to: web-6 }] }

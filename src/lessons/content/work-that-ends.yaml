@@ -57,8 +57,8 @@ tasks:
           - objects: { kind: job, name: letters }
           - not: { objects: { kind: job, name: letters, where: { spec.completions: 5, spec.parallelism: 2 } } }
         text:
-          en: A Job’s `completions` cannot be changed. To start again, run `$ kubectl delete job letters`.
-          zh-CN: Job 的 `completions` 不能修改。要重来，先运行 `$ kubectl delete job letters`。
+          en: This Job’s numbers are not the task’s, and its `completions` cannot be changed. To start again, run `$ kubectl delete job letters`.
+          zh-CN: 这个 Job 的数字与任务要求的不符，而且 `completions` 不能修改。要重来，先运行 `$ kubectl delete job letters`。
       - text:
           en: One field counts the successes, and one the pods that run at once.
           zh-CN: 一个字段是需要成功的次数，另一个是同时运行的 Pod 数。
@@ -143,8 +143,8 @@ tasks:
           goal:
             objects: { kind: pods, selector: job-name=stamps, count: 3 }
     learned:
-      en: After three failed pods the Job is Failed, with the reason BackoffLimitExceeded. A Job that can never succeed should not try forever.
-      zh-CN: 三个 Pod 相继失败后，Job 变为 Failed，原因是 BackoffLimitExceeded。注定失败的 Job 不该永远试下去。
+      en: 'With `backoffLimit: 2`, three failed pods are enough: the Job is Failed, with the reason BackoffLimitExceeded. A Job that can never succeed should not try forever.'
+      zh-CN: '`backoffLimit: 2` 时，失败三个 Pod 就到头了：Job 变为 Failed，原因是 BackoffLimitExceeded。注定失败的 Job 不该永远试下去。'
 
 debrief:
   en: A Job starts pods until `completions` of them have succeeded, at most `parallelism` at a time. It gives up after `backoffLimit` retries.
