@@ -155,8 +155,8 @@ tasks:
           zh-CN: 把 `shop` 缩到零个副本
         entries: [1]
       - text:
-          en: Send the customer’s request again
-          zh-CN: 再从 `customer` 发一次请求
+          en: Once its pods are gone, send the customer’s request again
+          zh-CN: 等 Pod 都消失后，再从 `customer` 发一次请求
         entries: [2]
     goal:
       - objects: { kind: deployment, name: shop, where: { spec.replicas: 0 } }
@@ -179,12 +179,12 @@ tasks:
           en: The button is on the card of the Service `shop`.
           zh-CN: 按钮在 Service `shop` 的卡片上。
     wanted:
-      en: Ready pods of `shop`, and visitors on its Service.
-      zh-CN: '`shop` 有就绪的 Pod，并且有访客在访问它的 Service。'
+      en: Three ready pods of `shop`, and visitors on its Service.
+      zh-CN: '`shop` 有三个就绪的 Pod，并且有访客在访问它的 Service。'
     steps:
       - text:
-          en: Get pods of `shop` ready again
-          zh-CN: 让 `shop` 重新有就绪的 Pod
+          en: Get several pods of `shop` ready again
+          zh-CN: 让 `shop` 重新有多个就绪的 Pod
         entries: [1, 3]
       - text:
           en: Send visitors

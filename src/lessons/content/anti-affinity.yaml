@@ -112,6 +112,10 @@ tasks:
     goal: &waits
       objects: { kind: pod, name: web-4, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
     hints:
+      - when: { objects: { kind: pod, name: web-4, where: { spec.nodeName: { exists: true } } } }
+        text:
+          en: '`web-4` found a node. Check that its rule still selects `app: web`, and that the other three still run. Then run `$ kubectl delete pod web-4`, and apply the file again.'
+          zh-CN: '`web-4` 分到了节点。请检查它的规则是否仍然选择 `app: web`，其他三个 Pod 是否还在运行。然后运行 `$ kubectl delete pod web-4`，再重新应用。'
       - text:
           en: The same file makes another pod if you change the name.
           zh-CN: 只要改个名字，同一个文件就能再创建一个 Pod。
@@ -154,8 +158,8 @@ tasks:
       zh-CN: '`web-4` 一直 Pending。按主机名设置必需的反亲和性后，能运行的副本不会多于节点数。'
 
   - ask:
-      en: Free node-1 for `web-4`, by deleting the web pod that runs there.
-      zh-CN: 删除 node-1 上的那个 web Pod，给 `web-4` 腾出位置。
+      en: Free a node for `web-4`, by deleting one of the running web pods, such as the one on node-1.
+      zh-CN: 删除一个运行中的 web Pod（比如 node-1 上的那个），给 `web-4` 腾出一个节点。
     view: { name: scheduling, select: pods/default/web-4 }
     wanted:
       en: A node for the pod `web-4`.
@@ -163,6 +167,12 @@ tasks:
     goal:
       objects: { kind: pod, name: web-4, where: { spec.nodeName: { exists: true } } }
     hints:
+      - when:
+          - objects: { kind: pod, name: batch, count: 0 }
+          - objects: { kind: pods, selector: app=web, count: 4 }
+        text:
+          en: '`web-4` does not lack room. The pods with `app=web` keep it out, and `batch` was not one of them.'
+          zh-CN: '`web-4` 缺的不是空间。挡住它的是带 `app=web` 标签的 Pod，而 `batch` 没有这个标签。'
       - text:
           en: '`$ kubectl get pods -o wide` shows each pod’s node.'
           zh-CN: '`$ kubectl get pods -o wide` 会显示每个 Pod 所在的节点。'

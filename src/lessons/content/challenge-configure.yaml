@@ -28,8 +28,8 @@ tasks:
       zh-CN: 运行 `nginxinc/nginx-unprivileged:1.27`。它把 `/usr/share/nginx/html` 作为网页目录，并且要写 `/tmp`。ConfigMap 和 Secret 已经建好。
     checklist:
       - text:
-          en: Deployment `$APP` has a ready pod
-          zh-CN: Deployment `$APP` 有就绪的 Pod
+          en: The pods of Deployment `$APP` are all ready
+          zh-CN: Deployment `$APP` 的 Pod 全部就绪
         goal:
           - &exists
             objects: { kind: deployment, name: $APP }
@@ -74,8 +74,8 @@ tasks:
         unmet:
           - en: The password itself is written in the Deployment.
             zh-CN: 密码被直接写在了 Deployment 里。
-          - en: The test changed the Secret and replaced the pod. `$NAME` did not have the new password.
-            zh-CN: 测试修改了 Secret 并重建了 Pod，`$NAME` 里却不是新密码。
+          - en: The test changed the Secret and replaced the pod. `$NAME` did not have the new password. Check the variable’s name, and where its value comes from.
+            zh-CN: 测试修改了 Secret 并重建了 Pod，`$NAME` 里却不是新密码。请检查变量的名字和取值来源。
       - text:
           en: It serves ConfigMap `page`, and follows its changes
           zh-CN: 网页来自 ConfigMap `page`，并随它更新
@@ -86,8 +86,8 @@ tasks:
         goal:
           output: { of: 'kubectl exec deploy/$APP -- curl -sS -m 2 localhost:8080', contains: Changed }
         unmet:
-          - en: The page does not come from the ConfigMap, or does not follow it. Two minutes after the test changed it, the page did not show the new text. Check that it is mounted at `/usr/share/nginx/html`, without `subPath`.
-            zh-CN: 网页不是来自这个 ConfigMap，或者没有随它更新：测试修改它两分钟后，网页上仍没有新内容。请检查它是否挂载在 `/usr/share/nginx/html`，并且没有用 `subPath`。
+          - en: Two minutes after the test changed the ConfigMap, the page on port 8080 did not show the new text. Check the image, and that the ConfigMap is mounted at `/usr/share/nginx/html`, without `subPath`.
+            zh-CN: 测试修改 ConfigMap 两分钟后，8080 端口的网页上仍没有新内容。请检查镜像是否正确，ConfigMap 是否挂载在 `/usr/share/nginx/html`，并且没有用 `subPath`。
     hints:
       - text:
           en: Get the pod running first, and then add one item at a time. A volume is declared under the pod’s `volumes`, and mounted under the container’s `volumeMounts`.
@@ -98,8 +98,8 @@ tasks:
           zh-CN: 这条命令会打印一份 Deployment 的清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`
       - when: { objects: { kind: pods, where: { 'status.containerStatuses[*].restartCount': { min: 1 } } } }
         text:
-          en: 'nginx exits, and its log says why. For a writable `/tmp`, mount a volume with `emptyDir: {}` there.'
-          zh-CN: 'nginx 退出了，原因在日志里。要让 `/tmp` 可写，就在那里挂载一个 `emptyDir: {}` 卷。'
+          en: 'A container has exited, and its log says why. If nginx cannot write to `/tmp`, mount a volume with `emptyDir: {}` there.'
+          zh-CN: '有容器退出过，原因在日志里。如果是 nginx 写不了 `/tmp`，就在那里挂载一个 `emptyDir: {}` 卷。'
       - when: [*ready, { not: *readOnly }]
         text:
           en: 'Beside `image`, add `resources: {limits: {memory: $MEMORY}}` and `securityContext: {readOnlyRootFilesystem: true}`.'

@@ -38,8 +38,8 @@ tasks:
           - objects: { kind: websites, name: $APP, where: { status.readyReplicas: $COUNT } }
         unmet:
           - null
-          - en: Its status does not show that number.
-            zh-CN: 它的状态里报告的还不是这个数。
+          - en: Its status does not show that number. Check its `replicas`, and that the operator and the site’s pods run.
+            zh-CN: 它的状态里报告的还不是这个数。请检查它的 `replicas`，以及 Operator 和网站的 Pod 是否在运行。
       - text:
           en: All its pods run `nginx:1.28`
           zh-CN: 它的 Pod 全都运行 `nginx:1.28`
@@ -60,8 +60,8 @@ tasks:
         unmet:
           - en: Elasticsearch is not installed, or not ready yet.
             zh-CN: Elasticsearch 还没有安装，或者尚未就绪。
-          - en: The test searched the site’s logs for `$WORD`, and found nothing.
-            zh-CN: 测试在网站的日志里搜索了 `$WORD`，没有找到。
+          - en: The test searched the site’s logs for `$WORD`, and found nothing. The site must get a request with `?$WORD` in its address.
+            zh-CN: 测试在网站的日志里搜索了 `$WORD`，没有找到。网站得先收到一次地址里带 `?$WORD` 的请求。
     hints:
       - text:
           en: You write only one object. `website-crd.yaml` gives its group, version and fields, and the other two files are the add-ons.

@@ -55,8 +55,8 @@ tasks:
           - connects: { from: 'app notin ($APP, $DB)', to: $DB, port: 5432, blocked: true }
           - connects: { from: app=$APP, namespace: test-elsewhere, to: $DB.default, port: 5432, blocked: true }
         unmet:
-          - en: The test tried old and new pods without `app=$APP`. At least one got through.
-            zh-CN: 测试用不带 `app=$APP` 标签的新旧 Pod 尝试连接，至少有一个没被拦住。
+          - en: The test tried old and new pods without `app=$APP`. At least one got through. Check which pods a policy protects, and whom each of its rules admits.
+            zh-CN: 测试用不带 `app=$APP` 标签的新旧 Pod 尝试连接，至少有一个没被拦住。请检查策略保护的是哪些 Pod，每条规则又放行了谁。
           - en: The test started a pod with `app=$APP` in another namespace. It got through.
             zh-CN: 测试在另一个命名空间里启动了带 `app=$APP` 标签的 Pod，它没被拦住。
       - text:
@@ -85,7 +85,7 @@ tasks:
         text:
           en: 'The name `$DB` needs a Service. This prints one: `$ kubectl create service clusterip $DB --tcp=5432 --dry-run=client -o yaml`'
           zh-CN: 要用 `$DB` 这个名字，就得有同名的 Service。这条命令会打印一份：`$ kubectl create service clusterip $DB --tcp=5432 --dry-run=client -o yaml`
-      - when: { objects: { kind: networkpolicies, count: 0 } }
+      - when: { objects: { kind: networkpolicies, where: { spec.podSelector.matchLabels.app: $DB }, count: 0 } }
         text:
           en: 'A NetworkPolicy has `apiVersion: networking.k8s.io/v1`. Its `podSelector` names the pods to protect, here with `matchLabels: {app: $DB}`.'
           zh-CN: 'NetworkPolicy 要写 `apiVersion: networking.k8s.io/v1`。它的 `podSelector` 指定要保护的 Pod，这里是 `matchLabels: {app: $DB}`。'
@@ -97,6 +97,10 @@ tasks:
         text:
           en: A direction that is in `policyTypes` but has no rules is closed. List both `Ingress` and `Egress`.
           zh-CN: 某个方向写进了 `policyTypes` 却没有规则，就会被完全关闭。把 `Ingress` 和 `Egress` 都写上。
+      - when: { objects: { kind: networkpolicies, where: { 'spec.ingress[1].ports': { exists: true }, 'spec.ingress[1].from': { exists: false } } } }
+        text:
+          en: With a dash of its own, `ports` is a second rule, which admits everybody on that port. Remove the dash, so that `ports` lines up with `from`.
+          zh-CN: '`ports` 前面有了短横线，就成了另一条规则，谁都能连这个端口。去掉短横线，让 `ports` 与 `from` 对齐。'
     solution:
       apply: network.yaml
       text: &solution |

@@ -121,16 +121,16 @@ tasks:
           zh-CN: 没有哪个节点带有 Pod 要求的标签。给某个节点加上，或者用 `$ kubectl edit deployment $APP` 去掉 `nodeSelector`。
       - when: { objects: { kind: pods, where: { 'status.containerStatuses[*].state.waiting.reason': CreateContainerConfigError } } }
         text:
-          en: A variable comes from the key `$KEY` of the ConfigMap `settings`. Create it with that key.
-          zh-CN: 有个变量取自 ConfigMap `settings` 的 `$KEY` 键。请创建它，并带上这个键。
-      - when: { objects: { kind: service, name: $APP, where: { 'spec.ports[*].targetPort': 8080 } } }
+          en: A variable comes from the key `$KEY` of the ConfigMap `settings`. The ConfigMap must exist, and have that key.
+          zh-CN: 有个变量取自 ConfigMap `settings` 的 `$KEY` 键。这个 ConfigMap 必须存在，并且带有这个键。
+      - when: { objects: { kind: service, name: $APP, where: { 'spec.ports[*].targetPort': { not: 80 } } } }
         text:
           en: Compare the Service’s `targetPort` with the port on which nginx listens.
           zh-CN: 把 Service 的 `targetPort` 和 nginx 监听的端口对比一下。
       - when: { connects: { from: run=customer, to: $APP, port: 80, blocked: true } }
         text:
-          en: The NetworkPolicy admits only pods with `role=customer`. Keep it, and label the pod.
-          zh-CN: NetworkPolicy 只放行带 `role=customer` 标签的 Pod。保留策略，给 Pod 加上标签。
+          en: A NetworkPolicy keeps `customer` out. Keep the policy, and give the pod the label that it admits, which at the start is `role=customer`.
+          zh-CN: NetworkPolicy 拦住了 `customer`。保留策略，给这个 Pod 加上策略所放行的标签（最初是 `role=customer`）。
       - when: { objects: { kind: networkpolicies, count: 0 } }
         text:
           en: Without a NetworkPolicy, anybody gets in. Write one that selects `app=$APP` and admits only `run=customer`.

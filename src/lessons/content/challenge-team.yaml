@@ -50,8 +50,8 @@ tasks:
         goal:
           objects: { kind: pod, name: trial-pod, namespace: $TEAM, where: { status.phase: Running } }
         unmet:
-          - en: The test tried to run such a pod. It was refused, or did not start.
-            zh-CN: 测试尝试运行这样一个 Pod，结果被拒绝，或者没能启动。
+          - en: The test tried to run such a pod. It was refused, or did not start. Check that `$TEAM` has defaults for all that its quota counts.
+            zh-CN: 测试尝试运行这样一个 Pod，结果被拒绝，或者没能启动。请检查配额限制的每一项在 `$TEAM` 里是否都有默认值。
       - text:
           en: '`$ACCOUNT` may list the Deployments in `$TEAM`'
           zh-CN: '`$ACCOUNT` 可以列出 `$TEAM` 里的 Deployment'
@@ -61,8 +61,8 @@ tasks:
         unmet:
           - en: There is no ServiceAccount `$ACCOUNT` in `$TEAM`.
             zh-CN: '`$TEAM` 里还没有 ServiceAccount `$ACCOUNT`。'
-          - en: The test tried to list them as `$ACCOUNT`, and was refused.
-            zh-CN: 测试以 `$ACCOUNT` 的身份列出它们，被拒绝了。
+          - en: The test tried to list them as `$ACCOUNT`, and was refused. Check the role’s API group, resource and verb, and the binding’s namespace, role and subject.
+            zh-CN: 测试以 `$ACCOUNT` 的身份列出它们，被拒绝了。请检查角色的 API 组、资源和动词，以及绑定的命名空间、角色和主体。
       - text:
           en: Apart from reading those Deployments, it may do nothing anywhere
           zh-CN: 除了读取这些 Deployment，它在任何地方都没有别的权限
@@ -98,6 +98,10 @@ tasks:
         text:
           en: 'Write a Role `reader` with `resources: [deployments]` and `verbs: [list]`, and bind it: `$ kubectl create rolebinding $ACCOUNT -n $TEAM --role=reader --serviceaccount=$TEAM:$ACCOUNT`'
           zh-CN: '写一个名为 `reader` 的 Role，带上 `resources: [deployments]` 和 `verbs: [list]`，再绑定它：`$ kubectl create rolebinding $ACCOUNT -n $TEAM --role=reader --serviceaccount=$TEAM:$ACCOUNT`'
+      - when: { objects: { kind: roles, namespace: $TEAM, where: { 'rules[*].verbs[*]': { not: list } } } }
+        text:
+          en: Listing needs the verb `list`. `get` reads only one object, by its name.
+          zh-CN: 列出对象要用动词 `list`。`get` 只能按名字读取单个对象。
     solution:
       apply: $TEAM.yaml
       text: &solution |

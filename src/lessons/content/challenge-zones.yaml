@@ -60,8 +60,8 @@ tasks:
           - en: One of them does not run `nginx:1.27`.
             zh-CN: 其中有 Pod 运行的不是 `nginx:1.27`。
       - text:
-          en: Each of the three zones runs at least one
-          zh-CN: 三个可用区各自至少运行一个
+          en: Each of the three zones has at least one
+          zh-CN: 三个可用区各自至少分到一个
         goal:
           - &inA
             objects: { kind: pods, selector: app=$APP, where: { spec.nodeName: { matches: 'node-[123]' } } }
@@ -73,10 +73,10 @@ tasks:
         unmet:
           - en: No pod with `app=$APP` is in zone-a.
             zh-CN: zone-a 里还没有带 `app=$APP` 标签的 Pod。
-          - en: No pod with `app=$APP` is in zone-b.
-            zh-CN: zone-b 里还没有带 `app=$APP` 标签的 Pod。
-          - en: No pod with `app=$APP` is in zone-c.
-            zh-CN: zone-c 里还没有带 `app=$APP` 标签的 Pod。
+          - en: No pod with `app=$APP` is in zone-b. Check that a rule spreads these pods by the zone label.
+            zh-CN: zone-b 里还没有带 `app=$APP` 标签的 Pod。请检查是否有规则按可用区标签分布这些 Pod。
+          - en: No pod with `app=$APP` is in zone-c. Check the toleration, and that a rule spreads these pods by the zone label.
+            zh-CN: zone-c 里还没有带 `app=$APP` 标签的 Pod。请检查容忍度，以及是否有规则按可用区标签分布这些 Pod。
           - en: The taint of node-5 has been removed or changed.
             zh-CN: node-5 的污点被去掉或改动了。
       - text:
@@ -115,14 +115,26 @@ tasks:
         text:
           en: 'This prints a Deployment to start from: `$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`'
           zh-CN: 这条命令会打印一份 Deployment 的清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`
-      - when: { objects: { kind: deployments, where: { spec.template.spec.tolerations: { exists: false } } } }
+      - when:
+          objects:
+            kind: deployments
+            where: { 'spec.template.spec.tolerations[key=pool].value': { not: $POOL }, 'spec.template.spec.tolerations[*].operator': { not: Exists } }
         text:
-          en: 'No pod may enter zone-c yet. Next to `containers`, add `tolerations: [{key: pool, value: $POOL, effect: NoSchedule}]`.'
-          zh-CN: 'Pod 还进不了 zone-c。在 `containers` 旁边加上 `tolerations: [{key: pool, value: $POOL, effect: NoSchedule}]`。'
+          en: 'No pod may enter zone-c yet. Next to `containers`, write `tolerations: [{key: pool, value: $POOL, effect: NoSchedule}]`.'
+          zh-CN: 'Pod 还进不了 zone-c。在 `containers` 旁边写上 `tolerations: [{key: pool, value: $POOL, effect: NoSchedule}]`。'
       - when: { objects: { kind: deployments, where: { 'spec.template.spec.topologySpreadConstraints[*].topologyKey': { not: topology.kubernetes.io/zone } } } }
         text:
           en: zone-a has the most room, so it attracts the pods. An entry of `topologySpreadConstraints` needs `maxSkew`, the zone label as `topologyKey`, `whenUnsatisfiable` and `labelSelector`.
           zh-CN: zone-a 的空间最大，Pod 都往那里去。`topologySpreadConstraints` 的条目需要 `maxSkew`、`topologyKey`（填可用区标签）、`whenUnsatisfiable` 和 `labelSelector`。
+      - when:
+          objects:
+            kind: deployments
+            where:
+              spec.template.spec.topologySpreadConstraints: { exists: true }
+              'spec.template.spec.topologySpreadConstraints[*].labelSelector.matchLabels.app': { not: $APP }
+        text:
+          en: 'A constraint counts only the pods that its `labelSelector` selects. Give it `matchLabels: {app: $APP}`.'
+          zh-CN: '分布约束只统计 `labelSelector` 选中的 Pod。请在其中写上 `matchLabels: {app: $APP}`。'
       - when: { objects: { kind: deployments, where: { 'spec.template.spec.topologySpreadConstraints[*].whenUnsatisfiable': DoNotSchedule } } }
         text:
           en: A lost zone still counts, with 0 pods, so `DoNotSchedule` can leave the replacements Pending. Try `ScheduleAnyway`.

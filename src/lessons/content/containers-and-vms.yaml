@@ -99,7 +99,7 @@ tasks:
           en: Print the machine’s kernel version
           zh-CN: 输出机器的内核版本
         goal:
-          ran: { command: '^(ssh \S+ )?uname' }
+          ran: { command: '^(ssh \S+ )?uname', output: { matches: '\d+\.\d+\.\d+' } }
       - text:
           en: Print a container’s kernel version
           zh-CN: 输出容器的内核版本

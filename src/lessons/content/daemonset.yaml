@@ -99,6 +99,14 @@ tasks:
       - objects: { kind: node, name: node-2, where: { 'spec.taints[*].key': only } }
       - objects: { kind: pods, selector: app=agent, where: { spec.nodeName: node-2 } }
     hints:
+      - when: { objects: { kind: node, name: node-2, where: { 'spec.taints[*].key': { not: only } } } }
+        text:
+          en: 'node-2 has lost its taint. Put it back: `$ kubectl taint node node-2 only=data:NoSchedule`'
+          zh-CN: node-2 的污点被去掉了。把它加回来：`$ kubectl taint node node-2 only=data:NoSchedule`
+      - when: { objects: { kind: daemonset, name: agent, where: { spec.template.spec.tolerations: { exists: true }, status.desiredNumberScheduled: 1 } } }
+        text:
+          en: The DaemonSet still skips a node. A toleration must match the taint’s key `only`, its value `data` and its effect `NoSchedule`.
+          zh-CN: DaemonSet 仍然跳过了一个节点。容忍度要和污点的键 `only`、值 `data`、效果 `NoSchedule` 都对得上。
       - text:
           en: The pod template needs a toleration.
           zh-CN: Pod 模板里需要一条容忍度。
@@ -132,6 +140,23 @@ tasks:
   - ask:
       en: 'Now remove a node: click its name, then **Remove this node** in the inspector.'
       zh-CN: 现在移除一个节点：点击它的名字，再在检查器里点击**移除这个节点**。
+    hints:
+      - when: { objects: { kind: deployment, name: agent } }
+        text:
+          en: The Deployment `agent` from before is still there, and its pods count as agents too. Type `$ kubectl delete deployment agent`
+          zh-CN: 之前创建的 Deployment `agent` 还在，它的 Pod 也被算作代理。输入 `$ kubectl delete deployment agent`
+      - when:
+          - fault: { type: nodeStop }
+          - not: { fault: { type: nodeRemove } }
+        text:
+          en: Powering a node off does not take it out of the cluster. Use **Remove this node**.
+          zh-CN: 断电并不会让节点离开集群。请使用**移除这个节点**。
+      - when:
+          - fault: { type: nodeRemove }
+          - objects: { kind: nodes, count: { min: 3 } }
+        text:
+          en: More than two nodes are left, so remove another.
+          zh-CN: 剩下的节点还多于两个，请再移除一个。
     wanted:
       en: A node removed, and at most two agents left.
       zh-CN: 移除一个节点，最多剩下两个 agent。

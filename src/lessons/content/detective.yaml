@@ -111,6 +111,10 @@ tasks:
           goal:
             objects: { kind: pods, selector: app=bakery, where: { 'status.containerStatuses[0].restartCount': { min: 2 } }, count: 2, every: true }
     hints:
+      - when: { objects: { kind: deployment, name: bakery, where: { 'spec.template.spec.containers[0].livenessProbe.httpGet.port': 80 } } }
+        text:
+          en: You have already corrected the probe. Put its port back to 8080 for now, to see what the mistake does.
+          zh-CN: 你已经把探针改对了。先把端口改回 8080，看看这个错误会造成什么后果。
       - text:
           en: '`livenessProbe` must line up with `image`. Change none of its values yet.'
           zh-CN: '`livenessProbe` 要和 `image` 对齐。里面的值先不要改。'
@@ -128,6 +132,10 @@ tasks:
       en: Find out why the probe fails on a healthy server. Correct it, and apply the file again.
       zh-CN: 查明探针为什么在健康的服务器上也会失败。改正它，再应用文件。
     hints:
+      - when: { objects: { kind: deployment, name: bakery, where: { 'spec.template.spec.containers[0].livenessProbe': { exists: false } } } }
+        text:
+          en: The probe is gone, so nothing would notice a server that hangs. Put it back, and correct it.
+          zh-CN: 探针被去掉了，服务器卡死时就没人发现。请把它加回来，再改正。
       - text:
           en: 'Each failure is an event: `$ kubectl get events --field-selector reason=Unhealthy`'
           zh-CN: 每次失败都会留下事件：`$ kubectl get events --field-selector reason=Unhealthy`

@@ -44,6 +44,18 @@ tasks:
       en: 'Find the value that becomes the Deployment’s `replicas`, and set it to 3: `$ helm upgrade shop bitnami/nginx --set NAME=3`'
       zh-CN: 找出哪个值变成了 Deployment 的 `replicas`，把它设为 3：`$ helm upgrade shop bitnami/nginx --set NAME=3`
     hints:
+      - when:
+          - objects: { kind: deployment, name: shop-nginx, where: { spec.replicas: 3 } }
+          - not: { output: { of: helm get values shop, contains: 'replicaCount: 3' } }
+        text:
+          en: The Deployment has three replicas, but the release’s values do not say so. Set the number with `$ helm upgrade`.
+          zh-CN: Deployment 有三个副本了，但 Release 的值里并没有这个数。请用 `$ helm upgrade` 来设置。
+      - when:
+          - output: { of: helm get values shop, contains: ': 3' }
+          - not: { output: { of: helm get values shop, contains: 'replicaCount:' } }
+        text:
+          en: Helm accepts any name after `--set`, but yours is not the value that becomes `replicas`. List the names with `$ helm show values bitnami/nginx`
+          zh-CN: '`--set` 后面写什么名字 Helm 都接受，但你写的并不是变成 `replicas` 的那个值。用 `$ helm show values bitnami/nginx` 列出所有的名字。'
       - text:
           en: Select the line with `replicas` in the right column, or list the values with `$ helm show values bitnami/nginx`
           zh-CN: 在右边一栏选中 `replicas` 所在的行，或者用 `$ helm show values bitnami/nginx` 列出所有的值。
@@ -147,6 +159,12 @@ tasks:
           goal:
             objects: { kind: secrets, selector: 'owner=helm,name=shop', count: 4 }
     hints:
+      - when:
+          - output: { of: helm history shop --max 1, contains: Rollback to }
+          - objects: { kind: deployment, name: shop-nginx, where: { spec.replicas: { not: 3 } } }
+        text:
+          en: That revision did not have three pods. In the history, find the one that set `replicaCount` to 3.
+          zh-CN: 那个修订版本的 Pod 不是三个。请在历史里找到把 `replicaCount` 设为 3 的那一个。
       - text:
           en: '`$ helm history shop` lists the revisions. Without a number, `$ helm rollback shop` takes the one before the last.'
           zh-CN: '`$ helm history shop` 会列出各个修订版本。不写编号时，`$ helm rollback shop` 回到上一个。'
@@ -167,6 +185,13 @@ tasks:
       en: 'A file does not forget. Add the tag `"1.27"` to `shop-values.yaml`, as `tag` below `image`. Then type `$ helm upgrade shop bitnami/nginx -f shop-values.yaml`'
       zh-CN: 写在文件里就不会漏掉。在 `shop-values.yaml` 里加上 `image`，在它下面把 `tag` 设为 `"1.27"`。然后输入 `$ helm upgrade shop bitnami/nginx -f shop-values.yaml`
     hints:
+      - when:
+          any:
+            - output: { of: helm get values shop, matches: '(?m)^(image\.)?tag:' }
+            - ran: { command: helm upgrade, output: { matches: '(?s)UPGRADE FAILED.*\.Values\.image' } }
+        text:
+          en: The chart looks for `tag` inside `image`. Write `image:` on one line, and `tag` below it, two spaces further in.
+          zh-CN: Chart 只在 `image` 里面找 `tag`。先写一行 `image:`，下一行缩进两格再写 `tag`。
       - text:
           en: 'A dot in `--set` is a level in a file. Add the line `image: {tag: "1.27"}`.'
           zh-CN: '`--set` 里的一个点，在文件里就是一层。加一行 `image: {tag: "1.27"}`。'
@@ -189,8 +214,8 @@ tasks:
     nearMisses:
       - actions: { run: helm upgrade shop bitnami/nginx -f shop-values.yaml }
     learned:
-      en: Both values now come from your file. Keep it in version control, and give it to every upgrade.
-      zh-CN: 现在两个值都来自你的文件。把它放进版本控制，每次升级都带上它。
+      en: The release now has both values. Keep them in a file under version control, and give that file to every upgrade.
+      zh-CN: 现在 Release 同时有了这两个值。把它们写在文件里并纳入版本控制，每次升级都带上这个文件。
 
 debrief:
   en: Helm fills in a chart’s templates with its defaults and your values, and sends plain objects. Each install, upgrade and rollback is a revision that you can return to.

@@ -86,6 +86,13 @@ tasks:
       en: 'In `kube-proxy.yaml`, set the mode to `ipvs` and apply it. kube-proxy reads its mode only at start, so restart it on all nodes: `$ kubectl -n kube-system rollout restart daemonset/kube-proxy`'
       zh-CN: 在 `kube-proxy.yaml` 中把 `mode` 改为 `ipvs` 并应用。kube-proxy 只在启动时读取模式，所以要在所有节点上重启它：`$ kubectl -n kube-system rollout restart daemonset/kube-proxy`
     hints:
+      - when:
+          - &ipvs
+            objects: { kind: configmap, name: kube-proxy, namespace: kube-system, where: { 'data["config.conf"]': { matches: 'mode: *"?ipvs' } } }
+          - ran: { command: 'restart.*kube-proxy', exitCode: 0 }
+        text:
+          en: A restart before the file was applied still read the old mode. If that was your order, restart kube-proxy once more.
+          zh-CN: 在应用文件之前重启，读到的还是旧模式。如果你是先重启的，请再重启一次 kube-proxy。
       - text:
           en: 'The order matters: apply the file with `mode: ipvs` first, and restart afterwards.'
           zh-CN: '注意顺序：先应用写着 `mode: ipvs` 的文件，再重启。'
@@ -96,8 +103,7 @@ tasks:
       - text:
           en: Apply the mode `ipvs`
           zh-CN: 应用 `ipvs` 模式
-        goal:
-          objects: { kind: configmap, name: kube-proxy, namespace: kube-system, where: { 'data["config.conf"]': { matches: 'mode: *"?ipvs' } } }
+        goal: *ipvs
       - text:
           en: Then restart kube-proxy
           zh-CN: 然后重启 kube-proxy
@@ -119,6 +125,13 @@ tasks:
       en: Now switch to `nftables` in the same way, and watch the shares again.
       zh-CN: 再用同样的方法切换到 `nftables`，观察比例的变化。
     hints:
+      - when:
+          - &nftables
+            objects: { kind: configmap, name: kube-proxy, namespace: kube-system, where: { 'data["config.conf"]': { matches: 'mode: *"?nftables' } } }
+          - ran: { command: 'restart.*kube-proxy', exitCode: 0 }
+        text:
+          en: A restart before the file was applied still read the old mode. If that was your order, restart kube-proxy once more.
+          zh-CN: 在应用文件之前重启，读到的还是旧模式。如果你是先重启的，请再重启一次 kube-proxy。
       - text:
           en: 'A changed ConfigMap is not enough: kube-proxy must start again.'
           zh-CN: 只改 ConfigMap 还不够，kube-proxy 必须重启。
@@ -132,8 +145,7 @@ tasks:
       - text:
           en: Apply the mode `nftables`
           zh-CN: 应用 `nftables` 模式
-        goal:
-          objects: { kind: configmap, name: kube-proxy, namespace: kube-system, where: { 'data["config.conf"]': { matches: 'mode: *"?nftables' } } }
+        goal: *nftables
       - text:
           en: Then restart kube-proxy
           zh-CN: 然后重启 kube-proxy

@@ -34,9 +34,14 @@ tasks:
   - ask:
       en: 'A cgroup is a directory. Make one, `$ mkdir /sys/fs/cgroup/cpudemo`, and move the process into it: `$ pidof busyloop > /sys/fs/cgroup/cpudemo/cgroup.procs`'
       zh-CN: cgroup 就是一个目录。先创建它：`$ mkdir /sys/fs/cgroup/cpudemo`，再把进程移进去：`$ pidof busyloop > /sys/fs/cgroup/cpudemo/cgroup.procs`
-    hint:
-      en: cgroup.procs takes one PID at a time. If busyloop runs more than once, stop them with `$ pkill busyloop` and start one.
-      zh-CN: cgroup.procs 一次只接受一个 PID。如果启动了多个 busyloop，先用 `$ pkill busyloop` 全部结束，再启动一个。
+    hints:
+      - when: { output: { of: ssh node-1 pgrep busyloop, matches: '\d\s+\d' } }
+        text:
+          en: busyloop runs more than once, and cgroup.procs takes one PID at a time. Stop them with `$ pkill busyloop`, and start one.
+          zh-CN: 现在有多个 busyloop 在运行，而 cgroup.procs 一次只接受一个 PID。先用 `$ pkill busyloop` 全部结束，再启动一个。
+      - text:
+          en: Type both commands at the node’s prompt, while one busyloop runs.
+          zh-CN: 两条命令都要在节点的提示符下输入，并且要有一个 busyloop 在运行。
     wanted:
       en: The PID of `busyloop` in `cgroup.procs` of the cgroup `cpudemo`.
       zh-CN: '`busyloop` 的 PID 写在 cgroup `cpudemo` 的 `cgroup.procs` 里。'

@@ -124,13 +124,20 @@ tasks:
     solution:
       run: kubectl drain node-1 --ignore-daemonsets
     learned:
-      en: The node is cordoned, so no new pods are scheduled there. A drain then evicts its pods. While that would violate a budget, kubectl retries every five seconds; leave it running.
-      zh-CN: 节点已被封锁，新的 Pod 不会再调度到这里。腾空的下一步是驱逐 Pod；只要驱逐会违反干扰预算，kubectl 就每五秒重试一次。让它继续运行。
+      en: The node is cordoned, so no new pods are scheduled there. A drain then evicts its pods. While that would violate a budget, kubectl retries every five seconds. If yours is retrying, leave it running.
+      zh-CN: 节点已被封锁，新的 Pod 不会再调度到这里。腾空的下一步是驱逐 Pod；只要驱逐会违反干扰预算，kubectl 就每五秒重试一次。如果它正在重试，就让它继续运行。
 
   - ask:
-      en: 'kubectl is still trying to drain the node. Let it succeed without touching the budget: change `servers.yaml`, and apply it.'
-      zh-CN: kubectl 还在尝试腾空节点。不要改动干扰预算，想办法让它成功：修改 `servers.yaml` 并应用。
+      en: 'The budget lets no drain finish. Let it succeed without touching the budget: change `servers.yaml`, and apply it. If the drain is not running, start it again.'
+      zh-CN: 有干扰预算拦着，腾空完成不了。不要改动预算，想办法让它成功：修改 `servers.yaml` 并应用。如果腾空命令没在运行，就再运行一次。
     hints:
+      - when:
+          - objects: { kind: deployment, name: web, where: { status.readyReplicas: { min: 4 } } }
+          - objects: { kind: pdb, name: web, where: { status.disruptionsAllowed: { min: 1 } } }
+          - objects: { kind: pods, selector: app=web, where: { spec.nodeName: node-1 } }
+        text:
+          en: 'The budget now allows an eviction, but only a running drain asks for one: `$ kubectl drain node-1 --ignore-daemonsets`'
+          zh-CN: 干扰预算现在允许驱逐了，但得有腾空命令在运行，才会发起驱逐：`$ kubectl drain node-1 --ignore-daemonsets`
       - text:
           en: Three web servers must be left after one is evicted. How many does that take?
           zh-CN: 驱逐一个之后还得剩下三个，那一共需要几个？
@@ -157,8 +164,8 @@ tasks:
       - actions:
           - run: kubectl delete pdb web
     learned:
-      en: No web server is left on the node. The budget allows an eviction only once a fourth pod is ready, so a drain never leaves fewer than three.
-      zh-CN: 这个节点上已经没有 Web 服务器了。要等第四个 Pod 就绪，干扰预算才允许驱逐，所以腾空不会让可用的服务器少于三个。
+      en: No web server is left on the node. A budget of three allows an eviction only once a fourth pod is ready, so a drain never leaves fewer than three.
+      zh-CN: 这个节点上已经没有 Web 服务器了。预算要求三个时，要等第四个 Pod 就绪才允许驱逐，所以腾空不会让可用的服务器少于三个。
 
   - ask:
       en: The new kernel is installed, but node-1 is still cordoned. Let it take pods again, with kubectl’s verb `uncordon`.

@@ -150,8 +150,8 @@ tasks:
           zh-CN: 应用针对 `web` 的 Pod 的策略
         entries: [1]
       - text:
-          en: Send the request again
-          zh-CN: 再发一次请求
+          en: With the policy in place, send the request again
+          zh-CN: 策略生效后，再发一次请求
         entries: [2]
     goal:
       - objects: { kind: networkpolicies, where: { spec.podSelector.matchLabels.app: web } }
@@ -168,6 +168,10 @@ tasks:
       en: Apply `allow.yaml`. Then let `client` in, but not `stranger`, without changing a policy, and send the request again.
       zh-CN: 应用 `allow.yaml`。然后在不修改策略的前提下，放行 `client`，但不放行 `stranger`，再发一次请求。
     hints:
+      - when: { objects: { kind: pod, name: stranger, where: { metadata.labels.role: frontend } } }
+        text:
+          en: '`stranger` has the label that `allow.yaml` admits. Remove it: `$ kubectl label pod stranger role-`'
+          zh-CN: '`stranger` 带上了 `allow.yaml` 所放行的标签。把它去掉：`$ kubectl label pod stranger role-`'
       - text:
           en: 'Read `from` in `allow.yaml`: it admits pods by a label.'
           zh-CN: 看看 `allow.yaml` 里的 `from`：它按标签放行 Pod。
@@ -262,8 +266,8 @@ tasks:
         goal:
           objects: { kind: networkpolicies, where: { 'spec.egress[*].ports[*].port': { matches: ^(8080|http)$ } } }
       - text:
-          en: Call `web` by name
-          zh-CN: 按名字访问 `web`
+          en: With the rule in place, call `web` by name
+          zh-CN: 规则生效后，按名字访问 `web`
         entries: [1]
     goal: [*lost, *byAddress]
     solution: [*confine, *call]
@@ -275,6 +279,14 @@ tasks:
       en: 'Add a second rule to `egress.yaml` that allows DNS: UDP port 53, at any address. `client` must reach `web` by name again, but not example.com.'
       zh-CN: 在 `egress.yaml` 里再加一条规则放行 DNS：任意地址的 UDP 53 端口。要让 `client` 又能用名字访问 `web`，但访问不了 example.com。
     hints:
+      - when: { objects: { kind: networkpolicies, where: { 'spec.egress[*].ports[port=53].protocol': { exists: true, not: UDP } } } }
+        text:
+          en: 'Port 53 is allowed, but not for UDP, which DNS uses. Give it `protocol: UDP`.'
+          zh-CN: '53 端口放行了，但协议不是 DNS 所用的 UDP。请给它写上 `protocol: UDP`。'
+      - when: { objects: { kind: networkpolicies, where: { 'spec.egress[0].ports[*].port': 53, 'spec.egress[0].to': { exists: true } } } }
+        text:
+          en: Port 53 is in the first rule, so it is allowed only to the pods under its `to`. DNS needs a rule of its own, with a dash in line with `- to:`.
+          zh-CN: 53 端口写在了第一条规则里，所以只对它的 `to` 所列的 Pod 放行。DNS 需要单独一条规则，短横线与 `- to:` 对齐。
       - text:
           en: A rule without `to` allows every destination, on the ports that it lists. A port is TCP unless you give its `protocol`.
           zh-CN: 不写 `to` 的规则，允许连接任何地址上它所列出的端口。不写 `protocol` 时，端口默认是 TCP。

@@ -75,8 +75,8 @@ tasks:
     hints:
       - when: { objects: { kind: pod, name: web-2, where: { spec.nodeName: { not: node-2 } } } }
         text:
-          en: A pod’s affinity cannot be changed. Run `$ kubectl delete pod web-2`, correct the file, and apply it again.
-          zh-CN: Pod 的亲和性不能修改。运行 `$ kubectl delete pod web-2`，改好文件后重新应用。
+          en: Check that `web-2` requires `disk=ssd` and prefers `network=fibre`. A pod’s affinity cannot be changed, so run `$ kubectl delete pod web-2`, correct the file, and apply it again.
+          zh-CN: 请检查 `web-2` 是否要求 `disk=ssd`、偏好 `network=fibre`。Pod 的亲和性不能修改，所以要先运行 `$ kubectl delete pod web-2`，改好文件后重新应用。
       - text:
           en: The preference is the second block under `nodeAffinity`.
           zh-CN: 偏好是 `nodeAffinity` 下的第二段。

@@ -131,6 +131,10 @@ tasks:
       en: Now list the routes of node-1, over `ssh`. Which device does the route to 10.244.2.0/24, the pods of node-2, use?
       zh-CN: 再通过 `ssh` 列出 node-1 的路由。通往 10.244.2.0/24（node-2 的 Pod）的路由使用哪个设备？
     hints:
+      - when: { answer: { is: [cni0, eth0] } }
+        text:
+          en: That is the device of another route. Read the line that begins with 10.244.2.0/24.
+          zh-CN: 这是另一条路由的设备。请看以 10.244.2.0/24 开头的那一行。
       - text:
           en: Type `$ ssh node-1 ip route`
           zh-CN: 输入 `$ ssh node-1 ip route`
@@ -152,6 +156,10 @@ tasks:
       en: Select the tunnel hop. The packet travels inside another one. To which IP address is that outer packet sent?
       zh-CN: 选中隧道那一跳。数据包被装进了另一个包里，外层的包发往哪个 IP 地址？
     hints:
+      - when: { answer: { is: 172.18.0.2 } }
+        text:
+          en: That is node-1, which sends the outer packet. Enter its destination.
+          zh-CN: 这是 node-1 的地址，外层的包是从它发出的。要填的是目的地址。
       - text:
           en: The network between the nodes knows nothing of pod addresses.
           zh-CN: 节点之间的网络并不认识 Pod 的地址。

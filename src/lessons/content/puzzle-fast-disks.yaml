@@ -111,10 +111,20 @@ tasks:
         text:
           en: A `nodeSelector` allows one value for a label. Node affinity allows a list.
           zh-CN: '`nodeSelector` 的每个标签只能写一个值，节点亲和性则可以写一组值。'
-      - when: { objects: { kind: pods, selector: app=db, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } } }
+      - when:
+          objects:
+            kind: pods
+            selector: app=db
+            where:
+              'status.conditions[type=PodScheduled].reason': Unschedulable
+              spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[*].matchExpressions[1].key: disk
         text:
           en: All `matchExpressions` of one term must hold, and no node has two kinds of disk. Put both values in one expression.
           zh-CN: 同一项里的 `matchExpressions` 必须全部满足，而没有节点同时带两种磁盘。请把两个值写进同一个表达式。
+      - when: { objects: { kind: pods, selector: app=db, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } } }
+        text:
+          en: 'No node can take a pod. Compare the keys and values in your rules with the nodes’ labels: `$ kubectl get nodes --show-labels`'
+          zh-CN: 有 Pod 找不到合适的节点。把规则里的键和值与节点的标签对比一下：`$ kubectl get nodes --show-labels`
       - text:
           en: 'Under `affinity.nodeAffinity`, write `requiredDuringSchedulingIgnoredDuringExecution` with `nodeSelectorTerms`. Its `matchExpressions` needs `{key: disk, operator: In, values: [ssd, nvme]}`.'
           zh-CN: '在 `affinity.nodeAffinity` 下写 `requiredDuringSchedulingIgnoredDuringExecution` 和 `nodeSelectorTerms`，其中的 `matchExpressions` 写 `{key: disk, operator: In, values: [ssd, nvme]}`。'

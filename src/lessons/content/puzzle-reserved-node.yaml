@@ -109,8 +109,8 @@ tasks:
           zh-CN: 这个 Pod 需要两样东西：进入 node-3 的许可，以及不去 node-1 的理由。
       - when: { objects: { kind: pods, selector: app=train, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } } }
         text:
-          en: The taint of node-3 still keeps the pod out. A toleration must match its key, value and effect.
-          zh-CN: node-3 的污点仍然挡着这个 Pod。容忍度要和污点的键、值、效果都对得上。
+          en: No node can take the pod. A toleration must match the key, value and effect of node-3’s taint, and a selector must match its label, `gpu=a100`.
+          zh-CN: 没有节点能接收这个 Pod。容忍度要和 node-3 污点的键、值、效果都对得上，选择算符也要和它的标签 `gpu=a100` 一致。
       - when: { objects: { kind: deployment, name: train, where: { 'spec.template.spec.tolerations[*].operator': Exists, 'spec.template.spec.tolerations[*].key': { exists: false } } } }
         text:
           en: A toleration without a key tolerates every taint, also that of the node under repair.

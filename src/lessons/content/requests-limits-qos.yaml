@@ -157,8 +157,8 @@ tasks:
           zh-CN: '`limits` 的写法和上一行的 `requests` 一样：`limits: { cpu: 500m }`'
       - when: { objects: { kind: pod, name: busy, where: { 'spec.containers[0].resources.limits.cpu': { not: 500m } } } }
         text:
-          en: Apply cannot change the limits of an existing pod. Type `$ kubectl delete pod busy`, and apply the file again.
-          zh-CN: 应用文件改不了已有 Pod 的资源限制。先输入 `$ kubectl delete pod busy`，再应用一次。
+          en: The pod `busy` has no CPU limit of `500m`, and Apply cannot change the limits of an existing pod. Type `$ kubectl delete pod busy`, and apply the file again.
+          zh-CN: Pod `busy` 的 CPU 限制不是 `500m`，而应用文件改不了已有 Pod 的资源限制。先输入 `$ kubectl delete pod busy`，再应用一次。
     wanted:
       en: A running pod `busy` with a CPU limit of `500m`, until it has been measured.
       zh-CN: CPU 限制值为 `500m` 的 Pod `busy` 在运行，直到测出它的用量。
@@ -250,8 +250,8 @@ tasks:
         - from: 100Mi
           to: 300Mi
     learned:
-      en: A limit without a request also sets the request, so the scheduler now reserves that much memory on the node.
-      zh-CN: 只写 `limits` 不写 `requests` 时，请求值就等于限制值，所以调度器现在会在节点上预留这么多内存。
+      en: A limit without a request also sets the request. Unless you have added a request, the scheduler now reserves that much memory on the node.
+      zh-CN: 只写 `limits` 不写 `requests` 时，请求值就等于限制值。所以，只要你没有另写请求值，调度器现在就会在节点上预留这么多内存。
 
 debrief:
   en: A request reserves room on a node, and pods that use more than they requested are evicted first. At its CPU limit a container is slowed down, and at its memory limit it is killed.

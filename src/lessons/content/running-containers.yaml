@@ -1,5 +1,5 @@
 id: running-containers
-revision: 3
+revision: 4
 title:
   en: Working with a container
   zh-CN: 操作容器
@@ -25,17 +25,22 @@ tasks:
           zh-CN: 在终端里输入这条命令。所有选项都要写在镜像名前面。
       - when: { output: { of: docker inspect web, exitCode: 0 } }
         text:
-          en: A container `web` exists, with other options. Remove it with `$ docker rm -f web`, and run the command again.
-          zh-CN: 容器 `web` 已经存在，但选项不对。先用 `$ docker rm -f web` 删掉它，再重新运行。
+          en: A container `web` exists, but it is not running, or has other options. Remove it with `$ docker rm -f web`, and run the command again.
+          zh-CN: 容器 `web` 已经存在，但它没在运行，或者选项不对。先用 `$ docker rm -f web` 删掉它，再重新运行。
     wanted:
       en: A running container `web`, with port 80 published as 8080 and `/srv/site` mounted.
       zh-CN: 容器 `web` 在运行，80 端口发布为 8080，并挂载了 `/srv/site`。
     goal:
       - output: { of: 'docker inspect --format {{.State.Status}} web', equals: running }
-      - output: { of: docker port web, matches: '80/tcp.*:8080' }
-      - output: { of: docker inspect web, matches: '(?s)/srv/site.*/usr/share/nginx/html' }
+      - output: { of: docker port web, matches: '(?m)^80/tcp.*:8080$' }
+      - output: { of: docker inspect web, matches: '(?s)"/srv/site/?[":].*/usr/share/nginx/html/?[":]' }
     solution:
       run: docker run -d --name web -p 8080:80 -v /srv/site:/usr/share/nginx/html nginx:1.27
+    nearMisses:
+      - actions:
+          - run: docker run -d --name web -p 8080:8080 -v /srv/site:/usr/share/nginx/html nginx:1.27
+      - actions:
+          - run: docker run -d --name web -p 8080:80 -v /srv/sites:/usr/share/nginx/html nginx:1.27
     learned:
       en: '`-d` detaches, `-p` publishes the container’s port 80 as 8080, and `-v` mounts the folder. `docker ps` lists the container.'
       zh-CN: '`-d` 表示后台运行，`-p` 把容器的 80 端口发布为 8080，`-v` 挂载目录。用 `docker ps` 可以列出这个容器。'
@@ -86,7 +91,9 @@ tasks:
           en: Run `hostname` in the container
           zh-CN: 在容器里运行 `hostname`
         goal:
-          ran: { command: 'hostname' }
+          any:
+            - ran: { command: 'docker .*hostname', exitCode: 0 }
+            - ran: { command: '^hostname' }
       - text:
           en: Create `/note` there
           zh-CN: 在容器里创建 `/note`

@@ -156,6 +156,18 @@ tasks:
       en: Give `node-reader` to `default:monitor` for the whole cluster, with a ClusterRoleBinding.
       zh-CN: 改用 ClusterRoleBinding，在整个集群范围内把 `node-reader` 授予 `default:monitor`。
     hints:
+      - when:
+          - objects: { kind: clusterrole, name: node-reader }
+          - objects: { kind: clusterrole, name: node-reader, where: { 'rules[*].verbs[*]': list, 'rules[*].resources[*]': nodes }, count: 0 }
+        text:
+          en: '`node-reader` has no rule with `list` on `nodes`. Delete it, and type `$ kubectl create clusterrole node-reader --verb=list --resource=nodes`'
+          zh-CN: '`node-reader` 里没有对 `nodes` 执行 `list` 的规则。先删除它，再输入 `$ kubectl create clusterrole node-reader --verb=list --resource=nodes`'
+      - when:
+          - objects: { kind: clusterrolebindings, where: { roleRef.name: node-reader } }
+          - objects: { kind: clusterrolebindings, where: { roleRef.name: node-reader, 'subjects[name=monitor].namespace': default }, count: 0 }
+        text:
+          en: Your ClusterRoleBinding does not name the service account `default:monitor`. Create another under a new name, with `--serviceaccount=default:monitor`.
+          zh-CN: 你的 ClusterRoleBinding 指向的不是服务账号 `default:monitor`。换个名字再建一个，并写上 `--serviceaccount=default:monitor`。
       - text:
           en: 'Only one word of your binding command changes: the kind that you create.'
           zh-CN: 刚才的绑定命令只需改一个词：要创建的资源类型。

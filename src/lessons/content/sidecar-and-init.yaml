@@ -172,8 +172,8 @@ tasks:
     hints:
       - when: { objects: { kind: pod, name: twins, where: { 'status.containerStatuses[name=second].restartCount': { min: 1 } } } }
         text:
-          en: The pod that crashed is still there. Type `$ kubectl delete pod twins`
-          zh-CN: 崩溃过的那个 Pod 还在。输入 `$ kubectl delete pod twins`
+          en: The container `second` has already restarted in this pod. Type `$ kubectl delete pod twins`, and apply the file with a server that does not use port 80.
+          zh-CN: 这个 Pod 里的 `second` 已经重启过了。输入 `$ kubectl delete pod twins`，确认文件里换成了不用 80 端口的服务器，再应用。
       - text:
           en: 'Change the last line of `twins.yaml` to `image: redis:7`, and click **Apply**.'
           zh-CN: '把 `twins.yaml` 的最后一行改成 `image: redis:7`，再点击**应用**。'

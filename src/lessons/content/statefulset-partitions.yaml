@@ -1,5 +1,5 @@
 id: statefulset-partitions
-revision: 3
+revision: 4
 title:
   en: 'StatefulSet: order and partitions'
   zh-CN: StatefulSet：顺序与分区
@@ -83,14 +83,19 @@ tasks:
           zh-CN: 删除 `web` 的 Pod
         entries: [1]
       - text:
-          en: Delete `db-0`
-          zh-CN: 删除 `db-0`
+          en: Delete a pod of `db`, such as `db-0`
+          zh-CN: 删除 `db` 的一个 Pod，比如 `db-0`
         entries: [2, 3]
     goal:
       - ran: { command: delete .*web, exitCode: 0 }
       - ran: { command: delete .*db-\d, exitCode: 0 }
       - *four
+      - objects: { kind: deployment, name: web }
     hints:
+      - when: { objects: { kind: deployment, name: web, count: 0 } }
+        text:
+          en: 'The Deployment `web` itself is gone, so nothing replaces its pod. Create it again: `$ kubectl create deployment web --image=nginx:1.27`'
+          zh-CN: Deployment `web` 本身被删除了，也就没有谁来补建它的 Pod。重新创建它：`$ kubectl create deployment web --image=nginx:1.27`
       - text:
           en: The pod of `web` has the label `app=web`.
           zh-CN: '`web` 的 Pod 带有 `app=web` 标签。'
@@ -100,6 +105,10 @@ tasks:
     solution:
       - run: kubectl delete pods -l app=web
       - run: kubectl delete pod db-0
+    nearMisses:
+      - actions:
+          - run: kubectl delete deployment web
+          - run: kubectl delete pod db-0
     learned:
       en: 'A Deployment’s pod gets a new random name. A StatefulSet’s pod keeps its name, and by that name finds its claim again: `data-db-0` for `db-0`.'
       zh-CN: Deployment 补建的 Pod 会得到新的随机名字。StatefulSet 的 Pod 名字不变，并凭名字找回自己的 PVC：`db-0` 对应 `data-db-0`。
@@ -140,7 +149,11 @@ tasks:
         of: &versions kubectl get pods -l app=db -o 'jsonpath={.items[*].spec.containers[0].image}/{.items[*].status.containerStatuses[0].ready}'
         equals: nginx:1.27 nginx:1.27 nginx:1.27 nginx:1.28/true true true true
     hints:
-      - when: { objects: { kind: statefulset, name: db, where: { status.updatedReplicas: { min: 2 } } } }
+      - when: { objects: { kind: statefulset, name: db, where: { 'spec.template.spec.containers[0].image': { not: 'nginx:1.28' } } } }
+        text:
+          en: The template does not have `nginx:1.28` now. Apply that image together with the new partition.
+          zh-CN: 模板里现在不是 `nginx:1.28`。把这个镜像和新的 `partition` 一起写好，再应用。
+      - when: { objects: { kind: statefulset, name: db, where: { status.updatedReplicas: { min: 2 }, 'spec.template.spec.containers[0].image': 'nginx:1.28' } } }
         text:
           en: 'Too many were updated. Apply `nginx:1.27` with `partition: 0` to go back, and then try again.'
           zh-CN: '更新得太多了。先用 `nginx:1.27` 和 `partition: 0` 应用一次，退回旧版本，再重试。'

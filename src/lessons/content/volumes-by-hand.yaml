@@ -71,8 +71,8 @@ tasks:
     hints:
       - when: { objects: { kind: storageclass, name: manual } }
         text:
-          en: 'Neither field can be changed later. Delete the class before you apply again: `$ kubectl delete storageclass manual`'
-          zh-CN: 这两个字段创建后都不能修改。先删除再重新应用：`$ kubectl delete storageclass manual`
+          en: 'The class exists with other values, and neither field can be changed. Delete the class before you apply again: `$ kubectl delete storageclass manual`'
+          zh-CN: 这个 StorageClass 已经存在，但取值不对，而这两个字段创建后都不能修改。先删除再重新应用：`$ kubectl delete storageclass manual`
       - text:
           en: A StorageClass has no `spec`. Both fields line up with `metadata`.
           zh-CN: StorageClass 没有 `spec`，这两个字段都与 `metadata` 对齐。
@@ -150,6 +150,8 @@ tasks:
     wanted:
       en: A volume `disk` of `5Gi` that is bound to `book`, and `diary` Running.
       zh-CN: '`5Gi` 的卷 `disk` 已绑定到 `book`，`diary` 在运行。'
+    clues:
+      objects: { kind: pv, name: disk, where: { spec.storageClassName: manual, 'spec.accessModes[*]': ReadWriteOnce } }
     goal:
       - objects: { kind: pv, name: disk, where: { spec.capacity.storage: 5Gi, spec.claimRef.name: book } }
       - objects: { kind: pod, name: diary, where: { spec.nodeName: node-2, status.phase: Running } }

@@ -1,5 +1,5 @@
 id: who-may-what
-revision: 3
+revision: 4
 title:
   en: Who can do what
   zh-CN: 谁可以做什么
@@ -112,6 +112,16 @@ tasks:
       en: A Role lists what is allowed. Complete `reader.yaml` so that it allows `get`, `list` and `watch` on `pods`, and apply it.
       zh-CN: Role 列出允许的操作。补全 `reader.yaml`，允许对 `pods` 执行 `get`、`list` 和 `watch`，然后应用。
     hints:
+      - when:
+          - objects: { kind: role, name: reader, where: { 'rules[*].resources[*]': pods } }
+          - not: &verbs
+              all:
+                - objects: { kind: role, name: reader, where: { 'rules[*].verbs[*]': get } }
+                - objects: { kind: role, name: reader, where: { 'rules[*].verbs[*]': list } }
+                - objects: { kind: role, name: reader, where: { 'rules[*].verbs[*]': watch } }
+        text:
+          en: '`verbs` lacks one of `get`, `list` and `watch`. The API server accepts any word there, so check the spelling too.'
+          zh-CN: '`verbs` 里没有写全 `get`、`list` 和 `watch`。这里写什么词 API 服务器都接受，所以也要检查拼写。'
       - text:
           en: '`resources` names the kinds of object, and `verbs` what may be done with them.'
           zh-CN: '`resources` 写对象的类型，`verbs` 写允许对它们做什么。'
@@ -126,12 +136,19 @@ tasks:
       en: A Role `reader` with the three verbs on the resource `pods`.
       zh-CN: 名为 `reader` 的 Role 允许对资源 `pods` 使用这三个动词。
     goal:
-      objects: { kind: role, name: reader, where: { 'rules[*].resources[*]': pods, 'rules[*].verbs[*]': list } }
+      - objects: { kind: role, name: reader, where: { 'rules[*].resources[*]': pods, 'rules[*].verbs[*]': list } }
+      - *verbs
     solution:
       apply: reader.yaml
       replace:
         - { from: 'resources: []', to: 'resources: [pods]' }
         - { from: 'verbs: []', to: 'verbs: [get, list, watch]' }
+    nearMisses:
+      - actions:
+          apply: reader.yaml
+          replace:
+            - { from: 'resources: []', to: 'resources: [pods]' }
+            - { from: 'verbs: []', to: 'verbs: [get, list, wacth]' }
     learned:
       en: A Role says what is allowed in one namespace, but not for whom, so by itself it gives the robot nothing. The API group `""` is that of pods; Deployments are in `apps`.
       zh-CN: Role 只说明在一个命名空间里允许做什么，不说明允许谁来做，所以光有它，robot 还得不到权限。API 组 `""` 是 Pod 所在的组；Deployment 在 `apps` 组。
@@ -140,6 +157,14 @@ tasks:
       en: Create a RoleBinding, with any name, that gives the Role `reader` to the service account `default:robot`.
       zh-CN: 创建一个 RoleBinding（名字随意），把 Role `reader` 授予服务账号 `default:robot`。
     hints:
+      - when: { output: { of: 'kubectl auth can-i delete pods --as=system:serviceaccount:default:robot', equals: 'yes' } }
+        text:
+          en: The robot may also delete pods. Delete any binding that gives it another role, and keep only the three verbs in `reader`.
+          zh-CN: robot 现在还能删除 Pod。请删掉授予它其他角色的绑定，并且 `reader` 里只保留那三个动词。
+      - when: { objects: { kind: role, name: reader, where: { 'rules[*].apiGroups[*]': { not: '' } } } }
+        text:
+          en: 'Pods are in the core API group. Write `apiGroups: [""]` in `reader.yaml`, and apply it.'
+          zh-CN: 'Pod 属于核心 API 组。在 `reader.yaml` 里写成 `apiGroups: [""]`，再应用。'
       - text:
           en: The command is the one for mei, with `--role` for `--clusterrole`, and `--serviceaccount` for `--user`.
           zh-CN: 命令和给 mei 授权时一样，只是把 `--clusterrole` 换成 `--role`，把 `--user` 换成 `--serviceaccount`。

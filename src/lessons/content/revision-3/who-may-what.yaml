@@ -1,0 +1,50 @@
+same: id title about cluster view files setup debrief docs
+revision: 3
+tasks:
+  - from: 1
+    same: ask wanted clues goal solution learned
+  - from: 2
+    same: ask predict hints wanted steps goal solution learned
+  - from: 3
+    same: ask wanted solution learned
+    hints:
+      - text:
+          en: "`resources` names the kinds of object, and `verbs` what may be done with them."
+          zh-CN: "`resources` 写对象的类型，`verbs` 写允许对它们做什么。"
+      - when:
+          objects:
+            kind: role
+            name: reader
+            where:
+              rules[0].resources[0]:
+                not: pods
+        text:
+          en: "A resource is written as in its URL: `pods`, plural and in lower case."
+          zh-CN: 资源要按 URL 里的写法：`pods`，小写复数。
+      - text:
+          en: "Write `resources: [pods]` and `verbs: [get, list, watch]`."
+          zh-CN: "写成 `resources: [pods]` 和 `verbs: [get, list, watch]`。"
+    goal:
+      objects:
+        kind: role
+        name: reader
+        where:
+          rules[*].resources[*]: pods
+          rules[*].verbs[*]: list
+  - from: 4
+    same: ask wanted clues goal solution nearMisses learned
+    hints:
+      - text:
+          en: The command is the one for mei, with `--role` for `--clusterrole`, and `--serviceaccount` for `--user`.
+          zh-CN: 命令和给 mei 授权时一样，只是把 `--clusterrole` 换成 `--role`，把 `--user` 换成 `--serviceaccount`。
+      - when:
+          objects:
+            kind: rolebindings
+            where:
+              subjects[*].kind: User
+        text:
+          en: Your binding names a user, and the robot is a service account. Create another binding under a new name.
+          zh-CN: 你的绑定指向的是用户，而 robot 是服务账号。换个名字再建一个绑定。
+      - text:
+          en: Type `$ kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot`
+          zh-CN: 输入 `$ kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot`
