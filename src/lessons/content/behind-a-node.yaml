@@ -70,9 +70,13 @@ tasks:
       zh-CN: 容器由运行时 containerd 管理，不会随 kubelet 一起停止。kubelet 启动后通过 CRI 找到它们，让它们继续运行。任何实现了这个接口的运行时都可以，比如 CRI-O。
 
   - ask:
-      en: 'The kubelet also watches a directory. Put a manifest there: `$ ssh node-2 tee /etc/kubernetes/manifests/hello.yaml < hello.yaml`'
-      zh-CN: kubelet 还监视着一个目录。放一份清单进去：`$ ssh node-2 tee /etc/kubernetes/manifests/hello.yaml < hello.yaml`
+      en: 'The kubelet also watches a directory. Put the manifest of the pod `hello` there: `$ ssh node-2 tee /etc/kubernetes/manifests/hello.yaml < hello.yaml`'
+      zh-CN: kubelet 还监视着一个目录。把 Pod `hello` 的清单放进去：`$ ssh node-2 tee /etc/kubernetes/manifests/hello.yaml < hello.yaml`
     hints:
+      - when: { objects: { kind: pod, name: hello } }
+        text:
+          en: The pod `hello` was created through the API server, so it is an ordinary pod. For a static pod, the file must be on the node.
+          zh-CN: Pod `hello` 是通过 API 服务器创建的，只是普通的 Pod。要运行静态 Pod，得把文件放到节点上。
       - text:
           en: Type the command in the terminal. `<` sends it your `hello.yaml`, and `tee` writes that to a file on the node.
           zh-CN: 在终端里输入这条命令。`<` 把你的 `hello.yaml` 传给它，`tee` 再把内容写进节点上的文件。
@@ -148,6 +152,10 @@ tasks:
       en: 'Get rid of the static pod for good. To look around the machine, open a shell there: `ssh node-2`. Type `exit` to leave.'
       zh-CN: 彻底去掉这个静态 Pod。想在那台机器上四处看看，可以打开它的 shell：`ssh node-2`，用 `exit` 离开。
     hints:
+      - when: { ran: { command: kubectl delete, output: { matches: 'hello-node-2.* deleted' } } }
+        text:
+          en: kubectl deletes only the mirror pod. The kubelet recreates it for as long as the file is on the node.
+          zh-CN: kubectl 删掉的只是镜像 Pod。只要文件还在节点上，kubelet 就会把它重新建出来。
       - text:
           en: The kubelet does what the files in `/etc/kubernetes/manifests` say.
           zh-CN: kubelet 以 `/etc/kubernetes/manifests` 里的文件为准。

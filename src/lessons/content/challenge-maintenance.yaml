@@ -84,6 +84,10 @@ tasks:
         text:
           en: 'The budget selects no pod. Its `selector` needs `matchLabels: {app: $APP}`.'
           zh-CN: '干扰预算没有选中任何 Pod。它的 `selector` 应写成 `matchLabels: {app: $APP}`。'
+      - when: { objects: { kind: pdb, where: { spec.minAvailable: { exists: true, not: $COUNT } } } }
+        text:
+          en: '`minAvailable` is the number of pods that a drain must leave, and `$APP` needs $COUNT.'
+          zh-CN: '`minAvailable` 是腾空节点时必须留下的 Pod 数量，而 `$APP` 需要 $COUNT 个。'
       - when: { objects: { kind: deployment, name: $APP, where: { spec.replicas: { max: $COUNT } } } }
         text:
           en: With only $COUNT replicas, none can be spared. Scale the Deployment up.

@@ -67,8 +67,12 @@ tasks:
           zh-CN: 调度器会把资源请求加起来。多大的请求值，4 个 CPU 放得下一份，却放不下两份？
       - when: { objects: { kind: deployment, name: $APP, count: 0 } }
         text:
-          en: 'This prints a Deployment to start from: `$ kubectl create deployment $APP --image=$IMAGE --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份 Deployment 的清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=$IMAGE --dry-run=client -o yaml`
+          en: 'There is no Deployment named `$APP` yet. This prints one to start from: `$ kubectl create deployment $APP --image=$IMAGE --dry-run=client -o yaml`'
+          zh-CN: 还没有名为 `$APP` 的 Deployment。这条命令会打印一份清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=$IMAGE --dry-run=client -o yaml`
+      - when: { objects: { kind: deployment, name: $APP, where: { spec.template.metadata.labels.app: { not: $APP } } } }
+        text:
+          en: 'The pod template lacks the label `app: $APP`. The `selector` needs it too, and cannot be changed, so delete the Deployment before you apply the file again.'
+          zh-CN: 'Pod 模板里没有 `app: $APP` 标签。`selector` 里也要写它，而这个字段不能修改，所以要先删除 Deployment，再重新应用文件。'
       - when: { objects: { kind: deployment, name: $APP, where: { spec.replicas: { not: $COUNT } } } }
         text:
           en: The number of pods is `replicas`, directly under `spec`.

@@ -78,8 +78,12 @@ tasks:
           zh-CN: 需要一个 Deployment 和一个 HorizontalPodAutoscaler，两者之间用一行 `---` 分隔。
       - when: { objects: { kind: deployment, name: $APP, count: 0 } }
         text:
-          en: 'This prints a Deployment to start from: `$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份 Deployment 的清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`
+          en: 'There is no Deployment named `$APP` yet. This prints one to start from: `$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`'
+          zh-CN: 还没有名为 `$APP` 的 Deployment。这条命令会打印一份清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`
+      - when: { objects: { kind: deployment, name: $APP, where: { spec.template.metadata.labels.app: { not: $APP } } } }
+        text:
+          en: 'The pod template lacks the label `app: $APP`. The `selector` needs it too, and cannot be changed, so delete the Deployment before you apply the file again.'
+          zh-CN: 'Pod 模板里没有 `app: $APP` 标签。`selector` 里也要写它，而这个字段不能修改，所以要先删除 Deployment，再重新应用文件。'
       - when: { objects: { kind: hpa, count: 0 } }
         text:
           en: 'Once the Deployment exists, this prints an autoscaler: `$ kubectl autoscale deployment $APP --min=$COUNT --max=$MOST --cpu=50% --dry-run=client -o yaml`'
@@ -92,10 +96,21 @@ tasks:
         text:
           en: 'A pod that never listens still counts as ready. Give the container `readinessProbe: {httpGet: {path: /, port: 80}}`.'
           zh-CN: '不监听端口的 Pod 现在也会被当作就绪。给容器加上 `readinessProbe: {httpGet: {path: /, port: 80}}`。'
+      - when: { objects: { kind: deployment, name: $APP, where: { 'spec.template.spec.containers[0].readinessProbe.*.port': { min: 1, not: 80 } } } }
+        text:
+          en: nginx listens on port 80, but the readiness probe checks another port.
+          zh-CN: nginx 监听的是 80 端口，就绪探针检查的却是别的端口。
       - when: { objects: { kind: deployment, name: $APP, where: { spec.strategy.rollingUpdate.maxUnavailable: 25% } } }
         text:
           en: By default a rollout may remove a quarter of the pods at once. Set `strategy.rollingUpdate.maxUnavailable`.
           zh-CN: 默认情况下，更新一开始就可以撤走四分之一的 Pod。请设置 `strategy.rollingUpdate.maxUnavailable`。
+      - when:
+          any:
+            - objects: { kind: deployment, name: $APP, where: { spec.strategy.type: Recreate } }
+            - objects: { kind: deployment, name: $APP, where: { spec.strategy.rollingUpdate.maxUnavailable: { min: 1 } } }
+        text:
+          en: 'This strategy removes old pods before new ones are ready. Use a rolling update with `maxUnavailable: 0`.'
+          zh-CN: '按现在的策略，新 Pod 还没就绪，旧 Pod 就会被撤走。请使用滚动更新，并设置 `maxUnavailable: 0`。'
     solution:
       apply: $APP.yaml
       text: &solution |

@@ -66,14 +66,30 @@ tasks:
         text:
           en: 'This prints a Deployment to start from: `$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`'
           zh-CN: 这条命令会打印一份 Deployment 的清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`
+      - when:
+          - objects: { kind: deployments }
+          - objects: { kind: deployments, where: { spec.template.metadata.labels.app: $APP }, count: 0 }
+        text:
+          en: 'The pod template lacks the label `app: $APP`. The `selector` needs it too, and cannot be changed, so delete the Deployment before you apply the file again.'
+          zh-CN: 'Pod 模板里没有 `app: $APP` 标签。`selector` 里也要写它，而这个字段不能修改，所以要先删除 Deployment，再重新应用文件。'
+      - when:
+          - objects: { kind: pods, selector: app=$APP }
+          - objects: { kind: service, name: $APP, count: 0 }
+        text:
+          en: There is no Service named `$APP`. The Service’s name is the one that clients call.
+          zh-CN: 还没有名为 `$APP` 的 Service。客户端访问时用的名字，就是 Service 的名字。
       - when: { objects: { kind: service, name: $APP, where: { 'spec.selector.app': { not: $APP } } } }
         text:
-          en: The Service’s `selector` does not name the label of the pods.
-          zh-CN: Service 的 `selector` 和 Pod 的标签对不上。
-      - when: { objects: { kind: service, name: $APP, where: { 'spec.ports[*].targetPort': 80 } } }
+          en: 'The Service’s `selector` must be `app: $APP`, the label that the checklist asks of the pods.'
+          zh-CN: 'Service 的 `selector` 应当是 `app: $APP`，也就是任务要求 Pod 带的标签。'
+      - when: { objects: { kind: service, name: $APP, where: { 'spec.ports[*].port': { not: 80 } } } }
         text:
-          en: The Service sends to port 80 of the pods, where nothing listens. Set `targetPort`.
-          zh-CN: Service 把请求发到 Pod 的 80 端口，但那里没有程序监听。请设置 `targetPort`。
+          en: '`http://$APP` means port 80, so the Service needs `port: 80`.'
+          zh-CN: '`http://$APP` 访问的是 80 端口，所以 Service 要写 `port: 80`。'
+      - when: { objects: { kind: service, name: $APP, where: { 'spec.ports[*].targetPort': { min: 1, not: 8080 } } } }
+        text:
+          en: '`hello-app` listens on 8080, but the Service sends to another port. Set `targetPort`, which is the same as `port` if you leave it out.'
+          zh-CN: '`hello-app` 监听的是 8080，Service 却把请求发到了别的端口。请设置 `targetPort`，不写时它和 `port` 相同。'
       - when: { objects: { kind: service, name: $APP, where: { 'spec.ports[*].nodePort': { not: $PORT } } } }
         text:
           en: 'A port on the nodes needs `type: NodePort`, and `nodePort` in the entry under `ports`.'

@@ -1,5 +1,5 @@
 id: challenge-workloads
-revision: 2
+revision: 3
 variables:
   AGENT: [monitor, scanner, logger]
   STORE: [ledger, archive, stock]
@@ -99,6 +99,7 @@ tasks:
           - objects: { kind: pods, selector: app=import, where: { status.phase: Succeeded }, count: { min: $RUNS } }
           - objects: { kind: pods, selector: app=import, where: { status.phase: Succeeded }, count: $RUNS, every: true }
           - output: { of: kubectl logs -l app=import, matches: '\d\d' }
+          - objects: { kind: cronjobs, where: { spec.jobTemplate.spec.template.metadata.labels.app: import, spec.suspend: false }, count: 0 }
         unmet:
           - en: Fewer than $RUNS pods with `app=import` have completed.
             zh-CN: 带 `app=import` 标签且成功结束的 Pod 还不到 $RUNS 个。
@@ -106,6 +107,8 @@ tasks:
             zh-CN: 带 `app=import` 标签的 Pod 超过了 $RUNS 个。
           - en: Their logs show no date.
             zh-CN: 它们的日志里没有日期。
+          - en: A CronJob will start it again, so it has not stopped.
+            zh-CN: CronJob 还会再次启动它，所以它并没有停止。
     hints:
       - text:
           en: One kind follows the nodes, one gives its pods names and claims, and one counts successes. Separate the objects with a line of `---`.
@@ -122,6 +125,10 @@ tasks:
         text:
           en: The StatefulSet needs `volumeClaimTemplates`. They cannot be added later, so first run `$ kubectl delete statefulset $STORE`.
           zh-CN: StatefulSet 需要 `volumeClaimTemplates`。这个字段不能事后添加，所以先运行 `$ kubectl delete statefulset $STORE`。
+      - when: { objects: { kind: statefulsets, where: { spec.volumeClaimTemplates: { exists: true }, 'spec.template.spec.containers[*].volumeMounts[*].mountPath': { not: /data } } } }
+        text:
+          en: 'The container needs an entry in `volumeMounts`, with the `name` of the claim template and `mountPath: /data`.'
+          zh-CN: '容器的 `volumeMounts` 里要有一项：`name` 与 PVC 模板的名字相同，再写上 `mountPath: /data`。'
       - when: { not: { objects: { kind: jobs, where: { spec.completions: $RUNS, spec.template.metadata.labels.app: import } } } }
         text:
           en: Start from `$ kubectl create job import --image=busybox:1.36 --dry-run=client -o yaml -- date`. Add `completions`, and the label in the pod template. Delete an earlier Job first.

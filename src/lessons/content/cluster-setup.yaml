@@ -116,9 +116,10 @@ tasks:
       - text:
           en: Type `$ ssh cp-1 kubeadm init --pod-network-cidr=10.244.0.0/16`
           zh-CN: 输入 `$ ssh cp-1 kubeadm init --pod-network-cidr=10.244.0.0/16`
-      - text:
-          en: If it fails, or you left out the range, run `$ ssh cp-1 kubeadm reset --force` first.
-          zh-CN: 如果失败了，或者漏写了网段，先运行 `$ ssh cp-1 kubeadm reset --force`。
+      - when: { output: { of: ssh cp-1 test -e /etc/kubernetes/kubelet.conf, exitCode: 0 } }
+        text:
+          en: cp-1 has the files of a `kubeadm init` already. To try again, with the range `10.244.0.0/16`, first run `$ ssh cp-1 kubeadm reset --force`.
+          zh-CN: cp-1 上已经有 `kubeadm init` 写下的文件。要用网段 `10.244.0.0/16` 重来一次，先运行 `$ ssh cp-1 kubeadm reset --force`。
     wanted:
       en: A control plane on cp-1, with the pod range `10.244.0.0/16`.
       zh-CN: cp-1 上有控制平面，Pod 网段是 `10.244.0.0/16`。
@@ -236,10 +237,10 @@ tasks:
       zh-CN: 三个节点都是 Ready。
     steps:
       - text:
-          en: Turn off `firewalld` on cp-1
-          zh-CN: 关闭 cp-1 上的 `firewalld`
+          en: Turn off `firewalld` on cp-1, or open port 6443
+          zh-CN: 关闭 cp-1 上的 `firewalld`，或放行 6443 端口
         goal:
-          output: { of: 'ssh cp-1 systemctl is-active firewalld', equals: inactive }
+          output: { of: 'ssh cp-1 "systemctl is-active firewalld; firewall-cmd --list-ports"', matches: 'inactive|6443/tcp' }
       - text:
           en: Join node-1
           zh-CN: 让 node-1 加入集群

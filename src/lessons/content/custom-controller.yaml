@@ -74,7 +74,7 @@ tasks:
     steps:
       - text:
           en: Add the kind Website
-          zh-CN: 添加 Website 这个类别
+          zh-CN: 增加 Website 这种资源
         goal:
           objects: { kind: customresourcedefinitions }
       - text:
@@ -86,7 +86,7 @@ tasks:
     solution: [*define, *create]
     learned:
       en: 'The API server validates and stores the Website, and `kubectl get websites` lists it. That alone starts no pod: it takes a controller that watches this kind.'
-      zh-CN: API 服务器校验并保存了这个 Website，`kubectl get websites` 也能列出它。但光是这样不会有 Pod，还得有控制器来监视这种类型。
+      zh-CN: API 服务器校验并保存了这个 Website，`kubectl get websites` 也能列出它。但光是这样不会有 Pod，还得有控制器来监视这种资源。
 
   - ask:
       en: Apply `website-operator.yaml`. It runs an **operator**, a controller for the new kind, in an ordinary pod. Watch what happens to `blog` once that pod runs.
@@ -130,6 +130,12 @@ tasks:
         text:
           en: The operator still runs. Type `$ kubectl scale deployment website-operator -n website-system --replicas=0`
           zh-CN: Operator 还在运行。输入 `$ kubectl scale deployment website-operator -n website-system --replicas=0`
+      - when:
+          - ran: { command: delete, output: { matches: 'service "blog" deleted' } }
+          - objects: { kind: services, name: blog }
+        text:
+          en: The operator was still running when you deleted the Service, and restored it. Delete it again once the operator’s pod is gone.
+          zh-CN: 删除 Service 时 Operator 还在运行，又把它建了回来。等 Operator 的 Pod 消失后，再删一次。
       - text:
           en: Once the operator’s pod is gone, type `$ kubectl delete service blog`
           zh-CN: 等 Operator 的 Pod 消失后，输入 `$ kubectl delete service blog`
@@ -177,9 +183,19 @@ tasks:
       en: Let the deletion finish, without skipping the clean-up.
       zh-CN: 让删除顺利完成，但不要跳过清理工作。
     hints:
+      - when:
+          - objects: { kind: websites, count: 0 }
+          - objects: { kind: pods, namespace: website-system, count: 0 }
+        text:
+          en: The Website is gone, but no operator was running, so the clean-up was skipped. Press Undo, and let the operator remove the finalizer.
+          zh-CN: Website 没了，但 Operator 没有运行，清理工作被跳过了。请点击“撤销”，让 Operator 来移除 Finalizer。
       - text:
           en: The finalizer waits for the one who added it.
           zh-CN: Finalizer 是谁加上的，就得由谁来移除。
+      - when: { objects: { kind: deployment, name: website-operator, namespace: website-system, count: 0 } }
+        text:
+          en: The operator’s Deployment has been deleted. Apply `website-operator.yaml` again.
+          zh-CN: Operator 的 Deployment 已被删除。请重新应用 `website-operator.yaml`。
       - text:
           en: 'Start the operator again: `$ kubectl scale deployment website-operator -n website-system --replicas=1`'
           zh-CN: 重新启动 Operator：`$ kubectl scale deployment website-operator -n website-system --replicas=1`

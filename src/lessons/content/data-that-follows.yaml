@@ -1,5 +1,5 @@
 id: data-that-follows
-revision: 3
+revision: 4
 title:
   en: Which data follows its pod?
   zh-CN: 哪些数据能跟着 Pod 走？
@@ -51,17 +51,27 @@ tasks:
   - ask:
       en: Power off `node-1` with the switch on its card, and wait until its pods are replaced.
       zh-CN: 用卡片上的电源开关给 `node-1` 断电，等它上面的 Pod 被替换。
-    hint:
-      en: The switch is also in the **Faults** menu. Pods tolerate a lost node for five minutes.
-      zh-CN: 也可以在**故障**菜单里给节点断电。Pod 可以容忍节点失联五分钟。
+    hints:
+      - when: { objects: { kind: node, name: node-2, where: { 'status.conditions[type=Ready].status': Unknown } } }
+        text:
+          en: '`node-2` is down, but `db` needs it: it is the only other node in the zone of the cloud disk. Power it on, and power off only `node-1`.'
+          zh-CN: '`node-2` 失联了，而 `db` 需要它：云盘所在的可用区里，除了 `node-1` 就只有它。请给它通电，只给 `node-1` 断电。'
+      - when: { objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-1 }, count: 0 } }
+        text:
+          en: '`db` has no pod on `node-1` any more, but the node must lose power while that pod is there. Press Undo, or restart the task.'
+          zh-CN: '`node-1` 上已经没有 `db` 的 Pod 了，而这个任务要在它还在时给节点断电。请点击“撤销”或“重做本任务”。'
+      - text:
+          en: The switch is also in the **Faults** menu. Pods tolerate a lost node for five minutes.
+          zh-CN: 也可以在**故障**菜单里给节点断电。Pod 可以容忍节点失联五分钟。
     wanted:
       en: node-1 powered off, until `db` has a new pod on node-2.
       zh-CN: node-1 保持断电，直到 `db` 在 node-2 上有新的 Pod。
-    clues:
-      objects: { kind: node, name: node-1, where: { 'status.conditions[type=Ready].status': Unknown } }
     goal:
+      - &down
+        objects: { kind: node, name: node-1, where: { 'status.conditions[type=Ready].status': Unknown } }
       - objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-2 } }
-      - objects: { kind: node, name: node-1, where: { 'status.conditions[type=Ready].status': Unknown } }
+      - objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-1 } }
+      - objects: { kind: pods, selector: app=cache, where: { spec.nodeName: { exists: false } } }
     solution: &off
       fault: { type: nodeStop, node: node-1 }
     predict:
@@ -101,6 +111,9 @@ tasks:
       - actions:
           - run: kubectl cordon node-1
           - run: kubectl delete pods -l app=db
+      - actions:
+          - run: kubectl drain node-1 --ignore-daemonsets
+          - *off
     learned:
       en: '`photos` just carries on with its diary on another node. `cache` stays Pending, because its data is inside `node-1`. `db` gets a Multi-Attach error: its ReadWriteOnce disk is still attached to `node-1`.'
       zh-CN: '`photos` 在别的节点上接着写日记。`cache` 的数据在 `node-1` 里面，只能保持 Pending。`db` 遇到 Multi-Attach 错误：它的 ReadWriteOnce 磁盘还挂接在 `node-1` 上。'
@@ -109,11 +122,22 @@ tasks:
       en: The old `db` pod stays Terminating, because no kubelet confirms that it has stopped. Delete it with `--force`.
       zh-CN: 旧的 `db` Pod 一直是 Terminating，因为没有 kubelet 来确认它已经停止。加上 `--force` 删除它。
     wanted:
-      en: No pod of `db` on node-1, not even a Terminating one.
-      zh-CN: node-1 上没有 `db` 的 Pod，连 Terminating 的也没有。
+      en: node-1 still powered off, with no pod of `db` on it, not even a Terminating one.
+      zh-CN: node-1 保持断电，上面没有 `db` 的 Pod，连 Terminating 的也没有。
     goal:
-      objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-1 }, count: 0 }
+      - objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-1 }, count: 0 }
+      - *down
     hints:
+      - when: { objects: { kind: node, name: node-1, where: { 'status.conditions[type=Ready].status': 'True' } } }
+        text:
+          en: '`node-1` is back, so its kubelet can confirm the deletion itself. This task is about a node that stays off, so press Undo.'
+          zh-CN: '`node-1` 恢复了，它的 kubelet 自己就能确认删除。这个任务要看的是节点一直断电的情况，请点击“撤销”。'
+      - when:
+          - ran: { command: kubectl delete }
+          - objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-1 } }
+        text:
+          en: The old `db` pod, the one on `node-1`, is still there. Only deleting that pod with `--force` skips the wait for its kubelet.
+          zh-CN: '`node-1` 上那个旧的 `db` Pod 还在。要删除的是它，而且只有加上 `--force`，才不必等 kubelet 确认。'
       - text:
           en: '`$ kubectl get pods -o wide` shows its name.'
           zh-CN: '`$ kubectl get pods -o wide` 会显示它的名字。'

@@ -86,6 +86,13 @@ tasks:
       zh-CN: 现在模拟一次故障：用一条命令删除全部四个 Pod。留意右侧的控制回路。
     view: { name: flow, explorer: loop, select: replicaset-controller }
     hints:
+      - when:
+          - objects: { kind: pods, selector: run, count: 0 }
+          - objects: { kind: deployment, name: web, where: { spec.replicas: 2 } }
+          - objects: { kind: events, where: { reason: SuccessfulCreate }, count: { max: 2 } }
+        text:
+          en: The pods that you ran yourself are gone. Delete the two pods of `web` as well.
+          zh-CN: 你手动运行的 Pod 已经删掉了，`web` 的两个 Pod 也要删除。
       - text:
           en: '`--all` takes the place of a name.'
           zh-CN: 用 `--all` 代替名字。
@@ -105,8 +112,8 @@ tasks:
       - actions:
           - run: kubectl delete pods one two
     learned:
-      en: '`one` and `two` have no controller. The controller of `web` saw too few pods and created new ones, so now it has nothing to do. Scroll down to **Recent passes**, and choose one that creates pods.'
-      zh-CN: '`one` 和 `two` 没有控制器管理。`web` 的控制器发现 Pod 少了，已经补上，所以现在无事可做。向下滚动到**最近几轮**，选中创建了 Pod 的那一轮看看。'
+      en: 'The pods that you ran yourself have no controller. The controller of `web` saw too few pods and created new ones, so now it has nothing to do. Scroll down to **Recent passes**, and choose one that creates pods.'
+      zh-CN: '你手动运行的 Pod 没有控制器管理。`web` 的控制器发现 Pod 少了，已经补上，所以现在无事可做。向下滚动到**最近几轮**，选中创建了 Pod 的那一轮看看。'
 
   - ask:
       en: 'Repair it by hand: run the pod `one` again. Suppose that your script breaks off there. Start it from the top, by giving the same command a **second** time.'
@@ -180,10 +187,10 @@ tasks:
       - text:
           en: First type `$ kubectl scale deployment web --replicas=5`
           zh-CN: 先输入 `$ kubectl scale deployment web --replicas=5`
-      - when: { objects: { kind: deployment, name: web, where: { spec.replicas: { min: 3 } } } }
+      - when: { objects: { kind: deployment, name: web, where: { spec.replicas: { not: 2 } } } }
         text:
-          en: 'Now click **Apply**, with `replicas: 2` in the file.'
-          zh-CN: '现在点击**应用**，文件里仍然是 `replicas: 2`。'
+          en: 'Make sure that the file says `replicas: 2`, and click **Apply**.'
+          zh-CN: '确认文件里写的是 `replicas: 2`，再点击**应用**。'
     wanted:
       en: '`web` scaled with a command, and then the file with two replicas applied.'
       zh-CN: 先用命令扩缩 `web`，再应用写着两个副本的文件。

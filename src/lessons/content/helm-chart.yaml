@@ -65,6 +65,18 @@ tasks:
       en: 'In `shop/templates/deployment.yaml`, write `replicas: {{ .Values.replicaCount }}`. Add `replicaCount: 2` to `shop/values.yaml`. Then upgrade: `$ helm upgrade test ./shop`'
       zh-CN: '在 `shop/templates/deployment.yaml` 里写 `replicas: {{ .Values.replicaCount }}`，在 `shop/values.yaml` 里加上 `replicaCount: 2`。然后升级：`$ helm upgrade test ./shop`'
     hints:
+      - when:
+          - objects: { kind: deployment, name: shop, where: { spec.replicas: { not: 2 } } }
+          - output: { of: helm get values test --all, contains: 'replicaCount: 2' }
+        text:
+          en: 'The release has the value, but its template does not use it. Write `replicas: {{ .Values.replicaCount }}`, and upgrade again.'
+          zh-CN: 'Release 里已经有这个值，但模板没有用到它。写上 `replicas: {{ .Values.replicaCount }}`，再升级一次。'
+      - when:
+          - ran: { command: helm upgrade, exitCode: 0 }
+          - not: { output: { of: helm get values test --all, contains: 'replicaCount: 2' } }
+        text:
+          en: 'The values of the release do not have `replicaCount: 2`. Write that in `shop/values.yaml`, and upgrade again.'
+          zh-CN: 'Release 的值里没有 `replicaCount: 2`。把它写进 `shop/values.yaml`，再升级一次。'
       - text:
           en: The name must be the same in both files, with its capital letter. The editor underlines one that does not match.
           zh-CN: 两个文件里的名字必须一致，大小写也一样。对不上的地方，编辑器会加下划线。
@@ -165,6 +177,14 @@ tasks:
       - text:
           en: Change the name, the selector and the pods’ label. `$ helm template live ./shop` prints the result without installing it.
           zh-CN: 名字、选择算符和 Pod 的标签都要改。`$ helm template live ./shop` 只打印结果，不会安装。
+      - when: { objects: { kind: deployment, name: live, where: { spec.template.metadata.labels.app: { not: live } } } }
+        text:
+          en: The Deployment has the release’s name, but its selector and its pods’ label do not. Change those too. A selector cannot be upgraded, so run `$ helm uninstall live`, and install again.
+          zh-CN: Deployment 已经用上了 Release 的名字，但选择算符和 Pod 的标签还没有，这两处也要改。选择算符不能通过升级修改，所以先运行 `$ helm uninstall live`，再重新安装。
+      - when: { objects: { kind: deployment, name: live, where: { spec.replicas: { not: 3 } } } }
+        text:
+          en: '`live` does not ask for three replicas. The template needs `replicas: {{ .Values.replicaCount }}`, and the command `--set replicaCount=3`. Correct that with `$ helm upgrade live ./shop --set replicaCount=3`'
+          zh-CN: '`live` 的副本数不是三。模板里要有 `replicas: {{ .Values.replicaCount }}`，命令里要有 `--set replicaCount=3`。可以这样改正：`$ helm upgrade live ./shop --set replicaCount=3`'
       - when: { objects: { kind: secrets, selector: 'owner=helm,name=live' } }
         text:
           en: The release `live` exists already. Remove it with `$ helm uninstall live`, and install it again.

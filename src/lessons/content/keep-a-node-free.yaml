@@ -1,5 +1,5 @@
 id: keep-a-node-free
-revision: 3
+revision: 4
 title:
   en: A dedicated node
   zh-CN: 专用节点
@@ -54,13 +54,20 @@ tasks:
   - ask:
       en: 'node-1 has a fast disk and should be reserved for databases. Taint it: `kubectl taint nodes node-1 only=data:NoSchedule`'
       zh-CN: node-1 有高速磁盘，要留给数据库。给它加一个污点：`kubectl taint nodes node-1 only=data:NoSchedule`
+    hints:
+      - when: { objects: { kind: node, name: node-1, where: { 'spec.taints[*].key': only } } }
+        text:
+          en: node-1 has a taint `only`, but with another value or effect. Remove it with `$ kubectl taint nodes node-1 only-`, and add it again.
+          zh-CN: node-1 上有键为 `only` 的污点，但值或效果不对。先用 `$ kubectl taint nodes node-1 only-` 删除，再重新添加。
     wanted:
       en: The taint `only=data:NoSchedule` on node-1.
       zh-CN: node-1 带有污点 `only=data:NoSchedule`。
     goal:
-      objects: { kind: node, name: node-1, where: { 'spec.taints[key=only].effect': NoSchedule } }
+      objects: { kind: node, name: node-1, where: { 'spec.taints[key=only].value': data, 'spec.taints[key=only].effect': NoSchedule } }
     solution:
       run: kubectl taint nodes node-1 only=data:NoSchedule
+    nearMisses:
+      - actions: { run: 'kubectl taint nodes node-1 only=date:NoSchedule' }
     learned:
       en: NoSchedule keeps new pods out. A pod that was there already, like `archive`, can stay; the effect NoExecute would evict it. `kubectl describe node node-1` lists the taint.
       zh-CN: NoSchedule 只挡新的 Pod。像 `archive` 这样原本就在的可以留下；换成 NoExecute 才会驱逐。`kubectl describe node node-1` 会列出这个污点。
@@ -104,7 +111,10 @@ tasks:
       en: A scheduled database pod that tolerates `only=data:NoSchedule`.
       zh-CN: 数据库的 Pod 容忍 `only=data:NoSchedule`，并完成调度。
     goal:
-      - objects: { kind: pods, selector: app=database, where: { 'spec.tolerations[key=only].value': data, 'spec.tolerations[key=only].effect': { matches: '^(NoSchedule)?$' }, spec.nodeName: { exists: true } } }
+      - any:
+          - objects: { kind: pods, selector: app=database, where: { 'spec.tolerations[key=only].value': data } }
+          - objects: { kind: pods, selector: app=database, where: { 'spec.tolerations[key=only].operator': Exists } }
+      - objects: { kind: pods, selector: app=database, where: { 'spec.tolerations[key=only].effect': { matches: '^(NoSchedule)?$' }, spec.nodeName: { exists: true } } }
     hints:
       - text:
           en: A taint is written as `key=value:effect`.
@@ -179,6 +189,10 @@ tasks:
     goal:
       objects: { kind: pods, selector: app=database, where: { spec.nodeName: node-1, status.phase: Running } }
     hints:
+      - when: { objects: { kind: pods, selector: app=database, where: { spec.nodeName: { matches: '^node-[23]$' } } } }
+        text:
+          en: The database is on another node, and a pod never moves. Keep the `nodeSelector`, leave the label `disk=fast` on node-1 only, and then delete the pod.
+          zh-CN: 数据库在别的节点上，而 Pod 不会自己换节点。保留 `nodeSelector`，只让 node-1 带 `disk=fast` 标签，然后删除这个 Pod。
       - text:
           en: The node lacks the label that the pod requires.
           zh-CN: 节点缺少 Pod 要求的标签。

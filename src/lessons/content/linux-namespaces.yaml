@@ -1,5 +1,5 @@
 id: linux-namespaces
-revision: 3
+revision: 4
 title:
   en: Linux namespaces
   zh-CN: Linux 命名空间
@@ -93,8 +93,8 @@ tasks:
           zh-CN: 在 UTS 命名空间里运行它
         entries: [2]
     goal:
-      - ran: { command: 'nsenter .*(-n|--net) .*hostname' }
-      - ran: { command: 'nsenter .*(-u|--uts) .*hostname' }
+      - ran: { command: 'nsenter .*(-n|--net) .*hostname', output: { matches: '(?m)node-1\r?$' } }
+      - ran: { command: 'nsenter .*(-u|--uts) .*hostname', output: { matches: '(?m)\bweb\r?$' } }
     hints:
       - text:
           en: Use the last command again, with `hostname` in place of `ip addr`.
@@ -186,8 +186,12 @@ tasks:
       en: '`ip addr`, run through `nsenter` with the PID of `unshare`.'
       zh-CN: 用 `unshare` 的 PID，通过 `nsenter` 运行 `ip addr`。
     goal:
-      ran: { command: 'nsenter .*(unshare|\d|\$!).* ip [al]' }
+      ran: { command: 'nsenter .*(unshare|\d|\$!).* ip [al]', output: { contains: 'lo: <LOOPBACK>' } }
     hints:
+      - when: { ran: { command: 'nsenter .* ip [al]', output: { contains: eth0 } } }
+        text:
+          en: A list with eth0 is that of the pod or of the node. Give `-t` the PID of `unshare`, and keep `-n`.
+          zh-CN: 列表里有 eth0，说明看到的是 Pod 或节点的网络。`-t` 后面要写 `unshare` 的 PID，`-n` 也不能少。
       - text:
           en: '`$ pgrep unshare` prints the PID for `nsenter`.'
           zh-CN: '`$ pgrep unshare` 会打印 `nsenter` 需要的 PID。'
@@ -196,6 +200,9 @@ tasks:
           zh-CN: '`$ nsenter -t $(pgrep unshare) -n ip addr`'
     solution:
       run: ssh node-1 'nsenter -t $(pgrep unshare) -n ip addr'
+    nearMisses:
+      - actions:
+          - run: ssh node-1 'nsenter -t $(pgrep -o nginx) -n ip addr'
     learned:
       en: A new network namespace has no eth0, only a loopback device. For a pod, the network plugin adds a veth pair, an address and routes.
       zh-CN: 新的网络命名空间里没有 eth0，只有回环设备。Pod 的 veth 对、地址和路由，都是网络插件加上去的。

@@ -1,5 +1,5 @@
 id: namespaces-and-quotas
-revision: 3
+revision: 4
 title:
   en: Namespaces, quotas and LimitRange
   zh-CN: 命名空间、配额与 LimitRange
@@ -180,6 +180,7 @@ tasks:
         name: web
         namespace: team
         where:
+          spec.replicas: 7
           status.conditions[type=ReplicaFailure].status: 'True'
     solution:
       - apply: quota.yaml
@@ -200,8 +201,8 @@ tasks:
           zh-CN: '写成 `defaultRequest: {cpu: 250m}`。'
       - when: { objects: { kind: pods, namespace: team, where: { 'spec.containers[0].resources.requests.cpu': { exists: true } } } }
         text:
-          en: Existing pods keep the request that they were given. After you correct the file, type `$ kubectl delete pods --all -n team`
-          zh-CN: 已有的 Pod 会保留当初补上的请求值。改好文件后，输入 `$ kubectl delete pods --all -n team`
+          en: Four requests must fit into 1000m, but not five. Existing pods keep the request that they were given, so after you correct the file, type `$ kubectl delete pods --all -n team`
+          zh-CN: 请求值要让 1000m 放得下四份，却放不下五份。已有的 Pod 会保留当初补上的请求值，所以改好文件后，还要输入 `$ kubectl delete pods --all -n team`
     wanted:
       en: Exactly four ready pods with a CPU request in `team`.
       zh-CN: '`team` 里正好有四个带 CPU 请求值的就绪 Pod。'

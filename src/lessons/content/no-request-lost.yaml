@@ -91,6 +91,10 @@ tasks:
       - text:
           en: The visitors must be sending requests during the rollout, so start them first.
           zh-CN: 更新期间必须有访客在发送请求，所以要先发送访客流量。
+      - when: { objects: { kind: deployment, name: shop, where: { 'spec.template.spec.containers[0].readinessProbe': { exists: true } } } }
+        text:
+          en: The readiness probe belongs to the next task. Put the `#` back before its three lines, and apply while the visitors are there.
+          zh-CN: 就绪探针是下一个任务的内容。把那三行前面的 `#` 加回去，趁访客还在时再应用一次。
       - when: { objects: { kind: deployment, name: shop, where: { 'spec.template.spec.containers[0].image': { not: 'nginx:1.26' } } } }
         text:
           en: 'If the rollout ended before they came, start another: `$ kubectl rollout restart deployment/shop`'
@@ -133,8 +137,8 @@ tasks:
     hints:
       - when: { objects: { kind: deployment, name: shop, where: { 'spec.template.spec.containers[0].readinessProbe': { exists: false } } } }
         text:
-          en: '`readinessProbe` must line up with `image`, and its two fields go two spaces further in.'
-          zh-CN: '`readinessProbe` 要与 `image` 对齐，它下面的两个字段再缩进两格。'
+          en: The Deployment has no readiness probe yet. Without the `#`, `readinessProbe` must line up with `image`, and its two fields go two spaces further in.
+          zh-CN: Deployment 还没有就绪探针。去掉 `#` 之后，`readinessProbe` 要与 `image` 对齐，它下面的两个字段再缩进两格。
       - text:
           en: Keep the visitors on, and wait until no request has failed for 30 seconds.
           zh-CN: 保持访客流量，等到连续 30 秒没有请求失败。

@@ -188,10 +188,10 @@ tasks:
       - text:
           en: 'Refused, although the pods are ready: so the connection reaches a pod, and nothing listens there.'
           zh-CN: Pod 已经就绪，却还是被拒绝：说明连接到达了 Pod，只是那里没有程序监听。
-      - when: { objects: { kind: service, name: night, where: { 'spec.ports[*].targetPort': 8080 } } }
+      - when: { objects: { kind: service, name: night, where: { 'spec.ports[*].targetPort': { not: 80 } } } }
         text:
-          en: Compare the Service’s `targetPort` with the port that the probe uses successfully.
-          zh-CN: 把 Service 的 `targetPort` 和探针成功使用的端口对比一下。
+          en: 'Compare the Service’s `targetPort` with that of the Service `ferry`, which works: `$ kubectl describe service ferry`'
+          zh-CN: Service `ferry` 是能用的，把两者的 `targetPort` 对比一下：`$ kubectl describe service ferry`
       - text:
           en: After the fix, type `$ kubectl exec passenger -- curl -sS -m 3 http://night`
           zh-CN: 改好之后输入 `$ kubectl exec passenger -- curl -sS -m 3 http://night`
@@ -208,7 +208,7 @@ tasks:
           en: Correct the fault
           zh-CN: 排除故障
         goal:
-          objects: { kind: service, name: night, where: { 'spec.ports[*].targetPort': { not: 8080 } } }
+          objects: { kind: service, name: night, where: { 'spec.ports[*].targetPort': 80, 'spec.ports[*].port': 80, spec.selector.app: ferry } }
       - text:
           en: Get an answer from `http://night`
           zh-CN: 从 `http://night` 得到响应

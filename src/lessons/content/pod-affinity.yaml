@@ -112,8 +112,8 @@ tasks:
           zh-CN: 要用到 `kubectl` 的 `delete` 和 `label` 两个子命令。
       - when: { objects: { kind: pod, name: cache } }
         text:
-          en: '`$ kubectl delete pod cache`'
-          zh-CN: '`$ kubectl delete pod cache`'
+          en: 'The pod `cache` is still there: `$ kubectl delete pod cache`'
+          zh-CN: Pod `cache` 还在：`$ kubectl delete pod cache`
       - text:
           en: '`queue` already has a label `app`, so overwrite it: `$ kubectl label pod queue app=cache --overwrite`'
           zh-CN: '`queue` 已经有 `app` 标签，所以要覆盖它：`$ kubectl label pod queue app=cache --overwrite`'

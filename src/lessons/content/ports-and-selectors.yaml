@@ -141,8 +141,8 @@ tasks:
           zh-CN: 把选择算符和 Pod 的标签对照一下：`$ kubectl get pods --show-labels`
       - when: { objects: { kind: service, name: web, where: { spec.selector.app: { not: web } } } }
         text:
-          en: 'Change `app: website` to `app: web`, and apply.'
-          zh-CN: '把 `app: website` 改成 `app: web`，然后应用。'
+          en: 'Both web pods have the label `app: web`. Write that under `selector`, and apply.'
+          zh-CN: '两个 web Pod 的标签都是 `app: web`。把它写在 `selector` 下面，然后应用。'
       - when: { objects: { kind: service, name: web, where: { 'spec.ports[0].targetPort': { not: 80 } } } }
         text:
           en: Leave `targetPort` at 80 for now, to see how that mistake looks.
@@ -182,6 +182,10 @@ tasks:
       - text:
           en: '`port` is where clients call, and `targetPort` is where the pods listen.'
           zh-CN: '`port` 是客户端访问的端口，`targetPort` 是 Pod 监听的端口。'
+      - when: { objects: { kind: service, name: web, where: { 'spec.ports[*].port': { not: 80 } } } }
+        text:
+          en: '`http://web` calls port 80, so `port` must stay 80. The pods’ port belongs in `targetPort`.'
+          zh-CN: '`http://web` 访问的是 80 端口，所以 `port` 要保持 80。Pod 的端口应当写在 `targetPort` 里。'
       - text:
           en: 'Set `targetPort: http`, and apply.'
           zh-CN: '改成 `targetPort: http`，然后应用。'

@@ -107,14 +107,26 @@ tasks:
       - text:
           en: A requirement only says yes or no. To rank the nodes by `price`, give them points with preferred node affinity.
           zh-CN: 必需的规则只分行与不行。要按 `price` 给节点排先后，就用偏好的节点亲和性给它们加分。
-      - when: { objects: { kind: pods, selector: app=worker, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } } }
+      - when:
+          - objects: { kind: pods, selector: app=worker, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
+          - objects: { kind: pods, selector: app=worker, where: { spec.nodeName: node-2 }, count: 2 }
         text:
           en: The cheapest node has room for two pods, and your requirement leaves the third no other node.
           zh-CN: 最便宜的节点只放得下两个 Pod，而你写的必需规则没给第三个留别的去处。
+      - when: { objects: { kind: pods, selector: app=worker, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable }, count: 3 } }
+        text:
+          en: No node can take any of the pods. The nodes’ label is `price`, with the values `low`, `medium` and `high`.
+          zh-CN: 没有哪个节点能接收这些 Pod。节点上的标签是 `price`，取值有 `low`、`medium` 和 `high`。
+      - when:
+          - objects: { kind: deployment, name: worker, where: { spec.template.spec.affinity.nodeAffinity: { contains: '"low"', matches: preferred } } }
+          - objects: { kind: deployment, name: worker, where: { spec.template.spec.affinity.nodeAffinity: { matches: '"(medium|high)"' } }, count: 0 }
+        text:
+          en: Once the cheapest node is full, nothing in your rule tells `medium` from `high`.
+          zh-CN: 最便宜的节点满了之后，你的规则分不出 `medium` 和 `high` 哪个更好。
       - when: { objects: { kind: pods, selector: app=worker, where: { spec.nodeName: node-3 }, count: 2 } }
         text:
-          en: The scheduler also gives points for empty nodes. Make the gap between your weights larger.
-          zh-CN: 调度器也会给空闲的节点加分。请把权重之间的差距拉大。
+          en: Two pods went to node-3. Give `low` a much larger weight than `medium`, because the scheduler also gives points for empty nodes.
+          zh-CN: 有两个 Pod 去了 node-3。`low` 的权重要比 `medium` 大得多，因为调度器也会给空闲的节点加分。
       - text:
           en: 'Under `affinity.nodeAffinity`, write two entries in `preferredDuringSchedulingIgnoredDuringExecution`: `weight` 100 with a `preference` for `low`, and `weight` 10 for `medium`.'
           zh-CN: 在 `affinity.nodeAffinity` 的 `preferredDuringSchedulingIgnoredDuringExecution` 下写两项：`preference` 为 `low` 的一项 `weight` 取 100，`medium` 的一项取 10。

@@ -129,6 +129,18 @@ tasks:
         text:
           en: With the hostname as `topologyKey`, only node-1 counts as near, and it is full.
           zh-CN: '`topologyKey` 用主机名时，只有 node-1 算“靠近”，而它已经满了。'
+      - when:
+          - objects: { kind: pods, selector: app=api, where: { spec.affinity.podAffinity: { exists: true } } }
+          - objects: { kind: pods, selector: app=api, where: { spec.affinity.podAffinity: { contains: '"db"' } }, count: 0 }
+        text:
+          en: 'The `labelSelector` names the pods to be near, so it must select `app: db`.'
+          zh-CN: '`labelSelector` 指的是要靠近哪些 Pod，所以应当选择 `app: db`。'
+      - when:
+          - objects: { kind: pods, selector: app=api, where: { spec.affinity.podAffinity: { exists: true } } }
+          - objects: { kind: pods, selector: app=api, where: { spec.affinity.podAffinity: { matches: '"(kubernetes\.io/hostname|topology\.kubernetes\.io/zone)"' } }, count: 0 }
+        text:
+          en: 'The `topologyKey` must be the whole key of a label that node-1 and node-2 share, and node-3 does not: `$ kubectl get nodes --show-labels`'
+          zh-CN: '`topologyKey` 要写节点标签完整的键，而且这个标签在 node-1 和 node-2 上相同、在 node-3 上不同：`$ kubectl get nodes --show-labels`'
       - text:
           en: 'Under `affinity.podAffinity`, write `requiredDuringSchedulingIgnoredDuringExecution` with a `labelSelector` for `app: db`, and `topologyKey: topology.kubernetes.io/zone`.'
           zh-CN: '在 `affinity.podAffinity` 下写 `requiredDuringSchedulingIgnoredDuringExecution`：`labelSelector` 选择 `app: db`，再写上 `topologyKey: topology.kubernetes.io/zone`。'

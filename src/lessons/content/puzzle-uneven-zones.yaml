@@ -137,10 +137,26 @@ tasks:
         text:
           en: A constraint without a `labelSelector` counts no pods, so it has no effect.
           zh-CN: 没有 `labelSelector` 的约束不统计任何 Pod，所以不起作用。
+      - when: { objects: { kind: pods, selector: app=web, where: { 'spec.topologySpreadConstraints[*].labelSelector.matchLabels.app': { matches: '^([^w]|w[^e]|we[^b]|web.)' } } } }
+        text:
+          en: 'A constraint counts the pods that its `labelSelector` selects, so each must select `app: web`.'
+          zh-CN: '约束统计的是 `labelSelector` 选中的 Pod，所以每一条都应当选择 `app: web`。'
+      - when: { objects: { kind: pods, selector: app=web, where: { 'status.conditions[type=PodScheduled].message': { contains: missing required label } } } }
+        text:
+          en: A `topologyKey` names a label that the nodes do not have. Copy the whole key from `$ kubectl get nodes --show-labels`
+          zh-CN: 有一个 `topologyKey` 写的标签在节点上不存在。请从 `$ kubectl get nodes --show-labels` 的输出里照抄完整的键。
       - when: { objects: { kind: pods, selector: app=web, where: { 'spec.topologySpreadConstraints[*].topologyKey': { equals: topology.kubernetes.io/zone, not: kubernetes.io/hostname } } } }
         text:
           en: A constraint on zones does not care which node of a zone gets the pods.
           zh-CN: 针对可用区的约束，不管 Pod 落在可用区里的哪个节点上。
+      - when: { objects: { kind: pods, selector: app=web, where: { 'spec.topologySpreadConstraints[*].topologyKey': { equals: kubernetes.io/hostname, not: topology.kubernetes.io/zone } } } }
+        text:
+          en: A constraint on nodes does not care which zone a node is in.
+          zh-CN: 针对节点的约束，不管节点在哪个可用区。
+      - when: { objects: { kind: pods, selector: app=web, where: { 'spec.topologySpreadConstraints[*].maxSkew': { min: 2 } } } }
+        text:
+          en: '`maxSkew` is the difference that a constraint allows, so only 1 keeps the numbers even.'
+          zh-CN: '`maxSkew` 是约束允许的数量差，只有取 1 才能保持均衡。'
       - text:
           en: 'Write two constraints, with the `topologyKey` `topology.kubernetes.io/zone` and `kubernetes.io/hostname`. Each has `maxSkew: 1`, `whenUnsatisfiable: DoNotSchedule` and a `labelSelector` for `app: web`.'
           zh-CN: '写两条约束，`topologyKey` 分别是 `topology.kubernetes.io/zone` 和 `kubernetes.io/hostname`。每条都带 `maxSkew: 1`、`whenUnsatisfiable: DoNotSchedule`，以及选择 `app: web` 的 `labelSelector`。'

@@ -168,7 +168,7 @@ tasks:
       zh-CN: 集群一共有 12 个 CPU。这次不改文件，直接扩容到四个 Pod：`$ kubectl scale deployment report --replicas=4`。填入其中有几个分到了节点。
     view: flow
     hints:
-      - when: { answer: { is: 4 } }
+      - when: [answer: { is: 4 }, objects: { kind: deployment, name: report, where: { spec.replicas: 4 } }]
         text:
           en: Four pods exist, but a Pending pod has no node.
           zh-CN: Pod 确实有四个，但处于 Pending 的 Pod 没有分到节点。

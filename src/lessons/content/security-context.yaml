@@ -120,6 +120,10 @@ tasks:
       en: Keep the user, and switch to an image that is built for it, `nginxinc/nginx-unprivileged:1.27`.
       zh-CN: 保留这个用户，换用专为非 root 构建的镜像 `nginxinc/nginx-unprivileged:1.27`。
     hints:
+      - when: { objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].securityContext.runAsUser': { exists: true, equals: 0 } } } }
+        text:
+          en: 'The container runs as root again. Keep `runAsUser: 1000`, and change only the image.'
+          zh-CN: '容器又以 root 运行了。请保留 `runAsUser: 1000`，只更换镜像。'
       - text:
           en: 'In `web.yaml`, set `image: nginxinc/nginx-unprivileged:1.27`, and click **Apply**.'
           zh-CN: '在 `web.yaml` 里改成 `image: nginxinc/nginx-unprivileged:1.27`，再点击**应用**。'
@@ -150,6 +154,10 @@ tasks:
       - text:
           en: 'Apply the change, and read the log. It names a path that nginx cannot write: `$ kubectl logs deploy/web`'
           zh-CN: 先应用这处修改，再看日志，里面有 nginx 写不了的路径：`$ kubectl logs deploy/web`
+      - when: { objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].volumeMounts[*].mountPath': { exists: true, not: /tmp } } } }
+        text:
+          en: The volume is not mounted where nginx writes. This image writes to `/tmp`, so that must be the `mountPath`.
+          zh-CN: 卷没有挂载到 nginx 要写入的位置。这个镜像写的是 `/tmp`，所以 `mountPath` 应当是它。
       - text:
           en: 'A volume stays writable. Mount the spare one there: `volumeMounts: [{name: scratch, mountPath: /tmp}]`'
           zh-CN: '卷仍然是可写的。把备用的卷挂载到那里：`volumeMounts: [{name: scratch, mountPath: /tmp}]`'

@@ -130,12 +130,18 @@ tasks:
           goal:
             output: { of: kubectl logs deploy/painter --tail=1, equals: 'variable blue, file green' }
     hints:
+      - when: { output: { of: kubectl logs deploy/painter --tail=1, contains: variable green } }
+        text:
+          en: 'The variable is green too, so a new container has started. This task needs the old one: press Undo, and change only the ConfigMap.'
+          zh-CN: 环境变量也成了 green，说明已经换了新容器。这个任务要观察的是原来的容器：请点击“撤销”，只修改 ConfigMap。
       - text:
           en: 'The ConfigMap is at the top of `painter.yaml`. Set `color: green` under `data`, and click **Apply**.'
           zh-CN: 'ConfigMap 在 `painter.yaml` 的开头。把 `data` 下的值改成 `color: green`，再点击**应用**。'
     wanted:
       en: The ConfigMap changed to `green`, while the container that started with blue keeps running.
       zh-CN: ConfigMap 改成 `green`，而启动时读到 blue 的那个容器仍在运行。
+    clues:
+      objects: { kind: configmap, name: settings, where: { data.color: green } }
     goal:
       output:
         of: kubectl logs deploy/painter --tail=1
@@ -150,6 +156,10 @@ tasks:
       zh-CN: 让环境变量也变成 green。
     view: { name: apps, section: settings }
     hints:
+      - when: { ran: { command: apply, output: { contains: deployment.apps/painter unchanged } } }
+        text:
+          en: Applying the file left the pod template as it was, so it started no new container.
+          zh-CN: 应用文件没有改变 Pod 模板，所以不会启动新容器。
       - text:
           en: Variables are set when a container starts. How do you get a new one?
           zh-CN: 环境变量是在容器启动时设置的。怎样才能得到一个新容器？

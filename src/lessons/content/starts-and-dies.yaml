@@ -57,6 +57,12 @@ tasks:
       - text:
           en: 'The events name it: `$ kubectl describe pods -l app=mill`'
           zh-CN: 事件里写着它的名字：`$ kubectl describe pods -l app=mill`
+      - when:
+          - objects: { kind: configmap, name: storehouse }
+          - objects: { kind: secret, name: storehouse, count: 0 }
+        text:
+          en: '`storehouse` is a ConfigMap, but the pod asks for a Secret of that name.'
+          zh-CN: '`storehouse` 是一个 ConfigMap，而 Pod 要的是同名的 Secret。'
       - when: { objects: { kind: secret, name: storehouse, where: { data.grain: { exists: false } } } }
         text:
           en: The Secret exists now, but has no key `grain`. Delete it and create it again.

@@ -223,6 +223,10 @@ tasks:
       - text:
           en: Copy the liveness probe, and rename the copy. `failureThreshold` is the number of failures that it allows, and is 3 unless you set it.
           zh-CN: 复制存活探针，再改个名字。`failureThreshold` 是允许失败的次数，不写就是 3。
+      - when: { objects: { kind: pods, selector: app=slow, where: { 'spec.containers[0].startupProbe.httpGet.port': 80, 'spec.containers[0].startupProbe.httpGet.path': /, 'status.containerStatuses[0].restartCount': { min: 1 } } } }
+        text:
+          en: The startup probe gives up before the 30 seconds are over. Raise its `failureThreshold`, so that `periodSeconds` times that is 60.
+          zh-CN: 还没等满 30 秒，启动探针就放弃了。调大它的 `failureThreshold`，让它与 `periodSeconds` 的乘积达到 60。
       - text:
           en: 'Under `startupProbe`, write `httpGet: {path: /, port: 80}`, `periodSeconds: 3` and `failureThreshold: 20`.'
           zh-CN: '在 `startupProbe` 下面写 `httpGet: {path: /, port: 80}`、`periodSeconds: 3` 和 `failureThreshold: 20`。'

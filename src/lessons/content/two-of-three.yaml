@@ -44,6 +44,11 @@ tasks:
       en: 'etcd keeps three copies of the state, with one leader and two followers. Stop etcd-1, a follower: “Faults”, then “Stop a control plane component”. Then scale `web` to four.'
       zh-CN: etcd 把状态存了三份：一个领导者，两个跟随者。停掉其中的跟随者 etcd-1：“故障”→“停止控制平面的组件”。然后把 `web` 扩容到四个。
     hints:
+      - &other
+        when: { output: { of: "kubectl get componentstatuses -o 'jsonpath={.items[*].conditions[*].status}'", matches: '^(True )?False' } }
+        text:
+          en: You have stopped a component that is not a member of etcd. Start it again, and choose one whose name begins with `etcd`.
+          zh-CN: 你停掉的组件不是 etcd 的成员。请重新启动它，再选一个名字以 `etcd` 开头的。
       - text:
           en: Stop the member first, so that the write has to do without it.
           zh-CN: 先停掉这个成员，再看少了它写入能否完成。
@@ -75,8 +80,8 @@ tasks:
       zh-CN: 成员之间靠共识算法 **Raft** 达成一致：领导者把每次写入追加到日志，再发给跟随者。只要达到法定人数（quorum），即过半的成员存下了它，写入就算提交。
 
   - ask:
-      en: Start etcd-1 again and watch it catch up.
-      zh-CN: 重新启动 etcd-1，看它怎样追上进度。
+      en: Start the stopped member again, and watch it catch up.
+      zh-CN: 重新启动刚才停掉的成员，看它怎样追上进度。
     hint:
       en: “Faults”, then “Start a control plane component”.
       zh-CN: “故障”→“启动控制平面的组件”。
@@ -96,6 +101,11 @@ tasks:
   - ask:
       en: Now stop the leader, marked with a star. To see the votes, open the “Story” menu and choose Messages.
       zh-CN: 现在停掉领导者，就是带星号的那个。想看投票过程，可以打开“概要”菜单，切换到消息级别。
+    hints:
+      - *other
+      - text:
+          en: “Faults”, then “Stop a control plane component”.
+          zh-CN: “故障”→“停止控制平面的组件”。
     wanted:
       en: 'Exactly one member of etcd stopped: the leader.'
       zh-CN: etcd 正好停止一个成员，即领导者。
@@ -110,24 +120,24 @@ tasks:
       zh-CN: 领导者也由 Raft 选出。跟随者一两秒收不到心跳，就会发起选举，得票过半者成为新任期的领导者。如果停掉的是跟随者，就不需要选举。
 
   - ask:
-      en: For a moment there was no leader. What happened to a write that arrived during the election?
-      zh-CN: 有那么一会儿没有领导者。选举期间到达的写入会怎样？
+      en: When the leader stops, etcd has none for a moment. What happens to a write that arrives during the election?
+      zh-CN: 领导者停止后，etcd 会有一小段时间没有领导者。选举期间到达的写入会怎样？
     options:
       - text:
-          en: A follower committed it
+          en: A follower commits it
           zh-CN: 由某个跟随者提交
         because:
           en: Then two followers could commit conflicting entries. Only the leader adds new entries to the log.
           zh-CN: 那样两个跟随者就可能在同一处写下不同的内容。只有领导者能往日志里写。
       - text:
-          en: It waited for the new leader
+          en: It waits for the new leader
           zh-CN: 等新领导者选出来
         right: true
         because:
           en: An election ends well before a request times out. But a write that went to the old leader, in the second or two before anyone noticed that it was gone, is lost and must be retried.
           zh-CN: 选举很快就会结束，请求不至于超时。不过，在大家发现旧领导者停止之前的一两秒里，转发给它的写入会丢失，需要重试。
       - text:
-          en: It failed at once with an error
+          en: It fails at once with an error
           zh-CN: 立刻报错，写入失败
         because:
           en: The request is held while there is no leader. It fails only if none is elected before it times out.

@@ -54,6 +54,10 @@ tasks:
       en: 'Three web servers run behind a load balancer. Stop the controller manager: “Faults”, then “Stop a control plane component”. Then request `http://203.0.113.2` with curl.'
       zh-CN: 三个 Web 服务器在负载均衡器后面运行。停掉控制器管理器：“故障”→“停止控制平面的组件”。然后用 curl 访问 `http://203.0.113.2`。
     hints:
+      - when: { output: { of: "kubectl get componentstatuses -o 'jsonpath={.items[*].conditions[*].status}'", matches: '^False' } }
+        text:
+          en: The scheduler is stopped, but this task is about `kube-controller-manager`. Start the scheduler again, because later tasks need it.
+          zh-CN: 现在停止的是调度器，而这个任务要停的是 `kube-controller-manager`。请重新启动调度器，后面的任务还要用到它。
       - text:
           en: In the menu, the component is called `kube-controller-manager`.
           zh-CN: 在菜单里，这个组件叫 `kube-controller-manager`。

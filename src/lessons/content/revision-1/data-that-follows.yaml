@@ -9,7 +9,7 @@ tasks:
       en: Scroll down, and compare how wide the disks are. One node can use the local disk, one zone the cloud disk, and every node the shared file system, where two pods write to the same diary.
       zh-CN: 向下滚动，比较三块磁盘的宽度：本地磁盘只有一个节点能用，云盘限于一个可用区，共享文件系统则所有节点都能用，两个 Pod 写的是同一本日记。
   - from: 2
-    same: ask hint goal solution
+    same: ask hints goal solution
     learned:
       en: "`photos` just carries on with its diary on another node. `cache` stays Pending, because its data is inside `node-1`. `db` has a new node, but gets a Multi-Attach error."
       zh-CN: "`photos` 在别的节点上接着写日记。`cache` 的数据在 `node-1` 里面，只能保持 Pending。`db` 有了新节点，却遇到 Multi-Attach 错误。"

@@ -4,7 +4,7 @@ tasks:
   - from: 1
     same: ask goal solution learned
   - from: 2
-    same: ask hint solution predict learned
+    same: ask hints solution predict learned
     goal:
       objects:
         kind: pods
