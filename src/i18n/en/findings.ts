@@ -49,7 +49,7 @@ export default {
     loopback: 'Have the program listen on 0.0.0.0.',
     otherNamespace: 'This reference cannot cross namespaces. Put both in the same one.',
     probeStatus: 'The probe needs a path that answers with a status from 200 to 399.',
-    probePort: 'Probe the port on which the program listens. If it starts slowly, add a startup probe.',
+    probePort: 'Probe the port on which the program listens. If it only starts slowly, use a startup probe that allows enough time.',
     memoryMilli: 'For mebibytes, write {{meant}}.',
     memoryBytes: 'For mebibytes, write {{meant}}.',
     commandQuotes: 'Replace them with straight quotes.',

@@ -46,6 +46,7 @@ export default {
     extraNamespace: 'Your command names the namespace {{name}}, which this task does not use.',
     noNamespace: 'Your command names no namespace, but the task is about {{name}}. Add “-n {{name}}”.',
     otherObject: 'You changed {{name}}, which the task does not mention.',
+    otherComponent: 'You stopped {{name}}, which this task does not ask for. Click Undo, or start it again under Faults.',
     outsideContainer: '“{{name}}” ran in this terminal, but the task needs it inside the container.',
     outsideNode: '“{{name}}” ran in this terminal, but the task needs it on the node. Log in with ssh first.',
     otherCommand: '“{{name}}” does not do what the task asks for yet.',

@@ -41,7 +41,7 @@ export default {
     loopback: '让程序监听 0.0.0.0。',
     otherNamespace: '这种引用不能跨命名空间，请把两者放进同一个命名空间。',
     probeStatus: '探针访问的路径必须返回 200 到 399 的状态码。',
-    probePort: '请探测程序监听的端口。如果程序启动慢，就加一个启动探针。',
+    probePort: '请探测程序实际监听的端口。如果它只是启动慢，请使用启动探针，并给它留足时间。',
     memoryMilli: '要表示兆字节，请写 {{meant}}。',
     memoryBytes: '要表示兆字节，请写 {{meant}}。',
     commandQuotes: '请换成英文直引号。',

@@ -75,7 +75,9 @@ export function errorOf({ input, output }: ObservedInput): string | undefined {
 
   const lines = output.stderr.replace(/: *\n\* /, ': ').split('\n');
   const said = lines.filter(
-    (line) => line.trim() !== '' && !/^(?:Warning:|Defaulted container|command terminated|Docker host:|Unable to find image)/.test(line),
+    (line) =>
+      line.trim() !== '' &&
+      !/^(?:Warning:|Wheelhouse(?: uses|'s stand-in)|Defaulted container|command terminated|Docker host:|Unable to find image)/.test(line),
   );
   return said[0]?.endsWith('configuration of:') ? said.at(-1)?.replace(/^from server for: ".*?"/, 'error') : said[0];
 }
@@ -94,6 +96,16 @@ export const createdBy = (run: Run): readonly string[] => namesPrinted(run, /^\S
 /** Returns the names of the existing objects that kubectl has changed, from lines such as `deployment.apps/web scaled`. */
 export const changedBy = (run: Run): readonly string[] =>
   namesPrinted(run, /^\S+\/(\S+) (?!(?:created|unchanged|exposed|autoscaled)$)(?:\w+ )*(?:\w+ed|back)$/gm);
+
+/** Returns the name that `docker run` gives its container, if it gives one. */
+export function containersNamedBy({ input }: ObservedInput): readonly string[] {
+  const name = /--name[ =](\S+)/.exec(wordsOf(input).join(' '))?.[1];
+  return name !== undefined && verbOf(input) === 'docker run' ? [name] : [];
+}
+
+/** Returns the containers that Docker has stopped or removed. It prints the name of each. */
+export const containersRemovedBy = (run: ObservedInput): readonly string[] =>
+  ['docker rm', 'docker stop'].includes(verbOf(run.input)) ? namesPrinted(run, /^(\S+)$/gm) : [];
 
 /** A solution may sleep where a student just watches the story. */
 const isNeeded = (act: Act, { goal }: Deed): boolean =>

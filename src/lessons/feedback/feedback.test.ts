@@ -244,3 +244,47 @@ test('deleting a Deployment is named where the task deletes only its pod', async
   );
   expect(await act('kubectl delete deployment web')).toEqual({ code: 'deleted', params: { name: 'web' } });
 });
+
+test('a quoted command that the student has to change is not held up as the right one', async () => {
+  const { act } = await open(
+    {
+      ask: '`kubectl exec deploy/web -- cat /etc/host` fails. Find the file.',
+      goal: { ran: { command: 'cat /etc/hostname' } },
+      solution: { run: 'kubectl exec deploy/web -- cat /etc/hostname' },
+    },
+    [CREATE],
+  );
+  expect(await act('kubectl exec deploy/web -- cat /etc/hosts')).toMatchObject({ code: 'doubtfulWord' });
+});
+
+test('a hint for the state follows a line that has changed a machine', async () => {
+  const holds = (text: string): object => ({ output: { of: 'ssh node-1 cat /tmp/size', equals: text } });
+  const { act } = await open({
+    ask: 'Write the size.',
+    goal: holds('100M'),
+    hints: [{ when: holds('100'), text: 'Add the unit.' }],
+    solution: { run: "ssh node-1 'echo 100M > /tmp/size'" },
+  });
+  expect(await act("ssh node-1 'cd /tmp; echo 100 > size'")).toEqual({ remark: 'hint' });
+});
+
+test('removing a container that was started wrongly is no miss', async () => {
+  const { act } = await open({
+    ask: 'Publish a web server.',
+    goal: { output: { of: 'curl localhost:8080', contains: 'nginx' } },
+    solution: { run: 'docker run -d --name web -p 8080:80 nginx:1.27' },
+  });
+
+  await act('docker run -d --name web -p 80:8080 nginx:1.27');
+  expect(await act('docker rm -f web')).toBe('onTheWay');
+});
+
+test('stopping another component than the task means is named', async () => {
+  const fault = { type: 'componentStop', component: 'kube-scheduler' };
+  const { act } = await open({ ask: 'Stop the scheduler.', goal: { fault }, solution: { fault } });
+
+  expect(await act({ input: { type: 'componentStop', component: 'kube-controller-manager' } })).toEqual({
+    code: 'otherComponent',
+    params: { name: 'kube-controller-manager' },
+  });
+});

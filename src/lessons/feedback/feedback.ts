@@ -6,6 +6,8 @@ import { Matcher } from '../goals/matcher.ts';
 import { stepGoalsOf } from '../goals/checklist.ts';
 import {
   appliedBy,
+  containersNamedBy,
+  containersRemovedBy,
   createdBy,
   deletedBy,
   errorOf,
@@ -26,6 +28,7 @@ import {
   findReason,
   findRemark,
   findStandingSlip,
+  hintAfterChange,
   unaskedDeletion,
 } from './reason.ts';
 
@@ -89,8 +92,8 @@ class Attempts {
 
   /** Whether an input only deletes what the student has created in this task, as a correction begins. */
   isCleanUp(observed: ObservedInput): boolean {
-    const names = deletedBy(observed);
-    const created = this.inputs.flatMap(createdBy);
+    const names = [...deletedBy(observed), ...containersRemovedBy(observed)];
+    const created = this.inputs.flatMap((each) => [...createdBy(each), ...containersNamedBy(each)]);
     return names.length > 0 && names.every((name) => created.includes(name));
   }
 
@@ -202,10 +205,15 @@ export async function feedbackOn(open: OpenTask, inputs: readonly ObservedInput[
 
     const before = observer.stepsAt(latest.position);
     const hasTicked = checks.steps.some(({ holds }, index) => holds && !before[index]);
-    const isOnTheWay = hasTicked || attempts.isExpected(latest) || attempts.isCleanUp(latest);
+    const isExpected = attempts.isExpected(latest) || attempts.isCleanUp(latest);
+    const isOnTheWay = hasTicked || isExpected;
     const miss = { ...open, attempt: latest, inputs, unmet };
-    const reason = isOnTheWay ? findStandingSlip(miss) : await findRemark(miss);
-    return isOnTheWay && !reason ? ON_THE_WAY : { state: 'noProgress', reason };
+    if (!isOnTheWay) return { state: 'noProgress', reason: await findRemark(miss) };
+
+    // Without the author's steps, a part of the goal may be met in a way that rules out the rest.
+    const isDoubtful = !isExpected && !open.task.steps;
+    const reason = findStandingSlip(miss) ?? (isDoubtful ? await hintAfterChange(miss) : undefined);
+    return reason ? { state: 'noProgress', reason } : ON_THE_WAY;
   };
 
   if (checks.kept.holds && next?.culprit?.answer) return (await missOfAnswer(open, attempt)) ?? withoutMiss();

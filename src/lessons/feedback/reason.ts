@@ -1,5 +1,6 @@
 // Finds the one reason to give for an attempt that has missed.
 import { parseAllDocuments } from 'yaml';
+import { kindOf } from '../../base/actor-id.ts';
 import { findMissingSeparator } from '../../base/missing-separator.ts';
 import { parseTime } from '../../base/time.ts';
 import type { Finding as Diagnosis } from '../../protocol/diagnosis.ts';
@@ -45,7 +46,7 @@ export type Reason =
   | { readonly code: 'fileUnchanged' | 'deleted' | 'omission' | 'otherObject'; readonly params: { readonly name: string } }
   | { readonly code: 'otherResult' | 'otherCommand' | 'outsideContainer' | 'outsideNode'; readonly params: { readonly name: string } }
   | { readonly code: 'extraNamespace' | 'noNamespace' | 'noMatch' | 'doubtfulWord'; readonly params: { readonly name: string } }
-  | { readonly code: 'malformedFile' | 'noSeparator'; readonly params: { readonly name: string } }
+  | { readonly code: 'malformedFile' | 'noSeparator' | 'otherComponent'; readonly params: { readonly name: string } }
   | { readonly code: 'immutable' | 'keptName' | 'otherAnswer'; readonly params: { readonly kind: string; readonly name: string } }
   | { readonly code: 'otherFile'; readonly params: { readonly name: string; readonly meant: string } }
   | { readonly code: 'otherName' | 'otherNamespace'; readonly params: Slip & { readonly kind: string; readonly name: string } }
@@ -104,12 +105,16 @@ const lineOf = (input: UserInput): string => excerpt(input.type === 'kubectl' ? 
 const wholeTaskOf = ({ lesson, at, task }: OpenTask): string =>
   [task.ask.en, task.wanted?.en, JSON.stringify(task.goal), ...solutionInputs(lesson, at).map(textOf)].join('\n');
 
-function slipIn({ lesson, at, task, attempt }: Miss): Reason | undefined {
-  if (!attempt) return undefined;
+/** Returns the quoted commands that are to be run as they stand. The solution changes a word of one that is only a starting point. */
+const literalInputs = ({ lesson, at, task }: OpenTask): readonly UserInput[] =>
+  quotedInputs(task).filter((input) => !findOtherWord(input, solutionInputs(lesson, at)));
 
-  const given = [...solutionInputs(lesson, at), ...quotedInputs(task)];
-  if (given.some((input) => isSameAction(input, attempt.input))) return undefined;
+function slipIn(miss: Miss): Reason | undefined {
+  const { lesson, at, task, attempt } = miss;
+  const solution = solutionInputs(lesson, at);
+  if (!attempt || [...solution, ...quotedInputs(task)].some((input) => isSameAction(input, attempt.input))) return undefined;
 
+  const given = [...solution, ...literalInputs(miss)];
   const params = findSlip(attempt.input, given, task);
   if (params) return { code: 'slip', params };
 
@@ -118,8 +123,8 @@ function slipIn({ lesson, at, task, attempt }: Miss): Reason | undefined {
 }
 
 /** A word of the command is quite another than the task quotes. That may be harmless, so the state of the cluster comes first. */
-function otherWordIn({ task, attempt }: Miss): Reason | undefined {
-  const params = attempt && findOtherWord(attempt.input, quotedInputs(task));
+function otherWordIn(miss: Miss): Reason | undefined {
+  const params = miss.attempt && findOtherWord(miss.attempt.input, literalInputs(miss));
   return params && { code: 'slip', params };
 }
 
@@ -225,6 +230,15 @@ function otherObject(miss: Miss): Reason | undefined {
   return names.length === 0 || isOfTask ? undefined : { code: 'otherObject', params: { name: excerpt(names.join(', ')) } };
 }
 
+/** The student has stopped another kind of component than the solution does. */
+function otherComponent({ lesson, at, attempt }: Miss): Reason | undefined {
+  if (attempt?.input.type !== 'componentStop') return undefined;
+
+  const name = attempt.input.component;
+  const isAsked = solutionInputs(lesson, at).some((input) => input.type === 'componentStop' && kindOf(input.component) === kindOf(name));
+  return isAsked ? undefined : { code: 'otherComponent', params: { name } };
+}
+
 function failureOf({ attempt }: Miss): Reason | undefined {
   const error = attempt && errorOf(attempt);
   if (!attempt || error === undefined) return undefined;
@@ -248,7 +262,7 @@ const hasObject = (manifest: string, name: string): boolean =>
   parseAllDocuments(manifest).some((document) => document.getIn(['metadata', 'name']) === name);
 
 /** The command itself was refused, as opposed to a connection that it tried. */
-function refusalOf(miss: Miss): Reason | undefined {
+async function refusalOf(miss: Miss): Promise<Reason | undefined> {
   const error = (miss.attempt && errorOf(miss.attempt)) ?? '';
   const [, kind, name] = IMMUTABLE.exec(error) ?? [];
   if (kind && name) {
@@ -257,6 +271,9 @@ function refusalOf(miss: Miss): Reason | undefined {
     const isSameFile = rightFiles.some((file) => file.name === (miss.attempt && appliedBy(miss.attempt.input)?.name));
     return { code: isRenamed && isSameFile ? 'keptName' : 'immutable', params: { kind, name } };
   }
+
+  // A timeout says nothing about the command, so the author's hint for the cluster's state is more useful.
+  if (error.includes('(Timeout)')) return (await fittingHint(miss)) ?? failureOf(miss);
 
   return findKnownError(error) ?? (/^(?:error|the \S+ .*is invalid)/i.test(error) ? failureOf(miss) : undefined);
 }
@@ -353,6 +370,11 @@ function otherCommand({ attempt, unmet }: Miss): Reason | undefined {
   return { code: isThatCommand ? 'otherResult' : 'otherCommand', params: { name: lineOf(attempt.input) } };
 }
 
+/** An input that is not judged as an attempt may still have changed something, as a line for a machine does. */
+export async function hintAfterChange(miss: Miss): Promise<Reason | undefined> {
+  return miss.attempt && !isQuiet(miss.attempt.input) ? fittingHint(miss) : undefined;
+}
+
 type Rule = (miss: Miss) => Reason | undefined | Promise<Reason | undefined>;
 
 /** These rules describe what the student did, so their reasons stay true whatever the cluster does next. */
@@ -374,6 +396,7 @@ const RULES: readonly Rule[] = [
   ...ACTION_RULES,
   fittingHint,
   otherObject,
+  otherComponent,
   otherDeletion,
   writtenState,
   diagnosisOf,
@@ -385,7 +408,16 @@ const RULES: readonly Rule[] = [
   otherCommand,
 ];
 
-const LOOK_RULES: readonly Rule[] = [missingSeparator, slipIn, wrongNamespace, refusalOf, findStandingSlip, otherWordIn, otherCommand];
+const LOOK_RULES: readonly Rule[] = [
+  missingSeparator,
+  slipIn,
+  wrongNamespace,
+  refusalOf,
+  findStandingSlip,
+  otherWordIn,
+  hintAfterChange,
+  otherCommand,
+];
 
 async function firstReason(rules: readonly Rule[], miss: Miss): Promise<Reason | undefined> {
   for (const rule of rules) {

@@ -14,6 +14,9 @@ const schema = z
 /** Ignores case, spacing, and the full-width characters of Chinese input methods. */
 const normalized = (text: string): string => text.normalize('NFKC').replaceAll('。', '.').trim().replaceAll(/\s+/g, ' ').toLowerCase();
 
+/** Chinese puts a measure word after a count: 3 个. */
+const withoutMeasureWord = (text: string): string => text.replace(/(?<=^\d+) ?[个次行条台]$/, '');
+
 export function acceptedAnswers({ is }: z.output<typeof schema>, answers: readonly Answer[]): readonly string[] {
   if (is !== undefined) return [is].flat().map(String);
   const printed = outputIn(answers)?.stdout.trim();
@@ -25,6 +28,10 @@ export const answer = defineGoal({
   queries: ({ from }) => (from === undefined ? [] : [tryCommand(from)]),
   isSlow: true,
   finding: (_spec, { typedAnswer }) => ({ code: typedAnswer === undefined ? 'noAnswer' : 'otherAnswer' }),
-  holds: (spec, { answers, typedAnswer }) =>
-    typedAnswer !== undefined && acceptedAnswers(spec, answers).some((accepted) => normalized(accepted) === normalized(typedAnswer)),
+  holds(spec, { answers, typedAnswer }) {
+    if (typedAnswer === undefined) return false;
+
+    const typed = normalized(typedAnswer);
+    return acceptedAnswers(spec, answers).some((accepted) => [typed, withoutMeasureWord(typed)].includes(normalized(accepted)));
+  },
 });
