@@ -84,7 +84,7 @@ describe('directories', () => {
     ['mkdir a; rm a', "rm: cannot remove 'a': Is a directory"],
     ['mkdir a; echo x > a', 'sh: a: Is a directory'],
     ['touch a; cp --backup a b', 'cp: The option --backup is not simulated.'],
-    ['sudo cp -i /etc/kubernetes/admin.conf $HOME/.kube/config', 'log in with ssh node-1'],
+    ['sudo cp -i /etc/kubernetes/admin.conf $HOME/.kube/config', 'as with ssh node-1'],
   ])('refuses %s', async (line, message) => {
     expect(await type(line)).toContain(message);
     expect(terminal.exitCode).not.toBe(0);

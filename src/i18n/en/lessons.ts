@@ -45,7 +45,7 @@ export default {
     doubtfulWord: 'Check the “{{name}}” in your command. It may not be what the task needs.',
     extraNamespace: 'Your command names the namespace {{name}}, which this task does not use.',
     noNamespace: 'Your command names no namespace, but the task is about {{name}}. Add “-n {{name}}”.',
-    otherObject: 'You changed {{name}}, which the task does not mention.',
+    otherObject: 'You changed {{name}}. Check whether that is the object that the task means.',
     otherComponent: 'You stopped {{name}}, which this task does not ask for. Click Undo, or start it again under Faults.',
     outsideContainer: '“{{name}}” ran in this terminal, but the task needs it inside the container.',
     outsideNode: '“{{name}}” ran in this terminal, but the task needs it on the node. Log in with ssh first.',

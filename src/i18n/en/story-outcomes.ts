@@ -74,7 +74,7 @@ export default {
   workload_onDelete: 'With the OnDelete strategy, a pod of {{app}} is updated only when you delete it. Still old: {{held}}.',
   workload_partition: '{{app}} has the new version from ordinal {{partition}} up. Pods updated: {{count}}; held back: {{held}}.',
   workload_partitionAll: 'The new template is stored, but partition {{partition}} holds back every pod of {{app}}.',
-  workload_zero: 'Done: {{app}} is scaled to zero, and none of its pods is left.',
+  workload_zero: 'Done: {{app}} is set to zero replicas, and has no pods.',
   workload_noNodes: '{{app}} has no pods, because no node fits its selector and tolerations.',
   workload_restarted_one: 'Done: {{app}} has {{count}} fresh pod, which runs the same image as before.',
   workload_restarted_other: 'Done: {{app}} has {{count}} fresh pods, which run the same image as before.',

@@ -65,7 +65,7 @@ Tab completes a word, the up arrow recalls earlier commands, Ctrl+C interrupts a
       '{{name}} is not simulated. minikube has ip, status, service NAME, image load, addons enable ingress, ssh and kubectl here; use kubectl for the rest.',
   },
   missing: {
-    node: '{{name}} is not simulated in this terminal, which is outside the cluster. It belongs on a node: log in with ssh {{node}}',
+    node: '{{name}} is not simulated in this terminal, which is outside the cluster. It belongs on a node. Log in to one, as with ssh {{node}}',
     top: '{{name}} is not simulated in this terminal. For a node’s processes, log in with ssh {{node}} and run top. For the cluster: kubectl top nodes',
     packages:
       '{{name}} is not simulated in this terminal, which already has kubectl, helm and docker. To install packages on a node, log in with ssh {{node}}',
@@ -102,7 +102,7 @@ Tab completes a word, the up arrow recalls earlier commands, Ctrl+C interrupts a
   modes: 'chmod: Only the permission to execute is kept. Read and write permissions are not simulated.',
   inShell:
     '{{name}}: A second interactive shell is not simulated. Type your commands here, or get a root shell on a node with ssh {{node}}',
-  nodeFile: 'This terminal has only the editor’s files. For a node’s files, log in with ssh {{node}}',
+  nodeFile: 'This terminal has only the editor’s files. For a node’s files, log in to that node, as with ssh {{node}}',
   dockerConfig: 'The file that docker login writes is not simulated. Use kubectl create secret docker-registry instead.',
   kubeconfigFile:
     'Changing this file directly is not simulated, so kubectl keeps its settings for this cluster. Use kubectl config, or write another file and run export KUBECONFIG=FILE',

@@ -44,7 +44,7 @@ export default {
     doubtfulWord: '请检查命令里的“{{name}}”，它可能不符合任务的要求。',
     extraNamespace: '你的命令指定了命名空间 {{name}}，但本任务用的不是它。',
     noNamespace: '你的命令没有指定命名空间，而本任务用的是 {{name}}。请加上“-n {{name}}”。',
-    otherObject: '你改动的是 {{name}}，但任务里没有提到它。',
+    otherObject: '你改动的是 {{name}}，请检查任务要改的是不是它。',
     otherComponent: '你停止的是 {{name}}，但本任务不需要停止它。请点击“撤销”，或在“故障”菜单里重新启动它。',
     outsideContainer: '“{{name}}”要在容器里运行，而你是直接在终端里运行的。',
     outsideNode: '“{{name}}”要在节点上运行，而你是直接在终端里运行的。请先用 ssh 登录。',

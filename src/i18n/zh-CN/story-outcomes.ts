@@ -66,7 +66,7 @@ export default {
   workload_onDelete: '在 OnDelete 策略下，{{app}} 的 Pod 只有被你删除后才会更新。还有 {{held}} 个是旧版本。',
   workload_partition: '{{app}} 中序号不小于 {{partition}} 的 Pod 用上了新版本：已更新 {{count}} 个，保留 {{held}} 个。',
   workload_partitionAll: '新模板已保存，但 partition 为 {{partition}}，{{app}} 的所有 Pod 都保持旧版本。',
-  workload_zero: '完成：{{app}} 已缩容到零，不再有 Pod。',
+  workload_zero: '完成：{{app}} 的副本数为零，没有任何 Pod。',
   workload_noNodes: '{{app}} 没有 Pod，因为没有节点符合它的选择算符和容忍度。',
   workload_restarted_other: '完成：{{app}} 换上了 {{count}} 个新 Pod，镜像与之前相同。',
   workload_reconfigured_other: '完成：{{app}} 的 {{count}} 个 Pod 全部就绪，都与新模板一致。',

@@ -59,7 +59,7 @@ Tab 补全，↑ 调出输入过的命令，Ctrl+C 结束命令，Ctrl+L 清屏�
       '没有模拟 {{name}}。这里的 minikube 只有 ip、status、service NAME、image load、addons enable ingress、ssh 和 kubectl，其他操作请用 kubectl。',
   },
   missing: {
-    node: '这个终端在集群之外，没有模拟 {{name}}。它要在节点上运行，请先登录：ssh {{node}}',
+    node: '这个终端在集群之外，没有模拟 {{name}}。它要在节点上运行，请先登录那个节点，例如：ssh {{node}}',
     top: '这个终端没有模拟 {{name}}。要看节点上的进程，请用 ssh {{node}} 登录后运行 top。要看集群的用量：kubectl top nodes',
     packages: '这个终端没有模拟 {{name}}，kubectl、helm 和 docker 都已装好。要在节点上安装软件包，请先登录：ssh {{node}}',
     clients:
@@ -89,7 +89,7 @@ Tab 补全，↑ 调出输入过的命令，Ctrl+C 结束命令，Ctrl+L 清屏�
   noEffect: '{{name}}：没有模拟选项 {{option}}，它不起作用。',
   modes: 'chmod：这里只记录执行权限，没有模拟读写权限。',
   inShell: '{{name}}：没有模拟再开一个交互式 shell。请直接在这里输入命令，或用 ssh {{node}} 以 root 身份登录节点。',
-  nodeFile: '这个终端里只有编辑器中的文件。要查看节点上的文件，请先登录：ssh {{node}}',
+  nodeFile: '这个终端里只有编辑器中的文件。要查看节点上的文件，请先登录那个节点，例如：ssh {{node}}',
   dockerConfig: '没有模拟 docker login 写入的文件。请改用 kubectl create secret docker-registry。',
   kubeconfigFile:
     '没有模拟直接修改这个文件，kubectl 仍使用原有的设置访问这个集群。请使用 kubectl config，或另写一个文件，再执行 export KUBECONFIG=FILE',

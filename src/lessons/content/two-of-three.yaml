@@ -1,5 +1,5 @@
 id: two-of-three
-revision: 2
+revision: 3
 title:
   en: Two out of three
   zh-CN: 三个里有两个就行
@@ -41,14 +41,23 @@ setup:
 
 tasks:
   - ask:
-      en: 'etcd keeps three copies of the state, with one leader and two followers. Stop etcd-1, a follower: “Faults”, then “Stop a control plane component”. Then scale `web` to four.'
-      zh-CN: etcd 把状态存了三份：一个领导者，两个跟随者。停掉其中的跟随者 etcd-1：“故障”→“停止控制平面的组件”。然后把 `web` 扩容到四个。
+      en: 'etcd keeps three copies of the state, with one leader and two followers. Stop a follower, such as etcd-1: “Faults”, then “Stop a control plane component”. Then scale `web` to four.'
+      zh-CN: etcd 把状态存了三份：一个领导者，两个跟随者。停掉一个跟随者，比如 etcd-1：“故障”→“停止控制平面的组件”。然后把 `web` 扩容到四个。
     hints:
       - &other
         when: { output: { of: "kubectl get componentstatuses -o 'jsonpath={.items[*].conditions[*].status}'", matches: '^(True )?False' } }
         text:
           en: You have stopped a component that is not a member of etcd. Start it again, and choose one whose name begins with `etcd`.
           zh-CN: 你停掉的组件不是 etcd 的成员。请重新启动它，再选一个名字以 `etcd` 开头的。
+      - when: &lostLeader
+          any:
+            - fault: { type: componentStop, component: etcd/etcd-2 }
+            - all:
+                - fault: { type: componentStop, component: etcd/etcd-0 }
+                - fault: { type: componentStop, component: etcd/etcd-1 }
+        text:
+          en: You have stopped etcd-2, which was the leader, or both followers. That comes later. Press Undo, and stop only one member without a star.
+          zh-CN: 你停掉的是原来的领导者 etcd-2，或者把两个跟随者都停过了，这是后面的任务。请点击“撤销”，只停掉一个不带星号的成员。
       - text:
           en: Stop the member first, so that the write has to do without it.
           zh-CN: 先停掉这个成员，再看少了它写入能否完成。
@@ -56,13 +65,13 @@ tasks:
           en: Type `$ kubectl scale deployment web --replicas=4`
           zh-CN: 输入 `$ kubectl scale deployment web --replicas=4`
     wanted:
-      en: Exactly one member of etcd stopped, and four ready pods of `web`.
-      zh-CN: etcd 正好停止一个成员，`web` 有四个就绪的 Pod。
+      en: One follower stopped, and four ready pods of `web`.
+      zh-CN: 只停止一个跟随者，`web` 有四个就绪的 Pod。
     steps:
       - text:
-          en: Stop one member of etcd
-          zh-CN: 停止 etcd 的一个成员
-        entries: [2]
+          en: Stop one follower
+          zh-CN: 停止一个跟随者
+        entries: [2, 3]
       - text:
           en: Scale `web` to four
           zh-CN: 把 `web` 扩到四个副本
@@ -71,10 +80,15 @@ tasks:
       - objects: { kind: deployment, name: web, where: { status.readyReplicas: 4 } }
       - output:
           of: kubectl get componentstatuses -o 'jsonpath={.items[*].conditions[*].status}'
-          matches: ^True True (False True True|True False True|True True False)$
+          matches: ^True True (False True|True False) True$
+      - not: *lostLeader
     solution:
       - fault: { type: componentStop, component: etcd/etcd-1 }
       - run: kubectl scale deployment web --replicas=4
+    nearMisses:
+      - actions:
+          - fault: { type: componentStop, component: etcd/etcd-2 }
+          - run: kubectl scale deployment web --replicas=4
     learned:
       en: The members agree through **Raft**, a consensus algorithm. The leader adds each write to a log and sends it to the followers. The write is committed once a quorum, more than half of the members, has it.
       zh-CN: 成员之间靠共识算法 **Raft** 达成一致：领导者把每次写入追加到日志，再发给跟随者。只要达到法定人数（quorum），即过半的成员存下了它，写入就算提交。
@@ -103,21 +117,31 @@ tasks:
       zh-CN: 现在停掉领导者，就是带星号的那个。想看投票过程，可以打开“概要”菜单，切换到消息级别。
     hints:
       - *other
+      - when:
+          - any:
+              - fault: { type: componentStop, component: etcd/etcd-0 }
+              - fault: { type: componentStop, component: etcd/etcd-1 }
+          - not: { output: { of: "kubectl get componentstatuses -o 'jsonpath={.items[*].conditions[*].status}'", matches: '^(True ?){5}$' } }
+        text:
+          en: You have stopped a follower, and losing one needs no election. Press Undo, and stop only the member with the star.
+          zh-CN: 你停掉了一个跟随者，而少一个跟随者并不需要选举。请点击“撤销”，只停掉带星号的那个成员。
       - text:
           en: “Faults”, then “Stop a control plane component”.
           zh-CN: “故障”→“停止控制平面的组件”。
     wanted:
-      en: 'Exactly one member of etcd stopped: the leader.'
-      zh-CN: etcd 正好停止一个成员，即领导者。
+      en: Only etcd-2 stopped, which led when this task began.
+      zh-CN: 只停止 etcd-2，也就是本任务开始时的领导者。
     goal:
       output:
         of: kubectl get componentstatuses -o 'jsonpath={.items[*].conditions[*].status}'
-        matches: ^True True (False True True|True False True|True True False)$
+        equals: True True True True False
     solution:
       fault: { type: componentStop, component: etcd/etcd-2 }
+    nearMisses:
+      - actions: { fault: { type: componentStop, component: etcd/etcd-0 } }
     learned:
-      en: Raft also elects the leader. If the followers hear no heartbeat for a second or two, one starts an election, and with a majority it leads for a new term. Losing a follower needs no election.
-      zh-CN: 领导者也由 Raft 选出。跟随者一两秒收不到心跳，就会发起选举，得票过半者成为新任期的领导者。如果停掉的是跟随者，就不需要选举。
+      en: Raft also elects the leader. If the followers hear no heartbeat for a second or two, one starts an election, and with a majority it leads for a new term.
+      zh-CN: 领导者也由 Raft 选出。跟随者一两秒收不到心跳，就会发起选举，得票过半者成为新任期的领导者。
 
   - ask:
       en: When the leader stops, etcd has none for a moment. What happens to a write that arrives during the election?

@@ -97,15 +97,19 @@ export const createdBy = (run: Run): readonly string[] => namesPrinted(run, /^\S
 export const changedBy = (run: Run): readonly string[] =>
   namesPrinted(run, /^\S+\/(\S+) (?!(?:created|unchanged|exposed|autoscaled)$)(?:\w+ )*(?:\w+ed|back)$/gm);
 
-/** Returns the name that `docker run` gives its container, if it gives one. */
-export function containersNamedBy({ input }: ObservedInput): readonly string[] {
-  const name = /--name[ =](\S+)/.exec(wordsOf(input).join(' '))?.[1];
-  return name !== undefined && verbOf(input) === 'docker run' ? [name] : [];
+/** Returns the names of what a command has made: objects, a container with `--name`, or a release. */
+export function madeBy(run: ObservedInput): readonly string[] {
+  const verb = verbOf(run.input);
+  if (verb === 'docker run') return /--name[ =](\S+)/.exec(wordsOf(run.input).join(' '))?.slice(1) ?? [];
+  return verb === 'helm install' ? namesPrinted(run, /^NAME: (\S+)$/gm) : createdBy(run);
 }
 
-/** Returns the containers that Docker has stopped or removed. It prints the name of each. */
-export const containersRemovedBy = (run: ObservedInput): readonly string[] =>
-  ['docker rm', 'docker stop'].includes(verbOf(run.input)) ? namesPrinted(run, /^(\S+)$/gm) : [];
+/** Returns the names of the objects, containers or releases that a command has removed or stopped. */
+export function removedBy(run: ObservedInput): readonly string[] {
+  const verb = verbOf(run.input);
+  if (verb === 'docker rm' || verb === 'docker stop') return namesPrinted(run, /^(\S+)$/gm);
+  return verb === 'helm uninstall' ? namesPrinted(run, /^release "(.+)" uninstalled$/gm) : deletedBy(run);
+}
 
 /** A solution may sleep where a student just watches the story. */
 const isNeeded = (act: Act, { goal }: Deed): boolean =>

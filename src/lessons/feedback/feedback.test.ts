@@ -288,3 +288,17 @@ test('stopping another component than the task means is named', async () => {
     params: { name: 'kube-controller-manager' },
   });
 });
+
+test('a name that the student may choose is no typo, and deleting an object of the lesson is named', async () => {
+  const { act } = await open(
+    {
+      ask: 'Bind the role view to the ServiceAccount default, under any name.',
+      goal: { objects: { kind: 'rolebindings', where: { 'subjects[0].kind': 'ServiceAccount' } } },
+      solution: { run: 'kubectl create rolebinding robot-reads --clusterrole=view --serviceaccount=default:default' },
+    },
+    ['kubectl create configmap notes'],
+  );
+
+  expect(await act('kubectl create rolebinding robot-reader --clusterrole=view --user=default')).toMatchObject({ code: 'state' });
+  expect(await act('kubectl delete configmap notes')).toEqual({ code: 'deleted', params: { name: 'notes' } });
+});

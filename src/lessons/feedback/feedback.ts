@@ -6,15 +6,13 @@ import { Matcher } from '../goals/matcher.ts';
 import { stepGoalsOf } from '../goals/checklist.ts';
 import {
   appliedBy,
-  containersNamedBy,
-  containersRemovedBy,
-  createdBy,
-  deletedBy,
   errorOf,
   findSlip,
   isSameAction,
+  madeBy,
   mayBeLook,
   quotedInputs,
+  removedBy,
   solutionInputs,
   verbOf,
   wordsOf,
@@ -92,8 +90,8 @@ class Attempts {
 
   /** Whether an input only deletes what the student has created in this task, as a correction begins. */
   isCleanUp(observed: ObservedInput): boolean {
-    const names = [...deletedBy(observed), ...containersRemovedBy(observed)];
-    const created = this.inputs.flatMap((each) => [...createdBy(each), ...containersNamedBy(each)]);
+    const names = removedBy(observed);
+    const created = this.inputs.flatMap(madeBy);
     return names.length > 0 && names.every((name) => created.includes(name));
   }
 

@@ -16,6 +16,7 @@ import {
   type Slip,
   appliedBy,
   changedBy,
+  createdBy,
   deletedBy,
   errorOf,
   findFileSlip,
@@ -144,14 +145,19 @@ function slipInFile(miss: Miss): Reason | undefined {
   return typed !== undefined && mentions(`${ask.en} ${wanted?.en}`, meant) ? { code: 'slip', params: { typed, meant } } : undefined;
 }
 
+/** Whether a word is the name of a new object, which the task leaves to the student. */
+function isFreeName({ typed, meant }: Slip, { task, attempt }: Miss): boolean {
+  const isNewName = attempt !== undefined && createdBy(attempt).includes(typed);
+  return isNewName && !mentions(`${task.ask.en} ${JSON.stringify(task.goal)}`, meant);
+}
+
 /** The student has nearly typed a word of the solution, so naming it gives nothing away, even where causes are hidden. */
 function typoIn(miss: Miss): Reason | undefined {
   const { lesson, at, attempt } = miss;
   const inFile = otherWordInFile(miss);
-  if (inFile && isTypo(inFile) && !mentions(lesson.source, inFile.typed)) return { code: 'typo', params: inFile };
-
-  const params = attempt?.input.type === 'kubectl' && findTypo(attempt.input, solutionInputs(lesson, at), lesson.source);
-  return params ? { code: 'typo', params } : undefined;
+  const inCommand = attempt?.input.type === 'kubectl' ? findTypo(attempt.input, solutionInputs(lesson, at), lesson.source) : undefined;
+  const params = inFile && isTypo(inFile) && !mentions(lesson.source, inFile.typed) ? inFile : inCommand;
+  return params && !isFreeName(params, miss) ? { code: 'typo', params } : undefined;
 }
 
 /** Returns the objects that a command has written, from lines such as `configmap/page configured`. */
@@ -216,11 +222,13 @@ function emptySelection({ attempt }: Miss): Reason | undefined {
   return isEmpty ? { code: 'noMatch', params: { name: lineOf(attempt.input) } } : undefined;
 }
 
-/** The goal still lacks an object, and the student has deleted another instead of creating it. */
+/** The student has deleted something that nothing replaces, or a pod although the goal lacks another object. */
 function otherDeletion(miss: Miss): Reason | undefined {
   const { code, params } = stateOf(miss)?.finding ?? {};
-  const isOther = code === 'notThere' && miss.attempt !== undefined && !deletedBy(miss.attempt).includes(String(params?.['name']));
-  return isOther ? unaskedDeletion(miss) : undefined;
+  if (!miss.attempt || deletedBy(miss.attempt).includes(String(params?.['name']))) return undefined;
+
+  const isPod = miss.attempt.output?.stdout.startsWith('pod "') === true;
+  return code === 'notThere' || !isPod ? unaskedDeletion(miss) : undefined;
 }
 
 function otherObject(miss: Miss): Reason | undefined {
