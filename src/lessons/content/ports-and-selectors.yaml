@@ -1,5 +1,5 @@
 id: ports-and-selectors
-revision: 3
+revision: 4
 title:
   en: Ports and selectors
   zh-CN: 端口与选择算符
@@ -186,25 +186,29 @@ tasks:
         text:
           en: '`http://web` calls port 80, so `port` must stay 80. The pods’ port belongs in `targetPort`.'
           zh-CN: '`http://web` 访问的是 80 端口，所以 `port` 要保持 80。Pod 的端口应当写在 `targetPort` 里。'
+      - when: { objects: { kind: service, name: web, where: { 'spec.ports[0].targetPort': 8080 } } }
+        text:
+          en: The number works too, but this task asks for the port’s name, `http`.
+          zh-CN: 写端口号也能通，但这个任务要求写端口的名字 `http`。
       - text:
           en: 'Set `targetPort: http`, and apply.'
           zh-CN: '改成 `targetPort: http`，然后应用。'
       - *type
     wanted:
-      en: A `wget` from `client` to `web` that gets an answer.
-      zh-CN: 从 `client` 用 `wget` 访问 `web` 并得到响应。
+      en: The port’s name as `targetPort`, and a `wget` from `client` to `web` that gets an answer.
+      zh-CN: '`targetPort` 写的是端口的名字，并且从 `client` 用 `wget` 访问 `web` 能得到响应。'
     steps:
       - text:
-          en: Make the Service send to the pods’ port
-          zh-CN: 让 Service 把请求发到 Pod 监听的端口
-        goal:
-          objects: { kind: service, name: web, where: { 'spec.ports[0].targetPort': { matches: ^(http|8080)$ } } }
+          en: Make the Service send to the pods’ port by its name
+          zh-CN: 让 Service 按名字转发到 Pod 的端口
+        entries: [1]
       - text:
           en: Send the request again
           zh-CN: 再发一次请求
-        entries: [1]
+        entries: [2]
     goal:
-      ran: { command: wget.*web, output: { contains: Hello } }
+      - objects: { kind: service, name: web, where: { 'spec.ports[*].targetPort': http } }
+      - ran: { command: wget.*web, output: { contains: Hello } }
     solution:
       - apply: service.yaml
         replace: [{ from: 'targetPort: 80', to: 'targetPort: http' }]

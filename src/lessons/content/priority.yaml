@@ -1,5 +1,5 @@
 id: priority
-revision: 3
+revision: 4
 title:
   en: Priority and preemption
   zh-CN: 优先级与抢占
@@ -134,12 +134,18 @@ tasks:
       en: A scheduled pod `shop-2`, with the class `high` and a request of 3 CPUs.
       zh-CN: 优先级为 `high`、请求 3 个 CPU 的 Pod `shop-2` 完成调度。
     goal:
-      objects: { kind: pod, name: shop-2, where: { spec.nodeName: node-3 } }
+      - objects: { kind: pod, name: shop-2, where: { spec.priority: 1000, 'spec.containers[0].resources.requests.cpu': '3', spec.nodeName: node-3 } }
+      - &preempted
+        objects: { kind: events, where: { reason: Preempted, involvedObject.name: report } }
     hints:
       - when: { objects: { kind: pod, name: shop-2, where: { 'spec.containers[0].resources.requests.cpu': { not: '3' } } } }
         text:
           en: '`shop-2` does not request 3 CPUs. Run `$ kubectl delete pod shop-2`, correct the file, and apply it again.'
           zh-CN: '`shop-2` 的 CPU 请求不对。运行 `$ kubectl delete pod shop-2`，改好文件后重新应用。'
+      - when: [objects: { kind: pod, name: report, count: 0 }, not: *preempted]
+        text:
+          en: '`report` was deleted by hand, so the scheduler has nothing to preempt there. Restart this task.'
+          zh-CN: '`report` 是手动删除的，调度器也就用不着抢占它了。请点击**重做本任务**。'
       - text:
           en: 'In `preemption.yaml`, write `name: shop-2` and `cpu: "3"`, and apply it.'
           zh-CN: '在 `preemption.yaml` 里改成 `name: shop-2` 和 `cpu: "3"`，再应用。'
@@ -159,8 +165,14 @@ tasks:
       en: A pod `shop-3` like `shop-2`, while the earlier pods stay.
       zh-CN: 先前的 Pod 都保留，再加一个与 `shop-2` 相同的 Pod `shop-3`。
     goal:
-      objects: { kind: pod, name: shop-3, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
+      - &alike
+        objects: { kind: pod, name: shop-3, where: { spec.priority: 1000, 'spec.containers[0].resources.requests.cpu': '3' } }
+      - objects: { kind: pod, name: shop-3, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
     hints:
+      - when: [objects: { kind: pod, name: shop-3 }, not: *alike]
+        text:
+          en: '`shop-3` needs the class `high` and 3 CPUs, like `shop-2`. Run `$ kubectl delete pod shop-3`, correct the file, and apply it again.'
+          zh-CN: '`shop-3` 要和 `shop-2` 一样，优先级为 `high`，请求 3 个 CPU。运行 `$ kubectl delete pod shop-3`，改好文件后重新应用。'
       - text:
           en: Change only the name, to `shop-3`, and apply the file.
           zh-CN: 只把名字改成 `shop-3`，再应用。

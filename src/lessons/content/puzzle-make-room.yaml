@@ -1,5 +1,5 @@
 id: puzzle-make-room
-revision: 2
+revision: 3
 title:
   en: 'Puzzle: make room'
   zh-CN: 谜题：腾出位置
@@ -132,8 +132,14 @@ tasks:
       - text:
           en: One is on node-2, one on node-3, and the third stays Pending
           zh-CN: node-2 和 node-3 上各一个，第三个保持 Pending
-        goal: &target
-          placement: { selector: app=shop, nodes: { node-2: 1, node-3: 1 }, pending: 1 }
+        goal:
+          - objects: { kind: pods, selector: app=shop, where: { spec.priority: { min: 1, max: 100 } }, count: 0 }
+          - &target
+            placement: { selector: app=shop, nodes: { node-2: 1, node-3: 1 }, pending: 1 }
+        unmet:
+          - en: The priority of `shop` is not above that of `report`. A pod cannot preempt one of equal or higher priority.
+            zh-CN: '`shop` 的优先级不比 `report` 的高。Pod 抢占不了优先级相同或更高的 Pod。'
+          - null
       - text:
           en: '`db` runs; no `nodeSelector` or node affinity; the rest is unchanged'
           zh-CN: '`db` 仍在运行，没有用 `nodeSelector` 或节点亲和性，其余一切未改动'
@@ -198,6 +204,10 @@ tasks:
         text:
           en: That priority is above that of `db`. An equal one cannot preempt it.
           zh-CN: 这个优先级比 `db` 的还高。优先级相等就不会抢占它。
+      - when: { objects: { kind: pods, selector: app=shop, where: { spec.priority: { max: 10 } } } }
+        text:
+          en: The priority of `shop` is not above that of any running pod, so it preempts none. Without a `priorityClassName`, it is 0.
+          zh-CN: '`shop` 的优先级不比任何运行中的 Pod 高，所以谁也抢占不了。不写 `priorityClassName` 时，优先级是 0。'
       - when: { objects: { kind: pods, selector: app=shop, where: { 'spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[*].topologyKey': { exists: true, not: kubernetes.io/hostname } } } }
         text:
           en: 'A rule’s `topologyKey` is not `kubernetes.io/hostname`. Only that label tells these nodes apart: they are all in one zone.'

@@ -1,5 +1,5 @@
 id: rolling-update
-revision: 3
+revision: 4
 title:
   en: Roll out, roll back
   zh-CN: 滚动更新与回滚
@@ -73,8 +73,8 @@ tasks:
       zh-CN: '模板一变，Deployment 就为它新建一个 ReplicaSet。新的逐步扩容，旧的逐步缩容，所以有一段时间两个版本都在应答：`open http://172.18.0.2:30080`'
 
   - ask:
-      en: 'Now make a typo: use `nginx:1.82`, which does not exist, and apply it. Wait until the pull fails and the kubelets back off.'
-      zh-CN: 现在故意把镜像写成并不存在的 `nginx:1.82`，再应用。等到 kubelet 拉取失败，开始退避。
+      en: 'Now make a typo: use a tag that does not exist, such as `nginx:1.82`, and apply it. Wait until the pull fails and the kubelets back off.'
+      zh-CN: 现在故意写一个不存在的镜像，比如 `nginx:1.82`，再应用。等到 kubelet 拉取失败，开始退避。
     predict:
       - ask:
           en: 'You will apply a typo: `nginx:1.82`, an image that does not exist. A quarter of an hour later, how many of the four working pods are running?'
@@ -133,30 +133,35 @@ tasks:
       zh-CN: 更新卡住了。`maxSurge` 和 `maxUnavailable` 默认都是 25%：对四个副本来说，就是 Pod 最多五个，并且留下三个旧的继续服务。
 
   - ask:
-      en: Roll `web` back to the version that worked, without touching the file. The command is `$ kubectl rollout undo`, followed by the object’s kind and name.
-      zh-CN: 不改文件，把 `web` 回滚到能用的那个版本。命令是 `$ kubectl rollout undo`，后面跟对象的类型和名字。
+      en: Roll `web` back to a version that worked, without touching the file. The command is `$ kubectl rollout undo`, followed by the object’s kind and name.
+      zh-CN: 不改文件，把 `web` 回滚到能用的版本。命令是 `$ kubectl rollout undo`，后面跟对象的类型和名字。
     hints:
       - text:
           en: The Deployment has kept its older ReplicaSets. `$ kubectl rollout --help` lists what you can do with them.
           zh-CN: Deployment 保留着以前的 ReplicaSet。`$ kubectl rollout --help` 会列出可用的操作。
       - when:
           - ran: { command: rollout undo, output: { contains: rolled back } }
-          - not: { objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].image': { matches: '^nginx:1\.2\d$' } } } }
+          - not: &working { objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].image': { matches: '^nginx:1\.2\d$' } } } }
         text:
           en: That revision has a wrong image too. List the revisions with `$ kubectl rollout history deployment web`, and choose an earlier one with `--to-revision`.
           zh-CN: 这个修订版本的镜像也是错的。用 `$ kubectl rollout history deployment web` 列出各个修订版本，再用 `--to-revision` 选一个更早的。
+      - when: [*working, not: &undone { ran: { command: rollout undo, exitCode: 0 } }]
+        text:
+          en: The image is right again, but not through a rollback. Apply `nginx:1.82` once more, and then use `$ kubectl rollout undo`.
+          zh-CN: 镜像改回来了，但用的不是回滚。请再应用一次 `nginx:1.82`，然后使用 `$ kubectl rollout undo`。
       - text:
           en: Type `$ kubectl rollout undo deployment web`
           zh-CN: 输入 `$ kubectl rollout undo deployment web`
     wanted:
-      en: Exactly four pods of `web`, all ready and with an image that exists.
-      zh-CN: '`web` 正好有四个 Pod，全部就绪，用的是真实存在的镜像。'
+      en: A rollback, and then exactly four pods of `web`, all ready and with an image that exists.
+      zh-CN: 回滚之后，`web` 正好有四个 Pod，全部就绪，用的是真实存在的镜像。
     clues:
       objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].image': { matches: '^nginx:1\.2\d$' }, spec.replicas: 4 } }
     goal:
-      output:
-        of: kubectl get pods -l app=web -o 'jsonpath={.items[*].spec.containers[0].image}/{.items[*].status.containerStatuses[0].ready}'
-        matches: ^(?:nginx:1\.2\d ?){4}/true true true true$
+      - output:
+          of: kubectl get pods -l app=web -o 'jsonpath={.items[*].spec.containers[0].image}/{.items[*].status.containerStatuses[0].ready}'
+          matches: ^(?:nginx:1\.2\d ?){4}/true true true true$
+      - *undone
     solution:
       run: kubectl rollout undo deployment web
     learned:

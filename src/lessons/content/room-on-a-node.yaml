@@ -164,8 +164,8 @@ tasks:
       zh-CN: 模板变了，于是 Deployment 换了一个新 Pod。各插件按剩余资源、分散程度和已有镜像给节点打分，总分最高者胜出，同分则随机选一个。各项得分可以在调度视图里看到。
 
   - ask:
-      en: 'The cluster has 12 CPUs. Ask for four pods, this time without the file: `$ kubectl scale deployment report --replicas=4`. Enter how many of them get a node.'
-      zh-CN: 集群一共有 12 个 CPU。这次不改文件，直接扩容到四个 Pod：`$ kubectl scale deployment report --replicas=4`。填入其中有几个分到了节点。
+      en: 'The cluster has 12 CPUs. Ask for four pods, which also works without the file: `$ kubectl scale deployment report --replicas=4`. Enter how many of them get a node.'
+      zh-CN: 集群一共有 12 个 CPU。扩容到四个 Pod，不改文件也能做到：`$ kubectl scale deployment report --replicas=4`。填入其中有几个分到了节点。
     view: flow
     hints:
       - when: [answer: { is: 4 }, objects: { kind: deployment, name: report, where: { spec.replicas: 4 } }]

@@ -23,17 +23,24 @@ tasks:
       - text:
           en: Type the command in the terminal. All options come before the name of the image.
           zh-CN: 在终端里输入这条命令。所有选项都要写在镜像名前面。
+      - when:
+          - output: { of: docker inspect web, exitCode: 0 }
+          - not: &detached { ran: { command: 'docker (container )?(run.* (-[it]*d[it]*|--detach)\b|start)', exitCode: 0 } }
+        text:
+          en: Without `-d`, the container holds the terminal. Press Ctrl+C, remove it with `$ docker rm -f web`, and run the command with `-d`.
+          zh-CN: 没有 `-d`，容器会一直占着终端。按 Ctrl+C，用 `$ docker rm -f web` 删掉它，再带上 `-d` 重新运行。
       - when: { output: { of: docker inspect web, exitCode: 0 } }
         text:
           en: A container `web` exists, but it is not running, or has other options. Remove it with `$ docker rm -f web`, and run the command again.
           zh-CN: 容器 `web` 已经存在，但它没在运行，或者选项不对。先用 `$ docker rm -f web` 删掉它，再重新运行。
     wanted:
-      en: A running container `web`, with port 80 published as 8080 and `/srv/site` mounted.
-      zh-CN: 容器 `web` 在运行，80 端口发布为 8080，并挂载了 `/srv/site`。
+      en: A container `web` running in the background, with port 80 published as 8080 and `/srv/site` mounted.
+      zh-CN: 容器 `web` 在后台运行，80 端口发布为 8080，并挂载了 `/srv/site`。
     goal:
       - output: { of: 'docker inspect --format {{.State.Status}} web', equals: running }
       - output: { of: docker port web, matches: '(?m)^80/tcp.*:8080$' }
       - output: { of: docker inspect web, matches: '(?s)"/srv/site/?[":].*/usr/share/nginx/html/?[":]' }
+      - *detached
     solution:
       run: docker run -d --name web -p 8080:80 -v /srv/site:/usr/share/nginx/html nginx:1.27
     nearMisses:
@@ -84,22 +91,22 @@ tasks:
           en: Type `$ docker exec web touch /note`
           zh-CN: 输入 `$ docker exec web touch /note`
     wanted:
-      en: A file `/note` in the running container `web`.
-      zh-CN: 运行中的容器 `web` 里有文件 `/note`。
+      en: '`hostname` run in the container `web`, and a file `/note` there.'
+      zh-CN: 在容器 `web` 里运行过 `hostname`，并且其中有文件 `/note`。
     steps:
       - text:
           en: Run `hostname` in the container
           zh-CN: 在容器里运行 `hostname`
-        goal:
-          any:
-            - ran: { command: 'docker .*hostname', exitCode: 0 }
-            - ran: { command: '^hostname' }
+        entries: [1]
       - text:
           en: Create `/note` there
           zh-CN: 在容器里创建 `/note`
-        entries: [1]
+        entries: [2]
     goal:
-      output: { of: docker exec web cat /note, exitCode: 0 }
+      - any:
+          - ran: { command: 'docker .*exec.*hostname', exitCode: 0 }
+          - ran: { command: '^hostname' }
+      - output: { of: docker exec web cat /note, exitCode: 0 }
     solution:
       - run: docker exec web hostname
       - run: docker exec web touch /note
@@ -165,8 +172,8 @@ tasks:
           en: Type `$ docker exec web ls /note /usr/share/nginx/html`
           zh-CN: 输入 `$ docker exec web ls /note /usr/share/nginx/html`
     wanted:
-      en: '`web` running again, and `ls /note` run inside it.'
-      zh-CN: '重新启动 `web`，并在其中运行 `ls /note`。'
+      en: '`web` running again, and both `/note` and `/usr/share/nginx/html` listed inside it.'
+      zh-CN: '重新启动 `web`，并在其中列出 `/note` 和 `/usr/share/nginx/html`。'
     steps:
       - text:
           en: Start the container
@@ -175,11 +182,12 @@ tasks:
       - text:
           en: List both files in it
           zh-CN: 在容器里列出这两个文件
-        entries: [2]
+        entries: [2, 4]
     goal:
       - output: { of: 'docker inspect --format {{.State.Status}} web', equals: running }
       - ran: { command: 'ls|cat', output: { contains: note } }
       - output: { of: docker exec web ls /note /usr/share/nginx/html/index.html, exitCode: 0 }
+      - ran: { command: 'ls|cat', output: { matches: 'index\.html|Hello' } }
     solution:
       - run: docker start web
       - run: docker exec web ls /note /usr/share/nginx/html

@@ -1,4 +1,5 @@
 id: security-context
+revision: 2
 title:
   en: SecurityContext
   zh-CN: SecurityContext
@@ -105,37 +106,42 @@ tasks:
     wanted:
       en: The same nginx image, started as user 1000.
       zh-CN: 同一个 nginx 镜像以用户 1000 启动。
-    clues:
+    clues: &thousand
       any: [{ objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].securityContext.runAsUser': 1000 } } }, { objects: { kind: deployment, name: web, where: { spec.template.spec.securityContext.runAsUser: 1000 } } }]
     goal:
-      output:
-        of: kubectl logs deploy/web
-        contains: Permission denied
+      - *thousand
+      - output:
+          of: kubectl logs deploy/web
+          contains: Permission denied
     solution: *user
     learned:
       en: 'nginx crashes. `kubectl logs deploy/web` says why: it must create directories in `/var/cache/nginx`, which belongs to root.'
       zh-CN: nginx 崩溃了。`kubectl logs deploy/web` 给出了原因：它要在 `/var/cache/nginx` 里创建目录，而这个目录属于 root。
 
   - ask:
-      en: Keep the user, and switch to an image that is built for it, `nginxinc/nginx-unprivileged:1.27`.
-      zh-CN: 保留这个用户，换用专为非 root 构建的镜像 `nginxinc/nginx-unprivileged:1.27`。
+      en: Keep the user, and switch to an image that is built for it, such as `nginxinc/nginx-unprivileged:1.27`.
+      zh-CN: 保留这个用户，换用专为非 root 构建的镜像，比如 `nginxinc/nginx-unprivileged:1.27`。
     hints:
       - when: { objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].securityContext.runAsUser': { exists: true, equals: 0 } } } }
         text:
           en: 'The container runs as root again. Keep `runAsUser: 1000`, and change only the image.'
           zh-CN: '容器又以 root 运行了。请保留 `runAsUser: 1000`，只更换镜像。'
+      - when: { not: *thousand }
+        text:
+          en: 'The container no longer runs as user 1000. Keep `runAsUser: 1000`, and change only the image.'
+          zh-CN: '容器不再以 1000 号用户运行了。请保留 `runAsUser: 1000`，只更换镜像。'
       - text:
           en: 'In `web.yaml`, set `image: nginxinc/nginx-unprivileged:1.27`, and click **Apply**.'
           zh-CN: '在 `web.yaml` 里改成 `image: nginxinc/nginx-unprivileged:1.27`，再点击**应用**。'
     wanted:
-      en: An nginx that starts its workers, and is not root.
-      zh-CN: nginx 成功启动工作进程，而且不是 root。
+      en: An nginx that starts its workers, as user 1000.
+      zh-CN: nginx 以 1000 号用户成功启动工作进程。
     clues:
       objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].image': { contains: nginxinc/nginx-unprivileged } } }
     goal:
       - output:
           of: kubectl exec deploy/web -- id -u
-          matches: '^[1-9]'
+          equals: 1000
       - output:
           of: kubectl logs deploy/web
           contains: start worker processes

@@ -1,5 +1,5 @@
 id: service-accounts
-revision: 2
+revision: 3
 title:
   en: A pod’s identity
   zh-CN: Pod 的身份
@@ -78,13 +78,18 @@ tasks:
   - ask:
       en: 'The program must list nodes. Nodes are in no namespace, so define a ClusterRole: `kubectl create clusterrole node-reader --verb=list --resource=nodes`'
       zh-CN: 这个程序需要列出节点。节点不属于任何命名空间，所以要定义 ClusterRole：`kubectl create clusterrole node-reader --verb=list --resource=nodes`
+    hints:
+      - &noRule
+        when:
+          - objects: { kind: clusterrole, name: node-reader }
+          - not: &rule { objects: { kind: clusterrole, name: node-reader, where: { 'rules[*].verbs[*]': list, 'rules[*].resources[*]': nodes } } }
+        text:
+          en: '`node-reader` has no rule with `list` on `nodes`. Delete it, and type `$ kubectl create clusterrole node-reader --verb=list --resource=nodes`'
+          zh-CN: '`node-reader` 里没有对 `nodes` 执行 `list` 的规则。先删除它，再输入 `$ kubectl create clusterrole node-reader --verb=list --resource=nodes`'
     wanted:
-      en: A ClusterRole named `node-reader`.
-      zh-CN: 一个名为 `node-reader` 的 ClusterRole。
-    goal:
-      objects:
-        kind: clusterrole
-        name: node-reader
+      en: A ClusterRole named `node-reader` that allows `list` on `nodes`.
+      zh-CN: 名为 `node-reader` 的 ClusterRole 允许对 `nodes` 执行 `list`。
+    goal: *rule
     solution:
       run: kubectl create clusterrole node-reader --verb=list --resource=nodes
     learned:
@@ -126,6 +131,18 @@ tasks:
             - ran: { command: create rolebinding, exitCode: 0 }
             - ran: { command: get nodes, output: { contains: Forbidden } }
     hints:
+      - when:
+          - objects: { kind: rolebindings }
+          - not: &bound
+              objects:
+                kind: rolebindings
+                where:
+                  roleRef.kind: ClusterRole
+                  roleRef.name: node-reader
+                  subjects: { matches: '"name":"monitor","namespace":"default"|"system:serviceaccount:default:monitor"' }
+        text:
+          en: Your RoleBinding names another role or account. Create one under a new name, with `--clusterrole=node-reader` and `--serviceaccount=default:monitor`.
+          zh-CN: 你的 RoleBinding 指向的角色或账号不对。换个名字再建一个，写上 `--clusterrole=node-reader` 和 `--serviceaccount=default:monitor`。
       - text:
           en: Bind it as you did for the robot, but with `--clusterrole` for `--role`.
           zh-CN: 和给 robot 绑定时一样，只是把 `--role` 换成 `--clusterrole`。
@@ -133,8 +150,8 @@ tasks:
           en: Type `$ kubectl create rolebinding monitor --clusterrole=node-reader --serviceaccount=default:monitor`, and then `$ kubectl get nodes --as=system:serviceaccount:default:monitor`
           zh-CN: 先输入 `$ kubectl create rolebinding monitor --clusterrole=node-reader --serviceaccount=default:monitor`，再输入 `$ kubectl get nodes --as=system:serviceaccount:default:monitor`
     wanted:
-      en: A RoleBinding of `node-reader` to `monitor`, and a `kubectl get` as that account.
-      zh-CN: 用 RoleBinding 把 `node-reader` 授予 `monitor`，再以该账号运行 `kubectl get`。
+      en: A RoleBinding of `node-reader` to `monitor`, and a `kubectl get nodes` as that account.
+      zh-CN: 用 RoleBinding 把 `node-reader` 授予 `monitor`，再以该账号运行 `kubectl get nodes`。
     steps:
       - text:
           en: Create the RoleBinding
@@ -145,8 +162,8 @@ tasks:
           zh-CN: 以这个账号的身份试着列出节点
         entries: [2]
     goal:
-      - objects: { kind: rolebindings, where: { roleRef.name: node-reader, 'subjects[*].name': monitor } }
-      - ran: { command: 'get .*--as[= ].*:monitor|--as[= ].*:monitor.* get ' }
+      - *bound
+      - ran: { command: 'get no(des?)? .*--as[= ]system:serviceaccount:default:monitor\b|--as[= ]system:serviceaccount:default:monitor .*\bno(des?)?\b' }
     solution: *bind
     learned:
       en: A RoleBinding applies only inside its namespace. Nodes are in none, so it cannot grant access to them.
@@ -156,18 +173,20 @@ tasks:
       en: Give `node-reader` to `default:monitor` for the whole cluster, with a ClusterRoleBinding.
       zh-CN: 改用 ClusterRoleBinding，在整个集群范围内把 `node-reader` 授予 `default:monitor`。
     hints:
-      - when:
-          - objects: { kind: clusterrole, name: node-reader }
-          - objects: { kind: clusterrole, name: node-reader, where: { 'rules[*].verbs[*]': list, 'rules[*].resources[*]': nodes }, count: 0 }
-        text:
-          en: '`node-reader` has no rule with `list` on `nodes`. Delete it, and type `$ kubectl create clusterrole node-reader --verb=list --resource=nodes`'
-          zh-CN: '`node-reader` 里没有对 `nodes` 执行 `list` 的规则。先删除它，再输入 `$ kubectl create clusterrole node-reader --verb=list --resource=nodes`'
+      - *noRule
       - when:
           - objects: { kind: clusterrolebindings, where: { roleRef.name: node-reader } }
           - objects: { kind: clusterrolebindings, where: { roleRef.name: node-reader, 'subjects[name=monitor].namespace': default }, count: 0 }
         text:
           en: Your ClusterRoleBinding does not name the service account `default:monitor`. Create another under a new name, with `--serviceaccount=default:monitor`.
           zh-CN: 你的 ClusterRoleBinding 指向的不是服务账号 `default:monitor`。换个名字再建一个，并写上 `--serviceaccount=default:monitor`。
+      - when:
+          - &allowed
+            output: { of: 'kubectl get nodes --as=system:serviceaccount:default:monitor', contains: node-1 }
+          - objects: { kind: clusterrolebindings, where: { roleRef.name: node-reader }, count: 0 }
+        text:
+          en: The account may list nodes, but through another role than `node-reader`. Delete that binding, and create one with `--clusterrole=node-reader`.
+          zh-CN: 这个账号能列出节点了，但靠的不是 `node-reader`。删掉那个绑定，再用 `--clusterrole=node-reader` 建一个。
       - text:
           en: 'Only one word of your binding command changes: the kind that you create.'
           zh-CN: 刚才的绑定命令只需改一个词：要创建的资源类型。
@@ -175,12 +194,11 @@ tasks:
           en: Type `$ kubectl create clusterrolebinding monitor --clusterrole=node-reader --serviceaccount=default:monitor`
           zh-CN: 输入 `$ kubectl create clusterrolebinding monitor --clusterrole=node-reader --serviceaccount=default:monitor`
     wanted:
-      en: The account `default:monitor` may list nodes.
-      zh-CN: 账号 `default:monitor` 可以列出节点。
+      en: The account `default:monitor` may list nodes, through `node-reader`.
+      zh-CN: 账号 `default:monitor` 通过 `node-reader` 获准列出节点。
     goal:
-      output:
-        of: kubectl get nodes --as=system:serviceaccount:default:monitor
-        contains: node-1
+      - *allowed
+      - objects: { kind: clusterrolebindings, where: { roleRef.name: node-reader } }
     solution:
       run: kubectl create clusterrolebinding monitor --clusterrole=node-reader --serviceaccount=default:monitor
     learned:

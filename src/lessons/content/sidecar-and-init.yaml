@@ -1,5 +1,5 @@
 id: sidecar-and-init
-revision: 3
+revision: 4
 title:
   en: A pod with a sidecar and an init container
   zh-CN: 带边车容器和 Init 容器的 Pod
@@ -167,13 +167,17 @@ tasks:
       zh-CN: 容器 `second` 的日志里写着 `Address already in use`。一个 Pod 只有一个地址和一套端口，刚才 `localhost` 能通也是这个原因。
 
   - ask:
-      en: Delete the pod `twins`. Then give `second` a server that listens on another port, such as `redis:7`, and apply `twins.yaml` again.
-      zh-CN: 删除 Pod `twins`。然后给 `second` 换一个监听其他端口的服务器，比如 `redis:7`，再应用一次 `twins.yaml`。
+      en: Delete the pod `twins`. Then give one of its containers a server that listens on another port, such as `redis:7`, and apply `twins.yaml` again.
+      zh-CN: 删除 Pod `twins`。然后给其中一个容器换一个监听其他端口的服务器，比如 `redis:7`，再应用一次 `twins.yaml`。
     hints:
       - when: { objects: { kind: pod, name: twins, where: { 'status.containerStatuses[name=second].restartCount': { min: 1 } } } }
         text:
           en: The container `second` has already restarted in this pod. Type `$ kubectl delete pod twins`, and apply the file with a server that does not use port 80.
           zh-CN: 这个 Pod 里的 `second` 已经重启过了。输入 `$ kubectl delete pod twins`，确认文件里换成了不用 80 端口的服务器，再应用。
+      - when: { objects: { kind: pod, name: twins, where: { 'spec.containers[1]': { exists: false } } } }
+        text:
+          en: This pod has only one container. Delete it, and apply the file with both, each with a different server.
+          zh-CN: 这个 Pod 只剩一个容器了。删除它，在文件里保留两个容器，各用一种服务器，再应用。
       - text:
           en: 'Change the last line of `twins.yaml` to `image: redis:7`, and click **Apply**.'
           zh-CN: '把 `twins.yaml` 的最后一行改成 `image: redis:7`，再点击**应用**。'
@@ -187,14 +191,14 @@ tasks:
         goal:
           ran: { command: 'delete .*twins', exitCode: 0 }
       - text:
-          en: Apply it with another server in `second`
-          zh-CN: 给 `second` 换一个服务器，再应用
+          en: Apply it with another server in one container
+          zh-CN: 给一个容器换上别的服务器，再应用
         entries: [1, 2]
     goal:
       - objects:
           kind: pod
           name: twins
-          where: { 'status.conditions[type=Ready].status': 'True', 'status.containerStatuses[name=second].restartCount': 0 }
+          where: { 'spec.containers[1]': { exists: true }, 'status.conditions[type=Ready].status': 'True', 'status.containerStatuses[name=second].restartCount': 0 }
       - not:
           objects:
             kind: pod

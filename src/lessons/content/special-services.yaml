@@ -210,9 +210,13 @@ tasks:
       zh-CN: 现在规则会把集群 IP 改写成外部地址。将来这台服务器搬进集群，就加上选择算符，并删掉手写的 EndpointSlice，否则它仍会分到流量。客户端什么都不用改。
 
   - ask:
-      en: '`archive` is headless and has no selector either. Give it the same server with a second EndpointSlice, `archive-1`. Then look up `archive.default.svc.cluster.local` from `client`.'
-      zh-CN: '`archive` 是无头 Service，而且也没有选择算符。再写一个名为 `archive-1` 的 EndpointSlice，让它指向同一台服务器。然后从 `client` 查询 `archive.default.svc.cluster.local`。'
+      en: '`archive` is headless and has no selector either. Give it the same server with a second EndpointSlice, such as `archive-1`. Then look up `archive.default.svc.cluster.local` from `client`.'
+      zh-CN: '`archive` 是无头 Service，而且也没有选择算符。再写一个 EndpointSlice（比如叫 `archive-1`），让它指向同一台服务器。然后从 `client` 查询 `archive.default.svc.cluster.local`。'
     hints:
+      - when: { not: &legacy { objects: { kind: endpointslices, selector: kubernetes.io/service-name=legacy } } }
+        text:
+          en: '`legacy` has lost its EndpointSlice. Each Service needs its own, with its own `metadata.name`: apply the file once for `legacy`, and once for `archive`.'
+          zh-CN: '`legacy` 的 EndpointSlice 没有了。每个 Service 都要有自己的一个，`metadata.name` 不能相同：请为 `legacy` 和 `archive` 各应用一次文件。'
       - text:
           en: Reuse `endpoints.yaml`. With a new name, applying it creates a second object.
           zh-CN: 可以接着用 `endpoints.yaml`：换个名字再应用，就会创建第二个对象。
@@ -224,20 +228,21 @@ tasks:
           en: Type `$ kubectl exec client -- nslookup archive.default.svc.cluster.local`
           zh-CN: 输入 `$ kubectl exec client -- nslookup archive.default.svc.cluster.local`
     wanted:
-      en: A lookup of `archive` that returns 188.184.67.127.
-      zh-CN: 查询 `archive` 得到 188.184.67.127。
+      en: A lookup of `archive` that returns 188.184.67.127, while `legacy` keeps its EndpointSlice.
+      zh-CN: 查询 `archive` 得到 188.184.67.127，同时 `legacy` 的 EndpointSlice 仍然保留。
     steps:
       - text:
           en: Give `archive` the same endpoint
           zh-CN: 给 `archive` 添加同样的端点
-        goal:
-          objects: { kind: endpointslices, selector: kubernetes.io/service-name=archive, where: { 'endpoints[*].addresses[*]': 188.184.67.127 } }
+        entries: [3]
       - text:
           en: After that, look up its name from `client`
           zh-CN: 添加之后，从 `client` 查询它的名字
         entries: [1]
     goal:
-      ran: { command: '(?:nslookup|getent|ping).*archive', output: { contains: 188.184.67.127 } }
+      - ran: { command: '(?:nslookup|getent|ping).*archive', output: { contains: 188.184.67.127 } }
+      - *legacy
+      - objects: { kind: endpointslices, selector: kubernetes.io/service-name=archive, where: { 'endpoints[*].addresses[*]': 188.184.67.127 } }
     solution:
       - apply: endpoints.yaml
         replace:

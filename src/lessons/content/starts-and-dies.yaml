@@ -1,5 +1,5 @@
 id: starts-and-dies
-revision: 2
+revision: 3
 title:
   en: The mill stands still
   zh-CN: 磨坊停工了
@@ -67,6 +67,10 @@ tasks:
         text:
           en: The Secret exists now, but has no key `grain`. Delete it and create it again.
           zh-CN: Secret 有了，但里面没有 `grain` 这个键。删掉它重新创建。
+      - when: { not: { objects: { kind: deployment, name: mill, where: { 'spec.template.spec.containers[0].env[*].valueFrom.secretKeyRef': { exists: true } } } } }
+        text:
+          en: '`mill` no longer asks for what it was missing. Apply `mill.yaml` as it was, and create the missing object instead.'
+          zh-CN: '`mill` 不再引用它缺少的那样东西了。请把 `mill.yaml` 恢复原样并应用，再把缺少的对象创建出来。'
       - text:
           en: Type `$ kubectl create secret generic storehouse --from-literal=grain=rye`
           zh-CN: 输入 `$ kubectl create secret generic storehouse --from-literal=grain=rye`
@@ -74,7 +78,12 @@ tasks:
       en: A pod of `mill` whose container has been created.
       zh-CN: '`mill` 的 Pod 里的容器已经创建出来。'
     goal:
-      objects: { kind: pods, selector: app=mill, where: { 'status.containerStatuses[*].containerID': { contains: containerd } } }
+      objects:
+        kind: pods
+        selector: app=mill
+        where:
+          status.containerStatuses[*].containerID: { contains: containerd }
+          spec.containers[0].env[*].valueFrom.secretKeyRef: { exists: true }
     solution:
       run: kubectl create secret generic storehouse --from-literal=grain=rye
     learned:
@@ -82,8 +91,8 @@ tasks:
       zh-CN: CreateContainerConfigError：有个环境变量取自一个不存在的 Secret。kubelet 一直在重试，所以什么都不用重新应用。
 
   - ask:
-      en: Now it starts and exits, over and over. Read its log, correct `mill.yaml` and apply it.
-      zh-CN: 现在它反复启动又退出。读一读它的日志，改好 `mill.yaml` 再应用。
+      en: Now it starts and exits, over and over. Its log says why. Correct `mill.yaml`, and apply it.
+      zh-CN: 现在它反复启动又退出。原因就在它的日志里。改好 `mill.yaml` 再应用。
     predict:
       - ask:
           en: The container has exited, and waits for its next restart. You are about to ask for its log. What will you get?

@@ -72,8 +72,8 @@ tasks:
       zh-CN: Pod 依次叫 db-0 到 db-3，每一个都等前一个就绪后才启动。这个数字叫作序号。`volumeClaimTemplates` 为每个 Pod 各创建了一个 PVC，文件里的 Service 则让每个 Pod 有自己的 DNS 名字。
 
   - ask:
-      en: Delete the pod of `web`, and then `db-0`. Compare the names of their replacements.
-      zh-CN: 先删除 `web` 的 Pod，再删除 `db-0`。比较两个新 Pod 的名字。
+      en: Delete the pod of `web`, and then one of `db`, such as `db-0`. Compare the names of their replacements.
+      zh-CN: 先删除 `web` 的 Pod，再删除 `db` 的一个 Pod，比如 `db-0`。比较两个新 Pod 的名字。
     wanted:
       en: A pod of `web` and one of `db` deleted, and then four ready pods of `db`.
       zh-CN: '`web` 和 `db` 各删除一个 Pod，之后 `db` 有四个就绪的 Pod。'
@@ -87,8 +87,8 @@ tasks:
           zh-CN: 删除 `db` 的一个 Pod，比如 `db-0`
         entries: [2, 3]
     goal:
-      - ran: { command: delete .*web, exitCode: 0 }
-      - ran: { command: delete .*db-\d, exitCode: 0 }
+      - ran: { command: delete, output: { contains: 'pod "web-' }, exitCode: 0 }
+      - ran: { command: delete, output: { contains: 'pod "db-' }, exitCode: 0 }
       - *four
       - objects: { kind: deployment, name: web }
     hints:
@@ -121,7 +121,7 @@ tasks:
       zh-CN: '`db` 的模板里镜像是 `nginx:1.28`，分区仍是 5。'
     goal:
       - objects: { kind: statefulset, name: db, where: { 'spec.template.spec.containers[0].image': 'nginx:1.28' } }
-      - objects: { kind: statefulset, name: db, where: { spec.updateStrategy.rollingUpdate.partition: { min: 4 } } }
+      - objects: { kind: statefulset, name: db, where: { spec.updateStrategy.rollingUpdate.partition: 5 } }
     hints:
       - text:
           en: 'In `db.yaml`, write `image: nginx:1.28`.'
@@ -171,11 +171,11 @@ tasks:
       zh-CN: 只有 db-3 运行 1.28。即使它出问题，另外三个 Pod 也不受影响。
 
   - ask:
-      en: Delete `db-1`, and look at the version of its replacement.
-      zh-CN: 删除 `db-1`，看看新 Pod 的版本。
+      en: Delete a pod that still runs 1.27, such as `db-1`, and look at the version of its replacement.
+      zh-CN: 删除一个仍运行 1.27 的 Pod，比如 `db-1`，看看新 Pod 的版本。
     wanted:
-      en: '`db-1` deleted and replaced, with the partition unchanged.'
-      zh-CN: 分区不变，`db-1` 被删除并重建。
+      en: A pod with 1.27 deleted and replaced, with the partition unchanged.
+      zh-CN: 分区不变，一个运行 1.27 的 Pod 被删除并重建。
     goal: &returned
       - ran: { command: 'delete .*db-[012]', exitCode: 0 }
       - *canary

@@ -66,8 +66,8 @@ tasks:
       zh-CN: 你可以在 Service 网段里任选一个空闲地址，用 `kubectl get service web` 就能看到。地址一经分配就不能修改。
 
   - ask:
-      en: 'Send six requests, and note which pods answer: `$ kubectl exec client -- sh -c ''for i in $(seq 6); do wget -qO- 10.96.0.80; done''`'
-      zh-CN: 发六次请求，注意是哪些 Pod 应答的：`$ kubectl exec client -- sh -c 'for i in $(seq 6); do wget -qO- 10.96.0.80; done'`
+      en: 'Call the Service, and note which pod answers. This loop does so six times: `$ kubectl exec client -- sh -c ''for i in $(seq 6); do wget -qO- 10.96.0.80; done''`'
+      zh-CN: 访问这个 Service，注意是哪个 Pod 应答的。这个循环会连续访问六次：`$ kubectl exec client -- sh -c 'for i in $(seq 6); do wget -qO- 10.96.0.80; done'`
     predict:
       - ask:
           en: One client will send six requests to this Service, one after another. Three pods stand behind it. Which of them answer?
@@ -114,8 +114,8 @@ tasks:
       zh-CN: 如果服务器把购物车放在内存里，下一个请求一旦发到别的 Pod，购物车就找不到了。
 
   - ask:
-      en: 'Keep each client on one pod: set `sessionAffinity` to `ClientIP`, apply the file, and send the six requests again.'
-      zh-CN: 让每个客户端固定访问一个 Pod：把 `sessionAffinity` 改为 `ClientIP`，应用后再发六次请求。
+      en: 'Keep each client on one pod: set `sessionAffinity` to `ClientIP`, apply the file, and call the Service again, best with the same loop.'
+      zh-CN: 让每个客户端固定访问一个 Pod：把 `sessionAffinity` 改为 `ClientIP`，应用后再访问 Service，最好还用刚才的循环。
     hints:
       - when: { objects: { kind: service, name: web, where: { spec.sessionAffinity: None } } }
         text:
@@ -133,8 +133,8 @@ tasks:
           zh-CN: '应用 `sessionAffinity: ClientIP`'
         entries: [1]
       - text:
-          en: Send the requests again
-          zh-CN: 再发送这些请求
+          en: Call the Service again
+          zh-CN: 再次访问 Service
         entries: [2]
     goal:
       - objects: { kind: service, name: web, where: { spec.sessionAffinity: ClientIP } }

@@ -1,4 +1,5 @@
 id: three-probes
+revision: 2
 title:
   en: The three probes
   zh-CN: 三种探针
@@ -124,8 +125,8 @@ tasks:
           en: Copy the last three lines with their indentation, and rename the copy to `livenessProbe`.
           zh-CN: 把最后三行连同缩进复制一份，再把复制出来的那个改名为 `livenessProbe`。
     wanted:
-      en: Ready shop pods with both probes on `/index.html` and port 80.
-      zh-CN: 商店的 Pod 都已就绪，两种探针都检查 80 端口的 `/index.html`。
+      en: Ready shop pods with both probes on `/index.html` and port 80, every 3 seconds.
+      zh-CN: 商店的 Pod 都已就绪，两种探针都是每 3 秒检查一次 80 端口的 `/index.html`。
     goal:
       objects:
         kind: pods
@@ -134,6 +135,7 @@ tasks:
           spec.containers[0].readinessProbe: { exists: true }
           spec.containers[0].livenessProbe.httpGet.path: /index.html
           spec.containers[0].livenessProbe.httpGet.port: 80
+          spec.containers[0].livenessProbe.periodSeconds: 3
           status.conditions[type=Ready].status: 'True'
         every: true
     solution:
@@ -217,8 +219,8 @@ tasks:
       zh-CN: 在存活探针看来，还在启动的服务器和卡死的服务器没有区别。
 
   - ask:
-      en: A **startup** probe holds the other two back until it passes. Add a `startupProbe` to `slow.yaml` that allows a minute, which is `periodSeconds` times `failureThreshold`. Keep the other probes, and apply it.
-      zh-CN: '**启动探针**通过之前，另外两种探针不会开始。给 `slow.yaml` 加上 `startupProbe`，留出一分钟（`periodSeconds` 乘以 `failureThreshold`）。保留原有的探针，然后应用。'
+      en: 'A **startup** probe holds the other two back until it passes. Add a `startupProbe` to `slow.yaml` that allows enough time, such as a minute: `periodSeconds` times `failureThreshold`. Keep the other probes, and apply it.'
+      zh-CN: '**启动探针**通过之前，另外两种探针不会开始。给 `slow.yaml` 加上 `startupProbe`，留出足够的时间，比如一分钟（`periodSeconds` 乘以 `failureThreshold`）。保留原有的探针，然后应用。'
     hints:
       - text:
           en: Copy the liveness probe, and rename the copy. `failureThreshold` is the number of failures that it allows, and is 3 unless you set it.
@@ -231,8 +233,8 @@ tasks:
           en: 'Under `startupProbe`, write `httpGet: {path: /, port: 80}`, `periodSeconds: 3` and `failureThreshold: 20`.'
           zh-CN: '在 `startupProbe` 下面写 `httpGet: {path: /, port: 80}`、`periodSeconds: 3` 和 `failureThreshold: 20`。'
     wanted:
-      en: A ready pod of `slow`, with a `startupProbe` and its `livenessProbe`.
-      zh-CN: '`slow` 的 Pod 已就绪，带有 `startupProbe` 和原来的 `livenessProbe`。'
+      en: A ready pod of `slow`, with a `startupProbe` and its other two probes.
+      zh-CN: '`slow` 的 Pod 已就绪，带有 `startupProbe` 和原来的两种探针。'
     goal:
       objects:
         kind: pods
@@ -240,6 +242,7 @@ tasks:
         where:
           spec.containers[0].startupProbe: { exists: true }
           spec.containers[0].livenessProbe: { exists: true }
+          spec.containers[0].readinessProbe: { exists: true }
           status.conditions[type=Ready].status: 'True'
     solution:
       apply: slow.yaml

@@ -1,5 +1,5 @@
 id: topology-spread
-revision: 2
+revision: 3
 title:
   en: Balanced across zones
   zh-CN: 在可用区之间保持均衡
@@ -114,26 +114,29 @@ tasks:
       zh-CN: 如果放进 zone-a，两个可用区就是 3 比 1，相差 2 个。所以只能去 zone-b。
 
   - ask:
-      en: Each zone now has two web pods, and node-3 has no room for more. Add `web-5` and then `web-6` with the same rule, and follow the decisions.
-      zh-CN: 现在每个可用区都有两个 web Pod，node-3 已经放不下更多了。用同样的规则先后添加 `web-5` 和 `web-6`，并观察决策。
+      en: Each zone now has two web pods, and node-3 has no room for more. Add two more with the same rule, such as `web-5` and then `web-6`, and follow the decisions.
+      zh-CN: 现在每个可用区都有两个 web Pod，node-3 已经放不下更多了。用同样的规则再先后添加两个，比如 `web-5` 和 `web-6`，并观察决策。
     view: { name: scheduling, select: pods/default/web-4 }
     wanted:
-      en: Both `web-5` and `web-6`, with the same labels and rule.
-      zh-CN: '`web-5` 和 `web-6` 都已创建，标签和规则不变。'
+      en: Two more web pods, which differ from `web-4` only in their names.
+      zh-CN: 再添加两个 web Pod，它们与 `web-4` 只有名字不同。
     steps:
       - text:
-          en: Add `web-5`
-          zh-CN: 添加 `web-5`
-        goal:
-          objects: { kind: pod, name: web-5 }
-      - text:
-          en: After that, add `web-6` with the same rule
-          zh-CN: 再用同样的规则添加 `web-6`
+          en: Add a fifth web pod
+          zh-CN: 添加第五个 web Pod
         entries: [1]
-        goal:
-          objects: { kind: pod, name: web-6 }
+      - text:
+          en: After that, add a sixth with the same rule
+          zh-CN: 再用同样的规则添加第六个
+        entries: [2]
     goal:
-      objects: { kind: pods, selector: app=web, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
+      - objects: { kind: pods, selector: app=web, where: { spec.nodeName: { exists: true } }, count: { min: 5 } }
+      - objects:
+          kind: pods
+          selector: app=web
+          where:
+            spec.topologySpreadConstraints[*].topologyKey: topology.kubernetes.io/zone
+            status.conditions[type=PodScheduled].message: { contains: topology spread }
     hints:
       - text:
           en: Change the pod’s name in `spread.yaml`, and apply it. Do that twice.
@@ -158,8 +161,8 @@ tasks:
       zh-CN: 3 比 2 可以，4 比 2 就不行。放不下 Pod 的可用区也照样参与计算，所以即使 zone-a 还有空间，Pod 也可能只能等着。
 
   - ask:
-      en: Better unbalanced than not running. Start `web-7` with `ScheduleAnyway` in place of `DoNotSchedule`.
-      zh-CN: 不均衡总比不运行好。把 `DoNotSchedule` 换成 `ScheduleAnyway`，启动 `web-7`。
+      en: Better unbalanced than not running. Start another pod, such as `web-7`, with `ScheduleAnyway` in place of `DoNotSchedule`.
+      zh-CN: 不均衡总比不运行好。把 `DoNotSchedule` 换成 `ScheduleAnyway`，再启动一个 Pod，比如 `web-7`。
     wanted:
       en: 'A scheduled pod with `whenUnsatisfiable: ScheduleAnyway`.'
       zh-CN: '带 `whenUnsatisfiable: ScheduleAnyway` 的 Pod 完成调度。'

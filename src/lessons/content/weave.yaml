@@ -49,8 +49,8 @@ setup:
 
 tasks:
   - ask:
-      en: '`client` is on node-1 and `web` is on node-2. Call the Service `web` from `client`, in the terminal or with Send.'
-      zh-CN: '`client` 在 node-1 上，`web` 在 node-2 上。在终端里或用“发送”按钮，从 `client` 访问 Service `web`。'
+      en: '`client` is on node-1 and `web` is on node-2. Call `web` from `client`, in the terminal or with Send.'
+      zh-CN: '`client` 在 node-1 上，`web` 在 node-2 上。在终端里或用“发送”按钮，从 `client` 访问 `web`。'
     hints:
       - text:
           en: Run `wget` inside `client`, with the Service’s name as the address.

@@ -87,20 +87,20 @@ tasks:
           en: Type `$ kubectl auth can-i list pods --as=system:serviceaccount:default:robot`
           zh-CN: 输入 `$ kubectl auth can-i list pods --as=system:serviceaccount:default:robot`
     wanted:
-      en: The same question with `--as=system:serviceaccount:default:robot`.
-      zh-CN: 带上 `--as=system:serviceaccount:default:robot` 再问一次。
+      en: '`can-i list pods` asked twice: as it is, and with `--as=system:serviceaccount:default:robot`.'
+      zh-CN: 用 `can-i list pods` 问两次：一次直接问，一次带上 `--as=system:serviceaccount:default:robot`。
     steps:
       - text:
           en: Ask for yourself
           zh-CN: 查询你自己的权限
-        goal:
-          ran: { command: 'can-i \S+ \S+$' }
+        entries: [1]
       - text:
           en: Ask for the robot
           zh-CN: 查询 robot 的权限
-        entries: [1]
+        entries: [2]
     goal:
-      ran: { command: '--as[= ].?system:serviceaccount:default:robot' }
+      - ran: { command: can-i.* list po, output: { matches: ^yes } }
+      - ran: { command: 'can-i.* list po.*--as[= ]system:serviceaccount:default:robot\b|--as[= ]system:serviceaccount:default:robot .*list po' }
     solution:
       - run: kubectl auth can-i list pods
       - run: kubectl auth can-i list pods --as=system:serviceaccount:default:robot
@@ -165,6 +165,12 @@ tasks:
         text:
           en: 'Pods are in the core API group. Write `apiGroups: [""]` in `reader.yaml`, and apply it.'
           zh-CN: 'Pod 属于核心 API 组。在 `reader.yaml` 里写成 `apiGroups: [""]`，再应用。'
+      - when:
+          - output: { of: 'kubectl auth can-i list pods --as=system:serviceaccount:default:robot', equals: 'yes' }
+          - not: &reader { objects: { kind: rolebindings, where: { roleRef.kind: Role, roleRef.name: reader } } }
+        text:
+          en: The robot may list pods, but not through the Role `reader`. Delete that binding, and create a RoleBinding with `--role=reader`.
+          zh-CN: robot 能列出 Pod 了，但靠的不是 Role `reader`。删掉那个绑定，再用 `--role=reader` 建一个 RoleBinding。
       - text:
           en: The command is the one for mei, with `--role` for `--clusterrole`, and `--serviceaccount` for `--user`.
           zh-CN: 命令和给 mei 授权时一样，只是把 `--clusterrole` 换成 `--role`，把 `--user` 换成 `--serviceaccount`。
@@ -176,8 +182,8 @@ tasks:
           en: Type `$ kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot`
           zh-CN: 输入 `$ kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot`
     wanted:
-      en: The account `default:robot` may list pods, but not delete them.
-      zh-CN: 账号 `default:robot` 可以列出 Pod，但不能删除。
+      en: The account `default:robot` may list pods through `reader`, but not delete them.
+      zh-CN: 账号 `default:robot` 通过 `reader` 获准列出 Pod，但不能删除。
     clues:
       objects: { kind: rolebindings, where: { roleRef.kind: Role, roleRef.name: reader, 'subjects[*].name': robot, 'subjects[*].namespace': default } }
     goal:
@@ -185,6 +191,7 @@ tasks:
           of: kubectl auth can-i list pods --as=system:serviceaccount:default:robot
           equals: yes
       - output: { of: 'kubectl auth can-i delete pods --as=system:serviceaccount:default:robot', matches: ^no }
+      - *reader
     solution:
       run: kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot
     nearMisses:

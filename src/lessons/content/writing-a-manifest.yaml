@@ -1,4 +1,5 @@
 id: writing-a-manifest
+revision: 2
 title:
   en: Write your own manifest
   zh-CN: 自己动手写清单
@@ -50,6 +51,10 @@ tasks:
       en: Start small. Fill in the three missing values in `pod.yaml`, so that it describes a Pod named `trial` that runs `nginx:1.27`. Apply it.
       zh-CN: 先从简单的开始。补上 `pod.yaml` 里缺少的三个值，让它描述一个名为 `trial`、运行 `nginx:1.27` 的 Pod，然后应用。
     hints:
+      - when: &trial { objects: { kind: pod, name: trial, where: { 'spec.containers[0].image': 'nginx:1.27', status.phase: Running } } }
+        text:
+          en: '`trial` runs, but did not come from the file. Type `$ kubectl delete pod trial`, and apply `pod.yaml`.'
+          zh-CN: '`trial` 在运行，但不是用文件创建的。输入 `$ kubectl delete pod trial`，再应用 `pod.yaml`。'
       - text:
           en: 'A kind starts with a capital letter, and a name has none: `kind: Pod`, `name: trial` and `image: nginx:1.27`.'
           zh-CN: '类型的首字母要大写，名字只能小写：`kind: Pod`、`name: trial`、`image: nginx:1.27`。'
@@ -57,7 +62,10 @@ tasks:
       en: A running Pod `trial` with the image `nginx:1.27`.
       zh-CN: 名为 `trial`、镜像是 `nginx:1.27` 的 Pod 在运行。
     goal:
-      objects: { kind: pod, name: trial, where: { 'spec.containers[0].image': { contains: nginx }, status.phase: Running } }
+      - *trial
+      - any:
+          - objects: { kind: pod, name: trial, where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': { exists: true } } }
+          - &fromFile { ran: { command: '(create|replace|--server-side).* -f', exitCode: 0 } }
     solution:
       apply: pod.yaml
       replace:
@@ -72,6 +80,10 @@ tasks:
       en: 'A Deployment’s `template` is a pod without a name. Fill the two gaps in `site.yaml`: the label that its selector looks for, and the same `containers` as in your pod. Apply it.'
       zh-CN: Deployment 的 `template` 就是一个没有名字的 Pod。补全 `site.yaml` 的两处空缺：一处是选择算符要找的标签，另一处是和刚才的 Pod 一样的 `containers`。然后应用。
     hints:
+      - when: &site { objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].image': 'nginx:1.27', status.readyReplicas: { min: 2 } } } }
+        text:
+          en: '`site` runs, but did not come from the file. Complete `site.yaml`, and apply it.'
+          zh-CN: '`site` 在运行，但不是用文件创建的。请补全 `site.yaml` 并应用。'
       - text:
           en: 'The first gap repeats the line under `matchLabels`: `app: site`.'
           zh-CN: '第一处照抄 `matchLabels` 下面那一行：`app: site`。'
@@ -79,10 +91,13 @@ tasks:
           en: 'The second is `containers:`. Below it, two spaces further in, write `- name: nginx`, and then `image: nginx:1.27` in line with `name`.'
           zh-CN: '第二处写 `containers:`。下一行再缩进两格，写 `- name: nginx`；再下一行写 `image: nginx:1.27`，与 `name` 对齐。'
     wanted:
-      en: A Deployment `site` with two ready pods.
-      zh-CN: 名为 `site` 的 Deployment 有两个就绪的 Pod。
+      en: A Deployment `site` with two ready pods of `nginx:1.27`.
+      zh-CN: 名为 `site` 的 Deployment 有两个就绪的 Pod，镜像是 `nginx:1.27`。
     goal:
-      objects: { kind: deployment, name: site, where: { status.readyReplicas: { min: 2 } } }
+      - *site
+      - any:
+          - objects: { kind: deployment, name: site, where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': { exists: true } } }
+          - *fromFile
     solution:
       apply: site.yaml
       replace:
@@ -148,6 +163,10 @@ tasks:
       en: 'Save that output: press ↑ in the terminal, add `> hello.yaml` to the command, and run it. Then make `hello.yaml` ask for two replicas, and apply it.'
       zh-CN: 把输出存成文件：在终端里按 ↑ 调出刚才的命令，在末尾加上 `> hello.yaml` 再运行。然后把 `hello.yaml` 的副本数改成 2，并应用。
     hints:
+      - when: &hello { objects: { kind: deployment, name: hello, where: { 'spec.template.spec.containers[0].image': { contains: hello-app }, spec.replicas: 2, status.readyReplicas: 2 } } }
+        text:
+          en: 'Two pods run, but that number did not come from the file. Apply `hello.yaml` with `replicas: 2`.'
+          zh-CN: '两个 Pod 在运行，但这个数量不是文件里写的。请在 `hello.yaml` 里写上 `replicas: 2` 并应用。'
       - text:
           en: 'This fills the file: `$ kubectl create deployment hello --image=gcr.io/google-samples/hello-app:1.0 --dry-run=client -o yaml > hello.yaml`'
           zh-CN: 这条命令会写好文件：`$ kubectl create deployment hello --image=gcr.io/google-samples/hello-app:1.0 --dry-run=client -o yaml > hello.yaml`
@@ -158,10 +177,10 @@ tasks:
       en: A Deployment `hello` with exactly two ready pods of `hello-app`.
       zh-CN: 名为 `hello` 的 Deployment 正好有两个就绪的 `hello-app` Pod。
     goal:
-      objects:
-        kind: deployment
-        name: hello
-        where: { 'spec.template.spec.containers[0].image': { contains: hello-app }, spec.replicas: 2, status.readyReplicas: 2 }
+      - *hello
+      - any:
+          - objects: { kind: deployment, name: hello, where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': { contains: '"replicas":2' } } }
+          - *fromFile
     solution:
       - *generate
       - apply: hello.yaml
@@ -212,6 +231,10 @@ tasks:
       zh-CN: 在空白的 `service.yaml` 里写一个名为 `hello` 的 Service，把 80 端口转到带 `app=hello` 标签的 Pod 的 8080 端口，然后应用。在电脑上，输入字段的头几个字母或按 Ctrl+Space，编辑器就会给出补全。
     view: { name: network, section: overview }
     hints:
+      - when: { objects: { kind: service, name: hello, where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': { exists: false } } } }
+        text:
+          en: The Service `hello` exists, but this task is about writing one. Write it in `service.yaml`, and apply that.
+          zh-CN: Service `hello` 已经有了，但这个任务练的是自己写。请把它写进 `service.yaml` 并应用。
       - text:
           en: 'Begin with `apiVersion: v1` and `kind: Service`, so that the editor knows which fields to offer. Then come `metadata` with the name, and `spec`.'
           zh-CN: '先写 `apiVersion: v1` 和 `kind: Service`，编辑器才知道该提示哪些字段。接着写 `metadata`（里面是名字）和 `spec`。'
@@ -227,6 +250,9 @@ tasks:
     goal:
       - objects: { kind: service, name: hello, where: { spec.selector.app: hello } }
       - connects: { from: run=client, to: hello, port: 80 }
+      - any:
+          - objects: { kind: service, name: hello, where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': { exists: true } } }
+          - *fromFile
     solution:
       apply: service.yaml
       text: &service |

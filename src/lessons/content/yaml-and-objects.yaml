@@ -1,4 +1,5 @@
 id: yaml-and-objects
+revision: 2
 title:
   en: YAML and the shape of an object
   zh-CN: YAML 与对象的结构
@@ -71,6 +72,10 @@ tasks:
       en: 'A manifest describes an object in YAML, in lines of `key: value`. Indenting a field puts it inside the one above. In `page.yaml`, move `name: page` inside `metadata` with two spaces, and apply the file.'
       zh-CN: '清单用 YAML 描述对象，每行写成 `key: value`。字段向右缩进，就表示它属于上一层。在 `page.yaml` 里给 `name: page` 缩进两个空格，把它放进 `metadata`，然后应用。'
     hints:
+      - when: &page { objects: { kind: pod, name: page, where: { status.phase: Running } } }
+        text:
+          en: '`page` runs, but did not come from the file. Type `$ kubectl delete pod page`, and apply `page.yaml`.'
+          zh-CN: '`page` 在运行，但不是用文件创建的。输入 `$ kubectl delete pod page`，再应用 `page.yaml`。'
       - text:
           en: Type two spaces at the start of line 4. Keep the space after the colon.
           zh-CN: 在第 4 行的行首输入两个空格。冒号和空格都要用半角，冒号后面的空格不能省。
@@ -78,7 +83,10 @@ tasks:
       en: A pod named `page` that is Running.
       zh-CN: 一个名为 `page`、状态为 Running 的 Pod。
     goal:
-      objects: { kind: pod, name: page, where: { status.phase: Running } }
+      - *page
+      - any:
+          - objects: { kind: pod, name: page, where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': { exists: true } } }
+          - &fromFile { ran: { command: '(create|replace|--server-side).* -f', exitCode: 0 } }
     solution:
       apply: page.yaml
       replace: [{ from: 'name: page', to: '  name: page' }]
@@ -93,6 +101,10 @@ tasks:
       zh-CN: 文档里用路径来表示字段：`metadata.name` 就是 `metadata` 里的 `name`。在 `page.yaml` 里加上字段 `metadata.labels.team`，值为 `blue`，然后应用。
     view: { name: apps, section: labels }
     hints:
+      - when: &label { objects: { kind: pod, name: page, where: { metadata.labels.team: blue } } }
+        text:
+          en: The pod has the label, but not from the file. Write it in `page.yaml`, and apply that.
+          zh-CN: Pod 有了这个标签，但它不是文件里写的。请把它写进 `page.yaml` 并应用。
       - text:
           en: Do not type the dots. Each dot means a new line, two spaces further in, and `metadata` is already there.
           zh-CN: 不要照抄那些点。每个点表示另起一行，再缩进两格；`metadata` 已经有了，不用再写。
@@ -103,7 +115,10 @@ tasks:
       en: 'In the pod `page`, `team: blue` inside `labels`, inside `metadata`.'
       zh-CN: 'Pod `page` 的 `metadata` 里有 `labels`，其中有 `team: blue`。'
     goal:
-      objects: { kind: pod, name: page, where: { metadata.labels.team: blue } }
+      - *label
+      - any:
+          - objects: { kind: pod, name: page, where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': { contains: '"team":"blue"' } } }
+          - *fromFile
     solution:
       apply: page.yaml
       replace: [{ from: "name: page\n", to: "name: page\n  labels:\n    team: blue\n" }]
@@ -167,6 +182,10 @@ tasks:
       en: '`apiVersion` must fit the `kind`, and in `site.yaml` it does not. Look up the right one with `kubectl api-resources | grep Deployment`. Correct the file, and apply it.'
       zh-CN: '`apiVersion` 必须与 `kind` 配套，`site.yaml` 里的却对不上。用 `kubectl api-resources | grep Deployment` 查出正确的值，改好文件后应用。'
     hints:
+      - when: &site { objects: { kind: deployment, name: site, where: { status.readyReplicas: { min: 1 } } } }
+        text:
+          en: '`site` runs, but did not come from the file. Correct `site.yaml`, and apply it.'
+          zh-CN: '`site` 在运行，但不是用文件创建的。请改正 `site.yaml` 并应用。'
       - text:
           en: 'It is the word with a slash. Write `apiVersion: apps/v1` in the first line.'
           zh-CN: '就是带斜杠的那一列。把第一行改成 `apiVersion: apps/v1`。'
@@ -174,7 +193,10 @@ tasks:
       en: A Deployment `site` with a ready pod.
       zh-CN: 名为 `site` 的 Deployment 有就绪的 Pod。
     goal:
-      objects: { kind: deployment, name: site, where: { status.readyReplicas: { min: 1 } } }
+      - *site
+      - any:
+          - objects: { kind: deployment, name: site, where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': { exists: true } } }
+          - *fromFile
     solution:
       apply: site.yaml
       replace: [{ from: 'apiVersion: v1', to: 'apiVersion: apps/v1' }]

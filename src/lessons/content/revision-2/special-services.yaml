@@ -65,7 +65,33 @@ tasks:
   - from: 2
     same: ask hints wanted steps goal solution learned
   - from: 3
-    same: ask hints wanted goal solution learned
+    same: solution learned
+    ask:
+      en: "`archive` is headless and has no selector either. Give it the same server with a second EndpointSlice, `archive-1`. Then look up `archive.default.svc.cluster.local` from `client`."
+      zh-CN: "`archive` 是无头 Service，而且也没有选择算符。再写一个名为 `archive-1` 的 EndpointSlice，让它指向同一台服务器。然后从 `client` 查询 `archive.default.svc.cluster.local`。"
+    hints:
+      - text:
+          en: Reuse `endpoints.yaml`. With a new name, applying it creates a second object.
+          zh-CN: 可以接着用 `endpoints.yaml`：换个名字再应用，就会创建第二个对象。
+      - when:
+          objects:
+            kind: endpointslices
+            selector: kubernetes.io/service-name=archive
+            count: 0
+        text:
+          en: "Write `name: archive-1` and `kubernetes.io/service-name: archive`, and apply."
+          zh-CN: "写成 `name: archive-1` 和 `kubernetes.io/service-name: archive`，然后应用。"
+      - text:
+          en: Type `$ kubectl exec client -- nslookup archive.default.svc.cluster.local`
+          zh-CN: 输入 `$ kubectl exec client -- nslookup archive.default.svc.cluster.local`
+    wanted:
+      en: A lookup of `archive` that returns 188.184.67.127.
+      zh-CN: 查询 `archive` 得到 188.184.67.127。
+    goal:
+      ran:
+        command: (?:nslookup|getent|ping).*archive
+        output:
+          contains: 188.184.67.127
     steps:
       - text:
           en: Give `archive` the same endpoint

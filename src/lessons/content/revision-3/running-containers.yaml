@@ -2,7 +2,10 @@ same: id title about cluster view files debrief docs
 revision: 3
 tasks:
   - from: 1
-    same: ask wanted solution learned
+    same: ask solution learned
+    wanted:
+      en: A running container `web`, with port 80 published as 8080 and `/srv/site` mounted.
+      zh-CN: 容器 `web` 在运行，80 端口发布为 8080，并挂载了 `/srv/site`。
     hints:
       - text:
           en: Type the command in the terminal. All options come before the name of the image.
@@ -27,7 +30,14 @@ tasks:
   - from: 2
     same: ask wanted steps goal solution learned
   - from: 3
-    same: ask hints wanted goal solution learned
+    same: ask hints solution learned
+    wanted:
+      en: A file `/note` in the running container `web`.
+      zh-CN: 运行中的容器 `web` 里有文件 `/note`。
+    goal:
+      output:
+        of: docker exec web cat /note
+        exitCode: 0
     steps:
       - text:
           en: Run `hostname` in the container
@@ -43,6 +53,32 @@ tasks:
   - from: 4
     same: ask predict wanted goal solution learned
   - from: 5
-    same: ask hints wanted steps goal solution nearMisses learned
+    same: ask hints solution nearMisses learned
+    wanted:
+      en: "`web` running again, and `ls /note` run inside it."
+      zh-CN: 重新启动 `web`，并在其中运行 `ls /note`。
+    steps:
+      - text:
+          en: Start the container
+          zh-CN: 启动容器
+        entries:
+          - 1
+          - 3
+      - text:
+          en: List both files in it
+          zh-CN: 在容器里列出这两个文件
+        entries:
+          - 2
+    goal:
+      - output:
+          of: docker inspect --format {{.State.Status}} web
+          equals: running
+      - ran:
+          command: ls|cat
+          output:
+            contains: note
+      - output:
+          of: docker exec web ls /note /usr/share/nginx/html/index.html
+          exitCode: 0
   - from: 6
     same: ask options experiment

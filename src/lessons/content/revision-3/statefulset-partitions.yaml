@@ -4,7 +4,10 @@ tasks:
   - from: 1
     same: ask wanted goal solution learned
   - from: 2
-    same: ask wanted solution learned
+    same: wanted solution learned
+    ask:
+      en: Delete the pod of `web`, and then `db-0`. Compare the names of their replacements.
+      zh-CN: 先删除 `web` 的 Pod，再删除 `db-0`。比较两个新 Pod 的名字。
     steps:
       - text:
           en: Delete the pod of `web`
@@ -40,7 +43,19 @@ tasks:
           en: "`$ kubectl delete pods -l app=web`, and then `$ kubectl delete pod db-0`"
           zh-CN: 先运行 `$ kubectl delete pods -l app=web`，再运行 `$ kubectl delete pod db-0`
   - from: 3
-    same: ask wanted goal hints solution nearMisses learned
+    same: ask wanted hints solution nearMisses learned
+    goal:
+      - objects:
+          kind: statefulset
+          name: db
+          where:
+            spec.template.spec.containers[0].image: nginx:1.28
+      - objects:
+          kind: statefulset
+          name: db
+          where:
+            spec.updateStrategy.rollingUpdate.partition:
+              min: 4
   - from: 4
     same: ask wanted clues goal solution learned
     hints:
@@ -61,6 +76,12 @@ tasks:
           en: "Write `partition: 3`."
           zh-CN: "改成 `partition: 3`。"
   - from: 5
-    same: ask wanted goal hints solution predict learned
+    same: goal hints solution predict learned
+    ask:
+      en: Delete `db-1`, and look at the version of its replacement.
+      zh-CN: 删除 `db-1`，看看新 Pod 的版本。
+    wanted:
+      en: "`db-1` deleted and replaced, with the partition unchanged."
+      zh-CN: 分区不变，`db-1` 被删除并重建。
   - from: 6
     same: ask wanted clues goal hints solution learned

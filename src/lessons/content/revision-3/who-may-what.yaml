@@ -4,7 +4,25 @@ tasks:
   - from: 1
     same: ask wanted clues goal solution learned
   - from: 2
-    same: ask predict hints wanted steps goal solution learned
+    same: ask predict hints solution learned
+    wanted:
+      en: The same question with `--as=system:serviceaccount:default:robot`.
+      zh-CN: 带上 `--as=system:serviceaccount:default:robot` 再问一次。
+    steps:
+      - text:
+          en: Ask for yourself
+          zh-CN: 查询你自己的权限
+        goal:
+          ran:
+            command: can-i \S+ \S+$
+      - text:
+          en: Ask for the robot
+          zh-CN: 查询 robot 的权限
+        entries:
+          - 1
+    goal:
+      ran:
+        command: --as[= ].?system:serviceaccount:default:robot
   - from: 3
     same: ask wanted solution learned
     hints:
@@ -32,7 +50,17 @@ tasks:
           rules[*].resources[*]: pods
           rules[*].verbs[*]: list
   - from: 4
-    same: ask wanted clues goal solution nearMisses learned
+    same: ask clues solution nearMisses learned
+    wanted:
+      en: The account `default:robot` may list pods, but not delete them.
+      zh-CN: 账号 `default:robot` 可以列出 Pod，但不能删除。
+    goal:
+      - output:
+          of: kubectl auth can-i list pods --as=system:serviceaccount:default:robot
+          equals: yes
+      - output:
+          of: kubectl auth can-i delete pods --as=system:serviceaccount:default:robot
+          matches: ^no
     hints:
       - text:
           en: The command is the one for mei, with `--role` for `--clusterrole`, and `--serviceaccount` for `--user`.
