@@ -42,8 +42,8 @@ setup:
 
 tasks:
   - ask:
-      en: 'This pod keeps files in an emptyDir on its node’s disk: 100 GiB shared by all pods there. Fill most of it by running `fallocate -l 90G /cache/big` in `deploy/cache`. Then watch its node.'
-      zh-CN: 这个 Pod 把文件放在 emptyDir 里，也就是所在节点的磁盘上：磁盘共 100 GiB，由节点上的所有 Pod 共用。在 `deploy/cache` 里运行 `fallocate -l 90G /cache/big`，把磁盘几乎占满，然后留意它的节点。
+      en: 'This pod keeps files in an emptyDir on its node’s disk: 100 GiB shared by all pods there. Fill most of it, for example by running `fallocate -l 90G /cache/big` in `deploy/cache`. Then watch its node.'
+      zh-CN: 这个 Pod 把文件放在 emptyDir 里，也就是所在节点的磁盘上：磁盘共 100 GiB，由节点上的所有 Pod 共用。把磁盘几乎占满，比如在 `deploy/cache` 里运行 `fallocate -l 90G /cache/big`，然后留意它的节点。
     hints:
       - text:
           en: '`exec` runs a command in a pod. `fallocate` creates a file of the given size.'
@@ -123,8 +123,8 @@ tasks:
       zh-CN: 模板变了，所以 Deployment 换了一个新 Pod。节点并没有为新的卷预留空间。
 
   - ask:
-      en: 'Test the limit: create `/cache/big` in the pod again, this time with a size of `2G`.'
-      zh-CN: 试试这个限制：在 Pod 里再创建一次 `/cache/big`，这次大小为 `2G`。
+      en: 'Test the limit: create `/cache/big` in the pod again, a little above the limit this time, such as `2G`.'
+      zh-CN: 试试这个限制：在 Pod 里再创建一次 `/cache/big`，这次比限制稍大一些，比如 `2G`。
     predict:
       - ask:
           en: The volume now has a `sizeLimit` of 1Gi, and its node has plenty of space. You are about to write a file of 2 GiB to it. What happens?

@@ -1,5 +1,5 @@
 id: a-lost-name
-revision: 2
+revision: 3
 title:
   en: A name that does not resolve
   zh-CN: 解析不了的域名
@@ -289,6 +289,10 @@ tasks:
           goal:
             ran: { command: wget, output: { contains: Welcome to nginx } }
     hints:
+      - when: { ran: { command: 'wget.*10\.244\.' } }
+        text:
+          en: An address in `10.244.` belongs to a pod, so a request to it bypasses the Service. Use the Service’s cluster IP.
+          zh-CN: '`10.244.` 开头的是 Pod 的地址，请求它就绕过了 Service。请改用 Service 的集群 IP。'
       - text:
           en: '`$ kubectl get service shop` shows the address.'
           zh-CN: '`$ kubectl get service shop` 会显示这个地址。'
@@ -299,10 +303,12 @@ tasks:
       en: A request to the cluster IP that arrives at a shop pod.
       zh-CN: 发往集群 IP 的请求到达商店的某个 Pod。
     goal:
-      output:
-        of: kubectl logs -l app=shop --tail=-1
-        contains: 'GET / '
+      - output: { of: kubectl logs -l app=shop --tail=-1, contains: 'GET / ' }
+      - ran: { command: 'wget.*10\.96\.0\.80' }
     solution: *direct
+    nearMisses:
+      - actions:
+          - run: kubectl exec deploy/shop -- sh -c 'curl -s $(hostname -i)'
     learned:
       en: 'The shop answers. A request to a cluster IP needs no DNS: if it gets through while the name fails, then the pods, the Service and the network work, and only name resolution is broken.'
       zh-CN: 商店有响应。访问集群 IP 不需要 DNS：如果用地址能通、用名字不通，就说明 Pod、Service 和网络都正常，坏的只是域名解析。
@@ -351,8 +357,8 @@ tasks:
       zh-CN: 对 API 服务器来说，ConfigMap 只是一段文字。只有 CoreDNS 会在启动时解析 Corefile，遇到不认识的指令 `foward` 就退出了。
 
   - ask:
-      en: 'A pod that has crashed often may restart soon, or only after minutes. To be sure, give the Deployment `coredns` new pods, and watch the customer.'
-      zh-CN: 多次崩溃的 Pod 也许很快重启，也许要等几分钟。保险起见，直接给 Deployment `coredns` 换一批新 Pod，再看看顾客。
+      en: A pod that has crashed often may restart soon, or only after minutes. Get CoreDNS running, most quickly by giving the Deployment `coredns` new pods, and watch the customer.
+      zh-CN: 多次崩溃的 Pod 也许很快重启，也许要等几分钟。让 CoreDNS 重新运行起来，最快的办法是给 Deployment `coredns` 换一批新 Pod。然后看看顾客。
     view: { name: network, section: overview, system: true }
     hints:
       - text:

@@ -167,8 +167,8 @@ tasks:
       zh-CN: 只要 Service 还在，名字和集群 IP 就都在，空了的只是端点列表。
 
   - ask:
-      en: Reopen the shop with three pods. Then press **Send visitors** on the Service’s card, and follow the dots.
-      zh-CN: 商店重新开张：扩容回三个 Pod，再点击 Service 卡片上的**发送访客流量**，看看圆点去了哪里。
+      en: Reopen the shop with several pods, such as three. Then press **Send visitors** on the Service’s card, and follow the dots.
+      zh-CN: 商店重新开张：扩容到多个 Pod（比如三个），再点击 Service 卡片上的**发送访客流量**，看看圆点去了哪里。
     view: apps
     hints:
       - when: { objects: { kind: deployment, name: shop, where: { spec.replicas: { max: 1 } } } }
@@ -179,8 +179,8 @@ tasks:
           en: The button is on the card of the Service `shop`.
           zh-CN: 按钮在 Service `shop` 的卡片上。
     wanted:
-      en: Three ready pods of `shop`, and visitors on its Service.
-      zh-CN: '`shop` 有三个就绪的 Pod，并且有访客在访问它的 Service。'
+      en: At least two ready pods of `shop`, and visitors on its Service.
+      zh-CN: '`shop` 至少有两个就绪的 Pod，并且它的 Service 有访客流量。'
     steps:
       - text:
           en: Get several pods of `shop` ready again

@@ -1,5 +1,5 @@
 id: a-request
-revision: 2
+revision: 3
 title:
   en: What happens to a request
   zh-CN: 一个请求的处理过程
@@ -60,6 +60,10 @@ tasks:
       zh-CN: 应用 `greeter.yaml`。有一个阶段会拒绝它：找出是哪个阶段，改好文件，再应用一次。
     view: flow
     hints:
+      - when: { ran: { command: kubectl run, exitCode: 0 } }
+        text:
+          en: '`kubectl run` makes a pod of its own. This task is about the one in `greeter.yaml`.'
+          zh-CN: '`kubectl run` 创建的是另一个 Pod。这个任务要的是 `greeter.yaml` 里的那个。'
       - text:
           en: The editor marks the line. A pod name can contain only lower-case letters, digits, “-” and “.”.
           zh-CN: 编辑器会标出那一行。Pod 的名称只能用小写字母、数字、“-”和“.”。
@@ -78,16 +82,19 @@ tasks:
       - text:
           en: Apply a corrected file, so that its pod runs
           zh-CN: 改正后再应用，让 Pod 运行起来
-        entries: [1]
+        entries: [1, 2]
     goal:
-      output:
-        of: kubectl get pods -o 'jsonpath={.items[*].status.phase}'
-        contains: Running
+      - output:
+          of: kubectl get pods -o 'jsonpath={.items[*].status.phase}'
+          contains: Running
+      - ran: { command: 'apply|create|replace', output: { contains: pod/ }, exitCode: 0 }
     solution:
       apply: greeter.yaml
       replace:
         - from: Greeter_1
           to: greeter-1
+    nearMisses:
+      - actions: { run: kubectl run other --image=nginx:1.27 }
     learned:
       en: 'Validation, which is part of Admit, rejects a name like `Greeter_1`: nothing is written to etcd, so no other component ever sees it. A valid pod passes, and the scheduler takes over.'
       zh-CN: '`Greeter_1` 这样的名字通不过准入阶段的校验：什么都不会写入 etcd，其他组件也就无从得知。合法的 Pod 通过之后，才由调度器接手。'
@@ -130,12 +137,15 @@ tasks:
           en: Type the command in the terminal. `--as` lets an administrator act as another user.
           zh-CN: 在终端里输入这条命令。管理员可以用 `--as` 以其他用户的身份发出请求。
     wanted:
-      en: An attempt to create the pod with `--as=alice`.
-      zh-CN: 带上 `--as=alice` 尝试创建这个 Pod。
+      en: An attempt to create the pod `Greeter_2` with `--as=alice`.
+      zh-CN: 带上 `--as=alice`，尝试创建 Pod `Greeter_2`。
     goal:
-      ran: { command: '--as[= ]', output: { matches: 'Forbidden.*cannot create' } }
+      ran: { command: '[A-Z_].*--as[= ]alice\b|--as[= ]alice\b.*[A-Z_]', output: { matches: 'Forbidden.*cannot create' } }
     solution:
       run: kubectl run Greeter_2 --image=nginx:1.27 --as=alice
+    nearMisses:
+      - actions: { run: kubectl run Greeter_2 --image=nginx:1.27 --as=bob }
+      - actions: { run: kubectl run greeter-2 --image=nginx:1.27 --as=alice }
     learned:
       en: Authorization comes before admission, so the answer is 403 Forbidden, whatever the pod contains.
       zh-CN: 鉴权在准入之前，所以不管 Pod 里写了什么，回答都是 403 Forbidden。

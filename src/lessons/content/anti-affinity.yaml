@@ -1,5 +1,5 @@
 id: anti-affinity
-revision: 2
+revision: 3
 title:
   en: Replicas apart
   zh-CN: 把副本分开
@@ -162,11 +162,17 @@ tasks:
       zh-CN: 删除一个运行中的 web Pod（比如 node-1 上的那个），给 `web-4` 腾出一个节点。
     view: { name: scheduling, select: pods/default/web-4 }
     wanted:
-      en: A node for the pod `web-4`.
-      zh-CN: Pod `web-4` 分到节点。
+      en: One of the other web pods deleted, and a node for `web-4`.
+      zh-CN: 删除另外三个 web Pod 中的一个，让 `web-4` 得到节点。
     goal:
-      objects: { kind: pod, name: web-4, where: { spec.nodeName: { exists: true } } }
+      - &placed
+        objects: { kind: pod, name: web-4, where: { spec.nodeName: { exists: true } } }
+      - objects: { kind: pods, where: { metadata.name: { matches: '^web-[123]$' } }, count: { max: 2 } }
     hints:
+      - when: *placed
+        text:
+          en: '`web-4` got a node in another way. This task asks you to delete `web-1`, `web-2` or `web-3`.'
+          zh-CN: '`web-4` 是用别的办法得到节点的。这个任务要求删除 `web-1`、`web-2` 或 `web-3`。'
       - when:
           - objects: { kind: pod, name: batch, count: 0 }
           - objects: { kind: pods, selector: app=web, count: 4 }
@@ -181,6 +187,8 @@ tasks:
           zh-CN: '`$ kubectl delete pod web-1`'
     solution:
       run: kubectl delete pod web-1
+    nearMisses:
+      - actions: { fault: { type: nodeAdd, node: { name: node-4 } } }
     learned:
       en: The scheduler retries once the pod is gone. To let replicas share a node when they must, use preferred anti-affinity.
       zh-CN: 旧 Pod 一消失，调度器就会重试。如果允许副本在必要时共用节点，可以改用偏好的反亲和性。

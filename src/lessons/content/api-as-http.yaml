@@ -1,5 +1,5 @@
 id: api-as-http
-revision: 2
+revision: 3
 title:
   en: The API as HTTP and JSON
   zh-CN: API 就是 HTTP 加 JSON
@@ -89,10 +89,18 @@ tasks:
           goal:
             ran: { command: patch, output: { equals: 3 1 } }
     wanted:
-      en: Exactly three ready pods of `web`.
-      zh-CN: '`web` 正好有三个就绪的 Pod。'
+      en: A PATCH from the API explorer, and exactly three ready pods of `web`.
+      zh-CN: 从 API 浏览器发送 PATCH，让 `web` 恰好有三个就绪的 Pod。
     goal:
-      objects: { kind: deployment, name: web, where: { status.readyReplicas: 3 } }
+      - objects: { kind: deployment, name: web, where: { status.readyReplicas: 3 } }
+      - request: { method: PATCH, url: /deployments/web }
+    hints:
+      - when: { ran: { command: 'kubectl (scale|patch|edit)' } }
+        text:
+          en: 'This time, do without kubectl: send the PATCH from the API explorer, with `replicas` at 3.'
+          zh-CN: 这次不用 kubectl：在 API 浏览器里把 `replicas` 改成 3，发送这个 PATCH。
+    nearMisses:
+      - actions: { run: kubectl scale deployment web --replicas=3 }
     solution:
       request: { method: PATCH, url: /apis/apps/v1/namespaces/default/deployments/web, body: '{ "spec": { "replicas": 3 } }' }
     learned:
@@ -114,8 +122,8 @@ tasks:
           en: It is the number with three digits at the start of the response, before `Forbidden`.
           zh-CN: 就是响应开头、`Forbidden` 前面的那个三位数。
     wanted:
-      en: The request sent as `alice`, and its status code in the answer box.
-      zh-CN: 以 `alice` 的身份发出请求，并在答案框里填入状态码。
+      en: The DELETE sent as `alice`, and its status code in the answer box.
+      zh-CN: 以 `alice` 的身份发送 DELETE，并在答案框里填入状态码。
     steps:
       - text:
           en: Send the request as `alice`
@@ -126,7 +134,7 @@ tasks:
           zh-CN: 填入状态码
         entries: [2]
     goal:
-      - request: { url: /deployments, user: alice }
+      - request: { method: DELETE, url: /deployments, user: alice }
       - answer: { is: [403, 403 Forbidden] }
     solution:
       request: { method: DELETE, url: /apis/apps/v1/namespaces/default/deployments/web, user: alice }
@@ -151,8 +159,8 @@ tasks:
           en: 'The stages are listed above the response: Authenticate, Authorize, Admit and Store. Which one failed?'
           zh-CN: 响应上方列出了各个阶段：认证、鉴权、准入、存储。哪一个没有通过？
     wanted:
-      en: The POST sent, and the refusing stage in the answer box.
-      zh-CN: 发出这个 POST，并在答案框里填入拒绝它的阶段。
+      en: The POST sent to the namespace `nowhere`, and the refusing stage in the answer box.
+      zh-CN: 向命名空间 `nowhere` 发送 POST，并在答案框里填入拒绝它的阶段。
     steps:
       - text:
           en: Send the POST
@@ -163,7 +171,7 @@ tasks:
           zh-CN: 填入阶段的名字
         entries: [2]
     goal:
-      - request: { method: POST, url: /pods }
+      - request: { method: POST, url: /nowhere/pods }
       - answer: { is: [Admit, admission, NamespaceLifecycle, 准入, 准入阶段, 准入控制] }
     solution:
       request:

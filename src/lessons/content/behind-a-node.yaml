@@ -45,8 +45,8 @@ tasks:
       zh-CN: kubelet 是被人停掉的；如果是崩溃，systemd 会重新启动它。从那以后节点的 Lease 再没有续约，所以尽管机器好好的，集群还是当它失联了。
 
   - ask:
-      en: 'The kubelet tells a runtime to run containers, through the Container Runtime Interface (CRI). `crictl` uses the CRI too, so see what still runs: `ssh node-2 crictl ps`. Then start the kubelet.'
-      zh-CN: kubelet 通过容器运行时接口（CRI），让容器运行时去运行容器。`crictl` 用的也是 CRI，用它看看还有什么在运行：`ssh node-2 crictl ps`。然后启动 kubelet。
+      en: 'The kubelet tells a runtime to run containers, through the Container Runtime Interface (CRI). `crictl` uses the CRI too, so it can show what still runs: `ssh node-2 crictl ps`. Now start the kubelet.'
+      zh-CN: kubelet 通过容器运行时接口（CRI），让容器运行时去运行容器。`crictl` 用的也是 CRI，可以用它看看还有什么在运行：`ssh node-2 crictl ps`。现在请启动 kubelet。
     hints:
       - text:
           en: '`systemctl` has the verbs `start` and `stop` as well as `status`.'

@@ -1,5 +1,5 @@
 id: bin-packing
-revision: 2
+revision: 3
 title:
   en: Requests and bin packing
   zh-CN: 资源请求与装箱
@@ -104,7 +104,7 @@ tasks:
       en: A pod `web-2` that requests 2 CPUs, scheduled while `web` still runs.
       zh-CN: '`web` 还在运行时，请求 2 个 CPU 的 Pod `web-2` 完成调度。'
     goal: &placed
-      objects: { kind: pod, name: web-2, where: { spec.nodeName: node-3 } }
+      objects: { kind: pod, name: web-2, where: { 'spec.containers[0].resources.requests.cpu': { quantity: 2 }, spec.nodeName: node-3 } }
     hints:
       - when: { objects: { kind: pod, name: web-2, where: { 'spec.containers[0].resources.requests.cpu': { not: '2' } } } }
         text:
@@ -121,6 +121,8 @@ tasks:
       replace:
         - { from: 'name: web', to: 'name: web-2' }
         - { from: 'cpu: "1"', to: 'cpu: "2"' }
+    nearMisses:
+      - actions: { apply: bin-packing.yaml, replace: [{ from: 'name: web', to: 'name: web-2' }, { from: 'cpu: "1"', to: 'cpu: "3"' }] }
     predict:
       - ask:
           en: The scheduler still favours full nodes. Of 4 CPUs each, pods request 0 on node-1, 3 on node-2 and 1 on node-3, but are idle. You will add a pod that requests 2. Which node gets it?

@@ -150,7 +150,7 @@ tasks:
       objects:
         kind: deployment
         name: hello
-        where: &asked { 'spec.template.spec.containers[0].image': { matches: 'student/hello:v[12]$' }, spec.replicas: 3 }
+        where: &asked { 'spec.template.spec.containers[0].image': { matches: 'student/hello:v1$' }, spec.replicas: 3 }
     goal:
       - any:
           - objects:

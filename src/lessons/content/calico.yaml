@@ -1,5 +1,5 @@
 id: calico
-revision: 3
+revision: 4
 title:
   en: Calico and isolation
   zh-CN: Calico 与网络隔离
@@ -58,9 +58,13 @@ setup:
 
 tasks:
   - ask:
-      en: '`client` is on node-1 and `web` is on node-2. Call the Service `web` from `client`, in the terminal or with Send.'
-      zh-CN: '`client` 在 node-1 上，`web` 在 node-2 上。在终端里或用“发送”按钮，从 `client` 访问 Service `web`。'
+      en: '`client` is on node-1 and `web` is on node-2. Call `web` from `client`, in the terminal or with Send.'
+      zh-CN: '`client` 在 node-1 上，`web` 在 node-2 上。在终端里或用“发送”按钮，从 `client` 访问 `web`。'
     hints:
+      - when: { ran: { command: 'exec (pod/)?web .*wget' } }
+        text:
+          en: A request from `web` to itself never leaves node-2. Send it from `client`.
+          zh-CN: '`web` 访问自己，请求不会离开 node-2。请从 `client` 发出。'
       - text:
           en: Run `wget` inside `client`, with the Service’s name as the address.
           zh-CN: 在 `client` 里运行 `wget`，地址写 Service 的名字。
@@ -72,7 +76,7 @@ tasks:
       en: A `wget` from `client` to `web` that gets an answer.
       zh-CN: 从 `client` 用 `wget` 访问 `web` 并得到响应。
     goal:
-      ran: { command: wget, output: { contains: Hello } }
+      ran: { command: '(^|client.*)wget', output: { contains: Hello } }
     solution: &call
       run: kubectl exec client -- wget -qO- -T 3 web
     learned:
@@ -154,7 +158,7 @@ tasks:
           zh-CN: 再发一次请求
         entries: [2]
     goal:
-      - objects: { kind: networkpolicies }
+      - objects: { kind: networkpolicies, where: { spec.podSelector: { contains: '"web"' } } }
       - ran: { command: wget, output: { contains: timed out } }
       - output: { of: kubectl exec client -- wget -qO- -T 1 web, exitCode: 1 }
     solution:
@@ -162,6 +166,8 @@ tasks:
         replace: [{ from: "spec:\n", to: "spec:\n  podSelector:\n    matchLabels: {app: web}\n" }]
       - *call
     nearMisses:
+      # Without a selector, the policy closes every pod.
+      - actions: [{ apply: deny.yaml }, *call]
       - actions:
           - { apply: deny.yaml, replace: [{ from: "spec:\n", to: "spec:\n  podSelector:\n    matchLabels: {app: wbe}\n" }] }
           - run: kubectl exec client -- wget -qO- -T 3 web:8080

@@ -1,5 +1,5 @@
 id: challenge-configure
-revision: 2
+revision: 3
 variables:
   APP: [notice, portal, wiki]
   MEMORY: [128Mi, 192Mi, 256Mi]
@@ -35,10 +35,13 @@ tasks:
             objects: { kind: deployment, name: $APP }
           - &ready
             objects: { kind: deployment, name: $APP, where: { status.readyReplicas: { min: 1 }, status.unavailableReplicas: 0 } }
+          - objects: { kind: deployment, name: $APP, where: { 'spec.template.spec.containers[*].image': { contains: 'nginx-unprivileged:1.27' } } }
         unmet:
           - null
           - en: It has a pod that is not ready, or no pod at all.
             zh-CN: 它有 Pod 尚未就绪，或者一个 Pod 也没有。
+          - en: It does not run `nginxinc/nginx-unprivileged:1.27`.
+            zh-CN: 它运行的不是 `nginxinc/nginx-unprivileged:1.27`。
       - text:
           en: Its memory limit is $MEMORY
           zh-CN: 它的内存限制是 $MEMORY

@@ -25,8 +25,8 @@ setup:
 
 tasks:
   - ask:
-      en: The Deployment `$APP` (label `app=$APP`) always needs $COUNT ready pods. You may scale it. Protect it, repair the NotReady node over ssh, and get $NODE ready for a new kernel.
-      zh-CN: Deployment `$APP`（标签为 `app=$APP`）始终需要 $COUNT 个就绪的 Pod，副本数可以调整。请保护好它，用 ssh 修好 NotReady 的节点，并让 $NODE 做好更换内核的准备。
+      en: The Deployment `$APP` (label `app=$APP`) always needs $COUNT ready pods. You may scale it. Protect it, repair the NotReady node (you can log in with ssh), and get $NODE ready for a new kernel.
+      zh-CN: Deployment `$APP`（标签为 `app=$APP`）始终需要 $COUNT 个就绪的 Pod，副本数可以调整。请保护好它，修好 NotReady 的节点（可以用 ssh 登录），并让 $NODE 做好更换内核的准备。
     checklist:
       - text:
           en: All four nodes are Ready

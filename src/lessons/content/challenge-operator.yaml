@@ -1,5 +1,5 @@
 id: challenge-operator
-revision: 2
+revision: 3
 variables:
   APP: [wiki, forum, gallery]
   COUNT: [2, 3, 4]
@@ -35,11 +35,14 @@ tasks:
           zh-CN: Website `$APP` 报告有 $COUNT 个副本就绪
         goal:
           - objects: { kind: websites, name: $APP }
+          - objects: { kind: websites, name: $APP, where: { spec.replicas: $COUNT } }
           - objects: { kind: websites, name: $APP, where: { status.readyReplicas: $COUNT } }
         unmet:
           - null
-          - en: Its status does not show that number. Check its `replicas`, and that the operator and the site’s pods run.
-            zh-CN: 它的状态里报告的还不是这个数。请检查它的 `replicas`，以及 Operator 和网站的 Pod 是否在运行。
+          - en: It asks for another number of replicas.
+            zh-CN: 它要求的副本数不符。
+          - en: Its status does not show that number. Check that the operator and the site’s pods run.
+            zh-CN: 它的状态里还不是这个数。请检查 Operator 和网站的 Pod 是否在运行。
       - text:
           en: All its pods run `nginx:1.28`
           zh-CN: 它的 Pod 全都运行 `nginx:1.28`

@@ -1,5 +1,5 @@
 id: challenge-own-image
-revision: 2
+revision: 3
 variables:
   APP: [menu, poster, diary]
   PORT: [8080, 8090, 9000]
@@ -39,10 +39,13 @@ tasks:
           en: '`localhost:$PORT` shows the page'
           zh-CN: 访问 `localhost:$PORT` 能看到这个网页
         goal:
-          output: { of: 'curl -sS -m 2 localhost:$PORT', contains: Welcome to the $APP }
+          - output: { of: 'curl -sS -m 2 localhost:$PORT', exitCode: 0 }
+          - output: { of: 'curl -sS -m 2 localhost:$PORT', contains: Welcome to the $APP }
         unmet:
-          - en: Nothing answers on port $PORT, or the answer is another page.
-            zh-CN: $PORT 端口没有响应，或者返回的是别的网页。
+          - en: Nothing answers on port $PORT. Check that a container runs, with `-p $PORT:80`.
+            zh-CN: $PORT 端口没有响应。请检查容器是否在运行，并且带有 `-p $PORT:80`。
+          - en: Port $PORT answers with another page, such as nginx’s own. Check the destination of `COPY` or `ADD`, and that the container runs your newest build.
+            zh-CN: $PORT 端口返回的是别的网页，比如 nginx 自带的欢迎页。请检查 `COPY` 或 `ADD` 的目标目录，以及容器运行的是不是最新构建的镜像。
       - text:
           en: A pod named `$APP` runs your image
           zh-CN: 名为 `$APP` 的 Pod 正在运行你的镜像
@@ -57,11 +60,14 @@ tasks:
         needs: [3]
         after: ['kubectl debug $APP --copy-to=test-copy --image=busybox:1.36 --container=test-client -- sleep 1d']
         goal:
+          - output: { of: kubectl exec test-copy -c test-client -- wget -qO- localhost, exitCode: 0 }
           - output: { of: kubectl exec test-copy -c test-client -- wget -qO- localhost, contains: Welcome to the $APP }
           - objects: { kind: pod, name: $APP, where: { 'spec.volumes[*].configMap': { exists: false } } }
         unmet:
-          - en: The test started a copy of the pod. On port 80 it gave no answer, or another page.
-            zh-CN: 测试启动了这个 Pod 的副本，它的 80 端口没有响应，或者返回的是别的网页。
+          - en: The test started a copy of the pod. It gave no page on port 80.
+            zh-CN: 测试启动了这个 Pod 的副本，它的 80 端口没有返回网页。
+          - en: A copy of the pod served another page, such as nginx’s own. Check the destination of `COPY` or `ADD`. Then build and push a new tag, and recreate the pod with it.
+            zh-CN: 这个 Pod 的副本返回的是别的网页，比如 nginx 自带的欢迎页。请检查 `COPY` 或 `ADD` 的目标目录，再换一个标签构建、推送，并用它重建 Pod。
           - en: The pod gets files from a ConfigMap. They belong in the image.
             zh-CN: Pod 的文件来自 ConfigMap，它们应该放在镜像里。
     hints:

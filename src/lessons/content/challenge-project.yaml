@@ -1,5 +1,5 @@
 id: challenge-project
-revision: 3
+revision: 4
 variables:
   APP: [library, market, cinema]
   MAX: [5, 4, 6]
@@ -72,8 +72,8 @@ tasks:
               of: kubectl exec trial -- sh -c 'wget -qO- localhost:8080 || { sleep 6; wget -qO- localhost:8080; }'
               matches: (?s)$APP.*Served by
         unmet:
-          - en: On port 8080, the pod gives no answer, or not the page that `start.sh` makes.
-            zh-CN: Pod 的 8080 端口没有响应，或者返回的不是 `start.sh` 生成的网页。
+          - en: Port 8080 does not give the page that `start.sh` makes. Check that the image starts that script, and has `index.html` in `/www/`.
+            zh-CN: 8080 端口没有返回 `start.sh` 生成的网页。请检查镜像启动的是不是这个脚本，以及 `index.html` 是否在 `/www/` 里。
     hints:
       - text:
           en: The Dockerfile needs a base image, the two files, and the program to start. The cluster gets images only from the registry.
@@ -175,6 +175,7 @@ tasks:
           - kubectl exec service/db -- sh -c 'echo kept > /var/lib/postgresql/data/test-note'
           - kubectl delete pods -l app=db
         goal:
+          - objects: { kind: pods, selector: app=db, where: { 'spec.volumes[*].persistentVolumeClaim': { exists: true } } }
           - objects:
               kind: pods
               selector: app=db
@@ -184,8 +185,10 @@ tasks:
           - exec: { selector: app=db, command: cat /var/lib/postgresql/data/test-note }
           - objects: { kind: pods, selector: app=db, where: { 'spec.volumes[*].hostPath': { exists: false } } }
         unmet:
-          - en: No pod with `app=db` has both a claim and a mount at the data folder.
-            zh-CN: 还没有带 `app=db` 标签的 Pod 既使用 PVC，又在数据目录挂载了卷。
+          - en: No pod with `app=db` uses a claim.
+            zh-CN: 带 `app=db` 标签的 Pod 没有使用 PVC。
+          - en: The pod has a claim, but no mount at `/var/lib/postgresql/data`.
+            zh-CN: Pod 有 PVC，但没有在 `/var/lib/postgresql/data` 挂载卷。
           - en: The test saved a file in the data folder and replaced the pod. The file was gone.
             zh-CN: 测试在数据目录里保存文件，再重建 Pod，文件不见了。
           - en: The pod uses a `hostPath`, whose files stay on one node.
@@ -355,21 +358,29 @@ tasks:
           en: A load balancer offers it on port 80
           zh-CN: 通过负载均衡器的 80 端口对外提供服务
         goal:
-          objects: { kind: service, name: $APP, where: { 'status.loadBalancer.ingress[*].ip': { exists: true }, 'spec.ports[0].port': 80 } }
+          - objects: { kind: service, name: $APP, where: { spec.type: LoadBalancer, 'spec.ports[0].port': 80 } }
+          - objects: { kind: service, name: $APP, where: { 'status.loadBalancer.ingress[*].ip': { exists: true } } }
         unmet:
-          - en: No Service `$APP` has both an external IP and 80 as its first port.
-            zh-CN: Service `$APP` 不存在、没有外部 IP，或者第一个端口不是 80。
+          - null
+          - en: The Service has no external IP yet.
+            zh-CN: Service 还没有外部 IP。
       - text:
           en: An autoscaler measures its CPU, and allows up to $MAX pods
           zh-CN: 自动扩缩器能测到它的 CPU，最多扩到 $MAX 个 Pod
         waits: true
         goal:
-          objects:
-            kind: horizontalpodautoscalers
-            where: { spec.scaleTargetRef.name: $APP, spec.maxReplicas: $MAX, 'status.currentMetrics[*].*.name': cpu }
+          - objects: { kind: horizontalpodautoscalers, where: { spec.scaleTargetRef.name: $APP } }
+          - objects: { kind: horizontalpodautoscalers, where: { spec.scaleTargetRef.name: $APP, spec.maxReplicas: $MAX } }
+          - objects:
+              kind: horizontalpodautoscalers
+              where: { spec.scaleTargetRef.name: $APP, spec.maxReplicas: $MAX, 'status.currentMetrics[*].*.name': cpu }
         unmet:
-          - en: No autoscaler for `$APP` has both this maximum and a CPU reading.
-            zh-CN: '`$APP` 没有自动扩缩器，或者它的最大副本数不符、还没测到 CPU。'
+          - en: No autoscaler targets `$APP`.
+            zh-CN: 还没有以 `$APP` 为目标的自动扩缩器。
+          - en: The autoscaler has another maximum.
+            zh-CN: 自动扩缩器的最大副本数不符。
+          - en: The autoscaler has no CPU reading yet. For that, the pods must run and request CPU.
+            zh-CN: 自动扩缩器还没测到 CPU。Pod 必须在运行，并且设置了 CPU 请求。
       - text:
           en: Ten or more visitors a second come, and all are answered
           zh-CN: 每秒至少有十个访客请求，全部得到应答

@@ -1,5 +1,5 @@
 id: challenge-release
-revision: 3
+revision: 4
 variables:
   APP: [news, wiki, forum]
   COUNT: [4, 5, 6]
@@ -37,10 +37,13 @@ tasks:
           en: Its autoscaler has minimum $COUNT and maximum $MOST
           zh-CN: 自动扩缩器的最小副本数为 $COUNT，最大为 $MOST
         goal:
-          objects: { kind: hpa, where: { spec.scaleTargetRef.name: $APP, spec.minReplicas: $COUNT, spec.maxReplicas: $MOST } }
+          - objects: { kind: hpa, where: { spec.scaleTargetRef.name: $APP } }
+          - objects: { kind: hpa, where: { spec.scaleTargetRef.name: $APP, spec.minReplicas: $COUNT, spec.maxReplicas: $MOST } }
         unmet:
-          - en: No autoscaler for `$APP` has exactly this minimum and maximum.
-            zh-CN: '`$APP` 还没有自动扩缩器，或者最小、最大副本数不符。'
+          - en: No autoscaler targets `$APP`.
+            zh-CN: 还没有以 `$APP` 为目标的自动扩缩器。
+          - en: The autoscaler has another minimum or maximum.
+            zh-CN: 自动扩缩器的最小或最大副本数不符。
       - text:
           en: The autoscaler knows the pods’ CPU utilisation
           zh-CN: 自动扩缩器能算出 Pod 的 CPU 利用率

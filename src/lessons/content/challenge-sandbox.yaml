@@ -1,5 +1,5 @@
 id: challenge-sandbox
-revision: 2
+revision: 3
 variables:
   APP: [runner, builder, grader]
   PERCENT: [25, 40, 75]
@@ -27,7 +27,12 @@ tasks:
           en: Pod `$APP` is ready, and cannot see the node’s processes
           zh-CN: Pod `$APP` 已就绪，并且看不到节点上的进程
         goal:
-          objects: { kind: pod, name: $APP, where: { 'status.conditions[type=Ready].status': 'True', spec.hostPID: false } }
+          - objects: { kind: pod, name: $APP, where: { 'status.conditions[type=Ready].status': 'True', spec.hostPID: false } }
+          - objects: { kind: pod, name: $APP, where: { 'spec.containers[0].image': { contains: 'busybox:1.36' } } }
+        unmet:
+          - null
+          - en: It does not run `busybox:1.36`.
+            zh-CN: 它运行的不是 `busybox:1.36`。
       - text:
           en: Its `cpu.max` allows $PERCENT % of one CPU
           zh-CN: 它的 `cpu.max` 只允许使用一个 CPU 的 $PERCENT%

@@ -1,5 +1,5 @@
 id: challenge-uploads
-revision: 2
+revision: 3
 variables:
   APP: [gallery, wiki, forum]
   SIZE: [2Gi, 3Gi, 5Gi]
@@ -46,10 +46,13 @@ tasks:
               selector: app=$APP
               where: { 'spec.volumes[*].persistentVolumeClaim.claimName': $APP, 'status.conditions[type=Ready].status': 'True' }
               count: 3
+          - objects: { kind: pods, selector: app=$APP, where: { 'spec.containers[*].image': { contains: 'nginx:1.27' } }, every: true }
         unmet:
           - null
           - en: Three pods are ready, but not all of them use the claim `$APP`.
             zh-CN: 三个 Pod 已就绪，但并非都在使用 PVC `$APP`。
+          - en: One of them does not run `nginx:1.27`.
+            zh-CN: 其中有 Pod 运行的不是 `nginx:1.27`。
       - text:
           en: They are not all on one node
           zh-CN: 它们不全在同一个节点上

@@ -76,16 +76,16 @@ tasks:
           - kubectl exec $STORE-0 -- sh -c 'echo kept > /data/test-note'
           - kubectl delete pod $STORE-0
         goal:
-          - objects:
-              kind: pod
-              name: $STORE-0
-              where: { 'spec.volumes[*].persistentVolumeClaim.claimName': { matches: '-0$' }, 'spec.containers[*].volumeMounts[*].mountPath': { matches: '^/data/?$' } }
+          - objects: { kind: pod, name: $STORE-0, where: { 'spec.volumes[*].persistentVolumeClaim.claimName': { matches: '-0$' } } }
+          - objects: { kind: pod, name: $STORE-0, where: { 'spec.containers[*].volumeMounts[*].mountPath': { matches: '^/data/?$' } } }
           - objects: { kind: pvc, where: { status.phase: Bound }, count: { min: 2 } }
           - output: { of: kubectl exec $STORE-0 -- cat /data/test-note, equals: kept }
           - objects: { kind: pods, selector: app=$STORE, where: { 'spec.volumes[*].hostPath': { exists: false } } }
         unmet:
-          - en: '`$STORE-0` lacks a claim of its own or a mount at `/data`.'
-            zh-CN: '`$STORE-0` 没有自己的 PVC，或者没有在 `/data` 挂载卷。'
+          - en: '`$STORE-0` has no claim of its own.'
+            zh-CN: '`$STORE-0` 没有自己的 PVC。'
+          - en: '`$STORE-0` has no mount at `/data`.'
+            zh-CN: '`$STORE-0` 没有在 `/data` 挂载卷。'
           - en: Fewer than two claims are bound to a volume.
             zh-CN: 已绑定卷的 PVC 还不到两个。
           - en: The test saved a file in `/data` and replaced the pod. The file was gone.
@@ -100,6 +100,7 @@ tasks:
           - objects: { kind: pods, selector: app=import, where: { status.phase: Succeeded }, count: $RUNS, every: true }
           - output: { of: kubectl logs -l app=import, matches: '\d\d' }
           - objects: { kind: cronjobs, where: { spec.jobTemplate.spec.template.metadata.labels.app: import, spec.suspend: false }, count: 0 }
+          - objects: { kind: pods, selector: app=import, where: { 'spec.containers[*].image': { contains: 'busybox:1.36' } }, every: true }
         unmet:
           - en: Fewer than $RUNS pods with `app=import` have completed.
             zh-CN: 带 `app=import` 标签且成功结束的 Pod 还不到 $RUNS 个。
@@ -109,6 +110,8 @@ tasks:
             zh-CN: 它们的日志里没有日期。
           - en: A CronJob will start it again, so it has not stopped.
             zh-CN: CronJob 还会再次启动它，所以它并没有停止。
+          - en: It did not run in `busybox:1.36`. Delete the Job before you apply the corrected file.
+            zh-CN: 它用的不是 `busybox:1.36`。先删除这个 Job，再应用改好的文件。
     hints:
       - text:
           en: One kind follows the nodes, one gives its pods names and claims, and one counts successes. Separate the objects with a line of `---`.

@@ -1,5 +1,5 @@
 id: cluster-logging
-revision: 2
+revision: 3
 title:
   en: Logs that outlive their pod
   zh-CN: Pod 没了，日志还在
@@ -19,8 +19,8 @@ setup:
 
 tasks:
   - ask:
-      en: Whatever a container prints goes into a file on its node. List the folder `/var/log/containers` on `node-1`.
-      zh-CN: 容器打印的所有内容都会写进所在节点上的文件。列出 `node-1` 上的 `/var/log/containers` 目录。
+      en: Whatever a container prints goes into a file on its node. List the folder `/var/log/containers` on a node, such as `node-1`.
+      zh-CN: 容器打印的所有内容都会写进所在节点上的文件。列出某个节点（比如 `node-1`）上的 `/var/log/containers` 目录。
     hints:
       - text:
           en: The folder is on the machine, not in a pod, so you need `ssh`.
@@ -32,9 +32,11 @@ tasks:
       en: The files in `/var/log/containers` of node-1, listed with `ls`.
       zh-CN: 用 `ls` 列出 node-1 上 `/var/log/containers` 里的文件。
     goal:
-      ran: { command: '\bls\b', output: { contains: default_ } }
+      ran: { command: '\bls\b', output: { contains: _default_ } }
     solution:
       run: ssh node-1 ls /var/log/containers
+    nearMisses:
+      - actions: { run: ssh node-1 ls /var/log/pods }
     learned:
       en: Each file is named after a pod, its namespace and a container. A node has only the files of its own pods.
       zh-CN: 文件名由 Pod、命名空间和容器的名字组成。每个节点上只有自己那些 Pod 的文件。
@@ -140,6 +142,10 @@ tasks:
       en: Scale the StatefulSet `elasticsearch` in the namespace `logging` to zero. Then click **Let 30 s pass**, and watch Fluentd's buffers.
       zh-CN: 把 `logging` 命名空间里的 StatefulSet `elasticsearch` 缩容到零。然后点击**快进 30 秒**，观察 Fluentd 的缓冲区。
     hints:
+      - when: { objects: { kind: statefulset, name: elasticsearch, namespace: logging, count: 0 } }
+        text:
+          en: The StatefulSet has been deleted, and you will need it again. Apply `logging.yaml`, and then scale it to zero.
+          zh-CN: StatefulSet 被删除了，可后面还要用到它。重新应用 `logging.yaml`，再把它缩容到零。
       - text:
           en: A StatefulSet is scaled like a Deployment. Name the namespace with `-n`.
           zh-CN: StatefulSet 的扩缩方法和 Deployment 一样。用 `-n` 指定命名空间。
@@ -153,7 +159,7 @@ tasks:
       - text:
           en: Scale `elasticsearch` to zero
           zh-CN: 把 `elasticsearch` 缩到零个副本
-        entries: [1]
+        entries: [1, 3]
       - text:
           en: Let 30 seconds pass
           zh-CN: 让时间过去 30 秒
@@ -161,9 +167,12 @@ tasks:
     goal:
       - objects: { kind: pods, name: elasticsearch-0, namespace: logging, count: 0 }
       - ran: { command: sleep }
+      - objects: { kind: statefulset, name: elasticsearch, namespace: logging, where: { spec.replicas: 0 } }
     solution:
       - run: kubectl scale statefulset elasticsearch -n logging --replicas=0
       - run: sleep 30
+    nearMisses:
+      - actions: [{ run: kubectl delete statefulset elasticsearch -n logging }, { run: sleep 30 }]
     learned:
       en: The pods of `shop` do not notice, because they only print to stdout. Their lines wait in Fluentd’s buffers.
       zh-CN: '`shop` 的 Pod 毫无察觉，因为它们只管往 stdout 打印。这些日志都积压在 Fluentd 的缓冲区里。'

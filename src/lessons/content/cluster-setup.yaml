@@ -1,5 +1,5 @@
 id: cluster-setup
-revision: 2
+revision: 3
 title:
   en: Setting up a cluster
   zh-CN: 搭建集群
@@ -126,6 +126,7 @@ tasks:
     goal:
       - objects: { kind: node, name: cp-1, where: { spec.podCIDR: { matches: '^10\.244\.' } } }
       - objects: { kind: deployment, name: coredns, namespace: kube-system }
+      - output: { of: ssh cp-1 cat /etc/kubernetes/manifests/kube-controller-manager.yaml, contains: 10.244.0.0/16 }
     solution:
       run: ssh cp-1 kubeadm init --pod-network-cidr=10.244.0.0/16
     learned:
@@ -173,6 +174,13 @@ tasks:
       en: 'Prepare the first worker, and turn off its firewall too: `ssh node-1 "swapoff -a; sed -i /swap/d /etc/fstab; setenforce 0; systemctl disable --now firewalld"`. Then do the same on node-2.'
       zh-CN: 准备第一台工作节点，顺便关掉它的防火墙：`ssh node-1 "swapoff -a; sed -i /swap/d /etc/fstab; setenforce 0; systemctl disable --now firewalld"`。然后在 node-2 上照做一遍。
     hints:
+      - when:
+          any:
+            - output: { of: &node1 ssh node-1 "free; getenforce; systemctl is-active firewalld; grep -c ^/swapfile /etc/fstab", matches: &partly '(?s)Swap: +0 .*(Enforcing|\nactive|\n1$)' }
+            - output: { of: &node2 ssh node-2 "free; getenforce; systemctl is-active firewalld; grep -c ^/swapfile /etc/fstab", matches: *partly }
+        text:
+          en: A worker is only partly prepared. Each needs all four commands.
+          zh-CN: 有一台工作节点只准备了一部分。每台都要执行全部四条命令。
       - text:
           en: In the terminal, the Up key brings back the last command. Change the name of the machine.
           zh-CN: 在终端里按 ↑ 可以调出上一条命令，改掉机器名即可。
@@ -180,8 +188,8 @@ tasks:
           en: Type `$ ssh node-2 "swapoff -a; sed -i /swap/d /etc/fstab; setenforce 0; systemctl disable --now firewalld"`
           zh-CN: 输入 `$ ssh node-2 "swapoff -a; sed -i /swap/d /etc/fstab; setenforce 0; systemctl disable --now firewalld"`
     wanted:
-      en: Swap off and SELinux relaxed on both node-1 and node-2.
-      zh-CN: node-1 和 node-2 都关闭了 swap，并放宽了 SELinux。
+      en: 'On both node-1 and node-2: swap off and out of `/etc/fstab`, SELinux relaxed, and `firewalld` stopped.'
+      zh-CN: 在 node-1 和 node-2 上都做到：关闭 swap 并把它从 `/etc/fstab` 中去掉，放宽 SELinux，停止 `firewalld`。
     steps:
       - text:
           en: Prepare node-1
@@ -192,18 +200,22 @@ tasks:
           zh-CN: 准备好 node-2
         entries: [2]
     goal:
-      - output: { of: ssh node-1 "free; getenforce", matches: '(?s)Swap: +0 .*(Permissive|Disabled)' }
-      - output: { of: ssh node-2 "free; getenforce", matches: '(?s)Swap: +0 .*(Permissive|Disabled)' }
+      - output: { of: *node1, matches: &prepared '(?s)Swap: +0 .*(Permissive|Disabled)\s+inactive\s+0$' }
+      - output: { of: *node2, matches: *prepared }
     solution:
       - run: ssh node-1 "swapoff -a; sed -i /swap/d /etc/fstab; setenforce 0; systemctl disable --now firewalld"
       - run: ssh node-2 "swapoff -a; sed -i /swap/d /etc/fstab; setenforce 0; systemctl disable --now firewalld"
+    nearMisses:
+      - actions:
+          - run: ssh node-1 "swapoff -a; sed -i /swap/d /etc/fstab; setenforce 0; systemctl disable --now firewalld"
+          - run: ssh node-2 "swapoff -a; setenforce 0"
     learned:
       en: Every node runs a kubelet and the network plugin, so every machine needs the same preparation.
       zh-CN: 每个节点都运行 kubelet 和网络插件，所以每台机器都要做同样的准备。
 
   - ask:
-      en: 'kubeadm on cp-1 prints the command that joins a worker. Run that command on node-1, and read how it ends: `ssh node-1 $(ssh cp-1 kubeadm token create --print-join-command)`'
-      zh-CN: cp-1 上的 kubeadm 会打印加入集群的命令。在 node-1 上运行这条命令，看看最后的结果：`ssh node-1 $(ssh cp-1 kubeadm token create --print-join-command)`
+      en: 'kubeadm on cp-1 prints the command that joins a worker. Run that command on a worker, and read how it ends: `ssh node-1 $(ssh cp-1 kubeadm token create --print-join-command)`'
+      zh-CN: cp-1 上的 kubeadm 会打印加入集群的命令。在一台工作节点上运行这条命令，看看最后的结果：`ssh node-1 $(ssh cp-1 kubeadm token create --print-join-command)`
     hints:
       - text:
           en: The part in `$(…)` runs first, and its output becomes the command for node-1. kubeadm keeps trying for five minutes.

@@ -1,5 +1,5 @@
 id: containers-and-vms
-revision: 3
+revision: 4
 title:
   en: Containers and virtual machines
   zh-CN: 容器与虚拟机
@@ -15,10 +15,15 @@ tasks:
       en: 'node-1 is a machine with its own Linux kernel, like a virtual machine. Start a web server on it in a container: `docker run -d --name web nginx:1.27`'
       zh-CN: node-1 和虚拟机一样，是一台有自己 Linux 内核的机器。用容器在上面启动一个 Web 服务器：`docker run -d --name web nginx:1.27`
     wanted:
-      en: A running Docker container named `web`.
-      zh-CN: 一个名为 `web`、正在运行的 Docker 容器。
+      en: A running Docker container of `nginx:1.27`, named `web`.
+      zh-CN: 一个名为 `web`、运行 `nginx:1.27` 的 Docker 容器。
+    hints:
+      - when: { output: { of: docker inspect web, exitCode: 0 } }
+        text:
+          en: 'To try again, first free the name: `$ docker rm -f web`'
+          zh-CN: 想再试一次，先把名字腾出来：`$ docker rm -f web`
     goal:
-      output: { of: 'docker inspect --format {{.State.Status}} web', equals: running }
+      output: { of: 'docker inspect --format {{.State.Status}},{{.Config.Image}} web', matches: '^running,.*nginx:1\.27$' }
     solution:
       run: docker run -d --name web nginx:1.27
     learned:
@@ -54,8 +59,8 @@ tasks:
       zh-CN: 在宿主机看来，容器里的程序就是自己的一个进程。换成虚拟机，宿主机就看不到里面的进程了。
 
   - ask:
-      en: 'Print the machine’s kernel version: `ssh node-1 uname -r`. Then type this, to print an Alpine container’s: `$ docker run --rm alpine uname -r`'
-      zh-CN: 查看这台机器的内核版本：`ssh node-1 uname -r`。再自己输入命令，查看 Alpine 容器的内核版本：`$ docker run --rm alpine uname -r`
+      en: 'Print the machine’s kernel version: `ssh node-1 uname -r`. Then type this, to print a container’s: `$ docker run --rm alpine uname -r`'
+      zh-CN: 查看这台机器的内核版本：`ssh node-1 uname -r`。再自己输入命令，查看容器的内核版本：`$ docker run --rm alpine uname -r`
     predict:
       - ask:
           en: node-1 runs Debian. You are about to start an Alpine Linux container on it, and ask for its kernel version. Which kernel will it report?
@@ -92,20 +97,20 @@ tasks:
           en: A command that is not a button is for you to type. Type it in the terminal, and press Enter.
           zh-CN: 没有显示成按钮的命令，需要你自己在终端里输入，再按回车。
     wanted:
-      en: A kernel version, printed by `uname -r` in a Docker container.
-      zh-CN: 在 Docker 容器里用 `uname -r` 输出内核版本。
+      en: The output of `uname -r` on node-1, and in a Docker container.
+      zh-CN: 分别在 node-1 上和 Docker 容器里运行 `uname -r`。
     steps:
       - text:
           en: Print the machine’s kernel version
           zh-CN: 输出机器的内核版本
-        goal:
-          ran: { command: '^(ssh \S+ )?uname', output: { matches: '\d+\.\d+\.\d+' } }
+        entries: [2]
       - text:
           en: Print a container’s kernel version
           zh-CN: 输出容器的内核版本
         entries: [1]
     goal:
-      ran: { command: 'docker .*uname', output: { matches: '\d+\.\d+\.\d+' } }
+      - ran: { command: 'docker .*uname +-\w*[ra]', output: &version { matches: '\d+\.\d+\.\d+' } }
+      - ran: { command: '^(ssh \S+ )?uname', output: *version }
     solution:
       - run: ssh node-1 uname -r
       - run: docker run --rm alpine uname -r

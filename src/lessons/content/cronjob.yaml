@@ -1,5 +1,5 @@
 id: cronjob
-revision: 2
+revision: 3
 title:
   en: 'CronJob: work on a schedule'
   zh-CN: CronJob：定时任务
@@ -86,19 +86,21 @@ tasks:
       zh-CN: 这也是测试 CronJob 最快的办法。
 
   - ask:
-      en: Go back to a backup every minute, and make each take 150 seconds instead of 5. Apply the file, and watch two of them come due.
-      zh-CN: 把计划改回每分钟一次，并让每次备份耗时 150 秒，而不是 5 秒。应用后，观察接下来的两次备份。
+      en: Go back to a backup every minute, and make each take much longer, such as 150 seconds instead of 5. Apply the file, and watch two of them come due.
+      zh-CN: 把计划改回每分钟一次，并让每次备份慢得多，比如从 5 秒改成 150 秒。应用后，观察接下来的两次备份。
     wanted:
       en: A backup every minute that takes 150 seconds, with no concurrency policy yet.
       zh-CN: 每分钟一次、每次 150 秒的备份，此时还不设并发策略。
     passing: true
     goal: &overlap
-      objects: { kind: jobs, where: { status.active: 1 }, count: { min: 2 } }
+      - &everyMinute
+        objects: { kind: cronjob, name: backup, where: { spec.schedule: { matches: '^\*(/1)?( +\*){4}$' } } }
+      - objects: { kind: jobs, where: { status.active: 1 }, count: { min: 2 } }
     hints:
       - text:
           en: Change the `schedule`, and the `sleep` in the container’s command.
           zh-CN: 修改 `schedule`，以及容器命令里的 `sleep`。
-      - when: { not: { objects: { kind: cronjob, name: backup, where: { spec.schedule: { matches: '^\*(/1)?( +\*){4}$' } } } } }
+      - when: { not: *everyMinute }
         text:
           en: '`backup` is not scheduled for every minute. That takes a `*` in all five fields.'
           zh-CN: '`backup` 的计划还不是每分钟一次。五个字段都写 `*` 才是每分钟。'

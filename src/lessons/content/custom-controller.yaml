@@ -1,5 +1,5 @@
 id: custom-controller
-revision: 2
+revision: 3
 title:
   en: A kind of your own
   zh-CN: 自定义一种资源
@@ -123,8 +123,8 @@ tasks:
       zh-CN: Deployment 回来了。Operator 不断比较每个 Website 的要求和实际情况，所以要改网站，就得改 Website。
 
   - ask:
-      en: 'Stop the operator: scale the Deployment `website-operator` in the namespace `website-system` to zero. When its pod is gone, delete the Service `blog`.'
-      zh-CN: 停掉 Operator：把 `website-system` 命名空间里的 Deployment `website-operator` 缩容到零。等它的 Pod 消失后，删除 Service `blog`。
+      en: 'Stop the operator, for example by scaling the Deployment `website-operator` in the namespace `website-system` to zero. When its pod is gone, delete the Service `blog`.'
+      zh-CN: 停掉 Operator，比如把 `website-system` 命名空间里的 Deployment `website-operator` 缩容到零。等它的 Pod 消失后，删除 Service `blog`。
     hints:
       - when: { objects: { kind: pods, namespace: website-system } }
         text:
@@ -185,10 +185,11 @@ tasks:
     hints:
       - when:
           - objects: { kind: websites, count: 0 }
-          - objects: { kind: pods, namespace: website-system, count: 0 }
+          - &listed
+            objects: { kind: configmap, name: website-directory, namespace: website-system, where: { 'data["default.blog"]': { exists: true } } }
         text:
-          en: The Website is gone, but no operator was running, so the clean-up was skipped. Press Undo, and let the operator remove the finalizer.
-          zh-CN: Website 没了，但 Operator 没有运行，清理工作被跳过了。请点击“撤销”，让 Operator 来移除 Finalizer。
+          en: The Website is gone, but `website-directory` still lists it, so the clean-up was skipped. Press Undo until it is back, and let the operator remove the finalizer.
+          zh-CN: Website 没了，但 `website-directory` 里还有它的条目，说明清理被跳过了。请点击“撤销”，直到它重新出现，再让 Operator 来移除 Finalizer。
       - text:
           en: The finalizer waits for the one who added it.
           zh-CN: Finalizer 是谁加上的，就得由谁来移除。
@@ -206,8 +207,13 @@ tasks:
       - objects: { kind: pods, namespace: website-system }
       - objects: { kind: websites, count: 0 }
       - objects: { kind: pods, count: 0 }
+      - not: *listed
     solution:
       run: kubectl scale deployment website-operator -n website-system --replicas=1
+    nearMisses:
+      - actions:
+          - run: kubectl patch website blog --type=merge -p '{"metadata":{"finalizers":null}}'
+          - run: kubectl scale deployment website-operator -n website-system --replicas=1
     learned:
       en: The Website is gone. A running operator cleans up first, and then removes its finalizer. After that, the garbage collector follows the owner references and deletes the rest.
       zh-CN: Website 删掉了。Operator 运行时会先做清理，再移除自己的 Finalizer；随后垃圾收集器沿着属主引用删除其余对象。
