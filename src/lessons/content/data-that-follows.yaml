@@ -157,9 +157,16 @@ tasks:
       en: The `out-of-service` taint on node-1, and `db` Running on node-2.
       zh-CN: node-1 带有 `out-of-service` 污点，`db` 在 node-2 上运行。
     goal:
-      - objects: { kind: node, name: node-1, where: { 'spec.taints[*].key': node.kubernetes.io/out-of-service } }
+      - &tainted
+        objects: { kind: node, name: node-1, where: { 'spec.taints[*].key': node.kubernetes.io/out-of-service } }
+      - &exact
+        objects: { kind: node, name: node-1, where: { 'spec.taints[value=nodeshutdown,effect=NoExecute].key': node.kubernetes.io/out-of-service } }
       - objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-2, status.phase: Running } }
     hints:
+      - when: [*tainted, { not: *exact }]
+        text:
+          en: The taint has another value or effect. Remove it with `$ kubectl taint node node-1 node.kubernetes.io/out-of-service-`, and add it again.
+          zh-CN: 污点的值或效果不对。先用 `$ kubectl taint node node-1 node.kubernetes.io/out-of-service-` 删除，再重新添加。
       - text:
           en: 'The command is the one that reserved a node: `$ kubectl taint node NAME TAINT`'
           zh-CN: 和设置专用节点用的是同一条命令：`$ kubectl taint node NAME TAINT`
@@ -196,8 +203,9 @@ tasks:
       zh-CN: Pod `new-ceph` 在运行，它的卷是 PVC `photos`。
     goal:
       objects:
-        kind: pods
-        where: { metadata.name: { contains: ceph }, 'spec.volumes[*].persistentVolumeClaim.claimName': photos, status.phase: Running }
+        kind: pod
+        name: new-ceph
+        where: { 'spec.volumes[*].persistentVolumeClaim.claimName': photos, status.phase: Running }
     hints:
       - text:
           en: Remove `cephfs` and its `monitors`. A pod names only a claim.

@@ -97,15 +97,15 @@ tasks:
       zh-CN: '`--previous` 读的是上一个容器的日志。Pod 一删，这份日志也就没了，所以删除崩溃的 Pod 之前要先看它。'
 
   - ask:
-      en: 'The pod `menu` has one container, `app`, with a web server. Try to list its processes: `$ kubectl exec menu -- ps`'
-      zh-CN: Pod `menu` 只有一个容器 `app`，里面是一个 Web 服务器。试着列出它的进程：`$ kubectl exec menu -- ps`
+      en: 'The pod `menu` has one container, `app`, with a web server. Try to run a tool in it, for example to list its processes: `$ kubectl exec menu -- ps`'
+      zh-CN: Pod `menu` 只有一个容器 `app`，里面是一个 Web 服务器。试着在里面运行一个工具，比如列出它的进程：`$ kubectl exec menu -- ps`
     hints:
       - text:
           en: 'Type the command in the terminal. It is meant to fail: read the end of the error.'
           zh-CN: 在终端里输入这条命令。它本来就会失败，请看报错的结尾。
     wanted:
-      en: An attempt to run `ps` in the container `app` of `menu`.
-      zh-CN: 尝试在 `menu` 的容器 `app` 里运行 `ps`。
+      en: An attempt to run a tool such as `ps` in the container `app` of `menu`.
+      zh-CN: 尝试在 `menu` 的容器 `app` 里运行 `ps` 之类的工具。
     goal:
       ran: { command: exec.*menu, output: { contains: executable file not found } }
     solution:
@@ -152,8 +152,8 @@ tasks:
       zh-CN: '`debug` 往 Pod 里加入了一个**临时容器**，不需要重启。它与 Pod 共用网络，`--target` 还让它看得到服务器的进程 `whoami`。如果加上 `-it` 且不写命令，就直接进入 shell。'
 
   - ask:
-      en: '`menu` listens on port 8080, but has no Service. Open a tunnel to it from port 9000 of your own machine: `$ kubectl port-forward pod/menu 9000:8080 &`. Then request `localhost:9000` with `curl`.'
-      zh-CN: '`menu` 监听 8080 端口，但没有 Service。从你本机的 9000 端口开一条通往它的隧道：`$ kubectl port-forward pod/menu 9000:8080 &`。再用 `curl` 访问 `localhost:9000`。'
+      en: '`menu` listens on port 8080, but has no Service. Open a tunnel to it from a port of your own machine, such as 9000: `$ kubectl port-forward pod/menu 9000:8080 &`. Then request that port, `localhost:9000`, with `curl`.'
+      zh-CN: '`menu` 监听 8080 端口，但没有 Service。从你本机的一个端口（比如 9000）开一条通往它的隧道：`$ kubectl port-forward pod/menu 9000:8080 &`。再用 `curl` 访问这个端口，即 `localhost:9000`。'
     view: flow
     hints:
       - text:

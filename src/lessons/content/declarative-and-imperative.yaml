@@ -1,5 +1,5 @@
 id: declarative-and-imperative
-revision: 3
+revision: 4
 title:
   en: Declarative and imperative
   zh-CN: 声明式与命令式
@@ -34,24 +34,28 @@ tasks:
       en: The goal is two web servers. **Imperative** means giving the steps. The first is `kubectl run one --image=nginx:1.27`. Type the second, for a pod named `two`.
       zh-CN: 目标是两个 Web 服务器。**命令式**就是给出步骤。第一步是 `kubectl run one --image=nginx:1.27`。第二步请自己输入，Pod 名叫 `two`。
     hints:
+      - when: { objects: { kind: pods, selector: 'run in (one,two)', where: { 'spec.containers[0].image': { not: 'nginx:1.27' } } } }
+        text:
+          en: A pod has another image than `nginx:1.27`. Remove it with `$ kubectl delete pod NAME`, and run it again.
+          zh-CN: 有一个 Pod 的镜像不是 `nginx:1.27`。用 `$ kubectl delete pod NAME` 删除它，再重新运行。
       - text:
           en: 'Only the name differs: `$ kubectl run two --image=nginx:1.27`'
           zh-CN: 只有名字不同：`$ kubectl run two --image=nginx:1.27`
     wanted:
-      en: Two running pods, each made with `kubectl run`.
-      zh-CN: 两个运行中的 Pod，都用 `kubectl run` 创建。
+      en: Two running pods of `nginx:1.27`, named `one` and `two`.
+      zh-CN: 两个运行着 `nginx:1.27` 的 Pod，名字分别是 `one` 和 `two`。
     steps:
       - text:
           en: Run the first pod
           zh-CN: 运行第一个 Pod
-        goal:
-          objects: { kind: pods, selector: run, where: { status.phase: Running } }
+        entries: [1]
       - text:
           en: Run the second pod
           zh-CN: 运行第二个 Pod
-        entries: [1]
+        entries: [2]
     goal:
-      objects: { kind: pods, selector: run, where: { status.phase: Running }, count: { min: 2 } }
+      - objects: { kind: pod, name: one, where: &server { 'spec.containers[0].image': 'nginx:1.27', status.phase: Running } }
+      - objects: { kind: pod, name: two, where: *server }
     solution:
       - run: kubectl run one --image=nginx:1.27
       - run: kubectl run two --image=nginx:1.27
@@ -63,6 +67,13 @@ tasks:
       en: '**Declarative** means stating the result. Make `web.yaml` ask for two web servers, and apply it.'
       zh-CN: '**声明式**就是说明结果。修改 `web.yaml`，声明需要两个 Web 服务器，然后应用。'
     hints:
+      - when:
+          - objects: { kind: deployment, name: web, where: { spec.replicas: 2 } }
+          - not: &declared
+              objects: { kind: deployment, name: web, where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': { contains: '"replicas":2,' } } }
+        text:
+          en: '`web` has two replicas, but not from an applied file. Write `replicas: 2` in `web.yaml`, and click **Apply**.'
+          zh-CN: '`web` 有两个副本了，但这个数不是应用文件得来的。在 `web.yaml` 里写上 `replicas: 2`，再点击**应用**。'
       - text:
           en: One field says how many pods there should be.
           zh-CN: 有一个字段写的是应有多少个 Pod。
@@ -70,10 +81,11 @@ tasks:
           en: 'Set `replicas: 2`, and click **Apply**.'
           zh-CN: '改成 `replicas: 2`，再点击**应用**。'
     wanted:
-      en: A Deployment `web` with exactly two ready pods.
-      zh-CN: 名为 `web` 的 Deployment 正好有两个就绪的 Pod。
+      en: A Deployment `web` with exactly two ready pods, because the applied file says so.
+      zh-CN: 名为 `web` 的 Deployment 正好有两个就绪的 Pod，而且这个数量来自应用的文件。
     goal:
-      objects: { kind: deployment, name: web, where: { status.readyReplicas: 2 } }
+      - objects: { kind: deployment, name: web, where: { status.readyReplicas: 2 } }
+      - *declared
     solution:
       apply: web.yaml
       replace: [{ from: 'replicas: 0', to: 'replicas: 2' }]
@@ -82,16 +94,20 @@ tasks:
       zh-CN: 结果相同，但这一次目标本身存进了 etcd，步骤是控制器自己得出的。
 
   - ask:
-      en: 'Now let a failure take all four pods: delete them with one command. Watch the controller’s loop on the right.'
-      zh-CN: 现在模拟一次故障：用一条命令删除全部四个 Pod。留意右侧的控制回路。
+      en: 'Now let a failure take all the pods: delete them, and nothing else. One command is enough. Watch the controller’s loop on the right.'
+      zh-CN: 现在模拟一次故障：删除全部 Pod，别的不要删，一条命令就够了。留意右侧的控制回路。
     view: { name: flow, explorer: loop, select: replicaset-controller }
     hints:
+      - when: { ran: { command: delete, output: { matches: '(deployment|replicaset).* deleted' } } }
+        text:
+          en: 'You deleted the owner of the pods too. Apply `web.yaml` if `web` is gone, and then delete only pods: `$ kubectl delete pods --all`'
+          zh-CN: 你把 Pod 的属主也删掉了。如果 `web` 不在了，先应用 `web.yaml`，然后只删除 Pod：`$ kubectl delete pods --all`
       - when:
           - objects: { kind: pods, selector: run, count: 0 }
           - objects: { kind: deployment, name: web, where: { spec.replicas: 2 } }
-          - objects: { kind: events, where: { reason: SuccessfulCreate }, count: { max: 2 } }
+          - objects: { kind: events, where: { reason: SuccessfulCreate }, count: { max: 3 } }
         text:
-          en: The pods that you ran yourself are gone. Delete the two pods of `web` as well.
+          en: The pods that you ran yourself are gone. Delete both pods of `web` as well.
           zh-CN: 你手动运行的 Pod 已经删掉了，`web` 的两个 Pod 也要删除。
       - text:
           en: '`--all` takes the place of a name.'
@@ -100,17 +116,21 @@ tasks:
           en: Type `$ kubectl delete pods --all`
           zh-CN: 输入 `$ kubectl delete pods --all`
     wanted:
-      en: All four pods deleted, with the Deployment left in place.
-      zh-CN: 四个 Pod 都删除，Deployment 保留不动。
+      en: All pods deleted, with the Deployment left in place.
+      zh-CN: 所有 Pod 都删除，Deployment 保留不动。
     goal:
       - objects: { kind: pods, selector: run, count: 0 }
       - objects: { kind: deployment, name: web, where: { status.readyReplicas: 2 } }
-      - objects: { kind: events, where: { reason: SuccessfulCreate }, count: { min: 3 } }
+      - objects: { kind: events, where: { reason: SuccessfulCreate }, count: { min: 4 } }
+      - ran: { command: 'delete.* (pods?|po)\b', output: { contains: 'pod "web-' } }
     solution:
       run: kubectl delete pods --all
     nearMisses:
       - actions:
           - run: kubectl delete pods one two
+      - actions:
+          - run: kubectl delete all --all
+          - apply: web.yaml
     learned:
       en: 'The pods that you ran yourself have no controller. The controller of `web` saw too few pods and created new ones, so now it has nothing to do. Scroll down to **Recent passes**, and choose one that creates pods.'
       zh-CN: '你手动运行的 Pod 没有控制器管理。`web` 的控制器发现 Pod 少了，已经补上，所以现在无事可做。向下滚动到**最近几轮**，选中创建了 Pod 的那一轮看看。'
@@ -120,6 +140,10 @@ tasks:
       zh-CN: 手动修复：重新运行 Pod `one`。假设你的脚本到这里就中断了，只好从头再来：把同一条命令**再运行一次**。
     view: flow
     hints:
+      - when: { objects: { kind: pod, name: one } }
+        text:
+          en: The pod `one` exists now. Give the command that created it once more.
+          zh-CN: Pod `one` 已经有了。把创建它的那条命令再运行一次。
       - text:
           en: The ↑ key in the terminal brings back earlier commands.
           zh-CN: 在终端里按 ↑ 可以调出之前的命令。
@@ -127,8 +151,8 @@ tasks:
           en: Type `$ kubectl run one --image=nginx:1.27` twice.
           zh-CN: 把 `$ kubectl run one --image=nginx:1.27` 运行两次。
     wanted:
-      en: The same `kubectl run` command, given twice.
-      zh-CN: 同一条 `kubectl run` 命令运行两次。
+      en: The `kubectl run` command for the pod `one`, given twice.
+      zh-CN: 把创建 Pod `one` 的 `kubectl run` 命令运行两次。
     steps:
       - text:
           en: Run the pod `one`
@@ -140,7 +164,7 @@ tasks:
           zh-CN: 再运行一次同样的命令
         entries: [1]
     goal:
-      ran: { command: 'kubectl run ', output: { contains: AlreadyExists } }
+      ran: { command: 'kubectl run ', output: { contains: '"one" already exists' } }
     solution:
       - run: kubectl run one --image=nginx:1.27
       - run: kubectl run one --image=nginx:1.27
@@ -180,10 +204,16 @@ tasks:
             - run: kubectl scale deployment web --replicas=5
             - apply: web.yaml
           goal: &restored
-            - ran: { command: 'scale|patch|edit', exitCode: 0 }
+            - ran: { command: 'scale.*replicas[= ]5\b|patch|edit', exitCode: 0 }
             - ran: { command: apply, output: { contains: configured } }
             - objects: { kind: deployment, name: web, where: { spec.replicas: 2, status.replicas: 2, status.readyReplicas: 2 } }
     hints:
+      - when:
+          - ran: { command: scale, exitCode: 0 }
+          - not: { ran: { command: 'scale.*replicas[= ]5\b', exitCode: 0 } }
+        text:
+          en: You scaled to another number than five. Type `$ kubectl scale deployment web --replicas=5`
+          zh-CN: 你扩缩到的数量不是五个。请输入 `$ kubectl scale deployment web --replicas=5`
       - text:
           en: First type `$ kubectl scale deployment web --replicas=5`
           zh-CN: 先输入 `$ kubectl scale deployment web --replicas=5`
@@ -192,12 +222,12 @@ tasks:
           en: 'Make sure that the file says `replicas: 2`, and click **Apply**.'
           zh-CN: '确认文件里写的是 `replicas: 2`，再点击**应用**。'
     wanted:
-      en: '`web` scaled with a command, and then the file with two replicas applied.'
-      zh-CN: 先用命令扩缩 `web`，再应用写着两个副本的文件。
+      en: '`web` scaled to five with a command, and then the file with two replicas applied.'
+      zh-CN: 先用命令把 `web` 扩到五个，再应用写着两个副本的文件。
     steps:
       - text:
-          en: Scale `web` with a command
-          zh-CN: 用命令给 `web` 扩容
+          en: Scale `web` to five with a command
+          zh-CN: 用命令把 `web` 扩到五个
         entries: [1]
       - text:
           en: Apply the unchanged `web.yaml`

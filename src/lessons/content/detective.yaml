@@ -1,5 +1,5 @@
 id: detective
-revision: 3
+revision: 4
 title:
   en: Three mistakes in the bakery
   zh-CN: 面包店里的三个错误
@@ -54,6 +54,13 @@ tasks:
       en: '`bakery.yaml` was accepted without complaint, and yet no pod of the bakery starts. Find the mistake and apply the file again.'
       zh-CN: '`bakery.yaml` 提交时没有报错，面包店的 Pod 却一个也起不来。找出错误，改好后再应用。'
     hints:
+      - when:
+          - objects: { kind: deployment, name: bakery, where: { 'spec.template.spec.containers[0].image': { not: 'ngnix:1.27' } } }
+          - &misspelt
+            objects: { kind: deployment, name: bakery, where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': { contains: ngnix } } }
+        text:
+          en: You changed the Deployment, but the file that was last applied still has the mistake. Correct `bakery.yaml`, and apply it.
+          zh-CN: 你改了 Deployment，但上次应用的文件里错误还在。请改好 `bakery.yaml` 再应用。
       - text:
           en: 'List the pods and read their status. Then describe one: its events are at the end.'
           zh-CN: 先列出 Pod，看看状态，再用 `describe` 查看其中一个，事件在输出的末尾。
@@ -61,10 +68,11 @@ tasks:
           en: '`$ kubectl describe pods -l app=bakery` names the image that cannot be pulled. Read it letter by letter.'
           zh-CN: '`$ kubectl describe pods -l app=bakery` 会指出哪个镜像拉不下来。逐个字母读一遍。'
     wanted:
-      en: Exactly two pods of `bakery`, both ready.
-      zh-CN: '`bakery` 正好有两个 Pod，都已就绪。'
+      en: Exactly two pods of `bakery`, both ready, and the corrected file applied.
+      zh-CN: '`bakery` 正好有两个 Pod，都已就绪，而且改好的文件已经应用。'
     goal:
-      objects: { kind: pods, selector: app=bakery, where: { 'status.conditions[type=Ready].status': 'True' }, count: 2, every: true }
+      - objects: { kind: pods, selector: app=bakery, where: { 'status.conditions[type=Ready].status': 'True' }, count: 2, every: true }
+      - not: *misspelt
     solution:
       apply: bakery.yaml
       replace: [{ from: ngnix, to: nginx }]
@@ -129,8 +137,8 @@ tasks:
       zh-CN: 连续失败三次，kubelet 就终止容器，再启动一个新的。错误的探针比没有探针更糟。
 
   - ask:
-      en: Find out why the probe fails on a healthy server. Correct it, and apply the file again.
-      zh-CN: 查明探针为什么在健康的服务器上也会失败。改正它，再应用文件。
+      en: Find out why the probe fails on a healthy server, and correct it.
+      zh-CN: 查明探针为什么在健康的服务器上也会失败，并改正它。
     hints:
       - when: { objects: { kind: deployment, name: bakery, where: { 'spec.template.spec.containers[0].livenessProbe': { exists: false } } } }
         text:

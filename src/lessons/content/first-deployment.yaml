@@ -96,8 +96,8 @@ tasks:
       zh-CN: 任何时刻都可以回去，之后发生的事也会保留。点“继续”就回到最新时刻。
 
   - ask:
-      en: 'Scale to five: set `replicas: 5` in `servers.yaml` and apply it again.'
-      zh-CN: '扩容到五个：在 `servers.yaml` 里写上 `replicas: 5`，再应用一次。'
+      en: 'Scale to five. One way is to set `replicas: 5` in `servers.yaml` and apply it again.'
+      zh-CN: '扩容到五个。一种办法是在 `servers.yaml` 里写上 `replicas: 5`，再应用一次。'
     hint:
       en: 'In the terminal it is one line: `kubectl scale deployment web --replicas=5`'
       zh-CN: 在终端里只要一行：`kubectl scale deployment web --replicas=5`

@@ -72,8 +72,8 @@ tasks:
       zh-CN: '你的电脑不使用集群的 DNS。改用集群 IP 也不行：它是虚拟地址，只存在于节点的转发规则中。'
 
   - ask:
-      en: 'In `shop.yaml`, set the type to `NodePort`, add `nodePort: 30080` under `port: 80`, and apply it. Then open that port of node-1: `open http://172.18.0.2:30080`'
-      zh-CN: '在 `shop.yaml` 中把类型改为 `NodePort`，在 `port: 80` 下面加一行 `nodePort: 30080` 并应用。再打开 node-1 的这个端口：`open http://172.18.0.2:30080`'
+      en: 'In `shop.yaml`, set the type to `NodePort`, add `nodePort: 30080` under `port: 80`, and apply it. Then open that port on a node, such as node-1: `open http://172.18.0.2:30080`'
+      zh-CN: '在 `shop.yaml` 中把类型改为 `NodePort`，在 `port: 80` 下面加一行 `nodePort: 30080` 并应用。再打开任一节点（比如 node-1）的这个端口：`open http://172.18.0.2:30080`'
     predict:
       - ask:
           en: You will publish the shop on a node port, and connect to that port of node-1. The shop’s pods run on node-2 and node-3. What does node-1 do with the connection?
@@ -119,8 +119,8 @@ tasks:
           en: 'Click the address in the task, or type `$ curl http://172.18.0.2:30080`'
           zh-CN: '点击任务里的地址，或者输入 `$ curl http://172.18.0.2:30080`'
     wanted:
-      en: 'The shop’s page from `172.18.0.2:30080`, in the browser or with `curl`.'
-      zh-CN: '用浏览器或 `curl` 从 `172.18.0.2:30080` 取到商店的页面。'
+      en: 'The shop’s page from port 30080 of a node, in the browser or with `curl`.'
+      zh-CN: '用浏览器或 `curl` 从某个节点的 30080 端口取到商店的页面。'
     steps:
       - text:
           en: Open node port 30080

@@ -1,4 +1,5 @@
 id: helm-chart
+revision: 2
 title:
   en: Turn a manifest into a chart
   zh-CN: 把清单改写成 Chart
@@ -62,9 +63,15 @@ tasks:
       zh-CN: 普通的清单本身就是模板。里面没有要填的地方，Helm 就原样发了出去。
 
   - ask:
-      en: 'In `shop/templates/deployment.yaml`, write `replicas: {{ .Values.replicaCount }}`. Add `replicaCount: 2` to `shop/values.yaml`. Then upgrade: `$ helm upgrade test ./shop`'
-      zh-CN: '在 `shop/templates/deployment.yaml` 里写 `replicas: {{ .Values.replicaCount }}`，在 `shop/values.yaml` 里加上 `replicaCount: 2`。然后升级：`$ helm upgrade test ./shop`'
+      en: 'In `shop/templates/deployment.yaml`, write `replicas: {{ .Values.replicaCount }}`. Add `replicaCount: 2` to `shop/values.yaml`. Run `$ helm upgrade test ./shop`, and test with `$ helm template ./shop --set replicaCount=5`'
+      zh-CN: '在 `shop/templates/deployment.yaml` 里写 `replicas: {{ .Values.replicaCount }}`，在 `shop/values.yaml` 里加上 `replicaCount: 2`。然后升级：`$ helm upgrade test ./shop`。再换一个值检验模板：`$ helm template ./shop --set replicaCount=5`'
     hints:
+      - when:
+          - ran: { command: 'helm template.*replicaCount=5', exitCode: 0 }
+          - not: &filledIn { ran: { command: 'helm template.*replicaCount=5', output: { matches: 'replicas: 5\b' } } }
+        text:
+          en: 'The test did not print `replicas: 5`, so the template does not use the value. Write `replicas: {{ .Values.replicaCount }}`, then upgrade and test again.'
+          zh-CN: '输出里没有 `replicas: 5`，说明模板没有用到这个值。写上 `replicas: {{ .Values.replicaCount }}`，再重新升级和检验。'
       - when:
           - objects: { kind: deployment, name: shop, where: { spec.replicas: { not: 2 } } }
           - output: { of: helm get values test --all, contains: 'replicaCount: 2' }
@@ -81,39 +88,51 @@ tasks:
           en: The name must be the same in both files, with its capital letter. The editor underlines one that does not match.
           zh-CN: 两个文件里的名字必须一致，大小写也一样。对不上的地方，编辑器会加下划线。
     wanted:
-      en: Two ready pods, and `replicaCount` among the values of `test`.
-      zh-CN: 两个就绪的 Pod，而且 `test` 的值里有 `replicaCount`。
+      en: 'Two ready pods, `replicaCount` among the values of `test`, and a test that prints `replicas: 5`.'
+      zh-CN: '两个就绪的 Pod，`test` 的值里有 `replicaCount`，而且检验时输出 `replicas: 5`。'
+    steps:
+      - text:
+          en: Upgrade `test` to two pods
+          zh-CN: 把 `test` 升级到两个 Pod
+        entries: [1, 2]
+      - text:
+          en: 'Make `helm template` print `replicas: 5`'
+          zh-CN: '让 `helm template` 输出 `replicas: 5`'
+        entries: [3]
     goal:
       - objects: { kind: deployment, where: { *owner : test, spec.replicas: 2, status.readyReplicas: 2 } }
       - output: { of: helm get values test --all, contains: 'replicaCount: 2' }
+      - *filledIn
     solution:
-      run: helm upgrade test ./shop
-      files:
-        - &values
-          name: shop/values.yaml
-          text: |
-            # The defaults of this chart.
-            replicaCount: 2
-        - &counted
-          name: shop/templates/deployment.yaml
-          text: |
-            apiVersion: apps/v1
-            kind: Deployment
-            metadata:
-              name: shop
-            spec:
-              replicas: {{ .Values.replicaCount }}
-              selector:
-                matchLabels:
-                  app: shop
-              template:
-                metadata:
-                  labels:
+      - run: helm upgrade test ./shop
+        files:
+          - &values
+            name: shop/values.yaml
+            text: |
+              # The defaults of this chart.
+              replicaCount: 2
+          - &counted
+            name: shop/templates/deployment.yaml
+            text: |
+              apiVersion: apps/v1
+              kind: Deployment
+              metadata:
+                name: shop
+              spec:
+                replicas: {{ .Values.replicaCount }}
+                selector:
+                  matchLabels:
                     app: shop
-                spec:
-                  containers:
-                    - name: nginx
-                      image: nginx:1.28
+                template:
+                  metadata:
+                    labels:
+                      app: shop
+                  spec:
+                    containers:
+                      - name: nginx
+                        image: nginx:1.28
+      - run: helm template ./shop --set replicaCount=5
+        files: [*values, *counted]
     nearMisses:
       - actions: { run: helm upgrade test ./shop, files: [*values] }
     learned:

@@ -1,4 +1,5 @@
 id: helm-releases
+revision: 2
 title:
   en: Install, upgrade and roll back with Helm
   zh-CN: 用 Helm 安装、升级和回滚
@@ -192,16 +193,23 @@ tasks:
         text:
           en: The chart looks for `tag` inside `image`. Write `image:` on one line, and `tag` below it, two spaces further in.
           zh-CN: Chart 只在 `image` 里面找 `tag`。先写一行 `image:`，下一行缩进两格再写 `tag`。
+      - when:
+          - ran: { command: 'helm upgrade.*--set', exitCode: 0 }
+          - not: &fromFile { ran: { command: 'helm upgrade.* (-f|--values)', exitCode: 0 } }
+        text:
+          en: This time the values must come from the file. Write the tag in it, and upgrade with `-f shop-values.yaml` in place of `--set`.
+          zh-CN: 这一次的值要来自文件。把镜像标签写进文件，升级时用 `-f shop-values.yaml` 代替 `--set`。
       - text:
           en: 'A dot in `--set` is a level in a file. Add the line `image: {tag: "1.27"}`.'
           zh-CN: '`--set` 里的一个点，在文件里就是一层。加一行 `image: {tag: "1.27"}`。'
     wanted:
-      en: Three ready pods that all run `nginx:1.27`.
-      zh-CN: 三个就绪的 Pod，都运行 `nginx:1.27`。
+      en: Three ready pods that all run `nginx:1.27`, after an upgrade with the file.
+      zh-CN: 带着文件升级之后，三个就绪的 Pod 都运行 `nginx:1.27`。
     goal:
       - objects: { kind: deployment, name: shop-nginx, where: *three }
       - objects: { kind: pods, selector: app.kubernetes.io/instance=shop, where: { 'spec.containers[0].image': 'nginx:1.27' }, every: true }
       - output: { of: helm get values shop, contains: '1.27' }
+      - *fromFile
     solution:
       run: helm upgrade shop bitnami/nginx -f shop-values.yaml
       files:

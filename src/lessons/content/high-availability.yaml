@@ -1,5 +1,5 @@
 id: high-availability
-revision: 2
+revision: 3
 title:
   en: High availability
   zh-CN: 高可用
@@ -59,19 +59,22 @@ tasks:
           goal:
             - ran: { command: get lease, output: { matches: '^cp-1_\w+ 1$' } }
             - objects: { kind: lease, namespace: kube-system, name: kube-scheduler, where: { spec.holderIdentity: { matches: ^cp-2_ } } }
-    hint:
-      en: Or use “Faults”, then “Cut a link”, and choose the link to kube-scheduler/cp-1.
-      zh-CN: 也可以打开“故障”菜单，切断通向 kube-scheduler/cp-1 的连接。
+    hints:
+      - when:
+          - any: [{ fault: { type: componentStop, component: kube-scheduler/cp-1 } }, { fault: { type: componentStop, component: control-plane/cp-1 } }]
+          - not: &cut { fault: { type: link, b: kube-scheduler/cp-1, cut: true } }
+        text:
+          en: You stopped the scheduler, but it must keep running and lose only its link. Press Undo, and cut it off instead.
+          zh-CN: 你把调度器停掉了，而这里要让它继续运行，只断开连接。请点击“撤销”，改为切断连接。
+      - text:
+          en: Or use “Faults”, then “Cut a link”, and choose the link to kube-scheduler/cp-1.
+          zh-CN: 也可以打开“故障”菜单，切断通向 kube-scheduler/cp-1 的连接。
     wanted:
       en: The scheduler on cp-1 cut off, until its Lease has run out.
       zh-CN: cp-1 上的调度器保持断开，直到它的 Lease 到期。
     goal:
-      objects:
-        kind: lease
-        namespace: kube-system
-        name: kube-scheduler
-        where:
-          spec.holderIdentity: { matches: '^cp-[23]_' }
+      - *cut
+      - objects: { kind: lease, namespace: kube-system, name: kube-scheduler, where: { spec.holderIdentity: { matches: '^cp-[23]_' } } }
     solution:
       - fault: { type: link, a: kube-apiserver, b: kube-scheduler/cp-1, cut: true }
       - run: sleep 20
@@ -146,6 +149,12 @@ tasks:
       en: Power off **cp-2** as well. Then try to scale `web` to five.
       zh-CN: 给 **cp-2** 也断电，再试着把 `web` 扩容到五个。
     hints:
+      - when:
+          - ran: { command: scale, exitCode: 1 }
+          - not: &refused { ran: { command: 'scale.*(\bweb .*replicas[= ]5\b|replicas[= ]5 .*\bweb\b)', exitCode: 1 } }
+        text:
+          en: 'The command is meant to fail, but it must name `web` and five replicas: `$ kubectl scale deployment web --replicas=5`'
+          zh-CN: 这条命令本来就会失败，但要写对 `web` 和五个副本：`$ kubectl scale deployment web --replicas=5`
       - text:
           en: Each machine has its own power switch. Use it before you type the command.
           zh-CN: 每台机器都有自己的电源开关。先断电，再输入命令。
@@ -153,8 +162,8 @@ tasks:
           en: Type `$ kubectl scale deployment web --replicas=5`
           zh-CN: 输入 `$ kubectl scale deployment web --replicas=5`
     wanted:
-      en: cp-1 and cp-2 both off, and after that a `kubectl scale`.
-      zh-CN: cp-1 和 cp-2 都已断电，之后再运行 `kubectl scale`。
+      en: cp-1 and cp-2 both off, and after that a `kubectl scale` of `web` to five.
+      zh-CN: cp-1 和 cp-2 都已断电，之后再用 `kubectl scale` 把 `web` 扩到五个。
     steps:
       - text:
           en: Power off cp-2
@@ -166,7 +175,7 @@ tasks:
         entries: [2]
     goal:
       - fault: { type: componentStop, component: control-plane/cp-2 }
-      - ran: { command: scale, exitCode: 1 }
+      - *refused
     solution:
       - fault: { type: componentStop, component: control-plane/cp-2 }
       - run: sleep 30

@@ -80,13 +80,17 @@ tasks:
       en: A Deployment `web` with three ready pods, while node-1 keeps its taint.
       zh-CN: node-1 保留污点，名为 `web` 的 Deployment 有三个就绪的 Pod。
     goal:
-      - objects: { kind: deployment, name: web, where: { status.readyReplicas: { min: 3 } } }
+      - objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].image': 'nginx:1.27', spec.replicas: 3, status.readyReplicas: 3 } }
       - objects: { kind: node, name: node-1, where: { 'spec.taints[*].key': only } }
     hints:
-      - when: { objects: { kind: deployment, name: web, where: { spec.replicas: { max: 2 } } } }
+      - when: { objects: { kind: deployment, name: web, where: { spec.replicas: { not: 3 } } } }
         text:
-          en: 'It has too few replicas: `$ kubectl scale deployment web --replicas=3`'
-          zh-CN: 副本数不够：`$ kubectl scale deployment web --replicas=3`
+          en: 'It must have three replicas: `$ kubectl scale deployment web --replicas=3`'
+          zh-CN: 副本数应当是三个：`$ kubectl scale deployment web --replicas=3`
+      - when: { objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].image': { not: 'nginx:1.27' } } } }
+        text:
+          en: Its image is not `nginx:1.27`. Run `$ kubectl delete deployment web`, and create it again.
+          zh-CN: 它的镜像不是 `nginx:1.27`。先运行 `$ kubectl delete deployment web`，再重新创建。
       - text:
           en: One command is enough. `$ kubectl create deployment --help` lists its flags.
           zh-CN: 一条命令就够了。`$ kubectl create deployment --help` 会列出它的参数。

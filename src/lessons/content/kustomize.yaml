@@ -1,4 +1,5 @@
 id: kustomize
+revision: 2
 title:
   en: Two environments with Kustomize
   zh-CN: 用 Kustomize 管理两套环境
@@ -85,20 +86,20 @@ tasks:
           en: '`kustomize` only prints. To create the objects, type `$ kubectl apply -k prod`'
           zh-CN: '`kustomize` 只负责打印。要创建对象，请输入 `$ kubectl apply -k prod`'
     wanted:
-      en: Three ready pods of `shop` in the namespace `prod`.
-      zh-CN: 命名空间 `prod` 里的 `shop` 有三个就绪的 Pod。
+      en: The overlay printed, and three ready pods of `shop` in the namespace `prod`.
+      zh-CN: 输出过覆盖层的构建结果，且命名空间 `prod` 里的 `shop` 有三个就绪的 Pod。
     steps:
       - text:
           en: Print what `prod` builds
           zh-CN: 输出 `prod` 构建出的内容
-        goal:
-          ran: { command: 'kustomize .*prod', exitCode: 0 }
+        entries: [1]
       - text:
           en: Send `prod` to the cluster
           zh-CN: 把 `prod` 发送到集群
-        entries: [1]
+        entries: [2]
     goal:
-      objects: { kind: deployment, name: shop, namespace: prod, where: { spec.replicas: 3, status.readyReplicas: 3 } }
+      - ran: { command: 'kustomize .*prod', exitCode: 0 }
+      - objects: { kind: deployment, name: shop, namespace: prod, where: { spec.replicas: 3, status.readyReplicas: 3 } }
     solution:
       - run: kubectl kustomize prod
         files: [*shop, *base, *overlay]
@@ -123,6 +124,13 @@ tasks:
         text:
           en: The test environment has changed its image. It needs `nginx:1.28` in `base`, and then `$ kubectl apply -k base`
           zh-CN: 测试环境的镜像被改动了。请让 `base` 里的镜像保持 `nginx:1.28`，再运行 `$ kubectl apply -k base`
+      - when:
+          - objects: { kind: deployment, name: shop, namespace: prod, where: { 'spec.template.spec.containers[0].image': 'nginx:1.27' } }
+          - not: &built
+              objects: { kind: deployment, name: shop, namespace: prod, where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': { contains: 'nginx:1.27' } } }
+        text:
+          en: The image was changed by hand, so the next `-k` would undo it. Write it under `images` in the overlay, and type `$ kubectl apply -k prod`
+          zh-CN: 镜像是手动改的，下一次 `-k` 就会把它改回去。请写在覆盖层的 `images` 里，再输入 `$ kubectl apply -k prod`
       - text:
           en: 'Add the line `images: [{name: nginx, newTag: "1.27"}]`, and type `$ kubectl apply -k prod`'
           zh-CN: '加一行 `images: [{name: nginx, newTag: "1.27"}]`，再输入 `$ kubectl apply -k prod`'
@@ -132,6 +140,7 @@ tasks:
     goal:
       - objects: { kind: pods, namespace: prod, where: { 'spec.containers[0].image': 'nginx:1.27', status.phase: Running }, every: true }
       - objects: { kind: deployment, name: shop, where: { 'spec.template.spec.containers[0].image': 'nginx:1.28' } }
+      - *built
     solution:
       run: kubectl apply -k prod
       files:

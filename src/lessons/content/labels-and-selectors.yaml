@@ -160,8 +160,8 @@ tasks:
       zh-CN: '`stable` 和 `canary` 符合选择算符，又没有属主，所以被 ReplicaSet 接管了。它只新建了第三个 Pod。'
 
   - ask:
-      en: 'Take a pod out of the set without deleting it: `kubectl label pod canary track=debug --overwrite`'
-      zh-CN: 把一个 Pod 移出这个集合，但不删除它：`kubectl label pod canary track=debug --overwrite`
+      en: 'Take a pod out of the set without deleting it. Give `canary` another `track`, for example: `kubectl label pod canary track=debug --overwrite`'
+      zh-CN: 把一个 Pod 移出这个集合，但不删除它。给 `canary` 换一个 `track`，比如：`kubectl label pod canary track=debug --overwrite`
     wanted:
       en: The pod `canary` outside the set, and three ready pods in it.
       zh-CN: Pod `canary` 还在，但已离开集合；集合里有三个就绪的 Pod。
@@ -185,8 +185,8 @@ tasks:
       zh-CN: ReplicaSet 不再管理它，另外补建了一个。旧的 Pod 还在运行，你可以慢慢检查它。
 
   - ask:
-      en: Now the other way round. Change the label `track` of the pod `trial` to `stable`, so that four pods match.
-      zh-CN: 现在反过来：把 Pod `trial` 的 `track` 标签改成 `stable`，让符合条件的 Pod 变成四个。
+      en: Now the other way round. Change the label `track` of the pod `trial` to `stable` or `canary`, so that four pods match.
+      zh-CN: 现在反过来：把 Pod `trial` 的 `track` 标签改成 `stable` 或 `canary`，让符合条件的 Pod 变成四个。
     hints:
       - text:
           en: Use `kubectl` with `label` again. Changing a label that exists needs `--overwrite`.
@@ -195,8 +195,8 @@ tasks:
           en: Type `$ kubectl label pod trial track=stable --overwrite`
           zh-CN: 输入 `$ kubectl label pod trial track=stable --overwrite`
     wanted:
-      en: The pod `trial` relabelled as `track=stable`, while the ReplicaSet has its three pods.
-      zh-CN: 在 ReplicaSet 已有三个 Pod 时，把 Pod `trial` 的标签改成 `track=stable`。
+      en: The pod `trial` relabelled so that it matches, while the ReplicaSet has its three pods.
+      zh-CN: 在 ReplicaSet 已有三个 Pod 时，把 Pod `trial` 的标签改得符合选择算符。
     goal:
       - objects: { kind: pods, selector: track=trial, count: 0 }
       - objects: { kind: events, where: { reason: SuccessfulDelete } }

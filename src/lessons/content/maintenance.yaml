@@ -1,5 +1,5 @@
 id: maintenance
-revision: 2
+revision: 3
 title:
   en: Drain a node without downtime
   zh-CN: 不中断服务，腾空节点
@@ -112,15 +112,19 @@ tasks:
             - ran: { command: drain, output: { contains: disruption budget }, exitCode: 1 }
             - objects: { kind: pods, where: { spec.nodeName: node-1 }, count: 1 }
             - objects: { kind: pods, count: 3 }
+    hints:
+      - when:
+          - objects: { kind: node, name: node-1, where: { spec.unschedulable: true } }
+          - not: &drained { ran: { command: 'drain.*node-1' } }
+        text:
+          en: 'A cordon only keeps new pods away. A drain also evicts those that are there: `$ kubectl drain node-1 --ignore-daemonsets`'
+          zh-CN: 封锁只是不让新的 Pod 进来，腾空还会驱逐已有的 Pod：`$ kubectl drain node-1 --ignore-daemonsets`
     wanted:
       en: A drain of node-1 that has begun.
       zh-CN: 已开始腾空 node-1。
     goal:
-      objects:
-        kind: node
-        name: node-1
-        where:
-          spec.unschedulable: true
+      - objects: { kind: node, name: node-1, where: { spec.unschedulable: true } }
+      - *drained
     solution:
       run: kubectl drain node-1 --ignore-daemonsets
     learned:
@@ -128,9 +132,13 @@ tasks:
       zh-CN: 节点已被封锁，新的 Pod 不会再调度到这里。腾空的下一步是驱逐 Pod；只要驱逐会违反干扰预算，kubectl 就每五秒重试一次。如果它正在重试，就让它继续运行。
 
   - ask:
-      en: 'The budget lets no drain finish. Let it succeed without touching the budget: change `servers.yaml`, and apply it. If the drain is not running, start it again.'
-      zh-CN: 有干扰预算拦着，腾空完成不了。不要改动预算，想办法让它成功：修改 `servers.yaml` 并应用。如果腾空命令没在运行，就再运行一次。
+      en: 'The budget lets no drain finish. Let it succeed while the budget still asks for three: change the Deployment, for example in `servers.yaml`. If the drain is not running, start it again.'
+      zh-CN: 有干扰预算拦着，腾空完成不了。预算仍须要求三个，想办法让腾空成功：修改 Deployment，比如改好 `servers.yaml` 再应用。如果腾空命令没在运行，就再运行一次。
     hints:
+      - when: { objects: { kind: pdb, name: web, where: { status.desiredHealthy: { min: 3 } }, count: 0 } }
+        text:
+          en: 'No budget asks for three pods any more. Apply `budget.yaml` with `minAvailable: 3`.'
+          zh-CN: '现在没有干扰预算要求三个 Pod 了。请应用写着 `minAvailable: 3` 的 `budget.yaml`。'
       - when:
           - objects: { kind: deployment, name: web, where: { status.readyReplicas: { min: 4 } } }
           - objects: { kind: pdb, name: web, where: { status.disruptionsAllowed: { min: 1 } } }
@@ -154,7 +162,7 @@ tasks:
           of: kubectl get pods -l app=web --field-selector spec.nodeName=node-1 -o name
           equals: ''
       - objects: { kind: deployment, name: web, where: { spec.replicas: { min: 4 } } }
-      - objects: { kind: pdb, name: web }
+      - objects: { kind: pdb, name: web, where: { status.desiredHealthy: { min: 3 } } }
     solution:
       apply: servers.yaml
       replace:

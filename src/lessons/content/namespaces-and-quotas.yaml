@@ -42,6 +42,10 @@ tasks:
       en: 'The name `web` is taken in the namespace `default`. Make another namespace: `kubectl create namespace team`. Then create a Deployment `web` with the image `nginx:1.27` in it, by adding `-n team`.'
       zh-CN: '`web` 这个名字在 `default` 命名空间里已被占用。另建一个命名空间：`kubectl create namespace team`。再加上 `-n team`，在其中创建同名的 Deployment `web`，镜像用 `nginx:1.27`。'
     hints:
+      - when: { objects: { kind: deployment, name: web, namespace: team, where: { 'spec.template.spec.containers[0].image': { not: 'nginx:1.27' } } } }
+        text:
+          en: Its image is not `nginx:1.27`. Run `$ kubectl delete deployment web -n team`, and create it again.
+          zh-CN: 它的镜像不是 `nginx:1.27`。先运行 `$ kubectl delete deployment web -n team`，再重新创建。
       - text:
           en: Without `-n team`, kubectl works in `default`, and reports that `web` already exists.
           zh-CN: 不加 `-n team`，kubectl 就在 `default` 里操作，会报告 `web` 已经存在。
@@ -67,6 +71,7 @@ tasks:
         name: web
         namespace: team
         where:
+          spec.template.spec.containers[0].image: nginx:1.27
           status.readyReplicas: 1
     solution:
       - run: kubectl create namespace team
@@ -102,8 +107,8 @@ tasks:
           zh-CN: 以 mei 的身份在 `default` 里再试一次
         entries: [2]
     goal:
-      - ran: { command: '--as[= ]mei', exitCode: 0 }
-      - ran: { command: '--as[= ]mei', output: { contains: in the namespace "default" } }
+      - ran: { command: '--as[= ]mei\b', exitCode: 0, output: { contains: web- } }
+      - ran: { command: '--as[= ]mei\b', output: { matches: '"pods".* in the namespace "default"' } }
       - output: { of: kubectl auth can-i create deployments -n team --as=mei, equals: 'yes' }
     solution:
       - run: kubectl create rolebinding mei -n team --clusterrole=edit --user=mei

@@ -1,5 +1,5 @@
 id: network-policy
-revision: 2
+revision: 3
 title:
   en: NetworkPolicy
   zh-CN: NetworkPolicy
@@ -125,7 +125,7 @@ tasks:
       en: A `wget` from `client` to `web` that gets an answer.
       zh-CN: 从 `client` 用 `wget` 访问 `web` 并得到响应。
     goal:
-      ran: { command: wget, output: { contains: Hello } }
+      ran: { command: &fromClient 'client.*wget|^wget', output: { contains: Hello } }
     solution: &call
       run: kubectl exec client -- wget -qO- -T 3 web
     learned:
@@ -142,8 +142,8 @@ tasks:
           zh-CN: 把 `podSelector` 下的 `TODO` 换成 `web`，然后应用。
       - *type
     wanted:
-      en: A NetworkPolicy for `app=web`, and then a `wget` that it blocks.
-      zh-CN: 创建针对 `app=web` 的 NetworkPolicy，再运行一次 `wget`，被它拦下。
+      en: A NetworkPolicy for `app=web`, and then a `wget` from `client` that it blocks.
+      zh-CN: 创建针对 `app=web` 的 NetworkPolicy，再从 `client` 运行一次 `wget`，被它拦下。
     steps:
       - text:
           en: Apply the policy for the pods of `web`
@@ -155,7 +155,7 @@ tasks:
         entries: [2]
     goal:
       - objects: { kind: networkpolicies, where: { spec.podSelector.matchLabels.app: web } }
-      - ran: { command: wget, output: { contains: timed out } }
+      - ran: { command: *fromClient, output: { contains: timed out } }
     solution:
       - apply: deny.yaml
         replace: [{ from: 'app: TODO', to: 'app: web' }]
@@ -165,8 +165,8 @@ tasks:
       zh-CN: 数据包一直走到 node-2，在 Pod 门口被丢弃。没有谁通知客户端，所以它只能等到超时。
 
   - ask:
-      en: Apply `allow.yaml`. Then let `client` in, but not `stranger`, without changing a policy, and send the request again.
-      zh-CN: 应用 `allow.yaml`。然后在不修改策略的前提下，放行 `client`，但不放行 `stranger`，再发一次请求。
+      en: Apply `allow.yaml`. Then let `client` in, but not `stranger`, without changing a policy.
+      zh-CN: 应用 `allow.yaml`。然后在不修改策略的前提下，放行 `client`，但不放行 `stranger`。
     hints:
       - when: { objects: { kind: pod, name: stranger, where: { metadata.labels.role: frontend } } }
         text:
@@ -201,8 +201,8 @@ tasks:
       - run: kubectl label pod client role=frontend
       - *call
     learned:
-      en: 'Policies only add up: one rule that allows a connection is enough. Send a request from `stranger` too, and compare the two paths.'
-      zh-CN: 多条策略是叠加的：只要有一条规则允许，连接就能通过。再从 `stranger` 发一次请求，比较两条路径。
+      en: 'Policies only add up: one rule that allows a connection is enough. Send a request from `client` and one from `stranger`, and compare the two paths.'
+      zh-CN: 多条策略是叠加的：只要有一条规则允许，连接就能通过。从 `client` 和 `stranger` 各发一次请求，比较两条路径。
 
   - ask:
       en: Egress rules limit where a pod may connect. Complete `egress.yaml`, so that `client` may connect only to pods with `app=web`, on port 8080. Apply it, and call `web` by name again.
@@ -244,7 +244,7 @@ tasks:
             - *call
           goal:
             - &lost
-              ran: { command: wget, output: { contains: bad address } }
+              ran: { command: *fromClient, output: { matches: 'bad address .web\b' } }
             - &byAddress
               output: { of: kubectl exec client -- wget -qO- -T 3 10.96.0.80, contains: Hello }
     hints:
@@ -262,14 +262,15 @@ tasks:
       - text:
           en: Apply the egress rule for port 8080 of `web`
           zh-CN: 应用只允许访问 `web` 的 8080 端口的出站规则
-        entries: [2]
-        goal:
-          objects: { kind: networkpolicies, where: { 'spec.egress[*].ports[*].port': { matches: ^(8080|http)$ } } }
+        entries: [2, 3]
       - text:
           en: With the rule in place, call `web` by name
           zh-CN: 规则生效后，按名字访问 `web`
         entries: [1]
-    goal: [*lost, *byAddress]
+    goal:
+      - *lost
+      - *byAddress
+      - objects: { kind: networkpolicies, where: { 'spec.egress[*].ports[*].port': { matches: ^(8080|http)$ } } }
     solution: [*confine, *call]
     learned:
       en: '`bad address` means that the name lookup failed. The Service’s address still works: `kubectl exec client -- wget -qO- -T 3 10.96.0.80`'

@@ -1,5 +1,5 @@
 id: no-pods-at-all
-revision: 2
+revision: 3
 title:
   en: A choir without singers
   zh-CN: 没有歌手的合唱团
@@ -46,8 +46,8 @@ setup:
 
 tasks:
   - ask:
-      en: '`choir` should have two pods but has none. Find the event that says why, and remove the obstacle.'
-      zh-CN: '`choir` 应该有两个 Pod，现在却一个都没有。找到说明原因的那条事件，再排除障碍。'
+      en: '`choir` should have two pods but has none. Find the event that says why, and remove that obstacle only.'
+      zh-CN: '`choir` 应该有两个 Pod，现在却一个都没有。找到说明原因的那条事件，只排除它指出的障碍。'
     predict:
       - ask:
           en: The Deployment `choir` has no pods, not even pending ones. You are about to look for the event that says why. Which component wrote it?
@@ -77,6 +77,10 @@ tasks:
             - objects: { kind: events, where: { message: { contains: not found }, involvedObject.kind: ReplicaSet } }
             - objects: { kind: events, where: { message: { contains: not found }, involvedObject.kind: { not: ReplicaSet } }, count: 0 }
     hints:
+      - when: { not: &quota { objects: { kind: resourcequota, name: stage, where: { spec.hard.pods: 2 } } } }
+        text:
+          en: 'The quota was not the obstacle, because it allowed two pods. Bring it back: apply `choir.yaml` with `pods: "2"`.'
+          zh-CN: '配额本来就允许两个 Pod，障碍并不是它。请恢复配额：应用写着 `pods: "2"` 的 `choir.yaml`。'
       - text:
           en: 'A Deployment creates pods through a ReplicaSet: `$ kubectl describe replicasets -l app=choir`'
           zh-CN: Deployment 通过 ReplicaSet 来创建 Pod：`$ kubectl describe replicasets -l app=choir`
@@ -84,10 +88,11 @@ tasks:
           en: 'The pods name a ServiceAccount that does not exist: `$ kubectl create serviceaccount singer`'
           zh-CN: Pod 指定的 ServiceAccount 不存在：`$ kubectl create serviceaccount singer`
     wanted:
-      en: Two ready pods of `choir`.
-      zh-CN: '`choir` 有两个就绪的 Pod。'
+      en: Two ready pods of `choir`, and the quota as `choir.yaml` first had it.
+      zh-CN: '`choir` 有两个就绪的 Pod，配额保持 `choir.yaml` 里原来的样子。'
     goal:
-      objects: { kind: deployment, name: choir, where: { status.readyReplicas: 2 } }
+      - *quota
+      - objects: { kind: deployment, name: choir, where: { status.readyReplicas: 2 } }
     solution:
       - run: kubectl describe replicasets -l app=choir
       - run: kubectl create serviceaccount singer

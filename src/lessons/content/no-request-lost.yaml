@@ -1,5 +1,5 @@
 id: no-request-lost
-revision: 3
+revision: 4
 title:
   en: A rollout that drops no request
   zh-CN: 不丢请求的滚动更新
@@ -95,13 +95,13 @@ tasks:
         text:
           en: The readiness probe belongs to the next task. Put the `#` back before its three lines, and apply while the visitors are there.
           zh-CN: 就绪探针是下一个任务的内容。把那三行前面的 `#` 加回去，趁访客还在时再应用一次。
-      - when: { objects: { kind: deployment, name: shop, where: { 'spec.template.spec.containers[0].image': { not: 'nginx:1.26' } } } }
+      - when: { objects: { kind: deployment, name: shop, where: { 'spec.template.spec.containers[0].image': 'nginx:1.27' } } }
         text:
           en: 'If the rollout ended before they came, start another: `$ kubectl rollout restart deployment/shop`'
           zh-CN: 如果访客到来之前更新就结束了，再触发一次：`$ kubectl rollout restart deployment/shop`
     wanted:
-      en: Visitors first, and then an update of all three pods, still without a probe.
-      zh-CN: 先发送访客流量，再更新全部三个 Pod，此时还不加探针。
+      en: Visitors first, and then an update of all three pods to `nginx:1.27`, still without a probe.
+      zh-CN: 先发送访客流量，再把三个 Pod 都更新到 `nginx:1.27`，此时还不加探针。
     steps:
       - text:
           en: Send visitors
@@ -116,7 +116,7 @@ tasks:
       - objects:
           kind: pods
           selector: app=shop
-          where: { 'spec.containers[0].image': { not: 'nginx:1.26' } }
+          where: { 'spec.containers[0].image': 'nginx:1.27' }
           count: 3
           every: true
       - *failures
@@ -139,17 +139,21 @@ tasks:
         text:
           en: The Deployment has no readiness probe yet. Without the `#`, `readinessProbe` must line up with `image`, and its two fields go two spaces further in.
           zh-CN: Deployment 还没有就绪探针。去掉 `#` 之后，`readinessProbe` 要与 `image` 对齐，它下面的两个字段再缩进两格。
+      - when: { objects: { kind: deployment, name: shop, where: { 'spec.template.spec.containers[0].image': { not: 'nginx:1.28' } } } }
+        text:
+          en: The Deployment’s image is not `nginx:1.28` yet. Change it in `shop.yaml`, and apply.
+          zh-CN: Deployment 的镜像还不是 `nginx:1.28`。在 `shop.yaml` 里改好再应用。
       - text:
           en: Keep the visitors on, and wait until no request has failed for 30 seconds.
           zh-CN: 保持访客流量，等到连续 30 秒没有请求失败。
     wanted:
-      en: Three ready pods with a `readinessProbe`, and visitors whose requests do not fail.
-      zh-CN: 三个带 `readinessProbe` 的就绪 Pod，并且访客的请求没有失败。
+      en: Three ready pods of `nginx:1.28` with a `readinessProbe`, and visitors whose requests do not fail.
+      zh-CN: 三个运行 `nginx:1.28`、带 `readinessProbe` 的就绪 Pod，并且访客的请求没有失败。
     goal:
       - objects:
           kind: pods
           selector: app=shop
-          where: { 'spec.containers[0].readinessProbe': { exists: true }, 'status.conditions[type=Ready].status': 'True' }
+          where: { 'spec.containers[0].image': 'nginx:1.28', 'spec.containers[0].readinessProbe': { exists: true }, 'status.conditions[type=Ready].status': 'True' }
           count: 3
           every: true
       - traffic: { service: shop, failed: { max: 0 } }

@@ -1,5 +1,5 @@
 id: node-affinity
-revision: 2
+revision: 3
 title:
   en: Required and preferred nodes
   zh-CN: 必需的节点与偏好的节点
@@ -71,9 +71,15 @@ tasks:
       en: A scheduled pod `web-2` that requires `disk=ssd` and prefers `network=fibre`.
       zh-CN: Pod `web-2` 要求 `disk=ssd`、偏好 `network=fibre`，并完成调度。
     goal: &placed
-      objects: { kind: pod, name: web-2, where: { spec.nodeName: node-2 } }
+      objects:
+        kind: pod
+        name: web-2
+        where:
+          spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[*].matchExpressions[key=disk].values[*]: ssd
+          spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution[*].preference.matchExpressions[key=network].values[*]: fibre
+          spec.nodeName: node-2
     hints:
-      - when: { objects: { kind: pod, name: web-2, where: { spec.nodeName: { not: node-2 } } } }
+      - when: [{ objects: { kind: pod, name: web-2 } }, { not: *placed }]
         text:
           en: Check that `web-2` requires `disk=ssd` and prefers `network=fibre`. A pod’s affinity cannot be changed, so run `$ kubectl delete pod web-2`, correct the file, and apply it again.
           zh-CN: 请检查 `web-2` 是否要求 `disk=ssd`、偏好 `network=fibre`。Pod 的亲和性不能修改，所以要先运行 `$ kubectl delete pod web-2`，改好文件后重新应用。
@@ -124,12 +130,22 @@ tasks:
       en: A pod `web-3` that requires `disk=nvme`.
       zh-CN: Pod `web-3` 要求 `disk=nvme`。
     goal:
-      objects: { kind: pod, name: web-3, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
+      - &nvme
+        objects:
+          kind: pod
+          name: web-3
+          where:
+            spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[*].matchExpressions[key=disk].values[*]: nvme
+      - objects: { kind: pod, name: web-3, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
     hints:
       - when: { objects: { kind: pod, name: web-3, where: { spec.nodeName: { exists: true } } } }
         text:
           en: '`web-3` found a node, so its requirement was met. Run `$ kubectl delete pod web-3`, and try again.'
           zh-CN: '`web-3` 找到了节点，说明它的要求得到了满足。运行 `$ kubectl delete pod web-3`，再试一次。'
+      - when: [{ objects: { kind: pod, name: web-3 } }, { not: *nvme }]
+        text:
+          en: '`web-3` does not require `disk=nvme`. Run `$ kubectl delete pod web-3`, correct the file, and apply it again.'
+          zh-CN: '`web-3` 要求的不是 `disk=nvme`。先运行 `$ kubectl delete pod web-3`，改好文件后重新应用。'
       - text:
           en: 'Change the block that starts with `required`: write `[nvme]` in place of `[ssd]`.'
           zh-CN: 修改以 `required` 开头的那一段：把 `[ssd]` 换成 `[nvme]`。

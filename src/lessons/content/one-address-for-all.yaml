@@ -209,8 +209,8 @@ tasks:
             - run: curl -H Host:example.com http://203.0.113.2/blog/today
           goal: &answered
             any:
-              - ran: { command: curl.*/blog, output: { contains: 'Hostname: blog-' } }
-              - visited: { url: /blog, page: { contains: 'Hostname: blog-' } }
+              - ran: { command: curl.*/blog/today, output: { contains: 'Hostname: blog-' } }
+              - visited: { url: /blog/today, page: { contains: 'Hostname: blog-' } }
     hints:
       - when: { not: &shopKept { objects: { kind: ingress, name: web, where: { 'spec.rules[*].http.paths[path=/].backend.service.name': shop } } } }
         text:
@@ -228,15 +228,17 @@ tasks:
       zh-CN: '一个由博客的 Pod 应答的 `/blog/today` 请求。'
     steps:
       - text:
-          en: Apply a path for the Service `blog`
-          zh-CN: 应用通向 Service `blog` 的路径
-        goal:
-          objects: { kind: ingress, name: web, where: { 'spec.rules[*].http.paths[*].backend.service.name': blog, 'spec.rules[*].http.paths[*].path': { matches: ^/blog/?$ } } }
+          en: Apply the path `/blog` for the Service `blog`
+          zh-CN: 应用通向 Service `blog` 的路径 `/blog`
+        entries: [3]
       - text:
           en: Request `/blog/today` of example.com
           zh-CN: 请求 example.com 的 `/blog/today`
         entries: [1]
-    goal: [*answered, *shopKept]
+    goal:
+      - *answered
+      - *shopKept
+      - objects: { kind: ingress, name: web, where: { 'spec.rules[*].http.paths[*].backend.service.name': blog, 'spec.rules[*].http.paths[*].path': { matches: ^/blog/?$ } } }
     solution: *blog
     nearMisses:
       - actions:

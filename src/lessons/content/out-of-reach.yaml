@@ -1,5 +1,5 @@
 id: out-of-reach
-revision: 2
+revision: 3
 title:
   en: The ferry does not come
   zh-CN: 渡船不来
@@ -87,8 +87,8 @@ setup:
 
 tasks:
   - ask:
-      en: 'Both pods are running, yet the passenger cannot connect: `$ kubectl exec passenger -- curl -sS -m 3 http://ferry`. Find out why the Service sends them nothing, and correct `ferry.yaml`.'
-      zh-CN: 两个 Pod 都在运行，乘客却连不上：`$ kubectl exec passenger -- curl -sS -m 3 http://ferry`。查明 Service 为什么不把请求转给它们，改好 `ferry.yaml`。
+      en: 'Both pods are running, yet the passenger cannot connect: `$ kubectl exec passenger -- curl -sS -m 3 http://ferry`. Find out why the Service sends them nothing, and correct that, for example in `ferry.yaml`.'
+      zh-CN: 两个 Pod 都在运行，乘客却连不上：`$ kubectl exec passenger -- curl -sS -m 3 http://ferry`。查明 Service 为什么不把请求转给它们，再改正它，比如修改 `ferry.yaml`。
     hints:
       - text:
           en: '`$ kubectl get pods` shows 0/1: running, but not ready. The pods’ events say why.'
@@ -159,14 +159,13 @@ tasks:
           en: 'The passenger needs a ticket: `$ kubectl label pod passenger ticket=valid`'
           zh-CN: 乘客需要一张船票：`$ kubectl label pod passenger ticket=valid`
     wanted:
-      en: '`passenger` reaches `http://ferry`, and nothing is deleted.'
-      zh-CN: '`passenger` 能访问 `http://ferry`，且没有删除任何对象。'
+      en: 'The request sent again, `passenger` able to reach `http://ferry`, and nothing deleted.'
+      zh-CN: '再发过一次请求，`passenger` 能访问 `http://ferry`，且没有删除任何对象。'
     steps:
       - text:
           en: Send the passenger’s request again
           zh-CN: 再从 `passenger` 发一次请求
-        goal:
-          ran: { command: 'passenger.*(curl|wget)' }
+        entries: [3]
       - text:
           en: Let the passenger through
           zh-CN: 让 `passenger` 能够访问
@@ -174,6 +173,7 @@ tasks:
     goal:
       - objects: { kind: networkpolicy, name: ferry }
       - output: { of: 'kubectl exec passenger -- curl -sS -m 2 http://ferry', exitCode: 0 }
+      - ran: { command: '(passenger.*|^)(curl|wget)' }
     solution:
       - *try
       - run: kubectl label pod passenger ticket=valid

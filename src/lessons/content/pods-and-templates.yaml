@@ -59,8 +59,8 @@ tasks:
       zh-CN: 连接被拒绝。每个 Pod 有自己的地址和端口。只有同一个 Pod 里的容器才共享 localhost。
 
   - ask:
-      en: Change the image in `web.yaml` to `nginx:1.28`, apply it, and look at the pods’ versions.
-      zh-CN: 把 `web.yaml` 里的镜像改成 `nginx:1.28` 并应用，再看看各个 Pod 的版本。
+      en: Change the ReplicaSet’s image to `nginx:1.28`, for example by editing and applying `web.yaml`. Then look at the pods’ versions.
+      zh-CN: 把 ReplicaSet 的镜像改成 `nginx:1.28`，比如修改 `web.yaml` 并应用。再看看各个 Pod 的版本。
     predict:
       - ask:
           en: A ReplicaSet keeps two pods of `nginx:1.27`. You are about to change the image in its template to `nginx:1.28`. What will happen to the two pods?

@@ -1,5 +1,5 @@
 id: pods-come-back
-revision: 3
+revision: 4
 title:
   en: Pods come back
   zh-CN: Pod 会回来
@@ -93,6 +93,12 @@ tasks:
       en: Now delete a whole pod. Any one will do, and `kubectl get pods` lists their names.
       zh-CN: 现在把一个 Pod 整个删掉，哪个都行。`kubectl get pods` 会列出它们的名字。
     hints:
+      - when:
+          - objects: { kind: events, where: { reason: SuccessfulCreate }, count: { min: 4 } }
+          - not: &deleted { ran: { command: 'delete.* (pods?|po)\b', output: { contains: 'pod "web-' } } }
+        text:
+          en: There are new pods, but not because you deleted a pod. Delete just a pod, with `$ kubectl delete pod NAME`
+          zh-CN: 有新的 Pod 了，但并不是因为你删除了某个 Pod。请用 `$ kubectl delete pod NAME` 只删除 Pod。
       - text:
           en: You deleted `hello` in the first lesson. These pods only have longer names, which Tab completes.
           zh-CN: 第一课里你删除过 `hello`。这些 Pod 只是名字长一些，可以按 Tab 补全。
@@ -100,14 +106,15 @@ tasks:
           en: Type `$ kubectl delete pod NAME`, with a name from the list.
           zh-CN: 输入 `$ kubectl delete pod NAME`，把 NAME 换成列表里的一个名字。
     wanted:
-      en: One pod of `web` deleted, and replaced by a new one.
-      zh-CN: '`web` 的一个 Pod 被删除，并由新的 Pod 顶替。'
+      en: One pod of `web` deleted with `kubectl delete`, and replaced by a new one.
+      zh-CN: '用 `kubectl delete` 删除 `web` 的一个 Pod，并由新的 Pod 顶替。'
     goal:
       - output:
           of: kubectl get events --field-selector reason=SuccessfulCreate -o name
           matches: (?:event\S+\s*){4}
       - objects: { kind: events, where: { reason: Killing } }
       - objects: { kind: deployment, name: web }
+      - *deleted
     solution:
       run: kubectl delete pods --field-selector spec.nodeName=node-1
     nearMisses:
@@ -163,8 +170,8 @@ tasks:
     solution:
       run: kubectl delete deployment web
     learned:
-      en: 'Nothing asks for pods any more. The garbage collector followed the owner references: it deleted the ReplicaSet first, then its pods.'
-      zh-CN: 现在没有谁再需要这些 Pod。垃圾收集器沿着属主引用往下清理：先是 ReplicaSet，然后是它的 Pod。
+      en: 'Nothing asks for pods any more. Deleting a Deployment is enough, because the garbage collector follows the owner references: first to the ReplicaSet, then to its pods.'
+      zh-CN: 现在没有谁再需要这些 Pod。只删 Deployment 就够了，垃圾收集器会沿着属主引用往下清理：先是 ReplicaSet，然后是它的 Pod。
 
 debrief:
   en: The kubelet restarts a container, a ReplicaSet replaces a pod, and a Deployment replaces a ReplicaSet. A replacement starts empty, which only a stateless application does not mind.

@@ -70,8 +70,35 @@ tasks:
           en: "Or select it: `$ kubectl delete pods -l app=db --field-selector spec.nodeName=node-1 --force`"
           zh-CN: 也可以用条件选中它：`$ kubectl delete pods -l app=db --field-selector spec.nodeName=node-1 --force`
   - from: 4
-    same: ask wanted goal hints solution learned
+    same: ask wanted solution learned
+    goal:
+      - objects:
+          kind: node
+          name: node-1
+          where:
+            spec.taints[*].key: node.kubernetes.io/out-of-service
+      - objects:
+          kind: pods
+          selector: app=db
+          where:
+            spec.nodeName: node-2
+            status.phase: Running
+    hints:
+      - text:
+          en: "The command is the one that reserved a node: `$ kubectl taint node NAME TAINT`"
+          zh-CN: 和设置专用节点用的是同一条命令：`$ kubectl taint node NAME TAINT`
+      - text:
+          en: "`$ kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`"
+          zh-CN: "`$ kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`"
   - from: 5
     same: ask view wanted goal solution learned
   - from: 6
-    same: ask view wanted goal hints solution learned
+    same: ask view wanted hints solution learned
+    goal:
+      objects:
+        kind: pods
+        where:
+          metadata.name:
+            contains: ceph
+          spec.volumes[*].persistentVolumeClaim.claimName: photos
+          status.phase: Running

@@ -10,7 +10,36 @@ tasks:
         where:
           spec.taints[key=only].effect: NoSchedule
   - from: 2
-    same: ask view wanted goal hints solution nearMisses learned
+    same: ask view wanted solution nearMisses learned
+    goal:
+      - objects:
+          kind: deployment
+          name: web
+          where:
+            status.readyReplicas:
+              min: 3
+      - objects:
+          kind: node
+          name: node-1
+          where:
+            spec.taints[*].key: only
+    hints:
+      - when:
+          objects:
+            kind: deployment
+            name: web
+            where:
+              spec.replicas:
+                max: 2
+        text:
+          en: "It has too few replicas: `$ kubectl scale deployment web --replicas=3`"
+          zh-CN: 副本数不够：`$ kubectl scale deployment web --replicas=3`
+      - text:
+          en: One command is enough. `$ kubectl create deployment --help` lists its flags.
+          zh-CN: 一条命令就够了。`$ kubectl create deployment --help` 会列出它的参数。
+      - text:
+          en: "`$ kubectl create deployment web --image=nginx:1.27 --replicas=3`"
+          zh-CN: "`$ kubectl create deployment web --image=nginx:1.27 --replicas=3`"
   - from: 3
     same: ask view wanted hints solution predict nearMisses learned
     goal:
