@@ -115,8 +115,8 @@ tasks:
       zh-CN: '`exec` 只能运行镜像里有的程序。和许多生产环境的镜像一样，这个镜像里只有服务器本身，没有任何工具，连 shell 都没有。'
 
   - ask:
-      en: 'Bring your own tools in an extra container: `$ kubectl debug menu -c tools --target=app --image=busybox:1.36 -- sleep 3600`. Once it runs, repeat the `exec` with `-c tools` after `menu`.'
-      zh-CN: 那就另加一个容器，把工具带进去：`$ kubectl debug menu -c tools --target=app --image=busybox:1.36 -- sleep 3600`。等它运行起来，在刚才那条 `exec` 的 `menu` 后面加上 `-c tools`，再试一次。
+      en: 'Bring your own tools in an extra container, for example: `$ kubectl debug menu -c tools --target=app --image=busybox:1.36 -- sleep 3600`. Once it runs, repeat the `exec` with `-c tools` after `menu`.'
+      zh-CN: 那就另加一个容器，把工具带进去，比如：`$ kubectl debug menu -c tools --target=app --image=busybox:1.36 -- sleep 3600`。等它运行起来，在刚才那条 `exec` 的 `menu` 后面加上 `-c tools`，再试一次。
     view: { name: node, select: pods/default/menu }
     hints:
       - text:

@@ -115,8 +115,8 @@ tasks:
           en: In `choir.yaml`, set both `replicas` and the quota’s `pods` to 3, and apply it.
           zh-CN: 在 `choir.yaml` 里把 `replicas` 和配额的 `pods` 都改成 3，然后应用。
     wanted:
-      en: Three ready pods of `choir`.
-      zh-CN: '`choir` 有三个就绪的 Pod。'
+      en: Exactly three replicas of `choir`, all ready.
+      zh-CN: '`choir` 正好有三个副本，都已就绪。'
     steps:
       - text:
           en: Scale `choir` to three
@@ -128,7 +128,7 @@ tasks:
           zh-CN: 让三个 Pod 都运行起来
         entries: [1]
     goal:
-      objects: { kind: deployment, name: choir, where: { status.readyReplicas: 3 } }
+      objects: { kind: deployment, name: choir, where: { spec.replicas: 3, status.readyReplicas: 3 } }
     solution:
       - apply: choir.yaml
         replace: [{ from: 'replicas: 2', to: 'replicas: 3' }]

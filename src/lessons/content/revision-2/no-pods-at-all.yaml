@@ -23,4 +23,13 @@ tasks:
         where:
           status.readyReplicas: 2
   - from: 2
-    same: ask hints wanted steps goal solution learned
+    same: ask hints steps solution learned
+    wanted:
+      en: Three ready pods of `choir`.
+      zh-CN: "`choir` 有三个就绪的 Pod。"
+    goal:
+      objects:
+        kind: deployment
+        name: choir
+        where:
+          status.readyReplicas: 3
