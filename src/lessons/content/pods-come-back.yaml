@@ -95,7 +95,11 @@ tasks:
     hints:
       - when:
           - objects: { kind: events, where: { reason: SuccessfulCreate }, count: { min: 4 } }
-          - not: &deleted { ran: { command: 'delete.* (pods?|po)\b', output: { contains: 'pod "web-' } } }
+          - not: &deleted
+              any:
+                - ran: { command: 'delete.* (pods?|po)\b', output: { contains: 'pod "web-' } }
+                # The Dashboard deletes a pod without a command.
+                - not: { ran: { command: 'kubectl (delete|rollout|scale|set|apply)', exitCode: 0 } }
         text:
           en: There are new pods, but not because you deleted a pod. Delete just a pod, with `$ kubectl delete pod NAME`
           zh-CN: 有新的 Pod 了，但并不是因为你删除了某个 Pod。请用 `$ kubectl delete pod NAME` 只删除 Pod。
@@ -106,8 +110,8 @@ tasks:
           en: Type `$ kubectl delete pod NAME`, with a name from the list.
           zh-CN: 输入 `$ kubectl delete pod NAME`，把 NAME 换成列表里的一个名字。
     wanted:
-      en: One pod of `web` deleted with `kubectl delete`, and replaced by a new one.
-      zh-CN: '用 `kubectl delete` 删除 `web` 的一个 Pod，并由新的 Pod 顶替。'
+      en: One pod of `web` deleted, and replaced by a new one.
+      zh-CN: 删除 `web` 的一个 Pod，并由新的 Pod 顶替。
     goal:
       - output:
           of: kubectl get events --field-selector reason=SuccessfulCreate -o name

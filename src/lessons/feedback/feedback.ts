@@ -103,7 +103,8 @@ class Attempts {
   /** Whether every action of the solution is a change that the student has made, so that only their order can be wrong. */
   get hasMadeAllChanges(): boolean {
     const made = this.inputs.filter(({ input, output }) => !mayBeLook(input) && !output?.exitCode).map(({ input }) => input);
-    return made.length >= this.solution.length && this.solution.every((input) => made.some((each) => isSameAction(each, input)));
+    const countIn = (inputs: readonly UserInput[], input: UserInput): number => inputs.filter((each) => isSameAction(each, input)).length;
+    return this.solution.every((input) => countIn(made, input) >= countIn(this.solution, input));
   }
 
   private aimsAtGoal({ input }: ObservedInput): boolean {
