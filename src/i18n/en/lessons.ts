@@ -47,6 +47,7 @@ export default {
     noNamespace: 'Your command names no namespace, but the task is about {{name}}. Add “-n {{name}}”.',
     otherObject: 'You changed {{name}}. Check whether that is the object that the task means.',
     otherComponent: 'You stopped {{name}}, which this task does not ask for. Click Undo, or start it again under Faults.',
+    wrongOrder: 'Your command has its words in another order than the task’s: {{name}}',
     outsideContainer: '“{{name}}” ran in this terminal, but the task needs it inside the container.',
     outsideNode: '“{{name}}” ran in this terminal, but the task needs it on the node. Log in with ssh first.',
     otherCommand: '“{{name}}” does not do what the task asks for yet.',

@@ -270,6 +270,7 @@ export default {
     wait_stabilization: 'The autoscaler waits {{time}} before shrinking, in case the load returns.',
     wait_timeout: 'The request waits {{time}} for an answer.',
     unchanged: 'This only read from the cluster, so no object has changed.',
+    unchanged_write: 'No object has changed: there was nothing to change, or it was already so.',
     stillRunning: 'The command is still running, and no object has changed.',
     settled: 'Time has passed, and no pod was created, stopped or restarted.',
     doneRunning_one: 'Done: {{count}} pod is running for {{app}} on {{node}}, and it is ready.',

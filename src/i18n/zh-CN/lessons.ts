@@ -46,6 +46,7 @@ export default {
     noNamespace: '你的命令没有指定命名空间，而本任务用的是 {{name}}。请加上“-n {{name}}”。',
     otherObject: '你改动的是 {{name}}，请检查任务要改的是不是它。',
     otherComponent: '你停止的是 {{name}}，但本任务不需要停止它。请点击“撤销”，或在“故障”菜单里重新启动它。',
+    wrongOrder: '你的命令里，参数的顺序与任务里的不一样。任务里写的是：{{name}}',
     outsideContainer: '“{{name}}”要在容器里运行，而你是直接在终端里运行的。',
     outsideNode: '“{{name}}”要在节点上运行，而你是直接在终端里运行的。请先用 ssh 登录。',
     otherCommand: '“{{name}}”还没有做到任务要求的事。',

@@ -244,6 +244,7 @@ export default {
     wait_stabilization: '自动扩缩器等待 {{time}}才缩容，以防负载回升。',
     wait_timeout: '请求等待响应，已过 {{time}}。',
     unchanged: '这只是读取集群，没有对象发生变化。',
+    unchanged_write: '没有对象发生变化：要么没有可改的对象，要么它本来就是这样。',
     stillRunning: '命令仍在运行，没有对象发生变化。',
     settled: '这段时间里，没有 Pod 被创建、停止或重启。',
     doneRunning_one: '完成：{{count}} 个 Pod 正在运行（{{app}}，位于 {{node}}），已就绪。',

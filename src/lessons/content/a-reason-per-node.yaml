@@ -60,6 +60,10 @@ tasks:
       en: Apply `telescope.yaml`. Its pod stays Pending. Have kubectl print the scheduler’s message about it.
       zh-CN: 应用 `telescope.yaml`，它的 Pod 会停在 Pending。用 kubectl 打印出调度器对此给出的消息。
     hints:
+      - when: { ran: { command: kubectl logs } }
+        text:
+          en: A Pending pod has no log, because no container has started. The scheduler’s message is among the pod’s events.
+          zh-CN: Pending 的 Pod 还没有启动容器，所以没有日志。调度器的消息在 Pod 的事件里。
       - text:
           en: The scheduler records its reasons as an event of the pod.
           zh-CN: 调度器把理由记在 Pod 的事件里。
@@ -85,8 +89,8 @@ tasks:
       - apply: telescope.yaml
       - run: kubectl describe pods -l app=telescope
     learned:
-      en: 'The message, at the far right of its line, is a tally: each node is counted under the first reason that rules it out. It does not say which node has which.'
-      zh-CN: 这条消息在那一行的最右边，是一份统计：每个节点都计入排除它的第一条理由。至于哪个节点对应哪条，它并不说明。
+      en: 'The message, which begins with “0/3 nodes”, is a tally: each node is counted under the first reason that rules it out. It does not say which node has which.'
+      zh-CN: 这条以“0/3 nodes”开头的消息是一份统计：每个节点都计入排除它的第一条理由。至于哪个节点对应哪条，它并不说明。
 
   - ask:
       en: One of the three obstacles was left behind by a cleaning that finished long ago. Find the node that has it, and remove it.

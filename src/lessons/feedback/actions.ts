@@ -98,7 +98,7 @@ export const changedBy = (run: Run): readonly string[] =>
   namesPrinted(run, /^\S+\/(\S+) (?!(?:created|unchanged|exposed|autoscaled)$)(?:\w+ )*(?:\w+ed|back)$/gm);
 
 /** Returns the names of what a command has made: objects, a container with `--name`, or a release. */
-export function madeBy(run: ObservedInput): readonly string[] {
+export function madeBy(run: Pick<ObservedInput, 'input' | 'output'>): readonly string[] {
   const verb = verbOf(run.input);
   if (verb === 'docker run') return /--name[ =](\S+)/.exec(wordsOf(run.input).join(' '))?.slice(1) ?? [];
   return verb === 'helm install' ? namesPrinted(run, /^NAME: (\S+)$/gm) : createdBy(run);

@@ -302,3 +302,18 @@ test('a name that the student may choose is no typo, and deleting an object of t
   expect(await act('kubectl create rolebinding robot-reader --clusterrole=view --user=default')).toMatchObject({ code: 'state' });
   expect(await act('kubectl delete configmap notes')).toEqual({ code: 'deleted', params: { name: 'notes' } });
 });
+
+test('swapped arguments are named, and a hint about a look follows that look', async () => {
+  const { act } = await open(
+    {
+      ask: 'Run `kubectl describe deployment web`.',
+      goal: { ran: { command: 'describe', exitCode: 0 } },
+      hints: [{ when: { ran: { command: 'logs' } }, text: 'Not the log.' }],
+      solution: { run: 'kubectl describe deployment web' },
+    },
+    [CREATE],
+  );
+
+  expect(await act('kubectl logs deploy/web')).toEqual({ remark: 'hint' });
+  expect(await act('kubectl describe web deployment')).toEqual({ code: 'wrongOrder', params: { name: 'kubectl describe deployment web' } });
+});

@@ -26,7 +26,7 @@ import {
   findReason,
   findRemark,
   findStandingSlip,
-  hintAfterChange,
+  hintAfterInput,
   unaskedDeletion,
 } from './reason.ts';
 
@@ -91,7 +91,8 @@ class Attempts {
   /** Whether an input only deletes what the student has created in this task, as a correction begins. */
   isCleanUp(observed: ObservedInput): boolean {
     const names = removedBy(observed);
-    const created = this.inputs.flatMap(madeBy);
+    // A container of an earlier task may hold the name that the solution needs.
+    const created = [...this.inputs, ...this.solution.map((input) => ({ input }))].flatMap(madeBy);
     return names.length > 0 && names.every((name) => created.includes(name));
   }
 
@@ -211,7 +212,7 @@ export async function feedbackOn(open: OpenTask, inputs: readonly ObservedInput[
 
     // Without the author's steps, a part of the goal may be met in a way that rules out the rest.
     const isDoubtful = !isExpected && !open.task.steps;
-    const reason = findStandingSlip(miss) ?? (isDoubtful ? await hintAfterChange(miss) : undefined);
+    const reason = findStandingSlip(miss) ?? (isDoubtful ? await hintAfterInput(miss) : undefined);
     return reason ? { state: 'noProgress', reason } : ON_THE_WAY;
   };
 

@@ -10,7 +10,7 @@ import type { WorldClient } from '../../state/worker-client.ts';
 import { formatCommand } from '../format/command.ts';
 import { type GoalCheck, type TaskContext, checkGoal, holdsFor } from '../goals/check.ts';
 import { type Finding, excerpt } from '../goals/finding.ts';
-import type { SingleGoal } from '../goals/goal.ts';
+import { type SingleGoal, conditionsOf } from '../goals/goal.ts';
 import { type Deed, type Lesson, type Text, filesBefore } from '../lesson.ts';
 import {
   type Slip,
@@ -47,7 +47,7 @@ export type Reason =
   | { readonly code: 'fileUnchanged' | 'deleted' | 'omission' | 'otherObject'; readonly params: { readonly name: string } }
   | { readonly code: 'otherResult' | 'otherCommand' | 'outsideContainer' | 'outsideNode'; readonly params: { readonly name: string } }
   | { readonly code: 'extraNamespace' | 'noNamespace' | 'noMatch' | 'doubtfulWord'; readonly params: { readonly name: string } }
-  | { readonly code: 'malformedFile' | 'noSeparator' | 'otherComponent'; readonly params: { readonly name: string } }
+  | { readonly code: 'malformedFile' | 'noSeparator' | 'otherComponent' | 'wrongOrder'; readonly params: { readonly name: string } }
   | { readonly code: 'immutable' | 'keptName' | 'otherAnswer'; readonly params: { readonly kind: string; readonly name: string } }
   | { readonly code: 'otherFile'; readonly params: { readonly name: string; readonly meant: string } }
   | { readonly code: 'otherName' | 'otherNamespace'; readonly params: Slip & { readonly kind: string; readonly name: string } }
@@ -258,6 +258,22 @@ function failureOf({ attempt }: Miss): Reason | undefined {
   return { code: file ? 'applyFailed' : 'commandFailed', params };
 }
 
+/** Leaves out the options and the words after them, which may stand anywhere. */
+function argumentsOf(input: UserInput): string {
+  const words = wordsOf(input);
+  return words.filter((word, index) => !word.startsWith('-') && !/^-[^=]*$/.test(words[index - 1] ?? '')).join(' ');
+}
+
+/** A command has failed with the same words as a quoted one, in another order. */
+function wrongOrder(miss: Miss): Reason | undefined {
+  const { attempt } = miss;
+  if (!attempt || errorOf(attempt) === undefined) return undefined;
+
+  const quoted = literalInputs(miss).find((input) => isSameAction(input, attempt.input));
+  const hasOtherOrder = quoted && argumentsOf(quoted) !== argumentsOf(attempt.input);
+  return hasOtherOrder ? { code: 'wrongOrder', params: { name: lineOf(quoted) } } : undefined;
+}
+
 function missingSeparator({ attempt }: Miss): Reason | undefined {
   if (attempt?.input.type !== 'kubectl' || !verbOf(attempt.input).startsWith('kubectl ')) return undefined;
 
@@ -378,9 +394,13 @@ function otherCommand({ attempt, unmet }: Miss): Reason | undefined {
   return { code: isThatCommand ? 'otherResult' : 'otherCommand', params: { name: lineOf(attempt.input) } };
 }
 
-/** An input that is not judged as an attempt may still have changed something, as a line for a machine does. */
-export async function hintAfterChange(miss: Miss): Promise<Reason | undefined> {
-  return miss.attempt && !isQuiet(miss.attempt.input) ? fittingHint(miss) : undefined;
+/** An input that is not judged as an attempt may still have changed something. After a mere look, only a hint about that command fits. */
+export function hintAfterInput(miss: Miss): Promise<Reason | undefined> {
+  const { task, attempt } = miss;
+  const isAboutAttempt = ({ when }: Deed['hints'][number]): boolean =>
+    attempt !== undefined && conditionsOf(when ?? []).some((condition) => condition.ran && holdsFor(condition, [attempt]));
+  const hints = attempt && !isQuiet(attempt.input) ? task.hints : task.hints.filter(isAboutAttempt);
+  return fittingHint({ ...miss, task: { ...task, hints } });
 }
 
 type Rule = (miss: Miss) => Reason | undefined | Promise<Reason | undefined>;
@@ -388,6 +408,7 @@ type Rule = (miss: Miss) => Reason | undefined | Promise<Reason | undefined>;
 /** These rules describe what the student did, so their reasons stay true whatever the cluster does next. */
 const ACTION_RULES: readonly Rule[] = [
   missingSeparator,
+  wrongOrder,
   slipIn,
   wrongFile,
   misplacedObject,
@@ -418,12 +439,13 @@ const RULES: readonly Rule[] = [
 
 const LOOK_RULES: readonly Rule[] = [
   missingSeparator,
+  wrongOrder,
   slipIn,
   wrongNamespace,
   refusalOf,
   findStandingSlip,
   otherWordIn,
-  hintAfterChange,
+  hintAfterInput,
   otherCommand,
 ];
 

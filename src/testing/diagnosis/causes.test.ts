@@ -230,3 +230,17 @@ test('each of several selected nodes is named with its taint', () => {
 
   expect(cluster.findings[0]?.cause).toMatchObject({ code: 'nodeTaints', params: { nodes: 'node-1 (repair), node-2 (team=ml)' } });
 });
+
+test('a pod whose volume is being provisioned waits for its claim, like the other pods of its workload', () => {
+  const cluster = new DiagnosedCluster();
+  const spec = { storageClassName: 'menu', accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const { spec: podSpec } = mounting({ mountPath: '/data' }, { persistentVolumeClaim: { claimName: 'menu' } }) as { spec: object };
+  const objects = [
+    storageClass('example.com/absent', { volumeBindingMode: 'WaitForFirstConsumer' }),
+    object('v1', 'PersistentVolumeClaim', { spec }),
+    object('apps/v1', 'Deployment', { spec: { ...REPLICATED, replicas: 3, template: { ...REPLICATED.template, spec: podSpec } } }),
+  ];
+  cluster.outcomeOf(apply(objects.map((each) => stringify(each, { aliasDuplicateObjects: false })).join('---\n')));
+
+  expect(cluster.findings.map(({ subject, pods }) => [subject.kind, pods.length])).toEqual([['PersistentVolumeClaim', 3]]);
+});

@@ -2,7 +2,9 @@
 import { SECOND_US, parseTime } from '../../base/time.ts';
 import type { Symptom } from '../../protocol/symptoms.ts';
 import { findCondition, isConditionTrue, isPodReady } from '../../sim/api/conditions.ts';
-import type { Node, Pod } from '../../sim/api/generated/types.ts';
+import type { Node, PersistentVolumeClaim, Pod } from '../../sim/api/generated/types.ts';
+import type { ApiObject } from '../../sim/api/meta.ts';
+import { SELECTED_NODE, claimsOfPod } from '../../sim/api/volumes.ts';
 import type { ClusterState } from '../../sim/cluster.ts';
 import { CLUSTER, kubeletId } from '../../sim/wire/actors.ts';
 import type { ClusterReader } from '../reading/cluster-reader.ts';
@@ -18,6 +20,15 @@ import { heldVolumeSymptom, podVolumeSymptom } from './volume-symptoms.ts';
 /** While the cluster is busy, a pod may wait this long beyond the delays that it asks for. */
 const PATIENCE_SECONDS = 60;
 
+const WAITS_FOR_CLAIM: Symptom = { code: 'waitsForClaim', params: {} };
+
+/** The scheduler chooses a node for such a claim, and then waits for its volume without writing anything to the pod. */
+function claimsBeingProvisioned(cluster: ClusterReader, pod: Pod): readonly PersistentVolumeClaim[] {
+  const keys = claimsOfPod(pod).map(({ name }) => `/registry/persistentvolumeclaims/${pod.metadata.namespace}/${name}`);
+  const claims = keys.flatMap((key) => cluster.get(key) ?? []) as readonly PersistentVolumeClaim[];
+  return claims.filter(({ metadata, status }) => status?.phase === 'Pending' && metadata.annotations?.[SELECTED_NODE] !== undefined);
+}
+
 /** Lists the failures that a pod's status, events and node report. */
 export function podSymptoms(examination: Examination, pod: Pod): readonly Symptom[] {
   const { cluster } = examination;
@@ -32,7 +43,11 @@ export function podSymptoms(examination: Examination, pod: Pod): readonly Sympto
 
   const ofStorage = podVolumeSymptom(cluster, pod) ?? heldVolumeSymptom(cluster, pod);
   if (ofStorage) return [ofStorage];
-  if (!spec?.nodeName) return schedulingSymptoms(pod);
+  if (!spec?.nodeName) {
+    const isFailing = (claim: ApiObject): boolean => examination.isAtRest || cluster.events(claim).some(({ type }) => type === 'Warning');
+    const reported = schedulingSymptoms(pod);
+    return reported.length === 0 && claimsBeingProvisioned(cluster, pod).some(isFailing) ? [WAITS_FOR_CLAIM] : reported;
+  }
 
   const ofHost = status?.phase === 'Failed' ? undefined : hostSymptom(cluster, spec.nodeName);
   if (ofHost) return [ofHost];
@@ -63,7 +78,7 @@ export function waitSymptom(examination: Examination, pod: Pod): Symptom | undef
     const finalizers = metadata.finalizers?.join(', ');
     return finalizers ? { code: 'finalizers', params: { finalizers } } : { code: 'terminating', params: { node } };
   }
-  if (node === '') return { code: 'unseen', params: {} };
+  if (node === '') return claimsBeingProvisioned(examination.cluster, pod).length > 0 ? WAITS_FOR_CLAIM : { code: 'unseen', params: {} };
 
   const facts = factsIn(examination);
   const hasNoKubelet = facts && (stoppedServices(examination.cluster.kernel, node).includes('kubelet') || isCutOff(facts, kubeletId(node)));

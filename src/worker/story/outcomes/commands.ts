@@ -42,13 +42,18 @@ const writes =
 const isRunning = ({ output }: Ending): boolean => output !== undefined && output.exitCode === undefined;
 const lookedUpState = (ending: Ending): Outcome | undefined => combine(lookedUp(ending).map((subject) => meaningOf(subject, ending)));
 
-const reads: Family = (ending) =>
-  sideEffects(ending) ?? (isRunning(ending) ? (apiOutage(ending.facts) ?? done('stillRunning')) : done('unchanged'));
+/** `isWrite` is set for a command that is meant to change something. */
+function withoutChange(ending: Ending, isWrite: boolean): Outcome {
+  const unchanged = done('unchanged', isWrite ? { variant: 'write' } : {});
+  return sideEffects(ending) ?? (isRunning(ending) ? (apiOutage(ending.facts) ?? done('stillRunning')) : unchanged);
+}
+
+const reads: Family = (ending) => withoutChange(ending, ofType(ending.milestones, 'submit').length > 0);
 
 const changesNothing: Family = (ending, line) => {
   if (line?.args.some((arg) => /^--(?:dry-run(?!=none)|local)/.test(arg))) return done('command_dryRun');
   const state = lookedUpState(ending);
-  return state?.isProblem ? state : state && !isRunning(ending) ? done('command_alreadySo') : reads(ending);
+  return state?.isProblem ? state : state && !isRunning(ending) ? done('command_alreadySo') : withoutChange(ending, true);
 };
 
 /** Runs in a container, on a machine or over the network, and may thereby stop a pod or a node. */

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { UserInput } from '../../../protocol/index.ts';
 import { DEFAULT_CONFIG, withEtcdMembers, withPodNetwork } from '../../../state/config.ts';
 import { StoryPlayer, apply, captionFaults, captionText } from '../../../testing/story.ts';
+import { ADMINISTRATOR } from '../../../kubectl/default-config.ts';
 
 function storyIn(config = DEFAULT_CONFIG) {
   const player = new StoryPlayer(config);
@@ -233,4 +234,16 @@ it('says why a new pod is deleted again', () => {
 
   const spec = { nodeName: 'node1', containers: [{ name: 'main', image: 'nginx:1.27' }] };
   expect(run(file({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'lost' }, spec })).outcome).toMatch(/nodeName node1 is not a node/);
+});
+
+it('does not call a write that changes nothing a read', () => {
+  const run = storyIn();
+  run(file(workload('Deployment', 'web')));
+  expect(run('delete pods -l app=wbe').outcome).toMatch(/^No object has changed/);
+  expect(run('auth can-i get pods').outcome).toMatch(/^This only read/);
+
+  const url = '/apis/apps/v1/namespaces/default/deployments/web';
+  const headers = { 'content-type': 'application/merge-patch+json' };
+  const http = { method: 'PATCH', url, headers, body: '{"spec":{"replicas":1}}', credentials: ADMINISTRATOR };
+  expect(run({ type: 'request', http }).outcome).toMatch(/^No object has changed/);
 });
