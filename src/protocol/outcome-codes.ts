@@ -52,6 +52,8 @@ export type ReasonCode =
   | 'selectorMismatch'
   | 'invalidField'
   | 'wrongType'
+  | 'notBase64'
+  | 'jobRestartPolicy'
   | 'timeout'
   | 'refusedOther'
   | 'noConfigMap'

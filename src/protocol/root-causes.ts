@@ -19,6 +19,7 @@ interface Causes {
 
   // Services.
   targetPort: { port: number; listening: string };
+  headlessPort: { port: number; listening: string };
   declaredPort: { port: number; container: string; meant: number };
   loopback: { port: number };
   selectorTooWide: { other: string; port: number; meant: string };
@@ -101,6 +102,8 @@ interface Causes {
   nodeTaints: { nodes: string };
   nodeTopology: { label: string };
   nodeTopologyPrefix: { label: string; fullKey: string };
+  claimInUse: { claim: string };
+  outdatedPod: { pod: string };
   nodeRepels: { other: string };
   schedulerName: { scheduler: string };
 

@@ -30,6 +30,8 @@ export default {
   selectorMismatch: 'the selector does not match the labels of the pod template',
   invalidField: 'the value of {{field}} is not valid',
   wrongType: 'a value has the wrong type',
+  notBase64: 'a value is not valid base64',
+  jobRestartPolicy: 'a Job needs the restartPolicy Never or OnFailure',
   timeout: 'no answer came in time',
   refusedOther: 'the request is not acceptable as it is',
   noConfigMap: 'the ConfigMap {{missing}} does not exist',

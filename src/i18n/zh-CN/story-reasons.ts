@@ -29,6 +29,8 @@ export default {
   selectorMismatch: '选择算符与 Pod 模板的标签不一致',
   invalidField: '{{field}} 的值无效',
   wrongType: '有一个值的类型不对',
+  notBase64: '有一个值不是合法的 base64',
+  jobRestartPolicy: 'Job 的 restartPolicy 必须是 Never 或 OnFailure',
   timeout: '等待答复超时',
   refusedOther: '请求不符合要求',
   noConfigMap: 'ConfigMap {{missing}} 不存在',

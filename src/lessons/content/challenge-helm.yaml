@@ -48,8 +48,8 @@ tasks:
           - objects: { kind: deployment, name: trial-nginx, namespace: staging, where: { status.readyReplicas: { min: 1 } } }
           - output: { of: helm get manifest trial -n staging, contains: 'type: ClusterIP' }
         unmet:
-          - en: The namespace `staging` has no release `trial`.
-            zh-CN: 命名空间 `staging` 里还没有 Release `trial`。
+          - en: The namespace `staging` has no release `trial`, or its installation failed.
+            zh-CN: 命名空间 `staging` 里还没有 Release `trial`，或者它安装失败了。
           - null
           - en: The release asks for another type of Service.
             zh-CN: 这个 Release 要求的 Service 类型不对。

@@ -34,8 +34,8 @@ tasks:
           - objects: { kind: services, where: { 'spec.ports[*].nodePort': $PORT } }
           - connects: { port: $PORT, reaches: app=$APP }
         unmet:
-          - en: No Service has the node port $PORT.
-            zh-CN: 还没有 Service 使用节点端口 $PORT。
+          - en: No Service in `default` has the node port $PORT.
+            zh-CN: 命名空间 `default` 里还没有 Service 使用节点端口 $PORT。
           - null
       - text:
           en: The $APP can connect to `$DB:5432`

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
+import type { UserInput } from '../../protocol/index.ts';
 import type { CauseCode } from '../../protocol/root-causes.ts';
 import { locateFieldName } from '../../view/findings/fields.ts';
-import { apply, captionFaults } from '../story.ts';
+import { apply, captionFaults, captionText } from '../story.ts';
 import { DiagnosedCluster } from './cluster.ts';
 
 const object = (apiVersion: string, kind: string, rest: object, name = 'menu'): object => ({
@@ -243,4 +244,42 @@ test('a pod whose volume is being provisioned waits for its claim, like the othe
   cluster.outcomeOf(apply(objects.map((each) => stringify(each, { aliasDuplicateObjects: false })).join('---\n')));
 
   expect(cluster.findings.map(({ subject, pods }) => [subject.kind, pods.length])).toEqual([['PersistentVolumeClaim', 3]]);
+});
+
+const fileOf = (...objects: readonly object[]): UserInput => apply(objects.map((each) => JSON.stringify(each)).join('\n---\n'));
+
+test('a corrected StatefulSet is not blamed for the fault of its old pod', () => {
+  const cluster = new DiagnosedCluster();
+  const template = { ...REPLICATED.template, spec: { containers: [NGINX], nodeSelector: { disk: 'sdd' } } };
+  cluster.outcomeOf(fileOf(object('apps/v1', 'StatefulSet', { spec: { ...REPLICATED, template } })));
+  expect(cluster.findings[0]?.cause?.code).toBe('nodeLabel');
+
+  const outcome = cluster.outcomeOf(fileOf(object('apps/v1', 'StatefulSet', { spec: REPLICATED })));
+  expect(captionText(outcome)).toBe('Stuck: StatefulSet menu has changed, but menu-0 still has the old template, and is not ready.');
+  expect(cluster.findings[0]?.remedyCommand).toBe('kubectl delete pod menu-0');
+
+  cluster.outcomeOf('delete pod menu-0');
+  expect(cluster.findings.filter(({ verdict }) => verdict === 'problem')).toEqual([]);
+});
+
+test('a second pod waits for a ReadWriteOncePod claim because it is in use', () => {
+  const cluster = new DiagnosedCluster();
+  cluster.outcomeOf(fileOf(...claiming({ accessModes: ['ReadWriteOncePod'] })));
+  const outcome = cluster.outcomeOf(
+    fileOf(pod({}, { volumes: [{ name: 'files', persistentVolumeClaim: { claimName: 'menu' } }] }, 'second')),
+  );
+
+  expect(captionText(outcome)).toBe('Stuck: Pod second needs the claim menu, which is ReadWriteOncePod and already serves a pod.');
+});
+
+test('a wrong port of a headless Service is a note, unless an Ingress may use it', () => {
+  const cluster = new DiagnosedCluster();
+  const service = object('v1', 'Service', { spec: { clusterIP: 'None', selector: SELECTOR.matchLabels, ports: [{ port: 81 }] } });
+  const outcome = cluster.outcomeOf(fileOf(pod({}), service));
+  expect(outcome.result).not.toBe('problem');
+  expect(cluster.findings).toMatchObject([{ verdict: 'note', cause: { code: 'headlessPort' } }]);
+
+  const defaultBackend = { service: { name: 'menu', port: { number: 81 } } };
+  cluster.outcomeOf(fileOf(object('networking.k8s.io/v1', 'Ingress', { spec: { defaultBackend } })));
+  expect(cluster.findings.find(({ subject }) => subject.kind === 'Service')?.cause?.code).toBe('targetPort');
 });

@@ -13,6 +13,8 @@ test.each([
     { volume: 'v', entry: 'a' },
   ],
   ['cluster', 'Unable to attach or mount volumes', 'mount', { volume: '' }],
+  ['cluster', 'Secret in version "v1" cannot be handled as a Secret: illegal base64 data at input byte 6', 'notBase64', {}],
+  ['cluster', 'is invalid: spec.template.spec.restartPolicy: Required value: valid values: "OnFailure", "Never"', 'jobRestartPolicy', {}],
   ['cluster', 'exceeded quota: few, requested: pods=1, used: pods=2', 'quotaExceeded', { quota: 'few', requested: 'pods=1' }],
   ['cluster', `Readiness probe errored: ${NO_JAVA}`, 'probe_readiness', {}],
   ['cluster', NO_JAVA, 'noProgram', { program: 'java' }],

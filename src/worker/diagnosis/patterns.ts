@@ -39,11 +39,13 @@ export const CLUSTER_PATTERNS = [
   pattern('podImmutable', /pod updates may not change fields/),
   pattern('immutable', /is invalid:[\s*[]*([\w.[\]/-]+): [^\n]*(?:immutable|updates to statefulset spec|may not change)/, 'field'),
   pattern('probeWithoutAction', /is invalid:[\s*[]*[\w.[\]/-]+\.(\w+Probe): Required value: must specify a handler/, 'field'),
+  pattern('jobRestartPolicy', /restartPolicy: Required value: valid values: "OnFailure", "Never"/),
   // With a detail, the message is also given for a field that is there but incomplete.
   pattern('incompleteField', /is invalid:[\s*[]*([\w.[\]/-]+): Required value: /, 'field'),
   pattern('requiredField', /is invalid:[\s*[]*([\w.[\]/-]+): Required value/, 'field'),
   pattern('selectorMismatch', /`selector` does not match template `labels`/),
   pattern('invalidField', /is invalid:[\s*[]*([\w.[\]/-]+):/, 'field'),
+  pattern('notBase64', /illegal base64 data/),
   pattern('wrongType', /cannot unmarshal|cannot be handled as a/),
   pattern('timeout', /Timeout|request timed out|deadline exceeded/),
   // The kubelet and the storage controllers.

@@ -1,9 +1,11 @@
 // Follows the symptoms of a workload's pods to the fields of its template, or to the node or claim that they wait for.
 import type { FieldName, Finding } from '../../protocol/diagnosis.ts';
 import type { Symptom } from '../../protocol/symptoms.ts';
+import { isPodReady } from '../../sim/api/conditions.ts';
 import type { ConfigMap, Node, PersistentVolumeClaim, Pod, StatefulSet } from '../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { claimsOfPod } from '../../sim/api/volumes.ts';
+import { censusOf } from '../reading/census.ts';
 import type { ClusterReader } from '../reading/cluster-reader.ts';
 import { containerStatuses, readLog } from '../reading/logs.ts';
 import { containerCause } from './container-causes.ts';
@@ -81,6 +83,29 @@ function readinessFields(workload: ApiObject, { spec }: Pod): readonly FieldName
   return (spec?.readinessGates ? ['readinessGates'] : probes).map((path) => specField(workload, path));
 }
 
+/** Finds the claim that only one pod may use, if the scheduler has said that it is taken. */
+function exclusiveClaimCause(cluster: ClusterReader, pod: Pod, { message }: Symptom): Details | undefined {
+  if (!message?.includes('ReadWriteOncePod')) return undefined;
+
+  const names = claimsOfPod(pod).map(({ name }) => name);
+  const claims = cluster.list('persistentvolumeclaims', pod.metadata.namespace) as readonly PersistentVolumeClaim[];
+  const claim = claims.find(({ metadata, spec }) => names.includes(metadata.name ?? '') && spec?.accessModes?.includes('ReadWriteOncePod'));
+  return (
+    claim && { cause: { code: 'claimInUse', params: { claim: claim.metadata.name ?? '' } }, fields: [fieldOf(claim, 'spec.accessModes')] }
+  );
+}
+
+/** Explains a pod that a StatefulSet's rollout waits for. The template may be right by now, so none of its fields is blamed. */
+function outdatedPodCause({ cluster, isAtRest }: Examination, workload: ApiObject, pod: Pod): Details | undefined {
+  if (workload.kind !== 'StatefulSet' || !isAtRest || pod.metadata.deletionTimestamp || isPodReady(pod)) return undefined;
+
+  const set = workload as StatefulSet;
+  const { name = '', labels } = pod.metadata;
+  const isOutdated = labels?.['controller-revision-hash'] !== set.status?.updateRevision;
+  if (!isOutdated || set.spec?.podManagementPolicy === 'Parallel' || censusOf(cluster, set).hold === 'partition') return undefined;
+  return { cause: { code: 'outdatedPod', params: { pod: name } }, remedyCommand: kubectl(`delete pod ${name}`, pod) };
+}
+
 function causeOf(cluster: ClusterReader, workload: ApiObject, pod: Pod, symptom: Symptom): Details | undefined {
   switch (symptom.code) {
     case 'imageNeverPull':
@@ -96,6 +121,8 @@ function causeOf(cluster: ClusterReader, workload: ApiObject, pod: Pod, symptom:
     case 'unschedulable':
     case 'gated':
       return schedulingCause(cluster, workload, pod, symptom);
+    case 'waitsForClaim':
+      return exclusiveClaimCause(cluster, pod, symptom);
     case 'unseen':
       return schedulerNameCause(cluster, workload, pod);
     case 'notReady':
@@ -160,7 +187,8 @@ function follow(examination: Examination, workload: ApiObject, pod: Pod, observe
     'container' in symptom.params && (symptom.logLines ?? symptom.code === 'initRunning')
       ? [kubectl(`logs ${pod.metadata.name} -c ${symptom.params.container}`, pod)]
       : [];
-  return [findingOf(workload, { symptom, commands: [describeCommand(pod), ...logs], ...causeOf(cluster, workload, pod, symptom) })];
+  const details = outdatedPodCause(examination, workload, pod) ?? causeOf(cluster, workload, pod, symptom);
+  return [findingOf(workload, { symptom, commands: [describeCommand(pod), ...logs], ...details })];
 }
 
 /** Follows each distinct symptom once, in the first pod that has it. */

@@ -96,6 +96,11 @@ function isOptional({ pod, target }: Backend): boolean {
   return target.port === HTTPS_PORT || declaredPorts(pod).some(({ containerPort }) => containerPort === target.port);
 }
 
+/** Whether clients reach the pods directly, so that the Service's ports forward nothing. An Ingress would still use them. */
+function isCalledDirectly(cluster: ClusterReader, { metadata, spec }: Service): boolean {
+  return spec?.clusterIP === 'None' && cluster.list('ingress', metadata.namespace).length === 0;
+}
+
 /** `pods` are the ready pods that the Service selects. */
 export function portFindings(cluster: ClusterReader, service: Service, pods: readonly Pod[]): readonly Finding[] {
   const byPort = (service.spec?.ports ?? []).map((port) => backendsOf(cluster, port, pods));
@@ -108,8 +113,12 @@ export function portFindings(cluster: ClusterReader, service: Service, pods: rea
     const failing = backends.filter((each) => !accepts(each) && (each.target.state !== 'noSuchName' || !backends.some(accepts)));
     if (!failing[0]) return [];
 
+    const details = { ...targetCause(service, index, failing[0]), pods: keysOf(failing) };
+    if (details.cause?.code === 'targetPort' && isCalledDirectly(cluster, service))
+      return findingOf(service, { ...details, verdict: 'note', symptom: undefined, cause: { ...details.cause, code: 'headlessPort' } });
+
     const hasWorkingPort = byPort.some((others) => others !== backends && others.every(accepts));
     const verdict = hasWorkingPort && isOptional(failing[0]) ? 'note' : 'problem';
-    return findingOf(service, { ...targetCause(service, index, failing[0]), verdict, pods: keysOf(failing) });
+    return findingOf(service, { ...details, verdict });
   });
 }
