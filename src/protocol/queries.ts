@@ -219,6 +219,8 @@ export interface StoredAnswer {
   readonly items: readonly unknown[] | undefined;
   /** The kind as objects write it, such as `PersistentVolumeClaim` for `pvc`, if it is built in. */
   readonly kind?: string | undefined;
+  /** If no object has the name or labels, another namespace in which one does. */
+  readonly otherNamespace?: string | undefined;
 }
 
 export type ObservedQuery = Exclude<

@@ -115,6 +115,7 @@ export default {
     stillThere: '{{kind}} {{names}} still exists.',
     notThere: 'There is no {{kind}} named {{name}}.',
     notInNamespace: 'There is no {{kind}} named {{name}} in the namespace {{namespace}}.',
+    elsewhere: 'The namespace {{namespace}} has no such {{kind}} ({{name}}), but {{actual}} has.',
     noneYet: 'There is no {{kind}} for this yet.',
     readyPods: 'The number of ready pods of {{kind}} {{name}} is {{number}}.',
     onNode: 'Pod {{name}} is on {{node}}.',

@@ -111,6 +111,7 @@ export default {
     stillThere: '{{kind}} {{names}} 还在。',
     notThere: '现在没有名为 {{name}} 的 {{kind}}。',
     notInNamespace: '命名空间 {{namespace}} 里没有名为 {{name}} 的 {{kind}}。',
+    elsewhere: '命名空间 {{namespace}} 里没有这样的 {{kind}}（{{name}}），{{actual}} 里才有。',
     noneYet: '还没有符合要求的 {{kind}}。',
     readyPods: '{{kind}} {{name}} 现在有 {{number}} 个就绪的 Pod。',
     onNode: 'Pod {{name}} 在 {{node}} 上。',

@@ -357,7 +357,7 @@ function writtenState(miss: Miss): Reason | undefined {
   const state = stateOf(miss);
   const { code, params } = state?.finding ?? {};
   const isValue = (code === 'field' || code === 'unset') && params?.['kind'] !== 'Pod';
-  return isValue || code === 'notThere' || code === 'notInNamespace' ? state : undefined;
+  return isValue || code === 'notThere' || code === 'notInNamespace' || code === 'elsewhere' ? state : undefined;
 }
 
 /** Returns the words of an attempt, its output and a condition, among which are the names of the objects in question. */

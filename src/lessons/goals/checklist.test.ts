@@ -115,3 +115,16 @@ test('the finding of a test is marked as such, with the diagnosis of the pod in 
     { diagnosis: undefined },
   ]);
 });
+
+test('an item names the namespace in which the student has put its objects', async () => {
+  const driver = hostDriver();
+  await setUp(lesson, driver);
+  await performAll([{ command: 'kubectl create deployment web --image=nginx:1.27 -n kube-public' }], [], driver);
+  await settle(driver);
+
+  const { items } = await checkTask(task, driver, { setupInputs: 1, fromPosition: 0 });
+  expect(items[0]?.finding).toEqual({
+    code: 'elsewhere',
+    params: { kind: 'Pod', name: 'app=web', namespace: 'default', actual: 'kube-public' },
+  });
+});

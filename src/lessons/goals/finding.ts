@@ -40,6 +40,7 @@ export interface Finding {
     | 'stillThere'
     | 'notThere'
     | 'notInNamespace'
+    | 'elsewhere'
     | 'noneYet'
     | 'readyPods'
     | 'onNode'

@@ -115,6 +115,10 @@ function noObjectFinding({ kind, name, selector, namespace }: ObjectsGoal, { ans
   const isNamed = namespace !== undefined && namespace !== '*';
   const what = [kind, name, selector && `-l ${selector}`, isNamed && `-n ${namespace}`].filter(Boolean).join(' ');
   const kindName = (answer?.type === 'stored' && answer.kind) || kind;
+  const actual = answer?.type === 'stored' ? answer.otherNamespace : undefined;
+  if (actual)
+    return { code: 'elsewhere', params: { kind: kindName, name: name ?? selector ?? '', actual, namespace: namespace ?? 'default' } };
+
   return { code: 'noObject', params: { what, kind: kindName, ...(name && !selector && { name }), ...(isNamed && { namespace }) } };
 }
 

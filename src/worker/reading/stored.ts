@@ -37,9 +37,17 @@ export function storedAnswer(kernel: Kernel, { kind, namespace, name, selector =
     const labels = parseSelector(selector);
     const isWanted = ({ metadata }: ApiObject): boolean =>
       (name ?? metadata.name) === metadata.name && matchesSelector(labels, metadata.labels);
-    const objects = kind.split(',').flatMap((each) => objectsOf(kernel, each, namespace).filter(isWanted));
+    const find = (scope: string): readonly ApiObject[] =>
+      kind.split(',').flatMap((each) => objectsOf(kernel, each, scope).filter(isWanted));
+    const objects = find(namespace);
+    const [misplaced] = objects.length === 0 && (name ?? selector) !== '' ? find('*') : [];
     const items = objects.map((object) => ({ ...object, metadata: { ...object.metadata, managedFields: undefined } }));
-    return { type: 'stored', items, kind: BUILT_IN.get(kind.toLowerCase())?.kind };
+    return {
+      type: 'stored',
+      items,
+      kind: BUILT_IN.get(kind.toLowerCase())?.kind ?? misplaced?.kind,
+      otherNamespace: misplaced?.metadata.namespace,
+    };
   } catch (error) {
     if (!(error instanceof SelectorError)) throw error;
     return { type: 'stored', items: undefined };

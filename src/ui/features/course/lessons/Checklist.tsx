@@ -4,7 +4,6 @@ import { unmetText } from '../../../../lessons/goals/checklist.ts';
 import type { Finding } from '../../../../lessons/goals/finding.ts';
 import type { Item, Step } from '../../../../lessons/lesson.ts';
 import { useLesson } from '../../../../lessons/state.ts';
-import { useWorld } from '../../../../state/store.ts';
 import { Icon } from '../../../kit/Icon.tsx';
 import { useShownFindings } from '../../../actions/findings.ts';
 import { lazyComponent } from '../../../kit/lazy.tsx';
@@ -22,11 +21,14 @@ const DETAILS: ReadonlySet<Finding['code'] | undefined> = new Set([
   'field',
   'runsWith',
   'cgroupFile',
+  'elsewhere',
   'noNodeFits',
   'wrongNode',
   'tooManyOnNode',
   'luckyTie',
 ]);
+
+const NOT_YET: Finding = { code: 'notYet' };
 
 function addsDetail(finding: Finding): boolean {
   const code = plainFinding(finding)?.code;
@@ -34,20 +36,9 @@ function addsDetail(finding: Finding): boolean {
   return DETAILS.has(code) || (finding.test ? finding.test.diagnosis !== undefined : code === 'podNotReady');
 }
 
-/** Names the namespace of a missing object if another namespace has one of that name. */
-function useExactFinding(finding: Finding): Finding {
-  const { kind, name } = finding.params ?? {};
-  const isElsewhere = useWorld(({ model }) => {
-    if (finding.code !== 'notThere') return false;
-    const objects = kind === 'Pod' ? [...model.pods.values()] : [...model.objects.values()].filter((each) => each.kind === kind);
-    return objects.some((each) => each.name === name && each.namespace !== '' && each.namespace !== 'default');
-  });
-  return isElsewhere ? { code: 'notInNamespace', params: { ...finding.params, namespace: 'default' } } : finding;
-}
-
 export function Found({ finding }: { readonly finding: Finding }): React.JSX.Element {
   const { t } = useTranslation('lessons');
-  const { code, params, objectKey } = useExactFinding(plainFinding(finding) ?? { code: 'notYet' });
+  const { code, params, objectKey } = plainFinding(finding) ?? NOT_YET;
   const hidesCauses = useLesson((state) => state.hidesCauses);
   const hasFindings = useShownFindings().length > 0;
   const shown = hidesCauses && CAUSES.has(code) ? 'notYet' : code;
