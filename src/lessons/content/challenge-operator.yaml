@@ -42,7 +42,7 @@ tasks:
           - en: It asks for another number of replicas.
             zh-CN: 它要求的副本数不符。
           - en: Its status does not show that number. Check that the operator and the site’s pods run.
-            zh-CN: 它的状态里还不是这个数。请检查 Operator 和网站的 Pod 是否在运行。
+            zh-CN: 它的状态还没有显示这个数量。请检查 Operator 和网站的 Pod 是否在运行。
       - text:
           en: All its pods run `nginx:1.28`
           zh-CN: 它的 Pod 全都运行 `nginx:1.28`

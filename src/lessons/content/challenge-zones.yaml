@@ -71,10 +71,10 @@ tasks:
             objects: { kind: pods, selector: app=$APP, where: { spec.nodeName: node-5 } }
           - objects: { kind: node, name: node-5, where: { 'spec.taints[key=pool].effect': NoSchedule } }
         unmet:
-          - en: No pod with `app=$APP` is in zone-a.
-            zh-CN: zone-a 里还没有带 `app=$APP` 标签的 Pod。
-          - en: No pod with `app=$APP` is in zone-b. Check that a rule spreads these pods by the zone label.
-            zh-CN: zone-b 里还没有带 `app=$APP` 标签的 Pod。请检查是否有规则按可用区标签分布这些 Pod。
+          - en: No pod with `app=$APP` is in zone-a. A rollout can leave the spread uneven, so try deleting the pods.
+            zh-CN: zone-a 里还没有带 `app=$APP` 标签的 Pod。滚动更新可能让分布不均，可以试着删除 Pod，让它们重建。
+          - en: No pod with `app=$APP` is in zone-b. A rule must spread them by the zone label. During a rollout it counts the old pods too, so delete the pods afterwards.
+            zh-CN: zone-b 里还没有带 `app=$APP` 标签的 Pod。需要有规则按可用区标签分布它们。滚动更新时旧 Pod 也计入分布，所以更新后可以删除 Pod，让它们重建。
           - en: No pod with `app=$APP` is in zone-c. Check the toleration, and that a rule spreads these pods by the zone label.
             zh-CN: zone-c 里还没有带 `app=$APP` 标签的 Pod。请检查容忍度，以及是否有规则按可用区标签分布这些 Pod。
           - en: The taint of node-5 has been removed or changed.

@@ -205,8 +205,8 @@ tasks:
         goal:
           objects: { kind: service, name: night }
       - text:
-          en: Correct the fault
-          zh-CN: 排除故障
+          en: Correct the fault, with the Service still on port 80
+          zh-CN: 排除故障，Service 自己的端口仍是 80
         goal:
           objects: { kind: service, name: night, where: { 'spec.ports[*].targetPort': 80, 'spec.ports[*].port': 80, spec.selector.app: ferry } }
       - text:
