@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import { LESSON_IDS } from '../src/lessons/content/course.ts';
 import { parseLesson } from '../src/lessons/format/parse.ts';
+import '../src/lessons/format/with-includes.ts';
 import type { Command, Reply } from '../src/protocol/index.ts';
 import { withBrowser } from './browser.ts';
 import { type SentCommand, recordAttempt } from './checklist-attempt.ts';

@@ -13,6 +13,8 @@ const EDITOR = /Monaco|editor\.api/;
 const LATER_FEATURES = {
   re2js: 'invalid nested repetition operator',
   fflate: 'invalid distance',
+  addons: 'it gives pods their addresses',
+  drills: 'Find and fix one fault',
   homework: homework.handInTitle,
   inspector: inspector.emptyText,
 };

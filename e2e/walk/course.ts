@@ -7,6 +7,7 @@ import type { Language } from '../../src/i18n/index.ts';
 import { LESSON_IDS } from '../../src/lessons/content/course.ts';
 import { READY_DEMOS } from '../../src/lessons/demos/index.ts';
 import { parseLesson } from '../../src/lessons/format/parse.ts';
+import '../../src/lessons/format/with-includes.ts';
 import type { Lesson } from '../../src/lessons/lesson.ts';
 import { onPageError } from '../support.ts';
 import { writeBlindSet } from './blind.ts';

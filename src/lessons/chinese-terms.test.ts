@@ -5,6 +5,7 @@ import * as en from '../i18n/en/index.ts';
 import type { Language } from '../i18n/index.ts';
 import * as zhCN from '../i18n/zh-CN/index.ts';
 import { parseLesson } from './format/parse.ts';
+import './format/with-includes.ts';
 import { TERMS } from './glossary/terms.ts';
 
 /** Each term, and a pattern of the variants that it replaces. */

@@ -1,9 +1,9 @@
-import { re2 } from '../go/lazy-modules.ts';
 import type { LessonProgress } from '../state/clusters/cluster.ts';
 import { loadBuiltInLesson, loadEarlierRevisions, loadedLesson } from './content/on-demand.ts';
-import { drillWithId } from './drills/drill.ts';
-import { parseLesson } from './format/parse.ts';
+import { seedOf } from './drills/seed.ts';
+import { loadParserParts, parseLesson } from './format/parse.ts';
 import { LessonError } from './format/problems.ts';
+import { drills } from './lazy-modules.ts';
 import { type Lesson, hasId } from './lesson.ts';
 import { splitVariantId } from './variant.ts';
 
@@ -24,20 +24,28 @@ function fromSource(source: string, id: string): Lesson | undefined {
   return bySource.get(key);
 }
 
+const loadedLessonOrDrill = (id: string, revision?: number): Lesson | undefined =>
+  loadedLesson(id, revision) ?? drills.value?.drillWithId(id, revision);
+
 /** Returns the lesson that a progress record belongs to, in the revision with which it was started, if it is known and valid. */
 export function lessonFor(progress: LessonProgress | undefined): Lesson | undefined {
   if (!progress) return undefined;
   const { id, revision = 1, source } = progress;
-  const lesson = source === undefined ? (loadedLesson(id, revision) ?? drillWithId(id, revision)) : fromSource(source, id);
+  const lesson = source === undefined ? loadedLessonOrDrill(id, revision) : fromSource(source, id);
   return lesson?.id === id ? lesson : undefined;
+}
+
+/** Downloads the latest revision of a built-in lesson, or the drills. */
+export async function loadLatest(id: string): Promise<void> {
+  await (seedOf(id) === undefined ? loadBuiltInLesson(id) : drills.load());
 }
 
 /** Downloads the built-in lessons that saved work names, in their revisions. Until then, `lessonFor` does not find them. */
 export async function loadRevisions(named: readonly (Pick<LessonProgress, 'id' | 'revision' | 'source'> | undefined)[]): Promise<void> {
-  // The patterns in a lesson's own source are checked when it is parsed.
-  if (named.some((each) => each?.source !== undefined)) await re2.load();
-  const latest = await Promise.all(named.map(async (each) => each && loadBuiltInLesson(each.id)));
-  if (named.some((each, index) => (each?.revision ?? 1) < (latest[index]?.revision ?? 0))) await loadEarlierRevisions();
+  const lessons = named.filter((each) => each !== undefined);
+  if (lessons.some(({ source }) => source !== undefined)) await loadParserParts();
+  await Promise.all(lessons.map(({ id }) => loadLatest(id)));
+  if (lessons.some(({ id, revision = 1 }) => revision < (loadedLesson(id)?.revision ?? 0))) await loadEarlierRevisions();
 }
 
 export async function loadLessonFor(progress: LessonProgress | undefined): Promise<Lesson | undefined> {
@@ -47,4 +55,4 @@ export async function loadLessonFor(progress: LessonProgress | undefined): Promi
 
 /** Like `lessonFor`, but returns the latest revision, with which new work starts. */
 export const latestLessonFor = (progress: LessonProgress): Lesson | undefined =>
-  lessonFor({ ...progress, revision: (loadedLesson(progress.id) ?? drillWithId(progress.id))?.revision });
+  lessonFor({ ...progress, revision: loadedLessonOrDrill(progress.id)?.revision });

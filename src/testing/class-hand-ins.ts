@@ -1,6 +1,7 @@
 // Generates the hand-ins of a class, for tests and benchmarks.
 import { readFileSync } from 'node:fs';
 import { parseLesson } from '../lessons/format/parse.ts';
+import '../lessons/format/with-includes.ts';
 import type { Assignment } from '../lessons/homework/assignment.ts';
 import type { Attempt } from '../lessons/homework/attempt.ts';
 import type { HandIn } from '../lessons/homework/hand-in.ts';

@@ -1,4 +1,5 @@
 // The built-in lessons that have been downloaded. A link to one lesson downloads only its chapter.
+import { includes } from '../format/lazy-modules.ts';
 import { parseLesson } from '../format/parse.ts';
 import type { Lesson } from '../lesson.ts';
 import { splitVariantId } from '../variant.ts';
@@ -20,12 +21,16 @@ export function addSources(byPath: Readonly<Record<string, string>>): void {
 export async function loadBuiltInLesson(id: string): Promise<Lesson | undefined> {
   const path = pathOf(id);
   const load = LOADERS[path];
-  if (load) sources[path] ??= await load();
+  if (!load) return undefined;
+
+  const source = sources[path] ?? (await load());
+  if (source.includes('include:')) await includes.load();
+  sources[path] = source;
   return loadedLesson(id);
 }
 
 export async function loadEarlierRevisions(): Promise<void> {
-  earlier ??= await import('./earlier-revisions.ts');
+  [earlier] = await Promise.all([import('./earlier-revisions.ts'), includes.load()]);
 }
 
 /** An earlier revision may not say which of its goals are passing, so any may be. */

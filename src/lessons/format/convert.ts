@@ -15,7 +15,7 @@ import {
   type Text,
   inputOf,
 } from '../lesson.ts';
-import { includedText } from './includes.ts';
+import { includes } from './lazy-modules.ts';
 import { draftOf } from './request.ts';
 import type { ValidDocument } from './schema.ts';
 import { type BehaviorVersion, CURRENT_BEHAVIOR, UNNAMED_LESSON_BEHAVIOR, behaviorOf, withBehavior } from '../../base/compat/versions.ts';
@@ -62,7 +62,7 @@ const viewOf = (view: Written<'view'>): LessonView =>
   typeof view === 'string' ? { name: view } : { ...view, request: view.request && draftOf(view.request) };
 
 function fileOf({ name, text, include }: Written<'files'>[number], version: BehaviorVersion): FileText {
-  return { name: name ?? include ?? '', text: text ?? includedText(include, version) ?? '' };
+  return { name: name ?? include ?? '', text: text ?? includes.get().includedText(include, version) ?? '' };
 }
 
 function actOf({ run, files, apply = '', text, replace, request, fault, visitors, visit, keepReloading }: Written<'setup'>[number]): Act {

@@ -3,9 +3,10 @@ import { EXAMPLE_LESSON } from '../../testing/example-lesson.ts';
 import '../../go/with-re2.ts';
 import { Matcher } from '../goals/matcher.ts';
 import { commandLineOf, formatCommand, splitCommand } from './command.ts';
+import { INCLUDES } from './includes.ts';
 import { parseLesson } from './parse.ts';
 import { LessonError } from './problems.ts';
-import { lessonJsonSchema } from './schema.ts';
+import { INCLUDE_NAMES, lessonJsonSchema } from './schema.ts';
 
 function problemsOf(source: string): readonly string[] {
   try {
@@ -113,4 +114,8 @@ test('the JSON Schema describes every field of the manual’s example', () => {
   expect(Object.keys(schema.properties)).toEqual(expect.arrayContaining(fields));
   expect(schema.required).toEqual(['id', 'title', 'tasks']);
   expect(Object.keys(schema.definitions)).toEqual(expect.arrayContaining(['goal', 'action', 'text']));
+});
+
+test('the schema names every file that a lesson can include', () => {
+  expect(INCLUDE_NAMES).toEqual(INCLUDES.map(({ name }) => name));
 });

@@ -7,6 +7,7 @@ import type { Lesson } from '../lesson.ts';
 import { variantId } from '../variant.ts';
 import { lessonOf } from './convert.ts';
 import { fieldIssuesOf } from './issues.ts';
+import { includes } from './lazy-modules.ts';
 import { type FieldIssue, LessonError, type LessonProblem } from './problems.ts';
 import { referenceIssues } from './references.ts';
 import { lessonSchema } from './schema.ts';
@@ -127,9 +128,14 @@ export function parseLesson(written: string, { builtIn = false, seed = 0 } = {})
   return lesson;
 }
 
+/** Downloads what `parseLesson` may need for a lesson that is not built in: RE2 to check its patterns, and the files that it can include. */
+export async function loadParserParts(): Promise<void> {
+  await Promise.all([re2.load(), includes.load()]);
+}
+
 /** Reads a lesson's file, in the page and in `wheelhouse check`. Returns undefined if it is not text, and throws like `parseLesson`. */
 export async function readLesson(file: Blob): Promise<Lesson | undefined> {
-  const [decoded] = await Promise.all([readText(file, SOURCE_MAX_BYTES), re2.load()]);
+  const [decoded] = await Promise.all([readText(file, SOURCE_MAX_BYTES), loadParserParts()]);
   if (decoded === 'tooLarge') throw tooLarge();
   return typeof decoded === 'string' ? undefined : parseLesson(decoded.text);
 }

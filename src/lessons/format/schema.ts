@@ -7,7 +7,6 @@ import { EXPLORER_PANELS } from '../../state/selection.ts';
 import { entriesOf, goalSchema } from '../goals/goal.ts';
 import { CONTROLS } from '../lesson.ts';
 import { command, fault, machine, oneOf, onlyWith, report, scalar, someOf, word } from './fields.ts';
-import { INCLUDES } from './includes.ts';
 import { requestSchema } from './request.ts';
 import { variablesSchema } from './variables.ts';
 import { STEP_NAMES } from './step-names.ts';
@@ -75,8 +74,33 @@ const view = z
 
 const fileName = z.string().regex(/^[^\s"*:<>?\\|]([^"*:<>?\\|\n\r\t]{0,198}[^\s"*:<>?\\|])?$/, 'fileName');
 
+/** The names of the files in includes.ts, which is downloaded only when it is needed. */
+export const INCLUDE_NAMES = [
+  'flannel.yaml',
+  'dashboard.yaml',
+  'metrics-server.yaml',
+  'logging.yaml',
+  'shop.yaml',
+  'website-operator.yaml',
+  'website.yaml',
+  'local-disk.yaml',
+  'cache.yaml',
+  'cloud-disk.yaml',
+  'db.yaml',
+  'cephfs.yaml',
+  'photos.yaml',
+  'glusterfs.yaml',
+  'uploads.yaml',
+  'coredns.yaml',
+  'ingress-nginx.yaml',
+  'nginx-gateway.yaml',
+  'website-crd.yaml',
+  'three-disks.yaml',
+  'version-page.yaml',
+];
+
 const file = z
-  .strictObject({ name: fileName.optional(), text: z.string().optional(), include: z.enum(INCLUDES.map(({ name }) => name)).optional() })
+  .strictObject({ name: fileName.optional(), text: z.string().optional(), include: z.enum(INCLUDE_NAMES).optional() })
   .superRefine(oneOf('text', 'include'))
   .superRefine(onlyWith('name', 'text'));
 

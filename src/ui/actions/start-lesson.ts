@@ -4,7 +4,7 @@ import i18next from 'i18next';
 import { LESSON_IDS } from '../../lessons/content/course.ts';
 import { loadBuiltInLesson } from '../../lessons/content/on-demand.ts';
 import { type Lesson, filesBefore } from '../../lessons/lesson.ts';
-import { latestLessonFor, lessonFor, loadLessonFor, loadRevisions } from '../../lessons/lookup.ts';
+import { latestLessonFor, lessonFor, loadLatest, loadLessonFor, loadRevisions } from '../../lessons/lookup.ts';
 import { begin, isFinished, lastCluster, next, showClusterLesson } from '../../lessons/player.ts';
 import { useLesson } from '../../lessons/state.ts';
 import type { Assigned, ClusterInfo, LessonProgress } from '../../state/clusters/cluster.ts';
@@ -280,7 +280,7 @@ function firstUnanswered(progress: LessonProgress): number {
 
 /** Opens the lesson that the address named when the page loaded. */
 export async function openAddressedLesson(asked: LessonProgress): Promise<void> {
-  await Promise.all([loadRevisions([useCluster.getState().info?.lesson]), loadBuiltInLesson(asked.id)]);
+  await Promise.all([loadRevisions([useCluster.getState().info?.lesson]), loadLatest(asked.id)]);
   const open = useCluster.getState().info?.lesson;
   const saved = open?.id === asked.id ? open : (await library.list()).find(({ lesson }) => lesson?.id === asked.id)?.lesson;
   const lesson = latestLessonFor(saved ?? asked);

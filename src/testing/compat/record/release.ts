@@ -41,7 +41,7 @@ export interface Release {
 const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
 /** Each release has only some of these. */
 const MODULES = `worker/all-modules worker/host worker/documents sim/etcd/members state/config state/share view/config view/share
-  lessons/lesson lessons/format/parse lessons/drills/drill lessons/goals/check lessons/run/solve lessons/run/play
+  lessons/lesson lessons/format/parse lessons/format/with-includes lessons/drills/drill lessons/goals/check lessons/run/solve lessons/run/play
   lessons/homework/attempt lessons/homework/marker lessons/playback-rules`.split(/\s+/);
 
 export const hasHandIns = (checkout: string): boolean => existsSync(join(checkout, 'src/lessons/homework'));

@@ -1,9 +1,9 @@
 // Opens lessons that are not built in: from a file, a link, or an address on this site.
 import '../../../kit/texts/lessons.ts';
 import i18next from 'i18next';
-import { loadBuiltInLesson } from '../../../../lessons/content/on-demand.ts';
 import { SOURCE_MAX_BYTES, readLesson } from '../../../../lessons/format/parse.ts';
 import { LessonError } from '../../../../lessons/format/problems.ts';
+import { loadLatest } from '../../../../lessons/lookup.ts';
 import { ASSIGNMENT_FRAGMENT, hasLessonLink, useLessonDialog } from '../../../../lessons/state.ts';
 import type { LessonProgress } from '../../../../state/clusters/cluster.ts';
 import type { OpenOutcome } from '../../../../state/clusters/open.ts';
@@ -77,7 +77,7 @@ const loadPanel = (): Promise<unknown> => import('./LessonPanel.tsx').catch(() =
 
 /** Downloads the task's panel, and the lesson if it is built in. */
 export async function preloadLesson(id = ''): Promise<void> {
-  await Promise.all([loadBuiltInLesson(id), loadPanel()]);
+  await Promise.all([loadLatest(id), loadPanel()]);
 }
 
 /** Opens the lesson that the URL named or contained when the page loaded. */
