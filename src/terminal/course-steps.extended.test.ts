@@ -3,8 +3,8 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { Finding } from '../protocol/diagnosis.ts';
 import { PageTerminal } from '../testing/page-terminal.ts';
 import { captionFaults, captionText } from '../testing/story.ts';
-import { listFiles } from '../ui/actions/files/list-files.ts';
-import { readFiles } from '../ui/actions/files/read-files.ts';
+import { listFiles } from '../state/files/list-files.ts';
+import { readFiles } from '../state/files/read-files.ts';
 
 let terminal: PageTerminal;
 beforeEach(() => {

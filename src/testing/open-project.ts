@@ -5,8 +5,8 @@ import type { FileText, StoryFrame, UserInput } from '../protocol/index.ts';
 import { withImageFacts } from '../scenes/project/images/command-facts.ts';
 import { projectOf } from '../scenes/project/paths.ts';
 import { applyTargets } from '../scenes/project/targets.ts';
-import { listFiles } from '../ui/actions/files/list-files.ts';
-import { readFiles } from '../ui/actions/files/read-files.ts';
+import { listFiles } from '../state/files/list-files.ts';
+import { readFiles } from '../state/files/read-files.ts';
 import { DiagnosedCluster } from './diagnosis/cluster.ts';
 
 /** Returns the files that the page keeps of a folder on disk. */

@@ -6,7 +6,7 @@ import type { LessonProgress } from '../../state/clusters/cluster.ts';
 import { checkProgress } from '../../state/clusters/progress.ts';
 import { checkSession } from '../../state/saved-session.ts';
 import { type Card, checkCards } from '../review/cards.ts';
-import { type SavedFile, checkFiles, savedFileOf } from '../saved-files.ts';
+import { type SavedFile, checkFiles, savedFileOf } from '../../state/files/saved-files.ts';
 
 const FORMAT = 'wheelhouse-progress';
 const VERSION = 3;

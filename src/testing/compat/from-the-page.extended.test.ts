@@ -7,7 +7,7 @@ import { loadLessonFor } from '../../lessons/lookup.ts';
 import type { CallsAnswer } from '../../protocol/calls.ts';
 import type { ChapterMark, SavedSession } from '../../protocol/index.ts';
 import { markHandIns } from '../../server/mark-cli.ts';
-import { parseSessionFile } from '../../ui/actions/files/session-file.ts';
+import { parseSessionFile } from '../../state/files/session-file.ts';
 import { chaptersOf } from '../../scenes/story/chapters.ts';
 import { type Cursor, START, stopAfter } from '../../scenes/story/stops.ts';
 import { PageTerminal } from '../page-terminal.ts';

@@ -10,7 +10,7 @@ import { closeScheduling, openScheduling } from '../../state/scheduling.ts';
 import { world } from '../../state/store.ts';
 import { showView } from '../../state/views.ts';
 import { readText } from '../../state/read-text.ts';
-import { MAX_TOTAL_MB } from './files/read-files.ts';
+import { MAX_TOTAL_MB } from '../../state/files/read-files.ts';
 import { closeInspector } from './layout.ts';
 import { notifyUntilRead } from '../kit/notices.ts';
 import { reportFailure } from './files/actions.ts';

@@ -33,7 +33,7 @@ import { filesLoaded } from './files/persistence.ts';
 import { failureText } from './session/failures.ts';
 import { notify, notifyUntilRead } from '../kit/notices.ts';
 import { closeInspector } from './layout.ts';
-import { lessonFileId, type SavedFile } from '../../lessons/saved-files.ts';
+import { lessonFileId, type SavedFile } from '../../state/files/saved-files.ts';
 
 /** The storage key for the original names of the user's files that were renamed to make room for a lesson's, by file id. */
 const DISPLACED = 'lessons.displaced';

@@ -11,10 +11,10 @@ import { activateFile, flushEdits, showFile, useFiles } from '../actions/files/f
 import { filesLoaded } from '../actions/files/persistence.ts';
 import { foldEditor } from '../actions/layout.ts';
 import { notify, notifyUntilRead } from '../kit/notices.ts';
-import { type Listing, type PickedFile, filesInFolders, listFiles } from '../actions/files/list-files.ts';
-import { MAX_FILES, MAX_FILE_MB, MAX_TOTAL_MB, type ReadFiles, readFiles } from '../actions/files/read-files.ts';
+import { type Listing, type PickedFile, filesInFolders, listFiles } from '../../state/files/list-files.ts';
+import { MAX_FILES, MAX_FILE_MB, MAX_TOTAL_MB, type ReadFiles, readFiles } from '../../state/files/read-files.ts';
 import { startDemo } from '../actions/demos/present.ts';
-import type { SessionFile } from '../actions/files/session-file.ts';
+import type { SessionFile } from '../../state/files/session-file.ts';
 
 const LIMITS = { fileMb: MAX_FILE_MB, totalMb: MAX_TOTAL_MB, files: MAX_FILES };
 const REJECTIONS_SHOWN = 2;

@@ -7,7 +7,7 @@ import type { Cluster } from '../../../state/clusters/library.ts';
 import { world } from '../../../state/store.ts';
 import { useWorld } from '../../../state/world.ts';
 import { activeFile, type EditorFile, flushEdits, freeName, useFiles } from './files.ts';
-import { type ExportedCluster, SESSION_FILE_EXTENSION, formatSessionFile } from './session-file.ts';
+import { type ExportedCluster, SESSION_FILE_EXTENSION, formatSessionFile } from '../../../state/files/session-file.ts';
 
 /** Gives the browser time to start the download before the URL is revoked. */
 const REVOKE_MS = 60_000;

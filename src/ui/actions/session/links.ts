@@ -9,7 +9,7 @@ import type { FileText, SavedSession } from '../../../protocol/index.ts';
 import { activateFile, addFile, useFiles } from '../files/files.ts';
 import { filesLoaded } from '../files/persistence.ts';
 import { notify } from '../../kit/notices.ts';
-import { checkFiles } from '../../../lessons/saved-files.ts';
+import { checkFiles } from '../../../state/files/saved-files.ts';
 
 const LINK_PREFIX = '#s=';
 const FILES_MAX = 1_000;

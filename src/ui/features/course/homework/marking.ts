@@ -22,7 +22,7 @@ import { useLesson } from '../../../../lessons/state.ts';
 import { readStored, requestPersistentStorage, writeStored } from '../../../../state/storage.ts';
 import { openLessonMenu } from '../../../actions/course-menu.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
-import type { PickedFile } from '../../../actions/files/list-files.ts';
+import type { PickedFile } from '../../../../state/files/list-files.ts';
 import { currentWording } from './wording.ts';
 
 /** The storage key for the id of the open table. */

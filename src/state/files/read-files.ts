@@ -1,18 +1,18 @@
 // Reads the files that the user picked or dropped, within the limits that docs/en/student/what-is-simulated.md states.
-import type { DecodedText } from '../../../base/decode-text.ts';
-import { fileTypeOf } from '../../../base/file-type.ts';
-import { groupBy } from '../../../base/group-by.ts';
-import { isPackedSubchart, textOfArchive } from '../../../base/packed-chart.ts';
-import type { FileText } from '../../../protocol/index.ts';
-import { type TextProblem, readText } from '../../../state/read-text.ts';
-import type { PackedFile } from '../../../state/zip.ts';
-import { hasAddresses } from '../../../scenes/project/images/code-entries.ts';
-import { type FileKind, fileKindOf, isSkipped } from '../../../scenes/project/images/file-kinds.ts';
-import { isMarker } from '../../../scenes/project/images/frameworks.ts';
-import { readsAddressVariables } from '../../../scenes/project/images/variables.ts';
-import { baseName } from '../../../shell/paths.ts';
-import { filesOfDockerfile, pathsInKustomization } from '../../../scenes/project/references.ts';
-import { chartOf, isKustomization, isYaml, roleOf } from '../../../scenes/project/roles.ts';
+import type { DecodedText } from '../../base/decode-text.ts';
+import { fileTypeOf } from '../../base/file-type.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { isPackedSubchart, textOfArchive } from '../../base/packed-chart.ts';
+import type { FileText } from '../../protocol/index.ts';
+import { type TextProblem, readText } from '../read-text.ts';
+import type { PackedFile } from '../zip.ts';
+import { hasAddresses } from '../../scenes/project/images/code-entries.ts';
+import { type FileKind, fileKindOf, isSkipped } from '../../scenes/project/images/file-kinds.ts';
+import { isMarker } from '../../scenes/project/images/frameworks.ts';
+import { readsAddressVariables } from '../../scenes/project/images/variables.ts';
+import { baseName } from '../../shell/paths.ts';
+import { filesOfDockerfile, pathsInKustomization } from '../../scenes/project/references.ts';
+import { chartOf, isKustomization, isYaml, roleOf } from '../../scenes/project/roles.ts';
 import { type Listing, isClutter } from './list-files.ts';
 import { SESSION_FILE_EXTENSION, type SessionFile, isSessionFile, parseSessionFile } from './session-file.ts';
 

@@ -1,6 +1,6 @@
 // The editor's files as links and exported files hold them.
-import { isObject } from '../base/is-object.ts';
-import type { FileText } from '../protocol/index.ts';
+import { isObject } from '../../base/is-object.ts';
+import type { FileText } from '../../protocol/index.ts';
 
 export interface SavedFile extends FileText {
   /** Only a lesson's files keep their id. */

@@ -1,7 +1,7 @@
 import { zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { configOf } from '../../../state/config.ts';
-import { decodeText } from '../../../base/decode-text.ts';
+import { configOf } from '../config.ts';
+import { decodeText } from '../../base/decode-text.ts';
 import { type PickedFile, listFiles } from './list-files.ts';
 import { MAX_FILES, MAX_FILE_MB, MAX_TOTAL_MB, type ReadFiles, readFiles } from './read-files.ts';
 import { type SessionFile, formatSessionFile } from './session-file.ts';

@@ -1,6 +1,6 @@
 // Lists the files in the folders and ZIP archives that the user picked or dropped, without reading them.
-import { type PackedFile, fileOfBlob, filesInZip } from '../../../state/zip.ts';
-import { pathFrom, projectOf } from '../../../scenes/project/paths.ts';
+import { type PackedFile, fileOfBlob, filesInZip } from '../zip.ts';
+import { pathFrom, projectOf } from '../../scenes/project/paths.ts';
 
 /** Bounds the walk through a huge folder that was dropped by mistake. */
 const MAX_ENTRIES = 20_000;

@@ -1,10 +1,10 @@
 // A session file: clusters with their history, and the editor's files. docs/formats.md describes the format.
-import { isObject } from '../../../base/is-object.ts';
-import type { LessonProgress } from '../../../state/clusters/cluster.ts';
-import { checkProgress } from '../../../state/clusters/progress.ts';
-import { checkSession } from '../../../state/saved-session.ts';
-import type { SavedSession } from '../../../protocol/index.ts';
-import { type SavedFile, checkFiles, savedFileOf } from '../../../lessons/saved-files.ts';
+import { isObject } from '../../base/is-object.ts';
+import type { LessonProgress } from '../clusters/cluster.ts';
+import { checkProgress } from '../clusters/progress.ts';
+import { checkSession } from '../saved-session.ts';
+import type { SavedSession } from '../../protocol/index.ts';
+import { type SavedFile, checkFiles, savedFileOf } from './saved-files.ts';
 
 const FORMAT = 'wheelhouse-session';
 const VERSION = 1;
