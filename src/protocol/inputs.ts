@@ -3,8 +3,11 @@ import type { FactsByImage } from '../calls/image-facts.ts';
 import type { SkippedStep } from '../kubernetes/skipped-step.ts';
 import type { CommandLine } from '../kubectl/messages.ts';
 import type { HttpRequest } from '../sim/rest/request.ts';
+import type { Assumptions, ProgramAssumption } from '../sim/wire/assumptions.ts';
 import type { MachineSpec } from '../sim/wire/machine.ts';
 import type { ClientData } from '../sim/wire/streams.ts';
+
+export type { Assumptions, ProgramAssumption };
 
 /** The configuration of a cluster before the first input. */
 export interface WorldConfig {
@@ -54,6 +57,8 @@ export type UserInput =
       readonly rate: number;
       readonly remove?: boolean;
     }
+  /** Makes the containers that start from now on, and the endpoints, behave as a trial assumes. */
+  | ({ readonly type: 'assume' } & Assumptions)
   /** Opens an address in the browser. `via` is absent for a new page, which joins the browser's history. `hosts` is /etc/hosts. */
   | { readonly type: 'visit'; readonly url: string; readonly via?: 'reload' | 'back'; readonly hosts?: string }
   /** Makes the browser repeat its visit while time runs, or ends that. */
@@ -80,6 +85,7 @@ export function isQuiet(input: UserInput): boolean {
       return input.looks === true;
     case 'request':
       return input.http.method === 'GET' || input.http.method === 'HEAD';
+    case 'assume':
     case 'kubectlStop':
     case 'kubectlType':
     case 'requestEnd':

@@ -26,6 +26,7 @@ import type { BrowserAddressAnswer, BrowserAnswer, BrowserQuery } from './browse
 import type { StorageAnswer, StorageQuery } from './storage.ts';
 import type { StoryFrame, StoryStep, StoryStepAnswer } from './story.ts';
 import type { FuturesAnswer, TrafficAnswer, TrafficQuery } from './traffic.ts';
+import type { TrialQuery, TrialsQueryAnswer } from './trials.ts';
 import type { KindExportAnswer, RealClusterQuery, SnapshotAnswer } from './real-cluster.ts';
 
 export type Query =
@@ -74,6 +75,7 @@ export type Query =
   | AppTopicQuery
   | CallsQuery
   | TrafficQuery
+  | TrialQuery
   /** A Deployment's pods by revision over time. */
   | { readonly type: 'rollout'; readonly key: string }
   | { readonly type: 'find'; readonly text: string; readonly limit: number }
@@ -300,6 +302,7 @@ export type Answer =
   | RolloutAnswer
   | TrafficAnswer
   | FuturesAnswer
+  | TrialsQueryAnswer
   | FindAnswer
   | StoredAnswer
   | PodCommandAnswer

@@ -21,6 +21,7 @@ import type { ClientMessage, Identity } from './client/client.ts';
 import { deleteRequest } from './client/requests.ts';
 import type { ApiObject } from './api/meta.ts';
 import { NODES } from './api/resources.ts';
+import type { Assume } from './wire/assumptions.ts';
 import type { EtcdWake } from './wire/etcd.ts';
 import type { AddImageFacts, MachineSpec } from './wire/machine.ts';
 import type { Message } from './wire/message.ts';
@@ -136,6 +137,7 @@ export const clusterActor: Actor<
   | BootStep
   | JoinMachines
   | SchedulerConfigure
+  | Assume
   | Install
   | NetDial
   | LoginMessage
@@ -174,6 +176,8 @@ export const clusterActor: Actor<
         return controlPlaneMachines.get().join(hostOf(state, ctx), ctx);
       case 'scheduler-configure':
         return instancesOf('kube-scheduler').forEach((scheduler) => send(ctx, scheduler, message));
+      case 'assume':
+        return assume(state, message, ctx);
       case 'node-add':
         return addMachine(state, message.node, state.boot?.options ?? {}, ctx);
       case 'node-stop':
@@ -297,6 +301,11 @@ function addImageFacts(state: ClusterState, added: FactsByImage, ctx: Context): 
   const facts = { ...state.imageFacts, ...added };
   state.imageFacts = facts;
   for (const node of state.machines.keys()) send(ctx, runtimeId(node), { type: 'set-image-facts', facts });
+}
+
+function assume(state: ClusterState, message: Assume, ctx: Context): void {
+  const managers = ['kube-controller-manager', ...instancesOf('kube-controller-manager')];
+  for (const id of [...managers, ...[...state.machines.keys()].map(runtimeId)]) send(ctx, id, message);
 }
 
 function registerImage(state: ClusterState, image: UserImage, ctx: Context): void {

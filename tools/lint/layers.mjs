@@ -45,7 +45,7 @@ const SIM_SHARED = ['kernel', 'api', 'wire', 'net', 'rest', 'client', 'linux'];
 const SIM_COMPONENTS = ['etcd', 'apiserver', 'scheduler', 'controllers', 'node', 'addons', 'software'];
 
 /** The layers of src/worker. Each may import those before it. */
-const WORKER_LAYERS = ['reading', 'connections', 'diagnosis', 'presenters', 'story', 'queries', 'session', 'host.ts'];
+const WORKER_LAYERS = ['reading', 'connections', 'diagnosis', 'trials', 'presenters', 'story', 'queries', 'session', 'host.ts'];
 /** These start and drive the host, and may import every layer. */
 const WORKER_ENTRIES = ['runner.ts', 'simulator.ts', 'worker.ts', 'all-modules.ts'];
 

@@ -6,7 +6,7 @@ import { type Fact, type Snapshot, factsBetween, takeSnapshot } from './facts.ts
 export interface RecordedAction {
   readonly input: Exclude<
     UserInput,
-    { readonly type: `kubectl${'Stop' | 'Type'}` | `request${'' | 'Send' | 'End'}` | `visit${'' | 'Repeat'}` | 'stepSkipped' }
+    { readonly type: `kubectl${'Stop' | 'Type'}` | `request${'' | 'Send' | 'End'}` | `visit${'' | 'Repeat'}` | 'stepSkipped' | 'assume' }
   >;
   readonly position: number;
   /** The virtual time until the next action, or the end. */

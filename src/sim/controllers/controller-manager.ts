@@ -25,6 +25,7 @@ import { OptionError } from '../../base/option-error.ts';
 import { DEFINITIONS, customResources } from './discovery.ts';
 import { CUSTOM_INDEXERS, INFORMERS } from './informers.ts';
 import { CONTROLLERS } from './index.ts';
+import type { Assume } from '../wire/assumptions.ts';
 import { parseOptions } from './options.ts';
 import type { Options } from './options.ts';
 import { instanceOf } from '../../kubernetes/actor-id.ts';
@@ -38,6 +39,7 @@ export interface ControllerManagerArgs {
 
 type Message =
   | StartMessage
+  | Assume
   | ClientMessage
   | CloudResponse
   | QueueTimer
@@ -63,7 +65,7 @@ const LEASE_EVENTS = 'leader-election';
 export class ControllerManagerState {
   readonly program: ManagerProgram;
   readonly args: ControllerManagerArgs;
-  readonly options: Options;
+  options: Options;
   readonly client: ApiClient<Tag>;
   /** Controller runs by name, in the order of the program's controller list. */
   readonly runs = new Map<string, ControllerRun>();
@@ -218,10 +220,18 @@ class Handler {
     this.around = { ctx, scope: new CacheScope(state, ctx), client: state.client };
   }
 
+  private delayEndpoints(delayUs: number): void {
+    const { options } = this.state;
+    this.state.options = { ...options, numbers: { ...options.numbers, 'endpointslice-updates-batch-period': delayUs } };
+  }
+
   handle(message: Message): void {
     switch (message.type) {
       case 'start':
         this.start();
+        break;
+      case 'assume':
+        this.delayEndpoints(message.endpointDelayMs * 1000);
         break;
       case 'sync':
         this.run(message.controller).sync(message.key, this.around);

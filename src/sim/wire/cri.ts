@@ -145,6 +145,8 @@ export interface ContainerConfig extends ContainerLimits, Privileges {
   readonly facts?: ImageFacts;
   /** The only ports that the program listens on, if those facts leave no doubt. Set by the runtime. */
   readonly statedPorts?: readonly FactPort[];
+  /** The time that a trial assumes its server needs to start. Set by the runtime. */
+  readonly assumedStartUs?: number;
   /** The ResourceClaims whose devices the container gets. The real CRI passes them as CDI devices. */
   readonly devices?: readonly DeviceClaimReference[];
   /** True if the container is expected to finish, because the pod's other containers or a Job wait for it. */

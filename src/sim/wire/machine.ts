@@ -1,4 +1,5 @@
 // Signals between a machine and its kubelet outside CRI, and faults applied to the machine.
+import type { Assume } from './assumptions.ts';
 import type { FactsByImage } from '../../calls/image-facts.ts';
 
 /** Available memory, as read from the node's cgroups, is below the kubelet's eviction threshold. */
@@ -71,7 +72,7 @@ export interface SetImageFacts {
   readonly type: 'set-image-facts';
   readonly facts: FactsByImage;
 }
-export type MachineMessage = PowerOff | PowerOn | KillContainer | SetMissingImages | SetImageFacts | JournalEntry | SwitchService;
+export type MachineMessage = Assume | PowerOff | PowerOn | KillContainer | SetMissingImages | SetImageFacts | JournalEntry | SwitchService;
 
 export type ServiceName = 'containerd' | 'firewalld' | 'kubelet';
 

@@ -68,6 +68,8 @@ import type {
   Query,
   RelatedEvent,
 } from '../../protocol/index.ts';
+import type { TrialQuery } from '../../protocol/trials.ts';
+import { trialQueries } from './trials/lazy-modules.ts';
 import { futuresAnswer } from './traffic/futures.ts';
 import { trafficAnswer } from './traffic/index.ts';
 import { kindExport, snapshotReader } from './real-cluster/lazy-modules.ts';
@@ -217,7 +219,8 @@ type LazyQueryType =
   | 'etcdKeys'
   | 'apiExchange'
   | 'controllerLoop'
-  | 'raft';
+  | 'raft'
+  | TrialQuery['type'];
 
 /** Answers the queries whose code is loaded on first use. */
 function lazyAnswer(
@@ -253,6 +256,11 @@ function lazyAnswer(
     case 'controllerLoop':
     case 'raft':
       return explorers.get().explorerAnswer(session, query);
+    case 'trialPlan':
+    case 'trial':
+    case 'trialCure':
+    case 'trials':
+      return trialQueries.get().trialAnswer(session, picture, query);
   }
 }
 

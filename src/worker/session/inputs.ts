@@ -1,3 +1,4 @@
+import { isObject } from '../../base/is-object.ts';
 import { fullName } from '../../catalog/images/reference.ts';
 import type { Pod } from '../../sim/api/generated/types.ts';
 import { CLUSTER, DASHBOARD, VISITORS } from '../../sim/wire/actors.ts';
@@ -77,6 +78,10 @@ export function translate(input: UserInput, session: Session, given: readonly Me
       return translateCut(input, session);
     case 'schedulerConfigure':
       return translateConfiguration(input.yaml, session);
+    case 'assume':
+      return isObject(input.programs) && input.endpointDelayMs >= 0
+        ? inputTo(CLUSTER, input)
+        : { problem: 'other', detail: 'assumptions need their programs and a delay' };
     case 'visitors':
       return translateVisitors(input, session);
     case 'visit':

@@ -29,6 +29,7 @@ import { explorers } from '../queries/explorers/lazy-modules.ts';
 import { loggingQueries } from '../queries/logging/lazy-modules.ts';
 import { releaseQueries } from '../queries/releases/lazy-modules.ts';
 import { storageQueries } from '../queries/storage/lazy-modules.ts';
+import { trialQueries } from '../queries/trials/lazy-modules.ts';
 import { kindExport, snapshotReader } from '../queries/real-cluster/lazy-modules.ts';
 import { machineOutcomes } from '../story/lazy-modules.ts';
 import { stories } from '../story/lazy-storyteller.ts';
@@ -43,6 +44,9 @@ type Table<Key extends string> = Readonly<Partial<Record<Key, Needs>>>;
 const SHELL: Needs = [nodeShell, onDemandSoftware, re2, imageLayouts, machineOutcomes, standInCalls];
 
 const BROWSER: Needs = [browserModule, ...SHELL];
+
+/** The trials run kubectl in copies of the cluster, and their cures add probes and hooks. */
+const TRIALS: Needs = [queries, trialQueries, commands, allKubectlCommands, ...SHELL];
 
 /** A query that is not listed needs `queries`. */
 const BY_QUERY: Table<Query['type']> = {
@@ -71,6 +75,8 @@ const BY_QUERY: Table<Query['type']> = {
   chartCheck: [queries, releaseQueries, re2],
   snapshot: [queries, snapshotReader],
   storage: [queries, storageQueries],
+  trialPlan: TRIALS,
+  trials: TRIALS,
 };
 
 /** The programs beside kubectl run in the shell, and some need more. */

@@ -139,7 +139,7 @@ const COMMAND_INPUT = /^(?:kubectl|terminal|dashboard|browser)-/;
 
 /** Reads a fault or another change that the user made directly. */
 export function readInput({ body }: TraceEntry): readonly Occurrence[] {
-  if (COMMAND_INPUT.test(body.type) || body.type === 'visitors-set') return NOTHING;
+  if (COMMAND_INPUT.test(body.type) || body.type === 'visitors-set' || body.type === 'assume') return NOTHING;
   const fields = body as unknown as Readonly<Record<string, unknown>>;
   const names = Object.fromEntries(Object.entries(fields).filter(([, value]) => typeof value === 'string')) as Record<string, string>;
   const { namespace, pod, component = '' } = names;

@@ -121,8 +121,14 @@ export function planProcess(image: CatalogueImage, config: ContainerConfig, inpu
   const started = argv === undefined ? planDefaultProgram(image, config, inputs) : planCommand(image, config, argv, inputs);
   const base = inputs.reloaded ? { ...started, ...inputs.reloaded, ports: inputs.reloaded.bound ?? [] } : started;
   const program = config.command[0] ?? config.args[0] ?? '/entrypoint';
-  const plan = withRefusal(withBehavior(base, behavior, program), inputs.database?.refusal);
+  const plan = withRefusal(withBehavior(withAssumedStart(base, image, config), behavior, program), inputs.database?.refusal);
   return withCpu(withMemory(plan, behavior, config.memoryLimitBytes), behavior, config.cpuLimitMilli);
+}
+
+/** Replaces the start-up time of the image's server with the one that a trial assumes. */
+function withAssumedStart(plan: ProcessPlan, { startMs }: CatalogueImage, { assumedStartUs }: ContainerConfig): ProcessPlan {
+  if (assumedStartUs === undefined) return plan;
+  return { ...plan, listensFromUs: Math.max(0, plan.listensFromUs - startMs * 1000) + assumedStartUs };
 }
 
 /** A server that cannot use its data directory exits at the moment when it would have been ready. */

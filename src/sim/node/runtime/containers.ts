@@ -75,7 +75,9 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
     createdUnixUs: ctx.unixUs,
   };
   const withDevices = config.devices ? { ...config, env: [...config.env, ...variablesOf(config.devices, state)] } : config;
-  const plain = state.imageFacts ? imageFactsModule.get().withImageFacts(state, withDevices) : withDevices;
+  const withFacts = state.imageFacts ? imageFactsModule.get().withImageFacts(state, withDevices) : withDevices;
+  const assumed = state.assumed?.[config.image];
+  const plain = assumed ? { ...withFacts, assumedStartUs: assumed.startSeconds * 1_000_000 } : withFacts;
   state.containers.set(id, newContainerRecord(container, image.built ? state.dockerd.get().applyImage(plain, image.built) : plain));
   const response: CreateContainerResponse = { type: 'cri-create-container-response', requestId, containerId: id };
   sendToKubelet(state, ctx, response, CREATE_US + ctx.random.below(CREATE_JITTER_US));

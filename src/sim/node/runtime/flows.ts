@@ -10,6 +10,16 @@ const MISSED_SAMPLES = 10;
 /** The server's queue is bounded: a request takes at most this many times its own processing time. */
 const MAX_SLOWDOWN = 25;
 
+/** A server with an assumed load has reached it at this many times its CPU request, unless its limit is lower. */
+const FULL_LOAD_REQUESTS = 4;
+
+/** Returns the most millicores that a container uses, or 0 if only its node limits it. */
+function cpuCeiling({ assumed }: RuntimeState, { container, config }: ContainerRecord): number {
+  if (assumed?.[container.image]?.visitsPerSecond === undefined) return config.cpuLimitMilli;
+  const ofRequest = FULL_LOAD_REQUESTS * (config.cpuRequestMilli ?? 0);
+  return Math.min(CORE_MILLI, config.cpuLimitMilli || Infinity, ofRequest || Infinity);
+}
+
 /** Returns the millicores that a container's current flows ask for. */
 function demandOf({ container, served: { flows = [] } }: ContainerRecord, unixUs: number): number {
   return container.state === 'CONTAINER_RUNNING' ? flows.reduce((sum, flow) => sum + (flow.untilUnixUs > unixUs ? flow.milli : 0), 0) : 0;
@@ -18,7 +28,7 @@ function demandOf({ container, served: { flows = [] } }: ContainerRecord, unixUs
 /** Returns the millicores available to a container: its limit, capped at its share of the node if the node is overloaded. */
 function capacityOf(state: RuntimeState, record: ContainerRecord, unixUs: number): number {
   const nodeMilli = state.cores * CORE_MILLI;
-  const limitOf = ({ config }: ContainerRecord): number => Math.min(nodeMilli, config.cpuLimitMilli || nodeMilli);
+  const limitOf = (each: ContainerRecord): number => Math.min(nodeMilli, cpuCeiling(state, each) || nodeMilli);
   const usageOf = (each: ContainerRecord): number => Math.min(limitOf(each), demandOf(each, unixUs));
   const own = usageOf(record);
   let others = 0;
@@ -54,16 +64,19 @@ interface SampledRequest {
  */
 export function serveSample(
   state: RuntimeState,
-  { containerId, request, sample, text, requestMs }: SampledRequest,
+  { containerId, request, sample, text, requestMs: usualMs }: SampledRequest,
   ctx: Context,
 ): { readonly text: string; readonly durationUs: number } {
   const before = state.containers.get(containerId);
   if (!before) return { text, durationUs: 0 };
   const { unixUs } = ctx;
+  const assumedRate = state.assumed?.[before.container.image]?.visitsPerSecond;
+  const requestMs = assumedRate === undefined ? usualMs : cpuCeiling(state, before) / assumedRate;
+
   const rate = sample.rate / Math.max(1, sample.sharedBy);
   const gapUs = (sample.weight / rate) * 1_000_000;
   const others = (before.served.flows ?? []).filter(({ id, untilUnixUs }) => untilUnixUs > unixUs && id !== sample.flow);
-  const flows = [...others, { id: sample.flow, milli: rate * requestMs, untilUnixUs: unixUs + MISSED_SAMPLES * gapUs }];
+  const flows = [...others, { id: sample.flow, rate, milli: rate * requestMs, untilUnixUs: unixUs + MISSED_SAMPLES * gapUs }];
   const record = { ...before, served: { ...before.served, flows } };
   const utilization = demandOf(record, unixUs) / capacityOf(state, record, unixUs);
   const servedShare = Math.min(1, 1 / utilization);

@@ -243,6 +243,7 @@ const HANDLERS: Handlers = {
   'kill-container': killContainer,
   'set-missing-images': setMissingImages,
   'set-image-facts': (state, message) => imageFactsModule.get().setImageFacts(state, message),
+  assume: (state, { programs }) => void (state.assumed = programs),
   'set-user-images': (state, { images }) => updateDocker(state, { userImages: images }),
   'docker-called': toDocker,
   'docker-done': toDocker,

@@ -1,3 +1,4 @@
+import type { Assumptions } from '../../wire/assumptions.ts';
 import type { FactsByImage } from '../../../calls/image-facts.ts';
 import type { LazyMap } from '../../../base/lazy-map.ts';
 import type { StartRules } from '../process/start-rules.ts';
@@ -56,6 +57,8 @@ export interface RequestLoad {
 /** A server's CPU demand from one flow, as of the latest sample. It expires at `untilUnixUs`. */
 interface FlowLoad {
   readonly id: string;
+  /** The requests in a second. */
+  readonly rate: number;
   readonly milli: number;
   readonly untilUnixUs: number;
 }
@@ -209,6 +212,8 @@ export interface RuntimeState {
   missingImages: readonly string[];
   /** The facts of the images of the user's project. */
   imageFacts?: FactsByImage;
+  /** What a trial assumes about the programs, by image. */
+  assumed?: Assumptions['programs'];
   readonly sandboxes: LazyMap<string, RuntimeSandbox>;
   /**
    * Past and future file events by volume. The key `POD/NAME` is a pod-scoped volume, `DRIVER^HANDLE` a CSI volume, `/` the node's

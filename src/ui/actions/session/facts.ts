@@ -84,6 +84,7 @@ function faultName(input: Exclude<Input, { readonly type: 'kubectl' | 'request' 
     case 'schedulerConfigure':
       return 'KubeSchedulerConfiguration';
     // These inputs only read or continue an earlier input, and undo reverts that one.
+    case 'assume':
     case 'kubectlStop':
     case 'kubectlType':
     case 'requestSend':

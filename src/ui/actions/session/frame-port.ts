@@ -39,7 +39,16 @@ export interface FaultTargets {
 /** The inputs that break, repair or extend the cluster's machines, components, links and images. */
 export type Fault = Exclude<
   UserInput,
-  { readonly type: `kubectl${string}` | `request${string}` | `cluster${string}` | `visit${string}` | 'schedulerConfigure' | 'stepSkipped' }
+  {
+    readonly type:
+      | `kubectl${string}`
+      | `request${string}`
+      | `cluster${string}`
+      | `visit${string}`
+      | 'schedulerConfigure'
+      | 'stepSkipped'
+      | 'assume';
+  }
 >;
 
 export interface FramePort {

@@ -1,12 +1,11 @@
 // Plays several futures from the playhead, each in its own copy of the cluster, and records them for the page.
 import { SECOND_US } from '../../../base/time.ts';
-import { type KubectlState, outputOf } from '../../../workstation/actor.ts';
-import { KUBECTL, type RunCommand } from '../../../kubectl/messages.ts';
 import type { CommandLine, Future, FutureFrame, FuturesAnswer, TrafficQuery } from '../../../protocol/index.ts';
 import { NO_HISTORY, secondsOf } from '../../../sim/addons/visitors/history.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { summarisePod } from '../../reading/pod-summary.ts';
 import { visitorGroups } from '../../reading/visitors.ts';
+import { Future as ClusterFuture } from '../../trials/future.ts';
 import { keyOf, podsBehind, visitorsKey } from './cluster.ts';
 import { podTraffic } from './index.ts';
 import { recentRequests } from './requests.ts';
@@ -24,46 +23,35 @@ const COMMAND_SECONDS = 10;
 
 /** Runs commands one after the other. */
 class Script {
-  private readonly kernel: Kernel;
+  private readonly future: ClusterFuture;
   private readonly waiting: CommandLine[];
-  private readonly started: number[] = [];
   private startedUs = 0;
 
-  constructor(kernel: Kernel, commands: readonly CommandLine[]) {
-    this.kernel = kernel;
+  constructor(future: ClusterFuture, commands: readonly CommandLine[]) {
+    this.future = future;
     this.waiting = [...commands];
   }
 
-  get errors(): readonly string[] {
-    const outputs = this.started.map((id) => outputOf(this.kernel.stateOf(KUBECTL) as KubectlState, id));
-    return outputs.flatMap((output) => (output?.exitCode ? [output.stderr.trim()] : []));
-  }
-
-  get isRunning(): boolean {
-    const last = this.started.at(-1);
-    return last !== undefined && outputOf(this.kernel.stateOf(KUBECTL) as KubectlState, last)?.exitCode === undefined;
-  }
-
   proceed(): void {
-    const { kernel } = this;
-    const line = this.isRunning && kernel.nowUs - this.startedUs < COMMAND_SECONDS * SECOND_US ? undefined : this.waiting.shift();
+    const { nowUs } = this.future.kernel;
+    const line = this.future.isCommandRunning && nowUs - this.startedUs < COMMAND_SECONDS * SECOND_US ? undefined : this.waiting.shift();
     if (!line) return;
-    const command: RunCommand = { type: 'kubectl-run', ...line };
-    this.started.push(kernel.input(KUBECTL, command));
-    this.startedUs = kernel.nowUs;
+    this.future.give({ type: 'kubectl', ...line });
+    this.startedUs = nowUs;
   }
 }
 
 function playFuture(original: Kernel, target: string, commands: readonly CommandLine[], seconds: number): Future {
-  const kernel = original.copy();
+  const future = new ClusterFuture(original);
+  const { kernel } = future;
   const historyIn = (each: Kernel): typeof NO_HISTORY => visitorGroups(each).get(target)?.history ?? NO_HISTORY;
   const before = historyIn(original);
-  const script = new Script(kernel, commands);
+  const script = new Script(future, commands);
   const services = new Set(target.startsWith('services/') ? [target] : []);
   const frames: FutureFrame[] = [];
   const every = Math.ceil(seconds / FRAMES);
   for (let second = 1; second <= seconds; second++) {
-    kernel.runUntil(original.nowUs + second * SECOND_US);
+    future.runSecond();
     if (second >= LEAD_SECONDS) script.proceed();
     if (second % every !== 0) continue;
     const requests = recentRequests(kernel, WINDOW_US).filter(({ route }) => route[0] === visitorsKey(target));
@@ -89,16 +77,17 @@ function playFuture(original: Kernel, target: string, commands: readonly Command
   }
   const forkSecond = Math.floor(original.nowUs / SECOND_US);
   const own = secondsOf(historyIn(kernel)).filter(({ second }) => second > forkSecond);
-  return { frames, seconds: own.map((each) => ({ ...each, second: each.second - forkSecond - 1 })), errors: script.errors };
+  return { frames, seconds: own.map((each) => ({ ...each, second: each.second - forkSecond - 1 })), errors: future.errors };
 }
 
 function prepare(original: Kernel, commands: readonly CommandLine[]): Kernel {
   if (commands.length === 0) return original;
-  const kernel = original.copy();
-  const script = new Script(kernel, commands);
-  for (let second = 0; second < MAX_PREPARATION_SECONDS && (second < commands.length || script.isRunning); second++) {
+  const future = new ClusterFuture(original);
+  const { kernel } = future;
+  const script = new Script(future, commands);
+  for (let second = 0; second < MAX_PREPARATION_SECONDS && (second < commands.length || future.isCommandRunning); second++) {
     script.proceed();
-    kernel.runUntil(kernel.nowUs + SECOND_US);
+    future.runSecond();
   }
   kernel.runUntil(kernel.nowUs + WINDOW_US);
   return kernel;

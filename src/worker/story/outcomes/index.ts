@@ -88,6 +88,7 @@ const INPUTS: Entries = {
   imageRestore: (ending, { image }) => effectsOr(ending, done('image_restored', { image })),
   schedulerConfigure: (ending) => effectsOr(ending, done('plane_configured')),
   visitors: (ending, { kind, name }) => effectsOr(ending, done('service_noVisitors', { kind, name })),
+  assume: (ending) => passTime(ending),
   visit: browserOutcome,
   visitRepeat: browserOutcome,
   // The overview of a federation has outcomes of its own. These apply inside a member.

@@ -1,0 +1,20 @@
+// What a trial assumes about programs whose code does not run, and about the cluster around them.
+
+export interface ProgramAssumption {
+  /** The time from the start of its container until it listens. */
+  readonly startSeconds: number;
+  /** The load at which one pod uses all the CPU that it may. Absent for a program that load does not trouble, such as a database. */
+  readonly visitsPerSecond?: number;
+}
+
+export interface Assumptions {
+  /** By the image, as the containers name it. */
+  readonly programs: Readonly<Record<string, ProgramAssumption>>;
+  /** The time until a pod's change reaches the endpoints of its Services. */
+  readonly endpointDelayMs: number;
+}
+
+/** An input to the cluster, which passes it on to the runtimes and the controller manager. */
+export interface Assume extends Assumptions {
+  readonly type: 'assume';
+}

@@ -1,0 +1,3 @@
+import { lazyModule } from '../../../base/lazy-module.ts';
+
+export const trialQueries = lazyModule(() => import('./index.ts'));

@@ -1,0 +1,103 @@
+// Brings a copy of the cluster to rest, and finds out what the trials need to know about the application in it.
+import { SECOND_US } from '../../base/time.ts';
+import type { Finding } from '../../protocol/diagnosis.ts';
+import { TRIAL_LIMITS } from '../../protocol/trials.ts';
+import type { AssumedProgram, TrialObstacle, TrialSettings } from '../../protocol/trials.ts';
+import type { ApiObject } from '../../sim/api/meta.ts';
+import { Diagnosis } from '../diagnosis/diagnosis.ts';
+import { isBlocking, objectName } from '../diagnosis/finding.ts';
+import { ClusterReader } from '../reading/cluster-reader.ts';
+import { visitorGroups } from '../reading/visitors.ts';
+import { applicationWorkloads, autoscalerOf, containersOf, lacksCpuRequest, stateOf } from './application.ts';
+import { type Entrance, type Entrances, findEntrances } from './entrances.ts';
+import type { Future } from './future.ts';
+import { ENDPOINT_DELAY_MS, assumedPrograms } from './programs.ts';
+
+/** Long enough for slow probes, and for an autoscaler to remove the pods that an idle application does not need. */
+const REST_SECONDS = 420;
+const REST_STEP_SECONDS = 5;
+/** The time for endpoints, load balancers and the proxies to follow the last pod. */
+const MARGIN_SECONDS = 5;
+
+export interface Baseline {
+  /** At rest, with the assumptions and without visitors. It is only forked. */
+  readonly future: Future;
+  readonly cluster: ClusterReader;
+  readonly workloads: readonly ApiObject[];
+  readonly programs: readonly AssumedProgram[];
+  readonly entrances: readonly Entrance[];
+  readonly unanswered: Entrances['unanswered'];
+  readonly leftOutEntrances: readonly ApiObject[];
+  readonly obstacle: TrialObstacle | undefined;
+}
+
+/** Whether an autoscaler will still change the replicas of a workload that gets no visits. */
+function awaitsScaling(cluster: ClusterReader, workload: ApiObject): boolean {
+  const autoscaler = autoscalerOf(cluster, workload);
+  if (!autoscaler) return false;
+
+  const { wanted } = stateOf(cluster, workload);
+  const { minReplicas = 1 } = autoscaler.spec;
+  return wanted < minReplicas || (wanted > minReplicas && !containersOf(workload).some(lacksCpuRequest));
+}
+
+function isAtRest(cluster: ClusterReader): boolean {
+  return applicationWorkloads(cluster).every((workload) => stateOf(cluster, workload).isWhole && !awaitsScaling(cluster, workload));
+}
+
+function runToRest({ kernel }: Future): void {
+  const untilUs = kernel.nowUs + REST_SECONDS * SECOND_US;
+  while (kernel.nowUs < untilUs && !isAtRest(new ClusterReader(kernel))) kernel.runUntil(kernel.nowUs + REST_STEP_SECONDS * SECOND_US);
+  kernel.runUntil(kernel.nowUs + MARGIN_SECONDS * SECOND_US);
+}
+
+/** The faults of these show in a trial, or do not keep visits from being answered. */
+const HARMLESS_AT_REST: ReadonlySet<string> = new Set([
+  'HorizontalPodAutoscaler',
+  'PodDisruptionBudget',
+  'Job',
+  'CronJob',
+  'PersistentVolume',
+  'PersistentVolumeClaim',
+]);
+
+function findFault(diagnosis: Diagnosis, workloads: readonly ApiObject[]): TrialObstacle | undefined {
+  if (workloads.length === 0) return { code: 'noWorkload' };
+
+  const broken = workloads.find((workload) => !stateOf(diagnosis.cluster, workload).isWhole);
+  const stopsApplication = ({ verdict, subject }: Finding): boolean => verdict === 'problem' && !HARMLESS_AT_REST.has(subject.kind);
+  const finding = (broken && diagnosis.of(broken).find(isBlocking)) ?? diagnosis.all().find(stopsApplication);
+  if (finding) return { code: 'finding', finding };
+  return broken && { code: 'notReady', workload: objectName(broken) };
+}
+
+/** Takes over the future. */
+export function prepareBaseline(future: Future, { assumptions }: TrialSettings): Baseline {
+  for (const { kind, namespace, name } of visitorGroups(future.kernel).values())
+    future.give({ type: 'visitors', kind, namespace, name, rate: 0, remove: true });
+  runToRest(future);
+
+  const atRest = new ClusterReader(future.kernel);
+  const programs = assumedPrograms(atRest, applicationWorkloads(atRest), assumptions);
+  const byImage = programs.map(({ image, startSeconds, visitsPerSecond }) => [image, { startSeconds, visitsPerSecond }] as const);
+  future.give({ type: 'assume', programs: Object.fromEntries(byImage), endpointDelayMs: ENDPOINT_DELAY_MS });
+  future.runSecond();
+
+  const cluster = new ClusterReader(future.kernel);
+  const diagnosis = new Diagnosis(cluster, 'atRest');
+  const workloads = applicationWorkloads(cluster);
+  const fault = findFault(diagnosis, workloads);
+  const { answered, unanswered } = fault ? { answered: [], unanswered: [] } : findEntrances(future, diagnosis, workloads);
+
+  const [failing] = answered.length === 0 ? unanswered : [];
+  return {
+    future,
+    cluster,
+    workloads,
+    programs,
+    entrances: answered.slice(0, TRIAL_LIMITS.entrances),
+    unanswered,
+    leftOutEntrances: answered.slice(TRIAL_LIMITS.entrances).map(({ object }) => object),
+    obstacle: fault ?? (failing && { code: 'visitsFail', entrance: objectName(failing.object), failure: failing.failure }),
+  };
+}

@@ -1,0 +1,56 @@
+// Reads what ties a pod or its storage to a node.
+import type { FieldName } from '../../protocol/diagnosis.ts';
+import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../sim/api/generated/types.ts';
+import type { ApiObject } from '../../sim/api/meta.ts';
+import { requiredNodeAffinityMatches } from '../../sim/api/node-affinity.ts';
+import { templateOf } from '../../sim/api/pod-template.ts';
+import { claimsOfPod, volumeFitsNode } from '../../sim/api/volumes.ts';
+import { fieldOf, specField } from '../diagnosis/finding.ts';
+import type { ClusterReader } from '../reading/cluster-reader.ts';
+import { nodeOf } from './application.ts';
+
+export interface BoundClaim {
+  readonly claim: PersistentVolumeClaim;
+  readonly volume: PersistentVolume;
+}
+
+export function boundClaims(cluster: ClusterReader, pod: Pod): readonly BoundClaim[] {
+  return claimsOfPod(pod).flatMap(({ name }) => {
+    const claim = cluster.get(`/registry/persistentvolumeclaims/${pod.metadata.namespace}/${name}`) as PersistentVolumeClaim | undefined;
+    const volume = cluster.get(`/registry/persistentvolumes/${claim?.spec?.volumeName}`) as PersistentVolume | undefined;
+    return claim && volume ? { claim, volume } : [];
+  });
+}
+
+/** Finds a claim whose disk only one node can attach at a time. */
+export function singleNodeDisk(cluster: ClusterReader, pod: Pod): BoundClaim | undefined {
+  return boundClaims(cluster, pod).find(({ volume: { spec } }) => spec?.csi && !spec.accessModes?.some((mode) => mode.endsWith('Many')));
+}
+
+export const hasSingleNodeDisk = (cluster: ClusterReader, pod: Pod): boolean => singleNodeDisk(cluster, pod) !== undefined;
+
+export interface NodeTie {
+  readonly field: FieldName;
+  /** The field is the workload's own, and not that of a volume. */
+  readonly isOwn: boolean;
+}
+
+/** Finds the field that keeps the successor of a pod from running on any other node. */
+export function nodeTie(cluster: ClusterReader, workload: ApiObject, pod: Pod): NodeTie | undefined {
+  const { spec } = templateOf(workload);
+  const others = (cluster.listAll('minions') as readonly Node[]).filter(({ metadata }) => metadata.name !== nodeOf(pod));
+  if (others.length === 0) return undefined;
+
+  if (spec?.nodeName) return { field: specField(workload, 'nodeName'), isOwn: true };
+  if (!others.some((node) => requiredNodeAffinityMatches(pod, node)))
+    return { field: specField(workload, spec?.nodeSelector ? 'nodeSelector' : 'affinity.nodeAffinity'), isOwn: true };
+
+  const local = boundClaims(cluster, pod).find(({ volume }) => !others.some((node) => volumeFitsNode(volume, node)));
+  if (!local) return undefined;
+
+  const isProvisioned = local.volume.metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined;
+  return {
+    field: isProvisioned ? fieldOf(local.claim, 'spec.storageClassName') : fieldOf(local.volume, 'spec.nodeAffinity'),
+    isOwn: false,
+  };
+}

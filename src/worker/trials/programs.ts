@@ -1,0 +1,80 @@
+// The usual assumptions about the servers of an application. Its code does not run, so its speed cannot be measured.
+import { groupBy } from '../../base/group-by.ts';
+import type { ProgramKind } from '../../calls/image-facts.ts';
+import { pulledImage } from '../../catalog/images/registry.ts';
+import type { ProgramAssumption } from '../../protocol/index.ts';
+import type { AssumedProgram, TrialSettings } from '../../protocol/trials.ts';
+import type { ApiObject } from '../../sim/api/meta.ts';
+import { standsIn } from '../../sim/node/process/process.ts';
+import type { ContainerRecord } from '../../sim/node/runtime/state.ts';
+import type { ClusterReader } from '../reading/cluster-reader.ts';
+import { runningContainers } from '../reading/ports.ts';
+import { isServer } from './application.ts';
+
+/** Long enough for visits to reach a pod that ends at once, and short enough for the usual pause in a preStop hook. */
+export const ENDPOINT_DELAY_MS = 1500;
+
+const FILE_SERVER: ProgramAssumption = { startSeconds: 3, visitsPerSecond: 1000 };
+const OWN_CODE: ProgramAssumption = { startSeconds: 5, visitsPerSecond: 200 };
+const ON_JVM: ProgramAssumption = { ...OWN_CODE, startSeconds: 15 };
+
+const BY_KIND: Readonly<Partial<Record<ProgramKind, ProgramAssumption>>> = {
+  frontend: FILE_SERVER,
+  nginx: FILE_SERVER,
+  spring: ON_JVM,
+  java: ON_JVM,
+};
+
+const WEB_PORTS: ReadonlySet<number> = new Set([80, 443, 5678, 8000, 8080, 8081, 9898]);
+
+/** Whether a server answers visitors, as opposed to being a database, a queue or the like. */
+export function isWebServer({ config, plan, database }: ContainerRecord): boolean {
+  const image = pulledImage(config.image);
+  const isOwnCode = standsIn(image, plan) && (image.isStandIn === true || image.kind !== 'server');
+  return !database && (isOwnCode || plan.root !== undefined || image.ports.some((port) => WEB_PORTS.has(port)));
+}
+
+/** Lists the running servers of one of a workload's pods. */
+export function serversOf(cluster: ClusterReader, workload: ApiObject): readonly ContainerRecord[] {
+  const servers = cluster.podsOf(workload).map((pod) => runningContainers(cluster.kernel, pod).filter(isServer));
+  return servers.find((each) => each.length > 0) ?? [];
+}
+
+function usualAssumption(server: ContainerRecord): ProgramAssumption {
+  const { config, plan } = server;
+  const image = pulledImage(config.image);
+  const startSeconds = Math.max(FILE_SERVER.startSeconds, Math.ceil(image.startMs / 1000));
+  if (!isWebServer(server)) return { startSeconds };
+
+  const ofKind = config.facts?.program && BY_KIND[config.facts.program];
+  const servesFiles = image.accessLog !== undefined || plan.root !== undefined;
+  if (ofKind) return ofKind;
+  if (servesFiles && !image.isPlaceholder) return FILE_SERVER;
+  return { ...OWN_CODE, startSeconds: Math.max(OWN_CODE.startSeconds, startSeconds) };
+}
+
+const within = (value: number | undefined, least: number, most: number): number | undefined =>
+  value !== undefined && Number.isFinite(value) ? Math.min(most, Math.max(least, value)) : undefined;
+
+export function assumedPrograms(
+  cluster: ClusterReader,
+  workloads: readonly ApiObject[],
+  changes: TrialSettings['assumptions'] = {},
+): readonly AssumedProgram[] {
+  const servers = workloads.flatMap((workload) => serversOf(cluster, workload).map((server) => ({ workload, server })));
+
+  return [...groupBy(servers, ({ server }) => server.container.image)].flatMap(([image, users]) =>
+    users.slice(0, 1).map(({ server }) => {
+      const usual = usualAssumption(server);
+      const changed = Object.hasOwn(changes, image) ? changes[image] : undefined;
+      const visitsPerSecond = usual.visitsPerSecond && (within(changed?.visitsPerSecond, 1, 100_000) ?? usual.visitsPerSecond);
+      return {
+        image,
+        workloads: [...new Set(users.map(({ workload }) => workload.metadata.name ?? ''))],
+        startSeconds: within(changed?.startSeconds, 0, 300) ?? usual.startSeconds,
+        ...(visitsPerSecond !== undefined && { visitsPerSecond }),
+        usual,
+      };
+    }),
+  );
+}
