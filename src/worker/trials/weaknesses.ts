@@ -230,10 +230,12 @@ class Investigation {
     const [first] = this.played.touched;
     if (this.scenario.kind === 'nodeLoss') return this.lostAddOn() ?? (first && causeOf(first, { code: 'nodeUnnoticed' }, []));
 
-    const causes = [this.killedWhileStarting, this.noReadinessProbe, this.noGracefulStop].flatMap((rule) =>
-      served.flatMap((workload) => rule.call(this, workload) ?? []),
-    );
-    return causes[0];
+    const [cause] = [
+      ...served.flatMap((workload) => this.killedWhileStarting(workload) ?? []),
+      ...served.flatMap((workload) => this.noReadinessProbe(workload) ?? []),
+      ...served.flatMap((workload) => this.noGracefulStop(workload) ?? []),
+    ];
+    return cause;
   }
 
   private noReadinessProbe(workload: ApiObject): TrialCause | undefined {
