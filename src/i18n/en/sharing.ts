@@ -1,4 +1,10 @@
 export default {
+  files: {
+    manifests: 'Include the project’s manifests ({{total}})',
+    manifestsExplain: 'They open in the editor, Secrets too. The link also has the lines that calls were read from, without passwords.',
+    source: 'Include source code and settings ({{total}})',
+    sourceExplain: 'They may hold passwords. Without them, a build or a command that read them may replay differently.',
+  },
   embed: {
     title: 'Embed in slides or a course page',
     explain: 'The embed shows this view at this moment, with its caption and playback controls. It saves nothing.',

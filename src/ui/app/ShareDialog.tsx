@@ -7,27 +7,31 @@ import { Button } from '../kit/Button.tsx';
 import { CopyButton } from '../kit/CopyButton.tsx';
 import { Dialog } from '../kit/Dialog.tsx';
 import { reasonOf } from '../kit/notices.ts';
-import type { FramePort } from '../actions/session/frame-port.ts';
+import { DEFAULT_CHOICES, type SharedLink, shareCluster } from '../actions/session/share.ts';
 import styles from '../kit/ShareSection.module.css';
 import { KindExportSection } from '../features/export/KindExportSection.tsx';
+import { LinkFiles } from '../features/export/LinkFiles.tsx';
+import { addStepParameters } from './useViewAddress.ts';
+import type { LinkChoices } from '../../scenes/project/link-contents.ts';
 import { lessonLink } from '../../lessons/link.ts';
 import { useCluster } from '../../state/clusters/current.ts';
 
 /** Some chat and mail programs truncate URLs longer than this. */
 const LONG_ADDRESS = 8_000;
 
-type Link = { readonly address: string } | { readonly problem: string } | undefined;
+type Link = ({ readonly address: string } & Partial<Omit<SharedLink, 'address'>>) | { readonly problem: string } | undefined;
 
 const addressOf = (link: Link): string | undefined => (link && 'address' in link ? link.address : undefined);
 
-/** Creates the link on mount, so that it captures the moment on screen. */
-function useLink(port: FramePort): Link {
+/** Creates the link on mount, so that it captures the moment on screen, and again for other choices. */
+function useLink(choices: LinkChoices): Link {
   const [link, setLink] = useState<Link>();
   useEffect(() => {
     let current = true;
-    port.share().then(
-      (address) => {
-        if (current) setLink({ address });
+    shareCluster(choices).then(
+      ({ address, ...names }) => {
+        addStepParameters(address);
+        if (current) setLink({ address: address.href, ...names });
       },
       (error: unknown) => {
         if (current) setLink({ problem: reasonOf(error) });
@@ -36,7 +40,7 @@ function useLink(port: FramePort): Link {
     return () => {
       current = false;
     };
-  }, [port]);
+  }, [choices]);
   return link;
 }
 
@@ -102,17 +106,20 @@ function LessonChoice({ links, chosen, onChoose }: LessonChoiceProps): React.JSX
 }
 
 /** Shares the current session as a link, file, embed or image, or a chapter as a video. */
-export function ShareDialog({ port, onClose }: { readonly port: FramePort; readonly onClose: () => void }): React.JSX.Element {
+export function ShareDialog({ onClose }: { readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation(['shell', 'work']);
   const lesson = useCluster(({ info }) => info?.lesson);
-  const links = { whereIAm: useLink(port), fromStart: useMemo(() => lesson && { address: lessonLink(lesson).href }, [lesson]) };
+  const [choices, setChoices] = useState(DEFAULT_CHOICES);
+  const links = { whereIAm: useLink(choices), fromStart: useMemo(() => lesson && { address: lessonLink(lesson).href }, [lesson]) };
   const [chosen, setChosen] = useState<Choice>('whereIAm');
-  const address = addressOf(links[chosen]);
+  const link: Link = links[chosen];
+  const address = addressOf(link);
   const texts = lesson ? 'share.lesson' : 'share';
   return (
     <Dialog open onClose={onClose} title={t(`${texts}.title`)} explain={t(`${texts}.explain`)} testId="share-dialog">
       {lesson && <LessonChoice links={links} chosen={chosen} onChoose={setChosen} />}
-      <LinkLine link={links[chosen]} />
+      <LinkLine link={link} />
+      {link && 'address' in link && <LinkFiles {...link} choices={choices} onChange={setChoices} />}
       <div className={styles['file']}>
         <p className={styles['note']}>{t('work:files.sessionHint')}</p>
         <Button look="outlined" icon="download" data-testid="share-download" onClick={() => download((files) => files.downloadSession())}>

@@ -233,7 +233,7 @@ export function TopBar(): React.JSX.Element {
           <MoreMenu ready={ready} isCompact={isCompact} hasLessons={isBesideDemo} onOpen={setDialog} />
         </fieldset>
         {hasLessonList && <LessonList onClose={closeLessonMenu} />}
-        {port && dialog === 'share' && <ShareDialog port={port} onClose={close} />}
+        {port && dialog === 'share' && <ShareDialog onClose={close} />}
         {port && dialog === 'reset' && <ResetDialog port={port} onClose={close} />}
         {dialog === 'clusters' && <ClustersDialog onClose={close} />}
         {dialog === 'addons' && <AddonsDialog onClose={close} />}

@@ -16,7 +16,6 @@ import {
   withPodNetwork,
 } from '../../state/config.ts';
 import type { EtcdMembers } from '../../state/config.ts';
-import { withoutDetour } from '../../state/demo.ts';
 import { isEmbedded } from '../../state/embed.ts';
 import { useLesson } from '../../lessons/state.ts';
 import { isRestartUndoable, useWorld, world, type WorldState } from '../../state/store.ts';
@@ -32,7 +31,6 @@ import { useLog } from '../actions/terminal/log.ts';
 import { editorPort } from '../actions/session/commands.ts';
 import { clusterFacts, faultTargets, lastInput, statusOf } from '../actions/session/facts.ts';
 import { failureText, takeFailure } from '../actions/session/failures.ts';
-import { linkTo } from '../actions/session/links.ts';
 import { reportReplayProblems } from '../actions/session/replay-problems.ts';
 import { CONTROL_PLANES_OPTION } from '../../kubernetes/control-plane.ts';
 import { editClusterAddress } from '../../state/address.ts';
@@ -47,9 +45,7 @@ async function containersOf(namespace: string, pod: string): Promise<readonly st
 }
 
 async function share(): Promise<string> {
-  const lesson = useCluster.getState().info?.lesson;
-  const files = lesson && (await lessons()).ownLessonFiles();
-  const address = await linkTo(withoutDetour(await world.save()), lesson, files);
+  const { address } = await (await import('../actions/session/share.ts')).shareCluster();
   addStepParameters(address);
   return address.href;
 }

@@ -191,6 +191,17 @@ test('a saved link with records keeps its marks', async () => {
   expect(await marksAt(link)).toMatchObject({ solved: 2, outOf: 2 });
 });
 
+test('a saved link to a project opens all its manifests, and passes them on', async () => {
+  const page = await visit(readFileSync('src/testing/saved-work/project.link', 'utf8').trim());
+  const link = await page.share();
+  await closePage?.();
+  clearStorage();
+  await visit(link);
+
+  const { files } = (await import('../actions/files/files.ts')).useFiles.getState();
+  expect(files.filter(({ name }) => name.startsWith('shop/k8s/'))).toHaveLength(5);
+});
+
 test('an address with a later task does not skip a question', async () => {
   await visit(`/#lesson=${encodeText(QUIZ_LESSON)}`);
   expect((await visit(`/?lesson=${lesson.id}&task=2`)).progress()?.task).toBe(0);

@@ -2,14 +2,9 @@
 import i18next from 'i18next';
 import { ASSIGNMENT_FORMAT, ATTEMPT_MAX_MB, isAttempt, readFormat } from '../../lessons/homework/attempt.ts';
 import { importCluster, library } from '../../state/clusters/open.ts';
-import { inFreeFolders } from '../../scenes/project/opening.ts';
 import { projectOf } from '../../scenes/project/paths.ts';
-import { isToolRole, roleOf } from '../../scenes/project/roles.ts';
-import { applyTargets } from '../../scenes/project/targets.ts';
 import { useLessonMenu } from '../actions/course-menu.ts';
-import { activateFile, flushEdits, showFile, useFiles } from '../actions/files/files.ts';
-import { filesLoaded } from '../actions/files/persistence.ts';
-import { foldEditor } from '../actions/layout.ts';
+import { addToEditor } from '../actions/files/add-files.ts';
 import { notify, notifyUntilRead } from '../kit/notices.ts';
 import { type Listing, type PickedFile, filesInFolders, listFiles } from '../../state/files/list-files.ts';
 import { MAX_FILES, MAX_FILE_MB, MAX_TOTAL_MB, type ReadFiles, readFiles } from '../../state/files/read-files.ts';
@@ -19,35 +14,6 @@ import type { SessionFile } from '../../state/files/session-file.ts';
 const LIMITS = { fileMb: MAX_FILE_MB, totalMb: MAX_TOTAL_MB, files: MAX_FILES };
 const REJECTIONS_SHOWN = 2;
 const MB = 1024 * 1024;
-
-/** Returns the file to start with: a project's first manifest, or else the first file that says what the project is. */
-function firstToShow(files: SessionFile['files']): SessionFile['files'][number] | undefined {
-  const project = projectOf(files[0]?.name ?? '');
-  if (project === undefined) return files[0];
-  const [target] = applyTargets(project, files);
-  const chart = files.find((file) => roleOf(file, files) === 'helmChart');
-  return target?.files[0] ?? chart ?? files.find((file) => isToolRole(roleOf(file, files))) ?? files[0];
-}
-
-/** Adds files and returns their names. Nothing is overwritten: a file or a project whose name is taken gets a number. */
-async function addToEditor(given: SessionFile['files']): Promise<readonly string[]> {
-  if (given.length === 0) return [];
-  await filesLoaded;
-  flushEdits();
-
-  const own = given.filter(({ id }) => id === undefined);
-  const files = [...inFreeFolders(own, useFiles.getState().files), ...given.filter(({ id }) => id !== undefined)];
-  const first = firstToShow(files);
-  let firstId: string | undefined;
-  for (const file of files) {
-    showFile(file.name, file.text, file.id);
-    if (file === first) firstId = useFiles.getState().activeId;
-  }
-
-  if (firstId !== undefined) activateFile(firstId);
-  foldEditor(false);
-  return files.map(({ name }) => name);
-}
 
 /** Adds all clusters to the library and opens the first. */
 async function openClusters([first, ...others]: SessionFile['clusters'], hasLessonFiles: boolean): Promise<void> {

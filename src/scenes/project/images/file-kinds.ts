@@ -22,6 +22,8 @@ const ABOUT_SETTINGS =
   /(?<!ts|js|launch)(?:conf|setting)|(?:^|\/)(?:etc\/|(?:app|application|database|db|jdbc|redis|default|prod\w*)\.\w+$)/i;
 const CODE = /\.(?:[cm]?[jt]s|[jt]sx|vue|svelte|py|go|java|kt|scala|cs|php|rb|rs)$/;
 
+export const isCode = (path: string): boolean => CODE.test(path);
+
 /** `path` is relative to the program's folder. */
 export function isSkipped(path: string): boolean {
   return SKIPPED_FOLDER.test(path) || SKIPPED_OUTSIDE_SOURCE.test(path.replace(/(?:^|\/)src\/.*/, '/')) || STATIC_FOLDER.test(path);

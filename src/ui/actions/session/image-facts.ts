@@ -6,10 +6,11 @@ import { shownFiles, useFiles } from '../files/files.ts';
 
 type Command = Extract<UserInput, { readonly type: 'kubectl' }>;
 
-/** The reader loads only while a folder is open. A lesson has nothing to do with the user's own projects. */
+/** The reader loads only while a folder is open. A lesson's own files are no project, and it hides those that were open before it. */
 export async function withFactsOfProjects(command: Command): Promise<Command> {
-  const files = shownFiles(useFiles.getState());
-  if (useLesson.getState().lesson || !files.some(({ name }) => name.includes('/'))) return command;
+  const given = useLesson.getState().lesson?.files ?? [];
+  const files = shownFiles(useFiles.getState()).filter(({ name }) => !given.some((file) => file.name === name));
+  if (!files.some(({ name }) => name.includes('/'))) return command;
   const { withImageFacts } = await import('../../../scenes/project/images/command-facts.ts');
 
   // A command in the past discards the inputs after it.

@@ -20,13 +20,13 @@ const codec = () => import('../../../state/share.ts');
 export interface Link {
   readonly session: SavedSession;
   readonly lesson?: LessonProgress;
-  /** The files that the student added or edited in the lesson. Links of earlier releases have none. */
+  /** The files that the student added or edited in the lesson, or else a project's manifests. Links of earlier releases have none. */
   readonly files?: readonly FileText[];
 }
 
 type LinkProblem = 'broken' | 'version' | 'tooLarge';
 
-/** A link in a lesson has the records of its tasks and the student's files beside the session's fields. */
+/** A link has its files, and in a lesson the records of its tasks, beside the session's fields. */
 type LinkedSession = SavedSession & { readonly records?: unknown; readonly files?: unknown };
 
 export async function linkTo(session: SavedSession, lesson?: LessonProgress, files?: readonly FileText[]): Promise<URL> {
@@ -77,6 +77,7 @@ export async function openLink({ session, files, ...about }: Link): Promise<Open
   const outcome = await importCluster(session, { ...about, origin: 'link' });
   if (outcome !== 'opened') return outcome;
   if (files && about.lesson) await (await import('../start-lesson.ts')).adoptLessonFiles(about.lesson, files);
+  else if (files?.length) await (await import('../files/add-files.ts')).addToEditor(files);
   else await showLastFile(session);
   return outcome;
 }

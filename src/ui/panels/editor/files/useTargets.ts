@@ -1,18 +1,22 @@
 import { useMemo } from 'react';
+import { useLesson } from '../../../../lessons/state.ts';
 import { useWorld } from '../../../../state/store.ts';
 import { projectOf } from '../../../../scenes/project/paths.ts';
 import { type ApplyTarget, applyTargets, likelyTarget } from '../../../../scenes/project/targets.ts';
-import { type EditorFile, activeFile, useFiles } from '../../../actions/files/files.ts';
-import { useActivity } from '../../../actions/layout.ts';
+import { type EditorFile, activeFile, useFiles, useHiddenFiles } from '../../../actions/files/files.ts';
 
-/** Returns the ways to apply the open file's project, the likely one first. A lesson has none, because its tasks name their commands. */
+/** Returns the ways to apply the open file's project, the likely one first. The course's own files have none, because its tasks name their commands. */
 export function useTargets(): readonly ApplyTarget<EditorFile>[] {
-  const isInLesson = useActivity() === 'lesson';
-  const files = useFiles((state) => state.files);
+  const all = useFiles((state) => state.files);
+  const hidden = useHiddenFiles((state) => state.ids);
+  const files = useMemo(() => all.filter(({ id }) => !hidden.has(id)), [all, hidden]);
   const name = useFiles((state) => activeFile(state)?.name ?? '');
   const inputs = useWorld((state) => state.model.inputs);
 
-  const project = isInLesson ? undefined : projectOf(name);
+  const isOfCourse = useLesson(
+    ({ lesson }) => lesson?.builtIn === true && lesson.files.some((file) => projectOf(file.name) === projectOf(name)),
+  );
+  const project = isOfCourse ? undefined : projectOf(name);
   const targets = useMemo(() => (project === undefined ? [] : applyTargets(project, files)), [project, files]);
   return useMemo(() => {
     const commands = inputs.flatMap(({ input }) => (input.type === 'kubectl' ? [input.args] : []));
