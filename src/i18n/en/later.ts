@@ -30,5 +30,6 @@ export { default as sharing } from './sharing.ts';
 export { default as storage } from './storage.ts';
 export { default as terminal } from './terminal.ts';
 export { default as traffic } from './traffic.ts';
+export { default as trials } from './trials.ts';
 export { default as machines } from './machines.ts';
 export { default as web } from './web.ts';

@@ -45,5 +45,6 @@ export { default as storage } from './storage.ts';
 export { default as story } from './story.ts';
 export { default as work } from './work.ts';
 export { default as traffic } from './traffic.ts';
+export { default as trials } from './trials.ts';
 export { default as machines } from './machines.ts';
 export { default as web } from './web.ts';
