@@ -12,7 +12,7 @@ export type SectionId = (typeof SECTION_IDS)[number];
 
 export const NODE_SECTIONS = ['processes', 'images', 'docker', 'virtual-machines'] as const;
 
-export const APP_PICTURES = ['objects', 'settings', 'labels', 'roles', 'schedules', 'release'] as const;
+export const APP_PICTURES = ['objects', 'settings', 'labels', 'roles', 'schedules', 'release', 'trials'] as const;
 export type AppPicture = (typeof APP_PICTURES)[number];
 
 export const NETWORK_PICTURES = ['overview', 'path', 'kube-proxy'] as const;

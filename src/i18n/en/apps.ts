@@ -53,6 +53,7 @@ export default {
       used: 'This allows the request',
     },
   },
+  trials: { name: 'Will it survive?', hint: 'Put your application through failures, in copies of the cluster' },
   release: {
     name: 'Release',
     empty: 'Helm releases appear here',

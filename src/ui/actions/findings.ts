@@ -2,6 +2,7 @@
 import i18next from 'i18next';
 import { useEffect } from 'react';
 import { create } from 'zustand';
+import type { TextRange } from '../../base/text-range.ts';
 import { useLesson } from '../../lessons/state.ts';
 import type { DiagnosisAnswer, Finding } from '../../protocol/diagnosis.ts';
 import type { Caption, StoryFrame } from '../../protocol/index.ts';
@@ -19,6 +20,16 @@ export const useFindings = create<{ readonly findings: readonly Finding[]; reado
   findings: NONE,
   position: 0,
 }));
+
+export interface CauseMark {
+  readonly fileId: string;
+  readonly range: TextRange;
+  readonly isNote: boolean;
+  readonly message: string;
+}
+
+/** The lines behind the open row of the trials, which the editor marks like those of a finding. */
+export const useCauseMarks = create<{ readonly marks: readonly CauseMark[] }>()(() => ({ marks: [] }));
 
 export const useFindingsDialog = create<{ readonly isOpen: boolean }>()(() => ({ isOpen: false }));
 export const showFindings = (isOpen: boolean): void => useFindingsDialog.setState({ isOpen });

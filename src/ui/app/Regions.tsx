@@ -16,6 +16,7 @@ import { Rail } from '../panels/transport/Rail.tsx';
 import { isPortraitSize, PortraitContext } from '../kit/portrait.ts';
 import { VIEWS } from './view-registry.ts';
 import { ViewButtons, ViewTabs } from './ViewTabs.tsx';
+import { TrialsOffer } from '../panels/transport/TrialsOffer.tsx';
 import { ClaimSampleOffer } from '../panels/editor/story/ClaimSampleOffer.tsx';
 import styles from './AppLayout.module.css';
 import { besidePx, closeInspector, focusStage, PANEL_IDS, useLayout } from '../actions/layout.ts';
@@ -117,7 +118,7 @@ export function StageRegion({ hasTabs: wantsTabs = true }: { readonly hasTabs?: 
 export function NarratorRegion(): ReactNode {
   return (
     <Region panel="narrator" className={styles['narrator']}>
-      <Narrator offer={<ClaimSampleOffer />} />
+      <Narrator offer={<TrialsOffer otherwise={<ClaimSampleOffer />} />} />
     </Region>
   );
 }

@@ -17,7 +17,7 @@ import { wordsOf } from './texts.ts';
 import type { LocatedFinding, Place } from './useLocated.ts';
 
 /** A file's folder is enough to tell it from the others of its name: `shop/k8s/api/service.yaml` becomes `api/service.yaml`. */
-const shortPath = (name: string): string => name.split('/').slice(-2).join('/');
+export const shortPath = (name: string): string => name.split('/').slice(-2).join('/');
 
 interface ActionsProps {
   readonly finding: LocatedFinding;

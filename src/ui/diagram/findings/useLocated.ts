@@ -29,25 +29,42 @@ function placeOf(field: FieldName, applied: readonly EditorFile[], all: readonly
   return found && { field, ...found };
 }
 
-function placesInCharts({ origins = [] }: Finding, files: readonly EditorFile[]): readonly Place[] {
+function placesInCharts({ origins = [] }: Pick<Finding, 'origins'>, files: readonly EditorFile[]): readonly Place[] {
   const places = origins.flatMap(({ place }) => (place && locatePlace(place, files)) ?? []);
   return [...new Map(places.map((place) => [`${place.file.id} ${place.range.startLine}`, place])).values()];
+}
+
+export interface SearchedFiles {
+  /** Those that kubectl has read, the latest first. */
+  readonly applied: readonly EditorFile[];
+  readonly all: readonly EditorFile[];
+}
+
+/** Returns the open files in which fields are searched for. */
+export function useSearchedFiles(): SearchedFiles {
+  const files = useFiles((state) => state.files);
+  const hidden = useHiddenFiles((state) => state.ids);
+  const inputs = useWorld((state) => state.model.inputs);
+  return useMemo(() => {
+    const all = files.filter(({ id, text }) => !hidden.has(id) && text.length <= MAX_CHARACTERS);
+    return { applied: appliedFiles(all, inputs), all };
+  }, [files, hidden, inputs]);
+}
+
+/** Locates the fields of a finding or of a trial's cause, and the values and templates that they came from. */
+export function placesOf(cause: Pick<Finding, 'fields' | 'origins'>, { applied, all }: SearchedFiles): readonly Place[] {
+  return [...cause.fields.flatMap((field) => placeOf(field, applied, all) ?? []), ...placesInCharts(cause, all)];
 }
 
 /** Returns the cluster's findings or the given ones, each with the places of its fields in the open files. */
 export function useLocated(given?: readonly Finding[]): readonly LocatedFinding[] {
   const shown = useShownFindings();
   const findings = given ?? shown;
-  const files = useFiles((state) => state.files);
-  const hidden = useHiddenFiles((state) => state.ids);
+  const files = useSearchedFiles();
   const inputs = useWorld((state) => state.model.inputs);
   return useMemo(() => {
-    const shownFiles = files.filter(({ id, text }) => !hidden.has(id) && text.length <= MAX_CHARACTERS);
-    const applied = appliedFiles(shownFiles, inputs);
-    const placesOf = (finding: Finding): readonly Place[] => [
-      ...(isAboutOtherImage(finding, inputs) ? [] : finding.fields).flatMap((field) => placeOf(field, applied, shownFiles) ?? []),
-      ...placesInCharts(finding, shownFiles),
-    ];
-    return findings.map((finding, index) => ({ ...finding, places: index < MAX_LOCATED ? placesOf(finding) : [] }));
-  }, [findings, files, hidden, inputs]);
+    const locate = (finding: Finding): readonly Place[] =>
+      placesOf(isAboutOtherImage(finding, inputs) ? { ...finding, fields: [] } : finding, files);
+    return findings.map((finding, index) => ({ ...finding, places: index < MAX_LOCATED ? locate(finding) : [] }));
+  }, [findings, files, inputs]);
 }

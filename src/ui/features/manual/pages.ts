@@ -8,7 +8,9 @@ const PICTURES = import.meta.glob<string>('../../../../docs/pictures/*', { query
 export const READERS = [
   {
     title: { en: 'Students', 'zh-CN': '学生' },
-    pages: ['getting-started', 'views', 'terminal', 'browser', 'your-work', 'what-is-simulated'].map((name) => `student/${name}.md`),
+    pages: ['getting-started', 'views', 'terminal', 'browser', 'trials', 'your-work', 'what-is-simulated'].map(
+      (name) => `student/${name}.md`,
+    ),
   },
   {
     title: { en: 'Teachers', 'zh-CN': '老师' },

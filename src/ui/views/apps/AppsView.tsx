@@ -1,8 +1,10 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { APP_PICTURES, useViews } from '../../../state/views.ts';
+import { isWatching } from '../../../state/watch.ts';
+import { offerTrials } from '../../actions/trials/offer.ts';
 import { ViewHeader } from '../../diagram/ViewHeader.tsx';
-import { IconButton } from '../../kit/Button.tsx';
+import { Button, IconButton } from '../../kit/Button.tsx';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import styles from './Apps.module.css';
 import { CallSourcesDialog } from './call-sources/CallSourcesDialog.tsx';
@@ -15,8 +17,17 @@ import { Schedules } from './topics/Schedules.tsx';
 import { Settings } from './topics/Settings.tsx';
 
 const Release = lazyComponent(async () => (await import('./release/ReleasePicture.tsx')).ReleasePicture, { preload: false });
+const Trials = lazyComponent(async () => (await import('./trials/TrialsPanel.tsx')).TrialsPanel, { preload: false });
 
-const PICTURES = { objects: Objects, settings: Settings, labels: Labels, roles: Roles, schedules: Schedules, release: Release };
+const PICTURES = {
+  objects: Objects,
+  settings: Settings,
+  labels: Labels,
+  roles: Roles,
+  schedules: Schedules,
+  release: Release,
+  trials: Trials,
+};
 
 /** The user's objects at the playhead, or one topic of them. */
 export function AppsView(): React.JSX.Element {
@@ -24,9 +35,28 @@ export function AppsView(): React.JSX.Element {
   const picture = useViews((state) => state.appPicture);
   const [isList, setList] = useState(false);
   const Picture = isList ? ObjectList : PICTURES[picture];
+  const showsTrials = picture === 'trials' && !isList;
+  const toggleTrials = (): void => {
+    setList(false);
+    if (showsTrials) useViews.setState({ appPicture: 'objects' });
+    else offerTrials();
+  };
   return (
     <div className={styles['view']} data-testid="apps">
       <ViewHeader>
+        {!isWatching && (
+          <Button
+            small
+            look="outlined"
+            hint={t('trials.hint')}
+            aria-pressed={showsTrials}
+            data-auto-hide
+            data-testid="trials-open"
+            onClick={toggleTrials}
+          >
+            {t('trials.name')}
+          </Button>
+        )}
         <select
           value={picture}
           aria-label={t('picture')}
@@ -37,7 +67,7 @@ export function AppsView(): React.JSX.Element {
           }}
         >
           {APP_PICTURES.map((id) => (
-            <option key={id} value={id}>
+            <option key={id} value={id} hidden={id === 'trials'}>
               {t(`${id}.name`)}
             </option>
           ))}

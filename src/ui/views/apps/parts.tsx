@@ -40,7 +40,7 @@ export function NamespaceLabel({ namespace }: { readonly namespace: string }): R
   );
 }
 
-export function Empty({ picture }: { readonly picture: AppPicture }): React.JSX.Element {
+export function Empty({ picture }: { readonly picture: Exclude<AppPicture, 'trials'> }): React.JSX.Element {
   const { t } = useTranslation('apps');
   return <EmptyState title={t(`${picture}.empty`)} text={t(`${picture}.hint`)} />;
 }

@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TextRange } from '../../../../base/text-range.ts';
 import { useChart } from '../../../actions/files/chart.ts';
+import { useCauseMarks } from '../../../actions/findings.ts';
 import { wordsOf } from '../../../diagram/findings/texts.ts';
 import { useLocated } from '../../../diagram/findings/useLocated.ts';
 
@@ -10,12 +11,14 @@ interface Underline extends TextRange {
   readonly message: string;
 }
 
-/** Returns the places in a file that the cluster's findings or the check of its chart point at. */
+/** Returns the places in a file that a trial, the cluster's findings or the check of its chart point at. */
 export function useUnderlines(fileId: string): readonly Underline[] {
   const { language } = useTranslation().i18n;
   const findings = useLocated();
   const notes = useChart((state) => state.notes);
+  const marks = useCauseMarks((state) => state.marks);
   return useMemo(() => {
+    const ofTrial = marks.filter((mark) => mark.fileId === fileId).map(({ range, isNote, message }) => ({ ...range, isNote, message }));
     const ofFindings = findings.flatMap((finding) =>
       finding.places
         .filter(({ file }) => file.id === fileId && finding.verdict !== 'notSimulated')
@@ -24,6 +27,6 @@ export function useUnderlines(fileId: string): readonly Underline[] {
     const ofChart = notes.flatMap(({ place, verdict, sentence }) =>
       place?.fileId === fileId ? { ...place.range, isNote: verdict === 'note', message: sentence } : [],
     );
-    return [...ofFindings, ...ofChart];
-  }, [findings, notes, fileId, language]);
+    return [...ofTrial, ...ofFindings, ...ofChart];
+  }, [marks, findings, notes, fileId, language]);
 }

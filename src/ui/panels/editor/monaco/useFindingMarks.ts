@@ -20,9 +20,9 @@ export function useFindingMarks(editor: monaco.editor.IStandaloneCodeEditor | un
       endLineNumber: endLine,
       endColumn,
     }));
-    const isNew = monaco.editor.getModelMarkers({ owner: OWNER, resource: model.uri }).length === 0;
-    monaco.editor.setModelMarkers(model, OWNER, markers);
     const [first] = markers;
+    const isNew = !monaco.editor.getModelMarkers({ owner: OWNER, resource: model.uri }).some(({ message }) => message === first?.message);
+    monaco.editor.setModelMarkers(model, OWNER, markers);
     if (!isNew || !first) return undefined;
 
     const scroll = (): void => {
