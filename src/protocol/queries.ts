@@ -21,6 +21,7 @@ import type { ConnectionAnswer, ConnectionQuery, NetworkAnswer, NetworkQuery } f
 import type { ImagesAnswer, ImagesQuery, NodeInternalsAnswer } from './node-internals.ts';
 import type { PlacementAnswer, PlacementBoardAnswer, PlacementQuery } from './placement.ts';
 import type { ReleaseAnswer, ReleaseQuery } from './releases.ts';
+import type { ReviewAnswer, ReviewQuery } from './review.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
 import type { BrowserAddressAnswer, BrowserAnswer, BrowserQuery } from './browser.ts';
 import type { StorageAnswer, StorageQuery } from './storage.ts';
@@ -76,6 +77,7 @@ export type Query =
   | CallsQuery
   | TrafficQuery
   | TrialQuery
+  | ReviewQuery
   /** A Deployment's pods by revision over time. */
   | { readonly type: 'rollout'; readonly key: string }
   | { readonly type: 'find'; readonly text: string; readonly limit: number }
@@ -303,6 +305,7 @@ export type Answer =
   | TrafficAnswer
   | FuturesAnswer
   | TrialsQueryAnswer
+  | ReviewAnswer
   | FindAnswer
   | StoredAnswer
   | PodCommandAnswer

@@ -25,6 +25,7 @@ export { default as phases } from './phases.ts';
 export { default as node } from './node.ts';
 export { default as practice } from './practice.ts';
 export { default as real } from './real.ts';
+export { default as rubric } from './rubric.ts';
 export { default as rules } from './rules.ts';
 export { default as samples } from './samples.ts';
 export { default as scenarios } from './scenarios.ts';

@@ -11,10 +11,19 @@ import type { Matcher } from './matcher.ts';
 
 const range = { min: z.number().optional(), max: z.number().optional() };
 
+const ofEach = z.boolean().optional().describe('Every item of `[*]` must meet it, and not just one. `containers` then includes sidecars.');
+
 const condition = z.union([
   scalar,
   z
-    .strictObject({ ...matchFields, ...range, not: scalar.optional(), exists: z.boolean().optional(), quantity: quantity.optional() })
+    .strictObject({
+      ...matchFields,
+      ...range,
+      not: scalar.optional(),
+      exists: z.boolean().optional(),
+      quantity: quantity.optional(),
+      each: ofEach,
+    })
     .superRefine(someOf('equals', 'contains', 'matches', 'min', 'max', 'not', 'exists', 'quantity')),
 ]);
 
@@ -55,6 +64,24 @@ export function valuesAt(object: unknown, path: string): readonly unknown[] {
   return parseFieldPath(path).reduce<readonly unknown[]>((values, step) => values.flatMap((value) => childrenAt(value, step)), [object]);
 }
 
+/** Adds the init containers that keep running to the containers of a pod's spec. */
+function withSidecars(spec: unknown): unknown {
+  if (!isObject(spec) || !Array.isArray(spec['containers'])) return spec;
+  return { ...spec, containers: [...spec['containers'], ...valuesAt(spec, 'initContainers[restartPolicy=Always]')] };
+}
+
+/** Returns a path's value for each item of its lists, or none for an item that lacks the field. */
+function valuesByItem(object: unknown, path: string): readonly (readonly unknown[])[] {
+  let items: readonly (readonly unknown[])[] = [[object]];
+  for (const step of parseFieldPath(path)) {
+    items = items.flatMap((values) => {
+      const children = values.flatMap((value) => childrenAt(withSidecars(value), step));
+      return children.length > 0 ? children.map((child) => [child]) : [[]];
+    });
+  }
+  return items;
+}
+
 const isWithin = (value: number, { min = -Infinity, max = Infinity }: { readonly min?: number; readonly max?: number }): boolean =>
   value >= min && value <= max;
 
@@ -92,9 +119,14 @@ function selectedIn({ answers }: Evidence): readonly unknown[] | undefined {
   return output?.exitCode === 0 ? itemsIn(output.stdout) : undefined;
 }
 
+function meetsAt(item: unknown, path: string, wanted: z.output<typeof condition>, matcher: Matcher): boolean {
+  const groups = typeof wanted === 'object' && wanted.each ? valuesByItem(item, path) : [valuesAt(item, path)];
+  return groups.every((values) => meets(values, wanted, matcher));
+}
+
 /** Returns the first path at which an object fails its condition. */
 const unmetPath = (item: unknown, { where = {} }: ObjectsGoal, matcher: Matcher): string | undefined =>
-  Object.entries(where).find(([path, wanted]) => !meets(valuesAt(item, path), wanted, matcher))?.[0];
+  Object.entries(where).find(([path, wanted]) => !meetsAt(item, path, wanted, matcher))?.[0];
 
 const textAt = (item: unknown, path: string): string => valuesAt(item, path).map(textOf).join(', ');
 const rangeOf = ({ count = { min: 1 } }: ObjectsGoal): { readonly min?: number; readonly max?: number } =>

@@ -1,5 +1,6 @@
 import type { Finding } from '../../protocol/diagnosis.ts';
 import type { PlacementFlaw } from '../../protocol/index.ts';
+import type { Judgement } from '../../protocol/review.ts';
 
 /** The ends of a connection that have a sentence. */
 export const CONNECTION_OBSERVATIONS = [
@@ -65,11 +66,16 @@ export interface Observation {
     | 'otherVisit'
     | 'failedVisit'
     | 'noVisitors'
+    | 'judged'
+    | 'noTrial'
+    | 'trialsPassed'
     | PlacementFlaw['code']
     | 'visitors';
   readonly params?: Readonly<Record<string, string | number>>;
   /** The object that does not work. The page adds the cause from the diagnosis. */
   readonly objectKey?: string | undefined;
+  /** For `judged`: the reason in full, whose texts load on first use. */
+  readonly judgement?: Judgement;
   /** Set if the state is that of a test's copy, and not of the student's cluster. It has the diagnosis of the object in that copy. */
   readonly test?: { readonly diagnosis: Finding | undefined };
 }

@@ -52,6 +52,7 @@ import { cellsOf, kindAt } from '../reading/picture-kinds.ts';
 import { attemptAnswer, attemptsAnswer, configurationAnswer, nodeObjectAnswer, whatIfAnswer } from './scheduling/attempts.ts';
 import { releaseQueries } from './releases/lazy-modules.ts';
 import { withOrigins } from './releases/origins.ts';
+import { reviewQueries } from './review/lazy-modules.ts';
 import { storageQueries } from './storage/lazy-modules.ts';
 import { permissionsAnswer } from './permissions.ts';
 import { podCommandAnswer } from './pod-command.ts';
@@ -220,6 +221,7 @@ type LazyQueryType =
   | 'apiExchange'
   | 'controllerLoop'
   | 'raft'
+  | 'review'
   | TrialQuery['type'];
 
 /** Answers the queries whose code is loaded on first use. */
@@ -256,6 +258,8 @@ function lazyAnswer(
     case 'controllerLoop':
     case 'raft':
       return explorers.get().explorerAnswer(session, query);
+    case 'review':
+      return reviewQueries.get().reviewAnswer(session, picture, query);
     case 'trialPlan':
     case 'trial':
     case 'trialCure':

@@ -12,6 +12,7 @@ import { Words } from './Words.tsx';
 
 const CauseOf = lazyComponent(async () => (await import('../../../diagram/findings/CauseOf.tsx')).CauseOf);
 const TestCause = lazyComponent(async () => (await import('./TestCause.tsx')).TestCause, { preload: false });
+const Judged = lazyComponent(async () => (await import('./Judged.tsx')).Judged, { preload: false });
 
 /** These states would give away the fault in an exercise. */
 const CAUSES: ReadonlySet<Observation['code']> = new Set(['closed', 'nameDenied', 'routeDenied', 'servicePortUnknown', 'endpointMissing']);
@@ -26,6 +27,7 @@ const DETAILS: ReadonlySet<Observation['code'] | undefined> = new Set([
   'wrongNode',
   'tooManyOnNode',
   'luckyTie',
+  'judged',
 ]);
 
 const NOT_YET: Observation = { code: 'notYet' };
@@ -43,6 +45,8 @@ export function Found({ finding }: { readonly finding: Observation }): React.JSX
   const hasFindings = useShownFindings().length > 0;
   const shown = hidesCauses && CAUSES.has(code) ? 'notYet' : code;
   const text = String(t(`finding.${shown}`, { replace: { ...params } }));
+  if (finding.judgement)
+    return <span className={styles['aside']}>{hidesCauses ? t('finding.notYet') : <Judged {...finding.judgement} />}</span>;
 
   // The student cannot look up a pod that exists only in the test's copy.
   if (finding.test && shown !== 'notYet')

@@ -3,8 +3,11 @@ import { useTranslation } from 'react-i18next';
 import { translateHints } from '../../../../i18n/hints.ts';
 import type { Reason } from '../../../../lessons/feedback/reason.ts';
 import { sentenceOf } from '../../../diagram/findings/texts.ts';
+import { lazyComponent } from '../../../kit/lazy.tsx';
 import styles from './Lessons.module.css';
 import { Words } from './Words.tsx';
+
+const Judged = lazyComponent(async () => (await import('./Judged.tsx')).Judged, { preload: false });
 
 export function ReasonText({ reason }: { readonly reason: Reason }): React.ReactNode {
   const { t } = useTranslation('lessons');
@@ -14,6 +17,7 @@ export function ReasonText({ reason }: { readonly reason: Reason }): React.React
     case 'diagnosis':
       return sentenceOf(reason.finding);
     case 'state':
+      if (reason.finding.judgement) return <Judged {...reason.finding.judgement} />;
       return String(t(`finding.${reason.finding.code}`, { replace: { ...reason.finding.params } }));
     default:
       return translateHints(String(t(`reason.${reason.code}`, { replace: { ...reason.params } })));

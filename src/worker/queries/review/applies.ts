@@ -1,0 +1,80 @@
+// Checks that the commands which deployed the application ended without an error.
+import type { FieldProblem } from '../../../kubectl/errors.ts';
+import { type CommandLine, KUBECTL, type RunOutput } from '../../../kubectl/messages.ts';
+import type { Judgement, Reason } from '../../../protocol/review.ts';
+import type { KubectlState } from '../../../workstation/actor.ts';
+import { splitDocuments } from '../../../yaml/locate-field.ts';
+import type { Examination } from '../../diagnosis/examination.ts';
+import { PLACEHOLDER, met, missed, worstOf } from './judgements.ts';
+
+interface Deployment {
+  readonly command: CommandLine;
+  readonly output: RunOutput;
+}
+
+const MESSAGE_MAX = 300;
+
+/** The groups of built-in kinds have no dot, or end in k8s.io. */
+const CUSTOM_KIND =
+  /no matches for kind "(\w+)" in version "(?:gateway\.|snapshot\.|autoscaling\.k8s|secrets-store\.|(?![\w.]+\.k8s\.io\/)[\w-]+\.)/;
+/** Wheelhouse names itself where it refuses something. A chart's dependencies are downloaded before it is installed. */
+const NOT_SIMULATED = /Wheelhouse|missing in charts\/ directory/;
+/** Such a file has passwords, and is left out of a repository on purpose. */
+const PRIVATE_FILE = /([\w./-]*(?:\.env|secret)[\w.-]*)['"]?: no such file/i;
+
+function deploys({ program, args, files }: CommandLine): boolean {
+  if (args.some((word) => word.startsWith('--dry-run'))) return false;
+  if (program === 'helm') return args.includes('install') || args.includes('upgrade');
+  return program === undefined && files.length > 0 && (args.includes('apply') || (args[0] === 'create' && args[1] === '-f'));
+}
+
+/** Lists the commands that no later one has repeated. */
+function latestDeployments({ cluster }: Examination): readonly Deployment[] {
+  const runs = [...(cluster.kernel.stateOf(KUBECTL) as KubectlState).runs.values()].filter(({ command }) => deploys(command));
+  return runs.filter(({ command, output }, index) => {
+    const faulty = output.problems.map(({ file }) => file).filter((file) => command.files.some(({ name }) => name === file));
+    const repeated = new Set(runs.slice(index + 1).flatMap((later) => later.command.files.map(({ name }) => name)));
+    const names = faulty.length > 0 ? faulty : command.files.map(({ name }) => name);
+    return names.length === 0 || !names.every((name) => repeated.has(name));
+  });
+}
+
+/** Finds a placeholder in the line or the value that an error is about. */
+function placeholderOf({ files }: CommandLine, { file, document, line, field, message }: FieldProblem): string | undefined {
+  const text = files.find(({ name }) => name === file)?.text ?? '';
+  const { start = 0, end = 0 } = splitDocuments(text)[document] ?? {};
+  const isOfWholeObject = line === 0 && field === '';
+  const written = isOfWholeObject ? text.slice(start, end).replaceAll(/#.*/g, '') : (text.split('\n')[line - 1] ?? '');
+  return (PLACEHOLDER.exec(message.replaceAll('<nil>', '')) ?? PLACEHOLDER.exec(written))?.[0];
+}
+
+function doubtOf(command: CommandLine, message: string, problem: FieldProblem | undefined): Reason | undefined {
+  const kind = CUSTOM_KIND.exec(message)?.[1];
+  if (kind !== undefined) return { code: 'unknownKind', params: { kind } };
+  if (NOT_SIMULATED.test(message)) return { code: 'notApplied', params: { message: message.slice(0, MESSAGE_MAX) } };
+
+  const file = PRIVATE_FILE.exec(message)?.[1];
+  if (file !== undefined) return { code: 'missingFile', params: { file } };
+
+  const text = problem && command.program === undefined ? placeholderOf(command, problem) : undefined;
+  return text === undefined ? undefined : { code: 'placeholder', params: { text } };
+}
+
+function judgeErrors({ command, output: { exitCode = 0, problems, stderr } }: Deployment): readonly Judgement[] {
+  if (exitCode === 0) return [];
+
+  const errors = problems.length > 0 ? problems : [undefined];
+  return errors.map((problem): Judgement => {
+    const said = problem ? [problem.object, problem.field, problem.message].filter(Boolean).join(': ') : stderr;
+    const message = said.trim().replaceAll(/\s+/g, ' ');
+    const doubt = doubtOf(command, message, problem);
+    const reason: Reason = doubt ?? { code: 'refused', params: { message: message.slice(0, MESSAGE_MAX) } };
+    return { verdict: doubt ? 'undecided' : 'missed', reason, ...(problem && { problem }) };
+  });
+}
+
+export function judgeCommands(examination: Examination): Judgement {
+  const deployments = latestDeployments(examination);
+  if (deployments.length === 0) return missed({ code: 'nothingApplied', params: {} });
+  return worstOf(deployments.flatMap(judgeErrors)) ?? met({ code: 'applied', params: {} });
+}

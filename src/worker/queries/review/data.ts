@@ -1,0 +1,51 @@
+// Checks where the application keeps its data, without a trial.
+import { mayBeForData } from '../../../catalog/images/databases.ts';
+import type { Judgement } from '../../../protocol/review.ts';
+import type { StatefulSet } from '../../../sim/api/generated/types.ts';
+import { fieldOf } from '../../diagnosis/finding.ts';
+import { databasesOf } from '../../reading/databases.ts';
+import { type Application, type Workload, objectsIn } from './application.ts';
+import { met, missed, named, namesOf, undecided, worstOf } from './judgements.ts';
+
+/** Servers that store data, and whose data directory the simulator does not know. */
+const OTHER_STORE =
+  /(?:^|[/_-])(?:cassandra|couch\w+|cockroach\w*|clickhouse|neo4j|mssql|influxdb|minio|oracle|surrealdb|db|database)(?:$|[/:@_-])/;
+
+/** Whether a container mounts a claim or an NFS share where data may be. */
+function hasLastingVolume({ object, containers, volumes }: Workload): boolean {
+  const templates = objectsIn((object as StatefulSet).spec?.volumeClaimTemplates).map(({ metadata }) => metadata?.name);
+  const names = [...templates, ...volumes.filter((volume) => volume.persistentVolumeClaim ?? volume.nfs).map(({ name }) => name)];
+  const mounts = containers.flatMap(({ container }) => container.volumeMounts ?? []);
+  return mounts.some(({ name, mountPath }) => names.includes(name) && mayBeForData(String(mountPath)));
+}
+
+/** A database that has started shows where its data directory is. Any other is judged by its mounts. */
+function keepsData({ examination }: Application, workload: Workload): boolean {
+  const running = workload.isRefused ? [] : databasesOf(examination.cluster, workload.object);
+  if (running.length === 0) return hasLastingVolume(workload);
+  return running.every(({ place }) => place.type === 'claim' || place.type === 'nfs');
+}
+
+function isCache({ examination }: Application, workload: Workload): boolean {
+  const running = workload.isRefused ? [] : databasesOf(examination.cluster, workload.object);
+  return running.length > 0 ? running.every((database) => database.isCache) : workload.engine === 'redis' && !hasLastingVolume(workload);
+}
+
+export function judgeData(application: Application): Judgement {
+  const databases = application.servers.filter((workload) => workload.engine !== undefined && !isCache(application, workload));
+  const losses = databases
+    .filter((workload) => !keepsData(application, workload))
+    .map(({ object, containers }) =>
+      missed({ code: 'dataNotOnClaim', params: named(object) }, fieldOf(object, `${containers[0]?.path}.volumeMounts`)),
+    );
+  if (databases.length > 0) return worstOf(losses) ?? met({ code: 'dataOnClaim', params: { names: namesOf(databases) } });
+
+  const unknown = application.servers.flatMap((workload) => {
+    const { object, containers } = workload;
+    const { container, path = '' } = containers[0] ?? {};
+    const image = container?.image ?? '';
+    const mayStore = hasLastingVolume(workload) || OTHER_STORE.test(image);
+    return mayStore ? undecided({ code: 'unknownImage', params: { ...named(object), image } }, fieldOf(object, `${path}.image`)) : [];
+  });
+  return worstOf(unknown) ?? met({ code: 'noData', params: {} });
+}

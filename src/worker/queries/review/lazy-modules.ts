@@ -1,0 +1,3 @@
+import { lazyModule } from '../../../base/lazy-module.ts';
+
+export const reviewQueries = lazyModule(() => import('./index.ts'));
