@@ -2,9 +2,6 @@
 import { accessSync, constants, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseArgs } from 'node:util';
-import { createInstance } from 'i18next';
-import en from '../i18n/en/homework.ts';
-import zh from '../i18n/zh-CN/homework.ts';
 import {
   type MarkBook,
   commonAssignment,
@@ -16,15 +13,22 @@ import {
   worksOf,
 } from '../lessons/homework/book.ts';
 import { classCsv, classRows, columnsOf } from '../lessons/homework/class-table.ts';
-import { gradebookOf } from '../lessons/homework/gradebook.ts';
+import { canvasGradebookOf, gradebookOf } from '../lessons/homework/gradebook.ts';
 import { lessonCsv, lessonRows } from '../lessons/homework/lesson-table.ts';
 import { LIMITS, RefusedError } from '../lessons/homework/limits.ts';
 import { BookMarker } from '../lessons/homework/mark-book.ts';
+import { readExport } from '../lessons/homework/projects/read-export.ts';
+import { DEFAULT_RUBRIC, type ProjectAssignment } from '../lessons/homework/projects/rubric.ts';
+import { canvasProjectsGradebook, projectsCsv, projectsGradebook, reasonsCsv } from '../lessons/homework/projects/table.ts';
 import { readBatch } from '../lessons/homework/read-batch.ts';
 import { type Wording, numberOf } from '../lessons/homework/remarks.ts';
 import { summaryOf } from '../lessons/homework/summary.ts';
 import { readTeacherFile } from '../lessons/homework/teacher-file.ts';
+import { PROJECT_LIMITS } from '../lessons/project/project.ts';
+import { type Output, type Texts, printable, textsFor, writeLines, writeProgress } from './cli-texts.ts';
+import { markSubmissions, readProjectAssignment, weaknessLines, writeGradebook } from './mark-projects.ts';
 import { compressedStore, filesAt, timedDriver } from './mark-support.ts';
+import { droppedFiles } from './project-files.ts';
 import { UsageError } from './users.ts';
 
 const USAGE = `Usage: wheelhouse mark [OPTIONS] PATH...
@@ -33,32 +37,46 @@ Marks the hand-ins in files, folders and ZIP archives, and prints one table as C
 Progress and the class summary go to standard error.
   --out FILE          write the table to FILE
   --gradebook FILE    also write only the students and their marks to FILE, for a learning platform
+  --canvas FILE       also write them to FILE as Canvas imports them
   --assignment FILE   the assignment's file; by default, the one that most hand-ins name
   --lesson FILE       a lesson of your own that the assignment's file does not bring; may be repeated
   --lang en|zh-CN     the language of the table
+  --projects          mark the students' own projects: PATH is a platform's export, with a ZIP or a folder
+                      for each student. The rubric is that of --assignment, or else the default one.
+  --reasons FILE      with --projects, also write each student's reasons to FILE
 
 It takes up to ${LIMITS.attempts} attempts in ${LIMITS.files} files, and ${LIMITS.totalMb} MB unpacked.
-Exits with 0 if it made the table, 1 if no attempt could be marked, and 2 if the input was refused.`;
+A project may have ${PROJECT_LIMITS.megabytes} MB, ${PROJECT_LIMITS.objects} objects and ${PROJECT_LIMITS.pods} pods, and take ${PROJECT_LIMITS.seconds} s.
+Exits with 0 if it made the table, 1 if nothing could be marked, and 2 if the input was refused.`;
 
 const OPTIONS = {
   help: { type: 'boolean', short: 'h' },
   out: { type: 'string', short: 'o' },
   gradebook: { type: 'string' },
+  canvas: { type: 'string' },
+  projects: { type: 'boolean' },
+  reasons: { type: 'string' },
   assignment: { type: 'string' },
   lesson: { type: 'string', multiple: true },
   lang: { type: 'string' },
 } as const;
 
-interface Output {
-  readonly isTTY?: boolean;
-  write(text: string): unknown;
+interface Request {
+  readonly paths: readonly string[];
+  readonly values: ReturnType<typeof parseArgs<{ options: typeof OPTIONS }>>['values'];
+  readonly texts: Texts;
+  readonly stderr: Output;
 }
 
-async function wordingFor(language = process.env['LANG']?.startsWith('zh') ? 'zh-CN' : 'en'): Promise<Wording> {
-  if (language !== 'en' && language !== 'zh-CN') throw new UsageError(`--lang ${language}: expected en or zh-CN`);
-  const i18n = createInstance();
-  await i18n.init({ lng: language, resources: { en: { homework: en }, 'zh-CN': { homework: zh } }, interpolation: { escapeValue: false } });
-  return { t: i18n.getFixedT(language, 'homework'), language };
+interface Marked {
+  readonly csv: string;
+  /** The summary and the warnings. */
+  readonly lines: readonly string[];
+  readonly hasMarks: boolean;
+}
+
+function explainRefusal(error: unknown, { t }: Wording): never {
+  throw error instanceof RefusedError ? new UsageError(t(error.code, LIMITS)) : error;
 }
 
 function csvOf(book: MarkBook, wording: Wording): string {
@@ -66,17 +84,6 @@ function csvOf(book: MarkBook, wording: Wording): string {
   const lesson = !book.assignment && columns.length === 1 ? columns[0]?.lesson : undefined;
   if (lesson) return lessonCsv(lesson, lessonRows(book, lesson, wording), wording);
   return classCsv(columns, classRows(book, columns, wording), wording);
-}
-
-/** Control characters are replaced, so that a file's name cannot send escape sequences to the terminal. */
-const printable = (csv: string): string => csv.replaceAll(/[^\P{Cc}\r\n]/gu, ' ');
-
-/** Returns the lines of its warning. */
-function writeGradebook(file: string, book: MarkBook, wording: Wording): readonly string[] {
-  const columns = columnsOf(book, wording);
-  const { csv, warning } = gradebookOf(columns, classRows(book, columns, wording), wording);
-  writeFileSync(file, printable(csv));
-  return warning === '' ? [] : ['', warning];
 }
 
 function summaryLines(book: MarkBook, { t, language }: Wording): readonly string[] {
@@ -102,9 +109,7 @@ async function markPaths(paths: readonly string[], ownFiles: readonly string[], 
     own.push('entries' in read ? read : withLessons(emptyBook(), [ownLessonOf(read)]));
   }
   const store = compressedStore();
-  const batch = await readBatch(filesAt(paths), store).catch((error: unknown) => {
-    throw error instanceof RefusedError ? new UsageError(wording.t(error.code, LIMITS)) : error;
-  });
+  const batch = await readBatch(filesAt(paths), store).catch((error: unknown) => explainRefusal(error, wording));
   const empty = own.find(({ assignment }) => assignment) ?? emptyBook(commonAssignment(batch.entries, batch.assignments));
   const book = withEntries(
     withLessons(
@@ -116,29 +121,69 @@ async function markPaths(paths: readonly string[], ownFiles: readonly string[], 
   const total = worksOf(book.entries).length;
   let done = 0;
   return new BookMarker(book, store, timedDriver).run(() => {
-    const line = wording.t('attemptProgress', { done: ++done, total });
-    if (stderr.isTTY && done < total) stderr.write(`${line}\r`);
-    else if (done === 1 || done % 10 === 0 || done === total) stderr.write(`${line}\n`);
+    done++;
+    writeProgress(stderr, wording.t('attemptProgress', { done, total }), done, total);
   });
+}
+
+async function markLessons({ paths, values, texts: { homework: wording }, stderr }: Request): Promise<Marked> {
+  if (values.reasons !== undefined) throw new UsageError('--reasons: expected together with --projects');
+  const book = await markPaths(paths, [values.assignment ?? [], values.lesson ?? []].flat(), wording, stderr);
+
+  const columns = columnsOf(book, wording);
+  const warnings = [
+    ...writeGradebook(values.gradebook, () => gradebookOf(columns, classRows(book, columns, wording), wording)),
+    ...writeGradebook(values.canvas, () => canvasGradebookOf(columns, classRows(book, columns, wording), wording)),
+  ];
+  return {
+    csv: csvOf(book, wording),
+    lines: [...summaryLines(book, wording), ...new Set(warnings)],
+    hasMarks: worksOf(book.entries).some(marksIn),
+  };
+}
+
+async function markProjects({ paths, values, texts, stderr }: Request, assignment: ProjectAssignment | undefined): Promise<Marked> {
+  if (values.assignment !== undefined && !assignment)
+    throw new UsageError(`--assignment ${values.assignment}: expected the file of a project's assignment, from this or an earlier release`);
+  const { title = '', rubric = DEFAULT_RUBRIC } = assignment ?? {};
+  const wording = texts.projects;
+
+  const files = paths.flatMap((path) => [...droppedFiles(path)]);
+  const submissions = await readExport(files).catch((error: unknown) => explainRefusal(error, texts.homework));
+  const entries = await markSubmissions(submissions, rubric, wording, stderr);
+
+  if (values.reasons !== undefined) writeFileSync(values.reasons, printable(reasonsCsv(rubric, entries, wording)));
+  const warnings = [
+    ...writeGradebook(values.gradebook, () => projectsGradebook(rubric, entries, wording)),
+    ...writeGradebook(values.canvas, () => canvasProjectsGradebook(title, rubric, entries, wording)),
+  ];
+  return {
+    csv: projectsCsv(rubric, entries, wording),
+    lines: [...weaknessLines(rubric, entries, wording), ...new Set(warnings)],
+    hasMarks: entries.some(({ result }) => typeof result === 'object'),
+  };
 }
 
 /** Returns the exit code. */
 export async function markHandIns(args: string[], stdout: Output = process.stdout, stderr: Output = process.stderr): Promise<number> {
-  const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS });
+  const { values, positionals: paths } = parseArgs({ args, allowPositionals: true, options: OPTIONS });
   if (values.help) {
     stdout.write(`${USAGE}\n`);
     return 0;
   }
-  const wording = await wordingFor(values.lang);
-  if (positionals.length === 0) throw new UsageError('expected a file, a folder or a ZIP archive: wheelhouse mark PATH');
+  const texts = await textsFor(values.lang);
+  if (paths.length === 0) throw new UsageError('expected a file, a folder or a ZIP archive: wheelhouse mark PATH');
   // Fail before the marking, which may take minutes.
-  for (const file of [values.out ?? [], values.gradebook ?? []].flat()) accessSync(dirname(file), constants.W_OK);
-  const book = await markPaths(positionals, [values.assignment ?? [], values.lesson ?? []].flat(), wording, stderr);
+  for (const file of [values.out, values.gradebook, values.canvas, values.reasons])
+    if (file !== undefined) accessSync(dirname(file), constants.W_OK);
 
-  const csv = printable(csvOf(book, wording));
-  if (values.out === undefined) stdout.write(csv);
-  else writeFileSync(values.out, csv);
-  const warnings = values.gradebook === undefined ? [] : writeGradebook(values.gradebook, book, wording);
-  for (const line of [...summaryLines(book, wording), ...warnings]) stderr.write(`${line.replaceAll(/\p{Cc}/gu, ' ')}\n`);
-  return worksOf(book.entries).some(marksIn) ? 0 : 1;
+  const assignment = values.assignment === undefined ? undefined : await readProjectAssignment(values.assignment);
+  if (assignment === 'damaged') throw new UsageError(`${values.assignment}: ${texts.homework.t('assignment.damaged')}`);
+  const request = { paths, values, texts, stderr };
+  const { csv, lines, hasMarks } = await (values.projects || assignment ? markProjects(request, assignment) : markLessons(request));
+
+  if (values.out === undefined) stdout.write(printable(csv));
+  else writeFileSync(values.out, printable(csv));
+  writeLines(stderr, lines);
+  return hasMarks ? 0 : 1;
 }

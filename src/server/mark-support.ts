@@ -14,13 +14,14 @@ import { hostDriver } from './host-driver.ts';
 const TIMER_SLACK_MS = 50;
 
 /** `location` is in bytes, because `unzip` leaves GBK names as they are. Links inside a folder are not followed. */
-function* walk(location: Buffer, path: string): Generator<PackedFile> {
+export function* walk(location: Buffer, path: string, isSkipped?: (folder: string) => boolean): Generator<PackedFile> {
   const stats = statSync(location);
   if (!stats.isDirectory()) return yield { path: path.replaceAll(sep, '/'), size: stats.size, read: async () => openAsBlob(location) };
   for (const name of readdirSync(location, 'buffer')) {
     const child = Buffer.concat([location, Buffer.from(sep), name]);
     const kind = lstatSync(child);
-    if (kind.isFile() || kind.isDirectory()) yield* walk(child, join(path, decodeCharacters(name)?.text ?? ''));
+    const text = decodeCharacters(name)?.text ?? '';
+    if (kind.isFile() || (kind.isDirectory() && !isSkipped?.(text))) yield* walk(child, join(path, text), isSkipped);
   }
 }
 
@@ -40,7 +41,7 @@ export function compressedStore(): AttemptStore {
 }
 
 /** The simulator is synchronous, so the marker's timer can fire only if each command is interrupted at the limit, and yields. */
-export function timedDriver(): ClosableDriver {
+export function timedDriver(seconds = TIME_LIMIT_S): ClosableDriver {
   const driver = hostDriver();
   const script = new Script('command()');
   const context = createContext();
@@ -49,7 +50,7 @@ export function timedDriver(): ClosableDriver {
     if (isClosed) throw new Error('the simulator was closed');
     try {
       context['command'] = command;
-      return await (script.runInContext(context, { timeout: TIME_LIMIT_S * 1000 }) as Promise<T>);
+      return await (script.runInContext(context, { timeout: seconds * 1000 }) as Promise<T>);
     } catch (error) {
       // After an interruption the marker's timer is due, and it gives the better reason.
       await setTimeout(TIMER_SLACK_MS);

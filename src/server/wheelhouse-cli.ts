@@ -36,8 +36,11 @@ const USAGE = `Usage:
   wheelhouse check FILE...
       Validate lesson files and solve them without a browser.
 
+  wheelhouse trial [--json] PATH
+      Apply a project and put it through failures. See wheelhouse trial --help.
+
   wheelhouse mark [OPTIONS] PATH...
-      Mark the hand-ins in files, folders and ZIP archives. See wheelhouse mark --help.
+      Mark the hand-ins or projects in files, folders and ZIP archives. See wheelhouse mark --help.
 
   wheelhouse export DIR [--no-fetch | --mirror URL]
       Write the page to DIR as a static site.
@@ -78,7 +81,9 @@ async function runPage(args: string[], packageRoot: string): Promise<void> {
   if (values.version)
     return console.log((JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as { version: string }).version);
   if (word !== undefined)
-    throw new UsageError(`unexpected argument "${word}": the first argument may be serve, watch, kubectl, helm, check, mark or export`);
+    throw new UsageError(
+      `unexpected argument "${word}": the first argument may be serve, watch, kubectl, helm, check, trial, mark or export`,
+    );
   if (values.host.trim() === '') throw new UsageError('--host: expected an address, such as 127.0.0.1 or 0.0.0.0');
   const port = readPort(values.port);
   const { servePage } = await import('./page-server.ts');
@@ -104,8 +109,9 @@ export async function main(packageRoot: string): Promise<void> {
     else if (command === 'watch') await (await import('./watch/watch-cli.ts')).runWatch(args, join(packageRoot, 'dist'));
     else if (command === 'check') process.exitCode = await (await import('./check-lesson.ts')).checkLessons(args);
     else if (command === 'mark') process.exitCode = await (await import('./mark-cli.ts')).markHandIns(args);
+    else if (command === 'trial') process.exitCode = await (await import('./trial-cli.ts')).runTrials(args);
     else await runPage(process.argv.slice(2), packageRoot);
   } catch (error) {
-    reportError(error, command === 'watch' || command === 'mark' ? `wheelhouse ${command}` : 'wheelhouse');
+    reportError(error, command === 'watch' || command === 'mark' || command === 'trial' ? `wheelhouse ${command}` : 'wheelhouse');
   }
 }

@@ -5,7 +5,7 @@
  *     protocol ← { compat ← worker ← server, scenes ← state ← { terminal, lessons } ← ui ← main.tsx }
  *
  * A layer may import anything from those in its `values`, and only types from those in its `types`. i18n sits beside scenes.
- * The server also uses the parts of state and lessons that need no browser, to check lessons.
+ * The server also uses the parts of scenes, state and lessons that need no browser, to check lessons and projects.
  * Tests and test support may import everything, and nothing else may import them.
  */
 const SHARED = ['base', 'kubernetes', 'yaml'];
@@ -29,7 +29,7 @@ const LAYERS = {
   protocol: { values: FOUNDATION, types: SIMULATOR },
   compat: { values: [...FOUNDATION, ...SIMULATOR], types: ['protocol'] },
   worker: { values: [...FOUNDATION, ...SIMULATOR, 'compat', 'protocol', 'polyfills'], types: [] },
-  server: { values: [...FOUNDATION, ...SIMULATOR, 'compat', 'protocol', 'worker', 'i18n', 'state', 'lessons'], types: [] },
+  server: { values: [...FOUNDATION, ...SIMULATOR, 'compat', 'protocol', 'worker', 'i18n', 'scenes', 'state', 'lessons'], types: [] },
   i18n: { values: FOUNDATION, types: [...SIMULATOR, 'protocol'] },
   scenes: { values: [...FOUNDATION, 'protocol', 'i18n'], types: SIMULATOR },
   state: { values: [...FOUNDATION, 'protocol', 'scenes', 'i18n'], types: SIMULATOR },

@@ -2,8 +2,8 @@
 
 /** Without a BOM, Excel reads the file in the system's legacy encoding. */
 const BYTE_ORDER_MARK = '\uFEFF';
-/** Matches text that a spreadsheet would convert: anything starting with a non-letter, booleans, and dates such as `May 5`. */
-const CONVERTED = /^[^\p{L}]|^(?:true|false)\s*$|^(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[\s./-]*\d/iu;
+/** Matches text that a spreadsheet would convert: anything starting with a non-letter but a lone `?`, booleans, and dates such as `May 5`. */
+const CONVERTED = /^(?!\?$)[^\p{L}]|^(?:true|false)\s*$|^(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[\s./-]*\d/iu;
 /** A spreadsheet keeps 15 digits of a number, and no leading zero. */
 const EXACT_NUMBER = /^[1-9]\d{0,14}$/;
 

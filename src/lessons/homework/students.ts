@@ -20,7 +20,7 @@ export interface Student extends Identity {
 }
 
 /** A single attempt has one field, which may hold a name, a number or both. */
-function identityOf({ name, number }: Entry): Identity {
+export function identityOf({ name, number }: Identity): Identity {
   if (number !== '') return { name, number };
   const plain = name.normalize('NFKC');
   const [found] = /(?<![A-Z])[A-Z]{1,3}\d{5,}|\d{5,}|^\d+$/.exec(plain) ?? [];

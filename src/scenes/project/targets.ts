@@ -55,7 +55,7 @@ export function kustomizationTarget<File extends FileText>(folder: string, files
 }
 
 /** Lists a file's workloads as `Deployment/NAMESPACE/NAME`, without the cost of parsing it. */
-function workloadsIn({ text }: FileText): readonly string[] {
+export function workloadsIn({ text }: FileText): readonly string[] {
   return text.split(/^---/m).flatMap((document) => {
     const kind = /^kind: *["']?(Deployment|StatefulSet|DaemonSet|ReplicaSet|Pod|CronJob|Job)\b/m.exec(document)?.[1];
     if (kind === undefined) return [];
@@ -88,16 +88,19 @@ const TOOL_FOLDER =
 /** Matches the apiVersion of a kind that needs no add-on: `v1`, `apps/v1` or `networking.k8s.io/v1`. */
 const BUILT_IN_VERSION = /apiVersion["']?: *["']?(?:v1\b|[a-z]+\/|[a-z.]+\.k8s\.io\/)/;
 
+/** Whether a folder below `top`, or one on the way to it, is named after a tool. */
+export const isToolFolder = (folder: string, top: string): boolean =>
+  folder
+    .slice(top.length)
+    .split('/')
+    .some((part) => TOOL_FOLDER.test(part));
+
 /** Leaves out the folders that are named after a tool, or that have only custom resources. */
 function applicationIn<File extends FileText>(manifests: readonly File[]): readonly File[] {
   const top = commonFolder(manifests.map(({ name }) => name));
   const kept = [...groupBy(manifests, ({ name }) => folderOf(name))].flatMap(([folder, files]) => {
-    const isNamedAfterTool = folder
-      .slice(top.length)
-      .split('/')
-      .some((part) => TOOL_FOLDER.test(part));
     const hasOnlyCustomResources = files.every(({ text }) => text.includes('apiVersion') && !BUILT_IN_VERSION.test(text));
-    return isNamedAfterTool || hasOnlyCustomResources ? [] : files;
+    return isToolFolder(folder, top) || hasOnlyCustomResources ? [] : files;
   });
 
   // Without a workload of its own, the rest is not the application.
@@ -111,11 +114,14 @@ function eachFolderAlone<File extends FileText>(manifests: readonly File[], all:
   });
 }
 
-/**
- * Returns the ways to apply a project. The application comes first, by size: its kustomizations, and the manifests that none of them
- * covers. Each folder alone follows, and then all of them with those of the tools.
- */
-export function applyTargets<File extends FileText>(project: string, files: readonly File[]): readonly ApplyTarget<File>[] {
+interface ProjectTargets<File extends FileText> {
+  /** By size: the kustomizations, and the manifests that none of them covers. */
+  readonly application: readonly ApplyTarget<File>[];
+  /** Each folder alone, and then all of them with those of the tools. */
+  readonly others: readonly ApplyTarget<File>[];
+}
+
+export function projectTargets<File extends FileText>(project: string, files: readonly File[]): ProjectTargets<File> {
   const all = files.filter(({ name }) => isBelow(project, name)).toSorted((a, b) => (a.name < b.name ? -1 : 1));
   const built = all.filter(({ name }) => isKustomization(name)).map(({ name }) => kustomizationTarget(folderOf(name), files));
   const covered = new Set(built.flatMap((target) => target.files));
@@ -126,9 +132,16 @@ export function applyTargets<File extends FileText>(project: string, files: read
   const plain = groupsOf(applicationIn(manifests)).map((group) => manifestsTarget(group, all));
   const withTools = groupsOf(manifests).map((group): ApplyTarget<File> => ({ ...manifestsTarget(group, all), extent: 'withTools' }));
 
-  const bySize = [...built, ...plain].toSorted((a, b) => b.files.length - a.files.length);
-  const targets = [...bySize, ...eachFolderAlone(manifests, all), ...withTools];
-  return [...groupBy(targets, ({ flags }) => flags.join(' ')).values()].flatMap((alike) => alike.slice(0, 1));
+  return {
+    application: [...built, ...plain].toSorted((a, b) => b.files.length - a.files.length),
+    others: [...eachFolderAlone(manifests, all), ...withTools],
+  };
+}
+
+/** Returns the ways to apply a project, those of its application first. */
+export function applyTargets<File extends FileText>(project: string, files: readonly File[]): readonly ApplyTarget<File>[] {
+  const { application, others } = projectTargets(project, files);
+  return [...groupBy([...application, ...others], ({ flags }) => flags.join(' ')).values()].flatMap((alike) => alike.slice(0, 1));
 }
 
 /**

@@ -3,7 +3,7 @@ import { type PackedFile, fileOfBlob, filesInZip } from '../zip.ts';
 import { pathFrom, projectOf } from '../../scenes/project/paths.ts';
 
 /** Bounds the walk through a huge folder that was dropped by mistake. */
-const MAX_ENTRIES = 20_000;
+export const MAX_ENTRIES = 20_000;
 
 /** Folders of downloaded or generated files. */
 const GENERATED_FOLDERS = new Set(['node_modules', '__MACOSX', '__pycache__', 'venv', 'site-packages', 'vendor', 'target']);
@@ -21,7 +21,8 @@ export interface Listing {
   readonly damagedArchives: readonly string[];
 }
 
-const isSkippedFolder = (name: string): boolean => GENERATED_FOLDERS.has(name) || (name.startsWith('.') && !HIDDEN_FOLDERS_KEPT.has(name));
+export const isSkippedFolder = (name: string): boolean =>
+  GENERATED_FOLDERS.has(name) || (name.startsWith('.') && !HIDDEN_FOLDERS_KEPT.has(name));
 
 /** Whether a tool or the operating system has put this file into the picked folder. */
 export function isClutter(path: string): boolean {

@@ -19,7 +19,7 @@ const MAX_REMEMBERED_FILES = 50;
 const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => (isObject(value) ? value : {});
 const textOr = (value: unknown, fallback: string): string => (typeof value === 'string' ? value : fallback);
 
-const documentsIn = memoize((text: string): readonly unknown[] => {
+export const documentsIn = memoize((text: string): readonly unknown[] => {
   try {
     return [...parseAllDocuments(text, { logLevel: 'silent', merge: true })].map((document): unknown => document.toJS());
   } catch {

@@ -1,0 +1,45 @@
+// Finds the line of a project that a finding, a trial's cause or a refusal is about.
+import type { FieldName } from '../../protocol/diagnosis.ts';
+import type { FieldProblem, FileText } from '../../protocol/index.ts';
+import type { ReleaseOrigin } from '../../protocol/releases.ts';
+import { findInFiles } from '../../scenes/findings/places.ts';
+import { locatePlace } from '../../scenes/project/charts.ts';
+import { locateField } from '../../yaml/locate-field.ts';
+import type { FilePlace } from './project.ts';
+
+export interface Placed {
+  readonly fields?: readonly FieldName[] | undefined;
+  readonly origins?: readonly ReleaseOrigin[] | undefined;
+  readonly problem?: FieldProblem | undefined;
+}
+
+function placeOfField(field: FieldName, files: readonly FileText[]): FilePlace | undefined {
+  if (field.source) return { file: field.source.file, line: field.source.line + 1 };
+  const found = findInFiles(field, files);
+  return found && { file: found.file.name, line: found.range.startLine };
+}
+
+function placeOfOrigin({ place }: ReleaseOrigin, files: readonly FileText[]): FilePlace | undefined {
+  const found = place && locatePlace(place, files);
+  return found && { file: found.file.name, line: found.range.startLine };
+}
+
+function placeOfProblem({ file: name, document, field, line }: FieldProblem, files: readonly FileText[]): FilePlace | undefined {
+  const file = files.find((each) => each.name === name);
+  return file && { file: name, line: line > 0 ? line : (locateField(file.text, document, field)?.startLine ?? 1) };
+}
+
+/** `files` are those that were applied. A field that is missing is placed at the nearest one above it. */
+export function placeIn(files: readonly FileText[], { fields = [], origins = [], problem }: Placed): FilePlace | undefined {
+  if (problem) return placeOfProblem(problem, files);
+
+  const isOfChart = origins.length > 0 && !fields[0]?.source;
+  const [place] = [
+    ...(isOfChart ? origins.flatMap((origin) => placeOfOrigin(origin, files) ?? []) : []),
+    ...fields.flatMap((field) => placeOfField(field, files) ?? []),
+  ];
+  return place;
+}
+
+/** Returns `k8s/api.yaml` for `shop/k8s/api.yaml`. */
+export const pathInProject = (file: string): string => file.slice(file.indexOf('/') + 1);

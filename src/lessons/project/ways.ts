@@ -1,0 +1,78 @@
+// Works out the ways to apply a project. Parts that define the same workload, such as `dev` and `prod`, are alternatives.
+import { lastPartOf } from '../../catalog/images/reference.ts';
+import { pulledImage } from '../../catalog/images/registry.ts';
+import type { FileText } from '../../protocol/index.ts';
+import { imagesIn } from '../../scenes/project/images/manifests.ts';
+import { workloadsIn } from '../../scenes/project/targets.ts';
+import { DEFAULT_CONFIG } from '../../state/config.ts';
+import type { ClusterDriver } from '../run/driver.ts';
+import { guideCommands } from './guides.ts';
+import { type Part, partsOf } from './parts.ts';
+import type { Project } from './project.ts';
+
+export interface RenderedPart extends Part {
+  /** Empty if they cannot be rendered. */
+  readonly manifests: readonly FileText[];
+  readonly workloads: readonly string[];
+  /** The images that are not well known. */
+  readonly ownImages: readonly string[];
+}
+
+/** The parts that are deployed together. */
+export type Way = readonly RenderedPart[];
+
+const PARTS_MAX = 30;
+const WAYS_MAX = 3;
+const RENDER_US = 60_000_000;
+
+async function rendered(part: Part, driver: ClusterDriver): Promise<RenderedPart> {
+  const output = part.render && (await driver.query<'tryOut'>({ type: 'tryOut', ...part.render, patienceUs: RENDER_US }));
+  const manifests = output ? [{ name: 'rendered.yaml', text: output.stdout }] : part.command.files;
+  const images = imagesIn(manifests).filter(({ key }) => pulledImage(key).isStandIn);
+  return {
+    ...part,
+    manifests,
+    workloads: [...new Set(manifests.flatMap(workloadsIn).map((key) => key.slice(key.lastIndexOf('/') + 1)))],
+    ownImages: images.map(({ key }) => lastPartOf(key)),
+  };
+}
+
+const shares = (a: readonly string[], b: readonly string[]): boolean => a.some((each) => b.includes(each));
+const isUnrendered = ({ manifests }: RenderedPart): boolean => manifests.every(({ text }) => text === '');
+
+/** A chart names its workloads after its release, so only its images show that it repeats a folder of manifests. */
+function areAlternatives(a: RenderedPart, b: RenderedPart): boolean {
+  const isOtherTool = a.command.program !== b.command.program;
+  if (isOtherTool && [a, b].some(isUnrendered)) return true;
+  return shares(a.workloads, b.workloads) || ((a.render ?? b.render) !== undefined && shares(a.ownImages, b.ownImages));
+}
+
+function wayWith(first: RenderedPart, parts: readonly RenderedPart[]): Way {
+  const way = [first];
+  for (const part of parts) if (way.every((other) => other !== part && !areAlternatives(other, part))) way.push(part);
+  // Namespaces, claims and settings go before the workloads that use them.
+  return parts.filter((part) => way.includes(part)).toSorted((a, b) => Math.sign(a.workloads.length) - Math.sign(b.workloads.length));
+}
+
+function best(ways: readonly Way[], scoreOf: (way: Way) => number): readonly Way[] {
+  const highest = Math.max(...ways.map(scoreOf));
+  return ways.filter((way) => scoreOf(way) === highest);
+}
+
+/**
+ * Returns the ways that the project's instructions name, and of those the ones with the most workloads. If there are several, the first
+ * is a guess. It may open another cluster in the driver.
+ */
+export async function waysToApply({ files }: Project, driver: ClusterDriver): Promise<readonly Way[]> {
+  const listed = partsOf(files, guideCommands(files)).slice(0, PARTS_MAX);
+  if (listed.some(({ render }) => render)) await driver.open(DEFAULT_CONFIG, undefined);
+
+  const parts: RenderedPart[] = [];
+  for (const part of listed) parts.push(await rendered(part, driver));
+
+  const byParts = new Map(parts.map((part) => wayWith(part, parts)).map((way) => [way.map((part) => parts.indexOf(part)).join(), way]));
+  const countWorkloads = (way: Way): number => way.flatMap(({ workloads }) => workloads).length;
+  const withWorkloads = best([...byParts.values()], (way) => Math.sign(countWorkloads(way)));
+  const named = best(withWorkloads, (way) => Number(way.some(({ isInGuide, workloads }) => isInGuide && workloads.length > 0)));
+  return best(named, countWorkloads).slice(0, WAYS_MAX);
+}

@@ -1,0 +1,51 @@
+// The texts and the output of the commands that print sentences.
+import { type i18n as I18n, createInstance } from 'i18next';
+import * as en from '../i18n/en/index.ts';
+import * as later from '../i18n/en/later.ts';
+import type { Language } from '../i18n/index.ts';
+import * as zhCN from '../i18n/zh-CN/index.ts';
+import type { ProjectWording } from '../lessons/homework/projects/words.ts';
+import type { Wording } from '../lessons/homework/remarks.ts';
+import { findingSentence } from '../scenes/findings/words.ts';
+import { UsageError } from './users.ts';
+
+export interface Output {
+  readonly isTTY?: boolean;
+  write(text: string): unknown;
+}
+
+export interface Texts {
+  readonly i18n: I18n;
+  readonly homework: Wording;
+  readonly projects: ProjectWording;
+}
+
+export async function textsFor(asked = process.env['LANG']?.startsWith('zh') ? 'zh-CN' : 'en'): Promise<Texts> {
+  if (asked !== 'en' && asked !== 'zh-CN') throw new UsageError(`--lang ${asked}: expected en or zh-CN`);
+  const language: Language = asked;
+  const i18n = createInstance();
+  await i18n.init({ lng: language, resources: { en: { ...en, ...later }, 'zh-CN': { ...zhCN } }, interpolation: { escapeValue: false } });
+
+  const trials: ProjectWording['trials'] = {
+    t: i18n.getFixedT(language, 'trials'),
+    sentenceOf: (finding) => findingSentence(finding, i18n),
+  };
+  return {
+    i18n,
+    homework: { t: i18n.getFixedT(language, 'homework'), language },
+    projects: { t: i18n.getFixedT(language, 'rubric'), trials },
+  };
+}
+
+/** Control characters are replaced, so that a file's name cannot send escape sequences to the terminal. */
+export const printable = (text: string): string => text.replaceAll(/[^\P{Cc}\r\n]/gu, ' ');
+
+export function writeLines(output: Output, lines: readonly string[]): void {
+  for (const line of lines) output.write(`${line.replaceAll(/\p{Cc}/gu, ' ')}\n`);
+}
+
+/** Overwrites the line on a terminal. Elsewhere it writes every tenth. */
+export function writeProgress(output: Output, line: string, done: number, total: number): void {
+  if (output.isTTY && done < total) output.write(`${line}\r`);
+  else if (done === 1 || done % 10 === 0 || done === total) output.write(`${line}\n`);
+}

@@ -1,0 +1,58 @@
+// `wheelhouse mark --projects PATH`: marks the students' own projects in a learning platform's export.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { ATTEMPT_MAX_MB } from '../lessons/homework/attempt.ts';
+import type { Gradebook } from '../lessons/homework/gradebook.ts';
+import { MB } from '../lessons/homework/limits.ts';
+import { ProjectMarker } from '../lessons/homework/projects/marker.ts';
+import type { ProjectEntry } from '../lessons/homework/projects/marks.ts';
+import { type Submission, openSubmission } from '../lessons/homework/projects/read-export.ts';
+import { type ProjectAssignment, type Rubric, parseProjectAssignment } from '../lessons/homework/projects/rubric.ts';
+import { commonWeaknesses } from '../lessons/homework/projects/summary.ts';
+import { type ProjectWording, itemText, reasonText } from '../lessons/homework/projects/words.ts';
+import { PROJECT_LIMITS } from '../lessons/project/project.ts';
+import { readText } from '../state/read-text.ts';
+import { type Output, printable, writeProgress } from './cli-texts.ts';
+import { timedDriver } from './mark-support.ts';
+
+/** Returns undefined for any other file, such as an assignment of lessons. */
+export async function readProjectAssignment(file: string): Promise<ProjectAssignment | 'damaged' | undefined> {
+  const decoded = await readText(new Blob([readFileSync(file)]), ATTEMPT_MAX_MB * MB);
+  return typeof decoded === 'object' ? parseProjectAssignment(decoded.text) : undefined;
+}
+
+export async function markSubmissions(
+  submissions: readonly Submission[],
+  rubric: Rubric,
+  { t }: ProjectWording,
+  stderr: Output,
+): Promise<readonly ProjectEntry[]> {
+  const marker = new ProjectMarker(rubric, () => timedDriver(PROJECT_LIMITS.seconds));
+  const entries: ProjectEntry[] = [];
+  for (const submission of submissions) {
+    const { entry, project } = await openSubmission(submission);
+    entries.push(project ? { ...entry, result: await marker.mark(project) } : entry);
+
+    const [done, total] = [entries.length, submissions.length];
+    writeProgress(stderr, t('cli.progress', { done, total }), done, total);
+  }
+  marker.close();
+
+  const collator = new Intl.Collator('en', { numeric: true });
+  return entries.toSorted((a, b) => collator.compare(a.number, b.number) || collator.compare(a.name, b.name));
+}
+
+export function weaknessLines(rubric: Rubric, entries: readonly ProjectEntry[], wording: ProjectWording): readonly string[] {
+  const lines = commonWeaknesses(rubric, entries).flatMap(({ item, missed, decided, typical }) => [
+    `  ${missed}/${decided}  ${itemText(item, wording)}`,
+    `      ${typical.entry.name || typical.entry.number}: ${reasonText(typical.mark, wording)}`,
+  ]);
+  return lines.length > 0 ? ['', wording.t('cli.weaknesses'), ...lines] : [];
+}
+
+/** Writes a gradebook if its flag was given, and returns the lines of its warning. */
+export function writeGradebook(file: string | undefined, gradebook: () => Gradebook): readonly string[] {
+  if (file === undefined) return [];
+  const { csv, warning } = gradebook();
+  writeFileSync(file, printable(csv));
+  return warning === '' ? [] : ['', warning];
+}

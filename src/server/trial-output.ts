@@ -1,0 +1,136 @@
+// Writes the findings and trials of a project as text and as JSON.
+import { reasonText } from '../lessons/homework/projects/words.ts';
+import { type Placed, pathInProject, placeIn } from '../lessons/project/places.ts';
+import type { FilePlace } from '../lessons/project/project.ts';
+import type { TriedProject } from '../lessons/project/try-project.ts';
+import type { Verdict } from '../protocol/diagnosis.ts';
+import type { TrialReport } from '../protocol/trials.ts';
+import { findingSentence, findingWords } from '../scenes/findings/words.ts';
+import { gradeOf, resultCounts, trialRows } from '../scenes/trials/rows.ts';
+import { causeSentence, fixedAssumptions, obstacleSentence, omissionSentences, trialSummary, trialTitle } from '../scenes/trials/words.ts';
+import { DEFAULT_CONFIG } from '../state/config.ts';
+import type { Texts } from './cli-texts.ts';
+
+interface ListedFinding {
+  readonly verdict: Verdict;
+  readonly code: string | undefined;
+  readonly object: string | null;
+  readonly message: string;
+  readonly remedy: string | null;
+  readonly file: string | null;
+  readonly line: number | null;
+}
+
+function placeOf({ files }: TriedProject, placed: Placed | undefined): FilePlace | undefined {
+  const place = placed && placeIn(files, placed);
+  return place && { ...place, file: pathInProject(place.file) };
+}
+
+/** A command's error comes first. */
+function findingsOf(tried: TriedProject, { i18n, projects }: Texts): readonly ListedFinding[] {
+  const at = (placed: Placed): Pick<ListedFinding, 'file' | 'line'> => placeOf(tried, placed) ?? { file: null, line: null };
+  const refusals = [tried.refusal ?? []]
+    .flat()
+    .map((refusal): ListedFinding => ({
+      verdict: refusal.verdict === 'missed' ? 'problem' : 'notSimulated',
+      code: refusal.reason.code,
+      object: refusal.problem?.object || null,
+      message: reasonText(refusal, projects),
+      remedy: null,
+      ...at(refusal),
+    }));
+  const findings = tried.findings.map((finding): ListedFinding => ({
+    verdict: finding.verdict,
+    code: finding.cause?.code ?? finding.symptom?.code,
+    object: `${finding.subject.kind}/${finding.subject.name}`,
+    message: findingSentence(finding, i18n),
+    remedy: findingWords(finding, i18n.t).remedy || null,
+    ...at({ fields: [...finding.fields, { ...finding.subject, path: '' }], origins: finding.origins }),
+  }));
+  return [...refusals, ...findings];
+}
+
+function trialEntry(report: TrialReport, tried: TriedProject, { projects: { trials } }: Texts): object {
+  const { kind, target, result, dataLost, isStuck, visits, harmedSeconds, cause } = report;
+  const place = placeOf(tried, cause);
+  return {
+    kind,
+    target: target.name,
+    result,
+    dataLost,
+    cause: place ?? null,
+    weakness: cause
+      ? { code: cause.weakness.code, workload: cause.weakness.workload, message: causeSentence(cause.weakness, trials) }
+      : null,
+    isNormal: gradeOf(report) === 'normal',
+    isStuck,
+    targetKind: target.kind,
+    namespace: target.namespace || null,
+    visits,
+    harmedSeconds,
+  };
+}
+
+export function trialJson(tried: TriedProject, texts: Texts): object {
+  const { plan, reports, steps, otherWays } = tried;
+  const { trials } = texts.projects;
+  return {
+    trials: reports.map((report) => trialEntry(report, tried, texts)),
+    findings: findingsOf(tried, texts),
+    notRunBecause: plan.obstacle ? obstacleSentence(plan.obstacle, trials) : null,
+    omissions: omissionSentences(plan, trials),
+    assumptions: plan.programs.map(({ usual: _usual, ...program }) => program),
+    steps,
+    otherWays,
+  };
+}
+
+const placeText = (place: Partial<Pick<ListedFinding, 'file' | 'line'>> | undefined): string =>
+  place?.file ? `${place.file}:${place.line}: ` : '';
+
+/** A Chinese character is two columns wide. */
+const widthOf = (text: string): number => text.length + (text.match(/\p{Script=Han}/gu)?.length ?? 0);
+
+function tableLines(tried: TriedProject, { projects: { trials } }: Texts): readonly string[] {
+  const rows = trialRows(tried.reports).map(({ trials: played }) => played.map(({ report }) => report));
+  const cellsOf = (report: TrialReport): readonly string[] => [trials.t(`result.${gradeOf(report)}`), trialTitle(report, trials)];
+  const widths = [0, 1].map((column) => Math.max(...tried.reports.map((report) => widthOf(cellsOf(report)[column] ?? ''))));
+  const padded = (cell: string, column: number): string => cell + ' '.repeat((widths[column] ?? 0) - widthOf(cell));
+
+  return rows.flatMap((reports) => {
+    const cause = reports[0]?.cause;
+    const lines = reports.map((report) => `  ${[...cellsOf(report).map(padded), trialSummary(report, trials)].join('  ')}`);
+    return cause ? [...lines, `      ${placeText(placeOf(tried, cause))}${causeSentence(cause.weakness, trials)}`] : lines;
+  });
+}
+
+export function trialLines(tried: TriedProject, texts: Texts): readonly string[] {
+  const { t, trials } = texts.projects;
+  const { plan, reports, steps, otherWays } = tried;
+  const findings = findingsOf(tried, texts).flatMap((finding) => [
+    `  ${placeText(finding)}${t(`cli.verdicts.${finding.verdict}`)}: ${finding.message}`,
+    ...(finding.verdict === 'problem' && finding.remedy ? [`      ${finding.remedy}`] : []),
+  ]);
+  const counts = resultCounts(reports).map(({ result, count }) =>
+    trials.t('count', { number: count, result: trials.t(`result.${result}`) }),
+  );
+  const assumptions = plan.programs.map(({ workloads, startSeconds, visitsPerSecond }) => {
+    const replace = { workloads: workloads.join(t('separator')), startSeconds, visitsPerSecond };
+    return t(visitsPerSecond === undefined ? 'cli.assumedStart' : 'cli.assumedLoad', { replace });
+  });
+
+  return [
+    t('cli.steps'),
+    ...steps.map((step) => `  ${step}`),
+    ...otherWays.map((way) => t('cli.guessed', { way })),
+    '',
+    ...(findings.length > 0 ? [t('cli.findings'), ...findings] : [t('cli.noFindings')]),
+    '',
+    ...(plan.obstacle ? [`${t('cli.notRun')} ${obstacleSentence(plan.obstacle, trials)}`] : [t('cli.trials'), ...tableLines(tried, texts)]),
+    '',
+    ...(plan.obstacle
+      ? []
+      : [...assumptions, ...fixedAssumptions(plan, DEFAULT_CONFIG.nodes.length, trials), ...omissionSentences(plan, trials)]),
+    counts.join(t('separator')),
+  ];
+}
