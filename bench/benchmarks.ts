@@ -11,6 +11,7 @@ import { benchmarks as scale } from './scale.ts';
 import { benchmarks as scheduler } from './scheduler.ts';
 import { benchmarks as tiers } from './tiers.ts';
 import { benchmarks as traffic } from './traffic.ts';
+import { benchmarks as trialsPage } from './trials-page.ts';
 import { benchmarks as visits } from './visits.ts';
 
 /** All benchmark modules. Add new ones here. */
@@ -19,6 +20,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   ...page,
   ...traffic,
   ...map,
+  ...trialsPage,
   ...visits,
   ...dashboard,
   ...diagnosis,

@@ -53,7 +53,11 @@ export default {
       used: 'This allows the request',
     },
   },
-  trials: { name: 'Will it survive?', hint: 'Put your application through failures, in copies of the cluster' },
+  trials: {
+    name: 'Will it survive?',
+    hint: 'Will it survive? Put your application through failures, in copies of the cluster',
+    back: 'Back to your objects',
+  },
   release: {
     name: 'Release',
     empty: 'Helm releases appear here',

@@ -42,7 +42,7 @@ export default {
     allowedNow: '{{action}}：现已允许',
     cell: { no: '不允许', yes: '允许', some: '仅限指定名称的对象', refused: '被拒绝的请求需要这项权限', used: '请求凭这项权限获准' },
   },
-  trials: { name: '扛得住吗？', hint: '在集群的拷贝里，让你的应用经历各种故障' },
+  trials: { name: '扛得住吗？', hint: '扛得住吗？在集群的拷贝里，让你的应用经历各种故障', back: '回到你的对象' },
   release: {
     name: 'Release',
     empty: 'Helm 的 Release 会显示在这里',

@@ -6,7 +6,16 @@ import { type Html, markup } from './html.ts';
 import { reportMap } from './report-map.ts';
 import { type TrialRow, gradeOf, resultCounts, trialRows } from './rows.ts';
 import { TIMELINE_BOX, timelineShape } from './timeline.ts';
-import { type TrialWords, causeSentence, durationText, fixedAssumptions, omissionSentences, trialNumbers, trialTitle } from './words.ts';
+import {
+  type TrialWords,
+  causeSentence,
+  durationText,
+  fixedAssumptions,
+  omissionSentences,
+  remainingCause,
+  trialNumbers,
+  trialTitle,
+} from './words.ts';
 
 export interface ReportContent {
   readonly title: string;
@@ -61,7 +70,7 @@ function rowHtml({ trials }: TrialRow, content: ReportContent, words: TrialWords
     if (!verdict?.works || !cure) return trialHtml(report, words);
 
     const seconds = Math.max(report.timeline.length, verdict.report.timeline.length);
-    return markup`${trialHtml(report, words, seconds)}<p><b>${t('cure.after')}</b> · ${trialNumbers(verdict.report, words)}</p>
+    return markup`${trialHtml(report, words, seconds)}<p><b>${t('cure.after')}</b> · ${trialNumbers(verdict.report, words)} ${remainingCause(verdict.report, words)}</p>
 ${timelineHtml(verdict.report, words, seconds)}<pre>${cureText(cure.edits, words)}</pre>`;
   });
 

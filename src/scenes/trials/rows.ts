@@ -1,5 +1,5 @@
 // Orders the reports of a run by harm, and merges those that have one cause.
-import { NORMAL_WEAKNESSES, type TrialReport, type TrialResult } from '../../protocol/trials.ts';
+import { NORMAL_WEAKNESSES, TRIAL_KINDS, type TrialReport, type TrialResult } from '../../protocol/trials.ts';
 
 export interface PlayedTrial {
   /** The trial's index in the plan. */
@@ -26,6 +26,9 @@ export function gradeOf({ result, cause }: TrialReport): TrialGrade {
 
 /** Sorts the more harmful report first. */
 function compareHarm(a: TrialReport, b: TrialReport): number {
+  // Lost data outweighs any downtime, and is the worse the more ordinary the failure that loses it.
+  if (a.dataLost && b.dataLost) return TRIAL_KINDS.indexOf(a.kind) - TRIAL_KINDS.indexOf(b.kind);
+
   return (
     GRADES_BY_HARM.indexOf(gradeOf(a)) - GRADES_BY_HARM.indexOf(gradeOf(b)) ||
     Number(b.dataLost) - Number(a.dataLost) ||

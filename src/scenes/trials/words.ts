@@ -39,6 +39,7 @@ export function trialSummary(report: TrialReport, words: Translation): string {
   if (result === 'unharmed') return t(visits.answered > 0 ? 'summary.noVisitFailed' : 'summary.nothingDown');
 
   if (dataLost) return t('summary.dataLost');
+  if (isStuck && visits.failed > 0) return t('summary.stillFailing', { failed: visits.failed, total: visits.failed + visits.answered });
   if (isStuck) return t(harmedSeconds > 0 ? 'summary.notRecovered' : 'summary.stuck');
   if (isUnvisited || visits.failed === 0) return t('summary.down', { duration: durationText(harmedSeconds, words) });
   return failedVisitsText(report, words);
@@ -81,6 +82,11 @@ export function trialNumbers(report: TrialReport, words: Translation): string {
 
   if (sentences.length === 0) return t('numbers.sentence', { text: trialSummary(report, words) });
   return sentences.reduce((first, second) => t('numbers.both', { first, second }));
+}
+
+/** Says what still harms a trial that was played with a cure. */
+export function remainingCause({ cause }: TrialReport, words: Translation): string | undefined {
+  return cause && words.t('cure.remains', { cause: causeLabel(cause.weakness, words) });
 }
 
 const CONNECTION_FAILURES = ['refused', 'timeout', 'unresolved', 'noAddress'] as const;

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { isEmbedded } from '../../../state/embed.ts';
 import { type WorldState, useWorld } from '../../../state/store.ts';
+import { useViews } from '../../../state/views.ts';
 import { useActivity } from '../../actions/layout.ts';
 import { offerTrials } from '../../actions/trials/offer.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -19,7 +20,10 @@ export function TrialsOffer({ otherwise }: { readonly otherwise: React.ReactNode
   const { t } = useTranslation('story');
   const isDue = useWorld(hasAppliedProject);
   const inLesson = useActivity() === 'lesson';
+  const isShown = useViews(({ main, appPicture }) => main === 'apps' && appPicture === 'trials');
   if (!isDue || inLesson || isEmbedded) return otherwise;
+  if (isShown) return undefined;
+
   return (
     <Button small look="outlined" data-testid="trials-offer" onClick={offerTrials}>
       {t('trialsOffer')}

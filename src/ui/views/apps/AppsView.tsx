@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { APP_PICTURES, useViews } from '../../../state/views.ts';
+import { APP_PICTURES, type AppPicture, useViews } from '../../../state/views.ts';
 import { isWatching } from '../../../state/watch.ts';
 import { offerTrials } from '../../actions/trials/offer.ts';
 import { ViewHeader } from '../../diagram/ViewHeader.tsx';
@@ -29,57 +29,69 @@ const PICTURES = {
   trials: Trials,
 };
 
-/** The user's objects at the playhead, or one topic of them. */
+/** The trials have a button of their own. */
+const TOPICS = APP_PICTURES.filter((id) => id !== 'trials');
+
+const showPicture = (appPicture: AppPicture): void => useViews.setState({ appPicture });
+
+/** Opens the trials, or leads back from them. It stays one element, so that it keeps the keyboard's focus. */
+function TrialsButton({ isOpen }: { readonly isOpen: boolean }): React.JSX.Element {
+  const { t } = useTranslation('apps');
+  const label = t(isOpen ? 'objects.name' : 'trials.name');
+  return (
+    <Button
+      small
+      look="outlined"
+      icon={isOpen ? 'chevronLeft' : 'shield'}
+      hint={t(isOpen ? 'trials.back' : 'trials.hint')}
+      className={isOpen ? undefined : styles['trials']}
+      aria-label={label}
+      data-testid={isOpen ? 'trials-close' : 'trials-open'}
+      onClick={isOpen ? () => showPicture('objects') : offerTrials}
+    >
+      <span>{label}</span>
+    </Button>
+  );
+}
+
+/** The user's objects at the playhead, one topic of them, or their trials. */
 export function AppsView(): React.JSX.Element {
   const { t } = useTranslation('apps');
   const picture = useViews((state) => state.appPicture);
   const [isList, setList] = useState(false);
-  const Picture = isList ? ObjectList : PICTURES[picture];
-  const showsTrials = picture === 'trials' && !isList;
-  const toggleTrials = (): void => {
-    setList(false);
-    if (showsTrials) useViews.setState({ appPicture: 'objects' });
-    else offerTrials();
-  };
+  const showsTrials = picture === 'trials';
+  const Picture = isList && !showsTrials ? ObjectList : PICTURES[picture];
   return (
     <div className={styles['view']} data-testid="apps">
       <ViewHeader>
-        {!isWatching && (
-          <Button
-            small
-            look="outlined"
-            hint={t('trials.hint')}
-            aria-pressed={showsTrials}
-            data-auto-hide
-            data-testid="trials-open"
-            onClick={toggleTrials}
-          >
-            {t('trials.name')}
-          </Button>
+        {!isWatching && <TrialsButton isOpen={showsTrials} />}
+        {!showsTrials && (
+          <>
+            <select
+              value={picture}
+              aria-label={t('picture')}
+              data-testid="apps-picture"
+              onChange={({ target }) => {
+                setList(false);
+                showPicture(TOPICS[target.selectedIndex] ?? 'objects');
+              }}
+            >
+              {TOPICS.map((id) => (
+                <option key={id} value={id}>
+                  {t(`${id}.name`)}
+                </option>
+              ))}
+            </select>
+            <IconButton
+              small
+              icon="list"
+              label={t('showList')}
+              aria-pressed={isList}
+              data-testid="apps-as-list"
+              onClick={() => setList(!isList)}
+            />
+          </>
         )}
-        <select
-          value={picture}
-          aria-label={t('picture')}
-          data-testid="apps-picture"
-          onChange={({ target }) => {
-            setList(false);
-            useViews.setState({ appPicture: APP_PICTURES[target.selectedIndex] ?? 'objects' });
-          }}
-        >
-          {APP_PICTURES.map((id) => (
-            <option key={id} value={id} hidden={id === 'trials'}>
-              {t(`${id}.name`)}
-            </option>
-          ))}
-        </select>
-        <IconButton
-          small
-          icon="list"
-          label={t('showList')}
-          aria-pressed={isList}
-          data-testid="apps-as-list"
-          onClick={() => setList(!isList)}
-        />
       </ViewHeader>
       <Picture />
       <EditDialog />

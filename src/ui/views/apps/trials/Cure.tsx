@@ -4,7 +4,7 @@ import { useLesson } from '../../../../lessons/state.ts';
 import type { TrialCause, TrialReport } from '../../../../protocol/trials.ts';
 import { cureText } from '../../../../scenes/trials/cure-text.ts';
 import { gradeOf } from '../../../../scenes/trials/rows.ts';
-import { trialNumbers } from '../../../../scenes/trials/words.ts';
+import { remainingCause, trialNumbers } from '../../../../scenes/trials/words.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
 import { type EditorFile, activateFile, setText } from '../../../actions/files/files.ts';
 import { showEditor } from '../../../actions/layout.ts';
@@ -14,6 +14,18 @@ import { Timeline } from './Timeline.tsx';
 import styles from './Trials.module.css';
 import type { CureState } from './useCure.ts';
 import { useWords } from './words.ts';
+
+const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
+
+/** The editor can undo a change only in a file that it has shown before, so each file is shown first. */
+async function editFiles(files: readonly EditorFile[]): Promise<void> {
+  showEditor();
+  for (const { id, text } of files) {
+    activateFile(id);
+    await nextFrame().then(nextFrame);
+    setText(id, text);
+  }
+}
 
 interface EditButtonProps {
   readonly causeId: string;
@@ -28,11 +40,7 @@ function EditButton({ causeId, label, files }: EditButtonProps): React.JSX.Eleme
   const edit = ({ currentTarget }: React.MouseEvent): void => {
     // The button is about to disappear.
     currentTarget.closest('li')?.querySelector('button')?.focus();
-    for (const { id, text } of files) {
-      setText(id, text);
-      activateFile(id);
-    }
-    showEditor();
+    void editFiles(files);
     if (isHint) import('../../../../lessons/player.ts').then(({ countFix }) => countFix(causeId)).catch(reportFailure);
   };
 
@@ -81,9 +89,10 @@ interface FutureProps {
   readonly label: string;
   readonly report: TrialReport;
   readonly seconds: number;
+  readonly note?: string | undefined;
 }
 
-function Future({ label, report, seconds }: FutureProps): React.JSX.Element {
+function Future({ label, report, seconds, note }: FutureProps): React.JSX.Element {
   const words = useWords();
   const grade = gradeOf(report);
   return (
@@ -92,7 +101,9 @@ function Future({ label, report, seconds }: FutureProps): React.JSX.Element {
         {label} · <span>{words.t(`result.${grade}`)}</span>
       </h4>
       <Timeline report={report} seconds={seconds} />
-      <p className={styles['numbers']}>{trialNumbers(report, words)}</p>
+      <p className={styles['numbers']}>
+        {trialNumbers(report, words)} {note}
+      </p>
     </div>
   );
 }
@@ -106,7 +117,7 @@ export function Comparison({ report, cure }: { readonly report: TrialReport; rea
   return (
     <div className={styles['futures']}>
       <Future label={words.t('cure.before')} report={report} seconds={seconds} />
-      <Future label={words.t('cure.after')} report={cure.report} seconds={seconds} />
+      <Future label={words.t('cure.after')} report={cure.report} seconds={seconds} note={remainingCause(cure.report, words)} />
     </div>
   );
 }
