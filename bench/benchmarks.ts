@@ -6,6 +6,7 @@ import type { Benchmark } from './lib.ts';
 import { benchmarks as map } from './map.ts';
 import { benchmarks as page } from './page.ts';
 import { benchmarks as project } from './project.ts';
+import { benchmarks as projects } from './projects.ts';
 import { benchmarks as realCluster } from './real-cluster.ts';
 import { benchmarks as scale } from './scale.ts';
 import { benchmarks as scheduler } from './scheduler.ts';
@@ -27,6 +28,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   ...calls,
   ...tiers,
   ...project,
+  ...projects,
   ...helm,
   ...realCluster,
   ...scheduler,

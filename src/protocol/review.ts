@@ -81,8 +81,11 @@ interface Reasons {
   notApplied: { message: string };
   missingFile: { file: string };
   unknownKind: { kind: string };
+  uncertainCall: NoParams;
   noCallFound: Named;
   unknownImage: Named & { image: string };
+  otherController: { message: string };
+  assumedMemory: NoParams;
   assumedStart: NoParams;
   unexplained: NoParams;
   noVisits: NoParams;

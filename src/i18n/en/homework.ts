@@ -27,7 +27,7 @@ export default {
   unrecorded:
     'Task {{task}} has no record, so it and later tasks are not counted. This happens when a link opens a lesson midway. Open the attempt to see the work.',
   unverified:
-    'Could not verify task {{task}}: the replay differs from what the student saw, so there is no total. Open the attempt and mark the rest yourself.',
+    'Could not verify task {{task}}: the replay differs from what the student saw, or its check depends on a guess, so there is no total. Open the attempt and mark the rest yourself.',
   opened: 'This is a copy of {{name}}’s cluster. Yours is in My clusters.',
   backToMarks: 'Back to the marks',
   needsLessonFlag: 'Some attempts are for a lesson that is not built in. Name the file that you gave out with --assignment or --lesson.',

@@ -180,6 +180,9 @@ export async function willHold(
   // Running commands at every moment is slow, and is needless for an item that time alone does not meet.
   const items = checklist?.filter((item) => item.after.length === 0 && (item.waits || !isSlow(item.goal)));
   const foreseen = items?.map((item) => item.goal) ?? goal;
+  // A forecast would play the trials at each of its moments.
+  if (position === undefined && (hasCondition(foreseen, 'trials') || hasCondition(foreseen, 'project'))) return false;
+
   const observe = observationOf(foreseen, context, checklist ? quickQueriesOf : queriesOf);
   const { moments } = await withPatterns(cluster.query({ type: 'forecast', observe, position }));
   const holdsAt = (observed: ObserveAnswer): boolean => judge(foreseen, observed, context.answer).holds;

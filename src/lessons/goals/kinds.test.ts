@@ -73,3 +73,23 @@ test('survives counts a pod that was added after a stop only at the next try', a
   expect(await attempt(stop, runOn('node-2'))).toMatchObject({ code: 'noSurvivor' });
   expect(await attempt({ input: { type: 'nodeStart', node: 'node-1' } }, stop)).toBe('met');
 });
+
+test('with `each`, a condition holds for every container and sidecar, and not just for one', async () => {
+  const path = 'spec.containers[*].resources.limits.memory';
+  const attempt = await start(`goal: {objects: {kind: pods, where: {'${path}': {exists: true, each: true}}}}`);
+  const limited = { image: 'nginx:1.27', resources: { limits: { memory: '64Mi' } } };
+  const run = (name: string, sidecar: object): string => {
+    const spec = { containers: [{ name: 'web', ...limited }], initContainers: [{ name: 'extra', restartPolicy: 'Always', ...sidecar }] };
+    return `kubectl run ${name} --image=nginx:1.27 --overrides='${JSON.stringify({ spec })}'`;
+  };
+  expect(await attempt(run('half', { image: 'redis:7' }))).not.toBe('met');
+  expect(await attempt(run('whole', { ...limited, image: 'redis:7' }))).toBe('met');
+});
+
+test('the checks of a project and its trials need no names, and give their reasons', async () => {
+  const attempt = await start('goal: [{project: {ready: 1}}, {project: namespace}, {trials: {kinds: [deletePod]}}]');
+  expect(await attempt()).toMatchObject({ judgement: { reason: { code: 'noWorkload' } } });
+  const bare = await attempt('kubectl create namespace mine', 'kubectl run any --image=nginx:1.27 -n mine');
+  expect(bare).toMatchObject({ judgement: { weakness: { code: 'noOwner', workload: 'any' } } });
+  expect(await attempt('kubectl delete pod any -n mine', 'kubectl create deployment any --image=nginx:1.27 -n mine')).toBe('met');
+});

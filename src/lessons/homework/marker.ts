@@ -35,7 +35,7 @@ export type MarkProblem =
 /**
  * `unconfirmed`: the attempt claims a solution that the replay does not confirm. `unrecorded`: this task or an earlier one was passed
  * without a record, as by a link to a later task. `unmarked`: a replay cannot verify this kind of task.
- * `unverified`: the replay differs from the student's run, so it says nothing about the task.
+ * `unverified`: the replay differs from the student's run, so it says nothing about the task, or the goal depends on a guess.
  * `retried`: solved, but only first answers count and the first was wrong.
  */
 export type TaskMark = 'solved' | 'unsolved' | 'unconfirmed' | 'unrecorded' | 'unmarked' | 'unverified' | 'retried';
@@ -105,7 +105,7 @@ export function firstMissed({ places, tasks }: Marks): MarkPlace | undefined {
 
 const isRecorded = (record: TaskRecord): boolean => Object.keys(record).length > 0;
 
-function marksOf(lesson: Lesson, { progress }: Attempt, { solved, items, isUnverified }: Marked): Marks {
+function marksOf(lesson: Lesson, { progress }: Attempt, { solved, items, undecided, isUnverified }: Marked): Marks {
   const { tasks } = lesson;
   const places = placesOf(lesson);
   const records = progress.records?.slice(0, tasks.length) ?? [];
@@ -114,6 +114,7 @@ function marksOf(lesson: Lesson, { progress }: Attempt, { solved, items, isUnver
   const marks = places.map(({ task: index, item = -1 }): TaskMark => {
     if (tasks[index]?.kind === 'look') return 'unmarked';
     if (solved[index] || (index === solved.indexOf(false) && items?.[item])) return 'solved';
+    if (index === solved.indexOf(false) && undecided?.[Math.max(0, item)]) return 'unverified';
     const isClaimed = index < progress.task || records[index]?.solvedAt !== undefined;
     if (isUnverified && (isClaimed || index === solved.indexOf(false))) return 'unverified';
     return isClaimed ? unproven : 'unsolved';

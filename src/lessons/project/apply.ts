@@ -1,5 +1,6 @@
 // Applies a project in a new cluster, with the steps that the page would offer and those of the project's instructions.
 import type { CommandLine, FileText, UserInput } from '../../protocol/index.ts';
+import type { SymptomCode } from '../../protocol/symptoms.ts';
 import { withImageFacts } from '../../scenes/project/images/command-facts.ts';
 import { DEFAULT_CONFIG } from '../../state/config.ts';
 import { formatCommand } from '../format/command.ts';
@@ -20,8 +21,20 @@ export interface AppliedProject {
 
 const LOAD_COMMAND = 'minikube image load ';
 const PATIENCE_US = 60_000_000;
-/** A pod that has failed tries again within the kubelet's longest back-off. */
-const BACK_OFF_US = 310_000_000;
+/** Together, the waits outlast the kubelet's longest back-off. */
+const WAIT_US = 60_000_000;
+const WAITS_MAX = 6;
+/** These end by themselves: a pod tries again or ends its delay, and an autoscaler gets its first metrics. */
+const PASSING: ReadonlySet<SymptomCode | undefined> = new Set([
+  'retryPending',
+  'imageJustPushed',
+  'crashBeforeChange',
+  'starting',
+  'initRunning',
+  'notReady',
+  'incomplete',
+  'noMetrics',
+] as const);
 const NODE_ADDRESS = 'jsonpath={.items[0].status.addresses[?(@.type=="InternalIP")].address}';
 
 class LimitError extends Error {
@@ -86,17 +99,23 @@ class Deployer {
     await this.submit(imageFacts ? { ...input, imageFacts } : withImageFacts(input, files, this.inputs), formatCommand(input));
   }
 
-  /** An image that is built on the student's computer runs as a stand-in. */
-  async loadImages(): Promise<void> {
+  /** Loads the images that are built on the student's computer, as stand-ins, and waits for what only needs time. */
+  async finish(): Promise<void> {
     const { findings } = await this.driver.query<'findings'>({ type: 'findings' });
     const images = findings.flatMap(({ remedyCommand = '' }) =>
       remedyCommand.startsWith(LOAD_COMMAND) ? remedyCommand.slice(LOAD_COMMAND.length).split(' ') : [],
     );
-    if (images.length === 0) return;
+    if (images.length > 0) await this.run({ program: 'minikube', args: ['image', 'load', ...new Set(images)], files: [] });
 
-    await this.run({ program: 'minikube', args: ['image', 'load', ...new Set(images)], files: [] });
-    await this.driver.update({ type: 'advance', us: BACK_OFF_US, maxMessages: PROJECT_LIMITS.messages });
-    await this.rest();
+    for (let waits = 0; waits < WAITS_MAX && (await this.mayRecover()); waits++) {
+      await this.driver.update({ type: 'advance', us: WAIT_US, maxMessages: PROJECT_LIMITS.messages });
+      await this.rest();
+    }
+  }
+
+  private async mayRecover(): Promise<boolean> {
+    const { findings } = await this.driver.query<'findings'>({ type: 'findings' });
+    return findings.some(({ symptom, cause }) => !cause && PASSING.has(symptom?.code));
   }
 
   /** Returns what a command prints in a copy of the cluster, or undefined if it fails there. */
@@ -133,7 +152,7 @@ export async function applyWay(project: Project, way: Way, driver: ClusterDriver
   try {
     await deployer.prepare(way);
     for (const part of way) await deployer.deploy(part);
-    await deployer.loadImages();
+    await deployer.finish();
   } catch (error) {
     if (error instanceof LimitError) return error.problem;
     throw error;

@@ -7,6 +7,7 @@ import { CSI_DRIVER } from '../../kubernetes/storage-drivers.ts';
 import { isSystemNamespace } from '../../kubernetes/workload.ts';
 import type { CommandLine, FileText } from '../../protocol/index.ts';
 import { documentsIn } from '../../scenes/project/images/builds.ts';
+import { baseName } from '../../shell/paths.ts';
 import { type GuideCommand, isHelmInstall, pathsMeant } from './guides.ts';
 import type { RenderedPart, Way } from './ways.ts';
 
@@ -95,6 +96,9 @@ function creation(command: GuideCommand, words: readonly string[], namespace: st
       const [, key = '', path = ''] = /^([^=]*=)?(.*)$/s.exec(value) ?? [];
       const below = (place: string): readonly FileText[] => all.filter(({ name }) => name === place || name.startsWith(`${place}/`));
       const place = pathsMeant(command, path).find((each) => below(each).length > 0);
+      // A file that was not opened, or was left out as private, is taken as empty.
+      if (place === undefined && flag === '--from-file' && (key !== '' || /\.\w+$/.test(path))) return `--from-literal=${key || `${baseName(path)}=`}`;
+
       files.push(...(place === undefined ? [] : below(place)));
       return `${flag}=${key}${place ?? path}`;
     }),

@@ -17,6 +17,10 @@ const ARCHIVES_MAX = 20;
 const GUIDES_MAX = 20;
 const GUIDE_BYTES_MAX = 256 * 1024;
 
+/** Whether a folder has a usual name of a folder inside a project. */
+export const isPartOfProject = (folder: string): boolean =>
+  /^(?:k8s|kubernetes|kube|manifests?|deploy(?:ments?)?|helm|charts?|templates|base|overlays|src|backend|frontend)$/i.test(folder);
+
 const isZip = ({ path }: PackedFile): boolean => /\.zip$/i.test(path);
 const isOtherArchive = ({ path }: PackedFile): boolean => /\.(?:rar|7z|tar|t?gz|xz|bz2)$/i.test(path);
 
@@ -32,7 +36,9 @@ async function unpack(archive: PackedFile): Promise<readonly PackedFile[] | unde
   const listing = blob && (await listFiles([{ path: baseName(archive.path), blob }]));
   if (!listing || listing.damagedArchives.length > 0) return undefined;
 
-  const folder = folderOf(archive.path);
+  // An archive that has only `k8s/` is the project's folder itself.
+  const isBare = isPartOfProject(projectOf(listing.files[0]?.path ?? '') ?? '') && !isPartOfProject(baseName(archive.path).slice(0, -4));
+  const folder = isBare ? archive.path.slice(0, -4) : folderOf(archive.path);
   return listing.files.map((file) => (folder === '' ? file : { ...file, path: `${folder}/${file.path}` }));
 }
 

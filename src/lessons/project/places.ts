@@ -4,7 +4,7 @@ import type { FieldProblem, FileText } from '../../protocol/index.ts';
 import type { ReleaseOrigin } from '../../protocol/releases.ts';
 import { findInFiles } from '../../scenes/findings/places.ts';
 import { locatePlace } from '../../scenes/project/charts.ts';
-import { locateField } from '../../yaml/locate-field.ts';
+import { locateField, locateObjects } from '../../yaml/locate-field.ts';
 import type { FilePlace } from './project.ts';
 
 export interface Placed {
@@ -24,9 +24,14 @@ function placeOfOrigin({ place }: ReleaseOrigin, files: readonly FileText[]): Fi
   return found && { file: found.file.name, line: found.range.startLine };
 }
 
-function placeOfProblem({ file: name, document, field, line }: FieldProblem, files: readonly FileText[]): FilePlace | undefined {
-  const file = files.find((each) => each.name === name);
-  return file && { file: name, line: line > 0 ? line : (locateField(file.text, document, field)?.startLine ?? 1) };
+/** kubectl names only the folder of a kustomization, so the file is then found by the object, such as `deployment.apps/web`. */
+function placeOfProblem({ file: path, document, object, field, line }: FieldProblem, files: readonly FileText[]): FilePlace | undefined {
+  const file = files.find((each) => each.name === path);
+  if (file) return { file: path, line: line > 0 ? line : (locateField(file.text, document, field)?.startLine ?? 1) };
+
+  const [, type, name = ''] = /^([^./]+).*\/(.+)$/.exec(object) ?? [];
+  const kind = files.flatMap(({ text }) => locateObjects(text)).find((each) => each.kind.toLowerCase() === type)?.kind;
+  return kind === undefined ? undefined : placeOfField({ key: '', kind, namespace: '', name, path: field }, files);
 }
 
 /** `files` are those that were applied. A field that is missing is placed at the nearest one above it. */

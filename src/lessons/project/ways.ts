@@ -28,7 +28,7 @@ const RENDER_US = 60_000_000;
 async function rendered(part: Part, driver: ClusterDriver): Promise<RenderedPart> {
   const output = part.render && (await driver.query<'tryOut'>({ type: 'tryOut', ...part.render, patienceUs: RENDER_US }));
   const manifests = output ? [{ name: 'rendered.yaml', text: output.stdout }] : part.command.files;
-  const images = imagesIn(manifests).filter(({ key }) => pulledImage(key).isStandIn);
+  const images = imagesIn(output?.stdout === '' ? part.command.files : manifests).filter(({ key }) => pulledImage(key).isStandIn);
   return {
     ...part,
     manifests,
@@ -38,13 +38,15 @@ async function rendered(part: Part, driver: ClusterDriver): Promise<RenderedPart
 }
 
 const shares = (a: readonly string[], b: readonly string[]): boolean => a.some((each) => b.includes(each));
-const isUnrendered = ({ manifests }: RenderedPart): boolean => manifests.every(({ text }) => text === '');
+const namesIn = ({ command }: Part): readonly string[] => command.files.map(({ name }) => name);
 
-/** A chart names its workloads after its release, so only its images show that it repeats a folder of manifests. */
+/** A chart names its workloads after its release, so only its images show that it repeats a folder of manifests. Overlays share a base. */
 function areAlternatives(a: RenderedPart, b: RenderedPart): boolean {
-  const isOtherTool = a.command.program !== b.command.program;
-  if (isOtherTool && [a, b].some(isUnrendered)) return true;
-  return shares(a.workloads, b.workloads) || ((a.render ?? b.render) !== undefined && shares(a.ownImages, b.ownImages));
+  if (shares(a.workloads, b.workloads)) return true;
+  if (!a.render && !b.render) return false;
+
+  const hasUnrendered = [a, b].some(({ manifests }) => manifests.every(({ text }) => text === ''));
+  return shares(a.ownImages, b.ownImages) || (hasUnrendered && shares(namesIn(a), namesIn(b)));
 }
 
 function wayWith(first: RenderedPart, parts: readonly RenderedPart[]): Way {

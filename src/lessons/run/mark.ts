@@ -23,6 +23,8 @@ export interface Marked {
   readonly solved: readonly boolean[];
   /** If the first unsolved task has a checklist: whether each item holds at the end of the session. */
   readonly items?: readonly boolean[];
+  /** For those items, or else for that task alone: whether a check of the student's application could not be decided. */
+  readonly undecided?: readonly boolean[];
   /** The replay differs from the student's run, so the first unsolved task may have been solved there. */
   readonly isUnverified?: true;
 }
@@ -171,10 +173,12 @@ export async function markSession(
     }
     const isPlausible = !lacksInput(task, records, index, replayed);
     let items: readonly boolean[] = [];
+    let undecided: readonly boolean[] = [];
     for (const moment of [...momentsNear(solvedAt, replayed, isPlausible && !replayed.isExact), replayed.end]) {
       await goTo(isBefore(moment, earliest) ? earliest : moment, driver);
       const check = await checkTask(task, driver, contextOf(lesson, verified, index));
       items = check.items.map(({ holds }) => holds);
+      undecided = (task.checklist ? check.items : [check]).map(({ finding }) => finding?.judgement?.verdict === 'undecided');
       if (!check.holds) continue;
       solved[index] = true;
       verified[index] = { answer, solvedAt: check.at };
@@ -184,7 +188,8 @@ export async function markSession(
     if (solved[index]) continue;
     const isInDoubt = isClaimed ? !replayed.isExact : replayed.hasDiverged && task.checklist !== undefined;
     const isUnverified = isInDoubt && isPlausible;
-    return { matchesLesson: true, solved, ...(items.length > 0 && { items }), ...(isUnverified && { isUnverified }) };
+    const doubts = { ...(undecided.includes(true) && { undecided }), ...(isUnverified && { isUnverified }) };
+    return { matchesLesson: true, solved, ...(items.length > 0 && { items }), ...doubts };
   }
   return { matchesLesson: true, solved };
 }

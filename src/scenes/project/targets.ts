@@ -96,15 +96,15 @@ export const isToolFolder = (folder: string, top: string): boolean =>
     .some((part) => TOOL_FOLDER.test(part));
 
 /** Leaves out the folders that are named after a tool, or that have only custom resources. */
-function applicationIn<File extends FileText>(manifests: readonly File[]): readonly File[] {
+function applicationIn<File extends FileText>(manifests: readonly File[], hasOtherParts: boolean): readonly File[] {
   const top = commonFolder(manifests.map(({ name }) => name));
   const kept = [...groupBy(manifests, ({ name }) => folderOf(name))].flatMap(([folder, files]) => {
     const hasOnlyCustomResources = files.every(({ text }) => text.includes('apiVersion') && !BUILT_IN_VERSION.test(text));
     return isToolFolder(folder, top) || hasOnlyCustomResources ? [] : files;
   });
 
-  // Without a workload of its own, the rest is not the application.
-  return kept.some((file) => workloadsIn(file).length > 0) ? manifests.filter((file) => kept.includes(file)) : manifests;
+  // Without a workload of its own, the rest is not the application, unless a kustomization or a chart has the workloads.
+  return hasOtherParts || kept.some((file) => workloadsIn(file).length > 0) ? manifests.filter((file) => kept.includes(file)) : manifests;
 }
 
 function eachFolderAlone<File extends FileText>(manifests: readonly File[], all: readonly File[]): readonly ApplyTarget<File>[] {
@@ -129,7 +129,8 @@ export function projectTargets<File extends FileText>(project: string, files: re
   const manifests = all.filter(
     (file) => /\.(?:ya?ml|json)$/i.test(file.name) && !covered.has(file) && roleOf(file, all) === 'manifest' && !chartOf(file.name, all),
   );
-  const plain = groupsOf(applicationIn(manifests)).map((group) => manifestsTarget(group, all));
+  const hasOtherParts = built.length > 0 || all.some(({ name }) => name.endsWith('/Chart.yaml'));
+  const plain = groupsOf(applicationIn(manifests, hasOtherParts)).map((group) => manifestsTarget(group, all));
   const withTools = groupsOf(manifests).map((group): ApplyTarget<File> => ({ ...manifestsTarget(group, all), extent: 'withTools' }));
 
   return {

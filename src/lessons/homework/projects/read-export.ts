@@ -3,7 +3,7 @@ import { groupBy } from '../../../base/group-by.ts';
 import { sha256Hex } from '../../../base/sha256.ts';
 import { baseName } from '../../../shell/paths.ts';
 import { type PackedFile, filesInZip } from '../../../state/zip.ts';
-import { openProject } from '../../project/open.ts';
+import { isPartOfProject, openProject } from '../../project/open.ts';
 import type { Project } from '../../project/project.ts';
 import { LIMITS, MB, RefusedError } from '../limits.ts';
 import type { ProjectEntry } from './marks.ts';
@@ -26,7 +26,6 @@ interface TopEntry {
 const DEPTH_MAX = 6;
 
 const CLUTTER = /(?:^|\/)(?:\._[^/]*|\.DS_Store|Thumbs\.db|desktop\.ini)?$|(?:^|\/)__MACOSX\/|^\./i;
-const PROJECT_FOLDER = /^(?:k8s|kubernetes|kube|manifests?|deploy(?:ments?)?|helm|charts?|templates|base|overlays|src|backend|frontend)$/i;
 const PROJECT_FILE = /^(?:Dockerfile|(?:Chart|kustomization|(?:docker-)?compose|.*(?:deployment|service|ingress|namespace))\.ya?ml)$/i;
 
 const isZip = ({ name, isFolder }: TopEntry): boolean => !isFolder && /\.zip$/i.test(name);
@@ -59,7 +58,7 @@ async function entriesIn(entry: TopEntry): Promise<readonly TopEntry[] | undefin
 
 /** Whether these are the files of one project, and not those of several students. */
 function isOneProject(entries: readonly TopEntry[]): boolean {
-  const isPart = ({ name, isFolder }: TopEntry): boolean => (isFolder ? PROJECT_FOLDER : PROJECT_FILE).test(name);
+  const isPart = ({ name, isFolder }: TopEntry): boolean => (isFolder ? isPartOfProject(name) : PROJECT_FILE.test(name));
   const parts = entries.filter((entry) => !isIdentified(entry) && isPart(entry));
   return parts.length > 0 && parts.length >= entries.filter((entry) => isIdentified(entry) || isZip(entry)).length;
 }

@@ -28,7 +28,7 @@ export function reasonText({ reason, finding, weakness, trial }: Omit<ItemMark, 
   return joinSentences(
     [
       reason.code !== 'cause' && String(t(`reasons.${reason.code}`, { replace: reason.params })),
-      trial && t('inTrial', { title: trialTitle(trial, trials) }),
+      trial && t('label', { title: trialTitle(trial, trials) }),
       finding && trials.sentenceOf(finding),
       weakness && causeSentence(weakness, trials),
     ],

@@ -3,7 +3,7 @@ import type { FieldProblem } from '../../../kubectl/errors.ts';
 import { type CommandLine, KUBECTL, type RunOutput } from '../../../kubectl/messages.ts';
 import type { Judgement, Reason } from '../../../protocol/review.ts';
 import type { KubectlState } from '../../../workstation/actor.ts';
-import { splitDocuments } from '../../../yaml/locate-field.ts';
+import { locateField, splitDocuments } from '../../../yaml/locate-field.ts';
 import type { Examination } from '../../diagnosis/examination.ts';
 import { PLACEHOLDER, met, missed, worstOf } from './judgements.ts';
 
@@ -44,7 +44,8 @@ function placeholderOf({ files }: CommandLine, { file, document, line, field, me
   const text = files.find(({ name }) => name === file)?.text ?? '';
   const { start = 0, end = 0 } = splitDocuments(text)[document] ?? {};
   const isOfWholeObject = line === 0 && field === '';
-  const written = isOfWholeObject ? text.slice(start, end).replaceAll(/#.*/g, '') : (text.split('\n')[line - 1] ?? '');
+  const number = line || (locateField(text, document, field)?.startLine ?? 0);
+  const written = isOfWholeObject ? text.slice(start, end).replaceAll(/#.*/g, '') : (text.split('\n')[number - 1] ?? '');
   return (PLACEHOLDER.exec(message.replaceAll('<nil>', '')) ?? PLACEHOLDER.exec(written))?.[0];
 }
 
@@ -53,7 +54,10 @@ function doubtOf(command: CommandLine, message: string, problem: FieldProblem | 
   if (kind !== undefined) return { code: 'unknownKind', params: { kind } };
   if (NOT_SIMULATED.test(message)) return { code: 'notApplied', params: { message: message.slice(0, MESSAGE_MAX) } };
 
-  const file = PRIVATE_FILE.exec(message)?.[1];
+  // Other controllers, and earlier versions of this one, accept more paths and annotations.
+  if (message.includes('validate.nginx.ingress')) return { code: 'otherController', params: { message: message.replace(/.*request: /, '').slice(0, MESSAGE_MAX) } };
+
+  const file = PRIVATE_FILE.exec(message)?.[1]?.replace(/^\/[^/]+\//, '');
   if (file !== undefined) return { code: 'missingFile', params: { file } };
 
   const text = problem && command.program === undefined ? placeholderOf(command, problem) : undefined;
@@ -77,4 +81,15 @@ export function judgeCommands(examination: Examination): Judgement {
   const deployments = latestDeployments(examination);
   if (deployments.length === 0) return missed({ code: 'nothingApplied', params: {} });
   return worstOf(deployments.flatMap(judgeErrors)) ?? met({ code: 'applied', params: {} });
+}
+
+/** Objects of these kinds create nothing that an application needs. */
+const BYSTANDER = /^(?:\w+Monitor|PrometheusRule|Certificate|\w*Issuer|Application|AppProject|VerticalPodAutoscaler|Middleware|ScaledObject|\w+Config)$/;
+
+/** Returns the undecided judgement of a command that might have created what the application seems to lack. */
+export function doubtAboutAbsence(examination: Examination): Judgement | undefined {
+  const judgement = examination.once(judgeCommands);
+  const { verdict, reason } = judgement;
+  const isHarmless = reason.code === 'otherController' || (reason.code === 'unknownKind' && BYSTANDER.test(reason.params.kind));
+  return verdict === 'undecided' && !isHarmless ? judgement : undefined;
 }

@@ -8,7 +8,8 @@ import { checkedCalls, findingsOfCall } from '../../diagnosis/call-findings.ts';
 import { fieldOf } from '../../diagnosis/finding.ts';
 import { mayConnect } from '../../reading/policy-reach.ts';
 import type { Application, Workload } from './application.ts';
-import { judgeFindings, met, missed, named, namesOf, worstOf } from './judgements.ts';
+import { judgeFindings } from './findings.ts';
+import { met, missed, named, namesOf, worstOf } from './judgements.ts';
 import { judgeRefusal } from './works.ts';
 
 export function judgeNamespace({ workloads }: Application): Judgement {

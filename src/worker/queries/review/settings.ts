@@ -6,7 +6,8 @@ import type { ConfigMap } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { fieldOf } from '../../diagnosis/finding.ts';
 import { type Application, type Workload, objectsIn } from './application.ts';
-import { judgeFindings, met, missed, named, worstOf } from './judgements.ts';
+import { judgeFindings } from './findings.ts';
+import { met, missed, named, worstOf } from './judgements.ts';
 
 /** Matches the words of `DB_PASSWORD`, `PGPASSWORD`, `jwt.secret` or `apiKey`, but not of `PASSWORD_FILE` or `TOKEN_TTL`. */
 const PASSWORD_NAME = /(?:password|passwd|requirepass|(?:^| )(?:pass|pwd|secret|token|(?:secret|api|private|secret access) ?key))$/;

@@ -1,19 +1,27 @@
 // Judges the checks that need trials.
 import type { Judgement, ProjectCheck, Reason } from '../../../protocol/review.ts';
 import { NORMAL_WEAKNESSES } from '../../../protocol/trials.ts';
-import type { TrialKind, TrialObstacle, TrialReport, TrialsAnswer, WeaknessCode } from '../../../protocol/trials.ts';
+import type { TrialKind, TrialObstacle, TrialReport, WeaknessCode } from '../../../protocol/trials.ts';
+import type { TrialRun } from '../../trials/run.ts';
 import type { Application } from './application.ts';
 import { judgeData } from './data.ts';
-import { doubtAbout, judgeFindings, met, undecided, worstOf } from './judgements.ts';
+import { doubtAbout, judgeFindings } from './findings.ts';
+import { met, undecided } from './judgements.ts';
 import { judgeProblems } from './works.ts';
 
 /** These lose a database's records, which the check of the data counts. Its only pod costs visits in any update. */
 const OF_DATA: ReadonlySet<WeaknessCode | undefined> = new Set(['dataNotKept', 'dataMount', 'dataOnNode'] as const);
 
-/** Data that is on no claim is lost without a trial, so only a claim has to prove itself. */
-export function trialKindsFor(application: Application, checks: readonly ProjectCheck[]): readonly TrialKind[] {
-  const provesData = checks.includes('data') && judgeData(application).reason.code === 'dataOnClaim';
-  return [...(provesData ? (['deletePod'] as const) : []), ...checks.filter((check) => check === 'update' || check === 'drain')];
+const KINDS: Readonly<Partial<Record<ProjectCheck, TrialKind>>> = { data: 'deletePod', update: 'update', drain: 'drain' };
+
+export const trialKindsFor = (checks: readonly ProjectCheck[]): readonly TrialKind[] => checks.flatMap((check) => KINDS[check] ?? []);
+
+/** Plays each trial only when its report is asked for. */
+function* reportsOf(run: TrialRun, kind: TrialKind, targets?: readonly string[]): Generator<TrialReport> {
+  for (const scenario of run.scenarios) {
+    const isWanted = scenario.kind === kind && (targets?.includes(scenario.target.metadata.name ?? '') ?? true);
+    if (isWanted) yield run.report(scenario);
+  }
 }
 
 /** Without an obstacle, returns undefined unless a workload was refused, in which case the trials saw only a part of the application. */
@@ -44,38 +52,42 @@ function doubtAboutCause({ examination }: Application, { cause }: TrialReport): 
   }
 }
 
-function judgeHarm(application: Application, harmful: readonly TrialReport[]): Judgement | undefined {
-  const judgements = harmful.map((report): Judgement => {
+/** The first certain miss decides, so the trials after it are not played. */
+function judgeHarm(application: Application, reports: Iterable<TrialReport>, isHarmful: (report: TrialReport) => boolean): Judgement | undefined {
+  let doubtful: Judgement | undefined;
+  for (const report of reports) {
+    if (!isHarmful(report)) continue;
+
     const { kind, target, cause } = report;
+    const about = { trial: { kind, target }, ...(cause && { weakness: cause.weakness, fields: cause.fields }) };
     const doubt = doubtAboutCause(application, report);
-    return {
-      verdict: doubt ? 'undecided' : 'missed',
-      reason: doubt ?? { code: 'cause', params: {} },
-      trial: { kind, target },
-      ...(cause && { weakness: cause.weakness, fields: cause.fields }),
-    };
-  });
-  return worstOf(judgements);
+    if (!doubt) return { verdict: 'missed', reason: { code: 'cause', params: {} }, ...about };
+    doubtful ??= { verdict: 'undecided', reason: doubt, ...about };
+  }
+  return doubtful;
 }
 
-export function judgeDataSurvival(application: Application, trials: TrialsAnswer | undefined): Judgement {
+/** Data that is on no claim is lost for certain, so only a claim has to prove itself in a trial. */
+export function judgeDataSurvival(application: Application, trials: () => TrialRun): Judgement {
   const ofPlaces = judgeData(application);
   const { reason } = ofPlaces;
-  const tried = trials?.reports.filter(({ kind, records }) => kind === 'deletePod' && records !== undefined) ?? [];
-  if (reason.code !== 'dataOnClaim' || tried.length === 0) return ofPlaces;
+  if (reason.code !== 'dataOnClaim') return ofPlaces;
 
-  const losses = tried.filter(({ dataLost }) => dataLost);
-  return judgeHarm(application, losses) ?? met({ code: 'dataKept', params: reason.params });
+  const databases = application.servers.flatMap(({ engine, object }) => (engine && object.metadata.name) || []);
+  const tried = [...reportsOf(trials(), 'deletePod', databases)].filter(({ records }) => records !== undefined && records.before > 0);
+  if (tried.length === 0) return ofPlaces;
+  return judgeHarm(application, tried, ({ dataLost }) => dataLost) ?? met({ code: 'dataKept', params: reason.params });
 }
 
-function losesRequests({ kind, result, cause, visits, isStuck }: TrialReport): boolean {
+function losesRequests({ result, cause, visits, isStuck }: TrialReport): boolean {
   const code = cause?.weakness.code;
   const isExcused = code !== undefined && (NORMAL_WEAKNESSES.has(code) || OF_DATA.has(code));
-  return kind === 'update' && result !== 'unharmed' && !isExcused && (visits.failed > 0 || isStuck);
+  return result !== 'unharmed' && !isExcused && (visits.failed > 0 || isStuck);
 }
 
-export function judgeUpdates(application: Application, { plan, reports }: TrialsAnswer): Judgement {
-  const fault = judgeObstacle(application, plan.obstacle) ?? judgeHarm(application, reports.filter(losesRequests));
+export function judgeUpdates(application: Application, run: TrialRun): Judgement {
+  const { plan } = run;
+  const fault = judgeObstacle(application, plan.obstacle) ?? judgeHarm(application, reportsOf(run, 'update'), losesRequests);
   if (fault) return fault;
   if (plan.entrances.length === 0) return undecided({ code: 'noVisits', params: {} });
 
@@ -83,7 +95,8 @@ export function judgeUpdates(application: Application, { plan, reports }: Trials
   return names === '' ? met({ code: 'updateHarmless', params: {} }) : undecided({ code: 'leftOut', params: { names } });
 }
 
-export function judgeDrains(application: Application, { plan, reports }: TrialsAnswer): Judgement {
-  const failed = reports.filter(({ kind, result }) => kind === 'drain' && result === 'failed');
-  return judgeObstacle(application, plan.obstacle) ?? judgeHarm(application, failed) ?? met({ code: 'drainRecovered', params: {} });
+export function judgeDrains(application: Application, run: TrialRun): Judgement {
+  const hasFailed = ({ result }: TrialReport): boolean => result === 'failed';
+  const fault = judgeObstacle(application, run.plan.obstacle) ?? judgeHarm(application, reportsOf(run, 'drain'), hasFailed);
+  return fault ?? met({ code: 'drainRecovered', params: {} });
 }

@@ -1,5 +1,5 @@
 // Checks that the application runs, and that visitors reach it.
-import type { Judgement } from '../../../protocol/review.ts';
+import type { Judgement, Reason } from '../../../protocol/review.ts';
 import { isPodReady } from '../../../sim/api/conditions.ts';
 import type { Ingress, Service } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
@@ -11,8 +11,9 @@ import { fieldOf } from '../../diagnosis/finding.ts';
 import { isActive } from '../../reading/census.ts';
 import { imageFactsOf, imageUse } from '../../reading/stand-ins.ts';
 import type { Application, Workload } from './application.ts';
-import { judgeCommands } from './applies.ts';
-import { NO_WORKLOAD, judgeFindings, met, missed, named, namesOf, undecided, worstOf } from './judgements.ts';
+import { doubtAboutAbsence, judgeCommands } from './applies.ts';
+import { judgeFindings } from './findings.ts';
+import { NO_WORKLOAD, met, missed, named, namesOf, undecided, worstOf } from './judgements.ts';
 
 /** An object that is not in the cluster shares the verdict of the command that should have created it. */
 export function judgeRefusal({ examination }: Application, object: ApiObject): Judgement {
@@ -31,10 +32,25 @@ function judgeUnready(application: Application, { object, isRefused }: Workload)
   return judgeFindings(examination, examination.of(object)) ?? missed({ code: 'notReady', params: named(object) }, fieldOf(object, ''));
 }
 
-/** Without a workload, a command that could not be run leaves open what the application has. */
-export function withoutWorkloads({ examination }: Application): Judgement {
-  const ofCommands = examination.once(judgeCommands);
-  return ofCommands.verdict === 'undecided' ? ofCommands : NO_WORKLOAD;
+/** These say that the application lacks something. */
+const OF_WORKLOADS: ReadonlySet<Reason['code']> = new Set(['noWorkload', 'tooFewWorkloads', 'noData', 'noEntrance'] as const);
+const ABSENCES: ReadonlySet<Reason['code']> = new Set([
+  ...OF_WORKLOADS,
+  'noConfigMap',
+  'noIngress',
+  'noAutoscaler',
+  'noPolicy',
+] as const);
+
+/** What seems to be missing may be in a chart or a kustomization that could not be built here. */
+export function unlessUnseen({ examination }: Application, judgement: Judgement): Judgement {
+  const doubt = ABSENCES.has(judgement.reason.code) ? doubtAboutAbsence(examination) : undefined;
+  if (!doubt) return judgement;
+
+  // An object that was only refused is still reviewed as it is written, but an operator creates workloads of its own.
+  const { reason, problem } = doubt;
+  if (reason.code === 'unknownKind') return OF_WORKLOADS.has(judgement.reason.code) ? doubt : judgement;
+  return reason.code === 'placeholder' && problem?.line === 0 ? judgement : doubt;
 }
 
 export function judgeReady(application: Application, min: number): Judgement {
@@ -106,6 +122,15 @@ function judgeUnreached(application: Application, reached: ReadonlySet<Workload>
   return mayBeCalled ? undecided({ code: 'noCallFound', params }, field) : missed({ code: 'notReached', params }, field);
 }
 
+/** A wrong address is only a note if the program may never use it. That leaves open whether the tier behind it is reached. */
+function judgeNotedCalls({ examination }: Application, calls: readonly CheckedCall[]): readonly Judgement[] {
+  const works = ({ service }: CheckedCall): boolean => calls.some((other) => other.service === service && other.end.type === 'reached');
+  const noted = calls.filter((call) => call.service && !works(call)).flatMap((call) => findingsOfCall(examination, call));
+  return noted.flatMap((finding) =>
+    finding.verdict === 'note' ? { ...undecided({ code: 'uncertainCall', params: {} }, ...finding.fields), finding } : [],
+  );
+}
+
 export function judgeReach(application: Application): Judgement {
   const { examination, servers } = application;
   const isStored = (object: ApiObject): boolean => !application.isRefused(object);
@@ -132,6 +157,7 @@ export function judgeReach(application: Application): Judgement {
     judgeFindings(examination, findings) ?? [],
     [...reached].filter((workload) => !isReady(workload)).map((workload) => judgeUnready(application, workload)),
     judgeUnreached(application, reached, services) ?? [],
+    judgeNotedCalls(application, madeCalls),
     reached.size === 0 ? undecided({ code: 'noVisits', params: {} }) : [],
   ];
   return worstOf(faults.flat()) ?? met({ code: 'tiersReached', params: { names: namesOf([...reached]) } });

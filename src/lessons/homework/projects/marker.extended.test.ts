@@ -1,0 +1,167 @@
+import { expect, test } from 'vitest';
+import type { ProjectCheck } from '../../../protocol/review.ts';
+import { hostDriver } from '../../../server/host-driver.ts';
+import { type ProjectTexts, edited, soundProject, studentProject } from '../../../testing/project-class.ts';
+import { ProjectMarker } from './marker.ts';
+import { DEFAULT_RUBRIC } from './rubric.ts';
+
+const SOUND = soundProject();
+const WITHOUT_TRIALS = DEFAULT_RUBRIC.slice(0, 12).map(({ check }) => check);
+const createDriver = () => ({ ...hostDriver(), close() {} });
+const projectOf = (texts: ProjectTexts) => ({ files: Object.entries(texts).map(([name, text]) => ({ name: `shop/${name}`, text })) });
+const without = (...names: string[]) => Object.fromEntries(Object.entries(SOUND).filter(([name]) => !names.some((each) => name.includes(each))));
+
+/** Lists the items that are not met, as in `missed probes noProbe k8s/api.yaml:15`. */
+async function faultsOf(texts: ProjectTexts, checks: readonly ProjectCheck[] = WITHOUT_TRIALS) {
+  const rubric = DEFAULT_RUBRIC.filter(({ check }) => checks.includes(check));
+  const marks = await new ProjectMarker(rubric, createDriver).mark(projectOf(texts));
+  if (typeof marks === 'string') return marks;
+  return marks.items.flatMap(({ verdict, check, reason, weakness, place }) =>
+    verdict === 'met' ? [] : `${verdict} ${check} ${weakness?.code ?? reason.code}${place ? ` ${place.file.slice(5)}:${place.line}` : ''}`,
+  );
+}
+
+test('a sound project meets every item', async () => {
+  expect(await faultsOf(SOUND, [...WITHOUT_TRIALS, 'data', 'update', 'drain'])).toEqual([]);
+});
+
+test('a missing probe and an emptyDir cost the items that their trials fail', async () => {
+  expect(await faultsOf(studentProject(1), ['probes', 'update'])).toMatchInlineSnapshot(`
+    [
+      "missed probes noProbe k8s/api.yaml:15",
+      "missed update noReadinessProbe k8s/api.yaml:15",
+    ]
+  `);
+  expect(await faultsOf(studentProject(2), ['data', 'drain'])).toMatchInlineSnapshot(`
+    [
+      "missed data dataNotOnClaim k8s/database.yaml:24",
+      "missed drain dataNotKept k8s/database.yaml:27",
+    ]
+  `);
+});
+
+test('every container includes a sidecar among the init containers, but no other init container', async () => {
+  const withInit = (fields: string) =>
+    edited(SOUND, 'k8s/api.yaml', '      containers:', `      initContainers:\n        - {name: extra, image: busybox, ${fields}}\n      containers:`);
+  const checks = ['probes', 'resources'] as const;
+  expect(await faultsOf(withInit('restartPolicy: Always, command: [sleep, infinity]'), checks)).toMatchInlineSnapshot(`
+    [
+      "missed probes noProbe k8s/api.yaml:15",
+      "missed resources noResource k8s/api.yaml:15",
+    ]
+  `);
+  expect(await faultsOf(withInit('command: [date]'), checks)).toEqual([]);
+});
+
+test('each slip costs only its own items', async () => {
+  let project = edited(without('autoscaler'), 'k8s/api.yaml', /valueFrom: .*/, 'value: walnut');
+  project = edited(project, 'k8s/policy.yaml', /ingress: .*/, 'ingress: [{}]');
+  project = edited(project, 'k8s/settings.yaml', 'DB_HOST: db', 'DB_HOST: dbb');
+  expect(await faultsOf(project)).toMatchInlineSnapshot(`
+    [
+      "missed noProblem cause k8s/settings.yaml:5",
+      "missed reachable cause k8s/settings.yaml:5",
+      "missed secrets plainPassword k8s/api.yaml:21",
+      "missed autoscaler noAutoscaler",
+      "missed networkPolicy notShielded k8s/policy.yaml:5",
+    ]
+  `);
+});
+
+test('a refused workload is still reviewed as it is written', async () => {
+  const project = edited(edited(SOUND, 'k8s/api.yaml', 'replicas: 2', 'replicas: two'), 'k8s/api.yaml', / +livenessProbe.*\n/, '');
+  expect(await faultsOf(project)).toMatchInlineSnapshot(`
+    [
+      "missed applies refused k8s/api.yaml:7",
+      "missed ready refusedObject k8s/api.yaml:1",
+      "missed noProblem cause k8s/api.yaml:30",
+      "missed reachable cause k8s/api.yaml:30",
+      "missed probes noProbe k8s/api.yaml:15",
+    ]
+  `);
+});
+
+test('what depends on a placeholder, an add-on or another cluster is undecided', async () => {
+  const checks = ['applies', 'ready', 'probes', 'update'] as const;
+  const monitor = 'apiVersion: monitoring.coreos.com/v1\nkind: ServiceMonitor\nmetadata: {name: api}\n';
+  const templated = edited({ ...SOUND, 'k8s/monitor.yaml': monitor }, 'k8s/api.yaml', 'shop/api:v1', '${REGISTRY}/api');
+  expect(await faultsOf(templated, checks)).toMatchInlineSnapshot(`
+    [
+      "undecided applies unknownKind k8s/monitor.yaml:2",
+      "undecided ready placeholder k8s/api.yaml:16",
+      "undecided update placeholder k8s/api.yaml:16",
+    ]
+  `);
+
+  const pinned = edited(SOUND, 'k8s/database.yaml', '      volumes:', '      nodeSelector: {kubernetes.io/hostname: minikube}\n      volumes:');
+  expect(await faultsOf(pinned, ['ready', 'data'])).toMatchInlineSnapshot(`
+    [
+      "undecided ready ownCluster k8s/database.yaml:25",
+    ]
+  `);
+});
+
+test('a broken call is undecided if it was read from a folder that is only a guess', async () => {
+  const withSource = (folder: string) => ({
+    ...edited(SOUND, 'k8s/settings.yaml', '  DB_HOST: db\n', ''),
+    [`${folder}/Dockerfile`]: 'FROM eclipse-temurin:21\n',
+    [`${folder}/pom.xml`]: '<project/>',
+    [`${folder}/src/main/resources/application.properties`]: 'spring.datasource.url=jdbc:postgresql://dbb:5432/postgres\n',
+  });
+  expect(await faultsOf(withSource('api'), ['noProblem'])).toMatchInlineSnapshot(`
+    [
+      "missed noProblem cause api/src/main/resources/application.properties:1",
+    ]
+  `);
+  expect(await faultsOf(withSource('ledger'), ['noProblem'])).toEqual(['undecided noProblem guessedCall ledger/src/main/resources/application.properties:1']);
+});
+
+test('a workload that a placeholder keeps out of the cluster costs nothing through the Service that misses it', async () => {
+  const project = edited(SOUND, 'k8s/api.yaml', 'replicas: 2', 'replicas: ${REPLICAS}');
+  const faults = (await faultsOf(project)) as string[];
+  expect(faults.map((fault) => fault.split(' ', 3).join(' '))).toEqual(['applies', 'ready', 'noProblem', 'reachable'].map((check) => `undecided ${check} placeholder`));
+});
+
+test('takes the steps of the README, loads a local image, and stands in for a cloud’s class', async () => {
+  const readme = '```sh\nkubectl create secret generic login \\\n  --from-literal=password=<yours> -n shop\nrm -rf /\n```\n';
+  let project = edited({ ...without('secret', 'namespace'), 'README.md': readme }, 'k8s/api.yaml', 'shop/api:v1', 'shop-api:v1');
+  project = edited(project, 'k8s/database.yaml', '  accessModes', '  storageClassName: gp2\n  accessModes');
+  expect(await faultsOf(project)).toEqual([]);
+});
+
+test('an item on which two overlays differ is undecided, unless the README names one', async () => {
+  const base = without('autoscaler');
+  const project = {
+    ...base,
+    'k8s/kustomization.yaml': `resources: [${Object.keys(base).map((name) => name.slice(4))}]\n`,
+    'dev/kustomization.yaml': 'resources: [../k8s]\n',
+    'prod/kustomization.yaml': 'resources: [../k8s, autoscaler.yaml]\n',
+    'prod/autoscaler.yaml': SOUND['k8s/autoscaler.yaml']!,
+  };
+  const checks = ['probes', 'autoscaler'] as const;
+  expect(await faultsOf(project, checks)).toEqual(['undecided autoscaler waysDiffer']);
+  expect(await faultsOf({ ...project, 'README.md': 'Run `kubectl apply -k dev`.' }, checks)).toEqual(['missed autoscaler noAutoscaler']);
+});
+
+test('an item that does not apply says so', async () => {
+  const site = edited(without('database', 'secret', 'policy'), 'k8s/api.yaml', /envFrom[^]*?key: password\}\}/, '');
+  const rubric = DEFAULT_RUBRIC.filter(({ check }) => check === 'secrets' || check === 'data');
+  expect(await new ProjectMarker(rubric, createDriver).mark(projectOf(site))).toMatchObject({
+    items: [
+      { verdict: 'met', reason: { code: 'noPasswords' } },
+      { verdict: 'met', reason: { code: 'noData' } },
+    ],
+  });
+});
+
+test('a project beyond a limit, or one that breaks the simulator, does not affect the next', async () => {
+  const drivers = [{ ...createDriver(), open: () => Promise.reject(new Error('crashed')) }];
+  const marker = new ProjectMarker(DEFAULT_RUBRIC.slice(0, 2), () => drivers.pop() ?? createDriver());
+  const maps = Array.from({ length: 301 }, (_, index) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: map${index}}\n`).join('---\n');
+
+  expect(await marker.mark(projectOf(SOUND))).toBe('notSimulated');
+  expect(await marker.mark(projectOf(edited(SOUND, 'k8s/api.yaml', 'replicas: 2', 'replicas: 50000')))).toBe('tooManyPods');
+  expect(await marker.mark(projectOf({ 'maps.yaml': maps }))).toBe('tooManyObjects');
+  expect(await marker.mark(projectOf(SOUND))).toMatchObject({ items: [{ verdict: 'met' }, { verdict: 'met' }] });
+  expect(await marker.mark(projectOf(without('database', 'policy')))).toMatchObject({ items: [{}, { reason: { code: 'tooFewWorkloads' } }] });
+});
