@@ -50,4 +50,6 @@ async function run(): Promise<Reading> {
   };
 }
 
-export const benchmarks: readonly Benchmark[] = [{ name: 'projects: CPU to mark one of 60', unit: 's', better: 'lower', timeoutMs: 1_800_000, run }];
+export const benchmarks: readonly Benchmark[] = [
+  { name: 'projects: CPU to mark one of 60', unit: 's', better: 'lower', timeoutMs: 1_800_000, run },
+];

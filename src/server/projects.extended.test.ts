@@ -63,12 +63,22 @@ test('trial prints only JSON, with the cause in the project’s folder, for a fo
   ] as const) {
     const { code, stdout, stderr } = await run(runTrials, '--json', path);
     expect([code, stderr]).toEqual([1, '']);
-    expect(JSON.parse(stdout).trials[0]).toMatchObject({ kind: 'deletePod', target: 'lonely', result: 'failed', dataLost: false, cause: { file, line: 3 } });
+    expect(JSON.parse(stdout).trials[0]).toMatchObject({
+      kind: 'deletePod',
+      target: 'lonely',
+      result: 'failed',
+      dataLost: false,
+      cause: { file, line: 3 },
+    });
   }
 });
 
 test('trial follows a chart’s field to its value, and exits with 0 if nothing fails', async () => {
-  const files = { 'Chart.yaml': 'apiVersion: v2\nname: site\nversion: 1.0.0\n', 'values.yaml': '# Pods\nreplicas: 1\n', 'templates/web.yaml': TEMPLATE };
+  const files = {
+    'Chart.yaml': 'apiVersion: v2\nname: site\nversion: 1.0.0\n',
+    'values.yaml': '# Pods\nreplicas: 1\n',
+    'templates/web.yaml': TEMPLATE,
+  };
   const { code, stdout } = await run(runTrials, write('site', files));
   expect(stdout).toContain('helm install site ./site');
   expect(stdout).toMatch(/recovered +A pod of site is deleted[^]*values\.yaml:2: site has one replica/);
@@ -109,7 +119,17 @@ test('mark --projects writes the table, the summary, the reasons and the gradebo
   };
   const folder = write('class', { 'export.zip': zipOf(uploads), 'final.json': formatProjectAssignment(assignment) });
   const [archive, rubric, canvas, reasons] = ['export.zip', 'final.json', 'canvas.csv', 'reasons.csv'].map((name) => join(folder, name));
-  const { code, stdout, stderr } = await run(markHandIns, '--projects', archive!, '--assignment', rubric!, '--canvas', canvas!, '--reasons', reasons!);
+  const { code, stdout, stderr } = await run(
+    markHandIns,
+    '--projects',
+    archive!,
+    '--assignment',
+    rubric!,
+    '--canvas',
+    canvas!,
+    '--reasons',
+    reasons!,
+  );
 
   expect(code).toBe(0);
   expect(stdout.trim().split('\r\n')).toMatchInlineSnapshot(`

@@ -148,6 +148,9 @@ export function zipOf(files: Readonly<Record<string, string | Uint8Array>>): Uin
 
 /** Has one ZIP archive for each student, named as Canvas does. */
 export function projectsExport(students: number): Buffer {
-  const uploads = Array.from({ length: students }, (_, index) => [`student${index}_${100 + index}_${900 + index}_shop.zip`, zipOf(studentProject(index))] as const);
+  const uploads = Array.from(
+    { length: students },
+    (_, index) => [`student${index}_${100 + index}_${900 + index}_shop.zip`, zipOf(studentProject(index))] as const,
+  );
   return Buffer.from(zipOf(Object.fromEntries(uploads)));
 }

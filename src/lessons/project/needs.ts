@@ -97,7 +97,8 @@ function creation(command: GuideCommand, words: readonly string[], namespace: st
       const below = (place: string): readonly FileText[] => all.filter(({ name }) => name === place || name.startsWith(`${place}/`));
       const place = pathsMeant(command, path).find((each) => below(each).length > 0);
       // A file that was not opened, or was left out as private, is taken as empty.
-      if (place === undefined && flag === '--from-file' && (key !== '' || /\.\w+$/.test(path))) return `--from-literal=${key || `${baseName(path)}=`}`;
+      if (place === undefined && flag === '--from-file' && (key !== '' || /\.\w+$/.test(path)))
+        return `--from-literal=${key || `${baseName(path)}=`}`;
 
       files.push(...(place === undefined ? [] : below(place)));
       return `${flag}=${key}${place ?? path}`;

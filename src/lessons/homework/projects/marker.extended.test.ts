@@ -9,7 +9,8 @@ const SOUND = soundProject();
 const WITHOUT_TRIALS = DEFAULT_RUBRIC.slice(0, 12).map(({ check }) => check);
 const createDriver = () => ({ ...hostDriver(), close() {} });
 const projectOf = (texts: ProjectTexts) => ({ files: Object.entries(texts).map(([name, text]) => ({ name: `shop/${name}`, text })) });
-const without = (...names: string[]) => Object.fromEntries(Object.entries(SOUND).filter(([name]) => !names.some((each) => name.includes(each))));
+const without = (...names: string[]) =>
+  Object.fromEntries(Object.entries(SOUND).filter(([name]) => !names.some((each) => name.includes(each))));
 
 /** Lists the items that are not met, as in `missed probes noProbe k8s/api.yaml:15`. */
 async function faultsOf(texts: ProjectTexts, checks: readonly ProjectCheck[] = WITHOUT_TRIALS) {
@@ -42,7 +43,12 @@ test('a missing probe and an emptyDir cost the items that their trials fail', as
 
 test('every container includes a sidecar among the init containers, but no other init container', async () => {
   const withInit = (fields: string) =>
-    edited(SOUND, 'k8s/api.yaml', '      containers:', `      initContainers:\n        - {name: extra, image: busybox, ${fields}}\n      containers:`);
+    edited(
+      SOUND,
+      'k8s/api.yaml',
+      '      containers:',
+      `      initContainers:\n        - {name: extra, image: busybox, ${fields}}\n      containers:`,
+    );
   const checks = ['probes', 'resources'] as const;
   expect(await faultsOf(withInit('restartPolicy: Always, command: [sleep, infinity]'), checks)).toMatchInlineSnapshot(`
     [
@@ -93,7 +99,12 @@ test('what depends on a placeholder, an add-on or another cluster is undecided',
     ]
   `);
 
-  const pinned = edited(SOUND, 'k8s/database.yaml', '      volumes:', '      nodeSelector: {kubernetes.io/hostname: minikube}\n      volumes:');
+  const pinned = edited(
+    SOUND,
+    'k8s/database.yaml',
+    '      volumes:',
+    '      nodeSelector: {kubernetes.io/hostname: minikube}\n      volumes:',
+  );
   expect(await faultsOf(pinned, ['ready', 'data'])).toMatchInlineSnapshot(`
     [
       "undecided ready ownCluster k8s/database.yaml:25",
@@ -113,13 +124,17 @@ test('a broken call is undecided if it was read from a folder that is only a gue
       "missed noProblem cause api/src/main/resources/application.properties:1",
     ]
   `);
-  expect(await faultsOf(withSource('ledger'), ['noProblem'])).toEqual(['undecided noProblem guessedCall ledger/src/main/resources/application.properties:1']);
+  expect(await faultsOf(withSource('ledger'), ['noProblem'])).toEqual([
+    'undecided noProblem guessedCall ledger/src/main/resources/application.properties:1',
+  ]);
 });
 
 test('a workload that a placeholder keeps out of the cluster costs nothing through the Service that misses it', async () => {
   const project = edited(SOUND, 'k8s/api.yaml', 'replicas: 2', 'replicas: ${REPLICAS}');
   const faults = (await faultsOf(project)) as string[];
-  expect(faults.map((fault) => fault.split(' ', 3).join(' '))).toEqual(['applies', 'ready', 'noProblem', 'reachable'].map((check) => `undecided ${check} placeholder`));
+  expect(faults.map((fault) => fault.split(' ', 3).join(' '))).toEqual(
+    ['applies', 'ready', 'noProblem', 'reachable'].map((check) => `undecided ${check} placeholder`),
+  );
 });
 
 test('takes the steps of the README, loads a local image, and stands in for a cloud’s class', async () => {
@@ -163,5 +178,7 @@ test('a project beyond a limit, or one that breaks the simulator, does not affec
   expect(await marker.mark(projectOf(edited(SOUND, 'k8s/api.yaml', 'replicas: 2', 'replicas: 50000')))).toBe('tooManyPods');
   expect(await marker.mark(projectOf({ 'maps.yaml': maps }))).toBe('tooManyObjects');
   expect(await marker.mark(projectOf(SOUND))).toMatchObject({ items: [{ verdict: 'met' }, { verdict: 'met' }] });
-  expect(await marker.mark(projectOf(without('database', 'policy')))).toMatchObject({ items: [{}, { reason: { code: 'tooFewWorkloads' } }] });
+  expect(await marker.mark(projectOf(without('database', 'policy')))).toMatchObject({
+    items: [{}, { reason: { code: 'tooFewWorkloads' } }],
+  });
 });

@@ -8,12 +8,15 @@ type Contents = Record<string, string | Uint8Array<ArrayBuffer>>;
 const SHOP = zipOf(soundProject());
 const inFolder = (folder: string, files: Contents = soundProject()) =>
   Object.fromEntries(Object.entries(files).map(([name, content]) => [`${folder}/${name}`, content]));
-const submissionsOf = (files: Contents) => readExport(Object.entries(files).map(([path, content]) => fileOfBlob(path, new Blob([content]))));
+const submissionsOf = (files: Contents) =>
+  readExport(Object.entries(files).map(([path, content]) => fileOfBlob(path, new Blob([content]))));
 
 /** Gives each student's name, number and Canvas id, and their problem or their number of files. */
 async function rowsOf(files: Contents) {
   const opened = await Promise.all((await submissionsOf(files)).map(openSubmission));
-  return opened.map(({ entry, project }) => [entry.name, entry.number, entry.canvasId, entry.result ?? project?.files.length].filter(Boolean).join(' '));
+  return opened.map(({ entry, project }) =>
+    [entry.name, entry.number, entry.canvasId, entry.result ?? project?.files.length].filter(Boolean).join(' '),
+  );
 }
 
 test('joins the uploads of each student in an export of Canvas, and gives every other file its reason', async () => {
@@ -51,8 +54,18 @@ test('reads Moodle’s folders and its flat names, and Blackboard’s attempts',
 
 test('reads Chaoxing’s archives within archives, class by class', async () => {
   const work = zipOf({ '作业.doc': '<html/>', '附件/shop.zip': SHOP });
-  const uploads = { '一班/20230001-张三.zip': work, '一班/20230002-李四.zip': work, '二班/20230003-王五.zip': work, '二班/20230004-赵六.zip': work };
-  expect(await rowsOf({ '期末.zip': zipOf(uploads) })).toEqual(['张三 20230001 8', '李四 20230002 8', '王五 20230003 8', '赵六 20230004 8']);
+  const uploads = {
+    '一班/20230001-张三.zip': work,
+    '一班/20230002-李四.zip': work,
+    '二班/20230003-王五.zip': work,
+    '二班/20230004-赵六.zip': work,
+  };
+  expect(await rowsOf({ '期末.zip': zipOf(uploads) })).toEqual([
+    '张三 20230001 8',
+    '李四 20230002 8',
+    '王五 20230003 8',
+    '赵六 20230004 8',
+  ]);
 });
 
 test('takes each folder for a student, and one project for one student', async () => {

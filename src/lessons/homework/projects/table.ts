@@ -26,7 +26,9 @@ function explanation({ check }: RubricItem, entry: ProjectEntry, wording: Projec
 function remarkOf(rubric: Rubric, entry: ProjectEntry, wording: ProjectWording): string {
   if (typeof entry.result !== 'object') return problemOf(entry, wording);
   const undecided = rubric.filter((item) => pointsOf(item, entry) === undefined);
-  return undecided.map((item) => joinSentences([wording.t('label', { title: shortItemText(item, wording) }), explanation(item, entry, wording)], wording)).join(' ');
+  return undecided
+    .map((item) => joinSentences([wording.t('label', { title: shortItemText(item, wording) }), explanation(item, entry, wording)], wording))
+    .join(' ');
 }
 
 export function projectsCsv(rubric: Rubric, entries: readonly ProjectEntry[], wording: ProjectWording): string {

@@ -55,7 +55,8 @@ function doubtOf(command: CommandLine, message: string, problem: FieldProblem | 
   if (NOT_SIMULATED.test(message)) return { code: 'notApplied', params: { message: message.slice(0, MESSAGE_MAX) } };
 
   // Other controllers, and earlier versions of this one, accept more paths and annotations.
-  if (message.includes('validate.nginx.ingress')) return { code: 'otherController', params: { message: message.replace(/.*request: /, '').slice(0, MESSAGE_MAX) } };
+  if (message.includes('validate.nginx.ingress'))
+    return { code: 'otherController', params: { message: message.replace(/.*request: /, '').slice(0, MESSAGE_MAX) } };
 
   const file = PRIVATE_FILE.exec(message)?.[1]?.replace(/^\/[^/]+\//, '');
   if (file !== undefined) return { code: 'missingFile', params: { file } };
@@ -84,7 +85,8 @@ export function judgeCommands(examination: Examination): Judgement {
 }
 
 /** Objects of these kinds create nothing that an application needs. */
-const BYSTANDER = /^(?:\w+Monitor|PrometheusRule|Certificate|\w*Issuer|Application|AppProject|VerticalPodAutoscaler|Middleware|ScaledObject|\w+Config)$/;
+const BYSTANDER =
+  /^(?:\w+Monitor|PrometheusRule|Certificate|\w*Issuer|Application|AppProject|VerticalPodAutoscaler|Middleware|ScaledObject|\w+Config)$/;
 
 /** Returns the undecided judgement of a command that might have created what the application seems to lack. */
 export function doubtAboutAbsence(examination: Examination): Judgement | undefined {

@@ -18,6 +18,9 @@ const OF_ABSENCE: ReadonlySet<CauseCode | SymptomCode | undefined> = new Set([
   'noAccount',
   'callUnknown',
   'processUpstream',
+  'policyPods',
+  'policyPeer',
+  'policyClosed',
 ] as const);
 
 /** These depend on the nodes, disks and controllers of the cluster that the project was written for. */
@@ -56,11 +59,13 @@ export function doubtAbout(examination: Examination, finding: Finding): Reason |
 
   if (symptom?.code === 'outOfMemory' && !cause) return { code: 'assumedMemory', params: {} };
 
-  // A finding that knows the value which was meant is a slip.
   const code = cause?.code ?? symptom?.code;
-  if (finding.fix !== undefined && code !== 'ingressClass' && code !== 'selectsNothing') return undefined;
-  if (OF_ABSENCE.has(code)) return doubtAboutAbsence(examination)?.reason;
-  return OF_OWN_CLUSTER.has(code) ? { code: 'ownCluster', params: {} } : undefined;
+  const ofAbsence = OF_ABSENCE.has(code) || OF_ABSENCE.has(symptom?.code) ? doubtAboutAbsence(examination) : undefined;
+  if (ofAbsence) return ofAbsence.reason;
+
+  // A finding that knows the value which was meant is a slip.
+  const isSlip = finding.fix !== undefined && code !== 'ingressClass';
+  return !isSlip && OF_OWN_CLUSTER.has(code) ? { code: 'ownCluster', params: {} } : undefined;
 }
 
 /** Judges the findings that stop something. Returns undefined if there are none. */

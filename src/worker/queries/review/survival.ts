@@ -53,7 +53,11 @@ function doubtAboutCause({ examination }: Application, { cause }: TrialReport): 
 }
 
 /** The first certain miss decides, so the trials after it are not played. */
-function judgeHarm(application: Application, reports: Iterable<TrialReport>, isHarmful: (report: TrialReport) => boolean): Judgement | undefined {
+function judgeHarm(
+  application: Application,
+  reports: Iterable<TrialReport>,
+  isHarmful: (report: TrialReport) => boolean,
+): Judgement | undefined {
   let doubtful: Judgement | undefined;
   for (const report of reports) {
     if (!isHarmful(report)) continue;
