@@ -97,7 +97,13 @@ test.describe('without the newer built-ins', () => {
     await page.goto(`${host.url()}?lang=en&lesson=first-pod`);
     await expect(page.getByTestId('lesson')).toContainText('hello.yaml');
     await setSpeed(page, 'beats 256');
-    const tasks = [['apply'], ['lesson-option-2'], ['lesson-show'], ['lesson-predict-2', 'lesson-watch', 'lesson-show']];
+    const tasks = [
+      ['apply'],
+      ['lesson-predict-1', 'lesson-watch', 'lesson-hint', 'lesson-show'],
+      ['lesson-option-2'],
+      ['lesson-show'],
+      ['lesson-predict-2', 'lesson-watch', 'lesson-show'],
+    ];
     for (const clicks of tasks) for (const testId of [...clicks, 'lesson-next']) await page.getByTestId(testId).click();
     await expect(page.getByTestId('lesson-debrief')).toBeVisible();
   });

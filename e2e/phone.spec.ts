@@ -57,7 +57,7 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
   await page.addInitScript(() => sessionStorage.setItem('wheelhouse.pace', 'beats 256'));
   await openPage(page);
   await tap('first-lesson');
-  await expect(page.getByTestId('lesson')).toContainText('Task 1 of 4');
+  await expect(page.getByTestId('lesson')).toContainText('Task 1 of 5');
   await expect(page.getByTestId('apply')).toBeInViewport();
   const editor = page.getByTestId('plain-editor');
   const text = await editor.inputValue();
@@ -84,6 +84,23 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
     await expect(page.getByTestId('narrator')).toHaveAttribute('data-result', 'done');
     await expectFitsFingers(page);
     await expectAccessible(page);
+    await tap('lesson-next');
+  });
+
+  await test.step('a tap on a node brings up its buttons', async () => {
+    await tap('panel-tab-view');
+    await expect(page.getByTestId('power-node-1')).toHaveCSS('opacity', '0');
+    await page.getByTestId('node-node-1').getByRole('button').first().tap();
+    await tap('inspector-close');
+    await expect(page.getByTestId('power-node-1')).toHaveCSS('opacity', '1');
+  });
+
+  await test.step('a second pod gets the student’s name', async () => {
+    await tap('lesson-predict-1');
+    await tap('lesson-watch');
+    await editor.fill(text.replace('name: hello', 'name: li-hua'));
+    await tap('apply');
+    await expect(page.getByTestId('pod-li-hua')).toHaveAttribute('data-phase', 'Running');
     await tap('lesson-next');
   });
 
@@ -147,6 +164,8 @@ test('a waiting pod and the step back, which tasks of the core path name, take a
 
 test('no flag and no name wraps, whatever the width of the phone', async ({ page }) => {
   await openPage(page, '?lesson=containers-and-vms');
+  await page.getByTestId('lesson-predict-0').tap();
+  await page.getByTestId('lesson-watch').tap();
   await expect(page.getByTestId('lesson')).toContainText('docker run -d --name web');
   for (let width = 320; width <= 430; width += 10) {
     await page.setViewportSize({ width, height: 844 });

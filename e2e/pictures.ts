@@ -114,6 +114,8 @@ async function lessonAndMarks(page: Page, language: Language): Promise<void> {
   await page.getByTestId('lesson-next').click();
   const early = await handIn(page, first);
   await page.keyboard.press('Escape');
+  for (const testId of ['lesson-predict-1', 'lesson-watch', 'lesson-hint', 'lesson-show', 'lesson-next'])
+    await page.getByTestId(testId).click();
   await page.getByTestId('lesson').getByRole('button', { name: 'Started' }).click();
   await page.getByTestId('lesson-next').click();
   await page.getByTestId('lesson').getByRole('button', { name: 'kubectl exec' }).click();

@@ -20,6 +20,9 @@ test('Undo, Restart and "Do it for me" lead on after the pod of a lesson was del
   await page.getByTestId('apply').click();
   await page.getByTestId('lesson-next').click();
 
+  for (const testId of ['lesson-predict-1', 'lesson-watch', 'lesson-hint', 'lesson-show', 'lesson-next'])
+    await page.getByTestId(testId).click();
+
   await run(page, 'kubectl describe pod hello');
   await expect(page.getByTestId('terminal-log').getByText('Successfully pulled image')).toBeInViewport({ ratio: 1 });
   await page.getByTestId('lesson-option-2').click();
@@ -30,12 +33,12 @@ test('Undo, Restart and "Do it for me" lead on after the pod of a lesson was del
   await expect(page.getByTestId('lesson-missed-restart')).toBeVisible();
   await expectAccessible(page, '[data-testid=lesson]');
   await page.getByTestId('lesson-restart-task').click();
-  await expect(pods(page, 'Running')).toHaveCount(1);
+  await expect(pods(page, 'Running')).toHaveCount(2);
   await expect(page.getByText('The task starts again')).toBeVisible();
   await expect(page.getByTestId('lesson-missed')).toHaveCount(0);
   await page.getByTestId('undo').click();
-  await expect(pods(page, 'Running')).toHaveCount(0);
-  await expect(lesson).toContainText('Task 3 of');
+  await expect(pods(page, 'Running')).toHaveCount(1);
+  await expect(lesson).toContainText('Task 4 of');
 
   await page.reload();
   await page.getByTestId('lesson-show').click();

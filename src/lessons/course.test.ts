@@ -12,9 +12,10 @@ import {
   repeatedButtons,
   unshownCommands,
 } from '../testing/course-rules.ts';
+import { builtInLesson } from './content/built-in.ts';
 import { CORE_PATH, LESSON_IDS } from './content/course.ts';
 import { CHAPTERS, LESSONS } from './content/index.ts';
-import type { Choice } from './lesson.ts';
+import { type Choice, nodeDetailsAt } from './lesson.ts';
 import { shownOrder } from './shuffle.ts';
 
 const CHOICES = LESSONS.flatMap(choicesOf);
@@ -70,6 +71,29 @@ test('the core path shows each command and flag before a task needs it', () => {
   const core = LESSONS.filter(({ id }) => CORE_PATH.includes(id));
   expect(unshownCommands(core)).toEqual([]);
   expect(unshownCommands(core.filter(({ id }) => id !== 'room-on-a-node'))).toContainEqual(expect.stringContaining('kubectl scale'));
+});
+
+test.each(CORE_PATH.slice(0, 3))('%s has a quiet picture, and a task in which the student writes something', (id) => {
+  const { isQuiet, nodeDetails, tasks } = builtInLesson(id)!;
+  expect({ isQuiet, nodeDetails }).toEqual({ isQuiet: true, nodeDetails: [] });
+  expect(tasks.slice(0, 2).every(isClickable)).toBe(false);
+});
+
+test('containers-and-vms is short, and asks a question before each of its commands', () => {
+  const questions = builtInLesson('containers-and-vms')!.tasks.map((task) => task.kind === 'deed' && task.predictions.length);
+  expect(questions).toEqual([1, 1, 1]);
+});
+
+test('the Node view draws veth and cgroups in the tasks that are about them, and in a lesson that does not say', () => {
+  const detailsOf = (id: string) => builtInLesson(id)!.tasks.map((_task, at) => nodeDetailsAt(builtInLesson(id)!, at).join());
+  expect(detailsOf('linux-namespaces')).toEqual(['', '', 'veth', 'veth', '', 'veth', 'veth']);
+  expect(new Set(detailsOf('limiting-cpu'))).toEqual(new Set(['cgroups']));
+  expect(new Set(detailsOf('first-deployment'))).toEqual(new Set(['veth,cgroups']));
+
+  const inProcesses = LESSONS.filter(({ view, tasks }) =>
+    [view, ...tasks.map((task) => task.view)].some((each) => each?.name === 'node' && each.section === undefined),
+  );
+  expect(inProcesses.filter(({ nodeDetails }) => !nodeDetails).map(({ id }) => id)).toEqual([]);
 });
 
 const objectsIn = (text: string): readonly unknown[] =>

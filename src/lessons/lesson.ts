@@ -38,6 +38,10 @@ export interface LessonView {
 export const CONTROLS = ['editor', 'terminal', 'faults', 'views', 'solution'] as const;
 export type Control = (typeof CONTROLS)[number];
 
+/** What the Node view can leave out: the containers' network interfaces with their bridge, and the table of cgroups. */
+export const NODE_DETAILS = ['veth', 'cgroups'] as const;
+export type NodeDetail = (typeof NODE_DETAILS)[number];
+
 export interface Hint {
   readonly text: Text;
   /** The hint is offered only while this holds. */
@@ -105,6 +109,8 @@ interface TaskBase {
   readonly ask: Text;
   readonly view?: LessonView;
   readonly showsBrowser?: boolean;
+  /** Replaces the lesson's list. */
+  readonly nodeDetails?: readonly NodeDetail[];
   readonly hints: readonly Hint[];
   /** Shown once the task is done. */
   readonly learned?: Text;
@@ -164,12 +170,18 @@ export interface Lesson {
   readonly hide: readonly Control[];
   /** The caption introduces the components until playback starts. */
   readonly introductory: boolean;
+  /** The picture shows its buttons on demand, and a part's label once a step has used the part. */
+  readonly isQuiet?: boolean;
+  /** The details that the Node view draws. By default it draws all. */
+  readonly nodeDetails?: readonly NodeDetail[];
   /** The files opened in the editor at the start. The first is active. */
   readonly files: readonly FileText[];
   /** Set-up actions. The lesson starts once the cluster is idle after them. */
   readonly before: readonly Act[];
   readonly tasks: readonly Task[];
   readonly debrief?: Text;
+  /** What the student can do after the lesson. */
+  readonly ability?: Text;
   /** The path of the matching page on kubernetes.io, such as `/docs/concepts/workloads/pods/`. */
   readonly docs?: string;
   /** The lesson has variables, so a seed makes a variant of it. */
@@ -187,6 +199,10 @@ export function progressAt({ id, revision, builtIn, source }: Lesson, task: numb
 }
 
 export const hasId = (lesson: Lesson, id = ''): boolean => lesson.id === id || lesson.aliases?.includes(id) === true;
+
+/** Returns the details that the Node view draws during task `at`. */
+export const nodeDetailsAt = ({ tasks, nodeDetails }: Lesson, at: number): readonly NodeDetail[] =>
+  tasks[at]?.nodeDetails ?? nodeDetails ?? NODE_DETAILS;
 
 /** Returns the experiments of a task: its own, or those of its predictions with the index of each. */
 export function experimentsOf(task: Task): readonly (Experiment & { readonly prediction?: number })[] {

@@ -16,6 +16,8 @@ const buttonsIn = ({ en }: Text): readonly string[] => codeIn(en).filter((code) 
 function isOffered(act: Act, buttons: readonly string[]): boolean {
   if ('input' in act) return true;
   if ('apply' in act) return act.text === undefined && act.changes === undefined;
+  // The student has to write these files.
+  if (act.files) return false;
   const words = JSON.stringify(splitCommand(act.command));
   return WAIT.test(act.command) || buttons.some((button) => JSON.stringify(splitCommand(button)) === words);
 }
@@ -108,11 +110,12 @@ function taskBreaches(task: Task): readonly string[] {
 }
 
 export function lessonBreaches(lesson: Lesson): readonly string[] {
-  const { debrief, docs, tasks, files, hasVariants, id } = lesson;
+  const { debrief, ability, docs, tasks, files, hasVariants, id } = lesson;
   const checklists = tasks.flatMap((task) => (task.kind === 'deed' && task.checklist ? [task] : []));
   const choices = choicesOf(lesson);
   const rules: Readonly<Record<string, boolean>> = {
     'ends with two sentences': debrief?.['zh-CN'].match(/。/g)?.length === 2 && debrief.en.match(/\.(?:\s|$)/g)?.length === 2,
+    'says in `ability` what the student can now do': ability !== undefined,
     'links to the documentation': docs !== undefined,
     'has one right option in each question': choices.every(({ options }) => options.filter(({ right }) => right).length === 1),
     'answers each option': choices.every(({ options }) => options.every(({ because }) => because !== undefined)),

@@ -179,4 +179,7 @@ tasks:
 debrief:
   en: When a node’s disk runs low, its kubelet evicts pods, and a taint keeps new ones away. A `sizeLimit` has the one pod evicted long before the node is in trouble.
   zh-CN: 节点磁盘告急时，kubelet 会驱逐 Pod，污点则挡住新来的 Pod。设置了 `sizeLimit`，超量的那个 Pod 就会先被驱逐，不至于连累节点。
+ability:
+  en: Tell why a node evicts pods, and cap the disk space of one pod.
+  zh-CN: 判断节点为什么驱逐 Pod，并限制单个 Pod 占用的磁盘空间。
 docs: /docs/concepts/scheduling-eviction/node-pressure-eviction/

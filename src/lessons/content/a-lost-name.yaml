@@ -383,4 +383,7 @@ tasks:
 debrief:
   en: If the address works and the name does not, the fault is in DNS. Follow the query from `resolv.conf` to the Service, its pods and their logs.
   zh-CN: 用地址能访问，用名字却不行，问题就在 DNS。从 `resolv.conf` 开始，依次排查 Service、它的 Pod 和日志。
+ability:
+  en: Follow a failing DNS query to its cause.
+  zh-CN: 顺着一次失败的 DNS 查询找到原因。
 docs: /docs/tasks/administer-cluster/dns-debugging-resolution/

@@ -209,4 +209,7 @@ tasks:
 debrief:
   en: A Service gives a changing set of pods one name and one address. Its selector decides which pods are its endpoints, and the nodes forward each connection to one of them.
   zh-CN: Service 给一组不断变化的 Pod 提供固定的名字和地址。选择算符决定哪些 Pod 是它的端点，节点把每个连接转给其中之一。
+ability:
+  en: Give a set of pods one name with a Service.
+  zh-CN: 用 Service 给一组 Pod 起一个统一的名字。
 docs: /docs/concepts/services-networking/service/

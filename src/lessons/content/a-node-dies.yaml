@@ -186,4 +186,7 @@ tasks:
 debrief:
   en: The cluster notices a dead node after about 50 seconds, and replaces its pods five minutes later. They do not move back when the node returns.
   zh-CN: 节点宕机约 50 秒后集群才会察觉，再过五分钟才替换它上面的 Pod。节点恢复后，这些 Pod 不会搬回去。
+ability:
+  en: Say what happens to the pods of a failed node, and when.
+  zh-CN: 说出节点故障后，上面的 Pod 何时会发生什么。
 docs: /docs/concepts/architecture/nodes/

@@ -145,4 +145,7 @@ tasks:
 debrief:
   en: For a pod without a node, the scheduler’s event counts the nodes by the reason that ruled them out. Make one node fit, and the pod is scheduled by itself.
   zh-CN: Pod 分不到节点时，调度器的事件会按排除理由统计节点。只要让一个节点满足条件，Pod 就会自动得到调度。
+ability:
+  en: Read the scheduler’s message, and get a pending pod a node.
+  zh-CN: 读懂调度器的消息，帮等待中的 Pod 找到节点。
 docs: /docs/tasks/debug/debug-application/debug-running-pod/

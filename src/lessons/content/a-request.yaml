@@ -153,4 +153,7 @@ tasks:
 debrief:
   en: A write passes authentication, authorization and admission, in that order, before it is stored. The first stage that refuses ends the request, and no other component hears of it.
   zh-CN: 一次写入要依次通过认证、鉴权和准入，才会被存储。只要有一个阶段拒绝，请求就此结束，其他组件也毫不知情。
+ability:
+  en: Tell which check of the API server has refused a request.
+  zh-CN: 判断请求是被 API 服务器的哪一道检查拒绝的。
 docs: /docs/concepts/security/controlling-access/

@@ -280,4 +280,7 @@ tasks:
 debrief:
   en: A Gateway is the entry point, and each team attaches its own HTTPRoutes to it. Weights split the traffic between Services, whatever their numbers of pods.
   zh-CN: Gateway 是入口，各团队把自己的 HTTPRoute 关联上去。权重决定流量在各 Service 之间怎样分配，与 Pod 的数量无关。
+ability:
+  en: Send a share of the traffic to a new version with the Gateway API.
+  zh-CN: 用 Gateway API 把一部分流量分给新版本。
 docs: /docs/concepts/services-networking/gateway/

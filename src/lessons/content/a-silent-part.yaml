@@ -116,4 +116,7 @@ tasks:
 debrief:
   en: A component that has failed reports nothing, and running pods do not miss it. Make a change, and look for the first step that does not happen.
   zh-CN: 出了故障的组件不会报告任何事，运行中的 Pod 也不受影响。做一次变更，看看流程停在了哪一步。
+ability:
+  en: Find a failed component from the step that does not happen.
+  zh-CN: 根据没有发生的那一步，找出故障的组件。
 docs: /docs/tasks/debug/debug-cluster/

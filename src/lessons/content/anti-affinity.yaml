@@ -196,4 +196,7 @@ tasks:
 debrief:
   en: Anti-affinity keeps replicas apart, so that one failure takes only one of them. If it is required, the replicas beyond the number of nodes stay Pending.
   zh-CN: 反亲和性把副本分开，一次故障只会影响其中一个。如果规则是必需的，超出节点数的副本会一直 Pending。
+ability:
+  en: Keep replicas on different nodes.
+  zh-CN: 让副本分散在不同的节点上。
 docs: /docs/concepts/scheduling-eviction/assign-pod-node/

@@ -233,4 +233,7 @@ tasks:
 debrief:
   en: An object is a JSON document at a URL. Every request is authenticated and authorized, and every write is admitted before it is stored.
   zh-CN: 对象就是某个 URL 上的一份 JSON 文档。每个请求都要经过认证和鉴权，每次写入还要通过准入才会被存储。
+ability:
+  en: Read and change objects with plain HTTP requests.
+  zh-CN: 直接用 HTTP 请求读取和修改对象。
 docs: /docs/concepts/overview/kubernetes-api/

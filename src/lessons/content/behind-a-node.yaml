@@ -183,4 +183,7 @@ tasks:
 debrief:
   en: The kubelet is a service on the machine, and drives the container runtime through the CRI. It runs the pods that the API server assigns to it, and static pods from files.
   zh-CN: kubelet 是机器上的一个系统服务，通过 CRI 指挥容器运行时。它既运行 API 服务器分配来的 Pod，也运行文件里定义的静态 Pod。
+ability:
+  en: Repair a node’s kubelet, and run a static pod.
+  zh-CN: 修复节点的 kubelet，并运行静态 Pod。
 docs: /docs/tasks/configure-pod-container/static-pod/

@@ -172,4 +172,7 @@ tasks:
 debrief:
   en: The scheduler counts what pods request, not what they use. Among the nodes with room, the scoring strategy decides whether pods are packed or spread.
   zh-CN: 调度器计算的是 Pod 请求了多少，而不是用了多少。在放得下的节点之间，由打分策略决定是把 Pod 挤在一起还是分散开。
+ability:
+  en: Predict whether the scheduler will pack pods or spread them.
+  zh-CN: 预判调度器会把 Pod 集中还是分散。
 docs: /docs/concepts/scheduling-eviction/resource-bin-packing/

@@ -1,5 +1,5 @@
 id: build-push-run
-revision: 4
+revision: 5
 title:
   en: Build, push and run
   zh-CN: 构建、推送、运行
@@ -9,12 +9,14 @@ about:
 cluster:
   nodes: 3
 view: { name: node, section: images }
+quiet: true
+nodeDetails: []
 
 files:
   - name: Dockerfile
     text: |
       FROM busybox:1.36
-      ENV GREETING="Hello from my image"
+      ENV GREETING="Your words here"
       ADD about.html /www/
       ADD start.sh /start.sh
       EXPOSE 80
@@ -30,22 +32,49 @@ files:
 
 tasks:
   - ask:
-      en: 'The Dockerfile starts FROM a small image, sets a variable, adds two files and names the program to start. Build it: `docker build -t student/hello:v1 .`'
-      zh-CN: 这个 Dockerfile 以一个小镜像为基础（FROM），设置一个变量，加入两个文件，并指定要启动的程序。用它构建镜像：`docker build -t student/hello:v1 .`
+      en: 'The Dockerfile is the recipe for an image with a web page. In line 2, replace `Your words here` with a greeting of your own, in any language. Then build the image: `docker build -t student/hello:v1 .`'
+      zh-CN: Dockerfile 是制作镜像的配方，这个镜像里有一个网页。把第 2 行的 `Your words here` 换成你自己的一句问候，中文也可以。然后构建镜像：`docker build -t student/hello:v1 .`
+    hints:
+      - when: { ran: { command: build, output: { contains: 'Dockerfile:2' } } }
+        text:
+          en: Docker could not read line 2. Keep `ENV GREETING=`, and put your words between two straight quotes, `"`.
+          zh-CN: Docker 读不懂第 2 行。`ENV GREETING=` 要保留，你写的话要放在一对英文引号 `"` 里。
+      - when: &unchanged
+          output: { of: 'docker image inspect student/hello:v1', contains: GREETING=Your words here }
+        text:
+          en: This image still says `Your words here`. Change those words in the Dockerfile, and build it again.
+          zh-CN: 这个镜像里还是 `Your words here`。在 Dockerfile 里改掉这几个词，再构建一次。
+      - text:
+          en: 'Change only the words between the quotes, as in `ENV GREETING="Hello from Li Hua"`.'
+          zh-CN: 只改引号里面的文字，两边的英文引号要保留，例如 `ENV GREETING="你好，我是李华"`。
     wanted:
-      en: An image named exactly `student/hello:v1`.
-      zh-CN: 一个名字正好是 `student/hello:v1` 的镜像。
+      en: An image named exactly `student/hello:v1`, with your own words in `GREETING`.
+      zh-CN: 一个名字正好是 `student/hello:v1` 的镜像，其中 `GREETING` 是你自己写的话。
     goal:
-      output: { of: 'docker image inspect student/hello:v1', exitCode: 0 }
+      - output: { of: 'docker image inspect student/hello:v1', matches: '"GREETING=[^"]' }
+      - not: *unchanged
     solution:
       run: docker build -t student/hello:v1 .
+      files:
+        - &greeting
+          name: Dockerfile
+          text: |
+            FROM busybox:1.36
+            ENV GREETING="Hello from my image"
+            ADD about.html /www/
+            ADD start.sh /start.sh
+            EXPOSE 80
+            ENTRYPOINT ["/start.sh"]
+    nearMisses:
+      - actions:
+          - run: docker build -t student/hello:v1 .
     learned:
-      en: 'The image is a stack of layers, one for each instruction that changes files: `docker history student/hello:v1`'
-      zh-CN: 镜像是一层层叠起来的，每条改动文件的指令产生一层：`docker history student/hello:v1`
+      en: 'Docker started FROM a small image, stored your greeting, and added two files. Each instruction that changes files makes a layer: `docker history student/hello:v1`'
+      zh-CN: Docker 以一个小镜像为基础（FROM），记下你的问候，再加入两个文件。每条改动文件的指令产生一层：`docker history student/hello:v1`
 
   - ask:
-      en: 'Run the image: `$ docker run -d -p 8080:80 student/hello:v1`. `-d` keeps it in the background, and `-p` leads the machine’s port 8080 to the container’s port 80. Then open its page: `open http://localhost:8080`'
-      zh-CN: '运行这个镜像：`$ docker run -d -p 8080:80 student/hello:v1`。`-d` 表示后台运行，`-p` 把机器的 8080 端口接到容器的 80 端口。然后打开它的页面：`open http://localhost:8080`'
+      en: 'Run the image: `$ docker run -d -p 8080:80 student/hello:v1`. `-d` keeps it in the background, and `-p` leads the machine’s port 8080 to the container’s port 80. Then open your page: `open http://localhost:8080`'
+      zh-CN: '运行这个镜像：`$ docker run -d -p 8080:80 student/hello:v1`。`-d` 表示后台运行，`-p` 把机器的 8080 端口接到容器的 80 端口。然后打开你的页面：`open http://localhost:8080`'
     view: node
     hints:
       - text:
@@ -75,8 +104,8 @@ tasks:
       - - run: docker run -d -p 8080:80 student/hello:v1
         - visit: http://localhost:8080/
     learned:
-      en: 'The container ran the ENTRYPOINT with the image’s files and its ENV. `$ curl localhost:8080` gets the same page as text. Here, localhost stands for the Docker host.'
-      zh-CN: '容器运行的是 ENTRYPOINT 指定的程序，文件和 ENV 变量都来自镜像。`$ curl localhost:8080` 能以文本形式取到同一个页面。这里的 localhost 指的是 Docker 主机。'
+      en: 'That is your greeting: the ENTRYPOINT, `start.sh`, wrote it into the page. `$ curl localhost:8080` gets the same page as text. Here, localhost stands for the Docker host.'
+      zh-CN: '页面上正是你的问候：ENTRYPOINT 指定的 `start.sh` 把它写进了网页。`$ curl localhost:8080` 能以文本形式取到同一个页面。这里的 localhost 指的是 Docker 主机。'
 
   - ask:
       en: 'Edit start.sh, for example by adding a comment, and build again: `$ docker build -t student/hello:v2 .` Which ADD comes from the cache?'
@@ -105,7 +134,7 @@ tasks:
     experiment:
       actions:
         run: docker build -t student/hello:v2 .
-        files: [{ name: start.sh, text: "#!/bin/sh\nhttpd -f -p 80 -h /www\n" }]
+        files: [*greeting, { name: start.sh, text: "#!/bin/sh\nhttpd -f -p 80 -h /www\n" }]
       goal:
         ran: { command: build, output: { matches: '=> CACHED \[2/3\] ADD about.html .*\n => \[3/3\] ADD start.sh' } }
 
@@ -185,10 +214,13 @@ tasks:
       - actions:
           - run: kubectl set image deployment hello hello=nginx:1.27
     learned:
-      en: Each node pulled the layers that it lacked, and started the same program with the same files.
-      zh-CN: 每个节点拉取了自己缺少的层，然后用同样的文件启动了同样的程序。
+      en: Each node pulled the layers that it lacked, and now runs the image that you built, with your greeting in it.
+      zh-CN: 每个节点拉取了自己缺少的层，现在运行的都是你构建的镜像，里面带着你的问候。
 
 debrief:
   en: Build, push, run is how every application reaches a cluster. Older texts have the kubelet call Docker, but since Kubernetes 1.24 it calls a runtime such as containerd, which runs the same images.
   zh-CN: 构建、推送、运行，所有应用程序都是这样进入集群的。旧教材里 kubelet 调用的是 Docker；从 Kubernetes 1.24 起，它改为调用 containerd 等运行时，镜像仍然通用。
+ability:
+  en: Build your own image, push it, and run it in a cluster.
+  zh-CN: 构建自己的镜像，推送到仓库，再放到集群里运行。
 docs: /docs/concepts/containers/images/

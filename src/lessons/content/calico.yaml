@@ -178,4 +178,7 @@ tasks:
 debrief:
   en: Calico makes each node a router, with one route for each of its pods and BGP between the nodes. It also enforces NetworkPolicy, which not every plugin does.
   zh-CN: Calico 把每个节点变成路由器：本地的每个 Pod 各有一条路由，节点之间用 BGP 交换路由。它还会执行 NetworkPolicy，这一点并非所有插件都能做到。
+ability:
+  en: Explain how Calico routes a packet between nodes.
+  zh-CN: 讲清 Calico 如何在节点之间路由数据包。
 docs: /docs/concepts/extend-kubernetes/compute-storage-net/network-plugins/

@@ -190,4 +190,7 @@ tasks:
 debrief:
   en: One image serves anywhere when its settings and passwords come from ConfigMaps and Secrets. Limits and a `securityContext` bound the harm that it can do.
   zh-CN: 配置和密码都来自 ConfigMap 与 Secret，同一个镜像就能用于各种环境。资源限制和 `securityContext` 则约束它可能造成的破坏。
+ability:
+  en: Write a Deployment with its settings, password and limits.
+  zh-CN: 写出带配置、密码和资源限制的 Deployment。
 docs: /docs/tasks/configure-pod-container/configure-pod-configmap/

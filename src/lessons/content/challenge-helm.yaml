@@ -89,4 +89,7 @@ tasks:
 debrief:
   en: Repair a release with Helm, because it knows nothing of changes made with kubectl. A second release of the same chart lets you try an upgrade where it harms nobody.
   zh-CN: Release 要用 Helm 来修，因为用 kubectl 做的改动它并不知道。用同一个 Chart 另装一个 Release，就能在不影响任何人的地方先试升级。
+ability:
+  en: Undo a bad upgrade with Helm, and install a chart a second time.
+  zh-CN: 用 Helm 撤销有问题的升级，并把同一个 Chart 再安装一份。
 docs: /docs/concepts/workloads/management/

@@ -145,4 +145,7 @@ tasks:
 debrief:
   en: Before maintenance, make sure that the other nodes are healthy and that each budget has a replica to spare. A drain then empties the node without taking the application below its minimum.
   zh-CN: 维护之前，先确认其他节点都健康，每个干扰预算都有富余的副本。这样腾空节点时，应用程序的 Pod 就不会少于最低要求。
+ability:
+  en: Take a node out for maintenance while the application keeps serving.
+  zh-CN: 在应用不中断的情况下维护节点。
 docs: /docs/concepts/workloads/pods/disruptions/

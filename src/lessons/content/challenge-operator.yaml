@@ -120,4 +120,7 @@ tasks:
 debrief:
   en: Add-ons are ordinary pods that work for the whole cluster. You declare a Website and print to stdout, and the operator and Fluentd do the rest.
   zh-CN: 附加组件就是为整个集群服务的普通 Pod。你只需声明 Website、把日志打印到 stdout，剩下的交给 Operator 和 Fluentd。
+ability:
+  en: Run a site with an operator, and find its requests in the cluster’s logs.
+  zh-CN: 用 Operator 运行网站，并在集群日志里找到它的请求。
 docs: /docs/concepts/extend-kubernetes/api-extension/custom-resources/

@@ -12,6 +12,7 @@ about:
 cluster:
   nodes: 2
 view: { name: node, section: images }
+nodeDetails: []
 
 files:
   - name: Dockerfile
@@ -147,4 +148,7 @@ tasks:
 debrief:
   en: An image carries a program and its files to any machine. The cluster gets it only from a registry, so push it before a pod needs it.
   zh-CN: 镜像能把程序连同文件带到任何一台机器上。集群只从镜像仓库获取镜像，所以要先推送，Pod 才用得上。
+ability:
+  en: Take a page of your own from a file to a running pod.
+  zh-CN: 把自己的网页从一个文件变成运行中的 Pod。
 docs: /docs/concepts/containers/images/

@@ -135,4 +135,7 @@ tasks:
 debrief:
   en: A Deployment stores how many pods you want, and its controllers restore that number. The requests in its template decide how many of them fit on a node.
   zh-CN: Deployment 记下你要多少个 Pod，控制器负责恢复到这个数量。模板里的资源请求则决定一个节点能放下几个。
+ability:
+  en: Write a Deployment whose requests decide how its pods share nodes.
+  zh-CN: 写出 Deployment，并用资源请求决定 Pod 如何分布在节点上。
 docs: /docs/concepts/workloads/controllers/deployment/

@@ -718,4 +718,7 @@ tasks:
 debrief:
   en: Kubernetes keeps a service up only as far as you have described it. State goes on a volume, a probe says when a pod can answer, and replicas run on more than one node.
   zh-CN: 你描述到什么程度，Kubernetes 才能保障到什么程度。状态放在卷上，用探针说明 Pod 何时能应答，副本分散到多个节点。
+ability:
+  en: Take a service with a database from a Dockerfile through an update and a node failure.
+  zh-CN: 从 Dockerfile 起步搭好带数据库的服务，让它经受住更新和节点故障。
 docs: /docs/setup/production-environment/

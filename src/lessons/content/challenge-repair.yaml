@@ -187,4 +187,7 @@ tasks:
 debrief:
   en: One fault hides the next, so follow a pod from scheduling to its first request. Remove the cause, and not the protection that is in your way.
   zh-CN: 前一个故障会遮住后一个，所以要从调度一路查到第一次请求。要解决的是故障的根源，不要为了省事把防护措施一并删掉。
+ability:
+  en: Find and fix several faults that hide each other.
+  zh-CN: 找出并修复多个互相掩盖的故障。
 docs: /docs/tasks/debug/debug-application/debug-pods/

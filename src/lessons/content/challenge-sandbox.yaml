@@ -13,6 +13,7 @@ about:
 cluster:
   nodes: 1
 view: node
+nodeDetails: [cgroups]
 
 files:
   - name: $APP.yaml
@@ -118,4 +119,7 @@ tasks:
 debrief:
   en: A container’s limits become files in its cgroup, which the kernel enforces. Its PID 1 decides whether orphans are reaped.
   zh-CN: 容器的资源限制会变成 cgroup 里的文件，由内核执行。孤儿进程能否被回收，则取决于它的 PID 1。
+ability:
+  en: Write a pod that keeps careless scripts in check.
+  zh-CN: 写出能管住失控脚本的 Pod。
 docs: /docs/concepts/architecture/cgroups/

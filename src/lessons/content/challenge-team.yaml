@@ -200,4 +200,7 @@ tasks:
 debrief:
   en: A quota on requests needs a LimitRange beside it, or pods without requests are refused. A RoleBinding keeps an account’s permissions inside the namespace.
   zh-CN: 限制资源请求的配额要搭配 LimitRange，否则没写资源请求的 Pod 会被拒绝。RoleBinding 则把账号的权限限定在命名空间之内。
+ability:
+  en: Set up a namespace for a team, with a quota and a read-only account.
+  zh-CN: 为团队建好命名空间，配上配额和只读账号。
 docs: /docs/concepts/security/multi-tenancy/

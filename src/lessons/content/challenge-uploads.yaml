@@ -187,4 +187,7 @@ tasks:
 debrief:
   en: Pods on several nodes can share a claim only if its storage offers ReadWriteMany. Only the files under the mount path are in the volume.
   zh-CN: 只有存储支持 ReadWriteMany，不同节点上的 Pod 才能共用一个 PVC。只有挂载路径下的文件才存放在卷里。
+ability:
+  en: Choose and claim storage that pods on several nodes can share.
+  zh-CN: 选出并申领可供多个节点上的 Pod 共用的存储。
 docs: /docs/concepts/storage/persistent-volumes/

@@ -275,4 +275,7 @@ tasks:
 debrief:
   en: 'The kind of a workload says how its pods are counted: by node, by name or by success. The pod template inside is written the same way in all of them.'
   zh-CN: 工作负载的类型决定了 Pod 怎么计数：按节点、按名字，还是按成功次数。里面的 Pod 模板，写法都一样。
+ability:
+  en: Choose the right kind of workload for a program, and write it.
+  zh-CN: 为程序选对工作负载的类型，并把它写出来。
 docs: /docs/concepts/workloads/controllers/

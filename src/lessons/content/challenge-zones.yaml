@@ -230,4 +230,7 @@ tasks:
 debrief:
   en: Replicas protect you from the loss of a zone only if they are spread by zone. A strict rule keeps the balance, but can also keep the replacements from starting.
   zh-CN: 副本只有按可用区分布，才能扛住可用区故障。严格的规则能保证均衡，但也可能让补建的 Pod 无法启动。
+ability:
+  en: Spread an application so that it recovers from the loss of a zone.
+  zh-CN: 合理分布应用，让它在失去一个可用区后仍能恢复。
 docs: /docs/concepts/scheduling-eviction/topology-spread-constraints/

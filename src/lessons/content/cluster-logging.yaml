@@ -218,4 +218,7 @@ tasks:
 debrief:
   en: Kubernetes keeps logs only as files on nodes. An agent on each node ships them to a store, so applications just print to stdout.
   zh-CN: Kubernetes 自己只把日志存成节点上的文件。每个节点上的采集程序负责把它们送进存储，应用程序只需往 stdout 打印。
+ability:
+  en: Collect the logs of all pods in one place, and search them.
+  zh-CN: 把所有 Pod 的日志收集到一处，并在其中搜索。
 docs: /docs/concepts/cluster-administration/logging/

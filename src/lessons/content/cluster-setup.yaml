@@ -285,4 +285,7 @@ tasks:
 debrief:
   en: The kubelet needs swap off by default, SELinux must not block the network plugin, and workers must reach port 6443. kubeadm only writes files and objects; the kubelet starts everything.
   zh-CN: kubelet 默认要求关闭 swap，网络插件不能被 SELinux 拦住，工作节点要能连上 6443 端口。kubeadm 只负责写文件和对象，真正启动一切的是 kubelet。
+ability:
+  en: Build a cluster from bare machines with kubeadm.
+  zh-CN: 用 kubeadm 把几台空白机器搭成集群。
 docs: /docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/

@@ -173,4 +173,7 @@ tasks:
 debrief:
   en: A CronJob creates a Job from its template each time its schedule comes round. Its Jobs may overlap, unless `concurrencyPolicy` says otherwise.
   zh-CN: 每到计划的时间，CronJob 就按模板创建一个 Job。除非用 `concurrencyPolicy` 另行规定，这些 Job 可能同时运行。
+ability:
+  en: Run a Job on a schedule, and decide whether its runs may overlap.
+  zh-CN: 定时运行 Job，并决定前后两次能否重叠。
 docs: /docs/concepts/workloads/controllers/cron-jobs/

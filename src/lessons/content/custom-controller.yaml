@@ -221,4 +221,7 @@ tasks:
 debrief:
   en: A CustomResourceDefinition adds a kind, which the API server only validates and stores. An operator gives it a meaning, and only for as long as it runs.
   zh-CN: CustomResourceDefinition 增加一种资源，API 服务器只负责校验和保存。让它起作用的是 Operator，Operator 一停，作用也就停了。
+ability:
+  en: Add a kind to the cluster, and let an operator act on it.
+  zh-CN: 给集群添加新的对象类型，并交给 Operator 处理。
 docs: /docs/concepts/extend-kubernetes/operator/

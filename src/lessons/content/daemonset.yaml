@@ -172,4 +172,7 @@ tasks:
 debrief:
   en: A DaemonSet runs one pod on every node that its template allows, and follows the nodes as they come and go. A tainted node is left out unless the template tolerates it.
   zh-CN: DaemonSet 在模板允许的每个节点上运行一个 Pod，并跟随节点的增减。带污点的节点会被跳过，除非模板容忍它。
+ability:
+  en: Run one pod on every node with a DaemonSet.
+  zh-CN: 用 DaemonSet 在每个节点上运行一个 Pod。
 docs: /docs/concepts/workloads/controllers/daemonset/

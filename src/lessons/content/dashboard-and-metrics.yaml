@@ -167,4 +167,7 @@ tasks:
 debrief:
   en: The Dashboard is one more client of the API server, so RBAC decides what it shows. Its charts come from metrics-server, and show what pods use rather than what they request.
   zh-CN: Dashboard 只是 API 服务器的又一个客户端，能显示什么由 RBAC 决定。它的图表数据来自 metrics-server，反映的是 Pod 的实际用量，而不是请求值。
+ability:
+  en: Manage objects in the Dashboard, and see what pods use.
+  zh-CN: 在 Dashboard 里管理对象，查看 Pod 的资源用量。
 docs: /docs/tasks/debug/debug-cluster/resource-metrics-pipeline/

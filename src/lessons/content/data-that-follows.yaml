@@ -226,4 +226,7 @@ tasks:
 debrief:
   en: 'Data follows a pod only as far as its storage reaches: one node, one zone or the whole cluster. A disk that attaches to one node moves only once that node is known to have let go.'
   zh-CN: 数据能跟着 Pod 走多远，取决于存储的范围：一个节点、一个可用区，还是整个集群。只能挂接到一个节点的磁盘，要等确认原节点不再使用后才能转移。
+ability:
+  en: Choose storage by where its data must be able to follow a pod.
+  zh-CN: 根据数据要跟随 Pod 走多远来选择存储。
 docs: /docs/concepts/storage/storage-classes/

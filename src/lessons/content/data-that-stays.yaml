@@ -167,4 +167,7 @@ tasks:
 debrief:
   en: A pod names a claim, and the claim is bound to a volume that outlives the pod. Deleting the claim deletes the data, unless the reclaim policy is Retain.
   zh-CN: Pod 引用 PVC，PVC 绑定持久卷，Pod 没了卷还在。删除 PVC 则会删除数据，除非回收策略是 Retain。
+ability:
+  en: Keep a database’s data when its pod is replaced.
+  zh-CN: 让数据库换了 Pod 也不丢数据。
 docs: /docs/concepts/storage/persistent-volumes/

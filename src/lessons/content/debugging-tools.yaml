@@ -8,6 +8,7 @@ about:
 cluster:
   nodes: 1
 view: apps
+nodeDetails: []
 
 setup:
   - run: kubectl apply -f pods.yaml
@@ -191,4 +192,7 @@ tasks:
 debrief:
   en: Use `logs --previous` after a restart, and `debug` when an image has no tools. `port-forward` reaches one pod without publishing it, for as long as the command runs.
   zh-CN: 容器重启过，就用 `logs --previous`；镜像里没有工具，就用 `debug`。`port-forward` 不必对外发布就能访问一个 Pod，命令一结束，隧道也就关闭。
+ability:
+  en: Examine a pod that has crashed, has no tools, or is not published.
+  zh-CN: 检查崩溃过的、没有工具的或未对外发布的 Pod。
 docs: /docs/tasks/debug/debug-application/debug-running-pod/

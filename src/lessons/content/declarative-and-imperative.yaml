@@ -242,4 +242,7 @@ tasks:
 debrief:
   en: A command assumes where you start, and a declaration is safe to repeat. Healing comes from a controller, whichever way you created its object.
   zh-CN: 命令能否成功取决于当时的状态，声明则可以放心地重复应用。自愈靠的是控制器，与对象用哪种方式创建无关。
+ability:
+  en: Choose between a command and a file, and say what repairs a workload.
+  zh-CN: 在命令和文件之间做出选择，并说出是谁在修复工作负载。
 docs: /docs/concepts/overview/working-with-objects/object-management/

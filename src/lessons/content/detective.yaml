@@ -204,4 +204,7 @@ tasks:
 debrief:
   en: The API server checks a manifest’s form, not whether it will work. Read a pod’s status, then its events, and then the endpoints of its Service.
   zh-CN: API 服务器只检查清单的格式，不管它能不能跑起来。排查时先看 Pod 的状态，再看事件，最后看 Service 的端点。
+ability:
+  en: Find out why an application does not work, from its status, events and endpoints.
+  zh-CN: 根据状态、事件和端点，查出应用为什么不能用。
 docs: /docs/tasks/debug/debug-application/debug-pods/

@@ -204,4 +204,7 @@ tasks:
 debrief:
   en: A federation does for clusters what a cluster does for nodes. Failover is off by default, because a cluster that looks dead may still be running your application.
   zh-CN: 集群统一管理多个节点，联邦则统一管理多个集群。故障转移默认关闭，因为看似宕机的集群可能仍在运行你的应用程序。
+ability:
+  en: Spread an application over several clusters, and move it when one fails.
+  zh-CN: 把应用分布到多个集群，并在一个集群故障时转移它。
 docs: /docs/setup/best-practices/multiple-zones/

@@ -122,4 +122,7 @@ tasks:
 debrief:
   en: You store the desired state through the API server, and controllers create the pods for it. The scheduler gives each pod a node, and that node’s kubelet starts it.
   zh-CN: 你通过 API 服务器存下期望状态，控制器据此创建 Pod。调度器为每个 Pod 选定节点，再由那个节点的 kubelet 启动它。
+ability:
+  en: Apply a Deployment, and say which component does what with it.
+  zh-CN: 应用 Deployment，并说出各个组件分别做了什么。
 docs: /docs/concepts/overview/components/

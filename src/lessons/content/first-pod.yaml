@@ -1,14 +1,17 @@
 id: first-pod
+revision: 2
 title:
   en: A first pod
   zh-CN: 第一个 Pod
 about:
-  en: Let Kubernetes find a machine for a program, then look inside the program and delete it.
-  zh-CN: 让 Kubernetes 替程序找一台机器来运行，再看看它的内部，最后把它删掉。
+  en: Let Kubernetes find a machine for a program, start a pod of your own, and look inside one.
+  zh-CN: 让 Kubernetes 替程序找一台机器，再启动一个你自己的 Pod，并看看 Pod 的内部。
 cluster:
   nodes: 2
 view: flow
 introductory: true
+quiet: true
+nodeDetails: []
 
 files:
   - name: hello.yaml
@@ -19,7 +22,7 @@ files:
         name: hello
       spec:
         containers:
-          - name: hello
+          - name: server
             image: nginx:1.27
 
 tasks:
@@ -42,8 +45,63 @@ tasks:
       zh-CN: 你只是提出了要求。控制平面选出一台机器（称为节点），再由这个节点上的 kubelet 启动 Web 服务器：它运行在容器里，容器又包在 Pod 里。
 
   - ask:
-      en: 'See what has happened to the pod: `kubectl describe pod hello`. Which event comes last?'
-      zh-CN: 看看这个 Pod 经历了什么：`kubectl describe pod hello`。最后一个事件是哪个？
+      en: Now start a pod of your own. In line 4 of `hello.yaml`, replace `hello` with a name that you choose, such as your own in lower case. Apply the file, and find your pod in the picture.
+      zh-CN: 现在启动一个你自己的 Pod。把 `hello.yaml` 第 4 行的 `hello` 换成你起的名字，比如你名字的小写拼音。应用文件，然后在图里找到你的 Pod。
+    predict:
+      - ask:
+          en: You are about to change the name in the file, and apply it again. What will the cluster have then?
+          zh-CN: 接下来你要修改文件里的名字，再应用一次。之后集群里会有什么？
+        options:
+          - text:
+              en: The same pod, with the new name
+              zh-CN: 还是这个 Pod，换了新名字
+            because:
+              en: A pod cannot be renamed. Kubernetes knows it by its name, so another name means another pod.
+              zh-CN: Pod 不能改名。Kubernetes 靠名字认出它，名字不同就是另一个 Pod。
+          - text:
+              en: Two pods
+              zh-CN: 两个 Pod
+            right: true
+            because:
+              en: Kubernetes knows a pod by its name, so another name means another pod.
+              zh-CN: Kubernetes 靠名字认出 Pod，名字不同就是另一个 Pod。
+          - text:
+              en: A new pod in place of `hello`
+              zh-CN: 一个新 Pod，`hello` 没有了
+            because:
+              en: The cluster does not remember which file a pod came from. `hello` stays until somebody deletes it.
+              zh-CN: 集群不记得 Pod 来自哪个文件。只要没人删除，`hello` 就一直在。
+        experiment:
+          actions: &own
+            apply: hello.yaml
+            replace: [{ from: 'name: hello', to: 'name: my-pod' }]
+          goal:
+            objects: { kind: pods, where: { status.phase: Running }, count: 2 }
+    hints:
+      - text:
+          en: 'Change only the name below `metadata:`, and keep the space before it, as in `name: li-hua`. Then click **Apply**.'
+          zh-CN: '只改 `metadata:` 下面的那个名字，冒号后的空格要保留，例如 `name: li-hua`。然后点击**应用**。'
+    wanted:
+      en: A second pod beside `hello`, named in line 4. Use only lower-case letters from a to z, digits and hyphens, and begin with a letter.
+      zh-CN: 除 `hello` 之外再有一个 Pod，名字写在第 4 行。请只用小写英文字母、数字和连字符，并以字母开头。
+    goal:
+      - objects: { kind: pods, where: { metadata.name: { not: hello }, status.phase: Running } }
+      - objects: { kind: pods, name: hello }
+    solution: *own
+    alternatives:
+      - apply: hello.yaml
+        replace: [{ from: 'name: hello', to: 'name: li-hua' }]
+    nearMisses:
+      - actions: { apply: hello.yaml }
+      - actions: { apply: hello.yaml, replace: [{ from: 'name: hello', to: 'name: Li Hua' }] }
+      - actions: { apply: hello.yaml, replace: [{ from: 'name: server', to: 'name: li-hua' }] }
+    learned:
+      en: The pod with the new name is yours, and has its own colour in the picture. Kubernetes found a node for it too.
+      zh-CN: 带着新名字的那个 Pod 就是你的，它在图里有自己的颜色。Kubernetes 同样替它找好了节点。
+
+  - ask:
+      en: 'See what has happened to the first pod: `kubectl describe pod hello`. Which event comes last?'
+      zh-CN: 看看第一个 Pod 经历了什么：`kubectl describe pod hello`。最后一个事件是哪个？
     options:
       - text:
           en: Scheduled
@@ -87,8 +145,8 @@ tasks:
       zh-CN: Web 服务器记下了你的请求：`kubectl logs hello`。用好 `describe`、`exec` 和 `logs`，一个 Pod 的情况大多都能查清。
 
   - ask:
-      en: 'Delete the pod, and watch both nodes: `kubectl delete pod hello`'
-      zh-CN: 删除这个 Pod，同时留意两个节点：`kubectl delete pod hello`
+      en: 'Delete the first pod, and watch both nodes: `kubectl delete pod hello`'
+      zh-CN: 删除第一个 Pod，同时留意两个节点：`kubectl delete pod hello`
     predict:
       - ask:
           en: You are about to delete the pod `hello`. What will the cluster do afterwards?
@@ -104,8 +162,8 @@ tasks:
               en: Start a replacement for it on another node
               zh-CN: 在另一个节点上新建一个来顶替它
             because:
-              en: Kubernetes does not replace every lost pod. Another object has to ask for one, and you created only the pod.
-              zh-CN: Kubernetes 并不会补建每一个消失的 Pod。只有别的对象提出要求时才会补建，而你只创建了这个 Pod。
+              en: Kubernetes does not replace every lost pod. Another object has to ask for one, and you created only pods.
+              zh-CN: Kubernetes 并不会补建每一个消失的 Pod。只有别的对象提出要求时才会补建，而你创建的只有 Pod 本身。
           - text:
               en: 'Nothing at all: the pod stays deleted'
               zh-CN: 什么也不做，删了就没了
@@ -118,15 +176,16 @@ tasks:
             - run: kubectl delete pod hello
             - run: sleep 120
           goal:
-            objects: { kind: pods, count: 0 }
+            - objects: { kind: pods, name: hello, count: 0 }
+            - objects: { kind: pods, count: 1 }
     wanted:
-      en: No pod at all, also none that you have added.
-      zh-CN: 一个 Pod 都不剩，包括你自己另外创建的。
+      en: No pod named `hello`. Your own can stay.
+      zh-CN: 不再有名为 `hello` 的 Pod。你自己的那个可以留着。
     clues:
-      objects: { kind: pods, count: 0 }
+      objects: { kind: pods, name: hello, count: 0 }
     goal:
       output:
-        of: kubectl get pods -o name
+        of: kubectl get pod hello --ignore-not-found -o name
         equals: ''
     solution:
       run: kubectl delete pod hello
@@ -137,4 +196,7 @@ tasks:
 debrief:
   en: Placing and running containers on many machines is called orchestration, and Kubernetes (K8s) learned it from Google’s Borg. Its control plane, once called Master, chooses a node for each pod, and that node’s kubelet starts it.
   zh-CN: 在多台机器上安排和运行容器，叫作容器编排；Kubernetes（简称 K8s）的这套做法源自 Google 的 Borg。它的控制平面旧称 Master（主节点），负责为每个 Pod 选择节点，再由那个节点的 kubelet 启动。
+ability:
+  en: Start a pod of your own, look inside a pod, and delete it.
+  zh-CN: 启动自己的 Pod，查看 Pod 的内部，再把它删除。
 docs: /docs/concepts/overview/

@@ -187,4 +187,7 @@ tasks:
 debrief:
   en: 'A ClusterIP Service is reachable only inside the cluster. Each further type builds on the one before: NodePort opens a port on every node, and LoadBalancer puts one address in front of the nodes.'
   zh-CN: ClusterIP 类型的 Service 只能在集群内访问。后两种类型逐层叠加：NodePort 在每个节点上开一个端口，LoadBalancer 再在这些节点前面放一个统一的地址。
+ability:
+  en: Choose the type of Service that lets clients in from outside.
+  zh-CN: 选对 Service 的类型，让集群外的客户端也能访问。
 docs: /docs/concepts/services-networking/service/

@@ -244,4 +244,7 @@ tasks:
 debrief:
   en: A chart is your manifests, with a value wherever installations differ. The release’s name in each object’s name and labels lets one chart run many times.
   zh-CN: Chart 就是你的清单，只是把每次安装会不同的地方换成了值。把 Release 的名字写进对象的名字和标签，同一个 Chart 就能同时运行多份。
+ability:
+  en: Turn your manifests into a chart that can be installed many times.
+  zh-CN: 把自己的清单做成可以多次安装的 Chart。
 docs: /docs/concepts/workloads/management/

@@ -228,4 +228,7 @@ tasks:
 debrief:
   en: Helm fills in a chart’s templates with its defaults and your values, and sends plain objects. Each install, upgrade and rollback is a revision that you can return to.
   zh-CN: Helm 把默认值和你的值填进 Chart 的模板，再把普通对象发给集群。每次安装、升级和回滚都是一个修订版本，随时可以回去。
+ability:
+  en: Install, upgrade and roll back a chart with Helm.
+  zh-CN: 用 Helm 安装、升级和回滚 Chart。
 docs: /docs/concepts/workloads/management/

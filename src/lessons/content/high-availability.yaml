@@ -238,4 +238,7 @@ tasks:
 debrief:
   en: All API servers work at once behind a load balancer, while controller managers and schedulers each elect one leader through a Lease. etcd needs a majority, so three machines survive the loss of one.
   zh-CN: 多个 API 服务器在负载均衡器后面同时工作，控制器管理器和调度器则各自通过 Lease 选出一个领导者。etcd 需要过半的成员，所以三台机器可以坏掉一台。
+ability:
+  en: Say what still works when control-plane machines fail.
+  zh-CN: 说出控制平面的机器故障后，哪些功能仍然可用。
 docs: /docs/setup/production-environment/tools/kubeadm/ha-topology/

@@ -212,4 +212,7 @@ tasks:
 debrief:
   en: A taint keeps pods out, and a toleration only lets one in. To dedicate a node, also label it and make its pods select that label.
   zh-CN: 污点把 Pod 挡在外面，容忍度只是放行。要让节点专用，还得给它打上标签，并让该来的 Pod 选择这个标签。
+ability:
+  en: Reserve a node with a taint, a toleration and a label.
+  zh-CN: 用污点、容忍度和标签预留一个节点。
 docs: /docs/concepts/scheduling-eviction/taint-and-toleration/

@@ -226,4 +226,7 @@ tasks:
 debrief:
   en: kube-proxy turns Services and their endpoints into rules in each node’s kernel, and carries no traffic itself. iptables and nftables pick a pod at random, and IPVS takes them in turn.
   zh-CN: kube-proxy 把 Service 和端点写成各节点内核里的规则，自己并不转发流量。iptables 和 nftables 随机选择 Pod，IPVS 则轮流选择。
+ability:
+  en: Explain how a node turns a Service’s address into a pod’s.
+  zh-CN: 讲清节点如何把 Service 的地址换成 Pod 的地址。
 docs: /docs/reference/networking/virtual-ips/

@@ -226,4 +226,7 @@ tasks:
 debrief:
   en: A base holds what all environments share, and an overlay holds what differs in one. A change to the base reaches an environment when you next apply its folder with `-k`.
   zh-CN: 各环境共用的内容放在 `base` 里，不同之处写在各自的覆盖层里。`base` 改动之后，要用 `-k` 重新应用某个环境的目录，改动才会在那里生效。
+ability:
+  en: Keep one manifest, and adapt it to each environment with an overlay.
+  zh-CN: 只维护一份清单，再用 Kustomize 适配各个环境。
 docs: /docs/tasks/manage-kubernetes-objects/kustomization/

@@ -236,4 +236,7 @@ tasks:
 debrief:
   en: A selector picks objects by their labels, by equality or from a set. A ReplicaSet counts the pods that match, so changing a label moves a pod in or out.
   zh-CN: 选择算符按标签挑选对象，可以判断相等，也可以按集合判断。ReplicaSet 数的是符合条件的 Pod，所以改一个标签就能让 Pod 加入或退出。
+ability:
+  en: Select pods by their labels, and tell which ones a controller owns.
+  zh-CN: 按标签选出 Pod，并判断哪些归某个控制器管理。
 docs: /docs/concepts/overview/working-with-objects/labels/

@@ -9,6 +9,7 @@ about:
 cluster:
   nodes: 1
 view: node
+nodeDetails: [cgroups]
 
 tasks:
   - ask:
@@ -136,4 +137,7 @@ tasks:
 debrief:
   en: A CPU limit is a quota per period in the cgroup’s `cpu.max`. A process that has used it up waits, even on an idle node, and is not killed.
   zh-CN: CPU 限制就是 cgroup 的 `cpu.max` 里每个周期的配额。用完配额的进程即使在空闲的节点上也得等待，但不会被杀死。
+ability:
+  en: Limit a process’s CPU with a cgroup, as Kubernetes does.
+  zh-CN: 像 Kubernetes 那样，用 cgroup 限制进程的 CPU。
 docs: /docs/concepts/architecture/cgroups/

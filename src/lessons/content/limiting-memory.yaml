@@ -9,6 +9,7 @@ about:
 cluster:
   nodes: 1
 view: node
+nodeDetails: [cgroups]
 
 files:
   - name: leak.yaml
@@ -169,4 +170,7 @@ tasks:
 debrief:
   en: 'A memory limit is the cgroup’s `memory.max`: Kubernetes sets it, and Linux enforces it. A container that needs more is killed, and shows OOMKilled with exit code 137.'
   zh-CN: 内存限制就是 cgroup 的 `memory.max`：Kubernetes 负责设置，Linux 负责执行。超出限制的容器会被杀死，显示为 OOMKilled，退出码是 137。
+ability:
+  en: Limit a process’s memory, and recognise a container that was killed for it.
+  zh-CN: 限制进程的内存，并认出因内存超限而被杀死的容器。
 docs: /docs/tasks/configure-pod-container/assign-memory-resource/

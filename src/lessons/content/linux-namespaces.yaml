@@ -9,6 +9,7 @@ about:
 cluster:
   nodes: 1
 view: node
+nodeDetails: []
 
 setup:
   - run: kubectl run web --image=nginx:1.27
@@ -59,6 +60,7 @@ tasks:
   - ask:
       en: 'Log in with `ssh node-1` and list the network namespaces: `$ lsns -t net`. Then run a command in nginx’s: `$ nsenter -t $(pgrep -o nginx) -n ip addr`'
       zh-CN: 用 `ssh node-1` 登录，列出网络命名空间：`$ lsns -t net`。然后在 nginx 的网络命名空间里运行命令：`$ nsenter -t $(pgrep -o nginx) -n ip addr`
+    nodeDetails: [veth]
     wanted:
       en: '`ip addr`, run through `nsenter` with `-n`.'
       zh-CN: 通过带 `-n` 的 `nsenter` 运行 `ip addr`。
@@ -80,6 +82,7 @@ tasks:
   - ask:
       en: On the node, run `hostname` in the network namespace of nginx. Then run it in its UTS namespace instead, with `-u`.
       zh-CN: 在节点上，先在 nginx 的网络命名空间里运行 `hostname`，再改用 `-u`，在它的 UTS 命名空间里运行一次。
+    nodeDetails: [veth]
     wanted:
       en: '`hostname` run through `nsenter` twice: with `-n`, and with `-u`.'
       zh-CN: 通过 `nsenter` 运行两次 `hostname`：一次带 `-n`，一次带 `-u`。
@@ -162,6 +165,7 @@ tasks:
   - ask:
       en: Now give a process a network namespace of its own. On the node, run `$ unshare -fn sleep 3600 &`, then `$ lsns -t net` again.
       zh-CN: 现在让一个进程拥有自己的网络命名空间。在节点上运行 `$ unshare -fn sleep 3600 &`，再运行一次 `$ lsns -t net`。
+    nodeDetails: [veth]
     wanted:
       en: A running `sleep` on node-1, in a network namespace of its own.
       zh-CN: node-1 上有一个 `sleep` 在自己的网络命名空间里运行。
@@ -182,6 +186,7 @@ tasks:
   - ask:
       en: List the addresses in your new namespace, as you did for nginx. Its process is called `unshare`.
       zh-CN: 像刚才对 nginx 那样，列出这个新命名空间里的地址。它的进程名是 `unshare`。
+    nodeDetails: [veth]
     wanted:
       en: '`ip addr`, run through `nsenter` with the PID of `unshare`.'
       zh-CN: 用 `unshare` 的 PID，通过 `nsenter` 运行 `ip addr`。
@@ -210,4 +215,7 @@ tasks:
 debrief:
   en: A container is a process in its own pid, network, mount, UTS and IPC namespaces. `/proc/PID/ns` names them, `nsenter` joins them, and `unshare` makes new ones.
   zh-CN: 容器就是一个进程，只是有自己的 PID、网络、挂载、UTS 和 IPC 命名空间。`/proc/PID/ns` 列出它们，`nsenter` 加入它们，`unshare` 创建新的。
+ability:
+  en: Enter a container’s namespaces, and make a new one.
+  zh-CN: 进入容器的命名空间，也能自己新建一个。
 docs: /docs/concepts/workloads/pods/

@@ -203,4 +203,7 @@ tasks:
 debrief:
   en: A drain cordons a node and evicts its pods, as far as their budgets allow. A budget needs a spare replica, and does not protect against a node failure or a direct deletion.
   zh-CN: 腾空会先封锁节点，再在干扰预算允许的范围内驱逐 Pod。干扰预算需要有富余的副本，而且防不了节点故障和直接删除。
+ability:
+  en: Drain a node, and protect an application with a budget meanwhile.
+  zh-CN: 腾空节点，同时用干扰预算保护应用。
 docs: /docs/tasks/administer-cluster/safely-drain-node/

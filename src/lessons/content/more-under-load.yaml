@@ -181,4 +181,7 @@ tasks:
 debrief:
   en: An autoscaler sets the number of replicas so that the pods’ average usage meets a target, as a share of their request. It scales up quickly, and down only after five quiet minutes.
   zh-CN: 自动扩缩器通过调整副本数，让 Pod 的平均用量与请求值之比接近目标。它扩容很快，缩容则要等负载回落五分钟之后。
+ability:
+  en: Let the number of pods follow the load.
+  zh-CN: 让 Pod 的数量随负载自动变化。
 docs: /docs/tasks/run-application/horizontal-pod-autoscale-walkthrough/

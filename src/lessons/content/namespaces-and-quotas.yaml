@@ -235,4 +235,7 @@ tasks:
 debrief:
   en: A namespace separates names and permissions, but not nodes. A ResourceQuota caps its total, and a LimitRange sets defaults and bounds for each container.
   zh-CN: 命名空间隔开的是名字和权限，节点仍然共用。ResourceQuota 限制它的总量，LimitRange 为每个容器规定默认值和范围。
+ability:
+  en: Give a team a namespace, and cap what it uses.
+  zh-CN: 给团队分配命名空间，并限制它的资源用量。
 docs: /docs/concepts/policy/resource-quotas/

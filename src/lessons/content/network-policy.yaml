@@ -311,4 +311,7 @@ tasks:
 debrief:
   en: Once a policy selects a pod for a direction, only what some rule allows gets through in that direction. Rules name pods and their ports, and a pod with egress rules needs one for DNS too.
   zh-CN: Pod 一旦在某个方向上被策略选中，这个方向就只有规则允许的连接才能通过。规则针对的是 Pod 及其端口，限制出站时别忘了放行 DNS。
+ability:
+  en: Decide which pods may connect to which, with a NetworkPolicy.
+  zh-CN: 用 NetworkPolicy 决定哪些 Pod 之间可以连接。
 docs: /docs/concepts/services-networking/network-policies/

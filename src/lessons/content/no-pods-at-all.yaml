@@ -141,4 +141,7 @@ tasks:
 debrief:
   en: A pod that the API server rejects never exists, so there is no pod to describe. Read the events of the owner that tried to create it.
   zh-CN: 被 API 服务器拒绝的 Pod 根本不存在，也就无从查看。这时要看试图创建它的属主有哪些事件。
+ability:
+  en: Find the error when a Deployment has no pods.
+  zh-CN: 在 Deployment 一个 Pod 都没有时找到报错。
 docs: /docs/concepts/workloads/controllers/deployment/

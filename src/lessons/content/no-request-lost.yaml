@@ -203,4 +203,7 @@ tasks:
 debrief:
   en: A readiness probe keeps requests away from a pod until it can answer, and makes the rollout wait for it. A short `preStop` pause gives the nodes time to stop sending to a pod that is leaving.
   zh-CN: 就绪探针让 Pod 在能够响应之前收不到请求，也让滚动更新等它就绪。`preStop` 里短暂的等待，则让节点来得及停止向即将退出的 Pod 转发。
+ability:
+  en: Release a new version without a failed request.
+  zh-CN: 发布新版本而不丢失一个请求。
 docs: /docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/

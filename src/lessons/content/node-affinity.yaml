@@ -161,4 +161,7 @@ tasks:
 debrief:
   en: Required node affinity filters nodes, and can leave a pod Pending. Preferred node affinity only adds to the score of the nodes that passed.
   zh-CN: 必需的节点亲和性用来过滤节点，可能让 Pod 一直 Pending。偏好的节点亲和性只给通过了过滤的节点加分。
+ability:
+  en: Require or prefer certain nodes for a pod.
+  zh-CN: 为 Pod 指定必须使用或优先使用的节点。
 docs: /docs/concepts/scheduling-eviction/assign-pod-node/

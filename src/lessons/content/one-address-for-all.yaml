@@ -274,4 +274,7 @@ tasks:
 debrief:
   en: An Ingress routes HTTP requests to Services by host and longest path, but only if a controller runs. The Ingress API remains but is frozen, and its successor is the Gateway API.
   zh-CN: Ingress 按域名和最长的匹配路径把 HTTP 请求分给各个 Service，前提是有控制器在运行。Ingress API 仍可使用，但不再增加功能，它的继任者是 Gateway API。
+ability:
+  en: Route requests to Services by host and path with an Ingress.
+  zh-CN: 用 Ingress 按主机名和路径把请求转给不同的 Service。
 docs: /docs/concepts/services-networking/ingress/

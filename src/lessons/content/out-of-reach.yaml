@@ -229,4 +229,7 @@ tasks:
 debrief:
   en: 'A refusal is an answer: there is no ready endpoint, or nothing listens on the port. A timeout is no answer, so look for what drops the packets.'
   zh-CN: 被拒绝也是一种回应：要么没有就绪的端点，要么端口上没有程序监听。超时则是毫无回应，要去找是谁丢掉了数据包。
+ability:
+  en: Tell from a refusal or a timeout where to look for the cause.
+  zh-CN: 根据连接是被拒绝还是超时，判断该去哪里找原因。
 docs: /docs/tasks/debug/debug-application/debug-service/

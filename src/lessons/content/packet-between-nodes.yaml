@@ -178,4 +178,7 @@ tasks:
 debrief:
   en: Every pod has its own address, and pods reach each other without address translation. Flannel achieves this with a bridge on each node and a VXLAN tunnel between the nodes.
   zh-CN: 每个 Pod 都有自己的地址，Pod 之间通信不需要地址转换。Flannel 靠各节点上的网桥和节点之间的 VXLAN 隧道做到这一点。
+ability:
+  en: Follow a packet from a pod on one node to a pod on another.
+  zh-CN: 追踪数据包如何从一个节点的 Pod 到达另一个节点的 Pod。
 docs: /docs/concepts/cluster-administration/networking/

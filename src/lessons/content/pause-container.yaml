@@ -9,6 +9,7 @@ about:
 cluster:
   nodes: 1
 view: node
+nodeDetails: []
 
 files:
   - name: alone.yaml
@@ -43,6 +44,7 @@ tasks:
   - ask:
       en: Note the pod’s IP address in `$ kubectl get pod -o wide`. Then kill its program, `$ ssh node-1 pkill -9 sleep`, and compare the address once it runs again.
       zh-CN: 记下 `$ kubectl get pod -o wide` 里 Pod 的 IP 地址。然后杀死它的程序：`$ ssh node-1 pkill -9 sleep`，等它重新运行后再比较地址。
+    nodeDetails: [veth]
     wanted:
       en: The pod `alone` ready again, after a restart of its container.
       zh-CN: Pod `alone` 的容器重启之后，它再次就绪。
@@ -177,4 +179,7 @@ tasks:
 debrief:
   en: The pause container holds a pod’s namespaces, so the address outlives the other containers. With `shareProcessNamespace` it is also PID 1, and reaps orphans.
   zh-CN: pause 容器持有 Pod 的命名空间，所以其他容器重启时地址不变。开启 `shareProcessNamespace` 后，它还是 PID 1，负责回收孤儿进程。
+ability:
+  en: Explain what the pause container does for a pod.
+  zh-CN: 讲清 pause 容器为 Pod 做了什么。
 docs: /docs/tasks/configure-pod-container/share-process-namespace/

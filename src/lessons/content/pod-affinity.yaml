@@ -182,4 +182,7 @@ tasks:
 debrief:
   en: Pod affinity places a pod in the same node or zone as the pods that it selects. It is checked once, when the pod is scheduled.
   zh-CN: Pod 亲和性把 Pod 放到它选中的那些 Pod 所在的节点或可用区。这条规则只在调度时检查一次。
+ability:
+  en: Place a pod beside the pods that it needs.
+  zh-CN: 把 Pod 放到它所依赖的 Pod 旁边。
 docs: /docs/concepts/scheduling-eviction/assign-pod-node/

@@ -141,4 +141,7 @@ tasks:
 debrief:
   en: Each pod has its own address and ports, even beside others on one node. A template affects only the pods that are made from it later, so pods are replaced rather than changed.
   zh-CN: 即使在同一个节点上，每个 Pod 也有自己的地址和端口。模板只影响之后创建的 Pod，所以更新靠的是替换 Pod，而不是修改 Pod。
+ability:
+  en: Say which pods a change to a template affects.
+  zh-CN: 说出修改模板会影响哪些 Pod。
 docs: /docs/concepts/workloads/pods/

@@ -180,4 +180,7 @@ tasks:
 debrief:
   en: The kubelet restarts a container, a ReplicaSet replaces a pod, and a Deployment replaces a ReplicaSet. A replacement starts empty, which only a stateless application does not mind.
   zh-CN: 容器由 kubelet 重启，Pod 由 ReplicaSet 补建，ReplicaSet 由 Deployment 补建。补上来的都是全新的，只有无状态应用才不受影响。
+ability:
+  en: Say who repairs a stopped container, a lost pod and a lost ReplicaSet.
+  zh-CN: 说出容器退出、Pod 丢失、ReplicaSet 丢失时分别由谁修复。
 docs: /docs/concepts/architecture/self-healing/

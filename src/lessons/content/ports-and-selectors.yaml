@@ -257,4 +257,7 @@ tasks:
 debrief:
   en: Clients call `port`, and the Service forwards to `targetPort` on the pods that its selector matches. If a connection is refused, check first whether there are endpoints, and then their port.
   zh-CN: 客户端访问 `port`，Service 把连接转到选择算符所匹配的 Pod 的 `targetPort`。连接被拒绝时，先看有没有端点，再看端点的端口对不对。
+ability:
+  en: Repair a Service whose selector or port is wrong.
+  zh-CN: 修复选择算符或端口写错的 Service。
 docs: /docs/concepts/services-networking/service/

@@ -186,4 +186,7 @@ tasks:
 debrief:
   en: A pod that fits nowhere can preempt pods of lower priority, the lowest first. Priority decides who gets the room, but does not create any.
   zh-CN: 哪里都放不下的 Pod 可以抢占优先级更低的 Pod，从最低的开始。优先级只决定空间归谁，并不能创造空间。
+ability:
+  en: Let an important pod take the place of less important ones.
+  zh-CN: 让重要的 Pod 抢占次要 Pod 的位置。
 docs: /docs/concepts/scheduling-eviction/pod-priority-preemption/

@@ -215,4 +215,7 @@ tasks:
 debrief:
   en: Anti-affinity can keep a pod away from its own replicas and from any other pods. A required rule leaves a pod Pending when no node is left, however much room there is.
   zh-CN: 反亲和性既能让 Pod 避开自己的副本，也能避开别的 Pod。没有节点可选时，必需的规则会让 Pod 停在 Pending，资源再多也没用。
+ability:
+  en: Keep pods away from each other, and from a noisy neighbour.
+  zh-CN: 让 Pod 彼此分开，也远离会干扰它们的 Pod。
 docs: /docs/concepts/scheduling-eviction/assign-pod-node/

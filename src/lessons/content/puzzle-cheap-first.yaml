@@ -207,4 +207,7 @@ tasks:
 debrief:
   en: Preferred node affinity ranks the nodes and leaves a way out when the best one is full. Its points compete with the other scores, so the gap between the weights matters.
   zh-CN: 偏好的节点亲和性给节点排出先后，首选节点满了也还有退路。它的得分要和其他得分相加比较，所以权重之间的差距很重要。
+ability:
+  en: Rank nodes with preferred node affinity.
+  zh-CN: 用节点亲和性的偏好规则给节点排出先后。
 docs: /docs/concepts/scheduling-eviction/assign-pod-node/

@@ -318,4 +318,7 @@ tasks:
 debrief:
   en: A pod can preempt only pods of strictly lower priority, and the scheduler picks the least important victims. Preemption makes room, but the pod’s other rules still apply.
   zh-CN: Pod 只能抢占优先级严格低于自己的 Pod，调度器会优先抢占最不重要的。抢占只负责腾出位置，Pod 的其他规则依然有效。
+ability:
+  en: Choose a priority that preempts only the pods that you can spare.
+  zh-CN: 选出合适的优先级，只抢占可以让位的 Pod。
 docs: /docs/concepts/scheduling-eviction/pod-priority-preemption/

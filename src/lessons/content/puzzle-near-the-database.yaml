@@ -230,4 +230,7 @@ tasks:
 debrief:
   en: 'Pod affinity places a pod by where other pods are, so new pods follow when those move. The `topologyKey` says how near is near enough: the same node, or the same zone.'
   zh-CN: Pod 亲和性按其他 Pod 的位置来放置 Pod，它们换了地方，新建的 Pod 也会跟过去。`topologyKey` 决定多近才算近：同一个节点，还是同一个可用区。
+ability:
+  en: Choose how near a pod must be to another with `topologyKey`.
+  zh-CN: 用 `topologyKey` 决定两个 Pod 要靠得多近。
 docs: /docs/concepts/scheduling-eviction/assign-pod-node/

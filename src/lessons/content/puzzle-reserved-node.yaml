@@ -181,4 +181,7 @@ tasks:
 debrief:
   en: A toleration opens a node, and a selector or affinity leads the pod there. Tolerate only the taint that you mean, because the others are there for a reason.
   zh-CN: 容忍度只是打开节点的门，把 Pod 引过去要靠选择算符或亲和性。只容忍你需要的那个污点，别的污点自有它的用处。
+ability:
+  en: Lead a pod to a tainted node, and tolerate only the taint that you mean.
+  zh-CN: 把 Pod 引到有污点的节点上，且只容忍该容忍的污点。
 docs: /docs/concepts/scheduling-eviction/taint-and-toleration/

@@ -151,4 +151,7 @@ tasks:
 debrief:
   en: A node is ruled out if its unreserved room is less than the pod requests. Each pod that is placed reserves its share, so the next one finds less.
   zh-CN: 节点上未被预留的资源少于 Pod 的请求值，它就会被排除。每放入一个 Pod 都会预留一份，留给下一个的就更少。
+ability:
+  en: Work out from its requests where a pod will fit.
+  zh-CN: 根据资源请求算出 Pod 放得进哪些节点。
 docs: /docs/concepts/configuration/manage-resources-containers/

@@ -243,4 +243,7 @@ tasks:
 debrief:
   en: A spread constraint balances only the domains of its own `topologyKey`. To survive the loss of a zone and of a node, write one for each.
   zh-CN: 一条分布约束只均衡它的 `topologyKey` 划出的那些拓扑域。既要扛住可用区故障又要扛住节点故障，就各写一条。
+ability:
+  en: Balance replicas over zones and nodes at once.
+  zh-CN: 同时在可用区和节点两个层面均衡副本。
 docs: /docs/concepts/scheduling-eviction/topology-spread-constraints/

@@ -9,6 +9,7 @@ about:
 cluster:
   nodes: 1
 view: node
+nodeDetails: [cgroups]
 
 files:
   - name: classes.yaml
@@ -256,4 +257,7 @@ tasks:
 debrief:
   en: A request reserves room on a node, and pods that use more than they requested are evicted first. At its CPU limit a container is slowed down, and at its memory limit it is killed.
   zh-CN: 资源请求在节点上预留位置，用量超出请求值的 Pod 会先被驱逐。容器达到 CPU 限制会被限流，达到内存限制则会被杀死。
+ability:
+  en: Set requests and limits, and say what happens at each.
+  zh-CN: 设置资源请求和资源限制，并说出超过它们会怎样。
 docs: /docs/concepts/configuration/manage-resources-containers/

@@ -203,4 +203,7 @@ tasks:
 debrief:
   en: A Deployment replaces its pods step by step, within `maxSurge` and `maxUnavailable`. A bad version stalls the rollout, and it stays stalled until you roll back or apply a good one.
   zh-CN: Deployment 在 `maxSurge` 和 `maxUnavailable` 允许的范围内逐步更换 Pod。有问题的版本会让更新卡住，直到你回滚或者应用一个正常的版本。
+ability:
+  en: Roll out a new version, and roll back a bad one.
+  zh-CN: 滚动更新到新版本，并回滚有问题的版本。
 docs: /docs/concepts/workloads/controllers/deployment/

@@ -208,4 +208,7 @@ tasks:
 debrief:
   en: The scheduler rules out the nodes on which a pod does not fit, and scores the rest. It counts what pods request, not what they use.
   zh-CN: 调度器先排除放不下 Pod 的节点，再给剩下的节点打分。它计算的是 Pod 的资源请求，而不是实际用量。
+ability:
+  en: Read a scheduling decision, and help a pending pod find a node.
+  zh-CN: 读懂一次调度决策，帮等待中的 Pod 找到节点。
 docs: /docs/concepts/scheduling-eviction/kube-scheduler/

@@ -9,6 +9,7 @@ about:
 cluster:
   nodes: 1
 view: node
+nodeDetails: []
 
 files:
   - name: index.html
@@ -236,4 +237,7 @@ tasks:
 debrief:
   en: A container runs as long as its main process does, and keeps its own files until it is removed. Use `-p` to reach it from outside, and `-v` for files that must outlive it.
   zh-CN: 主进程运行多久，容器就运行多久；容器自己的文件则保留到它被删除为止。要从外面访问它就用 `-p`，要让文件在它删除后还在就用 `-v`。
+ability:
+  en: Run a container with a port and a folder, and stop, start and enter it.
+  zh-CN: 运行带端口和挂载目录的容器，并停止、启动和进入它。
 docs: /docs/concepts/containers/

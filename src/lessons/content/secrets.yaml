@@ -156,4 +156,7 @@ tasks:
 debrief:
   en: A Secret keeps a password out of the image and the manifest, and reaches a pod as a file or a variable. It is only encoded, so its protection is who may read it.
   zh-CN: Secret 让密码不必写进镜像和清单，再以文件或环境变量的形式交给 Pod。它只是做了编码，真正的保护在于限制谁能读它。
+ability:
+  en: Give a pod a password with a Secret, and say who can read it.
+  zh-CN: 用 Secret 把密码交给 Pod，并说出谁能读到它。
 docs: /docs/concepts/configuration/secret/

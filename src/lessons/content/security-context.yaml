@@ -9,6 +9,7 @@ about:
 cluster:
   nodes: 1
 view: node
+nodeDetails: []
 
 files:
   - name: web.yaml
@@ -193,4 +194,7 @@ tasks:
 debrief:
   en: A `securityContext` limits what a container may do, such as being root or changing its own files. The image must be built for that, and needs a volume wherever it still writes.
   zh-CN: '`securityContext` 限制容器能做的事，比如以 root 运行、改动自己的文件。镜像本身要支持这些限制，仍需写入的地方则要挂载卷。'
+ability:
+  en: Run a container without root and without a writable file system.
+  zh-CN: 让容器以非 root 用户和只读文件系统运行。
 docs: /docs/tasks/configure-pod-container/security-context/

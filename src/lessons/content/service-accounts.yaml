@@ -208,4 +208,7 @@ tasks:
 debrief:
   en: 'A pod calls the API with the token of its ServiceAccount. The binding sets the reach of a role: a RoleBinding one namespace, and a ClusterRoleBinding the whole cluster.'
   zh-CN: Pod 凭 ServiceAccount 的令牌调用 API。角色的作用范围由绑定决定：RoleBinding 限于一个命名空间，ClusterRoleBinding 覆盖整个集群。
+ability:
+  en: Give a pod its own account, and permissions across the cluster.
+  zh-CN: 给 Pod 配上专用的服务账号和集群范围的权限。
 docs: /docs/concepts/security/service-accounts/

@@ -241,4 +241,7 @@ tasks:
 debrief:
   en: Environment variables name only the Services that existed when the container started, so prefer DNS. Use the Service’s name inside its namespace, and `NAME.NAMESPACE` from any other.
   zh-CN: 环境变量里只有容器启动时已存在的 Service，所以应优先使用 DNS。同一命名空间内直接写 Service 的名字，跨命名空间则写 `NAME.NAMESPACE`。
+ability:
+  en: Reach a Service by its name, from any namespace.
+  zh-CN: 从任何命名空间按名字访问 Service。
 docs: /docs/concepts/services-networking/dns-pod-service/

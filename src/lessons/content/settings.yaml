@@ -184,4 +184,7 @@ tasks:
 debrief:
   en: A ConfigMap keeps settings out of the image, and reaches a container as variables or as files. Mounted files follow a change after a while, but variables need a new container.
   zh-CN: ConfigMap 把配置放在镜像之外，再以环境变量或文件的形式传入容器。挂载的文件过一会儿就会跟着更新，环境变量则要换新容器才会变。
+ability:
+  en: Configure a container with a ConfigMap, and get a change to it.
+  zh-CN: 用 ConfigMap 配置容器，并让改动生效。
 docs: /docs/concepts/configuration/configmap/

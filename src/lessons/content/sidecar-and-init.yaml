@@ -9,6 +9,7 @@ about:
 cluster:
   nodes: 1
 view: node
+nodeDetails: []
 
 files:
   - name: shop.yaml
@@ -162,6 +163,7 @@ tasks:
     solution:
       - apply: twins.yaml
       - run: kubectl logs twins -c second
+    nodeDetails: [veth]
     learned:
       en: The log of `second` says `Address already in use`. A pod has one address and one set of ports, which is also why `localhost` worked.
       zh-CN: 容器 `second` 的日志里写着 `Address already in use`。一个 Pod 只有一个地址和一套端口，刚才 `localhost` 能通也是这个原因。
@@ -215,4 +217,7 @@ tasks:
 debrief:
   en: The containers of a pod share one address and its ports, and can share volumes. An init container finishes before the others start, and a sidecar keeps running beside them.
   zh-CN: 同一个 Pod 的容器共用一个地址和一套端口，还可以共用卷。Init 容器在其他容器启动前运行结束，边车容器则一直和它们一起运行。
+ability:
+  en: Write a pod with an init container and a sidecar.
+  zh-CN: 写出带 Init 容器和边车容器的 Pod。
 docs: /docs/concepts/workloads/pods/sidecar-containers/

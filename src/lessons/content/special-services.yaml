@@ -290,4 +290,7 @@ tasks:
 debrief:
   en: Without a cluster IP, DNS returns the endpoints themselves, and without a selector, you write the endpoints. An ExternalName Service has no endpoints at all, and is only an alias in DNS.
   zh-CN: 没有集群 IP，DNS 就直接返回端点的地址；没有选择算符，端点就由你自己写。ExternalName Service 连端点也没有，只是 DNS 里的一个别名。
+ability:
+  en: Choose a Service without a cluster IP or without a selector.
+  zh-CN: 按需选用没有集群 IP 或没有选择算符的 Service。
 docs: /docs/concepts/services-networking/service/

@@ -178,4 +178,7 @@ tasks:
 debrief:
   en: If a container was never created, read the pod’s events. If it exited, read its log, and if it was killed, its last state.
   zh-CN: 容器没能创建，就看 Pod 的事件。容器自己退出，看日志；被杀死，看它的 Last State。
+ability:
+  en: Find out why a container does not start, exits or is killed.
+  zh-CN: 查出容器为什么启动不了、自行退出或被杀死。
 docs: /docs/tasks/debug/debug-application/determine-reason-pod-failure/

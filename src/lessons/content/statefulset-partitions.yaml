@@ -243,4 +243,7 @@ tasks:
 debrief:
   en: A Deployment’s stateless pods are interchangeable, while each pod of a StatefulSet keeps its name and its claim. Updates go from the highest ordinal down, and stop at the partition.
   zh-CN: Deployment 的无状态 Pod 可以互相替代，StatefulSet 的每个 Pod 则有固定的名字和自己的 PVC。更新从最大的序号往下进行，到 `partition` 为止。
+ability:
+  en: Run a StatefulSet, and update it one pod at a time.
+  zh-CN: 运行 StatefulSet，并逐个更新它的 Pod。
 docs: /docs/concepts/workloads/controllers/statefulset/

@@ -150,4 +150,7 @@ tasks:
 debrief:
   en: 'A cluster IP can be chosen when the Service is created, but never changed. Each connection goes to a random pod, unless `sessionAffinity: ClientIP` ties the client’s address to one.'
   zh-CN: '集群 IP 可以在创建 Service 时指定，之后不能修改。每个连接默认随机发往一个 Pod，设置 `sessionAffinity: ClientIP` 后，同一客户端地址会固定到一个 Pod。'
+ability:
+  en: Fix a Service’s address, and keep a client on one pod.
+  zh-CN: 指定 Service 的地址，并让客户端始终访问同一个 Pod。
 docs: /docs/reference/networking/virtual-ips/

@@ -259,4 +259,7 @@ tasks:
 debrief:
   en: A failing readiness probe keeps requests away, and a failing liveness probe restarts the container. A startup probe holds both back while a slow program starts.
   zh-CN: 就绪探针失败，Pod 就收不到请求；存活探针失败，容器就被重启。启动探针则让这两者先等一等，给启动慢的程序留出时间。
+ability:
+  en: Choose between a readiness, a liveness and a startup probe.
+  zh-CN: 在就绪探针、存活探针和启动探针之间做出选择。
 docs: /docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/

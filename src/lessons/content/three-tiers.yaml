@@ -371,4 +371,7 @@ tasks:
 debrief:
   en: A tier finds the next one by the name and port of its Service, and takes its password from a Secret. Kubernetes checks neither, so ready pods do not prove that the tiers are connected, but a visit does.
   zh-CN: 每一层通过下一层 Service 的名字和端口找到它，并从 Secret 读取密码。Kubernetes 对这两者都不做检查，所以 Pod 就绪并不代表各层已经连通，只有真正发一次请求才能证明。
+ability:
+  en: Connect a front end, an API and a database, and find a broken link.
+  zh-CN: 把前端、API 和数据库连起来，并找出断开的环节。
 docs: /docs/tasks/access-application-cluster/connecting-frontend-backend/

@@ -189,4 +189,7 @@ tasks:
 debrief:
   en: A spread constraint limits the difference between zones, not the number of pods in one. `DoNotSchedule` makes it a filter, and `ScheduleAnyway` a score.
   zh-CN: 拓扑分布约束限制的是可用区之间的差距，而不是每个可用区的数量。`DoNotSchedule` 让它用于过滤，`ScheduleAnyway` 让它用于打分。
+ability:
+  en: Spread replicas evenly over zones.
+  zh-CN: 把副本均匀地分布到各个可用区。
 docs: /docs/concepts/scheduling-eviction/topology-spread-constraints/

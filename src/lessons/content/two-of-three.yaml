@@ -282,4 +282,7 @@ tasks:
 debrief:
   en: With Raft, etcd elects a leader and commits a write once a majority has it. Three members therefore survive the loss of one, and five the loss of two.
   zh-CN: etcd 用 Raft 选出领导者，过半的成员存下一次写入后才提交。所以三个成员可以坏一个，五个成员可以坏两个。
+ability:
+  en: Say how many members etcd can lose, and why.
+  zh-CN: 说出 etcd 最多能失去几个成员，以及原因。
 docs: /docs/tasks/administer-cluster/configure-upgrade-etcd/

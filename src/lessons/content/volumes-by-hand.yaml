@@ -220,4 +220,7 @@ tasks:
 debrief:
   en: Without a provisioner, you write a PersistentVolume for each disk, and a claim binds to one whose class, access mode and size fit. With Retain, the volume outlives its claim and stays Released until you free it.
   zh-CN: 没有制备器时，每块磁盘都要手写一个持久卷，PVC 会绑定到 StorageClass、访问模式和容量都合适的那个。使用 Retain 时，PVC 删除后卷仍然保留，并停在 Released，直到你手动处理。
+ability:
+  en: Offer a disk as a PersistentVolume, and bind a claim to it.
+  zh-CN: 把磁盘做成 PersistentVolume，并让 PVC 绑定它。
 docs: /docs/concepts/storage/persistent-volumes/

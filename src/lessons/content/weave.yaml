@@ -121,4 +121,7 @@ tasks:
 debrief:
   en: 'Weave puts all pods into one flat subnet, and tunnels between the nodes’ bridges. Plugins differ in their wiring, but to a pod they all offer the same thing: a way to every other pod.'
   zh-CN: Weave 把所有 Pod 放进一个扁平的子网，用隧道连接各节点的网桥。各种插件的连接方式不同，但对 Pod 来说效果一样：都能直接访问其他 Pod。
+ability:
+  en: Explain how Weave carries a packet between nodes.
+  zh-CN: 讲清 Weave 如何在节点之间传送数据包。
 docs: /docs/concepts/extend-kubernetes/compute-storage-net/network-plugins/

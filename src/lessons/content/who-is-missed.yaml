@@ -208,4 +208,7 @@ tasks:
 debrief:
   en: Running pods do not need the control plane, but every change does. A component that comes back compares desired and current state, and catches up by itself.
   zh-CN: 正在运行的 Pod 不依赖控制平面，但任何变更都离不开它。组件恢复后会比较期望状态与当前状态，自己把落下的工作补上。
+ability:
+  en: Say what stops when a control plane component does.
+  zh-CN: 说出控制平面的某个组件停止后，什么会随之停下。
 docs: /docs/concepts/overview/components/

@@ -204,4 +204,7 @@ tasks:
 debrief:
   en: The API server denies whatever no rule allows. A Role lists verbs on resources, and a RoleBinding gives it to a user or a service account in one namespace.
   zh-CN: 没有规则允许的请求，API 服务器一律拒绝。Role 列出可以对哪些资源做哪些操作，RoleBinding 在一个命名空间内把它授予用户或服务账号。
+ability:
+  en: Give an account just the permissions that it needs.
+  zh-CN: 只给账号授予它需要的权限。
 docs: /docs/reference/access-authn-authz/rbac/

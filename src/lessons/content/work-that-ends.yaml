@@ -149,4 +149,7 @@ tasks:
 debrief:
   en: A Job starts pods until `completions` of them have succeeded, at most `parallelism` at a time. It gives up after `backoffLimit` retries.
   zh-CN: Job 不断启动 Pod，直到成功次数达到 `completions`，同时运行的不超过 `parallelism` 个。重试 `backoffLimit` 次仍然失败，它就放弃。
+ability:
+  en: Run work to completion with a Job, with retries and in parallel.
+  zh-CN: 用 Job 把任务跑完，并设置重试和并行。
 docs: /docs/concepts/workloads/controllers/job/

@@ -276,4 +276,7 @@ tasks:
 debrief:
   en: 'A Deployment wraps a pod template, and a Service selects that template’s labels. You need not know the fields by heart: generate a start with `--dry-run`, and find the rest with completion and `explain`.'
   zh-CN: Deployment 里包着 Pod 模板，Service 按模板里的标签选择 Pod。字段不必死记：用 `--dry-run` 生成初稿，其余的靠补全和 `explain` 来查。
+ability:
+  en: Write a Deployment and a Service yourself.
+  zh-CN: 自己写出 Deployment 和 Service。
 docs: /docs/tasks/manage-kubernetes-objects/declarative-config/

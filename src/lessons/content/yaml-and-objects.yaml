@@ -256,4 +256,7 @@ tasks:
 debrief:
   en: Indentation nests fields, a dash starts a list item, and `---` starts another object. You write `apiVersion`, `kind`, `metadata` and `spec`, and the cluster reports in `status`.
   zh-CN: 缩进表示层级，短横线表示列表中的一项，`---` 用来分隔对象。`apiVersion`、`kind`、`metadata` 和 `spec` 由你来写，`status` 由集群填写。
+ability:
+  en: Read a manifest, and find a field by its path.
+  zh-CN: 读懂清单，并按路径找到字段。
 docs: /docs/concepts/overview/working-with-objects/

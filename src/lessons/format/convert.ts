@@ -111,6 +111,7 @@ function taskOf(written: WrittenTask, isPassingByDefault: boolean): Task {
     ask: textOf(ask),
     view: view && viewOf(view),
     ...(written.browser && { showsBrowser: true }),
+    nodeDetails: written.nodeDetails,
     hints: all.map(({ text, when }): Hint => ({ text: textOf(text), when })),
     learned: optionalText(learned),
   };
@@ -145,10 +146,13 @@ export function lessonOf(document: ValidDocument, identity: Pick<Lesson, 'id' | 
     view: viewOf(document.view ?? 'flow'),
     hide: document.hide ?? [],
     introductory: document.introductory ?? false,
+    isQuiet: document.quiet,
+    nodeDetails: document.nodeDetails,
     files: (document.files ?? []).map((file) => fileOf(file, behaviorOf(config.options))),
     before: (document.setup ?? []).map(actOf),
     tasks: document.tasks.map((task) => taskOf(task, behaviorOf(config.options) < JUDGED_AT_REST_SINCE)),
     debrief: optionalText(document.debrief),
+    ability: optionalText(document.ability),
     docs: document.docs,
     hasVariants: document.variables !== undefined,
   };

@@ -5,7 +5,7 @@ import { DEFAULT_CONFIG } from '../../state/config.ts';
 import { LEVELS } from '../../state/level.ts';
 import { EXPLORER_PANELS } from '../../state/selection.ts';
 import { entriesOf, goalSchema } from '../goals/goal.ts';
-import { CONTROLS } from '../lesson.ts';
+import { CONTROLS, NODE_DETAILS } from '../lesson.ts';
 import { command, fault, machine, oneOf, onlyWith, report, scalar, someOf, word } from './fields.ts';
 import { requestSchema } from './request.ts';
 import { variablesSchema } from './variables.ts';
@@ -71,6 +71,11 @@ const view = z
     }),
   ])
   .meta({ id: 'view' });
+
+const nodeDetails = z
+  .array(z.enum(NODE_DETAILS))
+  .optional()
+  .describe('The details that the Node view draws; by default all. A task’s list replaces the lesson’s.');
 
 const fileName = z.string().regex(/^[^\s"*:<>?\\|]([^"*:<>?\\|\n\r\t]{0,198}[^\s"*:<>?\\|])?$/, 'fileName');
 
@@ -220,6 +225,7 @@ const task = z
     ask: text,
     view: view.optional(),
     browser: z.boolean().optional().describe('Shows the browser below the task, in place of the editor or the terminal.'),
+    nodeDetails,
     goal: goalSchema.optional(),
     wanted: text.optional().describe('The goal in words, shown after an attempt that misses.'),
     steps: z.array(step).min(2).max(8).optional().describe('A tick list for a task with several actions.'),
@@ -272,10 +278,13 @@ export const lessonSchema = z
     view: view.optional(),
     hide: z.array(z.enum(CONTROLS)).optional(),
     introductory: z.boolean().optional(),
+    quiet: z.boolean().optional().describe('Shows the picture’s buttons on demand, and a part’s label once a step uses it.'),
+    nodeDetails,
     files: z.array(file).max(20).optional(),
     setup: z.array(action).max(60).optional(),
     tasks: z.array(task).min(1).max(50),
     debrief: text.optional(),
+    ability: text.optional().describe('Shown at the end, after “You can now:”.'),
     docs: z
       .string()
       .regex(/^\/docs\/[a-z0-9/-]{0,200}(#[a-z0-9-]{1,100})?$/, 'docs')

@@ -18,6 +18,7 @@ import { VIEWS } from './view-registry.ts';
 import { ViewButtons, ViewTabs } from './ViewTabs.tsx';
 import { TrialsOffer } from '../panels/transport/TrialsOffer.tsx';
 import { ClaimSampleOffer } from '../panels/editor/story/ClaimSampleOffer.tsx';
+import { markTapped, useIsQuiet } from '../diagram/quiet.ts';
 import styles from './AppLayout.module.css';
 import { besidePx, closeInspector, focusStage, PANEL_IDS, useLayout } from '../actions/layout.ts';
 
@@ -69,6 +70,7 @@ function StageArea({ hasTabs }: { readonly hasTabs: boolean }): ReactNode {
   const { width, height } = useSize(area);
   const isTabbed = useTabbed();
   const isPortrait = (isTabbed || isEmbedded) && isPortraitSize(width, height);
+  const isQuiet = useIsQuiet();
   const both = open && beside && width >= besidePx();
   const decision = open && (both || !beside || !inspecting);
   return (
@@ -78,6 +80,8 @@ function StageArea({ hasTabs }: { readonly hasTabs: boolean }): ReactNode {
       {...(hasTabs && { role: 'tabpanel', 'aria-labelledby': `view-tab-${current}` })}
       className={cx(styles['view'], both && styles['two'])}
       data-portrait={isPortrait || undefined}
+      data-quiet={isQuiet || undefined}
+      onClickCapture={isQuiet ? markTapped : undefined}
     >
       <PortraitContext value={isPortrait}>
         {(!decision || both) && (

@@ -13,6 +13,7 @@ export function ExplorerLink({ panel }: { readonly panel: ExplorerPanel }): Reac
       title={t(`hint.${panel}`)}
       data-testid={`open-explorer-${panel}`}
       data-no-export
+      data-secondary
       onClick={() => openExplorer(panel)}
     >
       {t(`link.${panel}`)}

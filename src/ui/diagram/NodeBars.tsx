@@ -31,7 +31,14 @@ export function NodeBars({ summary, width }: { readonly summary: NodeSummary; re
   });
   lines.push(`${t('node.podCount')} ${pods.length}/${summary.maxPods}`);
   return (
-    <span className={styles['bars']} role="img" aria-label={lines.join('; ')} title={lines.join('\n')} data-testid="usage-bars">
+    <span
+      className={styles['bars']}
+      role="img"
+      aria-label={lines.join('; ')}
+      title={lines.join('\n')}
+      data-testid="usage-bars"
+      data-secondary
+    >
       {bars
         .filter(({ measure }) => width >= SHOWN_FROM[measure])
         .map(({ name, requested, used, total }) => (

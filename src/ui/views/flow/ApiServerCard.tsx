@@ -13,6 +13,7 @@ import styles from './Card.module.css';
 import { Card } from './Card.tsx';
 import type { CardData } from './flow-nodes.ts';
 import { useFocus, useIsDetailed } from './focus.ts';
+import { useIsUnused } from './used-parts.ts';
 import { inspectMessage } from '../../actions/inspect.ts';
 import { useFrame } from '../../actions/useFrame.ts';
 import { OUTCOME_TONES } from '../../diagram/subject.ts';
@@ -70,6 +71,7 @@ export function ApiServerCard({ actor, box, scene }: CardData): React.JSX.Elemen
   const isDetailed = useIsDetailed();
   const objects = useWorld((state) => (isDetailed ? state.model.facts.etcd.keys : 0));
   const hasCard = useWorld(({ story }) => story?.step.submission !== undefined);
+  const isUnused = useIsUnused(actor);
   const request = useRequest(actor);
   const stages = request?.stages ?? NO_STAGES;
 
@@ -91,7 +93,12 @@ export function ApiServerCard({ actor, box, scene }: CardData): React.JSX.Elemen
       }
       aside={isDetailed && !request && <span title={t('apiserver.objectsHint')}>{t('apiserver.objects', { count: objects })}</span>}
     >
-      <ol className={styles['stages']} aria-label={t('apiserver.stations')} data-slow={hasCard || undefined}>
+      <ol
+        className={styles['stages']}
+        aria-label={t('apiserver.stations')}
+        data-slow={hasCard || undefined}
+        data-secondary={isUnused || undefined}
+      >
         {PHASES.map((phase, order) => (
           <li
             key={phase}

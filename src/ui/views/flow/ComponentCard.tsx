@@ -96,7 +96,12 @@ function Reconciled(): React.JSX.Element {
   const focus = useFocus((state) => state.objects);
   const object = useWorld(({ model }) => reconciledWorkload(model, focus));
   const pods = useWorld(({ model }) => model.pods);
-  if (!object?.replicas) return <p className={styles['status']}>{focus.size === 0 && t('controllers.idle')}</p>;
+  if (!object?.replicas)
+    return (
+      <p className={styles['status']} data-secondary>
+        {focus.size === 0 && t('controllers.idle')}
+      </p>
+    );
   // Count the pods directly, because the workload's status lags behind.
   const current = [...pods.values()].filter(
     (pod) => pod.workload === object.workload && pod.owner !== '' && pod.phase !== 'Terminating',
@@ -146,5 +151,5 @@ export function Chip({ actor }: { readonly actor: string }): React.JSX.Element {
   const { t } = useTranslation('stage');
   const kind = kindOf(actor);
   const [name, hint] = hasTexts(kind) ? [t(`${CHIP_TEXTS[kind]}.title`), t(`${CHIP_TEXTS[kind]}.hint`)] : [actor, actor];
-  return <Part actor={actor} name={name} title={hint} className="nopan" data-testid={`component-${actor}`} />;
+  return <Part actor={actor} name={name} title={hint} isMinor className="nopan" data-testid={`component-${actor}`} />;
 }

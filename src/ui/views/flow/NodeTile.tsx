@@ -141,6 +141,7 @@ const NodePart = memo(function NodePart({ kind, node, box, isStopped, isAbsent }
       name={partName(kind, box.width)}
       style={{ position: 'absolute', left: box.x - 1, top: box.y - 1, width: box.width, height: box.height }}
       isAbsent={isAbsent || isStopped}
+      isMinor={kind !== 'kubelet'}
       data-stopped={isStopped || undefined}
       aria-label={[partName(kind, Infinity), node, ...(isStopped || isAbsent ? [t('node.stopped')] : [])].join(' ')}
       title={explained ? t(`part.${explained}`) : kind}

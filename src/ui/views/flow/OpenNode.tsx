@@ -115,7 +115,13 @@ export function FollowControls({ scene: { workers, titleHeight } }: { readonly s
   const index = keys.indexOf(key);
   const neighbour = (by: number): string => keys.at((index + by) % keys.length) ?? key;
   return (
-    <div className={cx(styles['follow'], 'nopan')} style={placed({ ...workers, height: titleHeight })} data-no-export data-touchable>
+    <div
+      className={cx(styles['follow'], 'nopan')}
+      style={placed({ ...workers, height: titleHeight })}
+      data-no-export
+      data-touchable
+      data-secondary
+    >
       <FollowButtons place={index + 1} pods={keys.length} previous={neighbour(-1)} next={neighbour(1)} />
     </div>
   );

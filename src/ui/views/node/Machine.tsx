@@ -13,8 +13,10 @@ import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { Button } from '../../kit/Button.tsx';
 import type { Room } from '../../diagram/Canvas.tsx';
 import { KindIcon } from '../../diagram/icons.tsx';
+import { useIsQuiet } from '../../diagram/quiet.ts';
 import styles from './NodeView.module.css';
 import { Namespaces, Processes } from './Processes.tsx';
+import { useIsDetailShown } from './useIsDetailShown.ts';
 import { WorkloadCard, WorkloadBox } from './WorkloadBox.tsx';
 
 /** The usual height of an unfolded pod, and of everything else in the picture, in scene px. */
@@ -99,15 +101,17 @@ export function Machine({ scene: { host, groups, workloads, folded }, answer, se
   const { t } = useTranslation('node');
   const [recent, open] = useRecent(workloads, selected);
   const shown = unfoldedWorkloads(workloads, recent, Math.max(1, Math.floor((room.height - HEIGHT.rest) / HEIGHT.workload)));
+  const showsVeth = useIsDetailShown('veth');
+  const isQuiet = useIsQuiet();
   const links = shown.flatMap(({ id, network }): readonly Link[] =>
-    network ? [{ from: network.bridge, to: `eth0 ${id}`, route: 'across', state: 'selected' }] : [],
+    network && showsVeth ? [{ from: network.bridge, to: `eth0 ${id}`, route: 'across', state: 'selected' }] : [],
   );
   const networks = answer.networks.filter(isUserDefined);
   const columns = Math.max(1, ...shown.map(({ kind, containers }) => containers.length + Number(kind === 'pod')));
   const spare = room.width - WIDTH.frames - columns * WIDTH.container;
   return (
     <div className={styles['processes']} data-stacked={spare < WIDTH.host || undefined} data-wrapped={spare < 0 || undefined}>
-      <Zone className={styles['zone']} label={t('host')} data-testid="host-namespaces">
+      <Zone className={styles['zone']} label={t(isQuiet ? 'plainHost' : 'host')} data-testid="host-namespaces">
         <Processes rows={host} />
         <ImageCache answer={answer} workloads={workloads} />
         {[...new Set([...links.map(({ from }) => from), ...networks.map(({ bridge }) => bridge)])].map((bridge) => (
@@ -142,7 +146,14 @@ export function Machine({ scene: { host, groups, workloads, folded }, answer, se
               ),
           )}
           {folded.length > 0 && (
-            <Button small hint={folded.join(', ')} data-testid="system-pods" data-no-export onClick={() => showSystemNamespaces(true)}>
+            <Button
+              small
+              hint={folded.join(', ')}
+              data-testid="system-pods"
+              data-no-export
+              data-secondary
+              onClick={() => showSystemNamespaces(true)}
+            >
               {t('systemPods', { number: folded.length })}
             </Button>
           )}

@@ -19,6 +19,7 @@ import { Images } from './Images.tsx';
 import { Machine } from './Machine.tsx';
 import styles from './NodeView.module.css';
 import './texts.ts';
+import { useIsDetailShown } from './useIsDetailShown.ts';
 import { useShownNode } from './useShownNode.ts';
 import { VirtualMachines } from './VirtualMachines.tsx';
 import { useMachines } from './useMachines.ts';
@@ -42,6 +43,7 @@ function NodePicker({ node }: { readonly node: string }): React.JSX.Element {
       aria-label={t('pick')}
       data-testid="node-view-pick"
       data-no-export
+      data-secondary
       value={node}
       onChange={(event) => select({ type: 'object', key: `nodes//${event.target.value}` })}
     >
@@ -59,6 +61,7 @@ interface ContentsProps {
 function Contents({ answer, linux, room }: ContentsProps): React.JSX.Element {
   const { workloads, images } = answer;
   const { showSystem, nodeSection } = useViews();
+  const showsCgroups = useIsDetailShown('cgroups');
   const selected = useSelection(({ selection }) =>
     selection?.type === 'object' && selection.key.startsWith('pods/') ? selection.key.slice('pods/'.length) : '',
   );
@@ -68,7 +71,7 @@ function Contents({ answer, linux, room }: ContentsProps): React.JSX.Element {
   return (
     <>
       <Machine scene={scene} answer={answer} selected={selected} room={room} />
-      <Cgroups linux={linux} workloads={scene.workloads} />
+      {showsCgroups && <Cgroups linux={linux} workloads={scene.workloads} />}
     </>
   );
 }
@@ -78,6 +81,8 @@ function Inside({ node, section }: { readonly node: string; readonly section: ke
   const tick = useWorld(({ model }) => Math.floor(model.nowUs / REFRESH_US));
   const answer = useAnswer({ type: 'nodeInternals', node }, true, tick);
   const summary = useWorld(({ model }) => model.nodes.get(node));
+  const showsCgroups = useIsDetailShown('cgroups');
+  const idea = section === 'processes' && !showsCgroups ? 'plainIdea' : IDEAS[section];
   if (!answer) return null;
   return (
     <Canvas key={section} label={t(section === 'docker' ? 'section.docker' : 'label')} growth={1.5}>
@@ -90,7 +95,7 @@ function Inside({ node, section }: { readonly node: string; readonly section: ke
           aside={summary?.up && room.width > 1.5 * BARS_WIDTH && <NodeBars summary={summary} width={BARS_WIDTH} />}
           controls={<NodePicker node={node} />}
         >
-          {room.height > IDEA_FROM_HEIGHT && <Note>{t(IDEAS[section])}</Note>}
+          {room.height > IDEA_FROM_HEIGHT && <Note>{t(idea)}</Note>}
           {answer.linux ? <Contents key={answer.node} answer={answer} linux={answer.linux} room={room} /> : <p>{t('off', { node })}</p>}
         </NodeFrame>
       )}

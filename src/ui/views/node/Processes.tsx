@@ -61,7 +61,7 @@ export function Namespaces({ label, types }: NamespacesProps): React.ReactNode {
   const { t } = useTranslation('node');
   return (
     types.length > 0 && (
-      <Note>
+      <Note data-secondary>
         {label}
         {types.map((type, i) => (
           <Fragment key={type}>

@@ -11,6 +11,7 @@ import { ContainerBox, PauseBox } from './ContainerBox.tsx';
 import { DockerChips } from './Docker.tsx';
 import styles from './NodeView.module.css';
 import { Namespaces } from './Processes.tsx';
+import { useIsDetailShown } from './useIsDetailShown.ts';
 import { usePod } from './usePod.ts';
 
 const STAGE_TONES = { done: 'good', now: 'now', later: 'soft' } as const;
@@ -66,6 +67,7 @@ export function WorkloadBox({ workload }: { readonly workload: WorkloadScene }):
   const { id, kind, containers, network, hostNetwork, stages, shared, ofHost } = workload;
   const pod = usePod(workload);
   const isWaiting = useWorld(({ story }) => story?.step.wait !== undefined && story.step.focus.includes(`pods/${pod?.key}`));
+  const showsVeth = useIsDetailShown('veth');
   const fidelity = pod && fidelityLabel(pod);
   const links = containers.flatMap(({ name, mounts }) =>
     [...new Set(mounts.map(({ volume }) => volume))].map(
@@ -90,7 +92,7 @@ export function WorkloadBox({ workload }: { readonly workload: WorkloadScene }):
         ))}
       </div>
       <div className={styles['line']}>
-        {network && (
+        {network && showsVeth && (
           <Row anchor={`eth0 ${id}`} data-testid="veth" title={t('vethHint', { name: network.hostVeth || 'veth', bridge: network.bridge })}>
             <Note>veth</Note> <code>eth0 {network.ip}</code>
           </Row>

@@ -5,12 +5,14 @@ import { seedOf } from '../../../../lessons/drills/seed.ts';
 import type { Lesson } from '../../../../lessons/lesson.ts';
 import { lessonsAfter } from '../../../../lessons/next-lesson.ts';
 import { useLesson } from '../../../../lessons/state.ts';
+import { splitVariantId } from '../../../../lessons/variant.ts';
 import { openLessonMenu } from '../../../actions/course-menu.ts';
 import { leaveLesson, restartLesson, startLesson } from '../../../actions/start-lesson.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { lazyComponent } from '../../../kit/lazy.tsx';
 import { usePreferences } from '../../../kit/preferences.ts';
 import { BackToAssignment } from '../homework/BackToAssignment.tsx';
+import { CorePlace, DueReview } from './CourseStanding.tsx';
 import styles from './Lessons.module.css';
 import { Words } from './Words.tsx';
 
@@ -52,23 +54,34 @@ function endingOf({ id }: Lesson): 'coreDone' | 'allDone' | 'over' {
   return id === LESSON_IDS.at(-1) ? 'allDone' : 'over';
 }
 
-/** Shows a finished lesson's debrief, and where to go next. */
+/** Shows what a finished lesson has taught, where the student is in the course, and where to go next. */
 export function LessonEnd({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
-  const { t } = useTranslation(['lessons', 'work']);
+  const { t } = useTranslation(['lessons', 'work', 'course']);
   const language = usePreferences((state) => state.language);
   const isAssigned = useLesson(({ assigned }) => assigned !== undefined);
   const seed = seedOf(lesson.id);
+  const { baseId } = splitVariantId(lesson.id);
+  // An earlier revision may lack this text.
+  const ability = lesson.ability ?? builtInLesson(baseId)?.ability;
   return (
     <>
       <p data-testid="lesson-debrief">
         <span className={styles['paragraph']}>{t(endingOf(lesson), { title: lesson.title[language] })}</span>
         {lesson.debrief && <Words text={lesson.debrief} />}
       </p>
+      {ability && (
+        <p data-testid="lesson-ability">
+          <strong>{t('course:end.ability')}</strong>
+          <Words text={ability} label />
+        </p>
+      )}
       {lesson.docs !== undefined && (
         <a href={t('docsSite') + lesson.docs} target="_blank" rel="noreferrer" data-testid="lesson-docs">
           {t('docs')}
         </a>
       )}
+      {LESSON_IDS.includes(baseId) && <CorePlace id={baseId} />}
+      <DueReview />
       <div className={styles['help']}>
         {seed !== undefined && <DrillEnd key={seed} seed={seed} />}
         {isAssigned && seed === undefined ? <BackToAssignment /> : <NextLessons id={lesson.id} />}
