@@ -283,6 +283,8 @@ function isSeen(at: Look['at']): boolean {
 }
 
 async function check(isPlaying: boolean): Promise<void> {
+  if (useWorld.getState().preview) return;
+
   const task = taskOf(useLesson.getState());
   const { position, nowUs } = useWorld.getState().model;
   if (task?.kind === 'look' && isSeen(task.at)) return showSolved({ position, atUs: nowUs });
@@ -379,6 +381,9 @@ function yieldToCommand({ busy }: WorldState, before: WorldState): void {
 
 useWorld.subscribe(yieldToCommand);
 useWorld.subscribe((state, before) => {
+  if (state.preview) return;
+  if (before.preview) return checkSoon();
+
   const { inputs, position } = state.model;
   followUndo(state, before);
   if (inputs !== before.model.inputs && before.status === 'ready') {

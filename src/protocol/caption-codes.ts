@@ -182,6 +182,8 @@ export type CaptionCode =
   | 'doneUpdatedLossy'
   | 'visitorsAnswered'
   | 'visitorsFailing'
+  | 'trialEnded'
+  | 'trialReadyTooEarly'
   | 'doneReplaced'
   | 'doneCompleted'
   | 'doneCron'

@@ -5,6 +5,7 @@ import type { UserInput, WorldConfig } from './inputs.ts';
 import type { Answer, Query } from './queries.ts';
 import type { SavedSession } from './session.ts';
 import type { StoryMove } from './story.ts';
+import type { TrialReport } from './trials.ts';
 import type { Update } from './update.ts';
 
 /**
@@ -46,6 +47,8 @@ export type Command =
   | { readonly type: 'raiseMemoryBudget' }
   /** In a federation: makes updates, queries and inputs apply to this cluster. Undefined stands for the overview. */
   | { readonly type: 'enter'; readonly cluster: string | undefined }
+  /** Gives a trial's inputs from the playhead on. From then on the session takes no input, and plays only from the failure to the trial's end. */
+  | { readonly type: 'watchTrial'; readonly report: TrialReport }
   | { readonly type: 'save' }
   | { readonly type: 'query'; readonly query: Query };
 

@@ -77,17 +77,19 @@ export function dropGoal(): void {
 
 /** The open lesson's decision after each step. `isAtRest` means that playback would otherwise end. */
 type Guide = (isAtRest: boolean) => Promise<Verdict>;
-let guide: Guide | undefined;
+let lessonGuide: Guide | undefined;
 
 export function setGuide(next: Guide | undefined): void {
-  guide = next;
+  lessonGuide = next;
 }
+
+const currentGuide = (): Guide | undefined => (useWorld.getState().preview ? undefined : lessonGuide);
 
 /** Returns the guide's verdict, or undefined if the user has acted or moved the playhead while it decided. */
 async function askGuide(isAtRest: boolean): Promise<Verdict | undefined> {
   const before = useWorld.getState().model;
   // Ignore the error, because the next command reports a dead worker.
-  const verdict = (await guide?.(isAtRest).catch(() => undefined)) ?? (isAtRest ? 'rest' : 'play');
+  const verdict = (await currentGuide()?.(isAtRest).catch(() => undefined)) ?? (isAtRest ? 'rest' : 'play');
   const { inputs, position } = useWorld.getState().model;
   return inputs === before.inputs && position === before.position ? verdict : undefined;
 }
@@ -105,7 +107,7 @@ async function followGuide(result: StepResult): Promise<StepResult> {
 
 /** Pauses at the goal of `playUntil`, and keeps playing through idle periods before it. Without one, follows the guide. */
 async function checkGoal(result: StepResult): Promise<StepResult> {
-  if (!goal) return guide && player.isPlaying ? followGuide(result) : result;
+  if (!goal) return currentGuide() && player.isPlaying ? followGuide(result) : result;
   if (goal.isReached()) {
     goal.settle(true);
     pauseForInteraction();
@@ -137,7 +139,7 @@ export const player = new Player(
       return checkGoal(showMessageUpdate(update, update.narration && captionPacer.weigh(update.narration)));
     },
     async advance(us, maxMessages) {
-      if (guide && (player.isFastForwarding || currentPace().mode === 'beats')) return checkGoal(await passStoryStep());
+      if (currentGuide() && (player.isFastForwarding || currentPace().mode === 'beats')) return checkGoal(await passStoryStep());
       return checkGoal(showMessageUpdate(await worker().update({ type: 'advance', us, maxMessages })));
     },
     finish: playToOutcome,
@@ -286,7 +288,7 @@ export const playback = {
     let verdict: Verdict | undefined = !isAtOutcome() && (await askGuide(false)) === 'hold' ? 'hold' : 'play';
     if (wasUnderWay && isAtOutcome() && verdict === 'play') verdict = await askGuide(true);
     while (verdict === 'play' && skipping === mine)
-      verdict = (await moveStory(guide ? 'next' : 'result')) ? await askGuide(isAtOutcome()) : 'rest';
+      verdict = (await moveStory(currentGuide() ? 'next' : 'result')) ? await askGuide(isAtOutcome()) : 'rest';
     if (skipping !== mine) return;
     skipping = undefined;
     if (verdict === 'hold') holdForLesson();

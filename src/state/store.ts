@@ -6,7 +6,7 @@ import { DEFAULT_CONFIG, withCurrentDefaults } from './config.ts';
 import { protectDemo, withDemo } from './demo.ts';
 import { dropGoal, pauseForInteraction, playback, player, captionPacer } from './playback.ts';
 import type { WorldClient } from './worker-client.ts';
-import { type WorldState, hooks, run, commitUpdate, useWorld, worker } from './world.ts';
+import { type WorldState, closePreview, hooks, ownWorker, run, commitUpdate, useWorld, worker } from './world.ts';
 
 export { useWorld } from './world.ts';
 export type { Flight, ReplayProblem, ShownStep, WorldState } from './world.ts';
@@ -87,6 +87,7 @@ export const world = {
    * true if its effects are waiting to be played.
    */
   async request(connection: string, http: HttpRequest): Promise<boolean> {
+    closePreview();
     const { model, held } = useWorld.getState();
     if (model.position === model.endPosition && !isQuiet({ type: 'request', http })) protectDemo('write');
     commitUpdate(await worker().update({ type: 'request', connection, http }), 0);
@@ -97,11 +98,13 @@ export const world = {
   },
   /** Forwards data that an outside client sends on an open connection. */
   async sendOn(connection: string, sent: ClientData): Promise<void> {
+    closePreview();
     commitUpdate(await worker().update({ type: 'send', connection, sent }), 0);
     if (!useWorld.getState().held) player.play();
   },
   /** Closes the connection of an outside client. */
   async hangUp(connection: string): Promise<void> {
+    closePreview();
     commitUpdate(await worker().update({ type: 'hangUp', connection }), 0);
   },
   onAnswers(listener: (answers: readonly TerminalAnswer[]) => void): void {
@@ -122,10 +125,11 @@ export const world = {
   dismissFailure(): void {
     useWorld.setState({ failure: undefined });
   },
-  /** Returns the session as it is now, for a link or a file. */
+  /** Returns the user's own session as it is now, for a link or a file. */
   async save(): Promise<SavedSession> {
-    const saved = isReplaying() || useWorld.getState().status === 'dead' ? currentCluster()?.session : undefined;
-    return saved ?? withDemo(await worker().save());
+    const { status, preview } = useWorld.getState();
+    const saved = isReplaying() || status === 'dead' || preview ? currentCluster()?.session : undefined;
+    return saved ?? withDemo(await ownWorker().save());
   },
   query: ((query) => worker().query(query)) as WorldClient['query'],
 };

@@ -1,11 +1,12 @@
 // The latest run of the trials, and what its panel shows. Both stay while another cluster is open, as when a trial is watched.
 import { create } from 'zustand';
-import { type AppsAnswer, type Call, type UserInput, isQuiet } from '../protocol/index.ts';
+import { type AppsAnswer, type Call, type SessionInput, type UserInput, isQuiet } from '../protocol/index.ts';
 import type { CureVerdict, Trial, TrialKind, TrialPlan, TrialReport, TrialSettings } from '../protocol/trials.ts';
 import type { Model } from '../scenes/model.ts';
 import { useCluster } from './clusters/current.ts';
 import { useWorld, world } from './store.ts';
 import { showView, useViews } from './views.ts';
+import { closePreview, ownWorker } from './world.ts';
 
 /** A trial as a lesson or a mark names it. Without a target, it is the most harmful of its kind. */
 export interface TrialName {
@@ -26,6 +27,8 @@ export interface TrialRun extends RunSource {
   readonly settings: TrialSettings;
   /** Undefined while the run is planned. */
   readonly plan?: TrialPlan;
+  /** The session's inputs when the plan was made. A trial can be watched even after they have been undone. */
+  readonly inputs?: readonly SessionInput[];
   /** The application as it was tried, for the report's map. */
   readonly application?: { readonly graph: AppsAnswer; readonly calls: readonly Call[]; readonly nodeCount: number };
   /** Those of the plan's first trials. */
@@ -67,7 +70,7 @@ function inputJson(input: UserInput): string {
 
 /** Identifies the inputs that have changed the cluster up to the playhead. */
 export function changesOf({ inputs, position }: Model): string {
-  const changes = inputs.filter((given) => given.position <= position && !isQuiet(given.input));
+  const changes = inputs.filter((given) => given.position < position && !isQuiet(given.input));
   const last = changes.at(-1);
   return `${changes.length} ${last ? inputJson(last.input) : ''}`;
 }
@@ -87,19 +90,19 @@ async function playTrials({ settings, clusterId }: TrialRun, isCurrent: () => bo
   if (frame && !frame.result) await world.skipToResult();
 
   const source = currentSource();
-  const nodeCount = useWorld.getState().model.nodes.size;
+  const { inputs, nodes } = useWorld.getState().model;
   const [plan, graph, { calls }] = await Promise.all([
     world.query<'trialPlan'>({ type: 'trialPlan', ...settings }),
     world.query<'apps'>({ type: 'apps', showSystem: false }),
     world.query<'calls'>({ type: 'calls' }),
   ]);
-  if (isCurrent()) updateRun({ changes: source.changes, plan, application: { graph, calls, nodeCount } });
+  if (isCurrent()) updateRun({ changes: source.changes, plan, inputs, application: { graph, calls, nodeCount: nodes.size } });
 
   const reports: TrialReport[] = [];
   while (isCurrent() && reports.length < plan.trials.length) {
     if (useCluster.getState().info?.id !== clusterId) return 'stopped';
 
-    const { report } = await world.query<'trial'>({ type: 'trial', run: plan.run, index: reports.length });
+    const { report } = await ownWorker().query<'trial'>({ type: 'trial', run: plan.run, index: reports.length });
     if (!report) return 'interrupted';
 
     reports.push(report);
@@ -131,11 +134,11 @@ const renewedIds = new WeakMap<TrialPlan, string>();
 /** The worker drops its run when another cluster is opened. It can plan the same run again only while the cluster is unchanged. */
 async function heldRunId({ settings, changes }: TrialRun, plan: TrialPlan, index: number): Promise<string | undefined> {
   const id = renewedIds.get(plan) ?? plan.run;
-  const { report } = await world.query<'trial'>({ type: 'trial', run: id, index });
+  const { report } = await ownWorker().query<'trial'>({ type: 'trial', run: id, index });
   if (report) return id;
   if (currentSource().changes !== changes) return undefined;
 
-  const renewed = await world.query<'trialPlan'>({ type: 'trialPlan', ...settings });
+  const renewed = await ownWorker().query<'trialPlan'>({ type: 'trialPlan', ...settings });
   if (JSON.stringify(renewed.trials) !== JSON.stringify(plan.trials)) return undefined;
   renewedIds.set(plan, renewed.run);
   return renewed.run;
@@ -154,7 +157,7 @@ export async function checkCure(plan: TrialPlan, index: number, isWanted: () => 
   try {
     const id = await heldRunId(run, plan, index);
     if (id === undefined) return note(UNCHECKABLE);
-    while (isDue()) note(await world.query<'trialCure'>({ type: 'trialCure', run: id, index }));
+    while (isDue()) note(await ownWorker().query<'trialCure'>({ type: 'trialCure', run: id, index }));
   } catch {
     note(UNCHECKABLE);
   }
@@ -162,6 +165,7 @@ export async function checkCure(plan: TrialPlan, index: number, isWanted: () => 
 
 /** Shows the panel as it is, or with the row of a trial open. */
 export function showTrials(opened = useTrials.getState().opened): void {
+  closePreview();
   useTrials.setState({ opened });
   useViews.setState({ appPicture: 'trials' });
   showView('apps');
@@ -169,6 +173,7 @@ export function showTrials(opened = useTrials.getState().opened): void {
 
 /** Shows the panel, and runs the trials unless it has the results for this cluster as it is, under the same settings. */
 export function openTrials({ opened, settings }: { readonly opened?: TrialName; readonly settings?: TrialSettings } = {}): void {
+  closePreview();
   const { run } = useTrials.getState();
   const { clusterId, changes } = currentSource();
   const isSameCluster = run !== undefined && run.clusterId === clusterId;

@@ -49,6 +49,15 @@ export interface ShownStep {
   readonly durationMs: number;
 }
 
+/** A second cluster that is shown in place of the user's own, such as a watched trial. */
+export interface Preview {
+  readonly client: WorldClient;
+  /** The user's own cluster, as it was last shown. */
+  readonly ownModel: Model;
+  /** Shows the user's own cluster again. */
+  readonly close: () => void;
+}
+
 export interface WorldState {
   /** `opening`: the cluster is booting or replaying. `dead`: the worker died; `restart` recovers the saved session. */
   readonly status: 'opening' | 'ready' | 'dead';
@@ -97,6 +106,7 @@ export interface WorldState {
   readonly skippedUs: number;
   /** Set after a lesson's task was restarted, which left the session with `inputCount` inputs. */
   readonly taskRestart?: { readonly inputCount: number; readonly undo: () => Promise<void> };
+  readonly preview?: Preview;
 }
 
 export const STEP_SHOW_MS = 600;
@@ -158,8 +168,9 @@ function reportInternalError(error: InternalError, update: Update | undefined): 
   hooks.onRecovered();
 }
 
-export function worker(): WorldClient {
-  client ??= new WorldClient({
+/** Starts a worker whose health the page reports. */
+export function createClient(): WorldClient {
+  return new WorldClient({
     create: createWorker,
     onDeath: (detail, code) => {
       hooks.onDeath();
@@ -170,8 +181,15 @@ export function worker(): WorldClient {
     onDownload: (downloading) => useWorld.setState({ downloading }),
     onSeek: (seekProgress) => useWorld.setState({ seekProgress }),
   });
-  return client;
 }
+
+/** The worker of the user's own cluster, also during a preview. */
+export const ownWorker = (): WorldClient => (client ??= createClient());
+
+/** The worker of the cluster on screen. */
+export const worker = (): WorldClient => useWorld.getState().preview?.client ?? ownWorker();
+
+export const closePreview = (): void => useWorld.getState().preview?.close();
 
 /** Callbacks into the modules that build on this one. */
 export const hooks: {

@@ -57,6 +57,9 @@ import type {
 import { isPartlySimulated } from './reading/unsimulated.ts';
 import { VERSION_OPTIONS } from '../base/compat/versions.ts';
 import { NOTES_OPTIONS } from '../kubernetes/simulation-notes.ts';
+import type { TrialReport } from '../protocol/trials.ts';
+import { trialQueries } from './queries/trials/lazy-modules.ts';
+import type { TrialStory } from './story/trial-story.ts';
 import { worldOptionsOf } from '../compat/index.ts';
 
 /** A booting cluster counts as ready after this long without foreground messages. */
@@ -68,6 +71,7 @@ const TRACE_LIMIT = 1_000_000;
 /** The messages of a large cluster are mostly about pods, and each keeps an old version of one in memory. */
 const LARGE_CLUSTER = { nodes: 500, traceLimit: 300_000 };
 const MOVES_PLAYHEAD: ReadonlySet<Command['type']> = new Set(['step', 'stepBack', 'advance', 'seek', 'undo', 'fork']);
+const CHANGES_HISTORY: ReadonlySet<Command['type']> = new Set(['input', 'undo', 'fork']);
 const NOTHING_MOVED: Moved = { beat: [], count: 0, quiet: false };
 
 const openApi: OpenApiSource = (...args) => openApiDocuments.get().openApi(...args);
@@ -96,6 +100,8 @@ export class WorldHost {
   /** True while the simulation has run ahead of the playhead to answer external clients, as opposed to the user having rewound. */
   private isAhead = false;
   private readonly story: LiveStory;
+  /** Set if the session shows a trial. */
+  private trial: TrialStory | undefined;
   private readonly budget = new MemoryBudget();
 
   constructor(config: WorldConfig, saved?: SavedSession) {
@@ -107,6 +113,7 @@ export class WorldHost {
       outputOf: (inputIndex) => this.outputOf(inputIndex),
       objectKeys: () => this.picture.keys(),
       federationEpisode: (scanned) => this.federation?.episodeOf(scanned),
+      trial: () => this.trial,
     });
     if (saved) this.restore(saved);
   }
@@ -128,6 +135,7 @@ export class WorldHost {
   }
 
   private dispatch(command: Exclude<Command, { readonly type: 'open' }>): Reply {
+    if (this.trial && CHANGES_HISTORY.has(command.type)) return { type: 'failure', what: 'watchedTrial', detail: '' };
     if (MOVES_PLAYHEAD.has(command.type)) this.story.interrupt();
     switch (command.type) {
       case 'story':
@@ -146,9 +154,9 @@ export class WorldHost {
       case 'undo':
         return this.undo();
       case 'step':
-        return this.update(stepForward(this.session, command.granularity, command.background, command.horizonUs));
+        return this.goForward((us) => stepForward(this.session, command.granularity, command.background, us ?? command.horizonUs));
       case 'advance':
-        return this.update(advance(this.session, command.us, command.maxMessages));
+        return this.goForward((us = Infinity) => advance(this.session, Math.min(us, command.us), command.maxMessages));
       case 'stepBack':
         return this.goBack(() => stepBack(this.session, command.granularity, command.background));
       case 'seek':
@@ -160,6 +168,8 @@ export class WorldHost {
         return this.update(NOTHING_MOVED);
       case 'enter':
         return this.enter(command.cluster);
+      case 'watchTrial':
+        return this.watchTrial(command.report);
       case 'save':
         return { type: 'saved', session: this.save() };
       case 'query':
@@ -182,7 +192,8 @@ export class WorldHost {
   private moveStory(move: StoryMove, playing: boolean): Update {
     this.collectFailures();
     const before = this.session.position;
-    const story = this.story.move(move, playing);
+    const isBeforeTrial = move === 'back' && before === this.trial?.fromPosition;
+    const story = this.story.move(isBeforeTrial ? 'stay' : move, playing);
     if (this.session.position < before) {
       this.isAhead = false;
       this.picture.jump();
@@ -190,10 +201,34 @@ export class WorldHost {
     return { ...this.update({ ...NOTHING_MOVED, quiet: story?.result !== undefined }), story };
   }
 
+  /** Moves forward by messages or by time, but not beyond the end of a trial. `move` gets the time that is left of one. */
+  private goForward(move: (leftUs?: number) => Moved): Update {
+    const { session, trial } = this;
+    const moved = move(trial && trial.endUs - session.kernel.nowUs);
+    if (!trial || session.kernel.nowUs < trial.endUs) return this.update(moved);
+
+    session.seekTime(trial.endUs);
+    session.fork();
+    return this.update({ ...NOTHING_MOVED, quiet: true });
+  }
+
+  private watchTrial(report: TrialReport): Update {
+    const { session } = this;
+    for (const { atUs, input } of report.inputs) {
+      // The inputs of one moment are all given before the first is delivered, as in the trial.
+      if (atUs > session.kernel.nowUs) session.hurry(() => session.runUntil(atUs));
+      this.submitAtPlayhead(input);
+    }
+
+    this.trial = trialQueries.get().trialStory(report, session.position);
+    return this.fullUpdate();
+  }
+
   /** Moves the playhead for the user. Anything simulated ahead for external clients becomes ordinary history after the playhead. */
   private goBack(move: () => void): Update {
     this.collectFailures();
     move();
+    if (this.trial && this.session.position < this.trial.fromPosition) this.session.seek(this.trial.fromPosition);
     this.isAhead = false;
     this.picture.jump();
     return this.update(describePlayhead(this.session));

@@ -46,6 +46,7 @@ export default {
     nodeExists: 'A node with this name already exists.',
     podNotRunning: 'This pod is not on any node at this moment.',
     invalidConfiguration: 'This configuration is invalid, so the scheduler keeps its current one: {{detail}}',
+    watchedTrial: 'A trial’s copy cannot be changed. Go back to your own cluster first.',
     undone: 'The command was undone before it finished.',
     clientSeen: 'kubectl in the terminal has received a response: play or step to see what it did.',
     other: 'The control plane could not complete the action: {{detail}}',

@@ -26,6 +26,16 @@ export default {
     notSimulated: 'The trials were not run, because Wheelhouse does not simulate all of this application.',
     next: 'Solve that, and run them again.',
   },
+  watch: {
+    button: 'Watch',
+    opening: 'Wait…',
+    label: 'Watch: {{title}}',
+    title: 'Trial: {{title}}',
+    copy: 'This is a copy of your cluster, with the trial’s visitors and assumptions. Your own does not change.',
+    cordoned: 'In this copy, {{node}} was cordoned first. The new pod may land on any node, so the trial takes another one.',
+    visits: '{{failed}} of {{total}} visits failed',
+    back: 'Back to the results',
+  },
   cure: {
     checking: 'Trying a change in a copy…',
     rejected: 'The usual change was tried in a copy. It did not help, or it made another trial worse, so it is not offered.',

@@ -25,6 +25,16 @@ export default {
     notSimulated: 'Wheelhouse 无法完整模拟这个应用，所以没有进行演练。',
     next: '请先解决这个问题，再重新演练。',
   },
+  watch: {
+    button: '观看',
+    opening: '稍候',
+    label: '观看：{{title}}',
+    title: '演练：{{title}}',
+    copy: '这是集群的副本，加上了演练的访客和假设。你自己的集群不会改变。',
+    cordoned: '副本里先封锁了 {{node}}：新 Pod 可能落到任何节点，演练就让它换一个。',
+    visits: '{{total}} 次访问，{{failed}} 次失败',
+    back: '返回演练结果',
+  },
   cure: {
     checking: '正在拷贝里尝试一种改法…',
     rejected: '常见的改法已在拷贝里试过，但没有效果，或者让别的演练变差了，所以不推荐。',

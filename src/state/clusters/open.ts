@@ -6,7 +6,7 @@ import { loadDemo, withDemo } from '../demo.ts';
 import { player } from '../playback.ts';
 import { useSaveStatus } from '../save-status.ts';
 import { requestPersistentStorage, webStorage } from '../storage.ts';
-import { run, useWorld, worker } from '../world.ts';
+import { closePreview, run, useWorld, worker } from '../world.ts';
 import { type LessonProgress, PREPARING } from './cluster.ts';
 import { type ReplayProgress, useCluster } from './current.ts';
 import { type Change, type Cluster, ClusterLibrary, type NewCluster } from './library.ts';
@@ -48,13 +48,14 @@ function workloadNames(): readonly string[] {
 /** Takes the session from the worker and starts to store it. It does not wait for the database, and never rejects. */
 export async function saveCluster(change: Change): Promise<void> {
   const cluster = current;
-  if (!cluster || isReplaying() || useWorld.getState().status !== 'ready') return;
+  const { status, preview } = useWorld.getState();
+  if (!cluster || isReplaying() || status !== 'ready' || preview) return;
   const workloads = workloadNames();
   // A worker that died or was stopped is reported elsewhere.
   const session = await worker()
     .save()
     .catch(() => undefined);
-  if (!session || (cluster === current && isReplaying())) return;
+  if (!session || (cluster === current && (isReplaying() || useWorld.getState().preview))) return;
   if (change === 'work' && cluster.info.lesson?.task !== PREPARING) requestPersistentStorage();
   if (cluster === current) savePictureSoon(() => cluster.info.id, session);
   void library.update(cluster, change, {
@@ -142,6 +143,7 @@ async function recover(failed: Cluster, session: SavedSession, isImport: boolean
 
 async function switchTo(choose: () => Cluster | Promise<Cluster>, { isImport = false, needsNewWorker = false } = {}): Promise<OpenOutcome> {
   const mine = ++openGeneration;
+  closePreview();
   player.pause();
   if (!needsNewWorker) await saveBeforeSwitch();
   const cluster = await choose();

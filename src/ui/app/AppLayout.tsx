@@ -30,6 +30,7 @@ const PanelTabs = lazyComponent(async () => (await import('./PanelTabs.tsx')).Pa
 const EmbedBar = lazyComponent(async () => (await import('./EmbedBar.tsx')).EmbedBar);
 const SearchDialog = lazyComponent(async () => (await import('../features/search/SearchDialog.tsx')).SearchDialog);
 const MemoryDialog = lazyComponent(async () => (await import('./MemoryDialog.tsx')).MemoryDialog);
+const TrialBanner = lazyComponent(async () => (await import('../features/trials/TrialBanner.tsx')).TrialBanner, { preload: false });
 const ShortcutSheet = lazyComponent(async () => (await import('./ShortcutSheet.tsx')).ShortcutSheet);
 
 /** Windows without room for a task, the view and the inspector side by side. The inspector then takes the place of the task's tool. */
@@ -52,6 +53,7 @@ export function AppLayout(): React.JSX.Element {
   const lessonFolded = useLayout((state) => state.lessonFolded);
   const port = usePorts((ports) => ports.shell);
   const isBooted = useWorld((state) => state.marksVersion > 0);
+  const isPreview = useWorld(({ preview }) => preview !== undefined);
   const isTabbed = useTabbed();
   useTouchAttribute();
   const hasColumns = !isTabbed && !isEmbedded;
@@ -80,6 +82,7 @@ export function AppLayout(): React.JSX.Element {
         {isEmbedded ? <EmbedBar /> : <TopBar />}
         <DemoLayer />
       </div>
+      {isPreview && <TrialBanner />}
       {port !== undefined && <SessionBanner port={port} />}
       {activity === 'lesson' && !hasColumns && <LessonRegion hidden={isTabbed && lessonFolded} />}
       <main

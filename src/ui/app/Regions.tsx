@@ -148,8 +148,17 @@ export function InspectorRegion(): React.JSX.Element {
 
 export function LessonRegion({ hidden }: { readonly hidden?: boolean }): React.JSX.Element {
   const { t } = useTranslation('shell');
+  // The lesson's buttons act on the user's own cluster.
+  const isPreview = useWorld(({ preview }) => preview !== undefined);
   return (
-    <section id={PANEL_IDS.lesson} className={styles['lesson']} hidden={hidden} aria-label={t('panels.lesson')} tabIndex={-1}>
+    <section
+      id={PANEL_IDS.lesson}
+      className={styles['lesson']}
+      hidden={hidden}
+      inert={isPreview}
+      aria-label={t('panels.lesson')}
+      tabIndex={-1}
+    >
       <LessonPanel />
     </section>
   );

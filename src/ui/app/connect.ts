@@ -71,7 +71,9 @@ async function rejectOnFailure(work: Promise<unknown>): Promise<void> {
 }
 
 /** During a replay, the model still shows the previous cluster. */
-function undoableInputs({ model }: WorldState): readonly SessionInput[] {
+function undoableInputs({ model, preview }: WorldState): readonly SessionInput[] {
+  if (preview) return [];
+
   const replayed = useCluster.getState().replay?.inputs ?? [];
   return replayed.length > 0 ? replayed : model.inputs;
 }
@@ -130,7 +132,7 @@ function followClusters(shown: Promise<void>): void {
   useWorld.subscribe(({ model, status }, before) => {
     // The default cluster is ready before it has been opened.
     if (status === 'ready' && !usePorts.getState().shell) connectPorts({ shell: framePort, editor: editorPort });
-    if (model.inputs.length < before.model.inputs.length) clearAnswer();
+    if (model.inputs.length < before.model.inputs.length && !before.preview) clearAnswer();
   });
   useCluster.subscribe(({ generation, info, replay }, before) => {
     // Reset, Undo and Lessons must not wait for a long replay.
@@ -150,8 +152,8 @@ function followClusters(shown: Promise<void>): void {
 
 function saveOnLeaving(): void {
   globalThis.addEventListener('pagehide', () => {
-    const { status, model } = useWorld.getState();
-    library.leave(status === 'ready' && !isReplaying() ? model : undefined);
+    const { status, model, preview } = useWorld.getState();
+    library.leave(preview?.ownModel ?? (status === 'ready' && !isReplaying() ? model : undefined));
   });
   globalThis.addEventListener('pageshow', () => library.renewLease());
   setInterval(() => library.renewLease(), LEASE_RENEW_MS);

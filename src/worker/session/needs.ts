@@ -197,6 +197,8 @@ export function needsOf(command: Command): Needs {
       return requestNeeds(command.http);
     case 'query':
       return queryNeeds(command.query);
+    case 'watchTrial':
+      return [...TRIALS, stories];
     case 'story':
     case 'show':
       return [stories];

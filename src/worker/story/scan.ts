@@ -38,6 +38,8 @@ export interface ScanLimits {
   /** How long to wait for the first foreground message. */
   readonly firstMessageUs: number;
   readonly maxMessages: number;
+  /** If set, the episode ends exactly then, whether or not the cluster is idle. */
+  readonly endUs?: number | undefined;
 }
 
 /** A change in etcd, at the position of the watch event that announces it. */
@@ -319,10 +321,10 @@ export function scan(session: Session, limits: ScanLimits): Scan {
   let waitingUntilUs = 0;
   while (position < limits.untilPosition) {
     if (scanner.messages >= limits.maxMessages || position - limits.fromPosition >= MAX_DELIVERIES) return end('limit');
-    const { restUs } = scanner;
+    const restUs = limits.endUs ?? scanner.restUs;
     if (position === session.position) {
       if (session.nextTimeUs > Math.max(restUs, waitingUntilUs)) {
-        if (session.nextTimeUs > limits.fromUs + WAITING_US || !isWaiting(session)) return end('rest');
+        if (limits.endUs !== undefined || session.nextTimeUs > limits.fromUs + WAITING_US || !isWaiting(session)) return end('rest');
         waitingUntilUs = session.nextTimeUs + WAITING_CHECK_US;
       }
       session.step();

@@ -12,6 +12,7 @@ import { progressCaption } from './progress.ts';
 import { railOf } from './rail.ts';
 import { scan } from './scan.ts';
 import type { Scan } from './scan.ts';
+import type { TrialStory } from './trial-story.ts';
 
 export interface StorySource {
   readonly session: Session;
@@ -21,6 +22,8 @@ export interface StorySource {
   objectKeys(): Iterable<string>;
   /** Plans an episode that spans several clusters, or returns undefined. */
   federationEpisode?(scanned: Scan): Episode | undefined;
+  /** Returns the trial whose failure is the last input, if the session shows one. */
+  trial?(): TrialStory | undefined;
 }
 
 /** The episodes between one input and the next. Index -1 is the boot. */
@@ -137,6 +140,10 @@ export class Storyteller {
     return Math.max(session.position, stop?.step.fromPosition ?? episode.scan.toPosition, commandEnd);
   }
 
+  private trialOf({ inputIndex }: Segment): TrialStory | undefined {
+    return inputIndex === this.source.inputs().length - 1 ? this.source.trial?.() : undefined;
+  }
+
   private validate(): void {
     if (this.plannedFor !== this.source.inputs()) this.reset();
     this.plannedFor = this.source.inputs();
@@ -190,8 +197,9 @@ export class Storyteller {
       const episode = segment.episodes[at] ?? this.extend(segment);
       const index = episode.steps.findIndex(({ step }) => step.toPosition > position);
       if (index >= 0) return { segment, episode, index };
-      // Nothing at all is left to deliver.
-      if (episode.scan.toPosition === episode.scan.fromPosition) return { segment, episode, index: episode.steps.length - 1 };
+      const isNothingLeft = episode.scan.toPosition === episode.scan.fromPosition;
+      const isEndOfTrial = episode.scan.ending === 'rest' && this.trialOf(segment) !== undefined;
+      if (isNothingLeft || isEndOfTrial) return { segment, episode, index: episode.steps.length - 1 };
     }
   }
 
@@ -218,6 +226,7 @@ export class Storyteller {
           quietUs: restHorizonUs([], fromUs, autoscaled),
           firstMessageUs: previous?.ending === 'rest' ? IDLE_SKIP_US : 0,
           maxMessages: Math.min(MAX_WINDOW, MAX_MESSAGES * 2 ** windows),
+          endUs: this.trialOf(segment)?.endUs,
         });
         if (!previous) segment.output = this.source.outputOf(inputIndex);
         // When the user plays an idle cluster, include the recurring milestones.
@@ -227,7 +236,8 @@ export class Storyteller {
 
     const isKnownAutoscaled = isAutoscaled(this.source.objectKeys()) || mentionsAutoscaler(inputs[inputIndex]);
     const first = lookAhead(isKnownAutoscaled);
-    const episode = !isKnownAutoscaled && isHelm(inputs[inputIndex]) && storesAutoscaler(first) ? lookAhead(true) : first;
+    const planned = !isKnownAutoscaled && isHelm(inputs[inputIndex]) && storesAutoscaler(first) ? lookAhead(true) : first;
+    const episode = this.trialOf(segment)?.withLateHarm(planned, session) ?? planned;
     episodes.push(episode);
     return episode;
   }
@@ -256,8 +266,9 @@ export class Storyteller {
       // An episode after the first is about the command only if the command was still running.
       const isOfInput = from === 0 || (output !== undefined && segment.output?.exitCode === undefined);
       const input = isOfInput ? this.source.inputs()[segment.inputIndex]?.input : undefined;
-      const outcome =
+      const ordinary =
         episode.outcome?.() ?? outcomeOf(kernel, { input, output: input && output, scan: episode.scan, milestones: milestones() });
+      const outcome = this.trialOf(segment)?.outcome(ordinary) ?? ordinary;
       const why = passed.findLast((each) => each.failure)?.messageId ?? 0;
       const result = outcome.caption.isNotSimulated ? 'notSimulated' : outcome.isProblem ? 'problem' : 'done';
       return {

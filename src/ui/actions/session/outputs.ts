@@ -8,7 +8,9 @@ export function waitForExit(index: number, input: UserInput, onOutput?: (output:
   return new Promise((resolve, reject) => {
     let lastOutput: CommandOutput | undefined;
     const look = (): boolean => {
-      const { model, status } = useWorld.getState();
+      const { model, status, preview } = useWorld.getState();
+      if (preview) return false;
+
       const given = model.inputs[index];
       const isRemoved = given?.input.type !== input.type || given.disabled === true;
       if (status === 'dead' || (status === 'ready' && isRemoved)) {

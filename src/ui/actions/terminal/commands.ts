@@ -32,8 +32,8 @@ const isSame = (a: SessionInput | undefined, b: SessionInput): boolean =>
 /** The number of lesson setup commands. They are hidden, because they may give away the solution. */
 const setupCommandCount = (): number => useLesson.getState().lesson?.before.length ?? 0;
 
-function follow({ model: { inputs, outputs } }: WorldState): void {
-  if (inputs === seenInputs) return;
+function follow({ model: { inputs, outputs }, preview }: WorldState): void {
+  if (inputs === seenInputs || preview) return;
   const same = inputs.findIndex((input, index) => !isSame(seenInputs[index], input));
   const kept = same < 0 ? inputs.length : same;
   for (const [index, entry] of entryOf) {

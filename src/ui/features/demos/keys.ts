@@ -49,7 +49,8 @@ export function handleDemoKey(event: KeyboardEvent): void {
   // Autofill sends keydown events without a key.
   if (!event.key || event.ctrlKey || event.metaKey || event.altKey || isImeKey(event)) return;
   const target = event.target instanceof Element ? event.target : undefined;
-  if (useWorld.getState().status !== 'ready' || target?.closest('[role=dialog], [role=menu]')) return;
+  const { status, preview } = useWorld.getState();
+  if (status !== 'ready' || preview || target?.closest('[role=dialog], [role=menu]')) return;
   if (!isTyping(event.target)) handleHandsKey(event);
   const action = event.shiftKey ? undefined : actionOf(event.key, target);
   if (!action) return;

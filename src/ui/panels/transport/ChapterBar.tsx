@@ -88,18 +88,21 @@ export function ChapterBar(): React.JSX.Element {
   const progress = useWorld((state) => progressOf(state, chapters[cursor.index], cursor));
   const inLesson = useLesson((state) => state.lesson !== undefined);
   const inDetour = useDemo(({ demo }) => demo.prepared !== undefined);
+  const isPreview = useWorld(({ preview }) => preview !== undefined);
+  // Only the last chapter of a watched trial can be played.
+  const first = isPreview ? chapters.length - 1 : 0;
   if (chapters.length === 0) return <p className={styles['empty']}>{t('noChapters')}</p>;
   return (
     <>
       <Segments
         label={t('chapters')}
         testId="chapter"
-        names={chapters.map(chapterName)}
-        current={cursor.index}
+        names={chapters.slice(first).map(chapterName)}
+        current={cursor.index - first}
         progress={progress}
-        onOpen={(index) => void openChapter(index)}
+        onOpen={(index) => void openChapter(first + index)}
       />
-      {!inLesson && !inDetour && <EditButton />}
+      {!inLesson && !inDetour && !isPreview && <EditButton />}
     </>
   );
 }

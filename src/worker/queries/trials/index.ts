@@ -8,6 +8,8 @@ import { Future } from '../../trials/future.ts';
 import { TrialRun } from '../../trials/run.ts';
 import { withOrigins } from '../releases/origins.ts';
 
+export { trialStory } from '../../story/trial-story.ts';
+
 interface HeldRun {
   readonly run: TrialRun;
   readonly plan: TrialPlan;
@@ -17,8 +19,21 @@ interface HeldRun {
 
 const latestRuns = new WeakMap<Session, HeldRun>();
 
-function startRun({ kernel, position }: Session, { assumptions, kinds }: TrialSettings): HeldRun {
-  const run = new TrialRun(new Future(kernel), { assumptions, kinds });
+/** At the end of an earlier chapter, the next action is already queued. The picture does not show it yet, so the copy must not have it. */
+function copyAtPlayhead(session: Session): Future {
+  const { kernel, position } = session;
+  if (!session.log.some((input) => input.position === position)) return new Future(kernel);
+
+  const { nowUs } = kernel;
+  return session.lookAhead(() => {
+    session.advanceTo(position, nowUs);
+    return new Future(kernel);
+  }, position - 1);
+}
+
+function startRun(session: Session, { assumptions, kinds }: TrialSettings): HeldRun {
+  const { kernel, position } = session;
+  const run = new TrialRun(copyAtPlayhead(session), { assumptions, kinds });
   const id = JSON.stringify([position, kernel.nowUs, assumptions, kinds]);
   return { run, plan: { ...run.plan, run: id, position, atUs: kernel.nowUs }, cureChecks: new Map() };
 }

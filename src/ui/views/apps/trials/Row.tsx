@@ -9,6 +9,7 @@ import { Cause } from './Cause.tsx';
 import { GRADE_LOOKS } from './grades.ts';
 import { Timeline } from './Timeline.tsx';
 import styles from './Trials.module.css';
+import { WatchButton } from './WatchButton.tsx';
 import { useWords } from './words.ts';
 
 function Sign({ report }: { readonly report: TrialReport }): React.JSX.Element {
@@ -21,7 +22,7 @@ function Sign({ report }: { readonly report: TrialReport }): React.JSX.Element {
   );
 }
 
-function OtherTrial({ report }: { readonly report: TrialReport }): React.JSX.Element {
+function OtherTrial({ plan, report }: { readonly plan: TrialPlan; readonly report: TrialReport }): React.JSX.Element {
   const words = useWords();
   return (
     <li className={styles['head']} data-tone={GRADE_LOOKS[gradeOf(report)].tone} data-testid="trial-merged">
@@ -31,6 +32,7 @@ function OtherTrial({ report }: { readonly report: TrialReport }): React.JSX.Ele
         <span className={styles['summary']}>{trialSummary(report, words)}</span>
       </span>
       <Timeline report={report} />
+      <WatchButton plan={plan} report={report} />
     </li>
   );
 }
@@ -56,7 +58,7 @@ function Details({ plan, row }: Omit<RowProps, 'isOpen'>): React.JSX.Element {
           <h4 className={styles['label']}>{words.t('sameCause')}</h4>
           <ul className={styles['others']}>
             {others.map((other) => (
-              <OtherTrial key={other.index} report={other.report} />
+              <OtherTrial key={other.index} plan={plan} report={other.report} />
             ))}
           </ul>
         </>
@@ -99,6 +101,7 @@ export function Row({ plan, row, isOpen }: RowProps): React.JSX.Element {
           </button>
         </h3>
         <Timeline report={report} />
+        <WatchButton plan={plan} report={report} />
       </div>
       {isOpen && <Details plan={plan} row={row} />}
     </li>
