@@ -90,7 +90,7 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
   await test.step('a tap on a node brings up its buttons', async () => {
     await tap('panel-tab-view');
     await expect(page.getByTestId('power-node-1')).toHaveCSS('opacity', '0');
-    await page.getByTestId('node-node-1').getByRole('button').first().tap();
+    await tap('node-node-1');
     await tap('inspector-close');
     await expect(page.getByTestId('power-node-1')).toHaveCSS('opacity', '1');
   });
