@@ -115,6 +115,8 @@ export interface Caption {
   readonly rejections?: readonly Rejection[];
   /** The action failed because of a limit of the simulator. */
   readonly isNotSimulated?: boolean;
+  /** Precedes the sentence, if the story has evicted the pods of a node that had been silent for this long. */
+  readonly eviction?: { readonly node: string; readonly seconds: number };
   /** Follows the sentence of a success. */
   readonly note?: Cause;
   /** The number of problems that are open although the action succeeded. */

@@ -43,7 +43,7 @@ export const causeText = ({ code, params, kind, name }: Cause, i18n: Pick<I18n, 
   i18n.t(`cause.${code}`, { ns: 'story', replace: { kind, name, ...params } });
 
 export function captionParts(
-  { code, params, workloads, cause, note, rejections, isNotSimulated }: Caption,
+  { code, params, workloads, cause, note, rejections, isNotSimulated, eviction }: Caption,
   i18n: I18n,
 ): readonly CaptionPart[] {
   const t = i18n.t as unknown as (key: string, values?: object) => string;
@@ -64,20 +64,15 @@ export function captionParts(
   if (params['stage']) values['stage'] = t(`stage:apiserver.phaseName.${params['stage']}`);
   if (params['why']) values['why'] = t(`story:why.${params['why']}`, { replace: values });
   if (rejections) values['why'] = rejectionsText(rejections, i18n);
-  if (typeof params['seconds'] === 'number') {
-    const seconds = params['seconds'];
-    values['time'] =
-      seconds >= 120
-        ? t('story:minutes', { minutes: Math.round(seconds / 60) })
-        : t(seconds === 1 ? 'story:second' : 'story:seconds', { seconds });
-  }
+  if (typeof params['seconds'] === 'number') values['time'] = durationText(params['seconds'], t);
   if (typeof params['bytes'] === 'number') values['size'] = formatBytes(params['bytes']);
   if (typeof params['milli'] === 'number') values['cpu'] = formatCpu(params['milli']);
   const lead = isNotSimulated ? 'notSimulated' : params['variant'] === 'ready' ? 'readyBut' : 'stuckBecause';
   const sentence = cause
     ? t(`story:${lead}`) + causeText(lead === 'readyBut' ? { ...cause, name: String(values['name']) } : cause, i18n)
     : t(`story:say.${keyOf(captionKey(code), params, i18n)}`, { replace: values });
-  const text = note ? `${sentence} ${t('story:note')}${causeText(note, i18n)}` : sentence;
+  const wait = eviction && t('story:evictedAfter', { node: eviction.node, time: durationText(eviction.seconds, t) });
+  const text = [wait, sentence, note && t('story:note') + causeText(note, i18n)].filter(Boolean).join(' ');
   return fittedCaption(tidy(text))
     .split(MARKED)
     .map((piece, index): CaptionPart => {
@@ -108,6 +103,11 @@ export function withoutLongNote(caption: Caption, i18n: I18n): Caption {
 function keyOf(code: string, { count, variant }: Caption['params'], i18n: I18n): string {
   const has = (key: string): boolean => i18n.getResource(i18n.language, 'story', `say.${key}`) !== undefined;
   return [variant, count === 1 && 'one', 'other'].flatMap((suffix) => (suffix ? `${code}_${suffix}` : [])).find(has) ?? code;
+}
+
+function durationText(seconds: number, t: (key: string, values?: object) => string): string {
+  if (seconds >= 120) return t('story:minutes', { minutes: Math.round(seconds / 60) });
+  return t(seconds === 1 ? 'story:second' : 'story:seconds', { seconds });
 }
 
 function actorName(actor: string, t: (key: string, values?: object) => string): string {

@@ -72,6 +72,7 @@ describe.each(LANGUAGES)('at default settings in %s', (language) => {
       ['toleration', 300],
     ]);
     expect(running(player.model).filter(({ node }) => node !== 'node-2')).toHaveLength(3);
+    expect(captionText(last(frames), language)).toMatch(/^node-2 (?:was silent for 6 minutes|失联 6 分钟后).*web.*Terminating/);
   });
 });
 

@@ -25,6 +25,7 @@ export const CaptionText = memo(function CaptionText({ frame }: { readonly frame
   const hidesCauses = useLesson((state) => state.hidesCauses);
   const { openProblems, note } = frame.caption;
   const parts = captionParts(shownCaption(frame, hidesCauses), i18n);
+  const space = i18n.language === 'en' ? ' ' : '';
   const context = parts.map(({ text }) => text).join('');
   return (
     <>
@@ -37,8 +38,10 @@ export const CaptionText = memo(function CaptionText({ frame }: { readonly frame
           </b>
         ),
       )}
-      {openProblems !== undefined && ` ${t('openProblems', { count: openProblems })}`}
-      {isFirst && !note && !inLesson && !isEmbedded && frame.caption.code === 'doneRunning' && ` ${t('firstHint')}`}
+      {openProblems !== undefined && space + t('openProblems', { count: openProblems })}
+      {isFirst && !note && !inLesson && !isEmbedded && frame.caption.code === 'doneRunning' && (
+        <span data-hint>{space + t('firstHint')}</span>
+      )}
     </>
   );
 });

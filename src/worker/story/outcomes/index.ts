@@ -20,7 +20,7 @@ import { apiOutage, lossOf, redundancyOf, returnOf } from './control-plane.ts';
 import { withDataLoss } from './data.ts';
 import { userPods, workloadsOf } from './ending.ts';
 import type { Ending } from './ending.ts';
-import { nodeState } from './nodes.ts';
+import { nodeState, withEviction } from './nodes.ts';
 import { withoutOlderFinding } from './older-findings.ts';
 import { withOtherFindings } from './other-findings.ts';
 import { setupOutcome } from './setup.ts';
@@ -127,7 +127,8 @@ export function outcomeOf(kernel: Kernel, { input, ...story }: Story): Outcome {
   const ofInput = input && (INPUTS[input.type] as (ending: Ending, input: UserInput) => Outcome);
   const outcome = ofInput && input ? ofInput(ending, input) : story.scan.fromPosition === 0 ? bootOutcome(ending) : passTime(ending);
   const completed = withTraffic(withVerdict(withoutOlderFinding(afterSkippedStep(outcome, ending), ending)), kernel, story.milestones);
-  return story.scan.fromPosition === 0 ? completed : withOtherFindings(withDataLoss(completed, ending), ending);
+  if (story.scan.fromPosition === 0) return completed;
+  return withEviction(withOtherFindings(withDataLoss(completed, ending), ending), ending);
 }
 
 /** Names the lost quorum in the step at which a write fails, if that is the reason. */

@@ -174,7 +174,7 @@ it('names the workload that was waiting for a node to come back', () => {
   run('cordon node-1 node-2');
   withDisk(run);
   run('uncordon node-1');
-  expect(run({ type: 'nodeStop', node: 'node-3' }).outcome).toMatch(/^Stuck: .*disk/);
+  expect(run({ type: 'nodeStop', node: 'node-3' }).outcome).toMatch(/^node-3 was silent for 6 minutes.* Stuck: .*disk/);
   expect(run({ type: 'nodeStart', node: 'node-3' }).outcome).toBe('Done: node-3 is Ready, and web now has a running pod on node-1.');
 });
 

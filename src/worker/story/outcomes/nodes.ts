@@ -1,7 +1,8 @@
 // States what a node takes and keeps out, after a change to its object or to its machine.
+import { SECOND_US, parseTime } from '../../../base/time.ts';
 import { isBuiltInWorkload } from '../../../kubernetes/workload.ts';
-import { isConditionTrue } from '../../../sim/api/conditions.ts';
-import type { Node, Pod, Taint } from '../../../sim/api/generated/types.ts';
+import { findCondition, isConditionTrue } from '../../../sim/api/conditions.ts';
+import type { Lease, Node, Pod, Taint } from '../../../sim/api/generated/types.ts';
 import { controllerOf } from '../../../sim/api/meta.ts';
 import { drainFindings } from '../../diagnosis/drain-findings.ts';
 import { nodeFailure } from '../../diagnosis/node-findings.ts';
@@ -96,4 +97,21 @@ export function nodeState(ending: Ending, node: string, isCutOrDown = false): Ou
 
   const isRunningElsewhere = workloads?.caption.code === 'doneReplaced' || workloads?.caption.code === 'doneRunning';
   return isRunningElsewhere ? workloads : stuckOn(failure, 'node_notReady', { node });
+}
+
+/** Says how long a lost node was silent before its pods were evicted. The story passes that wait in a moment. */
+export function withEviction(outcome: Outcome, { cluster, milestones }: Ending): Outcome {
+  const evicted = ofType(milestones, 'evict').find(({ workload }) => !isBuiltInWorkload(workload));
+  if (!evicted) return outcome;
+
+  const { node, entry } = evicted;
+  const isSilent = findCondition(nodeNamed(cluster, node)?.status?.conditions, 'Ready')?.status === 'Unknown';
+  const lease = cluster.get(`/registry/leases/kube-node-lease/${node}`) as Lease | undefined;
+  const heartbeatUs = parseTime(lease?.spec?.renewTime ?? '');
+  if (!isSilent || heartbeatUs === undefined) return outcome;
+
+  const seconds = Math.round((cluster.kernel.config.epochUs + entry.deliverUs - heartbeatUs) / SECOND_US);
+  const { caption } = outcome;
+  const params = caption.code === 'doneReplaced' ? { ...caption.params, variant: 'evicted' } : caption.params;
+  return { ...outcome, caption: { ...caption, params, eviction: { node, seconds } } };
 }
