@@ -1,8 +1,9 @@
 // The stop of a demo that is on screen, and the step of its decision or packet's path.
 import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
-import type { ChapterMark } from '../protocol/index.ts';
+import type { ChapterMark, StoryFrame } from '../protocol/index.ts';
 import { countGivenInputs } from '../scenes/network/requests.ts';
+import { frameAtStop } from '../scenes/story/stops.ts';
 import { type ChapterEnd, type DemoState, useDemo } from './demo.ts';
 import { openScheduling, showPictureStep, useScheduling } from './scheduling.ts';
 import { playSequence } from './sequence.ts';
@@ -16,17 +17,32 @@ interface ShownStop {
   readonly hasStepsLeft: boolean;
   /** The mark whose closing sentence and subject are shown. */
   readonly closed: ChapterMark | undefined;
+  /** The demo is at a question, or on its way to one. */
+  readonly isAsking: boolean;
+  /** The story step that the picture and the caption tell. Away from a stop, it is the one at the playhead. */
+  readonly frame: StoryFrame | undefined;
 }
 
 function shownStop(): ShownStop {
   const { stop, demo, isDriving } = useDemo.getState();
-  if (!stop || demo.prepared || isDriving || stop.position !== useWorld.getState().model.position)
-    return { stop: undefined, step: 0, hasStepsLeft: false, closed: undefined };
+  const { model, frame: atPlayhead } = useWorld.getState();
+  if (!stop || demo.prepared || isDriving || stop.position !== model.position) {
+    const isAsking = isDriving && stop?.phase === 'question';
+    return { stop: undefined, step: 0, hasStepsLeft: false, closed: undefined, isAsking, frame: atPlayhead };
+  }
+
   const last = (stop.steps?.count ?? 1) - 1;
   const chosen = stop.steps?.of === 'decision' ? useScheduling.getState().pictureStep : useViews.getState().hop?.index;
   const step = Math.min(chosen ?? last, last);
   const isClosed = stop.phase === 'done' && step === last && stop.verified !== undefined && demo.marks.includes(stop.verified);
-  return { stop, step, hasStepsLeft: step < last, closed: isClosed ? stop.verified : undefined };
+  return {
+    stop,
+    step,
+    hasStepsLeft: step < last,
+    closed: isClosed ? stop.verified : undefined,
+    isAsking: stop.phase === 'question' && step === 0,
+    frame: frameAtStop(stop.phase, atPlayhead, stop.outcome),
+  };
 }
 
 /** Derived from four other stores, so that each card needs only one subscription. */

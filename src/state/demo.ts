@@ -18,7 +18,7 @@ export interface ChapterEnd {
   /** Set if its closing sentence and subject are true of the cluster. */
   readonly verified?: ChapterMark | undefined;
   readonly problem?: ClosingProblem | undefined;
-  /** The outcome of the chapter's action, if a decision or a later visit has taken its caption. */
+  /** The outcome that ends the chapter, if a decision, a read or a visit has taken its caption. */
   readonly outcome?: StoryFrame | undefined;
   /** The scheduling decision or packet's path that the clicker steps through. */
   readonly steps?: { readonly of: 'decision' | 'path'; readonly id: number; readonly pod?: string; readonly count: number } | undefined;

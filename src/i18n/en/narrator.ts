@@ -15,6 +15,7 @@ export default {
   handedIn: 'This is the cluster as it was handed in.',
   freshLesson: 'The cluster for this lesson is up. Read your task to begin.',
   firstLesson: 'Take the first lesson',
+  asking: 'This is the cluster before the chapter plays.',
   freshBare: 'These machines form no cluster yet. Prepare one over ssh, then run kubeadm init on it.',
   freshEmpty: 'The control plane is up, but there is no node for pods to run on. Add one.',
   stopped: 'The control plane has stopped. Restore the session to continue.',

@@ -15,6 +15,7 @@ export default {
   handedIn: '这是交作业时集群的样子。',
   freshLesson: '这一课的集群已就绪。先读一读任务，再动手。',
   firstLesson: '开始第一课',
+  asking: '这是本章开始之前的集群。',
   freshBare: '这些机器还没有组成集群。先用 ssh 准备其中一台，再在上面运行 kubeadm init。',
   freshEmpty: '控制平面已就绪，但还没有节点可以运行 Pod。先添加一个节点。',
   stopped: '控制平面已停止。恢复会话后即可继续。',

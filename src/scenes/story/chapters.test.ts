@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { ChapterMark, SessionInput } from '../../protocol/index.ts';
+import type { ChapterMark, SessionInput, StoryFrame } from '../../protocol/index.ts';
 import { DEFAULT_CONFIG } from '../../state/config.ts';
 import { DEMO_LIMITS } from '../../state/saved-demo.ts';
 import { checkSession } from '../../state/saved-session.ts';
 import { chaptersOf, detachedMarks, markAt } from './chapters.ts';
-import { type Cursor, START, stopAfter, stopBefore } from './stops.ts';
+import { type Cursor, START, closingInput, frameAtStop, stopAfter, stopBefore } from './stops.ts';
 
 const given = (line: string, position: number, looks = false): SessionInput => ({
   input: { type: 'kubectl', args: line.split(' '), files: [], looks },
@@ -35,6 +35,27 @@ test('a question is a stop of its own, in both directions', () => {
   for (let stop: Cursor | undefined = START; stop; stop = stopAfter(chapters, stop)) stops.push(stop);
   expect(stops.map(({ index, phase }) => `${index} ${phase}`)).toEqual(['-1 done', '0 done', '1 question', '1 done']);
   expect(stops.slice(1).map((stop) => stopBefore(chapters, stop))).toEqual(stops.slice(0, -1));
+});
+
+test('a chapter ends on its action, or on the last visit if it shows the browser, and never on a read', () => {
+  const visit: SessionInput = { input: { type: 'visit', url: 'http://shop.example' }, position: 120, atUs: 1_200 };
+  const inputs = [given('run a', 100), visit, given('get pods', 150, true), given('run b', 200), given('get pods', 250, true), visit];
+  const endings = (browser?: true) => {
+    const marks = ['run a', 'run b'].map((actionKey, action) => ({ action, actionKey, browser }));
+    return chaptersOf(inputs, marks).map((chapter, index) => closingInput(chapter, inputs, [2, 4][index]!));
+  };
+
+  expect(endings()).toEqual([0, 3]);
+  expect(endings(true)).toEqual([1, 3]);
+});
+
+test('a question drops the outcome before it, and keeps a story that is under way', () => {
+  const [step, read, failure] = [{ number: 2 }, { result: 'done' }, { result: 'problem' }] as StoryFrame[];
+
+  expect(frameAtStop('question', failure, undefined)).toBeUndefined();
+  expect(frameAtStop('question', step, undefined)).toBe(step);
+  expect(frameAtStop('done', read, failure)).toBe(failure);
+  expect(frameAtStop('done', read, undefined)).toBe(read);
 });
 
 test('a session with a damaged demo opens with what is valid', () => {

@@ -1,5 +1,5 @@
 // The stops of a demo: its start, each question, and the end of each chapter.
-import type { StoryFrame } from '../../protocol/index.ts';
+import type { SessionInput, StoryFrame } from '../../protocol/index.ts';
 import type { Model } from '../model.ts';
 import type { Chapter, Moment } from './chapters.ts';
 
@@ -49,4 +49,25 @@ export function stopAfter(chapters: readonly Chapter[], { index, phase }: Cursor
 export function stopBefore(chapters: readonly Chapter[], { index, phase }: Cursor): Cursor {
   if (phase !== 'question' && chapters[index]?.mark.question) return { index, phase: 'question' };
   return { index: Math.max(-1, index - 1), phase: 'done' };
+}
+
+const isVisit = ({ input }: SessionInput): boolean => input.type === 'visit' || input.type === 'visitRepeat';
+
+/**
+ * Returns the index of the input whose outcome ends a chapter. Visits and reads, such as `kubectl get`, may follow the chapter's action up
+ * to the input `lastIndex`. Of these, only a visit that the audience sees in the browser takes the action's place.
+ */
+export function closingInput({ mark, inputIndex }: Chapter, inputs: readonly SessionInput[], lastIndex: number): number {
+  const visitIndex = inputs.findLastIndex((given, index) => index <= lastIndex && isVisit(given));
+  return mark.browser ? Math.max(inputIndex, visitIndex) : inputIndex;
+}
+
+/** Returns the story step that the picture and the caption tell at a stop. A question does not tell how the chapter before it ended. */
+export function frameAtStop(
+  phase: Cursor['phase'] | undefined,
+  atPlayhead: StoryFrame | undefined,
+  outcome: StoryFrame | undefined,
+): StoryFrame | undefined {
+  if (phase === 'question') return atPlayhead?.result ? undefined : atPlayhead;
+  return (phase === 'done' && outcome) || atPlayhead;
 }

@@ -5,6 +5,7 @@ import { useWorld, world } from '../../../state/store.ts';
 import { countGivenInputs, isOldRequest } from '../../../scenes/network/requests.ts';
 import { decisionSteps, preemptionStory } from '../../../scenes/scheduling/scene.ts';
 import { type Chapter, viewMarkOf } from '../../../scenes/story/chapters.ts';
+import { closingInput } from '../../../scenes/story/stops.ts';
 
 const MAX_ATTEMPTS = 200;
 
@@ -33,18 +34,19 @@ async function findPath(sinceUs: number): Promise<ChapterEnd['steps']> {
   return { of: 'path', id: path.id, count: path.hops.length };
 }
 
-/**
- * Finds the outcome of a chapter's action if the caption at its end would not tell it: under a decision, or after a visit that only
- * prepares the browser for the next chapter.
- */
-async function findUntoldOutcome({ mark, inputIndex }: Chapter): Promise<ChapterEnd['outcome']> {
+/** Finds the outcome that ends a chapter, if the caption at the playhead would not tell it: under a decision, or after a later input. */
+async function findUntoldOutcome(chapter: Chapter): Promise<ChapterEnd['outcome']> {
   const { frame, model } = useWorld.getState();
-  const last = frame?.result && model.inputs[frame.inputIndex]?.input.type;
-  const endsOnHiddenVisit = !mark.browser && (last === 'visit' || last === 'visitRepeat');
-  if (mark.offset || mark.closing || !(endsOnHiddenVisit || mark.view === 'scheduling')) return undefined;
+  const { mark, start } = chapter;
+  const lastIndex = frame?.inputIndex ?? chapter.inputIndex;
+  const inputIndex = closingInput(chapter, model.inputs, lastIndex);
+  if (inputIndex < 0 || (inputIndex === lastIndex && mark.view !== 'scheduling')) return undefined;
 
   const { frame: outcome } = await world.query({ type: 'outcome', inputIndex });
-  return outcome.result && outcome;
+  // A chapter that was added after the outcome is about the reads that follow it.
+  const { toPosition } = outcome.step;
+  const isInChapter = !mark.offset || ('position' in start && start.position < toPosition && toPosition <= model.position);
+  return isInChapter && outcome.result ? outcome : undefined;
 }
 
 /** A chapter that only inherits its view has steps if it sends a new request. */

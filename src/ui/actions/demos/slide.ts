@@ -13,7 +13,4 @@ export function useIsSlide(): boolean {
 }
 
 /** Whether the demo is at a question, or on its way to one. */
-export function useIsAsking(): boolean {
-  const isArriving = useDemo(({ stop, isDriving }) => isDriving && stop?.phase === 'question');
-  return useShownStop(({ stop, step }) => stop?.phase === 'question' && step === 0) || isArriving;
-}
+export const useIsAsking = (): boolean => useShownStop(({ isAsking }) => isAsking);

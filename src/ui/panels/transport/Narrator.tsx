@@ -32,6 +32,7 @@ function useCaptionState(): CaptionState {
   const hasLesson = useLesson((state) => state.lesson !== undefined);
   const setUpInputs = useLesson((state) => state.lesson?.before.length);
   const isNewcomer = useIsNewcomer();
+  const isAsking = useShownStop((shown) => shown.isAsking);
   const state = useWorld();
   const { status, slow, playing, model, told } = state;
   const isSetUp = model.inputs.length === setUpInputs && model.position === model.endPosition && !state.flight;
@@ -40,6 +41,7 @@ function useCaptionState(): CaptionState {
   if (state.downloading) return { text: t('downloading') };
   if (slow) return { text: t(status === 'opening' ? 'slowOpening' : 'slow') };
   if (status === 'opening') return { text: t('opening') };
+  if (isAsking) return { text: t('asking') };
   if (isFresh(state) && model.facts.setup?.controlPlane === '') return { text: t('freshBare') };
   if (isFresh(state) && !hasLesson && model.facts.federation) return { text: t('say.federationIdle', { ns: 'story' }) };
   if (isFresh(state) && isNewcomer && model.nodes.size > 0) return { text: t('welcome') };
@@ -60,8 +62,7 @@ const isResponsive = ({ status, slow, downloading }: WorldState): boolean => sta
 const SPOILERS: ReadonlySet<unknown> = new Set(['partStopped', 'partCutOff']);
 
 function useVisibleFrame(): StoryFrame | undefined {
-  const atPlayhead = useFrame();
-  const frame = useShownStop(({ stop }) => (stop?.phase === 'done' ? stop.outcome : undefined)) ?? atPlayhead;
+  const frame = useFrame();
   const hasHiddenFault = useLesson(({ lesson }) =>
     lesson?.before.some((act) => 'input' in act && /^(?:link|componentStop)$/.test(act.input.type)),
   );

@@ -1,4 +1,5 @@
 import type { PodDecision } from '../../../protocol/index.ts';
+import { useShownStop } from '../../../state/demo-stop.ts';
 import { useFollowedPod } from '../../../state/followed-pod.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { showDecision } from '../../actions/show-decision.ts';
@@ -7,7 +8,7 @@ import { showDecision } from '../../actions/show-decision.ts';
 export function useDecision(): PodDecision | undefined {
   const followed = useFollowedPod();
   const ofStep = useWorld(({ story }) => story?.step.decisions?.find(({ key, messageId }) => key === followed && messageId > 0));
-  const ofOutcome = useWorld(({ frame }) => (frame?.result ? frame.step.decisions?.[0] : undefined));
+  const ofOutcome = useShownStop(({ frame }) => (frame?.result ? frame.step.decisions?.[0] : undefined));
   return ofStep ?? ofOutcome;
 }
 
