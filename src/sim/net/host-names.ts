@@ -100,7 +100,8 @@ export class HostNames {
     if (third !== undefined)
       return { pod: labels.slice(0, -2).join('.'), name: labels.at(-2) ?? '', namespace: labels.at(-1) ?? '', isInternal };
     const isPodName = /-\d+$/.test(first) && !this.hasNamespace(second);
-    return isPodName ? { pod: first, name: second, namespace: own, isInternal: true } : { name: first, namespace: second, isInternal };
+    if (isPodName) return { pod: first, name: second, namespace: own, isInternal: true };
+    return { name: first, namespace: second, isInternal: isInternal || second === own };
   }
 
   private hasNamespace(name: string): boolean {

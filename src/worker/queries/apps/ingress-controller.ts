@@ -35,9 +35,32 @@ function isInstalledWith({ object: controller }: Stored, { object }: Stored): bo
   if (object.kind === 'Ingress' || (namespace && namespace !== controller.metadata.namespace)) return false;
   if (object.kind === 'IngressClass') return (object as IngressClass).spec?.controller === `k8s.io/${NAME}`;
 
+  const account = templateOf(controller)?.spec?.serviceAccountName;
+  if (object.kind === 'ServiceAccount' && name === account && account !== 'default') return true;
+
   // In a namespace that it shares with the application, such a Service or ConfigMap may be the user's.
   const isApart = !namespace || namespace === NAME;
   return labels?.[NAME_LABEL] === NAME || (isApart && NAMED_KINDS.has(object.kind) && name.includes(NAME));
+}
+
+const releaseOf = ({ object: { metadata } }: Stored): string | undefined => metadata.annotations?.['meta.helm.sh/release-name'];
+
+/** Returns the objects of the controller's Helm release and the Secrets of its revisions, unless it also installs an application. */
+function releaseObjects(graph: Graph, controller: Stored): readonly Stored[] {
+  const release = releaseOf(controller);
+  if (release === undefined) return [];
+
+  const { namespace } = controller.object.metadata;
+  const isMember = (stored: Stored): boolean =>
+    releaseOf(stored) === release && stored.object.metadata.annotations?.['meta.helm.sh/release-namespace'] === namespace;
+  const isRevision = ({ object: { kind, metadata } }: Stored): boolean =>
+    kind === 'Secret' && metadata.namespace === namespace && metadata.labels?.['owner'] === 'helm' && metadata.labels['name'] === release;
+
+  const members = graph.shown.filter(isMember);
+  const hasApplication = members.some(
+    (each) => (templateOf(each.object) !== undefined || each.object.kind === 'Ingress') && !isInstalledWith(controller, each),
+  );
+  return hasApplication ? [] : [...members, ...graph.shown.filter(isRevision)];
 }
 
 function removeCards(graph: Graph, keys: ReadonlySet<string>): void {
@@ -58,7 +81,7 @@ export function foldIngressControllers(graph: Graph): ReadonlySet<string> {
 
   for (const controller of graph.shown.filter((stored) => isController(graph, stored))) {
     const own = withDependents(graph, withDependents(graph, [controller]));
-    const installed = graph.shown.filter((stored) => isInstalledWith(controller, stored));
+    const installed = [...graph.shown.filter((stored) => isInstalledWith(controller, stored)), ...releaseObjects(graph, controller)];
     const keys = new Set([...own, ...withDependents(graph, installed)].map(({ key }) => key));
 
     const cards = [...graph.objects.values()];

@@ -174,7 +174,8 @@ export function browserAnswer(
   const page = skipped ?? browser?.page;
   if (!page) return { type: 'browser', page, isEarlier: false, runs: [], isRepeating, suggestions: suggestedAddresses(cluster) };
 
-  const lastInput = session.log.findLast(({ position }) => position <= session.position)?.body;
+  // An input at the playhead's own position has yet to be delivered, like the next chapter's action at a demo's stop.
+  const lastInput = session.log.findLast(({ position }) => position < session.position)?.body;
   const isCurrent = isRepeating || query.url !== undefined || lastInput?.type === 'browser-visit';
   const site = `${new URL(page.visit.url).origin}/`;
   return {

@@ -122,6 +122,24 @@ describe('a request through three tiers', () => {
     expect(cluster.litEdges(cluster.page.path)).toEqual(['outside front ok', 'front api ok']);
   });
 
+  it('keeps its failed link until the next action has begun', () => {
+    const cluster = new Shop();
+    cluster.playToOutcome('scale deployment mysql --replicas=0');
+    cluster.visit();
+    const { position } = cluster.model;
+    cluster.playToOutcome('scale deployment mysql --replicas=1');
+    cluster.send({ type: 'seek', to: { position } });
+
+    expect(cluster.litEdges(cluster.page.path)).toContain('api mysql noPod');
+  });
+
+  it('keeps a call on the map when its Service, named with the namespace, is deleted', () => {
+    const cluster = new Shop(shop().replace('http://api:8080', 'http://api.default:8080'));
+    cluster.playToOutcome('delete service api');
+
+    expect(cluster.ask({ type: 'calls' }).calls).toContainEqual(expect.objectContaining({ setting: 'API_URL', isBroken: true }));
+  });
+
   it.each([
     [DATABASE.replace('mysql', 'mysq'), 'the name mysq did not resolve', 'callUnknown'],
     [DATABASE.replace('mysql', 'localhost'), 'its call to localhost:3306 never left its own pod', 'callLocalhost'],
@@ -176,6 +194,18 @@ describe('a request through three tiers', () => {
 
     cluster.playToOutcome('scale deployment ingress-nginx-controller -n ingress-nginx --replicas=0');
     expect(cluster.map.cards.map(({ id }) => id)).toContain('deployments.apps/ingress-nginx/ingress-nginx-controller');
+  });
+
+  it('has no card for anything that Helm has installed with an ingress controller', () => {
+    const cluster = new Shop();
+    const keys = () => cluster.ask({ type: 'apps', showSystem: false }).objects.map(({ key }) => key);
+    const before = keys();
+    const args = ['install', 'edge', 'ingress-nginx', '--repo', 'https://kubernetes.github.io/ingress-nginx'];
+    cluster.playToOutcome({ type: 'kubectl', program: 'helm', args, files: [] });
+    cluster.playToOutcome('create ingress shop --class=nginx --rule=shop.example/*=front:80');
+    cluster.playToOutcome(typed('sleep 70'));
+
+    expect(keys().filter((key) => !before.includes(key))).toEqual(['ingresses.networking.k8s.io/default/shop']);
   });
 });
 
