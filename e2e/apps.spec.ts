@@ -105,6 +105,22 @@ test('the map names each call, goes to its line, keeps its cards in place and op
   await expect(page.getByTestId('object-Service-app-1')).toContainText('1 ready endpoint');
   await page.keyboard.press('Enter');
   await expect(open).toBeFocused();
+
+  await test.step('twelve workloads are in view on a projector, and the selected one has its controls', async () => {
+    await writeFile(page, tiers(12, 0));
+    await page.getByTestId('apply').click();
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.getByTestId('presenter').click();
+    await expect(map.getByTestId('map-card')).toHaveCount(12, SLOW);
+    for (const card of await map.getByTestId('map-card').all()) await expect(card).toBeInViewport({ ratio: 0.99 });
+
+    const tier = page.getByTestId('object-Deployment-app-1');
+    await tier.getByRole('button').first().press('Enter');
+    for (const id of ['scale-up', 'set-image', 'rollout-undo']) await expect(tier.getByTestId(id)).toBeInViewport({ ratio: 0.99 });
+    await tier.getByTestId('scale-up').click();
+    await expect(tier.getByTestId('replicas')).toHaveText('1', SLOW);
+    await expectAccessible(page, '[data-testid=apps]');
+  });
 });
 
 test('a visit and visitors go through the tiers, and the link that fails is marked', async ({ page }) => {

@@ -107,7 +107,7 @@ async function checkOtherPictures(inspection: Inspection, view: ViewId): Promise
     await page.getByTestId('apps-picture').selectOption(picture);
     await inspection.check(`apps ${picture}`);
   }
-  const open = page.getByTestId('map-open').first();
+  const open = page.getByTestId('map-open').filter({ visible: true }).first();
   if ((await open.count()) === 0) return;
 
   await open.press('Enter');

@@ -119,3 +119,15 @@ test('lone pods share a line, and do not turn two Deployments into a map', () =>
     ).toEqual(['client', 'trial']);
   }
 });
+
+test('a scene that must fit turns its pods into lines, and counts its ReplicaSets', () => {
+  const cluster = new AppsCluster();
+  cluster.apply(deployment('web', 3));
+  const room = { width: 853, height: 180 };
+  const sizesIn = (scene: Scene) => rowsOf(scene).flatMap(({ pods }) => pods.slots.map(({ size }) => size));
+  const fitted = sceneOf(cluster.graph(), room, true);
+  expect([sizesIn(fitted), fitted.spareHeight >= 0]).toEqual([['line', 'line', 'line'], true]);
+
+  for (const tag of ['1.28', '1.26']) cluster.kubectl(['set', 'image', 'deployment/web', `*=nginx:${tag}`]);
+  expect(sceneOf(cluster.graph(), room, true).spareHeight).toBeLessThan(0);
+});

@@ -156,11 +156,12 @@ function shapeOf(graph: AppsAnswer, { width, height }: Room): Pick<Scene, 'shape
   return { shape, columns: choices.find(fits) ?? choices.at(-1) ?? usual, foldsManager };
 }
 
-/** Estimates a row's height from what stays the same during a story. */
-function heightOf({ entries, services, pods, unmatched, owners, attachments }: Row, shape: Scene['shape'], isLine: boolean): number {
+/** Estimates a row's height from what stays the same during a story. In a still, the ReplicaSets count too. */
+function heightOf(row: Row, shape: Scene['shape'], isLine: boolean, isStill: boolean): number {
+  const { entries, services, pods, unmatched, managers, owners, attachments } = row;
   const [entry, service] = [entries.length * (isLine ? 100 : 120), services.length * (isLine ? 90 : 150)];
   const owner = sum(owners.map(({ autoscaler, controller }) => (autoscaler ? 130 : controller ? 110 : 80)));
-  const column = pods.height + unmatched.length * 80;
+  const column = Math.max(pods.height + unmatched.length * 80, isStill ? managers.length * 66 : 0);
   const heights = { wide: [entry, service, column], stacked: [entry + service, column], narrow: [entry + service + column] };
   return Math.max(owner, Math.max(...heights[shape]) + Math.ceil(attachments.length / 3) * (isLine ? 44 : 80)) + 10;
 }
@@ -179,7 +180,8 @@ function withoutContents(band: Band): Band {
   return { ...band, members: band.members.map((each) => (each.contents ? { ...each, contents: undefined } : each)) };
 }
 
-export function sceneOf(graph: AppsAnswer, room: Room): Scene {
+/** With `mustFit`, the scene is a still that nobody pans, so the pods' cards become lines if it would be too tall. */
+export function sceneOf(graph: AppsAnswer, room: Room, mustFit = false): Scene {
   const index = new LinkIndex(graph);
   const groups = [...groupsOf(graph, bandsOf(graph, index))];
   const bands = groups.flatMap(([, group]) => group.bands);
@@ -197,7 +199,7 @@ export function sceneOf(graph: AppsAnswer, room: Room): Scene {
     const zones = zonesOf((band) => rowOf(hasContents ? band : withoutContents(band), { index, space, foldsManager }));
     const isLine = density === 'line';
     const heights = zones.flatMap(({ rows, loose }) => [
-      ...rows.filter((row) => !sharesLine(row, density)).map((row) => heightOf(row, shape, isLine)),
+      ...rows.filter((row) => !sharesLine(row, density)).map((row) => heightOf(row, shape, isLine, mustFit)),
       gridHeight(rows.filter((row) => sharesLine(row, density)).length, LONE_POD, room),
       Math.ceil(loose.length / 4) * (isLine ? 36 : 80),
     ]);
@@ -209,6 +211,7 @@ export function sceneOf(graph: AppsAnswer, room: Room): Scene {
   if (chosen.spareHeight < 0) chosen = attempt('line', Math.max(4 * PITCH.line, free / Math.max(1, workloads)));
   else if (chosen.spareHeight > room.height / 4) chosen = { ...chosen, density: 'large' };
   const isCrowded = chosen.spareHeight < 0 && workloads >= MIN_CROWD;
+  if (mustFit && chosen.spareHeight < 0) chosen = attempt('line', 4 * PITCH.line);
   const anchors = anchorsOf(chosen.zones);
   const more = bands.length - kept.size + sum(groups.map(([, { loose }]) => Math.max(0, loose.length - MAX_LOOSE)));
   const edges = edgesOf(graph.links, chosen.zones, anchors, index, shape === 'narrow');

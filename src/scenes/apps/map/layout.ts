@@ -1,7 +1,7 @@
 // Lays out the map from the measured sizes of its cards: each connected part in tiers, and the parts side by side in their namespaces.
 import { type Box, type Curve, type Piece, type Point, sideways, through } from '../../diagram/curve.ts';
 import type { AppMap, MapEdge } from './map.ts';
-import { type Block, type EdgeRoute, type Part, type Size, type Span, columnOf, tiersOf } from './tiers.ts';
+import { type Block, type EdgeRoute, type Part, type Size, type Span, columnOf, staggeredTiersOf, tiersOf } from './tiers.ts';
 
 export interface Frame extends Box {
   /** Namespaces that call each other share a frame. */
@@ -88,17 +88,21 @@ function framed(content: MapLayout, namespaces: readonly string[]): MapLayout {
   return { ...movedBy(content, { x: FRAME.side, y: FRAME.top }), width, height, frames: [{ x: 0, y: 0, width, height, namespaces }] };
 }
 
-function blockOf(part: Part, sizes: ReadonlyMap<string, Size>, room: Size): MapLayout {
+function blockOf(part: Part, sizes: ReadonlyMap<string, Size>, room: Size, mayStagger: boolean): MapLayout {
   const [{ id } = { id: '' }] = part.cards;
-  if (part.edges.length > 0) return { ...(isColumn(room) ? columnOf : tiersOf)(part, sizes, room), frames: [] };
+  const inTiers = mayStagger ? staggeredTiersOf : tiersOf;
+  if (part.edges.length > 0) return { ...(isColumn(room) ? columnOf : inTiers)(part, sizes, room), frames: [] };
 
   const size = sizes.get(id) ?? { width: 0, height: 0 };
   return { ...size, boxes: new Map([[id, { x: 0, y: 0, ...size }]]), routes: new Map(), frames: [] };
 }
 
-export function layOutMap(map: AppMap, sizes: ReadonlyMap<string, Size>, room: Size): MapLayout {
+/** With `mayStagger`, a tier that is too tall may be spread over two. */
+export function layOutMap(map: AppMap, sizes: ReadonlyMap<string, Size>, room: Size, mayStagger = false): MapLayout {
+  const isFramed = [...map.namespaces, ...map.cards.map(({ namespace }) => namespace)].some((name) => name !== 'default');
+  const inner = { width: room.width - 2 * FRAME.side, height: room.height - FRAME.top - FRAME.bottom };
   const parts = partsOf(map).map((part) => ({
-    block: blockOf(part, sizes, room),
+    block: blockOf(part, sizes, isFramed && !isColumn(inner) ? inner : room, mayStagger),
     namespaces: [...new Set(part.cards.map(({ namespace }) => namespace))],
   }));
 
@@ -109,9 +113,9 @@ export function layOutMap(map: AppMap, sizes: ReadonlyMap<string, Size>, room: S
   const blocksIn = (namespaces: readonly string[]): readonly MapLayout[] =>
     parts.filter((_, index) => namespaces.includes(named[index]?.[0] ?? '')).map(({ block }) => block);
 
-  if (names.every((name) => name === 'default')) return packed(blocksIn(names), room.width, PART_GAP);
+  if (!isFramed) return packed(blocksIn(names), room.width, PART_GAP);
 
-  const frames = connectedSets(names, pairs).map((set) => framed(packed(blocksIn(set), room.width - 2 * FRAME.side, PART_GAP), set));
+  const frames = connectedSets(names, pairs).map((set) => framed(packed(blocksIn(set), inner.width, PART_GAP), set));
   return packed(frames, room.width, FRAME.gap);
 }
 

@@ -5,6 +5,7 @@ import { AppsCluster } from '../../../testing/apps-cluster.ts';
 import { BATCH, BROKEN, STATEFUL, WEB, deployment, service } from '../../../testing/apps-manifests.ts';
 import { type Box, pointAt } from '../../diagram/curve.ts';
 import { graphOfCard } from './cards.ts';
+import { type Detail, arrangeMap } from './detail.ts';
 import { type MapLayout, curveOf, holdsCards, isBackward, layOutMap, structureOf } from './layout.ts';
 import { type AppMap, hasTiers, mapOf, trafficAlong } from './map.ts';
 import type { Size } from './tiers.ts';
@@ -187,6 +188,48 @@ describe('the map of an application', () => {
 
     expect(structureOf(after)).toBe(structureOf(before));
     expect(holdsCards(layOutMap(before, sizesOf(before), LAPTOP), sizesOf(after))).toBe(true);
+  });
+});
+
+describe('a map of twelve workloads', () => {
+  const PROJECTOR = { width: 837, height: 310 };
+  const NAMES = Array.from({ length: 12 }, (_, index) => `app-${index}`);
+  const CARDS: Record<Detail, Size> = {
+    large: { width: 240, height: 150 },
+    card: { width: 210, height: 120 },
+    line: { width: 200, height: 80 },
+    service: { width: 200, height: 48 },
+    name: { width: 200, height: 28 },
+    stacked: { width: 110, height: 38 },
+  };
+  let graph: AppsAnswer;
+
+  beforeAll(() => {
+    const cluster = new AppsCluster();
+    cluster.apply(NAMES.map((name) => deployment(name, 0) + service(name, name)).join(''), 5);
+    graph = cluster.graph();
+  });
+
+  function arranged(callerOf: (index: number) => number, room = PROJECTOR, wantsDetails = false) {
+    const calls = NAMES.slice(1).map((name, index) => call(`app-${callerOf(index + 1)}`, name));
+    const map = mapOf(graph, calls, []);
+    return { map, ...arrangeMap(map, (detail) => new Map(map.cards.map(({ id }) => [id, CARDS[detail]])), room, wantsDetails) };
+  }
+
+  test.each([
+    ['one calls all others', () => 0],
+    ['each calls three', (index: number) => Math.floor((index - 1) / 3)],
+    ['they form five tiers', (index: number) => Math.max(0, index - 3)],
+  ])('is whole on a projector if %s', (_, callerOf) => {
+    const { map, layout } = arranged(callerOf);
+
+    expect([layout.width <= PROJECTOR.width, layout.height <= PROJECTOR.height]).toEqual([true, true]);
+    expect(collisions(map, layout)).toEqual([]);
+  });
+
+  test('keeps its details if there is room, or if the user asks for them', () => {
+    expect(arranged(() => 0, { width: 1800, height: 2000 }).detail).toBe('large');
+    expect(arranged(() => 0, PROJECTOR, true).detail).toBe('line');
   });
 });
 

@@ -43,7 +43,15 @@ const WEIGHTS = { entrance: 100, edge: 4, source: 1 } as const;
 
 const isEntrance = (card: MapCard): boolean => card.type === 'outside' || (card.type === 'object' && card.object.role === 'entry');
 
-function layOutGraph({ cards, edges }: Part, sizes: ReadonlyMap<string, Size>): Graph<GraphLabel, NodeLabel, EdgeLabel> {
+/** Returns the zoom at which a block fills its room in one direction. */
+export const scaleToFit = ({ width, height }: Size, room: Size): number => Math.min(room.width / width, room.height / height);
+
+/** The cards in `postponed` are placed one tier later than their callers ask for. */
+function layOutGraph(
+  { cards, edges }: Part,
+  sizes: ReadonlyMap<string, Size>,
+  postponed: readonly string[],
+): Graph<GraphLabel, NodeLabel, EdgeLabel> {
   const graph = new Graph<GraphLabel, NodeLabel, EdgeLabel>();
   const isLow = cards.some(({ id, type }) => type === 'workload' && (sizes.get(id)?.height ?? 0) < LOW_CARD);
   graph.setGraph({ rankdir: 'LR', ranksep: GAP.tiers, nodesep: isLow ? GAP.lowCards : GAP.cards, edgesep: GAP.edges });
@@ -57,7 +65,8 @@ function layOutGraph({ cards, edges }: Part, sizes: ReadonlyMap<string, Size>): 
 
   for (const card of hasEntrance ? sources : [])
     graph.setEdge(ORIGIN, card.id, { weight: isEntrance(card) ? WEIGHTS.entrance : WEIGHTS.source });
-  for (const { from, to } of edges) if (from !== to) graph.setEdge(from, to, { weight: WEIGHTS.edge });
+  for (const { from, to } of edges)
+    if (from !== to) graph.setEdge(from, to, { weight: WEIGHTS.edge, minlen: postponed.includes(to) ? 2 : 1 });
 
   layout(graph);
   return graph;
@@ -87,8 +96,8 @@ function spansOf(nodes: readonly Box[], height: number, room: Size): ReadonlyMap
   return spans;
 }
 
-export function tiersOf(part: Part, sizes: ReadonlyMap<string, Size>, room: Size): Block {
-  const graph = layOutGraph(part, sizes);
+export function tiersOf(part: Part, sizes: ReadonlyMap<string, Size>, room: Size, postponed: readonly string[] = []): Block {
+  const graph = layOutGraph(part, sizes, postponed);
   // dagre gives the centres of the nodes.
   const nodes = part.cards.map(({ id }) => ({ id, x: 0, y: 0, ...graph.node(id) }));
   const bends = ({ from, to }: MapEdge): readonly Point[] => graph.edge(from, to)?.points?.slice(1, -1) ?? [];
@@ -117,6 +126,20 @@ export function tiersOf(part: Part, sizes: ReadonlyMap<string, Size>, room: Size
 
   const loops = [...routes.values()].flatMap((route) => (route.type === 'beside' ? route.x : []));
   return { boxes, routes, width: Math.max(...[...spans.values()].map(({ right }) => right), ...loops), height: blockHeight };
+}
+
+/** Like `tiersOf`, but moves every second card of the fullest tier to the next one, if the block is too tall and then fits better. */
+export function staggeredTiersOf(part: Part, sizes: ReadonlyMap<string, Size>, room: Size): Block {
+  const plain = tiersOf(part, sizes, room);
+  if (plain.height <= room.height) return plain;
+
+  const placed = [...plain.boxes].sort(([, a], [, b]) => a.y - b.y);
+  const tiers = [...new Set(placed.map(([, { x }]) => x))].map((x) => placed.filter(([, box]) => box.x === x).map(([id]) => id));
+  const [fullest = []] = tiers.sort((a, b) => b.length - a.length);
+  const postponed = fullest.filter((_, index) => index % 2 === 1);
+
+  const staggered = tiersOf(part, sizes, room, postponed);
+  return scaleToFit(staggered, room) > scaleToFit(plain, room) ? staggered : plain;
 }
 
 /** Gives each card that edges lead to the innermost lane that is free between it and their starts. */

@@ -7,16 +7,17 @@ import { useLitPath } from '../../../state/visit-path.ts';
 import { lookOf } from '../../../scenes/apps/edges.ts';
 import { graphOfCard } from '../../../scenes/apps/map/cards.ts';
 import { structureOf } from '../../../scenes/apps/map/layout.ts';
-import { hasTiers, isProblem, mapOf } from '../../../scenes/apps/map/map.ts';
+import { hasTiers, mapOf } from '../../../scenes/apps/map/map.ts';
 import { NARROW_BELOW, type Room, type Scene, sceneOf } from '../../../scenes/apps/scene.ts';
 import { clamp } from '../../../scenes/diagram/curve.ts';
-import { useIsSlide } from '../../actions/demos/slide.ts';
+import { useIsAsking, useIsSlide } from '../../actions/demos/slide.ts';
 import { useShownFindings } from '../../actions/findings.ts';
 import { deselect } from '../../actions/objects.ts';
 import { Canvas, useScaleFloor } from '../../diagram/Canvas.tsx';
 import { Edges } from '../../diagram/Edge.tsx';
 import { ViewHeader } from '../../diagram/ViewHeader.tsx';
 import { Button } from '../../kit/Button.tsx';
+import { usePreferences } from '../../kit/preferences.ts';
 import { useSize } from '../../kit/useSize.ts';
 import styles from './Apps.module.css';
 import { Charts } from './Charts.tsx';
@@ -35,12 +36,23 @@ interface PictureProps {
 
 const chartHeightIn = ({ height }: Room): number => clamp(height / 4, 92, 124);
 
-/** Arranges the rows in the room that the visitors' chart leaves. */
-function useScene(graph: AppsAnswer, room: Room): Scene {
+interface RowsScene {
+  readonly scene: Scene;
+  readonly hasCharts: boolean;
+}
+
+/** Arranges the rows in the room that the visitors' chart leaves. Under a demo's question, rows that need the chart's room get it. */
+function useScene(graph: AppsAnswer, room: Room): RowsScene {
   const hasVisitors = use(TrafficContext)?.visitors.some(({ target }) => graph.objects.some(({ key }) => key === target));
-  const { width } = room;
-  const height = hasVisitors ? room.height - chartHeightIn(room) : room.height;
-  return useMemo(() => sceneOf(graph, { width, height }), [graph, width, height]);
+  const isAsking = useIsAsking();
+  const { width, height } = room;
+  const chartHeight = hasVisitors ? chartHeightIn(room) : 0;
+
+  return useMemo(() => {
+    const scene = sceneOf(graph, { width, height: height - chartHeight }, isAsking);
+    const hasCharts = !isAsking || scene.spareHeight >= 0;
+    return { scene: hasCharts ? scene : sceneOf(graph, { width, height }, true), hasCharts };
+  }, [graph, width, height, chartHeight, isAsking]);
 }
 
 function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
@@ -55,14 +67,16 @@ function deselectOnGround({ target, currentTarget }: React.MouseEvent): void {
   if (target instanceof Element && currentTarget.contains(target) && !target.closest('[data-shape], button, [role=slider]')) deselect();
 }
 
-function Rows({ graph, room, scene }: PictureProps & { readonly scene: Scene }): React.JSX.Element {
+function Rows({ graph, room, scene, hasCharts }: PictureProps & RowsScene): React.JSX.Element {
   const { t } = useTranslation('apps');
   const chartHeight = chartHeightIn(room);
   return (
     <Canvas label={t('label')} className={styles['objects']} onClick={deselectOnGround}>
       <Zones scene={scene} />
       <More count={scene.more} />
-      <Charts graph={graph} height={chartHeight} hasRoom={scene.spareHeight >= chartHeight} isNarrow={scene.shape === 'narrow'} />
+      {hasCharts && (
+        <Charts graph={graph} height={chartHeight} hasRoom={scene.spareHeight >= chartHeight} isNarrow={scene.shape === 'narrow'} />
+      )}
       <Links key={scene.shape} scene={scene} />
     </Canvas>
   );
@@ -71,7 +85,7 @@ function Rows({ graph, room, scene }: PictureProps & { readonly scene: Scene }):
 /** The row of one workload of the map. */
 function OpenedRow({ graph, room, onClose }: PictureProps & { readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation('apps');
-  const scene = useScene(graph, room);
+  const rows = useScene(graph, room);
 
   // The button that opened the row has gone with the map.
   const back = useRef<HTMLButtonElement>(null);
@@ -84,7 +98,7 @@ function OpenedRow({ graph, room, onClose }: PictureProps & { readonly onClose: 
           {t('map.back')}
         </Button>
       </ViewHeader>
-      <Rows graph={graph} room={room} scene={scene} />
+      <Rows graph={graph} room={room} {...rows} />
     </>
   );
 }
@@ -103,13 +117,14 @@ function MapOrRow({ graph, room, calls }: PictureProps & { readonly calls: reado
     setOpenId(undefined);
   };
 
-  // A slide is not panned, so the chart is hidden if the map needs its room to show a fault.
+  // On a projector, the charts give their room to a map that is too tall even as an overview.
   const isSlide = useIsSlide();
+  const isPresenting = usePreferences(({ presenter }) => presenter);
   const situation = `${room.width} ${room.height} ${structureOf(map)}`;
   const [crowdedIn, setCrowdedIn] = useState<string>();
-  const hidesCharts = isSlide && crowdedIn === situation && findings.some(isProblem);
+  const hidesCharts = isPresenting && crowdedIn === situation;
   const noteOverflow = (height: number): void => {
-    if (height <= chartHeightIn(room)) setCrowdedIn(situation);
+    if (isSlide || height <= chartHeightIn(room)) setCrowdedIn(situation);
   };
 
   if (row) return <OpenedRow graph={row} room={room} onClose={close} />;
@@ -122,9 +137,9 @@ function MapOrRow({ graph, room, calls }: PictureProps & { readonly calls: reado
 }
 
 function Picture({ graph, room, calls }: PictureProps & { readonly calls: readonly Call[] }): React.JSX.Element {
-  const scene = useScene(graph, room);
-  if (scene.isCrowded || hasTiers(calls)) return <MapOrRow graph={graph} room={room} calls={calls} />;
-  return <Rows graph={graph} room={room} scene={scene} />;
+  const rows = useScene(graph, room);
+  if (rows.scene.isCrowded || hasTiers(calls)) return <MapOrRow graph={graph} room={room} calls={calls} />;
+  return <Rows graph={graph} room={room} {...rows} />;
 }
 
 export function Objects(): React.ReactNode {

@@ -4,6 +4,7 @@ import '@xyflow/react/dist/base.css';
 import { type RefObject, useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Finding } from '../../../../protocol/diagnosis.ts';
+import { isOverview } from '../../../../scenes/apps/map/detail.ts';
 import type { MapLayout } from '../../../../scenes/apps/map/layout.ts';
 import type { AppMap } from '../../../../scenes/apps/map/map.ts';
 import type { Size } from '../../../../scenes/apps/map/tiers.ts';
@@ -18,7 +19,7 @@ import { Card } from './Card.tsx';
 import { CardIdsContext, MapContext } from './context.ts';
 import { type CardNode, edgesOf, nodesOf } from './elements.ts';
 import styles from './Map.module.css';
-import { isOverview, useMapLayout } from './useMapLayout.ts';
+import { useMapLayout } from './useMapLayout.ts';
 import { MARGIN, useViewport } from './useViewport.ts';
 
 const NODE_TYPES = { card: Card };

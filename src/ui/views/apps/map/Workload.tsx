@@ -3,6 +3,7 @@ import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Finding } from '../../../../protocol/diagnosis.ts';
 import type { AppObject } from '../../../../protocol/index.ts';
+import { useSelection } from '../../../../state/selection.ts';
 import { useWorld } from '../../../../state/store.ts';
 import type { WorkloadCard } from '../../../../scenes/apps/map/cards.ts';
 import { type MapEdge, isProblem } from '../../../../scenes/apps/map/map.ts';
@@ -135,8 +136,10 @@ export function Workload({ card, edges, isCalled, callFindings }: WorkloadProps)
   const isAboutCall = problem !== undefined && callFindings.includes(problem.id);
   const images = controller?.containers?.map(({ image }) => image.split('/').at(-1)).join(', ');
 
-  // The calls matter most on the card of a tier, so its other controls are in its menu and its row.
-  const hasControls = !isCalled && edges.length === 0 && !isReadOnly && controller?.containers !== undefined;
+  // The calls matter most on the card of a tier, so it has its controls only while it is selected. A cursor in the editor resizes no card.
+  const isChosen = useSelection(({ selection, fromEditor }) => !fromEditor && selection?.type === 'object' && selection.key === root.key);
+  const isTier = isCalled || edges.length > 0;
+  const hasControls = (isChosen || !isTier) && !isReadOnly && controller?.containers !== undefined;
 
   const controls = (
     <>
@@ -181,7 +184,7 @@ export function Workload({ card, edges, isCalled, callFindings }: WorkloadProps)
           </div>
         )}
         {hasControls && (
-          <div className={styles['controls']} data-optional>
+          <div className={styles['controls']} data-optional={!isChosen || undefined} data-chosen={isChosen || undefined}>
             <Controls object={root} />
           </div>
         )}

@@ -1,10 +1,10 @@
 // Turns the map and its layout into React Flow's nodes and edges.
 import type { Edge, Node } from '@xyflow/react';
 import type { MapCard } from '../../../../scenes/apps/map/cards.ts';
+import { type Detail, hidesServices, isOverview } from '../../../../scenes/apps/map/detail.ts';
 import { type MapLayout, isBackward } from '../../../../scenes/apps/map/layout.ts';
 import type { AppMap, MapEdge } from '../../../../scenes/apps/map/map.ts';
 import type { EdgeRoute, Size } from '../../../../scenes/apps/map/tiers.ts';
-import { type Detail, isOverview } from './useMapLayout.ts';
 
 export type CardNode = Node<{
   readonly card: MapCard;
@@ -69,7 +69,7 @@ export function nodesOf(map: AppMap, layout: MapLayout | undefined, measured: Re
   return nodes.sort(({ position: a }, { position: b }) => a.x - b.x || a.y - b.y);
 }
 
-/** An overview hides the calls that have no finding, and the smallest one the Services too. Those edges join the cards themselves. */
+/** An overview hides the calls that have no finding, and the smallest ones the Services too. Those edges join the cards themselves. */
 export function edgesOf({ cards, edges }: AppMap, layout: MapLayout | undefined, detail: Detail | undefined): RoutedEdge[] {
   const workloads = new Map(cards.flatMap((card) => (card.type === 'workload' ? [[card.id, card.root.workload]] : [])));
   return edges.flatMap((edge): RoutedEdge[] => {
@@ -78,7 +78,8 @@ export function edgesOf({ cards, edges }: AppMap, layout: MapLayout | undefined,
 
     const startSide = isBackward(route) ? 'left' : 'right';
     const endSide = route.type === 'beside' || isBackward(route) ? 'right' : 'left';
-    const isOutletHidden = isOverview(detail) && edge.type === 'calls' && !edge.outlet?.finding;
+    const isOptional = detail === 'stacked' ? edge.state !== 'broken' : !edge.outlet?.finding;
+    const isOutletHidden = isOverview(detail) && edge.type === 'calls' && isOptional;
     return [
       {
         id: edge.id,
@@ -86,7 +87,7 @@ export function edgesOf({ cards, edges }: AppMap, layout: MapLayout | undefined,
         source: edge.from,
         target: edge.to,
         sourceHandle: handleId(startSide, isOutletHidden ? undefined : edge.outlet?.id),
-        targetHandle: handleId(endSide, detail === 'name' ? undefined : edge.service),
+        targetHandle: handleId(endSide, hidesServices(detail) ? undefined : edge.service),
         domAttributes: { 'aria-hidden': true },
         data: { edge, route, workload: workloads.get(edge.to) },
       },

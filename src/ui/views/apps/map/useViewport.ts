@@ -5,9 +5,10 @@ import { useShownStop } from '../../../../state/demo-stop.ts';
 import { useWorld } from '../../../../state/store.ts';
 import type { MapLayout } from '../../../../scenes/apps/map/layout.ts';
 import type { AppMap } from '../../../../scenes/apps/map/map.ts';
-import type { Size } from '../../../../scenes/apps/map/tiers.ts';
+import { type Size, scaleToFit } from '../../../../scenes/apps/map/tiers.ts';
 import { clamp } from '../../../../scenes/diagram/curve.ts';
 import { scrollToShow } from '../../../../scenes/diagram/fit.ts';
+import { useIsSlide } from '../../../actions/demos/slide.ts';
 import { useSelectedKey } from '../parts.tsx';
 
 /** The free border around the map, in px of the view. */
@@ -16,21 +17,26 @@ const GROWTH = 1.4;
 
 const moveMs = (): number => (matchMedia('(prefers-reduced-motion: reduce)').matches ? 0 : 200);
 
+const wholeZoom = (layout: Size, view: Size): number =>
+  scaleToFit(layout, { width: view.width - 2 * MARGIN, height: view.height - 2 * MARGIN });
+
 /** Centres the map, or shows its top left corner if it does not fit at the least zoom. */
 function fittedViewport({ width, height }: Size, view: Size, least: number, most: number): Viewport {
-  const zoom = clamp(Math.min((view.width - 2 * MARGIN) / width, (view.height - 2 * MARGIN) / height), least, most);
+  const zoom = clamp(wholeZoom({ width, height }, view), least, most);
   const start = (room: number, length: number): number => (length * zoom > room ? MARGIN : Math.round((room - length * zoom) / 2));
   return { x: start(view.width, width), y: start(view.height, height), zoom };
 }
 
-/** Returns the ids of the cards that the story, the demo or the selection is about, or else those of a broken edge. */
-function useSubjects({ cardIds, edges }: AppMap): readonly string[] {
+/** Returns the ids of the cards that the selection, a broken edge, the demo, the story or its outcome is about. */
+function useSubjects({ cards, cardIds, edges }: AppMap): readonly string[] {
   const focus = useWorld(({ story }) => story?.step.focus);
   const demoSubject = useShownStop(({ closed }) => closed?.subject);
+  const named = useShownStop(({ frame }) => (frame?.result ? frame.caption.workloads : undefined));
   const selected = useSelectedKey();
 
   const broken = edges.find(({ state }) => state === 'broken');
-  const keys = [selected ?? '', ...(broken ? [broken.from, broken.to] : []), ...(demoSubject ?? focus ?? [])];
+  const ofOutcome = cards.filter((card) => card.type === 'workload' && named?.includes(card.root.workload)).map(({ id }) => id);
+  const keys = [selected ?? '', ...(broken ? [broken.from, broken.to] : []), ...(demoSubject ?? focus ?? []), ...ofOutcome];
   return [...new Set(keys.flatMap((key) => cardIds.get(key) ?? []))];
 }
 
@@ -46,11 +52,13 @@ interface ViewportControls {
 export function useViewport(map: AppMap, layout: MapLayout | undefined, view: Size, floor: number): ViewportControls {
   const { getViewport, setViewport, viewportInitialized } = useReactFlow();
   const subjects = useSubjects(map);
+  const isSlide = useIsSlide();
 
   const panned = (from: Viewport, ids: readonly string[]): Viewport => {
     const { x, y, zoom } = from;
     const boxes = ids.flatMap((id) => layout?.boxes.get(id) ?? []);
-    if (boxes.length === 0) return from;
+    const isWhole = layout && x >= 0 && y >= 0 && x + layout.width * zoom <= view.width && y + layout.height * zoom <= view.height;
+    if (boxes.length === 0 || isWhole) return from;
 
     const corner = scrollToShow(boxes, { x: -x / zoom, y: -y / zoom, width: view.width / zoom, height: view.height / zoom });
     return { x: -corner.x * zoom, y: -corner.y * zoom, zoom };
@@ -73,12 +81,13 @@ export function useViewport(map: AppMap, layout: MapLayout | undefined, view: Si
     // The top left corner of a large map may be empty, so it starts at its leftmost card.
     const [leftmost] = map.cards.toSorted((a, b) => (layout.boxes.get(a.id)?.x ?? 0) - (layout.boxes.get(b.id)?.x ?? 0));
     const shown = subjects.length === 0 && leftmost ? [leftmost.id] : subjects;
-    const fitted = fittedViewport(layout, view, wantsAll.current ? 0 : floor, floor * GROWTH);
-    const isWhole = layout.width * fitted.zoom <= view.width && layout.height * fitted.zoom <= view.height;
-    moveTo(panned(fitted, isWhole ? subjects : shown), isPlaced.current ? moveMs() : 0);
+    // Nobody pans a slide, so its text may go down to the size that it has outside presenter mode, if that shows the whole map.
+    const showsAll = wantsAll.current || (isSlide && wholeZoom(layout, view) >= 1);
+    const fitted = fittedViewport(layout, view, showsAll ? 0 : floor, floor * GROWTH);
+    moveTo(panned(fitted, shown), isPlaced.current ? moveMs() : 0);
     isPlaced.current = true;
   });
-  useEffect(() => fit(), [layout, viewportInitialized]);
+  useEffect(() => fit(), [layout, viewportInitialized, isSlide]);
 
   const follow = useEffectEvent(() => isPlaced.current && subjects.length > 0 && showCards(subjects));
   const subjectIds = subjects.join();
