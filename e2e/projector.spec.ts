@@ -1,11 +1,14 @@
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import type { Language } from '../src/i18n/index.ts';
 import { scheduling } from '../src/lessons/demos/scheduling.ts';
 import type { DemoScript } from '../src/lessons/demos/script.ts';
 import { services } from '../src/lessons/demos/services.ts';
+import { standInTiers } from '../src/testing/apps-manifests.ts';
 import { clickOnce, pictureShare, presentDemo, stopOf } from './demo-stops.ts';
-import { expect, expectAccessible, test } from './support.ts';
+import { chooseItem, expect, expectAccessible, test } from './support.ts';
 import { findIllegibleText } from './walk/legibility.ts';
+import { openWorld, setSpeed, writeFile } from './world.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -81,4 +84,134 @@ test('a clicker moves a packet along its path in both directions', async ({ page
     expect(page.getByTestId('packet-hop').nth(step)).toHaveAttribute('aria-current', 'step'),
   );
   expect(stops).toEqual(expect.arrayContaining(['3-done-0', '3-done-4']));
+});
+
+test('the charts under a question are whole, or give their room to the picture', async ({ page }) => {
+  await presentDemo(page, 'rolling-update', 'en');
+  const charts: number[] = [];
+  while (await page.getByTestId('demo-next').isEnabled()) {
+    const stop = await clickOnce(page, 'PageDown');
+    if (!stop.includes('question')) continue;
+
+    await expect(page.locator('#view-panel [data-canvas]'), stop).not.toHaveAttribute('data-pans');
+    charts.push(await page.getByTestId('requests-chart').count());
+  }
+  expect(charts).toEqual([1, 1, 0]);
+});
+
+/** Deploys two tiers, taints a node, adds a pod, and breaks the second tier. Reads and visits follow the actions. */
+async function prepareDemo(page: Page): Promise<void> {
+  const narrator = page.getByTestId('narrator');
+  const enter = async (tool: 'terminal-input' | 'browser-address', text: string, outcome: string): Promise<void> => {
+    if (!(await page.getByTestId(tool).isVisible())) await page.getByTestId(tool.replace(/-.*/, '-toggle')).click();
+    await page.getByTestId(tool).fill(text);
+    await page.getByTestId(tool).press('Enter');
+    await expect(narrator).toContainText(outcome, { timeout: 60_000 });
+  };
+
+  await openWorld(page);
+  await setSpeed(page, 'beats 256');
+  await writeFile(
+    page,
+    standInTiers(2).replace(
+      'spec: {selector: {app: app-0}, ports: [{',
+      'spec: {type: NodePort, selector: {app: app-0}, ports: [{nodePort: 30080, ',
+    ),
+  );
+  await page.getByTestId('apply').click();
+  await expect(narrator).toContainText('2 pods are running', { timeout: 60_000 });
+  await enter('terminal-input', 'kubectl get pods', 'only read');
+  await enter('terminal-input', 'kubectl taint node node-2 dedicated=machine-learning:NoSchedule', 'tolerate');
+  await enter('terminal-input', 'kubectl scale deployment app-0 --replicas=2', '2 pods are running');
+  await enter('terminal-input', 'kubectl scale deployment app-1 --replicas=0', 'zero replicas');
+  await enter('browser-address', 'http://172.18.0.2:30080', 'no ready pod');
+  await enter('terminal-input', 'kubectl scale deployment app-1 --replicas=1', '1 pod is running');
+
+  await page.getByTestId('edit-chapters').click();
+  const edit = (index: number): Promise<void> => page.getByTestId('chapter-item').nth(index).click();
+  await edit(2);
+  await page.getByTestId('chapter-question').fill('Which node is ruled out?');
+  await page.getByTestId('chapter-option-0').fill('node-2');
+  await page.getByTestId('chapter-view').selectOption('scheduling');
+  await edit(3);
+  await page.getByTestId('chapter-view').selectOption('apps');
+  await page.getByTestId('chapter-browser').click();
+  await page.getByTestId('chapter-closing').fill('The second tier is gone.');
+  await edit(4);
+  await page.getByTestId('chapter-question').fill('What repairs it?');
+  await page.getByTestId('chapter-browser').click();
+  await page.getByTestId('chapters-present').click();
+  await page.getByTestId('presenter').click();
+}
+
+interface Png {
+  readonly width: number;
+  readonly caption: string;
+  /** The markup from which the picture was drawn. */
+  readonly markup: string;
+}
+
+/** Saves a PNG, and notes what is drawn into it. */
+async function savePng(page: Page): Promise<Png> {
+  const drawn = await page.evaluateHandle(() => {
+    const noted = { caption: '', markup: '' };
+    const canvas = CanvasRenderingContext2D.prototype;
+    const { fillText, drawImage } = canvas;
+    canvas.fillText = function (...args) {
+      if (!this.canvas.isConnected) noted.caption += args[0];
+      fillText.apply(this, args);
+    };
+    canvas.drawImage = function (this: CanvasRenderingContext2D, ...args: Parameters<typeof drawImage>) {
+      if (args[0] instanceof HTMLImageElement) noted.markup += decodeURIComponent(args[0].src);
+      drawImage.apply(this, args);
+    } as typeof drawImage;
+    return noted;
+  });
+
+  await chooseItem(page, 'share');
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save-png').click()]);
+  await page.keyboard.press('Escape');
+  return { ...(await drawn.jsonValue()), width: readFileSync(await download.path()).readUInt32BE(16) };
+}
+
+test('each stop of a teacher’s own demo tells its own chapter, on screen and in a PNG', async ({ page }) => {
+  test.slow();
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await prepareDemo(page);
+  await expect.poll(() => stopOf(page)).toBe('0-done-0');
+  const narrator = page.getByTestId('narrator');
+  const goTo = async (stop: string): Promise<void> => {
+    while ((await stopOf(page)) !== stop) await clickOnce(page, 'PageDown');
+  };
+
+  await test.step('a read does not take the caption of its chapter', async () => {
+    await goTo('1-done-0');
+    await expect(narrator).toContainText('2 pods are running');
+  });
+
+  await test.step('a tainted node keeps its name under a question', async () => {
+    await goTo('3-question-0');
+    await expect(page.getByTestId('decision-node-node-2')).toContainText('dedicated');
+    await expect.poll(async () => (await findIllegibleText(page, 18)).filter(({ text }) => text.includes('node-'))).toEqual([]);
+  });
+
+  await test.step('a PNG of a decision has the caption of its step, and no toolbar', async () => {
+    await goTo('3-done-1');
+    const { caption, markup } = await savePng(page);
+    expect(caption).toContain('rules out 1 of 3');
+    expect(['decision-node-node-2', 'scheduling-details'].map((id) => markup.includes(id))).toEqual([true, false]);
+  });
+
+  await test.step('a PNG of a stop has the browser and the closing sentence', async () => {
+    await goTo('4-done-0');
+    await expect(page.getByTestId('link-failure')).toBeVisible();
+    const { caption, markup, width } = await savePng(page);
+    expect([caption, markup.includes('browser-call')]).toEqual(['The second tier is gone.', true]);
+    expect(width / 2).toBeGreaterThan(1270);
+  });
+
+  await test.step('a question drops the failure of the chapter before it', async () => {
+    await goTo('5-question-0');
+    await expect(page.getByTestId('link-failure')).toHaveCount(0);
+  });
 });

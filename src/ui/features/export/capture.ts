@@ -1,17 +1,22 @@
-// Copies the open view into a canvas, with a caption below it. It reads the DOM, so views need no export code.
+// Copies the open view into a canvas, with a demo's browser beside it and a caption below. It reads the DOM, so views need no export code.
 import i18next from 'i18next';
-import { createContext, destroyContext, domToCanvas } from 'modern-screenshot';
+import { type Context, createContext, destroyContext, domToCanvas } from 'modern-screenshot';
 import { inlineFonts } from './fonts.ts';
+import { useDemo } from '../../../state/demo.ts';
 import { VIEW_PANEL_ID } from '../../../state/views.ts';
+import { PANEL_IDS } from '../../actions/layout.ts';
 
 const CAPTION = { padding: 16, font: 18, line: 24 } as const;
 
 const token = (name: string): string => getComputedStyle(document.documentElement).getPropertyValue(name);
 
-export function viewElement(): HTMLElement {
+/** Returns the parts of the page that a picture shows, from left to right. */
+function picturedPanes(): readonly HTMLElement[] {
   const view = document.getElementById(VIEW_PANEL_ID);
   if (!view || view.clientWidth === 0 || view.clientHeight === 0) throw new Error(i18next.t('export.noView', { ns: 'sharing' }));
-  return view;
+
+  const browser = useDemo.getState().demo.marks.length > 0 ? document.getElementById(PANEL_IDS.browser) : null;
+  return browser && browser.clientWidth > 0 ? [browser, view] : [view];
 }
 
 /** Stops the animations of a cloned node, which would otherwise restart and lose their current values. */
@@ -73,33 +78,45 @@ export interface Camera {
 
 /**
  * Prepares to take pictures of the open view.
- * @param scale image px per CSS px
+ * @param scaleFor returns the image px per CSS px, given the longer side of the picture in CSS px
  */
-export async function openCamera(scale: number): Promise<Camera> {
-  const view = viewElement();
-  const { clientWidth: width, clientHeight: height } = view;
-  const copier = await createContext(view, {
-    scale,
-    backgroundColor: token('--ground'),
-    font: { cssText: await inlineFonts() },
-    includeStyleProperties: copiedProperties(),
-    filter: (node) => !(node instanceof Element && node.hasAttribute('data-no-export')),
-    onCloneEachNode: freeze,
-    features: { restoreScrollPosition: true, copyScrollbar: false },
-  });
+export async function openCamera(scaleFor: (longSide: number) => number): Promise<Camera> {
+  const panes = picturedPanes();
+  const width = panes.reduce((sum, pane) => sum + pane.clientWidth, 0);
+  const height = Math.max(...panes.map((pane) => pane.clientHeight));
+  const scale = scaleFor(Math.max(width, height));
+
+  const cssText = await inlineFonts();
+  const openCopier = (pane: HTMLElement): Promise<Context<HTMLElement>> =>
+    createContext(pane, {
+      scale,
+      backgroundColor: token(pane.id === VIEW_PANEL_ID ? '--ground' : '--surface'),
+      font: { cssText },
+      includeStyleProperties: copiedProperties(),
+      filter: (node) => !(node instanceof Element && node.hasAttribute('data-no-export')),
+      onCloneEachNode: freeze,
+      features: { restoreScrollPosition: true, copyScrollbar: false },
+    });
+  const copiers = await Promise.all(panes.map(openCopier));
+
   // Video encoders need even sizes.
   const even = (px: number): number => 2 * Math.round((px * scale) / 2);
   return {
     async take(caption) {
-      const picture = await domToCanvas(copier);
+      const pictures = await Promise.all(copiers.map((copier) => domToCanvas(copier)));
       const context = createCanvas(even(width), even(height + (caption === undefined ? 0 : captionHeight(width))));
       context.scale(scale, scale);
       context.fillStyle = token('--ground');
       context.fillRect(0, 0, width + 1, height + 1);
-      context.drawImage(picture, 0, 0, picture.width / scale, picture.height / scale);
+
+      let left = 0;
+      for (const picture of pictures) {
+        context.drawImage(picture, left, 0, picture.width / scale, picture.height / scale);
+        left += picture.width / scale;
+      }
       if (caption !== undefined) drawCaption(context, caption, height, width);
       return context.canvas;
     },
-    close: () => destroyContext(copier),
+    close: () => copiers.forEach((copier) => destroyContext(copier)),
   };
 }

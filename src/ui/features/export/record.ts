@@ -6,7 +6,7 @@ import { captionParts, readingMs } from '../../../scenes/story/caption.ts';
 import { isAtEnd } from '../../../scenes/story/stops.ts';
 import { chapterName, currentChapters } from '../../actions/demos/chapters.ts';
 import { rewindToChapter } from '../../actions/demos/present.ts';
-import { type Camera, openCamera, viewElement } from './capture.ts';
+import { type Camera, openCamera } from './capture.ts';
 import { startVideo, type Video, type VideoWriter } from './video-writer.ts';
 
 const LONG_SIDE_PX = 1280;
@@ -67,8 +67,7 @@ export async function recordChapter(index: number, onStep: (step: number) => voi
   try {
     await rewindToChapter(index);
     await delay(SETTLE_MS);
-    const { clientWidth, clientHeight } = viewElement();
-    const camera = await openCamera(LONG_SIDE_PX / Math.max(clientWidth, clientHeight));
+    const camera = await openCamera((longSide) => LONG_SIDE_PX / longSide);
     return await recordSteps(camera, index, onStep, signal).finally(() => camera.close());
   } finally {
     world.setLevel(level);

@@ -9,6 +9,7 @@ import { captionParts } from '../../../scenes/story/caption.ts';
 import { FindingCard } from '../../diagram/findings/FindingCard.tsx';
 import { HiddenCause } from '../../diagram/findings/HiddenCause.tsx';
 import { useLocated } from '../../diagram/findings/useLocated.ts';
+import { useIsSlide } from '../../actions/demos/slide.ts';
 import { commandLine } from '../../actions/objects.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import styles from './Browser.module.css';
@@ -59,6 +60,7 @@ function Diagnosis({ page: { reason, findings, forward, isStandInPage } }: Props
 export function Notes({ page, omissions }: Props & { readonly omissions: readonly Omission[] }): React.JSX.Element {
   const { t, i18n } = useTranslation('browser');
   const { url, error, isFailure, findings, standIn, isCut, isOverLimit, failedResources, isNameAssumed } = page;
+  const isSlide = useIsSlide();
   const sentences = [
     ...omissions.map((omission) => t(`omitted.${omission}`)),
     isCut && t('cut', { limit: BROWSER_LIMITS.characters.toLocaleString(i18n.language) }),
@@ -68,7 +70,9 @@ export function Notes({ page, omissions }: Props & { readonly omissions: readonl
   ].filter(Boolean);
   return (
     <div className={styles['notes']} data-brief={page.isStandInPage || undefined} data-testid="browser-notes">
-      {standIn !== undefined && <p data-testid="browser-stand-in">{t('standInNote', { image: standIn })}</p>}
+      {standIn !== undefined && (
+        <p data-testid="browser-stand-in">{t('standInNote', { image: isSlide ? standIn.split('/').at(-1) : standIn })}</p>
+      )}
       {(isFailure || findings.length > 0) && <Diagnosis page={page} />}
       {sentences.length > 0 && <p>{sentences.join(' ')}</p>}
       {isNameAssumed && !isFailure && <HostsNote host={new URL(url).hostname} />}

@@ -33,7 +33,11 @@ function elementWith(
 function callList(calls: readonly TierCall[], t: TFunction<'browser'>, language: string): readonly HTMLElement[] {
   if (calls.length === 0) return [];
 
-  const items = calls.map((call) => {
+  // A short pane shows only the first calls, so those that made the page fail come first.
+  const isFault = (call: TierCall): number => Number(call.isNeeded && stateOf(call) === 'failed');
+  const ordered = calls.toSorted((a, b) => isFault(b) - isFault(a));
+
+  const items = ordered.map((call) => {
     const { setting, address, isNeeded, result } = call;
     const state = stateOf(call);
     const isOptional = !isNeeded && state !== 'skipped';

@@ -80,7 +80,7 @@ export function Header({ pod, attempts, shown, children }: HeaderProps): React.J
   const name = (each: AttemptSummary): string =>
     t(each.later ? 'attemptLater' : 'attemptName', { number: each.attempts, time: formatVirtualTime(each.atUs) });
   return (
-    <header className={styles['head']} data-auto-hide>
+    <header className={styles['head']} data-auto-hide data-no-export>
       <h2 className="sr-only">{t('title')}</h2>
       {keys.length > 0 && (
         <select
