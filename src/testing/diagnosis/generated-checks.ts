@@ -154,7 +154,7 @@ function trialOf(seed: number, kinds?: typeof CALL_MISTAKES): readonly [title: s
 }
 
 /** Lists a range of seeds, such as `1-300`, or one seed. */
-function seedsIn(range: string): readonly number[] {
+export function seedsIn(range: string): readonly number[] {
   const [first = 1, last = first] = range.split('-').map(Number);
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 }

@@ -44,11 +44,13 @@ export class DataWatch {
     }
   }
 
-  /** Judges the databases that have no successor at the end. Their data is lost if it was in a pod that no longer exists. */
+  /** Judges the databases that have no successor at the end. Their data is lost if it was in a pod that has been deleted. */
   finish(cluster: ClusterReader): void {
     for (const [workload, earlier] of this.waiting) {
-      const isGone = ({ pod }: Database): boolean => latestOf(cluster, pod)?.metadata.uid !== pod.metadata.uid;
-      for (const database of earlier) if (isGone(database) && !outlivesPod(database.place)) this.settle(workload, database, true);
+      for (const database of earlier) {
+        const { uid, deletionTimestamp } = latestOf(cluster, database.pod)?.metadata ?? {};
+        if (uid !== database.pod.metadata.uid || deletionTimestamp) this.settle(workload, database, !outlivesPod(database.place));
+      }
     }
   }
 

@@ -1,11 +1,13 @@
-// Reads what ties a pod or its storage to a node.
+// Reads what ties a pod or its storage to a node, or keeps it from one.
 import type { FieldName } from '../../protocol/diagnosis.ts';
+import { findCondition } from '../../sim/api/conditions.ts';
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { requiredNodeAffinityMatches } from '../../sim/api/node-affinity.ts';
 import { templateOf } from '../../sim/api/pod-template.ts';
 import { claimsOfPod, volumeFitsNode } from '../../sim/api/volumes.ts';
 import { fieldOf, specField } from '../diagnosis/finding.ts';
+import { schedulerReasons } from '../diagnosis/reasons.ts';
 import type { ClusterReader } from '../reading/cluster-reader.ts';
 import { nodeOf } from './application.ts';
 
@@ -28,6 +30,20 @@ export function singleNodeDisk(cluster: ClusterReader, pod: Pod): BoundClaim | u
 }
 
 export const hasSingleNodeDisk = (cluster: ClusterReader, pod: Pod): boolean => singleNodeDisk(cluster, pod) !== undefined;
+
+/** Lists the scheduler's reasons for leaving a pod without a node. */
+function rejectionsOf({ status }: Pod): readonly (string | undefined)[] {
+  return schedulerReasons(findCondition(status?.conditions, 'PodScheduled')?.message ?? '').map((reason) => reason?.code);
+}
+
+export const lacksRoom = (pod: Pod): boolean => rejectionsOf(pod).some((code) => code === 'cpu' || code === 'memory' || code === 'room');
+
+/** Whether a replica waits for a node only because its own rules keep it away from the others, which is what they are for. */
+export function isKeptApart(pod: Pod): boolean {
+  return (
+    !lacksRoom(pod) && rejectionsOf(pod).some((code) => code === 'podAntiAffinity' || code === 'otherAntiAffinity' || code === 'spread')
+  );
+}
 
 export interface NodeTie {
   readonly field: FieldName;

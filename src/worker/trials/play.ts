@@ -11,6 +11,7 @@ import type { Baseline } from './baseline.ts';
 import { DataWatch } from './data-watch.ts';
 import { visitorsInput } from './entrances.ts';
 import type { Future } from './future.ts';
+import { isKeptApart } from './placement.ts';
 import type { Scenario } from './scenarios.ts';
 
 /** The visitors arrive this long before the failure. */
@@ -176,12 +177,6 @@ class TrialPlayer {
 function isOverloaded(cluster: ClusterReader, pods: readonly Pod[]): boolean {
   const samples = pods.flatMap((pod) => runningContainers(cluster.kernel, pod)).flatMap(({ served }) => served.lastSample ?? []);
   return samples.some(({ servedShare, unixUs }) => servedShare < 1 && cluster.unixUs - unixUs <= 2 * SECOND_US);
-}
-
-/** Whether a replica waits for a node only because its own rules keep it away from the others, which is what they are for. */
-function isKeptApart({ status }: Pod): boolean {
-  const { message = '' } = findCondition(status?.conditions, 'PodScheduled') ?? {};
-  return (message.includes('anti-affinity') || message.includes('topology spread')) && !message.includes('Insufficient');
 }
 
 export const playScenario = (baseline: Baseline, scenario: Scenario): Playthrough => new TrialPlayer(baseline, scenario).play();

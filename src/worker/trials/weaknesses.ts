@@ -23,7 +23,7 @@ import {
 import type { Baseline } from './baseline.ts';
 import * as cures from './cures.ts';
 import type { Handover } from './data-watch.ts';
-import { boundClaims, nodeTie, singleNodeDisk } from './placement.ts';
+import { boundClaims, lacksRoom, nodeTie, singleNodeDisk } from './placement.ts';
 import type { Mishap, Playthrough } from './play.ts';
 import { serversOf } from './programs.ts';
 import type { Scenario } from './scenarios.ts';
@@ -144,7 +144,10 @@ class Investigation {
     const killed = this.killedWhileStarting(workload);
     if (isRolling && held && !killed)
       return causeOf(workload, { code: held }, [fieldOf(workload, 'spec.strategy.type')], cures.useRecreate(workload));
-    return killed ?? this.diagnosed(workload);
+
+    // A successor cannot leave the node while it has to stay near the other replicas.
+    const isHeldTogether = target.kind === 'Node' && state.wanted > 1 && templateOf(workload).spec?.affinity?.podAffinity !== undefined;
+    return killed ?? (isHeldTogether ? this.tooFewPods(workload) : undefined) ?? this.diagnosed(workload);
   }
 
   private blockingBudget(workload: ApiObject): TrialCause | undefined {
@@ -179,8 +182,9 @@ class Investigation {
     const latest = latestOf(this.after.cluster, workload);
     const finding = latest && this.after.of(latest).find((each) => isBlocking(each) && each.subject.kind !== 'Node');
     if (!finding) return undefined;
-    if (finding.symptom?.code !== 'noRoom') return causeOf(workload, { code: 'finding', finding }, finding.fields);
-    return causeOf(workload, { code: 'noRoom' }, finding.fields);
+
+    const isOutOfRoom = stateOf(this.after.cluster, workload).unready.some(lacksRoom);
+    return causeOf(workload, isOutOfRoom ? { code: 'noRoom' } : { code: 'finding', finding }, finding.fields);
   }
 
   /** Explains why a workload had no pod that could answer. A database comes last, because its outage is normal. */

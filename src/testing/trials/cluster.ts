@@ -1,0 +1,42 @@
+// A cluster with one applied file, on which trials are run as the page runs them.
+import type { Query } from '../../protocol/index.ts';
+import type { CureVerdict, TrialAnswer, TrialCureAnswer, TrialPlan, TrialReport, TrialSettings } from '../../protocol/trials.ts';
+import { DEFAULT_CONFIG } from '../../state/config.ts';
+import { SAMPLES } from '../../ui/panels/editor/samples/index.ts';
+import { StoryPlayer, apply } from '../story.ts';
+
+export interface FinishedRun {
+  readonly plan: TrialPlan;
+  readonly reports: readonly TrialReport[];
+}
+
+export class TrialCluster extends StoryPlayer {
+  constructor(text: string, seed = DEFAULT_CONFIG.seed) {
+    super({ ...DEFAULT_CONFIG, seed });
+    const controller = SAMPLES.find(({ id }) => id === 'ingressController');
+    if (controller && text.includes('kind: Ingress')) this.run(apply(controller.manifest));
+    this.run(apply(text));
+  }
+
+  run(input: Parameters<StoryPlayer['submitInput']>[0]): void {
+    this.submitInput(input);
+    this.move('result');
+  }
+
+  runTrials(settings: TrialSettings = {}): FinishedRun {
+    const plan = this.ask({ type: 'trialPlan', ...settings }) as TrialPlan;
+    const answers = plan.trials.map((_, index) => this.ask({ type: 'trial', run: plan.run, index }) as TrialAnswer);
+    return { plan, reports: answers.flatMap(({ report }) => report ?? []) };
+  }
+
+  checkCure({ plan }: FinishedRun, index: number): CureVerdict {
+    for (;;) {
+      const { verdict } = this.ask({ type: 'trialCure', run: plan.run, index }) as TrialCureAnswer;
+      if (verdict) return verdict;
+    }
+  }
+
+  private ask(query: Query): unknown {
+    return this.host.handle({ type: 'query', query });
+  }
+}
