@@ -61,8 +61,8 @@ function withOlderDatabases(actor: Actor<RuntimeState>, options: Boot['options']
   return { ...runtime, init: (id, args) => ({ ...runtime.init(id, args), ...older }) };
 }
 
-function withOlderRandom(runtime: Actor<RuntimeState>, options: Boot['options']): Actor<RuntimeState> {
-  if (hasRule(options, 'shellRandom')) return runtime;
+function withOlderShell(runtime: Actor<RuntimeState>, options: Boot['options']): Actor<RuntimeState> {
+  if (hasRule(options, 'shellRandom') || hasRule(options, 'invalidOptions')) return runtime;
   const interpreter: RuntimeState['interpreter'] = (host) => new (clockRandomShell.get().ShellWithClockRandom)(host);
   return { ...runtime, init: (id, args) => ({ ...runtime.init(id, args), interpreter }) };
 }
@@ -76,7 +76,7 @@ export function olderActor(actor: Actor, options: Boot['options']): Actor {
       return { ...actor, receive: (state, message, ctx) => actor.receive(state, withoutLogCheck(message), ctx) };
     case 'container-runtime':
       return withOlderDatabases(
-        behaviorOf(options) < 4 ? olderRuntime(options) : withOlderRandom(actor as Actor<RuntimeState>, options),
+        behaviorOf(options) < 4 ? olderRuntime(options) : withOlderShell(actor as Actor<RuntimeState>, options),
         options,
       );
     case 'kubectl':

@@ -5,6 +5,7 @@ import { print } from '../shell/program.ts';
 import { seq } from '../shell/programs/filters.ts';
 import { COMMON_PROGRAMS } from '../shell/programs/index.ts';
 import { runPrintf } from '../shell/programs/printf.ts';
+import type { OptionError } from '../shell/programs/real-options.ts';
 import { type Entry, Registry, install, named } from '../shell/registry.ts';
 import { BUILD_TOOLS } from './build-tools.ts';
 import { withCdHint } from './cd-hint.ts';
@@ -15,7 +16,7 @@ import { jq } from './jq.ts';
 import { kubectl } from './kubectl.ts';
 import { kind, minikube } from './minikube.ts';
 import { MISSING_PROGRAMS, notSimulated } from './missing-programs.ts';
-import type { ProgramResult } from './output.ts';
+import { type ProgramResult, failed } from './output.ts';
 import { type Process, type TerminalProgram, refuse } from './process.ts';
 import { runAtPrompt } from './prompt-host.ts';
 import { watch, xargs } from './repeaters.ts';
@@ -71,12 +72,22 @@ async function findAndRun(words: readonly string[], given: Process): Promise<Pro
   if (name === 'kustomize' && /^(?:build|create|edit|version)$/.test(args[0] ?? '') && !given.files.isFolder(args[0] ?? ''))
     return args[0] === 'build' ? kubectl(words.toSpliced(1, 1), given) : refuse(given.around.say('kustomize'));
   if (isKubectlLine(words)) return kubectl(words, given);
+
+  const optionError = await findOptionError(name, args);
+  if (optionError) return failed(optionError.message, optionError.exitCode);
+
   const process = await withKubeconfigFile(args, given);
   for (const { run } of PROGRAMS.find('prompt', name)) {
     const result = await runAtPrompt(run, args, process, name);
     if (result) return result;
   }
   return name.includes('/') ? runPath(name, args, process) : notSimulated(name, process);
+}
+
+/** The workstation checks the options of its own programs. */
+async function findOptionError(name: string, args: readonly string[]): Promise<OptionError | undefined> {
+  if (Object.hasOwn(WORKSTATION_PROGRAMS, name) || !args.some((arg) => arg.startsWith('-'))) return undefined;
+  return (await import('../shell/programs/real-options.ts')).optionErrorOf(name, args);
 }
 
 /** Lets a command that names the default kubeconfig read it. */

@@ -1,4 +1,4 @@
-// kubectl before version 5, and the runs that have an older helm.
+// kubectl before version 5, and the runs that have an older helm, curl and wget.
 import { hasRule } from '../../base/compat/rules.ts';
 import type { ClusterOptions } from '../../base/compat/versions.ts';
 import type { JsonObject } from '../../base/json.ts';
@@ -12,15 +12,20 @@ import { Shell } from '../../kubectl/shell.ts';
 import type { ShellHost } from '../../sim/linux/host.ts';
 import { VERSION_6_HELM } from './helm.ts';
 import { isDefaultFile, readUnchecked, writeToFirstFile } from './kubeconfig.ts';
-import { olderShells } from '../shell/lazy-modules.ts';
+import { clockRandomShell, olderShells } from '../shell/lazy-modules.ts';
 
-class Version4Shell extends Shell {
+class Version6Shell extends Shell {
+  override readonly interpreter: ShellHost['interpreter'] = (host) => new (clockRandomShell.get().ShellWithClockRandom)(host);
+}
+
+class Version4Shell extends Version6Shell {
   override bodyToCreate(object: JsonObject): JsonObject {
     return object;
   }
 }
 
 class Version6Run extends Run {
+  static override readonly Shell = Version6Shell;
   override readonly helmBehavior = VERSION_6_HELM;
 }
 

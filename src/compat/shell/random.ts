@@ -8,6 +8,10 @@ export class ShellWithClockRandom extends ShellInterpreter {
     return new ShellWithClockRandom(host, files);
   }
 
+  protected override refuseInvalidOption(): undefined {
+    return undefined;
+  }
+
   protected override drawRandom(): number {
     return (Math.imul(this.nowUs % 2 ** 31, 1_103_515_245) >>> 8) & 0x7fff;
   }

@@ -102,6 +102,7 @@ tasks:
     nearMisses:
       - actions:
           - run: kubectl exec deploy/shop -- sh -c 'curl -s $(hostname)'
+      - actions: { run: 'kubectl exec customer -- wget -q0- http://shop' }
     learned:
       en: DNS resolved the name to the Service’s cluster IP, and the customer’s node forwarded the connection to one of the three pods. **Packet path** shows each hop, with the rule that it used.
       zh-CN: DNS 把名字解析为 Service 的集群 IP，顾客所在的节点再把连接转给三个 Pod 之一。**数据包路径**会画出每一跳，以及它用到的规则。

@@ -32,6 +32,9 @@ function typedLine({ input }: ObservedInput): string | undefined {
   return input.type === 'kubectlType' ? input.sent.text.trim() : undefined;
 }
 
+/** curl and wget send no request if they lack one of the options, so the line alone does not count. */
+const REFUSED_OPTION = /^(?:wget: (?:invalid|unrecognized) option|curl: option \S+ is unknown)/;
+
 export const ran = defineGoal({
   schema: z
     .strictObject({ command: pattern, output: z.strictObject(matchFields).optional(), exitCode: z.int().optional() })
@@ -53,6 +56,7 @@ export const ran = defineGoal({
     inputs.toReversed().some((observed) => {
       const [line, result] = [typedLine(observed), observed.output];
       if (line === undefined || !matcher.satisfies(line, { matches: spec.command })) return false;
+      if (!spec.output && observed.input.type === 'kubectl' && REFUSED_OPTION.test(result?.stderr ?? '')) return false;
       if (spec.exitCode !== undefined && result?.exitCode !== spec.exitCode) return false;
       return !spec.output || (result !== undefined && matcher.satisfies(`${result.stdout}${result.stderr}`.trim(), spec.output));
     }),

@@ -2,6 +2,7 @@
 import i18next from 'i18next';
 import { type Args, unknownOptions } from '../../shell/programs/args.ts';
 import { type HttpClient, readHttpArgs } from '../../shell/programs/http-syntax.ts';
+import { optionErrorOf } from '../../shell/programs/real-options.ts';
 import { EXIT_CODE_INTERRUPTED, type ProgramOutput, type ProgramResult, NO_OUTPUT, failed, out } from '../output.ts';
 import type { Process } from '../process.ts';
 import { merged } from '../transcript.ts';
@@ -97,6 +98,9 @@ function targetOf(program: HttpClient, args: Args, index: number): { readonly pa
 }
 
 export async function download(program: HttpClient, words: readonly string[], process: Process): Promise<ProgramResult> {
+  const optionError = optionErrorOf(program, words);
+  if (optionError) return failed(optionError.message, optionError.exitCode);
+
   const args = readHttpArgs(
     program,
     words.filter((word) => word !== '-#'),

@@ -234,6 +234,7 @@ export const RULE_SCENARIOS: Readonly<Record<string, RuleScenario>> = {
     ],
     probe: IMAGES,
   },
+  invalidOptions: { savedBy: FIFTH, commands: [runOnce('ls -y /')] },
   negatedTags: { savedBy: FIFTH, commands: [kubectl('run web --image=ghcr.io/acme/shop:not-a-version')] },
   nodeExports: {
     savedBy: FIFTH,

@@ -19,6 +19,7 @@ import { noteText } from './unknown-paths.ts';
 import { LAB_PROGRAMS, isSessionTool, runRegistered } from '../registry.ts';
 import type { FileSystem } from '../../../shell/file-system.ts';
 import { type PathNote, NOT_EXECUTABLE, NOT_FOUND } from '../../../shell/program.ts';
+import { optionErrorOf } from '../../../shell/programs/real-options.ts';
 import { BUSYBOX, GNU, type Wording } from '../../../shell/wording.ts';
 import { SessionProcess } from './session.ts';
 import { ASSIGNMENT, Variables, environmentIn } from '../../../shell/variables.ts';
@@ -140,7 +141,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
 
   simulate(name: string, args: readonly string[]): number | undefined {
     if (isBusyWork(name, args, this.plumbing.output?.isLost === true)) return this.runTask([name, ...args], {}, () => this.burnCpu());
-    return runRegistered(args, this, name, this.hasImageContents) ?? this.builtin(name, args);
+    return this.refuseInvalidOption(name, args) ?? runRegistered(args, this, name, this.hasImageContents) ?? this.builtin(name, args);
   }
 
   abstract run(node: ShellNode): number;
@@ -332,6 +333,14 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
         userland !== undefined && (hasImageProgram(userland, name) || (isWatched && this.isAdded(name))),
       )
     );
+  }
+
+  /** Fails as the real program does if it lacks one of the options. */
+  protected refuseInvalidOption(name: string, args: readonly string[]): number | undefined {
+    const isBusyBox = this.hasImageContents && baseOf(this.userland)?.family === 'busybox';
+    const error = optionErrorOf(name, args, isBusyBox);
+    if (error) this.note(error.message);
+    return error?.exitCode;
   }
 
   protected runProgram(name: string, args: readonly string[], isWatched: boolean, isInstalled: boolean): number {
