@@ -1,10 +1,11 @@
 // @vitest-environment happy-dom
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import '../worker/all-modules.ts';
 import { startTranslations } from '../i18n/index.ts';
 import { InlineWorker } from '../testing/inline-worker.ts';
 import { configOf } from './config.ts';
 import type { Level } from './level.ts';
+import { setGuide } from './playback.ts';
 import { useWorld, world } from './store.ts';
 
 startTranslations();
@@ -50,5 +51,39 @@ describe.each([
   test('ends on an outcome when messages are played too fast to follow', async () => {
     expect(await endingOf(lines, { speed: 256, level: 'messages' })).toMatchObject({ result });
     expect(await endingOf(lines, { speed: 1, isHurried: true })).toMatchObject({ result });
+  });
+});
+
+describe('a second "Skip to result"', () => {
+  async function skipAfterCreate(skip: () => Promise<unknown>) {
+    await world.reset(configOf(1));
+    world.setLevel('story');
+    await world.input({ type: 'kubectl', args: 'create deployment web --image=nginx:1.27'.split(' '), files: [] }, false);
+    await skip();
+
+    const { frame, model } = useWorld.getState();
+    return { code: frame?.caption.code, nowUs: model.nowUs };
+  }
+
+  const hasWebPod = () => [...useWorld.getState().model.pods.values()].some(({ name }) => name.startsWith('web-'));
+  const once = () => world.skipToResult();
+  const together = () => Promise.all([once(), once()]);
+  const inTurn = () => once().then(once);
+
+  test('adds nothing to one that is under way', async () => {
+    expect(await skipAfterCreate(together)).toEqual(await skipAfterCreate(once));
+  });
+
+  test.each([
+    ['its outcome', false],
+    ['the step at which it holds', true],
+  ])('does not take a lesson past %s', async (_title, holds) => {
+    onTestFinished(() => setGuide(undefined));
+    setGuide(async (isAtRest) => (isAtRest ? 'rest' : holds && hasWebPod() ? 'hold' : 'play'));
+
+    const expected = await skipAfterCreate(once);
+    expect(expected.code === 'doneRunning').toBe(!holds);
+    expect(await skipAfterCreate(together)).toEqual(expected);
+    expect(await skipAfterCreate(inTurn)).toEqual(expected);
   });
 });

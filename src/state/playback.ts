@@ -276,6 +276,9 @@ export const playback = {
   },
   /** Goes to the outcome of the current chapter. A large rollout gets there in several moves, and a lesson may hold it earlier. */
   async skipToResult(): Promise<void> {
+    // A second skip would add a move to the one that is under way, and so pass the outcome or the lesson's hold.
+    if (isSkipping()) return;
+
     const wasUnderWay = player.isPlaying && !isAtOutcome();
     pauseForInteraction();
     const mine = (skipping = Symbol('skip'));
@@ -286,7 +289,8 @@ export const playback = {
         .catch(() => undefined);
     // The lesson may already want to hold here.
     let verdict: Verdict | undefined = !isAtOutcome() && (await askGuide(false)) === 'hold' ? 'hold' : 'play';
-    if (wasUnderWay && isAtOutcome() && verdict === 'play') verdict = await askGuide(true);
+    // In a lesson, a skip goes on from an outcome only if the task waits for something later.
+    if ((wasUnderWay || guide) && isAtOutcome() && verdict === 'play') verdict = await askGuide(true);
     while (verdict === 'play' && skipping === mine)
       verdict = (await moveStory(currentGuide() ? 'next' : 'result')) ? await askGuide(isAtOutcome()) : 'rest';
     if (skipping !== mine) return;
