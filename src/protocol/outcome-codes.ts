@@ -55,6 +55,7 @@ export type ReasonCode =
   | 'selectorMismatch'
   | 'invalidField'
   | 'wrongType'
+  | 'quantity'
   | 'notBase64'
   | 'jobRestartPolicy'
   | 'timeout'

@@ -2,6 +2,7 @@
 import { type Document, isAlias, isMap, isNode, isScalar, isSeq, type Node, type Pair, parseDocument } from 'yaml';
 import { parseFieldPath, type PathStep } from '../kubernetes/field-path.ts';
 import { rangeOf, type TextRange } from '../base/text-range.ts';
+import { type ValueType, findInvalidValues } from './invalid-values.ts';
 
 export interface FieldLocation extends TextRange {
   /** False if the field is missing from the text, so that the range marks its nearest parent. */
@@ -70,6 +71,23 @@ function step(node: Node | null, next: PathStep): NodeMatch | undefined {
   }
 }
 
+/** Follows the first of some steps, or several if they are written as one key with dots, as in `strategy.type: Recreate`. */
+function longestStep(node: Node | null, steps: readonly PathStep[]): (NodeMatch & { readonly stepCount: number }) | undefined {
+  const keys: string[] = [];
+  for (const each of steps) {
+    if (each.kind !== 'key') break;
+    keys.push(each.key);
+  }
+
+  for (let stepCount = keys.length; stepCount > 1; stepCount--) {
+    const match = step(node, { kind: 'key', key: keys.slice(0, stepCount).join('.') });
+    if (match) return { ...match, stepCount };
+  }
+
+  const match = steps[0] && step(node, steps[0]);
+  return match && { ...match, stepCount: 1 };
+}
+
 /** Picks the range to underline: a scalar value (unless the key is at fault), else the key, else the entry's first line. */
 function offsetsOf({ node, key }: NodeMatch, byName: boolean): readonly [number, number] | undefined {
   if (!(byName && key) && (isScalar(node) || isAlias(node)) && node.range && node.range[1] > node.range[0])
@@ -99,18 +117,29 @@ export function locateField(text: string, documentIndex: number, fieldPath: stri
   let found: NodeMatch = { node: contents };
   let best: NodeMatch | undefined;
   let exact = true;
-  for (const next of parseFieldPath(fieldPath)) {
-    const below = step(found.node, next);
+  for (let rest = parseFieldPath(fieldPath); rest.length > 0;) {
+    const below = longestStep(found.node, rest);
     if (below === undefined) {
       exact = false;
       break;
     }
     found = below;
     best = below;
+    rest = rest.slice(below.stepCount);
   }
   const offsets = best && offsetsOf(best, byName);
   if (offsets === undefined) return { ...wholeDocument, exact: false };
   return { ...rangeOf(text, [offsets[0] + slice.start, offsets[1] + slice.start]), exact };
+}
+
+/** Locates the first value that is not of its field's type in document `documentIndex`. */
+export function locateInvalidValue(text: string, documentIndex: number, type: ValueType): TextRange | undefined {
+  const slice = splitDocuments(text)[documentIndex];
+  if (slice === undefined || slice.end - slice.start > PARSE_LIMIT) return undefined;
+
+  const document = parseDocument(text.slice(slice.start, slice.end), { version: '1.1', logLevel: 'silent', uniqueKeys: false });
+  const range = findInvalidValues(document, type)[0]?.value.range;
+  return range ? rangeOf(text, [slice.start + range[0], slice.start + range[1]]) : undefined;
 }
 
 /** Returns the line of a field in a file with one document, or of its nearest parent if it is missing. */

@@ -41,6 +41,8 @@ export default {
     containerName:
       'A container named {{what}} exists, even if it has stopped. Remove it first with “docker rm -f {{what}}”, or use another name.',
     taintExists: 'The node already has the taint {{what}}. To remove a taint, end the command with “-”, as in {{what}}-',
+    nodePortRange: 'A nodePort must be in the range {{what}}. Choose one there, or leave the line out to get a free one.',
+    nodePortType: 'Only a Service of the type NodePort or LoadBalancer can have a nodePort. Set its type too.',
     probeAction: 'The {{what}} does not say how to check the container. It needs one of httpGet, tcpSocket, grpc or exec.',
     hookAction: 'The {{what}} hook does not say what to do. It needs one of exec, httpGet or sleep.',
     volumeSource: 'The volume does not say where its data is. It needs a source, such as hostPath, nfs or csi.',

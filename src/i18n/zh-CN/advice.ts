@@ -38,6 +38,8 @@ export default {
     withServiceRange: '{{sentence}}集群会从 {{range}} 中另选地址。',
     containerName: '已经有一个叫 {{what}} 的容器（停止的也算）。请先用“docker rm -f {{what}}”删除它，或者换一个名字。',
     taintExists: '节点上已经有污点 {{what}}。要去掉污点，请在命令末尾加上“-”，如 {{what}}-',
+    nodePortRange: 'nodePort 必须在 {{what}} 范围内。请换一个范围内的端口，或者删掉这一行，让集群自动分配。',
+    nodePortType: '只有 NodePort 或 LoadBalancer 类型的 Service 才能设置 nodePort。请同时修改 type。',
     probeAction: '{{what}} 没有说明怎样检查容器。它需要 httpGet、tcpSocket、grpc 或 exec 中的一个。',
     hookAction: '{{what}} 回调没有说明要做什么。它需要 exec、httpGet 或 sleep 中的一个。',
     volumeSource: '这个卷没有说明数据存在哪里。它需要一个来源，如 hostPath、nfs 或 csi。',

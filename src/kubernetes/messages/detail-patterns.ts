@@ -10,7 +10,13 @@ export const DETAIL_PATTERNS = [
   pattern('noObject', /\(NotFound\): (?!namespaces)\S+ "(.+?)" not found/, 'name'),
   pattern('taintExists', /already has (\S+) taint\(s\) with same effect/, 'name'),
   pattern('labelExists', /'(.+?)' already has a value .* --overwrite is false/, 'name'),
-  pattern('unknownFlag', /(?:unknown flag|unrecognized option): (\S+)/, 'name'),
+  // unknown flag: --replica, unrecognized option '--quite', and curl: option --slient: is unknown
+  pattern('unknownFlag', /(?:unknown flag|unrecognized option):? '?([^\s']+)|option (\S+): is unknown/, 'name'),
+  pattern('unknownLetter', /(?:invalid option --|unknown shorthand flag:) '(.)'/, 'letter'),
+  pattern('requiredFlag', /required flag\(s\) "([\w-]+)"/, 'name'),
+  pattern('badSelector', /label selector "([^"]*)".*unable to parse requirement/, 'selector'),
+  // Apply failed with 1 conflict: conflict with "kubectl" with subresource "scale" using apps/v1: .spec.replicas
+  pattern('changedByOther', /conflicts? with "([a-z]+)[^"]*"[^:]*:\s+(?:- )?\.(\S+)/, 'manager', 'path'),
   pattern('noShellCommand', /([^\s:]+): command not found/, 'name'),
   pattern('notManifest', /apiVersion not set, kind not set/),
   pattern('emptyName', /resource name may not be empty/),
@@ -21,6 +27,8 @@ export const DETAIL_PATTERNS = [
   pattern('oldIngress', /unknown field "\S*[bB]ackend(?:\.service(?:Name|Port))?"/),
   pattern('statefulField', /unknown field "spec\.(volumeClaimTemplates|serviceName|podManagementPolicy)"/, 'field'),
   pattern('clusterIp', /failed to allocate IP (\S+): (?:the )?provided /, 'address'),
+  pattern('nodePortRange', /nodePort: Invalid value: .*The range of valid ports is (\d+-\d+)/, 'range'),
+  pattern('nodePortType', /nodePort: Forbidden: may not be used when `type` is 'ClusterIP'/),
   pattern('probeAction', /(\w+Probe): Required value: must specify a handler type/, 'field'),
   pattern('hookAction', /(postStart|preStop): Required value: must specify a handler type/, 'field'),
   pattern('volumeSource', /Required value: must specify a volume type/),
@@ -35,7 +43,6 @@ export const DETAIL_PATTERNS = [
   pattern('otherShape', /cannot unmarshal|cannot convert \w+ to|list element types are not identical/),
   pattern('mergeKey', /does not contain declared merge key: (\w+)/, 'key'),
   // Values of the wrong form.
-  pattern('quantity', /quantities must match the regular expression|unable to parse quantity's suffix/),
   pattern('subdomain', /RFC 1123 subdomain must/),
   pattern('dnsLabel', /RFC 1123 label must|DNS-1035 label must/),
   pattern('labelText', /a valid label must|name part must consist|a valid config key must/),

@@ -46,9 +46,11 @@ export const CLUSTER_PATTERNS = [
   pattern('incompleteField', /is invalid:[\s*[]*([\w.[\]/-]+): Required value: /, 'field'),
   pattern('requiredField', /is invalid:[\s*[]*([\w.[\]/-]+): Required value/, 'field'),
   pattern('selectorMismatch', /`selector` does not match template `labels`/),
-  pattern('invalidField', /is invalid:[\s*[]*([\w.[\]/-]+):/, 'field'),
+  pattern('quantity', /quantities must match the regular expression|unable to parse (?:quantity's suffix|numeric part of quantity)/),
+  // An error in a patch names no field of the user's.
+  pattern('invalidField', /is invalid:[\s*[]*(?!patch:)([\w.[\]/-]+):/, 'field'),
   pattern('notBase64', /illegal base64 data/),
-  pattern('wrongType', /cannot unmarshal|cannot be handled as a/),
+  pattern('wrongType', /cannot unmarshal|cannot be handled as a|unrecognized type: |cannot restore (?:slice|map|struct)/),
   pattern('timeout', /Timeout|request timed out|deadline exceeded/),
   // The kubelet and the storage controllers.
   pattern('noConfigMap', /configmap "([^"]+)" not found/, 'missing'),

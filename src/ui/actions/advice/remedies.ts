@@ -30,6 +30,8 @@ const JARGON: Remedies = {
   clusterIp: 'clusterIp',
   container_nameTaken: 'containerName',
   taintExists: 'taintExists',
+  nodePortRange: 'nodePortRange',
+  nodePortType: 'nodePortType',
   probeAction: 'probeAction',
   hookAction: 'hookAction',
   volumeSource: 'volumeSource',

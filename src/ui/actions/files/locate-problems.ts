@@ -1,6 +1,7 @@
 // Finds the problems that kubectl reports in the files that it read.
 import type { TextRange } from '../../../base/text-range.ts';
 import { nameForKubectl } from '../../../scenes/project/targets.ts';
+import type { ValueType } from '../../../yaml/invalid-values.ts';
 import type { FieldProblem } from '../session/editor-port.ts';
 import type { EditorFile } from './files.ts';
 
@@ -13,6 +14,13 @@ export interface LocatedProblem {
 }
 
 const UNKNOWN = /unknown field "(.+?)"/;
+
+/** These errors name no field, but only the type that a value should have. */
+const UNPLACED: readonly (readonly [message: RegExp, type: ValueType])[] = [
+  [/quantities must match|unable to parse (?:numeric part of )?quantity/, 'quantity'],
+  [/unrecognized type: int/, 'integer'],
+  [/unrecognized type: string/, 'text'],
+];
 
 /** Admission refuses a pod for these missing objects without naming the field that refers to them. */
 const REFERENCES: readonly (readonly [message: RegExp, field: string])[] = [
@@ -36,11 +44,13 @@ function pathOf({ item, field, message }: FieldProblem): string {
 export const MAX_PROBLEMS = 40;
 
 async function locateInFile(problem: FieldProblem, file: EditorFile): Promise<LocatedProblem> {
-  const { locateField } = await import('../../../yaml/locate-field.ts');
+  const { locateField, locateInvalidValue } = await import('../../../yaml/locate-field.ts');
   const { line, column } = problem;
   const given =
     line > 0 ? { startLine: line, startColumn: Math.max(1, column), endLine: line, endColumn: Math.max(1, column) + 1 } : undefined;
-  const range = given ?? locateField(file.text, problem.document, pathOf(problem), UNKNOWN.test(problem.message));
+  const type = UNPLACED.find(([pattern]) => pattern.test(problem.message))?.[1];
+  const invalid = type && locateInvalidValue(file.text, problem.document, type);
+  const range = given ?? invalid ?? locateField(file.text, problem.document, pathOf(problem), UNKNOWN.test(problem.message));
   return { problem, fileId: file.id, ...(range && { range }) };
 }
 

@@ -124,3 +124,78 @@ test("the terminal keeps the real refusal of an address, and names the cluster's
   expect(output).toContain('the provided network does not match the current range');
   expect((await adviseOnCommand(line, output, terminal.around))?.sentence).toMatch(/Remove clusterIP.* from 10\.96\.0\.0\/16\.$/);
 });
+
+const CACHE = `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: cache
+spec:
+  replicas: 1
+  selector:
+    matchLabels: {app: cache}
+  template:
+    metadata:
+      labels: {app: cache}
+    spec:
+      containers:
+        - name: cache
+          image: nginx:1.27
+          resources:
+            requests: {cpu: 100m, memory: 64Mi}
+            limits: {ephemeral-storage: 2Gi}
+      volumes:
+        - name: files
+          emptyDir: {sizeLimit: 1Gi}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: book}
+spec:
+  accessModes: [ReadWriteOnce]
+  resources:
+    requests: {storage: 3Gi}
+---
+apiVersion: v1
+kind: ResourceQuota
+metadata: {name: team, namespace: kube-public}
+spec:
+  hard: {requests.cpu: 4}
+`;
+
+/** Returns the advice on a slip in a new object, and in one that exists, which kubectl patches. */
+async function adviceOnSlip(right: string, written: string): Promise<readonly (Advice | undefined)[]> {
+  const text = CACHE.replace(right, written);
+  const [created] = await adviceOn(text);
+  player.playToOutcome(apply(CACHE));
+  const [patched] = await adviceOn(text);
+  player.send({ type: 'undo' });
+  return [created, patched];
+}
+
+const lineOf = (part: string): number => CACHE.split('\n').findIndex((line) => line.includes(part)) + 1;
+
+test.each([
+  ['1Gi', '1GB', true],
+  ['64Mi', '64 mb', true],
+  ['100m', '100 m', true],
+  ['2Gi', '2gi', true],
+  ['3Gi', '3g', true],
+  ['cpu: 4', 'cpu: 4 cores', true],
+  ['1Gi', 'one', false],
+  ['replicas: 1', 'replicas: one', false],
+])('%s written as %s is blamed on its own line', async (right, written, hasFix) => {
+  for (const advice of await adviceOnSlip(right, written)) {
+    expect(advice?.range.startLine).toBe(lineOf(right));
+    expect(advice?.mended?.()).toBe(hasFix ? CACHE : undefined);
+  }
+});
+
+test.each([
+  ['strategy.rollingUpdate.maxUnavailable: 0', 'strategy:\n    rollingUpdate:\n      maxUnavailable: 0'],
+  ['spec.paused: true', undefined],
+])('the key of %s is explained as a path', async (line, nested) => {
+  for (const advice of await adviceOnSlip('replicas: 1', line)) {
+    expect(advice).toMatchObject({ range: { startLine: lineOf('replicas') }, sentence: expect.stringContaining('is a path') });
+    expect(advice?.mended?.()).toBe(nested && CACHE.replace('replicas: 1', nested));
+  }
+});

@@ -90,8 +90,9 @@ export class DocumentChecker {
   private unknown(pair: Pair, found: string, spot: ObjectLocation): void {
     const at = spanOf(pair.key);
     const spans = [at, [at[0], Math.max(at[1], spanOf(pair.value)[1])]] as const;
-    if (found.includes('.') && Object.hasOwn(spot.schema.properties ?? {}, found.split('.', 1)[0] ?? ''))
-      return this.dotted(spans, found, spot);
+    // The path may begin here, or further up, as `spec.selector` does inside `spec`.
+    const isPath = found.includes('.') && found.split('.').some((part) => Object.hasOwn(spot.schema.properties ?? {}, part));
+    if (isPath) return this.dotted(spans, found, spot);
     const free = fieldsOf(spot.schema)
       .filter(([name, field]) => !has(spot, name) && fits(pair.value, this.resolve(field)))
       .map(([name]) => name);
@@ -116,9 +117,11 @@ export class DocumentChecker {
 
   private dotted([at, within]: readonly [Span, Span], found: string, spot: ObjectLocation): void {
     const { map } = spot;
-    const parent = map?.get(found.split('.', 1)[0], true);
+    const [first = ''] = found.split('.');
+    const beginsHere = Object.hasOwn(spot.schema.properties ?? {}, first);
+    const parent = map?.get(first, true);
     const isBlock = parent === undefined || (isMap(parent) && !parent.flow);
-    const canNest = map && !map.flow && isBlock && /^\w+(?:\.\w+)+$/.test(this.text.slice(...at));
+    const canNest = beginsHere && map && !map.flow && isBlock && /^\w+(?:\.\w+)+$/.test(this.text.slice(...at));
     const sentence = i18next.t('misfit.dotted', { ns: 'advice', found });
     const fix = canNest && { mend: () => nestDottedKey(this.text, at[0], found, map) };
     this.found.push({ at, within, sentence, isDotted: true, misses: pathIn(spot, found), ...fix });

@@ -1,6 +1,7 @@
 // Finds values that are written in the form of another place or tool. The API server accepts some of them, and the pod fails later.
 import { type Document, type Pair, type YAMLMap, isMap, isPair, isScalar, isSeq, visit } from 'yaml';
 import { lookUpImage } from '../../../../catalog/images/lookup.ts';
+import { type InvalidValue, findInvalidValues } from '../../../../yaml/invalid-values.ts';
 import type { DocumentMistake } from './document-mistake.ts';
 import { type Span, isText, spanOf } from './schema-errors.ts';
 
@@ -24,11 +25,25 @@ const BYTES_MIN = 100_000;
 const MEBIBYTES_MIN = 16;
 
 function checkMemory({ text, pair: { value } }: Field): DocumentMistake | undefined {
-  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?([kmgt]i?b?)?$/i.exec(textOf(value)) ?? [];
-  if (amount === undefined || Number(amount) === 0 || Number(amount) >= BYTES_MIN || /^[\d.]+(?:[KMGT]i|[kMGT])$/.test(textOf(value)))
-    return undefined;
-  if (unit === '') return replace('memoryBytes', text, spanOf(value), `${amount}${Number(amount) < MEBIBYTES_MIN ? 'Gi' : 'Mi'}`);
-  return replace(unit === 'm' ? 'memoryMilli' : 'memoryUnit', text, spanOf(value), `${amount}${unit.charAt(0).toUpperCase()}i`);
+  const [, amount, unit] = /^(\d+(?:\.\d+)?)(m?)$/.exec(textOf(value)) ?? [];
+  if (amount === undefined || Number(amount) === 0 || Number(amount) >= BYTES_MIN) return undefined;
+  if (unit === 'm') return replace('memoryMilli', text, spanOf(value), `${amount}Mi`);
+  return replace('memoryBytes', text, spanOf(value), `${amount}${Number(amount) < MEBIBYTES_MIN ? 'Gi' : 'Mi'}`);
+}
+
+/** Guesses the unit that was meant: `1Gi` for a size of `1GB`, and `2` or `500m` for a CPU of `2 cores` or `500 m`. */
+function meantQuantity({ name, value }: InvalidValue): string | undefined {
+  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?(\D+)$/.exec(textOf(value)) ?? [];
+  if (amount === undefined) return undefined;
+  if (!name.endsWith('cpu')) return /^[kmgt]i?b?$/i.test(unit) ? `${amount}${unit.charAt(0).toUpperCase()}i` : undefined;
+
+  if (/^(?:m|milli\w*)$/.test(unit)) return `${amount}m`;
+  return /^(?:v?cpus?|cores?|c|核)$/i.test(unit) ? amount : undefined;
+}
+
+function checkQuantity(text: string, quantity: InvalidValue): DocumentMistake | undefined {
+  const meant = meantQuantity(quantity);
+  return meant === undefined ? undefined : replace('memoryUnit', text, spanOf(quantity.value), meant);
 }
 
 function checkImage({ text, pair: { value }, owner }: Field): DocumentMistake | undefined {
@@ -92,7 +107,7 @@ const CHECKS: readonly (readonly [path: RegExp, check: (field: Field) => Documen
 ];
 
 export function findValueMistakes(text: string, document: Document): readonly DocumentMistake[] {
-  const findings: DocumentMistake[] = [];
+  const findings = findInvalidValues(document, 'quantity').flatMap((quantity) => checkQuantity(text, quantity) ?? []);
   visit(document, {
     Pair(_, pair, ancestors) {
       const owner = ancestors.at(-1);
