@@ -1,5 +1,5 @@
 id: cronjob
-revision: 3
+revision: 4
 title:
   en: 'CronJob: work on a schedule'
   zh-CN: CronJob：定时任务
@@ -74,13 +74,20 @@ tasks:
   - ask:
       en: 'You need a backup now. Run one from the same template: `kubectl create job now --from=cronjob/backup`'
       zh-CN: 现在就需要一次备份。用同一个模板运行一次：`kubectl create job now --from=cronjob/backup`
+    hints:
+      - when: { objects: { kind: job, name: now, where: { 'metadata.ownerReferences[kind=CronJob].name': { not: backup } } } }
+        text:
+          en: The Job `now` was not made from `backup`, so it does not test the backup’s template. Run `$ kubectl delete job now`, and create it with `--from`.
+          zh-CN: Job `now` 不是从 `backup` 创建的，所以没有用到备份的模板。请先运行 `$ kubectl delete job now`，再用 `--from` 创建。
     wanted:
-      en: A Job named `now` that has succeeded.
-      zh-CN: 名为 `now` 的 Job 已成功。
+      en: A Job named `now`, made from the CronJob `backup`, that has succeeded.
+      zh-CN: 从 CronJob `backup` 创建的 Job `now` 已成功。
     goal:
-      objects: { kind: job, name: now, where: { status.succeeded: 1 } }
+      objects: { kind: job, name: now, where: { 'metadata.ownerReferences[kind=CronJob].name': backup, status.succeeded: 1 } }
     solution:
       run: kubectl create job now --from=cronjob/backup
+    nearMisses:
+      - actions: { run: 'kubectl create job now --image=busybox:1.36 -- date' }
     learned:
       en: This is also the quickest way to test a CronJob.
       zh-CN: 这也是测试 CronJob 最快的办法。
