@@ -248,6 +248,7 @@ export interface ObserveQuery {
 export interface ObservedInput {
   readonly input: UserInput;
   readonly position: number;
+  readonly atUs: number;
   /** The time of the input on the cluster's clock, as in the timestamps of objects. */
   readonly unixUs: number;
   /** For a line typed into an interactive command, everything that the command has printed. */

@@ -1,7 +1,9 @@
 // Checks what a lesson tells a student: after each step of its solutions, and after a wrong value.
+import enFeedback from '../i18n/en/feedback.ts';
 import en from '../i18n/en/lessons.ts';
 import { solutionInputs } from '../lessons/feedback/actions.ts';
 import type { Feedback } from '../lessons/feedback/feedback.ts';
+import { fieldInWords } from '../lessons/feedback/field-words.ts';
 import { findOwnChanges } from '../lessons/feedback/own-changes.ts';
 import { plainObservation } from '../lessons/feedback/plain.ts';
 import { type TaskContext, contextOf, observeInputs, rightAnswer } from '../lessons/goals/check.ts';
@@ -21,13 +23,17 @@ import { PlaybackModes } from './playback-modes.ts';
 const INTERNALS = /\[[^\]]*[*=]|jsonpath| -l |\bstatus\.|\bEvent\b|\.[0-9a-f]{16}\b|undefined/;
 const OUTPUT_CODES: readonly Observation['code'][] = ['prints', 'silent', 'fails', 'podPrints', 'podSilent'];
 
+const filledIn = (text: string, values: Readonly<Record<string, unknown>>): string =>
+  text.replaceAll(/\{\{(\w+)\}\}/g, (_match, name: string) => String(values[name]));
+
 /** Lists the sentences about the cluster's state that show the checker. The other reasons quote the student, the author or the diagnosis. */
 export function internalsIn(feedback: Feedback | undefined, { lastCheck }: TaskPlayback): readonly string[] {
   const reason = feedback && 'reason' in feedback ? feedback.reason : undefined;
   const ofItems = (lastCheck?.items ?? []).flatMap(({ finding }) => (finding && plainObservation(finding)) ?? []);
 
   return [...ofItems, ...(reason?.code === 'state' ? [reason.finding] : [])].flatMap(({ code, params }) => {
-    const sentence = en.finding[code].replaceAll(/\{\{(\w+)\}\}/g, (_match, name: string) => String(params?.[name]));
+    const field = params?.['path'] === undefined ? undefined : fieldInWords(String(params['path']));
+    const sentence = filledIn(en.finding[code], { ...params, path: field && filledIn(enFeedback.field[field.word], { ...field }) });
     return INTERNALS.test(sentence) || OUTPUT_CODES.includes(code) ? `shows internals: ${sentence}` : [];
   });
 }

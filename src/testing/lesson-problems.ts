@@ -1,9 +1,10 @@
 // Plays a built-in lesson by the page's rules, for the tests of the course.
-import type { Lesson } from '../lessons/lesson.ts';
+import type { Lesson, Task } from '../lessons/lesson.ts';
 import type { ClusterDriver } from '../lessons/run/driver.ts';
 import { runExperiments } from '../lessons/run/experiment.ts';
 import { tryOtherSolutions } from '../lessons/run/other-solutions.ts';
 import { playLesson } from '../lessons/run/play.ts';
+import type { StoryFrame } from '../protocol/index.ts';
 import { hostDriver } from '../server/host-driver.ts';
 import { checkingOutcomes } from './diagnosis/red-outcomes.ts';
 import { captionFaults } from './story.ts';
@@ -14,6 +15,13 @@ export const MAIN_LESSON_IDS: readonly string[] = ['first-pod', 'first-deploymen
 interface TaskProblem {
   readonly task: number;
   readonly problem: unknown;
+}
+
+/** A student who has done everything right must be told why the caption warns of failed requests. */
+function unexplainedLosses({ learned }: Task, frames: readonly StoryFrame[]): readonly string[] {
+  const code = frames.at(-1)?.caption.code ?? '';
+  const isExplained = /\b(?:request|visit)/.test(learned?.en ?? '');
+  return /lossy$/i.test(code) && !isExplained ? [`the text does not explain the caption ${code}`] : [];
 }
 
 /** Lists unmet goals and faulty captions or outcomes. With `experiments`, also runs each task's experiments and other solutions. */
@@ -33,9 +41,10 @@ export async function findLessonProblems(lesson: Lesson, { experiments }: { read
     report(at, await runExperiments(lesson, at, start, experimentDriver));
     report(at, await tryOtherSolutions(lesson, at, start, experimentDriver));
   };
-  for await (const { at, acts, problem } of playLesson(lesson, driver, beforeTask)) {
+  for await (const { at, task, acts, problem } of playLesson(lesson, driver, beforeTask)) {
     if (problem !== undefined) report(at, [problem]);
-    report(at, captionFaults(acts.flatMap(({ frames }) => frames)));
+    const frames = acts.flatMap((act) => act.frames);
+    report(at, [...captionFaults(frames), ...unexplainedLosses(task, frames)]);
   }
   return found;
 }

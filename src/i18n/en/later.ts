@@ -13,6 +13,7 @@ export { default as explorers } from './explorers.ts';
 export { default as helm } from './helm.ts';
 export { default as hints } from './hints.ts';
 export { default as homework } from './homework.ts';
+export { default as feedback } from './feedback.ts';
 export { default as findings } from './findings.ts';
 export { default as inspector } from './inspector.ts';
 export { default as lessons } from './lessons.ts';

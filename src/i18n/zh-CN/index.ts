@@ -38,6 +38,7 @@ export { default as shortcuts } from './shortcuts.ts';
 export { default as stage } from './stage.ts';
 export { default as timeline } from './timeline.ts';
 export { default as narrator } from './narrator.ts';
+export { default as feedback } from './feedback.ts';
 export { default as findings } from './findings.ts';
 export { default as inspector } from './inspector.ts';
 export { default as terminal } from './terminal.ts';

@@ -91,6 +91,10 @@ tasks:
       - text:
           en: Put the label’s key in place of KEY, and the two values in the brackets. Keep the quotes.
           zh-CN: 把 KEY 换成标签的键，括号里写那两个值。引号要保留。
+      - when: { ran: { command: 'track ?==? ?\w' } }
+        text:
+          en: '`track=stable` tests for one value, and a comma between two tests means “and”. For “one of these”, use `in` with both values in the brackets.'
+          zh-CN: '`track=stable` 只匹配一个值，两个条件之间的逗号表示“并且”。要表示“其中之一”，请用 `in`，并把两个值都写进括号。'
       - text:
           en: Type `$ kubectl get pods -l "track in (stable,canary)"`
           zh-CN: 输入 `$ kubectl get pods -l "track in (stable,canary)"`
@@ -191,6 +195,10 @@ tasks:
       - text:
           en: Use `kubectl` with `label` again. Changing a label that exists needs `--overwrite`.
           zh-CN: 还是用 `kubectl` 的 `label` 命令。修改已有的标签要加 `--overwrite`。
+      - when: { objects: { kind: pod, name: trial, where: { metadata.labels.track: trial } } }
+        text:
+          en: The pod `trial` still has `track=trial`, so the selector does not match it.
+          zh-CN: Pod `trial` 的标签还是 `track=trial`，所以选择算符选不中它。
       - text:
           en: Type `$ kubectl label pod trial track=stable --overwrite`
           zh-CN: 输入 `$ kubectl label pod trial track=stable --overwrite`

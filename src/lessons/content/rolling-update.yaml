@@ -50,8 +50,8 @@ setup:
 
 tasks:
   - ask:
-      en: 'Four pods run nginx 1.27. Change the image to `nginx:1.28` in `servers.yaml` and apply it. Then click **Browser**, and watch their page change.'
-      zh-CN: '四个 Pod 运行着 nginx 1.27。在 `servers.yaml` 里把镜像改成 `nginx:1.28` 并应用。然后点击 **浏览器**，看它们的页面怎样变化。'
+      en: 'Four pods run nginx 1.27. Change the image to `nginx:1.28` in `servers.yaml` and apply it. Then click **Browser**, and see which version answers.'
+      zh-CN: '四个 Pod 运行着 nginx 1.27。在 `servers.yaml` 里把镜像改成 `nginx:1.28` 并应用。然后点击 **浏览器**，看看是哪个版本在应答。'
     hints:
       - text:
           en: 'The image is in the pod template. Change that line to `image: nginx:1.28`, and apply.'
@@ -69,8 +69,8 @@ tasks:
       apply: servers.yaml
       replace: [{ from: 'nginx:1.27', to: 'nginx:1.28' }]
     learned:
-      en: 'A changed template gets a ReplicaSet of its own. The new one scaled up step by step while the old one scaled down, so both versions answered for a while: `open http://172.18.0.2:30080`'
-      zh-CN: '模板一变，Deployment 就为它新建一个 ReplicaSet。新的逐步扩容，旧的逐步缩容，所以有一段时间两个版本都在应答：`open http://172.18.0.2:30080`'
+      en: 'A changed template gets a ReplicaSet of its own, which grew while the old one shrank, as the chart shows. Any failed visit, shown in red, met a pod that was just starting or stopping; the next lesson is about that. `open http://172.18.0.2:30080`'
+      zh-CN: '模板一变，Deployment 就为它新建一个 ReplicaSet。如图表所示，新的逐步扩容，旧的逐步缩容。如果有标红的失败访问，那是请求碰上了正在启动或停止的 Pod，下一课会讲这个问题。`open http://172.18.0.2:30080`'
 
   - ask:
       en: 'Now make a typo: use a tag that does not exist, such as `nginx:1.82`, and apply it. Wait until the pull fails and the kubelets back off.'
@@ -175,6 +175,14 @@ tasks:
       - text:
           en: The field says how many of the four pods may be missing during a rollout.
           zh-CN: 这个字段表示更新期间四个 Pod 里最多允许缺几个。
+      - when:
+          objects:
+            kind: deployment
+            name: web
+            where: { spec.strategy.rollingUpdate.maxUnavailable: &none { matches: '^(?:0|1?\d%|2[0-4]%)$' }, status.readyReplicas: 0 }
+        text:
+          en: Your `maxUnavailable` is right now, but an earlier apply has already removed the old pods. Bring them back with `$ kubectl rollout undo deployment web`, and then apply the file again.
+          zh-CN: 现在的 `maxUnavailable` 写对了，但旧 Pod 在之前应用时已经被撤光了。请先用 `$ kubectl rollout undo deployment web` 把它们恢复，再应用一次文件。
       - when: { objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].image': { not: 'nginx:1.82' } } } }
         text:
           en: To see the effect, the file must say `nginx:1.82` when you apply it.
@@ -190,7 +198,7 @@ tasks:
         kind: deployment
         name: web
         where:
-          spec.strategy.rollingUpdate.maxUnavailable: { matches: '^(?:0|1?\d%|2[0-4]%)$' }
+          spec.strategy.rollingUpdate.maxUnavailable: *none
           spec.template.spec.containers[0].image: nginx:1.82
           status.replicas: { min: 5 }
     solution:

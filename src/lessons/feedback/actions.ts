@@ -1,8 +1,9 @@
 // Compares what the student did with the actions that a task gives.
 import { nearest } from '../../base/spelling.ts';
 import { type ObservedInput, type UserInput, isQuiet } from '../../protocol/index.ts';
-import { commandLineOf, splitCommand } from '../format/command.ts';
+import { commandLineOf, formatCommand, splitCommand } from '../format/command.ts';
 import { conditionsOf } from '../goals/goal.ts';
+import { excerpt } from '../goals/observation.ts';
 import { type Act, type Deed, type Lesson, type Task, filesAfter, filesBefore, inputOf } from '../lesson.ts';
 import { PROMPT } from '../tools.ts';
 
@@ -22,6 +23,9 @@ export function wordsOf(input: UserInput): readonly string[] {
   if (input.type === 'request') return [input.http.method, input.http.url];
   return [input.type, ...Object.entries(input).flatMap(([key, value]) => (key !== 'type' && typeof value === 'string' ? value : []))];
 }
+
+/** Returns an input as a short line for a sentence. */
+export const lineOf = (input: UserInput): string => excerpt(input.type === 'kubectl' ? formatCommand(input) : wordsOf(input).join(' '), 80);
 
 /** Returns an input's words, and the text of its files. */
 export const textOf = (input: UserInput): string =>
@@ -59,6 +63,16 @@ export function mayBeLook(input: UserInput): boolean {
   return verb === undefined ? program !== 'kind' && program !== 'minikube' : LOOKING_VERBS.has(verb);
 }
 
+/** Returns the address that curl or wget calls: `web:9000` for `kubectl exec client -- wget -qO- http://web:9000/`. */
+export function addressOf(input: UserInput): string | undefined {
+  const words = wordsOf(input);
+  const last = words.at(-1) ?? '';
+  const isRequest = words.slice(0, -1).some((word) => word === 'curl' || word === 'wget');
+  // An option or its value may also come last.
+  const isAddress = /^(?:[a-z]|\d+\.\d+\.)/i.test(last) && !/^-(?:[oOHXAU]|-\w[\w-]*)$/.test(words.at(-2) ?? '');
+  return isRequest && isAddress ? last.replace(/^http:\/\//, '').replace(/(?::80)?\/?$/, '') : undefined;
+}
+
 /** Returns the file that an input applies. */
 export const appliedBy = (input: UserInput): { readonly name: string; readonly text: string } | undefined =>
   input.type === 'kubectl' && input.args[0] === 'apply' && input.files.length === 1 ? input.files[0] : undefined;
@@ -77,7 +91,9 @@ export function errorOf({ input, output }: ObservedInput): string | undefined {
   const said = lines.filter(
     (line) =>
       line.trim() !== '' &&
-      !/^(?:Warning:|Wheelhouse(?: uses|'s stand-in)|Defaulted container|command terminated|Docker host:|Unable to find image)/.test(line),
+      !/^(?:Warning:|level=WARN|Wheelhouse(?: uses|'s stand-in)|Defaulted container|command terminated|Docker host:|Unable to find image)/.test(
+        line,
+      ),
   );
   return said[0]?.endsWith('configuration of:') ? said.at(-1)?.replace(/^from server for: ".*?"/, 'error') : said[0];
 }

@@ -9,6 +9,8 @@ import { asTyped } from '../run/play.ts';
 import { canBeFinished } from '../run/restart.ts';
 import { setUp } from '../run/solve.ts';
 import { findFileSlip, findOmission, hasOtherActions } from './actions.ts';
+import { fieldInWords } from './field-words.ts';
+import { findLookAlike } from './look-alike.ts';
 import { findOwnChanges } from './own-changes.ts';
 import { plainObservation, replaceGeneratedSuffixes } from './plain.ts';
 
@@ -45,7 +47,7 @@ test('a task without any words for feedback names each ordinary mistake', async 
   const { act, isLost } = await open({ ask: 'Run a web server.', goal: ready(1), solution: { run: CREATE } });
 
   expect(await act('kubectl get pods')).toBe('noProgress');
-  expect(await act('kubectl create deployment web')).toMatchObject({ code: 'commandFailed' });
+  expect(await act('kubectl create deployment web')).toEqual({ code: 'requiredFlag', params: { name: 'image' } });
   expect(await act(`${CREATE} -n kube-public`)).toMatchObject({
     code: 'otherNamespace',
     params: { typed: 'kube-public', meant: 'default' },
@@ -158,10 +160,26 @@ test.each([
   expect(await modes.accepting()).toHaveLength(accepting);
 });
 
-test('a field is named without selectors, and one that the cluster sets is not named', () => {
+test.each([
+  ['spec.containers[*].env[name=DB_HOST].value', { word: 'variable', key: 'DB_HOST' }],
+  ['spec.strategy.rollingUpdate.maxUnavailable', { word: 'maxUnavailable' }],
+  ['spec.taints[key=only].effect', { word: 'taint', key: 'only', part: 'effect' }],
+  ['data[index.html]', { word: 'data', key: 'index.html' }],
+  ['spec.template.spec.containers[0].readinessProbe.httpGet.port', { word: 'nested', key: 'port', part: 'httpGet' }],
+  ['spec.concurrencyPolicy', { word: 'other', key: 'concurrencyPolicy' }],
+])('the field %s is named in words', (path, words) => {
+  expect(fieldInWords(path)).toMatchObject(words);
+});
+
+test('characters that look alike are named', () => {
+  expect(findLookAlike({ typed: '-q0-', meant: '-qO-' })).toEqual({ typed: '0', meant: 'O' });
+  expect(findLookAlike({ typed: '1.27', meant: '1.28' })).toBeUndefined();
+});
+
+test('a field that the cluster sets is not named', () => {
   const plain = (path: string): unknown =>
     plainObservation({ code: 'field', params: { kind: 'Pod', name: 'a', path, value: 'x' } })?.params?.['path'];
-  expect(plain('spec.containers[*].env[name=DB_HOST].value')).toBe('env.DB_HOST.value');
+  expect(plain('spec.replicas')).toBe('spec.replicas');
   expect(plain('status.conditions[type=PodScheduled].reason')).toBeUndefined();
 });
 
@@ -217,7 +235,10 @@ test('a missing separator and a malformed file are named', async () => {
   );
 
   expect(await act('kubectl exec deploy/web wget -qO- web')).toEqual({ remark: 'noSeparator' });
-  expect(await act({ apply: 'one.yaml', changes: [['"red"', '{"b":"c"}']] })).toMatchObject({ code: 'malformedFile' });
+  expect(await act({ apply: 'one.yaml', changes: [['"red"', '{"b":"c"}']] })).toMatchObject({
+    code: 'applyRefused',
+    why: { code: 'wrongType' },
+  });
 });
 
 test('a pod that needs another name is not to be deleted, although a container has its name', async () => {

@@ -1,6 +1,6 @@
 // Decides whether a student who has not reached the goal is on the way or has missed. A miss needs evidence.
 import type { ObservedInput, UserInput } from '../../protocol/index.ts';
-import { type GoalCheck, checkGoals, holdsFor, willHold } from '../goals/check.ts';
+import { type GoalCheck, checkGoals, holdsFor, observeInputs, willHold } from '../goals/check.ts';
 import { type Goal, type SingleGoal, conditionsOf, entriesOf } from '../goals/goal.ts';
 import { Matcher } from '../goals/matcher.ts';
 import { stepGoalsOf } from '../goals/checklist.ts';
@@ -17,7 +17,10 @@ import {
   verbOf,
   wordsOf,
 } from './actions.ts';
+import { type Consequence, findConsequence } from './consequence.ts';
+import { type Effect, VAGUE_REASONS, findEffect } from './effect.ts';
 import {
+  type Miss,
   type OpenTask,
   type Reason,
   findActionReason,
@@ -27,8 +30,19 @@ import {
   findRemark,
   findStandingSlip,
   hintAfterInput,
+  otherAddress,
   unaskedDeletion,
 } from './reason.ts';
+import { switchesOf, takesBack } from './reversals.ts';
+
+/** What the page says about an attempt, in this order. */
+export interface Explanation {
+  readonly consequence?: Consequence | undefined;
+  readonly effect?: Effect | undefined;
+  readonly reason: Reason | undefined;
+  /** The position of the failed command whose error the reason explains, so that the caption need not. */
+  readonly explainsErrorAt?: number | undefined;
+}
 
 export type Feedback =
   /** `waiting`: the student has done their part, and playback has stopped before its effect. */
@@ -37,7 +51,7 @@ export type Feedback =
    * `noProgress`: the last action is not known to be a mistake, but has not helped, as a look around has not. Without a reason, the page
    * says only what is still wanted.
    */
-  | { readonly state: 'noProgress' | 'missed'; readonly reason: Reason | undefined };
+  | ({ readonly state: 'noProgress' | 'missed' } & Explanation);
 
 const ON_THE_WAY: Feedback = { state: 'onTheWay' };
 const NO_PROGRESS: Feedback = { state: 'noProgress', reason: undefined };
@@ -46,14 +60,17 @@ const NO_PROGRESS: Feedback = { state: 'noProgress', reason: undefined };
 class Attempts {
   private readonly open: OpenTask;
   private readonly inputs: readonly ObservedInput[];
+  /** The student's inputs in earlier tasks too, if one in this task may take one of them back. */
+  private readonly history: readonly ObservedInput[];
   private readonly solution: readonly UserInput[];
   private readonly given: readonly UserInput[];
   private readonly commands: readonly SingleGoal[];
 
-  constructor(open: OpenTask, inputs: readonly ObservedInput[]) {
+  constructor(open: OpenTask, inputs: readonly ObservedInput[], history: readonly ObservedInput[]) {
     const { lesson, at, task } = open;
     this.open = open;
     this.inputs = inputs;
+    this.history = history;
     this.solution = solutionInputs(lesson, at);
     this.given = [...this.solution, ...quotedInputs(task)];
     this.commands = conditionsOf([task.goal, ...stepGoalsOf(task)]).filter(({ ran }) => ran);
@@ -88,8 +105,14 @@ class Attempts {
     return this.solution.slice(0, -1).some((other) => verbOf(other) === verbOf(input) && appliedBy(other)?.name === appliedBy(input)?.name);
   }
 
-  /** Whether an input only deletes what the student has created in this task, as a correction begins. */
+  /** Whether an input only takes back a change of the student's own, or deletes what they have created, as a correction begins. */
   isCleanUp(observed: ObservedInput): boolean {
+    const { lesson, at } = this.open;
+    const asked = lesson.tasks.slice(0, at + 1).flatMap((_task, index) => solutionInputs(lesson, index));
+    const unasked = this.history.filter(({ input }) => !asked.some((other) => isSameAction(input, other)));
+    // Removing what a task has asked for is no correction, and neither is a slip in a removal that this task asks for.
+    if (takesBack(observed, unasked) && !findSlip(observed.input, this.given, this.open.task)?.meant.endsWith('-')) return true;
+
     const names = removedBy(observed);
     // A container of an earlier task may hold the name that the solution needs.
     const created = [...this.inputs, ...this.solution.map((input) => ({ input }))].flatMap(madeBy);
@@ -186,6 +209,34 @@ async function missOfAnswer(open: OpenTask, attempt: ObservedInput | undefined):
   return open.context.answer === undefined ? undefined : { state: 'missed', reason: await findAnswerReason(open) };
 }
 
+/** These reasons leave the explanation of an error to the command's output, or speak of something else. */
+const BESIDE_THE_ERROR: ReadonlySet<Reason['code']> = new Set([
+  ...VAGUE_REASONS,
+  'commandFailed',
+  'applyFailed',
+  'fileUnchanged',
+  'otherFile',
+  'doubtfulValue',
+  'hint',
+  'diagnosis',
+  'state',
+] as const);
+
+async function explain(state: 'noProgress' | 'missed', miss: Miss, reason: Reason | undefined): Promise<Feedback> {
+  const { attempt } = miss;
+  const hasFailed = attempt !== undefined && errorOf(attempt) !== undefined;
+  if (hasFailed && reason && !BESIDE_THE_ERROR.has(reason.code)) return { state, reason, explainsErrorAt: attempt.position };
+
+  const consequence = state === 'missed' ? await findConsequence(miss) : undefined;
+  const effect = findEffect(miss, reason);
+  return { state, consequence, effect, reason: effect && reason && VAGUE_REASONS.has(reason.code) ? undefined : reason };
+}
+
+async function historyOf({ cluster, context }: OpenTask, inputs: readonly ObservedInput[]): Promise<readonly ObservedInput[]> {
+  const removesSomething = inputs.flatMap(switchesOf).some(({ isOn }) => !isOn);
+  return removesSomething ? observeInputs(cluster, { ...context, fromPosition: 0 }) : inputs;
+}
+
 /** Judges a task whose goal does not hold, with the cluster at rest. */
 export async function feedbackOn(open: OpenTask, inputs: readonly ObservedInput[], observer: Observer): Promise<Feedback> {
   const { context } = open;
@@ -194,7 +245,7 @@ export async function feedbackOn(open: OpenTask, inputs: readonly ObservedInput[
   if (inputs.length === 0 && context.answer === undefined) return NO_PROGRESS;
 
   const checks = await checkParts(open);
-  const attempts = new Attempts(open, inputs);
+  const attempts = new Attempts(open, inputs, await historyOf(open, inputs));
   const attempt = attempts.last;
   const next = checks.steps.find(({ holds }) => !holds);
   const unmet = [checks.kept, checks.clues, ...checks.steps].filter(({ holds }) => !holds);
@@ -208,11 +259,11 @@ export async function feedbackOn(open: OpenTask, inputs: readonly ObservedInput[
     const isExpected = attempts.isExpected(latest) || attempts.isCleanUp(latest);
     const isOnTheWay = hasTicked || isExpected;
     const miss = { ...open, attempt: latest, inputs, unmet };
-    if (!isOnTheWay) return { state: 'noProgress', reason: await findRemark(miss) };
+    if (!isOnTheWay) return explain('noProgress', miss, await findRemark(miss));
 
     // Without the author's steps, a part of the goal may be met in a way that rules out the rest.
     const isDoubtful = !isExpected && !open.task.steps;
-    const reason = findStandingSlip(miss) ?? (isDoubtful ? await hintAfterInput(miss) : undefined);
+    const reason = findStandingSlip(miss) ?? otherAddress(miss) ?? (isDoubtful ? await hintAfterInput(miss) : undefined);
     return reason ? { state: 'noProgress', reason } : ON_THE_WAY;
   };
 
@@ -226,5 +277,5 @@ export async function feedbackOn(open: OpenTask, inputs: readonly ObservedInput[
     if (!observer.isWorthWaiting) return { state: 'noProgress', reason: await findActionReason(miss) };
     if (await needsOnlyTime(open, checks, observer.isWorthWaiting)) return { state: 'waiting' };
   }
-  return { state: 'missed', reason: await findReason(miss) };
+  return explain('missed', miss, await findReason(miss));
 }

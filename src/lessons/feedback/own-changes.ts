@@ -2,6 +2,7 @@
 import type { ObservedInput, UserInput } from '../../protocol/index.ts';
 import type { Lesson } from '../lesson.ts';
 import { changedBy, createdBy, deletedBy, mayBeLook, mentions, quotedInputs, solutionInputs, textOf, verbOf, wordsOf } from './actions.ts';
+import { isSameSwitch, switchesOf } from './reversals.ts';
 
 export interface PastInput extends Pick<ObservedInput, 'input' | 'output'> {
   /** A task was done after this input, so it is a way that the lesson accepts. */
@@ -16,6 +17,23 @@ function isAskedDeletion(name: string, given: readonly UserInput[]): boolean {
   return deletions.some((input) => mentions(textOf(input), name) || wordsOf(input).some((word) => SELECTING.test(word)));
 }
 
+/** Leaves out each change that a later input has taken back, and that input. Removing what the student has not added stays. */
+function withoutReversed(inputs: readonly PastInput[]): readonly PastInput[] {
+  const standing: PastInput[] = [];
+  for (const past of inputs) {
+    const switches = switchesOf(past);
+    const isTakenBack = (earlier: PastInput): boolean => {
+      const added = switchesOf(earlier);
+      return added.length > 0 && added.every((on) => on.isOn && switches.some((off) => !off.isOn && isSameSwitch(on, off)));
+    };
+    // Taking back what has solved a task is a change of its own.
+    const index = standing.findLastIndex((earlier) => !earlier.hasSolvedTask && isTakenBack(earlier));
+    if (index < 0) standing.push(past);
+    else standing.splice(index, 1);
+  }
+  return standing;
+}
+
 /** Returns the names of what the student has deleted, changed or broken besides the actions of the tasks up to `at`. */
 export function findOwnChanges(lesson: Lesson, at: number, inputs: readonly PastInput[]): readonly string[] {
   const tasks = lesson.tasks.slice(0, at + 1);
@@ -24,7 +42,7 @@ export function findOwnChanges(lesson: Lesson, at: number, inputs: readonly Past
   const asked = [...given.map(textOf), ...tasks.map(({ ask }) => ask.en)].join('\n');
 
   const names = new Set<string>();
-  for (const past of inputs.filter(({ input }) => !mayBeLook(input))) {
+  for (const past of withoutReversed(inputs.filter(({ input }) => !mayBeLook(input)))) {
     const { input, hasSolvedTask } = past;
     for (const name of createdBy(past)) names.delete(name);
 

@@ -1,5 +1,4 @@
 // Turns what a condition found into something that a student can read. Authors get the finding itself, with its paths and outputs.
-import { parseFieldPath } from '../../kubernetes/field-path.ts';
 import type { Observation } from '../goals/observation.ts';
 
 /** These findings quote a command that the student did not type, or a shell's whole output. */
@@ -12,17 +11,6 @@ const GENERATED_SUFFIX = /(?<=\w)(?:-[b-z2-9]{6,10})?-[b-df-hj-np-tv-xz24-9]{5}(
 
 /** Replaces the random end of each pod's name in a text. */
 export const replaceGeneratedSuffixes = (text: string, replacement: string): string => text.replaceAll(GENERATED_SUFFIX, replacement);
-
-/** Names a field by the end of its path: `spec.containers[*].env[name=DB_HOST].value` becomes `env.DB_HOST.value`. */
-function fieldName(path: string): string {
-  const steps = parseFieldPath(path);
-  const lastList = steps.findLastIndex((step) => step.kind !== 'key' || step.key === '*');
-  const names = steps.slice(Math.max(0, lastList - 1)).flatMap((step) => {
-    if (step.kind === 'match') return Object.values(step.fields);
-    return step.kind === 'key' && step.key !== '*' ? step.key : [];
-  });
-  return names.join('.');
-}
 
 function plainField({ code, params = {}, objectKey }: Observation): Observation | undefined {
   const { kind = '', name = '', value = '' } = params;
@@ -42,10 +30,10 @@ function plainField({ code, params = {}, objectKey }: Observation): Observation 
   // The student does not write these fields, and would not recognise them.
   const isSetByCluster = /^status|\.conditions|ownerReferences|deletionTimestamp|holderIdentity/.test(path);
   const isUnreadable = /^[[{]|…$/.test(String(value)) || path.endsWith(']');
-  return isSetByCluster || isUnreadable ? undefined : { code, params: { ...about, value, path: fieldName(path) } };
+  return isSetByCluster || isUnreadable ? undefined : { code, params: { ...about, value, path } };
 }
 
-/** Returns a finding in a student's terms, or undefined if it has none. */
+/** Returns a finding in a student's terms, or undefined if it has none. The page puts the `path` of a field into words. */
 export function plainObservation(finding: Observation): Observation | undefined {
   const { code, params = {} } = finding;
   const file = / cat \/sys\/fs\/cgroup\/([\w.]+\.max)$/.exec(String(params['command']))?.[1];

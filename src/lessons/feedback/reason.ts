@@ -8,13 +8,13 @@ import type { Finding } from '../../protocol/diagnosis.ts';
 import { type ObservedInput, type UserInput, isQuiet } from '../../protocol/index.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import type { WorldClient } from '../../state/worker-client.ts';
-import { formatCommand } from '../format/command.ts';
-import { type GoalCheck, type TaskContext, checkGoal, holdsFor } from '../goals/check.ts';
+import { type GoalCheck, type TaskContext, checkGoal, checkGoals, holdsFor } from '../goals/check.ts';
 import { type Observation, excerpt } from '../goals/observation.ts';
 import { type SingleGoal, conditionsOf } from '../goals/goal.ts';
 import { type Deed, type Lesson, type Text, filesBefore } from '../lesson.ts';
 import {
   type Slip,
+  addressOf,
   appliedBy,
   changedBy,
   createdBy,
@@ -28,6 +28,7 @@ import {
   findTypo,
   isSameAction,
   isTypo,
+  lineOf,
   mayBeLook,
   mentions,
   namespaceOf,
@@ -37,18 +38,19 @@ import {
   verbOf,
   wordsOf,
 } from './actions.ts';
-import { type KnownError, findKnownError } from './errors.ts';
+import { type Failure, type KnownError, describeFailure, findKnownError } from './errors.ts';
+import { findLookAlike } from './look-alike.ts';
 import { plainObservation, replaceGeneratedSuffixes } from './plain.ts';
 
 export type Reason =
-  | { readonly code: 'slip' | 'typo'; readonly params: Slip }
-  | { readonly code: 'commandFailed' | 'applyFailed'; readonly params: { readonly name: string; readonly error: string } }
+  | { readonly code: 'slip' | 'typo' | 'otherAddress'; readonly params: Slip }
+  | Failure
   | KnownError
   | { readonly code: 'doubtfulValue'; readonly params: { readonly name: string; readonly typed: string } }
   | { readonly code: 'fileUnchanged' | 'deleted' | 'omission' | 'otherObject'; readonly params: { readonly name: string } }
   | { readonly code: 'otherResult' | 'otherCommand' | 'outsideContainer' | 'outsideNode'; readonly params: { readonly name: string } }
   | { readonly code: 'extraNamespace' | 'noNamespace' | 'noMatch' | 'doubtfulWord'; readonly params: { readonly name: string } }
-  | { readonly code: 'malformedFile' | 'noSeparator' | 'otherComponent' | 'wrongOrder'; readonly params: { readonly name: string } }
+  | { readonly code: 'noSeparator' | 'otherComponent' | 'wrongOrder'; readonly params: { readonly name: string } }
   | { readonly code: 'immutable' | 'keptName' | 'otherAnswer'; readonly params: { readonly kind: string; readonly name: string } }
   | { readonly code: 'otherFile'; readonly params: { readonly name: string; readonly meant: string } }
   | { readonly code: 'otherName' | 'otherNamespace'; readonly params: Slip & { readonly kind: string; readonly name: string } }
@@ -78,12 +80,7 @@ export interface Miss extends OpenTask {
   readonly unmet: readonly GoalCheck[];
 }
 
-const ERROR_MAX = 160;
 const ANSWERED_KINDS: readonly string[] = ['services', 'deployments', 'pods', 'nodes', 'configmaps'];
-/** The API server's long opening for a value of the wrong form. */
-const DECODING_PREFIX = /^.* cannot be handled as a \w+: /;
-/** These errors quote Go's types or a whole patch. The editor explains them, with the line. */
-const MALFORMED = /cannot unmarshal|Invalid value: "map\[|strict decoding error|error converting YAML/;
 /** These states name the fault, and not only its symptom. */
 const CAUSES: ReadonlySet<Observation['code']> = new Set(['field', 'unset', 'closed', 'nameDenied', 'routeDenied', 'servicePortUnknown']);
 /** These states describe the cluster. The others only say that something was not done, as the task's steps do. */
@@ -99,10 +96,8 @@ const NOT_STATES: ReadonlySet<Observation['code']> = new Set([
   'noVisit',
 ]);
 
-const lineOf = (input: UserInput): string => excerpt(input.type === 'kubectl' ? formatCommand(input) : wordsOf(input).join(' '), 80);
-
 /** Returns all that a task says, gives and checks. A name that is not in it has nothing to do with the task. */
-const wholeTaskOf = ({ lesson, at, task }: OpenTask): string =>
+export const wholeTaskOf = ({ lesson, at, task }: OpenTask): string =>
   [task.ask.en, task.wanted?.en, JSON.stringify(task.goal), ...solutionInputs(lesson, at).map(textOf)].join('\n');
 
 /** Returns the quoted commands that are to be run as they stand. The solution changes a word of one that is only a starting point. */
@@ -115,7 +110,8 @@ function slipIn(miss: Miss): Reason | undefined {
   if (!attempt || [...solution, ...quotedInputs(task)].some((input) => isSameAction(input, attempt.input))) return undefined;
 
   const given = [...solution, ...literalInputs(miss)];
-  const params = findSlip(attempt.input, given, task);
+  const otherWord = findOtherWord(attempt.input, given);
+  const params = otherWord && findLookAlike(otherWord) ? otherWord : findSlip(attempt.input, given, task);
   if (params) return { code: 'slip', params };
 
   const name = findOmission(attempt.input, given, task);
@@ -224,7 +220,9 @@ function emptySelection({ attempt }: Miss): Reason | undefined {
 /** The student has deleted something that nothing replaces, or a pod although the goal lacks another object. */
 function otherDeletion(miss: Miss): Reason | undefined {
   const { code, params } = stateOf(miss)?.finding ?? {};
-  if (!miss.attempt || deletedBy(miss.attempt).includes(String(params?.['name']))) return undefined;
+  // The state then names the deleted object itself, and not another kind of object with its name.
+  const isStateOfDeleted = code !== 'field' && code !== 'unset' && code !== 'readyPods';
+  if (!miss.attempt || (isStateOfDeleted && deletedBy(miss.attempt).includes(String(params?.['name'])))) return undefined;
 
   const isPod = miss.attempt.output?.stdout.startsWith('pod "') === true;
   return code === 'notThere' || !isPod ? unaskedDeletion(miss) : undefined;
@@ -246,15 +244,19 @@ function otherComponent({ lesson, at, attempt }: Miss): Reason | undefined {
   return isAsked ? undefined : { code: 'otherComponent', params: { name } };
 }
 
-function failureOf({ attempt }: Miss): Reason | undefined {
-  const error = attempt && errorOf(attempt);
-  if (!attempt || error === undefined) return undefined;
+const failureOf = ({ attempt }: Miss): Reason | undefined =>
+  attempt && errorOf(attempt) !== undefined ? describeFailure(attempt) : undefined;
 
-  const file = appliedBy(attempt.input);
-  if (file && MALFORMED.test(error)) return { code: 'malformedFile', params: { name: file.name } };
+/** A request has failed, or still waits, and its address is not the one that the task names. */
+export function otherAddress({ lesson, at, task, attempt }: Miss): Reason | undefined {
+  const typed = attempt && attempt.output?.exitCode !== 0 ? addressOf(attempt.input) : undefined;
+  const given = solutionInputs(lesson, at).flatMap((input) => addressOf(input) ?? []);
+  const meant = given.findLast((address) => task.ask.en.includes(address));
+  if (typed === undefined || meant === undefined) return undefined;
 
-  const params = { name: file?.name ?? lineOf(attempt.input), error: excerpt(error.replace(DECODING_PREFIX, ''), ERROR_MAX) };
-  return { code: file ? 'applyFailed' : 'commandFailed', params };
+  // A Service also answers to its longer names.
+  const isGiven = given.includes(typed.replace(/\.default(?:\.svc[a-z.]*)?/, ''));
+  return isGiven ? undefined : { code: 'otherAddress', params: { typed, meant } };
 }
 
 /** Leaves out the options and the words after them, which may stand anywhere. */
@@ -286,7 +288,9 @@ const hasObject = (manifest: string, name: string): boolean =>
 
 /** The command itself was refused, as opposed to a connection that it tried. */
 async function refusalOf(miss: Miss): Promise<Reason | undefined> {
-  const error = (miss.attempt && errorOf(miss.attempt)) ?? '';
+  const error = miss.attempt && errorOf(miss.attempt);
+  if (!miss.attempt || error === undefined) return undefined;
+
   const { kind, name } = findError(error, ['immutableObject'])?.params ?? {};
   if (kind && name) {
     const rightFiles = solutionInputs(miss.lesson, miss.at).flatMap((input) => appliedBy(input) ?? []);
@@ -298,7 +302,7 @@ async function refusalOf(miss: Miss): Promise<Reason | undefined> {
   // A timeout says nothing about the command, so the author's hint for the cluster's state is more useful.
   if (findError(error, ['serverTimeout'])) return (await fittingHint(miss)) ?? failureOf(miss);
 
-  return findKnownError(error) ?? (/^(?:error|the \S+ .*is invalid)/i.test(error) ? failureOf(miss) : undefined);
+  return findKnownError(error, miss.attempt) ?? (/^(?:error|the \S+ .*is invalid)/i.test(error) ? failureOf(miss) : undefined);
 }
 
 function wrongFile({ lesson, at, attempt }: Miss): Reason | undefined {
@@ -365,14 +369,26 @@ function namesIn(attempt: ObservedInput | undefined, culprit: SingleGoal | undef
   return new Set(texts.join(' ').split(/[^\w-]+/));
 }
 
-async function diagnosisOf({ cluster, attempt, unmet, hidesCauses }: Miss): Promise<Reason | undefined> {
+/** Whether a fault is the task's own: its goal prescribes the field at fault, and its solution leaves the fault in place. */
+async function isAskedFor({ id, fields: [field] }: Finding, { lesson, at, task, cluster, context }: Miss): Promise<boolean> {
+  const withoutIndexes = (path: string): string => path.replaceAll(/\[[^\]]*\]/g, '');
+  const prescribed = conditionsOf([task.goal, task.clues ?? []]).flatMap(({ objects }) => Object.keys(objects?.where ?? {}));
+  if (!field || !prescribed.map(withoutIndexes).includes(withoutIndexes(field.path))) return false;
+
+  const { diagnoses } = await checkGoals([], cluster, context, solutionInputs(lesson, at));
+  return diagnoses.some((finding) => finding.id === id);
+}
+
+async function diagnosisOf(miss: Miss): Promise<Reason | undefined> {
+  const { cluster, attempt, unmet, hidesCauses } = miss;
   if (hidesCauses) return undefined;
 
   const names = namesIn(attempt, unmet[0]?.culprit);
   const { findings } = await cluster.query<'findings'>({ type: 'findings' });
   const explained = findings.filter(({ verdict, cause, symptom }) => verdict === 'problem' && (cause || symptom?.code !== 'incomplete'));
-  const finding = explained.find(({ subject, affected }) => [subject, ...affected].some(({ name }) => names.has(name)));
-  return finding && { code: 'diagnosis', finding };
+  const related = explained.filter(({ subject, affected }) => [subject, ...affected].some(({ name }) => names.has(name)));
+  for (const finding of related) if (!(await isAskedFor(finding, miss))) return { code: 'diagnosis', finding };
+  return undefined;
 }
 
 export function unaskedDeletion({ lesson, at, attempt }: Pick<Miss, 'lesson' | 'at' | 'attempt'>): Reason | undefined {
@@ -413,6 +429,7 @@ const ACTION_RULES: readonly Rule[] = [
   misplacedObject,
   wrongNamespace,
   refusalOf,
+  otherAddress,
   slipInFile,
   typoIn,
   emptySelection,
@@ -442,6 +459,7 @@ const LOOK_RULES: readonly Rule[] = [
   slipIn,
   wrongNamespace,
   refusalOf,
+  otherAddress,
   findStandingSlip,
   otherWordIn,
   hintAfterInput,
@@ -466,7 +484,10 @@ export const findActionReason = (miss: Miss): Promise<Reason | undefined> => fir
 export async function findRemark(miss: Miss): Promise<Reason | undefined> {
   const { attempt, unmet } = miss;
   const isOnlyLooking = attempt && isQuiet(attempt.input) && errorOf(attempt) === undefined && !unmet[0]?.culprit?.ran;
-  return isOnlyLooking ? undefined : firstReason(LOOK_RULES, miss);
+  if (!isOnlyLooking) return firstReason(LOOK_RULES, miss);
+
+  // A look at another object than the quoted one would lead to a wrong answer.
+  return (await hintAfterInput(miss)) ?? (unmet[0]?.culprit?.answer ? otherWordIn(miss) : undefined);
 }
 
 /** Finds a line that the student ran in the terminal, although the task gives it for a container or a node. */

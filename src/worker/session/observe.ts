@@ -74,6 +74,7 @@ export function observeAnswer(
         {
           input,
           position,
+          atUs,
           unixUs: session.kernel.config.epochUs + atUs,
           ...(outputs && { output: outputOf(input.type === 'kubectlType' ? input.inputIndex : index, session) }),
         },

@@ -1,5 +1,6 @@
 import { type ComponentType, useCallback, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useEditorShown } from '../../actions/explained.ts';
 import { useShownFindings } from '../../actions/findings.ts';
 import type { Language } from '../../../i18n/index.ts';
 import { useWorld } from '../../../state/store.ts';
@@ -188,6 +189,7 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
   const needsFixing = hasNotes || answer?.lines.some(({ problem }) => problem) === true;
   // A terminal below has the same output. Problems stay here, where they link to their lines.
   const isInTerminal = terminal === 'below' && answer?.dryRun === false && !needsFixing;
+  useEditorShown(!isCovered);
   const panel = useRef<HTMLDivElement>(null);
   const hasRoom = useSize(panel).height >= ROOMY_FROM_PX[isTouch ? 'touch' : 'mouse'] * useUiScale();
   const list = useFileList(hasRoom);

@@ -1,5 +1,6 @@
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { usePointerCaption } from '../../actions/explained.ts';
 import { showFindings, shownCaption } from '../../actions/findings.ts';
 import { useLesson } from '../../../lessons/state.ts';
 import type { StoryFrame } from '../../../protocol/index.ts';
@@ -24,7 +25,8 @@ export const CaptionText = memo(function CaptionText({ frame }: { readonly frame
   const inLesson = useLesson((state) => state.lesson !== undefined);
   const hidesCauses = useLesson((state) => state.hidesCauses);
   const { openProblems, note } = frame.caption;
-  const parts = captionParts(shownCaption(frame, hidesCauses), i18n);
+  const pointer = usePointerCaption(frame);
+  const parts = captionParts(pointer ?? shownCaption(frame, hidesCauses), i18n);
   const space = i18n.language === 'en' ? ' ' : '';
   const context = parts.map(({ text }) => text).join('');
   return (

@@ -11,6 +11,7 @@ import styles from './Lessons.module.css';
 import { Words } from './Words.tsx';
 
 const CauseOf = lazyComponent(async () => (await import('../../../diagram/findings/CauseOf.tsx')).CauseOf);
+const FieldState = lazyComponent(async () => (await import('./FieldState.tsx')).FieldState, { preload: false });
 const TestCause = lazyComponent(async () => (await import('./TestCause.tsx')).TestCause, { preload: false });
 const Judged = lazyComponent(async () => (await import('./Judged.tsx')).Judged, { preload: false });
 
@@ -47,6 +48,15 @@ export function Found({ finding }: { readonly finding: Observation }): React.JSX
   const text = String(t(`finding.${shown}`, { replace: { ...params } }));
   if (finding.judgement)
     return <span className={styles['aside']}>{hidesCauses ? t('finding.notYet') : <Judged {...finding.judgement} />}</span>;
+
+  if (params?.['path'] !== undefined)
+    return (
+      <span className={styles['aside']}>
+        <FieldState finding={{ code, params }} isInTest={finding.test !== undefined} />
+        {!hidesCauses && finding.test?.diagnosis && <TestCause diagnosis={finding.test.diagnosis} />}
+        {!finding.test && hasFindings && objectKey && <CauseOf objectKey={objectKey} />}
+      </span>
+    );
 
   // The student cannot look up a pod that exists only in the test's copy.
   if (finding.test && shown !== 'notYet')

@@ -18,9 +18,9 @@ import { Words } from './Words.tsx';
 
 // The texts for the reasons of a miss are large, and no task opens with one.
 const Missed = lazyComponent(async () => (await import('./Missed.tsx')).Missed, { preload: false });
-const ReasonText = lazyComponent(async () => (await import('./Missed.tsx')).ReasonText, { preload: false });
+const ExplanationText = lazyComponent(async () => (await import('./Missed.tsx')).ExplanationText, { preload: false });
 downloadLater(Missed.preload);
-downloadLater(ReasonText.preload);
+downloadLater(ExplanationText.preload);
 // Ignore a failed download, which only costs the feedback.
 downloadLater(() => import('../../../../lessons/feedback/feedback.ts').catch(() => undefined));
 
@@ -125,11 +125,11 @@ export function FeedbackText({ task, isLost }: { readonly task: Deed; readonly i
   );
 
   if (feedback?.state === 'missed' || isLost) {
-    const reason = feedback?.state === 'missed' ? feedback.reason : undefined;
-    return <Missed reason={reason} wanted={wanted} isLost={isLost} />;
+    const explanation = feedback?.state === 'missed' ? feedback : undefined;
+    return <Missed explanation={explanation} wanted={wanted} isLost={isLost} />;
   }
 
-  const remark = feedback?.state === 'noProgress' && feedback.reason;
+  const remark = feedback?.state === 'noProgress' && (feedback.reason ?? feedback.effect) !== undefined && feedback;
   // After a step, the ticks say what is left, if the task has any.
   const isReminded = feedback?.state === 'noProgress' || (feedback?.state === 'onTheWay' && !task.steps);
   if (feedback?.state !== 'waiting' && !remark && !(isReminded && wanted)) return null;
@@ -138,7 +138,7 @@ export function FeedbackText({ task, isLost }: { readonly task: Deed; readonly i
     <div className={styles['hints']} data-testid="lesson-on-the-way">
       {remark && (
         <p>
-          <ReasonText reason={remark} />
+          <ExplanationText explanation={remark} />
         </p>
       )}
       {isReminded ? wanted : <p>{t('waiting')}</p>}

@@ -1,16 +1,29 @@
 // The words for an attempt that has missed the task's goal.
 import { useTranslation } from 'react-i18next';
 import { translateHints } from '../../../../i18n/hints.ts';
+import { findLookAlike } from '../../../../lessons/feedback/look-alike.ts';
+import type { Explanation } from '../../../../lessons/feedback/feedback.ts';
 import type { Reason } from '../../../../lessons/feedback/reason.ts';
+import { REFUSAL, useIsExplainedBelowEditor } from '../../../actions/explained.ts';
 import { sentenceOf } from '../../../diagram/findings/texts.ts';
 import { lazyComponent } from '../../../kit/lazy.tsx';
+import { FieldState, fieldText, withoutHanSpaces } from './FieldState.tsx';
 import styles from './Lessons.module.css';
 import { Words } from './Words.tsx';
 
 const Judged = lazyComponent(async () => (await import('./Judged.tsx')).Judged, { preload: false });
 
-export function ReasonText({ reason }: { readonly reason: Reason }): React.ReactNode {
-  const { t } = useTranslation('lessons');
+/** Returns the error that a reason explains, if the editor may explain it too. */
+function errorOf(reason: Reason): string | undefined {
+  if (reason.code === 'diagnosis') return reason.finding.id;
+  return reason.code === 'applyFailed' || reason.code === 'applyRefused' || reason.code === 'dottedKey' ? REFUSAL : undefined;
+}
+
+function ReasonText({ reason }: { readonly reason: Reason }): React.ReactNode {
+  const { t } = useTranslation('feedback');
+  const isBelowEditor = useIsExplainedBelowEditor(errorOf(reason));
+  if (isBelowEditor) return t(reason.code === 'diagnosis' ? 'reason.findingBelow' : 'reason.explainedBelow');
+
   switch (reason.code) {
     case 'hint':
       return <Words text={reason.text} label />;
@@ -18,26 +31,56 @@ export function ReasonText({ reason }: { readonly reason: Reason }): React.React
       return sentenceOf(reason.finding);
     case 'state':
       if (reason.finding.judgement) return <Judged {...reason.finding.judgement} />;
-      return String(t(`finding.${reason.finding.code}`, { replace: { ...reason.finding.params } }));
+      if (reason.finding.params?.['path'] !== undefined) return <FieldState finding={reason.finding} />;
+      return String(t(`finding.${reason.finding.code}`, { ns: 'lessons', replace: { ...reason.finding.params } }));
+    case 'changedByOther':
+      return withoutHanSpaces(t('reason.changedByOther', { ...reason.params, field: fieldText(reason.field) }));
+    case 'applyRefused':
+    case 'commandRefused': {
+      const why = String(t(`why.${reason.why.code}`, { ns: 'story', replace: { ...reason.why.params }, defaultValue: '' }));
+      return t(`reason.${reason.code}`, { ...reason.params, why });
+    }
+    case 'slip':
+    case 'typo': {
+      const pair = findLookAlike(reason.params);
+      if (!pair) return t(`reason.${reason.code}`, { ...reason.params });
+      return t('reason.lookAlike', { ...reason.params, wrong: t(`character.${pair.typed}`), right: t(`character.${pair.meant}`) });
+    }
     default:
       return translateHints(String(t(`reason.${reason.code}`, { replace: { ...reason.params } })));
   }
 }
 
+/** Says what has happened to the application, what the command did, and then what is wrong with it. */
+export function ExplanationText({ explanation }: { readonly explanation: Explanation }): React.JSX.Element {
+  const { t, i18n } = useTranslation('feedback');
+  const { consequence, effect, reason } = explanation;
+  const gap = i18n.language === 'en' ? ' ' : '';
+  return (
+    <>
+      {consequence && `${t(`consequence.${consequence.code}`, { replace: { ...consequence.params } })}${gap}`}
+      {effect && `${t(`effect.${effect.code}`, { ...effect.params })}${gap}`}
+      {reason && <ReasonText reason={reason} />}
+    </>
+  );
+}
+
 interface MissedProps {
-  readonly reason: Reason | undefined;
+  readonly explanation: Explanation | undefined;
   /** The paragraph that states the goal, if the task has one. */
   readonly wanted: React.ReactNode;
   readonly isLost: boolean;
 }
 
-export function Missed({ reason, wanted, isLost }: MissedProps): React.JSX.Element {
+export function Missed({ explanation, wanted, isLost }: MissedProps): React.JSX.Element {
   const { t } = useTranslation('lessons');
+  const isExplained = (explanation?.reason ?? explanation?.effect ?? explanation?.consequence) !== undefined;
   return (
     <div className={styles['missed']} data-testid="lesson-missed">
       <p>
         <strong>{t('missed.now')}</strong>
-        {reason ? <ReasonText reason={reason} /> : !isLost && t('missed.compare')}
+        {explanation && <ExplanationText explanation={explanation} />}
+        {!isExplained && !isLost && t('missed.compare')}
       </p>
       {isLost ? <p>{t('missed.lost')}</p> : wanted}
     </div>

@@ -4,6 +4,7 @@ import { Button } from '../../../kit/Button.tsx';
 import styles from '../AnswerStrip.module.css';
 import { clearAnswer, fixProblem, revealRange, useAnswers } from '../../../actions/files/answers.ts';
 import type { FieldProblem } from '../../../actions/session/editor-port.ts';
+import { REFUSAL, useExplains } from '../../../actions/explained.ts';
 import { setText, useFiles } from '../../../actions/files/files.ts';
 import type { TextRange } from '../../../../base/text-range.ts';
 import { Icon } from '../../../kit/Icon.tsx';
@@ -17,6 +18,7 @@ import { ServiceRange } from './ServiceRange.tsx';
 /** Shows a remedy for an error that has no position in the text. */
 export function Remedy({ said }: { readonly said: string }): React.JSX.Element | null {
   const remedy = remedyFor(said);
+  useExplains(remedy === undefined ? [] : [REFUSAL]);
   return remedy === undefined ? null : (
     <span className={styles['advice']} data-testid="answer-advice">
       {remedy}
@@ -37,10 +39,12 @@ export function Advice({ fileId, range, problem, review }: AdviceProps): React.J
   const { t } = useTranslation('advice');
   const { message: said, field } = problem;
   const text = useFiles((state) => state.files.find((file) => file.id === fileId)?.text ?? '');
-  if (review && mistakeAt(review.mistakes, review.text, range)) return null;
-  const advice = adviceAt(text, range, said, field);
-  const sentence = advice?.sentence ?? remedyFor(said, field);
+  const isListedAbove = review !== undefined && mistakeAt(review.mistakes, review.text, range) !== undefined;
+  const advice = isListedAbove ? undefined : adviceAt(text, range, said, field);
+  const sentence = isListedAbove ? undefined : (advice?.sentence ?? remedyFor(said, field));
+  useExplains(isListedAbove || sentence !== undefined ? [REFUSAL] : []);
   if (sentence === undefined) return null;
+
   const applyFix = (changed: string): void => {
     const { startLine, startColumn } = advice?.range ?? range;
     void fixProblem(fileId, changed, problem);
