@@ -49,27 +49,20 @@ export function Found({ finding }: { readonly finding: Observation }): React.JSX
   if (finding.judgement)
     return <span className={styles['aside']}>{hidesCauses ? t('finding.notYet') : <Judged {...finding.judgement} />}</span>;
 
-  if (params?.['path'] !== undefined)
-    return (
-      <span className={styles['aside']}>
-        <FieldState finding={{ code, params }} isInTest={finding.test !== undefined} />
-        {!hidesCauses && finding.test?.diagnosis && <TestCause diagnosis={finding.test.diagnosis} />}
-        {!finding.test && hasFindings && objectKey && <CauseOf objectKey={objectKey} />}
-      </span>
-    );
+  const field = params?.['path'] === undefined ? undefined : <FieldState finding={{ code, params }} isInTest={!!finding.test} />;
 
   // The student cannot look up a pod that exists only in the test's copy.
   if (finding.test && shown !== 'notYet')
     return (
       <span className={styles['aside']}>
-        {t('inTest', { text: replaceGeneratedSuffixes(text, '-…') })}
+        {field ?? t('inTest', { text: replaceGeneratedSuffixes(text, '-…') })}
         {!hidesCauses && finding.test.diagnosis && <TestCause diagnosis={finding.test.diagnosis} />}
       </span>
     );
 
   return (
     <span className={styles['aside']}>
-      {text}
+      {field ?? text}
       {hasFindings && objectKey && <CauseOf objectKey={objectKey} />}
     </span>
   );
