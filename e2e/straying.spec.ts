@@ -55,7 +55,9 @@ test('hints and an error leave room for the file, and a restart keeps its edits'
   await page.keyboard.insertText('  selector: app=shop');
   await page.getByTestId('apply').click();
   await page.getByTestId('lesson-hint').click();
-  await expect(page.getByTestId('lesson-missed')).toBeVisible();
+  // Only the editor explains the error.
+  for (const testId of ['lesson-missed', 'narrator'])
+    await expect(page.getByTestId(testId)).toContainText('The reason is below the editor.');
   for (const testId of ['lesson-restart-task', 'lesson-hint-text', 'lesson-missed'])
     await expect.soft(page.getByTestId(testId)).toBeInViewport({ ratio: 1 });
   await expect.soft(page.getByTestId('answer').getByRole('button', { name: 'Fix' })).toBeInViewport({ ratio: 1 });

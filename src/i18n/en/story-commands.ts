@@ -117,7 +117,7 @@ export default {
   container_databaseUsers_unchecked: 'Wheelhouse does not simulate this change of users, so the database now accepts every login.',
   container_fileRemoved: 'Done: {{path}} is gone from the container {{name}}.',
   machine_failed: 'The command failed with exit code {{exitCode}}. The terminal shows what it printed.',
-  machine_usage: 'The command does not accept these arguments. The terminal shows what it expects.',
+  machine_usage: 'The command does not accept these arguments. The terminal shows its error.',
   machine_notSimulated: 'Wheelhouse does not simulate this command or option. The terminal has the details.',
   machine_unknownHost: 'ssh knows no machine named {{name}}. Use the name of a node.',
   machine_unreachable: 'ssh has no connection to {{name}}: the machine is off or cannot be reached.',

@@ -117,7 +117,7 @@ export default {
   container_databaseUsers_unchecked: 'Wheelhouse 不模拟这种对用户的修改，所以数据库现在接受任何登录。',
   container_fileRemoved: '完成：{{path}} 已从容器 {{name}} 中删除。',
   machine_failed: '命令失败，退出码为 {{exitCode}}。它的输出见终端。',
-  machine_usage: '命令不接受这些参数，正确的用法见终端。',
+  machine_usage: '命令不接受这些参数，报错见终端。',
   machine_notSimulated: 'Wheelhouse 没有模拟这个命令或选项，详情见终端。',
   machine_unknownHost: 'ssh 找不到名为 {{name}} 的机器，请使用节点的名字。',
   machine_unreachable: 'ssh 连不上 {{name}}：这台机器已断电或无法访问。',
