@@ -79,6 +79,7 @@ interface Reasons {
   ownCluster: NoParams;
   placeholder: { text: string };
   notApplied: { message: string };
+  notRead: NoParams;
   missingFile: { file: string };
   unknownKind: { kind: string };
   uncertainCall: NoParams;

@@ -96,6 +96,14 @@ test('trial exits with 1 for a mistake, and names its line', async () => {
   expect([refused.code, refused.stdout]).toEqual([1, expect.stringContaining('pod.yaml:7: problem')]);
 });
 
+test('trial takes no word of an error for a placeholder, and names the template that fails', async () => {
+  const pasted = await run(runTrials, write('pasted', { 'pod.yaml': POD.replace('apiVersion: ', 'apiVersion:\u00A0') }));
+  expect([pasted.code, pasted.stdout]).toEqual([1, expect.stringContaining('problem: It was refused')]);
+
+  const files = { 'Chart.yaml': 'apiVersion: v2\nname: site\nversion: 1.0.0\n', 'templates/web.yaml': TEMPLATE.replace('replicas }}', 'web.replicas }}') };
+  expect((await run(runTrials, write('unrendered', files))).stdout).toContain('templates/web.yaml:6: problem');
+});
+
 test.each([
   ['damaged.zip', zipOf({ 'pod.yaml': POD }).slice(0, 60), 'damaged'],
   ['report.txt', 'My report', 'no manifest'],

@@ -64,6 +64,7 @@ export default {
     ownCluster: 'This depends on the cluster that the project was written for.',
     placeholder: '{{text}} looks like a placeholder that a script fills in.',
     notApplied: 'Wheelhouse could not take this step: {{message}}',
+    notRead: 'An error keeps its workloads from being read.',
     missingFile: '{{file}} is missing, and may have been left out because it has passwords.',
     unknownKind: '{{kind}} needs an add-on that is not simulated.',
     uncertainCall: 'This depends on an address that the program may never use.',

@@ -66,6 +66,7 @@ export default {
     ownCluster: '此项取决于项目原本使用的集群。',
     placeholder: '{{text}} 像是要由脚本替换的占位符。',
     notApplied: 'Wheelhouse 无法执行这一步：{{message}}',
+    notRead: '因为报错，读不到项目里的工作负载。',
     missingFile: '缺少 {{file}}，可能是因为含有密码而没有提交。',
     unknownKind: '{{kind}} 需要的插件没有被模拟。',
     uncertainCall: '此项取决于一个程序未必会用到的地址。',

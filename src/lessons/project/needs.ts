@@ -52,12 +52,19 @@ function namespacesOf(way: Way): readonly string[] {
   return [...new Set(named.flatMap((name) => (name !== undefined && /^[a-z\d][a-z\d-]{0,62}$/.test(name) ? name : [])))];
 }
 
-/** Helm refuses to take over a namespace that its chart defines. */
+/** Helm takes over a namespace that its chart defines only if that names the release as its owner. */
+function namespaceOfRelease(name: string, { command, namespace = 'default' }: RenderedPart): CommandLine {
+  const annotations = { 'meta.helm.sh/release-name': command.args[1], 'meta.helm.sh/release-namespace': namespace };
+  const metadata = { name, labels: { 'app.kubernetes.io/managed-by': 'Helm' }, annotations };
+  return applying({ name: `namespace-${name}.json`, text: JSON.stringify({ apiVersion: 'v1', kind: 'Namespace', metadata }) });
+}
+
 export function namespaceCommands(way: Way): readonly CommandLine[] {
-  const charts = way.filter(({ command }) => command.program === 'helm');
-  const isInChart = (name: string): boolean => namesOf(charts, 'Namespace').includes(name);
-  const missing = namespacesOf(way).filter((name) => name !== 'default' && !isSystemNamespace(name) && !isInChart(name));
-  return missing.map((name) => ({ args: ['create', 'namespace', name], files: [] }));
+  const missing = namespacesOf(way).filter((name) => name !== 'default' && !isSystemNamespace(name));
+  return missing.map((name) => {
+    const chart = way.find((part) => part.command.program === 'helm' && namesOf([part], 'Namespace').includes(name));
+    return chart ? namespaceOfRelease(name, chart) : { args: ['create', 'namespace', name], files: [] };
+  });
 }
 
 /** Lists the classes that the manifests name and do not define, among those that another cluster would have. */

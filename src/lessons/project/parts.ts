@@ -1,6 +1,8 @@
 // Lists the parts of a project that one command deploys each: folders of manifests, kustomizations and charts.
+import { groupBy } from '../../base/group-by.ts';
 import type { CommandLine, FileText } from '../../protocol/index.ts';
-import { chartCommand } from '../../scenes/project/charts.ts';
+import { type ChartCommand, chartCommand } from '../../scenes/project/charts.ts';
+import { isSecretName } from '../../scenes/project/images/passwords.ts';
 import { commonFolder, folderOf, isBelow, projectOf } from '../../scenes/project/paths.ts';
 import { type ApplyTarget, fileTarget, isToolFolder, nameForKubectl, projectTargets } from '../../scenes/project/targets.ts';
 import { type GuideCommand, isHelmInstall, pathsMeant } from './guides.ts';
@@ -33,20 +35,20 @@ function targetPart({ flags, folder, files: own }: ApplyTarget, guide: readonly 
   };
 }
 
-/** Installs a chart as its instructions do: with their release, namespace and values, as far as those need no variable. */
-function chartPart(chart: FileText, all: readonly FileText[], guide: readonly GuideCommand[]): Part | [] {
-  const usual = chartCommand(chart, all, []);
-  if (!usual) return [];
+/** Any password will do for `db.password=$PASSWORD`. Another value keeps its default. */
+function withoutVariable(setting: string): string | [] {
+  const [key = ''] = setting.split('=');
+  if (!setting.includes('$')) return setting;
+  return isSecretName(key) ? `${key}=value` : [];
+}
 
-  const folder = folderOf(chart.name);
-  const isChart = (command: GuideCommand, path = ''): boolean =>
-    pathsMeant(command, path).includes(folder) || folder.endsWith(`/${path.replaceAll(/^\.\/|\/$/g, '')}`);
-  const use = guide.find((command) => isHelmInstall(command) && isChart(command, command.words[2]));
+/** Installs a chart as one of its instructions does: with that release, namespace and values. */
+function chartPart(folder: string, usual: ChartCommand, all: readonly FileText[], use: GuideCommand | undefined): Part {
   const release = /^[a-z][a-z\d-]*$/.exec(use?.words[1] ?? '')?.[0] ?? usual.release;
 
   const paths = use?.values('-f', '--values').flatMap((path) => pathsMeant(use, path)) ?? [];
   const valueFiles = [...new Set(paths)].flatMap((path) => all.find(({ name }) => name === path) ?? []);
-  const settings = (use?.values('--set', '--set-string') ?? []).filter((setting) => !setting.includes('$'));
+  const settings = (use?.values('--set', '--set-string') ?? []).flatMap(withoutVariable);
   const args = [
     release,
     `./${folder}`,
@@ -62,6 +64,19 @@ function chartPart(chart: FileText, all: readonly FileText[], guide: readonly Gu
     namespace: use?.namespace,
     isInGuide: use !== undefined,
   };
+}
+
+/** Returns a part for each release that the instructions make of a chart. */
+function chartParts(chart: FileText, all: readonly FileText[], guide: readonly GuideCommand[]): readonly Part[] {
+  const usual = chartCommand(chart, all, []);
+  if (!usual) return [];
+
+  const folder = folderOf(chart.name);
+  const isChart = (command: GuideCommand, path = ''): boolean =>
+    pathsMeant(command, path).includes(folder) || folder.endsWith(`/${path.replaceAll(/^\.\/|\/$/g, '')}`);
+  const uses = guide.filter((command) => isHelmInstall(command) && isChart(command, command.words[2]));
+  const firstUses = [...groupBy(uses, ({ words }) => words[1]).values()].map(([use]) => use);
+  return (uses.length > 0 ? firstUses : [undefined]).map((use) => chartPart(folder, usual, all, use));
 }
 
 /** Leaves out the folders of tools, unless there is nothing else. */
@@ -89,5 +104,5 @@ export function partsOf(files: readonly FileText[], guide: readonly GuideCommand
   const targets = application.filter((target) => !isBase(target) || targetPart(target, guide).isInGuide);
 
   const sources = outsideTools([...targets, ...topCharts(files)], (each) => ('flags' in each ? each.folder : folderOf(each.name)));
-  return sources.flatMap((each) => ('flags' in each ? targetPart(each, guide) : chartPart(each, files, guide)));
+  return sources.flatMap((each) => ('flags' in each ? targetPart(each, guide) : chartParts(each, files, guide)));
 }

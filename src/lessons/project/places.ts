@@ -2,6 +2,7 @@
 import type { FieldName } from '../../protocol/diagnosis.ts';
 import type { FieldProblem, FileText } from '../../protocol/index.ts';
 import type { ReleaseOrigin } from '../../protocol/releases.ts';
+import type { Reason } from '../../protocol/review.ts';
 import { findInFiles } from '../../scenes/findings/places.ts';
 import { locatePlace } from '../../scenes/project/charts.ts';
 import { locateField, locateObjects } from '../../yaml/locate-field.ts';
@@ -10,6 +11,7 @@ import type { FilePlace } from './project.ts';
 export interface Placed {
   readonly fields?: readonly FieldName[] | undefined;
   readonly origins?: readonly ReleaseOrigin[] | undefined;
+  readonly reason?: Reason;
   readonly problem?: FieldProblem | undefined;
 }
 
@@ -34,9 +36,17 @@ function placeOfProblem({ file: path, document, object, field, line }: FieldProb
   return kind === undefined ? undefined : placeOfField({ key: '', kind, namespace: '', name, path: field }, files);
 }
 
+/** Helm's error ends with the template that failed, as in `shop/templates/_helpers.tpl:2:10`. */
+function placeOfTemplate(message: string, files: readonly FileText[]): FilePlace | undefined {
+  const [, path, line = '1'] = [...message.matchAll(/(\/templates\/[\w./-]+\w)(?::(\d+))?/g)].at(-1) ?? [];
+  const file = path === undefined ? undefined : files.find(({ name }) => name.endsWith(path));
+  return file && { file: file.name, line: Number(line) };
+}
+
 /** `files` are those that were applied. A field that is missing is placed at the nearest one above it. */
-export function placeIn(files: readonly FileText[], { fields = [], origins = [], problem }: Placed): FilePlace | undefined {
+export function placeIn(files: readonly FileText[], { fields = [], origins = [], reason, problem }: Placed): FilePlace | undefined {
   if (problem) return placeOfProblem(problem, files);
+  if (fields.length === 0 && reason && 'message' in reason.params) return placeOfTemplate(reason.params.message, files);
 
   const isOfChart = origins.length > 0 && !fields[0]?.source;
   const [place] = [

@@ -1,7 +1,7 @@
 // Works out the ways to apply a project. Parts that define the same workload, such as `dev` and `prod`, are alternatives.
 import { lastPartOf } from '../../catalog/images/reference.ts';
 import { pulledImage } from '../../catalog/images/registry.ts';
-import type { FileText } from '../../protocol/index.ts';
+import type { CommandLine, FileText } from '../../protocol/index.ts';
 import { imagesIn } from '../../scenes/project/images/manifests.ts';
 import { workloadsIn } from '../../scenes/project/targets.ts';
 import { DEFAULT_CONFIG } from '../../state/config.ts';
@@ -25,10 +25,40 @@ const PARTS_MAX = 30;
 const WAYS_MAX = 3;
 const RENDER_US = 60_000_000;
 
+async function printed(command: CommandLine, driver: ClusterDriver): Promise<string> {
+  return (await driver.query<'tryOut'>({ type: 'tryOut', ...command, patienceUs: RENDER_US })).stdout;
+}
+
+/** Dependencies cannot be downloaded here, so the install fails. The chart's own templates can still be reviewed. */
+function withoutDependencies(command: CommandLine): CommandLine {
+  const files = command.files.map(({ name, text }) => ({
+    name,
+    text: name.endsWith('/Chart.yaml') ? text.replace(/^dependencies:.*(?:\r?\n(?:[ #-].*)?)*/m, '') : text,
+  }));
+  return { ...command, files };
+}
+
+/** A chart that puts some of its objects into one namespace is meant to be installed there. */
+function inOwnNamespace(part: Part, text: string): Part | undefined {
+  const names = [...text.matchAll(/^ {2}namespace: *["']?([a-z\d-]+)/gm)].map(([, name]) => name);
+  const [namespace, another] = new Set(names.filter((name) => name !== 'default' && name !== 'kube-system'));
+  const isOpen = part.command.program === 'helm' && part.namespace === undefined;
+  if (!isOpen || namespace === undefined || another !== undefined) return undefined;
+
+  const withFlags = (command: CommandLine): CommandLine => ({ ...command, args: [...command.args, '-n', namespace] });
+  return { ...part, namespace, command: withFlags(part.command), ...(part.render && { render: withFlags(part.render) }) };
+}
+
 async function rendered(part: Part, driver: ClusterDriver): Promise<RenderedPart> {
-  const output = part.render && (await driver.query<'tryOut'>({ type: 'tryOut', ...part.render, patienceUs: RENDER_US }));
-  const manifests = output ? [{ name: 'rendered.yaml', text: output.stdout }] : part.command.files;
-  const images = imagesIn(output?.stdout === '' ? part.command.files : manifests).filter(({ key }) => pulledImage(key).isStandIn);
+  const { command, render } = part;
+  let text = render && (await printed(render, driver));
+  if (text === '' && render?.program === 'helm') text = await printed(withoutDependencies(render), driver);
+
+  const moved = inOwnNamespace(part, text ?? '');
+  if (moved) return rendered(moved, driver);
+
+  const manifests = text === undefined ? command.files : [{ name: 'rendered.yaml', text }];
+  const images = imagesIn(text === '' ? command.files : manifests).filter(({ key }) => pulledImage(key).isStandIn);
   return {
     ...part,
     manifests,

@@ -17,8 +17,10 @@ const MESSAGE_MAX = 300;
 /** The groups of built-in kinds have no dot, or end in k8s.io. */
 const CUSTOM_KIND =
   /no matches for kind "(\w+)" in version "(?:gateway\.|snapshot\.|autoscaling\.k8s|secrets-store\.|(?![\w.]+\.k8s\.io\/)[\w-]+\.)/;
-/** Wheelhouse names itself where it refuses something. A chart's dependencies are downloaded before it is installed. */
-const NOT_SIMULATED = /Wheelhouse|missing in charts\/ directory/;
+/** Wheelhouse names itself where it refuses something. A chart's dependencies are downloaded, and its required values given, by whoever installs it. */
+const NOT_SIMULATED = /Wheelhouse|missing in charts\/ directory|execution error at/;
+/** These errors name no field. */
+const UNDECODED = /cannot be handled as|cannot unmarshal|illegal base64|quantities must/;
 /** Such a file has passwords, and is left out of a repository on purpose. */
 const PRIVATE_FILE = /([\w./-]*(?:\.env|secret)[\w.-]*)['"]?: no such file/i;
 
@@ -43,10 +45,13 @@ function latestDeployments({ cluster }: Examination): readonly Deployment[] {
 function placeholderOf({ files }: CommandLine, { file, document, line, field, message }: FieldProblem): string | undefined {
   const text = files.find(({ name }) => name === file)?.text ?? '';
   const { start = 0, end = 0 } = splitDocuments(text)[document] ?? {};
-  const isOfWholeObject = line === 0 && field === '';
+  const isOfWholeObject = line === 0 && field === '' && UNDECODED.test(message);
   const number = line || (locateField(text, document, field)?.startLine ?? 0);
   const written = isOfWholeObject ? text.slice(start, end).replaceAll(/#.*/g, '') : (text.split('\n')[number - 1] ?? '');
-  return (PLACEHOLDER.exec(message.replaceAll('<nil>', '')) ?? PLACEHOLDER.exec(written))?.[0];
+
+  // A message has words of its own in brackets, such as `<document start>`.
+  const quoted = PLACEHOLDER.exec(message)?.[0];
+  return quoted !== undefined && files.some((each) => each.text.includes(quoted)) ? quoted : PLACEHOLDER.exec(written)?.[0];
 }
 
 function doubtOf(command: CommandLine, message: string, problem: FieldProblem | undefined): Reason | undefined {
@@ -70,7 +75,7 @@ function judgeErrors({ command, output: { exitCode = 0, problems, stderr } }: De
 
   const errors = problems.length > 0 ? problems : [undefined];
   return errors.map((problem): Judgement => {
-    const said = problem ? [problem.object, problem.field, problem.message].filter(Boolean).join(': ') : stderr;
+    const said = problem ? [problem.object, problem.message.includes(problem.field) ? '' : problem.field, problem.message].filter(Boolean).join(': ') : stderr;
     const message = said.trim().replaceAll(/\s+/g, ' ');
     const doubt = doubtOf(command, message, problem);
     const reason: Reason = doubt ?? { code: 'refused', params: { message: message.slice(0, MESSAGE_MAX) } };

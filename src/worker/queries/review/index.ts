@@ -10,11 +10,10 @@ import { fieldOrigins } from '../releases/origins.ts';
 import { Application } from './application.ts';
 import { judgeCommands } from './applies.ts';
 import { judgeProbes, judgeResources } from './containers.ts';
-import { NO_WORKLOAD } from './judgements.ts';
 import { judgeAutoscaler, judgeIngress, judgeNamespace, judgePolicies } from './objects.ts';
 import { judgePasswords, judgeSettings } from './settings.ts';
 import { judgeDataSurvival, judgeDrains, judgeUpdates, trialKindsFor } from './survival.ts';
-import { judgeProblems, judgeReach, judgeReady, unlessUnseen } from './works.ts';
+import { judgeProblems, judgeReach, judgeReady, unlessUnseen, withoutWorkloads } from './works.ts';
 
 type Judge = (application: Application) => Judgement;
 
@@ -46,7 +45,7 @@ export function reviewAnswer(session: Session, picture: Picture, { checks, minRe
 
   const judgements = checks.map((check): Judgement => {
     const isEmpty = check !== 'applies' && application.workloads.length === 0;
-    const judgement = unlessUnseen(application, isEmpty ? NO_WORKLOAD : judges[check](application));
+    const judgement = unlessUnseen(application, isEmpty ? withoutWorkloads(application, check) : judges[check](application));
     const origins = fieldOrigins(judgement.fields ?? [], session.kernel, picture);
     return origins.length > 0 ? { ...judgement, origins } : judgement;
   });

@@ -1,5 +1,5 @@
 // Checks that the application runs, and that visitors reach it.
-import type { Judgement, Reason } from '../../../protocol/review.ts';
+import { CHECK_GROUPS, type Judgement, type ProjectCheck, type Reason } from '../../../protocol/review.ts';
 import { isPodReady } from '../../../sim/api/conditions.ts';
 import type { Ingress, Service } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
@@ -45,6 +45,14 @@ export function unlessUnseen({ examination }: Application, judgement: Judgement)
   const { reason, problem } = doubt;
   if (reason.code === 'unknownKind') return OF_WORKLOADS.has(judgement.reason.code) ? doubt : judgement;
   return reason.code === 'placeholder' && problem?.line === 0 ? judgement : doubt;
+}
+
+/** If a refused command is the reason that there is no workload, nothing shows how the application is made. */
+export function withoutWorkloads({ examination }: Application, check: ProjectCheck): Judgement {
+  const ofCommands = examination.once(judgeCommands);
+  if (ofCommands.reason.code !== 'refused') return NO_WORKLOAD;
+  const isOfMaking = CHECK_GROUPS.wellMade.some((each) => each === check);
+  return isOfMaking ? undecided({ code: 'notRead', params: {} }) : ofCommands;
 }
 
 export function judgeReady(application: Application, min: number): Judgement {
