@@ -22,6 +22,8 @@ export interface ReviewQuery {
   readonly minReady?: number;
   /** The application's manifests. Those of their objects that the cluster lacks are reviewed as they are written. */
   readonly manifests?: readonly FileText[];
+  /** The namespace of those objects, unless they name one. */
+  readonly namespace?: string;
 }
 
 type Named = { kind: string; name: string };

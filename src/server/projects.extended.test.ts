@@ -100,7 +100,10 @@ test('trial takes no word of an error for a placeholder, and names the template 
   const pasted = await run(runTrials, write('pasted', { 'pod.yaml': POD.replace('apiVersion: ', 'apiVersion:\u00A0') }));
   expect([pasted.code, pasted.stdout]).toEqual([1, expect.stringContaining('problem: It was refused')]);
 
-  const files = { 'Chart.yaml': 'apiVersion: v2\nname: site\nversion: 1.0.0\n', 'templates/web.yaml': TEMPLATE.replace('replicas }}', 'web.replicas }}') };
+  const files = {
+    'Chart.yaml': 'apiVersion: v2\nname: site\nversion: 1.0.0\n',
+    'templates/web.yaml': TEMPLATE.replace('replicas }}', 'web.replicas }}'),
+  };
   expect((await run(runTrials, write('unrendered', files))).stdout).toContain('templates/web.yaml:6: problem');
 });
 

@@ -38,7 +38,8 @@ function placeOfProblem({ file: path, document, object, field, line }: FieldProb
 
 /** Helm's error ends with the template that failed, as in `shop/templates/_helpers.tpl:2:10`. */
 function placeOfTemplate(message: string, files: readonly FileText[]): FilePlace | undefined {
-  const [, path, line = '1'] = [...message.matchAll(/(\/templates\/[\w./-]+\w)(?::(\d+))?/g)].at(-1) ?? [];
+  const named = [...message.matchAll(/(\/templates\/[\w./-]+\w)(?::(\d+))?/g)];
+  const [, path, line = '1'] = named.findLast((match) => match[2] !== undefined) ?? named[0] ?? [];
   const file = path === undefined ? undefined : files.find(({ name }) => name.endsWith(path));
   return file && { file: file.name, line: Number(line) };
 }

@@ -160,11 +160,24 @@ test('an item on which two overlays differ is undecided, unless the README names
 
 test('a chart is installed in its own namespace, and is reviewed even if a dependency cannot be downloaded', async () => {
   const templates = Object.fromEntries(Object.entries(SOUND).map(([name, text]) => [name.replace('k8s', 'templates'), text]));
-  const chart = edited({ ...templates, 'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n' }, 'templates/api.yaml', '  namespace: shop\n', '');
+  const chart = edited(
+    { ...templates, 'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n' },
+    'templates/api.yaml',
+    '  namespace: shop\n',
+    '',
+  );
   expect(await faultsOf(chart)).toEqual([]);
 
-  const dependent = edited(chart, 'Chart.yaml', 'name:', 'dependencies:\n  - {name: redis, version: 19.0.0, repository: "https://charts.example"}\nname:');
-  expect(await faultsOf(dependent, ['applies', 'ready', 'probes', 'ingress'])).toEqual(['undecided applies notApplied', 'undecided ready notApplied']);
+  const dependent = edited(
+    chart,
+    'Chart.yaml',
+    'name:',
+    'dependencies:\n  - {name: redis, version: 19.0.0, repository: "https://charts.example"}\nname:',
+  );
+  expect(await faultsOf(dependent, ['applies', 'ready', 'probes', 'ingress'])).toEqual([
+    'undecided applies notApplied',
+    'undecided ready notApplied',
+  ]);
 });
 
 test('an item that does not apply says so', async () => {

@@ -25,7 +25,9 @@ async function markWay(project: Project, way: Way, rubric: Rubric, driver: Clust
 
   const { steps, files, manifests } = applied;
   const minReady = rubric.find(({ check }) => check === 'ready')?.min;
-  const { judgements } = await driver.query<'review'>({ type: 'review', checks: rubric.map(({ check }) => check), minReady, manifests });
+  const checks = rubric.map(({ check }) => check);
+  const namespace = way.find((part) => part.namespace)?.namespace;
+  const { judgements } = await driver.query<'review'>({ type: 'review', checks, minReady, manifests, namespace });
 
   const items = rubric.flatMap(({ check }, index): ItemMark | [] => {
     const judgement = judgements[index];

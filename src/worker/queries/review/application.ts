@@ -5,6 +5,7 @@ import { ADDONS } from '../../../catalog/addons/index.ts';
 import { parseManifest } from '../../../kubectl/manifest.ts';
 import { isSystemNamespace } from '../../../kubernetes/workload.ts';
 import type { FileText } from '../../../protocol/index.ts';
+import type { ReviewQuery } from '../../../protocol/review.ts';
 import type { Container, Pod, PodSpec, Volume } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { templateOf } from '../../../sim/api/pod-template.ts';
@@ -44,7 +45,8 @@ function isOfCluster(object: ApiObject): boolean {
 }
 
 /** A refused object has not been validated, so any of its lists may be something else. */
-export const objectsIn = <Item>(list: readonly Item[] | undefined): readonly Item[] => (Array.isArray(list) ? list.filter((item: Item): boolean => isObject(item)) : []);
+export const objectsIn = <Item>(list: readonly Item[] | undefined): readonly Item[] =>
+  Array.isArray(list) ? list.filter((item: Item): boolean => isObject(item)) : [];
 
 const wordsIn = (list: unknown): readonly string[] => (Array.isArray(list) ? list.map(String) : []);
 
@@ -84,9 +86,11 @@ export class Application {
   readonly workloads: readonly Workload[];
   private readonly refused: readonly ApiObject[];
 
-  constructor(examination: Diagnosis, manifests: readonly FileText[]) {
+  constructor(examination: Diagnosis, { manifests = [], namespace }: ReviewQuery) {
     this.examination = examination;
-    this.refused = writtenObjects(manifests).filter((object) => !this.isStored(object) && !isOfCluster(object));
+    this.refused = writtenObjects(manifests)
+      .filter((object) => !this.isStored(object) && !isOfCluster(object))
+      .map((object) => ({ ...object, metadata: { namespace, ...object.metadata } }));
 
     const stored = topLevelWorkloads(examination.cluster).filter((object) => !isOfCluster(object));
     this.workloads = [...stored, ...this.refused.filter(({ kind }) => isWorkloadKind(kind))].map((object) => this.workloadOf(object));

@@ -75,7 +75,9 @@ function judgeErrors({ command, output: { exitCode = 0, problems, stderr } }: De
 
   const errors = problems.length > 0 ? problems : [undefined];
   return errors.map((problem): Judgement => {
-    const said = problem ? [problem.object, problem.message.includes(problem.field) ? '' : problem.field, problem.message].filter(Boolean).join(': ') : stderr;
+    const said = problem
+      ? [problem.object, problem.message.includes(problem.field) ? '' : problem.field, problem.message].filter(Boolean).join(': ')
+      : stderr;
     const message = said.trim().replaceAll(/\s+/g, ' ');
     const doubt = doubtOf(command, message, problem);
     const reason: Reason = doubt ?? { code: 'refused', params: { message: message.slice(0, MESSAGE_MAX) } };

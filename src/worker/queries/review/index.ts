@@ -17,9 +17,10 @@ import { judgeProblems, judgeReach, judgeReady, unlessUnseen, withoutWorkloads }
 
 type Judge = (application: Application) => Judgement;
 
-export function reviewAnswer(session: Session, picture: Picture, { checks, minReady = 1, manifests = [] }: ReviewQuery): ReviewAnswer {
+export function reviewAnswer(session: Session, picture: Picture, query: ReviewQuery): ReviewAnswer {
+  const { checks, minReady = 1 } = query;
   const diagnosis = new Diagnosis(new ClusterReader(session.kernel), 'atRest');
-  const application = new Application(diagnosis, manifests);
+  const application = new Application(diagnosis, query);
 
   // All checks share one run, which plays only the trials that they ask for.
   let run: TrialRun | undefined;
