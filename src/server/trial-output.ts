@@ -126,7 +126,9 @@ export function trialLines(tried: TriedProject, texts: Texts): readonly string[]
     '',
     ...(findings.length > 0 ? [t('cli.findings'), ...findings] : [t('cli.noFindings')]),
     '',
-    ...(plan.obstacle ? [`${t('cli.notRun')} ${obstacleSentence(plan.obstacle, trials)}`] : [t('cli.trials'), ...tableLines(tried, texts)]),
+    ...(plan.obstacle
+      ? [t('both', { first: t('cli.notRun'), second: obstacleSentence(plan.obstacle, trials) })]
+      : [t('cli.trials'), ...tableLines(tried, texts)]),
     '',
     ...(plan.obstacle
       ? []

@@ -56,6 +56,10 @@ function commandOf(part: RenderedPart): CommandLine {
 export const wayText = (way: Way): string => way.map((part) => formatCommand(commandOf(part))).join('; ');
 
 function exceededLimit(way: Way): ProjectProblem | undefined {
+  // Parsing needs many times the memory of the text, so the size is checked first.
+  const size = way.flatMap(({ manifests }) => manifests).reduce((sum, { text }) => sum + text.length, 0);
+  if (size > PROJECT_LIMITS.manifestMegabytes * 1024 * 1024) return 'tooLarge';
+
   const objects = way.flatMap(objectsOf);
   const pods = objects.reduce(
     (sum, { spec }) => sum + Math.max(0, Number(spec['replicas'] ?? spec['minReplicas'] ?? spec['parallelism']) || 0),

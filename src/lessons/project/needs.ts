@@ -1,5 +1,6 @@
 // Lists what a project expects its cluster to have before it is applied: namespaces, controllers, classes and Secrets.
 import { isObject } from '../../base/is-object.ts';
+import { WeakCache } from '../../base/weak-cache.ts';
 import { ingressNginx, minikubeIngress } from '../../catalog/addons/ingress-nginx.ts';
 import { nginxGateway } from '../../catalog/addons/nginx-gateway.ts';
 import type { SkippedStep } from '../../kubernetes/skipped-step.ts';
@@ -26,13 +27,21 @@ const USUAL_INGRESS_CLASS = /^(?:alb|traefik|gce|public|kong|haproxy|azure-appli
 const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => (isObject(value) ? value : {});
 const textOf = (value: unknown): string | undefined => (typeof value === 'string' && value !== '' ? value : undefined);
 
-export function objectsOf({ manifests }: RenderedPart): readonly WrittenObject[] {
+function parseObjects({ manifests }: RenderedPart): readonly WrittenObject[] {
   const documents = manifests.flatMap(({ text }) => documentsIn(text)).map(fieldsOf);
   const items = documents.flatMap((each) => (Array.isArray(each['items']) ? each['items'] : [each]));
   return items.map(fieldsOf).flatMap(({ kind, metadata, spec }) => {
     const { name, namespace } = fieldsOf(metadata);
     return typeof kind === 'string' ? { kind, name: textOf(name) ?? '', namespace: textOf(namespace), spec: fieldsOf(spec) } : [];
   });
+}
+
+const objectsByPart = new WeakCache<RenderedPart, readonly WrittenObject[]>();
+
+export function objectsOf(part: RenderedPart): readonly WrittenObject[] {
+  const objects = objectsByPart.get(part) ?? parseObjects(part);
+  objectsByPart.set(part, objects);
+  return objects;
 }
 
 const textIn = (way: Way): string => way.flatMap(({ manifests }) => manifests.map(({ text }) => text)).join('\n');

@@ -68,12 +68,12 @@ async function readProject(listed: readonly PackedFile[]): Promise<Project | Pro
   if (read === 'tooMany') return 'tooManyFiles';
 
   // Without one of its manifests, a project would lose marks that it has earned.
-  const lost = read.refused.find(({ name, reason }) => isYaml(name) && reason !== 'tooLarge');
-  if (lost) return lost.reason === 'notUnpacked' ? 'notUnpacked' : 'unreadable';
+  const lost = read.refused.find(({ name, reason }) => isYaml(name));
+  if (lost) return lost.reason === 'notUnpacked' || lost.reason === 'tooLarge' ? lost.reason : 'unreadable';
 
   const files = read.files.map(({ name, text }) => ({ name, text }));
-  if (files.some((file) => isDeployable(file, files))) return { files: [...files, ...(await readGuides(listed, files))] };
-  return read.refused.some(({ name }) => isYaml(name)) ? 'tooLarge' : 'noManifests';
+  if (!files.some((file) => isDeployable(file, files))) return 'noManifests';
+  return { files: [...files, ...(await readGuides(listed, files))] };
 }
 
 /**

@@ -10,7 +10,7 @@ export interface Project {
 }
 
 /** `megabytes` is the size of an archive, and `messages` the work of the simulator until the application is at rest. */
-export const PROJECT_LIMITS = { megabytes: 200, objects: 300, pods: 150, messages: 500_000, seconds: 120 } as const;
+export const PROJECT_LIMITS = { megabytes: 200, manifestMegabytes: 4, objects: 300, pods: 150, messages: 500_000, seconds: 120 } as const;
 
 export type ProjectProblem =
   /** A damaged or encrypted ZIP archive. */

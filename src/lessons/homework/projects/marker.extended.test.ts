@@ -198,6 +198,7 @@ test('a project beyond a limit, or one that breaks the simulator, does not affec
 
   expect(await marker.mark(projectOf(SOUND))).toBe('notSimulated');
   expect(await marker.mark(projectOf(edited(SOUND, 'k8s/api.yaml', 'replicas: 2', 'replicas: 50000')))).toBe('tooManyPods');
+  expect(await marker.mark(projectOf({ 'large.yaml': `${maps}# ${'x'.repeat(5_000_000)}` }))).toBe('tooLarge');
   expect(await marker.mark(projectOf({ 'maps.yaml': maps }))).toBe('tooManyObjects');
   expect(await marker.mark(projectOf(SOUND))).toMatchObject({ items: [{ verdict: 'met' }, { verdict: 'met' }] });
   expect(await marker.mark(projectOf(without('database', 'policy')))).toMatchObject({

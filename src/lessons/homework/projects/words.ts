@@ -2,7 +2,7 @@
 import type { TFunction } from 'i18next';
 import { type TrialWords, causeSentence, trialTitle } from '../../../scenes/trials/words.ts';
 import { MAX_ENTRIES } from '../../../state/files/list-files.ts';
-import { MAX_FILES, MAX_FILE_MB } from '../../../state/files/read-files.ts';
+import { MAX_FILES } from '../../../state/files/read-files.ts';
 import { PROJECT_LIMITS, type ProjectProblem } from '../../project/project.ts';
 import type { ItemMark } from './marks.ts';
 import type { RubricItem } from './rubric.ts';
@@ -37,5 +37,5 @@ export function reasonText({ reason, finding, weakness, trial }: Omit<ItemMark, 
 }
 
 export function projectProblemText(problem: ProjectProblem, { t }: Translation): string {
-  return t(`problems.${problem}`, { replace: { ...PROJECT_LIMITS, fileMegabytes: MAX_FILE_MB, files: MAX_FILES, entries: MAX_ENTRIES } });
+  return t(`problems.${problem}`, { replace: { ...PROJECT_LIMITS, files: MAX_FILES, entries: MAX_ENTRIES } });
 }
