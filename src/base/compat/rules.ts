@@ -79,6 +79,8 @@ export const RULES = {
   buildTools: 7,
   /** A tag such as `not-a-version` can be pulled. */
   negatedTags: 7,
+  /** A NetworkPolicy also applies to a pod's connections to itself. */
+  ownAddress: 7,
   /** wget, curl and the file and text tools ignore an option that the real program lacks. */
   invalidOptions: 7,
 } satisfies Record<string, BehaviorVersion>;

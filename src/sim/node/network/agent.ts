@@ -484,6 +484,7 @@ export class NetworkAgent {
       dns: this.dns,
       podNetwork: podNetworkOf(this.args.options),
       hasOnlyNodePortsOnNodes: !hasRule(args.options, 'nodeExternalIps'),
+      blocksOwnAddress: !hasRule(args.options, 'ownAddress'),
       resolve(host, namespace) {
         const found = lookUp(host, namespace, this);
         return found && isExternalAlias(found) && !hasRule(args.options, 'externalNames') ? undefined : found;

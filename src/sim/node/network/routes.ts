@@ -32,6 +32,8 @@ export interface NetworkSource extends NameSource {
   readonly podNetwork?: PodNetwork;
   /** Set before version 6, when an external IP has no effect if it is a node's address. */
   readonly hasOnlyNodePortsOnNodes?: boolean;
+  /** Before version 7, policies also applied to a pod's connections to itself. */
+  readonly blocksOwnAddress?: boolean;
   /** Resolves an address, or a name that no DNS server has been asked for. */
   resolve(host: string, namespace: string): ResolvedName | undefined;
   nodes(): readonly Node[];
@@ -199,7 +201,9 @@ class RouteFinder {
   }
 
   private isDenied(to: ConnectionEnd, port: number, protocol: ConnectionTarget['protocol']): boolean {
-    const policy = evaluatePolicies(this.source.policies(), this.from, to, { port, protocol });
+    // A pod cannot block access to itself.
+    const isToItself = to.address === this.from.address && !this.source.blocksOwnAddress;
+    const policy = evaluatePolicies(isToItself ? [] : this.source.policies(), this.from, to, { port, protocol });
     this.note({ policy });
     if (!POD_NETWORK_STYLES[this.source.podNetwork ?? 'bridge'].enforcesPolicy) return false;
     const policies = [policy.egress, policy.ingress].find(denies)?.selecting ?? [];
