@@ -18,13 +18,14 @@ const ENGINE_IMAGES: readonly (readonly [Engine, RegExp])[] = [
   ['redis', /^(?:redis|valkey)$/],
 ];
 
-/** An image such as `shop-mysql` is a database only if it declares that port, because `flask-mysql` may be a client. */
+const ANY_DATABASE = /^(?:db|database)$/;
+
+/** An image such as `shop-mysql` or `shop-db` is a database only if it declares that port, because `flask-mysql` may be a client. */
 export function engineOf({ image = '', ports = [] }: ContainerImage): Engine | undefined {
   const name = lastPartOf(image).split(/[:@]/)[0] ?? '';
   const declares = (engine: Engine): boolean => ports.some(({ containerPort }) => containerPort === ENGINE_PORTS[engine]);
-  return ENGINE_IMAGES.find(
-    ([engine, pattern]) => pattern.test(name) || (declares(engine) && name.split(/[-_]/).some((word) => pattern.test(word))),
-  )?.[0];
+  const suggests = (pattern: RegExp): boolean => name.split(/[-_]/).some((word) => pattern.test(word) || ANY_DATABASE.test(word));
+  return ENGINE_IMAGES.find(([engine, pattern]) => pattern.test(name) || (declares(engine) && suggests(pattern)))?.[0];
 }
 
 const ENGINE_NAMES: readonly (readonly [RegExp, readonly Engine[]])[] = [

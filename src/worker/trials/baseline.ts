@@ -1,8 +1,9 @@
 // Brings a copy of the cluster to rest, and finds out what the trials need to know about the application in it.
 import { SECOND_US } from '../../base/time.ts';
-import type { Finding } from '../../protocol/diagnosis.ts';
+import { COMPONENT_KIND, type Finding } from '../../protocol/diagnosis.ts';
 import { TRIAL_LIMITS } from '../../protocol/trials.ts';
 import type { AssumedProgram, TrialObstacle, TrialSettings } from '../../protocol/trials.ts';
+import type { Ingress } from '../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { Diagnosis } from '../diagnosis/diagnosis.ts';
 import { isBlocking, objectName } from '../diagnosis/finding.ts';
@@ -16,6 +17,8 @@ import { ENDPOINT_DELAY_MS, assumedPrograms } from './programs.ts';
 /** Long enough for slow probes, and for an autoscaler to remove the pods that an idle application does not need. */
 const REST_SECONDS = 420;
 const REST_STEP_SECONDS = 5;
+/** An ingress controller writes its address into the Ingresses once a minute. */
+const ADDRESS_SECONDS = 90;
 /** The time for endpoints, load balancers and the proxies to follow the last pod. */
 const MARGIN_SECONDS = 5;
 
@@ -41,31 +44,29 @@ function awaitsScaling(cluster: ClusterReader, workload: ApiObject): boolean {
   return wanted < minReplicas || (wanted > minReplicas && !containersOf(workload).some(lacksCpuRequest));
 }
 
-function isAtRest(cluster: ClusterReader): boolean {
+function isAtRest(cluster: ClusterReader, seconds: number): boolean {
+  const lacksAddress = (cluster.listAll('ingress') as readonly Ingress[]).some(({ status }) => !status?.loadBalancer?.ingress?.length);
+  if (lacksAddress && seconds < ADDRESS_SECONDS) return false;
   return applicationWorkloads(cluster).every((workload) => stateOf(cluster, workload).isWhole && !awaitsScaling(cluster, workload));
 }
 
 function runToRest({ kernel }: Future): void {
-  const untilUs = kernel.nowUs + REST_SECONDS * SECOND_US;
-  while (kernel.nowUs < untilUs && !isAtRest(new ClusterReader(kernel))) kernel.runUntil(kernel.nowUs + REST_STEP_SECONDS * SECOND_US);
+  for (let seconds = 0; seconds < REST_SECONDS && !isAtRest(new ClusterReader(kernel), seconds); seconds += REST_STEP_SECONDS)
+    kernel.runUntil(kernel.nowUs + REST_STEP_SECONDS * SECOND_US);
   kernel.runUntil(kernel.nowUs + MARGIN_SECONDS * SECOND_US);
 }
 
-/** The faults of these show in a trial, or do not keep visits from being answered. */
-const HARMLESS_AT_REST: ReadonlySet<string> = new Set([
-  'HorizontalPodAutoscaler',
-  'PodDisruptionBudget',
-  'Job',
-  'CronJob',
-  'PersistentVolume',
-  'PersistentVolumeClaim',
-]);
+/** The faults of other objects, such as an autoscaler, a Job or a Role, do not by themselves keep visits from being answered. */
+const ON_THE_WAY: ReadonlySet<string> = new Set(['Service', 'Ingress', 'HTTPRoute', 'Gateway', 'NetworkPolicy', 'Node', COMPONENT_KIND]);
 
 function findFault(diagnosis: Diagnosis, workloads: readonly ApiObject[]): TrialObstacle | undefined {
   if (workloads.length === 0) return { code: 'noWorkload' };
 
   const broken = workloads.find((workload) => !stateOf(diagnosis.cluster, workload).isWhole);
-  const stopsApplication = ({ verdict, subject }: Finding): boolean => verdict === 'problem' && !HARMLESS_AT_REST.has(subject.kind);
+  const keys = new Set(workloads.map((workload) => objectName(workload).key));
+  const stopsApplication = ({ verdict, subject }: Finding): boolean =>
+    verdict === 'problem' && (ON_THE_WAY.has(subject.kind) || keys.has(subject.key));
+
   const finding = (broken && diagnosis.of(broken).find(isBlocking)) ?? diagnosis.all().find(stopsApplication);
   if (finding) return { code: 'finding', finding };
   return broken && { code: 'notReady', workload: objectName(broken) };

@@ -22,6 +22,8 @@ const CALM_SECONDS = 4;
 const PATIENCE_SECONDS = 20;
 /** An autoscaler needs two measurements and a round of its own. */
 const SCALING_SECONDS = 75;
+/** Without one, the load lasts longer than one would have needed, so that the two timelines can be compared. */
+const UNSCALED_SECONDS = 25;
 /** The time until a lost node is marked NotReady. */
 const NODE_GRACE_SECONDS = 60;
 const MAX_SECONDS = 900;
@@ -133,7 +135,8 @@ class TrialPlayer {
   private patience(cluster: ClusterReader, stuck: readonly WorkloadState[]): number {
     const { baseline, scenario } = this;
     const waits = stuck.map(({ workload, pods, terminating }) => {
-      if (scenario.kind === 'load') return autoscalerOf(cluster, workload) ? SCALING_SECONDS + startUpSeconds(baseline, workload) : 0;
+      if (scenario.kind === 'load')
+        return autoscalerOf(cluster, workload) ? SCALING_SECONDS + startUpSeconds(baseline, workload) : UNSCALED_SECONDS;
 
       // Nothing starts while a pod is refused its eviction or has no successor.
       const isStarting = pods.some((pod) => !this.oldPods.has(pod.metadata.uid));

@@ -1,5 +1,6 @@
 // The usual assumptions about the servers of an application. Its code does not run, so its speed cannot be measured.
 import { groupBy } from '../../base/group-by.ts';
+import { ENGINE_PORTS } from '../../calls/engines.ts';
 import type { ProgramKind } from '../../calls/image-facts.ts';
 import { pulledImage } from '../../catalog/images/registry.ts';
 import type { ProgramAssumption } from '../../protocol/index.ts';
@@ -31,7 +32,8 @@ const WEB_PORTS: ReadonlySet<number> = new Set([80, 443, 5678, 8000, 8080, 8081,
 export function isWebServer({ config, plan, database }: ContainerRecord): boolean {
   const image = pulledImage(config.image);
   const isOwnCode = standsIn(image, plan) && (image.isStandIn === true || image.kind !== 'server');
-  return !database && (isOwnCode || plan.root !== undefined || image.ports.some((port) => WEB_PORTS.has(port)));
+  const isDatabase = database !== undefined || config.containerPorts.some((port) => Object.values(ENGINE_PORTS).includes(port));
+  return !isDatabase && (isOwnCode || plan.root !== undefined || image.ports.some((port) => WEB_PORTS.has(port)));
 }
 
 /** Lists the running servers of one of a workload's pods. */
@@ -67,7 +69,7 @@ export function assumedPrograms(
     users.slice(0, 1).map(({ server }) => {
       const usual = usualAssumption(server);
       const changed = Object.hasOwn(changes, image) ? changes[image] : undefined;
-      const visitsPerSecond = usual.visitsPerSecond && (within(changed?.visitsPerSecond, 1, 100_000) ?? usual.visitsPerSecond);
+      const visitsPerSecond = usual.visitsPerSecond && (within(changed?.visitsPerSecond, 20, 100_000) ?? usual.visitsPerSecond);
       return {
         image,
         workloads: [...new Set(users.map(({ workload }) => workload.metadata.name ?? ''))],
