@@ -55,7 +55,7 @@ export type TrialObstacle =
   /** The verdict is `notSimulated` if a limit of Wheelhouse keeps the application from working. */
   | { readonly code: 'finding'; readonly finding: Finding }
   | { readonly code: 'notReady'; readonly workload: ObjectName }
-  /** No entrance answers. `failure` is `refused`, `timeout`, `unresolved`, `noAddress` or an HTTP status. */
+  /** No entrance answers, or one answers with a server error. `failure` is `refused`, `timeout`, `unresolved`, `noAddress` or an HTTP status. */
   | { readonly code: 'visitsFail'; readonly entrance: ObjectName; readonly failure: string };
 
 export interface TrialPlan {
@@ -76,6 +76,8 @@ export interface TrialPlan {
   readonly leftOut: readonly ObjectName[];
   /** The entrances that get no visitors, because they fail at rest although nothing is wrong, as with a 404 for `/`. */
   readonly unanswered: readonly ObjectName[];
+  /** The web servers behind a Service that no visit reaches. Their trials show only whether a pod was left to answer. */
+  readonly unvisited: readonly ObjectName[];
 }
 
 /**

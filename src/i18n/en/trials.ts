@@ -146,6 +146,7 @@ export default {
   },
   omitted: {
     leftOut: 'A run tries at most {{workloads}} workloads, {{nodes}} nodes and {{entrances}} entrances. Left out: {{objects}}.',
+    unvisited: 'No visit reaches these, so their trials show only whether a pod was left: {{objects}}.',
     unanswered: 'These got no visitors, because they answer / with an error even at rest: {{objects}}.',
     noEntrance: 'No Service or Ingress takes visits, so the trials only watch whether each workload keeps a ready pod.',
   },

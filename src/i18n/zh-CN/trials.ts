@@ -139,6 +139,7 @@ export default {
   },
   omitted: {
     leftOut: '每轮最多演练 {{workloads}} 个工作负载、{{nodes}} 个节点和 {{entrances}} 个入口。未演练：{{objects}}。',
+    unvisited: '没有访问能到达这些工作负载，所以试验只能说明是否还有 Pod 在运行：{{objects}}。',
     unanswered: '这些入口平时访问 / 也会返回错误，所以没有向它们发送访客：{{objects}}。',
     noEntrance: '没有可供访问的 Service 或 Ingress，所以演练只检查每个工作负载是否始终有就绪的 Pod。',
   },

@@ -75,7 +75,15 @@ test('in the report, the user’s text stays text', () => {
   const graph = { type: 'apps', objects: [pod], links: [], namespaces: [] } as unknown as AppsAnswer;
   const reports = [reportOf(text, {}, { code: 'dataMount', workload: 'db', directory: '/data', path: text, meant: '/data' })];
   const programs = [{ image: text, workloads: [text], startSeconds: 1 }];
-  const plan = { trials: reports, programs, entrances: [], leftOut: [pod], unanswered: [], endpointDelayMs: 1_000 } as unknown as TrialPlan;
+  const plan = {
+    trials: reports,
+    programs,
+    entrances: [],
+    leftOut: [pod],
+    unvisited: [],
+    unanswered: [],
+    endpointDelayMs: 1_000,
+  } as unknown as TrialPlan;
 
   const page = reportPage(
     {

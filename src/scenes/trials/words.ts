@@ -108,11 +108,15 @@ export function obstacleSentence(obstacle: TrialObstacle, { t, sentenceOf }: Tri
 }
 
 /** Says what a run has not looked at. */
-export function omissionSentences({ leftOut, unanswered, entrances, obstacle }: TrialPlan, { t }: Translation): readonly string[] {
+export function omissionSentences(
+  { leftOut, unanswered, unvisited, entrances, obstacle }: TrialPlan,
+  { t }: Translation,
+): readonly string[] {
   const listOf = (objects: readonly ObjectName[]): string => objects.map(({ kind, name }) => `${kind} ${name}`).join(t('comma'));
   return [
     leftOut.length > 0 && t('omitted.leftOut', { ...TRIAL_LIMITS, objects: listOf(leftOut) }),
     unanswered.length > 0 && t('omitted.unanswered', { objects: listOf(unanswered) }),
+    unvisited.length > 0 && entrances.length > 0 && t('omitted.unvisited', { objects: listOf(unvisited) }),
     entrances.length === 0 && !obstacle && t('omitted.noEntrance'),
   ].filter((sentence) => sentence !== false);
 }

@@ -249,10 +249,9 @@ export const RULE_SCENARIOS: Readonly<Record<string, RuleScenario>> = {
     savedBy: FIFTH,
     commands: [
       apply('{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: closed}, spec: {podSelector: {}}}'),
-      apply(`{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: nginx,
-        env: [{name: IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}],
-        readinessProbe: {exec: {command: [sh, -c, 'curl -sf $IP']}, periodSeconds: 2}}]}}`),
+      pod('web', 'image: nginx, env: [{name: IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]'),
     ],
+    probe: kubectl('exec web -- sh -c', 'curl -s -m 2 -o /dev/null $IP; echo $?'),
   },
   nfsVolumes: {
     savedBy: FOURTH,

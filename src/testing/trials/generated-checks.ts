@@ -111,7 +111,8 @@ export function generatedCase(seed: number, playsEveryKind: boolean): readonly [
   const tier = weakness.tier === 'web' ? web : application.database;
   weakness.plant(tier);
 
-  const text = manifestText(application);
+  // ingress-nginx repeats a refused request at another pod, which hides a pod that ends too early.
+  const text = manifestText({ ...application, hasIngress: application.hasIngress && weakness.code !== 'noGracefulStop' });
   const kinds = playsEveryKind ? TRIAL_KINDS : [weakness.kind];
   return [`seed ${seed}: ${weakness.kind} finds ${weakness.code}`, { text, run: () => weakFaults(text, tier, weakness, seed, kinds) }];
 }

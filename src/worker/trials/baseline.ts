@@ -5,12 +5,13 @@ import { TRIAL_LIMITS } from '../../protocol/trials.ts';
 import type { AssumedProgram, TrialObstacle, TrialSettings } from '../../protocol/trials.ts';
 import type { Ingress } from '../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
+import { callsAnswer } from '../diagnosis/calls-answer.ts';
 import { Diagnosis } from '../diagnosis/diagnosis.ts';
 import { isBlocking, objectName } from '../diagnosis/finding.ts';
 import { ClusterReader } from '../reading/cluster-reader.ts';
 import { visitorGroups } from '../reading/visitors.ts';
 import { applicationWorkloads, autoscalerOf, containersOf, lacksCpuRequest, stateOf } from './application.ts';
-import { type Entrance, type Entrances, findEntrances } from './entrances.ts';
+import { type Entrance, type Entrances, findEntrances, isServerError } from './entrances.ts';
 import type { Future } from './future.ts';
 import { ENDPOINT_DELAY_MS, assumedPrograms } from './programs.ts';
 
@@ -72,6 +73,18 @@ function findFault(diagnosis: Diagnosis, workloads: readonly ApiObject[]): Trial
   return broken && { code: 'notReady', workload: objectName(broken) };
 }
 
+/** A call that the diagnosis only doubts is the obstacle once a visit has failed on it. */
+function findFailingVisits(diagnosis: Diagnosis, { answered, unanswered }: Entrances): TrialObstacle | undefined {
+  const failing = unanswered.find(({ failure }) => isServerError(failure) || answered.length === 0);
+  if (!failing) return undefined;
+
+  const brokenCall = isServerError(failing.failure)
+    ? callsAnswer(diagnosis).calls.find((call) => call.isBroken && call.finding)
+    : undefined;
+  const finding = diagnosis.all().find(({ id }) => id === brokenCall?.finding);
+  return finding ? { code: 'finding', finding } : { code: 'visitsFail', entrance: objectName(failing.object), failure: failing.failure };
+}
+
 /** Takes over the future. */
 export function prepareBaseline(future: Future, { assumptions }: TrialSettings): Baseline {
   for (const { kind, namespace, name } of visitorGroups(future.kernel).values())
@@ -90,7 +103,6 @@ export function prepareBaseline(future: Future, { assumptions }: TrialSettings):
   const fault = findFault(diagnosis, workloads);
   const { answered, unanswered } = fault ? { answered: [], unanswered: [] } : findEntrances(future, diagnosis, workloads);
 
-  const [failing] = answered.length === 0 ? unanswered : [];
   return {
     future,
     cluster,
@@ -99,6 +111,6 @@ export function prepareBaseline(future: Future, { assumptions }: TrialSettings):
     entrances: answered.slice(0, TRIAL_LIMITS.entrances),
     unanswered,
     leftOutEntrances: answered.slice(TRIAL_LIMITS.entrances).map(({ object }) => object),
-    obstacle: fault ?? (failing && { code: 'visitsFail', entrance: objectName(failing.object), failure: failing.failure }),
+    obstacle: fault ?? findFailingVisits(diagnosis, { answered, unanswered }),
   };
 }

@@ -62,6 +62,18 @@ function probe(start: Future, object: ApiObject, workloads: readonly ApiObject[]
   return { object, requestsPerVisit: new Map(rates.filter(([, rate]) => rate > 0)) };
 }
 
+export function unvisitedServers(
+  cluster: ClusterReader,
+  workloads: readonly ApiObject[],
+  entrances: readonly Entrance[],
+): readonly ApiObject[] {
+  const served = workloads.filter((workload) => servicesOf(cluster, workload).length > 0 && serversOf(cluster, workload).some(isWebServer));
+  return served.filter((workload) => !entrances.some(({ requestsPerVisit }) => requestsPerVisit.has(workload)));
+}
+
+/** A status such as 404 may only mean that the application has nothing at `/`. */
+export const isServerError = (failure: string): boolean => Number(failure) >= 500;
+
 const isExposed = ({ spec }: Service): boolean => spec?.type === 'NodePort' || spec?.type === 'LoadBalancer';
 
 /**
@@ -77,7 +89,7 @@ export function findEntrances(start: Future, diagnosis: Diagnosis, workloads: re
   function tryEntrance(object: ApiObject, isCertain: boolean): void {
     const entrance = probe(start, object, workloads);
     if (typeof entrance !== 'string') answered.push(entrance);
-    else if (isCertain) unanswered.push({ object, failure: entrance });
+    else if (isCertain || isServerError(entrance)) unanswered.push({ object, failure: entrance });
   }
 
   const webServers = workloads.filter((workload) => serversOf(cluster, workload).some(isWebServer));

@@ -24,6 +24,8 @@ const PATIENCE_SECONDS = 20;
 const SCALING_SECONDS = 75;
 /** Without one, the load lasts longer than one would have needed, so that the two timelines can be compared. */
 const UNSCALED_SECONDS = 25;
+/** If visits fail although the application is whole, an add-on such as the ingress controller may still be starting. */
+const ADD_ON_SECONDS = 90;
 /** The time until a lost node is marked NotReady. */
 const NODE_GRACE_SECONDS = 60;
 const MAX_SECONDS = 900;
@@ -143,7 +145,7 @@ class TrialPlayer {
       const graces = terminating.map(({ metadata }) => (scenario.kind === 'nodeLoss' ? 0 : (metadata.deletionGracePeriodSeconds ?? 0)));
       return (isStarting ? startUpSeconds(baseline, workload) : 0) + Math.max(0, ...graces);
     });
-    return PATIENCE_SECONDS + Math.max(0, ...waits);
+    return PATIENCE_SECONDS + (stuck.length > 0 ? Math.max(...waits) : ADD_ON_SECONDS);
   }
 
   /** Notes a workload's mishaps and progress. Returns whether it is down. */

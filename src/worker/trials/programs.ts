@@ -28,12 +28,13 @@ const BY_KIND: Readonly<Partial<Record<ProgramKind, ProgramAssumption>>> = {
 
 const WEB_PORTS: ReadonlySet<number> = new Set([80, 443, 5678, 8000, 8080, 8081, 9898]);
 
-/** Whether a server answers visitors, as opposed to being a database, a queue or the like. */
+/** Whether a server answers visitors, as opposed to being a database, a queue, a part of the monitoring or the like. */
 export function isWebServer({ config, plan, database }: ContainerRecord): boolean {
   const image = pulledImage(config.image);
   const isOwnCode = standsIn(image, plan) && (image.isStandIn === true || image.kind !== 'server');
   const isDatabase = database !== undefined || config.containerPorts.some((port) => Object.values(ENGINE_PORTS).includes(port));
-  return !isDatabase && (isOwnCode || plan.root !== undefined || image.ports.some((port) => WEB_PORTS.has(port)));
+  const isInfrastructure = image.bringsPrograms === true && !image.isStandIn;
+  return !isDatabase && !isInfrastructure && (isOwnCode || plan.root !== undefined || image.ports.some((port) => WEB_PORTS.has(port)));
 }
 
 /** Lists the running servers of one of a workload's pods. */
@@ -45,7 +46,7 @@ export function serversOf(cluster: ClusterReader, workload: ApiObject): readonly
 function usualAssumption(server: ContainerRecord): ProgramAssumption {
   const { config, plan } = server;
   const image = pulledImage(config.image);
-  const startSeconds = Math.max(FILE_SERVER.startSeconds, Math.ceil(image.startMs / 1000));
+  const startSeconds = image.isStandIn ? OWN_CODE.startSeconds : Math.ceil(image.startMs / 1000);
   if (!isWebServer(server)) return { startSeconds };
 
   const ofKind = config.facts?.program && BY_KIND[config.facts.program];

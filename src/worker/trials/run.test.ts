@@ -51,6 +51,17 @@ describe('a run of trials', () => {
     expect(new Set(reports.map(({ result }) => result))).toEqual(new Set(['notRun']));
   });
 
+  test('is not run if one entrance answers 500, although the diagnosis only doubts the call', () => {
+    const api = deployment('api', 'image: astudent/api:v1, env: [{ name: REDIS_HOST, value: redis }]');
+    const text = file(api, service('api', 80, 'NodePort'), deployment('web', 'image: nginx'), service('web', 80, 'NodePort'));
+    expect(new TrialCluster(text).runTrials().plan.obstacle).toMatchObject({ code: 'finding', finding: { subject: { name: 'api' } } });
+  });
+
+  test('takes an image that is named for a database and declares its port for one', () => {
+    const text = deployment('store', 'image: astudent/shop-db:v1, ports: [{ containerPort: 27017 }]');
+    expect(new TrialCluster(text).runTrials({ kinds: ['deletePod'] }).reports).toMatchObject([{ result: 'failed', dataLost: true }]);
+  });
+
   test('counts the outage of a worker that no visit reaches, and not the data of a cache', () => {
     const text = file(deployment('worker', 'image: astudent/worker:v1'), deployment('cache', 'image: redis'));
     const { reports } = new TrialCluster(text).runTrials({ kinds: ['deletePod'] });

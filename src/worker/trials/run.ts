@@ -2,6 +2,7 @@
 import type { Trial, TrialPlan, TrialReport, TrialResult, TrialSettings } from '../../protocol/trials.ts';
 import { objectName } from '../diagnosis/finding.ts';
 import { type Baseline, prepareBaseline } from './baseline.ts';
+import { unvisitedServers } from './entrances.ts';
 import { type Future, sumOfVisits } from './future.ts';
 import { LEAD_SECONDS, playScenario } from './play.ts';
 import { ENDPOINT_DELAY_MS } from './programs.ts';
@@ -76,7 +77,7 @@ export class TrialRun {
   }
 
   get plan(): Omit<TrialPlan, 'run' | 'position' | 'atUs'> {
-    const { obstacle, programs, entrances, unanswered } = this.baseline;
+    const { cluster, workloads, obstacle, programs, entrances, unanswered } = this.baseline;
     return {
       type: 'trialPlan',
       trials: this.scenarios.map(trialOf),
@@ -85,6 +86,7 @@ export class TrialRun {
       endpointDelayMs: ENDPOINT_DELAY_MS,
       entrances: entrances.map(({ object }) => objectName(object)),
       leftOut: this.planned.leftOut.map(objectName),
+      unvisited: obstacle ? [] : unvisitedServers(cluster, workloads, entrances).map(objectName),
       unanswered: unanswered.map(({ object }) => objectName(object)),
     };
   }

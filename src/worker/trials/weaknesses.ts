@@ -190,8 +190,9 @@ class Investigation {
   /** Explains why a workload had no pod that could answer. A database comes last, because its outage is normal. */
   private outage(): TrialCause | undefined {
     const down = this.having('down');
-    const causes = down.filter((workload) => !this.isDatabase(workload)).flatMap((workload) => this.tooFewPods(workload) ?? []);
-    const database = down.find((workload) => this.isDatabase(workload));
+    const isOneDatabase = (workload: ApiObject): boolean => this.isDatabase(workload) && stateOf(this.before, workload).wanted === 1;
+    const causes = down.filter((workload) => !isOneDatabase(workload)).flatMap((workload) => this.tooFewPods(workload) ?? []);
+    const database = down.find(isOneDatabase);
     if (causes[0] || !database) return causes[0];
 
     const isLockedByOldPod = this.scenario.kind === 'update' && database.kind === 'Deployment' && this.played.data.lockedOut.has(database);
