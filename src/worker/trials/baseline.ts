@@ -10,7 +10,7 @@ import { Diagnosis } from '../diagnosis/diagnosis.ts';
 import { isBlocking, objectName } from '../diagnosis/finding.ts';
 import { ClusterReader } from '../reading/cluster-reader.ts';
 import { visitorGroups } from '../reading/visitors.ts';
-import { applicationWorkloads, autoscalerOf, containersOf, lacksCpuRequest, stateOf } from './application.ts';
+import { applicationWorkloads, autoscalerOf, containersOf, lacksCpuRequest, servicesOf, stateOf } from './application.ts';
 import { type Entrance, type Entrances, findEntrances, isServerError } from './entrances.ts';
 import type { Future } from './future.ts';
 import { ENDPOINT_DELAY_MS, assumedPrograms } from './programs.ts';
@@ -65,8 +65,12 @@ function findFault(diagnosis: Diagnosis, workloads: readonly ApiObject[]): Trial
 
   const broken = workloads.find((workload) => !stateOf(diagnosis.cluster, workload).isWhole);
   const keys = new Set(workloads.map((workload) => objectName(workload).key));
-  const stopsApplication = ({ verdict, subject }: Finding): boolean =>
-    verdict === 'problem' && (ON_THE_WAY.has(subject.kind) || keys.has(subject.key));
+  const isEachServed = workloads.every((workload) => servicesOf(diagnosis.cluster, workload).length > 0);
+  const stopsApplication = ({ verdict, subject, symptom, affected }: Finding): boolean => {
+    // If every workload has a Service, one that selects nothing and has no client belongs to something else.
+    const isLeftOver = symptom?.code === 'selectsNothing' && affected.length === 0 && isEachServed;
+    return verdict === 'problem' && !isLeftOver && (ON_THE_WAY.has(subject.kind) || keys.has(subject.key));
+  };
 
   const finding = (broken && diagnosis.of(broken).find(isBlocking)) ?? diagnosis.all().find(stopsApplication);
   if (finding) return { code: 'finding', finding };
