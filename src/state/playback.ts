@@ -290,7 +290,7 @@ export const playback = {
     // The lesson may already want to hold here.
     let verdict: Verdict | undefined = !isAtOutcome() && (await askGuide(false)) === 'hold' ? 'hold' : 'play';
     // In a lesson, a skip goes on from an outcome only if the task waits for something later.
-    if ((wasUnderWay || guide) && isAtOutcome() && verdict === 'play') verdict = await askGuide(true);
+    if ((wasUnderWay || currentGuide()) && isAtOutcome() && verdict === 'play') verdict = await askGuide(true);
     while (verdict === 'play' && skipping === mine)
       verdict = (await moveStory(currentGuide() ? 'next' : 'result')) ? await askGuide(isAtOutcome()) : 'rest';
     if (skipping !== mine) return;

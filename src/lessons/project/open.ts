@@ -68,7 +68,7 @@ async function readProject(listed: readonly PackedFile[]): Promise<Project | Pro
   if (read === 'tooMany') return 'tooManyFiles';
 
   // Without one of its manifests, a project would lose marks that it has earned.
-  const lost = read.refused.find(({ name, reason }) => isYaml(name));
+  const lost = read.refused.find(({ name }) => isYaml(name));
   if (lost) return lost.reason === 'notUnpacked' || lost.reason === 'tooLarge' ? lost.reason : 'unreadable';
 
   const files = read.files.map(({ name, text }) => ({ name, text }));
