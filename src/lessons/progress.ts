@@ -35,7 +35,7 @@ export function hasTakenOtherSteps(): boolean {
 /** Returns the names of what the student has changed besides the lesson's actions: before the current task, or also in it. */
 export function ownChanges(includesCurrentTask: boolean): readonly string[] {
   const { lesson, at } = useLesson.getState();
-  if (!lesson) return [];
+  if (!lesson || useWorld.getState().preview) return [];
 
   const { setupInputs, fromPosition } = currentContext(lesson);
   const { inputs, outputs } = useWorld.getState().model;

@@ -184,6 +184,7 @@ export type CaptionCode =
   | 'visitorsFailing'
   | 'trialEnded'
   | 'trialReadyTooEarly'
+  | 'trialStoppedTooEarly'
   | 'doneReplaced'
   | 'doneCompleted'
   | 'doneCron'

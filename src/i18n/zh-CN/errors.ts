@@ -45,7 +45,7 @@ export default {
     nodeExists: '已有同名的节点。',
     podNotRunning: '此刻这个 Pod 不在任何节点上。',
     invalidConfiguration: '这份配置无效，调度器仍使用原来的配置：{{detail}}',
-    watchedTrial: '演练用的副本不能修改，请先回到你自己的集群。',
+    watchedTrial: '演练用的拷贝不能修改，请先回到你自己的集群。',
     undone: '命令在结束之前被撤销了。',
     clientSeen: '终端里的 kubectl 已收到响应。播放或单步前进，即可查看执行过程。',
     other: '控制平面无法完成：{{detail}}',

@@ -237,7 +237,7 @@ export class Storyteller {
     const isKnownAutoscaled = isAutoscaled(this.source.objectKeys()) || mentionsAutoscaler(inputs[inputIndex]);
     const first = lookAhead(isKnownAutoscaled);
     const planned = !isKnownAutoscaled && isHelm(inputs[inputIndex]) && storesAutoscaler(first) ? lookAhead(true) : first;
-    const episode = this.trialOf(segment)?.withLateHarm(planned, session) ?? planned;
+    const episode = this.trialOf(segment)?.withHarm(planned, session) ?? planned;
     episodes.push(episode);
     return episode;
   }

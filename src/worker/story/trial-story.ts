@@ -12,8 +12,8 @@ export interface TrialStory {
   /** The position of the failure's input. */
   readonly fromPosition: number;
   readonly endUs: number;
-  /** Adds a step for the visits that fail after the last milestone, as they do while a program starts. */
-  readonly withLateHarm: (episode: Episode, session: Session) => Episode;
+  /** Tells why visits fail, where the ordinary steps would not. */
+  readonly withHarm: (episode: Episode, session: Session) => Episode;
   /** Restates the outcome that the failure would have as an action of the user. */
   readonly outcome: (ordinary: Outcome) => Outcome;
 }
@@ -33,7 +33,8 @@ function resultParams({ kind, result, dataLost, visits, timeline, leadSeconds, h
       : { variant: 'recoveredLate', seconds: elapsed };
   }
 
-  if (!hasFailedVisits) return { variant: harmedSeconds > 0 ? 'staysDown' : 'stuck', seconds: elapsed };
+  if (harmedSeconds === 0) return { variant: kind === 'drain' ? 'drainStuck' : 'stuck', seconds: elapsed };
+  if (!hasFailedVisits) return { variant: 'staysDown', seconds: elapsed };
   return { variant: kind === 'load' ? 'overloaded' : 'notRecovered', seconds: elapsed };
 }
 
@@ -58,12 +59,23 @@ function middleOfHarmUs({ timeline, endUs }: TrialReport, afterUs: number): numb
   return middleUs && middleUs + SECOND_US;
 }
 
-function harmCaption(report: TrialReport, kernel: Kernel): Caption {
-  const weakness = report.cause?.weakness;
-  if (weakness?.code !== 'noReadinessProbe') return withTraffic(done('settled'), kernel, []).caption;
-  return { code: 'trialReadyTooEarly', params: { seconds: weakness.startSeconds }, workloads: workloadsOf(report) };
+/** Returns a caption for the weaknesses that only a trial's assumptions bring out. */
+function weaknessCaption(report: TrialReport): Caption | undefined {
+  const [weakness, workloads] = [report.cause?.weakness, workloadsOf(report)];
+  if (weakness?.code === 'noReadinessProbe') return { code: 'trialReadyTooEarly', params: { seconds: weakness.startSeconds }, workloads };
+  return weakness?.code === 'noGracefulStop' ? { code: 'trialStoppedTooEarly', params: {}, workloads } : undefined;
 }
 
+/** A story tells the removal of an endpoint before the pod's stop, although it is their other order that loses visits. */
+function withEarlyStop(report: TrialReport, episode: Episode): Episode {
+  const caption = weaknessCaption(report);
+  if (caption?.code !== 'trialStoppedTooEarly') return episode;
+
+  const isRemoval = (step: PlannedStep): boolean => typeof step.caption !== 'string' && step.caption.code === 'endpointRemoved';
+  return { ...episode, steps: episode.steps.map((step) => (isRemoval(step) ? { ...step, caption } : step)) };
+}
+
+/** Adds a step for the visits that fail after the last milestone, as they do while a program starts. */
 function withLateHarm(report: TrialReport, episode: Episode, session: Session): Episode {
   const { kernel } = session;
   const last = episode.steps.at(-1);
@@ -77,7 +89,7 @@ function withLateHarm(report: TrialReport, episode: Episode, session: Session): 
   let position = toPosition - 1;
   while (position > fromPosition && timeAt(kernel, position) > harmUs) position--;
 
-  const caption = session.lookAhead(() => harmCaption(report, kernel), position);
+  const caption = weaknessCaption(report) ?? session.lookAhead(() => withTraffic(done('settled'), kernel, []).caption, position);
   const harm: PlannedStep = { ...last, caption, step: { ...last.step, toPosition: position, view: 'apps' } };
   return { ...episode, steps: [...episode.steps.slice(0, -1), harm, { ...last, step: { ...last.step, fromPosition: position } }] };
 }
@@ -86,7 +98,7 @@ export function trialStory(report: TrialReport, fromPosition: number): TrialStor
   return {
     fromPosition,
     endUs: report.endUs,
-    withLateHarm: (episode, session) => withLateHarm(report, episode, session),
+    withHarm: (episode, session) => withLateHarm(report, withEarlyStop(report, episode), session),
     outcome: (ordinary) => ({ ...(report.isStuck && ordinary), caption: resultCaption(report), isProblem: report.result === 'failed' }),
   };
 }

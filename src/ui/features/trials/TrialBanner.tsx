@@ -71,11 +71,14 @@ function Note({ report }: ReportProps): React.JSX.Element {
   const { t } = useTranslation('trials');
   const hasEnded = useWorld(({ frame }) => frame?.result !== undefined);
   const node = cordonedNode(report);
+  const { cause, dataLost, records } = report;
 
   const preparation = node === undefined ? t('watch.copy') : t('watch.cordoned', { node });
+  const explanation = cause && causeSentence(cause.weakness, { t, sentenceOf });
+  const loss = dataLost && records && records.before > 0 && t('numbers.records', { replace: records });
   return (
     <p className={styles['note']} data-testid="trial-note">
-      {hasEnded && report.cause ? causeSentence(report.cause.weakness, { t, sentenceOf }) : preparation}
+      {hasEnded && explanation ? explanation : preparation} {hasEnded && loss}
     </p>
   );
 }
