@@ -30,8 +30,8 @@ export type TrialQuery =
   | { readonly type: 'trial'; readonly run: string; readonly index: number }
   /** Plays one more trial with the cure of a report. Repeat it until the answer has a `verdict`. */
   | { readonly type: 'trialCure'; readonly run: string; readonly index: number }
-  /** Plans and plays a whole run at once. */
-  | ({ readonly type: 'trials' } & TrialSettings);
+  /** Plans and plays a whole run at once, or only the trials of the workload, node or entrance named `target`. */
+  | ({ readonly type: 'trials'; readonly target?: string | undefined } & TrialSettings);
 
 export interface Trial {
   readonly kind: TrialKind;
@@ -242,7 +242,7 @@ export interface TrialCureAnswer {
 export interface TrialsAnswer {
   readonly type: 'trials';
   readonly plan: TrialPlan;
-  /** One for each trial of the plan. */
+  /** One for each trial that was asked for. */
   readonly reports: readonly TrialReport[];
 }
 

@@ -39,7 +39,7 @@ function observe(spec: TrialsGoal, { answers: [answer] }: Evidence): Observation
     return missed({ reason: { code: 'doesNotRun', params: {} }, finding });
   }
 
-  const reports = answer.reports.filter(({ target }) => (spec.target ?? target.name) === target.name);
+  const { reports } = answer;
   const worse = reports.find((report) => !isGoodEnough(report, spec));
   if (!worse) return { code: reports.length > 0 ? 'trialsPassed' : 'noTrial' };
 
@@ -50,7 +50,7 @@ function observe(spec: TrialsGoal, { answers: [answer] }: Evidence): Observation
 export const trials = defineGoal({
   schema,
   isSlow: true,
-  queries: ({ kinds }) => [{ type: 'trials', ...(kinds && { kinds }) }],
+  queries: ({ kinds, target }) => [{ type: 'trials', ...(kinds && { kinds }), ...(target && { target }) }],
   holds: (spec, evidence) => observe(spec, evidence).code === 'trialsPassed',
   finding: observe,
 });

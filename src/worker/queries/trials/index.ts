@@ -52,7 +52,8 @@ function reportAt({ run }: HeldRun, index: number, picture: Picture): TrialRepor
 export function trialAnswer(session: Session, picture: Picture, query: TrialQuery): TrialsQueryAnswer {
   if (query.type === 'trials') {
     const whole = startRun(session, query);
-    return { type: 'trials', plan: whole.plan, reports: whole.plan.trials.flatMap((_, index) => reportAt(whole, index, picture) ?? []) };
+    const asked = whole.plan.trials.flatMap(({ target }, index) => ((query.target ?? target.name) === target.name ? [index] : []));
+    return { type: 'trials', plan: whole.plan, reports: asked.flatMap((index) => reportAt(whole, index, picture) ?? []) };
   }
   if (query.type === 'trialPlan') {
     const started = startRun(session, query);
