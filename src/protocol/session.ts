@@ -62,7 +62,7 @@ export type DemoText = string | { readonly en: string; readonly 'zh-CN': string 
 export interface ChapterScene {
   /** A view's id. Unknown ids are ignored. */
   readonly view?: string | undefined;
-  /** One of the Network or Node view's pictures. Unknown ids are ignored. */
+  /** One of the Network or Node view's pictures, or `trials`. Unknown ids are ignored. */
   readonly section?: string | undefined;
   /** For the Scheduling view: `namespace/name`. */
   readonly pod?: string | undefined;

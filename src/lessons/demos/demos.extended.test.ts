@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Command, LinuxProcess, PodSummary, Query, SavedSession, StoryFrame, Update } from '../../protocol/index.ts';
+import type { TrialKind } from '../../protocol/trials.ts';
 import { decodeSession, encodeSession } from '../../state/share.ts';
 import { StoryPlayer, captionFaults, scheduledMs } from '../../testing/story.ts';
 import { chaptersOf, textIn } from '../../scenes/story/chapters.ts';
@@ -74,6 +75,9 @@ function processes(now: Played, pod: string): readonly LinuxProcess[] {
 const cgroupOf = (now: Played, pod: string) =>
   ask(now, { type: 'nodeInternals', node: nodeOf(now, pod) ?? '' }).linux?.cgroups.find(({ label }) => label === `default/${pod}`);
 
+const trialOf = (now: Played, kind: TrialKind, target: string) => ask(now, { type: 'trials', kinds: [kind], target }).reports[0];
+const database = ({ pods }: Played): readonly PodSummary[] => pods.filter(({ workload }) => workload === 'default/mysql');
+
 function threeSpread(now: Played): void {
   expect(running(now.pods)).toHaveLength(3);
   expect(nodes(now).size).toBe(3);
@@ -81,6 +85,14 @@ function threeSpread(now: Played): void {
 
 /** The claims that each chapter's note and answer make about the cluster. */
 const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
+  survival: [
+    (now) => expect(running(now.pods)).toHaveLength(2),
+    (now) => expect(trialOf(now, 'update', 'web')?.cause?.weakness.code).toBe('noReadinessProbe'),
+    (now) => expect(field(now, 'deployments', 'spec.strategy.type')).toEqual(['Recreate', 'RollingUpdate']),
+    (now) => expect(trialOf(now, 'load', 'web')?.cause?.weakness.code).toBe('noAutoscaler'),
+    (now) => expect(now.get('events')).toContain('Multi-Attach error'),
+    (now) => expect([running(database(now)).length, field(now, 'pv', 'status.phase')]).toEqual([1, ['Bound']]),
+  ],
   flow: [
     (now) => expect([now.pods.length, field(now, 'nodes', 'metadata.name').length]).toEqual([0, 3]),
     (now) => expect([now.pods, field(now, 'deployments', 'metadata.name')]).toEqual([[], ['web']]),
@@ -218,6 +230,17 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
 
 /** One entry for each question of a demo, in order. */
 const VERDICTS: Readonly<Record<string, readonly Verdicts[]>> = {
+  survival: [
+    (now) => {
+      const { harmedSeconds, isStuck } = trialOf(now, 'nodeLoss', servers(now)[0]!.node)!;
+      return [harmedSeconds < 60, isStuck, Math.round(harmedSeconds / 60) === 6];
+    },
+    (now) => {
+      const { node } = database(now)[0]!;
+      const reports = [trialOf(now, 'update', 'mysql'), trialOf(now, 'nodeLoss', node), trialOf(now, 'drain', node)];
+      return reports.map((report) => report?.result === 'failed');
+    },
+  ],
   flow: [
     ({ pods }) => [running(pods).length > 0, pods.some(({ status }) => status === 'Pending'), pods.length === 0],
     (now) => {

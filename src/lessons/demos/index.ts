@@ -6,5 +6,15 @@ import { scheduling } from './scheduling.ts';
 import type { DemoScript } from './script.ts';
 import { selfHealing } from './self-healing.ts';
 import { services } from './services.ts';
+import { survival } from './survival.ts';
 
-export const READY_DEMOS: readonly DemoScript[] = [flow, scheduling, rollingUpdate, selfHealing, autoscaling, services, containers];
+export const READY_DEMOS: readonly DemoScript[] = [
+  flow,
+  scheduling,
+  rollingUpdate,
+  selfHealing,
+  autoscaling,
+  services,
+  containers,
+  survival,
+];

@@ -14,6 +14,7 @@ import { closeInspector, openInspector, showBrowserInDemo } from '../layout.ts';
 import { VIEW_NAMES } from '../../../protocol/index.ts';
 import { currentChapters, currentCursor } from './chapters.ts';
 import { showSpotlight } from './panels.ts';
+import { offerTrials } from '../trials/offer.ts';
 
 /** Limits a jump, in case a damaged link places a chapter in the far future. */
 const MAX_JUMP_STEPS = 200;
@@ -53,6 +54,8 @@ function showPicture(section: string | undefined): void {
   const [networkPicture, nodeSection] = [NETWORK_PICTURES.find((id) => id === section), NODE_SECTIONS.find((id) => id === section)];
   if (networkPicture) useViews.setState({ networkPicture });
   if (nodeSection) useViews.setState({ nodeSection });
+  // The trials answer their chapter's question, so they open only at its end.
+  if (useViews.getState().appPicture === 'trials') useViews.setState({ appPicture: 'objects' });
 }
 
 /** Shows a chapter's file and selection, and the view that it or an earlier chapter names. */
@@ -115,6 +118,7 @@ async function findEnd(chapters: readonly Chapter[], index: number): Promise<Cha
 function arrive(stop: Cursor, end: ChapterEnd, step: number): void {
   if (!useDemo.getState().isDriving) return;
   if (end.steps) showStep(end.steps, stop.phase === 'question' ? 0 : step);
+  if (stop.phase === 'done' && currentChapters()[stop.index]?.mark.section === 'trials') offerTrials();
   setStop(stop, false, end);
 }
 
