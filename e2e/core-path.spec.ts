@@ -4,16 +4,15 @@ import { openLessonAt, setSpeed } from './world.ts';
 
 test('the end of the core path says so, and the course page leads with that path', async ({ page }) => {
   const card = { lesson: 'first-pod', revision: 2, task: 1, prediction: 0, streak: 0, reviews: 0, dueAt: 1 };
-  await openLessonAt(page, '?lesson=detective&lang=en');
+  await openLessonAt(page, '?lesson=will-it-survive&lang=en');
   await page.evaluate((cards) => localStorage.setItem('wheelhouse.lessons.review', cards), JSON.stringify([card]));
   await setSpeed(page, 'beats 256');
-  const hintsPerTask = [2, 1, 2, 1];
-  for (const [index, hints] of hintsPerTask.entries()) {
+  for (const option of ['Some visits, and all the data', 'Visits fail for some seconds']) {
+    await page.getByRole('button', { name: option }).click();
+    await page.getByRole('button', { name: 'Find out' }).click();
+  }
+  for (const [index, hints] of [1, 2, 2].entries()) {
     await expect(page.getByTestId('lesson')).toContainText(`Task ${index + 1} of 4`);
-    if (index === 1) {
-      await page.getByRole('button', { name: 'The containers restart' }).click();
-      await page.getByRole('button', { name: 'Find out' }).click();
-    }
     for (let shown = 0; shown < hints; shown++) {
       await page.getByTestId('lesson-hint').click();
       await expect(page.getByTestId('lesson-hint-text')).toBeVisible();
@@ -21,10 +20,12 @@ test('the end of the core path says so, and the course page leads with that path
     await page.getByTestId('lesson-show').click();
     await page.getByTestId('lesson-next').click();
   }
+  await page.getByTestId('lesson-option-0').click();
+  await page.getByTestId('lesson-next').click();
   await expect(page.getByTestId('lesson-debrief')).toContainText('the end of the core path');
 
-  await expect(page.getByTestId('lesson-ability')).toContainText('You can now: Find out why an application does not work');
-  await expect(page.getByTestId('lesson-core-place')).toContainText(/lesson 18 of \d+, with 1 finished/);
+  await expect(page.getByTestId('lesson-ability')).toContainText('You can now: Try an application against failures');
+  await expect(page.getByTestId('lesson-core-place')).toContainText(/lesson 19 of \d+, with 1 finished/);
   await expect(page.getByTestId('lesson-due')).toContainText('Due for review: 1 from “A first pod”');
   await expectAccessible(page, '[data-testid=lesson]');
 

@@ -81,6 +81,20 @@ export const SPECIAL_TASKS: Readonly<Record<string, Readonly<Record<number, Step
     7: () => [typeLine('nsenter -t $(pgrep unshare) -n ip addr')],
   },
   'running-containers': { 6: everyCode },
+  'will-it-survive': {
+    1: (_task, usual) => [
+      clicks('Apps, Will it survive?', 'view-tab-apps', 'trials-open'),
+      clicks('the row that lost data', (page) => page.locator('[data-testid=trials][data-status=done] [data-testid=trial-toggle]').first()),
+      ...usual(),
+    ],
+    4: (_task, usual) => [
+      clicks('Will it survive?', 'trials-open'),
+      clicks('Watch', (page) => page.locator('[data-kind=nodeLoss][data-result=failed]').getByTestId('trial-watch').first()),
+      clicks('the banner', 'trial-note'),
+      clicks('Back to the results', 'trial-back'),
+      ...usual(),
+    ],
+  },
   'writing-a-manifest': {
     4: () => [
       typeLine('kubectl create deployment hello --image=gcr.io/google-samples/hello-app:1.0 --dry-run=client -o yaml > hello.yaml'),

@@ -19,8 +19,8 @@ test('off the core path, Next follows the course', () => {
 test('the course page suggests the core path until it is finished', () => {
   expect(suggestedLesson(new Set())).toBe('first-pod');
   expect(suggestedLesson(new Set(['first-pod', 'containers-and-vms']), 'containers-and-vms')).toBe('build-push-run');
-  expect(suggestedLesson(new Set(['detective']), 'detective')).toBe('first-pod');
-  expect(suggestedLesson(new Set(CORE_PATH), 'detective')).toBe('running-containers');
+  expect(suggestedLesson(new Set(['will-it-survive']), 'will-it-survive')).toBe('first-pod');
+  expect(suggestedLesson(new Set(CORE_PATH), 'will-it-survive')).toBe('running-containers');
   expect(suggestedLesson(new Set(LESSON_IDS))).toBeUndefined();
 });
 

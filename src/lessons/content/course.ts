@@ -134,7 +134,7 @@ export const COURSE: readonly { readonly title: Text; readonly ids: readonly str
     ids: ['cluster-logging', 'custom-controller', 'federation', 'challenge-operator'],
   },
   { title: { en: 'Troubleshooting', 'zh-CN': '故障排查' }, ids: TROUBLESHOOTING_IDS },
-  { title: { en: 'The last project', 'zh-CN': '结课项目' }, ids: ['challenge-project'] },
+  { title: { en: 'The last project', 'zh-CN': '结课项目' }, ids: ['will-it-survive', 'challenge-project'] },
 ];
 
 export const LESSON_IDS = COURSE.flatMap(({ ids }) => ids);
@@ -159,4 +159,5 @@ export const CORE_PATH: readonly string[] = [
   'no-request-lost',
   'data-that-stays',
   'detective',
+  'will-it-survive',
 ];

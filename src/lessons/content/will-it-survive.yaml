@@ -1,0 +1,284 @@
+id: will-it-survive
+title:
+  en: Will it survive?
+  zh-CN: 扛得住吗？
+about:
+  en: Predict what failures would cost a fragile shop, try them in copies, and make the shop survive.
+  zh-CN: 预测各种故障会给一个脆弱的网店带来什么损失，在集群的拷贝里演练一遍，再动手加固。
+# The map in Apps would give the first prediction away.
+view: flow
+cluster: { behaviorVersion: 7 }
+
+files:
+  - name: mysql.yaml
+    text: |
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 1Gi}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: mysql
+      spec:
+        selector: {app: mysql}
+        ports:
+          - port: 3306
+      ---
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: mysql
+      spec:
+        strategy: {type: Recreate}
+        selector:
+          matchLabels: {app: mysql}
+        template:
+          metadata:
+            labels: {app: mysql}
+          spec:
+            containers:
+              - name: mysql
+                image: mysql:8.4
+                env:
+                  - name: MYSQL_DATABASE
+                    value: shop
+                  - name: MYSQL_ROOT_PASSWORD
+                    value: example
+  - name: web.yaml
+    text: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: web
+      spec:
+        replicas: 1
+        selector:
+          matchLabels: {app: web}
+        template:
+          metadata:
+            labels: {app: web}
+          spec:
+            containers:
+              - name: web
+                image: student/shop:v1
+                ports:
+                  - containerPort: 8080
+                env:
+                  - name: DATABASE_URL
+                    value: mysql://root:example@mysql:3306/shop
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: web
+      spec:
+        type: LoadBalancer
+        selector: {app: web}
+        ports:
+          - {port: 80, targetPort: 8080}
+
+setup:
+  - apply: mysql.yaml
+  - apply: web.yaml
+  - run: kubectl wait --for=condition=Available deployment/mysql deployment/web --timeout=180s
+
+tasks:
+  - ask:
+      en: In the **Apps** view, **Will it survive?** plays each failure in a copy of the cluster. Run it. Open the row that lost data. In which directory does MySQL keep its files?
+      zh-CN: 在**对象**视图里点击**扛得住吗？**，它会在集群的拷贝里把每种故障演练一遍。展开丢了数据的那一行：MySQL 把文件存在哪个目录？
+    predict:
+      - ask:
+          en: In this shop, `web` stores each visit in `mysql`. Read `mysql.yaml`. What would it cost if the pod of `mysql` were deleted?
+          zh-CN: 这里运行着一个网店：`web` 把每次访问存进 `mysql`。读一读 `mysql.yaml`：如果 `mysql` 的 Pod 被删除，会有什么损失？
+        options:
+          - text:
+              en: Some visits, and all the data
+              zh-CN: 一些访问，以及全部数据
+            right: true
+            because:
+              en: The file has a claim, but no pod mounts it. MySQL writes inside its container.
+              zh-CN: 文件里虽然有 PVC，却没有 Pod 挂载它，MySQL 写的是容器里的目录。
+          - text:
+              en: Some visits, but the claim keeps the data
+              zh-CN: 一些访问，但 PVC 保住了数据
+            because:
+              en: A claim keeps only what is written where it is mounted, and no pod mounts this one.
+              zh-CN: PVC 只保存写到挂载目录里的内容，而这个 PVC 根本没有被挂载。
+          - text:
+              en: Nothing, because the pod is replaced
+              zh-CN: 没有损失，Pod 会被替换
+            because:
+              en: The new pod needs time to start, and has none of the old one’s files.
+              zh-CN: 新 Pod 启动需要时间，而且没有旧 Pod 的任何文件。
+        experiment:
+          goal:
+            not: { trials: { kinds: [deletePod], target: mysql, expect: dataKept } }
+      - ask:
+          en: Now read `web.yaml`. Its program needs five seconds to start. What would a rolling update of `web` cost?
+          zh-CN: 再读一读 `web.yaml`。它的程序启动需要五秒。滚动更新 `web` 会有什么损失？
+        options:
+          - text:
+              en: Visits fail for some seconds
+              zh-CN: 有几秒钟访问会失败
+            right: true
+            because:
+              en: Without a readiness probe, the new pod counts as ready at once, and the old one is stopped.
+              zh-CN: 没有就绪探针，新 Pod 一启动就算就绪，旧 Pod 随即被停止。
+          - text:
+              en: Nothing, since the old pod waits
+              zh-CN: 没有损失，旧 Pod 会等着
+            because:
+              en: It waits only until the new pod counts as ready, which without a probe is at once.
+              zh-CN: 它只等到新 Pod 算作就绪为止；没有探针时，这一刻立即就到。
+          - text:
+              en: The shop stays down
+              zh-CN: 网店一直无法访问
+            because:
+              en: Once the new program listens, visits are answered again.
+              zh-CN: 新程序开始监听后，访问就恢复了。
+        experiment:
+          goal:
+            - trials: { kinds: [update], target: web }
+            - not: { trials: { kinds: [update], target: web, expect: unharmed } }
+    hints:
+      - text:
+          en: The button is above the picture, on the right. Then click the row that says “Data was lost”. Its sentence names a path that begins with `/var`.
+          zh-CN: 按钮在图的右上方。然后点击写着“数据丢失”的那一行，里面的句子提到了一个以 `/var` 开头的路径。
+    wanted:
+      en: The path of MySQL’s data directory, as the row gives it.
+      zh-CN: MySQL 数据目录的路径，那一行里写着。
+    goal:
+      answer: { is: [/var/lib/mysql, /var/lib/mysql/] }
+    learned:
+      en: Red rows did not heal, or lost data. Amber ones healed after some visits had failed. Your own cluster has not changed, and **Watch** plays any row step by step.
+      zh-CN: 红色的行要么没能恢复，要么丢了数据；黄色的行损失了一些访问，随后自行恢复。你自己的集群没有任何变化，点击**观看**可以逐步播放任何一行。
+
+  - ask:
+      en: Lost data is the worst result, so begin there. Change `mysql.yaml` so that the data outlives the pod, and apply it.
+      zh-CN: 丢数据是最坏的结果，就从它开始。修改 `mysql.yaml`，让数据不随 Pod 消失，然后应用。
+    view: apps
+    hints:
+      - text:
+          en: The claim `data` exists already. The pod needs a volume that names it, and the container has to mount that volume at `/var/lib/mysql`.
+          zh-CN: 名为 `data` 的 PVC 已经有了。Pod 需要一个引用它的卷，容器还要把这个卷挂载到 `/var/lib/mysql`。
+      - text:
+          en: 'In line with `env`, add `volumeMounts: [{name: data, mountPath: /var/lib/mysql}]`. In line with `containers`, add `volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]`.'
+          zh-CN: '与 `env` 对齐，加上 `volumeMounts: [{name: data, mountPath: /var/lib/mysql}]`；与 `containers` 对齐，加上 `volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]`。'
+    wanted:
+      en: One pod of `mysql`, which keeps its data when it is deleted.
+      zh-CN: '`mysql` 只有一个 Pod，并且这个 Pod 被删除后，数据还在。'
+    goal:
+      - objects: { kind: deployment, name: mysql, where: { spec.replicas: 1, status.readyReplicas: 1 } }
+      - trials: { kinds: [deletePod], target: mysql }
+    solution:
+      apply: mysql.yaml
+      replace:
+        - from: 'value: example'
+          to: "value: example\n          volumeMounts:\n            - name: data\n              mountPath: /var/lib/mysql\n      volumes:\n        - name: data\n          persistentVolumeClaim: {claimName: data}"
+    nearMisses:
+      - actions:
+          - apply: mysql.yaml
+            replace:
+              - from: 'value: example'
+                to: "value: example\n          volumeMounts: [{name: data, mountPath: /data}]\n      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]"
+      - actions:
+          - apply: mysql.yaml
+            replace:
+              - from: 'value: example'
+                to: "value: example\n          volumeMounts: [{name: data, mountPath: /var/lib/mysql}]\n      volumes: [{name: data, emptyDir: {}}]"
+    learned:
+      en: The data now outlives the pod. Visits still fail while MySQL restarts, which is normal for one database. More replicas would not help, because each would need its own data.
+      zh-CN: 现在数据不再随 Pod 消失。MySQL 重启期间访问仍会失败，这对单个数据库来说是正常的。多加副本也没用，因为每个副本都得有自己的一份数据。
+
+  - ask:
+      en: '`web` stores nothing, so it can do better. Change `web.yaml` until it loses no visit at all. After each Apply, run the trials again to see what is left.'
+      zh-CN: '`web` 不存数据，所以可以做得更好。修改 `web.yaml`，直到它一次访问都不丢。每次应用之后都重新演练一遍，看看还剩什么问题。'
+    hints:
+      - text:
+          en: Three things lose visits. No other pod answers while one is replaced, a new pod gets visits before it listens, and an old one stops while it still gets them.
+          zh-CN: 丢访问有三个原因：Pod 被替换时没有别的 Pod 顶上；新 Pod 还没监听就收到了访问；旧 Pod 还在收到访问就停止了。
+      - text:
+          en: 'Set `replicas: 2`. In line with `image`, add `readinessProbe: {tcpSocket: {port: 8080}}` and `lifecycle: {preStop: {sleep: {seconds: 5}}}`.'
+          zh-CN: '把 `replicas` 设为 2。再与 `image` 对齐，加上 `readinessProbe: {tcpSocket: {port: 8080}}` 和 `lifecycle: {preStop: {sleep: {seconds: 5}}}`。'
+    checklist:
+      - text:
+          en: No visit fails when `web` gets a new version
+          zh-CN: '`web` 发布新版本时，没有访问失败'
+        goal:
+          trials: { kinds: [update], target: web, expect: unharmed }
+      - text:
+          en: No visit fails when a pod of `web` is deleted
+          zh-CN: '`web` 的一个 Pod 被删除时，没有访问失败'
+        goal:
+          trials: { kinds: [deletePod], target: web, expect: unharmed }
+    solution:
+      apply: web.yaml
+      replace:
+        - &replicas { from: 'replicas: 1', to: 'replicas: 2' }
+        - &probe { from: '          ports:', to: "          readinessProbe:\n            tcpSocket: {port: 8080}\n          ports:" }
+        - &pause { from: '          env:', to: "          lifecycle:\n            preStop:\n              sleep: {seconds: 5}\n          env:" }
+    alternatives:
+      - apply: web.yaml
+        replace:
+          - { from: 'replicas: 1', to: 'replicas: 3' }
+          - { from: '          ports:', to: "          readinessProbe: {httpGet: {path: /, port: 8080}, periodSeconds: 2}\n          ports:" }
+          - { from: '          env:', to: "          lifecycle: {preStop: {exec: {command: [sleep, '3']}}}\n          env:" }
+    nearMisses:
+      - actions: [{ apply: web.yaml, replace: [*replicas, *probe] }]
+      - actions: [{ apply: web.yaml, replace: [*replicas, *pause] }]
+      - actions: [{ apply: web.yaml, replace: [*probe, *pause] }]
+        fails: 2
+    learned:
+      en: It took all three. A second replica answers meanwhile, the probe keeps visits from a pod that is starting, and the pause lets the proxies drop a pod before it stops.
+      zh-CN: 三样缺一不可：第二个副本在此期间继续响应；探针不让访问落到还在启动的 Pod 上；preStop 等待让代理先摘除 Pod，再让它停止。
+
+  - ask:
+      en: Run the trials again. One node that loses power still brings the shop down for good. **Watch** that row, and then come back. Why does the shop not recover?
+      zh-CN: 再演练一次。仍有一个节点，它一断电网店就再也起不来。点击那一行的**观看**，看完再回来：网店为什么没能恢复？
+    options:
+      - text:
+          en: The disk stays attached to the lost node
+          zh-CN: 磁盘还挂在失联的节点上
+        right: true
+        because:
+          en: The node might only be cut off, and still be writing. So a ReadWriteOnce disk stays there until an administrator confirms that the node is off.
+          zh-CN: 节点也许只是失联，其实还在写盘。所以 ReadWriteOnce 的磁盘会留在那里，直到管理员确认节点确实已经断电。
+      - text:
+          en: No new pod of `mysql` is ever created
+          zh-CN: '`mysql` 的新 Pod 始终没有创建'
+        because:
+          en: After about six minutes there is a new pod on another node. Watch what it waits for.
+          zh-CN: 大约六分钟后，别的节点上就有了新 Pod。看看它在等什么。
+      - text:
+          en: The data was lost together with the node
+          zh-CN: 数据和节点一起丢失了
+        because:
+          en: The data is safe on the claim’s disk, which is not a part of the node.
+          zh-CN: 数据好好地存在 PVC 的磁盘上，那块磁盘并不是节点的一部分。
+    experiment:
+      actions:
+        - fault: { type: nodeStop, node: node-1 }
+        - run: sleep 140
+        - run: sleep 140
+        - run: sleep 140
+      goal:
+        - objects: { kind: pods, selector: app=mysql, count: 1, where: { status.phase: Pending } }
+        - objects: { kind: events, where: { message: { contains: Multi-Attach } } }
+        - objects: { kind: pvc, name: data, where: { status.phase: Bound } }
+    learned:
+      en: No line in these files cures that. It takes a replicated or managed database. The other red row, the crowd, needs an autoscaler, which has a lesson of its own.
+      zh-CN: 这个问题改这两个文件是解决不了的，得用带复制的数据库或托管数据库。另一个红色的行是访客暴增，它需要自动扩缩，有专门的一课来讲。
+
+debrief:
+  en: Ready pods show that an application works now, and only a failure shows whether it survives. Keep data in a claim, give a stateless tier a second replica, a readiness probe and a pause before it stops, and know which risks remain.
+  zh-CN: Pod 就绪只说明应用此刻能用，扛不扛得住要经过故障才知道。把数据放进 PVC，给无状态的那一层加上第二个副本、就绪探针和停止前的等待，并且清楚还剩下哪些风险。
+ability:
+  en: Try an application against failures, and make it keep its data and its visits.
+  zh-CN: 用故障演练检验应用，并让它既不丢数据，也不丢访问。
+docs: /docs/concepts/workloads/pods/disruptions/
