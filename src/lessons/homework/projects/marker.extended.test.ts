@@ -148,7 +148,7 @@ test('an item on which two overlays differ is undecided, unless the README names
   const base = without('autoscaler');
   const project = {
     ...base,
-    'k8s/kustomization.yaml': `resources: [${Object.keys(base).map((name) => name.slice(4))}]\n`,
+    'k8s/kustomization.yaml': `resources: [${Object.keys(base).join().replaceAll('k8s/', '')}]\n`,
     'dev/kustomization.yaml': 'resources: [../k8s]\n',
     'prod/kustomization.yaml': 'resources: [../k8s, autoscaler.yaml]\n',
     'prod/autoscaler.yaml': SOUND['k8s/autoscaler.yaml']!,

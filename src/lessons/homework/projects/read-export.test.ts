@@ -15,7 +15,7 @@ const submissionsOf = (files: Contents) =>
 async function rowsOf(files: Contents) {
   const opened = await Promise.all((await submissionsOf(files)).map(openSubmission));
   return opened.map(({ entry, project }) =>
-    [entry.name, entry.number, entry.canvasId, entry.result ?? project?.files.length].filter(Boolean).join(' '),
+    [entry.name, entry.number, entry.canvasId, (entry.result as string | undefined) ?? project?.files.length].filter(Boolean).join(' '),
   );
 }
 
