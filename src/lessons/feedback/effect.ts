@@ -1,7 +1,7 @@
 // Says what a command does that has succeeded, but is of another kind than the task needs.
 import { type ObservedInput, type UserInput, isQuiet } from '../../protocol/index.ts';
 import { hasCondition } from '../goals/goal.ts';
-import { isSameAction, lineOf, mayBeLook, mentions, quotedInputs, solutionInputs, verbOf, wordsOf } from './actions.ts';
+import { errorOf, isSameAction, lineOf, mayBeLook, mentions, quotedInputs, solutionInputs, verbOf, wordsOf } from './actions.ts';
 import type { Miss, Reason } from './reason.ts';
 
 /** By the start of a command, without its options. The first that matches is used. */
@@ -47,7 +47,7 @@ function isAboutOtherState(reason: Reason, { input }: ObservedInput): boolean {
 }
 
 export function findEffect({ lesson, at, task, attempt, hidesCauses }: Miss, reason: Reason | undefined): Effect | undefined {
-  if (attempt?.input.type !== 'kubectl' || attempt.output?.exitCode !== 0) return undefined;
+  if (attempt?.input.type !== 'kubectl' || attempt.output?.exitCode === undefined || errorOf(attempt) !== undefined) return undefined;
   if (reason && !VAGUE_REASONS.has(reason.code) && !isAboutOtherState(reason, attempt)) return undefined;
 
   const { input, output } = attempt;
