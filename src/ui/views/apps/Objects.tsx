@@ -2,12 +2,13 @@
 import { use, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppsAnswer, Call } from '../../../protocol/index.ts';
+import { useShownStop } from '../../../state/demo-stop.ts';
 import { useWorld } from '../../../state/store.ts';
 import { useLitPath } from '../../../state/visit-path.ts';
 import { lookOf } from '../../../scenes/apps/edges.ts';
 import { graphOfCard } from '../../../scenes/apps/map/cards.ts';
 import { structureOf } from '../../../scenes/apps/map/layout.ts';
-import { hasTiers, mapOf } from '../../../scenes/apps/map/map.ts';
+import { type AppMap, hasTiers, mapOf } from '../../../scenes/apps/map/map.ts';
 import { NARROW_BELOW, type Room, type Scene, sceneOf } from '../../../scenes/apps/scene.ts';
 import { clamp } from '../../../scenes/diagram/curve.ts';
 import { useIsAsking, useIsSlide } from '../../actions/demos/slide.ts';
@@ -103,6 +104,27 @@ function OpenedRow({ graph, room, onClose }: PictureProps & { readonly onClose: 
   );
 }
 
+/** The height of the map's margins and legend, in scene px. */
+const AROUND_MAP = 42;
+
+/** On a projector, the charts give their room to a map that is too tall even as an overview. Each stop of a demo decides that anew. */
+function useChartRoom(map: AppMap, room: Room): { readonly hidesCharts: boolean; readonly noteOverflow: (mapHeight: number) => void } {
+  const isSlide = useIsSlide();
+  const isPresenting = usePreferences(({ presenter }) => presenter);
+  const stopPosition = useShownStop(({ stop }) => stop?.position);
+  const situation = `${stopPosition} ${room.width} ${structureOf(map)}`;
+  const [tallest, setTallest] = useState({ situation: '', mapHeight: 0 });
+
+  const spare = room.height - AROUND_MAP - tallest.mapHeight;
+  const isCrowded = tallest.situation === situation && spare < chartHeightIn(room);
+  // A map that has to be panned anyway keeps its charts.
+  const hidesCharts = isPresenting && isCrowded && (isSlide || spare >= 0);
+  const noteOverflow = (mapHeight: number): void => {
+    if (!hidesCharts) setTallest({ situation, mapHeight });
+  };
+  return { hidesCharts, noteOverflow };
+}
+
 function MapOrRow({ graph, room, calls }: PictureProps & { readonly calls: readonly Call[] }): React.JSX.Element {
   const findings = useShownFindings();
   const floor = useScaleFloor();
@@ -117,15 +139,7 @@ function MapOrRow({ graph, room, calls }: PictureProps & { readonly calls: reado
     setOpenId(undefined);
   };
 
-  // On a projector, the charts give their room to a map that is too tall even as an overview.
-  const isSlide = useIsSlide();
-  const isPresenting = usePreferences(({ presenter }) => presenter);
-  const situation = `${room.width} ${room.height} ${structureOf(map)}`;
-  const [crowdedIn, setCrowdedIn] = useState<string>();
-  const hidesCharts = isPresenting && crowdedIn === situation;
-  const noteOverflow = (height: number): void => {
-    if (isSlide || height <= chartHeightIn(room)) setCrowdedIn(situation);
-  };
+  const { hidesCharts, noteOverflow } = useChartRoom(map, room);
 
   if (row) return <OpenedRow graph={row} room={room} onClose={close} />;
   return (

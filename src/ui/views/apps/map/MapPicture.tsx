@@ -48,7 +48,7 @@ interface MapProps {
   /** The card that takes the keyboard's focus when the map appears. */
   readonly focusedId: string | undefined;
   readonly onOpen: (id: string) => void;
-  /** Reports the height, in scene px, that a new layout lacks. */
+  /** Reports the height, in scene px, of a new layout that is too tall. */
   readonly onOverflow: (height: number) => void;
 }
 
@@ -162,7 +162,7 @@ function Flow({ map, findings, focusedId, onOpen, onOverflow }: MapProps): React
   useReturnedFocus(place, layout && focusedId);
 
   const reportOverflow = useEffectEvent(onOverflow);
-  useEffect(() => void (arrangement?.overflow && reportOverflow(arrangement.overflow)), [arrangement]);
+  useEffect(() => void (arrangement?.isTooTall && reportOverflow(arrangement.layout.height)), [arrangement]);
 
   return (
     <MapContext value={context}>

@@ -8,8 +8,7 @@ import type { Size } from '../../../../scenes/apps/map/tiers.ts';
 interface FittedMap extends Arrangement {
   /** The structure and the room that it was made for. */
   readonly key: string;
-  /** The height that the layout lacks in its room, or 0. */
-  readonly overflow: number;
+  readonly isTooTall: boolean;
 }
 
 /** The style sheet reads the detail from `data-detail`, so each can be tried before the browser paints. */
@@ -42,7 +41,7 @@ export function useMapLayout(
 
       const { detail, layout } = arrangeMap(map, (each) => measureCards(element, each), room, wantsDetails);
       element.dataset['detail'] = detail;
-      setArrangement({ key, detail, layout, overflow: Math.max(0, layout.height - room.height) });
+      setArrangement({ key, detail, layout, isTooTall: layout.height > room.height });
     });
     return () => cancelAnimationFrame(request);
   }, [place, key, measured, arrangement, map, room, wantsDetails]);
