@@ -75,7 +75,7 @@ function Note({ report }: ReportProps): React.JSX.Element {
 
   const preparation = node === undefined ? t('watch.copy') : t('watch.cordoned', { node });
   const explanation = cause && causeSentence(cause.weakness, { t, sentenceOf });
-  const loss = dataLost && records && records.before > 0 && t('numbers.records', { replace: records });
+  const loss = dataLost && records && records.before > 0 && t('numbers.records', { ...records });
   return (
     <p className={styles['note']} data-testid="trial-note">
       {hasEnded && explanation ? explanation : preparation} {hasEnded && loss}
