@@ -7,12 +7,14 @@ import { solveLesson } from '../src/lessons/run/solve.ts';
 import { hostDriver } from '../src/server/host-driver.ts';
 import { classOf, lessonFromDisk } from '../src/testing/class-hand-ins.ts';
 import { platformExport } from '../src/testing/platform-export.ts';
+import { projectExport } from '../src/testing/project-export.ts';
 import { withBrowser } from './browser.ts';
 import { peakMiB } from './chromium-worker.ts';
 import { type Reading, percentile } from './lib.ts';
 
 const ATTEMPTS = 30;
 const STUDENTS = 60;
+const PROJECTS = 6;
 const ASSIGNED = ['first-pod', 'first-deployment', 'pods-come-back', 'labels-and-selectors', 'secrets'];
 const PATIENCE_MS = 600_000;
 
@@ -120,4 +122,21 @@ export async function markingCost(): Promise<Reading> {
     value: totalMs / 1000,
     further: [{ name: 'homework: p95 frame while marking', unit: 'ms', limit: 33, better: 'lower', value: percentile(frames, 95) }],
   };
+}
+
+/** Marks an export of students' own projects with the default rubric. */
+export function projectFrames(): Promise<Reading> {
+  return withBrowser(async (browser, url) => {
+    const page = await openHomework(browser, url);
+    await page.getByTestId('assignment-set').click();
+    await page.getByTestId('assignment-kind-project').check();
+    await page.getByTestId('assignment-create').click();
+    await page.getByTestId('assignment-link').waitFor();
+
+    const zip = { name: 'export.zip', mimeType: 'application/zip', buffer: projectExport(PROJECTS) };
+    const [{ frames, progressSteps }] = await Promise.all([page.evaluate(watchMarking), page.getByTestId('mark-files').setInputFiles(zip)]);
+    const marked = await page.locator('[data-testid=project-row][data-result=marked]').count();
+    if (marked !== PROJECTS || progressSteps < PROJECTS) throw new Error(`${marked} projects were marked, in ${progressSteps} steps`);
+    return { value: percentile(frames, 95), further: [] };
+  });
 }

@@ -75,6 +75,14 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => (await import('./marking.ts')).classCost(),
   },
   {
+    name: 'projects: p95 frame while marking',
+    unit: 'ms',
+    limit: 33,
+    better: 'lower',
+    timeoutMs: 1_800_000,
+    run: async () => (await import('./marking.ts')).projectFrames(),
+  },
+  {
     name: 'saved cluster: reopening 40 commands',
     unit: 'ms',
     better: 'lower',

@@ -65,7 +65,7 @@ async function removeNewerFeatures(page: Page, { site }: StaticHost) {
     writeFileSync(path, REMOVAL + text);
     entries++;
   }
-  expect(entries).toBe(3);
+  expect(entries).toBe(4);
   await writeServiceWorker(site);
   writeFileSync(join(site, 'sw.js'), REMOVAL + readFileSync(join(site, 'sw.js'), 'utf8'));
 }

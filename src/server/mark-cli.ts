@@ -106,6 +106,7 @@ async function markPaths(paths: readonly string[], ownFiles: readonly string[], 
   for (const file of ownFiles) {
     const read = await readTeacherFile(new Blob([readFileSync(file)]), file, wording);
     if (typeof read === 'string') throw new UsageError(read);
+    if ('rubric' in read) throw new UsageError(`${file}: ${wording.t('problems.isProject')}`);
     own.push('entries' in read ? read : withLessons(emptyBook(), [ownLessonOf(read)]));
   }
   const store = compressedStore();

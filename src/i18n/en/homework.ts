@@ -15,6 +15,9 @@ export default {
   chooseFiles: 'Choose files',
   tooMany: 'That is more than {{files}} files, so none was added. Mark one class at a time.',
   noFiles: 'That folder or archive has no files. Choose the one that holds the hand-ins.',
+  dropProjects: 'Drop your platform’s export here, with a ZIP, a folder or a hand-in for each student. Late ones join the same table.',
+  areProjects: 'These look like students’ own projects. Choose their assignment’s table first, or click “Set an assignment”.',
+  exportNotRead: 'These files could not be listed, so none was added. Check your connection, or unpack the archive and add its folder.',
   needsLesson:
     'Some attempts are for a lesson that is not built in. Click “Use my lesson file” and choose the lesson or assignment that you gave out.',
   progress: '{{done}} of {{total}} files checked',
@@ -56,6 +59,7 @@ export default {
   separator: ', ',
   gradebook: {
     export: 'Export for a gradebook',
+    canvas: 'Export for Canvas',
     leftOut: 'Left out of the gradebook, because the student number is missing or shared: {{names}}. Enter these marks yourself.',
   },
   attempt: {
@@ -109,6 +113,7 @@ export default {
       'It could not be read or unpacked. Only whole ZIP files without a password are opened; unpack it yourself and add the folder.',
     cutText: 'The text was cut off or changed. Ask the student to send all of it, up to “:END”.',
     isAssignment: 'This is the assignment itself, and holds no student’s work.',
+    isProject: 'It belongs to an assignment of students’ own projects. Add it to that assignment’s table, or use --projects.',
     otherAssignment: 'It is for another assignment. Add it on its own to mark it in that assignment’s table.',
     notAssigned:
       'The assignment does not have this lesson, or has another version of it. Ask the student to start from the assignment’s link.',
@@ -117,6 +122,9 @@ export default {
   set: {
     open: 'Set an assignment',
     name: 'Title',
+    kind: 'What students hand in',
+    kinds: { lessons: 'Lessons', project: 'The student’s own project' },
+    pickItems: 'Tick at least one item.',
     defaultTitle: 'Assignment {{date}}',
     addFiles: 'Add my lesson files',
     own: 'My lessons',

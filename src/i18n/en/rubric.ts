@@ -86,6 +86,7 @@ export default {
     otherArchive: 'Only ZIP archives can be opened. Unpack this one, or pack it again as a ZIP archive.',
     noManifests: 'It has no manifest, kustomization or chart.',
     unreadable: 'A file cannot be read as text. Save the manifests as plain text, in UTF-8.',
+    damagedHandIn: 'The hand-in is damaged or was cut off. Download or copy it again.',
     tooLarge: 'It is too large: an archive may have {{megabytes}} MB, and its manifests {{manifestMegabytes}} MB.',
     tooManyFiles: 'It has too many files: at most {{files}} manifests, and {{entries}} files in all.',
     tooManyObjects: 'It has more than {{objects}} objects.',

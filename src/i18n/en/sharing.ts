@@ -1,9 +1,11 @@
 export default {
   files: {
     manifests: 'Include the project’s manifests ({{total}})',
-    manifestsExplain: 'They open in the editor, Secrets too. The link also has the lines that calls were read from, without passwords.',
+    manifestsExplain:
+      'They open in the editor, Secrets too. Either way, the link has what you applied, and the lines that calls were read from.',
     source: 'Include source code and settings ({{total}})',
-    sourceExplain: 'They may hold passwords. Without them, a build or a command that read them may replay differently.',
+    sourceExplain:
+      'They may hold passwords. Without them, a command that read them may replay differently. A build always keeps its Dockerfiles.',
   },
   embed: {
     title: 'Embed in slides or a course page',

@@ -88,6 +88,7 @@ export default {
     otherArchive: '只能打开 ZIP 压缩包。请先解压，或重新打包成 ZIP。',
     noManifests: '里面没有清单、kustomization 或 Chart。',
     unreadable: '有文件无法作为文本读取。请把清单保存为 UTF-8 纯文本。',
+    damagedHandIn: '作答文件已损坏或被截断。请重新下载或复制。',
     tooLarge: '太大了：压缩包最大 {{megabytes}} MB，清单合计最大 {{manifestMegabytes}} MB。',
     tooManyFiles: '文件太多：清单最多 {{files}} 个，文件总数最多 {{entries}} 个。',
     tooManyObjects: '对象超过了 {{objects}} 个。',

@@ -1,9 +1,9 @@
 export default {
   files: {
     manifests: '包含项目的清单（{{total}} 个文件）',
-    manifestsExplain: '它们会在编辑器中打开，Secret 也不例外。链接还包含识别出调用的那几行，但不含其中的密码。',
+    manifestsExplain: '它们会在编辑器中打开，Secret 也不例外。不论是否勾选，链接里都有你应用过的内容，以及识别出调用的那些行。',
     source: '包含源代码和配置（{{total}} 个文件）',
-    sourceExplain: '其中可能有密码。不包含的话，读取过它们的构建或命令在重放时可能得到不同的结果。',
+    sourceExplain: '其中可能有密码。不包含的话，读取过它们的命令在重放时可能得到不同的结果。构建总会带上 Dockerfile。',
   },
   embed: {
     title: '嵌入幻灯片或课程网页',

@@ -58,15 +58,21 @@ export function parseHandIn(text: string): HandIn | FileProblem {
 /** Compresses a hand-in or an attempt for a message. */
 export const asMessage = (fileText: string): string => TEXT_START + encodeText(fileText) + TEXT_END;
 
+/** Splits a text at the start of each file that was pasted into it. */
+export function messagesIn(text: string): readonly string[] {
+  const blocks = formatOf(text) === undefined ? text.split(TEXT_START).slice(1) : [];
+  return blocks.map((block) => TEXT_START + block);
+}
+
 /**
  * Yields the text of each file that was pasted into a message, or undefined for a damaged one. The message may have been wrapped, quoted or
  * saved as HTML. Any other text is yielded as it is.
  */
 export function* filesInText(text: string): Generator<string | undefined> {
-  const blocks = formatOf(text) === undefined ? text.split(TEXT_START).slice(1) : [];
-  if (blocks.length === 0) yield text;
-  for (const block of blocks) {
-    const joined = block.replaceAll(/<[^<>]*>|&#?\w+;|[\s>\p{Cf}]/gu, '');
+  const messages = messagesIn(text);
+  if (messages.length === 0) yield text;
+  for (const message of messages) {
+    const joined = message.slice(TEXT_START.length).replaceAll(/<[^<>]*>|&#?\w+;|[\s>\p{Cf}]/gu, '');
     const end = joined.indexOf(TEXT_END);
     yield end > 0 ? decodeText(joined.slice(0, end)) : undefined;
   }

@@ -28,6 +28,7 @@ export type MarkProblem =
   | 'notUnpacked'
   | 'cutText'
   | 'isAssignment'
+  | 'isProject'
   | 'otherAssignment'
   | 'notAssigned'
   | 'needsLesson';

@@ -9,6 +9,8 @@ import type { AttemptStore, Entry, Work } from './book.ts';
 import { type HandIn, filesInText, parseHandIn } from './hand-in.ts';
 import { LIMITS, MB, RefusedError } from './limits.ts';
 import type { MarkProblem } from './marker.ts';
+import { readProjectHandIn } from './projects/hand-in.ts';
+import { type ProjectAssignment, parseProjectAssignment } from './projects/rubric.ts';
 import { formatOf } from './text.ts';
 import { type PackedFile, filesInZip } from '../../state/zip.ts';
 
@@ -19,6 +21,8 @@ export interface Batch {
   readonly entries: readonly Entry[];
   /** Those that the hand-ins name, or whose own file was among them. */
   readonly assignments: readonly Assignment[];
+  /** The first assignment of students' own projects that a file belongs to. */
+  readonly projectAssignment?: ProjectAssignment;
 }
 
 /** Folders, and the files that operating systems add to them. */
@@ -29,6 +33,7 @@ const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 class BatchReader {
   readonly entries: Entry[] = [];
   readonly assignments = new Map<string, Assignment>();
+  projectAssignment: ProjectAssignment | undefined;
   private readonly store: AttemptStore;
   private readonly used = { files: 0, bytes: 0, attempts: 0 };
 
@@ -76,6 +81,12 @@ class BatchReader {
   }
 
   private async parse(text: string, path: string): Promise<void> {
+    const project = parseProjectAssignment(text) ?? readProjectHandIn(text);
+    if (typeof project === 'object') {
+      this.projectAssignment ??= 'rubric' in project ? project : project.assignment;
+      return this.reject(path, 'isProject');
+    }
+
     const parsed = formatOf(text) === ASSIGNMENT_FORMAT ? parseAssignment(text) : parseHandIn(text);
     if (typeof parsed === 'string') return this.reject(path, parsed);
     if ('attempts' in parsed) return this.add(parsed, path);
@@ -133,5 +144,5 @@ export async function readBatch(
     await reader.read(file);
   }
   if (reader.entries.length === 0) throw new RefusedError('noFiles');
-  return { entries: reader.entries, assignments: [...reader.assignments.values()] };
+  return { entries: reader.entries, assignments: [...reader.assignments.values()], projectAssignment: reader.projectAssignment };
 }

@@ -6,15 +6,17 @@ import { parseAssignment } from './assignment.ts';
 import { ASSIGNMENT_FORMAT, ATTEMPT_MAX_MB } from './attempt.ts';
 import { type MarkBook, emptyBook } from './book.ts';
 import { MB } from './limits.ts';
+import { type ProjectAssignment, parseProjectAssignment } from './projects/rubric.ts';
 import type { Wording } from './remarks.ts';
 import { formatOf } from './text.ts';
 
-/** Reads a lesson's file, or an assignment's as its empty table. Returns the message for the user if it is neither. */
-export async function readTeacherFile(blob: Blob, name: string, { t }: Wording): Promise<Lesson | MarkBook | string> {
+/** Reads a lesson's file, a project assignment, or an assignment of lessons as its empty table. Otherwise returns a message. */
+export async function readTeacherFile(blob: Blob, name: string, { t }: Wording): Promise<Lesson | MarkBook | ProjectAssignment | string> {
   const decoded = await readText(blob, ATTEMPT_MAX_MB * MB);
   if (typeof decoded === 'object' && formatOf(decoded.text) === ASSIGNMENT_FORMAT) {
-    const assignment = parseAssignment(decoded.text);
-    return typeof assignment === 'string' ? `${name}: ${t(`assignment.${assignment}`)}` : emptyBook(assignment);
+    const assignment = parseProjectAssignment(decoded.text) ?? parseAssignment(decoded.text);
+    if (typeof assignment === 'string') return `${name}: ${t(`assignment.${assignment}`)}`;
+    return 'rubric' in assignment ? assignment : emptyBook(assignment);
   }
   try {
     return (await readLesson(blob)) ?? t('lessonNotText', { name });

@@ -20,6 +20,7 @@ export type ProjectProblem =
   /** It has no manifest, kustomization or chart, as a report has none. */
   | 'noManifests'
   | 'unreadable'
+  | 'damagedHandIn'
   | 'tooLarge'
   | 'tooManyFiles'
   | 'tooManyObjects'

@@ -1,6 +1,7 @@
 // Tracks which panels are open. Panels use it too: the stage opens the inspector, and the timeline collapses itself.
 import { create } from 'zustand';
 import { useOpenedAttempt } from '../../lessons/homework/opened-attempt.ts';
+import { useOpenedRubric } from '../../lessons/homework/opened-rubric.ts';
 import { useLesson } from '../../lessons/state.ts';
 import type { Tool } from '../../lessons/tools.ts';
 import { useScheduling } from '../../state/scheduling.ts';
@@ -24,14 +25,16 @@ const activityOf = (inLesson: boolean, presenter: boolean): Activity => (inLesso
 
 function currentActivity(): Activity {
   const hasTask = useLesson.getState().lesson !== undefined || useOpenedAttempt.getState().attempt !== undefined;
-  return activityOf(hasTask, usePreferences.getState().presenter);
+  const hasRubric = useOpenedRubric.getState().assignmentId !== undefined;
+  return activityOf(hasTask || hasRubric, usePreferences.getState().presenter);
 }
 
 export function useActivity(): Activity {
   const inLesson = useLesson((state) => state.lesson !== undefined);
   const inAttempt = useOpenedAttempt((state) => state.attempt !== undefined);
+  const hasRubric = useOpenedRubric((state) => state.assignmentId !== undefined);
   const presenter = usePreferences((state) => state.presenter);
-  return activityOf(inLesson || inAttempt, presenter);
+  return activityOf(inLesson || inAttempt || hasRubric, presenter);
 }
 
 interface LayoutStore {

@@ -4,6 +4,7 @@ interface Props {
   readonly label: string;
   readonly explain: string;
   readonly names: readonly string[];
+  readonly separator?: string;
   readonly isChecked: boolean;
   readonly testId: string;
   /** Without it, the files are always included. */
@@ -11,7 +12,7 @@ interface Props {
 }
 
 /** A checkbox that adds the listed files to something that leaves the browser. Without files, it is not shown. */
-export function FileChoice({ label, explain, names, isChecked, testId, onChange }: Props): React.ReactNode {
+export function FileChoice({ label, explain, names, separator = '   ', isChecked, testId, onChange }: Props): React.ReactNode {
   if (names.length === 0) return null;
   return (
     <div className={styles['choice']}>
@@ -27,7 +28,7 @@ export function FileChoice({ label, explain, names, isChecked, testId, onChange 
       </label>
       <p>{explain}</p>
       <pre tabIndex={0} data-testid={`${testId}-names`}>
-        {names.join('   ')}
+        {names.join(separator)}
       </pre>
     </div>
   );

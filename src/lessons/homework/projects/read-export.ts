@@ -4,12 +4,16 @@ import { sha256Hex } from '../../../base/sha256.ts';
 import { baseName } from '../../../shell/paths.ts';
 import { type PackedFile, filesInZip } from '../../../state/zip.ts';
 import { isPartOfProject, openProject } from '../../project/open.ts';
-import type { Project } from '../../project/project.ts';
+import type { Project, ProjectProblem } from '../../project/project.ts';
 import { LIMITS, MB, RefusedError } from '../limits.ts';
+import { comparable } from '../text.ts';
+import { findHandIn, findPackedHandIn } from './find-hand-in.ts';
 import type { ProjectEntry } from './marks.ts';
 import { type Owner, ownerOf } from './owners.ts';
 
 export interface Submission extends Pick<ProjectEntry, 'key' | 'name' | 'number' | 'canvasId'> {
+  /** The name of its file or folder says whose it is. */
+  readonly isNamed: boolean;
   /** Their paths begin with one folder, unless there is only one file. */
   readonly files: readonly PackedFile[];
 }
@@ -77,7 +81,7 @@ function submissionOf(entries: readonly TopEntry[], prefix: string): Submission 
       return { ...file, path: isAlone && isZip(entry) ? baseName(inside) : `${folder}/${inside}` };
     }),
   );
-  return { key: prefix + key, name, number, ...(canvasId && { canvasId }), files };
+  return { key: prefix + key, name, number, ...(canvasId && { canvasId }), isNamed: isIdentified(main), files };
 }
 
 /** `isPacked` is set inside an archive, where looking into another archive means unpacking it. */
@@ -126,9 +130,21 @@ export interface OpenedSubmission {
   readonly hash: string;
 }
 
-/** Never rejects. */
-export async function openSubmission({ files, ...entry }: Submission): Promise<OpenedSubmission> {
-  const project = await openProject(files).catch(() => 'unreadable' as const);
+function opened(entry: ProjectEntry, project: Project | ProjectProblem): OpenedSubmission {
   const hash = sha256Hex(JSON.stringify(project)).slice(0, 24);
   return typeof project === 'string' ? { entry: { ...entry, result: project }, hash } : { entry, project, hash };
+}
+
+/** Never rejects. A hand-in counts unless the project itself came with it. */
+export async function openSubmission({ files, isNamed, ...entry }: Submission): Promise<OpenedSubmission> {
+  const { handIn: loose, others } = await findHandIn(files);
+  const project = await openProject(others).catch(() => 'unreadable' as const);
+  if (typeof project === 'object') return opened(entry, project);
+
+  const handIn = loose ?? (project === 'noManifests' ? await findPackedHandIn(others) : undefined);
+  if (typeof handIn !== 'object') return opened(entry, handIn ? 'damagedHandIn' : project);
+
+  // Many students may call their file `upload.json`.
+  const { name, number } = handIn;
+  return opened({ ...entry, name, number, key: isNamed ? entry.key : comparable(`${number}-${name}`) }, handIn.project);
 }

@@ -10,7 +10,7 @@ import styles from './Homework.module.css';
 import { openTypical } from './open-work.ts';
 import { useWording } from './wording.ts';
 
-function Share({ count, total }: { readonly count: number; readonly total: number }): React.JSX.Element {
+export function Share({ count, total }: { readonly count: number; readonly total: number }): React.JSX.Element {
   return (
     <span className={styles['score']}>
       {count} / {total}

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type Assignment, formatAssignment } from '../../../../lessons/homework/assignment.ts';
+import { formatAssignment } from '../../../../lessons/homework/assignment.ts';
 import { type BookHead, isOwnLessonId } from '../../../../lessons/homework/book.ts';
 import { sentences } from '../../../../lessons/homework/remarks.ts';
 import { ASSIGNMENT_FRAGMENT } from '../../../../lessons/state.ts';
@@ -14,23 +14,17 @@ import styles from './Homework.module.css';
 
 const CHAT_MAX = 2_000;
 
-/** Returns undefined if the table was made from hand-ins, and still lacks one of the teacher's lessons. */
-function fileAndLink(assignment: Assignment, lessons: BookHead['lessons']): { readonly text: string; readonly link: string } | undefined {
-  const items = assignment.items.map((item) => ({ ...item, source: lessons.find(({ ids }) => ids.includes(item.id))?.source }));
-  if (items.some(({ id, source }) => isOwnLessonId(id) && source === undefined)) return undefined;
-  const text = formatAssignment({ ...assignment, items });
+function linkWith(text: string): string {
   const address = new URL(globalThis.location.pathname, globalThis.location.href);
   address.hash = ASSIGNMENT_FRAGMENT + encodeText(text);
-  return { text, link: address.href };
+  return address.href;
 }
 
-/** An assignment's link, file and QR code. */
-export function GiveOut({ assignment, lessons }: Required<Pick<BookHead, 'assignment' | 'lessons'>>): React.ReactNode {
+/** An assignment's link, file and QR code. `text` is that of the file. */
+export function GiveOut({ title, text }: { readonly title: string; readonly text: string }): React.JSX.Element {
   const { t } = useTranslation('homework');
   const [showsCode, setShowsCode] = useState(false);
-  const given = useMemo(() => fileAndLink(assignment, lessons), [assignment, lessons]);
-  if (!given) return null;
-  const { text, link } = given;
+  const link = useMemo(() => linkWith(text), [text]);
   const fitsCode = link.length <= MAX_BYTES;
   const warning = sentences([
     link.length > CHAT_MAX && t('set.tooLongForChat', { length: link.length, max: CHAT_MAX }),
@@ -53,7 +47,7 @@ export function GiveOut({ assignment, lessons }: Required<Pick<BookHead, 'assign
           look="outlined"
           icon="download"
           data-testid="assignment-download"
-          onClick={() => downloadText(`${assignment.title}.assignment.json`, text)}
+          onClick={() => downloadText(`${title}.assignment.json`, text)}
         >
           {t('set.download')}
         </Button>
@@ -67,6 +61,18 @@ export function GiveOut({ assignment, lessons }: Required<Pick<BookHead, 'assign
         </output>
       </div>
       {showsCode && fitsCode && <QrCode className={styles['code']} text={link} label={t('set.code')} />}
+    </>
+  );
+}
+
+/** Shows nothing if the table was made from hand-ins, and still lacks one of the teacher's lessons. */
+export function GiveOutLessons({ assignment, lessons }: Required<Pick<BookHead, 'assignment' | 'lessons'>>): React.ReactNode {
+  const { t } = useTranslation('homework');
+  const items = assignment.items.map((item) => ({ ...item, source: lessons.find(({ ids }) => ids.includes(item.id))?.source }));
+  if (items.some(({ id, source }) => isOwnLessonId(id) && source === undefined)) return null;
+  return (
+    <>
+      <GiveOut title={assignment.title} text={formatAssignment({ ...assignment, items })} />
       {assignment.rules.length > 0 && <p className={course['note']}>{assignment.rules.map((rule) => t(`set.${rule}`)).join(' · ')}</p>}
     </>
   );

@@ -2,27 +2,38 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Assignment } from '../../../../lessons/homework/assignment.ts';
 import { emptyBook } from '../../../../lessons/homework/book.ts';
+import { type ProjectAssignment, formatProjectAssignment } from '../../../../lessons/homework/projects/rubric.ts';
 import { useCluster } from '../../../../state/clusters/current.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
 import { Button } from '../../../kit/Button.tsx';
+import { lazyComponent } from '../../../kit/lazy.tsx';
 import course from '../Course.module.css';
 import { FilePicker } from '../FilePicker.tsx';
 import { openAssignment, useStudent } from './assignments.ts';
-import { GiveOut } from './GiveOut.tsx';
+import { GiveOut, GiveOutLessons } from './GiveOut.tsx';
 import { HandIn } from './HandIn.tsx';
-import { addBook, deleteBook, openBook, useMarking } from './marking.ts';
+import { addBook, addProjectTable, deleteBook, openBook, useMarking } from './marking.ts';
 import { MarkingInput } from './MarkingInput.tsx';
 import { MyAssignment } from './MyAssignment.tsx';
+import { useProjectAssignments } from './project/assignments.ts';
+import { useProjectTables } from './project/tables.ts';
 import { Results } from './Results.tsx';
 import { SetAssignment } from './SetAssignment.tsx';
+
+const MyProject = lazyComponent(async () => (await import('./project/MyProject.tsx')).MyProject, { preload: false });
+const ProjectResults = lazyComponent(async () => (await import('./project/ProjectResults.tsx')).ProjectResults, { preload: false });
 
 function StudentSide(): React.JSX.Element {
   const { t } = useTranslation('homework');
   const assignment = useStudent((state) => state.assignments[0]);
   const progress = useCluster((state) => state.info?.lesson);
-  const hasSingleAttempt = !assignment || (progress !== undefined && !progress.assigned);
+  const projects = useProjectAssignments((state) => state.assignments);
+  const hasSingleAttempt = (!assignment && projects.length === 0) || (progress !== undefined && !progress.assigned);
   return (
     <>
+      {projects.map((project, index) => (
+        <MyProject key={project.id} assignment={project} isLatest={index === 0} />
+      ))}
       {assignment && <MyAssignment key={assignment.id} assignment={assignment} />}
       {hasSingleAttempt && (
         <section className={course['chapter']}>
@@ -45,19 +56,22 @@ function StudentSide(): React.JSX.Element {
 
 function BookChoice(): React.ReactNode {
   const { t } = useTranslation('homework');
-  const openId = useMarking((state) => state.book.id);
+  const bookId = useMarking((state) => state.book.id);
   const books = useMarking((state) => state.books);
+  const openId = useProjectTables((state) => state.openId) ?? bookId;
+  const projects = useProjectTables((state) => state.assignments);
   const [deletedId, setDeletedId] = useState<string>();
   const isAsking = deletedId === openId;
-  if (books.length === 0) return null;
+  if (books.length + projects.length === 0) return null;
   return (
     <>
       <label>
         {t('table')}
         <select value={openId} data-testid="mark-table" onChange={({ target }) => void openBook(target.value)}>
-          {[emptyBook(), ...books.filter(({ assignment }) => assignment)].map(({ id, assignment }) => (
+          <option value={emptyBook().id}>{t('singleAttempts')}</option>
+          {[...books.flatMap(({ assignment }) => assignment ?? []), ...projects].map(({ id, title }) => (
             <option key={id} value={id}>
-              {assignment ? `${assignment.title} (${id.slice(0, 4)})` : t('singleAttempts')}
+              {`${title} (${id.slice(0, 4)})`}
             </option>
           ))}
         </select>
@@ -84,9 +98,10 @@ export function Homework(): React.JSX.Element {
   const { t } = useTranslation('homework');
   const assignment = useMarking((state) => state.book.assignment);
   const lessons = useMarking((state) => state.book.lessons);
+  const projects = useProjectTables(({ books, openId = '' }) => books.get(openId));
   const [isSetting, setSetting] = useState(false);
-  const finishSetting = async (created?: Assignment): Promise<void> => {
-    if (created) await addBook(emptyBook(created));
+  const finishSetting = async (created?: Assignment | ProjectAssignment): Promise<void> => {
+    if (created) await ('rubric' in created ? addProjectTable(created) : addBook(emptyBook(created)));
     setSetting(false);
   };
   if (isSetting) return <SetAssignment onDone={(created) => void finishSetting(created)} />;
@@ -101,9 +116,10 @@ export function Homework(): React.JSX.Element {
           </Button>
           <BookChoice />
         </div>
-        {assignment && <GiveOut assignment={assignment} lessons={lessons} />}
+        {projects && <GiveOut title={projects.assignment.title} text={formatProjectAssignment(projects.assignment)} />}
+        {!projects && assignment && <GiveOutLessons assignment={assignment} lessons={lessons} />}
         <MarkingInput />
-        <Results />
+        {projects ? <ProjectResults book={projects} /> : <Results />}
       </section>
     </>
   );

@@ -11,6 +11,7 @@ import { Button } from '../../../kit/Button.tsx';
 import { usePreferences } from '../../../kit/preferences.ts';
 import styles from './Homework.module.css';
 import { chooseLesson, chooseLessonFile, markFiles, useMarking } from './marking.ts';
+import { useProjectTables } from './project/tables.ts';
 
 function mark(files: readonly File[]): void {
   markFiles(files.map((file) => ({ path: file.webkitRelativePath || file.name, blob: file }))).catch(reportFailure);
@@ -88,13 +89,15 @@ function PasteForm({ onDone }: { readonly onDone: () => void }): React.JSX.Eleme
 /** The ways to give hand-ins and lessons for marking. */
 export function MarkingInput(): React.JSX.Element {
   const { t } = useTranslation('homework');
-  const problem = useMarking((state) => state.problem ?? (state.isUnsaved ? 'notSaved' : undefined));
+  const isForProjects = useProjectTables((state) => state.openId !== undefined);
+  const projectsProblem = useProjectTables((state) => state.problem ?? (state.isUnsaved ? 'notSaved' : undefined));
+  const problem = useMarking((state) => state.problem ?? (state.isUnsaved ? 'notSaved' : projectsProblem));
   const reading = useMarking((state) => state.reading);
   const [isPasting, setPasting] = useState(false);
   return (
     <>
       <div className={styles['drop']}>
-        <p>{reading ? t('reading', reading) : t('drop')}</p>
+        <p>{reading ? t('reading', reading) : t(isForProjects ? 'dropProjects' : 'drop')}</p>
         <FilePicker look="outlined" icon="folder" kind="folder" inputId="mark-folder" onPick={mark}>
           {t('chooseFolder')}
         </FilePicker>
@@ -111,7 +114,7 @@ export function MarkingInput(): React.JSX.Element {
           {t(problem, LIMITS)}
         </p>
       )}
-      <LessonChoice />
+      {!isForProjects && <LessonChoice />}
     </>
   );
 }

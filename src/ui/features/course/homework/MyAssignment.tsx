@@ -3,7 +3,7 @@ import { type Assignment, assignedLessonId } from '../../../../lessons/homework/
 import { formatHandIn } from '../../../../lessons/homework/hand-in.ts';
 import { hasChecklist, marksAvailable } from '../../../../lessons/homework/marker.ts';
 import { clustersOf, collectAttempts, furthest, tasksDone } from '../../../../lessons/homework/own-work.ts';
-import { NAME_MAX, cleanNumber } from '../../../../lessons/homework/text.ts';
+import { cleanNumber } from '../../../../lessons/homework/text.ts';
 import type { Lesson } from '../../../../lessons/lesson.ts';
 import { lessonFor, loadRevisions } from '../../../../lessons/lookup.ts';
 import { listClusters } from '../../../../lessons/saved-clusters.ts';
@@ -16,8 +16,9 @@ import { startLesson } from '../../../actions/start-lesson.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Icon } from '../../../kit/Icon.tsx';
 import course from '../Course.module.css';
-import { closeAssignment, setStudent, showAssignment, useStudent } from './assignments.ts';
+import { closeAssignment, showAssignment, useStudent } from './assignments.ts';
 import { SendButtons } from './SendButtons.tsx';
+import { StudentField } from './StudentField.tsx';
 import { useItemsMet } from './useItemsMet.ts';
 import { useWording } from './wording.ts';
 
@@ -33,26 +34,6 @@ async function handInFile(assignment: Assignment): Promise<FileText> {
     name: `${number}-${name}-${assignment.title}.json`,
     text: formatHandIn({ name, number, handedInAt: Date.now(), assignment, attempts }),
   };
-}
-
-function Field({ field, ref }: { readonly field: 'name' | 'number'; readonly ref?: React.Ref<HTMLInputElement> }): React.JSX.Element {
-  const { t } = useWording();
-  const value = useStudent((state) => state[field]);
-  return (
-    <label>
-      {t(`columns.${field}`)}
-      <input
-        ref={ref}
-        className={course['field']}
-        required
-        pattern=".*\S.*"
-        maxLength={NAME_MAX}
-        value={value}
-        data-testid={`hand-in-${field}`}
-        onChange={({ target }) => setStudent(field, target.value)}
-      />
-    </label>
-  );
 }
 
 function Items({ assignment, onStart }: Props & { readonly onStart: (lesson: Lesson, item: number) => void }): React.ReactNode {
@@ -117,8 +98,8 @@ export function MyAssignment({ assignment }: Props): React.JSX.Element {
       <h3>{title}</h3>
       <p className={course['note']}>{[t('assignment.explain'), ...rules.map((rule) => t(`assignment.${rule}`))].join(' ')}</p>
       <div className={course['row']}>
-        <Field field="name" />
-        <Field field="number" ref={numberField} />
+        <StudentField field="name" />
+        <StudentField field="number" ref={numberField} />
       </div>
       <Items assignment={assignment} onStart={start} />
       <div className={course['row']}>

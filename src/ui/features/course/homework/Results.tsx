@@ -1,7 +1,7 @@
 import { useDeferredValue, useMemo, useState } from 'react';
 import { type MarkBook, worksOf } from '../../../../lessons/homework/book.ts';
 import { classCsv, classRows, columnsOf } from '../../../../lessons/homework/class-table.ts';
-import { gradebookOf } from '../../../../lessons/homework/gradebook.ts';
+import { canvasGradebookOf, gradebookOf } from '../../../../lessons/homework/gradebook.ts';
 import { lessonCsv, lessonRows } from '../../../../lessons/homework/lesson-table.ts';
 import { isPending } from '../../../../lessons/homework/mark-book.ts';
 import { downloadText } from '../../../actions/files/download.ts';
@@ -14,6 +14,9 @@ import { continueMarking, stopMarking, useMarking } from './marking.ts';
 import { MarksTable } from './MarksTable.tsx';
 import { useWording } from './wording.ts';
 
+const LAYOUTS = { gradebook: gradebookOf, canvas: canvasGradebookOf };
+type Layout = keyof typeof LAYOUTS;
+
 function Progress({
   book,
   isRunning,
@@ -23,7 +26,7 @@ function Progress({
   readonly book: MarkBook;
   readonly isRunning: boolean;
   readonly onExport: () => void;
-  readonly onExportGradebook: () => void;
+  readonly onExportGradebook: (layout: Layout) => void;
 }): React.JSX.Element {
   const { t } = useWording();
   const showsSummary = useMarking((state) => state.showsSummary);
@@ -45,8 +48,11 @@ function Progress({
           <Button look="outlined" data-testid="mark-summary" onClick={() => useMarking.setState({ showsSummary: !showsSummary })}>
             {t(showsSummary ? 'backToMarks' : 'summary.title')}
           </Button>
-          <Button look="outlined" icon="download" data-testid="mark-gradebook" onClick={onExportGradebook}>
+          <Button look="outlined" icon="download" data-testid="mark-gradebook" onClick={() => onExportGradebook('gradebook')}>
             {t('gradebook.export')}
+          </Button>
+          <Button look="outlined" icon="download" data-testid="mark-canvas" onClick={() => onExportGradebook('canvas')}>
+            {t('gradebook.canvas')}
           </Button>
           <Button look="primary" icon="download" data-testid="mark-csv" onClick={onExport}>
             {t('csv')}
@@ -73,9 +79,9 @@ export function Results(): React.ReactNode {
     if (lesson) downloadText(`${lesson.id}-marks.csv`, lessonCsv(lesson, rows, wording));
     else downloadText(`${book.assignment?.title ?? 'class'}-marks.csv`, classCsv(columns, classRows(book, columns, wording), wording));
   };
-  const downloadGradebook = (): void => {
-    const { csv, warning } = gradebookOf(columns, classRows(book, columns, wording), wording);
-    downloadText(`${book.assignment?.title ?? 'class'}-gradebook.csv`, csv);
+  const downloadGradebook = (layout: Layout): void => {
+    const { csv, warning } = LAYOUTS[layout](columns, classRows(book, columns, wording), wording);
+    downloadText(`${book.assignment?.title ?? 'class'}-${layout}.csv`, csv);
     setExported({ book, warning });
   };
   return (

@@ -13,15 +13,22 @@ import {
   createAssignment,
   itemOf,
 } from '../../../../lessons/homework/assignment.ts';
+import { DEFAULT_RUBRIC, type ProjectAssignment, createProjectAssignment } from '../../../../lessons/homework/projects/rubric.ts';
 import { readTeacherFile } from '../../../../lessons/homework/teacher-file.ts';
 import type { Lesson } from '../../../../lessons/lesson.ts';
 import { useTranslation } from 'react-i18next';
 import { reportFailure } from '../../../actions/files/actions.ts';
 import { Button } from '../../../kit/Button.tsx';
+import { lazyComponent } from '../../../kit/lazy.tsx';
 import course from '../Course.module.css';
 import { FilePicker } from '../FilePicker.tsx';
 import styles from './Homework.module.css';
 import { useWording } from './wording.ts';
+
+const RubricForm = lazyComponent(async () => (await import('./project/RubricForm.tsx')).RubricForm, { preload: false });
+
+const KINDS = ['lessons', 'project'] as const;
+type Kind = (typeof KINDS)[number];
 
 /** The first drills have each kind of fault once. */
 const DRILLS = FAULT_KINDS.map((_kind, index) => drillOf(index + 1));
@@ -97,35 +104,90 @@ function Rules({
   );
 }
 
-/** The form in which a teacher picks lessons and rules. `onDone` gets no assignment if they cancel. */
-export function SetAssignment({ onDone }: { readonly onDone: (assignment?: Assignment) => void }): React.JSX.Element {
+interface LessonFieldsProps {
+  readonly picked: readonly Lesson[];
+  readonly rules: readonly Rule[];
+  readonly onPick: React.Dispatch<React.SetStateAction<readonly Lesson[]>>;
+  readonly onRules: (rules: readonly Rule[]) => void;
+  readonly onProblem: (problem: string) => void;
+}
+
+function LessonFields({ picked, rules, onPick, onRules, onProblem }: LessonFieldsProps): React.JSX.Element {
   const wording = useWording();
   const { t, language } = wording;
-  const [title, setTitle] = useState<string>(() => t('set.defaultTitle', { date: new Date().toLocaleDateString('sv') }));
-  const [own, setOwn] = useState<readonly Lesson[]>([]);
-  const [picked, setPicked] = useState<readonly Lesson[]>([]);
-  const [rules, setRules] = useState<readonly Rule[]>([]);
-  const [problem, setProblem] = useState('');
+  const [own, setOwn] = useState(() => picked.filter(({ builtIn }) => !builtIn));
   const addFiles = async (files: readonly File[]): Promise<void> => {
     const problems: string[] = [];
     const added: Lesson[] = [];
     for (const file of files) {
       const read = await readTeacherFile(file, file.name, wording);
       if (typeof read === 'string') problems.push(read);
-      else if ('entries' in read) problems.push(t('set.notALesson', { name: file.name }));
+      else if ('entries' in read || 'rubric' in read) problems.push(t('set.notALesson', { name: file.name }));
       else if (![...own, ...added].some(({ id }) => id === read.id)) added.push(read);
     }
-    setProblem(problems.join(' '));
+    onProblem(problems.join(' '));
     setOwn([...own, ...added]);
-    setPicked((before) => [...before, ...added]);
-  };
-  const create = (event: React.SyntheticEvent): void => {
-    event.preventDefault();
-    if (picked.length === 0 || picked.length > ITEMS_MAX) setProblem(t('set.pickSome', { max: ITEMS_MAX }));
-    else onDone(createAssignment(title.trim(), picked.map(itemOf), rules));
+    onPick((before) => [...before, ...added]);
   };
   const titlesOf = (lessons: readonly Lesson[]): string => lessons.map((lesson) => lesson.title[language]).join(t('separator'));
   const fixed = rules.includes('variesByStudent') ? picked.filter((lesson) => !canVary(itemOf(lesson))) : [];
+  return (
+    <>
+      <div className={course['row']}>
+        <FilePicker
+          look="outlined"
+          icon="file"
+          kind="files"
+          inputId="assignment-files"
+          onPick={(all) => addFiles(all).catch(reportFailure)}
+        >
+          {t('set.addFiles')}
+        </FilePicker>
+      </div>
+      <Picker own={own} picked={picked} onToggle={(lesson) => onPick(toggled(picked, lesson))} />
+      <p className={course['note']}>{t('set.picked', { total: picked.length, lessons: titlesOf(picked) })}</p>
+      <Rules rules={rules} onChange={onRules} />
+      {fixed.length > 0 && <p className={course['note']}>{t('set.noVariants', { lessons: titlesOf(fixed) })}</p>}
+    </>
+  );
+}
+
+function KindChoice({ kind, onChange }: { readonly kind: Kind; readonly onChange: (kind: Kind) => void }): React.JSX.Element {
+  const { t } = useWording();
+  return (
+    <div className={styles['kinds']} role="radiogroup" aria-label={t('set.kind')}>
+      {KINDS.map((each) => (
+        <label key={each}>
+          <input type="radio" name="kind" checked={each === kind} data-testid={`assignment-kind-${each}`} onChange={() => onChange(each)} />
+          {t(`set.kinds.${each}`)}
+        </label>
+      ))}
+    </div>
+  );
+}
+
+/** The form in which a teacher picks lessons and rules, or a rubric. `onDone` gets no assignment if they cancel. */
+export function SetAssignment({ onDone }: { readonly onDone: (assignment?: Assignment | ProjectAssignment) => void }): React.JSX.Element {
+  const { t } = useWording();
+  const [title, setTitle] = useState<string>(() => t('set.defaultTitle', { date: new Date().toLocaleDateString('sv') }));
+  const [kind, setKind] = useState<Kind>('lessons');
+  const [picked, setPicked] = useState<readonly Lesson[]>([]);
+  const [rules, setRules] = useState<readonly Rule[]>([]);
+  const [rubric, setRubric] = useState(DEFAULT_RUBRIC);
+  const [problem, setProblem] = useState('');
+
+  const create = (event: React.SyntheticEvent): void => {
+    event.preventDefault();
+    if (kind === 'project')
+      return rubric.length > 0 ? onDone(createProjectAssignment(title.trim(), rubric)) : setProblem(t('set.pickItems'));
+    if (picked.length === 0 || picked.length > ITEMS_MAX) setProblem(t('set.pickSome', { max: ITEMS_MAX }));
+    else onDone(createAssignment(title.trim(), picked.map(itemOf), rules));
+  };
+  const chooseKind = (chosen: Kind): void => {
+    setKind(chosen);
+    setProblem('');
+  };
+
   return (
     <form aria-label={t('set.open')} onSubmit={create}>
       <div className={course['row']}>
@@ -142,20 +204,13 @@ export function SetAssignment({ onDone }: { readonly onDone: (assignment?: Assig
             onChange={({ target }) => setTitle(target.value)}
           />
         </label>
-        <FilePicker
-          look="outlined"
-          icon="file"
-          kind="files"
-          inputId="assignment-files"
-          onPick={(all) => addFiles(all).catch(reportFailure)}
-        >
-          {t('set.addFiles')}
-        </FilePicker>
+        <KindChoice kind={kind} onChange={chooseKind} />
       </div>
-      <Picker own={own} picked={picked} onToggle={(lesson) => setPicked(toggled(picked, lesson))} />
-      <p className={course['note']}>{t('set.picked', { total: picked.length, lessons: titlesOf(picked) })}</p>
-      <Rules rules={rules} onChange={setRules} />
-      {fixed.length > 0 && <p className={course['note']}>{t('set.noVariants', { lessons: titlesOf(fixed) })}</p>}
+      {kind === 'project' ? (
+        <RubricForm rubric={rubric} onChange={setRubric} />
+      ) : (
+        <LessonFields picked={picked} rules={rules} onPick={setPicked} onRules={setRules} onProblem={setProblem} />
+      )}
       <Actions problem={problem} onCancel={() => onDone()} />
     </form>
   );

@@ -5,6 +5,7 @@ import { create } from 'zustand';
 import { type Assignment, checkAssignment, parseAssignment } from '../../../../lessons/homework/assignment.ts';
 import { ATTEMPT_MAX_MB } from '../../../../lessons/homework/attempt.ts';
 import { MB } from '../../../../lessons/homework/limits.ts';
+import { parseProjectAssignment } from '../../../../lessons/homework/projects/rubric.ts';
 import { parseJson } from '../../../../lessons/homework/text.ts';
 import { loadLessonFor } from '../../../../lessons/lookup.ts';
 import type { OpenOutcome } from '../../../../state/clusters/open.ts';
@@ -12,6 +13,7 @@ import { readText } from '../../../../state/read-text.ts';
 import { readStored, writeStored } from '../../../../state/storage.ts';
 import { openLessonMenu } from '../../../actions/course-menu.ts';
 import { notifyUntilRead } from '../../../kit/notices.ts';
+import { openChecklist } from './project/assignments.ts';
 
 const ASSIGNMENTS = 'homework.assignments';
 
@@ -64,8 +66,10 @@ function refuse(problem: 'damaged' | 'newer'): 'failed' {
 /** Shows the list of an assignment's file or link. If it cannot be stored, the outcome is `failed`, so that its link stays in the address. */
 export async function openAssignment(file: Blob): Promise<OpenOutcome> {
   const decoded = await readText(file, ATTEMPT_MAX_MB * MB);
-  const assignment = typeof decoded === 'string' ? 'damaged' : parseAssignment(decoded.text);
+  const assignment = typeof decoded === 'string' ? 'damaged' : (parseProjectAssignment(decoded.text) ?? parseAssignment(decoded.text));
   if (typeof assignment === 'string') return refuse(assignment);
+  if ('rubric' in assignment) return (await openChecklist(assignment)) ? 'opened' : 'failed';
+
   for (const item of assignment.items)
     if (!(await loadLessonFor({ ...item, task: 0 }))) return refuse(item.source === undefined ? 'newer' : 'damaged');
   const isStored = showAssignment(assignment);

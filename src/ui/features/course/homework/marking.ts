@@ -14,6 +14,7 @@ import {
 } from '../../../../lessons/homework/book.ts';
 import { type Refusal, RefusedError } from '../../../../lessons/homework/limits.ts';
 import { BookMarker, isPending, loadLessonsOf } from '../../../../lessons/homework/mark-book.ts';
+import type { ProjectAssignment } from '../../../../lessons/homework/projects/rubric.ts';
 import { fileOfBlob } from '../../../../state/zip.ts';
 import { type Batch, readBatch } from '../../../../lessons/homework/read-batch.ts';
 import { readTeacherFile } from '../../../../lessons/homework/teacher-file.ts';
@@ -23,6 +24,8 @@ import { readStored, requestPersistentStorage, writeStored } from '../../../../s
 import { openLessonMenu } from '../../../actions/course-menu.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
 import type { PickedFile } from '../../../../state/files/list-files.ts';
+import { areLessonHandIns, areProjects } from './project/recognise.ts';
+import { addProjectBook, deleteProjectBook, importProjects, showProjectBook, useProjectTables } from './project/tables.ts';
 import { currentWording } from './wording.ts';
 
 /** The storage key for the id of the open table. */
@@ -38,7 +41,7 @@ interface MarkingState {
   readonly isRunning: boolean;
   readonly showsSummary?: boolean;
   readonly isUnsaved: boolean;
-  readonly problem?: Refusal;
+  readonly problem?: Refusal | 'areProjects';
   /** The reason why the teacher's lesson file was rejected. */
   readonly lessonError?: string;
 }
@@ -79,11 +82,12 @@ export function continueMarking(): void {
     .finally(() => marker === own && stopMarking());
 }
 
-async function show(book: MarkBook): Promise<void> {
+/** Shows a table of lessons, unless `id` is that of a project assignment. */
+async function show(book: MarkBook, id = book.id): Promise<void> {
   await loadLessonsOf(book);
   const books = await storage.list();
-  writeStored(OPEN_BOOK, book.id);
-  useMarking.setState((state) => ({ book, books, lesson: state.book.id === book.id ? state.lesson : undefined }));
+  writeStored(OPEN_BOOK, (await showProjectBook(id)) ? id : book.id);
+  useMarking.setState((state) => ({ book, books, problem: undefined, lesson: state.book.id === book.id ? state.lesson : undefined }));
 }
 
 /** Merges lessons and files into the stored table with the same id, shows it, and marks the new attempts. */
@@ -104,17 +108,26 @@ async function merge(added: MarkBook): Promise<void> {
 
 export const addBook = (book: MarkBook): Promise<void> => enqueue(() => merge(book));
 
+async function showProjectTable(assignment: ProjectAssignment): Promise<void> {
+  stopMarking();
+  await addProjectBook(assignment);
+  await show(emptyBook(), assignment.id);
+}
+
+export const addProjectTable = (assignment: ProjectAssignment): Promise<void> => enqueue(() => showProjectTable(assignment));
+
 export function openBook(id: string): Promise<void> {
   return enqueue(async () => {
     stopMarking();
-    await show((await storage.load(id)) ?? emptyBook());
+    await show((await storage.load(id)) ?? emptyBook(), id);
   });
 }
 
 export function deleteBook(): Promise<void> {
   return enqueue(async () => {
     stopMarking();
-    await storage.remove(useMarking.getState().book.id);
+    const { openId } = useProjectTables.getState();
+    await (openId ? deleteProjectBook(openId) : storage.remove(useMarking.getState().book.id));
     useMarking.setState({ lesson: undefined });
     await show((await storage.load(emptyBook().id)) ?? emptyBook());
   });
@@ -132,6 +145,7 @@ export function chooseLessonFile(file: File): Promise<void> {
     useMarking.setState({ lessonError: typeof read === 'string' ? read : undefined });
     if (typeof read === 'string') return;
     if ('entries' in read) return merge(read);
+    if ('rubric' in read) return showProjectTable(read);
     const { book } = useMarking.getState();
     const hasOneLesson = !book.assignment && new Set(worksOf(book.entries).map(({ column }) => column)).size <= 1;
     if (hasOneLesson) useMarking.setState({ lesson: read });
@@ -150,16 +164,33 @@ function bookFor({ entries, assignments }: Batch): MarkBook {
   return { ...withLessons(book, needed), entries };
 }
 
+/** Projects go to the table of the assignment that one of their hand-ins names. */
+async function addBatch(batch: Batch, picked: readonly PickedFile[]): Promise<void> {
+  const { entries, projectAssignment } = batch;
+  const hasAttempts = worksOf(entries).length > 0;
+  if (hasAttempts || !(projectAssignment ?? areProjects(entries))) return merge(bookFor(batch));
+  if (!projectAssignment) return useMarking.setState({ problem: 'areProjects' });
+
+  useMarking.setState({ reading: undefined });
+  await showProjectTable(projectAssignment);
+  await importProjects(projectAssignment.id, picked);
+}
+
 /** Adds files, folders and archives to a table, and marks them. */
 export function markFiles(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
   openLessonMenu('homework');
   return enqueue(async () => {
     if (picked === 'tooMany') return useMarking.setState({ problem: picked });
     requestPersistentStorage();
-    useMarking.setState({ problem: undefined, reading: { done: 0, total: picked.length } });
+    useMarking.setState({ problem: undefined });
+
+    const { openId } = useProjectTables.getState();
+    if (openId && !(await areLessonHandIns(picked))) return importProjects(openId, picked);
+
+    useMarking.setState({ reading: { done: 0, total: picked.length } });
     try {
       const files = picked.map(({ path, blob }) => fileOfBlob(path, blob));
-      await merge(bookFor(await readBatch(files, storage, (done, total) => useMarking.setState({ reading: { done, total } }))));
+      await addBatch(await readBatch(files, storage, (done, total) => useMarking.setState({ reading: { done, total } })), picked);
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error;
       useMarking.setState({ problem: error.code });

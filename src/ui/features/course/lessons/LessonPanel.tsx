@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { seedOf } from '../../../../lessons/drills/seed.ts';
 import { useOpenedAttempt } from '../../../../lessons/homework/opened-attempt.ts';
+import { useOpenedRubric } from '../../../../lessons/homework/opened-rubric.ts';
 import type { Lesson, Task } from '../../../../lessons/lesson.ts';
 import { currentRecord } from '../../../../lessons/progress.ts';
 import { useLesson } from '../../../../lessons/state.ts';
@@ -27,6 +28,7 @@ import { Words } from './Words.tsx';
 const LessonEnd = lazyComponent(async () => (await import('./LessonEnd.tsx')).LessonEnd);
 const PracticePanel = lazyComponent(async () => (await import('../practice/PracticePanel.tsx')).PracticePanel, { preload: false });
 const AttemptPanel = lazyComponent(async () => (await import('../homework/AttemptPanel.tsx')).AttemptPanel, { preload: false });
+const RubricPanel = lazyComponent(async () => (await import('../homework/project/RubricPanel.tsx')).RubricPanel, { preload: false });
 
 function Progress({ lesson, at }: { readonly lesson: Lesson; readonly at: number }): React.JSX.Element {
   const { t } = useTranslation('lessons');
@@ -193,6 +195,8 @@ function TaskPanel(): React.JSX.Element | null {
 export function LessonPanel(): React.JSX.Element {
   const assigned = useLesson((state) => state.assigned);
   const attempt = useOpenedAttempt((state) => state.attempt);
+  const hasRubric = useOpenedRubric((state) => state.assignmentId !== undefined);
+  if (hasRubric) return <RubricPanel />;
   if (attempt) return <AttemptPanel attempt={attempt} />;
   return assigned?.hides === 'help' ? <PracticePanel assigned={assigned} /> : <TaskPanel />;
 }

@@ -1,7 +1,8 @@
 import { useState } from 'react';
+import { useLesson } from '../../../../lessons/state.ts';
 import { projectOf } from '../../../../scenes/project/paths.ts';
 import { shownFiles, useFiles } from '../../../actions/files/files.ts';
-import { chooseTool, useActivity } from '../../../actions/layout.ts';
+import { chooseTool } from '../../../actions/layout.ts';
 
 export interface FileListState {
   readonly isOpen: boolean;
@@ -13,7 +14,7 @@ const TABS_MAX = { names: 5, paths: 2, lesson: 10 };
 
 /** Returns undefined while the tabs hold the files. Until the user decides, the list is open if the panel has room for it. */
 export function useFileList(hasRoom: boolean): FileListState | undefined {
-  const isInLesson = useActivity() === 'lesson';
+  const isInLesson = useLesson((state) => state.lesson !== undefined);
   const isNeeded = useFiles((state) => {
     const files = shownFiles(state);
     const hasPaths = files.some(({ name }) => projectOf(name) !== undefined);
