@@ -94,11 +94,10 @@ test(
     },
     'the cure edits the file, and one Undo takes it back': async (page) => {
       await page.getByTestId('trial-cure').press('Enter');
-      await expect(editorText(page)).toContainText(/as.in.class/);
       await expect(page.getByTestId('trial-cure-state')).toHaveAttribute('data-status', 'inFiles');
-      await expect(rowOf(page, 'Data was lost').getByTestId('trial-toggle')).toBeFocused();
+      await expect(editorText(page)).toContainText(/Recreate.*as.in.class|as.in.class.*Recreate/);
+      await expect(page.getByTestId('monaco-editor').getByRole('textbox')).toBeFocused();
 
-      await editorText(page).click();
       await page.keyboard.press('ControlOrMeta+z');
       await page.getByTestId('trial-cure').press('Enter');
       await expect(page.getByTestId('trial-cure-state')).toHaveAttribute('data-status', 'inFiles');

@@ -207,7 +207,7 @@ export default {
       sentence: 'All {{replicas}} pods of {{workload}} ran on {{node}}, so they went down together.',
     },
     budgetBlocks: {
-      label: '{{budget}} allows no eviction',
+      label: 'the budget {{budget}} allows no eviction',
       sentence: 'The PodDisruptionBudget {{budget}} lets no pod of {{workload}} be evicted, so the drain never ends.',
     },
     tiedToNode: {

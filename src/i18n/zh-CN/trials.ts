@@ -181,7 +181,7 @@ export default {
       sentence: '{{workload}} 的 {{replicas}} 个 Pod 都在 {{node}} 上，所以同时中断。',
     },
     budgetBlocks: {
-      label: '{{budget}} 不允许任何驱逐',
+      label: '干扰预算 {{budget}} 不允许任何驱逐',
       sentence: 'PodDisruptionBudget {{budget}} 不允许驱逐 {{workload}} 的任何 Pod，腾空永远无法完成。',
     },
     tiedToNode: { label: '{{workload}} 离不开 {{node}}', sentence: '{{workload}} 只能在 {{node}} 上运行，新 Pod 只好等这个节点恢复。' },

@@ -20,7 +20,7 @@ function reportOf(name: string, changes: Partial<TrialReport> = {}, weakness?: W
     dataLost: false,
     isStuck: false,
     isUnvisited: false,
-    timeline: [{ answered: 4, failed: 0 }],
+    timeline: Array.from({ length: 5 }, () => ({ answered: 6, failed: weakness ? 2 : 0 })),
     leadSeconds: 0,
     visits: { answered: 30, failed: weakness ? 10 : 0 },
     harmedSeconds: weakness ? 5 : 0,
@@ -44,16 +44,21 @@ test('rows are ordered by harm, with normal results after the others, and one ca
     reportOf('long', { harmedSeconds: 60 }, ONE_REPLICA),
     reportOf('lost', { result: 'failed', dataLost: true }, { code: 'noOwner', workload: 'db' }),
     reportOf('also-sound'),
+    reportOf(
+      'lost-with-node',
+      { kind: 'nodeLoss', result: 'failed', dataLost: true, harmedSeconds: 360 },
+      { code: 'noOwner', workload: 'db' },
+    ),
   ]);
   const names = rows.map(({ trials }) => trials.map(({ report }) => report.target.name).join(' '));
-  expect(names).toEqual(['lost', 'stuck', 'long short', 'normal', 'sound', 'also-sound']);
+  expect(names).toEqual(['lost lost-with-node', 'stuck', 'long short', 'normal', 'sound', 'also-sound']);
 });
 
 test('a row says its cost, its cause and whether that is normal', () => {
   expect(trialLine(reportOf('api'), words)).toBe('No visit failed');
   expect(trialLine(reportOf('api', {}, ONE_REPLICA), words)).toBe('10 of 40 visits failed, over 5 s: api has one pod');
-  expect(trialLine(reportOf('db', { isUnvisited: true }, ONE_DATABASE), words)).toBe(
-    'Down for 5 s. This is normal: the database db has one pod',
+  expect(trialLine(reportOf('db', { harmedSeconds: 360 }, ONE_DATABASE), words)).toBe(
+    'Down for 6 min. This is normal: the database db has one pod',
   );
 });
 

@@ -24,14 +24,20 @@ export function gradeOf({ result, cause }: TrialReport): TrialGrade {
   return isNormal ? 'normal' : result;
 }
 
+/** A failed trial's seconds only say how long it was watched. It is the worse, the more ordinary its failure. */
+function compareFailed(a: TrialReport, b: TrialReport): number {
+  return (
+    Number(b.dataLost) - Number(a.dataLost) ||
+    Number(b.harmedSeconds > 0) - Number(a.harmedSeconds > 0) ||
+    TRIAL_KINDS.indexOf(a.kind) - TRIAL_KINDS.indexOf(b.kind)
+  );
+}
+
 /** Sorts the more harmful report first. */
 function compareHarm(a: TrialReport, b: TrialReport): number {
-  // Lost data outweighs any downtime, and is the worse the more ordinary the failure that loses it.
-  if (a.dataLost && b.dataLost) return TRIAL_KINDS.indexOf(a.kind) - TRIAL_KINDS.indexOf(b.kind);
-
+  if (a.result === 'failed' && b.result === 'failed') return compareFailed(a, b);
   return (
     GRADES_BY_HARM.indexOf(gradeOf(a)) - GRADES_BY_HARM.indexOf(gradeOf(b)) ||
-    Number(b.dataLost) - Number(a.dataLost) ||
     b.harmedSeconds - a.harmedSeconds ||
     b.visits.failed - a.visits.failed
   );

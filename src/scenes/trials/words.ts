@@ -26,22 +26,29 @@ export function trialTitle({ kind, target }: Trial, { t }: Translation): string 
   return t(`title.${isPod ? 'deleteOwnPod' : kind}`, { name: target.name });
 }
 
-function failedVisitsText({ visits, harmedSeconds }: TrialReport, words: Translation): string {
-  const values = { failed: visits.failed, total: visits.failed + visits.answered, duration: durationText(harmedSeconds, words) };
-  return words.t('summary.visitsFailed', values);
+const failingSeconds = ({ timeline }: TrialReport): number => timeline.filter(({ failed }) => failed > 0).length;
+
+/** Whether most of the harm was the downtime of a workload that no visit reaches, which the timeline does not show. */
+const isMostlyUnvisited = (report: TrialReport): boolean => report.harmedSeconds > 2 * failingSeconds(report);
+
+function failedVisitsText(report: TrialReport, words: Translation): string {
+  const { failed, answered } = report.visits;
+  const seconds = isMostlyUnvisited(report) ? failingSeconds(report) : report.harmedSeconds;
+  return words.t('summary.visitsFailed', { failed, total: failed + answered, duration: durationText(seconds, words) });
 }
 
 /** Says what the failure cost: "12 of 240 visits failed, over 6 s". */
 export function trialSummary(report: TrialReport, words: Translation): string {
   const { t } = words;
-  const { result, dataLost, isStuck, isUnvisited, visits, harmedSeconds } = report;
+  const { result, dataLost, isStuck, visits, harmedSeconds } = report;
   if (result === 'notRun') return t('summary.notRun');
   if (result === 'unharmed') return t(visits.answered > 0 ? 'summary.noVisitFailed' : 'summary.nothingDown');
 
   if (dataLost) return t('summary.dataLost');
-  if (isStuck && visits.failed > 0) return t('summary.stillFailing', { failed: visits.failed, total: visits.failed + visits.answered });
+  if (isStuck && visits.failed > 0 && !isMostlyUnvisited(report))
+    return t('summary.stillFailing', { failed: visits.failed, total: visits.failed + visits.answered });
   if (isStuck) return t(harmedSeconds > 0 ? 'summary.notRecovered' : 'summary.stuck');
-  if (isUnvisited || visits.failed === 0) return t('summary.down', { duration: durationText(harmedSeconds, words) });
+  if (isMostlyUnvisited(report) || visits.failed === 0) return t('summary.down', { duration: durationText(harmedSeconds, words) });
   return failedVisitsText(report, words);
 }
 
@@ -70,12 +77,12 @@ export function trialLine(report: TrialReport, words: Translation): string {
 /** Gives all the numbers of a report, in sentences. */
 export function trialNumbers(report: TrialReport, words: Translation): string {
   const { t } = words;
-  const { visits, records, rate, isUnvisited, harmedSeconds } = report;
+  const { visits, records, rate, harmedSeconds } = report;
   const sentences: readonly string[] = [
     rate !== undefined && t('numbers.rate', { rate }),
     visits.failed > 0 && t('numbers.sentence', { text: failedVisitsText(report, words) }),
     visits.failed === 0 && visits.answered > 0 && t('numbers.allAnswered', { total: visits.answered }),
-    isUnvisited && harmedSeconds > 0 && t('numbers.unvisited', { duration: durationText(harmedSeconds, words) }),
+    isMostlyUnvisited(report) && t('numbers.unvisited', { duration: durationText(harmedSeconds, words) }),
     records !== undefined && t('numbers.records', { ...records }),
     report.isStuck && t('numbers.stuck'),
   ].filter((sentence) => sentence !== false);

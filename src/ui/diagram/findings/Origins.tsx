@@ -6,11 +6,13 @@ import styles from './Findings.module.css';
 
 interface OriginsProps {
   readonly origins: readonly ReleaseOrigin[];
+  /** Leaves out the advice to change the value or to roll back. */
+  readonly hidesRemedy?: boolean;
   readonly onLeave?: (() => void) | undefined;
 }
 
 /** Names the values or the templates behind a finding in a Helm release. */
-export function Origins({ origins, onLeave }: OriginsProps): React.ReactNode {
+export function Origins({ origins, hidesRemedy, onLeave }: OriginsProps): React.ReactNode {
   const { t } = useTranslation('helm');
   const [first] = origins;
   if (!first) return null;
@@ -30,7 +32,7 @@ export function Origins({ origins, onLeave }: OriginsProps): React.ReactNode {
         {[...new Set(sentences)].map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}
-        <p>{t('origin.remedy')}</p>
+        {!hidesRemedy && <p>{t('origin.remedy')}</p>}
       </div>
       <Button small look="outlined" data-testid="finding-release" onClick={show}>
         <span className={styles['value']}>{t('origin.show', { release: first.release.name })}</span>

@@ -7,7 +7,8 @@ import { Button } from '../../../kit/Button.tsx';
 import styles from './Trials.module.css';
 import { useWords } from './words.ts';
 
-const RANGES = { startSeconds: { min: 0, max: 300 }, visitsPerSecond: { min: 1, max: 1_000 } } as const;
+/** A pod that bears fewer visits would be overloaded by the visitors of every trial. */
+const RANGES = { startSeconds: { min: 0, max: 300 }, visitsPerSecond: { min: 20, max: 10_000 } } as const;
 type Setting = keyof typeof RANGES;
 
 function assume({ image, usual }: AssumedProgram, setting: Setting, value: number): void {

@@ -9,7 +9,7 @@ import type { TrialRow } from '../../../../scenes/trials/rows.ts';
 import { causeSentence } from '../../../../scenes/trials/words.ts';
 import { isEmbedded } from '../../../../state/embed.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
-import { revealRange } from '../../../actions/files/answers.ts';
+import { revealRange, useAnswers } from '../../../actions/files/answers.ts';
 import { useFiles } from '../../../actions/files/files.ts';
 import { useCauseMarks } from '../../../actions/findings.ts';
 import { showEditor, useActivity } from '../../../actions/layout.ts';
@@ -44,7 +44,11 @@ function LessonButton({ id }: { readonly id: string }): React.ReactNode {
 function useEditorMarks(places: readonly Place[], message: string | undefined, isNote: boolean): void {
   const fileId = places[0]?.file.id;
   useEffect(() => {
-    if (fileId !== undefined) useFiles.setState({ activeId: fileId });
+    if (fileId === undefined) return;
+
+    // The editor would jump to the line that was last revealed in this file, and take the focus.
+    useAnswers.setState({ reveal: undefined });
+    useFiles.setState({ activeId: fileId });
   }, [fileId]);
 
   useEffect(() => {
@@ -83,7 +87,7 @@ export function Cause({ plan, row, cause }: CauseProps): React.JSX.Element {
           {sentence}
         </p>
         <div className={styles['actions']}>
-          {cause.origins && <Origins origins={cause.origins} />}
+          {cause.origins && <Origins origins={cause.origins} hidesRemedy />}
           {places.map((place, index) => (
             <Button key={index} small look="outlined" icon="file" data-testid="trial-line" onClick={() => reveal(place)}>
               <span className={styles['clipped']}>{t('fileLine', { file: shortPath(place.file.name), line: place.range.startLine })}</span>

@@ -6,26 +6,15 @@ import { cureText } from '../../../../scenes/trials/cure-text.ts';
 import { gradeOf } from '../../../../scenes/trials/rows.ts';
 import { remainingCause, trialNumbers } from '../../../../scenes/trials/words.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
-import { type EditorFile, activateFile, setText } from '../../../actions/files/files.ts';
-import { showEditor } from '../../../actions/layout.ts';
+import type { EditorFile } from '../../../actions/files/files.ts';
+import { editFiles } from '../../../actions/trials/edit-files.ts';
 import { Button } from '../../../kit/Button.tsx';
+import { Icon } from '../../../kit/Icon.tsx';
 import { GRADE_LOOKS } from './grades.ts';
 import { Timeline } from './Timeline.tsx';
 import styles from './Trials.module.css';
 import type { CureState } from './useCure.ts';
 import { useWords } from './words.ts';
-
-const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
-
-/** The editor can undo a change only in a file that it has shown before, so each file is shown first. */
-async function editFiles(files: readonly EditorFile[]): Promise<void> {
-  showEditor();
-  for (const { id, text } of files) {
-    activateFile(id);
-    await nextFrame().then(nextFrame);
-    setText(id, text);
-  }
-}
 
 interface EditButtonProps {
   readonly causeId: string;
@@ -95,14 +84,21 @@ interface FutureProps {
 function Future({ label, report, seconds, note }: FutureProps): React.JSX.Element {
   const words = useWords();
   const grade = gradeOf(report);
+  const { records, ...withoutRecords } = report;
   return (
     <div data-tone={GRADE_LOOKS[grade].tone} data-result={report.result} data-testid="trial-future">
       <h4 className={styles['label']}>
         {label} · <span>{words.t(`result.${grade}`)}</span>
       </h4>
+      {records && (
+        <p className={styles['records']} data-tone={report.dataLost ? 'bad' : 'good'}>
+          <Icon name={report.dataLost ? 'close' : 'check'} />
+          {words.t('numbers.records', { ...records })}
+        </p>
+      )}
       <Timeline report={report} seconds={seconds} />
       <p className={styles['numbers']}>
-        {trialNumbers(report, words)} {note}
+        {trialNumbers(withoutRecords, words)} {note}
       </p>
     </div>
   );

@@ -35,7 +35,7 @@ export function Obstacle({ obstacle }: { readonly obstacle: TrialObstacle }): Re
   const isProblem = obstacle.code !== 'noWorkload' && !isLimit;
   return (
     <div className={styles['obstacle']} data-testid="trials-obstacle">
-      {obstacle.code !== 'noWorkload' && <h3>{t(isLimit ? 'notRun.notSimulated' : 'notRun.title')}</h3>}
+      {obstacle.code === 'noWorkload' ? <p>{t('about')}</p> : <h3>{t(isLimit ? 'notRun.notSimulated' : 'notRun.title')}</h3>}
       {obstacle.code === 'finding' ? <Problem finding={obstacle.finding} /> : <p>{obstacleSentence(obstacle, words)}</p>}
       {obstacle.code === 'notReady' && <InspectButton object={obstacle.workload} />}
       {obstacle.code === 'visitsFail' && <InspectButton object={obstacle.entrance} />}
