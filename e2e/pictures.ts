@@ -1,14 +1,15 @@
-/** `npm run pictures`: takes the manual's pictures from the build in dist/, in both languages, and writes them to docs/pictures. */
+/** `npm run pictures -- [SCENE…]`: takes the manual's pictures from the build in dist/, in both languages, and writes them to docs/pictures. */
 import { writeFileSync } from 'node:fs';
 import { type Page, chromium } from '@playwright/test';
 import { preview } from 'vite';
+import { shop } from '../src/lessons/demos/shop.ts';
 import { findBrowser, preferHeadlessShell } from '../tools/find-browser.mjs';
 import { type Frame, animatedWebP } from './animation.ts';
 import { LAUNCH_OPTIONS } from './browser.ts';
 import { clickOnce, stopOf } from './demo-stops.ts';
 import { fileOf, handIn } from './homework.ts';
 import { clearStorage, settled } from './support.ts';
-import { openWorld, setSpeed } from './world.ts';
+import { openWorld, setSpeed, writeFile } from './world.ts';
 
 /** The names on the two sample attempts, by language. */
 const STUDENTS = { en: ['Student 1', 'Student 2'], 'zh-CN': ['学生甲', '学生乙'] } as const;
@@ -96,6 +97,23 @@ async function project(page: Page, language: Language): Promise<void> {
   await save(page, 'project', language);
 }
 
+async function trials(page: Page, language: Language): Promise<void> {
+  await page.goto(`./?lang=${language}`);
+  await page.locator('main[data-booted]').waitFor();
+  await page.getByTestId('monaco-editor').locator('.view-lines').waitFor();
+  await setSpeed(page, 'beats 256');
+  await writeFile(page, shop(false));
+  await page.getByTestId('apply').click();
+  await page.locator('[data-testid=narrator][data-result=done]').waitFor();
+  await setSpeed(page, 'beats 1');
+
+  await page.getByTestId('view-tab-apps').click();
+  await page.getByTestId('trials-open').click();
+  await page.locator('[data-testid=trials][data-status=done]').getByTestId('trial-toggle').first().click();
+  await page.getByTestId('trial-cure').waitFor();
+  await save(page, 'trials', language);
+}
+
 async function scheduling(page: Page, language: Language): Promise<void> {
   await page.goto(`./?lang=${language}&view=scheduling&scenario=node-affinity`);
   await page.getByTestId('decision-node-node-3').waitFor();
@@ -136,6 +154,10 @@ async function demo(page: Page, language: Language): Promise<void> {
   await save(page, 'demo', language);
 }
 
+const SCENES = [flow, project, trials, scheduling, lessonAndMarks, demo];
+const asked = process.argv.slice(2);
+const scenes = SCENES.filter(({ name }) => asked.length === 0 || asked.includes(name));
+
 const server = await preview({ logLevel: 'warn', preview: { host: '127.0.0.1', port: 0 } });
 const browser = await chromium.launch({ ...LAUNCH_OPTIONS, executablePath: preferHeadlessShell(await findBrowser()) });
 try {
@@ -145,7 +167,7 @@ try {
   // tsx wraps named functions in this helper, including those that are evaluated in the page.
   await page.addInitScript('globalThis.__name = (named) => named');
   for (const language of ['en', 'zh-CN'] as const)
-    for (const scene of [flow, project, scheduling, lessonAndMarks, demo]) {
+    for (const scene of scenes) {
       await clearStorage(page);
       await scene(page, language);
     }
