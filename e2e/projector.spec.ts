@@ -156,15 +156,15 @@ async function savePng(page: Page): Promise<Png> {
   const drawn = await page.evaluateHandle(() => {
     const noted = { caption: '', markup: '' };
     const canvas = CanvasRenderingContext2D.prototype;
-    const { fillText, drawImage } = canvas;
-    canvas.fillText = function (...args) {
-      if (!this.canvas.isConnected) noted.caption += args[0];
-      fillText.apply(this, args);
+    const watch = (method: 'fillText' | 'drawImage', note: (drawn: unknown) => void): void => {
+      const original: unknown = Reflect.get(canvas, method);
+      Reflect.set(canvas, method, function (this: CanvasRenderingContext2D, ...args: unknown[]) {
+        if (!this.canvas.isConnected) note(args[0]);
+        if (typeof original === 'function') original.apply(this, args);
+      });
     };
-    canvas.drawImage = function (this: CanvasRenderingContext2D, ...args: Parameters<typeof drawImage>) {
-      if (args[0] instanceof HTMLImageElement) noted.markup += decodeURIComponent(args[0].src);
-      drawImage.apply(this, args);
-    } as typeof drawImage;
+    watch('fillText', (text) => (noted.caption += String(text)));
+    watch('drawImage', (image) => (noted.markup += image instanceof HTMLImageElement ? decodeURIComponent(image.src) : ''));
     return noted;
   });
 
