@@ -41,6 +41,22 @@ test('a missing probe and an emptyDir cost the items that their trials fail', as
   `);
 });
 
+test('a claim that is bound to a hostPath keeps no data, also if its database never starts', async () => {
+  const disk = 'storageClassName: manual, accessModes: [ReadWriteOnce]';
+  const text = `{ apiVersion: v1, kind: PersistentVolume, metadata: { name: data }, spec: { ${disk}, capacity: { storage: 1Gi }, hostPath: { path: /mnt } } }
+---
+{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: data }, spec: { ${disk}, resources: { requests: { storage: 1Gi } } } }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: db }
+spec:
+  containers: [{ name: db, image: mongo:7, envFrom: [{ secretRef: { name: absent } }], volumeMounts: [{ name: data, mountPath: /data/db }] }]
+  volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]
+`;
+  expect(await faultsOf({ 'k8s/db.yaml': text }, ['data'])).toEqual(['missed data dataNotOnClaim k8s/db.yaml:9']);
+});
+
 test('every container includes a sidecar among the init containers, but no other init container', async () => {
   const withInit = (fields: string) =>
     edited(

@@ -4,6 +4,7 @@ import type { Judgement } from '../../../protocol/review.ts';
 import type { StatefulSet } from '../../../sim/api/generated/types.ts';
 import { fieldOf } from '../../diagnosis/finding.ts';
 import { databasesOf } from '../../reading/databases.ts';
+import { boundClaims } from '../../trials/placement.ts';
 import { type Application, type Workload, objectsIn } from './application.ts';
 import { met, missed, named, namesOf, undecided, worstOf } from './judgements.ts';
 
@@ -19,10 +20,15 @@ function hasLastingVolume({ object, containers, volumes }: Workload): boolean {
   return mounts.some(({ name, mountPath }) => names.includes(name) && mayBeForData(String(mountPath)));
 }
 
+/** Whether a claim of its pods is bound to a directory of whichever node they run on. */
+function hasHostPathClaim({ cluster }: Application['examination'], { pods }: Workload): boolean {
+  return pods.flatMap((pod) => boundClaims(cluster, pod)).some(({ volume: { spec } }) => spec?.hostPath && !spec.nodeAffinity);
+}
+
 /** A database that has started shows where its data directory is. Any other is judged by its mounts. */
 function keepsData({ examination }: Application, workload: Workload): boolean {
   const running = workload.isRefused ? [] : databasesOf(examination.cluster, workload.object);
-  if (running.length === 0) return hasLastingVolume(workload);
+  if (running.length === 0) return hasLastingVolume(workload) && !hasHostPathClaim(examination, workload);
   return running.every(({ place }) => place.type === 'claim' || place.type === 'nfs');
 }
 
