@@ -11,6 +11,7 @@ import { BUILD_TARGETS, oldestBrowsers } from './tools/browsers.ts';
 import { defaultPicture } from './tools/default-picture-plugin.ts';
 import { generateDescriptions } from './tools/generate-descriptions.mjs';
 import { lessonSchemaFile } from './tools/lesson-schema-plugin.ts';
+import { oneDomPurify } from './tools/one-dompurify-plugin.ts';
 import { precompress } from './tools/precompress-plugin.ts';
 import { FIRST_VIEW, preloadFirstView } from './tools/preload-plugin.ts';
 import { serviceWorker } from './tools/service-worker-plugin.ts';
@@ -102,6 +103,7 @@ export default defineConfig({
   plugins: [
     react(),
     oldestBrowsers(),
+    oneDomPurify(),
     contentSecurityPolicy(),
     policyHeaders(),
     bundleAtOnce(),
@@ -116,6 +118,8 @@ export default defineConfig({
     alias: [
       // monaco-worker-manager still imports the paths from before Monaco's exports map.
       { find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' },
+      // Monaco gets our version of DOMPurify in place of its own copy.
+      { find: /^\.\/dompurify\/dompurify\.js$/, replacement: 'dompurify' },
     ],
   },
   worker: {
