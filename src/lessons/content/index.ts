@@ -1,11 +1,5 @@
-// All built-in lessons, parsed. Code that needs only some of them uses built-in.ts or on-demand.ts.
-import type { Chapter } from '../lesson.ts';
-import { builtInLesson } from './built-in.ts';
-import { COURSE } from './course.ts';
+// All built-in lessons, for tests and tools. Importing this module parses them in one task, so the page uses built-in.ts or on-demand.ts.
+import { courseChapters, courseLessons } from './built-in.ts';
 
-export const CHAPTERS: readonly Chapter[] = COURSE.map(({ title, ids }) => ({
-  title,
-  lessons: ids.flatMap((id) => builtInLesson(id) ?? []),
-}));
-
-export const LESSONS = CHAPTERS.flatMap(({ lessons }) => lessons);
+export const CHAPTERS = courseChapters();
+export const LESSONS = courseLessons();

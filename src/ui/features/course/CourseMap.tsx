@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { CORE_PATH } from '../../../lessons/content/course.ts';
-import { CHAPTERS, LESSONS } from '../../../lessons/content/index.ts';
+import { builtInLesson, courseChapters, courseLessons } from '../../../lessons/content/built-in.ts';
+import { CORE_PATH, LESSON_IDS } from '../../../lessons/content/course.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { lessonFor } from '../../../lessons/lookup.ts';
 import { suggestedLesson } from '../../../lessons/next-lesson.ts';
@@ -9,6 +9,7 @@ import { finishedLessons, unfinishedCluster } from '../../../lessons/player.ts';
 import { findLessons, searchGlossary } from '../../../lessons/search/search.ts';
 import { useLesson } from '../../../lessons/state.ts';
 import { type ClusterInfo, lastChanged } from '../../../state/clusters/cluster.ts';
+import { forEachWhenIdle } from '../../actions/defer.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/Icon.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
@@ -29,7 +30,10 @@ interface MapProps {
   readonly onStart: (lesson: Lesson) => void;
 }
 
-const CORE_LESSONS = LESSONS.filter(({ id }) => CORE_PATH.includes(id));
+// This module is preloaded. Parsing the lessons in the meantime lets the map open without a delay.
+void forEachWhenIdle(LESSON_IDS, builtInLesson);
+
+const coreLessons = (): readonly Lesson[] => courseLessons().filter(({ id }) => CORE_PATH.includes(id));
 
 const countOf = (lessons: readonly Lesson[], { finished }: Progress): Readonly<Record<'done' | 'total', number>> => ({
   done: lessons.filter(({ id }) => finished.has(id)).length,
@@ -38,9 +42,9 @@ const countOf = (lessons: readonly Lesson[], { finished }: Progress): Readonly<R
 const isCoreFinished = ({ finished }: Progress): boolean => CORE_PATH.every((id) => finished.has(id));
 
 function nextLesson({ finished, clusters }: Progress): Lesson | undefined {
-  const last = lastChanged(clusters.filter((info) => LESSONS.some(({ id }) => id === info.lesson?.id)));
+  const last = lastChanged(clusters.filter((info) => LESSON_IDS.some((id) => id === info.lesson?.id)));
   const nextId = suggestedLesson(finished, last?.lesson?.id);
-  return LESSONS.find(({ id }) => id === nextId);
+  return courseLessons().find(({ id }) => id === nextId);
 }
 
 const stateOf = (lesson: Lesson, { progress, next }: MapProps): string =>
@@ -56,7 +60,7 @@ function Marker({ state, lesson }: { readonly state: string; readonly lesson: Le
     </span>
   ) : (
     <span className={styles['number']} data-state={state}>
-      {LESSONS.indexOf(lesson) + 1}
+      {LESSON_IDS.indexOf(lesson.id) + 1}
     </span>
   );
 }
@@ -68,9 +72,9 @@ function CorePath(map: MapProps): React.JSX.Element {
   return (
     <section className={styles['chapter']} data-testid="course-core">
       <h3>{t('coreTitle')}</h3>
-      <p className={styles['note']}>{t('corePath', { lessons: CORE_LESSONS.length })}</p>
+      <p className={styles['note']}>{t('corePath', { lessons: coreLessons().length })}</p>
       <ol className={styles['path']}>
-        {CORE_LESSONS.map((lesson) => (
+        {coreLessons().map((lesson) => (
           <li key={lesson.id}>
             <button
               type="button"
@@ -131,7 +135,7 @@ function Overview(map: MapProps): React.JSX.Element {
   };
   return (
     <nav className={styles['overview']} aria-label={t('chapters')}>
-      {CHAPTERS.map(({ title, lessons }, index) => (
+      {courseChapters().map(({ title, lessons }, index) => (
         <button key={title.en} type="button" onClick={() => goTo(index)}>
           <strong>{title[language]}</strong>
           <span className={styles['dots']} aria-hidden="true">
@@ -152,7 +156,7 @@ function Summary({ progress, next, onStart }: MapProps): React.JSX.Element {
   const { t } = useTranslation('course');
   const language = usePreferences((state) => state.language);
   const isOnCore = !isCoreFinished(progress);
-  const { done, total } = countOf(isOnCore ? CORE_LESSONS : LESSONS, progress);
+  const { done, total } = countOf(isOnCore ? coreLessons() : courseLessons(), progress);
   return (
     <div className={styles['summary']}>
       <label data-testid="course-progress">
@@ -182,7 +186,7 @@ function List({ lessons, ...map }: MapProps & { readonly lessons: readonly Lesso
 
 function Chapters(map: MapProps): React.ReactNode {
   const language = usePreferences((state) => state.language);
-  return CHAPTERS.map(({ title, lessons }, index) => (
+  return courseChapters().map(({ title, lessons }, index) => (
     <section key={title.en} id={chapterId(index)} className={styles['chapter']}>
       <h3>{title[language]}</h3>
       <List lessons={lessons} {...map} />
@@ -199,7 +203,7 @@ function Course(map: MapProps): React.JSX.Element {
       {isOnCore && <CorePath {...map} />}
       <section className={styles['chapter']}>
         <h3>{t('wholeCourse')}</h3>
-        {isOnCore && <p className={styles['note']}>{t('finishedCount', countOf(LESSONS, map.progress))}</p>}
+        {isOnCore && <p className={styles['note']}>{t('finishedCount', countOf(courseLessons(), map.progress))}</p>}
         <Overview {...map} />
       </section>
       <Chapters {...map} />
@@ -211,7 +215,7 @@ const TERMS_SHOWN = 3;
 
 function Found({ search, ...map }: MapProps & { readonly search: string }): React.JSX.Element {
   const { t } = useTranslation('course');
-  const [lessons, terms] = [findLessons(CHAPTERS, search), searchGlossary(search).slice(0, TERMS_SHOWN)];
+  const [lessons, terms] = [findLessons(courseChapters(), search), searchGlossary(search).slice(0, TERMS_SHOWN)];
   if (lessons.length + terms.length === 0) return <p className={styles['note']}>{t('nothingFound', { search })}</p>;
   return (
     <>

@@ -4,7 +4,7 @@ import { useEditorShown } from '../../actions/explained.ts';
 import { useShownFindings } from '../../actions/findings.ts';
 import type { Language } from '../../../i18n/index.ts';
 import { useWorld } from '../../../state/store.ts';
-import { downloadLater } from '../../actions/defer.ts';
+import { downloadLater, whenNotPlaying } from '../../actions/defer.ts';
 import { Button } from '../../kit/Button.tsx';
 import { isImeKey } from '../../kit/ime.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
@@ -61,17 +61,6 @@ type Loading = { readonly kind: 'loading' | 'failed' } | { readonly kind: 'ready
 /** Monaco reads its translations once, before it starts. English is built in. */
 async function loadMenus(language: Language): Promise<void> {
   if (language === 'zh-CN') await import('monaco-editor/nls/lang/zh-cn.js');
-}
-
-function whenNotPlaying(): Promise<void> {
-  return new Promise((resolve) => {
-    if (!useWorld.getState().playing) return resolve();
-    const unsubscribe = useWorld.subscribe(({ playing }) => {
-      if (playing) return;
-      unsubscribe();
-      resolve();
-    });
-  });
 }
 
 /** Loads the full editor after the simulator, and never shows it during IME composition. */

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { LESSONS } from '../../../../lessons/content/index.ts';
+import { courseLessons } from '../../../../lessons/content/built-in.ts';
 import { LIMITS } from '../../../../lessons/homework/limits.ts';
 import { lessonIn } from '../../../../lessons/homework/mark-book.ts';
 import { useLesson } from '../../../../lessons/state.ts';
@@ -26,7 +26,7 @@ function LessonChoice(): React.JSX.Element {
   const own = useMarking((state) => state.book.lessons);
   const open = useLesson((state) => state.lesson);
   const assigned = items?.flatMap(({ id, revision }) => lessonIn({ lessons: own }, id, revision) ?? []);
-  const lessons = assigned ?? [...new Map([lesson ?? [], open ?? [], LESSONS].flat().map((each) => [each.id, each])).values()];
+  const lessons = assigned ?? [...new Map([lesson ?? [], open ?? [], courseLessons()].flat().map((each) => [each.id, each])).values()];
   return (
     <div className={course['row']}>
       <label>

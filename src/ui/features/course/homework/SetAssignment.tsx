@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { CHAPTERS } from '../../../../lessons/content/index.ts';
+import { courseChapters } from '../../../../lessons/content/built-in.ts';
 import { drillOf } from '../../../../lessons/drills/drill.ts';
 import { FAULT_KINDS, planDrill } from '../../../../lessons/drills/plan.ts';
 import { seedOf } from '../../../../lessons/drills/seed.ts';
@@ -50,7 +50,7 @@ function Picker({ own, picked, onToggle }: PickerProps): React.JSX.Element {
   const { language } = useWording();
   const groups = [
     ...(own.length > 0 ? [{ title: t('set.own'), lessons: own }] : []),
-    ...CHAPTERS.map(({ title, lessons }) => ({ title: title[language], lessons })),
+    ...courseChapters().map(({ title, lessons }) => ({ title: title[language], lessons })),
     { title: t('course:tabs.drills'), lessons: DRILLS },
   ];
   const labelOf = ({ id, title }: Lesson): string => {
