@@ -17,6 +17,7 @@ export default {
   noFiles: 'That folder or archive has no files. Choose the one that holds the hand-ins.',
   dropProjects: 'Drop your platform’s export here, with a ZIP, a folder or a hand-in for each student. Late ones join the same table.',
   areProjects: 'These look like students’ own projects. Choose their assignment’s table first, or click “Set an assignment”.',
+  readingStopped: 'Reading was stopped, so some students are missing from the table. Add the export again.',
   exportNotRead: 'These files could not be listed, so none was added. Check your connection, or unpack the archive and add its folder.',
   needsLesson:
     'Some attempts are for a lesson that is not built in. Click “Use my lesson file” and choose the lesson or assignment that you gave out.',

@@ -1,7 +1,7 @@
 // Opens a student's project from the table of marks, and shows the place that a mark is about.
 import i18next from 'i18next';
 import { create } from 'zustand';
-import { showRubric } from '../../../../../lessons/homework/opened-rubric.ts';
+import { showRubric, useOpenedRubric } from '../../../../../lessons/homework/opened-rubric.ts';
 import type { StoredEntry } from '../../../../../lessons/homework/projects/book.ts';
 import { type ItemMark, itemsOf } from '../../../../../lessons/homework/projects/marks.ts';
 import { ProjectWorker } from './project-worker.ts';
@@ -98,7 +98,8 @@ async function openCopy({ key, name }: StoredEntry, project: Project | undefined
   if (!outcome) notify(i18next.t('table.notOpened', { ns: 'projectHomework' }), { kind: 'problem' });
   if (outcome !== 'opened') return false;
 
-  await deleteCopy();
+  // A copy that the teacher has left for something else may hold their own work by now.
+  if (useOpenedRubric.getState().entryKey !== undefined) await deleteCopy();
   writeStored(COPY, useCluster.getState().info?.id, 'tab');
   return true;
 }
@@ -124,7 +125,8 @@ export async function openEntry(id: string, key: string, check?: ProjectCheck): 
   if (first) activateFile(first.id);
 
   const marks = itemsOf(entry);
-  const mark = marks.find((each) => each.check === check) ?? marks.find(({ verdict }) => verdict === 'missed');
+  const firstWith = (verdict: ItemMark['verdict']): ItemMark | undefined => marks.find((each) => each.verdict === verdict);
+  const mark = marks.find((each) => each.check === check) ?? firstWith('missed') ?? firstWith('undecided');
   if (mark) showMark(mark);
   else showLessonView({ name: 'apps' });
 }

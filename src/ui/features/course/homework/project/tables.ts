@@ -18,7 +18,7 @@ interface ProjectTablesState {
   readonly reading?: { readonly done: number; readonly total: number };
   readonly isRunning: boolean;
   readonly isUnsaved: boolean;
-  readonly problem?: Refusal | 'exportNotRead';
+  readonly problem?: Refusal | 'exportNotRead' | 'readingStopped';
 }
 
 export const useProjectTables = create<ProjectTablesState>()(() => ({
@@ -67,7 +67,11 @@ export async function loadProjectBook(id: string): Promise<ProjectBook | undefin
 export function stopProjectMarking(): void {
   worker?.close();
   worker = undefined;
-  useProjectTables.setState({ isRunning: false, reading: undefined });
+  useProjectTables.setState(({ reading, problem }) => ({
+    isRunning: false,
+    reading: undefined,
+    problem: reading ? 'readingStopped' : problem,
+  }));
 }
 
 /** Shows the table with this id, or none if it is not a project assignment's. Returns whether there is one. */
