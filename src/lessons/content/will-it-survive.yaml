@@ -90,8 +90,8 @@ setup:
 
 tasks:
   - ask:
-      en: In the **Apps** view, **Will it survive?** plays each failure in a copy of the cluster. Run it. Open the row that lost data. In which directory does MySQL keep its files?
-      zh-CN: 在**对象**视图里点击**扛得住吗？**，它会在集群的拷贝里把每种故障演练一遍。展开丢了数据的那一行：MySQL 把文件存在哪个目录？
+      en: In the **Apps** view, the shield button, **Will it survive?**, plays each failure in a copy of the cluster. Run it. Open the row that lost data. In which directory does MySQL keep its files?
+      zh-CN: 在**对象**视图里点击盾牌按钮**扛得住吗？**，它会在集群的拷贝里把每种故障演练一遍。展开丢了数据的那一行：MySQL 把文件存在哪个目录？
     predict:
       - ask:
           en: In this shop, `web` stores each visit in `mysql`. Read `mysql.yaml`. What would it cost if the pod of `mysql` were deleted?
