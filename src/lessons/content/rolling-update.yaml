@@ -69,7 +69,7 @@ tasks:
       apply: servers.yaml
       replace: [{ from: 'nginx:1.27', to: 'nginx:1.28' }]
     learned:
-      en: 'A changed template gets a ReplicaSet of its own, which grew while the old one shrank, as the chart shows. Any failed visit, shown in red, met a pod that was just starting or stopping; the next lesson is about that. `open http://172.18.0.2:30080`'
+      en: 'A changed template gets its own ReplicaSet, which grew while the old one shrank. A failed visit, shown in red, met a pod that was starting or stopping; the next lesson is about that. `open http://172.18.0.2:30080`'
       zh-CN: '模板一变，Deployment 就为它新建一个 ReplicaSet。如图表所示，新的逐步扩容，旧的逐步缩容。如果有标红的失败访问，那是请求碰上了正在启动或停止的 Pod，下一课会讲这个问题。`open http://172.18.0.2:30080`'
 
   - ask:

@@ -83,7 +83,10 @@ export const survival: DemoScript = {
         'No data is lost now. The shop still fails under a crowd, and when mysql’s node loses power.',
         '数据不会再丢了。但访客暴增，或 mysql 的节点断电时，网店仍然扛不住。',
       ),
-      check: [{ trials: { kinds: ['deletePod'], target: 'mysql', expect: 'normal' } }, { not: { trials: { kinds: ['nodeLoss'], expect: 'recovered' } } }],
+      check: [
+        { trials: { kinds: ['deletePod'], target: 'mysql', expect: 'normal' } },
+        { not: { trials: { kinds: ['nodeLoss'], expect: 'recovered' } } },
+      ],
       note: text(
         'A single database is away for some seconds whenever its pod moves, which is normal. The crowd needs an autoscaler. A drain is orderly: the old pod stops and gives up its disk. A power loss is not, as the next chapter shows.',
         '单个数据库每次换 Pod 都会中断一小会儿，这是正常的。访客暴增需要自动扩缩。腾空是有序的：旧 Pod 先停止，再交出磁盘。断电却不是这样，下一节就能看到。',

@@ -176,7 +176,8 @@ export function browserAnswer(
 
   // An input at the playhead's own position has yet to be delivered, like the next chapter's action at a demo's stop.
   const lastInput = session.log.findLast(({ position }) => position < session.position)?.body;
-  const isCurrent = isRepeating || query.url !== undefined || lastInput?.type === 'browser-visit';
+  const nextInput = session.log.findLast(({ position }) => position === session.position)?.body;
+  const isCurrent = isRepeating || query.url !== undefined || [lastInput, nextInput].some((body) => body?.type === 'browser-visit');
   const site = `${new URL(page.visit.url).origin}/`;
   return {
     type: 'browser',

@@ -76,7 +76,9 @@ describe('when a node fails', () => {
       ]),
     );
     const oldPod = row('db').pods[0]?.key ?? '';
-    expect(run(NODE_FAILS).at(-1)).toBe('Stuck: the disk of db cannot leave zone-a, which has no usable node.');
+    expect(run(NODE_FAILS).at(-1)).toBe(
+      'node-1 was silent for 6 minutes, so its pods were evicted. Stuck: the disk of db cannot leave zone-a, which has no usable node.',
+    );
     run({ type: 'nodeAdd', node: { name: 'node-4', zone: 'zone-a', cpu: '4', memory: '8Gi', pods: 110 } });
     expect(row('db').links.some(({ forceDetach }) => forceDetach)).toBe(false);
     expect(run(kubectl(deleteArgs('pod', oldPod, true))).at(-1)).toContain('it is detached from node-1 by force');
