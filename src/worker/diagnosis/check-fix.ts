@@ -31,7 +31,7 @@ function longestProbeDelay(cluster: ClusterReader, namespace: string): number {
     .reduce((longest, probe) => Math.max(longest, probe?.initialDelaySeconds ?? 0), 0);
 }
 
-function deleteArgs({ kind, name, namespace }: ObjectName): readonly string[] {
+export function deleteArgs({ kind, name, namespace }: ObjectName): readonly string[] {
   return ['delete', kind.toLowerCase(), name, ...(namespace === '' || namespace === 'default' ? [] : ['-n', namespace])];
 }
 

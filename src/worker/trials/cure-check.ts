@@ -1,7 +1,7 @@
 // Applies a cure in a copy, and plays the trials again. It works if its own trial improves and no other gets worse.
-import type { ObjectName } from '../../protocol/diagnosis.ts';
 import type { Cure, CureVerdict, TrialCureAnswer, TrialReport, TrialResult } from '../../protocol/trials.ts';
 import { runToEnd } from '../../workstation/run-to-completion.ts';
+import { deleteArgs } from '../diagnosis/check-fix.ts';
 import { objectName } from '../diagnosis/finding.ts';
 import { type CuredObject, curedObjects } from './manifests.ts';
 import { TrialRun, reportOf } from './run.ts';
@@ -52,13 +52,6 @@ function isSameTrial(a: Scenario, b: Scenario): boolean {
   const [first, second] = [a.target.metadata, b.target.metadata];
   return a.kind === b.kind && (isOfNode(a) || (first.name === second.name && first.namespace === second.namespace));
 }
-
-const deleteArgs = ({ kind, name, namespace }: ObjectName): readonly string[] => [
-  'delete',
-  kind.toLowerCase(),
-  name,
-  ...(namespace === 'default' ? [] : ['-n', namespace]),
-];
 
 interface CuredRun {
   readonly run: TrialRun;

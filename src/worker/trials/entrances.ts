@@ -74,7 +74,7 @@ export function unvisitedServers(
 /** A status such as 404 may only mean that the application has nothing at `/`. */
 export const isServerError = (failure: string): boolean => Number(failure) >= 500;
 
-const isExposed = ({ spec }: Service): boolean => spec?.type === 'NodePort' || spec?.type === 'LoadBalancer';
+export const isExposed = ({ spec }: Service): boolean => spec?.type === 'NodePort' || spec?.type === 'LoadBalancer';
 
 /**
  * Visitors come through every Ingress, and through every exposed Service of a web server that no Ingress leads to. A web server that

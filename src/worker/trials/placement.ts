@@ -29,8 +29,6 @@ export function singleNodeDisk(cluster: ClusterReader, pod: Pod): BoundClaim | u
   return boundClaims(cluster, pod).find(({ volume: { spec } }) => spec?.csi && !spec.accessModes?.some((mode) => mode.endsWith('Many')));
 }
 
-export const hasSingleNodeDisk = (cluster: ClusterReader, pod: Pod): boolean => singleNodeDisk(cluster, pod) !== undefined;
-
 /** Lists the scheduler's reasons for leaving a pod without a node. */
 function rejectionsOf({ status }: Pod): readonly (string | undefined)[] {
   return schedulerReasons(findCondition(status?.conditions, 'PodScheduled')?.message ?? '').map((reason) => reason?.code);

@@ -10,7 +10,7 @@ import { isAddOn, nodeOf, stateOf } from './application.ts';
 import type { Baseline } from './baseline.ts';
 import { type Entrance, visitorsInput } from './entrances.ts';
 import { type FutureInput, kubectlInput } from './future.ts';
-import { hasSingleNodeDisk, nodeTie } from './placement.ts';
+import { nodeTie, singleNodeDisk } from './placement.ts';
 
 export interface Scenario {
   readonly kind: TrialKind;
@@ -34,7 +34,7 @@ const inNamespaceOf = ({ metadata: { namespace = 'default' } }: ApiObject): read
 function cordonIfDataMatters(cluster: ClusterReader, kind: TrialKind, workload: ApiObject, pod: Pod): readonly FutureInput[] {
   const hasHostData = databasesOf(cluster, workload).some(({ place }) => place.type === 'hostPath');
   const isRolling = kind === 'update' && (workload as Deployment).spec?.strategy?.type === 'RollingUpdate';
-  const matters = hasHostData || (isRolling && hasSingleNodeDisk(cluster, pod));
+  const matters = hasHostData || (isRolling && singleNodeDisk(cluster, pod) !== undefined);
 
   const others = (cluster.listAll('minions') as readonly Node[]).filter(({ metadata }) => metadata.name !== nodeOf(pod));
   const hasOtherNode = others.some(({ spec }) => !spec?.unschedulable && !spec?.taints?.length);

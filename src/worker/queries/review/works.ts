@@ -10,6 +10,7 @@ import { checkedCalls, findingsOfCall } from '../../diagnosis/call-findings.ts';
 import { fieldOf } from '../../diagnosis/finding.ts';
 import { isActive } from '../../reading/census.ts';
 import { imageFactsOf, imageUse } from '../../reading/stand-ins.ts';
+import { isExposed } from '../../trials/entrances.ts';
 import type { Application, Workload } from './application.ts';
 import { doubtAboutAbsence, judgeCommands } from './applies.ts';
 import { judgeFindings } from './findings.ts';
@@ -85,8 +86,6 @@ function backendNames(route: ApiObject): readonly (string | undefined)[] {
     (each) => each?.service?.name,
   );
 }
-
-const isExposed = ({ spec }: Service): boolean => spec?.type === 'NodePort' || spec?.type === 'LoadBalancer';
 
 function selects({ metadata, spec }: Service, { object }: Workload): boolean {
   const selector = spec?.selector ?? {};
