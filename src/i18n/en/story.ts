@@ -512,6 +512,8 @@ export default {
   second: '{{seconds}} second',
   seconds: '{{seconds}} seconds',
   minutes: '{{minutes}} minutes',
+  field: 'the field {{fieldKey}}',
+  fieldUnder: 'the field {{fieldKey}} under {{parent}}',
   andMore: '{{names}} and {{others}} more',
   andMoreNodes: '{{names}} and {{others}} more',
 } as const;

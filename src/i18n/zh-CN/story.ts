@@ -469,6 +469,8 @@ export default {
   second: '{{seconds}} 秒',
   seconds: '{{seconds}} 秒',
   minutes: '{{minutes}} 分钟',
+  field: '字段 {{fieldKey}}',
+  fieldUnder: '{{parent}} 下的字段 {{fieldKey}}',
   andMore: '{{names}} 及另外 {{others}} 个',
   andMoreNodes: '{{names}} 及另外 {{others}} 个节点',
 } as const;

@@ -9,6 +9,7 @@ import { fittedCaption } from '../diagram/pods.ts';
 import { formatBytes, formatCpu } from '../node/units.ts';
 import { MACHINE, isOnMachine } from '../../kubernetes/control-plane.ts';
 import { rejectionsText } from '../findings/rejections.ts';
+import { reasonText } from './reason-text.ts';
 
 /** A run of text. One that names a workload is drawn in its identity colour. */
 export interface CaptionPart {
@@ -62,7 +63,7 @@ export function captionParts(
   values['chain'] = chainOf(workloads);
   for (const name of ACTOR_PARAMS) if (params[name]) values[name] = actorName(String(params[name]), t);
   if (params['stage']) values['stage'] = t(`stage:apiserver.phaseName.${params['stage']}`);
-  if (params['why']) values['why'] = t(`story:why.${params['why']}`, { replace: values });
+  if (params['why']) values['why'] = reasonText(String(params['why']), values, t);
   if (rejections) values['why'] = rejectionsText(rejections, i18n);
   if (typeof params['seconds'] === 'number') values['time'] = durationText(params['seconds'], t);
   if (typeof params['bytes'] === 'number') values['size'] = formatBytes(params['bytes']);

@@ -4,6 +4,7 @@ import { translateHints } from '../../../../i18n/hints.ts';
 import { findLookAlike } from '../../../../lessons/feedback/look-alike.ts';
 import type { Explanation } from '../../../../lessons/feedback/feedback.ts';
 import type { Reason } from '../../../../lessons/feedback/reason.ts';
+import { type Translate, reasonText } from '../../../../scenes/story/reason-text.ts';
 import { REFUSAL, useIsExplainedBelowEditor } from '../../../actions/explained.ts';
 import { sentenceOf } from '../../../diagram/findings/texts.ts';
 import { lazyComponent } from '../../../kit/lazy.tsx';
@@ -37,8 +38,8 @@ function ReasonText({ reason }: { readonly reason: Reason }): React.ReactNode {
       return withoutHanSpaces(t('reason.changedByOther', { ...reason.params, field: fieldText(reason.field) }));
     case 'applyRefused':
     case 'commandRefused': {
-      const why = String(t(`why.${reason.why.code}`, { ns: 'story', replace: { ...reason.why.params }, defaultValue: '' }));
-      return t(`reason.${reason.code}`, { ...reason.params, why });
+      const why = reasonText(reason.why.code, { ...reason.why.params }, t as unknown as Translate);
+      return withoutHanSpaces(t(`reason.${reason.code}`, { ...reason.params, why }));
     }
     case 'slip':
     case 'typo': {

@@ -1,0 +1,19 @@
+import { createInstance } from 'i18next';
+import { expect, test } from 'vitest';
+import * as en from '../../i18n/en/index.ts';
+import { classifyMessage } from '../../kubernetes/messages/classify.ts';
+import { reasonText } from './reason-text.ts';
+
+const i18n = createInstance();
+void i18n.init({ resources: { en }, lng: 'en', initAsync: false });
+
+test.each([
+  ['is invalid: spec.type: Unsupported value: "Nodeport"', 'the value of the field type under spec is not valid'],
+  ['is invalid: spec.ports[0].nodePort: Invalid value: 80', 'the value of the field nodePort under ports is not valid'],
+  ['is invalid: spec.template.spec.containers[0].image: Required value', 'the field image under containers is missing or empty'],
+  ['is invalid: data[index.html]: Invalid value: ""', 'the value of the field data is not valid'],
+  ['unknown field "spec.template.containers"', 'the field containers is misspelt, or in the wrong place'],
+])('names the field of “%s” in words', (message, expected) => {
+  const { code, params } = classifyMessage('cluster', message);
+  expect(reasonText(code, params, i18n.t)).toBe(expected);
+});
