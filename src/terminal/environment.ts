@@ -32,6 +32,9 @@ const OUTER_ADDRESS = /^(?:\w+:\/\/)?(?:172\.18|203\.0\.113)\./;
 /** Matches the error for a name such as `shop.test`, whose end shows that it is not that of a Service. */
 const UNRESOLVED_SITE = /(?:resolve host: |bad address ')((?!\S*\.svc\b)[\w.-]+\.(?:test|local|example|info|com|net|org|io|cn))(?![\w.-])/;
 
+/** Matches the error for a name such as `http：`, which would not resolve in a pod either. */
+const MISTYPED_HOST = /(?:resolve host: |bad address ')[\w.-]*[^\w\s.:'-]/;
+
 /** Explains why curl or wget has not connected, if the reason lies in where this terminal is. */
 function connectionHint({ program, args, files }: CommandLine, said: ProgramOutput): string | undefined {
   if (program !== 'curl' && program !== 'wget') return undefined;
@@ -43,6 +46,8 @@ function connectionHint({ program, args, files }: CommandLine, said: ProgramOutp
   }
 
   if (!isUnreachable(program, said) || args.some((word) => OUTER_ADDRESS.test(word))) return undefined;
+  if (MISTYPED_HOST.test(said.stderr)) return undefined;
+
   const host = UNRESOLVED_SITE.exec(said.stderr)?.[1];
   return host === undefined ? terminalText('fromPod', { name: program }) : terminalText('notInHosts', { host });
 }

@@ -47,6 +47,7 @@ describe('verbs without the word kubectl', () => {
 
 it('advises a pod only for addresses that the terminal cannot reach', async () => {
   expect(await type('curl -m 1 10.96.9.9')).toContain('reached from a pod');
+  expect(await type('curl http：//shop')).toMatch(/^curl: \(6\).*\n$/);
   expect(await type('curl -m 1 http://172.18.0.99:30080')).toMatch(/^curl: \(28\).*\n$/);
 });
 

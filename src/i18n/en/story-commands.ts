@@ -180,6 +180,7 @@ export default {
   request_proxyNoEndpoints: 'The proxy itself answered 503: the {{kind}} rule {{rule}} leads to no ready pod.',
   request_someFailed: '{{failed}} of {{total}} requests failed, and the others were answered.',
   request_refused: 'The connection to {{host}} was refused: nothing listens on the port that it leads to.',
+  request_refused_port: 'The connection was refused: it reached port {{port}} of {{pod}}, where nothing listens.',
   request_reset: 'Docker accepted the connection to {{host}} and reset it: the container does not listen on that port at its own address.',
   request_timeout: '{{host}} did not answer, so the request timed out.',
   request_noEndpoints: 'Service {{service}} has no ready endpoints, so {{node}} refused the connection.',

@@ -180,6 +180,7 @@ export default {
   request_proxyNoEndpoints: '503 是代理自己返回的：{{kind}} 规则 {{rule}} 后面没有就绪的 Pod。',
   request_someFailed: '{{total}} 个请求中有 {{failed}} 个失败，其余得到了应答。',
   request_refused: '到 {{host}} 的连接被拒绝：它最终到达的端口上没有程序监听。',
+  request_refused_port: '连接被拒绝：它到达了 {{pod}} 的 {{port}} 端口，但那里没有程序监听。',
   request_reset: 'Docker 接受了到 {{host}} 的连接，随即又重置了它：容器没有在自己的地址上监听那个端口。',
   request_timeout: '{{host}} 没有应答，请求超时。',
   request_noEndpoints: 'Service {{service}} 没有就绪的端点，所以 {{node}} 拒绝了连接。',

@@ -161,6 +161,7 @@ test('says what a request or a command in a pod did', () => {
     ['kubectl create service nodeport web --tcp=80 --node-port=30080', 'Done'],
     ['curl 172.18.0.2:30080', 'Done: 172.18.0.2 answered with 200 OK.'],
     ['curl web', 'Problem: Your terminal is outside the cluster and cannot resolve web'],
+    ['curl http：//web', 'Problem: The name http： could not be resolved'],
     ['kubectl exec deploy/web -- curl web/missing', /^Problem: The request reached pod web-.* 404 Not Found/],
     ['kubectl run box --image=busybox -- sleep 9999', 'Done'],
     ['kubectl exec box -- nslookup web', 'web.default.svc.cluster.local resolves to 10.'],
@@ -184,6 +185,10 @@ test('says where the network stopped a request', () => {
       ['curl 172.18.0.2:30080', 'Problem: Service web has no ready endpoints, so node-1 refused the connection.'],
       ['kubectl create deployment web --image=nginx', 'Done'],
       ['kubectl exec box -- wget -T 3 -qO- web:81', 'Service web has no port 81'],
+      ['curl 172.18.0.2', 'it reached port 80 of node-1, where nothing listens'],
+      ['kubectl create service clusterip other --tcp=80:8080', /./],
+      ['kubectl set selector service other app=web', /./],
+      ['kubectl exec box -- wget -T 3 -qO- other', /it reached port 8080 of web-\S+, where nothing listens/],
     ],
     player,
   );

@@ -22,6 +22,7 @@ import { tierFailure, tierPathOf, tierSuccess } from './tiers.ts';
 import { CONNECTION_RESET } from '../../../sim/wire/network.ts';
 
 const HTTP_ERROR = /^[45]/;
+const HOST_NAME = /^[\w.-]+$/;
 
 /** The hops that explain a failure better than the client's own error does. */
 const REASONS: Readonly<Partial<Record<HopCode, CaptionCode>>> = {
@@ -92,7 +93,11 @@ function routeFailure(kernel: Kernel, exchange: Exchange | undefined): Outcome |
   if (exchange.result.outcome === 'answered' && !isHttpError) return undefined;
   const state = new NetworkState(kernel);
   const connection = state.connections.find(({ id }) => id === exchange.id);
-  return connection && hopFailure(state, connection, httpStatusOf(exchange.result.text));
+  if (!connection) return undefined;
+
+  const hop = pathOf(connection, state).hops.at(-1);
+  if (hop?.code === 'portClosed') return problem('request_refused', { ...hop.params, host: exchange.dial.host, variant: 'port' });
+  return hopFailure(state, connection, httpStatusOf(exchange.result.text));
 }
 
 /** Explains a failed connection by its last hop. `status` is that of its response, if it got one. */
@@ -151,5 +156,7 @@ export function requestOutcome(kernel: Kernel, entries: readonly TraceEntry[]): 
 /** Describes a request that failed without an answer from the cluster's network, from what its client printed. */
 export function unsentRequest(printed: string, ifUnresolved: CaptionCode): Outcome | undefined {
   const error = classifyMessage('client', printed);
-  return asRequest(error && problem(error.code === 'request_unresolved' ? ifUnresolved : error.code, error.params));
+  // A name such as `http：` resolves nowhere, so the client's place is not the reason.
+  const mayResolveElsewhere = error?.code === 'request_unresolved' && HOST_NAME.test(error.params.host);
+  return asRequest(error && problem(mayResolveElsewhere ? ifUnresolved : error.code, error.params));
 }
