@@ -2,7 +2,7 @@ import { createInstance } from 'i18next';
 import { expect, test } from 'vitest';
 import * as en from '../../i18n/en/index.ts';
 import { classifyMessage } from '../../kubernetes/messages/classify.ts';
-import { reasonText } from './reason-text.ts';
+import { type Translate, reasonText } from './reason-text.ts';
 
 const i18n = createInstance();
 void i18n.init({ resources: { en }, lng: 'en', initAsync: false });
@@ -14,6 +14,6 @@ test.each([
   ['is invalid: data[index.html]: Invalid value: ""', 'the value of the field data is not valid'],
   ['unknown field "spec.template.containers"', 'the field containers is misspelt, or in the wrong place'],
 ])('names the field of “%s” in words', (message, expected) => {
-  const { code, params } = classifyMessage('cluster', message);
-  expect(reasonText(code, params, i18n.t)).toBe(expected);
+  const reason = classifyMessage('cluster', message);
+  expect(reason && reasonText(reason.code, reason.params, i18n.t as unknown as Translate)).toBe(expected);
 });
