@@ -43,6 +43,7 @@ export default {
     deleted: 'You deleted {{name}}. If that was a mistake, press Undo.',
     omission: 'Your command lacks the “{{name}}” that the task has.',
     fileUnchanged: 'You applied {{name}} as it was, but this task needs a change in it.',
+    stillComment: 'Line {{line}} of {{name}} still begins with “#”. That makes it a comment, which kubectl does not send.',
     otherFile: 'You applied {{name}}, but this task is about {{meant}}.',
     otherName: 'You created {{kind}} {{name}}, but the task needs the name {{meant}}.',
     otherNamespace: '{{kind}} {{name}} was created in the namespace {{typed}}, but the task needs it in {{meant}}.',

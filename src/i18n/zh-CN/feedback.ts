@@ -42,6 +42,7 @@ export default {
     deleted: '你删除了 {{name}}。如果是误删，请点击“撤销”。',
     omission: '你的命令比任务里写的少了“{{name}}”。',
     fileUnchanged: '你没有修改 {{name}} 就应用了。请先按任务的要求修改它。',
+    stillComment: '{{name}} 的第 {{line}} 行仍以“#”开头，所以它还是注释，kubectl 不会提交它。',
     otherFile: '你应用的是 {{name}}，本任务要用的是 {{meant}}。',
     otherName: '你创建的 {{kind}} 叫 {{name}}，任务需要的名字是 {{meant}}。',
     otherNamespace: '{{kind}} {{name}} 建在了命名空间 {{typed}} 里，任务需要它在 {{meant}} 里。',

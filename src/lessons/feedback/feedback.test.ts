@@ -20,11 +20,9 @@ const configMap = (name: string): string => JSON.stringify({ apiVersion: 'v1', k
 const FILES = ['one', 'two'].map((name) => ({ name: `${name}.yaml`, text: configMap(name) }));
 
 /** Opens a lesson of one task. `act` plays an action, and returns the reason for a miss, or else the state. */
-async function open(task: object, setup: readonly string[] = [], behaviorVersion = 6) {
+async function open(task: object, setup: readonly string[] = [], behaviorVersion = 6, files = FILES) {
   const cluster = { nodes: 1, addons: [], behaviorVersion };
-  const lesson = parseLesson(
-    JSON.stringify({ id: 'a', title: 'A', cluster, files: FILES, setup: setup.map((run) => ({ run })), tasks: [task] }),
-  );
+  const lesson = parseLesson(JSON.stringify({ id: 'a', title: 'A', cluster, files, setup: setup.map((run) => ({ run })), tasks: [task] }));
   const driver = hostDriver();
   await setUp(lesson, driver);
   const modes = new PlaybackModes(lesson, 0, driver, () => ({ setupInputs: setup.length, fromPosition: 0 }));
@@ -59,6 +57,21 @@ test('a task without any words for feedback names each ordinary mistake', async 
   expect(await act(CREATE.replace('1.27', '1.72'))).toMatchObject({ code: 'diagnosis', finding: { subject: { name: 'web' } } });
   expect(await isLost()).toBe(false);
   expect(await act('kubectl set image deployment/web nginx=nginx:1.27')).toBe('solved');
+});
+
+test('a line that should have lost its “#” is named', async () => {
+  const text = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: one\n#data:\n#  a: red\n';
+  const task = {
+    ask: 'Remove the `#` before the last two lines.',
+    goal: { objects: { kind: 'cm', name: 'one', where: { 'data.a': 'red' } } },
+    solution: { apply: 'one.yaml', replace: [{ from: '#data:\n#', to: 'data:\n' }] },
+  };
+  const { act } = await open(task, [], 6, [{ name: 'one.yaml', text }]);
+
+  expect(await act({ apply: 'one.yaml', changes: [['#data', 'data']] })).toEqual({
+    code: 'stillComment',
+    params: { name: 'one.yaml', line: 6 },
+  });
 });
 
 test('steps are ticked in any order, and only a change that ticks none is a miss', async () => {

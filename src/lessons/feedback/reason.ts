@@ -52,6 +52,7 @@ export type Reason =
   | { readonly code: 'extraNamespace' | 'noNamespace' | 'noMatch' | 'doubtfulWord'; readonly params: { readonly name: string } }
   | { readonly code: 'noSeparator' | 'otherComponent' | 'wrongOrder'; readonly params: { readonly name: string } }
   | { readonly code: 'immutable' | 'keptName' | 'otherAnswer'; readonly params: { readonly kind: string; readonly name: string } }
+  | { readonly code: 'stillComment'; readonly params: { readonly name: string; readonly line: number } }
   | { readonly code: 'otherFile'; readonly params: { readonly name: string; readonly meant: string } }
   | { readonly code: 'otherName' | 'otherNamespace'; readonly params: Slip & { readonly kind: string; readonly name: string } }
   | { readonly code: 'hint'; readonly text: Text }
@@ -320,6 +321,21 @@ function wrongFile({ lesson, at, attempt }: Miss): Reason | undefined {
   return isUnchanged ? { code: 'fileUnchanged', params: { name } } : undefined;
 }
 
+/** The task is to remove the `#` of some lines, and one of them still has it. */
+function remainingComment({ lesson, at, task, attempt }: Miss): Reason | undefined {
+  const applied = attempt && appliedBy(attempt.input);
+  const right = solutionInputs(lesson, at)
+    .flatMap((input) => appliedBy(input) ?? [])
+    .findLast(({ name }) => name === applied?.name);
+  if (!applied || !right || !task.ask.en.includes('#')) return undefined;
+
+  const linesOf = (text: string): readonly string[] => text.split('\n').map((line) => line.trim());
+  const [written, needed] = [linesOf(applied.text), linesOf(right.text)];
+  const isMissing = (line: string): boolean => needed.includes(line) && !written.includes(line);
+  const index = written.findIndex((line) => line.startsWith('#') && !needed.includes(line) && isMissing(line.slice(1).trim()));
+  return index < 0 ? undefined : { code: 'stillComment', params: { name: applied.name, line: index + 1 } };
+}
+
 /** Finds an object that the attempt created under another name, or in another namespace, than the goal looks for. */
 async function misplacedObject({ task, cluster, attempt, unmet }: Miss): Promise<Reason | undefined> {
   const wanted = unmet[0]?.culprit?.objects;
@@ -430,6 +446,7 @@ const ACTION_RULES: readonly Rule[] = [
   wrongNamespace,
   refusalOf,
   otherAddress,
+  remainingComment,
   slipInFile,
   typoIn,
   emptySelection,
