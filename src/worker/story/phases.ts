@@ -1,5 +1,5 @@
 // Splits an episode's milestones wherever the pod lifecycle starts again, so that each part can be grouped separately.
-import { isOwnedBy } from './milestone.ts';
+import { isOwnedBy, ofType } from './milestone.ts';
 import type { Milestone, MilestoneType } from './milestone.ts';
 
 /** Milestones at which a component acts on its own, long after the user's action. */
@@ -73,12 +73,15 @@ export interface Rounds {
 export function splitRounds(phase: readonly Milestone[]): Rounds {
   const lastChange = new Map<string, number>();
   for (const milestone of phase) if (isPodChange(milestone)) lastChange.set(milestone.workload, milestone.position);
+  const lastDeletion = new Map(ofType(phase, 'delete').map(({ key, position }) => [key, position]));
   const repeating = new Set<string>();
   const head: Milestone[] = [];
   const tail: Milestone[] = [];
   const readied = new Set<string>();
   for (const milestone of phase) {
     const { type, key, workload, position } = milestone;
+    // A Deployment that is scaled and updated at once first adds pods of the old template, which it then replaces.
+    if (type === 'ready' && position < (lastDeletion.get(key) ?? 0)) continue;
     // A pod that becomes ready again after a restart is not another new pod.
     if (type === 'ready' && readied.has(key) && repeating.has(workload)) continue;
     if (type === 'ready') readied.add(key);

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LANGUAGES } from '../../i18n/index.ts';
+import { shop } from '../../lessons/demos/shop.ts';
 import { RAIL_STAGES } from '../../protocol/index.ts';
 import { DEFAULT_CONFIG, withEtcdMembers } from '../../state/config.ts';
 import { StoryPlayer, apply, captionText, command, scheduledMs } from '../../testing/story.ts';
@@ -24,6 +25,14 @@ function withWeb(replicas: number) {
   player.playToOutcome(`create deployment web --image=nginx:1.27 --replicas=${replicas}`);
   return player;
 }
+
+it('does not count a pod of the old template as new when the replicas and the template change together', () => {
+  const player = new StoryPlayer();
+  player.playToOutcome(apply(shop(false)));
+  const frames = player.playToOutcome(apply(shop(true)));
+  const rounds = frames.filter(({ caption }) => caption.code.startsWith('round'));
+  expect(rounds.map(({ caption }) => caption.params['count'])).toEqual([1, 2]);
+});
 
 describe.each(LANGUAGES)('at default settings in %s', (language) => {
   it('shows the first apply in at most 12 captions and 40 seconds', () => {
