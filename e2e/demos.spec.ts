@@ -77,6 +77,7 @@ async function drive(page: Page): Promise<void> {
   await page.keyboard.press('PageDown');
   await expectStop(page, 2, 'question');
   await expect(page.getByTestId('demo-question')).toHaveText('How many pods are created?');
+  await expect(page.getByTestId('chapter-command')).toHaveCount(0);
   await page.keyboard.type('a12b7c39');
   await page.keyboard.press('Backspace');
   await expect(page.getByTestId('demo-hands')).toHaveText(['12', '7', '3']);
@@ -87,6 +88,7 @@ async function drive(page: Page): Promise<void> {
   await expectStop(page, 2);
   await expectOutcome(page, 5);
   await expect(page.getByTestId('demo-answer')).toHaveText('Two');
+  await expect(page.getByTestId('chapter-command')).toBeVisible();
   await expect(page.getByTestId('narrator')).toHaveText('Now there are five.');
   await expect(page.getByTestId('demo-hands')).toHaveText(['12', '7', '3']);
   await expect(rightOption(page)).toContainText('Only the missing two');

@@ -122,6 +122,8 @@ function Presentation(): React.JSX.Element | null {
   const chapter = chapters[index];
   const mark = chapter?.mark;
   const isQuestionTitle = presenter && mark?.question !== undefined;
+  // The command could be the answer to an open question.
+  const showsCommand = mark?.name && command && phase !== 'question';
   // Hide the notes from the audience in presenter mode, or when they have their own window.
   const showsNotes = !presenter && !hasNotesWindow;
   return (
@@ -142,7 +144,7 @@ function Presentation(): React.JSX.Element | null {
             {chapter ? chapterName(chapter) : demoText(title) || t('untitled')}
           </strong>
           {isQuestionTitle && <Question mark={mark} isAnswered={isAnswered} />}
-          {mark?.name && command && (
+          {showsCommand && (
             <code title={command} data-testid="chapter-command">
               {command}
             </code>
