@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest';
-import { areaAboveTaints } from './taints.ts';
+import type { NodeSummary } from '../../protocol/index.ts';
+import { areaAboveTaints, countBelowPods } from './taints.ts';
+
+test('a cordoned node needs a row below its pods only if its header is full', () => {
+  const node = { up: true, ready: 'True', unschedulable: true, taints: [], pressures: [] } as unknown as NodeSummary;
+  expect(countBelowPods(node, 'inline')).toBe(1);
+  expect(countBelowPods(node, 'stacked')).toBe(0);
+  expect(countBelowPods({ ...node, unschedulable: false }, 'inline')).toBe(0);
+});
 
 test.each([
   { height: 100, taints: 0, pods: 2, left: 100 },

@@ -4,10 +4,10 @@ import type { NodeSummary } from '../../../../protocol/index.ts';
 import type { MachineSummary, SetupFacts } from '../../../../protocol/setup.ts';
 import { useWorld } from '../../../../state/store.ts';
 import type { Box } from '../../../../scenes/diagram/curve.ts';
-import { drawnTaints, nodeState } from '../../../../scenes/diagram/pods.ts';
+import { nodeState } from '../../../../scenes/diagram/pods.ts';
 import type { NodeState } from '../../../../scenes/diagram/pods.ts';
 import type { TileLayout } from '../../../../scenes/flow/tile.ts';
-import { areaAboveTaints } from '../../../../scenes/flow/taints.ts';
+import { areaAboveTaints, countBelowPods } from '../../../../scenes/flow/taints.ts';
 
 /** The height of the row of settings, and the least height that a row of pods needs above it. */
 const SETTINGS_HEIGHT = 18;
@@ -34,7 +34,7 @@ interface MachineTile {
 export function useMachineTile(node: string, summary: NodeSummary | undefined, tile: TileLayout, podCount: number): MachineTile {
   const machine = useWorld(({ model }) => model.facts.setup?.machines.find(({ name }) => name === node));
   if (!machine) {
-    const podBox = areaAboveTaints(tile.pods, drawnTaints(summary).length + (summary?.labels?.length ?? 0), podCount);
+    const podBox = areaAboveTaints(tile.pods, countBelowPods(summary, tile.style), podCount);
     return { state: nodeState(summary), podBox, stopped: summary?.stopped ?? [], absent: [], controlled: summary };
   }
   const height = tile.pods.height - SETTINGS_HEIGHT;
