@@ -30,6 +30,8 @@ export interface Call {
   readonly targets: readonly ObjectName[];
   /** The call would fail. It may have no finding, for example while its target is still starting. */
   readonly isBroken: boolean;
+  /** A stand-in has made the call, and a failure of it fails no request. */
+  readonly isOnlyLogged?: boolean;
   /** The id of the problem or note that explains why the call fails. */
   readonly finding: string | undefined;
 }

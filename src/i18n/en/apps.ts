@@ -116,6 +116,7 @@ export default {
     requests: 'requests',
     secretAddress: 'an address in a Secret',
     noAnswer: 'gets no answer',
+    onlyLogged: 'The stand-in only logs this. Real code may fail.',
     failure: {
       noPod: 'no ready pod',
       notListening: 'refused',

@@ -100,6 +100,7 @@ export default {
     requests: '请求',
     secretAddress: 'Secret 中的地址',
     noAnswer: '得不到响应',
+    onlyLogged: '替身只记日志，照常响应；真实程序可能出错。',
     failure: {
       noPod: '没有就绪的 Pod',
       notListening: '被拒绝',

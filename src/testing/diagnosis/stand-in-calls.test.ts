@@ -242,6 +242,18 @@ test('tiers that all call each other cause at most a hundred calls', () => {
   expect(requests).toBeLessThanOrEqual(101);
 });
 
+test('a call to a deleted Service is marked as only logged while requests still succeed', () => {
+  const [voting, votingService] = tier('voting', {});
+  const shop = new Shop(...tier('front', { VOTING_HOST: 'ballots:80' }), voting, { ...votingService, metadata: { name: 'ballots' } });
+  shop.curl();
+  expect(shop.calls).toMatchObject([{ isBroken: false, isOnlyLogged: false }]);
+
+  shop.run('kubectl', 'delete service ballots');
+  shop.run('sleep', '5');
+  expect(shop.curl()).toContain('status=200');
+  expect(shop.calls).toMatchObject([{ isBroken: true, isOnlyLogged: true }]);
+});
+
 test('a workload without a port calls now and then', () => {
   const shop = new Shop(deployment('worker', { env: envOf({ DB_HOST: 'db' }) }), ...DB);
   expect(shop.logs('worker')).toContain('INFO called db:5432 (DB_HOST): Connected');

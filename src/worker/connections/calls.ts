@@ -27,6 +27,8 @@ export interface CheckedCall extends RoutedCall {
   readonly stated?: StatedCall | undefined;
   readonly made?: LatestCall | undefined;
   readonly keepsFailing?: boolean;
+  /** A stand-in answers its own requests even if this call fails. */
+  readonly isOptional?: boolean;
   /** The call would fail with its present settings, but the running pods have earlier ones that work. */
   readonly worksUntilRestart?: boolean;
   /** The caller has finished with the call, or has no pods to make it, so that a wrong address does no harm now. */
@@ -141,7 +143,8 @@ class CallFinder {
         : this.routeStated(caller, call.stated);
       const targets = this.names.services.workloadsBehind(routed.service);
       const running = call.isNeeded ? this.asRunning(caller, container.name, pods, call.stated, routed.end) : {};
-      return { ...routed, ...running, caller: workload, container: container.name, targets, stated: call.stated, isOver };
+      const isOptional = !call.isNeeded;
+      return { ...routed, ...running, caller: workload, container: container.name, targets, stated: call.stated, isOver, isOptional };
     });
   }
 

@@ -49,6 +49,7 @@ export function callsAnswer(examination: Examination): CallsAnswer {
       service: service && objectName(service),
       targets: targets.map(objectName),
       isBroken: !isOver && !call.worksUntilRestart && end.type !== 'reached' && end.type !== 'outside',
+      isOnlyLogged: call.isOptional === true && made?.stated !== undefined,
       finding: findingsOfCall(examination, call)[0]?.id,
     };
   });

@@ -50,6 +50,11 @@ function CallOutlet({ edge, outlet, call }: CallProps): React.JSX.Element {
           {reason}
         </p>
       )}
+      {edge.state === 'broken' && calls.every(({ isOnlyLogged }) => isOnlyLogged) && (
+        <p className={styles['reason']} data-testid="call-only-logged">
+          {t('map.onlyLogged')}
+        </p>
+      )}
     </div>
   );
 }
