@@ -98,6 +98,8 @@ test(
       await expect(editorText(page)).toContainText(/Recreate.*as.in.class|as.in.class.*Recreate/);
       await expect(page.getByTestId('monaco-editor').getByRole('textbox')).toBeFocused();
 
+      await expect(page.getByTestId('trials-outdated')).toContainText('notes/mysql.yaml are not applied yet');
+
       await page.keyboard.press('ControlOrMeta+z');
       await page.getByTestId('trial-cure').press('Enter');
       await expect(page.getByTestId('trial-cure-state')).toHaveAttribute('data-status', 'inFiles');

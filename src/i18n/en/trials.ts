@@ -13,6 +13,7 @@ export default {
   stopped: 'Stopped after {{done}} of {{total}} trials.',
   interrupted: 'The run was interrupted after {{done}} of {{total}} trials. Run it again.',
   outdated: 'The cluster has changed since this run.',
+  unapplied: 'Your changes to {{file}} are not applied yet, so the trials do not see them.',
   assumptionsChanged: 'The assumptions have changed since this run.',
   count: '{{number}} {{result}}',
   legend: { answered: 'answered visits', failed: 'failed visits', failure: 'the failure begins' },

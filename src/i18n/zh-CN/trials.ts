@@ -13,6 +13,7 @@ export default {
   stopped: '已停止，{{total}} 项中完成了 {{done}} 项。',
   interrupted: '演练中断了，{{total}} 项中完成了 {{done}} 项。请重新演练。',
   outdated: '这轮演练之后，集群已经变了。',
+  unapplied: '{{file}} 的修改还没有应用，演练不会用到它们。',
   assumptionsChanged: '这轮演练之后，假设已经变了。',
   count: '{{number}} 项{{result}}',
   legend: { answered: '访问成功', failed: '访问失败', failure: '故障开始' },
@@ -139,7 +140,7 @@ export default {
   },
   omitted: {
     leftOut: '每轮最多演练 {{workloads}} 个工作负载、{{nodes}} 个节点和 {{entrances}} 个入口。未演练：{{objects}}。',
-    unvisited: '没有访问能到达这些工作负载，所以试验只能说明是否还有 Pod 在运行：{{objects}}。',
+    unvisited: '没有访问能到达这些工作负载，所以演练只能说明是否还有 Pod 在运行：{{objects}}。',
     unanswered: '这些入口平时访问 / 也会返回错误，所以没有向它们发送访客：{{objects}}。',
     noEntrance: '没有可供访问的 Service 或 Ingress，所以演练只检查每个工作负载是否始终有就绪的 Pod。',
   },

@@ -26,6 +26,12 @@ export function appliedFiles<File extends FileText>(files: readonly File[], inpu
   return [...new Set(read.flatMap(({ name, text }) => byName.get(name) ?? files.find((file) => file.text === text) ?? []))];
 }
 
+/** Returns a file that has been edited since a command last read it. */
+export function editedFile<File extends FileText>(files: readonly File[], inputs: readonly SessionInput[]): File | undefined {
+  const readTexts = new Map(inputs.flatMap(filesRead).map(({ name, text }) => [name, text]));
+  return files.find(({ name, text }) => (readTexts.get(name) ?? text) !== text);
+}
+
 /** Whether a finding is about an image that no applied file has named, as after `kubectl set image`. The file's own image is then not at fault. */
 export function isAboutOtherImage({ symptom }: Pick<Finding, 'symptom'>, inputs: readonly SessionInput[]): boolean {
   if (!symptom || !('image' in symptom.params)) return false;

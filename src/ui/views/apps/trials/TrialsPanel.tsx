@@ -3,12 +3,14 @@ import { useId, useMemo } from 'react';
 import { sortedJson } from '../../../../base/sorted-json.ts';
 import { useLesson } from '../../../../lessons/state.ts';
 import type { TrialPlan, TrialReport } from '../../../../protocol/trials.ts';
+import { editedFile } from '../../../../scenes/findings/places.ts';
 import { projectOf } from '../../../../scenes/project/paths.ts';
 import { resultCounts, trialRows } from '../../../../scenes/trials/rows.ts';
 import { omissionSentences, trialTitle } from '../../../../scenes/trials/words.ts';
 import { useCluster } from '../../../../state/clusters/current.ts';
 import { useWorld } from '../../../../state/store.ts';
 import { type TrialRun, changesOf, isNamedTrial, runTrials, stopTrials, useTrials } from '../../../../state/trials.ts';
+import { shortPath } from '../../../diagram/findings/FindingCard.tsx';
 import { useSearchedFiles } from '../../../diagram/findings/useLocated.ts';
 import { Button, IconButton } from '../../../kit/Button.tsx';
 import { EmptyState } from '../../../kit/EmptyState.tsx';
@@ -50,6 +52,9 @@ function Header({ run, titleId }: RunProps & { readonly titleId: string }): Reac
   const { t } = words;
   const files = useSearchedFiles();
   const outdated = useOutdated(run);
+  const inputs = useWorld(({ model }) => model.inputs);
+  const edited = useMemo(() => editedFile(files.applied, inputs), [files, inputs]);
+  const warning = outdated ? t(outdated) : edited && t('unapplied', { file: shortPath(edited.name) });
 
   const project = projectOf(files.applied[0]?.name ?? '');
   const title = project === undefined ? t('name') : t('heading', { project });
@@ -86,8 +91,8 @@ function Header({ run, titleId }: RunProps & { readonly titleId: string }): Reac
         />
       </div>
       <output className={styles['outdated']} data-testid="trials-outdated">
-        {outdated && <Icon name="alert" />}
-        {outdated && t(outdated)}
+        {warning && <Icon name="alert" />}
+        {warning}
       </output>
     </header>
   );
