@@ -60,6 +60,7 @@ export function AppLayout(): React.JSX.Element {
   const isCrowded = useMediaQuery(presenter ? CROWDED.presenter : CROWDED.usual);
   const isDocked = hasColumns && activity === 'lesson' && isCrowded;
   const isSlide = useIsSlide();
+  const isOneRow = hasColumns && activity === 'presenting' && !isSlide;
   const slideKind = useIsAsking() ? 'question' : 'picture';
   return (
     <div
@@ -78,7 +79,7 @@ export function AppLayout(): React.JSX.Element {
       >
         {t('panels.skipToStage')}
       </a>
-      <div className={styles['head']} data-one-row={(hasColumns && activity === 'presenting' && !isSlide) || undefined}>
+      <div className={styles['head']} data-preview={isPreview || undefined} data-one-row={isOneRow || undefined}>
         {isEmbedded ? <EmbedBar /> : <TopBar />}
         <DemoLayer />
       </div>

@@ -1,5 +1,6 @@
 import { useDemo } from '../../../state/demo.ts';
 import { isEmbedded } from '../../../state/embed.ts';
+import { useWorld } from '../../../state/store.ts';
 import { useTabbed } from '../../kit/screen.ts';
 import { useActivity } from '../layout.ts';
 import { useShownStop } from '../../../state/demo-stop.ts';
@@ -10,6 +11,14 @@ export function useIsSlide(): boolean {
   const isPresenting = useActivity() === 'presenting';
   const isTabbed = useTabbed();
   return isPrepared && isPresenting && !isTabbed && !isEmbedded;
+}
+
+/** Whether the presenter only steps forward, as on a slide or through a watched trial, so that nobody pans the picture. */
+export function useIsUnpanned(): boolean {
+  const isSlide = useIsSlide();
+  const isPresenting = useActivity() === 'presenting';
+  const isPreview = useWorld(({ preview }) => preview !== undefined);
+  return isSlide || (isPresenting && isPreview);
 }
 
 /** Whether the demo is at a question, or on its way to one. */

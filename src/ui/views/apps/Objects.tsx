@@ -11,7 +11,7 @@ import { structureOf } from '../../../scenes/apps/map/layout.ts';
 import { type AppMap, hasTiers, mapOf } from '../../../scenes/apps/map/map.ts';
 import { NARROW_BELOW, type Room, type Scene, sceneOf } from '../../../scenes/apps/scene.ts';
 import { clamp } from '../../../scenes/diagram/curve.ts';
-import { useIsAsking, useIsSlide } from '../../actions/demos/slide.ts';
+import { useIsAsking, useIsUnpanned } from '../../actions/demos/slide.ts';
 import { useShownFindings } from '../../actions/findings.ts';
 import { deselect } from '../../actions/objects.ts';
 import { Canvas, useScaleFloor } from '../../diagram/Canvas.tsx';
@@ -109,7 +109,7 @@ const AROUND_MAP = 42;
 
 /** On a projector, the charts give their room to a map that is too tall even as an overview. Each stop of a demo decides that anew. */
 function useChartRoom(map: AppMap, room: Room): { readonly hidesCharts: boolean; readonly noteOverflow: (mapHeight: number) => void } {
-  const isSlide = useIsSlide();
+  const isUnpanned = useIsUnpanned();
   const isPresenting = usePreferences(({ presenter }) => presenter);
   const stopPosition = useShownStop(({ stop }) => stop?.position);
   const situation = `${stopPosition} ${room.width} ${structureOf(map)}`;
@@ -118,7 +118,7 @@ function useChartRoom(map: AppMap, room: Room): { readonly hidesCharts: boolean;
   const spare = room.height - AROUND_MAP - tallest.mapHeight;
   const isCrowded = tallest.situation === situation && spare < chartHeightIn(room);
   // A map that has to be panned anyway keeps its charts.
-  const hidesCharts = isPresenting && isCrowded && (isSlide || spare >= 0);
+  const hidesCharts = isPresenting && isCrowded && (isUnpanned || spare >= 0);
   const noteOverflow = (mapHeight: number): void => {
     if (!hidesCharts) setTallest({ situation, mapHeight });
   };

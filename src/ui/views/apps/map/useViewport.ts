@@ -8,7 +8,7 @@ import type { AppMap } from '../../../../scenes/apps/map/map.ts';
 import { type Size, scaleToFit } from '../../../../scenes/apps/map/tiers.ts';
 import { clamp } from '../../../../scenes/diagram/curve.ts';
 import { scrollToShow } from '../../../../scenes/diagram/fit.ts';
-import { useIsSlide } from '../../../actions/demos/slide.ts';
+import { useIsUnpanned } from '../../../actions/demos/slide.ts';
 import { useSelectedKey } from '../parts.tsx';
 
 /** The free border around the map, in px of the view. */
@@ -52,7 +52,7 @@ interface ViewportControls {
 export function useViewport(map: AppMap, layout: MapLayout | undefined, view: Size, floor: number): ViewportControls {
   const { getViewport, setViewport, viewportInitialized } = useReactFlow();
   const subjects = useSubjects(map);
-  const isSlide = useIsSlide();
+  const isUnpanned = useIsUnpanned();
 
   const panned = (from: Viewport, ids: readonly string[]): Viewport => {
     const { x, y, zoom } = from;
@@ -81,13 +81,13 @@ export function useViewport(map: AppMap, layout: MapLayout | undefined, view: Si
     // The top left corner of a large map may be empty, so it starts at its leftmost card.
     const [leftmost] = map.cards.toSorted((a, b) => (layout.boxes.get(a.id)?.x ?? 0) - (layout.boxes.get(b.id)?.x ?? 0));
     const shown = subjects.length === 0 && leftmost ? [leftmost.id] : subjects;
-    // Nobody pans a slide, so its text may go down to the size that it has outside presenter mode, if that shows the whole map.
-    const showsAll = wantsAll.current || (isSlide && wholeZoom(layout, view) >= 1);
+    // Where nobody pans, the text may go down to the size that it has outside presenter mode, if that shows the whole map.
+    const showsAll = wantsAll.current || (isUnpanned && wholeZoom(layout, view) >= 1);
     const fitted = fittedViewport(layout, view, showsAll ? 0 : floor, floor * GROWTH);
     moveTo(panned(fitted, shown), isPlaced.current ? moveMs() : 0);
     isPlaced.current = true;
   });
-  useEffect(() => fit(), [layout, viewportInitialized, isSlide]);
+  useEffect(() => fit(), [layout, viewportInitialized, isUnpanned]);
 
   const follow = useEffectEvent(() => isPlaced.current && subjects.length > 0 && showCards(subjects));
   const subjectIds = subjects.join();
