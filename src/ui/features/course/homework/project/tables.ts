@@ -6,6 +6,7 @@ import { type ProjectBook, type StoredEntry, isUnmarked, reimported, withEntry }
 import type { ProjectAssignment } from '../../../../../lessons/homework/projects/rubric.ts';
 import { ProjectWorker } from './project-worker.ts';
 import type { PickedFile } from '../../../../../state/files/list-files.ts';
+import { readStored, writeStored } from '../../../../../state/storage.ts';
 import { reportFailure } from '../../../../actions/files/actions.ts';
 
 interface ProjectTablesState {
@@ -31,6 +32,11 @@ export const useProjectTables = create<ProjectTablesState>()(() => ({
 export const projectStorage = new ProjectStorage(() => useProjectTables.setState({ isUnsaved: true }));
 
 let worker: ProjectWorker | undefined;
+
+/** This storage key is set until an export has been read to its end, so that a reload does not hide that students are missing. */
+const readingKey = (id: string): string => `homework.reading.${id}`;
+const readingProblem = (id: string): ProjectTablesState['problem'] =>
+  readStored(readingKey(id)) === undefined ? undefined : 'readingStopped';
 
 const bookWithId = (id: string): ProjectBook | undefined => useProjectTables.getState().books.get(id);
 export const entryWithKey = (id: string, key: string): StoredEntry | undefined =>
@@ -80,7 +86,7 @@ export async function showProjectBook(id: string): Promise<boolean> {
   const book = await loadProjectBook(id);
   const inMemory = [...useProjectTables.getState().books.values()].map(({ assignment }) => assignment);
   const assignments = new Map([...(await projectStorage.list()), ...inMemory].map((each) => [each.id, each]));
-  useProjectTables.setState({ openId: book && id, assignments: [...assignments.values()], problem: undefined });
+  useProjectTables.setState({ openId: book && id, assignments: [...assignments.values()], problem: readingProblem(id) });
   return book !== undefined;
 }
 
@@ -92,6 +98,7 @@ export async function addProjectBook(assignment: ProjectAssignment): Promise<voi
 export async function deleteProjectBook(id: string): Promise<void> {
   stopProjectMarking();
   useProjectTables.setState(({ books }) => ({ books: new Map([...books].filter(([each]) => each !== id)) }));
+  writeStored(readingKey(id), undefined);
   await projectStorage.remove(id);
 }
 
@@ -116,6 +123,7 @@ export function continueProjectMarking(id: string): void {
   const book = bookWithId(id);
   if (!book) return;
   const own = startWorker();
+  useProjectTables.setState({ problem: readingProblem(id) });
   markEntries(book, own)
     .catch(reportFailure)
     .finally(() => worker === own && stopProjectMarking());
@@ -127,10 +135,11 @@ async function readEntries(id: string, picked: readonly PickedFile[], own: Proje
   if (listed === 'tooLong' || listed === 'notSimulated' || listed === 'notDownloaded') return 'exportNotRead';
   if (typeof listed !== 'object') return listed;
 
+  writeStored(readingKey(id), 'true');
   for (const [index, student] of listed.entries()) {
     if (worker === own) useProjectTables.setState({ reading: { done: index, total: listed.length } });
     const opened = await own.run('open', index);
-    if (opened === undefined) break;
+    if (opened === undefined) return 'readingStopped';
 
     const isOpened = typeof opened === 'object';
     const { entry, project, hash } = isOpened ? opened : { entry: { ...student, result: opened }, project: undefined, hash: '' };
@@ -140,6 +149,7 @@ async function readEntries(id: string, picked: readonly PickedFile[], own: Proje
     // The worker that had the list has been replaced.
     if (!isOpened) await own.run('list', picked);
   }
+  writeStored(readingKey(id), undefined);
   return undefined;
 }
 
