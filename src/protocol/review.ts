@@ -87,6 +87,7 @@ interface Reasons {
   uncertainCall: NoParams;
   noCallFound: Named;
   unknownImage: Named & { image: string };
+  mayBeCache: Named;
   otherController: { message: string };
   assumedMemory: NoParams;
   assumedStart: NoParams;

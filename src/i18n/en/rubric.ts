@@ -70,6 +70,7 @@ export default {
     uncertainCall: 'This depends on an address that the program may never use.',
     noCallFound: 'No call to {{kind}} {{name}} was found, but a program may compute its address.',
     unknownImage: '{{kind}} {{name}} may store data, but Wheelhouse does not know where {{image}} keeps it.',
+    mayBeCache: '{{kind}} {{name}} is the only store, and keeps nothing when its pod is replaced. That is right only for a cache.',
     otherController: 'This version of ingress-nginx refuses the Ingress, but another controller may accept it: {{message}}',
     assumedMemory: 'This depends on the memory that the program is assumed to use.',
     assumedStart: 'This depends on the time that the program is assumed to need for its start.',

@@ -72,6 +72,7 @@ export default {
     uncertainCall: '此项取决于一个程序未必会用到的地址。',
     noCallFound: '没有找到对 {{kind}} {{name}} 的调用，但地址也可能是程序算出来的。',
     unknownImage: '{{kind}} {{name}} 可能会保存数据，但 Wheelhouse 不知道 {{image}} 把数据放在哪里。',
+    mayBeCache: '{{kind}} {{name}} 是唯一存数据的地方，Pod 被替换后数据就没了。只有把它当缓存用，这样才没问题。',
     otherController: '这个版本的 ingress-nginx 拒绝了该 Ingress，但别的控制器可能会接受：{{message}}',
     assumedMemory: '此项取决于假设的程序内存用量。',
     assumedStart: '此项取决于假设的程序启动时间。',

@@ -17,6 +17,7 @@ export interface WrittenObject {
   readonly name: string;
   readonly namespace: string | undefined;
   readonly spec: Readonly<Record<string, unknown>>;
+  readonly data: Readonly<Record<string, unknown>>;
 }
 
 /** The classes that clouds and local clusters have from the start. */
@@ -30,9 +31,10 @@ const textOf = (value: unknown): string | undefined => (typeof value === 'string
 function parseObjects({ manifests }: RenderedPart): readonly WrittenObject[] {
   const documents = manifests.flatMap(({ text }) => documentsIn(text)).map(fieldsOf);
   const items = documents.flatMap((each) => (Array.isArray(each['items']) ? each['items'] : [each]));
-  return items.map(fieldsOf).flatMap(({ kind, metadata, spec }) => {
+  return items.map(fieldsOf).flatMap(({ kind, metadata, spec, data }) => {
     const { name, namespace } = fieldsOf(metadata);
-    return typeof kind === 'string' ? { kind, name: textOf(name) ?? '', namespace: textOf(namespace), spec: fieldsOf(spec) } : [];
+    if (typeof kind !== 'string') return [];
+    return { kind, name: textOf(name) ?? '', namespace: textOf(namespace), spec: fieldsOf(spec), data: fieldsOf(data) };
   });
 }
 
@@ -123,17 +125,24 @@ function creation(command: GuideCommand, words: readonly string[], namespace: st
   return { args: [...words, '-n', namespace, ...flags], files };
 }
 
+/** The cluster refuses a Secret that has a placeholder such as `REPLACE_ME` in place of base64. */
+function isSecretTemplate({ kind, data }: WrittenObject): boolean {
+  return kind === 'Secret' && Object.values(data).some((value) => typeof value === 'string' && /[^A-Za-z\d+/=\s]/.test(value));
+}
+
 /** Lists the instructions that create a Secret or a ConfigMap which the manifests use and do not define. */
 export function creationCommands(way: Way, guide: readonly GuideCommand[], files: readonly FileText[]): readonly CommandLine[] {
   const text = textIn(way);
   const [onlyNamespace = 'default', another] = namespacesOf(way);
+  const objects = way.flatMap(objectsOf).filter((object) => !isSecretTemplate(object));
+  const defined = new Set(objects.map(({ kind, name }) => `${kind}/${name}`));
   const byName = new Map<string, CommandLine>();
 
   for (const command of guide) {
     const [, words = '', type, name = ''] =
       /^(create (secret (?:generic|tls)|configmap|cm) ([a-z\d][a-z\d.-]*))/.exec(command.words.join(' ')) ?? [];
     const kind = type?.startsWith('secret') ? 'Secret' : 'ConfigMap';
-    if (type === undefined || !text.includes(name) || namesOf(way, kind).includes(name) || byName.has(`${kind}/${name}`)) continue;
+    if (type === undefined || !text.includes(name) || defined.has(`${kind}/${name}`) || byName.has(`${kind}/${name}`)) continue;
 
     const namespace = another === undefined ? onlyNamespace : (command.namespace ?? onlyNamespace);
     byName.set(`${kind}/${name}`, creation(command, words.split(' '), namespace, files));

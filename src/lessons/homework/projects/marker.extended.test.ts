@@ -160,6 +160,15 @@ test('takes the steps of the README, loads a local image, and stands in for a cl
   expect(await faultsOf(project)).toEqual([]);
 });
 
+test('the README’s command creates a Secret whose manifest holds only a placeholder', async () => {
+  const project = {
+    ...without('secret'),
+    'k8s/secret.yaml': 'apiVersion: v1\nkind: Secret\nmetadata: {name: login, namespace: shop}\ndata:\n  password: REPLACE_ME\n',
+    'README.md': 'kubectl create secret generic login --from-literal=password="<password>"\n',
+  };
+  expect(await faultsOf(project)).toEqual(['undecided applies placeholder k8s/secret.yaml:1']);
+});
+
 test('an item on which two overlays differ is undecided, unless the README names one', async () => {
   const base = without('autoscaler');
   const project = {
@@ -205,6 +214,44 @@ test('an item that does not apply says so', async () => {
       { verdict: 'met', reason: { code: 'noData' } },
     ],
   });
+});
+
+test('the data of a Redis that is the only store and has no volume is undecided', async () => {
+  const redis = 'apiVersion: v1\nkind: Pod\nmetadata: {name: store}\nspec:\n  containers:\n    - {name: redis, image: "redis:7"}\n';
+  expect(await faultsOf({ 'k8s/redis.yaml': redis }, ['data'])).toEqual(['undecided data mayBeCache k8s/redis.yaml:6']);
+});
+
+test('a tier that only a CronJob calls is not reached by a visit', async () => {
+  const tier = (name: string, image: string, port: number, type: string) => `
+apiVersion: v1
+kind: Pod
+metadata: {name: ${name}, labels: {app: ${name}}}
+spec: {containers: [{name: main, image: "${image}"}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: ${name}}
+spec: {type: ${type}, selector: {app: ${name}}, ports: [{port: ${port}}]}
+`;
+  const job = `
+apiVersion: batch/v1
+kind: CronJob
+metadata: {name: report}
+spec:
+  schedule: "0 3 * * *"
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          containers: [{name: main, image: shop/report:v1, env: [{name: REDIS_URL, value: "redis://store:6379"}]}]
+`;
+  const project = {
+    'k8s/web.yaml': tier('web', 'nginx:1.27', 80, 'NodePort'),
+    'k8s/store.yaml': tier('store', 'redis:7', 6379, 'ClusterIP'),
+    'k8s/job.yaml': job,
+  };
+  expect(await faultsOf(project, ['reachable'])).toEqual([expect.stringContaining('missed reachable notReached k8s/store.yaml')]);
 });
 
 test('a project beyond a limit, or one that breaks the simulator, does not affect the next', async () => {

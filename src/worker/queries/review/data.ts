@@ -53,5 +53,10 @@ export function judgeData(application: Application): Judgement {
     const mayStore = hasLastingVolume(workload) || OTHER_STORE.test(image);
     return mayStore ? undecided({ code: 'unknownImage', params: { ...named(object), image } }, fieldOf(object, `${path}.image`)) : [];
   });
-  return worstOf(unknown) ?? met({ code: 'noData', params: {} });
+
+  // The files do not show whether a Redis without a database beside it holds anything that must last.
+  const caches = application.databases.map(({ object, containers }) =>
+    undecided({ code: 'mayBeCache', params: named(object) }, fieldOf(object, `${containers[0]?.path}.image`)),
+  );
+  return worstOf([...unknown, ...caches]) ?? met({ code: 'noData', params: {} });
 }

@@ -109,7 +109,9 @@ function judgeUnreached(application: Application, reached: ReadonlySet<Workload>
   const { kernel } = examination.cluster;
   const isOwn = ({ containers }: Workload): boolean =>
     containers.some(({ container: { image = '' } }) => imageUse(kernel, image).standIn || imageFactsOf(kernel, image) !== undefined);
-  const isCalled = ({ object }: Workload): boolean => examination.once(checkedCalls).some(({ targets }) => targets.includes(object));
+  // A worker may take a visit's work from a queue, but the calls of a Job are no part of a visit.
+  const calls = examination.once(checkedCalls).filter(({ caller }) => servers.some(({ object }) => object === caller));
+  const isCalled = ({ object }: Workload): boolean => calls.some(({ targets }) => targets.includes(object));
   const hasService = (workload: Workload): boolean => services.some((service) => selects(service, workload));
 
   const tier = servers.find(
