@@ -45,6 +45,14 @@ describe('docker', () => {
     expect(wrong).toEqual([]);
   });
 
+  test('names a build that is played together with an earlier visit', () => {
+    const player = new StoryPlayer();
+    player.playToOutcome({ type: 'kubectl', program: 'docker', args: 'run -d -p 8080:80 nginx'.split(' '), files: [] });
+    player.submitInput({ type: 'visit', url: 'http://localhost:8080/' });
+
+    expect(wrongOutcomes([['docker build -t student/a:v1 .', 'student/a:v1 is built']], player)).toEqual([]);
+  });
+
   test('is not told as work on the cluster', () => {
     const [first] = new StoryPlayer().playToOutcome({ type: 'kubectl', program: 'docker', args: ['ps'], files: [] });
     expect(textOf(first)).toContain('docker talks to the Docker daemon');
