@@ -239,6 +239,13 @@ it('shows commands submitted by buttons, and strikes out undone ones', async () 
   expect(entries()).toMatchObject([{ undone: true }]);
 }, 60_000);
 
+it('does not call a command undone because another cluster was opened', async () => {
+  const empty = await world.save();
+  await type('kubectl create configmap first');
+  await importCluster(empty, { origin: 'link' });
+  expect(entries()).toEqual([]);
+});
+
 it('shows a line that was typed during a replay below the replayed commands, with its answer', async () => {
   await type('kubectl create configmap first');
   const opening = importCluster(await world.save(), { origin: 'link' });
