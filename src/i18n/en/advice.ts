@@ -39,7 +39,7 @@ export default {
     clusterIp: 'The address {{what}} is not available here. Remove clusterIP and clusterIPs.',
     withServiceRange: '{{sentence}} The cluster then picks one from {{range}}.',
     containerName:
-      'A container named {{what}} exists, even if it has stopped. Remove it first with “docker rm -f {{what}}”, or use another name.',
+      'A container named {{what}} exists, even if it has stopped. Use another name. If you no longer need that container, “docker rm -f {{what}}” removes it.',
     taintExists: 'The node already has the taint {{what}}. To remove a taint, end the command with “-”, as in {{what}}-',
     nodePortRange: 'A nodePort must be in the range {{what}}. Choose one there, or leave the line out to get a free one.',
     nodePortType: 'Only a Service of the type NodePort or LoadBalancer can have a nodePort. Set its type too.',
@@ -102,8 +102,10 @@ export default {
     invisible: '{{word}} has an invisible, zero-width character. This is common in pasted text.',
     space: '{{word}} has a character that only looks like a space.',
     noSeparator: '“--” is missing before {{found}}. Without it, kubectl reads the container’s command as its own arguments.',
+    unquotedSelector: 'The shell reads the spaces and brackets itself. Put the selector in quotes: "{{found}}"',
+    noKind: '{{found}} is the name of an object. Write its kind before it: {{meant}}',
     shortName: '{{found}} is only part of a name. kubectl needs all of it: {{meant}}',
-    similarNames: 'Nothing is named exactly {{found}}. Similar names: {{meant}}',
+    similarNames: 'Nothing of that kind is named exactly {{found}}. Similar names: {{meant}}',
     createdImage: 'The image {{found}} looks misspelt. If you meant {{meant}}, change it with kubectl set image.',
   },
   mark: {

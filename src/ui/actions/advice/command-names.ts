@@ -1,6 +1,7 @@
 // Suggests an existing name for one that a command has not found.
 import i18next from 'i18next';
 import { nearest } from '../../../base/spelling.ts';
+import { findError } from '../../../kubernetes/messages/classify.ts';
 import type { CommandAdvice } from '../terminal/log.ts';
 import type { TerminalEnvironment } from '../../../terminal/process.ts';
 
@@ -66,10 +67,29 @@ function suggest(found: string, names: readonly string[]): { readonly sentence: 
   };
 }
 
-export async function adviseOnNames(typed: string, stderr: string, source: NameSource): Promise<CommandAdvice | undefined> {
+function kubectlInScopeOf(typed: string, source: NameSource): Lookup['kubectl'] {
   const scope = (typed.split(/ -- |\|/, 1)[0]?.match(SCOPE_FLAG) ?? []).flatMap((flag) => flag.split(/ +/));
-  const kubectl: Lookup['kubectl'] = async (...args) =>
-    (await source.runReadOnly({ args: [...args, ...scope], files: [] })).stdout.match(/\S+/g) ?? [];
+  return async (...args) => (await source.runReadOnly({ args: [...args, ...scope], files: [] })).stdout.match(/\S+/g) ?? [];
+}
+
+/** Recognises the name of an object in the place of its kind, as in `kubectl describe hello`. */
+export async function adviseOnKind(typed: string, stderr: string, source: NameSource): Promise<CommandAdvice | undefined> {
+  const found = findError(stderr, ['noResourceType'])?.params.resource;
+  if (found === undefined) return undefined;
+
+  const objects = await kubectlInScopeOf(typed, source)('get', 'pods,deployments,services,configmaps,nodes', '-o=name');
+  // `deployment.apps/web` becomes `deployment web`.
+  const matches = objects.filter((object) => object.endsWith(`/${found}`)).map((object) => object.replace(/(?:\.\w+)?\//, ' '));
+  const [meant, ...others] = matches;
+  if (meant === undefined) return undefined;
+
+  const sentence = i18next.t('command.noKind', { ns: 'advice', found, meant: matches.join(', ') });
+  const isLastWord = typed.trimEnd().endsWith(` ${found}`) && typed.split(found).length === 2;
+  return { sentence, ...(others.length === 0 && isLastWord && { fixed: replaceWord(typed, found, meant) }) };
+}
+
+export async function adviseOnNames(typed: string, stderr: string, source: NameSource): Promise<CommandAdvice | undefined> {
+  const kubectl = kubectlInScopeOf(typed, source);
   const sentences = new Set<string>();
   let fixed = typed;
   for (const [pattern, namesOf] of ERRORS) {

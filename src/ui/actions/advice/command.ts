@@ -6,7 +6,7 @@ import { nearest } from '../../../base/spelling.ts';
 import { findYamlSlips } from '../../../yaml/slips.ts';
 import { lookUpImage } from '../../../catalog/images/lookup.ts';
 import type { CommandAdvice } from '../terminal/log.ts';
-import { type NameSource, adviseOnNames } from './command-names.ts';
+import { type NameSource, adviseOnKind, adviseOnNames } from './command-names.ts';
 import { adviseOnText } from './command-text.ts';
 import { isPartOfLesson } from './lesson-faults.ts';
 import { SERVICE_RANGE_COMMAND, explainJargon, refusedClusterIp } from './remedies.ts';
@@ -50,6 +50,15 @@ function adviseOnSeparator(typed: string, stderr: string): CommandAdvice | undef
   };
 }
 
+/** Matches `track in (stable,canary)` after `-l`. */
+const UNQUOTED_SELECTOR = /(?<= (?:-l|--selector)[ =]+)[\w./=,-]+ +(?:in|notin) *\([\w., -]*\)/;
+
+function adviseOnSelector(typed: string): CommandAdvice | undefined {
+  const found = UNQUOTED_SELECTOR.exec(typed)?.[0];
+  if (found === undefined) return undefined;
+  return { sentence: i18next.t('command.unquotedSelector', { ns: 'advice', found }), fixed: typed.replace(found, `"${found}"`) };
+}
+
 /** The editor offers the fix, because it changes the file. */
 function adviseOnFile(typed: string, { files }: NameSource): CommandAdvice | undefined {
   const name = /\b(?:apply|create|replace)\b.* -f +(?:\.\/)?(\S+)/.exec(typed)?.[1];
@@ -67,6 +76,8 @@ export async function adviseOnCommand(typed: string, stderr: string, source: Nam
     adviseOnText(typed) ??
     adviseOnProgram(typed, stderr) ??
     adviseOnSeparator(typed, stderr) ??
+    adviseOnSelector(typed) ??
+    (await adviseOnKind(typed, stderr, source)) ??
     (await adviseOnNames(typed, stderr, source)) ??
     adviseOnFile(typed, source);
   if (advice) return advice;
