@@ -2,7 +2,7 @@
 import type { TaskRecord } from '../state/clusters/cluster.ts';
 import { useCluster } from '../state/clusters/current.ts';
 import { saveLessonProgress } from '../state/clusters/open.ts';
-import { hasOtherActions, solutionInputs } from './feedback/actions.ts';
+import { afterQuestions, hasOtherActions, solutionInputs } from './feedback/actions.ts';
 import { findOwnChanges } from './feedback/own-changes.ts';
 import { type TaskContext, contextOf } from './goals/check.ts';
 import type { Lesson } from './lesson.ts';
@@ -27,7 +27,7 @@ export function hasTakenOtherSteps(): boolean {
   const failed = new Set(outputs.filter(({ exitCode }) => exitCode).map(({ inputIndex }) => inputIndex));
   const own = inputs.filter(({ position }, index) => index >= setupInputs && position >= fromPosition && !failed.has(index));
   return hasOtherActions(
-    own.map(({ input }) => input),
+    afterQuestions(lesson, at, own).map(({ input }) => input),
     solutionInputs(lesson, at),
   );
 }

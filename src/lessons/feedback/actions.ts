@@ -147,6 +147,14 @@ export function quotedInputs({ ask }: Task): readonly UserInput[] {
   });
 }
 
+/** A question has no moment at which it was solved, so the next task's inputs begin with the commands that the question asked for. */
+export function afterQuestions<T extends Pick<ObservedInput, 'input'>>(lesson: Lesson, at: number, inputs: readonly T[]): readonly T[] {
+  const earlier = lesson.tasks.slice(0, at);
+  const questions = earlier.slice(earlier.findLastIndex(({ kind }) => kind !== 'question') + 1);
+  const indexes = questions.flatMap(quotedInputs).map((asked) => inputs.findIndex(({ input }) => isSameAction(input, asked)));
+  return inputs.slice(Math.max(-1, ...indexes) + 1);
+}
+
 export interface Slip {
   readonly typed: string;
   readonly meant: string;

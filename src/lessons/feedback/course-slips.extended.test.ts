@@ -105,3 +105,10 @@ test('a Service without endpoints is named before the slip that caused it', asyn
     reason: { code: 'slip' },
   });
 });
+
+test('the command that a question asked for is no attempt at the next task', async () => {
+  const { act } = await openTask('first-pod', 4);
+
+  expect(await act('kubectl describe pod hello')).toEqual({ state: 'untouched' });
+  expect(await act('kubectl get pods')).toMatchObject({ state: 'noProgress' });
+});

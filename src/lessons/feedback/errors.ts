@@ -22,7 +22,10 @@ const SENTENCES = {
 } as const satisfies Partial<Record<ErrorCode, string>>;
 
 export type KnownError =
-  | { readonly code: (typeof SENTENCES)[keyof typeof SENTENCES] | 'dottedKey'; readonly params: { readonly name: string } }
+  | {
+      readonly code: (typeof SENTENCES)[keyof typeof SENTENCES] | 'dottedKey' | 'containerNameTaken';
+      readonly params: { readonly name: string };
+    }
   | { readonly code: 'changedByOther'; readonly params: { readonly manager: string }; readonly field: FieldInWords };
 
 /** The command's own output has the error, so it is not quoted. `why` completes the sentence, as it does that of a caption. */

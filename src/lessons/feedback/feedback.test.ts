@@ -351,3 +351,26 @@ test('swapped arguments are named, and a hint about a look follows that look', a
   expect(await act('kubectl logs deploy/web')).toEqual({ remark: 'hint' });
   expect(await act('kubectl describe web deployment')).toEqual({ code: 'wrongOrder', params: { name: 'kubectl describe deployment web' } });
 });
+
+test('a container whose name is taken is to be removed only if the task needs that name', async () => {
+  const run = (name: string): string => `docker run -d --name ${name} nginx:1.27`;
+  const task = {
+    ask: 'Start a container.',
+    goal: { ran: { command: 'docker run .*redis' } },
+    solution: { run: 'docker run -d --name cache redis' },
+  };
+  const { act } = await open(task, [run('web'), run('cache')]);
+
+  expect(await act(run('web'))).toEqual({ code: 'containerNameTaken', params: { name: 'web' } });
+  expect(await act(run('cache'))).toEqual({ code: 'containerExists', params: { name: 'cache' } });
+});
+
+test('scaling back to the count of the lesson leaves no change of your own', async () => {
+  const task = { ask: 'Store it.', goal: { objects: { kind: 'cm', name: 'one' } }, solution: { apply: 'one.yaml' } };
+  const { act, ownChanges } = await open(task, [`${CREATE} --replicas=2`]);
+
+  await act('kubectl scale deployment web --replicas=1');
+  expect(await ownChanges()).toEqual(['web']);
+  await act('kubectl scale deployment web --replicas 2');
+  expect(await ownChanges()).toEqual([]);
+});

@@ -5,6 +5,7 @@ import { type Goal, type SingleGoal, conditionsOf, entriesOf } from '../goals/go
 import { Matcher } from '../goals/matcher.ts';
 import { stepGoalsOf } from '../goals/checklist.ts';
 import {
+  afterQuestions,
   appliedBy,
   errorOf,
   findSlip,
@@ -238,11 +239,12 @@ async function historyOf({ cluster, context }: OpenTask, inputs: readonly Observ
 }
 
 /** Judges a task whose goal does not hold, with the cluster at rest. */
-export async function feedbackOn(open: OpenTask, inputs: readonly ObservedInput[], observer: Observer): Promise<Feedback> {
-  const { context } = open;
+export async function feedbackOn(open: OpenTask, observed: readonly ObservedInput[], observer: Observer): Promise<Feedback> {
+  const { lesson, at, context } = open;
+  const inputs = afterQuestions(lesson, at, observed);
   const misplaced = findMisplacedLine(open);
   if (misplaced) return { state: 'missed', reason: misplaced };
-  if (inputs.length === 0 && context.answer === undefined) return NO_PROGRESS;
+  if (inputs.length === 0 && context.answer === undefined) return open.localLine === undefined ? { state: 'untouched' } : NO_PROGRESS;
 
   const checks = await checkParts(open);
   const attempts = new Attempts(open, inputs, await historyOf(open, inputs));

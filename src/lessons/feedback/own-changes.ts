@@ -1,6 +1,6 @@
 // Finds the student's changes that a lesson's texts do not expect. After one, a text may describe a cluster that the student does not have.
 import type { ObservedInput, UserInput } from '../../protocol/index.ts';
-import type { Lesson } from '../lesson.ts';
+import { type Lesson, inputOf } from '../lesson.ts';
 import { changedBy, createdBy, deletedBy, mayBeLook, mentions, quotedInputs, solutionInputs, textOf, verbOf, wordsOf } from './actions.ts';
 import { isSameSwitch, switchesOf } from './reversals.ts';
 
@@ -34,6 +34,23 @@ function withoutReversed(inputs: readonly PastInput[]): readonly PastInput[] {
   return standing;
 }
 
+/** Returns the number of replicas that the last of some commands, or of the manifests that they apply, gives to a workload. */
+function replicasOf(name: string, inputs: readonly UserInput[]): string | undefined {
+  const texts = inputs.flatMap((input) => textOf(input).split(/^---$/m)).filter((text) => mentions(text, name));
+  return texts.flatMap((text) => /\breplicas(?:: |[= ])(\d+)/.exec(text)?.[1] ?? []).at(-1);
+}
+
+/** Leaves out the scaling of each workload that ends with as many replicas as the lesson has given it. */
+function withoutScaledBack(inputs: readonly PastInput[], ofLesson: readonly UserInput[]): readonly PastInput[] {
+  const scalings = inputs.filter((past) => verbOf(past.input) === 'kubectl scale');
+  const isScaledBack = (name: string): boolean => {
+    const last = scalings.findLast((past) => changedBy(past).includes(name));
+    const replicas = last && replicasOf(name, [last.input]);
+    return replicas !== undefined && replicas === replicasOf(name, ofLesson);
+  };
+  return inputs.filter((past) => !scalings.includes(past) || !changedBy(past).every(isScaledBack));
+}
+
 /** Returns the names of what the student has deleted, changed or broken besides the actions of the tasks up to `at`. */
 export function findOwnChanges(lesson: Lesson, at: number, inputs: readonly PastInput[]): readonly string[] {
   const tasks = lesson.tasks.slice(0, at + 1);
@@ -41,8 +58,12 @@ export function findOwnChanges(lesson: Lesson, at: number, inputs: readonly Past
   const verbs = new Set(given.map(verbOf));
   const asked = [...given.map(textOf), ...tasks.map(({ ask }) => ask.en)].join('\n');
 
+  const setup = lesson.before.map((act) => inputOf(act, lesson.files));
+  const done = tasks.flatMap((_task, index) => (index < at ? solutionInputs(lesson, index) : []));
+  const changes = inputs.filter(({ input }) => !mayBeLook(input));
+
   const names = new Set<string>();
-  for (const past of withoutReversed(inputs.filter(({ input }) => !mayBeLook(input)))) {
+  for (const past of withoutScaledBack(withoutReversed(changes), [...setup, ...done])) {
     const { input, hasSolvedTask } = past;
     for (const name of createdBy(past)) names.delete(name);
 

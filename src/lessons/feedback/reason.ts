@@ -29,6 +29,7 @@ import {
   isSameAction,
   isTypo,
   lineOf,
+  madeBy,
   mayBeLook,
   mentions,
   namespaceOf,
@@ -287,6 +288,9 @@ function missingSeparator({ attempt }: Miss): Reason | undefined {
 const hasObject = (manifest: string, name: string): boolean =>
   parseAllDocuments(manifest).some((document) => document.getIn(['metadata', 'name']) === name);
 
+const isNameOfSolution = (name: string, { lesson, at }: Miss): boolean =>
+  solutionInputs(lesson, at).some((input) => madeBy({ input }).includes(name));
+
 /** The command itself was refused, as opposed to a connection that it tried. */
 async function refusalOf(miss: Miss): Promise<Reason | undefined> {
   const error = miss.attempt && errorOf(miss.attempt);
@@ -303,7 +307,9 @@ async function refusalOf(miss: Miss): Promise<Reason | undefined> {
   // A timeout says nothing about the command, so the author's hint for the cluster's state is more useful.
   if (findError(error, ['serverTimeout'])) return (await fittingHint(miss)) ?? failureOf(miss);
 
-  return findKnownError(error, miss.attempt) ?? (/^(?:error|the \S+ .*is invalid)/i.test(error) ? failureOf(miss) : undefined);
+  const known = findKnownError(error, miss.attempt);
+  if (known?.code === 'containerExists' && !isNameOfSolution(known.params.name, miss)) return { ...known, code: 'containerNameTaken' };
+  return known ?? (/^(?:error|the \S+ .*is invalid)/i.test(error) ? failureOf(miss) : undefined);
 }
 
 function wrongFile({ lesson, at, attempt }: Miss): Reason | undefined {

@@ -47,13 +47,15 @@ export function usePointerCaption({ caption, result, findingId, inputIndex }: St
   const isTabbed = useTabbed();
   const feedback = useLesson((state) => (state.solved || state.hidesCauses ? undefined : state.feedback));
   const last = useWorld(({ model }) => (inputIndex === model.inputs.length - 1 ? model.inputs.at(-1) : undefined));
-  const hasFailed = FAILURES.has(caption.code);
+  const isErrorExplained =
+    last !== undefined && feedback !== undefined && 'explainsErrorAt' in feedback && feedback.explainsErrorAt === last.position;
+  const hasFailed = FAILURES.has(caption.code) || isErrorExplained;
   const isApply = last?.input.type === 'kubectl' && last.input.args[0] === 'apply';
   const isBelowEditor = useIsExplainedBelowEditor(hasFailed && isApply ? REFUSAL : findingId);
   if (isTabbed || !last || result !== 'problem' || (feedback?.state !== 'missed' && feedback?.state !== 'noProgress')) return undefined;
 
-  const { reason, explainsErrorAt } = feedback;
-  const isBelowTask = hasFailed ? explainsErrorAt === last.position : reason?.code === 'diagnosis' && reason.finding.id === findingId;
+  const { reason } = feedback;
+  const isBelowTask = hasFailed ? isErrorExplained : reason?.code === 'diagnosis' && reason.finding.id === findingId;
   // Without a miss, the caption is the only word on what has happened to the application.
   if (!isBelowTask && !(isBelowEditor && (hasFailed || feedback.state === 'missed'))) return undefined;
 
