@@ -178,8 +178,8 @@ tasks:
     alternatives:
       - run: kubectl delete pods -l app=painter
     learned:
-      en: 'A new container gets the new value. The usual way is `kubectl rollout restart deployment painter`: it writes a timestamp to the pod template, so the Deployment replaces its pods.'
-      zh-CN: 新容器拿到的是新值。通常的做法是 `kubectl rollout restart deployment painter`：它把时间写进 Pod 模板，模板变了，Deployment 就更换 Pod。
+      en: 'A new container reads the ConfigMap again. The usual way is `kubectl rollout restart deployment painter`, which replaces the pods. A fixed value, as from `kubectl set env`, no longer follows the ConfigMap.'
+      zh-CN: 新容器会重新读取 ConfigMap。通常用 `kubectl rollout restart deployment painter` 来更换 Pod。如果用 `kubectl set env` 把值写死，它就不再跟随 ConfigMap 了。
 
 debrief:
   en: A ConfigMap keeps settings out of the image, and reaches a container as variables or as files. Mounted files follow a change after a while, but variables need a new container.
