@@ -48,7 +48,6 @@ test.each([
   ['kubectl run a --image busybox sh -c "echo a"', 'missing before sh', 'kubectl run a --image busybox -- sh -c "echo a"'],
   ['kubectl debug a --image=busybox wget -qO- web', 'missing before wget', 'kubectl debug a --image=busybox -- wget -qO- web'],
   ['kubectl create job a --image=busybox sh -c date', 'missing before sh', 'kubectl create job a --image=busybox -- sh -c date'],
-  ['kubectl get pods -l app in (web,pair)', 'in quotes', 'kubectl get pods -l "app in (web,pair)"'],
   ['kubectl describe web', 'its kind before it', 'kubectl describe deployment web'],
   ['kubectl delete pod pair', 'Nothing of that kind', undefined],
   ['kubeclt get pods', 'Did you mean', 'kubectl get pods'],
@@ -75,3 +74,11 @@ test.each(['kubectl get pod database', 'kubectl get jobs', 'kubectl run a --imge
     expect((await type(line)).sentence).toBeUndefined();
   },
 );
+
+test('a selector that the shell cannot parse gets its quotes', async () => {
+  const { adviseOnCommand } = await import('./command.ts');
+  const advice = await adviseOnCommand('kubectl get pods -l app in (web,pair)', '', terminal.around);
+
+  expect(advice?.sentence).toContain('in quotes');
+  expect(advice?.fixed).toBe('kubectl get pods -l "app in (web,pair)"');
+});
