@@ -81,7 +81,12 @@ export function useSelectionLink(editor: CodeEditor | undefined, file: EditorFil
         options: { isWholeLine: true, className: styles['selected'] ?? '', linesDecorationsClassName: styles['selectedMargin'] ?? '' },
       },
     ]);
-    editor.revealRangeNearTopIfOutsideViewport(range);
+
+    // A line of the object that is selected, such as one that a mark cites, stays in view.
+    const selected = editor.getSelection();
+    const isInside = selected && !selected.isEmpty() && selected.startLineNumber >= lines.start && selected.endLineNumber <= lines.end;
+    if (isInside) editor.revealRangeInCenterIfOutsideViewport(selected);
+    else editor.revealRangeNearTopIfOutsideViewport(range);
     return () => highlight.clear();
   }, [editor, key, file.id]);
 }
