@@ -88,6 +88,8 @@ interface Reasons {
   noCallFound: Named;
   unknownImage: Named & { image: string };
   mayBeCache: Named;
+  mayBeTestPod: Named;
+  absentDatabase: Named;
   otherController: { message: string };
   assumedMemory: NoParams;
   assumedStart: NoParams;

@@ -71,6 +71,9 @@ export default {
     noCallFound: 'No call to {{kind}} {{name}} was found, but a program may compute its address.',
     unknownImage: '{{kind}} {{name}} may store data, but Wheelhouse does not know where {{image}} keeps it.',
     mayBeCache: '{{kind}} {{name}} is the only store, and keeps nothing when its pod is replaced. That is right only for a cache.',
+    mayBeTestPod:
+      '{{kind}} {{name}} would cost this item. It has no owner and no Service selects it, so it may be only for testing or debugging.',
+    absentDatabase: '{{kind}} {{name}} is set to call a database that is not in the manifests, so nothing shows whether its data survives.',
     otherController: 'This version of ingress-nginx refuses the Ingress, but another controller may accept it: {{message}}',
     assumedMemory: 'This depends on the memory that the program is assumed to use.',
     assumedStart: 'This depends on the time that the program is assumed to need for its start.',

@@ -73,6 +73,8 @@ export default {
     noCallFound: '没有找到对 {{kind}} {{name}} 的调用，但地址也可能是程序算出来的。',
     unknownImage: '{{kind}} {{name}} 可能会保存数据，但 Wheelhouse 不知道 {{image}} 把数据放在哪里。',
     mayBeCache: '{{kind}} {{name}} 是唯一存数据的地方，Pod 被替换后数据就没了。只有把它当缓存用，这样才没问题。',
+    mayBeTestPod: '{{kind}} {{name}} 会让这一项不达标。但它没有属主，也没有 Service 选中它，可能只是用来测试或调试的。',
+    absentDatabase: '{{kind}} {{name}} 要连接数据库，但清单里没有这个数据库，所以无法判断数据会不会丢失。',
     otherController: '这个版本的 ingress-nginx 拒绝了该 Ingress，但别的控制器可能会接受：{{message}}',
     assumedMemory: '此项取决于假设的程序内存用量。',
     assumedStart: '此项取决于假设的程序启动时间。',

@@ -70,9 +70,23 @@ async function rendered(part: Part, driver: ClusterDriver): Promise<RenderedPart
 const shares = (a: readonly string[], b: readonly string[]): boolean => a.some((each) => b.includes(each));
 const namesIn = ({ command }: Part): readonly string[] => command.files.map(({ name }) => name);
 
-/** A chart names its workloads after its release, so only its images show that it repeats a folder of manifests. Overlays share a base. */
+/** Lists all images, also the well-known ones, without their tags. */
+function repositoriesIn({ manifests }: RenderedPart): readonly string[] {
+  return manifests.flatMap(({ text }) => [...text.matchAll(/\bimage: *["']?([\w./-]+)/g)].map(([, repository = '']) => repository));
+}
+
+/** Whether most of a chart's workloads, and at least two, are those of another part with longer names, as `web-helm` is for `web`. */
+function repeats(chart: RenderedPart, other: RenderedPart): boolean {
+  if (chart.command.program !== 'helm') return false;
+
+  const repeated = other.workloads.filter((name) => chart.workloads.some((longer) => `-${longer}-`.includes(`-${name}-`)));
+  const isMost = repeated.length >= 2 && repeated.length > chart.workloads.length / 2;
+  return isMost && shares(repositoriesIn(chart), repositoriesIn(other));
+}
+
+/** A chart names its workloads after its release, so its own images may be all that shows what it repeats. Overlays share a base. */
 function areAlternatives(a: RenderedPart, b: RenderedPart): boolean {
-  if (shares(a.workloads, b.workloads)) return true;
+  if (shares(a.workloads, b.workloads) || repeats(a, b) || repeats(b, a)) return true;
   if (!a.render && !b.render) return false;
 
   const hasUnrendered = [a, b].some(({ manifests }) => manifests.every(({ text }) => text === ''));

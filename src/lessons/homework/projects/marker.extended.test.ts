@@ -221,6 +221,57 @@ test('the data of a Redis that is the only store and has no volume is undecided'
   expect(await faultsOf({ 'k8s/redis.yaml': redis }, ['data'])).toEqual(['undecided data mayBeCache k8s/redis.yaml:6']);
 });
 
+const debugPod = (fields = '') => `apiVersion: v1
+kind: Pod
+metadata: {name: debug, labels: {app: debug}}
+spec: {containers: [{name: main, image: busybox, command: [sleep, infinity]}], ${fields}}
+`;
+
+test('what only a debug pod would cost is undecided', async () => {
+  const project = { ...SOUND, 'k8s/a-debug.yaml': debugPod() };
+  expect(await faultsOf(project, ['namespace', 'probes', 'resources', 'drain'])).toEqual([
+    expect.stringContaining('undecided namespace mayBeTestPod k8s/a-debug.yaml'),
+    expect.stringContaining('undecided probes mayBeTestPod k8s/a-debug.yaml'),
+    expect.stringContaining('undecided resources mayBeTestPod k8s/a-debug.yaml'),
+    expect.stringContaining('undecided drain noOwner k8s/a-debug.yaml'),
+  ]);
+
+  const pending = { ...SOUND, 'k8s/a-debug.yaml': debugPod('volumes: [{name: data, persistentVolumeClaim: {claimName: absent}}]') };
+  expect(await faultsOf(pending, ['drain'])).toEqual([expect.stringContaining('undecided drain mayBeTestPod')]);
+});
+
+test('a debug pod hides no other miss, and counts if it is alone or has a Service', async () => {
+  const pod = { 'k8s/a-debug.yaml': debugPod() };
+  const service = 'apiVersion: v1\nkind: Service\nmetadata: {name: debug}\nspec: {selector: {app: debug}, ports: [{port: 80}]}\n';
+  const ownMiss = ['missed probes noProbe k8s/a-debug.yaml:4'];
+  expect(await faultsOf({ ...pod, ...studentProject(1) }, ['probes'])).toEqual(['missed probes noProbe k8s/api.yaml:15']);
+  expect(await faultsOf(pod, ['probes'])).toEqual(ownMiss);
+  expect(await faultsOf({ ...SOUND, ...pod, 'k8s/service.yaml': service }, ['probes'])).toEqual(ownMiss);
+});
+
+test.each(['postgres', 'shop.rds.amazonaws.com'])('the data of an absent database at %s is undecided', async (host) => {
+  const project = edited(without('database', 'policy'), 'k8s/settings.yaml', 'DB_HOST: db', `DB_HOST: ${host}`);
+  expect(await faultsOf(project, ['data'])).toEqual([expect.stringContaining('undecided data absentDatabase k8s/api.yaml')]);
+});
+
+test('a chart that repeats the manifests under longer names is an alternative', async () => {
+  const pod = (name: string, image: string) =>
+    `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${name}\nspec:\n  containers:\n    - name: main\n      image: ${image}\n`;
+  const stepsWith = async (web: string, store: string) => {
+    const project = projectOf({
+      'k8s/web.yaml': pod('web', 'nginx:1.27'),
+      'k8s/store.yaml': pod('store', 'redis:7'),
+      'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
+      'chart/templates/web.yaml': pod(web, 'nginx:1.27'),
+      'chart/templates/store.yaml': pod(store, 'redis:7'),
+    });
+    const marks = await new ProjectMarker(DEFAULT_RUBRIC.slice(0, 1), createDriver).mark(project);
+    return typeof marks === 'string' ? marks : marks.steps;
+  };
+  expect(await stepsWith('web-helm', 'store-helm')).toEqual([expect.stringContaining('kubectl apply')]);
+  expect(await stepsWith('docs', 'queue')).toEqual([expect.stringContaining('kubectl apply'), expect.stringContaining('helm install')]);
+});
+
 test('a tier that only a CronJob calls is not reached by a visit', async () => {
   const tier = (name: string, image: string, port: number, type: string) => `
 apiVersion: v1

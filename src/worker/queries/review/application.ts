@@ -6,9 +6,10 @@ import { parseManifest } from '../../../kubectl/manifest.ts';
 import { isSystemNamespace } from '../../../kubernetes/workload.ts';
 import type { FileText } from '../../../protocol/index.ts';
 import type { ReviewQuery } from '../../../protocol/review.ts';
-import type { Container, Pod, PodSpec, Volume } from '../../../sim/api/generated/types.ts';
+import type { Container, Pod, PodSpec, Service, Volume } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { templateOf } from '../../../sim/api/pod-template.ts';
+import { hasLabels } from '../../../sim/api/selectors.ts';
 import type { Diagnosis } from '../../diagnosis/diagnosis.ts';
 import { isWorkloadKind, topLevelWorkloads } from '../../reading/owners.ts';
 import { imageFactsOf } from '../../reading/stand-ins.ts';
@@ -81,6 +82,12 @@ function writtenObjects(manifests: readonly FileText[]): readonly ApiObject[] {
   return objects.filter(isNamed).filter((object) => !object.metadata.annotations?.['helm.sh/hook']);
 }
 
+export function selects({ metadata, spec }: Service, { object }: Workload): boolean {
+  const selector = spec?.selector ?? {};
+  const isBeside = (object.metadata.namespace ?? metadata.namespace) === metadata.namespace;
+  return isBeside && Object.keys(selector).length > 0 && hasLabels(templateOf(object).metadata?.labels ?? {}, selector);
+}
+
 export class Application {
   readonly examination: Diagnosis;
   readonly workloads: readonly Workload[];
@@ -105,6 +112,15 @@ export class Application {
   get databases(): readonly Workload[] {
     const all = this.servers.filter(({ engine }) => engine !== undefined);
     return all.some(({ engine }) => engine !== 'redis') ? all.filter(({ engine }) => engine !== 'redis') : all;
+  }
+
+  /** The pods that may be only for testing or debugging: they stand beside real workloads, without an owner, a Service or a database. */
+  get testPods(): readonly Workload[] {
+    if (this.servers.every(({ object }) => object.kind === 'Pod')) return [];
+
+    const services = this.objects('Service') as readonly Service[];
+    const pods = this.workloads.filter(({ object, engine }) => object.kind === 'Pod' && engine === undefined);
+    return pods.filter((pod) => !services.some((service) => selects(service, pod)));
   }
 
   objects(kind: string): readonly ApiObject[] {

@@ -3,7 +3,8 @@ import type { Judgement } from '../../../protocol/review.ts';
 import type { Container, LimitRange } from '../../../sim/api/generated/types.ts';
 import { fieldOf } from '../../diagnosis/finding.ts';
 import type { Application, Workload } from './application.ts';
-import { NO_WORKLOAD, met, missed, named, worstOf } from './judgements.ts';
+import { NO_WORKLOAD, met, missed, named } from './judgements.ts';
+import { worstMiss } from './test-pods.ts';
 
 const PROBES = ['readinessProbe', 'livenessProbe'] as const;
 
@@ -22,8 +23,10 @@ function missingProbes({ object, containers }: Workload): readonly Judgement[] {
   );
 }
 
-export function judgeProbes({ servers }: Application): Judgement {
-  return servers.length === 0 ? NO_WORKLOAD : (worstOf(servers.flatMap(missingProbes)) ?? met({ code: 'allProbed', params: {} }));
+export function judgeProbes(application: Application): Judgement {
+  const { servers } = application;
+  if (servers.length === 0) return NO_WORKLOAD;
+  return worstMiss(application, servers.flatMap(missingProbes)) ?? met({ code: 'allProbed', params: {} });
 }
 
 /** Lists the defaults that the LimitRanges of a workload's namespace give its containers. */
@@ -51,5 +54,5 @@ function missingResources(application: Application, workload: Workload): readonl
 
 export function judgeResources(application: Application): Judgement {
   const misses = application.workloads.flatMap((workload) => missingResources(application, workload));
-  return worstOf(misses) ?? met({ code: 'allResources', params: {} });
+  return worstMiss(application, misses) ?? met({ code: 'allResources', params: {} });
 }

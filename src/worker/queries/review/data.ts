@@ -1,7 +1,9 @@
 // Checks where the application keeps its data, without a trial.
+import { enginesOf } from '../../../calls/engines.ts';
 import { mayBeForData } from '../../../catalog/images/databases.ts';
 import type { Judgement } from '../../../protocol/review.ts';
 import type { StatefulSet } from '../../../sim/api/generated/types.ts';
+import { containersOf, statedCallsOf } from '../../connections/settings.ts';
 import { fieldOf } from '../../diagnosis/finding.ts';
 import { databasesOf } from '../../reading/databases.ts';
 import { boundClaims } from '../../trials/placement.ts';
@@ -37,6 +39,12 @@ function isCache({ examination }: Application, workload: Workload): boolean {
   return running.length > 0 ? running.every((database) => database.isCache) : workload.engine === 'redis' && !hasLastingVolume(workload);
 }
 
+/** The database may be anywhere: outside the cluster, or installed from a chart that the project does not hold. */
+function callsDatabase({ examination }: Application, { object, isRefused }: Workload): boolean {
+  const calls = isRefused ? [] : containersOf(object).flatMap((container) => statedCallsOf(examination.cluster, container));
+  return calls.some((call) => enginesOf(call).length > 0);
+}
+
 export function judgeData(application: Application): Judgement {
   const databases = application.servers.filter((workload) => workload.engine !== undefined && !isCache(application, workload));
   const losses = databases
@@ -58,5 +66,9 @@ export function judgeData(application: Application): Judgement {
   const caches = application.databases.map(({ object, containers }) =>
     undecided({ code: 'mayBeCache', params: named(object) }, fieldOf(object, `${containers[0]?.path}.image`)),
   );
-  return worstOf([...unknown, ...caches]) ?? met({ code: 'noData', params: {} });
+
+  const absent = application.workloads
+    .filter((workload) => callsDatabase(application, workload))
+    .map(({ object }) => undecided({ code: 'absentDatabase', params: named(object) }, fieldOf(object, '')));
+  return worstOf([...unknown, ...caches, ...absent]) ?? met({ code: 'noData', params: {} });
 }

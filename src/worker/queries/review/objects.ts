@@ -10,13 +10,18 @@ import { mayConnect } from '../../reading/policy-reach.ts';
 import type { Application, Workload } from './application.ts';
 import { judgeFindings } from './findings.ts';
 import { met, missed, named, namesOf, worstOf } from './judgements.ts';
+import { worstMiss } from './test-pods.ts';
 import { judgeRefusal } from './works.ts';
 
-export function judgeNamespace({ workloads }: Application): Judgement {
+export function judgeNamespace(application: Application): Judgement {
+  const { workloads } = application;
   const namespaceOf = ({ object }: Workload): string => object.metadata.namespace || 'default';
-  const stray = workloads.find((workload) => namespaceOf(workload) === 'default')?.object;
-  if (stray) return missed({ code: 'defaultNamespace', params: named(stray) }, fieldOf(stray, 'metadata.namespace'));
-  return met({ code: 'inNamespace', params: { names: [...new Set(workloads.map(namespaceOf))].join(', ') } });
+  const misses = workloads
+    .filter((workload) => namespaceOf(workload) === 'default')
+    .map(({ object }) => missed({ code: 'defaultNamespace', params: named(object) }, fieldOf(object, 'metadata.namespace')));
+
+  const names = [...new Set(workloads.map(namespaceOf))].join(', ');
+  return worstMiss(application, misses) ?? met({ code: 'inNamespace', params: { names } });
 }
 
 /** One object is enough, unless it names a target that does not exist. Returns undefined if there is none at all. */

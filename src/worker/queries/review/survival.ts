@@ -1,4 +1,5 @@
 // Judges the checks that need trials.
+import type { Finding } from '../../../protocol/diagnosis.ts';
 import type { Judgement, ProjectCheck, Reason } from '../../../protocol/review.ts';
 import { NORMAL_WEAKNESSES } from '../../../protocol/trials.ts';
 import type { TrialKind, TrialObstacle, TrialReport, WeaknessCode } from '../../../protocol/trials.ts';
@@ -7,6 +8,7 @@ import type { Application } from './application.ts';
 import { judgeData } from './data.ts';
 import { doubtAbout, judgeFindings } from './findings.ts';
 import { met, undecided } from './judgements.ts';
+import { doubtAboutPod } from './test-pods.ts';
 import { judgeProblems } from './works.ts';
 
 /** These lose a database's records, which the check of the data counts. Its only pod costs visits in any update. */
@@ -24,26 +26,38 @@ function* reportsOf(run: TrialRun, kind: TrialKind, targets?: readonly string[])
   }
 }
 
+/** A test pod that does not run keeps the trials from starting. That is a miss only if the rest has a fault too. */
+function judgeStoppedBy(application: Application, finding: Finding): Judgement | undefined {
+  const { examination } = application;
+  const reason = doubtAboutPod(application, finding.subject.key);
+  if (!reason) return judgeFindings(examination, [finding]);
+
+  const others = examination.all().filter(({ subject }) => !doubtAboutPod(application, subject.key));
+  return judgeFindings(examination, others) ?? { ...undecided(reason, ...finding.fields), finding };
+}
+
 /** Without an obstacle, returns undefined unless a workload was refused, in which case the trials saw only a part of the application. */
 function judgeObstacle(application: Application, obstacle: TrialObstacle | undefined): Judgement | undefined {
   if (!obstacle && !application.workloads.some(({ isRefused }) => isRefused)) return undefined;
 
-  const ofFinding = obstacle?.code === 'finding' ? judgeFindings(application.examination, [obstacle.finding]) : undefined;
+  const ofFinding = obstacle?.code === 'finding' ? judgeStoppedBy(application, obstacle.finding) : undefined;
   const judgement = ofFinding ?? judgeProblems(application);
   // If nothing in the project explains it, it may be a limit of the stand-ins.
   if (judgement.verdict === 'met') return undecided({ code: 'noVisits', params: {} });
   return judgement.reason.code === 'cause' ? { ...judgement, reason: { code: 'doesNotRun', params: {} } } : judgement;
 }
 
-function doubtAboutCause({ examination }: Application, { cause }: TrialReport): Reason | undefined {
+function doubtAboutCause(application: Application, { cause }: TrialReport): Reason | undefined {
   const weakness = cause?.weakness;
   switch (weakness?.code) {
     case 'killedWhileStarting':
       return { code: 'assumedStart', params: {} };
     case 'noRoom':
       return { code: 'ownCluster', params: {} };
+    case 'noOwner':
+      return doubtAboutPod(application, cause?.fields[0]?.key);
     case 'finding':
-      return doubtAbout(examination, weakness.finding);
+      return doubtAbout(application.examination, weakness.finding);
     case 'unexplained':
     case undefined:
       return { code: 'unexplained', params: {} };

@@ -3,15 +3,13 @@ import { CHECK_GROUPS, type Judgement, type ProjectCheck, type Reason } from '..
 import { isPodReady } from '../../../sim/api/conditions.ts';
 import type { Ingress, Service } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
-import { templateOf } from '../../../sim/api/pod-template.ts';
-import { hasLabels } from '../../../sim/api/selectors.ts';
 import type { CheckedCall } from '../../connections/calls.ts';
 import { checkedCalls, findingsOfCall } from '../../diagnosis/call-findings.ts';
 import { fieldOf } from '../../diagnosis/finding.ts';
 import { isActive } from '../../reading/census.ts';
 import { imageFactsOf, imageUse } from '../../reading/stand-ins.ts';
 import { isExposed } from '../../trials/entrances.ts';
-import type { Application, Workload } from './application.ts';
+import { type Application, type Workload, selects } from './application.ts';
 import { doubtAboutAbsence, judgeCommands } from './applies.ts';
 import { judgeFindings } from './findings.ts';
 import { NO_WORKLOAD, met, missed, named, namesOf, undecided, worstOf } from './judgements.ts';
@@ -85,12 +83,6 @@ function backendNames(route: ApiObject): readonly (string | undefined)[] {
   return [defaultBackend, ...rules.flatMap(({ http }) => http?.paths.map(({ backend }) => backend) ?? [])].map(
     (each) => each?.service?.name,
   );
-}
-
-function selects({ metadata, spec }: Service, { object }: Workload): boolean {
-  const selector = spec?.selector ?? {};
-  const isBeside = (object.metadata.namespace ?? metadata.namespace) === metadata.namespace;
-  return isBeside && Object.keys(selector).length > 0 && hasLabels(templateOf(object).metadata?.labels ?? {}, selector);
 }
 
 /** Follows the calls from the first tiers. */

@@ -62,7 +62,8 @@ const TRIAL_KINDS: Partial<Record<ProjectCheck, TrialKind>> = { data: 'deletePod
 /** An item about survival has a trial to show, also if it was decided without one. A project that does not run has none. */
 export function trialOf({ check, trial, reason }: ItemMark): TrialName | undefined {
   const kind = trial?.kind ?? TRIAL_KINDS[check];
-  return kind && reason.code !== 'doesNotRun' && reason.code !== 'noData' ? { kind, target: trial?.target.key } : undefined;
+  const hasNone = reason.code === 'doesNotRun' || reason.code === 'noData' || reason.code === 'absentDatabase';
+  return kind && !hasNone ? { kind, target: trial?.target.key } : undefined;
 }
 
 /** Shows a mark's line in the editor, and its trial or else its object on the map. */
