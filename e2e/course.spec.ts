@@ -57,7 +57,7 @@ test(
       await page.getByTestId('terminal-input').press('Enter');
     },
     'an unmet item says what is true, and each item earns a mark': async (page) => {
-      await expect(page.getByTestId('lesson-item-1')).toContainText('In Deployment shop, spec.replicas is 1.');
+      await expect(page.getByTestId('lesson-item-1')).toContainText('In Deployment shop, the number of replicas is 1.');
       await expect(page.getByTestId('lesson-tally')).toHaveText('1 of 2 met');
       await expectAccessible(page, '[data-testid=lesson]');
       const attempt = await handIn(page, 'Ada');
