@@ -144,7 +144,7 @@ test('a visit and visitors go through the tiers, and the link that fails is mark
   await page.getByRole('menuitem', { name: 'Remove a replica' }).click();
   await expect(map.getByTestId('object-Deployment-app-2').locator('[data-testid^="object-Pod-"]')).toHaveCount(0, SLOW);
   await page.getByTestId('browser-reload').click();
-  await expect(calls.last()).toContainText('No ready pod', SLOW);
+  await expect(calls.first()).toContainText('No ready pod', SLOW);
   await expect(page.getByTestId('browser-diagnosis')).toContainText('The visit reached app-0, but app-2 has no ready pod');
   await expect(map.getByTestId('link-failure')).toHaveText('no ready pod', SLOW);
   await expectAccessible(page, '[data-testid=browser]');
