@@ -99,7 +99,9 @@ it('says who may do what, what a node keeps out, and why an object has no effect
   expect(run('cordon node-2').outcome).toMatch(/^node-2 is cordoned/);
   expect(run('create ingress web --rule=/*=web:80').outcome).toMatch(/no ingress controller/);
   expect(run('create configmap a --dry-run=server').outcome).toMatch(/dry run/);
-  expect(run('create deployment Web --image=nginx').outcome).toMatch(/nothing was stored: the value of the field name under metadata is not valid/);
+  expect(run('create deployment Web --image=nginx').outcome).toMatch(
+    /nothing was stored: the value of the field name under metadata is not valid/,
+  );
 });
 
 it('says what a label released and what a partition holds back', () => {
