@@ -1,4 +1,4 @@
-// What only some lessons need. It is downloaded with such a lesson.
+// Lazy modules that are downloaded with a lesson that uses them.
 import { lazyModule } from '../base/lazy-module.ts';
 
 export const drills = lazyModule(() => import('./drills/drill.ts'));

@@ -38,7 +38,7 @@ export interface LessonView {
 export const CONTROLS = ['editor', 'terminal', 'faults', 'views', 'solution'] as const;
 export type Control = (typeof CONTROLS)[number];
 
-/** What the Node view can leave out: the containers' network interfaces with their bridge, and the table of cgroups. */
+/** The optional parts of the Node view: the veth pairs with their bridge, and the table of cgroups. */
 export const NODE_DETAILS = ['veth', 'cgroups'] as const;
 export type NodeDetail = (typeof NODE_DETAILS)[number];
 
@@ -180,7 +180,7 @@ export interface Lesson {
   readonly before: readonly Act[];
   readonly tasks: readonly Task[];
   readonly debrief?: Text;
-  /** What the student can do after the lesson. */
+  /** The learning outcome, which the lesson's end shows. */
   readonly ability?: Text;
   /** The path of the matching page on kubernetes.io, such as `/docs/concepts/workloads/pods/`. */
   readonly docs?: string;

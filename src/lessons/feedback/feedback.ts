@@ -36,7 +36,7 @@ import {
 } from './reason.ts';
 import { switchesOf, takesBack } from './reversals.ts';
 
-/** What the page says about an attempt, in this order. */
+/** The parts of the feedback on an attempt, in the order in which they are shown. */
 export interface Explanation {
   readonly consequence?: Consequence | undefined;
   readonly effect?: Effect | undefined;

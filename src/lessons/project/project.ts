@@ -5,7 +5,7 @@ import type { FileText } from '../../protocol/index.ts';
 export interface Project {
   /** Their names begin with the project's folder. */
   readonly files: readonly FileText[];
-  /** What was read from the source, for a project that comes without it. */
+  /** The image facts of a project that comes without its source code. */
   readonly imageFacts?: FactsByImage;
 }
 

@@ -1,4 +1,4 @@
-// What the page needs to open a trial as a session, and to say where its playhead is.
+// Helpers that open a trial as a session, and locate its playhead.
 import { SECOND_US } from '../../base/time.ts';
 import type { SavedSession, SessionInput, TrafficAnswer, WorldConfig } from '../../protocol/index.ts';
 import type { TrialPlan, TrialReport, VisitCounts } from '../../protocol/trials.ts';

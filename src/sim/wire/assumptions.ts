@@ -1,4 +1,4 @@
-// What a trial assumes about programs whose code does not run, and about the cluster around them.
+// A trial's assumptions: each program's start-up time and capacity, and the delay of endpoints.
 
 export interface ProgramAssumption {
   /** The time from the start of its container until it listens. */

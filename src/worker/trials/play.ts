@@ -30,7 +30,7 @@ const ADD_ON_SECONDS = 90;
 const NODE_GRACE_SECONDS = 60;
 const MAX_SECONDS = 900;
 
-/** What has happened to a workload, apart from its state at the end. */
+/** An event in a workload's trial, which its final state does not show. */
 export type Mishap = 'down' | 'readyTooEarly' | 'restarted' | 'overloaded';
 
 export interface Playthrough {

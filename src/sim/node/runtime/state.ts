@@ -212,7 +212,7 @@ export interface RuntimeState {
   missingImages: readonly string[];
   /** The facts of the images of the user's project. */
   imageFacts?: FactsByImage;
-  /** What a trial assumes about the programs, by image. */
+  /** The start-up time and capacity that a trial assumes, by image. */
   assumed?: Assumptions['programs'];
   readonly sandboxes: LazyMap<string, RuntimeSandbox>;
   /**

@@ -35,7 +35,7 @@ function judgeUnready(application: Application, { object, isRefused }: Workload)
 const OF_WORKLOADS: ReadonlySet<Reason['code']> = new Set(['noWorkload', 'tooFewWorkloads', 'noData', 'noEntrance'] as const);
 const ABSENCES: ReadonlySet<Reason['code']> = new Set([...OF_WORKLOADS, 'noConfigMap', 'noIngress', 'noAutoscaler', 'noPolicy'] as const);
 
-/** What seems to be missing may be in a chart or a kustomization that could not be built here. */
+/** An object that seems to be missing may be in a chart or a kustomization that could not be built here. */
 export function unlessUnseen({ examination }: Application, judgement: Judgement): Judgement {
   const doubt = ABSENCES.has(judgement.reason.code) ? doubtAboutAbsence(examination) : undefined;
   if (!doubt) return judgement;

@@ -1,4 +1,4 @@
-// What the trials assume, with the values that the user can change for the next run.
+// The trials' assumptions, with the values that the user can change for the next run.
 import { useId, useState } from 'react';
 import type { AssumedProgram, TrialPlan } from '../../../../protocol/trials.ts';
 import { fixedAssumptions } from '../../../../scenes/trials/words.ts';

@@ -62,7 +62,7 @@ function Mark({ item, ...row }: RowProps & { readonly item: RubricItem }): React
   );
 }
 
-/** What the teacher should read without opening the row: why there are no marks, and the reason of each “?”. */
+/** The remark in a student's row: why there are no marks, and the reason of each “?”. */
 function Remarks({ assignment: { rubric }, entry }: RowProps): React.JSX.Element {
   const { t } = useTranslation('projectHomework');
   const wording = useProjectWording();
