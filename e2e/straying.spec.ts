@@ -28,6 +28,13 @@ test('Undo, Restart and "Do it for me" lead on after the pod of a lesson was del
   await page.getByTestId('lesson-option-2').click();
   await page.getByTestId('lesson-next').click();
 
+  // Only the terminal explains this error, for as long as it is on screen.
+  await run(page, 'kubectl logs helo');
+  await expect(page.getByTestId('terminal-advice')).toContainText('hello');
+  for (const place of [lesson, page.getByTestId('narrator')]) await expect(place).toContainText('The reason is in the terminal.');
+  await page.getByTestId('file-tab').first().click();
+  await expect(lesson).toContainText('helo');
+
   await run(page, 'kubectl delete pod hello');
   await expect(page.getByTestId('lesson-missed')).toContainText('There is no Pod named hello.');
   await expect(page.getByTestId('lesson-missed-restart')).toBeVisible();

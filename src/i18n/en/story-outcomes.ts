@@ -164,6 +164,7 @@ export default {
   problem_hidden_belowEditor: 'Something does not work. The reason is below the editor.',
   problem_hidden_belowTask: 'Something does not work. The reason is below the task.',
   failed_belowEditor: 'The last command failed. The reason is below the editor.',
+  failed_inTerminal: 'The last command failed. The reason is in the terminal.',
   failed_belowTask: 'The last command failed. The reason is below the task.',
   problem_hidden_request: 'The request failed.',
   problem_hidden_creation: 'A pod that is wanted does not appear.',

@@ -144,6 +144,7 @@ export default {
   problem_hidden_belowEditor: '出问题了，原因见编辑器下方。',
   problem_hidden_belowTask: '出问题了，原因见任务下方。',
   failed_belowEditor: '上一条命令失败，原因见编辑器下方。',
+  failed_inTerminal: '上一条命令失败，原因见终端。',
   failed_belowTask: '上一条命令失败，原因见任务下方。',
   problem_hidden_request: '请求失败了。',
   problem_hidden_creation: '应有的 Pod 没有创建出来。',

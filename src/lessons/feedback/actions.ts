@@ -37,6 +37,12 @@ const tokensOf = (text: string): readonly string[] => text.match(/[\w-]+(?:\.[\w
 /** Whether a text has a name or a number as a whole word. */
 export const mentions = (text: string, name: string): boolean => tokensOf(text).includes(name);
 
+/** Whether a text has the words in which a slip differs: for `deploy/wbe` in place of `deploy/web`, both `wbe` and `web`. */
+export function namesSlip(text: string, { typed, meant }: Slip): boolean {
+  const differing = tokensOf(`${typed} ${meant}`).filter((word) => mentions(typed, word) !== mentions(meant, word));
+  return differing.length > 0 && differing.every((word) => mentions(text, word));
+}
+
 /** Returns the namespace that a command names with an option. */
 export const namespaceOf = (input: UserInput): string | undefined =>
   input.type === 'kubectl' && (input.program ?? 'helm') === 'helm'

@@ -8,7 +8,7 @@ import { type Act, type Deed, inputOf } from '../lesson.ts';
 import { asTyped } from '../run/play.ts';
 import { canBeFinished } from '../run/restart.ts';
 import { setUp } from '../run/solve.ts';
-import { findFileSlip, findOmission, hasOtherActions } from './actions.ts';
+import { findFileSlip, findOmission, hasOtherActions, namesSlip } from './actions.ts';
 import { fieldInWords } from './field-words.ts';
 import { findLookAlike } from './look-alike.ts';
 import { findOwnChanges } from './own-changes.ts';
@@ -57,6 +57,21 @@ test('a task without any words for feedback names each ordinary mistake', async 
   expect(await act(CREATE.replace('1.27', '1.72'))).toMatchObject({ code: 'diagnosis', finding: { subject: { name: 'web' } } });
   expect(await isLost()).toBe(false);
   expect(await act('kubectl set image deployment/web nginx=nginx:1.27')).toBe('solved');
+});
+
+test('the feedback on a failed command gives way to that on the next error', async () => {
+  const { act } = await open({ ask: 'Run a web server.', goal: ready(1), solution: { run: CREATE } });
+
+  expect(await act('kubectl create deployment web')).toMatchObject({ code: 'requiredFlag' });
+  expect(await act('kubectl get pdos')).toEqual({ remark: 'noResourceType' });
+});
+
+test('advice names a slip only if it offers the word that the task has', () => {
+  const slip = { typed: 'deploy/wbe', meant: 'deploy/web' };
+
+  expect(namesSlip('wbe 是否应为 web？', slip)).toBe(true);
+  expect(namesSlip('Did you mean web2 for wbe?', slip)).toBe(false);
+  expect(namesSlip('', { typed: 'a:b', meant: 'a=b' })).toBe(false);
 });
 
 test('a line that should have lost its “#” is named', async () => {

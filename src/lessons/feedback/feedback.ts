@@ -77,13 +77,14 @@ class Attempts {
     this.commands = conditionsOf([task.goal, ...stepGoalsOf(task)]).filter(({ ran }) => ran);
   }
 
-  /** Returns the input to judge: the last change, or a later command that went wrong and was not put right. */
+  /** Returns the input to judge: the last change, or a later command that went wrong, unless a correction or another error has followed. */
   get last(): ObservedInput | undefined {
-    let isPutRight = false;
+    let isOutdated = false;
     for (const observed of this.inputs.toReversed()) {
       if (!mayBeLook(observed.input)) return observed;
-      if (this.meetsCondition(observed) || this.isEarlyAction(observed)) isPutRight = true;
-      else if (!isPutRight && this.aimsAtGoal(observed)) return observed;
+      if (this.meetsCondition(observed) || this.isEarlyAction(observed)) isOutdated = true;
+      else if (!isOutdated && this.aimsAtGoal(observed)) return observed;
+      else if (errorOf(observed) !== undefined) isOutdated = true;
     }
     return undefined;
   }

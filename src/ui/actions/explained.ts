@@ -1,21 +1,28 @@
-// After a miss in a lesson, one place explains each error, and the others point to it. The editor comes first, because it has the line
-// and the fix, then the task's feedback, and then the caption.
+// After a miss in a lesson, one place explains each error, and the others point to it. The editor and the terminal come first, because
+// they offer the fix, then the task's feedback, and then the caption.
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import { useLesson } from '../../lessons/state.ts';
-import type { Caption, StoryFrame } from '../../protocol/index.ts';
+import type { Caption, SessionInput, StoryFrame } from '../../protocol/index.ts';
 import { useWorld } from '../../state/store.ts';
 import { useTabbed } from '../kit/screen.ts';
 
-/** Stands for the refusal of an applied file, beside the ids of findings. */
+/** These stand for the refusal of an applied file and the error of the last command, beside the ids of findings. */
 export const REFUSAL = 'refusal';
+export const COMMAND_ERROR = 'commandError';
 
 const FAILURES: ReadonlySet<Caption['code']> = new Set(['failed', 'failedRefused']);
 
-/** `lists` has the errors of each component below the editor. */
-const useExplained = create<{ readonly isEditorShown: boolean; readonly lists: readonly (readonly string[])[] }>()(() => ({
+/** The advice of one component of the editor or the terminal. */
+export interface ShownAdvice {
+  readonly place: 'belowEditor' | 'inTerminal';
+  readonly errors: readonly string[];
+  readonly text: string;
+}
+
+const useExplained = create<{ readonly isEditorShown: boolean; readonly advice: readonly ShownAdvice[] }>()(() => ({
   isEditorShown: false,
-  lists: [],
+  advice: [],
 }));
 
 export function useEditorShown(isEditorShown: boolean): void {
@@ -25,21 +32,28 @@ export function useEditorShown(isEditorShown: boolean): void {
   }, [isEditorShown]);
 }
 
-/** Records that a component below the editor explains some errors. */
-export function useExplains(errors: readonly string[]): void {
+/** Records that a component explains some errors. */
+export function useExplains({ place, errors, text }: ShownAdvice): void {
   const joined = errors.join('\n');
   useEffect(() => {
-    const list = joined.split('\n');
-    useExplained.setState(({ lists }) => ({ lists: [...lists, list] }));
-    return () => useExplained.setState(({ lists }) => ({ lists: lists.filter((each) => each !== list) }));
-  }, [joined]);
+    const own = { place, errors: joined.split('\n'), text };
+    useExplained.setState(({ advice }) => ({ advice: [...advice, own] }));
+    return () => useExplained.setState(({ advice }) => ({ advice: advice.filter((each) => each !== own) }));
+  }, [place, joined, text]);
 }
 
-/** A screen that shows one panel at a time repeats nothing, so each panel there keeps its own words. */
-export function useIsExplainedBelowEditor(error: string | undefined): boolean {
+/** Finds advice that is on screen. A screen that shows one panel at a time repeats nothing, so each panel there keeps its own words. */
+export function usePlaceOfAdvice(matches: (advice: ShownAdvice) => boolean): ShownAdvice['place'] | undefined {
   const isTabbed = useTabbed();
-  const isExplained = useExplained(({ isEditorShown, lists }) => isEditorShown && lists.some((list) => error && list.includes(error)));
-  return isExplained && !isTabbed;
+  const found = useExplained(({ isEditorShown, advice }) =>
+    advice.find((each) => (isEditorShown || each.place !== 'belowEditor') && matches(each)),
+  );
+  return isTabbed ? undefined : found?.place;
+}
+
+/** Returns the ids under which advice on the failure of the last input is recorded. */
+export function errorsOfLastInput({ input }: SessionInput): readonly string[] {
+  return input.type === 'kubectl' && input.args[0] === 'apply' ? [REFUSAL, COMMAND_ERROR] : [COMMAND_ERROR];
 }
 
 /** Returns a caption that only points to the explanation of an outcome, if that is on screen elsewhere. */
@@ -50,15 +64,14 @@ export function usePointerCaption({ caption, result, findingId, inputIndex }: St
   const isErrorExplained =
     last !== undefined && feedback !== undefined && 'explainsErrorAt' in feedback && feedback.explainsErrorAt === last.position;
   const hasFailed = FAILURES.has(caption.code) || isErrorExplained;
-  const isApply = last?.input.type === 'kubectl' && last.input.args[0] === 'apply';
-  const isBelowEditor = useIsExplainedBelowEditor(hasFailed && isApply ? REFUSAL : findingId);
+  const ownErrors = hasFailed && last ? errorsOfLastInput(last) : [findingId];
+  const place = usePlaceOfAdvice(({ errors }) => errors.some((error) => ownErrors.includes(error)));
   if (isTabbed || !last || result !== 'problem' || (feedback?.state !== 'missed' && feedback?.state !== 'noProgress')) return undefined;
 
   const { reason } = feedback;
   const isBelowTask = hasFailed ? isErrorExplained : reason?.code === 'diagnosis' && reason.finding.id === findingId;
   // Without a miss, the caption is the only word on what has happened to the application.
-  if (!isBelowTask && !(isBelowEditor && (hasFailed || feedback.state === 'missed'))) return undefined;
+  if (!isBelowTask && !(place && (hasFailed || feedback.state === 'missed'))) return undefined;
 
-  const variant = isBelowEditor ? 'belowEditor' : 'belowTask';
-  return { code: hasFailed ? 'failed' : 'problem_hidden', params: { variant }, workloads: [] };
+  return { code: hasFailed ? 'failed' : 'problem_hidden', params: { variant: place ?? 'belowTask' }, workloads: [] };
 }

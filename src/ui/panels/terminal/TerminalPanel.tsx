@@ -2,7 +2,9 @@ import '../../actions/terminal/texts.ts';
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { IconButton } from '../../kit/Button.tsx';
-import { showTerminal, type TerminalPlace, widenEditor } from '../../actions/layout.ts';
+import { useWorld } from '../../../state/store.ts';
+import { COMMAND_ERROR, useExplains } from '../../actions/explained.ts';
+import { showTerminal, type TerminalPlace, useLayout, widenEditor } from '../../actions/layout.ts';
 import { useAnswers } from '../../actions/files/answers.ts';
 import { inspectObject } from '../../actions/inspect.ts';
 import { DownloadConsent } from './DownloadConsent.tsx';
@@ -64,11 +66,23 @@ function useScroller(): React.RefObject<HTMLDivElement | null> {
   return place;
 }
 
+/** Records the advice on the last line while it is on screen, so that a lesson does not repeat it. */
+function useExplainsLastLine(place: TerminalPlace | undefined): void {
+  const isShown = useLayout(({ tool, editorFolded }) => !editorFolded && (place !== 'tab' || tool === 'terminal'));
+  const entry = useLog(({ entries }) => (isShown ? entries.at(-1) : undefined));
+  const lastError = useWorld(({ model }) => model.outputs.find(({ inputIndex }) => inputIndex === model.inputs.length - 1)?.stderr);
+
+  // A line that ran in the terminal alone is not the cluster's last input.
+  const hasLastError = entry?.said.some(({ stderr }) => stderr !== '' && stderr === lastError);
+  useExplains({ place: 'inTerminal', errors: entry?.advice && hasLastError ? [COMMAND_ERROR] : [], text: entry?.advice?.sentence ?? '' });
+}
+
 /** The terminal, rendered as plain text so that selection, screen readers, zoom and typing work as elsewhere on the page. */
 export function TerminalPanel({ place }: { readonly place?: TerminalPlace | undefined }): React.JSX.Element {
   const { t } = useTranslation('terminal');
   const entries = useLog((state) => state.entries);
   const scroller = useScroller();
+  useExplainsLastLine(place);
   const inEditor = useAnswers(({ answer }) => (place === 'below' ? answer?.lines.find(({ problem }) => problem)?.text : undefined));
   return (
     <div className={styles['panel']} data-testid="terminal">

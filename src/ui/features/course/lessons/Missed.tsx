@@ -1,11 +1,13 @@
 // The words for an attempt that has missed the task's goal.
 import { useTranslation } from 'react-i18next';
 import { translateHints } from '../../../../i18n/hints.ts';
+import { namesSlip } from '../../../../lessons/feedback/actions.ts';
 import { findLookAlike } from '../../../../lessons/feedback/look-alike.ts';
 import type { Explanation } from '../../../../lessons/feedback/feedback.ts';
 import type { Reason } from '../../../../lessons/feedback/reason.ts';
 import { type Translate, reasonText } from '../../../../scenes/story/reason-text.ts';
-import { REFUSAL, useIsExplainedBelowEditor } from '../../../actions/explained.ts';
+import { useWorld } from '../../../../state/store.ts';
+import { REFUSAL, type ShownAdvice, errorsOfLastInput, usePlaceOfAdvice } from '../../../actions/explained.ts';
 import { sentenceOf } from '../../../diagram/findings/texts.ts';
 import { lazyComponent } from '../../../kit/lazy.tsx';
 import { FieldState, fieldText, withoutHanSpaces } from './FieldState.tsx';
@@ -14,16 +16,42 @@ import { Words } from './Words.tsx';
 
 const Judged = lazyComponent(async () => (await import('./Judged.tsx')).Judged, { preload: false });
 
-/** Returns the error that a reason explains, if the editor may explain it too. */
-function errorOf(reason: Reason): string | undefined {
-  if (reason.code === 'diagnosis') return reason.finding.id;
-  return reason.code === 'applyFailed' || reason.code === 'applyRefused' || reason.code === 'dottedKey' ? REFUSAL : undefined;
+/** These reasons put a command's error into words, and add nothing about the task. */
+const GENERAL_REASONS: ReadonlySet<Reason['code']> = new Set([
+  'commandRefused',
+  'badSelector',
+  'containerExists',
+  'immutable',
+  'noResourceType',
+  'noSeparator',
+  'notFound',
+  'taintExists',
+  'unknownFlag',
+] as const);
+
+/** Whether a reason says nothing that some advice does not. `commandErrors` are the ids of the error that the reason explains. */
+function repeats(reason: Reason, { errors, text }: ShownAdvice, commandErrors: readonly string[]): boolean {
+  switch (reason.code) {
+    case 'diagnosis':
+      return errors.includes(reason.finding.id);
+    case 'applyFailed':
+    case 'applyRefused':
+    case 'dottedKey':
+      return errors.includes(REFUSAL);
+    case 'slip':
+    case 'typo':
+      return namesSlip(text, reason.params) && !findLookAlike(reason.params);
+    default:
+      return GENERAL_REASONS.has(reason.code) && errors.some((error) => commandErrors.includes(error));
+  }
 }
 
-function ReasonText({ reason }: { readonly reason: Reason }): React.ReactNode {
+function ReasonText({ reason, explainsErrorAt }: Explanation & { readonly reason: Reason }): React.ReactNode {
   const { t } = useTranslation('feedback');
-  const isBelowEditor = useIsExplainedBelowEditor(errorOf(reason));
-  if (isBelowEditor) return t(reason.code === 'diagnosis' ? 'reason.findingBelow' : 'reason.explainedBelow');
+  const last = useWorld(({ model }) => model.inputs.at(-1));
+  const commandErrors = last && last.position === explainsErrorAt ? errorsOfLastInput(last) : [];
+  const place = usePlaceOfAdvice((advice) => repeats(reason, advice, commandErrors));
+  if (place) return t(`reason.${place}`);
 
   switch (reason.code) {
     case 'hint':
@@ -61,7 +89,7 @@ export function ExplanationText({ explanation }: { readonly explanation: Explana
     <>
       {consequence && `${t(`consequence.${consequence.code}`, { replace: { ...consequence.params } })}${gap}`}
       {effect && `${t(`effect.${effect.code}`, { ...effect.params })}${gap}`}
-      {reason && <ReasonText reason={reason} />}
+      {reason && <ReasonText {...explanation} reason={reason} />}
     </>
   );
 }

@@ -18,7 +18,7 @@ import { ServiceRange } from './ServiceRange.tsx';
 /** Shows a remedy for an error that has no position in the text. */
 export function Remedy({ said }: { readonly said: string }): React.JSX.Element | null {
   const remedy = remedyFor(said);
-  useExplains(remedy === undefined ? [] : [REFUSAL]);
+  useExplains({ place: 'belowEditor', errors: remedy === undefined ? [] : [REFUSAL], text: remedy ?? '' });
   return remedy === undefined ? null : (
     <span className={styles['advice']} data-testid="answer-advice">
       {remedy}
@@ -39,10 +39,11 @@ export function Advice({ fileId, range, problem, review }: AdviceProps): React.J
   const { t } = useTranslation('advice');
   const { message: said, field } = problem;
   const text = useFiles((state) => state.files.find((file) => file.id === fileId)?.text ?? '');
-  const isListedAbove = review !== undefined && mistakeAt(review.mistakes, review.text, range) !== undefined;
-  const advice = isListedAbove ? undefined : adviceAt(text, range, said, field);
-  const sentence = isListedAbove ? undefined : (advice?.sentence ?? remedyFor(said, field));
-  useExplains(isListedAbove || sentence !== undefined ? [REFUSAL] : []);
+  const listedAbove = review && mistakeAt(review.mistakes, review.text, range);
+  const advice = listedAbove ? undefined : adviceAt(text, range, said, field);
+  const sentence = listedAbove ? undefined : (advice?.sentence ?? remedyFor(said, field));
+  const shown = listedAbove?.sentence ?? sentence;
+  useExplains({ place: 'belowEditor', errors: shown === undefined ? [] : [REFUSAL], text: shown ?? '' });
   if (sentence === undefined) return null;
 
   const applyFix = (changed: string): void => {
