@@ -83,6 +83,8 @@ export const RULES = {
   ownAddress: 7,
   /** wget, curl and the file and text tools ignore an option that the real program lacks. */
   invalidOptions: 7,
+  /** `docker build` accepts an unclosed quote in ENV, ARG and LABEL. */
+  dockerfileQuotes: 7,
 } satisfies Record<string, BehaviorVersion>;
 
 export type Rule = keyof typeof RULES;

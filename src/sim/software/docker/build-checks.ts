@@ -71,6 +71,20 @@ export function checkInstruction(instruction: Instruction): readonly string[] {
   return [...ofFlags, notSimulated(keyword) + (keyword === 'HEALTHCHECK' ? USE_PROBES : '')];
 }
 
+/** Throws for a value whose quote is not closed, as in `ENV GREETING="Hello`. */
+export function checkQuotes(instruction: Instruction): void {
+  const { keyword, text } = instruction;
+  if (keyword !== 'ENV' && keyword !== 'ARG' && keyword !== 'LABEL') return;
+
+  const unclosed = [...text.matchAll(/\\.|'[^']*'|"(?:[^"\\]|\\.)*"|(['"]).*/g)].find(([, quote]) => quote !== undefined);
+  if (!unclosed) return;
+
+  const value = text.slice(text.lastIndexOf('=', unclosed.index) + 1 || text.indexOf(' ') + 1);
+  const quote = unclosed[1] === '"' ? 'double-quote' : 'single-quote';
+  const problem = `unexpected end of statement while looking for matching ${quote}`;
+  throw buildError(instruction, `failed to process ${JSON.stringify(value)}: ${problem}`);
+}
+
 /** Checks the parser directives, which are the comments of the form `# NAME=VALUE` at the very top. */
 export function checkDirectives(dockerfile: string): readonly string[] {
   const directives = [...dockerfile.matchAll(/\uFEFF?#[ \t]*(syntax|escape|check)[ \t]*=[ \t]*(\S+).*\r?\n/giy)];

@@ -109,6 +109,8 @@ describe('the classic mistakes fail', () => {
     ['FROM alpine\nCOPY --owner=a a /', 'unknown flag: --owner'],
     ['FROM alpine\nSHELL /bin/ash', 'JSON form'],
     ['FROM alpine\nRUN <<EOF\ntrue', 'unterminated heredoc'],
+    ['FROM alpine\nENV A="it\'s" B="open', 'process "\\"open": unexpected end of statement while looking for matching double-quote'],
+    ["FROM alpine\nLABEL a=it's", 'matching single-quote'],
   ])('in the build of %j', (Dockerfile, message, files) => {
     expect(build(Dockerfile, files)).toEqual({ exitCode: 1, text: expect.stringContaining(message) as string });
   });

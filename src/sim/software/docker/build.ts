@@ -11,7 +11,7 @@ import type { FileEvent, Mount } from '../../wire/files.ts';
 import { DEFAULT_PATH, baseImageOf } from '../images/base-images.ts';
 import { downloadUs } from '../../node/runtime/image-store.ts';
 import { absolute } from '../../linux/files.ts';
-import { PLATFORM_ARGS, checkDirectives, checkInstruction, commandWarnings, usedInstructions } from './build-checks.ts';
+import { PLATFORM_ARGS, checkDirectives, checkInstruction, checkQuotes, commandWarnings, usedInstructions } from './build-checks.ts';
 import { copyIntoImage, makeFolders } from './build-copy.ts';
 import type { Source } from './build-copy.ts';
 import { bindMounts, scratchMounts, secretsFor, storeCaches } from './build-mounts.ts';
@@ -104,7 +104,9 @@ export class Build {
   protected parse(dockerfile: string, target: string): Record<'all' | 'used', readonly Instruction[]> {
     this.warn(checkDirectives(dockerfile));
     const all = parseDockerfile(dockerfile);
-    return { all, used: usedInstructions(all, target) };
+    const used = usedInstructions(all, target);
+    if (hasRule(this.call.state.args.options, 'dockerfileQuotes')) for (const instruction of used) checkQuotes(instruction);
+    return { all, used };
   }
 
   protected isStandIn(image: BuiltImage): boolean {
