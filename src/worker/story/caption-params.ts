@@ -12,8 +12,11 @@ function actionParams(milestone: Milestone): CaptionParams | undefined {
       return { ...milestone.names, node: milestone.node };
     case 'submit':
       return { kind: milestone.kind, name: milestone.name, client: milestone.client };
-    case 'refused':
-      return { stage: milestone.stage, client: milestone.client, ...milestone.cause, ...(milestone.isEviction && { variant: 'eviction' }) };
+    case 'refused': {
+      const params = { stage: milestone.stage, client: milestone.client, ...milestone.cause };
+      if (milestone.isEviction) return { ...params, variant: 'eviction' };
+      return milestone.isAtDecoding ? { ...params, variant: 'decoding' } : params;
+    }
     case 'raftLeader':
     case 'reconnect':
       return { machine: milestone.machine };

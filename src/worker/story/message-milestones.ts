@@ -81,14 +81,18 @@ export function readResponse(kernel: Kernel, entry: TraceEntry): readonly Occurr
   }
   // Ignore expected errors: kubectl looks up an object before creating it, and retries after a conflict.
   if ((code === 404 && !isWrite(request)) || reason === 'Conflict') return NOTHING;
-  const explanation = asked.explanations.find(({ about }) => about === 'request') as RequestExplanation | undefined;
-  const stage = STAGES[explanation?.stages.find(({ outcome }) => outcome === 'refused')?.stage ?? ''] ?? 'Store';
+
+  // An update may be refused only once etcd has returned the object, so the explanation is on the message that caused the response.
+  const { explanations } = kernel.trace.get(entry.cause) ?? asked;
+  const explanation = explanations.findLast(({ about }) => about === 'request') as RequestExplanation | undefined;
+  const stage = explanation?.stages.find(({ outcome }) => outcome === 'refused')?.stage;
   return [
     {
       type: 'refused',
       key: '',
       statusCode: code,
-      stage,
+      stage: STAGES[stage ?? ''] ?? 'Store',
+      isAtDecoding: stage === 'decode',
       cause: reasonOf(message, 'refusedOther'),
       client: request.userAgent === API_EXPLORER ? API_EXPLORER : receiver,
       isEviction: request.subresource === 'eviction',

@@ -106,6 +106,8 @@ interface FieldsByType {
     readonly statusCode: number;
     /** The API server's stage, as the Flow view names it. */
     readonly stage: string;
+    /** The Flow view draws decoding as part of admission, which really follows it. */
+    readonly isAtDecoding?: boolean;
     readonly cause: Reason;
     readonly client: string;
     readonly isEviction: boolean;

@@ -128,6 +128,17 @@ it('stops a refused object at the stage that refuses it', () => {
   expect(stepTo(player, 'refused').step.submission).toMatchObject({ state: 'refused', kind: 'ConfigMap', name: 'a', stage: 'Authorize' });
 });
 
+it('does not blame storage for a refused update, or admission for a request that cannot be decoded', () => {
+  const player = new StoryPlayer();
+  player.submitInput('patch namespace default -p {"metadata":{"labels":{"a":"[b]"}}}');
+  const invalid = stepTo(player, 'refused').caption.params;
+  expect([invalid['stage'], invalid['variant']]).toEqual(['Admit', undefined]);
+
+  const other = new StoryPlayer();
+  other.submitInput('patch namespace default -p {"metadata":{"labels":{"a":["b"]}}}');
+  expect(stepTo(other, 'refused').caption.params).toMatchObject({ variant: 'decoding' });
+});
+
 it('gives each node its verdict on each pod, and calls a tie a tie', () => {
   const player = new StoryPlayer();
   player.playToOutcome('taint node node-3 gpu=true:NoSchedule');

@@ -52,6 +52,8 @@ const reads: Family = (ending) => withoutChange(ending, ofType(ending.milestones
 
 const changesNothing: Family = (ending, line) => {
   if (line?.args.some((arg) => /^--(?:dry-run(?!=none)|local)/.test(arg))) return done('command_dryRun');
+  if (line?.args.some((arg) => arg === '-h' || arg === '--help')) return done('command_local');
+
   const state = lookedUpState(ending);
   return state?.isProblem ? state : state && !isRunning(ending) ? done('command_alreadySo') : withoutChange(ending, true);
 };
