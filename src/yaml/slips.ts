@@ -6,7 +6,7 @@ import { shiftEdit } from '../base/text-edits.ts';
 import type { Edit } from '../base/text-edits.ts';
 import { rangeOf } from '../base/text-range.ts';
 
-type SlipKind = LookAlikeKind | 'lineEnds' | 'lineNumbers' | 'copied' | 'tab' | 'star' | 'separator' | 'emptyValue';
+type SlipKind = LookAlikeKind | 'lineEnds' | 'lineNumbers' | 'copied' | 'tab' | 'star' | 'separator' | 'dashCount' | 'emptyValue';
 
 interface Occurrence extends Edit {
   readonly kind: SlipKind;
@@ -164,6 +164,7 @@ function findInLines(whole: string, lines: readonly Line[], tabWidth: number): r
     if (SHELL_LINE.test(text) || PAGE_LINE.test(text))
       all.push({ kind: 'copied', start, end: whole.indexOf('\n', start) + 1 || whole.length, text: '' });
     else if (/^-{1,3}\s*$/.test(appearance) && /[^\s-]/.test(text)) add([{ kind: 'longDash', start: 0, end: text.length, text: '---' }]);
+    else if (/^(?:--|-{4,}) *$/.test(text)) add([{ kind: 'dashCount', start: 0, end: text.length, text: '---' }]);
     else add([...findTabs(text, tabWidth), ...findInSyntax(text, 0, valueStart), ...findInValue(text, appearance, valueStart)]);
   }
   // A byte order mark may start the file.

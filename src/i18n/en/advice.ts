@@ -21,6 +21,7 @@ export default {
     lineNumbers: 'From line {{line}} on, the lines begin with the line numbers of the page you copied.',
     star: 'Put {{found}} on line {{line}} in quotes. YAML reads a leading * as a reference to another value.',
     separator: 'Another object begins on line {{line}} without a line of --- before it, so it overwrites the object above.',
+    dashCount: 'Line {{line}} has “{{found}}”. The line between two objects is exactly three dashes: ---',
     emptyValue: 'Remove the {{found}} on line {{line}}. It says that the field is empty, so nothing can be added below it.',
     otherLines: '{{sentence}} Other lines to change: {{lines}}.',
   },
@@ -34,7 +35,7 @@ export default {
     notManifest:
       'This is not a Kubernetes object, which needs apiVersion and kind. A kustomization, Helm values or a Compose file cannot be applied with -f.',
     base64: 'Values under data must be encoded in base64. To write plain text in a Secret, use stringData.',
-    templateLabels: 'Every label in spec.selector.matchLabels must also be in spec.template.metadata.labels.',
+    templateLabels: 'Every label in spec.selector must also be in spec.template.metadata.labels, with the same value.',
     unknownField: 'There is no field {{what}}. In the editor, Ctrl+Space lists the fields allowed at the cursor.',
     clusterIp: 'The address {{what}} is not available here. Remove clusterIP and clusterIPs.',
     withServiceRange: '{{sentence}} The cluster then picks one from {{range}}.',
@@ -51,7 +52,10 @@ export default {
     asNumber: 'A whole number is expected here. Write it in digits, without quotes.',
     name: 'Give the object a name under metadata.',
     asBoolean: 'Write true or false here, without quotes.',
-    asValue: 'A single string is expected here, and not a list, fields or a number. Write it after the colon, in quotes.',
+    asValue:
+      'A single string is expected here, and not a list, fields or a number. Write only the value after the colon, in quotes and without a list’s brackets or dash.',
+    rolloutCommand: '“{{what}}” is part of “kubectl rollout”, and takes a workload, not a pod: kubectl rollout {{what}} deployment NAME',
+    unknownCommand: 'kubectl has no command “{{what}}”. “kubectl help” lists its commands.',
     asList: 'A list is expected here. Start each item with a dash and a space.',
     asFields: 'Fields are expected here. Write each as “name: value” on an indented line of its own, without a dash.',
     otherShape:
@@ -65,6 +69,7 @@ export default {
   },
   misfit: {
     meant: 'Did you mean {{meant}} instead of {{found}}?',
+    belongsAtTop: '{{found}} belongs under the top-level {{meant}}, and not under {{current}}.',
     belongs: '{{found}} belongs under {{meant}}.',
     text: 'A string is expected here: put {{found}} in quotes.',
     bare: 'Write {{found}} here without quotes.',
@@ -78,7 +83,7 @@ export default {
   },
   finding: {
     flat: 'The indentation is lost from line {{line}} on, as often happens in copying. YAML needs it to tell what belongs under what. Check the nesting once it is restored.',
-    shifted: 'Line {{line}} has the wrong indentation: {{found}} belongs under {{meant}}.',
+    shifted: 'Line {{line}} has the wrong indentation: {{found}} belongs under {{meant}}, in line with any other fields there.',
     shiftedTop: 'Line {{line}} has the wrong indentation: {{found}} belongs at the top level.',
     missingDash: 'Line {{line}} needs a dash before {{found}}, because it starts an item of the list {{meant}}.',
     extraDash:
@@ -103,6 +108,8 @@ export default {
     space: '{{word}} has a character that only looks like a space.',
     noSeparator: '“--” is missing before {{found}}. Without it, kubectl reads the container’s command as its own arguments.',
     unquotedSelector: 'The shell reads the spaces and brackets itself. Put the selector in quotes: "{{found}}"',
+    noFileFlag: '“-f” is missing before {{found}}. It tells kubectl that the next word is a file.',
+    notScalable: '“{{found}}” has no number of replicas. Scale the Deployment or StatefulSet that creates the pods.',
     noKind: '{{found}} is the name of an object. Write its kind before it: {{meant}}',
     shortName: '{{found}} is only part of a name. kubectl needs all of it: {{meant}}',
     similarNames: 'Nothing of that kind is named exactly {{found}}. Similar names: {{meant}}',

@@ -13,6 +13,8 @@ export const DETAIL_PATTERNS = [
   // unknown flag: --replica, unrecognized option '--quite', and curl: option --slient: is unknown
   pattern('unknownFlag', /(?:unknown flag|unrecognized option):? '?([^\s']+)|option (\S+): is unknown/, 'name'),
   pattern('unknownLetter', /(?:invalid option --|unknown shorthand flag:) '(.)'/, 'letter'),
+  pattern('rolloutCommand', /unknown command "(restart|undo|history|pause|resume)" for "kubectl"/, 'name'),
+  pattern('unknownCommand', /unknown command "(.+?)" for "kubectl"(?!\s+Did you mean)/, 'name'),
   pattern('requiredFlag', /required flag\(s\) "([\w-]+)"/, 'name'),
   pattern('badSelector', /label selector "([^"]*)".*unable to parse requirement/, 'selector'),
   // Apply failed with 1 conflict: conflict with "kubectl" with subresource "scale" using apps/v1: .spec.replicas

@@ -77,7 +77,8 @@ export async function adviseOnKind(typed: string, stderr: string, source: NameSo
   const found = findError(stderr, ['noResourceType'])?.params.resource;
   if (found === undefined) return undefined;
 
-  const objects = await kubectlInScopeOf(typed, source)('get', 'pods,deployments,services,configmaps,nodes', '-o=name');
+  const kinds = /\s(?:scale|rollout)\s/.test(typed) ? 'deployments,statefulsets' : 'pods,deployments,services,configmaps,nodes';
+  const objects = await kubectlInScopeOf(typed, source)('get', kinds, '-o=name');
   // `deployment.apps/web` becomes `deployment web`.
   const matches = objects.filter((object) => object.endsWith(`/${found}`)).map((object) => object.replace(/(?:\.\w+)?\//, ' '));
   const [meant, ...others] = matches;

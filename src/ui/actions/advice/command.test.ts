@@ -32,7 +32,22 @@ test.each(['delete pod NAME', 'logs NAME', 'describe pod/NAME', 'exec NAME -- ls
   },
 );
 
+test('a command that kubectl lacks gets a way on', async () => {
+  expect((await type(`kubectl restart pod ${pod}`)).sentence).toContain('kubectl rollout restart deployment');
+  expect((await type('kubectl launch web')).sentence).toContain('kubectl help');
+});
+
+test('scaling leads to the workload, and not to a pod’s full name or a Service', async () => {
+  const ofPod = await type('kubectl scale pod web --replicas=2');
+  expect([ofPod.sentence, ofPod.fixed]).toEqual([expect.stringContaining('Scale the Deployment'), undefined]);
+
+  await type('kubectl expose deployment pair --port=80');
+  expect((await type('kubectl scale pair --replicas=2')).sentence).toMatch(/: deployment pair$/);
+});
+
 test.each([
+  ['kubectl apply shop.yaml', '“-f” is missing', 'kubectl apply -f shop.yaml'],
+  ['kubectl delete shop.yaml -n a', '“-f” is missing', 'kubectl delete -f shop.yaml -n a'],
   ['$ kubectl get pods\n$ kubectl get nodes', 'prompt', 'kubectl get pods\nkubectl get nodes'],
   ['[root@master ~]# kubectl get pods –A', 'prompt', 'kubectl get pods -A'],
   ['kubectl scale deploy／web －－replicas＝１', 'full-width', 'kubectl scale deploy/web --replicas=1'],

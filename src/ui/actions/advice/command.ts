@@ -59,6 +59,21 @@ function adviseOnSelector(typed: string): CommandAdvice | undefined {
   return { sentence: i18next.t('command.unquotedSelector', { ns: 'advice', found }), fixed: typed.replace(found, `"${found}"`) };
 }
 
+/** Matches the file in `kubectl apply web.yaml`. */
+const FILE_WITHOUT_FLAG = /(?<=^\s*(?:kubectl|k) +(?:apply|create|delete|diff|replace) +)[^\s-]\S*\.(?:ya?ml|json)(?!\S)/;
+
+function adviseOnFileFlag(typed: string): CommandAdvice | undefined {
+  const found = FILE_WITHOUT_FLAG.exec(typed)?.[0];
+  if (found === undefined) return undefined;
+  return { sentence: i18next.t('command.noFileFlag', { ns: 'advice', found }), fixed: typed.replace(FILE_WITHOUT_FLAG, '-f $&') };
+}
+
+/** The API server answers `kubectl scale pod web` with NotFound, as if only the name were wrong. */
+function adviseOnScale(typed: string): CommandAdvice | undefined {
+  const found = /^\s*(?:kubectl|k) +scale +(?:--\S+ +)*(pods?|po|services?|svc)[ /]/.exec(typed)?.[1];
+  return found === undefined ? undefined : { sentence: i18next.t('command.notScalable', { ns: 'advice', found }) };
+}
+
 /** The editor offers the fix, because it changes the file. */
 function adviseOnFile(typed: string, { files }: NameSource): CommandAdvice | undefined {
   const name = /\b(?:apply|create|replace)\b.* -f +(?:\.\/)?(\S+)/.exec(typed)?.[1];
@@ -77,6 +92,8 @@ export async function adviseOnCommand(typed: string, stderr: string, source: Nam
     adviseOnProgram(typed, stderr) ??
     adviseOnSeparator(typed, stderr) ??
     adviseOnSelector(typed) ??
+    adviseOnFileFlag(typed) ??
+    adviseOnScale(typed) ??
     (await adviseOnKind(typed, stderr, source)) ??
     (await adviseOnNames(typed, stderr, source)) ??
     adviseOnFile(typed, source);

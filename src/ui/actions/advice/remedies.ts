@@ -29,6 +29,8 @@ const REMEDIES: Remedies = {
 const JARGON: Remedies = {
   clusterIp: 'clusterIp',
   container_nameTaken: 'containerName',
+  rolloutCommand: 'rolloutCommand',
+  unknownCommand: 'unknownCommand',
   taintExists: 'taintExists',
   nodePortRange: 'nodePortRange',
   nodePortType: 'nodePortType',

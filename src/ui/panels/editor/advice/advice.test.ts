@@ -82,7 +82,12 @@ describe('a misplaced field', () => {
   };
   test.each([
     ['replicas', 'template:\n', '    replicas: 2\n', 'replicas belongs under spec.'],
-    ['replicas', 'labels:\n        app: web\n    spec:\n', '      replicas: 2\n', 'replicas belongs under spec.'],
+    [
+      'replicas',
+      'labels:\n        app: web\n    spec:\n',
+      '      replicas: 2\n',
+      'replicas belongs under the top-level spec, and not under spec.template.spec.',
+    ],
     ['replicas', 'metadata:\n', '  replicas: 2\n', 'replicas belongs under spec.'],
   ])('%s after %s', (place, after, line, sentence) => {
     const text = DEPLOYMENT.replace('  replicas: 2\n', '').replace(after, after + line);

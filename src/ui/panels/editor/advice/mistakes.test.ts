@@ -77,6 +77,8 @@ test.each<[text: string, line: number, says: string]>([
   [numbered((line) => `${line}\t`.padStart(7)), 1, 'line numbers'],
   [SHOP.replaceAll(/"(\*.*?)"/g, '$1'), 24, 'Put * on line 24 in quotes'],
   [SHOP.replace('---\n', ''), 12, 'overwrites the object above'],
+  [SHOP.replace('---', '--'), 12, 'exactly three dashes'],
+  [SHOP.replace('---', '-----'), 12, 'exactly three dashes'],
   [SHOP.replaceAll(/^ +/gm, ''), 4, 'indentation is lost'],
   [SHOP.replace('  image', 'image'), 22, 'image belongs under spec.containers'],
   [SHOP.replace('labels', '  labels'), 17, 'labels belongs under metadata'],

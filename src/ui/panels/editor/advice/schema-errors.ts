@@ -47,9 +47,9 @@ export class DocumentChecker {
   }
 
   private add(
-    key: 'meant' | 'belongs' | 'text' | 'bare' | 'list' | 'inList' | 'pairs' | 'fields',
+    key: 'meant' | 'belongs' | 'belongsAtTop' | 'text' | 'bare' | 'list' | 'inList' | 'pairs' | 'fields',
     [at, within]: readonly [Span, Span],
-    values: { readonly found: string; readonly meant?: string },
+    values: { readonly found: string; readonly meant?: string; readonly current?: string },
     mend?: readonly Edit[] | (() => string),
     misses?: string,
   ): void {
@@ -98,7 +98,12 @@ export class DocumentChecker {
       .map(([name]) => name);
     const near = nearest(found, free);
     const home = near === undefined ? findFieldParent(this.text, pair, found, spot, this.resolve) : undefined;
-    if (home) return this.add('belongs', spans, { found, meant: home.path }, home.mend, `${home.path}.${found}`);
+    if (home) {
+      // “Under spec” says nothing about a field in spec.template.spec.
+      const key = spot.path.split('.').includes(home.path, 1) ? 'belongsAtTop' : 'belongs';
+      return this.add(key, spans, { found, meant: home.path, current: spot.path }, home.mend, `${home.path}.${found}`);
+    }
+
     const labels = this.labelsAbove(pair, spot);
     if (labels && near === undefined) return this.add('belongs', spans, { found, meant: pathIn(spot, labels) });
     const wanted = free.filter((name) => spot.schema.required?.includes(name));
