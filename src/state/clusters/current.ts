@@ -22,6 +22,9 @@ export interface ClusterState {
   readonly copies: number;
 }
 
+/** The model has this very array as its inputs between the last update of one cluster and the first of another. */
+export const CLEARED_INPUTS: readonly SessionInput[] = [];
+
 export const useCluster = create<ClusterState>()(() => ({
   info: undefined,
   generation: 0,

@@ -8,7 +8,7 @@ import { useSaveStatus } from '../save-status.ts';
 import { requestPersistentStorage, webStorage } from '../storage.ts';
 import { closePreview, run, useWorld, worker } from '../world.ts';
 import { type LessonProgress, PREPARING } from './cluster.ts';
-import { type ReplayProgress, useCluster } from './current.ts';
+import { CLEARED_INPUTS, type ReplayProgress, useCluster } from './current.ts';
 import { type Change, type Cluster, ClusterLibrary, type NewCluster } from './library.ts';
 import { forgetPicture, savePictureSoon, showDefaultPicture, showSavedPicture } from './saved-picture.ts';
 
@@ -121,7 +121,7 @@ function replay(cluster: Cluster, needsNewWorker: boolean): Promise<boolean> {
     try {
       const update = await worker().open(config, session, (fraction) => progress({ fraction }));
       // Clear the inputs, or the terminal would confuse the new cluster's inputs with the previous cluster's at the same positions.
-      if (cluster !== displayed) useWorld.setState(({ model }) => ({ model: { ...model, inputs: [] } }));
+      if (cluster !== displayed) useWorld.setState(({ model }) => ({ model: { ...model, inputs: CLEARED_INPUTS } }));
       displayed = cluster;
       marks.clear();
       useWorld.setState({ replayProblem: update.divergence && { kind: 'diverged', ...update.divergence } });

@@ -2,7 +2,7 @@
 // from a button, a reload or a shared link.
 import i18next from 'i18next';
 import type { SkippedStep } from '../../../kubernetes/skipped-step.ts';
-import { useCluster } from '../../../state/clusters/current.ts';
+import { CLEARED_INPUTS } from '../../../state/clusters/current.ts';
 import { isWatching } from '../../../state/watch.ts';
 import { useLesson } from '../../../lessons/state.ts';
 import { type WorldState, useWorld, world } from '../../../state/store.ts';
@@ -24,8 +24,6 @@ const pendingCommands: { readonly written: string; readonly entry: number; found
 /** The session's inputs as they were last seen, and the entries that show them. */
 let seenInputs: readonly SessionInput[] = [];
 const entryOf = new Map<number, number>();
-/** The cluster that `seenInputs` belong to. */
-let seenGeneration = useCluster.getState().generation;
 /** By input index: the entries whose commands have printed their result. */
 const printedBy = new Map<number, number>();
 
@@ -36,20 +34,21 @@ const isSame = (a: SessionInput | undefined, b: SessionInput): boolean =>
 const setupCommandCount = (): number => useLesson.getState().lesson?.before.length ?? 0;
 
 function follow({ model: { inputs, outputs }, preview }: WorldState): void {
-  if (inputs === seenInputs || preview) return;
+  if (inputs === seenInputs) return;
+
+  // Opening another cluster or lesson undoes nothing, but the commands belong to the previous one.
+  if (inputs === CLEARED_INPUTS) for (const entry of [...entryOf.values(), ...printedBy.values()]) removeEntry(entry);
+  else if (preview) return;
+
   const same = inputs.findIndex((input, index) => !isSame(seenInputs[index], input));
   const kept = same < 0 ? inputs.length : same;
-  const { generation } = useCluster.getState();
   for (const [index, entry] of entryOf) {
     if (index < kept) continue;
-    // Opening another cluster or lesson undoes nothing.
-    if (generation === seenGeneration) changeEntry(entry, { undone: true });
-    else removeEntry(entry);
+    changeEntry(entry, { undone: true });
     entryOf.delete(index);
   }
   for (const index of printedBy.keys()) if (index >= kept) printedBy.delete(index);
   seenInputs = inputs;
-  seenGeneration = generation;
   showReopened(inputs, outputs);
   const first = Math.max(kept, setupCommandCount());
   for (const [index, { input, disabled }] of inputs.entries())

@@ -242,6 +242,8 @@ it('shows commands submitted by buttons, and strikes out undone ones', async () 
 it('does not call a command undone because another cluster was opened', async () => {
   const empty = await world.save();
   await type('kubectl create configmap first');
+  await world.input({ type: 'kubectl', args: ['get', 'configmaps'], files: [], looks: true });
+  await untilEnded(2);
   await importCluster(empty, { origin: 'link' });
   expect(entries()).toEqual([]);
 });
