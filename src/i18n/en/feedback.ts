@@ -9,7 +9,7 @@ export default {
     applyFailed: 'Applying {{name}} failed. The output below the editor, or in the terminal, says why.',
     applyRefused: 'Applying {{name}} failed: {{why}}.',
     belowEditor: 'The reason is below the editor.',
-    inTerminal: 'The reason is in the terminal.',
+    inTerminal: 'That command has a problem. The reason is in the terminal.',
     dottedKey: '“{{name}}” is a path, not one key. In YAML, each part goes on a line of its own, indented under the one before.',
     lookAlike: 'In “{{typed}}” you typed {{wrong}}, where the task has {{right}}: {{meant}}',
     otherAddress: 'You called {{typed}}, but the task is about {{meant}}.',
@@ -22,7 +22,8 @@ export default {
     immutable: '{{kind}} {{name}} already exists, and that field cannot be changed. Delete it, and apply again.',
     keptName: '{{kind}} {{name}} already exists, and that field cannot be changed. This task needs a new {{kind}}, with another name.',
     notFound: 'kubectl found no object of that kind named {{name}}. Check the name, the kind and the namespace.',
-    alreadyExists: '{{name}} already exists, so it cannot be created again. Change it, or delete it first.',
+    alreadyExists:
+      '{{name}} already exists, so it cannot be created again. Change it, or first remove it with “kubectl delete”, its kind and its name.',
     containerExists: 'A container named {{name}} already exists. Remove it first: docker rm -f {{name}}',
     containerNameTaken: 'Another container is already named {{name}}. Give the new one a different name.',
     noContainer: 'There is no container named {{name}}. “docker ps -a” lists them all.',
@@ -65,7 +66,7 @@ export default {
     restarting: 'The containers of {{name}} keep restarting.',
     noPods: '{{name}} now has no pods, so it cannot answer.',
     callFails: '{{name}} runs, but its call to another service fails.',
-    noEndpoints: 'Service {{name}} leads to no pod, so requests to it fail.',
+    noEndpoints: 'Service {{name}} can forward to no pod, so requests to it fail.',
     failedRequests: 'Visitors of {{name}} got errors. Failed requests: {{failed}}.',
   },
   effect: {

@@ -43,7 +43,7 @@ export default {
     replicas: '期望 {{desired}} 个，已创建 {{current}} 个',
     hint: '多个控制器运行在同一个进程里，各自比较实际状态与期望状态。',
     count: '{{count}} 个控制器',
-    idle: '现状与期望一致',
+    idle: '暂时无事可做',
     waiting: '{{count}} 个等待',
   },
   scheduler: {

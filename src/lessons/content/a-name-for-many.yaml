@@ -126,8 +126,8 @@ tasks:
               zh-CN: 连接被拒绝
             right: true
             because:
-              en: The customer’s node has no pod to forward to, and says so at once.
-              zh-CN: 顾客所在的节点没有 Pod 可以转发，于是立即拒绝。
+              en: The Service has no pod to forward to, so the customer’s node refuses at once.
+              zh-CN: Service 后面没有 Pod 可以转发，顾客所在的节点于是立即拒绝。
           - text:
               en: It is queued until a pod is back
               zh-CN: 排队等待，直到又有 Pod 可用

@@ -50,10 +50,16 @@ tasks:
           goal: &fast
             ran: { command: 'time docker run .*nginx', output: { matches: 'real\s+0m ?0\.' }, exitCode: 0 }
     hints:
-      - when: { output: { of: docker inspect web, exitCode: 0 } }
+      - when:
+          - &exists { output: { of: docker inspect web, exitCode: 0 } }
+          - not: { output: { of: 'docker inspect --format {{.Config.Image}} web', matches: 'nginx:1\.27$' } }
         text:
-          en: 'To try again, first free the name: `$ docker rm -f web`'
-          zh-CN: 想再试一次，先把名字腾出来：`$ docker rm -f web`
+          en: '`web` has another image than `nginx:1.27`, the one that was already downloaded. To try again, first free the name: `$ docker rm -f web`'
+          zh-CN: '`web` 用的不是事先下载好的镜像 `nginx:1.27`。想再试一次，先把名字腾出来：`$ docker rm -f web`'
+      - when: *exists
+        text:
+          en: 'The start of `web` must be timed with `time`, and `-d` must keep it running. To try again, first free the name: `$ docker rm -f web`'
+          zh-CN: 启动 `web` 时要用 `time` 计时，并用 `-d` 让它在后台运行。想再试一次，先把名字腾出来：`$ docker rm -f web`
     wanted:
       en: A running container of `nginx:1.27` named `web`, started with `time` on node-1.
       zh-CN: 在 node-1 上用 `time` 计时，启动一个名为 `web`、运行 `nginx:1.27` 的容器。
@@ -107,8 +113,8 @@ tasks:
     hints:
       - when: { ran: { command: docker run, exitCode: 125 } }
         text:
-          en: Docker could not start that container. After `--rm` comes the name of an image, in lower case, such as `ubuntu`.
-          zh-CN: Docker 没能启动这个容器。`--rm` 后面要写镜像的名字，全部小写，比如 `ubuntu`。
+          en: Docker could not start that container. After `--rm` comes the exact name of an image, such as `alpine`, `ubuntu` or `fedora`.
+          zh-CN: Docker 没能启动这个容器。`--rm` 后面要写镜像的准确名字，比如 `alpine`、`ubuntu` 或 `fedora`。
       - text:
           en: 'A command that is not a button is for you to type in the terminal. For example: `$ docker run --rm alpine uname -r`'
           zh-CN: 没有显示成按钮的命令，需要你自己在终端里输入。例如：`$ docker run --rm alpine uname -r`

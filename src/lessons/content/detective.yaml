@@ -127,8 +127,8 @@ tasks:
           en: '`livenessProbe` must line up with `image`. Change none of its values yet.'
           zh-CN: '`livenessProbe` 要和 `image` 对齐。里面的值先不要改。'
     wanted:
-      en: The probe applied as the colleague wrote it, until it has an effect on a pod.
-      zh-CN: 原样应用同事写的探针，等到它对 Pod 起作用。
+      en: The `livenessProbe` applied as the colleague wrote it, until it has an effect on a pod.
+      zh-CN: 原样应用同事写的 `livenessProbe`，等到它对 Pod 起作用。
     goal:
       objects: { kind: pods, selector: app=bakery, where: { 'status.containerStatuses[0].restartCount': { min: 1 } } }
     solution: *probe

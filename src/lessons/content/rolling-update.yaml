@@ -166,7 +166,7 @@ tasks:
       run: kubectl rollout undo deployment web
     learned:
       en: A rollback is an ordinary rollout to an older template. That is why old ReplicaSets are kept, scaled to zero. It changes the cluster, but not your file.
-      zh-CN: 回滚也是一次普通的更新，只是用回旧模板，所以旧的 ReplicaSet 会缩容到零并保留下来。回滚改的是集群里的对象，不是你的文件。
+      zh-CN: 回滚也是一次普通的更新，只是用回旧模板。每次更新后被换下的 ReplicaSet 只缩容到零而不删除，就是为了能够回滚。回滚改的是集群里的对象，不是你的文件。
 
   - ask:
       en: 'A rollback does not correct the file, so `nginx:1.82` may be applied again. Make that harmless: under `spec`, set `strategy.rollingUpdate.maxUnavailable` so that all four old pods stay. Apply it, with that typo.'

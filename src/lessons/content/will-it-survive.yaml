@@ -211,7 +211,15 @@ tasks:
           en: No visit fails when `web` gets a new version
           zh-CN: '`web` 发布新版本时，没有访问失败'
         goal:
-          trials: { kinds: [update], target: web, expect: unharmed }
+          # A stand-in without source code answers a probe on any port.
+          - any:
+              - objects: { kind: deployment, name: web, count: 0, where: { 'spec.template.spec.containers[0].readinessProbe': { matches: '"port":\d' } } }
+              - objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].readinessProbe': { matches: '"port":8080\b' } } }
+          - trials: { kinds: [update], target: web, expect: unharmed }
+        unmet:
+          - en: The real program listens only on port 8080. With a readiness probe on another port, its new pods would never be ready.
+            zh-CN: 真实的程序只监听 8080 端口。就绪探针检查别的端口，新 Pod 就永远不会就绪。
+          - null
       - text:
           en: No visit fails when a pod of `web` is deleted
           zh-CN: '`web` 的一个 Pod 被删除时，没有访问失败'
@@ -234,6 +242,10 @@ tasks:
       - actions: [{ apply: web.yaml, replace: [*replicas, *pause] }]
       - actions: [{ apply: web.yaml, replace: [*probe, *pause] }]
         fails: 2
+      - actions:
+          - apply: web.yaml
+            replace: [*replicas, *pause, { from: '          ports:', to: "          readinessProbe: {tcpSocket: {port: 80}}\n          ports:" }]
+        fails: 1
     learned:
       en: It took all three. A second replica answers meanwhile, the probe keeps visits from a pod that is starting, and the pause lets the proxies drop a pod before it stops.
       zh-CN: 三样缺一不可：第二个副本在此期间继续响应；探针不让访问落到还在启动的 Pod 上；preStop 等待让代理先摘除 Pod，再让它停止。
@@ -279,6 +291,6 @@ debrief:
   en: Ready pods show that an application works now, and only a failure shows whether it survives. Keep data in a claim, give a stateless tier a second replica, a readiness probe and a pause before it stops, and know which risks remain.
   zh-CN: Pod 就绪只说明应用此刻能用，扛不扛得住要经过故障才知道。把数据放进 PVC，给无状态的那一层加上第二个副本、就绪探针和停止前的等待，并且清楚还剩下哪些风险。
 ability:
-  en: Try an application against failures, and make it keep its data and its visits.
-  zh-CN: 用故障演练检验应用，并让它既不丢数据，也不丢访问。
+  en: Try an application against failures, and make it keep its data and lose fewer visits.
+  zh-CN: 用故障演练检验应用，让它保住数据、少丢访问。
 docs: /docs/concepts/workloads/pods/disruptions/

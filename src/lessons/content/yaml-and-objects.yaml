@@ -154,7 +154,7 @@ tasks:
       - actions: { apply: pair.yaml, replace: [{ from: "    - name: redis\n    - image: redis:7\n", to: '' }] }
     learned:
       en: 'Two items make two containers. A path counts items from 0, so an error about `spec.containers[1].image` means the second container. A short list also fits in brackets: `[a, b]`.'
-      zh-CN: 列表有两项，就是两个容器。路径里的序号从 0 开始，所以报错中的 `spec.containers[1].image` 指的是第二个容器。简短的列表也可以写成 `[a, b]`。
+      zh-CN: 列表有两项，就是两个容器。路径里的序号从 0 开始，所以如果报错里出现 `spec.containers[1].image`，指的就是第二个容器。简短的列表也可以写成 `[a, b]`。
 
   - ask:
       en: One file can hold several objects, with a line of `---` between them. An empty line is not enough. Separate the two pods in `two.yaml`, and apply it.

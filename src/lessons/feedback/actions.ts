@@ -121,9 +121,10 @@ export const changedBy = (run: Run): readonly string[] =>
 
 /** Returns the names of what a command has made: objects, a container with `--name`, or a release. */
 export function madeBy(run: Pick<ObservedInput, 'input' | 'output'>): readonly string[] {
-  const verb = verbOf(run.input);
-  if (verb === 'docker run') return /--name[ =](\S+)/.exec(wordsOf(run.input).join(' '))?.slice(1) ?? [];
-  return verb === 'helm install' ? namesPrinted(run, /^NAME: (\S+)$/gm) : createdBy(run);
+  // Docker may also be run through ssh.
+  const container = /\bdocker run .*?--name[ =](\S+)/.exec(wordsOf(run.input).join(' '))?.[1];
+  if (container !== undefined) return [container];
+  return verbOf(run.input) === 'helm install' ? namesPrinted(run, /^NAME: (\S+)$/gm) : createdBy(run);
 }
 
 /** Returns the names of the objects, containers or releases that a command has removed or stopped. */

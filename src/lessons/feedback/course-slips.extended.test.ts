@@ -53,6 +53,26 @@ test('a miss leads with the outage, and a corrected value is not blamed on the f
   expect(await act(allowing(0))).toBe('solved');
 });
 
+test('a container of another image is named, and removing it is no miss', async () => {
+  const { act } = await openTask('containers-and-vms', 1);
+  const run = 'ssh node-1 time docker run -d --name web';
+
+  expect(await act(`${run} nginx:latest`)).toMatchObject({ reason: { text: { en: expect.stringContaining('another image') } } });
+  expect(await act('docker rm -f web')).toEqual({ state: 'onTheWay' });
+  expect(await act(`${run} nginx:1.27`)).toBe('solved');
+});
+
+test('another kind of probe than the task’s is named', async () => {
+  const { act } = await openTask('detective', 2);
+  const changes = [
+    ['#liveness', 'readiness'],
+    ['#  httpGet', '  httpGet'],
+    ['#  period', '  period'],
+  ] as const;
+
+  expect(await act({ apply: 'bakery.yaml', changes })).toMatchObject({ reason: { code: 'slip', params: { meant: 'livenessProbe' } } });
+});
+
 test('a field that kubectl has taken from Helm is named, with the way on', async () => {
   const { act } = await openTask('helm-releases', 3);
   const upgrade = 'helm upgrade shop bitnami/nginx --set image.tag=1.27';

@@ -139,7 +139,9 @@ function otherWordInFile({ lesson, at, attempt }: Miss): (Slip & { readonly name
 function slipInFile(miss: Miss): Reason | undefined {
   const { typed, meant = '' } = otherWordInFile(miss) ?? {};
   const { ask, wanted } = miss.task;
-  return typed !== undefined && mentions(`${ask.en} ${wanted?.en}`, meant) ? { code: 'slip', params: { typed, meant } } : undefined;
+  // An address in the task does not state a label or another value, although it may have the same word.
+  const stated = `${ask.en} ${wanted?.en}`.replaceAll(/https?:\/\/\S+/g, '');
+  return typed !== undefined && mentions(stated, meant) ? { code: 'slip', params: { typed, meant } } : undefined;
 }
 
 /** Whether a word is the name of a new object, which the task leaves to the student. */

@@ -10,4 +10,4 @@ export function formatBytes(bytes: number): string {
 /** Formats millicores as `top` does, where one CPU is 100%. */
 export const formatCpu = (milli: number): string => `${Number((milli / 10).toFixed(milli < 10 ? 1 : 0))}%`;
 
-export const formatSeconds = (us: number): string => (us < 100_000 ? '< 0.1 s' : `${Number((us / 1e6).toFixed(1))} s`);
+export const formatSeconds = (us: number): string => (us < 1_000_000 ? '< 1 s' : `${Number((us / 1e6).toFixed(1))} s`);
