@@ -60,18 +60,21 @@ export function errorsOfLastInput({ input }: SessionInput): readonly string[] {
 export function usePointerCaption({ caption, result, findingId, inputIndex }: StoryFrame): Caption | undefined {
   const isTabbed = useTabbed();
   const feedback = useLesson((state) => (state.solved || state.hidesCauses ? undefined : state.feedback));
+  const hasChecklist = useLesson(({ items, solved, hidesCauses }) => items.length > 0 && !solved && !hidesCauses);
   const last = useWorld(({ model }) => (inputIndex === model.inputs.length - 1 ? model.inputs.at(-1) : undefined));
   const isErrorExplained =
     last !== undefined && feedback !== undefined && 'explainsErrorAt' in feedback && feedback.explainsErrorAt === last.position;
   const hasFailed = FAILURES.has(caption.code) || isErrorExplained;
   const ownErrors = hasFailed && last ? errorsOfLastInput(last) : [findingId];
   const place = usePlaceOfAdvice(({ errors }) => errors.some((error) => ownErrors.includes(error)));
-  if (isTabbed || !last || result !== 'problem' || (feedback?.state !== 'missed' && feedback?.state !== 'noProgress')) return undefined;
+  const judged = feedback?.state === 'missed' || feedback?.state === 'noProgress' ? feedback : undefined;
+  if (isTabbed || !last || result !== 'problem' || !(judged || hasChecklist)) return undefined;
 
-  const { reason } = feedback;
+  const reason = judged?.reason;
   const isBelowTask = hasFailed ? isErrorExplained : reason?.code === 'diagnosis' && reason.finding.id === findingId;
-  // Without a miss, the caption is the only word on what has happened to the application.
-  if (!isBelowTask && !(place && (hasFailed || feedback.state === 'missed'))) return undefined;
+  // Without a miss or a checklist, the caption is the only word on what has happened to the application.
+  const canPointToAdvice = place !== undefined && (hasFailed || hasChecklist || judged?.state === 'missed');
+  if (!isBelowTask && !canPointToAdvice) return undefined;
 
   return { code: hasFailed ? 'failed' : 'problem_hidden', params: { variant: place ?? 'belowTask' }, workloads: [] };
 }

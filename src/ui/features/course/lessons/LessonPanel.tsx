@@ -176,7 +176,7 @@ function TaskPanel(): React.JSX.Element | null {
   }, [at, solved, hints, judgement, chosen, prediction, isTabbed]);
   useEffect(() => {
     // If the focused button was removed, move the focus back to the lesson.
-    if (document.activeElement === document.body) place.current?.focus();
+    if (document.activeElement === document.body) place.current?.focus({ preventScroll: true });
   }, [at, hinted, hints, solved, prediction]);
   if (!lesson) return null;
   return (
