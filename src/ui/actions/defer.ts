@@ -9,6 +9,8 @@ const OPEN_TIMEOUT_MS = 12_000;
 const ANSWER_TIMEOUT_MS = 4_000;
 /** A busy browser may never report that it is idle. */
 const IDLE_TIMEOUT_MS = 5_000;
+/** Preloading waits this long after an input, because the next one often follows. */
+const INPUT_PAUSE_MS = 1_000;
 
 let endStartUp = (): void => undefined;
 const startUp = new Promise<void>((resolve) => {
@@ -35,12 +37,25 @@ function whenIdle(): Promise<unknown> {
   return new Promise((resolve) => void start(resolve, { timeout: IDLE_TIMEOUT_MS }));
 }
 
-export const whenNotPlaying = (): Promise<void> => until(useWorld, ({ playing }) => !playing);
+let lastInputMs = -Infinity;
+for (const type of ['pointerdown', 'keydown', 'input', 'wheel'])
+  globalThis.addEventListener?.(type, () => (lastInputMs = performance.now()), { capture: true, passive: true });
+
+/** Resolves when nothing plays and the user has paused. The browser also counts as idle while an action waits for the worker. */
+export async function whenUserIsIdle(): Promise<void> {
+  for (;;) {
+    await until(useWorld, ({ playing }) => !playing);
+
+    const remainingMs = lastInputMs + INPUT_PAUSE_MS - performance.now();
+    if (remainingMs <= 0) return;
+    await delay(remainingMs);
+  }
+}
 
 /** Does long work ahead of need. Each item gets a task of its own, which waits for playback, input and drawing. */
 export async function forEachWhenIdle<Item>(items: readonly Item[], work: (item: Item) => unknown): Promise<void> {
   for (const item of items) {
-    await whenNotPlaying();
+    await whenUserIsIdle();
     await whenIdle();
     work(item);
   }

@@ -4,6 +4,7 @@ import { startTranslations } from '../../../i18n/index.ts';
 import { LESSON_IDS } from '../../../lessons/content/course.ts';
 import { parseLesson } from '../../../lessons/format/parse.ts';
 import { useWorld } from '../../../state/store.ts';
+import { whenUserIsIdle } from '../../actions/defer.ts';
 
 vi.mock('../../../lessons/format/parse.ts', () => ({ parseLesson: vi.fn<() => object>(() => ({})) }));
 
@@ -37,4 +38,21 @@ test('preloading the course parses one lesson in each idle period, and waits dur
   expect(courseLessons()).toHaveLength(LESSON_IDS.length);
   await beIdle();
   expect(parsedCount()).toBe(LESSON_IDS.length);
+});
+
+test('preloading waits for as long as the user moves a slider', async () => {
+  vi.useFakeTimers();
+  const preload = vi.fn<() => void>();
+  const move = () => document.body.dispatchEvent(new Event('input', { bubbles: true }));
+
+  move();
+  void whenUserIsIdle().then(preload);
+  for (let count = 0; count < 10; count++) {
+    await vi.advanceTimersByTimeAsync(300);
+    move();
+  }
+  expect(preload).not.toHaveBeenCalled();
+
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(preload).toHaveBeenCalledOnce();
 });

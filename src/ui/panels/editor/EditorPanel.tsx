@@ -4,7 +4,7 @@ import { useEditorShown } from '../../actions/explained.ts';
 import { useShownFindings } from '../../actions/findings.ts';
 import type { Language } from '../../../i18n/index.ts';
 import { useWorld } from '../../../state/store.ts';
-import { downloadLater, whenNotPlaying } from '../../actions/defer.ts';
+import { downloadLater, whenUserIsIdle } from '../../actions/defer.ts';
 import { Button } from '../../kit/Button.tsx';
 import { isImeKey } from '../../kit/ime.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
@@ -74,7 +74,7 @@ function useFullEditor(): Loading {
           (module) => whenNotComposing(() => setLoading({ kind: 'ready', Full: module.MonacoText })),
           () => setLoading({ kind: 'failed' }),
         )
-        .then(() => preloadLazyModules(whenNotPlaying)),
+        .then(() => preloadLazyModules(whenUserIsIdle)),
     );
   }, []);
   return loading;
