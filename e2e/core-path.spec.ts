@@ -20,9 +20,11 @@ test('the end of the core path says so, and the course page leads with that path
     await page.getByTestId('lesson-show').click();
     await page.getByTestId('lesson-next').click();
   }
+  await page.setViewportSize({ width: 1366, height: 768 });
   await page.getByTestId('lesson-option-0').click();
   await page.getByTestId('lesson-next').click();
   await expect(page.getByTestId('lesson-debrief')).toContainText('the end of the core path');
+  for (const testId of ['lesson-debrief', 'lesson-again']) await expect(page.getByTestId(testId)).toBeInViewport({ ratio: 1 });
 
   await expect(page.getByTestId('lesson-ability')).toContainText('You can now: Try an application against failures');
   await expect(page.getByTestId('lesson-core-place')).toContainText(/lesson 19 of \d+, with 1 finished/);

@@ -1,6 +1,6 @@
 // The outcomes that say what an action means now, by topic.
 export default {
-  command_dryRun: 'This was a dry run, so nothing was stored.',
+  command_dryRun: 'This was a dry run, so nothing was stored in the cluster.',
   command_alreadySo: 'Nothing had to change: the cluster is already as you asked.',
   command_revisionOnly: 'Helm updated its record of the release. None of the release’s objects had to change.',
   command_local: 'This command runs on your own computer, and changes nothing in the cluster.',

@@ -43,7 +43,7 @@ export default {
     cluster: '集群',
     dns: '把名字解析成地址',
     listens: '监听 {{ports}}',
-    viaNode: '这次经由 {{node}}',
+    viaNode: '经由 {{node}}',
     noDoor: '没有入口',
     client: '任意客户端访问',
     pending: '尚无地址',

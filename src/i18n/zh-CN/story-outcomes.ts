@@ -1,5 +1,5 @@
 export default {
-  command_dryRun: '这只是一次试运行，没有保存任何内容。',
+  command_dryRun: '这只是一次试运行，集群里没有保存任何内容。',
   command_alreadySo: '无需改动：集群已处于期望状态。',
   command_revisionOnly: 'Helm 更新了这个 Release 的记录，Release 里的对象都不需要改动。',
   command_local: '这条命令只在你自己的电脑上运行，不会改变集群。',

@@ -213,8 +213,8 @@ tasks:
       zh-CN: 这些 Pod 还需要一个 Service。按路径查一查它有哪些字段：`$ kubectl explain service.spec.ports`。其中有一个标着 `-required-`（必填），填入它的名字。
     hints:
       - text:
-          en: 'Scroll up in the output, or filter it: `$ kubectl explain service.spec.ports | grep required-`'
-          zh-CN: 向上翻看输出，或者过滤一下：`$ kubectl explain service.spec.ports | grep required-`
+          en: 'A field’s name begins its line, and the word in angle brackets is its type. To find the line, filter the output: `$ kubectl explain service.spec.ports | grep required-`'
+          zh-CN: 每行开头是字段的名字，尖括号里是它的类型。可以过滤输出，找到那一行：`$ kubectl explain service.spec.ports | grep required-`
     wanted:
       en: In the answer box, the field that is marked `-required-`.
       zh-CN: 在答案框里填入标有 `-required-` 的字段。
