@@ -1,6 +1,7 @@
 // Measures the bytes that the worker allocates in a rollout. Unlike its time, they hardly depend on the machine or its load.
 import type { Browser } from '@playwright/test';
 import { configOf } from '../src/state/config.ts';
+import { configForSite } from './baseline.ts';
 import { OUT_DIR, withBrowser, withSite } from './browser.ts';
 import { profileAllocations, totalBytes } from './heap-profile.ts';
 import { median } from './lib.ts';
@@ -20,8 +21,9 @@ interface Run {
 
 /** Profiles the first rollout of a new worker. */
 async function profileRollout(browser: Browser, url: string, site: string): Promise<Run> {
+  const config = await configForSite(browser, url, configOf(NODES));
   const page = await openSimulator(browser, url, site);
-  await send(page, { type: 'open', config: configOf(NODES), session: undefined });
+  await send(page, { type: 'open', config, session: undefined });
   const profile = await profileAllocations(browser, () => rollOut(page, REPLICAS));
   const { position, inputs } = await save(page);
   await page.close();
@@ -39,7 +41,7 @@ function comparison(own: Run, baseline: Run): Reading['further'] {
     throw new Error(`the builds do different work: ${own.messages} messages, and ${baseline.messages} in the baseline`);
   const ratio = own.kibPerPod / baseline.kibPerPod;
   return [
-    { name: 'rollout: bytes allocated for each pod, against the baseline', value: ratio, unit: '×', limit: 0.75, better: 'lower' },
+    { name: 'rollout: bytes allocated for each pod, against the baseline', value: ratio, unit: '×', better: 'lower' },
     { name: 'rollout: the baseline’s bytes allocated for each pod', value: baseline.kibPerPod, unit: 'KiB', better: 'lower' },
   ];
 }

@@ -1,8 +1,9 @@
 // Measures the Scheduling view's picture in large clusters.
 import type { Browser, Page } from '@playwright/test';
 import { writeFile } from '../e2e/world.ts';
+import { againstBaseline } from './baseline.ts';
 import { frameTimes, TIMEOUT_MS, waitUntilUsable, VIEWPORT, withBrowser } from './browser.ts';
-import { percentile } from './lib.ts';
+import { type Reading, percentile } from './lib.ts';
 
 const CHANGES = 40;
 const STEP_MS = 250;
@@ -51,8 +52,8 @@ function timeRequestChange(millicores: number): Promise<number> {
 }
 
 /** Measures a what-if redraw. The request alternates between fitting and not fitting any node, so that every verdict changes. */
-export function whatIfRedrawMs(): Promise<number> {
-  return withBrowser(async (browser, url) => {
+export function whatIfRedrawMs(): Promise<Reading> {
+  return againstBaseline('decision: p95 what-if redraw', async (browser, url) => {
     const page = await openDecision(browser, url, 100);
     await page.getByTestId('decision-what-if').click();
     await page.locator('[data-verdict=chosen]').waitFor();

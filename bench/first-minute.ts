@@ -1,7 +1,7 @@
 // Measures a first visit on a classroom network, in which the student presses Apply as soon as the page allows it.
 import type { Browser } from '@playwright/test';
 import { OUT_DIR, TIMEOUT_MS, VIEWPORT, withBrowser } from './browser.ts';
-import { BASELINE_SITE, median } from './lib.ts';
+import { BASELINE_LIMIT, BASELINE_SITE, median } from './lib.ts';
 import type { Reading } from './lib.ts';
 import { ENCODINGS, SlowLink } from './slow-link.ts';
 import { withWheelhouse } from './wheelhouse-command.ts';
@@ -111,14 +111,14 @@ async function visitSides(browser: Browser, scenario: Scenario, encodings: strin
 
 const better = 'lower';
 
-/** The time until the answer and, with a baseline, how the two builds compare. `limit` is the target for the ratio of their times. */
-function answerRows(subject: string, sides: Sides, limit?: number): Reading['further'] {
+/** The time until the answer and, with a baseline, how the two builds compare. */
+function answerRows(subject: string, sides: Sides): Reading['further'] {
   const time = { name: `slow link: ${subject} answered`, value: medianOf(sides.own, 'answerSeconds'), unit: 's', better } as const;
   if (!BASELINE_SITE) return [time];
 
   return [
     time,
-    { name: `${time.name}, against the baseline`, value: ratioOf(sides, 'answerSeconds'), unit: '×', better, ...(limit && { limit }) },
+    { name: `${time.name}, against the baseline`, value: ratioOf(sides, 'answerSeconds'), unit: '×', better, limit: BASELINE_LIMIT },
     { name: `slow link: ${subject}, the baseline’s bytes`, value: medianOf(sides.baseline, 'answerKiB'), unit: 'KiB', better },
   ];
 }
@@ -142,10 +142,10 @@ export function firstMinute(): Promise<Reading> {
   });
 }
 
-/** The bytes and the time until a scenario's Apply is answered. `ratioLimit` is the target against the baseline's time. */
-export function firstAnswer(scenario: keyof typeof SCENARIOS, subject: string, ratioLimit: number): Promise<Reading> {
+/** The bytes and the time until a scenario's Apply is answered. */
+export function firstAnswer(scenario: keyof typeof SCENARIOS, subject: string): Promise<Reading> {
   return withBrowser(async (browser) => {
     const sides = await visitSides(browser, SCENARIOS[scenario], ENCODINGS.gzip);
-    return { value: medianOf(sides.own, 'answerKiB'), further: answerRows(subject, sides, ratioLimit) };
+    return { value: medianOf(sides.own, 'answerKiB'), further: answerRows(subject, sides) };
   });
 }

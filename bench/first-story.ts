@@ -1,7 +1,8 @@
 // Measures the page's start-up, and the long frames of the first story on a slow computer.
 import type { Browser, Page } from '@playwright/test';
-import { TIMEOUT_MS, VIEWPORT, waitUntilStarted, withBrowser, withSite } from './browser.ts';
-import { BASELINE_SITE, median } from './lib.ts';
+import { againstBaseline } from './baseline.ts';
+import { TIMEOUT_MS, VIEWPORT, waitUntilStarted, withBrowser } from './browser.ts';
+import { median } from './lib.ts';
 import type { Reading } from './lib.ts';
 
 const VISITS = 3;
@@ -36,42 +37,19 @@ function playFirstStory(): Promise<number[]> {
   });
 }
 
-/** Returns the long frames of one visit. It relies only on test ids that the baseline has too. */
-function longFrames(browser: Browser, url: string): Promise<readonly number[]> {
+/** Counts the long frames of one visit. It relies only on test ids that the baseline has too. */
+function countLongFrames(browser: Browser, url: string): Promise<number> {
   return withPage(browser, async (page) => {
     await page.goto(url);
     await waitUntilStarted(page);
 
     const devTools = await page.context().newCDPSession(page);
     await devTools.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
-    return (await page.evaluate(playFirstStory)).filter((ms) => ms > LONG_FRAME_MS);
+    return (await page.evaluate(playFirstStory)).filter((ms) => ms > LONG_FRAME_MS).length;
   });
 }
 
-/** Counts the first story's long frames. With BASELINE_SITE, the visits alternate between this build and that one. */
-export function firstStoryFrames(): Promise<Reading> {
-  return withBrowser(async (browser, url) => {
-    const own: (readonly number[])[] = [];
-    const baseline: (readonly number[])[] = [];
-    for (let visit = 0; visit < VISITS; visit++) {
-      own.push(await longFrames(browser, url));
-      if (BASELINE_SITE) baseline.push(await withSite(BASELINE_SITE, (baselineUrl) => longFrames(browser, baselineUrl)));
-    }
-
-    const value = median(own.map(({ length }) => length));
-    if (!BASELINE_SITE) return { value, further: [] };
-
-    const baselineCount = median(baseline.map(({ length }) => length));
-    const ratio = value / Math.max(1, baselineCount);
-    return {
-      value,
-      further: [
-        { name: 'first story: frames over 100 ms, against the baseline', value: ratio, unit: '×', limit: 0.5, better },
-        { name: 'first story: the baseline’s frames over 100 ms', value: baselineCount, unit: 'frames', better },
-      ],
-    };
-  });
-}
+export const firstStoryFrames = (): Promise<Reading> => againstBaseline('first story: frames over 100 ms', countLongFrames);
 
 /** Runs in the page. Measures every frame, and marks those in which the editor shows the file. */
 function markStartUp(): void {

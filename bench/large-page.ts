@@ -5,6 +5,7 @@ import type { SavedSession } from '../src/protocol/index.ts';
 import { configOf } from '../src/state/config.ts';
 import { encodeSession } from '../src/state/share.ts';
 import { WorldHost } from '../src/worker/host.ts';
+import { againstBaseline } from './baseline.ts';
 import { VIEWPORT, factLocator, frameTimes, waitUntilUsable, withBrowser } from './browser.ts';
 import { peakMiB } from './chromium-worker.ts';
 import { percentile } from './lib.ts';
@@ -40,9 +41,9 @@ async function rollOutInPage(browser: Browser, url: string, nodes: number, pods:
   }
 }
 
-export function tenThousandPodsMiB(): Promise<number> {
-  return withBrowser(async (browser, url) => {
-    const link = linkTo(url, await emptySession(browser, url, largeConfig(1_000)));
+export function tenThousandPodsMiB(): Promise<Reading> {
+  return againstBaseline('scale: peak memory', async (browser, url, site) => {
+    const link = linkTo(url, await emptySession(browser, url, site, largeConfig(1_000)));
     return peakMiB(browser, () => rollOutInPage(browser, link, 1_000, 10_000));
   });
 }

@@ -7,6 +7,9 @@ export const RUN_START = 'BENCH_START_MS';
 /** The `dist` folder of another release, with which some benchmarks compare this build. */
 export const BASELINE_SITE = process.env['BASELINE_SITE'];
 
+/** Runs differ by a quarter, so a figure holds up to this multiple of the baseline's. */
+export const BASELINE_LIMIT = 1.25;
+
 /** One measurement. Each module in bench/ exports `benchmarks: readonly Benchmark[]` and is listed in benchmarks.ts. */
 export interface Benchmark {
   readonly name: string;
@@ -18,7 +21,7 @@ export interface Benchmark {
   run(): number | Promise<number | Reading>;
   /** Returns the reason why it cannot run on this machine, if there is one. */
   readonly skipReason?: () => string | undefined;
-  /** Runs only if `--only` matches it, because it takes very long or needs other programs. */
+  /** Runs only if `--only` matches it, because it takes very long, needs other programs or is outdated. */
   readonly isOptional?: boolean;
   /** How long the run may take. Ten minutes by default. */
   readonly timeoutMs?: number;

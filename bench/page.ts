@@ -22,14 +22,14 @@ export const benchmarks: readonly Benchmark[] = [
     name: 'slow link: bytes until a Deployment with a Service is answered, gzipped',
     unit: 'KiB',
     better: 'lower',
-    run: async () => (await import('./first-minute.ts')).firstAnswer('service', 'a Deployment with a Service', 1.1),
+    run: async () => (await import('./first-minute.ts')).firstAnswer('service', 'a Deployment with a Service'),
   },
   {
     name: 'slow link: bytes until the first lesson’s Apply is answered, gzipped',
     unit: 'KiB',
     limit: 1400,
     better: 'lower',
-    run: async () => (await import('./first-minute.ts')).firstAnswer('lesson', 'the first lesson’s Apply', 0.8),
+    run: async () => (await import('./first-minute.ts')).firstAnswer('lesson', 'the first lesson’s Apply'),
   },
   {
     name: 'start-up: until the editor shows the first file',

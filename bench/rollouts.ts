@@ -4,6 +4,7 @@ import type { Browser, Page } from '@playwright/test';
 import { build } from 'esbuild';
 import type { Command, Reply, SavedSession, WorldConfig } from '../src/protocol/index.ts';
 import { RAISED_RATE_LIMITS, configOf } from '../src/state/config.ts';
+import { againstBaseline, configForSite } from './baseline.ts';
 import { OUT_DIR, withBrowser } from './browser.ts';
 import { openWorker, workerCpuSeconds } from './chromium-worker.ts';
 import { median } from './lib.ts';
@@ -42,9 +43,9 @@ export async function save(page: Page): Promise<SavedSession> {
 }
 
 /** Boots a cluster in a page of its own, and returns its saved session. */
-export async function emptySession(browser: Browser, url: string, config: WorldConfig): Promise<SavedSession> {
-  const page = await openSimulator(browser, url);
-  await send(page, { type: 'open', config, session: undefined });
+export async function emptySession(browser: Browser, url: string, site: string, config: WorldConfig): Promise<SavedSession> {
+  const page = await openSimulator(browser, url, site);
+  await send(page, { type: 'open', config: await configForSite(browser, url, config), session: undefined });
   const session = await save(page);
   await page.close();
   return session;
@@ -91,10 +92,11 @@ async function bundlePeer(): Promise<void> {
 
 const seconds = (name: string, value: number): Reading['further'][number] => ({ name, value, unit: 's CPU', better: 'lower' });
 
-async function rolloutsInNewWorker(browser: Browser, url: string, count: number): Promise<readonly number[]> {
-  const page = await openSimulator(browser, url);
+async function rolloutsInNewWorker(browser: Browser, url: string, count: number, site = OUT_DIR): Promise<readonly number[]> {
+  const config = await configForSite(browser, url, configOf(3));
+  const page = await openSimulator(browser, url, site);
   const runs: number[] = [];
-  for (let run = 0; run < count; run++) runs.push(await rolloutSeconds(browser, page, configOf(3), 300));
+  for (let run = 0; run < count; run++) runs.push(await rolloutSeconds(browser, page, config, 300));
   await page.close();
   return runs;
 }
@@ -105,13 +107,13 @@ async function warmSeconds(browser: Browser, url: string): Promise<number> {
 }
 
 /** Measures 300 replicas on 3 nodes: a worker's first rollout, and a rollout after ten warm-ups. */
-export function smallRollout(): Promise<Reading> {
-  return withBrowser(async (browser, url) => {
-    const firsts: number[] = [];
-    for (let run = 0; run < FIRST_RUNS; run++) firsts.push(...(await rolloutsInNewWorker(browser, url, 1)));
-    const warm = await warmSeconds(browser, url);
-    return { value: median(firsts), further: [seconds('rollout: 300 replicas on 3 nodes, warm', warm)] };
+export async function smallRollout(): Promise<Reading> {
+  const { value, further } = await againstBaseline('rollout: the first', async (browser, url, site) => {
+    const [first = NaN] = await rolloutsInNewWorker(browser, url, 1, site);
+    return first;
   });
+  const warm = await withBrowser(warmSeconds);
+  return { value, further: [...further, seconds('rollout: 300 replicas on 3 nodes, warm', warm)] };
 }
 
 /** Compares the same two rollouts with the peer's first. The two simulators take turns in one browser. */

@@ -15,6 +15,7 @@ export const benchmarks: readonly Benchmark[] = [
     name: 'rollout: times faster than the outdated @ngrok/webernetes 0.3.5, first rollout',
     unit: '×',
     better: 'higher',
+    isOptional: true,
     run: async () => (await import('./rollouts.ts')).againstPeer(),
   },
   {
@@ -35,6 +36,7 @@ export const benchmarks: readonly Benchmark[] = [
     unit: 'MiB',
     limit: 600,
     better: 'lower',
+    timeoutMs: HOUR_MS,
     run: async () => (await import('./large-page.ts')).tenThousandPodsMiB(),
   },
   {

@@ -18,6 +18,11 @@ describe('--only', () => {
     expect(only('LARGEST')).toEqual({ names: [largest], notes: [] });
   });
 
+  it('compares with the outdated peer only when asked', () => {
+    expect(only('').names.join()).not.toContain('webernetes');
+    expect(only('webernetes').names).toEqual([expect.stringContaining('webernetes')]);
+  });
+
   it.each(RELEASED_NAMES)('runs or explains the released name "%s"', (name) => {
     const { names, notes } = only(name);
     const isExplained = notes.some((note) => note.startsWith(`"${name}" `));
