@@ -130,14 +130,9 @@ tasks:
   - ask:
       en: 'Run a second program inside the container to request a page from the web server: `kubectl exec hello -- curl -s http://hello`'
       zh-CN: 在容器里再运行一个程序，向 Web 服务器请求网页：`kubectl exec hello -- curl -s http://hello`
-    hints:
-      - when: { ran: { command: 'exec .*(localhost|127\.0\.0\.1)', exitCode: 0 } }
-        text:
-          en: Wheelhouse does not log requests to `localhost` here. Use `http://hello`.
-          zh-CN: Wheelhouse 在这里不记录发往 `localhost` 的请求，请改用 `http://hello`。
     wanted:
-      en: A request to `http://hello` in the pod’s log.
-      zh-CN: Pod 的日志里有一条发往 `http://hello` 的请求。
+      en: A request to `http://hello` in the pod’s log. Wheelhouse does not log requests to `localhost` here.
+      zh-CN: Pod 的日志里有一条发往 `http://hello` 的请求。Wheelhouse 在这里不记录发往 `localhost` 的请求。
     clues:
       objects: { kind: pod, name: hello }
     goal:
