@@ -234,6 +234,11 @@ export const RULE_SCENARIOS: Readonly<Record<string, RuleScenario>> = {
     ],
     probe: IMAGES,
   },
+  dockerfileQuotes: {
+    savedBy: FIFTH,
+    commands: [ssh(String.raw`cd /root; printf 'FROM busybox\nENV GREETING="Hello\n' > Dockerfile; docker build -t mine .`)],
+    probe: IMAGES,
+  },
   invalidOptions: { savedBy: FIFTH, commands: [runOnce('ls -y /')] },
   negatedTags: { savedBy: FIFTH, commands: [kubectl('run web --image=ghcr.io/acme/shop:not-a-version')] },
   nodeExports: {
