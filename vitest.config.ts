@@ -55,13 +55,21 @@ class LongFilesFirst extends BaseSequencer {
 const NO_WEB_STORAGE = ['--no-experimental-webstorage'].filter((flag) => process.allowedNodeEnvironmentFlags.has(flag));
 /** Node 26 warns of the loader's `module.register` in every process, but Node 20 lacks its successor. */
 const NATIVE_LOADER = ['--disable-warning=DEP0205', '--import', new URL('tools/native-loader.mjs', import.meta.url).href];
+/**
+ * Every core runs tests, so V8's background threads only take time from them. On Node 20 they take a quarter, unless it collects
+ * garbage less often and optimises only the hottest functions.
+ */
+const V8_FLAGS = [
+  '--max-semi-space-size=64',
+  ...(process.versions.node.startsWith('20.') ? ['--heap-growing-percent=200', '--single-threaded-gc', '--interrupt-budget=700000'] : []),
+];
 
 export default defineConfig({
   test: {
     environment: 'node',
     // By default one core is left idle, which on a machine with two is half of it.
     maxWorkers: '100%',
-    execArgv: ['--enable-source-maps', '--max-semi-space-size=64', ...NO_WEB_STORAGE, ...NATIVE_LOADER],
+    execArgv: ['--enable-source-maps', ...V8_FLAGS, ...NO_WEB_STORAGE, ...NATIVE_LOADER],
     server: { deps: { external: [NATIVE_MODULES] } },
     sequence: { sequencer: LongFilesFirst },
     // A limit for what hangs, not for what is slow: the machine may be busy.

@@ -3,9 +3,10 @@
  * another's. The last line is "N passed, N failed, N skipped": the tests of the test runners, and one for each other step.
  * `--extended` runs the other suite (see test-suites.ts).
  * `--changed [BASE]` runs only the static checks and the unit tests that a change affects.
+ * WHEELHOUSE_REUSE_BUILD=1 tests the page that is already in dist/.
  */
 import { spawn } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { delimiter, resolve } from 'node:path';
 import { changedSources } from './changed-files.mjs';
 
@@ -117,13 +118,14 @@ mkdirSync('.cache/reports', { recursive: true });
  */
 async function runSuite(suite, steps) {
   process.env['TEST_SUITE'] = suite;
-  const [build, ...others] = await Promise.all([BUILD, ...steps].map(run));
+  const reusesBuild = process.env['WHEELHOUSE_REUSE_BUILD'] === '1' && existsSync('dist/index.html');
+  const finished = await Promise.all((reusesBuild ? steps : [...steps, BUILD]).map(run));
+
   // Run the browser tests alone, because a page that is short of CPU behaves differently.
-  const browser =
-    build.failed > 0
-      ? { title: `${BROWSER_TESTS.title} (not run: no build)`, passed: 0, failed: 1, skipped: 0, seconds: 0 }
-      : await run(BROWSER_TESTS);
-  return [...others, build, browser];
+  const browser = finished.some(({ title, failed }) => title === BUILD.title && failed > 0)
+    ? { title: `${BROWSER_TESTS.title} (not run: no build)`, passed: 0, failed: 1, skipped: 0, seconds: 0 }
+    : await run(BROWSER_TESTS);
+  return [...finished, browser];
 }
 
 function runChanged(base) {
