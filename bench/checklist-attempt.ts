@@ -1,7 +1,7 @@
 // Records the commands that the page sends to its worker while a student works through a challenge or a puzzle at normal speed.
 import { contextOf } from '../src/lessons/goals/check.ts';
 import { targetsOf } from '../src/lessons/goals/targets.ts';
-import { type Act, type Deed, type Lesson, filesAfter, filesBefore, inputOf } from '../src/lessons/lesson.ts';
+import { type Act, type ActionTask, type Lesson, filesAfter, filesBefore, inputOf } from '../src/lessons/lesson.ts';
 import { TaskPlayback } from '../src/lessons/playback-rules.ts';
 import type { ClusterDriver } from '../src/lessons/run/driver.ts';
 import { setUp } from '../src/lessons/run/solve.ts';
@@ -19,7 +19,7 @@ export interface SentCommand {
 const STEPS_MAX = 150;
 
 /** Returns the main queries that the task's view repeats after each step. */
-function viewQueries(lesson: Lesson, task: Deed): readonly Query[] {
+function viewQueries(lesson: Lesson, task: ActionTask): readonly Query[] {
   const { name, section } = task.view ?? lesson.view;
   const showSystem = false;
   if (name === 'apps' && section === 'roles') return [{ type: 'appRoles', showSystem }];

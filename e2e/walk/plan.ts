@@ -2,7 +2,7 @@
 import type { Language } from '../../src/i18n/index.ts';
 import { splitCommand } from '../../src/lessons/format/command.ts';
 import { conditionsOf } from '../../src/lessons/goals/goal.ts';
-import { type Act, type Deed, type Lesson, type Look, type Task } from '../../src/lessons/lesson.ts';
+import { type Act, type ActionTask, type Lesson, type Look, type Task } from '../../src/lessons/lesson.ts';
 import { appliedFile, filesAfter, filesBefore } from '../../src/lessons/lesson.ts';
 import { PROMPT, RUNNABLE, WAIT } from '../../src/lessons/tools.ts';
 import type { FileText } from '../../src/protocol/index.ts';
@@ -75,7 +75,7 @@ export function usualSteps(lesson: Lesson, at: number, task: Task): readonly Ste
   return task.kind === 'look' ? [...steps, ...LOOKS[task.at]] : steps;
 }
 
-function typedAnswer({ goal }: Deed): readonly Step[] {
+function typedAnswer({ goal }: ActionTask): readonly Step[] {
   const answer = conditionsOf(goal).find((each) => each.answer)?.answer;
   if (!answer) return [];
   return [giveAnswer(answer.from === undefined ? String([answer.is].flat()[0]) : { from: answer.from })];

@@ -117,7 +117,7 @@ interface TaskBase {
 }
 
 /** A task to carry out in the cluster. */
-export interface Deed extends TaskBase {
+export interface ActionTask extends TaskBase {
   readonly kind: 'deed';
   /** With a checklist, the goals of the items that are checked in the cluster itself. */
   readonly goal: Goal;
@@ -148,7 +148,7 @@ export interface Question extends TaskBase, Choice {
   readonly kind: 'question';
 }
 
-export type Task = Deed | Look | Question;
+export type Task = ActionTask | Look | Question;
 
 export interface Lesson {
   /**

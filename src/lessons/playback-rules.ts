@@ -8,7 +8,7 @@ import type { OpenTask } from './feedback/reason.ts';
 import { type TaskContext, checkGoal, observeInputs, willHold } from './goals/check.ts';
 import { type TaskCheck, checkTask } from './goals/checklist.ts';
 import { type Goal, hasCondition } from './goals/goal.ts';
-import type { Deed, Lesson } from './lesson.ts';
+import type { ActionTask, Lesson } from './lesson.ts';
 
 type Cluster = Pick<WorldClient, 'query'>;
 
@@ -71,7 +71,7 @@ export class TaskPlayback {
     this.context = context;
   }
 
-  private get openTask(): Deed | undefined {
+  private get openTask(): ActionTask | undefined {
     const task = this.lesson.tasks[this.at];
     return task?.kind === 'deed' && !this.solvedAt ? task : undefined;
   }
@@ -140,7 +140,7 @@ export class TaskPlayback {
     if (isOver || !(await this.laterGoalHolds(position))) this.solvedAt ??= now.at;
   }
 
-  private async holdsAt(position: number, task: Deed): Promise<boolean> {
+  private async holdsAt(position: number, task: ActionTask): Promise<boolean> {
     if (this.atRest?.position === position) return this.atRest.holds;
 
     const holds = await willHold(task, this.cluster, this.context(), position);

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Act, Deed } from './lesson.ts';
+import type { Act, ActionTask } from './lesson.ts';
 import { firstPanelOf, toolsOf } from './tools.ts';
 
 const lesson = { files: [{ name: 'app.yaml', text: '' }] };
-const task = (ask: string, ...solution: Act[]): Deed =>
-  ({ kind: 'deed', ask: { en: ask, 'zh-CN': ask }, solution }) as Partial<Deed> as Deed;
+const task = (ask: string, ...solution: Act[]): ActionTask =>
+  ({ kind: 'deed', ask: { en: ask, 'zh-CN': ask }, solution }) as Partial<ActionTask> as ActionTask;
 
 test.each([
   [task('Run `kubectl get pods`.'), ['terminal']],

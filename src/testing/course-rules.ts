@@ -5,7 +5,7 @@ import { mayBeLook } from '../lessons/feedback/actions.ts';
 import { splitCommand } from '../lessons/format/command.ts';
 import type { ValidDocument } from '../lessons/format/schema.ts';
 import { hasCondition } from '../lessons/goals/goal.ts';
-import { type Act, type Choice, type Deed, type Lesson, type Task, type Text, inputOf } from '../lessons/lesson.ts';
+import { type Act, type Choice, type ActionTask, type Lesson, type Task, type Text, inputOf } from '../lessons/lesson.ts';
 import { PROMPT, RUNNABLE, WAIT } from '../lessons/tools.ts';
 
 export const isExercise = ({ id }: Lesson): boolean => /^(?:challenge|puzzle)-/.test(id);
@@ -88,7 +88,7 @@ export function unshownCommands(lessons: readonly Lesson[]): readonly string[] {
 }
 
 /** Counts the actions of a solution that change the cluster, and the answer. */
-function changesIn({ solution, goal }: Deed): number {
+function changesIn({ solution, goal }: ActionTask): number {
   const isChange = (act: Act): boolean => !('command' in act) || !mayBeLook(inputOf(act, []));
   return solution.filter(isChange).length + Number(hasCondition(goal, 'answer'));
 }

@@ -8,7 +8,7 @@ import { findOwnChanges } from '../lessons/feedback/own-changes.ts';
 import { plainObservation } from '../lessons/feedback/plain.ts';
 import { type TaskContext, contextOf, observeInputs, rightAnswer } from '../lessons/goals/check.ts';
 import type { Observation } from '../lessons/goals/observation.ts';
-import { type Deed, type Lesson, filesBefore } from '../lessons/lesson.ts';
+import { type ActionTask, type Lesson, filesBefore } from '../lessons/lesson.ts';
 import type { TaskPlayback } from '../lessons/playback-rules.ts';
 import { type ClusterDriver, returnTo } from '../lessons/run/driver.ts';
 import { asTyped } from '../lessons/run/play.ts';
@@ -66,7 +66,7 @@ function withWrongValue(lesson: Lesson, at: number): UserInput | undefined {
 interface Run {
   readonly lesson: Lesson;
   readonly at: number;
-  readonly task: Deed;
+  readonly task: ActionTask;
   readonly driver: ClusterDriver;
   readonly records: TaskRecord[];
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { hostDriver } from '../../server/host-driver.ts';
 import { checkingOutcomes } from '../../testing/diagnosis/red-outcomes.ts';
 import { checkGoal, contextOf } from '../goals/check.ts';
-import { type Act, type Deed, type Lesson, inputOf } from '../lesson.ts';
+import { type Act, type ActionTask, type Lesson, inputOf } from '../lesson.ts';
 import { type ClusterDriver, returnTo, settle } from '../run/driver.ts';
 import { drillOf, drillWithId } from './drill.ts';
 import { type DrillPlan, FAULT_KINDS, causesQuery, planDrill } from './plan.ts';
@@ -39,7 +39,7 @@ async function beforeFault(drill: Lesson, { origin }: DrillPlan): Promise<Cluste
 }
 
 async function isSolved(drill: Lesson, driver: ClusterDriver): Promise<boolean> {
-  return (await checkGoal((drill.tasks[0] as Deed).goal, driver, contextOf(drill, [], 0))).holds;
+  return (await checkGoal((drill.tasks[0] as ActionTask).goal, driver, contextOf(drill, [], 0))).holds;
 }
 
 async function getsSolved(drill: Lesson, driver: ClusterDriver): Promise<boolean> {
@@ -95,7 +95,7 @@ test.each(distinctSeeds.map((seed) => [seed, planDrill(seed).kind] as const))(
     expect(await isSolved(drill, driver)).toBe(plan.origin === 'rollout');
     await returnTo(broken, driver);
 
-    for (const act of (drill.tasks[0] as Deed).solution) await perform(driver, act);
+    for (const act of (drill.tasks[0] as ActionTask).solution) await perform(driver, act);
     expect(await getsSolved(drill, driver)).toBe(true);
     const causes = await driver.query(causesQuery(plan));
     expect(JSON.stringify(causes)).toContain(EVIDENCE[plan.kind]);

@@ -1,6 +1,6 @@
 // Turns a seed into a lesson. Nothing that the student sees before the debrief depends on the kind of fault.
 import { configOf } from '../../state/config.ts';
-import type { Act, Deed, Lesson } from '../lesson.ts';
+import type { Act, ActionTask, Lesson } from '../lesson.ts';
 import { type Application, fetchCommand } from './application.ts';
 import type { Step } from './faults.ts';
 import { DRILL_REVISION, planDrill } from './plan.ts';
@@ -10,7 +10,7 @@ const NODES = 3;
 
 const actOf = (step: Step): Act => (typeof step === 'string' ? { command: step } : { input: step });
 
-function taskOf(app: Application, repair: readonly Step[]): Deed {
+function taskOf(app: Application, repair: readonly Step[]): ActionTask {
   const { name, replicas } = app;
   const visit = `kubectl exec customer -- ${fetchCommand(app)}`;
   return {

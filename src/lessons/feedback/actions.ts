@@ -4,7 +4,7 @@ import { type ObservedInput, type UserInput, isQuiet } from '../../protocol/inde
 import { commandLineOf, formatCommand, splitCommand } from '../format/command.ts';
 import { conditionsOf } from '../goals/goal.ts';
 import { excerpt } from '../goals/observation.ts';
-import { type Act, type Deed, type Lesson, type Task, filesAfter, filesBefore, inputOf } from '../lesson.ts';
+import { type Act, type ActionTask, type Lesson, type Task, filesAfter, filesBefore, inputOf } from '../lesson.ts';
 import { PROMPT } from '../tools.ts';
 
 /** These verbs of kubectl, docker and helm look at something, or run a program inside a container. */
@@ -135,7 +135,7 @@ export function removedBy(run: ObservedInput): readonly string[] {
 }
 
 /** A solution may sleep where a student just watches the story. */
-const isNeeded = (act: Act, { goal }: Deed): boolean =>
+const isNeeded = (act: Act, { goal }: ActionTask): boolean =>
   !('command' in act && act.command.startsWith('sleep ')) || conditionsOf(goal).some(({ ran }) => ran?.command.includes('sleep'));
 
 /** Returns the inputs that a student gives for a task's solution. */
@@ -179,7 +179,7 @@ function singleDifferences(words: readonly string[], others: readonly (readonly 
  * Finds the one word in which an input differs from a given one, if the task's text has the right word. For `docker stop wbe` and the
  * given `docker stop web`, it returns `wbe` and `web`.
  */
-export function findSlip(input: UserInput, given: readonly UserInput[], { ask }: Deed): Slip | undefined {
+export function findSlip(input: UserInput, given: readonly UserInput[], { ask }: ActionTask): Slip | undefined {
   const isTyped = input.type === 'kubectl' || input.type === 'kubectlType';
   const isLikely = ({ typed, meant }: Slip): boolean => (isTyped ? nearest(typed, [meant]) !== undefined : typed !== input.type);
   return singleDifferences(wordsOf(input), given.map(wordsOf)).find((slip) => ask.en.includes(slip.meant) && isLikely(slip));
@@ -229,7 +229,7 @@ export function findPlace(line: string, given: readonly UserInput[]): 'container
 }
 
 /** Finds the argument, or the option with its value, that an input leaves out of a given command, if the task's text has it. */
-export function findOmission(input: UserInput, given: readonly UserInput[], { ask }: Deed): string | undefined {
+export function findOmission(input: UserInput, given: readonly UserInput[], { ask }: ActionTask): string | undefined {
   const words = wordsOf(input);
   const omissions = given.map(wordsOf).flatMap((other) => {
     const count = other.length - words.length;

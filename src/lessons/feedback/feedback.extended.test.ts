@@ -4,7 +4,7 @@ import { hostDriver } from '../../server/host-driver.ts';
 import { PlaybackModes } from '../../testing/playback-modes.ts';
 import { parseLesson } from '../format/parse.ts';
 import { observeInputs } from '../goals/check.ts';
-import { type Act, type Deed, inputOf } from '../lesson.ts';
+import { type Act, type ActionTask, inputOf } from '../lesson.ts';
 import { asTyped } from '../run/play.ts';
 import { canBeFinished } from '../run/restart.ts';
 import { setUp } from '../run/solve.ts';
@@ -213,7 +213,7 @@ test('a field that the cluster sets is not named', () => {
 
 test('a missing argument is found only if the task has it', () => {
   const [typed, given] = ['docker build -t a', 'docker build -t a .'].map((command) => inputOf({ command }, [])) as [UserInput, UserInput];
-  const asking = (en: string): Deed => ({ ask: { en } }) as Deed;
+  const asking = (en: string): ActionTask => ({ ask: { en } }) as ActionTask;
   expect(findOmission(typed, [given], asking('`docker build -t a .`'))).toBe('.');
   expect(findOmission(typed, [given], asking('Build it'))).toBeUndefined();
 });

@@ -11,7 +11,7 @@ import type { WorldClient } from '../../state/worker-client.ts';
 import { type GoalCheck, type TaskContext, checkGoal, checkGoals, holdsFor } from '../goals/check.ts';
 import { type Observation, excerpt } from '../goals/observation.ts';
 import { type SingleGoal, conditionsOf } from '../goals/goal.ts';
-import { type Deed, type Lesson, type Text, filesBefore } from '../lesson.ts';
+import { type ActionTask, type Lesson, type Text, filesBefore } from '../lesson.ts';
 import {
   type Slip,
   addressOf,
@@ -64,7 +64,7 @@ export type Reason =
 export interface OpenTask {
   readonly lesson: Lesson;
   readonly at: number;
-  readonly task: Deed;
+  readonly task: ActionTask;
   readonly cluster: Pick<WorldClient, 'query'>;
   readonly context: TaskContext;
   /** Finding the fault is the exercise, so no reason may point at it. */
@@ -436,7 +436,7 @@ function otherCommand({ attempt, unmet }: Miss): Reason | undefined {
 /** An input that is not judged as an attempt may still have changed something. After a mere look, only a hint about that command fits. */
 export function hintAfterInput(miss: Miss): Promise<Reason | undefined> {
   const { task, attempt } = miss;
-  const isAboutAttempt = ({ when }: Deed['hints'][number]): boolean =>
+  const isAboutAttempt = ({ when }: ActionTask['hints'][number]): boolean =>
     attempt !== undefined && conditionsOf(when ?? []).some((condition) => condition.ran && holdsFor(condition, [attempt]));
   const hints = attempt && !isQuiet(attempt.input) ? task.hints : task.hints.filter(isAboutAttempt);
   return fittingHint({ ...miss, task: { ...task, hints } });

@@ -4,7 +4,7 @@ import type { Finding } from '../../protocol/diagnosis.ts';
 import type { Answer, ObserveAnswer, ObserveQuery, ObservedInput, ObservedQuery, UserInput } from '../../protocol/index.ts';
 import type { Moment, TaskRecord } from '../../state/clusters/cluster.ts';
 import type { WorldClient } from '../../state/worker-client.ts';
-import type { Deed, Lesson } from '../lesson.ts';
+import type { ActionTask, Lesson } from '../lesson.ts';
 import { acceptedAnswers } from './answer.ts';
 import type { Observation } from './observation.ts';
 import { type Goal, type SingleGoal, conditionsOf, hasCondition, isList, isSlow, kindOf } from './goal.ts';
@@ -172,7 +172,7 @@ export async function checkGoals(
  * not passing must go on holding.
  */
 export async function willHold(
-  { goal, checklist, isPassing = true }: Pick<Deed, 'goal' | 'checklist'> & { readonly isPassing?: boolean },
+  { goal, checklist, isPassing = true }: Pick<ActionTask, 'goal' | 'checklist'> & { readonly isPassing?: boolean },
   cluster: Cluster,
   context: TaskContext,
   position?: number,

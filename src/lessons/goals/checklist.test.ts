@@ -3,7 +3,7 @@ import type { Query } from '../../protocol/index.ts';
 import { hostDriver } from '../../server/host-driver.ts';
 import { parseLesson } from '../format/parse.ts';
 import { Marker } from '../homework/marker.ts';
-import type { Deed, Item } from '../lesson.ts';
+import type { ActionTask, Item } from '../lesson.ts';
 import { TaskPlayback } from '../playback-rules.ts';
 import { type ClusterDriver, settle } from '../run/driver.ts';
 import { performAll } from '../run/solve-task.ts';
@@ -40,7 +40,7 @@ tasks:
       - {actions: {run: kubectl create deployment $APP --image=nginx:1.27}, fails: 1}
 `;
 const lesson = parseLesson(SOURCE);
-const task = lesson.tasks[0] as Deed;
+const task = lesson.tasks[0] as ActionTask;
 
 test('each unmet item says what is true now, and the items earn their marks one by one', async () => {
   const driver = hostDriver();
@@ -102,7 +102,7 @@ test('the finding of a test is marked as such, with the diagnosis of the pod in 
   const checklist = [{ text: 'Ready', goal }, ...tests.map((command) => ({ text: 'Test', goal, needs: [], after: [command] }))];
   const tasks = [{ ask: 'A', checklist, solution: { run: 'kubectl create deployment web --image=nginx:1.27' } }];
   const tested = parseLesson(JSON.stringify({ id: 'a', title: 'A', cluster: { nodes: 1, addons: [] }, tasks }));
-  const deed = tested.tasks[0] as Deed;
+  const deed = tested.tasks[0] as ActionTask;
   const driver = hostDriver();
   await setUp(tested, driver);
   await performAll(deed.solution, [], driver);

@@ -2,7 +2,7 @@
 import type { Finding } from '../../protocol/diagnosis.ts';
 import type { WorldClient } from '../../state/worker-client.ts';
 import { plainObservation } from '../feedback/plain.ts';
-import type { Deed, Item, Text } from '../lesson.ts';
+import type { ActionTask, Item, Text } from '../lesson.ts';
 import { type GoalCheck, type TaskContext, checkGoals, checkWithSteps, willHold } from './check.ts';
 import { type Goal, conditionsOf, entriesOf, isSlow } from './goal.ts';
 
@@ -20,7 +20,7 @@ export interface TaskCheck extends GoalCheck {
 const AT_REST: ItemCheck = { holds: false, finding: { code: 'atRest' } };
 
 /** Returns the goals of a task's steps. Without the author's, each entry of the goal counts as one. */
-export const stepGoalsOf = ({ goal, steps }: Deed): readonly Goal[] => steps?.map((step) => step.goal) ?? entriesOf(goal);
+export const stepGoalsOf = ({ goal, steps }: ActionTask): readonly Goal[] => steps?.map((step) => step.goal) ?? entriesOf(goal);
 
 /** Returns the author's own words for the reason why an item is not met, if there are any. */
 export const unmetText = (item: Item, { culprit }: ItemCheck): Text | undefined =>
@@ -49,7 +49,13 @@ async function tryItem({ goal, after }: Item, cluster: Cluster, context: TaskCon
  * Checks a task's goal or checklist at the playhead. An item's commands run only at rest, and while its other entries hold. An item
  * waits for those that it `needs`. `last` is an earlier check of the same moment, which is kept if it has nothing left to try.
  */
-export async function checkTask(task: Deed, cluster: Cluster, context: TaskContext, isAtRest = true, last?: TaskCheck): Promise<TaskCheck> {
+export async function checkTask(
+  task: ActionTask,
+  cluster: Cluster,
+  context: TaskContext,
+  isAtRest = true,
+  last?: TaskCheck,
+): Promise<TaskCheck> {
   const { goal, checklist } = task;
   if (!checklist) return { ...(await checkWithSteps(goal, stepGoalsOf(task), cluster, context)), items: [] };
   if (last && context.answer === undefined && !(isAtRest && last.items.includes(AT_REST))) return last;
@@ -68,7 +74,7 @@ export async function checkTask(task: Deed, cluster: Cluster, context: TaskConte
 }
 
 /** Whether a goal that holds at the playhead still holds when the story comes to rest. */
-export async function holdsAtRest(task: Deed, cluster: Cluster, context: TaskContext): Promise<boolean> {
+export async function holdsAtRest(task: ActionTask, cluster: Cluster, context: TaskContext): Promise<boolean> {
   const { position } = await cluster.query({ type: 'storyEnd' });
   return position === undefined || willHold(task, cluster, context, position);
 }

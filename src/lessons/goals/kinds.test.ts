@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { hostDriver } from '../../server/host-driver.ts';
 import { parseLesson } from '../format/parse.ts';
-import type { Act, Deed, Lesson } from '../lesson.ts';
+import type { Act, ActionTask, Lesson } from '../lesson.ts';
 import { settle } from '../run/driver.ts';
 import { performAll } from '../run/solve-task.ts';
 import { setUp } from '../run/solve.ts';
@@ -27,7 +27,7 @@ async function start(...items: readonly string[]): Promise<Attempt> {
       driver,
     );
     await settle(driver);
-    const check = await checkTask(lesson.tasks[0] as Deed, driver, { setupInputs: 0, fromPosition: 0 });
+    const check = await checkTask(lesson.tasks[0] as ActionTask, driver, { setupInputs: 0, fromPosition: 0 });
     return check.items.at(-1)?.finding ?? 'met';
   };
 }

@@ -13,7 +13,7 @@ import { QUIZ_LESSON } from '../../testing/example-lesson.ts';
 import { builtInLesson } from '../content/built-in.ts';
 import { drillOf } from '../drills/drill.ts';
 import { parseLesson } from '../format/parse.ts';
-import type { Deed } from '../lesson.ts';
+import type { ActionTask } from '../lesson.ts';
 import { variantId } from '../variant.ts';
 import { assignedLessonId, createAssignment, formatAssignment, isVariantOf, itemOf, parseAssignment } from './assignment.ts';
 import { type Attempt, formatAttempt } from './attempt.ts';
@@ -122,7 +122,7 @@ test('the summary counts a copied recording once', async () => {
 test('the summary words an item in a variant that a student who missed it had', () => {
   const lesson = lessonFromDisk('challenge-shop');
   const firstItemIn = (seed: number): unknown =>
-    (builtInLesson(variantId(lesson.id, seed))?.tasks[0] as Deed | undefined)?.checklist?.[0]?.text;
+    (builtInLesson(variantId(lesson.id, seed))?.tasks[0] as ActionTask | undefined)?.checklist?.[0]?.text;
   const entryIn = (seed: number, taskMark: TaskMark): Entry => {
     const places = placesOf(lesson);
     const result = { places, tasks: places.map(() => taskMark), solved: 0, outOf: 0, hints: 0, solutionsShown: 0, wrongChoices: 0 };

@@ -5,7 +5,7 @@ import { CORE_PATH, LESSON_IDS } from '../content/course.ts';
 import { drillOf } from '../drills/drill.ts';
 import { FAULT_KINDS, planDrill } from '../drills/plan.ts';
 import { seedOf } from '../drills/seed.ts';
-import { type Deed, type Lesson, progressAt } from '../lesson.ts';
+import { type ActionTask, type Lesson, progressAt } from '../lesson.ts';
 import { latestLessonFor, lessonFor } from '../lookup.ts';
 import { performAll } from '../run/solve-task.ts';
 import { setUp } from '../run/solve.ts';
@@ -64,7 +64,7 @@ test('a solution counts even if the student moves on before it takes effect', as
   const lesson = builtInLesson('challenge-release.v2') as Lesson;
   const driver = hostDriver();
   await setUp(lesson, driver);
-  await performAll((lesson.tasks[0] as Deed).solution, lesson.files, driver);
+  await performAll((lesson.tasks[0] as ActionTask).solution, lesson.files, driver);
   const attempt = { student: '', session: await driver.save(), progress: progressAt(lesson, 0) };
   expect(await resultOf(lesson, attempt, driver)).toEqual({ verdict: 'solved' });
 });

@@ -5,7 +5,7 @@ import type { LessonProgress, Moment, TaskRecord } from '../../state/clusters/cl
 import { DEFAULT_CONFIG } from '../../state/config.ts';
 import { contextOf } from '../goals/check.ts';
 import { checkTask } from '../goals/checklist.ts';
-import { type Deed, type Lesson, inputOf } from '../lesson.ts';
+import { type ActionTask, type Lesson, inputOf } from '../lesson.ts';
 import { type ClusterDriver, settle } from './driver.ts';
 import { sortedJson } from '../../base/sorted-json.ts';
 import { anchorProgress, locateRecords } from '../../state/clusters/solved-moments.ts';
@@ -137,7 +137,7 @@ function momentsNear(claimed: Moment | undefined, { session, end }: Replayed, ma
 }
 
 /** Whether the session lacks the input on which a claim rests. No change to the simulator explains that. */
-function lacksInput(task: Deed, records: readonly TaskRecord[], index: number, { session, start, hasSameInputs }: Replayed): boolean {
+function lacksInput(task: ActionTask, records: readonly TaskRecord[], index: number, { session, start, hasSameInputs }: Replayed): boolean {
   const lastInputOf = (record: TaskRecord | undefined): number => record?.solvedAt?.after?.input ?? -1;
   if (lastInputOf(records[index]) >= session.inputs.length) return true;
   const firstOwn = hasSameInputs ? Math.max(-1, ...records.slice(0, index).map(lastInputOf)) + 1 : 0;

@@ -5,7 +5,7 @@ import type { Verdict } from '../../state/player.ts';
 import { solutionInputs } from '../feedback/actions.ts';
 import { type TaskContext, contextOf, rightAnswer } from '../goals/check.ts';
 import { checkTask } from '../goals/checklist.ts';
-import type { Deed, Lesson, Task } from '../lesson.ts';
+import type { ActionTask, Lesson, Task } from '../lesson.ts';
 import { TaskPlayback } from '../playback-rules.ts';
 import type { ClusterDriver } from './driver.ts';
 import { setUp } from './solve.ts';
@@ -53,7 +53,12 @@ export async function asTyped(input: UserInput, driver: ClusterDriver): Promise<
   return input.type === 'kubectl' && !(await driver.query({ ...input, type: 'look' })).changes ? { ...input, looks: true } : input;
 }
 
-async function playDeed(lesson: Lesson, task: Deed, records: TaskRecord[], driver: ClusterDriver): Promise<Omit<PlayedTask, 'task'>> {
+async function playActionTask(
+  lesson: Lesson,
+  task: ActionTask,
+  records: TaskRecord[],
+  driver: ClusterDriver,
+): Promise<Omit<PlayedTask, 'task'>> {
   const at = records.length - 1;
   const context = (): TaskContext => contextOf(lesson, records, at);
   const rules = new TaskPlayback(lesson, at, driver, context);
@@ -86,7 +91,7 @@ export async function* playLesson(
     await onOpen?.(at);
     records.push({});
     yield task.kind === 'deed'
-      ? { task, ...(await playDeed(lesson, task, records, driver)) }
+      ? { task, ...(await playActionTask(lesson, task, records, driver)) }
       : { task, at, acts: [], record: {}, problem: undefined };
   }
 }

@@ -4,7 +4,7 @@ import { type GoalCheck, type TaskContext, rightAnswer } from '../goals/check.ts
 import { checkTask } from '../goals/checklist.ts';
 import type { Observation } from '../goals/observation.ts';
 import { type Goal, type SingleGoal, isList } from '../goals/goal.ts';
-import type { Deed } from '../lesson.ts';
+import type { ActionTask } from '../lesson.ts';
 import type { ClusterDriver } from './driver.ts';
 
 /** The condition that keeps a goal from holding, and the state that it found. */
@@ -52,7 +52,7 @@ export function unmetIn(goal: Goal, { culprit, finding }: Pick<GoalCheck, 'culpr
 }
 
 /** Finds the first condition that a task's goal or checklist fails at the playhead, given the right answer. */
-export async function findUnmet(task: Deed, driver: ClusterDriver, context: TaskContext): Promise<Unmet | undefined> {
+export async function findUnmet(task: ActionTask, driver: ClusterDriver, context: TaskContext): Promise<Unmet | undefined> {
   const check = await checkTask(task, driver, { ...context, answer: await rightAnswer(task.goal, driver) });
   if (!task.checklist) return unmetIn(task.goal, check);
 

@@ -3,7 +3,7 @@ import type { FileText } from '../../protocol/index.ts';
 import type { TaskRecord } from '../../state/clusters/cluster.ts';
 import { type TaskContext, rightAnswer } from '../goals/check.ts';
 import { checkTask, holdsAtRest } from '../goals/checklist.ts';
-import { type Act, type Deed, filesAfter, inputOf } from '../lesson.ts';
+import { type Act, type ActionTask, filesAfter, inputOf } from '../lesson.ts';
 import { type ClusterDriver, settle } from './driver.ts';
 
 /** Twenty virtual minutes: long enough for pods to leave a dead node, and for images and back-offs. */
@@ -24,7 +24,7 @@ export async function performAll(acts: readonly Act[], start: readonly FileText[
 
 /** Returns the record of a solved task, or undefined if the goal is not reached in time. */
 export async function solveTask(
-  task: Deed,
+  task: ActionTask,
   files: readonly FileText[],
   context: TaskContext,
   driver: ClusterDriver,

@@ -3,7 +3,7 @@ import i18next from 'i18next';
 import { backgroundCluster } from '../../lessons/background.ts';
 import { rightAnswer } from '../../lessons/goals/check.ts';
 import { hasCondition } from '../../lessons/goals/goal.ts';
-import { type Deed, type Lesson, filesAfter, filesBefore, inputOf, writtenFiles } from '../../lessons/lesson.ts';
+import { type ActionTask, type Lesson, filesAfter, filesBefore, inputOf, writtenFiles } from '../../lessons/lesson.ts';
 import { giveAnswer, reopenTask, resume } from '../../lessons/player.ts';
 import { record, records } from '../../lessons/progress.ts';
 import type { ClusterDriver } from '../../lessons/run/driver.ts';
@@ -130,7 +130,7 @@ async function makeSolvable(): Promise<boolean> {
   return start === 'solvable' || (start !== undefined && openStart(start));
 }
 
-async function performSolution(lesson: Lesson, at: number, { solution, goal }: Deed): Promise<void> {
+async function performSolution(lesson: Lesson, at: number, { solution, goal }: ActionTask): Promise<void> {
   const hasOwnWork = hasStrayed(lesson, at);
   // With the student's own work, a part of the solution may be enough. The rest would count as their actions in the next task.
   const isOver = (): boolean => useLesson.getState().at !== at || (hasOwnWork && useLesson.getState().solved);

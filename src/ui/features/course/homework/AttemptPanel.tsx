@@ -5,7 +5,7 @@ import { type ItemCheck, type TaskCheck, unmetText } from '../../../../lessons/g
 import type { Observation } from '../../../../lessons/goals/observation.ts';
 import { PASSED, firstMissed, isVerified, marksOfTask } from '../../../../lessons/homework/marker.ts';
 import type { OpenedAttempt } from '../../../../lessons/homework/opened-attempt.ts';
-import type { Deed, Item, Question, Text } from '../../../../lessons/lesson.ts';
+import type { ActionTask, Item, Question, Text } from '../../../../lessons/lesson.ts';
 import type { TaskRecord } from '../../../../state/clusters/cluster.ts';
 import { openOwnCluster } from '../../../../state/clusters/open.ts';
 import { openLessonMenu } from '../../../actions/course-menu.ts';
@@ -70,7 +70,7 @@ function Line({ text, isMet, isAskedFor, children }: LineProps): React.JSX.Eleme
   );
 }
 
-function MissedGoal({ task: { steps, wanted }, check }: { readonly task: Deed; readonly check: TaskCheck }): React.JSX.Element {
+function MissedGoal({ task: { steps, wanted }, check }: { readonly task: ActionTask; readonly check: TaskCheck }): React.JSX.Element {
   const { t } = useWording();
   return (
     <>
@@ -94,7 +94,7 @@ function MissedGoal({ task: { steps, wanted }, check }: { readonly task: Deed; r
   );
 }
 
-function DeedDetails({ task, attempt }: { readonly task: Deed; readonly attempt: OpenedAttempt }): React.JSX.Element {
+function ActionTaskDetails({ task, attempt }: { readonly task: ActionTask; readonly attempt: OpenedAttempt }): React.JSX.Element {
   const { t } = useWording();
   const { marks, place, records } = attempt;
   const check = firstMissed(marks)?.task === place.task ? attempt.check : undefined;
@@ -181,7 +181,7 @@ export function AttemptPanel({ attempt }: { readonly attempt: OpenedAttempt }): 
             <Words text={task.ask} label />
           </p>
         )}
-        {task?.kind === 'deed' && <DeedDetails task={task} attempt={attempt} />}
+        {task?.kind === 'deed' && <ActionTaskDetails task={task} attempt={attempt} />}
         {task?.kind === 'question' && <QuestionDetails task={task} record={records[place.task]} />}
       </div>
     </div>

@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { appliedBy } from '../../../../lessons/feedback/actions.ts';
-import type { Deed, Look, Task } from '../../../../lessons/lesson.ts';
+import type { ActionTask, Look, Task } from '../../../../lessons/lesson.ts';
 import { ownChanges } from '../../../../lessons/progress.ts';
 import { useLesson } from '../../../../lessons/state.ts';
 import { isQuiet } from '../../../../protocol/index.ts';
@@ -48,7 +48,7 @@ export function useIsLost(): boolean {
 }
 
 /** Names the task's file if the editor has a text that the student has not applied. */
-export function UnappliedNote({ task }: { readonly task: Deed }): React.ReactNode {
+export function UnappliedNote({ task }: { readonly task: ActionTask }): React.ReactNode {
   const { t } = useTranslation('lessons');
   const originals = useLesson(({ lesson }) => lesson?.files);
   const inputs = useWorld(({ model }) => model.inputs);
@@ -114,7 +114,7 @@ export function LookReminder({ task }: { readonly task: Look }): React.ReactNode
   );
 }
 
-export function FeedbackText({ task, isLost }: { readonly task: Deed; readonly isLost: boolean }): React.ReactNode {
+export function FeedbackText({ task, isLost }: { readonly task: ActionTask; readonly isLost: boolean }): React.ReactNode {
   const { t } = useTranslation('lessons');
   const feedback = useLesson((state) => state.feedback);
   const wanted = task.wanted && (
