@@ -36,7 +36,7 @@ const LONG_FILES = [
   'corpus.extended.test.ts',
   'server/kubectl.extended.test.ts',
   'chaos.extended.test.ts',
-  'scenarios.test.ts',
+  'scenarios.extended.test.ts',
 ];
 
 class LongFilesFirst extends BaseSequencer {
