@@ -1,7 +1,7 @@
 // Finds values that the API server cannot read. For a quantity, and for any value in a patch, its error names neither field nor value.
 import { type Document, type Scalar, isPair, isScalar, visit } from 'yaml';
 
-export type ValueType = 'quantity' | 'integer' | 'text';
+export type ValueType = 'quantity' | 'integer' | 'text' | 'object' | 'list';
 
 interface TypeRule {
   /** The common fields of the type, by their paths without list indexes. */
@@ -34,6 +34,19 @@ const TYPES: Readonly<Record<ValueType, TypeRule>> = {
   text: {
     fields: [/\.env\.value$/, /\.(?:labels|annotations|matchLabels|nodeSelector)\..+$/, /^(?:data|stringData|spec\.selector)\..+$/],
     accepts: (value) => typeof value === 'string',
+  },
+  object: {
+    fields: [
+      /^(?:data|stringData|spec\.(?:selector|strategy|updateStrategy))$/,
+      /\.(?:labels|annotations|matchLabels|nodeSelector|affinity|securityContext|rollingUpdate|backend|service)$/,
+      /\.(?:resources|limits|requests|\w+Probe|httpGet|tcpSocket|exec|valueFrom|\w+Ref)$/,
+      /\.volumes\.(?:persistentVolumeClaim|configMap|secret|emptyDir|hostPath)$/,
+    ],
+    accepts: () => false,
+  },
+  list: {
+    fields: [/\.(?:containers|initContainers|command|args|env|envFrom|ports|volumes|volumeMounts|tolerations|accessModes)$/],
+    accepts: () => false,
   },
 };
 

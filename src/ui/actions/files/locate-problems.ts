@@ -20,6 +20,8 @@ const UNPLACED: readonly (readonly [message: RegExp, type: ValueType])[] = [
   [/quantities must match|unable to parse (?:numeric part of )?quantity/, 'quantity'],
   [/unrecognized type: int/, 'integer'],
   [/unrecognized type: string/, 'text'],
+  [/cannot restore (?:map|struct)/, 'object'],
+  [/cannot restore slice/, 'list'],
 ];
 
 /** Admission refuses a pod for these missing objects without naming the field that refers to them. */

@@ -1,6 +1,6 @@
 // Applies files that the cluster refuses, and follows the editor's advice.
 import { readFileSync } from 'node:fs';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { PageTerminal } from '../../../../testing/page-terminal.ts';
 import { StoryPlayer, apply, captionFaults } from '../../../../testing/story.ts';
@@ -198,4 +198,63 @@ test.each([
     expect(advice).toMatchObject({ range: { startLine: lineOf('replicas') }, sentence: expect.stringContaining('is a path') });
     expect(advice?.mended?.()).toBe(nested && CACHE.replace('replicas: 1', nested));
   }
+});
+
+const DIARY = `apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: settings
+data:
+  color: green
+  size: large
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: diary
+spec:
+  selector:
+    matchLabels:
+      app: diary
+  template:
+    metadata:
+      labels:
+        app: diary
+    spec:
+      containers:
+        - name: diary
+          image: nginx
+          args: [nginx]
+          ports:
+            - containerPort: 80
+      volumes:
+        - name: pages
+          persistentVolumeClaim:
+            claimName: book
+        - name: settings
+          configMap:
+            name: settings
+`;
+
+describe.each(['a new object', 'an existing object'])('a single value in place of fields or a list, in %s', (state) => {
+  test.each([
+    ['color: green\n  size: large', 'color:green\n  size:large', 6, 'needs a space'],
+    ['\n            claimName: book', ' book', 30, 'claimName: book'],
+    ['claimName: book', 'book', 31, 'claimName: book'],
+    ['\n            name: settings', ' settings', 33, 'name: settings'],
+    ['[nginx]', 'nginx', 25, 'args is a list'],
+  ])('is found at its line, and one Fix corrects it (case %#)', async (right, wrong, line, says) => {
+    if (state === 'an existing object') player.playToOutcome(apply(DIARY));
+    const [advice] = await adviceOn(DIARY.replace(right, wrong));
+    if (state === 'an existing object') player.send({ type: 'undo' });
+
+    expect(advice?.sentence).toContain(says);
+    expect(advice?.range.startLine).toBe(line);
+    expect(advice?.mended?.()).toBe(DIARY);
+  });
+});
+
+test('a port without its field is given one', async () => {
+  const [advice] = await adviceOn(DIARY.replace('containerPort: 80', '80'));
+  expect(advice?.mended?.()).toBe(DIARY);
 });

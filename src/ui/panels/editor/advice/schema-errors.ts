@@ -47,7 +47,7 @@ export class DocumentChecker {
   }
 
   private add(
-    key: 'meant' | 'belongs' | 'belongsAtTop' | 'text' | 'bare' | 'list' | 'inList' | 'pairs' | 'fields',
+    key: 'meant' | 'belongs' | 'belongsAtTop' | 'text' | 'bare' | 'list' | 'inList' | 'pairs' | 'fields' | 'gap' | 'inField' | 'notFields',
     [at, within]: readonly [Span, Span],
     values: { readonly found: string; readonly meant?: string; readonly current?: string },
     mend?: readonly Edit[] | (() => string),
@@ -141,7 +141,8 @@ export class DocumentChecker {
     }
   }
 
-  private scalar(node: Scalar, schema: JSONSchema, { name, from }: Field): void {
+  private scalar(node: Scalar, schema: JSONSchema, field: Field): void {
+    const { name, from } = field;
     const at = spanOf(node);
     const spans = [at, [from, at[1]]] as const;
     const [types, written, { value }] = [typesOf(schema), this.text.slice(...at), node];
@@ -155,9 +156,43 @@ export class DocumentChecker {
       if (isBare && !isText(value)) this.add('text', spans, { found: written }, [insert(at[0], '"'), insert(at[1], '"')]);
     } else if (types.length === 1 && types[0] === 'array') {
       this.add('inList', spans, { found: name }, /\s/.test(written) ? undefined : [insert(at[0], '['), insert(at[1], ']')]);
+    } else if (types.length === 1 && types[0] === 'object') {
+      this.scalarForObject(node, schema, field);
     } else if (!isBare && isText(value) && !types.includes('string') && isMeantBare(value, types)) {
       this.add('bare', spans, { found: value }, [{ start: at[0], end: at[1], text: value }]);
     }
+  }
+
+  /** Reports a single value in place of fields, such as `persistentVolumeClaim: book`, or `color:green` below `data`. */
+  private scalarForObject(node: Scalar, schema: JSONSchema, { name, from, above, inList }: Field): void {
+    const at = spanOf(node);
+    const spans = [at, [from, at[1]]] as const;
+    const written = this.text.slice(...at);
+
+    const startsLine = /^[ -]*$/.test(this.text.slice(this.text.lastIndexOf('\n', at[0]) + 1, at[0]));
+    const keys = startsLine ? [...written.matchAll(/^ *[\w./-]+:(?=\S)/gm)] : [];
+    const isField = ([key]: RegExpExecArray): boolean => !schema.properties || key.trim().slice(0, -1) in schema.properties;
+    if (keys[0] && keys.every(isField)) {
+      const spaces = keys.map((key) => insert(at[0] + key.index + key[0].length, ' '));
+      return this.add('gap', spans, { found: keys[0][0] }, spaces);
+    }
+
+    const meant = this.fieldForValue(node, schema);
+    if (meant === undefined) return this.add('notFields', spans, { found: name });
+
+    const indentation = ' '.repeat(from - this.text.lastIndexOf('\n', from) + 1);
+    const ownLine = { start: at[0] - 1, end: at[0], text: `\n${indentation}${meant}: ` };
+    const edit = startsLine || inList ? insert(at[0], `${meant}: `) : ownLine;
+    const canMend = !above?.map?.flow && (startsLine || !inList);
+    this.add('inField', spans, { found: name, meant: `${meant}: ${written}` }, canMend ? [edit] : undefined);
+  }
+
+  /** Returns the field that a value is meant for: the only required one, or else the one that names another object. */
+  private fieldForValue(node: Scalar, { properties = {}, required = [] }: JSONSchema): string | undefined {
+    const candidates = required.length > 0 ? required : ['name', 'secretName'].filter((name) => name in properties);
+    const [only] = candidates;
+    if (only === undefined || candidates.length > 1 || /[\s:=]/.test(String(node.value))) return undefined;
+    return typesOf(this.resolve(properties[only])).includes(isText(node.value) ? 'string' : 'integer') ? only : undefined;
   }
 }
 
