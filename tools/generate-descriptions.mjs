@@ -47,11 +47,16 @@ function collectDescriptions() {
     return indexes.get(text);
   };
   const types = {};
-  for (const name of Object.keys(JSON.parse(read(SCHEMAS)).schemas)) {
+  for (const [name, { properties }] of Object.entries(JSON.parse(read(SCHEMAS)).schemas)) {
     const model = findModel(name);
     if (!model) continue;
     const { description, fields } = readModel(model);
     types[name] = [description ? indexOf(description) : -1, Object.fromEntries(fields.map(([field, text]) => [field, indexOf(text)]))];
+
+    // The client has no class for these types, and puts their descriptions on the fields that use them.
+    for (const [field, text] of fields) {
+      if (/^(?:IntOrString|MicroTime) is /.test(text)) types[properties[field].allOf[0].$ref.split('/').at(-1)] = [indexOf(text), {}];
+    }
   }
   return { types, texts: [...indexes.keys()] };
 }

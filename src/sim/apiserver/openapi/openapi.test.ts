@@ -69,6 +69,18 @@ describe('OpenAPI v3', () => {
     expect(descriptionOf('io.k8s.api.apps.v1.Deployment', 'properties', 'spec')).toMatch(/^DeploymentSpec is/);
   });
 
+  it.each(['api/v1', 'apis/apps/v1', 'apis/policy/v1', 'apis/networking.k8s.io/v1', 'apis/coordination.k8s.io/v1'])(
+    'describes each field of a scalar type in %s apart from that type',
+    (path) => {
+      const schemas = at(openApi(`/openapi/v3/${path}`, catalog, []), 'components', 'schemas') as Record<string, JsonObject>;
+      const typeText = /^(?:IntOrString|MicroTime|Quantity) is |^Time is a wrapper/;
+      expect(Object.values(schemas).some(({ description }) => typeText.test(description as string))).toBe(true);
+
+      const fields = Object.values(schemas).flatMap(({ properties = {} }) => Object.entries(properties as Record<string, JsonObject>));
+      expect(fields.filter(([, { description }]) => typeText.test(description as string))).toEqual([]);
+    },
+  );
+
   it('has no document for unknown groups', () => {
     expect(openApi('/openapi/v3/apis/nope/v1', catalog, [])).toBeUndefined();
   });

@@ -3,6 +3,7 @@ import { byKey } from '../../../base/order.ts';
 import type { Json, JsonObject } from '../../api/generated/types.ts';
 import { apiVersionOf } from '../../api/meta.ts';
 import { openApiSchemas } from '../../api/schema.ts';
+import { FIELD_TEXTS } from './field-texts.ts';
 import data from './generated/descriptions.json';
 
 const REF = '#/components/schemas/';
@@ -76,13 +77,14 @@ function schemaWithDescriptions(name: string): JsonObject | undefined {
   const schema = openApiSchemas()[name];
   if (!schema) return undefined;
   const [own = -1, fields = {}] = types[name] ?? [];
+  const typeName = name.slice(name.lastIndexOf('.') + 1);
   const properties = schema['properties'] as JsonObject | undefined;
   const withTexts =
     properties &&
     Object.fromEntries(
       Object.entries(properties).map(([field, value]) => {
-        const text = fields[field] ?? referencedText(value ?? null);
-        return [field, text === undefined ? (value ?? null) : { ...(value as JsonObject), description: texts[text] ?? '' }];
+        const description = FIELD_TEXTS[`${typeName}.${field}`] ?? texts[fields[field] ?? referencedText(value ?? null) ?? -1];
+        return [field, description === undefined ? (value ?? null) : { ...(value as JsonObject), description }];
       }),
     );
   return { ...schema, ...(withTexts ? { properties: withTexts } : {}), ...(own < 0 ? {} : { description: texts[own] ?? '' }) };
