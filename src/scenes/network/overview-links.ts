@@ -99,10 +99,14 @@ function findBackend(
   return all.find(({ match }) => match === params['rule']) ?? all[0];
 }
 
+/** Returns undefined for a client outside the cluster, and for a pod that is gone. */
+const findClient = (enclosures: readonly Enclosure[], { from, pods }: RequestPath): ReturnType<typeof findPod> =>
+  from === '' ? undefined : findPod(enclosures, pods.find(({ role }) => role === 'client')?.key ?? '');
+
 /** Returns the anchors that a request passed before it reached a Service, and that Service's key. */
 function wayIn(overview: Overview, path: RequestPath, all: readonly Enclosure[]): { way: readonly string[]; service: string | undefined } {
-  const { hops, pods, services } = path;
-  const client = path.from === '' ? undefined : findPod(all, pods.find(({ role }) => role === 'client')?.key ?? '');
+  const { hops, services } = path;
+  const client = findClient(all, path);
   const door = overview.doors.find(({ service }) => service.key === services[0]);
   const isDirect = hops[0]?.code === 'enterNode' && door?.kind === 'balancer';
   const start = path.from !== '' ? client?.anchor : door && !isDirect ? door.anchor : OUTSIDE;
@@ -193,5 +197,8 @@ export function wiringOf(overview: Overview, size: PodSize, path: RequestPath | 
     return isNested(overview, from, to) ? [] : [{ from, to, route, state: marks.get(to) }];
   });
   const unlit = resting.filter(({ from, to }) => !lit.some((link) => link.from === from && link.to === to));
-  return { marks, links: [...unlit, ...lit, ...lookupLinks(overview, lookup, way)] };
+
+  // Without its client, the way begins at a Service, which has asked DNS nothing.
+  const lookups = findClient(enclosuresIn(overview), path) ? lookupLinks(overview, lookup, way) : [];
+  return { marks, links: [...unlit, ...lit, ...lookups] };
 }

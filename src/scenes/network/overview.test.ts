@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { MapPod, MapPolicy, MapRouter, MapService, NetworkMap, PortRules } from '../../protocol/index.ts';
+import type { MapPod, MapPolicy, MapRouter, MapService, NetworkMap, PortRules, RequestPath } from '../../protocol/index.ts';
 import { densityOf, drawnMembers } from './density.ts';
-import { wiringOf } from './overview-links.ts';
+import { DNS, wiringOf } from './overview-links.ts';
 import { type Enclosure, overviewOf } from './overview.ts';
 import { rulesOf } from './rules.ts';
 
@@ -60,6 +60,23 @@ describe('the overview', () => {
     const routers: MapRouter[] = [{ key: 'ingress', kind: 'Ingress', name: 'web', address: '203.0.113.2', parents: [], rules }];
     const services = [service('controller', pods, exposed), service('web', [])];
     expect(edges({ pods, services, routers })).toEqual(['door controller > ingress', 'ingress 0 0 > web', 'web > behind web (faint)']);
+  });
+
+  it('draws a lookup from its client, and from nothing else once that pod is gone', () => {
+    const path = {
+      from: 'a',
+      result: 'failed',
+      hops: ['dns', 'leavePod', 'noEndpoints'].map((code) => ({ code, params: {}, stations: [] })),
+      pods: [{ key: 'default/a', role: 'client' }],
+      services: ['services/default/web'],
+    } as unknown as RequestPath;
+    const askers = (present: readonly MapPod[]) =>
+      wiringOf(overview({ pods: present, services: [service('web', [])] }), 'card', path).links.flatMap(({ from, to }) =>
+        to === DNS ? from : [],
+      );
+
+    expect(askers(pods)).toEqual([expect.stringContaining('default/a')]);
+    expect(askers([])).toEqual([]);
   });
 
   it('draws the pods of two Services once', () => {
