@@ -18,6 +18,8 @@ function longestGraceUs({ spec }: Pod): number {
 export class Kills {
   /** By the container id in a pod's status. */
   private readonly reasons = new Map<string, KillReason>();
+  /** By the runtime's container id. */
+  private readonly exited = new Set<string>();
   private readonly kernel: Kernel;
   /** The newest position before the scan that has not been searched for kills. */
   private unreadPosition: number;
@@ -29,6 +31,12 @@ export class Kills {
 
   note({ body }: TraceEntry): void {
     if (hasType(body, 'cri-stop-container') && body.reason) this.reasons.set(`containerd://${body.containerId}`, body.reason);
+    if (hasType(body, 'cri-container-event') && body.event === 'CONTAINER_STOPPED_EVENT') this.exited.add(body.container.id);
+  }
+
+  /** A kubelet may ask to stop a container before it has noticed its exit. The runtime then sends no signal. */
+  hasExited(containerId: string): boolean {
+    return this.exited.has(containerId);
   }
 
   /** Returns why the kubelet stopped a container whose end is reported at `reportedUs`; undefined if it did not. */

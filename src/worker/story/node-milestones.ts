@@ -3,10 +3,11 @@ import { instanceOf } from '../../kubernetes/actor-id.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { CniAddRequest } from '../../sim/wire/cni.ts';
-import type { PullImageRequest, PullImageResponse, RunPodSandboxRequest } from '../../sim/wire/cri.ts';
+import type { PullImageRequest, PullImageResponse, RunPodSandboxRequest, StopContainerRequest } from '../../sim/wire/cri.ts';
 import { hasType } from '../../sim/wire/message.ts';
 import type { Request } from '../../sim/wire/rpc.ts';
 import { nearestCause } from './causes.ts';
+import type { Kills } from './kills.ts';
 import { NOTHING, podKey } from './milestone.ts';
 import type { Occurrence } from './milestone.ts';
 
@@ -68,8 +69,11 @@ export function readLogNotice(_kernel: Kernel, { body }: TraceEntry): readonly O
 }
 
 /** Reports a SIGTERM. The call does not say whether a hook ran before it, so `withEndingStages` adds that. */
-export function readStop(kernel: Kernel, entry: TraceEntry): readonly Occurrence[] {
-  const call = callFields(entry.body as Request<string>);
+export function readStop(kernel: Kernel, entry: TraceEntry, kills: Kills): readonly Occurrence[] {
+  const request = entry.body as StopContainerRequest;
+  if (kills.hasExited(request.containerId)) return NOTHING;
+
+  const call = callFields(request);
   return call ? [{ type: 'stop', ...call, node: instanceOf(kernel.actorId(entry.to)), hasHook: false }] : NOTHING;
 }
 

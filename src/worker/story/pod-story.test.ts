@@ -96,6 +96,12 @@ it('assembles a pod in order, and takes it apart', () => {
   expect(partsAt(player, 'teardown')).toMatchObject({ sandbox: 'stopped', volumes: [{ phase: 'unmounted' }, {}] });
 });
 
+it('tells of no SIGTERM for a container that has already exited', () => {
+  const player = new StoryPlayer();
+  player.playToOutcome('create service clusterip web --tcp=80');
+  expect(codes(player.playToOutcome('run box --image=busybox --rm -it -- wget -qO- http://web'))).toMatch(/ start teardown gone /);
+});
+
 it.each([
   ['--image=ngnix', 'pullFailed', { containers: [{ problem: { reason: 'ErrImagePull' }, deadline: { until: 'retry' } }] }],
   ['--image=busybox -- false', 'wait_crashBackOff', { containers: [{ exitCode: 1, problem: { reason: 'CrashLoopBackOff' } }] }],
