@@ -171,6 +171,8 @@ export interface Rejection {
   readonly isMinimum: boolean;
   /** The scheduler stopped at this filter for one of the nodes. Otherwise it would be the next obstacle. */
   readonly isDecisive: boolean;
+  /** The pod requests more of this resource than any node has in total. */
+  readonly exceedsEveryNode: boolean;
 }
 
 export interface Evidence {

@@ -165,6 +165,7 @@ export default {
     noRoom: {
       what: 'No node has enough room for the pod (not enough {{resource}}).',
       fix: 'Lower its requests, remove other pods, or add a node.',
+      fixTooLarge: 'Even an empty node is too small for it. Lower its requests, or add a larger node.',
     },
     noMatchingNode: {
       what: 'No available node has the labels that the pod asks for.',

@@ -137,7 +137,11 @@ export default {
       what: '{{node}} 没有确认卸载，控制器要等六分钟才强制解除挂接。',
       fix: '如果确认节点已断电，加上 out-of-service 污点就不必再等。',
     },
-    noRoom: { what: '没有节点容得下这个 Pod（{{resource}} 不足）。', fix: '调低它的资源请求、删除其他 Pod，或者添加节点。' },
+    noRoom: {
+      what: '没有节点容得下这个 Pod（{{resource}} 不足）。',
+      fix: '调低它的资源请求、删除其他 Pod，或者添加节点。',
+      fixTooLarge: '即使清空节点也放不下它。调低它的资源请求，或者添加更大的节点。',
+    },
     noMatchingNode: { what: '可用的节点都没有 Pod 要求的标签。', fix: '给节点加上标签，或者修改 Pod 的 nodeSelector 或节点亲和性。' },
     taint: { what: '每个节点都有 Pod 无法容忍的污点。', fix: '给 Pod 添加容忍度，或者去掉某个节点的污点。' },
     waitsForClaim: { what: 'PersistentVolumeClaim 可用之前，Pod 无法调度。', fix: '确认这个 PVC 存在，再选中它，查看未绑定的原因。' },

@@ -17,7 +17,8 @@ export function findingWords({ cause, symptom }: Pick<Finding, 'cause' | 'sympto
 
   const say = (part: 'what' | 'fix'): string =>
     symptom ? t(`problem.${symptom.code}.${part}`, { ns: 'inspector', replace: symptom.params }) : '';
-  return { headline: say('what'), remedy: say('fix') };
+  const isTooLarge = symptom?.code === 'noRoom' && symptom.rejections?.some(({ exceedsEveryNode }) => exceedsEveryNode);
+  return { headline: say('what'), remedy: isTooLarge ? t('problem.noRoom.fixTooLarge', { ns: 'inspector' }) : say('fix') };
 }
 
 /** Puts a finding into one sentence, for a place that does not list the scheduler's reasons below the headline. */

@@ -1,5 +1,8 @@
+import { createInstance } from 'i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
+import inspector from '../../i18n/en/inspector.ts';
 import type { Symptom } from '../../protocol/symptoms.ts';
+import { findingWords } from '../../scenes/findings/words.ts';
 import { PageCluster, pod, service } from '../../testing/page-cluster.ts';
 
 const image = 'nginx:1.27';
@@ -92,6 +95,20 @@ describe('diagnosis', () => {
     ['ingresses.networking.k8s.io/default/front', [{ code: 'ingressUntaken' }, { code: 'missingService', params: { name: 'gone' } }]],
   ])('reports the problems of %s', (key, problems) => {
     expect(problemsOf(key)).toMatchObject(problems);
+  });
+
+  it('advises removing other pods only if an empty node has room', () => {
+    const i18n = createInstance();
+    void i18n.init({ resources: { en: { inspector } }, lng: 'en', initAsync: false });
+    const full = new PageCluster();
+    const requesting = (cpu: string): object => ({ image, resources: { requests: { cpu } } });
+    full.apply([workload('Deployment', 'filler', requesting('3'))], 10);
+    full.apply([pod('huge', requesting('6')), pod('crowded', requesting('3'))], 10);
+    const remedies = (name: string) =>
+      full.query({ type: 'diagnosis', key: `pods/default/${name}` }).findings.map((finding) => findingWords(finding, i18n.t).remedy);
+
+    expect(remedies('huge')).toEqual([expect.stringContaining('add a larger node')]);
+    expect(remedies('crowded')).toEqual([expect.stringContaining('remove other pods')]);
   });
 
   it('lists every pod that shows a finding', () => {

@@ -17,6 +17,8 @@ interface Conflict {
   readonly reason: RejectionReason;
   readonly value: string;
   readonly missing?: number;
+  /** The node would be short even without its other pods. */
+  readonly isBeyondCapacity?: boolean;
 }
 
 export const schedulerIn = ({ kernel }: ClusterReader): SchedulerState | undefined =>
@@ -31,8 +33,9 @@ function conflictOf(plugin: string, { code, params }: FilterConflict): Conflict 
   const { key, value, wanted, operator, values, port, topologyKey } = params;
   switch (code) {
     case 'insufficient':
-    case 'beyondCapacity':
       return shortageOf(params);
+    case 'beyondCapacity':
+      return { ...shortageOf(params), isBeyondCapacity: true };
     case 'tooManyPods':
       return { reason: 'podLimit', value: '' };
     case 'untoleratedTaint':
@@ -89,14 +92,16 @@ interface Group {
   readonly nodes: Set<string>;
   readonly amounts: Set<number>;
   isDecisive: boolean;
+  tooSmallCount: number;
 }
 
-function rejectionOf({ conflict, nodes, amounts, isDecisive }: Group): Rejection {
+function rejectionOf({ conflict, nodes, amounts, isDecisive, tooSmallCount }: Group, nodeCount: number): Rejection {
   const value = amounts.size > 0 ? formatShortage(conflict, Math.min(...amounts)) : conflict.value;
   const sorted = [...nodes].toSorted();
   // One more name is as short as "and 1 more".
   const named = sorted.length > NAMED_NODES + 1 ? sorted.slice(0, NAMED_NODES) : sorted;
-  return { reason: conflict.reason, nodes: named, count: nodes.size, value, isMinimum: amounts.size > 1, isDecisive };
+  const exceedsEveryNode = tooSmallCount === nodeCount;
+  return { reason: conflict.reason, nodes: named, count: nodes.size, value, isMinimum: amounts.size > 1, isDecisive, exceedsEveryNode };
 }
 
 /** Returns the reasons that decided first. Undefined if the scheduler is not simulated, or would now find a node. */
@@ -105,13 +110,15 @@ export function rejectionsOf(cluster: ClusterReader, pod: Pod): readonly Rejecti
   const attempt = state && replayDecision({ state, pod, tieBreakerFor: identityTieBreaker, unixUs: cluster.unixUs }, NO_EDITS);
   if (!attempt || !('outcome' in attempt) || attempt.outcome !== 'unschedulable') return undefined;
 
+  const rows = attempt.detail?.filter ?? [];
   const groups = new Map<string, Group>();
-  for (const row of attempt.detail?.filter ?? []) {
+  for (const row of rows) {
     for (const [plugin, conflict] of conflictsIn(row)) {
       const key = `${conflict.reason} ${conflict.value}`;
-      const group = groups.get(key) ?? { conflict, nodes: new Set(), amounts: new Set(), isDecisive: false };
+      const group = groups.get(key) ?? { conflict, nodes: new Set(), amounts: new Set(), isDecisive: false, tooSmallCount: 0 };
       group.nodes.add(row.node);
       if (conflict.missing !== undefined) group.amounts.add(conflict.missing);
+      if (conflict.isBeyondCapacity) group.tooSmallCount++;
       group.isDecisive ||= plugin === row.first?.plugin;
       groups.set(key, group);
     }
@@ -119,7 +126,7 @@ export function rejectionsOf(cluster: ClusterReader, pod: Pod): readonly Rejecti
 
   // The reason that holds for the fewest nodes is the nearest to being met.
   const rejections = [...groups.values()]
-    .map(rejectionOf)
+    .map((group) => rejectionOf(group, rows.length))
     .toSorted((a, b) => Number(b.isDecisive) - Number(a.isDecisive) || a.count - b.count);
   return rejections.length > 0 ? rejections : undefined;
 }
