@@ -58,7 +58,7 @@ export default {
   notFound: '在 {{resource}} 里找不到名为 {{missing}} 的对象',
   noFile: '没有文件 {{file}}',
   syntax: '文件不是有效的 YAML',
-  noResourceType: '集群中没有 {{resource}} 这种资源',
+  noResourceType: '集群中没有名为 {{resource}} 的资源类型',
   usage: '命令的写法不对',
   waitedInVain: '等待的条件在超时前没有满足',
   drainRefused: '节点上有些 Pod 需要额外的参数，drain 才会删除或跳过',

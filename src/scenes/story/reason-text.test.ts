@@ -1,11 +1,12 @@
 import { createInstance } from 'i18next';
 import { expect, test } from 'vitest';
 import * as en from '../../i18n/en/index.ts';
+import * as zhCN from '../../i18n/zh-CN/index.ts';
 import { classifyMessage } from '../../kubernetes/messages/classify.ts';
 import { type Translate, reasonText } from './reason-text.ts';
 
 const i18n = createInstance();
-void i18n.init({ resources: { en }, lng: 'en', initAsync: false });
+void i18n.init({ resources: { en, 'zh-CN': zhCN }, lng: 'en', initAsync: false });
 
 test.each([
   ['is invalid: spec.type: Unsupported value: "Nodeport"', 'the value of the field type under spec is not valid'],
@@ -16,4 +17,10 @@ test.each([
 ])('names the field of “%s” in words', (message, expected) => {
   const reason = classifyMessage('cluster', message);
   expect(reason && reasonText(reason.code, reason.params, i18n.t as unknown as Translate)).toBe(expected);
+});
+
+test('says in Chinese that the type is unknown, and not an object', () => {
+  expect(reasonText('noResourceType', { resource: 'hello' }, i18n.getFixedT('zh-CN') as unknown as Translate)).toContain(
+    'hello 的资源类型',
+  );
 });
