@@ -81,7 +81,7 @@ export function totalsOf(samples: readonly RolloutSample[]): Readonly<Record<'re
 
 const MAX_LEGEND = 3;
 
-/** Labels the newest revisions with the badges of their pods. */
+/** Labels the newest revisions with the badges of their pods, or by number if an invalid image name gives them none. */
 export function legendOf(
   { workload }: AppObject,
   revisions: RolloutAnswer['revisions'],
@@ -91,7 +91,7 @@ export function legendOf(
   return revisions.slice(-MAX_LEGEND).map(({ number, version }, index, shown) => {
     const replicaSet = own.find(({ revision }) => revision === number);
     const badge = replicaSet && revisionsOf(objects).get(`${replicaSet.namespace}/${replicaSet.name}`)?.badge;
-    return { label: badge ?? version, age: shown.length - 1 - index };
+    return { label: badge || version || `#${number}`, age: shown.length - 1 - index };
   });
 }
 

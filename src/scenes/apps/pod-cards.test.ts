@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import type { NodeSummary, PodSummary } from '../../protocol/index.ts';
+import type { AppObject, NodeSummary, PodSummary } from '../../protocol/index.ts';
 import { AppsCluster } from '../../testing/apps-cluster.ts';
 import { drawnTaints, isAlsoNotReady, isPodDown, readyContainers, troubledNodes } from '../diagram/pods.ts';
 import { withoutCauses } from '../findings/graph.ts';
-import { isRolloutTopical, withoutFirstStart } from './chart.ts';
+import { EMPTY_MODEL, applyUpdate } from '../model.ts';
+import { isRolloutTopical, legendOf, withoutFirstStart } from './chart.ts';
 import { sceneOf } from './scene.ts';
 
 const SHOP = `apiVersion: apps/v1
@@ -93,4 +94,13 @@ test('the chart of a rollout leaves out the first start of its Deployment', () =
 
   cluster.kubectl(['set', 'image', 'deploy/shop', 'server=nginx:1.28']);
   expect(firstSample()).toMatchObject({ ready: [1, 0], starting: [0, 0] });
+});
+
+test('the legend of a rollout numbers a revision whose image name is invalid', () => {
+  const { cluster } = runningShop();
+  cluster.kubectl(['set', 'image', 'deploy/shop', 'server=nginx：1.28']);
+
+  const deployment = cluster.graph().objects.find(({ kind }) => kind === 'Deployment') as AppObject;
+  const { objects } = applyUpdate(EMPTY_MODEL, cluster.host.fullUpdate());
+  expect(legendOf(deployment, cluster.rollout('shop').revisions, objects).map(({ label }) => label)).toEqual(['1.27', '#2']);
 });
