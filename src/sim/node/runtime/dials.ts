@@ -149,7 +149,8 @@ function dockerWaypoints({ sandboxes }: RuntimeState, { container, config: { ima
   if (sandboxes.get(container.sandboxId)?.podUid !== '') return [];
   const isStandIn =
     pulledImage(image).isStandIn === true || (plan.unsimulated ?? []).some(({ kind }) => kind === 'code' || kind === 'program');
-  return [{ type: 'container', name: container.name, image, isStandIn }];
+  // For a built image, the config names its base, and the container has the name that the user ran.
+  return [{ type: 'container', name: container.name, image: container.image, isStandIn }];
 }
 
 const COMPONENT_TLS_PORTS = new Set([2379, 2380, 10_257, 10_259]);

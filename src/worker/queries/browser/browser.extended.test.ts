@@ -171,6 +171,15 @@ describe('a visit', () => {
     expect(visit(player, 'http://localhost:8080/')).toMatchObject({ status: '200 OK', server: { name: 'site', version: '1.27' } });
     expect(visit(player, 'http://localhost:8081/').reason?.code).toBe('visit_noListener');
   });
+
+  it('gives a Docker container the tag of its own image, and not that of the base', () => {
+    const dockerfile = [{ name: 'Dockerfile', text: 'FROM nginx:1.27\nENV MODE=dark\n' }];
+    const player = clusterWith(
+      { type: 'kubectl', program: 'docker', args: 'build -t student/hello:v1 .'.split(' '), files: dockerfile },
+      { type: 'kubectl', program: 'docker', args: 'run -d -p 8080:80 student/hello:v1'.split(' '), files: [] },
+    );
+    expect(visit(player, 'http://localhost:8080/').server?.version).toBe('v1');
+  });
 });
 
 describe('Keep reloading', () => {
