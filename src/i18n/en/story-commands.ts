@@ -186,6 +186,8 @@ export default {
   request_noEndpoints: 'Service {{service}} has no ready endpoints, so {{node}} refused the connection.',
   request_noLocalEndpoints: '{{node}} dropped the request: Service {{service}} uses only local endpoints, and none is there.',
   request_noServicePort: 'The request failed, because Service {{service}} has no port {{port}}.',
+  request_noServicePort_balancer:
+    'The request timed out: the load balancer of Service {{service}} listens only on port {{ports}}, not on {{port}}.',
   request_noRule: 'The request was lost: kube-proxy on {{node}} has written no rule for Service {{service}}.',
   request_podGone: 'The request failed: it was sent to {{address}}, and no pod has that address now.',
   request_denied: 'NetworkPolicy {{policy}} dropped the request, so it timed out.',

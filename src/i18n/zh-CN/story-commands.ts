@@ -186,6 +186,7 @@ export default {
   request_noEndpoints: 'Service {{service}} 没有就绪的端点，所以 {{node}} 拒绝了连接。',
   request_noLocalEndpoints: '{{node}} 丢弃了请求：Service {{service}} 只使用本节点的端点，而这里一个也没有。',
   request_noServicePort: '请求失败：Service {{service}} 没有端口 {{port}}。',
+  request_noServicePort_balancer: '请求超时：Service {{service}} 的负载均衡器只监听端口 {{ports}}，不监听 {{port}}。',
   request_noRule: '请求丢失：{{node}} 上的 kube-proxy 还没有为 Service {{service}} 写入规则。',
   request_podGone: '请求失败：它被发往 {{address}}，而现在没有 Pod 使用这个地址。',
   request_denied: 'NetworkPolicy {{policy}} 丢弃了请求，所以请求超时。',

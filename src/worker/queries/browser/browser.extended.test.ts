@@ -105,6 +105,18 @@ describe('a visit', () => {
     expect(visit(player, forward?.url ?? '')).toMatchObject({ status: '200 OK', server: { workload: 'default/web' } });
   });
 
+  it('names the port of a load balancer that is asked on another, as does the outcome of curl', () => {
+    const player = clusterWith(manifest(deployment({ image: 'nginx:1.27' }), service('LoadBalancer')));
+    const url = `http://${new URL(addressOf(player, 'services/default/web')).hostname}:30080/`;
+    const caption = 'The request timed out: the load balancer of Service web listens only on port 80, not on 30080.';
+    expect(visit(player, url)).toMatchObject({ error: 'timeout', reason: { code: 'request_noServicePort' }, caption });
+
+    for (const args of [[url], ['-m', '2', url]]) {
+      const frames = player.playToOutcome({ type: 'kubectl', program: 'curl', args, files: [] });
+      expect(frames.map((frame) => captionText(frame)).at(-1)).toBe(caption);
+    }
+  });
+
   it('resolves the host of an Ingress, and gives the diagnosis of a 503', () => {
     const player = clusterWith(manifest(deployment({ image: 'nginx:1.27' }), service('ClusterIP', 'wbe')), INGRESS);
     const url = addressOf(player, 'ingresses.networking.k8s.io/default/shop');

@@ -11,7 +11,7 @@ import { containerChange, dockerOutcome } from './docker.ts';
 import { knownFailure } from './failures.ts';
 import { fileWrite } from './files.ts';
 import { endedProcess, idleWrite, kernelChange, oomKill, oomOutcome, startedProcess } from './kernel.ts';
-import { requestOutcome, unsentRequest } from './requests.ts';
+import { droppedRequest, requestOutcome, unsentRequest } from './requests.ts';
 import { toolOutcome } from './tools.ts';
 import type { Outcome } from '../outcome.ts';
 import type { Scan } from '../scan.ts';
@@ -125,5 +125,5 @@ export function machineOutcome(
   const { program, args } = input as RunCommand;
   // The requests of another open session may fall into the episode of any kubectl command.
   if (!program) return /^(?:run|attach|debug)$/.test(rootCommandOf(args)) ? request : undefined;
-  return request ?? (output && unsentCommand(output));
+  return request ?? droppedRequest(kernel, entries) ?? (output && unsentCommand(output));
 }

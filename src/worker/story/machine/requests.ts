@@ -1,12 +1,14 @@
 // The outcome of the network requests that a user's command made.
 import { resolveLink } from '../../../base/web-address.ts';
 import type { CaptionCode, HopCode } from '../../../protocol/index.ts';
+import type { LoadBalancerState } from '../../../sim/addons/load-balancer.ts';
 import type { Pod } from '../../../sim/api/generated/types.ts';
 import { headerOf } from '../../../sim/net/http-text.ts';
 import { isAddress } from '../../../sim/net/names.ts';
 import { ClusterReader } from '../../reading/cluster-reader.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../../sim/kernel/trace.ts';
+import { LOAD_BALANCER } from '../../../sim/wire/actors.ts';
 import { DEFAULT_MACHINE } from '../../../sim/wire/docker.ts';
 import { hasType } from '../../../sim/wire/message.ts';
 import type { Dial, DialResult } from '../../../sim/wire/network.ts';
@@ -109,6 +111,25 @@ export function hopFailure(state: NetworkState, connection: Connection, status: 
     return problem('request_podError', { host: connection.request.dial.host, status, pod: sender.name });
   const code = hop && REASONS[hop.code];
   return code && problem(code, hop.params);
+}
+
+/** Explains a connection to a port on which a load balancer does not listen, such as the node port. No node sees that connection. */
+export function balancerFailure(kernel: Kernel, { host, port }: Pick<Dial, 'host' | 'port'>): Outcome | undefined {
+  const { balancers } = (kernel.stateOf(LOAD_BALANCER) as LoadBalancerState | undefined) ?? {};
+  const balancer = [...(balancers?.values() ?? [])].find(({ address }) => address === host);
+  if (!balancer || balancer.ports.includes(port)) return undefined;
+
+  const [, service = ''] = balancer.service.split('/');
+  return problem('request_noServicePort', { service, port, ports: [...new Set(balancer.ports)].join(', '), variant: 'balancer' });
+}
+
+/** Explains the last connection that a command made to a load balancer, if the port was wrong. */
+export function droppedRequest(kernel: Kernel, entries: readonly TraceEntry[]): Outcome | undefined {
+  const dials = entries.flatMap(({ body, to }) =>
+    hasType(body, 'net-dial') && body.isTyped && body.dial.protocol === 'TCP' && kernel.actorId(to) === LOAD_BALANCER ? body.dial : [],
+  );
+  const last = dials.at(-1);
+  return asRequest(last && balancerFailure(kernel, last));
 }
 
 /** Restates the outcome of an HTTP request in terms of the tiers that it passed, and adds its path for the views. */

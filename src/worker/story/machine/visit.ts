@@ -1,4 +1,5 @@
 // The outcome of a visit in the browser.
+import { portOf } from '../../../base/web-address.ts';
 import { workloadOf } from '../../../kubernetes/workload.ts';
 import { KUBECTL } from '../../../kubectl/messages.ts';
 import type { Finding } from '../../../protocol/diagnosis.ts';
@@ -12,7 +13,7 @@ import { browserOf, isFailedVisit } from '../../reading/browser.ts';
 import { entriesOf, internalTarget } from '../../reading/visits.ts';
 import { type Outcome, about, done } from '../outcome.ts';
 import { problem } from './command.ts';
-import { hopFailure } from './requests.ts';
+import { balancerFailure, hopFailure } from './requests.ts';
 import { tierFailure, tierPathOf, tierSuccess } from './tiers.ts';
 
 function success(cluster: ClusterReader, { url, pod, status, waypoints }: Visit): Outcome {
@@ -29,6 +30,9 @@ function success(cluster: ClusterReader, { url, pod, status, waypoints }: Visit)
 function addressFailure(cluster: ClusterReader, { url, error }: Visit): Outcome | undefined {
   if (error !== 'unresolved' && error !== 'timeout') return undefined;
   const { hostname: host } = new URL(url);
+
+  const wrongPort = balancerFailure(cluster.kernel, { host, port: portOf(new URL(url)) });
+  if (wrongPort) return wrongPort;
 
   const entry = entriesOf(cluster).find((each) => namesHost(each, host));
   if (entry) return error === 'unresolved' ? problem('visit_noAddress', { host, entry: entry.object.kind }) : undefined;
