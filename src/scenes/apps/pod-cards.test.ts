@@ -5,6 +5,7 @@ import { drawnTaints, isAlsoNotReady, isPodDown, readyContainers, troubledNodes 
 import { withoutCauses } from '../findings/graph.ts';
 import { EMPTY_MODEL, applyUpdate } from '../model.ts';
 import { isRolloutTopical, legendOf, withoutFirstStart } from './chart.ts';
+import { dotsInLine } from './pod-slots.ts';
 import { sceneOf } from './scene.ts';
 
 const SHOP = `apiVersion: apps/v1
@@ -103,4 +104,10 @@ test('the legend of a rollout numbers a revision whose image name is invalid', (
   const deployment = cluster.graph().objects.find(({ kind }) => kind === 'Deployment') as AppObject;
   const { objects } = applyUpdate(EMPTY_MODEL, cluster.host.fullUpdate());
   expect(legendOf(deployment, cluster.rollout('shop').revisions, objects).map(({ label }) => label)).toEqual(['1.27', '#2']);
+});
+
+test('a line has a dot for every pod, or leaves room for the number of the others', () => {
+  expect([1, 4, 5, 100].map((total) => dotsInLine(total, 64))).toEqual([1, 4, 2, 2]);
+  expect([3, 4, 10, 100].map((total) => dotsInLine(total, 50))).toEqual([3, 2, 1, 1]);
+  expect([1, 2, 100].map((total) => dotsInLine(total, 18))).toEqual([1, 0, 0]);
 });

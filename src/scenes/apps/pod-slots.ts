@@ -98,6 +98,18 @@ export function podSlotsOf(root: AppObject | undefined, members: readonly AppObj
   return { height: Math.max(top, count * PITCH[full]), slots };
 }
 
+/** The line of dots on a card of the map. The widths are in px, and the dot's is also in the map's style sheet. */
+const DOT_LINE = { maxDots: 4, dotWidth: 16, letterWidth: 8 } as const;
+
+/** Returns how many of `total` pods get a dot in a line. If some do not, it leaves room for their number, such as "+3". */
+export function dotsInLine(total: number, widthPx: number): number {
+  const { maxDots, dotWidth, letterWidth } = DOT_LINE;
+  if (total <= maxDots && total * dotWidth <= widthPx) return total;
+
+  const fitting = Math.floor((widthPx - `+${total}`.length * letterWidth) / dotWidth);
+  return Math.max(0, Math.min(fitting, maxDots - 2));
+}
+
 interface Dots {
   readonly shown: readonly PodSummary[];
   readonly ready: number;

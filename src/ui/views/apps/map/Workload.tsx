@@ -1,5 +1,5 @@
 // A workload's card in the map: its Services on top, then its pods and attachments, and its calls at the bottom.
-import { use } from 'react';
+import { use, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Finding } from '../../../../protocol/diagnosis.ts';
 import type { AppObject } from '../../../../protocol/index.ts';
@@ -7,10 +7,11 @@ import { useSelection } from '../../../../state/selection.ts';
 import { useWorld } from '../../../../state/store.ts';
 import type { WorkloadCard } from '../../../../scenes/apps/map/cards.ts';
 import { type MapEdge, isProblem } from '../../../../scenes/apps/map/map.ts';
-import { dotsOf } from '../../../../scenes/apps/pod-slots.ts';
+import { dotsInLine, dotsOf } from '../../../../scenes/apps/pod-slots.ts';
 import { Note } from '../../../diagram/Card.tsx';
 import { wordsOf } from '../../../diagram/findings/texts.ts';
 import { Name } from '../../../diagram/Name.tsx';
+import { useSize } from '../../../kit/useSize.ts';
 import { CallSourcesLine } from '../call-sources/CallSourcesLine.tsx';
 import { BaseCard } from '../Cards.tsx';
 import { ActionMenu, Control, Controls } from '../Controls.tsx';
@@ -22,9 +23,6 @@ import { DataLine } from './DataLine.tsx';
 import { Handles } from './Handles.tsx';
 import styles from './Map.module.css';
 import { Outlets } from './Outlets.tsx';
-
-/** The dots that fit beside the count of ready pods. With more pods, one dot gives its place to their number. */
-const MAX_DOTS = 4;
 
 /** Of several problems, prefers that of a failed pod, whose status the card shows. */
 function useProblem(key: string): Finding | undefined {
@@ -77,17 +75,20 @@ function PodLine({ card: { root, pods } }: { readonly card: WorkloadCard }): Rea
   const { t } = useTranslation('apps');
   const format = useFormat();
   const summaries = useWorld(({ model }) => model.pods);
-  const { shown, total, ready, failure } = dotsOf({ pods, capacity: pods.length > MAX_DOTS ? MAX_DOTS - 2 : MAX_DOTS }, summaries);
+  const line = useRef<HTMLSpanElement>(null);
+  // The line has no width while an overview hides it.
+  const widthPx = useSize(line).width || Infinity;
+  const { shown, total, ready, failure } = dotsOf({ pods, capacity: dotsInLine(pods.length, widthPx) }, summaries);
 
   const [fact] = root.facts;
   const count = fact ? format(fact) : t('phrase.ready', { ready, desired: total });
   return (
     <div className={styles['pods']} data-testid="pod-grid" data-failed={failure && ''}>
-      <span className={styles['dots']} data-extras>
+      <span ref={line} className={styles['dots']} data-extras>
         {shown.map((pod) => (
           <Dot key={pod.key} pod={pod} />
         ))}
-        {total > shown.length && <Note>{`+${total - shown.length}`}</Note>}
+        {shown.length > 0 && total > shown.length && <Note>{`+${total - shown.length}`}</Note>}
       </span>
       <Note className={styles['count']} data-status>
         {count}
