@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import type { ChapterMark, StoryFrame } from '../protocol/index.ts';
 import { countGivenInputs } from '../scenes/network/requests.ts';
-import { frameAtStop } from '../scenes/story/stops.ts';
+import { frameAtStop, isBetweenStops } from '../scenes/story/stops.ts';
 import { type ChapterEnd, type DemoState, useDemo } from './demo.ts';
 import { openScheduling, showPictureStep, useScheduling } from './scheduling.ts';
 import { playSequence } from './sequence.ts';
@@ -19,16 +19,20 @@ interface ShownStop {
   readonly closed: ChapterMark | undefined;
   /** The demo is at a question, or on its way to one. */
   readonly isAsking: boolean;
+  /** The demo is moving, and the caption at the playhead is not the one that it will show. */
+  readonly isBetween: boolean;
   /** The story step that the picture and the caption tell. Away from a stop, it is the one at the playhead. */
   readonly frame: StoryFrame | undefined;
 }
 
 function shownStop(): ShownStop {
   const { stop, demo, isDriving } = useDemo.getState();
-  const { model, frame: atPlayhead } = useWorld.getState();
+  const playhead = useWorld.getState();
+  const { model, playing, frame: atPlayhead } = playhead;
   if (!stop || demo.prepared || isDriving || stop.position !== model.position) {
     const isAsking = isDriving && stop?.phase === 'question';
-    return { stop: undefined, step: 0, hasStepsLeft: false, closed: undefined, isAsking, frame: atPlayhead };
+    const isBetween = isDriving && stop !== undefined && isBetweenStops(playhead, playing, stop.position);
+    return { stop: undefined, step: 0, hasStepsLeft: false, closed: undefined, isAsking, isBetween, frame: atPlayhead };
   }
 
   const last = (stop.steps?.count ?? 1) - 1;
@@ -41,6 +45,7 @@ function shownStop(): ShownStop {
     hasStepsLeft: step < last,
     closed: isClosed ? stop.verified : undefined,
     isAsking: stop.phase === 'question' && step === 0,
+    isBetween: false,
     frame: frameAtStop(stop.phase, atPlayhead, stop.outcome),
   };
 }

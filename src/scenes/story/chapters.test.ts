@@ -4,7 +4,7 @@ import { DEFAULT_CONFIG } from '../../state/config.ts';
 import { DEMO_LIMITS } from '../../state/saved-demo.ts';
 import { checkSession } from '../../state/saved-session.ts';
 import { chaptersOf, detachedMarks, markAt } from './chapters.ts';
-import { type Cursor, START, closingInput, frameAtStop, stopAfter, stopBefore } from './stops.ts';
+import { type Cursor, START, closingInput, frameAtStop, isBetweenStops, stopAfter, stopBefore } from './stops.ts';
 
 const given = (line: string, position: number, looks = false): SessionInput => ({
   input: { type: 'kubectl', args: line.split(' '), files: [], looks },
@@ -56,6 +56,16 @@ test('a question drops the outcome before it, and keeps a story that is under wa
   expect(frameAtStop('question', step, undefined)).toBe(step);
   expect(frameAtStop('done', read, failure)).toBe(failure);
   expect(frameAtStop('done', read, undefined)).toBe(read);
+});
+
+test('a move has a caption only while its chapter plays, and not that of the outcome before it', () => {
+  const [step, read] = [{ number: 2 }, { result: 'done' }] as StoryFrame[];
+  const at = (position: number, frame: StoryFrame | undefined) => ({ model: { position, nowUs: 0, quiet: false, inputs: INPUTS }, frame });
+
+  expect(isBetweenStops(at(200, read), true, 200)).toBe(true);
+  expect(isBetweenStops(at(210, step), true, 200)).toBe(false);
+  expect(isBetweenStops(at(250, read), true, 200)).toBe(false);
+  expect(isBetweenStops(at(300, read), false, 200)).toBe(true);
 });
 
 test('a session with a damaged demo opens with what is valid', () => {

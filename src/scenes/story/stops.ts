@@ -62,6 +62,15 @@ export function closingInput({ mark, inputIndex }: Chapter, inputs: readonly Ses
   return mark.browser ? Math.max(inputIndex, visitIndex) : inputIndex;
 }
 
+/**
+ * Whether a move that began at `fromPosition` has no caption yet. Unless a chapter is playing its own steps, the playhead is on whatever
+ * came last, such as the outcome of a `kubectl get`.
+ */
+export function isBetweenStops({ model, frame }: Playhead, isPlaying: boolean, fromPosition: number): boolean {
+  const isOnEarlierOutcome = model.position === fromPosition && frame?.result !== undefined;
+  return !isPlaying || isOnEarlierOutcome;
+}
+
 /** Returns the story step that the picture and the caption tell at a stop. A question does not tell how the chapter before it ended. */
 export function frameAtStop(
   phase: Cursor['phase'] | undefined,

@@ -33,6 +33,7 @@ function useCaptionState(): CaptionState {
   const setUpInputs = useLesson((state) => state.lesson?.before.length);
   const isNewcomer = useIsNewcomer();
   const isAsking = useShownStop((shown) => shown.isAsking);
+  const isBetween = useShownStop((shown) => shown.isBetween);
   const state = useWorld();
   const { status, slow, playing, model, told } = state;
   const isSetUp = model.inputs.length === setUpInputs && model.position === model.endPosition && !state.flight;
@@ -42,6 +43,7 @@ function useCaptionState(): CaptionState {
   if (slow) return { text: t(status === 'opening' ? 'slowOpening' : 'slow') };
   if (status === 'opening') return { text: t('opening') };
   if (isAsking) return { text: t('asking') };
+  if (isBetween) return { text: '' };
   if (isFresh(state) && model.facts.setup?.controlPlane === '') return { text: t('freshBare') };
   if (isFresh(state) && !hasLesson && model.facts.federation) return { text: t('say.federationIdle', { ns: 'story' }) };
   if (isFresh(state) && isNewcomer && model.nodes.size > 0) return { text: t('welcome') };
@@ -67,7 +69,8 @@ function useVisibleFrame(): StoryFrame | undefined {
     lesson?.before.some((act) => 'input' in act && /^(?:link|componentStop)$/.test(act.input.type)),
   );
   const isWell = useWorld(isResponsive);
-  if (!frame || !isWell) return undefined;
+  const isBetween = useShownStop((shown) => shown.isBetween);
+  if (!frame || !isWell || isBetween) return undefined;
   const isSpoiler = hasHiddenFault && SPOILERS.has(frame.caption.params['why']);
   return isSpoiler ? { ...frame, caption: { ...frame.caption, code: 'workload_hiddenCause' } } : frame;
 }
