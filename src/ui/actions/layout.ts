@@ -45,6 +45,8 @@ interface LayoutStore {
   readonly editorFolded: boolean;
   /** Whether the terminal is open below the editor, while exploring. */
   readonly terminalOpen: boolean;
+  /** Whether a demo has arranged the panels since the user opened the terminal. If so, it appears without taking the clicker's keys. */
+  readonly isArrangedByDemo: boolean;
   /** Whether the browser has the terminal's place, while exploring. */
   readonly browserOpen: boolean;
   /** The one tool that a lesson or a presentation shows. */
@@ -77,6 +79,7 @@ export const useLayout = create<LayoutStore>()(() => ({
   lessonFolded: false,
   editorFolded: readStored('folded.editor') === 'yes',
   terminalOpen: readStored('open.terminal') === 'yes',
+  isArrangedByDemo: false,
   browserOpen: readStored('open.browser', 'tab') === 'yes',
   tool: 'editor',
   isToolWide: false,
@@ -119,7 +122,7 @@ function setBrowserOpen(open: boolean): void {
 function setTerminalOpen(open: boolean): void {
   if (currentActivity() === 'exploring') {
     writeStored('open.terminal', open ? 'yes' : undefined);
-    useLayout.setState({ terminalOpen: open });
+    useLayout.setState({ terminalOpen: open, isArrangedByDemo: false });
     setBrowserOpen(false);
   }
   chooseTool(open ? 'terminal' : 'editor');

@@ -10,7 +10,7 @@ import { NETWORK_PICTURES, NODE_SECTIONS, showView, useViews } from '../../../st
 import { type Chapter, viewMarkOf } from '../../../scenes/story/chapters.ts';
 import { type Cursor, START, isAtEnd, stopAfter, stopBefore } from '../../../scenes/story/stops.ts';
 import { flushEdits, showFile } from '../files/files.ts';
-import { closeInspector, openInspector, showBrowserInDemo } from '../layout.ts';
+import { closeInspector, openInspector, showBrowserInDemo, useLayout } from '../layout.ts';
 import { VIEW_NAMES } from '../../../protocol/index.ts';
 import { currentChapters, currentCursor } from './chapters.ts';
 import { showSpotlight } from './panels.ts';
@@ -62,6 +62,7 @@ function showPicture(section: string | undefined): void {
 function showScene(chapters: readonly Chapter[], index: number): void {
   const chapter = chapters[Math.max(0, index)];
   if (!chapter || useDemo.getState().demo.marks.length === 0) return;
+  useLayout.setState({ isArrangedByDemo: true });
   const input = useWorld.getState().model.inputs[chapter.inputIndex]?.input;
   const file = input?.type === 'kubectl' ? input.files.find(({ name }) => name !== '-') : undefined;
   if (file) {

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useLayout } from '../../actions/layout.ts';
 import { commonPrefix, complete } from '../../../terminal/complete.ts';
 import { isImeKey } from '../../kit/ime.ts';
 import { useTouch } from '../../kit/screen.ts';
@@ -110,9 +111,10 @@ export function Prompt(props: PromptProps): React.JSX.Element {
   const wantsFocus = props.takesFocus && !isTouch;
   const taken = useLog(isInputCaptured);
   const directory = useDirectory(({ path }) => (path === HOME ? '' : `${baseName(path) || '/'} `));
-  // Focus the prompt if the user opened the panel, but not if a reload restored it. An on-screen keyboard would cover the output.
+  // Focus the prompt if the user opened the panel, but not if a reload or a demo did. An on-screen keyboard would cover the output.
   useEffect(() => {
-    if (wantsFocus && globalThis.navigator.userActivation?.isActive) field.current?.focus({ preventScroll: true });
+    const isOpenedByUser = globalThis.navigator.userActivation?.isActive && !useLayout.getState().isArrangedByDemo;
+    if (wantsFocus && isOpenedByUser) field.current?.focus({ preventScroll: true });
   }, [wantsFocus]);
   useEffect(() =>
     useOfferedLine.subscribe(({ text }) => {
