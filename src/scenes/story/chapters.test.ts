@@ -3,7 +3,7 @@ import type { ChapterMark, SessionInput, StoryFrame } from '../../protocol/index
 import { DEFAULT_CONFIG } from '../../state/config.ts';
 import { DEMO_LIMITS } from '../../state/saved-demo.ts';
 import { checkSession } from '../../state/saved-session.ts';
-import { chaptersOf, detachedMarks, markAt } from './chapters.ts';
+import { chaptersOf, detachedMarks, inputOfChapter, markAt } from './chapters.ts';
 import { type Cursor, START, closingInput, frameAtStop, isBetweenStops, stopAfter, stopBefore } from './stops.ts';
 
 const given = (line: string, position: number, looks = false): SessionInput => ({
@@ -27,6 +27,17 @@ test('an added chapter starts at its position, or at its time if the replay has 
   expect(chaptersOf(INPUTS, [mark]).map(({ start }) => start)).toEqual([{ position: 100 }, { position: 120 }, { position: 200 }]);
   const shifted = INPUTS.map((each) => ({ ...each, position: each.position + 7 }));
   expect(chaptersOf(shifted, [mark])[1]?.start).toEqual({ timeUs: 1_200 });
+});
+
+test('an added chapter has the command that is run in it, if there is one', () => {
+  const inputsOf = (position: number) => {
+    const chapters = chaptersOf(INPUTS, [markAt(INPUTS, { position, nowUs: position * 10 })]);
+    return chapters.map((_, index) => inputOfChapter(chapters, index, INPUTS));
+  };
+  const [first, read, second] = INPUTS.map(({ input }) => input);
+
+  expect(inputsOf(150)).toEqual([first, read, second]);
+  expect(inputsOf(160)).toEqual([first, undefined, second]);
 });
 
 test('a question is a stop of its own, in both directions', () => {

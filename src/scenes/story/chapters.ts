@@ -65,6 +65,18 @@ export function chaptersOf(inputs: readonly SessionInput[], marks: readonly Chap
   });
 }
 
+const isAtOrAfter = ({ position, atUs }: SessionInput, moment: Moment): boolean =>
+  'position' in moment ? position >= moment.position : atUs >= moment.timeUs;
+
+/** Returns the input that a chapter runs: its action or, for an added chapter, its last command that only reads. */
+export function inputOfChapter(chapters: readonly Chapter[], index: number, inputs: readonly SessionInput[]): UserInput | undefined {
+  const [chapter, next] = [chapters[index], chapters[index + 1]];
+  if (!chapter?.mark.offset) return inputs[chapter?.inputIndex ?? -1]?.input;
+
+  const own = inputs.filter((given) => isAtOrAfter(given, chapter.start) && !(next && isAtOrAfter(given, next.start)));
+  return own.findLast(({ input }) => input.type === 'kubectl' && input.looks)?.input;
+}
+
 /** Returns the mark that names a chapter's view: its own, or that of an earlier chapter. */
 export function viewMarkOf(chapters: readonly Chapter[], index: number): ChapterMark | undefined {
   return chapters.slice(0, Math.max(0, index) + 1).findLast(({ mark }) => mark.view)?.mark;

@@ -6,7 +6,7 @@ import { useLesson } from '../../../lessons/state.ts';
 import type { ChapterMark, DemoText, SessionInput } from '../../../protocol/index.ts';
 import { type DemoState, useDemo } from '../../../state/demo.ts';
 import { useWorld } from '../../../state/store.ts';
-import { type Chapter, type ChapterTitle, chaptersOf, textIn } from '../../../scenes/story/chapters.ts';
+import { type Chapter, type ChapterTitle, chaptersOf, inputOfChapter, textIn } from '../../../scenes/story/chapters.ts';
 import { type Cursor, type Playhead, cursorAt } from '../../../scenes/story/stops.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 import { formatCommand } from '../../../terminal/format-command.ts';
@@ -58,8 +58,9 @@ export const chapterName = ({ mark, title }: Chapter): string => demoText(mark.n
 /** Returns the command that the current chapter runs, or else the name of its action. A chapter that only continues another has neither. */
 export function useChapterCommand(): string {
   const chapters = useChapters();
-  const chapter = chapters[useCursor(chapters).index];
-  const input = useWorld((state) => state.model.inputs[chapter?.inputIndex ?? -1]?.input);
-  if (!chapter || chapter.mark.offset) return '';
-  return input?.type === 'kubectl' ? formatCommand(input) : titleText(chapter.title);
+  const { index } = useCursor(chapters);
+  const chapter = chapters[index];
+  const input = useWorld((state) => inputOfChapter(chapters, index, state.model.inputs));
+  if (!chapter || !input) return '';
+  return input.type === 'kubectl' ? formatCommand(input) : titleText(chapter.title);
 }
