@@ -128,6 +128,7 @@ export default {
     },
     stated: 'A call that the settings name',
     made: 'A call that is made',
+    logged: '✕ Failed, but only logged',
     notInCode: 'Calls in code may be missing.',
     showDetails: 'Show details',
     showAll: 'Show all ({{count}} out of view)',

@@ -112,6 +112,7 @@ export default {
     },
     stated: '配置中写明的调用',
     made: '实际发出的调用',
+    logged: '✕ 调用失败，替身只记日志',
     notInCode: '代码里的调用可能没有画全。',
     showDetails: '显示详情',
     showAll: '显示全部（{{count}} 个在视野外）',

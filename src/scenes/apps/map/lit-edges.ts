@@ -27,3 +27,9 @@ export function passageAlong(edge: MapEdge, { keys, entrance, links }: TierPath,
   const isAmong = (among: readonly string[], id: string): boolean => among.some((key) => key === id || cardIds.get(key) === id);
   return type !== 'uses' && isAmong(starts, from) && isAmong(type === 'calls' ? keys.slice(1, 2) : keys, end) ? WAY_IN : undefined;
 }
+
+/** Whether some edges end in a cross, and each of them is a call whose failure the stand-in only logs. */
+export function hasOnlyLoggedFailures({ edges, cardIds }: AppMap, path: TierPath): boolean {
+  const crossed = edges.filter((edge) => edge.state === 'broken' || passageAlong(edge, path, cardIds)?.failure);
+  return crossed.length > 0 && crossed.every(({ outlet }) => outlet?.calls[0]?.isOnlyLogged);
+}

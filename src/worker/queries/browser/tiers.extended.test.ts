@@ -4,7 +4,7 @@ import { commandLineOf } from '../../../lessons/format/command.ts';
 import type { VisitedPage } from '../../../protocol/browser.ts';
 import type { Answer, Query, StoryFrame, UserInput } from '../../../protocol/index.ts';
 import type { TierPath } from '../../../protocol/tiers.ts';
-import { passageAlong } from '../../../scenes/apps/map/lit-edges.ts';
+import { hasOnlyLoggedFailures, passageAlong } from '../../../scenes/apps/map/lit-edges.ts';
 import { type AppMap, mapOf, trafficAlong } from '../../../scenes/apps/map/map.ts';
 import { symptomOf } from '../../../scenes/findings/symptom.ts';
 import { StoryPlayer, apply, captionFaults, captionText } from '../../../testing/story.ts';
@@ -120,6 +120,18 @@ describe('a request through three tiers', () => {
 
     cluster.playToOutcome('scale deployment mysql --replicas=1');
     expect(cluster.litEdges(cluster.page.path)).toEqual(['outside front ok', 'front api ok']);
+  });
+
+  it('names a failed call that is only logged, instead of going all the way', () => {
+    const cluster = new Shop(shop(`${DATABASE}, {name: ASSISTANT_ADDR, value: 'assistant:80'}`));
+    const { caption, path } = cluster.visit();
+    expect(caption).toBe('The visit was answered, but a call from api to assistant:80 failed. The stand-in only logs that.');
+    expect(captionText(cluster.outcomeOf(typed(`curl ${URL}`)))).toMatch(/^The answer was 200.*, but a call from api to assistant:80/);
+    expect(hasOnlyLoggedFailures(cluster.map, path)).toBe(true);
+
+    cluster.playToOutcome('scale deployment mysql --replicas=0');
+    const broken = cluster.visit();
+    expect(hasOnlyLoggedFailures(cluster.map, broken.path)).toBe(false);
   });
 
   it('keeps its failed link until the next action has begun', () => {

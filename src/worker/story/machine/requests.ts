@@ -142,7 +142,7 @@ function withTiers(kernel: Kernel, outcome: Outcome, { dial, client, result }: E
   const status = httpStatusOf(text);
   const calls = followCalls(cluster, waypoints, status);
   const path = tierPathOf(cluster, { url: url.href, waypoints }, calls, cluster.get(`/registry/pods/${client}`));
-  const tiers = outcome.isProblem ? tierFailure(cluster, calls) : tierSuccess(calls);
+  const tiers = outcome.isProblem ? tierFailure(cluster, calls) : tierSuccess(cluster, calls);
   if (!tiers) return { ...outcome, path };
 
   const restated = outcome.isProblem ? problem('request_podError', { host: dial.host, status, variant: 'call' }) : outcome;

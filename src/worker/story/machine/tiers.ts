@@ -81,8 +81,21 @@ function deepestChain(calls: readonly FollowedCall[]): readonly FollowedCall[] {
   return chains.sort((a, b) => isStored(b) - isStored(a) || b.length - a.length)[0] ?? [];
 }
 
-/** Says how far an answered request went. Undefined if no stand-in's call was answered. */
-export function tierSuccess(calls: readonly FollowedCall[]): TierWords | undefined {
+/** Names a failed call that the answer did not need. The map marks it, so the request must not be said to have gone all the way. */
+function loggedFailure(cluster: ClusterReader, calls: readonly FollowedCall[]): TierWords | undefined {
+  const call = allCalls(calls).find(({ result, failure }) => !result.isNeeded && failure !== undefined);
+  if (!call) return undefined;
+
+  const { caller, callee, result } = call;
+  const target = callee.name || withoutSecrets(cluster, call).address || `$${result.setting}`;
+  return { params: { variant: 'logged', caller: caller.name, callee: target }, workloads: workloadsOf([caller, callee]) };
+}
+
+/** Says how far an answered request went. Undefined if no stand-in made a call for it. */
+export function tierSuccess(cluster: ClusterReader, calls: readonly FollowedCall[]): TierWords | undefined {
+  const logged = loggedFailure(cluster, calls);
+  if (logged) return logged;
+
   const chain = deepestChain(calls);
   const [first] = chain;
   if (!first || chain.every(isProxied)) return undefined;

@@ -17,7 +17,7 @@ import { balancerFailure, hopFailure } from './requests.ts';
 import { tierFailure, tierPathOf, tierSuccess } from './tiers.ts';
 
 function success(cluster: ClusterReader, { url, pod, status, waypoints }: Visit): Outcome {
-  const tiers = tierSuccess(followCalls(cluster, waypoints, status));
+  const tiers = tierSuccess(cluster, followCalls(cluster, waypoints, status));
   if (tiers) return done('visit_answered', tiers.params, tiers.workloads);
   if (!pod) return done('request_status', { host: new URL(url).host, status });
   const endpoints =

@@ -3,6 +3,9 @@ import { type NodeChange, ReactFlow, ReactFlowProvider, ViewportPortal, useReact
 import '@xyflow/react/dist/base.css';
 import { type RefObject, useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useLesson } from '../../../../lessons/state.ts';
+import { useLitPath } from '../../../../state/visit-path.ts';
+import { hasOnlyLoggedFailures } from '../../../../scenes/apps/map/lit-edges.ts';
 import type { Finding } from '../../../../protocol/diagnosis.ts';
 import { isOverview } from '../../../../scenes/apps/map/detail.ts';
 import type { MapLayout } from '../../../../scenes/apps/map/layout.ts';
@@ -78,6 +81,8 @@ interface FooterProps {
 /** Explains the edges of calls, and counts the cards that are out of sight. */
 function Footer({ map, layout, onShowAll, onShowDetails }: FooterProps): React.JSX.Element {
   const { t } = useTranslation('apps');
+  const litPath = useLitPath();
+  const hidesCauses = useLesson((state) => state.hidesCauses);
   const hidden = useStore(({ transform: [left, top, zoom], width, height }) => {
     const isShown = (start: number, length: number, offset: number, room: number): boolean =>
       start * zoom + offset >= -1 && (start + length) * zoom + offset <= room + 1;
@@ -93,6 +98,7 @@ function Footer({ map, layout, onShowAll, onShowDetails }: FooterProps): React.J
         </Note>
       )}
       {map.edges.some(({ type, isStated }) => type === 'calls' && !isStated) && <Note className={styles['legend']}>{t('map.made')}</Note>}
+      {!hidesCauses && hasOnlyLoggedFailures(map, litPath) && <Note tone="bad">{t('map.logged')}</Note>}
       <Note className={styles['limit']}>{t('map.notInCode')}</Note>
       <More count={map.more} />
       {onShowDetails && (
