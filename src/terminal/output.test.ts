@@ -3,6 +3,7 @@ import { Shell } from '../kubectl/shell.ts';
 import { GLOBAL_FLAGS } from '../kubectl/command.ts';
 import { DEFAULT_CONFIG } from '../kubectl/default-config.ts';
 import { parseFlags } from '../kubectl/flags.ts';
+import { shortenImages } from './format-command.ts';
 import { type ProgramOutput, inPrintedOrder } from './output.ts';
 import { Transcript } from './transcript.ts';
 
@@ -34,4 +35,13 @@ test('a running command keeps its order after the screen has dropped its oldest 
   const transcript = new Transcript('screen', () => undefined);
   transcript.open().update(shell.partialOutput());
   expect(transcript.outputs.flatMap(shown).slice(-4)).toEqual(['evicting', refusal, 'evicting', refusal]);
+});
+
+test('a long command loses the registry path of an image, and keeps its tag', () => {
+  const setImage = 'kubectl set image deployment/frontend server=';
+  const taint = 'kubectl taint nodes node-1 node-2 node-3 node.kubernetes.io/out-of-service:NoExecute';
+
+  expect(shortenImages(`${setImage}europe-docker.pkg.dev/school/shop/frontend:v2`)).toBe(`${setImage}…/frontend:v2`);
+  expect(shortenImages(`${setImage}ghcr.io/shop/frontend:v2`)).toBe(`${setImage}ghcr.io/shop/frontend:v2`);
+  expect(shortenImages(taint)).toBe(taint);
 });

@@ -3,6 +3,7 @@ import type { ChapterMark } from '../../../protocol/index.ts';
 import { useDemo } from '../../../state/demo.ts';
 import { useWorld } from '../../../state/store.ts';
 import { stopAfter } from '../../../scenes/story/stops.ts';
+import { shortenImages } from '../../../terminal/format-command.ts';
 import { Glossed } from '../../kit/Glossed.tsx';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
@@ -146,7 +147,7 @@ function Presentation(): React.JSX.Element | null {
           {isQuestionTitle && <Question mark={mark} isAnswered={isAnswered} />}
           {showsCommand && (
             <code title={command} data-testid="chapter-command">
-              {command}
+              {shortenImages(command)}
             </code>
           )}
           {!chapter && <span>{t('startHint')}</span>}
