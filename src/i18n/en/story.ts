@@ -253,7 +253,7 @@ export default {
     stop_one: 'The kubelet has the runtime send SIGTERM, which asks the containers to exit.',
     stop_other: 'The kubelets have their runtimes send SIGTERM, which asks the containers to exit.',
     gone_one: 'The deleted pod is cleaned up, and only now is it removed from etcd.',
-    gone_other: '{{count}} pods have stopped, and only now are they removed from etcd.',
+    gone_other: '{{count}} deleted pods are cleaned up, and only now are they removed from etcd.',
     goneUnconfirmed_one: 'The pod garbage collector removes the pod, without word from its node.',
     goneUnconfirmed_other: 'The pod garbage collector removes {{count}} pods, without word from their node.',
     roundReplace_one: '{{count}} new pod is ready, so an old one may go.',

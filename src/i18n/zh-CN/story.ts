@@ -232,7 +232,7 @@ export default {
     complete_one: '{{pod}} 完成了工作，状态为 Completed。',
     complete_other: '{{count}} 个 Pod 完成了工作，状态为 Completed。',
     stop_other: '各 kubelet 让运行时发送 SIGTERM，通知容器退出。',
-    gone_other: '{{count}} 个 Pod 已停止，这时才从 etcd 中删除。',
+    gone_other: '{{count}} 个 Pod 已清理完毕，这时才从 etcd 中删除。',
     goneUnconfirmed_other: 'Pod 垃圾收集器不再等节点确认，直接删除 {{count}} 个 Pod。',
     roundReplace_other: '已有 {{count}} 个新 Pod 就绪，可以继续停掉旧的。',
     roundEvicted: '{{pod}} 就绪后，一个 Pod 被驱逐，控制器随即补上。',
