@@ -20,6 +20,7 @@ export default {
     restart: 'Undo the restart of the task',
     other: 'Undo the last change',
     done: 'The last change has been undone',
+    reopened: 'You undid the change that solved task {{task}}, so that task is open again.',
   },
   share: {
     label: 'Share',

@@ -20,6 +20,7 @@ export default {
     restart: '撤销：重做本任务',
     other: '撤销上一次更改',
     done: '已回到上一次更改之前',
+    reopened: '你撤销的正是完成任务 {{task}} 的那次更改，所以课程回到了这个任务。',
   },
   share: {
     label: '分享',

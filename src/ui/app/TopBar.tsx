@@ -47,10 +47,12 @@ function UndoButton({ port, iconOnly }: { readonly port: FramePort | undefined; 
   const input = useLive(port?.undoable ?? NOTHING);
   const hint = input === undefined ? t('undo.nothing') : t(`undo.${input.what}`, { name: input.name });
   const undo = (): void => {
-    port?.undo().then(
-      () => notify(t('undo.done')),
-      (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),
-    );
+    const taskBefore = useLesson.getState().at;
+    const report = (): void => {
+      const { at } = useLesson.getState();
+      notify(at < taskBefore ? t('undo.reopened', { task: at + 1 }) : t('undo.done'));
+    };
+    port?.undo().then(report, (error: unknown) => notify(reasonOf(error), { kind: 'problem' }));
   };
   const common = { icon: 'undo', hint, unavailable: input === undefined, onClick: undo, 'data-testid': 'undo' } as const;
   return iconOnly ? <IconButton {...common} label={t('undo.label')} /> : <Button {...common}>{t('undo.label')}</Button>;
