@@ -12,6 +12,7 @@ test.each([
   [task('Run `kubectl delete -f app.yaml`.'), ['terminal']],
   [task('Repair the pod.', { apply: 'app.yaml' }, { command: 'kubectl wait pod app --for=condition=Ready' }), ['editor']],
   [task('Read `app.yaml`, then run `kubectl get pods`.'), ['editor', 'terminal']],
+  [task('Delete the pod, and apply.', { command: 'kubectl delete pod app' }, { apply: 'app.yaml' }), ['terminal', 'editor']],
   [task('Watch `web`.', { command: 'sleep 60' }), []],
 ])('finds the tools of “$ask.en”', (given, tools) => {
   expect(toolsOf(given, lesson)).toEqual(tools);

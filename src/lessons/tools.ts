@@ -1,5 +1,5 @@
 // Decides which tool a task needs, so that the page can put it below the task.
-import type { Lesson, Task } from './lesson.ts';
+import type { Act, Lesson, Task } from './lesson.ts';
 
 export type Tool = 'editor' | 'terminal' | 'browser';
 
@@ -15,7 +15,9 @@ export const PROMPT = /^\$ /;
 /** Solutions wait with these commands. A student watches the page instead. */
 export const WAIT = /^(?:sleep|kubectl wait) /;
 
-/** Returns the tools that a task needs, starting with the one that it needs first. A file is read or changed before a command uses it. */
+const isCommand = (act: Act): boolean => 'command' in act && !WAIT.test(act.command);
+
+/** Returns the tools that a task needs, starting with the one that it needs first. That is the editor, unless a command precedes the Apply. */
 export function toolsOf(task: Task, { files }: Pick<Lesson, 'files'>): readonly Tool[] {
   const commands = [...task.ask.en.matchAll(/`([^`]+)`/g)]
     .map(([, code = '']) => code)
@@ -23,13 +25,14 @@ export function toolsOf(task: Task, { files }: Pick<Lesson, 'files'>): readonly 
   const prose = commands.reduce((text, command) => text.replace(command, ''), task.ask.en);
   const solution = task.kind === 'deed' ? task.solution : [];
   const needsEditor = solution.some((act) => 'apply' in act) || files.some(({ name }) => prose.includes(name));
-  const needsTerminal = commands.length > 0 || solution.some((act) => 'command' in act && !WAIT.test(act.command));
+  const needsTerminal = commands.length > 0 || solution.some(isCommand);
   const needsBrowser = task.showsBrowser === true;
-  return [
-    ...(needsBrowser ? (['browser'] as const) : []),
-    ...(needsEditor ? (['editor'] as const) : []),
-    ...(needsTerminal ? (['terminal'] as const) : []),
-  ];
+  const tools = [...(needsEditor ? (['editor'] as const) : []), ...(needsTerminal ? (['terminal'] as const) : [])];
+
+  // A checklist leaves the order to the student.
+  const isGuided = task.kind === 'deed' && !task.checklist;
+  const beginsWithCommand = isGuided && solution.findIndex((act) => 'apply' in act) > 0 && solution.slice(0, 1).some(isCommand);
+  return [...(needsBrowser ? (['browser'] as const) : []), ...(beginsWithCommand ? tools.toReversed() : tools)];
 }
 
 /** Returns the panel in which the work on a task begins, for a screen that shows one. A question without a tool is about what is on screen. */

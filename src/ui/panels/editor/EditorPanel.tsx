@@ -178,6 +178,8 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
   const needsFixing = hasNotes || answer?.lines.some(({ problem }) => problem) === true;
   // A terminal below has the same output. Problems stay here, where they link to their lines.
   const isInTerminal = terminal === 'below' && answer?.dryRun === false && !needsFixing;
+  // A success below another file would seem to be that file's.
+  const isOfOtherFile = !needsFixing && answer?.target.files.every(({ id }) => id !== file?.id) === true;
   useEditorShown(!isCovered);
   const panel = useRef<HTMLDivElement>(null);
   const hasRoom = useSize(panel).height >= ROOMY_FROM_PX[isTouch ? 'touch' : 'mouse'] * useUiScale();
@@ -207,7 +209,7 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
         )}
         {hasRoom && !hasFindings && !list?.isOpen && <StoredFields />}
         <div className={styles['output']} hidden={isInTerminal} role="log" aria-live="polite" aria-label={t('outcome.heading')}>
-          {answer !== undefined && <AnswerStrip answer={answer} />}
+          {answer !== undefined && !isOfOtherFile && <AnswerStrip answer={answer} />}
         </div>
         {hasFindings && file && <FileFindings fileId={file.id} hasRoom={terminal !== 'tab' && !(answer && needsFixing)} />}
         {isChart && file && <ChartNotes file={file} />}
