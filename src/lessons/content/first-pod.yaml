@@ -82,8 +82,8 @@ tasks:
           en: 'Change only the name below `metadata:`, and keep the space before it, as in `name: li-hua`. Then click **Apply**.'
           zh-CN: '只改 `metadata:` 下面的那个名字，冒号后的空格要保留，例如 `name: li-hua`。然后点击**应用**。'
     wanted:
-      en: A second pod beside `hello`, named in line 4. Use only lower-case letters from a to z, digits and hyphens, and begin with a letter.
-      zh-CN: 除 `hello` 之外再有一个 Pod，名字写在第 4 行。请只用小写英文字母、数字和连字符，并以字母开头。
+      en: A second pod beside `hello`, named in line 4 with a name such as `li-hua`.
+      zh-CN: 除 `hello` 之外再有一个 Pod，名字写在第 4 行，比如 `li-hua`。
     goal:
       - objects: { kind: pods, where: { metadata.name: { not: hello }, status.phase: Running } }
       - objects: { kind: pods, name: hello }

@@ -129,8 +129,8 @@ tasks:
       zh-CN: ReplicaSet 控制器补建了一个 Pod：名字是新的，旧 Pod 写下的文件也都不在了。像这样的**无状态**应用不在乎这一点；数据库之类的**有状态**应用，则需要不随 Pod 消失的存储。
 
   - ask:
-      en: The pods belong to a ReplicaSet, and the ReplicaSet belongs to the Deployment. Find its name with `$ kubectl get replicasets`, and delete it as you deleted the pod.
-      zh-CN: Pod 属于 ReplicaSet，ReplicaSet 属于 Deployment。用 `$ kubectl get replicasets` 查出它的名字，再像删除 Pod 那样把它删掉。
+      en: The pods belong to a ReplicaSet, and the ReplicaSet belongs to the Deployment. Find the ReplicaSet’s name with `$ kubectl get replicasets`, and delete it as you deleted the pod.
+      zh-CN: Pod 属于 ReplicaSet，ReplicaSet 属于 Deployment。用 `$ kubectl get replicasets` 查出 ReplicaSet 的名字，再像删除 Pod 那样把它删掉。
     hints:
       - text:
           en: '`get` and `delete` work for every kind. Write `replicaset` where you wrote `pod`.'

@@ -178,8 +178,8 @@ tasks:
     alternatives:
       - run: kubectl delete pods -l app=painter
     learned:
-      en: 'A new container reads the ConfigMap again. The usual way is `kubectl rollout restart deployment painter`, which replaces the pods. A fixed value, as from `kubectl set env`, no longer follows the ConfigMap.'
-      zh-CN: 新容器会重新读取 ConfigMap。通常用 `kubectl rollout restart deployment painter` 来更换 Pod。如果用 `kubectl set env` 把值写死，它就不再跟随 ConfigMap 了。
+      en: 'Only a new container gets a new variable. After `kubectl rollout restart deployment painter`, it reads the ConfigMap again. If you wrote `green` into the Deployment instead, the variable is now fixed, and no longer follows the ConfigMap.'
+      zh-CN: 只有新容器才能得到新的环境变量。用 `kubectl rollout restart deployment painter` 更换 Pod，它就会重新读取 ConfigMap。如果你是把 `green` 直接写进了 Deployment，这个值就写死了，不再跟随 ConfigMap。
 
 debrief:
   en: A ConfigMap keeps settings out of the image, and reaches a container as variables or as files. Mounted files follow a change after a while, but variables need a new container.
