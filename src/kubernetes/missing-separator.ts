@@ -1,4 +1,5 @@
 // Recognises a kubectl command that has failed because no `--` stands before the container's command.
+import { nearest } from '../base/spelling.ts';
 
 /** The options of `exec`, `run`, `debug` and `create job` that commonly have their value in the next argument. */
 const VALUE_OPTION =
@@ -21,4 +22,15 @@ export function findMissingSeparator(args: readonly string[], error: string): nu
   const option = /unknown (?:shorthand )?flag: (?:'.' in )?-+(\S+)/.exec(error)?.[1];
   if (option === undefined) return words[0] === 'exec' ? start : undefined;
   return args.slice(start).some((arg) => arg.startsWith('-') && arg.includes(option)) ? start : undefined;
+}
+
+const EXEC_OPTIONS: readonly string[] = ['container', 'namespace', 'context', 'filename', 'stdin', 'tty', 'quiet', 'it'];
+
+/** Returns the program whose name has run into the `--` before it: `nginx` for `exec web --nginx -s quit`. */
+export function findJoinedSeparator(args: readonly string[], error: string): string | undefined {
+  const program = /unknown flag: --(\S+)/.exec(error)?.[1];
+  if (program === undefined || !args.includes('exec') || args.includes('--') || !args.includes(`--${program}`)) return undefined;
+
+  const isMisspeltOption = nearest(program, EXEC_OPTIONS) !== undefined;
+  return isMisspeltOption ? undefined : program;
 }

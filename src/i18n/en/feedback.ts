@@ -2,6 +2,7 @@
 export default {
   reason: {
     slip: 'You used “{{typed}}” where the task has “{{meant}}”.',
+    slipInLine: 'Line {{line}} has “{{typed}}” where the task has “{{meant}}”.',
     typo: 'You wrote “{{typed}}”. Did you mean “{{meant}}”?',
     otherAnswer: '{{name}} is the name of a {{kind}} in the cluster, but the task asks for something else.',
     commandFailed: '“{{name}}” failed. The terminal shows its error.',
@@ -18,6 +19,7 @@ export default {
     badSelector: 'kubectl cannot read the selector “{{name}}”. Write KEY=VALUE, or "KEY in (A,B)" with its brackets and quotes.',
     changedByOther:
       'The change was refused, because {{manager}} has set {{field}} since. To overwrite that, run the same command with --force-conflicts at its end.',
+    joinedSeparator: 'A space is missing between “--” and {{name}}. Without it, kubectl reads --{{name}} as one of its own options.',
     noSeparator: '“--” is missing before {{name}}. Without it, kubectl reads the container’s command as its own arguments.',
     immutable: '{{kind}} {{name}} already exists, and that field cannot be changed. Delete it, and apply again.',
     keptName: '{{kind}} {{name}} already exists, and that field cannot be changed. This task needs a new {{kind}}, with another name.',
@@ -43,6 +45,7 @@ export default {
     outsideNode: '“{{name}}” ran in this terminal, but the task needs it on the node. Log in with ssh first.',
     otherCommand: '“{{name}}” does not do what the task asks for yet.',
     deleted: 'You deleted {{name}}. If that was a mistake, press Undo.',
+    deletedOther: 'You deleted {{name}}, but the task asks you to delete another object. Undo brings it back.',
     omission: 'Your command lacks the “{{name}}” that the task has.',
     fileUnchanged: 'You applied {{name}} as it was, but this task needs a change in it.',
     stillComment: 'Line {{line}} of {{name}} still begins with “#”. That makes it a comment, which kubectl does not send.',
@@ -64,6 +67,7 @@ export default {
     short: '{{name}} is short of pods: it needs {{wanted}}, and has {{ready}} ready.',
     stalled: '{{name}} still serves with its old pods, but its update is stuck.',
     restarting: 'The containers of {{name}} keep restarting.',
+    probeFails: 'The liveness probe of {{name}} fails. If that goes on, the kubelet restarts the containers.',
     noPods: '{{name}} now has no pods, so it cannot answer.',
     callFails: '{{name}} runs, but its call to another service fails.',
     noEndpoints: 'Service {{name}} can forward to no pod, so requests to it fail.',

@@ -18,7 +18,8 @@ export default {
   missed: {
     now: 'Not yet. ',
     compare: 'Compare what you did with the task’s text.',
-    lost: 'From here, the task’s own steps are not enough. Put back what was changed or deleted, or restart the task.',
+    investigate: 'In this task, you find the cause yourself. Look at the objects and their events, also if the pods are ready for now.',
+    lost: 'From here, the task’s own steps are not enough. Remove what you added and put back what you changed, or restart the task.',
     wanted: 'Still wanted: ',
   },
   look: {

@@ -1,6 +1,7 @@
 export default {
   reason: {
     slip: '你用的是“{{typed}}”，任务里写的是“{{meant}}”。',
+    slipInLine: '第 {{line}} 行写的是“{{typed}}”，按任务的要求，这里应该是“{{meant}}”。',
     typo: '你写的是“{{typed}}”，是不是想写“{{meant}}”？',
     otherAnswer: '{{name}} 是集群里一个 {{kind}} 的名字，但题目问的不是它。',
     commandFailed: '“{{name}}”执行失败，报错见终端。',
@@ -17,6 +18,7 @@ export default {
     badSelector: 'kubectl 看不懂选择算符“{{name}}”。请写成 KEY=VALUE，或者 "KEY in (A,B)"，括号和引号都不能少。',
     changedByOther:
       '这次修改被拒绝了，因为 {{field}} 后来被 {{manager}} 改过。要覆盖那次改动，请在同一条命令末尾加上 --force-conflicts 再运行。',
+    joinedSeparator: '“--”和 {{name}} 之间少了一个空格，所以 kubectl 把 --{{name}} 当成了自己的选项。',
     noSeparator: '{{name}} 前面少了“--”。要在容器里运行的命令必须写在“--”后面，否则 kubectl 会把它当成自己的参数。',
     immutable: '{{kind}} {{name}} 已经存在，而你改的字段在创建后不能修改。请先删除它，再重新应用。',
     keptName: '{{kind}} {{name}} 已经存在，而你改的字段在创建后不能修改。本任务要的是一个新的 {{kind}}，请换个名字。',
@@ -41,6 +43,7 @@ export default {
     outsideNode: '“{{name}}”要在节点上运行，而你是直接在终端里运行的。请先用 ssh 登录。',
     otherCommand: '“{{name}}”还没有做到任务要求的事。',
     deleted: '你删除了 {{name}}。如果是误删，请点击“撤销”。',
+    deletedOther: '你删除的是 {{name}}，但任务要删除的是另一个对象。点击“撤销”可以恢复它。',
     omission: '你的命令比任务里写的少了“{{name}}”。',
     fileUnchanged: '你没有修改 {{name}} 就应用了。请先按任务的要求修改它。',
     stillComment: '{{name}} 的第 {{line}} 行仍以“#”开头，所以它还是注释，kubectl 不会提交它。',
@@ -55,6 +58,7 @@ export default {
     short: '{{name}} 的 Pod 不够了：需要 {{wanted}} 个，只有 {{ready}} 个就绪。',
     stalled: '{{name}} 还在用旧 Pod 提供服务，但更新卡住了。',
     restarting: '{{name}} 的容器在反复重启。',
+    probeFails: '{{name}} 的存活探针没有通过。再这样下去，kubelet 就会重启容器。',
     noPods: '{{name}} 现在一个 Pod 也没有，无法应答请求。',
     callFails: '{{name}} 在运行，但它调用别的服务时会失败。',
     noEndpoints: 'Service {{name}} 无法转发到任何 Pod，发给它的请求都会失败。',

@@ -149,7 +149,9 @@ export function solutionInputs(lesson: Lesson, at: number): readonly UserInput[]
 export function quotedInputs({ ask }: Task): readonly UserInput[] {
   return [...ask.en.matchAll(/`([^`]+)`/g)].flatMap(([, code = '']): readonly UserInput[] => {
     const text = code.replace(PROMPT, '');
-    if (typeof splitCommand(text) !== 'string') return [{ type: 'kubectl', ...commandLineOf(text) }];
+    // The terminal runs the filters of a pipeline itself, so only its first command becomes an input.
+    const command = [text, ...text.split(' | ', 1)].find((each) => typeof splitCommand(each) !== 'string');
+    if (command !== undefined) return [{ type: 'kubectl', ...commandLineOf(command) }];
     return PROMPT.test(code) ? [{ type: 'kubectlType', inputIndex: 0, sent: { connection: 0, port: 0, text, end: false } }] : [];
   });
 }
@@ -165,6 +167,8 @@ export function afterQuestions<T extends Pick<ObservedInput, 'input'>>(lesson: L
 export interface Slip {
   readonly typed: string;
   readonly meant: string;
+  /** The 1-based line, if the slip is in a file. */
+  readonly line?: number | undefined;
 }
 
 /** Lists, for each of the `others` that differs from some words in exactly one, that word. It is empty if one of them does not differ. */
@@ -217,7 +221,8 @@ export function findFileSlip(written: string, right: string): Slip | undefined {
   // The right line may also be in the file elsewhere, as a label is.
   const count = (lines: readonly string[], text: string): number => lines.filter((each) => each === text).length;
   const missing = rightLines.filter((each) => count(own, each) < count(rightLines, each)).map((each) => each.split(' '));
-  return singleDifferences(line.split(' '), missing)[0];
+  const [slip] = singleDifferences(line.split(' '), missing);
+  return slip && { ...slip, line: own.indexOf(line) + 1 };
 }
 
 /** Returns where a line must run, if the task gives it as the command for a container or a node. */

@@ -1,13 +1,13 @@
 // Finds what a miss has done to the application: whether it still serves, and whether its visitors have noticed.
 import type { Finding } from '../../protocol/diagnosis.ts';
 import type { ObservedInput } from '../../protocol/index.ts';
-import type { Deployment, EndpointSlice } from '../../sim/api/generated/types.ts';
+import type { Deployment, EndpointSlice, Pod } from '../../sim/api/generated/types.ts';
 import { changedBy, mentions, textOf } from './actions.ts';
 import { type Miss, wholeTaskOf } from './reason.ts';
 
 export type Consequence =
   | {
-      readonly code: 'down' | 'stalled' | 'restarting' | 'noPods' | 'callFails' | 'noEndpoints';
+      readonly code: 'down' | 'stalled' | 'restarting' | 'probeFails' | 'noPods' | 'callFails' | 'noEndpoints';
       readonly params: { readonly name: string };
     }
   | { readonly code: 'short'; readonly params: { readonly name: string; readonly wanted: number; readonly ready: number } }
@@ -23,13 +23,26 @@ const ORDER: readonly Consequence['code'][] = [
   'noEndpoints',
   'callFails',
   'restarting',
+  'probeFails',
   'short',
   'failedRequests',
   'stalled',
 ];
 const RESTARTS: ReadonlySet<string | undefined> = new Set(['crash', 'killed', 'outOfMemory', 'livenessProbe']);
 
-function ofWorkload(workload: Workload, problems: readonly Finding[], attempt: ObservedInput): Consequence | undefined {
+async function hasRestarted({ metadata, spec }: Workload, { cluster }: Miss): Promise<boolean> {
+  const labels = Object.entries(spec?.template.metadata?.labels ?? {});
+  const selector = labels.map(([key, value]) => `${key}=${value}`).join(',');
+  const { items = [] } = await cluster.query({ type: 'stored', kind: 'pods', namespace: metadata?.namespace ?? 'default', selector });
+  return (items as readonly Pod[]).some(({ status }) => status?.containerStatuses?.some(({ restartCount }) => restartCount > 0));
+}
+
+async function ofWorkload(
+  workload: Workload,
+  problems: readonly Finding[],
+  miss: Miss,
+  attempt: ObservedInput,
+): Promise<Consequence | undefined> {
   const { name = '', namespace } = workload.metadata ?? {};
   const wanted = workload.spec?.replicas ?? 1;
   const { readyReplicas: ready = 0, replicas = 0, updatedReplicas = 0 } = workload.status ?? {};
@@ -46,7 +59,12 @@ function ofWorkload(workload: Workload, problems: readonly Finding[], attempt: O
   if (updatedReplicas < replicas) return { code: 'stalled', params: { name } };
 
   const caused = own.filter(({ subject }) => isIt(subject));
-  if (caused.some(({ symptom }) => RESTARTS.has(symptom?.code))) return { code: 'restarting', params: { name } };
+  if (caused.some(({ symptom }) => RESTARTS.has(symptom?.code))) {
+    // A liveness probe must fail several times before the first restart.
+    const isOnlyProbe = caused.some(({ symptom }) => symptom?.code === 'livenessProbe') && !(await hasRestarted(workload, miss));
+    return { code: isOnlyProbe ? 'probeFails' : 'restarting', params: { name } };
+  }
+
   return caused.some(({ cause }) => cause?.code.startsWith('call')) ? { code: 'callFails', params: { name } } : undefined;
 }
 
@@ -80,7 +98,7 @@ export async function findConsequence(miss: Miss): Promise<Consequence | undefin
   for (const kind of ['deployments', 'statefulsets']) {
     const { items = [] } = await cluster.query({ type: 'stored', kind, namespace: '*' });
     const workloads = (items as readonly Workload[]).filter(({ metadata }) => mentions(named, metadata?.name ?? ''));
-    found.push(...workloads.map((workload) => ofWorkload(workload, problems, attempt)));
+    for (const workload of workloads) found.push(await ofWorkload(workload, problems, miss, attempt));
   }
 
   const services = problems.map(({ subject }) => subject).filter(({ kind, name }) => kind === 'Service' && mentions(named, name));

@@ -132,3 +132,38 @@ test('the command that a question asked for is no attempt at the next task', asy
   expect(await act('kubectl describe pod hello')).toEqual({ state: 'untouched' });
   expect(await act('kubectl get pods')).toMatchObject({ state: 'noProgress' });
 });
+
+test('a program that has run into the separator is not called a misspelt option', async () => {
+  const { act } = await openTask('pods-come-back', 1);
+
+  expect(await act('kubectl exec deploy/web --nginx -s quit')).toMatchObject({ reason: { code: 'joinedSeparator' } });
+  expect(await act('kubectl exec deploy/web --contianer nginx ls')).toMatchObject({ reason: { code: 'unknownFlag' } });
+});
+
+test('deleting the owner of the wanted object is named', async () => {
+  const { act } = await openTask('pods-come-back', 3);
+  expect(await act('kubectl delete deployment web')).toMatchObject({
+    reason: { code: 'deletedOther', params: { name: 'deployment/web' } },
+  });
+});
+
+test('a slip in a file has its line', async () => {
+  const { act } = await openTask('settings', 2);
+  expect(await act(edited('painter.yaml', 'color: blue', 'color: gren'))).toMatchObject({ reason: { code: 'slip', params: { line: 6 } } });
+});
+
+test('the first command of a pipeline that the task quotes is on the way', async () => {
+  const { act } = await openTask('yaml-and-objects', 5);
+  expect(await act('kubectl api-resources')).toEqual({ state: 'onTheWay' });
+});
+
+test('a probe that fails seldom is not said to have restarted anything', async () => {
+  const { act } = await openTask('detective', 3);
+
+  await act(edited('bakery.yaml', 'periodSeconds: 5', 'periodSeconds: 60'));
+  await act('sleep 60');
+  expect(await act('kubectl describe pods')).toMatchObject({ consequence: { code: 'probeFails' } });
+
+  await act('sleep 180');
+  expect(await act('kubectl describe pods')).toMatchObject({ consequence: { code: 'restarting' } });
+});

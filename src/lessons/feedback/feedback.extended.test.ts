@@ -100,7 +100,7 @@ test('steps are ticked in any order, and only a change that ticks none is a miss
   });
 
   expect(await act({ apply: 'one.yaml' })).toEqual({ code: 'fileUnchanged', params: { name: 'one.yaml' } });
-  expect(await act(edited('one.yaml', 'pink'))).toEqual({ code: 'slip', params: { typed: 'pink', meant: 'blue' } });
+  expect(await act(edited('one.yaml', 'pink'))).toEqual({ code: 'slip', params: { typed: 'pink', meant: 'blue', line: 1 } });
   expect(await act('kubectl patch cm one -p \'{"data":{"a":"grey"}}\'')).toMatchObject({
     code: 'state',
     finding: { params: { path: 'data.a', value: 'grey' } },
@@ -173,7 +173,7 @@ test('a change to another object is named, and the lesson’s texts are then not
 
 test('a wrong word in a file is found only if it is the one difference', () => {
   const right = 'port: 80\nclusterIP: 10.96.0.80';
-  expect(findFileSlip('port: 80\nclusterIP: "10.96.0.88"', right)).toEqual({ typed: '10.96.0.88', meant: '10.96.0.80' });
+  expect(findFileSlip('port: 80\nclusterIP: "10.96.0.88"', right)).toEqual({ typed: '10.96.0.88', meant: '10.96.0.80', line: 2 });
   expect(findFileSlip('port: 81\nclusterIP: 10.96.0.88', right)).toBeUndefined();
 });
 
@@ -248,7 +248,7 @@ test('a slip is named after later actions too, until it is corrected', async () 
   });
 
   await act({ apply: 'one.yaml', changes: [['red', 'bleu']] });
-  expect(await act('kubectl create configmap note')).toEqual({ code: 'slip', params: { typed: 'bleu', meant: 'blue' } });
+  expect(await act('kubectl create configmap note')).toEqual({ code: 'slip', params: { typed: 'bleu', meant: 'blue', line: 1 } });
   expect(JSON.stringify(await act('kubectl patch cm one -p \'{"data":{"a":"blue"}}\''))).not.toContain('slip');
 });
 

@@ -2,7 +2,7 @@
 import { findError } from '../../kubernetes/messages/classify.ts';
 import { parseAllDocuments } from 'yaml';
 import { kindOf } from '../../kubernetes/actor-id.ts';
-import { findMissingSeparator } from '../../kubernetes/missing-separator.ts';
+import { findJoinedSeparator, findMissingSeparator } from '../../kubernetes/missing-separator.ts';
 import { parseTime } from '../../base/time.ts';
 import type { Finding } from '../../protocol/diagnosis.ts';
 import { type ObservedInput, type UserInput, isQuiet } from '../../protocol/index.ts';
@@ -48,10 +48,10 @@ export type Reason =
   | Failure
   | KnownError
   | { readonly code: 'doubtfulValue'; readonly params: { readonly name: string; readonly typed: string } }
-  | { readonly code: 'fileUnchanged' | 'deleted' | 'omission' | 'otherObject'; readonly params: { readonly name: string } }
+  | { readonly code: 'fileUnchanged' | 'deleted' | 'deletedOther' | 'omission' | 'otherObject'; readonly params: { readonly name: string } }
   | { readonly code: 'otherResult' | 'otherCommand' | 'outsideContainer' | 'outsideNode'; readonly params: { readonly name: string } }
   | { readonly code: 'extraNamespace' | 'noNamespace' | 'noMatch' | 'doubtfulWord'; readonly params: { readonly name: string } }
-  | { readonly code: 'noSeparator' | 'otherComponent' | 'wrongOrder'; readonly params: { readonly name: string } }
+  | { readonly code: 'noSeparator' | 'joinedSeparator' | 'otherComponent' | 'wrongOrder'; readonly params: { readonly name: string } }
   | { readonly code: 'immutable' | 'keptName' | 'otherAnswer'; readonly params: { readonly kind: string; readonly name: string } }
   | { readonly code: 'stillComment'; readonly params: { readonly name: string; readonly line: number } }
   | { readonly code: 'otherFile'; readonly params: { readonly name: string; readonly meant: string } }
@@ -137,11 +137,11 @@ function otherWordInFile({ lesson, at, attempt }: Miss): (Slip & { readonly name
 
 /** The right word is given away only if the task has it already. */
 function slipInFile(miss: Miss): Reason | undefined {
-  const { typed, meant = '' } = otherWordInFile(miss) ?? {};
+  const { typed, meant = '', line } = otherWordInFile(miss) ?? {};
   const { ask, wanted } = miss.task;
   // An address in the task does not state a label or another value, although it may have the same word.
   const stated = `${ask.en} ${wanted?.en}`.replaceAll(/https?:\/\/\S+/g, '');
-  return typed !== undefined && mentions(stated, meant) ? { code: 'slip', params: { typed, meant } } : undefined;
+  return typed !== undefined && mentions(stated, meant) ? { code: 'slip', params: { typed, meant, line } } : undefined;
 }
 
 /** Whether a word is the name of a new object, which the task leaves to the student. */
@@ -283,7 +283,11 @@ function missingSeparator({ attempt }: Miss): Reason | undefined {
   if (attempt?.input.type !== 'kubectl' || !verbOf(attempt.input).startsWith('kubectl ')) return undefined;
 
   const { args } = attempt.input;
-  const name = args[findMissingSeparator(args, errorOf(attempt) ?? '') ?? -1];
+  const error = errorOf(attempt) ?? '';
+  const joined = findJoinedSeparator(args, error);
+  if (joined !== undefined) return { code: 'joinedSeparator', params: { name: joined } };
+
+  const name = args[findMissingSeparator(args, error) ?? -1];
   return name === undefined ? undefined : { code: 'noSeparator', params: { name } };
 }
 
@@ -430,6 +434,13 @@ function otherCommand({ attempt, unmet }: Miss): Reason | undefined {
   if (!wanted || !hasEnded || holdsFor({ ran: wanted }, [attempt])) return undefined;
 
   const isThatCommand = holdsFor({ ran: { command: wanted.command } }, [attempt]);
+  const [deleted] = deletedBy(attempt);
+  if (isThatCommand && deleted !== undefined) {
+    // kubectl prints `deployment.apps "web" deleted`.
+    const type = /^[^\s.]+/.exec(attempt.output?.stdout ?? '')?.[0];
+    return { code: 'deletedOther', params: { name: `${type}/${deleted}` } };
+  }
+
   return { code: isThatCommand ? 'otherResult' : 'otherCommand', params: { name: lineOf(attempt.input) } };
 }
 

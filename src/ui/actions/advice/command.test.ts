@@ -59,6 +59,7 @@ test.each([
   ['kubectl apply -f - <<EOF\napiVersion：v1\nEOF', 'full-width', 'kubectl apply -f - <<EOF\napiVersion: v1\nEOF'],
   ["ssh node-1 'wget –qO- –timeout=1 web'", 'long dash', "ssh node-1 'wget -qO- --timeout=1 web'"],
   ['kubectl exec deploy/web wget -qO- http://web', 'missing before wget', 'kubectl exec deploy/web -- wget -qO- http://web'],
+  ['kubectl exec deploy/web --nginx -s quit', 'A space is missing', 'kubectl exec deploy/web -- nginx -s quit'],
   ['kubectl exec -it -n default deploy/web ls | wc', 'missing before ls', 'kubectl exec -it -n default deploy/web -- ls | wc'],
   ['kubectl run a --image busybox sh -c "echo a"', 'missing before sh', 'kubectl run a --image busybox -- sh -c "echo a"'],
   ['kubectl debug a --image=busybox wget -qO- web', 'missing before wget', 'kubectl debug a --image=busybox -- wget -qO- web'],

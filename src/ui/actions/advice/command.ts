@@ -1,7 +1,7 @@
 // Explains a command line's mistake below its real output. A fix is only ever offered, never run.
 import './texts.ts';
 import i18next from 'i18next';
-import { findMissingSeparator } from '../../../kubernetes/missing-separator.ts';
+import { findJoinedSeparator, findMissingSeparator } from '../../../kubernetes/missing-separator.ts';
 import { nearest } from '../../../base/spelling.ts';
 import { findYamlSlips } from '../../../yaml/slips.ts';
 import { lookUpImage } from '../../../catalog/images/lookup.ts';
@@ -42,6 +42,12 @@ function adviseOnSeparator(typed: string, stderr: string): CommandAdvice | undef
   if (program?.[0] !== 'kubectl' && program?.[0] !== 'k') return undefined;
 
   const words = args.map(([word]) => word);
+  const joined = findJoinedSeparator(words, stderr);
+  if (joined !== undefined) {
+    const sentence = i18next.t('command.joinedSeparator', { ns: 'advice', found: joined });
+    return { sentence, fixed: typed.replace(` --${joined}`, () => ` -- ${joined}`) };
+  }
+
   const start = args[findMissingSeparator(words, stderr) ?? -1];
   if (!start) return undefined;
   return {
