@@ -17,11 +17,16 @@ test('Undo, Restart and "Do it for me" lead on after the pod of a lesson was del
   await page.getByTestId('lesson-next').click();
   await page.getByTestId('undo').click();
   await expect(lesson).toContainText('Task 1 of');
+  await expect(page.getByText('You undid the change that solved task 1')).toBeVisible();
   await page.getByTestId('apply').click();
   await page.getByTestId('lesson-next').click();
 
   for (const testId of ['lesson-predict-1', 'lesson-watch', 'lesson-hint', 'lesson-show', 'lesson-next'])
     await page.getByTestId(testId).click();
+
+  // The caption also leaves an error to the terminal while a question is open.
+  await run(page, 'kubectl describe hello');
+  await expect(page.getByTestId('narrator')).toContainText('The reason is in the terminal.');
 
   await run(page, 'kubectl describe pod hello');
   await expect(page.getByTestId('terminal-log').getByText('Successfully pulled image')).toBeInViewport({ ratio: 1 });
@@ -30,7 +35,7 @@ test('Undo, Restart and "Do it for me" lead on after the pod of a lesson was del
 
   // Only the terminal explains this error, for as long as it is on screen.
   await run(page, 'kubectl logs helo');
-  await expect(page.getByTestId('terminal-advice')).toContainText('hello');
+  await expect(page.getByTestId('terminal-advice').last()).toContainText('hello');
   for (const place of [lesson, page.getByTestId('narrator')]) await expect(place).toContainText('The reason is in the terminal.');
   await page.getByTestId('file-tab').first().click();
   await expect(lesson).toContainText('helo');

@@ -10,6 +10,7 @@ import { FindingCard } from '../../diagram/findings/FindingCard.tsx';
 import { HiddenCause } from '../../diagram/findings/HiddenCause.tsx';
 import { useLocated } from '../../diagram/findings/useLocated.ts';
 import { useIsSlide } from '../../actions/demos/slide.ts';
+import { useIsInCaption } from '../../actions/explained.ts';
 import { commandLine } from '../../actions/objects.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import styles from './Browser.module.css';
@@ -42,10 +43,11 @@ function Diagnosis({ page: { reason, findings, forward, isStandInPage } }: Props
   const hidesCauses = useLesson((state) => state.hidesCauses);
   const hasTerminal = !useIsHidden('terminal');
   const located = useLocated(findings).slice(0, FINDINGS_MAX);
+  const isInCaption = useIsInCaption(reason);
   if (hidesCauses && !forward) return <HiddenCause />;
   return (
     <div className={styles['diagnosis']} data-testid="browser-diagnosis">
-      <p>{reason ? captionParts(reason, i18n).map(({ text }) => text) : t('brokenCalls')}</p>
+      {!isInCaption && <p>{reason ? captionParts(reason, i18n).map(({ text }) => text) : t('brokenCalls')}</p>}
       {forward && hasTerminal && (
         <Button small look="primary" className={styles['command']} data-testid="browser-forward" onClick={() => forwardAndVisit(forward)}>
           {t('forward', { command: commandLine(forward.args) })}

@@ -74,7 +74,9 @@ function useExplainsLastLine(place: TerminalPlace | undefined): void {
 
   // A line that ran in the terminal alone is not the cluster's last input.
   const hasLastError = entry?.said.some(({ stderr }) => stderr !== '' && stderr === lastError);
-  useExplains({ place: 'inTerminal', errors: entry?.advice && hasLastError ? [COMMAND_ERROR] : [], text: entry?.advice?.sentence ?? '' });
+  const advice = entry?.advice;
+  const errors = advice && hasLastError ? [COMMAND_ERROR] : [];
+  useExplains({ place: 'inTerminal', errors, text: advice?.sentence ?? '', hasFix: advice?.fixed !== undefined });
 }
 
 /** The terminal, rendered as plain text so that selection, screen readers, zoom and typing work as elsewhere on the page. */

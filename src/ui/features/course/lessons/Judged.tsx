@@ -4,6 +4,8 @@ import rubric from '../../../../i18n/en/rubric.ts';
 import trials from '../../../../i18n/en/trials.ts';
 import { reasonText } from '../../../../lessons/homework/projects/words.ts';
 import type { Judgement } from '../../../../protocol/review.ts';
+import { causeSentence, trialTitle } from '../../../../scenes/trials/words.ts';
+import { usePlaceOfAdvice } from '../../../actions/explained.ts';
 import { sentenceOf } from '../../../diagram/findings/texts.ts';
 
 i18next.addResourceBundle('en', 'rubric', rubric);
@@ -12,5 +14,12 @@ i18next.addResourceBundle('en', 'trials', trials);
 /** Says why a check of the student's application, or one of its trials, is not met. */
 export function Judged(judgement: Judgement): React.ReactNode {
   const { t } = useTranslation('rubric');
-  return reasonText(judgement, { t, trials: { t: useTranslation('trials').t, sentenceOf } });
+  const trials = { t: useTranslation('trials').t, sentenceOf };
+  const { verdict, reason, trial, weakness } = judgement;
+  const cause = weakness && causeSentence(weakness, trials);
+  const isBelowEditor = usePlaceOfAdvice(({ text }) => cause !== undefined && text.includes(cause)) === 'belowEditor';
+  if (verdict !== 'missed' || reason.code !== 'cause' || !trial || !cause) return reasonText(judgement, { t, trials });
+
+  // The trial's title alone would read as something that has happened to the student's cluster.
+  return t(isBelowEditor ? 'failedTrialBelowEditor' : 'failedTrial', { title: trialTitle(trial, trials), cause });
 }

@@ -5,9 +5,10 @@ import { namesSlip } from '../../../../lessons/feedback/actions.ts';
 import { findLookAlike } from '../../../../lessons/feedback/look-alike.ts';
 import type { Explanation } from '../../../../lessons/feedback/feedback.ts';
 import type { Reason } from '../../../../lessons/feedback/reason.ts';
+import { useLesson } from '../../../../lessons/state.ts';
 import { type Translate, reasonText } from '../../../../scenes/story/reason-text.ts';
 import { useWorld } from '../../../../state/store.ts';
-import { REFUSAL, type ShownAdvice, errorsOfLastInput, usePlaceOfAdvice } from '../../../actions/explained.ts';
+import { COMMAND_ERROR, REFUSAL, type ShownAdvice, errorsOfLastInput, usePlaceOfAdvice } from '../../../actions/explained.ts';
 import { sentenceOf } from '../../../diagram/findings/texts.ts';
 import { lazyComponent } from '../../../kit/lazy.tsx';
 import { FieldState, fieldText, withoutHanSpaces } from './FieldState.tsx';
@@ -22,6 +23,7 @@ const GENERAL_REASONS: ReadonlySet<Reason['code']> = new Set([
   'badSelector',
   'containerExists',
   'immutable',
+  'joinedSeparator',
   'noResourceType',
   'noSeparator',
   'notFound',
@@ -30,7 +32,8 @@ const GENERAL_REASONS: ReadonlySet<Reason['code']> = new Set([
 ] as const);
 
 /** Whether a reason says nothing that some advice does not. `commandErrors` are the ids of the error that the reason explains. */
-function repeats(reason: Reason, { errors, text }: ShownAdvice, commandErrors: readonly string[]): boolean {
+function repeats(reason: Reason, { errors, text, hasFix }: ShownAdvice, commandErrors: readonly string[]): boolean {
+  const correctsCommand = hasFix === true && errors.includes(COMMAND_ERROR);
   switch (reason.code) {
     case 'diagnosis':
       return errors.includes(reason.finding.id);
@@ -38,9 +41,11 @@ function repeats(reason: Reason, { errors, text }: ShownAdvice, commandErrors: r
     case 'applyRefused':
     case 'dottedKey':
       return errors.includes(REFUSAL);
+    case 'hint':
+      return correctsCommand;
     case 'slip':
     case 'typo':
-      return namesSlip(text, reason.params) && !findLookAlike(reason.params);
+      return (namesSlip(text, reason.params) || (correctsCommand && commandErrors.length > 0)) && !findLookAlike(reason.params);
     default:
       return GENERAL_REASONS.has(reason.code) && errors.some((error) => commandErrors.includes(error));
   }
@@ -72,7 +77,8 @@ function ReasonText({ reason, explainsErrorAt }: Explanation & { readonly reason
     case 'slip':
     case 'typo': {
       const pair = findLookAlike(reason.params);
-      if (!pair) return t(`reason.${reason.code}`, { ...reason.params });
+      const isInLine = reason.code === 'slip' && reason.params.line !== undefined;
+      if (!pair) return t(`reason.${isInLine ? 'slipInLine' : reason.code}`, { ...reason.params });
       return t('reason.lookAlike', { ...reason.params, wrong: t(`character.${pair.typed}`), right: t(`character.${pair.meant}`) });
     }
     default:
@@ -103,15 +109,17 @@ interface MissedProps {
 
 export function Missed({ explanation, wanted, isLost }: MissedProps): React.JSX.Element {
   const { t } = useTranslation('lessons');
+  const hidesCauses = useLesson((state) => state.hidesCauses);
   const isExplained = (explanation?.reason ?? explanation?.effect ?? explanation?.consequence) !== undefined;
   return (
     <div className={styles['missed']} data-testid="lesson-missed">
       <p>
         <strong>{t('missed.now')}</strong>
         {explanation && <ExplanationText explanation={explanation} />}
-        {!isExplained && !isLost && t('missed.compare')}
+        {!isExplained && !isLost && t(hidesCauses ? 'missed.investigate' : 'missed.compare')}
       </p>
-      {isLost ? <p>{t('missed.lost')}</p> : wanted}
+      {wanted}
+      {isLost && <p>{t('missed.lost')}</p>}
     </div>
   );
 }

@@ -1,8 +1,10 @@
 import { useTranslation } from 'react-i18next';
+import { useLesson } from '../../../../lessons/state.ts';
 import { useExplains } from '../../../actions/explained.ts';
+import { useAnswers } from '../../../actions/files/answers.ts';
 import { FindingCard } from '../../../diagram/findings/FindingCard.tsx';
 import { sentenceOf } from '../../../diagram/findings/texts.ts';
-import { useLocated } from '../../../diagram/findings/useLocated.ts';
+import { type Place, useLocated } from '../../../diagram/findings/useLocated.ts';
 import styles from './FileFindings.module.css';
 
 /** Lists the findings that have a field in a file. With `hasRoom`, the first is open. */
@@ -11,10 +13,18 @@ export function FileFindings({ fileId, hasRoom }: { readonly fileId: string; rea
   const findings = useLocated().filter(({ places }) => places.some(({ file }) => file.id === fileId));
   const text = findings.map((finding) => `${sentenceOf(finding)} ${finding.fix ?? ''}`).join('\n');
   useExplains({ place: 'belowEditor', errors: findings.map(({ id }) => id), text });
-  if (findings.length === 0) return null;
+
+  // In a lesson, the advice on a mistyped line also stands for the failure that it causes.
+  const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
+  const notes = useAnswers(({ answer, notes: all }) => (isInLesson && answer?.fileId === fileId ? all : undefined));
+  const hasNote = ({ file, range }: Place): boolean =>
+    file.id === fileId && notes?.some((note) => note.range.startLine === range.startLine) === true;
+  const shown = findings.filter(({ places }) => !places.some(hasNote));
+  if (shown.length === 0) return null;
+
   return (
     <section className={styles['list']} aria-label={t('inFile')} data-testid="file-findings">
-      {findings.map((finding, index) => (
+      {shown.map((finding, index) => (
         <FindingCard key={`${finding.id} ${hasRoom}`} finding={finding} fileId={fileId} startsOpen={hasRoom && index === 0} />
       ))}
     </section>
