@@ -178,7 +178,7 @@ tasks:
     alternatives:
       - run: kubectl delete pods -l app=painter
     learned:
-      en: 'Only a new container gets a new variable. After `kubectl rollout restart deployment painter`, it reads the ConfigMap again. If you wrote `green` into the Deployment instead, the variable is now fixed, and no longer follows the ConfigMap.'
+      en: 'Only a new container gets a new variable. After `kubectl rollout restart deployment painter`, it reads the ConfigMap again. If you wrote `green` into the Deployment instead, the variable no longer follows the ConfigMap.'
       zh-CN: 只有新容器才能得到新的环境变量。用 `kubectl rollout restart deployment painter` 更换 Pod，它就会重新读取 ConfigMap。如果你是把 `green` 直接写进了 Deployment，这个值就写死了，不再跟随 ConfigMap。
 
 debrief:
