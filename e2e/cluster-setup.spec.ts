@@ -47,8 +47,8 @@ test('the set-up lesson turns three bare machines into a cluster', async ({ page
   await expect(page.getByTestId('node-cp-1')).toHaveAttribute('data-state', 'notReady');
   await next.click();
 
-  await expect(page.getByTestId('apply')).toBeVisible();
-  await page.getByTestId('terminal-toggle').click();
+  // The task has a file, but begins with a command.
+  await expect(page.getByTestId('file-tab')).toContainText('flannel.yaml');
   await type(page, 'ssh cp-1 setenforce 0');
   await expect(page.getByTestId('selinux-cp-1')).toHaveText('SELinux allows');
   await type(page, 'kubectl apply -f flannel.yaml');

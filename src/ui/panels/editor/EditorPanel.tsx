@@ -19,7 +19,7 @@ import { applyFile, useAnswers } from '../../actions/files/answers.ts';
 import { isHelmFileOpen } from '../../actions/files/chart.ts';
 import styles from './EditorPanel.module.css';
 import { activateNeighbour, activeFile, addFile, type EditorFile, useFiles, useHiddenFiles } from '../../actions/files/files.ts';
-import { useIsHidden } from '../../../lessons/state.ts';
+import { useIsHidden, useLesson } from '../../../lessons/state.ts';
 import { type TerminalPlace, useLayout } from '../../actions/layout.ts';
 import { PanelBoundary } from '../../kit/PanelBoundary.tsx';
 import { FileTabs } from './FileTabs.tsx';
@@ -178,8 +178,9 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
   const needsFixing = hasNotes || answer?.lines.some(({ problem }) => problem) === true;
   // A terminal below has the same output. Problems stay here, where they link to their lines.
   const isInTerminal = terminal === 'below' && answer?.dryRun === false && !needsFixing;
-  // A success below another file would seem to be that file's.
-  const isOfOtherFile = !needsFixing && answer?.target.files.every(({ id }) => id !== file?.id) === true;
+  // A lesson opens each task's file by itself, and an earlier success below it would seem to be that file's.
+  const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
+  const isOfOtherFile = isInLesson && !needsFixing && answer?.target.files.every(({ id }) => id !== file?.id) === true;
   useEditorShown(!isCovered);
   const panel = useRef<HTMLDivElement>(null);
   const hasRoom = useSize(panel).height >= ROOMY_FROM_PX[isTouch ? 'touch' : 'mouse'] * useUiScale();
