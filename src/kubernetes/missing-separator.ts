@@ -8,11 +8,15 @@ const VALUE_OPTION =
 /** Matches the words before the container's command. A kind in the place of the name is another mistake. */
 const OPENING = /^(?:exec|run|debug|create (?:job|cronjob|cj|deployment|deploy)) (?!(?:pods?|deploy|deployment)$)\S+$/;
 
+/** Returns the indexes of the arguments that are neither options nor their values. */
+const positionsOf = (args: readonly string[]): readonly number[] =>
+  args.flatMap((arg, index) => (arg.startsWith('-') || VALUE_OPTION.test(args[index - 1] ?? '') ? [] : index));
+
 /** Returns the index of the argument that needs `--` before it. `error` is what the command has printed. */
 export function findMissingSeparator(args: readonly string[], error: string): number | undefined {
   if (error === '' || args.includes('--')) return undefined;
 
-  const positions = args.flatMap((arg, index) => (arg.startsWith('-') || VALUE_OPTION.test(args[index - 1] ?? '') ? [] : index));
+  const positions = positionsOf(args);
   const words = positions.map((index) => args[index]);
   const count = words[0] === 'create' ? 3 : 2;
   const start = positions[count];
@@ -31,6 +35,8 @@ export function findJoinedSeparator(args: readonly string[], error: string): str
   const program = /unknown flag: --(\S+)/.exec(error)?.[1];
   if (program === undefined || !args.includes('exec') || args.includes('--') || !args.includes(`--${program}`)) return undefined;
 
+  // The separator belongs right after the verb and the pod. Elsewhere, the word is an option that kubectl lacks.
+  const isAfterPod = positionsOf(args.slice(0, args.indexOf(`--${program}`))).length === 2;
   const isMisspeltOption = nearest(program, EXEC_OPTIONS) !== undefined;
-  return isMisspeltOption ? undefined : program;
+  return isAfterPod && !isMisspeltOption ? program : undefined;
 }

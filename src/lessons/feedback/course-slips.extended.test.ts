@@ -137,6 +137,7 @@ test('a program that has run into the separator is not called a misspelt option'
   const { act } = await openTask('pods-come-back', 1);
 
   expect(await act('kubectl exec deploy/web --nginx -s quit')).toMatchObject({ reason: { code: 'joinedSeparator' } });
+  expect(await act('kubectl exec --workdir /tmp deploy/web ls')).toMatchObject({ reason: { code: 'unknownFlag' } });
   expect(await act('kubectl exec deploy/web --contianer nginx ls')).toMatchObject({ reason: { code: 'unknownFlag' } });
 });
 
