@@ -15,6 +15,7 @@ jobs:
     uses: ./.github/workflows/test.yml
     with:
       linux-only: true
+      skip-extended: true
 
   publish:
     needs: test

@@ -8,6 +8,7 @@ permissions:
   contents: read
 
 jobs:
+  # This includes the extended tests, which have most of the saved work and many of the recordings.
   test:
     uses: ./.github/workflows/test.yml
     with:

@@ -6,7 +6,11 @@ on:
   workflow_call:
     inputs:
       linux-only:
-        description: Run only `npm test`, on Linux. Publishing waits for no more.
+        description: Leave out Windows and macOS.
+        type: boolean
+        default: false
+      skip-extended:
+        description: Leave out `npm run test:extended`.
         type: boolean
         default: false
 
@@ -33,7 +37,7 @@ jobs:
       - run: npm test
 
   extended:
-    if: ${{ !inputs.linux-only }}
+    if: ${{ !inputs.skip-extended }}
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
