@@ -1,5 +1,5 @@
 // Tells the API groups of add-ons and operators from those of Kubernetes itself.
-import { editDistance } from '../base/edit-distance.ts';
+import { editDistance } from '#lib/base/edit-distance.ts';
 
 /** The built-in groups that end in `.k8s.io`. The others, such as `apps`, have no dot. */
 const BUILT_IN_GROUPS =

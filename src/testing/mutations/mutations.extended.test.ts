@@ -1,6 +1,6 @@
 // Makes slips in files that are spread evenly over the lessons.
 import { beforeAll } from 'vitest';
-import { startAdvice } from '#app/ui/panels/editor/advice/testing.ts';
+import { startAdvice } from '#app/advice/files/testing.ts';
 import { SAMPLES } from '#app/ui/panels/editor/samples/index.ts';
 import { reuseBoots } from '../reuse-boots.ts';
 import { FILES, testFileSlips } from './suite.ts';

@@ -1,11 +1,11 @@
 // By default, this file makes slips in five samples. MUTATION_SEEDS=1-500 runs more seeds, which go on to the lessons' files.
 import { beforeAll, expect, test } from 'vitest';
 import { LESSONS } from '#app/lessons/content/index.ts';
-import { adviseOnText } from '#app/ui/actions/advice/command-text.ts';
-import { locateProblems } from '#app/ui/actions/files/locate-problems.ts';
-import { adviceAt } from '#app/ui/panels/editor/advice/advice.ts';
-import { findMistakes } from '#app/ui/panels/editor/advice/mistakes.ts';
-import { startAdvice } from '#app/ui/panels/editor/advice/testing.ts';
+import { adviseOnText } from '#app/advice/commands/command-text.ts';
+import { locateProblems } from '#app/advice/files/locate-problems.ts';
+import { adviceAt } from '#app/advice/files/advice.ts';
+import { findMistakes } from '#app/advice/files/mistakes.ts';
+import { startAdvice } from '#app/advice/files/testing.ts';
 import { StoryPlayer } from '../story.ts';
 import { reuseBoots } from '../reuse-boots.ts';
 import { FILES, commandsOf, problemsOf, testBrokenReferences, testCommandSlips, testFileSlips } from './suite.ts';

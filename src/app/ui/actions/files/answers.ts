@@ -15,7 +15,7 @@ import { folderOf } from '#app/project/paths.ts';
 import { isToolRole, roleOf } from '#app/project/roles.ts';
 import { type ApplyTarget, fileTarget, kustomizationTarget } from '#app/project/targets.ts';
 import { useWorld } from '#app/state/store.ts';
-import { type LocatedProblem, locateProblems } from './locate-problems.ts';
+import { type LocatedProblem, locateProblems } from '#app/advice/files/locate-problems.ts';
 
 export interface ShownAnswer {
   readonly target: ApplyTarget<EditorFile>;

@@ -105,7 +105,7 @@ function messageOf(error: unknown): string {
   return error instanceof WorldFailure ? failureText({ code: error.what, detail: error.message }) : reasonOf(error);
 }
 
-const adviser = lazyModule(() => import('../advice/command.ts'));
+const adviser = lazyModule(() => import('#app/advice/commands/command.ts'));
 
 /** Longer lines are scripts or data, and some patterns would be slow on them. */
 const ADVISED_LENGTH_MAX = 10_000;

@@ -4,7 +4,7 @@ import { Button, IconButton } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/Icon.tsx';
 import { countResults, lateNamespaceOf } from '#app/project/answer.ts';
 import { applyTarget, clearAnswer, isSameField, type ShownAnswer } from '../../actions/files/answers.ts';
-import { type LocatedProblem, MAX_PROBLEMS } from '../../actions/files/locate-problems.ts';
+import { type LocatedProblem, MAX_PROBLEMS } from '#app/advice/files/locate-problems.ts';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import type { FieldProblem } from '../../actions/session/editor-port.ts';
 import styles from './AnswerStrip.module.css';

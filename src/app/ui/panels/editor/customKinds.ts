@@ -2,7 +2,7 @@
 import type { JSONSchema } from 'monaco-yaml';
 import { parseDocument, visit } from 'yaml';
 import { isObject } from '#lib/base/is-object.ts';
-import { type EditorKind, hiddenFromCompletion } from './schema.ts';
+import { type EditorKind, hiddenFromCompletion } from '#app/advice/files/schema.ts';
 
 type Loose = Readonly<Record<string, unknown>>;
 

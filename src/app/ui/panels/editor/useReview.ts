@@ -4,7 +4,7 @@ import { roleOf } from '#app/project/roles.ts';
 import { type ShownAnswer, useAnswers } from '../../actions/files/answers.ts';
 import { useFiles } from '../../actions/files/files.ts';
 import { lazyModule } from '../../kit/lazy.tsx';
-import type { Mistake } from './advice/mistakes.ts';
+import type { Mistake } from '#app/advice/files/mistakes.ts';
 
 const reviewer = lazyModule(() => import('./advice/review.ts'));
 

@@ -1,4 +1,4 @@
-import '#app/ui/actions/advice/texts.ts';
+import '#app/advice/texts.ts';
 import { useTranslation } from 'react-i18next';
 import { Button } from '#app/ui/kit/Button.tsx';
 import styles from '../AnswerStrip.module.css';
@@ -10,9 +10,9 @@ import type { TextRange } from '#lib/base/text-range.ts';
 import { Icon } from '#app/ui/kit/Icon.tsx';
 import { LineButton } from '../LineButton.tsx';
 import type { Review } from '../useReview.ts';
-import { adviceAt } from './advice.ts';
-import { type Mistake, mistakeAt } from './mistakes.ts';
-import { refusedClusterIp, remedyFor } from '#app/ui/actions/advice/remedies.ts';
+import { adviceAt } from '#app/advice/files/advice.ts';
+import { type Mistake, mistakeAt } from '#app/advice/files/mistakes.ts';
+import { refusedClusterIp, remedyFor } from '#app/advice/remedies.ts';
 import { ServiceRange } from './ServiceRange.tsx';
 
 /** Shows a remedy for an error that has no position in the text. */

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { SERVICE_RANGE_COMMAND } from '#app/ui/actions/advice/remedies.ts';
+import { SERVICE_RANGE_COMMAND } from '#app/advice/remedies.ts';
 import { useAnswer } from '#app/ui/actions/useAnswer.ts';
 
 /** Names the range from which this cluster gives Services their addresses, which the API server's refusal does not. */

@@ -1,5 +1,5 @@
 // Beginner-level hover texts, written for this project. Keys are `Type.field` or a kind.
-import type { FieldTexts } from '../schema.ts';
+import type { FieldTexts } from '#app/advice/files/schema.ts';
 
 export const hoverEn: FieldTexts = {
   apiVersion: 'The API group and version that this kind belongs to. Together with `kind` it decides which fields are allowed below.',

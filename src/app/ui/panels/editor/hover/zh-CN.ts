@@ -1,5 +1,5 @@
 // Beginner-level hover texts in Chinese, written for this project. Keys are `Type.field` or a kind.
-import type { FieldTexts } from '../schema.ts';
+import type { FieldTexts } from '#app/advice/files/schema.ts';
 
 export const hoverZhCN: FieldTexts = {
   apiVersion: '该资源类型所属的 API 组与版本。它与 `kind` 一起决定下面允许写哪些字段。',

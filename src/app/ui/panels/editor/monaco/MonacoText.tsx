@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { usePreferences } from '#app/ui/kit/preferences.ts';
 import { applyFile, type Note, useAnswers } from '#app/ui/actions/files/answers.ts';
-import type { LocatedProblem } from '#app/ui/actions/files/locate-problems.ts';
+import type { LocatedProblem } from '#app/advice/files/locate-problems.ts';
 import { type EditorFile, flushEdits, useFiles } from '#app/ui/actions/files/files.ts';
 import { type PlainView, takePlainView } from '../plainView.ts';
 import { FieldMarks } from '../story/FieldMarks.tsx';

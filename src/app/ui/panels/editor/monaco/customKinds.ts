@@ -2,7 +2,7 @@
 import { usePorts } from '#app/ui/actions/ports.ts';
 import { customKinds, definitionTexts, distinctKinds, isEstablished, readDefinitions } from '../customKinds.ts';
 import { activeFile, useFiles } from '#app/ui/actions/files/files.ts';
-import type { EditorKind } from '../schema.ts';
+import type { EditorKind } from '#app/advice/files/schema.ts';
 
 /** Debounces rebuilding the kinds while a CRD is being typed. */
 const TYPING_MS = 400;

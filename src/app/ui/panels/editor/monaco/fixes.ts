@@ -1,7 +1,7 @@
 // Adds a quick-fix link below a marker's message.
 import i18next from 'i18next';
 import * as monaco from 'monaco-editor/editor/editor.api.js';
-import type { EditorMarker, TranslatedMarker } from '../advice/marker-messages.ts';
+import type { EditorMarker, TranslatedMarker } from '#app/advice/files/marker-messages.ts';
 import { replaceText } from './replaceText.ts';
 
 interface OfferedFixes {

@@ -1,5 +1,5 @@
 // Runs the Kubernetes language services (schema, completion, hover and validation) in a separate worker.
-import '#app/ui/actions/advice/texts.ts';
+import '#app/advice/texts.ts';
 import * as monaco from 'monaco-editor/editor/editor.api.js';
 import { configureMonacoYaml, type MonacoYaml, type MonacoYamlOptions } from 'monaco-yaml';
 import type { Language } from '#app/i18n/index.ts';
@@ -8,10 +8,10 @@ import { roleOf } from '#app/project/roles.ts';
 import { isGivenToHelm } from '#app/ui/actions/files/chart.ts';
 import { fileWithId, useFiles } from '#app/ui/actions/files/files.ts';
 import { usePreferences } from '#app/ui/kit/preferences.ts';
-import { setSchema } from '../advice/documents.ts';
-import { translateMarkers } from '../advice/marker-messages.ts';
-import { loadSchemas } from '../loadSchemas.ts';
-import { type ApiSchema, type EditorKind, editorSchema, type FieldTexts } from '../schema.ts';
+import { setSchema } from '#app/advice/files/documents.ts';
+import { translateMarkers } from '#app/advice/files/marker-messages.ts';
+import { loadSchemas } from '#app/advice/files/load-schemas.ts';
+import { type ApiSchema, type EditorKind, editorSchema, type FieldTexts } from '#app/advice/files/schema.ts';
 import { followCustomKinds } from './customKinds.ts';
 import { fixAt, whenValidated, offerFixes } from './fixes.ts';
 

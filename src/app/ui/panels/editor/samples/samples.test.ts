@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { LANGUAGES } from '#app/i18n/index.ts';
 import { GATEWAY_API } from '#lib/catalog/addons/gateway-api.ts';
 import { customKinds, definitionTexts, readDefinitions } from '../customKinds.ts';
-import { type ApiSchema, editorSchema, kindsOf } from '../schema.ts';
+import { type ApiSchema, editorSchema, kindsOf } from '#app/advice/files/schema.ts';
 import { SAMPLES } from './index.ts';
 import { sampleText } from './sample.ts';
 

@@ -2,7 +2,7 @@
 import i18next from 'i18next';
 import type { JSONSchema } from 'monaco-yaml';
 import { type Document, isMap, isScalar, isSeq, parseDocument, type YAMLMap } from 'yaml';
-import { kindsOf } from '../schema.ts';
+import { kindsOf } from './schema.ts';
 import { offsetsOf, rangeOf, type TextRange } from '#lib/base/text-range.ts';
 import { applyEdits } from '#lib/base/text-edits.ts';
 import { insert } from './edits.ts';

@@ -1,15 +1,15 @@
 // Explains a command line's mistake below its real output. A fix is only ever offered, never run.
-import './texts.ts';
+import '../texts.ts';
 import i18next from 'i18next';
 import { findJoinedSeparator, findMissingSeparator } from '#lib/kubernetes/missing-separator.ts';
 import { nearest } from '#lib/base/spelling.ts';
 import { findYamlSlips } from '#lib/yaml/slips.ts';
 import { lookUpImage } from '#lib/catalog/images/lookup.ts';
-import type { CommandAdvice } from '../terminal/log.ts';
+import type { CommandAdvice } from '#app/ui/actions/terminal/log.ts';
 import { type NameSource, adviseOnKind, adviseOnNames } from './command-names.ts';
 import { adviseOnText } from './command-text.ts';
-import { isPartOfLesson } from './lesson-faults.ts';
-import { SERVICE_RANGE_COMMAND, explainJargon, refusedClusterIp } from './remedies.ts';
+import { isPartOfLesson } from '#app/ui/actions/lesson-faults.ts';
+import { SERVICE_RANGE_COMMAND, explainJargon, refusedClusterIp } from '../remedies.ts';
 
 const IMAGE =
   /(?:--image[= ]|\bset image .*?\s[\w*][\w-]*=|\bdocker (?:pull|run(?: -[dit]+| --rm| -[\w-]+[= ]\S+)*) )([\w][\w./:@-]*)(?!\S)/;

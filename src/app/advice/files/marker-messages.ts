@@ -1,6 +1,6 @@
 // Translates the editor's live diagnostics, because the YAML language service reports only in English.
 import i18next from 'i18next';
-import { MAX_PROBLEMS } from '#app/ui/actions/files/locate-problems.ts';
+import { MAX_PROBLEMS } from './locate-problems.ts';
 import { adviceAt } from './advice.ts';
 import type { Advice } from './documents.ts';
 import { type Mistake, findMistakes, mistakeAt } from './mistakes.ts';

@@ -4,8 +4,8 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { PageTerminal } from '#testing/page-terminal.ts';
 import { StoryPlayer, apply, captionFaults } from '#testing/story.ts';
-import { remedyFor } from '#app/ui/actions/advice/remedies.ts';
-import { locateProblems } from '#app/ui/actions/files/locate-problems.ts';
+import { remedyFor } from '../remedies.ts';
+import { locateProblems } from './locate-problems.ts';
 import { adviceAt } from './advice.ts';
 import type { Advice } from './documents.ts';
 import { findMistakes, mistakeAt } from './mistakes.ts';
@@ -115,7 +115,7 @@ test.each([
 
 test("the terminal keeps the real refusal of an address, and names the cluster's range", async () => {
   // This module needs the translations to have started.
-  const { adviseOnCommand } = await import('#app/ui/actions/advice/command.ts');
+  const { adviseOnCommand } = await import('../commands/command.ts');
   const terminal = new PageTerminal();
   const line = 'kubectl apply -f menu.yaml';
   terminal.files.set('menu.yaml', EXPORTED);

@@ -3,7 +3,7 @@ import i18next from 'i18next';
 import { type LookAlike, appearanceOf, findLookAlikes, findLookAlikesInValue } from '#lib/yaml/look-alikes.ts';
 import { applyEdits, shiftEdit } from '#lib/base/text-edits.ts';
 import { findYamlSlips } from '#lib/yaml/slips.ts';
-import type { CommandAdvice } from '../terminal/log.ts';
+import type { CommandAdvice } from '#app/ui/actions/terminal/log.ts';
 
 /** Matches `$ `, `[root@master ~]# `, `user@host:~$ `, `controlplane $ ` and `PS C:\> `. */
 const PROMPT =

@@ -3,7 +3,7 @@ import { type Pair, type YAMLMap, isScalar, isSeq, parseDocument, visit } from '
 import { splitDocuments } from '#lib/yaml/locate-field.ts';
 import { type Edit, applyEdits, shiftEdit } from '#lib/base/text-edits.ts';
 import { type TextRange, offsetsOf, rangeOf } from '#lib/base/text-range.ts';
-import { refusedClusterIp, remedyFor } from '#app/ui/actions/advice/remedies.ts';
+import { refusedClusterIp, remedyFor } from '../remedies.ts';
 import { type Advice, MAX_FILE_LENGTH } from './documents.ts';
 import { spanOf } from './schema-errors.ts';
 

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { customKinds } from '../customKinds.ts';
-import { editorSchema } from '../schema.ts';
+import { customKinds } from '#app/ui/panels/editor/customKinds.ts';
+import { editorSchema } from './schema.ts';
 import { rangeOf } from '#lib/base/text-range.ts';
 import { adviceAt } from './advice.ts';
 import { setSchema } from './documents.ts';

@@ -9,7 +9,7 @@ function translatedMessage(message: string, text: string, line = 1, source = 'ya
 
 beforeAll(async () => {
   startTranslations();
-  await import('#app/ui/actions/advice/texts.ts');
+  await import('../texts.ts');
 });
 
 test("shows a syntax hint before the parser's error, which uses kubectl's wording", () => {

@@ -2,8 +2,8 @@
 import type { TextRange } from '#lib/base/text-range.ts';
 import { nameForKubectl } from '#app/project/targets.ts';
 import type { ValueType } from '#lib/yaml/invalid-values.ts';
-import type { FieldProblem } from '../session/editor-port.ts';
-import type { EditorFile } from './files.ts';
+import type { FieldProblem } from '#app/ui/actions/session/editor-port.ts';
+import type { EditorFile } from '#app/ui/actions/files/files.ts';
 
 export interface LocatedProblem {
   readonly problem: FieldProblem;

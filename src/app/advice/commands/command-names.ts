@@ -2,7 +2,7 @@
 import i18next from 'i18next';
 import { nearest } from '#lib/base/spelling.ts';
 import { findError } from '#lib/kubernetes/messages/classify.ts';
-import type { CommandAdvice } from '../terminal/log.ts';
+import type { CommandAdvice } from '#app/ui/actions/terminal/log.ts';
 import type { TerminalEnvironment } from '#app/terminal/process.ts';
 
 export type NameSource = Pick<TerminalEnvironment, 'runReadOnly' | 'files'>;

@@ -13,7 +13,7 @@ const SERVED = [
 
 beforeAll(async () => {
   startTranslations();
-  await import('#app/ui/actions/advice/texts.ts');
+  await import('../texts.ts');
 });
 
 const NO_DEFINITION = 'Apply its CustomResourceDefinition first, or add it to this file.';

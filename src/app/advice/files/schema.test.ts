@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { hoverEn } from './hover/en.ts';
-import { hoverZhCN } from './hover/zh-CN.ts';
+import { hoverEn } from '#app/ui/panels/editor/hover/en.ts';
+import { hoverZhCN } from '#app/ui/panels/editor/hover/zh-CN.ts';
 import { type ApiSchema, editorSchema, kindsOf, typeName } from './schema.ts';
 
-const { schemas } = JSON.parse(readFileSync(new URL('../../../../sim/api/generated/schemas.json', import.meta.url), 'utf8')) as {
+const { schemas } = JSON.parse(readFileSync(new URL('../../../sim/api/generated/schemas.json', import.meta.url), 'utf8')) as {
   schemas: Record<string, ApiSchema>;
 };
 const schema = editorSchema(schemas, hoverEn);
