@@ -2,7 +2,7 @@
  * The layers of src/, as data. Imports point left only:
  *
  *     base ← kubernetes ← yaml ← go ← shell ← catalog ← calls ← sim ← kubectl ← helm ← workstation ← protocol
- *     protocol ← { compat ← worker ← server, scenes ← state ← project ← { terminal, lessons ← { explainers, marking } } ← ui ← main.tsx }
+ *     protocol ← { compat ← worker ← server, scenes ← state ← project ← advice ← { terminal, lessons ← { explainers, marking } } ← ui ← main.tsx }
  *
  * A layer may import anything from those in its `values`, and only types from those in its `types`. i18n sits beside scenes.
  * The server also uses the parts of the page that need no browser, to check lessons and projects.
@@ -42,6 +42,7 @@ const LAYERS = {
       'app/scenes',
       'app/state',
       'app/project',
+      'app/advice',
       'app/lessons',
       'app/marking',
     ],
@@ -51,11 +52,18 @@ const LAYERS = {
   'app/scenes': { values: [...FOUNDATION, 'protocol', 'app/i18n'], types: SIMULATOR },
   'app/state': { values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/i18n'], types: SIMULATOR },
   'app/project': { values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/i18n'], types: SIMULATOR },
-  'app/terminal': { values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/project', 'app/i18n'], types: SIMULATOR },
-  'app/lessons': { values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/project', 'app/i18n'], types: SIMULATOR },
+  'app/advice': { values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/project', 'app/i18n'], types: SIMULATOR },
+  'app/terminal': {
+    values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/project', 'app/advice', 'app/i18n'],
+    types: SIMULATOR,
+  },
+  'app/lessons': {
+    values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/project', 'app/advice', 'app/i18n'],
+    types: SIMULATOR,
+  },
   'app/explainers': { values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/lessons', 'app/i18n'], types: SIMULATOR },
   'app/marking': {
-    values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/project', 'app/lessons', 'app/i18n'],
+    values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/project', 'app/advice', 'app/lessons', 'app/i18n'],
     types: SIMULATOR,
   },
   'app/ui': {
@@ -67,6 +75,7 @@ const LAYERS = {
       'app/terminal',
       'app/explainers',
       'app/project',
+      'app/advice',
       'app/lessons',
       'app/marking',
       'app/i18n',
@@ -81,6 +90,7 @@ const LAYERS = {
       'app/scenes',
       'app/state',
       'app/project',
+      'app/advice',
       'app/lessons',
       'app/marking',
       'app/ui',

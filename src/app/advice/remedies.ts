@@ -53,10 +53,30 @@ const JARGON: Remedies = {
   pattern: 'pattern',
 };
 
+/** Errors whose message is plain, but gives no next step. */
+const PLAIN: Remedies = {
+  changedByOther: 'changedByOther',
+  immutableObject: 'immutable',
+  noObject: 'notFound',
+  exists: 'alreadyExists',
+  container_missing: 'noContainer',
+  labelExists: 'labelExists',
+  unknownFlag: 'unknownFlag',
+  unknownLetter: 'unknownLetter',
+  requiredFlag: 'requiredFlag',
+  noResourceType: 'noResourceType',
+  badSelector: 'badSelector',
+  noProgram: 'noProgram',
+  noShellCommand: 'noProgram',
+};
+
+/** The errors that have a remedy. */
+export const REMEDIED = [REMEDIES, JARGON, PLAIN].flatMap((remedies) => Object.keys(remedies) as ErrorCode[]);
+
 function findRemedy(remedies: Remedies, errorMessage: string): string | undefined {
   const error = findError(errorMessage, Object.keys(remedies) as ErrorCode[]);
   const remedy = error && remedies[error.code];
-  return remedy && i18next.t(`remedy.${remedy}`, { ns: 'advice', what: subjectOfError(error) });
+  return remedy && i18next.t(`remedy.${remedy}`, { ns: 'advice', replace: { ...error.params, what: subjectOfError(error) } });
 }
 
 export const explainJargon = (errorMessage: string): string | undefined => findRemedy(JARGON, errorMessage);
@@ -65,5 +85,5 @@ export const explainJargon = (errorMessage: string): string | undefined => findR
 export function remedyFor(errorMessage: string, field = ''): string | undefined {
   // kubectl prints the field before the message, and the editor has them apart.
   const printed = `${field}: ${errorMessage}`;
-  return findRemedy(REMEDIES, printed) ?? explainJargon(printed);
+  return findRemedy(REMEDIES, printed) ?? explainJargon(printed) ?? findRemedy(PLAIN, printed);
 }

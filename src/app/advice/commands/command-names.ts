@@ -2,10 +2,14 @@
 import i18next from 'i18next';
 import { nearest } from '#lib/base/spelling.ts';
 import { findError } from '#lib/kubernetes/messages/classify.ts';
-import type { CommandAdvice } from '#app/ui/actions/terminal/log.ts';
-import type { TerminalEnvironment } from '#app/terminal/process.ts';
+import type { CommandAdvice } from './command-text.ts';
+import type { CommandLine, FileText } from '#protocol/index.ts';
 
-export type NameSource = Pick<TerminalEnvironment, 'runReadOnly' | 'files'>;
+/** The cluster and the files in which advice looks for the name that was meant. */
+export interface NameSource {
+  readonly runReadOnly: (line: CommandLine) => Promise<{ readonly stdout: string }>;
+  readonly files: { all(): readonly FileText[] };
+}
 
 interface Lookup {
   /** The groups of the error's pattern. */

@@ -3,7 +3,13 @@ import i18next from 'i18next';
 import { type LookAlike, appearanceOf, findLookAlikes, findLookAlikesInValue } from '#lib/yaml/look-alikes.ts';
 import { applyEdits, shiftEdit } from '#lib/base/text-edits.ts';
 import { findYamlSlips } from '#lib/yaml/slips.ts';
-import type { CommandAdvice } from '#app/ui/actions/terminal/log.ts';
+
+/** An explanation of a mistake in a command line, in the user's language. */
+export interface CommandAdvice {
+  readonly sentence: string;
+  /** The corrected line. Absent if it cannot be inferred. */
+  readonly fixed?: string;
+}
 
 /** Matches `$ `, `[root@master ~]# `, `user@host:~$ `, `controlplane $ ` and `PS C:\> `. */
 const PROMPT =

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { PageTerminal } from '#testing/page-terminal.ts';
 import { startAdvice } from '../files/testing.ts';
-import type { CommandAdvice } from '#app/ui/actions/terminal/log.ts';
+import type { CommandAdvice } from './command-text.ts';
 
 let terminal: PageTerminal;
 let pod = '';

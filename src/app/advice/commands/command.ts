@@ -5,10 +5,8 @@ import { findJoinedSeparator, findMissingSeparator } from '#lib/kubernetes/missi
 import { nearest } from '#lib/base/spelling.ts';
 import { findYamlSlips } from '#lib/yaml/slips.ts';
 import { lookUpImage } from '#lib/catalog/images/lookup.ts';
-import type { CommandAdvice } from '#app/ui/actions/terminal/log.ts';
 import { type NameSource, adviseOnKind, adviseOnNames } from './command-names.ts';
-import { adviseOnText } from './command-text.ts';
-import { isPartOfLesson } from '#app/ui/actions/lesson-faults.ts';
+import { type CommandAdvice, adviseOnText } from './command-text.ts';
 import { SERVICE_RANGE_COMMAND, explainJargon, refusedClusterIp } from '../remedies.ts';
 
 const IMAGE =
@@ -17,7 +15,7 @@ const IMAGE =
 function adviseOnImage(typed: string, stderr: string): CommandAdvice | undefined {
   const { 0: match = '', 1: found } = IMAGE.exec(typed) ?? [];
   // Docker runs an image that was built here under any name.
-  if (found === undefined || isPartOfLesson(found) || (match.startsWith('docker') && stderr === '')) return undefined;
+  if (found === undefined || (match.startsWith('docker') && stderr === '')) return undefined;
   const image = lookUpImage(found);
   const meant = 'suggestion' in image ? image.suggestion : undefined;
   if (meant === undefined) return undefined;

@@ -2,7 +2,8 @@
 import i18next from 'i18next';
 import type { JSONSchema } from 'monaco-yaml';
 import { type Document, isMap, isScalar, isSeq, parseDocument, type YAMLMap } from 'yaml';
-import { kindsOf } from './schema.ts';
+import { loadSchemas } from './load-schemas.ts';
+import { editorSchema, kindsOf } from './schema.ts';
 import { offsetsOf, rangeOf, type TextRange } from '#lib/base/text-range.ts';
 import { applyEdits } from '#lib/base/text-edits.ts';
 import { insert } from './edits.ts';
@@ -47,6 +48,12 @@ export function setSchema(schema: JSONSchema): void {
 export const schemaIdentity = (): object | undefined => known;
 
 export const hasSchema = (): boolean => known !== undefined;
+
+/** Loads the schema of the built-in kinds, unless the editor has set one. If the download fails, most mistakes are still found. */
+export async function ensureSchema(): Promise<void> {
+  const schemas = hasSchema() ? undefined : await loadSchemas().catch(() => undefined);
+  if (schemas && !hasSchema()) setSchema(editorSchema(schemas, {}));
+}
 
 /** `schema` is undefined for a kind that the cluster does not serve. */
 export function schemaOfKind(kind: KnownKind): { readonly schema: JSONSchema | undefined; readonly resolve: Resolve } {

@@ -2,8 +2,9 @@
 import type { TextRange } from '#lib/base/text-range.ts';
 import { nameForKubectl } from '#app/project/targets.ts';
 import type { ValueType } from '#lib/yaml/invalid-values.ts';
-import type { FieldProblem } from '#app/ui/actions/session/editor-port.ts';
-import type { EditorFile } from '#app/ui/actions/files/files.ts';
+import type { FieldProblem, FileText } from '#protocol/index.ts';
+
+type FileWithId = FileText & { readonly id: string };
 
 export interface LocatedProblem {
   readonly problem: FieldProblem;
@@ -47,7 +48,7 @@ function pathOf({ item, field, message }: FieldProblem): string {
 /** Further problems are only counted: a longer list is unreadable, and each one costs a search of the text. */
 export const MAX_PROBLEMS = 40;
 
-async function locateInFile(problem: FieldProblem, file: EditorFile): Promise<LocatedProblem> {
+async function locateInFile(problem: FieldProblem, file: FileWithId): Promise<LocatedProblem> {
   const { locateField, locateInvalidValue } = await import('#lib/yaml/locate-field.ts');
   const { line, column } = problem;
   const given =
@@ -59,7 +60,7 @@ async function locateInFile(problem: FieldProblem, file: EditorFile): Promise<Lo
 }
 
 /** kubectl names only the folder of a kustomization, so the file is found by the object, such as `deployment.apps/web`. */
-async function locateInKustomization(problem: FieldProblem, files: readonly EditorFile[]): Promise<LocatedProblem> {
+async function locateInKustomization(problem: FieldProblem, files: readonly FileWithId[]): Promise<LocatedProblem> {
   const [{ locateObjects }, { findInFiles }] = await Promise.all([
     import('#lib/yaml/locate-field.ts'),
     import('#app/project/finding-places.ts'),
@@ -72,7 +73,7 @@ async function locateInKustomization(problem: FieldProblem, files: readonly Edit
 }
 
 /** Locates the displayed problems. The YAML library loads on demand, because most responses have no problems. */
-export function locateProblems(files: readonly EditorFile[], problems: readonly FieldProblem[]): Promise<readonly LocatedProblem[]> {
+export function locateProblems(files: readonly FileWithId[], problems: readonly FieldProblem[]): Promise<readonly LocatedProblem[]> {
   const locate = async (problem: FieldProblem, index: number): Promise<LocatedProblem> => {
     const file = files.length === 1 ? files[0] : files.find(({ name }) => nameForKubectl(name) === problem.file);
     if (index >= MAX_PROBLEMS) return { problem, ...(file && { fileId: file.id }) };

@@ -66,6 +66,20 @@ export default {
     dnsLabel: 'Use only lower-case letters, digits and “-”. Start with a letter, and end with a letter or digit.',
     labelText: 'Use only English letters, digits, “-”, “_” and “.”, with a letter or digit at both ends.',
     pattern: 'This field allows only certain characters. Check the value for spaces, capitals and punctuation.',
+    changedByOther:
+      'The change was refused, because {{manager}} has set {{path}} since. To overwrite that, add --force-conflicts to the command.',
+    notFound: 'kubectl found no object of that kind named {{what}}. Check the name, the kind and the namespace.',
+    alreadyExists:
+      '{{what}} already exists, so it cannot be created again. Change it, or first remove it with “kubectl delete”, its kind and its name.',
+    noContainer: 'There is no container named {{what}}. “docker ps -a” lists them all.',
+    labelExists: '{{what}} already has a value. To replace it, add --overwrite.',
+    unknownFlag: 'The command has no option {{what}}. Check its spelling.',
+    unknownLetter: 'The command has no option -{{what}}. Check its spelling.',
+    requiredFlag: 'The command needs the option --{{what}}, with its value.',
+    noResourceType: 'kubectl takes “{{what}}” for a kind of object, and knows no such kind. Write the kind first, and then the name.',
+    badSelector: 'kubectl cannot read the selector “{{what}}”. Write KEY=VALUE, or "KEY in (A,B)" with its brackets and quotes.',
+    noProgram: 'There is no program named {{what}} there. Check its spelling.',
+    refused: 'The command failed: {{why}}.',
   },
   misfit: {
     meant: 'Did you mean {{meant}} instead of {{found}}?',

@@ -1,13 +1,7 @@
 // The terminal's log: one entry for each typed line, and for each command submitted from elsewhere.
 import { create } from 'zustand';
 import type { ProgramOutput } from '#app/terminal/output.ts';
-
-/** An explanation of a mistake in a command line, in the user's language. */
-export interface CommandAdvice {
-  readonly sentence: string;
-  /** The corrected line. Absent if it cannot be inferred. */
-  readonly fixed?: string;
-}
+import type { CommandAdvice } from '#app/advice/commands/command-text.ts';
 
 export interface Entry {
   readonly id: number;

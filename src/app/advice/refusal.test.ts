@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { type FailedRun, type Refusal, explainRefusal } from './refusal.ts';
+
+function explain(run: Partial<FailedRun>): Promise<Refusal> {
+  const source = { runReadOnly: () => Promise.resolve({ stdout: '' }), files: { all: () => [] } };
+  return explainRefusal({ typed: 'kubectl apply -f a.yaml', stderr: '', problems: [], files: [], ...run }, source);
+}
+
+test('a refused file gets its line, its fix and its objects', async () => {
+  const text = 'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\nspec:\n  replica: 2\n';
+  const message = 'unknown field "spec.replica"';
+  const problem = { file: 'a.yaml', document: 0, object: 'deployment.apps/web', field: 'spec.replica', message, line: 0, column: 0 };
+
+  expect(await explain({ stderr: message, problems: [problem], files: [{ name: 'a.yaml', text }] })).toMatchObject({
+    code: 'unknownField',
+    place: { file: 'a.yaml', line: 6 },
+    fix: { kind: 'file', text: text.replace('replica', 'replicas') },
+    refused: [{ kind: 'Deployment', name: 'web' }],
+  });
+});
+
+test.each([
+  ['Error from server (NotFound): pods "db" not found', 'named db'],
+  ["error: unknown shorthand flag: 'z' in -z", 'no option -z'],
+  ['Error from server (Forbidden): exceeded quota: small', 'ResourceQuota small'],
+])('%s has a sentence', async (stderr, words) => {
+  expect((await explain({ stderr })).sentence).toContain(words);
+});
