@@ -101,7 +101,7 @@ type Directions = ReadonlyMap<string, Benchmark['better']>;
 const limitText = ({ name, limit }: Result, better: Directions): string =>
   limit === null ? '' : `${better.get(name) === 'higher' ? '≥' : '≤'} ${formatValue(limit)}`;
 
-/** Formats the results as the table of docs/performance.md. */
+/** Formats the results as a Markdown table. */
 export function formatMarkdown(results: readonly Result[], better: Directions): string {
   const rows = results.map(
     (result) => `| ${result.name} | ${result.unit} | ${limitText(result, better)} | ${formatValue(result.value)}${result.ok ? '' : ' ✗'} |`,

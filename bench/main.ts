@@ -1,6 +1,6 @@
 // npm run bench                       the table
 // npm run -s bench -- --json          [{name, value, unit, limit, ok}]
-// npm run -s bench -- --markdown      the table of docs/performance.md
+// npm run -s bench -- --markdown      a Markdown table
 // npm run bench -- --only PATTERN     those whose name matches a regular expression, including optional ones
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
