@@ -37,7 +37,9 @@ test(
       await page.getByTestId('ask-input').fill('pause container');
       await expectAccessible(page, '[data-testid=ask-dialog]');
       await page.locator('[data-id="lesson:pause-container"]').click();
-      await expect(page.getByTestId('lesson').getByTestId('explainer-link')).toHaveAttribute('data-id', 'pause');
+      await page.getByTestId('lesson-more').click();
+      await expect(page.getByRole('menu').getByTestId('explainer-link')).toHaveAttribute('data-id', 'pause');
+      await page.keyboard.press('Escape');
     },
     'a term leads to its explainer': async (page) => {
       await page.getByTestId('lesson').locator('[data-term]').first().click();

@@ -61,7 +61,8 @@ test(
       await setSpeed(page, 'beats 256');
       await typeCommand(page, SCALE);
       await page.getByTestId('lesson-next').click();
-      await expect(page.getByTestId('lesson-debrief')).toContainText('You have finished “Five servers”');
+      await expect(page.getByTestId('lesson-debrief')).toContainText('You have finished this lesson');
+      await expect(page.getByTestId('lesson-title')).toHaveText('Five servers');
     },
 
     async 'the teacher marks the attempt, and one that only claims success fails'(page) {

@@ -84,7 +84,7 @@ test(
       await expectAccessible(page, '[data-testid=lesson-list]');
       await page.getByTestId('review-start').click();
       await expect(page.getByTestId('lesson-prediction')).toBeVisible();
-      await expect(page.getByTestId('lessons')).toContainText('Build the cafe');
+      await expect(page.getByTestId('lesson-title')).toContainText('Build the cafe');
     },
   }),
 );

@@ -25,6 +25,7 @@ export async function downloadWith(page: Page, testId: string): Promise<TextFile
 
 /** Downloads the attempt at the open lesson, and leaves the Homework tab open. */
 export async function handIn(page: Page, student: string): Promise<TextFile> {
+  await page.getByTestId('lesson-more').click();
   await page.getByTestId('lesson-hand-in').click();
   await page.getByTestId('attempt-name').fill(student);
   return downloadWith(page, 'attempt-download');

@@ -202,6 +202,7 @@ export function next(): void {
     noteFinished(lesson, useCluster.getState().info?.lesson?.records ?? []);
   }
   goToTask(lesson, at + 1);
+  useLesson.setState({ hasJustFinished: at + 1 === lesson.tasks.length });
 }
 
 const seenHints = new Set<Hint | string>();

@@ -39,6 +39,8 @@ export interface LessonState {
   readonly items: readonly ItemCheck[];
   /** The task is done, and its explanation is on screen. */
   readonly solved: boolean;
+  /** The student has just left the last task, as opposed to opening a lesson that they finished earlier. */
+  readonly hasJustFinished: boolean;
   /** The option that was chosen in a question, right or not. */
   readonly chosen: number | undefined;
   /** The last text that was entered as the answer, if it did not solve the task. */
@@ -59,6 +61,7 @@ export const TASK_START: Omit<LessonState, 'lesson' | 'at'> = {
   steps: [],
   items: [],
   solved: false,
+  hasJustFinished: false,
   chosen: undefined,
   wrongAnswer: undefined,
   prediction: undefined,

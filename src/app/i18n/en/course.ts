@@ -6,8 +6,7 @@ export default {
   continue: 'Continue: {{title}}',
   coreTitle: 'The core path',
   coreCount: 'Core path: {{done}} of {{total}} lessons finished',
-  corePath:
-    'New to Kubernetes? Take these {{lessons}} lessons in order. They need about two hours, and keep their numbers from the whole course.',
+  corePath: 'New to Kubernetes? Take these {{lessons}} lessons in order. They need about two hours.',
   wholeCourse: 'The whole course',
   core: 'Core',
   deeper: 'Going deeper',

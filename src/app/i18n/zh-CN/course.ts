@@ -6,7 +6,7 @@ export default {
   continue: '继续：{{title}}',
   coreTitle: '核心路线',
   coreCount: '核心路线：已完成 {{done}} / {{total}} 课',
-  corePath: '第一次学 Kubernetes？按顺序学完这 {{lessons}} 课即可入门，大约两小时。这里的编号与完整课程一致。',
+  corePath: '刚接触 Kubernetes？按顺序学完这 {{lessons}} 课，大约需要两小时。',
   wholeCourse: '全部课程',
   core: '核心',
   deeper: '进阶',

@@ -16,6 +16,7 @@ export { default as frame } from './frame.ts';
 export { default as federation } from './federation.ts';
 export { default as game } from './game.ts';
 export { default as course } from './course.ts';
+export { default as notes } from './notes.ts';
 export { default as drills } from './drills.ts';
 export { default as helm } from './helm.ts';
 export { default as hints } from './hints.ts';

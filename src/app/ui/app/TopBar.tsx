@@ -154,10 +154,10 @@ function Command(): React.JSX.Element {
   );
 }
 
-/** Opens the list of lessons, and shows the title of the current one. */
+/** Opens the list of lessons. In a practice test, whose panel has no title, it names the open item. */
 function Lessons({ ready, iconOnly }: { readonly ready: boolean; readonly iconOnly: boolean }): React.JSX.Element {
   const { t } = useTranslation('shell');
-  const lesson = useLesson((state) => state.lesson);
+  const lesson = useLesson((state) => (isInTest(state) ? state.lesson : undefined));
   const language = usePreferences((state) => state.language);
   const title = lesson?.title[language];
   const common = { icon: 'lesson', unavailable: !ready, onClick: () => openLessonMenu(), 'data-testid': 'lessons' } as const;

@@ -72,6 +72,30 @@ export function MenuItem({ icon, aside, hint, disabled, testId, onSelect, childr
   );
 }
 
+interface MenuLinkProps {
+  readonly icon: IconName;
+  /** An empty link, which becomes the item. */
+  readonly link: ReactElement;
+  readonly children: ReactNode;
+}
+
+export function MenuLink({ icon, link, children }: MenuLinkProps): React.JSX.Element {
+  const Radix = parts();
+  const content = (
+    <>
+      <span className={styles['mark']}>
+        <Icon name={icon} />
+      </span>
+      <span className={styles['words']}>{children}</span>
+    </>
+  );
+  return (
+    <Radix.Item asChild className={styles['item']}>
+      {cloneElement(link, undefined, content)}
+    </Radix.Item>
+  );
+}
+
 interface MenuSwitchProps {
   readonly checked: boolean;
   readonly testId: string;

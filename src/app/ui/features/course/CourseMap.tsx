@@ -52,7 +52,7 @@ const stateOf = (lesson: Lesson, { progress, next }: MapProps): string =>
   progress.finished.has(lesson.id) ? 'finished' : lesson === next ? 'next' : 'open';
 const chapterId = (index: number): string => `course-chapter-${index}`;
 
-/** A tick, or the lesson's number. That is its place in the whole course, also on the core path. */
+/** A tick, or the lesson's place on the core path. The other lessons have no number. */
 function Marker({ state, lesson }: { readonly state: string; readonly lesson: Lesson }): React.JSX.Element {
   const { t } = useTranslation('lessons');
   return state === 'finished' ? (
@@ -61,7 +61,7 @@ function Marker({ state, lesson }: { readonly state: string; readonly lesson: Le
     </span>
   ) : (
     <span className={styles['number']} data-state={state}>
-      {LESSON_IDS.indexOf(lesson.id) + 1}
+      {CORE_PATH.includes(lesson.id) && CORE_PATH.indexOf(lesson.id) + 1}
     </span>
   );
 }

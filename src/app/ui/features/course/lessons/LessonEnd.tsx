@@ -16,6 +16,7 @@ import { usePreferences } from '#app/ui/kit/preferences.ts';
 import { BackToAssignment } from '../homework/BackToAssignment.tsx';
 import { CorePlace, DueReview } from './CourseStanding.tsx';
 import styles from './Lessons.module.css';
+import { Notes } from './Notes.tsx';
 import { Words } from './Words.tsx';
 
 const DrillEnd = lazyComponent(async () => (await import('../drills/DrillEnd.tsx')).DrillEnd);
@@ -56,10 +57,18 @@ function endingOf({ id }: Lesson): 'coreDone' | 'allDone' | 'over' {
   return id === LESSON_IDS.at(-1) ? 'allDone' : 'over';
 }
 
+function StartOver({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
+  const { t } = useTranslation('work');
+  return (
+    <Button look="outlined" data-testid="lesson-again" onClick={() => void restartLesson(builtInLesson(lesson.id) ?? lesson)}>
+      {t('lesson.restart')}
+    </Button>
+  );
+}
+
 /** Shows what a finished lesson has taught, where the student is in the course, and where to go next. */
-export function LessonEnd({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
-  const { t } = useTranslation(['lessons', 'work', 'course']);
-  const language = usePreferences((state) => state.language);
+function Summary({ lesson, children }: { readonly lesson: Lesson; readonly children?: React.ReactNode }): React.JSX.Element {
+  const { t } = useTranslation(['lessons', 'course']);
   const isAssigned = useLesson(({ assigned }) => assigned !== undefined);
   const seed = seedOf(lesson.id);
   const { baseId } = splitVariantId(lesson.id);
@@ -68,7 +77,7 @@ export function LessonEnd({ lesson }: { readonly lesson: Lesson }): React.JSX.El
   return (
     <>
       <p data-testid="lesson-debrief">
-        <span className={styles['paragraph']}>{t(endingOf(lesson), { title: lesson.title[language] })}</span>
+        <span className={styles['paragraph']}>{t(endingOf(lesson))}</span>
         {lesson.debrief && <Words text={lesson.debrief} />}
       </p>
       {ability && (
@@ -90,13 +99,35 @@ export function LessonEnd({ lesson }: { readonly lesson: Lesson }): React.JSX.El
       <div className={styles['help']}>
         {seed !== undefined && <DrillEnd key={seed} seed={seed} />}
         {isAssigned && seed === undefined ? <BackToAssignment /> : <NextLessons id={lesson.id} />}
-        <Button look="outlined" data-testid="lesson-again" onClick={() => void restartLesson(builtInLesson(lesson.id) ?? lesson)}>
-          {t('work:lesson.restart')}
-        </Button>
+        {children}
         <Button look="outlined" onClick={() => void leaveLesson()}>
           {t('leave')}
         </Button>
       </div>
+    </>
+  );
+}
+
+/** A student who has just finished sees the way on first. One who returns to the lesson sees their notes first. */
+export function LessonEnd({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
+  const { t } = useTranslation('notes');
+  const hasJustFinished = useLesson((state) => state.hasJustFinished);
+  return hasJustFinished ? (
+    <>
+      <Summary lesson={lesson}>
+        <StartOver lesson={lesson} />
+      </Summary>
+      <strong>{t('title')}</strong>
+      <Notes lesson={lesson} />
+    </>
+  ) : (
+    <>
+      <div className={styles['standing']}>
+        <span>{t('finished')}</span>
+        <StartOver lesson={lesson} />
+      </div>
+      <Notes lesson={lesson} />
+      <Summary lesson={lesson} />
     </>
   );
 }

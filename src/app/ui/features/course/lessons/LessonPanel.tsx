@@ -1,6 +1,5 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { explainerOfLesson } from '#app/explainers/links/lessons.ts';
 import { seedOf } from '#app/lessons/drills/seed.ts';
 import { useOpenedAttempt } from '#app/marking/opened-attempt.ts';
 import { useOpenedRubric } from '#app/marking/opened-rubric.ts';
@@ -9,63 +8,27 @@ import { currentRecord } from '#app/lessons/progress.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { firstPanelOf, toolsOf } from '#app/lessons/tools.ts';
 import { RESULT_STEP, showPictureStep, useIsDecisionAhead, useScheduling } from '#app/state/scheduling.ts';
-import { HandInButton } from '../homework/HandInButton.tsx';
-import { Button, IconButton } from '#app/ui/kit/Button.tsx';
-import { ExplainerLink } from '#app/ui/kit/ExplainerLink.tsx';
+import { Button } from '#app/ui/kit/Button.tsx';
 import { Icon } from '#app/ui/kit/Icon.tsx';
 import { lazyComponent } from '#app/ui/kit/lazy.tsx';
 import { usePreferences } from '#app/ui/kit/preferences.ts';
 import { useTabbed } from '#app/ui/kit/screen.ts';
-import { useMediaQuery } from '#app/ui/kit/useMediaQuery.ts';
 import { closeInspector, PANEL_IDS, showTab, showTaskTools, useLayout } from '#app/ui/actions/layout.ts';
 import styles from './Lessons.module.css';
-import { goOn, leaveLesson } from '#app/ui/actions/start-lesson.ts';
+import { goOn } from '#app/ui/actions/start-lesson.ts';
 import { Checklist, Steps } from './Checklist.tsx';
 import { OwnChangesNote } from './Feedback.tsx';
 import { Ask, PredictionPanel, TaskControls, Verdict } from './TaskPanels.tsx';
 import { showLessonView } from '#app/ui/actions/lesson-view.ts';
-import { reportFailure } from '#app/ui/actions/files/actions.ts';
-import { restartTask } from '#app/ui/actions/task-help.ts';
+import { useWorld } from '#app/state/store.ts';
+import { LessonHeader } from './LessonHeader.tsx';
 import { Words } from './Words.tsx';
 
 const LessonEnd = lazyComponent(async () => (await import('./LessonEnd.tsx')).LessonEnd);
+const EarlierTask = lazyComponent(async () => (await import('./Notes.tsx')).EarlierTask, { preload: false });
 const PracticePanel = lazyComponent(async () => (await import('../practice/PracticePanel.tsx')).PracticePanel, { preload: false });
 const AttemptPanel = lazyComponent(async () => (await import('../homework/AttemptPanel.tsx')).AttemptPanel, { preload: false });
 const RubricPanel = lazyComponent(async () => (await import('../homework/project/RubricPanel.tsx')).RubricPanel, { preload: false });
-
-function Progress({ lesson, at }: { readonly lesson: Lesson; readonly at: number }): React.JSX.Element {
-  const { t } = useTranslation('lessons');
-  const items = useLesson((state) => state.items);
-  const isProjected = usePreferences((state) => state.presenter);
-  const hasRoom = useMediaQuery('(min-width: 1200px)') && !isProjected && items.length === 0;
-  // An explainer would give away a hidden cause.
-  const hasLink = useLesson(({ hidesCauses, assigned }) => !hidesCauses && !assigned) && hasRoom;
-  const task = Math.min(Math.max(at, 0) + 1, lesson.tasks.length);
-  return (
-    <div className={styles['progress']}>
-      <p>{t('progress', { task, count: lesson.tasks.length })}</p>
-      {items.length > 0 && (
-        <p data-testid="lesson-tally">{t('tally', { met: items.filter(({ holds }) => holds).length, all: items.length })}</p>
-      )}
-      <div className={styles['bars']} aria-hidden="true">
-        {lesson.tasks.map((_task, index) => (
-          <span key={index} data-state={index < at ? 'done' : index === at ? 'now' : undefined} />
-        ))}
-      </div>
-      {hasLink && lesson.tasks[at] && <ExplainerLink id={explainerOfLesson(lesson.id)} isShort />}
-      {lesson.tasks[at] && (
-        <IconButton
-          icon="reset"
-          label={t('restart.label')}
-          data-testid="lesson-restart-task"
-          onClick={() => void restartTask().catch(reportFailure)}
-        />
-      )}
-      <HandInButton />
-      <IconButton icon="close" label={t('leave')} data-testid="lesson-leave" onClick={() => void leaveLesson()} />
-    </div>
-  );
-}
 
 const SENTENCE_END = /[.?!。？！]\s*$/;
 
@@ -168,33 +131,55 @@ export function LessonScene(): null {
   return null;
 }
 
+/** Holds the index of the earlier task that is being read. The open task returns when the student acts, or when it has news. */
+function useReading(): readonly [number | undefined, (task: number | undefined) => void] {
+  const { lesson, at, solved, prediction, hints } = useLesson();
+  const inputCount = useWorld(({ model }) => model.inputs.length);
+  const [reading, setReading] = useState<number>();
+  useEffect(() => () => setReading(undefined), [lesson, at, solved, prediction, hints, inputCount]);
+  return [reading, setReading];
+}
+
 /** The task, with its help or its explanation below it. */
 function TaskPanel(): React.JSX.Element | null {
   const { t } = useTranslation('lessons');
-  const language = usePreferences((state) => state.language);
   const { lesson, at, hinted, hints, feedback, chosen, solved, prediction } = useLesson();
   const judgement = feedback?.state === 'missed' || feedback?.state === 'noProgress' ? feedback.state : undefined;
   const isTabbed = useTabbed();
   const task = lesson?.tasks[at];
+  const [reading, setReading] = useReading();
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // In a long task, what has just appeared is at the end.
     const isNewAtEnd = solved || hints.length > 0 || judgement !== undefined || chosen !== undefined || prediction?.chosen !== undefined;
     const region = document.getElementById(PANEL_IDS.lesson);
-    region?.scrollTo({ top: isNewAtEnd && !(isTabbed && solved) ? region.scrollHeight : 0 });
-  }, [at, solved, hints, judgement, chosen, prediction, isTabbed]);
+    region?.scrollTo({ top: isNewAtEnd && reading === undefined && !(isTabbed && solved) ? region.scrollHeight : 0 });
+  }, [at, solved, hints, judgement, chosen, prediction, isTabbed, reading]);
   useEffect(() => {
     // If the focused button was removed, move the focus back to the lesson.
     if (document.activeElement === document.body) place.current?.focus({ preventScroll: true });
-  }, [at, hinted, hints, solved, prediction]);
+  }, [at, hinted, hints, solved, prediction, reading]);
   if (!lesson) return null;
   return (
     <div className={styles['panel']} data-testid="lesson">
-      <Progress lesson={lesson} at={at} />
-      <div ref={place} className={styles['task']} data-solved={solved || undefined} tabIndex={-1} aria-live="polite">
+      <LessonHeader lesson={lesson} at={at} reading={reading} onRead={setReading} />
+      {reading !== undefined && (
+        <div className={styles['task']} aria-live="polite">
+          <EarlierTask lesson={lesson} at={at} reading={reading} onClose={() => setReading(undefined)} />
+        </div>
+      )}
+      {/* The open task stays mounted, and so keeps a half-typed answer. */}
+      <div
+        ref={place}
+        className={styles['task']}
+        hidden={reading !== undefined}
+        data-solved={solved || undefined}
+        tabIndex={-1}
+        aria-live="polite"
+      >
         {task && <CurrentTask key={at} task={task} />}
         {task && <OwnChangesNote task={task} />}
-        {at < 0 && <p>{t('preparing', { title: lesson.title[language] })}</p>}
+        {at < 0 && <p>{t('preparing')}</p>}
         {at === lesson.tasks.length && <LessonEnd lesson={lesson} />}
       </div>
     </div>

@@ -1,8 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { RecordedAction, Recording } from '#app/lessons/author/recording.ts';
+import type { Recording } from '#app/lessons/author/recording.ts';
 import { writeLesson } from '#app/lessons/author/write.ts';
-import { formatCommand } from '#app/state/command-line.ts';
 import type { Lesson } from '#app/lessons/lesson.ts';
 import { useCurrentView } from '#app/state/views.ts';
 import { reportFailure } from '#app/ui/actions/files/actions.ts';
@@ -10,18 +9,12 @@ import { downloadText } from '#app/ui/actions/files/download.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
 import { CopyButton } from '#app/ui/kit/CopyButton.tsx';
 import { Dialog } from '#app/ui/kit/Dialog.tsx';
+import { ActionName } from './ActionName.tsx';
 import styles from './Author.module.css';
 import { FactList, factKey } from './FactList.tsx';
 import { lessonLink } from '#app/lessons/link.ts';
 import { restartLesson } from '#app/ui/actions/start-lesson.ts';
 import { useChecked, useFacts, useRecording } from './useRecording.ts';
-
-function ActionName({ action: { input } }: { readonly action: RecordedAction }): React.JSX.Element {
-  const { t } = useTranslation('lessons');
-  if (input.type === 'kubectl') return <code>{formatCommand(input)}</code>;
-  const node = input.type === 'nodeAdd' ? input.node.name : 'node' in input ? input.node : undefined;
-  return <>{t(`make.action.${input.type}`, { replace: { ...input, node } })}</>;
-}
 
 interface StartProps {
   readonly recording: Recording;
@@ -46,7 +39,7 @@ function StartChoice({ recording: { actions, omitted }, start, onChange }: Start
               onChange={() => onChange(index)}
             />
             <span>
-              <ActionName action={action} />
+              <ActionName input={action.input} />
             </span>
             <span className={styles['note']}>{t(index < start ? 'make.setup' : 'make.student')}</span>
           </label>

@@ -110,10 +110,24 @@ function LabelCode({ children }: Parent): React.JSX.Element {
 /** Inside a button, nothing else may be interactive. */
 const LABEL_COMPONENTS: Components = { ...COMPONENTS, p: unglossed, li: unglossed, code: LabelCode };
 
+function ReadOnlyCode({ children }: Parent): React.JSX.Element {
+  return <LabelCode>{typeof children === 'string' ? children.replace(OPENABLE, '$1') : children}</LabelCode>;
+}
+
+const READ_ONLY_COMPONENTS: Components = { ...COMPONENTS, code: ReadOnlyCode };
+
 /** Matches nesting so deep that it could overflow the parser's stack. No lesson needs it. */
 const DEEP_NESTING = /^(?:[ \t>*+-]|\d{1,9}[.)]){60}|[*_[]{40}/m;
 
-export function Words({ text, label = false }: { readonly text: Text; readonly label?: boolean }): React.JSX.Element {
+interface WordsProps {
+  readonly text: Text;
+  readonly label?: boolean;
+  /** Commands and addresses are plain code, not buttons. */
+  readonly readOnly?: boolean;
+}
+
+export function Words({ text, label = false, readOnly = false }: WordsProps): React.JSX.Element {
+  const prose = readOnly ? READ_ONLY_COMPONENTS : COMPONENTS;
   const markdown = text[usePreferences((state) => state.language)];
-  return DEEP_NESTING.test(markdown) ? <>{markdown}</> : <Markdown components={label ? LABEL_COMPONENTS : COMPONENTS}>{markdown}</Markdown>;
+  return DEEP_NESTING.test(markdown) ? <>{markdown}</> : <Markdown components={label ? LABEL_COMPONENTS : prose}>{markdown}</Markdown>;
 }

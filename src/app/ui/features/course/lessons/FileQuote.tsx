@@ -1,0 +1,14 @@
+import { useState } from 'react';
+import type { FileText } from '#protocol/index.ts';
+import styles from './Notes.module.css';
+
+/** A file to read, folded under its name. */
+export function FileQuote({ file, startsOpen = false }: { readonly file: FileText; readonly startsOpen?: boolean }): React.JSX.Element {
+  const [isOpen, setOpen] = useState(startsOpen);
+  return (
+    <details className={styles['file']} open={isOpen} data-testid="quoted-file" onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{file.name}</summary>
+      {isOpen && <pre>{file.text.trimEnd()}</pre>}
+    </details>
+  );
+}
