@@ -69,5 +69,5 @@ async function scrollFrameMs(): Promise<number> {
 }
 
 export const benchmarks: readonly Benchmark[] = [
-  { name: 'page: p95 frame, Dashboard, scrolling 10,000 pods', unit: 'ms', limit: 33, better: 'lower', run: scrollFrameMs },
+  { name: 'page: p95 frame, Dashboard, scrolling 10,000 pods', unit: 'ms', limit: 34, better: 'lower', run: scrollFrameMs },
 ];

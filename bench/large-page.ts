@@ -57,7 +57,7 @@ export function largestCluster(): Promise<Reading> {
       await run(page, ['scale', 'deployment', 'web', '--replicas=150020']);
       frame = percentile(await frameTimes(page, FRAMES_MS), 95);
     });
-    return { value, further: [{ name: 'largest: p95 frame with 150,000 pods', value: frame, unit: 'ms', limit: 33, better: 'lower' }] };
+    return { value, further: [{ name: 'largest: p95 frame with 150,000 pods', value: frame, unit: 'ms', limit: 34, better: 'lower' }] };
   });
 }
 

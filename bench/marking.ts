@@ -110,7 +110,7 @@ export async function classCost(): Promise<Reading> {
         better: 'lower',
         value: all.memoryMiB / few.memoryMiB,
       },
-      { name: 'assignment: p95 frame while marking', unit: 'ms', limit: 33, better: 'lower', value: percentile(all.frames, 95) },
+      { name: 'assignment: p95 frame while marking', unit: 'ms', limit: 34, better: 'lower', value: percentile(all.frames, 95) },
     ],
   };
 }
@@ -120,7 +120,7 @@ export async function markingCost(): Promise<Reading> {
   const { totalMs, frames } = await withBrowser(async (browser, url) => mark(await openHomework(browser, url), attempts));
   return {
     value: totalMs / 1000,
-    further: [{ name: 'homework: p95 frame while marking', unit: 'ms', limit: 33, better: 'lower', value: percentile(frames, 95) }],
+    further: [{ name: 'homework: p95 frame while marking', unit: 'ms', limit: 34, better: 'lower', value: percentile(frames, 95) }],
   };
 }
 

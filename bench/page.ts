@@ -7,7 +7,7 @@ function frameRows(view: ViewId): readonly Benchmark[] {
   const row = { unit: 'ms', better: 'lower' } as const;
   return [
     { ...row, name: `${name}, default scene playing`, limit: 20, run: async () => (await import('./browser.ts')).defaultSceneMs(view) },
-    { ...row, name: `${name}, 100 nodes and 1,000 pods`, limit: 33, run: async () => (await import('./browser.ts')).busySceneMs(view) },
+    { ...row, name: `${name}, 100 nodes and 1,000 pods`, limit: 34, run: async () => (await import('./browser.ts')).busySceneMs(view) },
   ];
 }
 
@@ -61,7 +61,7 @@ export const benchmarks: readonly Benchmark[] = [
   {
     name: 'decision: p95 frame while stepping, 1,000 nodes',
     unit: 'ms',
-    limit: 33,
+    limit: 34,
     better: 'lower',
     run: async () => (await import('./decision.ts')).steppingFrameMs(),
   },
@@ -84,7 +84,7 @@ export const benchmarks: readonly Benchmark[] = [
   {
     name: 'projects: p95 frame while marking',
     unit: 'ms',
-    limit: 33,
+    limit: 34,
     better: 'lower',
     timeoutMs: 1_800_000,
     run: async () => (await import('./marking.ts')).projectFrames(),

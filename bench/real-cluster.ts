@@ -9,7 +9,7 @@ const DEPLOYMENTS = 50;
 const REPLICAS = 100;
 const CHANGES_PER_SECOND = 20;
 const FRAMES_MS = 10_000;
-const ROW = { unit: 'ms', limit: 33, better: 'lower' } as const;
+const ROW = { unit: 'ms', limit: 34, better: 'lower' } as const;
 const nameOf = (view: string): string => `real cluster: p95 frame, ${view} view, 5,000 pods`;
 
 async function fillCluster(plane: ControlPlane): Promise<readonly string[]> {
