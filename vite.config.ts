@@ -14,6 +14,7 @@ import { explainerPages } from './tools/explainer-pages/plugin.ts';
 import { explainerFiles } from './tools/explainers-plugin.ts';
 import { generateDescriptions } from './tools/generate-descriptions.mjs';
 import { lessonSchemaFile } from './tools/lesson-schema-plugin.ts';
+import { compiledLessons } from './tools/lessons-plugin.ts';
 import { oneDomPurify } from './tools/one-dompurify-plugin.ts';
 import { precompress } from './tools/precompress-plugin.ts';
 import { FIRST_VIEW, preloadFirstView } from './tools/preload-plugin.ts';
@@ -115,6 +116,7 @@ export default defineConfig({
     bundleAtOnce(),
     preloadFirstView(),
     lessonSchemaFile(),
+    compiledLessons(),
     explainerFiles(),
     // A reader downloads no manifests, so these pages need not change for `--no-fetch` or `--mirror`.
     explainerPages(CONTENT_SECURITY_POLICY.join('; ').replace(` ${WEB_ORIGIN}`, '')),

@@ -12,6 +12,7 @@ const EDITOR = /Monaco|editor\.api/;
 /** A text from each feature that a lesson does not need when it opens. */
 const LATER_FEATURES = {
   re2js: 'invalid nested repetition operator',
+  zod: 'unrecognized_keys',
   fflate: 'invalid distance',
   addons: 'it gives pods their addresses',
   drills: 'Find and fix one fault',

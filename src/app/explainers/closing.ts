@@ -7,7 +7,8 @@ import type { WorldClient } from '#app/state/worker-client.ts';
 import type { Model } from '#app/scenes/model.ts';
 import { isWithinLimits } from '#app/lessons/format/parse.ts';
 import { checkGoal, willHold } from '#app/lessons/goals/check.ts';
-import { type Goal, goalSchema } from '#app/lessons/goals/goal.ts';
+import { goalSchema } from '#app/lessons/format/goal-schema.ts';
+import type { Goal } from '#app/lessons/goals/goal.ts';
 import { isPart } from './targets.ts';
 
 /** Reads a chapter's check. Returns undefined if it is not a lesson goal in YAML. */

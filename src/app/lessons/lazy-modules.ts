@@ -2,3 +2,6 @@
 import { lazyModule } from '#lib/base/lazy-module.ts';
 
 export const drills = lazyModule(() => import('./drills/drill.ts'));
+
+/** The parser, with YAML and zod. A teacher's lesson, a variant and an earlier revision need it. */
+export const parser = lazyModule(() => import('./format/parse.ts'));

@@ -1,9 +1,8 @@
 import type { LessonProgress } from '#app/state/clusters/cluster.ts';
 import { loadBuiltInLesson, loadEarlierRevisions, loadedLesson } from './content/on-demand.ts';
 import { seedOf } from './drills/seed.ts';
-import { loadParserParts, parseLesson } from './format/parse.ts';
 import { LessonError } from './format/problems.ts';
-import { drills } from './lazy-modules.ts';
+import { drills, parser } from './lazy-modules.ts';
 import { type Lesson, hasId } from './lesson.ts';
 import { splitVariantId } from './variant.ts';
 
@@ -13,9 +12,9 @@ const bySource = new Map<string, Lesson | undefined>();
 /** Saved work that names the lesson by an alias keeps that id, because its files and review cards are stored under it. */
 function fromSource(source: string, id: string): Lesson | undefined {
   const key = `${id} ${source}`;
-  if (bySource.has(key)) return bySource.get(key);
+  if (!parser.value || bySource.has(key)) return bySource.get(key);
   try {
-    const lesson = parseLesson(source, { seed: splitVariantId(id).seed });
+    const lesson = parser.value.parseLesson(source, { seed: splitVariantId(id).seed });
     bySource.set(key, hasId(lesson, id) ? { ...lesson, id, aliases: [lesson.id, ...(lesson.aliases ?? [])] } : undefined);
   } catch (error) {
     if (!(error instanceof LessonError)) throw error;
@@ -40,10 +39,14 @@ export async function loadLatest(id: string): Promise<void> {
   await (seedOf(id) === undefined ? loadBuiltInLesson(id) : drills.load());
 }
 
-/** Downloads the built-in lessons that saved work names, in their revisions. Until then, `lessonFor` does not find them. */
+/** Downloads the lessons that saved work names, in their revisions, or their parser. Until then, `lessonFor` does not find them. */
 export async function loadRevisions(named: readonly (Pick<LessonProgress, 'id' | 'revision' | 'source'> | undefined)[]): Promise<void> {
   const lessons = named.filter((each) => each !== undefined);
-  if (lessons.some(({ source }) => source !== undefined)) await loadParserParts();
+  if (lessons.some(({ source }) => source !== undefined)) {
+    await parser.load();
+    await parser.get().loadParserParts();
+  }
+
   await Promise.all(lessons.map(({ id }) => loadLatest(id)));
   if (lessons.some(({ id, revision = 1 }) => revision < (loadedLesson(id)?.revision ?? 0))) await loadEarlierRevisions();
 }

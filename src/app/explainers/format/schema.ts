@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { lessonSchema } from '#app/lessons/format/schema.ts';
 import { STEP_NAMES } from '#app/lessons/format/step-names.ts';
-import { goalSchema } from '#app/lessons/goals/goal.ts';
+import { goalSchema } from '#app/lessons/format/goal-schema.ts';
 import { DEMO_LIMITS } from '#app/state/saved-demo.ts';
 import { EXPLORER_PANELS, INSPECTOR_TABS } from '#app/state/selection.ts';
 import { APP_PICTURES, NETWORK_PICTURES, NODE_SECTIONS, SECTION_IDS } from '#app/state/view-sections.ts';

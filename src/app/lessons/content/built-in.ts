@@ -1,14 +1,16 @@
-// Importing this module downloads every built-in lesson and the drills, and lets lookup.ts find them all.
+// Importing this module downloads every built-in lesson, the drills and the parser, and lets lookup.ts find them all.
 // The open lesson uses on-demand.ts instead.
 import { drillOf, drillWithId } from '../drills/drill.ts';
+import * as parse from '../format/parse.ts';
 import '../format/with-includes.ts';
-import { drills } from '../lazy-modules.ts';
+import { drills, parser } from '../lazy-modules.ts';
 import type { Chapter, Lesson } from '../lesson.ts';
 import { COURSE } from './course.ts';
-import { addSources, loadedLesson } from './on-demand.ts';
+import { type LessonModule, addModules, loadedLesson } from './on-demand.ts';
 
 drills.value = { drillOf, drillWithId };
-addSources(import.meta.glob<string>('./*.yaml', { query: '?raw', import: 'default', eager: true }));
+parser.value = parse;
+addModules(import.meta.glob<LessonModule>('./*.yaml', { query: '?raw', eager: true }));
 
 export { loadedLesson as builtInLesson } from './on-demand.ts';
 

@@ -1,7 +1,7 @@
 // Converts a valid document to a Lesson: fills in defaults and the missing language.
 import type { FileText, WorldConfig } from '#protocol/index.ts';
 import { configOf, withControlPlanes, withEtcdMembers } from '#app/state/config.ts';
-import { httpRequestOf } from '#app/scenes/explorers/http.ts';
+import { DEFAULT_DRAFT, type RequestDraft, httpRequestOf } from '#app/scenes/explorers/http.ts';
 import { type Goal, entriesOf } from '../goals/goal.ts';
 import {
   type Act,
@@ -16,7 +16,7 @@ import {
   inputOf,
 } from '../lesson.ts';
 import { includes } from './lazy-modules.ts';
-import { draftOf } from './request.ts';
+import type { ValidRequest } from './request.ts';
 import type { ValidDocument } from './schema.ts';
 import { type BehaviorVersion, CURRENT_BEHAVIOR, UNNAMED_LESSON_BEHAVIOR, behaviorOf, withBehavior } from '#lib/base/compat/versions.ts';
 
@@ -56,6 +56,11 @@ export function clusterOf(
     options: Object.fromEntries([...defaults, ...Object.entries(options).map(([name, value]) => [name, String(value)])]),
     addons: addons ?? standard.addons,
   };
+}
+
+function draftOf({ user, ...request }: ValidRequest): RequestDraft {
+  if (user === undefined) return { ...DEFAULT_DRAFT, ...request };
+  return { ...DEFAULT_DRAFT, ...request, user, as: user === 'system:anonymous' ? 'anonymous' : 'user' };
 }
 
 const viewOf = (view: Written<'view'>): LessonView =>

@@ -47,7 +47,7 @@ export const pattern = z
   .string()
   .superRefine((value, context) => {
     if (patternSize(value) > PATTERN_SIZE_MAX) return report(context, { path: [], code: 'patternSize' });
-    // A built-in lesson, whose patterns the tests check, opens before RE2 has arrived. Whatever reads another lesson loads RE2 first.
+    // A variant or an earlier revision of a built-in lesson opens before RE2 has arrived. Whatever reads another lesson loads RE2 first.
     const reason = re2.value && patternProblem(value);
     if (reason !== undefined) report(context, { path: [], code: 'pattern', params: { reason } });
   })

@@ -10,7 +10,7 @@ import { fieldIssuesOf } from './issues.ts';
 import { includes } from './lazy-modules.ts';
 import { type FieldIssue, LessonError, type LessonProblem } from './problems.ts';
 import { referenceIssues } from './references.ts';
-import { lessonSchema } from './schema.ts';
+import { type ValidDocument, lessonSchema } from './schema.ts';
 import { isColonError, withUnquotedTexts } from './unquoted.ts';
 import { withVariables } from './variables.ts';
 import { sortedJson } from '#lib/base/sorted-json.ts';
@@ -101,8 +101,19 @@ function hashesOf(content: unknown, source: string): readonly string[] {
   return [...texts].map((text) => sha256Hex(text).slice(0, HASH_LENGTH));
 }
 
-/** Parses and validates a lesson, or with a `seed` one of its variants. Throws LessonError. */
-export function parseLesson(written: string, { builtIn = false, seed = 0 } = {}): Lesson {
+interface ParseOptions {
+  readonly builtIn?: boolean;
+  /** Chooses a variant. 0 is the lesson itself. */
+  readonly seed?: number;
+}
+
+interface Parsed {
+  readonly lesson: Lesson;
+  readonly document: ValidDocument;
+}
+
+/** Like `parseLesson`, but also returns the document from which `lessonOf` has made the lesson. */
+export function parseWithDocument(written: string, { builtIn = false, seed = 0 }: ParseOptions = {}): Parsed {
   if (written.length > SOURCE_MAX) throw tooLarge();
   const source = written.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
   const lines = new LineCounter();
@@ -125,8 +136,11 @@ export function parseLesson(written: string, { builtIn = false, seed = 0 } = {})
   const lesson = lessonOf(data, { id, aliases, source, builtIn });
   const issues = referenceIssues(lesson, (path) => Array.isArray(valueAt(data, path)));
   if (issues.length > 0) throw errorOf(issues);
-  return lesson;
+  return { lesson, document: data };
 }
+
+/** Parses and validates a lesson. Throws LessonError. */
+export const parseLesson = (written: string, options?: ParseOptions): Lesson => parseWithDocument(written, options).lesson;
 
 /** Downloads what `parseLesson` may need for a lesson that is not built in: RE2 to check its patterns, and the files that it can include. */
 export async function loadParserParts(): Promise<void> {

@@ -1,7 +1,6 @@
 // An HTTP request in a lesson: sent as an action, or placed in the API explorer's form.
 import * as z from 'zod';
 import { DEFAULT_DRAFT, METHODS, PATCH_TYPES } from '#app/scenes/explorers/http.ts';
-import type { RequestDraft } from '#app/scenes/explorers/http.ts';
 import { word } from './fields.ts';
 
 export const requestSchema = z
@@ -14,7 +13,4 @@ export const requestSchema = z
   })
   .meta({ id: 'request' });
 
-export function draftOf({ user, ...request }: z.output<typeof requestSchema>): RequestDraft {
-  if (user === undefined) return { ...DEFAULT_DRAFT, ...request };
-  return { ...DEFAULT_DRAFT, ...request, user, as: user === 'system:anonymous' ? 'anonymous' : 'user' };
-}
+export type ValidRequest = z.output<typeof requestSchema>;

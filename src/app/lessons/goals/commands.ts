@@ -1,15 +1,10 @@
 // Goals about commands: what one would print now, and what the student has typed.
-import * as z from 'zod';
 import type { ObservedInput } from '#protocol/index.ts';
-import { command, matchFields, pattern, someOf } from '../format/fields.ts';
+import type { SpecOf } from '../format/condition-schemas.ts';
 import { type Observation, excerpt } from './observation.ts';
 import { defineGoal, outputIn, tryCommand } from './kind.ts';
 
-export const output = defineGoal({
-  schema: z
-    .strictObject({ of: command, ...matchFields, exitCode: z.int().optional() })
-    .superRefine(someOf('equals', 'contains', 'matches', 'exitCode'))
-    .describe('What a command prints in a throwaway copy of the cluster.'),
+export const output = defineGoal<SpecOf<'output'>>({
   queries: ({ of }) => [tryCommand(of)],
   isSlow: true,
   finding({ of: line }, { answers }) {
@@ -35,10 +30,7 @@ function typedLine({ input }: ObservedInput): string | undefined {
 /** curl and wget send no request if they lack one of the options, so the line alone does not count. */
 const REFUSED_OPTION = /^(?:wget: (?:invalid|unrecognized) option|curl: option \S+ is unknown)/;
 
-export const ran = defineGoal({
-  schema: z
-    .strictObject({ command: pattern, output: z.strictObject(matchFields).optional(), exitCode: z.int().optional() })
-    .describe('The student has run a command during this task, in the terminal or in a shell on a node or in a container.'),
+export const ran = defineGoal<SpecOf<'ran'>>({
   finding(spec, { inputs, matcher }): Observation {
     const typed = inputs.flatMap((observed) => {
       const line = typedLine(observed);

@@ -1,25 +1,13 @@
 // Goal: a connection would reach a pod that listens, or would be blocked by a NetworkPolicy.
-import * as z from 'zod';
 import type { ConnectionAnswer } from '#protocol/index.ts';
-import { onlyWith, word } from '../format/fields.ts';
+import type { SpecOf } from '../format/condition-schemas.ts';
 import { CONNECTION_OBSERVATIONS } from './observation.ts';
 import { type Evidence, defineGoal } from './kind.ts';
 
 const endIn = ({ answers: [answer] }: Evidence): ConnectionAnswer | undefined => (answer?.type === 'connection' ? answer : undefined);
 const wantedEnds = (blocked: boolean | undefined): readonly string[] => (blocked ? ['routeDenied', 'nameDenied'] : ['open']);
 
-export const connects = defineGoal({
-  schema: z
-    .strictObject({
-      from: word.optional().describe('A label selector for the clients. Without it, a client outside connects to a node port.'),
-      namespace: word.default('default'),
-      to: word.optional().describe('The name or address that the clients use.'),
-      port: z.int().min(1).max(65_535),
-      reaches: word.optional().describe('A label selector for the pods in `namespace` at which the connection must end.'),
-      blocked: z.boolean().optional().describe('A NetworkPolicy must drop the connection, or its DNS query.'),
-    })
-    .superRefine(onlyWith('from', 'to'))
-    .superRefine(onlyWith('to', 'from')),
+export const connects = defineGoal<SpecOf<'connects'>>({
   queries: ({ from, namespace, to, port, reaches, blocked }) => [
     { type: 'connection', from, namespace, host: to, port, reaches, wanted: wantedEnds(blocked) },
   ],

@@ -1,7 +1,6 @@
 // Goal: a shell command would succeed, and print something, in each of some pods.
-import * as z from 'zod';
 import type { PodCommandAnswer } from '#protocol/index.ts';
-import { matchFields, word } from '../format/fields.ts';
+import type { SpecOf } from '../format/condition-schemas.ts';
 import { type Observation, excerpt } from './observation.ts';
 import { type Evidence, defineGoal } from './kind.ts';
 import type { Match } from './matcher.ts';
@@ -13,10 +12,7 @@ const resultsIn = ({ answers: [answer] }: Evidence): readonly Result[] => (answe
 const firstFailure = (match: Match, evidence: Evidence): Result | undefined =>
   resultsIn(evidence).find(({ exitCode, stdout }) => exitCode !== 0 || !evidence.matcher.satisfies(stdout.trim(), match));
 
-export const exec = defineGoal({
-  schema: z
-    .strictObject({ selector: word, namespace: word.default('default'), command: word, ...matchFields })
-    .describe('A shell command succeeds in every selected pod that is running, in a throwaway copy of the cluster.'),
+export const exec = defineGoal<SpecOf<'exec'>>({
   queries: ({ selector, namespace, command }) => [{ type: 'podCommand', selector, namespace, command }],
   isSlow: true,
   holds: (spec, evidence) => resultsIn(evidence).length > 0 && firstFailure(spec, evidence) === undefined,

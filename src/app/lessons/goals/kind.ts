@@ -1,4 +1,3 @@
-import type * as z from 'zod';
 import type { Answer, ObservedInput, ObservedQuery, DryRunAnswer } from '#protocol/index.ts';
 import { commandLineOf } from '#app/state/command-line.ts';
 import type { Observation } from './observation.ts';
@@ -16,7 +15,6 @@ export interface Evidence {
 }
 
 export interface GoalKind<Spec> {
-  readonly schema: z.ZodType<Spec>;
   /** The worker queries that the goal needs. */
   queries?(spec: Spec): readonly ObservedQuery[];
   /** Replaces `queries` in a checklist. */

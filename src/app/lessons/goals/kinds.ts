@@ -1,8 +1,10 @@
+import type { KindName, SpecOf } from '../format/condition-schemas.ts';
 import { answer } from './answer.ts';
 import { output, ran } from './commands.ts';
 import { connects } from './connects.ts';
 import { exec } from './exec.ts';
 import { fault } from './fault.ts';
+import type { GoalKind } from './kind.ts';
 import { objects } from './objects.ts';
 import { permissions } from './permissions.ts';
 import { placement } from './placement.ts';
@@ -13,8 +15,8 @@ import { traffic } from './traffic.ts';
 import { trials } from './trials.ts';
 import { visited } from './visited.ts';
 
-/** Every kind of goal, by its field name in a lesson. Validation, the JSON Schema, checking and grading all derive from this table. */
-export const GOAL_KINDS = {
+/** Every kind of goal, by its field name in a lesson. Each has its schema in format/condition-schemas.ts. */
+export const GOAL_KINDS: { readonly [Name in KindName]: GoalKind<SpecOf<Name>> } = {
   objects,
   output,
   ran,

@@ -1,49 +1,14 @@
 // Goal: objects of a kind exist, in some number, with some field values.
-import * as z from 'zod';
 import { type PathStep, parseFieldPath } from '#lib/kubernetes/field-path.ts';
 import { isObject } from '#lib/base/is-object.ts';
 import { amountOf } from '#app/scenes/scheduling/requests.ts';
 import { formatCommand } from '#app/state/command-line.ts';
-import { matchFields, quantity, scalar, someOf, word } from '../format/fields.ts';
+import type { FieldCondition, SpecOf } from '../format/condition-schemas.ts';
 import { type Observation, excerpt } from './observation.ts';
 import { type Evidence, defineGoal, outputIn, tryCommand } from './kind.ts';
 import type { Matcher } from './matcher.ts';
 
-const range = { min: z.number().optional(), max: z.number().optional() };
-
-const ofEach = z.boolean().optional().describe('Every item of `[*]` must meet it, and not just one. `containers` then includes sidecars.');
-
-const condition = z.union([
-  scalar,
-  z
-    .strictObject({
-      ...matchFields,
-      ...range,
-      not: scalar.optional(),
-      exists: z.boolean().optional(),
-      quantity: quantity.optional(),
-      each: ofEach,
-    })
-    .superRefine(someOf('equals', 'contains', 'matches', 'min', 'max', 'not', 'exists', 'quantity')),
-]);
-
-const schema = z.strictObject({
-  kind: z
-    .string()
-    .regex(/^[A-Za-z][\w.,-]{0,200}$/, 'name')
-    .describe('As for kubectl get: pods, deployment, hpa.'),
-  name: word.optional(),
-  namespace: word.optional().describe('"default" unless given; "*" for all.'),
-  selector: word.optional().describe('A label selector, such as app=web.'),
-  where: z.record(word, condition).optional().describe('Conditions by field, such as status.conditions[type=Ready].status.'),
-  count: z
-    .union([z.int().min(0), z.strictObject(range).superRefine(someOf('min', 'max'))])
-    .optional()
-    .describe('How many objects satisfy the conditions; at least one unless given.'),
-  every: z.boolean().optional().describe('No selected object may fail the conditions.'),
-});
-
-export type ObjectsGoal = z.output<typeof schema>;
+export type ObjectsGoal = SpecOf<'objects'>;
 
 function childrenAt(value: unknown, step: PathStep): readonly unknown[] {
   const items: readonly unknown[] = Array.isArray(value) ? value : [];
@@ -92,7 +57,7 @@ const hasQuantity = (values: readonly unknown[], wanted: string | number): boole
 /**
  * Whether any of a path's values (several with `[*]`) meets a condition. A missing field counts as zero or false, which Kubernetes omits.
  */
-function meets(values: readonly unknown[], written: z.output<typeof condition>, matcher: Matcher): boolean {
+function meets(values: readonly unknown[], written: FieldCondition, matcher: Matcher): boolean {
   if (typeof written === 'object' && written.quantity !== undefined && !hasQuantity(values, written.quantity)) return false;
   const { exists, not, ...rest } = typeof written === 'object' ? written : { equals: written, exists: undefined, not: undefined };
   if (exists !== undefined && exists !== values.length > 0) return false;
@@ -119,7 +84,7 @@ function selectedIn({ answers }: Evidence): readonly unknown[] | undefined {
   return output?.exitCode === 0 ? itemsIn(output.stdout) : undefined;
 }
 
-function meetsAt(item: unknown, path: string, wanted: z.output<typeof condition>, matcher: Matcher): boolean {
+function meetsAt(item: unknown, path: string, wanted: FieldCondition, matcher: Matcher): boolean {
   const groups = typeof wanted === 'object' && wanted.each ? valuesByItem(item, path) : [valuesAt(item, path)];
   return groups.every((values) => meets(values, wanted, matcher));
 }
@@ -177,8 +142,7 @@ function findingOf(spec: ObjectsGoal, evidence: Evidence): Observation {
   return { code, params: { kind: textAt(items[0], 'kind'), number: fitting.length, names } };
 }
 
-export const objects = defineGoal({
-  schema,
+export const objects = defineGoal<ObjectsGoal>({
   queries({ kind, name, namespace = 'default', selector }) {
     const args = ['get', kind, '--output=json', namespace === '*' ? '--all-namespaces' : `--namespace=${namespace}`];
     if (name !== undefined) args.push(`--field-selector=metadata.name=${name}`);

@@ -1,15 +1,12 @@
 // Goal: the student's own application meets one check of a rubric, whatever its objects are called.
-import * as z from 'zod';
-import { type Judgement, PROJECT_CHECKS } from '#protocol/review.ts';
+import type { Judgement } from '#protocol/review.ts';
+import type { SpecOf } from '../format/condition-schemas.ts';
 import { type Evidence, defineGoal } from './kind.ts';
 
 const judgementIn = ({ answers: [answer] }: Evidence): Judgement | undefined =>
   answer?.type === 'review' ? answer.judgements[0] : undefined;
 
-export const project = defineGoal({
-  schema: z
-    .union([z.enum(PROJECT_CHECKS), z.strictObject({ ready: z.int().min(1).describe('The least number of ready workloads.') })])
-    .describe('A check of the student’s own application, in all namespaces.'),
+export const project = defineGoal<SpecOf<'project'>>({
   isSlow: true,
   queries: (spec) => [
     typeof spec === 'string' ? { type: 'review', checks: [spec] } : { type: 'review', checks: ['ready'], minReady: spec.ready },

@@ -1,13 +1,8 @@
-import * as z from 'zod';
-import { METHODS } from '#app/scenes/explorers/http.ts';
-import { pattern, word } from '../format/fields.ts';
+import type { SpecOf } from '../format/condition-schemas.ts';
 import { type Observation, excerpt } from './observation.ts';
 import { defineGoal } from './kind.ts';
 
-export const request = defineGoal({
-  schema: z
-    .strictObject({ method: z.enum(METHODS).optional(), url: pattern, user: word.optional() })
-    .describe('The student has sent a request from the API explorer during this task.'),
+export const request = defineGoal<SpecOf<'request'>>({
   finding(_spec, { inputs }): Observation {
     const last = inputs.flatMap(({ input }) => (input.type === 'request' && !input.client ? input.http : [])).at(-1);
     return last ? { code: 'otherRequest', params: { method: last.method, url: excerpt(last.url) } } : { code: 'noRequest' };

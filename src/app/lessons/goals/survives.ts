@@ -1,9 +1,8 @@
 // Goal: a pod has stayed ready since before the student stopped a node. Pods that were added afterwards do not count.
-import * as z from 'zod';
 import { parseTime } from '#lib/base/time.ts';
 import type { ObservedInput } from '#protocol/index.ts';
 import type { Pod } from '#sim/api/generated/types.ts';
-import { word } from '../format/fields.ts';
+import type { SpecOf } from '../format/condition-schemas.ts';
 import type { Observation } from './observation.ts';
 import { type Evidence, defineGoal } from './kind.ts';
 
@@ -32,10 +31,7 @@ function findSurvivor({ inputs, answers: [answer] }: Evidence): Observation {
   return name === undefined ? { code: 'noSurvivor', params: { node } } : { code: 'survivor', params: { node, name } };
 }
 
-export const survives = defineGoal({
-  schema: z
-    .strictObject({ selector: word, namespace: word.default('default') })
-    .describe('The student has stopped a node during this task, and a selected pod on another node has been ready since before that.'),
+export const survives = defineGoal<SpecOf<'survives'>>({
   queries: ({ selector, namespace }) => [{ type: 'stored', kind: 'pods', namespace, selector }],
   holds: (_spec, evidence) => findSurvivor(evidence).code === 'survivor',
   finding: (_spec, evidence) => findSurvivor(evidence),

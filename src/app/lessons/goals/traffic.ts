@@ -1,28 +1,13 @@
 // Goal: visitors send requests to a Service or an Ingress, at some rate and with some number of failures.
-import * as z from 'zod';
-import { oneOf, someOf, word } from '../format/fields.ts';
+import type { Range, SpecOf } from '../format/condition-schemas.ts';
 import type { Observation } from './observation.ts';
 import { type Evidence, defineGoal } from './kind.ts';
 
-const range = z.strictObject({ min: z.number().optional(), max: z.number().optional() }).superRefine(someOf('min', 'max'));
-
-const isWithin = (value: number, { min = -Infinity, max = Infinity }: z.output<typeof range> = {}): boolean => value >= min && value <= max;
-
-const schema = z
-  .strictObject({
-    service: word.optional(),
-    ingress: word.optional(),
-    namespace: word.default('default'),
-    rate: range.default({ min: 1 }).describe('Requests per second; at least 1 unless given.'),
-    failed: range.optional().describe('The number of requests that failed in the last `seconds`.'),
-    seconds: z.int().min(1).max(900).default(30),
-  })
-  .superRefine(oneOf('service', 'ingress'))
-  .describe('A Visitors card is attached to this Service or Ingress.');
+const isWithin = (value: number, { min = -Infinity, max = Infinity }: Range = {}): boolean => value >= min && value <= max;
 
 /** Returns the rate and the recent failures, or undefined if there are no visitors. */
 function measure(
-  { service, ingress, namespace, seconds }: z.output<typeof schema>,
+  { service, ingress, namespace, seconds }: SpecOf<'traffic'>,
   { answers: [answer] }: Evidence,
 ): { readonly rate: number; readonly failed: number } | undefined {
   if (answer?.type !== 'traffic') return undefined;
@@ -32,8 +17,7 @@ function measure(
   return visitors && { rate: visitors.rate, failed: recent.reduce((sum, each) => sum + each.failed, 0) };
 }
 
-export const traffic = defineGoal({
-  schema,
+export const traffic = defineGoal<SpecOf<'traffic'>>({
   queries: () => [{ type: 'traffic' }],
   holds(spec, evidence) {
     const now = measure(spec, evidence);

@@ -1,7 +1,6 @@
 // Goal: the student has opened an address in the Browser tool.
-import * as z from 'zod';
 import type { VisitedPage } from '#protocol/browser.ts';
-import { matchFields, pattern } from '../format/fields.ts';
+import type { SpecOf } from '../format/condition-schemas.ts';
 import { type Observation, excerpt } from './observation.ts';
 import { type Evidence, defineGoal } from './kind.ts';
 
@@ -11,10 +10,7 @@ function pageIn({ answers: [answer], inputs }: Evidence): VisitedPage | undefine
   return answer?.type === 'browser' && (hasVisited || answer.isRepeating) ? answer.page : undefined;
 }
 
-export const visited = defineGoal({
-  schema: z
-    .strictObject({ url: pattern, page: z.strictObject(matchFields).optional().describe('Without it, a failed visit counts too.') })
-    .describe('The browser shows this address, which the student has opened or reloaded during this task.'),
+export const visited = defineGoal<SpecOf<'visited'>>({
   queries: () => [{ type: 'browser' }],
   finding(_spec, evidence): Observation {
     const page = pageIn(evidence);

@@ -1,8 +1,8 @@
 // Opens lessons that are not built in: from a file, a link, or an address on this site.
 import '#app/ui/kit/texts/lessons.ts';
 import i18next from 'i18next';
-import { SOURCE_MAX_BYTES, readLesson } from '#app/lessons/format/parse.ts';
 import { LessonError } from '#app/lessons/format/problems.ts';
+import { parser } from '#app/lessons/lazy-modules.ts';
 import { loadLatest } from '#app/lessons/lookup.ts';
 import { ASSIGNMENT_FRAGMENT, hasLessonLink, useLessonDialog } from '#app/lessons/state.ts';
 import type { LessonProgress } from '#app/state/clusters/cluster.ts';
@@ -11,6 +11,7 @@ import { notifyUntilRead, reasonOf } from '#app/ui/kit/notices.ts';
 import { openAddressedLesson, startLesson } from '#app/ui/actions/start-lesson.ts';
 
 const FETCH_MS = 30_000;
+const LESSON_FILE = /\.(?:ya?ml|json)$/i;
 
 function refuse(key: 'brokenLink' | 'otherSite' | 'notFetched' | 'notText', values: Readonly<Record<string, string>> = {}): 'failed' {
   notifyUntilRead({ kind: 'problem', text: i18next.t(`open.${key}`, { ns: 'lessons', ...values }) });
@@ -19,8 +20,9 @@ function refuse(key: 'brokenLink' | 'otherSite' | 'notFetched' | 'notText', valu
 
 /** Starts the lesson in a file, or shows its problems. */
 export async function openLessonBlob(blob: Blob, name: string): Promise<OpenOutcome> {
+  await parser.load();
   try {
-    const lesson = await readLesson(blob);
+    const lesson = await parser.get().readLesson(blob);
     if (!lesson) return refuse('notText', { name });
     await startLesson(lesson);
     return 'opened';
@@ -59,12 +61,14 @@ async function openLessonUrl(path: string): Promise<OpenOutcome> {
   const { href, origin } = globalThis.location;
   const address = URL.canParse(path, href) ? new URL(path, href) : undefined;
   if (address?.origin !== origin || !address.protocol.startsWith('http')) return refuse('otherSite', { name: path });
+
+  await parser.load();
   let blob: Blob;
   try {
     const response = await fetch(address, { mode: 'same-origin', cache: 'no-cache', signal: AbortSignal.timeout(FETCH_MS) });
     if (response.status >= 500) throw new Error(`HTTP ${response.status}`);
     if (!response.ok) return refuse('notFetched', { name: path, reason: `HTTP ${response.status}` });
-    blob = await readUpTo(response, SOURCE_MAX_BYTES);
+    blob = await readUpTo(response, parser.get().SOURCE_MAX_BYTES);
   } catch (error) {
     refuse('notFetched', { name: path, reason: reasonOf(error) });
     return 'notDownloaded';
@@ -75,15 +79,16 @@ async function openLessonUrl(path: string): Promise<OpenOutcome> {
 /** Downloads the task's panel beside the lesson, and so before the full editor. The panel reports a failed download itself. */
 const loadPanel = (): Promise<unknown> => import('./LessonPanel.tsx').catch(() => undefined);
 
-/** Downloads the task's panel, and the lesson if it is built in. */
+/** Downloads the task's panel, and a built-in lesson or the parser for any other. */
 export async function preloadLesson(id = ''): Promise<void> {
-  await Promise.all([loadLatest(id), loadPanel()]);
+  const needsParser = hasLessonLink() || LESSON_FILE.test(id);
+  await Promise.all([needsParser ? parser.load() : loadLatest(id), loadPanel()]);
 }
 
 /** Opens the lesson that the URL named or contained when the page loaded. */
 export async function openFromAddress(asked: LessonProgress | undefined): Promise<OpenOutcome> {
   if (!asked || hasLessonLink()) return openLessonLink();
-  if (/\.(?:ya?ml|json)$/i.test(asked.id)) return openLessonUrl(asked.id);
+  if (LESSON_FILE.test(asked.id)) return openLessonUrl(asked.id);
   await Promise.all([openAddressedLesson(asked), loadPanel()]);
   return 'opened';
 }
