@@ -57,6 +57,9 @@ it('has no runtime dependencies, because the package ships bundled', () => {
   expect(manifest.dependencies).toBeUndefined();
 });
 
-it('says in the README what the tests may download or install', () => {
-  for (const name of ['Chromium', 'apt-get', 'kubectl', 'CHROMIUM_PATH', 'KUBECTL_PATH']) expect(readme).toContain(name);
+it('says what the tests may download or install', () => {
+  const contributing = readFileSync('CONTRIBUTING.md', 'utf8');
+
+  expect(readme).toContain('installs Chromium');
+  for (const name of ['Chromium', 'apt-get', 'kubectl', 'CHROMIUM_PATH', 'KUBECTL_PATH']) expect(contributing).toContain(name);
 });

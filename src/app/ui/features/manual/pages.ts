@@ -8,7 +8,7 @@ const PICTURES = import.meta.glob<string>('../../../../../docs/pictures/*', { qu
 export const READERS = [
   {
     title: { en: 'Students', 'zh-CN': '学生' },
-    pages: ['getting-started', 'explainers', 'views', 'terminal', 'browser', 'trials', 'your-work', 'what-is-simulated'].map(
+    pages: ['getting-started', 'explainers', 'views', 'problems', 'terminal', 'browser', 'trials', 'your-work', 'what-is-simulated'].map(
       (name) => `student/${name}.md`,
     ),
   },
