@@ -8,20 +8,31 @@ import { type Frame, animatedWebP } from './animation.ts';
 import { encodeSession } from '#app/state/share.ts';
 import { ZONE, boardOf, deployment, spread } from '#testing/board.ts';
 import { PageCluster } from '#testing/page-cluster.ts';
+import { pollProject, zipOf } from '#testing/project-export.ts';
 import { LAUNCH_OPTIONS } from './browser.ts';
 import { clickOnce, stopOf } from './demo-stops.ts';
-import { fileOf, handIn } from './homework.ts';
+import { fileOf, handIn, openHomework } from './homework.ts';
 import { clearStorage, settled } from './support.ts';
-import { openWorld, setSpeed, writeFile } from './world.ts';
+import { applyAndRun, openWorld, setSpeed, writeFile } from './world.ts';
 
-/** The names on the two sample attempts, by language. */
-const STUDENTS = { en: ['Student 1', 'Student 2'], 'zh-CN': ['学生甲', '学生乙'] } as const;
+/** The names on the two sample attempts and projects, by language. */
+const STUDENTS = { en: ['Student A', 'Student B'], 'zh-CN': ['学生甲', '学生乙'] } as const;
 type Language = keyof typeof STUDENTS;
 
 const VIEWPORT = { width: 1366, height: 768 };
 /** The time for which the README's animation shows each step. */
 const STEP_MS = 2_000;
 const ACTION_TIMEOUT_MS = 120_000;
+
+const MISSPELT_POD = `apiVersion: v1
+kind: Pod
+metadata:
+  name: hello
+spec:
+  containers:
+    - name: server
+      image: ngnix:1.27
+`;
 
 async function capture(page: Page, testId?: string): Promise<Buffer> {
   await page.mouse.move(0, 0);
@@ -81,16 +92,6 @@ async function project(page: Page, language: Language): Promise<void> {
   await page.getByTestId('add-file').click();
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByTestId('open-folder').click()]);
   await chooser.setFiles('e2e/fixtures/library');
-  await page.getByTestId('apply-project').waitFor();
-
-  await page.getByTestId('terminal-toggle').click();
-  const commands = ['docker build -t student/library-api:v1 library/api', 'docker push student/library-api:v1'];
-  for (const [index, command] of commands.entries()) {
-    await page.getByTestId('terminal-input').fill(command);
-    await page.keyboard.press('Enter');
-    await page.locator('[data-testid=terminal-entry][data-state=ended]').nth(index).waitFor();
-  }
-  await page.getByTestId('terminal-toggle').click();
 
   await page.getByTestId('apply-project').click();
   await page.getByTestId('view-tab-apps').click();
@@ -100,16 +101,31 @@ async function project(page: Page, language: Language): Promise<void> {
   await save(page, 'project', language);
 }
 
-async function trials(page: Page, language: Language): Promise<void> {
-  await page.goto(`./?lang=${language}`);
-  await page.locator('main[data-booted]').waitFor();
-  await page.getByTestId('monaco-editor').locator('.view-lines').waitFor();
+/** Applies a shop with a web tier and a database, and waits until it runs. */
+async function openShop(page: Page, language: Language, manifest: string): Promise<void> {
+  await openWorld(page, `?lang=${language}`);
   await setSpeed(page, 'beats 256');
-  await writeFile(page, shop(false));
+  await writeFile(page, manifest);
   await page.getByTestId('apply').click();
   await page.locator('[data-testid=narrator][data-result=done]').waitFor();
   await setSpeed(page, 'beats 1');
+}
 
+async function visit(page: Page, language: Language): Promise<void> {
+  // A fixed node port gives the shop an address that is known in advance.
+  await openShop(page, language, shop(true).replace('targetPort: 8080', '$&, nodePort: 30080'));
+  await page.getByTestId('view-tab-apps').click();
+
+  await page.getByTestId('browser-toggle').click();
+  await page.getByTestId('browser-address').fill('172.18.0.2:30080');
+  await page.keyboard.press('Enter');
+  await page.getByTestId('browser-status').filter({ hasText: '200' }).waitFor();
+  await page.locator('[data-testid=narrator][data-result=done]').waitFor();
+  await save(page, 'browser', language);
+}
+
+async function trials(page: Page, language: Language): Promise<void> {
+  await openShop(page, language, shop(false));
   await page.getByTestId('view-tab-apps').click();
   await page.getByTestId('trials-open').click();
   await page.locator('[data-testid=trials][data-status=done]').getByTestId('trial-toggle').first().click();
@@ -174,7 +190,66 @@ async function explainer(page: Page, language: Language): Promise<void> {
   await save(page, 'explainer', language);
 }
 
-const SCENES = [flow, project, trials, scheduling, board, lessonAndMarks, demo, explainer];
+async function terminalAndClusters(page: Page, language: Language): Promise<void> {
+  await openWorld(page, `?lang=${language}`);
+  await applyAndRun(page, 3);
+  await page.locator('[data-testid=narrator][data-result=done]').waitFor();
+  await setSpeed(page, 'beats 1');
+
+  await page.getByTestId('terminal-toggle').click();
+  await page.getByTestId('terminal-input').fill('kubectl get pods');
+  await page.keyboard.press('Enter');
+  await page.locator('[data-testid=terminal-entry][data-state=ended]').filter({ hasText: 'Running' }).waitFor();
+  await save(page, 'terminal', language);
+
+  await page.getByTestId('clusters').click();
+  await page.getByTestId('cluster').first().waitFor();
+  await save(page, 'clusters', language);
+}
+
+/** Misspells the image in the first lesson, so that the verdict has a cause. */
+async function verdict(page: Page, language: Language): Promise<void> {
+  await page.goto(`./?lang=${language}&lesson=first-pod`);
+  await page.getByTestId('lesson').waitFor();
+  await writeFile(page, MISSPELT_POD);
+  await page.getByTestId('apply').click();
+  await page.getByTestId('lesson-missed').waitFor();
+  await save(page, 'verdict', language);
+}
+
+async function projectMarks(page: Page, language: Language): Promise<void> {
+  await openWorld(page, `?lang=${language}`);
+  await openHomework(page);
+  await page.getByTestId('assignment-set').click();
+  await page.getByTestId('assignment-kind-project').check();
+  await page.getByTestId('assignment-create').click();
+  await page.getByTestId('assignment-link').waitFor();
+
+  const [first, second] = STUDENTS[language];
+  const buffer = zipOf({
+    [`20230001-${first}.zip`]: zipOf(pollProject()),
+    [`20230002-${second}.zip`]: zipOf(pollProject({ keepsData: false })),
+  });
+  await page.getByTestId('mark-files').setInputFiles({ name: 'export.zip', mimeType: 'application/zip', buffer });
+  await page.getByTestId('mark-reasons').waitFor();
+  await page.getByTestId('project-row').getByTestId('project-score').nth(1).scrollIntoViewIfNeeded();
+  await save(page, 'project-marks', language, 'lesson-list');
+}
+
+const SCENES = [
+  flow,
+  project,
+  visit,
+  trials,
+  scheduling,
+  board,
+  lessonAndMarks,
+  demo,
+  explainer,
+  terminalAndClusters,
+  verdict,
+  projectMarks,
+];
 const asked = process.argv.slice(2);
 const scenes = SCENES.filter(({ name }) => asked.length === 0 || asked.includes(name));
 
