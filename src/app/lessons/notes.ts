@@ -50,7 +50,7 @@ export function actionsByTask(
   let end = lesson.before.length;
   return lesson.tasks.map((task, index) => {
     const start = end;
-    if (task.kind === 'question') {
+    if (task.kind === 'question' && records[index]?.choices) {
       const nextSolving = solvingInputs.slice(index).find((input) => input !== undefined && input >= start);
       end += countAskedInputs(task, inputs.slice(start, nextSolving));
     } else end = Math.max(start, (solvingInputs[index] ?? -1) + 1);

@@ -6,13 +6,16 @@ import { loadExplainer } from '#app/explainers/load.ts';
 import type { Lesson, Prediction } from '#app/lessons/lesson.ts';
 import { latestLessonFor, lessonFor, loadRevisions } from '#app/lessons/lookup.ts';
 import { type Card, keyOf } from '#app/lessons/review/cards.ts';
+import { mentionedFiles } from '#app/lessons/review/files.ts';
 import { explainerIdOf, noteReview, storedCards } from '#app/lessons/review/store.ts';
 import { variantId } from '#app/lessons/variant.ts';
 import type { ClusterInfo } from '#app/state/clusters/cluster.ts';
 import { explainerAddress } from '#app/state/reading.ts';
+import type { FileText } from '#protocol/index.ts';
 import { Button } from '../../kit/Button.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
 import styles from './Course.module.css';
+import { FileQuote } from './lessons/FileQuote.tsx';
 import lessonStyles from './lessons/Lessons.module.css';
 import { Options, Verdict } from './lessons/TaskPanels.tsx';
 import { Words } from './lessons/Words.tsx';
@@ -21,7 +24,11 @@ import { reportFailure } from '../../actions/files/actions.ts';
 
 type Start = (lesson: Lesson) => void;
 
-function Question({ card, prediction }: { readonly card: Card; readonly prediction: Prediction }): React.JSX.Element {
+function Question({
+  card,
+  prediction,
+  files,
+}: Pick<EntryProps, 'card' | 'files'> & { readonly prediction: Prediction }): React.JSX.Element {
   const [chosen, setChosen] = useState<number>();
   const option = prediction.options[chosen ?? -1];
   const choose = (index: number): void => {
@@ -34,6 +41,9 @@ function Question({ card, prediction }: { readonly card: Card; readonly predicti
       <p>
         <Words text={prediction.ask} label />
       </p>
+      {files?.map((file) => (
+        <FileQuote key={file.name} file={file} startsOpen />
+      ))}
       <Options choice={prediction} seed={String(card.dueAt + card.reviews)} chosen={chosen} testId="review-option" onChoose={choose} />
       {option && <Verdict option={option} options={prediction.options} />}
     </div>
@@ -45,10 +55,12 @@ interface EntryProps {
   readonly title: React.ReactNode;
   /** Without a question, the card's button calls `onStart`. */
   readonly prediction: Prediction | undefined;
+  /** The files that the question mentions. */
+  readonly files?: readonly FileText[];
   readonly onStart?: () => void;
 }
 
-function Entry({ card, title, prediction, onStart }: EntryProps): React.JSX.Element {
+function Entry({ card, title, prediction, files, onStart }: EntryProps): React.JSX.Element {
   const { t } = useTranslation('course');
   const language = usePreferences((state) => state.language);
   const [isDue] = useState(() => card.dueAt <= Date.now());
@@ -68,7 +80,7 @@ function Entry({ card, title, prediction, onStart }: EntryProps): React.JSX.Elem
           </Button>
         )}
       </div>
-      {prediction && isOpen && <Question card={card} prediction={prediction} />}
+      {prediction && isOpen && <Question card={card} prediction={prediction} files={files} />}
     </section>
   );
 }
@@ -92,7 +104,8 @@ function LessonEntry({
   const prediction = task?.kind === 'deed' ? task.predictions[card.prediction ?? -1] : undefined;
   if (!lesson || (card.task !== undefined && !prediction)) return null;
 
-  return <Entry card={card} title={lesson.title[language]} prediction={prediction} onStart={() => onStart(lesson)} />;
+  const files = prediction && mentionedFiles(lesson, card.task ?? 0, prediction);
+  return <Entry card={card} files={files} title={lesson.title[language]} prediction={prediction} onStart={() => onStart(lesson)} />;
 }
 
 function ExplainerEntry({ card, id }: { readonly card: Card; readonly id: string }): React.ReactNode {
