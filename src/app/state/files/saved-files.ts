@@ -5,6 +5,8 @@ import type { FileText } from '#protocol/index.ts';
 export interface SavedFile extends FileText {
   /** Only a lesson's files keep their id. */
   readonly id?: string;
+  /** The id of the lesson that it belongs to. Earlier releases did not record this. */
+  readonly lesson?: string;
 }
 
 const LESSON_FILE = 'lesson-';
@@ -12,8 +14,9 @@ const LESSON_FILE = 'lesson-';
 /** A lesson's files have fixed ids, so that it finds them again when it is continued. */
 export const lessonFileId = (lessonId: string, name: string): string => `${LESSON_FILE}${lessonId}-${name.replaceAll('/', '-')}`;
 
-export function savedFileOf({ id, name, text }: FileText & { readonly id?: unknown }): SavedFile {
-  return typeof id === 'string' && id.startsWith(LESSON_FILE) ? { id, name, text } : { name, text };
+export function savedFileOf({ id, name, text, lesson }: FileText & { readonly id?: unknown; readonly lesson?: unknown }): SavedFile {
+  const keepsId = typeof id === 'string' && id.startsWith(LESSON_FILE);
+  return { ...(keepsId && { id }), name, text, ...(typeof lesson === 'string' && { lesson }) };
 }
 
 const isFileText = (value: unknown): value is FileText =>

@@ -1,4 +1,4 @@
-// Starts, continues and leaves lessons. A lesson adds its files to the editor and removes those that the user did not edit.
+// Starts, continues and leaves lessons. While a lesson is open, the editor has only its files.
 import '../kit/texts/lessons.ts';
 import i18next from 'i18next';
 import { LESSON_IDS } from '#app/lessons/content/course.ts';
@@ -11,7 +11,6 @@ import type { Assigned, ClusterInfo, LessonProgress } from '#app/state/clusters/
 import { useCluster } from '#app/state/clusters/current.ts';
 import { library, openOwnCluster, openSavedCluster, saveLessonProgress } from '#app/state/clusters/open.ts';
 import { closeScheduling } from '#app/state/scheduling.ts';
-import { readStored, writeStored } from '#app/state/storage.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import type { FileText } from '#protocol/index.ts';
 import {
@@ -27,33 +26,24 @@ import {
   renameFile,
   setText,
   showFile,
+  switchFiles,
+  isOwnFile,
+  useFileScope,
   useFiles,
 } from './files/files.ts';
+import { claimEarlierFiles, dropUneditedFiles, isLessonText, storeSavedFiles } from './files/lesson-files.ts';
 import { filesLoaded } from './files/persistence.ts';
 import { failureText } from './session/failures.ts';
 import { notify, notifyUntilRead } from '../kit/notices.ts';
 import { closeInspector } from './layout.ts';
 import { lessonFileId, type SavedFile } from '#app/state/files/saved-files.ts';
 
-/** The storage key for the original names of the user's files that were renamed to make room for a lesson's, by file id. */
-const DISPLACED = 'lessons.displaced';
-const readDisplaced = (): URLSearchParams => new URLSearchParams(readStored(DISPLACED));
-const writeDisplaced = (names: URLSearchParams): void => void writeStored(DISPLACED, names.toString() || undefined);
-
 const fileIdOf = (lesson: Lesson, name: string): string => lessonFileId(lesson.id, name);
-
-/** Whether `text` is the lesson's own version of this file at any task. */
-function isLessonText(lesson: Lesson, name: string, text: string): boolean {
-  return [...lesson.tasks, undefined].some((_task, at) => filesBefore(lesson, at).some((file) => file.name === name && file.text === text));
-}
 
 /** Renames the file of this name, unless it is the one with `id`. */
 function freeUpName(name: string, id: string): void {
   const other = fileNamed(name);
   if (!other || other.id === id) return;
-  const displaced = readDisplaced();
-  if (!displaced.has(other.id)) displaced.set(other.id, name);
-  writeDisplaced(displaced);
   renameFile(other.id, freeName(useFiles.getState().files, name));
 }
 
@@ -73,8 +63,6 @@ function openLessonFile(lesson: Lesson, { name, text }: FileText, keepEdits: boo
     discardFile(id);
     addFile(earlier.name, earlier.text);
   }
-  const same = fileNamed(name);
-  if (same?.text === text && lesson.builtIn && isLessonText(lesson, name, text)) return activateFile(same.id);
   freeUpName(name, id);
   addFile(name, text, id);
 }
@@ -87,58 +75,40 @@ function openLessonFiles(lesson: Lesson, task: number, keepEdits: boolean): void
   if (first) activateFile(first.id);
 }
 
-/** Removes the lesson's unedited files, and gives the user's files their names back. */
-function removeLessonFiles(lesson: Lesson): void {
-  flushEdits();
-  for (const { name } of lesson.files) {
-    const file = fileWithId(fileIdOf(lesson, name));
-    if (file?.name === name && isLessonText(lesson, name, file.text)) discardFile(file.id);
-  }
-  const displaced = readDisplaced();
-  for (const [id, name] of readDisplaced()) {
-    const other = fileNamed(name);
-    if (other && other.id !== fileIdOf(lesson, name)) continue;
-    // The lesson's file was edited, so it stays, under another name.
-    if (other) renameFile(other.id, freeName(useFiles.getState().files, name));
-    renameFile(id, name);
-    displaced.delete(id);
-  }
-  writeDisplaced(displaced);
-}
-
 /** Shows the lesson of the cluster that has just been opened, or ends the previous one. */
 export async function followCluster(): Promise<void> {
   await loadRevisions([useCluster.getState().info?.lesson]);
-  const { lesson } = useLesson.getState();
-  if (lesson && lesson.id !== useCluster.getState().info?.lesson?.id) removeLessonFiles(lesson);
+  const { lesson: previous } = useLesson.getState();
+  if (previous && previous.id !== useCluster.getState().info?.lesson?.id) dropUneditedFiles(previous);
   showClusterLesson();
-  void filesLoaded.then(() => hideOtherFiles(useLesson.getState().lesson));
+  void filesLoaded.then(completeLessonFiles);
 }
 
-/** The storage key for the open lesson's id, followed by the ids of the files that were there before it. */
-const EARLIER_FILES = 'lessons.earlierFiles';
+/** Adds the files that the open lesson lacks. It may have been saved by an earlier release, or left in another tab. */
+function completeLessonFiles(): void {
+  const { lesson, at } = useLesson.getState();
+  if (!lesson || lesson.id !== useFileScope.getState().lesson) return;
 
-/** Hides the files that were there before the lesson. Those that the student adds keep their tabs, also after a reload. */
-function hideOtherFiles(lesson: Lesson | undefined): void {
-  const { files } = useFiles.getState();
-  const [storedId, ...stored] = readStored(EARLIER_FILES)?.split('\n') ?? [];
-  const earlier = lesson?.id === storedId ? files.filter(({ id }) => stored.includes(id)) : files;
-  const ids = lesson ? earlier.filter((file) => !lesson.files.some(({ name }) => name === file.name)).map(({ id }) => id) : [];
-  writeStored(EARLIER_FILES, lesson && [lesson.id, ...ids].join('\n'));
-  hideFiles(ids);
+  claimEarlierFiles(lesson);
+  const given = filesBefore(lesson, at).map((file) => ({ ...file, id: fileIdOf(lesson, file.name), lesson: lesson.id }));
+  const missing = given.filter(({ id, name }) => !fileWithId(id) && !fileNamed(name));
+  if (missing.length > 0) storeSavedFiles(missing, []);
 }
 
 async function prepareEditor(lesson: Lesson, task: number, keepEdits: boolean): Promise<void> {
   await filesLoaded;
-  const { lesson: previous } = useLesson.getState();
-  if (previous && previous.id !== lesson.id) removeLessonFiles(previous);
   closeInspector();
   closeScheduling();
+  switchFiles(lesson.id);
+  claimEarlierFiles(lesson);
   openLessonFiles(lesson, task, keepEdits);
 }
 
 async function startAnew(lesson: Lesson, assigned: Assigned | undefined): Promise<void> {
   await prepareEditor(lesson, 0, false);
+  // A test or an assignment does not begin with the solution of an earlier attempt on screen.
+  const earlier = useFiles.getState().files.filter(({ id, name }) => id !== fileIdOf(lesson, name));
+  if (assigned) hideFiles(earlier.map(({ id }) => id));
   await beginOrLeave(lesson, assigned);
 }
 
@@ -186,7 +156,7 @@ export async function adoptLessonFiles(progress: LessonProgress, files: readonly
   flushEdits();
   await followCluster();
   const lesson = lessonFor(progress);
-  hideOtherFiles(lesson);
+  completeLessonFiles();
   const given = lesson ? filesBefore(lesson, progress.task) : [];
   for (const file of files) if (!given.some(({ name }) => name === file.name)) showFile(file.name, file.text);
   if (!lesson) return;
@@ -200,21 +170,21 @@ export async function adoptLessonFiles(progress: LessonProgress, files: readonly
 export async function importFiles(files: readonly SavedFile[], continued: readonly LessonProgress[]): Promise<void> {
   await filesLoaded;
   await loadRevisions(continued);
-  flushEdits();
-  const placed = new Set<SavedFile>();
-  for (const lesson of continued.flatMap((progress) => lessonFor(progress) ?? [])) {
-    for (const { name } of lesson.files) {
-      const id = fileIdOf(lesson, name);
-      const saved = files.find((file) => file.id === id);
-      if (!saved) continue;
-      placed.add(saved);
-      const own = fileWithId(id);
-      if (own && own.text !== saved.text && !isLessonText(lesson, name, own.text)) addFile(own.name, own.text);
-      if (own) setText(id, saved.text);
-      else addFile(saved.name, saved.text, id);
-    }
-  }
-  for (const file of files) if (!placed.has(file)) showFile(file.name, file.text, file.id);
+  storeSavedFiles(
+    files,
+    continued.flatMap((progress) => lessonFor(progress) ?? []),
+  );
+}
+
+/** Adds the files of a lesson's session file. In earlier releases, a file of the user's could stand for the lesson's file of its name. */
+export async function importLessonSession(files: readonly SavedFile[], progress: LessonProgress): Promise<void> {
+  const given = files.every(isOwnFile) ? (await loadLessonFor(progress))?.files : undefined;
+  const standIns = (given ?? []).flatMap(({ name }) => {
+    const id = lessonFileId(progress.id, name);
+    const file = files.find((each) => each.name === name);
+    return file && files.every((each) => each.id !== id) ? { ...file, id } : [];
+  });
+  await importFiles([...files, ...standIns], [progress]);
 }
 
 /** Opens a lesson where the user left or finished it, or starts it. */

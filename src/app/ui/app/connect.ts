@@ -22,6 +22,7 @@ import { isRestartUndoable, useWorld, world, type WorldState } from '#app/state/
 import { worker } from '#app/state/world.ts';
 import type { SessionInput } from '#protocol/index.ts';
 import { clearAnswer } from '../actions/files/answers.ts';
+import { switchFiles } from '../actions/files/files.ts';
 import { connectPorts, usePorts } from '../actions/ports.ts';
 import { addStepParameters } from './useViewAddress.ts';
 import type { FramePort } from '../actions/session/frame-port.ts';
@@ -143,6 +144,7 @@ function followClusters(shown: Promise<void>): void {
     if (replay?.inputs.length === 0 && !usePorts.getState().editor) connectPorts({ ...usePorts.getState(), editor: editorPort });
     if (generation === before.generation) return;
     if (before.info) useLog.setState({ entries: [] });
+    switchFiles(info?.lesson?.id);
     dropShapeFromAddress();
     if (info?.lesson || before.info?.lesson)
       void shown

@@ -234,6 +234,11 @@ const modules = async () => ({
   ...(await import('#app/state/clusters/open.ts')),
 });
 
+async function editorNames(): Promise<readonly string[]> {
+  await vi.dynamicImportSettled();
+  return (await modules()).useFiles.getState().files.map(({ name }) => name);
+}
+
 describe('the files, commands and answers of a finished lesson', () => {
   let page: Page;
 
@@ -288,6 +293,44 @@ describe('the files, commands and answers of a finished lesson', () => {
     expect(page.messages()).toContain('This is your finished attempt');
   });
 
+  test('stay out of other lessons and of the user’s own cluster', async () => {
+    const { startLesson, leaveLesson, writeFile, fileNamed } = await modules();
+    expect(await editorNames()).toEqual(['work.yaml', 'notes.txt']);
+    await startLesson(lesson);
+    expect(await editorNames()).toEqual(lesson.files.map(({ name }) => name));
+    await leaveLesson();
+    expect(await editorNames()).toEqual(['web.yaml']);
+
+    writeFile('work.yaml', 'My own');
+    await (await import('../actions/files/persistence.ts')).saveFiles();
+    await startLesson(parseLesson(CHALLENGE));
+    expect(await everythingMade()).toMatchObject(MADE);
+
+    (await modules()).showOtherFiles();
+    expect(await editorNames()).toEqual(['work.yaml', 'notes.txt', 'web.yaml', 'work-2.yaml']);
+    await leaveLesson();
+    expect(await editorNames()).toEqual(['web.yaml', 'work.yaml']);
+    expect(fileNamed('work.yaml')?.text).toBe('My own');
+  });
+
+  test('are found in the one list of files that earlier releases stored', async () => {
+    const { useFiles, setAllFiles } = await modules();
+    const { saveFiles } = await import('../actions/files/persistence.ts');
+    const earlier = useFiles.getState().files.map(({ id, name, text }) => ({ id, name, text }));
+    setAllFiles([]);
+    await saveFiles();
+    setAllFiles([{ id: 'mine', name: 'work-2.yaml', text: 'My own' }, ...earlier]);
+    await saveFiles();
+    localStorage.setItem('wheelhouse.lessons.displaced', 'mine=work.yaml');
+    localStorage.setItem('wheelhouse.lessons.earlierFiles', `${page.progress()?.id}\nmine`);
+
+    page = await visit();
+    expect(await everythingMade()).toMatchObject(MADE);
+    await (await modules()).leaveLesson();
+    expect(await editorNames()).toEqual(['work.yaml', 'notes.txt']);
+    expect((await modules()).fileNamed('work.yaml')?.text).toBe('My own');
+  });
+
   test('travel in a link', async () => {
     await moveToAnotherBrowser(await page.share());
     expect(await everythingMade()).toMatchObject(MADE);
@@ -305,11 +348,12 @@ describe('the files, commands and answers of a finished lesson', () => {
   test('travel in a progress file, which can be imported twice', async () => {
     const file = await downloadOf((await modules()).exportProgress);
     await moveToAnotherBrowser();
-    const { importProgress, useFiles } = await modules();
+    const { importProgress, allFiles } = await modules();
     await importProgress(file);
     await importProgress(file);
     expect(await page.clusterCount()).toBe(1);
-    expect(useFiles.getState().files.map(({ name }) => name)).toEqual(['web.yaml', 'work.yaml', 'notes.txt']);
+    expect(allFiles().map(({ name }) => name)).toEqual(['web.yaml', 'work.yaml', 'notes.txt']);
+    expect(await editorNames()).toEqual(['web.yaml']);
     await leaveAndReturn();
     expect(await everythingMade()).toMatchObject(MADE);
   });

@@ -1,10 +1,12 @@
 // Puts picked or dropped files into the editor, and opens session files as new clusters.
 import i18next from 'i18next';
 import { ASSIGNMENT_FORMAT, ATTEMPT_MAX_MB, isAttempt, readFormat } from '#app/lessons/homework/attempt.ts';
+import type { LessonProgress } from '#app/state/clusters/cluster.ts';
 import { importCluster, library } from '#app/state/clusters/open.ts';
 import { projectOf } from '#app/project/paths.ts';
 import { useLessonMenu } from '../actions/course-menu.ts';
 import { addToEditor } from '../actions/files/add-files.ts';
+import { isOwnFile, switchFiles } from '../actions/files/files.ts';
 import { notify, notifyUntilRead } from '../kit/notices.ts';
 import { type Listing, type PickedFile, filesInFolders, listFiles } from '#app/project/open/list-files.ts';
 import { MAX_FILES, MAX_FILE_MB, MAX_TOTAL_MB, type ReadFiles } from '#app/project/open/read-files.ts';
@@ -17,13 +19,21 @@ const REJECTIONS_SHOWN = 2;
 const MB = 1024 * 1024;
 
 /** Adds all clusters to the library and opens the first. */
-async function openClusters([first, ...others]: SessionFile['clusters'], hasLessonFiles: boolean): Promise<void> {
+async function openClusters([first, ...others]: SessionFile['clusters']): Promise<void> {
   if (!first) return;
   for (const { session, ...about } of others) library.add(session, { ...about, origin: 'file' });
   const { session, ...about } = first;
   const outcome = await importCluster(session, { ...about, origin: 'file' });
-  if (outcome === 'opened' && about.lesson && hasLessonFiles) await (await import('../actions/start-lesson.ts')).restoreLessonFiles(about);
+  if (outcome === 'opened' && about.lesson) await (await import('../actions/start-lesson.ts')).restoreLessonFiles(about);
   if (outcome === 'opened' && session.demo?.marks.length && !session.demo.prepared) await startDemo();
+}
+
+async function addSessionFiles(files: SessionFile['files'], lesson: LessonProgress | undefined): Promise<void> {
+  if (lesson) return (await import('../actions/start-lesson.ts')).importLessonSession(files, lesson);
+
+  await addToEditor(files.filter(isOwnFile));
+  const ofLessons = files.filter((file) => !isOwnFile(file));
+  if (ofLessons.length > 0) await (await import('../actions/start-lesson.ts')).importFiles(ofLessons, []);
 }
 
 function describe({ files, sessions, refused, skipped }: ReadFiles, names: readonly string[]): string {
@@ -84,25 +94,25 @@ async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
   if (snapshots.some(hasNodes) && snapshots.length === read.files.length && read.refused.length + read.sessions.length === 0)
     return (await import('../actions/open-snapshot.ts')).openSnapshotTexts(snapshots);
 
+  // The files belong to the cluster that is about to open, and not to the lesson that it replaces.
+  const cluster = read.sessions[0]?.clusters[0];
+  if (cluster) switchFiles(cluster.lesson?.id);
   const names = await addToEditor(read.files);
   const project = projectOf(names[0] ?? '');
   // Ignore the error, because the Apply button reports it.
   if (project !== undefined)
     import('../actions/files/project-plan.ts').then(({ showPlannedFile }) => showPlannedFile(project)).catch(() => undefined);
 
-  const lesson = read.sessions[0]?.clusters[0]?.lesson;
-  const savedFiles = read.sessions.flatMap(({ files }) => files);
-  if (lesson) await (await import('../actions/start-lesson.ts')).importFiles(savedFiles, [lesson]);
-  else await addToEditor(savedFiles);
+  await addSessionFiles(
+    read.sessions.flatMap(({ files }) => files),
+    cluster?.lesson,
+  );
   const isProblem = read.refused.length > 0 || read.files.length + read.sessions.length === 0;
   if (isProblem) notifyUntilRead({ kind: 'problem', text: describe(read, names) });
   else if (snapshots.length > 0) (await import('../actions/open-snapshot.ts')).offerSnapshot(snapshots);
   else notify(describe(read, names));
   // If the replay fails or diverges, its notice replaces the one above.
-  await openClusters(
-    read.sessions.flatMap(({ clusters }) => clusters),
-    savedFiles.some(({ id }) => id !== undefined),
-  );
+  await openClusters(read.sessions.flatMap(({ clusters }) => clusters));
 }
 
 export async function openFiles(files: readonly File[], folders: readonly FileSystemEntry[] = []): Promise<void> {

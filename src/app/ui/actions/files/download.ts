@@ -6,7 +6,7 @@ import { currentCluster, library } from '#app/state/clusters/open.ts';
 import type { Cluster } from '#app/state/clusters/library.ts';
 import { world } from '#app/state/store.ts';
 import { useWorld } from '#app/state/world.ts';
-import { activeFile, type EditorFile, flushEdits, freeName, useFiles } from './files.ts';
+import { activeFile, allFiles, type EditorFile, flushEdits, freeName, useFiles } from './files.ts';
 import { type ExportedCluster, SESSION_FILE_EXTENSION, formatSessionFile } from '#app/state/files/session-file.ts';
 
 /** Gives the browser time to start the download before the URL is revoked. */
@@ -33,7 +33,7 @@ export function downloadText(name: string, text: string): void {
 
 function editorFiles(): readonly EditorFile[] {
   flushEdits();
-  return useFiles.getState().files;
+  return allFiles();
 }
 
 const bytesOfFile = ({ name, text }: EditorFile): Uint8Array<ArrayBuffer> =>
@@ -51,8 +51,13 @@ export function zipFiles(files: readonly EditorFile[]): Uint8Array<ArrayBuffer> 
   return new Uint8Array(zipSync(Object.fromEntries(entries.map((file) => [file.name, bytesOfFile(file)]))));
 }
 
+/** Downloads the editor's files. The stored files of other lessons, and in a lesson the user's own, are in folders beside them. */
 export function downloadAllFiles(): void {
-  save('wheelhouse-files.zip', zipFiles(editorFiles()));
+  const files = editorFiles().map((file) => {
+    const folder = file.lesson === undefined ? 'my-files' : `lessons/${file.lesson}`;
+    return useFiles.getState().files.includes(file) ? file : { ...file, name: `${folder}/${file.name}` };
+  });
+  save('wheelhouse-files.zip', zipFiles(files));
 }
 
 async function downloadClusters(clusters: readonly Cluster[], name: string): Promise<void> {

@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import type { CommandLine } from '#protocol/index.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
 import { useWorld } from '#app/state/store.ts';
-import { fileWithId } from './files.ts';
+import { allFiles } from './files.ts';
 
 /** The command that saves a tab, without the tab itself. Its last file is the text that was opened. */
 type Edits = Readonly<Record<string, CommandLine>>;
@@ -22,7 +22,7 @@ function storedEdits(): Edits {
 export const useEdits = create<Edits>(storedEdits);
 
 export function rememberEdit(fileId: string, line: CommandLine): void {
-  const open = Object.entries({ ...storedEdits(), ...useEdits.getState() }).filter(([id]) => fileWithId(id));
+  const open = Object.entries({ ...storedEdits(), ...useEdits.getState() }).filter(([id]) => allFiles().some((file) => file.id === id));
   const edits = { ...Object.fromEntries(open), [fileId]: line };
   useEdits.setState(edits);
   writeStored(STORAGE_KEY, JSON.stringify(edits));

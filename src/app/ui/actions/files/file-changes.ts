@@ -2,7 +2,7 @@
 import { fnv1a } from '#lib/base/prng.ts';
 import { isObject } from '#lib/base/is-object.ts';
 import { randomId } from '#app/state/storage.ts';
-import { type EditorFile, freeName } from './files.ts';
+import { type EditorFile, filesBeside, freeName } from './files.ts';
 
 export interface FileChange {
   readonly id: string;
@@ -26,7 +26,8 @@ export interface MergedFiles {
 }
 
 export const digestOf = (text: string): string => `${text.length}:${fnv1a(text)}`;
-export const isSameFile = (a: EditorFile | undefined, b: EditorFile): boolean => a?.name === b.name && a.text === b.text;
+export const isSameFile = (a: EditorFile | undefined, b: EditorFile): boolean =>
+  a?.name === b.name && a.text === b.text && a.lesson === b.lesson;
 
 export function changesBetween(base: readonly EditorFile[], next: readonly EditorFile[]): readonly FileChange[] {
   const before = new Map(base.map((file) => [file.id, file]));
@@ -44,8 +45,8 @@ function withUniqueNames(files: readonly EditorFile[], unchanged: ReadonlySet<Ed
   const named = files.filter((file) => unchanged.has(file));
   return files.map((file) => {
     if (unchanged.has(file)) return file;
-    const isTaken = named.some(({ name }) => name === file.name);
-    const unique = isTaken ? { ...file, name: freeName([...named, ...files], file.name) } : file;
+    const isTaken = filesBeside(named, file).some(({ name }) => name === file.name);
+    const unique = isTaken ? { ...file, name: freeName(filesBeside([...named, ...files], file), file.name) } : file;
     named.push(unique);
     return unique;
   });
@@ -74,9 +75,9 @@ export function applyChanges(
       const isConflict = isEditedHere && isEditedThere && file.text !== other.text;
       const keepsOther = isConflict ? prefer === 'files' : isEditedThere;
       const [text, second] = keepsOther ? [other.text, file.text] : [file.text, other.text];
-      merged.set(id, { id, name, text });
+      merged.set(id, { ...other, ...file, name, text });
       if (isConflict) {
-        const copy = { id: randomId(), name, text: second };
+        const copy = { ...other, ...file, id: randomId(), name, text: second };
         merged.set(copy.id, copy);
         copies.set(copy.id, name);
       }

@@ -3,7 +3,7 @@ import type { DBSchema } from 'idb';
 import { Database, type SaveProblem, type Transaction, saveProblemOf } from '#app/state/database.ts';
 import { type WebStorage, randomId } from '#app/state/storage.ts';
 import { type FileChange, type FileConflict, applyChanges, changesBetween, digestOf, inOrder, parseJournal } from './file-changes.ts';
-import type { EditorFile, FilesState } from './files.ts';
+import { type EditorFile, type FilesState, isOwnFile } from './files.ts';
 
 interface FilesSchema extends DBSchema {
   files: { key: string; value: EditorFile };
@@ -66,7 +66,7 @@ export class FileSync {
     });
   }
 
-  /** Loads the stored files and the edits that closed pages could not store. With no files at all, starts with `first`. */
+  /** Loads the stored files and the edits that closed pages could not store. If the user has no file, starts with `first`. */
   async load(first: () => Pick<EditorFile, 'name' | 'text'>): Promise<void> {
     const stored = await this.database.transact(readFiles).catch((): FilesState => ({ files: [], activeId: undefined }));
     this.base = stored.files;
@@ -81,7 +81,7 @@ export class FileSync {
     }
     const added = this.host.getState();
     files = applyChanges(files, changesBetween([], added.files), 'files').files;
-    if (files.length === 0) files = [{ id: randomId(), ...first() }];
+    if (!files.some(isOwnFile)) files = [{ id: randomId(), ...first() }, ...files];
     const wanted = [added.activeId, this.storage.tab.get(ACTIVE_FILE), stored.activeId];
     this.host.setState({ files, activeId: wanted.find((id) => files.some((file) => file.id === id)) ?? files[0]?.id });
   }

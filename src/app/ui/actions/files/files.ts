@@ -1,4 +1,4 @@
-// The files in the editor. persistence.ts saves them.
+// The files in the editor. Each lesson has its own, and so has the user outside lessons. persistence.ts saves them all.
 import { create } from 'zustand';
 import { randomId } from '#app/state/storage.ts';
 import { chooseTool } from '../layout.ts';
@@ -7,6 +7,8 @@ export interface EditorFile {
   readonly id: string;
   readonly name: string;
   readonly text: string;
+  /** The id of the lesson that it belongs to. Without one, it is the user's own. */
+  readonly lesson?: string;
 }
 
 export interface FilesState {
@@ -61,7 +63,71 @@ export function withoutFile(state: FilesState, id: string): FilesState {
 
 export const useFiles = create<FilesState>()(() => ({ files: [], activeId: undefined }));
 
-/** The files that have no tab, because they do not belong to the open lesson. They stay saved. */
+interface FileScope {
+  /** The lesson whose files the editor has. New files belong to it. */
+  readonly lesson: string | undefined;
+  /** The stored files that neither the editor nor the terminal has now. */
+  readonly outside: readonly EditorFile[];
+  /** The user's own files that they have asked to see in the lesson. */
+  readonly borrowedIds: readonly string[];
+}
+
+export const useFileScope = create<FileScope>()(() => ({ lesson: undefined, outside: [], borrowedIds: [] }));
+
+/** The file that was last active, by lesson. */
+const lastActiveIds = new Map<string | undefined, string>();
+
+export const isOwnFile = ({ lesson }: Pick<EditorFile, 'lesson'>): boolean => lesson === undefined;
+
+/** Returns the files among which a file's name must be unique. */
+export const filesBeside = (files: readonly EditorFile[], { lesson }: Pick<EditorFile, 'lesson'>): readonly EditorFile[] =>
+  files.filter((file) => file.lesson === lesson);
+
+/** Returns the user's own files and those of every lesson. */
+export const allFiles = (): readonly EditorFile[] => [...useFiles.getState().files, ...useFileScope.getState().outside];
+
+/** Replaces all files, and gives the editor those of its scope. */
+export function setAllFiles(all: readonly EditorFile[], activeId = useFiles.getState().activeId): void {
+  const { lesson, borrowedIds } = useFileScope.getState();
+  const isInside = (file: EditorFile): boolean => file.lesson === lesson || borrowedIds.includes(file.id);
+  const files = all.filter(isInside);
+
+  const wanted = all.find(({ id }) => id === activeId);
+  if (wanted) lastActiveIds.set(wanted.lesson, wanted.id);
+  const active = wanted && isInside(wanted) ? wanted : files.find(({ id }) => id === lastActiveIds.get(lesson));
+
+  useFileScope.setState({ outside: all.filter((file) => !isInside(file)) });
+  useFiles.setState({ files, activeId: (active ?? files[0])?.id });
+}
+
+/** Gives the editor the files of a lesson, or without one the user's own. */
+export function switchFiles(lesson: string | undefined): void {
+  if (lesson === useFileScope.getState().lesson) return;
+  flushEdits();
+  useFileScope.setState({ lesson, borrowedIds: [] });
+  useHiddenFiles.setState({ ids: new Set() });
+  setAllFiles(allFiles());
+}
+
+/** Shows the hidden files, and in a lesson the user's own. If the lesson has a file of the same name, it gets a numbered copy. */
+export function showOtherFiles(): void {
+  flushEdits();
+  const { outside, borrowedIds } = useFileScope.getState();
+  const own = outside.filter(isOwnFile);
+  const clashing = own.filter(({ name }) => fileNamed(name));
+
+  useFileScope.setState({ borrowedIds: [...borrowedIds, ...own.filter((file) => !clashing.includes(file)).map(({ id }) => id)] });
+  setAllFiles(allFiles());
+  for (const { name, text } of clashing) showFile(name, text);
+  hideFiles([]);
+}
+
+function newFile(name: string, text: string, id = randomId()): EditorFile {
+  const { lesson } = useFileScope.getState();
+  return { id, name, text, ...(lesson !== undefined && { lesson }) };
+}
+
+/** The files that have no tab, such as a teacher's own beside a student's project. They stay saved. */
 export const useHiddenFiles = create<{ readonly ids: ReadonlySet<string> }>(() => ({ ids: new Set() }));
 
 export const shownFiles = ({ files }: FilesState): readonly EditorFile[] =>
@@ -103,7 +169,7 @@ export const fileWithId = (id: string): EditorFile | undefined => useFiles.getSt
 export function writeFile(name: string, text: string): void {
   const file = fileNamed(name);
   if (file) setText(file.id, text);
-  else useFiles.setState((state) => withFile(state, { id: randomId(), name, text }));
+  else useFiles.setState((state) => withFile(state, newFile(name, text)));
 }
 
 export function activateFile(id: string): void {
@@ -124,7 +190,7 @@ export function activateNeighbour(step: 1 | -1): void {
 
 /** Adds a file, activates it and returns its id. */
 export function addFile(name: string, text: string, id = randomId()): string {
-  useFiles.setState((state) => withFile(state, { id, name, text }));
+  useFiles.setState((state) => withFile(state, newFile(name, text, id)));
   chooseTool('editor');
   return id;
 }
@@ -160,14 +226,17 @@ export function reopenFile(entry: ClosedFile): void {
   useClosedFiles.setState(({ closed }) => ({ closed: closed.filter((each) => each !== entry) }));
   useFiles.setState((state) => {
     // Use a new id if an edit in another tab has already restored the file.
-    const id = state.files.some((file) => file.id === entry.file.id) ? randomId() : entry.file.id;
-    return withFile(state, { ...entry.file, id }, entry.index);
+    const id = allFiles().some((file) => file.id === entry.file.id) ? randomId() : entry.file.id;
+    const { name, text, lesson } = entry.file;
+    const scope = useFileScope.getState();
+    const isInside = lesson === scope.lesson || scope.borrowedIds.includes(id);
+    return withFile(state, isInside ? { ...entry.file, id } : newFile(name, text), entry.index);
   });
 }
 
 /** Activates the file that has this name and text, adding it if there is none. It gets `id` if no file has that yet. */
 export function showFile(name: string, text: string, id?: string): void {
-  if (id !== undefined && !fileWithId(id)) return void addFile(name, text, id);
+  if (id !== undefined && allFiles().every((file) => file.id !== id)) return void addFile(name, text, id);
   const same = useFiles.getState().files.filter((file) => file.text === text);
   const existing = same.find((file) => file.name === name) ?? same.find((file) => isNumberedCopy(file.name, name));
   if (existing) activateFile(existing.id);
@@ -175,4 +244,4 @@ export function showFile(name: string, text: string, id?: string): void {
 }
 
 /** Whether `freeName` could have made `name` from `original`. */
-const isNumberedCopy = (name: string, original: string): boolean => name.replace(/-\d+(?=\.[^.]*$|$)/, '') === original;
+export const isNumberedCopy = (name: string, original: string): boolean => name.replace(/-\d+(?=\.[^.]*$|$)/, '') === original;

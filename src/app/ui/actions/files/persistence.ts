@@ -4,7 +4,7 @@ import { useSaveStatus } from '#app/state/save-status.ts';
 import { requestPersistentStorage, webStorage } from '#app/state/storage.ts';
 import { notifyUntilRead } from '../../kit/notices.ts';
 import { FileSync } from './file-sync.ts';
-import { type EditorFile, flushEdits, useFiles } from './files.ts';
+import { type EditorFile, allFiles, flushEdits, setAllFiles, useFiles } from './files.ts';
 
 const SAVE_DELAY_MS = 250;
 
@@ -21,11 +21,11 @@ export const filesLoaded = new Promise<void>((resolve) => {
 const fileSync = new FileSync(webStorage, {
   getState() {
     flushEdits();
-    return useFiles.getState();
+    return { ...useFiles.getState(), files: allFiles() };
   },
   setState(state) {
     isApplyingSync = true;
-    useFiles.setState(state, true);
+    setAllFiles(state.files, state.activeId);
     isApplyingSync = false;
   },
   onProblem: (files) => useSaveStatus.setState({ files }),
@@ -71,7 +71,7 @@ export async function startPersistence(first: () => Pick<EditorFile, 'name' | 't
   useFiles.subscribe((state, before) => {
     if (isApplyingSync) return;
     saveSoon();
-    const isTyping = state.files !== before.files && state.files.length === before.files.length;
+    const isTyping = state.files.some(({ id, text }, index) => id === before.files[index]?.id && text !== before.files[index].text);
     if (isTyping) requestPersistentStorage();
   });
   channel = openChannel();

@@ -12,7 +12,7 @@ import type { ChapterScene, FileText, SavedSession } from '#protocol/index.ts';
 import { activateFile, addFile, useFiles } from '../files/files.ts';
 import { filesLoaded } from '../files/persistence.ts';
 import { notify } from '../../kit/notices.ts';
-import { checkFiles } from '#app/state/files/saved-files.ts';
+import { type SavedFile, checkFiles } from '#app/state/files/saved-files.ts';
 
 const LINK_PREFIX = '#s=';
 const FILES_MAX = 1_000;
@@ -80,9 +80,12 @@ export function reportBadLink(problem: LinkProblem): void {
   notify(i18next.t(`link.${problem}`, { ns: 'errors' }), { kind: 'problem' });
 }
 
+const lastFiles = ({ inputs }: SavedSession): readonly SavedFile[] =>
+  inputs.flatMap(({ input }) => (input.type === 'kubectl' ? input.files : [])).slice(-1);
+
 /** Shows the file that the session applied last. The user's own files stay. */
-export async function showLastFile({ inputs }: SavedSession): Promise<void> {
-  const last = inputs.flatMap(({ input }) => (input.type === 'kubectl' ? input.files : [])).at(-1);
+export async function showLastFile(session: SavedSession): Promise<void> {
+  const [last] = lastFiles(session);
   if (!last) return;
   await filesLoaded;
   const same = useFiles.getState().files.find(({ text }) => text === last.text);
@@ -94,7 +97,7 @@ export async function showLastFile({ inputs }: SavedSession): Promise<void> {
 export async function openLink({ session, files, whatIf, scene, ...about }: Link): Promise<OpenOutcome> {
   const outcome = await importCluster(session, { ...about, origin: 'link' });
   if (outcome !== 'opened') return outcome;
-  if (files && about.lesson) await (await import('../start-lesson.ts')).adoptLessonFiles(about.lesson, files);
+  if (about.lesson) await (await import('../start-lesson.ts')).adoptLessonFiles(about.lesson, files ?? lastFiles(session));
   else if (files?.length) await (await import('../files/add-files.ts')).addToEditor(files);
   else await showLastFile(session);
 

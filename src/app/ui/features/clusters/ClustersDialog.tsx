@@ -6,6 +6,7 @@ import { deleteCluster, openSavedCluster, renameCluster } from '#app/state/clust
 import { DEFAULT_CONFIG } from '#app/state/config.ts';
 import { world } from '#app/state/store.ts';
 import { pickFiles, reportFailure } from '../../actions/files/actions.ts';
+import { switchFiles } from '../../actions/files/files.ts';
 import { restoreLessonFiles } from '../../actions/start-lesson.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
@@ -35,7 +36,9 @@ export function ClustersDialog({ onClose }: { readonly onClose: () => void }): R
     onClose();
     if (info.id === openId) return;
     await restoreLessonFiles(info);
-    if ((await openSavedCluster(info.id)) === 'missing') notify(t('clusters.missing'), { kind: 'problem' });
+    if ((await openSavedCluster(info.id)) !== 'missing') return;
+    switchFiles(useCluster.getState().info?.lesson?.id);
+    notify(t('clusters.missing'), { kind: 'problem' });
   };
   const create = (): void => {
     onClose();

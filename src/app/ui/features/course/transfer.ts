@@ -12,7 +12,7 @@ import { MAX_TOTAL_MB } from '#app/project/open/read-files.ts';
 import { readText } from '#app/state/read-text.ts';
 import { type SavedFile, lessonFileId } from '#app/state/files/saved-files.ts';
 import type { ClusterInfo } from '#app/state/clusters/cluster.ts';
-import { flushEdits, useFiles } from '../../actions/files/files.ts';
+import { allFiles, flushEdits } from '../../actions/files/files.ts';
 import { importFiles } from '../../actions/start-lesson.ts';
 import { listClusters } from '#app/lessons/saved-clusters.ts';
 
@@ -35,7 +35,7 @@ export async function exportProgress(): Promise<void> {
     if (cluster?.session && cluster.info.lesson) started.push({ progress: cluster.info.lesson, session: cluster.session });
   }
   flushEdits();
-  const { files } = useFiles.getState();
+  const files = allFiles();
   downloadText('wheelhouse-progress.json', formatProgress({ finished: [...finishedLessons()], started, review: storedCards(), files }));
 }
 

@@ -16,7 +16,9 @@ import {
   activeFile,
   addFile,
   type EditorFile,
-  hideFiles,
+  isOwnFile,
+  showOtherFiles,
+  useFileScope,
   renameFile,
   reopenFile,
   shownFiles,
@@ -110,6 +112,7 @@ function closeProject(project: string): void {
 
 function FileMenu({ onSamples, onRename }: { readonly onSamples: () => void; readonly onRename: (id: string) => void }): React.JSX.Element {
   const { t } = useTranslation(['editor', 'work', 'shell']);
+  const hasOwnOutside = useFileScope(({ outside }) => outside.some(isOwnFile));
   const hasHidden = useHiddenFiles((state) => state.ids.size > 0);
   const activeId = useFiles((state) => activeFile(state)?.id);
   const project = useFiles((state) => projectOf(activeFile(state)?.name ?? ''));
@@ -134,8 +137,8 @@ function FileMenu({ onSamples, onRename }: { readonly onSamples: () => void; rea
           {t('work:files.reopen', { name: closed.file.name })}
         </MenuItem>
       )}
-      {hasHidden && (
-        <MenuItem icon="folder" testId="show-other-files" onSelect={() => hideFiles([])}>
+      {(hasHidden || hasOwnOutside) && (
+        <MenuItem icon="folder" testId="show-other-files" onSelect={showOtherFiles}>
           {t('editor:otherFiles')}
         </MenuItem>
       )}

@@ -8,7 +8,7 @@ import { ProjectWorker } from './project-worker.ts';
 import type { FileText } from '#protocol/index.ts';
 import { projectOf } from '#app/project/paths.ts';
 import { reportFailure } from '#app/ui/actions/files/actions.ts';
-import { type EditorFile, activeFile, useFiles } from '#app/ui/actions/files/files.ts';
+import { type EditorFile, activeFile, filesBeside, isOwnFile, useFileScope, useFiles } from '#app/ui/actions/files/files.ts';
 import { isMarkedFile } from './marked-files.ts';
 
 /** What a check is about. */
@@ -32,10 +32,12 @@ export const useOwnProject = create<OwnProjectState>()(() => ({ hasReferenced: f
 let worker: ProjectWorker | undefined;
 
 /** Returns the files of the open file's project, or else of the project that was opened last. */
-function ownFiles(all: readonly EditorFile[], activeName: string): readonly EditorFile[] {
+function ownFiles(open: readonly EditorFile[], activeName: string): readonly EditorFile[] {
+  // The project can also be handed in while a lesson has the editor.
+  const all = [...open, ...useFileScope.getState().outside.filter(isOwnFile)];
   const files = all.filter((file) => !isMarkedFile(file) && projectOf(file.name) !== undefined);
   const chosen = files.find(({ name }) => name === activeName) ?? files.at(-1);
-  return files.filter(({ name }) => projectOf(name) === projectOf(chosen?.name ?? ''));
+  return filesBeside(files, chosen ?? {}).filter(({ name }) => projectOf(name) === projectOf(chosen?.name ?? ''));
 }
 
 export function useOwnFiles(): readonly FileText[] {
