@@ -32,6 +32,15 @@ test('a lesson survives a wrong answer and a reload, can solve a task, and resto
   await expect(lesson).toContainText('Task 3 of 4');
   await page.reload();
   await expect(lesson).toContainText('Task 3 of 4');
+
+  await page.getByTestId('lesson-task-1').click();
+  await expect(page.getByTestId('note-did')).toContainText('kubectl apply -f web.yaml');
+  await expectAccessible(page, '[data-testid=lesson]');
+  await page.getByTestId('lesson-task-2').click();
+  await expect(page.getByTestId('note-answered')).toContainText(/\(wrong\).*\(right\)/);
+  await expect(page.getByTestId('lesson-task-4')).toBeDisabled();
+  await page.getByTestId('lesson-notes-close').click();
+
   await page.getByTestId('step-back').click();
   await page.getByTestId('lesson-next').click();
   await expect(page.getByTestId('to-end')).toHaveAttribute('aria-disabled', 'true');
@@ -49,6 +58,14 @@ test('a lesson survives a wrong answer and a reload, can solve a task, and resto
   await expect(page.getByTestId('lesson-first-deployment').getByRole('img')).toHaveAccessibleName('Finished');
   await expect(page.getByTestId('course-progress')).toContainText('Core path: 1 of 19');
   await expect(page.getByTestId('core-first-deployment').getByRole('img')).toHaveAccessibleName('Finished');
+  await expect(page.getByTestId('core-will-it-survive')).toHaveText(/^19/);
+
+  // A finished lesson opens as its notes.
+  await page.getByTestId('core-first-deployment').click();
+  await expect(page.getByTestId('lesson-note')).toHaveCount(4);
+  await expect(page.getByTestId('note-did').first()).toBeInViewport();
+  await page.getByTestId('lesson-again').click();
+  await expect(lesson).toContainText('Task 1 of 4');
 });
 
 test('a URL opens a lesson, and an unknown lesson is reported', async ({ page }) => {
