@@ -4,6 +4,7 @@ import { splitCommand } from '#app/state/command-line.ts';
 import { conditionsOf } from '#app/lessons/goals/goal.ts';
 import { type Act, type ActionTask, type Lesson, type Look, type Task } from '#app/lessons/lesson.ts';
 import { appliedFile, filesAfter, filesBefore } from '#app/lessons/lesson.ts';
+import { offsetOf } from '#app/lessons/main-button/task-actions.ts';
 import { PROMPT, RUNNABLE, WAIT } from '#app/lessons/tools.ts';
 import type { FileText } from '#protocol/index.ts';
 import { inputSteps } from './inputs.ts';
@@ -39,13 +40,6 @@ function actSteps(act: Act, files: readonly FileText[]): readonly Step[] {
   return [...(file && (act.text !== undefined || act.changes) ? [editFile(file)] : []), applyFile(act.apply)];
 }
 
-/** Returns where the text asks for an action that has no button. Faults come before its commands, and the student's own repairs after. */
-function offsetOf(act: Act, text: string): number {
-  if ('input' in act) return 0;
-  const offset = 'apply' in act ? text.replaceAll(CODE, (code) => ' '.repeat(code.length)).search(/\bapply\b/i) : -1;
-  return offset < 0 ? Infinity : offset;
-}
-
 function mergedSteps(text: string, solution: readonly Act[], start: readonly FileText[]): readonly Step[] {
   const buttons = codeIn(text).filter(({ code }) => RUNNABLE.test(code));
   const unused = [...buttons];
@@ -56,8 +50,7 @@ function mergedSteps(text: string, solution: readonly Act[], start: readonly Fil
   for (const act of solution.filter((each) => !isWait(each))) {
     const button = unused.find(({ code }) => isCommandOf(act, code));
     if (button) steps.push(...takeBefore(button.offset + 1));
-    else
-      steps.push(...takeBefore('input' in act && act.input.type === 'visitors' ? Infinity : offsetOf(act, text)), ...actSteps(act, files));
+    else steps.push(...takeBefore(offsetOf(act, text)), ...actSteps(act, files));
     files = filesAfter(files, act);
   }
   return [...steps, ...takeBefore(Infinity)];

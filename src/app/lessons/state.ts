@@ -91,6 +91,9 @@ export function isHidden({ lesson, at, assigned }: LessonState, control: Control
 /** Whether the open lesson is an item of a practice test, which gives no hints, causes or ticks. */
 export const isInTest = ({ assigned }: Pick<LessonState, 'assigned'>): boolean => assigned?.hides === 'help';
 
+/** Whether a task leads the student with a main button. A practice test must not show the way. */
+export const hasMainButton = (state: LessonState): boolean => state.at < (state.lesson?.tasks.length ?? -Infinity) && !isInTest(state);
+
 export const useIsHidden = (control: Control): boolean => useLesson((state) => isHidden(state, control));
 
 /** The storage key for the space-separated ids of finished lessons. */

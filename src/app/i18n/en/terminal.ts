@@ -5,6 +5,7 @@ export default {
   width: 'Widen the terminal for tables, or restore its width',
   output: 'Terminal output',
   input: 'Command line',
+  examples: 'Examples',
   first: 'kubectl works here as in any terminal, on this page’s cluster. Type a command, or start with one of these:',
   stop: 'Stop',
   stopTitle: 'Interrupt this command, as Ctrl+C does',

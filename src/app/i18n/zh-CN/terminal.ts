@@ -5,6 +5,7 @@ export default {
   width: '加宽本栏以便看表格，或恢复原宽',
   output: '终端的输出',
   input: '命令行',
+  examples: '命令示例',
   first: '这里的 kubectl 和真实终端里一样，操作的是本页的集群。输入命令，或从下面的命令开始：',
   stop: '停止',
   stopTitle: '结束这条命令，与 Ctrl+C 相同',

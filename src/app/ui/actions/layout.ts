@@ -51,8 +51,8 @@ interface LayoutStore {
   readonly browserOpen: boolean;
   /** The one tool that a lesson or a presentation shows. */
   readonly tool: Tool;
-  /** Whether that tool's column has room for 80 characters. */
-  readonly isToolWide: boolean;
+  /** Whether the inspector opens over a lesson's tools, instead of beside the view. */
+  readonly isInspectorDocked: boolean;
   /** The last requested width of the editor column, as a percentage of the page. Dragging also sets it. */
   readonly editorWidth: { readonly percent: number } | undefined;
   readonly timelineFolded: boolean;
@@ -82,7 +82,7 @@ export const useLayout = create<LayoutStore>()(() => ({
   isArrangedByDemo: false,
   browserOpen: readStored('open.browser', 'tab') === 'yes',
   tool: 'editor',
-  isToolWide: false,
+  isInspectorDocked: false,
   editorWidth: undefined,
   timelineFolded: isTimelineKeptFolded(),
   inspectorOpen: false,
@@ -110,7 +110,17 @@ export function chooseTool(tool: Tool): void {
 /** Shows the first of the tools that a task needs. A task that needs none keeps the output or the file of the one before. */
 export function showTaskTools(tools: readonly Tool[]): void {
   const [tool] = tools;
-  if (tool) useLayout.setState({ tool, isToolWide: tools.includes('terminal'), editorFolded: false });
+  if (!tool) return;
+  useLayout.setState({ tool, editorFolded: false });
+  uncoverTools();
+}
+
+export const areToolsCovered = ({ editorFolded, inspectorOpen, isInspectorDocked }: LayoutStore): boolean =>
+  editorFolded || (inspectorOpen && isInspectorDocked);
+
+/** Closes the inspector if it lies over the tools. */
+export function uncoverTools(): void {
+  if (useLayout.getState().isInspectorDocked) closeInspector();
 }
 
 function setBrowserOpen(open: boolean): void {
@@ -136,12 +146,13 @@ export function showTab(tab: PanelTab): void {
 export function showEditor(): void {
   useLayout.setState({ tab: 'editor', tool: 'editor' });
   foldEditor(false);
+  uncoverTools();
 }
 
 /** Opens or closes the terminal. On a phone it takes the place of the view. */
 export function showTerminal(open: boolean): void {
   setTerminalOpen(open);
-  useLayout.setState(open ? { tab: 'terminal', isToolWide: true } : { tab: 'view' });
+  useLayout.setState({ tab: open ? 'terminal' : 'view' });
 }
 
 /** Opens or closes the browser, which takes the place of the terminal. */
@@ -169,6 +180,7 @@ export function showBrowserInDemo(isShown: boolean): void {
 export const isWatchingBrowser = (): boolean => isBrowserShown() && isRepeating(useWorld.getState().model.inputs);
 
 function focusTool(tool: Exclude<Tool, 'editor'>): void {
+  uncoverTools();
   requestAnimationFrame(() =>
     document.querySelector<HTMLElement>(`#${PANEL_IDS[tool]} [data-panel-start]`)?.focus({ preventScroll: true }),
   );
@@ -318,6 +330,10 @@ export const PANEL_IDS = {
 
 /** F6 also cycles to the top bar, because the text editor captures the Tab key. */
 export const TOP_BAR_ID = 'top-bar';
+
+/** Controls that a lesson's main button operates. */
+export const FAULTS_BUTTON_ID = 'faults-button';
+export const API_FORM_ID = 'api-form';
 
 /** Focuses the stage, which is where Esc always leads. */
 export function focusStage(): void {

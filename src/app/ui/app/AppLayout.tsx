@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useLessonDialog } from '#app/lessons/state.ts';
+import { useLesson, useLessonDialog } from '#app/lessons/state.ts';
 import { useDemo } from '#app/state/demo.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { useMemoryPause } from '#app/state/memory-pause.ts';
@@ -23,6 +23,7 @@ import './touch.css';
 import { useGlobalKeys } from './useGlobalKeys.ts';
 import { useViewAddress } from './useViewAddress.ts';
 import { useSelection } from '#app/state/selection.ts';
+import { usesApiExplorer } from './lesson-column.ts';
 
 const LessonScene = lazyComponent(async () => (await import('../features/course/lessons/LessonPanel.tsx')).LessonScene);
 const LessonDialogs = lazyComponent(async () => (await import('../features/course/lessons/LessonDialogs.tsx')).LessonDialogs);
@@ -36,6 +37,17 @@ const ShortcutSheet = lazyComponent(async () => (await import('./ShortcutSheet.t
 
 /** Windows without room for a task, the view and the inspector side by side. The inspector then takes the place of the task's tool. */
 const CROWDED = { usual: '(width < 1240px)', presenter: '(width < 1800px)' } as const;
+/** A lesson's column does not narrow for the inspector. */
+const CROWDED_IN_LESSON = { usual: '(width < 1600px)', presenter: '(width < 2400px)' } as const;
+
+/** Decides whether the inspector opens over the tools, and tells the layout's store. */
+function useInspectorDocking(hasTaskColumn: boolean): boolean {
+  const presenter = usePreferences((state) => state.presenter);
+  const crowded = useLesson(({ lesson }) => (lesson && !usesApiExplorer(lesson) ? CROWDED_IN_LESSON : CROWDED));
+  const isDocked = useMediaQuery(presenter ? crowded.presenter : crowded.usual) && hasTaskColumn;
+  useLayoutEffect(() => useLayout.setState({ isInspectorDocked: isDocked }), [isDocked]);
+  return isDocked;
+}
 
 /** Names the content of a presented slide, which decides its layout. */
 function useSlideKind(): 'summary' | 'question' | 'inspector' | 'picture' {
@@ -70,8 +82,7 @@ export function AppLayout(): React.JSX.Element {
   const isTabbed = useTabbed();
   useTouchAttribute();
   const hasColumns = !isTabbed && !isEmbedded;
-  const isCrowded = useMediaQuery(presenter ? CROWDED.presenter : CROWDED.usual);
-  const isDocked = hasColumns && activity === 'lesson' && isCrowded;
+  const isDocked = useInspectorDocking(hasColumns && activity === 'lesson');
   const isSlide = useIsSlide();
   const isOneRow = hasColumns && activity === 'presenting' && !isSlide;
   const slideKind = useSlideKind();

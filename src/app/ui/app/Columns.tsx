@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Group, Panel, useDefaultLayout, usePanelRef } from 'react-resizable-panels';
-import { useIsHidden, useLesson } from '#app/lessons/state.ts';
+import { hasMainButton, useIsHidden, useLesson } from '#app/lessons/state.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
 import { useWorld } from '#app/state/store.ts';
 import { IconButton } from '../kit/Button.tsx';
@@ -26,6 +26,8 @@ import { ToolTabs } from '../panels/editor/ToolSwitches.tsx';
 import { Browser, InspectorRegion, LessonRegion, NarratorRegion, Region, StageRegion, Terminal, Timeline } from './Regions.tsx';
 import { useIsSlide } from '../actions/demos/slide.ts';
 import { cx } from '../kit/classNames.ts';
+import { COLUMN_REM, lessonColumnRem } from './lesson-column.ts';
+import { TaskBar } from './TaskBar.tsx';
 
 /** Stores panel sizes under the page's key prefix, tolerating unavailable storage. */
 const layoutStorage = {
@@ -178,8 +180,6 @@ function TabbedTools({ hasInspector }: ColumnsProps): React.JSX.Element | null {
   );
 }
 
-/** The widths of the column in a lesson or a presentation. The wide one fits 80 characters of the terminal, and a scroll bar. */
-const COLUMN_REM = { least: 20, usual: 27, wide: 38.5 } as const;
 /** A page can be narrow, and on a small projector the view beside it needs the rest. */
 const PRESENTED_BROWSER_REM = 14;
 const EXPLORING_PERCENT = 30;
@@ -188,16 +188,15 @@ const VIEW_REM = 37;
 
 /** Returns the width that the current tool needs, as far as the view and the inspector leave room for it. */
 function useToolWidth(activity: Activity, pageWidth: number, hasInspector: boolean): string {
-  const { isToolWide, tool, editorFolded, inspectorSettled } = useLayout();
+  const { tool, editorFolded, inspectorSettled } = useLayout();
   usePreferences((state) => state.presenter);
-  // In a wide column, help takes fewer lines from the file.
-  const needsHelp = useLesson(({ hinted }) => hinted);
+  const lesson = useLesson((state) => state.lesson);
   const rem = remPx();
+  if (lesson) return `${(editorFolded ? COLUMN_REM.least : lessonColumnRem(lesson, pageWidth / rem)) * rem}px`;
   if (activity === 'presenting' && tool === 'browser' && !inspectorSettled)
     return `${Math.max(PRESENTED_BROWSER_REM * rem, Math.min(pageWidth - (VIEW_REM + PRESENTED_BROWSER_REM) * rem, COLUMN_REM.usual * rem))}px`;
 
-  const isWide = activity === 'lesson' ? isToolWide || needsHelp : tool === 'terminal';
-  const wanted = Math.max(COLUMN_REM[isWide ? 'wide' : 'usual'] * rem, (pageWidth * EXPLORING_PERCENT) / 100);
+  const wanted = Math.max(COLUMN_REM[tool === 'terminal' ? 'wide' : 'usual'] * rem, (pageWidth * EXPLORING_PERCENT) / 100);
   const inspector = inspectorSettled && !hasInspector ? (document.getElementById(PANEL_IDS.inspector)?.clientWidth ?? 0) : 0;
   const room = editorFolded && activity === 'lesson' ? 0 : pageWidth - inspector - (inspector > 0 ? VIEW_REM : STAGE_REM) * rem;
   return `${Math.max(COLUMN_REM.least * rem, Math.min(wanted, room))}px`;
@@ -231,6 +230,7 @@ export function Columns({ hasInspector }: ColumnsProps): React.JSX.Element {
   const page = useRef<HTMLDivElement>(null);
   const folded = useLayout((state) => state.editorFolded);
   const inLesson = activity === 'lesson';
+  const hasTaskBar = useLesson(hasMainButton);
   // A window that becomes too narrow for columns starts on its view.
   useEffect(() => () => showTab('view'), []);
   const { defaultLayout, onLayoutChanged } = useDefaultLayout({ id: 'columns', storage: layoutStorage });
@@ -262,6 +262,7 @@ export function Columns({ hasInspector }: ColumnsProps): React.JSX.Element {
         >
           <div className={styles['column']}>
             {inLesson && <LessonRegion />}
+            {hasTaskBar && <TaskBar />}
             {inLesson && folded && <UnfoldButton />}
             {activity === 'exploring' ? <StackedTools /> : <TabbedTools hasInspector={hasInspector} />}
           </div>

@@ -10,6 +10,7 @@ import { anotherNode, etcdDelay, linkFault, partName } from '../actions/faults.t
 import { MACHINE, machineOf } from '#lib/kubernetes/control-plane.ts';
 import { stopChaos, useChaos } from '#app/state/chaos-switch.ts';
 import { notify, reasonOf } from '../kit/notices.ts';
+import { FAULTS_BUTTON_ID } from '../actions/layout.ts';
 
 /** Limits the targets in the menu, because longer lists are easier to browse on the stage. */
 const MAX_TARGETS = 12;
@@ -170,7 +171,7 @@ export function FaultsMenu({ port }: { readonly port: FramePort | undefined }): 
     <Menu
       align="end"
       trigger={
-        <Button icon="fault" data-testid="faults" {...(isChaos && { look: 'primary' })}>
+        <Button id={FAULTS_BUTTON_ID} icon="fault" data-testid="faults" {...(isChaos && { look: 'primary' })}>
           <span data-wide-label>{t(isChaos ? 'chaosOn' : 'label')}</span>
         </Button>
       }

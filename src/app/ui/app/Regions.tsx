@@ -2,7 +2,7 @@
 import { type ReactNode, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isEmbedded } from '#app/state/embed.ts';
-import { useIsHidden } from '#app/lessons/state.ts';
+import { hasMainButton, useIsHidden, useLesson } from '#app/lessons/state.ts';
 import { useScheduling } from '#app/state/scheduling.ts';
 import { useWorld } from '#app/state/store.ts';
 import { VIEW_PANEL_ID, useCurrentView, useViews } from '#app/state/views.ts';
@@ -46,6 +46,7 @@ interface RegionProps {
 export function Region({ panel, className, inert, autoHides, children }: RegionProps): React.JSX.Element {
   const { t } = useTranslation('shell');
   const name = t(`panels.${panel}`);
+  const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
   return (
     <section
       id={PANEL_IDS[panel]}
@@ -53,6 +54,7 @@ export function Region({ panel, className, inert, autoHides, children }: RegionP
       aria-label={name}
       tabIndex={-1}
       inert={inert}
+      data-secondary={isInLesson || undefined}
       data-auto-hide={autoHides || undefined}
       data-testid={PANEL_IDS[panel]}
     >
@@ -157,6 +159,7 @@ export function InspectorRegion(): React.JSX.Element {
 
 export function LessonRegion({ hidden }: { readonly hidden?: boolean }): React.JSX.Element {
   const { t } = useTranslation('shell');
+  const isSecondary = useLesson(hasMainButton);
   // The lesson's buttons act on the user's own cluster.
   const isPreview = useWorld(({ preview }) => preview !== undefined);
   return (
@@ -165,6 +168,7 @@ export function LessonRegion({ hidden }: { readonly hidden?: boolean }): React.J
       className={styles['lesson']}
       hidden={hidden}
       inert={isPreview}
+      data-secondary={isSecondary || undefined}
       aria-label={t('panels.lesson')}
       tabIndex={-1}
     >

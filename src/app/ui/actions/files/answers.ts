@@ -1,6 +1,7 @@
 // The API server's response to the last command, with the positions of its problems in the text.
 import { create } from 'zustand';
 import { usePorts } from '../ports.ts';
+import { useTaskBar } from '../task-bar.ts';
 import { notify, reasonOf } from '../../kit/notices.ts';
 import i18next from 'i18next';
 import type { Progress } from '#protocol/index.ts';
@@ -121,6 +122,9 @@ export async function applyTarget(target: ApplyTarget<EditorFile>, dryRun: boole
 
 /** Applies the active file. Builds a Dockerfile, deploys a chart, and saves a machine's file or an edit. */
 export async function applyFile(dryRun: boolean): Promise<void> {
+  const { fileAction } = useTaskBar.getState();
+  if (!dryRun && fileAction) return fileAction.run?.();
+
   const name = activeFile(useFiles.getState())?.name ?? '';
   if (!dryRun && fileTypeOf(name) === 'dockerfile') return (await import('./build-image.ts')).buildImage(name);
   if (!dryRun && fileTypeOf(name) === 'machine') return (await import('./machine-files.ts')).saveMachineFile(name);

@@ -17,6 +17,10 @@ import { usePreferences } from '../../kit/preferences.ts';
 import styles from './ActionBar.module.css';
 import { usePlannedProject, useTargets } from './files/useTargets.ts';
 import { shortFolder } from '#app/project/paths.ts';
+import { hasMainButton, useLesson } from '#app/lessons/state.ts';
+import { areToolsCovered, useLayout } from '../../actions/layout.ts';
+import { useTaskBar, useTaskBarSlots } from '../../actions/task-bar.ts';
+import { InTaskBar } from '../../diagram/InTaskBar.tsx';
 
 const ChartButton = lazyComponent(async () => (await import('./chart/ChartButton.tsx')).ChartButton, { preload: false });
 const PlanButtons = lazyComponent(async () => (await import('./plan/PlanButtons.tsx')).PlanButtons, { preload: false });
@@ -85,13 +89,36 @@ function ApplyMenu({ targets, hasPlan, hasManifest, onDiff }: ApplyMenuProps): R
   );
 }
 
+type Action = keyof typeof TEST_IDS;
+
+/** The open file's button in a lesson. It stands out only while it is the task's next step. */
+function TaskFileButton({ action, label }: { readonly action: Action; readonly label: Action | 'saveEdit' }): React.JSX.Element {
+  const { t } = useTranslation('editor');
+  const connected = usePorts((ports) => ports.editor !== undefined);
+  const { fileAction, isFileMain } = useTaskBar();
+  const name = useFiles((state) => activeFile(state)?.name);
+return (        <Button
+          look={isFileMain ? 'primary' : 'quiet'}
+          className={styles['project']}
+          data-main={isFileMain || undefined}
+          data-testid={fileAction?.testId ?? TEST_IDS[action]}
+          unavailable={!connected || name === undefined}
+          hint={connected ? (fileAction?.hint ?? t(`${label}Title`)) : t('notConnected')}
+          // The second click of a double click on Next lands here.
+          onClick={({ detail: clickCount }) => clickCount <= 1 && void applyFile(false)}
+        >
+          <span>{fileAction?.label ?? (isFileMain && label === 'apply' ? t('applyFolder', { folder: name }) : t(label))}</span>
+        </Button>
+);
+}
+
 interface ActionBarProps {
   readonly isChart: boolean;
   readonly onDiff: () => void;
 }
 
 /** Apply for the project and for the open file; for a chart, install or upgrade; for a Dockerfile, build; for a machine's file, save. */
-export function ActionBar({ isChart, onDiff }: ActionBarProps): React.JSX.Element {
+function FileButtons({ isChart, onDiff }: ActionBarProps): React.JSX.Element {
   const { t } = useTranslation('editor');
   const connected = usePorts((ports) => ports.editor !== undefined);
   const pending = useAnswers((state) => state.pending);
@@ -111,15 +138,23 @@ export function ActionBar({ isChart, onDiff }: ActionBarProps): React.JSX.Elemen
   const label = isEdit ? 'saveEdit' : action;
   const hasManifest = action === 'apply' && (isManifest || !(target || hasPlan));
 
-  if (isChart)
+  const { fileAction, isFileMain } = useTaskBar();
+  const isInTask = useLesson(hasMainButton);
+  const menu = (hasManifest || target) && <ApplyMenu targets={targets} hasPlan={hasPlan} hasManifest={hasManifest} onDiff={onDiff} />;
+
+  if (fileAction || isFileMain || (isInTask && !isChart && !target))
     return (
-      <div className={styles['bar']}>
-        {hasPlan ? <PlanButtons key={project} project={project} chartButton={chartButton} /> : chartButton(true)}
-      </div>
+      <>
+<TaskFileButton action={action} label={label} />
+        {!isChart && menu}
+        {downloading && <output className={styles['status']}>{pending !== undefined && t('queued')}</output>}
+      </>
     );
 
+  if (isChart) return <>{hasPlan ? <PlanButtons key={project} project={project} chartButton={chartButton} /> : chartButton(true)}</>;
+
   return (
-    <div className={styles['bar']}>
+    <>
       {hasPlan && <PlanButtons key={project} project={project} />}
       {target && !hasPlan && (
         <Button
@@ -149,8 +184,16 @@ export function ActionBar({ isChart, onDiff }: ActionBarProps): React.JSX.Elemen
           )}
         </Button>
       )}
-      {(hasManifest || target) && <ApplyMenu targets={targets} hasPlan={hasPlan} hasManifest={hasManifest} onDiff={onDiff} />}
+      {menu}
       <output className={styles['status']}>{pending !== undefined && t(downloading ? 'queued' : 'working')}</output>
-    </div>
+    </>
   );
+}
+
+/** The open file's buttons: below the editor, or in a lesson's row of buttons while the file is on screen. */
+export function ActionBar({ isCovered, ...props }: ActionBarProps & { readonly isCovered: boolean }): React.ReactNode {
+  const hasTaskBar = useTaskBarSlots(({ file }) => Boolean(file));
+  const isShown = !useLayout(areToolsCovered) && !isCovered;
+  const buttons = <FileButtons {...props} />;
+  return hasTaskBar ? <InTaskBar slot="file">{isShown && buttons}</InTaskBar> : <div className={styles['bar']}>{buttons}</div>;
 }

@@ -215,7 +215,7 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
         {hasFindings && file && <FileFindings fileId={file.id} hasRoom={terminal !== 'tab' && !(answer && needsFixing)} />}
         {isChart && file && <ChartNotes file={file} />}
         <ProgressStrip />
-        <ActionBar isChart={isChart} onDiff={openDiff} />
+        <ActionBar isChart={isChart} isCovered={isCovered} onDiff={openDiff} />
       </div>
       {dialog === 'samples' && <SampleGallery onClose={() => setDialog(undefined)} />}
       {dialog === 'diff' && file !== undefined && <DiffDialog name={file.name} onClose={() => setDialog(undefined)} />}

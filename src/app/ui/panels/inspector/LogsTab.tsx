@@ -6,6 +6,7 @@ import { CopyButton } from '../../kit/CopyButton.tsx';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import styles from './Diagnosis.module.css';
 import common from '../../diagram/explanation/Details.module.css';
+import { useLogReading } from './useLogReading.ts';
 
 /** Within this distance of the end, the log keeps scrolling to new lines. */
 const FOLLOW_PX = 24;
@@ -46,7 +47,7 @@ export function LogsTab({ objectKey }: { readonly objectKey: string }): React.JS
           {t('logs.previous')}
         </label>
       </div>
-      <LogLines key={`${pod} ${container} ${previous}`} answer={answer} />
+      <LogLines key={`${pod} ${container} ${previous}`} answer={answer} command={command} />
       <p className={styles['command']}>
         <code>{command}</code>
         <CopyButton small text={command} />
@@ -76,11 +77,18 @@ function Choice({ label, testId, value, options, onChange }: ChoiceProps): React
   );
 }
 
-function LogLines({ answer: { lines, truncated, unavailable } }: { readonly answer: LogsAnswer }): React.JSX.Element {
+function LogLines({
+  answer: { lines, truncated, unavailable },
+  command,
+}: {
+  readonly answer: LogsAnswer;
+  readonly command: string;
+}): React.JSX.Element {
   const { t } = useTranslation('inspector');
   const element = useRef<HTMLPreElement>(null);
   const follows = useRef(true);
   const text = translateHints(lines.join('\n'));
+  useLogReading(command, text);
   useLayoutEffect(() => {
     if (follows.current && text !== '') element.current?.scrollTo({ top: element.current.scrollHeight });
   }, [text]);

@@ -4,6 +4,7 @@ import { activeFile, useFiles } from '../../actions/files/files.ts';
 import { quote } from '#lib/shell/tokens.ts';
 import { start } from '../../actions/terminal/session.ts';
 import styles from './Terminal.module.css';
+import { useLesson } from '#app/lessons/state.ts';
 
 /** Picks a pod for the examples, preferring one that is not running. */
 const podOf = ({ model }: WorldState): string | undefined => {
@@ -14,24 +15,35 @@ const podOf = ({ model }: WorldState): string | undefined => {
 /** Suggests first commands based on the cluster's current objects. */
 export function Examples(): React.JSX.Element {
   const { t } = useTranslation('terminal');
+  const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
   const pod = useWorld(podOf);
   const file = useFiles((state) => activeFile(state)?.name);
   const commands =
     pod === undefined
       ? ['kubectl get nodes', ...(file === undefined ? [] : [`kubectl apply -f ${quote(file)}`]), 'kubectl get pods -w']
       : ['kubectl get pods -o wide', `kubectl describe pod ${pod}`, 'kubectl get events'];
-  return (
+  const list = (
+    <ul>
+      {commands.map((command) => (
+        <li key={command}>
+          <button type="button" className={styles['example']} data-testid="terminal-example" onClick={() => start(command)}>
+            {command}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+
+  // The examples have nothing to do with a lesson's task.
+  return isInLesson ? (
+    <details className={styles['examples']}>
+      <summary>{t('examples')}</summary>
+      {list}
+    </details>
+  ) : (
     <div className={styles['examples']}>
       <p>{t('first')}</p>
-      <ul>
-        {commands.map((command) => (
-          <li key={command}>
-            <button type="button" className={styles['example']} data-testid="terminal-example" onClick={() => start(command)}>
-              {command}
-            </button>
-          </li>
-        ))}
-      </ul>
+      {list}
     </div>
   );
 }

@@ -12,6 +12,7 @@ import { completionSources } from './completion-sources.ts';
 import { isInputCaptured, useLog, useOfferedLine } from '../../actions/terminal/log.ts';
 import { endInput, interrupt, pressKey, submit, useDirectory } from '../../actions/terminal/session.ts';
 import styles from './Terminal.module.css';
+import { useTaskBar } from '../../actions/task-bar.ts';
 
 /** Whether the caret is on the first or last line, so that the arrow key cannot move it further. */
 function isAtEdge({ value, selectionStart, selectionEnd }: HTMLTextAreaElement, key: string): boolean {
@@ -63,6 +64,19 @@ function useLine(): Line {
     type('');
   };
   return { text, choices, type, look, renew };
+}
+
+/** Lets a lesson's main button run the line. */
+function useSubmitButton({ text, renew }: Line): void {
+  useEffect(() => {
+    if (text.trim() === '') return undefined;
+
+    const submitLine = (): void => {
+      if (submit(text)) renew();
+    };
+    useTaskBar.setState({ submitLine });
+    return () => useTaskBar.setState({ submitLine: undefined });
+  }, [text, renew]);
 }
 
 interface PromptProps {
@@ -124,6 +138,7 @@ export function Prompt(props: PromptProps): React.JSX.Element {
       field.current?.focus();
     }),
   );
+  useSubmitButton(line);
   const onKeyDown = (event: React.KeyboardEvent<HTMLTextAreaElement>): void => {
     if (!isImeKey(event.nativeEvent) && handle(event, line, props)) event.preventDefault();
   };

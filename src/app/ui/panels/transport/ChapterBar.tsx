@@ -35,6 +35,8 @@ interface SegmentsProps {
 }
 
 function Segments({ label, testId, names, current, progress, onOpen, isCompact }: SegmentsProps): React.JSX.Element {
+  // Beside a lesson's column the names would be cut, so they are only tooltips.
+  const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
     // Avoids a forced layout.
@@ -46,7 +48,14 @@ function Segments({ label, testId, names, current, progress, onOpen, isCompact }
   const count = isCompact ? MAX_SEGMENTS / 2 : MAX_SEGMENTS;
   const first = Math.max(0, Math.min(current - count / 2, names.length - count));
   return (
-    <ol ref={list} className={styles['bar']} aria-label={label} data-testid={`${testId}s`} data-compact={isCompact || undefined}>
+    <ol
+      ref={list}
+      className={styles['bar']}
+      aria-label={label}
+      data-testid={`${testId}s`}
+      data-unlabelled={isInLesson || undefined}
+      data-compact={isCompact || undefined}
+    >
       {names.slice(first, first + count).map((name, offset) => {
         const index = first + offset;
         const filled = index < current ? 1 : index === current ? progress : 0;
@@ -59,7 +68,7 @@ function Segments({ label, testId, names, current, progress, onOpen, isCompact }
               data-testid={testId}
               onClick={() => onOpen(index)}
             >
-              <span className={styles['title']}>{name}</span>
+              <span className={isInLesson ? 'sr-only' : styles['title']}>{name}</span>
               <span className={styles['track']}>
                 <span style={{ width: `${filled * 100}%` }} />
               </span>
@@ -95,7 +104,7 @@ export function ChapterBar(): React.JSX.Element {
   const isPreview = useWorld(({ preview }) => preview !== undefined);
   // Only the last chapter of a watched trial can be played.
   const first = isPreview ? chapters.length - 1 : 0;
-  if (chapters.length === 0) return <p className={styles['empty']}>{t('noChapters')}</p>;
+  if (chapters.length === 0) return <p className={styles['empty']}>{!inLesson && t('noChapters')}</p>;
   return (
     <>
       <Segments

@@ -119,9 +119,11 @@ export function Narrator({ offer }: NarratorProps): React.JSX.Element {
 
 function SequenceCaption({ sequence }: { readonly sequence: Sequence }): React.JSX.Element {
   const { names, step, caption, result, testId, skip } = sequence;
+  // A lesson has one counter, that of its tasks. The transport still shows the step.
+  const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
   return (
     <div className={styles['narrator']}>
-      <span className={styles['sign']}>{`${step + 1}/${names.length}`}</span>
+      <span className={isInLesson ? 'sr-only' : styles['sign']}>{`${step + 1}/${names.length}`}</span>
       {result && <ResultSign result={result} />}
       <p className={styles['sentence']} aria-live="polite" title={caption} data-testid="narrator" data-step="sequence">
         <span data-testid={testId}>

@@ -9,6 +9,7 @@ import { openInspector } from '../../actions/layout.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import styles from './Rail.module.css';
 import { useFrame } from '../../actions/useFrame.ts';
+import { useLesson } from '#app/lessons/state.ts';
 
 /** The step number of each stage. The controllers' stage has none in the documented flow. */
 const NUMBERS: Readonly<Record<RailStage, string>> = {
@@ -83,6 +84,8 @@ export function Rail(): React.JSX.Element | null {
   const { t } = useTranslation('story');
   const isStory = useWorld((state) => state.level === 'story');
   const rail = useFrame()?.rail;
+  const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
+  const isIdle = isInLesson && !rail?.states.some((state) => state === 'active' || state === 'done' || state === 'failed');
   if (!isStory) return null;
 
   const draw = (stage: RailStage): React.JSX.Element => {
@@ -90,7 +93,7 @@ export function Rail(): React.JSX.Element | null {
     return <Stage stage={stage} state={state} failure={state === 'failed' ? rail?.failure : undefined} />;
   };
   return (
-    <ol className={styles['rail']} aria-label={t('rail')} data-testid="rail" data-diagram>
+    <ol className={styles['rail']} aria-label={t('rail')} data-testid="rail" data-idle={isIdle || undefined} data-diagram>
       {RAIL_STAGES.filter((stage) => stage !== 'plugins').map((stage) => (
         <li key={stage} className={stage === 'run' ? styles['outer'] : undefined}>
           {draw(stage)}

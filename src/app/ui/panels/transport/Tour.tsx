@@ -18,7 +18,7 @@ export function Tour(): React.JSX.Element {
   }, [part]);
   return (
     <div className={styles['narrator']}>
-      <span className={styles['sign']}>{`${index + 1}/${PARTS.length}`}</span>
+      <span className="sr-only">{`${index + 1}/${PARTS.length}`}</span>
       <p className={styles['sentence']} aria-live="polite" data-testid="narrator">
         {t(`tour.${part}`)}
       </p>

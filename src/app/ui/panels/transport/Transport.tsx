@@ -16,6 +16,7 @@ import { ChapterBar, SequenceBar } from './ChapterBar.tsx';
 import { PaceMenu } from './PaceMenu.tsx';
 import { hasNothingToPlay, useMoves } from './useMoves.ts';
 import styles from './Timeline.module.css';
+import { useLesson } from '#app/lessons/state.ts';
 
 /** Below these widths, the fields move into the menu. The deeper levels have two fields, and a story has one. */
 const FIELDS_FROM_PX = { story: 640, deeper: 840 } as const;
@@ -205,9 +206,17 @@ function Clock({ brief }: { readonly brief: boolean }): React.JSX.Element {
   const quiet = useWorld((state) => !state.playing && state.stopped === 'quiet' && state.model.quiet);
   // Real-time playback never skips time.
   const skippedUs = useWorld((state) => (state.playing && state.pace.mode === 'realtime' ? 0 : state.skippedUs));
+  // The deeper levels step by milliseconds.
+  const isStory = useWorld((state) => state.level === 'story');
+  const isCoarse = useLesson(({ lesson }) => lesson !== undefined) && isStory;
+  const exact = formatVirtualTime(nowUs);
   return (
-    <span className={styles['clock']} title={t('clockHint')}>
-      <time data-testid="clock">{formatVirtualTime(nowUs)}</time>
+    <span
+      className={styles['clock']}
+      title={isCoarse ? `${exact} · ${t('clockHint')}` : t('clockHint')}
+      data-coarse={isCoarse || undefined}
+    >
+      <time data-testid="clock">{isCoarse ? exact.split('.')[0] : exact}</time>
       {!brief && (
         <span className={styles['skipped']}>
           {quiet

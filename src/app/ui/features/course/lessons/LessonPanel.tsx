@@ -1,6 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { seedOf } from '#app/lessons/drills/seed.ts';
 import { useOpenedAttempt } from '#app/marking/opened-attempt.ts';
 import { useOpenedRubric } from '#app/marking/opened-rubric.ts';
 import type { Lesson, Task } from '#app/lessons/lesson.ts';
@@ -8,7 +7,6 @@ import { currentRecord } from '#app/lessons/progress.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { firstPanelOf, toolsOf } from '#app/lessons/tools.ts';
 import { RESULT_STEP, showPictureStep, useIsDecisionAhead, useScheduling } from '#app/state/scheduling.ts';
-import { Button } from '#app/ui/kit/Button.tsx';
 import { Icon } from '#app/ui/kit/Icon.tsx';
 import { lazyComponent } from '#app/ui/kit/lazy.tsx';
 import { usePreferences } from '#app/ui/kit/preferences.ts';
@@ -23,6 +21,8 @@ import { showLessonView } from '#app/ui/actions/lesson-view.ts';
 import { useWorld } from '#app/state/store.ts';
 import { LessonHeader } from './LessonHeader.tsx';
 import { Words } from './Words.tsx';
+import { MainButton } from './main-button/MainButton.tsx';
+import { useFileAction } from './main-button/useFileAction.ts';
 
 const LessonEnd = lazyComponent(async () => (await import('./LessonEnd.tsx')).LessonEnd);
 const EarlierTask = lazyComponent(async () => (await import('./Notes.tsx')).EarlierTask, { preload: false });
@@ -58,9 +58,7 @@ function Learned({ task, chosen }: { readonly task: Task; readonly chosen: numbe
         {option?.because && <Words text={option.because} />}
         {isAhead ? t('decisionAhead') : task.learned ? <Words text={task.learned} /> : !option && t('done')}
       </p>
-      <Button look="primary" data-testid="lesson-next" onClick={goOn}>
-        {t('next')}
-      </Button>
+      <MainButton label={t('next')} testId="lesson-next" run={goOn} />
     </div>
   );
 }
@@ -103,10 +101,11 @@ export function LessonScene(): null {
   const task = useLesson(({ at }) => lesson?.tasks[at]);
   const isPrepared = useLesson(({ at }) => at >= 0);
   useTaskTab(lesson, task);
+  useFileAction();
   useEffect(() => {
     if (!lesson) return;
     // A drill has no files, so the work is done in the terminal.
-    useLayout.setState({ tool: lesson.files.length > 0 ? 'editor' : 'terminal', isToolWide: seedOf(lesson.id) !== undefined });
+    useLayout.setState({ tool: lesson.files.length > 0 ? 'editor' : 'terminal' });
   }, [lesson]);
   useEffect(() => {
     if (lesson && task) showTaskTools(toolsOf(task, lesson));

@@ -11,6 +11,7 @@ import { Button } from '#app/ui/kit/Button.tsx';
 import { FeedbackText, LookReminder, UnappliedNote, useIsLost } from './Feedback.tsx';
 import styles from './Lessons.module.css';
 import { Words } from './Words.tsx';
+import { InTaskBar } from '#app/ui/diagram/InTaskBar.tsx';
 
 function Hints(): React.JSX.Element {
   const { t } = useTranslation('lessons');
@@ -28,7 +29,7 @@ function Hints(): React.JSX.Element {
 }
 
 /** Offers the solution only after the hints, so that learners can still work it out themselves. */
-export function TaskHelp({ task }: { readonly task: Task }): React.JSX.Element {
+export function TaskHelp({ task, mainButton }: { readonly task: Task; readonly mainButton: React.ReactNode }): React.JSX.Element {
   const { t } = useTranslation('lessons');
   const { hinted, hasMoreHints, feedback, isBusy } = useLesson();
   // After a reload, the task is shown while the cluster is still being replayed.
@@ -39,7 +40,7 @@ export function TaskHelp({ task }: { readonly task: Task }): React.JSX.Element {
     task.kind === 'deed' && (task.solution.length > 0 || hasCondition(task.goal, 'answer') || feedback?.state === 'missed');
   const canSolve = !useIsHidden('solution') && hasSolution && !hasHint;
   const button = (testId: string, label: string, act: () => Promise<void>): React.JSX.Element => (
-    <Button look="outlined" unavailable={isBusy || !isReady} data-testid={testId} onClick={() => void act().catch(reportFailure)}>
+    <Button unavailable={isBusy || !isReady} data-testid={testId} onClick={() => void act().catch(reportFailure)}>
       {label}
     </Button>
   );
@@ -48,14 +49,15 @@ export function TaskHelp({ task }: { readonly task: Task }): React.JSX.Element {
       {hinted && <Hints />}
       {task.kind === 'deed' && <FeedbackText task={task} isLost={isLost} />}
       {task.kind === 'look' && <LookReminder task={task} />}
-      {(hasHint || task.kind === 'deed') && (
-        <div className={styles['help']}>
+      <div className={styles['help']}>
+        {mainButton}
+        <InTaskBar slot="help">
           {hasHint && button('lesson-hint', t(hinted ? 'anotherHint' : 'hint'), askHint)}
           {canSolve && button('lesson-show', t('show'), showSolution)}
           {isLost && button('lesson-missed-restart', t('restart.label'), restartTask)}
-          {task.kind === 'deed' && <UnappliedNote task={task} />}
-        </div>
-      )}
+        </InTaskBar>
+        {task.kind === 'deed' && <UnappliedNote task={task} />}
+      </div>
       {isBusy && <p className={styles['aside']}>{t('restart.working')}</p>}
     </>
   );

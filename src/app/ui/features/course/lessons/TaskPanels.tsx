@@ -1,8 +1,8 @@
 // The controls below a task: options, the answer box and predictions.
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hasCondition } from '#app/lessons/goals/goal.ts';
-import type { Choice, Option, Prediction, Task } from '#app/lessons/lesson.ts';
+import type { Choice, Lesson, Option, Prediction, Task } from '#app/lessons/lesson.ts';
 import { choose, giveAnswer, watchOutcome } from '#app/lessons/player.ts';
 import { predict } from '#app/lessons/predictions.ts';
 import { hasTakenOtherSteps } from '#app/lessons/progress.ts';
@@ -15,6 +15,8 @@ import styles from './Lessons.module.css';
 import { TaskHelp } from './TaskHelp.tsx';
 import { usePointing } from './pointing.ts';
 import { Words } from './Words.tsx';
+import { MainButton } from './main-button/MainButton.tsx';
+import { TaskButton } from './main-button/TaskButton.tsx';
 
 interface OptionsProps {
   readonly choice: Choice;
@@ -60,33 +62,51 @@ export function Ask({ asked }: { readonly asked: Task | Prediction }): React.JSX
   );
 }
 
-function AnswerBox(): React.JSX.Element {
+/** The box for a typed answer. The main button checks it. */
+function AnswerControls({ lesson, task }: { readonly lesson: Lesson; readonly task: Task }): React.JSX.Element {
   const { t } = useTranslation('lessons');
+  const field = useRef<HTMLInputElement>(null);
   const [answer, setAnswer] = useState('');
+  const [checked, setChecked] = useState('');
   const wrongAnswer = useLesson((state) => state.wrongAnswer);
+  const isEmpty = answer.trim() === '';
+
+  const check = (): void => {
+    if (isEmpty) return field.current?.focus();
+    setChecked(answer);
+    giveAnswer(answer).catch(reportFailure);
+  };
+  const action = {
+    label: t(isEmpty ? 'main.answer' : 'checkAnswer'),
+    testId: 'lesson-check',
+    run: check,
+    isDue: !isEmpty && answer !== checked,
+  };
+
   return (
-    <form
-      className={styles['help']}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (answer.trim() !== '') giveAnswer(answer).catch(reportFailure);
-      }}
-    >
-      <input
-        aria-label={t('yourAnswer')}
-        placeholder={t('yourAnswer')}
-        maxLength={500}
-        autoCapitalize="off"
-        spellCheck={false}
-        data-testid="lesson-answer"
-        value={answer}
-        onChange={(event) => setAnswer(event.target.value)}
-      />
-      <Button look="outlined" type="submit" data-testid="lesson-check">
-        {t('checkAnswer')}
-      </Button>
-      {wrongAnswer !== undefined && <p>{t('wrongAnswer', { answer: wrongAnswer })}</p>}
-    </form>
+    <>
+      <form
+        className={styles['help']}
+        onSubmit={(event) => {
+          event.preventDefault();
+          check();
+        }}
+      >
+        <input
+          ref={field}
+          aria-label={t('yourAnswer')}
+          placeholder={t('yourAnswer')}
+          maxLength={500}
+          autoCapitalize="off"
+          spellCheck={false}
+          data-testid="lesson-answer"
+          value={answer}
+          onChange={(event) => setAnswer(event.target.value)}
+        />
+        {wrongAnswer !== undefined && <p>{t('wrongAnswer', { answer: wrongAnswer })}</p>}
+      </form>
+      <TaskHelp task={task} mainButton={<TaskButton lesson={lesson} task={task} answer={action} />} />
+    </>
   );
 }
 
@@ -94,13 +114,15 @@ function AnswerBox(): React.JSX.Element {
 export function TaskControls({ task }: { readonly task: Task }): React.JSX.Element {
   const { t } = useTranslation('lessons');
   const chosen = useLesson((state) => state.chosen);
+  const lesson = useLesson((state) => state.lesson);
+  if (lesson && task.kind === 'deed' && hasCondition(task.goal, 'answer')) return <AnswerControls lesson={lesson} task={task} />;
+
   const option = task.kind === 'question' ? task.options[chosen ?? -1] : undefined;
   return (
     <>
       {task.kind === 'question' && <LessonOptions choice={task} chosen={chosen} testId="lesson-option" onChoose={choose} />}
       {option && <p>{option.because ? <Words text={option.because} /> : t('wrongOption')}</p>}
-      {task.kind === 'deed' && hasCondition(task.goal, 'answer') && <AnswerBox />}
-      <TaskHelp task={task} />
+      <TaskHelp task={task} mainButton={lesson && <TaskButton lesson={lesson} task={task} />} />
     </>
   );
 }
@@ -148,12 +170,11 @@ export function PredictionPanel({ prediction, chosen }: { readonly prediction: P
         <Ask asked={prediction} />
       </p>
       {(isOpening || !option) && <LessonOptions choice={prediction} chosen={chosen} testId="lesson-predict" onChoose={predict} />}
+      {!option && <MainButton label={t('main.choose')} testId="lesson-no-answer" />}
       {option && (
         <div className={styles['learned']}>
           {!isOpening && <Verdict option={option} options={prediction.options} />}
-          <Button look="primary" data-testid="lesson-watch" onClick={watchOutcome}>
-            {t(isOpening ? 'findOut' : 'watch')}
-          </Button>
+          <MainButton label={t(isOpening ? 'findOut' : 'watch')} testId="lesson-watch" run={watchOutcome} />
         </div>
       )}
     </>

@@ -3,24 +3,16 @@ import { Children, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import Markdown, { type Components } from 'react-markdown';
 import type { Text } from '#app/lessons/lesson.ts';
-import { useIsHidden, useLesson } from '#app/lessons/state.ts';
+import { useIsHidden } from '#app/lessons/state.ts';
 import { OPENABLE, PROMPT, RUNNABLE } from '#app/lessons/tools.ts';
 import { resolveLink } from '#lib/base/web-address.ts';
 import { openInBrowser } from '#app/ui/actions/browser.ts';
-import { isWatchingBrowser, showTerminal } from '#app/ui/actions/layout.ts';
+import { runLessonCommand } from '#app/ui/actions/lesson-command.ts';
 import { Glossed } from '#app/ui/kit/Glossed.tsx';
 import { Icon } from '#app/ui/kit/Icon.tsx';
 import { usePreferences } from '#app/ui/kit/preferences.ts';
 import { Unbroken } from '#app/ui/kit/Unbroken.tsx';
 import styles from './Lessons.module.css';
-
-/** Runs a lesson's command. Unless the lesson is built in, the command can read only the lesson's files and cannot write any. */
-async function runInTerminal(command: string): Promise<void> {
-  const { lesson } = useLesson.getState();
-  if (!isWatchingBrowser()) showTerminal(true);
-  const { start } = await import('#app/ui/actions/terminal/session.ts');
-  start(command, lesson?.builtIn ? undefined : (lesson?.files.map(({ name }) => name) ?? []));
-}
 
 interface Parent {
   readonly children?: ReactNode;
@@ -51,7 +43,7 @@ function Code({ children }: Parent): React.JSX.Element {
       </code>
     );
   return (
-    <button type="button" className={styles['command']} title={t('run')} onClick={() => void runInTerminal(text)}>
+    <button type="button" className={styles['command']} title={t('run')} onClick={() => void runLessonCommand(text)}>
       <Icon name="play" />
       <Unbroken text={text} />
     </button>

@@ -8,6 +8,7 @@ import type { RequestDraft } from '#app/scenes/explorers/http.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
 import styles from './Explorers.module.css';
 import { UrlParts } from './UrlParts.tsx';
+import { API_FORM_ID } from '#app/ui/actions/layout.ts';
 
 type ExampleName = keyof typeof EXAMPLES;
 const EXAMPLE_NAMES = Object.keys(EXAMPLES) as readonly ExampleName[];
@@ -29,7 +30,7 @@ export function RequestForm({ onSend }: { readonly onSend: () => void }): React.
     if (!problem) onSend();
   };
   return (
-    <form ref={form} className={styles['form']} data-control onSubmit={submit}>
+    <form ref={form} id={API_FORM_ID} className={styles['form']} data-control onSubmit={submit}>
       <Sender draft={draft} />
       <div className={styles['row']}>
         <select

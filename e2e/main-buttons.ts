@@ -1,0 +1,148 @@
+/** Finishes a lesson as a student who presses only the main button, writes what the task asks for, and chooses answers. */
+import type { Locator, Page } from '@playwright/test';
+import { conditionsOf } from '#app/lessons/goals/goal.ts';
+import { type ActionTask, type Choice, type Lesson, type Task, filesAfter, filesBefore, writtenFiles } from '#app/lessons/lesson.ts';
+import { type TaskAction, taskActions } from '#app/lessons/main-button/task-actions.ts';
+import type { FileText } from '#protocol/index.ts';
+import { expect } from './support.ts';
+import { writeFile } from './world.ts';
+
+const LINES_MIN = 15;
+
+/** Measures the screen. It runs in the page. A button is prominent if it is the main one, or has that one's colour. */
+function measure() {
+  const find = (selector: string): HTMLElement | null => document.querySelector(selector);
+  const sample = document.body.appendChild(document.createElement('i'));
+  sample.style.color = 'var(--ink)';
+  const ink = getComputedStyle(sample).color;
+  sample.remove();
+
+  const prominent = [...document.querySelectorAll('button:not([aria-current], [aria-pressed], [role])')]
+    .filter((button) => button.checkVisibility({ visibilityProperty: true, opacityProperty: true }))
+    .filter(
+      (button) =>
+        button.matches('[data-main]') || (getComputedStyle(button).backgroundColor === ink && button.getAnimations().length === 0),
+    );
+  const picture = find('#view-panel')?.getBoundingClientRect();
+  const task = find('#panel-lesson');
+
+  return {
+    prominent: prominent.map((button) => button.textContent),
+    columns: [task?.offsetWidth, picture?.left, picture?.width].join(),
+    hiddenTaskPx: (task?.scrollHeight ?? 0) - (task?.clientHeight ?? 0),
+    lines: (find('[data-testid=monaco-editor]')?.clientHeight ?? 0) / (find('.view-line')?.clientHeight ?? Infinity),
+  };
+}
+
+export class Student {
+  private readonly page: Page;
+  private readonly lesson: Lesson;
+  private columns: string | undefined;
+
+  constructor(page: Page, lesson: Lesson) {
+    this.page = page;
+    this.lesson = lesson;
+  }
+
+  private main(...testIds: readonly string[]): Locator {
+    return this.page.locator(testIds.map((id) => `[data-main][data-testid=${id}]`).join());
+  }
+
+  /** Waits until the main button is one of these, and checks the screen. */
+  private async expectMain(...testIds: readonly string[]): Promise<void> {
+    await this.main(...testIds).waitFor();
+    const { prominent, columns } = await this.page.evaluate(measure);
+    this.columns ??= columns;
+    expect(prominent).toHaveLength(1);
+    expect(columns).toBe(this.columns);
+  }
+
+  async press(...testIds: readonly string[]): Promise<void> {
+    await this.expectMain(...testIds);
+    await this.main(...testIds).click();
+  }
+
+  /** Expects the whole task and fifteen lines of the file on screen. */
+  async expectRoom(): Promise<void> {
+    const { lines, hiddenTaskPx } = await this.page.evaluate(measure);
+    expect.soft(lines).toBeGreaterThanOrEqual(LINES_MIN);
+    expect.soft(hiddenTaskPx).toBe(0);
+  }
+
+  private async choose({ options }: Choice, testId: string): Promise<void> {
+    await this.expectMain('lesson-no-answer');
+    await this.page.getByTestId(`${testId}-${options.findIndex(({ right }) => right)}`).click();
+  }
+
+  private async predict(task: Task, isOpening: boolean): Promise<void> {
+    const predictions = task.kind === 'deed' ? task.predictions : [];
+    for (const prediction of predictions.filter(({ before }) => (before === undefined) === isOpening)) {
+      await this.choose(prediction, 'lesson-predict');
+      await this.press('lesson-watch');
+    }
+  }
+
+  private async type(command: string): Promise<void> {
+    await this.page.getByTestId('terminal-input').fill(command);
+    await this.press('lesson-submit');
+  }
+
+  private async write({ text }: FileText): Promise<void> {
+    await this.expectMain('lesson-open-file', 'apply', 'build-image');
+    if (await this.main('lesson-open-file').isVisible()) await this.press('lesson-open-file');
+    await writeFile(this.page, text);
+    await this.expectRoom();
+  }
+
+  private async perform(action: TaskAction, files: readonly FileText[]): Promise<void> {
+    const written = action.act ? writtenFiles(action.act, files) : [];
+    for (const file of written) if (!files.some(({ text }) => text === file.text)) await this.write(file);
+
+    switch (action.kind) {
+      case 'apply':
+        return this.press('apply', 'lesson-apply');
+      case 'run':
+        return this.press('lesson-run', 'build-image');
+      case 'open':
+        return this.press('lesson-open');
+      case 'input':
+        return this.press('lesson-visitors');
+      case 'type':
+        await this.press('lesson-type');
+        return this.type(action.command);
+    }
+  }
+
+  private async answer({ goal }: ActionTask): Promise<void> {
+    const answer = conditionsOf(goal).find((each) => each.answer)?.answer;
+    if (!answer) return;
+
+    await this.expectMain('lesson-check');
+    let text = String([answer.is].flat()[0]);
+    if (answer.from !== undefined) {
+      await this.type(answer.from);
+      text = await this.page.getByTestId('terminal-entry').filter({ hasText: answer.from }).locator('pre').last().innerText();
+    }
+
+    await this.page.getByTestId('lesson-answer').fill(text);
+    await this.press('lesson-check');
+  }
+
+  async finishTask(task: Task): Promise<void> {
+    await this.page.locator('[data-main]').waitFor();
+    await this.predict(task, true);
+    if (await this.main('lesson-trials').isVisible()) await this.press('lesson-trials');
+
+    let files = filesBefore(this.lesson, this.lesson.tasks.indexOf(task));
+    for (const action of taskActions(task, this.lesson)) {
+      await this.perform(action, files);
+      if (action.act) files = filesAfter(files, action.act);
+    }
+
+    await this.predict(task, false);
+    if (task.kind === 'look') await this.press('lesson-look');
+    else if (task.kind === 'question') await this.choose(task, 'lesson-option');
+    else await this.answer(task);
+    await this.press('lesson-next');
+  }
+}

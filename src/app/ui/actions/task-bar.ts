@@ -1,0 +1,26 @@
+// The state that the lesson, the editor and the terminal share for the row of buttons below a lesson's tools.
+import { create } from 'zustand';
+
+export type TaskBarSlot = 'main' | 'file' | 'help';
+
+/** The places in the row. A phone has none, and shows each button in its own panel. */
+export const useTaskBarSlots = create<Partial<Record<TaskBarSlot, HTMLElement | null>>>()(() => ({}));
+
+export interface ButtonAction {
+  readonly label: string;
+  readonly hint?: string;
+  readonly testId?: string;
+  /** Without it, the button is disabled. */
+  readonly run?: () => void;
+}
+
+interface TaskBarState {
+  /** The lesson's command for the open file. It replaces the editor's own. */
+  readonly fileAction: ButtonAction | undefined;
+  /** Whether the editor's button is the main one. */
+  readonly isFileMain: boolean;
+  /** Runs the line at the terminal's prompt, if there is one. */
+  readonly submitLine: (() => void) | undefined;
+}
+
+export const useTaskBar = create<TaskBarState>()(() => ({ fileAction: undefined, isFileMain: false, submitLine: undefined }));

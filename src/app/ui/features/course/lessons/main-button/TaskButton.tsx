@@ -1,0 +1,114 @@
+// Chooses the main button of an unsolved task.
+import { useLayoutEffect, useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { hasCondition } from '#app/lessons/goals/goal.ts';
+import { type Lesson, type Task, writtenFiles } from '#app/lessons/lesson.ts';
+import { actionToRepeat, nextAction } from '#app/lessons/main-button/next-action.ts';
+import { type TaskAction, needsEdit, taskActions } from '#app/lessons/main-button/task-actions.ts';
+import { useIsHidden, useLesson } from '#app/lessons/state.ts';
+import type { Tool } from '#app/lessons/tools.ts';
+import { type WorldState, useWorld, world } from '#app/state/store.ts';
+import { useViews } from '#app/state/views.ts';
+import { activeFile, useFiles } from '#app/ui/actions/files/files.ts';
+import { areToolsCovered, useLayout } from '#app/ui/actions/layout.ts';
+import { type ButtonAction, useTaskBar } from '#app/ui/actions/task-bar.ts';
+import { offerTrials } from '#app/ui/actions/trials/offer.ts';
+import { useTabbed } from '#app/ui/kit/screen.ts';
+import { actionButton, lookButton, openFileButton } from './buttons.ts';
+import { MainButton } from './MainButton.tsx';
+import { useTaskWork } from './useTaskWork.ts';
+
+interface TaskButtonProps {
+  readonly lesson: Lesson;
+  readonly task: Task;
+  /** The action of the task's answer box. It is due while the box has a text that has not been checked. */
+  readonly answer?: ButtonAction & { readonly isDue: boolean };
+}
+
+function useShownTool(): Tool | undefined {
+  const isTabbed = useTabbed();
+  const hasEditor = !useIsHidden('editor');
+  return useLayout((state) => {
+    if (isTabbed) return state.tab === 'view' ? undefined : state.tab;
+    if (areToolsCovered(state)) return undefined;
+    return state.tool === 'editor' && !hasEditor ? 'terminal' : state.tool;
+  });
+}
+
+/** Returns the first action with a file that the student has edited since a command last read it. */
+function useEditedAction(actions: readonly TaskAction[], lesson: Lesson): TaskAction | undefined {
+  const inputs = useWorld(({ model }) => model.inputs);
+  return useFiles(({ files }) => {
+    const sent = [...lesson.files, ...inputs.flatMap(({ input }) => (input.type === 'kubectl' ? input.files : []))];
+    const isEdited = ({ name }: { readonly name: string }): boolean =>
+      files.some((file) => file.name === name && file.text !== sent.findLast((each) => each.name === name)?.text);
+    return actions.find(({ kind, act }) => kind !== 'type' && act && writtenFiles(act, lesson.files).some(isEdited));
+  });
+}
+
+/** Whether the result of the last action is still to come. Visitors and playback by the clock have no end to wait for. */
+function playbackOf({ playing, pace, held, stopped, frame, model }: WorldState): 'playing' | 'paused' | undefined {
+  if (playing) return pace.mode === 'beats' && model.inputs.at(-1)?.input.type !== 'visitors' ? 'playing' : undefined;
+
+  const isInterrupted = held && stopped === 'asked' && !model.quiet && !frame?.result;
+  return isInterrupted || model.position < model.endPosition ? 'paused' : undefined;
+}
+
+/** Returns the main button, or `editor` if that is the editor's own. */
+function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction | 'editor' {
+  const { t } = useTranslation('lessons');
+  const actions = useMemo(() => taskActions(task, lesson), [task, lesson]);
+  const work = useTaskWork(lesson);
+  const edited = useEditedAction(actions, lesson);
+  const playback = useWorld(playbackOf);
+  const needsTime = useLesson(({ feedback }) => feedback?.state === 'waiting');
+  const tool = useShownTool();
+  const openName = useFiles((state) => activeFile(state)?.name);
+  const { submitLine, fileAction } = useTaskBar();
+  const areTrialsShown = useViews(({ main, appPicture }) => main === 'apps' && appPicture === 'trials');
+
+  const buttonFor = (action: TaskAction): ButtonAction | 'editor' => {
+    if (tool === 'editor' && action.kind === 'run' && action.command === fileAction?.hint) return 'editor';
+    if (action.kind !== 'apply') return actionButton(action, t);
+    if (tool === 'editor' && action.file === openName) return 'editor';
+    return action !== edited && action.act && needsEdit(action.act, lesson) ? openFileButton(action.file, t) : actionButton(action, t);
+  };
+  const play = { label: t('main.play'), testId: 'lesson-play', run: () => world.play() };
+  const pause = { label: t('main.pause'), testId: 'lesson-pause', run: () => world.pause() };
+  const next = nextAction(actions, work);
+
+  // Text that the student has just written goes first, unless the task needs something else before it.
+  if (answer?.isDue) return answer;
+  if (submitLine && tool === 'terminal') return { label: t('main.submit'), testId: 'lesson-submit', run: submitLine };
+  if (edited && !(next?.act && actions.indexOf(next) < actions.indexOf(edited))) return buttonFor(edited);
+
+  if (task.kind === 'deed' && (work.inputs.length > 0 || actions.length === 0)) {
+    if (playback === 'playing') return pause;
+    if (playback === 'paused' || needsTime) return play;
+  }
+
+  // The student works in a file of their own, or in that of `kubectl edit`.
+  const isOwnFile = openName !== undefined && !lesson.files.some(({ name }) => name === openName);
+  if (task.kind === 'deed' && tool === 'editor' && isOwnFile) return 'editor';
+  if (next) return buttonFor(next);
+  if (task.kind === 'look') return lookButton(task, t);
+
+  const asksAboutTrials = actions.length === 0 && lesson.tasks.some((each) => each.kind === 'deed' && hasCondition(each.goal, 'trials'));
+  if (asksAboutTrials && !areTrialsShown) return { label: t('main.trials'), testId: 'lesson-trials', run: offerTrials };
+  if (task.kind === 'question') return { label: t('main.choose'), testId: 'lesson-no-answer' };
+
+  const repeated = actionToRepeat(actions);
+  return answer ?? (repeated ? buttonFor(repeated) : play);
+}
+
+export function TaskButton(props: TaskButtonProps): React.ReactNode {
+  const action = useMainAction(props);
+  const isFileMain = action === 'editor';
+
+  useLayoutEffect(() => {
+    useTaskBar.setState({ isFileMain });
+    return () => useTaskBar.setState({ isFileMain: false });
+  }, [isFileMain]);
+
+  return !isFileMain && <MainButton {...action} />;
+}
