@@ -120,7 +120,7 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
   });
 
   await test.step('a command in the task opens the terminal, and others are typed', async () => {
-    await page.getByTestId('lesson').getByRole('button', { name: 'kubectl describe pod hello' }).tap();
+    await page.getByTestId('lesson').getByRole('button', { name: 'kubectl describe pod hello', exact: true }).tap();
     await expect(page.getByTestId('terminal-log')).toContainText('Started');
     await expect(page.getByTestId('terminal-log')).toBeVisible();
     await expectFitsFingers(page);

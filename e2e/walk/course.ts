@@ -28,7 +28,7 @@ export const WALK_IDS: readonly string[] = [...LESSON_IDS, ...DEMO_IDS];
 /** Playwright's errors list every retry. The first one has the reason. */
 const ERROR_LINES_MAX = 10;
 
-function readLesson(id: string): Lesson {
+export function readLesson(id: string): Lesson {
   return parseLesson(readFileSync(new URL(`../../src/app/lessons/content/${id}.yaml`, import.meta.url), 'utf8'), { builtIn: true });
 }
 
