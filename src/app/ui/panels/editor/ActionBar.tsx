@@ -89,6 +89,14 @@ function ApplyMenu({ targets, hasPlan, hasManifest, onDiff }: ApplyMenuProps): R
   );
 }
 
+/** Says what a command is waiting for. */
+function Status({ isOnlyForDownload = false }: { readonly isOnlyForDownload?: boolean }): React.JSX.Element {
+  const { t } = useTranslation('editor');
+  const downloading = useWorld((state) => state.downloading);
+  const isShown = useAnswers(({ pending }) => pending !== undefined) && (downloading || !isOnlyForDownload);
+  return <output className={styles['status']}>{isShown && t(downloading ? 'queued' : 'working')}</output>;
+}
+
 type Action = keyof typeof TEST_IDS;
 
 /** The open file's button in a lesson. It stands out only while it is the task's next step. */
@@ -97,19 +105,20 @@ function TaskFileButton({ action, label }: { readonly action: Action; readonly l
   const connected = usePorts((ports) => ports.editor !== undefined);
   const { fileAction, isFileMain } = useTaskBar();
   const name = useFiles((state) => activeFile(state)?.name);
-return (        <Button
-          look={isFileMain ? 'primary' : 'quiet'}
-          className={styles['project']}
-          data-main={isFileMain || undefined}
-          data-testid={fileAction?.testId ?? TEST_IDS[action]}
-          unavailable={!connected || name === undefined}
-          hint={connected ? (fileAction?.hint ?? t(`${label}Title`)) : t('notConnected')}
-          // The second click of a double click on Next lands here.
-          onClick={({ detail: clickCount }) => clickCount <= 1 && void applyFile(false)}
-        >
-          <span>{fileAction?.label ?? (isFileMain && label === 'apply' ? t('applyFolder', { folder: name }) : t(label))}</span>
-        </Button>
-);
+  return (
+    <Button
+      look={isFileMain ? 'primary' : 'quiet'}
+      className={styles['project']}
+      data-main={isFileMain || undefined}
+      data-testid={fileAction?.testId ?? TEST_IDS[action]}
+      unavailable={!connected || name === undefined}
+      hint={connected ? (fileAction?.hint ?? t(`${label}Title`)) : t('notConnected')}
+      // The second click of a double click on Next lands here.
+      onClick={({ detail: clickCount }) => clickCount <= 1 && void applyFile(false)}
+    >
+      <span>{fileAction?.label ?? (isFileMain && label === 'apply' ? t('applyFolder', { folder: name }) : t(label))}</span>
+    </Button>
+  );
 }
 
 interface ActionBarProps {
@@ -121,8 +130,6 @@ interface ActionBarProps {
 function FileButtons({ isChart, onDiff }: ActionBarProps): React.JSX.Element {
   const { t } = useTranslation('editor');
   const connected = usePorts((ports) => ports.editor !== undefined);
-  const pending = useAnswers((state) => state.pending);
-  const downloading = useWorld((state) => state.downloading);
   const presenter = usePreferences((state) => state.presenter);
   const isNewcomer = useIsNewcomer();
   const hint = (words: string): string => (connected ? words : t('notConnected'));
@@ -138,16 +145,16 @@ function FileButtons({ isChart, onDiff }: ActionBarProps): React.JSX.Element {
   const label = isEdit ? 'saveEdit' : action;
   const hasManifest = action === 'apply' && (isManifest || !(target || hasPlan));
 
-  const { fileAction, isFileMain } = useTaskBar();
+  const isLessons = useTaskBar(({ fileAction, isFileMain }) => fileAction !== undefined || isFileMain);
   const isInTask = useLesson(hasMainButton);
   const menu = (hasManifest || target) && <ApplyMenu targets={targets} hasPlan={hasPlan} hasManifest={hasManifest} onDiff={onDiff} />;
 
-  if (fileAction || isFileMain || (isInTask && !isChart && !target))
+  if (isLessons || (isInTask && !isChart && !target))
     return (
       <>
-<TaskFileButton action={action} label={label} />
+        <TaskFileButton action={action} label={label} />
         {!isChart && menu}
-        {downloading && <output className={styles['status']}>{pending !== undefined && t('queued')}</output>}
+        <Status isOnlyForDownload />
       </>
     );
 
@@ -185,7 +192,7 @@ function FileButtons({ isChart, onDiff }: ActionBarProps): React.JSX.Element {
         </Button>
       )}
       {menu}
-      <output className={styles['status']}>{pending !== undefined && t(downloading ? 'queued' : 'working')}</output>
+      <Status />
     </>
   );
 }

@@ -9,6 +9,7 @@ import { useIsHidden, useLesson } from '#app/lessons/state.ts';
 import type { Tool } from '#app/lessons/tools.ts';
 import { type WorldState, useWorld, world } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
+import { isQuiet } from '#protocol/index.ts';
 import { activeFile, useFiles } from '#app/ui/actions/files/files.ts';
 import { areToolsCovered, useLayout } from '#app/ui/actions/layout.ts';
 import { type ButtonAction, useTaskBar } from '#app/ui/actions/task-bar.ts';
@@ -74,7 +75,7 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
     return action !== edited && action.act && needsEdit(action.act, lesson) ? openFileButton(action.file, t) : actionButton(action, t);
   };
   const play = { label: t('main.play'), testId: 'lesson-play', run: () => world.play() };
-  const pause = { label: t('main.pause'), testId: 'lesson-pause', run: () => world.pause() };
+  const pause = { label: t('main.pause'), testId: 'lesson-play', run: () => world.pause() };
   const next = nextAction(actions, work);
 
   // Text that the student has just written goes first, unless the task needs something else before it.
@@ -82,7 +83,8 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
   if (submitLine && tool === 'terminal') return { label: t('main.submit'), testId: 'lesson-submit', run: submitLine };
   if (edited && !(next?.act && actions.indexOf(next) < actions.indexOf(edited))) return buttonFor(edited);
 
-  if (task.kind === 'deed' && (work.inputs.length > 0 || actions.length === 0)) {
+  // The next action need not wait for a command that only reads.
+  if (task.kind === 'deed' && (!next || work.inputs.some((input) => !isQuiet(input)))) {
     if (playback === 'playing') return pause;
     if (playback === 'paused' || needsTime) return play;
   }
@@ -110,5 +112,6 @@ export function TaskButton(props: TaskButtonProps): React.ReactNode {
     return () => useTaskBar.setState({ isFileMain: false });
   }, [isFileMain]);
 
-  return !isFileMain && <MainButton {...action} />;
+  // Each action has its own element, so that a click which began on one cannot end on the next.
+  return !isFileMain && <MainButton key={action.testId} {...action} />;
 }
