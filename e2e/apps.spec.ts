@@ -96,7 +96,8 @@ test('the map names each call, goes to its line, keeps its cards in place and op
   await expect(map.locator('[data-setting=APP_1_URL]')).toContainText('app-1:81', SLOW);
   // The findings are those of the cluster at rest.
   await pause(page);
-  await expect(map.getByTestId('call-reason')).toContainText('81', SLOW);
+  await expect(page.getByTestId('file-findings')).toContainText('81', SLOW);
+  await expect(map.getByTestId('call-reason')).toHaveText('Has a problem');
   await expect(map.locator('[data-testid=link][data-state=refused]')).toHaveCount(1);
   await expectAccessible(page, '[data-testid=apps]');
 
@@ -145,7 +146,8 @@ test('a visit and visitors go through the tiers, and the link that fails is mark
   await expect(map.getByTestId('object-Deployment-app-2').locator('[data-testid^="object-Pod-"]')).toHaveCount(0, SLOW);
   await page.getByTestId('browser-reload').click();
   await expect(calls.first()).toContainText('No ready pod', SLOW);
-  await expect(page.getByTestId('browser-diagnosis')).toContainText('The visit reached app-0, but app-2 has no ready pod');
+  await expect(page.getByTestId('narrator')).toContainText('The visit reached app-0, but app-2 has no ready pod', SLOW);
+  await expect(page.getByTestId('browser-notes')).not.toContainText('The visit reached');
   await expect(map.getByTestId('link-failure')).toHaveText('no ready pod', SLOW);
   await expectAccessible(page, '[data-testid=browser]');
   await expectAccessible(page, '[data-testid=apps]');

@@ -121,6 +121,6 @@ test('the first lesson names the parts, shows only its own file, and plays to th
   await expect(page.getByTestId('file-tab')).toHaveText(['hello.yaml']);
   await setSpeed(page, 'beats 16');
   await page.getByTestId('apply').click();
-  await expect(page.getByTestId('narrator')).toContainText('完成：Pod hello 正在');
+  await expect(page.getByTestId('narrator')).toHaveText(/^Pod hello 正在/);
   await expect(page.getByTestId('lesson-learned')).toBeVisible();
 });

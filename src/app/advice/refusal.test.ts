@@ -26,3 +26,15 @@ test.each([
 ])('%s has a sentence', async (stderr, words) => {
   expect((await explain({ stderr })).sentence).toContain(words);
 });
+
+test.each([
+  ['user', true],
+  ['YWRtaW4=', false],
+])('plain text beside %s in a Secret gets stringData: %s', async (other, isOffered) => {
+  const text = `apiVersion: v1\nkind: Secret\nmetadata:\n  name: db\ndata:\n  user: ${other}\n  password: open-sesame\n`;
+  const problem = { file: 'a.yaml', document: 0, object: 'secret/db', field: '', message: 'illegal base64 data', line: 0, column: 0 };
+  const { place, fix } = await explain({ problems: [problem], files: [{ name: 'a.yaml', text }] });
+
+  expect(place?.line).toBe(5);
+  expect(fix?.kind === 'file' && fix.text).toBe(isOffered && text.replace('\ndata', '\nstringData'));
+});

@@ -1,7 +1,5 @@
 // Explains why a command or a file was refused: one root cause, its place, and its fix.
-import './texts.ts';
-import i18next from 'i18next';
-import { type Translate, reasonText } from '#app/scenes/story/reason-text.ts';
+import { type TextRange, offsetsOf } from '#lib/base/text-range.ts';
 import { type ErrorCode, classifyMessage, findError } from '#lib/kubernetes/messages/classify.ts';
 import { type LocatedObject, locateObjects, splitDocuments } from '#lib/yaml/locate-field.ts';
 import type { FieldProblem, FileText } from '#protocol/index.ts';
@@ -11,7 +9,7 @@ import { adviceAt } from './files/advice.ts';
 import { ensureSchema } from './files/documents.ts';
 import { locateProblems } from './files/locate-problems.ts';
 import { findMistakes, mistakeAt } from './files/mistakes.ts';
-import { REMEDIED, remedyFor } from './remedies.ts';
+import { REMEDIED, explainError, remedyFor } from './remedies.ts';
 
 export type { NameSource };
 
@@ -43,47 +41,56 @@ export interface Refusal {
 }
 
 /** An error that names no object, such as one of syntax, also keeps kubectl from the rest of the file. */
-function refusedObjects(text: string, { document, object }: FieldProblem): readonly RefusedObject[] {
-  const slice = splitDocuments(text)[document];
+function refusedObjects(text: string, range: TextRange, { object }: FieldProblem): readonly RefusedObject[] {
+  const [offset] = offsetsOf(text, range);
+  const slice = splitDocuments(text).findLast(({ start }) => start <= offset);
   const objects = slice ? locateObjects(text.slice(slice.start, object === '' ? undefined : slice.end)) : [];
   return objects.map(({ kind, name, namespace, value }) => ({ kind, name, namespace, value }));
 }
 
-/** Explains the first problem that has a place in a file. */
-async function explainInFiles({ files, problems }: FailedRun): Promise<Pick<Refusal, 'sentence' | 'place' | 'fix' | 'refused'>> {
-  const textOf = (name: string | undefined): string => files.find((file) => file.name === name)?.text ?? '';
-  const withIds = files.map((file) => ({ ...file, id: file.name }));
-  const located = (await locateProblems(withIds, problems)).filter(({ range }) => range !== undefined);
-  const refused = located.flatMap(({ fileId, problem }) => refusedObjects(textOf(fileId), problem));
-  const [first] = located;
-  if (!first?.range || first.fileId === undefined) return { sentence: undefined, place: undefined, fix: undefined, refused };
+type FileAdvice = Pick<Refusal, 'sentence' | 'place' | 'fix'>;
 
-  await ensureSchema();
-  const { fileId: name, range, problem } = first;
-  const text = textOf(name);
-  const advice = mistakeAt(findMistakes(text, true), text, range) ?? adviceAt(text, range, problem.message, problem.field);
+const NO_ADVICE: FileAdvice = { sentence: undefined, place: undefined, fix: undefined };
+const NO_NAMES: NameSource = { runReadOnly: () => Promise.resolve({ stdout: '' }), files: { all: () => [] } };
+
+function adviseOnProblem({ name, text }: FileText, range: TextRange, { message, field }: FieldProblem): FileAdvice {
+  const advice = mistakeAt(findMistakes(text, true), text, range) ?? adviceAt(text, range, message, field);
+  const sentence = advice?.sentence ?? remedyFor(message, field);
+  // Standard input is no file that could be opened.
+  if (name === '-') return { ...NO_ADVICE, sentence };
+
   const line = (advice?.range ?? range).startLine;
-  const fixed = advice?.mended?.();
+  return { sentence, place: { file: name, line }, fix: advice?.mended && { kind: 'file', name, text: advice.mended(), line } };
+}
+
+/** Finds the refused objects. `advise` explains the first problem that has a place in a file, in the language of the moment. */
+export async function examineFiles(
+  files: readonly FileText[],
+  problems: readonly FieldProblem[],
+): Promise<Pick<Refusal, 'refused'> & { readonly advise: () => FileAdvice }> {
+  const withIds = files.map((file) => ({ ...file, id: file.name }));
+  const located = (await locateProblems(withIds, problems)).flatMap(({ fileId, range, problem }) => {
+    const file = files.find(({ name }) => name === fileId);
+    return file && range ? { file, range, problem } : [];
+  });
+
+  const [first] = located;
+  if (first) await ensureSchema();
   return {
-    sentence: advice?.sentence ?? remedyFor(problem.message, problem.field),
-    place: { file: name, line },
-    fix: fixed === undefined ? undefined : { kind: 'file', name, text: fixed, line },
-    refused,
+    refused: located.flatMap(({ file, range, problem }) => refusedObjects(file.text, range, problem)),
+    advise: () => (first ? adviseOnProblem(first.file, first.range, first.problem) : NO_ADVICE),
   };
 }
 
-export async function explainRefusal(run: FailedRun, source: NameSource): Promise<Refusal> {
-  const { typed, stderr } = run;
+export async function explainRefusal({ typed, stderr, files, problems }: FailedRun, source = NO_NAMES): Promise<Refusal> {
   // The output of another program may resemble a message of the cluster by chance.
   const isOfCluster = /\b(?:kubectl|k|helm) (?!exec)/.test(typed);
-  const reason = isOfCluster ? classifyMessage('cluster', stderr) : undefined;
-  const refusal = { typed, stderr, code: (findError(stderr, REMEDIED) ?? reason)?.code, ...(await explainInFiles(run)) };
+  const error = findError(stderr, REMEDIED) ?? (isOfCluster ? classifyMessage('cluster', stderr) : undefined);
+  const { refused, advise } = await examineFiles(files, problems);
+  const refusal = { typed, stderr, code: error?.code, refused, ...advise() };
   if (refusal.sentence !== undefined) return refusal;
 
   const advice = await adviseOnCommand(typed, stderr, source);
-  if (advice?.fixed !== undefined) return { ...refusal, sentence: advice.sentence, fix: { kind: 'command', line: advice.fixed } };
-
-  const why = reason && reason.code !== 'usage' ? reasonText(reason.code, reason.params, i18next.t as Translate) : '';
-  const restated = why === '' ? undefined : i18next.t('remedy.refused', { ns: 'advice', why });
-  return { ...refusal, sentence: advice?.sentence ?? remedyFor(stderr) ?? restated };
+  const sentence = advice?.sentence ?? (isOfCluster ? explainError(stderr) : remedyFor(stderr));
+  return { ...refusal, sentence, fix: advice?.fixed === undefined ? undefined : { kind: 'command', line: advice.fixed } };
 }

@@ -1,7 +1,9 @@
 // Remedies for rejections whose message only says what is wrong.
 import i18next from 'i18next';
 import type en from '#app/i18n/en/advice.ts';
-import { type ErrorCode, findError, subjectOfError } from '#lib/kubernetes/messages/classify.ts';
+import { type Translate, reasonText } from '#app/scenes/story/reason-text.ts';
+import { type ErrorCode, classifyMessage, findError, subjectOfError } from '#lib/kubernetes/messages/classify.ts';
+import { adviceText } from './texts.ts';
 
 /** The text for each error. The first that matches is used. */
 type Remedies = Readonly<Partial<Record<ErrorCode, keyof typeof en.remedy>>>;
@@ -76,7 +78,7 @@ export const REMEDIED = [REMEDIES, JARGON, PLAIN].flatMap((remedies) => Object.k
 function findRemedy(remedies: Remedies, errorMessage: string): string | undefined {
   const error = findError(errorMessage, Object.keys(remedies) as ErrorCode[]);
   const remedy = error && remedies[error.code];
-  return remedy && i18next.t(`remedy.${remedy}`, { ns: 'advice', replace: { ...error.params, what: subjectOfError(error) } });
+  return remedy && adviceText(`remedy.${remedy}`, { replace: { ...error.params, what: subjectOfError(error) } });
 }
 
 export const explainJargon = (errorMessage: string): string | undefined => findRemedy(JARGON, errorMessage);
@@ -86,4 +88,11 @@ export function remedyFor(errorMessage: string, field = ''): string | undefined 
   // kubectl prints the field before the message, and the editor has them apart.
   const printed = `${field}: ${errorMessage}`;
   return findRemedy(REMEDIES, printed) ?? explainJargon(printed) ?? findRemedy(PLAIN, printed);
+}
+
+/** Returns the remedy for an error of kubectl or helm, or else says the error again in the page's words. */
+export function explainError(errorMessage: string, field = ''): string | undefined {
+  const reason = classifyMessage('cluster', field === '' ? errorMessage : `is invalid: ${field}: ${errorMessage}`);
+  const why = reason && reason.code !== 'usage' ? reasonText(reason.code, reason.params, i18next.t as Translate) : '';
+  return remedyFor(errorMessage, field) ?? (why === '' ? undefined : adviceText('remedy.refused', { why }));
 }

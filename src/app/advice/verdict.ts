@@ -1,7 +1,9 @@
 // Joins refusals and findings into root causes.
+import type { Model } from '#app/scenes/model.ts';
+import { formatCommand } from '#app/state/command-line.ts';
 import { isObject } from '#lib/base/is-object.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
-import type { Refusal, RefusedObject } from './refusal.ts';
+import type { FailedRun, Refusal, RefusedObject } from './refusal.ts';
 
 export type RootCause =
   | { readonly kind: 'refusal'; readonly refusal: Refusal; readonly consequences: readonly Finding[] }
@@ -45,15 +47,33 @@ function isAbsenceOf({ kind, name, value }: RefusedObject, report: Finding['symp
   return report !== undefined && MISSING_KINDS[report.code]?.includes(kind) === true && names.includes(name);
 }
 
-function followsFrom({ refused }: Refusal, { subject, symptom, cause }: Finding): boolean {
-  const nearby = refused.filter(({ namespace }) => namespace === undefined || namespace === subject.namespace);
-  return nearby.some((object) => isAbsenceOf(object, symptom) || isAbsenceOf(object, cause));
+/** Returns the refused object whose absence a finding reports. */
+export function refusedObjectOf(
+  refusals: readonly Pick<Refusal, 'refused'>[],
+  { subject, symptom, cause }: Finding,
+): RefusedObject | undefined {
+  return refusals
+    .flatMap(({ refused }) => refused)
+    .filter(({ namespace }) => namespace === undefined || namespace === subject.namespace)
+    .find((object) => isAbsenceOf(object, symptom) || isAbsenceOf(object, cause));
+}
+
+/** Lists the failed commands that still matter: the last one, and those with a refused file that has not been given again. */
+export function openFailures({ inputs, outputs }: Pick<Model, 'inputs' | 'outputs'>): readonly FailedRun[] {
+  return outputs.flatMap(({ inputIndex, exitCode, stderr, problems }) => {
+    const command = inputs[inputIndex]?.input;
+    if (!exitCode || command?.type !== 'kubectl') return [];
+
+    const laterFiles = inputs.slice(inputIndex + 1).flatMap(({ input }) => (input.type === 'kubectl' ? input.files : []));
+    const isOpen = problems.some(({ file }) => !laterFiles.some(({ name }) => name === file));
+    return isOpen || inputIndex === inputs.length - 1 ? { typed: formatCommand(command), stderr, problems, files: command.files } : [];
+  });
 }
 
 /** Refusals come first. A finding joins the refusal that it follows from, as a Service without pods joins its refused Deployment. */
 export function rootCauses(refusals: readonly Refusal[], findings: readonly Finding[]): readonly RootCause[] {
   const following = (refusal: Refusal | undefined): readonly Finding[] =>
-    findings.filter((finding) => refusals.find((each) => followsFrom(each, finding)) === refusal);
+    findings.filter((finding) => refusals.find((each) => refusedObjectOf([each], finding)) === refusal);
 
   return [
     ...refusals.map((refusal): RootCause => ({ kind: 'refusal', refusal, consequences: following(refusal) })),

@@ -1,9 +1,9 @@
 // Suggests an existing name for one that a command has not found.
-import i18next from 'i18next';
 import { nearest } from '#lib/base/spelling.ts';
 import { findError } from '#lib/kubernetes/messages/classify.ts';
 import type { CommandAdvice } from './command-text.ts';
 import type { CommandLine, FileText } from '#protocol/index.ts';
+import { adviceText } from '../texts.ts';
 
 /** The cluster and the files in which advice looks for the name that was meant. */
 export interface NameSource {
@@ -64,11 +64,8 @@ function suggest(found: string, names: readonly string[]): { readonly sentence: 
   const closest = [names, names.toReversed()].flatMap((ordered) => nearest(found, ordered) ?? []);
   const [meant, ...others] = full.length > 0 ? full : new Set(closest);
   if (meant === undefined) return undefined;
-  if (others.length === 0)
-    return { meant, sentence: i18next.t(full.length > 0 ? 'command.shortName' : 'misfit.meant', { ns: 'advice', found, meant }) };
-  return {
-    sentence: i18next.t('command.similarNames', { ns: 'advice', found, meant: [meant, ...others].slice(0, LISTED_MAX).join(', ') }),
-  };
+  if (others.length === 0) return { meant, sentence: adviceText(full.length > 0 ? 'command.shortName' : 'misfit.meant', { found, meant }) };
+  return { sentence: adviceText('command.similarNames', { found, meant: [meant, ...others].slice(0, LISTED_MAX).join(', ') }) };
 }
 
 function kubectlInScopeOf(typed: string, source: NameSource): Lookup['kubectl'] {
@@ -88,7 +85,7 @@ export async function adviseOnKind(typed: string, stderr: string, source: NameSo
   const [meant, ...others] = matches;
   if (meant === undefined) return undefined;
 
-  const sentence = i18next.t('command.noKind', { ns: 'advice', found, meant: matches.join(', ') });
+  const sentence = adviceText('command.noKind', { found, meant: matches.join(', ') });
   const isLastWord = typed.trimEnd().endsWith(` ${found}`) && typed.split(found).length === 2;
   return { sentence, ...(others.length === 0 && isLastWord && { fixed: replaceWord(typed, found, meant) }) };
 }

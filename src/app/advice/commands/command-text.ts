@@ -1,8 +1,8 @@
 // Finds the slips in the text of a command line.
-import i18next from 'i18next';
 import { type LookAlike, appearanceOf, findLookAlikes, findLookAlikesInValue } from '#lib/yaml/look-alikes.ts';
 import { applyEdits, shiftEdit } from '#lib/base/text-edits.ts';
 import { findYamlSlips } from '#lib/yaml/slips.ts';
+import { adviceText } from '../texts.ts';
 
 /** An explanation of a mistake in a command line, in the user's language. */
 export interface CommandAdvice {
@@ -45,11 +45,11 @@ export function adviseOnText(typed: string): CommandAdvice | undefined {
   const prompt = head.match(PROMPT)?.[0].trim();
   const firstOfEachKind = lookAlikes.filter((each) => lookAlikes.find(({ kind }) => kind === each.kind) === each);
   const sentences = [
-    ...(prompt === undefined ? [] : [i18next.t('command.prompt', { ns: 'advice', found: prompt })]),
+    ...(prompt === undefined ? [] : [adviceText('command.prompt', { found: prompt })]),
     ...firstOfEachKind.map(({ kind, start }) =>
-      i18next.t(`command.${kind}`, { ns: 'advice', found: command.charAt(start), word: wordAt(command, start) }),
+      adviceText(`command.${kind}`, { found: command.charAt(start), word: wordAt(command, start) }),
     ),
-    ...slips.map(({ kind, line, found }) => i18next.t(`slip.${kind}`, { ns: 'advice', line, found })),
+    ...slips.map(({ kind, line, found }) => adviceText(`slip.${kind}`, { line, found })),
   ];
   const fixed =
     applyEdits(command, lookAlikes) +

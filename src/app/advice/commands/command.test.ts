@@ -76,7 +76,6 @@ test.each([
   ['docker pull ngnix:1.27', 'Did you mean', 'docker pull nginx:1.27'],
   ['kubectl run typo --image=ngnix', 'If you meant nginx', undefined],
   ['kubectl logs pair', 'Similar names', undefined],
-  ['kubectl apply -f shop.yaml', 'shop.yaml: Line 2', undefined],
   ['kubectl create namespace My_Shop', 'lower-case letters', undefined],
 ])('%j', async (line, says, corrected) => {
   const { sentence, fixed } = await type(line);

@@ -1,13 +1,11 @@
 // Explains a command line's mistake below its real output. A fix is only ever offered, never run.
-import '../texts.ts';
-import i18next from 'i18next';
 import { findJoinedSeparator, findMissingSeparator } from '#lib/kubernetes/missing-separator.ts';
 import { nearest } from '#lib/base/spelling.ts';
-import { findYamlSlips } from '#lib/yaml/slips.ts';
 import { lookUpImage } from '#lib/catalog/images/lookup.ts';
 import { type NameSource, adviseOnKind, adviseOnNames } from './command-names.ts';
 import { type CommandAdvice, adviseOnText } from './command-text.ts';
 import { SERVICE_RANGE_COMMAND, explainJargon, refusedClusterIp } from '../remedies.ts';
+import { adviceText } from '../texts.ts';
 
 const IMAGE =
   /(?:--image[= ]|\bset image .*?\s[\w*][\w-]*=|\bdocker (?:pull|run(?: -[dit]+| --rm| -[\w-]+[= ]\S+)*) )([\w][\w./:@-]*)(?!\S)/;
@@ -20,18 +18,15 @@ function adviseOnImage(typed: string, stderr: string): CommandAdvice | undefined
   const meant = 'suggestion' in image ? image.suggestion : undefined;
   if (meant === undefined) return undefined;
   // Running `create` or `run` again would fail, because the object exists by now.
-  if (match.startsWith('--image')) return { sentence: i18next.t('command.createdImage', { ns: 'advice', found, meant }) };
-  return {
-    sentence: i18next.t('misfit.meant', { ns: 'advice', found, meant }),
-    fixed: typed.replace(match, match.slice(0, -found.length) + meant),
-  };
+  if (match.startsWith('--image')) return { sentence: adviceText('command.createdImage', { found, meant }) };
+  return { sentence: adviceText('misfit.meant', { found, meant }), fixed: typed.replace(match, match.slice(0, -found.length) + meant) };
 }
 
 function adviseOnProgram(typed: string, stderr: string): CommandAdvice | undefined {
   const found = /\S+/.exec(typed)?.[0] ?? '';
   const meant = nearest(found, ['kubectl', 'kubeadm', 'kubelet', 'kubectx', 'docker', 'minikube']);
   if (meant === undefined || meant === found || !stderr.includes(found)) return undefined;
-  return { sentence: i18next.t('misfit.meant', { ns: 'advice', found, meant }), fixed: typed.replace(found, meant) };
+  return { sentence: adviceText('misfit.meant', { found, meant }), fixed: typed.replace(found, meant) };
 }
 
 function adviseOnSeparator(typed: string, stderr: string): CommandAdvice | undefined {
@@ -42,14 +37,14 @@ function adviseOnSeparator(typed: string, stderr: string): CommandAdvice | undef
   const words = args.map(([word]) => word);
   const joined = findJoinedSeparator(words, stderr);
   if (joined !== undefined) {
-    const sentence = i18next.t('command.joinedSeparator', { ns: 'advice', found: joined });
+    const sentence = adviceText('command.joinedSeparator', { found: joined });
     return { sentence, fixed: typed.replace(` --${joined}`, () => ` -- ${joined}`) };
   }
 
   const start = args[findMissingSeparator(words, stderr) ?? -1];
   if (!start) return undefined;
   return {
-    sentence: i18next.t('command.noSeparator', { ns: 'advice', found: start[0] }),
+    sentence: adviceText('command.noSeparator', { found: start[0] }),
     fixed: `${typed.slice(0, start.index)}-- ${typed.slice(start.index)}`,
   };
 }
@@ -60,7 +55,7 @@ const UNQUOTED_SELECTOR = /(?<= (?:-l|--selector)[ =]+)[\w./=,-]+ +(?:in|notin) 
 function adviseOnSelector(typed: string): CommandAdvice | undefined {
   const found = UNQUOTED_SELECTOR.exec(typed)?.[0];
   if (found === undefined) return undefined;
-  return { sentence: i18next.t('command.unquotedSelector', { ns: 'advice', found }), fixed: typed.replace(found, `"${found}"`) };
+  return { sentence: adviceText('command.unquotedSelector', { found }), fixed: typed.replace(found, `"${found}"`) };
 }
 
 /** Matches the file in `kubectl apply web.yaml`. */
@@ -69,25 +64,18 @@ const FILE_WITHOUT_FLAG = /(?<=^\s*(?:kubectl|k) +(?:apply|create|delete|diff|re
 function adviseOnFileFlag(typed: string): CommandAdvice | undefined {
   const found = FILE_WITHOUT_FLAG.exec(typed)?.[0];
   if (found === undefined) return undefined;
-  return { sentence: i18next.t('command.noFileFlag', { ns: 'advice', found }), fixed: typed.replace(FILE_WITHOUT_FLAG, '-f $&') };
+  return { sentence: adviceText('command.noFileFlag', { found }), fixed: typed.replace(FILE_WITHOUT_FLAG, '-f $&') };
 }
 
 /** The API server answers `kubectl scale pod web` with NotFound, as if only the name were wrong. */
 function adviseOnScale(typed: string): CommandAdvice | undefined {
   const found = /^\s*(?:kubectl|k) +scale +(?:--\S+ +)*(pods?|po|services?|svc)[ /]/.exec(typed)?.[1];
-  return found === undefined ? undefined : { sentence: i18next.t('command.notScalable', { ns: 'advice', found }) };
-}
-
-/** The editor offers the fix, because it changes the file. */
-function adviseOnFile(typed: string, { files }: NameSource): CommandAdvice | undefined {
-  const name = /\b(?:apply|create|replace)\b.* -f +(?:\.\/)?(\S+)/.exec(typed)?.[1];
-  const [slip] = findYamlSlips(files.all().find((file) => file.name === name)?.text ?? '');
-  return slip && { sentence: `${name}: ${i18next.t(`slip.${slip.kind}`, { ns: 'advice', line: slip.line, found: slip.found })}` };
+  return found === undefined ? undefined : { sentence: adviceText('command.notScalable', { found }) };
 }
 
 async function withServiceRange(sentence: string, { runReadOnly }: NameSource): Promise<string> {
   const { stdout: range } = await runReadOnly({ args: SERVICE_RANGE_COMMAND, files: [] });
-  return range === '' ? sentence : i18next.t('remedy.withServiceRange', { ns: 'advice', sentence, range });
+  return range === '' ? sentence : adviceText('remedy.withServiceRange', { sentence, range });
 }
 
 export async function adviseOnCommand(typed: string, stderr: string, source: NameSource): Promise<CommandAdvice | undefined> {
@@ -99,8 +87,7 @@ export async function adviseOnCommand(typed: string, stderr: string, source: Nam
     adviseOnFileFlag(typed) ??
     adviseOnScale(typed) ??
     (await adviseOnKind(typed, stderr, source)) ??
-    (await adviseOnNames(typed, stderr, source)) ??
-    adviseOnFile(typed, source);
+    (await adviseOnNames(typed, stderr, source));
   if (advice) return advice;
   const sentence = explainJargon(stderr);
   if (sentence === undefined) return adviseOnImage(typed, stderr);

@@ -3,6 +3,7 @@ import type { TextRange } from '#lib/base/text-range.ts';
 import { clusterIpAdvice } from './cluster-ip.ts';
 import { type Advice, suggestionAt } from './documents.ts';
 import { withHelpfulFix } from './progress.ts';
+import { secretDataAdvice } from './secret-data.ts';
 import { formatSyntaxHint, findSyntaxHint } from './syntax-hints.ts';
 
 /**
@@ -17,7 +18,9 @@ export function adviceAt(
   lines: readonly string[] = text.split('\n'),
 ): Advice | undefined {
   const guess = syntaxAdvice(lines, range, errorMessage) ?? suggestionAt(text, range, field);
-  return clusterIpAdvice(text, range, errorMessage) ?? (guess && withHelpfulFix(text, guess));
+  return (
+    clusterIpAdvice(text, range, errorMessage) ?? secretDataAdvice(text, range, errorMessage) ?? (guess && withHelpfulFix(text, guess))
+  );
 }
 
 function syntaxAdvice(lines: readonly string[], range: TextRange, errorMessage: string): Advice | undefined {

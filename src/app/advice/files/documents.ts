@@ -1,5 +1,4 @@
 // Uses the editor's schema to guess what was meant at a position in a file.
-import i18next from 'i18next';
 import type { JSONSchema } from 'monaco-yaml';
 import { type Document, isMap, isScalar, isSeq, parseDocument, type YAMLMap } from 'yaml';
 import { loadSchemas } from './load-schemas.ts';
@@ -11,6 +10,7 @@ import { explainKind, type KnownKind } from './kinds.ts';
 import { isText, type SchemaError, DocumentChecker, spanOf } from './schema-errors.ts';
 import { nearest } from '#lib/base/spelling.ts';
 import type { Resolve } from './field-locations.ts';
+import { adviceLanguage, adviceText } from '../texts.ts';
 
 const DEFINITIONS = '#/definitions/';
 
@@ -47,12 +47,10 @@ export function setSchema(schema: JSONSchema): void {
 /** Changes whenever the schema is set, so that results which depend on it can be cached. */
 export const schemaIdentity = (): object | undefined => known;
 
-export const hasSchema = (): boolean => known !== undefined;
-
 /** Loads the schema of the built-in kinds, unless the editor has set one. If the download fails, most mistakes are still found. */
 export async function ensureSchema(): Promise<void> {
-  const schemas = hasSchema() ? undefined : await loadSchemas().catch(() => undefined);
-  if (schemas && !hasSchema()) setSchema(editorSchema(schemas, {}));
+  const schemas = known ? undefined : await loadSchemas().catch(() => undefined);
+  if (schemas && !known) setSchema(editorSchema(schemas, {}));
 }
 
 /** `schema` is undefined for a kind that the cluster does not serve. */
@@ -73,8 +71,7 @@ const IDENTITY = ['apiVersion', 'kind'] as const;
 function identityOf(text: string, map: YAMLMap, { kinds }: KnownSchema): SchemaError | undefined {
   const within = spanOf(map);
   const [apiVersion, kind] = IDENTITY.map((name) => map.get(name, true));
-  const translate = (key: 'meant' | 'version', found: string, meant: string): string =>
-    i18next.t(`misfit.${key}`, { ns: 'advice', found, meant });
+  const translate = (key: 'meant' | 'version', found: string, meant: string): string => adviceText(`misfit.${key}`, { found, meant });
   if (isScalar(apiVersion) && isScalar(kind)) {
     const written = { apiVersion: String(apiVersion.value), kind: String(kind.value) };
     const { sentence, meant } = explainKind(written, kinds);
@@ -110,7 +107,7 @@ function identityOf(text: string, map: YAMLMap, { kinds }: KnownSchema): SchemaE
 /** Reports a Pod that has the spec of a workload. None of its fields is misspelt, so the kind is at fault. */
 function templateInPod(map: YAMLMap): SchemaError | undefined {
   if (map.get('kind') !== 'Pod' || !map.hasIn(['spec', 'template', 'spec'])) return undefined;
-  return { at: spanOf(map.get('kind', true)), within: spanOf(map), sentence: i18next.t('misfit.podTemplate', { ns: 'advice' }) };
+  return { at: spanOf(map.get('kind', true)), within: spanOf(map), sentence: adviceText('misfit.podTemplate') };
 }
 
 function schemaErrorsOf(text: string, schema: KnownSchema): readonly SchemaError[] {
@@ -138,7 +135,7 @@ const errorCache = new Map<string, readonly SchemaError[]>();
 const CACHE_SIZE = 50;
 
 function cachedSchemaErrors(text: string, schema: KnownSchema): readonly SchemaError[] {
-  const key = `${i18next.language} ${text}`;
+  const key = `${adviceLanguage()} ${text}`;
   const schemaErrors = errorCache.get(key) ?? schemaErrorsOf(text, schema);
   if (errorCache.size >= CACHE_SIZE) errorCache.clear();
   errorCache.set(key, schemaErrors);

@@ -1,7 +1,7 @@
 // Suggests the intended kind for one that is not served. The schema's own error would list every kind.
-import i18next from 'i18next';
 import { nearest } from '#lib/base/spelling.ts';
 import { isConfigGroup } from '#lib/kubernetes/pasted-output.ts';
+import { adviceText } from '../texts.ts';
 
 /** A kind and the API version that serves it. */
 export interface KnownKind {
@@ -24,7 +24,7 @@ const isBuiltInGroup = (group: string): boolean => !group.includes('.') || group
 export function explainKind({ apiVersion, kind }: KnownKind, served: readonly KnownKind[]): ExplainedKind {
   const group = groupOf(apiVersion);
   const translate = (key: 'elsewhere' | 'meant' | 'others' | 'none' | 'gone' | 'config', all: readonly string[] = []): string =>
-    i18next.t(`unknownKind.${key}`, { ns: 'advice', apiVersion, kind, all: [...new Set(all)].join(', ') });
+    adviceText(`unknownKind.${key}`, { apiVersion, kind, all: [...new Set(all)].join(', ') });
   if (isConfigGroup(group)) return { sentence: translate('config') };
 
   const beside = served.filter((each) => each.apiVersion === apiVersion).map((each) => each.kind);

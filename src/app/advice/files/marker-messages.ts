@@ -1,9 +1,9 @@
 // Translates the editor's live diagnostics, because the YAML language service reports only in English.
-import i18next from 'i18next';
 import { MAX_PROBLEMS } from './locate-problems.ts';
 import { adviceAt } from './advice.ts';
 import type { Advice } from './documents.ts';
 import { type Mistake, findMistakes, mistakeAt } from './mistakes.ts';
+import { adviceText } from '../texts.ts';
 
 /** The marker fields that this module uses. Lines and columns are 1-based. */
 export interface EditorMarker {
@@ -55,7 +55,7 @@ function translateMarker<M extends EditorMarker>(
   const plain = { ...mark, source: '', code: '' };
   if (isOfSyntax)
     return { ...plain, message: advice ? `${advice.sentence}\n${said}` : said, ...(advice?.mended && { mended: advice.mended }) };
-  if (!advice) return key ? { ...plain, message: i18next.t(`mark.${key}`, { ns: 'advice', what }) } : plain;
+  if (!advice) return key ? { ...plain, message: adviceText(`mark.${key}`, { what }) } : plain;
   const { sentence, range, mended } = advice;
   return {
     ...plain,

@@ -1,22 +1,20 @@
 // Reviews a whole file. kubectl stops at the first symptom, which may be far from its cause, and accepts some mistakes without a word.
-import i18next from 'i18next';
 import { parseDocument } from 'yaml';
 import { splitDocuments } from '#lib/yaml/locate-field.ts';
 import { type Edit, applyEdits, shiftEdit } from '#lib/base/text-edits.ts';
 import { offsetsOf, rangeOf, type TextRange } from '#lib/base/text-range.ts';
 import { type Slip, findYamlSlips } from '#lib/yaml/slips.ts';
-import { type Advice, MAX_DOCUMENT_LENGTH, MAX_FILE_LENGTH } from './documents.ts';
+import { type Advice, MAX_DOCUMENT_LENGTH, MAX_FILE_LENGTH, ensureSchema } from './documents.ts';
 import type { DocumentMistake } from './document-mistake.ts';
 import { findIndentationMistake } from './indentation.ts';
 import { hasFewerFaults, withHelpfulFix } from './progress.ts';
 import type { Span } from './schema-errors.ts';
 import { withoutTabs } from './tabs.ts';
 import { findValueMistakes } from './values.ts';
+import { adviceText } from '../texts.ts';
 
 /** All occurrences of one kind of mistake. The sentence and the range describe the first, and the fix corrects them all. */
 export interface Mistake extends Advice {
-  /** The wrong value, if the mistake is not one of syntax. */
-  readonly value?: string;
   /** An error within these spans is attributed to this mistake. */
   readonly explains: readonly Span[];
 }
@@ -32,7 +30,7 @@ function withOtherLines(sentence: string, text: string, line: number, offsets: r
   lines.delete(line);
   if (lines.size === 0) return sentence;
   const listed = [...lines].slice(0, LISTED_LINES_MAX).join(', ') + (lines.size > LISTED_LINES_MAX ? ', …' : '');
-  return i18next.t('slip.otherLines', { ns: 'advice', sentence, lines: listed });
+  return adviceText('slip.otherLines', { sentence, lines: listed });
 }
 
 /** Extends an edit to the lines above and below it, where a parser may report it. */
@@ -54,7 +52,7 @@ function isIndentationLikelier(text: string, { kind, edits }: Slip, findings: re
 function findSlips(text: string, findings: readonly DocumentMistake[]): readonly Mistake[] {
   const slips = findYamlSlips(text).filter((slip) => !isIndentationLikelier(text, slip, findings));
   return slips.map(({ kind, line, found, edits }) => {
-    const sentence = i18next.t(`slip.${kind}`, { ns: 'advice', line, found });
+    const sentence = adviceText(`slip.${kind}`, { line, found });
     const { start = 0, end = 0 } = edits[0] ?? {};
     // Curly quotes may be meant, so they must not hide the advice for errors elsewhere.
     const explains: readonly Span[] = kind === 'quotes' ? edits.map((edit) => linesAround(text, edit)) : [[0, text.length]];
@@ -68,7 +66,7 @@ function findSlips(text: string, findings: readonly DocumentMistake[]): readonly
   });
 }
 
-type PlacedMistake = DocumentMistake & { readonly explains: Span; readonly value?: string };
+type PlacedMistake = DocumentMistake & { readonly explains: Span };
 
 function findInDocument(text: string, start: number, end: number, isRefused: boolean): readonly PlacedMistake[] {
   const source = text.slice(start, end);
@@ -80,9 +78,7 @@ function findInDocument(text: string, start: number, end: number, isRefused: boo
   // kubectl accepts the duplicate keys that a missing dash leaves, but this parser reports them.
   const indentation = isRefused || document.errors.length > 0 ? findIndentationMistake(source) : undefined;
   if (indentation) return [place(indentation, [start, end])];
-  return document.errors.length > 0
-    ? []
-    : findValueMistakes(source, document).map((finding) => ({ ...place(finding), value: finding.found }));
+  return document.errors.length > 0 ? [] : findValueMistakes(source, document).map((finding) => place(finding));
 }
 
 /** Leaves out the registry and path that two image names share, so that long names fit and their difference stands out. */
@@ -91,16 +87,15 @@ function withoutSharedPath(found: string, meant = ''): Pick<DocumentMistake, 'fo
   return meant.startsWith(path) ? { found: found.slice(path.length), meant: meant.slice(path.length) } : { found, meant };
 }
 
-function toMistake(text: string, { code, at, found, meant, value }: PlacedMistake, all: readonly PlacedMistake[]): Mistake {
+function toMistake(text: string, { code, at, found, meant }: PlacedMistake, all: readonly PlacedMistake[]): Mistake {
   const range = rangeOf(text, at);
   const edits = all.flatMap((finding) => finding.edits);
   const words = code === 'image' ? withoutSharedPath(found, meant) : { found, meant };
-  const sentence = i18next.t(`finding.${code}`, { ns: 'advice', line: range.startLine, ...words });
+  const sentence = adviceText(`finding.${code}`, { line: range.startLine, ...words });
   const offsets = all.flatMap((finding) => (finding.edits.length > 1 ? finding.edits.map(({ start }) => start) : finding.at[0]));
   return {
     sentence: withOtherLines(sentence, text, range.startLine, code === 'flat' ? [] : offsets),
     range,
-    ...(value !== undefined && { value }),
     explains: all.map(({ explains }) => explains),
     ...(edits.length > 0 && { mended: () => applyEdits(text, edits) }),
   };
@@ -125,4 +120,10 @@ export function findMistakes(text: string, isRefused: boolean): readonly Mistake
     return alike[0] === finding ? toMistake(text, finding, alike) : [];
   });
   return [...slips, ...grouped].map((mistake) => withHelpfulFix(text, mistake));
+}
+
+/** Loads the schema first, which the plain editor of touch screens has not done. */
+export async function reviewFile(text: string, isRefused: boolean): Promise<readonly Mistake[]> {
+  if (isRefused) await ensureSchema();
+  return findMistakes(text, isRefused);
 }

@@ -1,11 +1,11 @@
 // Finds schema violations in a document and guesses what was meant.
-import i18next from 'i18next';
 import type { JSONSchema } from 'monaco-yaml';
 import { isMap, isNode, isScalar, isSeq, type Pair, type Scalar, type YAMLMap, type YAMLSeq } from 'yaml';
 import { type Edit, applyEdits } from '#lib/base/text-edits.ts';
 import { asEntry, asPairs, insert, nestDottedKey, withoutDashes } from './edits.ts';
 import { nearest, findByWordParts } from '#lib/base/spelling.ts';
 import { fieldsOf, fits, has, findFieldParent, pathIn, type Resolve, type ObjectLocation, typesOf } from './field-locations.ts';
+import { adviceText } from '../texts.ts';
 
 /** Start and end offsets in the text. */
 export type Span = readonly [start: number, end: number];
@@ -54,7 +54,7 @@ export class DocumentChecker {
     misses?: string,
   ): void {
     const make = mend === undefined || typeof mend === 'function' ? mend : () => applyEdits(this.text, mend);
-    const sentence = i18next.t(`misfit.${key}`, { ns: 'advice', ...values });
+    const sentence = adviceText(`misfit.${key}`, { ...values });
     this.found.push({ at, within, sentence, ...(make && { mend: make }), ...(misses !== undefined && { misses }) });
   }
 
@@ -127,7 +127,7 @@ export class DocumentChecker {
     const parent = map?.get(first, true);
     const isBlock = parent === undefined || (isMap(parent) && !parent.flow);
     const canNest = beginsHere && map && !map.flow && isBlock && /^\w+(?:\.\w+)+$/.test(this.text.slice(...at));
-    const sentence = i18next.t('misfit.dotted', { ns: 'advice', found });
+    const sentence = adviceText('misfit.dotted', { found });
     const fix = canNest && { mend: () => nestDottedKey(this.text, at[0], found, map) };
     this.found.push({ at, within, sentence, isDotted: true, misses: pathIn(spot, found), ...fix });
   }

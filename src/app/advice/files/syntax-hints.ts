@@ -1,5 +1,5 @@
 // Detects and fixes mistakes that only a parser error reveals. kubectl often reports it for the following line.
-import i18next from 'i18next';
+import { adviceText } from '../texts.ts';
 
 export type SyntaxHintKind = 'template' | 'gap' | 'reserved' | 'colon' | 'noColon' | 'openQuote' | 'column';
 
@@ -95,4 +95,4 @@ function overIndentedLine(lines: readonly string[], line: number): SyntaxHint | 
 }
 
 /** Returns the translated explanation and fix for a mistake. */
-export const formatSyntaxHint = ({ kind, line, found }: SyntaxHint): string => i18next.t(`slip.${kind}`, { ns: 'advice', line, found });
+export const formatSyntaxHint = ({ kind, line, found }: SyntaxHint): string => adviceText(`slip.${kind}`, { line, found });

@@ -9,8 +9,6 @@ export default {
     commandRefused: '“{{name}}” failed: {{why}}.',
     applyFailed: 'Applying {{name}} failed. The output below the editor, or in the terminal, says why.',
     applyRefused: 'Applying {{name}} failed: {{why}}.',
-    belowEditor: 'The reason is below the editor.',
-    inTerminal: 'That command has a problem. The reason is in the terminal.',
     dottedKey: '“{{name}}” is a path, not one key. In YAML, each part goes on a line of its own, indented under the one before.',
     lookAlike: 'In “{{typed}}” you typed {{wrong}}, where the task has {{right}}: {{meant}}',
     otherAddress: 'You called {{typed}}, but the task is about {{meant}}.',

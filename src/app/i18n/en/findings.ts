@@ -10,6 +10,8 @@ export default {
   },
   unknown: 'Wheelhouse does not know the cause. Start from the evidence and the commands below.',
   title: 'Problems and notes',
+  consequence: '{{subject}} needs {{refused}}, which was refused.',
+  mark: 'Has a problem',
   inFile: 'Problems and notes in this file',
   affects: 'Also affects {{objects}}.',
   line: 'Line {{line}}',

@@ -94,7 +94,6 @@ export default {
   both: '{{first}} {{second}}',
   label: '{{title}}:',
   failedTrial: 'The trial “{{title}}” does not pass. {{cause}}',
-  failedTrialBelowEditor: 'The trial “{{title}}” does not pass. The reason is below the editor.',
   place: '({{file}}, line {{line}})',
   problems: {
     notUnpacked: 'The archive is damaged or has a password. Pack it again as a plain ZIP archive.',

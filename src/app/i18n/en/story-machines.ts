@@ -62,7 +62,7 @@ export default {
   setup_kubeletPortClosed: 'Port 10250 on {{node}} is closed, so kubectl logs and exec cannot reach its kubelet.',
   setup_kubeletPortOpen: 'Done: the API server can reach the kubelet on port 10250 of {{node}}.',
   setup_noNetwork_one: 'Done: {{node}} is a node, but stays NotReady until it has a network plugin.',
-  setup_noNetwork_other: 'Done, but {{count}} nodes stay NotReady until they have a network plugin.',
+  setup_noNetwork_other: '{{count}} nodes stay NotReady until they have a network plugin.',
   setup_nodesReady: 'Done: every node is Ready. Machines in the cluster: {{count}} of {{machines}}.',
   setup_stuckCheck: 'kubeadm changed nothing on {{node}}. Its output says what to fix.',
   setup_stuckInUse: 'To start again on {{node}}, first run kubeadm reset there.',

@@ -367,6 +367,7 @@ export default {
     timeout: 'Timeout',
   },
   cause,
+  done: 'Done',
   stuckBecause: 'Stuck: ',
   readyBut: 'All pods are ready, but ',
   notSimulated: 'Not simulated here: ',

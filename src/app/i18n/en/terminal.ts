@@ -11,7 +11,6 @@ export default {
   stopTitle: 'Interrupt this command, as Ctrl+C does',
   reads: 'This command reads what you type. Ctrl+D ends it.',
   fullScreen: 'Press q to leave this program.',
-  seeEditor: 'The problem is shown under the file.',
   fix: 'Fix',
   fixTitle: 'Puts the corrected command at the prompt, without running it',
   undone: 'undone',

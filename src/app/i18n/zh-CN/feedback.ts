@@ -8,8 +8,6 @@ export default {
     commandRefused: '“{{name}}”执行失败：{{why}}。',
     applyFailed: '应用 {{name}} 失败，原因见编辑器下方或终端里的输出。',
     applyRefused: '应用 {{name}} 失败：{{why}}。',
-    belowEditor: '原因见编辑器下方。',
-    inTerminal: '这条命令有问题，原因见终端。',
     dottedKey: '“{{name}}”是字段的路径，不能当成一个键来写。在 YAML 里，每一级要单独写一行，并比上一级多缩进两格。',
     lookAlike: '“{{typed}}”里你输入的是{{wrong}}，任务里写的是{{right}}：{{meant}}',
     otherAddress: '你访问的是 {{typed}}，任务要访问的是 {{meant}}。',

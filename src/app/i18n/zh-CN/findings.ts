@@ -3,6 +3,8 @@ export default {
   count: { problem_other: '{{count}} 个问题', note_other: '{{count}} 条提醒', notSimulated_other: '{{count}} 项未模拟' },
   unknown: 'Wheelhouse 没有找到原因。请从下面的线索和命令查起。',
   title: '问题与提醒',
+  consequence: '{{subject}} 依赖的 {{refused}} 被拒绝了。',
+  mark: '有问题',
   inFile: '这个文件的问题与提醒',
   affects: '还影响 {{objects}}。',
   line: '第 {{line}} 行',

@@ -93,7 +93,6 @@ export default {
   both: '{{first}}{{second}}',
   label: '{{title}}：',
   failedTrial: '演练“{{title}}”未通过。{{cause}}',
-  failedTrialBelowEditor: '演练“{{title}}”未通过，原因见编辑器下方。',
   place: '（{{file}} 第 {{line}} 行）',
   problems: {
     notUnpacked: '压缩包已损坏或设有密码。请重新打包成普通的 ZIP。',

@@ -62,7 +62,7 @@ export default {
   setup_kubeletPortClosed: '{{node}} 的 10250 端口没有开放，kubectl logs 和 exec 连不上它的 kubelet。',
   setup_kubeletPortOpen: '完成：API 服务器可以通过 {{node}} 的 10250 端口访问 kubelet。',
   setup_noNetwork_one: '完成：{{node}} 已是节点，但装上网络插件之前一直是 NotReady。',
-  setup_noNetwork_other: '完成，但 {{count}} 个节点在装上网络插件之前一直是 NotReady。',
+  setup_noNetwork_other: '{{count}} 个节点在装上网络插件之前一直是 NotReady。',
   setup_nodesReady: '完成：{{machines}} 台机器中，有 {{count}} 台已是集群的 Ready 节点。',
   setup_stuckCheck: 'kubeadm 没有改动 {{node}}。它的输出说明了要修复什么。',
   setup_stuckInUse: '要在 {{node}} 上重来，先在那里运行 kubeadm reset。',

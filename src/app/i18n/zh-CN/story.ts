@@ -331,6 +331,7 @@ export default {
     timeout: '超时',
   },
   cause,
+  done: '完成',
   stuckBecause: '卡住了：',
   readyBut: '所有 Pod 都已就绪，但 ',
   notSimulated: '这里没有模拟：',

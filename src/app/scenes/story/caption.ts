@@ -85,6 +85,16 @@ export function captionParts(
     .filter((part) => part.text !== '');
 }
 
+/** The words that take a capital at the start of a sentence, unlike names such as etcd and node-1. */
+const ORDINARY_WORD = /^(?:an?|after|all|autoscaler|claim|devices|every|in|namespace|node|other|pods?|swap|the|this|with|you) /;
+
+/** Leaves out the "Done:" of an outcome, which in a lesson would read as the verdict on the task. */
+export function withoutDone(parts: readonly CaptionPart[], i18n: Pick<I18n, 't'>): readonly CaptionPart[] {
+  const capitalise = (text: string): string => (ORDINARY_WORD.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text);
+  const lead = new RegExp(`(?<=^|[.。] ?)${i18n.t('done', { ns: 'story' })}[:.：。] ?(.*)`);
+  return parts.map((part) => ({ ...part, text: part.text.replace(lead, (_, rest: string) => capitalise(rest)) }));
+}
+
 /** After a long sentence, the victims go by their workloads: `batch-7867c9d5f-h4h44` becomes `batch`. */
 function victimsText(
   { pods, areBare }: NonNullable<Caption['preempted']>,

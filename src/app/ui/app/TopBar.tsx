@@ -169,11 +169,20 @@ function Lessons({ ready, iconOnly }: { readonly ready: boolean; readonly iconOn
   );
 }
 
-function OpenProblems({ isShort }: { readonly isShort: boolean }): React.JSX.Element | null {
+const VerdictUpdates = lazyComponent(async () => (await import('./VerdictUpdates.tsx')).VerdictUpdates);
+
+function OpenProblems({ isShort }: { readonly isShort: boolean }): React.JSX.Element {
   useFindingsUpdates();
   const isTest = useLesson(isInTest);
   const isAsking = useIsAsking();
-  return useFindings(({ findings }) => findings.length > 0) && !isTest && !isAsking ? <ProblemCount isShort={isShort} /> : null;
+  const hasFindings = useFindings(({ findings }) => findings.length > 0);
+  const hasFailed = useWorld(({ model }) => Boolean(model.outputs.at(-1)?.exitCode));
+  return (
+    <>
+      {(hasFindings || hasFailed) && <VerdictUpdates />}
+      {hasFindings && !isTest && !isAsking && <ProblemCount isShort={isShort} />}
+    </>
+  );
 }
 
 /** The counts. That of the nodes opens their table, unless a lesson hides the controls that add nodes. */

@@ -9,6 +9,7 @@ import { useWorld, world } from '#app/state/store.ts';
 import { WorldFailure } from '#app/state/worker-client.ts';
 import { activateFile, activeFile, addFile, closeFile, fileNamed, flushEdits, useFiles, writeFile } from '../files/files.ts';
 import { rememberEdit } from '../files/edits.ts';
+import { toolsExplain } from '../verdict.ts';
 import { failureText } from '../session/failures.ts';
 import { lazyModule } from '../../kit/lazy.tsx';
 import { reasonOf } from '../../kit/notices.ts';
@@ -105,18 +106,18 @@ function messageOf(error: unknown): string {
   return error instanceof WorldFailure ? failureText({ code: error.what, detail: error.message }) : reasonOf(error);
 }
 
-const adviser = lazyModule(() => import('#app/advice/commands/command.ts'));
+const adviser = lazyModule(() => import('#app/advice/terminal.ts'));
 
 /** Longer lines are scripts or data, and some patterns would be slow on them. */
 const ADVISED_LENGTH_MAX = 10_000;
 
 /** Adds advice below an entry's output. The output is complete without it, so a failed download or query is ignored. */
 function advise(entry: number, typed: string, said: readonly ProgramOutput[]): void {
-  if (typed.length > ADVISED_LENGTH_MAX) return;
+  if (typed.length > ADVISED_LENGTH_MAX || !toolsExplain(useLesson.getState())) return;
   const stderr = said.map((output) => output.stderr).join('');
   adviser
     .load()
-    .then(() => adviser.value?.adviseOnCommand(typed, stderr, environmentFor(entry, { isTyped: false })))
+    .then(() => adviser.value?.adviseOnLine(typed, stderr, useWorld.getState().model, environmentFor(entry, { isTyped: false })))
     .then((advice) => changeEntry(entry, { advice }))
     .catch(() => undefined);
 }

@@ -7,6 +7,7 @@ import { COMPONENT_KIND } from '#protocol/diagnosis.ts';
 import { revealRange } from '../../actions/files/answers.ts';
 import { inspectComponent, inspectObject } from '../../actions/inspect.ts';
 import { showEditor } from '../../actions/layout.ts';
+import { useVerdict } from '../../actions/verdict.ts';
 import { Button } from '../../kit/Button.tsx';
 import { ExplainerLink } from '../../kit/ExplainerLink.tsx';
 import { Unbroken } from '../../kit/Unbroken.tsx';
@@ -114,6 +115,14 @@ export function FindingCard({ startsOpen, ...props }: ActionsProps & { readonly 
   const evidence = symptom?.logLines?.join('\n') ?? symptom?.message;
   const needsEvidence = isUnexplained || (!cause && !symptom?.rejections && props.finding.fix === undefined);
   const isInDialog = props.onLeave !== undefined;
+  const refused = useVerdict(({ findings }) => findings.get(props.finding.id)?.refused);
+  if (refused)
+    return (
+      <p className={styles['card']} data-testid="consequence">
+        {t('consequence', { subject: `${subject.kind} ${subject.name}`, refused: `${refused.kind} ${refused.name}` })}
+      </p>
+    );
+
   return (
     <details
       className={styles['card']}

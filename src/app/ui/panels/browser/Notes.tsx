@@ -5,12 +5,14 @@ import { BROWSER_LIMITS } from '#lib/base/web-address.ts';
 import { useIsHidden, useLesson } from '#app/lessons/state.ts';
 import type { VisitedPage } from '#protocol/browser.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
+import { useWorld } from '#app/state/store.ts';
 import { captionParts } from '#app/scenes/story/caption.ts';
 import { FindingCard } from '../../diagram/findings/FindingCard.tsx';
 import { HiddenCause } from '../../diagram/findings/HiddenCause.tsx';
 import { useLocated } from '../../diagram/findings/useLocated.ts';
 import { useIsSlide } from '../../actions/demos/slide.ts';
-import { useIsInCaption } from '../../actions/explained.ts';
+import { usePlaceOfFinding, useVerdict } from '../../actions/verdict.ts';
+import { useTabbed } from '../../kit/screen.ts';
 import { commandLine } from '../../actions/objects.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import styles from './Browser.module.css';
@@ -42,12 +44,22 @@ function Diagnosis({ page: { reason, findings, forward, isStandInPage } }: Props
   const { t, i18n } = useTranslation('browser');
   const hidesCauses = useLesson((state) => state.hidesCauses);
   const hasTerminal = !useIsHidden('terminal');
-  const located = useLocated(findings).slice(0, FINDINGS_MAX);
-  const isInCaption = useIsInCaption(reason);
+  const isInCard = usePlaceOfFinding() === 'card' && findings.length > 0;
+  const verdicts = useVerdict((state) => state.findings);
+  const isOutcome = useWorld(({ frame }) => reason !== undefined && frame?.caption.code === reason.code);
+
+  // A phone shows the browser without the caption or the editor.
+  const isAlone = useTabbed();
+  const located = useLocated(findings)
+    .filter(({ id }) => !isInCard && (isAlone || (verdicts.get(id)?.place ?? 'picture') === 'picture'))
+    .slice(0, FINDINGS_MAX);
+  const hasReason = reason ? !isInCard && (isAlone || !isOutcome) : located.length > 0;
   if (hidesCauses && !forward) return <HiddenCause />;
+  if (!hasReason && !forward && located.length === 0) return undefined;
+
   return (
     <div className={styles['diagnosis']} data-testid="browser-diagnosis">
-      {!isInCaption && <p>{reason ? captionParts(reason, i18n).map(({ text }) => text) : t('brokenCalls')}</p>}
+      {hasReason && <p>{reason ? captionParts(reason, i18n).map(({ text }) => text) : t('brokenCalls')}</p>}
       {forward && hasTerminal && (
         <Button small look="primary" className={styles['command']} data-testid="browser-forward" onClick={() => forwardAndVisit(forward)}>
           {t('forward', { command: commandLine(forward.args) })}

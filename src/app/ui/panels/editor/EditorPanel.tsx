@@ -1,6 +1,6 @@
 import { type ComponentType, useCallback, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useEditorShown } from '../../actions/explained.ts';
+import { toolsExplain } from '../../actions/verdict.ts';
 import { useShownFindings } from '../../actions/findings.ts';
 import type { Language } from '#app/i18n/index.ts';
 import { useWorld } from '#app/state/store.ts';
@@ -26,6 +26,7 @@ import { FileTabs } from './FileTabs.tsx';
 import { RoleNote } from './RoleNote.tsx';
 import { useFileList } from './files/useFileList.ts';
 import type { MonacoText } from './monaco/MonacoText.tsx';
+import { PlainOutput } from './PlainOutput.tsx';
 import { PlainText } from './PlainText.tsx';
 import { ProgressStrip } from './ProgressStrip.tsx';
 import { StoredFields } from './story/StoredFields.tsx';
@@ -162,6 +163,7 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
   const { t } = useTranslation('editor');
   useHiddenFiles();
   const file = useFiles(activeFile);
+  const explains = useLesson(toolsExplain);
   const hasFindings = useShownFindings().some(({ fields, origins }) => fields.length > 0 || origins);
   const inputs = useWorld((state) => state.model.inputs);
   const isChart = useFiles((state) => isHelmFileOpen(state, inputs));
@@ -181,7 +183,7 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
   // A lesson opens each task's file by itself, and an earlier success below it would seem to be that file's.
   const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
   const isOfOtherFile = isInLesson && !needsFixing && answer?.target.files.every(({ id }) => id !== file?.id) === true;
-  useEditorShown(!isCovered);
+  const Output = explains ? AnswerStrip : PlainOutput;
   const panel = useRef<HTMLDivElement>(null);
   const hasRoom = useSize(panel).height >= ROOMY_FROM_PX[isTouch ? 'touch' : 'mouse'] * useUiScale();
   const list = useFileList(hasRoom);
@@ -210,9 +212,9 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
         )}
         {hasRoom && !hasFindings && !list?.isOpen && <StoredFields />}
         <div className={styles['output']} hidden={isInTerminal} role="log" aria-live="polite" aria-label={t('outcome.heading')}>
-          {answer !== undefined && !isOfOtherFile && <AnswerStrip answer={answer} />}
+          {answer !== undefined && !isOfOtherFile && <Output answer={answer} />}
         </div>
-        {hasFindings && file && <FileFindings fileId={file.id} hasRoom={terminal !== 'tab' && !(answer && needsFixing)} />}
+        {explains && hasFindings && file && <FileFindings fileId={file.id} hasRoom={terminal !== 'tab' && !(answer && needsFixing)} />}
         {isChart && file && <ChartNotes file={file} />}
         <ProgressStrip />
         <ActionBar isChart={isChart} isCovered={isCovered} onDiff={openDiff} />

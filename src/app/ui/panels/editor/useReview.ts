@@ -6,7 +6,7 @@ import { useFiles } from '../../actions/files/files.ts';
 import { lazyModule } from '../../kit/lazy.tsx';
 import type { Mistake } from '#app/advice/files/mistakes.ts';
 
-const reviewer = lazyModule(() => import('./advice/review.ts'));
+const reviewer = lazyModule(() => import('#app/advice/files/mistakes.ts'));
 
 const TYPING_DELAY_MS = 300;
 

@@ -150,14 +150,8 @@ function Advice({ advice: { sentence, fixed } }: { readonly advice: CommandAdvic
   );
 }
 
-interface LogEntryProps {
-  readonly entry: Entry;
-  /** An error that the editor shows above the terminal, and that is not repeated here. */
-  readonly inEditor: string | undefined;
-}
-
 /** One command line and its output. */
-export const LogEntry = memo(function LogEntry({ entry, inEditor }: LogEntryProps): React.JSX.Element {
+export const LogEntry = memo(function LogEntry({ entry }: { readonly entry: Entry }): React.JSX.Element {
   const { t } = useTranslation('terminal');
   const { typed, said, state, undone } = entry;
   return (
@@ -172,15 +166,9 @@ export const LogEntry = memo(function LogEntry({ entry, inEditor }: LogEntryProp
         {undone && <span className={styles['mark']}>{t('undone')}</span>}
         {state === 'waiting' && <span className={styles['mark']}>{t('waiting')}</span>}
       </p>
-      {said.map((each, index) =>
-        inEditor !== undefined && each.stderr.includes(inEditor) ? (
-          <p key={index} className={styles['note']}>
-            {t('seeEditor')}
-          </p>
-        ) : (
-          <Output key={index} said={each} />
-        ),
-      )}
+      {said.map((each, index) => (
+        <Output key={index} said={each} />
+      ))}
       {entry.advice && <Advice advice={entry.advice} />}
       {state === 'running' && <Running entry={entry} />}
     </div>

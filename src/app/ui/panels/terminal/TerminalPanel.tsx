@@ -2,10 +2,7 @@ import '../../actions/terminal/texts.ts';
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { IconButton } from '../../kit/Button.tsx';
-import { useWorld } from '#app/state/store.ts';
-import { COMMAND_ERROR, useExplains } from '../../actions/explained.ts';
-import { showTerminal, type TerminalPlace, useLayout, widenEditor } from '../../actions/layout.ts';
-import { useAnswers } from '../../actions/files/answers.ts';
+import { showTerminal, type TerminalPlace, widenEditor } from '../../actions/layout.ts';
 import { inspectObject } from '../../actions/inspect.ts';
 import { DownloadConsent } from './DownloadConsent.tsx';
 import { Examples } from './Examples.tsx';
@@ -66,26 +63,11 @@ function useScroller(): React.RefObject<HTMLDivElement | null> {
   return place;
 }
 
-/** Records the advice on the last line while it is on screen, so that a lesson does not repeat it. */
-function useExplainsLastLine(place: TerminalPlace | undefined): void {
-  const isShown = useLayout(({ tool, editorFolded }) => !editorFolded && (place !== 'tab' || tool === 'terminal'));
-  const entry = useLog(({ entries }) => (isShown ? entries.at(-1) : undefined));
-  const lastError = useWorld(({ model }) => model.outputs.find(({ inputIndex }) => inputIndex === model.inputs.length - 1)?.stderr);
-
-  // A line that ran in the terminal alone is not the cluster's last input.
-  const hasLastError = entry?.said.some(({ stderr }) => stderr !== '' && stderr === lastError);
-  const advice = entry?.advice;
-  const errors = advice && hasLastError ? [COMMAND_ERROR] : [];
-  useExplains({ place: 'inTerminal', errors, text: advice?.sentence ?? '', hasFix: advice?.fixed !== undefined });
-}
-
 /** The terminal, rendered as plain text so that selection, screen readers, zoom and typing work as elsewhere on the page. */
 export function TerminalPanel({ place }: { readonly place?: TerminalPlace | undefined }): React.JSX.Element {
   const { t } = useTranslation('terminal');
   const entries = useLog((state) => state.entries);
   const scroller = useScroller();
-  useExplainsLastLine(place);
-  const inEditor = useAnswers(({ answer }) => (place === 'below' ? answer?.lines.find(({ problem }) => problem)?.text : undefined));
   return (
     <div className={styles['panel']} data-testid="terminal">
       {place !== 'tab' && (
@@ -114,7 +96,7 @@ export function TerminalPanel({ place }: { readonly place?: TerminalPlace | unde
         {entries.length === 0 && <Examples />}
         <div role="log" aria-live="polite" aria-label={t('output')} className={styles['log']} data-testid="terminal-log">
           {entries.map((entry) => (
-            <LogEntry key={entry.id} entry={entry} inEditor={entry === entries.at(-1) ? inEditor : undefined} />
+            <LogEntry key={entry.id} entry={entry} />
           ))}
         </div>
         <Prompt

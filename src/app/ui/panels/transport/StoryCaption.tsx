@@ -1,6 +1,5 @@
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { usePointerCaption } from '../../actions/explained.ts';
 import { showFindings, shownCaption } from '../../actions/findings.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import type { StoryFrame } from '#protocol/index.ts';
@@ -8,11 +7,12 @@ import { isEmbedded } from '#app/state/embed.ts';
 import { identityOf } from '#app/state/identity.ts';
 import { select } from '#app/state/selection.ts';
 import { useWorld, world } from '#app/state/store.ts';
-import { captionParts, causeText } from '#app/scenes/story/caption.ts';
+import { captionParts, causeText, withoutDone } from '#app/scenes/story/caption.ts';
 import { openInspector } from '../../actions/layout.ts';
 import { skipToResult } from '../../actions/skip-to-result.ts';
 import { Glossed } from '../../kit/Glossed.tsx';
 import { Unbroken } from '../../kit/Unbroken.tsx';
+import { useNarration } from './useNarration.ts';
 import styles from './Narrator.module.css';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/Icon.tsx';
@@ -25,8 +25,8 @@ export const CaptionText = memo(function CaptionText({ frame }: { readonly frame
   const inLesson = useLesson((state) => state.lesson !== undefined);
   const hidesCauses = useLesson((state) => state.hidesCauses);
   const { openProblems, note } = frame.caption;
-  const pointer = usePointerCaption(frame);
-  const parts = captionParts(pointer ?? shownCaption(frame, hidesCauses), i18n);
+  const whole = captionParts(useNarration(frame) ?? shownCaption(frame, hidesCauses), i18n);
+  const parts = inLesson ? withoutDone(whole, i18n) : whole;
   const space = i18n.language === 'en' ? ' ' : '';
   const context = parts.map(({ text }) => text).join('');
   return (
@@ -40,7 +40,7 @@ export const CaptionText = memo(function CaptionText({ frame }: { readonly frame
           </b>
         ),
       )}
-      {openProblems !== undefined && space + t('openProblems', { count: openProblems })}
+      {openProblems !== undefined && !inLesson && space + t('openProblems', { count: openProblems })}
       {isFirst && !note && !inLesson && !isEmbedded && frame.caption.code === 'doneRunning' && (
         <span data-hint>{space + t('firstHint')}</span>
       )}
@@ -62,7 +62,10 @@ export function CaptionSign({ frame }: { readonly frame: StoryFrame }): React.JS
 
 const RESULT_ICONS = { done: 'check', problem: 'alert', notSimulated: 'help' } as const;
 
-export function ResultSign({ result }: { readonly result: NonNullable<StoryFrame['result']> }): React.JSX.Element {
+export function ResultSign({ result }: { readonly result: NonNullable<StoryFrame['result']> }): React.ReactNode {
+  // In a lesson, only the task's card judges.
+  if (useLesson(({ lesson }) => lesson !== undefined)) return undefined;
+
   return (
     <span className={styles['sign']} data-result={result}>
       <Icon name={RESULT_ICONS[result]} />
@@ -75,7 +78,8 @@ function MovedNote({ frame }: { readonly frame: StoryFrame }): React.ReactNode {
   const { t, i18n } = useTranslation('story');
   const hidesCauses = useLesson((state) => state.hidesCauses);
   const { note } = frame.caption;
-  if (!note || hidesCauses || shownCaption(frame).note) return undefined;
+  const narration = useNarration(frame);
+  if (!note || narration || hidesCauses || shownCaption(frame).note) return undefined;
 
   return (
     <Button small look="outlined" icon="alert" hint={causeText(note, i18n)} data-testid="caption-note" onClick={() => showFindings(true)}>

@@ -6,6 +6,7 @@ import { useWorld, world } from '#app/state/store.ts';
 import { nodeToAdd } from '#app/scenes/scheduling/node-to-add.ts';
 import { installAddon, useAddonState } from '../../actions/addons.ts';
 import { takeFailure } from '../../actions/session/failures.ts';
+import { usePlaceOfFinding } from '../../actions/verdict.ts';
 import { Button } from '../../kit/Button.tsx';
 import { notify } from '../../kit/notices.ts';
 import { useLesson } from '#app/lessons/state.ts';
@@ -38,8 +39,8 @@ function InstallClass({ addon }: { readonly addon: Addon }): React.JSX.Element {
 
 /** Says why a pod or a claim is waiting for storage, and how to go on. */
 export function ProblemNote({ problem }: { readonly problem: StorageProblem }): React.JSX.Element {
-  // The words change with the language.
-  useTranslation('inspector');
+  const { t } = useTranslation('findings');
+  const isInCard = usePlaceOfFinding() === 'card' && problem.verdict === 'problem';
   const hidesCauses = useLesson((state) => state.hidesCauses);
   if (hidesCauses) return <HiddenCause />;
 
@@ -50,8 +51,8 @@ export function ProblemNote({ problem }: { readonly problem: StorageProblem }): 
     <div className={styles['problem']} data-testid="storage-problem" data-code={code} data-verdict={verdict}>
       <p>
         {code.startsWith('plugin') && pod !== undefined && <code>{pod}: </code>}
-        <b>{headline}</b> {remedy}
-        {message !== undefined && !code.startsWith('volume') && <code className={styles['message']}>{message}</code>}
+        <b>{isInCard ? t('mark') : headline}</b> {!isInCard && remedy}
+        {!isInCard && message !== undefined && !code.startsWith('volume') && <code className={styles['message']}>{message}</code>}
       </p>
       {code === 'volumeZone' && <AddNodeInZone zone={params.zone} />}
       {addon && <InstallClass addon={addon} />}

@@ -5,7 +5,6 @@ import trials from '#app/i18n/en/trials.ts';
 import { reasonText } from '#app/marking/projects/words.ts';
 import type { Judgement } from '#protocol/review.ts';
 import { causeSentence, trialTitle } from '#app/scenes/trials/words.ts';
-import { usePlaceOfAdvice } from '#app/ui/actions/explained.ts';
 import { sentenceOf } from '#app/ui/diagram/findings/texts.ts';
 
 i18next.addResourceBundle('en', 'rubric', rubric);
@@ -17,9 +16,8 @@ export function Judged(judgement: Judgement): React.ReactNode {
   const trials = { t: useTranslation('trials').t, sentenceOf };
   const { verdict, reason, trial, weakness } = judgement;
   const cause = weakness && causeSentence(weakness, trials);
-  const isBelowEditor = usePlaceOfAdvice(({ text }) => cause !== undefined && text.includes(cause)) === 'belowEditor';
   if (verdict !== 'missed' || reason.code !== 'cause' || !trial || !cause) return reasonText(judgement, { t, trials });
 
   // The trial's title alone would read as something that has happened to the student's cluster.
-  return t(isBelowEditor ? 'failedTrialBelowEditor' : 'failedTrial', { title: trialTitle(trial, trials), cause });
+  return t('failedTrial', { title: trialTitle(trial, trials), cause });
 }

@@ -1,14 +1,11 @@
 // The words for an attempt that has missed the task's goal.
 import { useTranslation } from 'react-i18next';
 import { translateHints } from '#app/i18n/hints.ts';
-import { namesSlip } from '#app/lessons/feedback/actions.ts';
 import { findLookAlike } from '#app/lessons/feedback/look-alike.ts';
 import type { Explanation } from '#app/lessons/feedback/feedback.ts';
 import type { Reason } from '#app/lessons/feedback/reason.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { type Translate, reasonText } from '#app/scenes/story/reason-text.ts';
-import { useWorld } from '#app/state/store.ts';
-import { COMMAND_ERROR, REFUSAL, type ShownAdvice, errorsOfLastInput, usePlaceOfAdvice } from '#app/ui/actions/explained.ts';
 import { sentenceOf } from '#app/ui/diagram/findings/texts.ts';
 import { lazyComponent } from '#app/ui/kit/lazy.tsx';
 import { FieldState, fieldText, withoutHanSpaces } from './FieldState.tsx';
@@ -17,47 +14,8 @@ import { Words } from './Words.tsx';
 
 const Judged = lazyComponent(async () => (await import('./Judged.tsx')).Judged, { preload: false });
 
-/** These reasons put a command's error into words, and add nothing about the task. */
-const GENERAL_REASONS: ReadonlySet<Reason['code']> = new Set([
-  'commandRefused',
-  'badSelector',
-  'containerExists',
-  'immutable',
-  'joinedSeparator',
-  'noResourceType',
-  'noSeparator',
-  'notFound',
-  'taintExists',
-  'unknownFlag',
-] as const);
-
-/** Whether a reason says nothing that some advice does not. `commandErrors` are the ids of the error that the reason explains. */
-function repeats(reason: Reason, { errors, text, hasFix }: ShownAdvice, commandErrors: readonly string[]): boolean {
-  const correctsCommand = hasFix === true && errors.includes(COMMAND_ERROR);
-  switch (reason.code) {
-    case 'diagnosis':
-      return errors.includes(reason.finding.id);
-    case 'applyFailed':
-    case 'applyRefused':
-    case 'dottedKey':
-      return errors.includes(REFUSAL);
-    case 'hint':
-      return correctsCommand;
-    case 'slip':
-    case 'typo':
-      return (namesSlip(text, reason.params) || (correctsCommand && commandErrors.length > 0)) && !findLookAlike(reason.params);
-    default:
-      return GENERAL_REASONS.has(reason.code) && errors.some((error) => commandErrors.includes(error));
-  }
-}
-
-function ReasonText({ reason, explainsErrorAt }: Explanation & { readonly reason: Reason }): React.ReactNode {
+function ReasonText({ reason }: Explanation & { readonly reason: Reason }): React.ReactNode {
   const { t } = useTranslation('feedback');
-  const last = useWorld(({ model }) => model.inputs.at(-1));
-  const commandErrors = last && last.position === explainsErrorAt ? errorsOfLastInput(last) : [];
-  const place = usePlaceOfAdvice((advice) => repeats(reason, advice, commandErrors));
-  if (place) return t(`reason.${place}`);
-
   switch (reason.code) {
     case 'hint':
       return <Words text={reason.text} label />;

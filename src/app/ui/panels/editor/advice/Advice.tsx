@@ -1,10 +1,8 @@
-import '#app/advice/texts.ts';
 import { useTranslation } from 'react-i18next';
 import { Button } from '#app/ui/kit/Button.tsx';
 import styles from '../AnswerStrip.module.css';
 import { clearAnswer, fixProblem, revealRange, useAnswers } from '#app/ui/actions/files/answers.ts';
 import type { FieldProblem } from '#app/ui/actions/session/editor-port.ts';
-import { REFUSAL, useExplains } from '#app/ui/actions/explained.ts';
 import { setText, useFiles } from '#app/ui/actions/files/files.ts';
 import type { TextRange } from '#lib/base/text-range.ts';
 import { Icon } from '#app/ui/kit/Icon.tsx';
@@ -12,13 +10,12 @@ import { LineButton } from '../LineButton.tsx';
 import type { Review } from '../useReview.ts';
 import { adviceAt } from '#app/advice/files/advice.ts';
 import { type Mistake, mistakeAt } from '#app/advice/files/mistakes.ts';
-import { refusedClusterIp, remedyFor } from '#app/advice/remedies.ts';
+import { refusedClusterIp, explainError } from '#app/advice/remedies.ts';
 import { ServiceRange } from './ServiceRange.tsx';
 
 /** Shows a remedy for an error that has no position in the text. */
 export function Remedy({ said }: { readonly said: string }): React.JSX.Element | null {
-  const remedy = remedyFor(said);
-  useExplains({ place: 'belowEditor', errors: remedy === undefined ? [] : [REFUSAL], text: remedy ?? '' });
+  const remedy = explainError(said);
   return remedy === undefined ? null : (
     <span className={styles['advice']} data-testid="answer-advice">
       {remedy}
@@ -41,9 +38,7 @@ export function Advice({ fileId, range, problem, review }: AdviceProps): React.J
   const text = useFiles((state) => state.files.find((file) => file.id === fileId)?.text ?? '');
   const listedAbove = review && mistakeAt(review.mistakes, review.text, range);
   const advice = listedAbove ? undefined : adviceAt(text, range, said, field);
-  const sentence = listedAbove ? undefined : (advice?.sentence ?? remedyFor(said, field));
-  const shown = listedAbove?.sentence ?? sentence;
-  useExplains({ place: 'belowEditor', errors: shown === undefined ? [] : [REFUSAL], text: shown ?? '' });
+  const sentence = listedAbove ? undefined : (advice?.sentence ?? explainError(said, field));
   if (sentence === undefined) return null;
 
   const applyFix = (changed: string): void => {

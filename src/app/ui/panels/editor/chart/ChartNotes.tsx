@@ -11,6 +11,7 @@ import { revealRange } from '#app/ui/actions/files/answers.ts';
 import { type ChartNote, useChart } from '#app/ui/actions/files/chart.ts';
 import { type EditorFile, fileNamed, renameFile, setText, useFiles } from '#app/ui/actions/files/files.ts';
 import { useAnswer } from '#app/ui/actions/useAnswer.ts';
+import { toolsExplain } from '#app/ui/actions/verdict.ts';
 import cardStyles from '#app/ui/diagram/findings/Findings.module.css';
 import { Button } from '#app/ui/kit/Button.tsx';
 import listStyles from '../findings/FileFindings.module.css';
@@ -75,10 +76,10 @@ function useChartUpdates(file: EditorFile): void {
 export function ChartNotes({ file }: { readonly file: EditorFile }): React.ReactNode {
   const { t } = useTranslation('helm');
   useChartUpdates(file);
-  const isInTask = useLesson(({ lesson, at, solved }) => lesson?.tasks[at] !== undefined && !solved);
+  const explains = useLesson(toolsExplain);
   const all = useChart((state) => state.notes);
   const notes = all.filter(({ verdict, place }) => verdict !== 'note' || !place || place.fileId === file.id);
-  if (notes.length === 0) return null;
+  if (notes.length === 0 || !explains) return null;
 
   return (
     <div role="region" className={listStyles['list']} aria-label={t('editor.notes')} data-testid="chart-notes" tabIndex={0} data-chart>
@@ -91,7 +92,7 @@ export function ChartNotes({ file }: { readonly file: EditorFile }): React.React
           data-testid="chart-note"
         >
           {sentence} {place && <LineButton {...place} />}{' '}
-          {fix && !isInTask && (
+          {fix && (
             <Button small look="outlined" hint={t('editor.fixTitle')} data-testid="chart-fix" onClick={() => applyFix(fix, place)}>
               {t('editor.fix')}
             </Button>

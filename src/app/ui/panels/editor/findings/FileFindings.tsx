@@ -1,10 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import { useLesson } from '#app/lessons/state.ts';
 import { withFieldValue } from '#app/scenes/findings/fields.ts';
-import { useExplains } from '#app/ui/actions/explained.ts';
 import { useAnswers } from '#app/ui/actions/files/answers.ts';
 import { FindingCard } from '#app/ui/diagram/findings/FindingCard.tsx';
-import { sentenceOf } from '#app/ui/diagram/findings/texts.ts';
 import { type LocatedFinding, type Place, useLocated } from '#app/ui/diagram/findings/useLocated.ts';
 import styles from './FileFindings.module.css';
 
@@ -16,15 +13,12 @@ function isFixedInFile({ fix, places: [place] }: LocatedFinding): boolean {
 export function FileFindings({ fileId, hasRoom }: { readonly fileId: string; readonly hasRoom: boolean }): React.JSX.Element | null {
   const { t } = useTranslation('findings');
   const findings = useLocated().filter(({ places }) => places.some(({ file }) => file.id === fileId));
-  const text = findings.map((finding) => `${sentenceOf(finding)} ${finding.fix ?? ''}`).join('\n');
-  useExplains({ place: 'belowEditor', errors: findings.map(({ id }) => id), text });
 
   // If a Fix has been refused, its card offers to replace the object.
   const isRefused = useAnswers(({ answer }) => answer !== undefined && answer.problems.length > 0);
 
-  // In a lesson, the advice on a mistyped line also stands for the failure that it causes.
-  const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
-  const notes = useAnswers(({ answer, notes: all }) => (isInLesson && answer?.fileId === fileId ? all : undefined));
+  // The advice on a mistyped line also stands for the failure that it causes.
+  const notes = useAnswers(({ answer, notes: all }) => (answer?.fileId === fileId ? all : undefined));
   const hasNote = ({ file, range }: Place): boolean =>
     file.id === fileId && notes?.some((note) => note.range.startLine === range.startLine) === true;
   const shown = findings.filter(({ places }) => !places.some(hasNote));

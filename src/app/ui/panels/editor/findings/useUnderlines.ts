@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { TextRange } from '#lib/base/text-range.ts';
 import { useChart } from '#app/ui/actions/files/chart.ts';
 import { useCauseMarks } from '#app/ui/actions/findings.ts';
+import { useVerdict } from '#app/ui/actions/verdict.ts';
 import { wordsOf } from '#app/ui/diagram/findings/texts.ts';
 import { useLocated } from '#app/ui/diagram/findings/useLocated.ts';
 
@@ -17,16 +18,17 @@ export function useUnderlines(fileId: string): readonly Underline[] {
   const findings = useLocated();
   const notes = useChart((state) => state.notes);
   const marks = useCauseMarks((state) => state.marks);
+  const verdicts = useVerdict((state) => state.findings);
   return useMemo(() => {
     const ofTrial = marks.filter((mark) => mark.fileId === fileId).map(({ range, isNote, message }) => ({ ...range, isNote, message }));
     const ofFindings = findings.flatMap((finding) =>
       finding.places
-        .filter(({ file }) => file.id === fileId && finding.verdict !== 'notSimulated')
+        .filter(({ file }) => file.id === fileId && finding.verdict !== 'notSimulated' && !verdicts.get(finding.id)?.refused)
         .map(({ range }) => ({ ...range, isNote: finding.verdict === 'note', message: wordsOf(finding, language).headline })),
     );
     const ofChart = notes.flatMap(({ place, verdict, sentence }) =>
       place?.fileId === fileId ? { ...place.range, isNote: verdict === 'note', message: sentence } : [],
     );
     return [...ofTrial, ...ofFindings, ...ofChart];
-  }, [marks, findings, notes, fileId, language]);
+  }, [verdicts, marks, findings, notes, fileId, language]);
 }

@@ -1,5 +1,4 @@
 // Runs the Kubernetes language services (schema, completion, hover and validation) in a separate worker.
-import '#app/advice/texts.ts';
 import * as monaco from 'monaco-editor/editor/editor.api.js';
 import { configureMonacoYaml, type MonacoYaml, type MonacoYamlOptions } from 'monaco-yaml';
 import type { Language } from '#app/i18n/index.ts';

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Call } from '#protocol/index.ts';
 import type { MapEdge, Outlet } from '#app/scenes/apps/map/map.ts';
 import { Breakable } from '#app/ui/diagram/Breakable.tsx';
+import { PictureReason } from '#app/ui/diagram/findings/PictureReason.tsx';
 import { wordsOf } from '#app/ui/diagram/findings/texts.ts';
 import { Handles } from './Handles.tsx';
 import styles from './Map.module.css';
@@ -45,9 +46,9 @@ function CallOutlet({ edge, outlet, call }: CallProps): React.JSX.Element {
         <span className={styles['address']}>{isTargetAtFault ? t('map.noAnswer') : `→ ${address}`}</span>
         <Handles type="source" of={id} />
       </button>
-      {reason && !isTargetAtFault && (
+      {finding && !isTargetAtFault && (
         <p className={styles['reason']} data-testid="call-reason">
-          {reason}
+          <PictureReason finding={finding} />
         </p>
       )}
       {edge.state === 'broken' && calls.every(({ isOnlyLogged }) => isOnlyLogged) && (

@@ -9,7 +9,7 @@ import type { WorkloadCard } from '#app/scenes/apps/map/cards.ts';
 import { type MapEdge, isProblem } from '#app/scenes/apps/map/map.ts';
 import { dotsInLine, dotsOf } from '#app/scenes/apps/pod-slots.ts';
 import { Note } from '#app/ui/diagram/Card.tsx';
-import { wordsOf } from '#app/ui/diagram/findings/texts.ts';
+import { PictureReason } from '#app/ui/diagram/findings/PictureReason.tsx';
 import { Name } from '#app/ui/diagram/Name.tsx';
 import { useSize } from '#app/ui/kit/useSize.ts';
 import { CallSourcesLine } from '../call-sources/CallSourcesLine.tsx';
@@ -39,7 +39,7 @@ function Reason({ object, finding }: { readonly object: AppObject; readonly find
     finding &&
     !object.problem && (
       <Note tone="bad" className={styles['problem']}>
-        {wordsOf(finding).headline}
+        <PictureReason finding={finding} />
       </Note>
     )
   );

@@ -1,0 +1,50 @@
+// Reads the page's state for `placeOf`, which decides where each root cause is explained.
+import { create } from 'zustand';
+import { type Place, type Screen, placeOf } from '#app/advice/places.ts';
+import type { RefusedObject } from '#app/advice/refusal.ts';
+import { type LessonState, useLesson } from '#app/lessons/state.ts';
+import { embedPanelsOf, isEmbedded } from '#app/state/embed.ts';
+import { useTabbed } from '../kit/screen.ts';
+import { useActivity, useLayout } from './layout.ts';
+
+interface Verdict {
+  /** By the id of a finding: its place, and the refused object that it follows from. */
+  readonly findings: ReadonlyMap<string, { readonly place: Place; readonly refused: RefusedObject | undefined }>;
+  /** The errors of commands for which the advice has a sentence. */
+  readonly knownErrors: readonly string[];
+}
+
+/** `VerdictUpdates` fills the store while something is wrong. */
+export const useVerdict = create<Verdict>()(() => ({ findings: new Map(), knownErrors: [] }));
+
+export function taskOnScreen({ lesson, at, solved }: LessonState): Screen['task'] {
+  const task = lesson?.tasks[at];
+  if (!task) return 'none';
+  return task.kind === 'deed' && !solved ? 'unsolved' : 'other';
+}
+
+/** Whether the editor and the terminal may explain anything. */
+export const toolsExplain = (state: LessonState): boolean => placeOf('refusal', {}, { task: taskOnScreen(state), visible: [] }) !== 'card';
+
+function useIsToolVisible(tool: 'editor' | 'terminal'): boolean {
+  const isTabbed = useTabbed();
+  const activity = useActivity();
+  return useLayout((layout) => {
+    if (isTabbed) return layout.tab === tool;
+    if (isEmbedded) return embedPanelsOf(globalThis.location.search).includes(tool);
+    if (layout.editorFolded) return false;
+    return activity === 'exploring' ? tool === 'editor' || (layout.terminalOpen && !layout.browserOpen) : layout.tool === tool;
+  });
+}
+
+export function useScreen(): Screen {
+  const visible: Place[] = ['caption'];
+  if (useIsToolVisible('editor')) visible.push('editor');
+  if (useIsToolVisible('terminal')) visible.push('terminal');
+  return { task: useLesson(taskOnScreen), visible };
+}
+
+export function usePlaceOfFinding(id = ''): Place {
+  const task = useLesson(taskOnScreen);
+  return useVerdict(({ findings }) => findings.get(id)?.place) ?? placeOf('finding', {}, { task, visible: [] });
+}

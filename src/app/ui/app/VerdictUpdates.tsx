@@ -1,0 +1,52 @@
+import { useEffect, useLayoutEffect, useState } from 'react';
+import { placeOf } from '#app/advice/places.ts';
+import type { Refusal } from '#app/advice/refusal.ts';
+import { openFailures, refusedObjectOf } from '#app/advice/verdict.ts';
+import { useWorld } from '#app/state/store.ts';
+import { useFiles } from '../actions/files/files.ts';
+import { useActivity } from '../actions/layout.ts';
+import { useScreen, useVerdict } from '../actions/verdict.ts';
+import { useLocated } from '../diagram/findings/useLocated.ts';
+
+function useRefusals(): readonly Refusal[] {
+  const outputs = useWorld(({ model }) => model.outputs);
+  const [refusals, setRefusals] = useState<readonly Refusal[]>([]);
+  useEffect(() => {
+    let isCurrent = true;
+    const runs = openFailures(useWorld.getState().model);
+    // Without the advice, each finding stands alone.
+    Promise.all(runs.map(async (run) => (await import('#app/advice/refusal.ts')).explainRefusal(run))).then(
+      (explained) => isCurrent && setRefusals(explained),
+      () => undefined,
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [outputs]);
+  return refusals;
+}
+
+/** Keeps `useVerdict` up to date. It is a component so that it can load on demand. */
+export function VerdictUpdates(): null {
+  const refusals = useRefusals();
+  const located = useLocated();
+  const screen = useScreen();
+  const openId = useFiles(({ activeId }) => activeId);
+  const statedId = useWorld(({ frame }) => frame?.findingId);
+  // A demo may have a sentence of its own in the place of the caption.
+  const isPresenting = useActivity() === 'presenting';
+
+  useLayoutEffect(() => {
+    const entries = located.map((finding) => {
+      const candidates = {
+        editor: finding.places.some(({ file }) => file.id === openId),
+        caption: finding.id === statedId && !isPresenting,
+      };
+      return [finding.id, { place: placeOf('finding', candidates, screen), refused: refusedObjectOf(refusals, finding) }] as const;
+    });
+    const knownErrors = refusals.flatMap(({ sentence, stderr }) => (sentence === undefined ? [] : stderr));
+    useVerdict.setState({ findings: new Map(entries), knownErrors });
+    return () => useVerdict.setState(useVerdict.getInitialState());
+  });
+  return null;
+}
