@@ -26,9 +26,6 @@ export interface ReviewQuery {
   readonly namespace?: string;
 }
 
-/** A character that is hard to tell from the one that YAML requires. */
-export type LookAlike = { kind: 'space' | 'tab' | 'quotes' | 'fullWidth'; line: number };
-
 type Named = { kind: string; name: string };
 type InContainer = Named & { container: string };
 
@@ -56,7 +53,8 @@ interface Reasons {
 
   // Missed.
   nothingApplied: NoParams;
-  refused: { message: string; lookAlike?: LookAlike };
+  /** Only the stored marks of earlier releases have `lookAlike`. */
+  refused: { message: string; lookAlike?: { kind: 'space' | 'tab' | 'quotes' | 'fullWidth'; line: number } };
   refusedObject: Named;
   noWorkload: NoParams;
   tooFewWorkloads: { number: number; min: number };
@@ -128,6 +126,8 @@ export interface Judgement {
   readonly origins?: readonly ReleaseOrigin[];
   /** For a refused command: its first error. */
   readonly problem?: FieldProblem;
+  /** The first error of each further object that was refused. */
+  readonly otherRefusals?: readonly Judgement[];
 }
 
 export interface ReviewAnswer {

@@ -1,5 +1,8 @@
 // The texts and the output of the commands that print sentences.
 import { type i18n as I18n, createInstance } from 'i18next';
+import { setSchema } from '#app/advice/files/documents.ts';
+import { type ApiSchema, editorSchema } from '#app/advice/files/schema.ts';
+import api from '#sim/api/generated/schemas.json';
 import * as en from '#app/i18n/en/index.ts';
 import * as later from '#app/i18n/en/later.ts';
 import type { Language } from '#app/i18n/index.ts';
@@ -26,6 +29,9 @@ export async function textsFor(asked = process.env['LANG']?.startsWith('zh') ? '
   const i18n = createInstance();
   await i18n.init({ lng: language, resources: { en: { ...en, ...later }, 'zh-CN': { ...zhCN } }, interpolation: { escapeValue: false } });
 
+  // The advice would load the schemas from a file that the package does not have.
+  setSchema(editorSchema(api.schemas as Record<string, ApiSchema>, {}));
+
   const trials: ProjectWording['trials'] = {
     t: i18n.getFixedT(language, 'trials'),
     sentenceOf: (finding) => findingSentence(finding, i18n),
@@ -33,7 +39,7 @@ export async function textsFor(asked = process.env['LANG']?.startsWith('zh') ? '
   return {
     i18n,
     homework: { t: i18n.getFixedT(language, 'homework'), language },
-    projects: { t: i18n.getFixedT(language, 'rubric'), trials },
+    projects: { t: i18n.getFixedT(language, 'rubric'), trials, language },
   };
 }
 

@@ -96,9 +96,40 @@ test('trial exits with 1 for a mistake, and names its line', async () => {
   expect([refused.code, refused.stdout]).toEqual([1, expect.stringContaining('pod.yaml:7: problem')]);
 });
 
+const served = (name: string, app: string): string => `${POD.replace('lonely', `${name}\n  labels: {app: ${app}}`)}---
+apiVersion: v1
+kind: Service
+metadata: {name: ${app}}
+spec: {type: NodePort, selector: {app: ${app}}, ports: [{port: 80}]}
+`;
+
+test('trial and the marks blame each refused object, whatever its name, and not the Service that misses it', async () => {
+  const reader = served('reader', 'c').replace('1.27', '1.27, envFrom: [{secretRef: {name: db}}]');
+  const secret = 'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\ndata: {key: open-sesame}\n';
+  const files = { 'a.yaml': served('Wheelhouse', 'a'), 'b.yaml': served('Shop', 'b'), 'c.yaml': `${secret}---\n${reader}` };
+  const folder = write('capitals/ann', files);
+  const refusal = { verdict: 'problem', line: 5, message: expect.stringMatching(/^Use only lower-case/) as string };
+
+  expect(JSON.parse((await run(runTrials, folder, '--json')).stdout)).toMatchObject({
+    findings: [
+      { ...refusal, file: 'a.yaml' },
+      { ...refusal, file: 'b.yaml' },
+      { file: 'c.yaml', line: 4 },
+    ],
+    notRunBecause: 'Secret db could not be applied.',
+  });
+
+  const { stdout, stderr } = await run(markHandIns, '--projects', dirname(folder), '--lang', 'zh-CN');
+  expect(stdout + stderr).toContain('小写');
+  expect(stdout + stderr).not.toContain('app=a');
+});
+
 test('trial takes no word of an error for a placeholder, and names the template that fails', async () => {
   const pasted = await run(runTrials, write('pasted', { 'pod.yaml': POD.replace('apiVersion: ', 'apiVersion:\u00A0') }));
-  expect([pasted.code, pasted.stdout]).toEqual([1, expect.stringMatching(/problem: Line 2 has a no-break space.* It was refused/)]);
+  expect([pasted.code, pasted.stdout]).toEqual([
+    1,
+    expect.stringMatching(/problem: Line 2 has a character that only looks like a space.* It was refused/),
+  ]);
 
   const files = {
     'Chart.yaml': 'apiVersion: v2\nname: site\nversion: 1.0.0\n',

@@ -5,7 +5,7 @@ import { projectProblemText } from '#app/marking/projects/words.ts';
 import { openProject } from '#app/project/open/open.ts';
 import { PROJECT_LIMITS } from '#app/project/project.ts';
 import { withinLimits } from '#app/project/time-limit.ts';
-import { hasFailed, tryProject } from '#app/project/try-project.ts';
+import { hasFailed, tryProject } from './try-project.ts';
 import { isAvoidable } from '#protocol/trials.ts';
 import { type Output, textsFor, writeLines } from './cli-texts.ts';
 import { timedDriver } from './mark-support.ts';

@@ -2,7 +2,7 @@
 import { reasonText } from '#app/marking/projects/words.ts';
 import { type Placed, placeIn } from '#app/project/places.ts';
 import type { FilePlace } from '#app/project/project.ts';
-import type { TriedProject } from '#app/project/try-project.ts';
+import type { TriedProject } from './try-project.ts';
 import type { Verdict } from '#protocol/diagnosis.ts';
 import { type TrialReport, isAvoidable } from '#protocol/trials.ts';
 import { findingSentence, findingWords } from '#app/scenes/findings/words.ts';
@@ -40,16 +40,15 @@ function placeOf({ files }: TriedProject, placed: Placed | undefined): FilePlace
 /** A command's error comes first. */
 function findingsOf(tried: TriedProject, { i18n, projects }: Texts): readonly ListedFinding[] {
   const at = (placed: Placed): Pick<ListedFinding, 'file' | 'line'> => placeOf(tried, placed) ?? { file: null, line: null };
-  const refusals = [tried.refusal ?? []]
-    .flat()
-    .map((refusal): ListedFinding => ({
-      verdict: refusal.verdict === 'missed' ? 'problem' : 'notSimulated',
-      code: refusal.reason.code,
-      object: refusal.problem?.object || null,
-      message: reasonText(refusal, projects),
-      remedy: null,
-      ...at(refusal),
-    }));
+  const refusals = tried.refusals.map((refusal): ListedFinding => ({
+    verdict: refusal.verdict === 'missed' ? 'problem' : 'notSimulated',
+    code: refusal.reason.code,
+    object: refusal.problem?.object || null,
+    message: reasonText(refusal, projects),
+    remedy: null,
+    file: refusal.place ? pathInProject(refusal.place.file) : null,
+    line: refusal.place?.line ?? null,
+  }));
   const findings = tried.findings.map((finding): ListedFinding => ({
     verdict: finding.verdict,
     code: finding.cause?.code ?? finding.symptom?.code,
@@ -59,6 +58,11 @@ function findingsOf(tried: TriedProject, { i18n, projects }: Texts): readonly Li
     ...at({ fields: [...finding.fields, { ...finding.subject, path: '' }], origins: finding.origins }),
   }));
   return [...refusals, ...findings];
+}
+
+function obstacleOf({ plan, absent }: TriedProject, { projects: { t, trials } }: Texts): string | undefined {
+  if (absent) return t('reasons.refusedObject', { kind: absent.kind, name: absent.name });
+  return plan.obstacle && obstacleSentence(plan.obstacle, trials);
 }
 
 function trialEntry(report: TrialReport, tried: TriedProject, { projects: { trials } }: Texts): object {
@@ -89,7 +93,7 @@ export function trialJson(tried: TriedProject, texts: Texts): object {
   return {
     trials: reports.map((report) => trialEntry(report, tried, texts)),
     findings: findingsOf(tried, texts),
-    notRunBecause: plan.obstacle ? obstacleSentence(plan.obstacle, trials) : null,
+    notRunBecause: obstacleOf(tried, texts) ?? null,
     omissions: [...uncheckedDataSentences(plan, trials), ...omissionSentences(plan, trials)],
     assumptions: plan.programs.map(({ usual: _usual, ...program }) => program),
     steps,
@@ -149,7 +153,7 @@ export function trialLines(tried: TriedProject, texts: Texts): readonly string[]
     ...(findings.length > 0 ? [t('cli.findings'), ...findings] : [t('cli.noFindings')]),
     '',
     ...(plan.obstacle
-      ? [t('both', { first: t('cli.notRun'), second: obstacleSentence(plan.obstacle, trials) })]
+      ? [t('both', { first: t('cli.notRun'), second: obstacleOf(tried, texts) })]
       : [t('cli.trials'), ...tableLines(tried, texts)]),
     '',
     ...(plan.obstacle

@@ -308,6 +308,7 @@ export class Run {
       problems: errors.flatMap(({ problems }) => problems),
       diffs: this.shell?.diffs ?? [],
       ...this.shell?.order,
+      ...(errors.length > 0 && this.shell?.hasSimulatorLimit && { hasSimulatorLimit: true }),
       ...(written.length > 0 && { written }),
     };
     this.forget();

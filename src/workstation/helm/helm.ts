@@ -29,6 +29,7 @@ export function* helm(args: readonly string[], shell: Shell, settings: HelmSetti
   } catch (error) {
     const isUnreachable = error instanceof KubectlError && (error.status?.code ?? 0) === 0;
     if (!(error instanceof HelmError || error instanceof NotSimulatedError || error instanceof KubectlError)) throw error;
+    if (error instanceof NotSimulatedError) shell.hasSimulatorLimit = true;
     throw new KubectlError(`Error: ${isUnreachable ? 'kubernetes cluster unreachable: ' : ''}${error.message}`, { isPlain: true });
   }
 }

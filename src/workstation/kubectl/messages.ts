@@ -63,6 +63,8 @@ export interface RunOutput {
   readonly exitCode: number | undefined;
   readonly problems: readonly FieldProblem[];
   readonly diffs: readonly ObjectDiff[];
+  /** The command failed after it met a limit of the simulator, so it might succeed on a real cluster. */
+  readonly hasSimulatorLimit?: true;
   /** The files that the command wrote, for the terminal to save. helm names an empty folder with a final slash. */
   readonly written?: readonly FileText[];
   /** Set while a command processes objects one by one. */

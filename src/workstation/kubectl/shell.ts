@@ -1,4 +1,5 @@
 // A command's environment: its arguments, files, kubeconfig and output.
+import { isHint } from '#sim/api/unsimulated/hints.ts';
 import type { ApiResponse } from '#sim/wire/api.ts';
 import { CONNECTION_REFUSED } from '#sim/apiserver/process.ts';
 import type { RequestSpec } from '#sim/client/requests.ts';
@@ -45,6 +46,8 @@ export class Shell {
   custom: readonly Mapping[] | undefined;
   stdout = '';
   stderr = '';
+  /** The command has used a stand-in, or something that is not simulated. */
+  hasSimulatorLimit = false;
   private readonly stderrAt: number[] = [];
   /** Per-object errors, reported at the end. */
   readonly errors: KubectlError[] = [];
@@ -190,6 +193,7 @@ export function* send(shell: Shell, request: RequestSpec): Task<ApiResponse> {
     if (shell.stderr.includes(`Warning: ${warning}\n`)) continue;
     shell.warn(warning);
     shell.warnings++;
+    shell.hasSimulatorLimit ||= isHint(warning);
   }
   return answer.response;
 }

@@ -1,5 +1,7 @@
 // Marks one project at a time, each in a new cluster.
 import type { Judgement } from '#protocol/review.ts';
+import type { ProjectRefusal } from '#app/advice/project.ts';
+import { refusedObjectOf } from '#app/advice/verdict.ts';
 import { applyPlan, plansOf } from '#app/project/apply.ts';
 import { placeIn } from '#app/project/places.ts';
 import type { Project, ProjectProblem } from '#app/project/project.ts';
@@ -19,21 +21,47 @@ function brief({ finding }: Judgement): Pick<ItemMark, 'finding'> {
   return finding ? { finding: { ...finding, affected: [], effects: [], pods: [], fields: [], origins: undefined, commands: [] } } : {};
 }
 
+/** Adds the advice to a refusal, and blames a refused object in place of the finding that follows from it. The verdict stays. */
+function withRootCause(mark: ItemMark, refusals: readonly ProjectRefusal[]): ItemMark {
+  const { check, verdict, reason, finding } = mark;
+  for (const refusal of verdict === 'missed' ? refusals : []) {
+    const { advice, place } = refusal;
+    if (reason.code === 'refused') return { ...mark, advice, place };
+
+    const object = finding && refusedObjectOf([refusal], finding);
+    if (object) return { check, verdict, place, reason: { code: 'refusedObject', params: { kind: object.kind, name: object.name } } };
+  }
+  return mark;
+}
+
 async function markWay(project: Project, plan: Plan, rubric: Rubric, driver: ClusterDriver): Promise<MarkedWay | ProjectProblem> {
   const applied = await applyPlan(project, plan, driver);
   if (typeof applied === 'string') return applied;
 
   const { steps, files, manifests } = applied;
   const minReady = rubric.find(({ check }) => check === 'ready')?.min;
-  const checks = rubric.map(({ check }) => check);
+  // The refusals explain other items, also if the rubric has no item for them.
+  const checks = [...rubric.map(({ check }) => check), 'applies' as const];
   const namespace = plan.parts.find((part) => part.namespace)?.namespace;
   const { judgements } = await driver.query<'review'>({ type: 'review', checks, minReady, manifests, namespace });
+  const applies = judgements.at(-1);
+  const refusals = applies?.reason.code === 'refused' ? await (await import('#app/advice/project.ts')).explainProject(applies, files) : [];
 
   const items = rubric.flatMap(({ check }, index): ItemMark | [] => {
     const judgement = judgements[index];
     if (!judgement) return [];
     const { verdict, reason, weakness, trial, fields } = judgement;
-    return { check, verdict, reason, weakness, trial, ...brief(judgement), place: placeIn(files, judgement), objectKey: fields?.[0]?.key };
+    const mark = {
+      check,
+      verdict,
+      reason,
+      weakness,
+      trial,
+      ...brief(judgement),
+      place: placeIn(files, judgement),
+      objectKey: fields?.[0]?.key,
+    };
+    return withRootCause(mark, refusals);
   });
   return { plan, steps, items };
 }

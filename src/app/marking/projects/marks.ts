@@ -1,9 +1,10 @@
 // The marks of a project. They are plain data without a language, so that they can be stored.
-import type { ItemVerdict, Judgement, ProjectCheck } from '#protocol/review.ts';
+import type { ProjectRefusal } from '#app/advice/project.ts';
+import type { ItemVerdict, ProjectCheck } from '#protocol/review.ts';
 import type { FilePlace, ProjectProblem } from '#app/project/project.ts';
 import type { Rubric, RubricItem } from './rubric.ts';
 
-export interface ItemMark extends Pick<Judgement, 'verdict' | 'reason' | 'finding' | 'weakness' | 'trial'> {
+export interface ItemMark extends Pick<ProjectRefusal, 'verdict' | 'reason' | 'finding' | 'weakness' | 'trial' | 'advice'> {
   readonly check: ProjectCheck;
   readonly place?: FilePlace;
   /** The key of the object at fault, such as `deployments.apps/shop/api`. */

@@ -1,5 +1,6 @@
 // Puts a rubric's items, the reasons for its marks and the problems of a project into words.
 import type { TFunction } from 'i18next';
+import type { Language } from '#app/i18n/index.ts';
 import { type TrialWords, causeSentence, trialTitle } from '#app/scenes/trials/words.ts';
 import { MAX_ENTRIES } from '#app/project/open/list-files.ts';
 import { MAX_FILES } from '#app/project/open/read-files.ts';
@@ -10,6 +11,8 @@ import type { RubricItem } from './rubric.ts';
 export interface ProjectWording {
   readonly t: TFunction<'rubric'>;
   readonly trials: TrialWords;
+  /** Chooses among the stored translations of a mark's advice. */
+  readonly language?: Language;
 }
 
 type Translation = Pick<ProjectWording, 't'>;
@@ -23,12 +26,13 @@ export function joinSentences(sentences: readonly (string | false | undefined)[]
   return rest.reduce((first, second) => t('both', { first, second }), start);
 }
 
-export function reasonText({ reason, finding, weakness, trial }: Omit<ItemMark, 'check'>, wording: ProjectWording): string {
+export function reasonText({ reason, finding, weakness, trial, advice }: Omit<ItemMark, 'check'>, wording: ProjectWording): string {
   const { t, trials } = wording;
   const lookAlike = reason.code === 'refused' ? reason.params.lookAlike : undefined;
   return joinSentences(
     [
       lookAlike && t(`lookAlike.${lookAlike.kind}`, { line: lookAlike.line }),
+      advice?.[wording.language ?? 'en'],
       reason.code !== 'cause' && String(t(`reasons.${reason.code}`, { replace: reason.params })),
       trial && t('label', { title: trialTitle(trial, trials) }),
       finding && trials.sentenceOf(finding),

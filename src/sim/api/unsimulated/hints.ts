@@ -13,3 +13,6 @@ export const HINTS = {
 /** Returns the warning about a field if it applies, as a list to spread into others. */
 export const warningIf = (applies: unknown, path: string, hint: keyof typeof HINTS = 'ignored'): readonly string[] =>
   applies ? [`${path}: ${HINTS[hint]}`] : [];
+
+/** Whether a warning is one of these. The API carries a warning only as text. */
+export const isHint = (warning: string): boolean => Object.values(HINTS).some((hint) => warning.endsWith(hint));

@@ -1,7 +1,7 @@
 // Checks that the commands which deployed the application ended without an error.
 import type { FieldProblem } from '#workstation/kubectl/errors.ts';
 import { type CommandLine, KUBECTL, type RunOutput } from '#workstation/kubectl/messages.ts';
-import type { Judgement, LookAlike, Reason } from '#protocol/review.ts';
+import type { Judgement, Reason } from '#protocol/review.ts';
 import type { KubectlState } from '#workstation/actor.ts';
 import { locateField, splitDocuments } from '#lib/yaml/locate-field.ts';
 import type { Examination } from '../../diagnosis/examination.ts';
@@ -9,7 +9,6 @@ import { type OperatorOutput, operatorOutput } from './custom-kinds.ts';
 import { met, missed, worstOf } from './judgements.ts';
 import { PLACEHOLDER } from '#lib/kubernetes/placeholders.ts';
 import { isAddonVersion } from '#lib/kubernetes/api-groups.ts';
-import { findYamlSlips } from '#lib/yaml/slips.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
 import { missingObject } from '../../diagnosis/skipped-steps.ts';
 import { clusterHasRule } from '../../reading/behavior-rules.ts';
@@ -20,10 +19,11 @@ interface Deployment {
 }
 
 const MESSAGE_MAX = 300;
+const REFUSALS_MAX = 20;
 
 const UNKNOWN_KIND = /no matches for kind "(\w+)" in version "([^"]+)"/;
-/** Wheelhouse names itself where it refuses something. A chart's dependencies are downloaded, and its required values given, by whoever installs it. */
-const NOT_SIMULATED = /Wheelhouse|missing in charts\/ directory|execution error at/;
+/** A chart's dependencies are downloaded, and its required values given, by whoever installs it. */
+const LEFT_TO_INSTALLER = /missing in charts\/ directory|execution error at/;
 /** These errors name no field. */
 const UNDECODED = /cannot be handled as|cannot unmarshal|illegal base64|quantities must/;
 /** Such a file has passwords, and is left out of a repository on purpose. */
@@ -59,10 +59,11 @@ function placeholderOf({ files }: CommandLine, { file, document, line, field, me
   return quoted !== undefined && files.some((each) => each.text.includes(quoted)) ? quoted : PLACEHOLDER.exec(written)?.[0];
 }
 
-function doubtOf(command: CommandLine, message: string, problem: FieldProblem | undefined): Reason | undefined {
+function doubtOf({ command, output }: Deployment, message: string, problem: FieldProblem | undefined): Reason | undefined {
   const [, kind, version = ''] = UNKNOWN_KIND.exec(message) ?? [];
   if (kind !== undefined && isAddonVersion(version)) return { code: 'unknownKind', params: { kind } };
-  if (NOT_SIMULATED.test(message)) return { code: 'notApplied', params: { message: message.slice(0, MESSAGE_MAX) } };
+  if ((output.hasSimulatorLimit && !problem) || LEFT_TO_INSTALLER.test(message))
+    return { code: 'notApplied', params: { message: message.slice(0, MESSAGE_MAX) } };
 
   // Other controllers, and earlier versions of this one, accept more paths and annotations.
   if (message.includes('validate.nginx.ingress'))
@@ -75,15 +76,8 @@ function doubtOf(command: CommandLine, message: string, problem: FieldProblem | 
   return text === undefined ? undefined : { code: 'placeholder', params: { text } };
 }
 
-/** Finds a character in the refused file that looks like another, because the parser's error does not name it. */
-function lookAlikeIn({ files }: CommandLine, problem: FieldProblem | undefined): { lookAlike?: LookAlike } {
-  const text = files.find(({ name }) => name === problem?.file)?.text ?? '';
-  for (const { kind, line } of findYamlSlips(text))
-    if (kind === 'space' || kind === 'tab' || kind === 'quotes' || kind === 'fullWidth') return { lookAlike: { kind, line } };
-  return {};
-}
-
-function judgeErrors({ command, output: { exitCode = 0, problems, stderr } }: Deployment): readonly Judgement[] {
+function judgeErrors(deployment: Deployment): readonly Judgement[] {
+  const { exitCode = 0, problems, stderr } = deployment.output;
   if (exitCode === 0) return [];
 
   const errors = problems.length > 0 ? problems : [undefined];
@@ -92,11 +86,8 @@ function judgeErrors({ command, output: { exitCode = 0, problems, stderr } }: De
       ? [problem.object, problem.message.includes(problem.field) ? '' : problem.field, problem.message].filter(Boolean).join(': ')
       : stderr;
     const message = said.trim().replaceAll(/\s+/g, ' ');
-    const doubt = doubtOf(command, message, problem);
-    const reason: Reason = doubt ?? {
-      code: 'refused',
-      params: { message: message.slice(0, MESSAGE_MAX), ...lookAlikeIn(command, problem) },
-    };
+    const doubt = doubtOf(deployment, message, problem);
+    const reason: Reason = doubt ?? { code: 'refused', params: { message: message.slice(0, MESSAGE_MAX) } };
     return { verdict: doubt ? 'undecided' : 'missed', reason, ...(problem && { problem }) };
   });
 }
@@ -104,7 +95,16 @@ function judgeErrors({ command, output: { exitCode = 0, problems, stderr } }: De
 export function judgeCommands(examination: Examination): Judgement {
   const deployments = latestDeployments(examination);
   if (deployments.length === 0) return missed({ code: 'nothingApplied', params: {} });
-  return worstOf(deployments.flatMap(judgeErrors)) ?? met({ code: 'applied', params: {} });
+
+  const errors = deployments.flatMap(judgeErrors);
+  const worst = worstOf(errors) ?? met({ code: 'applied', params: {} });
+
+  // The errors of one object follow each other.
+  const otherRefusals = errors
+    .filter(({ verdict }) => verdict === 'missed')
+    .filter(({ problem }, index, all) => !problem?.object || problem.object !== all[index - 1]?.problem?.object)
+    .slice(1, REFUSALS_MAX);
+  return otherRefusals.length > 0 ? { ...worst, otherRefusals } : worst;
 }
 
 /** Objects of these kinds create nothing that an application needs. */

@@ -41,6 +41,7 @@ export function findStandIn(invocation: Invocation, reference: string): StandIn 
   const standIn = matching ?? versions.at(-1);
   if (!standIn) throw new NotSimulatedError(`Wheelhouse has no stand-in for the chart ${reference}. It has nginx, redis and mysql.`);
 
+  shell.hasSimulatorLimit = true;
   shell.printStderr(standInNote(reference));
   if (!STAND_INS.includes(standIn) && standIn.description !== INGRESS_NGINX.description)
     shell.printStderr(`Wheelhouse's stand-in is only a web server that has the name ${name}. It does not run that application.`);

@@ -25,8 +25,10 @@ function unknownPaths(given: ValueMap, defaults: ValueMap): readonly string[] {
 }
 
 export function noteUncheckedSchema({ flags, shell }: Invocation, chart: Chart): void {
-  if (!flags.on('skip-schema-validation') && withSubcharts(chart).some(({ hasSchema }) => hasSchema))
-    shell.printStderr(`Wheelhouse does not check the values against ${SCHEMA_FILE}.`);
+  if (flags.on('skip-schema-validation') || !withSubcharts(chart).some(({ hasSchema }) => hasSchema)) return;
+
+  shell.hasSimulatorLimit = true;
+  shell.printStderr(`Wheelhouse does not check the values against ${SCHEMA_FILE}.`);
 }
 
 /** Bitnami's tags end in a revision, as in `1.25.3-debian-12-r0`. The image of a stand-in need not have them. */

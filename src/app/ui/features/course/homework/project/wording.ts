@@ -7,6 +7,7 @@ import rubric from '#app/i18n/en/rubric.ts';
 import trials from '#app/i18n/en/trials.ts';
 import type { ProjectWording } from '#app/marking/projects/words.ts';
 import { sentenceOf } from '#app/ui/diagram/findings/texts.ts';
+import { usePreferences } from '#app/ui/kit/preferences.ts';
 import '../../texts.ts';
 
 for (const [area, texts] of Object.entries({ projectHomework, rubric, trials })) i18next.addResourceBundle('en', area, texts);
@@ -14,5 +15,6 @@ for (const [area, texts] of Object.entries({ projectHomework, rubric, trials }))
 export function useProjectWording(): ProjectWording {
   const { t } = useTranslation('rubric');
   const { t: trialsT } = useTranslation('trials');
-  return useMemo(() => ({ t, trials: { t: trialsT, sentenceOf } }), [t, trialsT]);
+  const language = usePreferences((state) => state.language);
+  return useMemo(() => ({ t, language, trials: { t: trialsT, sentenceOf } }), [t, language, trialsT]);
 }

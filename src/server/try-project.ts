@@ -1,19 +1,22 @@
 // Applies a project, and collects its findings and all its trials.
 import type { Finding } from '#protocol/diagnosis.ts';
-import type { Judgement } from '#protocol/review.ts';
+import { type ProjectRefusal, explainProject } from '#app/advice/project.ts';
+import { refusedObjectOf } from '#app/advice/verdict.ts';
 import type { TrialsAnswer } from '#protocol/trials.ts';
 import type { ClusterDriver } from '#app/state/driver.ts';
-import { type AppliedProject, applyPlan, plansOf } from './apply.ts';
-import type { Project, ProjectProblem } from './project.ts';
-import { type Plan, planText } from './plan/plan.ts';
+import { type AppliedProject, applyPlan, plansOf } from '#app/project/apply.ts';
+import type { Project, ProjectProblem } from '#app/project/project.ts';
+import { type Plan, planText } from '#app/project/plan/plan.ts';
 
 export interface TriedProject extends AppliedProject, Omit<TrialsAnswer, 'type'> {
   readonly deployment: Plan;
   /** The commands of the other ways to apply it, which were not tried. */
   readonly otherWays: readonly string[];
-  /** Set if a command has ended with an error. */
-  readonly refusal: Judgement | undefined;
+  readonly refusals: readonly ProjectRefusal[];
+  /** Without those that follow from a refusal. */
   readonly findings: readonly Finding[];
+  /** The refused object that keeps the trials from running. */
+  readonly absent: ProjectRefusal['refused'][number] | undefined;
 }
 
 export async function tryProject(project: Project, driver: ClusterDriver): Promise<TriedProject | ProjectProblem> {
@@ -24,12 +27,14 @@ export async function tryProject(project: Project, driver: ClusterDriver): Promi
   const { judgements } = await driver.query<'review'>({ type: 'review', checks: ['applies'] });
   const { findings } = await driver.query<'findings'>({ type: 'findings' });
   const { plan, reports } = await driver.query<'trials'>({ type: 'trials' });
-  const refusal = judgements.find(({ verdict }) => verdict !== 'met');
-  return { ...applied, deployment, otherWays: others.map(planText), refusal, findings, plan, reports };
+  const refusals = await explainProject(judgements[0], applied.files);
+  const independent = findings.filter((finding) => !refusedObjectOf(refusals, finding));
+  const absent = plan.obstacle?.code === 'finding' ? refusedObjectOf(refusals, plan.obstacle.finding) : undefined;
+  return { ...applied, deployment, otherWays: others.map(planText), refusals, findings: independent, absent, plan, reports };
 }
 
 /** A limit of the simulator is no failure of the project. */
-export function hasFailed({ refusal, findings, reports }: TriedProject): boolean {
-  const hasProblem = refusal?.verdict === 'missed' || findings.some(({ verdict }) => verdict === 'problem');
+export function hasFailed({ refusals, findings, reports }: TriedProject): boolean {
+  const hasProblem = refusals.some(({ verdict }) => verdict === 'missed') || findings.some(({ verdict }) => verdict === 'problem');
   return hasProblem || reports.some(({ result }) => result === 'failed');
 }
