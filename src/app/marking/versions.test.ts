@@ -95,6 +95,12 @@ test('work on behaviour version 5 is marked by a lesson that now runs on a later
   expect(await markOn(6, 5)).not.toMatchObject({ solved: 2 });
 });
 
+test('a progress file says which lesson a file was added in', () => {
+  expect(parseProgress(read('lesson-files.progress.json'))).toMatchObject({
+    files: [{ name: 'web.yaml' }, { name: 'untitled.yaml', lesson: 'first-pod' }],
+  });
+});
+
 test('a progress file of version 3 has a finished attempt and its files', () => {
   expect(parseProgress(read('version-3.progress.json'))).toMatchObject({
     started: [{ progress: { id: 'challenge-shop', task: 1 } }],

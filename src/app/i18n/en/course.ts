@@ -21,6 +21,8 @@ export default {
     variant: 'Solve a variant',
   },
   end: {
+    notes: 'Your notes',
+    reopened: 'Your notes on this finished lesson',
     ability: 'You can now: ',
     onCore: 'Core path: lesson {{place}} of {{total}}, with {{done}} finished',
     offCore: 'This lesson goes deeper. Core path: {{done}} of {{total}} finished',

@@ -1,6 +1,4 @@
 export default {
-  title: 'Your notes',
-  finished: 'You have finished this lesson. These are your notes.',
   row: { predicted: 'You predicted', did: 'You did', answered: 'You answered', learned: 'You learned' },
   mark: { right: '(right)', wrong: '(wrong)', failed: '(failed)', first: '(first answer)', shown: 'With “Do it for me”' },
   back: 'Back to task {{task}}',

@@ -31,7 +31,6 @@ export default {
     continueAt: 'Continue at task {{task}} of {{tasks}}',
     finished: 'Finished',
     continued: 'Continuing where you left off',
-    reopened: 'This is your finished attempt',
     restart: 'Start over',
     leftToEmpty: 'You have left the lesson. This is a new, empty cluster.',
   },

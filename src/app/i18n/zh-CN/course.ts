@@ -20,6 +20,8 @@ export default {
     variant: '做这道题的变体',
   },
   end: {
+    notes: '你的笔记',
+    reopened: '你已学完这一课，下面是你的笔记。',
     ability: '你现在能够：',
     onCore: '核心路线：第 {{place}} / {{total}} 课，已完成 {{done}} 课',
     offCore: '本课是进阶内容。核心路线：已完成 {{done}} / {{total}} 课',

@@ -1,6 +1,4 @@
 export default {
-  title: '你的笔记',
-  finished: '你已学完这一课，下面是你的笔记。',
   row: { predicted: '你的预测', did: '你的操作', answered: '你的回答', learned: '知识要点' },
   mark: { right: '（正确）', wrong: '（错误）', failed: '（失败）', first: '（第一次的回答）', shown: '使用了“替我完成”' },
   back: '回到任务 {{task}}',

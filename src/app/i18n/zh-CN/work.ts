@@ -29,7 +29,6 @@ export default {
     continueAt: '从任务 {{task}} / {{tasks}} 继续',
     finished: '已完成',
     continued: '已回到上次的进度',
-    reopened: '这是你已完成的作答',
     restart: '从头开始',
     leftToEmpty: '已离开课程，现在是一个新的空集群。',
   },

@@ -196,8 +196,8 @@ export async function startLesson(lesson: Lesson, assigned?: Assigned): Promise<
   // After a failed download the saved cluster is still good, so the lesson does not start again.
   if (outcome === 'missing' || outcome === 'failed') return startAnew(lesson, assigned);
   const hasProgress = saved.lesson.task > 0 || saved.summary.inputs > lesson.before.length;
-  if (outcome === 'opened' && hasProgress)
-    notify(i18next.t(isFinished(saved.lesson) ? 'lesson.reopened' : 'lesson.continued', { ns: 'work' }), {
+  if (outcome === 'opened' && hasProgress && !isFinished(saved.lesson))
+    notify(i18next.t('lesson.continued', { ns: 'work' }), {
       action: { label: i18next.t('lesson.restart', { ns: 'work' }), run: () => void restartLesson(lesson) },
     });
 }

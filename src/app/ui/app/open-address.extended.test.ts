@@ -290,7 +290,6 @@ describe('the files, commands and answers of a finished lesson', () => {
   test('are there after another lesson', async () => {
     await leaveAndReturn();
     expect(await everythingMade()).toMatchObject(MADE);
-    expect(page.messages()).toContain('This is your finished attempt');
   });
 
   test('stay out of other lessons and of the user’s own cluster', async () => {

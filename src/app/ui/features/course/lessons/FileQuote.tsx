@@ -8,7 +8,11 @@ export function FileQuote({ file, startsOpen = false }: { readonly file: FileTex
   return (
     <details className={styles['file']} open={isOpen} data-testid="quoted-file" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{file.name}</summary>
-      {isOpen && <pre>{file.text.trimEnd()}</pre>}
+      {isOpen && (
+        <pre role="group" aria-label={file.name} tabIndex={0}>
+          {file.text.trimEnd()}
+        </pre>
+      )}
     </details>
   );
 }

@@ -16,9 +16,9 @@ import { usePreferences } from '#app/ui/kit/preferences.ts';
 import { BackToAssignment } from '../homework/BackToAssignment.tsx';
 import { CorePlace, DueReview } from './CourseStanding.tsx';
 import styles from './Lessons.module.css';
-import { Notes } from './Notes.tsx';
 import { Words } from './Words.tsx';
 
+const Notes = lazyComponent(async () => (await import('./Notes.tsx')).Notes, { preload: false });
 const DrillEnd = lazyComponent(async () => (await import('../drills/DrillEnd.tsx')).DrillEnd);
 
 function NextLessons({ id }: Pick<Lesson, 'id'>): React.JSX.Element {
@@ -110,20 +110,20 @@ function Summary({ lesson, children }: { readonly lesson: Lesson; readonly child
 
 /** A student who has just finished sees the way on first. One who returns to the lesson sees their notes first. */
 export function LessonEnd({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
-  const { t } = useTranslation('notes');
+  const { t } = useTranslation('course');
   const hasJustFinished = useLesson((state) => state.hasJustFinished);
   return hasJustFinished ? (
     <>
       <Summary lesson={lesson}>
         <StartOver lesson={lesson} />
       </Summary>
-      <strong>{t('title')}</strong>
+      <strong>{t('end.notes')}</strong>
       <Notes lesson={lesson} />
     </>
   ) : (
     <>
       <div className={styles['standing']}>
-        <span>{t('finished')}</span>
+        <span>{t('end.reopened')}</span>
         <StartOver lesson={lesson} />
       </div>
       <Notes lesson={lesson} />

@@ -1,5 +1,5 @@
 // The row above a task: the lesson's title, the counter of its tasks, and the actions on the lesson.
-import { useEffect, useId, useRef } from 'react';
+import { useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { explainerOfLesson } from '#app/explainers/links/lessons.ts';
 import type { Lesson } from '#app/lessons/lesson.ts';
@@ -34,36 +34,45 @@ function TaskCounter({ lesson: { tasks }, at, reading, onRead }: HeaderProps): R
   const labelId = useId();
   const row = useRef<HTMLDivElement>(null);
   const { width } = useSize(row);
+  const [isCut, setCut] = useState(false);
   const shown = reading ?? at;
 
   useEffect(() => {
     // With the shown task in the middle, its neighbours can be clicked however many tasks there are.
     const button = row.current?.querySelectorAll('button')[Math.min(shown, tasks.length - 1)];
     if (button) row.current?.scrollTo({ left: button.offsetLeft - (width - button.offsetWidth) / 2 });
+    setCut(row.current !== null && row.current.scrollWidth > row.current.clientWidth);
   }, [shown, tasks, width]);
 
   return (
-    <div ref={row} className={styles['counter']} role="group" aria-labelledby={labelId} data-testid="lesson-counter">
-      {tasks.map((_task, index) => (
-        <button
-          key={index}
-          type="button"
-          disabled={index > at}
-          aria-label={t(index < at ? 'header.readTask' : 'header.task', { task: index + 1 })}
-          title={index < at ? t('header.readTask', { task: index + 1 }) : undefined}
-          aria-current={index === at ? 'step' : undefined}
-          aria-pressed={index === shown}
-          data-state={index === at ? 'now' : undefined}
-          data-testid={`lesson-task-${index + 1}`}
-          onClick={() => onRead(index === at || index === reading ? undefined : index)}
-        >
-          <span>{index < at && index !== reading ? <Icon name="check" /> : index + 1}</span>
-        </button>
-      ))}
-      <span id={labelId} hidden>
-        {at < tasks.length ? t('progress', { task: Math.max(at, 0) + 1, count: tasks.length }) : t('finished')}
-      </span>
-    </div>
+    <>
+      <div ref={row} className={styles['counter']} role="group" aria-labelledby={labelId} data-testid="lesson-counter">
+        {tasks.map((_task, index) => (
+          <button
+            key={index}
+            type="button"
+            disabled={index > at}
+            aria-label={t(index < at ? 'header.readTask' : 'header.task', { task: index + 1 })}
+            title={index < at ? t('header.readTask', { task: index + 1 }) : undefined}
+            aria-current={index === at ? 'step' : undefined}
+            aria-pressed={index === shown}
+            data-state={index === at ? 'now' : undefined}
+            data-testid={`lesson-task-${index + 1}`}
+            onClick={() => onRead(index === at || index === reading ? undefined : index)}
+          >
+            <span>{index < at && index !== reading ? <Icon name="check" /> : index + 1}</span>
+          </button>
+        ))}
+        <span id={labelId} hidden>
+          {at < tasks.length ? t('progress', { task: Math.max(at, 0) + 1, count: tasks.length }) : t('finished')}
+        </span>
+      </div>
+      {isCut && (
+        <span className={styles['total']} aria-hidden="true">
+          /{tasks.length}
+        </span>
+      )}
+    </>
   );
 }
 
