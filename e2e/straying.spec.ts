@@ -24,25 +24,25 @@ test('Undo, Restart and "Do it for me" lead on after the pod of a lesson was del
   for (const testId of ['lesson-predict-1', 'lesson-watch', 'lesson-hint', 'lesson-show', 'lesson-next'])
     await page.getByTestId(testId).click();
 
-  // The caption also leaves an error to the terminal while a question is open.
+  // The card also explains an error while a question is open.
   await run(page, 'kubectl describe hello');
-  await expect(page.getByTestId('narrator')).toContainText('The reason is in the terminal.');
+  await expect(page.getByTestId('verdict-error')).toContainText('pod hello');
 
   await run(page, 'kubectl describe pod hello');
   await expect(page.getByTestId('terminal-log').getByText('Successfully pulled image')).toBeInViewport({ ratio: 1 });
   await page.getByTestId('lesson-option-2').click();
   await page.getByTestId('lesson-next').click();
 
-  // Only the terminal explains this error, for as long as it is on screen.
   await run(page, 'kubectl logs helo');
-  await expect(page.getByTestId('terminal-advice').last()).toContainText('hello');
-  for (const place of [lesson, page.getByTestId('narrator')]) await expect(place).toContainText('The reason is in the terminal.');
+  await expect(page.getByTestId('verdict-because')).toHaveText('Your command has “helo” where the task needs “hello”.');
+  await expect(page.getByTestId('terminal-advice')).toHaveCount(0);
   await page.getByTestId('file-tab').first().click();
-  await expect(lesson).toContainText('helo');
+  await page.getByTestId('verdict-fix').click();
+  await expect(page.getByTestId('terminal-input')).toHaveValue('kubectl logs hello');
 
   await run(page, 'kubectl delete pod hello');
-  await expect(page.getByTestId('lesson-missed')).toContainText('There is no Pod named hello.');
-  await expect(page.getByTestId('lesson-missed-restart')).toBeVisible();
+  await expect(page.getByTestId('verdict-now')).toContainText('There is no Pod named hello.');
+  await expect(page.getByTestId('verdict-fix')).toHaveText('Undo it');
   await expectAccessible(page, '[data-testid=lesson]');
   await page.getByTestId('lesson-restart-task').click();
   await expect(pods(page, 'Running')).toHaveCount(2);
@@ -67,12 +67,11 @@ test('hints and an error leave room for the file, and a restart keeps its edits'
   await page.keyboard.insertText('  selector: app=shop');
   await page.getByTestId('apply').click();
   await page.getByTestId('lesson-hint').click();
-  // Only the editor explains the error.
-  for (const testId of ['lesson-missed', 'narrator'])
-    await expect(page.getByTestId(testId)).toContainText('The reason is below the editor.');
+  await expect(page.getByTestId('verdict-because')).toContainText('selector');
+  await expect(page.getByTestId('answer-advice')).toHaveCount(0);
   for (const testId of ['lesson-restart-task', 'lesson-hint-text', 'lesson-missed'])
     await expect.soft(page.getByTestId(testId)).toBeInViewport({ ratio: 1 });
-  await expect.soft(page.getByTestId('answer').getByRole('button', { name: 'Fix' })).toBeInViewport({ ratio: 1 });
+  await expect.soft(page.getByTestId('verdict-fix')).toBeInViewport({ ratio: 1 });
   const lines = await editor.evaluate((element) => element.clientHeight / (element.querySelector('.view-line')?.clientHeight ?? Infinity));
   expect.soft(lines).toBeGreaterThanOrEqual(15);
 

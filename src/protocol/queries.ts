@@ -253,6 +253,8 @@ export interface ObserveQuery {
 }
 
 export interface ObservedInput {
+  /** Among the session's inputs. */
+  readonly index: number;
   readonly input: UserInput;
   readonly position: number;
   readonly atUs: number;
@@ -270,10 +272,26 @@ export interface ObserveAnswer {
   readonly inputs: readonly ObservedInput[];
 }
 
-/** Observes the cluster as it will be without further input. The playhead does not move. */
+export interface ReplayedInput {
+  readonly input: UserInput;
+  /** The index of the input that it stands for, by which the lines for a shell refer to it. */
+  readonly index?: number;
+}
+
+/** Other inputs for a copy of the cluster. Each is given once the cluster is idle. */
+export interface Replay {
+  /** They replace the session's inputs from this index on. Without it, they follow the playhead. */
+  readonly fromInput: number | undefined;
+  readonly inputs: readonly ReplayedInput[];
+  /** Observes a few moments in the minutes after the last input, and not just the first idle one. */
+  readonly waits: boolean;
+}
+
+/** Observes the cluster as it will be without further input, or after a `replay`. The playhead does not move. */
 export interface ForecastQuery {
   readonly type: 'forecast';
   readonly observe: ObserveQuery;
+  readonly replay?: Replay;
   /** The end of a planned story step. Without it, a series of moments in the next twenty minutes is observed. */
   readonly position?: number;
 }
@@ -281,6 +299,8 @@ export interface ForecastQuery {
 export interface ForecastAnswer {
   readonly type: 'forecast';
   readonly moments: readonly ObserveAnswer[];
+  /** The number of messages that a replay has simulated. */
+  readonly deliveries?: number;
 }
 
 export type Answer =

@@ -152,6 +152,14 @@ export class Session {
     }
   }
 
+  /** Returns a copy of the world as it was just before one of the inputs. The playhead does not move. */
+  copyBefore(input: LoggedInput): Kernel {
+    return this.lookAhead(() => {
+      this.rewindBefore(input);
+      return this.kernel.copy();
+    }, this.position);
+  }
+
   /** Like `seek`, but can also reach positions that only `lookAhead` has simulated. */
   skipTo(position: number): void {
     if (position === this.position) return;

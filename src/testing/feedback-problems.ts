@@ -1,13 +1,13 @@
-// Checks what a lesson tells a student: after each step of its solutions, and after a wrong value.
-import enFeedback from '#app/i18n/en/feedback.ts';
-import en from '#app/i18n/en/lessons.ts';
-import { solutionInputs } from '#app/lessons/feedback/actions.ts';
-import type { Feedback } from '#app/lessons/feedback/feedback.ts';
-import { fieldInWords } from '#app/lessons/feedback/field-words.ts';
+// Checks what a lesson tells a student: after each step of its solutions, and after a slip in them.
+import { verdictText } from './verdict-text.ts';
+import type { Fix } from '#app/advice/refusal.ts';
+import { solutionInputs, typedLine } from '#app/lessons/feedback/actions.ts';
+import type { Feedback } from '#app/lessons/feedback/verdict.ts';
+import { commandLineOf } from '#app/state/command-line.ts';
+import { type SlippedSolution, withSlip } from './mutations/solution-slips.ts';
 import { findOwnChanges } from '#app/lessons/feedback/own-changes.ts';
 import { plainObservation } from '#app/lessons/feedback/plain.ts';
 import { type TaskContext, contextOf, observeInputs, rightAnswer } from '#app/lessons/goals/check.ts';
-import type { Observation } from '#app/lessons/goals/observation.ts';
 import { type ActionTask, type Lesson, filesBefore } from '#app/lessons/lesson.ts';
 import type { TaskPlayback } from '#app/lessons/playback-rules.ts';
 import { type ClusterDriver, returnTo } from '#app/state/driver.ts';
@@ -19,48 +19,19 @@ import type { TaskRecord } from '#app/state/clusters/cluster.ts';
 import { isExercise } from './course-rules.ts';
 import { PlaybackModes } from './playback-modes.ts';
 
-/** Matches a path's selector, a label selector, a status field, an Event or its name, and a missing value. */
-const INTERNALS = /\[[^\]]*[*=]|jsonpath| -l |\bstatus\.|\bEvent\b|\.[0-9a-f]{16}\b|undefined/;
-const OUTPUT_CODES: readonly Observation['code'][] = ['prints', 'silent', 'fails', 'podPrints', 'podSilent'];
+/** Matches a path's selector, a status field, an Event's name, a missing value, and a missing text. */
+const INTERNALS = /\w\[(?:\*|\w+=)|jsonpath|\bstatus\.|\.[0-9a-f]{16}\b|undefined|\{\{|^(?:finding|now)\./;
 
-const filledIn = (text: string, values: Readonly<Record<string, unknown>>): string =>
-  text.replaceAll(/\{\{(\w+)\}\}/g, (_match, name: string) => String(values[name]));
-
-/** Lists the sentences about the cluster's state that show the checker. The other reasons quote the student, the author or the diagnosis. */
+/** Lists the sentences about the cluster's state that show the checker. Those about the student's own command may quote anything. */
 export function internalsIn(feedback: Feedback | undefined, { lastCheck }: TaskPlayback): readonly string[] {
-  const reason = feedback && 'reason' in feedback ? feedback.reason : undefined;
-  const ofItems = (lastCheck?.items ?? []).flatMap(({ finding }) => (finding && plainObservation(finding)) ?? []);
-
-  return [...ofItems, ...(reason?.code === 'state' ? [reason.finding] : [])].flatMap(({ code, params }) => {
-    const field = params?.['path'] === undefined ? undefined : fieldInWords(String(params['path']));
-    const sentence = filledIn(en.finding[code], { ...params, path: field && filledIn(enFeedback.field[field.word], { ...field }) });
-    return INTERNALS.test(sentence) || OUTPUT_CODES.includes(code) ? `shows internals: ${sentence}` : [];
+  const ofItems = (lastCheck?.items ?? []).flatMap(({ finding }) =>
+    finding && plainObservation(finding) ? { now: finding, condition: {} } : [],
+  );
+  const states = [...ofItems, ...(feedback?.unmet && !feedback.unmet.condition.ran ? [feedback.unmet] : [])];
+  return states.flatMap((unmet) => {
+    const { now = '' } = verdictText({ state: 'missed', unmet });
+    return now === '' || INTERNALS.test(now) ? `shows internals: ${now}` : [];
   });
-}
-
-/** Changes the last number in a line: by two where it stays positive, so that a rollout passes through the right one. */
-const withOtherNumber = (line: string): string =>
-  line.replace(/\d+(?=\D*$)/, (digits) => String(Number(digits) + (Number(digits) > 2 ? -2 : 2)));
-
-/** Returns the first action of a solution with another number in what the student writes, if it has one. */
-function withWrongValue(lesson: Lesson, at: number): UserInput | undefined {
-  const [first] = solutionInputs(lesson, at);
-  if (first?.type !== 'kubectl') return undefined;
-
-  const [file, ...others] = first.files;
-  if (!file) {
-    const line = first.args.join('\0');
-    return /\d/.test(line) ? { ...first, args: withOtherNumber(line).split('\0') } : undefined;
-  }
-
-  const given =
-    filesBefore(lesson, at)
-      .find(({ name }) => name === file.name)
-      ?.text.split('\n') ?? [];
-  const lines = file.text.split('\n');
-  const index = lines.findLastIndex((line) => /\d/.test(line) && !given.includes(line));
-  const text = lines.map((line, each) => (each === index ? withOtherNumber(line) : line)).join('\n');
-  return index < 0 ? undefined : { ...first, files: [{ ...file, text }, ...others] };
 }
 
 interface Run {
@@ -76,25 +47,65 @@ const contextIn =
   (): TaskContext =>
     contextOf(lesson, records, at);
 
-async function wrongValueProblems(run: Run): Promise<readonly string[]> {
-  const { lesson, at, task, driver } = run;
-  // The near misses of a checklist are tried with the lessons.
-  const input = task.checklist ? undefined : withWrongValue(lesson, at);
-  if (!input) return [];
+async function playAll(inputs: readonly UserInput[], modes: PlaybackModes, { driver }: Run): Promise<void> {
+  for (const [index, input] of inputs.entries()) {
+    if (modes.playing.solvedAt) return;
+    await modes.play(await asTyped(input, driver), index < inputs.length - 1);
+  }
+}
 
+function withFix(input: UserInput, fix: Fix): UserInput {
+  if (input.type !== 'kubectl') return input;
+  if (fix.kind === 'command') return { type: 'kubectl', ...commandLineOf(fix.line, [], input.files) };
+  return { ...input, files: input.files.map((file) => (file.name === fix.name ? { name: fix.name, text: fix.text } : file)) };
+}
+
+/** Presses the verdict's Fix. That must remove the cause, and one that was proven must lead to the goal. */
+async function fixProblems(feedback: Feedback, { step, inputs }: SlippedSolution, run: Run): Promise<readonly string[]> {
+  const { because } = feedback;
+  const proven = because?.kind === 'difference' ? because : undefined;
+  const fix = because?.kind === 'refusal' ? because.refusal.fix : proven?.fix;
+  const slipped = inputs[step];
+  if (!fix || !slipped) return [];
+
+  const { lesson, at, task, driver } = run;
+  for (let count = proven?.undoCount ?? 0; count > 0; count--) await driver.update({ type: 'undo' });
+  const modes = new PlaybackModes(lesson, at, driver, contextIn(run));
+  await playAll([withFix(slipped, fix), ...(proven ? inputs.slice(step + 1) : [])], modes, run);
+
+  const after = await modes.feedback();
+  const cause = verdictText(feedback).because;
+  if (after && verdictText(after).because === cause) return [`the Fix leaves its cause: ${cause}`];
+
+  const isMet = modes.playing.solvedAt !== undefined || after?.unmet?.condition.answer !== undefined;
+  return proven && !isMet && !task.checklist ? [`the goal is not met after the Fix for: ${cause}`] : [];
+}
+
+/** The student follows the slipped solution until the verdict names a cause, or else to its end. */
+async function slipProblems(run: Run, seed: number): Promise<readonly string[]> {
+  const { lesson, at, task, driver } = run;
+  const slip = withSlip(solutionInputs(lesson, at), filesBefore(lesson, at), seed + at);
   const start = await driver.save();
   const modes = new PlaybackModes(lesson, at, driver, contextIn(run));
   await modes.accepting();
-  await modes.play(await asTyped(input, driver));
 
-  const disagreement = (await modes.agree()) ? [] : [`a wrong value passes only by ${(await modes.accepting()).join(', ')}`];
-  const feedback = await modes.feedback();
-  const internals = internalsIn(feedback, modes.playing);
-  // Ticks alone may answer a step, but not an action that has ticked none.
-  const hasTicked = modes.playing.lastCheck?.steps.includes(true) === true;
-  const isSilent = feedback?.state === 'untouched' || (feedback?.state === 'onTheWay' && task.steps !== undefined && !hasTicked);
+  await playAll(slip.inputs.slice(0, slip.step + 1), modes, run);
+  let feedback = await modes.feedback();
+  if (!feedback?.because && slip.step + 1 < slip.inputs.length) {
+    await playAll(slip.inputs.slice(slip.step + 1), modes, run);
+    feedback = await modes.feedback();
+  }
+
+  const problems = [...internalsIn(feedback, modes.playing)];
+  if (!(await modes.agree())) problems.push(`passes only by ${(await modes.accepting()).join(', ')}`);
+
+  const { solvedAt, lastCheck } = modes.playing;
+  const hasVerdict = task.checklist ? lastCheck?.items.some(({ holds, finding }) => !holds && finding) : feedback?.unmet !== undefined;
+  if (!solvedAt && !hasVerdict) problems.push(`gets no verdict: ${feedback?.state}`);
+  if (!solvedAt && feedback) problems.push(...(await fixProblems(feedback, slip, run)));
+
   await returnTo(start, driver);
-  return [...disagreement, ...internals, ...(isSilent ? ['says nothing after a wrong value'] : [])];
+  return problems.map((problem) => `${slip.kind} in “${slip.inputs.map(typedLine)[slip.step]}”: ${problem}`);
 }
 
 async function solutionProblems(run: Run): Promise<readonly string[]> {
@@ -111,8 +122,9 @@ async function solutionProblems(run: Run): Promise<readonly string[]> {
   for (const [index, input] of inputs.entries()) {
     await modes.play(await asTyped(input, driver), index < inputs.length - 1);
     const feedback = await modes.feedback();
-    if (feedback?.state === 'missed') problems.push(`action ${index + 1} is called a miss: ${JSON.stringify(feedback.reason)}`);
-    if (feedback?.state === 'noProgress') problems.push(`action ${index + 1} is said not to help: ${JSON.stringify(feedback.reason)}`);
+    if (feedback?.state === 'missed') problems.push(`action ${index + 1} is called a miss: ${verdictText(feedback).because}`);
+    if (feedback?.state === 'noProgress' && !task.checklist)
+      problems.push(`action ${index + 1} is said not to help: ${verdictText(feedback).because}`);
     problems.push(...internalsIn(feedback, modes.playing));
   }
 
@@ -149,7 +161,7 @@ async function unexplainedNotes({ lesson, driver }: Run): Promise<readonly strin
   return notes.filter((code) => !EXPLAINED_NOTES[lesson.id]?.includes(code)).map((code) => `raises the note ${code}`);
 }
 
-export async function findFeedbackProblems(lesson: Lesson): Promise<readonly string[]> {
+export async function findFeedbackProblems(lesson: Lesson, seed: number): Promise<readonly string[]> {
   const driver = hostDriver();
   await setUp(lesson, driver);
 
@@ -160,7 +172,7 @@ export async function findFeedbackProblems(lesson: Lesson): Promise<readonly str
     if (task.kind !== 'deed') continue;
 
     const run = { lesson, at, task, driver, records };
-    const found = [...(await wrongValueProblems(run)), ...(await solutionProblems(run)), ...(await unexplainedNotes(run))];
+    const found = [...(await slipProblems(run, seed)), ...(await solutionProblems(run)), ...(await unexplainedNotes(run))];
     problems.push(...found.map((problem) => `task ${at + 1}: ${problem}`));
   }
   return problems;

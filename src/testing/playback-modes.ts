@@ -1,5 +1,5 @@
 // Follows one run of the cluster in every way of playing it, so that their verdicts can be compared.
-import type { Feedback } from '#app/lessons/feedback/feedback.ts';
+import type { Feedback, LocalLine } from '#app/lessons/feedback/verdict.ts';
 import type { TaskContext } from '#app/lessons/goals/check.ts';
 import type { Lesson } from '#app/lessons/lesson.ts';
 import { TaskPlayback } from '#app/lessons/playback-rules.ts';
@@ -80,7 +80,7 @@ export class PlaybackModes {
     return [0, this.modes.length].includes((await this.accepting()).length);
   }
 
-  async feedback(localLine?: string): Promise<Feedback | undefined> {
+  async feedback(localLine?: LocalLine): Promise<Feedback | undefined> {
     await this.playing.check(false);
     return this.playing.feedback({ localLine });
   }

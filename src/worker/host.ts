@@ -186,7 +186,7 @@ export class WorldHost {
   }
 
   private get observed(): ObservedSession {
-    return { picture: this.picture, inputs: this.inputs, outputOf: (index, session) => this.outputOf(index, session) };
+    return { picture: this.picture, inputs: this.inputs, messages: this.inputMessages };
   }
 
   private moveStory(move: StoryMove, playing: boolean): Update {
@@ -552,8 +552,8 @@ export class WorldHost {
     return this.inputs;
   }
 
-  private outputOf(inputIndex: number, session = this.session): RunOutput | undefined {
-    const state = session.kernel.stateOf(KUBECTL) as KubectlState | undefined;
+  private outputOf(inputIndex: number): RunOutput | undefined {
+    const state = this.session.kernel.stateOf(KUBECTL) as KubectlState | undefined;
     return state && outputOf(state, this.inputMessages[inputIndex] ?? 0);
   }
 

@@ -3,8 +3,8 @@ import type { StoryStep, UserInput, WaitReason } from '#protocol/index.ts';
 import type { Moment } from '#app/state/clusters/cluster.ts';
 import type { WorldClient } from '#app/state/worker-client.ts';
 import type { Verdict } from '#app/state/player.ts';
-import type { Feedback } from './feedback/feedback.ts';
-import type { OpenTask } from './feedback/reason.ts';
+import { hasFailed } from './feedback/actions.ts';
+import type { Feedback, OpenTask } from './feedback/verdict.ts';
 import { type TaskContext, checkGoal, observeInputs, willHold } from './goals/check.ts';
 import { type TaskCheck, checkTask } from './goals/checklist.ts';
 import { type Goal, hasCondition } from './goals/goal.ts';
@@ -26,6 +26,8 @@ interface FeedbackOptions extends Partial<Pick<OpenTask, 'hidesCauses' | 'localL
   readonly isQuiet?: boolean;
   /** Say only what is known without a forecast. */
   readonly isEarly?: boolean;
+  /** The number of the cluster's inputs when the task opened. */
+  readonly inputsAtStart?: number;
 }
 
 const isLongWait = ({ wait }: StoryStep): boolean =>
@@ -148,28 +150,32 @@ export class TaskPlayback {
     return holds;
   }
 
-  /** Judges the student's work on an open task. Returns undefined for a checklist, which speaks for itself, and in the middle of a story. */
-  async feedback({ hidesCauses = false, isQuiet = false, isEarly = false, localLine }: FeedbackOptions = {}): Promise<
-    Feedback | undefined
-  > {
+  /** Judges the student's work. Returns undefined in the middle of a story, and if there is neither a goal to meet nor an error. */
+  async feedback(options: FeedbackOptions = {}): Promise<Feedback | undefined> {
+    const { hidesCauses = false, isQuiet = false, isEarly = false, inputsAtStart = 0, localLine } = options;
     const { lesson, at, cluster, openTask: task } = this;
-    if (!task || task.checklist) return undefined;
-
-    const isDue = isQuiet || this.context().answer !== undefined || (await cluster.query({ type: 'storyEnd' })).position === undefined;
-    if (!isDue) return undefined;
-
     const context = this.context();
-    const inputs = await observeInputs(cluster, context);
-    if (inputs.length === 0 && context.answer === undefined && localLine === undefined) return { state: 'untouched' };
+    const inputs = await observeInputs(cluster, { ...context, fromPosition: this.solvedAt?.position ?? context.fromPosition });
+    const refused = inputs.slice(-1).find((last) => hasFailed(last) && last.index >= inputsAtStart);
 
     // A lesson opens without the code that judges an attempt.
-    const { feedbackOn } = await import('./feedback/feedback.ts');
+    if (!task) {
+      const failed = localLine ?? refused;
+      if (!failed || localLine?.stderr === '') return undefined;
+      return (await import('./feedback/feedback.ts')).feedbackOnError(failed, { lesson, cluster });
+    }
+
+    const isDue = isQuiet || refused !== undefined || localLine !== undefined || context.answer !== undefined;
+    if (!isDue && (await cluster.query({ type: 'storyEnd' })).position !== undefined) return undefined;
+    if (inputs.length === 0 && context.answer === undefined && localLine === undefined) return { state: 'untouched' };
+
+    const { feedbackOn, feedbackOnChecklist } = await import('./feedback/feedback.ts');
+    const open = { lesson, at, task, cluster, context, hidesCauses, localLine };
+    if (task.checklist) return feedbackOnChecklist(open, inputs, this.lastCheck?.items ?? []);
+
     const stepsAt = (position: number): readonly boolean[] =>
       this.stepHistory.findLast((check) => check.at.position <= position)?.steps ?? [];
-    return feedbackOn({ lesson, at, task, cluster, context, hidesCauses, localLine }, inputs, {
-      stepsAt,
-      isWorthWaiting: isEarly ? undefined : () => this.isWorthWaiting(),
-    });
+    return feedbackOn(open, inputs, { stepsAt, isWorthWaiting: isEarly ? undefined : () => this.isWorthWaiting() });
   }
 
   /**

@@ -1,4 +1,5 @@
 // Takes the user through a lesson: prepares its cluster, detects finished tasks, and saves the progress with the cluster.
+import i18next from 'i18next';
 import type { UserInput } from '#protocol/index.ts';
 import {
   type Assigned,
@@ -19,7 +20,7 @@ import { readStored, writeStored } from '#app/state/storage.ts';
 import { type SetUpResult, type WorldState, useWorld, world } from '#app/state/store.ts';
 import { TROUBLESHOOTING_IDS } from './content/course.ts';
 import { seedOf } from './drills/seed.ts';
-import type { Feedback } from './feedback/feedback.ts';
+import type { Feedback } from './feedback/verdict.ts';
 import { splitVariantId } from './variant.ts';
 import { checkGoal } from './goals/check.ts';
 import { stepGoalsOf } from './goals/checklist.ts';
@@ -299,8 +300,8 @@ async function check(isPlaying: boolean): Promise<void> {
 
 function workState(): string {
   const { position, inputs } = useWorld.getState().model;
-  const { hidesCauses, localLine } = useLesson.getState();
-  return JSON.stringify([position, inputs.length, currentRecord().answer, hidesCauses, localLine]);
+  const { hidesCauses, localLine, solved } = useLesson.getState();
+  return JSON.stringify([position, inputs.length, currentRecord().answer, hidesCauses, localLine, solved, i18next.language]);
 }
 
 /** Says what is known about a new action as soon as its story has ended. `showFeedback` replaces it once playback has stopped. */
@@ -316,12 +317,6 @@ async function showEarlyFeedback(asked: TaskPlayback): Promise<void> {
   useLesson.setState({ feedback });
 }
 
-/** No command solves a task that asks for a click. */
-function feedbackOnLook(): Feedback | undefined {
-  const hasActed = useWorld.getState().model.inputs.length > inputsAtStart || useLesson.getState().localLine !== undefined;
-  return hasActed ? { state: 'noProgress', reason: undefined } : undefined;
-}
-
 async function showFeedback(): Promise<void> {
   const { model, playing } = useWorld.getState();
   const state = useLesson.getState();
@@ -330,8 +325,10 @@ async function showFeedback(): Promise<void> {
 
   const [asked, work] = [rules, workState()];
   const { hidesCauses, localLine } = state;
-  const feedback =
-    taskOf(state)?.kind === 'look' ? feedbackOnLook() : await asked?.feedback({ hidesCauses, localLine, isQuiet: model.quiet });
+  const hasActed = model.inputs.length > inputsAtStart || localLine !== undefined || taskOf(state)?.kind === 'deed';
+  const verdict = hasActed ? await asked?.feedback({ hidesCauses, localLine, inputsAtStart, isQuiet: model.quiet }) : undefined;
+  // No command solves a task that asks for a click.
+  const feedback: Feedback | undefined = verdict ?? (hasActed && taskOf(state)?.kind === 'look' ? { state: 'noProgress' } : undefined);
   if (asked !== rules || work !== workState()) return;
   judged = work;
   useLesson.setState({ feedback });
@@ -346,7 +343,7 @@ function showSolved(solvedAt: Moment | undefined): void {
   const { solved, prediction } = useLesson.getState();
   if (!solvedAt || solved || prediction) return;
   record({ solvedAt: anchor(solvedAt, useWorld.getState().model.inputs) });
-  useLesson.setState({ solved: true });
+  useLesson.setState({ solved: true, feedback: undefined, localLine: undefined });
 }
 
 /** The cluster changes with every message, so checks are throttled. */
@@ -401,5 +398,7 @@ useWorld.subscribe((state, before) => {
 useLesson.subscribe(({ localLine }, before) => {
   if (localLine !== before.localLine) checkSoon();
 });
+// The advice on a refusal is in the page's language.
+i18next.on('languageChanged', checkSoon);
 useScheduling.subscribe(checkSoon);
 useSelection.subscribe(checkSoon);

@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import type { Assigned, LessonProgress } from '#app/state/clusters/cluster.ts';
 import { readStored } from '#app/state/storage.ts';
 import { drillId } from './drills/seed.ts';
-import type { Feedback } from './feedback/feedback.ts';
+import type { Feedback, LocalLine } from './feedback/verdict.ts';
 import type { LessonProblem } from './format/problems.ts';
 import type { ItemCheck } from './goals/checklist.ts';
 import type { Control, Lesson, Text } from './lesson.ts';
@@ -32,7 +32,7 @@ export interface LessonState {
   /** The judgement of the student's work, once the cluster has come to rest after it. */
   readonly feedback: Feedback | undefined;
   /** The student's last action, if it was a line that ran in the terminal alone, and so is no input of the cluster. */
-  readonly localLine: string | undefined;
+  readonly localLine: LocalLine | undefined;
   /** Whether each of the task's steps holds. */
   readonly steps: readonly boolean[];
   /** The checklist's items, once they have been checked. */

@@ -186,7 +186,8 @@ function queryNeeds(query: Query): Needs {
   if (query.type === 'apiExchange') return [...needs, ...requestNeeds(query.http)];
   if (query.type === 'experiment' && query.experiment.kind === 'file' && query.received === 0)
     return [...needs, ...commandLineNeeds(query.experiment)];
-  if (query.type === 'forecast') return queryNeeds(query.observe);
+  if (query.type === 'forecast')
+    return [...queryNeeds(query.observe), ...(query.replay?.inputs ?? []).flatMap(({ input }) => inputNeeds(input))];
   if (query.type === 'observe') return [...needs, ...query.queries.flatMap(queryNeeds), ...(query.after ?? []).flatMap(inputNeeds)];
   if (query.type === 'podCommand') return [...needs, ...commandLineNeeds({ args: ['exec'], files: [] })];
   return query.type === 'look' || query.type === 'tryOut' ? [...needs, ...commandLineNeeds(query)] : needs;

@@ -1,5 +1,8 @@
 // Collects the data on which lessons judge their goals.
 import { SECOND_US } from '#lib/base/time.ts';
+import type { MessageId } from '#sim/kernel/actor.ts';
+import { type KubectlState, outputOf } from '#workstation/actor.ts';
+import { KUBECTL } from '#workstation/kubectl/messages.ts';
 import { runToEnd } from '#workstation/run-to-completion.ts';
 import type {
   Answer,
@@ -8,7 +11,7 @@ import type {
   ObserveAnswer,
   ObserveQuery,
   ObservedQuery,
-  RunOutput,
+  Replay,
   SessionInput,
   UserInput,
 } from '#protocol/index.ts';
@@ -22,11 +25,13 @@ import { answer } from '../queries/index.ts';
 export interface ObservedSession {
   readonly picture: Picture;
   readonly inputs: readonly SessionInput[];
-  readonly outputOf: (inputIndex: number, session: Session) => RunOutput | undefined;
+  /** The id of each input's message. */
+  readonly messages: readonly MessageId[];
 }
 
 /** The moments of a forecast, in seconds from the playhead. */
 const FORECAST_SECONDS = [1, 5, 10, 20, 30, 45, 60, 90, 120, 180, 240, 300, 360, 480, 600, 900, 1200];
+const REPLAY_SECONDS = [5, 20, 60, 150, 420];
 /** Ends the forecast of a busy cluster early, because the user's next command waits for it. */
 const FORECAST_DELIVERIES = 30_000;
 
@@ -59,10 +64,11 @@ function answerAll(session: Session, picture: Picture, queries: readonly Observe
 
 export function observeAnswer(
   session: Session,
-  { picture, inputs, outputOf }: ObservedSession,
+  { picture, inputs, messages }: ObservedSession,
   { queries, fromInput, fromPosition, outputs, after }: ObserveQuery,
 ): ObserveAnswer {
   const observed = after ? copyAfter(session, after) : session;
+  const state = outputs ? (session.kernel.stateOf(KUBECTL) as KubectlState | undefined) : undefined;
   return {
     type: 'observe',
     position: session.position,
@@ -72,28 +78,59 @@ export function observeAnswer(
       if (skipped || index < fromInput || position < fromPosition || position >= session.position) return [];
       return [
         {
+          index,
           input,
           position,
           atUs,
           unixUs: session.kernel.config.epochUs + atUs,
-          ...(outputs && { output: outputOf(input.type === 'kubectlType' ? input.inputIndex : index, session) }),
+          ...(state && { output: outputOf(state, messages[input.type === 'kubectlType' ? input.inputIndex : index] ?? 0) }),
         },
       ];
     }),
   };
 }
 
-export function forecastAnswer(session: Session, observed: ObservedSession, { observe, position }: ForecastQuery): ForecastAnswer {
-  if (position !== undefined)
-    return { type: 'forecast', moments: [session.lookAhead(() => observeAnswer(session, observed, observe), position)] };
-  // Use a copy, because a trace that reaches this far would change where stories end.
-  const copy = new Session(session.kernel.copy());
-  const lastPosition = session.position + FORECAST_DELIVERIES;
+function observeLater(copy: Session, observed: ObservedSession, observe: ObserveQuery, times: readonly number[]): ForecastAnswer {
+  const [startUs, lastPosition] = [copy.kernel.nowUs, copy.position + FORECAST_DELIVERIES];
   const moments: ObserveAnswer[] = [];
-  for (const seconds of FORECAST_SECONDS) {
-    copy.kernel.run(session.kernel.nowUs + seconds * SECOND_US, lastPosition);
+  for (const seconds of times) {
+    copy.kernel.run(startUs + seconds * SECOND_US, lastPosition);
     moments.push(observeAnswer(copy, observed, observe));
     if (copy.position >= lastPosition) break;
   }
   return { type: 'forecast', moments };
+}
+
+function replayAnswer(session: Session, observed: ObservedSession, observe: ObserveQuery, replay: Replay): ForecastAnswer {
+  const { fromInput = observed.inputs.length, waits } = replay;
+  // The session's log begins with the boot.
+  const replaced = session.log[fromInput + 1];
+  const copy = new Session(replaced ? session.copyBefore(replaced) : session.kernel.copy());
+  const [inputs, messages] = [observed.inputs.slice(0, fromInput), observed.messages.slice(0, fromInput)];
+  const start = copy.position;
+  const newIndexes = new Map<number | undefined, number>();
+
+  for (const each of replay.inputs) {
+    const { input: given, index } = each;
+    const input = 'inputIndex' in given ? { ...given, inputIndex: newIndexes.get(given.inputIndex) ?? given.inputIndex } : given;
+    const message = translate(input, copy, messages);
+    if (!('to' in message)) continue;
+
+    newIndexes.set(index, inputs.length);
+    inputs.push({ input, position: copy.position, atUs: copy.kernel.nowUs });
+    messages.push(copy.kernel.input(message.to, message.body));
+    if (!waits || each !== replay.inputs.at(-1)) copy.hurry(() => stepForward(copy, 'quiet', false, COMMAND_US));
+  }
+
+  const forecast = observeLater(copy, { ...observed, inputs, messages }, observe, waits ? REPLAY_SECONDS : [0]);
+  return { ...forecast, deliveries: copy.position - start };
+}
+
+export function forecastAnswer(session: Session, observed: ObservedSession, { observe, position, replay }: ForecastQuery): ForecastAnswer {
+  if (replay) return replayAnswer(session, observed, observe, replay);
+  if (position !== undefined)
+    return { type: 'forecast', moments: [session.lookAhead(() => observeAnswer(session, observed, observe), position)] };
+
+  // Use a copy, because a trace that reaches this far would change where stories end.
+  return observeLater(new Session(session.kernel.copy()), observed, observe, FORECAST_SECONDS);
 }

@@ -39,10 +39,8 @@ export default {
     rebuilt: 'This task needs something that was changed earlier, so the earlier tasks were redone in the lesson’s way.',
     kept: 'Your edits are kept in {{names}}.',
   },
+  alreadyMet: 'Already met',
   missed: {
-    now: 'Not yet. ',
-    compare: 'Compare what you did with the task’s text.',
-    investigate: 'In this task, you find the cause yourself. Look at the objects and their events, also if the pods are ready for now.',
     lost: 'From here, the task’s own steps are not enough. Remove what you added and put back what you changed, or restart the task.',
     wanted: 'Still wanted: ',
   },

@@ -1,5 +1,4 @@
-// Compares what the student did with the actions that a task gives.
-import { nearest } from '#lib/base/spelling.ts';
+// Reads the student's inputs, and the actions that a task gives.
 import { type ObservedInput, type UserInput, isQuiet } from '#protocol/index.ts';
 import { commandLineOf, formatCommand, splitCommand } from '#app/state/command-line.ts';
 import { conditionsOf } from '../goals/goal.ts';
@@ -24,30 +23,38 @@ export function wordsOf(input: UserInput): readonly string[] {
   return [input.type, ...Object.entries(input).flatMap(([key, value]) => (key !== 'type' && typeof value === 'string' ? value : []))];
 }
 
-/** Returns an input as a short line for a sentence. */
-export const lineOf = (input: UserInput): string => excerpt(input.type === 'kubectl' ? formatCommand(input) : wordsOf(input).join(' '), 80);
+export function typedLine(input: UserInput): string {
+  if (input.type === 'kubectlType') return input.sent.text.trim();
+  return input.type === 'kubectl' ? formatCommand(input) : wordsOf(input).join(' ');
+}
+
+/** Returns an input as a short line for a sentence. It is empty for a click, such as a fault. */
+export const lineOf = (input: UserInput): string =>
+  ['kubectl', 'kubectlType', 'request'].includes(input.type) ? excerpt(typedLine(input), 80) : '';
+
+/** Returns the line that a command runs on a node or in a container: `ip addr` for `ssh node-1 ip addr`. */
+export function innerLine(input: UserInput): string | undefined {
+  if (input.type !== 'kubectl') return undefined;
+
+  const { args } = input;
+  const start = { ssh: 1, 'docker exec': 2, 'kubectl exec': args.indexOf('--') + 1 }[verbOf(input)];
+  return start
+    ? args
+        .slice(start)
+        .join(' ')
+        .replace(/^sh -c /, '')
+    : undefined;
+}
 
 /** Returns an input's words, and the text of its files. */
 export const textOf = (input: UserInput): string =>
   [wordsOf(input).join(' '), ...(input.type === 'kubectl' ? input.files.map(({ text }) => text) : [])].join('\n');
 
 /** Splits a text into names, numbers and paths, without the punctuation around them. */
-const tokensOf = (text: string): readonly string[] => text.match(/[\w-]+(?:\.[\w-]+)*/g) ?? [];
+export const tokensOf = (text: string): readonly string[] => text.match(/[\w-]+(?:\.[\w-]+)*/g) ?? [];
 
 /** Whether a text has a name or a number as a whole word. */
 export const mentions = (text: string, name: string): boolean => tokensOf(text).includes(name);
-
-/** Whether a text has the words in which a slip differs: for `deploy/wbe` in place of `deploy/web`, both `wbe` and `web`. */
-export function namesSlip(text: string, { typed, meant }: Slip): boolean {
-  const differing = tokensOf(`${typed} ${meant}`).filter((word) => mentions(typed, word) !== mentions(meant, word));
-  return differing.length > 0 && differing.every((word) => mentions(text, word));
-}
-
-/** Returns the namespace that a command names with an option. */
-export const namespaceOf = (input: UserInput): string | undefined =>
-  input.type === 'kubectl' && (input.program ?? 'helm') === 'helm'
-    ? /(?:^| )(?:-n|--namespace)[ =](\S+)/.exec(input.args.join(' ').split(' -- ')[0] ?? '')?.[1]
-    : undefined;
 
 /** Returns the kind of an action, whatever its target: `kubectl scale`, `curl` or `nodeStop`. */
 export function verbOf(input: UserInput): string {
@@ -69,40 +76,23 @@ export function mayBeLook(input: UserInput): boolean {
   return verb === undefined ? program !== 'kind' && program !== 'minikube' : LOOKING_VERBS.has(verb);
 }
 
-/** Returns the address that curl or wget calls: `web:9000` for `kubectl exec client -- wget -qO- http://web:9000/`. */
-export function addressOf(input: UserInput): string | undefined {
-  const words = wordsOf(input);
-  const last = words.at(-1) ?? '';
-  const isRequest = words.slice(0, -1).some((word) => word === 'curl' || word === 'wget');
-  // An option or its value may also come last.
-  const isAddress = /^(?:[a-z]|\d+\.\d+\.)/i.test(last) && !/^-(?:[oOHXAU]|-\w[\w-]*)$/.test(words.at(-2) ?? '');
-  return isRequest && isAddress ? last.replace(/^http:\/\//, '').replace(/(?::80)?\/?$/, '') : undefined;
-}
-
 /** Returns the file that an input applies. */
 export const appliedBy = (input: UserInput): { readonly name: string; readonly text: string } | undefined =>
   input.type === 'kubectl' && input.args[0] === 'apply' && input.files.length === 1 ? input.files[0] : undefined;
 
-/** Ignores the order of the arguments. */
+/** Ignores the spaces around a file's text, and the files that only one of the commands was given. */
 export function isSameAction(a: UserInput, b: UserInput): boolean {
-  const keyOf = (input: UserInput): string => `${wordsOf(input).toSorted().join(' ')} ${appliedBy(input)?.text.trim()}`;
-  return keyOf(a) === keyOf(b);
+  if (wordsOf(a).join(' ') !== wordsOf(b).join(' ')) return false;
+  if (a.type !== 'kubectl' || b.type !== 'kubectl') return true;
+  return a.files.every(({ name, text }) => (b.files.find((file) => file.name === name)?.text ?? text).trim() === text.trim());
 }
 
-/** Returns the first line of a failed command's error. If that line only opens the details, it returns what they say. */
-export function errorOf({ input, output }: ObservedInput): string | undefined {
-  if (input.type !== 'kubectl' || !output?.exitCode) return undefined;
+const EXIT_CODE_INTERRUPTED = 130;
 
-  const lines = output.stderr.replace(/: *\n\* /, ': ').split('\n');
-  const said = lines.filter(
-    (line) =>
-      line.trim() !== '' &&
-      !/^(?:Warning:|level=WARN|Wheelhouse(?: uses|'s stand-in)|Defaulted container|command terminated|Docker host:|Unable to find image)/.test(
-        line,
-      ),
-  );
-  return said[0]?.endsWith('configuration of:') ? said.at(-1)?.replace(/^from server for: ".*?"/, 'error') : said[0];
-}
+export const hasFailed = ({ input, output }: Pick<ObservedInput, 'input' | 'output'>): boolean =>
+  input.type === 'kubectl' && !!output?.exitCode && output.exitCode !== EXIT_CODE_INTERRUPTED;
+
+export const isChange = (run: ObservedInput): boolean => !mayBeLook(run.input) && !hasFailed(run);
 
 type Run = Pick<ObservedInput, 'output'>;
 
@@ -162,87 +152,6 @@ export function afterQuestions<T extends Pick<ObservedInput, 'input'>>(lesson: L
   const questions = earlier.slice(earlier.findLastIndex(({ kind }) => kind !== 'question') + 1);
   const indexes = questions.flatMap(quotedInputs).map((asked) => inputs.findIndex(({ input }) => isSameAction(input, asked)));
   return inputs.slice(Math.max(-1, ...indexes) + 1);
-}
-
-export interface Slip {
-  readonly typed: string;
-  readonly meant: string;
-  /** The 1-based line, if the slip is in a file. */
-  readonly line?: number | undefined;
-}
-
-/** Lists, for each of the `others` that differs from some words in exactly one, that word. It is empty if one of them does not differ. */
-function singleDifferences(words: readonly string[], others: readonly (readonly string[])[]): readonly Slip[] {
-  const differences = others
-    .filter(({ length }) => length === words.length)
-    .map((other) => words.flatMap((typed, index) => (typed === other[index] ? [] : { typed, meant: other[index] ?? '' })));
-  return differences.some(({ length }) => length === 0) ? [] : differences.filter(({ length }) => length === 1).flat();
-}
-
-/**
- * Finds the one word in which an input differs from a given one, if the task's text has the right word. For `docker stop wbe` and the
- * given `docker stop web`, it returns `wbe` and `web`.
- */
-export function findSlip(input: UserInput, given: readonly UserInput[], { ask }: ActionTask): Slip | undefined {
-  const isTyped = input.type === 'kubectl' || input.type === 'kubectlType';
-  const isLikely = ({ typed, meant }: Slip): boolean => (isTyped ? nearest(typed, [meant]) !== undefined : typed !== input.type);
-  return singleDifferences(wordsOf(input), given.map(wordsOf)).find((slip) => ask.en.includes(slip.meant) && isLikely(slip));
-}
-
-/** Whether two words differ as a typo does. Another number is another value, and kubectl accepts a kind in the plural. */
-export function isTypo({ typed, meant }: Slip): boolean {
-  const stemOf = (word: string): string => word.replaceAll(/\d|e?s$/g, '');
-  return /^[a-z].{3}/i.test(meant) && stemOf(typed) !== stemOf(meant) && nearest(typed, [meant]) !== undefined;
-}
-
-/** Finds a word of a command that is a typo of the one at its place in a given command. A word of the `known` text is no typo. */
-export function findTypo(input: UserInput, given: readonly UserInput[], known: string): Slip | undefined {
-  const tokensIn = (each: UserInput): readonly string[] => tokensOf(wordsOf(each).join(' '));
-  const words = tokensIn(input);
-  const alike = given.filter((other) => verbOf(other) === verbOf(input));
-  const pairs = alike.flatMap((other) => tokensIn(other).map((meant, index) => ({ typed: words[index] ?? '', meant })));
-  return pairs.find((slip) => isTypo(slip) && !words.includes(slip.meant) && !mentions(known, slip.typed));
-}
-
-/** Like `findSlip`, but the word may be quite another, such as the wrong folder. */
-export function findOtherWord(input: UserInput, given: readonly UserInput[]): Slip | undefined {
-  const alike = given.filter((other) => verbOf(other) === verbOf(input));
-  return singleDifferences(wordsOf(input), alike.map(wordsOf))[0];
-}
-
-/** Finds the one word in which a file differs from its right version: `gren` for `green`. */
-export function findFileSlip(written: string, right: string): Slip | undefined {
-  const linesOf = (text: string): readonly string[] => text.split('\n').map((line) => tokensOf(line.replace(/(?:^| )#.*/, '')).join(' '));
-  const [own, rightLines] = [linesOf(written), linesOf(right)];
-  const extra = new Set(own.filter((line) => line !== '' && !rightLines.includes(line)));
-  const [line] = extra;
-  if (line === undefined || extra.size > 1) return undefined;
-
-  // The right line may also be in the file elsewhere, as a label is.
-  const count = (lines: readonly string[], text: string): number => lines.filter((each) => each === text).length;
-  const missing = rightLines.filter((each) => count(own, each) < count(rightLines, each)).map((each) => each.split(' '));
-  const [slip] = singleDifferences(line.split(' '), missing);
-  return slip && { ...slip, line: own.indexOf(line) + 1 };
-}
-
-/** Returns where a line must run, if the task gives it as the command for a container or a node. */
-export function findPlace(line: string, given: readonly UserInput[]): 'container' | 'node' | undefined {
-  const ending = ` ${line.trim().replaceAll(/\s+/g, ' ')}`;
-  const verbs = given.filter((input) => wordsOf(input).join(' ').endsWith(ending)).map(verbOf);
-  if (verbs.includes('ssh')) return 'node';
-  return verbs.some((verb) => verb.endsWith(' exec')) ? 'container' : undefined;
-}
-
-/** Finds the argument, or the option with its value, that an input leaves out of a given command, if the task's text has it. */
-export function findOmission(input: UserInput, given: readonly UserInput[], { ask }: ActionTask): string | undefined {
-  const words = wordsOf(input);
-  const omissions = given.map(wordsOf).flatMap((other) => {
-    const count = other.length - words.length;
-    const start = other.findIndex((word, index) => word !== words[index]);
-    const isRestSame = other.toSpliced(start, count).join(' ') === words.join(' ');
-    return count > 0 && count <= 2 && isRestSame ? other.slice(start, start + count).join(' ') : [];
-  });
-  return omissions.find((omitted) => ask.en.includes(omitted));
 }
 
 /** Whether some inputs change the cluster in another way than the solution. A correction repeats an action, or first removes its result. */

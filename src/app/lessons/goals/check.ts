@@ -1,7 +1,7 @@
 // Checks a goal against a cluster. Used by the page, the command line and grading.
 import { re2 } from '#lib/go/lazy-modules.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
-import type { Answer, ObserveAnswer, ObserveQuery, ObservedInput, ObservedQuery, UserInput } from '#protocol/index.ts';
+import type { Answer, ObserveAnswer, ObserveQuery, ObservedInput, ObservedQuery, Replay, UserInput } from '#protocol/index.ts';
 import type { Moment, TaskRecord } from '#app/state/clusters/cluster.ts';
 import type { WorldClient } from '#app/state/worker-client.ts';
 import type { ActionTask, Lesson } from '../lesson.ts';
@@ -187,6 +187,25 @@ export async function willHold(
   const { moments } = await withPatterns(cluster.query({ type: 'forecast', observe, position }));
   const holdsAt = (observed: ObserveAnswer): boolean => judge(foreseen, observed, context.answer).holds;
   return moments.some((observed, index) => holdsAt(observed) && (isPassing || holdsAt(moments[index + 1] ?? observed)));
+}
+
+export interface ReplayCheck extends Pick<GoalCheck, 'holds' | 'needsInput'> {
+  readonly deliveries: number;
+}
+
+/** Checks a goal after other inputs than the student's. One that is not passing must go on holding. */
+export async function checkAfterReplay(
+  { goal, isPassing }: Pick<ActionTask, 'goal' | 'isPassing'>,
+  cluster: Cluster,
+  context: TaskContext,
+  replay: Replay,
+): Promise<ReplayCheck> {
+  const observe = observationOf(goal, context, quickQueriesOf);
+  const { moments, deliveries = 0 } = await withPatterns(cluster.query({ type: 'forecast', observe, replay }));
+
+  const checks = moments.map((observed) => judge(goal, observed, context.answer));
+  const holds = checks.some((check, index) => check.holds && (isPassing || checks[index + 1]?.holds !== false));
+  return { holds, needsInput: checks.at(-1)?.needsInput === true, deliveries };
 }
 
 /** Returns a correct answer for a goal that requires one. */

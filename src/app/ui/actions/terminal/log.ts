@@ -20,7 +20,7 @@ const ENTRIES_MAX = 200;
 
 export const useLog = create<{ readonly entries: readonly Entry[] }>()(() => ({ entries: [] }));
 
-/** A line for the prompt to take over. Each offer is a new object. */
+/** A line for the prompt to take over. The prompt then empties it. */
 export const useOfferedLine = create<{ readonly text: string }>()(() => ({ text: '' }));
 
 let lastId = 0;

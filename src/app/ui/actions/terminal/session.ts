@@ -152,7 +152,8 @@ function run(entry: number, typed: string, script: ShellNode, origin: Origin): P
         useDirectory.setState({ path: state.directory });
         changeEntry(entry, { state: 'ended' });
         if (origin.isTyped) advise(entry, typed, last);
-        if (isLocal && typed.trim() !== '') useLesson.setState({ localLine: typed });
+        const stderr = last.map((output) => (output.exitCode ? output.stderr : '')).join('');
+        if (isLocal && typed.trim() !== '') useLesson.setState({ localLine: { typed, stderr } });
         free();
       });
   });
@@ -220,6 +221,7 @@ function enqueue(text: string, origin: Origin): boolean {
   if (parsed.kind !== 'script') {
     const near = parsed.kind === 'invalid' ? parsed.near : (/[“”‘’]/.exec(text)?.[0] ?? '');
     advise(addEntry(text, 'ended', [{ stdout: '', stderr: `${t('syntax', { near })}\n`, exitCode: 2 }]), text, []);
+    useLesson.setState({ localLine: { typed: text, stderr: t('syntax', { near }) } });
   } else {
     const entry = addEntry(text, 'waiting');
     const runLine = (shown: number): Promise<void> => run(shown, text, parsed.script, origin);

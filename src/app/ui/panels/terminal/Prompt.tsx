@@ -130,14 +130,15 @@ export function Prompt(props: PromptProps): React.JSX.Element {
     const isOpenedByUser = globalThis.navigator.userActivation?.isActive && !useLayout.getState().isArrangedByDemo;
     if (wantsFocus && isOpenedByUser) field.current?.focus({ preventScroll: true });
   }, [wantsFocus]);
-  useEffect(() =>
-    useOfferedLine.subscribe(({ text }) => {
-      // The line that was being typed stays in the history.
-      addToHistory(line.text);
-      line.type(text);
-      field.current?.focus();
-    }),
-  );
+  const offered = useOfferedLine((state) => state.text);
+  useEffect(() => {
+    if (offered === '') return;
+    useOfferedLine.setState({ text: '' });
+    // The line that was being typed stays in the history.
+    addToHistory(line.text);
+    line.type(offered);
+    field.current?.focus();
+  }, [offered, line]);
   useSubmitButton(line);
   const onKeyDown = (event: React.KeyboardEvent<HTMLTextAreaElement>): void => {
     if (!isImeKey(event.nativeEvent) && handle(event, line, props)) event.preventDefault();

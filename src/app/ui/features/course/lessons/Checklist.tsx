@@ -7,6 +7,7 @@ import { useLesson } from '#app/lessons/state.ts';
 import { Icon } from '#app/ui/kit/Icon.tsx';
 import { useShownFindings } from '#app/ui/actions/findings.ts';
 import { lazyComponent } from '#app/ui/kit/lazy.tsx';
+import own from './Checklist.module.css';
 import styles from './Lessons.module.css';
 import { Words } from './Words.tsx';
 
@@ -36,10 +37,10 @@ const NOT_YET: Observation = { code: 'notYet' };
 function addsDetail(finding: Observation): boolean {
   const code = plainObservation(finding)?.code;
   // The author's words for a test already say that its pods did not work.
-  return DETAILS.has(code) || (finding.test ? finding.test.diagnosis !== undefined : code === 'podNotReady');
+  return DETAILS.has(code) || finding.test?.diagnosis !== undefined;
 }
 
-export function Found({ finding }: { readonly finding: Observation }): React.JSX.Element {
+export function Found({ finding, hasCause = true }: { readonly finding: Observation; readonly hasCause?: boolean }): React.JSX.Element {
   const { t } = useTranslation('lessons');
   const { code, params, objectKey } = plainObservation(finding) ?? NOT_YET;
   const hidesCauses = useLesson((state) => state.hidesCauses);
@@ -63,7 +64,7 @@ export function Found({ finding }: { readonly finding: Observation }): React.JSX
   return (
     <span className={styles['aside']}>
       {field ?? text}
-      {hasFindings && objectKey && <CauseOf objectKey={objectKey} />}
+      {hasCause && hasFindings && objectKey && <CauseOf objectKey={objectKey} />}
     </span>
   );
 }
@@ -93,29 +94,46 @@ export function Steps({ steps }: { readonly steps: readonly Step[] }): React.JSX
   );
 }
 
-/** The items of a challenge. One that is not met says what is true now, or which item it waits for. */
-export function Checklist({ checklist }: { readonly checklist: readonly Item[] }): React.JSX.Element {
+/** From this length on, a checklist folds the items that are met. */
+const LONG_LIST = 4;
+
+/** An item that is not met says what is true now, or which item it waits for. The verdict below the list gives the cause. */
+function ChecklistItem({ item, index }: { readonly item: Item; readonly index: number }): React.JSX.Element {
   const items = useLesson((state) => state.items);
+  const check = items[index] ?? { holds: false };
+  const [{ holds, finding }, unmet] = [check, unmetText(item, check)];
+  const isRepeated =
+    finding?.code !== 'later' && items.slice(0, index).some((earlier) => JSON.stringify(earlier.finding) === JSON.stringify(finding));
   return (
-    <ol className={styles['checklist']} data-testid="lesson-checklist">
-      {checklist.map((item, index) => {
-        const check = items[index] ?? { holds: false };
-        const [{ holds, finding }, unmet] = [check, unmetText(item, check)];
-        return (
-          <li key={index} data-testid={`lesson-item-${index}`} data-met={holds}>
-            <Tick number={index + 1} isMet={holds} />
-            <div>
-              <Words text={item.text} />
-              {unmet && (
-                <span className={styles['aside']}>
-                  <Words text={unmet} label />
-                </span>
-              )}
-              {finding && (!unmet || addsDetail(finding)) && <Found finding={finding} />}
-            </div>
-          </li>
-        );
-      })}
-    </ol>
+    <li data-testid={`lesson-item-${index}`} data-met={holds}>
+      <Tick number={index + 1} isMet={holds} />
+      <div>
+        <Words text={item.text} />
+        {unmet && (
+          <span className={styles['aside']}>
+            <Words text={unmet} label />
+          </span>
+        )}
+        {finding && !isRepeated && (!unmet || addsDetail(finding)) && <Found finding={finding} hasCause={false} />}
+      </div>
+    </li>
+  );
+}
+
+export function Checklist({ checklist }: { readonly checklist: readonly Item[] }): React.JSX.Element {
+  const { t } = useTranslation('lessons');
+  const items = useLesson((state) => state.items);
+  const rows = checklist.map((item, index) => <ChecklistItem key={index} item={item} index={index} />);
+  const folded = rows.filter((_row, index) => checklist.length >= LONG_LIST && items[index]?.holds);
+  return (
+    <div data-testid="lesson-checklist">
+      {folded.length > 0 && (
+        <details className={own['folded']}>
+          <summary>{t('alreadyMet')}</summary>
+          <ol className={styles['checklist']}>{folded}</ol>
+        </details>
+      )}
+      <ol className={styles['checklist']}>{rows.filter((row) => !folded.includes(row))}</ol>
+    </div>
   );
 }

@@ -14,21 +14,20 @@ import { isTaskLost, restartTask } from '#app/ui/actions/task-help.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
 import { lazyComponent } from '#app/ui/kit/lazy.tsx';
 import styles from './Lessons.module.css';
-import { Words } from './Words.tsx';
 
-// The texts for the reasons of a miss are large, and no task opens with one.
-const Missed = lazyComponent(async () => (await import('./Missed.tsx')).Missed, { preload: false });
-const ExplanationText = lazyComponent(async () => (await import('./Missed.tsx')).ExplanationText, { preload: false });
-downloadLater(Missed.preload);
-downloadLater(ExplanationText.preload);
+// The texts for the causes of a miss are large, and no task opens with one.
+const VerdictCard = lazyComponent(async () => (await import('./VerdictCard.tsx')).VerdictCard, { preload: false });
+downloadLater(VerdictCard.preload);
 // Ignore a failed download, which only costs the feedback.
 downloadLater(() => import('#app/lessons/feedback/feedback.ts').catch(() => undefined));
 
 /** Whether the task can no longer be finished. A miss starts the trial, and each later change repeats it while the answer is yes. */
 export function useIsLost(): boolean {
   const state = useLesson(({ feedback }) => feedback?.state);
-  // The author's hint for this state shows a way on.
-  const hasWayOn = useLesson(({ feedback }) => feedback?.state === 'missed' && feedback.reason?.code === 'hint');
+  // These causes come with a way on.
+  const hasWayOn = useLesson(
+    ({ feedback: { because } = {} }) => because !== undefined && (because.kind === 'hint' || 'undoCount' in because),
+  );
   const changes = useWorld(({ model }) => model.inputs.filter(({ input }) => !isQuiet(input)).length);
   const [trial, setTrial] = useState({ changes: -1, isLost: false });
   const isDue = !hasWayOn && trial.changes !== changes && (state === 'missed' || (state !== undefined && trial.isLost));
@@ -100,7 +99,7 @@ export function OwnChangesNote({ task }: { readonly task: Task }): React.ReactNo
 /** Reminds a student who has run a command that the task asks for a click. */
 export function LookReminder({ task }: { readonly task: Look }): React.ReactNode {
   const { t } = useTranslation('lessons');
-  const hasActed = useLesson(({ feedback }) => feedback !== undefined);
+  const hasActed = useLesson(({ feedback }) => feedback !== undefined && !feedback.because);
   return (
     hasActed && (
       <div className={styles['hints']} data-testid="lesson-on-the-way">
@@ -114,34 +113,28 @@ export function LookReminder({ task }: { readonly task: Look }): React.ReactNode
   );
 }
 
+/** Explains a command's error while the task has no goal to meet: in a question, or once it is done. */
+export function ErrorNote({ task }: { readonly task: Task }): React.ReactNode {
+  const feedback = useLesson((state) => (state.solved || task.kind !== 'deed' ? state.feedback : undefined));
+  return feedback?.because && <VerdictCard feedback={feedback} />;
+}
+
 export function FeedbackText({ task, isLost }: { readonly task: ActionTask; readonly isLost: boolean }): React.ReactNode {
   const { t } = useTranslation('lessons');
   const feedback = useLesson((state) => state.feedback);
-  const wanted = task.wanted && (
-    <p>
-      <strong>{t('missed.wanted')}</strong>
-      <Words text={task.wanted} label />
-    </p>
-  );
+  if (!feedback || feedback.state === 'untouched') return null;
+  if (feedback.state === 'waiting')
+    return (
+      <p className={styles['hints']} data-testid="lesson-on-the-way">
+        {t('waiting')}
+      </p>
+    );
 
-  if (feedback?.state === 'missed' || isLost) {
-    const explanation = feedback?.state === 'missed' ? feedback : undefined;
-    return <Missed explanation={explanation} wanted={wanted} isLost={isLost} />;
-  }
-
-  const remark = feedback?.state === 'noProgress' && (feedback.reason ?? feedback.effect) !== undefined && feedback;
-  // After a step, the ticks say what is left, if the task has any.
-  const isReminded = feedback?.state === 'noProgress' || (feedback?.state === 'onTheWay' && !task.steps);
-  if (feedback?.state !== 'waiting' && !remark && !(isReminded && wanted)) return null;
-
-  return (
-    <div className={styles['hints']} data-testid="lesson-on-the-way">
-      {remark && (
-        <p>
-          <ExplanationText explanation={remark} />
-        </p>
-      )}
-      {isReminded ? wanted : <p>{t('waiting')}</p>}
-    </div>
+  // The ticks of a checklist, or of steps that go well, say what is left.
+  const hasTicks = task.checklist !== undefined || (task.steps !== undefined && feedback.state === 'onTheWay' && !isLost);
+  return hasTicks ? (
+    feedback.because && <VerdictCard feedback={feedback} />
+  ) : (
+    <VerdictCard feedback={feedback} task={task} isLost={isLost} />
   );
 }

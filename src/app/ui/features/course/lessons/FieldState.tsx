@@ -1,18 +1,10 @@
 // The words for the value of a field that keeps a goal from holding.
-import i18next from 'i18next';
 import { useTranslation } from 'react-i18next';
-import en from '#app/i18n/en/feedback.ts';
-import { type FieldInWords, fieldInWords } from '#app/lessons/feedback/field-words.ts';
+import { fieldInWords } from '#app/lessons/feedback/field-words.ts';
 import { replaceGeneratedSuffixes } from '#app/lessons/feedback/plain.ts';
+import { fieldState } from '#app/lessons/feedback/words.ts';
 import type { Observation } from '#app/lessons/goals/observation.ts';
 import { useWorld } from '#app/state/store.ts';
-
-i18next.addResourceBundle('en', 'feedback', en);
-
-export const fieldText = ({ word, key, part }: FieldInWords): string => i18next.t(`field.${word}`, { ns: 'feedback', key, part });
-
-/** Chinese has spaces around Latin words only, and a field's words may begin or end with either script. */
-export const withoutHanSpaces = (text: string): string => text.replaceAll(/(?<=[\p{Script=Han}，）]) (?=[\p{Script=Han}，])/gu, '');
 
 /** Whether a value such as `10.244.3.55:5432` has the address of a pod. */
 function useIsPodAddress(value: string): boolean {
@@ -31,8 +23,7 @@ export function FieldState({ finding: { code, params = {} }, isInTest = false }:
   const { t } = useTranslation('feedback');
   const field = fieldInWords(String(params['path']));
   const isPodAddress = useIsPodAddress(String(params['value'])) && (field.word === 'variable' || field.word === 'data');
-  const sentence = code === 'unset' || code === 'runsWith' ? code : isPodAddress ? 'podAddress' : 'field';
 
-  const text = withoutHanSpaces(t(`state.${sentence}`, { replace: { ...params, field: fieldText(field) } }));
+  const text = fieldState({ code, params }, isPodAddress);
   return isInTest ? t('inTest', { ns: 'lessons', text: replaceGeneratedSuffixes(text, '-…') }) : text;
 }

@@ -15,7 +15,7 @@ import { closeInspector, PANEL_IDS, showTab, showTaskTools, useLayout } from '#a
 import styles from './Lessons.module.css';
 import { goOn } from '#app/ui/actions/start-lesson.ts';
 import { Checklist, Steps } from './Checklist.tsx';
-import { OwnChangesNote } from './Feedback.tsx';
+import { ErrorNote, OwnChangesNote } from './Feedback.tsx';
 import { Ask, PredictionPanel, TaskControls, Verdict } from './TaskPanels.tsx';
 import { showLessonView } from '#app/ui/actions/lesson-view.ts';
 import { useWorld } from '#app/state/store.ts';
@@ -177,6 +177,7 @@ function TaskPanel(): React.JSX.Element | null {
         aria-live="polite"
       >
         {task && <CurrentTask key={at} task={task} />}
+        {task && <ErrorNote task={task} />}
         {task && <OwnChangesNote task={task} />}
         {at < 0 && <p>{t('preparing')}</p>}
         {at === lesson.tasks.length && <LessonEnd lesson={lesson} />}

@@ -68,7 +68,8 @@ function AnswerControls({ lesson, task }: { readonly lesson: Lesson; readonly ta
   const field = useRef<HTMLInputElement>(null);
   const [answer, setAnswer] = useState('');
   const [checked, setChecked] = useState('');
-  const wrongAnswer = useLesson((state) => state.wrongAnswer);
+  // The verdict says it, unless another step is missing too.
+  const wrongAnswer = useLesson((state) => (state.feedback?.unmet?.now.code === 'otherAnswer' ? undefined : state.wrongAnswer));
   const isEmpty = answer.trim() === '';
 
   const check = (): void => {

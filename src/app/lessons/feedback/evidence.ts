@@ -1,0 +1,96 @@
+// Finds the causes that need no comparison with the solution: a refusal, a finding on the goal's objects, and the author's hint.
+import { type FailedRun, type Refusal, explainRefusal } from '#app/advice/refusal.ts';
+import { rootCauses } from '#app/advice/verdict.ts';
+import type { Finding } from '#protocol/diagnosis.ts';
+import type { ObservedInput } from '#protocol/index.ts';
+import { type GoalCheck, checkGoal, holdsFor } from '../goals/check.ts';
+import { conditionsOf } from '../goals/goal.ts';
+import type { Observation } from '../goals/observation.ts';
+import { solutionInputs, typedLine } from './actions.ts';
+import { plainObservation } from './plain.ts';
+import type { Cause, LocalLine, OpenTask } from './verdict.ts';
+
+function runOf(failed: ObservedInput | LocalLine): FailedRun {
+  if (!('input' in failed)) return { ...failed, problems: [], files: [] };
+
+  const { input, output: { stderr = '', problems = [] } = {} } = failed;
+  return { typed: typedLine(input), stderr, problems, files: input.type === 'kubectl' ? input.files : [] };
+}
+
+export function refusalOf(failed: ObservedInput | LocalLine, { lesson, cluster }: Pick<OpenTask, 'lesson' | 'cluster'>): Promise<Refusal> {
+  const run = runOf(failed);
+  // Of the files that the command has not read, only the names are known.
+  const files = [...run.files, ...lesson.files.map(({ name }) => ({ name, text: '' }))];
+  return explainRefusal(run, { runReadOnly: (line) => cluster.query({ ...line, type: 'tryOut' }), files: { all: () => files } });
+}
+
+/** A hint about a command fits only the latest input, because the student may have corrected an earlier one. */
+export async function fittingHint(
+  { task, cluster, context, hidesCauses }: OpenTask,
+  latest: ObservedInput | undefined,
+): Promise<Cause | undefined> {
+  for (const { when, text } of hidesCauses ? [] : task.hints) {
+    const conditions = conditionsOf(when ?? []);
+    const isOutdated = conditions.every((condition) => condition.ran && !(latest && holdsFor(condition, [latest])));
+    if (when && !isOutdated && (await checkGoal(when, cluster, context)).holds) return { kind: 'hint', text };
+  }
+  return undefined;
+}
+
+/** These states follow from what the student has written or left undone, whatever else is wrong in the cluster. */
+const SELF_EXPLAINING: ReadonlySet<Observation['code'] | undefined> = new Set([
+  'field',
+  'unset',
+  'notThere',
+  'notInNamespace',
+  'elsewhere',
+  'stillThere',
+  'noCommand',
+  'otherCommand',
+  'noAnswer',
+  'otherAnswer',
+  'noFault',
+  'noRequest',
+  'otherRequest',
+  'noVisit',
+  'noVisitors',
+  'judged',
+]);
+
+/** Returns the faults that the task's solution also has, such as the missing image of a task that shows a failed pull. */
+async function intendedFindings({ lesson, at, cluster }: OpenTask, fromInput: number | undefined): Promise<readonly Finding[]> {
+  const { moments } = await cluster.query({
+    type: 'forecast',
+    observe: { type: 'observe', queries: [{ type: 'findings' }], fromInput: Infinity, fromPosition: 0, outputs: false },
+    replay: { fromInput, inputs: solutionInputs(lesson, at).map((input) => ({ input })), waits: false },
+  });
+  return moments.flatMap(({ answers: [answer] }) => (answer?.type === 'findings' ? answer.findings : []));
+}
+
+/** Finds a fault in the objects that a failing condition is about. `inputs` are the student's in this task. */
+export async function findingOn(
+  { culprit, finding: now }: Pick<GoalCheck, 'culprit' | 'finding'>,
+  open: OpenTask,
+  inputs: readonly ObservedInput[],
+): Promise<Cause | undefined> {
+  if (open.hidesCauses || !now || now.test || SELF_EXPLAINING.has(plainObservation(now)?.code)) return undefined;
+
+  const { objects, ...condition } = culprit ?? {};
+  const { name, command, service } = now.params ?? {};
+  const names = new Set(JSON.stringify([objects?.name, objects?.selector, condition, name, command, service]).split(/[^\w-]+/));
+  const isRelated = ({ subject, affected, pods }: Finding): boolean =>
+    pods.includes(now.objectKey ?? '') || [subject, ...affected].some((object) => names.has(object.name));
+
+  const { findings } = await open.cluster.query<'findings'>({ type: 'findings' });
+  const explained = findings.filter(({ verdict, cause, symptom }) => verdict === 'problem' && (cause || symptom?.code !== 'incomplete'));
+  const related = explained.filter(isRelated);
+  const intended = related.length === 0 || open.task.checklist ? [] : await intendedFindings(open, inputs[0]?.index);
+  const finding = related.find(({ id }) => !intended.some((other) => other.id === id));
+  if (!finding) return undefined;
+
+  // The object that a pod misses may have been refused several commands ago.
+  const refused = inputs.findLast(({ output }) => output?.problems.length);
+  const isRepeated = inputs.some(({ index, input }) => refused && index > refused.index && typedLine(input) === typedLine(refused.input));
+  const root = rootCauses(refused && !isRepeated ? [await refusalOf(refused, open)] : [], [finding]).at(-1);
+  return root?.kind === 'refusal' ? { kind: 'refusal', refusal: root.refusal, isAside: false } : root;
+}

@@ -1,0 +1,66 @@
+// The verdict on a student's work in a task: what is so now, and why, if that is known.
+import type { Fix, Refusal } from '#app/advice/refusal.ts';
+import type { Finding } from '#protocol/diagnosis.ts';
+import type { WorldClient } from '#app/state/worker-client.ts';
+import type { TaskContext } from '../goals/check.ts';
+import type { SingleGoal } from '../goals/goal.ts';
+import type { Observation } from '../goals/observation.ts';
+import type { ActionTask, Lesson, Text } from '../lesson.ts';
+
+/** A line that ran in the terminal alone, and so is no input of the cluster. */
+export interface LocalLine {
+  readonly typed: string;
+  /** Empty if the line succeeded. */
+  readonly stderr: string;
+}
+
+export interface OpenTask {
+  readonly lesson: Lesson;
+  readonly at: number;
+  readonly task: ActionTask;
+  readonly cluster: Pick<WorldClient, 'query'>;
+  readonly context: TaskContext;
+  /** Finding the fault is the exercise, so only the student's own slips are explained. */
+  readonly hidesCauses: boolean;
+  /** The student's last action, if it was such a line. */
+  readonly localLine?: LocalLine | undefined;
+}
+
+/** A cause whose correction has met the goal in a copy. `undoCount` changes must be undone before the student can correct it. */
+export type ProvenCause = { readonly undoCount: number } & (
+  | {
+      readonly kind: 'difference';
+      readonly typed: string;
+      /** Undefined if finding it is the student's task. */
+      readonly meant: string | undefined;
+      readonly place: Refusal['place'];
+      readonly command: string;
+      readonly fix: Fix | undefined;
+    }
+  /** `name` is that of the file, or else the command. */
+  | {
+      readonly kind: 'unchangedFile' | 'inFile' | 'otherAction' | 'obstacle' | 'tooEarly' | 'outsideContainer' | 'outsideNode';
+      readonly name: string;
+    }
+);
+
+export type Cause =
+  | ProvenCause
+  /** `isAside`: the command was no attempt at the task, so its error is not why the goal is unmet. */
+  | { readonly kind: 'refusal'; readonly refusal: Refusal; readonly isAside: boolean }
+  | { readonly kind: 'finding'; readonly finding: Finding }
+  /** The author's words for the state that the cluster is in. */
+  | { readonly kind: 'hint'; readonly text: Text };
+
+export interface Feedback {
+  /**
+   * - `waiting`: the student has done their part, and playback has stopped before its effect.
+   * - `noProgress`: the last action is not known to be a mistake, but has not helped, as a look around has not.
+   */
+  readonly state: 'untouched' | 'onTheWay' | 'waiting' | 'noProgress' | 'missed';
+  /** The first condition that fails, and what it has found. A checklist shows these itself. */
+  readonly unmet?: { readonly condition: SingleGoal; readonly now: Observation } | undefined;
+  readonly because?: Cause | undefined;
+  /** The error of the command that the cause is about, as the program printed it. */
+  readonly stderr?: string | undefined;
+}

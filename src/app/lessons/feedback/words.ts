@@ -1,0 +1,105 @@
+// Puts the rows of a verdict into words.
+import i18next from 'i18next';
+import en from '#app/i18n/en/feedback.ts';
+import { startTranslations } from '#app/i18n/index.ts';
+import { type Observation, excerpt } from '../goals/observation.ts';
+import { fieldInWords } from './field-words.ts';
+import { findLookAlike } from './look-alike.ts';
+import { plainObservation } from './plain.ts';
+import type { Feedback, ProvenCause } from './verdict.ts';
+
+startTranslations();
+i18next.addResourceBundle('en', 'feedback', en);
+
+const t = i18next.getFixedT(null, 'feedback');
+
+const QUOTE_MAX = 60;
+/** These states name the fault, and not only its symptom. */
+const CAUSES: ReadonlySet<Observation['code']> = new Set(['field', 'unset', 'closed', 'nameDenied', 'routeDenied', 'servicePortUnknown']);
+/** A student would not type a command with a template or a script. */
+const CHECKER_SYNTAX = /jsonpath|\{\{|[|;$]/;
+
+/** Chinese has spaces around Latin words only, and a field's words may begin or end with either script. */
+const withoutHanSpaces = (text: string): string => text.replaceAll(/(?<=[\p{Script=Han}，）]) (?=[\p{Script=Han}，])/gu, '');
+
+function fieldText(path: string): string {
+  const { word, key, part } = fieldInWords(path);
+  return t(`field.${word}`, { key, part });
+}
+
+/** Describes the value of the field in the parameter `path`. */
+export function fieldState({ code, params = {} }: Observation, isPodAddress = false): string {
+  const sentence = code === 'unset' || code === 'runsWith' ? code : isPodAddress ? 'podAddress' : 'field';
+  return withoutHanSpaces(t(`state.${sentence}`, { replace: { ...params, field: fieldText(String(params['path'])) } }));
+}
+
+/** Describes the failing condition, for a lesson whose author has not put the goal into words. */
+export function wantedText({ unmet }: Feedback): string {
+  const params = unmet?.now.params;
+  const path = String(params?.['path']);
+  const value = unmet?.condition.objects?.where?.[path];
+  // The object of a negated condition has the value already.
+  if (value === undefined || typeof value === 'object' || String(value) === params?.['value']) return t('wanted.other');
+  return withoutHanSpaces(t('wanted.field', { replace: { ...params, field: fieldText(path), value } }));
+}
+
+/** Describes what a command has printed, or a field that the cluster sets. */
+function rawState({ code, params = {} }: Observation): string {
+  const { kind, path, command = '', text = '', value = '' } = params;
+  if (kind === 'Event' || (code !== 'commandPrinted' && String(command).startsWith('kubectl get events'))) return t('now.noEvent');
+
+  if (path !== undefined) {
+    const isReadable = value !== '' && !/^[[{]|…$/.test(String(value));
+    const { key, part } = fieldInWords(String(path));
+    const isVague = key === 'status' || key === 'reason' || key === 'name';
+    const sentence = value === '' ? 'reportsNone' : isReadable ? 'reports' : 'differs';
+    return t(`now.${sentence}`, { replace: { ...params, field: isVague ? `${part} ${key}` : key } });
+  }
+
+  // A template ends with the name of the field that it prints, as `{.status.replicas}` does.
+  const fields = code === 'prints' ? String(command).match(/(?<=\.)\w+(?=\})/g) : null;
+  if (fields) return t('now.fields', { field: fields.join('/'), value: text });
+
+  const isShown = code === 'commandPrinted' || !CHECKER_SYNTAX.test(String(command));
+  const subject = isShown ? t('now.command', { command: excerpt(String(command), QUOTE_MAX) }) : t('now.check');
+  const isLong = code !== 'fails' && String(text).length > 100;
+  const result = text === '' ? 'silent' : isLong ? 'printsOther' : 'prints';
+  return t(`now.${code === 'fails' ? 'fails' : result}`, { subject, text: excerpt(String(text), 100) }).trim();
+}
+
+export function nowText({ unmet, because, stderr }: Feedback, hidesCauses: boolean): string {
+  if (!unmet) return t('now.passing');
+
+  const { now } = unmet;
+  // The cause explains the error, so it is not also quoted.
+  if (now.code === 'commandPrinted' && because && stderr && excerpt(stderr) === now.params?.['text']) return t('now.failed');
+
+  const plain = plainObservation(now);
+  if (hidesCauses && CAUSES.has((plain ?? now).code)) return t('now.hidden');
+  if (!plain) return rawState(now);
+
+  const { code, params = {} } = plain;
+  if (params['path'] === 'metadata.name') return t('now.noObjects', { replace: params });
+  if (params['path'] !== undefined) return fieldState(plain);
+  if (code === 'objects') return t(params['number'] === 0 ? 'now.noObjects' : 'now.objects', { replace: params });
+  return code === 'otherCommand' ? t('now.notRun') : String(i18next.t(`finding.${code}`, { ns: 'lessons', replace: params }));
+}
+
+export function causeText(cause: ProvenCause): string {
+  const actionText = (command: string): string =>
+    command === '' ? t('where.click') : t('now.command', { command: excerpt(command, QUOTE_MAX) });
+  if (cause.kind !== 'difference') return t(`cause.${cause.kind}`, { name: cause.name, action: actionText(cause.name) });
+
+  const { typed, meant, place, command } = cause;
+  const where = place ? t('where.line', place) : t(command === '' ? 'where.click' : 'where.command');
+  const areStrings = [typed, meant ?? typed].every((text) => /^".+"$/.test(text));
+  const quoted = (text: string): string => excerpt(areStrings ? text.slice(1, -1) : text, QUOTE_MAX);
+  const words = { where, file: place?.file ?? where, typed: quoted(typed), meant: quoted(meant ?? '') };
+  if (meant === undefined) return withoutHanSpaces(t(typed === '' ? 'cause.lacksSomething' : 'cause.wrong', words));
+  if (typed === '') return withoutHanSpaces(t(meant === '' ? 'cause.spaces' : 'cause.lacks', words));
+  if (typed.startsWith('#') && place) return t('cause.comment', words);
+
+  const pair = findLookAlike({ typed, meant });
+  if (pair) return t('cause.lookAlike', { ...words, wrong: t(`character.${pair.typed}`), right: t(`character.${pair.meant}`) });
+  return t(meant === '' ? 'cause.extra' : 'cause.replaced', words);
+}

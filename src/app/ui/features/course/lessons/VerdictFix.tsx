@@ -1,0 +1,117 @@
+// The button below a verdict's cause. It corrects the file or the command, and leaves running it to the student.
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Fix, Refusal } from '#app/advice/refusal.ts';
+import type { Cause } from '#app/lessons/feedback/verdict.ts';
+import { useWorld, world } from '#app/state/store.ts';
+import { reportFailure } from '#app/ui/actions/files/actions.ts';
+import { clearAnswer, revealRange } from '#app/ui/actions/files/answers.ts';
+import { type EditorFile, fileNamed, flushEdits, setText, useFiles } from '#app/ui/actions/files/files.ts';
+import { useCauseMarks } from '#app/ui/actions/findings.ts';
+import { showEditor, showTerminal } from '#app/ui/actions/layout.ts';
+import { useOfferedLine } from '#app/ui/actions/terminal/log.ts';
+import { Fix as FindingFix } from '#app/ui/diagram/findings/Fix.tsx';
+import { useLocated } from '#app/ui/diagram/findings/useLocated.ts';
+import { Button } from '#app/ui/kit/Button.tsx';
+import type { TextRange } from '#lib/base/text-range.ts';
+import type { Finding } from '#protocol/diagnosis.ts';
+
+function rangeOf({ text }: EditorFile, line: number): TextRange {
+  const written = text.split('\n')[line - 1] ?? '';
+  return { startLine: line, startColumn: Math.max(written.search(/\S/), 0) + 1, endLine: line, endColumn: written.length + 1 };
+}
+
+function showLine(file: EditorFile, line: number): void {
+  const range = rangeOf(file, line);
+  showEditor();
+  revealRange(file.id, { ...range, endColumn: range.startColumn });
+}
+
+/** Returns a file unless it has been edited since a command read it. Its lines may then have moved, and a fix would drop the edits. */
+function uneditedFile(name: string | undefined): EditorFile | undefined {
+  const read = useWorld.getState().model.inputs.flatMap(({ input }) => (input.type === 'kubectl' ? input.files : []));
+  const file = name === undefined ? undefined : fileNamed(name);
+  return file?.text === read.findLast((each) => each.name === name)?.text ? file : undefined;
+}
+
+async function applyFix(fix: Fix | undefined, undoCount: number): Promise<void> {
+  flushEdits();
+  const file = fix?.kind === 'file' ? uneditedFile(fix.name) : undefined;
+  if (file && fix?.kind === 'file') {
+    setText(file.id, fix.text);
+    clearAnswer();
+    showLine({ ...file, text: fix.text }, fix.line);
+  }
+
+  if (fix?.kind === 'command') {
+    showTerminal(true);
+    useOfferedLine.setState({ text: fix.line });
+  }
+
+  for (let count = 0; count < undoCount; count++) await world.undo();
+}
+
+function GoToLine({ file, line }: { readonly file: EditorFile; readonly line: number }): React.JSX.Element {
+  const { t } = useTranslation('feedback');
+  return (
+    <Button small look="outlined" data-testid="verdict-line" onClick={() => showLine(file, line)}>
+      {t('fix.line', { line })}
+    </Button>
+  );
+}
+
+function FindingButtons({ finding }: { readonly finding: Finding }): React.ReactNode {
+  const [located] = useLocated([finding]);
+  const place = located?.places[0];
+  if (!located || !place) return null;
+
+  const { field, file, range } = place;
+  return (
+    <>
+      {field && field === finding.fields[0] && finding.fix !== undefined && (
+        <FindingFix finding={located} place={{ ...place, field }} value={finding.fix} />
+      )}
+      <GoToLine file={file} line={range.startLine} />
+    </>
+  );
+}
+
+const LABELS = { file: ['file', 'undoAndFile'], command: ['command', 'undoAndCommand'], none: ['undo', 'undo'] } as const;
+
+function Correction({
+  place,
+  fix,
+  undoCount = 0,
+}: Partial<Pick<Refusal, 'place' | 'fix'>> & { readonly undoCount?: number }): React.ReactNode {
+  const { t } = useTranslation('feedback');
+  const [isUndoing, setUndoing] = useState(false);
+  const file = useFiles(() => uneditedFile(place?.file));
+  const line = place?.line ?? 1;
+
+  useEffect(() => {
+    if (!file) return undefined;
+    useCauseMarks.setState({
+      marks: [{ fileId: file.id, range: rangeOf(file, line), isNote: false, message: t('where.line', { file: file.name, line }) }],
+    });
+    return () => useCauseMarks.setState({ marks: [] });
+  }, [file, line, t]);
+
+  const offered = fix?.kind === 'file' && !file ? undefined : fix;
+  if (!offered && undoCount === 0) return file && <GoToLine file={file} line={line} />;
+
+  const correct = (): void => {
+    setUndoing(undoCount > 0);
+    applyFix(offered, undoCount).catch(reportFailure);
+  };
+  return (
+    <Button small look="outlined" unavailable={isUndoing} data-testid="verdict-fix" onClick={correct}>
+      {t(`fix.${LABELS[offered?.kind ?? 'none'][undoCount > 0 ? 1 : 0]}`, { line })}
+    </Button>
+  );
+}
+
+export function VerdictFix({ cause }: { readonly cause: Cause }): React.ReactNode {
+  if (cause.kind === 'hint') return null;
+  if (cause.kind === 'finding') return <FindingButtons finding={cause.finding} />;
+  return <Correction {...(cause.kind === 'refusal' ? cause.refusal : cause)} />;
+}
