@@ -84,7 +84,11 @@ const NATIVE_LOADER = ['--disable-warning=DEP0205', '--import', new URL('tools/n
  */
 const V8_FLAGS = [
   '--max-semi-space-size=64',
-  ...(process.versions.node.startsWith('20.') ? ['--heap-growing-percent=200', '--single-threaded-gc', '--interrupt-budget=700000'] : []),
+  '--heap-growing-percent=200',
+  '--single-threaded-gc',
+  // Code that one file has not used for a while is needed again by the next.
+  '--no-flush-bytecode',
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=700000'] : []),
 ];
 
 export default defineConfig({
@@ -99,7 +103,7 @@ export default defineConfig({
     testTimeout: 180_000,
     hookTimeout: 180_000,
     projects: [
-      { extends: true, test: { name: 'shared', isolate: false, include: SHARED_FILES, setupFiles: 'src/worker/all-modules.ts' } },
+      { extends: true, test: { name: 'shared', isolate: false, include: SHARED_FILES, setupFiles: 'src/testing/shared-setup.ts' } },
       { extends: true, test: { name: 'isolated', include: ISOLATED_FILES } },
     ],
   },

@@ -6,6 +6,7 @@ import { CLUSTER } from '#sim/wire/actors.ts';
 import type { Actor } from '#sim/kernel/actor.ts';
 import { kubelet } from '#sim/node/kubelet/kubelet.ts';
 import { schedulerActor } from '#sim/scheduler/actor.ts';
+import { separateBoots } from '../reuse-boots.ts';
 
 const EXTRA_COMPONENT = `${CLUSTER}/extra`;
 const WRITE_EVERY_US = 1_700_000;
@@ -21,6 +22,8 @@ function replaceHandler<A extends Pick<Actor, 'receive'>>(actor: A, receive: A['
 
 /** Adds objects at boot, a component that keeps writing to the API server, and a message after every watch event. */
 export function changeSimulator(): void {
+  separateBoots('changed simulator');
+
   const receive = clusterActor.receive.bind(clusterActor);
   replaceHandler(clusterActor, (state, message, ctx) => {
     if (message.type === 'boot') {
