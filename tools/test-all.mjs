@@ -7,13 +7,15 @@
  */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { availableParallelism, totalmem } from 'node:os';
 import { delimiter, resolve } from 'node:path';
 import { changedSources } from './changed-files.mjs';
 import { outcomeOfPlaywright, outcomeOfVitest } from './test-reports.mjs';
 
 /**
  * @typedef {import('./test-reports.mjs').Outcome} Outcome
- * @typedef {{title: string, command: string[], count?: () => Outcome | undefined}} Step `count` reads the report of a test runner.
+ * @typedef {{title: string, command: string[], env?: NodeJS.ProcessEnv, count?: () => Outcome | undefined}} Step
+ * `count` reads the report of a test runner.
  * @typedef {Outcome & {title: string, seconds: number}} Result
  */
 
@@ -31,6 +33,13 @@ const SCRIPTS = {
   vitest: 'vitest/vitest.mjs',
   playwright: '@playwright/test/cli.js',
 };
+/**
+ * The compiler and the linter check types on several threads, and each thread resolves the same types again. That pays only with idle
+ * cores. Both are Go programs, which also save time by collecting garbage less often.
+ */
+const HAS_FEW_CORES = availableParallelism() <= 2;
+const GO_SETTINGS = { ...(HAS_FEW_CORES && { GOMAXPROCS: '1' }), ...(totalmem() > 16 * 2 ** 30 && { GOGC: '300' }) };
+const TSC = ['tsc', '--noEmit', ...(HAS_FEW_CORES ? ['--singleThreaded'] : [])];
 const REPORTS = { unit: '.cache/reports/unit.json', e2e: '.cache/reports/e2e.json' };
 
 /** A runner's report, or undefined if the runner ended before it wrote one. */
@@ -54,9 +63,9 @@ function countPlaywright() {
 
 /** @type {Step[]} */
 const STATIC_CHECKS = [
-  { title: 'Types', command: ['tsc', '--noEmit'] },
-  { title: 'Types of the simulator', command: ['tsc', '--noEmit', '-p', 'tsconfig.sim.json'] },
-  { title: 'Lint', command: ['oxlint', '--deny-warnings'] },
+  { title: 'Types', command: TSC, env: GO_SETTINGS },
+  { title: 'Types of the simulator', command: [...TSC, '-p', 'tsconfig.sim.json'], env: GO_SETTINGS },
+  { title: 'Lint', command: ['oxlint', '--deny-warnings'], env: GO_SETTINGS },
   { title: 'Format', command: ['oxfmt', '--check'] },
   { title: 'Unused files, exports and dependencies', command: ['knip'] },
 ];
@@ -82,7 +91,7 @@ const heading = (title) => `\n── ${title} ${'─'.repeat(Math.max(2, 74 - ti
  * @param {Step} step
  * @returns {Promise<Result>}
  */
-async function run({ title, command, count }) {
+async function run({ title, command, env, count }) {
   const startedMs = Date.now();
   let output = `${heading(title)}\n$ ${command.join(' ')}\n`;
   const flush = () => {
@@ -94,7 +103,7 @@ async function run({ title, command, count }) {
   const child = spawn(process.execPath, [resolve('node_modules', SCRIPTS[tool]), ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
     timeout: STEP_LIMIT_MS,
-    env: { ...process.env, PATH },
+    env: { ...env, ...process.env, PATH },
   });
   const print = (text) => {
     output += text;
