@@ -15,8 +15,15 @@ const developmentURL = `http://127.0.0.1:${PORT + 1}/`;
 const executablePath = await findBrowser();
 process.env['CHROMIUM_PATH'] = executablePath;
 
-// A test's page is too short-lived to repay the time of V8's top-tier compiler.
-const launchOptions = { ...LAUNCH_OPTIONS, args: [...(LAUNCH_OPTIONS.args ?? []), '--js-flags=--no-turbofan'], executablePath };
+/** A test's page is too short-lived to repay most of V8's optimising and garbage collection, and no core is free for them. */
+const V8_FLAGS = [
+  '--no-turbofan',
+  '--invocation-count-for-maglev=5000',
+  '--single-threaded-gc',
+  '--min-semi-space-size=16',
+  '--initial-old-space-size=256',
+];
+const launchOptions = { ...LAUNCH_OPTIONS, args: [...(LAUNCH_OPTIONS.args ?? []), `--js-flags=${V8_FLAGS.join(' ')}`], executablePath };
 
 const headlessPath = preferHeadlessShell(executablePath);
 
@@ -26,6 +33,27 @@ const BRIDGE = ['bridge.spec.ts'];
 const FULL_BROWSER = ['hosting.spec.ts', 'denied.spec.ts'];
 /** The full browser denies storage to a frame on another site and the headless shell does not, so embeds are tested in each. */
 const BOTH_BROWSERS = headlessPath === executablePath ? [] : ['embed.spec.ts'];
+/**
+ * These specs play the page's animations, and between them reach each view that has some. The others ask for reduced motion, because
+ * drawing frames without a GPU is slow.
+ */
+const ANIMATED = [
+  'board.spec.ts',
+  'decision.spec.ts',
+  'demos.spec.ts',
+  'explainer-pages.spec.ts',
+  'explainers.spec.ts',
+  'first-visit.spec.ts',
+  'flow.spec.ts',
+  'main-job.spec.ts',
+  'network.spec.ts',
+  'screens.spec.ts',
+  'start-up.spec.ts',
+  'story-file.spec.ts',
+  'story.spec.ts',
+  'traffic.spec.ts',
+];
+const REDUCED_MOTION = { contextOptions: { reducedMotion: 'reduce' } } as const;
 
 const only = (names: readonly string[]): string[] => SPECS.filter((name) => names.includes(name));
 
@@ -56,7 +84,8 @@ export default defineConfig({
   projects: [
     { name: 'bridge', testMatch: only(BRIDGE), use: { baseURL: developmentURL } },
     { name: 'hosting', testMatch: only([...FULL_BROWSER, ...BOTH_BROWSERS]), use: { launchOptions } },
-    { name: 'page', testMatch: SPECS, testIgnore: [...BRIDGE, ...FULL_BROWSER] },
+    { name: 'animated', testMatch: only(ANIMATED) },
+    { name: 'page', testMatch: SPECS, testIgnore: [...BRIDGE, ...FULL_BROWSER, ...ANIMATED], use: REDUCED_MOTION },
   ],
   webServer: {
     command: `node node_modules/vite/bin/vite.js preview --mode e2e --host 127.0.0.1 --port ${PORT} --strictPort`,

@@ -14,7 +14,7 @@ async function cleanPage(browser: Browser, options: BrowserContextOptions): Prom
   sharedPage = page;
   await context.clearPermissions();
   await page.unrouteAll();
-  await page.emulateMedia({ colorScheme: options.colorScheme ?? null, reducedMotion: null });
+  await page.emulateMedia({ colorScheme: options.colorScheme ?? null, reducedMotion: options.reducedMotion ?? null });
   if (options.viewport) await page.setViewportSize(options.viewport);
   await clearStorage(page);
   return page;
@@ -22,8 +22,8 @@ async function cleanPage(browser: Browser, options: BrowserContextOptions): Prom
 
 /** A test in the shared tab. One that needs context options, init scripts or a fake clock uses `test` from support.ts instead. */
 export const test = base.extend({
-  page: async ({ browser, baseURL, viewport, locale, colorScheme }, provide) => {
-    const page = await cleanPage(browser, { baseURL, viewport, locale, colorScheme });
+  page: async ({ browser, baseURL, viewport, locale, colorScheme, contextOptions }, provide) => {
+    const page = await cleanPage(browser, { baseURL, viewport, locale, colorScheme, reducedMotion: contextOptions.reducedMotion });
     await provide(page);
     const tabs = page.context().pages();
     await Promise.all(tabs.map((tab) => (tab === page ? tab.goto('about:blank') : tab.close())));

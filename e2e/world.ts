@@ -14,7 +14,7 @@ export async function openWorld(page: Page, query = ''): Promise<void> {
 /** Opens the address of a lesson, whose cluster replaces the default one and may have other nodes. */
 export async function openLessonAt(page: Page, query: string): Promise<void> {
   await openPage(page, query);
-  await expect(page.getByTestId('lesson')).toBeVisible({ timeout: 120_000 });
+  await page.getByTestId('lesson').waitFor({ timeout: 120_000 });
 }
 
 /** Opens the page at the level that plays message by message. */
@@ -129,7 +129,8 @@ export async function openMessage(page: Page, label: string): Promise<void> {
 /** Replaces the text of the open file, in either Monaco or the plain editor. */
 export async function writeFile(page: Page, text: string): Promise<void> {
   const monaco = page.getByTestId('monaco-editor').locator('.view-lines');
-  await expect(monaco).toBeVisible({ timeout: 20_000 });
+  // An assertion would take an accessibility snapshot of the whole page at each retry.
+  await monaco.waitFor({ timeout: 20_000 });
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
   // The lines may be taller than the editor, so their centre can be out of reach.
