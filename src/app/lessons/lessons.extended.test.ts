@@ -1,11 +1,8 @@
 import { expect, test } from 'vitest';
 import { MAIN_LESSON_IDS, findLessonProblems } from '#testing/lesson-problems.ts';
-import { reuseBoots } from '#testing/reuse-boots.ts';
 import { builtInLesson } from './content/built-in.ts';
 import { LESSONS } from './content/index.ts';
 import { variantId } from './variant.ts';
-
-reuseBoots();
 
 const OTHER_LESSONS = LESSONS.filter(({ id }) => !MAIN_LESSON_IDS.includes(id));
 const VARIANTS = LESSONS.filter(({ hasVariants }) => hasVariants).flatMap(({ id }) => builtInLesson(variantId(id, 1)) ?? []);

@@ -5,9 +5,6 @@ import { PageTerminal } from '#testing/page-terminal.ts';
 import { captionFaults, captionText } from '#testing/story.ts';
 import { listFiles } from '#app/project/open/list-files.ts';
 import { readFiles } from '#app/project/open/read-files.ts';
-import { reuseBoots } from '#testing/reuse-boots.ts';
-
-reuseBoots();
 
 let terminal: PageTerminal;
 beforeEach(() => {

@@ -4,9 +4,6 @@ import { DEFAULT_CONFIG } from '#app/state/config.ts';
 import { pod, service } from '#testing/page-cluster.ts';
 import { PageTerminal } from '#testing/page-terminal.ts';
 import { withBehavior } from '#lib/base/compat/versions.ts';
-import { reuseBoots } from '#testing/reuse-boots.ts';
-
-reuseBoots();
 
 const OLD_CONFIG = withBehavior(DEFAULT_CONFIG, 3);
 

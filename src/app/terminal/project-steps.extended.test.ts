@@ -4,9 +4,6 @@ import type { Finding } from '#protocol/diagnosis.ts';
 import type { StoryFrame } from '#protocol/index.ts';
 import { PageTerminal } from '#testing/page-terminal.ts';
 import { captionFaults, captionText } from '#testing/story.ts';
-import { reuseBoots } from '#testing/reuse-boots.ts';
-
-reuseBoots();
 
 let terminal: PageTerminal;
 beforeEach(() => {

@@ -6,10 +6,7 @@ import type { Finding } from '#protocol/diagnosis.ts';
 import type { UserInput } from '#protocol/index.ts';
 import { locateFieldName, withFieldValue } from '#app/scenes/findings/fields.ts';
 import { apply, captionFaults, captionText } from '../story.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { DiagnosedCluster } from './cluster.ts';
-
-reuseBoots();
 
 type Variables = Readonly<Record<string, string>>;
 

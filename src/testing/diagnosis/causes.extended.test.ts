@@ -3,13 +3,10 @@ import { stringify } from 'yaml';
 import type { UserInput } from '#protocol/index.ts';
 import { locateFieldName } from '#app/scenes/findings/fields.ts';
 import { apply, captionFaults, captionText } from '../story.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { CAUSE_CASES } from './cause-cases.ts';
 import { NGINX, REPLICATED, SELECTOR, claiming, mounting, object, pod, storageClass } from './cause-objects.ts';
 import { DiagnosedCluster } from './cluster.ts';
 import { Student } from './student.ts';
-
-reuseBoots();
 
 const CASES = Object.entries(CAUSE_CASES).flatMap(([code, cases]) => cases.map((each) => [code, each] as const));
 const FILE_CASES = CASES.flatMap(([code, each]) => (typeof each === 'function' ? [] : [[code, each.line, each.objects] as const]));

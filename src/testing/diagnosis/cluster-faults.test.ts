@@ -2,11 +2,8 @@ import { expect, test } from 'vitest';
 import type { UserInput } from '#protocol/index.ts';
 import { locateFieldName } from '#app/scenes/findings/fields.ts';
 import { apply, captionFaults } from '../story.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { DiagnosedCluster } from './cluster.ts';
 import { unfoundedProblems } from './red-outcomes.ts';
-
-reuseBoots();
 
 const deployment = (placement: string): string => `apiVersion: apps/v1
 kind: Deployment

@@ -9,10 +9,7 @@ import { runtimeId } from '#sim/wire/actors.ts';
 import { ClusterReader } from '#worker/reading/cluster-reader.ts';
 import { readDatabases } from '#worker/reading/databases.ts';
 import { apply, captionFaults, captionText } from '../story.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { DiagnosedCluster } from './cluster.ts';
-
-reuseBoots();
 
 type Variables = Readonly<Record<string, string>>;
 

@@ -6,10 +6,7 @@ import { locateFieldName, withFieldValue } from '#app/scenes/findings/fields.ts'
 import { withoutCauses } from '#app/scenes/findings/graph.ts';
 import { symptomOf } from '#app/scenes/findings/symptom.ts';
 import { apply, captionFaults, captionText } from '../story.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { DiagnosedCluster, FAULTY_SAMPLES } from './cluster.ts';
-
-reuseBoots();
 
 const read = (name: string) => readFileSync(new URL(`fixtures/${name}.yaml`, import.meta.url), 'utf8');
 const run = (program: 'curl' | 'sleep', ...args: string[]): UserInput => ({ type: 'kubectl', program, args, files: [] });

@@ -1,9 +1,6 @@
 // More seeds than generated.test.ts takes by default.
 import { expect, onTestFailed, test } from 'vitest';
-import { reuseBoots } from '../reuse-boots.ts';
 import { callTrialsOf, trialsOf } from './generated-checks.ts';
-
-reuseBoots();
 
 /** The last seeds have rarer mistakes: a loop that calls localhost, and one that runs a program that its image lacks. */
 const SEEDS = ['7-40', '184', '225', '293'];

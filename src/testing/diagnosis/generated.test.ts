@@ -1,9 +1,6 @@
 // Generated applications with one mistake or none. DIAGNOSIS_SEEDS=1-300 runs more seeds. A failure prints its file.
 import { describe, expect, onTestFailed, test } from 'vitest';
-import { reuseBoots } from '../reuse-boots.ts';
 import { callTrialsOf, trialsOf } from './generated-checks.ts';
-
-reuseBoots();
 
 const SEEDS = process.env['DIAGNOSIS_SEEDS'];
 

@@ -7,10 +7,7 @@ import type { Finding } from '#protocol/diagnosis.ts';
 import type { StoryFrame } from '#protocol/index.ts';
 import { withFieldValue } from '#app/scenes/findings/fields.ts';
 import { apply, captionFaults, captionText } from '../story.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { DiagnosedCluster } from './cluster.ts';
-
-reuseBoots();
 
 const read = (name: string): string => readFileSync(new URL(`fixtures/${name}.yaml`, import.meta.url), 'utf8');
 

@@ -1,12 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { apply, captionText } from '../story.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { SELECTOR, affinity, object, pod } from './cause-objects.ts';
 import { DiagnosedCluster } from './cluster.ts';
 import { APART, UNEVEN_LOAD, ZONE, daemons, inZone, preferring, replicas, requesting, spreadBy, usingClaims } from './placement-objects.ts';
 import { yamlOf } from './student.ts';
-
-reuseBoots();
 
 const HOSTNAME = 'kubernetes.io/hostname';
 const RESTART = 'rollout restart deployment menu';

@@ -1,9 +1,6 @@
 // Faults in a container's image, files and command line, each beside a sound variant.
 import { describe, expect, test } from 'vitest';
-import { reuseBoots } from '../reuse-boots.ts';
 import { Student, configured, deployment, yamlOf } from './student.ts';
-
-reuseBoots();
 
 const IMAGE = 'student/notes:v1';
 const BUILD = `docker build -t ${IMAGE} .`;

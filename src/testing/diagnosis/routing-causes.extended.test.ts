@@ -1,12 +1,9 @@
 // Faults on the way from a client to a pod, each beside a sound variant.
 import { describe, expect, test } from 'vitest';
 import type { StoryFrame } from '#protocol/index.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { DiagnosedCluster } from './cluster.ts';
 import { Student, configured, deployment, service, yamlOf } from './student.ts';
 import { apply, captionFaults, captionText } from '../story.ts';
-
-reuseBoots();
 
 describe('a copy that keeps the label of another application', () => {
   const API = [deployment('api', { container: { image: 'astudent/api:v1', ports: [{ containerPort: 8000 }] } }), service('api', 8000)];

@@ -1,10 +1,7 @@
 // Slips in a container's variables and properties files, each beside a sound variant.
 import { describe, expect, test } from 'vitest';
 import { ProjectCluster, filesOf } from '../open-project.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { Student, configured, deployment, yamlOf } from './student.ts';
-
-reuseBoots();
 
 const APP = 'astudent/shop:v1';
 

@@ -3,10 +3,7 @@ import { stringify } from 'yaml';
 import type { BrowserAnswer } from '#protocol/browser.ts';
 import type { CallsAnswer } from '#protocol/calls.ts';
 import { apply, captionText } from '../story.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { DiagnosedCluster } from './cluster.ts';
-
-reuseBoots();
 
 const ENTRANCE = '172.18.0.2:30080';
 type Strings = Readonly<Record<string, string>>;

@@ -4,10 +4,7 @@ import { stringify } from 'yaml';
 import type { AppsAnswer } from '#protocol/index.ts';
 import { locateFieldName, withFieldValue } from '#app/scenes/findings/fields.ts';
 import { apply, captionFaults, captionText } from '../story.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { DiagnosedCluster } from './cluster.ts';
-
-reuseBoots();
 
 const read = (name: string) => readFileSync(new URL(`fixtures/${name}.yaml`, import.meta.url), 'utf8');
 const manifest = (...objects: object[]) => objects.map((each) => stringify(each, { aliasDuplicateObjects: false })).join('---\n');

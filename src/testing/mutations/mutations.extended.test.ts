@@ -2,10 +2,7 @@
 import { beforeAll } from 'vitest';
 import { startAdvice } from '#app/advice/files/testing.ts';
 import { SAMPLES } from '#app/ui/panels/editor/samples/index.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { FILES, testFileSlips } from './suite.ts';
-
-reuseBoots();
 
 const FILE_COUNT = 15;
 const STRIDE = Math.floor((FILES.length - SAMPLES.length) / FILE_COUNT);

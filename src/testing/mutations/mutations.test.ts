@@ -7,10 +7,7 @@ import { adviceAt } from '#app/advice/files/advice.ts';
 import { findMistakes } from '#app/advice/files/mistakes.ts';
 import { startAdvice } from '#app/advice/files/testing.ts';
 import { StoryPlayer } from '../story.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { FILES, commandsOf, problemsOf, testBrokenReferences, testCommandSlips, testFileSlips } from './suite.ts';
-
-reuseBoots();
 
 const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['MUTATION_SEEDS'] ?? '1-5').split('-').map(Number);
 const SEEDS = Array.from({ length: LAST_SEED - FIRST_SEED + 1 }, (_, index) => FIRST_SEED + index);

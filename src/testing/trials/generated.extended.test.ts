@@ -1,11 +1,8 @@
 // Generated applications with one weakness or none. TRIAL_SEEDS=1-200 runs more seeds. A failure prints its file.
 import { expect, onTestFailed, test } from 'vitest';
 import { seedsIn } from '../diagnosis/generated-checks.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { generatedCase, sturdyCase } from './generated-checks.ts';
 import { PLANTED_WEAKNESSES } from './weaknesses.ts';
-
-reuseBoots();
 
 const ASKED = process.env['TRIAL_SEEDS'];
 const SEEDS = seedsIn(ASKED ?? `1-${PLANTED_WEAKNESSES.length + 1}`);

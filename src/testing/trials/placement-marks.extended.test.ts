@@ -2,10 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ProjectCheck } from '#protocol/review.ts';
 import { seedsIn } from '../diagnosis/generated-checks.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { TrialCluster } from './cluster.ts';
-
-reuseBoots();
 
 const PROBE = 'readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 2}';
 const PAUSE = 'lifecycle: {preStop: {sleep: {seconds: 5}}}';

@@ -6,12 +6,9 @@ import { isObject } from '#lib/base/is-object.ts';
 import { type CureCode, type TrialCause, type TrialKind, isAvoidable } from '#protocol/trials.ts';
 import { Dice } from '../diagnosis/generated-apps.ts';
 import { seedsIn } from '../diagnosis/generated-checks.ts';
-import { reuseBoots } from '../reuse-boots.ts';
 import { TrialCluster } from './cluster.ts';
 import { type Tier, manifestText, sturdyApplication } from './sturdy-apps.ts';
 import { PLANTED_WEAKNESSES } from './weaknesses.ts';
-
-reuseBoots();
 
 interface Parts {
   readonly name?: string;
