@@ -58,7 +58,9 @@ const LONG_FILES = [
   'server/kubectl.extended.test.ts',
   'chaos.extended.test.ts',
   'scenarios.extended.test.ts',
-  'mutations.test.ts',
+  'recorded-demos.extended.test.ts',
+  'explainers.extended.test.ts',
+  'mutations.extended.test.ts',
   'corpus.test.ts',
 ];
 

@@ -1,8 +1,8 @@
-// corpus.extended.test.ts marks every hand-in. This marks every fourth again in a changed simulator, and `WHOLE_CORPUS=1` all of them.
+// Marks the sample and every fourth of the other hand-ins again in a changed simulator, and `WHOLE_CORPUS=1` all of them.
 import { loadLessonFor } from '#app/lessons/lookup.ts';
 import { isInSample, testMarksAfterChange } from './corpus-suite.ts';
 
 const STRIDE = process.env['WHOLE_CORPUS'] ? 1 : 4;
 let seen = 0;
 
-testMarksAfterChange((recording) => !isInSample(recording) && seen++ % STRIDE === 0, loadLessonFor);
+testMarksAfterChange((recording) => isInSample(recording) || seen++ % STRIDE === 0, loadLessonFor);
