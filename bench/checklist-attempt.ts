@@ -1,4 +1,7 @@
 // Records the commands that the page sends to its worker while a student works through a challenge or a puzzle at normal speed.
+import { solutionInputs } from '#app/lessons/feedback/actions.ts';
+import { asTyped, playLesson, playUntilStop } from '#app/lessons/run/play.ts';
+import { withSlip } from '#testing/mutations/solution-slips.ts';
 import { contextOf } from '#app/lessons/goals/check.ts';
 import { targetsOf } from '#app/lessons/goals/targets.ts';
 import { type Act, type ActionTask, type Lesson, filesAfter, filesBefore, inputOf } from '#app/lessons/lesson.ts';
@@ -11,7 +14,7 @@ import type { TaskRecord } from '#app/state/clusters/cluster.ts';
 import type { Verdict } from '#app/state/player.ts';
 
 export interface SentCommand {
-  readonly command: Exclude<Command, { readonly type: 'open' }>;
+  readonly command: Command;
   /** `setUp` comes before the student's first action. The checklist's queries are `verdict` at an outcome, and otherwise `checklist`. */
   readonly purpose: 'setUp' | 'action' | 'checklist' | 'verdict';
 }
@@ -71,6 +74,7 @@ async function watchStory(page: ClusterDriver, rules: TaskPlayback, queries: rea
     if (quiet && !isLast) verdict = 'rest';
     for (const query of queries) await page.query(query);
     await rules.check(verdict === 'play', { position, atUs: nowUs });
+    if (verdict !== 'play') await rules.feedback({ isQuiet: quiet });
     await page.save();
   }
 }
@@ -108,5 +112,35 @@ export async function recordAttempt(lesson: Lesson): Promise<readonly SentComman
     if (!rules.solvedAt) throw new Error(`task ${at + 1} of ${lesson.id} was not solved`);
     records[at] = { solvedAt: rules.solvedAt };
   }
+  return recorder.sent;
+}
+
+/** In each task, the student first makes a slip in the solution. Only the queries that judge it and prove its cause count as its verdict. */
+export async function recordSlips(lesson: Lesson): Promise<readonly SentCommand[]> {
+  const recorder = new Recorder();
+  const [page, unmeasured] = [recorder.driverFor('action'), recorder.driverFor('setUp')];
+  const records: TaskRecord[] = [];
+
+  async function slip(at: number): Promise<void> {
+    if (lesson.tasks[at]?.kind !== 'deed') return;
+
+    let asked = unmeasured;
+    const rules = new TaskPlayback(lesson, at, { query: (query) => asked.query(query) }, () => contextOf(lesson, records, at));
+    const start = await unmeasured.save();
+    const { inputs, step } = withSlip(solutionInputs(lesson, at), filesBefore(lesson, at), at);
+    for (const [index, given] of inputs.slice(0, step + 1).entries()) {
+      const input = await asTyped(given, unmeasured);
+      await page.update({ type: 'input', input });
+      rules.forget(input);
+      await playUntilStop(input, index === step, rules, page);
+    }
+
+    asked = recorder.driverFor('verdict');
+    await rules.feedback({ isQuiet: true });
+    recorder.sent.push({ command: { type: 'open', config: start.config, session: start }, purpose: 'setUp' });
+    await unmeasured.open(start.config, start);
+  }
+
+  for await (const { record } of playLesson(lesson, unmeasured, slip)) records.push(record);
   return recorder.sent;
 }

@@ -2,12 +2,12 @@
 // and applies the solution. A new worker in Chromium gets the page's commands for this without pauses.
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
-import { LESSON_IDS } from '#app/lessons/content/course.ts';
+import { CORE_PATH, LESSON_IDS } from '#app/lessons/content/course.ts';
 import { parseLesson } from '#app/lessons/format/parse.ts';
 import '#app/lessons/format/with-includes.ts';
 import type { Command, Reply } from '#protocol/index.ts';
 import { withBrowser } from './browser.ts';
-import { type SentCommand, recordAttempt } from './checklist-attempt.ts';
+import { type SentCommand, recordAttempt, recordSlips } from './checklist-attempt.ts';
 import { workerCpuSeconds } from './chromium-worker.ts';
 import type { Reading } from './lib.ts';
 import { openSimulator } from './rollouts.ts';
@@ -45,9 +45,9 @@ function batchesOf(sent: readonly SentCommand[]): readonly Batch[] {
   return batches;
 }
 
-async function timeVerdicts(browser: Browser, url: string, id: string): Promise<readonly VerdictTime[]> {
+async function timeVerdicts(browser: Browser, url: string, id: string, record: typeof recordAttempt): Promise<readonly VerdictTime[]> {
   const lesson = parseLesson(readFileSync(`src/app/lessons/content/${id}.yaml`, 'utf8'), { builtIn: true });
-  const batches = batchesOf(await recordAttempt(lesson));
+  const batches = batchesOf(await record(lesson));
   const page = await openSimulator(browser, url);
   await sendAll(page, [{ type: 'open', config: lesson.config, session: undefined }]);
   const times: VerdictTime[] = [];
@@ -64,14 +64,18 @@ async function timeVerdicts(browser: Browser, url: string, id: string): Promise<
 }
 
 /** Returns the largest share of its allowance that a verdict takes. */
-export function verdictDelay(ids: readonly string[] = EXERCISE_IDS): Promise<Reading> {
+function measureVerdicts(name: string, ids: readonly string[], record: typeof recordAttempt): Promise<Reading> {
   return withBrowser(async (browser, url) => {
     const times: VerdictTime[] = [];
-    for (const id of ids) times.push(...(await timeVerdicts(browser, url, id)));
+    for (const id of ids) times.push(...(await timeVerdicts(browser, url, id, record)));
     const slowest = Math.max(...times.map(({ seconds }) => seconds));
     return {
       value: Math.max(...times.map(({ seconds, allowedSeconds }) => seconds / allowedSeconds)),
-      further: [{ name: 'checklist: slowest verdict', unit: 's CPU', better: 'lower', value: slowest }],
+      further: [{ name: `${name}: slowest verdict`, unit: 's CPU', better: 'lower', value: slowest }],
     };
   });
 }
+
+export const verdictDelay = (): Promise<Reading> => measureVerdicts('checklist', EXERCISE_IDS, recordAttempt);
+
+export const causeDelay = (): Promise<Reading> => measureVerdicts('slips', CORE_PATH, recordSlips);

@@ -73,6 +73,14 @@ export const benchmarks: readonly Benchmark[] = [
     timeoutMs: 1_800_000,
     run: async () => (await import('./checklist.ts')).verdictDelay(),
   },
+  {
+    name: 'slips: verdict against twice the action or a second',
+    unit: '×',
+    limit: 1,
+    better: 'lower',
+    timeoutMs: 1_800_000,
+    run: async () => (await import('./checklist.ts')).causeDelay(),
+  },
   { name: 'homework: marking 30 attempts', unit: 's', better: 'lower', run: async () => (await import('./marking.ts')).markingCost() },
   {
     name: 'assignment: marking 60 × 5 attempts',
