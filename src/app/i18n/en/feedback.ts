@@ -61,6 +61,7 @@ export default {
   state: {
     field: 'In {{kind}} {{name}}, {{field}} is {{value}}.',
     unset: 'In {{kind}} {{name}}, {{field}} is not set.',
+    encoded: '{{value}} in base64',
     runsWith: 'Pod {{name}} is running with {{field}} at {{value}}.',
     podAddress:
       'In {{kind}} {{name}}, {{field}} is a pod’s address, {{value}}. A new pod gets another address, and the calls then fail. Use the name of a Service.',

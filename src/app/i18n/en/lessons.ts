@@ -9,6 +9,7 @@ export default {
   anotherHint: 'Another hint',
   noHint: 'No hint fits the cluster’s state right now.',
   main: {
+    undo: 'Undo, and try again',
     apply: 'Apply {{name}}',
     build: 'Build {{name}}',
     install: 'Install {{name}}',
@@ -39,6 +40,7 @@ export default {
     rebuilt: 'This task needs something that was changed earlier, so the earlier tasks were redone in the lesson’s way.',
     kept: 'Your edits are kept in {{names}}.',
   },
+  otherItems: 'The other items',
   alreadyMet: 'Already met',
   missed: {
     lost: 'From here, the task’s own steps are not enough. Remove what you added and put back what you changed, or restart the task.',

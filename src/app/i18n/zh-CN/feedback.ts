@@ -53,6 +53,7 @@ export default {
   state: {
     field: '在 {{kind}} {{name}} 里，{{field}} 现在是 {{value}}。',
     unset: '在 {{kind}} {{name}} 里，{{field}} 还没有设置。',
+    encoded: '{{value}}（base64 编码）',
     runsWith: 'Pod {{name}} 当前生效的 {{field}} 是 {{value}}。',
     podAddress:
       '在 {{kind}} {{name}} 里，{{field}} 写的是某个 Pod 的地址 {{value}}。Pod 一换，地址就变了，调用随即失败。请改用 Service 的名字。',

@@ -9,6 +9,7 @@ export default {
   anotherHint: '下一条提示',
   noHint: '集群当前的状态下没有合适的提示。',
   main: {
+    undo: '撤销后再试',
     apply: '应用 {{name}}',
     build: '构建 {{name}}',
     install: '安装 {{name}}',
@@ -39,7 +40,8 @@ export default {
     rebuilt: '本任务要用的东西之前被改动过，所以前面的任务已按课程的做法重做。',
     kept: '你的修改保留在 {{names}} 里。',
   },
-  alreadyMet: '已完成的项目',
+  otherItems: '其他各项',
+  alreadyMet: '已达成的各项',
   missed: { lost: '现在只照任务的步骤做已经不够了。请先删掉多建的、恢复改过或删掉的内容，或点击“重做本任务”。', wanted: '目标：' },
   look: {
     noCommand: '本任务不用输入命令，要在页面上点击完成。',

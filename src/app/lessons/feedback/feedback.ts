@@ -105,11 +105,11 @@ export async function feedbackOnChecklist(
     ? open.localLine
     : standingFailure(pairWithSolution(inputs, solutionInputs(open.lesson, open.at)), open);
   const error = failed && (await feedbackOnError(failed, open));
-  if (error?.because) return error;
+  if (error?.because) return { ...error, item: items.findIndex(({ holds }) => !holds) };
 
   for (const item of items.filter(({ holds, culprit }) => !holds && culprit)) {
     const because = await findingOn(item, open, inputs);
-    if (because) return { state: 'noProgress', because };
+    if (because) return { state: 'noProgress', because, item: items.indexOf(item) };
   }
   return { state: 'onTheWay' };
 }

@@ -60,6 +60,8 @@ export interface Feedback {
   readonly state: 'untouched' | 'onTheWay' | 'waiting' | 'noProgress' | 'missed';
   /** The first condition that fails, and what it has found. A checklist shows these itself. */
   readonly unmet?: { readonly condition: SingleGoal; readonly now: Observation } | undefined;
+  /** In a checklist, the index of the item that the cause is about. */
+  readonly item?: number;
   readonly because?: Cause | undefined;
   /** The error of the command that the cause is about, as the program printed it. */
   readonly stderr?: string | undefined;

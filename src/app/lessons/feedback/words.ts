@@ -30,7 +30,9 @@ function fieldText(path: string): string {
 /** Describes the value of the field in the parameter `path`. */
 export function fieldState({ code, params = {} }: Observation, isPodAddress = false): string {
   const sentence = code === 'unset' || code === 'runsWith' ? code : isPodAddress ? 'podAddress' : 'field';
-  return withoutHanSpaces(t(`state.${sentence}`, { replace: { ...params, field: fieldText(String(params['path'])) } }));
+  const isEncoded = params['kind'] === 'Secret' && String(params['path']).startsWith('data');
+  const value = isEncoded ? t('state.encoded', { value: params['value'] }) : params['value'];
+  return withoutHanSpaces(t(`state.${sentence}`, { replace: { ...params, value, field: fieldText(String(params['path'])) } }));
 }
 
 /** Describes the failing condition, for a lesson whose author has not put the goal into words. */

@@ -171,3 +171,9 @@ export async function showSolution(): Promise<void> {
   if (position < endPosition) await world.seek({ position: endPosition });
   if (!hasStrayed(lesson, at) || (await makeSolvable())) await performSolution(lesson, at, task);
 }
+
+/** Takes back the changes that a verdict has found to be in the way. The verdict goes first, so that a second click finds no button. */
+export async function undoChanges(count: number): Promise<void> {
+  if (count > 0) useLesson.setState({ feedback: undefined });
+  for (let undone = 0; undone < count; undone++) await world.undo();
+}

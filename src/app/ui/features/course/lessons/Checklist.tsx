@@ -124,12 +124,15 @@ export function Checklist({ checklist }: { readonly checklist: readonly Item[] }
   const { t } = useTranslation('lessons');
   const items = useLesson((state) => state.items);
   const rows = checklist.map((item, index) => <ChecklistItem key={index} item={item} index={index} />);
-  const folded = rows.filter((_row, index) => checklist.length >= LONG_LIST && items[index]?.holds);
+  // A cause needs the room of the items that it is not about.
+  const explained = useLesson(({ feedback }) => feedback?.item);
+  const isFolded = (index: number): boolean => (explained === undefined ? items[index]?.holds === true : index !== explained);
+  const folded = checklist.length >= LONG_LIST ? rows.filter((_row, index) => isFolded(index)) : [];
   return (
     <div data-testid="lesson-checklist">
       {folded.length > 0 && (
         <details className={own['folded']}>
-          <summary>{t('alreadyMet')}</summary>
+          <summary>{t(explained === undefined ? 'alreadyMet' : 'otherItems')}</summary>
           <ol className={styles['checklist']}>{folded}</ol>
         </details>
       )}

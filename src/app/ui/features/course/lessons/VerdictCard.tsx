@@ -79,7 +79,11 @@ export function VerdictCard({ feedback, task, isLost = false }: VerdictCardProps
   const { state, because, stderr } = feedback;
   const isMiss = state === 'missed' || isLost;
   return (
-    <div className={styles['card']} data-miss={isMiss || undefined} data-testid={isMiss ? 'lesson-missed' : 'lesson-on-the-way'}>
+    <div
+      className={styles['card']}
+      data-miss={isMiss || feedback.item !== undefined || undefined}
+      data-testid={isMiss ? 'lesson-missed' : 'lesson-on-the-way'}
+    >
       <dl>
         {task && <GoalRows feedback={feedback} task={task} />}
         {because && <CauseRow cause={because} />}

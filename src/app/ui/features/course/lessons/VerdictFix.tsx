@@ -1,14 +1,15 @@
 // The button below a verdict's cause. It corrects the file or the command, and leaves running it to the student.
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Fix, Refusal } from '#app/advice/refusal.ts';
 import type { Cause } from '#app/lessons/feedback/verdict.ts';
-import { useWorld, world } from '#app/state/store.ts';
+import { useWorld } from '#app/state/store.ts';
 import { reportFailure } from '#app/ui/actions/files/actions.ts';
 import { clearAnswer, revealRange } from '#app/ui/actions/files/answers.ts';
 import { type EditorFile, fileNamed, flushEdits, setText, useFiles } from '#app/ui/actions/files/files.ts';
 import { useCauseMarks } from '#app/ui/actions/findings.ts';
 import { showEditor, showTerminal } from '#app/ui/actions/layout.ts';
+import { undoChanges } from '#app/ui/actions/task-help.ts';
 import { useOfferedLine } from '#app/ui/actions/terminal/log.ts';
 import { Fix as FindingFix } from '#app/ui/diagram/findings/Fix.tsx';
 import { useLocated } from '#app/ui/diagram/findings/useLocated.ts';
@@ -48,7 +49,7 @@ async function applyFix(fix: Fix | undefined, undoCount: number): Promise<void> 
     useOfferedLine.setState({ text: fix.line });
   }
 
-  for (let count = 0; count < undoCount; count++) await world.undo();
+  await undoChanges(undoCount);
 }
 
 function GoToLine({ file, line }: { readonly file: EditorFile; readonly line: number }): React.JSX.Element {
@@ -84,7 +85,6 @@ function Correction({
   undoCount = 0,
 }: Partial<Pick<Refusal, 'place' | 'fix'>> & { readonly undoCount?: number }): React.ReactNode {
   const { t } = useTranslation('feedback');
-  const [isUndoing, setUndoing] = useState(false);
   const file = useFiles(() => uneditedFile(place?.file));
   const line = place?.line ?? 1;
 
@@ -99,12 +99,9 @@ function Correction({
   const offered = fix?.kind === 'file' && !file ? undefined : fix;
   if (!offered && undoCount === 0) return file && <GoToLine file={file} line={line} />;
 
-  const correct = (): void => {
-    setUndoing(undoCount > 0);
-    applyFix(offered, undoCount).catch(reportFailure);
-  };
+  const correct = (): void => void applyFix(offered, undoCount).catch(reportFailure);
   return (
-    <Button small look="outlined" unavailable={isUndoing} data-testid="verdict-fix" onClick={correct}>
+    <Button small look="outlined" data-testid="verdict-fix" onClick={correct}>
       {t(`fix.${LABELS[offered?.kind ?? 'none'][undoCount > 0 ? 1 : 0]}`, { line })}
     </Button>
   );

@@ -13,6 +13,7 @@ import { isQuiet } from '#protocol/index.ts';
 import { activeFile, useFiles } from '#app/ui/actions/files/files.ts';
 import { areToolsCovered, useLayout } from '#app/ui/actions/layout.ts';
 import { type ButtonAction, useTaskBar } from '#app/ui/actions/task-bar.ts';
+import { undoChanges } from '#app/ui/actions/task-help.ts';
 import { offerTrials } from '#app/ui/actions/trials/offer.ts';
 import { useTabbed } from '#app/ui/kit/screen.ts';
 import { actionButton, lookButton, openFileButton } from './buttons.ts';
@@ -63,6 +64,7 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
   const edited = useEditedAction(actions, lesson);
   const playback = useWorld(playbackOf);
   const needsTime = useLesson(({ feedback }) => feedback?.state === 'waiting');
+  const undoCount = useLesson(({ feedback: { because } = {} }) => (because && 'undoCount' in because ? because.undoCount : 0));
   const tool = useShownTool();
   const openName = useFiles((state) => activeFile(state)?.name);
   const { submitLine, fileAction } = useTaskBar();
@@ -81,6 +83,8 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
   // Text that the student has just written goes first, unless the task needs something else before it.
   if (answer?.isDue) return answer;
   if (submitLine && tool === 'terminal') return { label: t('main.submit'), testId: 'lesson-submit', run: submitLine };
+  // The verdict has found that repeating the action would fail.
+  if (undoCount > 0) return { label: t('main.undo'), testId: 'lesson-undo', run: () => void undoChanges(undoCount) };
   if (edited && !(next?.act && actions.indexOf(next) < actions.indexOf(edited))) return buttonFor(edited);
 
   // The next action need not wait for a command that only reads.
