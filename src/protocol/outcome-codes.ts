@@ -17,7 +17,7 @@ export type OutcomeCode =
   | `gateway_${'listens' | 'unattached' | 'routes'}`
   | `policy_${'unenforced' | 'openIngress' | 'openEgress' | 'closedIngress' | 'closedEgress' | 'noneIngress' | 'noneEgress' | 'someIngress' | 'someEgress' | 'allIngress' | 'allEgress' | 'gained' | 'lost'}`
   | `access_${'granted' | 'grantedEverywhere' | 'noRole' | 'noSubjects' | 'noAccount' | 'revoked' | 'unbound' | 'account' | 'accountDeleted'}`
-  | `config_${'unused' | 'used' | 'stale' | 'files' | 'filesOnly' | 'deleted' | 'proxy'}`
+  | `config_${'unused' | 'used' | 'stale' | 'files' | 'filesOnly' | 'subPath' | 'subPathAndVariables' | 'deleted' | 'proxy'}`
   | `namespace_${'ready' | 'labelled' | 'security' | 'quota' | 'limits' | 'deleted' | 'terminating'}`
   | `storage_${'noVolume' | 'noClass' | 'inUse' | 'volumeKept' | 'volumeDeleted' | 'bound' | 'unbound' | 'class' | 'staticClass'}`
   | `signing_${'pending' | 'approved' | 'denied' | 'issued'}`

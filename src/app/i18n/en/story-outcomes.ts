@@ -214,6 +214,8 @@ export default {
   config_used_one: 'Done: {{kind}} {{name}} is used by {{count}} pod of {{app}}.',
   config_used_other: 'Done: {{kind}} {{name}} is used by {{count}} pods of {{app}}.',
   config_stale: '{{kind}} {{name}} has changed, but the containers of {{app}} keep their old values until they restart.',
+  config_subPath: '{{kind}} {{name}} has changed, but a file that {{app}} mounts with subPath stays old until a restart.',
+  config_subPathAndVariables: '{{kind}} {{name}} has changed, but variables and the subPath files of {{app}} stay old until a restart.',
   config_files: '{{kind}} {{name}} has changed. The files mounted in {{app}} follow within about a minute, without a restart.',
   config_filesOnly: 'Mounted files follow {{kind}} {{name}} within about a minute. The variables of {{app}} change only on a restart.',
   config_deleted: '{{kind}} {{name}} is deleted. The running containers of {{app}} keep their copy of its values.',

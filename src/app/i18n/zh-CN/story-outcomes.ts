@@ -193,6 +193,8 @@ export default {
   config_unused: '{{kind}} {{name}} 已保存。同一命名空间里还没有 Pod 引用它，所以容器都读不到它。',
   config_used_other: '完成：{{app}} 的 {{count}} 个 Pod 引用了 {{kind}} {{name}}。',
   config_stale: '{{kind}} {{name}} 已修改，但 {{app}} 在重启之前仍使用启动时的值。',
+  config_subPath: '{{kind}} {{name}} 已修改，但 {{app}} 用 subPath 挂载的文件在重启之前不会更新。',
+  config_subPathAndVariables: '{{kind}} {{name}} 已修改，但环境变量和 {{app}} 用 subPath 挂载的文件在重启之前都不会更新。',
   config_files: '{{kind}} {{name}} 已修改。挂载到 {{app}} 的文件约一分钟内随之更新，无需重启。',
   config_filesOnly: '挂载的文件约一分钟内随 {{kind}} {{name}} 更新，而 {{app}} 的环境变量要重启后才会改变。',
   config_deleted: '{{kind}} {{name}} 已删除。{{app}} 正在运行的容器仍保留着它的值。',

@@ -148,6 +148,20 @@ it('says that a crashing pod has not yet read its changed ConfigMap', () => {
   expect(act(file(settings('right'), web)).outcome).toContain('last crashed before its ConfigMap changed');
 });
 
+it.each([
+  ['alone', {}, [], 'a file that web mounts with subPath stays old'],
+  ['beside a directory', {}, [{ name: 'v', mountPath: '/etc/all' }], 'a file that web mounts with subPath stays old'],
+  ['beside variables', { envFrom: [{ configMapRef: { name: 'sign' } }] }, [], 'variables and the subPath files of web stay old'],
+])('names a subPath %s as the reason for an old value', (_, variables, mounts, says) => {
+  const act = storyIn();
+  const sign = (word: string) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'sign' }, data: { word } });
+  const volumeMounts = [{ name: 'v', mountPath: '/etc/kiosk/word', subPath: 'word' }, ...mounts];
+  const containers = [{ name: 'main', image: 'nginx:1.27', volumeMounts, ...variables }];
+  act(file(sign('open'), workload('Deployment', 'web', {}, { containers, volumes: [{ name: 'v', configMap: { name: 'sign' } }] })));
+
+  expect(act(file(sign('closed'))).outcome).toContain(says);
+});
+
 it('says that no scheduler is needed only of a pod that was created with its node', () => {
   const player = new StoryPlayer(DEFAULT_CONFIG);
   const bindOf = (object: object) => player.playToOutcome(file(object)).find(({ caption }) => caption.code === 'bind');

@@ -36,6 +36,8 @@ const TAKES_NOTE: ReadonlySet<CaptionCode> = new Set([
   'config_unused',
   'config_used',
   'config_stale',
+  'config_subPath',
+  'config_subPathAndVariables',
   'config_files',
   'config_filesOnly',
   'command_alreadySo',

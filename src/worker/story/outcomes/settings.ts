@@ -1,6 +1,6 @@
 // States what ConfigMaps and Secrets mean for the pods that use them, and what a namespace's rules mean for new pods.
 import { parseTime } from '#lib/base/time.ts';
-import type { ConfigMap, Namespace, Pod, PodSpec, ResourceQuota, Secret } from '#sim/api/generated/types.ts';
+import type { ConfigMap, Namespace, Pod, PodSpec, ResourceQuota, Secret, VolumeMount } from '#sim/api/generated/types.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import { configMapsOf, secretsOf } from '#sim/api/pod-references.ts';
 import { KUBE_PROXY } from '#sim/wire/actors.ts';
@@ -17,6 +17,16 @@ function refersTo(spec: PodSpec | undefined, object: ApiObject): boolean {
 
 const usersOf = ({ cluster }: Ending, object: ApiObject): readonly Pod[] =>
   activePods(cluster, namespaceOf(object)).filter(({ spec }) => refersTo(spec, object));
+
+const hasSubPath = ({ subPath, subPathExpr }: VolumeMount): boolean => Boolean(subPath || subPathExpr);
+
+/** Lists the mounts of a ConfigMap or Secret in a pod's main containers and sidecars. */
+function mountsOf({ spec }: Pod, object: ApiObject): readonly VolumeMount[] {
+  const { containers = [], initContainers = [], volumes = [] } = spec ?? {};
+  const sidecars = initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always');
+  const names = new Set(volumes.filter((volume) => refersTo({ containers: [], volumes: [volume] }, object)).map(({ name }) => name));
+  return [...containers, ...sidecars].flatMap(({ volumeMounts = [] }) => volumeMounts).filter(({ name }) => names.has(name));
+}
 
 /** Whether a container of the pod has been running since before the action, so that it read its variables earlier. */
 function startedEarlier({ cluster, milestones }: Ending, { status }: Pod): boolean {
@@ -37,11 +47,9 @@ export const configMeaning: Meaning<ConfigMap | Secret> = (subject, ending) => {
   if (users.length === 0) return done('config_unused', named(object));
   const earlier = hasChanged(subject, ({ data }) => data) ? users.filter((pod) => startedEarlier(ending, pod)) : [];
   const withVariables = earlier.filter(({ spec }) => spec && refersTo({ ...spec, volumes: [], imagePullSecrets: [] }, object));
-  const withFiles = earlier.filter(({ spec }) => {
-    const mounts = (spec?.containers ?? []).flatMap(({ volumeMounts = [] }) => volumeMounts).filter(({ subPath }) => !subPath);
-    const volumes = (spec?.volumes ?? []).filter(({ name }) => mounts.some((mount) => mount.name === name));
-    return refersTo({ containers: [], volumes }, object);
-  });
+  const withFiles = earlier.filter((pod) => mountsOf(pod, object).some((mount) => !hasSubPath(mount)));
+  const withSubPath = earlier.filter((pod) => mountsOf(pod, object).some(hasSubPath));
+  if (withSubPath.length > 0) return say(withVariables.length > 0 ? 'config_subPathAndVariables' : 'config_subPath', withSubPath);
   if (withVariables.length > 0) return say(withFiles.length > 0 ? 'config_filesOnly' : 'config_stale', withVariables);
   if (withFiles.length > 0) return say('config_files', withFiles);
   return earlier.length > 0 ? say('config_stale', earlier) : say('config_used', users);
