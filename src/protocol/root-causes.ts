@@ -145,6 +145,7 @@ interface Causes {
   nodeTopologyPrefix: { label: string; fullKey: string };
   claimNeedsScheduler: { claim: string };
   claimInUse: { claim: string };
+  containerStillRuns: { container: string; finished: string };
   outdatedPod: { pod: string };
   nodeRepels: { other: string };
   schedulerName: { scheduler: string };

@@ -65,6 +65,11 @@ import {
 } from './placement-objects.ts';
 import { type Student, deployment, service, yamlOf } from './student.ts';
 
+const TASK_AND_SERVER = [
+  { name: 'count', image: 'busybox:1.36', command: ['sh', '-c', 'sleep 2; echo counted'] },
+  { name: 'courier', image: 'nginx:1.27' },
+];
+
 /** A file that is enough to produce the cause, and a part of the line that its finding marks. */
 interface FileCase {
   readonly line: string;
@@ -433,6 +438,12 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
     ]),
   ],
   claimInUse: [steps(claiming({ accessModes: ['ReadWriteOncePod'] }), [pod({}, { volumes: [{ name: 'files', ...CLAIMED }] }, 'second')])],
+  containerStillRuns: [
+    marks('courier', [
+      object('batch/v1', 'Job', { spec: { template: { spec: { restartPolicy: 'Never', containers: TASK_AND_SERVER } } } }),
+    ]),
+    marks('courier', [pod({}, { restartPolicy: 'OnFailure', containers: TASK_AND_SERVER })]),
+  ],
   outdatedPod: [
     steps(
       [object('apps/v1', 'StatefulSet', { spec: REPLICATED })],

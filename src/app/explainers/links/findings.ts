@@ -255,6 +255,7 @@ const CAUSES: Readonly<Record<CauseCode, ExplainerId | undefined>> = {
   placementTopology: 'affinity',
   placementSelector: 'affinity',
   placementPreference: 'affinity',
+  containerStillRuns: 'jobs',
   outdatedPod: 'statefulset',
   schedulerName: 'scheduling',
   resourceNotOffered: 'pending',

@@ -163,6 +163,8 @@ export default {
     claimNeedsScheduler:
       'The claim’s class uses WaitForFirstConsumer. Replace nodeName with a nodeSelector for kubernetes.io/hostname, and recreate the pod.',
     claimInUse: 'Give each pod its own claim, or recreate the claim with an access mode that several pods can share.',
+    containerStillRuns:
+      'A pod completes when all its containers have ended. If {{container}} is only a helper, make it a sidecar: move it to initContainers, with restartPolicy: Always.',
     outdatedPod: 'The StatefulSet does not replace a pod that is not ready. Delete the pod, and it comes back from the new template.',
     nodeTopology: 'Set topologyKey to a label of the nodes, such as kubernetes.io/hostname.',
     resourceNotOffered:

@@ -37,6 +37,7 @@ export default {
   noClaim: '{{kind}} {{name}} mounts the claim {{claim}}, which does not exist.',
   claimNeedsScheduler: '{{name}} skips the scheduler with nodeName, but its claim {{claim}} waits for the scheduler to choose a node.',
   claimInUse: '{{kind}} {{name}} needs the claim {{claim}}, which is ReadWriteOncePod and already serves a pod.',
+  containerStillRuns: '{{kind}} {{name}} is not complete: {{finished}} has ended, but {{container}} still runs.',
   outdatedPod: '{{kind}} {{name}} has changed, but {{pod}} still has the old template, and is not ready.',
   noClass: 'Claim {{name}} stays Pending, because there is no StorageClass {{class}}.',
   volumeMismatch: 'Claim {{name}} asks for {{field}} {{wanted}}, but volume {{volume}} has {{offered}}.',

@@ -147,6 +147,8 @@ export default {
     claimNeedsScheduler:
       '这个 PVC 的 StorageClass 使用 WaitForFirstConsumer。请把 nodeName 换成按 kubernetes.io/hostname 选择的 nodeSelector，再重新创建 Pod。',
     claimInUse: '给每个 Pod 各建一个 PVC，或者换成允许多个 Pod 共用的访问模式，重新创建这个 PVC。',
+    containerStillRuns:
+      '所有容器都结束，Pod 才算完成。如果 {{container}} 只是辅助程序，请把它改成边车容器：移到 initContainers 下，并设置 restartPolicy: Always。',
     outdatedPod: 'StatefulSet 不会替换没有就绪的 Pod。删除这个 Pod，它就会按新模板重建。',
     nodeTopology: '把 topologyKey 设为节点已有的标签，例如 kubernetes.io/hostname。',
     resourceNotOffered: '增加 CPU 或内存没有用。节点运行了设备插件才会提供设备，预留了巨页才会提供巨页。也请检查资源名的拼写。',

@@ -37,6 +37,7 @@ export default {
   noClaim: '{{kind}} {{name}} 要挂载的 PVC {{claim}} 不存在。',
   claimNeedsScheduler: '{{name}} 用 nodeName 绕过了调度器，但它的 PVC {{claim}} 在等调度器选定节点。',
   claimInUse: '{{kind}} {{name}} 需要 PVC {{claim}}，但它是 ReadWriteOncePod，且已有一个 Pod 在用。',
+  containerStillRuns: '{{kind}} {{name}} 还没完成：{{finished}} 已结束，但 {{container}} 仍在运行。',
   outdatedPod: '{{kind}} {{name}} 已经修改，但 {{pod}} 用的还是旧模板，而且没有就绪。',
   noClass: 'StorageClass {{class}} 不存在，所以 PVC {{name}} 一直是 Pending。',
   volumeMismatch: 'PVC {{name}} 要求 {{field}} 为 {{wanted}}，而卷 {{volume}} 提供的是 {{offered}}。',

@@ -91,6 +91,18 @@ function readinessFields(workload: ApiObject, { spec }: Pod): readonly FieldName
   return (spec?.readinessGates ? ['readinessGates'] : probes).map((path) => specField(workload, path));
 }
 
+/** Explains a pod that is neither ready nor complete, because one container has finished for good and another runs on. */
+function remainingContainerCause(workload: ApiObject, { spec, status }: Pod): Details | undefined {
+  const finished = status?.containerStatuses?.find(({ state }) => state?.terminated?.exitCode === 0);
+  const running = status?.containerStatuses?.find(({ state }) => state?.running);
+  if (!finished || !running || spec?.restartPolicy === 'Always') return undefined;
+
+  return {
+    cause: { code: 'containerStillRuns', params: { container: running.name, finished: finished.name } },
+    fields: [specField(workload, `containers[name="${running.name}"].name`)],
+  };
+}
+
 /** Finds the claim that only one pod may use, if the scheduler has said that it is taken. */
 function exclusiveClaimCause(cluster: ClusterReader, pod: Pod, { message }: Symptom): Details | undefined {
   if (!message?.includes('ReadWriteOncePod')) return undefined;
@@ -139,7 +151,7 @@ function causeOf(examination: Examination, workload: ApiObject, pod: Pod, sympto
     case 'unseen':
       return schedulerNameCause(cluster, workload, pod);
     case 'notReady':
-      return { fields: readinessFields(workload, pod) };
+      return remainingContainerCause(workload, pod) ?? { fields: readinessFields(workload, pod) };
     case 'mount':
     case 'starting':
       return failedMountCause(cluster, workload, pod, symptom);
