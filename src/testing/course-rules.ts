@@ -93,6 +93,11 @@ function changesIn({ solution, goal }: ActionTask): number {
   return solution.filter(isChange).length + Number(hasCondition(goal, 'answer'));
 }
 
+const WANTED_COLUMNS = 120;
+
+/** A Chinese character is as wide as two letters. */
+const columnsOf = (text: string): number => text.replaceAll('`', '').replaceAll(/\p{Script=Han}/gu, '..').length;
+
 function taskBreaches(task: Task): readonly string[] {
   const commandsIn = (text: string): string =>
     codeIn(text)
@@ -101,6 +106,8 @@ function taskBreaches(task: Task): readonly string[] {
       .join();
   const rules: Readonly<Record<string, boolean>> = {
     'says what is wanted after a miss': task.kind !== 'deed' || task.checklist !== undefined || task.wanted !== undefined,
+    'says it in two lines':
+      task.kind !== 'deed' || Object.values<string>({ ...task.wanted }).every((text) => columnsOf(text) <= WANTED_COLUMNS),
     'has a tick list if it takes several changes':
       task.kind !== 'deed' || task.checklist !== undefined || task.steps !== undefined || changesIn(task) < 2,
     'has a hint before the solution': isClickable(task) || task.hints.length > 0,

@@ -25,6 +25,7 @@ files:
         template:
           metadata:
             labels: {app: web}
+            annotations: {wheelhouse.dev/behavior: port=8080}
           spec:
             containers:
               - name: web
@@ -84,6 +85,7 @@ files:
         template:
           metadata:
             labels: {app: web}
+            annotations: {wheelhouse.dev/behavior: port=8080}
           spec:
             containers:
               - name: web
@@ -238,8 +240,8 @@ stops:
       en: The trials again
       zh-CN: 再次演练
     text:
-      en: We run the same trials again, and no data is lost. The database is still away briefly whenever its only pod is replaced, which is normal. [Two failures](#trial-row:result=failed) remain. [A crowd of visitors](#trial-row:kind=load) needs more pods, which an autoscaler could add. And when the database’s node, node-1, loses power, the shop does not come back at all.
-      zh-CN: 再演练一遍，数据不再丢了。数据库只有一个 Pod，每次替换仍会短暂中断，这是正常的。没过关的还有[两项](#trial-row:result=failed)：[访客暴增](#trial-row:kind=load)时 Pod 不够用，可以交给自动扩缩器解决；而数据库所在的 node-1 断电后，网店再也没有恢复。
+      en: We run the same trials again, and no data is lost. The database is still away briefly whenever its only pod is replaced, which is normal. [Two failures](#trial-row:result=failed) remain. [A crowd of visitors](#trial-row:kind=load) needs more pods, which an autoscaler could add. And when the database’s node, node-2, loses power, the shop does not come back at all.
+      zh-CN: 再演练一遍，数据不再丢了。数据库只有一个 Pod，每次替换仍会短暂中断，这是正常的。没过关的还有[两项](#trial-row:result=failed)：[访客暴增](#trial-row:kind=load)时 Pod 不够用，可以交给自动扩缩器解决；而数据库所在的 node-2 断电后，网店再也没有恢复。
     note:
       en: 'A single database is away for some seconds whenever its pod moves, which is normal. The crowd needs an autoscaler. A drain is orderly: the old pod stops and gives up its disk. A power loss is not, as the next chapter shows.'
       zh-CN: 单个数据库每次换 Pod 都会中断一小会儿，这是正常的。访客暴增需要自动扩缩。腾空是有序的：旧 Pod 先停止，再交出磁盘。断电却不是这样，下一节就能看到。
@@ -276,14 +278,14 @@ stops:
       en: Why it stays stuck
       zh-CN: 为什么会卡住
     text:
-      en: To see why, we power off node-1. Six minutes later there is [a new database pod](newPods), but it cannot start. [Its claim](persistentvolumeclaims/default/data) is **ReadWriteOnce**, so the disk serves one node at a time, and node-1 still has it. Kubernetes cannot tell a dead node from one that is cut off and still writing.
-      zh-CN: 为了看清原因，我们给 node-1 断电。六分钟后有了[新的数据库 Pod](newPods)，它却启动不了：[PVC](persistentvolumeclaims/default/data) 的访问模式是 **ReadWriteOnce**，磁盘同一时间只能给一个节点用，而它还挂在 node-1 上。Kubernetes 分不清节点是真的宕机，还是只是失联、仍在写盘。
+      en: To see why, we power off node-2. Six minutes later there is [a new database pod](newPods), but it cannot start. [Its claim](persistentvolumeclaims/default/data) is **ReadWriteOnce**, so the disk serves one node at a time, and node-2 still has it. Kubernetes cannot tell a dead node from one that is cut off and still writing.
+      zh-CN: 为了看清原因，我们给 node-2 断电。六分钟后有了[新的数据库 Pod](newPods)，它却启动不了：[PVC](persistentvolumeclaims/default/data) 的访问模式是 **ReadWriteOnce**，磁盘同一时间只能给一个节点用，而它还挂在 node-2 上。Kubernetes 分不清节点是真的宕机，还是只是失联、仍在写盘。
     keywords: [Multi-Attach error for volume, FailedAttachVolume]
     note:
       en: Kubernetes cannot tell a dead node from one that is cut off and still writes, so it leaves a ReadWriteOnce disk where it is. An administrator has to confirm that the node is off.
       zh-CN: Kubernetes 分不清节点是真的宕机，还是只是失联、仍在写盘，所以不会挪动 ReadWriteOnce 的磁盘，要由管理员确认节点确实已经断电。
     do:
-      - fault: { type: nodeStop, node: node-1 }
+      - fault: { type: nodeStop, node: node-2 }
     play: [nodeStop, nodeLost, evictAndReplace, multiAttach]
     subject: [persistentvolumeclaims/default/data]
     view: { name: storage }
@@ -305,7 +307,7 @@ stops:
       en: The claim has kept the data, but the shop was down until somebody repaired the node. To survive that without a person, use a replicated or managed database.
       zh-CN: PVC 保住了数据，但在有人修好节点之前，网店一直无法访问。想在无人干预时也扛得住，就得用带复制的数据库或托管数据库。
     do:
-      - fault: { type: nodeStart, node: node-1 }
+      - fault: { type: nodeStart, node: node-2 }
     play: [nodeStart, attach, run]
     subject: [deployments.apps/default/mysql]
     view: { name: apps }
@@ -318,16 +320,16 @@ stops:
     choices:
       - label: { en: If it never does, zh-CN: 如果恢复不了 }
         do:
-          - run: kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+          - run: kubectl taint node node-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
         play: [goneUnconfirmed, attach, run]
         view: { name: storage }
         subject: ['pods/default/$POD(mysql)']
         says:
-          en: node-1 stays off. Kubernetes takes the disk from it, and mysql runs on another node.
-          zh-CN: node-1 仍未通电。Kubernetes 收回了磁盘，mysql 在另一个节点上运行起来。
+          en: node-2 stays off. Kubernetes takes the disk from it, and mysql runs on another node.
+          zh-CN: node-2 仍未通电。Kubernetes 收回了磁盘，mysql 在另一个节点上运行起来。
         goal:
           - objects: { kind: deployment, name: mysql, where: { status.readyReplicas: 1 } }
-          - objects: { kind: node, name: node-1, where: { 'status.conditions[type=Ready].status': Unknown } }
+          - objects: { kind: node, name: node-2, where: { 'status.conditions[type=Ready].status': Unknown } }
 
 quiz:
   ask:

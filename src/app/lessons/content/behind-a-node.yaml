@@ -1,5 +1,5 @@
 id: behind-a-node
-revision: 3
+revision: 4
 title:
   en: The machine behind a node
   zh-CN: 节点背后的机器
@@ -156,6 +156,12 @@ tasks:
         text:
           en: kubectl deletes only the mirror pod. The kubelet recreates it for as long as the file is on the node.
           zh-CN: kubectl 删掉的只是镜像 Pod。只要文件还在节点上，kubelet 就会把它重新建出来。
+      - when:
+          - ran: { command: '\b(mv|cp) ' }
+          - output: { of: "ssh node-2 'cat /etc/kubernetes/manifests/*'", contains: 'name: hello' }
+        text:
+          en: The kubelet reads every file in that directory that is not hidden, even one that ends in `.bak`. Move the file out, or delete it.
+          zh-CN: 除了隐藏文件，kubelet 会读取该目录里的所有文件，以 `.bak` 结尾的也不例外。请把文件移出目录，或者删掉。
       - text:
           en: The kubelet does what the files in `/etc/kubernetes/manifests` say.
           zh-CN: kubelet 以 `/etc/kubernetes/manifests` 里的文件为准。
@@ -169,10 +175,17 @@ tasks:
       - output:
           of: kubectl get events --field-selector involvedObject.name=hello-node-2,reason=Killing -o name
           matches: .
-      - output: { of: ssh node-2 test -e /etc/kubernetes/manifests/hello.yaml, exitCode: 1 }
+      - objects: { kind: pod, name: hello-node-2, count: 0 }
+      - not:
+          output: { of: "ssh node-2 'cat /etc/kubernetes/manifests/*'", contains: 'name: hello' }
     solution:
       run: ssh node-2 rm /etc/kubernetes/manifests/hello.yaml
+    alternatives:
+      - run: ssh node-2 mv /etc/kubernetes/manifests/hello.yaml /tmp/hello.yaml
+      - run: ssh node-2 mv /etc/kubernetes/manifests/hello.yaml /etc/kubernetes/manifests/.hello.yaml
     nearMisses:
+      - actions:
+          - run: ssh node-2 mv /etc/kubernetes/manifests/hello.yaml /etc/kubernetes/manifests/hello.yaml.bak
       - actions:
           - run: ssh node-2 mv /etc/kubernetes/manifests/hello.yaml /tmp/hello.yaml
           - run: ssh node-2 mv /tmp/hello.yaml /etc/kubernetes/manifests/hello.yaml

@@ -64,8 +64,8 @@ tasks:
           en: The switch is also in the **Faults** menu. Pods tolerate a lost node for five minutes.
           zh-CN: 也可以在**故障**菜单里给节点断电。Pod 可以容忍节点失联五分钟。
     wanted:
-      en: node-1 powered off, until `db` has a new pod on node-2.
-      zh-CN: node-1 保持断电，直到 `db` 在 node-2 上有新的 Pod。
+      en: node-1 powered off, until its pods have been replaced.
+      zh-CN: node-1 保持断电，直到它上面的 Pod 被替换。
     goal:
       - &down
         objects: { kind: node, name: node-1, where: { 'status.conditions[type=Ready].status': Unknown } }

@@ -163,6 +163,10 @@ tasks:
     solution:
       apply: bakery.yaml
       replace: [{ from: 'port: 8080', to: 'port: 80' }]
+    nearMisses:
+      - actions:
+          - apply: bakery.yaml
+            replace: [{ from: 'port: 8080', to: 'port: 80' }, { from: 'path: /', to: 'path: /health' }]
     learned:
       en: Nothing listened on port 8080. When a container restarts and its log shows no error, read the pod’s events.
       zh-CN: 8080 端口上没有程序监听。容器不断重启，日志里却没有错误，这时就该看 Pod 的事件。

@@ -77,8 +77,8 @@ tasks:
       zh-CN: 检验一下这个污点。创建名为 `web` 的 Deployment，运行三个 `nginx:1.27` 副本，并观察决策。
     view: scheduling
     wanted:
-      en: A Deployment `web` with three ready pods, while node-1 keeps its taint.
-      zh-CN: node-1 保留污点，名为 `web` 的 Deployment 有三个就绪的 Pod。
+      en: A Deployment `web` with three ready pods of `nginx:1.27`, while node-1 keeps its taint.
+      zh-CN: Deployment `web` 有三个就绪的 `nginx:1.27` Pod，node-1 的污点保持不变。
     goal:
       - objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].image': 'nginx:1.27', spec.replicas: 3, status.readyReplicas: 3 } }
       - objects: { kind: node, name: node-1, where: { 'spec.taints[*].key': only } }

@@ -135,8 +135,8 @@ tasks:
           en: 'Add the line `images: [{name: nginx, newTag: "1.27"}]`, and type `$ kubectl apply -k prod`'
           zh-CN: '加一行 `images: [{name: nginx, newTag: "1.27"}]`，再输入 `$ kubectl apply -k prod`'
     wanted:
-      en: '`nginx:1.27` in all pods of `prod`, and still `nginx:1.28` in `default`.'
-      zh-CN: '`prod` 里的 Pod 都用 `nginx:1.27`，`default` 里仍是 `nginx:1.28`。'
+      en: '`nginx:1.27` in all pods of `prod`, set by the overlay, and still `nginx:1.28` in `default`.'
+      zh-CN: 应用 `prod` 目录后，`prod` 的 Pod 都是 `nginx:1.27`，`default` 里仍是 `nginx:1.28`。
     goal:
       - objects: { kind: pods, namespace: prod, where: { 'spec.containers[0].image': 'nginx:1.27', status.phase: Running }, every: true }
       - objects: { kind: deployment, name: shop, where: { 'spec.template.spec.containers[0].image': 'nginx:1.28' } }

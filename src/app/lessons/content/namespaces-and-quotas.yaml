@@ -53,8 +53,8 @@ tasks:
           en: Type `$ kubectl create deployment web -n team --image=nginx:1.27`
           zh-CN: 输入 `$ kubectl create deployment web -n team --image=nginx:1.27`
     wanted:
-      en: In the namespace `team`, a Deployment `web` with one ready pod.
-      zh-CN: 命名空间 `team` 里名为 `web` 的 Deployment 有一个就绪的 Pod。
+      en: In the namespace `team`, a Deployment `web` with one ready pod of `nginx:1.27`.
+      zh-CN: '`team` 里有 Deployment `web`，它有一个就绪的 `nginx:1.27` Pod。'
     steps:
       - text:
           en: Create the namespace `team`

@@ -88,8 +88,8 @@ tasks:
           en: 'The pods name a ServiceAccount that does not exist: `$ kubectl create serviceaccount singer`'
           zh-CN: Pod 指定的 ServiceAccount 不存在：`$ kubectl create serviceaccount singer`
     wanted:
-      en: Two ready pods of `choir`, and the quota as `choir.yaml` first had it.
-      zh-CN: '`choir` 有两个就绪的 Pod，配额保持 `choir.yaml` 里原来的样子。'
+      en: Two ready pods of `choir`, with only that one obstacle removed.
+      zh-CN: '`choir` 有两个就绪的 Pod，而且只去掉了那一个障碍。'
     goal:
       - *quota
       - objects: { kind: deployment, name: choir, where: { status.readyReplicas: 2 } }

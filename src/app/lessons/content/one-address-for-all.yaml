@@ -224,8 +224,8 @@ tasks:
           en: Type `$ curl -H Host:example.com http://203.0.113.2/blog/today`
           zh-CN: 输入 `$ curl -H Host:example.com http://203.0.113.2/blog/today`
     wanted:
-      en: 'A request for `/blog/today` that a blog pod answers.'
-      zh-CN: '一个由博客的 Pod 应答的 `/blog/today` 请求。'
+      en: A rule for `/blog` beside the shop’s `/`, and a request for `/blog/today` that a blog pod answers.
+      zh-CN: 保留 `/` 的规则，加上 `/blog` 的规则，再请求 `/blog/today`，由 blog 的 Pod 响应。
     steps:
       - text:
           en: Apply the path `/blog` for the Service `blog`

@@ -250,6 +250,10 @@ tasks:
       replace:
         - from: 100Mi
           to: 300Mi
+    nearMisses:
+      - actions:
+          - apply: hungry.yaml
+            replace: [{ from: 100Mi, to: 200M }]
     learned:
       en: A limit without a request also sets the request. Unless you have added a request, the scheduler now reserves that much memory on the node.
       zh-CN: 只写 `limits` 不写 `requests` 时，请求值就等于限制值。所以，只要你没有另写请求值，调度器现在就会在节点上预留这么多内存。

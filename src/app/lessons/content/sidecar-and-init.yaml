@@ -210,6 +210,11 @@ tasks:
       - run: kubectl delete pod twins
       - apply: twins.yaml
         replace: [{ from: "second\n      image: nginx:1.27", to: "second\n      image: redis:7" }]
+    nearMisses:
+      - actions:
+          - run: kubectl delete pod twins
+          - apply: twins.yaml
+            replace: [{ from: "second\n      image: nginx:1.27", to: "second\n      image: httpd:2.4" }]
     learned:
       en: On different ports, such as nginx’s 80 and Redis’s 6379, two servers fit. Put containers in one pod only if they must share its network or volumes.
       zh-CN: 只要端口不同，比如 nginx 的 80 和 Redis 的 6379，两个服务器就能共存。只有必须共用网络或卷的容器，才该放进同一个 Pod。

@@ -75,8 +75,8 @@ tasks:
           en: Type `$ kubectl create secret generic storehouse --from-literal=grain=rye`
           zh-CN: 输入 `$ kubectl create secret generic storehouse --from-literal=grain=rye`
     wanted:
-      en: A pod of `mill` whose container has been created.
-      zh-CN: '`mill` 的 Pod 里的容器已经创建出来。'
+      en: A pod of `mill` whose container has been created, with no setting removed or replaced by a fixed value.
+      zh-CN: '`mill` 的 Pod 已创建出容器，且没有删掉任何配置，也没有把配置写死。'
     goal:
       objects:
         kind: pods

@@ -23,6 +23,7 @@ files:
         template:
           metadata:
             labels: {app: api}
+            annotations: {wheelhouse.dev/behavior: port=3000}
           spec:
             containers:
               - name: api
@@ -66,6 +67,7 @@ files:
         template:
           metadata:
             labels: {app: front}
+            annotations: {wheelhouse.dev/behavior: port=80}
           spec:
             containers:
               - name: front
@@ -173,8 +175,8 @@ tasks:
           goal:
             - objects: { kind: deployment, name: api, where: { status.readyReplicas: 2 } }
     wanted:
-      en: The Deployment `api`, with its pods ready.
-      zh-CN: Deployment `api` 的 Pod 已就绪。
+      en: The Deployment `api`, with two ready pods.
+      zh-CN: Deployment `api` 有两个就绪的 Pod。
     goal:
       - objects: { kind: deployment, name: api, where: { status.readyReplicas: { min: 2 } } }
     solution:

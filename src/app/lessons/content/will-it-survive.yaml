@@ -1,4 +1,5 @@
 id: will-it-survive
+revision: 2
 title:
   en: Will it survive?
   zh-CN: 扛得住吗？
@@ -63,6 +64,7 @@ files:
         template:
           metadata:
             labels: {app: web}
+            annotations: {wheelhouse.dev/behavior: port=8080}
           spec:
             containers:
               - name: web
@@ -151,8 +153,8 @@ tasks:
           en: The button is above the picture, on the right. Then click the row that says “Data was lost”. Its sentence names a path that begins with `/var`.
           zh-CN: 按钮在图的右上方。然后点击写着“数据丢失”的那一行，里面的句子提到了一个以 `/var` 开头的路径。
     wanted:
-      en: The path of MySQL’s data directory, as the row gives it.
-      zh-CN: MySQL 数据目录的路径，那一行里写着。
+      en: In the answer box, the path of MySQL’s data directory, as the row gives it.
+      zh-CN: 在答案框里填入 MySQL 数据目录的路径，那一行里写着。
     goal:
       answer: { is: [/var/lib/mysql, /var/lib/mysql/] }
     learned:
@@ -211,15 +213,7 @@ tasks:
           en: No visit fails when `web` gets a new version
           zh-CN: '`web` 发布新版本时，没有访问失败'
         goal:
-          # A stand-in without source code answers a probe on any port.
-          - any:
-              - objects: { kind: deployment, name: web, count: 0, where: { 'spec.template.spec.containers[0].readinessProbe': { matches: '"port":\d' } } }
-              - objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].readinessProbe': { matches: '"port":8080\b' } } }
-          - trials: { kinds: [update], target: web, expect: unharmed }
-        unmet:
-          - en: The real program listens only on port 8080. With a readiness probe on another port, its new pods would never be ready.
-            zh-CN: 真实的程序只监听 8080 端口。就绪探针检查别的端口，新 Pod 就永远不会就绪。
-          - null
+          trials: { kinds: [update], target: web, expect: unharmed }
       - text:
           en: No visit fails when a pod of `web` is deleted
           zh-CN: '`web` 的一个 Pod 被删除时，没有访问失败'
@@ -275,7 +269,7 @@ tasks:
           zh-CN: 数据好好地存在 PVC 的磁盘上，那块磁盘并不是节点的一部分。
     experiment:
       actions:
-        - fault: { type: nodeStop, node: node-1 }
+        - fault: { type: nodeStop, node: node-2 }
         - run: sleep 140
         - run: sleep 140
         - run: sleep 140

@@ -59,8 +59,8 @@ tasks:
           en: 'A kind starts with a capital letter, and a name has none: `kind: Pod`, `name: trial` and `image: nginx:1.27`.'
           zh-CN: '类型的首字母要大写，名字只能小写：`kind: Pod`、`name: trial`、`image: nginx:1.27`。'
     wanted:
-      en: A running Pod `trial` with the image `nginx:1.27`.
-      zh-CN: 名为 `trial`、镜像是 `nginx:1.27` 的 Pod 在运行。
+      en: A running Pod `trial` with the image `nginx:1.27`, made from a file.
+      zh-CN: 用文件创建的 Pod `trial` 正在运行，镜像是 `nginx:1.27`。
     goal:
       - *trial
       - any:
@@ -91,8 +91,8 @@ tasks:
           en: 'The second is `containers:`. Below it, two spaces further in, write `- name: nginx`, and then `image: nginx:1.27` in line with `name`.'
           zh-CN: '第二处写 `containers:`。下一行再缩进两格，写 `- name: nginx`；再下一行写 `image: nginx:1.27`，与 `name` 对齐。'
     wanted:
-      en: A Deployment `site` with two ready pods of `nginx:1.27`.
-      zh-CN: 名为 `site` 的 Deployment 有两个就绪的 Pod，镜像是 `nginx:1.27`。
+      en: A Deployment `site` with two ready pods of `nginx:1.27`, made from a file.
+      zh-CN: 用文件创建的 Deployment `site` 有两个就绪的 `nginx:1.27` Pod。
     goal:
       - *site
       - any:
@@ -174,8 +174,8 @@ tasks:
           en: 'Open `hello.yaml` in the editor, set `replicas: 2`, and click **Apply**.'
           zh-CN: '在编辑器里打开 `hello.yaml`，改成 `replicas: 2`，再点击**应用**。'
     wanted:
-      en: A Deployment `hello` with exactly two ready pods of `hello-app`.
-      zh-CN: 名为 `hello` 的 Deployment 正好有两个就绪的 `hello-app` Pod。
+      en: A Deployment `hello` with exactly two ready pods of `hello-app`, because the applied file says so.
+      zh-CN: Deployment `hello` 正好有两个就绪的 `hello-app` Pod，副本数来自应用的文件。
     goal:
       - *hello
       - any:
@@ -245,8 +245,8 @@ tasks:
           en: 'Compare your file with a generated one: `$ kubectl expose deployment hello --port=80 --target-port=8080 --dry-run=client -o yaml`'
           zh-CN: 生成一份来对照：`$ kubectl expose deployment hello --port=80 --target-port=8080 --dry-run=client -o yaml`
     wanted:
-      en: A Service `hello` that selects `app=hello`, and whose port 80 reaches port 8080.
-      zh-CN: 名为 `hello` 的 Service 选中 `app=hello`，它的 80 端口通到 8080 端口。
+      en: A Service `hello`, made from a file, that selects `app=hello` and whose port 80 reaches port 8080.
+      zh-CN: 用文件创建的 Service `hello` 选中 `app=hello`，它的 80 端口通向 8080 端口。
     goal:
       - objects: { kind: service, name: hello, where: { spec.selector.app: hello } }
       - connects: { from: run=client, to: hello, port: 80 }

@@ -80,8 +80,8 @@ tasks:
           en: Type two spaces at the start of line 4. Keep the space after the colon.
           zh-CN: 在第 4 行的行首输入两个空格。冒号和空格都要用半角，冒号后面的空格不能省。
     wanted:
-      en: A pod named `page` that is Running.
-      zh-CN: 一个名为 `page`、状态为 Running 的 Pod。
+      en: A running pod named `page`, made from the file.
+      zh-CN: 用文件创建的 Pod `page` 正在运行。
     goal:
       - *page
       - any:
@@ -112,8 +112,8 @@ tasks:
           en: 'Below `name: page`, and in line with it, write `labels:`. On the next line, after four spaces, write `team: blue`.'
           zh-CN: '在 `name: page` 下面写 `labels:`，与它对齐；下一行空四格，写 `team: blue`。'
     wanted:
-      en: 'In the pod `page`, `team: blue` inside `labels`, inside `metadata`.'
-      zh-CN: 'Pod `page` 的 `metadata` 里有 `labels`，其中有 `team: blue`。'
+      en: 'The file of `page` applied, with `team: blue` inside `labels`, inside `metadata`.'
+      zh-CN: '应用 `page` 的文件，其中 `metadata` 下的 `labels` 里有 `team: blue`。'
     goal:
       - *label
       - any:
@@ -190,8 +190,8 @@ tasks:
           en: 'It is the word with a slash. Write `apiVersion: apps/v1` in the first line.'
           zh-CN: '就是带斜杠的那一列。把第一行改成 `apiVersion: apps/v1`。'
     wanted:
-      en: A Deployment `site` with a ready pod.
-      zh-CN: 名为 `site` 的 Deployment 有就绪的 Pod。
+      en: A Deployment `site` with a ready pod, made from the file.
+      zh-CN: 用文件创建的 Deployment `site` 有就绪的 Pod。
     goal:
       - *site
       - any:

@@ -12,6 +12,8 @@ export interface Behavior {
   readonly exit: { readonly code: number; readonly afterUs: number } | undefined;
   /** Overrides the image's delay before it starts listening. */
   readonly readyAfterUs: number | undefined;
+  /** The only port on which a stand-in listens. */
+  readonly port: number | undefined;
   /** Always fails probes. */
   readonly neverReady: boolean;
   /** Fails probes from this time on. */
@@ -30,6 +32,7 @@ export interface Behavior {
 export const DEFAULT_BEHAVIOR: Behavior = {
   exit: undefined,
   readyAfterUs: undefined,
+  port: undefined,
   neverReady: false,
   unhealthyAfterUs: undefined,
   memoryBytes: undefined,
@@ -58,6 +61,8 @@ function withKeyword(behavior: Behavior, word: string): Behavior {
       return withExit(behavior, argument);
     case 'crash':
       return { ...behavior, exit: { code: CRASH_EXIT_CODE, afterUs: parseDurationUs(at) ?? SOON_US } };
+    case 'port':
+      return /^[1-9]\d{0,4}$/.test(argument) ? { ...behavior, port: Number(argument) } : behavior;
     case 'never-ready':
       return { ...behavior, neverReady: true };
     case 'ready-after':

@@ -263,10 +263,13 @@ function planDefaultServer(image: CatalogueImage, config: ContainerConfig, input
   });
 }
 
-/** A stand-in listens on any port that is asked of it, unless its project or its arguments name one. */
+/** A stand-in listens on any port that is asked of it, unless its project, its pod's annotation or its arguments name one. */
 function standInSockets(image: CatalogueImage, config: ContainerConfig, args: readonly string[]): Partial<ProcessPlan> {
   const stated = config.statedPorts?.map(({ port }) => port);
   if (stated) return { ports: stated, bound: stated };
+
+  const annotated = parseBehavior(config.behavior).port;
+  if (annotated !== undefined) return { ports: [annotated], bound: [annotated] };
 
   // Several declared ports suggest that there are others.
   const port = !config.hasGenericImage && config.containerPorts.length < 2 ? portFlag(args) : undefined;

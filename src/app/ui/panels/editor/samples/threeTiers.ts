@@ -73,6 +73,7 @@ spec:
   template:
     metadata:
       labels: {app: api}
+      annotations: {wheelhouse.dev/behavior: port=3000}
     spec:
       containers:
         - name: api
@@ -117,6 +118,7 @@ spec:
   template:
     metadata:
       labels: {app: front}
+      annotations: {wheelhouse.dev/behavior: port=80}
     spec:
       containers:
         - name: front
