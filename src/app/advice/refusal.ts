@@ -9,6 +9,7 @@ import { adviceAt } from './files/advice.ts';
 import { ensureSchema } from './files/documents.ts';
 import { locateProblems } from './files/locate-problems.ts';
 import { findMistakes, mistakeAt } from './files/mistakes.ts';
+import { shapeAdvice } from './files/shapes.ts';
 import { REMEDIED, explainError, remedyFor } from './remedies.ts';
 
 export type { NameSource };
@@ -53,8 +54,10 @@ type FileAdvice = Pick<Refusal, 'sentence' | 'place' | 'fix'>;
 const NO_ADVICE: FileAdvice = { sentence: undefined, place: undefined, fix: undefined };
 const NO_NAMES: NameSource = { runReadOnly: () => Promise.resolve({ stdout: '' }), files: { all: () => [] } };
 
-function adviseOnProblem({ name, text }: FileText, range: TextRange, { message, field }: FieldProblem): FileAdvice {
-  const advice = mistakeAt(findMistakes(text, true), text, range) ?? adviceAt(text, range, message, field);
+function adviseOnProblem({ name, text }: FileText, range: TextRange, problem: FieldProblem): FileAdvice {
+  const { message, field } = problem;
+  const advice =
+    mistakeAt(findMistakes(text, true), text, range) ?? shapeAdvice(text, range, problem) ?? adviceAt(text, range, message, field);
   const sentence = advice?.sentence ?? remedyFor(message, field);
   // Standard input is no file that could be opened.
   if (name === '-') return { ...NO_ADVICE, sentence };

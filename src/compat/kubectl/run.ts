@@ -1,4 +1,4 @@
-// kubectl before version 5, and the runs that have an older helm, curl and wget.
+// kubectl before version 8, and the runs that have an older helm, curl and wget.
 import { hasRule } from '#lib/base/compat/rules.ts';
 import type { ClusterOptions } from '#lib/base/compat/versions.ts';
 import type { JsonObject } from '#lib/base/json.ts';
@@ -11,10 +11,15 @@ import { Run } from '#workstation/run.ts';
 import { Shell } from '#workstation/kubectl/shell.ts';
 import type { ShellHost } from '#sim/linux/host.ts';
 import { VERSION_6_HELM } from './helm.ts';
-import { isDefaultFile, readUnchecked, writeToFirstFile } from './kubeconfig.ts';
+import { buildUnchecked } from './kustomization.ts';
+import { LISTS_ONLY, isDefaultFile, readUnchecked, writeToFirstFile } from './kubeconfig.ts';
 import { clockRandomShell, olderShells } from '../shell/lazy-modules.ts';
 
-class Version6Shell extends Shell {
+class Version7Shell extends Shell {
+  override runKustomize = buildUnchecked;
+}
+
+class Version6Shell extends Version7Shell {
   override readonly interpreter: ShellHost['interpreter'] = (host) => new (clockRandomShell.get().ShellWithClockRandom)(host);
 }
 
@@ -24,7 +29,14 @@ class Version4Shell extends Version6Shell {
   }
 }
 
-class Version6Run extends Run {
+class Version7Run extends Run {
+  static override readonly Shell = Version7Shell;
+  static override readonly readConfig: typeof Run.readConfig = (source) => Run.readConfig({ ...source, type: LISTS_ONLY });
+  static override readonly writeConfig: typeof Run.writeConfig = (source, written) =>
+    Run.writeConfig({ ...source, type: LISTS_ONLY }, written);
+}
+
+class Version6Run extends Version7Run {
   static override readonly Shell = Version6Shell;
   override readonly helmBehavior = VERSION_6_HELM;
 }
@@ -89,5 +101,6 @@ class UncheckedRun extends Version6Run {
 export function runClassOf(options: ClusterOptions): typeof Run {
   if (!hasRule(options, 'kubectlChecks')) return UncheckedRun;
   if (!hasRule(options, 'recreateSavedObjects')) return Version4Run;
-  return hasRule(options, 'helmCharts') ? Run : Version6Run;
+  if (!hasRule(options, 'helmCharts')) return Version6Run;
+  return hasRule(options, 'fileShapes') ? Run : Version7Run;
 }

@@ -72,6 +72,18 @@ export const SCENARIO_RULES: Readonly<Record<string, Rule>> = {
 };
 
 export const RULE_SCENARIOS: Readonly<Record<string, RuleScenario>> = {
+  fileShapes: {
+    savedBy: SIXTH,
+    commands: [
+      {
+        args: ['apply', '-k', '.'],
+        files: [
+          { name: 'kustomization.yaml', text: 'resources: [web.yaml]\nimages: [{name: nginx, newTag: 1.27}]' },
+          { name: 'web.yaml', text: '{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: nginx}]}}' },
+        ],
+      },
+    ],
+  },
   standInCalls: {
     savedBy: FIFTH,
     commands: [

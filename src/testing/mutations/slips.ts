@@ -1,4 +1,5 @@
 // Makes one slip in a sound manifest or command, as people do when they type or paste.
+import type { Json, JsonObject } from '#lib/base/json.ts';
 
 /** Returns an integer from 0 up to, but not including, `count`. */
 export type Draw = (count: number) => number;
@@ -97,4 +98,15 @@ export function mutateCommand(line: string, draw: Draw): Mutation {
     Object.entries(COMMAND_SLIPS).map(([kind, change]) => [kind, [change(line)]]),
     draw,
   );
+}
+
+const FORMS: readonly Json[] = [null, 1, true, '*', [], ['a'], {}, { a: 'b' }];
+
+/** Lists the copies of a document in which one value has another form. */
+export function withOtherForms(json: Json): readonly Json[] {
+  if (json === null || typeof json !== 'object') return FORMS;
+
+  const replace = (key: string, value: Json): Json =>
+    Array.isArray(json) ? json.with(Number(key), value) : { ...(json as JsonObject), [key]: value };
+  return [...FORMS, ...Object.entries(json).flatMap(([key, value]) => withOtherForms(value ?? null).map((other) => replace(key, other)))];
 }

@@ -49,7 +49,7 @@ export const FILES: readonly FileText[] = [
   ...LESSONS.flatMap(manifestsOf),
 ];
 
-function drawFrom(seed: number): Draw {
+export function drawFrom(seed: number): Draw {
   let draws = 0;
   return (count) => (fnv1a(`${draws++}/${seed}/slip`) >>> 8) % count;
 }

@@ -6,9 +6,11 @@ import { byKey } from '#lib/base/order.ts';
 import { goJson } from '#lib/go/format.ts';
 import { GoNumber, isList, isMap, toJson } from '#lib/go/template/data.ts';
 import type { Value, ValueMap } from '#lib/go/template/data.ts';
+import { type Mismatch, jsonTypeOf } from '#lib/go/unmarshal.ts';
 import { goYaml } from '#lib/go/yaml.ts';
 import { formatProblem } from '#sim/api/yaml-problem.ts';
 import { parseYaml } from '#sim/api/yaml.ts';
+import { problemAtOffset, problemAtPath, withoutStartMarker } from '#workstation/kubectl/settings-file.ts';
 import { HelmError } from './errors.ts';
 
 export const toBase64 = (text: string): string => encodeBytes(bytesOfText(text));
@@ -22,27 +24,32 @@ export function fromJson(json: Json): Value {
   return Object.fromEntries(Object.entries(json).map(([key, item]) => [key, fromJson(item ?? null)]));
 }
 
-/** The parser takes one bare document, so a `---` before it becomes spaces, which keeps the offsets. */
-export const withoutStartMarker = (text: string): string => text.replace(/^((?:[ \t]*(?:#.*)?\r?\n)*)---(?=\s|$)/, '$1   ');
-
 /** Throws HelmError, whose message begins with `context`. */
 export function readYaml(text: string, context: string): Json {
   const parsed = parseYaml(withoutStartMarker(text));
-  if (parsed.problem) throw new HelmError(`${context}error converting YAML to JSON: ${formatProblem(text, parsed.problem)}`);
-  return parsed.value;
+  if (!parsed.problem) return parsed.value;
+
+  const message = `${context}error converting YAML to JSON: ${formatProblem(text, parsed.problem)}`;
+  throw new HelmError(message, { problem: problemAtOffset({ name: '', text }, parsed.problem.offset, message) });
 }
 
 /** Go's error for JSON of the wrong shape. `target` is such as `value of type string`. */
-export function unmarshalError(context: string, json: Json, target: string): HelmError {
-  const type = Array.isArray(json) ? 'array' : typeof json === 'boolean' ? 'bool' : typeof json;
-  return new HelmError(`${context}error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${type} into Go ${target}`);
+export function unmarshalError(
+  context: string,
+  json: Json,
+  target: string,
+  at?: Pick<Mismatch, 'path' | 'fault'> & { readonly text: string },
+): HelmError {
+  const message = `${context}error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${jsonTypeOf(json)} into Go ${target}`;
+  return new HelmError(message, { problem: at && problemAtPath({ name: '', text: at.text }, at.path, message, at.fault) });
 }
 
 /** An empty text is an empty map. Throws HelmError. */
 export function readYamlMap(text: string, context: string): ValueMap {
   const json = readYaml(text, context) ?? {};
   const value = fromJson(json);
-  if (!isMap(value)) throw unmarshalError(context, json, 'value of type map[string]interface {}');
+  if (!isMap(value))
+    throw unmarshalError(context, json, 'value of type map[string]interface {}', { text, path: [], fault: { expected: 'map' } });
   return value;
 }
 

@@ -30,6 +30,12 @@ export function* helm(args: readonly string[], shell: Shell, settings: HelmSetti
     const isUnreachable = error instanceof KubectlError && (error.status?.code ?? 0) === 0;
     if (!(error instanceof HelmError || error instanceof NotSimulatedError || error instanceof KubectlError)) throw error;
     if (error instanceof NotSimulatedError) shell.hasSimulatorLimit = true;
-    throw new KubectlError(`Error: ${isUnreachable ? 'kubernetes cluster unreachable: ' : ''}${error.message}`, { isPlain: true });
+
+    const problem = error instanceof HelmError ? error.problem : undefined;
+    const problems = problem && shell.files.some(({ name }) => name === problem.file) ? [problem] : [];
+    throw new KubectlError(`Error: ${isUnreachable ? 'kubernetes cluster unreachable: ' : ''}${error.message}`, {
+      isPlain: true,
+      problems,
+    });
   }
 }

@@ -108,7 +108,7 @@ export function checkConnection(isReachable: boolean, { server, hint }: Context,
 const DISCOVERY_ATTEMPTS = 5;
 
 interface NamedEntry {
-  readonly name: string;
+  readonly name?: string;
 }
 interface File {
   readonly clusters?: readonly (NamedEntry & { readonly cluster: ClusterEntry | null })[] | null;
@@ -121,9 +121,9 @@ interface File {
 export function configOf(content: unknown): KubeConfig {
   const { clusters, users, contexts, 'current-context': currentContext = '' } = (content ?? {}) as File;
   return {
-    clusters: Object.fromEntries((clusters ?? []).map(({ name, cluster }) => [name, cluster ?? { server: '' }])),
-    users: Object.fromEntries((users ?? []).map(({ name, user }) => [name, user ?? {}])),
-    contexts: Object.fromEntries((contexts ?? []).map(({ name, context }) => [name, context ?? { cluster: '', user: '' }])),
+    clusters: Object.fromEntries((clusters ?? []).map(({ name = '', cluster }) => [name, { server: '', ...cluster }])),
+    users: Object.fromEntries((users ?? []).map(({ name = '', user }) => [name, user ?? {}])),
+    contexts: Object.fromEntries((contexts ?? []).map(({ name = '', context }) => [name, { cluster: '', user: '', ...context }])),
     currentContext,
   };
 }

@@ -1,4 +1,5 @@
 // kubectl's errors and how they are printed on exit (models cmd/util's CheckErr).
+import type { ShapeFault } from '#lib/go/unmarshal.ts';
 import type { ApiResponse } from '#sim/wire/api.ts';
 import { CONNECTION_REFUSED } from '#sim/apiserver/process.ts';
 import { statusOf } from '#sim/client/errors.ts';
@@ -115,6 +116,8 @@ export interface FieldProblem {
   readonly message: string;
   readonly line: number;
   readonly column: number;
+  /** Set for a file that is not an API object, and so has no schema that could tell what is wrong with the field. */
+  readonly shape?: ShapeFault;
 }
 
 /** Several messages as one: `[a, b]`. */

@@ -1,10 +1,9 @@
 // Selects the kubeconfig for a command: the user's default, or the files named by --kubeconfig. With several files (`KUBECONFIG=a:b`),
 // reads merge all of them, and the first file that has an entry wins.
-import { isObject } from '#lib/base/is-object.ts';
+import type { GoType } from '#lib/go/unmarshal.ts';
 import { CONFIG_FILE, configOf } from './config.ts';
 import type { KubeConfig } from './default-config.ts';
-import { KubectlError } from './errors.ts';
-import { parseManifest } from './manifest.ts';
+import { decodeKubeconfig } from './kubeconfig-file.ts';
 import type { FileText } from './messages.ts';
 import { fileNamed } from './paths.ts';
 
@@ -14,6 +13,8 @@ export interface KubeconfigSource {
   /** The value of --kubeconfig. */
   readonly named: string;
   readonly files: readonly FileText[];
+  /** Replaces the type that the files are checked against. */
+  readonly type?: GoType;
 }
 
 const EMPTY = configOf({});
@@ -23,24 +24,11 @@ const isDefaultPath = (path: string): boolean => [CONFIG_FILE, '~/.kube/config',
 
 export const pathsOf = ({ named }: KubeconfigSource): readonly string[] => named.split(':').filter((path) => path !== '');
 
-/** Says why a file is not a kubeconfig. */
-function problemIn(content: Readonly<Record<string, unknown>>): string | undefined {
-  const { kind = 'Config', apiVersion = 'v1' } = content;
-  if (kind !== 'Config') return `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)}`;
-  const isList = (value: unknown): boolean => Array.isArray(value) && value.every(isObject);
-  const field = MAPS.find((name) => !isList(content[name] ?? []));
-  return field && `json: cannot unmarshal the value into Go struct field Config.${field}`;
-}
-
 function load(path: string, source: KubeconfigSource): KubeConfig {
   if (isDefaultPath(path)) return source.own;
   const file = fileNamed(source, path);
   if (!file) return source.own.files?.[path] ?? EMPTY;
-  const { documents, problems } = parseManifest(file, false);
-  const content = documents[0]?.object ?? {};
-  const problem = problems[0]?.message.replace(/^error: (?:error parsing [^:]*: )?/, '') ?? problemIn(content);
-  if (problem !== undefined) throw new KubectlError(`error loading config file ${JSON.stringify(path)}: ${problem}`);
-  return configOf(content);
+  return configOf(decodeKubeconfig(file, path, source.type));
 }
 
 /** Loads the kubeconfig for a command. Throws KubectlError. */

@@ -19,6 +19,8 @@ import type { JsonObject } from '#lib/base/json.ts';
 import type { ShellHost } from '#sim/linux/host.ts';
 import { envFilePairs } from './env-file.ts';
 
+export type KustomizationDecoder = (file: FileText) => JsonObject;
+
 const LOOPBACK_URL = /^https?:\/\/(?:127\.0\.0\.1|localhost):/;
 
 export class Shell {
@@ -108,6 +110,11 @@ export class Shell {
   /** Returns the pairs in an env file of a kustomization's generator. */
   generatorPairs(text: string): ReturnType<typeof envFilePairs> {
     return envFilePairs(text);
+  }
+
+  /** A subclass may give the build another decoder. */
+  runKustomize<Result>(build: (decode?: KustomizationDecoder) => Result): Result {
+    return build();
   }
 
   /** kustomize calls a Secret a configmap here too. */

@@ -5,6 +5,7 @@ import { nearest } from '#lib/base/spelling.ts';
 import { anyObjectSchema, schemaOfKind } from './documents.ts';
 import { type Resolve, typesOf } from './field-locations.ts';
 import { spanOf } from './schema-errors.ts';
+import { toolSchemaOf } from './tool-schema.ts';
 import { findValueMistakes } from './values.ts';
 
 export interface Faults {
@@ -54,7 +55,7 @@ class SchemaWalk {
 
     const { schema, resolve } = schemaOfKind({ apiVersion: String(node.get('apiVersion')), kind: String(node.get('kind')) });
     if (!schema) this.faults.unknownKinds++;
-    this.value(node, schema ?? anyObjectSchema(), resolve);
+    this.value(node, schema ?? toolSchemaOf(this.text) ?? anyObjectSchema(), resolve);
   }
 
   private value(node: unknown, wanted: JSONSchema | boolean | undefined, resolve: Resolve): void {

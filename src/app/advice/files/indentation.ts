@@ -6,6 +6,7 @@ import type { DocumentMistake } from './document-mistake.ts';
 import { type Block, type Placement, findNesting } from './nesting.ts';
 import { type OutlineLine, readOutline } from './outline.ts';
 import { isCloserToValid } from './progress.ts';
+import { toolSchemaOf } from './tool-schema.ts';
 
 const STEP = 2;
 
@@ -104,8 +105,11 @@ export function findIndentationMistake(text: string): DocumentMistake | undefine
   };
   const { schema, resolve } = schemaOfKind({ apiVersion: valueOf('apiVersion'), kind: valueOf('kind') });
   const firstNested = lines.find((_, index) => lines[index - 1]?.value === '');
-  const isFlat = firstNested !== undefined && lines.every(({ indent }) => indent === firstNested.indent);
-  const placements = findNesting(lines, schema ?? anyObjectSchema(), resolve, isFlat);
+  const toolSchema = schema ? undefined : toolSchemaOf(text);
+  // The search starts from an object, and a JSON patch is a list.
+  if (toolSchema && lines[0]?.hasDash) return undefined;
+  const isFlat = !toolSchema && firstNested !== undefined && lines.every(({ indent }) => indent === firstNested.indent);
+  const placements = findNesting(lines, schema ?? toolSchema ?? anyObjectSchema(), resolve, isFlat);
   const columns = new Columns(placements);
   const changed = placements.filter((placement) => editsOf(text, placement, columns).length > 0);
   const edits = changed.flatMap((placement) => editsOf(text, placement, columns));

@@ -97,6 +97,8 @@ export const RULES = {
    * takes no limit for a request, and overlooks some skipped steps and refusals. Trials send visitors to the ports of SQL Server and brokers.
    */
   projectChecks: 8,
+  /** A kustomization or a kubeconfig may have a number in place of a string, and a kustomization unknown fields inside its lists. */
+  fileShapes: 8,
 } satisfies Record<string, BehaviorVersion>;
 
 export type Rule = keyof typeof RULES;

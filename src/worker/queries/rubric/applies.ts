@@ -62,7 +62,7 @@ function placeholderOf({ files }: CommandLine, { file, document, line, field, me
 function doubtOf({ command, output }: Deployment, message: string, problem: FieldProblem | undefined): Reason | undefined {
   const [, kind, version = ''] = UNKNOWN_KIND.exec(message) ?? [];
   if (kind !== undefined && isAddonVersion(version)) return { code: 'unknownKind', params: { kind } };
-  if ((output.hasSimulatorLimit && !problem) || LEFT_TO_INSTALLER.test(message))
+  if ((output.hasSimulatorLimit && (!problem || command.program === 'helm')) || LEFT_TO_INSTALLER.test(message))
     return { code: 'notApplied', params: { message: message.slice(0, MESSAGE_MAX) } };
 
   // Other controllers, and earlier versions of this one, accept more paths and annotations.

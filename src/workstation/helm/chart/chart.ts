@@ -3,7 +3,7 @@ import { groupBy } from '#lib/base/group-by.ts';
 import { by } from '#lib/base/order.ts';
 import type { ValueMap } from '#lib/go/template/data.ts';
 import type { FileText } from '#workstation/kubectl/messages.ts';
-import { HelmError } from '../errors.ts';
+import { HelmError, inPath } from '../errors.ts';
 import { readValues } from '../values/sources.ts';
 import { unpackChart } from './archive.ts';
 import { withoutIgnored } from './ignore.ts';
@@ -51,7 +51,9 @@ function loadSubcharts(files: readonly FileText[], parent: string, parentFolder:
       const archive = textOf(own, entry);
       return loadFiles(archive === undefined ? filesBelow(own, entry) : inOrder(unpackChart(archive)), `${parentFolder}charts/${entry}/`);
     } catch (error) {
-      throw error instanceof HelmError ? new HelmError(`error unpacking subchart ${entry} in ${parent}: ${error.message}`) : error;
+      throw error instanceof HelmError
+        ? new HelmError(`error unpacking subchart ${entry} in ${parent}: ${error.message}`, { problem: error.problem })
+        : error;
     }
   });
 }
@@ -59,9 +61,15 @@ function loadSubcharts(files: readonly FileText[], parent: string, parentFolder:
 function loadFiles(files: readonly FileText[], folder = ''): Chart {
   const text = textOf(files, CHART_FILE);
   if (text === undefined) throw new HelmError('Chart.yaml file is missing');
-  const metadata = readMetadata(text, 'cannot load Chart.yaml: ', textOf(files, 'requirements.yaml'));
-  const values = readValues(textOf(files, VALUES_FILE) ?? '', 'cannot load values.yaml: ');
-  validateMetadata(metadata);
+
+  const read = <Content>(name: string, parse: (text: string, context: string) => Content): Content =>
+    inPath(folder + name, () => parse(textOf(files, name) ?? '', `cannot load ${name}: `));
+  const own = read(CHART_FILE, readMetadata);
+  // Older charts list their dependencies in a second file.
+  const { dependencies } = read('requirements.yaml', readMetadata);
+  const metadata = { ...own, ...(dependencies && { dependencies }) };
+  const values = read(VALUES_FILE, readValues);
+  validateMetadata(metadata, { name: folder + CHART_FILE, text });
 
   return {
     folder,
@@ -74,9 +82,9 @@ function loadFiles(files: readonly FileText[], folder = ''): Chart {
   };
 }
 
-/** Throws HelmError. */
-export function loadChart(files: readonly FileText[]): Chart {
-  return loadFiles(inOrder(withoutIgnored(files)));
+/** Throws HelmError, whose place is below the chart's `path`. */
+export function loadChart(files: readonly FileText[], path = ''): Chart {
+  return inPath(path, () => loadFiles(inOrder(withoutIgnored(files))));
 }
 
 export const withSubcharts = (chart: Chart): readonly Chart[] => [chart, ...chart.subcharts.flatMap(withSubcharts)];

@@ -2,6 +2,9 @@
 import { isObject } from '#lib/base/is-object.ts';
 import type { Json, JsonObject } from '#lib/base/json.ts';
 import { goQuote } from '#lib/go/format.ts';
+import type { Form, Path, ShapeFault } from '#lib/go/unmarshal.ts';
+import type { FileText } from '#workstation/kubectl/messages.ts';
+import { problemAtPath } from '#workstation/kubectl/settings-file.ts';
 import { readYaml, unmarshalError } from '../encodings.ts';
 import { HelmError } from '../errors.ts';
 import { parseVersion } from '../semver.ts';
@@ -43,31 +46,39 @@ export type Metadata = {
 /** Converts a field's JSON. Returns undefined if it has the wrong type. */
 interface FieldType {
   readonly goName: string;
-  readonly read: (json: Json, path: string) => Json | undefined;
+  readonly form: Form;
+  readonly item?: FieldType;
+  readonly read: (json: Json, path: Path) => Json | undefined;
 }
 
 class FieldError extends Error {
   readonly json: Json;
+  readonly path: Path;
+  readonly fault: ShapeFault;
 
-  constructor(json: Json, path: string, { goName }: FieldType) {
-    super(path === '' ? `value of type ${goName}` : `struct field Metadata.${path} of type ${goName}`);
+  constructor(json: Json, path: Path, { goName, form, item }: FieldType) {
+    const field = path.filter((step) => typeof step === 'string').join('.');
+    super(field === '' ? `value of type ${goName}` : `struct field Metadata.${field} of type ${goName}`);
     this.json = json;
+    this.path = path;
+    this.fault = { expected: form, isItem: item?.form === (isObject(json) ? 'map' : 'text') };
   }
 }
 
-function readField(type: FieldType, json: Json, path: string): Json {
+function readField(type: FieldType, json: Json, path: Path): Json {
   const value = type.read(json, path);
   if (value === undefined) throw new FieldError(json, path, type);
   return value;
 }
 
 /** A number is accepted as a string, so `appVersion: 1.10` becomes `1.1`. */
-const STRING: FieldType = { goName: 'string', read: (json) => (typeof json === 'object' ? undefined : String(json)) };
-const BOOL: FieldType = { goName: 'bool', read: (json) => (typeof json === 'boolean' ? json : undefined) };
-const ANY: FieldType = { goName: 'interface {}', read: (json) => json };
+const STRING: FieldType = { goName: 'string', form: 'text', read: (json) => (typeof json === 'object' ? undefined : String(json)) };
+const BOOL: FieldType = { goName: 'bool', form: 'boolean', read: (json) => (typeof json === 'boolean' ? json : undefined) };
+const ANY: FieldType = { goName: 'interface {}', form: 'map', read: (json) => json };
 
 const STRING_MAP: FieldType = {
   goName: 'map[string]string',
+  form: 'map',
   read: (json, path) =>
     isObject(json)
       ? Object.fromEntries(Object.entries(json as JsonObject).map(([key, item]) => [key, readField(STRING, item ?? '', path)]))
@@ -76,18 +87,21 @@ const STRING_MAP: FieldType = {
 
 const listOf = (item: FieldType): FieldType => ({
   goName: `[]${item.goName}`,
-  read: (json, path) => (Array.isArray(json) ? json.map((each: Json) => readField(item, each, path)) : undefined),
+  form: 'list',
+  item,
+  read: (json, path) => (Array.isArray(json) ? json.map((each: Json, index) => readField(item, each, [...path, index])) : undefined),
 });
 
 /** Drops unknown and empty fields. */
 const struct = (goName: string, fields: Readonly<Record<string, FieldType>>, defaults: JsonObject = {}): FieldType => ({
   goName,
+  form: 'map',
   read(json, path) {
     if (!isObject(json)) return undefined;
     const entries = Object.entries(fields).flatMap(([key, type]) => {
       const given = (json as JsonObject)[key] ?? '';
       const isEmpty = given === '' || (Array.isArray(given) && given.length === 0) || (given === false && type === BOOL);
-      const value = isEmpty ? defaults[key] : readField(type, given, path === '' ? key : `${path}.${key}`);
+      const value = isEmpty ? defaults[key] : readField(type, given, [...path, key]);
       return value === undefined ? [] : [[key, value] as const];
     });
     return Object.fromEntries(entries);
@@ -133,26 +147,28 @@ const METADATA = struct(
   { name: '', version: '' },
 );
 
-/** Older charts list their dependencies in a second file, `requirements`. Throws HelmError. */
-export function readMetadata(text: string, context: string, requirements?: string): Metadata {
+/** Throws HelmError. */
+export function readMetadata(text: string, context: string): Metadata {
   try {
-    const metadata = readField(METADATA, readYaml(text, context) ?? {}, '') as Metadata;
-    const { dependencies } = requirements === undefined ? metadata : readMetadata(requirements, 'cannot load requirements.yaml: ');
-    return { ...metadata, ...(dependencies && { dependencies }) };
+    return readField(METADATA, readYaml(text, context) ?? {}, []) as Metadata;
   } catch (error) {
-    throw error instanceof FieldError ? unmarshalError(context, error.json, error.message) : error;
+    if (!(error instanceof FieldError)) throw error;
+    throw unmarshalError(context, error.json, error.message, { text, path: error.path, fault: error.fault });
   }
 }
 
-function problemOf({ name, version, type = 'application' }: Metadata): string | undefined {
-  if (name === '') return 'name is required';
-  if (name.includes('/')) return `name ${goQuote(name)} is invalid`;
-  if (version === '') return 'version is required';
-  if (!parseVersion(version)) return `version ${goQuote(version)} is invalid`;
-  return type === 'application' || type === 'library' ? undefined : 'type must be application or library';
+function problemOf({ name, version, type = 'application' }: Metadata): readonly [field: string, reason: string] | undefined {
+  if (name === '') return ['name', 'is required'];
+  if (name.includes('/')) return ['name', `${goQuote(name)} is invalid`];
+  if (version === '') return ['version', 'is required'];
+  if (!parseVersion(version)) return ['version', `${goQuote(version)} is invalid`];
+  return type === 'application' || type === 'library' ? undefined : ['type', 'must be application or library'];
 }
 
-export function validateMetadata(metadata: Metadata): void {
-  const problem = problemOf(metadata);
-  if (problem) throw new HelmError(`validation: chart.metadata.${problem}`);
+export function validateMetadata(metadata: Metadata, file: FileText): void {
+  const [field, reason] = problemOf(metadata) ?? [];
+  if (field === undefined) return;
+
+  const message = `validation: chart.metadata.${field} ${reason}`;
+  throw new HelmError(message, { problem: problemAtPath(file, [field], message) });
 }

@@ -1,10 +1,9 @@
 // Finds the line and the cause of each mistake in a chart, and a change that cures it.
 import type { CommandLine, FileText } from '#workstation/kubectl/messages.ts';
-import { parseYaml } from '#sim/api/yaml.ts';
+import { linesOf } from '#sim/api/yaml.ts';
 import { missingDependencies } from '../chart/dependencies.ts';
 import { DOUBLE_STAR } from '../chart/ignore.ts';
 import { CURRENT_HELM } from '../current-behavior.ts';
-import { withoutStartMarker } from '../encodings.ts';
 import { HelmError, NotSimulatedError } from '../errors.ts';
 import { readOrder } from './chart-order.ts';
 import { CureFinder } from './cures.ts';
@@ -50,13 +49,10 @@ function doubleStarPlace(files: readonly FileText[]): FilePlace | undefined {
   return match ? filePlace(file, match.index, match.index + match[0].length) : undefined;
 }
 
-/** Finds the line of a values file or a Chart.yaml that is not YAML. */
-function syntaxPlace(files: readonly FileText[], message: string): FilePlace | undefined {
-  for (const file of files.filter(({ name }) => message.includes(name.replace(/.*\//, '')))) {
-    const { problem } = parseYaml(withoutStartMarker(file.text));
-    if (problem) return filePlace(file, file.text.lastIndexOf('\n', problem.offset - 1) + 1, file.text.length);
-  }
-  return undefined;
+/** Finds the line of a values file or a Chart.yaml that could not be read. */
+function placeOf(files: readonly FileText[], { problem }: HelmError): FilePlace | undefined {
+  const file = files.find(({ name }) => name === problem?.file);
+  return file && problem && filePlace(file, linesOf(file.text).lineStarts[problem.line - 1] ?? 0, file.text.length);
 }
 
 /** Returns each mistake once, with the problems before the notes. */
@@ -69,7 +65,7 @@ export function checkChart(line: CommandLine): readonly ChartProblem[] {
       return [{ verdict: 'notSimulated', place: undefined, cause: undefined, message: error.message }];
     if (!(error instanceof HelmError)) throw error;
 
-    const place = error.message === DOUBLE_STAR ? doubleStarPlace(line.files) : syntaxPlace(line.files, error.message);
+    const place = error.message === DOUBLE_STAR ? doubleStarPlace(line.files) : placeOf(line.files, error);
     return [{ verdict: 'problem', place, cause: undefined, message: error.message }];
   }
 }

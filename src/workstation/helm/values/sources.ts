@@ -5,7 +5,7 @@ import type { Flag, Flags } from '#workstation/kubectl/flags.ts';
 import type { FileText } from '#workstation/kubectl/messages.ts';
 import { cleanPath } from '#lib/shell/paths.ts';
 import { readYamlMap } from '../encodings.ts';
-import { HelmError, notSimulated } from '../errors.ts';
+import { HelmError, inPath, notSimulated } from '../errors.ts';
 import { typedValue, withAssignments } from './assignments.ts';
 import { overlay } from './merge.ts';
 
@@ -22,10 +22,18 @@ export interface ValueSource {
 
 /** The documents of a file are merged in order. Throws HelmError. */
 export function readValues(text: string, context: string): ValueMap {
-  return text
-    .split(/^---[ \t\r]*$/m)
-    .map((document) => readYamlMap(document, `${context}cannot unmarshal yaml document: `))
-    .reduce(overlay);
+  let linesBefore = 0;
+  try {
+    const maps = text.split(/^---[ \t\r]*$/m).map((document) => {
+      const map = readYamlMap(document, `${context}cannot unmarshal yaml document: `);
+      linesBefore += document.split('\n').length - 1;
+      return map;
+    });
+    return maps.reduce(overlay);
+  } catch (error) {
+    if (!(error instanceof HelmError) || !error.problem) throw error;
+    throw new HelmError(error.message, { problem: { ...error.problem, line: error.problem.line + linesBefore } });
+  }
 }
 
 function fileSource(path: string, files: readonly FileText[]): ValueSource {
@@ -36,7 +44,11 @@ function fileSource(path: string, files: readonly FileText[]): ValueSource {
     flag: 'values',
     argument: path,
     failure: `failed to parse ${path}`,
-    apply: (values) => overlay(values, readValues(file.text, '')),
+    apply: (values) =>
+      overlay(
+        values,
+        inPath(file.name, () => readValues(file.text, '')),
+      ),
   };
 }
 
@@ -66,7 +78,7 @@ export function userValues(flags: Flags, files: readonly FileText[]): ValueMap {
     try {
       return apply(values);
     } catch (error) {
-      throw error instanceof HelmError ? new HelmError(`${failure}: ${error.message}`) : error;
+      throw error instanceof HelmError ? new HelmError(`${failure}: ${error.message}`, { problem: error.problem }) : error;
     }
   }, {});
 }

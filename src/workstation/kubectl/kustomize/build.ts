@@ -2,7 +2,8 @@
 import type { JsonObject } from '#sim/api/generated/types.ts';
 import { KubectlError } from '../errors.ts';
 import { fileNamed } from '../paths.ts';
-import type { Shell } from '../shell.ts';
+import type { KustomizationDecoder, Shell } from '../shell.ts';
+import { decodeKustomization } from './decode.ts';
 import { generate } from './generators.ts';
 import { joinPath, readKustomization, readResources } from './kustomization.ts';
 import { withAffixes, withHashes } from './names.ts';
@@ -52,16 +53,22 @@ function compare(a: Resource, b: Resource): number {
   return rank(a) - rank(b) || (sortKey(a) < sortKey(b) ? -1 : 1);
 }
 
-function buildLayer(shell: Shell, directory: string, asked: string, above: readonly string[]): readonly Resource[] {
+function buildLayer(
+  shell: Shell,
+  directory: string,
+  asked: string,
+  above: readonly string[],
+  decode: KustomizationDecoder,
+): readonly Resource[] {
   if (above.includes(directory))
     throw new KubectlError(`cycle detected: candidate root '/${directory}' contains visited root '/${directory}'`);
-  const kustomization = readKustomization(shell, directory, asked);
+  const kustomization = readKustomization(shell, directory, asked, decode);
   const resources: Resource[] = [];
   for (const path of [...(kustomization.resources ?? []), ...(kustomization.bases ?? [])]) {
     const place = joinPath(directory, path);
     const isFolder = !fileNamed(shell, place) && shell.files.some(({ name }) => name.startsWith(`${place}/`));
     const found = isFolder
-      ? buildLayer(shell, place, path, [...above, directory])
+      ? buildLayer(shell, place, path, [...above, directory], decode)
       : readResources(shell, directory, path).map((object) => newResource(object));
     for (const resource of found) {
       const id = idOf(resource);
@@ -80,7 +87,10 @@ function buildLayer(shell: Shell, directory: string, asked: string, above: reado
 
 /** Builds the kustomization in a directory and returns its objects. Throws KubectlError. */
 export function buildKustomization(shell: Shell, directory: string): readonly JsonObject[] {
-  return withHashes(buildLayer(shell, joinPath('', directory), directory, []))
+  const build = (decode = decodeKustomization): readonly Resource[] =>
+    withHashes(buildLayer(shell, joinPath('', directory), directory, [], decode));
+  return shell
+    .runKustomize(build)
     .toSorted(compare)
     .map(({ object }) => object);
 }

@@ -3,7 +3,7 @@ import type { JsonObject } from '#sim/api/generated/types.ts';
 import { KubectlError } from '../errors.ts';
 import { parseManifest } from '../manifest.ts';
 import { fileNamed, filesIn } from '../paths.ts';
-import type { Shell } from '../shell.ts';
+import type { KustomizationDecoder, Shell } from '../shell.ts';
 
 export type Pairs = Readonly<Record<string, string>>;
 export interface Target {
@@ -85,43 +85,6 @@ export interface Kustomization {
 }
 
 const NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
-/** The supported fields, followed by the other fields that kustomize accepts. */
-const BUILT = new Set([
-  'apiVersion',
-  'kind',
-  'metadata',
-  'resources',
-  'bases',
-  'namespace',
-  'namePrefix',
-  'nameSuffix',
-  'commonLabels',
-  'labels',
-  'commonAnnotations',
-  'images',
-  'replicas',
-  'configMapGenerator',
-  'secretGenerator',
-  'generatorOptions',
-  'patches',
-  'patchesStrategicMerge',
-  'patchesJson6902',
-  'replacements',
-]);
-const UNSUPPORTED_FIELDS = new Set([
-  'buildMetadata',
-  'components',
-  'configurations',
-  'crds',
-  'generators',
-  'helmCharts',
-  'helmGlobals',
-  'openapi',
-  'sortOptions',
-  'transformers',
-  'validators',
-  'vars',
-]);
 const INSTEAD: Readonly<Record<string, string>> = {
   bases: 'resources',
   commonLabels: 'labels',
@@ -143,7 +106,7 @@ const missingPath = (asked: string, path: string): string =>
   `evalsymlink failure on '${asked}' : lstat /${path}: no such file or directory`;
 
 /** Reads a directory's kustomization, warning on stderr about deprecated fields. */
-export function readKustomization(shell: Shell, directory: string, asked = directory): Kustomization {
+export function readKustomization(shell: Shell, directory: string, asked: string, decode: KustomizationDecoder): Kustomization {
   if (directory !== '' && !filesIn(shell, directory))
     throw new KubectlError(`must build at directory: not a valid directory: ${missingPath(asked, directory)}`);
   const file = NAMES.map((name) => fileNamed(shell, joinPath(directory, name))).find((found) => found !== undefined);
@@ -151,19 +114,8 @@ export function readKustomization(shell: Shell, directory: string, asked = direc
     throw new KubectlError(
       `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '/${directory}'`,
     );
-  const { documents, problems } = parseManifest(file, false, 'words');
-  const [problem] = problems;
-  if (problem)
-    throw new KubectlError(`invalid Kustomization: ${problem.message.replace(/^error: (?:error parsing [^:]*: )?/, '')}`, { problems });
-  const object = documents[0]?.object;
-  if (!object) throw new KubectlError('kustomization.yaml is empty');
-  for (const field of Object.keys(object)) {
-    if (UNSUPPORTED_FIELDS.has(field))
-      throw new KubectlError(
-        `the field ${JSON.stringify(field)} of a kustomization is not simulated. Build it with a real kustomize, and apply the result.`,
-      );
-    if (!BUILT.has(field)) throw new KubectlError(`invalid Kustomization: json: unknown field ${JSON.stringify(field)}`);
-  }
+
+  const object = decode(file);
   for (const [field, other] of Object.entries(INSTEAD))
     if (object[field] !== undefined)
       shell.printStderr(

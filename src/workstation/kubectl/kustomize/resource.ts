@@ -1,5 +1,6 @@
 import type { JsonObject } from '#sim/api/generated/types.ts';
 import type { Target } from './kustomization.ts';
+import { KubectlError } from '../errors.ts';
 import { builtInMapping } from '../mapping.ts';
 
 /** An object being transformed by the kustomization layers. */
@@ -54,10 +55,20 @@ const hasPairs = (pairs: Readonly<Record<string, string>> = {}, selector: string
     .map((part) => part.split(/==?/))
     .every(([key = '', value]) => (value === undefined ? pairs[key.trim()] !== undefined : pairs[key.trim()] === value.trim()));
 
+function anchored(pattern: string): RegExp {
+  const source = `^(?:${pattern})$`;
+  try {
+    return new RegExp(source);
+  } catch {
+    const reason = /^[*+?]/.test(pattern) ? `missing argument to repetition operator: \`${pattern[0]}\`` : `\`${source}\``;
+    throw new KubectlError(`error parsing regexp: ${reason}`);
+  }
+}
+
 /** Names and kinds are matched as anchored regular expressions. */
 export function isTarget(resource: Resource, target: Target): boolean {
   const matchesAny = (pattern: string | undefined, ...texts: readonly string[]): boolean =>
-    pattern === undefined || pattern === '' || texts.some((text) => new RegExp(`^(?:${pattern})$`).test(text));
+    pattern === undefined || pattern === '' || texts.some((text) => anchored(pattern).test(text));
   const { group, version } = groupVersionOf(resource);
   const { namespace = 'default', labels, annotations } = metaOf(resource);
   return (

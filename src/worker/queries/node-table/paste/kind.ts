@@ -1,4 +1,5 @@
 // Lists the nodes that kind would create from a configuration.
+import { type Mismatch, STRING, listOf, struct, unmarshal } from '#lib/go/unmarshal.ts';
 import type { JsonObject } from '#sim/api/generated/types.ts';
 import { parseYaml } from '#sim/api/yaml.ts';
 import { ROLE_PREFIX, parseLabel, parseTaint, scalarsOf } from '../table-node.ts';
@@ -6,6 +7,14 @@ import { fieldAt, itemsAt, taintsAt } from './fields.ts';
 import { type StatedNode, roleLabels } from './stated-node.ts';
 
 const CONTROL_PLANE = 'control-plane';
+
+const PATCHES = { kubeadmConfigPatches: listOf(STRING) };
+const CLUSTER = struct('Cluster', { ...PATCHES, nodes: listOf(struct('Node', { ...PATCHES, role: STRING, labels: struct('labels') })) });
+
+/** Finds a field for whose form kind would refuse a configuration, such as `nodes` without dashes. */
+export function findKindMismatch(configuration: JsonObject): Mismatch | undefined {
+  return unmarshal(configuration, CLUSTER).mismatches.find(({ fault }) => 'expected' in fault);
+}
 
 export function isKindConfiguration(object: JsonObject): boolean {
   const { apiVersion } = scalarsOf(object);

@@ -1,10 +1,12 @@
 // Reads Nodes and kind configurations from YAML or JSON.
+import { fieldPath } from '#lib/go/unmarshal.ts';
+import { locateField } from '#lib/yaml/locate-field.ts';
 import type { NodeField } from '#protocol/node-table.ts';
 import type { JsonObject } from '#sim/api/generated/types.ts';
 import { readSavedOutput } from '../../real-cluster/saved-output.ts';
 import { HOSTNAME_LABEL, scalarsOf } from '../table-node.ts';
 import { fieldAt, itemsAt, taintsAt } from './fields.ts';
-import { isKindConfiguration, kindNodes } from './kind.ts';
+import { findKindMismatch, isKindConfiguration, kindNodes } from './kind.ts';
 import { type Line, unreadLine } from './lines.ts';
 import type { Reading, StatedNode } from './stated-node.ts';
 
@@ -39,10 +41,18 @@ function statedNode(node: JsonObject, hasCuts: boolean): StatedNode {
 
 export function readObjects(lines: readonly Line[]): Reading {
   const kept = lines.filter(({ isCut }) => !isCut);
-  const objects = readSavedOutput(kept.map(({ indent, text }) => ' '.repeat(indent) + text).join('\n'));
-  if ('code' in objects) {
-    const line = kept[(objects.line ?? 1) - 1] ?? kept.at(-1);
+  const source = kept.map(({ indent, text }) => ' '.repeat(indent) + text).join('\n');
+  const unreadAt = (number = 1): Reading => {
+    const line = kept[number - 1] ?? kept.at(-1);
     return { nodes: [], unread: line ? [unreadLine(line)] : [] };
+  };
+
+  const objects = readSavedOutput(source);
+  if ('code' in objects) return unreadAt(objects.line);
+
+  for (const [document, object] of objects.entries()) {
+    const mismatch = isKindConfiguration(object) && findKindMismatch(object);
+    if (mismatch) return unreadAt(locateField(source, document, fieldPath(mismatch.path), true)?.startLine);
   }
 
   const hasCuts = lines.some(({ isCut, text }) => isCut || /\.\.\.[ \]},]{0,3}$/.test(text));

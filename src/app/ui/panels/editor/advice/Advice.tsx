@@ -9,6 +9,7 @@ import { Icon } from '#app/ui/kit/Icon.tsx';
 import { LineButton } from '../LineButton.tsx';
 import type { Review } from '../useReview.ts';
 import { adviceAt } from '#app/advice/files/advice.ts';
+import { shapeAdvice } from '#app/advice/files/shapes.ts';
 import { type Mistake, mistakeAt } from '#app/advice/files/mistakes.ts';
 import { refusedClusterIp, explainError } from '#app/advice/remedies.ts';
 import { ServiceRange } from './ServiceRange.tsx';
@@ -37,7 +38,7 @@ export function Advice({ fileId, range, problem, review }: AdviceProps): React.J
   const { message: said, field } = problem;
   const text = useFiles((state) => state.files.find((file) => file.id === fileId)?.text ?? '');
   const listedAbove = review && mistakeAt(review.mistakes, review.text, range);
-  const advice = listedAbove ? undefined : adviceAt(text, range, said, field);
+  const advice = listedAbove ? undefined : (shapeAdvice(text, range, problem) ?? adviceAt(text, range, said, field));
   const sentence = listedAbove ? undefined : (advice?.sentence ?? explainError(said, field));
   if (sentence === undefined) return null;
 
