@@ -1,33 +1,33 @@
+import { CORE_PATH } from '#app/lessons/content/course.ts';
+import { handIn } from './homework.ts';
 import { test } from './journey.ts';
+import { Student } from './main-buttons.ts';
 import { expect, expectAccessible } from './support.ts';
+import { readLesson } from './walk/course.ts';
 import { openLessonAt, setSpeed } from './world.ts';
 
-test('the end of the core path says so, and the course page leads with that path', async ({ page }) => {
-  const card = { lesson: 'first-pod', revision: 2, task: 1, prediction: 0, streak: 0, reviews: 0, dueAt: 1 };
-  await openLessonAt(page, '?lesson=will-it-survive&lang=en');
-  await page.evaluate((cards) => localStorage.setItem('wheelhouse.lessons.review', cards), JSON.stringify([card]));
-  await setSpeed(page, 'beats 256');
-  for (const option of ['Some visits, and all the data', 'Visits fail for some seconds']) {
-    await page.getByRole('button', { name: option }).click();
-    await page.getByRole('button', { name: 'Find out' }).click();
-  }
-  for (const [index, hints] of [1, 2, 2].entries()) {
-    await expect(page.getByTestId('lesson')).toContainText(`Task ${index + 1} of 4`);
-    for (let shown = 0; shown < hints; shown++) {
-      await page.getByTestId('lesson-hint').click();
-      await expect(page.getByTestId('lesson-hint-text')).toBeVisible();
-    }
-    await page.getByTestId('lesson-show').click();
-    await page.getByTestId('lesson-next').click();
-  }
+test('a student finishes the core path through its main buttons, and its end leads to the course page', async ({ page }) => {
+  test.setTimeout(1_200_000);
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.getByTestId('lesson-option-0').click();
-  await page.getByTestId('lesson-next').click();
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openLessonAt(page, '?lesson=first-pod&lang=en');
+  await setSpeed(page, 'beats 256');
+
+  const card = { lesson: 'first-pod', revision: 2, task: 1, prediction: 0, streak: 0, reviews: 0, dueAt: 1 };
+  for (const lesson of CORE_PATH.map(readLesson)) {
+    const isLast = lesson.id === CORE_PATH.at(-1);
+    if (isLast) await page.evaluate((cards) => localStorage.setItem('wheelhouse.lessons.review', cards), JSON.stringify([card]));
+
+    const student = new Student(page, lesson);
+    for (const [at, task] of lesson.tasks.entries()) await test.step(`${lesson.id}, task ${at + 1}`, () => student.finishTask(task));
+    if (!isLast) await page.getByTestId('lesson-following').click();
+  }
+
   await expect(page.getByTestId('lesson-debrief')).toContainText('the end of the core path');
   for (const testId of ['lesson-debrief', 'lesson-again']) await expect(page.getByTestId(testId)).toBeInViewport({ ratio: 1 });
 
   await expect(page.getByTestId('lesson-ability')).toContainText('You can now: Try an application against failures');
-  await expect(page.getByTestId('lesson-core-place')).toContainText(/lesson 19 of \d+, with 1 finished/);
+  await expect(page.getByTestId('lesson-core-place')).toContainText(/lesson 19 of \d+, with 19 finished/);
   await expect(page.getByTestId('lesson-due')).toContainText('Due for review: 1 from “A first pod”');
   await expectAccessible(page, '[data-testid=lesson]');
 
@@ -37,7 +37,7 @@ test('the end of the core path says so, and the course page leads with that path
   await expect(page.getByTestId('lesson-due')).toContainText('Your next review is due on');
 
   await page.getByTestId('lesson-choose').click();
-  await expect(page.getByTestId('course-next')).toContainText('A first pod');
+  await expect(page.getByTestId('course-progress')).toContainText('19 of 19');
   await expect(page.getByTestId('core-first-pod')).toBeInViewport();
   await expectAccessible(page, '[data-testid=course-core]');
   await page.getByTestId('core-yaml-and-objects').click();
@@ -68,4 +68,19 @@ test('the first lesson shows a button on hover or focus, a part once a step has 
   await page.getByTestId('node-view-pick').selectOption('node-2');
   await expect(page.getByTestId('sandbox-container')).toBeVisible();
   await expect(page.getByTestId('node-view')).not.toContainText(/veth|cgroup/);
+});
+
+test('a log that is read in the inspector solves the task, also in the hand-in', async ({ page }) => {
+  await openLessonAt(page, '?lesson=work-that-ends&lang=en');
+  await setSpeed(page, 'beats 256');
+  const lesson = readLesson('work-that-ends');
+  for (const task of lesson.tasks.slice(0, 1)) await new Student(page, lesson).finishTask(task);
+
+  await page.locator('[data-testid^=pod-letters]').first().click();
+  await page.getByRole('tab', { name: 'Logs' }).click();
+  await expect(page.getByTestId('lesson-learned')).toContainText('That is why they are kept');
+
+  const attempt = await handIn(page, 'Ada');
+  await page.getByTestId('mark-files').setInputFiles(attempt);
+  await expect(page.getByTestId('mark-solved')).toHaveText(`2 / ${lesson.tasks.length}`);
 });

@@ -87,7 +87,7 @@ test(
       await expect(page.getByTestId('narrator')).toContainText('kubectl is your tool');
       await expect(page.getByTestId('first-lesson')).toHaveCount(0);
     },
-    'the task is left of the view, above twelve lines of its file': async (page) => {
+    'the task is left of the view, above fifteen lines of its file': async (page) => {
       await page.setViewportSize({ width: 1366, height: 768 });
       await setSpeed(page, 'beats 256');
       await expect(page.getByTestId('file-tab')).toHaveCount(1);
@@ -98,7 +98,7 @@ test(
       );
       expect((task?.x ?? 0) + (task?.width ?? Infinity)).toBeLessThanOrEqual(view?.x ?? 0);
       expect(file?.y).toBeGreaterThan(task?.y ?? Infinity);
-      expect(file?.height).toBeGreaterThanOrEqual(12 * 20);
+      expect(file?.height).toBeGreaterThanOrEqual(15 * 20);
     },
     'a shell task gets 80 columns, and none of the user’s files': async (page) => {
       await openPage(page, '?lesson=secrets');

@@ -56,6 +56,7 @@ test('a lesson survives a wrong answer and a reload, can solve a task, and resto
   await expect(pods(page, 'Running')).toHaveCount(3);
   await page.getByTestId('lessons').click();
   await expect(page.getByTestId('lesson-first-deployment').getByRole('img')).toHaveAccessibleName('Finished');
+  await expect(page.getByTestId('course-next')).toBeVisible();
   await expect(page.getByTestId('course-progress')).toContainText('Core path: 1 of 19');
   await expect(page.getByTestId('core-first-deployment').getByRole('img')).toHaveAccessibleName('Finished');
   await expect(page.getByTestId('core-will-it-survive')).toHaveText(/^19/);

@@ -9,7 +9,7 @@ import { writeFile } from './world.ts';
 
 const LINES_MIN = 15;
 
-/** Measures the screen. It runs in the page. A button is prominent if it is the main one, or has that one's colour. */
+/** Measures the screen. It runs in the page. A button is prominent if it is the main one, or is filled like a primary one. */
 function measure() {
   const find = (selector: string): HTMLElement | null => document.querySelector(selector);
   const sample = document.body.appendChild(document.createElement('i'));

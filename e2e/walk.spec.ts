@@ -10,7 +10,6 @@ test.describe.configure({ mode: 'parallel', timeout: 600_000 });
 test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
 
 const WALKS = [
-  { id: 'first-deployment', language: 'en', uses: 'the editor, a question and a step back' },
   { id: 'a-silent-part', language: 'zh-CN', uses: 'the terminal and the Faults menu' },
   { id: 'weave', language: 'en', uses: 'command buttons and a typed answer' },
 ] as const;

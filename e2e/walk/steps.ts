@@ -49,11 +49,18 @@ export function commandButton(command: string): Step {
   };
 }
 
+/** Closes the inspector if it lies over the editor and the terminal. */
+async function uncoverTools(page: Page): Promise<void> {
+  const close = page.locator('[data-tool]').getByTestId('inspector-close');
+  if (await close.isVisible()) await close.click();
+}
+
 export function typeLine(line: string): Step {
   return {
     title: `Type ${line}`,
     async run(page) {
       if (await page.getByTestId('unfold-editor').isVisible()) await click(page.getByTestId('unfold-editor'));
+      await uncoverTools(page);
       const toggle = await visible(page.getByTestId('terminal-toggle'));
       if ((await toggle.getAttribute('aria-pressed')) !== 'true') await click(toggle);
       const prompt = await visible(page.getByTestId('terminal-input'));
@@ -64,7 +71,10 @@ export function typeLine(line: string): Step {
   };
 }
 
-const openFile = (page: Page, name: string): Promise<void> => click(exactly(page.getByTestId('file-tab'), name));
+async function openFile(page: Page, name: string): Promise<void> {
+  await uncoverTools(page);
+  await click(exactly(page.getByTestId('file-tab'), name));
+}
 
 export function editFile({ name, text }: FileText): Step {
   return {

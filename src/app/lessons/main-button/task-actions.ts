@@ -1,6 +1,6 @@
 // Derives the actions that a task needs from its solution and from the commands in its text.
 import { splitCommand } from '#app/state/command-line.ts';
-import type { UserInput } from '#protocol/index.ts';
+import type { FileText, UserInput } from '#protocol/index.ts';
 import { type Act, type Lesson, type Task, writtenFiles } from '../lesson.ts';
 import { OPENABLE, PROMPT, RUNNABLE, WAIT } from '../tools.ts';
 import { fileCommandOf } from './file-command.ts';
@@ -52,9 +52,17 @@ export function canOffer(command: string, task: Task): boolean {
   return kind === 'build' || kind === 'kustomize' || (kind !== undefined && quotesIn(task).some((quote) => isQuoteOf(quote, { command })));
 }
 
-/** Whether the student must edit a file before an action. */
-export const needsEdit = (act: Act, { files }: Pick<Lesson, 'files'>): boolean =>
-  writtenFiles(act, files).some((written) => !files.some(({ name, text }) => name === written.name && text === written.text));
+/** Returns the names of the files that an action sends with another text than the lesson's. */
+function changedFiles(act: Act, { files }: Pick<Lesson, 'files'>): readonly string[] {
+  const isOriginal = (written: FileText): boolean => files.some(({ name, text }) => name === written.name && text === written.text);
+  return writtenFiles(act, files).flatMap((written) => (isOriginal(written) ? [] : written.name));
+}
+
+/** Returns the files that the student must edit before an action. A command also carries the edits of earlier tasks, so the text decides. */
+export function filesToEdit({ kind, act }: TaskAction, { ask }: Task, lesson: Pick<Lesson, 'files'>): readonly string[] {
+  if (act && 'apply' in act) return act.text !== undefined || act.changes ? [act.apply] : [];
+  return act && kind === 'run' ? changedFiles(act, lesson).filter((name) => ask.en.includes(name)) : [];
+}
 
 function actionOf(act: Act, task: Task, lesson: Pick<Lesson, 'files'>, quote: Quote | undefined): TaskAction {
   if ('apply' in act) return { kind: 'apply', file: act.apply, act };
@@ -62,7 +70,7 @@ function actionOf(act: Act, task: Task, lesson: Pick<Lesson, 'files'>, quote: Qu
   if ('input' in act) return { kind: 'input', input: act.input, act };
 
   // If the exercise is the file, its command is a button like Apply.
-  return { kind: needsEdit(act, lesson) && canOffer(act.command, task) ? 'run' : 'type', command: act.command, act };
+  return { kind: changedFiles(act, lesson).length > 0 && canOffer(act.command, task) ? 'run' : 'type', command: act.command, act };
 }
 
 /** Estimates where the text asks for an action that it does not quote. Faults come before its commands, and repairs after them. */

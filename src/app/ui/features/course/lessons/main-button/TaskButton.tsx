@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { hasCondition } from '#app/lessons/goals/goal.ts';
 import { type Lesson, type Task, writtenFiles } from '#app/lessons/lesson.ts';
 import { actionToRepeat, nextAction } from '#app/lessons/main-button/next-action.ts';
-import { type TaskAction, needsEdit, taskActions } from '#app/lessons/main-button/task-actions.ts';
+import { type TaskAction, filesToEdit, taskActions } from '#app/lessons/main-button/task-actions.ts';
 import { useIsHidden, useLesson } from '#app/lessons/state.ts';
 import type { Tool } from '#app/lessons/tools.ts';
 import { type WorldState, useWorld, world } from '#app/state/store.ts';
@@ -27,9 +27,8 @@ interface TaskButtonProps {
   readonly answer?: ButtonAction & { readonly isDue: boolean };
 }
 
-function useShownTool(): Tool | undefined {
+function useShownTool(hasEditor: boolean): Tool | undefined {
   const isTabbed = useTabbed();
-  const hasEditor = !useIsHidden('editor');
   return useLayout((state) => {
     if (isTabbed) return state.tab === 'view' ? undefined : state.tab;
     if (areToolsCovered(state)) return undefined;
@@ -60,21 +59,24 @@ function playbackOf({ playing, pace, held, stopped, frame, model }: WorldState):
 function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction | 'editor' {
   const { t } = useTranslation('lessons');
   const actions = useMemo(() => taskActions(task, lesson), [task, lesson]);
-  const work = useTaskWork(lesson);
+  const work = useTaskWork(lesson, task);
   const edited = useEditedAction(actions, lesson);
   const playback = useWorld(playbackOf);
   const needsTime = useLesson(({ feedback }) => feedback?.state === 'waiting');
   const undoCount = useLesson(({ feedback: { because } = {} }) => (because && 'undoCount' in because ? because.undoCount : 0));
-  const tool = useShownTool();
+  const hasEditor = !useIsHidden('editor');
+  const tool = useShownTool(hasEditor);
   const openName = useFiles((state) => activeFile(state)?.name);
   const { submitLine, fileAction } = useTaskBar();
   const areTrialsShown = useViews(({ main, appPicture }) => main === 'apps' && appPicture === 'trials');
 
   const buttonFor = (action: TaskAction): ButtonAction | 'editor' => {
-    if (tool === 'editor' && action.kind === 'run' && action.command === fileAction?.hint) return 'editor';
-    if (action.kind !== 'apply') return actionButton(action, t);
-    if (tool === 'editor' && action.file === openName) return 'editor';
-    return action !== edited && action.act && needsEdit(action.act, lesson) ? openFileButton(action.file, t) : actionButton(action, t);
+    const shownName = tool === 'editor' ? openName : undefined;
+    const toEdit = hasEditor ? filesToEdit(action, task, lesson) : [];
+    if (toEdit[0] !== undefined && !toEdit.includes(shownName ?? '')) return openFileButton(toEdit[0], t);
+
+    const isOfOpenFile = action.kind === 'apply' ? action.file === openName : action.kind === 'run' && action.command === fileAction?.hint;
+    return tool === 'editor' && isOfOpenFile ? 'editor' : actionButton(action, t);
   };
   const play = { label: t('main.play'), testId: 'lesson-play', run: () => world.play() };
   const pause = { label: t('main.pause'), testId: 'lesson-play', run: () => world.pause() };

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import type { Lesson } from '#app/lessons/lesson.ts';
+import type { Lesson, Task } from '#app/lessons/lesson.ts';
 import type { TaskWork } from '#app/lessons/main-button/next-action.ts';
 import { currentContext } from '#app/lessons/progress.ts';
 import { useLesson } from '#app/lessons/state.ts';
@@ -9,10 +9,11 @@ import { useLog } from '#app/ui/actions/terminal/log.ts';
 import { isSameCommand } from '#app/lessons/main-button/task-actions.ts';
 
 /** Collects what the student has done in the open task. The session lacks pipes and some read-only commands, so the terminal adds them. */
-export function useTaskWork(lesson: Lesson): TaskWork {
+export function useTaskWork(lesson: Lesson, task: Task): TaskWork {
   const inputs = useWorld(({ model }) => model.inputs);
   const outputs = useWorld(({ model }) => model.outputs);
-  const steps = useLesson((state) => state.steps);
+  // Without steps of its own, a task ticks the parts of its goal, which are not actions.
+  const steps = useLesson((state) => (task.kind === 'deed' && task.steps ? state.steps : undefined));
   const entries = useLog((state) => state.entries);
   const [lastEarlierEntry] = useState(() => Math.max(0, ...entries.map(({ id }) => id)));
 
@@ -31,6 +32,6 @@ export function useTaskWork(lesson: Lesson): TaskWork {
       .filter(({ id, undone, typed }) => id > lastEarlierEntry && !undone && !known.some((text) => isSameCommand(text, typed)))
       .map(({ typed, said }) => ({ text: typed, hasFailed: said.some(({ exitCode }) => exitCode) }));
 
-    return { lines: [...recorded, ...others], inputs: own.map(([, { input }]) => input), steps };
+    return { lines: [...recorded, ...others], inputs: own.map(([, { input }]) => input), steps: steps ?? [] };
   }, [lesson, inputs, outputs, steps, entries, lastEarlierEntry]);
 }
