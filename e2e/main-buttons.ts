@@ -89,7 +89,8 @@ export class Student {
 
   private async write({ text }: FileText): Promise<void> {
     await this.expectMain('lesson-open-file', 'apply', 'build-image');
-    if (await this.main('lesson-open-file').isVisible()) await this.press('lesson-open-file');
+    // Check and click in one task, because a lesson that is starting opens its file by itself.
+    await this.main('lesson-open-file').evaluateAll((buttons: HTMLElement[]) => buttons[0]?.click());
     await writeFile(this.page, text);
     await this.expectRoom();
   }
