@@ -34,7 +34,7 @@ test('a lesson survives a wrong answer and a reload, can solve a task, and resto
   await expect(lesson).toContainText('Task 3 of 4');
 
   await page.getByTestId('lesson-task-1').click();
-  await expect(page.getByTestId('note-did')).toContainText('kubectl apply -f web.yaml');
+  await expect(page.getByTestId('note-did')).toContainText('kubectl apply -f servers.yaml');
   await expectAccessible(page, '[data-testid=lesson]');
   await page.getByTestId('lesson-task-2').click();
   await expect(page.getByTestId('note-answered')).toContainText(/\(wrong\).*\(right\)/);

@@ -133,9 +133,16 @@ export function LessonScene(): null {
 /** Holds the index of the earlier task that is being read. The open task returns when the student acts, or when it has news. */
 function useReading(): readonly [number | undefined, (task: number | undefined) => void] {
   const { lesson, at, solved, prediction, hints } = useLesson();
-  const inputCount = useWorld(({ model }) => model.inputs.length);
   const [reading, setReading] = useState<number>();
-  useEffect(() => () => setReading(undefined), [lesson, at, solved, prediction, hints, inputCount]);
+  useEffect(() => () => setReading(undefined), [lesson, at, solved, prediction?.index, hints]);
+  useEffect(
+    () =>
+      useWorld.subscribe(({ model }, before) => {
+        // The inputs that arrive with a replay are no action of the student.
+        if (before.status === 'ready' && model.inputs.length !== before.model.inputs.length) setReading(undefined);
+      }),
+    [],
+  );
   return [reading, setReading];
 }
 
