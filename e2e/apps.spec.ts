@@ -146,8 +146,8 @@ test('a visit and visitors go through the tiers, and the link that fails is mark
   await expect(map.getByTestId('object-Deployment-app-2').locator('[data-testid^="object-Pod-"]')).toHaveCount(0, SLOW);
   await page.getByTestId('browser-reload').click();
   await expect(calls.first()).toContainText('No ready pod', SLOW);
-  await expect(page.getByTestId('narrator')).toContainText('The visit reached app-0, but app-2 has no ready pod', SLOW);
-  await expect(page.getByTestId('browser-notes')).not.toContainText('The visit reached');
+  const places = page.getByTestId('narrator').or(page.getByTestId('browser-diagnosis'));
+  await expect(places.filter({ hasText: 'The visit reached app-0, but app-2 has no ready pod' })).toHaveCount(1, SLOW);
   await expect(map.getByTestId('link-failure')).toHaveText('no ready pod', SLOW);
   await expectAccessible(page, '[data-testid=browser]');
   await expectAccessible(page, '[data-testid=apps]');

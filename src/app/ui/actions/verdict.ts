@@ -5,6 +5,7 @@ import type { RefusedObject } from '#app/advice/refusal.ts';
 import { type LessonState, useLesson } from '#app/lessons/state.ts';
 import { embedPanelsOf, isEmbedded } from '#app/state/embed.ts';
 import { useTabbed } from '../kit/screen.ts';
+import { useAnswers } from './files/answers.ts';
 import { useActivity, useLayout } from './layout.ts';
 
 interface Verdict {
@@ -47,4 +48,10 @@ export function useScreen(): Screen {
 export function usePlaceOfFinding(id = ''): Place {
   const task = useLesson(taskOnScreen);
   return useVerdict(({ findings }) => findings.get(id)?.place) ?? placeOf('finding', {}, { task, visible: [] });
+}
+
+/** `terminal` says that the command was typed, and has advice. */
+export function usePlaceOfRefusal(stderr: string, terminal: boolean): Place {
+  const editor = useAnswers(({ answer }) => answer?.lines.some(({ problem, text }) => problem && stderr.includes(text)) === true);
+  return placeOf('refusal', { editor, terminal, caption: true }, useScreen());
 }

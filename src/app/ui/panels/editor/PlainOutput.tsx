@@ -6,8 +6,8 @@ import styles from './AnswerStrip.module.css';
 export function PlainOutput({ answer: { lines, dryRun } }: { readonly answer: ShownAnswer }): React.ReactNode {
   const isRefused = lines.some(({ problem }) => problem);
   const isOpen = (useLesson(isInTest) && isRefused) || dryRun;
-  // The task's card quotes a refusal. Under any other verdict the file needs the room, and the terminal has the output.
-  const givesWay = useLesson((state) => state.feedback !== undefined && !state.solved && !isHidden(state, 'terminal'));
+  // The task's card quotes a refusal. Under any other miss the file needs the room, and the terminal has the output.
+  const givesWay = useLesson((state) => state.feedback?.state === 'missed' && !state.solved && !isHidden(state, 'terminal'));
   if (!isOpen && (isRefused || givesWay)) return undefined;
 
   return (

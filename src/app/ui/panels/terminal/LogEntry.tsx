@@ -7,6 +7,7 @@ import { Button } from '../../kit/Button.tsx';
 import { cx } from '../../kit/classNames.ts';
 import type { CommandAdvice } from '#app/advice/commands/command-text.ts';
 import { type Entry, isFullScreen, isReading, useOfferedLine } from '../../actions/terminal/log.ts';
+import { usePlaceOfRefusal } from '../../actions/verdict.ts';
 import { openInBrowser } from '../../actions/browser.ts';
 import { addressesIn } from '#app/terminal/addresses.ts';
 import { namesIn } from '#app/terminal/names.ts';
@@ -134,8 +135,10 @@ function Running({ entry }: { readonly entry: Entry }): React.JSX.Element | null
   );
 }
 
-function Advice({ advice: { sentence, fixed } }: { readonly advice: CommandAdvice }): React.JSX.Element {
+function Advice({ advice: { sentence, fixed }, said }: Pick<Entry, 'said'> & { readonly advice: CommandAdvice }): React.ReactNode {
   const { t } = useTranslation('terminal');
+  if (usePlaceOfRefusal(said.map(({ stderr }) => stderr).join(''), true) === 'editor') return undefined;
+
   return (
     <p className={cx(styles['note'], styles['advice'])} data-testid="terminal-advice">
       <span>
@@ -169,7 +172,7 @@ export const LogEntry = memo(function LogEntry({ entry }: { readonly entry: Entr
       {said.map((each, index) => (
         <Output key={index} said={each} />
       ))}
-      {entry.advice && <Advice advice={entry.advice} />}
+      {entry.advice && <Advice advice={entry.advice} said={said} />}
       {state === 'running' && <Running entry={entry} />}
     </div>
   );

@@ -1,13 +1,11 @@
-import { placeOf } from '#app/advice/places.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { countResults } from '#app/project/answer.ts';
 import { narrateFinding, narrateRefusal } from '#app/scenes/findings/narration.ts';
 import { useWorld } from '#app/state/store.ts';
 import type { Caption, StoryFrame } from '#protocol/index.ts';
-import { useAnswers } from '../../actions/files/answers.ts';
 import { useFindings } from '../../actions/findings.ts';
 import { useLog } from '../../actions/terminal/log.ts';
-import { usePlaceOfFinding, useScreen, useVerdict } from '../../actions/verdict.ts';
+import { usePlaceOfFinding, usePlaceOfRefusal, useVerdict } from '../../actions/verdict.ts';
 
 const REFUSALS: ReadonlySet<Caption['code']> = new Set(['failed', 'failedKind', 'failedRefused', 'failedPartly']);
 
@@ -15,9 +13,8 @@ function useRefusalNarration({ caption, result, findingId, inputIndex }: StoryFr
   const hasFailed = result === 'problem' && findingId === undefined;
   const output = useWorld(({ model }) => (hasFailed ? model.outputs.find((each) => each.inputIndex === inputIndex) : undefined));
   const { stdout = '', stderr = '', problems = [] } = output ?? {};
-  const editor = useAnswers(({ answer }) => answer?.lines.some(({ problem, text }) => problem && stderr.includes(text)) === true);
   const terminal = useLog(({ entries }) => entries.some(({ advice, said }) => advice && said.some((each) => each.stderr === stderr)));
-  const place = placeOf('refusal', { editor, terminal, caption: true }, useScreen());
+  const place = usePlaceOfRefusal(stderr, terminal);
 
   // Only the story knows why some programs fail, such as kubeadm.
   const isKnown = useVerdict(({ knownErrors }) => knownErrors.includes(stderr)) || REFUSALS.has(caption.code) || terminal;
