@@ -26,7 +26,7 @@ interface RowProps extends Omit<ClassRow, 'key'> {
   readonly lessons: number;
 }
 
-/** Rows are made again after each attempt, but only one of them changes. */
+/** Rows are made again after each file, but only one of them changes. */
 const isSameRow = ({ works: a, ...before }: RowProps, { works: b, ...after }: RowProps): boolean => shallow(a, b) && shallow(before, after);
 
 const Row = memo(function Row({ name, number, files, works, total, outOf, remark, lessons }: RowProps): React.JSX.Element {

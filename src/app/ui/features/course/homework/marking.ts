@@ -51,6 +51,8 @@ export const useMarking = create<MarkingState>()(() => ({ book: emptyBook(), boo
 export const storage = new BookStorage(() => useMarking.setState({ isUnsaved: true }));
 
 let marker: BookMarker | undefined;
+/** The open table with marks that are saved, but not shown until the rest of their file has been marked. */
+let unshown: MarkBook | undefined;
 let changes: Promise<void> = Promise.resolve();
 
 /** Runs the changes to the tables one after another, so that files which are dropped while others are being read are not lost. */
@@ -59,9 +61,15 @@ function enqueue(change: () => Promise<void>): Promise<void> {
   return changes;
 }
 
+function showNewMarks(): void {
+  if (unshown) useMarking.setState({ book: unshown });
+  unshown = undefined;
+}
+
 export function stopMarking(): void {
   marker?.stop();
   marker = undefined;
+  showNewMarks();
   useMarking.setState({ isRunning: false });
 }
 
@@ -76,7 +84,11 @@ export function continueMarking(): void {
   own
     .run(async (marked, entry) => {
       await storage.save(marked, [entry]);
-      if (marker === own) useMarking.setState({ book: marked });
+      if (marker !== own) return;
+
+      // Drawing the table of a class takes longer than a frame, so it is drawn once for each file.
+      unshown = marked;
+      if (!entry.works.some((work) => isPending(marked, work))) showNewMarks();
     })
     .catch(reportFailure)
     .finally(() => marker === own && stopMarking());
