@@ -1,5 +1,5 @@
 // The picture of all objects, as rows or as a map, with the charts below it.
-import { use, useEffect, useMemo, useRef, useState } from 'react';
+import { memo, use, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppsAnswer, Call } from '#protocol/index.ts';
 import { useShownStop } from '#app/state/demo-stop.ts';
@@ -125,7 +125,8 @@ function useChartRoom(map: AppMap, room: Room): { readonly hidesCharts: boolean;
   return { hidesCharts, noteOverflow };
 }
 
-function MapOrRow({ graph, room, calls }: PictureProps & { readonly calls: readonly Call[] }): React.JSX.Element {
+/** New traffic renders `Picture`, but in the map it changes only the parts that read it. */
+const MapOrRow = memo(function MapOrRow({ graph, room, calls }: PictureProps & { readonly calls: readonly Call[] }): React.JSX.Element {
   const findings = useShownFindings();
   const floor = useScaleFloor();
   const map = useMemo(() => mapOf(graph, calls, findings), [graph, calls, findings]);
@@ -148,13 +149,14 @@ function MapOrRow({ graph, room, calls }: PictureProps & { readonly calls: reado
       {!hidesCharts && <Charts graph={graph} height={chartHeightIn(room) * floor} hasRoom={false} isNarrow={room.width < NARROW_BELOW} />}
     </>
   );
-}
+});
 
-function Picture({ graph, room, calls }: PictureProps & { readonly calls: readonly Call[] }): React.JSX.Element {
+/** The queries render `Objects` at every move of the playhead, which can be every frame. Their answers change far less often. */
+const Picture = memo(function Picture({ graph, room, calls }: PictureProps & { readonly calls: readonly Call[] }): React.JSX.Element {
   const rows = useScene(graph, room);
   if (rows.scene.isCrowded || hasTiers(calls)) return <MapOrRow graph={graph} room={room} calls={calls} />;
   return <Rows graph={graph} room={room} {...rows} />;
-}
+});
 
 export function Objects(): React.ReactNode {
   const { graph: stored, traffic } = useGraphWithTraffic();
@@ -164,7 +166,7 @@ export function Objects(): React.ReactNode {
   const { width, height } = useSize(place);
   const floor = useScaleFloor();
 
-  const room = { width: width / floor, height: height / floor };
+  const room = useMemo(() => ({ width: width / floor, height: height / floor }), [width, height, floor]);
   const isEmpty = graph?.objects.length === 0 && graph.namespaces.length === 0;
   return (
     <div className={styles['picture']}>

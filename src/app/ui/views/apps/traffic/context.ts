@@ -6,6 +6,7 @@ import { useViews } from '#app/state/views.ts';
 import { withoutCauses } from '#app/scenes/findings/graph.ts';
 import { unlinkedLegs, withCalls } from '#app/scenes/traffic/dots.ts';
 import { useAnswer } from '#app/ui/actions/useAnswer.ts';
+import { useStableValue } from '#app/ui/kit/useStableValue.ts';
 import { useCallSources } from '../call-sources/state.ts';
 
 export const TrafficContext = createContext<TrafficAnswer | undefined>(undefined);
@@ -17,7 +18,8 @@ export function usePodTraffic(key: string): PodTraffic | undefined {
 /** Queries the objects and the traffic. The graph also gets a link for each call that a pod has made. */
 export function useGraphWithTraffic(): { readonly graph: AppsAnswer | undefined; readonly traffic: TrafficAnswer | undefined } {
   const showSystem = useViews((state) => state.showSystem);
-  const answer = useAnswer({ type: 'apps', showSystem }, true);
+  // Under visitors the playhead moves all the time, while the objects stay the same.
+  const answer = useStableValue(useAnswer({ type: 'apps', showSystem }, true));
   const hidesCauses = useLesson((state) => state.hidesCauses);
   const objects = useMemo(() => answer && (hidesCauses ? withoutCauses(answer) : answer), [answer, hidesCauses]);
   const traffic = useAnswer({ type: 'traffic' });
@@ -29,7 +31,7 @@ export function useGraphWithTraffic(): { readonly graph: AppsAnswer | undefined;
 
 /** Queries the calls between workloads. While the student has to find a fault, nothing says that a call fails or where it was meant to go. */
 export function useCalls(): readonly Call[] {
-  const answer = useAnswer({ type: 'calls' });
+  const answer = useStableValue(useAnswer({ type: 'calls' }));
   const hidesCauses = useLesson((state) => state.hidesCauses);
   const calls = useMemo(() => answer?.calls.filter(({ isBroken }) => !(hidesCauses && isBroken)) ?? [], [answer, hidesCauses]);
   // A card that said "no calls" would give away that one is hidden.
