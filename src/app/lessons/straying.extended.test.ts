@@ -1,9 +1,6 @@
 import { expect, test } from 'vitest';
 import { strayThrough } from '#testing/straying.ts';
-import { reuseBoots } from '#testing/reuse-boots.ts';
 import { LESSONS } from './content/index.ts';
-
-reuseBoots();
 
 const [first = 1, last = first] = (process.env['STRAY_SEEDS'] ?? '1').split('-').map(Number);
 const SEEDS = Array.from({ length: last - first + 1 }, (_, index) => first + index);

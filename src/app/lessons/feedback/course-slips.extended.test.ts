@@ -8,11 +8,8 @@ import { type Act, type Lesson, filesBefore, inputOf } from '../lesson.ts';
 import { TaskPlayback } from '../playback-rules.ts';
 import { asTyped, playLesson, playUntilStop } from '../run/play.ts';
 import { setUp } from '../run/solve.ts';
-import { reuseBoots } from '#testing/reuse-boots.ts';
 import { verdictText } from '#testing/verdict-text.ts';
 import { findOwnChanges } from './own-changes.ts';
-
-reuseBoots();
 
 /** Solves the tasks before one, which counts from 1. `act` plays an action, and returns the feedback or `solved`. */
 async function openTask(id: string, number: number) {

@@ -8,13 +8,10 @@ import { type Act, inputOf } from '../lesson.ts';
 import { asTyped } from '../run/play.ts';
 import { canBeFinished } from '../run/restart.ts';
 import { setUp } from '../run/solve.ts';
-import { reuseBoots } from '#testing/reuse-boots.ts';
 import { hasOtherActions } from './actions.ts';
 import { fieldInWords } from './field-words.ts';
 import { findOwnChanges } from './own-changes.ts';
 import { plainObservation, replaceGeneratedSuffixes } from './plain.ts';
-
-reuseBoots();
 
 const CREATE = 'kubectl create deployment web --image=nginx:1.27';
 const ready = (count: number): object => ({ objects: { kind: 'deploy', name: 'web', where: { 'status.readyReplicas': count } } });

@@ -54,8 +54,11 @@ async function needsOnlyTime({ task, cluster, context }: OpenTask, { kept, steps
 }
 
 /** Whether an input is a command that the goal or a step asks for, with the result that it asks for. That may be an error. */
-const meetsCondition = (observed: ObservedInput, { task }: OpenTask): boolean =>
-  conditionsOf([task.goal, ...stepGoalsOf(task)]).some((condition) => condition.ran && holdsFor(condition, [observed]));
+const meetsCondition = (observed: Attempt, { task }: OpenTask): boolean =>
+  conditionsOf([task.goal, ...stepGoalsOf(task)]).some((condition) => {
+    const isResultAskedFor = !hasFailed(observed) || observed.aim?.isExact === true || (condition.ran?.output ?? condition.ran?.exitCode) !== undefined;
+    return condition.ran && isResultAskedFor && holdsFor(condition, [observed]);
+  });
 
 /** Whether an input only takes back an earlier one, or deletes what it has created, as a correction begins. */
 function isCleanUp(attempt: Attempt, index: number, attempts: readonly Attempt[]): boolean {

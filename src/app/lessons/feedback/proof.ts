@@ -27,7 +27,7 @@ function isTypo({ typed, meant }: Difference, { lesson }: OpenTask): boolean {
 
 /** Whether naming the right words gives nothing away, because the task or its file has them already. */
 function isStated({ typed, meant, place }: Difference, { lesson, at, task }: OpenTask): boolean {
-  const words = tokensOf(meant).filter((word) => !mentions(typed, word));
+  const words = tokensOf(meant).filter((word) => /\w/.test(word) && !mentions(typed, word));
   const original = filesBefore(lesson, at).find(({ name }) => name === place?.file)?.text ?? '';
   const isRestored = meant !== '' && original.split('\n')[(place?.line ?? 0) - 1]?.includes(meant) === true;
   return isRestored || words.every((word) => mentions(`${task.ask.en} ${task.wanted?.en}`, word));

@@ -83,7 +83,7 @@ export function nowText({ unmet, because, stderr }: Feedback, hidesCauses: boole
   const { code, params = {} } = plain;
   if (params['path'] === 'metadata.name') return t('now.noObjects', { replace: params });
   if (params['path'] !== undefined) return fieldState(plain);
-  if (code === 'objects') return t(params['number'] === 0 ? 'now.noObjects' : 'now.objects', { replace: params });
+  if (code === 'objects' || (code === 'stillThere' && params['number'] !== 1)) return t(params['number'] === 0 ? 'now.noObjects' : 'now.objects', { replace: params });
   return code === 'otherCommand' ? t('now.notRun') : String(i18next.t(`finding.${code}`, { ns: 'lessons', replace: params }));
 }
 

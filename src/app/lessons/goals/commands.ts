@@ -9,7 +9,7 @@ export const output = defineGoal<SpecOf<'output'>>({
   isSlow: true,
   finding({ of: line }, { answers }) {
     const { stdout = '', stderr = '', exitCode } = outputIn(answers) ?? {};
-    const text = excerpt(exitCode === 0 ? stdout : stderr.replace(/command terminated with.*/, '').trim() || stdout);
+    const text = excerpt(exitCode === 0 ? stdout : stderr.replace(/command terminated with.*|^Docker host:.*/gm, '').trim() || stdout);
     return { code: exitCode === 0 ? (text === '' ? 'silent' : 'prints') : 'fails', params: { command: line, text } };
   },
   holds({ exitCode, ...match }, { answers, matcher }) {
