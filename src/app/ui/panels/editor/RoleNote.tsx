@@ -4,6 +4,7 @@ import { offerFor } from '#app/project/offers.ts';
 import { isToolRole, roleOf } from '#app/project/roles.ts';
 import { useEdits } from '../../actions/files/edits.ts';
 import { type EditorFile, useFiles } from '../../actions/files/files.ts';
+import { useTaskBar } from '../../actions/task-bar.ts';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import styles from './EditorPanel.module.css';
 
@@ -16,6 +17,9 @@ export function RoleNote({ file }: { readonly file: EditorFile }): React.ReactNo
   const isEdit = useEdits((edits) => file.id in edits);
   const hidesCauses = useLesson((state) => state.hidesCauses);
   const hidesFaults = useIsHidden('faults');
+  // The lesson explains its own files, and its command may be another than the note's.
+  const hasLessonCommand = useTaskBar(({ fileAction }) => fileAction !== undefined);
+  if (hasLessonCommand) return undefined;
 
   const role = roleOf(file, files);
   const offer = isEdit || hidesCauses || hidesFaults ? undefined : offerFor(file, role);

@@ -62,6 +62,7 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
   const work = useTaskWork(lesson, task);
   const edited = useEditedAction(actions, lesson);
   const playback = useWorld(playbackOf);
+  const hasMissed = useLesson(({ feedback }) => feedback?.state === 'missed');
   const needsTime = useLesson(({ feedback }) => feedback?.state === 'waiting');
   const undoCount = useLesson(({ feedback: { because } = {} }) => (because && 'undoCount' in because ? because.undoCount : 0));
   const hasEditor = !useIsHidden('editor');
@@ -91,7 +92,7 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
 
   // The next action need not wait for a command that only reads.
   if (task.kind === 'deed' && (!next || work.inputs.some((input) => !isQuiet(input)))) {
-    if (playback === 'playing') return pause;
+    if (playback === 'playing' && !hasMissed) return pause;
     if (playback === 'paused' || needsTime) return play;
   }
 
