@@ -61,7 +61,7 @@ export default {
   release: {
     name: 'Release',
     empty: 'Helm releases appear here',
-    hint: 'Run helm create web, then helm install shop ./web, to see which value became which field.',
+    hint: 'Install a chart with helm install, to see which value became which field. helm create makes one to start from.',
   },
   schedules: {
     name: 'CronJobs',

@@ -136,7 +136,7 @@ export default {
     noCommand: 'You have run no command in this task.',
     noAnswer: 'You have not entered an answer.',
     otherAnswer: 'The answer that you entered does not fit the cluster as it is now.',
-    noFault: 'You have not done this in the Faults menu during this task.',
+    noFault: 'This is done with a button of the page, which you have not used yet. A command does not count.',
     noRequest: 'You have sent no request from the API explorer in this task.',
     noVisit: 'You have opened no page in the browser in this task.',
     otherVisit: 'The browser shows {{url}}.',

@@ -46,7 +46,7 @@ export default {
   release: {
     name: 'Release',
     empty: 'Helm 的 Release 会显示在这里',
-    hint: '先运行 helm create web，再运行 helm install shop ./web，就能看到哪个值变成了哪个字段。',
+    hint: '用 helm install 安装一个 Chart，就能看到哪个值变成了哪个字段。helm create 可以生成一个现成的。',
   },
   schedules: {
     name: 'CronJob',

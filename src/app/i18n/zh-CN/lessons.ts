@@ -130,7 +130,7 @@ export default {
     noCommand: '你在本任务中还没有运行命令。',
     noAnswer: '你还没有填写答案。',
     otherAnswer: '你填写的答案与集群现在的状态不符。',
-    noFault: '你在本任务中还没有在“故障”菜单里做这一步。',
+    noFault: '这一步要用页面上的按钮完成，你还没有用过它。输入命令不算。',
     noRequest: '你在本任务中还没有从 API 浏览器发出请求。',
     noVisit: '你在本任务中还没有用浏览器打开过页面。',
     otherVisit: '浏览器现在显示的是 {{url}}。',

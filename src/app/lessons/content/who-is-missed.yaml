@@ -192,7 +192,7 @@ tasks:
       - text:
           en: Request the page with `curl`
           zh-CN: 用 `curl` 请求页面
-        entries: [3]
+        entries: [1, 3]
     goal:
       - fault: { type: componentStop, component: kube-apiserver }
       - ran: { command: ^kubectl, exitCode: 1 }

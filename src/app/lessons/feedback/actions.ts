@@ -2,7 +2,6 @@
 import { type ObservedInput, type UserInput, isQuiet } from '#protocol/index.ts';
 import { commandLineOf, formatCommand, splitCommand } from '#app/state/command-line.ts';
 import { conditionsOf } from '../goals/goal.ts';
-import { excerpt } from '../goals/observation.ts';
 import { type Act, type ActionTask, type Lesson, type Task, filesAfter, filesBefore, inputOf } from '../lesson.ts';
 import { PROMPT } from '../tools.ts';
 
@@ -28,9 +27,8 @@ export function typedLine(input: UserInput): string {
   return input.type === 'kubectl' ? formatCommand(input) : wordsOf(input).join(' ');
 }
 
-/** Returns an input as a short line for a sentence. It is empty for a click, such as a fault. */
-export const lineOf = (input: UserInput): string =>
-  ['kubectl', 'kubectlType', 'request'].includes(input.type) ? excerpt(typedLine(input), 80) : '';
+/** Returns an input as a line for a sentence. It is empty for a click, such as a fault. */
+export const lineOf = (input: UserInput): string => (['kubectl', 'kubectlType', 'request'].includes(input.type) ? typedLine(input) : '');
 
 /** Returns the line that a command runs on a node or in a container: `ip addr` for `ssh node-1 ip addr`. */
 export function innerLine(input: UserInput): string | undefined {

@@ -145,3 +145,28 @@ test('the first command of a pipeline that the task quotes is on the way', async
   const { act } = await openTask('yaml-and-objects', 5);
   expect(await act('kubectl api-resources')).toMatchObject({ state: 'onTheWay' });
 });
+
+test('an earlier attempt that blocks the right one is told apart from it, and is forgotten once it is removed', async () => {
+  const { act } = await openTask('containers-and-vms', 1);
+
+  await act('ssh node-1 docker run -d --name web nginx:1.27');
+  expect(await act('ssh node-1 time docker run -d --name web nginx:1.27')).toMatchObject(because('Your earlier attempt'));
+  expect(await act('docker rm -f web')).toMatchObject({ because: undefined });
+});
+
+test('two wrong lines are not quoted as one', async () => {
+  const { act } = await openTask('work-that-ends', 1);
+  const changes = [
+    ['completions: 1', 'completions: 2'],
+    ['parallelism: 1', 'parallelism: 5'],
+  ] as const;
+
+  expect(await act({ apply: 'letters.yaml', changes })).not.toMatchObject(because('2 parallelism'));
+});
+
+test('a second mistake that keeps the student from correcting the first can be undone', async () => {
+  const { act } = await openTask('dashboard-and-metrics', 2);
+
+  await act('kubectl scale deployment worker --replicas=3');
+  expect(await act('kubectl delete deployment worker')).toMatchObject({ cause: { kind: 'obstacle', undoCount: 1 } });
+});

@@ -52,11 +52,10 @@ function changedWords(before: string, after: string): Pick<Difference, 'typed' |
     parts
       .slice(start, parts.length - end)
       .join('')
-      .trim()
-      .replaceAll(/\s+/g, ' '),
+      .trim(),
   );
   const line = own.slice(0, start).filter((part) => part === '\n').length + 1;
-  return typed === meant ? { typed: '', meant: '', line } : { typed, meant, line };
+  return typed.split(/\s+/).join() === meant.split(/\s+/).join() ? { typed: '', meant: '', line } : { typed, meant, line };
 }
 
 const linesOf = (text: string): readonly string[] => `${text.trimEnd()}\n`.split(/(?<=\n)/);

@@ -56,7 +56,8 @@ async function needsOnlyTime({ task, cluster, context }: OpenTask, { kept, steps
 /** Whether an input is a command that the goal or a step asks for, with the result that it asks for. That may be an error. */
 const meetsCondition = (observed: Attempt, { task }: OpenTask): boolean =>
   conditionsOf([task.goal, ...stepGoalsOf(task)]).some((condition) => {
-    const isResultAskedFor = !hasFailed(observed) || observed.aim?.isExact === true || (condition.ran?.output ?? condition.ran?.exitCode) !== undefined;
+    const isResultAskedFor =
+      !hasFailed(observed) || observed.aim?.isExact === true || (condition.ran?.output ?? condition.ran?.exitCode) !== undefined;
     return condition.ran && isResultAskedFor && holdsFor(condition, [observed]);
   });
 
@@ -141,8 +142,12 @@ async function explain(
   // The task may ask for a command that fails, and then for its repair.
   if (isProgress && !proven) return { ...(failed && (await feedbackOnError(failed, open))), state: 'onTheWay' };
 
-  const isExact = proven?.kind === 'difference' ? proven.meant !== undefined : proven?.kind === 'obstacle' || proven?.kind === 'tooEarly';
-  if (isExact) return missed(proven);
+  const isExact =
+    proven?.kind === 'difference'
+      ? proven.meant !== undefined && !proven.typed.includes('\n')
+      : proven?.kind === 'obstacle' || proven?.kind === 'tooEarly';
+  // The advice on an object that was not found can only guess which word is wrong.
+  if (isExact || (proven && refusal?.code === 'noObject')) return missed(proven);
   if (refusal?.sentence !== undefined || refusal?.place) return missed(refused);
 
   const latest = attempts.findLast(isTry);
@@ -195,7 +200,7 @@ export async function feedbackOn(open: OpenTask, observed: readonly ObservedInpu
 
   const paired = pairWithSolution(inputs, solutionInputs(lesson, at));
   const cleanUp = paired.findLastIndex(isCleanUp);
-  const attempts = paired.filter(({ aim }, index) => index > cleanUp || aim?.isExact);
+  const attempts = paired.filter((each, index) => index > cleanUp || (each.aim?.isExact && !hasFailed(each)));
   const checks = await checkParts(open);
 
   const feedback = await judge({ open, inputs, attempts, checks }, observer);

@@ -28,14 +28,17 @@ function mismatchesOf(own: unknown, right: unknown, path: Path, parent: Node): r
     const longer = own.items.length > right.items.length ? own : right;
     return longer.items.flatMap((_item, index) => mismatchesOf(own.items[index], right.items[index], [...path, index], own));
   }
-  if (!isMap(own) || !isMap(right)) return [{ path, own, right, near: isNode(own) ? own : parent }];
+  if (!isMap(own) || !isMap(right)) return [{ path, own, right, near: isNode(own) && isSeq(parent) ? own : parent }];
 
   const extra = own.items.filter(({ key }) => !right.has(key));
   const missing = right.items.filter(({ key }) => !own.has(key));
   const isRenamed = extra.length === 1 && missing.length === 1;
   return [
     ...(isRenamed ? [{ path, own: extra[0]?.key, right: missing[0]?.key, near: own }] : []),
-    ...[...right.items, ...extra].flatMap(({ key }) => mismatchesOf(own.get(key, true), right.get(key, true), [...path, String(key)], own)),
+    ...[...right.items, ...extra].flatMap(({ key }) => {
+      const ownKey = own.items.find((pair) => String(pair.key) === String(key))?.key;
+      return mismatchesOf(own.get(key, true), right.get(key, true), [...path, String(key)], isNode(ownKey) ? ownKey : own);
+    }),
   ];
 }
 
@@ -65,11 +68,11 @@ export function fieldCorrections(ownText: string, rightText: string): readonly F
       else changed.setIn(path, right);
 
       const isItem = typeof path.at(-1) === 'number';
-      const named = (node: unknown, text: string): string =>
-        `${isItem ? '-' : `${String(path.at(-1))}:`} ${isNode(node) ? sourceOf(text, node) : ''}`.trim();
+      const prefix = isItem ? '-' : `${String(path.at(-1))}:`;
+      const meant = isNode(right) ? `${prefix} ${sourceOf(rightText, right)}` : '';
       const line = ownText.slice(0, near.range?.[0]).split('\n').length;
-      const words = right === undefined ? { typed: named(own, ownText), meant: '' } : { typed: '', meant: named(right, rightText) };
-      return { text: documents.with(index, changed).map(String).join(''), isValue: false, words: { ...words, line } };
+      const typed = own === undefined ? '' : ownText.slice(near.range?.[0], isNode(own) ? own.range?.[1] : near.range?.[1]).trim();
+      return { text: documents.with(index, changed).map(String).join(''), isValue: false, words: { typed, meant, line } };
     });
   });
 }

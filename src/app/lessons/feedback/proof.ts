@@ -6,7 +6,7 @@ import { type ReplayedInput, type UserInput, isQuiet } from '#protocol/index.ts'
 import { type ReplayCheck, checkAfterReplay } from '../goals/check.ts';
 import { entriesOf, hasCondition } from '../goals/goal.ts';
 import { filesBefore } from '../lesson.ts';
-import { appliedBy, isChange, isSameAction, lineOf, mentions, solutionInputs, tokensOf, typedLine } from './actions.ts';
+import { appliedBy, hasFailed, isChange, isSameAction, lineOf, mentions, solutionInputs, tokensOf, typedLine } from './actions.ts';
 import { type Attempt, openActions } from './attempts.ts';
 import { type Difference, differencesOf } from './differences.ts';
 import type { OpenTask, ProvenCause } from './verdict.ts';
@@ -17,6 +17,8 @@ const DIFFERENCES_MAX = 5;
 /** No further candidate is tried after this many simulated messages. */
 const DELIVERIES_MAX = 12_000;
 
+const NUMBERS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
+
 /** Whether the student has nearly typed the right word, and not copied a fault of the lesson. Another number is another value. */
 function isTypo({ typed, meant }: Difference, { lesson }: OpenTask): boolean {
   const [wrong, ...others] = tokensOf(typed).filter((word) => !mentions(meant, word));
@@ -25,12 +27,18 @@ function isTypo({ typed, meant }: Difference, { lesson }: OpenTask): boolean {
   return wrong.replaceAll(/\d/g, '') !== right.replaceAll(/\d/g, '') && nearest(wrong, [right]) !== undefined;
 }
 
-/** Whether naming the right words gives nothing away, because the task or its file has them already. */
-function isStated({ typed, meant, place }: Difference, { lesson, at, task }: OpenTask): boolean {
-  const words = tokensOf(meant).filter((word) => /\w/.test(word) && !mentions(typed, word));
+/** Whether the student has changed a line that the lesson's file had right. */
+function isRestored({ meant, place }: Difference, { lesson, at }: OpenTask): boolean {
   const original = filesBefore(lesson, at).find(({ name }) => name === place?.file)?.text ?? '';
-  const isRestored = meant !== '' && original.split('\n')[(place?.line ?? 0) - 1]?.includes(meant) === true;
-  return isRestored || words.every((word) => mentions(`${task.ask.en} ${task.wanted?.en}`, word));
+  const words = original.split('\n')[(place?.line ?? 0) - 1]?.split(/[\s{}[\],]+/) ?? [];
+  return meant !== '' && words.includes(meant);
+}
+
+/** Whether the task's text has the right words already. */
+function isStated({ typed, meant }: Difference, { task }: OpenTask): boolean {
+  const stated = `${task.ask.en} ${task.wanted?.en}`;
+  const words = tokensOf(meant).filter((word) => /\w/.test(word) && !mentions(typed, word));
+  return words.every((word) => mentions(stated, word) || mentions(stated.toLowerCase(), NUMBERS[Number(word)] ?? ''));
 }
 
 function fixOf({ corrected, place, isReformatted }: Difference): Fix | undefined {
@@ -107,9 +115,15 @@ export class Prover {
     return isQuiet(input) ? 0 : this.attempts.filter((each) => each.index >= index && !isQuiet(each.input)).length;
   }
 
+  private obstacle(attempt: Attempt): ProvenCause {
+    const isRepeated = this.attempts.some(({ index, aim }) => index > attempt.index && aim && aim.step === attempt.aim?.step);
+    return { kind: 'obstacle', name: lineOf(attempt.input), undoCount: this.undoCountOf(attempt), isRepeated };
+  }
+
   private async describe(difference: Difference, attempt: Attempt, step: number): Promise<ProvenCause> {
     const { typed, meant, place, corrected } = difference;
-    const isNamed = isTypo(difference, this.open) || isStated(difference, this.open);
+    const lacksFlag = hasFailed(attempt) && typed === '' && /^-\S*$/.test(meant);
+    const isNamed = lacksFlag || [isTypo, isRestored, isStated].some((givesNothingAway) => givesNothingAway(difference, this.open));
     // Repeating the action may not be enough: a name is taken by now, or a field cannot be changed.
     const canRepeat = await this.meetsAfter([corrected, ...this.skipped, ...this.solution.slice(step + 1)]);
     const undoCount = canRepeat ? 0 : this.undoCountOf(attempt);
@@ -120,8 +134,8 @@ export class Prover {
   private async findDifference(attempt: Attempt, { input, step }: NonNullable<Attempt['aim']>): Promise<ProvenCause | undefined> {
     const { open } = this;
     const all = differencesOf(attempt.input, input);
-    const typos = all.filter((each) => isTypo(each, open));
-    const differences = open.hidesCauses ? typos : [...new Set([...typos, ...all])].slice(0, DIFFERENCES_MAX);
+    const slips = all.filter((each) => isTypo(each, open) || isRestored(each, open));
+    const differences = [...new Set([...slips, ...(open.hidesCauses ? [] : all)])].slice(0, DIFFERENCES_MAX);
     const whole = all.find(({ corrected }) => isSameAction(corrected, input))?.corrected ?? input;
     if (differences.length === 0 || !(await this.isDecisive(attempt, [whole]))) return undefined;
 
@@ -150,14 +164,30 @@ export class Prover {
       if (cause || this.isOnTheWay) return cause;
     }
 
-    const others = attempts.filter((each) => isChange(each) && !latest.includes(each) && !each.aim?.isExact);
-    for (const attempt of others.slice(-SUSPECTS_MAX).toReversed())
-      if (await this.isDecisive(attempt, []))
-        return { kind: 'obstacle', name: lineOf(attempt.input), undoCount: this.undoCountOf(attempt) };
+    const others = attempts.filter((each) => !isQuiet(each.input) && !hasFailed(each) && !each.aim?.isExact);
+    for (const attempt of others
+      .filter((each) => !latest.includes(each))
+      .slice(-SUSPECTS_MAX)
+      .toReversed())
+      if (await this.isDecisive(attempt, [])) return this.obstacle(attempt);
+
+    // After two mistakes, no single correction meets the goal. The later one may still keep the student from correcting the first.
+    const [change, wrongStep] = [others.at(-1), latest.find(({ aim }) => !aim?.isExact)?.aim?.step];
+    if (change && wrongStep !== undefined && !this.isOnTheWay && this.hasBudget) {
+      const again = [...skipped, ...this.solution.slice(wrongStep)].map((input) => ({ input }));
+      this.waits = open.task.isPassing;
+      if (!(await this.meets(again)) && (await this.meets(again, change.index))) return this.obstacle(change);
+    }
 
     // Another change may be the student's own way of doing the action.
     const last = latest.at(-1);
-    if (!last || skipped.length === 0 || others.length > 0 || open.hidesCauses || !(await this.isDecisive(last, [...skipped, last.input])))
+    if (
+      !last ||
+      skipped.length === 0 ||
+      others.some((each) => !each.aim && isChange(each)) ||
+      open.hidesCauses ||
+      !(await this.isDecisive(last, [...skipped, last.input]))
+    )
       return undefined;
 
     const undoCount = (await this.meetsAfter([...skipped, last.input, ...this.ahead])) ? 0 : this.undoCountOf(last);

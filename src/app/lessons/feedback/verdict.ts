@@ -37,11 +37,10 @@ export type ProvenCause = { readonly undoCount: number } & (
       readonly command: string;
       readonly fix: Fix | undefined;
     }
+  /** `isRepeated`: the student has tried the same action again since, so its command would not tell the two apart. */
+  | { readonly kind: 'obstacle'; readonly name: string; readonly isRepeated: boolean }
   /** `name` is that of the file, or else the command. */
-  | {
-      readonly kind: 'unchangedFile' | 'inFile' | 'otherAction' | 'obstacle' | 'tooEarly' | 'outsideContainer' | 'outsideNode';
-      readonly name: string;
-    }
+  | { readonly kind: 'unchangedFile' | 'inFile' | 'otherAction' | 'tooEarly' | 'outsideContainer' | 'outsideNode'; readonly name: string }
 );
 
 export type Cause =

@@ -60,6 +60,7 @@ function rawState({ code, params = {} }: Observation): string {
 
   // A template ends with the name of the field that it prints, as `{.status.replicas}` does.
   const fields = code === 'prints' ? String(command).match(/(?<=\.)\w+(?=\})/g) : null;
+  if (fields?.includes('status')) return t('now.notYet');
   if (fields) return t('now.fields', { field: fields.join('/'), value: text });
 
   const isShown = code === 'commandPrinted' || !CHECKER_SYNTAX.test(String(command));
@@ -78,25 +79,31 @@ export function nowText({ unmet, because, stderr }: Feedback, hidesCauses: boole
 
   const plain = plainObservation(now);
   if (hidesCauses && CAUSES.has((plain ?? now).code)) return t('now.hidden');
+  // Helm records each release in a Secret.
+  if (/owner=helm|sh\.helm\./.test(String(now.params?.['what']))) return t('now.noRelease');
   if (!plain) return rawState(now);
 
   const { code, params = {} } = plain;
   if (params['path'] === 'metadata.name') return t('now.noObjects', { replace: params });
   if (params['path'] !== undefined) return fieldState(plain);
-  if (code === 'objects' || (code === 'stillThere' && params['number'] !== 1)) return t(params['number'] === 0 ? 'now.noObjects' : 'now.objects', { replace: params });
+  if (code === 'objects' || (code === 'stillThere' && params['number'] !== 1))
+    return t(params['number'] === 0 ? 'now.noObjects' : 'now.objects', { replace: params });
   return code === 'otherCommand' ? t('now.notRun') : String(i18next.t(`finding.${code}`, { ns: 'lessons', replace: params }));
 }
 
 export function causeText(cause: ProvenCause): string {
   const actionText = (command: string): string =>
     command === '' ? t('where.click') : t('now.command', { command: excerpt(command, QUOTE_MAX) });
+  if (cause.kind === 'obstacle' && cause.isRepeated) return t('cause.earlierAttempt');
   if (cause.kind !== 'difference') return t(`cause.${cause.kind}`, { name: cause.name, action: actionText(cause.name) });
 
   const { typed, meant, place, command } = cause;
-  const where = place ? t('where.line', place) : t(command === '' ? 'where.click' : 'where.command');
+  const file = place?.file === '-' ? t('where.input') : place?.file;
+  const where = place ? t('where.line', { ...place, file }) : t(command === '' ? 'where.click' : 'where.command');
   const areStrings = [typed, meant ?? typed].every((text) => /^".+"$/.test(text));
   const quoted = (text: string): string => excerpt(areStrings ? text.slice(1, -1) : text, QUOTE_MAX);
-  const words = { where, file: place?.file ?? where, typed: quoted(typed), meant: quoted(meant ?? '') };
+  const words = { where, file: file ?? where, typed: quoted(typed), meant: quoted(meant ?? '') };
+  if (typed.includes('\n') && !typed.startsWith('#')) return t('cause.lines', words);
   if (meant === undefined) return withoutHanSpaces(t(typed === '' ? 'cause.lacksSomething' : 'cause.wrong', words));
   if (typed === '') return withoutHanSpaces(t(meant === '' ? 'cause.spaces' : 'cause.lacks', words));
   if (typed.startsWith('#') && place) return t('cause.comment', words);

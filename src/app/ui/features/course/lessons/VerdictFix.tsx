@@ -3,6 +3,7 @@ import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Fix, Refusal } from '#app/advice/refusal.ts';
 import type { Cause } from '#app/lessons/feedback/verdict.ts';
+import { useLesson } from '#app/lessons/state.ts';
 import { useWorld } from '#app/state/store.ts';
 import { reportFailure } from '#app/ui/actions/files/actions.ts';
 import { clearAnswer, revealRange } from '#app/ui/actions/files/answers.ts';
@@ -10,7 +11,7 @@ import { type EditorFile, fileNamed, flushEdits, setText, useFiles } from '#app/
 import { useCauseMarks } from '#app/ui/actions/findings.ts';
 import { showEditor, showTerminal } from '#app/ui/actions/layout.ts';
 import { undoChanges } from '#app/ui/actions/task-help.ts';
-import { useOfferedLine } from '#app/ui/actions/terminal/log.ts';
+import { useLog, useOfferedLine } from '#app/ui/actions/terminal/log.ts';
 import { Fix as FindingFix } from '#app/ui/diagram/findings/Fix.tsx';
 import { useLocated } from '#app/ui/diagram/findings/useLocated.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
@@ -35,18 +36,21 @@ function uneditedFile(name: string | undefined): EditorFile | undefined {
   return file?.text === read.findLast((each) => each.name === name)?.text ? file : undefined;
 }
 
-async function applyFix(fix: Fix | undefined, undoCount: number): Promise<void> {
+async function applyFix(fix: Fix | undefined, undoCount: number, command: string): Promise<void> {
   flushEdits();
   const file = fix?.kind === 'file' ? uneditedFile(fix.name) : undefined;
   if (file && fix?.kind === 'file') {
     setText(file.id, fix.text);
     clearAnswer();
+    useLesson.setState(({ feedback }) => ({ feedback: feedback && { state: 'noProgress', unmet: feedback.unmet } }));
     showLine({ ...file, text: fix.text }, fix.line);
   }
 
   if (fix?.kind === 'command') {
     showTerminal(true);
-    useOfferedLine.setState({ text: fix.line });
+    // The typed line may also have a pipe or a redirection.
+    const typed = useLog.getState().entries.findLast((entry) => entry.typed.includes(command))?.typed ?? command;
+    useOfferedLine.setState({ text: typed.replace(command, () => fix.line) });
   }
 
   await undoChanges(undoCount);
@@ -79,11 +83,12 @@ function FindingButtons({ finding }: { readonly finding: Finding }): React.React
 
 const LABELS = { file: ['file', 'undoAndFile'], command: ['command', 'undoAndCommand'], none: ['undo', 'undo'] } as const;
 
-function Correction({
-  place,
-  fix,
-  undoCount = 0,
-}: Partial<Pick<Refusal, 'place' | 'fix'>> & { readonly undoCount?: number }): React.ReactNode {
+interface CorrectionProps extends Partial<Pick<Refusal, 'place' | 'fix'>> {
+  readonly command?: string;
+  readonly undoCount?: number;
+}
+
+function Correction({ place, fix, command = '', undoCount = 0 }: CorrectionProps): React.ReactNode {
   const { t } = useTranslation('feedback');
   const file = useFiles(() => uneditedFile(place?.file));
   const line = place?.line ?? 1;
@@ -99,7 +104,7 @@ function Correction({
   const offered = fix?.kind === 'file' && !file ? undefined : fix;
   if (!offered && undoCount === 0) return file && <GoToLine file={file} line={line} />;
 
-  const correct = (): void => void applyFix(offered, undoCount).catch(reportFailure);
+  const correct = (): void => void applyFix(offered, undoCount, command).catch(reportFailure);
   return (
     <Button small look="outlined" data-testid="verdict-fix" onClick={correct}>
       {t(`fix.${LABELS[offered?.kind ?? 'none'][undoCount > 0 ? 1 : 0]}`, { line })}
@@ -110,5 +115,5 @@ function Correction({
 export function VerdictFix({ cause }: { readonly cause: Cause }): React.ReactNode {
   if (cause.kind === 'hint') return null;
   if (cause.kind === 'finding') return <FindingButtons finding={cause.finding} />;
-  return <Correction {...(cause.kind === 'refusal' ? cause.refusal : cause)} />;
+  return <Correction {...(cause.kind === 'refusal' ? { ...cause.refusal, command: cause.refusal.typed } : cause)} />;
 }

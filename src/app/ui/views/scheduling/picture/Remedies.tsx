@@ -1,12 +1,17 @@
 import { usePreferences } from '#app/ui/kit/preferences.ts';
 import { workloadOf } from '#lib/kubernetes/workload.ts';
 import type { FoundAttempt } from '#protocol/index.ts';
+import { useLesson } from '#app/lessons/state.ts';
 import { RemedyRow } from '../remedies/RemedyRow.tsx';
 import { useWords } from '../words.ts';
 
 /** The remedies for the workload of a decision's pod. */
-export function Remedies({ found }: { readonly found: FoundAttempt }): React.JSX.Element {
+export function Remedies({ found }: { readonly found: FoundAttempt }): React.ReactNode {
   const advice = useWords().needs(found.attempt.detail?.preFilter.plugin ?? '');
   const isPresenting = usePreferences(({ presenter }) => presenter);
-  return <RemedyRow workload={workloadOf(found.pod)} testId="decision-remedies" limit={isPresenting ? 1 : 3} advice={advice} />;
+  // A lesson's verdict has its own fix.
+  const isJudged = useLesson(({ feedback }) => feedback?.because !== undefined);
+  return (
+    !isJudged && <RemedyRow workload={workloadOf(found.pod)} testId="decision-remedies" limit={isPresenting ? 1 : 3} advice={advice} />
+  );
 }
