@@ -98,16 +98,10 @@ export class Prover {
 
   private async isDecisive(attempt: Attempt, instead: readonly UserInput[]): Promise<boolean> {
     const isKnownToMiss = attempt === this.attempts.at(-1) && this.skipped.length + this.ahead.length === 0;
-    const meetsAsItIs = async (): Promise<boolean> =>
-      (this.isOnTheWay ||= !isKnownToMiss && (await this.meetsWith(attempt, [attempt.input])));
+    if (!this.hasBudget || this.isOnTheWay || !(await this.meetsWith(attempt, instead))) return false;
 
-    this.waits = this.open.task.isPassing;
-    if (!this.hasBudget || (await meetsAsItIs())) return false;
-    if (await this.meetsWith(attempt, instead)) return true;
-    if (this.waits || !this.hasBudget || [...this.results.values()].at(-1)?.needsInput) return false;
-
-    this.waits = true;
-    return (await this.meetsWith(attempt, instead)) && !(await meetsAsItIs());
+    this.isOnTheWay = !isKnownToMiss && (await this.meetsWith(attempt, [attempt.input]));
+    return !this.isOnTheWay;
   }
 
   /** Counts the presses of Undo that take an attempt back. Undo skips what has changed no object. */
@@ -152,8 +146,16 @@ export class Prover {
     return { kind: isUnchanged ? 'unchangedFile' : 'inFile', name: file.name, undoCount };
   }
 
-  /** Tries the latest attempt at each action, then a change that the solution does not have, and then an action that was left out. */
   async findCause(): Promise<ProvenCause | undefined> {
+    const cause = await this.search();
+    if (cause || this.waits || [...this.results.values()].every(({ needsInput }) => needsInput)) return cause;
+
+    this.waits = true;
+    return this.search();
+  }
+
+  /** Tries the latest attempt at each action, then a change that the solution does not have, and then an action that was left out. */
+  private async search(): Promise<ProvenCause | undefined> {
     const { attempts, skipped, open } = this;
     const latest = attempts.filter((each) => each.aim && each === attempts.findLast(({ aim }) => aim?.step === each.aim?.step));
     for (const attempt of latest
@@ -175,7 +177,6 @@ export class Prover {
     const [change, wrongStep] = [others.at(-1), latest.find(({ aim }) => !aim?.isExact)?.aim?.step];
     if (change && wrongStep !== undefined && !this.isOnTheWay && this.hasBudget) {
       const again = [...skipped, ...this.solution.slice(wrongStep)].map((input) => ({ input }));
-      this.waits = open.task.isPassing;
       if (!(await this.meets(again)) && (await this.meets(again, change.index))) return this.obstacle(change);
     }
 
