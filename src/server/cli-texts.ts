@@ -1,6 +1,6 @@
 // The texts and the output of the commands that print sentences.
 import { type i18n as I18n, createInstance } from 'i18next';
-import { setSchema } from '#app/advice/files/documents.ts';
+import { setSchema } from '#app/advice/files/known-schema.ts';
 import { type ApiSchema, editorSchema } from '#app/advice/files/schema.ts';
 import api from '#sim/api/generated/schemas.json';
 import * as en from '#app/i18n/en/index.ts';

@@ -12,7 +12,6 @@ test('a refused file gets its line, its fix and its objects', async () => {
   const problem = { file: 'a.yaml', document: 0, object: 'deployment.apps/web', field: 'spec.replica', message, line: 0, column: 0 };
 
   expect(await explain({ stderr: message, problems: [problem], files: [{ name: 'a.yaml', text }] })).toMatchObject({
-    code: 'unknownField',
     place: { file: 'a.yaml', line: 6 },
     fix: { kind: 'file', text: text.replace('replica', 'replicas') },
     refused: [{ kind: 'Deployment', name: 'web' }],

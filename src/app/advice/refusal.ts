@@ -1,18 +1,15 @@
 // Explains why a command or a file was refused: one root cause, its place, and its fix.
 import { type TextRange, offsetsOf } from '#lib/base/text-range.ts';
-import { type ErrorCode, classifyMessage, findError } from '#lib/kubernetes/messages/classify.ts';
 import { type LocatedObject, locateObjects, splitDocuments } from '#lib/yaml/locate-field.ts';
 import type { FieldProblem, FileText } from '#protocol/index.ts';
 import type { NameSource } from './commands/command-names.ts';
 import { adviseOnCommand } from './commands/command.ts';
 import { adviceAt } from './files/advice.ts';
-import { ensureSchema } from './files/documents.ts';
+import { ensureSchema } from './files/known-schema.ts';
 import { locateProblems } from './files/locate-problems.ts';
 import { findMistakes, mistakeAt } from './files/mistakes.ts';
 import { shapeAdvice } from './files/shapes.ts';
-import { REMEDIED, explainError, remedyFor } from './remedies.ts';
-
-export type { NameSource };
+import { explainError, remedyFor } from './remedies.ts';
 
 /** The whole corrected text of a file, with the line that changes, or a corrected command line. */
 export type Fix =
@@ -32,7 +29,6 @@ export type RefusedObject = Pick<LocatedObject, 'kind' | 'name' | 'namespace' | 
 export interface Refusal {
   readonly typed: string;
   readonly stderr: string;
-  readonly code: ErrorCode | undefined;
   /** The root cause in the page's language. Undefined if there are no better words than the program's. */
   readonly sentence: string | undefined;
   readonly place: { readonly file: string; readonly line: number } | undefined;
@@ -88,9 +84,8 @@ export async function examineFiles(
 export async function explainRefusal({ typed, stderr, files, problems }: FailedRun, source = NO_NAMES): Promise<Refusal> {
   // The output of another program may resemble a message of the cluster by chance.
   const isOfCluster = /\b(?:kubectl|k|helm) (?!exec)/.test(typed);
-  const error = findError(stderr, REMEDIED) ?? (isOfCluster ? classifyMessage('cluster', stderr) : undefined);
   const { refused, advise } = await examineFiles(files, problems);
-  const refusal = { typed, stderr, code: error?.code, refused, ...advise() };
+  const refusal = { typed, stderr, refused, ...advise() };
   if (refusal.sentence !== undefined) return refusal;
 
   const advice = await adviseOnCommand(typed, stderr, source);

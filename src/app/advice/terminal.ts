@@ -1,7 +1,7 @@
 import type { Model } from '#app/scenes/model.ts';
 import type { CommandAdvice } from './commands/command-text.ts';
 import { adviseOnCommand } from './commands/command.ts';
-import type { NameSource } from './refusal.ts';
+import type { NameSource } from './commands/command-names.ts';
 import { openFailures } from './verdict.ts';
 
 /** Returns the advice below a typed line. A refused file gets the editor's sentence, after its name and line. */

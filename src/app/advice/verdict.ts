@@ -5,10 +5,6 @@ import { isObject } from '#lib/base/is-object.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
 import type { FailedRun, Refusal, RefusedObject } from './refusal.ts';
 
-export type RootCause =
-  | { readonly kind: 'refusal'; readonly refusal: Refusal; readonly consequences: readonly Finding[] }
-  | { readonly kind: 'finding'; readonly finding: Finding };
-
 const WORKLOADS: ReadonlySet<string> = new Set(['Pod', 'Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'Job']);
 
 /** The symptoms and causes that name a missing object, with the kinds that it may have. */
@@ -68,15 +64,4 @@ export function openFailures({ inputs, outputs }: Pick<Model, 'inputs' | 'output
     const isOpen = problems.some(({ file }) => !laterFiles.some(({ name }) => name === file));
     return isOpen || inputIndex === inputs.length - 1 ? { typed: formatCommand(command), stderr, problems, files: command.files } : [];
   });
-}
-
-/** Refusals come first. A finding joins the refusal that it follows from, as a Service without pods joins its refused Deployment. */
-export function rootCauses(refusals: readonly Refusal[], findings: readonly Finding[]): readonly RootCause[] {
-  const following = (refusal: Refusal | undefined): readonly Finding[] =>
-    findings.filter((finding) => refusals.find((each) => refusedObjectOf([each], finding)) === refusal);
-
-  return [
-    ...refusals.map((refusal): RootCause => ({ kind: 'refusal', refusal, consequences: following(refusal) })),
-    ...following(undefined).map((finding): RootCause => ({ kind: 'finding', finding })),
-  ];
 }

@@ -168,7 +168,7 @@ export interface LocatedObject {
 
 const TEMPLATE_PATHS = ['spec.template', 'spec.jobTemplate.spec.template'];
 
-function findField(root: Node, fieldPath: string): NodeMatch | undefined {
+export function findField(root: Node | null, fieldPath: string): NodeMatch | undefined {
   let found: NodeMatch | undefined = { node: root };
   for (const next of parseFieldPath(fieldPath)) {
     if (found && !isAlias(found.node)) found = step(found.node, next);

@@ -49,33 +49,31 @@ function adviseOnSeparator(typed: string, stderr: string): CommandAdvice | undef
   };
 }
 
-/** Matches `track in (stable,canary)` after `-l`. */
-const UNQUOTED_SELECTOR = /(?<= (?:-l|--selector)[ =]+)[\w./=,-]+ +(?:in|notin) *\([\w., -]*\)/;
+/** Mistakes that the line alone shows. `fix` replaces the match. */
+const SLIPS = [
+  // `track in (stable,canary)` after `-l`.
+  { code: 'unquotedSelector', pattern: /(?<= (?:-l|--selector)[ =]+)[\w./=,-]+ +(?:in|notin) *\([\w., -]*\)/, fix: '"$&"' },
+  // The file in `kubectl apply web.yaml`.
+  {
+    code: 'noFileFlag',
+    pattern: /(?<=^\s*(?:kubectl|k) +(?:apply|create|delete|diff|replace) +)[^\s-]\S*\.(?:ya?ml|json)(?!\S)/,
+    fix: '-f $&',
+  },
+  // The API server answers `kubectl scale pod web` with NotFound, as if only the name were wrong.
+  { code: 'notScalable', pattern: /(?<=^\s*(?:kubectl|k) +scale +(?:--\S+ +)*)(?:pods?|po|services?|svc)(?=[ /])/ },
+] as const;
 
-function adviseOnSelector(typed: string): CommandAdvice | undefined {
-  const found = UNQUOTED_SELECTOR.exec(typed)?.[0];
-  if (found === undefined) return undefined;
-  return { sentence: adviceText('command.unquotedSelector', { found }), fixed: typed.replace(found, `"${found}"`) };
-}
+function adviseOnSlip(typed: string): CommandAdvice | undefined {
+  const slip = SLIPS.find(({ pattern }) => pattern.test(typed));
+  if (!slip) return undefined;
 
-/** Matches the file in `kubectl apply web.yaml`. */
-const FILE_WITHOUT_FLAG = /(?<=^\s*(?:kubectl|k) +(?:apply|create|delete|diff|replace) +)[^\s-]\S*\.(?:ya?ml|json)(?!\S)/;
-
-function adviseOnFileFlag(typed: string): CommandAdvice | undefined {
-  const found = FILE_WITHOUT_FLAG.exec(typed)?.[0];
-  if (found === undefined) return undefined;
-  return { sentence: adviceText('command.noFileFlag', { found }), fixed: typed.replace(FILE_WITHOUT_FLAG, '-f $&') };
-}
-
-/** The API server answers `kubectl scale pod web` with NotFound, as if only the name were wrong. */
-function adviseOnScale(typed: string): CommandAdvice | undefined {
-  const found = /^\s*(?:kubectl|k) +scale +(?:--\S+ +)*(pods?|po|services?|svc)[ /]/.exec(typed)?.[1];
-  return found === undefined ? undefined : { sentence: adviceText('command.notScalable', { found }) };
+  const sentence = adviceText(`command.${slip.code}`, { found: slip.pattern.exec(typed)?.[0] });
+  return { sentence, ...('fix' in slip && { fixed: typed.replace(slip.pattern, slip.fix) }) };
 }
 
 async function withServiceRange(sentence: string, { runReadOnly }: NameSource): Promise<string> {
   const { stdout: range } = await runReadOnly({ args: SERVICE_RANGE_COMMAND, files: [] });
-  return range === '' ? sentence : adviceText('remedy.withServiceRange', { sentence, range });
+  return range === '' ? sentence : adviceText('command.withServiceRange', { sentence, range });
 }
 
 export async function adviseOnCommand(typed: string, stderr: string, source: NameSource): Promise<CommandAdvice | undefined> {
@@ -83,9 +81,7 @@ export async function adviseOnCommand(typed: string, stderr: string, source: Nam
     adviseOnText(typed) ??
     adviseOnProgram(typed, stderr) ??
     adviseOnSeparator(typed, stderr) ??
-    adviseOnSelector(typed) ??
-    adviseOnFileFlag(typed) ??
-    adviseOnScale(typed) ??
+    adviseOnSlip(typed) ??
     (await adviseOnKind(typed, stderr, source)) ??
     (await adviseOnNames(typed, stderr, source));
   if (advice) return advice;

@@ -3,7 +3,7 @@ import { customKinds } from '#app/ui/panels/editor/customKinds.ts';
 import { editorSchema } from './schema.ts';
 import { rangeOf } from '#lib/base/text-range.ts';
 import { adviceAt } from './advice.ts';
-import { setSchema } from './documents.ts';
+import { setSchema } from './known-schema.ts';
 import { startAdvice } from './testing.ts';
 
 const POD = `apiVersion: v1

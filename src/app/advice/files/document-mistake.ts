@@ -1,6 +1,6 @@
 import type { Edit } from '#lib/base/text-edits.ts';
 import type en from '#app/i18n/en/advice.ts';
-import type { Span } from './schema-errors.ts';
+import type { Span } from './edits.ts';
 
 /** A mistake in one document, with offsets in that document. `found` and `meant` fill in the text for `code`. */
 export interface DocumentMistake {

@@ -1,6 +1,17 @@
 // Text edits that preserve the rest of the document.
-import { isMap, isScalar, type YAMLMap } from 'yaml';
+import { isMap, isNode, isScalar, isSeq, type Node, type YAMLMap } from 'yaml';
+import type { Form } from '#lib/go/unmarshal.ts';
 import type { Edit } from '#lib/base/text-edits.ts';
+
+/** Start and end offsets in the text. */
+export type Span = readonly [start: number, end: number];
+
+export const spanOf = (node: unknown): Span => (isNode(node) && node.range ? [node.range[0], node.range[1]] : [0, 0]);
+export const insert = (at: number, text: string): Edit => ({ start: at, end: at, text });
+export const replace = ([start, end]: Span, text: string): Edit => ({ start, end, text });
+
+/** Returns the part of a line before an offset. */
+export const leadOf = (text: string, offset: number): string => text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset);
 
 interface TextPosition {
   readonly line: number;
@@ -8,9 +19,8 @@ interface TextPosition {
 }
 
 /** Returns the zero-based line and column of an offset. */
-function positionOf(text: string, offset: number): TextPosition {
-  const start = text.lastIndexOf('\n', offset - 1) + 1;
-  return { line: text.slice(0, start).split('\n').length - 1, column: offset - start };
+export function positionOf(text: string, offset: number): TextPosition {
+  return { line: text.slice(0, offset).split('\n').length - 1, column: leadOf(text, offset).length };
 }
 
 /** Returns the first line after a field. Deeper-indented lines belong to the field, as do list dashes aligned with its key. */
@@ -25,55 +35,40 @@ function endOfField(lines: readonly string[], { line, column }: TextPosition): n
   return end;
 }
 
-const keyStart = (map: YAMLMap, at: number): number | undefined => {
-  const key = map.items.at(at)?.key;
-  return isScalar(key) ? key.range?.[0] : undefined;
-};
-
-/** The destination of a moved field: an existing map, or a key that has no fields yet. */
-export interface Target {
-  readonly map: YAMLMap | undefined;
-  /** The offset of the parent key; undefined if that key is missing too. */
-  readonly nameAt: number | undefined;
-  /** The parent key, which is added if it is missing. */
-  readonly name: string;
-  readonly inList: boolean;
+/** Returns the position of a further field in a map. */
+export function positionAfter(text: string, map: YAMLMap): TextPosition {
+  const last = positionOf(text, spanOf(map.items.at(-1)?.key)[0]);
+  return { line: endOfField(text.split('\n'), last), column: last.column };
 }
 
-/** Moves the field whose key starts at `offset`. Returns undefined if the fields are not on separate lines. */
-export function moveField(text: string, offset: number, { map, nameAt, name, inList }: Target): (() => string) | undefined {
-  const from = positionOf(text, offset);
+/** Moves the field whose key starts at `offset`. The keys in `parents` are added above it, and with `inList` it gets a dash. */
+export function moveField(text: string, offset: number, to: TextPosition, parents: readonly string[] = [], inList = false): string {
   const lines = text.split('\n');
-  if (lines[from.line]?.slice(0, from.column).trim() !== '') return undefined;
-  const last = map && !map.flow ? keyStart(map, -1) : undefined;
-  if (map && last === undefined) return undefined;
-  return () => {
-    const end = endOfField(lines, from);
-    const shifted = (column: number, dash = false): readonly string[] =>
-      lines.slice(from.line, end).map((line, index) => {
-        if (line.trim() === '') return line;
-        return ' '.repeat(column) + (dash ? (index === 0 ? '- ' : '  ') : '') + line.slice(from.column);
-      });
-    const rest = lines.toSpliced(from.line, end - from.line);
-    const put = (line: number, moved: readonly string[]): string =>
-      rest.toSpliced(line > from.line ? line - (end - from.line) : line, 0, ...moved).join('\n');
-    if (last !== undefined) {
-      const beside = positionOf(text, last);
-      return put(endOfField(lines, beside), shifted(beside.column));
-    }
-    if (nameAt === undefined) return put(from.line, [`${' '.repeat(from.column)}${name}:`, ...shifted(from.column + 2, inList)]);
-    const above = positionOf(text, nameAt);
-    return put(above.line + 1, shifted(above.column + 2, inList));
-  };
+  const from = positionOf(text, offset);
+  const indentation = (depth: number): string => ' '.repeat(to.column + 2 * depth);
+
+  const field = lines.splice(from.line, endOfField(lines, from) - from.line).map((line, index) => {
+    const dash = index === 0 ? '- ' : '  ';
+    return line.trim() === '' ? line : indentation(parents.length) + (inList ? dash : '') + line.slice(from.column);
+  });
+  const moved = [...parents.map((name, depth) => `${indentation(depth)}${name}:`), ...field].join('\n');
+
+  // A field that stays in its place keeps any dash before it.
+  const written = to.line === from.line && to.column === from.column ? leadOf(text, offset) + moved.slice(to.column) : moved;
+  return lines.toSpliced(to.line > from.line ? to.line - field.length : to.line, 0, written).join('\n');
 }
 
-/** Turns a map into the only item of a list. */
-export function asEntry(text: string, map: YAMLMap): readonly Edit[] {
-  const [start, end] = map.range ?? [0, 0];
-  if (map.flow) return [insert(start, '['), insert(end, ']')];
-  const body = text.slice(start, end).trimEnd();
-  const further = [...body.matchAll(/\n(?=[^\n]*\S)/g)].map(({ index }) => insert(start + index + 1, '  '));
-  return [insert(start, '- '), ...further];
+/** Makes a list of a value. In the lines `name: a`, `newTag: b` and `name: c`, the first and the third get a dash. */
+function asList(written: string, value: Node, before: string): string {
+  if (before.trim() !== '') return `[${written}]`;
+
+  const firstKey = isMap(value) && !value.flow ? `${String(value.items[0]?.key)}:` : '';
+  const lines = (before + written).split('\n').map((line, index) => {
+    if (line.trim() === '') return line;
+    const startsItem = index === 0 || (line.startsWith(before + firstKey) && (isScalar(value) || firstKey !== ''));
+    return startsItem ? line.replace(/^ *(?:- *)?/, `${before}- `) : `  ${line}`;
+  });
+  return lines.join('\n').slice(before.length);
 }
 
 /** Turns a map's fields into list items with `name` and `value`. */
@@ -91,7 +86,7 @@ export function asPairs(text: string, map: YAMLMap): readonly Edit[] | undefined
 }
 
 /** Removes the dashes from list items that together form one object. */
-export function withoutDashes(text: string, entries: readonly unknown[]): readonly Edit[] | undefined {
+function withoutDashes(text: string, entries: readonly unknown[]): Edit[] | undefined {
   const maps = entries.filter(isMap).filter(({ flow }) => !flow);
   const names = maps.flatMap(({ items }) => items.map(({ key }) => String(key)));
   if (maps.length < entries.length || new Set(names).size < names.length) return undefined;
@@ -101,7 +96,17 @@ export function withoutDashes(text: string, entries: readonly unknown[]): readon
   });
 }
 
-export const insert = (at: number, text: string): Edit => ({ start: at, end: at, text });
+/** Returns the edits that give a value its expected form, if its meaning is clear. */
+export function reshape(text: string, value: Node, expected: Form): Edit[] | undefined {
+  const at = spanOf(value);
+  const written = text.slice(...at);
+  if (expected === 'list') return [replace(at, asList(written, value, leadOf(text, at[0])))];
+  if (expected === 'map') return isSeq(value) && !value.flow ? withoutDashes(text, value.items) : undefined;
+  if (expected === 'text') return isScalar(value) ? [replace(at, JSON.stringify(written))] : undefined;
+
+  const quoted = expected === 'boolean' ? /^["'](?:true|false)["']$/ : /^["']-?\d+["']$/;
+  return quoted.test(written) ? [replace(at, written.slice(1, -1))] : undefined;
+}
 
 /** Rewrites `a.b: 1` as nested fields. If `a` is already there, `b` moves into it. */
 export function nestDottedKey(text: string, offset: number, key: string, owner: YAMLMap): string {
@@ -111,17 +116,8 @@ export function nestDottedKey(text: string, offset: number, key: string, owner: 
     parent = inner;
     names.shift();
   }
-  const lines = text.split('\n');
-  const from = positionOf(text, offset);
-  const end = endOfField(lines, from);
-  const beside = parent === owner ? from : positionOf(text, keyStart(parent, -1) ?? offset);
-  const [first = '', ...below] = lines.slice(from.line, end);
-  const indentation = (depth: number): string => ' '.repeat(beside.column + 2 * depth);
-  const nested = names.map((name, depth) => indentation(depth) + name).join(':\n') + first.slice(from.column + key.length);
-  const field = [nested, ...below.map((line) => indentation(names.length - 1) + line.slice(from.column))].join('\n');
-  if (parent === owner)
-    return lines.toSpliced(from.line, end - from.line, first.slice(0, from.column) + field.slice(from.column)).join('\n');
-  const target = endOfField(lines, beside);
-  const rest = lines.toSpliced(from.line, end - from.line);
-  return rest.toSpliced(target > from.line ? target - (end - from.line) : target, 0, field).join('\n');
+
+  const to = parent === owner ? positionOf(text, offset) : positionAfter(text, parent);
+  const withLastName = text.slice(0, offset) + text.slice(offset + key.lastIndexOf('.') + 1);
+  return moveField(withLastName, offset, to, names.slice(0, -1));
 }

@@ -1,7 +1,7 @@
 // Explains and repairs lost or shifted indentation, and extra or missing dashes.
 import { parseDocument } from 'yaml';
 import { type Edit, applyEdits } from '#lib/base/text-edits.ts';
-import { anyObjectSchema, schemaOfKind } from './documents.ts';
+import { anyObjectSchema, schemaOfKind } from './known-schema.ts';
 import type { DocumentMistake } from './document-mistake.ts';
 import { type Block, type Placement, findNesting } from './nesting.ts';
 import { type OutlineLine, readOutline } from './outline.ts';
@@ -103,13 +103,13 @@ export function findIndentationMistake(text: string): DocumentMistake | undefine
     const [outermost] = lines.filter((line) => line.key === key).toSorted((a, b) => Math.max(a.column, 4) - Math.max(b.column, 4));
     return outermost?.value.replaceAll(/["']/g, '') ?? '';
   };
-  const { schema, resolve } = schemaOfKind({ apiVersion: valueOf('apiVersion'), kind: valueOf('kind') });
+  const schema = schemaOfKind(valueOf('apiVersion'), valueOf('kind'));
   const firstNested = lines.find((_, index) => lines[index - 1]?.value === '');
   const toolSchema = schema ? undefined : toolSchemaOf(text);
   // The search starts from an object, and a JSON patch is a list.
   if (toolSchema && lines[0]?.hasDash) return undefined;
   const isFlat = !toolSchema && firstNested !== undefined && lines.every(({ indent }) => indent === firstNested.indent);
-  const placements = findNesting(lines, schema ?? toolSchema ?? anyObjectSchema(), resolve, isFlat);
+  const placements = findNesting(lines, schema ?? toolSchema ?? anyObjectSchema(), isFlat);
   const columns = new Columns(placements);
   const changed = placements.filter((placement) => editsOf(text, placement, columns).length > 0);
   const edits = changed.flatMap((placement) => editsOf(text, placement, columns));

@@ -1,13 +1,8 @@
 // Suggests the intended kind for one that is not served. The schema's own error would list every kind.
 import { nearest } from '#lib/base/spelling.ts';
 import { isConfigGroup } from '#lib/kubernetes/pasted-output.ts';
+import type { KnownKind } from './schema.ts';
 import { adviceText } from '../texts.ts';
-
-/** A kind and the API version that serves it. */
-export interface KnownKind {
-  readonly apiVersion: string;
-  readonly kind: string;
-}
 
 export interface ExplainedKind {
   readonly sentence: string;

@@ -1,4 +1,5 @@
 // Translates the editor's live diagnostics, because the YAML language service reports only in English.
+import { groupBy } from '#lib/base/group-by.ts';
 import { MAX_PROBLEMS } from './locate-problems.ts';
 import { adviceAt } from './advice.ts';
 import type { Advice } from './documents.ts';
@@ -41,7 +42,7 @@ const WRONG_TYPE = 'cannot unmarshal';
 function translateMarker<M extends EditorMarker>(
   mark: M,
   text: string,
-  lines: readonly string[] | undefined,
+  lines: string[] | undefined,
   mistakes: readonly Mistake[],
 ): TranslatedMarker<M> {
   const { message, startLineNumber: startLine, startColumn, endLineNumber: endLine, endColumn } = mark;
@@ -53,8 +54,7 @@ function translateMarker<M extends EditorMarker>(
   const marked = { startLine, startColumn, endLine, endColumn };
   const advice = lines && (mistakeAt(mistakes, text, marked) ?? adviceAt(text, marked, said, field, lines));
   const plain = { ...mark, source: '', code: '' };
-  if (isOfSyntax)
-    return { ...plain, message: advice ? `${advice.sentence}\n${said}` : said, ...(advice?.mended && { mended: advice.mended }) };
+  if (isOfSyntax) return { ...plain, message: advice ? `${advice.sentence}\n${said}` : said, mended: advice?.mended };
   if (!advice) return key ? { ...plain, message: adviceText(`mark.${key}`, { what }) } : plain;
   const { sentence, range, mended } = advice;
   return {
@@ -64,7 +64,7 @@ function translateMarker<M extends EditorMarker>(
     startColumn: range.startColumn,
     endLineNumber: range.endLine,
     endColumn: range.endColumn,
-    ...(mended && { mended }),
+    mended,
   };
 }
 
@@ -77,13 +77,7 @@ export function translateMarkers<M extends EditorMarker>(marks: readonly M[], te
   const whole = text();
   const lines = whole.split('\n');
   const mistakes = findMistakes(whole, true);
-  const reported = new Set<string>();
-  return marks
-    .map((mark, index) => translateMarker(mark, whole, index < MAX_PROBLEMS ? lines : undefined, mistakes))
-    .filter(({ message, startLineNumber, startColumn }) => {
-      const said = `${startLineNumber}:${startColumn} ${message}`;
-      const isNew = !reported.has(said);
-      reported.add(said);
-      return isNew;
-    });
+  const translated = marks.map((mark, index) => translateMarker(mark, whole, index < MAX_PROBLEMS ? lines : undefined, mistakes));
+  const byMistake = groupBy(translated, ({ message, startLineNumber, startColumn }) => `${startLineNumber}:${startColumn} ${message}`);
+  return [...byMistake.values()].flatMap(([first]) => first ?? []);
 }

@@ -3,7 +3,8 @@
 import type { JSONSchema } from 'monaco-yaml';
 import { memoize } from '#lib/base/memoize.ts';
 import { nearest } from '#lib/base/spelling.ts';
-import { type Resolve, typesOf } from './field-locations.ts';
+import { typesOf } from './field-locations.ts';
+import { resolve } from './known-schema.ts';
 import type { OutlineLine } from './outline.ts';
 
 /** An object or a list. */
@@ -76,91 +77,80 @@ function closingCost({ block, columns, keys }: OpenBlock): number {
 const withColumn = (columns: readonly number[], column: number): readonly number[] =>
   columns.includes(column) ? columns : [...columns, column];
 
-class NestingSearch {
-  private readonly resolve: Resolve;
-  private readonly isFlat: boolean;
-
-  constructor(resolve: Resolve, isFlat: boolean) {
-    this.resolve = resolve;
-    this.isFlat = isFlat;
+/** Lists the readings that follow from one more line, innermost block first. */
+function extend(previous: Reading, line: OutlineLine, isFlat: boolean): readonly Reading[] {
+  const readings: Reading[] = [];
+  let { cost } = previous;
+  for (let open: OpenBlock | undefined = previous.open; open; open = open.outer) {
+    for (const step of [asItem(open, line, isFlat), asField(open, line, isFlat)])
+      if (step) readings.push({ ...step, cost: cost + step.cost, previous });
+    cost += closingCost(open);
   }
+  return readings;
+}
 
-  /** Lists the readings that follow from one more line, innermost block first. */
-  extend(previous: Reading, line: OutlineLine): readonly Reading[] {
-    const readings: Reading[] = [];
-    let { cost } = previous;
-    for (let open: OpenBlock | undefined = previous.open; open; open = open.outer) {
-      for (const step of [this.asItem(open, line), this.asField(open, line)])
-        if (step) readings.push({ ...step, cost: cost + step.cost, previous });
-      cost += closingCost(open);
-    }
-    return readings;
-  }
+function columnCost({ columns }: OpenBlock, column: number, leastColumn: number, isFlat: boolean): number {
+  if (isFlat || (columns.length === 0 ? column >= leastColumn : columns.includes(column))) return 0;
+  // Of two moves, the shorter one is more likely, unless the line has lost all its indentation.
+  return COST.column + (column === 0 ? 0 : Math.abs(column - (columns[0] ?? leastColumn)));
+}
 
-  private columnCost({ columns }: OpenBlock, column: number, leastColumn: number): number {
-    if (this.isFlat || (columns.length === 0 ? column >= leastColumn : columns.includes(column))) return 0;
-    // Of two moves, the shorter one is more likely, unless the line has lost all its indentation.
-    return COST.column + (column === 0 ? 0 : Math.abs(column - (columns[0] ?? leastColumn)));
-  }
+function asField(open: OpenBlock, line: OutlineLine, isFlat: boolean): Reading | undefined {
+  if (open.shape === 'list') return undefined;
+  // An extra dash either replaces indentation or pushes the key to the right.
+  const column = open.columns.includes(line.indent) ? line.indent : line.column;
+  const cost = columnCost(open, column, open.parentColumn + 1, isFlat) + (line.hasDash ? COST.dash : 0);
+  const field = addField(open, line, column);
+  return field && { ...field, cost: cost + field.cost };
+}
 
-  private asField(open: OpenBlock, line: OutlineLine): Reading | undefined {
-    if (open.shape === 'list') return undefined;
-    // An extra dash either replaces indentation or pushes the key to the right.
-    const column = open.columns.includes(line.indent) ? line.indent : line.column;
-    const cost = this.columnCost(open, column, open.parentColumn + 1) + (line.hasDash ? COST.dash : 0);
-    const field = this.addField(open, line, column);
-    return field && { ...field, cost: cost + field.cost };
+function asItem(open: OpenBlock, line: OutlineLine, isFlat: boolean): Reading | undefined {
+  if (open.shape === 'object') return undefined;
+  const dashColumn = line.hasDash || open.columns.includes(line.indent) ? line.indent : Math.max(line.indent - 2, open.parentColumn);
+  const cost = columnCost(open, dashColumn, open.parentColumn, isFlat) + (line.hasDash ? 0 : COST.dash);
+  // A missing dash is either replaced by spaces or deleted, so the item's other lines may be in one of two columns.
+  const dashColumns = line.hasDash ? [dashColumn] : [dashColumn, line.indent];
+  const list: OpenBlock = { ...open, shape: 'list', columns: dashColumns.reduce(withColumn, open.columns) };
+  const schema = resolve(open.block.schema.items as JSONSchema | undefined);
+  if (line.key === undefined || shapeOf(schema) === 'scalar') {
+    const isUnknown = line.key !== undefined || !fitsValue(schema, line.value);
+    return { cost: cost + (isUnknown ? COST.unknownField : 0), open: list, placement: { line, list: open.block, isUnknown } };
   }
+  const block: Block = { parent: open.block, path: open.block.path, schema };
+  const columns = line.hasDash ? [] : [line.column, line.column + 2];
+  const field = addField({ block, outer: list, shape: 'object', parentColumn: dashColumn, columns, keys: [] }, line, line.column);
+  return field && { ...field, cost: cost + field.cost, placement: { ...field.placement, line, list: open.block } };
+}
 
-  private asItem(open: OpenBlock, line: OutlineLine): Reading | undefined {
-    if (open.shape === 'object') return undefined;
-    const dashColumn = line.hasDash || open.columns.includes(line.indent) ? line.indent : Math.max(line.indent - 2, open.parentColumn);
-    const cost = this.columnCost(open, dashColumn, open.parentColumn) + (line.hasDash ? 0 : COST.dash);
-    // A missing dash is either replaced by spaces or deleted, so the item's other lines may be in one of two columns.
-    const dashColumns = line.hasDash ? [dashColumn] : [dashColumn, line.indent];
-    const list: OpenBlock = { ...open, shape: 'list', columns: dashColumns.reduce(withColumn, open.columns) };
-    const schema = this.resolve(open.block.schema.items as JSONSchema | undefined);
-    if (line.key === undefined || shapeOf(schema) === 'scalar') {
-      const isUnknown = line.key !== undefined || !fitsValue(schema, line.value);
-      return { cost: cost + (isUnknown ? COST.unknownField : 0), open: list, placement: { line, list: open.block, isUnknown } };
-    }
-    const block: Block = { parent: open.block, path: open.block.path, schema };
-    const columns = line.hasDash ? [] : [line.column, line.column + 2];
-    const field = this.addField({ block, outer: list, shape: 'object', parentColumn: dashColumn, columns, keys: [] }, line, line.column);
-    return field && { ...field, cost: cost + field.cost, placement: { ...field.placement, line, list: open.block } };
-  }
+function addField(open: OpenBlock, line: OutlineLine, column: number): Reading | undefined {
+  const { key, value } = line;
+  if (key === undefined) return undefined;
+  const { block } = open;
+  const { schema, cost } = open.keys.includes(key) ? { schema: undefined, cost: COST.unknownField } : lookUp(block, key, value);
+  const outer: OpenBlock = { ...open, shape: 'object', columns: withColumn(open.columns, column), keys: [...open.keys, key] };
+  const placement: Placement = { line, object: block, isUnknown: schema === undefined };
+  if (value !== '') return { cost, open: outer, placement };
+  const inner: Block = { parent: block, path: block.path === '' ? key : `${block.path}.${key}`, schema: schema ?? {} };
+  const shape = shapeOf(inner.schema);
+  const parentColumn = Math.min(...outer.columns);
+  return {
+    cost,
+    placement,
+    open: { block: inner, outer, shape: shape === 'scalar' ? undefined : shape, parentColumn, columns: [], keys: [] },
+  };
+}
 
-  private addField(open: OpenBlock, line: OutlineLine, column: number): Reading | undefined {
-    const { key, value } = line;
-    if (key === undefined) return undefined;
-    const { block } = open;
-    const { schema, cost } = open.keys.includes(key) ? { schema: undefined, cost: COST.unknownField } : this.lookUp(block, key, value);
-    const outer: OpenBlock = { ...open, shape: 'object', columns: withColumn(open.columns, column), keys: [...open.keys, key] };
-    const placement: Placement = { line, object: block, isUnknown: schema === undefined };
-    if (value !== '') return { cost, open: outer, placement };
-    const inner: Block = { parent: block, path: block.path === '' ? key : `${block.path}.${key}`, schema: schema ?? {} };
-    const shape = shapeOf(inner.schema);
-    const parentColumn = Math.min(...outer.columns);
-    return {
-      cost,
-      placement,
-      open: { block: inner, outer, shape: shape === 'scalar' ? undefined : shape, parentColumn, columns: [], keys: [] },
-    };
-  }
-
-  private lookUp({ schema: owner, path }: Block, key: string, value: string): { readonly schema?: JSONSchema; readonly cost: number } {
-    const { properties = {}, additionalProperties } = owner;
-    const isDeclared = Object.hasOwn(properties, key);
-    if (!isDeclared && additionalProperties === false)
-      return { cost: isMisspelt(key, properties) ? COST.misspeltField : COST.unknownField };
-    const schema = this.resolve(isDeclared ? properties[key] : additionalProperties);
-    const isNumberForText = !isDeclared && schema.type === 'string' && /^(?:\d+|true|false)$/.test(value);
-    if (!fitsValue(schema, value) || isNumberForText) return { cost: COST.unknownField };
-    // A container may have a restartPolicy, but after the last container it is nearly always the pod's.
-    const isRare = key === 'restartPolicy' && path.endsWith('.containers');
-    if (shapeOf(owner) === undefined) return { schema, cost: 2 * COST.freeKey };
-    return { schema, cost: isDeclared && !isRare ? 0 : COST.freeKey };
-  }
+function lookUp({ schema: owner, path }: Block, key: string, value: string): { readonly schema?: JSONSchema; readonly cost: number } {
+  const { properties = {}, additionalProperties } = owner;
+  const isDeclared = Object.hasOwn(properties, key);
+  if (!isDeclared && additionalProperties === false) return { cost: isMisspelt(key, properties) ? COST.misspeltField : COST.unknownField };
+  const schema = resolve(isDeclared ? properties[key] : additionalProperties);
+  const isNumberForText = !isDeclared && schema.type === 'string' && /^(?:\d+|true|false)$/.test(value);
+  if (!fitsValue(schema, value) || isNumberForText) return { cost: COST.unknownField };
+  // A container may have a restartPolicy, but after the last container it is nearly always the pod's.
+  const isRare = key === 'restartPolicy' && path.endsWith('.containers');
+  if (shapeOf(owner) === undefined) return { schema, cost: 2 * COST.freeKey };
+  return { schema, cost: isDeclared && !isRare ? 0 : COST.freeKey };
 }
 
 function finalCost({ cost, open }: Reading): number {
@@ -170,14 +160,13 @@ function finalCost({ cost, open }: Reading): number {
 }
 
 /** Places every line. With `isFlat`, the written columns say nothing. Returns an empty list if there is no reading. */
-export function findNesting(lines: readonly OutlineLine[], schema: JSONSchema, resolve: Resolve, isFlat: boolean): readonly Placement[] {
-  const search = new NestingSearch(resolve, isFlat);
+export function findNesting(lines: readonly OutlineLine[], schema: JSONSchema, isFlat: boolean): readonly Placement[] {
   const block: Block = { parent: undefined, path: '', schema };
   let readings: readonly Reading[] = [
     { cost: 0, open: { block, outer: undefined, shape: 'object', parentColumn: -1, columns: [], keys: [] } },
   ];
   for (const line of lines) {
-    const extended = readings.flatMap((reading) => search.extend(reading, line));
+    const extended = readings.flatMap((reading) => extend(reading, line, isFlat));
     const least = Math.min(...extended.map(({ cost }) => cost));
     readings = extended
       .filter(({ cost }) => cost <= least + BEAM_MARGIN)

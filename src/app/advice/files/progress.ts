@@ -1,17 +1,16 @@
 // Decides whether a change leaves a file closer to valid. The editor offers no other Fix.
 import { splitDocuments } from '#lib/yaml/locate-field.ts';
 import { type Slip, findYamlSlips } from '#lib/yaml/slips.ts';
-import { type Advice, MAX_FILE_LENGTH, schemaIdentity } from './documents.ts';
-import { type Faults, countFaults } from './faults.ts';
-
-/** The most serious first. Correcting one kind may reveal more of the later ones. */
-const SEVERITY = ['unreadLines', 'syntaxErrors', 'unknownKinds', 'refusedNodes', 'missingFields', 'valueMistakes'] as const;
+import { type Advice, MAX_FILE_LENGTH } from './documents.ts';
+import { type Faults, SEVERITY, countFaults } from './faults.ts';
+import { cachedByText } from './known-schema.ts';
 
 /** Returns the documents of a text that the other text does not have. */
-function ownDocuments(text: string, other: string): readonly string[] {
+function ownDocuments(text: string, other: string): string {
   const documentsOf = (whole: string): readonly string[] => splitDocuments(whole).map(({ start, end }) => whole.slice(start, end));
   const shared = new Set(documentsOf(other));
-  return documentsOf(text).filter((document) => !shared.has(document));
+  const own = documentsOf(text).filter((document) => !shared.has(document));
+  return own.join('');
 }
 
 /** Whether the first kind of fault whose number differs is rarer in `faults`. */
@@ -39,22 +38,8 @@ function misplacesLines(before: string, after: string, { strayLines }: Faults): 
   return moved.filter((line) => strayLines.includes(line)).length * 2 > moved.length;
 }
 
-interface Baseline {
-  readonly text: string;
-  readonly schema: object | undefined;
-  readonly faults: Faults;
-  readonly slips: readonly Slip[];
-}
-
-let lastBaseline: Baseline | undefined;
-
 /** All Fixes for a document are compared with the same text, so it is examined once. */
-function baselineOf(documents: readonly string[]): Baseline {
-  const [text, schema] = [documents.join(''), schemaIdentity()];
-  if (lastBaseline?.text !== text || lastBaseline.schema !== schema)
-    lastBaseline = { text, schema, faults: countFaults(documents), slips: findYamlSlips(text) };
-  return lastBaseline;
-}
+const baselineOf = cachedByText((text) => ({ faults: countFaults(text), slips: findYamlSlips(text) }));
 
 /** Whether `text` has fewer faults than `other`. */
 export function hasFewerFaults(text: string, other: string): boolean {
@@ -62,12 +47,11 @@ export function hasFewerFaults(text: string, other: string): boolean {
 }
 
 export function isCloserToValid(before: string, after: string): boolean {
-  const [oldDocuments, newDocuments] = [ownDocuments(before, after), ownDocuments(after, before)];
-  const [oldText, newText] = [oldDocuments.join(''), newDocuments.join('')];
+  const [oldText, newText] = [ownDocuments(before, after), ownDocuments(after, before)];
   if (oldText.length > MAX_FILE_LENGTH) return false;
 
-  const { faults: oldFaults, slips } = baselineOf(oldDocuments);
-  const newFaults = countFaults(newDocuments);
+  const { faults: oldFaults, slips } = baselineOf(oldText);
+  const newFaults = countFaults(newText);
   if (removesSlips(slips, newText)) {
     // A text with slips may parse by accident, as one long string, so only the syntax of known objects must survive.
     const wasReadable = oldFaults.syntaxErrors === 0 && oldFaults.unknownKinds === 0;

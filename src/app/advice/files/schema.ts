@@ -21,8 +21,9 @@ export interface ApiSchema {
 /** Texts by `Type.field`, such as `DeploymentSpec.replicas`, or by `Type` for a kind itself. */
 export type FieldTexts = Readonly<Record<string, string>>;
 
+export const DEFINITIONS = '#/definitions/';
 const REF = '#/components/schemas/';
-/** Kinds that only components write, or that are never stored. */
+/** Kinds that only components write, or that are never stored. Lists and reviews are known by the end of their names. */
 const NON_USER_KINDS = new Set([
   'Status',
   'Scale',
@@ -35,12 +36,6 @@ const NON_USER_KINDS = new Set([
   'VolumeAttachment',
   'Event',
   'TokenRequest',
-  'TokenReview',
-  'SelfSubjectReview',
-  'LocalSubjectAccessReview',
-  'SelfSubjectAccessReview',
-  'SelfSubjectRulesReview',
-  'SubjectAccessReview',
 ]);
 /** Fields that the server fills in; completing them would only mislead. */
 const SERVER_OWNED: Readonly<Record<string, readonly string[]>> = {
@@ -61,6 +56,8 @@ export function typeName(id: string): string {
   return id.slice(id.lastIndexOf('.') + 1);
 }
 
+const described = (description: string | undefined): JSONSchema => (description === undefined ? {} : { description });
+
 class SchemaBuilder {
   readonly definitions: Record<string, JSONSchema> = {};
   private readonly schemas: Readonly<Record<string, ApiSchema>>;
@@ -78,7 +75,7 @@ class SchemaBuilder {
       this.definitions[id] = {};
       this.definitions[id] = this.convert(this.schemas[id] ?? {}, typeName(id));
     }
-    return { $ref: `#/definitions/${id}` };
+    return { $ref: DEFINITIONS + id };
   }
 
   /** `owner` is the type that declares these fields. It is undefined for an anonymous nested schema. */
@@ -100,12 +97,8 @@ class SchemaBuilder {
   private fields(properties: Readonly<Record<string, ApiSchema>>, schema: ApiSchema, owner: string | undefined): JSONSchema {
     const hidden = SERVER_OWNED[owner ?? ''] ?? [];
     const converted = Object.entries(properties).map(([name, property]): [string, JSONSchema] => {
-      const text = this.texts[`${owner}.${name}`];
-      const result = this.convert(property);
-      return [
-        name,
-        { ...result, title: name, ...(text !== undefined && { description: text }), ...(hidden.includes(name) && { doNotSuggest: true }) },
-      ];
+      const field = { ...this.convert(property), title: name, ...described(this.texts[`${owner}.${name}`]) };
+      return [name, hidden.includes(name) ? { ...field, doNotSuggest: true } : field];
     });
     return {
       properties: Object.fromEntries(converted),
@@ -122,20 +115,13 @@ class SchemaBuilder {
       ...base,
       properties: {
         ...properties,
-        apiVersion: this.described('apiVersion'),
-        kind: this.described('kind'),
+        apiVersion: described(this.texts['apiVersion']),
+        kind: described(this.texts['kind']),
         ...(typeof status === 'object' && { status: hiddenFromCompletion(status) }),
       },
     };
   }
-
-  private described(field: string): JSONSchema {
-    const text = this.texts[field];
-    return text === undefined ? {} : { description: text };
-  }
 }
-
-const IDENTITY = ['apiVersion', 'kind'];
 
 /** Hides a schema from completion. It uses allOf, because keywords next to a $ref may be ignored. */
 export const hiddenFromCompletion = (schema: JSONSchema): JSONSchema => ({ allOf: [schema], doNotSuggest: true });
@@ -148,9 +134,13 @@ export interface EditorKind {
   readonly content: JSONSchema;
 }
 
-/** Matches documents that are not of this kind. Completion looks inside an "if", but not inside a "not". */
-const isOther = (apiVersion: string, kind: string): JSONSchema => ({
-  not: { required: IDENTITY, properties: { apiVersion: { type: 'string', const: apiVersion }, kind: { type: 'string', const: kind } } },
+/** A kind and the API version that serves it. */
+export type KnownKind = Pick<EditorKind, 'apiVersion' | 'kind'>;
+
+/** Matches the documents of one kind. */
+const isOfKind = ({ apiVersion, kind }: KnownKind): JSONSchema => ({
+  required: ['apiVersion', 'kind'],
+  properties: { apiVersion: { type: 'string', const: apiVersion }, kind: { type: 'string', const: kind } },
 });
 
 /**
@@ -162,13 +152,9 @@ function schemaOf(kinds: readonly EditorKind[], definitions: Readonly<Record<str
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     type: 'object',
-    oneOf: sorted.map(({ apiVersion, kind, description }) => ({
-      title: kind,
-      ...(description !== undefined && { description }),
-      required: IDENTITY,
-      properties: { apiVersion: { type: 'string', const: apiVersion }, kind: { type: 'string', const: kind } },
-    })),
-    allOf: sorted.map(({ apiVersion, kind, content }) => ({ if: isOther(apiVersion, kind), else: content })),
+    oneOf: sorted.map((each) => ({ title: each.kind, ...described(each.description), ...isOfKind(each) })),
+    // Completion looks inside an "if", but not inside a "not".
+    allOf: sorted.map((each) => ({ if: { not: isOfKind(each) }, else: each.content })),
     definitions,
   };
 }
@@ -194,7 +180,12 @@ export function editorSchema(
   const kinds = [...custom, LIST];
   for (const [id, schema] of Object.entries(schemas)) {
     const [gvk] = schema['x-kubernetes-group-version-kind'] ?? [];
-    if (gvk === undefined || schema.properties?.['metadata'] === undefined || NON_USER_KINDS.has(gvk.kind) || gvk.kind.endsWith('List'))
+    if (
+      gvk === undefined ||
+      schema.properties?.['metadata'] === undefined ||
+      NON_USER_KINDS.has(gvk.kind) ||
+      /(?:List|Review)$/.test(gvk.kind)
+    )
       continue;
     kinds.push({
       apiVersion: gvk.group === '' ? gvk.version : `${gvk.group}/${gvk.version}`,
@@ -207,7 +198,7 @@ export function editorSchema(
 }
 
 /** Lists the kinds in a schema built by `editorSchema`. */
-export function kindsOf({ oneOf = [] }: JSONSchema): readonly Pick<EditorKind, 'apiVersion' | 'kind'>[] {
+export function kindsOf({ oneOf = [] }: JSONSchema): readonly KnownKind[] {
   const constant = (schema: JSONSchema | boolean | undefined): string =>
     typeof schema === 'object' && typeof schema.const === 'string' ? schema.const : '';
   return oneOf

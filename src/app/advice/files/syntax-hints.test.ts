@@ -14,31 +14,41 @@ spec:
       targetPort: 80
 `;
 
-/** Returns the kind and location of the syntax hint at kubectl's parse error, and whether its fix restores the Service. */
+/** Returns the line and the sentence of the syntax hint at kubectl's parse error, and whether its fix restores the Service. */
 function hintFor(text: string): string {
   const [problem] = parseManifest({ name: 'web.yaml', text }).problems;
   const slip = findSyntaxHint(text.split('\n'), problem?.line ?? 4, problem?.message ?? 'cannot unmarshal string');
   if (!slip) return 'nothing';
   const meant = slip.mended?.();
   const mended = meant === undefined ? 'for the author' : meant === SERVICE ? 'mended' : meant;
-  return `${slip.kind} ${slip.line} ${slip.found}: ${mended}`;
+  return `${slip.range.startLine} ${slip.sentence} ${mended}`;
 }
 
 describe("common syntax mistakes are found at kubectl's error line and fixed", () => {
   test.each([
-    ['no space after a colon', 'name: web', 'name:web', 'gap 4 :: mended'],
-    ['no space after a dash', '- port', '-port', 'gap 9 -: mended'],
-    ['no colon', 'metadata:', 'metadata', 'noColon 3 metadata: mended'],
-    ['a template', 'name: web', 'name: {{ .Release.Name }}', 'template 4 {{: for the author'],
-    ['a line too far in', '  labels:', '   labels:', 'column 5 4: for the author'],
+    ['no space after a colon', 'name: web', 'name:web', '4 Line 4 needs a space after the “:”. mended'],
+    ['no space after a dash', '- port', '-port', '9 Line 9 needs a space after the “-”. mended'],
+    ['no colon', 'metadata:', 'metadata', '3 metadata on line 3 needs a colon after it. mended'],
+    [
+      'a template',
+      'name: web',
+      'name: {{ .Release.Name }}',
+      '4 Line 4 is part of a template, such as a Helm chart. Render it first: helm template prints the manifest. for the author',
+    ],
+    [
+      'a line too far in',
+      '  labels:',
+      '   labels:',
+      '5 Line 5 starts in column 4. All fields of an object must have the same indentation. for the author',
+    ],
   ])('%s', (_, right, wrong, expected) => {
     expect(hintFor(SERVICE.replace(right, wrong))).toBe(expected);
   });
 
   test.each([
-    ['label: "web', 'openQuote 1 ": label: "web"'],
-    ['user: @web', 'reserved 1 @: user: "@web"'],
-    ['note: web: one', 'colon 1 :: note: "web: one"'],
+    ['label: "web', '1 The quote on line 1 is never closed. label: "web"'],
+    ['user: @web', '1 A value cannot begin with “@”. Put the value on line 1 in quotes. user: "@web"'],
+    ['note: web: one', '1 The value on line 1 contains a colon. Put it in quotes. note: "web: one"'],
   ])('%s', (text, expected) => {
     expect(hintFor(text)).toBe(expected);
   });

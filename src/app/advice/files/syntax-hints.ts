@@ -1,20 +1,9 @@
 // Detects and fixes mistakes that only a parser error reveals. kubectl often reports it for the following line.
+import type { Advice } from './documents.ts';
 import { adviceText } from '../texts.ts';
 
-export type SyntaxHintKind = 'template' | 'gap' | 'reserved' | 'colon' | 'noColon' | 'openQuote' | 'column';
-
-export interface SyntaxHint {
-  readonly kind: SyntaxHintKind;
-  /** The 1-based line number. */
-  readonly line: number;
-  /** The incorrect characters; '' if they are invisible. */
-  readonly found: string;
-  /** Returns the corrected text. Absent if the fix cannot be inferred. */
-  readonly mended?: () => string;
-}
-
 interface Rule {
-  readonly kind: SyntaxHintKind;
+  readonly kind: 'template' | 'gap' | 'reserved' | 'colon' | 'noColon' | 'openQuote' | 'column';
   readonly pattern: RegExp;
   /** The rule applies only if kubectl's error matches, because such a line can otherwise be valid. */
   readonly said?: RegExp;
@@ -49,10 +38,15 @@ const MAX_LINE_LENGTH = 1000;
 
 const matchOf = (pattern: RegExp, line = ''): RegExpExecArray | null => (line.length > MAX_LINE_LENGTH ? null : pattern.exec(line));
 
-function hintInLine(lines: readonly string[], line: number, { kind, pattern, mend }: Rule): SyntaxHint | undefined {
+function adviceOnLine(lines: readonly string[], line: number, kind: Rule['kind'], found = ''): Advice {
+  const range = { startLine: line, startColumn: 1, endLine: line, endColumn: (lines[line - 1] ?? '').length + 1 };
+  return { sentence: adviceText(`slip.${kind}`, { line, found }), range };
+}
+
+function hintInLine(lines: readonly string[], line: number, { kind, pattern, mend }: Rule): Advice | undefined {
   const match = matchOf(pattern, lines[line - 1]);
   if (!match) return undefined;
-  const hint = { kind, line, found: match.groups?.['found'] ?? match.groups?.['other'] ?? '' };
+  const hint = adviceOnLine(lines, line, kind, match.groups?.['found']);
   if (!mend) return hint;
 
   // Neighbours that all lack the space after their colon parse as one string. Correcting only one would break that.
@@ -70,7 +64,7 @@ const PARSE_ERROR = /yaml: |invalid Yaml|cannot unmarshal/;
  * Identifies a common mistake at the `line` of an error or, for a parse error, on an adjacent line. `said` is the error message from
  * kubectl or the API server.
  */
-export function findSyntaxHint(lines: readonly string[], line: number, said: string): SyntaxHint | undefined {
+export function findSyntaxHint(lines: readonly string[], line: number, said: string): Advice | undefined {
   // An unclosed quote is reported at the end of the text, so search for the line that opens it.
   if (said.includes('end of stream')) {
     const opened = lines.findIndex((each) => matchOf(OPEN_QUOTE.pattern, each));
@@ -88,11 +82,8 @@ export function findSyntaxHint(lines: readonly string[], line: number, said: str
 }
 
 /** Detects an over-indented line, which YAML reads as a continuation of the previous field's value. */
-function overIndentedLine(lines: readonly string[], line: number): SyntaxHint | undefined {
+function overIndentedLine(lines: readonly string[], line: number): Advice | undefined {
   const columnOf = (number: number): number => (lines[number - 1] ?? '').search(/\S/) + 1;
   const wrong = columnOf(line + 1) > columnOf(line) && /: +\S/.test(lines[line - 1] ?? '') ? line + 1 : line;
-  return columnOf(wrong) > 0 ? { kind: 'column', line: wrong, found: String(columnOf(wrong)) } : undefined;
+  return columnOf(wrong) > 0 ? adviceOnLine(lines, wrong, 'column', String(columnOf(wrong))) : undefined;
 }
-
-/** Returns the translated explanation and fix for a mistake. */
-export const formatSyntaxHint = ({ kind, line, found }: SyntaxHint): string => adviceText(`slip.${kind}`, { line, found });

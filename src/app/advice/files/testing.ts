@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { setSchema } from './documents.ts';
+import { setSchema } from './known-schema.ts';
 import { type ApiSchema, editorSchema } from './schema.ts';
 
 /** Gives the editor's advice the schema of the built-in kinds. */

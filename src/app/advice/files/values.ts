@@ -3,7 +3,7 @@ import { type Document, type Pair, type YAMLMap, isMap, isPair, isScalar, isSeq,
 import { lookUpImage } from '#lib/catalog/images/lookup.ts';
 import { type InvalidValue, findInvalidValues } from '#lib/yaml/invalid-values.ts';
 import type { DocumentMistake } from './document-mistake.ts';
-import { type Span, isText, spanOf } from './schema-errors.ts';
+import { type Span, leadOf, replace, spanOf } from './edits.ts';
 
 interface Field {
   readonly text: string;
@@ -13,8 +13,8 @@ interface Field {
   readonly path: string;
 }
 
-function replace(code: DocumentMistake['code'], text: string, at: Span, meant: string): DocumentMistake {
-  return { code, at, found: text.slice(...at), meant, edits: [{ start: at[0], end: at[1], text: meant }] };
+function wrongValue(code: DocumentMistake['code'], text: string, at: Span, meant: string): DocumentMistake {
+  return { code, at, found: text.slice(...at), meant, edits: [replace(at, meant)] };
 }
 
 const textOf = (node: unknown): string => (isScalar(node) ? String(node.value) : '');
@@ -27,8 +27,8 @@ const MEBIBYTES_MIN = 16;
 function checkMemory({ text, pair: { value } }: Field): DocumentMistake | undefined {
   const [, amount, unit] = /^(\d+(?:\.\d+)?)(m?)$/.exec(textOf(value)) ?? [];
   if (amount === undefined || Number(amount) === 0 || Number(amount) >= BYTES_MIN) return undefined;
-  if (unit === 'm') return replace('memoryMilli', text, spanOf(value), `${amount}Mi`);
-  return replace('memoryBytes', text, spanOf(value), `${amount}${Number(amount) < MEBIBYTES_MIN ? 'Gi' : 'Mi'}`);
+  if (unit === 'm') return wrongValue('memoryMilli', text, spanOf(value), `${amount}Mi`);
+  return wrongValue('memoryBytes', text, spanOf(value), `${amount}${Number(amount) < MEBIBYTES_MIN ? 'Gi' : 'Mi'}`);
 }
 
 /** Guesses the unit that was meant: `1Gi` for a size of `1GB`, and `2` or `500m` for a CPU of `2 cores` or `500 m`. */
@@ -43,13 +43,13 @@ function meantQuantity({ name, value }: InvalidValue): string | undefined {
 
 function checkQuantity(text: string, quantity: InvalidValue): DocumentMistake | undefined {
   const meant = meantQuantity(quantity);
-  return meant === undefined ? undefined : replace('memoryUnit', text, spanOf(quantity.value), meant);
+  return meant === undefined ? undefined : wrongValue('memoryUnit', text, spanOf(quantity.value), meant);
 }
 
 function checkImage({ text, pair: { value }, owner }: Field): DocumentMistake | undefined {
-  if (!isScalar(value) || !isText(value.value) || owner.get('imagePullPolicy') === 'Never') return undefined;
+  if (!isScalar(value) || typeof value.value !== 'string' || owner.get('imagePullPolicy') === 'Never') return undefined;
   const image = lookUpImage(value.value);
-  return 'suggestion' in image && image.suggestion ? replace('image', text, spanOf(value), image.suggestion) : undefined;
+  return 'suggestion' in image && image.suggestion ? wrongValue('image', text, spanOf(value), image.suggestion) : undefined;
 }
 
 function wordsOf(command: string): readonly string[] {
@@ -62,9 +62,8 @@ function checkCommand({ text, pair: { value } }: Field): DocumentMistake | undef
   const words = wordsOf(textOf(first)).map((word) => JSON.stringify(word));
   const at = spanOf(first);
   const meant = `[${words.join(', ')}]`;
-  const lead = text.slice(text.lastIndexOf('\n', at[0]) + 1, at[0]);
-  const written = isSeq(value) ? words.join(value.flow ? ', ' : `\n${lead}`) : meant;
-  return { ...replace('command', text, at, written), meant };
+  const written = isSeq(value) ? words.join(value.flow ? ', ' : `\n${leadOf(text, at[0])}`) : meant;
+  return { ...wrongValue('command', text, at, written), meant };
 }
 
 /** Finds labels that are written as on the command line: `app=shop`. */
@@ -87,11 +86,8 @@ function checkServiceSelector({ text, pair: { key, value }, owner }: Field): Doc
   const at = spanOf(key);
   const indentation = ' '.repeat(at[0] - text.lastIndexOf('\n', at[0]) - 1);
   const labels = value.items.map((label) => text.slice(spanOf(label.key)[0], spanOf(label.value)[1]));
-  const edit = {
-    start: at[0],
-    end: text.slice(0, spanOf(value)[1]).trimEnd().length,
-    text: labels.join(owner.flow ? ', ' : `\n${indentation}`),
-  };
+  const end = text.slice(0, spanOf(value)[1]).trimEnd().length;
+  const edit = replace([at[0], end], labels.join(owner.flow ? ', ' : `\n${indentation}`));
   return { code: 'serviceSelector', at, found: 'matchLabels', edits: [edit] };
 }
 

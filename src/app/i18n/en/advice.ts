@@ -38,22 +38,28 @@ export default {
     unknown: '{{name}} on line {{line}} is not a field at this level, so check its spelling and its indentation.',
     misspelt: '{{name}} on line {{line}} is not a field here, but {{meant}} is.',
   },
+  // The keys of the next three groups are codes of errors, in the order in which they are tried.
   remedy: {
-    stopped: 'The API server is stopped. Start it under Faults, then apply again.',
-    immutable: 'This field is immutable once the object is created. Delete the object and apply it again, or use a different name.',
-    namespace: 'Create the namespace first: kubectl create namespace {{what}}',
+    serverStopped: 'The API server is stopped. Start it under Faults, then apply again.',
+    immutableField: 'This field is immutable once the object is created. Delete the object and apply it again, or use a different name.',
+    noNamespace: 'Create the namespace first: kubectl create namespace {{what}}',
     oldIngress:
       'This is the form of an older Ingress API. Now a backend has service.name and service.port.number, and spec.backend is spec.defaultBackend.',
     statefulField: 'Only a StatefulSet has {{what}}. Change the kind, or remove the field.',
     notManifest:
       'This is not a Kubernetes object, which needs apiVersion and kind. A kustomization, Helm values or a Compose file cannot be applied with -f.',
-    base64: 'Values under data must be encoded in base64. To write plain text in a Secret, use stringData.',
-    templateLabels: 'Every label in spec.selector must also be in spec.template.metadata.labels, with the same value.',
+    notBase64: 'Values under data must be encoded in base64. To write plain text in a Secret, use stringData.',
+    selectorMismatch: 'Every label in spec.selector must also be in spec.template.metadata.labels, with the same value.',
     unknownField: 'There is no field {{what}}. In the editor, Ctrl+Space lists the fields allowed at the cursor.',
+    emptyName: 'Give the object a name under metadata.',
+  },
+  // Errors that explain themselves only with a Go type, a regular expression or a term of the API server's code.
+  jargon: {
     clusterIp: 'The address {{what}} is not available here. Remove clusterIP and clusterIPs.',
-    withServiceRange: '{{sentence}} The cluster then picks one from {{range}}.',
-    containerName:
+    container_nameTaken:
       'A container named {{what}} exists, even if it has stopped. Use another name. If you no longer need that container, “docker rm -f {{what}}” removes it.',
+    rolloutCommand: '“{{what}}” is part of “kubectl rollout”, and takes a workload, not a pod: kubectl rollout {{what}} deployment NAME',
+    unknownCommand: 'kubectl has no command “{{what}}”. “kubectl help” lists its commands.',
     taintExists: 'The node already has the taint {{what}}. To remove a taint, end the command with “-”, as in {{what}}-',
     nodePortRange: 'A nodePort must be in the range {{what}}. Choose one there, or leave the line out to get a free one.',
     nodePortType: 'Only a Service of the type NodePort or LoadBalancer can have a nodePort. Set its type too.',
@@ -63,12 +69,9 @@ export default {
     peer: 'This item does not say which traffic it means. It needs podSelector, namespaceSelector or ipBlock.',
     asText: 'YAML reads this value as a number or a boolean. Put it in quotes to make it a string.',
     asNumber: 'A whole number is expected here. Write it in digits, without quotes.',
-    name: 'Give the object a name under metadata.',
     asBoolean: 'Write true or false here, without quotes.',
     asValue:
       'A single string is expected here, and not a list, fields or a number. Write only the value after the colon, in quotes and without a list’s brackets or dash.',
-    rolloutCommand: '“{{what}}” is part of “kubectl rollout”, and takes a workload, not a pod: kubectl rollout {{what}} deployment NAME',
-    unknownCommand: 'kubectl has no command “{{what}}”. “kubectl help” lists its commands.',
     asList: 'A list is expected here. Start each item with a dash and a space.',
     asFields: 'Fields are expected here. Write each as “name: value” on an indented line of its own, without a dash.',
     otherShape:
@@ -79,12 +82,16 @@ export default {
     dnsLabel: 'Use only lower-case letters, digits and “-”. Start with a letter, and end with a letter or digit.',
     labelText: 'Use only English letters, digits, “-”, “_” and “.”, with a letter or digit at both ends.',
     pattern: 'This field allows only certain characters. Check the value for spaces, capitals and punctuation.',
+  },
+  // Errors whose message is plain, but gives no next step.
+  nextStep: {
     changedByOther:
       'The change was refused, because {{manager}} has set {{path}} since. To overwrite that, add --force-conflicts to the command.',
-    notFound: 'kubectl found no object of that kind named {{what}}. Check the name, the kind and the namespace.',
-    alreadyExists:
+    immutableObject: 'This field is immutable once the object is created. Delete the object and apply it again, or use a different name.',
+    noObject: 'kubectl found no object of that kind named {{what}}. Check the name, the kind and the namespace.',
+    exists:
       '{{what}} already exists, so it cannot be created again. Change it, or first remove it with “kubectl delete”, its kind and its name.',
-    noContainer: 'There is no container named {{what}}. “docker ps -a” lists them all.',
+    container_missing: 'There is no container named {{what}}. “docker ps -a” lists them all.',
     labelExists: '{{what}} already has a value. To replace it, add --overwrite.',
     unknownFlag: 'The command has no option {{what}}. Check its spelling.',
     unknownLetter: 'The command has no option -{{what}}. Check its spelling.',
@@ -92,7 +99,7 @@ export default {
     noResourceType: 'kubectl takes “{{what}}” for a kind of object, and knows no such kind. Write the kind first, and then the name.',
     badSelector: 'kubectl cannot read the selector “{{what}}”. Write KEY=VALUE, or "KEY in (A,B)" with its brackets and quotes.',
     noProgram: 'There is no program named {{what}} there. Check its spelling.',
-    refused: 'The command failed: {{why}}.',
+    noShellCommand: 'There is no program named {{what}} there. Check its spelling.',
   },
   misfit: {
     meant: 'Did you mean {{meant}} instead of {{found}}?',
@@ -130,6 +137,8 @@ export default {
     image: 'The image {{found}} on line {{line}} looks misspelt. Did you mean {{meant}}?',
   },
   command: {
+    refused: 'The command failed: {{why}}.',
+    withServiceRange: '{{sentence}} The cluster then picks one from {{range}}.',
     prompt: '“{{found}}” is the prompt of the page you copied, and not part of the command.',
     fullWidth: '{{word}} has a full-width “{{found}}”. Switch the input method to English and type the ASCII character.',
     quotes: '{{word}} has curly quotes, which the shell reads as ordinary text. Use straight ones.',

@@ -1,6 +1,6 @@
 // Finds the causes that need no comparison with the solution: a refusal, a finding on the goal's objects, and the author's hint.
 import { type FailedRun, type Refusal, explainRefusal } from '#app/advice/refusal.ts';
-import { rootCauses } from '#app/advice/verdict.ts';
+import { refusedObjectOf } from '#app/advice/verdict.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
 import type { ObservedInput } from '#protocol/index.ts';
 import { type GoalCheck, checkGoal, holdsFor } from '../goals/check.ts';
@@ -91,6 +91,6 @@ export async function findingOn(
   // The object that a pod misses may have been refused several commands ago.
   const refused = inputs.findLast(({ output }) => output?.problems.length);
   const isRepeated = inputs.some(({ index, input }) => refused && index > refused.index && typedLine(input) === typedLine(refused.input));
-  const root = rootCauses(refused && !isRepeated ? [await refusalOf(refused, open)] : [], [finding]).at(-1);
-  return root?.kind === 'refusal' ? { kind: 'refusal', refusal: root.refusal, isAside: false } : root;
+  const refusal = refused && !isRepeated ? await refusalOf(refused, open) : undefined;
+  return refusal && refusedObjectOf([refusal], finding) ? { kind: 'refusal', refusal, isAside: false } : { kind: 'finding', finding };
 }

@@ -1,4 +1,5 @@
 // Judges a student's work on a task. What is wanted and what is so now come from the goal. A cause is added only with evidence.
+import { findError } from '#lib/kubernetes/messages/classify.ts';
 import type { ObservedInput } from '#protocol/index.ts';
 import { type GoalCheck, checkGoals, holdsFor, willHold } from '../goals/check.ts';
 import { type ItemCheck, stepGoalsOf } from '../goals/checklist.ts';
@@ -147,7 +148,7 @@ async function explain(
       ? proven.meant !== undefined && !proven.typed.includes('\n')
       : proven?.kind === 'obstacle' || proven?.kind === 'tooEarly';
   // The advice on an object that was not found can only guess which word is wrong.
-  if (isExact || (proven && refusal?.code === 'noObject')) return missed(proven);
+  if (isExact || (proven && refusal && findError(refusal.stderr, ['noObject']))) return missed(proven);
   if (refusal?.sentence !== undefined || refusal?.place) return missed(refused);
 
   const latest = attempts.findLast(isTry);

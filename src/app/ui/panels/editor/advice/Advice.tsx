@@ -24,6 +24,15 @@ export function Remedy({ said }: { readonly said: string }): React.JSX.Element |
   );
 }
 
+function FixButton({ onClick }: { readonly onClick: () => void }): React.JSX.Element {
+  const { t } = useTranslation('advice');
+  return (
+    <Button small look="outlined" hint={t('slip.mendTitle')} onClick={onClick}>
+      {t('slip.mend')}
+    </Button>
+  );
+}
+
 interface AdviceProps {
   readonly fileId: string;
   readonly range: TextRange;
@@ -34,7 +43,6 @@ interface AdviceProps {
 
 /** Shows a likely fix for a problem whose message gives none, for as long as the mistake is still in the text. */
 export function Advice({ fileId, range, problem, review }: AdviceProps): React.JSX.Element | null {
-  const { t } = useTranslation('advice');
   const { message: said, field } = problem;
   const text = useFiles((state) => state.files.find((file) => file.id === fileId)?.text ?? '');
   const listedAbove = review && mistakeAt(review.mistakes, review.text, range);
@@ -52,18 +60,13 @@ export function Advice({ fileId, range, problem, review }: AdviceProps): React.J
     <span className={styles['advice']} data-testid="answer-advice">
       {sentence}
       {refusedClusterIp(said) !== undefined && <ServiceRange />}
-      {mended && (
-        <Button small look="outlined" hint={t('slip.mendTitle')} onClick={() => applyFix(mended())}>
-          {t('slip.mend')}
-        </Button>
-      )}
+      {mended && <FixButton onClick={() => applyFix(mended())} />}
     </span>
   );
 }
 
 /** Lists the mistakes in a file, above kubectl's output. */
 export function Mistakes({ fileId, review }: { readonly fileId: string; readonly review: Review }): React.JSX.Element {
-  const { t } = useTranslation('advice');
   const isCurrent = useFiles((state) => state.files.find((file) => file.id === fileId)?.text === review.text);
   const hasOtherProblems = useAnswers(({ answer }) => answer?.problems.some((problem) => problem.fileId !== fileId));
   const applyFix = ({ range, mended }: Mistake): void => {
@@ -80,11 +83,7 @@ export function Mistakes({ fileId, review }: { readonly fileId: string; readonly
           </span>
           <span className={styles['advice']}>
             {mistake.sentence}
-            {mistake.mended && isCurrent && (
-              <Button small look="outlined" hint={t('slip.mendTitle')} onClick={() => applyFix(mistake)}>
-                {t('slip.mend')}
-              </Button>
-            )}
+            {mistake.mended && isCurrent && <FixButton onClick={() => applyFix(mistake)} />}
             <LineButton fileId={fileId} range={mistake.range} />
           </span>
         </li>

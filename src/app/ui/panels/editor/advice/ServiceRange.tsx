@@ -6,5 +6,5 @@ import { useAnswer } from '#app/ui/actions/useAnswer.ts';
 export function ServiceRange(): React.ReactNode {
   const { t } = useTranslation('advice');
   const range = useAnswer({ type: 'look', args: SERVICE_RANGE_COMMAND, files: [] })?.output?.stdout;
-  return range ? t('remedy.withServiceRange', { sentence: '', range }) : null;
+  return range ? t('command.withServiceRange', { sentence: '', range }) : null;
 }

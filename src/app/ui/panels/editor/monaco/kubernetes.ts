@@ -7,7 +7,7 @@ import { roleOf } from '#app/project/roles.ts';
 import { isGivenToHelm } from '#app/ui/actions/files/chart.ts';
 import { fileWithId, useFiles } from '#app/ui/actions/files/files.ts';
 import { usePreferences } from '#app/ui/kit/preferences.ts';
-import { setSchema } from '#app/advice/files/documents.ts';
+import { setSchema } from '#app/advice/files/known-schema.ts';
 import { translateMarkers } from '#app/advice/files/marker-messages.ts';
 import { loadSchemas } from '#app/advice/files/load-schemas.ts';
 import { type ApiSchema, type EditorKind, editorSchema, type FieldTexts } from '#app/advice/files/schema.ts';
