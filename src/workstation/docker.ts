@@ -1,4 +1,5 @@
 // docker in the terminal. It logs in to the default machine and runs the command there, with the editor's files.
+import { NO_NODE_IS_ON } from '#lib/kubernetes/messages/phrases.ts';
 import { quote } from '#lib/shell/tokens.ts';
 import { SYN_TIMEOUT_US } from '#sim/linux/reach.ts';
 import { DEFAULT_MACHINE } from '#sim/wire/docker.ts';
@@ -8,7 +9,7 @@ import type { Task } from '#workstation/kubectl/program.ts';
 import type { Shell } from '#workstation/kubectl/shell.ts';
 import { printUntilExit } from './ssh.ts';
 
-const NO_MACHINE = 'Cannot connect to the Docker daemon: docker runs on a node, and no node is on. Add or start one.';
+const NO_MACHINE = `Cannot connect to the Docker daemon: docker runs on a node, and ${NO_NODE_IS_ON}. Add or start one.`;
 /** The terminal passes an exported variable as a file named `$NAME`. */
 const VARIABLE = /^\$[A-Za-z_]\w*$/;
 

@@ -1,4 +1,5 @@
 // `minikube image load` and `kind load docker-image`. The terminal answers the other commands of these programs.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { parseImage } from '#lib/catalog/images/reference.ts';
 import { flagList } from '#lib/go/flag-list.ts';
 import { COBRA_SYNTAX, needsValue, parseGoBool, parseGoFlags } from '#lib/go/flags.ts';
@@ -96,7 +97,7 @@ function readLine(program: Program, args: readonly string[]): LoadLine {
 function checkNames(program: Program, images: readonly string[]): void {
   if (images.length === 0) throw failure(program, LOADERS[program].noImage);
   for (const image of images) {
-    if (ARCHIVE.test(image)) throw failure(program, 'Wheelhouse does not simulate image archives. Give the name of the image.');
+    if (ARCHIVE.test(image)) throw failure(program, `${DOES_NOT_SIMULATE} image archives. Give the name of the image.`);
     const reference = parseImage(image);
     if (typeof reference === 'string') throw failure(program, `image: "${image}": ${reference}`);
   }

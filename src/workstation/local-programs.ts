@@ -1,4 +1,5 @@
 // Other programs on the user's machine. They can reach nodes and load balancers by IP address, but not cluster-internal names or addresses.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { HOSTS_FILE, addressInHosts } from '#lib/base/hosts-file.ts';
 import { isStream } from '#sim/rest/query-options.ts';
 import { writeHttp } from '#sim/net/http-text.ts';
@@ -11,7 +12,7 @@ import type { Task } from '#workstation/kubectl/program.ts';
 import type { Shell } from '#workstation/kubectl/shell.ts';
 import { nodeShell } from '#sim/software/lazy-modules.ts';
 
-const NO_STREAMS = 'Wheelhouse does not simulate watches with curl: use kubectl get --watch\n';
+const NO_STREAMS = `${DOES_NOT_SIMULATE} watches with curl: use kubectl get --watch\n`;
 
 /** Stands for the terminal's current directory. It is nested, so that a path such as `../a` can be told from an absolute one. */
 const FOLDER = '.cwd/.cwd/.cwd/.cwd';

@@ -1,5 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import * as phrases from '#lib/kubernetes/messages/phrases.ts';
 import { StoryPlayer } from '#testing/story.ts';
 import en from './en/hints.ts';
 import { translateHints } from './hints.ts';
@@ -30,11 +31,13 @@ test('each hint gets its own translation, with its values', () => {
   expect(Object.values(en).map((text) => translateHints(filled(text)))).toEqual(Object.values(zhCN).map(filled));
 });
 
+const PHRASES = new Map<string, string>(Object.entries(phrases));
 const SRC = new URL('../..', import.meta.url);
 const SOURCE = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
   .filter((path) => /^(?:sim|lib.shell|workstation.kubectl|workstation.helm)\b.*(?<!\.test)\.ts$/.test(path))
   .flatMap((path) => readFileSync(new URL(path, SRC), 'utf8').split('\n'))
-  .filter((line) => !/^\s*(?:\/\/|\/?\*)/.test(line));
+  .filter((line) => !/^\s*(?:\/\/|\/?\*)/.test(line))
+  .map((line) => line.replaceAll(/\$\{(\w+)\}/g, (written, name: string) => PHRASES.get(name) ?? written));
 
 test('every message that names Wheelhouse has a translation', () => {
   // These messages are assembled from parts, so no line of the source holds the whole text.

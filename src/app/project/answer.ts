@@ -1,4 +1,5 @@
 // Reads the output of a `kubectl apply` of many objects.
+import { OPERATOR_STEP } from '#lib/kubernetes/skipped-step.ts';
 import type { FieldProblem, UserInput } from '#protocol/index.ts';
 
 interface OutputLine {
@@ -40,5 +41,5 @@ export function unsimulatedKindOf({ message }: Pick<FieldProblem, 'message'>, in
   if (kind === undefined) return undefined;
 
   const steps = inputs.flatMap((input) => (input.type === 'stepSkipped' && input.effects.includes('customResources') ? input.step : []));
-  return steps.some((step) => step === `${group} operator` || step.startsWith(`${kind} `)) ? kind : undefined;
+  return steps.some((step) => step === `${group} ${OPERATOR_STEP}` || step.startsWith(`${kind} `)) ? kind : undefined;
 }

@@ -1,4 +1,5 @@
 // The builder before version 4. It runs every stage, checks nothing, and does not know the settings of base images.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import type { StepResult } from '#sim/software/docker/build-steps.ts';
 import { Build, configChange, type Stage } from '#sim/software/docker/build.ts';
 import { jsonWords, parseDockerfile, parseError, type Instruction } from '#sim/software/docker/dockerfile.ts';
@@ -17,8 +18,7 @@ export class OlderBuild extends Build {
   protected override parse(dockerfile: string): Record<'all' | 'used', readonly Instruction[]> {
     const all = parseDockerfile(dockerfile);
     const refused = all.find(({ documents }) => documents.length > 0);
-    if (refused)
-      throw parseError(refused, 'Wheelhouse does not simulate here-documents in a Dockerfile. Put the text in a file and COPY it');
+    if (refused) throw parseError(refused, `${DOES_NOT_SIMULATE} here-documents in a Dockerfile. Put the text in a file and COPY it`);
     return { all, used: all };
   }
 

@@ -1,4 +1,5 @@
 // The docker command before version 4.
+import { SIMULATES } from '#lib/kubernetes/messages/phrases.ts';
 import { fullName } from '#lib/catalog/images/reference.ts';
 import { readDockerLine, type DockerLine } from '#lib/shell/programs/docker-line.ts';
 import { build, findDockerfile, readContext, withoutIgnored } from '#sim/software/docker/cli/build.ts';
@@ -27,7 +28,7 @@ function readVolume(text: string, process: ProgramProcess): VolumeBinding {
 
 function readSpec(line: DockerLine, process: ProgramProcess): ContainerSpec {
   const network = lastValue(line, 'network') || lastValue(line, 'net') || 'bridge';
-  if (network !== 'bridge' && network !== 'host') throw new CliError(`Wheelhouse simulates the networks bridge and host, not ${network}`);
+  if (network !== 'bridge' && network !== 'host') throw new CliError(`${SIMULATES} the networks bridge and host, not ${network}`);
   const invalid = line.flags.get('publish')?.find((text) => !/^[\d.:]+(?:\/tcp)?$/.test(text));
   if (invalid !== undefined) throw new CliError(`invalid port "${invalid}": use HOST_PORT:CONTAINER_PORT with TCP ports, such as 8080:80`);
   return { ...basicSpecOf(line, process), volumes: valuesOf(line, 'volume').map((text) => readVolume(text, process)) };
@@ -49,7 +50,7 @@ const FIRST_FILTERS: Filters<ContainerDetails> = {
 
 function selectContainers(line: DockerLine, all: readonly ContainerDetails[]): readonly ContainerDetails[] {
   const unknown = line.flags.get('filter')?.find((filter) => !/^(?:name|id|status|ancestor)=/.test(filter));
-  if (unknown !== undefined) throw new CliError(`invalid filter '${unknown}': Wheelhouse simulates name=, id=, status= and ancestor=`);
+  if (unknown !== undefined) throw new CliError(`invalid filter '${unknown}': ${SIMULATES} name=, id=, status= and ancestor=`);
   return filterBy(line, all, FIRST_FILTERS);
 }
 

@@ -1,4 +1,5 @@
 // kubeadm's command line in a cluster before version 4.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { flagList } from '#lib/go/flag-list.ts';
 import { parseLeniently } from '#lib/go/lenient-flags.ts';
 import { exitCodeOf } from '#sim/software/system/command.ts';
@@ -41,12 +42,12 @@ export function kubeadm(given: readonly string[], process: ProgramProcess): numb
   const command = COMMANDS.get(name);
   const usage = `Usage:\n${(command ? [command] : [...COMMANDS.values()]).map(usageOf).join('\n')}`;
   if (name === 'help' || given.includes('--help') || given.includes('-h')) return exitWith(process, usage);
-  if (!command) return exitWith(process, `error: Wheelhouse does not simulate "kubeadm ${name}".\n${usage}`, 1);
+  if (!command) return exitWith(process, `error: ${DOES_NOT_SIMULATE} "kubeadm ${name}".\n${usage}`, 1);
   const flags = `${command.flags} v=`;
   const args = parseLeniently(given, flags);
   const known = flagList(flags).map((flag) => flag.name);
   const unknown =
     given.find((word) => word.startsWith('-') && !known.includes(word.replace(/^--?|=.*/g, ''))) ?? args.words[command.words + 1];
-  if (unknown !== undefined) return exitWith(process, `error: "${unknown}" is unknown, or Wheelhouse does not simulate it.\n${usage}`, 1);
+  if (unknown !== undefined) return exitWith(process, `error: "${unknown}" is unknown, or ${DOES_NOT_SIMULATE} it.\n${usage}`, 1);
   return exitCodeOf(process, () => command.run(new OlderRun(process, args)));
 }

@@ -1,4 +1,5 @@
 // helm before version 7.
+import { HELM_DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import type { TemplateFunction } from '#lib/go/template/data.ts';
 import type { HelmBehavior } from '#workstation/helm/behavior.ts';
 import type { Chart } from '#workstation/helm/chart/chart.ts';
@@ -23,7 +24,7 @@ function standInsFor(name: string): readonly StandIn[] {
 const refusing = (name: string): TemplateFunction => ({
   least: 0,
   run() {
-    throw new NotSimulatedError(`Wheelhouse's helm does not simulate the template function ${name}.`);
+    throw new NotSimulatedError(`${HELM_DOES_NOT_SIMULATE} the template function ${name}.`);
   },
 });
 

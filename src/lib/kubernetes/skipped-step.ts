@@ -42,3 +42,6 @@ export function shortStep(step: string): string {
   const start = short.slice(0, SHOWN_LENGTH + 1).replace(/ \S*$/, '');
   return start.split(' -')[0] ?? start;
 }
+
+/** Follows an API group in the name of the step that would install its operator: `metallb.io operator`. */
+export const OPERATOR_STEP = 'operator';

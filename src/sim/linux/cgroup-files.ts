@@ -1,4 +1,5 @@
 // /sys/fs/cgroup as files, in the layouts of version 1 (a tree for each controller) and version 2 (one tree).
+import { CGROUP_HINT } from '#lib/kubernetes/messages/phrases.ts';
 import { CONTROLLERS } from '../wire/kernel.ts';
 import type { Controller } from '../wire/kernel.ts';
 import type { CgroupSettings, LinuxCgroup } from './model.ts';
@@ -165,12 +166,12 @@ export function versionHint(version: 1 | 2, path: string): string | undefined {
   const name = path.slice(path.lastIndexOf('/') + 1);
   if (version === 1) {
     const old = Object.keys(RENAMED).find((each) => RENAMED[each]?.split(/,? /, 1)[0] === name);
-    return old && `hint: this machine uses cgroup v1, where ${name} is ${old}, below ${CGROUP_MOUNT}/cpu or ${CGROUP_MOUNT}/memory.`;
+    return old && `${CGROUP_HINT} v1, where ${name} is ${old}, below ${CGROUP_MOUNT}/cpu or ${CGROUP_MOUNT}/memory.`;
   }
-  if (Object.hasOwn(RENAMED, name)) return `hint: this machine uses cgroup v2, where ${name} is ${RENAMED[name]}.`;
+  if (Object.hasOwn(RENAMED, name)) return `${CGROUP_HINT} v2, where ${name} is ${RENAMED[name]}.`;
   const [, controller] = /^\/(cpu|cpu,cpuacct|cpuacct|memory|pids)(?:\/|$)/.exec(path.slice(CGROUP_MOUNT.length)) ?? [];
   return (
     controller &&
-    `hint: this machine uses cgroup v2, which has no ${controller} directory. Make the cgroup directly in ${CGROUP_MOUNT}, and use cpu.max and memory.max.\nhint: for cgroup v1, run "echo systemd.unified_cgroup_hierarchy=0 > /etc/kernel/cmdline", then power the machine off and on.`
+    `${CGROUP_HINT} v2, which has no ${controller} directory. Make the cgroup directly in ${CGROUP_MOUNT}, and use cpu.max and memory.max.\nhint: for cgroup v1, run "echo systemd.unified_cgroup_hierarchy=0 > /etc/kernel/cmdline", then power the machine off and on.`
   );
 }

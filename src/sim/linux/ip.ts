@@ -1,4 +1,5 @@
 // The `ip` command. Prints the devices and routes of the network namespace that is passed in.
+import { SIMULATES } from '#lib/kubernetes/messages/phrases.ts';
 import { containsAddress, formatAddress, rangeOf } from '../net/addresses.ts';
 import { isAddress } from '../net/names.ts';
 
@@ -38,7 +39,7 @@ export interface IpOutput {
   readonly exitCode: number;
 }
 
-const SUPPORTED = 'ip: Wheelhouse simulates only "ip addr", "ip link", "ip route" and "ip route get ADDRESS", which change nothing';
+const SUPPORTED = `ip: ${SIMULATES} only "ip addr", "ip link", "ip route" and "ip route get ADDRESS", which change nothing`;
 const FLAGS = { loopback: 'LOOPBACK,UP,LOWER_UP', ether: 'BROADCAST,MULTICAST,UP,LOWER_UP', ipip: 'NOARP,UP,LOWER_UP' };
 const BROADCAST = { loopback: '00:00:00:00:00:00', ether: 'ff:ff:ff:ff:ff:ff', ipip: '0.0.0.0' };
 

@@ -1,4 +1,5 @@
 // The diagnostic endpoints of Kubernetes components, which are simulated only in part.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 
 const NOT_IMPLEMENTED = 501;
 
@@ -7,5 +8,5 @@ export const PARTIAL_METRICS = '# Wheelhouse simulates only some of the metrics 
 
 /** Returns the response for an endpoint that the real component has and the simulated one lacks. */
 export function unsimulatedEndpoint(path: string): { readonly status: number; readonly text: string } {
-  return { status: NOT_IMPLEMENTED, text: `Wheelhouse does not simulate the endpoint ${path}. Try it on a real cluster.\n` };
+  return { status: NOT_IMPLEMENTED, text: `${DOES_NOT_SIMULATE} the endpoint ${path}. Try it on a real cluster.\n` };
 }

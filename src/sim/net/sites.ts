@@ -1,4 +1,5 @@
 // The simulated internet: the few sites that examples fetch.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { writeHttp } from './http-text.ts';
 import type { RawHttpRequest } from '../wire/http.ts';
 
@@ -26,7 +27,7 @@ export function pageOf({ title }: Site, asked: RawHttpRequest | undefined, unixU
   return asked ? writeHttp({ status: 200, type: 'text/html', body }, asked, '', unixUs) : '';
 }
 
-export const NO_INTERNET = 'Wheelhouse does not simulate the network outside the cluster';
+export const NO_INTERNET = `${DOES_NOT_SIMULATE} the network outside the cluster`;
 
 /** Returns a hint that the internet is not simulated if the name looks external, else ''. */
 export const externalHostHint = (name: string): string => (name.includes('.') && !/\.(?:local|arpa)\.?$/.test(name) ? NO_INTERNET : '');

@@ -1,6 +1,14 @@
 // One rule: a failure that follows from a step which Wheelhouse refused or replaced is not simulated, and never a problem.
+import {
+  ASSUMES_SUCCESS,
+  DOES_NOT_SIMULATE,
+  HELM_DOES_NOT_SIMULATE,
+  NO_STAND_IN_CHART,
+  SMALLER_CHART,
+  WEB_SERVER_CHART,
+} from '#lib/kubernetes/messages/phrases.ts';
 import { type CommandLine, KUBECTL } from '#workstation/kubectl/messages.ts';
-import { type StepEffect, nameOfUnknownSecret, shortStep } from '#lib/kubernetes/skipped-step.ts';
+import { OPERATOR_STEP, type StepEffect, nameOfUnknownSecret, shortStep } from '#lib/kubernetes/skipped-step.ts';
 import { skippedStepOf } from '#lib/kubernetes/step-effects.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
 import type { RuleCause } from '#protocol/root-causes.ts';
@@ -147,17 +155,14 @@ const CONSEQUENCES: Readonly<Record<StepEffect, Consequences>> = {
 const NEXT_COMMANDS = 5;
 
 /** The words with which docker, helm and the image loaders refuse a command. A program that a build assumes to succeed is no refusal. */
-const REFUSAL = /Wheelhouse(?:'s helm)? (?:does not simulate(?! this program, and assumes)|has no stand-in)/;
-/** The words with which helm replaces a chart: by one that runs the same application, or by a web server. */
-const SMALLER_CHART = 'Wheelhouse uses its own small chart';
-const UNKNOWN_CHART = 'stand-in is only a web server';
+const REFUSAL = new RegExp(`${DOES_NOT_SIMULATE}(?! ${ASSUMES_SUCCESS})|${HELM_DOES_NOT_SIMULATE}|${NO_STAND_IN_CHART}`);
 const TOOLS: ReadonlySet<CommandLine['program']> = new Set(['docker', 'helm', 'kind', 'minikube'] as const);
 
 /** Lists the steps that the terminal has reported, and those that the workstation's own programs have refused or replaced, newest first. */
 function skippedStepsIn({ skippedSteps = [], runs }: KubectlState): NonNullable<KubectlState['skippedSteps']> {
   const ofPrograms = [...runs.values()].flatMap(({ command: { program, args }, output: { stderr, exitCode } }, index) => {
     if (program === undefined || !TOOLS.has(program)) return [];
-    const isRefused = (exitCode !== 0 && REFUSAL.test(stderr)) || stderr.includes(UNKNOWN_CHART);
+    const isRefused = (exitCode !== 0 && REFUSAL.test(stderr)) || stderr.includes(WEB_SERVER_CHART);
     if (!isRefused && !stderr.includes(SMALLER_CHART)) return [];
 
     const { step, effects } = skippedStepOf([program, ...args]);
@@ -201,7 +206,7 @@ export function skippedStepInError(cluster: ClusterReader, stderr: string): Miss
 
   return findStep(cluster, ({ inError, inNextError }, step, isRecent) => {
     // A plan has a step such as `cert-manager.io operator` for each API group, which explains only the kinds of that group.
-    const group = /^(\S+\.\S+) operator$/.exec(step)?.[1];
+    const group = new RegExp(String.raw`^(\S+\.\S+) ${OPERATOR_STEP}$`).exec(step)?.[1];
     if (group !== undefined) return inError?.exec(stderr.split('\n').find((line) => line.includes(`"${group}/`)) ?? '')?.[1];
 
     const common = captured(inNextError);

@@ -1,3 +1,4 @@
+import { HELM_DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { cleanPath } from '#lib/shell/paths.ts';
 import { type FieldProblem, KubectlError } from '#workstation/kubectl/errors.ts';
 import type { Task } from '#workstation/kubectl/program.ts';
@@ -33,7 +34,7 @@ export const packedChart = (name: string): NotSimulatedError =>
 
 /** `what` is a command, a flag or a field, as the user writes it. */
 export const notSimulated = (what: string): NotSimulatedError =>
-  new NotSimulatedError(`Wheelhouse's helm does not simulate ${what}. Run helm --help to see what it has.`);
+  new NotSimulatedError(`${HELM_DOES_NOT_SIMULATE} ${what}. Run helm --help to see what it has.`);
 
 /** Runs a task, and returns its error if it fails or the API server refuses a request. */
 export function* failureOf(task: Task): Task<HelmError | undefined> {

@@ -1,6 +1,6 @@
 // Makes the plan by which the page, `wheelhouse trial` and the marking deploy a project.
 import { isAddonVersion } from '#lib/kubernetes/api-groups.ts';
-import type { SkippedStep } from '#lib/kubernetes/skipped-step.ts';
+import { OPERATOR_STEP, type SkippedStep } from '#lib/kubernetes/skipped-step.ts';
 import type { CommandLine, FileText } from '#protocol/index.ts';
 import { formatCommand } from '#app/state/command-line.ts';
 import { PROJECT_LIMITS } from '../project.ts';
@@ -65,7 +65,7 @@ function operatorObjects(objects: readonly WrittenObject[]): readonly SkippedSte
     const isSimulated = defined.includes(kind) || version.startsWith('gateway.networking.k8s.io/');
     if (isSimulated || !isAddonVersion(version)) return [];
     if (DATA_OPERATOR_KIND.test(kind)) return { step: `${kind} ${name}`, effects: ['customResources', 'release'] };
-    return { step: `${version.split('/')[0]} operator`, effects: ['customResources'] };
+    return { step: `${version.split('/')[0]} ${OPERATOR_STEP}`, effects: ['customResources'] };
   });
   return [...new Map(steps.map((each) => [each.step, each])).values()];
 }

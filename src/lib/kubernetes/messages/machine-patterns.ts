@@ -1,11 +1,12 @@
 // The known errors of commands on a machine or in a container, by the caption that explains each. The first match is used.
+import { CGROUP_HINT, DOES_NOT_SIMULATE, NO_NODE_IS_ON, SIMULATES } from './phrases.ts';
 import { NO_EXECUTABLE, pattern } from './pattern.ts';
 
 export const MACHINE_PATTERNS = [
   pattern('machine_unknownHost', /Could not resolve hostname ([^\s:]+)/, 'name'),
   pattern('machine_unreachable', /ssh: connect to host (\S+) port|Read from remote host ([^\s:]+)/, 'name'),
   pattern('machine_notRoot', /^(\S+)@\S+: Permission denied/m, 'name'),
-  pattern('machine_noMachine', /no node is on/),
+  pattern('machine_noMachine', new RegExp(NO_NODE_IS_ON)),
   pattern('machine_runtimeDown', /Cannot connect to the Docker daemon|validate CRI v1 runtime API/),
   pattern('container_missing', /No such container: ([^\s:]+)|find container "([^"]+)"|No such object: (\S+)/, 'name'),
   pattern('machine_noImage', /No such image: (\S+)|does not exist locally with the tag: (\S+)/, 'name'),
@@ -28,8 +29,8 @@ export const MACHINE_PATTERNS = [
     'machine_usage',
     /requires (?:at most )?\d argument|accepts no arguments|needs an argument|^unknown flag|docker: unknown command/m,
   ),
-  pattern('machine_notSimulated', /Wheelhouse (?:does not simulate|simulates)/),
-  pattern('machine_cgroupVersion', /hint: this machine uses cgroup v(\d)/, 'name'),
+  pattern('machine_notSimulated', new RegExp(`${DOES_NOT_SIMULATE}|${SIMULATES}`)),
+  pattern('machine_cgroupVersion', new RegExp(`${CGROUP_HINT} v([12])`), 'name'),
   pattern('machine_noProgram', /([^\s:]+): (?:command )?not found|failed to execute ([^\s:]+)/, 'name'),
   pattern('machine_badValue', /write error: Invalid argument/),
   pattern('machine_noProcess', /No such process|cannot open \/proc\/\d+/),

@@ -1,4 +1,5 @@
 // The known messages of the cluster and its containers. In each list the first match is used. classify.test.ts has examples.
+import { ASSUMES_THAT, DOES_NOT_SIMULATE, HAS_NO_EFFECT, NOT_SIMULATED_BECAUSE, RESOLVES_NO_NAMES, SIMULATES } from './phrases.ts';
 import { NO_EXECUTABLE, pattern } from './pattern.ts';
 
 export const CLUSTER_PATTERNS = [
@@ -9,7 +10,7 @@ export const CLUSTER_PATTERNS = [
   // kubectl may report a missing kind together with other errors.
   pattern('noKind', /no matches for kind "(\w+)" in version "([^"]+)"/, 'kind', 'version'),
   // A limit of the simulator.
-  pattern('notSimulated', /(?:for volume "([^"]+)"[^]*)?(?:not simulated: Wheelhouse|Wheelhouse does not simulate)/, 'volume'),
+  pattern('notSimulated', new RegExp(`(?:for volume "([^"]+)"[^]*)?(?:${NOT_SIMULATED_BECAUSE}|${DOES_NOT_SIMULATE})`), 'volume'),
   // The API server.
   pattern(
     'forbidden',
@@ -101,7 +102,10 @@ export const SCHEDULER_PATTERNS = [
 ] as const;
 
 export const ERROR_PATTERNS = [
-  pattern('notSimulated', /Wheelhouse (?:does not simulate|simulates|resolves no names)(?!.*(?:assumes that|has no effect))/),
+  pattern(
+    'notSimulated',
+    new RegExp(`(?:${DOES_NOT_SIMULATE}|${SIMULATES}|${RESOLVES_NO_NAMES})(?!.*(?:${ASSUMES_THAT}|${HAS_NO_EFFECT}))`),
+  ),
   pattern('httpStatus', /statuscode: (\d+)/, 'status'),
   pattern('connectionRefused', /connection refused/i),
   pattern('mountOnFile', /error mounting.*not a directory/),

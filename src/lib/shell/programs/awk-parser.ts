@@ -1,4 +1,5 @@
 // Compiles an awk program into closures.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import type { AwkMemory } from './awk-memory.ts';
 import { sprintf, FUNCTIONS, substitute, splitInto } from './awk-functions.ts';
 import { tokensOf } from './awk-tokens.ts';
@@ -173,7 +174,7 @@ class Parser {
       values = STATEMENT_END.test(this.next) ? [] : this.values();
     }
     this.isPrinting = false;
-    if (/^(?:>|>>|\|)$/.test(this.next)) throw new AwkError('Wheelhouse does not simulate output redirection in print');
+    if (/^(?:>|>>|\|)$/.test(this.next)) throw new AwkError(`${DOES_NOT_SIMULATE} output redirection in print`);
     return values;
   }
 
@@ -425,7 +426,7 @@ class Parser {
     if (token === '(') return this.bracket();
     if (!NAME.test(token) || KEYWORD.test(token)) {
       this.at--;
-      if (UNKNOWN.test(token)) throw new AwkError(`Wheelhouse does not simulate ${token}`);
+      if (UNKNOWN.test(token)) throw new AwkError(`${DOES_NOT_SIMULATE} ${token}`);
       throw new AwkError('Unexpected token');
     }
     return this.identifier(token);

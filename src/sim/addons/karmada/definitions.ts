@@ -1,4 +1,5 @@
 // The CustomResourceDefinitions of the host. A field that Karmada has but Wheelhouse does not simulate is rejected by name.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import type { JsonObject } from '#lib/base/json.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { KARMADA_KINDS, TEMPLATE_KINDS } from './types.ts';
@@ -27,7 +28,7 @@ const IS_UNSET: Readonly<Record<string, string>> = { boolean: '!self', string: "
 
 function unsupported(fields: Readonly<Record<string, JsonObject>>): JsonObject {
   const rules = (field: string): readonly JsonObject[] => [
-    { rule: 'false', reason: 'FieldValueForbidden', message: `Wheelhouse does not simulate ${field}; remove this field` },
+    { rule: 'false', reason: 'FieldValueForbidden', message: `${DOES_NOT_SIMULATE} ${field}; remove this field` },
   ];
   return Object.fromEntries(Object.entries(fields).map(([field, schema]) => [field, { ...schema, [VALIDATIONS]: rules(field) }]));
 }

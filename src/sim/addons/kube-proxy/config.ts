@@ -1,4 +1,5 @@
 // The fields of a KubeProxyConfiguration that the simulator uses.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { parse } from 'yaml';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { PROXY_MODES } from '../../wire/proxy.ts';
@@ -33,7 +34,7 @@ export function parseProxyConfig(text: string): ProxyConfig | string {
   const mode = PROXY_MODES.find((each) => each === name);
   if (!mode) return `failed validate: KubeProxyConfiguration.Mode: Invalid value: "${name}": must be iptables, ipvs, nftables or blank`;
   const scheduler = mode === 'ipvs' ? stringOr(file.ipvs?.scheduler, 'rr') : 'rr';
-  if (scheduler !== 'rr' && scheduler !== 'lc') return `Wheelhouse does not simulate the IPVS scheduler "${scheduler}": use rr or lc`;
+  if (scheduler !== 'rr' && scheduler !== 'lc') return `${DOES_NOT_SIMULATE} the IPVS scheduler "${scheduler}": use rr or lc`;
   const period = parseGoDuration(stringOr(file[mode]?.minSyncPeriod, '0s'));
   if (!period.ok) return `failed complete: failed to decode: ${period.message}`;
   return { mode, scheduler, minSyncPeriodUs: period.us > 0 ? period.us : DEFAULT_MIN_SYNC_PERIOD_US };

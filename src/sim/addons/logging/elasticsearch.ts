@@ -1,4 +1,5 @@
 // A single Elasticsearch server. It keeps its index in files in its data directory, and reads them back when it starts.
+import { SIMULATES } from '#lib/kubernetes/messages/phrases.ts';
 import { instanceOf } from '#lib/kubernetes/actor-id.ts';
 import type { Actor, Context, StartMessage } from '../../kernel/actor.ts';
 import { writeHttp } from '../../net/http-text.ts';
@@ -64,7 +65,7 @@ function commit(state: ElasticsearchState, { index, changes }: IndexChange, ctx:
 
 function bulkResult(state: ElasticsearchState, index: LogIndex, body: string, ctx: Context): ApiResult {
   const batches = parseBatches(body);
-  if (!batches) return apiError(400, 'illegal_argument_exception', 'Wheelhouse simulates only the bulk requests that its Fluentd sends');
+  if (!batches) return apiError(400, 'illegal_argument_exception', `${SIMULATES} only the bulk requests that its Fluentd sends`);
   commit(state, addBatches(index, batches), ctx);
   return { status: 200, body: { took: 1, errors: false } };
 }

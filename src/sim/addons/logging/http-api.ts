@@ -1,4 +1,5 @@
 // The read-only endpoints of Elasticsearch's REST API.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { formatMicroTime } from '#lib/base/time.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
 import { deletedLines, storedLines } from './log-index.ts';
@@ -53,7 +54,7 @@ function documentOf({ source, line: [unixUs, ordinal, stream, text] }: Hit): obj
 
 function searchResult(endpoint: string, parameters: URLSearchParams, { index, unixUs }: ApiContext): ApiResult {
   const unknown = [...parameters.keys()].find((name) => !SEARCH_PARAMETERS.includes(name));
-  if (unknown !== undefined) return illegalArgument(`Wheelhouse does not simulate [${unknown}]. Use ${SEARCH_PARAMETERS.join(', ')}`);
+  if (unknown !== undefined) return illegalArgument(`${DOES_NOT_SIMULATE} [${unknown}]. Use ${SEARCH_PARAMETERS.join(', ')}`);
   const [from, size] = [Number(parameters.get('from') ?? 0), Number(parameters.get('size') ?? 10)];
   if (![from, size].every((value) => Number.isInteger(value) && value >= 0) || from + size > RESULT_WINDOW)
     return illegalArgument(`[from] and [size] must be whole numbers that add up to at most ${RESULT_WINDOW}`);
@@ -79,7 +80,7 @@ export function readResult({ method, path: target, body = '' }: RawHttpRequest, 
   const { path, parameters } = splitTarget(target);
   const [, name = INDEX, endpoint] = /^(?:\/([^/]+))?\/(_search|_count)$/.exec(path) ?? [];
   if (endpoint !== undefined && ['GET', 'HEAD', 'POST'].includes(method)) {
-    if (body !== '') return illegalArgument('Wheelhouse does not simulate the query DSL. Put the query in the URL: /_search?q=error');
+    if (body !== '') return illegalArgument(`${DOES_NOT_SIMULATE} the query DSL. Put the query in the URL: /_search?q=error`);
     const isKnown = name === INDEX || name === '_all' || (name.endsWith('*') && INDEX.startsWith(name.slice(0, -1)));
     return isKnown ? searchResult(endpoint, parameters, context) : apiError(404, 'index_not_found_exception', `no such index [${name}]`);
   }
@@ -90,7 +91,5 @@ export function readResult({ method, path: target, body = '' }: RawHttpRequest, 
     if (path === '/_cluster/health') return { status: 200, body: { cluster_name: CLUSTER, status: 'green', number_of_nodes: 1 } };
     if (path === '/_cat/indices') return { status: 200, body: indicesTable(index, parameters.has('v')) };
   }
-  return illegalArgument(
-    `Wheelhouse does not simulate [${method} ${path}]. Use GET /_search?q=, /_count, /_cat/indices or /_cluster/health`,
-  );
+  return illegalArgument(`${DOES_NOT_SIMULATE} [${method} ${path}]. Use GET /_search?q=, /_count, /_cat/indices or /_cluster/health`);
 }

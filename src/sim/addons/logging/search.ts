@@ -1,4 +1,5 @@
 // Evaluates a query against an index. The HTTP API and the page's search panel both call `search`.
+import { SIMULATES } from '#lib/kubernetes/messages/phrases.ts';
 import { SECOND_US, parseTime } from '#lib/base/time.ts';
 import type { LogLine } from '../../wire/logs.ts';
 import type { LogBatch, LogSource } from './batches.ts';
@@ -102,7 +103,7 @@ function timeOf({ text }: Bound, nowUnixUs: number): number {
 }
 
 function rangeMatcher({ field, from, to }: Extract<QueryNode, { readonly kind: 'range' }>, nowUnixUs: number): Matcher {
-  if (field !== TIME_FIELD) throw new QueryError(`Wheelhouse simulates ranges only for ${TIME_FIELD}`);
+  if (field !== TIME_FIELD) throw new QueryError(`${SIMULATES} ranges only for ${TIME_FIELD}`);
   const firstUs = from ? timeOf(from, nowUnixUs) + (from.isInclusive ? 0 : 1) : -Infinity;
   const lastUs = to ? timeOf(to, nowUnixUs) - (to.isInclusive ? 0 : 1) : Infinity;
   return ({ lines }, i) => {

@@ -1,5 +1,6 @@
 // The part of a node's network stack that routes connections. It follows kube-proxy's rules if the cluster has kube-proxy, and otherwise
 // resolves Services itself. It starts watching the cluster at the node's first outgoing connection.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { LazyMap } from '#lib/base/lazy-map.ts';
 import { podNetworkOf } from '#lib/kubernetes/pod-network.ts';
 import type { EndpointSlice, Namespace, NetworkPolicy, Node, Pod, Service } from '../../api/generated/types.ts';
@@ -126,7 +127,7 @@ interface ConnectionDetails extends Partial<Pick<DialResult, 'secure' | 'rcode' 
   readonly afterUs?: number;
 }
 
-const NO_STREAMS = 'Wheelhouse does not simulate API watches from inside containers';
+const NO_STREAMS = `${DOES_NOT_SIMULATE} API watches from inside containers`;
 const NO_ADDRESSES: readonly string[] = [];
 
 function explain({ host }: Dial, actions: readonly Step[], ctx: Context): void {

@@ -1,4 +1,5 @@
 // Delivers signals and ends processes: orphans go to PID 1 of their namespace, and a process stays a zombie until its parent reaps it.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { endProcess } from '../runtime/containers.ts';
 import { switchService } from '../runtime/services.ts';
@@ -107,6 +108,6 @@ export function deliverSignal(
     const restart: SwitchService = { type: 'switch-service', verb: 'start', service: name };
     ctx.after(RESTART_US, restart);
   } else if (role !== 'main' || signal === SIGNALS.STOP || signal === SIGNALS.HUP)
-    return 'Wheelhouse does not simulate this signal for this process';
+    return `${DOES_NOT_SIMULATE} this signal for this process`;
   return undefined;
 }

@@ -1,4 +1,5 @@
 // A server that is asked for its version or its help prints that and exits. Its entrypoint checks nothing first.
+import { ASSUMES_SUCCESS, DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import type { CatalogueImage } from '#lib/catalog/images/entry.ts';
 import { lastPartOf, versionNumberOf } from '#lib/catalog/images/reference.ts';
 
@@ -24,5 +25,5 @@ export function queryOutput(image: CatalogueImage, name: string, words: readonly
   const title = VERSION_TITLES.get(program);
   const version = versionNumberOf(name);
   if (flag !== '--help' && title !== undefined && version !== undefined) return `${title}${version}\n`;
-  return `${program} ${flag}: Wheelhouse does not simulate this program, and assumes that it succeeds.\n`;
+  return `${program} ${flag}: ${DOES_NOT_SIMULATE} ${ASSUMES_SUCCESS}.\n`;
 }

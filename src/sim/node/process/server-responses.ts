@@ -1,4 +1,5 @@
 // HTTP responses and access logs of the catalogue's servers. For an unknown program, the response says that it is not simulated.
+import { GREETING, NO_RESPONSES, STAND_IN_FOR } from '#lib/kubernetes/messages/phrases.ts';
 import type { CatalogueImage } from '#lib/catalog/images/entry.ts';
 import { versionNumberOf, versionOf } from '#lib/catalog/images/reference.ts';
 import { pulledImage } from '#lib/catalog/images/registry.ts';
@@ -125,7 +126,7 @@ function failureOf(status: number, { image, config }: ServerContext): string {
 function bodyOf(asked: RawHttpRequest, from: ServerContext): Omit<HttpAnswer, 'status'> {
   const { image, config } = from;
   if (image.isStandIn)
-    return { type: TEXT, body: `Hello from ${config.hostname}, version ${versionOf(config.image)} (a stand-in for ${config.image})\n` };
-  const unknown = `Wheelhouse does not simulate responses from ${config.image}: the request reached ${config.hostname}.\n`;
+    return { type: TEXT, body: `${GREETING} ${config.hostname}, version ${versionOf(config.image)} (${STAND_IN_FOR} ${config.image})\n` };
+  const unknown = `${NO_RESPONSES} from ${config.image}: the request reached ${config.hostname}.\n`;
   return serverOf(image).page?.(asked, from) ?? { type: TEXT, body: unknown };
 }

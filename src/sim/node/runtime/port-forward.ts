@@ -1,4 +1,5 @@
 // Port forwarding. Each connection goes to whichever of the pod's containers listens on the port.
+import { SIMULATES } from '#lib/kubernetes/messages/phrases.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { isKeepAlive, readHttp } from '../../net/http-text.ts';
 import { pulledImage } from '#lib/catalog/images/registry.ts';
@@ -40,7 +41,7 @@ export function onForwarded(
           requestId,
           stream,
           connection,
-          `Wheelhouse simulates only HTTP servers: it does not know how ${record.config.image} responds on port ${port}`,
+          `${SIMULATES} only HTTP servers: it does not know how ${record.config.image} responds on port ${port}`,
           ctx,
         );
   }

@@ -1,4 +1,5 @@
 // The log lines of an image's default server.
+import { DOES_NOT_SIMULATE, HAS_NO_EFFECT } from '#lib/kubernetes/messages/phrases.ts';
 import { bytesOfText } from '#lib/base/byte-text.ts';
 import type { CatalogueImage } from '#lib/catalog/images/entry.ts';
 import { accessLine } from '../../net/access-log.ts';
@@ -53,7 +54,7 @@ function ignoredSettings({ container, config, plan }: ContainerRecord, image: Ca
   const paths = [...config.mounts.map(({ containerPath }) => containerPath), ...(config.imageFiles ?? []).map(({ path }) => `/${path}`)];
   const directives = (plan.unsimulated ?? []).flatMap(({ kind, name }) => (kind === 'directive' ? [name] : []));
   const names = image.isOfficialNginx ? directives : paths.filter((path) => SETTINGS_FILE.test(path));
-  return [...new Set(names)].map((name) => `Wheelhouse does not simulate ${name}, so it has no effect here.`);
+  return [...new Set(names)].map((name) => `${DOES_NOT_SIMULATE} ${name}, so it ${HAS_NO_EFFECT} here.`);
 }
 
 function lineOf(state: RuntimeState, record: ContainerRecord, image: CatalogueImage, access: LogEntry): string {

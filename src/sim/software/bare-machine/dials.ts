@@ -1,4 +1,5 @@
 // Connections between machines before they have a pod network, such as a ping or a check of the API server's port.
+import { SIMULATES } from '#lib/kubernetes/messages/phrases.ts';
 import { VERSION } from '../../api/version.ts';
 import type { RuntimeState } from '../../node/runtime/state.ts';
 import type { Context } from '../../kernel/actor.ts';
@@ -9,7 +10,7 @@ import { API_PORT, bareOf } from './settings.ts';
 const ROUND_TRIP_US = 400;
 const SSH_PORT = 22;
 const CONNECT_TIMEOUT_US = 10_000_000;
-const OTHER_PORTS = 'Wheelhouse simulates only the ports 22 and 6443 of other machines until this one has a pod network';
+const OTHER_PORTS = `${SIMULATES} only the ports 22 and 6443 of other machines until this one has a pod network`;
 const HEALTH_PATH = /^\/(?:healthz|livez|readyz)$/;
 
 function outcomeOf({ protocol, port }: Dial, target: MachineReport, directory: MachineDirectory, from: string): DialResult['outcome'] {

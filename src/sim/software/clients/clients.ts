@@ -1,4 +1,5 @@
 // Network clients in containers: their requests, and their output on success and failure.
+import { ASSUMES_THAT, DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { outputPath } from '#lib/shell/programs/http-syntax.ts';
 import { byteLength } from '#lib/base/base64.ts';
 import { readArgs } from '#lib/shell/programs/args.ts';
@@ -146,7 +147,7 @@ export function curl({ args, headers, body, unreadable }: HttpOptions, process: 
   if (dialled.text === CONNECTION_RESET) return end(url.secure ? 35 : 56, `Recv failure: ${CONNECTION_RESET}`);
   if (url.secure && dialled.secure && !args.has('k', 'insecure') && args.value('cacert') === undefined) return end(60, UNTRUSTED);
   if (url.secure && dialled.secure && !isOnNode(process) && isCheckAssumed(args))
-    process.note('Wheelhouse does not simulate certificates, and assumes that they are valid.');
+    process.note(`${DOES_NOT_SIMULATE} certificates, and ${ASSUMES_THAT} they are valid.`);
   if (url.secure && !dialled.secure && dialled.text !== '')
     return end(35, 'TLS connect error: error:0A0000C6:SSL routines::packet length too long');
   if (dialled.text === '') return end(52, 'Empty reply from server');

@@ -1,4 +1,5 @@
 // Minimal database clients for connectivity checks: redis-cli with a small store, mysql without tables, and Cassandra's nodetool.
+import { DOES_NOT_SIMULATE, SIMULATES } from '#lib/kubernetes/messages/phrases.ts';
 import { fail } from '#lib/shell/program.ts';
 import { readArgs } from '#lib/shell/programs/args.ts';
 import { sha256Hex } from '#lib/base/sha256.ts';
@@ -116,7 +117,7 @@ function runRedisCommand(process: ClientProcess, line: string, isHere: boolean):
   const command = name.toLowerCase();
   if (command === 'ping') return { status: 'PONG' };
   if (command === 'echo') return key;
-  if (!isHere) return { error: 'ERR Wheelhouse simulates Redis data only inside the Redis container' };
+  if (!isHere) return { error: `ERR ${SIMULATES} Redis data only inside the Redis container` };
   if (command === 'config') {
     const wanted = globOf((values[0] ?? '').toLowerCase());
     return key.toLowerCase() === 'get'
@@ -127,7 +128,7 @@ function runRedisCommand(process: ClientProcess, line: string, isHere: boolean):
   }
   const store = new Map(Object.entries(JSON.parse(process.files.contentOf(STORE, process.nowUs) ?? '{}') as Record<string, Value>));
   const reply = runDataCommand(store, command, key, values);
-  if (reply === null) return { error: `ERR Wheelhouse does not simulate "${name}". Try it with a real Redis.` };
+  if (reply === null) return { error: `ERR ${DOES_NOT_SIMULATE} "${name}". Try it with a real Redis.` };
   process.files.write(STORE, JSON.stringify(Object.fromEntries(store)), process.nowUs);
   return reply;
 }
@@ -214,7 +215,7 @@ export function mysql(words: readonly string[], process: ClientProcess): number 
 const ADMIN_STATEMENTS = /^(?:alter user|change|create user|flush|grant|reset|set|start|stop)\b/i;
 const CHANGES_USERS = /^(?:alter user|create user|set password)\b/i;
 const NEW_PASSWORD = /^alter user (?:if exists )?([^\s@]+)(?:@(\S+))? identified (?:with \S+ )?by (?:'([^'\\]+)'|"([^"\\]+)")$/i;
-const LOGINS_UNCHECKED = 'Wheelhouse does not simulate this change of users, so this server accepts every login from now on.';
+const LOGINS_UNCHECKED = `${DOES_NOT_SIMULATE} this change of users, so this server accepts every login from now on.`;
 
 const unquoted = (name: string): string => name.replace(/^(['"`])(.*)\1$/, '$2');
 
@@ -255,7 +256,7 @@ function runStatement(statement: string, process: ClientProcess): boolean {
     return true;
   }
   if (!rows) {
-    process.emit(`ERROR: Wheelhouse does not simulate tables: ${statement}\n`, 'err');
+    process.emit(`ERROR: ${DOES_NOT_SIMULATE} tables: ${statement}\n`, 'err');
     return false;
   }
   const width = Math.max(...rows.map((row) => row.length));

@@ -1,4 +1,5 @@
 // busybox nslookup. Since 1.29 it queries the server directly. Earlier versions use the libc resolver and print less.
+import { RESOLVES_NO_NAMES } from '#lib/kubernetes/messages/phrases.ts';
 import { operandsOf } from '#lib/shell/programs/args.ts';
 import { fail } from '#lib/shell/program.ts';
 import type { DialResult, Resolver } from '../../wire/network.ts';
@@ -10,7 +11,7 @@ import { readResolver } from '../../net/resolver.ts';
 const TIMEOUT_US = 10_000_000;
 const FAILED = 1;
 /** Hint for a common pitfall. */
-const FQDN_HINT = ' (busybox treats a name with a dot as fully qualified, and Wheelhouse resolves no names outside the cluster)';
+const FQDN_HINT = ` (busybox treats a name with a dot as fully qualified, and ${RESOLVES_NO_NAMES} outside the cluster)`;
 /** Images with busybox nslookup. The others have BIND's, whose output is nearly the same. */
 const BUSYBOX = /busybox|alpine|\/curl\b/;
 

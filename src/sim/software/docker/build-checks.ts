@@ -1,4 +1,5 @@
 // The parts of a Dockerfile that the builder accepts. Each is simulated, harmless here, or reported as not simulated.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import type { BuiltImage } from '../../wire/built-image.ts';
 import type { Variable } from '../../wire/cri.ts';
 import { absolute } from '../../linux/files.ts';
@@ -47,7 +48,7 @@ export const PLATFORM_ARGS: readonly Variable[] = ['BUILD', 'TARGET'].flatMap((s
   })),
 );
 
-const notSimulated = (feature: string): string => `Wheelhouse does not simulate ${feature}, and builds without it.`;
+const notSimulated = (feature: string): string => `${DOES_NOT_SIMULATE} ${feature}, and builds without it.`;
 const isSimulated = (support: Support, value: string): boolean =>
   typeof support === 'string' ? support === 'simulated' : support.test(value);
 
@@ -56,7 +57,7 @@ export function checkInstruction(instruction: Instruction): readonly string[] {
   const { keyword, text, flags, mounts } = instruction;
   const [support, known = {}] = INSTRUCTIONS[keyword];
   const modifier = SHELL_KEYWORDS.test(keyword) ? undefined : /\$\{\w+(?!\w|\}|:?[-+])[^}]*\}/.exec(text)?.[0];
-  if (modifier !== undefined) throw buildError(instruction, `Wheelhouse does not simulate ${modifier}. Use a plain variable, or :- and :+`);
+  if (modifier !== undefined) throw buildError(instruction, `${DOES_NOT_SIMULATE} ${modifier}. Use a plain variable, or :- and :+`);
   if (keyword === 'HEALTHCHECK' && !/^(?:NONE$|CMD\s)/i.test(text))
     throw parseError(instruction, `Unknown type "${text.split(' ')[0]?.toUpperCase()}" in HEALTHCHECK (try CMD)`);
   if (keyword === 'ONBUILD' && /^(?:FROM|ONBUILD|MAINTAINER)\s/i.test(text))
@@ -90,7 +91,7 @@ export function checkDirectives(dockerfile: string): readonly string[] {
   const directives = [...dockerfile.matchAll(/\uFEFF?#[ \t]*(syntax|escape|check)[ \t]*=[ \t]*(\S+).*\r?\n/giy)];
   return directives.flatMap(([source, name = '', value = ''], index) => {
     if (name.toLowerCase() === 'escape' && value !== '\\') {
-      const problem = 'Wheelhouse does not simulate this escape character. Remove the directive, and end continued lines with a backslash';
+      const problem = `${DOES_NOT_SIMULATE} this escape character. Remove the directive, and end continued lines with a backslash`;
       throw buildError({ source: source.trim(), line: index + 1 }, problem);
     }
     return /^(?:\\|(?:docker\.io\/)?docker\/dockerfile\b.*)$/.test(value) ? [] : [notSimulated(`# ${name}=${value}`)];

@@ -1,4 +1,5 @@
 // The mounts of `RUN --mount`. Nothing that a command writes to them becomes part of its layer.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import type { BuiltImage } from '../../wire/built-image.ts';
 import type { Variable } from '../../wire/cri.ts';
 import { NO_FILES, collapseEvents } from '../../wire/files.ts';
@@ -38,7 +39,7 @@ function optionsOf(instruction: Instruction, text: string): Options {
   const other = [...options.keys()].find((key) => !`type target ${known}`.split(' ').includes(key));
   if (other === undefined) return options;
   throw /^(?:from|source|size)$/.test(other)
-    ? buildError(instruction, `Wheelhouse does not simulate --mount=${text}. Leave it out, or try it on a real machine.`)
+    ? buildError(instruction, `${DOES_NOT_SIMULATE} --mount=${text}. Leave it out, or try it on a real machine.`)
     : parseError(instruction, `unexpected key '${other}' in '${text}'`);
 }
 

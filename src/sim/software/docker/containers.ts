@@ -1,4 +1,5 @@
 // The life cycle of Docker's containers: start, stop, kill, change and remove.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { pulledImage } from '#lib/catalog/images/registry.ts';
 import type { RuntimeSandbox } from '../../wire/cri.ts';
 import type { AttachOptions, CatchableSignal, ContainerChange, ContainerSpec } from '../../wire/docker.ts';
@@ -140,7 +141,7 @@ export function kill(call: DockerCall, found: FoundContainer, signal?: Catchable
   const { traps, stop: handler, listensFromUs } = record.plan;
   const isNginx = pulledImage(record.config.image).isOfficialNginx && listensFromUs < Infinity && handler !== undefined;
   if (signal !== undefined && signal !== 'TERM' && (traps || !(isNginx || signal === 'INT')))
-    throw new DockerError('Wheelhouse does not simulate this signal for this process. Send KILL or TERM, or use docker restart.');
+    throw new DockerError(`${DOES_NOT_SIMULATE} this signal for this process. Send KILL or TERM, or use docker restart.`);
   if (signal === 'HUP') {
     const reload = { command: ['nginx', '-s', 'reload'], tty: false, attach: { stdin: false }, isDetached: true };
     return openExec(call, found, { ...reload, call: 'exec', container: id });

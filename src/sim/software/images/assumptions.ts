@@ -1,4 +1,5 @@
 // A program that is not simulated is refused, or assumed to succeed and to leave unknown files.
+import { ASSUMES_SUCCESS, DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { fail } from '#lib/shell/program.ts';
 import { INSTALLED_IN, absolute } from '../../linux/files.ts';
 import type { ImageShell } from './image-shell.ts';
@@ -39,8 +40,8 @@ export function refuse(name: string, shell: ImageShell, isInstalled = true): num
   const text = !isInstalled
     ? 'Wheelhouse does not know whether this image has this program, and does not simulate it; try it on a real cluster.'
     : other === undefined
-      ? 'Wheelhouse does not simulate this program; try it with real Docker or on a real cluster.'
-      : `Wheelhouse does not simulate this program; use ${other} instead.`;
+      ? `${DOES_NOT_SIMULATE} this program; try it with real Docker or on a real cluster.`
+      : `${DOES_NOT_SIMULATE} this program; use ${other} instead.`;
   return fail(shell, `${name}: ${text}`, NOT_SIMULATED);
 }
 
@@ -54,7 +55,7 @@ function explain(text: string, shell: ImageShell): void {
 /** Says that a program is assumed to succeed, and returns its exit code. */
 export function assumeSuccess(name: string, shell: ImageShell): 0 {
   if (!shell.unsimulated.some((note) => note.name === name)) shell.unsimulated.push({ kind: 'command', name });
-  explain(`${name}: Wheelhouse does not simulate this program, and assumes that it succeeds.`, shell);
+  explain(`${name}: ${DOES_NOT_SIMULATE} ${ASSUMES_SUCCESS}.`, shell);
   return 0;
 }
 

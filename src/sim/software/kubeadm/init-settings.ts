@@ -1,4 +1,5 @@
 // Reads and validates the flags of kubeadm init.
+import { SIMULATES } from '#lib/kubernetes/messages/phrases.ts';
 import { OptionError } from '#lib/base/option-error.ts';
 import { containsAddress, rangeOf } from '../../net/addresses.ts';
 import { CLUSTER_DOMAIN, isAddress } from '../../net/names.ts';
@@ -27,7 +28,7 @@ export interface InitSettings extends PlaneSettings {
 export function requireValues({ args }: Run, allowedByFlag: Readonly<Record<string, readonly string[]>>): void {
   for (const [flag, allowed] of Object.entries(allowedByFlag))
     if (!allowed.includes(args.value(flag) ?? allowed[0] ?? ''))
-      throw new KubeadmError(`Wheelhouse simulates only --${flag}=${allowed[0]} on this machine. Use that value, or leave the flag out.`);
+      throw new KubeadmError(`${SIMULATES} only --${flag}=${allowed[0]} on this machine. Use that value, or leave the flag out.`);
 }
 
 function podCidrProblem(cidr: string, taken: readonly string[]): string | undefined {

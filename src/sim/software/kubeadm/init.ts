@@ -1,4 +1,5 @@
 // kubeadm init: turns a machine into the control plane.
+import { SIMULATES } from '#lib/kubernetes/messages/phrases.ts';
 import { formatDuration } from '#lib/go/duration.ts';
 import type { Deployment } from '../../api/generated/types.ts';
 import { gvrOf } from '../../api/kind.ts';
@@ -36,7 +37,7 @@ export function init(run: Run, settings = settingsOf(run), steps = FILE_STEPS): 
   const other = run.machine.directory?.controlPlane ?? '';
   if (other !== '' && other !== run.name)
     throw new KubeadmError(
-      `this would start a second cluster, and Wheelhouse simulates one. Use kubeadm join here, or first run kubeadm reset on ${other}.`,
+      `this would start a second cluster, and ${SIMULATES} one. Use kubeadm join here, or first run kubeadm reset on ${other}.`,
     );
   run.print(`[init] Using Kubernetes version: ${VERSION}`);
   const runs = (phase: string): boolean => !settings.skippedPhases.some((each) => `${phase}/`.startsWith(`${each}/`));

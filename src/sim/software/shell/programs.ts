@@ -1,4 +1,5 @@
 // Programs shipped in images: servers and interpreters, whose behaviour depends on the image, and unknown programs.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { NOT_FOUND, fail, print } from '#lib/shell/program.ts';
 import { readArgs, valueAfter } from '#lib/shell/programs/args.ts';
 import { piTo } from '#lib/shell/programs/pi.ts';
@@ -88,7 +89,7 @@ export function runUnknownProgram(
   isInstalled: boolean,
 ): number {
   if (isWatched && !isInstalled) return notFound(name, process);
-  if (isWatched) return fail(process, `${name}: Wheelhouse does not simulate this program${ALTERNATIVES[name] ?? ''}`, NOT_FOUND);
+  if (isWatched) return fail(process, `${name}: ${DOES_NOT_SIMULATE} this program${ALTERNATIVES[name] ?? ''}`, NOT_FOUND);
   process.advanceTime(UNKNOWN_COMMAND_US);
   if (!process.unsimulated.some((note) => note.name === name)) process.unsimulated.push({ kind: 'command', name });
   process.guessed = { untilUs: process.nowUs, args };

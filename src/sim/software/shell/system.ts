@@ -1,4 +1,5 @@
 // Tools that report on the machine, its users and its disks, with busybox's output.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { forEachPath } from '#lib/shell/programs/paths.ts';
 import { NOT_FOUND, fail, print } from '#lib/shell/program.ts';
 import { operandsOf, readArgs, valueAfter } from '#lib/shell/programs/args.ts';
@@ -144,7 +145,7 @@ export const df: Tool = (args, process) => {
 /** Lists mounts when given no arguments. Mounting needs privileges and is not simulated. */
 export const mount: Tool = (args, process) => {
   if (process.machine.node || (args.length > 0 && process.isCapable('SYS_ADMIN')))
-    return fail(process, 'mount: Wheelhouse does not simulate this program', NOT_FOUND);
+    return fail(process, `mount: ${DOES_NOT_SIMULATE} this program`, NOT_FOUND);
   if (args.length > 0) return fail(process, 'mount: permission denied (are you root?)');
   const ofVolumes = process.files.mounted.map(({ containerPath, readOnly, memory, accesses }) => {
     const access = readOnly ? 'ro' : 'rw';

@@ -1,4 +1,5 @@
 // tar. It packs and unpacks the streams of `kubectl cp` and the backups of volumes. Nothing is compressed.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { type TarEntry, packTar, unpackTar } from '#lib/base/tar.ts';
 import { absolute } from '#lib/shell/paths.ts';
 import { NOT_FOUND, fail, print, readAll } from '#lib/shell/program.ts';
@@ -41,7 +42,7 @@ function pack(process: ToolProcess, folder: string, paths: readonly string[], ar
     const top = absolute(path, folder);
     if (!fs.exists(top)) return fail(process, `tar: ${path}: ${NO_SUCH_FILE}\ntar: error exit delayed from previous errors`);
     const known = [top, ...fs.below(top)].filter((each) => fs.isKnown(each));
-    if (known.length === 0) return fail(process, `tar: ${path}: Wheelhouse does not simulate the files in an image`);
+    if (known.length === 0) return fail(process, `tar: ${path}: ${DOES_NOT_SIMULATE} the files in an image`);
     noteOmissions(process, top);
     // Like tar, keep names as given but strip leading slashes.
     for (const each of known)

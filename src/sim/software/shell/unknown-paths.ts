@@ -1,4 +1,5 @@
 // Notes for the paths that the simulator knows only in part: most of /proc and /sys, and the system files of images and nodes.
+import { DOES_NOT_SIMULATE, SIMULATES } from '#lib/kubernetes/messages/phrases.ts';
 import type { PathNote } from '#lib/shell/program.ts';
 import { noEffect } from '../system/hints.ts';
 import { CGROUP_MOUNT } from '../../linux/paths.ts';
@@ -46,9 +47,9 @@ export function noteText(process: ToolProcess, note: PathNote, path: string): st
     case 'assumed':
       return isAssumed(process, path) && `Wheelhouse does not know whether ${path} exists, or what it holds.`;
     case 'unknownContent':
-      return !path.startsWith('/dev/') && !files.isFolder(path, nowUs) && `Wheelhouse does not simulate the contents of ${path}.`;
+      return !path.startsWith('/dev/') && !files.isFolder(path, nowUs) && `${DOES_NOT_SIMULATE} the contents of ${path}.`;
     case 'partialContent':
-      return PARTIAL_FILE.test(path) && `Wheelhouse simulates only some lines of ${path}.`;
+      return PARTIAL_FILE.test(path) && `${SIMULATES} only some lines of ${path}.`;
     case 'unlisted':
     case 'unlistedBelow':
       return hasUnlistedEntries(process, path, note === 'unlistedBelow') && `Wheelhouse does not know all the files in ${path}.`;

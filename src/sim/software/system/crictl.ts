@@ -1,4 +1,5 @@
 // crictl: queries a node's container runtime directly, bypassing the kubelet.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { parseLeniently, type LenientLine } from '#lib/go/lenient-flags.ts';
 import { alignCells } from '#lib/go/tab-writer.ts';
 import { parseImage } from '#lib/catalog/images/reference.ts';
@@ -28,7 +29,7 @@ export function crictl(given: readonly string[], process: ProgramProcess): numbe
   const command = COMMANDS[name];
   const isOther = command !== inspect && (args.value('o', 'output') ?? 'table') !== 'table';
   if (!node || !command || isOther)
-    return exitWith(process, `crictl: Wheelhouse does not simulate ${isOther ? '--output' : name === '' ? 'its help' : name}`, 1);
+    return exitWith(process, `crictl: ${DOES_NOT_SIMULATE} ${isOther ? '--output' : name === '' ? 'its help' : name}`, 1);
   return exitCodeOf(process, () => {
     if (!node.services.containerd.isActive) throw fatal(RUNTIME_DOWN);
     command(args, node, process);
@@ -140,7 +141,7 @@ function findContainer({ containers }: ServicesView, word = ''): RuntimeContaine
 
 const logs: Command = (args, node, process) => {
   const container = findContainer(node, args.words[1]);
-  if (args.has('f', 'follow')) throw new CliError('crictl: Wheelhouse does not simulate logs --follow; use kubectl logs -f');
+  if (args.has('f', 'follow')) throw new CliError(`crictl: ${DOES_NOT_SIMULATE} logs --follow; use kubectl logs -f`);
   const tail = args.value('tail');
   const since = args.value('since');
   const options = {

@@ -1,4 +1,5 @@
 // The tools that list a node's packet rules: iptables-save, iptables, ipvsadm and nft. None of them changes a rule.
+import { SIMULATES } from '#lib/kubernetes/messages/phrases.ts';
 import { readArgs } from '#lib/shell/programs/args.ts';
 import type { RulesListing } from '../../wire/network.ts';
 import { noEffect } from './hints.ts';
@@ -45,8 +46,7 @@ export function iptablesSave(given: readonly string[], process: ProgramProcess):
 export function iptables(given: readonly string[], process: ProgramProcess): number {
   const args = readArgs(given, 't', ['table']);
   const isList = args.has('L', 'list');
-  if (!isList && !args.has('S', 'list-rules'))
-    return exitWith(process, 'iptables: Wheelhouse simulates only -L and -S, which list rules', 1);
+  if (!isList && !args.has('S', 'list-rules')) return exitWith(process, `iptables: ${SIMULATES} only -L and -S, which list rules`, 1);
   const table = args.value('t', 'table') ?? 'filter';
   const builtIn = BUILT_IN_CHAINS.get(table);
   if (!builtIn) return exitWith(process, `iptables: table '${table}' does not exist`, 1);
@@ -99,13 +99,13 @@ function listChain(chain: string, rules: readonly string[], all: readonly string
 export function ipvsadm(given: readonly string[], process: ProgramProcess): number {
   const args = readArgs(given, '', []);
   if (given.length > 0 && !args.has('L', 'list') && !args.has('l'))
-    return exitWith(process, 'ipvsadm: Wheelhouse simulates only -L, which lists virtual servers', 1);
+    return exitWith(process, `ipvsadm: ${SIMULATES} only -L, which lists virtual servers`, 1);
   return withListing('ipvsadm', 'ipvs', process, (text) => process.emit(text));
 }
 
 export function nft(given: readonly string[], process: ProgramProcess): number {
   const command = readArgs(given, '', []).words.join(' ');
   if (!/^list (?:ruleset|tables|table (?:ip )?kube-proxy)$/.test(command))
-    return exitWith(process, 'nft: Wheelhouse simulates only "list ruleset", "list tables" and "list table ip kube-proxy"', 1);
+    return exitWith(process, `nft: ${SIMULATES} only "list ruleset", "list tables" and "list table ip kube-proxy"`, 1);
   return withListing('nft', 'nftables', process, (text) => process.emit(command === 'list tables' ? text.replace(/ \{[^]*/, '\n') : text));
 }

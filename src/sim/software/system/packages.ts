@@ -1,4 +1,5 @@
 // The package managers of a node. What a cluster needs is installed already, and there are no repositories to install more from.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { readArgs } from '#lib/shell/programs/args.ts';
 import { KUBELET_VERSION } from '../../node/kubelet/node-object.ts';
 import { RUNTIME_VERSION } from '../../node/runtime/runtime.ts';
@@ -24,7 +25,7 @@ const HELD = '/var/lib/dpkg/held';
 const APT_FAILED = 100;
 const READING = 'Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n';
 const UNCHANGED = '0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.';
-const NO_REPOSITORIES = 'Wheelhouse does not simulate package repositories. The machine already has what a cluster needs.';
+const NO_REPOSITORIES = `${DOES_NOT_SIMULATE} package repositories. The machine already has what a cluster needs.`;
 
 const isInstalled = (name: string): boolean => VERSIONS.has(name) || INSTALLED.has(name);
 

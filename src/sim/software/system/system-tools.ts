@@ -1,4 +1,5 @@
 // Small administration programs that set-up guides use.
+import { DOES_NOT_SIMULATE, IN_THE_EDITOR, OPENS_FILE } from '#lib/kubernetes/messages/phrases.ts';
 import { readArgs } from '#lib/shell/programs/args.ts';
 import { sendServiceRequest } from '../../node/machine/services.ts';
 import { absolute } from '../../linux/files.ts';
@@ -12,7 +13,7 @@ import { exitWith, unknownOption, warn } from './output.ts';
 const SYSTEM_NAME = 'Debian GNU/Linux 13 (trixie)';
 export const HOST_NAME = /^[a-z\d](?:[a-z\d.-]{0,62}[a-z\d])?$/i;
 
-export const keepsNodeName = (node: string): string => `Wheelhouse does not simulate renaming a node. In the cluster it stays ${node}.`;
+export const keepsNodeName = (node: string): string => `${DOES_NOT_SIMULATE} renaming a node. In the cluster it stays ${node}.`;
 
 export function hostnamectl(given: readonly string[], process: ProgramProcess): number {
   const unknown = unknownOption(given, '', ['static', 'transient']);
@@ -102,8 +103,8 @@ export function editor(given: readonly string[], process: ProgramProcess): numbe
   for (const path of paths) {
     if (files.isFolder(path, nowUs)) return exitWith(process, `"${path}" is a directory`, 1);
     if (files.exists(path, nowUs) && files.contentOf(path, nowUs) === undefined)
-      warn(process, `Wheelhouse does not simulate the contents of ${path}.`);
-    process.emit(`Wheelhouse opens ${process.machine.node?.name}:${path} in the editor of the page. Click Save there to write it back.\n`);
+      warn(process, `${DOES_NOT_SIMULATE} the contents of ${path}.`);
+    process.emit(`${OPENS_FILE} ${process.machine.node?.name}:${path} ${IN_THE_EDITOR}. Click Save there to write it back.\n`);
   }
   return 0;
 }

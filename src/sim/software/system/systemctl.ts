@@ -1,4 +1,5 @@
 // The subset of systemctl needed to manage a node's services.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { readArgs } from '#lib/shell/programs/args.ts';
 import { SECOND_US, formatDate, formatTime } from '#lib/base/time.ts';
 import type { ProgramProcess, ServicesView } from '../../linux/process.ts';
@@ -43,9 +44,9 @@ export function systemctl(given: readonly string[], process: ProgramProcess): nu
   if (verb === 'daemon-reload' || verb === 'reset-failed') return 0;
   const look = QUERY_VERBS[verb];
   const orders = ACTIONS_BY_VERB[verb] ?? [];
-  if (!look && orders.length === 0) return exitWith(process, `systemctl: Wheelhouse does not simulate ${verb}`, 1);
+  if (!look && orders.length === 0) return exitWith(process, `systemctl: ${DOES_NOT_SIMULATE} ${verb}`, 1);
   if (words.length === 0)
-    return exitWith(process, verb === 'status' ? 'systemctl: Wheelhouse does not simulate status without a unit' : 'Too few arguments.', 1);
+    return exitWith(process, verb === 'status' ? `systemctl: ${DOES_NOT_SIMULATE} status without a unit` : 'Too few arguments.', 1);
   let code = 0;
   for (const each of words.map((word) => parseUnitName(word, process))) {
     if (process.over) return code;

@@ -1,4 +1,5 @@
 // Answers the Browser tool's queries.
+import { GREETING, NO_RESPONSES, STAND_IN_FOR } from '#lib/kubernetes/messages/phrases.ts';
 import { BROWSER_LIMITS } from '#lib/base/web-address.ts';
 import { versionOf } from '#lib/catalog/images/reference.ts';
 import { KUBECTL } from '#workstation/kubectl/messages.ts';
@@ -28,7 +29,7 @@ import { addressOf, forwardTo, suggestedAddresses } from './addresses.ts';
 const RUNS_MAX = 24;
 /** Limits how far the page falls behind the story. */
 const SKIPPED_PAGES_MAX = 6;
-const STAND_IN_TEXT = /^(?:Hello from .* \(a stand-in for |Wheelhouse does not simulate responses )/;
+const STAND_IN_TEXT = new RegExp(`^(?:${GREETING} .* \\(${STAND_IN_FOR}|${NO_RESPONSES}) `);
 
 /** Returns the cluster once the user's visit has ended. The page does not wait for playback, which arrives at the same result. */
 function afterVisit({ kernel, log, position }: Session, url: string | undefined): Kernel {

@@ -1,4 +1,5 @@
 // Finds the chart that an argument names: a folder, or a stand-in for a repository's chart.
+import { NO_STAND_IN_CHART, WEB_SERVER_CHART } from '#lib/kubernetes/messages/phrases.ts';
 import { goQuote } from '#lib/go/format.ts';
 import { bool, flag } from '#workstation/kubectl/flags.ts';
 import type { Flag } from '#workstation/kubectl/flags.ts';
@@ -39,12 +40,12 @@ export function findStandIn(invocation: Invocation, reference: string): StandIn 
   const wanted = tag ?? flags.text('version');
   const matching = versions.find(({ version }) => wanted === '' || isTextInRange(version, wanted));
   const standIn = matching ?? versions.at(-1);
-  if (!standIn) throw new NotSimulatedError(`Wheelhouse has no stand-in for the chart ${reference}. It has nginx, redis and mysql.`);
+  if (!standIn) throw new NotSimulatedError(`${NO_STAND_IN_CHART} for the chart ${reference}. It has nginx, redis and mysql.`);
 
   shell.hasSimulatorLimit = true;
   shell.printStderr(standInNote(reference));
   if (!STAND_INS.includes(standIn) && standIn.description !== INGRESS_NGINX.description)
-    shell.printStderr(`Wheelhouse's stand-in is only a web server that has the name ${name}. It does not run that application.`);
+    shell.printStderr(`Wheelhouse's ${WEB_SERVER_CHART} that has the name ${name}. It does not run that application.`);
   if (!matching) shell.printStderr(`Wheelhouse's stand-in has no version ${wanted}, so this is its version ${standIn.version}.`);
   return standIn;
 }

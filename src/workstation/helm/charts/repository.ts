@@ -1,4 +1,5 @@
 // The charts that stand in for those of every repository.
+import { SMALLER_CHART } from '#lib/kubernetes/messages/phrases.ts';
 import { nearest } from '#lib/base/spelling.ts';
 import type { FileText } from '#workstation/kubectl/messages.ts';
 import { INGRESS_NGINX_FILES } from './ingress-nginx.ts';
@@ -16,7 +17,7 @@ export interface StandIn {
 
 export const REPOSITORY_NOTE = 'Wheelhouse contacts no repository. Each one holds its stand-in charts: nginx, redis and mysql.';
 
-export const standInNote = (reference: string): string => `Wheelhouse uses its own small chart as a stand-in for ${reference}.`;
+export const standInNote = (reference: string): string => `${SMALLER_CHART} as a stand-in for ${reference}.`;
 
 const helpers = (name: string): string => `{{/* RELEASE-CHART, or just RELEASE if that has the chart's name in it. */}}
 {{- define "${name}.fullname" -}}

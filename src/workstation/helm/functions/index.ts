@@ -1,4 +1,5 @@
 // The functions that a chart's templates can call.
+import { HELM_DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { BUILT_IN_FUNCTIONS } from '#lib/go/template/functions.ts';
 import type { TemplateFunction, TemplateFunctions } from '#lib/go/template/data.ts';
 import { NotSimulatedError } from '../errors.ts';
@@ -45,7 +46,7 @@ function refusing(name: string): TemplateFunction {
   return {
     least: 0,
     run() {
-      throw new NotSimulatedError(`Wheelhouse's helm does not simulate the template function ${name}.`);
+      throw new NotSimulatedError(`${HELM_DOES_NOT_SIMULATE} the template function ${name}.`);
     },
   };
 }

@@ -1,5 +1,6 @@
 // kubectl port-forward and proxy (models kubectl's pkg/cmd/portforward and proxy). They open ports on kubectl's simulated machine, which
 // the simulated curl and browser can reach.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import type { Pod, Service } from '#sim/api/generated/types.ts';
 import { isStream } from '#sim/rest/query-options.ts';
 import type { StreamChunk } from '#sim/wire/streams.ts';
@@ -56,7 +57,7 @@ function checkPorts(local: string, remote: number): void {
 
 /** The port assigned when no local port is given. */
 const FREE_PORT = 40_001;
-const NO_STREAMS = 'Wheelhouse does not simulate watches with curl: use kubectl get --watch\n';
+const NO_STREAMS = `${DOES_NOT_SIMULATE} watches with curl: use kubectl get --watch\n`;
 
 interface PortMapping {
   readonly local: number;

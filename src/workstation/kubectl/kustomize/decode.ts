@@ -1,4 +1,5 @@
 // Checks the shape of a kustomization, with the messages of kubectl 1.36.
+import { IS_NOT_SIMULATED } from '#lib/kubernetes/messages/phrases.ts';
 import type { JsonObject } from '#lib/base/json.ts';
 import { type Mismatch, unmarshal } from '#lib/go/unmarshal.ts';
 import { KUSTOMIZATION } from '#lib/go/types/kustomization.ts';
@@ -43,7 +44,7 @@ export function decodeKustomization(file: FileText): JsonObject {
   const field = first.path.join('.');
   if (UNSUPPORTED_FIELDS.has(field))
     throw new KubectlError(
-      `the field "${field}" of a kustomization is not simulated. Build it with a real kustomize, and apply the result.`,
+      `the field "${field}" of a kustomization ${IS_NOT_SIMULATED}. Build it with a real kustomize, and apply the result.`,
     );
   throw errorOf(problemAtPath(file, first.path, CONTEXT + messageOf(first), first.fault));
 }

@@ -1,5 +1,6 @@
 // Connects the terminal to the session. Typed kubectl commands become inputs, and the session's commands appear in the log, including those
 // from a button, a reload or a shared link.
+import { IN_THE_EDITOR, OPENS_FILE } from '#lib/kubernetes/messages/phrases.ts';
 import i18next from 'i18next';
 import type { SkippedStep } from '#lib/kubernetes/skipped-step.ts';
 import { CLEARED_INPUTS } from '#app/state/clusters/current.ts';
@@ -68,7 +69,7 @@ function showReopened(inputs: readonly SessionInput[], outputs: readonly Command
 }
 
 /** The output of `vi` on a node (src/sim/software/system/system-tools.ts). */
-const OPENED_FILE = /Wheelhouse opens (\S+:\/.*) in the editor of the page/g;
+const OPENED_FILE = new RegExp(`${OPENS_FILE} (\\S+:/.*) ${IN_THE_EDITOR}`, 'g');
 
 /** Returns a listener that opens each file which an ssh command's output names beyond `printed`. */
 function fileOpener({ program }: CommandLine, printed = ''): (output: CommandOutput) => void {

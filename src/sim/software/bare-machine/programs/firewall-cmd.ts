@@ -1,4 +1,5 @@
 // firewall-cmd: the ports of firewalld's default zone.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { readArgs } from '#lib/shell/programs/args.ts';
 import type { Args } from '#lib/shell/programs/args.ts';
 import type { MachineSettings } from '#sim/wire/setup.ts';
@@ -25,7 +26,7 @@ export function firewallCmd(given: readonly string[], process: ProgramProcess): 
   const args = readArgs(given, '', WITH_VALUE);
   const unknown = given.find((word) => word.startsWith('-') && !OPTIONS.includes(word.slice(2).replace(/=.*/, ''))) ?? args.words[0];
   const supported = `The options are ${OPTIONS.map((name) => `--${name}`).join(', ')}.`;
-  if (unknown !== undefined) return exitWith(process, `firewall-cmd: Wheelhouse does not simulate ${unknown}. ${supported}`, USAGE);
+  if (unknown !== undefined) return exitWith(process, `firewall-cmd: ${DOES_NOT_SIMULATE} ${unknown}. ${supported}`, USAGE);
   if (!process.machine.node?.services.firewalld.isActive)
     return exitWith(process, args.has('', 'state') ? 'not running' : 'FirewallD is not running', NOT_RUNNING);
   if ((args.value('zone') ?? 'public') !== 'public') return exitWith(process, `Error: INVALID_ZONE: ${args.value('zone')}`, INVALID_ZONE);

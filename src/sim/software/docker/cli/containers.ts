@@ -1,4 +1,5 @@
 // The docker commands that act on existing containers.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { packTar } from '#lib/base/tar.ts';
 import { splitCopyPath } from '#lib/shell/programs/docker-line.ts';
 import type { DockerLine } from '#lib/shell/programs/docker-line.ts';
@@ -160,7 +161,7 @@ export const cp: CliCommand = ({ words, flags }, process) => {
   } else {
     const source = query(process, { call: 'read-files', ...from });
     const unknown = source.files.find(({ content }) => content === undefined);
-    if (unknown) process.note(`Wheelhouse does not simulate the contents of ${absolute(unknown.path, absolute(from.path, '/'))}.`);
+    if (unknown) process.note(`${DOES_NOT_SIMULATE} the contents of ${absolute(unknown.path, absolute(from.path, '/'))}.`);
     if (to.path === '-') return process.emit(archiveOf(source, process));
     const problem = copyTo(files, to.path, folder, source, process.nowUs);
     if (problem !== undefined) throw new CliError(`invalid output path: ${problem}`);

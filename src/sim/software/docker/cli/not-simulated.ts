@@ -1,4 +1,5 @@
 // The commands and flags of Docker 28 that are not simulated, and what to do instead.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { flagList } from '#lib/go/flag-list.ts';
 import type { DockerCommand } from '#lib/shell/programs/docker-line.ts';
 
@@ -21,7 +22,7 @@ export const ADVICE = {
   networkFlags: 'Give only the name of the network, and use --network-alias and --ip.',
 } as const;
 
-export const notSimulated = (what: string, advice: string = ADVICE.leaveOut): string => `Wheelhouse does not simulate ${what}. ${advice}`;
+export const notSimulated = (what: string, advice: string = ADVICE.leaveOut): string => `${DOES_NOT_SIMULATE} ${what}. ${advice}`;
 
 /** Commands by their first words, separated by commas. */
 export const MISSING_COMMANDS: readonly (readonly [string, string])[] = [

@@ -1,4 +1,5 @@
 // Parses the values of flags: ports, addresses, sizes, CPUs and restart policies.
+import { DOES_NOT_SIMULATE, HAS_NO_EFFECT } from '#lib/kubernetes/messages/phrases.ts';
 import type { DockerLine } from '#lib/shell/programs/docker-line.ts';
 import { isAddress } from '#sim/net/names.ts';
 import type { PortBinding, RestartPolicy } from '#sim/wire/docker.ts';
@@ -56,7 +57,7 @@ export const parseMemorySwap = (text = '0'): number => (text === '-1' ? -1 : par
 export function warnOfSwap(line: DockerLine, process: ProgramProcess): void {
   const total = parseMemorySwap(lastValue(line, 'memory-swap'));
   if (line.flags.has('memory-swappiness') || (total !== 0 && total !== parseMemory(lastValue(line, 'memory'))))
-    process.emit('Wheelhouse does not simulate swap, so it has no effect here.\n', 'err');
+    process.emit(`${DOES_NOT_SIMULATE} swap, so it ${HAS_NO_EFFECT} here.\n`, 'err');
 }
 
 export function parseCpus(text: string | undefined, process: ProgramProcess): number {

@@ -1,4 +1,5 @@
 // Decides how a configured nginx answers a request, and what it logs.
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { nginxPage, reasonOf } from '#sim/net/http-text.ts';
 import type { HttpAnswer } from '#sim/net/http-text.ts';
 import { withRequestHeaders } from '#sim/net/proxy-program.ts';
@@ -151,7 +152,7 @@ function follow(server: NginxServer, request: NginxRequest, target: string, redi
   const [path = '/'] = target.split('?');
   const uri = path.startsWith('@') ? path : absolute(path, '/').replace(/(?<=.)$/, path.endsWith('/') && /[^/.]/.test(path) ? '/' : '');
   const route = routeOf(server.site, request, uri);
-  if (!route) return { answer: { status: 200, type: 'text/plain', body: 'Wheelhouse does not simulate the stream module of nginx.\n' } };
+  if (!route) return { answer: { status: 200, type: 'text/plain', body: `${DOES_NOT_SIMULATE} the stream module of nginx.\n` } };
   const result = handle(route, server);
   if (typeof result !== 'string') return { ...result, route };
   if (redirects < REDIRECTS_MAX) return follow(server, route.request, result, redirects + 1);

@@ -1,4 +1,5 @@
 // apply --prune --applyset: a label marks the members of a set, and a parent object lists their kinds and namespaces (KEP-3659).
+import { IS_NOT_SIMULATED } from '#lib/kubernetes/messages/phrases.ts';
 import { encodeBytes, toUrlSafe } from '#lib/base/base64.ts';
 import { sha256 } from '#lib/base/sha256.ts';
 import type { JsonObject } from '#sim/api/generated/types.ts';
@@ -39,7 +40,7 @@ export class ApplySet {
     const { flags } = shell;
     const [name = '', resource = 'secrets'] = flags.text('applyset').split('/').reverse();
     const kind = mappingNamed(resource, []);
-    if (!kind) throw new KubectlError('a custom resource as the parent of an ApplySet is not simulated. Use a Secret or a ConfigMap.');
+    if (!kind) throw new KubectlError(`a custom resource as the parent of an ApplySet ${IS_NOT_SIMULATED}. Use a Secret or a ConfigMap.`);
     if (kind.kind !== 'Secret' && kind.kind !== 'ConfigMap')
       throw new KubectlError(`resource "${kind.group}/${kind.version}, Resource=${kind.plural}" is not permitted as an ApplySet parent`);
     if (!flags.on('prune')) throw new KubectlError('--applyset requires --prune');
