@@ -244,6 +244,11 @@ test('a chart is installed in its own namespace, and is reviewed even if a depen
   ]);
 });
 
+test('a field of a kustomization that is not simulated is left to the teacher', async () => {
+  const project = { ...SOUND, 'k8s/kustomization.yaml': 'resources: [api.yaml]\nsortOptions: { order: fifo }\n' };
+  expect(await faultsOf(project, ['applies'])).toEqual(['undecided applies notApplied']);
+});
+
 test('an item that does not apply says so', async () => {
   const site = edited(without('database', 'secret', 'policy'), 'k8s/api.yaml', /envFrom[^]*?key: password\}\}/, '');
   const rubric = DEFAULT_RUBRIC.filter(({ check }) => check === 'secrets' || check === 'data');

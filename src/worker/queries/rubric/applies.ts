@@ -7,6 +7,7 @@ import { locateField, splitDocuments } from '#lib/yaml/locate-field.ts';
 import type { Examination } from '../../diagnosis/examination.ts';
 import { type OperatorOutput, operatorOutput } from './custom-kinds.ts';
 import { met, missed, worstOf } from './judgements.ts';
+import { DOES_NOT_SIMULATE, IS_NOT_SIMULATED } from '#lib/kubernetes/messages/phrases.ts';
 import { PLACEHOLDER } from '#lib/kubernetes/placeholders.ts';
 import { isAddonVersion } from '#lib/kubernetes/api-groups.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
@@ -59,10 +60,18 @@ function placeholderOf({ files }: CommandLine, { file, document, line, field, me
   return quoted !== undefined && files.some((each) => each.text.includes(quoted)) ? quoted : PLACEHOLDER.exec(written)?.[0];
 }
 
-function doubtOf({ command, output }: Deployment, message: string, problem: FieldProblem | undefined): Reason | undefined {
+/** Whether an error comes from a limit of the simulator. The API server can say so only in its message. */
+function isSimulatorLimit({ cluster }: Examination, { command, output }: Deployment, message: string): boolean {
+  if (message.includes(DOES_NOT_SIMULATE)) return true;
+  if (message.includes(IS_NOT_SIMULATED) && clusterHasRule(cluster, 'projectChecks')) return true;
+  return output.hasSimulatorLimit === true && (output.problems.length === 0 || command.program === 'helm');
+}
+
+function doubtOf(examination: Examination, deployment: Deployment, message: string, problem?: FieldProblem): Reason | undefined {
+  const { command } = deployment;
   const [, kind, version = ''] = UNKNOWN_KIND.exec(message) ?? [];
   if (kind !== undefined && isAddonVersion(version)) return { code: 'unknownKind', params: { kind } };
-  if ((output.hasSimulatorLimit && (!problem || command.program === 'helm')) || LEFT_TO_INSTALLER.test(message))
+  if (isSimulatorLimit(examination, deployment, message) || LEFT_TO_INSTALLER.test(message))
     return { code: 'notApplied', params: { message: message.slice(0, MESSAGE_MAX) } };
 
   // Other controllers, and earlier versions of this one, accept more paths and annotations.
@@ -76,7 +85,7 @@ function doubtOf({ command, output }: Deployment, message: string, problem: Fiel
   return text === undefined ? undefined : { code: 'placeholder', params: { text } };
 }
 
-function judgeErrors(deployment: Deployment): readonly Judgement[] {
+function judgeErrors(examination: Examination, deployment: Deployment): readonly Judgement[] {
   const { exitCode = 0, problems, stderr } = deployment.output;
   if (exitCode === 0) return [];
 
@@ -86,7 +95,7 @@ function judgeErrors(deployment: Deployment): readonly Judgement[] {
       ? [problem.object, problem.message.includes(problem.field) ? '' : problem.field, problem.message].filter(Boolean).join(': ')
       : stderr;
     const message = said.trim().replaceAll(/\s+/g, ' ');
-    const doubt = doubtOf(deployment, message, problem);
+    const doubt = doubtOf(examination, deployment, message, problem);
     const reason: Reason = doubt ?? { code: 'refused', params: { message: message.slice(0, MESSAGE_MAX) } };
     return { verdict: doubt ? 'undecided' : 'missed', reason, ...(problem && { problem }) };
   });
@@ -96,7 +105,7 @@ export function judgeCommands(examination: Examination): Judgement {
   const deployments = latestDeployments(examination);
   if (deployments.length === 0) return missed({ code: 'nothingApplied', params: {} });
 
-  const errors = deployments.flatMap(judgeErrors);
+  const errors = deployments.flatMap((deployment) => judgeErrors(examination, deployment));
   const worst = worstOf(errors) ?? met({ code: 'applied', params: {} });
 
   // The errors of one object follow each other.
@@ -129,7 +138,7 @@ function doubtsAboutAbsence(examination: Examination): readonly ExcusedRefusal[]
   if (isHarmless(first.reason) && !readsEachKind) return [];
 
   return latestDeployments(examination).flatMap((deployment) =>
-    judgeErrors(deployment).flatMap((judgement) => {
+    judgeErrors(examination, deployment).flatMap((judgement) => {
       const { reason } = judgement;
       const kind = reason.code === 'unknownKind' ? reason.params.kind : '';
       if (isHarmless(reason)) return [];
