@@ -27,7 +27,7 @@ export async function recordLogReading(command: string, signal: AbortSignal): Pr
   const countMet = (given: readonly ObservedInput[]): number =>
     conditions.filter((spec) => ran.holds(spec, { answers: [], inputs: given, typedAnswer: undefined, matcher: new Matcher() })).length;
   const input: UserInput = { ...line, type: 'kubectl', looks: true };
-  if (signal.aborted || countMet([...inputs, { input, output, position, atUs, unixUs: 0 }]) === countMet(inputs)) return;
+  if (signal.aborted || countMet([...inputs, { index: 0, input, output, position, atUs, unixUs: 0 }]) === countMet(inputs)) return;
 
   await world.input(input);
 }
