@@ -34,7 +34,7 @@ test('Undo, Restart and "Do it for me" lead on after the pod of a lesson was del
   await page.getByTestId('lesson-next').click();
 
   await run(page, 'kubectl logs helo');
-  await expect(page.getByTestId('verdict-because')).toHaveText('Your command has “helo” where the task needs “hello”.');
+  await expect(page.getByTestId('verdict-error')).toHaveText('Did you mean hello instead of helo?');
   await expect(page.getByTestId('terminal-advice')).toHaveCount(0);
   await page.getByTestId('file-tab').first().click();
   await page.getByTestId('verdict-fix').click();
@@ -67,7 +67,7 @@ test('hints and an error leave room for the file, and a restart keeps its edits'
   await page.keyboard.insertText('  selector: app=shop');
   await page.getByTestId('apply').click();
   await page.getByTestId('lesson-hint').click();
-  await expect(page.getByTestId('verdict-because')).toContainText('selector');
+  await expect(page.getByTestId('verdict-because')).toContainText('app: shop');
   await expect(page.getByTestId('answer-advice')).toHaveCount(0);
   for (const testId of ['lesson-restart-task', 'lesson-hint-text', 'lesson-missed'])
     await expect.soft(page.getByTestId(testId)).toBeInViewport({ ratio: 1 });

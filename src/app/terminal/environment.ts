@@ -12,6 +12,8 @@ export interface Page extends Pick<
   'kubectl' | 'runReadOnly' | 'recordSkipped' | 'addNode' | 'files' | 'web' | 'clusterOptions' | 'clear'
 > {
   readonly addFile: AddFile;
+  /** A lesson's card explains failures, so a failed connection gets no hint. */
+  readonly isInTask?: boolean;
   /** The machine that hints about ssh name. */
   firstNode(): string | undefined;
 }
@@ -62,7 +64,7 @@ export function environmentOf(page: Page): TerminalEnvironment {
       const { program, args } = line;
       if (program) {
         const said = await page.kubectl(line, hear, signal);
-        const hint = connectionHint(line, said);
+        const hint = page.isInTask ? undefined : connectionHint(line, said);
         return hint === undefined ? said : withHint(said, hint);
       }
       const at = verbIndex(args);

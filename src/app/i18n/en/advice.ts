@@ -8,6 +8,7 @@ export default {
     template: 'Line {{line}} is part of a template, such as a Helm chart. Render it first: helm template prints the manifest.',
     gap: 'Line {{line}} needs a space after the “{{found}}”.',
     reserved: 'A value cannot begin with “{{found}}”. Put the value on line {{line}} in quotes.',
+    tag: 'The image on line {{line}} has a space before its tag. Remove it.',
     colon: 'The value on line {{line}} contains a colon. Put it in quotes.',
     noColon: '{{found}} on line {{line}} needs a colon after it.',
     openQuote: 'The quote on line {{line}} is never closed.',

@@ -10,7 +10,7 @@ export default {
     undoAndFile: 'Undo, and fix line {{line}}',
     undoAndCommand: 'Undo, and fix the command',
     needsUndo: 'Correcting it is not enough by now, so undo it first.',
-    undoesLater: 'This also undoes your changes after it.',
+    undoesLater: 'Undoing it also takes back what you did after it.',
   },
   wanted: { field: '{{kind}} {{name}} with {{field}} at {{value}}.', other: 'The result that the task describes.' },
   now: {
@@ -24,6 +24,7 @@ export default {
     notRun: 'None of your commands has done that yet.',
     notYet: 'The cluster is not like that yet.',
     noRelease: 'Helm has no such release.',
+    noLog: 'The pods’ logs do not show that.',
     noEvent: 'The cluster’s events do not show that.',
     reports: '{{kind}} {{name}} reports “{{field}}: {{value}}”.',
     fields: 'The cluster reports “{{field}}: {{value}}”.',

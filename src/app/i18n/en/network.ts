@@ -37,7 +37,7 @@ export default {
   },
   proxy: { stop: 'Stop kube-proxy', start: 'Start kube-proxy', stopped: 'stopped', stale: 'Not updated', mode: 'kube-proxy mode' },
   picture: { label: 'Picture', overview: 'Overview', path: 'Packet path', 'kube-proxy': 'kube-proxy' },
-  old: 'Old request: the cluster has changed since',
+  old: 'Old request: the cluster may have changed since',
   gone: 'Gone',
   overview: {
     cluster: 'Cluster',

@@ -8,6 +8,7 @@ export default {
     template: '第 {{line}} 行是模板的一部分，Helm 就用这种模板。请先渲染模板：helm template 会输出完整的清单。',
     gap: '第 {{line}} 行的“{{found}}”后面需要一个空格。',
     reserved: '值不能以“{{found}}”开头。请给第 {{line}} 行的值加上引号。',
+    tag: '第 {{line}} 行的镜像名在冒号后面多了一个空格，请删掉它。',
     colon: '第 {{line}} 行的值里有冒号。请给它加上引号。',
     noColon: '第 {{line}} 行的 {{found}} 后面需要一个冒号。',
     openQuote: '第 {{line}} 行的引号没有闭合。',

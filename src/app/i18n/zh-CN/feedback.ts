@@ -9,7 +9,7 @@ export default {
     undoAndFile: '撤销并改正第 {{line}} 行',
     undoAndCommand: '撤销并改正命令',
     needsUndo: '现在光改正已经不够了，请先撤销。',
-    undoesLater: '在它之后做的改动也会一并撤销。',
+    undoesLater: '撤销它时，之后的操作也会一并撤销。',
   },
   wanted: { field: '{{kind}} {{name}} 的 {{field}} 是 {{value}}。', other: '任务说明里描述的结果。' },
   now: {
@@ -23,6 +23,7 @@ export default {
     notRun: '你运行过的命令还没有做到这一点。',
     notYet: '集群还不是这个样子。',
     noRelease: 'Helm 里还没有这样的 release。',
+    noLog: 'Pod 的日志与目标不符。',
     noEvent: '集群的事件与目标不符。',
     reports: '{{kind}} {{name}} 报告的是“{{field}}: {{value}}”。',
     fields: '集群报告的是“{{field}}: {{value}}”。',

@@ -37,7 +37,7 @@ export default {
   },
   proxy: { stop: '停止 kube-proxy', start: '启动 kube-proxy', stopped: '已停止', stale: '不再更新', mode: 'kube-proxy 模式' },
   picture: { label: '视图', overview: '概览', path: '数据包路径', 'kube-proxy': 'kube-proxy' },
-  old: '旧请求：此后集群已有变化',
+  old: '旧请求：此后集群可能已有变化',
   gone: '已消失',
   overview: {
     cluster: '集群',

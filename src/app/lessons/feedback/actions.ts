@@ -1,5 +1,5 @@
 // Reads the student's inputs, and the actions that a task gives.
-import { type ObservedInput, type UserInput, isQuiet } from '#protocol/index.ts';
+import { type CommandLine, type ObservedInput, type UserInput, isQuiet } from '#protocol/index.ts';
 import { commandLineOf, formatCommand, splitCommand } from '#app/state/command-line.ts';
 import { conditionsOf } from '../goals/goal.ts';
 import { type Act, type ActionTask, type Lesson, type Task, filesAfter, filesBefore, inputOf } from '../lesson.ts';
@@ -30,18 +30,14 @@ export function typedLine(input: UserInput): string {
 /** Returns an input as a line for a sentence. It is empty for a click, such as a fault. */
 export const lineOf = (input: UserInput): string => (['kubectl', 'kubectlType', 'request'].includes(input.type) ? typedLine(input) : '');
 
-/** Returns the line that a command runs on a node or in a container: `ip addr` for `ssh node-1 ip addr`. */
-export function innerLine(input: UserInput): string | undefined {
-  if (input.type !== 'kubectl') return undefined;
+/** Returns the index of the first argument that a command runs on a node or in a container, or else 0. */
+export const innerStart = (input: UserInput & CommandLine): number =>
+  ({ ssh: 1, 'docker exec': 2, 'kubectl exec': input.args.indexOf('--') + 1 })[verbOf(input)] ?? 0;
 
-  const { args } = input;
-  const start = { ssh: 1, 'docker exec': 2, 'kubectl exec': args.indexOf('--') + 1 }[verbOf(input)];
-  return start
-    ? args
-        .slice(start)
-        .join(' ')
-        .replace(/^sh -c /, '')
-    : undefined;
+/** Returns those arguments as a line: `ip addr` for `ssh node-1 ip addr`. */
+export function innerLine(input: UserInput): string | undefined {
+  const words = input.type === 'kubectl' && innerStart(input) > 0 ? input.args.slice(innerStart(input)) : undefined;
+  return words?.join(' ').replace(/^sh -c /, '');
 }
 
 /** Returns an input's words, and the text of its files. */

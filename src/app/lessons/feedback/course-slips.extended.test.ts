@@ -9,6 +9,7 @@ import { TaskPlayback } from '../playback-rules.ts';
 import { asTyped, playLesson, playUntilStop } from '../run/play.ts';
 import { setUp } from '../run/solve.ts';
 import { verdictText } from '#testing/verdict-text.ts';
+import { appliedBy, solutionInputs } from './actions.ts';
 import { findOwnChanges } from './own-changes.ts';
 
 /** Solves the tasks before one, which counts from 1. `act` plays an action, and returns the feedback or `solved`. */
@@ -169,4 +170,24 @@ test('a second mistake that keeps the student from correcting the first can be u
 
   await act('kubectl scale deployment worker --replicas=3');
   expect(await act('kubectl delete deployment worker')).toMatchObject({ cause: { kind: 'obstacle', undoCount: 1 } });
+});
+
+test('a request that ran outside its pod is told so', async () => {
+  const { act } = await openTask('a-name-for-many', 2);
+  expect(await act('wget -qO- http://shop')).toMatchObject({ cause: { kind: 'outsideContainer' } });
+});
+
+test('a space before an image’s tag is removed, and not quoted', async () => {
+  const { act } = await openTask('first-pod', 1);
+  const fix = { text: expect.stringContaining('image: nginx:1.27') };
+  expect(await act(edited('hello.yaml', 'nginx:', 'nginx: '))).toMatchObject({ cause: { refusal: { fix } } });
+});
+
+test('a missing separator that kubectl accepts is the cause in a checklist, and not the Service that has no pods', async () => {
+  const { act } = await openTask('challenge-shop', 1);
+  const [{ name, text } = { name: '', text: '' }] = solutionInputs(builtInLesson('challenge-shop') as Lesson, 0).flatMap(
+    (input) => appliedBy(input) ?? [],
+  );
+
+  expect(await act({ apply: name, text: text.replace('---\n', '') })).toMatchObject(because('---'));
 });

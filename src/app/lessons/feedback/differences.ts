@@ -42,7 +42,7 @@ function corrections(own: readonly string[], right: readonly string[], keyOf: (p
 
 /** Finds the words that a correction changes: from `color: gren` to `color: green`, they are `gren` and `green`. */
 function changedWords(before: string, after: string): Pick<Difference, 'typed' | 'meant'> & { readonly line: number } {
-  const [own = [], right = []] = [before, after].map((text) => text.match(/[^\s{}[\],]+|[^]/g) ?? []);
+  const [own = [], right = []] = [before, after].map((text) => text.match(/[^\s{}[\],"]+|[^]/g) ?? []);
   let [start, end] = [0, 0];
   const shorter = Math.min(own.length, right.length);
   while (start < shorter && own[start] === right[start]) start++;

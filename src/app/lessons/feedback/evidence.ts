@@ -1,12 +1,14 @@
 // Finds the causes that need no comparison with the solution: a refusal, a finding on the goal's objects, and the author's hint.
+import { findMistakes } from '#app/advice/files/mistakes.ts';
 import { type FailedRun, type Refusal, explainRefusal } from '#app/advice/refusal.ts';
 import { refusedObjectOf } from '#app/advice/verdict.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
 import type { ObservedInput } from '#protocol/index.ts';
-import { type GoalCheck, checkGoal, holdsFor } from '../goals/check.ts';
-import { conditionsOf } from '../goals/goal.ts';
+import { type GoalCheck, checkGoal, checkGoals, holdsFor } from '../goals/check.ts';
+import { type Goal, conditionsOf } from '../goals/goal.ts';
 import type { Observation } from '../goals/observation.ts';
-import { solutionInputs, typedLine } from './actions.ts';
+import { inputOf } from '../lesson.ts';
+import { appliedBy, solutionInputs, typedLine } from './actions.ts';
 import { plainObservation } from './plain.ts';
 import type { Cause, LocalLine, OpenTask } from './verdict.ts';
 
@@ -47,11 +49,6 @@ const SELF_EXPLAINING: ReadonlySet<Observation['code'] | undefined> = new Set([
   'stillThere',
   'noCommand',
   'otherCommand',
-  'noAnswer',
-  'otherAnswer',
-  'noFault',
-  'noRequest',
-  'otherRequest',
   'noVisit',
   'noVisitors',
   'judged',
@@ -67,13 +64,33 @@ async function intendedFindings({ lesson, at, cluster }: OpenTask, fromInput: nu
   return moments.flatMap(({ answers: [answer] }) => (answer?.type === 'findings' ? answer.findings : []));
 }
 
+/** Finds a mistake that kubectl accepts, such as a missing `---`, if correcting it turns the failing condition in a copy. */
+async function acceptedMistake(
+  condition: Goal,
+  { cluster, context }: OpenTask,
+  inputs: readonly ObservedInput[],
+): Promise<Cause | undefined> {
+  const { name, text = '' } = inputs.flatMap(({ input }) => appliedBy(input) ?? []).at(-1) ?? {};
+  const [{ sentence, range, mended } = {}] = findMistakes(text, false);
+  if (name === undefined || !range || !mended) return undefined;
+
+  const fix = { kind: 'file', name, text: mended(), line: range.startLine } as const;
+  const before = await checkGoal(condition, cluster, context);
+  const { checks } = await checkGoals([condition], cluster, context, [inputOf({ apply: name, text: fix.text }, [])]);
+  const refusal = { typed: '', stderr: '', refused: [], sentence, fix, place: { file: name, line: fix.line } };
+  return checks[0]?.holds === before.holds ? undefined : { kind: 'refusal', refusal, isAside: false };
+}
+
 /** Finds a fault in the objects that a failing condition is about. `inputs` are the student's in this task. */
 export async function findingOn(
   { culprit, finding: now }: Pick<GoalCheck, 'culprit' | 'finding'>,
   open: OpenTask,
   inputs: readonly ObservedInput[],
 ): Promise<Cause | undefined> {
-  if (open.hidesCauses || !now || now.test || SELF_EXPLAINING.has(plainObservation(now)?.code)) return undefined;
+  if (open.hidesCauses || !now || now.test || culprit?.answer || culprit?.fault || culprit?.request) return undefined;
+
+  const mistake = await acceptedMistake(culprit ?? [], open, inputs);
+  if (mistake || SELF_EXPLAINING.has(plainObservation(now)?.code)) return mistake;
 
   const { objects, ...condition } = culprit ?? {};
   const { name, command, service } = now.params ?? {};

@@ -58,7 +58,7 @@ test('a task without any words for feedback gives a verdict on each ordinary mis
   expect(await act('kubectl get pdos')).toMatchObject({ now, cause: { kind: 'refusal', isAside: true } });
   expect(await act(CREATE.replace('web', 'wbe'))).toMatchObject({
     now,
-    cause: { typed: 'wbe', meant: 'web', fix: { line: CREATE }, undoCount: 0 },
+    cause: { typed: 'wbe', meant: 'web', fix: { line: CREATE }, undoCount: 1 },
   });
   expect(await act('kubectl delete deployment wbe')).toEqual({ state: 'onTheWay', now });
   expect(await act(`${CREATE} -n kube-public`)).toMatchObject({ because: 'Your command has “-n kube-public”, which must go.' });

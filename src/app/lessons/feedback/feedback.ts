@@ -8,6 +8,7 @@ import {
   afterQuestions,
   hasFailed,
   innerLine,
+  innerStart,
   isChange,
   isSameAction,
   madeBy,
@@ -15,7 +16,7 @@ import {
   quotedInputs,
   removedBy,
   solutionInputs,
-  verbOf,
+  typedLine,
 } from './actions.ts';
 import { type Attempt, openActions, pairWithSolution } from './attempts.ts';
 import { findingOn, fittingHint, refusalOf } from './evidence.ts';
@@ -90,14 +91,17 @@ export async function feedbackOnError(failed: ObservedInput | LocalLine, open: P
   return { state: 'noProgress', ...(isWorthSaying && { because: { kind: 'refusal', refusal, isAside: true }, stderr: refusal.stderr }) };
 }
 
-async function feedbackOnLocalLine(line: LocalLine, open: OpenTask): Promise<Feedback> {
+/** Tries a line in the container, or on the node, where the solution runs the same program. */
+async function misplacedLine(line: string, open: OpenTask): Promise<Feedback | undefined> {
   const solution = solutionInputs(open.lesson, open.at);
-  const action = solution.find((each) => innerLine(each) === line.typed.trim());
-  if (!action) return line.stderr === '' ? { state: 'noProgress' } : feedbackOnError(line, open);
+  const action = solution.findLast((each) => line !== '' && innerLine(each)?.split(' ')[0] === line.trim().split(' ')[0]);
+  if (action?.type !== 'kubectl') return undefined;
 
-  const kind = verbOf(action) === 'ssh' ? 'outsideNode' : 'outsideContainer';
-  const isCause = await new Prover(open, []).meetsAfter(solution.slice(solution.indexOf(action)));
-  return isCause ? { state: 'missed', because: { kind, name: line.typed, undoCount: 0 } } : { state: 'noProgress' };
+  const isOnNode = action.program === 'ssh';
+  const args = [...action.args.slice(0, innerStart(action)), ...(isOnNode ? [line] : ['sh', '-c', line])];
+  const isCause = await new Prover(open, []).meetsAfter([{ ...action, args }, ...solution.slice(solution.indexOf(action) + 1)]);
+  const kind = isOnNode ? 'outsideNode' : 'outsideContainer';
+  return isCause ? { state: 'missed', because: { kind, name: line, undoCount: 0 } } : undefined;
 }
 
 /** The items of a checklist say what is wanted and what is so now, so only the cause is left. */
@@ -163,19 +167,17 @@ async function explain(
 
 async function judge(work: Work, observer: Observer): Promise<Feedback> {
   const { open, inputs, attempts, checks } = work;
-  const { lesson, at, task, localLine, hidesCauses } = open;
-  const local = localLine && (await feedbackOnLocalLine(localLine, open));
-  if (local && (local.because || inputs.length === 0)) return local;
-
+  const { lesson, at, task, localLine } = open;
   const failed = standingFailure(attempts, open);
-  const aside = failed && !failed.aim ? await feedbackOnError(failed, open) : undefined;
+
+  const strayed = failed?.aim ? undefined : failed;
+  const misplaced = await misplacedLine(localLine?.typed ?? (strayed ? typedLine(strayed.input) : ''), open);
+  const error = localLine?.stderr ? localLine : strayed;
+  const aside = misplaced ?? (error && (await feedbackOnError(error, open)));
   if (aside?.because) return aside;
 
-  if (checks.first?.finding?.code === 'otherAnswer' && (!failed || failed.aim?.isExact)) {
-    // The first plain hint says where to look.
-    const text = hidesCauses ? undefined : task.hints.find(({ when }) => !when)?.text;
-    return { state: 'missed', because: (await fittingHint(open, inputs.at(-1))) ?? (text && { kind: 'hint', text }) };
-  }
+  const isWrongAnswer = checks.first?.finding?.code === 'otherAnswer' && (!failed || failed.aim?.isExact);
+  if (isWrongAnswer) return { state: 'missed', because: await fittingHint(open, inputs.at(-1)) };
 
   const latest = attempts.findLast(isTry) ?? attempts.at(-1);
   if (!latest) return { state: inputs.length > 0 ? 'onTheWay' : 'noProgress' };

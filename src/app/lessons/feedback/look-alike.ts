@@ -1,5 +1,4 @@
 // A student who has typed `-q0-` for `-qO-` cannot see the difference when both are quoted, so the characters are named.
-import type { Difference } from './differences.ts';
 
 const GROUPS = [
   ['0', 'O', 'o'],
@@ -9,10 +8,7 @@ const GROUPS = [
 type Character = (typeof GROUPS)[number][number];
 
 /** Returns the one pair of characters in which two words differ, if they look alike. */
-export function findLookAlike({
-  typed,
-  meant,
-}: Pick<Difference, 'typed' | 'meant'>): { readonly typed: Character; readonly meant: Character } | undefined {
+export function findLookAlike(typed: string, meant: string): { readonly typed: Character; readonly meant: Character } | undefined {
   const [index, ...others] = typed.split('').flatMap((character, at) => (character === meant[at] ? [] : at));
   if (index === undefined || others.length > 0 || typed.length !== meant.length) return undefined;
 

@@ -30,7 +30,7 @@ function isTypo({ typed, meant }: Difference, { lesson }: OpenTask): boolean {
 /** Whether the student has changed a line that the lesson's file had right. */
 function isRestored({ meant, place }: Difference, { lesson, at }: OpenTask): boolean {
   const original = filesBefore(lesson, at).find(({ name }) => name === place?.file)?.text ?? '';
-  const words = original.split('\n')[(place?.line ?? 0) - 1]?.split(/[\s{}[\],]+/) ?? [];
+  const words = original.split('\n')[(place?.line ?? 0) - 1]?.split(/[\s{}[\],"]+/) ?? [];
   return meant !== '' && words.includes(meant);
 }
 
@@ -116,10 +116,11 @@ export class Prover {
 
   private async describe(difference: Difference, attempt: Attempt, step: number): Promise<ProvenCause> {
     const { typed, meant, place, corrected } = difference;
-    const lacksFlag = hasFailed(attempt) && typed === '' && /^-\S*$/.test(meant);
-    const isNamed = lacksFlag || [isTypo, isRestored, isStated].some((givesNothingAway) => givesNothingAway(difference, this.open));
-    // Repeating the action may not be enough: a name is taken by now, or a field cannot be changed.
-    const canRepeat = await this.meetsAfter([corrected, ...this.skipped, ...this.solution.slice(step + 1)]);
+    const isSyntax = hasFailed(attempt) && (typed === '' ? /^-\S*$/.test(meant) : meant.endsWith(`/${typed}`));
+    const isNamed = isSyntax || [isTypo, isRestored, isStated].some((givesNothingAway) => givesNothingAway(difference, this.open));
+    // A wrong command's result should not stay. Repeating an action may also fail: a name is taken, or a field cannot be changed.
+    const isUndone = isNamed && !place && isChange(attempt) && fixOf(difference) !== undefined && this.undoCountOf(attempt) === 1;
+    const canRepeat = !isUndone && (await this.meetsAfter([corrected, ...this.skipped, ...this.solution.slice(step + 1)]));
     const undoCount = canRepeat ? 0 : this.undoCountOf(attempt);
     const fix = isNamed && (canRepeat || undoCount > 0) ? fixOf(difference) : undefined;
     return { kind: 'difference', typed, meant: isNamed ? meant : undefined, place, command: lineOf(attempt.input), fix, undoCount };

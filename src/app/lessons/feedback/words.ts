@@ -63,6 +63,8 @@ function rawState({ code, params = {} }: Observation): string {
   if (fields?.includes('status')) return t('now.notYet');
   if (fields) return t('now.fields', { field: fields.join('/'), value: text });
 
+  if (code !== 'commandPrinted' && code !== 'fails' && String(command).startsWith('kubectl logs')) return t('now.noLog');
+
   const isShown = code === 'commandPrinted' || !CHECKER_SYNTAX.test(String(command));
   const subject = isShown ? t('now.command', { command: excerpt(String(command), QUOTE_MAX) }) : t('now.check');
   const isLong = code !== 'fails' && String(text).length > 100;
@@ -78,7 +80,7 @@ export function nowText({ unmet, because, stderr }: Feedback, hidesCauses: boole
   if (now.code === 'commandPrinted' && because && stderr && excerpt(stderr) === now.params?.['text']) return t('now.failed');
 
   const plain = plainObservation(now);
-  if (hidesCauses && CAUSES.has((plain ?? now).code)) return t('now.hidden');
+  if (hidesCauses && CAUSES.has((plain ?? now).code)) return t(because ? 'now.notYet' : 'now.hidden');
   // Helm records each release in a Secret.
   if (/owner=helm|sh\.helm\./.test(String(now.params?.['what']))) return t('now.noRelease');
   if (!plain) return rawState(now);
@@ -88,7 +90,8 @@ export function nowText({ unmet, because, stderr }: Feedback, hidesCauses: boole
   if (params['path'] !== undefined) return fieldState(plain);
   if (code === 'objects' || (code === 'stillThere' && params['number'] !== 1))
     return t(params['number'] === 0 ? 'now.noObjects' : 'now.objects', { replace: params });
-  return code === 'otherCommand' ? t('now.notRun') : String(i18next.t(`finding.${code}`, { ns: 'lessons', replace: params }));
+  if (code === 'otherCommand' || code === 'noCommand') return t('now.notRun');
+  return String(i18next.t(`finding.${code}`, { ns: 'lessons', replace: params }));
 }
 
 export function causeText(cause: ProvenCause): string {
@@ -100,15 +103,14 @@ export function causeText(cause: ProvenCause): string {
   const { typed, meant, place, command } = cause;
   const file = place?.file === '-' ? t('where.input') : place?.file;
   const where = place ? t('where.line', { ...place, file }) : t(command === '' ? 'where.click' : 'where.command');
-  const areStrings = [typed, meant ?? typed].every((text) => /^".+"$/.test(text));
-  const quoted = (text: string): string => excerpt(areStrings ? text.slice(1, -1) : text, QUOTE_MAX);
+  const quoted = (text: string): string => excerpt(text, QUOTE_MAX);
   const words = { where, file: file ?? where, typed: quoted(typed), meant: quoted(meant ?? '') };
   if (typed.includes('\n') && !typed.startsWith('#')) return t('cause.lines', words);
   if (meant === undefined) return withoutHanSpaces(t(typed === '' ? 'cause.lacksSomething' : 'cause.wrong', words));
   if (typed === '') return withoutHanSpaces(t(meant === '' ? 'cause.spaces' : 'cause.lacks', words));
   if (typed.startsWith('#') && place) return t('cause.comment', words);
 
-  const pair = findLookAlike({ typed, meant });
+  const pair = findLookAlike(typed, meant);
   if (pair) return t('cause.lookAlike', { ...words, wrong: t(`character.${pair.typed}`), right: t(`character.${pair.meant}`) });
   return t(meant === '' ? 'cause.extra' : 'cause.replaced', words);
 }

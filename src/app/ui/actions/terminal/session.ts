@@ -76,6 +76,7 @@ function lazyWeb(isTyped: boolean): Web {
 function environmentFor(entry: number, { isTyped, onlyFiles }: Origin): TerminalEnvironment {
   return environmentOf({
     files: onlyFiles ? readOnlyFiles(onlyFiles) : files,
+    isInTask: !toolsExplain(useLesson.getState()),
     web: onlyFiles ? undefined : lazyWeb(isTyped),
     addFile(name, text, save) {
       const id = addFile(name, text);

@@ -18,7 +18,8 @@ function useRefusalNarration({ caption, result, findingId, inputIndex }: StoryFr
 
   // Only the story knows why some programs fail, such as kubeadm.
   const isKnown = useVerdict(({ knownErrors }) => knownErrors.includes(stderr)) || REFUSALS.has(caption.code) || terminal;
-  if (stderr === '' || !isKnown || place === 'caption') return undefined;
+  const isJudged = useLesson(({ feedback }) => feedback?.because !== undefined);
+  if (stderr === '' || !(isKnown || isJudged) || place === 'caption') return undefined;
 
   const accepted = countResults(stdout.split('\n').map((text) => ({ text }))).results.length;
   const refused = new Set(problems.map(({ object }) => object));
