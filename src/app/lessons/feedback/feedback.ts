@@ -48,11 +48,10 @@ async function checkParts({ task, cluster, context }: OpenTask): Promise<Checks>
   return { kept, steps: steps.map((check, index) => ({ ...check, goal: goals[index] ?? [] })), first: checks.find(({ holds }) => !holds) };
 }
 
-/** Whether time alone will meet the next step, or else the goal. */
-async function needsOnlyTime({ task, cluster, context }: OpenTask, { kept, steps }: Checks, observer: Observer): Promise<boolean> {
-  const next = steps.find(({ holds }) => !holds);
-  if (!task.steps || !next) return (await observer.isWorthWaiting?.()) === true;
-  return kept.holds && !next.needsInput && willHold({ goal: next.goal, isPassing: task.isPassing }, cluster, context);
+/** Whether time alone will meet the next step. */
+async function needsOnlyTime({ task, cluster, context }: OpenTask, { kept, steps }: Checks): Promise<boolean> {
+  const next = task.steps && steps.find(({ holds }) => !holds);
+  return kept.holds && next?.needsInput === false && willHold({ goal: next.goal, isPassing: task.isPassing }, cluster, context);
 }
 
 /** Whether an input is a command that the goal or a step asks for, with the result that it asks for. That may be an error. */
@@ -132,11 +131,8 @@ interface Work {
 }
 
 /** Chooses the one cause to give. The closer a cause is to what the student wrote, the earlier it comes. */
-async function explain(
-  { open, inputs, attempts, checks: { first } }: Work,
-  failed: Attempt | undefined,
-  isProgress: boolean,
-): Promise<Feedback> {
+async function explain({ open, inputs, attempts, checks }: Work, failed: Attempt | undefined, isProgress: boolean): Promise<Feedback> {
+  const { first } = checks;
   const refusal = failed && (await refusalOf(failed, open));
   const refused: Cause | undefined = refusal && { kind: 'refusal', refusal, isAside: first?.culprit?.answer !== undefined };
   const missed = (because: Cause | undefined): Feedback => ({ state: 'missed', because, stderr: refusal?.stderr });
@@ -154,6 +150,9 @@ async function explain(
   // The advice on an object that was not found can only guess which word is wrong.
   if (isExact || (proven && refusal && findError(refusal.stderr, ['noObject']))) return missed(proven);
   if (refusal?.sentence !== undefined || refusal?.place) return missed(refused);
+
+  // A forecast is slower than a proof.
+  if (!proven && !failed && (await needsOnlyTime(open, checks))) return { state: 'waiting' };
 
   const latest = attempts.findLast(isTry);
   const isHarmless = latest === undefined || (latest.aim !== undefined && prover.isOnTheWay) || first?.culprit?.answer !== undefined;
@@ -189,7 +188,7 @@ async function judge(work: Work, observer: Observer): Promise<Feedback> {
   const isProgress = (hasMore && isGiven) || (checks.kept.holds && !failed && hasMore && (hasTicked || meetsCondition(latest, open)));
 
   if (!failed && !observer.isWorthWaiting) return { state: 'untouched' };
-  if (!failed && !isProgress && (await needsOnlyTime(open, checks, observer))) return { state: 'waiting' };
+  if (!failed && !isProgress && (await observer.isWorthWaiting?.())) return { state: 'waiting' };
 
   const feedback = await explain(work, failed?.aim && failed, isProgress);
   return feedback.state === 'noProgress' && hasTicked ? { state: 'onTheWay' } : feedback;
