@@ -11,6 +11,7 @@ import type { Assigned, ClusterInfo, LessonProgress } from '#app/state/clusters/
 import { useCluster } from '#app/state/clusters/current.ts';
 import { library, openOwnCluster, openSavedCluster, saveLessonProgress } from '#app/state/clusters/open.ts';
 import { closeScheduling } from '#app/state/scheduling.ts';
+import { readStored, writeStored } from '#app/state/storage.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import type { FileText } from '#protocol/index.ts';
 import {
@@ -39,6 +40,9 @@ import { closeInspector } from './layout.ts';
 import { lessonFileId, type SavedFile } from '#app/state/files/saved-files.ts';
 
 const fileIdOf = (lesson: Lesson, name: string): string => lessonFileId(lesson.id, name);
+
+/** The storage key for the ids of the files that an assignment or a test hides in a lesson. */
+const earlierAttemptKey = ({ id }: Lesson): string => `lessons.earlierAttempt.${id}`;
 
 /** Renames the file of this name, unless it is the one with `id`. */
 function freeUpName(name: string, id: string): void {
@@ -93,6 +97,9 @@ function completeLessonFiles(): void {
   const given = filesBefore(lesson, at).map((file) => ({ ...file, id: fileIdOf(lesson, file.name), lesson: lesson.id }));
   const missing = given.filter(({ id, name }) => !fileWithId(id) && !fileNamed(name));
   if (missing.length > 0) storeSavedFiles(missing, []);
+
+  const earlier = useLesson.getState().assigned && readStored(earlierAttemptKey(lesson));
+  if (earlier) hideFiles(earlier.split('\n'));
 }
 
 async function prepareEditor(lesson: Lesson, task: number, keepEdits: boolean): Promise<void> {
@@ -108,7 +115,11 @@ async function startAnew(lesson: Lesson, assigned: Assigned | undefined): Promis
   await prepareEditor(lesson, 0, false);
   // A test or an assignment does not begin with the solution of an earlier attempt on screen.
   const earlier = useFiles.getState().files.filter(({ id, name }) => id !== fileIdOf(lesson, name));
-  if (assigned) hideFiles(earlier.map(({ id }) => id));
+  if (assigned) {
+    const ids = earlier.map(({ id }) => id);
+    hideFiles(ids);
+    writeStored(earlierAttemptKey(lesson), ids.join('\n') || undefined);
+  }
   await beginOrLeave(lesson, assigned);
 }
 

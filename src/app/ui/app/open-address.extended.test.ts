@@ -312,6 +312,24 @@ describe('the files, commands and answers of a finished lesson', () => {
     expect(fileNamed('work.yaml')?.text).toBe('My own');
   });
 
+  test('are joined by a file of the user’s own once a command names it', async () => {
+    const { copyNamedFiles } = await modules();
+    copyNamedFiles('kubectl get deployment web');
+    expect(await editorNames()).toEqual(['work.yaml', 'notes.txt']);
+    copyNamedFiles('kubectl apply -f ./web.yaml');
+    expect(await editorNames()).toEqual(['work.yaml', 'notes.txt', 'web.yaml']);
+  });
+
+  test('stay hidden in an assignment, also after a reload', async () => {
+    await (await modules()).startLesson(parseLesson(CHALLENGE), { id: 'week-1', hides: 'solution' });
+    await (await import('../actions/files/persistence.ts')).saveFiles();
+    page = await visit();
+
+    expect(await editorNames()).toContain('work-2.yaml');
+    const { shownFiles, useFiles } = await modules();
+    expect(shownFiles(useFiles.getState()).map(({ name }) => name)).toEqual(['work.yaml']);
+  });
+
   test('are found in the one list of files that earlier releases stored', async () => {
     const { useFiles, setAllFiles } = await modules();
     const { saveFiles } = await import('../actions/files/persistence.ts');

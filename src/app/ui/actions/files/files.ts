@@ -122,6 +122,17 @@ export function showOtherFiles(): void {
   hideFiles([]);
 }
 
+/** Gives a lesson copies of the user's own files that a command line names, as `notes.txt` or `./shop` does, unless it has those names. */
+export function copyNamedFiles(line: string): void {
+  for (const word of line.match(/[^\s'"=<>|;]+/g) ?? []) {
+    const path = word.replaceAll(/^\.\/|\/$/g, '');
+    const isNamed = ({ name }: EditorFile): boolean => name === path || (word.includes('/') && name.startsWith(`${path}/`));
+    if (useFiles.getState().files.some(isNamed)) continue;
+
+    for (const { name, text } of useFileScope.getState().outside.filter(isOwnFile).filter(isNamed)) writeFile(name, text);
+  }
+}
+
 function newFile(name: string, text: string, id = randomId()): EditorFile {
   const { lesson } = useFileScope.getState();
   return { id, name, text, ...(lesson !== undefined && { lesson }) };

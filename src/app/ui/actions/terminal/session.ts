@@ -7,7 +7,17 @@ import type { ShellNode } from '#lib/shell/syntax.ts';
 import { isHidden, useLesson } from '#app/lessons/state.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import { WorldFailure } from '#app/state/worker-client.ts';
-import { activateFile, activeFile, addFile, closeFile, fileNamed, flushEdits, useFiles, writeFile } from '../files/files.ts';
+import {
+  activateFile,
+  activeFile,
+  addFile,
+  closeFile,
+  copyNamedFiles,
+  fileNamed,
+  flushEdits,
+  useFiles,
+  writeFile,
+} from '../files/files.ts';
 import { rememberEdit } from '../files/edits.ts';
 import { toolsExplain } from '../verdict.ts';
 import { failureText } from '../session/failures.ts';
@@ -129,6 +139,7 @@ function run(entry: number, typed: string, script: ShellNode, origin: Origin): P
   running.set(entry, control);
   changeEntry(entry, { state: 'running' });
 
+  if (origin.isTyped) copyNamedFiles(typed);
   const environment = environmentFor(entry, origin);
   let isLocal = true;
   const around: TerminalEnvironment = {

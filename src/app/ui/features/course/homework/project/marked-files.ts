@@ -2,7 +2,7 @@
 import type { FileText } from '#protocol/index.ts';
 import { projectOf, pathInProject } from '#app/project/paths.ts';
 import { randomId } from '#app/state/storage.ts';
-import { type EditorFile, flushEdits, hideFiles, useFiles } from '#app/ui/actions/files/files.ts';
+import { type EditorFile, allFiles, flushEdits, hideFiles, setAllFiles, useFiles } from '#app/ui/actions/files/files.ts';
 
 const ID_PREFIX = 'marked-';
 
@@ -33,12 +33,12 @@ export function showMarkedFiles(files: readonly FileText[]): void {
 
 export function discardMarkedFiles(): void {
   flushEdits();
-  useFiles.setState({ files: teachersFiles() });
+  setAllFiles(allFiles().filter((file) => !isMarkedFile(file)));
 }
 
 /** Gives the teacher their own files back. */
 export function removeMarkedFiles(): void {
-  if (!useFiles.getState().files.some(isMarkedFile)) return;
+  if (!allFiles().some(isMarkedFile)) return;
   discardMarkedFiles();
   hideFiles([]);
 }
