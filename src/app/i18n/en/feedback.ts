@@ -23,7 +23,7 @@ export default {
     failed: 'Your command has failed.',
     notRun: 'None of your commands has done that yet.',
     notYet: 'The cluster is not like that yet.',
-    noRelease: 'Helm has no such release.',
+    noRelease: 'Helm has no release in that state.',
     noLog: 'The pods’ logs do not show that.',
     noEvent: 'The cluster’s events do not show that.',
     reports: '{{kind}} {{name}} reports “{{field}}: {{value}}”.',

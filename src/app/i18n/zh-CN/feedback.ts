@@ -22,7 +22,7 @@ export default {
     failed: '你的命令失败了。',
     notRun: '你运行过的命令还没有做到这一点。',
     notYet: '集群还不是这个样子。',
-    noRelease: 'Helm 里还没有这样的 release。',
+    noRelease: 'Helm 里没有处于这种状态的 Release。',
     noLog: 'Pod 的日志与目标不符。',
     noEvent: '集群的事件与目标不符。',
     reports: '{{kind}} {{name}} 报告的是“{{field}}: {{value}}”。',

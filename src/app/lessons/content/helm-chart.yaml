@@ -45,8 +45,8 @@ tasks:
       zh-CN: Chart 就是一个目录：里面有 `Chart.yaml`，清单放在 `templates` 里。安装 `shop` 目录，Release 取名为 `test`：`$ helm install test ./shop`
     hints:
       - text:
-          en: Type the command in the terminal. The editor’s button would give the release the chart’s name.
-          zh-CN: 请在终端里输入命令。编辑器的按钮会用 Chart 的名字给 Release 命名。
+          en: Type the command in the terminal. The release’s name comes first, and then the chart’s folder.
+          zh-CN: 请在终端里输入命令。先写 Release 的名字，再写 Chart 的目录。
       - when: { objects: { kind: secrets, selector: 'owner=helm,name=shop' } }
         text:
           en: The release `shop` has the Deployment now. Remove it first with `$ helm uninstall shop`

@@ -53,7 +53,7 @@ function counterpartOf(document: Document, others: readonly Document[]): Documen
 export function fieldCorrections(ownText: string, rightText: string): readonly FieldCorrection[] {
   const [documents = [], rights = []] = [ownText, rightText].map((text): readonly Document[] => parseAllDocuments(text));
   // Removing a field with an anchor would leave its aliases without a value.
-  if ([...documents, ...rights].some(({ errors }) => errors.length > 0) || /\s&\w/.test(ownText + rightText)) return [];
+  if ([...documents, ...rights].some(({ errors }) => errors.length > 0) || /[-:,[] *[&*][\w.]/.test(ownText + rightText)) return [];
 
   return documents.flatMap((document, index) => {
     const [contents, other] = [document.contents, counterpartOf(document, rights)?.contents];

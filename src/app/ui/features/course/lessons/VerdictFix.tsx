@@ -49,7 +49,8 @@ async function applyFix(fix: Fix | undefined, undoCount: number, command: string
   if (fix?.kind === 'command') {
     showTerminal(true);
     // The typed line may also have a pipe or a redirection.
-    const typed = useLog.getState().entries.findLast((entry) => entry.typed.includes(command))?.typed ?? command;
+    const lines = useLog.getState().entries.map(({ typed }) => typed.replace(/^k /, 'kubectl '));
+    const typed = lines.findLast((line) => line.includes(command)) ?? command;
     useOfferedLine.setState({ text: typed.replace(command, () => fix.line) });
   }
 
