@@ -293,7 +293,7 @@ async function check(isPlaying: boolean): Promise<void> {
   if (useWorld.getState().status !== 'ready') return;
   if (!useLesson.getState().prediction) await rules?.check(isPlaying, { position, atUs: nowUs });
   if (rules) showCheck(rules);
-  if (isPlaying) return;
+  if (isPlaying) return showErrorDuringPlayback();
   await showFeedback();
   if (useLesson.getState().hinted) useLesson.setState({ hasMoreHints: (await newHints()).length > 0 });
 }
@@ -315,6 +315,20 @@ async function showEarlyFeedback(asked: TaskPlayback): Promise<void> {
   if (asked !== rules || work !== workState() || useLesson.getState().feedback) return;
   showCheck(asked);
   useLesson.setState({ feedback });
+}
+
+/** Playback by the clock never comes to rest, so a failed command is explained while it runs. */
+async function showErrorDuringPlayback(): Promise<void> {
+  const { model, pace } = useWorld.getState();
+  const state = useLesson.getState();
+  const { hidesCauses, localLine } = state;
+  const hasFailed = localLine?.stderr ?? model.outputs.find(({ inputIndex }) => inputIndex === model.inputs.length - 1)?.exitCode;
+  const [asked, work] = [rules, JSON.stringify([model.inputs.length, localLine])];
+  if (pace.mode === 'beats' || !hasFailed || judged === work || state.prediction || isInTest(state)) return;
+
+  judged = work;
+  const feedback = await asked?.feedback({ hidesCauses, localLine, inputsAtStart, isEarly: true });
+  if (asked === rules && judged === work && useLesson.getState().solved === state.solved) useLesson.setState({ feedback });
 }
 
 async function showFeedback(): Promise<void> {

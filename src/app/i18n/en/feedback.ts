@@ -12,7 +12,7 @@ export default {
     needsUndo: 'Correcting it is not enough by now, so undo it first.',
     undoesLater: 'Undoing it also takes back what you did after it.',
   },
-  wanted: { field: '{{kind}} {{name}} with {{field}} at {{value}}.', other: 'The result that the task describes.' },
+  wanted: 'The result that the task describes.',
   now: {
     command: '“{{command}}”',
     check: 'The task’s check',

@@ -11,7 +11,7 @@ export default {
     needsUndo: '现在光改正已经不够了，请先撤销。',
     undoesLater: '撤销它时，之后的操作也会一并撤销。',
   },
-  wanted: { field: '{{kind}} {{name}} 的 {{field}} 是 {{value}}。', other: '任务说明里描述的结果。' },
+  wanted: '任务说明里描述的结果。',
   now: {
     command: '“{{command}}”',
     check: '任务的检查',

@@ -41,8 +41,8 @@ export function wantedText({ unmet }: Feedback): string {
   const path = String(params?.['path']);
   const value = unmet?.condition.objects?.where?.[path];
   // The object of a negated condition has the value already.
-  if (value === undefined || typeof value === 'object' || String(value) === params?.['value']) return t('wanted.other');
-  return withoutHanSpaces(t('wanted.field', { replace: { ...params, field: fieldText(path), value } }));
+  if (value === undefined || typeof value === 'object' || String(value) === params?.['value']) return t('wanted');
+  return nowText({ unmet: { condition: {}, now: { code: 'field', params: { ...params, value: String(value) } } } }, false);
 }
 
 /** Describes what a command has printed, or a field that the cluster sets. */
@@ -72,7 +72,7 @@ function rawState({ code, params = {} }: Observation): string {
   return t(`now.${code === 'fails' ? 'fails' : result}`, { subject, text: excerpt(String(text), 100) }).trim();
 }
 
-export function nowText({ unmet, because, stderr }: Feedback, hidesCauses: boolean): string {
+export function nowText({ unmet, because, stderr }: Omit<Feedback, 'state'>, hidesCauses: boolean): string {
   if (!unmet) return t('now.passing');
 
   const { now } = unmet;

@@ -321,7 +321,7 @@ describe('the files, commands and answers of a finished lesson', () => {
   });
 
   test('stay hidden in an assignment, also after a reload', async () => {
-    await (await modules()).startLesson(parseLesson(CHALLENGE), { id: 'week-1', hides: 'solution' });
+    await (await modules()).startLesson(parseLesson(CHALLENGE), { id: 'week-1', item: 0, recording: 'a', hides: 'solution' });
     await (await import('../actions/files/persistence.ts')).saveFiles();
     page = await visit();
 
