@@ -96,8 +96,8 @@ test('a refused workload is still reviewed as it is written', async () => {
     [
       "missed applies refused k8s/api.yaml:7",
       "missed ready refusedObject k8s/api.yaml:1",
-      "missed noProblem cause k8s/api.yaml:30",
-      "missed reachable cause k8s/api.yaml:30",
+      "missed noProblem refusedObject k8s/api.yaml:7",
+      "missed reachable refusedObject k8s/api.yaml:7",
       "missed probes noProbe k8s/api.yaml:15",
     ]
   `);
