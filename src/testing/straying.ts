@@ -66,7 +66,7 @@ async function checkFeedback({ lesson, at, session, records }: LessonWork, drive
   const rules = new TaskPlayback(lesson, at, driver, () => contextOf(lesson, locateRecords(records, session.inputs), at));
   await rules.check(false);
 
-  const [problem] = internalsIn(await rules.feedback({ isQuiet: true }), rules);
+  const [problem] = internalsIn(await rules.feedback({ isQuiet: true, isEarly: true }), rules);
   if (problem !== undefined) throw new Error(`Task ${at + 1} ${problem}`);
 }
 
