@@ -3,9 +3,6 @@ import type { UserInput } from '#protocol/index.ts';
 import { DEFAULT_CONFIG, withEtcdMembers, withPodNetwork } from '#app/state/config.ts';
 import { StoryPlayer, apply, captionFaults, captionText } from '#testing/story.ts';
 import { ADMINISTRATOR } from '#workstation/kubectl/default-config.ts';
-import { reuseBoots } from '#testing/reuse-boots.ts';
-
-reuseBoots();
 
 function storyIn(config = DEFAULT_CONFIG) {
   const player = new StoryPlayer(config);
