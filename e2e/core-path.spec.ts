@@ -1,4 +1,4 @@
-import { CORE_PATH } from '#app/lessons/content/course.ts';
+import { CORE_PATH, LESSON_IDS } from '#app/lessons/content/course.ts';
 import { handIn } from './homework.ts';
 import { test } from './journey.ts';
 import { Student } from './main-buttons.ts';
@@ -37,7 +37,13 @@ test('a student finishes the core path through its main buttons, and its end lea
   await expect(page.getByTestId('lesson-due')).toContainText('Your next review is due on');
 
   await page.getByTestId('lesson-choose').click();
-  await expect(page.getByTestId('course-progress')).toContainText('19 of 19');
+  await expect(page.getByTestId('course-progress')).toContainText(`19 of ${LESSON_IDS.length} lessons finished`);
+});
+
+test('the course page leads with the core path until that is finished', async ({ page }) => {
+  await openLessonAt(page, '?lesson=first-pod&lang=en');
+  await page.getByTestId('lessons').click();
+  await expect(page.getByTestId('course-progress')).toContainText('0 of 19');
   await expect(page.getByTestId('core-first-pod')).toBeInViewport();
   await expectAccessible(page, '[data-testid=course-core]');
   await page.getByTestId('core-yaml-and-objects').click();
