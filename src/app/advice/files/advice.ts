@@ -9,8 +9,8 @@ import { findSyntaxHint } from './syntax-hints.ts';
  * Suggests a fix for a problem found by kubectl, the API server or the editor's validation. `said` is the error message, and `field` the
  * field that it concerns, if known.
  */
-export function adviceAt(text: string, range: TextRange, said: string, field: string, lines = text.split('\n')): Advice | undefined {
-  const hint = findSyntaxHint(lines, range.startLine, said);
+export function adviceAt(text: string, range: TextRange, said: string, field: string): Advice | undefined {
+  const hint = findSyntaxHint(text.split('\n'), range.startLine, said);
   // On its own line, the error has the more exact range.
   const guess = hint?.range.startLine === range.startLine ? { ...hint, range } : (hint ?? suggestionAt(text, range, field));
   return refusedValueAdvice(text, range, said) ?? (guess && withHelpfulFix(text, guess));

@@ -32,12 +32,8 @@ function identityOf(text: string, map: YAMLMap): SchemaError | undefined {
     const meant = isScalar(key) && isText(key.value) ? nearest(key.value, missing) : undefined;
     if (meant !== undefined) return misspelt(key, adviceText('misfit.meant', { found: String(key), meant }), meant);
   }
-  const served = isScalar(kind)
-    ? knownKinds()
-        .filter((each) => each.kind === kind.value)
-        .map((each) => each.apiVersion)
-    : [];
-  const [only] = served;
+  const served = knownKinds().filter((each) => each.kind === map.get('kind'));
+  const only = served[0]?.apiVersion;
   if (only === undefined || served.length > 1 || map.flow) return undefined;
   const indent = ' '.repeat(leadOf(text, within[0]).length);
   const mend = (): string => applyEdits(text, [insert(within[0], `apiVersion: ${only}\n${indent}`)]);

@@ -18,7 +18,7 @@ const isBuiltInGroup = (group: string): boolean => !group.includes('.') || group
 /** Explains why a kind is not served. */
 export function explainKind({ apiVersion, kind }: KnownKind, served: readonly KnownKind[]): ExplainedKind {
   const group = groupOf(apiVersion);
-  const translate = (key: 'elsewhere' | 'meant' | 'others' | 'none' | 'gone' | 'config', all: readonly string[] = []): string =>
+  const translate = (key: 'elsewhere' | 'others' | 'none' | 'gone' | 'config', all: readonly string[] = []): string =>
     adviceText(`unknownKind.${key}`, { apiVersion, kind, all: [...new Set(all)].join(', ') });
   if (isConfigGroup(group)) return { sentence: translate('config') };
 
@@ -29,7 +29,7 @@ export function explainKind({ apiVersion, kind }: KnownKind, served: readonly Kn
   const newest = elsewhere.toSorted().at(-1);
   if (newest !== undefined) return { sentence: translate('elsewhere', elsewhere), meant: { apiVersion: newest, kind } };
   const meant = nearest(kind, [...beside, ...near.map((each) => each.kind)]);
-  if (meant !== undefined) return { sentence: translate('meant', [meant]), meant: { apiVersion, kind: meant } };
+  if (meant !== undefined) return { sentence: adviceText('misfit.meant', { found: kind, meant }), meant: { apiVersion, kind: meant } };
   if (beside.length > 0) return { sentence: translate('others', beside) };
   return { sentence: translate(group.includes('.') ? 'none' : 'gone') };
 }

@@ -4,7 +4,7 @@ import { translateMarkers } from './marker-messages.ts';
 
 function translatedMessage(message: string, text: string, line = 1, source = 'yaml-schema: pod'): string {
   const place = { startLineNumber: line, endLineNumber: line, startColumn: 1, endColumn: 2 };
-  return translateMarkers([{ ...place, message, source, code: '0' }], () => text)[0]?.message ?? '';
+  return translateMarkers([{ ...place, message, source, code: '0', severity: 8 }], () => text)[0]?.message ?? '';
 }
 
 beforeAll(async () => {

@@ -1,4 +1,5 @@
 // Translates the editor's live diagnostics, because the YAML language service reports only in English.
+import type { editor } from 'monaco-editor';
 import { groupBy } from '#lib/base/group-by.ts';
 import { MAX_PROBLEMS } from './locate-problems.ts';
 import { adviceAt } from './advice.ts';
@@ -6,19 +7,8 @@ import type { Advice } from './documents.ts';
 import { type Mistake, findMistakes, mistakeAt } from './mistakes.ts';
 import { adviceText } from '../texts.ts';
 
-/** The marker fields that this module uses. Lines and columns are 1-based. */
-export interface EditorMarker {
-  readonly startLineNumber: number;
-  readonly startColumn: number;
-  readonly endLineNumber: number;
-  readonly endColumn: number;
-  readonly message: string;
-  readonly source?: string;
-  readonly code?: string | { readonly value: string };
-}
-
 /** A marker with its translated message and an optional fix. */
-export type TranslatedMarker<M extends EditorMarker> = M & Pick<Advice, 'mended'>;
+export type TranslatedMarker = editor.IMarkerData & Pick<Advice, 'mended'>;
 
 const fields: readonly (readonly [RegExp, 'type' | 'missing' | 'unknown' | 'values'])[] = [
   [/^Incorrect type\. Expected (?:one of )?"?(.+?)"?\.$/, 'type'],
@@ -39,12 +29,7 @@ const syntax: readonly (readonly [RegExp, string])[] = [
 /** kubectl's wording for a value of the wrong type, which a syntax mistake can cause. */
 const WRONG_TYPE = 'cannot unmarshal';
 
-function translateMarker<M extends EditorMarker>(
-  mark: M,
-  text: string,
-  lines: string[] | undefined,
-  mistakes: readonly Mistake[],
-): TranslatedMarker<M> {
+function translateMarker(mark: editor.IMarkerData, text: string, mistakes: readonly Mistake[] | undefined): TranslatedMarker {
   const { message, startLineNumber: startLine, startColumn, endLineNumber: endLine, endColumn } = mark;
   const isOfSyntax = mark.source === SYNTAX_SOURCE;
   const [pattern, key] = fields.find(([each]) => each.test(message)) ?? [];
@@ -52,7 +37,7 @@ function translateMarker<M extends EditorMarker>(
   const what = pattern?.exec(message)?.[1] ?? '';
   const field = key === 'missing' || key === 'type' ? what : '';
   const marked = { startLine, startColumn, endLine, endColumn };
-  const advice = lines && (mistakeAt(mistakes, text, marked) ?? adviceAt(text, marked, said, field, lines));
+  const advice = mistakes && (mistakeAt(mistakes, text, marked) ?? adviceAt(text, marked, said, field));
   const plain = { ...mark, source: '', code: '' };
   if (isOfSyntax) return { ...plain, message: advice ? `${advice.sentence}\n${said}` : said, mended: advice?.mended };
   if (!advice) return key ? { ...plain, message: adviceText(`mark.${key}`, { what }) } : plain;
@@ -72,12 +57,11 @@ function translateMarker<M extends EditorMarker>(
  * Rewords a file's markers and merges those caused by one mistake. If there are many, only the first ones get advice, because it requires
  * searching the text.
  */
-export function translateMarkers<M extends EditorMarker>(marks: readonly M[], text: () => string): readonly TranslatedMarker<M>[] {
+export function translateMarkers(marks: readonly editor.IMarkerData[], text: () => string): readonly TranslatedMarker[] {
   if (marks.length === 0) return marks;
   const whole = text();
-  const lines = whole.split('\n');
   const mistakes = findMistakes(whole, true);
-  const translated = marks.map((mark, index) => translateMarker(mark, whole, index < MAX_PROBLEMS ? lines : undefined, mistakes));
+  const translated = marks.map((mark, index) => translateMarker(mark, whole, index < MAX_PROBLEMS ? mistakes : undefined));
   const byMistake = groupBy(translated, ({ message, startLineNumber, startColumn }) => `${startLineNumber}:${startColumn} ${message}`);
   return [...byMistake.values()].flatMap(([first]) => first ?? []);
 }

@@ -1,5 +1,6 @@
 // Reviews a whole file. kubectl stops at the first symptom, which may be far from its cause, and accepts some mistakes without a word.
 import { parseDocument } from 'yaml';
+import { groupBy } from '#lib/base/group-by.ts';
 import { splitDocuments } from '#lib/yaml/locate-field.ts';
 import { type Edit, applyEdits, shiftEdit } from '#lib/base/text-edits.ts';
 import { offsetsOf, rangeOf, type TextRange } from '#lib/base/text-range.ts';
@@ -116,10 +117,8 @@ export function findMistakes(text: string, isRefused: boolean): readonly Mistake
   );
   const slips = findSlips(text, candidates);
   const findings = candidates.filter(({ at }) => !mistakeAt(slips, text, rangeOf(text, at)));
-  const grouped = findings.flatMap((finding) => {
-    const alike = findings.filter(({ code, found }) => code === finding.code && (code !== 'image' || found === finding.found));
-    return alike[0] === finding ? toMistake(text, finding, alike) : [];
-  });
+  const byKind = groupBy(findings, ({ code, found }) => (code === 'image' ? `${code} ${found}` : code));
+  const grouped = [...byKind.values()].flatMap((alike) => (alike[0] ? toMistake(text, alike[0], alike) : []));
   return [...slips, ...grouped].map((mistake) => withHelpfulFix(text, mistake));
 }
 

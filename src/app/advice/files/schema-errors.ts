@@ -36,7 +36,7 @@ export class DocumentChecker {
   }
 
   private add(
-    key: 'meant' | 'belongs' | 'belongsAtTop' | 'text' | 'bare' | 'list' | 'inList' | 'pairs' | 'fields' | 'gap' | 'inField' | 'notFields',
+    key: 'meant' | 'belongs' | 'belongsAtTop' | 'text' | 'bare' | 'list' | 'inList' | 'pairs' | 'fields' | 'inField' | 'notFields',
     [at, within]: Spans,
     values: { readonly found: string; readonly meant?: string; readonly current?: string },
     mend?: readonly Edit[] | (() => string),
@@ -132,19 +132,12 @@ export class DocumentChecker {
     }
   }
 
-  /** Reports a single value in place of fields, such as `persistentVolumeClaim: book`, or `color:green` below `data`. */
+  /** Reports a single value in place of fields, such as `persistentVolumeClaim: book`. */
   private scalarForObject(node: Scalar, schema: JSONSchema, { name, from, above, inList }: Field, spans: Spans): void {
     const [at] = spans;
     const written = this.text.slice(...at);
 
     const startsLine = /^[ -]*$/.test(leadOf(this.text, at[0]));
-    const keys = startsLine ? [...written.matchAll(/^ *[\w./-]+:(?=\S)/gm)] : [];
-    const isField = ([key]: RegExpExecArray): boolean => !schema.properties || key.trim().slice(0, -1) in schema.properties;
-    if (keys[0] && keys.every(isField)) {
-      const spaces = keys.map((key) => insert(at[0] + key.index + key[0].length, ' '));
-      return this.add('gap', spans, { found: keys[0][0] }, spaces);
-    }
-
     const meant = this.fieldForValue(node, schema);
     if (meant === undefined) return this.add('notFields', spans, { found: name });
 

@@ -2,21 +2,9 @@
 // constants limits completion to valid values, and titles hide the Go type names.
 import type { JSONSchema } from 'monaco-yaml';
 import { by } from '#lib/base/order.ts';
+import type { Schema as ApiSchema } from '#workstation/kubectl/explain/schema.ts';
 
-/** A schema as the API server publishes it, without descriptions. */
-export interface ApiSchema {
-  readonly type?: string;
-  readonly properties?: Readonly<Record<string, ApiSchema>>;
-  readonly required?: readonly string[];
-  readonly items?: ApiSchema;
-  readonly additionalProperties?: ApiSchema | boolean;
-  readonly allOf?: readonly ApiSchema[];
-  readonly oneOf?: readonly ApiSchema[];
-  readonly enum?: readonly unknown[];
-  readonly $ref?: string;
-  readonly 'x-kubernetes-group-version-kind'?: readonly { readonly group: string; readonly kind: string; readonly version: string }[];
-  readonly 'x-kubernetes-preserve-unknown-fields'?: boolean;
-}
+export type { ApiSchema };
 
 /** Texts by `Type.field`, such as `DeploymentSpec.replicas`, or by `Type` for a kind itself. */
 export type FieldTexts = Readonly<Record<string, string>>;

@@ -58,8 +58,8 @@ function hintInLine(lines: readonly string[], line: number, { kind, pattern, men
   return { ...hint, mended: () => lines.map((text, index) => (index >= first && index <= last ? mend(text) : text)).join('\n') };
 }
 
-/** Matches parse errors. Any other error means that the text was parsed. */
-const PARSE_ERROR = /yaml: |invalid Yaml|cannot unmarshal/;
+/** Matches parse errors, and those of text that was read as one string. */
+const PARSE_ERROR = /yaml: |invalid Yaml|cannot unmarshal|cannot restore|unrecognized type/;
 
 /**
  * Identifies a common mistake at the `line` of an error or, for a parse error, on an adjacent line. `said` is the error message from

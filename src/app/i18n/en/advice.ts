@@ -112,7 +112,6 @@ export default {
     inList: '{{found}} is a list: put its value in square brackets.',
     pairs: 'Each item in {{found}} needs a name and a value.',
     fields: '{{found}} is not a list: write its fields without dashes.',
-    gap: '“{{found}}” needs a space after it. Without one, YAML reads the name and its value as one word.',
     inField: '{{found}} takes fields, and not a single value. Write the field’s name too: {{meant}}',
     notFields: '{{found}} takes fields, and not a single value. Write each as “name: value” on an indented line of its own.',
     version: '{{found}} needs the line apiVersion: {{meant}}',
@@ -164,7 +163,6 @@ export default {
   },
   unknownKind: {
     elsewhere: '{{kind}} is in {{all}}, not in {{apiVersion}}.',
-    meant: 'Did you mean {{all}} instead of {{kind}}?',
     config: '{{kind}} is a configuration that a program reads itself, not an object of the API. Move it to a YAML file of its own.',
     gone: 'This version of Kubernetes has no kind {{kind}}.',
     others: '{{apiVersion}} has no kind {{kind}}. It has {{all}}.',

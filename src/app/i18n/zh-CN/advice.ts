@@ -103,7 +103,6 @@ export default {
     inList: '{{found}} 是列表，请把值写在方括号里。',
     pairs: '{{found}} 的每一项都有 name 和 value。',
     fields: '{{found}} 不是列表，请去掉各字段前的短横线。',
-    gap: '“{{found}}”后面需要一个空格，否则 YAML 会把名称和值当成一个词。',
     inField: '{{found}} 下面要写字段，不能只写一个值。请把字段名也写上：{{meant}}',
     notFields: '{{found}} 下面要写字段，不能只写一个值。请每行写一个“名称: 值”，并向内缩进。',
     version: '{{found}} 还需要这一行：apiVersion: {{meant}}',
@@ -148,7 +147,6 @@ export default {
   mark: { type: '这里需要：{{what}}', missing: '缺少字段 {{what}}。', unknown: '这里没有字段 {{what}}。', values: '只能是 {{what}}。' },
   unknownKind: {
     elsewhere: '{{kind}} 不在 {{apiVersion}} 中，而在 {{all}} 中。',
-    meant: '{{kind}} 是否应为 {{all}}？',
     config: '{{kind}} 是由程序自己读取的配置，不是 API 对象。请把它移到单独的 YAML 文件中。',
     gone: '这个版本的 Kubernetes 没有 {{kind}} 这种资源。',
     others: '{{apiVersion}} 没有 {{kind}} 这种资源，只有 {{all}}。',

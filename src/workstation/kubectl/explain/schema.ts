@@ -10,9 +10,11 @@ export interface Schema {
   readonly items?: Schema;
   readonly additionalProperties?: Schema | boolean;
   readonly allOf?: readonly Schema[];
+  readonly oneOf?: readonly Schema[];
   readonly enum?: readonly Json[];
   readonly externalDocs?: { readonly description?: string; readonly url?: string };
   readonly 'x-kubernetes-group-version-kind'?: readonly GroupVersionKind[];
+  readonly 'x-kubernetes-preserve-unknown-fields'?: boolean;
 }
 
 export interface GroupVersionKind {

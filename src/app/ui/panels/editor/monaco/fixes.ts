@@ -1,13 +1,13 @@
 // Adds a quick-fix link below a marker's message.
 import i18next from 'i18next';
 import * as monaco from 'monaco-editor/editor/editor.api.js';
-import type { EditorMarker, TranslatedMarker } from '#app/advice/files/marker-messages.ts';
+import type { TranslatedMarker } from '#app/advice/files/marker-messages.ts';
 import { replaceText } from './replaceText.ts';
 
 interface OfferedFixes {
   /** The model version for which the fixes were computed. */
   readonly version: number;
-  readonly marks: readonly TranslatedMarker<EditorMarker>[];
+  readonly marks: readonly TranslatedMarker[];
 }
 
 const offered = new WeakMap<monaco.editor.ITextModel, OfferedFixes>();
@@ -16,7 +16,7 @@ const waiting = new Set<() => void>();
 const LONGEST_WAIT_MS = 2_000;
 
 /** Stores the available fixes for a model's markers. */
-export function offerFixes(model: monaco.editor.ITextModel, marks: readonly TranslatedMarker<EditorMarker>[]): void {
+export function offerFixes(model: monaco.editor.ITextModel, marks: readonly TranslatedMarker[]): void {
   offered.set(model, { version: model.getVersionId(), marks: marks.filter(({ mended }) => mended !== undefined) });
   for (const resolve of waiting) resolve();
   waiting.clear();
@@ -33,7 +33,7 @@ export async function whenValidated(model: monaco.editor.ITextModel): Promise<vo
 
 const FIX = 'wheelhouse.fix';
 
-function marksOf(model: monaco.editor.ITextModel | null): readonly TranslatedMarker<EditorMarker>[] {
+function marksOf(model: monaco.editor.ITextModel | null): readonly TranslatedMarker[] {
   const fixes = model && offered.get(model);
   return fixes && fixes.version === model.getVersionId() ? fixes.marks : [];
 }
