@@ -128,7 +128,7 @@ async function solutionProblems(run: Run): Promise<readonly string[]> {
     problems.push(...internalsIn(feedback, modes.playing));
   }
 
-  const changes = findOwnChanges(lesson, at, await observeInputs(driver, contextIn(run)()));
+  const changes = await findOwnChanges({ lesson, at, cluster: driver }, await observeInputs(driver, contextIn(run)()));
   if (changes.length > 0) problems.push(`the solution is said to leave the lesson's path: ${changes.join(', ')}`);
 
   records[at] = { answer: await rightAnswer(task.goal, driver) };

@@ -8,7 +8,7 @@ import { type TaskContext, contextOf } from './goals/check.ts';
 import type { Lesson } from './lesson.ts';
 import { useLesson } from './state.ts';
 import { locateRecords } from '#app/state/clusters/solved-moments.ts';
-import { useWorld } from '#app/state/store.ts';
+import { useWorld, world } from '#app/state/store.ts';
 
 export const records = (): readonly TaskRecord[] => useCluster.getState().info?.lesson?.records ?? [];
 
@@ -33,7 +33,7 @@ export function hasTakenOtherSteps(): boolean {
 }
 
 /** Returns the names of what the student has changed besides the lesson's actions: before the current task, or also in it. */
-export function ownChanges(includesCurrentTask: boolean): readonly string[] {
+export async function ownChanges(includesCurrentTask: boolean): Promise<readonly string[]> {
   const { lesson, at } = useLesson.getState();
   if (!lesson || useWorld.getState().preview) return [];
 
@@ -43,9 +43,9 @@ export function ownChanges(includesCurrentTask: boolean): readonly string[] {
   const solving = new Set(records().map(({ solvedAt }) => solvedAt?.after?.input));
   const own = inputs.flatMap(({ input, position }, index) => {
     const isIncluded = index >= setupInputs && (includesCurrentTask || position < fromPosition);
-    return isIncluded ? { input, output: outputOf.get(index), hasSolvedTask: solving.has(index) } : [];
+    return isIncluded ? { index, input, output: outputOf.get(index), hasSolvedTask: solving.has(index) } : [];
   });
-  return findOwnChanges(lesson, at, own);
+  return findOwnChanges({ lesson, at, cluster: world }, own);
 }
 
 /** Changes the record of the current task. */

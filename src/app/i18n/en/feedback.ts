@@ -55,14 +55,7 @@ export default {
     outsideContainer: '{{action}} ran in this terminal, but the task needs it inside the container.',
     outsideNode: '{{action}} ran in this terminal, but the task needs it on the node. Log in with ssh first.',
   },
-  character: {
-    '0': 'the digit 0',
-    '1': 'the digit 1',
-    O: 'the capital letter O',
-    o: 'the small letter o',
-    I: 'the capital letter I',
-    l: 'the small letter l',
-  },
+  character: { digit: 'the digit {{character}}', capital: 'the capital letter {{character}}', small: 'the small letter {{character}}' },
   state: {
     field: 'In {{kind}} {{name}}, {{field}} is {{value}}.',
     unset: 'In {{kind}} {{name}}, {{field}} is not set.',

@@ -54,7 +54,7 @@ export default {
     outsideContainer: '{{action}}是在这个终端里运行的，任务要求在容器里运行。',
     outsideNode: '{{action}}是在这个终端里运行的，任务要求在节点上运行。请先用 ssh 登录。',
   },
-  character: { '0': '数字 0', '1': '数字 1', O: '大写字母 O', o: '小写字母 o', I: '大写字母 I', l: '小写字母 l' },
+  character: { digit: '数字 {{character}}', capital: '大写字母 {{character}}', small: '小写字母 {{character}}' },
   state: {
     field: '在 {{kind}} {{name}} 里，{{field}} 现在是 {{value}}。',
     unset: '在 {{kind}} {{name}} 里，{{field}} 还没有设置。',

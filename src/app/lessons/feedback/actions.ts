@@ -88,7 +88,7 @@ export const hasFailed = ({ input, output }: Pick<ObservedInput, 'input' | 'outp
 
 export const isChange = (run: ObservedInput): boolean => !mayBeLook(run.input) && !hasFailed(run);
 
-type Run = Pick<ObservedInput, 'output'>;
+export type Run = Pick<ObservedInput, 'index' | 'input' | 'output'>;
 
 const namesPrinted = ({ output }: Run, pattern: RegExp): readonly string[] =>
   [...(output?.stdout ?? '').matchAll(pattern)].map(([, name = '']) => name);
@@ -99,12 +99,14 @@ export const deletedBy = (run: Run): readonly string[] => namesPrinted(run, /^\S
 /** Returns the names of the objects that kubectl has created, from lines such as `pod/web created`. */
 export const createdBy = (run: Run): readonly string[] => namesPrinted(run, /^\S+\/(\S+) created$/gm);
 
-/** Returns the names of the existing objects that kubectl has changed, from lines such as `deployment.apps/web scaled`. */
-export const changedBy = (run: Run): readonly string[] =>
-  namesPrinted(run, /^\S+\/(\S+) (?!(?:created|unchanged|exposed|autoscaled)$)(?:\w+ )*(?:\w+ed|back)$/gm);
+/** Returns the existing objects that kubectl has changed, from lines such as `deployment.apps/web scaled`, or the target of a fault. */
+export function changedBy(run: Run): readonly string[] {
+  if (run.input.type !== 'kubectl') return run.input.type === 'request' || isQuiet(run.input) ? [] : wordsOf(run.input).slice(1, 2);
+  return namesPrinted(run, /^(\S+\/\S+) (?!(?:created|unchanged|exposed|autoscaled)$)(?:\w+ )*(?:\w+ed|back)$/gm);
+}
 
 /** Returns the names of what a command has made: objects, a container with `--name`, or a release. */
-export function madeBy(run: Pick<ObservedInput, 'input' | 'output'>): readonly string[] {
+export function madeBy(run: Run): readonly string[] {
   // Docker may also be run through ssh.
   const container = /\bdocker run .*?--name[ =](\S+)/.exec(wordsOf(run.input).join(' '))?.[1];
   if (container !== undefined) return [container];
@@ -112,7 +114,7 @@ export function madeBy(run: Pick<ObservedInput, 'input' | 'output'>): readonly s
 }
 
 /** Returns the names of the objects, containers or releases that a command has removed or stopped. */
-export function removedBy(run: ObservedInput): readonly string[] {
+export function removedBy(run: Run): readonly string[] {
   const verb = verbOf(run.input);
   if (verb === 'docker rm' || verb === 'docker stop') return namesPrinted(run, /^(\S+)$/gm);
   return verb === 'helm uninstall' ? namesPrinted(run, /^release "(.+)" uninstalled$/gm) : deletedBy(run);

@@ -34,7 +34,7 @@ async function openTask(id: string, number: number) {
     return feedback && !rules.solvedAt ? { ...verdictText(feedback), cause: feedback.because } : 'solved';
   }
 
-  const ownChanges = async () => findOwnChanges(lesson, at, await observeInputs(driver, context()));
+  const ownChanges = async () => findOwnChanges({ lesson, at, cluster: driver }, await observeInputs(driver, context()));
   return { act, ownChanges };
 }
 

@@ -39,7 +39,7 @@ async function open(task: object, setup: readonly string[] = [], behaviorVersion
   const isLost = async (): Promise<boolean> =>
     !(await canBeFinished({ lesson, at: 0, session: await driver.save(), records: [] }, hostDriver()));
   const ownChanges = async (): Promise<readonly string[]> =>
-    findOwnChanges(lesson, 0, await observeInputs(driver, { setupInputs: setup.length, fromPosition: 0 }));
+    findOwnChanges({ lesson, at: 0, cluster: driver }, await observeInputs(driver, { setupInputs: setup.length, fromPosition: 0 }));
   return { act, verdict, driver, isLost, modes, ownChanges };
 }
 
@@ -272,12 +272,20 @@ test('the random end of a pod’s name is left out of a sentence', () => {
   expect(replaceGeneratedSuffixes('Pod billing-7c6f6b95f9-l6vh4, db-0 and node-1.', '-…')).toBe('Pod billing-…, db-0 and node-1.');
 });
 
-test('scaling back to the count of the lesson leaves no change of your own', async () => {
+test.each([
+  ['kubectl scale deployment web --replicas=1', 'kubectl scale deployment web --replicas 2', []],
+  ['kubectl scale deployment web --replicas=1', `kubectl patch deployment web -p '{"spec":{"replicas":2}}'`, []],
+  ['kubectl scale deployment web --replicas=1', 'kubectl scale deployment web --replicas=3', ['web']],
+  ['kubectl rollout pause deployment web', 'kubectl rollout resume deployment web', []],
+  ['kubectl annotate deployment web a=b', 'kubectl annotate deployment web a-', []],
+  ['kubectl label deployment web app=shop --overwrite', 'kubectl label deployment web app=web --overwrite', []],
+  ['kubectl label deployment web app=shop --overwrite', 'kubectl label deployment web app-', ['web']],
+])('“%s” and then “%s” leave these changes of your own: %j', async (change, second, left) => {
   const task = { ask: 'Store it.', goal: { objects: { kind: 'cm', name: 'one' } }, solution: { apply: 'one.yaml' } };
   const { act, ownChanges } = await open(task, [`${CREATE} --replicas=2`]);
 
-  await act('kubectl scale deployment web --replicas=1');
+  await act(change);
   expect(await ownChanges()).toEqual(['web']);
-  await act('kubectl scale deployment web --replicas 2');
-  expect(await ownChanges()).toEqual([]);
+  await act(second);
+  expect(await ownChanges()).toEqual(left);
 });

@@ -6,6 +6,7 @@ import { type ItemCheck, stepGoalsOf } from '../goals/checklist.ts';
 import { type Goal, conditionsOf, entriesOf } from '../goals/goal.ts';
 import {
   afterQuestions,
+  changedBy,
   hasFailed,
   innerLine,
   innerStart,
@@ -21,7 +22,7 @@ import {
 import { type Attempt, openActions, pairWithSolution } from './attempts.ts';
 import { findingOn, fittingHint, refusalOf } from './evidence.ts';
 import { Prover } from './proof.ts';
-import { takesBack } from './reversals.ts';
+import { isRestored } from './reversals.ts';
 import type { Cause, Feedback, LocalLine, OpenTask } from './verdict.ts';
 
 /** The playback rules' knowledge of a task. */
@@ -63,11 +64,11 @@ const meetsCondition = (observed: Attempt, { task }: OpenTask): boolean =>
   });
 
 /** Whether an input only takes back an earlier one, or deletes what it has created, as a correction begins. */
-function isCleanUp(attempt: Attempt, index: number, attempts: readonly Attempt[]): boolean {
-  const earlier = attempts.slice(0, index).filter(({ aim }) => !aim?.isExact);
+async function isCleanUp(attempt: Attempt, attempts: readonly Attempt[], { cluster }: OpenTask): Promise<boolean> {
+  const own = attempts.filter(({ index, aim }) => index <= attempt.index && !aim?.isExact);
   const names = removedBy(attempt);
-  const removesOwn = names.length > 0 && names.every((name) => earlier.flatMap(madeBy).includes(name));
-  return !attempt.aim?.isExact && (removesOwn || takesBack(attempt, earlier));
+  const removesOwn = names.length > 0 && names.every((name) => own.flatMap(madeBy).includes(name));
+  return !attempt.aim?.isExact && (removesOwn || (await isRestored(changedBy(attempt)[0] ?? '', own, cluster)));
 }
 
 /** Whether an input is more than a look around. */
@@ -201,7 +202,7 @@ export async function feedbackOn(open: OpenTask, observed: readonly ObservedInpu
   if (inputs.length === 0 && context.answer === undefined && !localLine) return { state: 'untouched' };
 
   const paired = pairWithSolution(inputs, solutionInputs(lesson, at));
-  const cleanUp = paired.findLastIndex(isCleanUp);
+  const cleanUp = (await Promise.all(paired.map((each) => isCleanUp(each, paired, open)))).lastIndexOf(true);
   const attempts = paired.filter((each, index) => index > cleanUp || (each.aim?.isExact && !hasFailed(each)));
   const checks = await checkParts(open);
 

@@ -48,6 +48,8 @@ function fixOf({ corrected, place, isReformatted }: Difference): Fix | undefined
   return file && place ? { kind: 'file', ...file, line: place.line } : { kind: 'command', line: typedLine(corrected) };
 }
 
+const suspectsIn = (attempts: readonly Attempt[]): readonly Attempt[] => attempts.slice(-SUSPECTS_MAX).toReversed();
+
 export class Prover {
   /** The student's inputs and the rest of the solution meet the goal. `findCause` sets it. */
   isOnTheWay = false;
@@ -159,19 +161,13 @@ export class Prover {
   private async search(): Promise<ProvenCause | undefined> {
     const { attempts, skipped, open } = this;
     const latest = attempts.filter((each) => each.aim && each === attempts.findLast(({ aim }) => aim?.step === each.aim?.step));
-    for (const attempt of latest
-      .filter(({ aim }) => !aim?.isExact)
-      .slice(-SUSPECTS_MAX)
-      .toReversed()) {
+    for (const attempt of suspectsIn(latest.filter(({ aim }) => !aim?.isExact))) {
       const cause = attempt.aim && (await this.findDifference(attempt, attempt.aim));
       if (cause || this.isOnTheWay) return cause;
     }
 
     const others = attempts.filter((each) => !isQuiet(each.input) && !hasFailed(each) && !each.aim?.isExact);
-    for (const attempt of others
-      .filter((each) => !latest.includes(each))
-      .slice(-SUSPECTS_MAX)
-      .toReversed())
+    for (const attempt of suspectsIn(others.filter((each) => !latest.includes(each))))
       if (await this.isDecisive(attempt, [])) return this.obstacle(attempt);
 
     // After two mistakes, no single correction meets the goal. The later one may still keep the student from correcting the first.
@@ -182,15 +178,10 @@ export class Prover {
     }
 
     // Another change may be the student's own way of doing the action.
+    const hasOwnWay = others.some((each) => !each.aim && isChange(each));
     const last = latest.at(-1);
-    if (
-      !last ||
-      skipped.length === 0 ||
-      others.some((each) => !each.aim && isChange(each)) ||
-      open.hidesCauses ||
-      !(await this.isDecisive(last, [...skipped, last.input]))
-    )
-      return undefined;
+    if (!last || skipped.length === 0 || hasOwnWay || open.hidesCauses) return undefined;
+    if (!(await this.isDecisive(last, [...skipped, last.input]))) return undefined;
 
     const undoCount = (await this.meetsAfter([...skipped, last.input, ...this.ahead])) ? 0 : this.undoCountOf(last);
     return { kind: 'tooEarly', name: lineOf(last.input), undoCount };

@@ -1,21 +1,10 @@
-// Recognises the inputs that take back a student's own change, such as `kubectl taint nodes node-2 only-` after adding that taint.
-import type { ObservedInput } from '#protocol/index.ts';
-import { changedBy, verbOf, wordsOf } from './actions.ts';
+// Recognises changes that have been taken back, whatever the commands: their object is again as it was.
+import { tryCommand } from '../goals/kind.ts';
+import { type Run, changedBy } from './actions.ts';
+import type { OpenTask } from './verdict.ts';
 
-type Run = Pick<ObservedInput, 'input' | 'output'>;
-
-/** Something that one input switches on, and another off again. */
-export interface Switch {
-  /** The object, node or component. */
-  readonly name: string;
-  /** Such as `taint only`, `label app` or `cordon`. */
-  readonly what: string;
-  readonly isOn: boolean;
-}
-
-const OPPOSITES: Readonly<Record<string, string>> = {
-  uncordon: 'cordon',
-  resume: 'pause',
+/** A fault changes no object, so it is known by the input that ends it. */
+const FAULT_ENDED_BY: Readonly<Record<string, string>> = {
   nodeStart: 'nodeStop',
   kubeletStart: 'kubeletStop',
   componentStart: 'componentStop',
@@ -23,33 +12,27 @@ const OPPOSITES: Readonly<Record<string, string>> = {
   imageRestore: 'imageRemove',
 };
 
-function switchOf(name: string, action: string): readonly Switch[] {
-  if (Object.hasOwn(OPPOSITES, action)) return [{ name, what: OPPOSITES[action] ?? '', isOn: false }];
-  return Object.values(OPPOSITES).includes(action) ? [{ name, what: action, isOn: true }] : [];
+const SET_BY_CLUSTER: ReadonlySet<string> = new Set(['status', 'resourceVersion', 'generation']);
+
+/** Returns an object such as `deployment.apps/web` as it was before an input, in any namespace. After the last input, that is now. */
+async function contentBefore(fromInput: number, object: string, cluster: OpenTask['cluster']): Promise<string> {
+  const [type, name] = object.split('/');
+  const queries = [tryCommand(`kubectl get ${type} -A --field-selector metadata.name=${name} -o json`)];
+  const observe = { type: 'observe', queries, fromInput: Infinity, fromPosition: 0, outputs: false } as const;
+  const { moments } = await cluster.query({ type: 'forecast', observe, replay: { fromInput, inputs: [], waits: false } });
+
+  const answer = moments[0]?.answers[0];
+  if (answer?.type !== 'tryOut' || answer.exitCode !== 0) return '';
+  return JSON.stringify(JSON.parse(answer.stdout), (key, value: unknown) => (SET_BY_CLUSTER.has(key) ? undefined : value));
 }
 
-/** Empty if the input cannot simply be taken back. An overwritten value is not restored by removing its key. */
-export function switchesOf(run: Run): readonly Switch[] {
-  const words = wordsOf(run.input);
-  if (run.input.type !== 'kubectl') return switchOf(words[1] ?? '', run.input.type);
+/** Whether the changes that some inputs have made to an object cancel out. */
+export async function isRestored(object: string, runs: readonly Run[], cluster: OpenTask['cluster']): Promise<boolean> {
+  const [first, ...later] = runs.filter((run) => changedBy(run).includes(object));
+  const last = later.at(-1);
+  if (!first || !last) return false;
+  if (last.input.type !== 'kubectl') return FAULT_ENDED_BY[last.input.type] === first.input.type;
 
-  const verb = verbOf(run.input).replace('kubectl ', '');
-  const names = changedBy(run);
-  if (verb === 'rollout') return names.flatMap((name) => switchOf(name, words[words.indexOf(verb) + 1] ?? ''));
-  if (!['taint', 'label', 'annotate'].includes(verb)) return names.flatMap((name) => switchOf(name, verb));
-
-  const entries = words.filter((word, index) => /^\w.*(?:[=:]|-$)/.test(word) && !/^(?:-l|--selector)$/.test(words[index - 1] ?? ''));
-  if (words.includes('--overwrite') && entries.some((entry) => !entry.endsWith('-'))) return [];
-  return names.flatMap((name) =>
-    entries.map((entry) => ({ name, what: `${verb} ${entry.replace(/[=:].*|-$/, '')}`, isOn: !entry.endsWith('-') })),
-  );
-}
-
-export const isSameSwitch = (a: Switch, b: Switch): boolean => a.name === b.name && a.what === b.what;
-
-/** Whether an input only switches off what some `earlier` ones have switched on. */
-export function takesBack(run: Run, earlier: readonly Run[]): boolean {
-  const added = earlier.flatMap(switchesOf).filter(({ isOn }) => isOn);
-  const switches = switchesOf(run);
-  return switches.length > 0 && switches.every((each) => !each.isOn && added.some((other) => isSameSwitch(each, other)));
+  const before = await contentBefore(first.index, object, cluster);
+  return before !== '' && before === (await contentBefore(last.index + 1, object, cluster));
 }

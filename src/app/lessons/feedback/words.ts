@@ -4,7 +4,6 @@ import en from '#app/i18n/en/feedback.ts';
 import { startTranslations } from '#app/i18n/index.ts';
 import { type Observation, excerpt } from '../goals/observation.ts';
 import { fieldInWords } from './field-words.ts';
-import { findLookAlike } from './look-alike.ts';
 import { plainObservation } from './plain.ts';
 import type { Feedback, ProvenCause } from './verdict.ts';
 
@@ -94,6 +93,15 @@ export function nowText({ unmet, because, stderr }: Omit<Feedback, 'state'>, hid
   return String(i18next.t(`finding.${code}`, { ns: 'lessons', replace: params }));
 }
 
+/** Returns the one pair of characters in which two words differ, if a student could not see it: `-q0-` for `-qO-`. */
+function lookAlikesIn(typed: string, meant: string): readonly string[] {
+  const differing = typed.split('').flatMap((character, at) => (character === meant[at] ? [] : [character, meant.charAt(at)]));
+  return typed.length === meant.length && /^(?:[0Oo]{2}|[1Il]{2})$/.test(differing.join('')) ? differing : [];
+}
+
+const characterText = (character: string): string =>
+  t(/\d/.test(character) ? 'character.digit' : /[A-Z]/.test(character) ? 'character.capital' : 'character.small', { character });
+
 export function causeText(cause: ProvenCause): string {
   const actionText = (command: string): string =>
     command === '' ? t('where.click') : t('now.command', { command: excerpt(command, QUOTE_MAX) });
@@ -110,7 +118,7 @@ export function causeText(cause: ProvenCause): string {
   if (typed === '') return withoutHanSpaces(t(meant === '' ? 'cause.spaces' : 'cause.lacks', words));
   if (typed.startsWith('#') && place) return t('cause.comment', words);
 
-  const pair = findLookAlike(typed, meant);
-  if (pair) return t('cause.lookAlike', { ...words, wrong: t(`character.${pair.typed}`), right: t(`character.${pair.meant}`) });
+  const [wrong, right] = lookAlikesIn(typed, meant).map(characterText);
+  if (wrong) return t('cause.lookAlike', { ...words, wrong, right });
   return t(meant === '' ? 'cause.extra' : 'cause.replaced', words);
 }

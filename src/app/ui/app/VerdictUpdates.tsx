@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useState } from 'react';
+import { useCallback, useLayoutEffect } from 'react';
 import { placeOf } from '#app/advice/places.ts';
 import type { Refusal } from '#app/advice/refusal.ts';
 import { openFailures, refusedObjectOf } from '#app/advice/verdict.ts';
@@ -7,23 +7,16 @@ import { useFiles } from '../actions/files/files.ts';
 import { useActivity } from '../actions/layout.ts';
 import { useScreen, useVerdict } from '../actions/verdict.ts';
 import { useLocated } from '../diagram/findings/useLocated.ts';
+import { useResolved } from '../kit/useResolved.ts';
 
 function useRefusals(): readonly Refusal[] {
   const outputs = useWorld(({ model }) => model.outputs);
-  const [refusals, setRefusals] = useState<readonly Refusal[]>([]);
-  useEffect(() => {
-    let isCurrent = true;
-    const runs = openFailures(useWorld.getState().model);
-    // Without the advice, each finding stands alone.
-    Promise.all(runs.map(async (run) => (await import('#app/advice/refusal.ts')).explainRefusal(run))).then(
-      (explained) => isCurrent && setRefusals(explained),
-      () => undefined,
-    );
-    return () => {
-      isCurrent = false;
-    };
+  const explain = useCallback(() => {
+    const runs = openFailures({ inputs: useWorld.getState().model.inputs, outputs });
+    return Promise.all(runs.map(async (run) => (await import('#app/advice/refusal.ts')).explainRefusal(run)));
   }, [outputs]);
-  return refusals;
+  // Without the advice, each finding stands alone.
+  return useResolved(explain) ?? [];
 }
 
 /** Keeps `useVerdict` up to date. It is a component so that it can load on demand. */

@@ -50,7 +50,7 @@ export function Found({ finding, hasCause = true }: { readonly finding: Observat
   if (finding.judgement)
     return <span className={styles['aside']}>{hidesCauses ? t('finding.notYet') : <Judged {...finding.judgement} />}</span>;
 
-  const field = params?.['path'] === undefined ? undefined : <FieldState finding={{ code, params }} isInTest={!!finding.test} />;
+  const field = params?.['path'] === undefined ? undefined : <FieldState finding={{ ...finding, code, params }} />;
 
   // The student cannot look up a pod that exists only in the test's copy.
   if (finding.test && shown !== 'notYet')

@@ -1,5 +1,5 @@
 // The words for the student's work on an unsolved task.
-import { useEffect, useMemo, useState } from 'react';
+import { useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { appliedBy } from '#app/lessons/feedback/actions.ts';
 import type { ActionTask, Look, Task } from '#app/lessons/lesson.ts';
@@ -13,6 +13,8 @@ import { useFiles } from '#app/ui/actions/files/files.ts';
 import { isTaskLost, restartTask } from '#app/ui/actions/task-help.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
 import { lazyComponent } from '#app/ui/kit/lazy.tsx';
+import { useResolved } from '#app/ui/kit/useResolved.ts';
+import { listOf } from '#lib/base/short-list.ts';
 import styles from './Lessons.module.css';
 
 // The texts for the causes of a miss are large, and no task opens with one.
@@ -65,23 +67,24 @@ export function UnappliedNote({ task }: { readonly task: ActionTask }): React.Re
   );
 }
 
-const NAMES_MAX = 3;
-
 /** Warns that the texts describe the lesson's own cluster, once the student has changed something that the lesson does not expect. */
 export function OwnChangesNote({ task }: { readonly task: Task }): React.ReactNode {
   const { t } = useTranslation('lessons');
   const { solved, prediction, isBusy } = useLesson();
-  const outputs = useWorld(({ model }) => model.outputs);
+  const endedCount = useWorld(({ model }) => model.outputs.filter(({ exitCode }) => exitCode !== undefined).length);
   const inputs = useWorld(({ model }) => model.inputs);
   // While the student works on a task, its feedback speaks of their changes in it.
   const includesTask = solved || prediction !== undefined || task.kind !== 'deed';
-  const names = useMemo(() => (inputs.length + outputs.length > 0 ? ownChanges(includesTask) : []), [includesTask, inputs, outputs]);
+  const find = useCallback(
+    async () => (inputs.length + endedCount > 0 ? ownChanges(includesTask) : []),
+    [includesTask, inputs, endedCount],
+  );
+  const names = useResolved(find) ?? [];
   if (names.length === 0 || (task.kind === 'deed' && task.checklist)) return null;
 
-  const shown = [...names.slice(0, NAMES_MAX), ...(names.length > NAMES_MAX ? ['…'] : [])];
   return (
     <div className={styles['help']} data-testid="lesson-own-changes">
-      <span className={styles['aside']}>{t('ownChanges.note', { names: shown.join(', ') })}</span>
+      <span className={styles['aside']}>{t('ownChanges.note', { names: listOf(names) })}</span>
       {!solved && (
         <Button
           look="outlined"

@@ -12,18 +12,12 @@ function useIsPodAddress(value: string): boolean {
   return useWorld(({ model }) => address !== undefined && [...model.pods.values()].some(({ ip }) => ip === address));
 }
 
-interface FieldStateProps {
-  /** Has the parameter `path`. */
-  readonly finding: Observation;
-  /** The object exists only in a test's copy of the cluster. */
-  readonly isInTest?: boolean;
-}
-
-export function FieldState({ finding: { code, params = {} }, isInTest = false }: FieldStateProps): React.ReactNode {
+/** `finding` has the parameter `path`. */
+export function FieldState({ finding: { code, params = {}, test } }: { readonly finding: Observation }): React.ReactNode {
   const { t } = useTranslation('feedback');
   const field = fieldInWords(String(params['path']));
   const isPodAddress = useIsPodAddress(String(params['value'])) && (field.word === 'variable' || field.word === 'data');
 
   const text = fieldState({ code, params }, isPodAddress);
-  return isInTest ? t('inTest', { ns: 'lessons', text: replaceGeneratedSuffixes(text, '-…') }) : text;
+  return test ? t('inTest', { ns: 'lessons', text: replaceGeneratedSuffixes(text, '-…') }) : text;
 }

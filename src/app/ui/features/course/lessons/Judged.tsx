@@ -1,14 +1,13 @@
 import i18next from 'i18next';
 import { useTranslation } from 'react-i18next';
 import rubric from '#app/i18n/en/rubric.ts';
-import trials from '#app/i18n/en/trials.ts';
+import '#app/ui/kit/texts/trials.ts';
 import { reasonText } from '#app/marking/projects/words.ts';
 import type { Judgement } from '#protocol/review.ts';
 import { causeSentence, trialTitle } from '#app/scenes/trials/words.ts';
 import { sentenceOf } from '#app/ui/diagram/findings/texts.ts';
 
 i18next.addResourceBundle('en', 'rubric', rubric);
-i18next.addResourceBundle('en', 'trials', trials);
 
 /** Says why a check of the student's application, or one of its trials, is not met. */
 export function Judged(judgement: Judgement): React.ReactNode {
