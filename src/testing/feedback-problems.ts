@@ -1,7 +1,7 @@
 // Checks what a lesson tells a student: after each step of its solutions, and after a slip in them.
 import { verdictText } from './verdict-text.ts';
 import type { Fix } from '#app/advice/refusal.ts';
-import { solutionInputs, typedLine } from '#app/lessons/feedback/actions.ts';
+import { appliedBy, solutionInputs, typedLine } from '#app/lessons/feedback/actions.ts';
 import type { Feedback } from '#app/lessons/feedback/verdict.ts';
 import { commandLineOf } from '#app/state/command-line.ts';
 import { type SlippedSolution, withSlip } from './mutations/solution-slips.ts';
@@ -10,9 +10,11 @@ import { plainObservation } from '#app/lessons/feedback/plain.ts';
 import { type TaskContext, contextOf, observeInputs, rightAnswer } from '#app/lessons/goals/check.ts';
 import { type ActionTask, type Lesson, filesBefore } from '#app/lessons/lesson.ts';
 import type { TaskPlayback } from '#app/lessons/playback-rules.ts';
-import { type ClusterDriver, returnTo } from '#app/state/driver.ts';
+import { type ClusterDriver, returnTo, settle } from '#app/state/driver.ts';
 import { asTyped } from '#app/lessons/run/play.ts';
 import { setUp } from '#app/lessons/run/solve.ts';
+import { withFieldValue } from '#app/scenes/findings/fields.ts';
+import type { Finding } from '#protocol/diagnosis.ts';
 import type { UserInput } from '#protocol/index.ts';
 import { hostDriver } from '#server/host-driver.ts';
 import type { TaskRecord } from '#app/state/clusters/cluster.ts';
@@ -60,12 +62,29 @@ function withFix(input: UserInput, fix: Fix): UserInput {
   return { ...input, files: input.files.map((file) => (file.name === fix.name ? { name: fix.name, text: fix.text } : file)) };
 }
 
+/** The card offers a finding's Fix once it has worked in a copy. An object that cannot be changed is deleted first. */
+async function findingFix(finding: Finding, input: UserInput, { driver }: Run): Promise<Fix | undefined> {
+  const [file, field] = [appliedBy(input), finding.fields[0]];
+  const text = file && field && finding.fix !== undefined ? withFieldValue(file.text, field, finding.fix) : undefined;
+  if (!file || text === undefined) return undefined;
+
+  const { works, deletion } = await driver.query<'checkFix'>({ type: 'checkFix', finding: finding.id, text });
+  if (!works) return undefined;
+
+  if (deletion) {
+    await driver.update({ type: 'input', input: { type: 'kubectl', args: deletion.args, files: [] } });
+    await settle(driver);
+  }
+  return { kind: 'file', name: file.name, text, line: 1 };
+}
+
 /** Presses the verdict's Fix. That must remove the cause, and one that was proven must lead to the goal. */
 async function fixProblems(feedback: Feedback, { step, inputs }: SlippedSolution, run: Run): Promise<readonly string[]> {
   const { because } = feedback;
   const proven = because?.kind === 'difference' ? because : undefined;
-  const fix = because?.kind === 'refusal' ? because.refusal.fix : proven?.fix;
   const slipped = inputs[step];
+  const ofFinding = because?.kind === 'finding' && slipped ? await findingFix(because.finding, slipped, run) : undefined;
+  const fix = because?.kind === 'refusal' ? because.refusal.fix : (proven?.fix ?? ofFinding);
   if (!fix || !slipped) return [];
 
   const { lesson, at, task, driver } = run;
