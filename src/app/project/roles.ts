@@ -74,6 +74,8 @@ function roleByApiVersion(text: string): ToolRole | undefined {
   return group === SCHEDULER_CONFIG_GROUP ? 'schedulerConfig' : 'programConfig';
 }
 
+export const hasComposeName = (name: string): boolean => COMPOSE_NAME.test(baseName(name));
+
 /** Recognises the tools whose files have no kind, by their names or their top-level keys. */
 function roleWithoutKind(name: string, text: string): ToolRole | undefined {
   const has = (...keys: readonly string[]): boolean => keys.every((key) => new RegExp(`^["']?${key}["']?:`, 'm').test(text));
@@ -83,7 +85,7 @@ function roleWithoutKind(name: string, text: string): ToolRole | undefined {
   if (has('apiVersion')) return undefined;
   if (PIPELINE_PATH.test(name) || has('on', 'jobs')) return 'pipeline';
   if (VALUES_NAME.test(baseName(name)) || has('replicaCount', 'image')) return 'helmValues';
-  if (COMPOSE_NAME.test(baseName(name)) || has('services')) return 'compose';
+  if (hasComposeName(name) || has('services')) return 'compose';
   return /^(?:- | {2})hosts:/m.test(text) && /^ {2}(?:tasks|roles):/m.test(text) ? 'playbook' : undefined;
 }
 

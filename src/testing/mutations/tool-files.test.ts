@@ -3,13 +3,14 @@ import { beforeAll, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { startAdvice } from '#app/advice/files/testing.ts';
 import { type FailedRun, type Refusal, explainRefusal } from '#app/advice/refusal.ts';
+import { findComposeProblem } from '#app/project/compose-file.ts';
 import type { Json } from '#lib/base/json.ts';
 import { readPastedNodes } from '#worker/queries/node-table/paste/index.ts';
 import { runToEnd } from '#workstation/run-to-completion.ts';
 import { TestCluster } from '../clusters.ts';
 import { mutateFile, withOtherForms } from './slips.ts';
 import { drawFrom } from './suite.ts';
-import { CHART, COMMAND_FILES, type CommandFile, KUBECONFIG, KUSTOMIZATION, OTHER_FILES, VALUES } from './tool-files.ts';
+import { CHART, COMMAND_FILES, COMPOSE, type CommandFile, KUBECONFIG, KUSTOMIZATION, OTHER_FILES, VALUES } from './tool-files.ts';
 
 const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['MUTATION_SEEDS'] ?? '1-15').split('-').map(Number);
 const SEEDS = Array.from({ length: LAST_SEED - FIRST_SEED + 1 }, (_, index) => FIRST_SEED + index);
@@ -62,6 +63,37 @@ test.each(COMMAND_FILES)(
 
 test.each(OTHER_FILES)('no slip in $name causes an exception', ({ text, read }) => {
   for (const slip of slipsOf(text)) expect(() => read(slip)).not.toThrow();
+});
+
+function explainCompose(text: string, name = COMPOSE.name) {
+  const problem = findComposeProblem({ name, text });
+  return problem && explain({ typed: '', stderr: '', problems: [problem], files: [{ name, text }] });
+}
+
+test('a slip that breaks the shape of a Compose file has its line', async () => {
+  const refusals = await Promise.all([...slipsOf(COMPOSE.text)].flatMap((text) => explainCompose(text) ?? []));
+
+  expect(refusals.length).toBeGreaterThan(0);
+  expect(refusals.filter(({ place }) => !place)).toEqual([]);
+});
+
+test.each([
+  ['- "80:80"', '"80:80"', 'ports on line 6 must be a list'],
+  ['  web:', '- web:', 'services on line 1 must have fields'],
+  ['context: web', 'context: [web]', 'context on line 5 must be a single value'],
+  ['    image', '\timage', 'Line 3 is indented with a tab'],
+])('“%s” written as “%s” in a Compose file is explained', async (right, wrong, says) => {
+  expect((await explainCompose(COMPOSE.text.replace(right, wrong)))?.sentence).toContain(says);
+});
+
+test.each([
+  ['compose.yaml', COMPOSE.text],
+  ['compose.yaml', ''],
+  ['compose.yaml', 'x-base: &base {restart: no}\nservices:\n  api: {<<: *base, build: ./api, ports: [80]}\nvolumes:\n  data:\n'],
+  ['compose.override.yaml', 'services:\n  api:\n    ports: !reset null\n'],
+  ['render.yaml', 'services:\n  - name: api\n'],
+])('sound file %# has no problem of Compose', (name, text) => {
+  expect(explainCompose(text, name)).toBeUndefined();
 });
 
 // The messages of kubectl are those of 1.36 for the same mistakes.

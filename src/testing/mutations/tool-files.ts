@@ -116,13 +116,14 @@ spec:
   },
 ];
 
+export const COMPOSE: FileText = {
+  name: 'shop/compose.yaml',
+  text: 'services:\n  web:\n    image: shop/web\n    build:\n      context: web\n    ports:\n      - "80:80"\n',
+};
+
 /** No command reads these files. */
 export const OTHER_FILES: readonly (FileText & { readonly read: (text: string) => unknown })[] = [
-  {
-    name: 'compose.yaml',
-    text: 'services:\n  web:\n    image: shop/web\n    build:\n      context: web\n    ports:\n      - "80:80"\n',
-    read: (text) => buildsInFiles([{ name: 'shop/compose.yaml', text }]),
-  },
+  { ...COMPOSE, read: (text) => buildsInFiles([{ ...COMPOSE, text }]) },
   {
     name: 'skaffold.yaml',
     text: 'apiVersion: skaffold/v4beta1\nbuild:\n  artifacts:\n    - image: shop/web\n      context: web\n',

@@ -57,6 +57,7 @@ export default {
       about: 'This looks like another program’s settings, so Apply leaves it out. A manifest has an apiVersion and a kind.',
     },
   },
+  invalidLine: 'Line {{line}} cannot be read. Check the indentation, the colons and the quotes there and just above it.',
   story: {
     reads: '{{reader}} reads {{path}}',
     stored: 'Pod {{name}} in etcd',

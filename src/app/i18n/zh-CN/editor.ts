@@ -25,6 +25,7 @@ export default {
     playbook: { name: 'Ansible', about: '这是用来配置机器的 Ansible Playbook，应用时会跳过它。' },
     settings: { name: '程序配置', about: '这看起来是其他程序的配置，应用时会跳过它。清单必须有 apiVersion 和 kind。' },
   },
+  invalidLine: '无法读取第 {{line}} 行。请检查这一行和上一行的缩进、冒号和引号。',
   story: {
     reads: '{{reader}} 读取 {{path}}',
     stored: 'etcd 中的 Pod {{name}}',

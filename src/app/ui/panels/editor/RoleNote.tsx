@@ -8,6 +8,7 @@ import { useTaskBar } from '../../actions/task-bar.ts';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import styles from './EditorPanel.module.css';
 
+const ComposeProblem = lazyComponent(async () => (await import('./ComposeProblem.tsx')).ComposeProblem, { preload: false });
 const PasteOffer = lazyComponent(async () => (await import('./PasteOffer.tsx')).PasteOffer, { preload: false });
 
 /** Says what a file is for, if it is not one for kubectl to apply, and offers what the page can do with it. */
@@ -26,6 +27,7 @@ export function RoleNote({ file }: { readonly file: EditorFile }): React.ReactNo
   const note = isToolRole(role) && (
     <p className={offer ? undefined : styles['role']} data-testid="file-role" data-role={role}>
       {t(`role.${role}.about`)}
+      {role === 'compose' && <ComposeProblem key={file.id} file={file} />}
     </p>
   );
   if (!offer) return note;
