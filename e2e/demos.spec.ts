@@ -144,6 +144,14 @@ test('a teacher prepares a demo, shares it, and drives it in a new profile with 
   await test.step('PageDown alone', () => drive(room));
   await test.step('the notes window', () => useNotesWindow(room));
   await test.step('a detour, and one key back from the terminal', () => takeDetour(room));
+  await test.step('leaving opens neither the demo nor its detour', async () => {
+    await room.mouse.move(600, 300);
+    await room.getByTestId('presenter').click();
+    await room.getByTestId('demo-leave').click();
+    await expect(pods(room, 'Running')).toHaveCount(0);
+    await expect(room.getByTestId('demo-strip')).toHaveCount(0);
+    await expect(room.getByTestId('demo-detour')).toHaveCount(0);
+  });
   await profile.close();
   expect(errors).toEqual([]);
 });

@@ -17,6 +17,7 @@ export default {
   startHint: 'Press PageDown to start.',
   next: 'Next',
   nextHint: 'Next stop (PageDown)',
+  leave: 'Leave the demo',
   previous: 'Previous stop (PageUp)',
   hands: { label: 'Show of hands', hint: 'Count hands: type {{example}}', right: 'Came true' },
   own: { title: 'Your own demo', explain: 'Every action you take becomes a chapter. Add names, notes and questions, then share the link.' },

@@ -17,6 +17,7 @@ export default {
   startHint: '按 PageDown 开始。',
   next: '继续',
   nextHint: '下一个停顿点（PageDown）',
+  leave: '退出演示',
   previous: '上一个停顿点（PageUp）',
   hands: { label: '举手表决', hint: '录入举手人数：如 {{example}}', right: '实际结果' },
   own: { title: '自己准备演示', explain: '你的每次操作都会成为一章。加上名称、讲稿和提问，再分享链接即可。' },

@@ -174,6 +174,19 @@ export function openOwnCluster(): Promise<OpenOutcome> {
   return switchTo(async () => (await library.findOwn()) ?? emptyCluster());
 }
 
+/** Opens the cluster that the user changed last outside lessons and demos. */
+export function leaveDemo(): Promise<OpenOutcome> {
+  const demoId = current?.info.id;
+  return switchTo(async () => {
+    const changed = (await library.list()).filter(({ id, lesson, changeOrder }) => id !== demoId && !lesson && changeOrder > 0);
+    for (const { id } of changed.toSorted((a, b) => b.changeOrder - a.changeOrder)) {
+      const cluster = await library.find(id);
+      if (cluster && !cluster.session?.demo) return cluster;
+    }
+    return emptyCluster();
+  });
+}
+
 export async function openSavedCluster(id: string): Promise<OpenOutcome | 'missing'> {
   const cluster = await library.find(id);
   return cluster ? switchTo(() => cluster) : 'missing';

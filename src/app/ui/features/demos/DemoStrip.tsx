@@ -1,5 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { ChapterMark } from '#protocol/index.ts';
+import { leaveDemo } from '#app/state/clusters/open.ts';
+import { isEmbedded } from '#app/state/embed.ts';
 import { useDemo } from '#app/state/demo.ts';
 import { useWorld } from '#app/state/store.ts';
 import type { Chapter } from '#app/scenes/story/chapters.ts';
@@ -64,6 +66,7 @@ function Tools(): React.JSX.Element {
 
 function Buttons({ hasStarted, hasNext }: Readonly<Record<'hasStarted' | 'hasNext', boolean>>): React.JSX.Element {
   const { t } = useTranslation('demos');
+  const canLeave = usePreferences(({ presenter }) => !presenter) && !isEmbedded;
   return (
     <div className={styles['buttons']} data-auto-hide>
       <Tools />
@@ -77,6 +80,7 @@ function Buttons({ hasStarted, hasNext }: Readonly<Record<'hasStarted' | 'hasNex
       <Button look="outlined" hint={t('nextHint')} unavailable={!hasNext} data-testid="demo-next" onClick={() => void nextStop()}>
         {t(hasStarted ? 'next' : 'start')}
       </Button>
+      {canLeave && <IconButton icon="close" label={t('leave')} data-testid="demo-leave" onClick={() => void leaveDemo()} />}
     </div>
   );
 }
