@@ -2,6 +2,7 @@
 import type { Node, Pod } from '#sim/api/generated/types.ts';
 import type { Attempt } from '#sim/scheduler/framework/attempt.ts';
 import type { Backoff } from '#sim/scheduler/queue.ts';
+import type { PodPhase } from './picture.ts';
 import type { Narration } from './update.ts';
 
 /** A one-line summary of an attempt. `later` means that it is after the playhead. */
@@ -55,6 +56,8 @@ export type PodRelation = 'near' | 'away' | 'ratherNear' | 'ratherAway' | 'sprea
 interface ResidentPod {
   readonly key: string;
   readonly workload: string;
+  /** As the scheduler knew it. The pods of a generated round have none. */
+  readonly phase?: PodPhase | undefined;
   readonly cpu: number;
   readonly memory: number;
   readonly priority?: number;

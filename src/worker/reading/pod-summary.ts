@@ -77,7 +77,7 @@ export function revisionNameOf(pod: Pod): string {
 }
 
 /** Returns the phase that sets a pod's colour. Deletion takes precedence, and a Pending pod that has a node is Creating. */
-function phaseOf(pod: Pod): PodPhase {
+export function phaseOf(pod: Pod): PodPhase {
   const { metadata, spec, status } = pod;
   if (metadata.deletionTimestamp && status?.reason === 'NodeLost') return 'Unknown';
   if (metadata.deletionTimestamp) return 'Terminating';

@@ -14,6 +14,7 @@ export default {
   enlarge: 'Enlarge',
   requests: '{{name}} requests {{amount}}. The scheduler does not look at what it uses.',
   request: 'Request {{amount}}',
+  requestMemory: 'Memory {{amount}}',
   queuePlace: 'Pod {{place}} of {{pods}}',
   playQueue: 'Play all',
   newer: 'There is a newer attempt.',

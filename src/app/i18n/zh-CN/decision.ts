@@ -14,6 +14,7 @@ export default {
   enlarge: '放大',
   requests: '{{name}} 请求了 {{amount}}。调度器不看实际用量。',
   request: '请求 {{amount}}',
+  requestMemory: '内存 {{amount}}',
   queuePlace: '第 {{place}} 个，共 {{pods}} 个',
   playQueue: '全部播放',
   newer: '之后还有一次调度尝试。',

@@ -117,6 +117,13 @@ test('a bound volume lies in its zone, which the caption names', () => {
   expect(captionOf(frame)).toMatchObject({ code: 'none', remark: 'volume', params: { claim: 'shelf', place: 'zone-1' } });
 });
 
+test('a pod whose binding is still under way is not shown as running', () => {
+  const { nodes } = decide(['run old --image=nginx:1.27', 'create deployment web --image=nginx:1.27 --replicas=2'], { count: 1 });
+  const phaseOf = (name: string) => nodes[0]?.residents.find(({ key }) => key.startsWith(`default/${name}`))?.phase;
+
+  expect([phaseOf('old'), phaseOf('web')]).toEqual(['Running', 'Pending']);
+});
+
 describe('a preemption', () => {
   const classes = Object.entries({ tin: 10, silver: 500, gold: 9000 }).map(([name, value]) =>
     object('scheduling.k8s.io/v1', 'PriorityClass', name, { value }),

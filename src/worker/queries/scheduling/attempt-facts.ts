@@ -28,6 +28,7 @@ import { protectedBy } from '#sim/scheduler/preemption-victims.ts';
 import type { SchedulerState } from '#sim/scheduler/state.ts';
 import type { AttemptNode, PodConstraint, PodRelation } from '#protocol/index.ts';
 import type { NodeUsage } from '../../reading/node-usage.ts';
+import { phaseOf } from '../../reading/pod-summary.ts';
 import { tiedVolumes } from './attempt-volumes.ts';
 
 /** A taint or toleration as kubectl writes taints: `team=a:NoSchedule`. */
@@ -209,6 +210,7 @@ function residentsOn({ pods }: NodeInfo, context: ResidentContext): AttemptNode[
     return {
       key,
       workload,
+      phase: resident.pod.status && phaseOf(resident.pod),
       cpu,
       memory,
       priority,

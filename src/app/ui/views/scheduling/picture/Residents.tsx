@@ -49,11 +49,11 @@ export function Neighbours({ scene, step, named, hasAll, tellsAbsence }: Neighbo
           {selector ? t('picture.noPodWith', { selector }) : t(selectors.length > 0 ? 'picture.noMatchingPod' : 'picture.fact.noneOnNode')}
         </Note>
       )}
-      {pods.slice(0, cards + MAX_DOTS).map(({ key, workload, highlight, note }, i) => (
+      {pods.slice(0, cards + MAX_DOTS).map(({ key, workload, phase = 'Running', highlight, note }, i) => (
         <PodCard
           key={key}
           size={i < cards ? 'line' : 'dot'}
-          pod={{ name: key.split('/')[1] ?? '', workload, phase: scene.victims.includes(key) ? 'Terminating' : 'Running' }}
+          pod={{ name: key.split('/')[1] ?? '', workload, phase: scene.victims.includes(key) ? 'Terminating' : phase }}
           highlight={highlight}
           hint={note}
           onDoubleClick={undefined}

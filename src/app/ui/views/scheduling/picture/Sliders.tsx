@@ -24,7 +24,7 @@ export function Sliders({ found, whatIf }: { readonly found: FoundAttempt; reado
     <fieldset className={styles['sliders']} aria-label={t('tabs.whatIf')}>
       {RESOURCES.map((resource) => (
         <label key={resource}>
-          {t('picture.request', { amount: amountText(resource, requests[resource]) })}
+          {t(resource === 'memory' ? 'picture.requestMemory' : 'picture.request', { amount: amountText(resource, requests[resource]) })}
           <input
             type="range"
             data-testid={`decision-request-${resource}`}

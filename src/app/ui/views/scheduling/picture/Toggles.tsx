@@ -38,6 +38,7 @@ export function Toggles({ found, name, whatIf, onToggle }: Props): React.ReactNo
           whatIf.change({ nodes: nodes.map((each) => (each === node ? toggled(node, tag, text) : each)) });
         }}
       >
+        {!tagsOn(node, tag).includes(text) && <span aria-hidden>+ </span>}
         {textOf(tag === 'taints' ? taintTag(text) : labelTag(text))}
       </button>
     ));
