@@ -2,8 +2,8 @@ question:
   en: What do CrashLoopBackOff and ImagePullBackOff mean?
   zh-CN: CrashLoopBackOff 和 ImagePullBackOff 是什么意思？
 wordings:
-  en: [Why does my pod keep restarting?, How do I troubleshoot a pod that does not start?, Why can my image not be pulled?, How do I read the log of a crashed container?, What is ErrImagePull?]
-  zh-CN: [Pod 一直重启怎么排查, Pod 启动失败的常见原因, 镜像拉取失败怎么办, 怎么查看崩溃容器的日志, 容器一启动就退出]
+  en: [Why does my pod keep restarting?, Why does my container keep restarting?, How do I troubleshoot a pod that does not start?, Why can my image not be pulled?, How do I read the log of a crashed container?, What is ErrImagePull?]
+  zh-CN: [Pod 一直重启怎么排查, 容器为什么一直重启, Pod 启动失败的常见原因, 镜像拉取失败怎么办, 怎么查看崩溃容器的日志, 容器一启动就退出]
 answer:
   en: Both mean that the kubelet is waiting before it tries again, for a time that doubles from 10 seconds up to five minutes. In ImagePullBackOff the image could not be downloaded, so read the events in `kubectl describe pod`. In CrashLoopBackOff the container starts but keeps exiting, so read its exit code and `kubectl logs --previous`.
   zh-CN: 两者都表示 kubelet 正在退避，等一会儿再重试，等待时间从 10 秒起逐次翻倍，最长五分钟。ImagePullBackOff 是镜像拉取不下来，要用 `kubectl describe pod` 看事件。CrashLoopBackOff 是容器启动后反复退出，要看退出码和 `kubectl logs --previous`。
