@@ -121,7 +121,7 @@ export default {
     status: {
       doubtful: '来自哪个文件夹？',
       outdated: '源码已改动',
-      found: '调用见 {{places}}',
+      found: '调用来源：{{places}}',
       none: '未发现调用',
       unread: '未检查：{{places}}',
       manifestOnly: '调用仅来自清单',
