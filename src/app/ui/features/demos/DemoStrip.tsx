@@ -122,7 +122,7 @@ function Heading({ chapters, cursor }: { readonly chapters: readonly Chapter[]; 
     return (
       <>
         <strong data-testid="demo-name">{demoText(title) || t('untitled')}</strong>
-        <span>{t('startHint')}</span>
+        <span className={styles['startHint']}>{t('startHint')}</span>
       </>
     );
 
