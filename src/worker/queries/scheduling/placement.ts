@@ -48,7 +48,7 @@ function mismatchOf(pods: readonly Pod[], target: PlacementTarget): PlacementFla
   if (refused)
     return { code: 'unschedulable', params: { name: nameOf(refused), namespace: target.namespace, reason: refusalOf(refused) ?? '' } };
   if (pods.length === [...room.values()].reduce((sum, each) => sum + each)) return undefined;
-  return { code: 'objects', params: { number: pods.length, names: pods.map(nameOf).join(', ') } };
+  return { code: 'objects', params: { kind: 'Pod', number: pods.length, names: pods.map(nameOf).join(', ') } };
 }
 
 /** Lists the pods' attempts, oldest first. The search goes back only as far as their first attempts. */
