@@ -42,10 +42,13 @@ export async function workerCpuSeconds(browser: Browser, work: () => Promise<unk
  * Measures the peak resident memory, during `work`, of the largest renderer process, which holds both the page and its worker. It polls
  * because the kernel's high-water mark can be reset during a run.
  */
-export async function peakMiB(browser: Browser, work: () => Promise<unknown>): Promise<number> {
+export async function peakMiB(browser: Browser, work: () => Promise<unknown>, { isPageOpen = false } = {}): Promise<number> {
+  // Listing the processes costs the page a frame or two, so it is repeated only if `work` may start one.
+  const knownIds = isPageOpen ? await rendererIds(browser) : undefined;
   let peak = 0;
   const sample = async (): Promise<void> => {
-    for (const id of await rendererIds(browser)) peak = Math.max(peak, Number(/VmHWM:\s*(\d+)/.exec(readProc(`${id}/status`))?.[1] ?? 0));
+    const ids = knownIds ?? (await rendererIds(browser));
+    for (const id of ids) peak = Math.max(peak, Number(/VmHWM:\s*(\d+)/.exec(readProc(`${id}/status`))?.[1] ?? 0));
   };
   const finished = work().then(() => true);
   while (!(await Promise.race([finished, setTimeout(POLL_MS, false)]))) await sample();

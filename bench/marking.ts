@@ -86,7 +86,8 @@ function markExport(handIns: readonly Required<HandIn>[]): Promise<Watched & { r
     const page = await openHomework(browser, url);
     const zip = { name: 'export.zip', mimeType: 'application/zip', buffer: platformExport(handIns) };
     const watched = page.evaluate(watchMarking);
-    const memoryMiB = await peakMiB(browser, () => Promise.all([watched, page.getByTestId('mark-files').setInputFiles(zip)]));
+    const markAll = (): Promise<unknown> => Promise.all([watched, page.getByTestId('mark-files').setInputFiles(zip)]);
+    const memoryMiB = await peakMiB(browser, markAll, { isPageOpen: true });
     const full = await page.locator('[data-testid=class-score] [data-full=true]').count();
     if (full !== (handIns.length * ASSIGNED.length * 2) / 3) throw new Error(`${full} attempts got full marks`);
     return { ...(await watched), memoryMiB };
