@@ -1,8 +1,7 @@
 // Measures how reading and checking pasted nodes grows with their number.
 import { configOf } from '#app/state/config.ts';
-import { loadAllModules } from '#lib/base/lazy-module.ts';
+import type { WorldConfig } from '#protocol/index.ts';
 import { NODE_TABLE_LIMITS } from '#protocol/node-table.ts';
-import { PageCluster } from '#testing/page-cluster.ts';
 import { type Benchmark, cpuUs, median } from './lib.ts';
 
 const COMMANDS = ['get nodes -o wide --show-labels', 'describe nodes', 'get nodes -o yaml', 'get nodes -o json'];
@@ -10,16 +9,17 @@ const FACTOR = 10;
 const ROUNDS = 5;
 
 /** The names form no series, so that each node gets its own row. */
-function clusterOf(count: number): PageCluster {
+function configWith(count: number): WorldConfig {
   const config = configOf(count);
-  return new PageCluster({ ...config, addons: [], nodes: config.nodes.map((node) => ({ ...node, name: `${node.name}.internal` })) });
+  return { ...config, addons: [], nodes: config.nodes.map((node) => ({ ...node, name: `${node.name}.internal` })) };
 }
 
 async function run(): Promise<number> {
-  await loadAllModules();
+  // This loads the whole simulator, which would fill the heap of every other benchmark.
+  const { PageCluster } = await import('#testing/page-cluster.ts');
   const page = new PageCluster();
-  const small = clusterOf(NODE_TABLE_LIMITS.nodes / FACTOR);
-  const large = clusterOf(NODE_TABLE_LIMITS.nodes);
+  const small = new PageCluster(configWith(NODE_TABLE_LIMITS.nodes / FACTOR));
+  const large = new PageCluster(configWith(NODE_TABLE_LIMITS.nodes));
 
   const paste = (text: string): void => {
     const { rows } = page.query({ type: 'pastedNodes', text });
