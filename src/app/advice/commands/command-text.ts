@@ -51,11 +51,7 @@ export function adviseOnText(typed: string): CommandAdvice | undefined {
     ),
     ...slips.map(({ kind, line, found }) => adviceText(`slip.${kind}`, { line, found })),
   ];
-  const fixed =
-    applyEdits(command, lookAlikes) +
-    applyEdits(
-      body,
-      slips.flatMap(({ edits }) => edits),
-    );
+  const bodyEdits = slips.flatMap(({ edits }) => edits);
+  const fixed = applyEdits(command, lookAlikes) + applyEdits(body, bodyEdits);
   return sentences.length === 0 ? undefined : { sentence: sentences.join(' '), fixed };
 }

@@ -168,13 +168,9 @@ export function editorSchema(
   const kinds = [...custom, LIST];
   for (const [id, schema] of Object.entries(schemas)) {
     const [gvk] = schema['x-kubernetes-group-version-kind'] ?? [];
-    if (
-      gvk === undefined ||
-      schema.properties?.['metadata'] === undefined ||
-      NON_USER_KINDS.has(gvk.kind) ||
-      /(?:List|Review)$/.test(gvk.kind)
-    )
-      continue;
+    if (gvk === undefined || schema.properties?.['metadata'] === undefined) continue;
+    if (NON_USER_KINDS.has(gvk.kind) || /(?:List|Review)$/.test(gvk.kind)) continue;
+
     kinds.push({
       apiVersion: gvk.group === '' ? gvk.version : `${gvk.group}/${gvk.version}`,
       kind: gvk.kind,

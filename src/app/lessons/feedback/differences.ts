@@ -48,12 +48,8 @@ function changedWords(before: string, after: string): Pick<Difference, 'typed' |
   while (start < shorter && own[start] === right[start]) start++;
   while (start + end < shorter && own.at(-1 - end) === right.at(-1 - end)) end++;
 
-  const [typed = '', meant = ''] = [own, right].map((parts) =>
-    parts
-      .slice(start, parts.length - end)
-      .join('')
-      .trim(),
-  );
+  const middles = [own, right].map((parts) => parts.slice(start, parts.length - end));
+  const [typed = '', meant = ''] = middles.map((parts) => parts.join('').trim());
   const line = own.slice(0, start).filter((part) => part === '\n').length + 1;
   return typed.split(/\s+/).join() === meant.split(/\s+/).join() ? { typed: '', meant: '', line } : { typed, meant, line };
 }

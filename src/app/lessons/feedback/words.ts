@@ -21,17 +21,14 @@ const CHECKER_SYNTAX = /jsonpath|\{\{|[|;$]/;
 /** Chinese has spaces around Latin words only, and a field's words may begin or end with either script. */
 const withoutHanSpaces = (text: string): string => text.replaceAll(/(?<=[\p{Script=Han}，）]) (?=[\p{Script=Han}，])/gu, '');
 
-function fieldText(path: string): string {
-  const { word, key, part } = fieldInWords(path);
-  return t(`field.${word}`, { key, part });
-}
-
 /** Describes the value of the field in the parameter `path`. */
 export function fieldState({ code, params = {} }: Observation, isPodAddress = false): string {
-  const sentence = code === 'unset' || code === 'runsWith' ? code : isPodAddress ? 'podAddress' : 'field';
+  const { word, key, part } = fieldInWords(String(params['path']));
+  const isSetting = word === 'variable' || word === 'data';
+  const sentence = code === 'unset' || code === 'runsWith' ? code : isPodAddress && isSetting ? 'podAddress' : 'field';
   const isEncoded = params['kind'] === 'Secret' && String(params['path']).startsWith('data');
   const value = isEncoded ? t('state.encoded', { value: params['value'] }) : params['value'];
-  return withoutHanSpaces(t(`state.${sentence}`, { replace: { ...params, value, field: fieldText(String(params['path'])) } }));
+  return withoutHanSpaces(t(`state.${sentence}`, { replace: { ...params, value, field: t(`field.${word}`, { key, part }) } }));
 }
 
 /** Describes the failing condition, for a lesson whose author has not put the goal into words. */

@@ -1,6 +1,5 @@
 // The words for the value of a field that keeps a goal from holding.
 import { useTranslation } from 'react-i18next';
-import { fieldInWords } from '#app/lessons/feedback/field-words.ts';
 import { replaceGeneratedSuffixes } from '#app/lessons/feedback/plain.ts';
 import { fieldState } from '#app/lessons/feedback/words.ts';
 import type { Observation } from '#app/lessons/goals/observation.ts';
@@ -15,9 +14,6 @@ function useIsPodAddress(value: string): boolean {
 /** `finding` has the parameter `path`. */
 export function FieldState({ finding: { code, params = {}, test } }: { readonly finding: Observation }): React.ReactNode {
   const { t } = useTranslation('feedback');
-  const field = fieldInWords(String(params['path']));
-  const isPodAddress = useIsPodAddress(String(params['value'])) && (field.word === 'variable' || field.word === 'data');
-
-  const text = fieldState({ code, params }, isPodAddress);
+  const text = fieldState({ code, params }, useIsPodAddress(String(params['value'])));
   return test ? t('inTest', { ns: 'lessons', text: replaceGeneratedSuffixes(text, '-…') }) : text;
 }
