@@ -156,4 +156,7 @@ test('a global install from a git URL builds the package and serves the page', a
   rmSync(repository, { recursive: true });
   const wheelhouse = new Command(join(prefix, 'bin/wheelhouse'), join(prefix, 'node_modules/wheelhouse'));
   await expectPageAndBridge(page, request, await wheelhouse.start(['--port', '0', '--no-open']));
+
+  const explainer = await request.get(new URL('/explain/zh-CN/pause.html', page.url()).href);
+  expect(await explainer.text()).toContain('data-explainer="pause"');
 });
