@@ -5,14 +5,13 @@ import '../kit/base.css';
 import i18next from 'i18next';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { defaultFile } from '#app/explainers/examples/default-file.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { hasOfflineCopy, keepLanguageOffline, reloadPage, startOfflineCopy, watchForReplacement } from '#app/state/release.ts';
 import { downloadLater, runLaterDownloads, whenUserIsIdle } from '../actions/defer.ts';
 import { enableStyles } from './first-styles.ts';
 import { App } from './App.tsx';
 import { startPersistence } from '../actions/files/persistence.ts';
-import { firstDeployment } from '../panels/editor/samples/firstDeployment.ts';
-import { sampleText } from '../panels/editor/samples/sample.ts';
 import { ReloadBanner } from './ReloadBanner.tsx';
 import { loadGlossary } from '../kit/Glossed.tsx';
 import { notify, reasonOf } from '../kit/notices.ts';
@@ -28,7 +27,7 @@ export async function startPage(root: HTMLElement): Promise<void> {
   await startPreferences();
   loadBasicFonts();
   setFileOpener((files, folders) => opening.load().then(() => opening.value?.openFiles(files, folders)));
-  void startPersistence(() => ({ name: firstDeployment.fileName, text: sampleText(firstDeployment, usePreferences.getState().language) }));
+  void startPersistence(() => defaultFile(usePreferences.getState().language));
   createRoot(root).render(
     <StrictMode>
       <App />
