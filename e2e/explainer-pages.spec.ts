@@ -40,7 +40,7 @@ test('the whole text is there without scripts, and when a download fails', async
     const page = await browser.newPage();
     await page.route(missing, (route) => route.abort());
     await page.goto(`${host.url()}explain/en/pause.html`);
-    await expect(page.getByRole('alert')).toContainText('The picture could not be shown');
+    await expect(page.getByRole('alert')).toContainText('The view could not be shown');
     await expectWholeText(page);
     await page.close();
   }

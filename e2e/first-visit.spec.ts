@@ -53,7 +53,7 @@ test(
     'Tab starts at the skip link': async (page) => {
       await openWorld(page);
       await page.keyboard.press('Tab');
-      await expect(page.getByText('Skip to the stage')).toBeFocused();
+      await expect(page.getByText('Skip to the view')).toBeFocused();
     },
     'few controls surround the view, and the main ones are on screen': async (page) => {
       for (const id of PROMINENT) await expect(page.getByTestId(id)).toBeInViewport();

@@ -21,7 +21,7 @@ test(
       await page.getByRole('navigation', { name: 'Chapters' }).getByText('Storage').click();
       await expect(page.getByTestId('read-volumes')).toBeFocused();
 
-      await page.getByRole('link', { name: 'Sample: A volume for data' }).click();
+      await page.getByRole('link', { name: 'Example: A volume for data' }).click();
       await expect(page.getByTestId('monaco-editor')).toContainText('PersistentVolumeClaim');
       await expect(page).not.toHaveURL(/learn=/);
     },
@@ -34,11 +34,11 @@ test(
     },
     'the glossary links its terms to their explainers': async (page) => {
       await page.getByTestId('lessons-tab-glossary').click();
-      await expect(page.getByTestId('lesson-list').getByTestId('explainer-link').first()).toHaveText('Explained');
+      await expect(page.getByTestId('lesson-list').getByTestId('explainer-link').first()).toHaveText('Explainer');
     },
     'a topic’s scenario opens in the Scheduling view': async (page) => {
       await page.getByTestId('lessons-tab-all').click();
-      await page.getByRole('link', { name: 'Scenario: Taints' }).click();
+      await page.getByRole('link', { name: 'Example: Taints' }).click();
       await expect(page.getByTestId('view-tab-scheduling')).toHaveAttribute('aria-selected', 'true');
     },
   }),

@@ -54,13 +54,13 @@ test('a session of another simulator says that it may differ, and one that canno
 
   // Pretend that the saving simulator gave the pods different names.
   await follow(page, { ...saved, config: { ...saved.config, seed: 2 } });
-  await expect(notice).toContainText('The simulator has changed since this session was saved');
+  await expect(notice).toContainText('The simulator has changed since this cluster was saved');
   await expect(pods(page, 'Running')).toHaveCount(3);
   await expectAccessible(page, '[data-testid="notice"]');
 
   const impossible = { ...saved, config: { ...saved.config, options: { 'etcd.members': '7' } } };
   await follow(page, impossible);
-  await expect(notice).toContainText('cannot replay the session in this link');
+  await expect(notice).toContainText('cannot replay the cluster in this link');
   await expect(pods(page, 'Running')).toHaveCount(3);
 
   await store(page, impossible);
@@ -70,7 +70,7 @@ test('a session of another simulator says that it may differ, and one that canno
   // There is no signal for a save that does not happen, so wait longer than the save delay.
   await tab.waitForTimeout(1000);
   await tab.reload();
-  await expect(tab.getByTestId('notice')).toContainText('cannot replay your saved session');
+  await expect(tab.getByTestId('notice')).toContainText('cannot replay your saved cluster');
   await tab.getByRole('button', { name: 'Copy its link' }).click();
   await expect(tab.getByTestId('notice')).toContainText('Copied');
   expect(sessionIn(await tab.evaluate(() => navigator.clipboard.readText()))).toMatchObject({

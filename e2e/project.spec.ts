@@ -102,7 +102,7 @@ test(
       await page.getByTestId('terminal-input').fill('kubectl scale deployment front -n canteen --replicas=2');
       await page.keyboard.press('Enter');
       await page.getByTestId('skip-to-result').click();
-      await expect(page.getByTestId('trials-offer')).toHaveText('Run the trials');
+      await expect(page.getByTestId('trials-offer')).toHaveText('Simulate failures');
     },
     'a session file brings the project to another browser': async (page) => {
       await page.getByTestId('add-file').click();

@@ -188,7 +188,7 @@ test('a long replay shows progress, and Stop, Undo and Reset work meanwhile', as
   await expect(page.getByTestId('replay').getByRole('progressbar')).toHaveAttribute('value', /^0\.\d/);
   await expectAccessible(page, '[data-testid=replay]');
   await page.getByTestId('replay-stop').click();
-  await expect(page.getByTestId('replay-stopped')).toContainText('The session is kept');
+  await expect(page.getByTestId('replay-stopped')).toContainText('The cluster is kept');
 
   await page.getByTestId('replay-again').click();
   await expect(page.getByTestId('replay')).toBeVisible();

@@ -3,7 +3,7 @@ export default {
   namespace: 'Namespace',
   clusterWide: 'Cluster-wide',
   emptyNamespace: 'No objects yet',
-  picture: 'Picture',
+  picture: 'View',
   objects: {
     name: 'Objects',
     empty: 'Your application appears here',

@@ -9,7 +9,7 @@ export default {
   layers: {
     label: 'Layers',
     labelWith: 'Layers: {{number}}',
-    hint: 'Add details to the picture. A layer that decides something comes by itself.',
+    hint: 'Add details to the view. A layer that decides something comes by itself.',
     automatic: 'Let them come by themselves',
     name: {
       requests: 'Requests as sizes',

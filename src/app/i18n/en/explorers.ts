@@ -110,7 +110,7 @@ export default {
     nothing: 'Nothing to do.',
     statusOnly: 'Reports the status.',
     passes: 'Recent passes',
-    passesHint: 'The picture follows playback. Choose a pass to hold it.',
+    passesHint: 'The view follows playback. Choose a pass to hold it.',
     why: 'Open this request',
   },
   raft: {

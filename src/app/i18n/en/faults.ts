@@ -29,7 +29,7 @@ export default {
   noLinks: 'There are no links',
   allLinksWhole: 'Every link is intact',
   notRunning: 'Available once the control plane is running',
-  moreThanShown: '{{count}} more: select one on the stage',
+  moreThanShown: '{{count}} more: select one in the view',
   link: '{{from}} to {{to}}',
   stopThis: 'Power off this node',
   startThis: 'Power on this node',

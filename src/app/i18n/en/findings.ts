@@ -156,7 +156,7 @@ export default {
     mountMode: 'Set the volume’s defaultMode, for example to 0755 for a script.',
     mountKey: 'Name one of its keys, or add this one.',
     mountHostPath: 'A hostPath is on the pod’s node, not on your computer. Create it there, or use a ConfigMap or a claim.',
-    nodeTopologyPrefix: 'Write the full key in topologyKey. The picture shows only its last part.',
+    nodeTopologyPrefix: 'Write the full key in topologyKey. The view shows only its last part.',
     claimNeedsScheduler:
       'The claim’s class uses WaitForFirstConsumer. Replace nodeName with a nodeSelector for kubernetes.io/hostname, and recreate the pod.',
     claimInUse: 'Give each pod its own claim, or recreate the claim with an access mode that several pods can share.',

@@ -24,7 +24,7 @@ export default {
   result: {
     more: 'You placed more pods than the scheduler. It takes one pod at a time and never looks ahead in the queue.',
     same: 'You placed as many pods as the scheduler.',
-    fewer: 'The scheduler placed more pods. An earlier move of yours took room that a later pod needed.',
+    fewer: 'The scheduler placed more pods. An earlier choice of yours took room that a later pod needed.',
   },
   generated: {
     topicLabel: 'Topic',

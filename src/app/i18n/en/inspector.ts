@@ -1,6 +1,6 @@
 export default {
   emptyTitle: 'Nothing selected',
-  emptyText: 'Click anything on the stage or a mark on the timeline to see what it is, and why.',
+  emptyText: 'Click anything in the view or a mark on the timeline to see what it is, and why.',
   copyName: 'Copy the name',
   back: 'Back to the previous selection',
   component: 'component',
@@ -487,7 +487,7 @@ export default {
   answer: 'Response',
   answered: '{{code}}',
   scheduling: 'Scheduling',
-  openDecision: 'Open the decision',
+  openDecision: 'Open in Scheduling',
   attempt: 'Attempt {{count}} to schedule {{pod}}',
   won: '{{node}} wins with {{total}}.',
   wonTie: '{{node}} wins with {{total}}; {{tied}} nodes tied and one was picked at random.',

@@ -1,7 +1,7 @@
 export default {
   title: 'Learn',
   heading: 'Learn Kubernetes by watching it run',
-  summary: 'Each topic has a short answer that you can play with, lessons that check your work, and a question for later.',
+  summary: 'Each topic has an explainer that you can play with, lessons that check your work, and a question for later.',
   tabs: {
     course: 'The core path',
     all: 'Everything',
@@ -39,9 +39,9 @@ export default {
   standing: { started: 'Started', helped: 'With help', alone: 'On your own' },
   continueAt: 'Continue at task {{task}} of {{tasks}}',
   closing: 'Put it together',
-  sample: 'Sample: {{title}}',
-  scenario: 'Scenario: {{title}}',
-  unknownSample: 'There is no sample “{{id}}”. Open Learn, where each topic lists its samples.',
+  sample: 'Example: {{title}}',
+  scenario: 'Example: {{title}}',
+  unknownExample: 'There is no example “{{id}}”. Open Learn, where each topic lists its examples.',
   ownLessons: 'Your own lessons',
   presentExplain: 'Each topic can be presented, with notes, a question for the class and a summary. PageDown or a clicker plays it.',
 };

@@ -36,7 +36,7 @@ export default {
     invalid: 'invalid configuration',
   },
   proxy: { stop: 'Stop kube-proxy', start: 'Start kube-proxy', stopped: 'stopped', stale: 'Not updated', mode: 'kube-proxy mode' },
-  picture: { label: 'Picture', overview: 'Overview', path: 'Packet path', 'kube-proxy': 'kube-proxy' },
+  picture: { label: 'View', overview: 'Overview', path: 'Packet path', 'kube-proxy': 'kube-proxy' },
   old: 'Old request: the cluster may have changed since',
   gone: 'Gone',
   overview: {

@@ -83,7 +83,7 @@ export default {
     throttledNote: 'In {{group}}, {{name}} may run for {{quota}} ms in every {{period}} ms, so it gets {{used}} of a CPU.',
     oomNote: 'The kernel killed {{name}}: its cgroup reached the memory limit of {{limit}}.',
   },
-  section: { label: 'Picture', processes: 'Processes', pods: 'Pods', images: 'Images', docker: 'Docker', 'virtual-machines': 'VMs' },
+  section: { label: 'View', processes: 'Processes', pods: 'Pods', images: 'Images', docker: 'Docker', 'virtual-machines': 'VMs' },
   docker: {
     idea: 'Docker’s networks and volumes exist only on this node, and outlive its containers.',
     vacant: 'Docker has no containers on this node. Try:\ndocker run -d -P --name web nginx',

@@ -8,7 +8,7 @@ export default {
   pointsFor: 'Points for “{{item}}”',
   undecided: '+{{points}}?',
   verdicts: { met: 'Met', missed: 'Missed', undecided: 'Undecided', unmarked: 'Not marked' },
-  showTrial: 'Show the trial',
+  showTrial: 'Show the failure',
   showOnMap: 'Show on the map',
   separator: ', ',
   own: {

@@ -2,7 +2,7 @@
 export default {
   title: 'What if, for all pods of {{name}}',
   open: 'What if',
-  openWorkload: 'Compare boards',
+  openWorkload: 'Compare placements',
   back: 'Back',
   label: 'What would help',
   choices: 'Changes to compare',

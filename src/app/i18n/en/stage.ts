@@ -56,7 +56,7 @@ export default {
     activeHint: 'Waiting for their turn',
     backoffHint: 'The last attempt failed; waiting briefly before a retry',
     unschedulableHint: 'No node fits; waiting for a change in the cluster',
-    open: 'Decisions',
+    open: 'Scheduling',
     openHint: 'Walk through a scheduling decision',
     idle: 'No pods waiting',
   },

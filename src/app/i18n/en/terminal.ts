@@ -128,7 +128,7 @@ Tab completes a word, the up arrow recalls earlier commands, Ctrl+C interrupts a
     prompt: 'Was this written for a shell on a node? The prompt can move to {{node}}, from where curl reaches pods and Services.',
     keeps: 'Your work stays, and your commands are replayed.',
     adopt: 'Adopt',
-    adoptTitle: 'Changes this cluster to match your course. Links and saved sessions keep the change.',
+    adoptTitle: 'Changes this cluster to match your course. Links and saved clusters keep the change.',
     table: 'Nodes…',
     adopted: 'The cluster now matches your course, and your commands were replayed on it.',
     copyName: 'Before the cluster was adapted',

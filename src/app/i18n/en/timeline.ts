@@ -13,7 +13,7 @@ export default {
   by: 'Step by',
   granularity: { message: 'message', request: 'request', phase: 'pod phase', quiet: 'until quiet' },
   speed: 'Speed',
-  byBeat: 'One beat at a time',
+  byBeat: 'One step at a time',
   byClock: 'By the clock',
   beats: '×{{speed}}',
   realtime: 'real time ×{{speed}}',

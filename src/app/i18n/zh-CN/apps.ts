@@ -3,7 +3,7 @@ export default {
   namespace: '命名空间',
   clusterWide: '集群级对象',
   emptyNamespace: '还没有对象',
-  picture: '图示',
+  picture: '视图',
   objects: { name: '关系', empty: '你创建的对象会显示在这里', hint: '应用一份清单，就能看到其中的对象以及它们之间的关系。' },
   settings: {
     name: '配置',

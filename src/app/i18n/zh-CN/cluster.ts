@@ -9,7 +9,7 @@ export default {
   layers: {
     label: '图层',
     labelWith: '图层：{{number}}',
-    hint: '在图上加入更多细节。起决定作用的图层会自动出现。',
+    hint: '在视图中加入更多细节。起决定作用的图层会自动出现。',
     automatic: '恢复自动显示',
     name: {
       requests: '资源请求的大小',

@@ -22,11 +22,11 @@ export default {
     schedulerConfig: { name: '调度器', about: '这是调度器的配置文件，由调度器自己读取，不能用 kubectl 应用。' },
     programConfig: { name: '程序配置', about: '这个文件由 kubelet、kubeadm 之类的程序自己读取，不能用 kubectl 应用。' },
     output: { name: '输出', about: '这是 kubectl 的输出，不是清单，无法应用。' },
-    markdown: { name: 'Markdown', about: '这是带有命令的 Markdown。作为讲义打开后，每条命令都有“运行”按钮。' },
+    markdown: { name: 'Markdown', about: '这是带有命令的 Markdown。Wheelhouse 可以给每条命令加上“运行”按钮。' },
     playbook: { name: 'Ansible', about: '这是用来配置机器的 Ansible Playbook，应用时会跳过它。' },
     settings: { name: '程序配置', about: '这看起来是其他程序的配置，应用时会跳过它。清单必须有 apiVersion 和 kind。' },
   },
-  openAsSheet: '作为讲义打开',
+  openAsSheet: '打开并逐条运行',
   invalidLine: '无法读取第 {{line}} 行。请检查这一行和上一行的缩进、冒号和引号。',
   story: {
     reads: '{{reader}} 读取 {{path}}',

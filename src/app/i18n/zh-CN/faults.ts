@@ -29,7 +29,7 @@ export default {
   noLinks: '没有连接',
   allLinksWhole: '所有连接都正常',
   notRunning: '控制平面启动后可用',
-  moreThanShown: '还有 {{count}} 个：请在主视图中选择',
+  moreThanShown: '还有 {{count}} 个：请在视图中选择',
   link: '{{from}} 与 {{to}}',
   stopThis: '给此节点断电',
   startThis: '给此节点通电',

@@ -140,7 +140,7 @@ export default {
     mountMode: '请设置卷的 defaultMode，例如脚本用 0755。',
     mountKey: '改用已有的键，或者添加这个键。',
     mountHostPath: 'hostPath 在 Pod 所在的节点上，不在你的电脑上。请在节点上创建它，或者改用 ConfigMap 或 PVC。',
-    nodeTopologyPrefix: 'topologyKey 要写完整的标签键，图上只显示了它的最后一段。',
+    nodeTopologyPrefix: 'topologyKey 要写完整的标签键，视图中只显示了它的最后一段。',
     claimNeedsScheduler:
       '这个 PVC 的 StorageClass 使用 WaitForFirstConsumer。请把 nodeName 换成按 kubernetes.io/hostname 选择的 nodeSelector，再重新创建 Pod。',
     claimInUse: '给每个 Pod 各建一个 PVC，或者换成允许多个 Pod 共用的访问模式，重新创建这个 PVC。',

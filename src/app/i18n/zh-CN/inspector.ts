@@ -1,6 +1,6 @@
 export default {
   emptyTitle: '尚未选择',
-  emptyText: '点击主视图中的卡片或时间线上的标记，查看它的详情和起因。',
+  emptyText: '点击视图中的卡片或时间线上的标记，查看它的详情和起因。',
   copyName: '复制名称',
   back: '回到上一个选择',
   component: '组件',
@@ -381,7 +381,7 @@ export default {
   answered: '{{code}}',
   stages: '请求经过的阶段',
   scheduling: '调度',
-  openDecision: '打开这次决策',
+  openDecision: '在调度视图中打开',
   attempt: '第 {{count}} 次为 {{pod}} 选节点',
   won: '{{node}} 以 {{total}} 分胜出。',
   wonTie: '{{node}} 以 {{total}} 分胜出；共有 {{tied}} 个节点同分，从中随机选出。',

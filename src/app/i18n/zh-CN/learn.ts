@@ -40,7 +40,7 @@ export default {
   continueAt: '从任务 {{task}} / {{tasks}} 继续',
   closing: '综合练习',
   sample: '示例：{{title}}',
-  scenario: '场景：{{title}}',
+  scenario: '示例：{{title}}',
   unknownSample: '没有叫“{{id}}”的示例。请打开“学习”，每个主题下都列有示例。',
   ownLessons: '自己编写课程',
   presentExplain: '每个主题都可以演示，附有讲稿、课堂提问和小结。按 PageDown 或用翻页笔播放。',

@@ -71,7 +71,7 @@ export default {
     throttledNote: '{{group}} 中的 {{name}} 每 {{period}} ms 只能运行 {{quota}} ms，所以只用到一个 CPU 的 {{used}}。',
     oomNote: '内核杀死了 {{name}}：它所在的 cgroup 达到了 {{limit}} 的内存限制。',
   },
-  section: { label: '图示', processes: '进程', pods: 'Pod', images: '镜像', docker: 'Docker', 'virtual-machines': '虚拟机' },
+  section: { label: '视图', processes: '进程', pods: 'Pod', images: '镜像', docker: 'Docker', 'virtual-machines': '虚拟机' },
   docker: {
     idea: 'Docker 的网络和卷只存在于这个节点上，不会随容器消失。',
     vacant: '这个节点上还没有 Docker 容器。试试：\ndocker run -d -P --name web nginx',

@@ -8,7 +8,7 @@ export default {
   pointsFor: '“{{item}}”的分数',
   undecided: '+{{points}}?',
   verdicts: { met: '达标', missed: '未达标', undecided: '待定', unmarked: '未批改' },
-  showTrial: '查看演练',
+  showTrial: '查看故障',
   showOnMap: '在图中查看',
   separator: '、',
   own: {

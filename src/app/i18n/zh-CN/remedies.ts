@@ -1,7 +1,7 @@
 export default {
   title: '{{name}} 的全部 Pod 会怎样',
   open: '如果……',
-  openWorkload: '全局对比',
+  openWorkload: '对比放置结果',
   back: '返回',
   label: '可以这样解决',
   choices: '要对比的改法',

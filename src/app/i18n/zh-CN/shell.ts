@@ -1,7 +1,7 @@
 export default {
   product: 'Wheelhouse',
   pageTitle: 'Wheelhouse：看懂 Kubernetes',
-  topBar: '会话',
+  topBar: '你的集群',
   facts: {
     label: '集群',
     nodes: '节点',
@@ -26,11 +26,11 @@ export default {
   share: {
     label: '分享',
     title: '分享当前时刻',
-    explain: '打开链接的人会看到同一个集群、同样的历史，并停在同一时刻。整个会话都写在链接里，服务器上不保存任何内容。',
+    explain: '打开链接的人会看到同一个集群、同样的历史，并停在同一时刻。这些都写在链接里，服务器上不保存任何内容。',
     address: '链接地址',
-    preparing: '正在把会话写入链接',
+    preparing: '正在把集群写入链接',
     failed: '无法生成链接：{{reason}}',
-    tooLong: '此会话的链接长 {{count}} 个字符。有些聊天软件会截断长链接，用文件更稳妥。',
+    tooLong: '此集群的链接长 {{count}} 个字符。有些聊天软件会截断长链接，用文件更稳妥。',
     sheet: {
       title: '分享这份讲义',
       explain: '讲义、它的文件和集群设置都写在链接里，服务器上不保存任何内容。',
@@ -76,7 +76,7 @@ export default {
     shapes: { single: '单个集群', federation: '联邦' },
     shapesHint: { single: '一个控制平面和它的节点。', federation: '一个联邦控制平面（Karmada），加上位于不同可用区的三个成员集群。' },
     machines: '控制平面机器',
-    machinesHint: { one: '画面最简单。', three: '高可用：坏掉一台仍能工作。' },
+    machinesHint: { one: '最容易看懂。', three: '高可用：坏掉一台仍能工作。' },
     podNetwork: 'Pod 网络',
     networks: { bridge: '默认', flannel: 'Flannel', calico: 'Calico', weave: 'Weave' },
     networksHint: {
@@ -101,15 +101,15 @@ export default {
   learn: '学习',
   ask: '搜索 Kubernetes 问题',
   explained: '图解',
-  seeExplained: '查看图解',
+  seeExplained: '打开图解',
   browser: { open: '在浏览器中打开', noAddress: '这个对象还没有地址，浏览器无法打开它。' },
   panels: {
     lesson: '课程',
-    sheet: '讲义',
+    sheet: '操作说明',
     editor: '编辑器',
     terminal: '终端',
     browser: '浏览器',
-    stage: '主视图',
+    stage: '视图',
     narrator: '解说',
     timeline: '时间线',
     inspector: '检查器',
@@ -121,6 +121,6 @@ export default {
     foldTimeline: '收起时间线',
     unfoldTimeline: '展开时间线',
     closeInspector: '关闭检查器',
-    skipToStage: '跳到主视图',
+    skipToStage: '跳到视图',
   },
 };

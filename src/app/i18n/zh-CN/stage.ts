@@ -56,7 +56,7 @@ export default {
     activeHint: '正在排队',
     backoffHint: '尝试失败，稍等片刻再试',
     unschedulableHint: '没有合适的节点，等待集群发生变化',
-    open: '调度决策',
+    open: '调度视图',
     openHint: '逐步查看一次调度决策',
     idle: '没有待调度的 Pod',
   },
