@@ -77,7 +77,7 @@ test(
       await page.getByTestId('trials-offer').click();
       await expect(page.getByTestId('trials-progress')).toBeVisible();
       await runEnds(page);
-      await expect(page.getByTestId('trial-row').first()).toContainText(/A pod of mysql is deleted\+\d trials.*Data was lost/);
+      await expect(page.getByTestId('trial-row').first()).toContainText(/A pod of mysql is deleted\+\d failures.*Data was lost/);
     },
     'the keyboard opens the row, whose line is marked and whose cure has been tried': async (page) => {
       await rowOf(page, 'Data was lost').getByTestId('trial-toggle').press('Enter');

@@ -18,12 +18,12 @@ const USAGE = `Usage: wheelhouse trial [OPTIONS] PATH
 Applies a project in a simulated cluster of three nodes. Then it deletes pods, updates workloads, drains and
 loses nodes and adds load, each in a copy of the cluster, and prints the findings and the results.
 PATH is a folder, a ZIP archive, a chart or a YAML file. None of the project's code runs.
-  --fail-on avoidable   ignore failed trials that no manifest could avoid, and fail if the trials did not run
-  --json                print the results as JSON, one entry for each trial
+  --fail-on avoidable   ignore harm that no manifest could avoid, and fail if no failure was simulated
+  --json                print the results as JSON, one entry for each simulated failure
   --lang en|zh-CN       the language of the sentences
 
 It takes up to ${PROJECT_LIMITS.objects} objects and ${PROJECT_LIMITS.pods} pods.
-Exits with 1 for a problem or a failed trial, 2 for input that cannot be read, and otherwise 0.`;
+Exits with 1 for a problem or a failure that the project does not survive, 2 for input that cannot be read, and otherwise 0.`;
 
 const OPTIONS = {
   help: { type: 'boolean', short: 'h' },

@@ -92,7 +92,7 @@ stops:
     subject: ['#api-sent-body']
     says:
       en: Field validation, drawn here as part of Admit, refuses −1 replicas with 422.
-      zh-CN: 副本数为 −1 通不过字段校验（图中归入准入阶段），返回 422。
+      zh-CN: 副本数为 −1 通不过字段校验（视图中归入准入阶段），返回 422。
     goal: [{ request: { method: PATCH, url: /deployments/web } }, *unchanged]
     choices:
       - label: { en: A missing namespace, zh-CN: 命名空间不存在 }

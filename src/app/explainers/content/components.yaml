@@ -113,7 +113,7 @@ stops:
       right: 0
     knobs:
       - name: stopped
-        label: { en: Stop (or click it in the picture), zh-CN: 停掉哪些组件（也可以在图中点击） }
+        label: { en: Stop (or click it in the view), zh-CN: 停掉哪些组件（也可以在视图中点击） }
         set:
           - { value: api, label: { en: API server, zh-CN: API 服务器 }, target: kube-apiserver }
           - { value: controllers, label: { en: Controller manager, zh-CN: 控制器管理器 }, target: kube-controller-manager }

@@ -16,7 +16,7 @@ stops:
   - name: { en: The cluster’s database, zh-CN: 集群的数据库 }
     text:
       en: Any component may crash, so the cluster keeps what it must remember in one database, [etcd](etcd). It holds **objects**, the records of things such as nodes and [pods](#stored-Pod-web), but no images, logs or application files. We save a colour setting as [a ConfigMap](configmaps/default/theme). It goes through [the API server](kube-apiserver), the only component connected to etcd.
-      zh-CN: 任何组件都可能崩溃，所以集群把必须记住的东西统一放进数据库 [etcd](etcd)。里面存的是**对象**，即节点、[Pod](#stored-Pod-web) 等的记录，而不是镜像、日志或应用的文件。我们把颜色配置存成 [ConfigMap](configmaps/default/theme)。它要经过 [API 服务器](kube-apiserver)，图中只有这个组件与 etcd 相连。
+      zh-CN: 任何组件都可能崩溃，所以集群把必须记住的东西统一放进数据库 [etcd](etcd)。里面存的是**对象**，即节点、[Pod](#stored-Pod-web) 等的记录，而不是镜像、日志或应用的文件。我们把颜色配置存成 [ConfigMap](configmaps/default/theme)。它要经过 [API 服务器](kube-apiserver)，视图中只有这个组件与 etcd 相连。
     do:
       - run: kubectl create configmap theme --from-literal=colour=red
     play: [submit, store]
@@ -31,7 +31,7 @@ stops:
   - name: { en: Keys and revisions, zh-CN: 键与修订版本 }
     text:
       en: etcd has no tables. It is a **key-value store**, in which [a key](#key-row:path=/registry/configmaps/default/theme) looks like a file’s path, and its value is the whole object. (Nodes are still under `minions`, their old name.) We change [the colour](#json-other). Every write gets a higher number, its [revision](#key-revisions), and Kubernetes shows the latest as the object’s `resourceVersion`.
-      zh-CN: etcd 里没有表，它是**键值数据库**：[键](#key-row:path=/registry/configmaps/default/theme)形似文件路径，值就是整个对象（图中的 `minions` 是节点的旧称）。我们来修改[颜色](#json-other)。每次写入都会得到一个更大的编号，叫做[修订版本](#key-revisions)。对象的 `resourceVersion` 就是其中最新的那个。
+      zh-CN: etcd 里没有表，它是**键值数据库**：[键](#key-row:path=/registry/configmaps/default/theme)形似文件路径，值就是整个对象（视图中的 `minions` 是节点的旧称）。我们来修改[颜色](#json-other)。每次写入都会得到一个更大的编号，叫做[修订版本](#key-revisions)。对象的 `resourceVersion` 就是其中最新的那个。
     keywords: [resourceVersion, key-value, /registry, 键值存储]
     knobs:
       - { name: colour, label: { en: Change the colour from red to, zh-CN: 把颜色从 red 改成 }, suggestions: [blue, green, red], start: blue }

@@ -38,8 +38,8 @@ stops:
       en: An empty cluster
       zh-CN: 一个空集群
     note:
-      en: 'Point out the two halves of the picture. The control plane decides: the API server, etcd, the controller manager and the scheduler. The three worker nodes run containers, and each has a kubelet. None of our pods exists yet. We will ask for three web servers and follow that request through every component.'
-      zh-CN: 先指出图的左右两部分。控制平面负责决策，包括 API 服务器、etcd、控制器管理器和调度器。三个工作节点负责运行容器，每个节点上都有 kubelet。现在还没有我们的 Pod。接下来我们要求运行三个 Web 服务器，看这个请求如何经过每个组件。
+      en: 'Point out the two halves of the view. The control plane decides: the API server, etcd, the controller manager and the scheduler. The three worker nodes run containers, and each has a kubelet. None of our pods exists yet. We will ask for three web servers and follow that request through every component.'
+      zh-CN: 先指出视图的左右两部分。控制平面负责决策，包括 API 服务器、etcd、控制器管理器和调度器。三个工作节点负责运行容器，每个节点上都有 kubelet。现在还没有我们的 Pod。接下来我们要求运行三个 Web 服务器，看这个请求如何经过每个组件。
     play: all
     view: { name: flow }
     subject: [ kube-apiserver, kube-controller-manager, kube-scheduler, etcd ]
@@ -157,7 +157,7 @@ stops:
       zh-CN: 节点内部
     text:
       en: Inside a node, the kubelet calls [the container runtime](container-runtime/*), such as containerd, through an interface named **CRI**. The runtime first makes a **sandbox**, which the pod’s containers will share, and [the network plugin](cni/*) gives it [an IP address](#sandbox-address). A disk would already have been mounted by [the storage plugin](csi-node/*). So “Disk, network” is drawn inside “Run”.
-      zh-CN: 在节点内部，kubelet 通过 **CRI** 接口调用 containerd 这类[容器运行时](container-runtime/*)。运行时先建好**沙箱**，供 Pod 内各容器共用，再由[网络插件](cni/*)给它分配 [IP 地址](#sandbox-address)。如果用到磁盘，[存储插件](csi-node/*)会提前挂载好。所以图中“存储、网络”画在“运行”之内。
+      zh-CN: 在节点内部，kubelet 通过 **CRI** 接口调用 containerd 这类[容器运行时](container-runtime/*)。运行时先建好**沙箱**，供 Pod 内各容器共用，再由[网络插件](cni/*)给它分配 [IP 地址](#sandbox-address)。如果用到磁盘，[存储插件](csi-node/*)会提前挂载好。所以视图中“存储、网络”画在“运行”之内。
     keywords: [CRI, container runtime, containerd, 容器运行时]
     note:
       en: Each kubelet watches for pods bound to its own node. It asks the container runtime for a sandbox, and the network plugin gives that an IP address.

@@ -163,7 +163,7 @@ stops:
           - { value: Never, parts: { pod: pull-never } }
         start: IfNotPresent
       - name: node
-        label: { en: The pod’s node (or click it), zh-CN: Pod 所在的节点（也可以在图中点击） }
+        label: { en: The pod’s node (or click it), zh-CN: Pod 所在的节点（也可以在视图中点击） }
         options: [{ value: node-1, target: '#image-node-node-1' }, { value: node-2, target: '#image-node-node-2' }]
         start: node-2
     do:

@@ -66,7 +66,7 @@ stops:
   - name: { en: A Job starts, zh-CN: Job 开始运行 }
     text:
       en: In a Deployment, a program is restarted whenever it ends, which is wrong for a task such as sending mail. So we create [a Job](jobs.batch/default/mail). Its **completions** ask for four successful runs, and its **parallelism** says how many [pods](newPods) may work at once. We pause as the first ones start.
-      zh-CN: Deployment 里的程序一结束就会被重启，这不适合发邮件之类做完就停的任务。所以我们创建 [Job](jobs.batch/default/mail)：**completions** 要求成功运行四次，**parallelism** 规定最多几个 [Pod](newPods) 同时工作。画面停在第一批 Pod 启动的时刻。
+      zh-CN: Deployment 里的程序一结束就会被重启，这不适合发邮件之类做完就停的任务。所以我们创建 [Job](jobs.batch/default/mail)：**completions** 要求成功运行四次，**parallelism** 规定最多几个 [Pod](newPods) 同时工作。播放停在第一批 Pod 启动的时刻。
     keywords: [completions, parallelism, batch, 并行, 批处理]
     label: { en: Two at a time, zh-CN: 每次两个 }
     do:

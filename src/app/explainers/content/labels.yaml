@@ -188,7 +188,7 @@ stops:
     keywords: [kubectl label, relabel]
     knobs:
       - name: pod
-        label: { en: The pod (or click it), zh-CN: 哪个 Pod（也可以在图中点击） }
+        label: { en: The pod (or click it), zh-CN: 哪个 Pod（也可以在视图中点击） }
         options:
           - { value: apple, target: pods/default/apple }
           - { value: berry, target: pods/default/berry }

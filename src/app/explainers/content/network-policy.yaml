@@ -154,8 +154,8 @@ stops:
 
   - name: { en: Isolate a pod, zh-CN: 隔离一个 Pod }
     text:
-      en: 'A **NetworkPolicy** selects pods by their labels, and lists the connections that they may have. Ours selects the API and covers **ingress**, which means incoming connections, but it lists none. The picture draws this as [a wall](#network-wall). Now even the call from [the shop](pods/default/shop) times out. Only the API’s own node can still connect, as the kubelet does for its probes. To deny by default, write `podSelector: {}`, which selects every pod in the namespace.'
-      zh-CN: '**NetworkPolicy** 按标签选中 Pod，再列出允许哪些连接。这条策略选中了 API，管的是**入站**（Ingress）方向，却一条连接也没有列出，图中把它画成[一堵墙](#network-wall)。现在连[商店](pods/default/shop)的请求也超时了。只有 API 所在的节点仍能连进来，比如 kubelet 执行探针时。要想默认拒绝，就写 `podSelector: {}`，它会选中命名空间里的所有 Pod。'
+      en: 'A **NetworkPolicy** selects pods by their labels, and lists the connections that they may have. Ours selects the API and covers **ingress**, which means incoming connections, but it lists none. The view draws this as [a wall](#network-wall). Now even the call from [the shop](pods/default/shop) times out. Only the API’s own node can still connect, as the kubelet does for its probes. To deny by default, write `podSelector: {}`, which selects every pod in the namespace.'
+      zh-CN: '**NetworkPolicy** 按标签选中 Pod，再列出允许哪些连接。这条策略选中了 API，管的是**入站**（Ingress）方向，却一条连接也没有列出，视图中把它画成[一堵墙](#network-wall)。现在连[商店](pods/default/shop)的请求也超时了。只有 API 所在的节点仍能连进来，比如 kubelet 执行探针时。要想默认拒绝，就写 `podSelector: {}`，它会选中命名空间里的所有 Pod。'
     keywords: [default deny, deny all, podSelector, download timed out, 默认拒绝]
     label: { en: only the API, zh-CN: 只选中 API }
     do:

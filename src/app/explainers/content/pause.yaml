@@ -46,7 +46,7 @@ stops:
   - name: { en: Kill the application, zh-CN: 杀死应用进程 }
     text:
       en: Now we kill [the application](#sandbox-container:name=app). The kubelet, the agent that runs this node’s pods, [starts a new container](#lanes) for it. That container joins the namespace that pause, drawn here as [the sandbox](#sandbox), has held all along. So a request to [the old address](#sandbox-address), 10.244.1.253, is still answered.
-      zh-CN: 现在杀死[应用进程](#sandbox-container:name=app)。负责在本节点运行 Pod 的 kubelet 会为它[启动一个新容器](#lanes)。命名空间一直由 pause（图中的[沙箱](#sandbox)）保管着，新容器直接加入就行，所以发往[原地址](#sandbox-address) 10.244.1.253 的请求仍然有响应。
+      zh-CN: 现在杀死[应用进程](#sandbox-container:name=app)。负责在本节点运行 Pod 的 kubelet 会为它[启动一个新容器](#lanes)。命名空间一直由 pause（视图中的[沙箱](#sandbox)）保管着，新容器直接加入就行，所以发往[原地址](#sandbox-address) 10.244.1.253 的请求仍然有响应。
     do:
       - run: ssh node-1 pkill -9 hello-app
       - &call
@@ -76,7 +76,7 @@ stops:
       right: 2
     knobs:
       - name: victims
-        label: { en: Kill (or click it in the picture), zh-CN: 杀死谁（也可以在图中点击） }
+        label: { en: Kill (or click it in the view), zh-CN: 杀死谁（也可以在视图中点击） }
         set:
           - { value: pause, target: '#sandbox' }
           - { value: app, target: '#sandbox-container:name=app' }

@@ -115,8 +115,8 @@ stops:
 
   - name: { en: A busy pod, zh-CN: 一个忙碌的 Pod }
     text:
-      en: A request does not cap a container. Only a **limit** does, and the node’s kernel enforces it. [The pod busy](pods/default/busy) tries to use a whole CPU, which is `1000m`, or 100% in the picture. It may borrow what `idle` leaves unused, up to its limit, if any.
-      zh-CN: 请求值并不约束容器能用多少，管这件事的是**资源限制**，由节点的内核执行。[busy](pods/default/busy) 想用满一个 CPU，也就是 `1000m`，图中记作 100%。`idle` 没用上的 CPU 它可以借用，但若设了限制值，就不能超过。
+      en: A request does not cap a container. Only a **limit** does, and the node’s kernel enforces it. [The pod busy](pods/default/busy) tries to use a whole CPU, which is `1000m`, or 100% in the view. It may borrow what `idle` leaves unused, up to its limit, if any.
+      zh-CN: 请求值并不约束容器能用多少，管这件事的是**资源限制**，由节点的内核执行。[busy](pods/default/busy) 想用满一个 CPU，也就是 `1000m`，视图中记作 100%。`idle` 没用上的 CPU 它可以借用，但若设了限制值，就不能超过。
     poll:
       question:
         en: busy requests 0.25 CPUs, is limited to 0.5, and wants 1. It gets…

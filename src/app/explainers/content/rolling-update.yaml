@@ -101,8 +101,8 @@ stops:
       en: Version two
       zh-CN: 第二个版本
     text:
-      en: We change the image to 1.28, and pause after the first move. The strategy of [the Deployment](deployments.apps/default/web) decides that move. **maxSurge** is how many pods may be extra, and **maxUnavailable** how many may be missing. Both default to 25%, rounded up and down respectively, which for three pods allows one extra and none missing.
-      zh-CN: 把镜像改成 1.28，画面停在第一步之后。这一步怎么走，由 [Deployment](deployments.apps/default/web) 的更新策略决定：**maxSurge** 是最多能多出几个 Pod，**maxUnavailable** 是最多能缺几个。两者默认都是 25%，前者向上取整，后者向下取整，三个副本时就是可以多一个，一个也不能少。
+      en: We change the image to 1.28, and pause after the first step. The strategy of [the Deployment](deployments.apps/default/web) decides that step. **maxSurge** is how many pods may be extra, and **maxUnavailable** how many may be missing. Both default to 25%, rounded up and down respectively, which for three pods allows one extra and none missing.
+      zh-CN: 把镜像改成 1.28，播放停在第一步之后。这一步怎么走，由 [Deployment](deployments.apps/default/web) 的更新策略决定：**maxSurge** 是最多能多出几个 Pod，**maxUnavailable** 是最多能缺几个。两者默认都是 25%，前者向上取整，后者向下取整，三个副本时就是可以多一个，一个也不能少。
     keywords: [maxSurge, maxUnavailable, Recreate, strategy, kubectl set image, 更新策略, 重建]
     label: { en: Add one first, zh-CN: 先加一个 }
     note:

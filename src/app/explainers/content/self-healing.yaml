@@ -221,7 +221,7 @@ stops:
     knobs:
       - { name: tolerates, label: { en: Pods tolerate a lost node for, zh-CN: Pod 容忍节点失联的时长 }, min: 0, max: 300, step: 30, unit: s, start: 120 }
       - name: machine
-        label: { en: Power off (or click the machine), zh-CN: 给哪台机器断电（也可以点击图中的机器） }
+        label: { en: Power off (or click the machine), zh-CN: 给哪台机器断电（也可以点击视图中的机器） }
         options:
           - { value: node-1, target: nodes//node-1 }
           - { value: node-2, target: nodes//node-2 }

@@ -67,7 +67,7 @@ stops:
   - name: { en: A rollout, zh-CN: 滚动更新 }
     text:
       en: Now we change the image, and a **rollout** replaces a few pods at a time. Old and new pods have the same label, so [the rule](#board-rule) counts them together. Where it allows both zones, the much larger node-3 scores best. We stop as the last new pod is placed. An old pod still [counts](#board-count) for zone-a, so the skew is only 1.
-      zh-CN: 现在更换镜像，**滚动更新**每次换掉几个 Pod。新旧 Pod 的标签相同，[约束](#board-rule)就把它们算在一起。两个可用区都允许时，配置高得多的 node-3 得分最高。画面停在最后一个新 Pod 落位的时刻：zone-a 还有一个旧 Pod 被[计入](#board-count)，所以偏差只有 1。
+      zh-CN: 现在更换镜像，**滚动更新**每次换掉几个 Pod。新旧 Pod 的标签相同，[约束](#board-rule)就把它们算在一起。两个可用区都允许时，配置高得多的 node-3 得分最高。播放停在最后一个新 Pod 落位的时刻：zone-a 还有一个旧 Pod 被[计入](#board-count)，所以偏差只有 1。
     do:
       - { apply: web.yaml, replace: [{ from: '1.27', to: '1.28' }] }
     view: { name: scheduling, section: board, lastStep: 8 }

@@ -71,7 +71,7 @@ stops:
   - name: { en: A canary, zh-CN: 金丝雀发布 }
     text:
       en: A new version is safer if one member tries it first, as a **canary**. We change the image from 7.2 to 7.4, and also set a **partition**, drawn as [a line](#partition-db) among the pods. Only those whose ordinal is at least that number are updated. Choose where the line goes.
-      zh-CN: 新版本最好先让一个成员试用，这叫**金丝雀发布**（灰度发布）。我们把镜像从 7.2 改成 7.4，同时设置**分区**（partition），也就是图中的[这条线](#partition-db)。只有序号不小于分区值的 Pod 才会更新。试试把线画在不同的位置。
+      zh-CN: 新版本最好先让一个成员试用，这叫**金丝雀发布**（灰度发布）。我们把镜像从 7.2 改成 7.4，同时设置**分区**（partition），也就是视图中的[这条线](#partition-db)。只有序号不小于分区值的 Pod 才会更新。试试把线画在不同的位置。
     keywords: [partition, canary, updateStrategy, 灰度发布, 分段更新]
     knobs:
       - { name: partition, label: partition, min: 0, max: 4, start: 2 }
@@ -127,8 +127,8 @@ stops:
 
   - name: { en: The highest goes first, zh-CN: 序号大的先换 }
     text:
-      en: The canary works, so we lower the partition to 0, the default, which holds no pod back. The update works from the highest ordinal to the lowest, and we freeze the picture halfway. [db-1](pods/default/db-1) has just been replaced, and [db-0](pods/default/db-0) stays at 7.2 until that new pod is ready.
-      zh-CN: 试用没有问题，我们把分区值降到默认的 0，放行所有 Pod。更新按序号从大到小进行，画面停在中途：[db-1](pods/default/db-1) 刚被替换，在它就绪之前，[db-0](pods/default/db-0) 仍然运行 7.2。
+      en: The canary works, so we lower the partition to 0, the default, which holds no pod back. The update works from the highest ordinal to the lowest, and we pause halfway. [db-1](pods/default/db-1) has just been replaced, and [db-0](pods/default/db-0) stays at 7.2 until that new pod is ready.
+      zh-CN: 试用没有问题，我们把分区值降到默认的 0，放行所有 Pod。更新按序号从大到小进行，播放停在中途：[db-1](pods/default/db-1) 刚被替换，在它就绪之前，[db-0](pods/default/db-0) 仍然运行 7.2。
     do:
       - { apply: db.yaml, replace: [{ from: 'partition: $KNOB(partition)', to: 'partition: 0' }] }
     until: createPods

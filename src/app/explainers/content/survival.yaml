@@ -174,14 +174,14 @@ stops:
       objects: { kind: pods, count: 2, where: { 'status.conditions[type=Ready].status': 'True' } }
 
   - name:
-      en: The trials
-      zh-CN: 故障演练
+      en: Simulated failures
+      zh-CN: 模拟故障
     text:
-      en: To find out, Wheelhouse runs **trials**. Each plays one failure in a copy of the cluster, with [assumed start-up times](#trial-assumptions). The database writes inside its container, so [every new pod starts empty](#trial-row:target=mysql). [A lost node](#trial-row:kind=nodeLoss) stops the shop for about six minutes, because by default Kubernetes waits that long before it replaces the node’s pods.
-      zh-CN: 想知道答案，就让 Wheelhouse 做**故障演练**：在集群的拷贝里逐一制造故障，程序的[启动时间是假设的](#trial-assumptions)。数据库把数据写在容器里，[每换一次 Pod 就丢光一次](#trial-row:target=mysql)。[节点断电](#trial-row:kind=nodeLoss)则让网店中断约六分钟，因为 Kubernetes 默认要等这么久才替换上面的 Pod。
+      en: To find out, Wheelhouse **simulates failures**, each in a copy of the cluster, with [assumed start-up times](#trial-assumptions). The database writes inside its container, so [every new pod starts empty](#trial-row:target=mysql). [A lost node](#trial-row:kind=nodeLoss) stops the shop for about six minutes, because by default Kubernetes waits that long before it replaces the node’s pods.
+      zh-CN: 想知道答案，就让 Wheelhouse **模拟故障**：在集群的拷贝里逐一制造故障，程序的[启动时间是假设的](#trial-assumptions)。数据库把数据写在容器里，[每换一次 Pod 就丢光一次](#trial-row:target=mysql)。[节点断电](#trial-row:kind=nodeLoss)则让网店中断约六分钟，因为 Kubernetes 默认要等这么久才替换上面的 Pod。
     note:
       en: Each row is a failure, played in a copy of the cluster. MySQL writes inside its container, so any new pod starts empty. web has one replica and no readiness probe, so it is down whenever its pod is replaced, and a lost node’s pods are evicted only after five minutes. Click Watch to play a row, and press R to come back.
-      zh-CN: 每一行是一种故障，都在集群的拷贝里演练过。MySQL 把数据写在容器里，所以新 Pod 总是从零开始。web 只有一个副本，又没有就绪探针，每次换 Pod 都会中断，而失联节点上的 Pod 要再过五分钟才被驱逐。点击“观看”可以播放某一行，按 R 返回。
+      zh-CN: 每一行是一种故障，都在集群的拷贝里模拟过。MySQL 把数据写在容器里，所以新 Pod 总是从零开始。web 只有一个副本，又没有就绪探针，每次换 Pod 都会中断，而失联节点上的 Pod 要再过五分钟才被驱逐。点击“观看”可以播放某一行，按 R 返回。
     poll:
       question:
         en: The node of web loses power. How long is the shop down?
@@ -238,11 +238,11 @@ stops:
       - objects: { kind: pvc, name: data, where: { status.phase: Bound } }
 
   - name:
-      en: The trials again
-      zh-CN: 再次演练
+      en: The same failures again
+      zh-CN: 再模拟一次
     text:
-      en: We run the same trials again, and no data is lost. The database is still away briefly whenever its only pod is replaced, which is normal. [Two failures](#trial-row:result=failed) remain. [A crowd of visitors](#trial-row:kind=load) needs more pods, which an autoscaler could add. And when the database’s node, node-2, loses power, the shop does not come back at all.
-      zh-CN: 再演练一遍，数据不再丢了。数据库只有一个 Pod，每次替换仍会短暂中断，这是正常的。没过关的还有[两项](#trial-row:result=failed)：[访客暴增](#trial-row:kind=load)时 Pod 不够用，可以交给自动扩缩器解决；而数据库所在的 node-2 断电后，网店再也没有恢复。
+      en: We simulate the same failures again, and no data is lost. The database is still away briefly whenever its only pod is replaced, which is normal. [Two failures](#trial-row:result=failed) remain. [A crowd of visitors](#trial-row:kind=load) needs more pods, which an autoscaler could add. And when the database’s node, node-2, loses power, the shop does not come back at all.
+      zh-CN: 把这些故障再模拟一遍，数据不再丢了。数据库只有一个 Pod，每次替换仍会短暂中断，这是正常的。没过关的还有[两项](#trial-row:result=failed)：[访客暴增](#trial-row:kind=load)时 Pod 不够用，可以交给自动扩缩器解决；而数据库所在的 node-2 断电后，网店再也没有恢复。
     note:
       en: 'A single database is away for some seconds whenever its pod moves, which is normal. The crowd needs an autoscaler. A drain is orderly: the old pod stops and gives up its disk. A power loss is not, as the next chapter shows.'
       zh-CN: 单个数据库每次换 Pod 都会中断一小会儿，这是正常的。访客暴增需要自动扩缩。腾空是有序的：旧 Pod 先停止，再交出磁盘。断电却不是这样，下一节就能看到。

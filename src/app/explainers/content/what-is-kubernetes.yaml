@@ -78,7 +78,7 @@ stops:
     knobs:
       - { name: copies, label: { en: Copies of the server, zh-CN: 服务的副本数 }, min: 1, max: 4, start: 1 }
       - name: machine
-        label: { en: Power off (or click the machine), zh-CN: 给哪台机器断电（也可以点击图中的机器） }
+        label: { en: Power off (or click the machine), zh-CN: 给哪台机器断电（也可以点击视图中的机器） }
         options: [{ value: node-1, target: nodes//node-1 }, { value: node-2, target: nodes//node-2 }]
         start: node-1
     do:

@@ -114,8 +114,8 @@ stops:
 
   - name: { en: Delete a pod, zh-CN: 删除一个 Pod }
     text:
-      en: All three replace a pod that is deleted, but they promise different things about [the replacement](newPods). We delete one pod, and its outline stays in the picture. Compare the new pod’s name, node and disk with the old one’s.
-      zh-CN: Pod 被删除后，三者都会补上，区别在于[补上的 Pod](newPods) 保留了什么。我们删掉一个 Pod，图中会留下它的虚线轮廓。比一比新旧两个 Pod 的名字、节点和磁盘。
+      en: All three replace a pod that is deleted, but they promise different things about [the replacement](newPods). We delete one pod, and its outline stays in the view. Compare the new pod’s name, node and disk with the old one’s.
+      zh-CN: Pod 被删除后，三者都会补上，区别在于[补上的 Pod](newPods) 保留了什么。我们删掉一个 Pod，视图中会留下它的虚线轮廓。比一比新旧两个 Pod 的名字、节点和磁盘。
     label: StatefulSet
     poll:
       question: { en: We delete db-0. What is its replacement called?, zh-CN: 删掉 db-0，补上的 Pod 叫什么？ }

@@ -3,12 +3,12 @@ import type { Language } from '#app/i18n/index.ts';
 
 const en = {
   title: 'How do I…?',
-  summary: 'Short answers to everyday questions, with the commands. Most of them run here, in a cluster of their own.',
+  summary: 'Recipes for everyday questions, with the commands. Most of them run here, in a cluster of their own.',
   tryIt: 'Try it',
   tryHint: 'Runs in a new cluster. Yours is kept.',
   notSimulated: 'Not simulated',
   onlyReal: 'Wheelhouse does not simulate this. The answer is for a real cluster.',
-  explained: 'See it explained',
+  explained: 'Open the explainer',
   docs: 'Documentation',
   docsSite: 'https://kubernetes.io',
   setup: 'The starting point',
@@ -31,12 +31,12 @@ type RecipeTexts = Readonly<typeof en>;
 
 const zhCN: RecipeTexts = {
   title: '怎么做？',
-  summary: '常见问题的简短回答，附带命令。大部分可以直接在这里运行，各用一个单独的集群。',
+  summary: '常见问题的做法，附带命令。大部分可以直接在这里运行，各用一个单独的集群。',
   tryIt: '试一试',
   tryHint: '在新集群中运行，你的集群会保留。',
   notSimulated: '未模拟',
   onlyReal: 'Wheelhouse 没有模拟这项内容，这里的回答适用于真实集群。',
-  explained: '查看图解',
+  explained: '打开图解',
   docs: '官方文档',
   docsSite: 'https://kubernetes.io/zh-cn',
   setup: '准备',

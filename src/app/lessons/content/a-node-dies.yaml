@@ -96,8 +96,8 @@ tasks:
         - objects: { kind: pods, where: { spec.nodeName: node-2, 'status.containerStatuses[0].lastState.terminated': { exists: true } } }
 
   - ask:
-      en: The pod on node-2 no longer serves, yet nothing replaces it. Leave the node off, wait, and watch the lanes below the picture.
-      zh-CN: node-2 上的 Pod 已经不能提供服务，集群却没有补建。让节点保持断电，等一等，留意画面下方的时间线。
+      en: The pod on node-2 no longer serves, yet nothing replaces it. Leave the node off, wait, and watch the lanes below the machines.
+      zh-CN: node-2 上的 Pod 已经不能提供服务，集群却没有补建。让节点保持断电，等一等，留意机器下方的时间线。
     hints:
       - when:
           - objects: { kind: node, name: node-2, where: { 'status.conditions[type=Ready].status': 'True' } }
@@ -160,8 +160,8 @@ tasks:
           en: “Faults”, then “Power on a node”.
           zh-CN: “故障”→“给节点通电”。
       - text:
-          en: Count them in the picture, or type `$ kubectl get pods -o wide`
-          zh-CN: 在图里数一数，或者输入 `$ kubectl get pods -o wide`
+          en: Count them in the view, or type `$ kubectl get pods -o wide`
+          zh-CN: 在视图中数一数，或者输入 `$ kubectl get pods -o wide`
     wanted:
       en: node-2 Ready, and in the answer box the number of web pods on it.
       zh-CN: node-2 已 Ready，并在答案框里填入它上面 web 的 Pod 数。

@@ -126,8 +126,8 @@ tasks:
             objects: { kind: pods, selector: app=telescope, where: { spec.nodeName: node-2, status.phase: Running } }
     hints:
       - text:
-          en: The picture gives each node’s reason, and `$ kubectl describe node node-2` shows the details of one.
-          zh-CN: 图里标出了每个节点的理由，`$ kubectl describe node node-2` 可以查看某个节点的详情。
+          en: The view gives each node’s reason, and `$ kubectl describe node node-2` shows the details of one.
+          zh-CN: 视图中标出了每个节点的理由，`$ kubectl describe node node-2` 可以查看某个节点的详情。
       - text:
           en: 'A trailing minus removes a taint: `$ kubectl taint nodes node-2 cleaning-`'
           zh-CN: 末尾加减号表示删除污点：`$ kubectl taint nodes node-2 cleaning-`

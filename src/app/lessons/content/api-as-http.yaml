@@ -219,8 +219,8 @@ tasks:
     view: { name: flow, explorer: etcd, select: /registry/deployments/default/web }
     hints:
       - text:
-          en: In the picture, follow the line from etcd. It ends at the component that answered all your requests.
-          zh-CN: 在图中顺着 etcd 的连线找，另一端就是一直在响应你的请求的那个组件。
+          en: In the view, follow the line from etcd. It ends at the component that answered all your requests.
+          zh-CN: 在视图中顺着 etcd 的连线找，另一端就是一直在响应你的请求的那个组件。
     wanted:
       en: In the answer box, the component that talks to etcd.
       zh-CN: 在答案框里填入与 etcd 通信的组件。

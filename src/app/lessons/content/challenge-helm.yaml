@@ -66,8 +66,8 @@ tasks:
           en: '`-n staging --create-namespace` installs into a new namespace.'
           zh-CN: 加上 `-n staging --create-namespace`，就会安装到新建的命名空间里。
       - text:
-          en: Select the Service in the picture, and then its line with `type`, to find the value that sets it.
-          zh-CN: 在图里选择 Service，再选中 `type` 所在的行，就能找到决定它的值。
+          en: Select the Service in the view, and then its line with `type`, to find the value that sets it.
+          zh-CN: 在视图中选择 Service，再选中 `type` 所在的行，就能找到决定它的值。
     solution:
       - &back
         run: helm rollback $APP 1

@@ -73,8 +73,8 @@ tasks:
       - actions:
           - run: docker run -d --name web nginx:1.27
     learned:
-      en: Docker only started a process, the web server nginx. The picture shows it beside the machine’s other processes, each with its number, the PID.
-      zh-CN: Docker 只是启动了一个进程，也就是 Web 服务器 nginx。从图里可以看到，它和机器上的其他进程一起运行，每个进程都有一个编号（PID）。
+      en: Docker only started a process, the web server nginx. The view shows it beside the machine’s other processes, each with its number, the PID.
+      zh-CN: Docker 只是启动了一个进程，也就是 Web 服务器 nginx。从视图中可以看到，它和机器上的其他进程一起运行，每个进程都有一个编号（PID）。
 
   - ask:
       en: 'Print the machine’s kernel version: `ssh node-1 uname -r`. Then choose a Linux, such as `alpine`, `ubuntu` or `fedora`, and type this with its name in the gap: `$ docker run --rm … uname -r`'

@@ -45,8 +45,8 @@ tasks:
       zh-CN: 你只是提出了要求。控制平面选出一台机器（称为节点），再由这个节点上的 kubelet 启动 Web 服务器：它运行在容器里，容器又包在 Pod 里。
 
   - ask:
-      en: Now start a pod of your own. In line 4 of `hello.yaml`, replace `hello` with a name that you choose, such as your own in lower case. Apply the file, and find your pod in the picture.
-      zh-CN: 现在启动一个你自己的 Pod。把 `hello.yaml` 第 4 行的 `hello` 换成你起的名字，比如你名字的小写拼音。应用文件，然后在图里找到你的 Pod。
+      en: Now start a pod of your own. In line 4 of `hello.yaml`, replace `hello` with a name that you choose, such as your own in lower case. Apply the file, and find your pod in the view.
+      zh-CN: 现在启动一个你自己的 Pod。把 `hello.yaml` 第 4 行的 `hello` 换成你起的名字，比如你名字的小写拼音。应用文件，然后在视图中找到你的 Pod。
     predict:
       - ask:
           en: You are about to change the name in the file, and apply it again. What will the cluster have then?
@@ -97,8 +97,8 @@ tasks:
       - actions: { apply: hello.yaml, replace: [{ from: 'name: hello', to: 'name: Li Hua' }] }
       - actions: { apply: hello.yaml, replace: [{ from: 'name: server', to: 'name: li-hua' }] }
     learned:
-      en: The pod with the new name is yours, and has its own colour in the picture. Kubernetes found a node for it too.
-      zh-CN: 带着新名字的那个 Pod 就是你的，它在图里有自己的颜色。Kubernetes 同样替它找好了节点。
+      en: The pod with the new name is yours, and has its own colour in the view. Kubernetes found a node for it too.
+      zh-CN: 带着新名字的那个 Pod 就是你的，它在视图中有自己的颜色。Kubernetes 同样替它找好了节点。
 
   - ask:
       en: 'See what has happened to the first pod: `kubectl describe pod hello`. Which event comes last?'

@@ -153,8 +153,8 @@ tasks:
           en: 'Write `type: LoadBalancer` in `shop.yaml`, and apply.'
           zh-CN: '在 `shop.yaml` 里写上 `type: LoadBalancer`，然后应用。'
       - text:
-          en: The address is in the picture, and in `$ kubectl get service shop`.
-          zh-CN: 图上有这个地址，`$ kubectl get service shop` 也会显示它。
+          en: The address is in the view, and in `$ kubectl get service shop`.
+          zh-CN: 视图中有这个地址，`$ kubectl get service shop` 也会显示它。
       - text:
           en: 'The load balancer listens on the Service’s port, 80: `$ curl http://203.0.113.2`'
           zh-CN: 负载均衡器监听的是 Service 的 80 端口：`$ curl http://203.0.113.2`

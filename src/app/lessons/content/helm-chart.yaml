@@ -136,8 +136,8 @@ tasks:
     nearMisses:
       - actions: { run: helm upgrade test ./shop, files: [*values] }
     learned:
-      en: Helm replaces whatever stands between `{{` and `}}`. The picture follows your value through that line, into the Deployment.
-      zh-CN: '`{{` 和 `}}` 之间的内容由 Helm 替换。图里可以看到，你的值经过这一行进入了 Deployment。'
+      en: Helm replaces whatever stands between `{{` and `}}`. The view follows your value through that line, into the Deployment.
+      zh-CN: '`{{` 和 `}}` 之间的内容由 Helm 替换。视图中可以看到，你的值经过这一行进入了 Deployment。'
 
   - ask:
       en: 'Try a second release of the same chart: `$ helm install live ./shop`'

@@ -38,8 +38,8 @@ tasks:
     nearMisses:
       - actions: { run: helm install nginx bitnami/nginx }
     learned:
-      en: Helm put the chart’s **values** into its templates, and sent an ordinary Deployment and Service. Select a value in the picture to see the field that it became.
-      zh-CN: Helm 把 Chart 的**值**填进模板，再把普通的 Deployment 和 Service 发给集群。在图里选中一个值，就能看到它变成了哪个字段。
+      en: Helm put the chart’s **values** into its templates, and sent an ordinary Deployment and Service. Select a value in the view to see the field that it became.
+      zh-CN: Helm 把 Chart 的**值**填进模板，再把普通的 Deployment 和 Service 发给集群。在视图中选中一个值，就能看到它变成了哪个字段。
 
   - ask:
       en: 'Find the value that becomes the Deployment’s `replicas`, and set it to 3: `$ helm upgrade shop bitnami/nginx --set NAME=3`'

@@ -200,8 +200,8 @@ tasks:
     hints:
       - when: { not: *stop }
         text:
-          en: The power button is on kube-proxy’s card. Make sure that the picture shows node-1.
-          zh-CN: 电源按钮在 kube-proxy 的卡片上。请确认图中显示的是 node-1。
+          en: The power button is on kube-proxy’s card. Make sure that the view shows node-1.
+          zh-CN: 电源按钮在 kube-proxy 的卡片上。请确认视图中显示的是 node-1。
       - text:
           en: Type `$ kubectl exec client -- wget -qO- -T 3 shop`
           zh-CN: 输入 `$ kubectl exec client -- wget -qO- -T 3 shop`

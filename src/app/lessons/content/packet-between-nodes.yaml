@@ -103,8 +103,8 @@ tasks:
       ran: { command: wget, output: { contains: RemoteAddr } }
     solution: *call
     learned:
-      en: The packet went down through node-1, across the network and up through node-2. Next, find each part of the picture on the machines.
-      zh-CN: 数据包在 node-1 中一路向下，穿过网络，再在 node-2 中一路向上。接下来到机器上找出图中的每个部分。
+      en: The packet went down through node-1, across the network and up through node-2. Next, find each part of the view on the machines.
+      zh-CN: 数据包在 node-1 中一路向下，穿过网络，再在 node-2 中一路向上。接下来到机器上找出视图中的每个部分。
 
   - ask:
       en: 'Start in the pod: run `ip route` in `client`. What is the address of its default gateway?'

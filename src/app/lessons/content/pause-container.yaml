@@ -150,8 +150,8 @@ tasks:
       - run: kubectl wait pod shared --for=condition=Ready --timeout=120s
       - run: kubectl exec shared -- sh -c 'sleep 1 &'
     learned:
-      en: The containers of `shared` share one pid namespace. The zombie in the picture is still the one in `alone`.
-      zh-CN: '`shared` 的所有容器共用一个 PID 命名空间。图中的僵尸进程仍是 `alone` 里的那个。'
+      en: The containers of `shared` share one pid namespace. The zombie in the view is still the one in `alone`.
+      zh-CN: '`shared` 的所有容器共用一个 PID 命名空间。视图中的僵尸进程仍是 `alone` 里的那个。'
 
   - ask:
       en: '`shared` has no zombie, so its PID 1 collected the orphan. List the pod’s processes, and enter the name of that program.'

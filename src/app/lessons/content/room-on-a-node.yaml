@@ -99,8 +99,8 @@ tasks:
       zh-CN: 看看这次决策本身：点击调度器方框里等待的 Pod，再点检查器里的“调度”。
     look: decision
     hint:
-      en: The pod is the small card with a ring. On a computer, “Decisions” above it leads there, too.
-      zh-CN: Pod 就是那张带圆环的小卡片。在电脑上，也可以点击它上方的“调度决策”。
+      en: The pod is the small card with a ring. On a computer, “Scheduling” above it leads there, too.
+      zh-CN: Pod 就是那张带圆环的小卡片。在电脑上，也可以点击它上方的“调度视图”。
     learned:
       en: Each card is a node. One that cannot take the pod names the plugin that rejected it, and one rejection is enough. “Details” goes through the decision in full.
       zh-CN: 每张卡片是一个节点。放不下这个 Pod 的节点上写着拒绝它的插件，只要有一个插件拒绝，节点就出局。“详情”里有完整的决策过程。

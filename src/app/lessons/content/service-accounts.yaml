@@ -202,8 +202,8 @@ tasks:
     solution:
       run: kubectl create clusterrolebinding monitor --clusterrole=node-reader --serviceaccount=default:monitor
     learned:
-      en: 'The picture shows the chain: pod, ServiceAccount, binding, role. Now the request is allowed: `kubectl get nodes --as=system:serviceaccount:default:monitor`'
-      zh-CN: 图中可以看到整条链：Pod、ServiceAccount、绑定、角色。现在请求能通过了：`kubectl get nodes --as=system:serviceaccount:default:monitor`
+      en: 'The view shows the chain: pod, ServiceAccount, binding, role. Now the request is allowed: `kubectl get nodes --as=system:serviceaccount:default:monitor`'
+      zh-CN: 视图中可以看到整条链：Pod、ServiceAccount、绑定、角色。现在请求能通过了：`kubectl get nodes --as=system:serviceaccount:default:monitor`
 
 debrief:
   en: 'A pod calls the API with the token of its ServiceAccount. The binding sets the reach of a role: a RoleBinding one namespace, and a ClusterRoleBinding the whole cluster.'

@@ -221,8 +221,8 @@ tasks:
       zh-CN: Pod `guest` 在命名空间 `team` 里，而 `web` 在 `default` 里。`$ kubectl exec guest -n team -- wget -qO- -T 3 web` 会失败。找一个在那里也能用的名字。
     hints:
       - text:
-          en: Hop 1, below the picture, lists the names that were tried. Add the Service’s namespace after a dot.
-          zh-CN: 图下方的第 1 跳列出了尝试过的名字。在名字后面加一个点，再写上 Service 的命名空间。
+          en: Hop 1, below the path, lists the names that were tried. Add the Service’s namespace after a dot.
+          zh-CN: 路径下方的第 1 跳列出了尝试过的名字。在名字后面加一个点，再写上 Service 的命名空间。
       - text:
           en: Type `$ kubectl exec guest -n team -- wget -qO- -T 3 web.default`
           zh-CN: 输入 `$ kubectl exec guest -n team -- wget -qO- -T 3 web.default`

@@ -217,11 +217,11 @@ tasks:
           - apply: front.yaml
     learned:
       en: Read the map from left to right. Visitors come in through the node port, the front end calls the API, and the API calls the database. Only the first tier is open to the outside.
-      zh-CN: 从左往右看这张图：访客从节点端口进来，前端调用 API，API 调用数据库。只有第一层对外开放。
+      zh-CN: 从左往右看这个视图：访客从节点端口进来，前端调用 API，API 调用数据库。只有第一层对外开放。
 
   - ask:
       en: 'All pods are ready. Visit the shop as a customer would, at `open http://172.18.0.2:30080`, and follow the visit on the map.'
-      zh-CN: '所有 Pod 都已就绪。像顾客一样打开网店：`open http://172.18.0.2:30080`，并在图上看这次访问走到了哪里。'
+      zh-CN: '所有 Pod 都已就绪。像顾客一样打开网店：`open http://172.18.0.2:30080`，并在视图中看这次访问走到了哪里。'
     browser: true
     hints:
       - text:
@@ -244,7 +244,7 @@ tasks:
 
   - ask:
       en: On the laptop the database was at `localhost`. In a pod, that is the pod itself. Select the red `DB_HOST` on the map to go to its line, enter the right host, and apply.
-      zh-CN: 在笔记本上，数据库就在 `localhost`；而在 Pod 里，`localhost` 指的是 Pod 自己。在图上选中红色的 `DB_HOST` 跳到对应的行，填上正确的主机名，再应用。
+      zh-CN: 在笔记本上，数据库就在 `localhost`；而在 Pod 里，`localhost` 指的是 Pod 自己。在视图中选中红色的 `DB_HOST` 跳到对应的行，填上正确的主机名，再应用。
     hints:
       - text:
           en: A pod reaches another tier by the name of that tier’s Service. It is at the top of the database’s card.

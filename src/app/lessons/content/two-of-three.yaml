@@ -113,7 +113,7 @@ tasks:
       zh-CN: 领导者把它错过的日志补发给了它。现在三个成员又完全一致了。
 
   - ask:
-      en: Now stop the leader, marked with a star. To see the votes, open the “Story” menu and choose Messages.
+      en: Now stop the leader, marked with a star. To see the votes, open the “Overview” menu and choose Messages.
       zh-CN: 现在停掉领导者，就是带星号的那个。想看投票过程，可以打开“概要”菜单，切换到消息级别。
     hints:
       - *other

@@ -5,7 +5,7 @@ title:
   zh-CN: 扛得住吗？
 about:
   en: Predict what failures would cost a fragile shop, try them in copies, and make the shop survive.
-  zh-CN: 预测各种故障会给一个脆弱的网店带来什么损失，在集群的拷贝里演练一遍，再动手加固。
+  zh-CN: 预测各种故障会给一个脆弱的网店带来什么损失，在集群的拷贝里模拟一遍，再动手加固。
 # The map in Apps would give the first prediction away.
 view: flow
 cluster: { behaviorVersion: 7 }
@@ -93,7 +93,7 @@ setup:
 tasks:
   - ask:
       en: In the **Apps** view, the shield button, **Will it survive?**, plays each failure in a copy of the cluster. Run it. Open the row that lost data. In which directory does MySQL keep its files?
-      zh-CN: 在**对象**视图里点击盾牌按钮**扛得住吗？**，它会在集群的拷贝里把每种故障演练一遍。展开丢了数据的那一行：MySQL 把文件存在哪个目录？
+      zh-CN: 在**对象**视图里点击盾牌按钮**扛得住吗？**，它会在集群的拷贝里把每种故障模拟一遍。展开丢了数据的那一行：MySQL 把文件存在哪个目录？
     predict:
       - ask:
           en: In this shop, `web` stores each visit in `mysql`. Read `mysql.yaml`. What would it cost if the pod of `mysql` were deleted?
@@ -150,8 +150,8 @@ tasks:
             - not: { trials: { kinds: [update], target: web, expect: unharmed } }
     hints:
       - text:
-          en: The button is above the picture, on the right. Then click the row that says “Data was lost”. Its sentence names a path that begins with `/var`.
-          zh-CN: 按钮在图的右上方。然后点击写着“数据丢失”的那一行，里面的句子提到了一个以 `/var` 开头的路径。
+          en: The button is at the top right of the view. Then click the row that says “Data was lost”. Its sentence names a path that begins with `/var`.
+          zh-CN: 按钮在视图的右上方。然后点击写着“数据丢失”的那一行，里面的句子提到了一个以 `/var` 开头的路径。
     wanted:
       en: In the answer box, the path of MySQL’s data directory, as the row gives it.
       zh-CN: 在答案框里填入 MySQL 数据目录的路径，那一行里写着。
@@ -199,8 +199,8 @@ tasks:
       zh-CN: 现在数据不再随 Pod 消失。MySQL 重启期间访问仍会失败，这对单个数据库来说是正常的。多加副本也没用，因为每个副本都得有自己的一份数据。
 
   - ask:
-      en: '`web` stores nothing, so it can do better. Change `web.yaml` until it loses no visit at all. After each Apply, run the trials again to see what is left.'
-      zh-CN: '`web` 不存数据，所以可以做得更好。修改 `web.yaml`，直到它一次访问都不丢。每次应用之后都重新演练一遍，看看还剩什么问题。'
+      en: '`web` stores nothing, so it can do better. Change `web.yaml` until it loses no visit at all. After each Apply, simulate the failures again to see what is left.'
+      zh-CN: '`web` 不存数据，所以可以做得更好。修改 `web.yaml`，直到它一次访问都不丢。每次应用之后都重新模拟一遍，看看还剩什么问题。'
     hints:
       - text:
           en: Three things lose visits. No other pod answers while one is replaced, a new pod gets visits before it listens, and an old one stops while it still gets them.
@@ -245,8 +245,8 @@ tasks:
       zh-CN: 三样缺一不可：第二个副本在此期间继续响应；探针不让访问落到还在启动的 Pod 上；preStop 等待让代理先摘除 Pod，再让它停止。
 
   - ask:
-      en: Run the trials again. One node that loses power still brings the shop down for good. **Watch** that row, and then come back. Why does the shop not recover?
-      zh-CN: 再演练一次。仍有一个节点，它一断电网店就再也起不来。点击那一行的**观看**，看完再回来：网店为什么没能恢复？
+      en: Simulate the failures again. One node that loses power still brings the shop down for good. **Watch** that row, and then come back. Why does the shop not recover?
+      zh-CN: 再模拟一次这些故障。仍有一个节点，它一断电网店就再也起不来。点击那一行的**观看**，看完再回来：网店为什么没能恢复？
     options:
       - text:
           en: The disk stays attached to the lost node
@@ -286,5 +286,5 @@ debrief:
   zh-CN: Pod 就绪只说明应用此刻能用，扛不扛得住要经过故障才知道。把数据放进 PVC，给无状态的那一层加上第二个副本、就绪探针和停止前的等待，并且清楚还剩下哪些风险。
 ability:
   en: Try an application against failures, and make it keep its data and lose fewer visits.
-  zh-CN: 用故障演练检验应用，让它保住数据、少丢访问。
+  zh-CN: 用模拟故障检验应用，让它保住数据、少丢访问。
 docs: /docs/concepts/workloads/pods/disruptions/

@@ -140,13 +140,13 @@ const survives = z
 const trials = z
   .strictObject({
     kinds: z.array(z.enum(TRIAL_KINDS)).min(1).optional().describe('All kinds unless given. Each kind costs time at every check.'),
-    target: word.optional().describe('Only the trials of the workload, node or entrance with this name.'),
+    target: word.optional().describe('Only the simulated failures of the workload, node or entrance with this name.'),
     expect: z
       .enum(['dataKept', 'recovered', 'normal', 'unharmed'])
       .default('recovered')
       .describe('The worst result that passes. `normal` also passes the harm that any cluster has, as from a database’s only pod.'),
   })
-  .describe('The application works at rest, and none of its trials ends worse than expected.');
+  .describe('The application works at rest, and none of its simulated failures ends worse than expected.');
 
 const project = z
   .union([z.enum(PROJECT_CHECKS), z.strictObject({ ready: z.int().min(1).describe('The least number of ready workloads.') })])

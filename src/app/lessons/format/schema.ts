@@ -69,7 +69,7 @@ const view = z
           'board',
         ])
         .optional()
-        .describe('A section or picture of the view.'),
+        .describe('A section of the view.'),
       layers: z.array(z.enum(CLUSTER_LAYERS)).optional().describe('The layers of the Cluster view that are switched on.'),
       system: z.boolean().optional().describe('Shows the system namespaces.'),
     }),
@@ -156,7 +156,7 @@ const experiment = z
   .strictObject({ actions: actions.optional(), goal: goalSchema.describe('Holds after the actions only if the right option is right.') })
   .meta({ id: 'experiment', description: 'Proves the right option when the lesson is checked, in a copy of the cluster.' });
 
-const pointed = word.describe('An object, such as nodes//node-1 or pods/default/web-*, or a component, to click in the picture.');
+const pointed = word.describe('An object, such as nodes//node-1 or pods/default/web-*, or a component, to click in the view.');
 const shuffle = z.boolean().optional().describe('With false, the options keep their order.');
 
 const options = z
@@ -176,7 +176,7 @@ const prediction = z.strictObject({
         report(context, { path: [], code: 'step', params: { values: RAIL_STAGES.join(', ') } });
     })
     .optional()
-    .describe(`A story step: its number, its caption code, or its stage (${RAIL_STAGES.join(', ')}). By default, the start of the task.`),
+    .describe(`A step of the overview: its number, its caption code, or its name (${RAIL_STAGES.join(', ')}). By default, the start of the task.`),
   ask: text,
   options,
   shuffle,
@@ -282,7 +282,7 @@ export const lessonSchema = z
     view: view.optional(),
     hide: z.array(z.enum(CONTROLS)).optional(),
     introductory: z.boolean().optional(),
-    quiet: z.boolean().optional().describe('Shows the picture’s buttons on demand, and a part’s label once a step uses it.'),
+    quiet: z.boolean().optional().describe('Shows the view’s buttons on demand, and a part’s label once a step uses it.'),
     nodeDetails,
     hostProcesses: z
       .boolean()

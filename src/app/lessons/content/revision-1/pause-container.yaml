@@ -53,8 +53,8 @@ tasks:
       - run: kubectl wait pod shared --for=condition=Ready --timeout=120s
       - run: kubectl exec shared -- sh -c 'sleep 1 &'
     learned:
-      en: The containers of `shared` share one pid namespace. The zombie in the picture is still the one in `alone`.
-      zh-CN: "`shared` 的所有容器共用一个 pid 命名空间。图中的僵尸进程仍是 `alone` 里的那个。"
+      en: The containers of `shared` share one pid namespace. The zombie in the view is still the one in `alone`.
+      zh-CN: "`shared` 的所有容器共用一个 pid 命名空间。视图中的僵尸进程仍是 `alone` 里的那个。"
   - ask:
       en: "`kubectl exec shared -- ps -o pid,ppid,stat,comm` shows no zombie. Why?"
       zh-CN: "`kubectl exec shared -- ps -o pid,ppid,stat,comm` 里没有僵尸进程。为什么？"

@@ -58,5 +58,5 @@ tasks:
       en: "`kubectl create clusterrolebinding monitor --clusterrole=node-reader --serviceaccount=default:monitor`"
       zh-CN: "`kubectl create clusterrolebinding monitor --clusterrole=node-reader --serviceaccount=default:monitor`"
     learned:
-      en: "The picture shows the chain: pod, ServiceAccount, binding, role. A RoleBinding applies only inside one namespace, so it cannot grant access to nodes."
-      zh-CN: 图中可以看到整条链：Pod、ServiceAccount、绑定、角色。RoleBinding 只在一个命名空间内有效，所以无法授予访问节点的权限。
+      en: "The view shows the chain: pod, ServiceAccount, binding, role. A RoleBinding applies only inside one namespace, so it cannot grant access to nodes."
+      zh-CN: 视图中可以看到整条链：Pod、ServiceAccount、绑定、角色。RoleBinding 只在一个命名空间内有效，所以无法授予访问节点的权限。

@@ -122,7 +122,7 @@ tasks:
       zh-CN: 如果放进 zone-a 或 zone-b，就是 3 个对 zone-c 的 1 个，偏差为 2。所以只能去 zone-c。
   - ask:
       en: The view shows the counts from before `web-6` was placed. With it, every zone has 2 web pods. Where may the next one go?
-      zh-CN: 图中的计数是放置 `web-6` 之前的。算上它，每个可用区都有 2 个 web Pod。下一个可以去哪里？
+      zh-CN: 视图中的计数是放置 `web-6` 之前的。算上它，每个可用区都有 2 个 web Pod。下一个可以去哪里？
     options:
       - text:
           en: Nowhere

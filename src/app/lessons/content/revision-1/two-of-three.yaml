@@ -37,8 +37,8 @@ tasks:
   - from: 3
     same: goal solution
     ask:
-      en: Now stop the leader, marked with a star. To see the votes, open the “Story” menu and choose Messages.
-      zh-CN: 现在停掉 leader，就是带星号的那个。想看投票过程，可以打开“故事”菜单，切换到消息级别。
+      en: Now stop the leader, marked with a star. To see the votes, open the “Overview” menu and choose Messages.
+      zh-CN: 现在停掉 leader，就是带星号的那个。想看投票过程，可以打开“概要”菜单，切换到消息级别。
     learned:
       en: After a second or two without a heartbeat, a follower started an election. It won a majority and is the leader for a new term.
       zh-CN: 一两秒听不到心跳后，一个 follower 开始拉票，得到多数票，成为新任期的 leader。
