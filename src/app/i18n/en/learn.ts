@@ -41,7 +41,7 @@ export default {
   closing: 'Put it together',
   sample: 'Example: {{title}}',
   scenario: 'Example: {{title}}',
-  unknownExample: 'There is no example “{{id}}”. Open Learn, where each topic lists its examples.',
+  unknownSample: 'There is no example “{{id}}”. Open Learn, where each topic lists its examples.',
   ownLessons: 'Your own lessons',
   presentExplain: 'Each topic can be presented, with notes, a question for the class and a summary. PageDown or a clicker plays it.',
 };

@@ -33,8 +33,8 @@ export default {
     failed: 'The link could not be created: {{reason}}',
     tooLong: 'The link for this cluster is {{count}} characters long. Some chat apps truncate long links; a file is safer.',
     sheet: {
-      title: 'Share this sheet',
-      explain: 'The link holds the sheet, its files and the cluster’s settings. Nothing is stored on a server.',
+      title: 'Share these instructions',
+      explain: 'The link holds the instructions, their files and the cluster’s settings. Nothing is stored on a server.',
       fromStartExplain: 'For a class. It opens before the first command.',
       whereIAmExplain: 'It opens with the commands that you have run.',
     },

@@ -110,7 +110,7 @@ export default {
     nothing: '无需操作。',
     statusOnly: '上报状态。',
     passes: '最近几轮',
-    passesHint: '图随播放更新。选择某一轮可以将它固定。',
+    passesHint: '视图随播放更新。选择某一轮可以将它固定。',
     why: '查看这个请求',
   },
   raft: {

@@ -9,7 +9,7 @@ export default {
   undecided: '+{{points}}?',
   verdicts: { met: '达标', missed: '未达标', undecided: '待定', unmarked: '未批改' },
   showTrial: '查看故障',
-  showOnMap: '在图中查看',
+  showOnMap: '在调用图中查看',
   separator: '、',
   own: {
     start: '打开你的项目文件夹，或者把它拖到页面上。文件只会留在这个浏览器里。',

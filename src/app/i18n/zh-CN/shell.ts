@@ -32,8 +32,8 @@ export default {
     failed: '无法生成链接：{{reason}}',
     tooLong: '此集群的链接长 {{count}} 个字符。有些聊天软件会截断长链接，用文件更稳妥。',
     sheet: {
-      title: '分享这份讲义',
-      explain: '讲义、它的文件和集群设置都写在链接里，服务器上不保存任何内容。',
+      title: '分享这份操作说明',
+      explain: '操作说明、它的文件和集群设置都写在链接里，服务器上不保存任何内容。',
       fromStartExplain: '适合发给全班。打开时还没有运行任何命令。',
       whereIAmExplain: '打开时带有你已经运行过的命令。',
     },
