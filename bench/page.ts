@@ -16,6 +16,7 @@ export const benchmarks: readonly Benchmark[] = [
     name: 'slow link: bytes until the first Apply is answered, gzipped',
     unit: 'KiB',
     better: 'lower',
+    limit: 1254,
     run: async () => (await import('./first-minute.ts')).firstMinute(),
   },
   {
@@ -69,6 +70,7 @@ export const benchmarks: readonly Benchmark[] = [
     name: 'first story: frames over 100 ms, main thread slowed four times',
     unit: 'frames',
     better: 'lower',
+    limit: 3,
     run: async () => (await import('./first-story.ts')).firstStoryFrames(),
   },
   ...VIEW_NAMES.flatMap(frameRows),

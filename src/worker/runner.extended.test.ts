@@ -66,6 +66,14 @@ const NEXT: Command = { type: 'story', move: 'next', playing: true };
 const RESULT: Command = { type: 'story', move: 'result', playing: false };
 const SAVE: Command = { type: 'save' };
 
+const ZONED_CRON_JOB = `apiVersion: batch/v1
+kind: CronJob
+metadata: {name: report}
+spec:
+  schedule: 0 8 * * *
+  timeZone: Asia/Shanghai
+  jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: report, image: nginx}]}}}}`;
+
 const DRIVER_IMAGE = 'registry.k8s.io/dra-example-driver/dra-example-driver:v0.1.0';
 /** No declaration covers an image in an argument, so the driver is missed when its container starts. */
 const START_DRIVER = [open(configOf(1)), kubectl(`create deployment driver --image=${DRIVER_IMAGE}`)];
@@ -173,6 +181,9 @@ it.each<[string, readonly Command[]]>([
   ['bare machines', [open(bareConfigOf(2)), advance(5)]],
   ['a command other than apply', [open(configOf(1)), look('get pods'), kubectl('create namespace shop'), RESULT]],
   ['an operator', [open(configOf(1)), apply(WEBSITE_OPERATOR.manifest.text), RESULT]],
+  ['a CronJob in a time zone', [open(configOf(1)), apply(ZONED_CRON_JOB), RESULT]],
+  ["the API server's metrics", [open(configOf(1)), look('get --raw /metrics')]],
+  ['a generated manifest', [open(configOf(1)), look('create deployment web --image=nginx --dry-run=client -o yaml')]],
   ['a command in a container', [open(configOf(1)), kubectl('create job once --image=busybox -- date'), RESULT, look('explain job')]],
   ["a goal's command", [open(configOf(1)), observe({ queries: [{ type: 'tryOut', ...IMAGES }] })]],
   ['the trial of a checklist', [open(configOf(1)), observe({ after: [{ ...IMAGES, type: 'kubectl' }] })]],

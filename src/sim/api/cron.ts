@@ -3,7 +3,7 @@
 // Example: the minutes `5,20-40/10` are the terms 5-5/1 and 20-40/10, and so the values 5, 20, 30 and 40.
 import { SECOND_US } from '#lib/base/time.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
-import zonesDocument from './generated/time-zones.json';
+import { isTimeZone } from './time-zone.ts';
 
 export interface CronField {
   readonly values: ReadonlySet<number>;
@@ -145,11 +145,4 @@ export function parseCron(written: string): Parsed {
   const text = SHORTHANDS.get(schedule) ?? schedule;
   const [start, parse] = FORMS.find(([pattern]) => pattern.test(text)) as (typeof FORMS)[number];
   return parse(text, text.replace(start, ''));
-}
-
-export function isTimeZone(name: string): boolean {
-  const slash = name.indexOf('/');
-  const [, places] =
-    Object.entries<readonly string[]>(zonesDocument.zones).find(([area]) => area === name.slice(0, Math.max(0, slash))) ?? [];
-  return ['', 'UTC', 'Local'].includes(name) || places?.includes(name.slice(slash + 1)) === true;
 }

@@ -12,10 +12,11 @@ import { helmModule } from '#workstation/lazy-helm.ts';
 import { allKubectlCommands } from '#workstation/lazy-kubectl.ts';
 import { commands } from '#workstation/lazy-modules.ts';
 import { editSave } from '#workstation/kubectl/commands/lazy-edit-save.ts';
-import { goTemplates, kustomize } from '#workstation/kubectl/lazy-modules.ts';
+import { fieldOrders, goTemplates, kustomize } from '#workstation/kubectl/lazy-modules.ts';
 import { parseManifest } from '#workstation/kubectl/manifest.ts';
 import type { Command, CommandLine, HttpRequest, PreloadRequest, Query, UserInput, WorldConfig } from '#protocol/index.ts';
-import { cel } from '#sim/api/lazy-modules.ts';
+import { customResources } from '#sim/api/custom/lazy-modules.ts';
+import { cel, featureMetrics, zoneDatabase } from '#sim/api/lazy-modules.ts';
 import { ingressNginxChecks } from '#sim/apiserver/admission/lazy-modules.ts';
 import * as sim from '#sim/lazy-modules.ts';
 import { imageFactsModule } from '#sim/node/runtime/lazy-modules.ts';
@@ -113,15 +114,18 @@ const BY_PROGRAM: Table<NonNullable<CommandLine['program']>> = {
 const BY_ARGUMENT: ReadonlyMap<string, Needs> = new Map([
   ...['--', 'attach', 'cp', 'debug', 'exec', 'run'].map((word): [string, Needs] => [word, SHELL]),
   ...['-k', '--kustomize'].map((word): [string, Needs] => [word, [kustomize]]),
+  ...['--overrides', '--save-config'].map((word): [string, Needs] => [word, [fieldOrders]]),
   ...['--template', 'go-template', 'go-template-file'].map((word): [string, Needs] => [word, [goTemplates]]),
   ...['edit', 'edit-last-applied'].map((word): [string, Needs] => [word, [editSave]]),
+  ['--raw', [fieldOrders, featureMetrics]],
   ['ingress', [ingressNginxChecks]],
   ['explain', [openApiDocuments]],
   ['port-forward', [machineOutcomes]],
 ]);
 
 const BY_KIND: ReadonlyMap<unknown, Needs> = new Map<string, Needs>([
-  ['CustomResourceDefinition', [cel, re2]],
+  ['CronJob', [zoneDatabase]],
+  ['CustomResourceDefinition', [cel, customResources, re2]],
   ['DeviceClass', [cel]],
   ['HTTPRoute', [re2]],
   ['Ingress', [re2, ingressNginxChecks]],
@@ -170,15 +174,27 @@ function objectNeeds(object: Readonly<Record<string, unknown>>): Needs {
   return [...(BY_KIND.get(object['kind']) ?? []), ...containers.flatMap(containerNeeds), ...(hasDatabase ? [databaseServers] : [])];
 }
 
+/** `kubectl get` sorts the fields that it prints. Other commands may print them in Go's order. */
+function printerNeeds(args: readonly string[]): Needs {
+  const hasFormat = args.some((word) => word.startsWith('-o') || word.startsWith('--output'));
+  return hasFormat && !args.includes('get') ? [fieldOrders] : [];
+}
+
 function commandLineNeeds({ program, args, files }: CommandLine): Needs {
   if (program) return [commands, ...SHELL, ...(BY_PROGRAM[program] ?? [])];
   const objects = files.flatMap((file) => parseManifest(file).documents.map(({ object }) => object));
   const kubectl = args[0] === 'apply' ? [commands] : [commands, allKubectlCommands];
-  return [...kubectl, ...args.flatMap((word) => BY_ARGUMENT.get(word.replace(/=.*/s, '')) ?? []), ...objects.flatMap(objectNeeds)];
+  const byArgument = args.flatMap((word) => BY_ARGUMENT.get(word.replace(/=.*/s, '')) ?? []);
+  return [...kubectl, ...byArgument, ...printerNeeds(args), ...objects.flatMap(objectNeeds)];
 }
 
-/** An external client may send any object. */
-const requestNeeds = ({ url }: HttpRequest): Needs => (url.startsWith('/openapi/') ? [openApiDocuments] : [cel, ...SHELL]);
+function requestNeeds({ url }: HttpRequest): Needs {
+  if (url.startsWith('/openapi/')) return [openApiDocuments];
+  if (url.endsWith('/metrics')) return [featureMetrics];
+
+  // An external client may send any object.
+  return [cel, customResources, zoneDatabase, ...SHELL];
+}
 
 function inputNeeds(input: UserInput): Needs {
   if (input.type === 'kubectl') return [...commandLineNeeds(input), ...(input.imageFacts ? [imageFactsModule] : [])];
@@ -202,7 +218,7 @@ function configNeeds({ options, snapshot }: WorldConfig): Needs {
   return [
     ...(options[CONTROL_PLANES_OPTION] === undefined ? [] : [sim.apiBalancer, sim.controlPlaneMachines]),
     ...(hasBareMachines(options) ? [sim.clusterSetup, setupFacts, allKubectlCommands] : []),
-    ...(memberCountOf(options) > 0 ? [federationModule, federationReader, cel, re2] : []),
+    ...(memberCountOf(options) > 0 ? [federationModule, federationReader, cel, customResources, re2] : []),
     ...(snapshot ? [snapshotLoader, ...snapshot.objects.flatMap(objectNeeds)] : []),
   ];
 }

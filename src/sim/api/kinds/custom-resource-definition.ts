@@ -1,7 +1,6 @@
 // CustomResourceDefinitions (models apiextensions-apiserver's pkg/registry/customresourcedefinition).
-import { unrecognizedFormats } from '../custom/formats.ts';
-import { validateDefinition, validateDefinitionStatus } from '../custom/definition-rules.ts';
 import { internalSpec } from '../custom/internal.ts';
+import { customResources } from '../custom/lazy-modules.ts';
 import { change, fill } from '../defaults/fill.ts';
 import type { CustomResourceDefinition, CustomResourceDefinitionSpec, CustomResourceDefinitionStatus } from '../generated/types.ts';
 import { metadataPath, validateObjectMeta } from '../validation/metadata.ts';
@@ -40,7 +39,7 @@ function emptyStatus(): CustomResourceDefinitionStatus {
 function unknownFormats(spec: CustomResourceDefinitionSpec): readonly string[] {
   const { validation, versions } = internalSpec(spec);
   return [validation, ...versions.map(({ schema }) => schema)].flatMap((schema) =>
-    schema?.openAPIV3Schema === undefined ? [] : unrecognizedFormats(schema.openAPIV3Schema),
+    schema?.openAPIV3Schema === undefined ? [] : customResources.get().unrecognizedFormats(schema.openAPIV3Schema),
   );
 }
 
@@ -78,17 +77,17 @@ export const customResourceDefinitionKind = defineKind<CustomResourceDefinition>
       metadataPath,
       errors,
     );
-    validateDefinition(crd, errors);
+    customResources.get().validateDefinition(crd, errors);
   },
   validateUpdate: (next, old, errors, checks) => {
     checks.metadata();
-    validateDefinition(next, errors, old);
+    customResources.get().validateDefinition(next, errors, old);
   },
   status: {
     prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
     validateUpdate: (next, _old, errors, checks) => {
       checks.metadata();
-      validateDefinitionStatus(next, errors);
+      customResources.get().validateDefinitionStatus(next, errors);
     },
   },
   warnings: ({ spec }, old) => {

@@ -1,8 +1,9 @@
 // The rules for Jobs and CronJobs.
 import { isConditionTrue } from '../conditions.ts';
-import { isTimeZone, parseCron } from '../cron.ts';
+import { parseCron } from '../cron.ts';
 import type { Container, CronJob, CronJobSpec, Job, JobSpec, PodSpec } from '../generated/types.ts';
 import { internalForm } from '../internal-form.ts';
+import { isTimeZone } from '../time-zone.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { generatedLabels } from '../job-labels.ts';
 import { matchesLabelSelector } from '../selectors.ts';

@@ -1,6 +1,6 @@
 // Updates caches, routes and discovery so that custom resources are served while their CRDs are established.
 import { isEstablished } from '../../api/custom/internal.ts';
-import { customKinds } from '../../api/custom/kind.ts';
+import { customResources } from '../../api/custom/lazy-modules.ts';
 import type { CustomResourceDefinition } from '../../api/generated/types.ts';
 import { jsonEqual } from '../../api/json-equal.ts';
 import type { Kind } from '../../api/kind.ts';
@@ -23,7 +23,8 @@ export function refreshDefinitions(server: Server, ctx: Context): void {
     if (!isEstablished(definition)) continue;
     const { uid = '' } = definition.metadata;
     const before = server.definitions.get(uid);
-    const now = before && isSame(before.definition, definition) ? before : { definition, kinds: customKinds(definition) };
+    const now =
+      before && isSame(before.definition, definition) ? before : { definition, kinds: customResources.get().customKinds(definition) };
     known.set(uid, now);
     kinds.push(...now.kinds);
   }

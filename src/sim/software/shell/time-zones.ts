@@ -1,6 +1,5 @@
 // A process's time zone, from the TZ variable or /etc/localtime.
-import { zoneOffsetS } from '../../api/time-zone.ts';
-import { isTimeZone } from '../../api/cron.ts';
+import { isTimeZone, zoneOffsetS } from '../../api/time-zone.ts';
 import { INSTALLED_IN } from '../../linux/files.ts';
 import type { ToolProcess } from '../../linux/process.ts';
 
