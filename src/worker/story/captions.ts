@@ -22,7 +22,7 @@ export function captionOf(group: Group, episode: readonly Milestone[]): Caption 
   const { members } = group;
   const [event] = members;
   if (event?.type === 'setup' && group.kind === 'setup') return { code: `setup_${event.code}`, params: paramsOf(event), workloads: [] };
-  const [code, params] = failoverChoice(group) ?? podPartChoice(group) ?? choose(group, episode);
+  const [code, params] = failoverChoice(group) ?? podPartChoice(group, episode) ?? choose(group, episode);
   const pods = members.filter(({ key }) => key.startsWith('pods/'));
   return {
     code,
@@ -73,7 +73,6 @@ const PLAIN_KINDS = [
   'unschedulable',
   'preempt',
   'sandbox',
-  'network',
   'init',
   'sidecar',
   'notReady',
@@ -83,10 +82,12 @@ const PLAIN_KINDS = [
 ] as const;
 
 /** Chooses the captions of the steps that assemble a pod or take it apart. */
-function podPartChoice({ kind, members }: Group): Choice | undefined {
+function podPartChoice({ kind, members }: Group, episode: readonly Milestone[]): Choice | undefined {
   switch (kind) {
     case 'volume':
       return [kind, { variant: ofType(members, kind).every(({ isLocal }) => isLocal) ? 'local' : '' }];
+    case 'network':
+      return networkChoice(members, episode);
     case 'pull':
       return pullChoice(ofType(members, kind));
     case 'start':
@@ -217,6 +218,14 @@ function schedulingVariant(placed: readonly MilestoneOf<'schedule'>[], episode: 
   const attempt = placed.length === 1 ? placed[0]?.attempt : undefined;
   if (attempt?.feasibleNodes === 1) return { variant: 'only' };
   return attempt && attempt.tiedNodes > 1 ? { variant: 'tie' } : {};
+}
+
+/** A pod that was bound in this episode, and has got its network without a mount, is known to need no storage plugin. */
+function networkChoice(members: readonly Milestone[], episode: readonly Milestone[]): Choice {
+  const keysOf = (type: 'bind' | 'volume'): ReadonlySet<string> => new Set(ofType(episode, type).map(({ key }) => key));
+  const [bound, mounted] = [keysOf('bind'), keysOf('volume')];
+  const needsNoDisk = members.every(({ key }) => bound.has(key) && !mounted.has(key));
+  return ['network', needsNoDisk ? { variant: countKeys(members) === 1 ? 'noDisk' : 'noDisks' } : {}];
 }
 
 function pullChoice(pulls: readonly MilestoneOf<'pull'>[]): Choice {

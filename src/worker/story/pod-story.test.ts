@@ -160,6 +160,29 @@ it('gives each node its verdict on each pod, and calls a tie a tie', () => {
   ]);
 });
 
+it('says that a node has the most room only if it leads every other node', () => {
+  const player = new StoryPlayer();
+  const runOn = (node: string) =>
+    `run on-${node} --image=nginx --overrides={"spec":{"nodeName":"${node}","containers":[{"name":"a","image":"nginx","resources":{"requests":{"cpu":"1","memory":"2Gi"}}}]}}`;
+  player.playToOutcome(runOn('node-1'));
+  player.playToOutcome(runOn('node-3'));
+  player.submitInput('run web --image=httpd');
+
+  const [{ messageId } = { messageId: 0 }] = stepTo(player, 'schedule').step.decisions ?? [];
+  const verdicts = verdictsOf(ask(player, { type: 'attempt', messageId }).found as FoundAttempt);
+  expect(verdicts.filter(({ hasMostRoom }) => hasMostRoom).map(({ node }) => node.name)).toEqual(['node-2']);
+});
+
+it('says that pods need no disk only if they mount nothing', () => {
+  const variantOf = (line: string) => new StoryPlayer().playToOutcome(line).find(({ caption }) => caption.code === 'network')?.caption.params['variant'];
+  const withVolume =
+    '{"spec":{"volumes":[{"name":"v","emptyDir":{}}],"containers":[{"name":"a","image":"nginx","volumeMounts":[{"name":"v","mountPath":"/v"}]}]}}';
+
+  expect(variantOf('create deployment web --image=nginx:1.27 --replicas=3')).toBe('noDisks');
+  expect(variantOf('run a --image=nginx')).toBe('noDisk');
+  expect(variantOf(`run a --image=nginx --overrides=${withVolume}`)).toBeUndefined();
+});
+
 it('keeps the step numbers that released lesson files use', () => {
   const player = new StoryPlayer();
   const numbered = (line: string) => codes(player.playToOutcome(line).filter(({ lessonNumber }) => lessonNumber));

@@ -115,7 +115,8 @@ export function textAreas(scene: Scene, podCount: (node: string) => number): rea
     .flatMap(({ role, box }) => (role === 'store' && scene.members.length > 0 ? besideMemberLane(box) : [box]))
     .concat(scene.plane ? [scene.plane.balancer, scene.plane.leases, ...scene.plane.machines.map(({ box }) => box)] : [])
     .map((box) => ({ ...box, x: box.x + PADDING, width: box.width - 2 * PADDING }));
-  const titles = [scene.controlPlane, scene.workers].map((zone) => ({ ...zone, width: ZONE_TITLE_WIDTH, height: scene.titleHeight }));
+  const titleWidth = hasZoneJobs(scene) ? ZONE_JOB_WIDTH : ZONE_TITLE_WIDTH;
+  const titles = [scene.controlPlane, scene.workers].map((zone) => ({ ...zone, width: titleWidth, height: scene.titleHeight }));
   if (scene.shown === 'dots') return [...cards, ...titles];
   if (scene.open) return [...cards, ...titles, scene.slots.occasional, ...scene.tiles.map(({ box }) => box)];
   const { head, pods } = scene.tile;
@@ -133,6 +134,10 @@ export function involvedAreas(scene: Scene, messages: readonly { readonly from: 
 }
 
 export const ZONE_TITLE_WIDTH = 130;
+const ZONE_JOB_WIDTH = 230;
+
+/** Whether the titles of the zones have room to say what each zone does. */
+export const hasZoneJobs = ({ open, variant, isStacked }: Scene): boolean => !open && (variant !== 'low' || isStacked === true);
 
 /** Returns the parts of the etcd card above and below the lane for messages between members. */
 function besideMemberLane(etcd: Box): readonly Box[] {

@@ -120,8 +120,9 @@ function tallLayout({ variant, width, height }: Frame, share = 0.55): Layout {
   const [left, top] = isNarrow ? [edge, edge + 42] : [edge + clientWidth + 22, edge];
   const area = { x: left, y: top, width: width - edge - left, height: height - edge - top };
   const zones = zonesIn(area, clamp(Math.round(width * 0.056), 32, 72), share);
-  const isTight = area.height < 540;
-  const [padding, titleHeight, gap] = [isNarrow ? 8 : 12, isTight ? 26 : 32, isTight ? 34 : 44];
+  const isShort = area.height < 540;
+  const isTight = isNarrow ? isShort : area.height < 490;
+  const [padding, titleHeight, gap] = [isNarrow ? 8 : 12, isTight ? 26 : 32, isShort ? 34 : 44];
   const inner = inside(zones.controlPlane, padding, titleHeight);
   const control = { ...inner, height: inner.height < 400 ? 98 : 106 };
   const api = { ...inner, y: control.y + control.height + gap, height: isTight ? 64 : 92 };
@@ -129,7 +130,7 @@ function tallLayout({ variant, width, height }: Frame, share = 0.55): Layout {
   const chipTop = storeTop - CHIP.height - 6;
   const client = isNarrow
     ? { x: inner.x + inner.width / 2 - 70, y: edge, width: 140, height: 30 }
-    : { x: edge, y: api.y + api.height / 2 - 32, width: clientWidth, height: 64 };
+    : { x: edge, y: api.y + api.height / 2 - 42, width: clientWidth, height: 84 };
   return {
     ...zones,
     nodeArea: inside(zones.workers, padding, titleHeight),

@@ -168,9 +168,12 @@ export function viewInto(tile: Box, width: number, height: number, whole: number
   return { x: offset(width, tile.width) - tile.x * zoom, y: offset(height, tile.height) - tile.y * zoom, zoom };
 }
 
+/** The height of the scheduler's heading. */
+const TRAY_TOP = { low: 38, roomy: 40, tight: 32 } as const;
+
 /** Returns the area at the bottom of the scheduler's card that holds unscheduled pods. */
-export function trayOf({ variant }: Scene, { x, y, width, height }: Box): Box {
+export function trayOf({ variant, isTight }: Scene, { x, y, width, height }: Box): Box {
   const side = variant === 'low' ? 5 : 8;
-  const top = Math.min(variant === 'low' ? 38 : 32, height - 24);
+  const top = Math.min(TRAY_TOP[variant === 'low' ? 'low' : variant === 'wide' && !isTight ? 'roomy' : 'tight'], height - 24);
   return { x: x + side, y: y + top, width: width - 2 * side, height: height - top - 4 };
 }

@@ -16,9 +16,12 @@ export function submissionPath(
   { state, stage }: Submission,
   width: number,
 ): readonly Point[] {
-  const y = (plane?.balancer ?? api).y + (variant === 'low' || plane ? 11 : 17);
+  // In a roomy card the name is centred, and the object passes below it.
+  const isBelowName = variant === 'wide' && !isTight && !plane;
+  const y = (plane?.balancer ?? api).y + (isBelowName ? 45 : variant === 'low' || plane ? 11 : 17);
   const rightmost = api.x + api.width - width / 2 - 6;
-  const leftmost = Math.min(rightmost, api.x + TITLE_WIDTH + (variant === 'low' ? 0 : 16) + width / 2);
+  const indent = isBelowName ? 6 : TITLE_WIDTH + (variant === 'low' ? 0 : 16);
+  const leftmost = Math.min(rightmost, api.x + indent + width / 2);
   const above = (phase: number): Point => ({ x: clamp(api.x + (api.width * (phase + 0.5)) / PHASES.length, leftmost, rightmost), y });
   const arrival = { x: leftmost, y };
   if (state === 'sent') return [centreOf(client), arrival];

@@ -10,11 +10,10 @@ export interface NodeVerdict {
   /** `picked` won a tie at random, and `tied` lost it. An `unchecked` node was not reached by the search. */
   readonly result: 'rejected' | 'unchecked' | 'only' | 'best' | 'picked' | 'tied' | 'lower';
   readonly rejection: SceneNode['rejection'];
-  readonly score: number | undefined;
-  /** The score as a fraction of the winner's. */
-  readonly share: number;
   /** The score in which the winner leads this node most; for the winner, the one in which it leads the runner-up. */
   readonly measure: string;
+  /** The node wins by its free room, and leads every other scored node in that. */
+  readonly hasMostRoom: boolean;
   /** The pods of the same application on this node, if they are why it loses. */
   readonly siblings: AttemptNode['residents'];
 }
@@ -29,6 +28,12 @@ function resultOf({ verdict, tally }: SceneNode, { tied, total }: FoundAttempt['
 const siblingsOn = (node: AttemptNode | undefined): AttemptNode['residents'] =>
   node?.residents.filter(({ relations }) => relations?.includes('spread')) ?? [];
 
+/** Whether a node has a higher score from one plugin than every other node that was scored. */
+function leadsAll(attempt: FoundAttempt['attempt'], node: string, plugin: string | undefined): boolean {
+  const others = attempt.detail?.score?.filter((row) => row.node !== node) ?? [];
+  return others.every((other) => differences(attempt, node, other.node).some((each) => each.plugin === plugin && each.by > 0));
+}
+
 export function verdictsOf({ attempt, nodes, filters }: FoundAttempt): readonly NodeVerdict[] {
   const winner = nodes.find(({ name }) => name === attempt.node);
   return sceneOf(attempt, nodes, sceneSteps(attempt, filters)).map((scene) => {
@@ -36,10 +41,11 @@ export function verdictsOf({ attempt, nodes, filters }: FoundAttempt): readonly 
     const result = resultOf(scene, attempt);
     const rival = result === 'best' ? (attempt.runnerUp?.node ?? '') : node.name;
     const lead = tally && differences(attempt, attempt.node ?? '', rival).find(({ by }) => by > 0);
-    const share = (tally?.total ?? 0) / (attempt.total || 1);
     const losesBySpread = result === 'lower' && lead?.plugin === 'PodTopologySpread';
     const hasMoreSiblings = siblingsOn(node).length > siblingsOn(winner).length;
     const siblings = losesBySpread && hasMoreSiblings ? siblingsOn(node) : [];
-    return { node, result, rejection, score: tally?.total, share, measure: measureOf(attempt, lead?.plugin ?? ''), siblings };
+    const measure = measureOf(attempt, lead?.plugin ?? '');
+    const hasMostRoom = result === 'best' && measure === 'LeastAllocated' && leadsAll(attempt, node.name, lead?.plugin);
+    return { node, result, rejection, measure, hasMostRoom, siblings };
   });
 }

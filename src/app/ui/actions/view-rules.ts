@@ -58,6 +58,8 @@ export interface ViewRules extends TaskRules, StopRules {
   readonly isSimulated: boolean;
   /** The picture stands beside prose, so it leaves out its own notes and pickers. */
   readonly isIllustration: boolean;
+  /** The picture was prepared for an audience, so it has all of its parts, whatever this user has seen before. */
+  readonly showsAllParts: boolean;
   /** The cluster is a built-in example with nothing to hide, where a mask would suggest that a Secret is encrypted. */
   readonly revealsSecrets: boolean;
   /** A view may offer controls that run commands. */
@@ -157,6 +159,7 @@ export function viewRulesOf(mode: Mode, { lesson, demo, stop, playback, layout }
     canChoosePicture: driver === 'user' || driver === 'board',
     isSimulated: base !== 'realCluster',
     isIllustration: base === 'reading',
+    showsAllParts: base === 'reading' || base === 'demo' || base === 'sheet',
     revealsSecrets: base === 'reading' || isReadyDemo,
     canAct: base !== 'realCluster' && base !== 'reading',
     offersExamples: base !== 'lesson' && base !== 'sheet',

@@ -91,7 +91,7 @@ function StageArea({ hasTabs }: { readonly hasTabs: boolean }): ReactNode {
       {...(hasTabs && { role: 'tabpanel', 'aria-labelledby': `view-tab-${current}` })}
       className={cx(styles['view'], both && styles['two'])}
       data-portrait={isPortrait || undefined}
-      data-quiet={isQuiet || undefined}
+      data-quiet={isQuiet ? 'lesson' : undefined}
       onClickCapture={isQuiet ? markTapped : undefined}
     >
       <PortraitContext value={isPortrait}>

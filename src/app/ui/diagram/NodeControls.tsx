@@ -44,6 +44,7 @@ export const NodeControls = memo(function NodeControls({ node: { name, up, unsch
           icon={id}
           label={text}
           data-control={id}
+          data-secondary={(id === 'cordon' && !isActive) || undefined}
           data-active={isActive || undefined}
           data-testid={`${id}-${name}`}
           onClick={run}

@@ -59,6 +59,7 @@ const PATH_BY_KIND: ReadonlyMap<string, string> = new Map(Object.entries(KINDS))
 const KIND_BY_RESOURCE: ReadonlyMap<string, string> = new Map(Object.keys(KINDS).map((kind) => [resourceOf(kind), kind]));
 
 const COMPONENTS = {
+  user: 'M5.2 4.8a2.8 2.8 0 1 0 5.6 0 2.8 2.8 0 1 0-5.6 0M2.5 14.2a5.5 4.6 0 0 1 11 0Z',
   kubectl: 'M1.8 2.8h12.4v10.4H1.8ZM4.5 6l2 2-2 2M8.5 10.3h3',
   apiserver: 'M8 5a3 3 0 1 1 0 6 3 3 0 0 1 0-6ZM8 5V1.8M8 11v3.2M5 8H1.8M11 8h3.2M6.5 1.8h3M6.5 14.2h3M1.8 6.5v3M14.2 6.5v3',
   etcd: 'M2 2.5h12v11H2ZM2 6.2h12M2 9.8h12M6 2.5v11',

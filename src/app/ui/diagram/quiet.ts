@@ -1,4 +1,6 @@
-// A lesson with `quiet: true` draws only what a beginner needs. Elements with `data-secondary` then wait for a hover, the focus or a tap.
+// In a picture with `data-quiet`, an element with `data-secondary` is hidden until its card is pointed at, focused, tapped or selected.
+// The Flow view is such a picture. A lesson with `quiet: true` makes every view one, and also hides the elements with `data-control`.
+// The rules are in Card.module.css.
 import type { MouseEvent } from 'react';
 import { useViewRules } from '../actions/useViewRules.ts';
 

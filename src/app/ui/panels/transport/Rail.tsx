@@ -4,15 +4,16 @@ import { RAIL_STAGES } from '#protocol/index.ts';
 import type { RailStage, StoryFrame } from '#protocol/index.ts';
 import { select } from '#app/state/selection.ts';
 import { useWorld } from '#app/state/store.ts';
+import { railSequenceOf } from '#app/scenes/flow/rail-sequence.ts';
 import { PHASES } from '#app/scenes/flow/stages.ts';
 import { openInspector } from '../../actions/layout.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import styles from './Rail.module.css';
 import { useFrame } from '../../actions/useFrame.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
-import { useLesson } from '#app/lessons/state.ts';
+import { useIsReached } from '../../actions/useIsReached.ts';
 
-/** The step number of each stage. The controllers' stage has none in the documented flow. */
+/** The step number of each stage. The controllers' stage is drawn as the second half of step 2. */
 const NUMBERS: Readonly<Record<RailStage, string>> = {
   submit: '1',
   store: '2',
@@ -82,25 +83,26 @@ const Stage = memo(function Stage({ stage, state, failure }: StageProps): React.
   );
 });
 
-/** The seven steps of a deployment. Step 7 sits inside step 6, where it happens. */
+/** The seven steps of a deployment. They keep their room while they wait for the first story. */
 export function Rail(): React.JSX.Element | null {
   const { t } = useTranslation('story');
   const isStory = useWorld((state) => state.level === 'story');
-  const rail = useFrame()?.rail;
-  const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
-  const isIdle = isInLesson && !rail?.states.some((state) => state === 'active' || state === 'done' || state === 'failed');
+  const frame = useFrame();
+  const states = frame ? railSequenceOf(frame.rail.states, frame.step.part) : [];
+  const hasBegun = states.some((state) => state !== 'todo');
+  const isReached = useIsReached('rail', hasBegun);
   if (!isStory) return null;
 
   const draw = (stage: RailStage): React.JSX.Element => {
-    const state = rail?.states[RAIL_STAGES.indexOf(stage)] ?? 'todo';
-    return <Stage stage={stage} state={state} failure={state === 'failed' ? rail?.failure : undefined} />;
+    const state = states[RAIL_STAGES.indexOf(stage)] ?? 'todo';
+    return <Stage stage={stage} state={state} failure={state === 'failed' ? frame?.rail.failure : undefined} />;
   };
   return (
-    <ol className={styles['rail']} aria-label={t('rail')} data-testid="rail" data-idle={isIdle || undefined} data-diagram>
-      {RAIL_STAGES.filter((stage) => stage !== 'plugins').map((stage) => (
-        <li key={stage} className={stage === 'run' ? styles['outer'] : undefined}>
+    <ol className={styles['rail']} aria-label={t('rail')} data-testid="rail" data-idle={!isReached || undefined} data-diagram>
+      {RAIL_STAGES.filter((stage) => stage !== 'controllers').map((stage) => (
+        <li key={stage}>
           {draw(stage)}
-          {stage === 'run' && draw('plugins')}
+          {stage === 'store' && draw('controllers')}
         </li>
       ))}
     </ol>

@@ -13,9 +13,9 @@ import styles from './Card.module.css';
 import { Card } from './Card.tsx';
 import type { CardData } from './flow-nodes.ts';
 import { useFocus, useIsDetailed } from './focus.ts';
-import { useIsUnused } from './used-parts.ts';
 import { inspectMessage } from '../../actions/inspect.ts';
 import { useFrame } from '../../actions/useFrame.ts';
+import { useIsReached, useIsStageReached } from '../../actions/useIsReached.ts';
 import { OUTCOME_TONES } from '../../diagram/subject.ts';
 
 interface Request {
@@ -66,14 +66,14 @@ function useRequest(actor: string): Request | undefined {
 }
 
 /** The API server, with the stages that the request on screen has passed. */
-export function ApiServerCard({ actor, box, scene }: CardData): React.JSX.Element {
+export function ApiServerCard({ actor }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
   const isDetailed = useIsDetailed();
   const objects = useWorld((state) => (isDetailed ? state.model.facts.etcd.keys : 0));
   const hasCard = useWorld(({ story }) => story?.step.submission !== undefined);
-  const isUnused = useIsUnused(actor);
   const request = useRequest(actor);
   const stages = request?.stages ?? NO_STAGES;
+  const hasStages = useIsReached('stages', useIsStageReached('store') || request !== undefined);
 
   // A refusal stays marked after its message has gone, for as long as the rail shows it.
   const refusedAt = useFrame()?.rail.failure?.refusedAt;
@@ -84,20 +84,14 @@ export function ApiServerCard({ actor, box, scene }: CardData): React.JSX.Elemen
       actor={actor}
       title={t('name.kube-apiserver')}
       hint={t('apiserver.hint')}
-      purpose={
-        request && isDetailed ? (
-          <RequestLine {...request} />
-        ) : (
-          !hasCard && t(scene.isTight && box.width < 450 ? 'apiserver.purposeShort' : 'purpose.kube-apiserver')
-        )
-      }
+      purpose={request && isDetailed ? <RequestLine {...request} /> : !hasCard && t('purpose.kube-apiserver')}
       aside={isDetailed && !request && <span title={t('apiserver.objectsHint')}>{t('apiserver.objects', { count: objects })}</span>}
     >
       <ol
         className={styles['stages']}
         aria-label={t('apiserver.stations')}
         data-slow={hasCard || undefined}
-        data-secondary={isUnused || undefined}
+        data-secondary={!hasStages || undefined}
       >
         {PHASES.map((phase, order) => (
           <li

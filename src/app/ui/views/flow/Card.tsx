@@ -14,6 +14,7 @@ import { inspectComponent } from '../../actions/inspect.ts';
 interface CardProps {
   readonly actor: string;
   readonly title: string;
+  readonly icon?: ReactNode;
   /** A longer explanation, shown on hover. */
   readonly hint: string;
   /** A one-line description of the component's purpose. */
@@ -31,8 +32,11 @@ const STOPPED = {
 } as const;
 const canStop = (kind: string): kind is keyof typeof STOPPED => kind in STOPPED;
 
+/** A longer name, such as `Controller manager`, is set in smaller type. */
+const SHORT_NAME_LETTERS = 12;
+
 /** The frame of a component: its name, purpose and contents. A stopped component shows the consequence of stopping it. */
-export function Card({ actor, title, hint, purpose, aside, children }: CardProps): React.JSX.Element {
+export function Card({ actor, title, icon, hint, purpose, aside, children }: CardProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const stopped = useWorld(({ model }) => model.facts.parts.some((part) => part.id === actor && part.stopped));
   const highlight = useHighlight(actor);
@@ -42,13 +46,14 @@ export function Card({ actor, title, hint, purpose, aside, children }: CardProps
   return (
     <ObjectCard
       size="line"
-      icon={<ActorIcon actor={actor} />}
+      icon={icon ?? <ActorIcon actor={actor} />}
       name={<span title={hint}>{name}</span>}
       className={cx(styles['card'], 'nopan')}
       highlight={highlight}
       isAbsent={stopped}
       aria-label={name}
       data-kind={kind}
+      data-long-name={name.length > SHORT_NAME_LETTERS || undefined}
       data-stopped={stopped || undefined}
       data-testid={`component-${actor}`}
       onSelect={() => inspectComponent(actor)}

@@ -17,6 +17,8 @@ import { Part } from './Part.tsx';
 import { SchedulerCard } from './SchedulerCard.tsx';
 import type { CardData } from './flow-nodes.ts';
 import { MissingCard } from './setup/lazy.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
+import { ComponentIcon } from '../../diagram/icons.tsx';
 import { Name } from '../../diagram/Name.tsx';
 
 /** The kinds with a card of their own. Any other listed component is drawn as a chip. */
@@ -37,7 +39,7 @@ export function ComponentCard({ data }: NodeProps): React.JSX.Element {
 }
 
 /** The user, and the command that is waiting for its response. */
-function ClientCard({ actor }: CardData): React.JSX.Element {
+function ClientCard({ actor, scene }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
   const command = useWorld(({ model }) => {
     const running = model.outputs.findLast((output) => output.exitCode === undefined);
@@ -54,12 +56,16 @@ function ClientCard({ actor }: CardData): React.JSX.Element {
       {command.split(' ')[0]}
     </span>
   );
+  const client = otherClient ?? t('client.title');
+  // The low variant has room for one word on each line.
+  const [title, purpose] = scene.variant === 'low' ? [client, t('purpose.kubectl')] : [t('purpose.kubectl'), t('client.with', { client })];
   return (
     <Card
       actor={actor}
-      title={otherClient ?? t('client.title')}
+      title={title}
+      icon={<ComponentIcon component="user" />}
       hint={t('client.hint')}
-      purpose={command === '' ? t('purpose.kubectl') : running}
+      purpose={command === '' ? purpose : running}
     />
   );
 }
@@ -79,10 +85,12 @@ function ControllersCard({ actor, scene }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
   const count = useWorld(({ model }) => model.facts.controllers.length);
   const isDetailed = useIsDetailed();
+  const showsAllParts = useViewRules((rules) => rules.showsAllParts);
+  const hasFullName = (isDetailed || showsAllParts) && !scene.open;
   return (
     <Card
       actor={actor}
-      title={t(scene.open ? 'controllers.short' : 'name.kube-controller-manager')}
+      title={t(hasFullName ? 'name.kube-controller-manager' : 'controllers.short')}
       hint={`${t('controllers.hint')}\n${t('controllers.count', { count })}`}
       purpose={t('purpose.kube-controller-manager')}
     >
@@ -91,17 +99,13 @@ function ControllersCard({ actor, scene }: CardData): React.JSX.Element {
   );
 }
 
-function Reconciled(): React.JSX.Element {
+function Reconciled(): React.ReactNode {
   const { t } = useTranslation('stage');
   const focus = useFocus((state) => state.objects);
   const object = useWorld(({ model }) => reconciledWorkload(model, focus));
   const pods = useWorld(({ model }) => model.pods);
-  if (!object?.replicas)
-    return (
-      <p className={styles['status']} data-secondary>
-        {focus.size === 0 && t('controllers.idle')}
-      </p>
-    );
+  if (!object?.replicas) return null;
+
   // Count the pods directly, because the workload's status lags behind.
   const current = [...pods.values()].filter(
     (pod) => pod.workload === object.workload && pod.owner !== '' && pod.phase !== 'Terminating',
@@ -146,10 +150,15 @@ const CHIP_TEXTS = {
 } as const;
 const hasTexts = (kind: string): kind is keyof typeof CHIP_TEXTS => kind in CHIP_TEXTS;
 
+/** Every cluster has this component, and most stories do not need it. */
+export const MINOR_CHIP = 'csi-controller';
+
 /** A component that has only a name. */
 export function Chip({ actor }: { readonly actor: string }): React.JSX.Element {
   const { t } = useTranslation('stage');
   const kind = kindOf(actor);
   const [name, hint] = hasTexts(kind) ? [t(`${CHIP_TEXTS[kind]}.title`), t(`${CHIP_TEXTS[kind]}.hint`)] : [actor, actor];
-  return <Part actor={actor} name={name} title={hint} isMinor className="nopan" data-testid={`component-${actor}`} />;
+  const isStopped = useWorld(({ model }) => model.facts.parts.some((part) => part.id === actor && part.stopped));
+  const isMinor = actor === MINOR_CHIP && !isStopped;
+  return <Part actor={actor} name={name} title={hint} isMinor={isMinor} className="nopan" data-testid={`component-${actor}`} />;
 }

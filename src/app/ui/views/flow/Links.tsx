@@ -1,4 +1,3 @@
-import type { ComponentProps } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useWorld } from '#app/state/store.ts';
 import { centreOf, pointAt, sideways } from '#app/scenes/diagram/curve.ts';
@@ -9,15 +8,10 @@ import { Edge, EdgeLayer } from '../../diagram/Edge.tsx';
 import { useInject } from '../../actions/useInject.ts';
 import styles from './Stage.module.css';
 import { isRunning } from './setup/machines.ts';
-import { useIsUnused } from './used-parts.ts';
+import { useIsPartReached } from './useIsPartReached.ts';
+import { MINOR_CHIP } from './ComponentCard.tsx';
 import { kindOf } from '#lib/kubernetes/actor-id.ts';
 import { API_LOAD_BALANCER } from '#lib/kubernetes/control-plane.ts';
-
-/** The line of a `part` that is drawn only by its name is as quiet as that name. */
-function Link({ part, ...rest }: ComponentProps<typeof Edge> & { readonly part: string | undefined }): React.JSX.Element {
-  const isUnused = useIsUnused(part ?? '');
-  return <Edge {...rest} data-secondary={(part !== undefined && isUnused) || undefined} />;
-}
 
 /** The idle connections: every component talks to the API server, and only the API server talks to etcd. */
 export function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
@@ -37,7 +31,7 @@ export function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
       parts.map(({ id }, row) => (row === 0 ? ([API_LOAD_BALANCER, id] as const) : ([id, `kube-apiserver/${name}`] as const))),
     ),
   ];
-  const chips = scene.cards.filter(({ role }) => role === 'addon').map(({ id }) => id);
+  const isChipReached = useIsPartReached(MINOR_CHIP);
   const faultOf = (a: string, b: string): 'cut' | 'slow' | undefined => {
     if (a === API_LOAD_BALANCER) return servers?.some(({ id, isHealthy }) => id === b && !isHealthy) ? 'cut' : undefined;
     const fault = faults.find((each) => [each.a, each.b].includes(a) && [each.a, each.b].some((end) => end === b || end === kindOf(b)));
@@ -55,15 +49,15 @@ export function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
           const state = fault && (fault === 'cut' ? 'refused' : 'stale');
           return (
             curve && (
-              <Link
+              <Edge
                 key={`${a} ${b}`}
-                part={fault || !chips.includes(a) ? undefined : a}
                 curve={curve}
                 state={state}
                 end="none"
                 isDashed={fault !== undefined}
                 scale={scale}
                 data-fault={fault}
+                data-secondary={(a === MINOR_CHIP && !isChipReached && !fault) || undefined}
               />
             )
           );

@@ -1,13 +1,13 @@
 import type { NodeProps } from '@xyflow/react';
-import { memo } from 'react';
+import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { NodeSummary } from '#protocol/index.ts';
+import type { NodeSummary, PodSummary } from '#protocol/index.ts';
 import { useIsListed } from '#app/state/last-read.ts';
 import { useWorld } from '#app/state/store.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
-import { insideFits, podGridFor, stripGridFor } from '#app/scenes/flow/density.ts';
+import { type Density, insideFits, podGridFor, stripGridFor } from '#app/scenes/flow/density.ts';
 import { nameOnTile } from '#app/scenes/flow/grid.ts';
-import { partName, plateSideOf, verdictLayoutOf } from '#app/scenes/flow/tile.ts';
+import { type TileLayout, partName, plateSideOf, verdictLayoutOf } from '#app/scenes/flow/tile.ts';
 import { hasTaintsRow } from '#app/scenes/flow/taints.ts';
 import { tileLayoutOf } from '#app/scenes/flow/scene.ts';
 import { useOpenPod } from '#app/state/followed-pod.ts';
@@ -39,6 +39,11 @@ function tileStyle({ head, width, height }: ReturnType<typeof tileLayoutOf>, nea
   return { '--strip': `${head.height - 2}px`, width, height, transform: `scale(${1 / nearness})` } as React.CSSProperties;
 }
 
+/** The node shows the countdown only if its pods are drawn too small to show their own. */
+function useWaitsForPods(pods: readonly PodSummary[], density: Density): boolean {
+  return useFocus(({ objects }) => !['card', 'line'].includes(density) && pods.some(({ key }) => objects.has(`pods/${key}`)));
+}
+
 /** One node: its state, how full it is, its components and its pods. */
 export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const isSimulated = useViewRules((rules) => rules.isSimulated);
@@ -62,11 +67,9 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const listed = open ? pods.filter((pod) => pod !== openPod) : pods;
   const grid = (open ? stripGridFor : podGridFor)(listed.length, podBox);
   const hasParts = shown === 'parts';
-  // The node shows the countdown only if its pods are drawn too small to show their own.
-  const waitsForPods = useFocus(
-    ({ objects }) => !['card', 'line'].includes(grid.density) && pods.some(({ key }) => objects.has(`pods/${key}`)),
-  );
+  const waitsForPods = useWaitsForPods(pods, grid.density);
   const wait = useWait();
+  const [isVisited, setVisited] = useState(false);
   const countdown = hasParts && !open && wait && !isFocused && waitsForPods && <Countdown shown={wait} />;
   const showsTaints = !status && !hasVerdict && hasTaintsRow(tile.pods, podBox);
   const condition = hasParts && isAlsoNotReady(summary) && !showsTaints && <Chip tone="bad">NotReady</Chip>;
@@ -88,16 +91,14 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
       aria-label={t('node.label', { node, state: stateText, count: pods.length })}
       title={[headTitle(summary, stateText), ...(isSimulated ? [t('node.lookInside')] : [])].join('\n')}
       onSelect={() => (state === 'bare' ? runInTerminal(`ssh ${node}`) : inspectNode(node))}
+      onPointerEnter={() => setVisited(true)}
+      onFocus={() => setVisited(true)}
       onDoubleClick={(event) => openOnDoubleClick(event, node, lookInside)}
       aside={countdown || condition || (hasBars && <NodeBars summary={summary} width={tile.width} />)}
       controls={hasParts && controlled && isSimulated && <NodeControls node={controlled} isNode={summary !== undefined} />}
     >
       {open?.node === node && openPod && <OpenNode tile={open} pod={openPod} stopped={stopped} isOff={state === 'off'} />}
-      {!open &&
-        verdict?.hasParts !== false &&
-        tile.parts.map(({ kind, box }) => (
-          <NodePart key={kind} kind={kind} node={node} box={box} isStopped={stopped.includes(kind)} isAbsent={absent.includes(kind)} />
-        ))}
+      {!open && verdict?.hasParts !== false && <NodeParts {...{ node, stopped, absent, isVisited }} parts={tile.parts} />}
       {isNear ? (
         <PodDetails node={node} pods={pods} top={tile.pods.y} />
       ) : (
@@ -133,9 +134,23 @@ interface PartProps {
   readonly box: Box;
   readonly isStopped: boolean;
   readonly isAbsent: boolean;
+  /** The node has been pointed at or focused. */
+  readonly isVisited: boolean;
 }
 
-const NodePart = memo(function NodePart({ kind, node, box, isStopped, isAbsent }: PartProps): React.JSX.Element {
+interface PartsProps extends Pick<PartProps, 'node' | 'isVisited'> {
+  readonly parts: TileLayout['parts'];
+  readonly stopped: readonly string[];
+  readonly absent: readonly string[];
+}
+
+function NodeParts({ parts, stopped, absent, ...rest }: PartsProps): React.ReactNode {
+  return parts.map(({ kind, box }) => (
+    <NodePart key={kind} {...rest} kind={kind} box={box} isStopped={stopped.includes(kind)} isAbsent={absent.includes(kind)} />
+  ));
+}
+
+const NodePart = memo(function NodePart({ kind, node, box, isStopped, isAbsent, isVisited }: PartProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const actor = `${kind}/${node}`;
   const explained = EXPLAINED.find((each) => each === kind);
@@ -146,6 +161,7 @@ const NodePart = memo(function NodePart({ kind, node, box, isStopped, isAbsent }
       style={{ position: 'absolute', left: box.x - 1, top: box.y - 1, width: box.width, height: box.height }}
       isAbsent={isAbsent || isStopped}
       isMinor={kind !== 'kubelet'}
+      isLabel={kind === 'kubelet' && !isVisited}
       data-stopped={isStopped || undefined}
       aria-label={[partName(kind, Infinity), node, ...(isStopped || isAbsent ? [t('node.stopped')] : [])].join(' ')}
       title={explained ? t(`part.${explained}`) : kind}

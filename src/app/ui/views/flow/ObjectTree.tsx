@@ -23,15 +23,14 @@ import { PodName } from '../../diagram/Name.tsx';
 import { useAfterPaint } from '../../kit/useAfterPaint.ts';
 import styles from './ObjectTree.module.css';
 import { LEAST_LETTERS } from '#app/scenes/diagram/names.ts';
-import { useIsSubject, useViewRules } from '../../actions/useViewRules.ts';
+import { useIsSubject } from '../../actions/useViewRules.ts';
 
 /** The minimum, preferred and maximum height of a row, including its gap. */
 const PITCH = { least: 18, comfortable: 21, most: 30 } as const;
 
 /** The user's objects by owner, in `height` px. A narrow tree has shorter details. */
-export function ObjectTree({ width, height }: { readonly width: number; readonly height: number }): React.JSX.Element {
+export function ObjectTree({ width, height }: { readonly width: number; readonly height: number }): React.ReactNode {
   const { t } = useTranslation('stage');
-  const isIllustration = useViewRules((rules) => rules.isIllustration);
   // The rows change one frame after the rest of a step, because together they would make one long frame.
   const objects = useAfterPaint(useWorld((state) => state.model.objects));
   const pods = useAfterPaint(useWorld((state) => state.model.pods));
@@ -40,7 +39,6 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
   const focus = useAfterPaint(useFocus((state) => state.objects));
   // While one pod is followed, the other workloads are only counted.
   const followed = useAfterPaint(useFollowedPod());
-  const isSubmitting = useWorld(({ story }) => story?.step.submission !== undefined);
   const isAtRest = useAfterPaint(useIsOutcome());
   const isNarrow = width < 340;
   const least = height < 130 ? PITCH.least : PITCH.comfortable;
@@ -60,7 +58,7 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
     if (overflows && isAtRest) list.current?.scrollTo({ top: 0, behavior: 'smooth' });
     else if (overflows && row instanceof HTMLElement) list.current?.scrollTo({ top: row.offsetTop - pitch, behavior: 'smooth' });
   }, [overflows, isAtRest, firstFocused, pitch]);
-  if (rows.length === 0) return <p className={styles['empty']}>{height >= least && !isSubmitting && !isIllustration && t('tree.empty')}</p>;
+  if (rows.length === 0) return null;
   return (
     <ul
       ref={list}

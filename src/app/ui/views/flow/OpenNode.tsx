@@ -20,6 +20,7 @@ import { ActorIcon } from '../../diagram/icons.tsx';
 import { useFocus, useHighlight } from './focus.ts';
 import styles from './OpenNode.module.css';
 import { usePodsOn } from './PodList.tsx';
+import { useIsPartReached } from './useIsPartReached.ts';
 
 type NodeComponent = 'kubelet' | 'container-runtime' | 'cni' | 'csi-node';
 
@@ -45,10 +46,14 @@ export function OpenNode({ tile, pod, stopped, isOff }: OpenNodeProps): React.JS
     story?.step.part === 'endpoint' || story?.step.focus.includes(`pods/${pod.key}`) ? story.step.part : undefined,
   );
   const actors = useFocus((state) => state.actors);
-  const [kubelet, runtime, cni, csi] = tile.parts.map(({ box }) => box);
+  // A story brings the plugins when it calls them. A node that the user opens has them at once.
+  const isTold = useWorld(({ story }) => story?.step.part !== undefined);
+  const hasPlugins = useIsPartReached('cni') || !isTold || isOff || stopped.length > 0;
+  const shown = tile.parts.filter(({ kind }) => hasPlugins || kind === 'kubelet' || kind === 'container-runtime');
+  const [kubelet, runtime, cni, csi] = shown.map(({ box }) => box);
   const calls = [[kubelet, runtime], [runtime, cni], ...(csi?.x === kubelet?.x ? [[kubelet, csi]] : [])];
   const hasDisk = parts?.volumes.some(({ isCsi }) => isCsi);
-  const providers = tile.parts.filter(({ kind }) => kind !== 'kubelet' && (kind !== 'csi-node' || hasDisk));
+  const providers = shown.filter(({ kind }) => kind !== 'kubelet' && (kind !== 'csi-node' || hasDisk));
   const isProviding = (kind: string): boolean =>
     actors.has(`${kind}/${tile.node}`) && PROVIDES[kind]?.some((part) => part === active) === true;
   return (
@@ -59,7 +64,7 @@ export function OpenNode({ tile, pod, stopped, isOff }: OpenNodeProps): React.JS
           <Edge key={kind} curve={between(box, tile.pod)} state={isProviding(kind) ? 'now' : undefined} end="none" />
         ))}
       </EdgeLayer>
-      {tile.parts.map(({ kind, box }) => (
+      {shown.map(({ kind, box }) => (
         <Component key={kind} kind={kind as NodeComponent} node={tile.node} box={box} isStopped={isOff || stopped.includes(kind)} />
       ))}
       <div style={placed(tile.pod)}>
@@ -120,7 +125,7 @@ export function FollowControls({ scene: { workers, titleHeight } }: { readonly s
       style={placed({ ...workers, height: titleHeight })}
       data-no-export
       data-touchable
-      data-secondary
+      data-control
     >
       <FollowButtons place={index + 1} pods={keys.length} previous={neighbour(-1)} next={neighbour(1)} />
     </div>

@@ -7,7 +7,7 @@ import styles from './Card.module.css';
 import { Card } from './Card.tsx';
 import { openDecision, useDecision } from './decision.ts';
 import type { CardData } from './flow-nodes.ts';
-import { useFocus, useIsDetailed } from './focus.ts';
+import { useIsDetailed } from './focus.ts';
 import { PodList, usePodsOn } from './PodList.tsx';
 
 const QUEUES = ['active', 'backoff', 'unschedulable'] as const;
@@ -19,7 +19,6 @@ export function SchedulerCard({ actor, box, scene }: CardData): React.JSX.Elemen
   const pods = usePodsOn('').filter(({ key }) => !unnoticed?.includes(`pods/${key}`));
   const decision = useDecision();
   const isDetailed = useIsDetailed();
-  const isSending = useFocus(({ travellers }) => travellers.length > 0);
   const whole = trayOf(scene, box);
   // The deeper levels list the queues above the pods.
   const tray = isDetailed ? { ...whole, y: whole.y + whole.height - 24, height: 20 } : whole;
@@ -46,9 +45,7 @@ export function SchedulerCard({ actor, box, scene }: CardData): React.JSX.Elemen
       purpose={pods.length === 0 ? t('purpose.kube-scheduler') : isDetailed && <Queues />}
       aside={open}
     >
-      {pods.length === 0 ? (
-        <p className={styles['status']}>{!isSending && t('scheduler.idle')}</p>
-      ) : (
+      {pods.length > 0 && (
         <PodList
           pods={pods}
           grid={queueGridFor(pods.length, tray)}

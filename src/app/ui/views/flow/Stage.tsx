@@ -4,11 +4,12 @@ import '@xyflow/react/dist/base.css';
 import { memo, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ViewHeader, ZoomControls } from '../../diagram/ViewHeader.tsx';
+import { markTapped } from '../../diagram/quiet.ts';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import { BeatMessages } from './BeatMessages.tsx';
 import { ComponentCard } from './ComponentCard.tsx';
 import { flowNodes } from './flow-nodes.ts';
-import { useFollowPlayback } from './focus.ts';
+import { useFollowPlayback, useIsDetailed } from './focus.ts';
 import { Legend } from './Legend.tsx';
 import { Links } from './Links.tsx';
 import { MessageLayer } from './MessageLayer.tsx';
@@ -21,6 +22,8 @@ import { useFittedScene } from './useFittedScene.ts';
 import { Zones } from './Zones.tsx';
 import { useDecision } from './decision.ts';
 import type { Scene } from '#app/scenes/flow/scene.ts';
+import { useFromFrame } from '../../actions/useFrame.ts';
+import { useIsReached } from '../../actions/useIsReached.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 
 // Only large clusters are drawn as dots.
@@ -56,11 +59,34 @@ function clickCard({ target, currentTarget }: React.MouseEvent): void {
   if (currentTarget.contains(element) && !element.closest('[data-shape], button, canvas')) currentTarget.querySelector('button')?.click();
 }
 
+interface PlaceProps {
+  readonly children: React.ReactNode;
+}
+
+/** Holds buttons that wait for the first story, unless the stage is pointed at or has the focus. */
+function Tools({ children }: PlaceProps): React.JSX.Element {
+  const isTold = useFromFrame((frame) => frame !== undefined && frame.inputIndex >= 0);
+  const isReached = useIsReached('tools', isTold);
+  return (
+    <div className={styles['tools']} data-waiting={!isReached || undefined}>
+      {children}
+    </div>
+  );
+}
+
+function Header({ children }: PlaceProps): React.JSX.Element {
+  return (
+    <ViewHeader>
+      <Tools>{children}</Tools>
+    </ViewHeader>
+  );
+}
+
 /** Holds a button in the stacked layout's empty corner, because a phone has no height to spare for a header. */
-function Corner({ children }: { readonly children: React.ReactNode }): React.JSX.Element {
+function Corner({ children }: PlaceProps): React.JSX.Element {
   return (
     <div className={styles['corner']} data-no-export>
-      {children}
+      <Tools>{children}</Tools>
     </div>
   );
 }
@@ -68,7 +94,7 @@ function Corner({ children }: { readonly children: React.ReactNode }): React.JSX
 const Controls = memo(function Controls({ isStacked, fit }: { readonly isStacked: boolean; readonly fit: () => void }): React.JSX.Element {
   const isSimulated = useViewRules((rules) => rules.isSimulated);
   const { zoomTo, getZoom } = useReactFlow();
-  const Place = isStacked ? Corner : ViewHeader;
+  const Place = isStacked ? Corner : Header;
   return (
     <>
       {isSimulated && <Legend Place={Place} />}
@@ -89,6 +115,8 @@ function Flow(): React.JSX.Element {
   const wrapper = useRef<HTMLDivElement>(null);
   const { scene, view, fit, lookInside, leave } = useFittedScene(wrapper);
   const nodes = useMemo(() => flowNodes(scene, lookInside), [scene, lookInside]);
+  const showsAllParts = useViewRules((rules) => rules.showsAllParts);
+  const isDetailed = useIsDetailed();
   const { zoom } = view;
   return (
     <div
@@ -99,9 +127,12 @@ function Flow(): React.JSX.Element {
       data-compact={scene.variant !== 'wide' || undefined}
       data-stacked={scene.isStacked || undefined}
       data-tight={scene.isTight || undefined}
+      data-detailed={isDetailed || undefined}
       data-open={scene.open?.node}
       data-zoomed={scene.nearness > 1 || undefined}
+      data-quiet={showsAllParts ? undefined : 'flow'}
       data-testid="stage"
+      onClickCapture={markTapped}
     >
       <ReactFlow
         nodes={nodes}

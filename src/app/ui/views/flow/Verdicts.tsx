@@ -40,7 +40,7 @@ interface RequestProps {
   readonly requests: FoundAttempt['requests'];
 }
 
-function useVerdictText({ result, rejection, measure, siblings }: NodeVerdict, winner: string): string {
+function useVerdictText({ result, rejection, measure, siblings, hasMostRoom }: NodeVerdict, winner: string): string {
   const { t } = useTranslation('stage');
   const { t: scheduling } = useTranslation('scheduling');
   const hidesCauses = useViewRules((rules) => rules.hidesCauses);
@@ -49,6 +49,7 @@ function useVerdictText({ result, rejection, measure, siblings }: NodeVerdict, w
     const { key, value } = rejection.collision.params;
     return t('verdict.taint', { taint: [String(key).replace(/^.*\//, ''), value].filter(Boolean).join('=') });
   }
+  if (hasMostRoom) return t('verdict.mostRoom');
   if (siblings[0]) return t('verdict.siblings', { count: siblings.length, app: siblings[0].workload.split('/')[1] });
 
   const reason = rejection ? rejectionText(rejection, scheduling) : scheduling(`picture.has.${measure}`, { defaultValue: measure });
@@ -57,7 +58,7 @@ function useVerdictText({ result, rejection, measure, siblings }: NodeVerdict, w
 
 function Verdict({ scene, decision, verdict, requests }: VerdictsProps & RequestProps): React.ReactNode {
   const { t } = useTranslation('stage');
-  const { node, result, score, share } = verdict;
+  const { node, result } = verdict;
   const text = useVerdictText(verdict, decision.node);
   const box = verdictLayoutOf(scene.tile, usePodsOn(node.name).length > 0, useIsOutcome()).verdict;
   const tile = scene.tileOf.get(node.name)?.box;
@@ -80,15 +81,6 @@ function Verdict({ scene, decision, verdict, requests }: VerdictsProps & Request
     >
       <span className={styles['rows']}>
         {isRoomRelevant && <Request verdict={verdict} requests={requests} />}
-        {score !== undefined && (
-          <span className={styles['score']}>
-            <span className={styles['label']}>{t('verdict.score')}</span>
-            <span className={styles['track']}>
-              <i style={{ width: `${100 * share}%` }} />
-            </span>
-            <b>{score}</b>
-          </span>
-        )}
         <span className={styles['result']}>
           {sign} <span>{text}</span>
         </span>

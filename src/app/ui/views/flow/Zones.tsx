@@ -12,7 +12,7 @@ import { useFocus, useWait } from './focus.ts';
 import styles from './Stage.module.css';
 import { anotherNode } from '../../actions/faults.ts';
 import { ZoneTitle } from './setup/lazy.ts';
-import { ZONE_TITLE_WIDTH } from '#app/scenes/flow/label-placement.ts';
+import { ZONE_TITLE_WIDTH, hasZoneJobs } from '#app/scenes/flow/label-placement.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 
 /** The number of letters of a pod's name that fit beside the workers' title. */
@@ -35,16 +35,19 @@ export function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
   // A low scene has room for such a component only in place of the title.
   const { x, y } = scene.controlPlane;
   const hasTitle = !involved.some(({ box }) => box.x < x + ZONE_TITLE_WIDTH && box.y < y + scene.titleHeight / 2);
+  const hasJobs = hasZoneJobs(scene);
+  const controlPlane = t(hasJobs ? 'zoneJob.controlPlane' : 'zone.controlPlane');
+  const workers = t(hasJobs && !decision ? 'zoneJob.workers' : 'zone.workers');
   return (
     <>
       {isSimulated && (
         <Zone className={styles['zone']} style={placed(scene.controlPlane)} data-testid="zone-control-plane">
-          {hasTitle && <p style={title}>{isBare ? <ZoneTitle zone="controlPlane" /> : t('zone.controlPlane')}</p>}
+          {hasTitle && <p style={title}>{isBare ? <ZoneTitle zone="controlPlane" /> : controlPlane}</p>}
         </Zone>
       )}
       <Zone className={styles['zone']} style={placed(scene.workers)} data-testid="zone-workers">
         <p style={title}>
-          {!isSimulated ? t('shell:facts.nodes') : isBare ? <ZoneTitle zone="workers" /> : t('zone.workers')}
+          {!isSimulated ? t('shell:facts.nodes') : isBare ? <ZoneTitle zone="workers" /> : workers}
           {scene.open && hiddenNodes > 0 && ` · ${t('follow.moreNodes', { nodes: hiddenNodes })}`}
           {decision &&
             !scene.open &&

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import type { Option } from '#app/lessons/lesson.ts';
 import { cardSelector } from '#app/lessons/pointing.ts';
 
-/** Outlines the cards that the options name. A click on one chooses its option instead of opening the inspector. */
+/** Shows and outlines the cards that the options name. A click on one chooses its option instead of opening the inspector. */
 export function usePointing(options: readonly Option[], chosen: number | undefined, onChoose: (option: number) => void): void {
   useEffect(() => {
     const targets = options.flatMap(({ at }, index) => (at === undefined ? [] : [{ index, selector: cardSelector(at) }]));
@@ -12,7 +12,7 @@ export function usePointing(options: readonly Option[], chosen: number | undefin
     const sheet = new CSSStyleSheet();
     for (const { index, selector } of targets)
       sheet.insertRule(
-        `${selector} { outline: 3px ${index === chosen ? 'solid' : 'dashed'} var(--now); outline-offset: 2px; cursor: pointer }`,
+        `${selector} { outline: 3px ${index === chosen ? 'solid' : 'dashed'} var(--now); outline-offset: 2px; cursor: pointer; --secondary: initial }`,
       );
     const onClick = (event: MouseEvent): void => {
       const card = event.target instanceof Element ? event.target.closest(targets.map(({ selector }) => selector).join()) : null;
