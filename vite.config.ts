@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { relative } from 'node:path';
 import react from '@vitejs/plugin-react';
 import type { Connect, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
@@ -104,6 +105,12 @@ function chapterChunkOf(moduleId: string): string | null {
   return index < 0 ? null : `chapter-${index + 1}`;
 }
 
+/** Names a class of a CSS module by its file's path and not its content, so that the first screen's markup outlasts a change of styles. */
+function scopedClassName(name: string, file: string): string {
+  const path = relative(import.meta.dirname, file.replace(/\?.*/, '')).replaceAll('\\', '/');
+  return `_${name}_${createHash('sha256').update(path).digest('base64url').slice(0, 4)}`;
+}
+
 export default defineConfig({
   // Relative URLs let one build work under any path.
   base: './',
@@ -127,6 +134,7 @@ export default defineConfig({
     precompress(),
     bridge(),
   ],
+  css: { modules: { generateScopedName: scopedClassName } },
   resolve: {
     alias: [
       // monaco-worker-manager still imports the paths from before Monaco's exports map.
