@@ -97,11 +97,12 @@ test('a lesson’s link downloads the lesson beside the simulator, and a verdict
   const [releaseSimulator, releasePatterns] = [await holdBack(page, /assets\/worker-/), await holdBack(page, /assets\/re2-/)];
 
   await Promise.all([page.waitForRequest(/chapter-1-/), page.waitForRequest(/LessonPanel-/), page.goto('./?lesson=first-pod')]);
-  await setSpeed(page, 'beats 256');
+  await expect(page.getByTestId('address-opening')).toBeVisible();
   expect(downloadedFeatures()).toEqual([]);
 
   releaseSimulator();
   await expect(page.getByTestId('lesson')).toContainText('Task 1 of');
+  await setSpeed(page, 'beats 256');
   await page.getByTestId('apply').click();
   await expect(page.getByTestId('answer')).toContainText('pod/hello created');
 

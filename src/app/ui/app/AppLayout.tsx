@@ -1,4 +1,4 @@
-import { useLayoutEffect } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useLesson, useLessonDialog } from '#app/lessons/state.ts';
 import { useDemo } from '#app/state/demo.ts';
@@ -28,6 +28,7 @@ import { useSelection } from '#app/state/selection.ts';
 import { useViewRules } from '../actions/useViewRules.ts';
 import { useIsFollowingCommands } from '../actions/following.ts';
 import { usesApiExplorer } from './lesson-column.ts';
+import { useIsAwaitingAddress } from './open-address.ts';
 
 const TakenOverText = lazyComponent(async () => (await import('../features/explainers/TakenOverText.tsx')).TakenOverText, {
   preload: false,
@@ -83,6 +84,28 @@ function Footer(): React.ReactNode {
   const isPresenting = useActivity() === 'presenting';
   const isSlide = useViewRules((rules) => rules.isSlide);
   return useHasSheet() ? isPresenting && <SheetFooter /> : isSlide && <SlideFooter />;
+}
+
+/** The tools and the view, once there is something of the address to show in them. */
+function Panels({ hasColumns, isDocked }: Readonly<Record<'hasColumns' | 'isDocked', boolean>>): React.JSX.Element {
+  const { t } = useTranslation('narrator');
+  useEffect(() => {
+    if (!hasColumns) void PanelTabs.preload();
+  }, [hasColumns]);
+
+  if (useIsAwaitingAddress())
+    return (
+      <output className={styles['opening']} data-testid="address-opening">
+        {t('opening')}
+      </output>
+    );
+
+  return (
+    <>
+      {hasColumns ? <Columns hasInspector={isDocked} /> : <PanelTabs />}
+      <OverTheView />
+    </>
+  );
 }
 
 /** The top bar, and below it a demo's bar or the paragraph of an explainer. */
@@ -150,8 +173,7 @@ export function AppLayout(): React.JSX.Element {
         data-exploring={isExploring || undefined}
         data-inspecting={(inspecting && !isDocked) || undefined}
       >
-        {hasColumns ? <Columns hasInspector={isDocked} /> : <PanelTabs />}
-        <OverTheView />
+        <Panels hasColumns={hasColumns} isDocked={isDocked} />
         {!isDocked && <InspectorRegion />}
         <div id={OVERLAYS_ID} />
       </main>

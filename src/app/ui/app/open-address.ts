@@ -1,14 +1,24 @@
 // Opens what the page's address asks for: a shared session, a lesson, a demo, a scenario, a sample, a recipe or a snapshot.
+import { create } from 'zustand';
 import { hasLessonLink, lessonInAddress } from '#app/lessons/state.ts';
 import { editClusterAddress } from '#app/state/address.ts';
 import { type OpenOutcome, resumeBeforeDemo, resumeCluster } from '#app/state/clusters/open.ts';
 import { configFromAddress } from '#app/state/config.ts';
 import { isEmbedded } from '#app/state/embed.ts';
+import { useMode } from '#app/state/mode.ts';
 import { openSharedStop, startDemo } from '../actions/demos/present.ts';
 import { keepLinkUntilSaved } from '../actions/session/keep-link.ts';
 import { type Link, hasSessionLink, openLink, readLink, reportBadLink } from '../actions/session/links.ts';
 
 const lessons = () => import('../features/course/lessons/open.ts');
+
+const useAddress = create<{ readonly isOpening: boolean }>()(() => ({ isOpening: false }));
+
+/** Whether the cluster and the file that are open only precede those that the address asks for. The page does not show them. */
+export function useIsAwaitingAddress(): boolean {
+  const isExploring = useMode(({ mode }) => mode.name === 'exploring');
+  return useAddress((state) => state.isOpening) && isExploring;
+}
 
 /** These parameters make a new cluster or file, in order of precedence. */
 const CREATORS: Readonly<Record<string, (value: string) => Promise<OpenOutcome>>> = {
@@ -23,8 +33,8 @@ const CREATORS: Readonly<Record<string, (value: string) => Promise<OpenOutcome>>
 function openerOf(address: URL): (() => Promise<OpenOutcome>) | undefined {
   const lesson = lessonInAddress(address);
   if (lesson || hasLessonLink()) return async () => (await lessons()).openFromAddress(lesson);
-  const [name, create] = Object.entries(CREATORS).find(([each]) => address.searchParams.has(each)) ?? [];
-  return create && (() => create(address.searchParams.get(name ?? '') ?? ''));
+  const [name, creator] = Object.entries(CREATORS).find(([each]) => address.searchParams.has(each)) ?? [];
+  return creator && (() => creator(address.searchParams.get(name ?? '') ?? ''));
 }
 
 /** Downloads the address's lesson beside the simulator, so that it can start as soon as a cluster has booted. */
@@ -86,5 +96,8 @@ export async function openAddress(shown: Promise<void>, connect: () => Promise<v
     if (typeof link === 'string' || (link && outcome === 'failed')) return 'failed';
     return openAsked ? openAsked() : outcome;
   };
-  await (hasSessionLink() || openAsked ? openKeepingLink(open) : open());
+  if (!hasSessionLink() && !openAsked) return void (await open());
+
+  useAddress.setState({ isOpening: true });
+  await openKeepingLink(open).finally(() => useAddress.setState({ isOpening: false }));
 }
