@@ -16,7 +16,7 @@ test(
       await expect.poll(() => still.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBeGreaterThan(0);
       await expectAccessible(page, '[data-testid=course-core]');
     },
-    'a chapter’s link leads to it, and a topic’s sample opens in the editor': async (page) => {
+    'a chapter’s link leads to it, and a topic’s example opens in the editor': async (page) => {
       await page.getByTestId('lessons-tab-all').click();
       await page.getByRole('navigation', { name: 'Chapters' }).getByText('Storage').click();
       await expect(page.getByTestId('read-volumes')).toBeFocused();
@@ -36,9 +36,9 @@ test(
       await page.getByTestId('lessons-tab-glossary').click();
       await expect(page.getByTestId('lesson-list').getByTestId('explainer-link').first()).toHaveText('Explainer');
     },
-    'a topic’s scenario opens in the Scheduling view': async (page) => {
+    'a topic’s ready cluster opens in the Scheduling view': async (page) => {
       await page.getByTestId('lessons-tab-all').click();
-      await page.getByRole('link', { name: 'Example: Taints' }).click();
+      await page.getByRole('link', { name: 'Example: Taints', exact: true }).click();
       await expect(page.getByTestId('view-tab-scheduling')).toHaveAttribute('aria-selected', 'true');
     },
   }),

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { test } from './journey.ts';
-import { expect } from './support.ts';
+import { expect, expectAccessible } from './support.ts';
 
 /** The final verdicts of node-1, node-2 and node-3. */
 const VERDICTS = {
@@ -24,10 +24,10 @@ async function stepThrough(page: Page, verdicts: readonly string[]): Promise<voi
     await expect(page.getByTestId(`decision-node-node-${i + 1}`)).toHaveAttribute('data-verdict', verdict);
 }
 
-test('each scenario opens on its first step and is stepped through with the arrow keys', async ({ page }) => {
+test('each ready cluster opens on its first step and is stepped through with the arrow keys', async ({ page }) => {
   test.slow();
   await page.goto('./?view=scheduling&scenario=nonsense');
-  await expect(page.getByText('There is no scenario “nonsense”').first()).toBeVisible();
+  await expect(page.getByText('There is no example “nonsense”').first()).toBeVisible();
   await page.getByTestId('scenario-resources').click();
   await stepThrough(page, ['rejected', 'rejected', 'chosen']);
   for (const [id, verdicts] of Object.entries(VERDICTS))
@@ -38,10 +38,30 @@ test('each scenario opens on its first step and is stepped through with the arro
     });
 });
 
-test('a reload continues the cluster of a scenario that the address opened', async ({ page }) => {
+test('a reload continues the cluster of an example that the address opened', async ({ page }) => {
   await page.goto('./?view=scheduling&scenario=taints');
   await stepThrough(page, VERDICTS.taints);
   await expect(page).not.toHaveURL(/scenario=/);
   await page.reload();
   await stepThrough(page, VERDICTS.taints);
+});
+
+test('the editor’s list opens a ready cluster, and the list of Scheduling opens a file', async ({ page }) => {
+  const downloads: string[] = [];
+  page.on('request', (request) => request.url().endsWith('/examples.json') && downloads.push(request.url()));
+  await page.goto('./');
+  await page.getByTestId('add-file').click();
+  expect(downloads).toEqual([]);
+
+  await page.getByTestId('open-samples').click();
+  await page.getByTestId('example-cluster-taints').click();
+  await expectAccessible(page, '[data-testid=sample-gallery]');
+  await page.getByRole('button', { name: 'Open in a new cluster' }).click();
+  await stepThrough(page, VERDICTS.taints);
+
+  await page.getByTestId('scenario-menu').click();
+  await expectAccessible(page, '[role=dialog]');
+  await page.getByTestId('scenario-menu-file-tooLarge').click();
+  await expect(page.getByTestId('file-tab')).toHaveText(['web.yaml', 'taints.yaml', 'too-large.yaml']);
+  expect(downloads).toHaveLength(1);
 });

@@ -3,9 +3,8 @@ import { EXPLAINER_IDS } from '#app/explainers/contents.ts';
 import { explainerOfLesson } from '#app/explainers/links/lessons.ts';
 import { lessonsIn, outlineOfPath } from '#app/explainers/outline.ts';
 import { CORE_PATH, LESSON_IDS } from '#app/lessons/content/course.ts';
-import { SCENARIO_IDS } from '#app/lessons/scenarios/index.ts';
-import { SAMPLES } from '#app/ui/panels/editor/samples/index.ts';
 import { courseOutline } from './course-outline.ts';
+import { readExamples } from './example-files.ts';
 import { readExplainers } from './explainer-files.ts';
 import { readStill, stillName } from './still-files.ts';
 import { thumbnailOf } from './thumbnail.ts';
@@ -20,9 +19,8 @@ test('the outline has every lesson and every explainer once, in the order in whi
   expect(new Set(LESSON_IDS).size).toBe(LESSON_IDS.length);
 });
 
-test('every sample and every scenario belongs to one topic', () => {
-  expect(idsOf(topics.flatMap(({ samples }) => samples)).toSorted()).toEqual(idsOf(SAMPLES).toSorted());
-  expect(idsOf(topics.flatMap(({ scenarios }) => scenarios)).toSorted()).toEqual(SCENARIO_IDS.toSorted());
+test('every example belongs to one topic', () => {
+  expect(idsOf(topics.flatMap(({ examples }) => examples)).toSorted()).toEqual(idsOf(readExamples()).toSorted());
 });
 
 test('every topic has something to practise, and every lesson something to read', () => {

@@ -4,6 +4,7 @@ import { EXPLAINER_IDS } from '#app/explainers/contents.ts';
 import type { Explainer } from '#app/explainers/explainer.ts';
 import { LANGUAGES } from '#app/i18n/index.ts';
 import { courseOutline } from './course-outline.ts';
+import { readExamples } from './example-files.ts';
 import { readExplainers } from './explainer-files.ts';
 import { readRecipes } from './recipe-files.ts';
 import { type SearchFiles, searchFiles } from './search-documents.ts';
@@ -30,6 +31,7 @@ const FILES = new Map<string, Content>([
     (explainers) => searchFilesOf(explainers).texts[language],
   ]),
   ['recipes', readRecipes],
+  ['examples', readExamples],
   ['contents', courseOutline],
 ]);
 

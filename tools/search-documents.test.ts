@@ -35,6 +35,12 @@ test.each(readRecipes())('the recipe $id is the first result for its own questio
   for (const query of Object.values(question)) expect([query, firstThree(query)[0]]).toEqual([query, `recipe:${id}`]);
 });
 
+test('an example is found by its title, after the explainer of its subject', () => {
+  expect(firstThree('Two pods and one GPU')).toContain('example:sample=devices');
+  expect(found('example', '装箱')).toContain('scenario=bin-packing');
+  for (const query of ['taints', 'Rolling update', '抢占']) expect(search(query).matches[0]?.document.kind).not.toBe('example');
+});
+
 test('a lesson ranks above explainers that fit less', () => {
   expect(firstThree('k8s 集群怎么搭建')).toContain('lesson:cluster-setup');
   expect(firstThree('k8s 集群怎么搭建')).not.toContain('explainer:helm');

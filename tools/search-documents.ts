@@ -2,6 +2,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parse } from 'yaml';
+import { type Example, linkParametersOf } from '#app/explainers/examples/example.ts';
 import { type Explainer, paragraphsOf } from '#app/explainers/explainer.ts';
 import { plainText } from '#app/explainers/markup.ts';
 import type { Recipe } from '#app/explainers/recipes/recipe.ts';
@@ -13,6 +14,7 @@ import { LESSON_IDS } from '#app/lessons/content/course.ts';
 import { withVariables } from '#app/lessons/format/variables.ts';
 import { TERMS, type Term } from '#app/lessons/glossary/terms.ts';
 import { type Lesson, type Text, textsOf } from '#app/lessons/lesson.ts';
+import { readExamples } from './example-files.ts';
 import { readRecipes } from './recipe-files.ts';
 
 const ROOT = resolve(import.meta.dirname, '..');
@@ -92,6 +94,21 @@ function lessonEntry(id: string): Entry {
   return { document, passages: [inBoth((language) => quoted.map((text) => text[language]).join('\n'))] };
 }
 
+function exampleEntry(example: Example): Entry {
+  const { title, about } = example;
+  const document: SearchDocument = {
+    kind: 'example',
+    id: new URLSearchParams(linkParametersOf(example)).toString(),
+    title,
+    names: phrasesOf(stringsOf(title)),
+    keywords: distinctWords(['example sample 示例']),
+    summary: distinctWords(stringsOf(about)),
+    text: '',
+    stops: [],
+  };
+  return { document, passages: [about] };
+}
+
 function termEntry({ name, headword, aliases, definition }: Term): Entry {
   const names = phrasesOf([...stringsOf(headword), ...aliases.split('|')]);
   const summary = distinctWords(stringsOf(definition));
@@ -149,6 +166,7 @@ export function searchFiles(explainers: readonly Explainer[]): SearchFiles {
     ...explainers.map(explainerEntry),
     ...readRecipes().map(recipeEntry),
     ...LESSON_IDS.map(lessonEntry),
+    ...readExamples().map(exampleEntry),
     ...TERMS.map(termEntry),
     ...pages.filter((page) => page.endsWith('.md')).flatMap(manualEntries),
   ];

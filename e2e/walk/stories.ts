@@ -1,9 +1,8 @@
 /** The stories that the walk can step through. Their manifests are in `stories/`. */
 import { readFileSync } from 'node:fs';
 import { parse } from 'node:path';
+import { defaultFile } from '#app/explainers/examples/default-file.ts';
 import type { Language } from '#app/i18n/index.ts';
-import { firstDeployment } from '#app/ui/panels/editor/samples/firstDeployment.ts';
-import { sampleText } from '#app/ui/panels/editor/samples/sample.ts';
 
 /** Applies the open file, after replacing its text if `manifest` is given, or types a command in the page's terminal. */
 export type StoryAction =
@@ -28,7 +27,7 @@ export const STORIES: Readonly<Record<string, Story>> = {
   'story-rolling-update': {
     title: 'A rolling update',
     setUp: { type: 'apply' },
-    action: { type: 'apply', manifest: (language) => sampleText(firstDeployment, language).replace('nginx:1.27', 'nginx:1.28') },
+    action: { type: 'apply', manifest: (language) => defaultFile(language).text.replace('nginx:1.27', 'nginx:1.28') },
   },
   'story-deletion': {
     title: 'Deleting a pod that has a Service, a claim and a preStop hook',

@@ -2,16 +2,15 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse, parseAllDocuments, visit } from 'yaml';
+import { clusterInputsOf } from '#app/explainers/examples/example.ts';
 import { LESSONS } from '#app/lessons/content/index.ts';
 import { IMAGE as DRILL_IMAGE } from '#app/lessons/drills/application.ts';
-import { SCENARIOS } from '#app/lessons/scenarios/index.ts';
-import { threeTiers } from '#app/ui/panels/editor/samples/threeTiers.ts';
-import { sampleText } from '#app/ui/panels/editor/samples/sample.ts';
 import { lookUpImage } from '#lib/catalog/images/lookup.ts';
 import type { FileText } from '#protocol/index.ts';
 import type { PodTemplateSpec } from '#sim/api/generated/types.ts';
 import { behaviorOf, parseBehavior } from '#sim/node/process/behavior.ts';
 import { DiagnosedCluster } from './diagnosis/cluster.ts';
+import { CLUSTER_EXAMPLES, exampleText } from './examples.ts';
 import { FILES } from './mutations/suite.ts';
 import { apply } from './story.ts';
 
@@ -40,12 +39,14 @@ function podsIn({ text = '' }: Partial<FileText>): readonly PodTemplateSpec[] {
 
 const isStandIn = (image: string): boolean => 'isStandIn' in lookUpImage(image);
 
-test('every stand-in of the samples, lessons, demos and drills is given the port that it declares', () => {
+test('every stand-in of the examples, lessons, demos and drills is given the port that it declares', () => {
   const building = LESSONS.filter(({ source }) => buildsImage(source));
   const files = [
     ...FILES.filter(({ name }) => !building.some(({ id }) => name.startsWith(`${id}/`))),
     ...explainerFiles(),
-    ...Object.values(SCENARIOS).flatMap((scenario) => scenario.files),
+    ...CLUSTER_EXAMPLES.flatMap((example) => clusterInputsOf(example, 'en')).flatMap((input) =>
+      input.type === 'kubectl' ? input.files : [],
+    ),
   ];
   const standIns = files
     .flatMap(podsIn)
@@ -65,7 +66,7 @@ test('every stand-in of the samples, lessons, demos and drills is given the port
 }, 60_000);
 
 test('a stand-in that is given its port fails a probe on another', () => {
-  const text = sampleText(threeTiers, 'en');
+  const text = exampleText('threeTiers');
   const cluster = new DiagnosedCluster();
 
   cluster.outcomeOf(apply(text.replace('image: student/shop-api:v1', '$&\n          readinessProbe: {tcpSocket: {port: 80}}')));

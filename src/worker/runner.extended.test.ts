@@ -8,7 +8,7 @@ import { commands as kubectlCommands } from '#workstation/lazy-modules.ts';
 import type { Command, CommandLine, ObserveQuery, Reply, Update, WorldConfig } from '#protocol/index.ts';
 import { deviceDriver } from '#sim/lazy-modules.ts';
 import { DEFAULT_CONFIG, bareConfigOf, configOf, withControlPlanes, withMemberClusters } from '#app/state/config.ts';
-import { firstDeployment } from '#app/ui/panels/editor/samples/firstDeployment.ts';
+import { defaultFile } from '#app/explainers/examples/default-file.ts';
 import { CommandRunner, HISTORY_SIZE_MAX } from './runner.ts';
 import { stories } from './story/lazy-storyteller.ts';
 
@@ -160,7 +160,7 @@ it('needs only kubectl apply and the stories for a Deployment and its Service, t
   const replies = await runAll([
     open(DEFAULT_CONFIG),
     { type: 'query', query: { type: 'nodeUsage', node: 'node-1' } },
-    apply(firstDeployment.manifest),
+    apply(defaultFile('en').text),
     NEXT,
     RESULT,
     apply('apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {selector: {app: web}, ports: [{port: 80}]}'),

@@ -1,10 +1,15 @@
 // The course as the Learn page lists it. tools/course-outline.ts prepares it for `explain/contents.json`.
 import type { Text } from '#app/lessons/lesson.ts';
+import type { ExampleKind } from './examples/example.ts';
 
 export interface OutlineItem {
   readonly id: string;
   readonly title: Text;
   readonly about: Text;
+}
+
+export interface OutlineExample extends OutlineItem {
+  readonly kind: ExampleKind;
 }
 
 export interface Topic {
@@ -14,8 +19,7 @@ export interface Topic {
   readonly lessons: readonly OutlineItem[];
   /** The lesson that the explainer recommends, if that has its place elsewhere and the topic has none of its own. */
   readonly borrowed?: OutlineItem | undefined;
-  readonly samples: readonly OutlineItem[];
-  readonly scenarios: readonly OutlineItem[];
+  readonly examples: readonly OutlineExample[];
 }
 
 export interface OutlineChapter {

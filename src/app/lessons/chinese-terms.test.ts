@@ -5,6 +5,7 @@ import * as en from '#app/i18n/en/index.ts';
 import type { Language } from '#app/i18n/index.ts';
 import * as zhCN from '#app/i18n/zh-CN/all.ts';
 import { plainText } from '#app/explainers/markup.ts';
+import { readExamples } from '../../../tools/example-files.ts';
 import { readExplainers } from '../../../tools/explainer-files.ts';
 import { readRecipes } from '../../../tools/recipe-files.ts';
 import { parseLesson } from './format/parse.ts';
@@ -148,6 +149,11 @@ test.each([...readExplainers(), ...readRecipes()])('the explainer or recipe $id'
   const texts = stringsIn(explainer, false).map((text) => plainText(text.replaceAll(/`[^`]*`/g, '…')));
   expect(rejectedIn(texts.filter((text) => HAN.test(text)))).toEqual([]);
   expect(stringsIn(explainer, false, 'en').filter((text) => STOPPED_NODE.test(text))).toEqual([]);
+});
+
+test.each(readExamples())('the example $kind $id', ({ title, about, file }) => {
+  const comments = file['zh-CN'].text.split('\n').filter((line) => HAN.test(line));
+  expect(rejectedIn([title['zh-CN'], about['zh-CN'], ...comments])).toEqual([]);
 });
 
 test('the manual', () => {

@@ -1,20 +1,14 @@
 import type { CheckFixAnswer, Finding, FindingsAnswer } from '#protocol/diagnosis.ts';
 import type { CommandLine, StoryFrame, UserInput } from '#protocol/index.ts';
-import { SAMPLES } from '#app/ui/panels/editor/samples/index.ts';
+import { FILE_EXAMPLES, exampleText } from '../examples.ts';
 import { StoryPlayer, apply } from '../story.ts';
 
-/** The samples that need a controller, and the sample that installs it. */
-const CONTROLLERS: Readonly<Record<string, string>> = { ingress: 'ingressController', gateway: 'gatewayController' };
-
-/** The samples that demonstrate a fault. */
-export const FAULTY_SAMPLES: readonly string[] = ['badImage', 'crashLoop', 'taints', 'tooLarge'];
-
 export class DiagnosedCluster extends StoryPlayer {
-  /** Installs the controller that a sample needs. */
-  constructor(sampleId = '') {
+  /** Installs the controller that a ready file needs. */
+  constructor(exampleId = '') {
     super();
-    const controller = SAMPLES.find(({ id }) => id === CONTROLLERS[sampleId]);
-    if (controller) this.outcomeOf(apply(controller.manifest));
+    const controller = FILE_EXAMPLES.find(({ id }) => id === exampleId)?.expect.after;
+    if (controller) this.outcomeOf(apply(exampleText(controller)));
   }
 
   outcomeOf(input: UserInput | string): StoryFrame {

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { AppsAnswer, UserInput } from '#protocol/index.ts';
-import { SAMPLES } from '#app/ui/panels/editor/samples/index.ts';
 import { locateFieldName, withFieldValue } from '#app/scenes/findings/fields.ts';
 import { withoutCauses } from '#app/scenes/findings/graph.ts';
 import { symptomOf } from '#app/scenes/findings/symptom.ts';
+import { exampleText } from '../examples.ts';
 import { apply, captionFaults, captionText } from '../story.ts';
-import { DiagnosedCluster, FAULTY_SAMPLES } from './cluster.ts';
+import { DiagnosedCluster } from './cluster.ts';
 
 const read = (name: string) => readFileSync(new URL(`fixtures/${name}.yaml`, import.meta.url), 'utf8');
 const run = (program: 'curl' | 'sleep', ...args: string[]): UserInput => ({ type: 'kubectl', program, args, files: [] });
@@ -40,7 +40,7 @@ const CASES: readonly { says: string; text: string; lines: string[]; fix?: strin
   },
   { says: '/alive on port 80 answers 404', text: read('probe-wrong-path'), lines: ['/alive'], fix: '/' },
   { says: 'they are in "batch"', text: read('role-wrong-group'), lines: ['apiGroups', 'jobs'], fix: 'batch' },
-  { says: 'does not tolerate', text: SAMPLES.find(({ id }) => id === 'taints')!.manifest, lines: ['nodeSelector', 'taints'] },
+  { says: 'does not tolerate', text: exampleText('taints'), lines: ['nodeSelector', 'taints'] },
   { says: 'thousandths of a byte', text: read('memory-milli'), lines: ['400m'], fix: '400Mi' },
   { says: 'shelf is unused', text: OWN_VOLUME, lines: ['spec:', 'name: shelf'], isNote: true },
   {
@@ -122,14 +122,6 @@ test('an HTTP error names its sender, and a sound Ingress is no problem at any m
   expect(captionText(unmatched)).toContain('no Ingress rule matches the host');
   expect(captionText(missing)).toContain('pod menu, which answered with the error 404');
   expect([unmatched.result, missing.result]).toEqual(['problem', 'problem']);
-});
-
-test.each(SAMPLES)('the sample $id has no note, and a problem only if it demonstrates one', ({ id, manifest }) => {
-  const cluster = new DiagnosedCluster(id);
-  cluster.outcomeOf(apply(manifest));
-  const problems = cluster.findings.filter(({ verdict }) => verdict === 'problem').map((finding) => finding.id);
-  expect(problems).toHaveLength(FAULTY_SAMPLES.includes(id) ? 1 : 0);
-  expect(cluster.findings.map((finding) => finding.id)).toEqual(problems);
 });
 
 test('the picture marks the link to an unbound claim, and no link in an exercise', () => {

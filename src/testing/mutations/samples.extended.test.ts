@@ -1,4 +1,4 @@
-// By default, this file makes slips in five samples. MUTATION_SEEDS=1-500 runs more seeds, which go on to the lessons' files.
+// By default, this file makes slips in five examples. MUTATION_SEEDS=1-500 runs more seeds, which go on to the lessons' files.
 import { beforeAll, expect, test } from 'vitest';
 import { LESSONS } from '#app/lessons/content/index.ts';
 import { adviseOnText } from '#app/advice/commands/command-text.ts';

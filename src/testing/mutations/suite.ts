@@ -1,4 +1,4 @@
-// Makes seeded slips in the samples and in the lessons' files and commands, and checks the advice on them.
+// Makes seeded slips in the examples and in the lessons' files and commands, and checks the advice on them.
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { memoize } from '#lib/base/memoize.ts';
@@ -14,10 +14,9 @@ import { locateProblems } from '#app/advice/files/locate-problems.ts';
 import { adviceAt } from '#app/advice/files/advice.ts';
 import type { Advice } from '#app/advice/files/documents.ts';
 import { findMistakes, mistakeAt } from '#app/advice/files/mistakes.ts';
-import { SAMPLES } from '#app/ui/panels/editor/samples/index.ts';
-import { sampleText } from '#app/ui/panels/editor/samples/sample.ts';
 import { locateFieldName } from '#app/scenes/findings/fields.ts';
 import { DiagnosedCluster } from '../diagnosis/cluster.ts';
+import { FILE_EXAMPLES } from '../examples.ts';
 import { PageTerminal } from '../page-terminal.ts';
 import { StoryPlayer, apply } from '../story.ts';
 import { type BrokenReference, brokenReferences } from './references.ts';
@@ -43,9 +42,9 @@ function manifestsOf(lesson: Lesson): readonly FileText[] {
     .map(({ name, text }) => ({ name: `${lesson.id}/${name}`, text }));
 }
 
-/** The samples, and then the lessons' files. A seed is an index into this list, and wraps around. */
+/** The examples, and then the lessons' files. A seed is an index into this list, and wraps around. */
 export const FILES: readonly FileText[] = [
-  ...SAMPLES.map((sample, index) => ({ name: sample.fileName, text: sampleText(sample, LANGUAGES[index % LANGUAGES.length] ?? 'en') })),
+  ...FILE_EXAMPLES.map(({ file }, index) => file[LANGUAGES[index % LANGUAGES.length] ?? 'en']),
   ...LESSONS.flatMap(manifestsOf),
 ];
 

@@ -1,10 +1,25 @@
 // Sound files that are not API objects, each with the command or the function that reads it.
 import { buildsInFiles } from '#app/project/images/builds.ts';
-import { MOST_ALLOCATED } from '#app/lessons/scenarios/manifests.ts';
 import type { FileText } from '#protocol/index.ts';
 import { parseProxyConfig } from '#sim/addons/kube-proxy/config.ts';
 import { readPastedNodes } from '#worker/queries/node-table/paste/index.ts';
 import { configurationAnswer } from '#worker/queries/scheduling/configuration.ts';
+
+const MOST_ALLOCATED = `apiVersion: kubescheduler.config.k8s.io/v1
+kind: KubeSchedulerConfiguration
+profiles:
+  - schedulerName: default-scheduler
+    pluginConfig:
+      - name: NodeResourcesFit
+        args:
+          scoringStrategy:
+            type: MostAllocated
+            resources:
+              - name: cpu
+                weight: 1
+              - name: memory
+                weight: 1
+`;
 
 export interface CommandFile extends FileText {
   readonly command: string;

@@ -3,7 +3,7 @@ import type { Query } from '#protocol/index.ts';
 import type { ProjectCheck, ReviewAnswer } from '#protocol/review.ts';
 import type { CureVerdict, TrialAnswer, TrialCureAnswer, TrialPlan, TrialReport, TrialSettings } from '#protocol/trials.ts';
 import { DEFAULT_CONFIG } from '#app/state/config.ts';
-import { SAMPLES } from '#app/ui/panels/editor/samples/index.ts';
+import { exampleText } from '../examples.ts';
 import { StoryPlayer, apply } from '../story.ts';
 
 export interface FinishedRun {
@@ -14,8 +14,7 @@ export interface FinishedRun {
 export class TrialCluster extends StoryPlayer {
   constructor(text: string, seed = DEFAULT_CONFIG.seed) {
     super({ ...DEFAULT_CONFIG, seed });
-    const controller = SAMPLES.find(({ id }) => id === 'ingressController');
-    if (controller && text.includes('kind: Ingress')) this.run(apply(controller.manifest));
+    if (text.includes('kind: Ingress')) this.run(apply(exampleText('ingressController')));
     this.run(apply(text));
   }
 

@@ -5,7 +5,7 @@ import { shop } from '#testing/shop.ts';
 import { RAIL_STAGES } from '#protocol/index.ts';
 import { DEFAULT_CONFIG, withEtcdMembers } from '#app/state/config.ts';
 import { StoryPlayer, apply, captionText, command, scheduledMs } from '#testing/story.ts';
-import { SAMPLES } from '#app/ui/panels/editor/samples/index.ts';
+import { FILE_EXAMPLES, exampleText } from '#testing/examples.ts';
 import { EMPTY_MODEL, applyUpdate } from '#app/scenes/model.ts';
 import { WorldHost } from '../host.ts';
 import type { Model } from '#app/scenes/model.ts';
@@ -18,7 +18,7 @@ const stages = (frame: StoryFrame, state: string) => RAIL_STAGES.filter((_, inde
 const last = (frames: readonly StoryFrame[]) => frames.at(-1) as StoryFrame;
 const ownPods = ({ pods }: Model) => [...pods.values()].filter(({ namespace }) => namespace === 'default');
 const running = (model: Model) => ownPods(model).filter(({ phase }) => phase === 'Running');
-const sample = (id: string) => apply(SAMPLES.find((each) => each.id === id)?.manifest ?? '');
+const example = (id: string) => apply(exampleText(id));
 
 function withWeb(replicas: number) {
   const player = new StoryPlayer();
@@ -37,7 +37,7 @@ it('does not count a pod of the old template as new when the replicas and the te
 describe.each(LANGUAGES)('at default settings in %s', (language) => {
   it('shows the first apply in at most 12 captions and 40 seconds', () => {
     const player = new StoryPlayer();
-    const frames = player.playToOutcome(sample('firstDeployment'));
+    const frames = player.playToOutcome(example('firstDeployment'));
     expect(codes(frames)).toEqual([
       'submit',
       'store',
@@ -85,8 +85,8 @@ describe.each(LANGUAGES)('at default settings in %s', (language) => {
   });
 });
 
-it.each(SAMPLES.map(({ id }) => id))('has a caption in both languages for every step of the sample %s', (id) => {
-  const frames = new StoryPlayer().playToOutcome(sample(id));
+it.each(FILE_EXAMPLES.map(({ id }) => id))('has a caption in both languages for every step of the example %s', (id) => {
+  const frames = new StoryPlayer().playToOutcome(example(id));
   expect(codes(frames)[0]).toMatch(/^submit/);
   expect(last(frames).result).toBeDefined();
   const texts = LANGUAGES.flatMap((language) => frames.map((frame) => captionText(frame, language)));
@@ -95,7 +95,7 @@ it.each(SAMPLES.map(({ id }) => id))('has a caption in both languages for every 
 
 describe('the rail', () => {
   it('shows step 7 while step 6 is still open', () => {
-    const frames = new StoryPlayer().playToOutcome(sample('firstDeployment'));
+    const frames = new StoryPlayer().playToOutcome(example('firstDeployment'));
     expect(frames.flatMap((frame) => stages(frame, 'active'))).toEqual([...RAIL_STAGES, 'run', 'run']);
     expect(frames.filter((frame) => stages(frame, 'open').includes('run')).map(({ caption }) => caption.code)).toEqual(['network']);
   });
@@ -140,18 +140,8 @@ describe('an outcome', () => {
 
   it('says that no controller acts on a custom resource', () => {
     const player = new StoryPlayer();
-    player.playToOutcome(sample('customResource'));
-    expect(
-      last(
-        player.playToOutcome(
-          apply(
-            SAMPLES.find(({ id }) => id === 'customResource')
-              ?.manifest.split('---')
-              .at(-1) ?? '',
-          ),
-        ),
-      ).caption.code,
-    ).toBe('doneCustom');
+    player.playToOutcome(example('customResource'));
+    expect(last(player.playToOutcome(apply(exampleText('customResource').split('---').at(-1) ?? ''))).caption.code).toBe('doneCustom');
   });
 
   it('is about the action, not about an older crash loop', () => {
@@ -180,7 +170,7 @@ it('summarizes a large rollout as counts', () => {
 describe('moving by steps', () => {
   it('goes back through the same steps, and skips to the result', () => {
     const player = new StoryPlayer();
-    const frames = player.playToOutcome(sample('firstDeployment'));
+    const frames = player.playToOutcome(example('firstDeployment'));
     const back = frames.slice(1).map(() => player.move('back', false));
     expect(back.toReversed()).toEqual(frames.slice(0, -1));
     expect(ownPods(player.model)).toEqual([]);
@@ -189,7 +179,7 @@ describe('moving by steps', () => {
 
   it('does not reveal the future that it looked ahead to', () => {
     const player = new StoryPlayer();
-    player.submitInput(sample('firstDeployment'));
+    player.submitInput(example('firstDeployment'));
     player.move('next');
     expect(player.model.endPosition).toBe(player.model.position);
     expect(player.host.handle({ type: 'query', query: { type: 'attempts', pod: '', limit: 10 } })).toMatchObject({ attempts: [] });
@@ -197,7 +187,7 @@ describe('moving by steps', () => {
 
   it('finds the same step after a reload', () => {
     const player = new StoryPlayer();
-    player.submitInput(sample('firstDeployment'));
+    player.submitInput(example('firstDeployment'));
     const frame = last([1, 2, 3, 4, 5].map(() => player.move('next')));
     const saved = player.host.save();
     expect(new WorldHost(saved.config, saved).handle({ type: 'query', query: { type: 'storyStep' } })).toMatchObject({ frame });
@@ -229,7 +219,7 @@ describe('the terminal', () => {
 
   it('reads ahead of a playing story, and at the playhead of a paused one', () => {
     const player = new StoryPlayer();
-    player.submitInput(sample('firstDeployment'));
+    player.submitInput(example('firstDeployment'));
     player.move('next');
     expect(look(player, 'get deployment web')).toMatchObject({ ahead: true, output: { stdout: expect.stringContaining('3/3') } });
     expect(player.move('next', false).caption.code).toBe('store');
@@ -249,7 +239,7 @@ describe('the terminal', () => {
 describe('for random actions', () => {
   const ACTIONS: readonly UserInput[] = [
     ...['firstDeployment', 'service', 'statefulSet', 'jobs', 'crashLoop', 'badImage', 'tooLarge', 'daemonSet', 'customResource'].map(
-      sample,
+      example,
     ),
     ...[
       'set image deployment/web nginx=nginx:1.28',

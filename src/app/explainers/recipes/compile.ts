@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import * as z from 'zod';
 import { clusterOf } from '#app/lessons/format/convert.ts';
 import { lessonSchema } from '#app/lessons/format/schema.ts';
-import { EXPLAINER_IDS, type ExplainerId } from '../contents.ts';
+import { explainerId } from '../format/explainer-id.ts';
 import { explainerSchema } from '../format/schema.ts';
 import type { Recipe, RecipeGroup } from './recipe.ts';
 
@@ -31,7 +31,7 @@ const recipe = steps.extend({
   cluster: lessonSchema.shape.cluster,
   setup: steps.prefault({}),
   docs,
-  explainer: z.custom<ExplainerId>((id) => EXPLAINER_IDS.some((known) => known === id), 'is not the id of an explainer').optional(),
+  explainer: explainerId.optional(),
 });
 
 export function compileRecipes(group: RecipeGroup, source: string): readonly Recipe[] {

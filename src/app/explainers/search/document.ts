@@ -1,7 +1,7 @@
 // The searchable documents and their texts, which tools/search-documents.ts prepares for the files `explain/search-*.json`.
 import type { Text } from '#app/lessons/lesson.ts';
 
-export type DocumentKind = 'explainer' | 'recipe' | 'lesson' | 'term' | 'manual';
+export type DocumentKind = 'explainer' | 'recipe' | 'lesson' | 'example' | 'term' | 'manual';
 
 /** The result of `wordsOf`, joined by spaces. It covers both languages. */
 type Words = string;
@@ -14,7 +14,7 @@ export interface SearchStop {
 
 export interface SearchDocument {
   readonly kind: DocumentKind;
-  /** The id of an explainer, a recipe or a lesson, a term's name, or the path of a page of the manual. */
+  /** The id of an explainer, a recipe or a lesson, the query of an example's link, a term's name, or the path of a page of the manual. */
   readonly id: string;
   readonly title: Text;
   /** The title and its other wordings. */

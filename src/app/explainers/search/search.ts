@@ -1,4 +1,4 @@
-// Ranks explainers, recipes, lessons, terms and sections of the manual for a question.
+// Ranks explainers, recipes, lessons, examples, terms and sections of the manual for a question.
 import type { Text } from '#app/lessons/lesson.ts';
 import type { DocumentKind, Passages, SearchDocument, SearchStop } from './document.ts';
 import { explainersOfMessage } from './messages.ts';
@@ -28,8 +28,18 @@ export type Search = (query: string, kind?: DocumentKind) => Results;
 const QUERY_MAX = 2000;
 const RESULTS_MAX = 8;
 
-/** Explainers and recipes are written as answers, and a recipe has the fewer words to be found by. A lesson has to be worked through. */
-const KIND_FACTORS: Readonly<Record<DocumentKind, number>> = { explainer: 1, recipe: 1.12, lesson: 0.92, term: 0.72, manual: 0.82 };
+/**
+ * Explainers and recipes are written as answers, and a recipe has the fewer words to be found by. A lesson has to be worked through, and
+ * an example explains nothing.
+ */
+const KIND_FACTORS: Readonly<Record<DocumentKind, number>> = {
+  explainer: 1,
+  recipe: 1.12,
+  lesson: 0.92,
+  example: 0.6,
+  term: 0.72,
+  manual: 0.82,
+};
 /** The parts of a rank, beside the document's coverage of the query, which counts once. */
 const NAME_FACTOR = 0.9;
 const PASSAGE_FACTOR = 0.35;

@@ -3,7 +3,7 @@ export default {
   loading: 'Loading…',
   notLoaded: 'This could not be downloaded. Check your connection.',
   retry: 'Try again',
-  kind: { explainer: 'Explainer', recipe: 'Recipe', lesson: 'Lesson', term: 'Term', manual: 'Manual' },
+  kind: { explainer: 'Explainer', recipe: 'Recipe', lesson: 'Lesson', example: 'Example', term: 'Term', manual: 'Manual' },
   opensAt: 'Opens at step {{stop}}: {{name}}',
   nothing: 'Nothing was found. Try other words.',
   unsimulated: 'Wheelhouse does not simulate {{topic}}.',

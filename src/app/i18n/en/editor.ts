@@ -141,9 +141,4 @@ export default {
     loading: 'Querying the API server',
     applyNow: 'Apply',
   },
-  sampleView: {
-    title: 'Sample manifests',
-    explain: 'Each sample shows one idea. It opens as a new file; your own files are kept.',
-    open: 'Open as a file',
-  },
 };

@@ -39,9 +39,7 @@ export default {
   standing: { started: 'Started', helped: 'With help', alone: 'On your own' },
   continueAt: 'Continue at task {{task}} of {{tasks}}',
   closing: 'Put it together',
-  sample: 'Example: {{title}}',
-  scenario: 'Example: {{title}}',
-  unknownSample: 'There is no example “{{id}}”. Open Learn, where each topic lists its examples.',
+  example: 'Example: {{title}}',
   ownLessons: 'Your own lessons',
   presentExplain: 'Each topic can be presented, with notes, a question for the class and a summary. PageDown or a clicker plays it.',
 };

@@ -108,9 +108,4 @@ export default {
     loading: '正在查询 API 服务器',
     applyNow: '应用',
   },
-  sampleView: {
-    title: '示例清单',
-    explain: '每个示例讲一个知识点。打开示例会新增一个文件，你自己的文件不受影响。',
-    open: '在编辑器中打开',
-  },
 };

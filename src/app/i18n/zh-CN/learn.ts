@@ -39,9 +39,7 @@ export default {
   standing: { started: '已开始', helped: '借助了帮助', alone: '独立完成' },
   continueAt: '从任务 {{task}} / {{tasks}} 继续',
   closing: '综合练习',
-  sample: '示例：{{title}}',
-  scenario: '示例：{{title}}',
-  unknownSample: '没有叫“{{id}}”的示例。请打开“学习”，每个主题下都列有示例。',
+  example: '示例：{{title}}',
   ownLessons: '自己编写课程',
   presentExplain: '每个主题都可以演示，附有讲稿、课堂提问和小结。按 PageDown 或用翻页笔播放。',
 };

@@ -15,9 +15,11 @@ import type { WorkerLike } from '#app/state/worker-client.ts';
 import { WorldHost } from '#worker/host.ts';
 import { QUIZ_LESSON } from '#testing/example-lesson.ts';
 import { InlineWorker } from '#testing/inline-worker.ts';
+import { readExamples } from '../../../../tools/example-files.ts';
 import { readExplainer } from '../../../../tools/explainer-files.ts';
 
 vi.mock('#app/explainers/load.ts', () => ({ loadExplainer: async (id: string) => readExplainer(id) }));
+vi.mock('#app/explainers/examples/load.ts', () => ({ loadExamples: async () => readExamples() }));
 
 const lesson = parseLesson(QUIZ_LESSON);
 
@@ -151,7 +153,7 @@ describe('after a failed download', () => {
     expect((await page.save()).inputs).not.toEqual([]);
   });
 
-  test('a scenario stays in the address', async () => {
+  test('an example stays in the address', async () => {
     failing = 'input';
     const [reason] = (await visit('/?scenario=taints')).messages();
     expect([address(), reason]).toEqual(['/?scenario=taints', 'linkNotOpened']);

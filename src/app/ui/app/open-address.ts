@@ -1,4 +1,4 @@
-// Opens what the page's address asks for: a shared session, a lesson, a demo, a scenario, a sample, a recipe or a snapshot.
+// Opens what the page's address asks for: a shared session, a lesson, a demo, an example, a recipe or a snapshot.
 import { create } from 'zustand';
 import { hasLessonLink, lessonInAddress } from '#app/lessons/state.ts';
 import { editClusterAddress } from '#app/state/address.ts';
@@ -23,13 +23,13 @@ export function useIsAwaitingAddress(): boolean {
 /** These parameters make a new cluster or file, in order of precedence. */
 const CREATORS: Readonly<Record<string, (value: string) => Promise<OpenOutcome>>> = {
   demo: async (id) => (await import('../features/demos/open.ts')).openReadyDemo(id),
-  scenario: async (id) => (await import('../views/scheduling/scenarios/open.ts')).openAddressedScenario(id),
-  sample: async (id) => (await import('../panels/editor/samples/open.ts')).openAddressedSample(id),
+  scenario: async (id) => (await import('../actions/examples/open.ts')).openLinkedExample('cluster', id),
+  sample: async (id) => (await import('../actions/examples/open.ts')).openLinkedExample('file', id),
   try: async (id) => (await import('../features/course/recipes/try.ts')).tryRecipe(id),
   snapshot: async (pod) => (await import('../actions/open-snapshot.ts')).openWatchedCluster(pod),
 };
 
-/** Returns the function that opens the address's lesson, demo, scenario, sample, recipe or snapshot, if it has one. */
+/** Returns the function that opens the address's lesson, demo, example, recipe or snapshot, if it has one. */
 function openerOf(address: URL): (() => Promise<OpenOutcome>) | undefined {
   const lesson = lessonInAddress(address);
   if (lesson || hasLessonLink()) return async () => (await lessons()).openFromAddress(lesson);

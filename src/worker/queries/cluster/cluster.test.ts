@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG, bareConfigOf, withMemberClusters } from '#app/state/config.ts';
-import { gateway } from '#app/ui/panels/editor/samples/gateway.ts';
 import { nginxGateway } from '#lib/catalog/addons/nginx-gateway.ts';
 import type { ClusterAnswer, ClusterPodDetails, ClusterWorkload } from '#protocol/cluster.ts';
+import { exampleText } from '#testing/examples.ts';
 import { pod, service } from '#testing/page-cluster.ts';
 import { PicturedCluster, routeText } from '#testing/pictured-cluster.ts';
 import { StoryPlayer } from '#testing/story.ts';
@@ -179,7 +179,7 @@ describe('the answer in other clusters', () => {
   it("folds a Gateway's proxy into its route", () => {
     const cluster = new PicturedCluster();
     cluster.applyText(nginxGateway.text, 15);
-    cluster.applyText(gateway.manifest, 25);
+    cluster.applyText(exampleText('gateway'), 25);
 
     expect(cluster.answer.workloads.map(({ name }) => name)).toEqual(['hello-v1', 'hello-v2']);
     expect(cluster.answer.services.map(({ name }) => name)).toEqual(['hello-v1', 'hello-v2']);

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '#app/state/config.ts';
 import { changedConfig, planClusterChange } from '#app/state/course-cluster.ts';
-import { threeTiers } from '#app/ui/panels/editor/samples/threeTiers.ts';
 import { ingressNginx } from '#lib/catalog/addons/ingress-nginx.ts';
+import { exampleText } from '#testing/examples.ts';
 import { pod, service } from '#testing/page-cluster.ts';
 import { PicturedCluster, routeText } from '#testing/pictured-cluster.ts';
 
@@ -221,7 +221,7 @@ describe('a request through an Ingress and several tiers', () => {
     cluster.applyText(ingressNginx.text, 1);
     cluster.type('kubectl create job admission -n ingress-nginx --image=busybox:1.36 -- true');
     cluster.type('kubectl label job admission -n ingress-nginx app.kubernetes.io/name=ingress-nginx');
-    cluster.applyText(threeTiers.manifest, 50);
+    cluster.applyText(exampleText('threeTiers'), 50);
 
     const rules = [{ host: 'shop.test', http: { paths: [path('/', 'front'), path('/old', 'empty')] } }];
     const ingress = {

@@ -24,8 +24,8 @@ async function openLesson(id: string): Promise<void> {
 const OPENERS: Readonly<Record<string, (id: string) => Promise<unknown>>> = {
   lesson: openLesson,
   demo: async (id) => (await import('../../features/demos/open.ts')).openReadyDemo(id),
-  scenario: async (id) => (await import('../../views/scheduling/scenarios/open.ts')).openAddressedScenario(id),
-  sample: async (id) => (await import('../../panels/editor/samples/open.ts')).openAddressedSample(id),
+  scenario: async (id) => (await import('../../actions/examples/open.ts')).openLinkedExample('cluster', id),
+  sample: async (id) => (await import('../../actions/examples/open.ts')).openLinkedExample('file', id),
 };
 
 function goToSection(id: string): void {

@@ -19,6 +19,7 @@ const LEADING_RESULTS = 3;
 function addressOf({ document: { kind, id }, stop }: Match): URL {
   if (kind === 'lesson') return pageAddress({ lesson: id });
   if (kind === 'recipe') return pageAddress({ recipe: id });
+  if (kind === 'example') return pageAddress(Object.fromEntries(new URLSearchParams(id)));
   return kind === 'term' ? explainerAddress(explainerOfTerm(id) ?? '') : explainerAddress(id, stop);
 }
 

@@ -1,5 +1,6 @@
 import type { ComponentProps } from 'react';
 import { useTranslation } from 'react-i18next';
+import { linkParametersOf } from '#app/explainers/examples/example.ts';
 import type { OutlineItem, Topic } from '#app/explainers/outline.ts';
 import { type OutlineProgress, isFinished, useOutlineSetting } from './context.ts';
 import { LessonRows } from './LessonRows.tsx';
@@ -80,17 +81,15 @@ function Steps({ topic, hasTestId }: { readonly topic: Topic; readonly hasTestId
 function Material({ topic }: { readonly topic: Topic }): React.JSX.Element {
   const { t } = useTranslation('learn');
   const { language, links } = useOutlineSetting();
-  const link = (kind: 'sample' | 'scenario', { id, title, about }: OutlineItem): React.JSX.Element => (
-    <a key={`${kind} ${id}`} href={links.page({ [kind]: id })} title={about[language]}>
-      {t(kind, { title: title[language] })}
-    </a>
-  );
 
   return (
     <div className="outline-material">
       <Step topic={topic} step={t('present')} href={links.page({ demo: topic.id, presenter: 'on' })} data-testid={`demo-${topic.id}`} />
-      {topic.samples.map((sample) => link('sample', sample))}
-      {topic.scenarios.map((scenario) => link('scenario', scenario))}
+      {topic.examples.map((example) => (
+        <a key={`${example.kind} ${example.id}`} href={links.page(linkParametersOf(example))} title={example.about[language]}>
+          {t('example', { title: example.title[language] })}
+        </a>
+      ))}
     </div>
   );
 }

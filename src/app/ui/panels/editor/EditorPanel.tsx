@@ -38,7 +38,7 @@ const FileList = lazyComponent(async () => (await import('./files/FileList.tsx')
 const EditorKeys = lazyComponent(async () => (await import('./EditorKeys.tsx')).EditorKeys);
 const PlainLines = lazyComponent(async () => (await import('./PlainLines.tsx')).PlainLines);
 const PlainFieldMarks = lazyComponent(async () => (await import('./story/PlainFieldMarks.tsx')).PlainFieldMarks);
-const SampleGallery = lazyComponent(async () => (await import('./SampleGallery.tsx')).SampleGallery);
+const ExamplesDialog = lazyComponent(async () => (await import('./ExamplesDialog.tsx')).ExamplesDialog);
 
 /** Above this size, the full editor disables its language services. */
 const LARGE_BYTES = 1_000_000;
@@ -219,7 +219,7 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
         <ProgressStrip />
         <ActionBar isChart={isChart} isCovered={isCovered} onDiff={openDiff} />
       </div>
-      {dialog === 'samples' && <SampleGallery onClose={() => setDialog(undefined)} />}
+      {dialog === 'samples' && <ExamplesDialog onClose={() => setDialog(undefined)} />}
       {dialog === 'diff' && file !== undefined && <DiffDialog name={file.name} onClose={() => setDialog(undefined)} />}
     </div>
   );

@@ -21,7 +21,7 @@ import { formatVirtualTime } from '../../kit/virtualTime.ts';
 import { PictureSwitch, WorkloadMenu } from './board/BoardControls.tsx';
 import { BoardCompareButton } from './remedies/CompareButton.tsx';
 import { NodesButton } from './NodesButton.tsx';
-import { ScenarioPicker } from './scenarios/ScenarioPicker.tsx';
+import { ExamplesButton } from './Examples.tsx';
 import { isTold, useWalk } from '#app/state/decision-details.ts';
 import styles from './Scheduling.module.css';
 
@@ -186,7 +186,7 @@ function PaneButtons(): React.JSX.Element {
   return (
     <>
       <NodesButton />
-      <ScenarioPicker compact />
+      <ExamplesButton />
       <Button
         small
         look="outlined"

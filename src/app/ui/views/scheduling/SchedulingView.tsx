@@ -29,7 +29,7 @@ import { BoardProvider, useTargets } from './picture/Target.tsx';
 import { PredictSwitch } from './Predict.tsx';
 import { Comparison } from './remedies/Comparison.tsx';
 import { makeRoom, makeRoomAcross } from './room.ts';
-import { ScenarioPicker } from './scenarios/ScenarioPicker.tsx';
+import { Examples } from './Examples.tsx';
 import { NodeSteps, StepsTab } from './StepsTab.tsx';
 import { TargetBoard } from './TargetBoard.tsx';
 import { isTold, takeUp, useWalk } from '#app/state/decision-details.ts';
@@ -103,7 +103,7 @@ function NoAttempts({ pod, place }: { readonly pod: string; readonly place: Queu
         action={<AddNode node={nodeToAdd(useWorld.getState().model)} />}
       />
     );
-  if (pod === '') return <ScenarioPicker />;
+  if (pod === '') return <Examples />;
   const why =
     node !== ''
       ? t(isCopied ? 'copied' : 'named', { node })

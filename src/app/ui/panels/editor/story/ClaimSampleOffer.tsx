@@ -1,24 +1,14 @@
 import { useTranslation } from 'react-i18next';
 import { isEmbedded } from '#app/state/embed.ts';
 import { type WorldState, useWorld } from '#app/state/store.ts';
-import { activateFile, addFile, useFiles } from '#app/ui/actions/files/files.ts';
-import { showEditor, useActivity } from '#app/ui/actions/layout.ts';
+import { openExample } from '#app/ui/actions/examples/index.ts';
+import { useActivity } from '#app/ui/actions/layout.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
 import { usePreferences } from '#app/ui/kit/preferences.ts';
-import { sampleText } from '../samples/sample.ts';
-import { volumeClaim } from '../samples/volumeClaim.ts';
 
 function hasEndedWithoutClaim({ model, frame }: WorldState): boolean {
   const isFirstOutcome = model.inputs.length === 1 && frame?.caption.code === 'doneRunning';
   return isFirstOutcome && ![...model.objects.values()].some(({ kind }) => kind === 'PersistentVolumeClaim');
-}
-
-function openSample(): void {
-  const text = sampleText(volumeClaim, usePreferences.getState().language);
-  const existing = useFiles.getState().files.find((file) => file.text === text);
-  if (existing) activateFile(existing.id);
-  else addFile(volumeClaim.fileName, text);
-  showEditor();
 }
 
 /** Offers a pod with a claim after the first story, so that a newcomer also sees the storage plugin. */
@@ -29,7 +19,7 @@ export function ClaimSampleOffer(): React.JSX.Element | null {
   const presenter = usePreferences((state) => state.presenter);
   if (!isDue || inLesson || presenter || isEmbedded) return null;
   return (
-    <Button small look="outlined" hint={t('story.claimSampleHint')} data-testid="claim-sample" onClick={openSample}>
+    <Button small look="outlined" hint={t('story.claimSampleHint')} data-testid="claim-sample" onClick={() => openExample('volumeClaim')}>
       {t('story.claimSample')}
     </Button>
   );

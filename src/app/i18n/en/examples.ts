@@ -1,0 +1,22 @@
+export default {
+  title: 'Examples',
+  explain: 'Each example shows one idea. Your own files are kept, and your cluster stays in My clusters.',
+  open: { file: 'Open as a file', cluster: 'Open in a new cluster' },
+  kind: { file: 'File', cluster: 'New cluster' },
+  clusterName: 'Example: {{title}}',
+  unknown: 'There is no example “{{id}}”. Choose one under Examples, in the editor’s + menu.',
+  subjects: {
+    basics: 'First steps',
+    networking: 'Services and networking',
+    health: 'Health and failures',
+    storage: 'Configuration and storage',
+    workloads: 'Workloads',
+    scheduling: 'Scheduling',
+    api: 'The API server',
+  },
+  scheduling: {
+    title: 'Watch the scheduler choose a node',
+    text: 'Apply a pod of your own, or pick an example. Your cluster stays in My clusters.',
+    inLesson: 'Apply a pod, and its scheduling decision appears here.',
+  },
+} as const;
