@@ -1,6 +1,7 @@
 // Generated applications in every view, on three screens and in both languages. GEOMETRY_SEEDS=1-100 runs more seeds.
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page, TestInfo } from '@playwright/test';
+import { FONT_PX } from '#app/scenes/diagram/type-scale.ts';
 import { ingressNginx } from '#lib/catalog/addons/ingress-nginx.ts';
 import { DASHBOARD_ADDON } from '#lib/catalog/addons/monitoring.ts';
 import { VIEW_NAMES, type ViewId } from '#protocol/index.ts';
@@ -159,7 +160,58 @@ function testLayout(title: string, text: string, service: string, seed: number):
   });
 }
 
+/** Returns the largest size on screen of each role in the open view. A role that the view does not draw is left out. */
+async function measureRoles(page: Page): Promise<Readonly<Record<string, number>>> {
+  return page.locator('#view-panel').evaluate((panel) => {
+    const roleOf = (element: Element, card: HTMLElement): string => {
+      const isBold = Number(getComputedStyle(element).fontWeight) > 400;
+      if (!isBold) return 'text';
+      if (/^node-\d$/.test(element.textContent)) return 'node';
+      return card.dataset['shape'] === 'pod' ? 'pod' : 'title';
+    };
+
+    const sizes: Record<string, number> = {};
+    for (const element of panel.querySelectorAll('[data-shape] *')) {
+      const card = element.closest<HTMLElement>('[data-shape]');
+      const hasText = [...element.childNodes].some((child) => child instanceof Text && child.data.trim() !== '');
+      if (!card || !hasText || !element.checkVisibility()) continue;
+
+      const zoom = card.getBoundingClientRect().width / card.offsetWidth;
+      const sizePx = Math.round(Number.parseFloat(getComputedStyle(element).fontSize) * zoom);
+      const role = roleOf(element, card);
+      sizes[role] = Math.max(sizes[role] ?? 0, sizePx);
+    }
+    return sizes;
+  });
+}
+
 test.describe.configure({ mode: 'parallel' });
+
+test('a pod’s name, a node’s name, a title and a card’s text each have one size in all views', async ({ page }) => {
+  const [name, text] = [FONT_PX.name, FONT_PX.text];
+  const expected: Partial<Record<ViewId, Record<string, number>>> = {
+    flow: { pod: name, node: name, title: name, text },
+    cluster: { pod: name, node: name, title: name, text },
+    scheduling: { pod: name, node: name, text },
+    apps: { pod: name, title: name, text },
+    network: { pod: name, title: name, text },
+    node: { pod: name, node: name, title: name, text },
+    storage: { pod: name, node: name, title: name, text },
+  };
+  await openWorld(page);
+  await writeFile(page, readFileSync('e2e/fixtures/notes.yaml', 'utf8'));
+  await applyAndPause(page);
+  await skipToResult(page);
+
+  for (const view of VIEW_NAMES) {
+    const sizes = expected[view];
+    if (!sizes) continue;
+
+    await showView(page, view);
+    await settled(page);
+    await expect.poll(() => measureRoles(page), view).toMatchObject(sizes);
+  }
+});
 
 testLayout('two tracks behind one Service fit in every view', readFileSync('e2e/fixtures/two-tracks.yaml', 'utf8'), 'shop', 3);
 

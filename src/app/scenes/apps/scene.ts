@@ -1,6 +1,7 @@
 // Arranges the Apps view's objects: one zone for each namespace, and in it one row for each workload. CSS places the cards.
 import type { AppObject, AppRole, AppsAnswer } from '#protocol/index.ts';
 import { textWidth } from '../diagram/text-width.ts';
+import { FONT_PX } from '../diagram/type-scale.ts';
 import { type Band, LinkIndex, bandsOf } from './bands.ts';
 import { type Edge, anchorsOf, edgesOf } from './edges.ts';
 import { PITCH } from './pod-slots.ts';
@@ -53,7 +54,7 @@ interface NameSize {
   /** The room for the rest of the name's line: padding, and for a pod also its glyph and suffix. */
   readonly beside: number;
 }
-const NAMES = { card: { fontPx: 15, beside: 30 }, pod: { fontPx: 12, beside: 95 } } as const;
+const NAMES = { card: { fontPx: FONT_PX.name, beside: 30 }, pod: { fontPx: FONT_PX.text, beside: 95 } } as const;
 
 /** The widths up to which names may widen their columns. The shape is chosen for the usual one. */
 const WIDEST = { usual: 200, choices: [320, 240, 200, 0] } as const;

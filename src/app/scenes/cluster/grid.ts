@@ -1,4 +1,4 @@
-// Fits numbered slots into a rectangle, as large as possible.
+// Fits numbered slots into a rectangle.
 import type { Box } from '../diagram/curve.ts';
 
 export interface Size {
@@ -17,7 +17,8 @@ export interface Grid extends Size {
 
 /** The room above each band for its namespace's name. */
 export const BAND_LABEL_PX = 22;
-const LARGEST: Size = { width: 300, height: 170 };
+/** A tile's words do not grow, so it is at most this many times as wide as wanted, and has room for three more lines. */
+const LARGEST = { widthFactor: 1.7, extraHeightPx: 45 };
 /** The limits of a tile's height, as shares of its width and of the wanted height, and of its width, as a multiple of its height. */
 const SHAPE = { tallest: 0.8, tallestIfNarrow: 1.2, beyondWanted: 1.3, widest: 7 };
 /** Each further row must give tiles that are this much larger. Beyond the wanted size, a tile gains nothing. */
@@ -42,12 +43,12 @@ function gridWith(columns: number, area: Size, slots: readonly number[], wanted:
   const height = Math.floor(
     Math.min(
       cellHeight,
-      LARGEST.height,
+      wanted.height + LARGEST.extraHeightPx,
       Math.max(wanted.height * SHAPE.beyondWanted, cellWidth * SHAPE.tallest),
       cellWidth * SHAPE.tallestIfNarrow,
     ),
   );
-  const width = Math.floor(Math.min(cellWidth, LARGEST.width, height * SHAPE.widest));
+  const width = Math.floor(Math.min(cellWidth, wanted.width * LARGEST.widthFactor, height * SHAPE.widest));
   return { columns, gap, rows, width, height, score: Math.min(1, width / wanted.width, height / wanted.height) };
 }
 

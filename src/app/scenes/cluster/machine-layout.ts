@@ -52,10 +52,12 @@ const TILE = { width: 112, widthWithFacts: 140, widest: 170, letter: 7, height: 
 const ZONE = { padding: 7, label: 20 };
 /** The width from which a plate names its machine's state. A smaller font needs less. */
 const STATE_ON_PLATE_FROM = { px: 270, em: 18.5 };
+/** The height of a machine whose tiles need less. */
+const PLEASING_HEIGHT_PX = 220;
 const FLAG_ROWS_MAX = 3;
 const ROWS_MAX = 5;
 const SMALLEST = { machineWidth: 56, tile: 11 };
-const INSIDE = { width: 440, share: 0.62, narrowShare: 0.74, height: 340, padding: 8 };
+const INSIDE = { width: 440, share: 0.62, narrowShare: 0.74, height: 300, padding: 8 };
 /** A further row of machines must give tiles that are this much larger, because it makes the connections longer. */
 const ROW_COST = 1.2;
 
@@ -168,7 +170,7 @@ function fitArrangement(scene: ClusterScene, blocks: readonly Block[], area: Siz
 
   const { grid, header, footer, width, height } = fitted;
   const needed = header + footer + grid.gap + bandsHeight(grid, labelHeightOf(scene));
-  const pleasing = Math.max(needed + grid.gap, Math.min(250, width * 0.8), scene.opened ? INSIDE.height + footer : 0);
+  const pleasing = Math.max(needed + grid.gap, Math.min(PLEASING_HEIGHT_PX, width * 0.8), scene.opened ? INSIDE.height + footer : 0);
   return { ...fitted, height: Math.round(Math.min(height, pleasing)) };
 }
 
@@ -184,11 +186,15 @@ function placeTiles(scene: ClusterScene, machine: Machine, box: Box, fitted: Arr
   const own = fitGrid(area, [Math.max(0, ...slots) + 1], wanted);
   // A waiting pod is no larger than the others, unless those are too small for its words.
   const grid = isShared ? fitted.grid : { ...own, height: Math.min(own.height, Math.max(fitted.grid.height, wanted.height + TILE.line)) };
+
+  // The grid lies in the middle of a node's height, unless its bands run across the machines.
+  const spareHeight = isShared && scene.bands.length === 0 ? area.height - grid.gap - bandsHeight(grid, 0) : 0;
+  const gridArea = { ...area, y: area.y + Math.max(0, Math.floor(spareHeight / 2)) };
   return machine.tiles.map((tile, index) => {
     const slot = slots[index] ?? 0;
     const band = isShared ? Math.max(0, scene.bands.indexOf(tile.namespace)) : 0;
     const depth = grid.rows.slice(0, band).reduce((sum, count) => sum + count, Math.floor(slot / grid.columns));
-    return { tile, depth, gap: grid.gap, box: slotBox(grid, area, slot, band, isShared ? labelHeightOf(scene) : 0) };
+    return { tile, depth, gap: grid.gap, box: slotBox(grid, gridArea, slot, band, isShared ? labelHeightOf(scene) : 0) };
   });
 }
 

@@ -1,4 +1,5 @@
 // The sizes of the picture's parts, in px. They grow with the height that each row can have.
+import { FONT_PX, nameFontWithin } from '../diagram/type-scale.ts';
 import type { ClusterScene, Room } from './scene.ts';
 
 export interface Sizes {
@@ -12,17 +13,24 @@ export interface Sizes {
   readonly machineGap: number;
   readonly plate: number;
   readonly disk: number;
-  /** The font size of bars, plates and workloads. */
+  /** The font size of the names on bars and workloads. */
   readonly font: number;
+  /** The font size of a machine's name. A wide plate has room for the full size, however low it is. */
+  readonly plateFont: number;
 }
 
-const TIGHT: Sizes = { margin: 5, workload: 24, bar: 21, barGap: 3, gutter: 10, machineGap: 6, plate: 20, disk: 22, font: 12 };
-const ROOMY: Sizes = { margin: 18, workload: 48, bar: 38, barGap: 10, gutter: 44, machineGap: 24, plate: 40, disk: 40, font: 16 };
+type Lengths = Omit<Sizes, 'font' | 'plateFont'>;
+
+const TIGHT: Lengths = { margin: 5, workload: 24, bar: 21, barGap: 3, gutter: 10, machineGap: 6, plate: 20, disk: 22 };
+const ROOMY: Lengths = { margin: 18, workload: 48, bar: 38, barGap: 10, gutter: 44, machineGap: 24, plate: 40, disk: 40 };
 
 /** The heights of a picture with one bar at which the sizes are the tightest and the roomiest. Each further row adds to both. */
 const HEIGHTS = { tight: 190, roomy: 440, perRow: 48 };
 /** The widths per machine at which the same holds. */
 const WIDTHS = { tight: 60, roomy: 240 };
+
+/** The share of the way from the tightest to the roomiest sizes from which names have their full size. */
+const FULL_NAMES_FROM = 0.4;
 
 /** An opened pod needs as much more height as this many rows. */
 const OPENED_POD_ROWS = 3;
@@ -35,8 +43,10 @@ export function sizesFor(scene: ClusterScene, { width, height }: Room): Sizes {
   const byHeight = shareBetween(height - furtherRows * HEIGHTS.perRow, HEIGHTS.tight, HEIGHTS.roomy);
   const byWidth = shareBetween(width / Math.max(3, scene.machines.length), WIDTHS.tight, WIDTHS.roomy);
 
-  const size = (name: keyof Sizes, share: number): number => Math.round(TIGHT[name] + share * (ROOMY[name] - TIGHT[name]));
+  const size = (name: keyof Lengths, share: number): number => Math.round(TIGHT[name] + share * (ROOMY[name] - TIGHT[name]));
   const byBoth = Math.min(byHeight, (byHeight + byWidth) / 2);
+  const nameShare = Math.min(byHeight, byWidth) / FULL_NAMES_FROM;
+  const font = nameFontWithin(FONT_PX.text + nameShare * (FONT_PX.name - FONT_PX.text));
   return {
     margin: size('margin', Math.min(byHeight, byWidth)),
     workload: size('workload', byHeight),
@@ -46,6 +56,7 @@ export function sizesFor(scene: ClusterScene, { width, height }: Room): Sizes {
     machineGap: size('machineGap', Math.min(byWidth, 0.4 + byHeight)),
     plate: size('plate', Math.min(byHeight, 0.15 + byWidth)),
     disk: size('disk', byHeight),
-    font: size('font', Math.min(byHeight, byWidth)),
+    font,
+    plateFont: byWidth === 1 ? FONT_PX.name : font,
   };
 }

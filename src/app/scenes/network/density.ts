@@ -1,6 +1,7 @@
 // Chooses the largest cards with which the overview fits its room. Sizes are estimates in scene px.
 import { leastName, leastPodName } from '../diagram/names.ts';
 import { textWidth } from '../diagram/text-width.ts';
+import { FONT_PX } from '../diagram/type-scale.ts';
 import type { Enclosure, Member, Overview, ServiceRow } from './overview.ts';
 
 export type PodSize = 'card' | 'line' | 'dot';
@@ -29,9 +30,9 @@ const POD_HEIGHT = { card: 50, line: 26, dot: 4 } as const;
 const VARIABLE = { width: 190, height: 34 } as const;
 /** The sizes that go with each size of a Service: its own, the gap beside it, and the columns of doors and routers. */
 const SIZES = {
-  card: { height: 104, row: 20, name: 150, fontPx: 15, gap: 36, door: 146, router: 140 },
-  brief: { height: 48, row: 20, name: 115, fontPx: 12, gap: 24, door: 116, router: 130 },
-  line: { height: 26, row: 0, name: 0, fontPx: 12, gap: 24, door: 116, router: 130 },
+  card: { height: 104, row: 20, name: 150, fontPx: FONT_PX.name, gap: 36, door: 146, router: 140 },
+  brief: { height: 48, row: 20, name: 115, fontPx: FONT_PX.text, gap: 24, door: 116, router: 130 },
+  line: { height: 26, row: 0, name: 0, fontPx: FONT_PX.text, gap: 24, door: 116, router: 130 },
 } as const;
 const NODE_PORT_WIDTH = 100;
 const DNS = { width: 146, height: 100 } as const;

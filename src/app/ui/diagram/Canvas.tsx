@@ -10,11 +10,11 @@ import { Fitter } from './fitter.ts';
 import { ViewHeader, ZoomControls } from './ViewHeader.tsx';
 import { watchLayout } from './watch-layout.ts';
 
-/** The smallest scale in presenter mode, at which 12 px of the scene are 18 px on screen. */
-const PRESENTER_FLOOR = 1.5;
+/** The scale in presenter mode, at which 12 px of the scene are 18 px on screen. */
+const PRESENTER_SCALE = 1.5;
 const GROW_DELAY_MS = 500;
 
-/** The size of the view in scene px, at the smallest scale. */
+/** The size of the view in scene px. */
 export interface Room {
   readonly width: number;
   readonly height: number;
@@ -22,18 +22,14 @@ export interface Room {
 
 interface CanvasProps extends Omit<ComponentProps<'div'>, 'children' | 'ref'> {
   readonly label: string;
-  /** How many times its natural size a small scene may become. */
-  readonly growth?: number;
-  /** Enlarges a scene that is laid out to fill its room, and so cannot grow. */
-  readonly magnification?: number;
   /** Leaves out the zoom controls, for a canvas that is not the view's main picture. */
   readonly isSecondary?: boolean;
   readonly children: ReactNode | ((room: Room) => ReactNode);
 }
 
-/** Returns the smallest scale at which a scene's text can be read. */
-export function useScaleFloor(): number {
-  return usePreferences(({ presenter }) => (presenter ? PRESENTER_FLOOR : 1));
+/** Returns the scale at which every scene is drawn, until the user zooms. */
+export function useSceneScale(): number {
+  return usePreferences(({ presenter }) => (presenter ? PRESENTER_SCALE : 1));
 }
 
 function isMidStory(): boolean {
@@ -47,26 +43,18 @@ function pan({ currentTarget, target, buttons, pointerType, movementX, movementY
 }
 
 /**
- * Fits a scene into the view in both directions. The scene is laid out by CSS in px, with text of at least 12 px. It grows while it fits,
- * and pans if it is too large at its natural size. During a story it only shrinks, so that cards do not move back and forth.
+ * Gives a scene the room of the view. The scene is laid out by CSS in px. If it does not fit, the names on its pods and lines step down to
+ * the size of the text, and if it still does not fit, it pans. During a story the names do not grow again, so that cards do not move back and forth.
  */
-export function Canvas({
-  label,
-  growth = 1.75,
-  magnification = 1,
-  isSecondary,
-  className,
-  children,
-  ...rest
-}: CanvasProps): React.JSX.Element {
+export function Canvas({ label, isSecondary, className, children, ...rest }: CanvasProps): React.JSX.Element {
   const [frame, viewport, scene] = [useRef<HTMLDivElement>(null), useRef<HTMLDivElement>(null), useRef<HTMLDivElement>(null)];
   const fitter = useRef<Fitter>(undefined);
-  const floor = useScaleFloor() * magnification;
+  const scale = useSceneScale();
   const isTouch = useTouch();
   const { width, height } = useSize(frame);
   useLayoutEffect(() => {
     if (!viewport.current || !scene.current || width === 0 || height === 0) return undefined;
-    const current = new Fitter(viewport.current, scene.current, floor, growth);
+    const current = new Fitter(viewport.current, scene.current, scale);
     fitter.current = current;
     current.fit(true);
     let timer = 0;
@@ -93,7 +81,7 @@ export function Canvas({
       stopWatching();
       unsubscribe();
     };
-  }, [viewport, scene, floor, growth, width, height]);
+  }, [viewport, scene, scale, width, height]);
   return (
     <div ref={frame} className={styles['canvas']}>
       {!isSecondary && !isTouch && (
@@ -104,7 +92,7 @@ export function Canvas({
       <div ref={viewport} className={styles['viewport']} role="group" aria-label={label} data-canvas onPointerMove={pan}>
         <div className={styles['extent']}>
           <div {...rest} ref={scene} className={cx(styles['scene'], className)} data-diagram>
-            {typeof children === 'function' ? width > 0 && children({ width: width / floor, height: height / floor }) : children}
+            {typeof children === 'function' ? width > 0 && children({ width: width / scale, height: height / scale }) : children}
           </div>
         </div>
       </div>

@@ -16,7 +16,7 @@ import styles from './Name.module.css';
 
 interface FittedProps {
   readonly text: string;
-  /** The texts that set the width: at most that of `widest`, and at least that of `least`, or of `short` in an enlarged scene. */
+  /** The texts that set the width: at most that of `widest`, and at least that of `least`, or of `short` in a roomy scene. */
   readonly widest?: string;
   readonly short?: string;
   readonly least: string;

@@ -1,36 +1,32 @@
-// Scales and scrolls the elements of a canvas. It works on the DOM, because it tries several scales before the browser paints one.
+// Fits and scrolls the elements of a canvas. It works on the DOM, because it tries two layouts before the browser paints one.
 import { clamp } from '#app/scenes/diagram/curve.ts';
 import { scrollToShow } from '#app/scenes/diagram/fit.ts';
 
-/** The ratio between two neighbouring scales. With steps, a small change of the content leaves the scale as it is. */
-const STEP = 1.07;
 const ZOOM = { min: 0.3, max: 4 } as const;
 
 export class Fitter {
-  private step = 0;
+  private isRoomy = false;
   private zoom = 1;
   private subjects: readonly Element[] = [];
   private subjectBottoms = '';
   private readonly viewport: HTMLElement;
   private readonly scene: HTMLElement;
-  private readonly floor: number;
-  private readonly lastStep: number;
+  private readonly scale: number;
 
-  /** The scale stays between `floor` and `floor * growth`, unless the user zooms. */
-  constructor(viewport: HTMLElement, scene: HTMLElement, floor: number, growth: number) {
+  /** The scene is drawn at `scale`, unless the user zooms. */
+  constructor(viewport: HTMLElement, scene: HTMLElement, scale: number) {
     this.viewport = viewport;
     this.scene = scene;
-    this.floor = floor;
-    this.lastStep = Math.floor(Math.log(growth) / Math.log(STEP));
+    this.scale = scale;
   }
 
-  /** Shrinks the scene until it fits or reaches the floor. If `mayGrow`, also enlarges it while it fits. */
+  /** Makes the names on pods and lines smaller if the scene does not fit. If `mayGrow`, gives them their full size again if it does. */
   fit(mayGrow: boolean): void {
     if (this.viewport.offsetWidth === 0) return;
-    const before = this.step;
-    while (this.step > 0 && !this.layOut(this.step)) this.step--;
-    if (mayGrow && this.step === before) while (this.step < this.lastStep && this.layOut(this.step + 1)) this.step++;
-    this.viewport.toggleAttribute('data-pans', !this.layOut(this.step) || this.zoom > 1);
+
+    this.isRoomy = (this.isRoomy || mayGrow) && this.layOut(true);
+    const fits = this.isRoomy || this.layOut(false);
+    this.viewport.toggleAttribute('data-pans', !fits || this.zoom > 1);
     this.paint();
     this.showSubjects();
   }
@@ -53,15 +49,11 @@ export class Fitter {
     this.fit(true);
   }
 
-  private scaleAt(step: number): number {
-    return this.floor * STEP ** step;
-  }
-
-  /** Gives the scene the room that the viewport has at a step's scale. Returns whether its content fits. */
-  private layOut(step: number): boolean {
-    const { viewport, scene } = this;
-    const [width, height] = [Math.floor(viewport.offsetWidth / this.scaleAt(step)), Math.floor(viewport.offsetHeight / this.scaleAt(step))];
-    scene.toggleAttribute('data-enlarged', step > 0);
+  /** Gives the scene the room of the viewport. Returns whether its content fits. */
+  private layOut(isRoomy: boolean): boolean {
+    const { viewport, scene, scale } = this;
+    const [width, height] = [Math.floor(viewport.offsetWidth / scale), Math.floor(viewport.offsetHeight / scale)];
+    scene.toggleAttribute('data-roomy', isRoomy);
     scene.style.width = `${width}px`;
     scene.style.minHeight = `${height}px`;
     return scene.scrollWidth <= width + 1 && scene.scrollHeight <= height + 1;
@@ -70,7 +62,7 @@ export class Fitter {
   /** Applies the scale. The scene's parent takes the scaled size, which sets how far the viewport scrolls. */
   private paint(): void {
     const { viewport, scene } = this;
-    const scale = this.scaleAt(this.step) * this.zoom;
+    const scale = this.scale * this.zoom;
     // A vertical scroll bar takes some of the width.
     if (this.zoom === 1) scene.style.width = `${Math.floor(viewport.clientWidth / scale)}px`;
     scene.style.transform = `scale(${scale})`;
@@ -89,7 +81,7 @@ export class Fitter {
     if (all.length === 0) return;
     const origin = scene.getBoundingClientRect();
     // The scene may be in the middle of a transition to its scale.
-    const ratio = (this.scaleAt(this.step) * this.zoom * scene.offsetWidth) / origin.width;
+    const ratio = (this.scale * this.zoom * scene.offsetWidth) / origin.width;
     const boxes = this.subjects.map((each) => {
       const { x, y, width, height } = each.getBoundingClientRect();
       return { x: (x - origin.x) * ratio, y: (y - origin.y) * ratio, width: width * ratio, height: height * ratio };

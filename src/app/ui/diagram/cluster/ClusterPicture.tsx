@@ -33,7 +33,7 @@ export function Machines(): ReactNode {
 
   // On a wide plate, the light, the state and the buttons need about half.
   const width = Math.min(...machines.map(({ box }) => box.width)) - (annotations?.asideWidth ?? 0);
-  const letters = Math.max(4, Math.floor(Math.max(Math.min(width - 6, 130), width * 0.5) / (sizes.font * PLATE_LETTER_EM)));
+  const letters = Math.max(4, Math.floor(Math.max(Math.min(width - 6, 130), width * 0.5) / (sizes.plateFont * PLATE_LETTER_EM)));
   const names = machines.map(({ machine }) => machine.name);
   const labels = distinctNames(names, letters);
   return (

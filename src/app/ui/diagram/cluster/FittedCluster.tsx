@@ -2,18 +2,14 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { ClusterAnswer } from '#protocol/cluster.ts';
 import { layOut, leastHeight } from '#app/scenes/cluster/layout.ts';
-import { type ClusterScene, type Room, type SceneOptions, clusterScene } from '#app/scenes/cluster/scene.ts';
+import { type ClusterScene, type SceneOptions, clusterScene } from '#app/scenes/cluster/scene.ts';
 import type { SlotMemory } from '#app/scenes/cluster/slots.ts';
 import type { Model } from '#app/scenes/model.ts';
 import { useSize } from '../../kit/useSize.ts';
-import { useScaleFloor } from '../Canvas.tsx';
+import { useSceneScale } from '../Canvas.tsx';
 import styles from './Cluster.module.css';
 import { ClusterPicture } from './ClusterPicture.tsx';
 import type { ClusterControls } from './context.ts';
-
-/** In a space that is larger than this in both directions, the whole picture is enlarged. */
-const NATURAL: Room = { width: 1040, height: 420 };
-const SCALE_MAX = 2;
 
 interface FittedClusterProps extends Omit<SceneOptions, 'room' | 'slots'> {
   readonly model: Model;
@@ -44,9 +40,7 @@ export function FittedCluster(props: FittedClusterProps): React.JSX.Element {
   const memory = props.memory ?? ownMemory;
   const frame = useRef<HTMLDivElement>(null);
   const space = useSize(frame);
-  const fitting = Math.min(SCALE_MAX, space.width / NATURAL.width, space.height / NATURAL.height);
-  const leastScale = useScaleFloor();
-  const scale = Math.max(leastScale, Math.floor(fitting * 8) / 8);
+  const scale = useSceneScale();
   const [width, height] = [Math.floor(space.width / scale), Math.floor(space.height / scale)];
 
   const drawn = useMemo(() => {
@@ -56,7 +50,7 @@ export function FittedCluster(props: FittedClusterProps): React.JSX.Element {
     return { scene, layout: layOut(scene, room) };
   }, [model, answer, width, height, choices, showSystem, showsCauses, selected, memory]);
 
-  const needed = useMemo(() => drawn && Math.ceil(leastHeight(drawn.scene, width) * leastScale), [drawn, width, leastScale]);
+  const needed = useMemo(() => drawn && Math.ceil(leastHeight(drawn.scene, width) * scale), [drawn, width, scale]);
   useEffect(() => onLeastHeight?.(needed ?? 0), [needed, onLeastHeight]);
 
   return (

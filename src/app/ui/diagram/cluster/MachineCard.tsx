@@ -64,7 +64,7 @@ function Flags({ machine, width }: { readonly machine: Machine; readonly width: 
 function Plate({ placed: { machine, box }, name }: { readonly placed: PlacedMachine; readonly name: string }): React.JSX.Element {
   const t = useClusterText();
   const { scene, layout, controls, annotations } = useDrawing();
-  const { plate, font } = layout.sizes;
+  const { plate, plateFont: font } = layout.sizes;
   const tools = useTools();
 
   const nameWidth = textWidth(name, font) + (annotations?.asideWidth ?? 0);
@@ -112,7 +112,7 @@ function Waiting({ placed: { machine, box, tiles } }: { readonly placed: PlacedM
       {tiles.map((tile) => (
         <TileCard key={tile.tile.id} placed={tile} origin={box} />
       ))}
-      <div className={styles['footer']} style={{ maxHeight: layout.waitingFooter, fontSize: Math.min(14, layout.sizes.font) }}>
+      <div className={styles['footer']} style={{ maxHeight: layout.waitingFooter }}>
         {resource && pod && layout.waitingFooter >= 70 && <NeededBar pod={pod} resource={resource} />}
         <p className={styles['reason']} title={showsCauses ? reason : undefined} data-lines={layout.waitingFooter < 56 || resource ? 2 : 3}>
           <b>{t('machine.waiting')}</b>

@@ -95,7 +95,7 @@ export function RequestNote({ request, area, fromX, toX }: NoteProps): React.JSX
   const reason = failure && showsCauses ? [failureText(failure), failure.code === 'status' && status] : [status || t('request.hidden')];
   const outcome = { pending: [t('request.pending')], answered: [status || t('request.answered')], failed: reason }[result];
   const text = outcome.filter(Boolean).join(': ');
-  const style = { left: area.x, top: area.y, width: area.width, height: NOTE_PX, fontSize: Math.min(14, layout.sizes.font) };
+  const style = { left: area.x, top: area.y, width: area.width, height: NOTE_PX, fontSize: layout.sizes.font };
 
   const room = { left: toX - area.x, right: area.x + area.width - toX };
   const beyondEnd = toX >= fromX ? 'right' : 'left';

@@ -9,6 +9,7 @@ import { type Tile, detailsOf, podsOf } from '#app/scenes/cluster/tiles.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import { type Fits, fittedName, fittedStatus, shortTag, withoutSharedStart } from '#app/scenes/diagram/names.ts';
 import { textWidth } from '#app/scenes/diagram/text-width.ts';
+import { FONT_PX, nameFontWithin } from '#app/scenes/diagram/type-scale.ts';
 import { identityOf } from '#app/state/identity.ts';
 import { useWorld } from '#app/state/store.ts';
 import { inspectComponent, inspectObject } from '../../actions/inspect.ts';
@@ -23,7 +24,6 @@ import styles from './Tile.module.css';
 import { Tools, useTools } from './Tools.tsx';
 
 const LINE_EM = 1.25;
-const FONT_PX = { least: 12, shrunk: 13, most: 19, title: 28, widthPerPx: 7.6 };
 const BORDERS_PX = 4;
 /** A name is bolder than the letters with which it is measured. */
 const TITLE_SLACK_EM = 0.2;
@@ -32,15 +32,12 @@ const LEAST_TITLE_EM = 3.5;
 const BADGE_PADDING_EM = 1.3;
 /** The width of the end of a generated name, such as `…9dw7x`. */
 const ID_EM = 3.5;
-const MONO_EM = 0.61;
-const BOLD_FACTOR = 1.05;
 const GLYPH_PX = 17;
 /** Below this size a tile has no words. */
 const WORDS_FROM = { width: 34, height: 18 };
 const TRAVEL_MS = 450;
 
 interface Fitted {
-  readonly font: number;
   readonly padding: number;
   readonly titleFont: number;
   /** The widths for the lines and for the name. */
@@ -51,35 +48,23 @@ interface Fitted {
   readonly rows: number;
 }
 
-/** Facts are set in a fixed-width font, and a state or an alert in bold, the latter with a margin. */
-function lineEm({ role, text }: Line): number {
-  if (role === 'fact' || role === 'id') return text.length * MONO_EM;
-  if (role === 'note' || role === 'wait') return 0;
-  return (textWidth(text, 100) / 100) * BOLD_FACTOR + (role === 'alert' ? 1 : 0);
-}
-
 /**
- * All tiles of one size have the same letters, unless one has more lines or longer words than the others.
+ * A name steps down if it is too long for its tile, or if the lines below it need the height.
  * @param lines the number of lines below the name for which there should be room
  */
-function fitWords({ width, height }: Box, { title, lines: texts }: TileWords, badge: string, lines: number): Fitted {
-  const padding = Math.round(Math.min(14, Math.max(2, width / 14 - 1)));
+function fitWords({ width, height }: Box, title: string, badge: string, lines: number): Fitted {
+  const padding = Math.round(Math.min(12, Math.max(2, width / 14 - 1)));
   const room = width - 2 * padding - BORDERS_PX;
-  const byHeight = (height - 12) / (LINE_EM * (lines + 1.6));
-  const byBox = Math.floor(Math.max(FONT_PX.least, Math.min(FONT_PX.most, byHeight, width / FONT_PX.widthPerPx)));
-  const byWords = Math.max(FONT_PX.shrunk, room / Math.max(1, ...texts.map(lineEm)));
-  const font = Math.floor(Math.min(byBox, byWords));
 
-  const badgeWidth = badge === '' ? 0 : textWidth(badge, font) + BADGE_PADDING_EM * font;
+  const badgeWidth = badge === '' ? 0 : textWidth(badge) + BADGE_PADDING_EM * FONT_PX.text;
   const titleEm = textWidth(title, 100) / 100 + TITLE_SLACK_EM;
-  const isBadgeBeside = badgeWidth + Math.min(titleEm, LEAST_TITLE_EM) * FONT_PX.least <= room;
+  const isBadgeBeside = badgeWidth + Math.min(titleEm, LEAST_TITLE_EM) * FONT_PX.text <= room;
   const titleRoom = room - (isBadgeBeside ? badgeWidth : 0);
 
-  const byRows = (height - 10) / LINE_EM - lines * font;
-  const titleFont = Math.floor(Math.max(FONT_PX.least, Math.min(byBox * 1.5, FONT_PX.title, byRows, titleRoom / titleEm)));
-  const lineFont = Math.min(font, titleFont);
-  const rows = Math.floor((height - BORDERS_PX - titleFont * LINE_EM) / (lineFont * LINE_EM));
-  return { font: lineFont, titleFont, padding, room, titleRoom, isBadgeBeside, rows };
+  const byRows = (height - BORDERS_PX) / LINE_EM - lines * FONT_PX.text;
+  const titleFont = nameFontWithin(Math.min(byRows, titleRoom / titleEm));
+  const rows = Math.floor((height - BORDERS_PX - titleFont * LINE_EM) / (FONT_PX.text * LINE_EM));
+  return { titleFont, padding, room, titleRoom, isBadgeBeside, rows };
 }
 
 function Wait({ wait, label, isInStory }: { readonly wait: ClusterWait; readonly label: string; readonly isInStory: boolean }): ReactNode {
@@ -120,7 +105,8 @@ function Words({ tile, words: { title, lines }, box, isInStory }: WordsProps): R
 
   const tag = shortTag(tile.badge);
   const lineCount = Math.max(usualLines(scene), lines.length);
-  const { font, titleFont, rows, padding, room, titleRoom, isBadgeBeside } = fitWords(box, { title, lines }, tag, lineCount);
+  const font = FONT_PX.text;
+  const { titleFont, rows, padding, room, titleRoom, isBadgeBeside } = fitWords(box, title, tag, lineCount);
   const fits = (size: number, width: number) => (text: string) => textWidth(text, size) <= width;
   const badge = tag !== '' && <span className={cx(look['badge'], styles['badge'])}>{tag}</span>;
 
@@ -148,7 +134,7 @@ function Words({ tile, words: { title, lines }, box, isInStory }: WordsProps): R
     return line.role === 'state' && !line.text.includes(' ') ? fittedStatus(line.text, line.text, fits(font, room)) : line.text;
   };
   return (
-    <span className={styles['words']} style={{ fontSize: font, paddingInline: padding }}>
+    <span className={styles['words']} style={{ paddingInline: padding }}>
       {(isBadgeBeside || !badge || rows > 0) && (
         <span className={styles['title']}>
           {hasGlyph && <PhaseGlyph phase={phase} decorative />}

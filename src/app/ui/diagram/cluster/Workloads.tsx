@@ -1,6 +1,6 @@
 // One line for each workload: what it wants, and what it has.
 import type { WorkloadProgress } from '#protocol/cluster.ts';
-import { type ClusterLayout, WORKLOAD_GAP_PX } from '#app/scenes/cluster/layout.ts';
+import { WORKLOAD_GAP_PX } from '#app/scenes/cluster/layout.ts';
 import type { ClusterScene, DrawnWorkload } from '#app/scenes/cluster/scene.ts';
 import type { ClusterText } from '#app/scenes/cluster/tile-words.ts';
 import { textWidth } from '#app/scenes/diagram/text-width.ts';
@@ -78,15 +78,13 @@ function progressText(workload: DrawnWorkload, { hasSentence, hasNote }: Wording
 const nameOf = ({ namespace, name }: DrawnWorkload, { layers }: ClusterScene): string =>
   layers.has('namespaces') || namespace !== 'default' ? `${namespace}/${name}` : name;
 
-const fontOf = ({ sizes }: ClusterLayout): number => Math.min(14, sizes.font);
-
 /** Returns the fullest wording with which the lines fit. Lines in one row may share its width unevenly. */
 function fittingWording({ scene, layout, showsCauses, controls }: Drawing, t: ClusterText): Wording {
   const { box, shown, columns, lineWidth, lineHeight } = layout.workloads;
 
   const widthOf = (workload: DrawnWorkload, wording: Wording): number => {
-    const texts = [`${wording.hasKind ? workload.kind : ''} ${nameOf(workload, scene)}`, progressText(workload, wording, showsCauses, t)];
-    const [heading = 0, progress = 0] = texts.map((text) => textWidth(text, fontOf(layout)));
+    const heading = textWidth(`${wording.hasKind ? workload.kind : ''} `) + textWidth(nameOf(workload, scene), layout.sizes.font);
+    const progress = textWidth(progressText(workload, wording, showsCauses, t));
     const buttons = wording.hasButtons && controls && workload.replicas !== undefined ? EXTRA_PX.buttons : 0;
     return EXTRA_PX.frame + buttons + (lineHeight >= TWO_LINES_FROM_PX ? Math.max(heading, progress) : heading + progress);
   };
@@ -111,7 +109,7 @@ function WorkloadLine({ workload, wording }: { readonly workload: DrawnWorkload;
   return (
     <div
       className={styles['workload']}
-      style={{ height, fontSize: fontOf(layout), '--small-control': `${Math.min(26, height - 4)}px` } as React.CSSProperties}
+      style={{ height, '--small-control': `${Math.min(26, height - 4)}px` } as React.CSSProperties}
       data-identity={identityOf(workload.workload)}
       data-testid="cluster-workload"
       data-name={name}
@@ -121,7 +119,7 @@ function WorkloadLine({ workload, wording }: { readonly workload: DrawnWorkload;
     >
       <button type="button" title={title} data-tall={height >= TWO_LINES_FROM_PX || undefined} onClick={() => inspectObject(key)}>
         <span className={styles['workloadName']}>
-          {wording.hasKind && kind} <b>{nameOf(workload, scene)}</b>
+          {wording.hasKind && kind} <b style={{ fontSize: layout.sizes.font }}>{nameOf(workload, scene)}</b>
         </span>{' '}
         <span className={styles['progress']} data-tone={toneOf(workload)}>
           {progressText(workload, wording, showsCauses, t)}

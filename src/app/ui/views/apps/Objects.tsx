@@ -13,7 +13,7 @@ import { clamp } from '#app/scenes/diagram/curve.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { useShownFindings } from '../../actions/findings.ts';
 import { deselect } from '../../actions/objects.ts';
-import { Canvas, useScaleFloor } from '../../diagram/Canvas.tsx';
+import { Canvas, useSceneScale } from '../../diagram/Canvas.tsx';
 import { Edges } from '../../diagram/Edge.tsx';
 import { ViewHeader } from '../../diagram/ViewHeader.tsx';
 import { Button } from '../../kit/Button.tsx';
@@ -127,7 +127,7 @@ function useChartRoom(map: AppMap, room: Room): { readonly hidesCharts: boolean;
 /** New traffic renders `Picture`, but in the map it changes only the parts that read it. */
 const MapOrRow = memo(function MapOrRow({ graph, room, calls }: PictureProps & { readonly calls: readonly Call[] }): React.JSX.Element {
   const findings = useShownFindings();
-  const floor = useScaleFloor();
+  const scale = useSceneScale();
   const map = useMemo(() => mapOf(graph, calls, findings), [graph, calls, findings]);
 
   const [openId, setOpenId] = useState<string>();
@@ -145,7 +145,7 @@ const MapOrRow = memo(function MapOrRow({ graph, room, calls }: PictureProps & {
   return (
     <>
       <MapPicture map={map} findings={findings} focusedId={closedId} onOpen={setOpenId} onOverflow={noteOverflow} />
-      {!hidesCharts && <Charts graph={graph} height={chartHeightIn(room) * floor} hasRoom={false} isNarrow={room.width < NARROW_BELOW} />}
+      {!hidesCharts && <Charts graph={graph} height={chartHeightIn(room) * scale} hasRoom={false} isNarrow={room.width < NARROW_BELOW} />}
     </>
   );
 });
@@ -163,9 +163,9 @@ export function Objects(): React.ReactNode {
   const calls = useCalls();
   const place = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(place);
-  const floor = useScaleFloor();
+  const scale = useSceneScale();
 
-  const room = useMemo(() => ({ width: width / floor, height: height / floor }), [width, height, floor]);
+  const room = useMemo(() => ({ width: width / scale, height: height / scale }), [width, height, scale]);
   const isEmpty = graph?.objects.length === 0 && graph.namespaces.length === 0;
   return (
     <div className={styles['picture']}>

@@ -109,7 +109,7 @@ function Inside({ node, section }: { readonly node: string; readonly section: ke
   const idea = section === 'processes' && !showsCgroups ? 'plainIdea' : IDEAS[section];
   if (!answer) return null;
   return (
-    <Canvas key={section} label={t(section === 'docker' ? 'section.docker' : 'label')} growth={1.5}>
+    <Canvas key={section} label={t(section === 'docker' ? 'section.docker' : 'label')}>
       {(room) => (
         <NodeFrame
           name={node}

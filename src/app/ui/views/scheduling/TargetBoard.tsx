@@ -13,7 +13,7 @@ export function TargetBoard(): React.JSX.Element {
   // In a test, the places never fill.
   const hidesHelp = useViewRules((rules) => rules.hidesHelp);
   return (
-    <Canvas label={t('picture.allNodes')} className={styles['scene']} growth={1.4}>
+    <Canvas label={t('picture.allNodes')} className={styles['scene']}>
       {!hidesHelp && <b>{t('picture.target.says')}</b>}
       <Board nodes={nodes} overlay={(node) => <Slots slots={slots} node={node} />} />
       <Slots slots={slots} node="" />

@@ -80,7 +80,7 @@ function Scene({ width }: { readonly width: number }): React.ReactNode {
 export function StorageView(): React.JSX.Element {
   const { t } = useTranslation('storage');
   return (
-    <Canvas label={t('label')} growth={1.45} className={styles['view']} data-testid="storage-view">
+    <Canvas label={t('label')} className={styles['view']} data-testid="storage-view">
       {({ width }) => <Scene width={width} />}
     </Canvas>
   );

@@ -11,7 +11,7 @@ import type { MapLayout } from '#app/scenes/apps/map/layout.ts';
 import type { AppMap } from '#app/scenes/apps/map/map.ts';
 import type { Size } from '#app/scenes/apps/map/tiers.ts';
 import { deselect } from '#app/ui/actions/objects.ts';
-import { useScaleFloor } from '#app/ui/diagram/Canvas.tsx';
+import { useSceneScale } from '#app/ui/diagram/Canvas.tsx';
 import { Note, Zone } from '#app/ui/diagram/Card.tsx';
 import { ViewHeader, ZoomControls } from '#app/ui/diagram/ViewHeader.tsx';
 import { useSize } from '#app/ui/kit/useSize.ts';
@@ -139,8 +139,8 @@ function Flow({ map, findings, focusedId, onOpen, onOverflow }: MapProps): React
   const { t } = useTranslation('apps');
   const place = useRef<HTMLDivElement>(null);
   const view = useSize(place);
-  const floor = useScaleFloor();
-  const room = useMemo(() => ({ width: (view.width - 2 * MARGIN) / floor, height: (view.height - 2 * MARGIN) / floor }), [view, floor]);
+  const scale = useSceneScale();
+  const room = useMemo(() => ({ width: (view.width - 2 * MARGIN) / scale, height: (view.height - 2 * MARGIN) / scale }), [view, scale]);
 
   const [measured, onNodesChange] = useMeasured();
   const [wantsDetails, setWantsDetails] = useState(false);
@@ -151,7 +151,7 @@ function Flow({ map, findings, focusedId, onOpen, onOverflow }: MapProps): React
   const context = useMemo(() => ({ findings, open: onOpen }), [findings, onOpen]);
 
   const { zoomTo, getZoom } = useReactFlow();
-  const viewport = useViewport(map, layout, view, floor);
+  const viewport = useViewport(map, layout, view, scale);
   const showAll = (): void => {
     setWantsDetails(false);
     viewport.showAll();

@@ -12,7 +12,6 @@ import { useSelectedKey } from '../parts.tsx';
 
 /** The free border around the map, in px of the view. */
 export const MARGIN = 12;
-const GROWTH = 1.4;
 
 const moveMs = (): number => (matchMedia('(prefers-reduced-motion: reduce)').matches ? 0 : 200);
 
@@ -47,8 +46,8 @@ interface ViewportControls {
   readonly showCards: (ids: readonly string[]) => void;
 }
 
-/** `floor` is the least zoom that is chosen unasked, at which text can be read. */
-export function useViewport(map: AppMap, layout: MapLayout | undefined, view: Size, floor: number): ViewportControls {
+/** `scale` is the zoom at which the text has the same size as in the other views. */
+export function useViewport(map: AppMap, layout: MapLayout | undefined, view: Size, scale: number): ViewportControls {
   const { getViewport, setViewport, viewportInitialized } = useReactFlow();
   const subjects = useSubjects(map);
   const isUnpanned = useViewRules((rules) => rules.isUnpanned);
@@ -82,7 +81,7 @@ export function useViewport(map: AppMap, layout: MapLayout | undefined, view: Si
     const shown = subjects.length === 0 && leftmost ? [leftmost.id] : subjects;
     // Where nobody pans, the text may go down to the size that it has outside presenter mode, if that shows the whole map.
     const showsAll = wantsAll.current || (isUnpanned && wholeZoom(layout, view) >= 1);
-    const fitted = fittedViewport(layout, view, showsAll ? 0 : floor, floor * GROWTH);
+    const fitted = fittedViewport(layout, view, showsAll ? 0 : scale, scale);
     moveTo(panned(fitted, shown), isPlaced.current ? moveMs() : 0);
     isPlaced.current = true;
   });
@@ -94,7 +93,7 @@ export function useViewport(map: AppMap, layout: MapLayout | undefined, view: Si
 
   const showAll = (): void => {
     wantsAll.current = true;
-    if (layout) moveTo(fittedViewport(layout, view, 0, floor * GROWTH));
+    if (layout) moveTo(fittedViewport(layout, view, 0, scale));
   };
   const keepReadable = (): void => {
     wantsAll.current = false;

@@ -143,7 +143,7 @@ export function Pipeline({ pipeline }: { readonly pipeline: LogPipelineAnswer })
   // In portrait, the other nodes' edges to the store would cross the nodes below them.
   const links = nodes.flatMap((node) => linksOf(node, store !== undefined).slice(0, isPortrait && node !== nodes.at(-1) ? -1 : undefined));
   return (
-    <Canvas label={t('pipeline')} growth={1.3} className={styles['pipeline']} data-testid="logs-pipeline">
+    <Canvas label={t('pipeline')} className={styles['pipeline']} data-testid="logs-pipeline">
       <ol className={styles['stages']}>
         {STAGES.map((stage, index) => (
           <li key={stage}>

@@ -14,7 +14,6 @@ import { useAnswer } from '#app/ui/actions/useAnswer.ts';
 import { Canvas } from '#app/ui/diagram/Canvas.tsx';
 import { HiddenCause } from '#app/ui/diagram/findings/HiddenCause.tsx';
 import { wordsOf } from '#app/ui/diagram/findings/texts.ts';
-import { useMediaQuery } from '#app/ui/kit/useMediaQuery.ts';
 import type { BoardAnswer, Move } from '#protocol/board.ts';
 import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { useBoardPlayback } from '#app/state/board-playback.ts';
@@ -70,13 +69,6 @@ function useSteps({ moves }: BoardAnswer): { readonly steps: readonly BoardStep[
   return { steps, index };
 }
 
-/** Beside an explainer's text, a board of few nodes has the room to be drawn larger. */
-function useMagnification({ nodes }: BoardFrame): number {
-  const isIllustration = useViewRules((rules) => rules.isIllustration);
-  const hasRoom = useMediaQuery('(min-width: 1280px) and (min-height: 720px)');
-  return isIllustration && hasRoom && nodes.length <= 3 ? 1.25 : 1;
-}
-
 /** At the last step, names a node's problem. The moves do not show one such as a blocked drain, in which nothing moves. */
 function useCaption(event: Move['event'], caption: string): Pick<Sequence, 'caption' | 'result'> {
   const problem = usePresentProblem();
@@ -95,7 +87,6 @@ function SteppedBoard({ board, actions }: { readonly board: BoardAnswer; readonl
   const { event, action } = board.moves[step.last] as Move;
   const frame = useMemo(() => frameAt(board, step.last, ruleNumber), [board, step, ruleNumber]);
   const told = useCaption(event, boardCaption({ board, step, frame }, actions[action]?.name ?? '', t));
-  const magnification = useMagnification(frame);
   useRuleLines(board, frame, event);
   useEffect(() => noteShownMove({ step: step.last, workload: board.workload, ...decisionOf(event) }), [board, step, event]);
 
@@ -114,7 +105,7 @@ function SteppedBoard({ board, actions }: { readonly board: BoardAnswer; readonl
 
   return (
     <div className={styles['view']} data-testid="board" data-move={step.isRun ? 'run' : event.type}>
-      <Canvas label={t('label')} className={styles['scene']} growth={1} magnification={magnification} isSecondary={beside}>
+      <Canvas label={t('label')} className={styles['scene']} isSecondary={beside}>
         {({ width, height }) => {
           const linesHeight = steps.length > 1 ? lanesHeight(height) : 0;
           return (

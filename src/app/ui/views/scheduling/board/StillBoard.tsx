@@ -13,7 +13,7 @@ export function StillBoard({ board }: { readonly board: Board }): React.JSX.Elem
   const last = board.moves.length - 1;
 
   return (
-    <Canvas label={t('label')} className={styles['scene']} growth={1} isSecondary>
+    <Canvas label={t('label')} className={styles['scene']} isSecondary>
       {(room) => <BoardPicture board={board} step={{ first: last, last, isRun: false }} frame={frame} room={room} />}
     </Canvas>
   );

@@ -74,7 +74,7 @@ export function boardAnnotations(step: ShownStep, layout: ClusterLayout, hasKeys
 
   return {
     tile: tileAnnotations(step, hasKeys, t),
-    asideWidth: hasAsides ? COUNT_EM * layout.sizes.font : 0,
+    asideWidth: hasAsides ? COUNT_EM * layout.sizes.plateFont : 0,
     machine: (machine) => {
       const { name } = machine;
       const isCurrent = name === nodeOfMove(event);

@@ -37,7 +37,7 @@ export function Result({ student, scheduler, children }: Props): React.JSX.Eleme
   const lead = pendingPods(scheduler).length - pendingPods(student).length;
   return (
     <>
-      <Canvas label={t('title')} className={styles['stage']} growth={1.3}>
+      <Canvas label={t('title')} className={styles['stage']}>
         <div className={styles['sides']}>
           <Side player="student" board={student} />
           <Side player="scheduler" board={scheduler} />

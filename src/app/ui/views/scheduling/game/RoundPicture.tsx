@@ -132,7 +132,7 @@ export function RoundPicture(round: Props): React.JSX.Element {
   const sizes = { '--parts': decidingScores(found.attempt).length } as React.CSSProperties;
 
   return (
-    <Canvas label={t('title')} className={styles['question']} growth={1.5}>
+    <Canvas label={t('title')} className={styles['question']}>
       {({ height }) => (
         <>
           <WaitingPod found={waiting} step={frame?.step} highlight={frame ? undefined : 'now'} style={{ margin: 0 }} />

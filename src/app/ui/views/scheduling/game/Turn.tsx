@@ -100,7 +100,7 @@ export function Turn({ game, turn, onMoves }: Props): React.JSX.Element {
   const pod = turn.pod.metadata.name ?? '';
   return (
     <>
-      <Canvas label={t('title')} className={styles['stage']} growth={1.3}>
+      <Canvas label={t('title')} className={styles['stage']}>
         <Queue game={game} turn={turn} />
         <Board
           nodes={game.student.nodes}

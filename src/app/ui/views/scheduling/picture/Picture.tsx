@@ -89,7 +89,7 @@ const Scene = memo(function Scene({ actual, found, landing, whatIf, queue }: Sce
   const names = useStepNames(found, steps);
   const isStill = whatIf !== undefined || isAsking;
   const canvas = (
-    <Canvas label={t('picture.stage')} className={styles['scene']} growth={1.4} isSecondary={beside}>
+    <Canvas label={t('picture.stage')} className={styles['scene']} isSecondary={beside}>
       {(room) => (
         <>
           <div
