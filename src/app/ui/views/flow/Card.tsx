@@ -20,6 +20,8 @@ interface CardProps {
   /** A one-line description of the component's purpose. */
   readonly purpose?: ReactNode;
   readonly aside?: ReactNode;
+  /** Whether the card lists the members of etcd. */
+  readonly hasMembers?: boolean;
   readonly children?: ReactNode;
 }
 
@@ -36,7 +38,7 @@ const canStop = (kind: string): kind is keyof typeof STOPPED => kind in STOPPED;
 const SHORT_NAME_LETTERS = 12;
 
 /** The frame of a component: its name, purpose and contents. A stopped component shows the consequence of stopping it. */
-export function Card({ actor, title, icon, hint, purpose, aside, children }: CardProps): React.JSX.Element {
+export function Card({ actor, title, icon, hint, purpose, aside, hasMembers, children }: CardProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const stopped = useWorld(({ model }) => model.facts.parts.some((part) => part.id === actor && part.stopped));
   const highlight = useHighlight(actor);
@@ -53,6 +55,7 @@ export function Card({ actor, title, icon, hint, purpose, aside, children }: Car
       isAbsent={stopped}
       aria-label={name}
       data-kind={kind}
+      data-members={(hasMembers && !stopped) || undefined}
       data-long-name={name.length > SHORT_NAME_LETTERS || undefined}
       data-stopped={stopped || undefined}
       data-testid={`component-${actor}`}

@@ -25,6 +25,7 @@ export function EtcdCard({ actor, box, scene }: CardData): React.JSX.Element {
     <Card
       actor={actor}
       title="etcd"
+      hasMembers={hasMembers}
       hint={t('etcd.hint')}
       purpose={isDetailed ? <LastWrite /> : t(scene.plane ? 'etcd.replicated' : 'purpose.etcd')}
       aside={

@@ -14,7 +14,7 @@ export function Members(): React.JSX.Element {
   const { t } = useTranslation('stage');
   const members = useWorld((state) => state.model.facts.etcd.members);
   return (
-    <ul data-members className={styles['members']} aria-label={t('etcd.members')}>
+    <ul className={styles['members']} aria-label={t('etcd.members')}>
       {members.map((member) => (
         <li key={member.id}>
           <MemberChip member={member} />
