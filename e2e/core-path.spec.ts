@@ -51,24 +51,25 @@ test('the course page leads with the core path until that is finished', async ({
 });
 
 test('the first lesson shows a button on hover or focus, a part once a step has used it, and no veth or cgroups', async ({ page }) => {
-  const expectOpacity = async (opacity: string, ...testIds: string[]) => {
-    for (const testId of testIds) await expect(page.getByTestId(testId)).toHaveCSS('opacity', opacity);
+  const expectVisible = async (visible: boolean, ...testIds: string[]) => {
+    for (const testId of testIds) await expect(page.getByTestId(testId)).toBeVisible({ visible });
   };
   await openLessonAt(page, '?lesson=first-pod&lang=en');
-  await expectOpacity('0', 'power-node-1', 'open-explorer-api', 'component-csi-controller', 'part-cni/node-2');
+  await expectVisible(false, 'power-node-1', 'open-explorer-api', 'component-csi-controller', 'part-cni/node-2');
+  await expect(page.getByTestId('stage').getByRole('button')).toHaveCount(8);
 
   await page.getByTestId('node-node-1').hover();
-  await expectOpacity('1', 'power-node-1', 'part-cni/node-1');
-  await expectOpacity('0', 'power-node-2', 'open-explorer-api');
-  await page.getByTestId('open-explorer-api').focus();
-  await expectOpacity('1', 'open-explorer-api');
+  await expectVisible(true, 'power-node-1', 'part-cni/node-1');
+  await expectVisible(false, 'power-node-2', 'open-explorer-api');
+  await page.getByRole('button', { name: 'API server', exact: true }).focus();
+  await expectVisible(true, 'open-explorer-api');
 
   await setSpeed(page, 'beats 16');
   await page.getByTestId('apply').click();
   await expect(page.getByTestId('lesson-learned')).toBeVisible();
   await expect(page.getByTestId('narrator')).toContainText('running on node-2');
-  await expectOpacity('1', 'part-cni/node-2');
-  await expectOpacity('0', 'part-cni/node-1', 'part-kube-proxy/node-2');
+  await expectVisible(true, 'part-cni/node-1', 'part-cni/node-2');
+  await expectVisible(false, 'part-kube-proxy/node-2');
 
   await page.getByTestId('view-tab-node').click();
   await page.getByTestId('node-view-pick').selectOption('node-2');

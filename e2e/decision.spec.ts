@@ -1,3 +1,4 @@
+import { revealed } from './cards.ts';
 import { apply, node, pod } from './decisions.ts';
 import { test } from './journey.ts';
 import { expect, expectAccessible } from './support.ts';
@@ -13,7 +14,7 @@ test('a decision is drawn on the nodes and stepped with the arrow keys', async (
   ];
   await apply(page, [...nodes, pod('web', '1500m', { nodeSelector: { disk: 'ssd' } })], 'pod/web created');
   await expect(page.getByTestId('node-node-1').getByTestId('node-taints')).toHaveText('taint gpu:NoSchedule');
-  await page.getByTestId('open-scheduling-card').click();
+  await (await revealed(page, 'open-scheduling-card')).click();
   await page.getByTestId('scheduling-pod').selectOption('default/web');
   await expect(page.getByTestId('decision-pod')).toContainText('disk=ssd');
   await page.getByTestId('decision-predict').click();
@@ -56,7 +57,7 @@ test('in a large cluster, the transport plays a Deployment pod after pod, and a 
   await apply(page, [{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec: deployment }], 'web created');
   await expect(pods(page, 'Running')).toHaveCount(3, { timeout: 30_000 });
   await pause(page);
-  await page.getByTestId('open-scheduling-card').click();
+  await (await revealed(page, 'open-scheduling-card')).click();
   const queue = page.getByTestId('decision-queue');
   await queue.getByRole('button', { name: '1', exact: true }).click();
   await expect(queue).toContainText('Pod 1 of 3');

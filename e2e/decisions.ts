@@ -1,5 +1,6 @@
 // Builds objects to schedule, and opens the decision about one of them.
 import type { Page } from '@playwright/test';
+import { revealed } from './cards.ts';
 import { expect } from './support.ts';
 import { writeFile } from './world.ts';
 
@@ -25,7 +26,7 @@ export const pod = (name: string, cpu: string, spec: object = {}, labels: object
 
 /** Opens the view on a pod once its attempt is known. */
 export async function openDecision(page: Page, name: string): Promise<void> {
-  await page.getByTestId('open-scheduling-card').click();
+  await (await revealed(page, 'open-scheduling-card')).click();
   await page.getByTestId('scheduling-details').click();
   await expect(page.getByTestId('scheduling-pod').locator(`option[value="default/${name}"]`)).toHaveCount(1, { timeout: 20_000 });
   await page.getByTestId('scheduling-pod').selectOption(`default/${name}`);

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { createRequire } from 'node:module';
 import type { Browser, FrameLocator, Page } from '@playwright/test';
 import { ALL_FORMATS, BufferSource, Input } from 'mediabunny';
+import { revealed } from './cards.ts';
 import { test } from './journey.ts';
 import { clickOnce, stopOf } from './demo-stops.ts';
 import { chooseItem, expect, expectAccessible } from './support.ts';
@@ -83,7 +84,7 @@ test('Share offers an embed for another site, a picture and a video', async ({ p
 
   await test.step('a chapter is saved as a video, and the playhead returns', async () => {
     await page.getByTestId('view-tab-flow').click();
-    await page.getByTestId('cordon-node-1').click();
+    await (await revealed(page, 'cordon-node-1')).click();
     await expect(page.getByTestId('node-node-1')).toHaveAttribute('data-state', 'cordoned');
     await expect(page.getByTestId('play')).toContainText('Play');
     const clock = await page.getByTestId('clock').getAttribute('data-exact');

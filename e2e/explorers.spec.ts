@@ -1,3 +1,4 @@
+import { revealed } from './cards.ts';
 import { steps, test } from './journey.ts';
 import { expect, expectAccessible } from './support.ts';
 import { applyAndRun, openWorld, pods } from './world.ts';
@@ -10,21 +11,21 @@ test(
     'the controller manager shows the pass that created the pods': async (page) => {
       await openWorld(page, '?etcd.members=3');
       await applyAndRun(page, 3);
-      await page.getByTestId('open-explorer-loop').press('Enter');
+      await (await revealed(page, 'open-explorer-loop')).press('Enter');
       await page.getByTestId('loop-passes').getByRole('button', { name: 'create pods ×3' }).press('Enter');
       await expect(page.getByTestId('loop-desired')).toContainText('replicas 3');
       await expect(page.getByTestId('loop-actual')).toContainText('replicas 0');
       await expectAccessible(page, PANEL);
     },
     'etcd shows a pod’s revisions and watchers': async (page) => {
-      await page.getByTestId('open-explorer-etcd').press('Enter');
+      await (await revealed(page, 'open-explorer-etcd')).press('Enter');
       await page.locator('[data-type=key][data-path^="/registry/pods/default/"]').first().click();
       await expect(page.getByTestId('key-revisions')).toContainText('spec.nodeName');
       await expect(page.getByTestId('key-watchers')).toContainText('kubelet/node-');
       await expectAccessible(page, PANEL);
     },
     'Raft shows the leader and three logs': async (page) => {
-      await page.getByTestId('open-explorer-raft').press('Enter');
+      await (await revealed(page, 'open-explorer-raft')).press('Enter');
       await expect(page.getByTestId('raft').locator('[data-role=leader]')).toHaveCount(1);
       await expect(page.getByTestId('raft-logs').locator('tbody tr').first().locator('[data-state=committed]')).toHaveCount(3);
       await expectAccessible(page, PANEL);

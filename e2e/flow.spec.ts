@@ -1,6 +1,53 @@
+import { revealed } from './cards.ts';
 import { test } from './journey.ts';
 import { expect, expectAccessible } from './support.ts';
-import { applyAndRun, openMessages, pause, pods, setSpeed } from './world.ts';
+import { applyAndRun, openMessages, openWorld, pause, pods, setSpeed } from './world.ts';
+
+test('the Flow view begins with the parts and their jobs, and keeps what a story has brought', async ({ page }) => {
+  const expectVisible = async (visible: boolean, ...testIds: string[]) => {
+    for (const testId of testIds) await expect(page.getByTestId(testId)).toBeVisible({ visible });
+  };
+  const brought = ['rail-submit', 'api-stage-Admit', 'part-container-runtime/node-1', 'part-cni/node-2', 'part-csi-node/node-3', 'zoom-in'];
+  const unused = ['part-kube-proxy/node-1', 'component-csi-controller', 'cordon-node-1', 'open-explorer-etcd'];
+  await openWorld(page);
+  const place = await page.getByTestId('node-node-1').boundingBox();
+
+  await test.step('at rest there are five components, and three nodes with their power buttons', async () => {
+    await expectVisible(false, ...brought, ...unused, 'legend-toggle');
+    await expect(page.getByTestId('stage').getByRole('button')).toHaveCount(11);
+    await expect(page.getByTestId('part-kubelet/node-1')).toBeVisible();
+    await expectAccessible(page, '#panel-stage');
+  });
+
+  await test.step('the keyboard reaches every hidden control', async () => {
+    const missing = new Set([...brought, ...unused, 'legend-toggle', 'part-kubelet/node-2']);
+    await page.getByTestId('view-tab-flow').focus();
+    while ((await page.locator('#panel-stage:focus-within').count()) > 0) {
+      missing.delete(await page.evaluate(() => document.activeElement?.closest('[data-testid]')?.getAttribute('data-testid') ?? ''));
+      await page.keyboard.press('Tab');
+    }
+    expect([...missing]).toEqual([]);
+  });
+
+  await test.step('pointing shows only what belongs to that place', async () => {
+    await page.getByTestId('node-node-1').hover();
+    await expectVisible(true, 'cordon-node-1', 'part-kube-proxy/node-1', 'legend-toggle');
+    await expectVisible(false, 'cordon-node-2', 'rail-submit', 'component-csi-controller');
+    await page.getByTestId('rail').hover();
+    await expectVisible(true, 'rail-submit');
+  });
+
+  await test.step('a story brings its parts without moving anything, and they are there on the next visit', async () => {
+    await applyAndRun(page, 3);
+    await expectVisible(true, ...brought);
+    await expect.poll(() => page.getByTestId('node-node-1').boundingBox()).toEqual(place);
+
+    await page.mouse.move(0, 0);
+    await openWorld(page);
+    await expectVisible(true, ...brought);
+    await expectVisible(false, ...unused);
+  });
+});
 
 test('the Flow view draws the application, and its node controls act on the cluster', async ({ page }) => {
   await openMessages(page);
@@ -19,7 +66,7 @@ test('the Flow view draws the application, and its node controls act on the clus
   });
 
   await test.step('cordoning runs kubectl in the terminal', async () => {
-    await page.getByTestId('cordon-node-1').click();
+    await (await revealed(page, 'cordon-node-1')).click();
     await expect(page.getByText('node/node-1 cordoned')).toBeVisible();
     await expect(page.getByTestId('node-node-1')).toHaveAttribute('data-state', 'cordoned');
   });

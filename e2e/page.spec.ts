@@ -1,3 +1,4 @@
+import { revealed } from './cards.ts';
 import { steps, test } from './journey.ts';
 import { chooseItem, expect, expectAccessible, openPage, settled } from './support.ts';
 import { applyAndRun, openMessages, openWorld, pause, pods } from './world.ts';
@@ -57,7 +58,7 @@ for (const [language, theme] of [
         await expectAccessible(page);
       },
       'in each part of the scheduling view': async (page) => {
-        await page.getByTestId('open-scheduling-card').click();
+        await (await revealed(page, 'open-scheduling-card')).click();
         await page.getByTestId('scheduling-details').click();
         await expect(page.getByTestId('score-matrix')).toBeVisible();
         await settled(page);

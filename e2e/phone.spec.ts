@@ -91,10 +91,10 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
 
   await test.step('a tap on a node brings up its buttons', async () => {
     await tap('panel-tab-view');
-    await expect(page.getByTestId('power-node-1')).toHaveCSS('opacity', '0');
+    await expect(page.getByTestId('power-node-1')).toHaveCSS('visibility', 'hidden');
     await tap('node-node-1');
     await tap('inspector-close');
-    await expect(page.getByTestId('power-node-1')).toHaveCSS('opacity', '1');
+    await expect(page.getByTestId('power-node-1')).toHaveCSS('visibility', 'visible');
   });
 
   await test.step('a second pod gets the student’s name', async () => {

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { revealed } from './cards.ts';
 import { apply, node, openDecision, pod } from './decisions.ts';
 import { steps, test } from './journey.ts';
 import { expect, expectAccessible, openPage } from './support.ts';
@@ -86,7 +87,7 @@ test('a cluster without nodes says so, and takes its first node', async ({ page 
   await openPage(page, '?level=messages&nodes=0');
   await expect(page.getByTestId('clock')).not.toHaveAttribute('data-exact', '0:00.000');
   await expect(page.getByTestId('stage-no-nodes')).toContainText('no pod can run');
-  await page.getByTestId('open-scheduling-card').click();
+  await (await revealed(page, 'open-scheduling-card')).click();
   await page.getByTestId('scheduling-details').click();
   await expect(page.getByTestId('scheduling')).toContainText('The cluster has no nodes');
   await expectAccessible(page);

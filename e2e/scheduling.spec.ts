@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { revealed } from './cards.ts';
 import { apply, node, openDecision, pod, showDetails } from './decisions.ts';
 import { steps, test } from './journey.ts';
 import { expect, settled } from './support.ts';
@@ -174,7 +175,7 @@ test(
       await setSpeed(page, 'beats 256');
       await page.getByTestId('apply').click();
       await expect(pods(page, 'Running')).toHaveCount(3);
-      await page.getByTestId('open-scheduling-card').click();
+      await (await revealed(page, 'open-scheduling-card')).click();
       await showDetails(page);
       await expect(page.getByTestId('score-matrix')).toBeVisible();
       const seconds = await page
@@ -214,7 +215,7 @@ test(
         await expect(inspector).toBeInViewport();
       };
       await inspect();
-      await page.getByTestId('open-scheduling-card').click();
+      await (await revealed(page, 'open-scheduling-card')).click();
       await showDetails(page);
       await expect(inspector).not.toBeInViewport();
       await page.keyboard.press('ControlOrMeta+K');
@@ -234,7 +235,7 @@ test(
       await close.click();
     },
     'beside a decision the whole stage is visible, and the editor returns afterwards': async (page) => {
-      await page.getByTestId('open-scheduling-card').click();
+      await (await revealed(page, 'open-scheduling-card')).click();
       await showDetails(page);
       await page.getByTestId('scheduling-beside').click();
       await expect(page.getByTestId('unfold-editor')).toBeVisible();
@@ -251,7 +252,7 @@ test(
       await expect(page.getByTestId('unfold-editor')).toHaveCount(0);
       // The button is disabled in a window that is too narrow for both.
       await page.setViewportSize({ width: 1024, height: 768 });
-      await page.getByTestId('open-scheduling-card').click();
+      await (await revealed(page, 'open-scheduling-card')).click();
       await showDetails(page);
       await expect(page.getByTestId('scheduling-beside')).toHaveAttribute('aria-disabled', 'true');
     },

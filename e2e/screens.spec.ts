@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { revealed } from './cards.ts';
 import { steps, test } from './journey.ts';
 import { expect, expectAccessible, openPage, settled } from './support.ts';
 import { applyAndPause, applyAndRun, moved, openMessages, pause, pods, resetCluster, setSpeed, writeFile } from './world.ts';
@@ -100,7 +101,7 @@ test(
     'focus behind the inspector does not scroll the panels': async (page) => {
       await page.getByTestId('node-node-1').getByRole('button').first().click();
       await expect(page.getByTestId('inspector')).toBeVisible();
-      await page.getByTestId('open-scheduling-card').evaluate((button) => {
+      await (await revealed(page, 'open-scheduling-card')).evaluate((button) => {
         button.scrollIntoView();
         button.focus();
       });

@@ -35,6 +35,7 @@ test(
       await stepTo(page, 'schedule');
       await expect(page.getByTestId('pending-pods').getByRole('button')).toHaveText([/→ node-/, /→ node-/, /→ node-/]);
       await expect(page.getByTestId('verdict-node-1')).toContainText('A tie');
+      await expect(page.getByTestId('verdict-node-1')).not.toContainText('Score');
       await expect(page.getByTestId('verdict-node-2')).toContainText('Already chosen for another pod of web');
       await settled(page);
       await expectAccessible(page);
@@ -44,7 +45,7 @@ test(
     },
     'one node opens, and its pod gets an address': async (page) => {
       await stepTo(page, 'network');
-      await expect(page.getByTestId('rail-run')).toHaveAttribute('data-state', 'open');
+      await expect(page.getByTestId('rail-run')).toHaveAttribute('data-state', 'done');
       await expect(page.getByTestId('rail-plugins')).toHaveAttribute('data-state', 'active');
       await expect(page.getByTestId('story-arrow')).toHaveCount(1);
       await expect(page.getByTestId('sandbox-address')).toContainText('10.244.');

@@ -169,7 +169,7 @@ export function viewInto(tile: Box, width: number, height: number, whole: number
 }
 
 /** The height of the scheduler's heading. */
-const TRAY_TOP = { low: 38, roomy: 40, tight: 32 } as const;
+const TRAY_TOP = { low: 38, roomy: 43, tight: 32 } as const;
 
 /** Returns the area at the bottom of the scheduler's card that holds unscheduled pods. */
 export function trayOf({ variant, isTight }: Scene, { x, y, width, height }: Box): Box {
