@@ -136,8 +136,14 @@ export function involvedAreas(scene: Scene, messages: readonly { readonly from: 
 export const ZONE_TITLE_WIDTH = 130;
 const ZONE_JOB_WIDTH = 230;
 
+/** In a low scene, the control plane's title shares its line with two small components. */
+const LOW_JOBS_FROM_WIDTH = 400;
+
 /** Whether the titles of the zones have room to say what each zone does. */
-export const hasZoneJobs = ({ open, variant, isStacked }: Scene): boolean => !open && (variant !== 'low' || isStacked === true);
+export function hasZoneJobs({ open, variant, isStacked, controlPlane }: Scene): boolean {
+  const isCrowded = variant === 'low' && !isStacked && controlPlane.width < LOW_JOBS_FROM_WIDTH;
+  return !open && !isCrowded;
+}
 
 /** Returns the parts of the etcd card above and below the lane for messages between members. */
 function besideMemberLane(etcd: Box): readonly Box[] {
