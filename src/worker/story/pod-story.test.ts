@@ -173,14 +173,26 @@ it('says that a node has the most room only if it leads every other node', () =>
   expect(verdicts.filter(({ hasMostRoom }) => hasMostRoom).map(({ node }) => node.name)).toEqual(['node-2']);
 });
 
-it('says that pods need no disk only if they mount nothing', () => {
-  const variantOf = (line: string) => new StoryPlayer().playToOutcome(line).find(({ caption }) => caption.code === 'network')?.caption.params['variant'];
-  const withVolume =
-    '{"spec":{"volumes":[{"name":"v","emptyDir":{}}],"containers":[{"name":"a","image":"nginx","volumeMounts":[{"name":"v","mountPath":"/v"}]}]}}';
+it('says that pods need no disk only if the storage plugin mounts none', () => {
+  const networkCaption = (input: Parameters<StoryPlayer['playToOutcome']>[0]) =>
+    new StoryPlayer().playToOutcome(input).find(({ caption }) => caption.code === 'network')?.caption;
+  const withDisk = apply(`
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: { name: data }
+spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: a }
+spec:
+  volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]
+  containers: [{ name: a, image: nginx, volumeMounts: [{ name: data, mountPath: /data }] }]
+`);
 
-  expect(variantOf('create deployment web --image=nginx:1.27 --replicas=3')).toBe('noDisks');
-  expect(variantOf('run a --image=nginx')).toBe('noDisk');
-  expect(variantOf(`run a --image=nginx --overrides=${withVolume}`)).toBeUndefined();
+  expect(networkCaption('create deployment web --image=nginx:1.27 --replicas=3')?.params).toMatchObject({ variant: 'noDisks' });
+  expect(networkCaption('run a --image=nginx')?.params).toMatchObject({ variant: 'noDisk' });
+  expect(networkCaption(withDisk)?.params).not.toHaveProperty('variant');
 });
 
 it('keeps the step numbers that released lesson files use', () => {
