@@ -35,3 +35,6 @@ spec:
 `;
 
 export const defaultFile = (language: Language): FileText => ({ name: 'web.yaml', text: `# ${COMMENT[language]}\n${MANIFEST}` });
+
+/** Whether a text is that file's, with its comment in any language. */
+export const isDefaultText = (text: string): boolean => text.slice(text.indexOf('\n') + 1) === MANIFEST && text.startsWith('#');

@@ -9,7 +9,6 @@ export default {
     editNodes: 'Edit the nodes',
     nodesTitle: '{{ready}} of {{count}} nodes are Ready',
     podsTitle: '{{running}} of {{count}} pods are running or have finished',
-    starting: 'Starting the control plane',
   },
   undo: {
     label: 'Undo',

@@ -523,7 +523,6 @@ export default {
   backToStory: 'Back to the overview',
   skip: 'Skip to result',
   trialsOffer: 'Simulate failures',
-  firstHint: 'Next, see the cluster, or power off a node.',
   second: '{{seconds}} second',
   seconds: '{{seconds}} seconds',
   minutes: '{{minutes}} minutes',

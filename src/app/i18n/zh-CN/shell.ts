@@ -9,7 +9,6 @@ export default {
     editNodes: '编辑节点',
     nodesTitle: '{{count}} 个节点中有 {{ready}} 个处于 Ready',
     podsTitle: '{{count}} 个 Pod 中有 {{running}} 个正在运行或已完成',
-    starting: '正在启动控制平面',
   },
   undo: {
     label: '撤销',

@@ -480,7 +480,6 @@ export default {
   backToStory: '回到概要',
   skip: '跳到结果',
   trialsOffer: '模拟故障',
-  firstHint: '接下来可以看看集群，或给一个节点断电。',
   second: '{{seconds}} 秒',
   seconds: '{{seconds}} 秒',
   minutes: '{{minutes}} 分钟',

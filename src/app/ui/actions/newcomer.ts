@@ -1,11 +1,21 @@
 import { hasFinishedLessons, useLesson } from '#app/lessons/state.ts';
 import { useHasSheet } from '#app/state/sheet.ts';
 import { useWorld } from '#app/state/store.ts';
+import { isDefaultText } from '#app/explainers/examples/default-file.ts';
+import { activeFile, useFiles } from './files/files.ts';
+import { useOfferName } from './screen/main-offer.ts';
 
-/** Whether the user has taken no lesson and given the cluster no input. The first lesson is then the page's one primary action. */
+/** Whether the user has taken no lesson and given the cluster no input. */
 export function useIsNewcomer(): boolean {
   const hasLesson = useLesson((state) => state.lesson !== undefined);
   const hasInputs = useWorld((state) => state.model.inputs.length > 0);
   const hasSheet = useHasSheet();
   return !hasLesson && !hasSheet && !hasInputs && !hasFinishedLessons();
+}
+
+/** Whether the main button would apply the default file, which the caption then introduces. */
+export function useIsWelcome(): boolean {
+  const isDefaultOpen = useFiles((state) => isDefaultText(activeFile(state)?.text ?? ''));
+  const hasNodes = useWorld(({ model }) => model.nodes.size > 0);
+  return useOfferName() === 'apply' && isDefaultOpen && hasNodes;
 }

@@ -25,6 +25,7 @@ import './touch.css';
 import { useGlobalKeys } from './useGlobalKeys.ts';
 import { useViewAddress } from './useViewAddress.ts';
 import { useSelection } from '#app/state/selection.ts';
+import { useOfferName } from '../actions/screen/main-offer.ts';
 import { useViewRules } from '../actions/useViewRules.ts';
 import { useIsFollowingCommands } from '../actions/following.ts';
 import { usesApiExplorer } from './lesson-column.ts';
@@ -144,12 +145,14 @@ export function AppLayout(): React.JSX.Element {
   const isDocked = useInspectorDocking(hasColumns && activity === 'lesson');
   const isSlide = useViewRules((rules) => rules.isSlide);
   const isOneRow = hasColumns && activity === 'presenting' && !isSlide;
+  const hasOffer = useOfferName() !== undefined;
   const slideKind = useSlideKind();
   const isFollowing = useIsFollowingCommands();
   return (
     <div
       className={styles['page']}
       data-slide={isSlide ? slideKind : undefined}
+      data-guided={hasOffer || undefined}
       data-tabbed={isTabbed || undefined}
       data-embedded={isEmbedded || undefined}
     >

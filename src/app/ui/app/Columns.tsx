@@ -6,6 +6,7 @@ import { hasMainButton, useIsHidden, useLesson } from '#app/lessons/state.ts';
 import { useHasSheet } from '#app/state/sheet.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
 import { useWorld } from '#app/state/store.ts';
+import { useHasTool } from '../actions/screen/shown-controls.ts';
 import { useViewRules } from '../actions/useViewRules.ts';
 import { IconButton } from '../kit/Button.tsx';
 import { usePreferences } from '../kit/preferences.ts';
@@ -29,7 +30,8 @@ import { ToolTabs } from '../panels/editor/ToolSwitches.tsx';
 import { Browser, InspectorRegion, LessonRegion, NarratorRegion, Region, StageRegion, Terminal, Timeline } from './Regions.tsx';
 import { cx } from '../kit/classNames.ts';
 import { COLUMN_REM, lessonColumnRem, sheetColumnRem } from './lesson-column.ts';
-import { TaskBar } from './TaskBar.tsx';
+import { MainButton } from './MainButton.tsx';
+import { MainBar, TaskBar } from './TaskBar.tsx';
 
 /** Stores panel sizes under the page's key prefix, tolerating unavailable storage. */
 const layoutStorage = {
@@ -87,17 +89,19 @@ function Right(): React.JSX.Element {
   // In a presented demo the transport lies over the picture, and otherwise over a wide terminal.
   const isSlide = useViewRules((rules) => rules.isSlide);
   const isOverTerminal = useHasWideTerminal() && !isSlide;
+  const isEditorFolded = useLayout((state) => state.editorFolded);
+  const hasPlayback = useHasTool('playback');
   const transportSize = isSlide || isOverTerminal ? '0rem' : transportHeight;
   return (
     <Group
       orientation="vertical"
       id="rows"
-      className={cx(styles['fill'], styles['rows'], isOverTerminal && styles['aboveTerminal'])}
+      className={cx(styles['fill'], styles['rows'], isOverTerminal && styles['aboveTerminal'], !hasPlayback && styles['beforePlayback'])}
       {...layout}
     >
       <Panel id="upper" minSize={isOverTerminal ? '8rem' : '12rem'} className={styles['upper']}>
         <StageRegion />
-        <NarratorRegion />
+        <NarratorRegion>{isEditorFolded && <MainButton />}</NarratorRegion>
       </Panel>
       <SplitHandle id="resize-timeline" label={t('panels.resizeTimeline')} disabled={isStory} />
       <Panel
@@ -298,6 +302,7 @@ export function Columns({ hasInspector }: ColumnsProps): React.JSX.Element {
           <div className={styles['column']}>
             {inLesson && <LessonRegion />}
             {hasTaskBar && <TaskBar />}
+            {activity === 'exploring' && !folded && <MainBar />}
             {inLesson && folded && <UnfoldButton />}
             {activity === 'exploring' ? <StackedTools /> : <TabbedTools hasInspector={hasInspector} />}
           </div>

@@ -5,6 +5,8 @@ import { EMBED_PANELS, embedPanelsOf, isEmbedded } from '#app/state/embed.ts';
 import { useWorld } from '#app/state/store.ts';
 import { useCurrentView } from '#app/state/views.ts';
 import { useAnswers } from '../actions/files/answers.ts';
+import { useOfferName } from '../actions/screen/main-offer.ts';
+import { useShownControls } from '../actions/screen/shown-controls.ts';
 import { cx } from '../kit/classNames.ts';
 import { useTabbed } from '../kit/screen.ts';
 import { useMediaQuery } from '../kit/useMediaQuery.ts';
@@ -14,6 +16,7 @@ import { type PanelTab, showTab, useLayout } from '../actions/layout.ts';
 import styles from './PanelTabs.module.css';
 import { EditorPanel } from '../panels/editor/EditorPanel.tsx';
 import { Browser, NarratorRegion, Region, StageRegion, Terminal, Timeline } from './Regions.tsx';
+import { MainButton } from './MainButton.tsx';
 import { TabBar } from './TabBar.tsx';
 
 /** Matches screens with room for the view above the editor or the terminal. */
@@ -71,9 +74,13 @@ function useViewTabs(): boolean {
 export function PanelTabs(): React.JSX.Element {
   const isTabbed = useTabbed();
   const isTablet = useMediaQuery(TABLET);
-  const hidden: Partial<Record<PanelTab, boolean>> = { editor: useIsHidden('editor'), terminal: useIsHidden('terminal') };
+  const tools = useShownControls((shown) => shown.tools);
+  const hasOffer = useOfferName() !== undefined;
+  const hasTerminal = !useIsHidden('terminal') && (isEmbedded || tools.includes('terminal'));
+  const hidden: Partial<Record<PanelTab, boolean>> = { editor: useIsHidden('editor'), terminal: !hasTerminal };
   // An embed without a terminal gets the browser only while something has opened it.
-  const hasBrowser = useLayout((state) => state.tab === 'browser') || (isTabbed && PANELS.includes('terminal'));
+  const hasBrowser =
+    useLayout((state) => state.tab === 'browser') || (isTabbed && PANELS.includes('terminal') && (isEmbedded || tools.includes('browser')));
   const tabs = [...TABS.filter((each) => !hidden[each]), ...(hasBrowser ? (['browser'] as const) : [])];
   const tab = useLayout((state) => (tabs.includes(state.tab) ? state.tab : 'view'));
   const hasLanes = useWorld((state) => state.level !== 'story');
@@ -95,6 +102,11 @@ export function PanelTabs(): React.JSX.Element {
           <Region panel="timeline" className={cx(styles['timeline'], hasLanes && !isFolded && styles['lanes'])}>
             <Timeline />
           </Region>
+          {hasOffer && (
+            <div className={styles['offer']}>
+              <MainButton />
+            </div>
+          )}
         </Pane>
         {tabs.includes('editor') && (
           <Pane tab="editor" isShown={isShown('editor')}>

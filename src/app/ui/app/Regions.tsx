@@ -18,9 +18,7 @@ import { Rail } from '../panels/transport/Rail.tsx';
 import { isPortraitSize, PortraitContext } from '../kit/portrait.ts';
 import { VIEWS } from './view-registry.ts';
 import { ViewButtons, ViewTabs } from './ViewTabs.tsx';
-import { ClusterOffer } from '../panels/transport/ClusterOffer.tsx';
 import { TrialsOffer } from '../panels/transport/TrialsOffer.tsx';
-import { ClaimSampleOffer } from '../panels/editor/story/ClaimSampleOffer.tsx';
 import { markTapped, useIsQuiet } from '../diagram/quiet.ts';
 import { useIsSummary } from '../actions/demos/slide.ts';
 import { isInPane, useLog } from '../actions/terminal/log.ts';
@@ -144,25 +142,15 @@ export function StageRegion({ hasTabs: wantsTabs = true, hasRail = true }: Stage
   );
 }
 
-export function NarratorRegion(): ReactNode {
+export function NarratorRegion({ children }: { readonly children?: ReactNode }): ReactNode {
   // The result beside the knobs takes the caption's place.
   const isTryingKnobs = useDemo((state) => state.isTryingKnobs);
   const isSummary = useIsSummary();
   if (isSummary || isTryingKnobs) return null;
   return (
     <Region panel="narrator" className={styles['narrator']}>
-      <Narrator
-        offer={
-          <TrialsOffer
-            otherwise={
-              <>
-                <ClusterOffer />
-                <ClaimSampleOffer />
-              </>
-            }
-          />
-        }
-      />
+      {children}
+      <Narrator offer={<TrialsOffer />} />
     </Region>
   );
 }

@@ -1,6 +1,9 @@
 import { useCallback } from 'react';
 import { useWorld } from '#app/state/store.ts';
+import { useOfferName } from '../actions/screen/main-offer.ts';
 import { type TaskBarSlot, setTaskBarSlot } from '../actions/task-bar.ts';
+import { cx } from '../kit/classNames.ts';
+import { MainButton } from './MainButton.tsx';
 import styles from './TaskBar.module.css';
 
 function Slot({ name }: { readonly name: TaskBarSlot }): React.JSX.Element {
@@ -16,6 +19,17 @@ export function TaskBar(): React.JSX.Element {
       <Slot name="main" />
       <Slot name="file" />
       <Slot name="help" />
+    </div>
+  );
+}
+
+/** The row below the tools while exploring: the main button's offer, and the open file's actions. */
+export function MainBar(): React.JSX.Element {
+  const hasOffer = useOfferName() !== undefined;
+  return (
+    <div className={cx(styles['bar'], styles['large'])} data-secondary={hasOffer || undefined}>
+      <MainButton isEditorsApply />
+      <Slot name="file" />
     </div>
   );
 }

@@ -3,20 +3,17 @@ import { useTranslation } from 'react-i18next';
 import { useFindings, useFindingsUpdates } from '../actions/findings.ts';
 import { Button, IconButton } from '../kit/Button.tsx';
 import { Icon, type IconName } from '../kit/Icon.tsx';
-import { KeyHint } from '../kit/KeyHint.tsx';
 import { lazyComponent } from '../kit/lazy.tsx';
 import { isInTest, useIsHidden, useLesson } from '#app/lessons/state.ts';
 import { useHasDemo } from '#app/state/demo.ts';
 import { useHasSheet, useSheet } from '#app/state/sheet.ts';
 import { useWorld } from '#app/state/store.ts';
-import { showSystemNamespaces, useCurrentView, useViews } from '#app/state/views.ts';
+import { useCurrentView } from '#app/state/views.ts';
 import { useViewRules } from '../actions/useViewRules.ts';
 import { openLessonMenu } from '../actions/course-menu.ts';
-import { chooseFollowing, useIsFollowingCommands } from '../actions/following.ts';
-import { constant, useLive } from '../kit/live.ts';
-import { Menu, MenuHeading, MenuItem, MenuLine, MenuSwitch } from '../kit/Menu.tsx';
+import { useShownControls } from '../actions/screen/shown-controls.ts';
+import { Menu } from '../kit/Menu.tsx';
 import { Notices } from '../kit/Notices.tsx';
-import { notify, reasonOf } from '../kit/notices.ts';
 import { setPreference, usePreferences } from '../kit/preferences.ts';
 import { PHONE, useTabbed } from '../kit/screen.ts';
 import { useMediaQuery } from '../kit/useMediaQuery.ts';
@@ -29,10 +26,11 @@ import { usePorts } from '../actions/ports.ts';
 import type { FramePort } from '../actions/session/frame-port.ts';
 import { Facts } from './Facts.tsx';
 import { FaultsMenu } from './FaultsMenu.tsx';
-import { foldEditor, showHelp, showSearch, toggleTool, TOP_BAR_ID, useActivity, useHasWideTerminal, useLayout } from '../actions/layout.ts';
+import { foldEditor, toggleTool, TOP_BAR_ID, useActivity, useHasWideTerminal, useLayout } from '../actions/layout.ts';
 import { SaveBanner } from './SaveBanner.tsx';
 import styles from './TopBar.module.css';
-import { ThemeChoices } from './ThemeChoices.tsx';
+import { type DialogName, type MenuControl, MoreItems } from './MoreMenu.tsx';
+import { useUndo } from './useUndo.ts';
 import { Wordmark } from './Wordmark.tsx';
 
 // Dialogs load on demand.
@@ -46,74 +44,19 @@ const NodeTableDialog = lazyComponent(async () => (await import('../features/nod
 });
 const ProblemCount = lazyComponent(async () => (await import('./ProblemCount.tsx')).ProblemCount);
 
-const NOTHING = constant(undefined);
-
-function UndoButton({ port, iconOnly }: { readonly port: FramePort | undefined; readonly iconOnly: boolean }): React.JSX.Element {
+function UndoButton({ iconOnly }: { readonly iconOnly: boolean }): React.JSX.Element {
   const { t } = useTranslation('shell');
-  const input = useLive(port?.undoable ?? NOTHING);
-  const hint = input === undefined ? t('undo.nothing') : t(`undo.${input.what}`, { name: input.name });
-  const undo = (): void => {
-    const taskBefore = useLesson.getState().at;
-    const report = (): void => {
-      const { at } = useLesson.getState();
-      notify(at < taskBefore ? t('undo.reopened', { task: at + 1 }) : t('undo.done'));
-    };
-    port?.undo().then(report, (error: unknown) => notify(reasonOf(error), { kind: 'problem' }));
-  };
-  const common = { icon: 'undo', hint, unavailable: input === undefined, onClick: undo, 'data-testid': 'undo' } as const;
+  const { undo, hint } = useUndo();
+  const common = { icon: 'undo', hint, unavailable: !undo, onClick: undo, 'data-testid': 'undo' } as const;
   return iconOnly ? <IconButton {...common} label={t('undo.label')} /> : <Button {...common}>{t('undo.label')}</Button>;
 }
 
-type DialogName = 'share' | 'reset' | 'clusters' | 'addons' | 'manual' | 'viewManual';
-
-interface MoreMenuProps {
-  readonly ready: boolean;
-  /** Whether Share and My clusters are in the menu, because the bar has no room for them. */
-  readonly isCompact: boolean;
-  readonly hasLessons: boolean;
-  readonly onOpen: (dialog: DialogName) => void;
-}
-
-function MoreMenu({ ready, isCompact, hasLessons, onOpen }: MoreMenuProps): React.JSX.Element {
-  const { t } = useTranslation(['shell', 'work', 'story', 'views']);
-  const language = usePreferences((state) => state.language);
-  const showSystem = useViews((state) => state.showSystem);
-  const isFollowing = useIsFollowingCommands();
-  const view = useCurrentView();
-  const isPhone = useMediaQuery(PHONE);
-  const item = (testId: string, icon: IconName, label: string, onSelect: () => void, keys?: string): React.JSX.Element => (
-    <MenuItem icon={icon} disabled={!ready} testId={testId} aside={keys && !isPhone && <KeyHint keys={keys} />} onSelect={onSelect}>
-      {label}
-    </MenuItem>
-  );
+/** Keeps the room of a button that has yet to appear, so that those before it will not move. */
+function Room({ icon, label }: { readonly icon: IconName; readonly label: string }): React.JSX.Element {
   return (
-    <Menu align="end" trigger={<Button square icon="more" aria-label={t('more')} data-testid="more" />}>
-      {hasLessons && item('lessons', 'lesson', t('learn'), () => openLessonMenu())}
-      {item('demos', 'demo', t('story:demos'), () => openLessonMenu('teach'))}
-      {item('addons', 'addon', t('addons'), () => onOpen('addons'))}
-      {item('search', 'search', t('search.title'), () => showSearch(true), 'Mod+K')}
-      {isCompact && item('share', 'share', t('share.label'), () => onOpen('share'))}
-      {isCompact && item('clusters', 'clusters', t('work:clusters.title'), () => onOpen('clusters'))}
-      {item('manual', 'lesson', t('help.manual'), () => onOpen('manual'))}
-      {item('manual-view', 'lesson', t('help.view', { view: t(`views:name.${view}`) }), () => onOpen('viewManual'))}
-      {item('help', 'help', t('help.label'), () => showHelp(true), '?')}
-      {item('reset', 'reset', t('reset.label'), () => onOpen('reset'))}
-      <MenuLine />
-      <MenuSwitch checked={isFollowing} testId="follow-commands" onChange={() => chooseFollowing(!isFollowing)}>
-        {t('views:followCommands')}
-      </MenuSwitch>
-      <MenuSwitch checked={showSystem} testId="toggle-system" onChange={() => showSystemNamespaces(!showSystem)}>
-        <span data-testid="show-system">{t('views:showSystem')}</span>
-      </MenuSwitch>
-      <MenuItem testId="language" onSelect={() => setPreference('language', language === 'en' ? 'zh-CN' : 'en')}>
-        {t('language.switchTo')}
-      </MenuItem>
-      <MenuLine />
-      <div data-testid="theme">
-        <MenuHeading>{t('theme.label')}</MenuHeading>
-        <ThemeChoices />
-      </div>
-    </Menu>
+    <Button icon={icon} className={styles['room']}>
+      {label}
+    </Button>
   );
 }
 
@@ -220,25 +163,59 @@ function OpenNodeTable(): React.ReactNode {
   return useNodeTable((state) => state.isOpen) && <NodeTableDialog onClose={closeNodeTable} />;
 }
 
+function OpenDialog({ name, onClose }: { readonly name: DialogName; readonly onClose: () => void }): React.ReactNode {
+  const port = usePorts((ports) => ports.shell);
+  const view = useCurrentView();
+  switch (name) {
+    case 'share':
+      return port && <ShareDialog onClose={onClose} />;
+    case 'reset':
+      return port && <ResetDialog port={port} onClose={onClose} />;
+    case 'clusters':
+      return <ClustersDialog onClose={onClose} />;
+    case 'addons':
+      return <AddonsDialog onClose={onClose} />;
+    case 'manual':
+      return <ManualDialog onClose={onClose} />;
+    case 'viewManual':
+      return <ManualDialog view={view} onClose={onClose} />;
+  }
+}
+
 const NARROW = '(max-width: 999px)';
 
-/** The product name, the lesson, the cluster's counts and the actions on the whole session. */
+const BAR_TOOLS = ['counts', 'faults', 'undo', 'clusters'] as const;
+
+/** Returns the buttons that are in the More menu instead of the bar. */
+function useInMenu(isCompact: boolean, isBesideDemo: boolean): ReadonlySet<MenuControl> {
+  const tools = useShownControls((shown) => shown.tools);
+  const isPhone = useMediaQuery(PHONE);
+  const inMenu = new Set<MenuControl>(BAR_TOOLS.filter((tool) => !tools.includes(tool)));
+
+  if (isCompact) inMenu.add('share').add('clusters');
+  // A phone's bar keeps its room for the page's name.
+  if (isPhone) inMenu.add('counts');
+  if (isBesideDemo) inMenu.add('learn');
+  return inMenu;
+}
+
+/** The product name, Learn, the cluster's counts and the actions on the whole cluster. */
 export function TopBar(): React.JSX.Element {
-  const { t } = useTranslation(['shell', 'work']);
+  const { t } = useTranslation(['shell', 'work', 'faults']);
   const port = usePorts((ports) => ports.shell);
   const ready = port !== undefined;
   const presenter = usePreferences((state) => state.presenter);
   const isPresenting = useActivity() === 'presenting';
   const isCompact = useMediaQuery(NARROW) || presenter;
-  const hasFaults = !useIsHidden('faults');
+  const allowsFaults = !useIsHidden('faults');
   const isPhone = useMediaQuery(PHONE);
   const isTabbed = useTabbed();
   // The title of a presented demo takes the left part of the bar.
   const [hasDemo, hasSheet] = [useHasDemo(), useHasSheet()];
   const isBesideDemo = (hasDemo || hasSheet) && isPresenting && !isTabbed;
-  const view = useCurrentView();
+  const inMenu = useInMenu(isCompact, isBesideDemo);
   const [dialog, setDialog] = useState<DialogName>();
-  const close = (): void => setDialog(undefined);
+
   return (
     <>
       <header
@@ -249,39 +226,34 @@ export function TopBar(): React.JSX.Element {
         data-beside-demo={isBesideDemo || undefined}
       >
         <Wordmark name={t('product')} />
-        {!isBesideDemo && (
-          <>
-            <LearnButton ready={ready} iconOnly={isPhone || isPresenting} />
-            {port ? <Counts port={port} /> : <p className={styles['starting']}>{t('facts.starting')}</p>}
-            {isPresenting && !isTabbed && <Command />}
-          </>
-        )}
+        {!isBesideDemo && <LearnButton ready={ready} iconOnly={isPresenting && !isTabbed} />}
+        {!isBesideDemo && port && !inMenu.has('counts') && <Counts port={port} />}
+        {!isBesideDemo && isPresenting && !isTabbed && <Command />}
         <OpenProblems isShort={isCompact} />
         <Notices />
         <fieldset className={styles['actions']} aria-label={t('topBar')} data-auto-hide>
-          {hasFaults && <FaultsMenu port={port} />}
-          <UndoButton port={port} iconOnly={isCompact} />
-          {!isCompact && (
-            <>
-              <Button icon="share" unavailable={!ready} data-testid="share" onClick={() => setDialog('share')}>
-                {t('share.label')}
-              </Button>
-              <Button icon="clusters" unavailable={!ready} data-testid="clusters" onClick={() => setDialog('clusters')}>
-                {t('work:clusters.title')}
-              </Button>
-            </>
+          {!inMenu.has('clusters') && (
+            <Button icon="clusters" unavailable={!ready} data-testid="clusters" onClick={() => setDialog('clusters')}>
+              {t('work:clusters.title')}
+            </Button>
+          )}
+          {inMenu.has('faults')
+            ? !isCompact && <Room icon="fault" label={t('faults:label')} />
+            : allowsFaults && <FaultsMenu port={port} />}
+          {inMenu.has('undo') ? !isCompact && <Room icon="undo" label={t('undo.label')} /> : <UndoButton iconOnly={isCompact} />}
+          {!inMenu.has('share') && (
+            <Button icon="share" unavailable={!ready} data-testid="share" onClick={() => setDialog('share')}>
+              {t('share.label')}
+            </Button>
           )}
           {isPresenting && <ToolButtons />}
           {!isPhone && <PresenterButton />}
-          <MoreMenu ready={ready} isCompact={isCompact} hasLessons={isBesideDemo} onOpen={setDialog} />
+          <Menu align="end" trigger={<Button square icon="more" aria-label={t('more')} data-testid="more" />}>
+            <MoreItems inMenu={inMenu} onOpen={setDialog} />
+          </Menu>
         </fieldset>
         <OpenLearn />
-        {port && dialog === 'share' && <ShareDialog onClose={close} />}
-        {port && dialog === 'reset' && <ResetDialog port={port} onClose={close} />}
-        {dialog === 'clusters' && <ClustersDialog onClose={close} />}
-        {dialog === 'addons' && <AddonsDialog onClose={close} />}
-        {dialog === 'manual' && <ManualDialog onClose={close} />}
-        {dialog === 'viewManual' && <ManualDialog view={view} onClose={close} />}
+        {dialog && <OpenDialog name={dialog} onClose={() => setDialog(undefined)} />}
       </header>
       <SaveBanner onShowClusters={() => setDialog('clusters')} />
       <OpenNodeTable />

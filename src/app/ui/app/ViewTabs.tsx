@@ -5,16 +5,18 @@ import { overflowingTabs } from '#app/scenes/diagram/tabs.ts';
 import { useWorld } from '#app/state/store.ts';
 import { VIEW_PANEL_ID, showSystemNamespaces, showView, useCurrentView, useViews } from '#app/state/views.ts';
 import { VIEW_NAMES, type ViewId } from '#protocol/index.ts';
+import { useShownControls } from '../actions/screen/shown-controls.ts';
 import { ViewHeaderSlot } from '../diagram/ViewHeader.tsx';
 import { Icon } from '../kit/Icon.tsx';
 import { Menu, MenuItem } from '../kit/Menu.tsx';
-import { TAB_MENU_PX, useTabRow } from './useTabRow.ts';
+import { useTabRow } from './useTabRow.ts';
 import styles from './ViewTabs.module.css';
 
 const KEY_OFFSETS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
 interface ViewTabsProps {
-  readonly ids?: readonly ViewId[];
+  /** For a page that has only these views. */
+  readonly only?: readonly ViewId[];
   /** For a page without the More menu, where the switch for the system namespaces usually is. */
   readonly hasSystemSwitch: boolean;
 }
@@ -24,45 +26,65 @@ function BestMark(): React.JSX.Element {
   return <span className={styles['mark']} role="img" aria-label={t('bestSeenHere')} />;
 }
 
-/** The views whose tabs do not fit. */
+/** The views that have no tab yet, and those whose tabs do not fit. An item has the test id of its tab. */
 function MoreViews({ ids, best }: { readonly ids: readonly ViewId[]; readonly best: ViewId | undefined }): React.JSX.Element {
   const { t } = useTranslation('views');
   const trigger = (
-    <button type="button" className={styles['more']} style={{ width: TAB_MENU_PX }} title={t('more')} data-testid="view-menu">
-      <Icon name="chevronDown" />
-      <span className="sr-only">{t('more')}</span>
+    <button type="button" className={styles['more']} data-testid="more-views">
+      <span data-testid="view-menu">
+        {t('more')}
+        <Icon name="chevronDown" />
+      </span>
       {best && ids.includes(best) && <BestMark />}
     </button>
   );
 
   return (
-    <Menu trigger={trigger} align="end">
+    <Menu trigger={trigger}>
       {ids.map((id) => (
         <MenuItem
           key={id}
-          hint={t(`hint.${id}`)}
+          description={t(`hint.${id}`)}
           aside={id === best && <BestMark />}
-          testId={`view-menu-${id}`}
+          testId={`view-tab-${id}`}
           onSelect={() => showView(id)}
         >
-          {t(`name.${id}`)}
+          <b data-testid={`view-menu-${id}`}>{t(`name.${id}`)}</b>
         </MenuItem>
       ))}
     </Menu>
   );
 }
 
-/** One tab for each view, and a menu for the last ones if they do not fit. A dot marks the view in which the current step is best seen. */
-export function ViewTabs({ ids = VIEW_NAMES, hasSystemSwitch }: ViewTabsProps): React.JSX.Element {
+function SystemSwitch(): React.JSX.Element {
   const { t } = useTranslation('views');
+  const showSystem = useViews((state) => state.showSystem);
+  return (
+    <label className={styles['system']} title={t('showSystem')}>
+      <input
+        type="checkbox"
+        checked={showSystem}
+        data-testid="show-system"
+        onChange={(event) => showSystemNamespaces(event.target.checked)}
+      />
+      <span>{t('showSystem')}</span>
+    </label>
+  );
+}
+
+/** A tab for each view that has appeared, and a menu for the others. A dot marks the view in which the current step is best seen. */
+export function ViewTabs({ only, hasSystemSwitch }: ViewTabsProps): React.JSX.Element {
+  const { t } = useTranslation('views');
+  const appeared = useShownControls((shown) => shown.tabs);
+  const ids = only ?? appeared;
   const current = useCurrentView();
   const best = useWorld((state) => state.story?.step.view);
-  const showSystem = useViews((state) => state.showSystem);
 
   const bar = useRef<HTMLDivElement>(null);
-  const row = useTabRow(bar, `${ids.join()} ${current}`);
-  const overflowing = row ? overflowingTabs(row, ids.indexOf(current)) : [];
-  const inMenu = ids.filter((_id, index) => overflowing.includes(index));
+  const row = useTabRow(bar, ids.join());
+  const withoutTab = only ? [] : VIEW_NAMES.filter((id) => !ids.includes(id));
+  const overflowing = row ? overflowingTabs(row, ids.indexOf(current), withoutTab.length > 0) : [];
+  const inMenu = [...ids.filter((_id, index) => overflowing.includes(index)), ...withoutTab];
 
   const onKeyDown = (event: React.KeyboardEvent): void => {
     const offset = KEY_OFFSETS[event.key];
@@ -88,7 +110,7 @@ export function ViewTabs({ ids = VIEW_NAMES, hasSystemSwitch }: ViewTabsProps): 
               aria-controls={VIEW_PANEL_ID}
               tabIndex={id === current ? 0 : -1}
               title={t(`hint.${id}`)}
-              data-testid={`view-tab-${id}`}
+              data-testid={inMenu.includes(id) ? undefined : `view-tab-${id}`}
               data-in-menu={inMenu.includes(id) || undefined}
               onKeyDown={onKeyDown}
               onClick={(event) => {
@@ -97,7 +119,9 @@ export function ViewTabs({ ids = VIEW_NAMES, hasSystemSwitch }: ViewTabsProps): 
                 if (event.detail > 0) event.currentTarget.blur();
               }}
             >
-              <span data-tab-label>{t(`name.${id}`)}</span>
+              <span data-tab-label={t(`name.${id}`)} data-testid={id === 'cluster' ? 'cluster-offer' : undefined}>
+                {t(`name.${id}`)}
+              </span>
               {id === best && id !== current && <BestMark />}
             </button>
           ))}
@@ -105,17 +129,7 @@ export function ViewTabs({ ids = VIEW_NAMES, hasSystemSwitch }: ViewTabsProps): 
         {inMenu.length > 0 && <MoreViews ids={inMenu} best={best} />}
       </div>
       <ViewHeaderSlot />
-      {hasSystemSwitch && current !== 'scheduling' && current !== 'dashboard' && (
-        <label className={styles['system']} title={t('showSystem')}>
-          <input
-            type="checkbox"
-            checked={showSystem}
-            data-testid="show-system"
-            onChange={(event) => showSystemNamespaces(event.target.checked)}
-          />
-          <span>{t('showSystem')}</span>
-        </label>
-      )}
+      {hasSystemSwitch && current !== 'scheduling' && current !== 'dashboard' && <SystemSwitch />}
     </div>
   );
 }

@@ -9,6 +9,8 @@ import { defaultFile } from '#app/explainers/examples/default-file.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { hasOfflineCopy, keepLanguageOffline, reloadPage, startOfflineCopy, watchForReplacement } from '#app/state/release.ts';
 import { downloadLater, runLaterDownloads, whenUserIsIdle } from '../actions/defer.ts';
+import { followOffers } from '../actions/screen/main-offer.ts';
+import { followControls } from '../actions/screen/shown-controls.ts';
 import { enableStyles } from './first-styles.ts';
 import { App } from './App.tsx';
 import { startPersistence } from '../actions/files/persistence.ts';
@@ -28,6 +30,8 @@ export async function startPage(root: HTMLElement): Promise<void> {
   loadBasicFonts();
   setFileOpener((files, folders) => opening.load().then(() => opening.value?.openFiles(files, folders)));
   void startPersistence(() => defaultFile(usePreferences.getState().language));
+  followControls();
+  followOffers();
   createRoot(root).render(
     <StrictMode>
       <App />

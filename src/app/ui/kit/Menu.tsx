@@ -50,6 +50,8 @@ export function Menu({ trigger, align = 'start', children }: MenuProps): React.J
 interface MenuItemProps {
   readonly icon?: IconName;
   readonly aside?: ReactNode;
+  /** A second line, which says what the item leads to. */
+  readonly description?: string;
   readonly hint?: string;
   readonly disabled?: boolean;
   readonly testId?: string;
@@ -57,7 +59,7 @@ interface MenuItemProps {
   readonly children: ReactNode;
 }
 
-export function MenuItem({ icon, aside, hint, disabled, testId, onSelect, children }: MenuItemProps): React.JSX.Element {
+export function MenuItem({ icon, aside, description, hint, disabled, testId, onSelect, children }: MenuItemProps): React.JSX.Element {
   const Radix = parts();
   return (
     <Radix.Item className={styles['item']} disabled={disabled} title={hint} data-testid={testId} onSelect={onSelect}>
@@ -66,7 +68,10 @@ export function MenuItem({ icon, aside, hint, disabled, testId, onSelect, childr
           <Icon name={icon} />
         </span>
       )}
-      <span className={styles['words']}>{children}</span>
+      <span className={styles['words']}>
+        {children}
+        {description !== undefined && <span className={styles['description']}>{description}</span>}
+      </span>
       {aside !== undefined && <span className={styles['aside']}>{aside}</span>}
     </Radix.Item>
   );
@@ -170,17 +175,56 @@ export function MenuHeading({ children }: { readonly children: ReactNode }): Rea
   return <Radix.Label className={styles['heading']}>{children}</Radix.Label>;
 }
 
+interface MenuRowProps {
+  readonly label: string;
+  readonly testId?: string;
+  readonly children: ReactNode;
+}
+
+/** A few short items side by side, after their label. */
+export function MenuRow({ label, testId, children }: MenuRowProps): React.JSX.Element {
+  const Radix = parts();
+  return (
+    <Radix.Group className={styles['row']} aria-label={label} data-testid={testId}>
+      <Radix.Label>{label}</Radix.Label>
+      {children}
+    </Radix.Group>
+  );
+}
+
+/** An item that holds a select field. Choosing the item gives the field the focus, and the field then keeps its arrow keys. */
+export function MenuField({ children }: { readonly children: ReactNode }): React.JSX.Element {
+  const Radix = parts();
+  const focusField = (event: Event): void => {
+    event.preventDefault();
+    (event.currentTarget as HTMLElement).querySelector('select')?.focus();
+  };
+  const keepKeys = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape' && event.key !== 'Tab') event.stopPropagation();
+  };
+
+  return (
+    <Radix.Item className={styles['item']} onSelect={focusField}>
+      <div role="presentation" onKeyDown={keepKeys}>
+        {children}
+      </div>
+    </Radix.Item>
+  );
+}
+
 export function MenuLine(): React.JSX.Element {
   const Radix = parts();
   return <Radix.Separator className={styles['line']} />;
 }
 
 export function SubMenu({
+  icon,
   label,
   testId,
   disabled,
   children,
 }: {
+  readonly icon?: IconName;
   readonly label: string;
   readonly testId?: string;
   readonly disabled?: boolean;
@@ -190,6 +234,11 @@ export function SubMenu({
   return (
     <Radix.Sub>
       <Radix.SubTrigger className={styles['item']} data-testid={testId} disabled={disabled}>
+        {icon !== undefined && (
+          <span className={styles['mark']}>
+            <Icon name={icon} />
+          </span>
+        )}
         <span className={styles['words']}>{label}</span>
         <span className={styles['aside']}>
           <Icon name="chevronRight" />

@@ -15,6 +15,12 @@ export function SplitHandle({
   readonly disabled?: boolean;
 }): React.JSX.Element {
   return (
-    <Separator id={id} disabled={disabled} aria-label={label} className={cx(styles['handle'], styles[upright ? 'upright' : 'level'])} />
+    <Separator
+      id={id}
+      disabled={disabled}
+      inert={disabled}
+      aria-label={label}
+      className={cx(styles['handle'], styles[upright ? 'upright' : 'level'])}
+    />
   );
 }

@@ -69,7 +69,7 @@ function Layout(): React.JSX.Element {
       <WatchBar />
       <main className={frame['work']} data-inspecting={isInspecting || undefined}>
         <Region panel="stage" className={frame['stage']}>
-          <ViewTabs ids={REAL_VIEWS} hasSystemSwitch />
+          <ViewTabs only={REAL_VIEWS} hasSystemSwitch />
           {view === 'flow' && <UnscheduledPods />}
           <div id={VIEW_PANEL_ID} role="tabpanel" aria-labelledby={`view-tab-${view}`} className={frame['view']}>
             <View />

@@ -7,7 +7,7 @@ import type { ApplyTarget } from '#app/project/targets.ts';
 import { applyFile, applyTarget, useAnswers } from '../../actions/files/answers.ts';
 import { useEdits } from '../../actions/files/edits.ts';
 import { type EditorFile, activeFile, useFiles } from '../../actions/files/files.ts';
-import { useIsNewcomer } from '../../actions/newcomer.ts';
+import { useOfferName } from '../../actions/screen/main-offer.ts';
 import { usePorts } from '../../actions/ports.ts';
 import { Button } from '../../kit/Button.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
@@ -16,6 +16,7 @@ import { lazyComponent } from '../../kit/lazy.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
 import styles from './ActionBar.module.css';
 import { usePlannedProject, useTargets } from './files/useTargets.ts';
+import { ClaimSampleOffer } from './story/ClaimSampleOffer.tsx';
 import { shortFolder } from '#app/project/paths.ts';
 import { hasMainButton, useLesson } from '#app/lessons/state.ts';
 import { areToolsCovered, useLayout } from '../../actions/layout.ts';
@@ -85,6 +86,7 @@ function ApplyMenu({ targets, hasPlan, hasManifest, onDiff }: ApplyMenuProps): R
           </MenuItem>
         </>
       )}
+      <ClaimSampleOffer />
     </Menu>
   );
 }
@@ -121,6 +123,44 @@ function TaskFileButton({ action, label }: { readonly action: Action; readonly l
   );
 }
 
+interface FileButtonProps {
+  readonly action: Action;
+  readonly label: Action | 'saveEdit' | 'applyFile';
+  readonly title: Action | 'saveEdit';
+  /** The file belongs to no project, whose button would come first. */
+  readonly isOnly: boolean;
+}
+
+/** The open file's button outside a lesson. It is the main button once the offers have given way. */
+function FileButton({ action, label, title, isOnly }: FileButtonProps): React.ReactNode {
+  const { t } = useTranslation('editor');
+  const connected = usePorts((ports) => ports.editor !== undefined);
+  const presenter = usePreferences((state) => state.presenter);
+  const offer = useOfferName();
+  const isInMainBar = useTaskBarSlots(({ file, main }) => Boolean(file) && !main);
+  if (isInMainBar && offer === 'apply') return undefined;
+
+  const isBesideOffer = isInMainBar && offer !== undefined;
+  const isMain = isOnly && isInMainBar && !isBesideOffer;
+  return (
+    <Button
+      look={isBesideOffer ? 'quiet' : isOnly ? 'primary' : 'outlined'}
+      data-main={isMain ? 'large' : undefined}
+      data-testid={TEST_IDS[action]}
+      unavailable={!connected}
+      hint={connected ? t(`${title}Title`) : t('notConnected')}
+      onClick={() => void applyFile(false)}
+    >
+      <span data-testid={isMain ? 'main-action' : undefined}>{t(label)}</span>
+      {!presenter && isOnly && !isBesideOffer && (
+        <span className={styles['keys']}>
+          <KeyHint bare keys="Mod+Enter" />
+        </span>
+      )}
+    </Button>
+  );
+}
+
 interface ActionBarProps {
   readonly isChart: boolean;
   readonly onDiff: () => void;
@@ -130,8 +170,6 @@ interface ActionBarProps {
 function FileButtons({ isChart, onDiff }: ActionBarProps): React.JSX.Element {
   const { t } = useTranslation('editor');
   const connected = usePorts((ports) => ports.editor !== undefined);
-  const presenter = usePreferences((state) => state.presenter);
-  const isNewcomer = useIsNewcomer();
   const hint = (words: string): string => (connected ? words : t('notConnected'));
 
   const targets = useTargets();
@@ -146,6 +184,7 @@ function FileButtons({ isChart, onDiff }: ActionBarProps): React.JSX.Element {
   const hasManifest = action === 'apply' && (isManifest || !(target || hasPlan));
 
   const isLessons = useTaskBar(({ fileAction, isFileMain }) => fileAction !== undefined || isFileMain);
+  const hasTaskBar = useTaskBarSlots(({ file }) => Boolean(file));
   const isInTask = useLesson(hasMainButton);
   const menu = (hasManifest || target) && <ApplyMenu targets={targets} hasPlan={hasPlan} hasManifest={hasManifest} onDiff={onDiff} />;
 
@@ -176,28 +215,15 @@ function FileButtons({ isChart, onDiff }: ActionBarProps): React.JSX.Element {
         </Button>
       )}
       {(hasManifest || action !== 'apply') && (
-        <Button
-          look={target || hasPlan || isNewcomer ? 'outlined' : 'primary'}
-          data-testid={TEST_IDS[action]}
-          unavailable={!connected}
-          hint={hint(t(`${label}Title`))}
-          onClick={() => void applyFile(false)}
-        >
-          {t(target && hasManifest ? 'applyFile' : label)}
-          {!presenter && !hasPlan && (
-            <span className={styles['keys']}>
-              <KeyHint bare keys="Mod+Enter" />
-            </span>
-          )}
-        </Button>
+        <FileButton action={action} label={target && hasManifest ? 'applyFile' : label} title={label} isOnly={!target && !hasPlan} />
       )}
       {menu}
-      <Status />
+      <Status isOnlyForDownload={hasTaskBar} />
     </>
   );
 }
 
-/** The open file's buttons: below the editor, or in a lesson's row of buttons while the file is on screen. */
+/** The open file's buttons: below the editor, or in the column's row of buttons while the file is on screen. */
 export function ActionBar({ isCovered, ...props }: ActionBarProps & { readonly isCovered: boolean }): React.ReactNode {
   const hasTaskBar = useTaskBarSlots(({ file }) => Boolean(file));
   const isShown = !useLayout(areToolsCovered) && !isCovered;

@@ -9,7 +9,9 @@ import { Glossed } from '../../kit/Glossed.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { inspectMessage } from '../../actions/inspect.ts';
 import { useHasSheet } from '#app/state/sheet.ts';
-import { useIsNewcomer } from '../../actions/newcomer.ts';
+import { useIsWelcome } from '../../actions/newcomer.ts';
+import { useHasTool } from '../../actions/screen/shown-controls.ts';
+import { FirstLessonOffer, WhyNodesOffer } from './OutcomeOffers.tsx';
 import { BackToStory, CaptionSign, CaptionText, ResultSign, SkipButton, StoryActions } from './StoryCaption.tsx';
 import { Tour } from './Tour.tsx';
 import { useFrame } from '../../actions/useFrame.ts';
@@ -24,6 +26,7 @@ interface CaptionState {
   readonly text: string;
   /** The captioned message, which "Why?" explains. */
   readonly message?: Narration;
+  readonly isWelcome?: boolean;
 }
 
 function useCaptionState(): CaptionState {
@@ -32,7 +35,7 @@ function useCaptionState(): CaptionState {
   // In a lesson, the task gives the next action and the learner must find the fault, so hints are suppressed.
   const hasLesson = useLesson((state) => state.lesson !== undefined);
   const setUpInputs = useLesson((state) => state.lesson?.before.length);
-  const isNewcomer = useIsNewcomer();
+  const isWelcome = useIsWelcome();
   const hasSheet = useHasSheet();
   const isAsking = useShownStop((shown) => shown.isAsking);
   const isBetween = useShownStop((shown) => shown.isBetween);
@@ -41,6 +44,7 @@ function useCaptionState(): CaptionState {
   const isSetUp = model.inputs.length === setUpInputs && model.position === model.endPosition && !state.flight;
   if (status === 'dead' && state.failure?.code === 'notDownloaded') return { text: t('sessionNotDownloaded', { ns: 'errors' }) };
   if (status === 'dead') return { text: t('stopped') };
+  if (isWelcome && !slow && (status === 'opening' || isFresh(state))) return { text: t('welcome'), isWelcome };
   if (state.downloading) return { text: t('downloading') };
   if (slow) return { text: t(status === 'opening' ? 'slowOpening' : 'slow') };
   if (status === 'opening') return { text: t('opening') };
@@ -49,7 +53,6 @@ function useCaptionState(): CaptionState {
   if (isFresh(state) && model.facts.setup?.controlPlane === '') return { text: t('freshBare') };
   if (isFresh(state) && !hasLesson && model.facts.federation) return { text: t('say.federationIdle', { ns: 'story' }) };
   if (isFresh(state) && hasSheet) return { text: t('idle') };
-  if (isFresh(state) && isNewcomer && model.nodes.size > 0) return { text: t('welcome') };
   if (isFresh(state)) return { text: t(hasLesson ? 'freshLesson' : model.nodes.size === 0 ? 'freshEmpty' : 'fresh') };
   // The outcome comes from the worker. A lesson's set-up has none, because it may give away the solution.
   if (model.inputs.length < (setUpInputs ?? 0)) return { text: t('preparing') };
@@ -144,7 +147,8 @@ function SequenceCaption({ sequence }: { readonly sequence: Sequence }): React.J
 
 function Caption({ offer }: NarratorProps): React.JSX.Element {
   const { t } = useTranslation('narrator');
-  const { text, message } = useCaptionState();
+  const { text, message, isWelcome } = useCaptionState();
+  const hasPlayback = useHasTool('playback');
   const slow = useWorld((state) => state.slow && state.status === 'ready');
   const frame = useVisibleFrame();
   const attemptEnd = useAttemptEnd(frame);
@@ -160,15 +164,25 @@ function Caption({ offer }: NarratorProps): React.JSX.Element {
         data-step={frame?.caption.code}
         data-result={frame?.result}
       >
-        {frame && !closing ? <CaptionText frame={frame} /> : <Glossed text={closing || text} />}
+        {frame && !closing ? <CaptionText frame={frame} /> : isWelcome ? text : <Glossed text={closing || text} />}
+        {isWelcome && !hasPlayback && <span className={styles['secondLine']}>{t('simulated')}</span>}
       </p>
       {slow && (
         <Button small look="outlined" hint={t('stopHint')} data-testid="stop-computing" onClick={() => void world.stopComputation()}>
           {t('stop')}
         </Button>
       )}
-      <FirstLesson />
-      {frame && <StoryActions offer={offer} frame={frame} />}
+      {frame ? (
+        <StoryActions frame={frame}>
+          {offer}
+          <WhyNodesOffer />
+          <FirstLessonOffer />
+        </StoryActions>
+      ) : (
+        <div className={styles['ways']}>
+          <FirstLessonOffer />
+        </div>
+      )}
       {message && !frame && (
         <div className={styles['ways']} data-auto-hide>
           <Button small look="outlined" onClick={() => inspectMessage(message.messageId)} data-testid="why">
@@ -182,26 +196,6 @@ function Caption({ offer }: NarratorProps): React.JSX.Element {
       <BackToStory />
     </div>
   );
-}
-
-function FirstLesson(): React.JSX.Element | null {
-  const { t } = useTranslation('narrator');
-  const isNewcomer = useIsNewcomer();
-  // At the deeper levels, the caption's own buttons need the room once a message has been played.
-  const hasRoom = useWorld((state) => state.status === 'ready' && (state.level === 'story' || isFresh(state)));
-  if (!isNewcomer || !hasRoom) return null;
-  return (
-    <div className={styles['ways']}>
-      <Button look="primary" className={styles['invitation']} icon="lesson" data-testid="first-lesson" onClick={() => void startCourse()}>
-        {t('firstLesson')}
-      </Button>
-    </div>
-  );
-}
-
-async function startCourse(): Promise<void> {
-  const { startFirstLesson } = await import('../../actions/start-lesson.ts');
-  await startFirstLesson();
 }
 
 /** Whether the cluster has booted and has no inputs yet, which is when the first-action hint is shown. */

@@ -8,6 +8,13 @@ import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/Icon.tsx';
 import { Menu, MenuChoices, MenuHeading, MenuItem, MenuLine } from '../../kit/Menu.tsx';
 
+export function LevelItems(): React.JSX.Element {
+  const { t } = useTranslation('story');
+  const level = useWorld((state) => state.level);
+  const options = LEVELS.map((value) => ({ value, label: t(`level.${value}`), hint: t(`levelHint.${value}`), testId: `level-${value}` }));
+  return <MenuChoices value={level} options={options} onChoose={(value) => world.setLevel(value)} />;
+}
+
 interface PaceMenuProps {
   /** Whether the speed and the step size are in the menu, because the transport has no room for their fields. */
   readonly hasFields: boolean;
@@ -43,16 +50,7 @@ export const PaceMenu = memo(function PaceMenu({ hasFields, isTight, onList }: P
       }
     >
       <MenuHeading>{t('story:levels')}</MenuHeading>
-      <MenuChoices
-        value={level}
-        options={LEVELS.map((value) => ({
-          value,
-          label: t(`story:level.${value}`),
-          hint: t(`story:levelHint.${value}`),
-          testId: `level-${value}`,
-        }))}
-        onChoose={(value) => world.setLevel(value)}
-      />
+      <LevelItems />
       {level === 'story' && (
         <>
           <MenuLine />

@@ -3,13 +3,12 @@ import { useTranslation } from 'react-i18next';
 import { showFindings, shownCaption } from '../../actions/findings.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import type { StoryFrame } from '#protocol/index.ts';
-import { isEmbedded } from '#app/state/embed.ts';
 import { identityOf } from '#app/state/identity.ts';
 import { select } from '#app/state/selection.ts';
 import { useWorld, world } from '#app/state/store.ts';
-import { useCurrentView } from '#app/state/views.ts';
 import { captionParts, causeText, withoutDone } from '#app/scenes/story/caption.ts';
 import { openInspector } from '../../actions/layout.ts';
+import { useOfferName } from '../../actions/screen/main-offer.ts';
 import { skipToResult } from '../../actions/skip-to-result.ts';
 import { Glossed } from '../../kit/Glossed.tsx';
 import { Unbroken } from '../../kit/Unbroken.tsx';
@@ -22,13 +21,13 @@ import { Countdown } from '../../diagram/Countdown.tsx';
 /** The caption of a story step, with workload names in their identity colours. */
 export const CaptionText = memo(function CaptionText({ frame }: { readonly frame: StoryFrame }): React.JSX.Element {
   const { t, i18n } = useTranslation('story');
-  const isFirst = useWorld((state) => state.model.inputs.length === 1);
+  const offer = useOfferName();
   const inLesson = useLesson((state) => state.lesson !== undefined);
   const hidesCauses = useLesson((state) => state.hidesCauses);
-  const isInClusterView = useCurrentView() === 'cluster';
   const { openProblems, note } = frame.caption;
   const caption = useNarration(frame) ?? shownCaption(frame, hidesCauses);
   const pointsToNote = useHasNoteInEditor(frame) && !caption.note;
+  const isAsking = (offer === 'powerOff' || offer === 'newVersion') && !note && !pointsToNote;
   const whole = captionParts(caption, i18n);
   const parts = inLesson ? withoutDone(whole, i18n) : whole;
   const space = i18n.language === 'en' ? ' ' : '';
@@ -46,9 +45,7 @@ export const CaptionText = memo(function CaptionText({ frame }: { readonly frame
       )}
       {openProblems !== undefined && !inLesson && space + t('openProblems', { count: openProblems })}
       {pointsToNote && space + t('noteInEditor')}
-      {isFirst && !note && !pointsToNote && !inLesson && !isEmbedded && !isInClusterView && frame.caption.code === 'doneRunning' && (
-        <span data-hint>{space + t('firstHint')}</span>
-      )}
+      {isAsking && <span data-hint>{space + t(`ask.${offer}`, { ns: 'narrator' })}</span>}
     </>
   );
 });
@@ -97,7 +94,7 @@ function MovedNote({ frame }: { readonly frame: StoryFrame }): React.ReactNode {
 }
 
 /** Buttons that explain the step, show its messages, and skip to the end of the chapter. */
-export function StoryActions({ frame, offer }: { readonly frame: StoryFrame; readonly offer: React.ReactNode }): React.JSX.Element {
+export function StoryActions({ frame, children }: React.PropsWithChildren<{ readonly frame: StoryFrame }>): React.JSX.Element {
   const { t } = useTranslation('narrator');
   const explain = (): void => {
     world.pause();
@@ -106,7 +103,7 @@ export function StoryActions({ frame, offer }: { readonly frame: StoryFrame; rea
   };
   return (
     <div className={styles['ways']} data-auto-hide>
-      {offer}
+      {children}
       <MovedNote frame={frame} />
       {frame.messageId > 0 && (
         <Button small look="outlined" onClick={explain} data-testid="why">

@@ -2,10 +2,11 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useWorld } from '#app/state/store.ts';
 import { useLayout } from '../../actions/layout.ts';
+import { useHasTool } from '../../actions/screen/shown-controls.ts';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import { MessageList } from './MessageList.tsx';
 import styles from './Timeline.module.css';
-import { Transport } from './Transport.tsx';
+import { Clock, Transport } from './Transport.tsx';
 import { useSequenceTimer } from './useMoves.ts';
 import { usePlaybackKeys } from './usePlaybackKeys.ts';
 
@@ -19,6 +20,15 @@ export function Timeline(): React.JSX.Element {
   const [asList, setAsList] = useState(false);
   usePlaybackKeys();
   useSequenceTimer();
+
+  // Scripts wait for the clock, so it is in the document before the other controls.
+  if (!useHasTool('playback'))
+    return (
+      <div hidden>
+        <Clock brief />
+      </div>
+    );
+
   return (
     <div className={styles['timeline']}>
       <Transport asList={asList} onList={setAsList} />

@@ -1,7 +1,7 @@
-import { memo, useRef } from 'react';
+import { useRef } from 'react';
 import type { RefObject } from 'react';
 import { useTranslation } from 'react-i18next';
-import { BEAT_SPEEDS, GRANULARITIES, REALTIME_SPEEDS, paceOf } from '#app/state/player.ts';
+import { GRANULARITIES } from '#app/state/player.ts';
 import { useSequencePlayer, useToldSequence } from '#app/state/sequence.ts';
 import { isClockRunning } from '#app/state/playback.ts';
 import { useWorld, world } from '#app/state/store.ts';
@@ -14,6 +14,7 @@ import { foldTimeline, useLayout } from '../../actions/layout.ts';
 import { formatVirtualTime } from '../../kit/virtualTime.ts';
 import { ChapterBar, SequenceBar } from './ChapterBar.tsx';
 import { PaceMenu } from './PaceMenu.tsx';
+import { Speed } from './Speed.tsx';
 import { hasNothingToPlay, useMoves } from './useMoves.ts';
 import styles from './Timeline.module.css';
 
@@ -166,40 +167,8 @@ function StepBy(): React.JSX.Element {
   );
 }
 
-const Speed = memo(function Speed(): React.JSX.Element {
-  const { t } = useTranslation('timeline');
-  const { mode, speed } = useWorld((state) => state.pace);
-  return (
-    <label className={styles['field']}>
-      <span className="sr-only">{t('speed')}</span>
-      <select
-        value={`${mode} ${speed}`}
-        title={t('speed')}
-        className={mode === 'beats' ? styles['short'] : undefined}
-        data-testid="speed"
-        onChange={(event) => world.setPace(paceOf(event.target.value))}
-      >
-        <optgroup label={t('byBeat')}>
-          {BEAT_SPEEDS.map((each) => (
-            <option key={each} value={`beats ${each}`}>
-              {t('beats', { speed: each })}
-            </option>
-          ))}
-        </optgroup>
-        <optgroup label={t('byClock')}>
-          {REALTIME_SPEEDS.map((each) => (
-            <option key={each} value={`realtime ${each}`}>
-              {t('realtime', { speed: each })}
-            </option>
-          ))}
-        </optgroup>
-      </select>
-    </label>
-  );
-});
-
 /** Shows the virtual time, and how much of it the last move skipped. */
-function Clock({ brief }: { readonly brief: boolean }): React.JSX.Element {
+export function Clock({ brief }: { readonly brief: boolean }): React.JSX.Element {
   const { t } = useTranslation('timeline');
   const nowUs = useWorld((state) => state.model.nowUs);
   const quiet = useWorld((state) => !state.playing && state.stopped === 'quiet' && state.model.quiet);

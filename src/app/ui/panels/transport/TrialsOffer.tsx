@@ -30,15 +30,14 @@ function isProjectWorking({ model, frame }: WorldState): boolean {
   return counts.length > 0 && counts.every(({ ready, desired }) => ready >= desired);
 }
 
-/** Offers the trials while a project works. They take the room of the caption's other offers. */
-export function TrialsOffer({ otherwise }: { readonly otherwise: React.ReactNode }): React.ReactNode {
+/** Offers the trials while a project works. */
+export function TrialsOffer(): React.ReactNode {
   const { t } = useTranslation('story');
   const isDue = useWorld(isProjectWorking);
   const isDeploying = useAnswers(({ isPlanRunning, pending }) => isPlanRunning || pending === 'apply');
   const inLesson = useActivity() === 'lesson';
   const isShown = useViews(({ main, appPicture }) => main === 'apps' && appPicture === 'trials');
-  if (!isDue || inLesson || isEmbedded) return otherwise;
-  if (isShown || isDeploying) return undefined;
+  if (!isDue || inLesson || isEmbedded || isShown || isDeploying) return undefined;
 
   return (
     <Button small look="outlined" data-testid="trials-offer" onClick={offerTrials}>

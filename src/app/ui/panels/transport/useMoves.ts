@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import { advanceSequence, goToStep, hasNextStep, playSequence, useSequencePlayer } from '#app/state/sequence.ts';
 import { type WorldState, useWorld, world } from '#app/state/store.ts';
 import { readingMs } from '#app/scenes/story/caption.ts';
+import { pressMainButton, useOfferName } from '../../actions/screen/main-offer.ts';
 
 /** The actions of the transport's buttons. An undefined action is unavailable. */
 export interface Moves extends Readonly<Record<'toStart' | 'back' | 'toggle' | 'next' | 'toEnd', (() => void) | undefined>> {
@@ -14,16 +15,18 @@ export function hasNothingToPlay({ level, pace, playing, model }: WorldState): b
   return isUntouched && level === 'story' && pace.mode === 'beats' && !playing;
 }
 
+/** While there is nothing else to play, Play applies the file, as the main button does. */
 function useClusterMoves(): Moves {
   const playing = useWorld((state) => state.playing);
   const ready = useWorld((state) => state.status === 'ready');
   const past = useWorld((state) => state.model.position < state.model.endPosition);
   const canGoOn = !useWorld(hasNothingToPlay) && ready;
+  const applyOffered = useOfferName() === 'apply' ? pressMainButton : undefined;
   return {
     playing,
     toStart: ready ? () => void world.seek({ position: 0 }) : undefined,
     back: ready ? () => void world.stepBack() : undefined,
-    toggle: canGoOn ? () => world.toggle() : undefined,
+    toggle: canGoOn ? () => world.toggle() : applyOffered,
     next: canGoOn ? () => void world.step() : undefined,
     toEnd: past ? () => void world.seek({ position: useWorld.getState().model.endPosition }) : undefined,
   };

@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import type { Granularity } from '#protocol/index.ts';
 import { useWorld, world } from '#app/state/store.ts';
+import { pressMainButton, useOffer } from '../../actions/screen/main-offer.ts';
 import { skipToResult } from '../../actions/skip-to-result.ts';
 import { isTyping, listShortcuts } from '../../kit/shortcuts.ts';
 import { type Moves, hasNothingToPlay, sequenceMoves } from './useMoves.ts';
@@ -76,11 +77,21 @@ function handle(event: KeyboardEvent): boolean {
   }
 }
 
+/** Space applies the file while there is nothing else to play. It does not wait for the cluster, which is still starting on a slow link. */
+function appliesFile({ key }: KeyboardEvent): boolean {
+  const state = useWorld.getState();
+  const isIdle = !sequenceMoves() && (hasNothingToPlay(state) || state.status === 'opening');
+  if (key !== ' ' || !isIdle || useOffer.getState().offer?.name !== 'apply') return false;
+
+  pressMainButton();
+  return true;
+}
+
 export function usePlaybackKeys(): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
       if (event.defaultPrevented || event.ctrlKey || event.metaKey || belongsToControl(event)) return;
-      if (useWorld.getState().status === 'ready' && handle(event)) event.preventDefault();
+      if (appliesFile(event) || (useWorld.getState().status === 'ready' && handle(event))) event.preventDefault();
     };
     addEventListener('keydown', onKeyDown);
     return () => removeEventListener('keydown', onKeyDown);

@@ -3,7 +3,7 @@ import { isEmbedded } from '#app/state/embed.ts';
 import { type WorldState, useWorld } from '#app/state/store.ts';
 import { openExample } from '#app/ui/actions/examples/index.ts';
 import { useActivity } from '#app/ui/actions/layout.ts';
-import { Button } from '#app/ui/kit/Button.tsx';
+import { MenuItem } from '#app/ui/kit/Menu.tsx';
 import { usePreferences } from '#app/ui/kit/preferences.ts';
 
 function hasEndedWithoutClaim({ model, frame }: WorldState): boolean {
@@ -19,8 +19,8 @@ export function ClaimSampleOffer(): React.JSX.Element | null {
   const presenter = usePreferences((state) => state.presenter);
   if (!isDue || inLesson || presenter || isEmbedded) return null;
   return (
-    <Button small look="outlined" hint={t('story.claimSampleHint')} data-testid="claim-sample" onClick={() => openExample('volumeClaim')}>
+    <MenuItem description={t('story.claimSampleHint')} testId="claim-sample" onSelect={() => openExample('volumeClaim')}>
       {t('story.claimSample')}
-    </Button>
+    </MenuItem>
   );
 }

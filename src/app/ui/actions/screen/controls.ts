@@ -1,0 +1,77 @@
+// Decides which tabs and tools are on screen. The others wait in a menu until they have something to do.
+import type { Lesson } from '#app/lessons/lesson.ts';
+import { toolsOf } from '#app/lessons/tools.ts';
+import { type UserInput, VIEW_NAMES, type ViewId } from '#protocol/index.ts';
+
+const TOOLS = ['terminal', 'browser', 'playback', 'counts', 'faults', 'undo', 'clusters'] as const;
+export type PageTool = (typeof TOOLS)[number];
+export type PageControl = PageTool | ViewId;
+
+const FIRST_TABS: readonly ViewId[] = ['flow', 'cluster', 'scheduling'];
+
+/** The inputs of a lesson's solution that the Faults menu does not give. */
+const NOT_FAULTS: ReadonlySet<UserInput['type']> = new Set([
+  'kubectl',
+  'request',
+  'visit',
+  'visitRepeat',
+  'visitors',
+  'schedulerConfigure',
+]);
+
+/** What the page and its cluster hold at one moment. */
+export interface Situation {
+  readonly lesson: Lesson | undefined;
+  readonly view: ViewId;
+  readonly hasInputs: boolean;
+  readonly hasService: boolean;
+  readonly hasSomethingToPlay: boolean;
+  readonly canUndo: boolean;
+  readonly hasOtherClusters: boolean;
+  readonly isTerminalOpen: boolean;
+  readonly isBrowserOpen: boolean;
+}
+
+const usesFaults = ({ tasks }: Lesson): boolean =>
+  tasks.some((task) => task.kind === 'deed' && task.solution.some((act) => 'input' in act && !NOT_FAULTS.has(act.input.type)));
+
+/** Returns the controls that have something to do now. */
+export function dueControls(situation: Situation): readonly PageControl[] {
+  const { lesson, view, hasInputs } = situation;
+  const isDue: Readonly<Record<PageTool, boolean>> = {
+    terminal: situation.isTerminalOpen,
+    browser: situation.isBrowserOpen || (situation.hasService && !lesson),
+    playback: situation.hasSomethingToPlay,
+    counts: hasInputs,
+    faults: hasInputs && !lesson,
+    undo: situation.canUndo,
+    clusters: situation.hasOtherClusters && !lesson,
+  };
+
+  return [view, ...TOOLS.filter((tool) => isDue[tool])];
+}
+
+/** Returns the controls that are there from the start: a few on the bare page, and in a lesson those that it uses. */
+function startingControls(lesson: Lesson | undefined): readonly PageControl[] {
+  if (!lesson) return [...FIRST_TABS, 'terminal'];
+
+  const views = [lesson, ...lesson.tasks].map(({ view }) => view?.name);
+  const tabs = [...FIRST_TABS, ...VIEW_NAMES].filter((view) => views.includes(view));
+  const tools = lesson.tasks.flatMap((task) => toolsOf(task, lesson)).filter((tool) => tool !== 'editor');
+  return [...tabs, ...tools, ...(usesFaults(lesson) ? (['faults'] as const) : [])];
+}
+
+export interface ShownControls {
+  /** In the order in which they appeared, so that a new tab moves none. */
+  readonly tabs: readonly ViewId[];
+  readonly tools: readonly PageTool[];
+}
+
+/** Returns the tabs and tools on screen. `appeared` has the names of those that were due before, oldest first. */
+export function shownControls(situation: Situation, appeared: Iterable<string>): ShownControls {
+  const names = [...new Set([...startingControls(situation.lesson), ...appeared, ...dueControls(situation)])];
+  return {
+    tabs: names.flatMap((name) => VIEW_NAMES.find((view) => view === name) ?? []),
+    tools: TOOLS.filter((tool) => names.includes(tool)),
+  };
+}

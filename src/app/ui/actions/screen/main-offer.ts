@@ -1,0 +1,95 @@
+// The main button's current offer, read from the page's stores.
+import { create } from 'zustand';
+import { fileTypeOf } from '#lib/base/file-type.ts';
+import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
+import { hasFinishedLessons } from '#app/lessons/state.ts';
+import { isEmbedded } from '#app/state/embed.ts';
+import { currentMode, useMode } from '#app/state/mode.ts';
+import { type WorldState, useWorld, world } from '#app/state/store.ts';
+import { type FileText, type SessionInput, isQuiet } from '#protocol/index.ts';
+import { usePreferences } from '../../kit/preferences.ts';
+import { reportFailure } from '../files/actions.ts';
+import { applyFile, useAnswers } from '../files/answers.ts';
+import { shownFiles, useFiles } from '../files/files.ts';
+import { currentActivity } from '../layout.ts';
+import { type Offer, type OfferFacts, offerOf } from './offers.ts';
+
+/** No offer follows more actions than these, so a long session costs nothing to look at. */
+const INPUTS_MAX = 30;
+
+export const useOffer = create<{ readonly offer: Offer | undefined }>()(() => ({ offer: undefined }));
+
+export const useOfferName = (): Offer['name'] | undefined => useOffer(({ offer }) => offer?.name);
+
+/** An offer that gives several inputs is under way. */
+let isTaking = false;
+
+function onlyManifest(): FileText | undefined {
+  const [file, ...others] = shownFiles(useFiles.getState());
+  return file && others.length === 0 && fileTypeOf(file.name) === 'manifest' && !file.name.includes('/') ? file : undefined;
+}
+
+function outcomeOf({ frame, model, playing }: WorldState, lastAction: number): OfferFacts['outcome'] {
+  if (frame?.result && frame.inputIndex >= lastAction) return frame.result === 'done' ? 'done' : 'problem';
+  return !frame && !playing && model.quiet && model.position === model.endPosition ? 'done' : undefined;
+}
+
+function currentOffer(): Offer | undefined {
+  const state = useWorld.getState();
+  const { inputs, outputs, nodes, pods, objects, facts } = state.model;
+  const isExploring = currentMode().name === 'exploring' && currentActivity() === 'exploring' && !isEmbedded;
+  const isOrdinaryCluster = facts.federation === undefined && facts.setup === undefined;
+  if (!isExploring || !isOrdinaryCluster || inputs.length > INPUTS_MAX) return undefined;
+  if (isTaking) return { name: 'watch' };
+
+  // A command that was refused has changed nothing, so a typing mistake does not end the offers.
+  const hasFailed = (index: number): boolean => outputs.some(({ inputIndex, exitCode }) => inputIndex === index && Boolean(exitCode));
+  const isAction = ({ input }: SessionInput, index: number): boolean => !isQuiet(input) && !hasFailed(index);
+  const actions = inputs.filter(isAction).map(({ input }) => input);
+  if (actions.length > 0 && hasFinishedLessons()) return undefined;
+
+  return offerOf({
+    file: onlyManifest(),
+    actions,
+    outcome: outcomeOf(state, inputs.findLastIndex(isAction)),
+    get nodes() {
+      return [...nodes.values()];
+    },
+    get pods() {
+      return [...pods.values()];
+    },
+    get objects() {
+      return [...objects.values()].filter(({ builtIn, namespace }) => !builtIn && !isSystemNamespace(namespace));
+    },
+  });
+}
+
+function update(): void {
+  const offer = currentOffer();
+  if (JSON.stringify(offer) !== JSON.stringify(useOffer.getState().offer)) useOffer.setState({ offer });
+}
+
+export function followOffers(): void {
+  for (const store of [useWorld, useFiles, useMode, usePreferences]) store.subscribe(update);
+  update();
+}
+
+async function takeLaterOffer(offer: Offer): Promise<void> {
+  isTaking = offer.name === 'newVersion';
+  update();
+  try {
+    await (await import('./take-offer.ts')).takeOffer(offer);
+  } finally {
+    isTaking = false;
+    update();
+  }
+}
+
+/** Does what the main button says. */
+export function pressMainButton(): void {
+  const { offer } = useOffer.getState();
+  if (offer?.name === 'watch') world.play();
+  // A second press may come before the first one's input has arrived.
+  else if (offer?.name === 'apply' && useAnswers.getState().pending === undefined) void applyFile(false);
+  else if (offer && offer.name !== 'apply') takeLaterOffer(offer).catch(reportFailure);
+}

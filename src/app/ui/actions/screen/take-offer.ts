@@ -1,0 +1,39 @@
+// Carries out the main button's later offers, with the same inputs and edits that a user would make.
+import { world } from '#app/state/store.ts';
+import { showView } from '#app/state/views.ts';
+import type { UserInput } from '#protocol/index.ts';
+import { applyFile } from '../files/answers.ts';
+import { activeFile, flushEdits, setText, useFiles } from '../files/files.ts';
+import { closeInspector } from '../layout.ts';
+import type { Offer } from './offers.ts';
+
+const VISITS_PER_SECOND = 10;
+
+/** Gives an input that only prepares the story, and goes straight to its outcome. */
+async function prepare(input: UserInput): Promise<boolean> {
+  if (!(await world.input(input))) return false;
+  await world.skipToResult();
+  return true;
+}
+
+async function updateUnderVisitors({ deployment, image, nextImage }: Extract<Offer, { name: 'newVersion' }>): Promise<void> {
+  const expose: UserInput = { type: 'kubectl', args: ['expose', 'deployment', deployment, '--port=80'], files: [] };
+  const visitors: UserInput = { type: 'visitors', kind: 'Service', namespace: 'default', name: deployment, rate: VISITS_PER_SECOND };
+  if (!(await prepare(expose)) || !(await prepare(visitors))) return;
+
+  flushEdits();
+  const file = activeFile(useFiles.getState());
+  if (!file) return;
+
+  setText(file.id, file.text.replace(`image: ${image}`, `image: ${nextImage}`));
+  void applyFile(false);
+}
+
+export async function takeOffer(offer: Offer): Promise<void> {
+  if (offer.name === 'course') return (await import('../start-lesson.ts')).startFirstLesson();
+
+  closeInspector();
+  showView('cluster');
+  if (offer.name === 'powerOff') await world.input({ type: 'nodeStop', node: offer.node });
+  if (offer.name === 'newVersion') await updateUnderVisitors(offer);
+}

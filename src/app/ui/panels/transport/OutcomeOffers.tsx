@@ -1,0 +1,45 @@
+import { useTranslation } from 'react-i18next';
+import { hasFinishedLessons } from '#app/lessons/state.ts';
+import { useWorld } from '#app/state/store.ts';
+import { useCurrentView } from '#app/state/views.ts';
+import { reportFailure } from '../../actions/files/actions.ts';
+import { useIsNewcomer } from '../../actions/newcomer.ts';
+import { useOfferName } from '../../actions/screen/main-offer.ts';
+import { showDecision } from '../../actions/show-decision.ts';
+import { Button } from '../../kit/Button.tsx';
+
+async function startCourse(): Promise<void> {
+  const { startFirstLesson } = await import('../../actions/start-lesson.ts');
+  await startFirstLesson();
+}
+
+/** The way to the course, until the main button leads there itself. */
+export function FirstLessonOffer(): React.ReactNode {
+  const { t } = useTranslation('narrator');
+  const offer = useOfferName();
+  const isNewcomer = useIsNewcomer();
+  // At the deeper levels, the caption's own buttons need the room once a message has been played.
+  const hasRoom = useWorld(({ status, level, told }) => status === 'ready' && (level === 'story' || !told));
+  const isBetweenOffers = (offer === 'powerOff' || offer === 'newVersion') && !hasFinishedLessons();
+  if (!(isNewcomer || isBetweenOffers) || !hasRoom) return undefined;
+
+  return (
+    <Button look="outlined" data-testid="first-lesson" onClick={() => void startCourse().catch(reportFailure)}>
+      {t('firstLesson')}
+    </Button>
+  );
+}
+
+/** Leads from the first pods to the scheduler's reasons. */
+export function WhyNodesOffer(): React.ReactNode {
+  const { t } = useTranslation('narrator');
+  const isFirstOutcome = useOfferName() === 'powerOff';
+  const isInScheduling = useCurrentView() === 'scheduling';
+  if (!isFirstOutcome || isInScheduling) return undefined;
+
+  return (
+    <Button look="outlined" data-testid="why-nodes" onClick={() => showDecision({})}>
+      {t('whyNodes')}
+    </Button>
+  );
+}
