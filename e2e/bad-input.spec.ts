@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
 import { chooseItem, expect, expectAccessible, expectStored } from './support.ts';
-import { applyAndRun, openMessages, openWorld, pods, setSpeed, worldWorker, writeFile } from './world.ts';
+import { applyAndRun, openLessonAt, openMessages, openWorld, pods, setSpeed, worldWorker, writeFile } from './world.ts';
 
 const GOOD = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\ndata:\n  a: b\n';
 
@@ -124,6 +124,40 @@ test(
     },
   }),
 );
+
+const pod = (name: string, more = ''): string =>
+  `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${name}\nspec:\n  containers:\n    - name: server\n      image: nginx:1.27\n${more}`;
+const NO_PODS = 'apiVersion: v1\nkind: ResourceQuota\nmetadata:\n  name: none\nspec:\n  hard:\n    pods: "0"\n';
+
+test('a lesson explains a refused file before its story has ended, and the editor stays in its place', async ({ page }) => {
+  const because = page.getByTestId('verdict-because');
+  const editorTop = async (): Promise<number | undefined> => (await page.getByTestId('panel-editor').boundingBox())?.y;
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openLessonAt(page, '?lesson=first-pod&lang=en');
+  await setSpeed(page, 'beats 256');
+  const top = await editorTop();
+  await applied(page, NO_PODS);
+  await expect(page.getByTestId('narrator')).toHaveAttribute('data-result');
+  await setSpeed(page, 'beats 0.25');
+
+  for (const [text, says] of [
+    [pod('小明'), 'lower-case letters'],
+    [pod('hello', '      comand: [nginx]\n'), 'command'],
+    [pod('hello', '      ports: 80\n'), 'is a list'],
+    [pod('hello', '   ports: []\n'), 'indentation'],
+    [pod('hello'), 'quota'],
+  ] as const) {
+    await applied(page, text);
+    await expect(because).toContainText(says, { ignoreCase: true });
+    await expect(because).toBeInViewport({ ratio: 1 });
+    await expect(page.getByTestId('play')).toHaveAttribute('data-playing');
+    expect(await editorTop()).toBe(top);
+  }
+
+  await page.getByTestId('play').click();
+  await expect(page.getByTestId('play')).not.toHaveAttribute('data-playing');
+  await expect(because).toBeVisible();
+});
 
 test('a paste of 5 MB is kept whole and answered', async ({ page }) => {
   await openMessages(page);

@@ -1,5 +1,5 @@
 // Decides when a lesson's playback starts, goes on and holds, and when a task is done. The page and the tests share these rules.
-import type { StoryStep, UserInput, WaitReason } from '#protocol/index.ts';
+import type { CommandOutput, StoryStep, UserInput, WaitReason } from '#protocol/index.ts';
 import type { Moment } from '#app/state/clusters/cluster.ts';
 import type { WorldClient } from '#app/state/worker-client.ts';
 import type { Verdict } from '#app/state/player.ts';
@@ -28,6 +28,8 @@ interface FeedbackOptions extends Partial<Pick<OpenTask, 'hidesCauses' | 'localL
   readonly isEarly?: boolean;
   /** The number of the cluster's inputs when the task opened. */
   readonly inputsAtStart?: number;
+  /** The last command's output, if it has failed. The page has it before the story has reached the command's end. */
+  readonly failure?: CommandOutput | undefined;
 }
 
 const isLongWait = ({ wait }: StoryStep): boolean =>
@@ -152,10 +154,11 @@ export class TaskPlayback {
 
   /** Judges the student's work. Returns undefined in the middle of a story, and if there is neither a goal to meet nor an error. */
   async feedback(options: FeedbackOptions = {}): Promise<Feedback | undefined> {
-    const { hidesCauses = false, isQuiet = false, isEarly = false, inputsAtStart = 0, localLine } = options;
+    const { hidesCauses = false, isQuiet = false, isEarly = false, inputsAtStart = 0, localLine, failure } = options;
     const { lesson, at, cluster, openTask: task } = this;
     const context = this.context();
-    const inputs = await observeInputs(cluster, { ...context, fromPosition: this.solvedAt?.position ?? context.fromPosition });
+    const observed = await observeInputs(cluster, { ...context, fromPosition: this.solvedAt?.position ?? context.fromPosition });
+    const inputs = observed.map((each) => (each.index === failure?.inputIndex ? { ...each, output: failure } : each));
     const refused = inputs.slice(-1).find((last) => hasFailed(last) && last.index >= inputsAtStart);
 
     // A lesson opens without the code that judges an attempt.

@@ -1,6 +1,6 @@
 // Takes the user through a lesson: prepares its cluster, detects finished tasks, and saves the progress with the cluster.
 import i18next from 'i18next';
-import type { UserInput } from '#protocol/index.ts';
+import type { CommandOutput, UserInput } from '#protocol/index.ts';
 import {
   type Assigned,
   type ClusterInfo,
@@ -28,7 +28,7 @@ import { conditionsOf, hasCondition } from './goals/goal.ts';
 import { type Hint, type Lesson, type Look, type Task, hasId, inputOf, progressAt } from './lesson.ts';
 import { lessonFor } from './lookup.ts';
 import { TaskPlayback } from './playback-rules.ts';
-import { showOpeningPrediction, stopForPrediction } from './predictions.ts';
+import { isRefusalToBePredicted, showOpeningPrediction, stopForPrediction } from './predictions.ts';
 import { currentContext, currentRecord, record, records } from './progress.ts';
 import { findUndoneTask, reopenFrom } from './records.ts';
 import { noteFinished } from './review/store.ts';
@@ -352,17 +352,25 @@ async function showEarlyFeedback(asked: TaskPlayback): Promise<void> {
   useLesson.setState({ feedback });
 }
 
-/** Playback by the clock never comes to rest, so a failed command is explained while it runs. */
+/** Returns the output of the last command if it has failed, unless the student is still to predict that. */
+function lastFailure(): CommandOutput | undefined {
+  const { inputs, outputs } = useWorld.getState().model;
+  const output = outputs.find(({ inputIndex }) => inputIndex === inputs.length - 1);
+  return output?.exitCode && !isRefusalToBePredicted() ? output : undefined;
+}
+
+/** Explains a failed command as soon as it has ended, while its story is still playing. */
 async function showErrorDuringPlayback(): Promise<void> {
-  const { model, pace } = useWorld.getState();
+  const { model } = useWorld.getState();
   const state = useLesson.getState();
   const { hidesCauses, localLine } = state;
-  const hasFailed = localLine?.stderr ?? model.outputs.find(({ inputIndex }) => inputIndex === model.inputs.length - 1)?.exitCode;
+  const failure = lastFailure();
+  const hasFailed = localLine?.stderr ?? failure;
   const [asked, work] = [rules, JSON.stringify([model.inputs.length, localLine])];
-  if (pace.mode === 'beats' || !hasFailed || judged === work || state.prediction || isInTest(state)) return;
+  if (!hasFailed || judged === work || state.prediction || isInTest(state)) return;
 
   judged = work;
-  const feedback = await asked?.feedback({ hidesCauses, localLine, inputsAtStart, isEarly: true });
+  const feedback = await asked?.feedback({ hidesCauses, localLine, inputsAtStart, failure, isEarly: true });
   if (asked === rules && judged === work && useLesson.getState().solved === state.solved) useLesson.setState({ feedback });
 }
 
@@ -376,7 +384,8 @@ async function showFeedback(): Promise<void> {
   const { hidesCauses, localLine } = state;
   const hasActed = model.inputs.length > inputsAtStart || localLine !== undefined || taskOf(state)?.kind === 'deed';
   setJudging(true);
-  const verdict = hasActed ? await asked?.feedback({ hidesCauses, localLine, inputsAtStart, isQuiet: model.quiet }) : undefined;
+  const options = { hidesCauses, localLine, inputsAtStart, failure: lastFailure(), isQuiet: model.quiet };
+  const verdict = hasActed ? await asked?.feedback(options) : undefined;
   // No command solves a task that asks for a click.
   const feedback: Feedback | undefined = verdict ?? (hasActed && taskOf(state)?.kind === 'look' ? { state: 'noProgress' } : undefined);
   if (asked !== rules || work !== workState()) return;
@@ -443,6 +452,8 @@ useWorld.subscribe((state, before) => {
   if (position < before.model.position || inputs.length < before.model.inputs.length) rules?.forget();
   else if (inputs !== before.model.inputs) rules?.forget(inputs.at(-1)?.input);
   if (state.frame && state.frame !== before.frame && state.model.position > before.model.position) stopForPrediction(state.frame);
+  // A failure does not wait for the next check. Ignore an error, because the check after playback tries again.
+  if (state.playing && state.model.outputs !== before.model.outputs) showErrorDuringPlayback().catch(() => undefined);
   if (state.model.position !== before.model.position || state.playing !== before.playing) checkSoon();
   if (state.playing && !before.playing && useLesson.getState().prediction?.chosen !== undefined) showOpeningPrediction();
 });

@@ -6,7 +6,7 @@ import type { Prediction } from './lesson.ts';
 import { currentContext, currentRecord, record } from './progress.ts';
 import { notePrediction } from './review/store.ts';
 import { useLesson } from './state.ts';
-import { GENERAL_OUTCOMES, REPLACED_CODES } from './format/step-names.ts';
+import { GENERAL_OUTCOMES, REFUSAL_STEPS, REPLACED_CODES } from './format/step-names.ts';
 
 const UNANSWERED = -1;
 
@@ -21,6 +21,10 @@ export function isAbout({ before }: Pick<Prediction, 'before'>, { lessonNumber, 
   return before === caption.code || (result !== undefined && GENERAL_OUTCOMES.has(String(before)));
 }
 
+export function isAboutRefusal({ before }: Pick<Prediction, 'before'>): boolean {
+  return REFUSAL_STEPS.has(String(before)) || GENERAL_OUTCOMES.has(String(before));
+}
+
 const isUnanswered = (index: number): boolean => (currentRecord().predictions?.[index] ?? UNANSWERED) === UNANSWERED;
 
 /** Shows the first unanswered prediction that opens the current task, or none. */
@@ -29,6 +33,15 @@ export function showOpeningPrediction(): void {
   const task = lesson?.tasks[at];
   const index = task?.kind === 'deed' ? task.predictions.findIndex(({ before }, i) => before === undefined && isUnanswered(i)) : -1;
   useLesson.setState({ prediction: index < 0 ? undefined : { index, chosen: undefined } });
+}
+
+/** Whether the open task has yet to ask for a prediction that the explanation of a failed command would answer. */
+export function isRefusalToBePredicted(): boolean {
+  const { lesson, at, solved } = useLesson.getState();
+  const task = lesson?.tasks[at];
+  if (solved || task?.kind !== 'deed') return false;
+
+  return task.predictions.some((prediction, index) => isUnanswered(index) && isAboutRefusal(prediction));
 }
 
 /** Goes back to the start of a step that is about to be shown, if a prediction about it is unanswered. */

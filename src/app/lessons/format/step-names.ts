@@ -44,6 +44,22 @@ export const GENERAL_OUTCOMES: ReadonlySet<string> = new Set([
   'container_commandRuns',
 ]);
 
+/** The steps that tell of a command's failure. Store is the stage, and 2 its number, at which the API server refuses an object. */
+export const REFUSAL_STEPS: ReadonlySet<string> = new Set<CaptionCode | '2'>([
+  '2',
+  'store',
+  'refused',
+  'unreachable',
+  'notStored',
+  'notStoredNoQuorum',
+  'failed',
+  'failedKind',
+  'failedRefused',
+  'failedPartly',
+  'failedStopped',
+  'failedNoQuorum',
+]);
+
 const PLURAL = /_(?:zero|one|other)$/;
 /** The key of a text is its code, which may contain an underscore, followed by an optional variant and plural form. */
 const codesIn = (key: string): readonly string[] => [key.replace(PLURAL, ''), key.split('_')[0] ?? ''];
