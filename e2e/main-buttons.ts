@@ -28,7 +28,8 @@ function measure() {
 
   return {
     prominent: prominent.map((button) => button.textContent),
-    columns: [task?.offsetWidth, picture?.left, picture?.width].join(),
+    // The columns and the editor's top edge stay in their places for a whole lesson.
+    places: [task?.offsetWidth, picture?.left, picture?.width, find('#panel-editor')?.getBoundingClientRect().top].join(),
     hiddenTaskPx: (task?.scrollHeight ?? 0) - (task?.clientHeight ?? 0),
     lines: (find('[data-testid=monaco-editor]')?.clientHeight ?? 0) / (find('.view-line')?.clientHeight ?? Infinity),
   };
@@ -37,7 +38,7 @@ function measure() {
 export class Student {
   private readonly page: Page;
   private readonly lesson: Lesson;
-  private columns: string | undefined;
+  private places: string | undefined;
 
   constructor(page: Page, lesson: Lesson) {
     this.page = page;
@@ -51,10 +52,10 @@ export class Student {
   /** Waits until the main button is one of these, and checks the screen. */
   private async expectMain(...testIds: readonly string[]): Promise<void> {
     await this.main(...testIds).waitFor();
-    const { prominent, columns } = await this.page.evaluate(measure);
-    this.columns ??= columns;
+    const { prominent, places } = await this.page.evaluate(measure);
+    this.places ??= places;
     expect(prominent).toHaveLength(1);
-    expect(columns).toBe(this.columns);
+    expect(places).toBe(this.places);
   }
 
   async press(...testIds: readonly string[]): Promise<void> {
