@@ -38,7 +38,9 @@ test('a lesson survives a wrong answer and a reload, can solve a task, and resto
   await expectAccessible(page, '[data-testid=lesson]');
   await page.getByTestId('lesson-task-2').click();
   await expect(page.getByTestId('note-answered')).toContainText(/\(wrong\).*\(right\)/);
+  await page.getByTestId('lesson-more').click();
   await expect(page.getByTestId('lesson-task-4')).toBeDisabled();
+  await page.keyboard.press('Escape');
   await page.getByTestId('lesson-notes-close').click();
 
   await page.getByTestId('step-back').click();
@@ -69,6 +71,28 @@ test('a lesson survives a wrong answer and a reload, can solve a task, and resto
   await expect(page.getByTestId('note-did').first()).toBeInViewport();
   await page.getByTestId('lesson-again').click();
   await expect(lesson).toContainText('Task 1 of 4');
+});
+
+test('a lesson starts with few controls, and gains each when it has something to do', async ({ page }) => {
+  await openLessonAt(page, '?lesson=first-pod&lang=en');
+  await setSpeed(page, 'beats 256');
+  await expect(page.getByTestId('apply')).toBeVisible();
+  const controls = page
+    .locator('#panel-lesson, [data-testid=task-bar]')
+    .locator('button:not([data-testid=apply-menu]), a[href], [tabindex="0"]');
+  expect(await controls.count()).toBeLessThanOrEqual(7);
+
+  await page.getByTestId('lesson-more').press('ArrowDown');
+  for (const testId of ['lesson-restart-task', 'lesson-task-1', 'lesson-task-5'])
+    await expect(page.getByRole('menu').getByTestId(testId)).toBeVisible();
+  await page.keyboard.press('Escape');
+
+  const counter = await page.getByTestId('lesson-counter').boundingBox();
+  await page.getByTestId('apply').click();
+  await expect(page.getByTestId('lesson').getByTestId('lesson-restart-task')).toBeVisible();
+  expect(await page.getByTestId('lesson-counter').boundingBox()).toEqual(counter);
+  await page.getByTestId('lesson-next').click();
+  await expect(page.getByTestId('lesson-counter').getByRole('button')).toHaveCount(2);
 });
 
 test('a URL opens a lesson, and an unknown lesson is reported', async ({ page }) => {

@@ -46,6 +46,14 @@ async function expectFitsFingers(page: Page): Promise<void> {
   expect(await page.evaluate(findTouchProblems)).toEqual([]);
 }
 
+/** Expects the whole task, and a picture that has half of the screen. */
+async function expectRoomForBoth(page: Page): Promise<void> {
+  await expect(page.locator('#view-panel')).toBeInViewport({ ratio: 1 });
+  const share = (): Promise<number> => page.locator('#view-panel').evaluate((picture) => picture.clientHeight / innerHeight);
+  await expect.poll(share).toBeGreaterThanOrEqual(0.5);
+  expect(await page.locator('#panel-lesson').evaluate((task) => task.scrollHeight - task.clientHeight)).toBe(0);
+}
+
 async function typeCommand(page: Page, command: string): Promise<void> {
   await page.getByTestId('terminal-input').tap();
   await page.keyboard.insertText(command);
@@ -137,7 +145,7 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
     for (const node of ['node-1', 'node-2']) await expect(page.getByTestId(`node-${node}`)).toBeInViewport();
     await expect(page.getByTestId('node-node-1')).toBeVisible();
     await tap('lesson-next');
-    await expect(page.getByTestId('lesson-following')).toBeVisible();
+    await expect(page.getByTestId('lesson-following')).toBeInViewport({ ratio: 1 });
     await expectFitsFingers(page);
   });
 
@@ -151,6 +159,50 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
     await expect.poll(gaps).toBeLessThan(16);
   });
 });
+
+for (const { viewport, lang } of [
+  { viewport: { width: 390, height: 844 }, lang: 'en' },
+  { viewport: { width: 360, height: 640 }, lang: 'zh-CN' },
+]) {
+  test(`a refusal is explained at once, and the picture has half of ${viewport.width}×${viewport.height}`, async ({ page }) => {
+    const tap = (testId: string): Promise<void> => page.getByTestId(testId).tap();
+    const editor = page.getByTestId('plain-editor');
+    await page.setViewportSize(viewport);
+    await page.addInitScript(() => sessionStorage.setItem('wheelhouse.pace', 'beats 0.25'));
+    await openPage(page, `?lesson=first-pod&lang=${lang}`);
+    await expect(editor).toHaveValue(/name: hello/);
+    const text = await editor.inputValue();
+
+    await editor.fill(text.replace('name: hello', 'name: 小明'));
+    await tap('apply');
+    for (const testId of ['verdict-because', 'verdict-line']) await expect(page.getByTestId(testId)).toBeInViewport({ ratio: 1 });
+    await expect(page.getByTestId('narrator')).toHaveAttribute('data-step', 'submit');
+
+    await editor.fill(text);
+    await tap('apply');
+    await expect(page.getByTestId('task-toggle')).toHaveAttribute('aria-expanded', 'false');
+    await expectRoomForBoth(page);
+    await expect(page.getByTestId('rail')).toBeInViewport();
+    await expect(page.getByTestId('narrator')).toBeInViewport({ ratio: 1 });
+
+    await tap('task-toggle');
+    await expectRoomForBoth(page);
+    await expect(page.getByTestId('lesson-play')).toHaveCount(0);
+    await expect(page.getByTestId('lesson-counter').getByRole('button')).toHaveCount(0);
+    await tap('task-toggle');
+
+    await tap('skip-to-result');
+    await expect(page.getByTestId('lesson-learned')).toBeVisible();
+    await expectRoomForBoth(page);
+    await tap('lesson-next');
+    await expect(page.getByTestId('lesson-prediction')).toBeVisible();
+    await expectRoomForBoth(page);
+
+    await tap('lesson-more');
+    await tap('lesson-task-1');
+    await expect(page.getByTestId('note-did')).toContainText('kubectl apply -f hello.yaml');
+  });
+}
 
 test('a waiting pod and the step back, which tasks of the core path name, take a tap', async ({ page }) => {
   const tap = (testId: string): Promise<void> => page.getByTestId(testId).tap();

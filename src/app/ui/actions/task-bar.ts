@@ -3,7 +3,7 @@ import { create } from 'zustand';
 
 export type TaskBarSlot = 'main' | 'file' | 'help';
 
-/** The places in the row. A phone has none, and shows each button in its own panel. */
+/** The places in the row. A phone has only the one for help, in the lesson's header, and shows the other buttons in their panels. */
 export const useTaskBarSlots = create<Partial<Record<TaskBarSlot, HTMLElement | null>>>()(() => ({}));
 
 export interface ButtonAction {

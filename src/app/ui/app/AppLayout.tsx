@@ -135,7 +135,6 @@ export function AppLayout(): React.JSX.Element {
   const presenter = usePreferences((state) => state.presenter);
   useLayoutEffect(() => arrangePanels(activity, presenter), [activity, presenter]);
   const hasLessonDialog = useLessonDialog((state) => state.dialog !== undefined);
-  const lessonFolded = useLayout((state) => state.lessonFolded);
   const port = usePorts((ports) => ports.shell);
   const isBooted = useWorld((state) => state.marksVersion > 0);
   const isPreview = useWorld(({ preview }) => preview !== undefined);
@@ -169,7 +168,7 @@ export function AppLayout(): React.JSX.Element {
       <Head isPreview={isPreview} isOneRow={isOneRow} />
       {isPreview && <TrialBanner />}
       {port !== undefined && <SessionBanner port={port} />}
-      {activity === 'lesson' && !hasColumns && <LessonRegion hidden={isTabbed && lessonFolded} />}
+      {activity === 'lesson' && !hasColumns && <LessonRegion />}
       <main
         className={styles['work']}
         data-booted={isBooted || undefined}

@@ -1,5 +1,5 @@
 // The layout for phones, tablets and embeds. A small screen shows one panel at a time; a wide embed shows its panels side by side.
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
 import { useIsHidden, useLesson } from '#app/lessons/state.ts';
 import { EMBED_PANELS, embedPanelsOf, isEmbedded } from '#app/state/embed.ts';
 import { useWorld } from '#app/state/store.ts';
@@ -17,6 +17,7 @@ import styles from './PanelTabs.module.css';
 import { EditorPanel } from '../panels/editor/EditorPanel.tsx';
 import { Browser, NarratorRegion, Region, StageRegion, Terminal, Timeline } from './Regions.tsx';
 import { MainButton } from './MainButton.tsx';
+import './tabbed-lesson.css';
 import { TabBar } from './TabBar.tsx';
 
 /** Matches screens with room for the view above the editor or the terminal. */
@@ -53,10 +54,26 @@ function useFollowCommand(isActive: boolean): void {
   }, [isActive]);
 }
 
+/** Tells tabbed-lesson.css whether the task is folded, and which panel is below it. The task is outside this layout's element. */
+function useLessonAttributes(isTabbed: boolean, tab: PanelTab): void {
+  const isFolded = useLayout((state) => state.lessonFolded) && isTabbed;
+  const hasLesson = useLesson(({ lesson }) => lesson !== undefined) && isTabbed && !isEmbedded;
+
+  useLayoutEffect(() => {
+    const { dataset } = document.documentElement;
+    if (isFolded) dataset['taskFolded'] = '';
+    if (hasLesson) dataset['belowTask'] = tab;
+    return () => {
+      delete dataset['taskFolded'];
+      delete dataset['belowTask'];
+    };
+  }, [isFolded, hasLesson, tab]);
+}
+
 /** A hidden panel stays mounted at its size, so that it keeps its scroll position and its layout. */
 function Pane({ tab, isShown, children }: { readonly tab: PanelTab; readonly isShown: boolean; readonly children: ReactNode }): ReactNode {
   return (
-    <div className={cx(styles['pane'], styles[tab])} inert={!isShown}>
+    <div className={cx(styles['pane'], styles[tab])} inert={!isShown} data-pane={tab}>
       {children}
     </div>
   );
@@ -89,6 +106,7 @@ export function PanelTabs(): React.JSX.Element {
   useFollowApply(isTabbed && !isTablet);
   useFollowCommand(isTabbed && !isTablet);
   useKeyboardRoom();
+  useLessonAttributes(isTabbed, tab);
   const arrangement = !isTabbed && tabs.length > 1 ? 'beside' : isTablet && tab !== 'view' ? 'above' : 'single';
   const isShown = (each: PanelTab): boolean =>
     (arrangement === 'beside' && (tab !== 'browser' || each === 'view')) || each === tab || (arrangement === 'above' && each === 'view');

@@ -174,7 +174,7 @@ export function InspectorRegion(): React.JSX.Element {
   );
 }
 
-export function LessonRegion({ hidden }: { readonly hidden?: boolean }): React.JSX.Element {
+export function LessonRegion(): React.JSX.Element {
   const { t } = useTranslation('shell');
   const isSecondary = useLesson(hasMainButton);
   const hasSheet = useHasSheet();
@@ -184,7 +184,6 @@ export function LessonRegion({ hidden }: { readonly hidden?: boolean }): React.J
     <section
       id={PANEL_IDS.lesson}
       className={cx(styles['lesson'], hasSheet && styles['sheet'])}
-      hidden={hidden}
       inert={isPreview}
       data-secondary={isSecondary || undefined}
       aria-label={t(hasSheet ? 'panels.sheet' : 'panels.lesson')}

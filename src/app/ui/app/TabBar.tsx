@@ -1,6 +1,5 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useLesson } from '#app/lessons/state.ts';
 import { useWorld } from '#app/state/store.ts';
 import { Icon, type IconName } from '../kit/Icon.tsx';
 import { useLog } from '../actions/terminal/log.ts';
@@ -23,11 +22,10 @@ function useUnseenCommand(isShown: boolean): boolean {
   return newest !== undefined && seen !== newest;
 }
 
-/** Collapses the lesson's task to make room. It expands again when the lesson has new content. */
+/** Collapses the lesson's task to make room. */
 function TaskToggle(): React.JSX.Element {
   const { t } = useTranslation('frame');
   const isFolded = useLayout((state) => state.lessonFolded);
-  useEffect(() => useLesson.subscribe(() => foldLesson(false)), []);
   return (
     <button
       type="button"

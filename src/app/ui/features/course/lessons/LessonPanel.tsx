@@ -22,6 +22,7 @@ import { showLessonView } from '#app/ui/actions/lesson-view.ts';
 import { useWorld } from '#app/state/store.ts';
 import { LessonAim } from './LessonAim.tsx';
 import { LessonHeader } from './LessonHeader.tsx';
+import { useTaskFolding } from './useTaskFolding.ts';
 import { Words } from './Words.tsx';
 import { MainButton } from './main-button/MainButton.tsx';
 import { useFileAction } from './main-button/useFileAction.ts';
@@ -60,7 +61,7 @@ function Learned({ task, chosen }: { readonly task: Task; readonly chosen: numbe
         {option?.because && <Words text={option.because} />}
         {isAhead ? t('decisionAhead') : task.learned ? <Words text={task.learned} /> : !option && t('done')}
       </p>
-      <MainButton label={t('next')} testId="lesson-next" run={goOn} />
+      <MainButton label={t('next')} testId="lesson-next" run={goOn} isShort />
     </div>
   );
 }
@@ -104,6 +105,7 @@ export function LessonScene(): null {
   const isPrepared = useLesson(({ at }) => at >= 0);
   useTaskTab(lesson, task);
   useFileAction();
+  useTaskFolding();
   useEffect(() => {
     if (!lesson) return;
     // A drill has no files, so the work is done in the terminal.

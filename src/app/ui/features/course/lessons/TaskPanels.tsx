@@ -175,7 +175,7 @@ export function PredictionPanel({ prediction, chosen }: { readonly prediction: P
       {option && (
         <div className={styles['learned']}>
           {!isOpening && <Verdict option={option} options={prediction.options} />}
-          <MainButton label={t(isOpening ? 'findOut' : 'watch')} testId="lesson-watch" run={watchOutcome} />
+          <MainButton label={t(isOpening ? 'findOut' : 'watch')} testId="lesson-watch" run={watchOutcome} isShort />
         </div>
       )}
     </>

@@ -5,8 +5,13 @@ import { InTaskBar } from '#app/ui/diagram/InTaskBar.tsx';
 import { Button } from '#app/ui/kit/Button.tsx';
 import styles from './MainButton.module.css';
 
+interface MainButtonProps extends ButtonAction {
+  /** The label is short, so a phone has the button in the lesson's header, beside the help. */
+  readonly isShort?: boolean;
+}
+
 /** The one button that looks like the next step of a lesson. */
-export function MainButton({ label, hint, testId, run }: ButtonAction): React.ReactNode {
+export function MainButton({ label, hint, testId, run, isShort = false }: MainButtonProps): React.ReactNode {
   // After a reload, the task is shown while the cluster is still being replayed.
   const isReady = useWorld(({ status }) => status === 'ready');
   const isBusy = useLesson((state) => state.isBusy);
@@ -19,7 +24,7 @@ export function MainButton({ label, hint, testId, run }: ButtonAction): React.Re
   };
 
   return (
-    <InTaskBar slot="main">
+    <InTaskBar slot={isShort && !hasBar ? 'help' : 'main'}>
       <Button
         look="primary"
         className={styles['button']}

@@ -7,15 +7,16 @@ import { actionToRepeat, nextAction } from '#app/lessons/main-button/next-action
 import { type TaskAction, filesToEdit, taskActions } from '#app/lessons/main-button/task-actions.ts';
 import { useIsHidden, useLesson } from '#app/lessons/state.ts';
 import type { Tool } from '#app/lessons/tools.ts';
-import { type WorldState, useWorld, world } from '#app/state/store.ts';
+import { useWorld, world } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
 import { isQuiet } from '#protocol/index.ts';
 import { activeFile, useFiles } from '#app/ui/actions/files/files.ts';
 import { areToolsCovered, useLayout } from '#app/ui/actions/layout.ts';
-import { type ButtonAction, setFileMain, useTaskBar } from '#app/ui/actions/task-bar.ts';
+import { type ButtonAction, setFileMain, useTaskBar, useTaskBarSlots } from '#app/ui/actions/task-bar.ts';
 import { undoChanges } from '#app/ui/actions/task-help.ts';
 import { offerTrials } from '#app/ui/actions/trials/offer.ts';
 import { useTabbed } from '#app/ui/kit/screen.ts';
+import { playbackOf } from '../playback-state.ts';
 import { actionButton, lookButton, openFileButton } from './buttons.ts';
 import { MainButton } from './MainButton.tsx';
 import { useTaskWork } from './useTaskWork.ts';
@@ -47,14 +48,6 @@ function useEditedAction(actions: readonly TaskAction[], lesson: Lesson): TaskAc
   });
 }
 
-/** Whether the result of the last action is still to come. Visitors and playback by the clock have no end to wait for. */
-function playbackOf({ playing, pace, held, stopped, frame, model }: WorldState): 'playing' | 'paused' | undefined {
-  if (playing) return pace.mode === 'beats' && model.inputs.at(-1)?.input.type !== 'visitors' ? 'playing' : undefined;
-
-  const isInterrupted = held && stopped === 'asked' && !model.quiet && !frame?.result;
-  return isInterrupted || model.position < model.endPosition ? 'paused' : undefined;
-}
-
 /** Returns the main button, or `editor` if that is the editor's own. */
 function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction | 'editor' {
   const { t } = useTranslation('lessons');
@@ -69,6 +62,7 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
   const tool = useShownTool(hasEditor);
   const openName = useFiles((state) => activeFile(state)?.name);
   const { submitLine, fileAction } = useTaskBar();
+  const hasBar = useTaskBarSlots(({ main }) => Boolean(main));
   const areTrialsShown = useViews(({ main, appPicture }) => main === 'apps' && appPicture === 'trials');
 
   const buttonFor = (action: TaskAction): ButtonAction | 'editor' => {
@@ -80,7 +74,8 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
     return tool === 'editor' && isOfOpenFile ? 'editor' : actionButton(action, t);
   };
   const play = { label: t('main.play'), testId: 'lesson-play', run: () => world.play() };
-  const pause = { label: t('main.pause'), testId: 'lesson-play', run: () => world.pause() };
+  // A small screen has only the transport's Pause.
+  const pause = { label: t('main.pause'), testId: 'lesson-play', ...(hasBar && { run: () => world.pause() }) };
   const next = nextAction(actions, work);
 
   // Text that the student has just written goes first, unless the task needs something else before it.
