@@ -56,7 +56,7 @@ test('the first lesson shows a button on hover or focus, a part once a step has 
   };
   await openLessonAt(page, '?lesson=first-pod&lang=en');
   await expectVisible(false, 'power-node-1', 'open-explorer-api', 'component-csi-controller', 'part-cni/node-2');
-  await expect(page.getByTestId('stage').getByRole('button')).toHaveCount(8);
+  await expect(page.getByTestId('stage').getByRole('button')).toHaveCount(7);
 
   await page.getByTestId('node-node-1').hover();
   await expectVisible(true, 'power-node-1', 'part-cni/node-1');
