@@ -130,6 +130,8 @@ test('works offline after one visit, is installable, and switches to a new relea
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
     await openAt(page, `${host.url()}?theme=dark`);
     await expectOutput(page, 'kubectl create configmap kept', 'configmap/kept created');
+    await openAt(page, `${host.url()}?sample=probes`);
+    await expect(page.getByTestId('file-tab').last()).toHaveText('probes.yaml');
     await host.start();
   });
 

@@ -1,6 +1,6 @@
 export default {
   title: 'Examples',
-  explain: 'Each example shows one idea. Your own files are kept, and your cluster stays in My clusters.',
+  explain: 'Each example shows one idea. Your own files and your cluster are kept.',
   open: { file: 'Open as a file', cluster: 'Open in a new cluster' },
   kind: { file: 'File', cluster: 'New cluster' },
   clusterName: 'Example: {{title}}',

@@ -1,6 +1,6 @@
 export default {
   title: '示例',
-  explain: '每个示例讲一个知识点。你自己的文件不受影响，原来的集群保留在“我的集群”里。',
+  explain: '每个示例讲一个知识点。你自己的文件和集群都会保留。',
   open: { file: '在编辑器中打开', cluster: '在新集群中打开' },
   kind: { file: '文件', cluster: '新集群' },
   clusterName: '示例：{{title}}',

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Example } from '#app/explainers/examples/example.ts';
 import { loadExamples } from '#app/explainers/examples/load.ts';
-import { openExample } from '../../actions/examples/index.ts';
+import { openChosenExample } from '../../actions/examples/open.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
@@ -33,7 +33,7 @@ export function ExamplesDialog({ onClose }: { readonly onClose: () => void }): R
   const offersClusters = useViewRules((rules) => rules.offersExamples);
 
   const open = ({ id, kind }: typeof chosen): void => {
-    openExample(id, kind);
+    void openChosenExample(kind, id);
     onClose();
   };
 
