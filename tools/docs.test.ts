@@ -13,6 +13,7 @@ import { main } from '#server/wheelhouse-cli.ts';
 import { DEFAULT_CONFIG, bareConfigOf } from '#app/state/config.ts';
 import { PageTerminal } from '#testing/page-terminal.ts';
 import { anchorOf } from '#app/ui/features/manual/anchor.ts';
+import { readExamples } from './example-files.ts';
 
 const read = (path: string): string => readFileSync(path, 'utf8').replaceAll('\r\n', '\n');
 const pagesIn = (folder: string): string[] =>
@@ -61,7 +62,7 @@ test('both languages have the same pages, sections, table rows and commands', ()
 });
 
 test.each(LANGUAGES)('bold text in the %s manual is a label of the page', (language) => {
-  const labels = new Set(stringsIn(TEXTS[language]));
+  const labels = new Set([...stringsIn(TEXTS[language]), ...readExamples().map(({ title }) => title[language])]);
   const bold = pagesIn(`docs/${language}`).flatMap((path) => matchesIn(proseOf(path), /\*\*([^*]+)\*\*/g));
   expect(bold.filter((text) => !labels.has(text.replace('\n', ' ')))).toEqual([]);
 });
