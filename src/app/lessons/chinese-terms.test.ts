@@ -1,10 +1,13 @@
-// Checks that all Chinese text uses one term for each thing, as the Chinese Kubernetes documentation does, and a few English terms too.
+// Checks that the page, the course and the manual use one term for each thing. Chinese terms follow the Chinese Kubernetes
+// documentation. Wheelhouse's own words, which docs/architecture.md lists, are checked in English too.
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import * as en from '#app/i18n/en/index.ts';
+import * as enLater from '#app/i18n/en/later.ts';
 import type { Language } from '#app/i18n/index.ts';
 import * as zhCN from '#app/i18n/zh-CN/all.ts';
 import { plainText } from '#app/explainers/markup.ts';
+import { RECIPE_TEXTS } from '#app/explainers/recipes/texts.ts';
 import { readExamples } from '../../../tools/example-files.ts';
 import { readExplainers } from '../../../tools/explainer-files.ts';
 import { readRecipes } from '../../../tools/recipe-files.ts';
@@ -57,7 +60,6 @@ const REJECTED: Readonly<Record<string, string>> = {
   对象视图: '应用[”* ]*(?:视图|标签页)',
   对比实验: '两种未来',
   投影模式: '演示模式',
-  主视图: '舞台',
   解说: '字幕|说明文字',
   '断电, 通电':
     '关机|(?:停止|停掉|关闭|关掉|启动|开启)(?:此|这个|一个)?(?:节点|机器)(?![上的])|(?:停止|停掉|关闭|关掉) (?:node|cp)-\\d(?! [上的])',
@@ -68,6 +70,23 @@ const REJECTED: Readonly<Record<string, string>> = {
   回调: '钩子',
   网段: '地址段',
   StorageClass: '存储类(?!型)',
+
+  // Wheelhouse's own words.
+  主题: '专题|话题',
+  图解: '简答|短答|简短的?回答',
+  '课程, 任务': '(?<![备上讲])课时',
+  做法: '菜谱|食谱',
+  示例: '样例|范例|(?<![使适应]用)场景',
+  '步, 步骤': '停顿点|节拍',
+  视图: '主视图|舞台|画面|看板|全局图|决策图|图示',
+  集群: '(?:保存的|当前|恢复|下载|[里中]的|这个|整个|[此原]|你的|自己的)会话(?!亲和性)|会话文件|^会话$',
+  复习: '温习',
+  排障练习: '排障(?:训练|演习)',
+  自测: '模拟考试?',
+  作业: '家庭作业|功课',
+  '演示, 讲义': 'Demo|Sheet',
+  概要: '故事',
+  模拟故障: '故障演练|(?:开始|重新|[次项轮])演练|演练(?:结果|进度)',
 };
 
 /** An English variant counts only as a word of its own, so not in kube-scheduler or resources.limits. */
@@ -127,17 +146,47 @@ test('the page and the glossary', () => {
   expect(rejectedIn([...stringsIn(zhCN, true), ...stringsIn(TERMS, false)])).toEqual([]);
 });
 
-/** A node is powered off and on. Only a program, such as its kubelet, is stopped and started. */
-const STOPPED_NODE = /\b(?:stop(?:ped)?|start) (?:(?:a|the|this) (?:node|machine)\b(?!’s)|`?(?:node|cp)-\d)|\b(?:node|machine) is stopped/i;
+/** Each English word, and a pattern of the words that it replaces. A pattern leaves their ordinary and Kubernetes' uses alone. */
+const REJECTED_ENGLISH: Readonly<Record<string, RegExp>> = {
+  // A node is powered off and on. Only a program, such as its kubelet, is stopped and started.
+  'power off, power on':
+    /\b(?:stop(?:ped)?|start) (?:(?:a|the|this) (?:node|machine)\b(?!’s)|(?:node|cp)-\d)|\b(?:node|machine) is stopped/i,
+  explainer: /\bshort answer|\bsee it explained|^(?:explained|next question)$/i,
+  example: /(?<![\w/-])(?:sample|scenario)s?\b/i,
+  step: /\b(?:next|previous|first|last|this|each|one|a) (?:stop|beat|move)\b|^stops$|… (?:stops|beats|moves)$/i,
+  view: /\b(?:the|this) (?:picture|board)\b(?! of)|\b(?:on|to|beside|place of) the stage\b|^(?:picture|board|decisions?)$/i,
+  cluster: /\b(?:the|this|a|your|own|saved|whole) sessions?\b(?! affinity)|^session$/i,
+  overview: /(?<!the whole )\bstor(?:y|ies)\b/i,
+  'simulated failure': /(?<!\bon |wheelhouse )\btrials?\b/i,
+  'try it yourself': /\btake over this\b/i,
+};
 
-test('the page in English', () => {
-  expect(stringsIn(en, true).filter((text) => STOPPED_NODE.test(text))).toEqual([]);
+/** Code, values and the targets of links are not checked. A node's name counts as prose, also in backticks. */
+function rejectedEnglishIn(texts: readonly string[]): readonly string[] {
+  return texts.flatMap((text) => {
+    const prose = text.replace(/`((?:node|cp)-\d)`/g, '$1').replace(/`[^`]*`|\{\{.*?\}\}|\$t\(.*?\)|\]\(.*?\)/g, '…');
+    return Object.entries(REJECTED_ENGLISH)
+      .filter(([, pattern]) => pattern.test(prose))
+      .map(([word]) => `${word}: ${text}`);
+  });
+}
+
+test('finds replaced English words, but not their ordinary uses', () => {
+  const replaced = ['Next stop', 'Skip to the stage', 'Replaying the saved session', 'Run the trials', 'Story', 'Stop `node-1`.'];
+  expect(replaced.filter((text) => rejectedEnglishIn([text]).length === 0)).toEqual([]);
+
+  const ordinary = ['Stop the container', 'With session affinity', 'The stage that refuses it', 'Save a picture', 'Run `wheelhouse trial`'];
+  expect(rejectedEnglishIn(ordinary)).toEqual([]);
+});
+
+test('the page and the glossary in English', () => {
+  expect(rejectedEnglishIn([...stringsIn([en, enLater, RECIPE_TEXTS.en], true), ...stringsIn(TERMS, false, 'en')])).toEqual([]);
 });
 
 test.each(PATHS.filter((path) => /^app\/lessons\/content\/[^/]+\.yaml$/.test(path)))('%s', (path) => {
   const lesson = parseLesson(read(path), { builtIn: true });
   expect(rejectedIn(stringsIn(lesson, false))).toEqual([]);
-  expect(stringsIn(lesson, false, 'en').filter((text) => STOPPED_NODE.test(text))).toEqual([]);
+  expect(rejectedEnglishIn(stringsIn(lesson, false, 'en'))).toEqual([]);
 });
 
 test.each(PATHS.filter((path) => /\.tsx?$/.test(path) && !NOT_SCANNED.test(path) && HAN.test(read(path))))('%s', (path) => {
@@ -148,16 +197,25 @@ test.each(PATHS.filter((path) => /\.tsx?$/.test(path) && !NOT_SCANNED.test(path)
 test.each([...readExplainers(), ...readRecipes()])('the explainer or recipe $id', ({ wordings: _wordings, ...explainer }) => {
   const texts = stringsIn(explainer, false).map((text) => plainText(text.replaceAll(/`[^`]*`/g, '…')));
   expect(rejectedIn(texts.filter((text) => HAN.test(text)))).toEqual([]);
-  expect(stringsIn(explainer, false, 'en').filter((text) => STOPPED_NODE.test(text))).toEqual([]);
+  expect(rejectedEnglishIn(stringsIn(explainer, false, 'en'))).toEqual([]);
 });
 
 test.each(readExamples())('the example $kind $id', ({ title, about, file }) => {
   const comments = file['zh-CN'].text.split('\n').filter((line) => HAN.test(line));
   expect(rejectedIn([title['zh-CN'], about['zh-CN'], ...comments])).toEqual([]);
+  expect(rejectedEnglishIn([title.en, about.en])).toEqual([]);
 });
 
+/** Returns the lines of a README and of one language's manual, without code blocks and the targets of links. */
+function manualLines(readme: string, language: Language): readonly string[] {
+  const pages = readdirSync(new URL(`../docs/${language}`, SRC), { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.md'),
+  );
+  const texts = [`../${readme}`, ...pages.map((name) => `../docs/${language}/${name}`)].map(read);
+  return texts.flatMap((text) => text.replaceAll(/```[^]*?```|`` .*? ``|\]\(.*?\)/g, '').split('\n'));
+}
+
 test('the manual', () => {
-  const pages = readdirSync(new URL('../docs/zh-CN', SRC), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
-  const texts = ['../README.zh-CN.md', ...pages.map((name) => `../docs/zh-CN/${name}`)].map(read);
-  expect(rejectedIn(texts.flatMap((text) => text.replaceAll(/```[^]*?```|`` .*? ``|\]\(.*?\)/g, '').split('\n')))).toEqual([]);
+  expect(rejectedIn(manualLines('README.zh-CN.md', 'zh-CN'))).toEqual([]);
+  expect(rejectedEnglishIn(manualLines('README.md', 'en'))).toEqual([]);
 });
