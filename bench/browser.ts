@@ -46,7 +46,7 @@ export const factLocator = (page: Page, name: string, text: string): Locator =>
 
 /** Waits until all nodes are Ready. */
 export const waitUntilUsable = (page: Page, nodes = 3): Promise<void> =>
-  factLocator(page, 'nodes', String(nodes)).waitFor({ timeout: TIMEOUT_MS });
+  factLocator(page, 'nodes', String(nodes)).waitFor({ state: 'attached', timeout: TIMEOUT_MS });
 
 /** Waits until the start-up is over: the nodes are Ready, the editor has loaded, and the page has had time for what it does when idle. */
 export async function waitUntilStarted(page: Page): Promise<void> {
@@ -116,11 +116,10 @@ export function busySceneMs(view: ViewId): Promise<number> {
     page.setDefaultTimeout(TIMEOUT_MS);
     await page.goto(`${url}?nodes=${NODES}&view=${view}`);
     await waitUntilUsable(page, NODES);
-    const usual = await page.getByTestId('speed').inputValue();
     await setSpeed(page, 'realtime 10');
     await rollOut(page, PODS);
     await factLocator(page, 'pods', String(PODS)).waitFor();
-    await setSpeed(page, usual);
+    await setSpeed(page, 'beats 1');
     await rollOut(page, PODS + MORE_PODS);
     return percentile(await frameTimes(page, FRAMES_MS), 95);
   });

@@ -31,7 +31,7 @@ async function rollOutInPage(browser: Browser, url: string, nodes: number, pods:
   const resume = page.getByTestId('memory-continue');
   const ready = factLocator(page, 'pods', String(pods));
   await page.goto(url);
-  await factLocator(page, 'nodes', String(nodes)).waitFor();
+  await factLocator(page, 'nodes', String(nodes)).waitFor({ state: 'attached' });
   await page.getByTestId('terminal-toggle').click();
   await run(page, createDeployment(pods));
   for (;;) {

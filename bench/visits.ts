@@ -1,6 +1,7 @@
 // Measures the Browser tool: a reload against the same curl, and the frames while it keeps reloading.
 import type { Page } from '@playwright/test';
 import { type Benchmark, median, percentile } from './lib.ts';
+import { clickControl } from '../e2e/controls.ts';
 
 const ADDRESS = 'http://172.18.0.2:30080/';
 const ROUNDS = 9;
@@ -15,7 +16,7 @@ async function type(page: Page, line: string, expected: string): Promise<void> {
 }
 
 async function openSite(page: Page): Promise<void> {
-  await page.getByTestId('browser-toggle').click();
+  await clickControl(page, 'browser-toggle');
   await page.getByTestId('browser-address').fill(ADDRESS);
   await page.keyboard.press('Enter');
   await page.getByTestId('browser-status').getByText('200 OK').waitFor();
@@ -34,7 +35,7 @@ async function withSite(work: (page: Page) => Promise<number>): Promise<number> 
     await page.getByTestId('apply').click();
     await pods(page, 'Running').nth(2).waitFor();
 
-    await page.getByTestId('view-tab-apps').click();
+    await clickControl(page, 'view-tab-apps');
     await page.getByTestId('terminal-toggle').click();
     await type(page, 'kubectl create service nodeport web --tcp=80 --node-port=30080', 'created');
     await type(page, `curl ${ADDRESS}`, 'Welcome to nginx');
@@ -85,7 +86,7 @@ const frameMs = (): Promise<number> =>
     await setSpeed(page, 'realtime 1');
     await page.getByTestId('terminal-toggle').click();
     await type(page, 'kubectl set image deployment/web *=nginx:1.28', 'image updated');
-    await page.getByTestId('browser-toggle').click();
+    await clickControl(page, 'browser-toggle');
 
     const visitNumber = async (): Promise<number> => Number(await page.getByTestId('browser-status').getAttribute('data-visit'));
     const before = await visitNumber();

@@ -107,7 +107,7 @@ test(
       const second = await page.context().newPage();
       await second.goto('./');
       // The development server bundles again for a new page.
-      await expect(second.getByTestId('fact-nodes')).toBeVisible({ timeout: BUNDLING_MS });
+      await expect(second.getByTestId('fact-nodes')).toBeAttached({ timeout: BUNDLING_MS });
       await expect.poll(async () => (await kubectl.run(['get', '--raw', '/version'])).stderr).toContain('several pages are open');
       await second.close();
       await expect.poll(async () => (await kubectl.run(['get', '--raw', '/version'])).exitCode).toBe(0);

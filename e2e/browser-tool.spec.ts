@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { FrameLocator, Page } from '@playwright/test';
+import { clickControl } from './controls.ts';
 import { expect, expectAccessible, test } from './support.ts';
 import { applyAndRun, openWorld, writeFile } from './world.ts';
 
@@ -108,7 +109,7 @@ test('the browser shows a site, and a hostile page makes no request and has no e
   await openWorld(page);
   await writeFile(page, manifestOf(filesOf(remote, new URL(baseURL ?? '').origin)));
   await applyAndRun(page, 1);
-  await page.getByTestId('browser-toggle').click();
+  await clickControl(page, 'browser-toggle');
   const outside = (): Promise<unknown> => page.evaluate(() => [document.title, location.href, history.length]);
   const before = await outside();
 

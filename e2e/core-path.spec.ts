@@ -2,6 +2,7 @@ import { CORE_PATH, LESSON_IDS } from '#app/lessons/content/course.ts';
 import { handIn } from './homework.ts';
 import { test } from './journey.ts';
 import { Student } from './main-buttons.ts';
+import { clickControl } from './controls.ts';
 import { expect, expectAccessible } from './support.ts';
 import { readLesson } from './walk/course.ts';
 import { openLessonAt, setSpeed } from './world.ts';
@@ -71,7 +72,7 @@ test('the first lesson shows a button on hover or focus, a part once a step has 
   await expectVisible(true, 'part-cni/node-1', 'part-cni/node-2');
   await expectVisible(false, 'part-kube-proxy/node-2');
 
-  await page.getByTestId('view-tab-node').click();
+  await clickControl(page, 'view-tab-node');
   await page.getByTestId('node-view-pick').selectOption('node-2');
   await expect(page.getByTestId('sandbox-container')).toBeVisible();
   await expect(page.getByTestId('node-view')).not.toContainText(/veth|cgroup/);

@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { clickOnce, stopOf } from './demo-stops.ts';
 import { test } from './journey.ts';
+import { clickControl } from './controls.ts';
 import { chooseItem, expect, expectAccessible, expectStored } from './support.ts';
 import { openWorld, pods, setSpeed } from './world.ts';
 
@@ -51,7 +52,7 @@ async function prepare(page: Page): Promise<string> {
   await page.getByTestId('chapter-check').fill('objects: {kind: pods, count: 9}');
   await page.getByTestId('chapter-view').selectOption('flow');
   await page.getByTestId('chapters-done').click();
-  await page.getByTestId('view-tab-apps').click();
+  await clickControl(page, 'view-tab-apps');
   await page.getByTestId('object-Deployment-web').getByRole('button').first().click();
   await page.getByTestId('inspector-close').click();
   await page.getByTestId('edit-chapters').click();

@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type BrowserContext, type FrameLocator, type Page, test as base } from '@playwright/test';
 import { type HostFixtures, type StaticHost, hostFixtures } from './static-host.ts';
+import { clickControl } from './controls.ts';
 import { expect, onPageError } from './support.ts';
 
 /** Names under .localhost are secure contexts, and those under .test are not. All four are this machine. */
@@ -57,7 +58,7 @@ async function expectUsable(page: Page, host: StaticHost, [lab, course]: readonl
   await expect(page.getByTestId('answer')).toContainText('deployment.apps/web created', { timeout: 60_000 });
   await expect(page.getByTestId('monaco-editor').locator('.view-lines')).toContainText('apiVersion');
   await expect(page.getByTestId('save-failed')).toHaveCount(isSaving ? 0 : 1);
-  await page.getByTestId('view-tab-apps').click();
+  await clickControl(page, 'view-tab-apps');
   await page.getByTestId('share').click();
   await page.getByTestId('embed-terminal').check();
   await page.getByTestId('share-dialog').getByRole('button', { name: 'Copy', exact: true }).first().click();

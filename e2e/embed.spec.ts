@@ -8,6 +8,7 @@ import { ALL_FORMATS, BufferSource, Input } from 'mediabunny';
 import { revealed } from './cards.ts';
 import { test } from './journey.ts';
 import { clickOnce, stopOf } from './demo-stops.ts';
+import { clickControl } from './controls.ts';
 import { chooseItem, expect, expectAccessible } from './support.ts';
 import { applyAndRun, openWorld, setSpeed } from './world.ts';
 
@@ -68,7 +69,7 @@ test('Share offers an embed for another site, a picture and a video', async ({ p
   await openWorld(page);
   await applyAndRun(page, 3);
   await expect(page.getByTestId('narrator')).toHaveAttribute('data-result', 'done');
-  await page.getByTestId('view-tab-apps').click();
+  await clickControl(page, 'view-tab-apps');
   await page.getByTestId('share').click();
   const snippet = await page.getByTestId('embed-snippet').inputValue();
   await page.getByTestId('embed-terminal').check();

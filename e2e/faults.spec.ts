@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
+import { clickControl } from './controls.ts';
 import { chooseItem, expect, expectAccessible } from './support.ts';
 import { applyAndRun, openMessages, pause, playheadSaved, pods, setSpeed, worldWorker } from './world.ts';
 
@@ -39,7 +40,7 @@ test(
   steps({
     'a slow etcd shows its delay': async (page) => {
       await openMessages(page);
-      await page.getByTestId('faults').click();
+      await clickControl(page, 'faults');
       await page.getByTestId('fault-slow-etcd').hover();
       await page.getByRole('menuitem', { name: '250 ms' }).click();
       await expect(page.getByTestId('link-fault-etcd')).toHaveText('+250 ms');

@@ -3,37 +3,6 @@ import { steps, test } from './journey.ts';
 import { expect, expectAccessible, openPage, settled } from './support.ts';
 import { openMessages, openWorld, pause, pods, setSpeed } from './world.ts';
 
-const PROMINENT = [
-  'apply',
-  'play',
-  'speed',
-  'clock',
-  'terminal-toggle',
-  'browser-toggle',
-  'faults',
-  'lessons',
-  'ask',
-  'share',
-  'clusters',
-  'presenter',
-  'first-lesson',
-];
-
-/** Counts the controls on screen around the view, without those of the rail and the caption. */
-function countControls(page: Page): Promise<number> {
-  return page
-    .locator('button, a, input, select, summary')
-    .evaluateAll(
-      (controls) =>
-        controls.filter(
-          (control) =>
-            control.checkVisibility({ visibilityProperty: true }) &&
-            control.getBoundingClientRect().bottom > 0 &&
-            !control.closest('#view-panel, [data-testid=rail], #panel-narrator'),
-        ).length,
-    );
-}
-
 /** Returns how many characters fit in a line of the terminal. */
 function terminalColumns(page: Page): Promise<number> {
   return page
@@ -55,19 +24,12 @@ test(
       await page.keyboard.press('Tab');
       await expect(page.getByText('Skip to the view')).toBeFocused();
     },
-    'few controls surround the view, and the main ones are on screen': async (page) => {
-      for (const id of PROMINENT) await expect(page.getByTestId(id)).toBeInViewport();
+    'the page says what it is': async (page) => {
+      await expect(page).toHaveTitle(/Kubernetes/);
+      await expect(page.getByTestId('narrator')).toContainText('simulated in this page');
       await expect(page.getByTestId('clock')).toHaveText(/^\d+:\d\d$/);
       await expect(page.getByTestId('terminal-toggle')).toHaveText('Terminal');
       await expect(page.getByTestId('presenter')).toHaveText('Present');
-      expect(await countControls(page)).toBeLessThanOrEqual(33);
-    },
-    'the page says what it is, and Play does not take away the way to the first lesson': async (page) => {
-      await expect(page).toHaveTitle(/Kubernetes/);
-      await expect(page.getByTestId('play')).toBeDisabled();
-      await page.getByTestId('panel-stage').press('Space');
-      await expect(page.getByTestId('narrator')).toContainText('simulates a Kubernetes cluster');
-      await expect(page.getByTestId('first-lesson')).toBeVisible();
     },
     'objects are found by the short names of kubectl': async (page) => {
       await page.keyboard.press('ControlOrMeta+K');

@@ -7,6 +7,7 @@ import { DASHBOARD_ADDON } from '#lib/catalog/addons/monitoring.ts';
 import { VIEW_NAMES, type ViewId } from '#protocol/index.ts';
 import { type Application, manifestOf } from '#testing/diagnosis/generated-apps.ts';
 import { generateUnusualApplication } from '#testing/diagnosis/generated-proportions.ts';
+import { clickControl } from './controls.ts';
 import { test } from './journey.ts';
 import { chooseItem, expect, settled } from './support.ts';
 import { findLayoutFaults } from './walk/legibility.ts';
@@ -62,7 +63,7 @@ class Inspection {
 }
 
 async function showView(page: Page, view: ViewId): Promise<void> {
-  await page.getByTestId(`view-tab-${view}`).dispatchEvent('click');
+  await clickControl(page, `view-tab-${view}`);
   await expect(page.locator('#view-panel')).not.toHaveText('');
 }
 

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
+import { clickControl } from './controls.ts';
 import { expect, expectAccessible } from './support.ts';
 import { openWorld, pods, setSpeed } from './world.ts';
 
@@ -43,7 +44,7 @@ test(
     'the Chaos switch gives inputs, and undo turns it off': async (page) => {
       // At a low speed, the second input does not come before the undo.
       await setSpeed(page, 'beats 0.25');
-      await page.getByTestId('faults').click();
+      await clickControl(page, 'faults');
       await page.getByTestId('chaos').click();
       await expect(page.getByTestId('faults')).toHaveText('Chaos is on');
       // With two faults in effect, the first input is a repair.

@@ -1,5 +1,6 @@
 import type { Row } from './world.ts';
 import { steps, test } from './journey.ts';
+import { clickControl } from './controls.ts';
 import { expect, expectStored } from './support.ts';
 import { applyAndRun, messageRows, openMessages, openWorld, pause, playheadSaved, pods, setSpeed, writeFile } from './world.ts';
 
@@ -49,7 +50,7 @@ test(
     'a stopped node loses its pods, and others replace them': async (page) => {
       await expect(pods(page, 'Running', 'node-2')).toHaveCount(1);
       await setSpeed(page, 'realtime 60');
-      await page.getByTestId('faults').click();
+      await clickControl(page, 'faults');
       await page.getByTestId('fault-stop-node').hover();
       await page.getByRole('menuitem', { name: 'node-2' }).click();
       await expect(page.getByTestId('node-node-2')).toHaveAttribute('data-state', 'off');

@@ -1,4 +1,5 @@
 import { test } from './journey.ts';
+import { clickControl } from './controls.ts';
 import { chooseItem, expect, expectAccessible } from './support.ts';
 import { openWorld } from './world.ts';
 
@@ -17,7 +18,7 @@ test('Help opens the manual in the page’s language, at the section of the open
   await page.keyboard.press('Escape');
 
   await chooseItem(page, 'language');
-  await page.getByTestId('view-tab-storage').click();
+  await clickControl(page, 'view-tab-storage');
   await chooseItem(page, 'manual-view');
   await expect(heading('存储')).toBeFocused();
   await manual.getByRole('link', { name: '附加组件' }).click();

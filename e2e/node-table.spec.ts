@@ -1,4 +1,5 @@
 import { test } from './journey.ts';
+import { clickControl } from './controls.ts';
 import { expect, expectAccessible, expectStored } from './support.ts';
 import { openWorld, writeFile } from './world.ts';
 
@@ -30,6 +31,6 @@ test('nodes that are pasted into the editor become a saved cluster', async ({ pa
 
   await page.reload();
   await expect(count).toHaveText('2', { timeout: 60_000 });
-  await page.getByTestId('nodes-open').click();
+  await clickControl(page, 'nodes-open');
   await expect(page.getByTestId('nodes-memory').last()).toHaveValue('3Gi');
 });

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
+import { clickControl } from './controls.ts';
 import { expect, expectAccessible } from './support.ts';
 import { applyAndRun, openWorld, pause, pods } from './world.ts';
 
@@ -49,7 +50,7 @@ test(
       await expect(page.getByTestId('pod-phase')).toHaveAttribute('data-current', 'Running');
       await expect(page.getByTestId('cluster-machine').getByTestId('pod-parts')).toBeVisible();
       await expectAccessible(page, '[data-testid=cluster-view]');
-      await page.getByTestId('view-tab-node').click();
+      await clickControl(page, 'view-tab-node');
     },
     'an image goes from the registry to the nodes': async (page) => {
       await page.getByTestId('node-section-images').click();

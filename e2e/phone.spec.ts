@@ -119,6 +119,7 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
     await tap('view-tab-scheduling');
     await expect(page.getByTestId('decision-pod')).toBeVisible();
     await expectFitsFingers(page);
+    await tap('more-views');
     await tap('view-tab-apps');
     await expect(page.getByTestId('object-Pod-hello')).toBeVisible();
     await expectFitsFingers(page);
@@ -241,5 +242,5 @@ test('the last tabs are in a menu, and the current one is always shown', async (
   await expectAccessible(page);
 
   await tab.press('ArrowLeft');
-  await expect(page.getByTestId('view-tab-storage')).toBeFocused();
+  await expect(page.getByTestId('view-tab-scheduling')).toBeFocused();
 });

@@ -15,6 +15,7 @@ import { LAUNCH_OPTIONS } from './browser.ts';
 import { clickOnce, stopOf } from './demo-stops.ts';
 import { expectStop } from './explainer-stops.ts';
 import { fileOf, handIn, openHomework } from './homework.ts';
+import { clickControl } from './controls.ts';
 import { clearStorage, settled } from './support.ts';
 import { applyAndRun, openWorld, setSpeed, writeFile } from './world.ts';
 
@@ -97,7 +98,7 @@ async function project(page: Page, language: Language): Promise<void> {
   await chooser.setFiles('e2e/fixtures/library');
 
   await page.getByTestId('apply-project').click();
-  await page.getByTestId('view-tab-apps').click();
+  await clickControl(page, 'view-tab-apps');
   await page.getByTestId('finding-fix').waitFor();
   await setSpeed(page, 'beats 1');
   await page.getByTestId('notice').waitFor({ state: 'detached' });
@@ -117,9 +118,9 @@ async function openShop(page: Page, language: Language, manifest: string): Promi
 async function visit(page: Page, language: Language): Promise<void> {
   // A fixed node port gives the shop an address that is known in advance.
   await openShop(page, language, shop(true).replace('targetPort: 8080', '$&, nodePort: 30080'));
-  await page.getByTestId('view-tab-apps').click();
+  await clickControl(page, 'view-tab-apps');
 
-  await page.getByTestId('browser-toggle').click();
+  await clickControl(page, 'browser-toggle');
   await page.getByTestId('browser-address').fill('172.18.0.2:30080');
   await page.keyboard.press('Enter');
   await page.getByTestId('browser-status').filter({ hasText: '200' }).waitFor();
@@ -129,7 +130,7 @@ async function visit(page: Page, language: Language): Promise<void> {
 
 async function trials(page: Page, language: Language): Promise<void> {
   await openShop(page, language, shop(false));
-  await page.getByTestId('view-tab-apps').click();
+  await clickControl(page, 'view-tab-apps');
   await page.getByTestId('trials-open').click();
   await page.locator('[data-testid=trials][data-status=done]').getByTestId('trial-toggle').first().click();
   await page.getByTestId('trial-cure').waitFor();
@@ -232,7 +233,7 @@ async function terminalAndClusters(page: Page, language: Language): Promise<void
   await page.locator('[data-testid=terminal-entry][data-state=ended]').filter({ hasText: 'Running' }).waitFor();
   await save(page, 'terminal', language);
 
-  await page.getByTestId('clusters').click();
+  await clickControl(page, 'clusters');
   await page.getByTestId('cluster').first().waitFor();
   await save(page, 'clusters', language);
 }

@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
 import { steps, test } from './journey.ts';
+import { clickControl } from './controls.ts';
 import { expect, expectAccessible } from './support.ts';
 import { openWorld } from './world.ts';
 
@@ -52,7 +53,7 @@ test(
       await chooser.setFiles({ name: 'poll.zip', mimeType: 'application/octet-stream', buffer: Buffer.from(zip) });
 
       await applyProject(page);
-      await page.getByTestId('view-tab-apps').click();
+      await clickControl(page, 'view-tab-apps');
       await expect(sourcesOf(page, 'ballot')).toHaveText('Calls: app.py');
     },
     'the call leads to its line': async (page) => {

@@ -6,6 +6,7 @@ import { plainText } from '#app/explainers/markup.ts';
 import { readExplainer } from '../tools/explainer-files.ts';
 import { standInTiers } from '#testing/apps-manifests.ts';
 import { clickOnce, pictureShare, presentDemo, stopOf } from './demo-stops.ts';
+import { clickControl } from './controls.ts';
 import { chooseItem, expect, expectAccessible, test } from './support.ts';
 import { findIllegibleText } from './walk/legibility.ts';
 import { openWorld, setSpeed, writeFile } from './world.ts';
@@ -59,7 +60,7 @@ async function expectControlsOnDemand(page: Page): Promise<void> {
     expect(await transport.evaluate((element) => getComputedStyle(element).opacity)).toBe('1');
   }).toPass();
   await expect(transport).toHaveCSS('opacity', '0');
-  await page.getByTestId('view-tab-apps').click();
+  await clickControl(page, 'view-tab-apps');
   await expect(page.getByTestId('apps')).toBeVisible();
   await page.getByTestId('demo-next').click();
   await expect.poll(() => stopOf(page)).toBe('3-question-0');

@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { decodeSession, encodeSession } from '#app/state/share.ts';
+import { clickControl } from './controls.ts';
 import { chooseItem, expect, expectAccessible, test } from './support.ts';
 import { applyAndRun, openWorld, pause, pods } from './world.ts';
 
@@ -45,7 +46,7 @@ test('links and lessons open new clusters, and My clusters has them all', async 
   await test.step('a link that is pasted into the tab opens, and replaces nothing', async () => {
     await page.goto(emptyLink);
     await expect(pods(page, 'Running')).toHaveCount(0);
-    await page.getByTestId('clusters').click();
+    await clickControl(page, 'clusters');
     await expect(page.getByTestId('cluster')).toHaveText([/From a link/, /Cluster 1.*web/]);
     await expectAccessible(page, '[data-testid=clusters-dialog]');
   });
@@ -90,7 +91,7 @@ test('links and lessons open new clusters, and My clusters has them all', async 
     await tab.getByTestId('lesson-leave').click();
     await expect(tab.getByTestId('notice')).toContainText('Your own cluster is back');
     await expect(pods(tab, 'Running')).toHaveCount(3);
-    await tab.getByTestId('clusters').click();
+    await clickControl(tab, 'clusters');
     await expect(tab.locator('[data-testid=cluster][aria-current]')).toContainText('作业');
   });
 });
@@ -196,7 +197,7 @@ test('a long replay shows progress, and Stop, Undo and Reset work meanwhile', as
   await page.getByTestId('reset-confirm').click();
   await expect(page.getByTestId('replay')).toHaveCount(0);
 
-  await page.getByTestId('clusters').click();
+  await clickControl(page, 'clusters');
   await page.locator('[data-origin=link]').getByTestId('cluster-open').click();
   await expect(page.getByTestId('replay')).toBeVisible();
   await page.getByTestId('undo').click();

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { revealed } from './cards.ts';
 import { apply, node, openDecision, pod, showDetails } from './decisions.ts';
 import { steps, test } from './journey.ts';
+import { clickControl } from './controls.ts';
 import { expect, settled } from './support.ts';
 import { openMessages, pods, setSpeed } from './world.ts';
 
@@ -10,7 +11,7 @@ async function fiveNodes(page: Page): Promise<void> {
   await openMessages(page);
   await setSpeed(page, 'beats 256');
   for (const name of ['node-4', 'node-5']) {
-    await page.getByTestId('faults').click();
+    await clickControl(page, 'faults');
     await page.getByTestId('fault-add-node').click();
     await expect(page.getByTestId(`node-${name}`)).toHaveAttribute('data-state', 'ready');
   }

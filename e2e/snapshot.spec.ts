@@ -1,10 +1,11 @@
 import { test } from './journey.ts';
+import { clickControl } from './controls.ts';
 import { expect, expectStored } from './support.ts';
 import { openWorld } from './world.ts';
 
 test('kubectl output opens as a saved cluster that explains its Pending pods', async ({ page }) => {
   await openWorld(page);
-  await page.getByTestId('clusters').click();
+  await clickControl(page, 'clusters');
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByTestId('open-session').click()]);
   await chooser.setFiles('src/worker/queries/real-cluster/fixtures/cluster.yaml');
   await expect(page.getByTestId('notice')).toContainText('Copied into the simulator. Nodes: 6, pods: 11.', { timeout: 120_000 });

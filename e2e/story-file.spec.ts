@@ -63,10 +63,10 @@ test(
     'the first outcome leads to the Cluster view': async (page) => {
       await page.getByTestId('cluster-offer').click();
       await expect(page.getByTestId('cluster-pod')).toHaveCount(3);
-      await expect(page.getByTestId('cluster-offer')).toHaveCount(0);
       await page.getByTestId('view-tab-flow').click();
     },
     'a sample with a claim is offered next': async (page) => {
+      await page.getByTestId('apply-menu').click();
       await page.getByTestId('claim-sample').click();
       await expect(page.getByTestId('file-tab')).toHaveText(['web.yaml', 'volume.yaml']);
       await applyAndPause(page);
@@ -94,6 +94,8 @@ test.describe('on a phone', () => {
     await expect(mark(page, `${CONTAINER}.resources.requests`)).toBeInViewport({ ratio: 0.9 });
     await page.getByTestId('panel-tab-view').tap();
     await page.getByTestId('skip-to-result').tap();
+    await page.getByTestId('panel-tab-editor').tap();
+    await page.getByTestId('apply-menu').tap();
     await page.getByTestId('claim-sample').tap();
     await expect(page.getByTestId('plain-editor')).toBeVisible();
     await expect(page.getByTestId('plain-editor')).toHaveValue(/PersistentVolumeClaim/);

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
+import { clickControl } from './controls.ts';
 import { expect, expectAccessible, settled } from './support.ts';
 import { messageRows, moved, openMessages, openWorld, playheadSaved, pods, setSpeed, writeFile } from './world.ts';
 
@@ -119,7 +120,7 @@ test(
       expect(await run(page, 'helm create site')).toBe('Creating site\n');
       expect(await run(page, 'helm install site ./site --wait')).toContain('STATUS: deployed');
       await run(page, 'helm upgrade site ./site --set replicaCount=2');
-      await page.getByTestId('view-tab-apps').click();
+      await clickControl(page, 'view-tab-apps');
       await page.getByTestId('apps-picture').selectOption('release');
       await expect(page.getByTestId('apps-release').locator('mark')).toHaveText(['replicaCount: 2', '{{ .Values.replicaCount }}', '2']);
       await page.getByTestId('release-values').getByRole('listbox').press('ArrowDown');

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
 import { steps, test } from './journey.ts';
+import { clickControl } from './controls.ts';
 import { expect, expectAccessible } from './support.ts';
 import { openWorld } from './world.ts';
 
@@ -60,7 +61,7 @@ test(
       test.slow();
       await page.setViewportSize({ width: 1366, height: 768 });
       await openWorld(page);
-      await page.getByTestId('view-tab-apps').click();
+      await clickControl(page, 'view-tab-apps');
       const zip = zipSync({ 'notes/api.yaml': strToU8(api('mysq')), 'notes/mysql.yaml': strToU8(MYSQL) });
       await page.getByTestId('add-file').press('Enter');
       const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByTestId('open-files').press('Enter')]);

@@ -1,6 +1,9 @@
 /** User actions and locators for the browser tests. */
 import type { Locator, Page, Worker } from '@playwright/test';
 import { chooseItem, expect, expectStored, openPage, settled } from './support.ts';
+import { setSpeed } from './controls.ts';
+
+export { setSpeed };
 
 /** Opens the page and waits until a cluster of at least three nodes has come up. */
 export async function openWorld(page: Page, query = ''): Promise<void> {
@@ -26,7 +29,7 @@ export async function openMessages(page: Page, query = ''): Promise<void> {
 export async function resetCluster(page: Page): Promise<void> {
   await chooseItem(page, 'reset');
   await page.getByTestId('reset-confirm').click();
-  await expect(page.getByTestId('undo')).toHaveAttribute('aria-disabled', 'true');
+  await expect(page.locator('[data-testid=undo]:not([aria-disabled])')).toHaveCount(0);
   await expect(page.getByTestId('node-node-3')).toHaveAttribute('data-state', 'ready');
 }
 
@@ -60,10 +63,6 @@ export function pods(page: Page, phase: string, node = ''): Locator {
   return within.locator(`[data-testid^="pod-"][data-phase="${phase}"]`);
 }
 
-export async function setSpeed(page: Page, pace: string): Promise<void> {
-  await page.getByTestId('speed').selectOption(pace);
-}
-
 /** Applies the open file and plays fast until the given number of pods run. */
 export async function applyAndRun(page: Page, running: number): Promise<void> {
   await setSpeed(page, 'beats 256');
@@ -84,7 +83,9 @@ export async function pause(page: Page): Promise<void> {
 
 /** Applies the open file at low speed, and pauses as soon as playback starts. */
 export async function applyAndPause(page: Page): Promise<void> {
-  if ((await page.getByTestId('speed').count()) > 0) await setSpeed(page, 'beats 0.25');
+  // A narrow transport has no field for the speed.
+  const isNarrow = (await page.getByTestId('pace').count()) > (await page.getByTestId('speed').count());
+  if (!isNarrow) await setSpeed(page, 'beats 0.25');
   await page.getByTestId('apply').click();
   // A pause before playback has started would have no effect.
   await expect(page.getByTestId('play')).toContainText('Pause');

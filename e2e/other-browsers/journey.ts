@@ -54,8 +54,9 @@ export const STEPS: Readonly<Record<string, (browser: Driver) => Promise<void>>>
     await expectText(browser, 'monaco-editor', 'Deployment');
   },
   'the applied Deployment runs three pods': async (browser) => {
+    await click(browser, 'main-action');
+    await expectPresent(browser, byId('speed'));
     await playFast(browser);
-    await click(browser, 'apply');
     await expectCount(browser, RUNNING, 3);
     await expectPresent(browser, STORY_DONE);
   },
@@ -69,6 +70,7 @@ export const STEPS: Readonly<Record<string, (browser: Driver) => Promise<void>>>
     await expectPresent(browser, STORY_DONE);
   },
   'the Apps view and the inspector show it': async (browser) => {
+    await click(browser, 'more-views');
     await click(browser, 'view-tab-apps');
     await expectCount(browser, '[data-testid^="object-Pod-"]', 4);
     await clickOn(browser, `${byId('object-Deployment-web')} [data-heading]`);

@@ -5,6 +5,7 @@ import { type Locator, type Page, chromium, expect as baseExpect } from '@playwr
 import { strFromU8, unzipSync } from 'fflate';
 import { PAGED_LISTS, POD_REQUESTS, type Send, createObservedObjects, listPages, requestPod } from '#server/testing/observed-api.ts';
 import { findBrowser } from '../../tools/find-browser.mjs';
+import { clickControl } from '../controls.ts';
 import { expectAccessible } from '../support.ts';
 import { ControlPlane, killProcess, missingPrograms } from './control-plane.ts';
 import { expectPastedNodes } from './pasted-nodes.ts';
@@ -127,13 +128,13 @@ const STEPS: Readonly<Record<string, (context: Context) => Promise<void>>> = {
     const { page, plane } = context;
     const file = join(plane.folder, 'cluster.yaml');
     writeFileSync(file, await plane.kubectl(['get', 'nodes,all', '-A', '-o', 'yaml']));
-    await page.getByTestId('clusters').click();
+    await clickControl(page, 'clusters');
     const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByTestId('open-snapshot').click()]);
     await chooser.setFiles(file);
     await page.getByTestId('clusters-dialog').waitFor({ state: 'detached' });
     await expect(page.getByTestId('notice')).toContainText('Copied into the simulator. Nodes: 4, pods: 6.');
     await expectRealReasons(context);
-    await page.getByTestId('clusters').click();
+    await clickControl(page, 'clusters');
     await expect(page.getByTestId('clusters-dialog')).toContainText('Copy of cluster.yaml');
     await page.keyboard.press('Escape');
   },

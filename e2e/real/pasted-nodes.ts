@@ -1,6 +1,7 @@
 // Pastes the real kubectl's output about the test cluster's nodes into the table of nodes.
 import type { Expect, Page } from '@playwright/test';
 import type { ControlPlane } from './control-plane.ts';
+import { clickControl } from '../controls.ts';
 
 type Columns = Readonly<Record<string, readonly string[]>>;
 
@@ -28,7 +29,7 @@ export async function expectPastedNodes(page: Page, plane: ControlPlane, expect:
   const column = async (field: string): Promise<readonly string[]> =>
     Promise.all((await page.getByTestId(`nodes-${field}`).all()).map((cell) => cell.inputValue()));
 
-  await page.getByTestId('nodes-open').click();
+  await clickControl(page, 'nodes-open');
   for (const [command, columns] of Object.entries(FORMS)) {
     await page.getByTestId('nodes-start-minikube').click();
     await page.getByTestId('nodes-paste').fill(await plane.kubectl(command.split(' ')));

@@ -3,6 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import type { FileText } from '#protocol/index.ts';
 import { writeFile } from '../world.ts';
 import { click, restartCounts, visible, waitUntil, watchPlayback } from './wait.ts';
+import { reach } from '../controls.ts';
 
 export interface Step {
   /** Describes the step on the contact sheet. */
@@ -17,7 +18,7 @@ export function clicks(title: string, ...controls: readonly (string | ((page: Pa
   return {
     title: `Click ${title}`,
     async run(page) {
-      for (const control of controls) await click(typeof control === 'string' ? page.getByTestId(control) : control(page));
+      for (const control of controls) await click(typeof control === 'string' ? await find(page, control) : control(page));
     },
   };
 }
@@ -114,4 +115,9 @@ async function outputOf(page: Page, command: string): Promise<string> {
   await watchPlayback(page);
   const output = await visible(page.getByTestId('terminal-entry').last().locator('pre').last());
   return output.innerText();
+}
+
+/** A view that the lesson does not open by itself has its tab in a menu. */
+async function find(page: Page, testId: string): Promise<Locator> {
+  return testId.startsWith('view-tab-') ? reach(page, testId) : page.getByTestId(testId);
 }

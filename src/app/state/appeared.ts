@@ -1,22 +1,45 @@
 // Remembers which parts of the page have appeared for this user. A part appears when it first has something to do, and then stays.
 import { useEffect } from 'react';
 import { create } from 'zustand';
+import { baseOf, useMode } from './mode.ts';
 import { readStored, writeStored } from './storage.ts';
 
 const KEY = 'appeared';
 
 const storedNames = (): readonly string[] => readStored(KEY)?.split(' ') ?? [];
 
-export const useAppeared = create<{ readonly names: ReadonlySet<string> }>()(() => ({ names: new Set(storedNames()) }));
+interface Appeared {
+  /** The parts that have appeared outside lessons, oldest first. */
+  readonly own: ReadonlySet<string>;
+  /** Set during a lesson, which shows only what it uses, and so begins with none. */
+  readonly inLesson: ReadonlySet<string> | undefined;
+}
+
+export const useAppeared = create<Appeared>()(() => ({ own: new Set(storedNames()), inLesson: undefined }));
+
+export const appearedNames = ({ own, inLesson }: Appeared): ReadonlySet<string> => inLesson ?? own;
+
+// A trial preview suspends a lesson without replacing its mode.
+useMode.subscribe(({ mode }, before) => {
+  const base = baseOf(mode);
+  if (base !== baseOf(before.mode)) useAppeared.setState({ inLesson: base.name === 'lesson' ? new Set() : undefined });
+});
+
+/** Keeps parts on screen for the user's own cluster, even if a lesson has shown them. */
+export function keepAppeared(...added: readonly string[]): void {
+  const { own } = useAppeared.getState();
+  if (added.every((name) => own.has(name))) return;
+
+  const names = new Set([...own, ...added]);
+  useAppeared.setState({ own: names });
+  // Another tab may have stored further names.
+  writeStored(KEY, [...new Set([...storedNames(), ...names])].join(' '));
+}
 
 export function markAppeared(...added: readonly string[]): void {
-  const { names } = useAppeared.getState();
-  if (added.every((name) => names.has(name))) return;
-
-  const shown = new Set([...names, ...added]);
-  useAppeared.setState({ names: shown });
-  // Another tab may have stored further names.
-  writeStored(KEY, [...new Set([...storedNames(), ...shown])].join(' '));
+  const { inLesson } = useAppeared.getState();
+  if (!inLesson) keepAppeared(...added);
+  else if (added.some((name) => !inLesson.has(name))) useAppeared.setState({ inLesson: new Set([...inLesson, ...added]) });
 }
 
 /** Whether a part is on screen: it is due now, or it has been before. */
@@ -25,5 +48,5 @@ export function useHasAppeared(name: string, isDue: boolean): boolean {
     if (isDue) markAppeared(name);
   }, [name, isDue]);
 
-  return useAppeared(({ names }) => names.has(name)) || isDue;
+  return useAppeared((state) => appearedNames(state).has(name)) || isDue;
 }

@@ -31,15 +31,16 @@ const Fact = memo(function Fact({ name, value, of, title, testId, children }: Fa
 
 interface FactsProps {
   readonly facts: Live<ClusterFacts>;
+  readonly isHidden?: boolean;
   readonly onOpenNodes?: (() => void) | undefined;
 }
 
 /** The node and pod counts. Only this component re-renders when they change. */
-export function Facts({ facts: live, onOpenNodes }: FactsProps): React.JSX.Element {
+export function Facts({ facts: live, isHidden, onOpenNodes }: FactsProps): React.JSX.Element {
   const { t } = useTranslation('shell');
   const facts = useLive(live);
   return (
-    <dl className={styles['facts']} aria-label={t('facts.label')}>
+    <dl className={styles['facts']} hidden={isHidden} aria-label={t('facts.label')}>
       <Fact
         name={t('facts.nodes')}
         value={facts.nodesReady}

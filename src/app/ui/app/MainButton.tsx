@@ -29,6 +29,7 @@ export function MainButton({ isEditorsApply }: MainButtonProps): React.ReactNode
     <Button
       look="primary"
       unavailable={!isConnected || isWatching}
+      hint={name === 'newVersion' ? t('newVersionHint') : undefined}
       data-main="large"
       data-offer={name}
       data-testid="main-action"

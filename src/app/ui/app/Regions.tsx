@@ -21,6 +21,8 @@ import { ViewButtons, ViewTabs } from './ViewTabs.tsx';
 import { TrialsOffer } from '../panels/transport/TrialsOffer.tsx';
 import { markTapped, useIsQuiet } from '../diagram/quiet.ts';
 import { useIsSummary } from '../actions/demos/slide.ts';
+import { useOfferName } from '../actions/screen/main-offer.ts';
+import { useTaskBarSlots } from '../actions/task-bar.ts';
 import { isInPane, useLog } from '../actions/terminal/log.ts';
 import styles from './AppLayout.module.css';
 import { besidePx, closeInspector, focusStage, PANEL_IDS, useLayout } from '../actions/layout.ts';
@@ -52,6 +54,9 @@ export function Region({ panel, className, inert, autoHides, children }: RegionP
   const { t } = useTranslation('shell');
   const name = t(`panels.${panel}`);
   const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
+  const hasMainBar = useTaskBarSlots(({ file }) => Boolean(file));
+  const hasOffer = useOfferName() !== undefined;
+  const isBesideMain = panel === 'timeline' && (hasMainBar || hasOffer);
   return (
     <section
       id={PANEL_IDS[panel]}
@@ -59,7 +64,7 @@ export function Region({ panel, className, inert, autoHides, children }: RegionP
       aria-label={name}
       tabIndex={-1}
       inert={inert}
-      data-secondary={isInLesson || undefined}
+      data-secondary={isInLesson || isBesideMain || undefined}
       data-auto-hide={autoHides || undefined}
       data-testid={PANEL_IDS[panel]}
     >

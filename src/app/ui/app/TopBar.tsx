@@ -154,9 +154,10 @@ function OpenProblems({ isShort }: { readonly isShort: boolean }): React.JSX.Ele
   );
 }
 
-/** The counts. That of the nodes opens their table, unless a lesson hides the controls that add nodes. */
-function Counts({ port }: { readonly port: FramePort }): React.JSX.Element {
-  return <Facts facts={port.facts} onOpenNodes={useIsHidden('faults') ? undefined : () => openNodeTable()} />;
+/** The counts. That of the nodes opens their table, unless a lesson forbids it. Scripts read them, so they are always in the document. */
+function Counts({ port, isShown }: { readonly port: FramePort; readonly isShown: boolean }): React.JSX.Element {
+  const canEdit = !useIsHidden('faults') && isShown;
+  return <Facts facts={port.facts} isHidden={!isShown} onOpenNodes={canEdit ? () => openNodeTable() : undefined} />;
 }
 
 function OpenNodeTable(): React.ReactNode {
@@ -227,7 +228,7 @@ export function TopBar(): React.JSX.Element {
       >
         <Wordmark name={t('product')} />
         {!isBesideDemo && <LearnButton ready={ready} iconOnly={isPresenting && !isTabbed} />}
-        {!isBesideDemo && port && !inMenu.has('counts') && <Counts port={port} />}
+        {!isBesideDemo && port && <Counts port={port} isShown={!inMenu.has('counts')} />}
         {!isBesideDemo && isPresenting && !isTabbed && <Command />}
         <OpenProblems isShort={isCompact} />
         <Notices />

@@ -4,12 +4,21 @@ import type { FileText, NodeSummary, ObjectSummary, PodSummary, UserInput } from
 /** The images of which a newer version is known to exist. */
 const NEXT_VERSIONS: Readonly<Record<string, string>> = { 'nginx:1.27': 'nginx:1.28' };
 
+export interface NewVersionOffer {
+  readonly name: 'newVersion';
+  readonly deployment: string;
+  readonly image: string;
+  readonly nextImage: string;
+  /** The node to power on first, so that the update is seen in a sound cluster. */
+  readonly stoppedNode: string | undefined;
+}
+
 export type Offer =
   | { readonly name: 'apply' }
   /** The story of the last offer has yet to reach its outcome. */
   | { readonly name: 'watch' }
   | { readonly name: 'powerOff'; readonly node: string }
-  | { readonly name: 'newVersion'; readonly deployment: string; readonly image: string; readonly nextImage: string }
+  | NewVersionOffer
   | { readonly name: 'course' };
 
 export interface OfferFacts {
@@ -27,7 +36,7 @@ export interface OfferFacts {
 
 /** The actions that the offers lead to, with and without a node to spare. Any other sequence is the user's own way. */
 const PATHS: readonly (readonly string[])[] = [
-  ['apply', 'nodeStop', 'expose', 'visitors', 'apply'],
+  ['apply', 'nodeStop', 'nodeStart', 'expose', 'visitors', 'apply'],
   ['apply', 'expose', 'visitors', 'apply'],
 ];
 
@@ -47,11 +56,13 @@ function powerOffOffer({ nodes, pods }: OfferFacts, { workload }: ObjectSummary)
 }
 
 /** The update adds a Service for its visitors, so it fits only a file that has none. */
-function newVersionOffer({ file, objects }: OfferFacts, { name, namespace, image = '' }: ObjectSummary): Offer | undefined {
+function newVersionOffer({ file, objects, nodes }: OfferFacts, { name, namespace, image = '' }: ObjectSummary): Offer | undefined {
   const nextImage = NEXT_VERSIONS[image];
   const isEditable = file?.text.includes(`image: ${image}`) === true;
   const canExpose = namespace === 'default' && !objects.some(({ kind }) => kind === 'Service');
-  return nextImage && isEditable && canExpose ? { name: 'newVersion', deployment: name, image, nextImage } : undefined;
+  if (!nextImage || !isEditable || !canExpose) return undefined;
+
+  return { name: 'newVersion', deployment: name, image, nextImage, stoppedNode: nodes.find(({ up }) => !up)?.name };
 }
 
 /** Returns the one next thing, or undefined once the user has gone their own way. */

@@ -1,23 +1,20 @@
 // Keeps the tabs and tools on screen in step with the page's stores.
 import { create } from 'zustand';
 import { useLesson } from '#app/lessons/state.ts';
-import { markAppeared, useAppeared } from '#app/state/appeared.ts';
+import { appearedNames, keepAppeared, markAppeared, useAppeared } from '#app/state/appeared.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
 import { library } from '#app/state/clusters/open.ts';
 import { isEmbedded } from '#app/state/embed.ts';
-import { onModeEnd } from '#app/state/mode.ts';
+import { baseOf, currentMode } from '#app/state/mode.ts';
 import { useScheduling } from '#app/state/scheduling.ts';
 import { useSequencePlayer } from '#app/state/sequence.ts';
 import { useWorld } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
-import { VIEW_NAMES } from '#protocol/index.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 import { currentActivity, useLayout } from '../layout.ts';
 import { type PageTool, type ShownControls, type Situation, dueControls, shownControls } from './controls.ts';
 
 let hasOtherClusters = false;
-/** A lesson begins with only its own controls, so it keeps its own record of those that have appeared. */
-const appearedInLesson = new Set<string>();
 
 function hasService(): boolean {
   for (const { kind, builtIn, namespace } of useWorld.getState().model.objects.values())
@@ -39,7 +36,7 @@ function currentSituation(): Situation {
     lesson,
     view: useScheduling.getState().open ? 'scheduling' : useViews.getState().main,
     hasInputs,
-    hasService: hasInputs && !useAppeared.getState().names.has('browser') && hasService(),
+    hasService: hasInputs && !useAppeared.getState().own.has('browser') && hasService(),
     hasSomethingToPlay: hasInputs || isPlaybackChosen || isAlwaysPlayable || useSequencePlayer.getState().sequence !== undefined,
     canUndo: model.inputs.length > (lesson?.before.length ?? 0),
     hasOtherClusters,
@@ -48,27 +45,29 @@ function currentSituation(): Situation {
   };
 }
 
-const controlsIn = (situation: Situation): ShownControls =>
-  shownControls(situation, situation.lesson ? appearedInLesson : useAppeared.getState().names);
+const controlsIn = (situation: Situation): ShownControls => shownControls(situation, appearedNames(useAppeared.getState()));
 
 export const useShownControls = create<ShownControls>()(() => controlsIn(currentSituation()));
 
 export const useHasTool = (tool: PageTool): boolean => useShownControls(({ tools }) => tools.includes(tool));
 
-function update(asked?: PageTool): void {
+/** Between two clusters, the stores hold parts of both. */
+function isBetweenClusters(): boolean {
+  const isLessonMode = baseOf(currentMode()).name === 'lesson';
+  return useWorld.getState().status === 'opening' || isLessonMode !== (useLesson.getState().lesson !== undefined);
+}
+
+function update(): void {
   const situation = currentSituation();
-  const due = [...dueControls(situation), ...(asked ? [asked] : [])];
-  if (situation.lesson) for (const name of due) appearedInLesson.add(name);
-  // Of a lesson's controls, only the views stay for the user's own cluster.
-  markAppeared(...due.filter((name) => !situation.lesson || VIEW_NAMES.some((view) => view === name)));
+  if (!isBetweenClusters()) {
+    markAppeared(...dueControls(situation));
+    keepAppeared(situation.view);
+  }
 
   const shown = controlsIn(situation);
   const { tabs, tools } = useShownControls.getState();
   if (shown.tabs.join() !== tabs.join() || shown.tools.join() !== tools.join()) useShownControls.setState(shown);
 }
-
-/** Brings a tool on screen that the user has chosen from its menu. */
-export const showTool = (tool: PageTool): void => update(tool);
 
 async function lookForOtherClusters(): Promise<void> {
   const stored = await library.list();
@@ -88,9 +87,8 @@ export function followControls(): void {
     });
   };
 
-  for (const store of [useWorld, useLesson, useLayout, useViews, useScheduling, useSequencePlayer, usePreferences])
+  for (const store of [useAppeared, useWorld, useLesson, useLayout, useViews, useScheduling, useSequencePlayer, usePreferences])
     store.subscribe(schedule);
-  onModeEnd('lesson', () => appearedInLesson.clear());
   useCluster.subscribe(({ generation }, before) => {
     if (generation !== before.generation) lookForOtherClusters().catch(() => undefined);
   });

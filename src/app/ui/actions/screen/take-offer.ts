@@ -5,7 +5,7 @@ import type { UserInput } from '#protocol/index.ts';
 import { applyFile } from '../files/answers.ts';
 import { activeFile, flushEdits, setText, useFiles } from '../files/files.ts';
 import { closeInspector } from '../layout.ts';
-import type { Offer } from './offers.ts';
+import type { NewVersionOffer, Offer } from './offers.ts';
 
 const VISITS_PER_SECOND = 10;
 
@@ -16,9 +16,10 @@ async function prepare(input: UserInput): Promise<boolean> {
   return true;
 }
 
-async function updateUnderVisitors({ deployment, image, nextImage }: Extract<Offer, { name: 'newVersion' }>): Promise<void> {
+async function updateUnderVisitors({ deployment, image, nextImage, stoppedNode }: NewVersionOffer): Promise<void> {
   const expose: UserInput = { type: 'kubectl', args: ['expose', 'deployment', deployment, '--port=80'], files: [] };
   const visitors: UserInput = { type: 'visitors', kind: 'Service', namespace: 'default', name: deployment, rate: VISITS_PER_SECOND };
+  if (stoppedNode && !(await prepare({ type: 'nodeStart', node: stoppedNode }))) return;
   if (!(await prepare(expose)) || !(await prepare(visitors))) return;
 
   flushEdits();

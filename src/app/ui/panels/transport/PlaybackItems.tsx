@@ -1,12 +1,12 @@
 import { useTranslation } from 'react-i18next';
-import { showTool } from '../../actions/screen/shown-controls.ts';
+import { markAppeared } from '#app/state/appeared.ts';
 import { Icon } from '../../kit/Icon.tsx';
 import { MenuField, MenuItem, MenuRow, SubMenu } from '../../kit/Menu.tsx';
 import { LevelItems } from './PaceMenu.tsx';
 import { Speed } from './Speed.tsx';
 import { useMoves } from './useMoves.ts';
 
-/** The playback controls as items of a menu, until the first story. Using one of them brings them all on screen. */
+/** The playback controls as items of a menu, until the first story. A step brings them all on screen. */
 export function PlaybackItems(): React.JSX.Element {
   const { t } = useTranslation(['timeline', 'story']);
   const { back, next } = useMoves();
@@ -17,7 +17,7 @@ export function PlaybackItems(): React.JSX.Element {
       hint={t(name)}
       testId={testId}
       onSelect={() => {
-        showTool('playback');
+        markAppeared('playback');
         run?.();
       }}
     >

@@ -27,7 +27,7 @@ export const CaptionText = memo(function CaptionText({ frame }: { readonly frame
   const { openProblems, note } = frame.caption;
   const caption = useNarration(frame) ?? shownCaption(frame, hidesCauses);
   const pointsToNote = useHasNoteInEditor(frame) && !caption.note;
-  const isAsking = (offer === 'powerOff' || offer === 'newVersion') && !note && !pointsToNote;
+  const isAsking = offer === 'powerOff' && !note && !pointsToNote;
   const whole = captionParts(caption, i18n);
   const parts = inLesson ? withoutDone(whole, i18n) : whole;
   const space = i18n.language === 'en' ? ' ' : '';
@@ -43,9 +43,9 @@ export const CaptionText = memo(function CaptionText({ frame }: { readonly frame
           </b>
         ),
       )}
-      {openProblems !== undefined && !inLesson && space + t('openProblems', { count: openProblems })}
+      {openProblems !== undefined && !inLesson && !offer && space + t('openProblems', { count: openProblems })}
       {pointsToNote && space + t('noteInEditor')}
-      {isAsking && <span data-hint>{space + t(`ask.${offer}`, { ns: 'narrator' })}</span>}
+      {isAsking && <span data-hint>{space + t('whatIfOff', { ns: 'narrator' })}</span>}
     </>
   );
 });
