@@ -25,4 +25,3 @@ export async function setSpeed(page: Page, pace: string): Promise<void> {
   await page.keyboard.press('Escape');
   await menu.waitFor({ state: 'detached' });
 }
-

@@ -9,11 +9,13 @@ const NODES = ['node-1', 'node-2', 'node-3'];
 
 /** Names everything that can be clicked or focused, in the picture too. Transparent and disabled controls count. */
 function controlsOf(page: Page): Promise<string[]> {
-  return page.locator('button, a[href], input, select, textarea, summary, [role=button], [tabindex]:not([tabindex="-1"])').evaluateAll((all) =>
-    all
-      .filter((control) => control.checkVisibility({ visibilityProperty: true }) && !control.closest('[inert]'))
-      .map((control) => control.getAttribute('data-testid') ?? control.ariaLabel ?? control.textContent),
-  );
+  return page
+    .locator('button, a[href], input, select, textarea, summary, [role=button], [tabindex]:not([tabindex="-1"])')
+    .evaluateAll((all) =>
+      all
+        .filter((control) => control.checkVisibility({ visibilityProperty: true }) && !control.closest('[inert]'))
+        .map((control) => control.getAttribute('data-testid') ?? control.ariaLabel ?? control.textContent),
+    );
 }
 
 async function kubectl(page: Page, args: string): Promise<string[]> {
@@ -203,7 +205,10 @@ test('every control of the bare page of 1.4.0 is at most two clicks away', async
 
   await test.step('the keyboard changes the speed in the menu', async () => {
     await page.getByTestId('more').press('Enter');
-    await page.getByRole('menuitem').filter({ has: page.getByTestId('speed') }).press('Enter');
+    await page
+      .getByRole('menuitem')
+      .filter({ has: page.getByTestId('speed') })
+      .press('Enter');
     await page.keyboard.press('ArrowDown');
     await expect(page.getByTestId('speed')).toHaveValue('beats 2');
     await page.keyboard.press('Escape');
@@ -211,7 +216,7 @@ test('every control of the bare page of 1.4.0 is at most two clicks away', async
 
   await test.step('a teacher reaches a ready demo in two clicks', async () => {
     await page.getByTestId('presenter').click();
-    await page.getByRole('button', { name: /rolling update/i }).click();
-    await expect(page.getByTestId('demo-strip')).toBeVisible();
+    await page.getByTestId('demos-offer').locator('a[href*="demo=rolling-update"]').click();
+    await expect(page.getByTestId('demo-next')).toBeVisible();
   });
 });

@@ -2,7 +2,13 @@
 import { basename } from 'node:path';
 
 /** The browser tests of `npm test`. */
-const MAIN_JOURNEYS: readonly string[] = ['first-minute.spec.ts', 'main-job.spec.ts', 'story.spec.ts', 'lessons.spec.ts', 'start-up.spec.ts'];
+const MAIN_JOURNEYS: readonly string[] = [
+  'first-minute.spec.ts',
+  'main-job.spec.ts',
+  'story.spec.ts',
+  'lessons.spec.ts',
+  'start-up.spec.ts',
+];
 
 function suiteOf(path: string): 'main' | 'extended' {
   if (path.endsWith('.spec.ts')) return MAIN_JOURNEYS.includes(basename(path)) ? 'main' : 'extended';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadBuiltInLesson } from '#app/lessons/lookup.ts';
+import { loadBuiltInLesson } from '#app/lessons/content/on-demand.ts';
 import { type Situation, shownControls } from './controls.ts';
 
 const BARE: Situation = {

@@ -32,8 +32,32 @@ export interface Situation {
   readonly isBrowserOpen: boolean;
 }
 
-const usesFaults = ({ tasks }: Lesson): boolean =>
-  tasks.some((task) => task.kind === 'deed' && task.solution.some((act) => 'input' in act && !NOT_FAULTS.has(act.input.type)));
+/** Whether a task tells the student to use something, by its English label. */
+const mentions = ({ tasks }: Lesson, label: RegExp): boolean => tasks.some(({ ask }) => label.test(ask.en));
+
+function viewsOfLesson(lesson: Lesson): readonly ViewId[] {
+  const opened = [lesson, ...lesson.tasks].map(({ view }) => view?.name);
+  // Matches "the Apps view" and "the **Storage** tab".
+  const isMentioned = (view: ViewId): boolean => mentions(lesson, new RegExp(`\\b${view}\\** (view|tab)\\b`, 'i'));
+  return [...FIRST_TABS, ...VIEW_NAMES].filter((view) => opened.includes(view) || isMentioned(view));
+}
+
+function toolsOfLesson(lesson: Lesson): readonly PageTool[] {
+  const needed = lesson.tasks.flatMap((task) => toolsOf(task, lesson));
+  const solutions = lesson.tasks.flatMap((task) => (task.kind === 'deed' ? task.solution : []));
+  // Where the student chooses the way, the solution does not show the commands with which they look around.
+  const isUnguided = lesson.before.length > 0 || lesson.tasks.some((task) => task.kind === 'deed' && task.checklist);
+
+  const isUsed: Partial<Record<PageTool, boolean>> = {
+    terminal: needed.includes('terminal') || isUnguided || mentions(lesson, /terminal/i),
+    browser: needed.includes('browser') || mentions(lesson, /browser/i),
+    faults: solutions.some((act) => 'input' in act && !NOT_FAULTS.has(act.input.type)) || mentions(lesson, /\bFaults\b/),
+  };
+  return TOOLS.filter((tool) => isUsed[tool]);
+}
+
+/** The page asks after every step of playback, so each lesson is read once. */
+const lessonControls = new WeakMap<Lesson, readonly PageControl[]>();
 
 /** Returns the controls that have something to do now. */
 export function dueControls(situation: Situation): readonly PageControl[] {
@@ -55,10 +79,9 @@ export function dueControls(situation: Situation): readonly PageControl[] {
 function startingControls(lesson: Lesson | undefined): readonly PageControl[] {
   if (!lesson) return [...FIRST_TABS, 'terminal'];
 
-  const views = [lesson, ...lesson.tasks].map(({ view }) => view?.name);
-  const tabs = [...FIRST_TABS, ...VIEW_NAMES].filter((view) => views.includes(view));
-  const tools = lesson.tasks.flatMap((task) => toolsOf(task, lesson)).filter((tool) => tool !== 'editor');
-  return [...tabs, ...tools, ...(usesFaults(lesson) ? (['faults'] as const) : [])];
+  const controls = lessonControls.get(lesson) ?? [...viewsOfLesson(lesson), ...toolsOfLesson(lesson)];
+  lessonControls.set(lesson, controls);
+  return controls;
 }
 
 export interface ShownControls {

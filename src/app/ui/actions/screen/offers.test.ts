@@ -43,7 +43,13 @@ test('the node that is powered off runs one of the pods, and not all of them', (
 
 test('the update follows the power cut, and first powers the node on', () => {
   const facts = { ...APPLIED, actions: [kubectl('apply'), POWER_OFF], outcome: 'problem', nodes: [node('a'), node('b', false)] } as const;
-  expect(offerOf(facts)).toEqual({ name: 'newVersion', deployment: 'shop', image: 'nginx:1.27', nextImage: 'nginx:1.28', stoppedNode: 'b' });
+  expect(offerOf(facts)).toEqual({
+    name: 'newVersion',
+    deployment: 'shop',
+    image: 'nginx:1.27',
+    nextImage: 'nginx:1.28',
+    stoppedNode: 'b',
+  });
 });
 
 test('an update that does not fit is passed over', () => {
@@ -55,7 +61,9 @@ test('an update that does not fit is passed over', () => {
 
 test('nothing is offered beside a problem that the user must mend', () => {
   expect(nameWith({ outcome: 'problem' })).toBeUndefined();
-  expect(nameWith({ actions: [kubectl('apply'), POWER_OFF], objects: [deployment({ replicas: { desired: 2, current: 2, ready: 1 } })] })).toBeUndefined();
+  expect(
+    nameWith({ actions: [kubectl('apply'), POWER_OFF], objects: [deployment({ replicas: { desired: 2, current: 2, ready: 1 } })] }),
+  ).toBeUndefined();
 });
 
 test('an edit or another command ends the offers', () => {

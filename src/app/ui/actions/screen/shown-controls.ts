@@ -10,11 +10,13 @@ import { useScheduling } from '#app/state/scheduling.ts';
 import { useSequencePlayer } from '#app/state/sequence.ts';
 import { useWorld } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
+import type { ViewId } from '#protocol/index.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 import { currentActivity, useLayout } from '../layout.ts';
 import { type PageTool, type ShownControls, type Situation, dueControls, shownControls } from './controls.ts';
 
 let hasOtherClusters = false;
+let lastView: ViewId | undefined;
 
 function hasService(): boolean {
   for (const { kind, builtIn, namespace } of useWorld.getState().model.objects.values())
@@ -60,8 +62,11 @@ function isBetweenClusters(): boolean {
 function update(): void {
   const situation = currentSituation();
   if (!isBetweenClusters()) {
-    markAppeared(...dueControls(situation));
+    // The view that was open when a lesson began is not the lesson's.
+    const isLeftOver = situation.lesson !== undefined && situation.view === lastView;
+    markAppeared(...dueControls(situation).filter((name) => !isLeftOver || name !== situation.view));
     keepAppeared(situation.view);
+    lastView = situation.view;
   }
 
   const shown = controlsIn(situation);

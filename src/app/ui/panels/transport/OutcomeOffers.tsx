@@ -7,6 +7,7 @@ import { useIsNewcomer } from '../../actions/newcomer.ts';
 import { useOfferName } from '../../actions/screen/main-offer.ts';
 import { showDecision } from '../../actions/show-decision.ts';
 import { Button } from '../../kit/Button.tsx';
+import styles from './Narrator.module.css';
 
 async function startCourse(): Promise<void> {
   const { startFirstLesson } = await import('../../actions/start-lesson.ts');
@@ -24,7 +25,12 @@ export function FirstLessonOffer(): React.ReactNode {
   if (!(isNewcomer || isBetweenOffers) || !hasRoom) return undefined;
 
   return (
-    <Button look="outlined" data-testid="first-lesson" onClick={() => void startCourse().catch(reportFailure)}>
+    <Button
+      look="outlined"
+      className={offer === 'powerOff' ? styles['optional'] : undefined}
+      data-testid="first-lesson"
+      onClick={() => void startCourse().catch(reportFailure)}
+    >
       {t('firstLesson')}
     </Button>
   );

@@ -9,6 +9,7 @@ import { useWorld, world } from '#app/state/store.ts';
 import { captionParts, causeText, withoutDone } from '#app/scenes/story/caption.ts';
 import { openInspector } from '../../actions/layout.ts';
 import { useOfferName } from '../../actions/screen/main-offer.ts';
+import type { Offer } from '../../actions/screen/offers.ts';
 import { skipToResult } from '../../actions/skip-to-result.ts';
 import { Glossed } from '../../kit/Glossed.tsx';
 import { Unbroken } from '../../kit/Unbroken.tsx';
@@ -17,6 +18,12 @@ import styles from './Narrator.module.css';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/Icon.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
+
+/** Returns the sentence that leads from an outcome to the main button's offer. */
+function leadOf(offer: Offer['name'] | undefined, { caption }: StoryFrame): 'whatIfOff' | 'loseNone' | undefined {
+  if (offer === 'powerOff') return 'whatIfOff';
+  return offer === 'course' && caption.code === 'doneUpdatedLossy' ? 'loseNone' : undefined;
+}
 
 /** The caption of a story step, with workload names in their identity colours. */
 export const CaptionText = memo(function CaptionText({ frame }: { readonly frame: StoryFrame }): React.JSX.Element {
@@ -27,7 +34,7 @@ export const CaptionText = memo(function CaptionText({ frame }: { readonly frame
   const { openProblems, note } = frame.caption;
   const caption = useNarration(frame) ?? shownCaption(frame, hidesCauses);
   const pointsToNote = useHasNoteInEditor(frame) && !caption.note;
-  const isAsking = offer === 'powerOff' && !note && !pointsToNote;
+  const lead = note || pointsToNote ? undefined : leadOf(offer, frame);
   const whole = captionParts(caption, i18n);
   const parts = inLesson ? withoutDone(whole, i18n) : whole;
   const space = i18n.language === 'en' ? ' ' : '';
@@ -45,7 +52,7 @@ export const CaptionText = memo(function CaptionText({ frame }: { readonly frame
       )}
       {openProblems !== undefined && !inLesson && !offer && space + t('openProblems', { count: openProblems })}
       {pointsToNote && space + t('noteInEditor')}
-      {isAsking && <span data-hint>{space + t('whatIfOff', { ns: 'narrator' })}</span>}
+      {lead && <span data-hint>{space + t(lead, { ns: 'narrator' })}</span>}
     </>
   );
 });
