@@ -203,3 +203,13 @@ test('a picture fits into the least height that it asks for, with room for its p
   expect(layout.tile.height).toBeGreaterThanOrEqual(18);
   expect(height).toBeLessThan(PROJECTOR.height);
 });
+
+test('spare room enlarges neither a machine’s name nor a pod, which stays much smaller than its machine', () => {
+  const { scene } = clusterWithWeb(3, 3, 'ClusterIP').draw({ room: LAPTOP });
+  const large = layOut(scene, { width: 1340, height: 800 });
+  const huge = layOut(scene, { width: 2400, height: 1400 });
+
+  expect([layOut(scene, PROJECTOR), large, huge].map(({ sizes }) => sizes.plateFont)).toEqual([15, 15, 15]);
+  expect([huge.tile.width, huge.tile.height]).toEqual([large.tile.width, large.tile.height]);
+  for (const { box } of large.machines) expect(large.tile.width * large.tile.height).toBeLessThan((box.width * box.height) / 3);
+});

@@ -39,7 +39,7 @@ function Bar({ bar, kind, workload, facts, status }: BarProps): ReactNode {
     <div
       className={styles['bar']}
       style={
-        { ...boxStyle(box), fontSize: layout.sizes.font, '--small-control': `${Math.min(26, box.height - 3)}px` } as React.CSSProperties
+        { ...boxStyle(box), '--small-control': `${Math.min(26, box.height - 3)}px` } as React.CSSProperties
       }
       role="group"
       aria-label={`${kind} ${bar.name}`}
@@ -51,7 +51,7 @@ function Bar({ bar, kind, workload, facts, status }: BarProps): ReactNode {
       {...highlightAttributes(highlight ?? (passed.includes(bar.key) ? 'now' : undefined))}
     >
       <button type="button" className={styles['barName']} onClick={() => inspectObject(bar.key)}>
-        {kind} <b>{scene.layers.has('namespaces') ? `${bar.name}.${bar.namespace}` : bar.name}</b>
+        {kind} <b style={{ fontSize: layout.sizes.font }}>{scene.layers.has('namespaces') ? `${bar.name}.${bar.namespace}` : bar.name}</b>
       </button>
       <span className={styles['facts']} data-extras>
         {facts.map((fact, index) => fact && <span key={index}>{fact}</span>)}

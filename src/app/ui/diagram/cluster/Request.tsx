@@ -88,14 +88,14 @@ interface NoteProps {
 export function RequestNote({ request, area, fromX, toX }: NoteProps): React.JSX.Element {
   const t = useClusterText();
   const failureText = useFailureText();
-  const { showsCauses, layout } = useDrawing();
+  const { showsCauses } = useDrawing();
   const { result, failure, status, address, isOutdated } = request;
   const sender = senderName(request);
 
   const reason = failure && showsCauses ? [failureText(failure), failure.code === 'status' && status] : [status || t('request.hidden')];
   const outcome = { pending: [t('request.pending')], answered: [status || t('request.answered')], failed: reason }[result];
   const text = outcome.filter(Boolean).join(': ');
-  const style = { left: area.x, top: area.y, width: area.width, height: NOTE_PX, fontSize: layout.sizes.font };
+  const style = { left: area.x, top: area.y, width: area.width, height: NOTE_PX };
 
   const room = { left: toX - area.x, right: area.x + area.width - toX };
   const beyondEnd = toX >= fromX ? 'right' : 'left';
