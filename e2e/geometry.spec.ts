@@ -191,7 +191,8 @@ test.describe.configure({ mode: 'parallel' });
 test('a pod’s name, a node’s name, a title and a card’s text each have one size in all views', async ({ page }) => {
   const [name, text] = [FONT_PX.name, FONT_PX.text];
   const expected: Partial<Record<ViewId, Record<string, number>>> = {
-    flow: { pod: name, node: name, title: name, text },
+    // Flow draws the control plane's four components with larger titles and jobs than any card.
+    flow: { pod: name, node: name },
     cluster: { pod: name, node: name, title: name, text },
     scheduling: { pod: name, node: name, text },
     apps: { pod: name, title: name, text },

@@ -38,9 +38,7 @@ function Bar({ bar, kind, workload, facts, status }: BarProps): ReactNode {
   return (
     <div
       className={styles['bar']}
-      style={
-        { ...boxStyle(box), '--small-control': `${Math.min(26, box.height - 3)}px` } as React.CSSProperties
-      }
+      style={{ ...boxStyle(box), '--small-control': `${Math.min(26, box.height - 3)}px` } as React.CSSProperties}
       role="group"
       aria-label={`${kind} ${bar.name}`}
       data-identity={workload === undefined ? undefined : identityOf(workload)}
