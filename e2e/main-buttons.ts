@@ -52,6 +52,8 @@ export class Student {
   /** Waits until the main button is one of these, and checks the screen. */
   private async expectMain(...testIds: readonly string[]): Promise<void> {
     await this.main(...testIds).waitFor();
+    // The banner of a slow replay moves the whole page.
+    await expect(this.page.getByTestId('replay')).toHaveCount(0);
     const { prominent, places } = await this.page.evaluate(measure);
     this.places ??= places;
     expect(prominent).toHaveLength(1);
