@@ -101,7 +101,9 @@ test(
     'focus behind the inspector does not scroll the panels': async (page) => {
       await page.getByTestId('node-node-1').getByRole('button').first().click();
       await expect(page.getByTestId('inspector')).toBeVisible();
-      await (await revealed(page, 'open-scheduling-card')).evaluate((button) => {
+      await (
+        await revealed(page, 'open-scheduling-card')
+      ).evaluate((button) => {
         button.scrollIntoView();
         button.focus();
       });
