@@ -44,13 +44,21 @@ function useWaitsForPods(pods: readonly PodSummary[], density: Density): boolean
   return useFocus(({ objects }) => !['card', 'line'].includes(density) && pods.some(({ key }) => objects.has(`pods/${key}`)));
 }
 
+/** Returns the pod that was last open on a node. The scene closes a moment after the pod does, and shows it until then. */
+function useOpenPodOn(node: string): PodSummary | undefined {
+  const pod = useOpenPod();
+  const [last, setLast] = useState<PodSummary>();
+  if (pod?.node === node && pod !== last) setLast(pod);
+  return last;
+}
+
 /** One node: its state, how full it is, its components and its pods. */
 export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const isSimulated = useViewRules((rules) => rules.isSimulated);
   const { node, scene, lookInside } = data as TileData;
   const { nearness, shown, open } = scene;
   const tile = tileLayoutOf(scene, node);
-  const openPod = useOpenPod();
+  const openPod = useOpenPodOn(node);
   const decision = useDecision();
   const isOutcome = useIsOutcome();
   const { t } = useTranslation('stage');
@@ -64,7 +72,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const verdict = decision && !open ? verdictLayoutOf(tile, pods.length > 0, isOutcome) : undefined;
   const hasVerdict = verdict !== undefined;
   const podBox = useRoomAboveDisk(node, verdict?.pods ?? wholeBox);
-  const listed = open ? pods.filter((pod) => pod !== openPod) : pods;
+  const listed = open?.node === node ? pods.filter(({ key }) => key !== openPod?.key) : pods;
   const grid = (open ? stripGridFor : podGridFor)(listed.length, podBox);
   const hasParts = shown === 'parts';
   const waitsForPods = useWaitsForPods(pods, grid.density);

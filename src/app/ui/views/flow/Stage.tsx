@@ -1,7 +1,7 @@
 import { ReactFlow, ReactFlowProvider, ViewportPortal, useReactFlow } from '@xyflow/react';
 import type { Edge, NodeProps, NodeTypes } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
-import { memo, useMemo, useRef } from 'react';
+import { memo, useDeferredValue, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ViewHeader, ZoomControls } from '../../diagram/ViewHeader.tsx';
 import { markTapped } from '../../diagram/quiet.ts';
@@ -21,6 +21,7 @@ import { TravellingPods } from './TravellingPods.tsx';
 import { useFittedScene } from './useFittedScene.ts';
 import { Zones } from './Zones.tsx';
 import { useDecision } from './decision.ts';
+import { useOpenNode } from '#app/state/followed-pod.ts';
 import type { Scene } from '#app/scenes/flow/scene.ts';
 import { useFromFrame } from '../../actions/useFrame.ts';
 import { useIsReached } from '../../actions/useIsReached.ts';
@@ -42,14 +43,25 @@ const NO_EDGES: Edge[] = [];
 /** The maximum zoom relative to the whole scene, at which one of a thousand nodes fills the view. */
 const MAX_ZOOM = 60;
 
+interface FlowProps {
+  /** The node that is drawn open, or ''. */
+  readonly openNode: string;
+}
+
+const Canvas = memo(function Canvas({ openNode }: FlowProps): React.JSX.Element {
+  return (
+    <ReactFlowProvider>
+      <Flow openNode={openNode} />
+    </ReactFlowProvider>
+  );
+});
+
 /** The Flow view: the cluster at the playhead, and the messages that travel through it. */
 export function Stage(): React.JSX.Element {
   useFollowPlayback();
-  return (
-    <ReactFlowProvider>
-      <Flow />
-    </ReactFlowProvider>
-  );
+  // Opening or closing a node moves every card, which would be too much for the frame that shows the step.
+  const openNode = useDeferredValue(useOpenNode() ?? '');
+  return <Canvas openNode={openNode} />;
 }
 
 /** Passes on a tap that a small component's button does not take itself. */
@@ -110,10 +122,10 @@ function Decision({ scene }: { readonly scene: Scene }): React.ReactNode {
   return decision && <Verdicts scene={scene} decision={decision} />;
 }
 
-function Flow(): React.JSX.Element {
+function Flow({ openNode }: FlowProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const wrapper = useRef<HTMLDivElement>(null);
-  const { scene, view, fit, lookInside, leave } = useFittedScene(wrapper);
+  const { scene, view, fit, lookInside, leave } = useFittedScene(wrapper, openNode);
   const nodes = useMemo(() => flowNodes(scene, lookInside), [scene, lookInside]);
   const showsAllParts = useViewRules((rules) => rules.showsAllParts);
   const isDetailed = useIsDetailed();

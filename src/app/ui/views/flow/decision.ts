@@ -1,3 +1,4 @@
+import { useDeferredValue } from 'react';
 import type { PodDecision } from '#protocol/index.ts';
 import { useFollowedPod } from '#app/state/followed-pod.ts';
 import { useWorld, world } from '#app/state/store.ts';
@@ -9,7 +10,8 @@ export function useDecision(): PodDecision | undefined {
   const followed = useFollowedPod();
   const ofStep = useWorld(({ story }) => story?.step.decisions?.find(({ key, messageId }) => key === followed && messageId > 0));
   const ofOutcome = useViewRules(({ frame }) => (frame?.result ? frame.step.decisions?.[0] : undefined));
-  return ofStep ?? ofOutcome;
+  // A decision rearranges every node, which would be too much for the frame that shows the step.
+  return useDeferredValue(ofStep ?? ofOutcome);
 }
 
 /** Whether the step is the outcome, in which the nodes keep their components and only add their reasons. */

@@ -1,7 +1,6 @@
 import { useReactFlow, useStore } from '@xyflow/react';
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
-import { useOpenNode } from '#app/state/followed-pod.ts';
 import { useWorld } from '#app/state/store.ts';
 import { frameFor, portraitFrameFor } from '#app/scenes/flow/layout.ts';
 import type { Frame } from '#app/scenes/flow/layout.ts';
@@ -50,7 +49,7 @@ interface Fitted {
 }
 
 /** Builds the scene for the size of `place` and the current zoom, and keeps the whole scene or one tile in view. */
-export function useFittedScene(place: RefObject<HTMLDivElement | null>): Fitted {
+export function useFittedScene(place: RefObject<HTMLDivElement | null>, openNode: string): Fitted {
   const isSimulated = useViewRules((rules) => rules.isSimulated);
   const { width, height } = useSize(place);
   const presenter = usePreferences((state) => state.presenter);
@@ -63,7 +62,6 @@ export function useFittedScene(place: RefObject<HTMLDivElement | null>): Fitted 
   const view = frame.viewport;
   const whole = useMemo(() => sceneFor(cluster, frame), [cluster, frame]);
   const nearness = useStore((state) => zoomStepAt(state.transform[2], view.zoom));
-  const openNode = useOpenNode() ?? '';
   const scene = useMemo(() => {
     // Zoomed in, the tiles show their pods' parts anyway.
     if (nearness > 1) return sceneFor(cluster, frame, nearness);
