@@ -1,4 +1,4 @@
-import { memo, useMemo, useState } from 'react';
+import { memo, useDeferredValue, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { followPod, openPod, useFollowedPod } from '#app/state/followed-pod.ts';
 import { Icon } from '../../kit/Icon.tsx';
@@ -87,11 +87,13 @@ const LOW_BELOW = { card: 32, line: 18 } as const;
 
 const SIZES: Readonly<Partial<Record<Density, 'card' | 'line'>>> = { card: 'card', line: 'line', narrow: 'line' };
 
-const Pod = memo(function Pod({ pod, density, width, height, isFollowed }: PodProps): React.JSX.Element {
+const Pod = memo(function Pod({ pod, density, width, height, isFollowed }: PodProps): React.ReactNode {
   const { t } = useTranslation('stage');
   const { priority, tolerates } = pod;
   const note = priority ? t('pod.priority', { priority }) : tolerates && t('pod.tolerates', { taint: tolerates });
   const isTravelling = useFocus(({ travellers }) => travellers.some((each) => each.pod.key === pod.key));
+  // A pod is hidden here while it travels, so its card need not be built in the frame in which it sets off.
+  const isBuilt = useDeferredValue(true, isTravelling ? false : undefined);
   const isStuck = useWorld(
     ({ model, story }) =>
       pod.node === '' && !story?.step.focus.includes(`pods/${pod.key}`) && model.facts.scheduler.unschedulable.includes(pod.key),
@@ -107,6 +109,8 @@ const Pod = memo(function Pod({ pod, density, width, height, isFollowed }: PodPr
       () => undefined,
     );
   };
+  if (!isBuilt) return undefined;
+
   return (
     <PodCard
       pod={pod}

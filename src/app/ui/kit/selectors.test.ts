@@ -1,0 +1,23 @@
+import { readFileSync, readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+
+const UI = new URL('..', import.meta.url);
+
+/** Returns the selectors of a style sheet, each on one line. Nested ones are not joined to their parents. */
+function selectorsOf(path: string): readonly string[] {
+  const css = readFileSync(new URL(path, UI), 'utf8').replaceAll(/\/\*.*?\*\//gs, '');
+  const blocks = css.split('{').slice(0, -1);
+  return blocks.map((text) => (text.split(/[;}]/).at(-1) ?? '').replaceAll(/\s+/g, ' ').trim());
+}
+
+const SHEETS = readdirSync(UI, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.css'));
+const SELECTORS = SHEETS.flatMap(selectorsOf);
+
+// Chromium keeps one list of what to restyle for all rules of each form, so one such rule slows down the whole page.
+test.each([
+  ['a sibling of any element', /\* [+~] \*/],
+  ['any element below a :has()', /:has\([^()]*\)[^,]* \*(?:[,)]|$)/],
+])('no rule selects %s', (_, pattern) => {
+  expect(SELECTORS.length).toBeGreaterThan(0);
+  expect(SELECTORS.filter((selector) => pattern.test(selector))).toEqual([]);
+});
