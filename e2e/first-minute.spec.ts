@@ -171,7 +171,6 @@ const RELEASED = {
     'component-kube-scheduler': ['open-scheduling-card'],
     'component-kube-apiserver': [
       'open-explorer-api',
-      'component-csi-controller',
       ...['Authenticate', 'Authorize', 'Admit', 'Store'].map((stage) => `api-stage-${stage}`),
     ],
     'component-etcd': ['open-explorer-etcd'],
@@ -192,6 +191,9 @@ test('every control of the bare page of 1.4.0 is at most two clicks away', async
     await page.getByTestId(holder).hover();
     for (const id of ids) await expect(page.getByTestId(id), id).toBeVisible();
   }
+
+  await page.getByTestId('component-etcd').getByRole('button').first().focus();
+  await expect(page.getByTestId('component-csi-controller')).toBeVisible();
 
   await page.getByTestId('file-tab').hover();
   await expect(page.getByRole('button', { name: 'Close web.yaml' })).toBeVisible();

@@ -116,6 +116,7 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
 
   await test.step('the pod is seen in the other views and the inspector', async () => {
     await tap('panel-tab-view');
+    await tap('more-views');
     await tap('view-tab-scheduling');
     await expect(page.getByTestId('decision-pod')).toBeVisible();
     await expectFitsFingers(page);

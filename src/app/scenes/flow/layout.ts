@@ -41,8 +41,6 @@ const VARIANTS = [
   { variant: 'low', width: 590, height: 196 },
   { variant: 'low', width: 520, height: 230 },
 ] as const;
-/** A space larger than this is filled by zooming in. */
-const DEFAULT_SIZE = { width: 1010, height: 620 } as const;
 const LARGEST = { width: 1280, height: 820, zoom: 1.6 } as const;
 /** Enlarges 12 px text to 18 px. */
 const PRESENTER_ZOOM = 1.5;
@@ -71,8 +69,8 @@ export function portraitFrameFor(width: number, height: number): Frame {
 
 /** Chooses the variant that keeps text largest in a space of `width` × `height` screen px. */
 export function frameFor(width: number, height: number, presenter: boolean): Frame {
-  const base = presenter ? PRESENTER_ZOOM : 1;
-  const wanted = Math.max(base, Math.min(width / DEFAULT_SIZE.width, height / DEFAULT_SIZE.height, LARGEST.zoom * base));
+  // Text keeps its size on a large screen, as in the other views.
+  const wanted = presenter ? PRESENTER_ZOOM : 1;
   // In a tall space the low variant would be a row of thin columns.
   const suitable = VARIANTS.filter(({ variant }) => variant !== 'low' || height < width);
   const best = suitable

@@ -1,6 +1,6 @@
 import { hasFinishedLessons, useLesson } from '#app/lessons/state.ts';
 import { useHasSheet } from '#app/state/sheet.ts';
-import { useWorld } from '#app/state/store.ts';
+import { type WorldState, useWorld } from '#app/state/store.ts';
 import { isDefaultText } from '#app/explainers/examples/default-file.ts';
 import { activeFile, useFiles } from './files/files.ts';
 import { useOfferName } from './screen/main-offer.ts';
@@ -18,4 +18,9 @@ export function useIsWelcome(): boolean {
   const isDefaultOpen = useFiles((state) => isDefaultText(activeFile(state)?.text ?? ''));
   const hasNodes = useWorld(({ model }) => model.nodes.size > 0);
   return useOfferName() === 'apply' && isDefaultOpen && hasNodes;
+}
+
+/** Whether the cluster has booted and has no inputs yet, which is when the first-action hint is shown. */
+export function isFresh({ model, flight, playing }: WorldState): boolean {
+  return model.inputs.length === 0 && model.nowUs > 0 && model.position === model.endPosition && !flight && !playing;
 }

@@ -9,7 +9,7 @@ import { Glossed } from '../../kit/Glossed.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { inspectMessage } from '../../actions/inspect.ts';
 import { useHasSheet } from '#app/state/sheet.ts';
-import { useIsWelcome } from '../../actions/newcomer.ts';
+import { isFresh, useIsWelcome } from '../../actions/newcomer.ts';
 import { useHasTool } from '../../actions/screen/shown-controls.ts';
 import { FirstLessonOffer, WhyNodesOffer } from './OutcomeOffers.tsx';
 import { BackToStory, CaptionSign, CaptionText, ResultSign, SkipButton, StoryActions } from './StoryCaption.tsx';
@@ -196,11 +196,6 @@ function Caption({ offer }: NarratorProps): React.JSX.Element {
       <BackToStory />
     </div>
   );
-}
-
-/** Whether the cluster has booted and has no inputs yet, which is when the first-action hint is shown. */
-function isFresh({ model, flight, playing }: WorldState): boolean {
-  return model.inputs.length === 0 && model.nowUs > 0 && model.position === model.endPosition && !flight && !playing;
 }
 
 /** Moves the playhead to the nearest cause that is a message between components. */

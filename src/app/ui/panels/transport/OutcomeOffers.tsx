@@ -3,7 +3,7 @@ import { hasFinishedLessons } from '#app/lessons/state.ts';
 import { useWorld } from '#app/state/store.ts';
 import { useCurrentView } from '#app/state/views.ts';
 import { reportFailure } from '../../actions/files/actions.ts';
-import { useIsNewcomer } from '../../actions/newcomer.ts';
+import { isFresh, useIsNewcomer } from '../../actions/newcomer.ts';
 import { useOfferName } from '../../actions/screen/main-offer.ts';
 import { showDecision } from '../../actions/show-decision.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -20,7 +20,7 @@ export function FirstLessonOffer(): React.ReactNode {
   const offer = useOfferName();
   const isNewcomer = useIsNewcomer();
   // At the deeper levels, the caption's own buttons need the room once a message has been played.
-  const hasRoom = useWorld(({ status, level, told }) => status === 'ready' && (level === 'story' || !told));
+  const hasRoom = useWorld((state) => state.status === 'ready' && (state.level === 'story' || isFresh(state)));
   const isBetweenOffers = (offer === 'powerOff' || offer === 'newVersion') && !hasFinishedLessons();
   if (!(isNewcomer || isBetweenOffers) || !hasRoom) return undefined;
 
