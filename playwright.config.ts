@@ -35,6 +35,7 @@ const ANIMATED = [
   'demos.spec.ts',
   'explainer-pages.spec.ts',
   'explainers.spec.ts',
+  'first-screen.spec.ts',
   'first-visit.spec.ts',
   'flow.spec.ts',
   'main-job.spec.ts',

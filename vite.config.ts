@@ -1,19 +1,20 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { relative } from 'node:path';
+import { relative, resolve } from 'node:path';
 import react from '@vitejs/plugin-react';
 import type { Connect, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { COURSE } from '#app/lessons/content/course.ts';
 import { WEB_ORIGIN } from '#protocol/web-origin.ts';
 import { bridge } from '#server/bridge-plugin.ts';
-import { policyHeader } from '#server/framing.ts';
+import { policyHeader, policyOf } from '#server/framing.ts';
 import { BUILD_TARGETS, oldestBrowsers } from './tools/browsers.ts';
 import { cssTypes } from './tools/css-types-plugin.ts';
 import { defaultPicture } from './tools/default-picture-plugin.ts';
 import { STATIC_PAGE_SCRIPT } from './tools/explainer-pages/inline-script.ts';
 import { explainerPages } from './tools/explainer-pages/plugin.ts';
 import { explainerFiles } from './tools/explainers-plugin.ts';
+import { bundleFirstScreenScript, firstScreen } from './tools/first-screen-plugin.ts';
 import { generateDescriptions } from './tools/generate-descriptions.mjs';
 import { lessonSchemaFile } from './tools/lesson-schema-plugin.ts';
 import { compiledLessons } from './tools/lessons-plugin.ts';
@@ -27,6 +28,8 @@ generateDescriptions();
 
 const [, INDEX_SCRIPT = ''] = /<script>(.*?)<\/script>/s.exec(readFileSync(new URL('index.html', import.meta.url), 'utf8')) ?? [];
 
+const FIRST_SCREEN_SCRIPT = await bundleFirstScreenScript();
+
 /** Returns the CSP hash of an inline script. Browsers normalise line endings before hashing. */
 function inlineScriptSource(script: string): string {
   return `'sha256-${createHash('sha256').update(script.replaceAll('\r\n', '\n')).digest('base64')}'`;
@@ -37,7 +40,7 @@ const SCRIPT_POLICY = "script-src 'self' 'wasm-unsafe-eval'";
 /** The built page may load only its own files, and manifests from one host. Inline styles are allowed for Monaco, and WebAssembly for jq. */
 const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
-  `${SCRIPT_POLICY} ${inlineScriptSource(INDEX_SCRIPT)} ${inlineScriptSource(STATIC_PAGE_SCRIPT)}`,
+  [SCRIPT_POLICY, ...[INDEX_SCRIPT, FIRST_SCREEN_SCRIPT, STATIC_PAGE_SCRIPT].map(inlineScriptSource)].join(' '),
   "manifest-src 'self'",
   "worker-src 'self'",
   "style-src 'self' 'unsafe-inline'",
@@ -75,7 +78,7 @@ const DEVELOPMENT_POLICY = CONTENT_SECURITY_POLICY.map((rule) =>
 ).join('; ');
 
 const sendPolicy =
-  (policy: string): Connect.NextHandleFunction =>
+  (policy: string | undefined): Connect.NextHandleFunction =>
   (request, response, next) => {
     response.setHeader('Content-Security-Policy', policyHeader(policy, request.url));
     next();
@@ -86,7 +89,11 @@ function policyHeaders(): Plugin {
   return {
     name: 'policy-headers',
     configureServer: (server) => void server.middlewares.use(sendPolicy(DEVELOPMENT_POLICY)),
-    configurePreviewServer: (server) => void server.middlewares.use(sendPolicy(CONTENT_SECURITY_POLICY.join('; '))),
+    configurePreviewServer({ config, middlewares }) {
+      // The first screen's script may have changed since the build, and its hash with it.
+      const built = readFileSync(resolve(config.root, config.build.outDir, 'index.html'), 'utf8');
+      middlewares.use(sendPolicy(policyOf(built)));
+    },
   };
 }
 
@@ -123,6 +130,7 @@ export default defineConfig({
     policyHeaders(),
     testPreview(),
     bundleAtOnce(),
+    firstScreen(FIRST_SCREEN_SCRIPT),
     preloadFirstView(),
     lessonSchemaFile(),
     compiledLessons(),

@@ -88,6 +88,10 @@ async function visit(browser: Browser, link: SlowLink, scenario: Scenario): Prom
   }
 }
 
+export async function firstApplySeconds(browser: Browser, link: SlowLink): Promise<number> {
+  return (await visit(browser, link, SCENARIOS.deployment)).answerSeconds;
+}
+
 export async function firstLessonSeconds(browser: Browser, link: SlowLink): Promise<number> {
   return (await visit(browser, link, SCENARIOS.lesson)).answerSeconds;
 }

@@ -20,6 +20,13 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => (await import('./first-minute.ts')).firstMinute(),
   },
   {
+    name: 'slow link: bytes until the first screen is shown, gzipped',
+    unit: 'KiB',
+    limit: 70,
+    better: 'lower',
+    run: async () => (await import('./first-screen.ts')).firstScreen(),
+  },
+  {
     name: 'slow link: bytes until a Deployment with a Service is answered, gzipped',
     unit: 'KiB',
     better: 'lower',

@@ -1,9 +1,9 @@
 /** The first minute: what a first visit shows, accepts and downloads before the simulator has arrived. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { basename } from 'node:path';
-import type { Page } from '@playwright/test';
 import homework from '#app/i18n/en/homework.ts';
 import inspector from '#app/i18n/en/inspector.ts';
+import { holdBack } from './hold-back.ts';
 import { expect, expectAccessible, openPage, test } from './support.ts';
 import { pods, setSpeed } from './world.ts';
 
@@ -19,16 +19,6 @@ const LATER_FEATURES = {
   homework: homework.handInTitle,
   inspector: inspector.emptyText,
 };
-
-/** Holds back the files that match, until the returned function is called. */
-async function holdBack(page: Page, pattern: RegExp | ((url: URL) => boolean)): Promise<() => void> {
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  await page.route(pattern, (route) => released.then(() => route.fallback()));
-  return release;
-}
 
 test('a first visit shows the cluster, takes an edit and queues Apply while the simulator downloads', async ({ page }) => {
   const paths: string[] = [];

@@ -10,6 +10,9 @@ const EXTENSIONS = { wide: 'svg', phone: 'phone.svg', preview: 'png' } as const;
 
 export const STILLS_FOLDER = resolve(import.meta.dirname, '../stills');
 
+/** The markup of the page's first screen. */
+export const FIRST_SCREEN_STILL = 'first-screen.json';
+
 export const PREVIEW_SIZE = { width: 1200, height: 630 } as const;
 
 /** Returns a file's path below `stills/`, and below the site's `explain/`. */

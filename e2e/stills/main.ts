@@ -1,4 +1,4 @@
-/** `npm run stills -- [ID…]`: draws the stills of the explainers and of `gallery` from the build in dist/, and writes them to stills/. */
+/** `npm run stills -- [ID…]`: draws the stills of the explainers, `gallery` and `first-screen` from the build in dist/ into stills/. */
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -7,13 +7,15 @@ import { preview } from 'vite';
 import { EXPLAINER_IDS } from '#app/explainers/contents.ts';
 import { LANGUAGES } from '#app/i18n/index.ts';
 import { findBrowser, preferHeadlessShell } from '../../tools/find-browser.mjs';
-import { PREVIEW_SIZE, STILLS_FOLDER, readStill, stillName } from '../../tools/still-files.ts';
+import { FIRST_SCREEN_STILL, PREVIEW_SIZE, STILLS_FOLDER, readStill, stillName } from '../../tools/still-files.ts';
 import { SHORT_VISIT_OPTIONS } from '../browser.ts';
 import { GALLERY_STILL, STILL_CONTEXT, galleryStill, openGallery, phoneStill, wideStill } from './capture.ts';
+import { firstScreenStill } from './first-screen.ts';
 import { encodePng } from './png.ts';
 import { rasterize } from './raster.ts';
 
 const GALLERY = 'gallery';
+const FIRST_SCREEN = 'first-screen';
 const MAX_PAGES = 4;
 
 function write(name: string, content: string | Buffer): void {
@@ -51,7 +53,8 @@ function removeStillsOfFormerExplainers(): void {
 async function renewAll(page: Page, queue: string[]): Promise<void> {
   for (let name = queue.shift(); name !== undefined; name = queue.shift())
     try {
-      await (name === GALLERY ? renewGallery(page) : renewExplainer(page, name));
+      if (name === FIRST_SCREEN) write(FIRST_SCREEN_STILL, await firstScreenStill(browser, server.resolvedUrls?.local[0]));
+      else await (name === GALLERY ? renewGallery(page) : renewExplainer(page, name));
       console.log(name);
     } catch (error) {
       console.error(`${name} failed, and keeps its earlier stills: ${String(error)}`);
@@ -59,7 +62,7 @@ async function renewAll(page: Page, queue: string[]): Promise<void> {
     }
 }
 
-const known = [...EXPLAINER_IDS, GALLERY];
+const known = [...EXPLAINER_IDS, GALLERY, FIRST_SCREEN];
 const asked = process.argv.slice(2);
 const unknown = asked.filter((name) => !known.includes(name));
 if (unknown.length > 0) {

@@ -10,7 +10,7 @@ import compression from '@polka/compression';
 import sirv from 'sirv';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { Bridge, type Page, type PageAnswer } from './bridge.ts';
-import { policyHeader } from './framing.ts';
+import { policyHeader, policyOf } from './framing.ts';
 import { BRIDGE_PREFIX, isLocalRequest, isLoopback } from './guard.ts';
 
 const PAGE_SOCKET = '/bridge-socket';
@@ -39,7 +39,7 @@ export interface PageServer {
 export function createSiteHandler(site: string, localTag: string, replaced?: ReplacedFiles): RequestListener {
   const serviceWorker = replaced?.get('sw.js');
   const html = replaced?.get('index.html') ?? readFileSync(join(site, 'index.html'), 'utf8');
-  const policy = /http-equiv="Content-Security-Policy" content="([^"]*)"/.exec(html)?.[1]?.replaceAll('&#39;', "'");
+  const policy = policyOf(html);
   const compress = compression({ mimes: /text|javascript|json|svg|wasm/ });
   const serveFile = sirv(site, {
     // Checks the disk on each request, so that the server keeps working if the package is upgraded while it runs.

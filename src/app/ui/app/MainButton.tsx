@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { useWorld } from '#app/state/store.ts';
 import { usePorts } from '../actions/ports.ts';
+import { useMainActionId } from '../actions/screen/covered.ts';
 import { pressMainButton, useOffer } from '../actions/screen/main-offer.ts';
 import { useHasTool } from '../actions/screen/shown-controls.ts';
 import { Button } from '../kit/Button.tsx';
@@ -20,6 +21,7 @@ export function MainButton({ isEditorsApply }: MainButtonProps): React.ReactNode
   const isConnected = usePorts((ports) => ports.editor !== undefined);
   const isPlaying = useWorld((state) => state.playing);
   const hasPlayback = useHasTool('playback');
+  const testId = useMainActionId();
   if (!offer) return undefined;
 
   const { name } = offer;
@@ -32,7 +34,7 @@ export function MainButton({ isEditorsApply }: MainButtonProps): React.ReactNode
       hint={name === 'newVersion' ? t('newVersionHint') : undefined}
       data-main="large"
       data-offer={name}
-      data-testid="main-action"
+      data-testid={testId}
       // The second click of a double click would take the next offer.
       onClick={({ detail: clickCount }) => clickCount <= 1 && pressMainButton()}
     >

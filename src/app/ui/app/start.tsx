@@ -12,6 +12,7 @@ import { downloadLater, runLaterDownloads, whenUserIsIdle } from '../actions/def
 import { followOffers } from '../actions/screen/main-offer.ts';
 import { followControls } from '../actions/screen/shown-controls.ts';
 import { enableStyles } from './first-styles.ts';
+import { replaceFirstScreen } from './first-screen/replace.ts';
 import { App } from './App.tsx';
 import { startPersistence } from '../actions/files/persistence.ts';
 import { ReloadBanner } from './ReloadBanner.tsx';
@@ -32,6 +33,7 @@ export async function startPage(root: HTMLElement): Promise<void> {
   void startPersistence(() => defaultFile(usePreferences.getState().language));
   followControls();
   followOffers();
+  void replaceFirstScreen(root);
   createRoot(root).render(
     <StrictMode>
       <App />

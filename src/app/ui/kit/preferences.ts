@@ -2,66 +2,21 @@
 import i18next from 'i18next';
 import { create } from 'zustand';
 import { LANGUAGES, type Language, setLanguage } from '#app/i18n/index.ts';
-import { isReading, staticLanguage } from '#app/state/reading.ts';
+import { isReading } from '#app/state/reading.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
 import { notify } from './notices.ts';
-import { SMALL, useMediaQuery } from './useMediaQuery.ts';
+import { SMALL } from './breakpoints.ts';
+import { PARAMETERS, type Preferences, type Theme, darkQuery, initialPreferences, shownTheme } from './initial-preferences.ts';
+import { useMediaQuery } from './useMediaQuery.ts';
 import { editAddress } from '#app/state/address.ts';
 
-export const THEMES = ['system', 'light', 'dark'] as const;
-export type Theme = (typeof THEMES)[number];
+export { type Theme, shownTheme };
 
 /**
  * The scale of presenter mode; keep in sync with tokens.css. Small screens scale less, because legibility in a classroom depends on the
  * text's size relative to the screen.
  */
 const PRESENTER_SCALE = { usual: 1.5, small: 1.2 } as const;
-
-export interface Preferences {
-  readonly language: Language;
-  readonly theme: Theme;
-  readonly presenter: boolean;
-}
-
-const PARAMETERS: Readonly<Record<keyof Preferences, string>> = { language: 'lang', theme: 'theme', presenter: 'presenter' };
-
-/** Maps a language tag to a UI language: Chinese for any `zh` tag, otherwise English. Returns undefined for an empty tag. */
-export function languageOf(tag: string | undefined): Language | undefined {
-  if (tag === undefined || tag === '') return undefined;
-  return /^zh\b/i.test(tag) ? 'zh-CN' : 'en';
-}
-
-function themeOf(text: string | undefined): Theme | undefined {
-  return THEMES.find((theme) => theme === text);
-}
-
-function presenterOf(text: string | undefined): boolean | undefined {
-  return text === undefined ? undefined : text === 'on' || text === '1' || text === 'true';
-}
-
-/** Reads the preferences from an address's parameters, then from storage, then from the browser's languages. */
-export function initialPreferences(
-  search: string,
-  stored: (key: string) => string | undefined,
-  browserLanguage: string | undefined,
-): Preferences {
-  const parameters = new URLSearchParams(search);
-  const given = (key: keyof Preferences): string | undefined => parameters.get(PARAMETERS[key]) ?? undefined;
-  return {
-    language:
-      languageOf(staticLanguage ?? given('language')) ?? languageOf(stored('language')) ?? languageOf(browserLanguage) ?? LANGUAGES[0],
-    theme: themeOf(given('theme')) ?? themeOf(stored('theme')) ?? 'system',
-    presenter: presenterOf(given('presenter')) ?? presenterOf(stored('presenter')) ?? false,
-  };
-}
-
-const darkQuery = (): MediaQueryList => globalThis.matchMedia('(prefers-color-scheme: dark)');
-
-/** The theme that is on screen now. */
-export function shownTheme(theme: Theme): 'light' | 'dark' {
-  if (theme !== 'system') return theme;
-  return darkQuery().matches ? 'dark' : 'light';
-}
 
 function reportMissingLanguage(language: Language): void {
   usePreferences.setState({ language: LANGUAGES[0] });

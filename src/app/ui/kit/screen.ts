@@ -1,17 +1,10 @@
 // Detects the type of screen.
 import { useLayoutEffect } from 'react';
 import { isEmbedded } from '#app/state/embed.ts';
+import { COARSE, PHONE, TABBED } from './breakpoints.ts';
 import { useMediaQuery } from './useMediaQuery.ts';
 
-/** Keep in sync with the style sheets. */
-export const PHONE = '(max-width: 699px)';
-const COARSE = '(pointer: coarse)';
-export const TABBED = [
-  PHONE,
-  '(orientation: portrait) and (max-width: 899px)',
-  `(orientation: portrait) and (max-width: 1099px) and ${COARSE}`,
-  `(max-height: 479px) and ${COARSE}`,
-].join();
+export { PHONE, TABBED };
 
 /** Whether the page shows one panel at a time: on a phone, and on a tablet in portrait. */
 export function useTabbed(): boolean {

@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import { fileTypeOf } from '#lib/base/file-type.ts';
 import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import { hasFinishedLessons } from '#app/lessons/state.ts';
+import { useCluster } from '#app/state/clusters/current.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { currentMode, useMode } from '#app/state/mode.ts';
 import { type WorldState, useWorld, world } from '#app/state/store.ts';
@@ -40,6 +41,10 @@ function currentOffer(): Offer | undefined {
   const isExploring = currentMode().name === 'exploring' && currentActivity() === 'exploring' && !isEmbedded;
   const isOrdinaryCluster = facts.federation === undefined && facts.setup === undefined;
   if (!isExploring || !isOrdinaryCluster || inputs.length > INPUTS_MAX) return undefined;
+
+  // Until saved work has been replayed, its cluster looks like a new one.
+  const mayHaveWork = state.restored || useCluster.getState().info === undefined;
+  if (state.marksVersion === 0 && mayHaveWork) return undefined;
   if (isTaking) return { name: 'watch' };
 
   // A command that was refused has changed nothing, so a typing mistake does not end the offers.
@@ -70,7 +75,7 @@ function update(): void {
 }
 
 export function followOffers(): void {
-  for (const store of [useWorld, useFiles, useMode, usePreferences]) store.subscribe(update);
+  for (const store of [useWorld, useCluster, useFiles, useMode, usePreferences]) store.subscribe(update);
   update();
 }
 

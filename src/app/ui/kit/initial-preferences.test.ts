@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { initialPreferences, languageOf } from './preferences.ts';
+import { initialPreferences, languageOf } from './initial-preferences.ts';
 
 const nothing = (): undefined => undefined;
 const stored =

@@ -1,0 +1,55 @@
+// Measures when a first visit on a classroom network shows the first screen, in turns with a visit that applies the default file.
+import type { Browser } from '@playwright/test';
+import { OUT_DIR, TIMEOUT_MS, VIEWPORT, withBrowser } from './browser.ts';
+import { firstApplySeconds } from './first-minute.ts';
+import { type Reading, median } from './lib.ts';
+import { ENCODINGS, SlowLink } from './slow-link.ts';
+import { withWheelhouse } from './wheelhouse-command.ts';
+
+const ROUNDS = 3;
+
+interface Visit {
+  readonly seconds: number;
+  /** All that the link has carried by then, also of the scripts and fonts. */
+  readonly sentKiB: number;
+}
+
+async function visit(browser: Browser, link: SlowLink): Promise<Visit> {
+  const page = await browser.newPage({ viewport: VIEWPORT, locale: 'en-GB' });
+  try {
+    await page.goto(await link.start(), { waitUntil: 'commit' });
+    // The page is blank until the first screen, which is drawn in one frame.
+    const isPainted = (): boolean => performance.getEntriesByName('first-contentful-paint').length > 0;
+    await page.waitForFunction(isPainted, null, { timeout: TIMEOUT_MS, polling: 500 });
+    if (!(await page.getByTestId('still').isVisible())) throw new Error('the page shows no first screen');
+
+    const [originMs, shownMs = NaN] = await page.evaluate(() => [
+      performance.timeOrigin,
+      performance.getEntriesByName('first-contentful-paint')[0]?.startTime,
+    ]);
+    const bytes = link.sent.filter(({ atMs }) => atMs <= (originMs ?? NaN) + shownMs).reduce((sum, part) => sum + part.bytes, 0);
+    return { seconds: shownMs / 1000, sentKiB: bytes / 1024 };
+  } finally {
+    await page.close();
+    link.stop();
+  }
+}
+
+export function firstScreen(): Promise<Reading> {
+  return withBrowser((browser) =>
+    withWheelhouse(OUT_DIR, async (url) => {
+      const visits: Visit[] = [];
+      const applySeconds: number[] = [];
+      for (let round = 0; round < ROUNDS; round++) {
+        applySeconds.push(await firstApplySeconds(browser, new SlowLink(url, ENCODINGS.gzip)));
+        visits.push(await visit(browser, new SlowLink(url, ENCODINGS.gzip)));
+      }
+
+      const share = median(visits.map(({ seconds }) => seconds)) / median(applySeconds);
+      return {
+        value: median(visits.map(({ sentKiB }) => sentKiB)),
+        further: [{ name: 'slow link: the first screen, against the first Apply', value: share, unit: '×', better: 'lower', limit: 0.2 }],
+      };
+    }),
+  );
+}
