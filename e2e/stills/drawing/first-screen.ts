@@ -139,20 +139,26 @@ function nameLinks(picture: Element, scene: Scene): void {
   }
 }
 
-/** Returns the rules for the page's classes in style sheets that are downloaded later, such as that of a phone's layout. */
-function laterStyles(root: Element): string {
-  const classes = [...new Set([...root.querySelectorAll('[class]')].flatMap((element) => [...element.classList]))];
-  const rules = [...document.styleSheets].flatMap((sheet) => (sheet.href ? [...sheet.cssRules] : []));
-  const used = rules.filter(({ cssText }) => classes.some((name) => cssText.includes(`.${name}`)));
-  return used.map(({ cssText }) => cssText).join('');
+/** Returns the rules of the style sheets that are downloaded later, such as that of a phone's layout. */
+const laterRules = (): readonly CSSRule[] => [...document.styleSheets].flatMap((sheet) => (sheet.href ? [...sheet.cssRules] : []));
+
+/** Whether a rule styles one of the elements, or would in a window of another size. */
+function stylesAny(rule: CSSRule, elements: readonly Element[]): boolean {
+  if (rule instanceof CSSStyleRule) return elements.some((element) => element.matches(rule.selectorText.replaceAll(/::[\w-]+/g, ':is(*)')));
+  return rule instanceof CSSConditionRule && [...rule.cssRules].some((inner) => stylesAny(inner, elements));
 }
+
+const textOf = (rules: readonly CSSRule[]): string => rules.map(({ cssText }) => cssText).join('');
 
 export function copyFirstScreen(cluster: Cluster): Copy {
   const copies = new Map<Element, Element>();
   const copyOf = (element: Element | null): HTMLElement => copies.get(element as Element) as HTMLElement;
   const root = required('#root > *');
-  const later = laterStyles(root);
-  const page = copyTree(root, { css: required(`#${FIRST_STYLES_ID}`).textContent + later, needless: needlessIn(root), copies });
+  const page = copyTree(root, {
+    css: required(`#${FIRST_STYLES_ID}`).textContent + textOf(laterRules()),
+    needless: needlessIn(root),
+    copies,
+  });
   const stage = required(STAGE);
   const scene = sceneFor(cluster, frameIn(stage));
 
@@ -181,6 +187,7 @@ export function copyFirstScreen(cluster: Cluster): Copy {
   sentence.ariaLive = 'polite';
 
   silenceAround(page, [place, button, sentence]);
+  const later = textOf(laterRules().filter((rule) => stylesAny(rule, [...copies.keys()])));
   const markup = (later && `<style>${later}</style>`) + page.outerHTML;
   return { pageKind: pageKind(), page: markup, pictureKind: pictureKind(scene), picture: picture.outerHTML };
 }
