@@ -68,9 +68,10 @@ test('the main button leads from the first Apply to the course', async ({ page }
     expect(await listPods(page)).toEqual(NODES.map((node) => `${node} True nginx:1.27`));
   });
 
-  await test.step('Why these nodes? opens Scheduling', async () => {
+  await test.step('Why these nodes? opens a decision at its result', async () => {
     await page.getByTestId('why-nodes').click();
     await expect(page.getByTestId('view-tab-scheduling')).toHaveAttribute('aria-selected', 'true');
+    await expect(narrator).toContainText(/tie.*node-\d|node-\d.*tie/);
   });
 
   await test.step('a node loses its power, and its pod is replaced', async () => {

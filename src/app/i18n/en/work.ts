@@ -34,7 +34,7 @@ export default {
     leftToEmpty: 'You have left the lesson. This is a new, empty cluster.',
   },
   replay: {
-    progress: 'Replaying the saved cluster',
+    progress: 'Preparing the cluster',
     seeking: 'Replaying up to that moment',
     stop: 'Stop',
     stopped: 'Replay stopped. The cluster is kept in My clusters, and an empty one is open.',

@@ -32,7 +32,7 @@ export default {
     leftToEmpty: '已离开课程，现在是一个新的空集群。',
   },
   replay: {
-    progress: '正在重放保存的集群',
+    progress: '正在准备集群',
     seeking: '正在重放到那个时刻',
     stop: '停止',
     stopped: '已停止重放。原集群仍保存在“我的集群”里，现在打开的是一个空集群。',

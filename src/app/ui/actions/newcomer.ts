@@ -2,6 +2,7 @@ import { hasFinishedLessons, useLesson } from '#app/lessons/state.ts';
 import { useHasSheet } from '#app/state/sheet.ts';
 import { type WorldState, useWorld } from '#app/state/store.ts';
 import { isDefaultText } from '#app/explainers/examples/default-file.ts';
+import { useAnswers } from './files/answers.ts';
 import { activeFile, useFiles } from './files/files.ts';
 import { useOfferName } from './screen/main-offer.ts';
 
@@ -17,7 +18,8 @@ export function useIsNewcomer(): boolean {
 export function useIsWelcome(): boolean {
   const isDefaultOpen = useFiles((state) => isDefaultText(activeFile(state)?.text ?? ''));
   const hasNodes = useWorld(({ model }) => model.nodes.size > 0);
-  return useOfferName() === 'apply' && isDefaultOpen && hasNodes;
+  const isApplying = useAnswers(({ pending }) => pending === 'apply');
+  return useOfferName() === 'apply' && isDefaultOpen && hasNodes && !isApplying;
 }
 
 /** Whether the cluster has booted and has no inputs yet, which is when the first-action hint is shown. */

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Group, Panel, useDefaultLayout, usePanelRef } from 'react-resizable-panels';
 import { hasMainButton, useIsHidden, useLesson } from '#app/lessons/state.ts';
+import { useHasDemo } from '#app/state/demo.ts';
 import { useHasSheet } from '#app/state/sheet.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
 import { useWorld } from '#app/state/store.ts';
@@ -269,6 +270,8 @@ export function Columns({ hasInspector }: ColumnsProps): React.JSX.Element {
   const hasWideTerminal = useHasWideTerminal();
   const folded = useLayout((state) => state.editorFolded) || hasWideTerminal;
   const inLesson = activity === 'lesson';
+  // A demo is led by its own buttons.
+  const hasDemo = useHasDemo();
   const hasTaskBar = useLesson(hasMainButton);
   // A window that becomes too narrow for columns starts on its view.
   useEffect(() => () => showTab('view'), []);
@@ -302,7 +305,7 @@ export function Columns({ hasInspector }: ColumnsProps): React.JSX.Element {
           <div className={styles['column']}>
             {inLesson && <LessonRegion />}
             {hasTaskBar && <TaskBar />}
-            {activity === 'exploring' && !folded && <MainBar />}
+            {activity === 'exploring' && !folded && !hasDemo && <MainBar />}
             {inLesson && folded && <UnfoldButton />}
             {activity === 'exploring' ? <StackedTools /> : <TabbedTools hasInspector={hasInspector} />}
           </div>

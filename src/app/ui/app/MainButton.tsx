@@ -41,7 +41,9 @@ export function MainButton({ isEditorsApply }: MainButtonProps): React.ReactNode
       <span data-testid={hasPlayback ? undefined : 'play'}>
         <Icon name={ICONS[name]} />
       </span>
-      <span data-testid={labelId}>{t(isWatching ? 'offer.watching' : `offer.${name}`)}</span>
+      <span data-testid={labelId} aria-disabled={!isConnected || undefined}>
+        {t(isWatching ? 'offer.watching' : `offer.${name}`)}
+      </span>
     </Button>
   );
 }

@@ -11,6 +11,7 @@ import { useWorld } from '#app/state/store.ts';
 import { useCurrentView } from '#app/state/views.ts';
 import { useViewRules } from '../actions/useViewRules.ts';
 import { openLessonMenu } from '../actions/course-menu.ts';
+import { useOffer } from '../actions/screen/main-offer.ts';
 import { useShownControls } from '../actions/screen/shown-controls.ts';
 import { Menu } from '../kit/Menu.tsx';
 import { Notices } from '../kit/Notices.tsx';
@@ -64,8 +65,10 @@ function PresenterButton(): React.JSX.Element {
   const { t } = useTranslation('shell');
   const presenter = usePreferences((state) => state.presenter);
   const toggle = (): void => {
+    // What the main button's offers have made is nothing that a teacher has prepared.
+    const hasNoOwnWork = useWorld.getState().model.inputs.length === 0 || useOffer.getState().offer !== undefined;
     setPreference('presenter', !presenter);
-    if (!presenter && !useSheet.getState().saved && useWorld.getState().model.inputs.length === 0) showDemoDialog('offer');
+    if (!presenter && !useSheet.getState().saved && hasNoOwnWork) showDemoDialog('offer');
   };
   const common = { icon: 'presenter', 'aria-pressed': presenter, 'data-testid': 'presenter', onClick: toggle } as const;
   if (presenter) return <IconButton {...common} label={t('presenter.label')} hint={t('presenter.off')} />;

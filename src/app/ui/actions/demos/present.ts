@@ -14,6 +14,7 @@ import { holdBoard } from '#app/state/board.ts';
 import { currentMode, onModeEnd } from '#app/state/mode.ts';
 import { currentChapters, currentCursor } from './chapters.ts';
 import { clearScene, showQuestionScene, showScene } from './scene.ts';
+import { showTab } from '../layout.ts';
 import { offerTrials } from '../trials/offer.ts';
 
 /** Limits a jump, in case a damaged link places a chapter in the far future. */
@@ -217,6 +218,7 @@ export function startDemo(): Promise<void> {
     if (useDemo.getState().demo.prepared) await resume();
     setHands({});
     lock();
+    showTab('view');
     await jumpTo(START);
   });
 }

@@ -11,7 +11,7 @@ import { type FileText, type SessionInput, isQuiet } from '#protocol/index.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 import { reportFailure } from '../files/actions.ts';
 import { applyFile, useAnswers } from '../files/answers.ts';
-import { shownFiles, useFiles } from '../files/files.ts';
+import { activeFile, useFiles } from '../files/files.ts';
 import { currentActivity } from '../layout.ts';
 import { type Offer, type OfferFacts, offerOf } from './offers.ts';
 
@@ -25,9 +25,10 @@ export const useOfferName = (): Offer['name'] | undefined => useOffer(({ offer }
 /** An offer that gives several inputs is under way. */
 let isTaking = false;
 
-function onlyManifest(): FileText | undefined {
-  const [file, ...others] = shownFiles(useFiles.getState());
-  return file && others.length === 0 && fileTypeOf(file.name) === 'manifest' && !file.name.includes('/') ? file : undefined;
+/** Returns the open file if Apply would send just that. A project has buttons of its own. */
+function openManifest(): FileText | undefined {
+  const file = activeFile(useFiles.getState());
+  return file && fileTypeOf(file.name) === 'manifest' && !file.name.includes('/') ? file : undefined;
 }
 
 function outcomeOf({ frame, model, playing }: WorldState, lastAction: number): OfferFacts['outcome'] {
@@ -54,7 +55,7 @@ function currentOffer(): Offer | undefined {
   if (actions.length > 0 && hasFinishedLessons()) return undefined;
 
   return offerOf({
-    file: onlyManifest(),
+    file: openManifest(),
     actions,
     outcome: outcomeOf(state, inputs.findLastIndex(isAction)),
     get nodes() {

@@ -22,7 +22,7 @@ export type Offer =
   | { readonly name: 'course' };
 
 export interface OfferFacts {
-  /** The editor's only file, if it is a manifest. */
+  /** The open file, if it is a manifest outside a project. */
   readonly file: FileText | undefined;
   /** The inputs that have changed the cluster. */
   readonly actions: readonly UserInput[];

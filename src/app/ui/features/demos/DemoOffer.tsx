@@ -1,4 +1,4 @@
-import { type MouseEvent, useEffect } from 'react';
+import { type MouseEvent, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useHasDemo } from '#app/state/demo.ts';
 import { useWorld } from '#app/state/store.ts';
@@ -10,12 +10,13 @@ import { PageOutline } from '../../kit/outline/PageOutline.tsx';
 import styles from './DemoOffer.module.css';
 import { openReadyDemo } from './open.ts';
 
-/** Offers the course's topics as demos beside an empty cluster, until the teacher begins something else. */
+/** Offers the course's topics as demos, until the teacher begins something else. */
 export function DemoOffer({ onClose }: { readonly onClose: () => void }): React.ReactNode {
   const { t } = useTranslation(['demos', 'shell']);
-  const isEmpty = useWorld(({ model }) => model.inputs.length === 0);
+  const inputCount = useWorld(({ model }) => model.inputs.length);
+  const [firstCount] = useState(inputCount);
   const hasDemo = useHasDemo();
-  const isWanted = useActivity() === 'presenting' && isEmpty && !hasDemo;
+  const isWanted = useActivity() === 'presenting' && inputCount === firstCount && !hasDemo;
   const hasRoom = useLayout(({ editorFolded, inspectorOpen }) => editorFolded && !inspectorOpen);
 
   useEffect(() => {

@@ -124,6 +124,8 @@ function TaskFileButton({ action, label }: { readonly action: Action; readonly l
   );
 }
 
+const useIsInMainBar = (): boolean => useTaskBarSlots(({ file, main }) => Boolean(file) && !main);
+
 interface FileButtonProps {
   readonly action: Action;
   readonly label: Action | 'saveEdit' | 'applyFile';
@@ -139,7 +141,7 @@ function FileButton({ action, label, title, isOnly }: FileButtonProps): React.Re
   const connected = usePorts((ports) => ports.editor !== undefined);
   const presenter = usePreferences((state) => state.presenter);
   const offer = useOfferName();
-  const isInMainBar = useTaskBarSlots(({ file, main }) => Boolean(file) && !main);
+  const isInMainBar = useIsInMainBar();
   if (isInMainBar && offer === 'apply') return undefined;
 
   const isBesideOffer = isInMainBar && offer !== undefined;
@@ -187,6 +189,8 @@ function FileButtons({ isChart, onDiff }: ActionBarProps): React.JSX.Element {
 
   const isLessons = useTaskBar(({ fileAction, isFileMain }) => fileAction !== undefined || isFileMain);
   const hasTaskBar = useTaskBarSlots(({ file }) => Boolean(file));
+  // Beside the main bar, the caption says what a command is waiting for.
+  const isBesideCaption = useIsInMainBar();
   const isInTask = useLesson(hasMainButton);
   const menu = (hasManifest || target) && <ApplyMenu targets={targets} hasPlan={hasPlan} hasManifest={hasManifest} onDiff={onDiff} />;
 
@@ -220,7 +224,7 @@ function FileButtons({ isChart, onDiff }: ActionBarProps): React.JSX.Element {
         <FileButton action={action} label={target && hasManifest ? 'applyFile' : label} title={label} isOnly={!target && !hasPlan} />
       )}
       {menu}
-      <Status isOnlyForDownload={hasTaskBar} />
+      {!isBesideCaption && <Status isOnlyForDownload={hasTaskBar} />}
     </>
   );
 }

@@ -20,6 +20,7 @@ import styles from './Narrator.module.css';
 import { useShownStop } from '#app/state/demo-stop.ts';
 import { captionParts, fitsTwoLines } from '#app/scenes/story/caption.ts';
 import { textIn } from '#app/scenes/story/chapters.ts';
+import { useTabbed } from '../../kit/screen.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 
 interface CaptionState {
@@ -36,6 +37,7 @@ function useCaptionState(): CaptionState {
   const hasLesson = useLesson((state) => state.lesson !== undefined);
   const setUpInputs = useLesson((state) => state.lesson?.before.length);
   const isWelcome = useIsWelcome();
+  const isTabbed = useTabbed();
   const hasSheet = useHasSheet();
   const isAsking = useShownStop((shown) => shown.isAsking);
   const isBetween = useShownStop((shown) => shown.isBetween);
@@ -44,7 +46,8 @@ function useCaptionState(): CaptionState {
   const isSetUp = model.inputs.length === setUpInputs && model.position === model.endPosition && !state.flight;
   if (status === 'dead' && state.failure?.code === 'notDownloaded') return { text: t('sessionNotDownloaded', { ns: 'errors' }) };
   if (status === 'dead') return { text: t('stopped') };
-  if (isWelcome && !slow && (status === 'opening' || isFresh(state))) return { text: t('welcome'), isWelcome };
+  if (isWelcome && !slow && (status === 'opening' || isFresh(state)))
+    return { text: t(isTabbed ? 'welcomeWithoutFile' : 'welcome'), isWelcome };
   if (state.downloading) return { text: t('downloading') };
   if (slow) return { text: t(status === 'opening' ? 'slowOpening' : 'slow') };
   if (status === 'opening') return { text: t('opening') };
@@ -149,6 +152,7 @@ function Caption({ offer }: NarratorProps): React.JSX.Element {
   const { t } = useTranslation('narrator');
   const { text, message, isWelcome } = useCaptionState();
   const hasPlayback = useHasTool('playback');
+  const isTabbed = useTabbed();
   const slow = useWorld((state) => state.slow && state.status === 'ready');
   const frame = useVisibleFrame();
   const attemptEnd = useAttemptEnd(frame);
@@ -165,7 +169,7 @@ function Caption({ offer }: NarratorProps): React.JSX.Element {
         data-result={frame?.result}
       >
         {frame && !closing ? <CaptionText frame={frame} /> : isWelcome ? text : <Glossed text={closing || text} />}
-        {isWelcome && !hasPlayback && <span className={styles['secondLine']}>{t('simulated')}</span>}
+        {isWelcome && !hasPlayback && <span className={styles['secondLine']}>{t(isTabbed ? 'simulated' : 'simulatedAndDemos')}</span>}
       </p>
       {slow && (
         <Button small look="outlined" hint={t('stopHint')} data-testid="stop-computing" onClick={() => void world.stopComputation()}>

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { hasFinishedLessons } from '#app/lessons/state.ts';
+import { skipDecision } from '#app/state/scheduling.ts';
 import { useWorld } from '#app/state/store.ts';
 import { useCurrentView } from '#app/state/views.ts';
 import { reportFailure } from '../../actions/files/actions.ts';
@@ -36,6 +37,12 @@ export function FirstLessonOffer(): React.ReactNode {
   );
 }
 
+/** The button asks a question, so the decision opens at its answer. */
+function showReason(): void {
+  showDecision({});
+  skipDecision();
+}
+
 /** Leads from the first pods to the scheduler's reasons. */
 export function WhyNodesOffer(): React.ReactNode {
   const { t } = useTranslation('narrator');
@@ -44,7 +51,7 @@ export function WhyNodesOffer(): React.ReactNode {
   if (!isFirstOutcome || isInScheduling) return undefined;
 
   return (
-    <Button look="outlined" data-testid="why-nodes" onClick={() => showDecision({})}>
+    <Button look="outlined" data-testid="why-nodes" onClick={showReason}>
       {t('whyNodes')}
     </Button>
   );

@@ -83,7 +83,7 @@ interface PodProps {
 const NOTE_AND_BADGE_WIDTH = 180;
 
 /** The heights below which a pod has no room for its full outline. */
-const LOW_BELOW = { card: 32, line: 18 } as const;
+const LOW_BELOW = { card: 36, line: 18 } as const;
 
 const SIZES: Readonly<Partial<Record<Density, 'card' | 'line'>>> = { card: 'card', line: 'line', narrow: 'line' };
 
