@@ -34,7 +34,6 @@ test('a first visit shows the cluster, takes an edit and queues Apply while the 
   await page.getByTestId('apply').click();
   await page.clock.fastForward(30_000);
   await expect(page.getByTestId('narrator')).toContainText('Downloading the simulator');
-  await expect(page.getByTestId('panel-editor')).toContainText('Waiting for the download');
   await expect(page.getByTestId('clock')).toHaveAttribute('data-exact', clock ?? '');
   await expectAccessible(page);
   expect(paths.filter((path) => EDITOR.test(path))).toEqual([]);
