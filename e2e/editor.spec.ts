@@ -47,7 +47,7 @@ test(
       await setSpeed(page, 'beats 256');
       await chooseItem(page, 'dry-run', 'apply-menu');
       await expect(page.getByTestId('answer')).toContainText('deployment.apps/web created (server dry run)');
-      await expect(page.getByTestId('undo')).toHaveAttribute('aria-disabled', 'true');
+      await expect(page.getByTestId('undo')).toHaveCount(0);
       await applyAndRun(page, 3);
       await pause(page);
       await chooseItem(page, 'diff', 'apply-menu');

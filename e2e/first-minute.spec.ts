@@ -219,7 +219,7 @@ test('every control of the bare page of 1.4.0 is at most two clicks away', async
 
   await test.step('a teacher reaches a ready demo in two clicks', async () => {
     await page.getByTestId('presenter').click();
-    await page.getByTestId('demos-offer').locator('a[href*="demo=rolling-update"]').click();
+    await page.getByTestId('demo-rolling-update').click();
     await expect(page.getByTestId('demo-next')).toBeVisible();
   });
 });

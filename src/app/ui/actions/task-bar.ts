@@ -6,6 +6,9 @@ export type TaskBarSlot = 'main' | 'file' | 'help';
 /** The places in the row. A phone has only the one for help, in the lesson's header, and shows the other buttons in their panels. */
 export const useTaskBarSlots = create<Partial<Record<TaskBarSlot, HTMLElement | null>>>()(() => ({}));
 
+/** Whether the row is the one of exploring, which has no place for a lesson's button. */
+export const useHasMainBar = (): boolean => useTaskBarSlots(({ file, main }) => Boolean(file) && !main);
+
 export interface ButtonAction {
   readonly label: string;
   readonly hint?: string;

@@ -163,32 +163,8 @@ function FaultItems({ port }: { readonly port: FramePort }): React.JSX.Element {
   );
 }
 
-interface FaultsProps {
-  readonly port: FramePort | undefined;
-}
-
-function Contents({ port }: FaultsProps): React.JSX.Element {
-  const { t } = useTranslation('faults');
-  return (
-    <>
-      <MenuHeading>{port === undefined ? t('notRunning') : t('explain')}</MenuHeading>
-      {port !== undefined && <FaultItems port={port} />}
-    </>
-  );
-}
-
-/** The faults as a part of the More menu. */
-export function FaultsSubMenu({ port }: FaultsProps): React.JSX.Element {
-  const { t } = useTranslation('faults');
-  return (
-    <SubMenu icon="fault" label={t('label')} testId="faults">
-      <Contents port={port} />
-    </SubMenu>
-  );
-}
-
 /** The menu of available faults: stop a node, kill a container, cut a link, slow down etcd. */
-export function FaultsMenu({ port }: FaultsProps): React.JSX.Element {
+export function FaultsMenu({ port }: { readonly port: FramePort | undefined }): React.JSX.Element {
   const { t } = useTranslation('faults');
   const isChaos = useChaos((state) => state.isOn);
   return (
@@ -200,7 +176,8 @@ export function FaultsMenu({ port }: FaultsProps): React.JSX.Element {
         </Button>
       }
     >
-      <Contents port={port} />
+      <MenuHeading>{port === undefined ? t('notRunning') : t('explain')}</MenuHeading>
+      {port !== undefined && <FaultItems port={port} />}
     </Menu>
   );
 }

@@ -5,6 +5,7 @@ import { openLessonMenu } from '../actions/course-menu.ts';
 import { chooseFollowing, useIsFollowingCommands } from '../actions/following.ts';
 import { focusBrowser, focusTerminal, showHelp, showSearch } from '../actions/layout.ts';
 import { openNodeTable } from '../actions/node-table.ts';
+import { openFaults } from '../actions/open-faults.ts';
 import { usePorts } from '../actions/ports.ts';
 import type { PageTool } from '../actions/screen/controls.ts';
 import { useShownControls } from '../actions/screen/shown-controls.ts';
@@ -15,7 +16,6 @@ import { setPreference, usePreferences } from '../kit/preferences.ts';
 import { PHONE } from '../kit/screen.ts';
 import { useMediaQuery } from '../kit/useMediaQuery.ts';
 import { PlaybackItems } from '../panels/transport/PlaybackItems.tsx';
-import { FaultsSubMenu } from './FaultsMenu.tsx';
 import { ThemeChoices } from './ThemeChoices.tsx';
 import { useUndo } from './useUndo.ts';
 
@@ -31,7 +31,7 @@ interface MoreItemsProps {
 
 /** The items of the top bar's More menu. Every tool that is not on screen is among them. */
 export function MoreItems({ inMenu, onOpen }: MoreItemsProps): React.JSX.Element {
-  const { t } = useTranslation(['shell', 'work', 'story', 'views']);
+  const { t } = useTranslation(['shell', 'work', 'story', 'views', 'faults']);
   const port = usePorts((ports) => ports.shell);
   const tools = useShownControls((shown) => shown.tools);
   const language = usePreferences((state) => state.language);
@@ -67,7 +67,7 @@ export function MoreItems({ inMenu, onOpen }: MoreItemsProps): React.JSX.Element
           {t('undo.label')}
         </MenuItem>
       )}
-      {inMenu.has('faults') && allowsFaults && <FaultsSubMenu port={port} />}
+      {inMenu.has('faults') && allowsFaults && item('faults', 'fault', t('faults:label'), openFaults)}
       {inMenu.has('counts') && allowsFaults && item('nodes-open', 'edit', t('facts.editNodes'), () => openNodeTable())}
       {item('addons', 'addon', t('addons'), () => onOpen('addons'))}
       {item('search', 'search', t('search.title'), () => showSearch(true), 'Mod+K')}

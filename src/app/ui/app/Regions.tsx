@@ -23,7 +23,7 @@ import { TrialsOffer } from '../panels/transport/TrialsOffer.tsx';
 import { markTapped, useIsQuiet } from '../diagram/quiet.ts';
 import { useIsSummary } from '../actions/demos/slide.ts';
 import { useOfferName } from '../actions/screen/main-offer.ts';
-import { useTaskBarSlots } from '../actions/task-bar.ts';
+import { useHasMainBar } from '../actions/task-bar.ts';
 import { isInPane, useLog } from '../actions/terminal/log.ts';
 import styles from './AppLayout.module.css';
 import { besidePx, closeInspector, focusStage, PANEL_IDS, useLayout } from '../actions/layout.ts';
@@ -55,7 +55,7 @@ export function Region({ panel, className, inert, autoHides, children }: RegionP
   const { t } = useTranslation('shell');
   const name = t(`panels.${panel}`);
   const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
-  const hasMainBar = useTaskBarSlots(({ file }) => Boolean(file));
+  const hasMainBar = useHasMainBar();
   const hasOffer = useOfferName() !== undefined;
   const isBesideMain = panel === 'timeline' && (hasMainBar || hasOffer);
   return (

@@ -218,13 +218,11 @@ export function MenuLine(): React.JSX.Element {
 }
 
 export function SubMenu({
-  icon,
   label,
   testId,
   disabled,
   children,
 }: {
-  readonly icon?: IconName;
   readonly label: string;
   readonly testId?: string;
   readonly disabled?: boolean;
@@ -234,11 +232,6 @@ export function SubMenu({
   return (
     <Radix.Sub>
       <Radix.SubTrigger className={styles['item']} data-testid={testId} disabled={disabled}>
-        {icon !== undefined && (
-          <span className={styles['mark']}>
-            <Icon name={icon} />
-          </span>
-        )}
         <span className={styles['words']}>{label}</span>
         <span className={styles['aside']}>
           <Icon name="chevronRight" />

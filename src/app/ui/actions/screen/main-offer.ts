@@ -33,7 +33,11 @@ function openManifest(): FileText | undefined {
 
 function outcomeOf({ frame, model, playing }: WorldState, lastAction: number): OfferFacts['outcome'] {
   if (frame?.result && frame.inputIndex >= lastAction) return frame.result === 'done' ? 'done' : 'problem';
-  return !frame && !playing && model.quiet && model.position === model.endPosition ? 'done' : undefined;
+
+  // Without an outcome on screen, the action is over if the cluster rests, or if the user has since looked at the result.
+  const isAtRest = model.quiet && model.position === model.endPosition;
+  const hasLooked = (model.inputs[lastAction + 1]?.position ?? Infinity) <= model.position;
+  return !frame && !playing && (isAtRest || hasLooked) ? 'done' : undefined;
 }
 
 function currentOffer(): Offer | undefined {
@@ -54,10 +58,15 @@ function currentOffer(): Offer | undefined {
   const actions = inputs.filter(isAction).map(({ input }) => input);
   if (actions.length > 0 && hasFinishedLessons()) return undefined;
 
+  // The offer stays while a command that only reads is played.
+  const lastAction = inputs.findLastIndex(isAction);
+  const shown = useOffer.getState().offer;
+  const isReading = state.playing && inputs.length > lastAction + 1 && shown !== undefined && shown.name !== 'watch';
+
   return offerOf({
     file: openManifest(),
     actions,
-    outcome: outcomeOf(state, inputs.findLastIndex(isAction)),
+    outcome: isReading ? 'done' : outcomeOf(state, lastAction),
     get nodes() {
       return [...nodes.values()];
     },

@@ -21,7 +21,7 @@ import { ClaimSampleOffer } from './story/ClaimSampleOffer.tsx';
 import { shortFolder } from '#app/project/paths.ts';
 import { hasMainButton, useLesson } from '#app/lessons/state.ts';
 import { areToolsCovered, useLayout } from '../../actions/layout.ts';
-import { useTaskBar, useTaskBarSlots } from '../../actions/task-bar.ts';
+import { useHasMainBar, useTaskBar, useTaskBarSlots } from '../../actions/task-bar.ts';
 import { InTaskBar } from '../../diagram/InTaskBar.tsx';
 
 const ChartButton = lazyComponent(async () => (await import('./chart/ChartButton.tsx')).ChartButton, { preload: false });
@@ -124,8 +124,6 @@ function TaskFileButton({ action, label }: { readonly action: Action; readonly l
   );
 }
 
-const useIsInMainBar = (): boolean => useTaskBarSlots(({ file, main }) => Boolean(file) && !main);
-
 interface FileButtonProps {
   readonly action: Action;
   readonly label: Action | 'saveEdit' | 'applyFile';
@@ -141,7 +139,7 @@ function FileButton({ action, label, title, isOnly }: FileButtonProps): React.Re
   const connected = usePorts((ports) => ports.editor !== undefined);
   const presenter = usePreferences((state) => state.presenter);
   const offer = useOfferName();
-  const isInMainBar = useIsInMainBar();
+  const isInMainBar = useHasMainBar();
   if (isInMainBar && offer === 'apply') return undefined;
 
   const isBesideOffer = isInMainBar && offer !== undefined;
@@ -190,7 +188,7 @@ function FileButtons({ isChart, onDiff }: ActionBarProps): React.JSX.Element {
   const isLessons = useTaskBar(({ fileAction, isFileMain }) => fileAction !== undefined || isFileMain);
   const hasTaskBar = useTaskBarSlots(({ file }) => Boolean(file));
   // Beside the main bar, the caption says what a command is waiting for.
-  const isBesideCaption = useIsInMainBar();
+  const isBesideCaption = useHasMainBar();
   const isInTask = useLesson(hasMainButton);
   const menu = (hasManifest || target) && <ApplyMenu targets={targets} hasPlan={hasPlan} hasManifest={hasManifest} onDiff={onDiff} />;
 

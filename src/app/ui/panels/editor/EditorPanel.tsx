@@ -19,6 +19,7 @@ import { isHelmFileOpen } from '../../actions/files/chart.ts';
 import styles from './EditorPanel.module.css';
 import { activateNeighbour, activeFile, addFile, type EditorFile, useFiles, useHiddenFiles } from '../../actions/files/files.ts';
 import { useIsHidden, useLesson } from '#app/lessons/state.ts';
+import { useHasMainBar } from '../../actions/task-bar.ts';
 import { toolsExplain } from '../../actions/task-on-screen.ts';
 import { type TerminalPlace, useLayout } from '../../actions/layout.ts';
 import { PanelBoundary } from '../../kit/PanelBoundary.tsx';
@@ -43,7 +44,7 @@ const ExamplesDialog = lazyComponent(async () => (await import('./ExamplesDialog
 /** Above this size, the full editor disables its language services. */
 const LARGE_BYTES = 1_000_000;
 /** From this height of the panel, the stored fields or the file list leave the file about fifteen lines. */
-const ROOMY_FROM_PX = { mouse: 560, touch: 840 };
+const ROOMY_FROM_PX = { mouse: 560, touch: 840, aboveMainBar: 500 };
 
 listShortcuts([
   { group: 'editor', keys: ['Mod+Enter'], text: 'apply' },
@@ -185,7 +186,8 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
   const isOfOtherFile = isInLesson && !needsFixing && answer?.target.files.every(({ id }) => id !== file?.id) === true;
   const Output = explains ? AnswerStrip : PlainOutput;
   const panel = useRef<HTMLDivElement>(null);
-  const hasRoom = useSize(panel).height >= ROOMY_FROM_PX[isTouch ? 'touch' : 'mouse'] * useUiScale();
+  const hasMainBar = useHasMainBar();
+  const hasRoom = useSize(panel).height >= ROOMY_FROM_PX[isTouch ? 'touch' : hasMainBar ? 'aboveMainBar' : 'mouse'] * useUiScale();
   const list = useFileList(hasRoom);
   return (
     <div ref={panel} className={styles['panel']}>

@@ -10,16 +10,8 @@ import { openInBrowser } from '#app/ui/actions/browser.ts';
 import { reportFailure } from '#app/ui/actions/files/actions.ts';
 import { applyTarget } from '#app/ui/actions/files/answers.ts';
 import { activateFile, fileNamed } from '#app/ui/actions/files/files.ts';
-import {
-  API_FORM_ID,
-  FAULTS_BUTTON_ID,
-  focusBrowser,
-  focusTerminal,
-  openInspector,
-  showEditor,
-  showTab,
-  useLayout,
-} from '#app/ui/actions/layout.ts';
+import { openFaults } from '#app/ui/actions/open-faults.ts';
+import { API_FORM_ID, focusBrowser, focusTerminal, openInspector, showEditor, showTab, useLayout } from '#app/ui/actions/layout.ts';
 import { runLessonCommand } from '#app/ui/actions/lesson-command.ts';
 import { openExplorer } from '#app/ui/actions/open-explorer.ts';
 import { showDecision } from '#app/ui/actions/show-decision.ts';
@@ -56,11 +48,6 @@ function sendRequest(): void {
   const form = document.getElementById(API_FORM_ID);
   if (form instanceof HTMLFormElement && useLayout.getState().inspectorOpen) form.requestSubmit();
   else openExplorer('api');
-}
-
-/** A menu has no state outside itself, and opens on this key. */
-function openFaults(): void {
-  document.getElementById(FAULTS_BUTTON_ID)?.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowDown', bubbles: true }));
 }
 
 const typeButton = (t: Translate): ButtonAction => ({ label: t('main.type'), testId: 'lesson-type', run: focusTerminal });
