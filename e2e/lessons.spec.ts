@@ -1,6 +1,6 @@
 import { test } from './journey.ts';
 import { expect, expectAccessible } from './support.ts';
-import { openLessonAt, openMessages, pods, setSpeed } from './world.ts';
+import { expectNothingToUndo, openLessonAt, openMessages, pods, setSpeed } from './world.ts';
 
 test('a lesson survives a wrong answer and a reload, can solve a task, and restores the previous cluster afterwards', async ({ page }) => {
   await openMessages(page);
@@ -99,7 +99,7 @@ test('a URL opens a lesson, and an unknown lesson is reported', async ({ page })
   await openLessonAt(page, '?lesson=who-may-what&lang=zh-CN');
   await expect(page.getByTestId('lesson')).toContainText('任务 1 / 4');
   // The lesson's set-up cannot be undone.
-  await expect(page.getByTestId('undo')).toHaveAttribute('aria-disabled', 'true');
+  await expectNothingToUndo(page);
   await page.goto('./?lesson=nonsense&lang=en');
   await expect(page.getByText('There is no lesson “nonsense”')).toBeVisible();
 });

@@ -4,7 +4,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { decodeSession, encodeSession } from '#app/state/share.ts';
 import { clickControl } from './controls.ts';
 import { chooseItem, expect, expectAccessible, test } from './support.ts';
-import { applyAndRun, openWorld, pause, pods } from './world.ts';
+import { applyAndRun, expectNothingToUndo, openWorld, pause, pods } from './world.ts';
 
 const fileTabs = (page: Page): Locator => page.getByTestId('file-tab');
 
@@ -69,7 +69,7 @@ test('links and lessons open new clusters, and My clusters has them all', async 
   await test.step('a lesson that is left midway continues at its task', async () => {
     await page.getByTestId('lessons').click();
     await page.getByTestId('lesson-first-deployment').click();
-    await expect(page.getByTestId('undo')).toHaveAttribute('aria-disabled', 'true');
+    await expectNothingToUndo(page);
     await expect(page.getByTestId('lesson')).not.toContainText('Preparing');
     await page.getByTestId('apply').click();
     await page.getByTestId('lesson-next').click();

@@ -25,11 +25,16 @@ export async function openMessages(page: Page, query = ''): Promise<void> {
   await openWorld(page, `?level=messages${query.replace('?', '&')}`);
 }
 
+/** Undo is then disabled, or has yet to appear. */
+export async function expectNothingToUndo(page: Page): Promise<void> {
+  await expect(page.locator('[data-testid=undo]:not([aria-disabled])')).toHaveCount(0);
+}
+
 /** Replaces the cluster with an empty one, which is quicker than loading the page again. */
 export async function resetCluster(page: Page): Promise<void> {
   await chooseItem(page, 'reset');
   await page.getByTestId('reset-confirm').click();
-  await expect(page.locator('[data-testid=undo]:not([aria-disabled])')).toHaveCount(0);
+  await expectNothingToUndo(page);
   await expect(page.getByTestId('node-node-3')).toHaveAttribute('data-state', 'ready');
 }
 

@@ -33,7 +33,7 @@ function scrollToLine(copy: HTMLElement | null, line: number): void {
 }
 
 /**
- * Scrolls to a line, and again when the text area changes its height, unless the user has scrolled away. A line near the end cannot
+ * Scrolls to a line, and again when the text area changes its height, until the user touches it. A line near the end cannot
  * reach the top, so a card that arrives later would push it out of sight. Returns the function that stops this.
  */
 function keepLineInSight(copy: HTMLElement | null, line: number): (() => void) | undefined {
@@ -41,17 +41,17 @@ function keepLineInSight(copy: HTMLElement | null, line: number): (() => void) |
   if (!area) return undefined;
 
   scrollToLine(copy, line);
-  let shownTop = area.scrollTop;
-
-  const observer = new ResizeObserver(() => {
-    const unmovedTop = Math.min(shownTop, area.scrollHeight - area.clientHeight);
-    if (Math.abs(area.scrollTop - unmovedTop) > 1) return;
-
-    scrollToLine(copy, line);
-    shownTop = area.scrollTop;
-  });
+  const observer = new ResizeObserver(() => scrollToLine(copy, line));
   observer.observe(area);
-  return () => observer.disconnect();
+
+  // The scroll position cannot tell whether the user has moved, because the browser changes it too when the area grows.
+  const listening = new AbortController();
+  const stop = (): void => {
+    observer.disconnect();
+    listening.abort();
+  };
+  for (const type of ['pointerdown', 'wheel', 'keydown']) area.addEventListener(type, stop, { passive: true, signal: listening.signal });
+  return stop;
 }
 
 function Line({ text, mark }: { readonly text: string; readonly mark: Mark | undefined }): React.JSX.Element {
