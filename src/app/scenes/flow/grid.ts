@@ -47,7 +47,8 @@ const TILE_HIGHEST = 220;
 
 /** Returns the roomiest grid that fits into `place`, ordered by zone where zones are drawn, then by name. */
 export function gridFor(nodes: readonly SceneNode[], place: Box): Grid {
-  const sorted = nodes.toSorted((a, b) => collator.compare(a.name, b.name));
+  // The first screen runs this before the polyfills have loaded, so it cannot use `toSorted`.
+  const sorted = [...nodes].sort((a, b) => collator.compare(a.name, b.name));
   const zones = groupByZone(sorted);
   const sizes = zones.map((group) => group.length);
   const count = nodes.length;
