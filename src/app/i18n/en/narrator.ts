@@ -11,7 +11,7 @@ export default {
   opening: 'The control plane is starting.',
   preparing: 'The cluster for this lesson is being prepared.',
   welcome: 'This file asks for three pods, each a web server. See who does what.',
-  welcomeWithoutFile: 'The file under Editor asks for three pods, each a web server. See who does what.',
+  welcomeWithoutFile: 'The file under Editor asks for three pods, each a web server.',
   simulated: 'A whole cluster is simulated in this page. Nothing to install.',
   simulatedAndDemos: 'A whole cluster is simulated in this page. For a class, Present has ready demos.',
   offer: {

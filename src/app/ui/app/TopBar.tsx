@@ -65,8 +65,9 @@ function PresenterButton(): React.JSX.Element {
   const { t } = useTranslation('shell');
   const presenter = usePreferences((state) => state.presenter);
   const toggle = (): void => {
-    // What the main button's offers have made is nothing that a teacher has prepared.
-    const hasNoOwnWork = useWorld.getState().model.inputs.length === 0 || useOffer.getState().offer !== undefined;
+    // A cluster that the main button's later offers have made is nothing that a teacher has prepared.
+    const offer = useOffer.getState().offer?.name;
+    const hasNoOwnWork = useWorld.getState().model.inputs.length === 0 || offer === 'newVersion' || offer === 'course';
     setPreference('presenter', !presenter);
     if (!presenter && !useSheet.getState().saved && hasNoOwnWork) showDemoDialog('offer');
   };
