@@ -118,7 +118,9 @@ function createProbe(workers: WorkerProbe, isShown: (name: string) => boolean, t
   }).observe(document, { subtree: true, childList: true, characterData: true });
   new PerformanceObserver(() => void (counts.restTicks = 0)).observe({ type: 'resource' });
   setInterval(() => {
-    counts.restTicks = workers.isBusy() || find('play')?.hasAttribute('data-playing') !== false ? 0 : counts.restTicks + 1;
+    // Play appears with the first action, but the clock is there once the page has loaded.
+    const isStopped = Boolean(find('clock')) && !find('play')?.hasAttribute('data-playing');
+    counts.restTicks = isStopped && !workers.isBusy() ? counts.restTicks + 1 : 0;
     if (!workers.isBusy()) counts.silentTicks++;
     unseen();
   }, tickMs);
