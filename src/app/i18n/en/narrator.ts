@@ -12,8 +12,8 @@ export default {
   preparing: 'The cluster for this lesson is being prepared.',
   welcome: 'This file asks for three pods, each a web server. See who does what.',
   welcomeWithoutFile: 'The file under Editor asks for three pods, each a web server.',
-  simulated: 'A whole cluster is simulated in this page. Nothing to install.',
-  simulatedAndDemos: 'A whole cluster is simulated in this page. For a class, Present has ready demos.',
+  simulated: 'Kubernetes is simulated in this page. Nothing to install.',
+  simulatedAndDemos: 'Kubernetes is simulated in this page. For a class, Present has ready demos.',
   offer: {
     apply: 'Apply and watch',
     watch: 'Keep watching',

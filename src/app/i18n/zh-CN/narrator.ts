@@ -12,8 +12,8 @@ export default {
   preparing: '正在准备这一课的集群。',
   welcome: '这个文件要求三个 Pod，每个运行一个 Web 服务器。看看谁做什么。',
   welcomeWithoutFile: '编辑器里的文件要求三个 Pod，每个运行一个 Web 服务器。',
-  simulated: '整个集群都在这个页面里模拟，无需安装。',
-  simulatedAndDemos: '整个集群都在这个页面里模拟。要给学生讲，“投影”里有现成的演示。',
+  simulated: 'Kubernetes 就在这个页面里模拟，无需安装。',
+  simulatedAndDemos: 'Kubernetes 就在这个页面里模拟。要给学生讲，“投影”里有现成的演示。',
   offer: {
     apply: '应用并观看',
     watch: '继续观看',
