@@ -10,8 +10,8 @@ export default {
   downloading: '正在下载模拟器。现在进行的操作会在下载完成后立即执行。',
   opening: '控制平面正在启动。',
   preparing: '正在准备这一课的集群。',
-  welcome: '这个文件要求三个 Pod，每个运行一个 Web 服务器。看看谁做什么。',
-  welcomeWithoutFile: '编辑器里的文件要求三个 Pod，每个运行一个 Web 服务器。',
+  welcome: '这个文件要求运行三个 Pod，每个是一个 Web 服务器。看看谁做什么。',
+  welcomeWithoutFile: '编辑器里的文件要求运行三个 Pod，每个是一个 Web 服务器。',
   simulated: 'Kubernetes 就在这个页面里模拟，无需安装。',
   simulatedAndDemos: 'Kubernetes 就在这个页面里模拟。要给学生讲，“投影”里有现成的演示。',
   offer: {
