@@ -5,10 +5,11 @@ import { inflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { parseHandIn } from '#app/marking/hand-in.ts';
 import { type ProgressFile, parseProgress } from '#app/lessons/homework/progress-file.ts';
+import { parseSheet } from '#app/sheets/read/parse.ts';
 import { readLinkedWhatIf } from '#app/state/what-if-link.ts';
 import { loadLessonFor } from '#app/lessons/lookup.ts';
 import type { Call, CallsAnswer } from '#protocol/calls.ts';
-import type { ChapterMark, SavedSession } from '#protocol/index.ts';
+import type { ChapterMark, SavedSession, SavedSheet } from '#protocol/index.ts';
 import { markHandIns } from '#server/mark-cli.ts';
 import { parseSessionFile } from '#app/state/files/session-file.ts';
 import { chaptersOf } from '#app/scenes/story/chapters.ts';
@@ -43,6 +44,8 @@ interface Expected {
     readonly cards: readonly object[];
     readonly editedFiles: readonly object[];
   };
+  /** Where a sheet stands after the steps that are taken before `outputs`. */
+  readonly continued?: { readonly sheet?: { readonly next: number } };
   readonly finishedCluster?: readonly (readonly string[])[];
 }
 
@@ -111,12 +114,21 @@ async function markedRows(assignment: string): Promise<readonly string[]> {
   return csv.trimEnd().split('\r\n').slice(1);
 }
 
+/** Takes a sheet's steps from where it was saved, up to the one at index `end`. */
+async function continueSheet(terminal: PageTerminal, { name, text, next }: SavedSheet, end: number): Promise<void> {
+  for (const step of accepted(parseSheet(text, name)).steps.slice(next, end)) {
+    if (step.kind === 'file') terminal.files.set(step.name, step.text);
+    else await terminal.type(step.text);
+  }
+}
+
 /** Opens a session, and runs the command at the start of each of `outputs`. Returns each with the lines that it prints. */
 async function runAgain(name: string, session: SavedSession, outputs: readonly (readonly string[])[]): Promise<readonly string[][]> {
   const terminal = new PageTerminal(session.config);
   expect(terminal.cluster.host.restore(session)).toBeUndefined();
   for (const file of filesOf(name, session)) terminal.files.set(file.name, file.text);
   if (session.demo) playToEnd(terminal, session);
+  if (session.sheet) await continueSheet(terminal, session.sheet, expectedOf(name).continued?.sheet?.next ?? 0);
 
   const results: string[][] = [];
   for (const [command = ''] of outputs) {
@@ -135,7 +147,9 @@ test.each(NAMES.filter((name) => expectedOf(name).imported))('%s keeps its lesso
   const { imported, finishedCluster = [] } = expectedOf(name);
   const { finished, started, review, files } = progressIn(name);
 
-  expect(imported).toMatchObject({ finished, attempts: started.map(({ progress: { id, task } }) => ({ id, task })) });
+  const listed = (attempts: readonly { id: string; task: number }[] = []) => attempts.map(({ id, task }) => `${id} ${task}`).sort();
+  expect(finished.toSorted()).toEqual(imported?.finished.toSorted());
+  expect(listed(started.map(({ progress }) => progress))).toEqual(listed(imported?.attempts));
   expect(review).toEqual(expect.arrayContaining([...(imported?.cards ?? [])]));
   for (const file of imported?.editedFiles ?? []) expect(files).toContainEqual(expect.objectContaining(file));
   expect(await runAgain(name, accepted(started[0]?.session ?? 'it has no lesson'), finishedCluster)).toEqual(finishedCluster);
