@@ -9,7 +9,7 @@ export const EXAMPLE_SUBJECTS = ['basics', 'networking', 'health', 'storage', 'w
 
 export type ExampleSubject = (typeof EXAMPLE_SUBJECTS)[number];
 
-/** What the tests require of an example. */
+/** The result that the tests require of an example. */
 export interface Expectation {
   /** The id of a file that has to be applied first, such as a controller's. */
   readonly after?: string | undefined;
@@ -28,7 +28,7 @@ interface CommonFields {
   readonly id: string;
   readonly subject: ExampleSubject;
   readonly title: Text;
-  /** What to do with it, and what to watch for. */
+  /** The instructions for trying the example. */
   readonly about: Text;
   /** The topic of the Learn page that lists it. */
   readonly topic: ExplainerId;

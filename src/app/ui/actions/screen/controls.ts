@@ -19,7 +19,7 @@ const NOT_FAULTS: ReadonlySet<UserInput['type']> = new Set([
   'schedulerConfigure',
 ]);
 
-/** What the page and its cluster hold at one moment. */
+/** The state of the page and its cluster at one moment. */
 export interface Situation {
   readonly lesson: Lesson | undefined;
   readonly view: ViewId;
