@@ -1,17 +1,19 @@
 // Draws a laid-out scene: machines with their pods, the bars above them, the disks below, and what is outside.
 import { type ReactNode, useMemo, useState } from 'react';
+import { arrowLabelSize } from '#app/scenes/cluster/arrow-label.ts';
 import { type Replacement, type RequestWay, replacementsOf, requestWay } from '#app/scenes/cluster/journeys.ts';
-import { type ClusterLayout, NOTE_PX } from '#app/scenes/cluster/layout.ts';
+import type { ClusterLayout } from '#app/scenes/cluster/layout.ts';
 import { Paths } from '#app/scenes/cluster/paths.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
 import { type Wire, wiresOf } from '#app/scenes/cluster/wires.ts';
-import type { Box } from '#app/scenes/diagram/curve.ts';
+import type { Box, Point } from '#app/scenes/diagram/curve.ts';
 import { distinctNames } from '#app/scenes/diagram/distinct-names.ts';
 import { fittedName, inLetters } from '#app/scenes/diagram/names.ts';
 import { identityOf } from '#app/state/identity.ts';
+import { Arrow, ArrowLabel } from './Arrow.tsx';
 import { FoldedServices, RouterBar, ServiceBar } from './Bars.tsx';
 import styles from './Cluster.module.css';
-import { ReplacementArrows, TrafficDots, WireLines, trafficWires } from './Connections.tsx';
+import { TrafficDots, WireLines, trafficWires } from './Connections.tsx';
 import { type ClusterControls, DrawingContext, boxStyle, useDrawing } from './context.ts';
 import { DiskShelf } from './Disks.tsx';
 import { MachineCard } from './MachineCard.tsx';
@@ -75,6 +77,12 @@ export function Machines(): ReactNode {
   );
 }
 
+function ReplacedBy({ middle }: { readonly middle: Point }): React.JSX.Element {
+  const text = useClusterText()('ghost.replacedBy');
+  const { width, height } = arrowLabelSize(text);
+  return <ArrowLabel box={{ x: middle.x - width / 2, y: middle.y - height / 2, width, height }}>{text}</ArrowLabel>;
+}
+
 interface WaysProps {
   readonly paths: Paths;
   readonly wires: readonly Wire[];
@@ -84,7 +92,6 @@ interface WaysProps {
 
 /** The lines between the parts, with what travels on them and what is written there. */
 function Ways({ paths, wires, way, replacements }: WaysProps): React.JSX.Element {
-  const t = useClusterText();
   const { width, height, gutter } = useDrawing().layout;
   const [replacement] = replacements;
 
@@ -92,7 +99,9 @@ function Ways({ paths, wires, way, replacements }: WaysProps): React.JSX.Element
     <>
       <svg className={styles['lines']} width={width} height={height} aria-hidden>
         <WireLines wires={wires} />
-        <ReplacementArrows replacements={replacements} />
+        {replacements.map(({ id, path }) => (
+          <Arrow key={id} path={path} data-testid="cluster-replacement" />
+        ))}
         {way && <RequestLine request={way.request} path={way.path} start={way.start} />}
       </svg>
       <div className={styles['dots']}>
@@ -100,11 +109,7 @@ function Ways({ paths, wires, way, replacements }: WaysProps): React.JSX.Element
       </div>
       {way && <RequestEnd key={way.request.id} request={way.request} path={way.path} end={way.end} />}
       {way && <RequestNote request={way.request} area={{ ...gutter, y: gutter.y + NOTE_TOP_PX }} fromX={way.start.x} toX={way.end.x} />}
-      {replacement && (
-        <b className={styles['replacedBy']} style={{ left: replacement.label.x, top: replacement.label.y, height: NOTE_PX }}>
-          {t('ghost.replacedBy')}
-        </b>
-      )}
+      {replacement && <ReplacedBy middle={replacement.label} />}
     </>
   );
 }

@@ -1,9 +1,9 @@
 // The lines of the picture, and the dots of the requests that keep coming.
-import { type ReactNode, useId } from 'react';
+import type { ReactNode } from 'react';
 import type { ClusterTraffic } from '#protocol/cluster.ts';
 import type { TracedRequest } from '#protocol/index.ts';
 import { CLIENT, visitorsId } from '#app/scenes/cluster/entrances.ts';
-import { type Replacement, stopIds } from '#app/scenes/cluster/journeys.ts';
+import { stopIds } from '#app/scenes/cluster/journeys.ts';
 import { type Paths, wayText } from '#app/scenes/cluster/paths.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
 import type { Wire } from '#app/scenes/cluster/wires.ts';
@@ -24,20 +24,6 @@ export function WireLines({ wires }: { readonly wires: readonly Wire[] }): React
       {type === 'cut' && end && <path d={`M${end.x - 6} ${end.y}h12`} />}
     </g>
   ));
-}
-
-export function ReplacementArrows({ replacements }: { readonly replacements: readonly Replacement[] }): React.JSX.Element {
-  const marker = useId();
-  return (
-    <g className={styles['replacement']}>
-      <marker id={marker} viewBox="0 0 10 10" refX="9" refY="5" markerWidth="5" markerHeight="5" orient="auto">
-        <path d="M0 0 10 5 0 10Z" />
-      </marker>
-      {replacements.map(({ id, path }) => (
-        <path key={id} d={path} markerEnd={`url(#${marker})`} data-testid="cluster-replacement" />
-      ))}
-    </g>
-  );
 }
 
 /** Lists a source's trips so that neighbours take different routes, and each route comes as often as its share says. */

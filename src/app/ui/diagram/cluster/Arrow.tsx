@@ -1,0 +1,45 @@
+// An arrow of the Cluster picture, and the label that says in a few words what it stands for.
+import { type HTMLAttributes, type SVGAttributes, useId } from 'react';
+import type { Box } from '#app/scenes/diagram/curve.ts';
+import styles from './Arrow.module.css';
+import { boxStyle } from './context.ts';
+
+/** `soft` is for what happened earlier. */
+type Tone = 'now' | 'good' | 'warn' | 'bad' | 'soft';
+
+interface ArrowProps extends SVGAttributes<SVGPathElement> {
+  /** SVG path data. The tip of the head lies at its end. */
+  readonly path: string;
+  readonly tone?: Tone;
+}
+
+/** Draws an arrow in an `svg` element. Further attributes, such as a test id, go to its line. */
+export function Arrow({ path, tone = 'now', ...attributes }: ArrowProps): React.JSX.Element {
+  const head = useId();
+  return (
+    <g className={styles['arrow']} data-tone={tone}>
+      <marker id={head} viewBox="0 0 12 12" refX="9" refY="6" markerWidth="13" markerHeight="13" markerUnits="userSpaceOnUse" orient="auto">
+        <path d="M0 0 12 6 0 12Z" />
+      </marker>
+      <path d={path} className={styles['halo']} />
+      <path d={path} markerEnd={`url(#${head})`} {...attributes} />
+    </g>
+  );
+}
+
+interface ArrowLabelProps extends HTMLAttributes<HTMLElement> {
+  /** `arrowLabelSize` gives the size that its words need. In a narrower box they end in an ellipsis. */
+  readonly box: Box;
+  readonly tone?: Tone;
+  /** The arrow's place among the legs of a call. */
+  readonly number?: number | undefined;
+}
+
+export function ArrowLabel({ box, tone = 'now', number, children, ...attributes }: ArrowLabelProps): React.JSX.Element {
+  return (
+    <span className={styles['label']} style={boxStyle(box)} data-tone={tone} {...attributes}>
+      {number !== undefined && <i>{number}</i>}
+      <b>{children}</b>
+    </span>
+  );
+}
