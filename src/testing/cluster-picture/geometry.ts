@@ -40,7 +40,14 @@ function otherBoxes({
   ];
 }
 
-/** Lists the boxes that leave the picture, and the pods that overlap. */
+/** Lists the pods that cover more than a quarter of their node. */
+function oversizedPods({ machines }: ClusterLayout): readonly string[] {
+  const areaOf = ({ width, height }: Box): number => width * height;
+  const nodes = machines.filter(({ machine }) => machine.type === 'node');
+  return nodes.flatMap(({ tiles, box }) => tiles.filter((each) => areaOf(each.box) > areaOf(box) / 4).map(({ tile }) => tile.name));
+}
+
+/** Lists the boxes that leave the picture, and the pods that overlap or are too large. */
 export function geometryFaults(layout: ClusterLayout): readonly string[] {
   const picture = { x: 0, y: 0, width: layout.width, height: layout.height };
   const pods = podBoxes(layout);
@@ -48,6 +55,7 @@ export function geometryFaults(layout: ClusterLayout): readonly string[] {
   const outside = [...pods, ...otherBoxes(layout)].filter(([, box]) => !isInside(box, picture));
   return [
     ...outside.map(([name, box]) => `${name} at ${JSON.stringify(box)} leaves the picture of ${layout.width}x${layout.height}`),
+    ...oversizedPods(layout).map((name) => `${name} covers more than a quarter of its machine`),
     ...pods.flatMap(([name, box], index) =>
       pods.slice(0, index).flatMap(([other, otherBox]) => (overlap(box, otherBox) ? `${name} overlaps ${other}` : [])),
     ),

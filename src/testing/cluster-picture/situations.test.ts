@@ -211,5 +211,18 @@ test('spare room enlarges neither a machine’s name nor a pod, which stays much
 
   expect([layOut(scene, PROJECTOR), large, huge].map(({ sizes }) => sizes.plateFont)).toEqual([15, 15, 15]);
   expect([huge.tile.width, huge.tile.height]).toEqual([large.tile.width, large.tile.height]);
-  for (const { box } of large.machines) expect(large.tile.width * large.tile.height).toBeLessThan((box.width * box.height) / 3);
+  for (const { box } of large.machines) expect(large.tile.width * large.tile.height).toBeLessThan((box.width * box.height) / 4);
+});
+
+test('pods stand on the floor with room above them, and keep their boxes when more arrive', () => {
+  const cluster = clusterWithWeb(3, 1);
+  const room = { width: 955, height: 480 };
+  const lone = cluster.draw({ room });
+  const { box, headroom } = lone.layout.machines.find(({ tiles }) => tiles.length > 0)!;
+  const { box: podBox, gap } = lone.tiles[0]!;
+  expect(podBox.y + podBox.height + gap).toBe(box.y + box.height - lone.layout.sizes.plate);
+  expect(headroom.height).toBeGreaterThanOrEqual(64);
+
+  cluster.type('kubectl scale deployment web --replicas=6', 20);
+  expect(cluster.draw({ room }).tiles.map((tile) => tile.box)).toContainEqual(podBox);
 });

@@ -23,6 +23,8 @@ export interface PlacedMachine {
   readonly tiles: readonly PlacedTile[];
   /** The box of the opened pod, if it is on this machine. */
   readonly inside: Box | undefined;
+  /** The room above its highest tile, in which the kubelet or the kernel can appear. A full machine has next to none. */
+  readonly headroom: Box;
 }
 
 export interface Labelled {
@@ -53,7 +55,11 @@ const ZONE = { padding: 7, label: 20 };
 /** The width from which a plate names its machine's state. A smaller font needs less. */
 const STATE_ON_PLATE_FROM = { px: 270, em: 18.5 };
 /** The height of a machine whose tiles need less. */
-const PLEASING_HEIGHT_PX = 220;
+const PLEASING_HEIGHT_PX = 260;
+/** The room above the tiles that a machine keeps free: the first of these heights that leaves the tiles this share of their size. */
+const HEADROOM = { heightsPx: [64, 48, 32], leastScore: 0.9 };
+/** A tile covers at most this share of its machine. */
+const TILE_SHARE_MAX = 0.25;
 const FLAG_ROWS_MAX = 3;
 const ROWS_MAX = 5;
 const SMALLEST = { machineWidth: 56, tile: 11 };
@@ -126,6 +132,18 @@ interface Arrangement extends Size, Pick<MachineLayout, 'rowGap' | 'flagRows' | 
 const holdsOpenedPod = ({ opened }: ClusterScene, { members }: Machine): boolean => members.includes(opened?.pod.node ?? '');
 const labelHeightOf = ({ bands }: ClusterScene): number => (bands.length > 0 ? BAND_LABEL_PX : 0);
 
+/** @param areaMax the greatest area of a tile */
+function fitTiles(scene: ClusterScene, body: Size, areaMax: number): Grid {
+  const content = { slots: slotCounts(scene), wanted: wantedTile(scene), labelHeight: labelHeightOf(scene), areaMax };
+  const full = fitGrid(body, content);
+
+  for (const headroom of HEADROOM.heightsPx) {
+    const grid = fitGrid({ ...body, height: body.height - headroom }, content);
+    if (grid.score >= HEADROOM.leastScore * full.score) return grid;
+  }
+  return full;
+}
+
 function arrange(scene: ClusterScene, blocks: readonly Block[], area: Size, sizes: Sizes, rows: number): Arrangement {
   const zoneCount = blocks.filter(({ zone }) => zone !== undefined).length;
   const columns = blocks.reduce((sum, { machines }) => sum + Math.ceil(machines.length / rows), 0);
@@ -146,7 +164,7 @@ function arrange(scene: ClusterScene, blocks: readonly Block[], area: Size, size
   const flagCounts = scene.machines.map((machine) => flagsOf(machine, scene, hasStateOnPlate).length);
   const flagRows = Math.min(Math.max(0, ...flagCounts), FLAG_ROWS_MAX, Math.max(1, Math.floor(height / 70)));
   const footer = sizes.plate + flagRows * FLAG_ROW_PX + drawnResources(scene).length * REQUEST_BAR_PX;
-  const grid = fitGrid({ width, height: height - header - footer }, slotCounts(scene), wantedTile(scene), labelHeightOf(scene));
+  const grid = fitTiles(scene, { width, height: height - header - footer }, TILE_SHARE_MAX * width * Math.min(height, PLEASING_HEIGHT_PX));
   return { rows, width, height, header, footer, rowGap, flagRows, hasStateOnPlate, insideWidth, grid };
 }
 
@@ -170,7 +188,7 @@ function fitArrangement(scene: ClusterScene, blocks: readonly Block[], area: Siz
 
   const { grid, header, footer, width, height } = fitted;
   const needed = header + footer + grid.gap + bandsHeight(grid, labelHeightOf(scene));
-  const pleasing = Math.max(needed + grid.gap, Math.min(PLEASING_HEIGHT_PX, width * 0.8), scene.opened ? INSIDE.height + footer : 0);
+  const pleasing = Math.max(needed + Math.max(...HEADROOM.heightsPx), PLEASING_HEIGHT_PX, scene.opened ? INSIDE.height + footer : 0);
   return { ...fitted, height: Math.round(Math.min(height, pleasing)) };
 }
 
@@ -183,19 +201,16 @@ function placeTiles(scene: ClusterScene, machine: Machine, box: Box, fitted: Arr
 
   const isShared = hasBands(machine);
   const wanted = machine.type === 'controlPlane' ? { width: 150, height: 30 } : wantedTile(scene);
-  const own = fitGrid(area, [Math.max(0, ...slots) + 1], wanted);
-  // A waiting pod is no larger than the others, unless those are too small for its words.
-  const grid = isShared ? fitted.grid : { ...own, height: Math.min(own.height, Math.max(fitted.grid.height, wanted.height + TILE.line)) };
+  const own = fitGrid(area, { slots: [Math.max(0, ...slots) + 1], wanted });
+  // A waiting pod has the size of the others, unless those are too small for its words.
+  const size = { width: Math.max(fitted.grid.width, wanted.width), height: Math.max(fitted.grid.height, wanted.height) };
+  const grid = isShared ? fitted.grid : { ...own, width: Math.min(own.width, size.width), height: Math.min(own.height, size.height) };
 
-  // The grid lies in the middle of a node's height, unless its bands run across the machines.
-  const spareHeight = isShared && scene.bands.length === 0 ? area.height - grid.gap - bandsHeight(grid, 0) : 0;
-  const gridArea = { ...area, y: area.y + Math.max(0, Math.floor(spareHeight / 2)) };
-  return machine.tiles.map((tile, index) => {
-    const slot = slots[index] ?? 0;
+  const placed = machine.tiles.map((tile, index) => {
     const band = isShared ? Math.max(0, scene.bands.indexOf(tile.namespace)) : 0;
-    const depth = grid.rows.slice(0, band).reduce((sum, count) => sum + count, Math.floor(slot / grid.columns));
-    return { tile, depth, gap: grid.gap, box: slotBox(grid, gridArea, slot, band, isShared ? labelHeightOf(scene) : 0) };
+    return { tile, gap: grid.gap, box: slotBox(grid, area, slots[index] ?? 0, band, isShared ? labelHeightOf(scene) : 0) };
   });
+  return placed.map((own) => ({ ...own, depth: placed.filter(({ box: { x, y } }) => x === own.box.x && y < own.box.y).length }));
 }
 
 function placeMachine(
@@ -206,30 +221,32 @@ function placeMachine(
 ): PlacedMachine {
   const { x, y, row } = at;
   const { width, height, header, footer, insideWidth } = fitted;
-  if (!holdsOpenedPod(scene, machine)) {
-    const box = { x, y, width, height };
-    return { machine, box, row, tiles: placeTiles(scene, machine, box, fitted), inside: undefined };
-  }
-
-  const gridWidth = machine.tiles.length > 0 ? width : 0;
-  const box = { x, y, width: gridWidth + insideWidth, height };
-  const inside = {
+  const isOpen = holdsOpenedPod(scene, machine);
+  const gridWidth = isOpen && machine.tiles.length === 0 ? 0 : width;
+  const box = { x, y, width: gridWidth + (isOpen ? insideWidth : 0), height };
+  const tiles = placeTiles(scene, machine, box, fitted);
+  const insideBox = {
     x: x + gridWidth + INSIDE.padding,
     y: y + header + INSIDE.padding,
     width: insideWidth - 2 * INSIDE.padding,
     height: height - header - footer - 2 * INSIDE.padding,
   };
-  return { machine, box, row, tiles: placeTiles(scene, machine, box, fitted), inside };
+  const inside = isOpen ? insideBox : undefined;
+
+  const tilesTop = Math.min(y + height - footer, inside?.y ?? Infinity, ...tiles.map((tile) => tile.box.y));
+  const headroom = { ...box, y: y + header, height: Math.max(0, tilesTop - y - header) };
+  return { machine, box, row, tiles, inside, headroom };
 }
 
-function placeBands(scene: ClusterScene, machines: readonly PlacedMachine[], { rows, grid, header }: Arrangement): readonly Labelled[] {
+function placeBands(scene: ClusterScene, machines: readonly PlacedMachine[], { rows, grid, footer }: Arrangement): readonly Labelled[] {
   return Array.from({ length: rows }, (_, row) => machines.filter((each) => each.row === row && hasBands(each.machine))).flatMap(
     (inRow) => {
       const [first, last] = [inRow[0]?.box, inRow.at(-1)?.box];
       if (!first || !last) return [];
 
       return scene.bands.map((name, band) => {
-        const y = first.y + header + grid.gap / 2 + bandsHeight(grid, BAND_LABEL_PX, band) + 1;
+        const top = first.y + first.height - footer - bandsHeight(grid, BAND_LABEL_PX);
+        const y = top - grid.gap / 2 + bandsHeight(grid, BAND_LABEL_PX, band) + 1;
         const height = bandsHeight(grid, BAND_LABEL_PX, band + 1) - bandsHeight(grid, BAND_LABEL_PX, band) - 2;
         return { name, box: { x: first.x - 4, y, width: last.x + last.width - first.x + 8, height } };
       });
