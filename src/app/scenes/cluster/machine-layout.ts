@@ -186,7 +186,7 @@ function fitArrangement(scene: ClusterScene, blocks: readonly Block[], area: Siz
   for (let extra = 20; fitted.grid.height < SMALLEST.tile && extra < 1000; extra += 20)
     fitted = bestArrangement(scene, blocks, { ...area, height: Math.max(0, area.height) + extra }, sizes);
 
-  const { grid, header, footer, width, height } = fitted;
+  const { grid, header, footer, height } = fitted;
   const needed = header + footer + grid.gap + bandsHeight(grid, labelHeightOf(scene));
   const pleasing = Math.max(needed + Math.max(...HEADROOM.heightsPx), PLEASING_HEIGHT_PX, scene.opened ? INSIDE.height + footer : 0);
   return { ...fitted, height: Math.round(Math.min(height, pleasing)) };
