@@ -74,6 +74,25 @@ export function nodeState(summary: NodeSummary | undefined): NodeState {
   return pressure?.[1] ?? (summary.unschedulable ? 'cordoned' : 'ready');
 }
 
+/** `bare` is a machine that has not joined the cluster. */
+export type MachineState = NodeState | 'bare';
+
+type Lamp = 'green' | 'amber' | 'red' | 'dark';
+
+const LAMPS: Readonly<Record<MachineState, Lamp>> = {
+  ready: 'green',
+  cordoned: 'amber',
+  memoryPressure: 'amber',
+  diskPressure: 'amber',
+  notReady: 'red',
+  unknown: 'red',
+  off: 'dark',
+  bare: 'dark',
+};
+
+/** Returns the colour of a machine's lamp in every view. */
+export const lampOf = (state: MachineState): Lamp => LAMPS[state];
+
 /** Returns a node's taints, except those that only repeat its state. Those of pressure, and the one that evicts a lost node's pods, stay. */
 export function drawnTaints(summary: Pick<NodeSummary, 'taints'> | undefined): readonly string[] {
   return summary?.taints.filter((taint) => !STATE_TAINT.test(taint)) ?? [];

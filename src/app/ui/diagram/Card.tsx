@@ -1,4 +1,4 @@
-// The frame that all cards share, and the small parts that go inside them.
+// The behaviour that all cards share, and the small parts that go inside them.
 //
 // A card that is short of room first drops its extras, last one first. Then its name is shortened. Its status goes last.
 import type { HTMLAttributes, MouseEvent, ReactNode } from 'react';
@@ -9,7 +9,6 @@ import { cx } from '../kit/classNames.ts';
 import styles from './Card.module.css';
 import { Countdown } from './Countdown.tsx';
 import { ObjectIcon } from './icons.tsx';
-import look from './look.module.css';
 import { Name } from './Name.tsx';
 import { type Highlight, type Tone, highlightAttributes, useObjectHighlight } from './subject.ts';
 
@@ -45,11 +44,14 @@ interface FrameProps extends CardProps {
   readonly shape: 'pod' | 'node' | 'object';
   readonly size: string;
   readonly heading: ReactNode;
-  /** Content below the heading that has no controls. */
-  readonly body?: ReactNode;
 }
 
-const LOOKS = { pod: look['pod'], node: look['machine'], object: undefined } as const;
+interface CardParts {
+  /** A card without controls or children is a button as a whole. */
+  readonly Root: 'button' | 'section';
+  readonly attributes: HTMLAttributes<HTMLElement>;
+  readonly head: { readonly attributes: Readonly<Record<`data-${string}`, unknown>>; readonly content: ReactNode };
+}
 
 /** Whether a click is meant for the card itself, rather than for a control, a card or a menu inside it. */
 function isOwnClick({ target, currentTarget }: MouseEvent): boolean {
@@ -62,14 +64,15 @@ function Wait(): ReactNode {
   return shown && <Countdown shown={shown} />;
 }
 
-export function Frame(props: FrameProps): React.JSX.Element {
-  const { shape, size, heading, body, objectKey, onSelect: ownSelect, aside, extra, controls, isAbsent, children, ...rest } = props;
+/** Returns what the cards of pods, machines and other objects share: their selection, their highlight and their first line. */
+export function useCard(props: FrameProps): CardParts {
+  const { shape, size, heading, objectKey, onSelect: ownSelect, aside, extra, controls, isAbsent, children, ...rest } = props;
   const onSelect = ownSelect ?? (objectKey ? () => inspectObject(objectKey) : undefined);
   const followed = useObjectHighlight(objectKey);
   const highlight = rest.highlight ?? followed;
   const attributes = {
     'data-key': objectKey,
-    ...partAttributes({ ...rest, anchor: rest.anchor ?? objectKey, highlight }, cx(styles['card'], LOOKS[shape])),
+    ...partAttributes({ ...rest, anchor: rest.anchor ?? objectKey, highlight }, styles['card']),
     'data-shape': shape,
     'data-size': size,
     'data-absent': isAbsent || undefined,
@@ -77,38 +80,39 @@ export function Frame(props: FrameProps): React.JSX.Element {
     onClick: onSelect && ((event: MouseEvent) => isOwnClick(event) && onSelect()),
   };
   const isButton = onSelect && !controls && !children;
-  const Root = isButton ? 'button' : 'section';
   const current = highlight === 'selected' || undefined;
-  return (
-    <Root {...(isButton ? { type: 'button', 'aria-current': current } : { role: 'group' })} {...attributes}>
-      <span className={cx(styles['head'], shape === 'node' && look['plate'])} data-head data-has-extra={extra ? '' : undefined}>
-        {shape === 'node' && <i className={look['light']} />}
-        {onSelect && !isButton ? (
-          <button type="button" className={styles['heading']} aria-current={current} data-heading>
-            {heading}
-          </button>
-        ) : (
-          <span className={styles['heading']} data-heading>
-            {heading}
-          </span>
-        )}
-        {extra && (
-          <span className={styles['extras']} data-extras>
-            <span className={styles['extra']}>{extra}</span>
-          </span>
-        )}
-        {followed === 'now' && size !== 'dot' && <Wait />}
-        {aside && (
-          <span className={styles['aside']} data-aside>
-            {aside}
-          </span>
-        )}
-        {controls}
-      </span>
-      {body}
-      {children}
-    </Root>
+  const role = isButton ? { type: 'button', 'aria-current': current } : { role: 'group' };
+
+  const content = (
+    <>
+      {onSelect && !isButton ? (
+        <button type="button" className={styles['heading']} aria-current={current} data-heading>
+          {heading}
+        </button>
+      ) : (
+        <span className={styles['heading']} data-heading>
+          {heading}
+        </span>
+      )}
+      {extra && (
+        <span className={styles['extras']} data-extras>
+          <span className={styles['extra']}>{extra}</span>
+        </span>
+      )}
+      {followed === 'now' && size !== 'dot' && <Wait />}
+      {aside && (
+        <span className={styles['aside']} data-aside>
+          {aside}
+        </span>
+      )}
+      {controls}
+    </>
   );
+  return {
+    Root: isButton ? 'button' : 'section',
+    attributes: { ...role, ...attributes },
+    head: { attributes: { 'data-head': true, 'data-has-extra': extra ? '' : undefined }, content },
+  };
 }
 
 interface ObjectCardProps extends CardProps {
@@ -140,7 +144,15 @@ export function ObjectCard({ kind, name, icon: ownIcon, size = 'card', ...rest }
       </b>
     </>
   );
-  return <Frame {...rest} shape="object" size={size} heading={heading} />;
+  const { Root, attributes, head } = useCard({ ...rest, shape: 'object', size, heading });
+  return (
+    <Root {...attributes}>
+      <span className={styles['head']} {...head.attributes}>
+        {head.content}
+      </span>
+      {rest.children}
+    </Root>
+  );
 }
 
 /** A tinted area with a label, such as a namespace or the outside of the cluster. */

@@ -1,18 +1,18 @@
 // A machine with its tiles, its flags, the requests of its pods, and the plate that names it.
-import type { ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { waitText } from '#app/scenes/board/words.ts';
 import { type Flag, drawnResources, flagsOf } from '#app/scenes/cluster/footer.ts';
 import { FLAG_ROW_PX, type PlacedMachine } from '#app/scenes/cluster/machine-layout.ts';
-import type { Machine } from '#app/scenes/cluster/machines.ts';
+import type { Machine as SceneMachine } from '#app/scenes/cluster/machines.ts';
 import type { ClusterText } from '#app/scenes/cluster/tile-words.ts';
 import { detailsOf, podsOf } from '#app/scenes/cluster/tiles.ts';
 import { shortTaint } from '#app/scenes/diagram/pods.ts';
 import { textWidth } from '#app/scenes/diagram/text-width.ts';
 import { inspectNode } from '../../actions/inspect.ts';
 import { cx } from '../../kit/classNames.ts';
-import look from '../look.module.css';
-import { highlightAttributes, useObjectHighlight } from '../subject.ts';
+import { Machine } from '../Machine.tsx';
+import { useObjectHighlight } from '../subject.ts';
 import { boxStyle, useDrawing } from './context.ts';
 import styles from './Machine.module.css';
 import { OpenedPod } from './OpenedPod.tsx';
@@ -30,13 +30,13 @@ function clockText(us: number): string {
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
-function stateText({ state, type, offSinceUs }: Machine, nowUs: number, t: ClusterText): string {
+function stateText({ state, type, offSinceUs }: SceneMachine, nowUs: number, t: ClusterText): string {
   if (state === 'gone') return t('machine.gone');
   if (state === 'off') return offSinceUs === undefined ? t('machine.off') : t('machine.offFor', { time: clockText(nowUs - offSinceUs) });
   return type === 'group' && state !== 'ready' ? t('machine.groupTroubled') : t(`stage:node.state.${state}`);
 }
 
-function Flags({ machine, width }: { readonly machine: Machine; readonly width: number }): ReactNode {
+function Flags({ machine, width }: { readonly machine: SceneMachine; readonly width: number }): ReactNode {
   const t = useClusterText();
   const { scene, layout } = useDrawing();
   const flags = flagsOf(machine, scene, layout.hasStateOnPlate);
@@ -61,7 +61,8 @@ function Flags({ machine, width }: { readonly machine: Machine; readonly width: 
   ));
 }
 
-function Plate({ placed: { machine, box }, name }: { readonly placed: PlacedMachine; readonly name: string }): React.JSX.Element {
+/** Returns what a machine's plate has room for. */
+function usePlate({ machine, box }: PlacedMachine, name: string): Partial<ComponentProps<typeof Machine>> {
   const t = useClusterText();
   const { scene, layout, controls, annotations } = useDrawing();
   const { plate, plateFont: font } = layout.sizes;
@@ -72,27 +73,23 @@ function Plate({ placed: { machine, box }, name }: { readonly placed: PlacedMach
   const hasButtons = box.width >= nameWidth + PLATE_EXTRA_PX.buttons;
   const hasClock = box.width >= nameWidth + PLATE_EXTRA_PX.clock;
   const state = stateText(hasClock ? machine : { ...machine, offSinceUs: undefined }, scene.nowUs, t);
-  const buttons = controls?.machine(machine);
-  return (
-    <div
-      className={cx(look['plate'], styles['plate'])}
-      style={{ height: plate, fontSize: font, '--small-control': `${Math.min(BUTTON_MAX_PX, plate)}px` } as React.CSSProperties}
-      data-narrow={!hasLight || undefined}
-      {...tools.handlers}
-    >
-      {hasLight && <span className={look['light']} />}
-      {machine.node || (buttons && !hasButtons) ? (
+  const buttons = machine.type !== 'waiting' && controls?.machine(machine);
+  const style = { height: plate, fontSize: font, '--small-control': `${Math.min(BUTTON_MAX_PX, plate)}px` } as React.CSSProperties;
+  return {
+    plateAttributes: { className: cx(styles['plate'], !hasLight && styles['narrow']), style, ...tools.handlers },
+    hasLamp: hasLight,
+    heading:
+      machine.node || (buttons && !hasButtons) ? (
         <button type="button" className={styles['name']} title={machine.name} onClick={() => machine.node && inspectNode(machine.name)}>
           {name}
         </button>
       ) : (
         <b className={styles['name']}>{name}</b>
-      )}
-      {layout.hasStateOnPlate && machine.state !== 'ready' && <span className={styles['state']}>{state}</span>}
-      {annotations?.machine(machine).aside}
-      {hasButtons ? <span className={styles['buttons']}>{buttons}</span> : tools.isShown && <Tools>{buttons}</Tools>}
-    </div>
-  );
+      ),
+    note: layout.hasStateOnPlate && machine.state !== 'ready' && state,
+    aside: annotations?.machine(machine).aside,
+    controls: hasButtons ? <span className={styles['buttons']}>{buttons}</span> : tools.isShown && <Tools>{buttons}</Tools>,
+  };
 }
 
 /** The place of the pods for which there is no node, with what the first of them waits for. */
@@ -135,36 +132,37 @@ export function MachineCard({ placed, label }: MachineCardProps): React.JSX.Elem
   const { machine, box, tiles, inside } = placed;
   const annotation = annotations?.machine(machine);
   const highlight = useObjectHighlight(machine.node && !annotation ? machine.id : undefined);
-  if (machine.type === 'waiting') return <Waiting placed={placed} />;
 
   const isWide = box.width >= 150;
   const groupName = isWide ? t('machine.group', { count: machine.members.length }) : `+${machine.members.length}`;
   const name = machine.type === 'group' ? groupName : label || t('machine.controlPlane');
+  const plate = usePlate(placed, name);
+  if (machine.type === 'waiting') return <Waiting placed={placed} />;
+
   return (
-    <div
-      className={cx(look['machine'], styles['machine'])}
+    <Machine
+      {...plate}
+      name={name}
+      state={machine.state === 'gone' ? 'off' : machine.state}
+      highlight={annotation?.highlight ?? highlight}
+      className={styles['machine']}
       style={{ ...boxStyle(box), '--radius': `${Math.min(16, Math.round(layout.sizes.plate / 2.6))}px` } as React.CSSProperties}
-      role="group"
       aria-label={`${machine.name || name}, ${stateText(machine, scene.nowUs, t)}`}
       data-testid={machine.type === 'node' ? 'cluster-machine' : machine.type === 'group' ? 'cluster-group' : 'cluster-control-plane'}
       data-name={machine.name}
       data-type={machine.type}
-      data-shape="node"
-      data-state={machine.state === 'gone' ? 'off' : machine.state}
-      {...highlightAttributes(annotation?.highlight ?? highlight)}
       {...annotation?.attributes}
     >
       {tiles.map((tile) => (
         <TileCard key={tile.tile.id} placed={tile} origin={box} />
       ))}
       {inside && scene.opened && <OpenedPod tile={scene.opened} style={boxStyle(inside, box)} />}
-      <div className={styles['footer']}>
+      <div className={styles['footer']} style={{ bottom: layout.sizes.plate }}>
         <Flags machine={machine} width={box.width} />
         {drawnResources(scene).map((resource) => (
           <RequestBar key={resource} machine={machine} resource={resource} width={box.width} />
         ))}
-        <Plate placed={placed} name={name} />
       </div>
-    </div>
+    </Machine>
   );
 }

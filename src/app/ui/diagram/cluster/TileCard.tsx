@@ -13,11 +13,10 @@ import { FONT_PX, nameFontWithin } from '#app/scenes/diagram/type-scale.ts';
 import { identityOf } from '#app/state/identity.ts';
 import { useWorld } from '#app/state/store.ts';
 import { inspectComponent, inspectObject } from '../../actions/inspect.ts';
-import { cx } from '../../kit/classNames.ts';
 import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
 import { Countdown, CountdownRing } from '../Countdown.tsx';
-import look from '../look.module.css';
-import { highlightAttributes, useObjectHighlight } from '../subject.ts';
+import { Pod, PodBadge } from '../Pod.tsx';
+import { useObjectHighlight } from '../subject.ts';
 import { boxStyle, useDrawing } from './context.ts';
 import { useClusterText } from './texts.ts';
 import styles from './Tile.module.css';
@@ -108,7 +107,7 @@ function Words({ tile, words: { title, lines }, box, isInStory }: WordsProps): R
   const font = FONT_PX.text;
   const { titleFont, rows, padding, room, titleRoom, isBadgeBeside } = fitWords(box, title, tag, lineCount);
   const fits = (size: number, width: number) => (text: string) => textWidth(text, size) <= width;
-  const badge = tag !== '' && <span className={cx(look['badge'], styles['badge'])}>{tag}</span>;
+  const badge = tag !== '' && <PodBadge className={styles['badge']}>{tag}</PodBadge>;
 
   // A line of little weight is left out rather than cut.
   const isCut = ({ role, text }: Line): boolean =>
@@ -206,7 +205,10 @@ export function TileCard({ placed: { tile, box }, origin }: { readonly placed: P
     Boolean,
   );
   const attributes = {
-    className: cx(look['pod'], styles['tile']),
+    look: tile.look,
+    isOlder: tile.isOlder && tile.look !== 'ghost',
+    highlight,
+    className: styles['tile'],
     style: { borderRadius: Math.min(14, Math.max(3, Math.min(box.width, box.height) / 5)) },
     title: label.join('\n'),
     'aria-label': label.join(', '),
@@ -214,10 +216,7 @@ export function TileCard({ placed: { tile, box }, origin }: { readonly placed: P
     'data-name': tile.name,
     'data-type': tile.type,
     'data-shape': 'pod',
-    'data-look': tile.look,
     'data-phase': pod?.phase,
-    'data-older': (tile.isOlder && tile.look !== 'ghost') || undefined,
-    ...highlightAttributes(highlight),
     ...annotation?.attributes,
   };
   const content = <Words tile={tile} words={words} box={box} isInStory={ownHighlight === 'now'} />;
@@ -234,13 +233,13 @@ export function TileCard({ placed: { tile, box }, origin }: { readonly placed: P
       {...tools.handlers}
     >
       {tile.look === 'ghost' ? (
-        <div role="img" {...attributes}>
+        <Pod as="div" role="img" {...attributes}>
           {content}
-        </div>
+        </Pod>
       ) : (
-        <button type="button" onClick={annotation?.onClick ?? onClick} {...attributes}>
+        <Pod as="button" onClick={annotation?.onClick ?? onClick} {...attributes}>
           {content}
-        </button>
+        </Pod>
       )}
       {pod && controls && tools.isShown && <Tools>{controls.pod(pod, false)}</Tools>}
     </div>

@@ -4,7 +4,7 @@ import type { ContainerPart, PodPart, PodParts as Parts, PodSummary, VolumePart 
 import { cx } from '../../kit/classNames.ts';
 import { Chip, Note } from '../Card.tsx';
 import { KindIcon } from '../icons.tsx';
-import { PodCard } from '../PodCard.tsx';
+import { NamedPod } from '../NamedPod.tsx';
 import { inspectObject } from '../../actions/inspect.ts';
 import { ContainerBox, Problem } from './ContainerBox.tsx';
 import styles from './PodParts.module.css';
@@ -39,7 +39,7 @@ export function PodParts({ pod, parts, active, isDown, isComplete = false, child
   const volumes = parts?.volumes.filter(({ isToken }) => isComplete || !isToken) ?? [];
   return (
     <div className={styles['frame']} data-testid="pod-parts" data-part={active}>
-      <PodCard
+      <NamedPod
         pod={pod}
         objectKey={undefined}
         onSelect={() => inspectObject(`pods/${pod.key}`)}
@@ -69,7 +69,7 @@ export function PodParts({ pod, parts, active, isDown, isComplete = false, child
             ))}
           </div>
         )}
-      </PodCard>
+      </NamedPod>
     </div>
   );
 }

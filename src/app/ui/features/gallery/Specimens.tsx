@@ -6,8 +6,8 @@ import { CountdownRing } from '../../diagram/Countdown.tsx';
 import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { Gauge } from '../../diagram/Gauge.tsx';
 import { KindIcon } from '../../diagram/icons.tsx';
-import { NodeFrame } from '../../diagram/NodeFrame.tsx';
-import { PodCard } from '../../diagram/PodCard.tsx';
+import { Machine } from '../../diagram/Machine.tsx';
+import { NamedPod } from '../../diagram/NamedPod.tsx';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import styles from './Gallery.module.css';
 import { POD_STATES, type Texts } from './samples.ts';
@@ -32,9 +32,9 @@ function Group({ title, children }: { readonly title: string; readonly children:
 
 function Pods({ name, tag }: Texts): ReactNode {
   return (['card', 'line', 'dot'] as const).map((size) => (
-    <Group key={size} title={`PodCard: ${size}`}>
+    <Group key={size} title={`NamedPod: ${size}`}>
       {POD_STATES.map((state, index) => (
-        <PodCard key={index} size={size} pod={{ ...state, name: `${name}-7867c9d5f-9dw7x`, workload: `gallery/${index}`, version: tag }} />
+        <NamedPod key={index} size={size} pod={{ ...state, name: `${name}-7867c9d5f-9dw7x`, workload: `gallery/${index}`, version: tag }} />
       ))}
     </Group>
   ));
@@ -98,9 +98,9 @@ export function Specimens(texts: Texts): React.JSX.Element {
     <>
       <Pods {...texts} />
       <Objects {...texts} />
-      <Group title="NodeFrame">
+      <Group title="Machine">
         {NODE_STATES.map((state) => (
-          <NodeFrame key={state} name="node-1" state={state} objectKey={undefined} />
+          <Machine key={state} name="node-1" state={state} />
         ))}
       </Group>
       <SmallParts {...texts} />

@@ -8,7 +8,7 @@ import { type Slot, dotsOf } from '#app/scenes/apps/pod-slots.ts';
 import type { Row } from '#app/scenes/apps/rows.ts';
 import type { Density } from '#app/scenes/apps/scene.ts';
 import { Note, ObjectCard, Zone } from '../../diagram/Card.tsx';
-import { PodCard } from '../../diagram/PodCard.tsx';
+import { NamedPod } from '../../diagram/NamedPod.tsx';
 import styles from './Apps.module.css';
 import { ActionMenu } from './Controls.tsx';
 import { Partition } from './Partition.tsx';
@@ -39,7 +39,7 @@ export function Pod({ object, size: slotSize = 'card', hasAddress, cpuTarget }: 
   const cpu = traffic && isRunning && <Cpu traffic={traffic} target={size === 'card' ? cpuTarget : undefined} />;
   const isGauge = cpu && cpuTarget !== undefined;
   return (
-    <PodCard
+    <NamedPod
       pod={pod}
       size={size}
       namesNode
@@ -66,13 +66,13 @@ export function Pod({ object, size: slotSize = 'card', hasAddress, cpuTarget }: 
       data-selected={isSelected || undefined}
     >
       {slotSize === 'contents' && object.contents && <PodContentsLine contents={object.contents} />}
-    </PodCard>
+    </NamedPod>
   );
 }
 
 /** Keyboard users reach these pods through the list, because a hundred tab stops would hide the other cards. */
 export const Dot = memo(function Dot({ pod }: { readonly pod: PodSummary }): React.JSX.Element {
-  return <PodCard pod={pod} size="dot" tabIndex={-1} data-testid={`object-Pod-${pod.name}`} />;
+  return <NamedPod pod={pod} size="dot" tabIndex={-1} data-testid={`object-Pod-${pod.name}`} />;
 });
 
 function Dots({ row }: { readonly row: Row }): React.JSX.Element {

@@ -5,7 +5,7 @@ import { useWorld } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
 import { drawnTaints, isAlsoNotReady, nodeState, shortTaint, troubledNodes } from '#app/scenes/diagram/pods.ts';
 import { Chip, Note } from '../../diagram/Card.tsx';
-import { NodeFrame } from '../../diagram/NodeFrame.tsx';
+import { Machine } from '../../diagram/Machine.tsx';
 import styles from './TroubledNodes.module.css';
 
 const MAX_NODES = 2;
@@ -14,7 +14,14 @@ function TroubledNode({ node }: { readonly node: NodeSummary }): React.JSX.Eleme
   const { t } = useTranslation('stage');
   const taints = drawnTaints(node);
   return (
-    <NodeFrame name={node.name} state={nodeState(node)} plate="left" className={styles['node']} data-testid={`apps-node-${node.name}`}>
+    <Machine
+      name={node.name}
+      objectKey={`nodes//${node.name}`}
+      state={nodeState(node)}
+      plate="left"
+      className={styles['node']}
+      data-testid={`apps-node-${node.name}`}
+    >
       {isAlsoNotReady(node) && <Chip tone="bad">NotReady</Chip>}
       {taints[0] && (
         <Chip tone="warn" className={styles['taint']} title={taints.join('\n')}>
@@ -22,7 +29,7 @@ function TroubledNode({ node }: { readonly node: NodeSummary }): React.JSX.Eleme
           {taints.length > 1 && ` +${taints.length - 1}`}
         </Chip>
       )}
-    </NodeFrame>
+    </Machine>
   );
 }
 

@@ -4,7 +4,7 @@ import { world } from '#app/state/store.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { Note, ObjectCard } from '../../diagram/Card.tsx';
-import { PodCard } from '../../diagram/PodCard.tsx';
+import { NamedPod } from '../../diagram/NamedPod.tsx';
 import { enterCluster } from './actions.ts';
 import styles from './Federation.module.css';
 
@@ -57,7 +57,7 @@ export function Member({ member }: { readonly member: MemberCard }): React.JSX.E
       </div>
       <div className={styles['pods']}>
         {pods.map((pod) => (
-          <PodCard key={pod.key} pod={pod} size="line" hasBadge={false} hint={pod.node} objectKey={undefined} onSelect={enter} />
+          <NamedPod key={pod.key} pod={pod} size="line" hasBadge={false} hint={pod.node} objectKey={undefined} onSelect={enter} />
         ))}
         {morePods > 0 && <Note>{t('morePods', { count: morePods })}</Note>}
         {pods.length === 0 && <Note>{t('noPods')}</Note>}

@@ -18,7 +18,7 @@ import { PodDetails } from './PodDetail.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
 import type { TileData } from './flow-nodes.ts';
 import { useFocus, useWait } from './focus.ts';
-import { NodeFrame } from '../../diagram/NodeFrame.tsx';
+import { Machine } from '../../diagram/Machine.tsx';
 import { NodeTaints } from './NodeTaints.tsx';
 import { Part } from './Part.tsx';
 import { inspectNode } from '../../actions/inspect.ts';
@@ -84,7 +84,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const hasBars = tile.style === 'stacked' && summary && state === 'ready' && !(wait && isFocused) && verdict?.hasParts !== false;
   const isNear = isSimulated && !hasVerdict && hasParts && nearness > 1 && state !== 'off' && insideFits(pods.length, tile.pods);
   return (
-    <NodeFrame
+    <Machine
       name={nameOnTile(node, tile.width)}
       objectKey={`nodes//${node}`}
       state={state}
@@ -115,7 +115,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
       {!isNear && !status && !open && !hasVerdict && <NodeTaints summary={summary} area={tile.pods} podBox={podBox} />}
       {status && !hasVerdict && !isNear && <MachineStatus {...status} />}
       {hasParts && !open && <NodeDisks node={node} />}
-    </NodeFrame>
+    </Machine>
   );
 }
 

@@ -9,7 +9,7 @@ import type { Box } from '#app/scenes/diagram/curve.ts';
 import { CHOICE_FROM } from '#app/scenes/flow/density.ts';
 import type { Density, PodGrid } from '#app/scenes/flow/density.ts';
 import { visiblePods } from '#app/scenes/diagram/pods.ts';
-import { PodCard } from '../../diagram/PodCard.tsx';
+import { NamedPod } from '../../diagram/NamedPod.tsx';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { useFocus } from './focus.ts';
 import styles from './PodList.module.css';
@@ -44,7 +44,7 @@ export function PodList({ pods, grid, box, label, testId }: PodListProps): React
     >
       {pods.slice(0, shown).map((pod) => (
         <li key={pod.key} style={{ width, height }}>
-          <Pod pod={pod} density={density} width={width} height={height} isFollowed={followed === `pods/${pod.key}`} />
+          <ListedPod pod={pod} density={density} width={width} height={height} isFollowed={followed === `pods/${pod.key}`} />
           {density === 'card' && pod.node !== '' && isSimulated && <OpenButton pod={pod} />}
         </li>
       ))}
@@ -87,7 +87,7 @@ const LOW_BELOW = { card: 36, line: 18 } as const;
 
 const SIZES: Readonly<Partial<Record<Density, 'card' | 'line'>>> = { card: 'card', line: 'line', narrow: 'line' };
 
-const Pod = memo(function Pod({ pod, density, width, height, isFollowed }: PodProps): React.ReactNode {
+const ListedPod = memo(function ListedPod({ pod, density, width, height, isFollowed }: PodProps): React.ReactNode {
   const { t } = useTranslation('stage');
   const { priority, tolerates } = pod;
   const note = priority ? t('pod.priority', { priority }) : tolerates && t('pod.tolerates', { taint: tolerates });
@@ -112,7 +112,7 @@ const Pod = memo(function Pod({ pod, density, width, height, isFollowed }: PodPr
   if (!isBuilt) return undefined;
 
   return (
-    <PodCard
+    <NamedPod
       pod={pod}
       size={SIZES[density] ?? 'dot'}
       hint={reason}

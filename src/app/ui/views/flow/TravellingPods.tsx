@@ -10,7 +10,7 @@ import { kindOf } from '#lib/kubernetes/actor-id.ts';
 import { endTravel, useFocus } from './focus.ts';
 import type { Traveller } from './focus.ts';
 import styles from './PodList.module.css';
-import { PodCard } from '../../diagram/PodCard.tsx';
+import { NamedPod } from '../../diagram/NamedPod.tsx';
 import { useMachineTile } from './setup/machines.ts';
 import { usePodsOn } from './PodList.tsx';
 import { useWorld } from '#app/state/store.ts';
@@ -63,7 +63,7 @@ function TravellingPod({ scene, traveller, index, count }: TravellingPodProps): 
   } as CSSProperties;
   return (
     <div className={styles['traveller']} style={style} data-testid="travelling-pod" aria-hidden="true">
-      <PodCard pod={pod} objectKey={undefined} size={isNamed ? 'line' : 'dot'} className={styles['pod']} data-highlight="now" />
+      <NamedPod pod={pod} objectKey={undefined} size={isNamed ? 'line' : 'dot'} className={styles['pod']} data-highlight="now" />
     </div>
   );
 }

@@ -9,7 +9,7 @@ import { useAnswer } from '../../actions/useAnswer.ts';
 import { Canvas } from '../../diagram/Canvas.tsx';
 import { Chip, Note, ObjectCard, Row, Zone } from '../../diagram/Card.tsx';
 import { Edges, type Link } from '../../diagram/Edge.tsx';
-import { NodeFrame } from '../../diagram/NodeFrame.tsx';
+import { Machine } from '../../diagram/Machine.tsx';
 import { ViewHeader } from '../../diagram/ViewHeader.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
@@ -141,7 +141,13 @@ function NodeRules({ rules, port }: ChoiceProps): React.JSX.Element {
     </>
   );
   return (
-    <NodeFrame name={node} state={nodeState(summary)} className={styles['node']} data-testid={`network-node-${node}`}>
+    <Machine
+      name={node}
+      objectKey={`nodes//${node}`}
+      state={nodeState(summary)}
+      className={styles['node']}
+      data-testid={`network-node-${node}`}
+    >
       <ObjectCard
         anchor="process"
         data-testid="network-proxy-process"
@@ -169,7 +175,7 @@ function NodeRules({ rules, port }: ChoiceProps): React.JSX.Element {
       >
         {isUserspace ? <Row>{t('rules.redirect', { port: port.proxyPort })}</Row> : choice}
       </ObjectCard>
-    </NodeFrame>
+    </Machine>
   );
 }
 

@@ -14,7 +14,7 @@ import { Canvas, type Room } from '../../diagram/Canvas.tsx';
 import { Note, ObjectCard } from '../../diagram/Card.tsx';
 import { Edge, EdgeLayer } from '../../diagram/Edge.tsx';
 import { Name } from '../../diagram/Name.tsx';
-import { NodeFrame } from '../../diagram/NodeFrame.tsx';
+import { Machine } from '../../diagram/Machine.tsx';
 import type { Highlight } from '../../diagram/subject.ts';
 import { CurrentHop, HopDetail, HopList } from './Hops.tsx';
 import styles from './Network.module.css';
@@ -125,8 +125,9 @@ function Column({
     }) as const;
   return (
     <>
-      <NodeFrame
+      <Machine
         name={name}
+        objectKey={`nodes//${name}`}
         state={nodeState(summary)}
         plate="top"
         aside={column.hiddenPods > 0 && t('morePods', { count: column.hiddenPods })}

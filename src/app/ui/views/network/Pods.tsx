@@ -8,7 +8,7 @@ import type { Mark } from '#app/scenes/network/overview-links.ts';
 import { type Enclosure, gateAnchor } from '#app/scenes/network/overview.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { type CardProps, Note, ObjectCard, Row } from '../../diagram/Card.tsx';
-import { PodCard } from '../../diagram/PodCard.tsx';
+import { NamedPod } from '../../diagram/NamedPod.tsx';
 import { highlightAttributes } from '../../diagram/subject.ts';
 import { PodName } from '../../diagram/Name.tsx';
 import styles from './Overview.module.css';
@@ -43,7 +43,7 @@ export function Pod({ id, size = 'card', detail, ...rest }: PodProps): React.JSX
   const name = id.replace(/.*\//, '');
   if (pod)
     return (
-      <PodCard
+      <NamedPod
         {...rest}
         pod={pod}
         hasBadge={false}

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { FollowedImage, FollowedLayer } from '#protocol/index.ts';
 import { useWorld } from '#app/state/store.ts';
 import { fittedName, inLetters } from '#app/scenes/diagram/names.ts';
+import { nodeState } from '#app/scenes/diagram/pods.ts';
 import { formatBytes } from '#app/scenes/node/units.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
@@ -10,8 +11,8 @@ import { Canvas } from '../../diagram/Canvas.tsx';
 import { Chip, Note, ObjectCard, Row } from '../../diagram/Card.tsx';
 import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { Status } from '../../diagram/Name.tsx';
-import { NodeFrame } from '../../diagram/NodeFrame.tsx';
-import { PodCard } from '../../diagram/PodCard.tsx';
+import { Machine } from '../../diagram/Machine.tsx';
+import { NamedPod } from '../../diagram/NamedPod.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { usePortrait } from '../../kit/portrait.ts';
 import { KindIcon } from '../../diagram/icons.tsx';
@@ -65,7 +66,7 @@ function PodsOn({ node, keys }: { readonly node: string; readonly keys: readonly
   if (!pod) return undefined;
   return (
     <div className={styles['puller']}>
-      <PodCard
+      <NamedPod
         pod={pod}
         size="line"
         hasBadge={false}
@@ -153,6 +154,7 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
   const { t } = useTranslation('node');
   const isIllustration = useViewRules((rules) => rules.isIllustration);
   const nodes = [...new Set([node, ...useMachines().keys()])].slice(0, NODES_MAX).toSorted();
+  const summaries = useWorld(({ model }) => model.nodes);
   const isPortrait = usePortrait();
   const [chosen, choose] = useState('');
   const answer = useAnswer({ type: 'images', name: chosen, nodes }, true);
@@ -187,9 +189,11 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
       </ObjectCard>
       <div className={styles['pullers']}>
         {nodes.map((each) => (
-          <NodeFrame
+          <Machine
             key={each}
             name={each}
+            objectKey={`nodes//${each}`}
+            state={summaries.has(each) ? nodeState(summaries.get(each)) : 'bare'}
             size="tile"
             data-testid={`image-node-${each}`}
             aside={
@@ -200,7 +204,7 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
           >
             <Copies layers={layers} has={(layer) => layer.onNodes.includes(each)} />
             <PodsOn node={each} keys={answer.pods} />
-          </NodeFrame>
+          </Machine>
         ))}
       </div>
       <Note>{t('images.idea')}</Note>

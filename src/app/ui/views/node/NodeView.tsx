@@ -14,12 +14,12 @@ import { EmptyState } from '../../kit/EmptyState.tsx';
 import { NodeBars } from '../../diagram/NodeBars.tsx';
 import { Canvas, type Room } from '../../diagram/Canvas.tsx';
 import { Note } from '../../diagram/Card.tsx';
-import { NodeFrame } from '../../diagram/NodeFrame.tsx';
+import { Machine } from '../../diagram/Machine.tsx';
 import { Segments, ViewHeader } from '../../diagram/ViewHeader.tsx';
 import { Cgroups } from './Cgroups.tsx';
 import { Docker } from './Docker.tsx';
 import { Images } from './Images.tsx';
-import { Machine } from './Machine.tsx';
+import { MachineInside } from './MachineInside.tsx';
 import styles from './NodeView.module.css';
 import './texts.ts';
 import { useIsDetailShown } from './useIsDetailShown.ts';
@@ -93,7 +93,7 @@ function Contents({ answer, linux, room }: ContentsProps): React.JSX.Element {
   if (nodeSection === 'virtual-machines') return <VirtualMachines linux={linux} workloads={scene.workloads} images={images} />;
   return (
     <>
-      <Machine scene={scene} answer={answer} selected={selected} room={room} />
+      <MachineInside scene={scene} answer={answer} selected={selected} room={room} />
       {showsCgroups && <Cgroups linux={linux} workloads={scene.workloads} />}
     </>
   );
@@ -111,9 +111,8 @@ function Inside({ node, section }: { readonly node: string; readonly section: ke
   return (
     <Canvas key={section} label={t(section === 'docker' ? 'section.docker' : 'label')}>
       {(room) => (
-        <NodeFrame
+        <Machine
           name={node}
-          objectKey={undefined}
           state={summary ? nodeState(summary) : 'bare'}
           // The page's picture may have to be panned, and the name and the controls stay in sight at its top.
           plate={isIllustration ? 'bottom' : 'top'}
@@ -129,7 +128,7 @@ function Inside({ node, section }: { readonly node: string; readonly section: ke
         >
           {!isIllustration && room.height > IDEA_FROM_HEIGHT && <Note>{t(idea)}</Note>}
           {answer.linux ? <Contents key={answer.node} answer={answer} linux={answer.linux} room={room} /> : <p>{t('off', { node })}</p>}
-        </NodeFrame>
+        </Machine>
       )}
     </Canvas>
   );

@@ -5,7 +5,7 @@ import { describeFiles } from '#app/scenes/node/docker.ts';
 import type { StartStage, WorkloadScene } from '#app/scenes/node/scene.ts';
 import { type CardProps, Chip, Note, ObjectCard, Row } from '../../diagram/Card.tsx';
 import { Edges } from '../../diagram/Edge.tsx';
-import { PodCard } from '../../diagram/PodCard.tsx';
+import { NamedPod } from '../../diagram/NamedPod.tsx';
 import { KindIcon } from '../../diagram/icons.tsx';
 import { ContainerBox, PauseBox } from './ContainerBox.tsx';
 import { DockerChips } from './Docker.tsx';
@@ -55,7 +55,7 @@ export function WorkloadCard({ workload, ...rest }: Omit<CardProps, 'workload'> 
   const pod = usePod(workload);
   const props = { size: 'line', 'data-testid': `${kind}-${name}`, ...rest } as const;
   return pod ? (
-    <PodCard pod={pod} {...props} />
+    <NamedPod pod={pod} {...props} />
   ) : (
     <ObjectCard kind={t(`kind.${kind}`)} icon={<KindIcon kind={kind === 'pod' ? 'Pod' : 'Container'} />} name={name} {...props} />
   );

@@ -6,7 +6,7 @@ import { IconButton } from '../../kit/Button.tsx';
 import { Countdown, CountdownRing } from '../../diagram/Countdown.tsx';
 import { runKubectl } from '../../actions/objects.ts';
 import { Chip } from '../../diagram/Card.tsx';
-import { PodCard } from '../../diagram/PodCard.tsx';
+import { NamedPod } from '../../diagram/NamedPod.tsx';
 import type { Tone } from '../../diagram/subject.ts';
 import { columns } from './grid.ts';
 import styles from './Storage.module.css';
@@ -20,7 +20,7 @@ export function PodChip({ pod }: { readonly pod: StoragePod }): React.JSX.Elemen
   const isTerminating = phase === 'Terminating';
   const canWrite = pod.isMounted && !pod.readOnly && pod.mountPath !== '' && (phase === 'Running' || phase === 'NotReady');
   return (
-    <PodCard pod={summary} size="line" hasBadge={false} data-testid="storage-pod">
+    <NamedPod pod={summary} size="line" hasBadge={false} data-testid="storage-pod">
       <div className={styles['actions']}>
         <span data-status>{pod.node === '' ? t('pod.noNode', { status }) : `${status} · ${pod.node}`}</span>
         {canWrite && (
@@ -44,7 +44,7 @@ export function PodChip({ pod }: { readonly pod: StoragePod }): React.JSX.Elemen
           />
         )}
       </div>
-    </PodCard>
+    </NamedPod>
   );
 }
 

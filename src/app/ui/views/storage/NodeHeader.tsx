@@ -6,7 +6,7 @@ import { zoneSpans } from '#app/scenes/storage/layout.ts';
 import { Button } from '../../kit/Button.tsx';
 import { runKubectl } from '../../actions/objects.ts';
 import { NodeControls } from '../../diagram/NodeControls.tsx';
-import { NodeFrame } from '../../diagram/NodeFrame.tsx';
+import { Machine } from '../../diagram/Machine.tsx';
 import { nodeState } from '#app/scenes/diagram/pods.ts';
 import { columns } from './grid.ts';
 import styles from './Storage.module.css';
@@ -18,8 +18,9 @@ function NodeCard({ node, column }: { readonly node: NodeSummary; readonly colum
   const { name, up, ready } = node;
   const isTainted = isOutOfService(node);
   return (
-    <NodeFrame
+    <Machine
       name={name}
+      objectKey={`nodes//${name}`}
       state={nodeState(node)}
       className={styles['node']}
       style={columns({ from: column, count: 1 })}
@@ -38,7 +39,7 @@ function NodeCard({ node, column }: { readonly node: NodeSummary; readonly colum
           {t(isTainted ? 'node.untaint' : 'node.taint')}
         </Button>
       )}
-    </NodeFrame>
+    </Machine>
   );
 }
 

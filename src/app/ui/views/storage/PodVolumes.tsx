@@ -3,7 +3,7 @@ import type { PodWithVolumes } from '#protocol/storage.ts';
 import { useWorld } from '#app/state/store.ts';
 import { Note, Row } from '../../diagram/Card.tsx';
 import { KindIcon } from '../../diagram/icons.tsx';
-import { PodCard } from '../../diagram/PodCard.tsx';
+import { NamedPod } from '../../diagram/NamedPod.tsx';
 import styles from './Storage.module.css';
 
 /** A pod with the volumes that it keeps data in without a claim. */
@@ -13,7 +13,7 @@ export function PodVolumes({ pod: { key, volumes } }: { readonly pod: PodWithVol
   if (!pod) return undefined;
 
   return (
-    <PodCard pod={pod} size="line" hasBadge={false} aside={pod.node} className={styles['podVolumes']} data-testid="storage-pod-volumes">
+    <NamedPod pod={pod} size="line" hasBadge={false} aside={pod.node} className={styles['podVolumes']} data-testid="storage-pod-volumes">
       {volumes.map(({ name, type }) => (
         <Row key={name}>
           <span>
@@ -22,6 +22,6 @@ export function PodVolumes({ pod: { key, volumes } }: { readonly pod: PodWithVol
           <Note>{t(`podVolume.${type}`)}</Note>
         </Row>
       ))}
-    </PodCard>
+    </NamedPod>
   );
 }

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { AppPicture } from '#app/state/view-sections.ts';
 import { Canvas } from '#app/ui/diagram/Canvas.tsx';
 import { Edges, type Link } from '#app/ui/diagram/Edge.tsx';
-import { PodCard } from '#app/ui/diagram/PodCard.tsx';
+import { NamedPod } from '#app/ui/diagram/NamedPod.tsx';
 import { More, usePod } from '../parts.tsx';
 import styles from './Topics.module.css';
 
@@ -26,10 +26,10 @@ export function Topic({ picture, links, more = 0, children }: TopicProps): React
   );
 }
 
-type PodProps = Omit<ComponentProps<typeof PodCard>, 'pod'> & { readonly podKey: string; readonly count?: number };
+type PodProps = Omit<ComponentProps<typeof NamedPod>, 'pod'> & { readonly podKey: string; readonly count?: number };
 
 /** A pod that may stand for several. */
 export function TopicPod({ podKey, count = 1, ...rest }: PodProps): ReactNode {
   const pod = usePod(podKey);
-  return pod && <PodCard pod={pod} hasBadge={false} aside={count > 1 && `× ${count}`} data-testid={`object-Pod-${pod.name}`} {...rest} />;
+  return pod && <NamedPod pod={pod} hasBadge={false} aside={count > 1 && `× ${count}`} data-testid={`object-Pod-${pod.name}`} {...rest} />;
 }

@@ -4,7 +4,7 @@ import type { FutureFrame } from '#protocol/index.ts';
 import { PITCH } from '#app/scenes/apps/pod-slots.ts';
 import { Note, ObjectCard } from '#app/ui/diagram/Card.tsx';
 import { Edges } from '#app/ui/diagram/Edge.tsx';
-import { PodCard } from '#app/ui/diagram/PodCard.tsx';
+import { NamedPod } from '#app/ui/diagram/NamedPod.tsx';
 import { Dots } from '#app/ui/diagram/Dots.tsx';
 import { pathOf as tripOf } from '#app/scenes/traffic/dots.ts';
 import styles from './Futures.module.css';
@@ -34,7 +34,7 @@ export function FuturePicture({ name, frame: { pods, morePods, requests }, rows,
       </ObjectCard>
       <div>
         {pods.map(({ key, traffic, isOriginal, ...pod }) => (
-          <PodCard
+          <NamedPod
             key={key}
             pod={pod}
             anchor={key}

@@ -7,8 +7,9 @@ import { Canvas } from '#app/ui/diagram/Canvas.tsx';
 import { Note, ObjectCard, Row } from '#app/ui/diagram/Card.tsx';
 import { Edges, type Link } from '#app/ui/diagram/Edge.tsx';
 import { Gauge } from '#app/ui/diagram/Gauge.tsx';
-import { NodeFrame } from '#app/ui/diagram/NodeFrame.tsx';
-import { PodCard } from '#app/ui/diagram/PodCard.tsx';
+import { Machine } from '#app/ui/diagram/Machine.tsx';
+import { NamedPod } from '#app/ui/diagram/NamedPod.tsx';
+import { useNodeState } from '#app/ui/diagram/useNodeState.ts';
 import { usePortrait } from '#app/ui/kit/portrait.ts';
 import styles from './Pipeline.module.css';
 
@@ -28,7 +29,7 @@ function FileRow({ file }: { readonly file: NodeLogFile }): React.JSX.Element {
   const remove = ['delete', 'pod', file.pod, ...(file.namespace === 'default' ? [] : ['-n', file.namespace])];
   return (
     <li className={styles['row']} data-testid="logs-file" data-pod={file.pod}>
-      <PodCard
+      <NamedPod
         pod={pod ?? { name: file.pod, workload: '', phase: 'Terminating' }}
         size="line"
         hasBadge={false}
@@ -76,12 +77,14 @@ function Collector({ node, collector }: { readonly node: string; readonly collec
 
 function NodeRow({ node: { name, isOn, files, moreFiles, collector } }: { readonly node: LoggingNode }): React.JSX.Element {
   const { t } = useTranslation('logging');
+  const state = useNodeState(name);
   return (
-    <NodeFrame
+    <Machine
       name={name}
+      objectKey={`nodes//${name}`}
       size="tile"
       plate="left"
-      state={isOn ? 'ready' : 'off'}
+      state={isOn ? state : 'off'}
       className={styles['node']}
       data-testid={`logs-node-${name}`}
     >
@@ -93,7 +96,7 @@ function NodeRow({ node: { name, isOn, files, moreFiles, collector } }: { readon
         {files.length > 0 && moreFiles > 0 && <li>{t('moreFiles', { count: moreFiles })}</li>}
       </ul>
       <Collector node={name} collector={collector} />
-    </NodeFrame>
+    </Machine>
   );
 }
 

@@ -13,7 +13,7 @@ import { IconButton } from '#app/ui/kit/Button.tsx';
 import { useHighlight } from '../focus.ts';
 import { inspectComponent } from '#app/ui/actions/inspect.ts';
 import { ObjectCard } from '#app/ui/diagram/Card.tsx';
-import { NodeFrame } from '#app/ui/diagram/NodeFrame.tsx';
+import { Machine } from '#app/ui/diagram/Machine.tsx';
 import { PodList, usePodsOn } from '../PodList.tsx';
 import { Leases } from './Leases.tsx';
 import styles from './Machines.module.css';
@@ -29,7 +29,7 @@ export function Machines({ plane }: { readonly plane: MachinesLayout }): React.J
     <div className={cx(styles['plane'], 'nopan')}>
       <Balancer box={plane.balancer} />
       {plane.machines.map((machine) => (
-        <Machine key={machine.name} machine={machine} plane={plane} />
+        <PlaneMachine key={machine.name} machine={machine} plane={plane} />
       ))}
       <div className={styles['leases']} style={placed(plane.leases)}>
         <Leases />
@@ -56,18 +56,18 @@ function Balancer({ box }: { readonly box: Box }): React.JSX.Element {
   );
 }
 
-function Machine({ machine, plane }: { readonly machine: PlacedMachine; readonly plane: MachinesLayout }): React.JSX.Element {
+function PlaneMachine({ machine, plane }: { readonly machine: PlacedMachine; readonly plane: MachinesLayout }): React.JSX.Element {
   const { t } = useTranslation('stage');
   const { name, box, parts } = machine;
   const inject = useInject();
   const isOff = useIsStopped(machineId(name));
   const text = t(isOff ? 'node.powerOn' : 'node.powerOff', { node: name });
   return (
-    <NodeFrame
+    <Machine
       size="tile"
       plate="top"
       name={name}
-      objectKey={undefined}
+      state={isOff ? 'off' : 'ready'}
       className={styles['machine']}
       style={{ ...placed(box), '--small-control': `${plane.headHeight - 2}px` } as React.CSSProperties}
       aria-label={name}
@@ -93,7 +93,7 @@ function Machine({ machine, plane }: { readonly machine: PlacedMachine; readonly
           style={placed({ ...part, x: part.x - box.x - 1, y: part.y - box.y - 1 })}
         />
       ))}
-    </NodeFrame>
+    </Machine>
   );
 }
 

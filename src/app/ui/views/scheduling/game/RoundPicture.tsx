@@ -8,8 +8,8 @@ import { decidingScores } from '#app/scenes/scheduling/scores.ts';
 import { Canvas } from '#app/ui/diagram/Canvas.tsx';
 import { Chip } from '#app/ui/diagram/Card.tsx';
 import { Gauge } from '#app/ui/diagram/Gauge.tsx';
-import { NodeFrame } from '#app/ui/diagram/NodeFrame.tsx';
-import { PodCard } from '#app/ui/diagram/PodCard.tsx';
+import { Machine } from '#app/ui/diagram/Machine.tsx';
+import { NamedPod } from '#app/ui/diagram/NamedPod.tsx';
 import { BasePoints } from '../picture/BasePoints.tsx';
 import { ScoreColumn } from '../picture/ScoreColumn.tsx';
 import { Stamp } from '../picture/Stamp.tsx';
@@ -67,7 +67,7 @@ function Resident({ round, pod }: { readonly round: Props; readonly pod: Questio
   const { name, workload, requests, priority, role } = pod;
   const isPicked = round.picked.includes(name);
   return (
-    <PodCard
+    <NamedPod
       size="line"
       className={styles['pod']}
       pod={{ name, workload, phase: 'Running' }}
@@ -81,7 +81,7 @@ function Resident({ round, pod }: { readonly round: Props; readonly pod: Questio
         {priority > 0 && <b>{t('picture.tag.priority', { text: priority })}</b>}
       </span>
       {round.topic === 'preempt' && <PickButton round={round} name={name} />}
-    </PodCard>
+    </NamedPod>
   );
 }
 
@@ -98,9 +98,9 @@ function RoundNode({ round, card }: { readonly round: Props; readonly card: Ques
 
   return (
     <div className={styles['place']} data-testid={`game-node-${name}`} data-verdict={scene?.verdict}>
-      <NodeFrame
+      <Machine
         name={name}
-        objectKey={undefined}
+        state="ready"
         className={styles['node']}
         highlight={scene?.verdict === 'chosen' ? 'now' : undefined}
         aside={picked.includes(name) && <PickMark round={round} name={name} />}
@@ -119,7 +119,7 @@ function RoundNode({ round, card }: { readonly round: Props; readonly card: Ques
           ))}
         </div>
         {topic !== 'preempt' && <PickButton round={round} name={name} />}
-      </NodeFrame>
+      </Machine>
       <div className={styles['verdict']}>{frame && scene && <Verdict frame={frame} scene={scene} />}</div>
     </div>
   );

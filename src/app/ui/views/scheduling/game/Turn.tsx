@@ -4,7 +4,7 @@ import { workloadOf } from '#lib/kubernetes/workload.ts';
 import type { GameAnswer, GameTurn } from '#protocol/index.ts';
 import { amountText } from '#app/scenes/scheduling/requests.ts';
 import { Canvas } from '#app/ui/diagram/Canvas.tsx';
-import { PodCard } from '#app/ui/diagram/PodCard.tsx';
+import { NamedPod } from '#app/ui/diagram/NamedPod.tsx';
 import { Button } from '#app/ui/kit/Button.tsx';
 import { WaitingPod } from '../picture/Tags.tsx';
 import { useWords } from '../words.ts';
@@ -31,7 +31,7 @@ function Queue({ game, turn }: Omit<Props, 'onMoves'>): React.JSX.Element {
       {game.queue.slice(1).map(({ pod, requests: { cpu, memory } }) => {
         const status = `${amountText('cpu', cpu)} · ${amountText('memory', memory)}`;
         const { name = '' } = pod.metadata;
-        return <PodCard key={name} pod={{ name, workload: workloadOf(pod), phase: 'Pending', status }} onDoubleClick={undefined} />;
+        return <NamedPod key={name} pod={{ name, workload: workloadOf(pod), phase: 'Pending', status }} onDoubleClick={undefined} />;
       })}
     </div>
   );

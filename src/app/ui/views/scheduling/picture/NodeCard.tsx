@@ -1,7 +1,8 @@
 import type { ComponentProps } from 'react';
 import type { DecisionFrame, SceneNode } from '#app/scenes/scheduling/scene.ts';
 import { MAX_TAGS, nodeTags } from '#app/scenes/scheduling/tags.ts';
-import { NodeFrame } from '#app/ui/diagram/NodeFrame.tsx';
+import { Machine } from '#app/ui/diagram/Machine.tsx';
+import { useNodeState } from '#app/ui/diagram/useNodeState.ts';
 import { Columns, type Ghost } from './Columns.tsx';
 import { Gauges } from './Gauges.tsx';
 import { Arrival, Neighbours, Unmetered } from './Residents.tsx';
@@ -22,7 +23,7 @@ interface CardDecision {
   readonly countsPods: boolean;
 }
 
-interface Props extends Partial<ComponentProps<typeof NodeFrame>> {
+interface Props extends Partial<ComponentProps<typeof Machine>> {
   readonly scene: SceneNode;
   readonly ghost: Ghost;
   readonly decision?: CardDecision | undefined;
@@ -41,13 +42,14 @@ function Foot({ scene, decision }: Pick<Props, 'scene' | 'decision'>): React.JSX
 export function NodeCard({ scene, ghost, decision, linked, tags, children, ...rest }: Props): React.JSX.Element {
   const { frame, hasGauges = false, namedPods = 2, countsPods = false } = decision ?? {};
   const { node, verdict } = scene;
+  const state = useNodeState(node.name);
   const isChosen = verdict === 'chosen';
   const Resources = hasGauges ? Gauges : Columns;
   return (
-    <NodeFrame
+    <Machine
       name={node.name}
       title={node.name}
-      objectKey={undefined}
+      state={decision ? state : 'ready'}
       anchor={node.name}
       className={styles['node']}
       highlight={isChosen || (frame?.step.kind === 'preempt' && scene.victims.length > 0) ? 'now' : undefined}
@@ -70,6 +72,6 @@ export function NodeCard({ scene, ghost, decision, linked, tags, children, ...re
         <Foot scene={scene} decision={decision} />
       </div>
       <i className={styles['entry']} data-anchor={`entry ${node.name}`} />
-    </NodeFrame>
+    </Machine>
   );
 }

@@ -5,7 +5,7 @@ import { neighboursAnchor } from '#app/scenes/scheduling/rule-links.ts';
 import type { SceneNode, SceneStep } from '#app/scenes/scheduling/scene.ts';
 import { countedPods, lacksCountedPods, selectorOn } from '#app/scenes/scheduling/tags.ts';
 import { Chip, Note } from '#app/ui/diagram/Card.tsx';
-import { PodCard } from '#app/ui/diagram/PodCard.tsx';
+import { NamedPod } from '#app/ui/diagram/NamedPod.tsx';
 import type { Ghost } from './Columns.tsx';
 import styles from './Picture.module.css';
 
@@ -53,7 +53,7 @@ export function Neighbours({ scene, step, named, hasAll, tellsAbsence }: Neighbo
         </Note>
       )}
       {pods.slice(0, cards + MAX_DOTS).map(({ key, workload, phase = 'Running', highlight, note }, i) => (
-        <PodCard
+        <NamedPod
           key={key}
           size={i < cards ? 'line' : 'dot'}
           pod={{ name: key.split('/')[1] ?? '', workload, phase: scene.victims.includes(key) ? 'Terminating' : phase }}
@@ -62,7 +62,7 @@ export function Neighbours({ scene, step, named, hasAll, tellsAbsence }: Neighbo
           onDoubleClick={undefined}
         >
           {i < cards && note && <Note>{note}</Note>}
-        </PodCard>
+        </NamedPod>
       ))}
       {pods.length > cards + MAX_DOTS && <Note>+{pods.length - cards - MAX_DOTS}</Note>}
     </div>
@@ -80,9 +80,9 @@ export function Arrival({ scene, ghost: { workload }, name }: Props & { readonly
   return (
     <div className={styles['arrival']}>
       {scene.verdict === 'chosen' && (
-        <PodCard size="line" pod={{ name, workload, phase: 'Creating' }} highlight="now" data-incoming="none" onDoubleClick={undefined}>
+        <NamedPod size="line" pod={{ name, workload, phase: 'Creating' }} highlight="now" data-incoming="none" onDoubleClick={undefined}>
           <Note>{t('picture.placed')}</Note>
-        </PodCard>
+        </NamedPod>
       )}
     </div>
   );

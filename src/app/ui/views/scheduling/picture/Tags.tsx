@@ -7,7 +7,7 @@ import type { SceneStep } from '#app/scenes/scheduling/scene.ts';
 import { type AskingPod, type CardTag, MAX_TAGS, podTags } from '#app/scenes/scheduling/tags.ts';
 import { Chip } from '#app/ui/diagram/Card.tsx';
 import { KindIcon } from '#app/ui/diagram/icons.tsx';
-import { PodCard } from '#app/ui/diagram/PodCard.tsx';
+import { NamedPod } from '#app/ui/diagram/NamedPod.tsx';
 import styles from './Picture.module.css';
 
 export function useTagText(): (tag: CardTag) => string {
@@ -61,7 +61,7 @@ export function CappedTags({ tags, max, ...rest }: TagsProps & { readonly max: n
   );
 }
 
-interface Props extends Omit<ComponentProps<typeof PodCard>, 'pod'> {
+interface Props extends Omit<ComponentProps<typeof NamedPod>, 'pod'> {
   readonly found: AskingPod;
   readonly step?: SceneStep | undefined;
 }
@@ -73,7 +73,7 @@ export function WaitingPod({ found, step, children, ...rest }: Props): React.JSX
   const rules = tags.filter(({ plugin }) => plugin);
   const amounts = tags.filter(({ plugin }) => !plugin);
   return (
-    <PodCard pod={pod} size="line" className={styles['pod']} data-testid="decision-pod" onDoubleClick={undefined} {...rest}>
+    <NamedPod pod={pod} size="line" className={styles['pod']} data-testid="decision-pod" onDoubleClick={undefined} {...rest}>
       <Tags tags={amounts} />
       {children}
       {rules.length > 0 && (
@@ -81,6 +81,6 @@ export function WaitingPod({ found, step, children, ...rest }: Props): React.JSX
           <CappedTags tags={rules} max={Math.max(2, MAX_TAGS.pod - amounts.length)} />
         </span>
       )}
-    </PodCard>
+    </NamedPod>
   );
 }

@@ -1,3 +1,4 @@
+// The words of a `Pod` outside the Cluster picture: its name, and what the API server reports of it.
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodSummary } from '#protocol/index.ts';
@@ -6,19 +7,18 @@ import { fidelityLabel, isPodDown, podLook, readyContainers } from '#app/scenes/
 import { shortTag } from '#app/scenes/diagram/names.ts';
 import { isOlderPod, revisionBadge } from '#app/scenes/diagram/revisions.ts';
 import { openInNodeView } from '../actions/open-node.ts';
-import { cx } from '../kit/classNames.ts';
 import { PhaseGlyph } from '../kit/PhaseGlyph.tsx';
 import styles from './Card.module.css';
-import { type CardProps, Frame } from './Card.tsx';
-import look from './look.module.css';
+import { type CardProps, useCard } from './Card.tsx';
 import { PodName, Status } from './Name.tsx';
+import { Pod, PodBadge } from './Pod.tsx';
 
 /** A pod that is not in the cluster, such as one in a what-if, needs only a name, a workload and a phase. */
-type Pod = Pick<PodSummary, 'name' | 'workload' | 'phase'> & Partial<PodSummary>;
+type KnownPod = Pick<PodSummary, 'name' | 'workload' | 'phase'> & Partial<PodSummary>;
 
-interface PodCardProps extends CardProps {
-  readonly pod: Pod;
-  /** `dot` is only the glyph, `line` adds the name, and `card` and `large` add a second line. */
+interface NamedPodProps extends CardProps {
+  readonly pod: KnownPod;
+  /** `dot` is only the glyph, `line` has the name, and `card` and `large` add a second line. */
   readonly size?: 'dot' | 'line' | 'card' | 'large';
   /** Replaces the status on the second line while the pod is Running. */
   readonly detail?: ReactNode;
@@ -30,7 +30,7 @@ interface PodCardProps extends CardProps {
   readonly hint?: string;
 }
 
-export function PodCard(props: PodCardProps): React.JSX.Element {
+export function NamedPod(props: NamedPodProps): React.JSX.Element {
   const { pod, size = 'card', detail, hasBadge = true, namesNode, hint, aside, ...rest } = props;
   const { t } = useTranslation(['stage', 'phases']);
   const isOlder = useWorld(({ model }) => isOlderPod(pod, model.objects));
@@ -42,10 +42,12 @@ export function PodCard(props: PodCardProps): React.JSX.Element {
   const summary = [pod.name, pod.status, pod.containers && `${pod.ready}/${pod.containers}`, pod.version].filter(Boolean).join(' · ');
   const notes = [summary, isDown && t('pod.downHint', { status }), isOlder && t('pod.older'), fidelity && t(`pod.${fidelity}Hint`)];
   const tag = isDown ? t(namesNode ? 'pod.nodeOff' : 'pod.down', { node: pod.node }) : (hasBadge || isOlder) && badge;
-  const badgeElement = tag && <span className={cx(look['badge'], styles['badge'])}>{isDown ? tag : shortTag(tag)}</span>;
+  const badgeElement = tag && <PodBadge className={styles['badge']}>{isDown ? tag : shortTag(tag)}</PodBadge>;
+
+  const look = podLook(pod.phase, isDown);
   const heading = (
     <>
-      <PhaseGlyph phase={isDown ? 'Unknown' : pod.phase} decorative />
+      {(look !== 'ready' || size === 'dot') && <PhaseGlyph phase={isDown ? 'Unknown' : pod.phase} decorative />}
       {size !== 'dot' && (
         <b className={styles['name']}>
           <PodName name={pod.name} />
@@ -72,24 +74,27 @@ export function PodCard(props: PodCardProps): React.JSX.Element {
       {fidelity && <i>{t(`pod.${fidelity}`)}</i>}
     </span>
   );
+
+  const { Root, attributes, head } = useCard({
+    objectKey: pod.key && `pods/${pod.key}`,
+    workload: pod.workload,
+    'aria-label': notes.filter(Boolean).join('. '),
+    title: [...notes, hint].filter(Boolean).join('\n'),
+    onDoubleClick: () => openInNodeView(`pods/${pod.key}`),
+    ...rest,
+    shape: 'pod',
+    size,
+    heading,
+    aside,
+    extra: size === 'line' && !aside && badgeElement,
+  });
   return (
-    <Frame
-      objectKey={pod.key && `pods/${pod.key}`}
-      workload={pod.workload}
-      aria-label={notes.filter(Boolean).join('. ')}
-      title={[...notes, hint].filter(Boolean).join('\n')}
-      onDoubleClick={() => openInNodeView(`pods/${pod.key}`)}
-      data-phase={pod.phase}
-      data-look={podLook(pod.phase, isDown)}
-      data-older={isOlder || undefined}
-      data-down={isDown || undefined}
-      {...rest}
-      shape="pod"
-      size={size}
-      heading={heading}
-      aside={aside}
-      extra={size === 'line' && !aside && badgeElement}
-      body={body}
-    />
+    <Pod as={Root} look={look} isOlder={isOlder} data-phase={pod.phase} data-down={isDown || undefined} {...attributes}>
+      <span className={styles['head']} {...head.attributes}>
+        {head.content}
+      </span>
+      {body}
+      {rest.children}
+    </Pod>
   );
 }

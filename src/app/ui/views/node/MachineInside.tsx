@@ -134,7 +134,7 @@ function Vacant(): React.ReactNode {
 }
 
 /** Shows the host's processes, and beside them the processes that have their own namespaces. */
-export function Machine({ scene: { host, groups, workloads, folded }, answer, selected, room }: MachineProps): React.JSX.Element {
+export function MachineInside({ scene: { host, groups, workloads, folded }, answer, selected, room }: MachineProps): React.JSX.Element {
   const { t } = useTranslation('node');
   const [recent, open] = useRecent(workloads, selected);
   const shown = unfoldedWorkloads(workloads, recent, Math.max(1, Math.floor((room.height - HEIGHT.rest) / HEIGHT.workload)));
