@@ -46,7 +46,7 @@ for (const [language, theme] of [
         await expect(page.getByTestId('scheduling')).toBeVisible();
         await expect(page.getByTestId('clock')).not.toHaveAttribute('data-exact', '0:00.000');
         await expectAccessible(page);
-        await page.getByTestId('scheduling-close').click();
+        await page.getByTestId('view-tab-flow').click();
         await expect(page.getByTestId('node-node-3')).toHaveAttribute('data-state', 'ready');
         await expectAccessible(page);
       },

@@ -195,7 +195,7 @@ test(
       await page.getByTestId('configuration-try').click();
       await expect(page.getByTestId('what-if-configuration-text')).toHaveValue(/MostAllocated/);
       await expect(verdict).toHaveText('The same decision.');
-      await page.keyboard.press('Escape');
+      await page.getByTestId('view-tab-flow').click();
     },
     'a pending pod says why, and another node helps': async (page) => {
       await apply(page, [pod('big', '6')], 'pod/big created');

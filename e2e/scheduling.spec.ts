@@ -3,7 +3,7 @@ import { revealed } from './cards.ts';
 import { apply, node, openDecision, pod, showDetails } from './decisions.ts';
 import { steps, test } from './journey.ts';
 import { clickControl } from './controls.ts';
-import { expect, settled } from './support.ts';
+import { expect } from './support.ts';
 import { openMessages, pods, setSpeed } from './world.ts';
 
 /** Five nodes: one tainted, one with another label, one that already runs a matching pod, and two empty ones. */
@@ -125,8 +125,8 @@ test(
         .poll(() => page.getByTestId('score-matrix').evaluate((table) => table.scrollWidth - (table.parentElement?.clientWidth ?? 0)))
         .toBeLessThanOrEqual(0);
       await page.keyboard.press('Escape');
-      await expect(page.getByTestId('component-kube-scheduler')).toBeVisible();
-      await expect(page).not.toHaveURL(/view=scheduling/);
+      await expect(page.getByTestId('score-matrix')).toBeVisible();
+      await expect(page).toHaveURL(/view=scheduling/);
     },
   }),
 );
@@ -161,7 +161,7 @@ test('another weight makes another winner, and the session does not change', asy
   await page.getByTestId('configuration-text').fill('profiles: [{plugins: {score: {enabled: [{name: NodeResourcesFit, weight: 30}]}}}]');
   await page.getByTestId('configuration-apply').click();
   await expect(page.getByTestId('scheduler-configuration')).toContainText('This is the running configuration.');
-  await page.keyboard.press('Escape');
+  await page.getByTestId('view-tab-flow').click();
   await apply(page, [pod('next', '500m')], 'pod/next created');
   await openDecision(page, 'next');
   await expect(page.getByTestId('scheduling-outcome')).toHaveText('to node-1');
@@ -207,10 +207,10 @@ test(
       await page.getByTestId('walk-play').click();
       await expect(page.getByTestId('station-bind')).toHaveAttribute('aria-current', 'step', { timeout: 60_000 });
       await expect(page.getByTestId('result')).toContainText('wins with');
-      await page.keyboard.press('Escape');
+      await page.getByTestId('view-tab-flow').click();
     },
     'the inspector and a decision make room for each other': async (page) => {
-      const [inspector, close] = [page.getByTestId('panel-inspector'), page.getByTestId('scheduling-close')];
+      const inspector = page.getByTestId('panel-inspector');
       const inspect = async (): Promise<void> => {
         await pods(page, 'Running').first().click();
         await expect(inspector).toBeInViewport();
@@ -224,38 +224,7 @@ test(
       await page.keyboard.press('Enter');
       await expect(inspector).toContainText('node-2');
       // The decision is not covered.
-      await close.click({ trial: true });
-      // Three panels do not fit, so the decision closes until it is opened again.
-      await page.getByTestId('scheduling-beside').click();
-      await inspect();
-      await expect(close).toHaveCount(0);
-      await page.getByTestId('open-scheduling').click();
-      await close.click({ trial: true });
-      await expect(page.getByTestId('component-kube-scheduler')).toBeVisible();
-      await page.getByTestId('scheduling-beside').click();
-      await close.click();
-    },
-    'beside a decision the whole stage is visible, and the editor returns afterwards': async (page) => {
-      await (await revealed(page, 'open-scheduling-card')).click();
-      await showDetails(page);
-      await page.getByTestId('scheduling-beside').click();
-      await expect(page.getByTestId('unfold-editor')).toBeVisible();
-      await settled(page);
-      const [stage, tile, view] = [
-        await page.getByTestId('stage').boundingBox(),
-        await page.getByTestId('node-node-3').boundingBox(),
-        await page.getByTestId('scheduling').boundingBox(),
-      ];
-      expect((tile?.x ?? 0) + (tile?.width ?? 9_999)).toBeLessThanOrEqual((stage?.x ?? 0) + (stage?.width ?? 0));
-      expect(view?.width).toBeGreaterThan(600);
-      await expect(page.getByTestId('station-bind')).toBeInViewport();
-      await page.keyboard.press('Escape');
-      await expect(page.getByTestId('unfold-editor')).toHaveCount(0);
-      // The button is disabled in a window that is too narrow for both.
-      await page.setViewportSize({ width: 1024, height: 768 });
-      await (await revealed(page, 'open-scheduling-card')).click();
-      await showDetails(page);
-      await expect(page.getByTestId('scheduling-beside')).toHaveAttribute('aria-disabled', 'true');
+      await page.getByTestId('station-bind').click({ trial: true });
     },
   }),
 );

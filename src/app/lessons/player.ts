@@ -14,7 +14,8 @@ import { useCluster } from '#app/state/clusters/current.ts';
 import { createCluster, saveCluster, saveLessonProgress } from '#app/state/clusters/open.ts';
 import { markAtRest, releasePause, setGuide } from '#app/state/playback.ts';
 import type { Verdict } from '#app/state/player.ts';
-import { openScheduling, useScheduling } from '#app/state/scheduling.ts';
+import { isSchedulingShown, openScheduling } from '#app/state/scheduling.ts';
+import { useViews } from '#app/state/views.ts';
 import { useSelection } from '#app/state/selection.ts';
 import { type SetUpResult, type WorldState, useWorld, world } from '#app/state/store.ts';
 import { standingOfAttempt, storeStanding } from './attempt-standing.ts';
@@ -307,7 +308,7 @@ function isSeen(at: Look['at']): boolean {
     case 'past':
       return model.position < model.endPosition;
     case 'decision':
-      return useScheduling.getState().open;
+      return isSchedulingShown();
     case 'reason':
       return selection?.type === 'message' && tab === 'why';
   }
@@ -462,5 +463,5 @@ useLesson.subscribe(({ localLine }, before) => {
 });
 // The advice on a refusal is in the page's language.
 i18next.on('languageChanged', checkSoon);
-useScheduling.subscribe(checkSoon);
+useViews.subscribe(checkSoon);
 useSelection.subscribe(checkSoon);

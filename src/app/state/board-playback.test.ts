@@ -3,7 +3,7 @@ import type { Move } from '#protocol/board.ts';
 import { BoardPlayback, type BoardSituation } from './board-playback.ts';
 import { openBoard, useBoard } from './board.ts';
 import { enterDemo, enterExploring, enterLesson } from './mode.ts';
-import { RESULT_STEP, showBeside } from './scheduling.ts';
+import { RESULT_STEP } from './scheduling.ts';
 import { playSequence, useSequencePlayer } from './sequence.ts';
 import { useWorld, world } from './store.ts';
 
@@ -37,7 +37,6 @@ beforeEach(() => {
   skipToResult.mockClear();
   useWorld.setState(useWorld.getInitialState());
   enterExploring();
-  showBeside(false);
   playSequence(false);
   openBoard();
 });
@@ -71,7 +70,6 @@ test('playing on after the result plays the cluster, and does not skip again', a
 test.each([
   ['in a lesson', enterLesson],
   ['in a demo', enterDemo],
-  ['beside the stage', () => showBeside(true)],
   ['at the Messages level', () => useWorld.setState({ level: 'messages' })],
   ['in real time', () => useWorld.setState({ pace: { mode: 'realtime', speed: 1 } })],
 ])('%s, the board only shows the present state', async (_title, arrange) => {

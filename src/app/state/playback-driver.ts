@@ -2,7 +2,7 @@
 import type { Level } from './level.ts';
 import { type Mode, baseOf, currentMode } from './mode.ts';
 import type { Pace } from './player.ts';
-import { useScheduling } from './scheduling.ts';
+import { isSchedulingShown, useScheduling } from './scheduling.ts';
 import { useWorld } from './store.ts';
 
 /**
@@ -30,8 +30,8 @@ export function playbackDriverOf(mode: Mode, { level, pace, isBoardAlone }: Play
 
 export function currentPlaybackChoices(): PlaybackChoices {
   const { level, pace } = useWorld.getState();
-  const { open, beside, place } = useScheduling.getState();
-  return { level, pace, isBoardAlone: open && !beside && place.tab === 'board' };
+  const { place } = useScheduling.getState();
+  return { level, pace, isBoardAlone: isSchedulingShown() && place.tab === 'board' };
 }
 
 export const currentPlaybackDriver = (): PlaybackDriver => playbackDriverOf(currentMode(), currentPlaybackChoices());

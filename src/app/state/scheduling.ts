@@ -2,6 +2,7 @@ import { create } from 'zustand';
 import type { AttemptSummary } from '#protocol/index.ts';
 import { goToStep, playSequence, useSequencePlayer } from './sequence.ts';
 import { useWorld } from './store.ts';
+import { showView, useCurrentView, useViews } from './views.ts';
 
 /**
  * Selects the attempt in the scheduling view, by message id or by the pod's attempt number. Defaults to the pod's latest attempt or,
@@ -16,9 +17,6 @@ export interface SchedulingPlace {
 export type SchedulingTab = 'board' | 'picture' | 'steps' | 'pending' | 'whatIf' | 'history' | 'configuration';
 
 interface SchedulingState {
-  readonly open: boolean;
-  /** Shown beside the stage instead of replacing it. */
-  readonly beside: boolean;
   readonly place: SchedulingPlace;
   /** The attempt's current or initial step; -1 for the step at which the decision is known. */
   readonly step: number;
@@ -36,8 +34,6 @@ interface SchedulingState {
 }
 
 export const useScheduling = create<SchedulingState>(() => ({
-  open: false,
-  beside: false,
   place: { pod: '', messageId: 0, number: 0, tab: 'picture' },
   step: -1,
   pictureStep: 0,
@@ -53,16 +49,16 @@ export const RESULT_STEP = Number.MAX_SAFE_INTEGER;
 
 export const isDetailsTab = (tab: SchedulingTab): boolean => tab !== 'picture' && tab !== 'board';
 
+export const isSchedulingShown = (): boolean => useViews.getState().main === 'scheduling';
+
 /** Returns the tab to open: the picture, unless the user is already in Details. */
 function defaultTab(): SchedulingTab {
-  const { open, place } = useScheduling.getState();
-  return open && isDetailsTab(place.tab) ? 'steps' : 'picture';
+  return isSchedulingShown() && isDetailsTab(useScheduling.getState().place.tab) ? 'steps' : 'picture';
 }
 
 /** Opens the view on a pod (`namespace/name`) and one of its attempts. */
 export function openScheduling({ pod = '', messageId = 0, number = 0, tab = defaultTab() }: Partial<SchedulingPlace> = {}): void {
   useScheduling.setState({
-    open: true,
     place: { pod, messageId, number, tab },
     pictureStep: 0,
     mode: 'watch',
@@ -71,30 +67,27 @@ export function openScheduling({ pod = '', messageId = 0, number = 0, tab = defa
     isSkipped: false,
     isFollowing: false,
   });
+  showView('scheduling');
 }
 
-export function closeScheduling(): void {
-  useScheduling.setState({ open: false, beside: false });
-}
-
-export function showBeside(beside: boolean): void {
-  useScheduling.setState({ beside });
+/** Leaves the view before another cluster opens, in which its attempt does not exist. */
+export function leaveScheduling(): void {
+  if (isSchedulingShown()) showView('flow');
+  resetScheduling();
 }
 
 export function showSchedulingTab(tab: SchedulingTab): void {
   useScheduling.setState(({ place }) => ({ place: { ...place, tab } }));
 }
 
-const isPictureShown = ({ open, beside, place }: SchedulingState): boolean => open && !beside && place.tab === 'picture';
-
 /** Goes to the result of the picture on screen, and of the decision that the latest action is about to cause. False if no picture is open. */
 export function skipDecision(): boolean {
-  const state = useScheduling.getState();
-  if (state.open && !state.beside && state.place.tab === 'board') {
+  const { tab } = useScheduling.getState().place;
+  if (!isSchedulingShown() || isDetailsTab(tab)) return false;
+  if (tab === 'board') {
     goToStep(RESULT_STEP);
     return true;
   }
-  if (!isPictureShown(state)) return false;
 
   playSequence(false);
   useScheduling.setState({ pictureStep: RESULT_STEP, isSkipped: true });
@@ -103,7 +96,8 @@ export function skipDecision(): boolean {
 
 /** Whether the picture is open and has yet to reach the result of its decision, which a lesson must not give away. */
 export function useIsDecisionAhead(): boolean {
-  const isShown = useScheduling(isPictureShown);
+  const isPicture = useScheduling(({ place }) => place.tab === 'picture');
+  const isShown = useCurrentView() === 'scheduling' && isPicture;
   const hasSteps = useSequencePlayer(({ sequence, playing }) => (sequence ? sequence.step < sequence.names.length - 1 : playing));
   // While the cluster plays, the view may be about to follow the action to a new decision.
   const isPlaying = useWorld(({ playing }) => playing);
@@ -112,11 +106,6 @@ export function useIsDecisionAhead(): boolean {
 
 export function showPictureStep(pictureStep: number): void {
   useScheduling.setState({ pictureStep });
-}
-
-/** Opens the view at the place where it was left. */
-export function reopenScheduling(): void {
-  useScheduling.setState({ open: true });
 }
 
 export function resetScheduling(): void {

@@ -4,7 +4,6 @@ import { CLUSTER_LAYERS, type ClusterLayer } from '#protocol/cluster-layers.ts';
 import type { ViewId } from '#protocol/index.ts';
 import type { LayerChoices } from '#app/scenes/cluster/layers.ts';
 import { onModeEnd } from './mode.ts';
-import { closeScheduling, reopenScheduling, useScheduling } from './scheduling.ts';
 import type { AppPicture, NetworkPicture, NodePicture, SectionId } from './view-sections.ts';
 
 /** The `id` of the element that holds the open view. */
@@ -16,8 +15,8 @@ interface ViewState {
   readonly hop: { readonly id: number; readonly index: number; readonly inputs: number } | undefined;
   readonly appPicture: AppPicture;
   readonly section: SectionId;
-  /** The view that is shown while the Scheduling view is closed. */
-  readonly main: Exclude<ViewId, 'scheduling'>;
+  /** The open view. */
+  readonly main: ViewId;
   readonly showSystem: boolean;
   /** The picture that the Node view shows. */
   readonly nodeSection: NodePicture;
@@ -42,15 +41,10 @@ export const useViews = create<ViewState>(() => ({
   nodeSection: 'processes',
 }));
 
-export function useCurrentView(): ViewId {
-  const main = useViews((state) => state.main);
-  return useScheduling((state) => state.open) ? 'scheduling' : main;
-}
+export const useCurrentView = (): ViewId => useViews((state) => state.main);
 
 export function showView(view: ViewId): void {
-  if (view === 'scheduling') return reopenScheduling();
   useViews.setState({ main: view });
-  closeScheduling();
 }
 
 export function showSystemNamespaces(showSystem: boolean): void {

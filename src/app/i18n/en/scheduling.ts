@@ -3,12 +3,6 @@ import picture from './decision.ts';
 export default {
   picture,
   title: 'Scheduling',
-  close: 'Back to the previous view',
-  beside: 'Beside the previous view',
-  inPlace: 'In place of the previous view',
-  besideNoRoom: 'The window is too narrow to show both side by side',
-  room: 'More room: collapse the editor and the timeline',
-  lessRoom: 'Restore the editor and the timeline',
   pod: 'Pod',
   attempt: 'Attempt',
   attemptName: '{{number}} · {{time}}',

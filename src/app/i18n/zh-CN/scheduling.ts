@@ -3,12 +3,6 @@ import picture from './decision.ts';
 export default {
   picture,
   title: '调度',
-  close: '回到之前的视图',
-  beside: '与之前的视图并排显示',
-  inPlace: '只显示调度过程',
-  besideNoRoom: '窗口太窄，无法并排显示',
-  room: '腾出空间：收起编辑器和时间线',
-  lessRoom: '恢复编辑器和时间线',
   pod: 'Pod',
   attempt: '尝试',
   attemptName: '第 {{number}} 次 · {{time}}',

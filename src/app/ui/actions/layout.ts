@@ -4,15 +4,12 @@ import { useOpenedAttempt } from '#app/marking/opened-attempt.ts';
 import { useOpenedRubric } from '#app/marking/opened-rubric.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import type { Tool } from '#app/lessons/tools.ts';
-import { useScheduling } from '#app/state/scheduling.ts';
+import { isSchedulingShown } from '#app/state/scheduling.ts';
 import { useHasSheet, useSheet } from '#app/state/sheet.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
 import { useWorld } from '#app/state/world.ts';
 import { isRepeating } from '#app/scenes/browser/history.ts';
 import { usePreferences } from '../kit/preferences.ts';
-
-/** The width of the folded editor, including its handle. */
-const FOLDED_REM = 3.25;
 
 export type PanelTab = 'view' | Tool;
 
@@ -272,8 +269,7 @@ export function openInspector(): void {
   );
   useLayout.setState({ inspectorOpen: true, inspectorNeeded: true });
   settling = setTimeout(() => {
-    const { open, beside } = useScheduling.getState();
-    const neededPx = open && beside ? besidePx() : (open ? DECISION_REM : STAGE_REM) * remPx();
+    const neededPx = (isSchedulingShown() ? DECISION_REM : STAGE_REM) * remPx();
     requestEditorFold('inspector', !isAskedFromEditor && widthOf('stage') - widthOf('inspector') < neededPx);
     useLayout.setState({ inspectorSettled: true });
   }, SECOND_CLICK_MS);
@@ -309,26 +305,13 @@ export function arrangePanels(activity: Activity, presenter: boolean): void {
 export const remPx = (): number => Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
 const widthOf = (panel: keyof typeof PANEL_IDS): number => document.getElementById(PANEL_IDS[panel])?.clientWidth ?? 0;
 
-/** The stage and a scheduling decision beside it need 39 rem each. */
-const BESIDE_REM = 78;
-export function besidePx(): number {
-  return BESIDE_REM * remPx();
-}
-
-/** Whether the window is wide enough for the stage and a decision side by side once the editor is folded. */
-export function hasRoomBeside(): boolean {
-  return (currentActivity() === 'lesson' ? widthOf('stage') : globalThis.innerWidth - FOLDED_REM * remPx()) >= besidePx();
-}
-
-/** Folds the editor if the stage and a decision do not fit beside it. Unfolds it once they are no longer side by side. */
-export function makeRoomBeside(beside: boolean): void {
-  // If the editor is already folded for another feature, keep it folded: that feature may release it first.
-  requestEditorFold('decision', beside && (foldRequesters.size > 0 || widthOf('stage') < besidePx()));
-}
-
-/** Folds the editor if a decision's tables would be cut off. Closing the decision unfolds it. */
+/** Folds the editor if the tables of a scheduling decision would be cut off. */
 export function makeRoomForDecision(): void {
   if (widthOf('stage') < DECISION_REM * remPx()) requestEditorFold('decision', true);
+}
+
+export function releaseRoomForDecision(): void {
+  requestEditorFold('decision', false);
 }
 
 /** Folds the editor until the inspector closes, if the API explorer leaves too little room to follow a request on the stage. */

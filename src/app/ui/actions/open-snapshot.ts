@@ -6,7 +6,7 @@ import { ADDONS_WITHOUT_PODS, type SnapshotCopy } from '#protocol/real-cluster.t
 import { SNAPSHOT_PATH } from '#protocol/watch.ts';
 import { type OpenOutcome, createCluster } from '#app/state/clusters/open.ts';
 import { DEFAULT_CONFIG } from '#app/state/config.ts';
-import { closeScheduling, openScheduling } from '#app/state/scheduling.ts';
+import { leaveScheduling, openScheduling } from '#app/state/scheduling.ts';
 import { world } from '#app/state/store.ts';
 import { showView } from '#app/state/views.ts';
 import { readText } from '#app/state/read-text.ts';
@@ -38,7 +38,7 @@ async function openSnapshot({ name, text }: FileText, pod = ''): Promise<void> {
   if ('code' in result) return reportProblem(t(`snapshot.error.${result.code}`, { name, detail: result.detail, line: result.line ?? 0 }));
   closeInspector();
   // The view would otherwise keep an attempt of the previous cluster.
-  closeScheduling();
+  leaveScheduling();
   const nodes = result.nodes.length > 0 ? result.nodes : DEFAULT_CONFIG.nodes;
   const config = { ...DEFAULT_CONFIG, nodes, addons: ADDONS_WITHOUT_PODS, snapshot: result.snapshot };
   if ((await createCluster(config, { origin: 'new', name: t('snapshot.clusterName', { source: name }) })) !== 'opened') return;

@@ -10,7 +10,7 @@ import { useLesson } from '#app/lessons/state.ts';
 import type { Assigned, ClusterInfo, LessonProgress } from '#app/state/clusters/cluster.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
 import { library, openOwnCluster, openSavedCluster, saveLessonProgress } from '#app/state/clusters/open.ts';
-import { closeScheduling } from '#app/state/scheduling.ts';
+import { leaveScheduling } from '#app/state/scheduling.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import type { FileText } from '#protocol/index.ts';
@@ -108,7 +108,7 @@ function completeLessonFiles(): void {
 async function prepareEditor(lesson: Lesson, task: number, keepEdits: boolean): Promise<void> {
   await filesLoaded;
   closeInspector();
-  closeScheduling();
+  leaveScheduling();
   switchFiles(lesson.id);
   claimEarlierFiles(lesson);
   openLessonFiles(lesson, task, keepEdits);
@@ -135,7 +135,7 @@ export function restartLesson(lesson: Lesson): Promise<void> {
 /** Like `restartLesson`, but leaves the editor's files as they are, and only adds those that are missing. */
 export async function resetLesson(lesson: Lesson): Promise<void> {
   closeInspector();
-  closeScheduling();
+  leaveScheduling();
   for (const file of lesson.files) if (!fileNamed(file.name)) openLessonFile(lesson, file, true);
   await beginOrLeave(lesson, useLesson.getState().assigned);
 }

@@ -12,6 +12,7 @@ import { currentPlaybackChoices } from '#app/state/playback-driver.ts';
 import { useScheduling } from '#app/state/scheduling.ts';
 import { useSheet } from '#app/state/sheet.ts';
 import { useWorld } from '#app/state/store.ts';
+import { useViews } from '#app/state/views.ts';
 import { usePreferences } from '../kit/preferences.ts';
 import { TABBED } from '../kit/screen.ts';
 import { currentActivity } from './layout.ts';
@@ -51,6 +52,7 @@ const SOURCES = [
   useShownStop,
   useWorld,
   useScheduling,
+  useViews,
   usePreferences,
   useOpenedAttempt,
   useOpenedRubric,

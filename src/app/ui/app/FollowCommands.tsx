@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { type Picture, pictureToOpen, touchedLayers } from '#app/scenes/follow/pictures.ts';
 import { isReplaying } from '#app/state/clusters/open.ts';
 import { useLastRead } from '#app/state/last-read.ts';
-import { openScheduling, useScheduling } from '#app/state/scheduling.ts';
+import { openScheduling } from '#app/state/scheduling.ts';
 import { type WorldState, useWorld, world } from '#app/state/store.ts';
 import { APP_PICTURES } from '#app/state/view-sections.ts';
 import { implyClusterLayers, showAppPicture, showView, useViews } from '#app/state/views.ts';
@@ -12,7 +12,6 @@ import { isQuiet } from '#protocol/index.ts';
 
 function openPicture(): Picture | undefined {
   const { main, appPicture } = useViews.getState();
-  if (useScheduling.getState().open) return 'scheduling';
   if (main === 'apps') return appPicture === 'release' || appPicture === 'trials' ? undefined : appPicture;
   return main === 'flow' || main === 'dashboard' ? undefined : main;
 }

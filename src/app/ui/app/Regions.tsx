@@ -4,10 +4,9 @@ import { useTranslation } from 'react-i18next';
 import { useDemo } from '#app/state/demo.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { hasMainButton, useIsHidden, useLesson } from '#app/lessons/state.ts';
-import { useScheduling } from '#app/state/scheduling.ts';
 import { useHasSheet } from '#app/state/sheet.ts';
 import { useWorld } from '#app/state/store.ts';
-import { VIEW_PANEL_ID, useCurrentView, useViews } from '#app/state/views.ts';
+import { VIEW_PANEL_ID, useCurrentView } from '#app/state/views.ts';
 import { IconButton } from '../kit/Button.tsx';
 import { cx } from '../kit/classNames.ts';
 import { lazyComponent } from '../kit/lazy.tsx';
@@ -26,7 +25,7 @@ import { useOfferName } from '../actions/screen/main-offer.ts';
 import { useHasMainBar } from '../actions/task-bar.ts';
 import { isInPane, useLog } from '../actions/terminal/log.ts';
 import styles from './AppLayout.module.css';
-import { besidePx, closeInspector, focusStage, PANEL_IDS, useLayout } from '../actions/layout.ts';
+import { closeInspector, focusStage, PANEL_IDS, useLayout } from '../actions/layout.ts';
 
 export const Terminal = lazyComponent(async () => (await import('../panels/terminal/TerminalPanel.tsx')).TerminalPanel);
 export const Browser = lazyComponent(async () => (await import('../panels/browser/BrowserPanel.tsx')).BrowserPanel, { preload: false });
@@ -74,37 +73,28 @@ export function Region({ panel, className, inert, autoHides, children }: RegionP
   );
 }
 
-/** The stage, with a scheduling decision beside it or in its place. If three panels do not fit, the inspector replaces the decision. */
 function StageArea({ hasTabs }: { readonly hasTabs: boolean }): ReactNode {
   const current = useCurrentView();
-  const Stage = VIEWS[useViews((state) => state.main)];
-  const open = useScheduling((state) => state.open);
-  const beside = useScheduling((state) => state.beside);
-  const inspecting = useLayout((state) => state.inspectorSettled);
+  const Stage = VIEWS[current];
   const area = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(area);
   const isTabbed = useTabbed();
   const isPortrait = (isTabbed || isEmbedded) && isPortraitSize(width, height);
   const isQuiet = useIsQuiet();
-  const both = open && beside && width >= besidePx();
-  const decision = open && (both || !beside || !inspecting);
   return (
     <div
       ref={area}
       id={VIEW_PANEL_ID}
       {...(hasTabs && { role: 'tabpanel', 'aria-labelledby': `view-tab-${current}` })}
-      className={cx(styles['view'], both && styles['two'])}
+      className={styles['view']}
       data-portrait={isPortrait || undefined}
       data-quiet={isQuiet ? 'lesson' : undefined}
       onClickCapture={isQuiet ? markTapped : undefined}
     >
       <PortraitContext value={isPortrait}>
-        {(!decision || both) && (
-          <div className={styles['aside']}>
-            <Stage />
-          </div>
-        )}
-        {decision && <VIEWS.scheduling />}
+        <div className={styles['aside']}>
+          <Stage />
+        </div>
       </PortraitContext>
     </div>
   );

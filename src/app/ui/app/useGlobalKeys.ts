@@ -1,12 +1,11 @@
 // Shortcuts that work anywhere on the page. A panel overrides one by calling preventDefault first.
 import { useEffect } from 'react';
-import { closeScheduling } from '#app/state/scheduling.ts';
 import { handleDemoKey } from '../features/demos/keys.ts';
 import { showSpotlight } from '../actions/demos/panels.ts';
 import { setPreference, usePreferences } from '../kit/preferences.ts';
 import { isImeKey } from '../kit/ime.ts';
 import { isTyping, listShortcuts } from '../kit/shortcuts.ts';
-import { closeInspector, focusStage, makeRoomBeside, PANEL_IDS, showHelp, showSearch, toggleTool, TOP_BAR_ID } from '../actions/layout.ts';
+import { closeInspector, focusStage, PANEL_IDS, showHelp, showSearch, toggleTool, TOP_BAR_ID } from '../actions/layout.ts';
 
 listShortcuts([
   { group: 'page', keys: ['?'], text: 'help' },
@@ -44,8 +43,6 @@ function handle(event: KeyboardEvent): boolean {
   if (event.key === 'Escape') {
     closeInspector();
     showSpotlight(false);
-    makeRoomBeside(false);
-    closeScheduling();
     focusStage();
     return true;
   }

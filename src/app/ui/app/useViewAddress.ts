@@ -1,6 +1,6 @@
 // Keeps `?view=` in sync with the open view. The Scheduling view adds `pod=ns/name`, and in a share link also `tab` and `step`.
 import { useEffect } from 'react';
-import { openScheduling, showDetailsStep, showPictureStep, useScheduling } from '#app/state/scheduling.ts';
+import { isSchedulingShown, openScheduling, showDetailsStep, showPictureStep, useScheduling } from '#app/state/scheduling.ts';
 import type { SchedulingTab } from '#app/state/scheduling.ts';
 import { addBoardParameters, openLinkedBoard } from '#app/state/board.ts';
 import { useSequencePlayer } from '#app/state/sequence.ts';
@@ -13,8 +13,8 @@ const TABS: readonly SchedulingTab[] = ['picture', 'steps', 'pending', 'whatIf',
 
 /** Adds the tab and step, which the address bar does not track continuously. */
 export function addStepParameters({ searchParams }: URL): void {
-  const { open, place, step } = useScheduling.getState();
-  if (!open) return;
+  const { place, step } = useScheduling.getState();
+  if (!isSchedulingShown()) return;
   searchParams.set('tab', place.tab);
   if (place.tab === 'board') return addBoardParameters(searchParams);
   const shown = place.tab === 'picture' ? (useSequencePlayer.getState().sequence?.step ?? 0) : step;
@@ -22,20 +22,17 @@ export function addStepParameters({ searchParams }: URL): void {
 }
 
 function setView({ searchParams }: URL): void {
-  const { open, place } = useScheduling.getState();
+  const { place } = useScheduling.getState();
+  const { main } = useViews.getState();
   searchParams.delete('tab');
   searchParams.delete('step');
   searchParams.delete('workload');
-  if (open) {
-    searchParams.set('view', VIEW);
-    if (place.pod === '') searchParams.delete('pod');
-    else searchParams.set('pod', place.pod);
-  } else {
-    const { main } = useViews.getState();
-    if (main === 'flow') searchParams.delete('view');
-    else searchParams.set('view', main);
-    searchParams.delete('pod');
-  }
+
+  if (main === 'flow') searchParams.delete('view');
+  else searchParams.set('view', main);
+
+  if (main === VIEW && place.pod !== '') searchParams.set('pod', place.pod);
+  else searchParams.delete('pod');
 }
 
 const write = (): void => editAddress(setView);

@@ -4,7 +4,7 @@ import { saveCluster } from '#app/state/clusters/open.ts';
 import { type ChapterEnd, changeDemo, hasSetUp, setDemoStop, setHands, useDemo } from '#app/state/demo.ts';
 import { showStep, useShownStop } from '#app/state/demo-stop.ts';
 import type { SharedStop } from '#app/state/saved-demo.ts';
-import { showPictureStep, useScheduling } from '#app/state/scheduling.ts';
+import { showPictureStep } from '#app/state/scheduling.ts';
 import { showView, useViews } from '#app/state/views.ts';
 import { VIEW_NAMES } from '#protocol/index.ts';
 import { useWorld, world } from '#app/state/store.ts';
@@ -228,7 +228,7 @@ export function stopOnScreen(): SharedStop {
   const { demo, stop: last } = useDemo.getState();
   const { stop, step } = useShownStop.getState();
   const { index, phase } = demo.prepared ? (last ?? START) : currentCursor();
-  const view = useScheduling.getState().open ? 'scheduling' : useViews.getState().main;
+  const view = useViews.getState().main;
   return { index, phase, step: stop ? step : LAST_STEP, isSummary: stop?.isSummary === true, view: demo.prepared ? undefined : view };
 }
 

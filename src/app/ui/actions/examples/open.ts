@@ -6,7 +6,7 @@ import { loadExamples } from '#app/explainers/examples/load.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
 import { type OpenOutcome, createCluster, saveCluster } from '#app/state/clusters/open.ts';
-import { closeScheduling, openScheduling } from '#app/state/scheduling.ts';
+import { leaveScheduling, openScheduling } from '#app/state/scheduling.ts';
 import { world } from '#app/state/store.ts';
 import { notify } from '../../kit/notices.ts';
 import { usePreferences } from '../../kit/preferences.ts';
@@ -24,7 +24,7 @@ async function openCluster(example: ClusterExample): Promise<void> {
   const { language } = usePreferences.getState();
   closeInspector();
   // The view would otherwise keep an attempt of the previous cluster.
-  closeScheduling();
+  leaveScheduling();
 
   const name = i18next.t('clusterName', { ns: 'examples', title: example.title[language] });
   if ((await createCluster(example.config, { origin: 'new', name })) !== 'opened') return;

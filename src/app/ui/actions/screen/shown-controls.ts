@@ -6,7 +6,6 @@ import { useCluster } from '#app/state/clusters/current.ts';
 import { library } from '#app/state/clusters/open.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { baseOf, currentMode } from '#app/state/mode.ts';
-import { useScheduling } from '#app/state/scheduling.ts';
 import { useSequencePlayer } from '#app/state/sequence.ts';
 import { useWorld } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
@@ -36,7 +35,7 @@ function currentSituation(): Situation {
 
   return {
     lesson,
-    view: useScheduling.getState().open ? 'scheduling' : useViews.getState().main,
+    view: useViews.getState().main,
     hasInputs,
     hasService: hasInputs && !useAppeared.getState().own.has('browser') && hasService(),
     hasSomethingToPlay: hasInputs || isPlaybackChosen || isAlwaysPlayable || useSequencePlayer.getState().sequence !== undefined,
@@ -92,8 +91,7 @@ export function followControls(): void {
     });
   };
 
-  for (const store of [useAppeared, useWorld, useLesson, useLayout, useViews, useScheduling, useSequencePlayer, usePreferences])
-    store.subscribe(schedule);
+  for (const store of [useAppeared, useWorld, useLesson, useLayout, useViews, useSequencePlayer, usePreferences]) store.subscribe(schedule);
   useCluster.subscribe(({ generation }, before) => {
     if (generation !== before.generation) lookForOtherClusters().catch(() => undefined);
   });

@@ -3,7 +3,7 @@ import { DASHBOARD_ADDON } from '#lib/catalog/addons/monitoring.ts';
 import { parseCheck } from '#app/explainers/closing.ts';
 import { useBoard } from '#app/state/board.ts';
 import { DEMO_LIMITS } from '#app/state/saved-demo.ts';
-import { useScheduling } from '#app/state/scheduling.ts';
+import { isSchedulingShown, useScheduling } from '#app/state/scheduling.ts';
 import { useSelection } from '#app/state/selection.ts';
 import { useViews } from '#app/state/views.ts';
 import type { Chapter } from '#app/scenes/story/chapters.ts';
@@ -70,7 +70,7 @@ function ClosingFields({ mark }: { readonly mark: ChapterMark }): React.JSX.Elem
 /** Returns the scene of a view, with the picture that the teacher last opened in it and nothing of the chapter's earlier view. */
 function sceneIn(view: string): ChapterScene {
   const { appPicture, networkPicture, nodeSection, section, hostProcesses, clusterLayers } = useViews.getState();
-  const { open, place } = useScheduling.getState();
+  const { place } = useScheduling.getState();
   const layers = CLUSTER_LAYERS.filter((layer) => clusterLayers[layer]);
   const scene: ChapterScene = {
     view: view || undefined,
@@ -86,7 +86,8 @@ function sceneIn(view: string): ChapterScene {
   };
 
   if (view !== 'scheduling') return scene;
-  if (open && place.tab === 'board') return { ...scene, section: 'board', workload: useBoard.getState().workload || undefined };
+  if (isSchedulingShown() && place.tab === 'board')
+    return { ...scene, section: 'board', workload: useBoard.getState().workload || undefined };
   return { ...scene, pod: place.pod || undefined };
 }
 

@@ -5,7 +5,7 @@ import { STARTING_POINTS } from '#app/scenes/node-table/starting-points.ts';
 import { createCluster } from '#app/state/clusters/open.ts';
 import { restartedSheet } from '#app/state/sheet.ts';
 import { DEFAULT_CONFIG, withPodNetwork } from '#app/state/config.ts';
-import { openScheduling, resetScheduling, useScheduling } from '#app/state/scheduling.ts';
+import { resetScheduling } from '#app/state/scheduling.ts';
 import { world } from '#app/state/store.ts';
 import { podNetworkOf } from '#lib/kubernetes/pod-network.ts';
 import type { NodeField, NodePlan, NodeRow, PastedNodes } from '#protocol/node-table.ts';
@@ -123,8 +123,7 @@ async function rebuildCluster({ config }: Extract<NodePlan, { readonly action: '
   if (outcome !== 'opened') return false;
 
   // The view would otherwise keep an attempt of the previous cluster.
-  if (useScheduling.getState().open) openScheduling();
-  else resetScheduling();
+  resetScheduling();
   notify(i18next.t('rebuilt', { ns: 'nodeTable' }));
   return true;
 }

@@ -4,7 +4,7 @@ import { HOST_CLUSTER } from '#lib/kubernetes/federation.ts';
 import type { Manifest } from '#lib/catalog/addons/addon.ts';
 import en from '#app/i18n/en/federation.ts';
 import { saveCluster } from '#app/state/clusters/open.ts';
-import { closeScheduling } from '#app/state/scheduling.ts';
+import { resetScheduling } from '#app/state/scheduling.ts';
 import { run, worker } from '#app/state/world.ts';
 import { openManifest } from '../../actions/addons.ts';
 import { deselect, runKubectl } from '../../actions/objects.ts';
@@ -15,7 +15,7 @@ i18next.addResourceBundle('en', 'federation', en);
 /** Points every view at a cluster, or returns to the overview. It is not an input, so it changes no history. */
 export async function enterCluster(cluster: string | undefined): Promise<void> {
   deselect();
-  closeScheduling();
+  resetScheduling();
   if (await run(() => worker().update({ type: 'enter', cluster }))) await saveCluster('content');
 }
 

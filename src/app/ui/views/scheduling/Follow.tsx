@@ -55,7 +55,7 @@ function LeadingDecision({ position, atUs, hasTarget, isWatched }: LeadingDecisi
   useEffect(() => {
     if (problem && mayOpenBoard(position)) return showProblem(problem, position);
 
-    const { place, beside, pictureStep, followed, ranked, isSkipped } = useScheduling.getState();
+    const { place, pictureStep, followed, ranked, isSkipped } = useScheduling.getState();
     if (boardActionUs !== undefined && (place.pod === '' || boardActionUs >= atUs) && mayOpenBoard(position)) {
       if (place.tab !== 'board') openBoard({ step: isSkipped ? RESULT_STEP : undefined });
       return;
@@ -67,7 +67,7 @@ function LeadingDecision({ position, atUs, hasTarget, isWatched }: LeadingDecisi
     // A retry that ends in the same way does not restart the picture.
     if (followed === position && ranked?.pod === leading.pod && ranked.outcome === leading.outcome) return;
 
-    const isFollowing = isNew && useWorld.getState().playing && tab === 'picture' && !beside;
+    const isFollowing = isNew && useWorld.getState().playing && tab === 'picture';
     const firstStep = place.pod === '' ? pictureStep : 0;
     openScheduling({ pod: leading.pod, messageId: leading.messageId, tab });
     noteFollowing({

@@ -1,11 +1,8 @@
-import { useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
-  closeScheduling,
   isDetailsTab,
   openScheduling,
   setSchedulingMode,
-  showBeside,
   showPictureStep,
   showSchedulingTab,
   useScheduling,
@@ -15,8 +12,7 @@ import { useWorld } from '#app/state/store.ts';
 import type { AttemptSummary } from '#protocol/index.ts';
 import { shortPodName } from '#app/scenes/diagram/names.ts';
 import { preemptionStory } from '#app/scenes/scheduling/scene.ts';
-import { Button, IconButton } from '../../kit/Button.tsx';
-import { closeInspector, foldEditor, foldTimeline, focusStage, hasRoomBeside, makeRoomBeside, useLayout } from '../../actions/layout.ts';
+import { Button } from '../../kit/Button.tsx';
 import { formatVirtualTime } from '../../kit/virtualTime.ts';
 import { PictureSwitch, WorkloadMenu } from './board/BoardControls.tsx';
 import { BoardCompareButton } from './remedies/CompareButton.tsx';
@@ -158,31 +154,9 @@ export function Header({ pod, attempts, shown, children }: HeaderProps): React.J
   );
 }
 
-function onResize(listener: () => void): () => void {
-  addEventListener('resize', listener);
-  return () => removeEventListener('resize', listener);
-}
-
 function PaneButtons(): React.JSX.Element {
   const { t } = useTranslation('scheduling');
-  const beside = useScheduling((state) => state.beside);
   const details = useScheduling((state) => isDetailsTab(state.place.tab));
-  const roomy = useLayout((state) => state.editorFolded && state.timelineFolded);
-  const room = (): void => {
-    foldEditor(!roomy);
-    foldTimeline(!roomy);
-  };
-  const close = (): void => {
-    makeRoomBeside(false);
-    closeScheduling();
-    focusStage();
-  };
-  const possible = useSyncExternalStore(onResize, hasRoomBeside);
-  const toggle = (): void => {
-    makeRoomBeside(!beside);
-    closeInspector();
-    showBeside(!beside);
-  };
   return (
     <>
       <NodesButton />
@@ -196,27 +170,6 @@ function PaneButtons(): React.JSX.Element {
       >
         {t('picture.details')}
       </Button>
-      <IconButton
-        small
-        icon="wide"
-        label={t(roomy ? 'lessRoom' : 'room')}
-        aria-pressed={roomy}
-        data-testid="scheduling-room"
-        data-panel-control
-        onClick={room}
-      />
-      <IconButton
-        small
-        icon={beside ? 'unfoldLeft' : 'foldLeft'}
-        label={t(beside ? 'inPlace' : 'beside')}
-        {...(!possible && { hint: t('besideNoRoom') })}
-        unavailable={!possible}
-        aria-pressed={beside && possible}
-        data-testid="scheduling-beside"
-        data-panel-control
-        onClick={toggle}
-      />
-      <IconButton small icon="close" label={t('close')} data-testid="scheduling-close" onClick={close} />
     </>
   );
 }

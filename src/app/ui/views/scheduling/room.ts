@@ -1,6 +1,5 @@
-import { useScheduling } from '#app/state/scheduling.ts';
 import { useWorld } from '#app/state/store.ts';
-import { PANEL_IDS, foldTimelineForNow, makeRoomBeside, makeRoomForDecision, useLayout } from '../../actions/layout.ts';
+import { PANEL_IDS, foldTimelineForNow, makeRoomForDecision, releaseRoomForDecision, useLayout } from '../../actions/layout.ts';
 
 /** The stage height that Details needs, for small and large clusters. */
 const [HEIGHT_REM, TALL_REM] = [36, 48] as const;
@@ -11,7 +10,7 @@ export function makeRoom(): () => void {
   const height = document.getElementById(PANEL_IDS.stage)?.clientHeight ?? 0;
   const letter = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
   const neededRem = useWorld.getState().model.nodes.size > FEW_NODES ? TALL_REM : HEIGHT_REM;
-  if (useScheduling.getState().beside || height >= neededRem * letter || useLayout.getState().timelineFolded) return () => undefined;
+  if (height >= neededRem * letter || useLayout.getState().timelineFolded) return () => undefined;
   return foldTimelineForNow();
 }
 
@@ -20,6 +19,6 @@ export function makeRoomAcross(): () => void {
   const frame = requestAnimationFrame(makeRoomForDecision);
   return () => {
     cancelAnimationFrame(frame);
-    if (!useScheduling.getState().beside) makeRoomBeside(false);
+    releaseRoomForDecision();
   };
 }

@@ -7,7 +7,7 @@ import { currentRecord } from '#app/lessons/progress.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { firstPanelOf, toolsOf } from '#app/lessons/tools.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
-import { RESULT_STEP, showPictureStep, useIsDecisionAhead, useScheduling } from '#app/state/scheduling.ts';
+import { RESULT_STEP, isSchedulingShown, showPictureStep, useIsDecisionAhead, useScheduling } from '#app/state/scheduling.ts';
 import { Icon } from '#app/ui/kit/Icon.tsx';
 import { lazyComponent } from '#app/ui/kit/lazy.tsx';
 import { usePreferences } from '#app/ui/kit/preferences.ts';
@@ -117,8 +117,8 @@ export function LessonScene(): null {
   useEffect(() => {
     if (!lesson || (!isPrepared && lesson.view.select !== undefined)) return;
     // If a link opened a scheduling decision, do not replace it with the lesson's view.
-    const { open, place } = useScheduling.getState();
-    if (!open || place.tab === 'board' || lesson.view.select !== undefined) showLessonView(lesson.view);
+    const isDecisionShown = isSchedulingShown() && useScheduling.getState().place.tab !== 'board';
+    if (!isDecisionShown || lesson.view.select !== undefined) showLessonView(lesson.view);
   }, [lesson, isPrepared]);
   useEffect(() => {
     if (!task?.view) return;

@@ -6,7 +6,7 @@ import { type BoardFrame, frameAt, leadingRule } from '#app/scenes/board/frame.t
 import { type BoardStep, boardSteps, stepWithMove } from '#app/scenes/board/steps.ts';
 import { noteShownMove, showBoardStep, unfoldRun, useBoard } from '#app/state/board.ts';
 import { highlightFields } from '#app/state/highlighted-fields.ts';
-import { RESULT_STEP, useScheduling } from '#app/state/scheduling.ts';
+import { RESULT_STEP } from '#app/state/scheduling.ts';
 import { type Sequence, goToStep } from '#app/state/sequence.ts';
 import { useWorld } from '#app/state/store.ts';
 import { boardActions, chapterName, useChapters } from '#app/ui/actions/demos/chapters.ts';
@@ -77,7 +77,6 @@ function useCaption(event: Move['event'], caption: string): Pick<Sequence, 'capt
 
 function SteppedBoard({ board, actions }: { readonly board: BoardAnswer; readonly actions: readonly Action[] }): React.JSX.Element {
   const { t } = useTranslation('board');
-  const beside = useScheduling((state) => state.beside);
   const offersRemedies = useViewRules((rules) => rules.offersBoardRemedies);
   const { steps, index } = useSteps(board);
   const [chosenRule, setChosenRule] = useState<number>();
@@ -105,7 +104,7 @@ function SteppedBoard({ board, actions }: { readonly board: BoardAnswer; readonl
 
   return (
     <div className={styles['view']} data-testid="board" data-move={step.isRun ? 'run' : event.type}>
-      <Canvas label={t('label')} className={styles['scene']} isSecondary={beside}>
+      <Canvas label={t('label')} className={styles['scene']}>
         {({ width, height }) => {
           const linesHeight = steps.length > 1 ? lanesHeight(height) : 0;
           return (
@@ -124,7 +123,7 @@ function SteppedBoard({ board, actions }: { readonly board: BoardAnswer; readonl
                   ruleNumber={ruleNumber}
                   width={width}
                   height={linesHeight}
-                  onStep={beside ? goTo : goToStep}
+                  onStep={goToStep}
                 />
               )}
             </>

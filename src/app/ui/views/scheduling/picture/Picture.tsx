@@ -65,7 +65,7 @@ interface SceneProps extends Pick<Props, 'queue'> {
 
 const Scene = memo(function Scene({ actual, found, landing, whatIf, queue }: SceneProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
-  const { mode, beside, pictureStep, isFollowing } = useScheduling();
+  const { mode, pictureStep, isFollowing } = useScheduling();
   const isPlaying = useSequencePlayer((state) => state.playing);
   const steps = useMemo(() => decisionSteps(found, landing), [found, landing]);
   const [guess, setGuess] = useState('');
@@ -75,7 +75,7 @@ const Scene = memo(function Scene({ actual, found, landing, whatIf, queue }: Sce
     goTo(1);
   }, []);
   const isAsking = mode === 'predict' && guess === '';
-  const index = isAsking ? 0 : Math.min(whatIf || beside ? Infinity : pictureStep, steps.length - 1);
+  const index = isAsking ? 0 : Math.min(whatIf ? Infinity : pictureStep, steps.length - 1);
   const frame = useMemo(() => frameOf(found, landing, steps.slice(0, index + 1)), [found, landing, steps, index]);
   useFieldMarks(frame);
   const { pod, node, detail, preemption } = frame.found.attempt;
@@ -89,7 +89,7 @@ const Scene = memo(function Scene({ actual, found, landing, whatIf, queue }: Sce
   const names = useStepNames(found, steps);
   const isStill = whatIf !== undefined || isAsking;
   const canvas = (
-    <Canvas label={t('picture.stage')} className={styles['scene']} isSecondary={beside}>
+    <Canvas label={t('picture.stage')} className={styles['scene']}>
       {(room) => (
         <>
           <div
