@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { EXPLAINER_CHAPTERS } from '#app/explainers/contents.ts';
 import { LANGUAGES } from '#app/i18n/index.ts';
+import { isInShare } from '#testing/test-share.ts';
 import { readStill, stillName } from '../tools/still-files.ts';
 import { GALLERY_STILL, galleryStill, openGallery, wideStill } from './stills/capture.ts';
 import { MAX_DIFFERENT_PIXELS, countDifferentPixels } from './stills/difference.ts';
@@ -31,8 +32,9 @@ async function expectLikeStill(page: Page, id: string, name: string, actual: str
   }
 }
 
-for (const { title, ids } of EXPLAINER_CHAPTERS)
+for (const [index, { title, ids }] of EXPLAINER_CHAPTERS.entries())
   test(`the explainers of “${title.en}” look like their stills`, async ({ page }) => {
+    test.skip(!isInShare(index), 'The chapter is in another share.');
     test.slow();
     for (const id of ids) {
       // Each language takes a visit, so only a chapter's first explainer is also compared in Chinese.

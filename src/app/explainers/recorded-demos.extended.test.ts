@@ -5,6 +5,7 @@ import { isAtEnd } from '#app/scenes/story/stops.ts';
 import { decodeSession, encodeSession } from '#app/state/share.ts';
 import type { StoryFrame } from '#protocol/index.ts';
 import { hostDriver } from '#server/host-driver.ts';
+import { isInShare } from '#testing/test-share.ts';
 import { readExplainers } from '../../../tools/explainer-files.ts';
 import { findClosingProblem } from './closing.ts';
 import { plainText } from './markup.ts';
@@ -13,7 +14,9 @@ import { recordDemo } from './recorder.ts';
 /** The page gives up a jump after as many steps. */
 const MAX_STEPS = 200;
 
-test.each(readExplainers())('the shared demo of $id has a true chapter for each stop', { timeout: 120_000 }, async (explainer) => {
+const explainers = readExplainers().filter((_explainer, index) => isInShare(index));
+
+test.each(explainers)('the shared demo of $id has a true chapter for each stop', { timeout: 120_000 }, async (explainer) => {
   const cluster = hostDriver();
   const recorded = await recordDemo(explainer, cluster);
   const session = decodeSession(encodeSession(recorded));
