@@ -79,11 +79,14 @@ export interface InternalError {
 
 export type Reply = Update | Answer | SavedAnswer | Failure;
 
-/** Inputs and queries that will soon be sent, so that the worker can download their code at once. It gets no reply. */
-export interface PreloadRequest {
+/** Inputs and queries that will soon be sent. */
+export interface ExpectedCommands {
   readonly inputs: readonly UserInput[];
   readonly queries: readonly Query['type'][];
 }
+
+/** Has the worker download the code of expected commands, or that which most visits come to need. It gets no reply. */
+export type PreloadRequest = ExpectedCommands | 'commonModules';
 
 export interface CommandEnvelope {
   readonly id: number;

@@ -17,11 +17,9 @@ const PROGRESS_INTERVAL_MS = 100;
 const SEEK_DELAY_MS = 500;
 /** A download that ends sooner than this is not reported. */
 const DOWNLOAD_DELAY_MS = 300;
-/** Leaves the page time to send an early input, or to show an answer, before more code is downloaded. */
+/** Leaves the page time to show an answer before more code is downloaded. */
 const PRELOAD_DELAY_MS = 500;
 let reportedMs = -Infinity;
-let hasInput = false;
-let openCount = 0;
 
 function reportProgress(fraction: number): void {
   if (performance.now() - reportedMs < PROGRESS_INTERVAL_MS) return;
@@ -40,15 +38,6 @@ async function followDownload(download: Promise<boolean>): Promise<void> {
 
 const runner = new CommandRunner({ onReplayProgress: reportProgress, onDownload: (download) => void followDownload(download) });
 
-/** The answer to an early input comes first, and so does the cluster of a lesson's link, which is opened after the user's own. */
-async function preloadUnlessAsked(): Promise<void> {
-  const openedBefore = openCount;
-  await preloadFirstAction();
-  setTimeout(() => {
-    if (!hasInput && openCount === openedBefore) void preloadModules();
-  }, PRELOAD_DELAY_MS);
-}
-
 async function handle({ id, command }: CommandEnvelope): Promise<void> {
   reportedMs = command.type === 'open' ? -Infinity : performance.now() + SEEK_DELAY_MS;
   const reply = await runner.run(command);
@@ -56,7 +45,6 @@ async function handle({ id, command }: CommandEnvelope): Promise<void> {
   self.postMessage(envelope, { transfer: reply.type === 'update' ? [...buffersOf(reply.marks)] : [] });
   if (reply.type !== 'update') return;
   if (reply.outputs.some(({ exitCode }) => exitCode !== undefined)) setTimeout(() => void preloadModules(), PRELOAD_DELAY_MS);
-  else if (command.type === 'open') void preloadUnlessAsked();
 }
 
 const holding = holdWhileAlive(self.name);
@@ -75,10 +63,9 @@ function announceLock(): Promise<void> {
 let last: Promise<void> = Promise.resolve();
 
 self.addEventListener('message', ({ data }: MessageEvent<CommandEnvelope | PreloadRequest>) => {
+  if (data === 'commonModules') return void preloadModules();
   if ('inputs' in data) return void preloadExpected(data);
 
-  hasInput ||= data.command.type === 'input';
-  if (data.command.type === 'open') openCount++;
   last = last.then(announceLock).then(() => handle(data));
 });
 reportDownload(false);

@@ -14,7 +14,7 @@ import { commands } from '#workstation/lazy-modules.ts';
 import { editSave } from '#workstation/kubectl/commands/lazy-edit-save.ts';
 import { fieldOrders, goTemplates, kustomize } from '#workstation/kubectl/lazy-modules.ts';
 import { parseManifest } from '#workstation/kubectl/manifest.ts';
-import type { Command, CommandLine, HttpRequest, PreloadRequest, Query, UserInput, WorldConfig } from '#protocol/index.ts';
+import type { Command, CommandLine, HttpRequest, ExpectedCommands, Query, UserInput, WorldConfig } from '#protocol/index.ts';
 import { customResources } from '#sim/api/custom/lazy-modules.ts';
 import { cel, featureMetrics, zoneDatabase } from '#sim/api/lazy-modules.ts';
 import { ingressNginxChecks } from '#sim/apiserver/admission/lazy-modules.ts';
@@ -223,7 +223,7 @@ function configNeeds({ options, snapshot }: WorldConfig): Needs {
   ];
 }
 
-export function expectedNeeds(expected: PreloadRequest): Needs {
+export function expectedNeeds(expected: ExpectedCommands): Needs {
   return [imageLayouts, ...expected.inputs.flatMap(inputNeeds), ...expected.queries.flatMap((type) => BY_QUERY[type] ?? [queries])];
 }
 

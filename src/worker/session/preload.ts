@@ -1,6 +1,6 @@
 // Downloads what a session is likely to need next, so that later commands neither wait for it nor are replayed.
 import type { LazyModule } from '#lib/base/lazy-module.ts';
-import type { PreloadRequest } from '#protocol/index.ts';
+import type { ExpectedCommands } from '#protocol/index.ts';
 import { imageLayouts } from '#sim/software/lazy-modules.ts';
 import { allKubectlCommands } from '#workstation/lazy-kubectl.ts';
 import { commands } from '#workstation/lazy-modules.ts';
@@ -17,4 +17,4 @@ export const preloadFirstAction = (): Promise<unknown> => load([commands, storie
 /** The first story asks queries while it plays, and a lesson's goals run kubectl. Any request or ending container may read an image's files. */
 export const preloadModules = (): Promise<unknown> => load([queries, allKubectlCommands, imageLayouts]);
 
-export const preloadExpected = (expected: PreloadRequest): Promise<unknown> => load(expectedNeeds(expected));
+export const preloadExpected = (expected: ExpectedCommands): Promise<unknown> => load(expectedNeeds(expected));

@@ -8,6 +8,7 @@ import { createRoot } from 'react-dom/client';
 import { defaultFile } from '#app/explainers/examples/default-file.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { hasOfflineCopy, keepLanguageOffline, reloadPage, startOfflineCopy, watchForReplacement } from '#app/state/release.ts';
+import { worker } from '#app/state/world.ts';
 import { downloadLater, runLaterDownloads, whenUserIsIdle } from '../actions/defer.ts';
 import { followOffers } from '../actions/screen/main-offer.ts';
 import { followControls } from '../actions/screen/shown-controls.ts';
@@ -54,6 +55,7 @@ async function keepOffline(): Promise<void> {
 
 /** Downloads the rest of the page, and starts the features that need the web server: offline caching and the bridge. */
 export function connectToHost(opened: Promise<void>): void {
+  downloadLater(async () => worker().preload('commonModules'));
   downloadLater(loadGlossary);
   const downloaded = runLaterDownloads(opened);
   if (import.meta.env.DEV || isEmbedded) return;
