@@ -1,5 +1,6 @@
 // The Cluster view: everything that it draws besides the summaries of pods and nodes, which the page already has.
 import type { PodWait, Removal } from './board.ts';
+import type { CauseChoice, ClusterCause } from './cluster-cause.ts';
 import type { ActionStart } from './lanes.ts';
 import type { HopCode } from './network.ts';
 import type { PodSummary } from './picture.ts';
@@ -9,6 +10,7 @@ export interface ClusterQuery {
   readonly showSystem: boolean;
   /** Removed pods stay as ghosts from here on. */
   readonly since?: ActionStart | undefined;
+  readonly cause?: CauseChoice | undefined;
 }
 
 /** A top-level workload. */
@@ -249,6 +251,7 @@ export interface ClusterAnswer {
   readonly usesNodeLabels: boolean;
   /** The current action has changed the labels of a pod or a node, or the selector of a Service. */
   readonly hasChangedLabels: boolean;
+  readonly cause?: ClusterCause | undefined;
   readonly request: ClusterRequest | undefined;
   readonly traffic: readonly ClusterTraffic[];
 }

@@ -1,4 +1,5 @@
 // A session as it is saved and shared (docs/formats.md). Links outlive releases, so only optional fields may be added.
+import type { NamedCause } from './cluster-cause.ts';
 import type { UserInput, WorldConfig } from './inputs.ts';
 
 /** Hashes of the user's pods and Services. */
@@ -85,6 +86,8 @@ export interface ChapterScene {
   readonly without?: readonly string[] | undefined;
   /** The index of the input with which the lanes and the ghosts begin; by default that of the last action. */
   readonly fromInput?: number | undefined;
+  /** The event that the Cluster view's arrow is about. An unknown kind is ignored. */
+  readonly cause?: NamedCause | undefined;
   /** For the Scheduling view: `namespace/name`. */
   readonly pod?: string | undefined;
   readonly selection?:

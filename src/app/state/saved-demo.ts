@@ -67,6 +67,12 @@ function explorerOf(value: unknown): ChapterScene['explorer'] {
   return panel === undefined ? undefined : { panel, subject: identifierOf(value['subject']) };
 }
 
+function causeOf(value: unknown): ChapterScene['cause'] {
+  if (!isObject(value)) return undefined;
+  const kind = identifierOf(value['kind']);
+  return kind === undefined ? undefined : { kind, of: identifierOf(value['of']) };
+}
+
 export function checkScene(value: Readonly<Record<string, unknown>>): ChapterScene {
   const { emphasis, lastStep, fromInput } = value;
   return {
@@ -75,6 +81,7 @@ export function checkScene(value: Readonly<Record<string, unknown>>): ChapterSce
     layers: identifiersOf(value['layers']),
     without: identifiersOf(value['without']),
     fromInput: isCount(fromInput) ? fromInput : undefined,
+    cause: causeOf(value['cause']),
     pod: identifierOf(value['pod']),
     selection: selectionOf(value['selection']),
     browser: value['browser'] === true || undefined,

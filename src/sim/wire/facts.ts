@@ -34,6 +34,8 @@ export interface AutoscalerFact {
   readonly load: number;
   readonly target: number;
   readonly isUtilization: boolean;
+  /** The size that the workload had. */
+  readonly current: number;
   /** The size that the autoscaler has chosen. */
   readonly replicas: number;
   /** Set while earlier, higher recommendations hold back a scale-down. */

@@ -1,6 +1,6 @@
 // The Cluster picture in the situations that teachers draw.
 import { expect, test } from 'vitest';
-import { replacementsOf, requestWay } from '#app/scenes/cluster/journeys.ts';
+import { requestWay } from '#app/scenes/cluster/journeys.ts';
 import type { LayerChoices } from '#app/scenes/cluster/layers.ts';
 import { layOut, leastHeight } from '#app/scenes/cluster/layout.ts';
 import { Paths } from '#app/scenes/cluster/paths.ts';
@@ -67,7 +67,8 @@ test('a deleted pod stays as a ghost in its place, with an arrow to its replacem
     });
   for (const { tile } of before.tiles) expect(placeOf(after, tile.id)).toEqual(placeOf(before, tile.id));
   expect(after.tiles.filter(({ tile }) => tile.look === 'ghost').map(({ tile }) => tile.name)).toEqual([victim.name]);
-  expect(replacementsOf(after.scene, after.layout, after.paths).map(({ id }) => id)).toEqual([victim.id]);
+  const added = after.tiles.find(({ tile }) => !before.tiles.some((each) => each.tile.id === tile.id));
+  expect(after.scene.cause).toMatchObject({ deed: { code: 'replace' }, target: { uid: added?.tile.id } });
 
   cluster.type('kubectl cordon node-1');
   expect(cluster.draw().tiles.map(({ tile }) => tile.look)).toEqual(['ready', 'ready', 'ready', 'ready']);

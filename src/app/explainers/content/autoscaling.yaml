@@ -79,7 +79,7 @@ stops:
       zh-CN: 这个服务器每处理一个请求都要做一些计算。我们在 Service 后面运行一个副本。它的 CPU 请求是 500m：自动扩缩器以这个数为基准计算利用率，没有它就无法工作。
     do:
       - apply: busy-server.yaml
-    view: { name: network, section: overview }
+    view: &plain { name: cluster, without: [lanes] }
     says:
       en: One pod stands behind the Service, and has nothing to do yet.
       zh-CN: Service 后面只有一个 Pod，它暂时无事可做。
@@ -91,8 +91,8 @@ stops:
       en: Set a target
       zh-CN: 设定目标
     text:
-      en: A fixed number of pods is wasteful at night and too few at the peak. So we add [an autoscaler](horizontalpodautoscalers.autoscaling/default/web) that aims for 50% CPU. That is a share of the **CPU request**, the amount reserved for [each pod](pods/default/web-*), which we set to half a core. See what happens without one.
-      zh-CN: 副本数固定不变，夜里浪费，高峰时又不够用。所以我们加上[自动扩缩器](horizontalpodautoscalers.autoscaling/default/web)，目标是 50% 的 CPU 利用率。这个百分比的基准是 **CPU 请求值**，即为[每个 Pod](pods/default/web-*) 预留的量，我们设的是半个核。也看看不设它会怎样。
+      en: A fixed number of pods is wasteful at night and too few at the peak. So we add [an autoscaler](#cluster-actor) that aims for 50% CPU. That is a share of the **CPU request**, the amount reserved for [each pod](pods/default/web-*), which we set to half a core. See what happens without one.
+      zh-CN: 副本数固定不变，夜里浪费，高峰时又不够用。所以我们加上[自动扩缩器](#cluster-actor)，目标是 50% 的 CPU 利用率。这个百分比的基准是 **CPU 请求值**，即为[每个 Pod](pods/default/web-*) 预留的量，我们设的是半个核。也看看不设它会怎样。
     keywords: [HPA, FailedGetResourceMetric, missing request for cpu, unknown, 弹性伸缩, 水平伸缩]
     label: { en: With a CPU request, zh-CN: 有 CPU 请求值 }
     note:
@@ -107,8 +107,9 @@ stops:
       target:
         type: Utilization
         averageUtilization: 50
-    view: { name: apps }
-    subject: [ horizontalpodautoscalers.autoscaling/default/web ]
+    view: *plain
+    cause: measure
+    subject: [ deployments.apps/default/web ]
     says:
       en: The autoscaler aims for 50% CPU. The pod is idle, so one is enough.
       zh-CN: 自动扩缩器的目标是 50% 的 CPU 利用率。Pod 很空闲，一个就够了。
@@ -121,6 +122,7 @@ stops:
             replace: [{ from: 'cpu: 500m', to: 'memory: 256Mi' }, { from: 'cpu: 700m', to: 'memory: 256Mi' }]
           - apply: autoscaler.yaml
           - run: kubectl get hpa
+        view: { name: apps }
         output: true
         subject: [horizontalpodautoscalers.autoscaling/default/web]
         says:
@@ -133,8 +135,8 @@ stops:
       en: The load arrives
       zh-CN: 负载到来
     text:
-      en: Now ten visitors arrive each second, and [the pod](pods/default/web-*) takes 100% of them and uses 120% of its CPU request. Yet [the autoscaler](horizontalpodautoscalers.autoscaling/default/web) still reads 0%. Its figures come from **metrics-server**, an add-on that collects them from the nodes at intervals, so scaling always lags behind a sudden peak. This add-on replaced Heapster, which was retired in Kubernetes 1.13.
-      zh-CN: 现在访客每秒访问十次，[这个 Pod](pods/default/web-*) 承担 100% 的流量，CPU 用到了请求值的 120%，[自动扩缩器](horizontalpodautoscalers.autoscaling/default/web)的读数却还是 0%。它的数据来自 **metrics-server**，这个插件每隔一段时间才从各节点采集一次，所以扩容总比突发的高峰慢一步。它的前身 Heapster 已在 Kubernetes 1.13 退役。
+      en: Now ten visitors arrive each second, and [the pod](pods/default/web-*) takes 100% of them and uses 120% of its CPU request. Yet [the autoscaler](#cluster-actor) still reads 0%. Its figures come from **metrics-server**, an add-on that collects them from the nodes at intervals, so scaling always lags behind a sudden peak. This add-on replaced Heapster, which was retired in Kubernetes 1.13.
+      zh-CN: 现在访客每秒访问十次，[这个 Pod](pods/default/web-*) 承担 100% 的流量，CPU 用到了请求值的 120%，[自动扩缩器](#cluster-actor)的读数却还是 0%。它的数据来自 **metrics-server**，这个插件每隔一段时间才从各节点采集一次，所以扩容总比突发的高峰慢一步。它的前身 Heapster 已在 Kubernetes 1.13 退役。
     note:
       en: Visitors send ten requests a second to the Service. Our single server takes all of them, so its CPU use and the latency are high, and for the first seconds nothing scales. Autoscaling reacts to measurements, so it always lags behind a sudden peak.
       zh-CN: 访客每秒向 Service 发送十个请求，全部落在唯一的服务器上，CPU 用量和延迟都很高。最初几秒不会扩容：自动扩缩依据的是测量结果，所以总是落后于突发的高峰。
@@ -154,7 +156,8 @@ stops:
       - visitors: { service: web, rate: 10 }
     until: visitorsSet
     play: [visitorsSet]
-    view: { name: apps }
+    view: *plain
+    cause: measure
     subject: ['pods/default/$POD(web)']
     says:
       en: One pod takes 100% of the traffic, at 120% CPU. The autoscaler still has its old reading, 0%.
@@ -167,8 +170,8 @@ stops:
       en: Scale up
       zh-CN: 扩容
     text:
-      en: When the reading arrives, the autoscaler works out how many pods would bring the average down to the target. [Its calculation](#autoscaler-arithmetic) is pods × use ÷ target, rounded up, and never above `maxReplicas`. It writes that number into [the Deployment](deployments.apps/default/web), which gets [more pods](newPods). A reading within a tenth of the target changes nothing.
-      zh-CN: 新读数一到，自动扩缩器就计算：要几个 Pod 才能把平均值降到目标？[算式](#autoscaler-arithmetic)是 Pod 数 × 利用率 ÷ 目标值，向上取整，且不超过 `maxReplicas`。它只把结果写进 [Deployment](deployments.apps/default/web)，由后者增加 [Pod](newPods)。读数偏离目标不超过一成时，则不做调整。
+      en: When the reading arrives, the autoscaler works out how many pods would bring the average down to the target. [Its calculation](#cluster-actor) is pods × use ÷ target, rounded up, and never above `maxReplicas`. It writes that number into [the Deployment](deployments.apps/default/web), which gets [more pods](newPods). A reading within a tenth of the target changes nothing.
+      zh-CN: 新读数一到，自动扩缩器就计算：要几个 Pod 才能把平均值降到目标？[算式](#cluster-actor)是 Pod 数 × 利用率 ÷ 目标值，向上取整，且不超过 `maxReplicas`。它只把结果写进 [Deployment](deployments.apps/default/web)，由后者增加 [Pod](newPods)。读数偏离目标不超过一成时，则不做调整。
     keywords: [desiredReplicas, algorithm, maxReplicas, 算法]
     label: { en: Target 50%, zh-CN: 目标 50% }
     note:
@@ -186,10 +189,11 @@ stops:
         - en: To the maximum, eight
           zh-CN: 一直扩到上限的八个 Pod
       right: 1
-    until: autoscale
+    until: bind
     play: [wait_metrics, autoscale]
-    view: { name: apps }
-    subject: [ horizontalpodautoscalers.autoscaling/default/web ]
+    view: &cluster { name: cluster }
+    cause: autoscale
+    subject: [ deployments.apps/default/web ]
     says:
       en: 1 pod × 120% ÷ 50% is 2.4, which the autoscaler rounds up to three pods.
       zh-CN: 1 个 Pod × 120% ÷ 50% = 2.4，自动扩缩器向上取整，得到三个 Pod。
@@ -200,9 +204,10 @@ stops:
       - label: { en: Target 80%, zh-CN: 目标 80% }
         do:
           - { apply: autoscaler.yaml, replace: [{ from: 'averageUtilization: 50', to: 'averageUtilization: 80' }] }
-        until: autoscale
+        until: bind
         play: [autoscale]
-        subject: [horizontalpodautoscalers.autoscaling/default/web]
+        cause: autoscale
+        subject: [deployments.apps/default/web]
         lines: 'averageUtilization: 80'
         says:
           en: 1 pod × 120% ÷ 80% is 1.5, so two pods. That is cheaper, but leaves less in reserve.
@@ -215,15 +220,16 @@ stops:
       en: Share the load
       zh-CN: 分担负载
     text:
-      en: With the target of 50%, [three pods](pods/default/web-*) now share the visitors. Their average falls to about 40%, and [the answers](#requests-chart) come faster. [The same calculation](#autoscaler-arithmetic) still gives three, so the number holds. Adding pods is called **horizontal** scaling. Separate add-ons resize pods (the Vertical Pod Autoscaler) or add nodes (the Cluster Autoscaler).
-      zh-CN: 目标为 50% 时，[三个 Pod](pods/default/web-*) 分担了访问，平均利用率降到 40% 左右，[响应](#requests-chart)也变快了。[再算一次](#autoscaler-arithmetic)仍然是三个，副本数就此稳定。这种增减 Pod 个数的做法叫**水平**扩缩。要自动调大单个 Pod 或增加节点，得另装 VPA 或 Cluster Autoscaler。
+      en: With the target of 50%, [three pods](pods/default/web-*) now share the visitors. Their average falls to about 40%, and [the answers](#requests-chart) come faster. [The same calculation](#cluster-actor) still gives three, so the number holds. Adding pods is called **horizontal** scaling. Separate add-ons resize pods (the Vertical Pod Autoscaler) or add nodes (the Cluster Autoscaler).
+      zh-CN: 目标为 50% 时，[三个 Pod](pods/default/web-*) 分担了访问，平均利用率降到 40% 左右，[响应](#requests-chart)也变快了。[再算一次](#cluster-actor)仍然是三个，副本数就此稳定。这种增减 Pod 个数的做法叫**水平**扩缩。要自动调大单个 Pod 或增加节点，得另装 VPA 或 Cluster Autoscaler。
     keywords: [VPA, Cluster Autoscaler, horizontal, vertical, 垂直扩缩]
     note:
       en: As more pods share the requests, the average falls to about the target or below, and the latency falls too in the chart.
       zh-CN: 分担请求的 Pod 多了，平均利用率降到目标值附近或以下，图表中的延迟也随之下降。
     play: [launch, ready]
-    view: { name: apps }
-    subject: [ horizontalpodautoscalers.autoscaling/default/web ]
+    view: *cluster
+    cause: measure
+    subject: [ deployments.apps/default/web ]
     says:
       en: Three pods now share the traffic (blue figures), and their CPU use is under the target.
       zh-CN: 三个 Pod 分担了流量（蓝色数字），CPU 利用率降到了目标以下。
@@ -241,7 +247,8 @@ stops:
       - visitors: { service: web, rate: 0 }
     until: visitorsStop
     play: [visitorsStop]
-    view: { name: apps }
+    view: *cluster
+    cause: measure
     says:
       en: The requests have just stopped. The three pods still show their last measurement.
       zh-CN: 请求刚刚停止，三个 Pod 上显示的还是上一次的测量值。
@@ -271,7 +278,8 @@ stops:
           zh-CN: 要等我们手动缩容
       right: 0
     play: [wait_stabilization, autoscale]
-    view: &cluster { name: cluster }
+    view: *cluster
+    cause: autoscale
     subject: [ deployments.apps/default/web ]
     says:
       en: After five quiet minutes, the autoscaler went back to one pod.
@@ -295,6 +303,7 @@ stops:
     since: 2
     play: [autoscale]
     view: *cluster
+    cause: measure
     lines: 'averageUtilization: $KNOB(target)'
     says:
       en: Sixteen visitors a second need four pods at a target of 50%.

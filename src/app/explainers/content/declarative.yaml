@@ -41,6 +41,7 @@ stops:
       - run: kubectl run two --image=nginx:1.27
     play: [store]
     view: &plain { name: cluster, without: [lanes] }
+    cause: create
     subject: [newPods]
     says:
       en: Two commands made two pods, but the number two is stored nowhere.
@@ -90,15 +91,16 @@ stops:
 
   - name: { en: The control loop, zh-CN: 控制回路 }
     text:
-      en: That repair was the work of a **controller**, a program that runs an endless loop. We delete another pod and look inside. The controller [hears of the change](#loop-watch), [compares](#loop-compare) two desired pods with one actual pod, and [creates one](#loop-act). This is **reconciliation**. It needs only the difference, and never asks what caused it.
-      zh-CN: 完成修复的是**控制器**，它不停地运行一个控制回路（控制循环）。我们再删一个 Pod，看看它的内部：先[得知变化](#loop-watch)，再[比较](#loop-compare)，发现期望两个、实际一个，于是[新建一个](#loop-act)。这叫做**调谐**。它只看差多少，从不追问原因。
+      en: That repair was the work of a **controller**, a program that runs an endless loop. We delete another pod and pause. [The controller](#cluster-actor) hears of the change, compares [two desired pods](deployments.apps/default/web) with one actual pod, and [creates one](newPods). This is **reconciliation**. It needs only the difference, and never asks what caused it.
+      zh-CN: 完成修复的是**控制器**，它不停地运行一个控制回路（控制循环）。我们再删一个 Pod，然后暂停。[控制器](#cluster-actor)得知变化后一比较，发现[期望两个](deployments.apps/default/web)、实际一个，于是[新建一个](newPods)。这叫做**调谐**。它只看差多少，从不追问原因。
     keywords: [reconcile, control loop, 调谐, 控制器模式]
     do:
       - run: kubectl delete pod $POD(web)
     until: recreate
     play: [recreate]
-    view: { name: flow, explorer: loop, select: replicaset-controller }
-    subject: ['#loop-compare', '#loop-act']
+    view: *plain
+    cause: create
+    subject: [newPods]
     says:
       en: Two pods are desired and one is left, so the controller creates one.
       zh-CN: 期望两个，只剩一个，于是控制器新建一个。

@@ -68,6 +68,7 @@ stops:
       - run: kubectl cordon node-1
       - run: kubectl scale deployment web --replicas=4
     view: &plain { name: cluster, without: [ lanes ] }
+    cause: node
     subject: [ newPods ]
     says:
       en: The cordoned node keeps its pod, and gets no new one.
@@ -132,6 +133,7 @@ stops:
     since: 3
     play: [ schedule, bind ]
     view: { name: cluster }
+    cause: refuse
     lines: |
       kind: PodDisruptionBudget
       spec:

@@ -74,6 +74,7 @@ stops:
     until: start
     play: [createPods, start]
     view: { name: cluster, without: [lanes] }
+    cause: create
     subject: [newPods]
     lines: |
       completions: 4

@@ -83,6 +83,7 @@ stops:
     do:
       - run: kubectl run web -n dev --image=nginx:1.27
     view: *cluster
+    cause: create
     output: true
     subject: [pods/dev/web]
     play: [store, start]

@@ -139,6 +139,7 @@ stops:
     subject: [ nodes//node-2 ]
     keywords: [ heartbeat, NotReady, Kubelet stopped posting node status, 心跳 ]
     view: *cluster
+    cause: node
     says:
       en: Without heartbeats, node-2 is marked NotReady. Its pod is not replaced yet.
       zh-CN: 心跳中断后，node-2 被标为 NotReady，但它的 Pod 还没有被替换。

@@ -55,6 +55,7 @@ stops:
     since: 3
     play: [store, schedule, bind]
     view: &managed { name: cluster, layers: [control-plane], without: [lanes] }
+    cause: schedule
     subject: [deployments.apps/default/web]
     says:
       en: The server runs on node-1 again, but now the control plane knows that it should exist.
@@ -88,6 +89,7 @@ stops:
     since: 2
     play: [nodeStop, evictAndReplace, launch]
     view: &cluster { name: cluster, layers: [control-plane] }
+    cause: create
     says:
       en: With Kubernetes, a new server starts on node-2 without anybody’s help.
       zh-CN: 有了 Kubernetes，不用人插手，服务就在 node-2 上恢复了。

@@ -60,8 +60,8 @@ function selectionOf({ name, section, select, explorer, tab }: WrittenView): Cha
   };
 }
 
-function sceneOf({ view, browser, output, play }: WrittenBranch): ChapterScene {
-  const common = { browser, output, plays: play === 'all' ? undefined : play };
+function sceneOf({ view, cause, browser, output, play }: WrittenBranch): ChapterScene {
+  const common = { cause, browser, output, plays: play === 'all' ? undefined : play };
   if (!view) return common;
 
   const { name, section = DEFAULT_SECTIONS[name], layers, without, system, nodeDetails, hostProcesses, lastStep } = view;

@@ -6,6 +6,7 @@ import { goalSchema } from '#app/lessons/format/goal-schema.ts';
 import { DEMO_LIMITS } from '#app/state/saved-demo.ts';
 import { EXPLORER_PANELS, INSPECTOR_TABS } from '#app/state/selection.ts';
 import { APP_PICTURES, NETWORK_PICTURES, NODE_SECTIONS, SECTION_IDS } from '#app/state/view-sections.ts';
+import { CAUSE_KINDS } from '#protocol/cluster-cause.ts';
 import { CLUSTER_LAYERS } from '#protocol/cluster-layers.ts';
 import { VIEW_NAMES } from '#protocol/index.ts';
 import { knobFields, knobValue } from './knob-schema.ts';
@@ -15,6 +16,8 @@ const { cluster, files, setup: actions, nodeDetails } = lessonSchema.shape;
 
 const prose = textUpTo(900);
 const stepCode = z.string().refine((code) => STEP_NAMES.has(code), 'is not the caption code of a story step');
+
+const causeKind = z.enum([...CAUSE_KINDS, 'none']);
 
 const view = z.strictObject({
   name: z.enum(VIEW_NAMES),
@@ -48,6 +51,7 @@ const branch = z.strictObject({
   until: stepCode.optional(),
   play: z.union([z.literal('all'), z.array(stepCode)]).default([]),
   view: view.optional(),
+  cause: z.union([causeKind.transform((kind) => ({ kind })), z.strictObject({ kind: causeKind, of: z.string() })]).optional(),
   browser: z.literal(true).optional(),
   output: z.literal(true).optional(),
   subject: z.array(z.string()).default([]),

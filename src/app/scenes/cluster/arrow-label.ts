@@ -7,8 +7,13 @@ const LABEL_PX = { height: 24, padding: 11, number: 15 };
 /** Chinese letters and their punctuation are as wide as they are high, in every font. */
 const FULL_WIDTH = /[\u3000-\u9fff\uff00-\uffef]/g;
 
-export function arrowLabelSize(text: string, hasNumber = false): Size {
+/** Returns the width of bold words in either language. */
+export function wordsWidth(text: string, sizePx: number): number {
   const narrow = text.replace(FULL_WIDTH, '');
-  const words = textWidth(narrow, FONT_PX.tightName) + (text.length - narrow.length) * FONT_PX.tightName;
-  return { width: Math.ceil(words) + 2 * LABEL_PX.padding + (hasNumber ? LABEL_PX.number : 0), height: LABEL_PX.height };
+  return Math.ceil(textWidth(narrow, sizePx) + (text.length - narrow.length) * sizePx);
+}
+
+export function arrowLabelSize(text: string, hasNumber = false): Size {
+  const words = wordsWidth(text, FONT_PX.tightName);
+  return { width: words + 2 * LABEL_PX.padding + (hasNumber ? LABEL_PX.number : 0), height: LABEL_PX.height };
 }

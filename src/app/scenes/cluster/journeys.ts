@@ -1,4 +1,4 @@
-// The ways that tell an event: that of the last request, and those from removed pods to their replacements.
+// The way of the last request.
 import type { ClusterRequest, RequestStop } from '#protocol/cluster.ts';
 import type { Point } from '../diagram/curve.ts';
 import { CLIENT, balancerId, stopId } from './entrances.ts';
@@ -15,15 +15,6 @@ export interface RequestWay {
   readonly end: Point;
 }
 
-export interface Replacement {
-  readonly id: string;
-  readonly path: string;
-  /** The middle of its way along the gutter. */
-  readonly label: Point;
-}
-
-/** More arrows would be a tangle, so the ghosts alone name their replacements. */
-const REPLACEMENTS_MAX = 3;
 /** A request that finds no way leaves its client by this far. */
 const FALSE_START_PX = 22;
 
@@ -74,20 +65,4 @@ export function requestWay(scene: ClusterScene, layout: ClusterLayout, paths: Pa
   const legs = through.length > 0 ? through : [falseStart(stops[0] ?? '', layout, paths)];
   const [start, end] = [legs[0]?.[0], legs.at(-1)?.at(-1)];
   return start && end && { request, stops, path: wayText(legs), start, end };
-}
-
-export function replacementsOf({ machines }: ClusterScene, { gutter }: ClusterLayout, paths: Paths): readonly Replacement[] {
-  const tiles = machines.flatMap((machine) => machine.tiles);
-  const replacements = tiles.flatMap((tile): Replacement[] => {
-    const successor = tile.type === 'pod' && tile.ghost?.removal.type !== 'rollout' ? tile.ghost?.replacement : undefined;
-    const [from, to] = [paths.placeOf(tile.id), paths.placeOf(successor ?? '')];
-    if (from?.type !== 'onMachine' || to?.type !== 'onMachine') return [];
-
-    // The arrow arrives where requests leave, so that it lies beside the connection to a Service.
-    const [rise, descent] = [paths.descent(from, 'arrival'), paths.descent(to, 'departure')];
-    const label = { x: ((rise[0]?.x ?? 0) + (descent[0]?.x ?? 0)) / 2, y: gutter.y + gutter.height / 2 };
-    const across = [rise, descent].map(([top]) => ({ x: top?.x ?? 0, y: label.y }));
-    return [{ id: tile.id, path: wayText([[...rise.toReversed(), ...across, ...descent]]), label }];
-  });
-  return replacements.length > REPLACEMENTS_MAX ? [] : replacements;
 }

@@ -31,7 +31,7 @@ export interface DrawnWorkload extends ClusterWorkload {
   readonly updatedReady?: number;
 }
 
-export interface ClusterScene extends Pick<ClusterAnswer, 'routers' | 'disks' | 'request' | 'traffic'> {
+export interface ClusterScene extends Pick<ClusterAnswer, 'routers' | 'disks' | 'cause' | 'request' | 'traffic'> {
   readonly workloads: readonly DrawnWorkload[];
   readonly layers: Layers;
   readonly nowUs: number;
@@ -258,6 +258,7 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
     nowUs: model.nowUs,
     workloads: withRollouts(answer.workloads, tiles),
     disks: answer.disks,
+    cause: options.showsCauses ? answer.cause : undefined,
     request: answer.request,
     traffic: answer.traffic,
     machines,

@@ -2,6 +2,7 @@
 import { targetsOf } from '#app/lessons/goals/targets.ts';
 import { type NodeDetail, NODE_DETAILS, nodeDetailsAt } from '#app/lessons/lesson.ts';
 import { type LessonState, isHidden, isInTest } from '#app/lessons/state.ts';
+import type { NamedCause } from '#protocol/cluster-cause.ts';
 import type { ShownStop } from '#app/state/demo-stop.ts';
 import { type DemoState, isOnOwnDetour } from '#app/state/demo.ts';
 import { type Mode, baseOf } from '#app/state/mode.ts';
@@ -48,6 +49,8 @@ interface StopRules {
   readonly showsLanes: boolean;
   /** The index of the input with which the lanes and the ghosts begin, in place of the last action. */
   readonly fromInput: number | undefined;
+  /** The event that the stop on screen is about. */
+  readonly cause: NamedCause | undefined;
 }
 
 export interface ViewRules extends TaskRules, StopRules {
@@ -124,6 +127,7 @@ function stopRulesOf(state: DemoState, { isAsking, closed, frame, stop }: ShownS
     showsPodPhase: scene?.nodeDetails?.length !== 0,
     showsLanes: isOnDetour || scene?.without?.includes('lanes') !== true,
     fromInput: isOnDetour ? undefined : scene?.fromInput,
+    cause: isOnDetour ? undefined : scene?.cause,
   };
 }
 

@@ -223,7 +223,7 @@ function applyScalingBehavior(
     const { resource, ratio, target, isUtilization } = request.calculation;
     const workload = `${metadata.namespace}/${spec.scaleTargetRef.name}`;
     const window = holdingWindow(memory, replicas, request.min);
-    steps.fact({ type: 'autoscale', workload, resource, load: ratio * target, target, isUtilization, replicas, window });
+    steps.fact({ type: 'autoscale', workload, resource, load: ratio * target, target, isUtilization, current, replicas, window });
   }
   return replicas;
 }

@@ -3,6 +3,7 @@ import type { ClusterAnswer, ClusterQuery } from '#protocol/cluster.ts';
 import type { Session } from '#sim/session.ts';
 import { actionEffects } from '../../reading/lanes/effects.ts';
 import type { ToldCluster } from '../../story/told-cluster.ts';
+import { readCause } from './cause.ts';
 import { listDisks } from './disks.ts';
 import { asItHappened } from './earlier-request.ts';
 import { listGhosts } from './effects.ts';
@@ -19,18 +20,20 @@ import { listTraffic } from './traffic.ts';
 import { listWorkloads } from './workloads.ts';
 
 /** With `told`, the answer has the state that the story has told. */
-export function clusterAnswer(session: Session, { showSystem, since }: ClusterQuery, told: ToldCluster | undefined): ClusterAnswer {
+export function clusterAnswer(session: Session, query: ClusterQuery, told: ToldCluster | undefined): ClusterAnswer {
+  const { showSystem, since } = query;
   const sources = readSources(told?.kernel ?? session.kernel, showSystem);
   // The limit leaves as much room again for the pods that the action has removed.
   const effects = actionEffects(session, told, sources.isDetailed ? 2 * DETAILED_PODS_MAX : 0, since);
   const routing = readRouting(sources);
+  const workloads = listWorkloads(sources, routing.folded);
   const disks = listDisks(sources);
   const containers = listContainers(sources);
   const routes = new RouteReader(new Places(sources, routing, containers));
 
   return {
     type: 'cluster',
-    workloads: listWorkloads(sources, routing.folded),
+    workloads,
     services: listServices(sources, routing.folded),
     routers: routing.routers,
     disks,
@@ -42,6 +45,7 @@ export function clusterAnswer(session: Session, { showSystem, since }: ClusterQu
     usesZones: sources.pods.some(namesZones) || disks.some(({ zone, users }) => zone !== undefined && users.length > 0),
     usesNodeLabels: sources.pods.some(namesNodeLabels),
     hasChangedLabels: effects.from !== undefined && hasChangedLabels(sources, effects.from.position),
+    cause: readCause(session, query, told, sources, { workloads, hiddenPods: routing.hiddenPods }),
     request: asItHappened(session, lastRequest(routes, effects.from?.atUs)),
     traffic: listTraffic(routes),
   };

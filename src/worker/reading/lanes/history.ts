@@ -9,12 +9,21 @@ import type { Trace, TraceEntry } from '#sim/kernel/trace.ts';
 import { isRead } from '#sim/rest/query-options.ts';
 import type { AttemptExplanation } from '#sim/scheduler/actor.ts';
 import type { LoggedInput, Session } from '#sim/session.ts';
-import type { ApiRequest } from '#sim/wire/api.ts';
+import type { ApiRequest, ApiResponse } from '#sim/wire/api.ts';
 import type { EtcdEvent } from '#sim/wire/etcd.ts';
 import { isFactReport } from '#sim/wire/facts.ts';
 import type { Message } from '#sim/wire/message.ts';
+import { findCausingBody } from '../causing-request.ts';
 import { isUserClient } from '../user-clients.ts';
-import { type CommandRecord, type Moment, type PlacementRecord, type PodWrite, type Write, isRemoval } from './records.ts';
+import {
+  type CommandRecord,
+  type Moment,
+  type PlacementRecord,
+  type PodWrite,
+  type RefusalRecord,
+  type Write,
+  isRemoval,
+} from './records.ts';
 import { Removals } from './removals.ts';
 import { type SubjectWrite, Subjects } from './subjects.ts';
 
@@ -31,6 +40,9 @@ const WRITE_TYPES: readonly (readonly [prefix: string, type: SubjectWrite['type'
 
 /** Requests for these change no object, whatever their verb. */
 const STREAMS: ReadonlySet<string | undefined> = new Set(['exec', 'attach', 'portforward', 'proxy', 'token']);
+
+/** Forbidden, as by admission, and Too Many Requests, as for an eviction against a budget. */
+const REFUSAL_CODES: ReadonlySet<number> = new Set([403, 429]);
 
 const changesObject = (request: ApiRequest): boolean =>
   !isRead(request) && !request.options.dryRun && !STREAMS.has(request.subresource) && !request.resource.endsWith('reviews');
@@ -57,6 +69,7 @@ export class History {
   /** In the order of their positions. */
   placements: PlacementRecord[] = [];
   commands: CommandRecord[] = [];
+  refusals: RefusalRecord[] = [];
   readonly subjects = new Subjects();
   private readonly kernel: Kernel;
   private removals: Removals;
@@ -103,6 +116,9 @@ export class History {
       case 'api-request':
         if (isUserClient(kindOf(this.kernel.actorId(entry.from))) && changesObject(message)) this.addCommand(entry);
         return;
+      case 'api-response':
+        if (REFUSAL_CODES.has(message.code)) this.addRefusal(entry, message);
+        return;
       default:
     }
   }
@@ -126,6 +142,7 @@ export class History {
     this.firstId = trace.firstId;
     this.placements = this.placements.filter(isKept);
     this.commands = this.commands.filter(({ readAt }) => readAt <= validUntil);
+    this.refusals = this.refusals.filter(isKept);
     this.subjects.keep(isKept);
     this.lastRequest = { id: 0, inputId: 0 };
 
@@ -150,6 +167,15 @@ export class History {
 
     const input = trace.bodyOf(inputId);
     if (input && input !== this.commands.at(-1)?.input) this.commands.push({ input, ...this.momentOf(entry) });
+  }
+
+  private addRefusal(entry: TraceEntry, { body }: ApiResponse): void {
+    const request = findCausingBody(this.kernel, entry, 'api-request');
+    if (request?.resource !== 'pods' || request.verb !== 'create' || request.options.dryRun) return;
+    if (request.subresource !== '' && request.subresource !== 'eviction') return;
+
+    const { message = '' } = body as { readonly message?: string };
+    this.refusals.push({ request, message, ...this.momentOf(entry) });
   }
 
   private addWrite(entry: TraceEntry, event: EtcdEvent): void {

@@ -5,6 +5,7 @@ import { isPodReady } from '#sim/api/conditions.ts';
 import type { Pod } from '#sim/api/generated/types.ts';
 import type { ContainerFact, TolerationFact } from '#sim/wire/facts.ts';
 import { ContainerLife } from './container-life.ts';
+import { PodActs } from './pod-acts.ts';
 import {
   type EndpointRecord,
   type FactRecord,
@@ -36,6 +37,7 @@ export class PodLife {
   readonly endpoint = new Phases();
   readonly grace = new Phases();
   readonly marks = new Timeline<MarkEvent>();
+  readonly acts = new PodActs();
   readonly removals = new Timeline<Removal>();
   readonly containerEnds = new Timeline<ContainerEnd & { readonly container: string }>();
   /** In the order in which they start. */
@@ -105,10 +107,12 @@ export class PodLife {
   }
 
   private addProcess(record: ProcessRecord): void {
+    this.acts.addProcess(record);
     this.changeContainer(record, record.container.name, (container) => container.addProcess(record, record.container));
   }
 
-  private addContainerFact(moment: LaneMoment, fact: ContainerFact): void {
+  private addContainerFact(moment: FactRecord, fact: ContainerFact): void {
+    this.acts.addFact(moment, fact);
     this.changeContainer(moment, fact.container, (container) => container.addFact(moment, fact));
   }
 

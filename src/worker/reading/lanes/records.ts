@@ -5,6 +5,7 @@ import type { CronJob, EndpointSlice, Job, Node, Pod } from '#sim/api/generated/
 import type { PlanExplanation } from '#sim/controllers/controller.ts';
 import type { Body } from '#sim/kernel/actor.ts';
 import type { AttemptExplanation } from '#sim/scheduler/actor.ts';
+import type { ApiRequest } from '#sim/wire/api.ts';
 import type { RuntimeContainer } from '#sim/wire/cri.ts';
 import type { Fact } from '#sim/wire/facts.ts';
 import type { ClusterReader } from '../cluster-reader.ts';
@@ -48,6 +49,8 @@ export type FactRecord<F extends Fact = Fact> = Moment & { readonly type: 'fact'
 export type ProcessRecord = Moment & { readonly type: 'process'; readonly container: RuntimeContainer };
 export type PowerRecord = Moment & { readonly type: 'power'; readonly node: string; readonly isOn: boolean };
 export type EndpointRecord = Moment & { readonly type: 'endpoint'; readonly slice: string; readonly isReady: boolean };
+/** The API server has refused to create or to evict a pod. */
+export type RefusalRecord = Moment & { readonly request: ApiRequest; readonly message: string };
 /** The first request by which an input changes an object. */
 export type CommandRecord = Moment & { readonly input: Body };
 

@@ -1,17 +1,17 @@
 // Draws a laid-out scene: machines with their pods, the bars above them, the disks below, and what is outside.
-import { type ReactNode, useMemo, useState } from 'react';
-import { arrowLabelSize } from '#app/scenes/cluster/arrow-label.ts';
-import { type Replacement, type RequestWay, replacementsOf, requestWay } from '#app/scenes/cluster/journeys.ts';
+import { type ReactNode, useMemo, useRef, useState } from 'react';
+import { type RequestWay, requestWay } from '#app/scenes/cluster/journeys.ts';
 import type { ClusterLayout } from '#app/scenes/cluster/layout.ts';
 import { Paths } from '#app/scenes/cluster/paths.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
 import { type Wire, wiresOf } from '#app/scenes/cluster/wires.ts';
-import type { Box, Point } from '#app/scenes/diagram/curve.ts';
+import type { Box } from '#app/scenes/diagram/curve.ts';
 import { distinctNames } from '#app/scenes/diagram/distinct-names.ts';
 import { fittedName, inLetters } from '#app/scenes/diagram/names.ts';
 import { identityOf } from '#app/state/identity.ts';
-import { Arrow, ArrowLabel } from './Arrow.tsx';
+import { useWorld } from '#app/state/store.ts';
 import { FoldedServices, RouterBar, ServiceBar } from './Bars.tsx';
+import { Cause } from './Cause.tsx';
 import styles from './Cluster.module.css';
 import { TrafficDots, WireLines, trafficWires } from './Connections.tsx';
 import { type ClusterControls, DrawingContext, boxStyle, useDrawing } from './context.ts';
@@ -21,6 +21,7 @@ import { Outside } from './Outside.tsx';
 import { RequestEnd, RequestLine, RequestNote } from './Request.tsx';
 import { useClusterText } from './texts.ts';
 import { TileCard } from './TileCard.tsx';
+import { useCause } from './useCause.ts';
 import { Workloads } from './Workloads.tsx';
 
 /** The average width of a letter on a plate, as a share of the font's size. */
@@ -77,31 +78,20 @@ export function Machines(): ReactNode {
   );
 }
 
-function ReplacedBy({ middle }: { readonly middle: Point }): React.JSX.Element {
-  const text = useClusterText()('ghost.replacedBy');
-  const { width, height } = arrowLabelSize(text);
-  return <ArrowLabel box={{ x: middle.x - width / 2, y: middle.y - height / 2, width, height }}>{text}</ArrowLabel>;
-}
-
 interface WaysProps {
   readonly paths: Paths;
   readonly wires: readonly Wire[];
   readonly way: RequestWay | undefined;
-  readonly replacements: readonly Replacement[];
 }
 
 /** The lines between the parts, with what travels on them and what is written there. */
-function Ways({ paths, wires, way, replacements }: WaysProps): React.JSX.Element {
+function Ways({ paths, wires, way }: WaysProps): React.JSX.Element {
   const { width, height, gutter } = useDrawing().layout;
-  const [replacement] = replacements;
 
   return (
     <>
       <svg className={styles['lines']} width={width} height={height} aria-hidden>
         <WireLines wires={wires} />
-        {replacements.map(({ id, path }) => (
-          <Arrow key={id} path={path} data-testid="cluster-replacement" />
-        ))}
         {way && <RequestLine request={way.request} path={way.path} start={way.start} />}
       </svg>
       <div className={styles['dots']}>
@@ -109,7 +99,6 @@ function Ways({ paths, wires, way, replacements }: WaysProps): React.JSX.Element
       </div>
       {way && <RequestEnd key={way.request.id} request={way.request} path={way.path} end={way.end} />}
       {way && <RequestNote request={way.request} area={{ ...gutter, y: gutter.y + NOTE_TOP_PX }} fromX={way.start.x} toX={way.end.x} />}
-      {replacement && <ReplacedBy middle={replacement.label} />}
     </>
   );
 }
@@ -124,20 +113,27 @@ interface ClusterPictureProps {
 export function ClusterPicture({ scene, layout, showsCauses, controls }: ClusterPictureProps): React.JSX.Element {
   const t = useClusterText();
   const [lastBoxes] = useState(() => new Map<string, Box>());
-  const { paths, wires, way, replacements, drawing } = useMemo(() => {
+  const { paths, wires, way, passed } = useMemo(() => {
     const found = new Paths(scene, layout);
     const ofRequest = requestWay(scene, layout, found);
     const isCurrent = ofRequest !== undefined && !ofRequest.request.isOutdated;
-    // The gutter has room for one note, and the later event gets it.
-    const arrows = isCurrent ? [] : replacementsOf(scene, layout, found);
     return {
       paths: found,
       wires: [...wiresOf(scene, layout, found), ...trafficWires(scene, found)],
-      way: arrows.length > 0 ? undefined : ofRequest,
-      replacements: arrows,
-      drawing: { scene, layout, showsCauses, controls, lastBoxes, passed: isCurrent ? ofRequest.stops : [] },
+      way: ofRequest,
+      passed: isCurrent ? ofRequest.stops : [],
     };
-  }, [scene, layout, showsCauses, controls, lastBoxes]);
+  }, [scene, layout]);
+
+  // There is one arrow at a time. A request comes after the action that it follows, and an outdated one before it.
+  const element = useRef<HTMLDivElement>(null);
+  const cause = useCause(scene.request && !scene.request.isOutdated ? undefined : scene.cause, scene, layout, element);
+  const isUnderWay = useWorld(({ playing, frame }) => playing && frame !== undefined && frame.result === undefined);
+  const foreground = isUnderWay ? cause?.placed.aim.tileId : undefined;
+  const drawing = useMemo(
+    () => ({ scene, layout, showsCauses, controls, lastBoxes, passed, foreground }),
+    [scene, layout, showsCauses, controls, lastBoxes, passed, foreground],
+  );
 
   const { width, height, folded, arriving, shelves } = layout;
   const hasTiles = scene.opened !== undefined || arriving.length > 0 || scene.machines.some(({ tiles }) => tiles.length > 0);
@@ -145,6 +141,7 @@ export function ClusterPicture({ scene, layout, showsCauses, controls }: Cluster
   return (
     <DrawingContext value={drawing}>
       <div
+        ref={element}
         className={styles['picture']}
         style={{ width, height }}
         role="group"
@@ -173,7 +170,8 @@ export function ClusterPicture({ scene, layout, showsCauses, controls }: Cluster
         {shelves.map((shelf) => (
           <DiskShelf key={shelf.id} shelf={shelf} />
         ))}
-        <Ways paths={paths} wires={wires} way={way} replacements={replacements} />
+        <Ways paths={paths} wires={wires} way={cause ? undefined : way} />
+        {cause && <Cause key={cause.text.sentence} {...cause} />}
       </div>
     </DrawingContext>
   );

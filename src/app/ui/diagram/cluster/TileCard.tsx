@@ -190,7 +190,7 @@ function inspect(tile: Tile): void {
 /** @param origin the box of the machine that it stands on */
 export function TileCard({ placed: { tile, box }, origin }: { readonly placed: PlacedTile; readonly origin?: Box }): React.JSX.Element {
   const t = useClusterText();
-  const { scene, showsCauses, controls, annotations } = useDrawing();
+  const { scene, showsCauses, controls, annotations, foreground } = useDrawing();
   const annotation = annotations?.tile(tile);
   const pod = tile.type === 'pod' && tile.look !== 'ghost' ? tile.pod : undefined;
   const ownHighlight = useObjectHighlight(annotation ? annotation.objectKey : pod && `pods/${pod.key}`);
@@ -230,6 +230,7 @@ export function TileCard({ placed: { tile, box }, origin }: { readonly placed: P
       className={styles['slot']}
       style={boxStyle(box, origin)}
       data-identity={tile.workload === undefined ? undefined : identityOf(tile.workload)}
+      data-steps-back={(foreground !== undefined && foreground !== tile.id && !highlight) || undefined}
       {...tools.handlers}
     >
       {tile.look === 'ghost' ? (

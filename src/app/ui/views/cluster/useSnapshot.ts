@@ -2,12 +2,21 @@
 //
 // If the two were read apart, a deleted pod would vanish before its ghost had arrived, and another pod could take its place.
 import { useEffect, useState } from 'react';
+import type { CauseChoice } from '#protocol/cluster-cause.ts';
 import type { ClusterAnswer, ClusterQuery } from '#protocol/cluster.ts';
+import { causeChoice } from '#app/scenes/cluster/cause/choice.ts';
 import { NO_ANSWER } from '#app/scenes/cluster/scene.ts';
 import type { Model } from '#app/scenes/model.ts';
 import { rememberAnswer, useSavedPicture } from '#app/state/clusters/saved-picture.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import { useActionStart } from '../../actions/useActionStart.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
+
+function currentChoice(): CauseChoice {
+  const { level, frame } = useWorld.getState();
+  const { frame: frameAtStop, cause: named, stopPosition } = useViewRules.getState();
+  return causeChoice({ frame: frameAtStop ?? frame, isStoryLevel: level === 'story', named, isAtStop: stopPosition !== undefined });
+}
 
 interface Snapshot {
   readonly model: Model;
@@ -22,21 +31,25 @@ const SEEKING_PAUSE_MS = 40;
 /** Reports a snapshot whenever the cluster has changed, with one query under way at a time. Returns a function that ends this. */
 function followCluster(query: ClusterQuery, report: (snapshot: Snapshot) => void): () => void {
   let state: 'idle' | 'busy' | 'ended' = 'idle';
-  let reported: Model | undefined;
+  let reported: { readonly model: Model; readonly choice: string } | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const ask = async (): Promise<void> => {
     const asked = useWorld.getState();
-    if (state !== 'idle' || asked.status !== 'ready' || asked.model === reported) return;
+    if (state !== 'idle' || asked.status !== 'ready') return;
+
+    const cause = currentChoice();
+    const choice = JSON.stringify(cause);
+    if (asked.model === reported?.model && choice === reported.choice) return;
 
     state = 'busy';
     const startedMs = performance.now();
-    const answer = await world.query<'cluster'>(query).catch(() => undefined);
+    const answer = await world.query<'cluster'>({ ...query, cause }).catch(() => undefined);
     if (state !== 'busy') return;
 
     // The worker replies in order, so every update before this answer has been applied, and none after it.
     const { model, playing } = useWorld.getState();
-    reported = model;
+    reported = { model, choice };
     if (answer) rememberAnswer(JSON.stringify(query), model.position, answer);
     if (answer) report({ model, answer });
 
@@ -47,12 +60,12 @@ function followCluster(query: ClusterQuery, report: (snapshot: Snapshot) => void
     }, pauseMs);
   };
 
-  const unsubscribe = useWorld.subscribe(() => void ask());
+  const subscriptions = [useWorld.subscribe(() => void ask()), useViewRules.subscribe(() => void ask())];
   void ask();
   return () => {
     state = 'ended';
     clearTimeout(timer);
-    unsubscribe();
+    for (const unsubscribe of subscriptions) unsubscribe();
   };
 }
 

@@ -1,0 +1,203 @@
+// Finds room for a cause in a picture that is already laid out, so that nothing moves when it appears.
+//
+// Each way to the aim gives the figure a place at its far end. The name, the label and the detail then take the cheapest free spots
+// around them, and the cheapest whole wins. A crowded picture thus gets a smaller figure, loses the detail, and at last has no cause.
+import type { ClusterCause } from '#protocol/cluster-cause.ts';
+import { type Box, type Point, centreOf, clamp } from '../../diagram/curve.ts';
+import type { Size } from '../grid.ts';
+import { type ClusterLayout, bottomOf, rightOf } from '../layout.ts';
+import type { ClusterScene } from '../scene.ts';
+import { boxBetween, contains, grown, overlaps, segmentsOf } from './boxes.ts';
+import { type Route, routesTo } from './routes.ts';
+import { type Spot, detailSpots, labelSpots, nameSpots } from './spots.ts';
+import { type Aim, type WorkloadBoxes, aimAt, obstaclesOf, wireBoxes } from './surroundings.ts';
+
+export interface CauseSizes {
+  readonly name: Size;
+  readonly label: Size;
+  readonly detail: Size | undefined;
+}
+
+export interface PlacedCause {
+  readonly aim: Aim;
+  /** From the figure to the aim. */
+  readonly points: readonly Point[];
+  readonly icon: Box;
+  readonly name: Box;
+  readonly label: Box;
+  readonly detail: Box | undefined;
+  /** Those of the name and the detail that a border or a connection runs through, and that therefore need a background. */
+  readonly backed: readonly Box[];
+}
+
+interface Stand {
+  readonly route: Route;
+  readonly icon: Box;
+  readonly cost: number;
+}
+
+interface Site {
+  readonly layout: ClusterLayout;
+  readonly aim: Aim;
+  readonly obstacles: readonly Box[];
+  readonly wires: readonly Box[];
+  /** The boxes whose borders are drawn. */
+  readonly frames: readonly Box[];
+  /** The machine in which the actor runs, if that is drawn. */
+  readonly home: Box | undefined;
+  readonly isOnNode: boolean;
+}
+
+const ICONS = [
+  { px: 38, cost: 0 },
+  { px: 26, cost: 22 },
+];
+const ICON_GAP_PX = 3;
+/** An arrow that is shorter than this is hard to see as one. */
+const GOOD_LENGTH_PX = 64;
+const COST = {
+  perPx: 0.05,
+  perPxTooShort: 0.7,
+  bend: 7,
+  throughGap: 110,
+  onBorder: 45,
+  onWire: 24,
+  awayFromHome: 40,
+  onOtherMachine: 70,
+  misplacedFigure: 130,
+  withoutDetail: 170,
+};
+/** The search gives up after this many places for the figure. */
+const STANDS_MAX = 400;
+
+/** Returns the cost of the borders and the connections that run through a box. */
+function linesCost(box: Box, { frames, wires }: Site): number {
+  const isOnBorder = frames.some((frame) => overlaps(box, frame) && !contains(frame, box));
+  return (isOnBorder ? COST.onBorder : 0) + wires.filter((wire) => overlaps(box, wire)).length * COST.onWire;
+}
+
+/** Returns what a box costs at its place, which is infinite where it covers words or leaves the picture. */
+function costOf(box: Box, site: Site): number {
+  const { layout, obstacles, home, isOnNode } = site;
+  const padded = grown(box, 2);
+  if (!contains({ x: 0, y: 0, width: layout.width, height: layout.height }, padded)) return Infinity;
+  if (obstacles.some((obstacle) => overlaps(padded, obstacle))) return Infinity;
+
+  const isOnOtherMachine = isOnNode && layout.machines.some((machine) => machine.box !== home && overlaps(padded, machine.box));
+  const isOutOfHome = isOnNode && home !== undefined && !contains(home, box);
+  return linesCost(padded, site) + (isOnOtherMachine ? COST.onOtherMachine : 0) + (isOutOfHome ? COST.awayFromHome : 0);
+}
+
+/** A kubelet and a kernel stand in their machine, or else on its top. Every other actor stands above the machines, or in its own. */
+function figureCost(icon: Box, { layout, home, isOnNode }: Site): number {
+  const middle = centreOf(icon);
+  if (home && contains(home, icon)) return 0;
+
+  if (isOnNode) {
+    const isOnTop = home && middle.x > home.x && middle.x < rightOf(home) && icon.y < home.y && bottomOf(icon) > home.y - icon.height;
+    return isOnTop ? COST.misplacedFigure : Infinity;
+  }
+
+  const top = layout.machines[0]?.box.y ?? Infinity;
+  if (bottomOf(icon) <= top) return home ? COST.awayFromHome : 0;
+  return icon.y < top ? COST.misplacedFigure : Infinity;
+}
+
+function routeCost({ points, isThroughGap }: Route, { wires }: Site): number {
+  const segments = segmentsOf(points);
+  const length = segments.reduce((sum, { width, height }) => sum + width + height, 0);
+  const onWires = segments.filter((line) => line.width === 0 && wires.some((wire) => overlaps(grown(line, 3), wire))).length;
+  const tooShort = Math.max(0, GOOD_LENGTH_PX - length);
+  const detours = (segments.length - 1) * COST.bend + (isThroughGap ? COST.throughGap : 0);
+  return length * COST.perPx + tooShort * COST.perPxTooShort + detours + onWires * COST.onWire;
+}
+
+/** Lists the places for the figure, the cheapest first. */
+function standsOf(site: Site, { label }: CauseSizes): readonly Stand[] {
+  const { aim, layout, obstacles, home } = site;
+  const legsPx = (bend: Point, direction: Point): readonly number[] => {
+    const toHome = home ? (centreOf(home).x - bend.x) * direction.x : 0;
+    return [label.width + 28, 130, 72, 24, ...(toHome > 0 ? [toHome] : [])];
+  };
+
+  const stands = routesTo(aim, layout, obstacles, legsPx).flatMap((route) =>
+    ICONS.flatMap(({ px, cost }): Stand | [] => {
+      const [start = centreOf(aim.box)] = route.points;
+      const reach = px / 2 + ICON_GAP_PX;
+      const [x, y] = [start.x + route.direction.x * reach - px / 2, start.y + route.direction.y * reach - px / 2];
+      const icon = { x, y, width: px, height: px };
+
+      const asFigure = figureCost(icon, site);
+      const total = asFigure < Infinity ? cost + asFigure + costOf(icon, site) : Infinity;
+      return total < Infinity ? { route, icon, cost: total + routeCost(route, site) } : [];
+    }),
+  );
+  return stands.sort((a, b) => a.cost - b.cost).slice(0, STANDS_MAX);
+}
+
+/** Returns the spots that are free, the cheapest first. One that would leave the picture at a side is moved into it. */
+function freeSpots(spots: readonly Spot[], taken: readonly Box[], site: Site): readonly Spot[] {
+  const free = spots.flatMap((spot): Spot | [] => {
+    const box = { ...spot.box, x: clamp(spot.box.x, 3, site.layout.width - spot.box.width - 3) };
+    const cost = taken.some((other) => overlaps(box, other)) ? Infinity : spot.cost + costOf(box, site);
+    return cost < Infinity ? { box, cost } : [];
+  });
+  return free.sort((a, b) => a.cost - b.cost);
+}
+
+/** Places the words around a figure, if that can be done for less than `budget`. */
+function withWords(stand: Stand, sizes: CauseSizes, site: Site, budget: number): (PlacedCause & { readonly cost: number }) | undefined {
+  const { route, icon } = stand;
+  const segments = segmentsOf(route.points);
+  const lines = segments.map((line) => grown(line, 5));
+  let best: (PlacedCause & { readonly cost: number }) | undefined;
+
+  for (const name of freeSpots(nameSpots(icon, sizes.name), [icon, ...lines], site).slice(0, 2)) {
+    const [left, top] = [Math.min(icon.x, name.box.x), Math.min(icon.y, name.box.y)];
+    const figure = boxBetween(
+      { x: left, y: top },
+      { x: Math.max(rightOf(icon), rightOf(name.box)), y: Math.max(bottomOf(icon), bottomOf(name.box)) },
+    );
+    const taken = [grown(icon, 2), grown(name.box, 2), ...lines];
+    if (stand.cost + name.cost >= (best?.cost ?? budget)) break;
+
+    for (const label of freeSpots(labelSpots(segments, figure, sizes.label, sizes.detail), taken, site)) {
+      const soFar = stand.cost + name.cost + label.cost;
+      if (soFar >= (best?.cost ?? budget)) break;
+
+      const [detail] = sizes.detail ? freeSpots(detailSpots(label.box, sizes.detail), [...taken, label.box], site) : [];
+      const cost = soFar + (detail?.cost ?? (sizes.detail ? COST.withoutDetail : 0));
+      if (cost >= (best?.cost ?? budget)) continue;
+
+      const backed = [name.box, ...(detail ? [detail.box] : [])].filter((box) => linesCost(box, site) > 0);
+      best = { aim: site.aim, points: route.points, icon, name: name.box, label: label.box, detail: detail?.box, backed, cost };
+    }
+  }
+  return best;
+}
+
+/** Returns undefined if the target is not drawn, or there is no room. */
+export function placeCause(
+  { actor, target }: ClusterCause,
+  sizes: CauseSizes,
+  scene: ClusterScene,
+  layout: ClusterLayout,
+  workloads: WorkloadBoxes,
+): PlacedCause | undefined {
+  const aim = aimAt(target, scene, layout, workloads);
+  if (!aim) return undefined;
+
+  const isOnNode = actor.type === 'kubelet' || actor.type === 'kernel';
+  const controlPlane = actor.type === 'client' ? undefined : layout.machines.find(({ machine }) => machine.type === 'controlPlane');
+  const obstacles = [...obstaclesOf(scene, layout, workloads), ...(target.type === 'refusedPod' ? [aim.box] : [])];
+  const frames = [...[...layout.machines, ...layout.bands].map(({ box }) => box), ...(layout.wall ? [layout.wall] : [])];
+  const home = (isOnNode ? aim.machine : controlPlane)?.box;
+  const site = { layout, aim, obstacles, frames, wires: wireBoxes(scene, layout), home, isOnNode };
+
+  let best: ReturnType<typeof withWords>;
+  for (const stand of standsOf(site, sizes)) {
+    if (stand.cost >= (best?.cost ?? Infinity)) break;
+    best = withWords(stand, sizes, site, best?.cost ?? Infinity) ?? best;
+  }
+  return best;
+}

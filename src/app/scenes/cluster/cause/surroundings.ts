@@ -1,0 +1,96 @@
+// What a cause points at in a laid-out picture, and what it must keep clear of.
+import type { CauseTarget } from '#protocol/cluster-cause.ts';
+import type { Box } from '../../diagram/curve.ts';
+import { textWidth } from '../../diagram/text-width.ts';
+import { drawnResources } from '../footer.ts';
+import { BAND_LABEL_PX } from '../grid.ts';
+import { type ClusterLayout, bottomOf, rightOf } from '../layout.ts';
+import { FLAG_ROW_PX, type PlacedMachine, REQUEST_BAR_PX } from '../machine-layout.ts';
+import type { ClusterScene } from '../scene.ts';
+import { podKeysOf, podsOf } from '../tiles.ts';
+
+/** The boxes of the workloads' lines, by `namespace/name`. Their words decide their widths. */
+export type WorkloadBoxes = ReadonlyMap<string, Box>;
+
+export interface Aim {
+  readonly box: Box;
+  /** The machine that it stands on, or is. */
+  readonly machine: PlacedMachine | undefined;
+  /** The free width beside it, through which a line can reach it. */
+  readonly gap: number;
+  /** The id of its tile, if it has one. */
+  readonly tileId?: string;
+}
+
+const REFUSED_POD = { width: 104, height: 40, gap: 12 };
+const ZONE_LABEL_PX = 20;
+/** The room for the word before a namespace's name. */
+const BAND_PREFIX_PX = 96;
+
+export function aimAt(target: CauseTarget, scene: ClusterScene, layout: ClusterLayout, workloads: WorkloadBoxes): Aim | undefined {
+  switch (target.type) {
+    case 'pod':
+      return aimAtPod(target.uid, scene, layout);
+    case 'workload': {
+      const box = workloads.get(target.workload);
+      return box && { box, machine: undefined, gap: layout.sizes.barGap + 2 };
+    }
+    case 'node': {
+      const machine = layout.machines.find((each) => each.machine.members.includes(target.name));
+      return machine && { box: machine.box, machine, gap: 0 };
+    }
+    case 'refusedPod': {
+      const row = layout.workloads.box;
+      const taken = [...workloads.values(), ...layout.arriving.map(({ box }) => box)];
+      const x = Math.max(row.x, ...taken.map((box) => rightOf(box) + REFUSED_POD.gap));
+      const box = { x, y: row.y, width: REFUSED_POD.width, height: Math.min(REFUSED_POD.height, row.height) };
+      return box.height > 0 && rightOf(box) <= layout.width ? { box, machine: undefined, gap: layout.sizes.barGap + 2 } : undefined;
+    }
+  }
+}
+
+function aimAtPod(uid: string, { opened }: ClusterScene, { machines, arriving }: ClusterLayout): Aim | undefined {
+  for (const machine of [...machines, undefined]) {
+    if (machine?.inside && opened?.id === uid) return { box: machine.inside, machine, gap: 0, tileId: uid };
+
+    const placed = (machine?.tiles ?? arriving).find(({ tile }) => podsOf(tile).some((pod) => pod.uid === uid));
+    if (placed) return { box: placed.box, machine, gap: placed.gap, tileId: placed.tile.id };
+  }
+  return undefined;
+}
+
+function footerOf({ machine, box }: PlacedMachine, scene: ClusterScene, layout: ClusterLayout): Box {
+  const ofNode = layout.sizes.plate + layout.flagRows * FLAG_ROW_PX + drawnResources(scene).length * REQUEST_BAR_PX;
+  const height = machine.type === 'waiting' ? layout.waitingFooter : ofNode;
+  return { ...box, y: bottomOf(box) - height, height };
+}
+
+/** Lists the boxes that hold words, which neither a figure, nor its arrow, nor its label may cover. */
+export function obstaclesOf(scene: ClusterScene, layout: ClusterLayout, workloads: WorkloadBoxes): readonly Box[] {
+  const { machines, arriving, bars, folded, doors, outsiders, shelves, bands, zones } = layout;
+  const hasMoreWorkloads = layout.workloads.shown < scene.workloads.length;
+
+  return [
+    ...machines.flatMap((machine) => [footerOf(machine, scene, layout), ...(machine.inside ? [machine.inside] : [])]),
+    ...[...machines.flatMap(({ tiles }) => tiles), ...arriving, ...doors, ...outsiders, ...shelves].map(({ box }) => box),
+    ...workloads.values(),
+    ...(hasMoreWorkloads ? [layout.workloads.box] : []),
+    ...bars.values(),
+    ...(folded ? [folded] : []),
+    ...bands.map(({ name, box }) => ({ ...box, width: Math.min(box.width, BAND_PREFIX_PX + textWidth(name)), height: BAND_LABEL_PX })),
+    ...zones.map(({ box }) => ({ ...box, y: bottomOf(box) - ZONE_LABEL_PX, height: ZONE_LABEL_PX })),
+  ];
+}
+
+/** Lists the lines that lead from the Services down to their pods. Covering one is allowed, but looks worse. */
+export function wireBoxes({ services }: ClusterScene, { machines, gutter }: ClusterLayout): readonly Box[] {
+  const endpoints = new Set(services.flatMap((service) => service.endpoints.map(({ id }) => id)));
+
+  return machines
+    .flatMap(({ tiles }) => tiles)
+    .filter(({ tile }) => podKeysOf(tile).some((key) => endpoints.has(key)))
+    .map(({ box, depth, gap }) => {
+      const x = depth === 0 ? box.x + box.width / 2 : box.x - gap / 2;
+      return { x: x - 2, y: gutter.y, width: 4, height: box.y - gutter.y };
+    });
+}

@@ -1,0 +1,148 @@
+// The cause that the Cluster picture draws: who acted, on what, and the codes of the words that say so.
+import type { ProbeKind } from '#sim/wire/facts.ts';
+
+/** The kinds of event, as explainers and demos name them. */
+export const CAUSE_KINDS = [
+  'create',
+  'refuse',
+  'schedule',
+  'pull',
+  'start',
+  'probe',
+  'restart',
+  'outOfMemory',
+  'signal',
+  'evict',
+  'delete',
+  'measure',
+  'autoscale',
+  'job',
+  'node',
+] as const;
+export type CauseKind = (typeof CAUSE_KINDS)[number];
+
+/** The event that a stop is about. `of` is the name of a pod, a workload or a node. The kind `none` asks for no arrow. */
+export interface NamedCause {
+  readonly kind: string;
+  readonly of?: string | undefined;
+}
+
+/** Says which of the action's events is wanted. Without any of these, it is the one that best explains the state of the cluster. */
+export interface CauseChoice {
+  readonly named?: NamedCause | undefined;
+  /** Set in the middle of an action, where the latest event is wanted. One of these kinds, or on these object keys, comes first. */
+  readonly step?: { readonly kinds: readonly CauseKind[]; readonly focus: readonly string[] } | undefined;
+}
+
+export type CauseActor =
+  | { readonly type: 'kubelet'; readonly probe?: ProbeKind | undefined }
+  | { readonly type: 'kernel' | 'scheduler' | 'autoscaler' | 'budget' | 'podSecurity' | 'apiServer' }
+  /** A controller is named by the kind that it looks after, a client by its program, and a quota by its object. */
+  | { readonly type: 'controller' | 'client' | 'quota'; readonly name: string };
+
+export type CauseTarget =
+  | { readonly type: 'pod'; readonly uid: string; readonly key: string; readonly workload: string }
+  | { readonly type: 'workload'; readonly workload: string }
+  | { readonly type: 'node'; readonly name: string }
+  /** A pod without a workload that was never stored. */
+  | { readonly type: 'refusedPod'; readonly name: string };
+
+export type DeedCode =
+  | 'create'
+  | 'createNamed'
+  | 'createNew'
+  | 'replace'
+  | 'refusePod'
+  | 'refuseEviction'
+  | 'delayEviction'
+  | 'place'
+  | 'findNoNode'
+  | 'pull'
+  | 'failToPull'
+  | 'start'
+  | 'failToStart'
+  | 'probePasses'
+  | 'probeFails'
+  | 'probeAnswered'
+  | 'probeUnanswered'
+  | 'probeRefused'
+  | 'restart'
+  | 'backOff'
+  | 'killAtLimit'
+  | 'killWithoutLimit'
+  | 'preStop'
+  | 'stopSignal'
+  | 'killSignal'
+  | 'evict'
+  | 'reject'
+  | 'delete'
+  | 'deleteOld'
+  | 'scale'
+  | 'keepSize'
+  | 'startJob'
+  | 'skipJob'
+  | 'completeJob'
+  | 'failJob'
+  | 'cordon'
+  | 'uncordon'
+  | 'markNotReady';
+
+export type DetailCode =
+  | 'wanted'
+  | 'perNode'
+  | 'quotaUsed'
+  | 'quotaNeeds'
+  | 'budget'
+  | 'budgetMet'
+  | 'fitting'
+  | 'onlyFitting'
+  | 'retry'
+  | 'verbatim'
+  | 'probeCount'
+  | 'probeRestarts'
+  | 'probeNotReady'
+  | 'probeNotYet'
+  | 'probeReady'
+  | 'exited'
+  | 'killed'
+  | 'grace'
+  | 'graceOver'
+  | 'lowMemory'
+  | 'lowDisk'
+  | 'tolerated'
+  | 'preempted'
+  | 'ownerGone'
+  | 'nodeGone'
+  | 'measured'
+  | 'measuredBefore'
+  | 'window'
+  | 'stillRunning'
+  | 'succeeded'
+  | 'failed'
+  | 'noHeartbeat';
+
+/** A parameter whose name ends in `Us` is a length of time. */
+export interface CauseWords<Code> {
+  readonly code: Code;
+  readonly params?: Readonly<Record<string, string | number>>;
+}
+
+/** A count against its limit, which is drawn as places, or an amount against its target, which is drawn as a level. */
+export interface CauseAmount {
+  readonly type: 'failures' | 'used' | 'level';
+  readonly value: number;
+  readonly limit: number;
+}
+
+export interface ClusterCause {
+  readonly kind: CauseKind;
+  readonly actor: CauseActor;
+  readonly target: CauseTarget;
+  readonly deed: CauseWords<DeedCode>;
+  /** The reason for the deed, or what follows from it. */
+  readonly detail?: CauseWords<DetailCode> | undefined;
+  readonly amount?: CauseAmount | undefined;
+  readonly tone: 'now' | 'good' | 'warn' | 'bad';
+  /** The messages that it stands for, the earliest first. */
+  readonly messageIds: readonly number[];
+}

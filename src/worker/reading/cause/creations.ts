@@ -1,0 +1,97 @@
+// The events in which a controller or the user creates pods.
+import { groupBy } from '#lib/base/group-by.ts';
+import { workloadOf } from '#lib/kubernetes/workload.ts';
+import type { CauseActor, CauseWords, DeedCode, DetailCode } from '#protocol/cluster-cause.ts';
+import { controllerOf } from '#sim/api/meta.ts';
+import type { PlanExplanation } from '#sim/controllers/controller.ts';
+import type { Kernel } from '#sim/kernel/kernel.ts';
+import type { TraceEntry } from '#sim/kernel/trace.ts';
+import type { ApiRequest } from '#sim/wire/api.ts';
+import { nearestCause } from '../causes.ts';
+import { messageBeingHandled } from '../causing-request.ts';
+import type { PodWrite } from '../lanes/records.ts';
+import { replacementsOf } from '../lanes/replacements.ts';
+import type { ScopedPod } from '../lanes/scope.ts';
+import { type Candidate, podTarget } from './candidate.ts';
+
+/** A controller sends the requests of one decision in several batches, all within this time. */
+const SAME_DECISION_US = 300_000;
+
+const ownerOf = ({ write }: ScopedPod): string | undefined => controllerOf(write.object)?.uid;
+const firstWriteOf = ({ life }: ScopedPod): PodWrite | undefined => life.versions.entries[0]?.value;
+
+/** Finds the request behind a write. */
+export function requestOf(kernel: Kernel, messageId: number | undefined): TraceEntry | undefined {
+  const entry = kernel.trace.get(messageId ?? 0);
+  return entry && nearestCause(kernel, entry, 'api-request');
+}
+
+/** Names the program that sent a request: `kubectl/v1.36.0 (linux/amd64)` is `kubectl`. */
+export function clientOf(request: TraceEntry | undefined): CauseActor {
+  const [name] = (request?.body as ApiRequest | undefined)?.userAgent.split('/') ?? [];
+  return name ? { type: 'client', name } : { type: 'apiServer' };
+}
+
+/** Says how many pods a ReplicaSet wanted and how many it had, from the plan that led to a write. */
+export function countsBehind(kernel: Kernel, write: PodWrite | undefined): CauseWords<DetailCode> | undefined {
+  const owner = write && controllerOf(write.object);
+  if (owner?.kind !== 'ReplicaSet') return undefined;
+
+  const key = `${write?.object.metadata.namespace}/${owner.name}`;
+  const { explanations = [] } = messageBeingHandled(kernel, requestOf(kernel, write?.messageId)) ?? {};
+  const plan = (explanations as readonly PlanExplanation[]).find((each) => each.about === 'plan' && each.key === key);
+  return plan && { code: 'wanted', params: { wanted: plan.desired['replicas'] ?? 0, had: plan.observed['replicas'] ?? 0 } };
+}
+
+/** Returns the last of some pods, and those before it that the same decision has created. */
+function lastBatch(pods: readonly ScopedPod[]): readonly ScopedPod[] {
+  const first = pods.findLastIndex(({ created }, index) => created.atUs - (pods[index - 1]?.created.atUs ?? -Infinity) > SAME_DECISION_US);
+  return pods.slice(first);
+}
+
+function deedOf(last: ScopedPod, count: number, isNewVersion: boolean, isReplacement: boolean): CauseWords<DeedCode> {
+  const { object } = last.write;
+  const params = { count, name: object.metadata.name ?? '' };
+  const { kind } = controllerOf(object) ?? {};
+
+  if (count === 1 && (kind === undefined || kind === 'StatefulSet')) return { code: 'createNamed', params };
+  if (isNewVersion) return { code: 'createNew', params };
+  return { code: isReplacement && kind !== 'Job' ? 'replace' : 'create', params };
+}
+
+/** Lists the latest creation of each controller, and of each pod that has none. */
+export function creations(pods: readonly ScopedPod[], kernel: Kernel): readonly Candidate[] {
+  const created = pods.filter((pod) => pod.created.position > pod.span.from.position);
+  const replacements = new Set(replacementsOf(pods).values());
+  const byWorkload = groupBy(pods, ({ write }) => workloadOf(write.object));
+
+  return [...groupBy(created, (pod) => ownerOf(pod) ?? pod.uid).values()].flatMap((own): Candidate | [] => {
+    const batch = lastBatch(own);
+    const [first, last] = [batch[0], batch.at(-1)];
+    const kind = last && controllerOf(last.write.object)?.kind;
+    // A kubelet's copy of a static pod is not what makes that pod run.
+    if (!first || !last || kind === 'Node') return [];
+
+    const siblings = byWorkload.get(workloadOf(last.write.object)) ?? [];
+    const isNewVersion = kind === 'ReplicaSet' && siblings.some((pod) => ownerOf(pod) !== ownerOf(last) && isLivingAt(pod, first));
+    const isReplacement = batch.every(({ uid }) => replacements.has(uid));
+    const counts = isNewVersion ? undefined : countsBehind(kernel, firstWriteOf(first));
+
+    return {
+      kind: 'create',
+      actor: kind ? { type: 'controller', name: kind } : clientOf(requestOf(kernel, firstWriteOf(last)?.messageId)),
+      target: podTarget(last),
+      deed: deedOf(last, batch.length, isNewVersion, isReplacement),
+      detail: kind === 'DaemonSet' ? { code: 'perNode' } : counts,
+      tone: 'now',
+      weight: kind ? 'change' : 'request',
+      position: last.created.position,
+      messageIds: batch.flatMap((pod) => firstWriteOf(pod)?.messageId ?? []),
+    };
+  });
+}
+
+/** Whether a pod existed when another was created. */
+function isLivingAt({ life }: ScopedPod, { created }: ScopedPod): boolean {
+  return life.versions.at(created.position)?.value.after !== undefined;
+}
