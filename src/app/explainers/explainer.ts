@@ -4,6 +4,7 @@ import type { Goal } from '#app/lessons/goals/goal.ts';
 import type { Text } from '#app/lessons/lesson.ts';
 import type { ChapterScene, UserInput, WorldConfig } from '#protocol/index.ts';
 import type { KnobSet } from './knobs/knob.ts';
+import type { RoomPlan } from './room-plan.ts';
 
 /** One way in which a stop can go. */
 export interface Branch {
@@ -71,6 +72,7 @@ export interface Explainer extends ExplainerEntry {
   readonly lesson: { readonly id: string; readonly title: Text };
   /** The path of a page on kubernetes.io, or the address of another project's documentation. */
   readonly docs: string;
+  readonly plan?: RoomPlan | undefined;
   readonly next?: ExplainerEntry | undefined;
 }
 

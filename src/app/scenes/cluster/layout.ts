@@ -3,6 +3,7 @@
 import type { Box } from '../diagram/curve.ts';
 import { SHELF_GAP_PX, type Shelf, layOutDisks, shelfHeight, shelfRows, spreadOut } from './disk-layout.ts';
 import { type Door, type Outsider, doorId } from './entrances.ts';
+import { type Footprint, footprintOf } from './footprint.ts';
 import { DOOR_DEPTH_PX, type MachineLayout, type PlacedMachine, type PlacedTile, layOutMachines } from './machine-layout.ts';
 import { type ClusterScene, NARROW_BELOW_PX, type Room } from './scene.ts';
 import { type Sizes, sizesFor } from './sizes.ts';
@@ -48,24 +49,25 @@ const OUTSIDE_WIDTH = { usual: 132, narrow: 84, lane: 18, label: 20 };
 const OUTSIDER_HEIGHT = { most: 84, least: 34, gap: 14 };
 const DOOR_WIDTH_PX = 50;
 const NAMED_TILE = { width: 48, height: 20 };
+const LEGIBLE_TILE = { width: 60, height: 34 };
 const WORKLOAD_ROW_PER_PX = 170;
 
-function layOutWorkloads({ workloads, opened, arriving }: ClusterScene, area: Box, sizes: Sizes): WorkloadRows {
+function layOutWorkloads(scene: ClusterScene, area: Box, sizes: Sizes): WorkloadRows {
+  const { workloads: count, openNodes, arriving } = footprintOf(scene);
   const width = area.width - Math.max(ARRIVING_WIDTH.least, Math.round(area.width * ARRIVING_WIDTH.all));
   const columnsMax = Math.max(1, Math.floor((width + WORKLOAD_GAP_PX) / (WORKLOAD_WIDTH.least + WORKLOAD_GAP_PX)));
   const rowsMax = Math.max(1, Math.floor(area.height / WORKLOAD_ROW_PER_PX));
-  const rows = Math.max(1, Math.min(rowsMax, Math.ceil(workloads.length / columnsMax)));
+  const rows = Math.max(1, Math.min(rowsMax, Math.ceil(count / columnsMax)));
 
-  const isOverfull = workloads.length > rows * columnsMax;
-  const shown = isOverfull ? rows * columnsMax - 1 : workloads.length;
-  const columns = isOverfull ? columnsMax : Math.max(1, Math.ceil(shown / rows));
+  const shown = scene.workloads.length > rows * columnsMax ? rows * columnsMax - 1 : scene.workloads.length;
+  const columns = Math.min(columnsMax, Math.max(1, Math.ceil(count / rows)));
   const lineHeight = rows > 1 ? Math.min(sizes.workload, 28) : sizes.workload;
   const widest = lineHeight >= 38 ? WORKLOAD_WIDTH.mostInTwoLines : WORKLOAD_WIDTH.most;
   const lineWidth = Math.floor(Math.min(widest, (width + WORKLOAD_GAP_PX) / columns - WORKLOAD_GAP_PX));
 
-  const usedWidth = workloads.length === 0 ? 0 : columns * (lineWidth + WORKLOAD_GAP_PX) - WORKLOAD_GAP_PX;
+  const usedWidth = count === 0 ? 0 : columns * (lineWidth + WORKLOAD_GAP_PX) - WORKLOAD_GAP_PX;
   // An empty row is kept for new pods, unless an opened pod needs its height.
-  const isDropped = opened !== undefined && workloads.length + arriving.length === 0;
+  const isDropped = openNodes.length > 0 && count + arriving === 0;
   const height = isDropped ? 0 : rows * (lineHeight + WORKLOAD_GAP_PX) - WORKLOAD_GAP_PX;
   return { box: { x: area.x, y: area.y, width: usedWidth, height }, columns, lineWidth, lineHeight, shown };
 }
@@ -108,58 +110,61 @@ function layOutOutsiders({ outsiders }: ClusterScene, area: Box, bars: ClusterLa
   return shown.map((outsider, index) => ({ outsider, box: { ...area, y: Math.round(places[index] ?? 0), height } }));
 }
 
-function gutterHeight({ request, doors, machines, services, routers }: ClusterScene, sizes: Sizes): number {
-  const hasReplacement = machines.some(({ tiles }) => tiles.some((tile) => tile.type === 'pod' && tile.ghost?.replacement));
-  const note = (request && !request.loopback) || hasReplacement ? NOTE_PX + 12 : sizes.gutter / 2;
-  const usual = services.length + routers.length > 0 ? sizes.gutter : sizes.gutter / 2;
-  return Math.round(Math.max(usual, note + (doors.length > 0 ? DOOR_DEPTH_PX + 6 : 0)));
+function gutterHeight({ note, doors, services, routers }: Footprint, sizes: Sizes): number {
+  const forNote = note > 0 ? NOTE_PX + 12 : sizes.gutter / 2;
+  const usual = services + routers > 0 ? sizes.gutter : sizes.gutter / 2;
+  return Math.round(Math.max(usual, forNote + (doors > 0 ? DOOR_DEPTH_PX + 6 : 0)));
 }
 
-function layOutBars({ routers, services, foldedServices }: ClusterScene, area: Box, sizes: Sizes): Pick<ClusterLayout, 'bars' | 'folded'> {
+/** A row for which the scene has no bar stays empty. */
+function layOutBars(scene: ClusterScene, area: Box, sizes: Sizes): Pick<ClusterLayout, 'bars' | 'folded'> & { readonly bottom: number } {
+  const footprint = footprintOf(scene);
   const bars = new Map<string, Box>();
   let { y } = area;
-  const next = (gap: number): Box => {
+  const next = (gap: number, key?: string): Box => {
     const box = { x: area.x, y: y + gap, width: area.width, height: sizes.bar };
+    if (key !== undefined) bars.set(key, box);
     y = box.y + box.height;
     return box;
   };
 
-  const folded = foldedServices.length > 0 ? next(sizes.barGap + 2) : undefined;
-  for (const { key } of routers) bars.set(key, next(sizes.barGap + 2));
+  const folded = footprint.foldedServices > 0 ? next(sizes.barGap + 2) : undefined;
+  for (let row = 0; row < footprint.routers; row++) next(sizes.barGap + 2, scene.routers[row]?.key);
+
   // A router's rules need room to lead down to the Services.
-  for (const [index, { key }] of services.entries()) bars.set(key, next(sizes.barGap + (index > 0 ? 0 : routers.length > 0 ? 8 : 2)));
-  return { bars, folded };
+  const firstGap = sizes.barGap + (footprint.routers > 0 ? 8 : 2);
+  for (let row = 0; row < footprint.services; row++) next(row > 0 ? sizes.barGap : firstGap, scene.services[row]?.key);
+  return { bars, folded: scene.foldedServices.length > 0 ? folded : undefined, bottom: y };
 }
 
 export const bottomOf = ({ y, height }: Box): number => y + height;
 export const rightOf = ({ x, width }: Box): number => x + width;
 
 function layOutFrom(scene: ClusterScene, room: Room, sizes: Sizes, spare: number): ClusterLayout & { readonly spare: number } {
-  const hasOutside = scene.outsiders.length > 0;
+  const footprint = footprintOf(scene);
+  const hasOutside = footprint.outside > 0;
   const outsideWidth = hasOutside ? OUTSIDE_WIDTH[room.width < NARROW_BELOW_PX ? 'narrow' : 'usual'] : 0;
   const edge = hasOutside ? Math.ceil(sizes.margin / 2) + 1 : 0;
   const inset = edge + (hasOutside ? Math.max(5, Math.round(sizes.margin * 0.7)) : sizes.margin);
   const inner = { x: outsideWidth + inset, y: inset, width: room.width - outsideWidth - 2 * inset, height: room.height - 2 * inset };
 
   // Spare height widens the gutter a little, and the rest lies above and below the picture.
-  const wider = scene.services.length > 0 ? Math.min(24, Math.floor(spare / 3)) : 0;
+  const wider = footprint.services > 0 ? Math.min(24, Math.floor(spare / 3)) : 0;
   const shift = Math.floor((spare - wider) / 2);
   const workloads = layOutWorkloads(scene, { ...inner, y: inner.y + shift }, sizes);
-  const { bars, folded } = layOutBars(scene, { ...inner, y: bottomOf(workloads.box) }, sizes);
-  const barsBottom = Math.max(...[workloads.box, ...bars.values(), ...(folded ? [folded] : [])].map(bottomOf));
-  const gutter = { ...inner, y: barsBottom, height: gutterHeight(scene, sizes) + wider };
+  const { bars, folded, bottom: barsBottom } = layOutBars(scene, { ...inner, y: bottomOf(workloads.box) }, sizes);
+  const gutter = { ...inner, y: barsBottom, height: gutterHeight(footprint, sizes) + wider };
 
   const freeHeight = bottomOf(inner) - (spare - wider - shift) - bottomOf(gutter);
-  const fit = (shelves: number): MachineLayout => {
-    const height = freeHeight - shelves * (shelfHeight(sizes.disk) + SHELF_GAP_PX);
-    return layOutMachines(scene, { ...inner, y: bottomOf(gutter), height }, sizes);
-  };
-  const first = fit(Math.min(1, scene.disks.length));
-  const shelfCount = shelfRows(scene.disks, first.machines).length;
-  const { height: machinesHeight, ...machines } = shelfCount > 1 ? fit(shelfCount) : first;
+  const shelfStep = shelfHeight(sizes.disk) + SHELF_GAP_PX;
+  const fit = (shelves: number): MachineLayout =>
+    layOutMachines(scene, { ...inner, y: bottomOf(gutter), height: freeHeight - shelves * shelfStep }, sizes);
+  const first = fit(footprint.shelves);
+  const shelfCount = Math.max(footprint.shelves, shelfRows(scene.disks, first.machines).length);
+  const { height: machinesHeight, ...machines } = shelfCount > footprint.shelves ? fit(shelfCount) : first;
   const shelves = layOutDisks(scene, machines.machines, bottomOf(gutter) + machinesHeight, sizes.disk);
 
-  const bottom = Math.max(bottomOf(gutter) + machinesHeight, ...shelves.map(({ box }) => bottomOf(box)));
+  const bottom = bottomOf(gutter) + machinesHeight + shelfCount * shelfStep;
   const wall = {
     x: outsideWidth + edge,
     y: edge + shift,
@@ -175,7 +180,7 @@ function layOutFrom(scene: ClusterScene, room: Room, sizes: Sizes, spare: number
     spare: Math.max(0, bottomOf(inner) - bottom),
     sizes,
     wall: hasOutside ? wall : undefined,
-    outsiders: hasOutside ? layOutOutsiders(scene, outside, bars) : [],
+    outsiders: scene.outsiders.length > 0 ? layOutOutsiders(scene, outside, bars) : [],
     workloads,
     arriving: layOutArriving(scene, workloads, rightOf(inner), sizes),
     bars,
@@ -193,9 +198,24 @@ export function leastHeight(scene: ClusterScene, width: number): number {
   return height + (tile.width >= NAMED_TILE.width ? Math.max(0, NAMED_TILE.height - tile.height) : 0);
 }
 
-/** Fits a scene into its room. Only a room that is far too low gets a taller picture, which then scrolls. */
-export function layOut(scene: ClusterScene, room: Room): ClusterLayout {
+function layOutCentred(scene: ClusterScene, room: Room): ClusterLayout {
   const sizes = sizesFor(scene, room);
   const atTop = layOutFrom(scene, room, sizes, 0);
   return atTop.spare < 2 ? atTop : layOutFrom(scene, room, sizes, atTop.spare);
+}
+
+/**
+ * Fits a scene into its room. Only a room that is far too low gets a taller picture, which then scrolls.
+ *
+ * The room for other scenes is given up if it would make the picture scroll, or leave the pods too small for their words.
+ */
+export function layOut(scene: ClusterScene, room: Room): ClusterLayout {
+  const isLegible = ({ height, tile }: ClusterLayout): boolean =>
+    height <= room.height && tile.width >= LEGIBLE_TILE.width && tile.height >= LEGIBLE_TILE.height;
+
+  const layout = layOutCentred(scene, room);
+  if (!scene.kept || isLegible(layout)) return layout;
+
+  const alone = layOutCentred({ ...scene, kept: undefined }, room);
+  return isLegible(alone) || alone.height < layout.height ? alone : layout;
 }

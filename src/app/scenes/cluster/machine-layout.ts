@@ -1,12 +1,11 @@
 // Arranges the machines in rows and zones, and the tiles on each machine.
 import type { Box } from '../diagram/curve.ts';
-import { drawnResources, flagsOf } from './footer.ts';
+import { footprintOf, slotOf } from './footprint.ts';
 import { BAND_LABEL_PX, type Grid, type Size, bandsHeight, fitGrid, slotBox } from './grid.ts';
-import type { Machine } from './machines.ts';
-import { type ClusterScene, areaOf, hasBands } from './scene.ts';
+import { BLANK_MACHINE, type Machine } from './machines.ts';
+import { type ClusterScene, hasBands } from './scene.ts';
 import type { Sizes } from './sizes.ts';
-import { slotKey } from './slots.ts';
-import { type Tile, nameParts } from './tiles.ts';
+import type { Tile } from './tiles.ts';
 
 export interface PlacedTile {
   readonly tile: Tile;
@@ -56,14 +55,17 @@ const ZONE = { padding: 7, label: 20 };
 const STATE_ON_PLATE_FROM = { px: 270, em: 18.5 };
 /** The height of a machine whose tiles need less. */
 const PLEASING_HEIGHT_PX = 260;
-/** The room above the tiles that a machine keeps free: the first of these heights that leaves the tiles this share of their size. */
-const HEADROOM = { heightsPx: [64, 48, 32], leastScore: 0.9 };
+/** The room that a machine keeps free above its tiles. */
+const HEADROOM_PX = 64;
+/** A full machine keeps the first of these heights that leaves the tiles this share of their size. */
+const HEADROOM = { heightsPx: [HEADROOM_PX, 48, 32], leastScore: 0.9 };
 /** A tile covers at most this share of its machine. */
 const TILE_SHARE_MAX = 0.25;
 const FLAG_ROWS_MAX = 3;
 const ROWS_MAX = 5;
 const SMALLEST = { machineWidth: 56, tile: 11 };
-const INSIDE = { width: 440, share: 0.62, narrowShare: 0.74, height: 300, padding: 8 };
+/** An opened pod's size, and its share of the width of all machines. It gives the headroom up before it gets lower than `leastHeight`. */
+const INSIDE = { width: 440, widest: 560, share: 0.62, narrowShare: 0.74, height: 230, leastHeight: 170, padding: 8 };
 /** A further row of machines must give tiles that are this much larger, because it makes the connections longer. */
 const ROW_COST = 1.2;
 
@@ -73,9 +75,23 @@ interface Block {
   readonly machines: readonly Machine[];
 }
 
-function blocksOf({ machines, layers }: ClusterScene): readonly Block[] {
+/** The id of a place that is kept for a machine of another scene. */
+const KEPT_PLACE = 'kept';
+
+/** Lists the scene's machines, and the empty places between them. */
+function withKeptPlaces(scene: ClusterScene): readonly Machine[] {
+  const { controlPlanes, nodes, waiting } = footprintOf(scene);
+  const filledUp = (type: Machine['type'], count: number): readonly Machine[] => {
+    const own = scene.machines.filter((machine) => (type === 'node' ? hasBands(machine) : machine.type === type));
+    return Array.from({ length: count }, (_, index) => own[index] ?? { ...BLANK_MACHINE, id: KEPT_PLACE, type, name: '', tiles: [] });
+  };
+  return [...filledUp('controlPlane', controlPlanes), ...filledUp('node', nodes), ...filledUp('waiting', waiting)];
+}
+
+function blocksOf(scene: ClusterScene): readonly Block[] {
+  const machines = withKeptPlaces(scene);
   const zones = [...new Set(machines.map(({ zone }) => zone))].filter((zone) => zone !== '').sort();
-  if (!layers.has('zones') || zones.length === 0) return [{ zone: undefined, machines }];
+  if (footprintOf(scene).zones === 0 || zones.length === 0) return [{ zone: undefined, machines }];
 
   const withoutZone = machines.filter(({ zone }) => zone === '');
   const blocks = [
@@ -86,31 +102,18 @@ function blocksOf({ machines, layers }: ClusterScene): readonly Block[] {
   return blocks.filter((block) => block.machines.length > 0);
 }
 
-/** The lines that a healthy pod has below its name: the end of its name, and those of the layers. */
-export function usualLines({ layers, bands }: ClusterScene): number {
-  const hasNamespaceLine = layers.has('namespaces') && bands.length === 0;
-  return 1 + [layers.has('labels'), layers.has('addresses'), layers.has('requests'), hasNamespaceLine].filter(Boolean).length;
-}
-
-/** The number of letters of the longest name that heads a tile on a node. */
-function longestTitle({ machines }: ClusterScene): number {
-  const tiles = machines.flatMap((machine) => (machine.type === 'controlPlane' ? [] : machine.tiles));
-  return Math.max(0, ...tiles.map((tile) => (tile.type === 'pod' ? nameParts(tile.pod).title : tile.name).length));
-}
-
 /** The size at which a tile has room for its name, its state, and its usual lines. */
 function wantedTile(scene: ClusterScene): Size {
-  const width = Math.max(usualLines(scene) > 1 ? TILE.widthWithFacts : TILE.width, TILE.letter * (longestTitle(scene) + 3));
-  return { width: Math.min(TILE.widest, width), height: TILE.height + TILE.line * Math.max(1, usualLines(scene) - 1) };
-}
-
-function slotOf(scene: ClusterScene, machine: Machine, { id, namespace }: Tile): number {
-  return scene.slots.get(slotKey(areaOf(machine, namespace, scene.bands), id)) ?? 0;
+  const { lines, letters } = footprintOf(scene);
+  const width = Math.max(lines > 1 ? TILE.widthWithFacts : TILE.width, TILE.letter * (letters + 3));
+  return { width: Math.min(TILE.widest, width), height: TILE.height + TILE.line * Math.max(1, lines - 1) };
 }
 
 /** Counts the slots that every node needs in each band. */
 function slotCounts(scene: ClusterScene): readonly number[] {
-  const counts = scene.bands.length > 0 ? scene.bands.map(() => 1) : [scene.plannedSlots];
+  if (scene.bands.length === 0) return [Math.max(1, footprintOf(scene).slots)];
+
+  const counts = scene.bands.map(() => Math.max(1, scene.kept?.bandSlots ?? 0));
   for (const machine of scene.machines.filter(hasBands)) {
     for (const tile of machine.tiles) {
       const band = Math.max(0, scene.bands.indexOf(tile.namespace));
@@ -130,6 +133,8 @@ interface Arrangement extends Size, Pick<MachineLayout, 'rowGap' | 'flagRows' | 
 }
 
 const holdsOpenedPod = ({ opened }: ClusterScene, { members }: Machine): boolean => members.includes(opened?.pod.node ?? '');
+/** Whether a machine has room for an opened pod. */
+const isWide = (scene: ClusterScene, { members }: Machine): boolean => footprintOf(scene).openNodes.some((name) => members.includes(name));
 const labelHeightOf = ({ bands }: ClusterScene): number => (bands.length > 0 ? BAND_LABEL_PX : 0);
 
 /** @param areaMax the greatest area of a tile */
@@ -150,20 +155,21 @@ function arrange(scene: ClusterScene, blocks: readonly Block[], area: Size, size
   const freeWidth = area.width - (columns - 1) * sizes.machineGap - zoneCount * 2 * ZONE.padding;
 
   // A machine that holds nothing but the opened pod needs no room beside it.
-  const isOnlyInside = scene.machines.some((machine) => holdsOpenedPod(scene, machine) && machine.tiles.length === 0);
-  const gridColumns = columns - Number(isOnlyInside);
-  const insideShare = gridColumns === 0 ? 1 : area.width < INSIDE.width ? INSIDE.narrowShare : INSIDE.share;
-  const insideWidth = scene.opened ? Math.floor(Math.min(freeWidth * insideShare, INSIDE.width * 1.5)) : 0;
-  const width = Math.floor(Math.min(480, (freeWidth - insideWidth) / Math.max(1, gridColumns)));
+  const footprint = footprintOf(scene);
+  const wideCount = scene.machines.filter((machine) => isWide(scene, machine)).length;
+  const gridColumns = columns - (footprint.besideOpened === 0 ? wideCount : 0);
+  const insideShare = gridColumns === 0 ? 1 : area.width < INSIDE.width || wideCount > 1 ? INSIDE.narrowShare : INSIDE.share;
+  const insideWidth = wideCount > 0 ? Math.floor(Math.min((freeWidth * insideShare) / wideCount, INSIDE.widest)) : 0;
+  const width = gridColumns === 0 ? insideWidth : Math.floor(Math.min(480, (freeWidth - wideCount * insideWidth) / gridColumns));
 
-  const header = scene.doors.length > 0 ? DOOR_DEPTH_PX - 2 : 0;
-  const rowGap = Math.max(sizes.machineGap, scene.services.length > 0 ? 12 : 0) + 2 * header;
+  const header = footprint.doors > 0 ? DOOR_DEPTH_PX - 2 : 0;
+  const rowGap = Math.max(sizes.machineGap, footprint.services > 0 ? 12 : 0) + 2 * header;
   const height = Math.floor((area.height - (rows - 1) * rowGap - (zoneCount > 0 ? ZONE.padding + ZONE.label : 0)) / rows);
 
   const hasStateOnPlate = width >= Math.min(STATE_ON_PLATE_FROM.px, STATE_ON_PLATE_FROM.em * sizes.font);
-  const flagCounts = scene.machines.map((machine) => flagsOf(machine, scene, hasStateOnPlate).length);
-  const flagRows = Math.min(Math.max(0, ...flagCounts), FLAG_ROWS_MAX, Math.max(1, Math.floor(height / 70)));
-  const footer = sizes.plate + flagRows * FLAG_ROW_PX + drawnResources(scene).length * REQUEST_BAR_PX;
+  const flagCount = hasStateOnPlate ? footprint.flags : footprint.flagsWithState;
+  const flagRows = Math.min(flagCount, FLAG_ROWS_MAX, Math.max(1, Math.floor(height / 70)));
+  const footer = sizes.plate + flagRows * FLAG_ROW_PX + footprint.requestBars * REQUEST_BAR_PX;
   const grid = fitTiles(scene, { width, height: height - header - footer }, TILE_SHARE_MAX * width * Math.min(height, PLEASING_HEIGHT_PX));
   return { rows, width, height, header, footer, rowGap, flagRows, hasStateOnPlate, insideWidth, grid };
 }
@@ -173,7 +179,8 @@ function bestArrangement(scene: ClusterScene, blocks: readonly Block[], area: Si
     width < SMALLEST.machineWidth ? width - SMALLEST.machineWidth - 1 : grid.score / ROW_COST ** (rows - 1);
 
   let best = arrange(scene, blocks, area, sizes, 1);
-  for (let rows = 2; rows <= Math.min(ROWS_MAX, scene.machines.length) && !scene.opened; rows++) {
+  const rowsMax = footprintOf(scene).openNodes.length > 0 ? 1 : Math.min(ROWS_MAX, blocks.flatMap(({ machines }) => machines).length);
+  for (let rows = 2; rows <= rowsMax; rows++) {
     const candidate = arrange(scene, blocks, area, sizes, rows);
     if (valueOf(candidate) > valueOf(best)) best = candidate;
   }
@@ -188,7 +195,8 @@ function fitArrangement(scene: ClusterScene, blocks: readonly Block[], area: Siz
 
   const { grid, header, footer, height } = fitted;
   const needed = header + footer + grid.gap + bandsHeight(grid, labelHeightOf(scene));
-  const pleasing = Math.max(needed + Math.max(...HEADROOM.heightsPx), PLEASING_HEIGHT_PX, scene.opened ? INSIDE.height + footer : 0);
+  const forOpened = footprintOf(scene).openNodes.length > 0 ? header + INSIDE.height + footer : 0;
+  const pleasing = Math.max(Math.max(needed, forOpened) + HEADROOM_PX, PLEASING_HEIGHT_PX);
   return { ...fitted, height: Math.round(Math.min(height, pleasing)) };
 }
 
@@ -196,7 +204,7 @@ const waitingFooterOf = ({ height, footer }: Arrangement): number => Math.max(fo
 
 function placeTiles(scene: ClusterScene, machine: Machine, box: Box, fitted: Arrangement): readonly PlacedTile[] {
   const footer = machine.type === 'waiting' ? waitingFooterOf(fitted) : fitted.footer;
-  const area = { ...box, y: box.y + fitted.header, width: fitted.width, height: box.height - fitted.header - footer };
+  const area = { ...box, y: box.y + fitted.header, width: Math.min(box.width, fitted.width), height: box.height - fitted.header - footer };
   const slots = machine.tiles.map((tile) => slotOf(scene, machine, tile));
 
   const isShared = hasBands(machine);
@@ -213,6 +221,23 @@ function placeTiles(scene: ClusterScene, machine: Machine, box: Box, fitted: Arr
   return placed.map((own) => ({ ...own, depth: placed.filter(({ box: { x, y } }) => x === own.box.x && y < own.box.y).length }));
 }
 
+/** Opens a pod in the column of its slot. The tiles from that column on move aside. */
+function openPod(scene: ClusterScene, opened: Tile, closed: PlacedMachine, fitted: Arrangement): Pick<PlacedMachine, 'tiles' | 'inside'> {
+  const { machine, box, tiles } = closed;
+  const { header, footer, insideWidth } = fitted;
+  const [own] = tiles.length > 0 ? placeTiles(scene, { ...machine, tiles: [opened] }, box, fitted) : [];
+  const left = own && tiles.some((tile) => tile.box.x < own.box.x) ? own.box.x : box.x + INSIDE.padding;
+
+  const body = box.height - header - footer - 2 * INSIDE.padding;
+  const height = Math.min(body, Math.max(INSIDE.leastHeight, body - HEADROOM_PX + INSIDE.padding));
+  const y = box.y + box.height - footer - INSIDE.padding - height;
+  const aside = (tile: PlacedTile): PlacedTile => ({ ...tile, box: { ...tile.box, x: tile.box.x + insideWidth } });
+  return {
+    tiles: tiles.map((tile) => (own && tile.box.x >= own.box.x ? aside(tile) : tile)),
+    inside: { x: left, y, width: insideWidth - 2 * INSIDE.padding, height },
+  };
+}
+
 function placeMachine(
   scene: ClusterScene,
   machine: Machine,
@@ -221,17 +246,10 @@ function placeMachine(
 ): PlacedMachine {
   const { x, y, row } = at;
   const { width, height, header, footer, insideWidth } = fitted;
-  const isOpen = holdsOpenedPod(scene, machine);
-  const gridWidth = isOpen && machine.tiles.length === 0 ? 0 : width;
-  const box = { x, y, width: gridWidth + (isOpen ? insideWidth : 0), height };
-  const tiles = placeTiles(scene, machine, box, fitted);
-  const insideBox = {
-    x: x + gridWidth + INSIDE.padding,
-    y: y + header + INSIDE.padding,
-    width: insideWidth - 2 * INSIDE.padding,
-    height: height - header - footer - 2 * INSIDE.padding,
-  };
-  const inside = isOpen ? insideBox : undefined;
+  const wideWidth = insideWidth + (footprintOf(scene).besideOpened > 0 ? width : 0);
+  const box = { x, y, width: isWide(scene, machine) ? wideWidth : width, height };
+  const closed = { machine, box, row, tiles: placeTiles(scene, machine, box, fitted), inside: undefined, headroom: box };
+  const { tiles, inside } = scene.opened && holdsOpenedPod(scene, machine) ? openPod(scene, scene.opened, closed, fitted) : closed;
 
   const tilesTop = Math.min(y + height - footer, inside?.y ?? Infinity, ...tiles.map((tile) => tile.box.y));
   const headroom = { ...box, y: y + header, height: Math.max(0, tilesTop - y - header) };
@@ -275,11 +293,11 @@ export function layOutMachines(scene: ClusterScene, area: Box, sizes: Sizes): Ma
         const row = Math.floor(index / columns);
         if (index % columns === 0) x = left + padding;
         const placed = placeMachine(scene, machine, { x, y: top + row * (fitted.height + rowGap), row }, fitted);
-        machines.push(placed);
+        if (machine.id !== KEPT_PLACE) machines.push(placed);
         right = Math.max(right, x + placed.box.width + padding);
         x += placed.box.width + sizes.machineGap;
       }
-      if (block.zone !== undefined) zones.push({ name: block.zone, box: { x: left, y: area.y, width: right - left, height } });
+      if (block.zone !== undefined && scene.layers.has('zones')) zones.push({ name: block.zone, box: { x: left, y: area.y, width: right - left, height } });
       left = right + sizes.machineGap;
     }
     return { machines, zones, right: left - sizes.machineGap };

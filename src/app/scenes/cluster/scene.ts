@@ -4,6 +4,7 @@ import type { ClusterAnswer, ClusterRequest, ClusterService, ClusterWorkload } f
 import type { PodSummary } from '#protocol/index.ts';
 import type { Model } from '../model.ts';
 import { type Door, type Outsider, doorsOf, outsidersOf } from './entrances.ts';
+import type { Footprint } from './footprint.ts';
 import { type LayerChoices, type Layers, decidingLayers, podWithLastingFiles, withChoices } from './layers.ts';
 import { BLANK_MACHINE, type Machine, controlPlaneMachines, groupMachines, listMachines } from './machines.ts';
 import { type SlotMemory, assignSlots } from './slots.ts';
@@ -24,6 +25,8 @@ export interface SceneOptions {
   readonly selected: string | undefined;
   /** The `slots` of the previous scene. */
   readonly slots: SlotMemory;
+  /** The room to keep for the parts of other scenes. */
+  readonly kept?: Partial<Footprint> | undefined;
 }
 
 export interface DrawnWorkload extends ClusterWorkload {
@@ -31,7 +34,7 @@ export interface DrawnWorkload extends ClusterWorkload {
   readonly updatedReady?: number;
 }
 
-export interface ClusterScene extends Pick<ClusterAnswer, 'routers' | 'disks' | 'cause' | 'request' | 'traffic'> {
+export interface ClusterScene extends Pick<ClusterAnswer, 'routers' | 'disks' | 'cause' | 'request' | 'traffic'>, Pick<SceneOptions, 'kept'> {
   readonly workloads: readonly DrawnWorkload[];
   readonly layers: Layers;
   readonly nowUs: number;
@@ -220,9 +223,11 @@ function withRollouts(workloads: readonly ClusterWorkload[], tiles: readonly Pod
   });
 }
 
-function machineLimit({ width }: Room, opened: PodTile | undefined): number {
+const withTile = (machine: Machine, tile: Tile): Machine => ({ ...machine, tiles: [...machine.tiles, tile] });
+
+function machineLimit({ room }: SceneOptions, opened: PodTile | undefined): number {
   if (!opened) return MACHINES_MAX.usual;
-  return width < NARROW_BELOW_PX ? MACHINES_MAX.besideOpenPodIfNarrow : MACHINES_MAX.besideOpenPod;
+  return room.width < NARROW_BELOW_PX ? MACHINES_MAX.besideOpenPodIfNarrow : MACHINES_MAX.besideOpenPod;
 }
 
 export function clusterScene(model: Model, answer: ClusterAnswer, options: SceneOptions): ClusterScene {
@@ -234,7 +239,7 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
   const byNode = tilesByNode(tiles, answer);
 
   const wanted = new Set(opened ? [opened.pod.node] : nodesOnRoute(answer.request, model));
-  const grouped = groupMachines(listMachines(model, answer, byNode), machineLimit(options.room, opened), wanted, layers.has('zones'));
+  const grouped = groupMachines(listMachines(model, answer, byNode), machineLimit(options, opened), wanted, layers.has('zones'));
   const tileLimit = Math.min(TILES_MAX.most, Math.max(TILES_MAX.least, Math.floor(TILES_MAX.all / grouped.length)));
   const nodes = grouped.map((machine) => {
     const closed = machine.tiles.filter((tile) => tile !== opened);
@@ -248,6 +253,8 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
   const plane = layers.has('control-plane') ? controlPlaneMachines(model.facts) : [];
   const machines = [...plane, ...nodes, ...(stuck.length > 0 ? [waiting] : [])];
 
+  // The opened pod keeps its slot.
+  const withOpened = nodes.map((node) => (opened && node.members.includes(opened.pod.node) ? withTile(node, opened) : node));
   const bands = bandsOf(nodes, layers);
   const bars = chooseBars(answer, options);
   const doors = doorsOf({ ...answer, ...bars });
@@ -265,7 +272,8 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
     arriving: stackTiles(arriving, TILES_MAX.arriving, 'arriving'),
     opened,
     bands,
-    slots: slotsOf(machines, bands, options.slots),
+    slots: slotsOf([...plane, ...withOpened, waiting], bands, options.slots),
+    kept: options.kept,
     plannedSlots: plannedSlots(wantedPods - stuck.length, model.nodes.size, tileLimit),
     doors,
     outsiders: outsidersOf({ ...answer, ...bars }, doors),

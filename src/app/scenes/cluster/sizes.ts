@@ -1,5 +1,6 @@
 // The sizes of the picture's parts, in px. They grow with the height that each row can have.
 import { FONT_PX, nameFontWithin } from '../diagram/type-scale.ts';
+import { footprintOf } from './footprint.ts';
 import type { ClusterScene, Room } from './scene.ts';
 
 export interface Sizes {
@@ -38,10 +39,11 @@ const OPENED_POD_ROWS = 3;
 const shareBetween = (value: number, low: number, high: number): number => Math.min(1, Math.max(0, (value - low) / (high - low)));
 
 export function sizesFor(scene: ClusterScene, { width, height }: Room): Sizes {
-  const rows = [scene.routers.length, scene.services.length, Math.min(1, scene.foldedServices.length), Math.min(1, scene.disks.length)];
-  const furtherRows = Math.max(0, rows.reduce((sum, count) => sum + count) - 1) + (scene.opened ? OPENED_POD_ROWS : 0);
+  const { routers, services, foldedServices, shelves, openNodes, controlPlanes, nodes, waiting } = footprintOf(scene);
+  const rows = routers + services + foldedServices + Math.min(1, shelves);
+  const furtherRows = Math.max(0, rows - 1) + (openNodes.length > 0 ? OPENED_POD_ROWS : 0);
   const byHeight = shareBetween(height - furtherRows * HEIGHTS.perRow, HEIGHTS.tight, HEIGHTS.roomy);
-  const byWidth = shareBetween(width / Math.max(3, scene.machines.length), WIDTHS.tight, WIDTHS.roomy);
+  const byWidth = shareBetween(width / Math.max(3, controlPlanes + nodes + waiting), WIDTHS.tight, WIDTHS.roomy);
 
   const size = (name: keyof Lengths, share: number): number => Math.round(TIGHT[name] + share * (ROOMY[name] - TIGHT[name]));
   const byBoth = Math.min(byHeight, (byHeight + byWidth) / 2);

@@ -1,13 +1,15 @@
 // The page of an explainer: its text, and the view that the current paragraph names.
-import { useEffect } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Explainer } from '#app/explainers/explainer.ts';
+import { type RoomPlan, clusterPictureHeight } from '#app/explainers/room-plan.ts';
 import { useDemo } from '#app/state/demo.ts';
 import { reloadPage } from '#app/state/release.ts';
 import { useSelection } from '#app/state/selection.ts';
 import { useWorld } from '#app/state/store.ts';
 import { useFindingsUpdates } from '../../actions/findings.ts';
 import { closeInspector, useLayout } from '../../actions/layout.ts';
+import { type KeptRoom, KeptRoomContext } from '../../diagram/cluster/kept-room.ts';
 import { ChapterConsole } from '../../features/demos/ChapterConsole.tsx';
 import { useReader } from '../../features/explainers/reader.ts';
 import { ReaderControls } from '../../features/explainers/ReaderControls.tsx';
@@ -17,6 +19,7 @@ import { cx } from '../../kit/classNames.ts';
 import { OVERLAYS_ID } from '../../kit/overlays.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 import { TooltipProvider } from '../../kit/Tooltip.tsx';
+import { useSize } from '../../kit/useSize.ts';
 import frame from '../AppLayout.module.css';
 import { PageBoundary } from '../PageBoundary.tsx';
 import { Browser, InspectorRegion, Region, StageRegion } from '../Regions.tsx';
@@ -45,8 +48,15 @@ function closeInspectorOnEscape({ key }: KeyboardEvent): void {
   if (key === 'Escape' && !isSubject) closeInspector();
 }
 
-function Picture({ hasRail }: { readonly hasRail: boolean }): React.JSX.Element {
+function useKeptRoom(plan: RoomPlan | undefined, stage: React.RefObject<HTMLElement | null>): KeptRoom | undefined {
+  const { height } = useSize(stage);
+  return useMemo(() => plan && { footprint: plan.footprint, heightPx: clusterPictureHeight(plan, height) }, [plan, height]);
+}
+
+/** The view comes first, so that it stays in its place whatever a stop has below it. */
+function Picture({ hasRail, plan }: { readonly hasRail: boolean; readonly plan: RoomPlan | undefined }): React.JSX.Element {
   const hasBrowser = useDemo(({ scene }) => scene?.browser === true);
+  const isCluster = useDemo(({ scene }) => scene?.view === 'cluster');
   const isInspecting = useLayout((state) => state.inspectorOpen);
   const isExploring = useSelection(({ selection }) => selection?.type === 'explorer');
   const isAsking = useReader((state) => state.isAsking);
@@ -58,21 +68,21 @@ function Picture({ hasRail }: { readonly hasRail: boolean }): React.JSX.Element 
 
   return (
     <>
-      <ChapterConsole isEmpty={isAsking} />
       <div
         className={cx(frame['work'], styles['picture'])}
         data-inspecting={isInspecting || undefined}
         data-explorer={isExploring || undefined}
       >
+        <StageRegion hasTabs={false} hasRail={hasRail} />
         {hasBrowser && (
           <Region panel="browser" className={styles['browser']}>
             <Browser />
           </Region>
         )}
-        <StageRegion hasTabs={false} hasRail={hasRail} />
         <InspectorRegion />
         <div id={OVERLAYS_ID} />
       </div>
+      <ChapterConsole isEmpty={isAsking} leastHeightPx={isCluster ? undefined : plan?.belowOthersPx} />
     </>
   );
 }
@@ -83,6 +93,8 @@ function Reading({ explainer, still }: { readonly explainer: Explainer; readonly
   const { paragraph, branch, recordedBranch, status, failure, isAsking, isBehind } = useReader();
   const hasFailed = useWorld((state) => state.status === 'dead') || status === 'failed';
   const { isComplete } = useFirstPicture();
+  const stage = useRef<HTMLDivElement>(null);
+  const keptRoom = useKeptRoom(explainer.plan, stage);
   // The rail of a pod's stages helps only where the stops go through one story.
   const hasRail = explainer.stops.some(({ branches }) => branches[0].until === 'store');
 
@@ -102,13 +114,15 @@ function Reading({ explainer, still }: { readonly explainer: Explainer; readonly
         data-behind={isBehind || undefined}
         data-asking={isAsking || undefined}
       >
-        <div className={styles['stage']} data-testid="explainer-stage" data-complete={isComplete || undefined}>
+        <div ref={stage} className={styles['stage']} data-testid="explainer-stage" data-complete={isComplete || undefined}>
           {hasFailed && <Failure text={t('failed')} detail={failure} />}
           {!hasFailed &&
             (status === 'starting' ? (
               <p className={styles['message']}>{t('starting')}</p>
             ) : (
-              <Picture key={recordedBranch} hasRail={hasRail} />
+              <KeptRoomContext value={keptRoom}>
+<Picture key={recordedBranch} hasRail={hasRail} plan={explainer.plan} />
+</KeptRoomContext>
             ))}
           {!hasFailed && still && <Still source={still} isReplaced={isComplete} />}
         </div>

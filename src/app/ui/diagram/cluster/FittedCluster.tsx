@@ -35,7 +35,7 @@ function sceneWithMemory(
 }
 
 export function FittedCluster(props: FittedClusterProps): React.JSX.Element {
-  const { model, answer, choices, showSystem, showsCauses, selected, controls, onLeastHeight, children } = props;
+  const { model, answer, choices, showSystem, showsCauses, selected, kept, controls, onLeastHeight, children } = props;
   const [ownMemory] = useState<{ slots: SlotMemory }>(() => ({ slots: new Map() }));
   const memory = props.memory ?? ownMemory;
   const frame = useRef<HTMLDivElement>(null);
@@ -46,11 +46,11 @@ export function FittedCluster(props: FittedClusterProps): React.JSX.Element {
   const drawn = useMemo(() => {
     if (width === 0 || height === 0) return undefined;
     const room = { width, height };
-    const scene = sceneWithMemory(model, answer, { room, choices, showSystem, showsCauses, selected }, memory);
+    const scene = sceneWithMemory(model, answer, { room, choices, showSystem, showsCauses, selected, kept }, memory);
     return { scene, layout: layOut(scene, room) };
-  }, [model, answer, width, height, choices, showSystem, showsCauses, selected, memory]);
+  }, [model, answer, width, height, choices, showSystem, showsCauses, selected, kept, memory]);
 
-  const needed = useMemo(() => drawn && Math.ceil(leastHeight(drawn.scene, width) * scale), [drawn, width, scale]);
+  const needed = useMemo(() => drawn && Math.ceil(leastHeight({ ...drawn.scene, kept: undefined }, width) * scale), [drawn, width, scale]);
   useEffect(() => onLeastHeight?.(needed ?? 0), [needed, onLeastHeight]);
 
   return (

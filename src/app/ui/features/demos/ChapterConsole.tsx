@@ -22,10 +22,12 @@ interface ChapterConsoleProps {
   readonly onlyLast?: boolean;
   /** Keeps only its room, because the commands could be the answer to an open question. */
   readonly isEmpty?: boolean;
+  /** The room that it keeps for longer output, as far as its greatest height allows. */
+  readonly leastHeightPx?: number | undefined;
 }
 
 /** The commands and faults of the current chapter and, if the chapter asks for it, what the last one has printed. */
-export function ChapterConsole({ onlyLast = false, isEmpty = false }: ChapterConsoleProps): React.JSX.Element {
+export function ChapterConsole({ onlyLast = false, isEmpty = false, leastHeightPx }: ChapterConsoleProps): React.JSX.Element {
   const { t } = useTranslation('shell');
   const chapters = useChapters();
   const index = useDemo(({ stop }) => (isEmpty ? -1 : (stop?.index ?? -1)));
@@ -39,7 +41,7 @@ export function ChapterConsole({ onlyLast = false, isEmpty = false }: ChapterCon
   const output = useWorld(({ model }) => model.outputs.find(({ inputIndex }) => inputIndex === printing?.inputIndex));
 
   return (
-    <div className={styles['console']} role="region" aria-label={t('panels.terminal')} tabIndex={0} data-testid="chapter-console">
+    <div className={styles['console']} style={leastHeightPx ? { minHeight: `min(${leastHeightPx}px, var(--console-share))` } : undefined} role="region" aria-label={t('panels.terminal')} tabIndex={0} data-testid="chapter-console">
       {(onlyLast && printing ? [printing] : own).map(({ input, inputIndex }) => (
         <p key={inputIndex}>{lineOf(input)}</p>
       ))}

@@ -1,16 +1,20 @@
 // The Cluster view: machines with their pods, and below them the lanes of what has happened.
-import { useMemo, useState } from 'react';
+import { use, useMemo, useState } from 'react';
 import type { SlotMemory } from '#app/scenes/cluster/slots.ts';
 import { useSelection } from '#app/state/selection.ts';
 import { useViews } from '#app/state/views.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { FittedCluster } from '../../diagram/cluster/FittedCluster.tsx';
+import { KeptRoomContext } from '../../diagram/cluster/kept-room.ts';
 import { Lanes } from '../../diagram/lanes/Lanes.tsx';
 import { ViewHeader } from '../../diagram/ViewHeader.tsx';
 import styles from './ClusterView.module.css';
 import { CONTROLS } from './controls.tsx';
 import { LayersMenu } from './LayersMenu.tsx';
 import { useSnapshot } from './useSnapshot.ts';
+
+/** The share of the view that the lanes never take. */
+const PICTURE_SHARE = '62%';
 
 /** Pods keep their places while another view is open. */
 const memory: { slots: SlotMemory } = { slots: new Map() };
@@ -24,10 +28,11 @@ function Picture({ onLeastHeight }: { readonly onLeastHeight: (height: number) =
   const showsCauses = useViewRules((rules) => !rules.hidesCauses);
   const canAct = useViewRules((rules) => rules.canAct);
   const { model, answer } = useSnapshot(showSystem);
+  const kept = use(KeptRoomContext)?.footprint;
 
   return (
     <FittedCluster
-      {...{ model, answer, choices, showSystem, showsCauses, selected, memory, onLeastHeight }}
+      {...{ model, answer, choices, showSystem, showsCauses, selected, kept, memory, onLeastHeight }}
       controls={canAct ? CONTROLS : undefined}
     >
       {({ layers }) => (
@@ -40,12 +45,19 @@ function Picture({ onLeastHeight }: { readonly onLeastHeight: (height: number) =
 }
 
 export function ClusterView(): React.JSX.Element {
-  const [pictureHeight, setPictureHeight] = useState(0);
+  const [leastHeight, setLeastHeight] = useState(0);
+  const keptHeight = use(KeptRoomContext)?.heightPx;
+  const mayHaveLanes = useViewRules((rules) => rules.isSimulated && rules.showsLanes && !rules.hidesCauses);
 
+  // The picture leaves the lanes their room whether they use it or not, so that the machines stay where they are.
+  const usualHeight = mayHaveLanes ? PICTURE_SHARE : '100%';
+  const height = `max(${leastHeight}px, ${keptHeight === undefined ? usualHeight : `${keptHeight}px`})`;
   return (
     <div className={styles['view']} data-testid="cluster-view">
-      <Picture onLeastHeight={setPictureHeight} />
-      <Lanes keptFree={pictureHeight} />
+      <div className={styles['picture']} style={{ flexBasis: height }}>
+        <Picture onLeastHeight={setLeastHeight} />
+      </div>
+      <Lanes keptFree={Math.max(leastHeight, keptHeight ?? 0)} />
     </div>
   );
 }

@@ -1,0 +1,17 @@
+// The room that an explainer keeps for all of its stops, so that nothing moves from one to the next. `npm run plans` measures it.
+import type { Footprint } from '../scenes/cluster/footprint.ts';
+
+export interface RoomPlan {
+  readonly footprint: Partial<Footprint>;
+  /** The height that the lanes, the browser and the commands need below the Cluster picture, in px. */
+  readonly belowClusterPx: number;
+  /** The height that the commands need below any other view, in px. */
+  readonly belowOthersPx: number;
+}
+
+/** The picture keeps at least this share of the figure. */
+const PICTURE_SHARE_MIN = 0.54;
+
+export function clusterPictureHeight({ belowClusterPx }: RoomPlan, figureHeight: number): number {
+  return Math.round(Math.max(figureHeight - belowClusterPx, figureHeight * PICTURE_SHARE_MIN));
+}
