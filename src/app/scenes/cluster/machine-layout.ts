@@ -297,7 +297,8 @@ export function layOutMachines(scene: ClusterScene, area: Box, sizes: Sizes): Ma
         right = Math.max(right, x + placed.box.width + padding);
         x += placed.box.width + sizes.machineGap;
       }
-      if (block.zone !== undefined && scene.layers.has('zones')) zones.push({ name: block.zone, box: { x: left, y: area.y, width: right - left, height } });
+      if (block.zone !== undefined && scene.layers.has('zones'))
+        zones.push({ name: block.zone, box: { x: left, y: area.y, width: right - left, height } });
       left = right + sizes.machineGap;
     }
     return { machines, zones, right: left - sizes.machineGap };

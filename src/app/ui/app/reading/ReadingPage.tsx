@@ -121,8 +121,8 @@ function Reading({ explainer, still }: { readonly explainer: Explainer; readonly
               <p className={styles['message']}>{t('starting')}</p>
             ) : (
               <KeptRoomContext value={keptRoom}>
-<Picture key={recordedBranch} hasRail={hasRail} plan={explainer.plan} />
-</KeptRoomContext>
+                <Picture key={recordedBranch} hasRail={hasRail} plan={explainer.plan} />
+              </KeptRoomContext>
             ))}
           {!hasFailed && still && <Still source={still} isReplaced={isComplete} />}
         </div>

@@ -2,7 +2,8 @@
 import { type MouseEvent, type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { ClusterWait } from '#protocol/cluster.ts';
 import type { PodPhase } from '#protocol/index.ts';
-import { type PlacedTile, usualLines } from '#app/scenes/cluster/machine-layout.ts';
+import { usualLines } from '#app/scenes/cluster/footprint.ts';
+import type { PlacedTile } from '#app/scenes/cluster/machine-layout.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
 import { type Line, type TileWords, firstLines, tileWords } from '#app/scenes/cluster/tile-words.ts';
 import { type Tile, detailsOf, podsOf } from '#app/scenes/cluster/tiles.ts';

@@ -41,7 +41,14 @@ export function ChapterConsole({ onlyLast = false, isEmpty = false, leastHeightP
   const output = useWorld(({ model }) => model.outputs.find(({ inputIndex }) => inputIndex === printing?.inputIndex));
 
   return (
-    <div className={styles['console']} style={leastHeightPx ? { minHeight: `min(${leastHeightPx}px, var(--console-share))` } : undefined} role="region" aria-label={t('panels.terminal')} tabIndex={0} data-testid="chapter-console">
+    <div
+      className={styles['console']}
+      style={leastHeightPx ? { minHeight: `min(${leastHeightPx}px, var(--console-share))` } : undefined}
+      role="region"
+      aria-label={t('panels.terminal')}
+      tabIndex={0}
+      data-testid="chapter-console"
+    >
       {(onlyLast && printing ? [printing] : own).map(({ input, inputIndex }) => (
         <p key={inputIndex}>{lineOf(input)}</p>
       ))}
