@@ -1,4 +1,16 @@
 // The names of the Cluster picture's layers, as lesson files and demos write them.
 
-export const CLUSTER_LAYERS = ['requests', 'labels', 'addresses', 'versions', 'zones', 'namespaces', 'control-plane', 'inside'] as const;
+export const CLUSTER_LAYERS = [
+  'requests',
+  'labels',
+  'addresses',
+  'versions',
+  'zones',
+  'namespaces',
+  'control-plane',
+  'inside',
+  'processes',
+  'cpu-use',
+  'memory-use',
+] as const;
 export type ClusterLayer = (typeof CLUSTER_LAYERS)[number];

@@ -4,6 +4,7 @@ import type { CauseChoice, ClusterCause } from './cluster-cause.ts';
 import type { ActionStart } from './lanes.ts';
 import type { HopCode } from './network.ts';
 import type { PodSummary } from './picture.ts';
+import type { VolumeFile } from './pod-parts.ts';
 
 export interface ClusterQuery {
   readonly type: 'cluster';
@@ -25,6 +26,8 @@ export interface ClusterWorkload {
   readonly progress: WorkloadProgress;
   /** Set if `kubectl scale` applies. */
   readonly replicas?: number;
+  /** A StatefulSet updates only the pods from this ordinal on. Undefined if it updates all. */
+  readonly partition?: number;
   /** The range of the HorizontalPodAutoscaler that scales it. */
   readonly autoscaler?: { readonly min: number; readonly max: number };
   /** The PodDisruptionBudget that selects its pods. */
@@ -111,6 +114,8 @@ export interface ClusterDisk {
   readonly zone: string | undefined;
   readonly users: readonly { readonly pod: string; readonly isMounted: boolean }[];
   readonly fileCount: number;
+  /** The newest few. */
+  readonly files: readonly VolumeFile[];
 }
 
 /** A container that Docker runs. */
@@ -134,6 +139,25 @@ export interface ClusterWait {
   readonly untilUs: number;
 }
 
+/** What one container uses of a resource, in millicores or bytes. A request or a limit that it does not have is 0. */
+export interface UseLevel {
+  readonly container: string;
+  readonly used: number;
+  readonly request: number;
+  readonly limit: number;
+  /** What its machine has. */
+  readonly capacity: number;
+  /** Set while it is throttled: what it would use without its limit. */
+  readonly wanted?: number;
+  /** The use at which its last run was killed or evicted. */
+  readonly endedAt?: number;
+}
+
+export interface PodLevels {
+  readonly cpu: UseLevel;
+  readonly memory: UseLevel;
+}
+
 export interface ClusterPodDetails {
   /** `namespace/name`. */
   readonly key: string;
@@ -155,6 +179,10 @@ export interface ClusterPodDetails {
   /** Its name is generated, as by a controller, but it has no owner. */
   readonly isOrphan?: boolean;
   readonly hasEmptyDir?: boolean;
+  /** The names of the newest files in its emptyDirs. */
+  readonly emptyDirFiles?: readonly string[];
+  /** Set in a cluster with few pods. */
+  readonly levels?: PodLevels;
   /** A NetworkPolicy selects it. */
   readonly isIsolated?: boolean;
 }

@@ -26,6 +26,19 @@ export interface ProbePart {
   readonly answer: string;
 }
 
+export interface ProcessPart {
+  /** In the process's own PID namespace. */
+  readonly pid: number;
+  readonly name: string;
+  /** Running, sleeping, stopped or zombie. */
+  readonly state: 'R' | 'S' | 'T' | 'Z';
+}
+
+export interface VolumeFile {
+  readonly path: string;
+  readonly lastLines: readonly string[];
+}
+
 export interface ContainerPart {
   readonly name: string;
   readonly kind: ContainerKind;
@@ -41,6 +54,10 @@ export interface ContainerPart {
   readonly probes: readonly ProbePart[];
   readonly problem: PartProblem | undefined;
   readonly deadline: PartDeadline | undefined;
+  /** The paths at which it mounts the pod's own volumes. */
+  readonly mountPaths: readonly string[];
+  /** Empty unless the query asks for them. */
+  readonly processes: readonly ProcessPart[];
 }
 
 export interface VolumePart {
@@ -54,6 +71,8 @@ export interface VolumePart {
   readonly phase: VolumePhase;
   /** The paths at which running containers have it. */
   readonly paths: readonly string[];
+  /** The newest few files that programs have written. */
+  readonly files: readonly VolumeFile[];
   readonly problem: PartProblem | undefined;
 }
 
@@ -64,6 +83,8 @@ export interface PodParts {
   readonly sandboxProblem: PartProblem | undefined;
   readonly ip: string;
   readonly isHostNetwork: boolean;
+  /** The pause container's processes. Empty unless the query asks for them. */
+  readonly pauseProcesses: readonly ProcessPart[];
   readonly containers: readonly ContainerPart[];
   readonly volumes: readonly VolumePart[];
   /** The Services that list the pod as an endpoint. */

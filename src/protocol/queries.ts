@@ -51,7 +51,7 @@ export type Query =
   | DashboardQuery
   | { readonly type: 'nodeUsage'; readonly node: string }
   /** `pod` is `namespace/name`. */
-  | { readonly type: 'podParts'; readonly pod: string }
+  | { readonly type: 'podParts'; readonly pod: string; readonly withProcesses?: boolean }
   | DrillCausesQuery
   | ExplorerQuery
   | GameQuery

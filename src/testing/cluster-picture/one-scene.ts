@@ -2,8 +2,9 @@
 import type { Explainer } from '#app/explainers/explainer.ts';
 import type { Recorder } from '#app/explainers/recorder.ts';
 import { type RoomPlan, clusterPictureHeight } from '#app/explainers/room-plan.ts';
-import { type Footprint, footprintOf, mergeFootprints } from '#app/scenes/cluster/footprint.ts';
+import { type Footprint, mergeFootprints } from '#app/scenes/cluster/footprint.ts';
 import { type ClusterLayout, layOut } from '#app/scenes/cluster/layout.ts';
+import { footprintOf } from '#app/scenes/cluster/measure.ts';
 import { type ClusterScene, type Room, clusterScene } from '#app/scenes/cluster/scene.ts';
 import type { SlotMemory } from '#app/scenes/cluster/slots.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
@@ -19,7 +20,7 @@ import type { Lanes } from '#protocol/lanes.ts';
 /** The figure of an explainer at 1366×768. */
 const FIGURE: Room = { width: 888, height: 672 };
 const CONSOLE = { letters: 105, linePx: 20.5, paddingPx: 16, outputPaddingPx: 20, mostPx: 240 };
-const LANES_PX = { frame: 76, row: 26, least: 130, most: 220, compared: 250 };
+const LANES_PX = { frame: 76, row: 26, least: 130, most: 220, earlierTry: 30 };
 const BROWSER_PX = 116;
 
 /** The end of a stop that a reader sees. */
@@ -90,7 +91,7 @@ export class StopPictures {
     const answer = isCluster ? await cluster.query<'cluster'>({ type: 'cluster', showSystem: mark.system === true, since }) : undefined;
     const { lanes } = isCluster && !mark.without?.includes('lanes') ? await cluster.query<'lanes'>({ type: 'lanes', since }) : {};
 
-    const lanesPx = !lanes ? 0 : stop.knobSet?.comparesLanes ? LANES_PX.compared : lanesHeight(lanes);
+    const lanesPx = !lanes ? 0 : lanesHeight(lanes) + (stop.knobSet?.comparesLanes ? LANES_PX.earlierTry : 0);
     const consolePx = consoleHeight(model, stop.branches[0].inputs.length, mark.output === true);
     this.stops.set(index, { mark, model, answer, consolePx, lanesPx });
   }

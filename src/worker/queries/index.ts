@@ -141,7 +141,7 @@ function viewAnswer(kernel: Kernel, picture: Picture, query: ViewQuery): Answer 
     case 'calls':
       return callsAnswer(new Diagnosis(new ClusterReader(kernel), 'atRest'));
     case 'podParts':
-      return podPartsAnswer(kernel, query.pod);
+      return podPartsAnswer(kernel, query.pod, query.withProcesses);
     case 'storage':
       return storageQueries.get().storageAnswer(kernel, query);
   }

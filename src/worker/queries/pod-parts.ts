@@ -7,14 +7,17 @@ import type {
   PodParts,
   PodPartsAnswer,
   ProbePart,
+  ProcessPart,
   ReasonCode,
   VolumePart,
 } from '#protocol/index.ts';
 import type { EndpointSlice, Event, PersistentVolume, Pod, Volume } from '#sim/api/generated/types.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
+import type { LinuxProcess } from '#sim/linux/model.ts';
 import { backoffLeftUs } from '#sim/node/kubelet/backoff.ts';
 import { isExited, isHostNetwork, newViews, specOf } from '#sim/node/kubelet/containers.ts';
 import type { ContainerView, KillProgress, PodWorker } from '#sim/node/kubelet/state.ts';
+import { snapshotOf } from '#sim/node/os/snapshot.ts';
 import type { RuntimeState } from '#sim/node/runtime/state.ts';
 import { runtimeId } from '#sim/wire/actors.ts';
 import type { RuntimeContainer } from '#sim/wire/cri.ts';
@@ -22,6 +25,7 @@ import { containerStatusesOf } from '../story/pod-milestones.ts';
 import { reasonOf } from '../diagnosis/reasons.ts';
 import { ClusterReader } from '../reading/cluster-reader.ts';
 import { podWorkerOf, probeStates, uidOnNode } from '../reading/probes.ts';
+import { drawnFiles, filesInPod, filesOf } from './storage/files.ts';
 
 interface PodSources {
   readonly cluster: ClusterReader;
@@ -31,8 +35,12 @@ interface PodSources {
   readonly runs: readonly RuntimeContainer[];
   /** Newest first. */
   readonly warnings: readonly Event[];
+  /** The processes of its node, if they are wanted. */
+  readonly processes: readonly LinuxProcess[];
 }
 
+const PROCESSES_MAX = 4;
+const TOKEN_PREFIX = 'kube-api-access-';
 const VOLUME_WARNINGS: ReadonlySet<string> = new Set(['FailedMount', 'FailedAttachVolume']);
 const START_ERRORS: ReadonlySet<string> = new Set(['CreateContainerConfigError', 'RunContainerError']);
 
@@ -94,6 +102,11 @@ function imageState(
   return worker?.start?.step === 'pullingImage' && worker.start.queue[0] === index ? 'pulling' : 'absent';
 }
 
+function processParts(processes: readonly LinuxProcess[]): readonly ProcessPart[] {
+  const shown = processes.filter(({ role, state }, index) => role !== 'shim' && (index < PROCESSES_MAX || state === 'Z'));
+  return shown.slice(0, PROCESSES_MAX + 1).map(({ innerPid, name, state }) => ({ pid: innerPid, name, state }));
+}
+
 function containerPart(sources: PodSources, view: ContainerView, index: number): ContainerPart {
   const runs = sources.runs.filter(({ name, state }) => name === view.name && state !== 'CONTAINER_CREATED');
   const run = runs.at(-1);
@@ -115,6 +128,10 @@ function containerPart(sources: PodSources, view: ContainerView, index: number):
     probes: probesOf(sources, view, run),
     problem: containerProblem(sources, view, run),
     deadline: state !== 'running' && (kill || mayRetry) ? deadlineOf(sources, view, kill) : undefined,
+    mountPaths: (specOf(sources.pod, view).volumeMounts ?? []).flatMap(({ name, mountPath }) =>
+      name.startsWith(TOKEN_PREFIX) ? [] : mountPath,
+    ),
+    processes: processParts(sources.processes.filter(({ containerId }) => containerId === run?.id)),
   };
 }
 
@@ -127,15 +144,18 @@ function volumePart({ cluster, pod, worker, warnings, runs }: PodSources, { name
     .filter((container) => running.has(container.name))
     .flatMap(({ volumeMounts = [] }) => volumeMounts.filter((mount) => mount.name === name));
   const warning = warnings.find(({ reason = '', message = '' }) => VOLUME_WARNINGS.has(reason) && message.includes(view?.pvName || name));
+  const ownFiles = worker && view && !stored ? filesInPod(cluster, worker, view) : [];
+  const files = stored && phase === 'mounted' ? filesOf(cluster, stored, [pod.spec?.nodeName ?? '']) : ownFiles;
   const isSettled = phase === 'mounted' || pod.metadata.deletionTimestamp !== undefined;
   return {
     name,
     source: Object.entries(source).find(([, value]) => value !== undefined)?.[0] ?? '',
     size: String(stored?.spec?.capacity?.['storage'] ?? ''),
-    isToken: name.startsWith('kube-api-access-'),
+    isToken: name.startsWith(TOKEN_PREFIX),
     isCsi: Boolean(view?.driver),
     phase,
     paths: [...new Set(mounts.map(({ mountPath }) => mountPath))],
+    files: drawnFiles(files),
     problem: isSettled ? undefined : problemOf(warning, 'mount'),
   };
 }
@@ -149,7 +169,7 @@ function servicesOf({ cluster, pod }: PodSources): PodParts['services'] {
   });
 }
 
-export function podPartsAnswer(kernel: Kernel, key: string): PodPartsAnswer {
+export function podPartsAnswer(kernel: Kernel, key: string, withProcesses = false): PodPartsAnswer {
   const cluster = new ClusterReader(kernel);
   const pod = cluster.get(`/registry/pods/${key}`) as Pod | undefined;
   if (!pod) return { type: 'podParts', parts: undefined };
@@ -161,7 +181,9 @@ export function podPartsAnswer(kernel: Kernel, key: string): PodPartsAnswer {
     .map(({ container }) => container)
     .filter(({ podUid }) => podUid === uid)
     .sort((a, b) => a.attempt - b.attempt);
-  const sources: PodSources = { cluster, pod, worker, runs, warnings: cluster.events(pod).filter(({ type }) => type === 'Warning') };
+  const warnings = cluster.events(pod).filter(({ type }) => type === 'Warning');
+  const processes = withProcesses && runtime ? snapshotOf(runtime, cluster.unixUs).processes : [];
+  const sources: PodSources = { cluster, pod, worker, runs, warnings, processes };
   const sandbox = [...(runtime?.sandboxes.values() ?? [])].findLast(({ podUid }) => podUid === uid);
   // A new sandbox is not ready either, until it has its network.
   const isNew = worker?.phase === 'creatingSandbox';
@@ -173,6 +195,7 @@ export function podPartsAnswer(kernel: Kernel, key: string): PodPartsAnswer {
     sandboxProblem: sandbox ? undefined : problemOf(sandboxWarning, 'sandbox'),
     ip: sandbox?.ip ?? '',
     isHostNetwork: isHostNetwork(pod),
+    pauseProcesses: processParts(processes.filter(({ role, sandboxId }) => role === 'pause' && sandboxId === sandbox?.id)),
     containers: (worker?.containers ?? newViews(pod)).map((view, index) => containerPart(sources, view, index)),
     volumes: (pod.spec?.volumes ?? []).map((volume) => volumePart(sources, volume)),
     services: servicesOf(sources),

@@ -80,10 +80,10 @@ setup:
 stops:
   - name: { en: 'By default, nothing', zh-CN: 默认没有限制 }
     text:
-      en: Containers on one machine share its CPUs and memory. To keep count, Linux puts each container’s processes in a control group, or **cgroup**. But counting is not yet limiting. The pod `busy` runs four endless loops in [stress](#process-stress), and [its cgroup](#cgroup-busy) shows that they take almost all four CPUs of this node.
-      zh-CN: 同一台机器上的容器共用 CPU 和内存。为了分别记账，Linux 把每个容器的进程放进一个控制组，即 **cgroup**。不过记账并不等于限制。Pod `busy` 用 [stress](#process-stress) 跑着四个死循环，从[它的 cgroup](#cgroup-busy) 可以看到，节点的四个 CPU 几乎全被它占了。
-    view: &node { name: node, nodeDetails: [cgroups], hostProcesses: false }
-    subject: ['#cgroup-busy']
+      en: Containers on one machine share its CPUs and memory. To keep count, Linux puts each container’s processes in a control group, or **cgroup**. But counting is not yet limiting. [The pod busy](pods/default/busy) runs four endless loops, and [its cgroup’s count](#gauge-cpu) shows that they take almost all four CPUs of this node.
+      zh-CN: 同一台机器上的容器共用 CPU 和内存。为了分别记账，Linux 把每个容器的进程放进一个控制组，即 **cgroup**。不过记账并不等于限制。[Pod busy](pods/default/busy) 跑着四个死循环，从[它的 cgroup 记下的用量](#gauge-cpu)可以看到，节点的四个 CPU 几乎全被它占了。
+    view: &cpu { name: cluster, layers: [cpu-use], without: [lanes] }
+    subject: [pods/default/busy]
     says:
       en: Without a limit, one container takes almost all four CPUs of the node.
       zh-CN: 不设限制时，一个容器就几乎占满了节点的四个 CPU。
@@ -92,8 +92,8 @@ stops:
 
   - name: { en: A CPU limit, zh-CN: 限制 CPU }
     text:
-      en: We create `busy` again with a **limit**; `1000m` is one CPU. Its cgroup now gets a quota of CPU time in every 100 ms. Once that is spent, its processes must wait, even on an idle node. They are **throttled**, and [the gauge](#gauge-cpu) stops at the red mark.
-      zh-CN: 我们给 `busy` 加上**限制值**后重建，`1000m` 就是一个 CPU。现在它的 cgroup 每 100 ms 领到一份 CPU 时间，用完之后，哪怕节点闲着，里面的进程也得等下一份。这就是**限流**，[用量条](#gauge-cpu)会停在红色标记处。
+      en: We create `busy` again with a **limit**; `1000m` is one CPU. Its cgroup now gets a quota of CPU time in every 100 ms. Once that is spent, its processes must wait, even on an idle node. They are **throttled**, and [the level](#gauge-cpu) stops at the red line.
+      zh-CN: 我们给 `busy` 加上**限制值**后重建，`1000m` 就是一个 CPU。现在它的 cgroup 每 100 ms 领到一份 CPU 时间，用完之后，哪怕节点闲着，里面的进程也得等下一份。这就是**限流**，[用量](#gauge-cpu)会停在红线处。
     keywords: [throttling, CFS quota, millicores]
     poll:
       question:
@@ -110,9 +110,10 @@ stops:
     do:
       - run: kubectl delete pod busy
       - apply: limited.yaml
+    since: 2
     play: [start]
-    view: *node
-    subject: ['#cgroup-busy']
+    view: *cpu
+    subject: [pods/default/busy]
     lines: 'resources: {limits: {cpu: $KNOB(cpu)m}}'
     says:
       en: The four loops share 50 ms in every 100 ms. They are slower, but alive.
@@ -134,9 +135,9 @@ stops:
     keywords: [cpu.max, cpu.cfs_quota_us, cgroup v1, /sys/fs/cgroup]
     do:
       - run: kubectl exec busy -- cat /sys/fs/cgroup/cpu.max
-    view: *node
+    view: *cpu
     output: true
-    subject: ['#chapter-output', '#cgroup-note']
+    subject: ['#chapter-output']
     says:
       en: To the kernel, 500m is 50,000 microseconds of CPU time in every 100,000.
       zh-CN: 在内核看来，500m 就是每 100000 微秒可用 50000 微秒。
@@ -145,15 +146,16 @@ stops:
 
   - name: { en: A memory limit, zh-CN: 限制内存 }
     text:
-      en: Memory has its own file, `memory.max`. We replace `busy` with the pod `cache`, whose program holds about 80 MiB under a limit of 100 MiB. [The gauge](#gauge-memory) is close to the red mark, but the program runs as usual, and gets no warning.
-      zh-CN: 内存也有对应的文件，叫 `memory.max`。我们把 `busy` 换成 Pod `cache`，限制值是 100 MiB，程序占用约 80 MiB。[用量条](#gauge-memory)已经接近红色标记，但程序照常运行，不会收到任何警告。
+      en: Memory has its own file, `memory.max`. We replace `busy` with the pod `cache`, whose program holds about 80 MiB under a limit of 100 MiB. [The level](#gauge-memory) is close to the red line, but the program runs as usual, and gets no warning.
+      zh-CN: 内存也有对应的文件，叫 `memory.max`。我们把 `busy` 换成 Pod `cache`，限制值是 100 MiB，程序占用约 80 MiB。[用量](#gauge-memory)已经接近红线，但程序照常运行，不会收到任何警告。
     keywords: [memory.max]
     do:
       - run: kubectl delete pod busy
       - apply: cache.yaml
+    since: 2
     play: [start]
-    view: *node
-    subject: ['#cgroup-cache']
+    view: { name: cluster, layers: [memory-use], without: [lanes] }
+    subject: [pods/default/cache]
     lines: 'resources: {limits: {memory: 100Mi}}'
     says:
       en: cache holds about 80 of its 100 MiB, and runs undisturbed.
@@ -174,7 +176,7 @@ stops:
       - apply: leak.yaml
     since: 2
     play: [start, outOfMemory]
-    view: { name: cluster }
+    view: { name: cluster, layers: [memory-use] }
     lines: 'resources: {limits: {memory: $KNOB(memory)Mi}}'
     says:
       en: The kernel kills the container at 100 MiB, and again after every restart.
@@ -191,16 +193,17 @@ stops:
 
   - name: { en: Two limits at once, zh-CN: 同时设置两种限制 }
     text:
-      en: Each limit is a ceiling of its own, which the program does not feel until it gets there. [This cgroup](#cgroups) allows two and a half CPUs and 200 MiB. At first, its program stays below both red marks. Make it greedier.
-      zh-CN: 两种限制各管各的，没碰到上限，程序就感觉不到。[这个 cgroup](#cgroups) 允许使用两个半 CPU 和 200 MiB 内存。一开始，程序的两项用量都在红色标记以内。试着加大它的胃口。
+      en: Each limit is a ceiling of its own, which the program does not feel until it gets there. [This cgroup](pods/default/both) allows two and a half CPUs and 200 MiB. At first, its program stays below both red lines. Make it greedier.
+      zh-CN: 两种限制各管各的，没碰到上限，程序就感觉不到。[这个 cgroup](pods/default/both) 允许使用两个半 CPU 和 200 MiB 内存。一开始，程序的两项用量都在红线以下。试着加大它的胃口。
     knobs:
       - { name: workers, label: { en: Endless loops, zh-CN: 死循环的个数 }, min: 1, max: 4, start: 1 }
       - { name: appetite, label: { en: The program needs, zh-CN: 程序需要的内存 }, min: 60, max: 300, step: 60, unit: MiB, start: 60 }
     do:
       - run: kubectl delete pod leak
       - apply: both.yaml
+    since: 2
     play: [start, outOfMemory]
-    view: *node
+    view: { name: cluster, layers: [cpu-use, memory-use], without: [lanes] }
     lines: 'resources: {limits: {cpu: 2500m, memory: 200Mi}}'
     says:
       en: Below both limits, the program is neither throttled nor killed.

@@ -31,9 +31,9 @@ setup:
 stops:
   - name: { en: A container that nobody asked for, zh-CN: 多出来的容器 }
     text:
-      en: This pod declares two containers, but the node runs a third, [pause](#sandbox). `app` and `shell` must share one **network namespace**, Linux’s name for a private set of network devices and ports, which has [the pod’s IP address](#veth). Either may exit at any time, so neither can hold it. pause only sleeps, and so hardly ever fails.
-      zh-CN: 这个 Pod 只声明了 `app` 和 `shell`，节点上却多出一个 [pause](#sandbox)。两个容器要共用一个 Linux **网络命名空间**，也就是一套独立的网卡和端口，[Pod 的 IP 地址](#veth)就配在里面。它们随时可能退出，交给谁保管都不可靠。pause 启动后一直休眠，几乎不会出错，正合适。
-    view: { name: node, nodeDetails: [veth], hostProcesses: false }
+      en: This pod declares two containers, but the node runs a third, [pause](#sandbox). `app` and `shell` must share one **network namespace**, Linux’s name for a private set of network devices and ports, which has [the pod’s IP address](#sandbox-address). Either may exit at any time, so neither can hold it. pause only sleeps, and so hardly ever fails.
+      zh-CN: 这个 Pod 只声明了 `app` 和 `shell`，节点上却多出一个 [pause](#sandbox)。两个容器要共用一个 Linux **网络命名空间**，也就是一套独立的网卡和端口，[Pod 的 IP 地址](#sandbox-address)就配在里面。它们随时可能退出，交给谁保管都不可靠。pause 启动后一直休眠，几乎不会出错，正合适。
+    view: &processes { name: cluster, layers: [processes], without: [lanes], nodeDetails: [] }
     subject: ['#sandbox']
     says:
       en: pause holds the pod’s network namespace, and app and shell have joined it.
@@ -45,15 +45,15 @@ stops:
 
   - name: { en: Kill the application, zh-CN: 杀死应用进程 }
     text:
-      en: Now we kill [the application](#sandbox-container:name=app). The kubelet, the agent that runs this node’s pods, [starts a new container](#lanes) for it. That container joins the namespace that pause, drawn here as [the sandbox](#sandbox), has held all along. So a request to [the old address](#sandbox-address), 10.244.1.253, is still answered.
-      zh-CN: 现在杀死[应用进程](#sandbox-container:name=app)。负责在本节点运行 Pod 的 kubelet 会为它[启动一个新容器](#lanes)。命名空间一直由 pause（视图中的[沙箱](#sandbox)）保管着，新容器直接加入就行，所以发往[原地址](#sandbox-address) 10.244.1.253 的请求仍然有响应。
+      en: Now we kill [the application](#sandbox-container:name=app). The kubelet, the agent that runs this node’s pods, [starts a new container](#lanes) for it. That container joins the namespace that [pause](#sandbox) has held all along. So a request to [the old address](#sandbox-address), 10.244.1.253, is still answered.
+      zh-CN: 现在杀死[应用进程](#sandbox-container:name=app)。负责在本节点运行 Pod 的 kubelet 会为它[启动一个新容器](#lanes)。命名空间一直由 [pause](#sandbox) 保管着，新容器直接加入就行，所以发往[原地址](#sandbox-address) 10.244.1.253 的请求仍然有响应。
     do:
       - run: ssh node-1 pkill -9 hello-app
       - &call
         run: ssh node-1 curl -sm 3 10.244.1.253:8080
     play: [crash, restart]
     subject: ['#sandbox-address']
-    view: &inside { name: cluster, layers: [inside], select: pods/default/web }
+    view: &inside { name: cluster, layers: [processes], nodeDetails: [] }
     says:
       en: Only app was restarted, and the pod has kept its address.
       zh-CN: 只有 app 重启了，Pod 的地址没有变。
@@ -122,7 +122,7 @@ stops:
         run: kubectl exec web -c shell -- sh -c 'sleep 1 &'
       - &wait
         run: sleep 3
-    view: &processes { name: node, nodeDetails: [] }
+    view: *processes
     subject: ['#process-sleep:state=Z']
     says:
       en: PID 1 in shell is sleep, which collects no exit codes, so a zombie remains.
@@ -143,6 +143,7 @@ stops:
       - *wait
       - &list
         run: kubectl exec web -c shell -- ps -o pid,stat,comm
+    since: 2
     view: *processes
     output: true
     subject: ['#process-pause']
@@ -156,6 +157,7 @@ stops:
     choices:
       - label: { en: Not shared, zh-CN: 不共享 }
         do: [{ run: kubectl delete pod web }, { apply: web.yaml }, *orphan, *wait, *list]
+        since: 2
         subject: ['#process-sleep:state=Z']
         lines: 'shareProcessNamespace: false'
         says:

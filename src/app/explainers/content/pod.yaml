@@ -119,12 +119,12 @@ stops:
 
   - name: { en: A shared directory, zh-CN: 共用一个目录 }
     text:
-      en: Files are not shared unless you ask, because each container has its own from its image. A **volume** is a directory of the pod that several containers can mount, each at a path of its choice. `helper` writes a new page into [the volume site](#sandbox-volume), and `web` [serves it at once](#chapter-output). This kind, `emptyDir`, is deleted with the pod. ([pause](#sandbox) only keeps the sandbox open.)
-      zh-CN: 文件默认不共享，每个容器的文件都来自各自的镜像。**卷**是属于 Pod 的目录，多个容器都可以挂载，路径各自决定。`helper` 往[卷 site](#sandbox-volume) 里写入新页面，`web` [马上就返回了新内容](#chapter-output)。这里用的是 `emptyDir` 卷，它会随 Pod 一起删除。（视图中的 [pause](#sandbox) 只负责维持沙箱。）
+      en: Files are not shared unless you ask, because each container has its own from its image. A **volume** is a directory of the pod that several containers can mount, each at a path of its choice. `helper` writes a new page into [the volume site](#sandbox-volume), and `web` [serves it at once](#chapter-output). This kind, `emptyDir`, is deleted with the pod.
+      zh-CN: 文件默认不共享，每个容器的文件都来自各自的镜像。**卷**是属于 Pod 的目录，多个容器都可以挂载，路径各自决定。`helper` 往[卷 site](#sandbox-volume) 里写入新页面，`web` [马上就返回了新内容](#chapter-output)。这里用的是 `emptyDir` 卷，它会随 Pod 一起删除。
     do:
       - run: kubectl exec shop -c helper -- sh -c 'echo Sale today > /site/index.html'
       - *fetch
-    view: { name: node, nodeDetails: [], hostProcesses: false }
+    view: *pod
     output: true
     subject: ['#sandbox-volume']
     lines: 'volumeMounts: [{name: site, mountPath: /site}]'

@@ -102,7 +102,7 @@ stops:
     do:
       - apply: web.yaml
       - run: kubectl top pod idle
-    view: &requests { name: cluster, layers: [ requests ], without: [ lanes ] }
+    view: &requests { name: cluster, layers: [ requests, cpu-use ], without: [ lanes ] }
     output: true
     lines: |
       resources:
@@ -115,8 +115,8 @@ stops:
 
   - name: { en: A busy pod, zh-CN: 一个忙碌的 Pod }
     text:
-      en: A request does not cap a container. Only a **limit** does, and the node’s kernel enforces it. [The pod busy](pods/default/busy) tries to use a whole CPU, which is `1000m`, or 100% in the view. It may borrow what `idle` leaves unused, up to its limit, if any.
-      zh-CN: 请求值并不约束容器能用多少，管这件事的是**资源限制**，由节点的内核执行。[busy](pods/default/busy) 想用满一个 CPU，也就是 `1000m`，视图中记作 100%。`idle` 没用上的 CPU 它可以借用，但若设了限制值，就不能超过。
+      en: A request does not cap a container. Only a **limit** does, and the node’s kernel enforces it. [The pod busy](pods/default/busy) tries to use a whole CPU, which is `1000m`. It may borrow what `idle` leaves unused, up to its limit, if any.
+      zh-CN: 请求值并不约束容器能用多少，管这件事的是**资源限制**，由节点的内核执行。[busy](pods/default/busy) 想用满一个 CPU，也就是 `1000m`。`idle` 没用上的 CPU 它可以借用，但若设了限制值，就不能超过。
     poll:
       question:
         en: busy requests 0.25 CPUs, is limited to 0.5, and wants 1. It gets…
@@ -140,7 +140,9 @@ stops:
       - apply: busy.yaml
       - run: kubectl get pod busy -o custom-columns=REQUEST:.spec..requests.cpu,LIMIT:.spec..limits.cpu
     output: true
-    view: { name: node, select: pods/default/busy, nodeDetails: [ cgroups ], hostProcesses: false }
+    since: 2
+    subject: [ pods/default/busy ]
+    view: *requests
     lines: |
       requests: {cpu: $KNOB(reserved)m, memory: 64Mi}
       $KNOB(limit.line)
@@ -185,7 +187,7 @@ stops:
     since: 2
     output: true
     subject: [ pods/default/cache ]
-    view: *requests
+    view: { name: cluster, layers: [ requests, memory-use ], without: [ lanes ] }
     says:
       en: The kubelet evicts cache, which had requested none of the memory that it used.
       zh-CN: kubelet 驱逐了 cache，因为它用的内存一点也没有请求过。
@@ -211,7 +213,7 @@ stops:
     since: 3
     output: true
     subject: [ pods/default/idle ]
-    view: { name: cluster, layers: [ requests ] }
+    view: *requests
     says:
       en: idle shrinks to 1 CPU without a restart, and web fits at last.
       zh-CN: idle 没有重启就缩到了 1 个 CPU，web 终于放得下了。

@@ -70,7 +70,7 @@ stops:
 
   - name: { en: A canary, zh-CN: 金丝雀发布 }
     text:
-      en: A new version is safer if one member tries it first, as a **canary**. We change the image from 7.2 to 7.4, and also set a **partition**, drawn as [a line](#partition-db) among the pods. Only those whose ordinal is at least that number are updated. Choose where the line goes.
+      en: A new version is safer if one member tries it first, as a **canary**. We change the image from 7.2 to 7.4, and also set a **partition**, drawn as [a line](#partition-db) between the ordinals. Only those whose ordinal is at least that number are updated. Choose where the line goes.
       zh-CN: 新版本最好先让一个成员试用，这叫**金丝雀发布**（灰度发布）。我们把镜像从 7.2 改成 7.4，同时设置**分区**（partition），也就是视图中的[这条线](#partition-db)。只有序号不小于分区值的 Pod 才会更新。试试把线画在不同的位置。
     keywords: [partition, canary, updateStrategy, 灰度发布, 分段更新]
     knobs:
@@ -81,7 +81,7 @@ stops:
           - { from: 'redis:7.2', to: 'redis:7.4' }
           - { from: 'replicas: 3', to: "replicas: 3\n  updateStrategy:\n    rollingUpdate: {partition: $KNOB(partition)}" }
     play: [deleteOutdated, createPods, roundReplace, roundLast]
-    view: { name: apps }
+    view: *cluster
     subject: [newPods]
     lines: |
       updateStrategy:

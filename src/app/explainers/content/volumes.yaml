@@ -326,7 +326,7 @@ stops:
       - { when: { loss: node }, fault: { type: nodeStop, node: node-1 } }
       - { when: { loss: node }, run: 'kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute' }
       - run: kubectl exec deployment/diary -- cat /data/diary
-    view: { name: cluster, without: [lanes] }
+    view: { name: cluster, layers: [inside], without: [lanes], nodeDetails: [] }
     output: true
     lines: |
       - name: data

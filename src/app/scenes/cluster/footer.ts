@@ -46,12 +46,15 @@ export function podShortOf(resource: Resource, { machines }: ClusterScene): PodS
   return undefined;
 }
 
-/** Lists the resources whose requests are drawn: those that a pod waits for, or else those that any drawn pod requests. */
+/** Lists the resources whose requests are drawn: those that a pod waits for, those whose use is drawn, or else those that any drawn pod requests. */
 export function drawnResources(scene: ClusterScene): readonly Resource[] {
   if (!scene.layers.has('requests')) return [];
 
   const short = RESOURCES.filter((resource) => podShortOf(resource, scene));
   if (short.length > 0) return short;
+
+  const used = RESOURCES.filter((resource) => scene.layers.has(`${resource}-use`));
+  if (used.length > 0) return used;
 
   const pods = scene.machines.flatMap(({ tiles }) => tiles.flatMap(podsOf));
   const requested = RESOURCES.filter((resource) => pods.some((pod) => requestOf(pod, resource) > 0));

@@ -1,9 +1,4 @@
 // The room that a scene takes, as counts. A picture that keeps the room of several scenes can show each without moving anything.
-import { drawnResources, flagsOf } from './footer.ts';
-import type { Machine } from './machines.ts';
-import { type ClusterScene, areaOf, hasBands } from './scene.ts';
-import { slotKey } from './slots.ts';
-import { type Tile, nameParts } from './tiles.ts';
 
 /** A count of something that is either there or not is 1 or 0. */
 const NO_COUNTS = {
@@ -19,6 +14,7 @@ const NO_COUNTS = {
   controlPlanes: 0,
   nodes: 0,
   waiting: 0,
+  waitingSlots: 0,
   zones: 0,
   /** The slots of the fullest node, and those of its fullest band. */
   slots: 0,
@@ -26,6 +22,8 @@ const NO_COUNTS = {
   /** The lines of a healthy pod below its name, and the letters of the longest name. */
   lines: 0,
   letters: 0,
+  /** The levels in a pod that are drawn with their words. */
+  levels: 0,
   /** The flags of a machine, without and with its state. */
   flags: 0,
   flagsWithState: 0,
@@ -33,6 +31,8 @@ const NO_COUNTS = {
   /** The tiles on the machine of the opened pod. */
   besideOpened: 0,
   shelves: 0,
+  /** The disks are high enough for their files. */
+  diskFiles: 0,
 };
 
 type Counts = Readonly<typeof NO_COUNTS>;
@@ -49,67 +49,4 @@ export function mergeFootprints(footprints: readonly Partial<Footprint>[]): Foot
   const counts = { ...NO_COUNTS };
   for (const name of COUNT_NAMES) counts[name] = Math.max(0, ...footprints.map((each) => each[name] ?? 0));
   return { ...counts, openNodes: [...new Set(footprints.flatMap(({ openNodes = [] }) => openNodes))] };
-}
-
-export function slotOf(scene: ClusterScene, machine: Machine, { id, namespace }: Tile): number {
-  return scene.slots.get(slotKey(areaOf(machine, namespace, scene.bands), id)) ?? 0;
-}
-
-/** The lines that a healthy pod has below its name: the end of its name, and those of the layers. */
-export function usualLines({ layers, bands }: ClusterScene): number {
-  const hasNamespaceLine = layers.has('namespaces') && bands.length === 0;
-  return 1 + [layers.has('labels'), layers.has('addresses'), layers.has('requests'), hasNamespaceLine].filter(Boolean).length;
-}
-
-/** The number of letters of the longest name that heads a tile on a node. */
-function longestTitle({ machines }: ClusterScene): number {
-  const tiles = machines.flatMap((machine) => (machine.type === 'controlPlane' ? [] : machine.tiles));
-  return Math.max(0, ...tiles.map((tile) => (tile.type === 'pod' ? nameParts(tile.pod).title : tile.name).length));
-}
-
-function hasNote({ request, machines }: ClusterScene): boolean {
-  const hasReplacement = machines.some(({ tiles }) => tiles.some((tile) => tile.type === 'pod' && tile.ghost?.replacement));
-  return (request !== undefined && !request.loopback) || hasReplacement;
-}
-
-function ownFootprint(scene: ClusterScene): Footprint {
-  const { machines, opened, bands } = scene;
-  const nodes = machines.filter(hasBands);
-  const usedSlots = Math.max(0, ...nodes.flatMap((machine) => machine.tiles.map((tile) => slotOf(scene, machine, tile) + 1)));
-  const mostFlags = (hasStateOnPlate: boolean): number =>
-    Math.max(0, ...machines.map((machine) => flagsOf(machine, scene, hasStateOnPlate).length));
-
-  return {
-    workloads: scene.workloads.length,
-    arriving: Math.min(1, scene.arriving.length),
-    routers: scene.routers.length,
-    services: scene.services.length,
-    foldedServices: Math.min(1, scene.foldedServices.length),
-    outside: Math.min(1, scene.outsiders.length),
-    doors: Math.min(1, scene.doors.length),
-    note: Number(hasNote(scene)),
-    controlPlanes: machines.filter(({ type }) => type === 'controlPlane').length,
-    nodes: nodes.length,
-    waiting: machines.filter(({ type }) => type === 'waiting').length,
-    zones: Number(scene.layers.has('zones')),
-    slots: bands.length > 0 ? 0 : Math.max(usedSlots, scene.plannedSlots),
-    bandSlots: bands.length > 0 ? usedSlots : 0,
-    lines: usualLines(scene),
-    letters: longestTitle(scene),
-    flags: mostFlags(true),
-    flagsWithState: mostFlags(false),
-    requestBars: drawnResources(scene).length,
-    besideOpened: machines.find(({ members }) => members.includes(opened?.pod.node ?? ''))?.tiles.length ?? 0,
-    shelves: Math.min(1, scene.disks.length),
-    openNodes: opened ? [opened.pod.node] : [],
-  };
-}
-
-const known = new WeakMap<ClusterScene, Footprint>();
-
-/** Returns the room for a scene's own parts and for those that it keeps room for. */
-export function footprintOf(scene: ClusterScene): Footprint {
-  const footprint = known.get(scene) ?? mergeFootprints([ownFootprint(scene), scene.kept ?? {}]);
-  known.set(scene, footprint);
-  return footprint;
 }

@@ -4,6 +4,7 @@ import type { PodSummary } from '#protocol/index.ts';
 import { isOnMachine } from '#lib/kubernetes/control-plane.ts';
 import { kindOf } from '#lib/kubernetes/actor-id.ts';
 import type { ClusterLayer } from '#protocol/cluster-layers.ts';
+import { wasUpdated } from '../diagram/revisions.ts';
 import type { Model } from '../model.ts';
 
 export type Layers = ReadonlySet<ClusterLayer>;
@@ -75,12 +76,15 @@ export function decidingLayers(model: Model, answer: ClusterAnswer, pods: readon
     requests: showsCauses && isShortOfResources(answer),
     labels: hasChangedLabels || (showsCauses && (usesNodeLabels || hasUnmatchedSelector(answer, pods))),
     addresses: showsCauses && isAboutAddresses(answer),
-    versions: hasSeveralVersions(answer, pods, model.pods),
+    versions: hasSeveralVersions(answer, pods, model.pods) || pods.some((pod) => wasUpdated(pod, model.objects)),
     zones: usesZones,
     namespaces: spansNamespaces(answer, pods),
     'control-plane': showsCauses && model.facts.parts.some(({ id, stopped }) => stopped && isPlaneComponent(id)),
     inside:
       (request?.loopback !== undefined && !request.isOutdated) || (pods.length <= FEW_PODS && podWithLastingFiles(answer) !== undefined),
+    processes: false,
+    'cpu-use': showsCauses && answer.pods.some(({ levels }) => levels?.cpu.wanted !== undefined),
+    'memory-use': showsCauses && answer.pods.some(({ levels }) => levels?.memory.endedAt !== undefined),
   };
   return new Set((Object.keys(decides) as ClusterLayer[]).filter((layer) => decides[layer]));
 }

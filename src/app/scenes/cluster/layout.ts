@@ -3,8 +3,9 @@
 import type { Box } from '../diagram/curve.ts';
 import { SHELF_GAP_PX, type Shelf, layOutDisks, shelfHeight, shelfRows, spreadOut } from './disk-layout.ts';
 import { type Door, type Outsider, doorId } from './entrances.ts';
-import { type Footprint, footprintOf } from './footprint.ts';
+import type { Footprint } from './footprint.ts';
 import { DOOR_DEPTH_PX, type MachineLayout, type PlacedMachine, type PlacedTile, layOutMachines } from './machine-layout.ts';
+import { footprintOf } from './measure.ts';
 import { type ClusterScene, NARROW_BELOW_PX, type Room } from './scene.ts';
 import { type Sizes, sizesFor } from './sizes.ts';
 
@@ -43,7 +44,7 @@ export interface ClusterLayout extends Omit<MachineLayout, 'height'>, Room {
 export const WORKLOAD_GAP_PX = 6;
 /** The height of the words in the gutter. */
 export const NOTE_PX = 22;
-const WORKLOAD_WIDTH = { least: 112, most: 560, mostInTwoLines: 440 };
+const WORKLOAD_WIDTH = { least: 112, most: 640, mostInTwoLines: 560 };
 const ARRIVING_WIDTH = { all: 0.1, least: 48, tile: 104 };
 const OUTSIDE_WIDTH = { usual: 132, narrow: 84, lane: 18, label: 20 };
 const OUTSIDER_HEIGHT = { most: 84, least: 34, gap: 14 };
@@ -53,7 +54,7 @@ const LEGIBLE_TILE = { width: 60, height: 34 };
 const WORKLOAD_ROW_PER_PX = 170;
 
 function layOutWorkloads(scene: ClusterScene, area: Box, sizes: Sizes): WorkloadRows {
-  const { workloads: count, openNodes, arriving } = footprintOf(scene);
+  const { workloads: count, openNodes, levels, arriving } = footprintOf(scene);
   const width = area.width - Math.max(ARRIVING_WIDTH.least, Math.round(area.width * ARRIVING_WIDTH.all));
   const columnsMax = Math.max(1, Math.floor((width + WORKLOAD_GAP_PX) / (WORKLOAD_WIDTH.least + WORKLOAD_GAP_PX)));
   const rowsMax = Math.max(1, Math.floor(area.height / WORKLOAD_ROW_PER_PX));
@@ -66,8 +67,8 @@ function layOutWorkloads(scene: ClusterScene, area: Box, sizes: Sizes): Workload
   const lineWidth = Math.floor(Math.min(widest, (width + WORKLOAD_GAP_PX) / columns - WORKLOAD_GAP_PX));
 
   const usedWidth = count === 0 ? 0 : columns * (lineWidth + WORKLOAD_GAP_PX) - WORKLOAD_GAP_PX;
-  // An empty row is kept for new pods, unless an opened pod needs its height.
-  const isDropped = openNodes.length > 0 && count + arriving === 0;
+  // An empty row is kept for new pods, unless an opened pod or a level needs its height.
+  const isDropped = openNodes.length + levels > 0 && count + arriving === 0;
   const height = isDropped ? 0 : rows * (lineHeight + WORKLOAD_GAP_PX) - WORKLOAD_GAP_PX;
   return { box: { x: area.x, y: area.y, width: usedWidth, height }, columns, lineWidth, lineHeight, shown };
 }

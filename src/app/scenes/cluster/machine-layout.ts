@@ -1,6 +1,6 @@
 // Arranges the machines in rows and zones, and the tiles on each machine.
 import type { Box } from '../diagram/curve.ts';
-import { footprintOf, slotOf } from './footprint.ts';
+import { footprintOf, levelCount, slotOf } from './measure.ts';
 import { BAND_LABEL_PX, type Grid, type Size, bandsHeight, fitGrid, slotBox } from './grid.ts';
 import { BLANK_MACHINE, type Machine } from './machines.ts';
 import { type ClusterScene, hasBands } from './scene.ts';
@@ -50,6 +50,9 @@ export const REQUEST_BAR_PX = 34;
 /** A door reaches this far into its machine, and as far above it. */
 export const DOOR_DEPTH_PX = 10;
 const TILE = { width: 112, widthWithFacts: 140, widest: 170, letter: 7, height: 41, line: 15 };
+/** The size of a level with its words, and the height of the pod's own words above it. */
+const LEVEL = { width: 165, height: 140, words: 42 };
+const MACHINE_WIDTH = { most: 480, mostWithLevels: 680, waiting: 230 };
 const ZONE = { padding: 7, label: 20 };
 /** The width from which a plate names its machine's state. A smaller font needs less. */
 const STATE_ON_PLATE_FROM = { px: 270, em: 18.5 };
@@ -103,10 +106,15 @@ function blocksOf(scene: ClusterScene): readonly Block[] {
 }
 
 /** The size at which a tile has room for its name, its state, and its usual lines. */
-function wantedTile(scene: ClusterScene): Size {
+function plainTile(scene: ClusterScene): Size {
   const { lines, letters } = footprintOf(scene);
   const width = Math.max(lines > 1 ? TILE.widthWithFacts : TILE.width, TILE.letter * (letters + 3));
   return { width: Math.min(TILE.widest, width), height: TILE.height + TILE.line * Math.max(1, lines - 1) };
+}
+
+function wantedTile(scene: ClusterScene): Size {
+  if (footprintOf(scene).levels === 0) return plainTile(scene);
+  return { width: Math.max(1, levelCount(scene)) * LEVEL.width, height: LEVEL.words + LEVEL.height };
 }
 
 /** Counts the slots that every node needs in each band. */
@@ -129,12 +137,14 @@ interface Arrangement extends Size, Pick<MachineLayout, 'rowGap' | 'flagRows' | 
   readonly header: number;
   readonly footer: number;
   readonly insideWidth: number;
+  readonly waitingWidth: number;
   readonly grid: Grid;
 }
 
 const holdsOpenedPod = ({ opened }: ClusterScene, { members }: Machine): boolean => members.includes(opened?.pod.node ?? '');
 /** Whether a machine has room for an opened pod. */
 const isWide = (scene: ClusterScene, { members }: Machine): boolean => footprintOf(scene).openNodes.some((name) => members.includes(name));
+const pleasingHeight = (scene: ClusterScene): number => PLEASING_HEIGHT_PX + (footprintOf(scene).levels > 0 ? HEADROOM_PX : 0);
 const labelHeightOf = ({ bands }: ClusterScene): number => (bands.length > 0 ? BAND_LABEL_PX : 0);
 
 /** @param areaMax the greatest area of a tile */
@@ -144,7 +154,8 @@ function fitTiles(scene: ClusterScene, body: Size, areaMax: number): Grid {
 
   for (const headroom of HEADROOM.heightsPx) {
     const grid = fitGrid({ ...body, height: body.height - headroom }, content);
-    if (grid.score >= HEADROOM.leastScore * full.score) return grid;
+    const isHighEnough = grid.height >= HEADROOM.leastScore * Math.min(full.height, content.wanted.height);
+    if (isHighEnough && grid.score >= HEADROOM.leastScore * full.score) return grid;
   }
   return full;
 }
@@ -160,7 +171,15 @@ function arrange(scene: ClusterScene, blocks: readonly Block[], area: Size, size
   const gridColumns = columns - (footprint.besideOpened === 0 ? wideCount : 0);
   const insideShare = gridColumns === 0 ? 1 : area.width < INSIDE.width || wideCount > 1 ? INSIDE.narrowShare : INSIDE.share;
   const insideWidth = wideCount > 0 ? Math.floor(Math.min((freeWidth * insideShare) / wideCount, INSIDE.widest)) : 0;
-  const width = gridColumns === 0 ? insideWidth : Math.floor(Math.min(480, (freeWidth - wideCount * insideWidth) / gridColumns));
+  const gridsWidth = freeWidth - wideCount * insideWidth;
+
+  // One or two waiting pods leave the nodes the width that they do not need.
+  const isWaitingNarrow =
+    rows === 1 && footprint.waiting > 0 && footprint.waitingSlots <= 2 && gridsWidth / gridColumns > MACHINE_WIDTH.waiting;
+  const shared = isWaitingNarrow && gridColumns > 1 ? (gridsWidth - MACHINE_WIDTH.waiting) / (gridColumns - 1) : gridsWidth / gridColumns;
+  const widest = footprint.levels > 0 ? MACHINE_WIDTH.mostWithLevels : MACHINE_WIDTH.most;
+  const width = gridColumns === 0 ? insideWidth : Math.floor(Math.min(widest, shared));
+  const waitingWidth = isWaitingNarrow ? MACHINE_WIDTH.waiting : width;
 
   const header = footprint.doors > 0 ? DOOR_DEPTH_PX - 2 : 0;
   const rowGap = Math.max(sizes.machineGap, footprint.services > 0 ? 12 : 0) + 2 * header;
@@ -170,8 +189,12 @@ function arrange(scene: ClusterScene, blocks: readonly Block[], area: Size, size
   const flagCount = hasStateOnPlate ? footprint.flags : footprint.flagsWithState;
   const flagRows = Math.min(flagCount, FLAG_ROWS_MAX, Math.max(1, Math.floor(height / 70)));
   const footer = sizes.plate + flagRows * FLAG_ROW_PX + footprint.requestBars * REQUEST_BAR_PX;
-  const grid = fitTiles(scene, { width, height: height - header - footer }, TILE_SHARE_MAX * width * Math.min(height, PLEASING_HEIGHT_PX));
-  return { rows, width, height, header, footer, rowGap, flagRows, hasStateOnPlate, insideWidth, grid };
+  const grid = fitTiles(
+    scene,
+    { width, height: height - header - footer },
+    TILE_SHARE_MAX * width * Math.min(height, pleasingHeight(scene)),
+  );
+  return { rows, width, height, header, footer, rowGap, flagRows, hasStateOnPlate, insideWidth, waitingWidth, grid };
 }
 
 function bestArrangement(scene: ClusterScene, blocks: readonly Block[], area: Size, sizes: Sizes): Arrangement {
@@ -196,7 +219,7 @@ function fitArrangement(scene: ClusterScene, blocks: readonly Block[], area: Siz
   const { grid, header, footer, height } = fitted;
   const needed = header + footer + grid.gap + bandsHeight(grid, labelHeightOf(scene));
   const forOpened = footprintOf(scene).openNodes.length > 0 ? header + INSIDE.height + footer : 0;
-  const pleasing = Math.max(Math.max(needed, forOpened) + HEADROOM_PX, PLEASING_HEIGHT_PX);
+  const pleasing = Math.max(Math.max(needed, forOpened) + HEADROOM_PX, pleasingHeight(scene));
   return { ...fitted, height: Math.round(Math.min(height, pleasing)) };
 }
 
@@ -208,7 +231,7 @@ function placeTiles(scene: ClusterScene, machine: Machine, box: Box, fitted: Arr
   const slots = machine.tiles.map((tile) => slotOf(scene, machine, tile));
 
   const isShared = hasBands(machine);
-  const wanted = machine.type === 'controlPlane' ? { width: 150, height: 30 } : wantedTile(scene);
+  const wanted = machine.type === 'controlPlane' ? { width: 150, height: 30 } : plainTile(scene);
   const own = fitGrid(area, { slots: [Math.max(0, ...slots) + 1], wanted });
   // A waiting pod has the size of the others, unless those are too small for its words.
   const size = { width: Math.max(fitted.grid.width, wanted.width), height: Math.max(fitted.grid.height, wanted.height) };
@@ -247,7 +270,8 @@ function placeMachine(
   const { x, y, row } = at;
   const { width, height, header, footer, insideWidth } = fitted;
   const wideWidth = insideWidth + (footprintOf(scene).besideOpened > 0 ? width : 0);
-  const box = { x, y, width: isWide(scene, machine) ? wideWidth : width, height };
+  const usualWidth = machine.type === 'waiting' ? fitted.waitingWidth : width;
+  const box = { x, y, width: isWide(scene, machine) ? wideWidth : usualWidth, height };
   const closed = { machine, box, row, tiles: placeTiles(scene, machine, box, fitted), inside: undefined, headroom: box };
   const { tiles, inside } = scene.opened && holdsOpenedPod(scene, machine) ? openPod(scene, scene.opened, closed, fitted) : closed;
 

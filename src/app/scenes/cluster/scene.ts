@@ -1,4 +1,5 @@
 // Turns the cluster's objects into the things that the Cluster picture draws.
+import { groupBy } from '#lib/base/group-by.ts';
 import { isBuiltInWorkload, isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import type { ClusterAnswer, ClusterRequest, ClusterService, ClusterWorkload } from '#protocol/cluster.ts';
 import type { PodSummary } from '#protocol/index.ts';
@@ -9,6 +10,7 @@ import { type LayerChoices, type Layers, decidingLayers, podWithLastingFiles, wi
 import { BLANK_MACHINE, type Machine, controlPlaneMachines, groupMachines, listMachines } from './machines.ts';
 import { type SlotMemory, assignSlots } from './slots.ts';
 import { type PodTile, type Tile, containerTile, podTile, stackTiles } from './tiles.ts';
+import { type PlaceGroup, placesOf } from './workload-places.ts';
 
 /** The size of the picture in px, at the scale at which its smallest text has 12 px. */
 export interface Room {
@@ -32,9 +34,11 @@ export interface SceneOptions {
 export interface DrawnWorkload extends ClusterWorkload {
   /** Set while it has pods of an older revision: the number of ready pods of the newest. */
   readonly updatedReady?: number;
+  readonly groups: readonly PlaceGroup[];
 }
 
-export interface ClusterScene extends Pick<ClusterAnswer, 'routers' | 'disks' | 'cause' | 'request' | 'traffic'>, Pick<SceneOptions, 'kept'> {
+export interface ClusterScene
+  extends Pick<ClusterAnswer, 'routers' | 'disks' | 'cause' | 'request' | 'traffic'>, Pick<SceneOptions, 'kept'> {
   readonly workloads: readonly DrawnWorkload[];
   readonly layers: Layers;
   readonly nowUs: number;
@@ -211,15 +215,20 @@ function slotsOf(machines: readonly Machine[], bands: readonly string[], memory:
   return assignSlots(areas, memory);
 }
 
-function withRollouts(workloads: readonly ClusterWorkload[], tiles: readonly PodTile[]): readonly DrawnWorkload[] {
-  const updating = new Set(tiles.filter(({ isOlder, look }) => isOlder && look !== 'ghost').map(({ workload }) => workload));
+function drawnWorkloads(
+  all: readonly ClusterWorkload[],
+  tiles: readonly PodTile[],
+  model: Model,
+  showsRevisions: boolean,
+): DrawnWorkload[] {
+  const tilesByWorkload = groupBy(tiles, ({ workload }) => workload);
 
-  return workloads.map((each) => {
-    if (!updating.has(each.workload)) return each;
-    return {
-      ...each,
-      updatedReady: tiles.filter((tile) => tile.workload === each.workload && tile.look === 'ready' && !tile.isOlder).length,
-    };
+  return all.map((workload) => {
+    const groups = placesOf(workload, tilesByWorkload.get(workload.workload) ?? [], model, showsRevisions);
+    const places = groups.flatMap((group) => group.places);
+    if (!places.some(({ isOlder }) => isOlder)) return { ...workload, groups };
+
+    return { ...workload, groups, updatedReady: places.filter(({ state, isOlder }) => state === 'ready' && !isOlder).length };
   });
 }
 
@@ -235,7 +244,7 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
   const layers = withChoices(decidingLayers(model, answer, pods, options.showsCauses), options.choices);
   const planePods = layers.has('control-plane') && !options.showSystem ? [...model.pods.values()].filter(isStaticSystemPod) : [];
   const tiles = podTiles(model, answer, [...planePods, ...pods], layers);
-  const opened = layers.has('inside') ? podToOpen(tiles, answer, options.selected) : undefined;
+  const opened = layers.has('inside') || layers.has('processes') ? podToOpen(tiles, answer, options.selected) : undefined;
   const byNode = tilesByNode(tiles, answer);
 
   const wanted = new Set(opened ? [opened.pod.node] : nodesOnRoute(answer.request, model));
@@ -263,7 +272,7 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
     ...bars,
     layers,
     nowUs: model.nowUs,
-    workloads: withRollouts(answer.workloads, tiles),
+    workloads: drawnWorkloads(answer.workloads, tiles, model, options.choices.versions === true),
     disks: answer.disks,
     cause: options.showsCauses ? answer.cause : undefined,
     request: answer.request,

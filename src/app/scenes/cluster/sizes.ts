@@ -1,6 +1,6 @@
 // The sizes of the picture's parts, in px. They grow with the height that each row can have.
 import { FONT_PX, nameFontWithin } from '../diagram/type-scale.ts';
-import { footprintOf } from './footprint.ts';
+import { footprintOf } from './measure.ts';
 import type { ClusterScene, Room } from './scene.ts';
 
 export interface Sizes {
@@ -33,13 +33,17 @@ const WIDTHS = { tight: 60, roomy: 240 };
 /** The share of the way from the tightest to the roomiest sizes from which names have their full size. */
 const FULL_NAMES_FROM = 0.4;
 
+/** The height that a disk's files add to it, from this share of the way to the roomiest sizes on. */
+export const DISK_FILES_PX = 36;
+const FILES_FROM = 0.45;
+
 /** An opened pod needs as much more height as this many rows. */
 const OPENED_POD_ROWS = 3;
 
 const shareBetween = (value: number, low: number, high: number): number => Math.min(1, Math.max(0, (value - low) / (high - low)));
 
 export function sizesFor(scene: ClusterScene, { width, height }: Room): Sizes {
-  const { routers, services, foldedServices, shelves, openNodes, controlPlanes, nodes, waiting } = footprintOf(scene);
+  const { routers, services, foldedServices, shelves, diskFiles, openNodes, controlPlanes, nodes, waiting } = footprintOf(scene);
   const rows = routers + services + foldedServices + Math.min(1, shelves);
   const furtherRows = Math.max(0, rows - 1) + (openNodes.length > 0 ? OPENED_POD_ROWS : 0);
   const byHeight = shareBetween(height - furtherRows * HEIGHTS.perRow, HEIGHTS.tight, HEIGHTS.roomy);
@@ -57,7 +61,7 @@ export function sizesFor(scene: ClusterScene, { width, height }: Room): Sizes {
     gutter: size('gutter', byBoth),
     machineGap: size('machineGap', Math.min(byWidth, 0.4 + byHeight)),
     plate: size('plate', Math.min(byHeight, 0.15 + byWidth)),
-    disk: size('disk', byHeight),
+    disk: size('disk', byHeight) + (diskFiles > 0 && byHeight >= FILES_FROM ? DISK_FILES_PX : 0),
     font,
     plateFont: byWidth === 1 ? FONT_PX.name : font,
   };

@@ -7,6 +7,8 @@ import { kindOf } from '#lib/kubernetes/actor-id.ts';
 import { nameInKey } from '../board/words.ts';
 import { readyContainers } from '../diagram/pods.ts';
 import { amountText, drawnResources, requestOf } from './footer.ts';
+import { footprintOf } from './measure.ts';
+import { levelsOf } from './levels.ts';
 import type { ClusterScene } from './scene.ts';
 import { type PodTile, type Tile, nameParts } from './tiles.ts';
 
@@ -73,7 +75,9 @@ function endText({ endedRuns }: ClusterPodDetails, { phase }: PodSummary, t: Clu
   return `✕ ${t(`pod.ended.${endedRuns.reason}`, { code: endedRuns.exitCode })}`;
 }
 
-function layerFacts({ pod, details, look }: PodTile, scene: ClusterScene, t: ClusterText): readonly string[] {
+function layerFacts(tile: PodTile, scene: ClusterScene, t: ClusterText): readonly string[] {
+  const { pod, details, look } = tile;
+  const hasLevels = levelsOf(tile, scene).length > 0 && footprintOf(scene).levels > 0;
   const { layers, bands } = scene;
   const requests = drawnResources(scene).flatMap((resource) =>
     requestOf(pod, resource) > 0 ? amountText(resource, requestOf(pod, resource)) : [],
@@ -83,7 +87,7 @@ function layerFacts({ pod, details, look }: PodTile, scene: ClusterScene, t: Clu
 
   return [
     ...(layers.has('namespaces') && bands.length === 0 ? [t('machine.namespace', { name: pod.namespace })] : []),
-    ...(layers.has('requests') ? [requests.join(' · ') || t('pod.noRequests')] : []),
+    ...(layers.has('requests') && !hasLevels ? [requests.join(' · ') || t('pod.noRequests')] : []),
     ...(layers.has('requests') && pod.priority !== undefined ? [t('stage:pod.priority', { priority: pod.priority })] : []),
     ...(layers.has('addresses') && pod.ip !== '' ? [pod.ip] : []),
     ...(layers.has('labels') && look !== 'ghost' ? labels : []),
@@ -93,6 +97,7 @@ function layerFacts({ pod, details, look }: PodTile, scene: ClusterScene, t: Clu
 function podNotes({ pod, details }: PodTile, scene: ClusterScene, t: ClusterText): readonly string[] {
   const hasTaints = scene.machines.some(({ node }) => node?.taints.some((taint) => taint.startsWith(pod.tolerates ?? ' ')));
   return [
+    details?.emptyDirFiles !== undefined && t('pod.emptyDir', { files: details.emptyDirFiles.join(', ') }),
     scene.routers.some(({ controllerPods }) => controllerPods.includes(pod.key)) && t('pod.proxy'),
     hasTaints && t('stage:pod.tolerates', { taint: pod.tolerates }),
     details?.isIsolated === true && t('pod.isolated'),
@@ -144,7 +149,12 @@ function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: C
     wait: details?.wait && details.wait.untilUs > scene.nowUs && t(`pod.wait.${details.wait.reason}`),
     share: shareText(tile, scene, t),
     fact: layerFacts(tile, scene, t),
-    note: [...podNotes(tile, scene, t), ...(believed ? [believed] : []), ...(!state && !details?.endedRuns && restarts ? [restarts] : [])],
+    note: [
+      ...(tile.isOlder && look === 'ready' ? [t('pod.oldVersion')] : []),
+      ...podNotes(tile, scene, t),
+      ...(believed ? [believed] : []),
+      ...(!state && !details?.endedRuns && restarts ? [restarts] : []),
+    ],
   });
   return { title, lines };
 }

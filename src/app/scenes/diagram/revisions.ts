@@ -8,6 +8,8 @@ interface Revision {
   /** Its owner has a newer revision. */
   readonly isOlder: boolean;
   readonly badge: string;
+  /** Another revision of its owner has another image tag. */
+  readonly hasOtherVersion: boolean;
 }
 
 /** Returns the first trait that none of the revisions with the same image tag has, or else the revision's number. */
@@ -32,8 +34,13 @@ export function revisionsOf(objects: Objects): ReadonlyMap<string, Revision> {
   const revisions = new Map<string, Revision>();
   for (const family of families.values()) {
     const newest = Math.max(...family.map(({ revision = 0 }) => revision));
+    const hasOtherVersion = new Set(family.map(({ traits }) => traits?.[0])).size > 1;
     for (const each of family)
-      revisions.set(`${each.namespace}/${each.name}`, { isOlder: each.revision !== newest, badge: badgeAmong(each, family) });
+      revisions.set(`${each.namespace}/${each.name}`, {
+        isOlder: each.revision !== newest,
+        badge: badgeAmong(each, family),
+        hasOtherVersion,
+      });
   }
   known.set(objects, revisions);
   return revisions;
@@ -42,6 +49,9 @@ export function revisionsOf(objects: Objects): ReadonlyMap<string, Revision> {
 const revisionOf = (pod: Pod, objects: Objects): Revision | undefined => revisionsOf(objects).get(`${pod.namespace}/${pod.revisionName}`);
 
 export const isOlderPod = (pod: Pod, objects: Objects): boolean => revisionOf(pod, objects)?.isOlder ?? false;
+
+/** Whether a pod's workload has had another version, before an update or a rollback. */
+export const wasUpdated = (pod: Pod, objects: Objects): boolean => revisionOf(pod, objects)?.hasOtherVersion ?? false;
 
 /** Returns what sets a pod's revision apart: its image tag (`1.28`), another change (`MODE=dark`), or its number (`#3`). */
 export const revisionBadge = (pod: Pod, objects: Objects): string => revisionOf(pod, objects)?.badge || (pod.version ?? '');

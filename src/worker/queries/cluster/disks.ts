@@ -7,7 +7,7 @@ import { keyOf } from '#sim/api/meta.ts';
 import { volumeFitsNode } from '#sim/api/volumes.ts';
 import { isTerminal } from '#sim/controllers/pods.ts';
 import { placeOf } from '../../diagnosis/storage/volume-symptoms.ts';
-import { filesOf } from '../storage/files.ts';
+import { drawnFiles, filesOf } from '../storage/files.ts';
 import { type Usage, addressOf, isMounted, listUsages, nodesUsedBy, volumeInPod } from '../storage/usages.ts';
 import type { Sources } from './sources.ts';
 
@@ -33,10 +33,12 @@ function identityOf({ claim, volume }: Usage): Pick<ClusterDisk, 'key' | 'name'>
 }
 
 /** A directory has other files on each node, whereas a disk has the same ones wherever it is mounted. */
-function fileCountOf({ cluster }: Sources, volume: PersistentVolume, nodes: readonly string[]): number {
+function contentOf({ cluster }: Sources, volume: PersistentVolume, nodes: readonly string[]): Pick<ClusterDisk, 'files' | 'fileCount'> {
   const isDirectory = Boolean(volume.spec?.local ?? volume.spec?.hostPath);
-  if (!isDirectory) return filesOf(cluster, volume, nodes).length;
-  return nodes.slice(0, COUNTED_NODES_MAX).reduce((sum, node) => sum + filesOf(cluster, volume, [node]).length, 0);
+  const files = isDirectory
+    ? nodes.slice(0, COUNTED_NODES_MAX).flatMap((node) => filesOf(cluster, volume, [node]))
+    : filesOf(cluster, volume, nodes);
+  return { files: drawnFiles(files), fileCount: files.length };
 }
 
 function missingClassOf({ cluster }: Sources, { claim, volume }: Usage): string | undefined {
@@ -61,7 +63,7 @@ function describeDisk(sources: Sources, usage: Usage): ClusterDisk {
     reach,
     zone: place?.isZone ? place.name : undefined,
     users: pods.slice(0, USERS_MAX).map((pod) => ({ pod: keyOf(pod), isMounted: isMounted(kernel, pod, volumeInPod(pod, usage)) })),
-    fileCount: volume ? fileCountOf(sources, volume, [...new Set([...nodesUsedBy(usage), ...(reach ?? [])])]) : 0,
+    ...(volume ? contentOf(sources, volume, [...new Set([...nodesUsedBy(usage), ...(reach ?? [])])]) : { files: [], fileCount: 0 }),
   };
 }
 
@@ -85,7 +87,7 @@ function hostDirectories(sources: Sources): readonly ClusterDisk[] {
       reach,
       zone: undefined,
       users: users.slice(0, USERS_MAX).map(({ pod, volume }) => ({ pod: keyOf(pod), isMounted: isMounted(sources.kernel, pod, volume) })),
-      fileCount: fileCountOf(sources, directory, reach),
+      ...contentOf(sources, directory, reach),
     };
   });
 }

@@ -14,7 +14,9 @@ import { isKubernetesKey } from '../../reading/pod-summary.ts';
 import { podWorkerOf } from '../../reading/probes.ts';
 import { podsOf } from '../network/map.ts';
 import { rejectedWait } from '../scheduling/board/recorder.ts';
+import { drawnFiles, filesInPod } from '../storage/files.ts';
 import { podEvents } from './effects.ts';
+import { podLevels } from './levels.ts';
 import type { Sources } from './sources.ts';
 
 /** The pod's stored status decides, so that a story does not show an attempt before it has told it. */
@@ -56,21 +58,34 @@ function specFacts({ metadata, spec }: Pod): Pick<ClusterPodDetails, 'nodeSelect
   };
 }
 
-export function listPods({ kernel, cluster, pods, isDetailed }: Sources, effects: ActionEffects): readonly ClusterPodDetails[] {
+function emptyDirFilesOf({ kernel, cluster }: Sources, pod: Pod): readonly string[] {
+  const names = (pod.spec?.volumes ?? []).filter(({ emptyDir }) => emptyDir).map(({ name }) => name);
+  const worker = names.length > 0 ? podWorkerOf(kernel, pod) : undefined;
+  const files = worker?.volumes.filter(({ name }) => names.includes(name)).flatMap((view) => filesInPod(cluster, worker, view));
+  return drawnFiles(files ?? []).map(({ path }) => path.replace(/^.*\//, ''));
+}
+
+export function listPods(sources: Sources, effects: ActionEffects): readonly ClusterPodDetails[] {
+  const { kernel, cluster, pods, isDetailed } = sources;
   if (!isDetailed) return [];
 
   const described = podsOf(pods, cluster.listAll('networkpolicies') as readonly NetworkPolicy[]);
   const eventsOf = podEvents(effects);
+  const levelsOf = podLevels(sources);
 
   return pods.map((pod, index) => {
     const { labels = [], policies = [] } = described[index] ?? {};
     const failingProbe = failingProbeOf(kernel, pod);
+    const emptyDirFiles = emptyDirFilesOf(sources, pod);
+    const levels = levelsOf(pod);
     return {
       key: keyOf(pod),
       labels,
       ...(!pod.spec?.nodeName && { queued: queuedOf(kernel, pod) }),
       ...eventsOf(pod),
       ...specFacts(pod),
+      ...(emptyDirFiles.length > 0 && { emptyDirFiles }),
+      ...(levels && { levels }),
       ...(failingProbe && { failingProbe }),
       ...(policies.length > 0 && { isIsolated: true }),
     };

@@ -84,6 +84,7 @@ function describeWorkload({ cluster, isDetailed }: Sources, workload: ApiObject)
   const progress = progressOf(workload);
   const autoscaler = autoscalerOf(cluster, workload);
   const budget = budgetOf(cluster, workload);
+  const partition = kind === 'StatefulSet' ? (workload as StatefulSet).spec?.updateStrategy?.rollingUpdate?.partition : undefined;
 
   // A large cluster has too many events to search. There, only a condition reports a refusal.
   const isReported = isConditionTrue((workload as Deployment).status?.conditions, 'ReplicaFailure');
@@ -98,6 +99,7 @@ function describeWorkload({ cluster, isDetailed }: Sources, workload: ApiObject)
     workload: workloadOfPods(workload),
     progress,
     ...(progress.type === 'replicas' && { replicas: progress.wanted }),
+    ...(partition ? { partition } : {}),
     ...(autoscaler && { autoscaler }),
     ...(budget && { budget }),
     ...(refusal && { refusal }),

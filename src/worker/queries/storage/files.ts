@@ -1,10 +1,12 @@
 // Reads the files in a volume at the playhead.
 import { NFS_DRIVER, nfsHandleOf } from '#lib/kubernetes/nfs.ts';
+import type { VolumeFile } from '#protocol/index.ts';
 import type { StorageFile } from '#protocol/storage.ts';
 import type { BackendState } from '#sim/addons/csi-controller/storage-backend.ts';
 import type { PersistentVolume } from '#sim/api/generated/types.ts';
 import type { RuntimeState } from '#sim/node/runtime/state.ts';
 import { HOST, absolute } from '#sim/linux/files.ts';
+import type { PodWorker, VolumeView } from '#sim/node/kubelet/state.ts';
 import { STORAGE_BACKEND, runtimeId } from '#sim/wire/actors.ts';
 import { LOCK_FILE, USERS_FILE } from '#sim/software/databases/data-files.ts';
 import { NO_FILES, collapseEvents, sizeOf } from '#sim/wire/files.ts';
@@ -13,6 +15,7 @@ import type { ClusterReader } from '../../reading/cluster-reader.ts';
 
 const LINES_MAX = 3;
 const LINE_LENGTH_MAX = 120;
+const DRAWN_FILES_MAX = 2;
 /** A simulated database's own files, which would tell a student nothing. Its records are shown. */
 const BOOKKEEPING = [LOCK_FILE, USERS_FILE];
 
@@ -52,4 +55,18 @@ export function filesOf({ kernel, unixUs }: ClusterReader, { spec }: PersistentV
   const events = runtime ? runtime.volumes.get(key) : backend?.volumes.get(volumeHandle)?.files;
   const flushedUnixUs = device && !device.isShared ? device.sentUnixUs : Infinity;
   return listFiles(eventsBelow(events ?? NO_FILES, nfs?.path ?? '/'), unixUs, flushedUnixUs);
+}
+
+/** Keeps what a picture has room for. */
+export const drawnFiles = (files: readonly StorageFile[]): readonly VolumeFile[] =>
+  files.slice(0, DRAWN_FILES_MAX).map(({ path, lastLines }) => ({ path, lastLines }));
+
+/** Lists the files that programs have written to one of a pod's volumes, newest first. */
+export function filesInPod({ kernel, unixUs }: ClusterReader, worker: Readonly<PodWorker>, view: VolumeView): readonly StorageFile[] {
+  const { name, driver, handle, pvName } = view;
+  const runtime = kernel.stateOf(runtimeId(worker.pod.spec?.nodeName ?? '')) as RuntimeState | undefined;
+  const hostPath = worker.pod.spec?.volumes?.find((volume) => volume.name === name)?.hostPath?.path;
+  if (hostPath !== undefined) return listFiles(eventsBelow(runtime?.volumes.get(HOST) ?? NO_FILES, hostPath), unixUs);
+
+  return listFiles(runtime?.volumes.get(driver === '' ? pvName || `${worker.uid}/${name}` : `${driver}^${handle}`) ?? NO_FILES, unixUs);
 }

@@ -1,5 +1,5 @@
 // The page of an explainer: its text, and the view that the current paragraph names.
-import { useEffect, useMemo, useRef } from 'react';
+import { use, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Explainer } from '#app/explainers/explainer.ts';
 import { type RoomPlan, clusterPictureHeight } from '#app/explainers/room-plan.ts';
@@ -9,6 +9,7 @@ import { useSelection } from '#app/state/selection.ts';
 import { useWorld } from '#app/state/store.ts';
 import { useFindingsUpdates } from '../../actions/findings.ts';
 import { closeInspector, useLayout } from '../../actions/layout.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
 import { type KeptRoom, KeptRoomContext } from '../../diagram/cluster/kept-room.ts';
 import { ChapterConsole } from '../../features/demos/ChapterConsole.tsx';
 import { useReader } from '../../features/explainers/reader.ts';
@@ -57,6 +58,8 @@ function useKeptRoom(plan: RoomPlan | undefined, stage: React.RefObject<HTMLElem
 function Picture({ hasRail, plan }: { readonly hasRail: boolean; readonly plan: RoomPlan | undefined }): React.JSX.Element {
   const hasBrowser = useDemo(({ scene }) => scene?.browser === true);
   const isCluster = useDemo(({ scene }) => scene?.view === 'cluster');
+  const hasLanes = useViewRules((rules) => rules.showsLanes);
+  const keptRoom = use(KeptRoomContext);
   const isInspecting = useLayout((state) => state.inspectorOpen);
   const isExploring = useSelection(({ selection }) => selection?.type === 'explorer');
   const isAsking = useReader((state) => state.isAsking);
@@ -66,9 +69,12 @@ function Picture({ hasRail, plan }: { readonly hasRail: boolean; readonly plan: 
     return () => removeEventListener('keydown', closeInspectorOnEscape);
   }, []);
 
+  // Without lanes, the commands stand right below the Cluster picture.
+  const endsWithPicture = isCluster && !hasLanes && !hasBrowser && !isInspecting;
   return (
     <>
       <div
+        style={endsWithPicture && keptRoom ? { flex: `0 1 ${keptRoom.heightPx}px` } : undefined}
         className={cx(frame['work'], styles['picture'])}
         data-inspecting={isInspecting || undefined}
         data-explorer={isExploring || undefined}

@@ -2,7 +2,8 @@
 import { type MouseEvent, type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { ClusterWait } from '#protocol/cluster.ts';
 import type { PodPhase } from '#protocol/index.ts';
-import { usualLines } from '#app/scenes/cluster/footprint.ts';
+import { usualLines } from '#app/scenes/cluster/measure.ts';
+import { type Level, levelsOf } from '#app/scenes/cluster/levels.ts';
 import type { PlacedTile } from '#app/scenes/cluster/machine-layout.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
 import { type Line, type TileWords, firstLines, tileWords } from '#app/scenes/cluster/tile-words.ts';
@@ -19,6 +20,7 @@ import { Countdown, CountdownRing } from '../Countdown.tsx';
 import { Pod, PodBadge } from '../Pod.tsx';
 import { useObjectHighlight } from '../subject.ts';
 import { boxStyle, useDrawing } from './context.ts';
+import { LevelGauge, levelHeading } from './Levels.tsx';
 import { useClusterText } from './texts.ts';
 import styles from './Tile.module.css';
 import { Tools, useTools } from './Tools.tsx';
@@ -35,6 +37,8 @@ const ID_EM = 3.5;
 const GLYPH_PX = 17;
 /** Below this size a tile has no words. */
 const WORDS_FROM = { width: 34, height: 18 };
+/** The least size of a level with its words, the least and greatest height of the words above it, and the room for one without. */
+const LEVEL = { width: 132, height: 68, leastWords: 24, mostWords: 54, gauge: 17, padding: 5 };
 const TRAVEL_MS = 450;
 
 interface Fitted {
@@ -152,6 +156,28 @@ function Words({ tile, words: { title, lines }, box, isInStory }: WordsProps): R
   );
 }
 
+/** A tile's words above its levels or, in a small tile, beside them. */
+function WordsWithLevels({ levels, ...props }: WordsProps & { readonly levels: readonly Level[] }): ReactNode {
+  const { box, words } = props;
+  const inner = box.height - BORDERS_PX - LEVEL.padding;
+  const hasWords = box.width >= levels.length * LEVEL.width && inner >= LEVEL.leastWords + LEVEL.height;
+
+  const wantedHeight = words.lines.length > 2 ? LEVEL.mostWords : LEVEL.mostWords - LINE_EM * FONT_PX.text;
+  const wordsHeight = Math.min(wantedHeight, inner - LEVEL.height);
+  const wordsBox = hasWords ? { ...box, height: wordsHeight + BORDERS_PX } : { ...box, width: box.width - levels.length * LEVEL.gauge };
+  const height = hasWords ? inner - wordsHeight : inner - LEVEL.padding;
+  return (
+    <span className={styles['withLevels']} data-stacked={hasWords || undefined}>
+      <Words {...props} box={wordsBox} />
+      <span className={styles['levels']}>
+        {levels.map((level) => (
+          <LevelGauge key={level.resource} level={level} height={height} hasWords={hasWords} />
+        ))}
+      </span>
+    </span>
+  );
+}
+
 /** Layout changes take no time with reduced motion, and while the playhead is dragged. */
 const isAnimated = (element: Element): boolean => Number.parseFloat(getComputedStyle(element).getPropertyValue('--move-room')) > 0;
 
@@ -200,7 +226,9 @@ export function TileCard({ placed: { tile, box }, origin }: { readonly placed: P
   const element = useTravel(tile.id, box);
 
   const words = annotation?.words ?? tileWords(tile, scene, showsCauses, t);
-  const told = words.lines.filter(({ role }) => role !== 'id' && role !== 'wait').map(({ text }) => text);
+  const levels = levelsOf(tile, scene);
+  const lines = words.lines.filter(({ role }) => role !== 'id' && role !== 'wait');
+  const told = [...lines.map(({ text }) => text), ...levels.map((level) => levelHeading(level, t))];
   const ready = tile.look === 'ready' && t('stage:pod.ready');
   const label = [tile.type === 'pod' ? tile.name : words.title, ready, tile.badge, tile.isOlder && t('stage:pod.older'), ...told].filter(
     Boolean,
@@ -220,7 +248,9 @@ export function TileCard({ placed: { tile, box }, origin }: { readonly placed: P
     'data-phase': pod?.phase,
     ...annotation?.attributes,
   };
-  const content = <Words tile={tile} words={words} box={box} isInStory={ownHighlight === 'now'} />;
+  const wordsProps = { tile, words, box, isInStory: ownHighlight === 'now' };
+  const hasLevels = levels.length > 0 && box.width >= 2 * WORDS_FROM.width;
+  const content = hasLevels ? <WordsWithLevels {...wordsProps} levels={levels} /> : <Words {...wordsProps} />;
 
   // A touch screen has no hover, so a tap shows the tools, and one of those opens the inspector.
   const onClick = ({ nativeEvent, currentTarget }: MouseEvent<HTMLElement>): void =>

@@ -1,20 +1,23 @@
-// One line for each workload: what it wants, and what it has.
+// One card for each workload: what it wants, and the places that its pods have filled.
 import type { WorkloadProgress } from '#protocol/cluster.ts';
 import { WORKLOAD_GAP_PX } from '#app/scenes/cluster/layout.ts';
 import type { ClusterScene, DrawnWorkload } from '#app/scenes/cluster/scene.ts';
 import type { ClusterText } from '#app/scenes/cluster/tile-words.ts';
 import { textWidth } from '#app/scenes/diagram/text-width.ts';
 import { identityOf } from '#app/state/identity.ts';
+import { useViews } from '#app/state/views.ts';
 import { inspectObject } from '../../actions/inspect.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
 import { highlightAttributes, useObjectHighlight } from '../subject.ts';
 import styles from './Cluster.module.css';
 import { type Drawing, boxStyle, useDrawing } from './context.ts';
+import { Places, type PlacesWording, placesWidth } from './Places.tsx';
 import { useClusterText } from './texts.ts';
 import { Tools, useTools } from './Tools.tsx';
 
 const TWO_LINES_FROM_PX = 38;
-/** The room for the swatch and the padding, and for the buttons. */
-const EXTRA_PX = { frame: 46, buttons: 58 };
+/** The room for the padding, and for the buttons. */
+const EXTRA_PX = { frame: 34, buttons: 58 };
 
 function sentenceOf(progress: WorkloadProgress, t: ClusterText): string {
   switch (progress.type) {
@@ -44,57 +47,92 @@ function toneOf({ progress, refusal, updatedReady }: DrawnWorkload): 'warn' | 'b
 }
 
 function noteOf(workload: DrawnWorkload, showsCauses: boolean, t: ClusterText): string | undefined {
-  const { progress, refusal, updatedReady, autoscaler, budget } = workload;
+  const { progress, refusal, autoscaler, budget } = workload;
   if (refusal && showsCauses) return t(`workload.refusal.${refusal}`);
-  if (updatedReady !== undefined && 'ready' in progress) return t('workload.rollout', { ready: updatedReady, wanted: progress.wanted });
   if (progress.type === 'job' && progress.parallelism > 1) return t('workload.parallelism', { number: progress.parallelism });
   if (autoscaler) return t('workload.autoscaler', { ...autoscaler });
   return budget && t('workload.budget', { ...budget });
 }
 
-/** One way to word the lines. All lines of a picture are worded alike. */
-interface Wording {
+/** One way to word the cards. All cards of a picture are worded alike. */
+interface Wording extends PlacesWording {
   readonly hasKind: boolean;
+  /** Without it, the card has only counts. */
   readonly hasSentence: boolean;
   readonly hasNote: boolean;
-  /** Without room on the line, the buttons appear on hover and focus. */
+  readonly hasPlaces: boolean;
+  /** Without room on the card, the buttons appear on hover and focus. */
   readonly hasButtons: boolean;
 }
 
-const SHORTEST: Wording = { hasKind: false, hasSentence: false, hasNote: false, hasButtons: false };
-const WORDINGS: readonly Wording[] = [
-  { hasKind: true, hasSentence: true, hasNote: true, hasButtons: true },
-  { hasKind: true, hasSentence: true, hasNote: true, hasButtons: false },
-  { hasKind: true, hasSentence: false, hasNote: true, hasButtons: true },
-  { hasKind: true, hasSentence: false, hasNote: true, hasButtons: false },
-  { ...SHORTEST, hasNote: true },
-];
+const FULLEST: Wording = {
+  hasKind: true,
+  hasSentence: true,
+  hasNote: true,
+  hasPlaces: true,
+  hasButtons: true,
+  namesRevisions: true,
+  hasWords: true,
+  isBar: false,
+};
 
-function progressText(workload: DrawnWorkload, { hasSentence, hasNote }: Wording, showsCauses: boolean, t: ClusterText): string {
-  const progress = hasSentence ? sentenceOf(workload.progress, t) : countsOf(workload.progress);
-  return [progress, hasNote && noteOf(workload, showsCauses, t)].filter(Boolean).join(' · ');
+/** What is given up for room, in this order. */
+const SAVINGS: readonly Partial<Wording>[] = [
+  {},
+  { hasButtons: false },
+  { hasKind: false },
+  { namesRevisions: false },
+  { isBar: true },
+  { hasWords: false, isBar: false },
+  { hasSentence: false },
+  { isBar: true },
+  { hasPlaces: false },
+  { hasNote: false },
+];
+const WORDINGS = SAVINGS.map((_, index): Wording => Object.assign({ ...FULLEST }, ...SAVINGS.slice(0, index + 1)) as Wording);
+
+/** The places show what a workload has, so the words say only what it wants. */
+function wishOf(progress: WorkloadProgress, t: ClusterText): string {
+  return progress.type === 'replicas' || progress.type === 'perNode'
+    ? t(`workload.wants.${progress.type}`, { ...progress })
+    : sentenceOf(progress, t);
+}
+
+function progressText(workload: DrawnWorkload, { hasSentence, hasNote, isBar }: Wording, showsCauses: boolean, t: ClusterText): string {
+  const sentence = isBar ? sentenceOf(workload.progress, t) : wishOf(workload.progress, t);
+  return [hasSentence ? sentence : countsOf(workload.progress), hasNote && noteOf(workload, showsCauses, t)].filter(Boolean).join(' · ');
+}
+
+/** Says in words what the places show. */
+function fullText(workload: DrawnWorkload, showsCauses: boolean, t: ClusterText): string {
+  const { progress, updatedReady } = workload;
+  const rollout =
+    updatedReady !== undefined && 'ready' in progress && t('workload.rollout', { ready: updatedReady, wanted: progress.wanted });
+  return [sentenceOf(progress, t), rollout, noteOf(workload, showsCauses, t)].filter(Boolean).join(' · ');
 }
 
 const nameOf = ({ namespace, name }: DrawnWorkload, { layers }: ClusterScene): string =>
   layers.has('namespaces') || namespace !== 'default' ? `${namespace}/${name}` : name;
 
-/** Returns the fullest wording with which the lines fit. Lines in one row may share its width unevenly. */
+/** Returns the fullest wording with which the cards fit. */
 function fittingWording({ scene, layout, showsCauses, controls }: Drawing, t: ClusterText): Wording {
-  const { box, shown, columns, lineWidth, lineHeight } = layout.workloads;
+  const { shown, lineWidth, lineHeight } = layout.workloads;
 
   const widthOf = (workload: DrawnWorkload, wording: Wording): number => {
-    const heading = textWidth(`${wording.hasKind ? workload.kind : ''} `) + textWidth(nameOf(workload, scene), layout.sizes.font);
+    const name = textWidth(`${wording.hasKind ? workload.kind : ''} `) + textWidth(nameOf(workload, scene), layout.sizes.font);
     const progress = textWidth(progressText(workload, wording, showsCauses, t));
+    const places = wording.hasPlaces ? placesWidth(workload, wording, t) : 0;
     const buttons = wording.hasButtons && controls && workload.replicas !== undefined ? EXTRA_PX.buttons : 0;
-    return EXTRA_PX.frame + buttons + (lineHeight >= TWO_LINES_FROM_PX ? Math.max(heading, progress) : heading + progress);
+
+    const inTwoLines = isWishBesideName(workload) ? Math.max(name + progress, places) : Math.max(name, progress + places);
+    return EXTRA_PX.frame + buttons + (lineHeight >= TWO_LINES_FROM_PX ? inTwoLines : name + progress + places);
   };
-  const fits = (wording: Wording): boolean => {
-    const widths = scene.workloads.slice(0, shown).map((workload) => widthOf(workload, wording));
-    if (scene.workloads.length > columns) return widths.every((width) => width <= lineWidth);
-    return widths.reduce((sum, width) => sum + width + WORKLOAD_GAP_PX, -WORKLOAD_GAP_PX) <= box.width;
-  };
-  return WORDINGS.find(fits) ?? SHORTEST;
+  const fits = (wording: Wording): boolean => scene.workloads.slice(0, shown).every((workload) => widthOf(workload, wording) <= lineWidth);
+  return WORDINGS.find(fits) ?? WORDINGS.at(-1) ?? FULLEST;
 }
+
+/** The places of several revisions need a line to themselves. */
+const isWishBesideName = ({ groups }: DrawnWorkload): boolean => groups.some(({ badge }) => badge !== '');
 
 function WorkloadLine({ workload, wording }: { readonly workload: DrawnWorkload; readonly wording: Wording }): React.JSX.Element {
   const t = useClusterText();
@@ -104,7 +142,12 @@ function WorkloadLine({ workload, wording }: { readonly workload: DrawnWorkload;
   const tools = useTools();
 
   const { lineHeight: height } = layout.workloads;
-  const title = `${kind} ${name}: ${progressText(workload, { ...wording, hasSentence: true, hasNote: true }, showsCauses, t)}`;
+  const text = fullText(workload, showsCauses, t);
+  const progress = (
+    <span className={styles['progress']} data-tone={toneOf(workload)} aria-hidden>
+      {progressText(workload, wording, showsCauses, t)}
+    </span>
+  );
   const buttons = controls?.workload(workload);
   return (
     <div
@@ -117,13 +160,23 @@ function WorkloadLine({ workload, wording }: { readonly workload: DrawnWorkload;
       {...highlightAttributes(highlight)}
       {...tools.handlers}
     >
-      <button type="button" title={title} data-tall={height >= TWO_LINES_FROM_PX || undefined} onClick={() => inspectObject(key)}>
-        <span className={styles['workloadName']}>
-          {wording.hasKind && kind} <b style={{ fontSize: layout.sizes.font }}>{nameOf(workload, scene)}</b>
+      <button
+        type="button"
+        title={`${kind} ${name}: ${text}`}
+        data-tall={height >= TWO_LINES_FROM_PX || undefined}
+        onClick={() => inspectObject(key)}
+      >
+        <span className={styles['workloadLine']}>
+          <span className={styles['workloadName']}>
+            {wording.hasKind && kind} <b style={{ fontSize: layout.sizes.font }}>{nameOf(workload, scene)}</b>
+          </span>
+          {isWishBesideName(workload) && progress}
         </span>{' '}
-        <span className={styles['progress']} data-tone={toneOf(workload)}>
-          {progressText(workload, wording, showsCauses, t)}
+        <span className={styles['workloadLine']}>
+          {!isWishBesideName(workload) && progress}
+          {wording.hasPlaces && <Places workload={workload} wording={wording} />}
         </span>
+        <span className="sr-only">{text}</span>
       </button>
       {wording.hasButtons ? buttons : tools.isShown && <Tools>{buttons}</Tools>}
     </div>
@@ -134,14 +187,18 @@ export function Workloads(): React.JSX.Element {
   const t = useClusterText();
   const drawing = useDrawing();
   const { scene, layout } = drawing;
-  const { box, shown, columns } = layout.workloads;
+  const { box, shown, columns, lineWidth } = layout.workloads;
   const hidden = scene.workloads.slice(shown);
-  const wording = fittingWording(drawing, t);
+  // Beside prose, ReplicaSets are named only where the text asks for the versions.
+  const isIllustration = useViewRules((rules) => rules.isIllustration);
+  const asksForVersions = useViews((state) => state.clusterLayers.versions === true);
+  const fitting = fittingWording(drawing, t);
+  const wording = { ...fitting, namesRevisions: fitting.namesRevisions && (asksForVersions || !isIllustration) };
 
   return (
     <div
       className={styles['workloads']}
-      style={{ ...boxStyle(box), gap: WORKLOAD_GAP_PX, gridTemplateColumns: `repeat(${columns}, minmax(0, max-content))` }}
+      style={{ ...boxStyle(box), gap: WORKLOAD_GAP_PX, gridTemplateColumns: `repeat(${columns}, ${lineWidth}px)` }}
     >
       {scene.workloads.slice(0, shown).map((workload) => (
         <WorkloadLine key={workload.key} workload={workload} wording={wording} />

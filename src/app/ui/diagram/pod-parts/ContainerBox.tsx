@@ -10,6 +10,7 @@ import { PROBE_LOOKS } from '../probe-looks.ts';
 import type { Tone } from '../subject.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import styles from './PodParts.module.css';
+import { Processes } from './Processes.tsx';
 
 interface ContainerProps {
   readonly container: ContainerPart;
@@ -74,10 +75,15 @@ function Deadline({ container: { deadline }, active }: ContainerProps): React.Re
   );
 }
 
+interface ContainerBoxProps extends ContainerProps {
+  readonly showsMounts: boolean;
+  readonly showsProcessIds: boolean;
+}
+
 /** A container: its image, its state, its probes and its failure. */
-export function ContainerBox({ container, active }: ContainerProps): React.JSX.Element {
+export function ContainerBox({ container, active, showsMounts, showsProcessIds }: ContainerBoxProps): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const { name, kind, image, imageState, pulledBytes, state, probes, problem } = container;
+  const { name, kind, image, imageState, pulledBytes, state, probes, problem, processes, mountPaths } = container;
   const [stateText, tone] = stateOf(container, t);
   const isEnding = state === 'preStop' || state === 'stopping' || state === 'exited';
   const shownProbes = probes.filter((probe) => !isEnding || (probe.state === 'failing' && probe.type !== 'readiness'));
@@ -118,6 +124,7 @@ export function ContainerBox({ container, active }: ContainerProps): React.JSX.E
           </Note>
         )}
       </span>
+      {processes.length > 0 && <Processes processes={processes} showsIds={showsProcessIds} />}
       <span className={styles['facts']}>
         {stateText && (
           <Note tone={tone} className={styles['state']}>
@@ -129,6 +136,7 @@ export function ContainerBox({ container, active }: ContainerProps): React.JSX.E
           <Probe key={probe.type} probe={probe.state === 'failing' && isStarting ? { ...probe, state: 'waiting' } : probe} />
         ))}
         <Deadline container={container} active={active} />
+        {showsMounts && mountPaths[0] && <code className={styles['mount']}>{mountPaths[0]}</code>}
       </span>
     </div>
   );

@@ -6,8 +6,10 @@ import { Chip, Note } from '../Card.tsx';
 import { KindIcon } from '../icons.tsx';
 import { NamedPod } from '../NamedPod.tsx';
 import { inspectObject } from '../../actions/inspect.ts';
+import { VolumeFiles } from '../VolumeFiles.tsx';
 import { ContainerBox, Problem } from './ContainerBox.tsx';
 import styles from './PodParts.module.css';
+import { PauseContainer, hasTellingIds } from './Processes.tsx';
 
 interface PodPartsProps {
   readonly pod: PodSummary;
@@ -19,6 +21,10 @@ interface PodPartsProps {
   readonly isDown?: boolean;
   /** Also names the pause container and the token volume, which every pod has. */
   readonly isComplete?: boolean;
+  /** Without it, only a sandbox that is missing or has stopped is named. */
+  readonly namesSandbox?: boolean;
+  /** Draws the files in the volumes, and where each container mounts them. */
+  readonly showsFiles?: boolean;
   /** Drawn below the containers. */
   readonly children?: React.ReactNode;
 }
@@ -33,7 +39,8 @@ function isActive(container: ContainerPart, all: readonly ContainerPart[], activ
 }
 
 /** Fills its parent, which must have a size. */
-export function PodParts({ pod, parts, active, isDown, isComplete = false, children }: PodPartsProps): React.JSX.Element {
+export function PodParts(props: PodPartsProps): React.JSX.Element {
+  const { pod, parts, active, isDown, isComplete = false, namesSandbox = true, showsFiles = false, children } = props;
   const { t } = useTranslation('stage');
   const status = pod.status === 'Running' ? t(pod.phase === 'Running' ? 'pod.ready' : 'pod.notReady') : pod.status;
   const volumes = parts?.volumes.filter(({ isToken }) => isComplete || !isToken) ?? [];
@@ -51,12 +58,14 @@ export function PodParts({ pod, parts, active, isDown, isComplete = false, child
         data-testid={`pod-${pod.name}`}
         aside={isDown ? t('pod.believed', { status }) : <Note tone={pod.phase === 'Running' ? 'good' : undefined}>{status}</Note>}
       >
-        {parts && <Sandbox parts={parts} active={active} isComplete={isComplete} isEnding={pod.phase === 'Terminating'} />}
+        {parts && <Sandbox {...{ parts, active, isComplete, namesSandbox }} isEnding={pod.phase === 'Terminating'} />}
         <div className={styles['containers']}>
           {parts?.containers.map((container) => (
             <ContainerBox
               key={container.name}
               container={container}
+              showsProcessIds={hasTellingIds(parts)}
+              showsMounts={showsFiles && volumes.length === 1}
               active={isActive(container, parts.containers, active) ? active : undefined}
             />
           ))}
@@ -65,7 +74,12 @@ export function PodParts({ pod, parts, active, isDown, isComplete = false, child
         {volumes.length > 0 && (
           <div className={styles['volumes']}>
             {volumes.map((volume) => (
-              <VolumeBox key={volume.name} volume={volume} isNow={active === 'volume' || (active === 'teardown' && volume.isCsi)} />
+              <VolumeBox
+                key={volume.name}
+                volume={volume}
+                showsFiles={showsFiles}
+                isNow={active === 'volume' || (active === 'teardown' && volume.isCsi)}
+              />
             ))}
           </div>
         )}
@@ -79,21 +93,27 @@ interface SandboxProps {
   readonly active: PodPart | undefined;
   readonly isComplete: boolean;
   readonly isEnding: boolean;
+  readonly namesSandbox: boolean;
 }
 
-function Sandbox({ parts, active, isComplete, isEnding }: SandboxProps): React.JSX.Element {
+function Sandbox({ parts, active, isComplete, isEnding, namesSandbox }: SandboxProps): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const { sandbox, sandboxProblem, ip, isHostNetwork, services } = parts;
+  const { sandbox, sandboxProblem, ip, isHostNetwork, services, pauseProcesses } = parts;
+  const hasPause = pauseProcesses.length > 0;
+  const name = isComplete && sandbox === 'present' ? 'pause' : t(`pod.sandbox.${sandbox}`);
   const hasAddress = sandbox === 'present' && (ip !== '' || isHostNetwork);
   const absentAddress = t(sandbox === 'stopped' ? 'pod.addressReleased' : 'pod.noAddress');
   return (
-    <div className={styles['sandbox']} title={t('pod.sandboxHint')} data-testid={sandbox === 'absent' ? undefined : 'sandbox'}>
-      {sandboxProblem ? (
-        <Problem problem={sandboxProblem} />
-      ) : (
-        <Note tone={active === 'sandbox' ? 'now' : undefined}>
-          {isComplete && sandbox === 'present' ? 'pause' : t(`pod.sandbox.${sandbox}`)}
-        </Note>
+    <div
+      className={styles['sandbox']}
+      data-pause={hasPause || undefined}
+      title={t('pod.sandboxHint')}
+      data-testid={sandbox === 'absent' ? undefined : 'sandbox'}
+    >
+      {sandboxProblem && <Problem problem={sandboxProblem} />}
+      {hasPause && <PauseContainer parts={parts} />}
+      {!sandboxProblem && !hasPause && (namesSandbox || sandbox === 'stopped') && (
+        <Note tone={active === 'sandbox' ? 'now' : undefined}>{name}</Note>
       )}
       <span
         className={styles['address']}
@@ -121,9 +141,16 @@ function Sandbox({ parts, active, isComplete, isEnding }: SandboxProps): React.J
 
 const VOLUME_KINDS: Readonly<Record<string, string>> = { configMap: 'ConfigMap', secret: 'Secret' };
 
-function VolumeBox({ volume, isNow }: { readonly volume: VolumePart; readonly isNow: boolean }): React.JSX.Element {
+interface VolumeBoxProps {
+  readonly volume: VolumePart;
+  readonly isNow: boolean;
+  readonly showsFiles: boolean;
+}
+
+function VolumeBox({ volume, isNow, showsFiles }: VolumeBoxProps): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const { name, source, size, phase, paths, problem } = volume;
+  const { name, source, size, phase, paths, files, problem } = volume;
+  const hasFiles = showsFiles && files.length > 0;
   const origin = size || (source === 'persistentVolumeClaim' ? 'PVC' : source);
   return (
     <div
@@ -137,8 +164,9 @@ function VolumeBox({ volume, isNow }: { readonly volume: VolumePart; readonly is
       <KindIcon kind={VOLUME_KINDS[source] ?? 'Volume'} />
       <b>{name}</b>
       {!volume.isToken && !problem && <Note>{origin}</Note>}
-      {problem ? <Problem problem={problem} /> : <Note tone={isNow ? 'now' : undefined}>{t(`pod.volume.${phase}`)}</Note>}
-      {!volume.isToken && paths[0] && <code>{paths[0]}</code>}
+      {problem && <Problem problem={problem} />}
+      {!problem && !(hasFiles && phase === 'mounted') && <Note tone={isNow ? 'now' : undefined}>{t(`pod.volume.${phase}`)}</Note>}
+      {hasFiles ? <VolumeFiles files={files} lines={2} /> : !volume.isToken && paths[0] && <code>{paths[0]}</code>}
     </div>
   );
 }

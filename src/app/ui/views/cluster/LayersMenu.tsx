@@ -6,12 +6,14 @@ import { useClusterText } from '../../diagram/cluster/texts.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Menu, MenuItem, MenuLine, MenuSwitch } from '../../kit/Menu.tsx';
 
+/** Only a simulated node can tell what is inside a pod. */
+const SIMULATED_LAYERS: Layers = new Set(['inside', 'processes', 'cpu-use', 'memory-use']);
+
 export function LayersMenu({ shown }: { readonly shown: Layers }): React.JSX.Element {
   const t = useClusterText();
   const choices = useViews((state) => state.clusterLayers);
-  // Only a simulated kubelet can tell what is inside a pod.
   const isSimulated = useViewRules((rules) => rules.isSimulated);
-  const layers = CLUSTER_LAYERS.filter((layer) => isSimulated || layer !== 'inside');
+  const layers = CLUSTER_LAYERS.filter((layer) => isSimulated || !SIMULATED_LAYERS.has(layer));
 
   const trigger = (
     <Button small look="outlined" icon="layers" data-testid="cluster-layers">

@@ -1,0 +1,61 @@
+// What a pod uses, as a level with lines for its request and its limit.
+import { spreadOut } from '#app/scenes/cluster/disk-layout.ts';
+import { type Level, marksOf } from '#app/scenes/cluster/levels.ts';
+import type { ClusterText } from '#app/scenes/cluster/tile-words.ts';
+import { formatBytes } from '#app/scenes/node/units.ts';
+import styles from './Levels.module.css';
+import { useClusterText } from './texts.ts';
+
+/** The heights in px of the words above a level, of a mark's label, and of the room above the highest mark. */
+const HEIGHT = { heading: 21, label: 14, top: 9, bottom: 5 };
+
+const amountText = ({ resource }: Level, amount: number): string =>
+  resource === 'cpu' ? String(Number((amount / 1000).toFixed(2))) : formatBytes(amount);
+
+/** A container that has ended keeps the level that it had reached. */
+const isAtEnd = ({ endedAt, used }: Level): boolean => endedAt !== undefined && used === 0;
+
+export function levelHeading(level: Level, t: ClusterText): string {
+  const { resource, used, endedAt = 0, wanted } = level;
+  if (isAtEnd(level)) return t('level.ended', { amount: amountText(level, endedAt) });
+  return t(wanted === undefined ? `level.${resource}` : 'level.throttled', { amount: amountText(level, used) });
+}
+
+interface LevelProps {
+  readonly level: Level;
+  readonly height: number;
+  /** Without words, it is a narrow gauge. */
+  readonly hasWords: boolean;
+}
+
+export function LevelGauge({ level, height, hasWords }: LevelProps): React.JSX.Element {
+  const t = useClusterText();
+  const { resource, used, wanted, endedAt } = level;
+  const marks = marksOf(level);
+  const room = hasWords ? height - HEIGHT.heading - HEIGHT.bottom : height;
+  const scale = (room - (hasWords ? HEIGHT.top : 3)) / Math.max(used, endedAt ?? 0, marks.at(-1)?.amount ?? 1);
+  const wantedBottoms = marks.map(({ amount }) => amount * scale - HEIGHT.label / 2);
+  const labelBottoms = spreadOut(wantedBottoms, HEIGHT.label, 0, room - HEIGHT.label);
+  const isTroubled = wanted !== undefined || isAtEnd(level);
+
+  return (
+    <span className={styles['level']} style={{ height }} data-testid={`gauge-${resource}`} data-words={hasWords || undefined}>
+      {hasWords && <b data-troubled={isTroubled || undefined}>{levelHeading(level, t)}</b>}
+      <span className={styles['scale']} style={{ height: room }}>
+        <i className={styles['vessel']} />
+        {wanted !== undefined && <i className={styles['wanted']} style={{ height: wanted * scale }} />}
+        {endedAt !== undefined && <i className={styles['ended']} style={{ height: endedAt * scale }} />}
+        <i className={styles['used']} style={{ height: Math.max(used > 0 ? 2 : 0, used * scale) }} />
+        {marks.map(({ type, amount }) => (
+          <i key={type} className={styles['line']} data-type={type} style={{ bottom: amount * scale - 1 }} />
+        ))}
+        {hasWords &&
+          marks.map(({ type, amount }, index) => (
+            <span key={type} className={styles['label']} data-type={type} style={{ bottom: labelBottoms[index] }}>
+              {t(`level.mark.${type}`, { amount: amountText(level, amount) })}
+            </span>
+          ))}
+      </span>
+    </span>
+  );
+}

@@ -1,0 +1,45 @@
+import { useTranslation } from 'react-i18next';
+import type { PodParts, ProcessPart } from '#protocol/index.ts';
+import { KindIcon } from '../icons.tsx';
+import styles from './PodParts.module.css';
+
+interface ProcessesProps {
+  readonly processes: readonly ProcessPart[];
+  readonly showsIds: boolean;
+}
+
+/** Process IDs say something only where a zombie is left, or where a container does not have its own PID 1. */
+export function hasTellingIds({ containers }: PodParts): boolean {
+  const hasZombie = containers.some(({ processes }) => processes.some(({ state }) => state === 'Z'));
+  const isShared = containers.some(({ processes }) => processes.length > 0 && processes.every(({ pid }) => pid !== 1));
+  return hasZombie || isShared;
+}
+
+/** The processes of one container, with their IDs as the container sees them. */
+export function Processes({ processes, showsIds }: ProcessesProps): React.JSX.Element {
+  const { t } = useTranslation('cluster');
+  return (
+    <span className={styles['processes']}>
+      {processes.map(({ pid, name, state }) => (
+        <span key={pid} className={styles['process']} data-testid={`process-${name}`} data-state={state}>
+          {showsIds && <span>PID {pid}</span>} <code>{name}</code> {state === 'Z' && <b>{t('pod.zombie')}</b>}
+        </span>
+      ))}
+    </span>
+  );
+}
+
+/** The container that holds the pod's network, in the line of the pod's address. */
+export function PauseContainer({ parts }: { readonly parts: PodParts }): React.JSX.Element {
+  const { t } = useTranslation('cluster');
+  return (
+    <>
+      <span className={styles['title']}>
+        <KindIcon kind="Container" />
+        <b>pause</b>
+      </span>
+      {hasTellingIds(parts) && <Processes processes={parts.pauseProcesses} showsIds />}
+      <span className={styles['holds']}>{t('pod.holdsNetwork')}</span>
+    </>
+  );
+}
