@@ -6,6 +6,8 @@ export interface SavedState {
   readonly checkpoint: Checkpoint;
   /** The number of inputs that the world had received. */
   readonly given: number;
+  /** It was saved just before the next input. Idle time may have passed since the last delivery, so it holds only with that input. */
+  readonly isBeforeInput?: boolean;
 }
 
 export interface CheckpointPlan {
@@ -50,8 +52,11 @@ export class Checkpoints {
     while (this.isOverBudget(size)) this.states.splice(this.leastUseful(delivered, size), 1);
   }
 
-  dropAfter(position: number): void {
-    this.states = this.states.filter(({ checkpoint }) => checkpoint.delivered <= position);
+  /** Drops those that depend on events after a position, or on more than a number of inputs. */
+  dropAfter(position: number, inputCount: number): void {
+    this.states = this.states.filter(
+      ({ checkpoint, given, isBeforeInput }) => checkpoint.delivered <= position && !(isBeforeInput && given >= inputCount),
+    );
   }
 
   private positionAt(index: number): number | undefined {

@@ -19,6 +19,8 @@ const PROGRESS_EVERY = 2_000;
 const APPROACH = 0.75;
 /** The way to a known position ends with this many densely spaced checkpoints. */
 const DENSE_COUNT = 16;
+/** An input is worth a checkpoint if the last one lies this share of the dense spacing back. */
+const INPUT_SPACING_SHARE = 0.1;
 
 /**
  * A world with its history: inputs, checkpoints and a playhead. Seeking back restores the nearest earlier checkpoint and replays. The trace
@@ -70,9 +72,15 @@ export class Session {
     return input ? Math.min(input.atUs, this.kernel.nextTimeUs()) : this.kernel.nextTimeUs();
   }
 
-  /** Submits an input at the playhead. In the past this forks the timeline; returns true if later events were discarded. */
-  input(to: ActorId, body: Body): boolean {
+  /**
+   * Submits an input at the playhead. In the past this forks the timeline; returns true if later events were discarded. With `isLive`,
+   * the user may soon go back to it, and that then needs no replay.
+   */
+  input(to: ActorId, body: Body, isLive = false): boolean {
     const forked = this.fork();
+    if (isLive && this.position - this.lastCheckpointPosition() >= this.plan.dense * INPUT_SPACING_SHARE)
+      this.checkpoints.add({ ...this.snapshot(), isBeforeInput: true }, this.plan.size);
+
     this.inputs.push({ position: this.kernel.delivered, atUs: this.kernel.nowUs, to, body });
     this.deliverInputs();
     return forked;
@@ -84,7 +92,7 @@ export class Session {
     this.reached = this.position;
     this.frontier = undefined;
     this.inputs.length = this.given;
-    this.checkpoints.dropAfter(this.position);
+    this.checkpoints.dropAfter(this.position, this.given);
     this.kernel.trace.truncate(this.kernel.lastId, this.kernel.delivered);
     return lost;
   }
@@ -133,6 +141,18 @@ export class Session {
     const from = this.position;
     while (this.position < target && this.advance(Infinity, target)) this.onSeek?.((this.position - from) / (target - from));
     this.deliverInputs();
+  }
+
+  /** Moves the playhead to the moment of an input, before any input at its position has been given. */
+  seekBefore({ position, atUs }: Pick<LoggedInput, 'position' | 'atUs'>): void {
+    const { trace } = this.kernel;
+    const earlierInputs = this.inputs.findLastIndex((input) => input.position < position) + 1;
+    const saved = this.checkpoints.nearest(({ delivered }, given) => delivered <= position && given <= earlierInputs);
+
+    // A seek to the input's own position would deliver it.
+    if (saved.checkpoint.delivered === position && trace.bodyOf(trace.idAt(position))) this.load(saved);
+    else this.seek(position - 1);
+    this.advanceTo(position, atUs);
   }
 
   /**

@@ -376,7 +376,7 @@ export class WorldHost {
       this.seek({ beforeInput });
     }
     this.story.catchUp(input);
-    const problem = this.submitAtPlayhead(input);
+    const problem = this.submitAtPlayhead(input, true);
     // Drop the caption, which describes a message from before this input.
     return problem === undefined
       ? { ...this.update(NOTHING_MOVED), narration: undefined }
@@ -384,16 +384,17 @@ export class WorldHost {
   }
 
   /** Submits an input at the playhead. Returns an error code if it does not apply there. */
-  private submitAtPlayhead(input: UserInput): { readonly what: string; readonly detail: string } | undefined {
+  private submitAtPlayhead(input: UserInput, isLive = false): { readonly what: string; readonly detail: string } | undefined {
     const translated = translate(input, this.session, this.inputMessages);
     if ('problem' in translated) return { what: translated.problem, detail: translated.detail ?? '' };
-    this.record(translated, { input });
+    this.record(translated, { input }, isLive);
     return undefined;
   }
 
   private record(
     { to, body }: { readonly to: ActorId; readonly body: Body },
     what: Pick<SessionInput, 'input' | 'skipped' | 'disabled'>,
+    isLive = false,
   ): void {
     this.session.fork();
     this.dropForkedInputs();
@@ -401,7 +402,7 @@ export class WorldHost {
     const references = referencesOf(what.input, this.session.kernel, this.inputMessages);
     this.inputs = [...this.inputs, { ...momentOf(this.session), ...references, ...this.entered, ...what }];
     const bound = this.federation?.kernel.bind(to, body) ?? { to, body };
-    this.session.input(bound.to, bound.body);
+    this.session.input(bound.to, bound.body, isLive);
     this.inputMessages.push(this.session.kernel.lastId);
   }
 
@@ -501,12 +502,7 @@ export class WorldHost {
   }
 
   private seek(to: Extract<Command, { readonly type: 'seek' }>['to']): void {
-    if ('beforeInput' in to) {
-      const { position = 0, atUs = 0 } = this.inputs[to.beforeInput] ?? {};
-      // A seek to the input's own position would deliver it.
-      this.session.seek(position - 1);
-      return this.session.advanceTo(position, atUs);
-    }
+    if ('beforeInput' in to) return this.session.seekBefore(this.inputs[to.beforeInput] ?? { position: 0, atUs: 0 });
     if ('position' in to) {
       const { session } = this;
       session.seek(to.position);
