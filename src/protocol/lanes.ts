@@ -31,7 +31,17 @@ export type PodState =
   /** The pod is marked for deletion, and no kubelet is stopping it. */
   | 'terminating';
 
-export type LaneState = NodeState | PodState | 'endpoint' | 'noEndpoint' | 'grace' | 'jobBackOff' | 'replicas' | 'window' | 'visitors';
+export type LaneState =
+  | NodeState
+  | PodState
+  | 'hangs'
+  | 'endpoint'
+  | 'noEndpoint'
+  | 'grace'
+  | 'jobBackOff'
+  | 'replicas'
+  | 'window'
+  | 'visitors';
 
 export interface Phase {
   readonly state: LaneState;
@@ -72,6 +82,17 @@ export interface Lane {
   readonly marks: readonly LaneMark[];
 }
 
+/** The time from a cause to its effect. It may begin before the action. */
+export interface Bracket {
+  readonly cause: 'hang' | 'probeFailure' | 'stopSignal' | 'exit' | 'podLoss';
+  /** `replaced` is the moment at which the pod that took the lost one's place is ready. */
+  readonly effect: 'killed' | 'notReady' | 'exited' | 'restarted' | 'replaced';
+  readonly fromUs: number;
+  readonly toUs: number;
+  /** The number of probes that failed in a row. */
+  readonly failures?: number;
+}
+
 /** Evenly spaced probes with the same result. */
 export interface ProbeSeries {
   readonly hasPassed: boolean;
@@ -87,7 +108,7 @@ export interface ProbeLane {
 
 /** A value over time, as straight lines between points, against a limit or a target. A limit of 0 is none. */
 export interface Quantity {
-  readonly unit: 'bytes' | 'percent' | 'millicores';
+  readonly unit: 'bytes' | 'percent' | 'millicores' | 'pods';
   readonly limit: number;
   readonly points: readonly { readonly atUs: number; readonly value: number }[];
 }
@@ -97,6 +118,8 @@ export interface ContainerLanes {
   readonly isInit: boolean;
   readonly life: Lane;
   readonly probes: readonly ProbeLane[];
+  /** The times in which its process runs, but fails every probe. */
+  readonly hangs: readonly Interval[];
   readonly memory: Quantity | undefined;
   /** The time that its program needs before it listens, if the pod's annotation sets one. */
   readonly startUpUs?: number | undefined;
@@ -112,6 +135,8 @@ export interface PodLanes {
   readonly endpoint: readonly Interval[];
   readonly grace: readonly Interval[];
   readonly containers: readonly ContainerLanes[];
+  /** In the order of their effects. */
+  readonly brackets: readonly Bracket[];
 }
 
 export interface NodeLane {

@@ -1,6 +1,6 @@
 // Compares lanes with sources that they are not made from: the components' own state at each moment, and the raw messages of the trace.
 import { workloadOf } from '#lib/kubernetes/workload.ts';
-import type { Interval, LaneMark, LaneState, Lanes, PodLanes } from '#protocol/lanes.ts';
+import type { Bracket, Interval, LaneMark, LaneState, Lanes, PodLanes } from '#protocol/lanes.ts';
 import { findCondition, isPodReady } from '#sim/api/conditions.ts';
 import type { EndpointSlice, Node, Pod } from '#sim/api/generated/types.ts';
 import { type ClusterState, isPowered } from '#sim/cluster.ts';
@@ -17,6 +17,8 @@ import { isActive } from '#worker/reading/lanes/records.ts';
 const CHECKED_FROM_US = 50_000;
 /** Evenly spaced probes are this close to their real times. */
 const PROBE_TOLERANCE_US = 250_000;
+/** A kubelet sends the request that follows from its decision within this time. */
+const BRACKET_TOLERANCE_US = 20_000;
 
 type Checks = Readonly<Partial<Record<LaneState, boolean>>>;
 
@@ -117,10 +119,20 @@ function isShownBy({ atUs, message }: Delivery, mark: LaneMark, uid: string): bo
   return mark.type === 'outOfMemory' ? reason === 'OOMKilled' : mark.type === 'graceOver' && exitCode === 137;
 }
 
+type MessageTest = (message: Message) => boolean;
+
+/** Returns undefined for a message that answers no probe. */
+function hasProbePassed(message: Message): boolean | undefined {
+  if (message.type === 'connect-response') return message.outcome === 'answered' && message.statusCode < 400;
+  return message.type === 'cri-exec-sync-response' ? message.exitCode === 0 && !message.error : undefined;
+}
+
+const isFailedProbe: MessageTest = (message) => hasProbePassed(message) === false;
+
 function probeDisagreements({ pod, containers }: PodLanes, deliveries: readonly Delivery[]): readonly string[] {
   const responses = deliveries.flatMap(({ atUs, message }) => {
-    if (message.type === 'connect-response') return { atUs, hasPassed: message.outcome === 'answered' && message.statusCode < 400 };
-    return message.type === 'cri-exec-sync-response' ? { atUs, hasPassed: message.exitCode === 0 && !message.error } : [];
+    const hasPassed = hasProbePassed(message);
+    return hasPassed === undefined ? [] : { atUs, hasPassed };
   });
 
   return containers
@@ -132,12 +144,61 @@ function probeDisagreements({ pod, containers }: PodLanes, deliveries: readonly 
     );
 }
 
-/** Checks that a message stands behind each mark and probe, and that each pod that was created or deleted has a lane. */
-export function markDisagreements(
-  { kernel: { trace } }: Session,
-  { from, to, pods }: Lanes,
-  workloads: ReadonlySet<string>,
-): readonly string[] {
+/** Returns tests for the messages that may stand at the start and at the end of a bracket. */
+function bracketEnds({ cause, effect }: Bracket, uid: string, lostUid: string | undefined): Record<'isCause' | 'isEffect', MessageTest> {
+  const isProcess =
+    (state: string): MessageTest =>
+    (message) =>
+      message.type === 'cri-container-event' && message.container.podUid === uid && message.container.state === state;
+  const isWrite =
+    (of: string | undefined, isReady: boolean | undefined): MessageTest =>
+    (message) =>
+      message.type === 'etcd-watch-event' &&
+      message.events.some(
+        ({ kv }) => kv.value.metadata.uid === of && isPodReady(kv.value as Pod) === (isReady ?? isPodReady(kv.value as Pod)),
+      );
+  const isStop: MessageTest = (message) => message.type === 'cri-stop-container';
+
+  switch (cause) {
+    case 'hang':
+    case 'probeFailure':
+      return { isCause: isFailedProbe, isEffect: effect === 'killed' ? isFailedProbe : isWrite(uid, false) };
+    case 'stopSignal':
+      return { isCause: isStop, isEffect: isProcess('CONTAINER_EXITED') };
+    case 'exit':
+      return { isCause: isProcess('CONTAINER_EXITED'), isEffect: isProcess('CONTAINER_RUNNING') };
+    case 'podLoss':
+      return {
+        isCause: (message) =>
+          message.type === 'power-off' || isWrite(lostUid, undefined)(message) || message.type === 'cri-container-event',
+        isEffect: isWrite(uid, true),
+      };
+  }
+}
+
+/** No message marks a hang, but the failures that reveal it all follow it. */
+function bracketDisagreements({ pod, brackets }: PodLanes, { from, pods }: Lanes, deliveries: readonly Delivery[]): readonly string[] {
+  const lostUid = pods.find(({ replacement }) => replacement === pod.uid)?.pod.uid;
+  const isAt = (timeUs: number, test: MessageTest): boolean =>
+    deliveries.some(({ atUs, message }) => Math.abs(atUs - timeUs) <= BRACKET_TOLERANCE_US && test(message));
+
+  const wrong = brackets.filter((bracket) => {
+    const { cause, fromUs, toUs, failures = 0 } = bracket;
+    const { isCause, isEffect } = bracketEnds(bracket, pod.uid, lostUid);
+    if (fromUs > toUs || !isAt(toUs, isEffect)) return true;
+    if (fromUs < from.atUs) return false;
+
+    const failed = deliveries.filter(({ atUs, message }) => atUs >= fromUs && atUs <= toUs && isFailedProbe(message));
+    return failed.length < failures || (cause !== 'hang' && !isAt(fromUs, isCause));
+  });
+  return wrong.map(
+    ({ cause, effect, fromUs, toUs }) => `no ${cause} of ${pod.name} at ${fromUs - from.atUs} led to ${effect} at ${toUs - from.atUs}`,
+  );
+}
+
+/** Checks that a message stands behind each mark, probe and bracket, and that each pod that was created or deleted has a lane. */
+export function markDisagreements({ kernel: { trace } }: Session, lanes: Lanes, workloads: ReadonlySet<string>): readonly string[] {
+  const { from, to, pods } = lanes;
   const deliveries = Array.from({ length: to.position - from.position }, (_, index) =>
     trace.get(trace.idAt(from.position + 1 + index)),
   ).flatMap((entry) => (entry ? { atUs: entry.deliverUs, message: entry.body as Message } : []));
@@ -155,5 +216,9 @@ export function markDisagreements(
     .filter(({ kv }) => !pods.some(({ pod }) => pod.uid === kv.value.metadata.uid))
     .map(({ kv }) => `${kv.key} has no lane`);
 
-  return [...unfounded, ...missing, ...pods.flatMap((pod) => probeDisagreements(pod, deliveries))];
+  return [
+    ...unfounded,
+    ...missing,
+    ...pods.flatMap((pod) => [...probeDisagreements(pod, deliveries), ...bracketDisagreements(pod, lanes, deliveries)]),
+  ];
 }

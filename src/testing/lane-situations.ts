@@ -71,6 +71,19 @@ export const SITUATIONS = {
     const probes = { startupProbe: { ...HTTP, periodSeconds: 3, failureThreshold: 12 }, livenessProbe: { ...HTTP, periodSeconds: 3 } };
     return applied([behavingPod('slow', 'ready-after=30s', probes)], 60);
   },
+  hang() {
+    const cluster = new PageCluster();
+    const probes = { readinessProbe: { ...HTTP, periodSeconds: 10 }, livenessProbe: { ...HTTP, periodSeconds: 8 } };
+    cluster.play(7);
+    cluster.apply([behavingPod('stuck', 'unhealthy-after=60s', probes)], 100);
+    return cluster;
+  },
+  crash() {
+    const cluster = applied([pod('web', NGINX)], 20);
+    cluster.input({ type: 'containerKill', namespace: 'default', pod: 'web', container: 'app' });
+    cluster.play(20);
+    return cluster;
+  },
   backOff: () => applied([pod('crash', shell('sleep 2; exit 1'))], 400),
   longBackOff: () => applied([workload('Deployment', 'crash', 3, shell('sleep 2; exit 1'))], 3600),
   missingImage: () => applied([pod('typo', { image: 'nginx:1.277' })], 120),

@@ -10,6 +10,8 @@ export type ContainerFact = { readonly podUid: string; readonly container: strin
   | { readonly type: 'kill'; readonly reason: KillReason | undefined; readonly graceUs: number; readonly hasPreStop: boolean }
   | { readonly type: 'stopSignal' | 'pull' }
   | { readonly type: 'backOff' | 'pullBackOff'; readonly lengthUs: number; readonly deadlineUs: number }
+  /** The process that has just started will fail all its probes from this time on. */
+  | { readonly type: 'hang'; readonly fromUs: number }
   /** The memory that a process takes, in cumulative steps that count from its start. A limit of 0 is none. */
   | {
       readonly type: 'memory';

@@ -183,7 +183,6 @@ stops:
       zh-CN: 容器一到 100 MiB 就被内核杀死，每次重启都是如此。
     goal:
       objects: { kind: pod, name: leak, where: { 'status.containerStatuses[0].restartCount': { min: 1 }, 'status.containerStatuses[0].lastState.terminated.reason': OOMKilled } }
-    compareLanes: true
     measures:
       lived: { first: outOfMemory, after: ready }
     results:

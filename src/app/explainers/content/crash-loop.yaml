@@ -185,7 +185,6 @@ stops:
     goal:
       - objects: { kind: pod, name: worker, where: { 'status.containerStatuses[0].restartCount': { min: 5 } } }
       - objects: { kind: pod, name: steady, where: { 'status.containerStatuses[0].restartCount': 2 } }
-    compareLanes: true
     measures:
       exits: { count: exited, of: worker }
       waits: { count: backOff, of: worker }

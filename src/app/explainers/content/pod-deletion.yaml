@@ -258,7 +258,6 @@ stops:
     goal:
       - objects: { kind: pods, count: 1 }
       - traffic: { service: web, failed: { min: 1 }, seconds: 300 }
-    compareLanes: true
     measures:
       failed: { failedVisits: true }
     results:
@@ -287,7 +286,6 @@ stops:
       zh-CN: 回调和程序一共需要 32 秒，SIGKILL 先到了一步。
     goal:
       objects: { kind: pods, count: 0 }
-    compareLanes: true
     measures:
       killed: { first: graceOver }
     results:

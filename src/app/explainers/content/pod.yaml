@@ -161,7 +161,6 @@ stops:
       zh-CN: prepare 以退出码 0 成功结束，之后 web 才启动。
     goal:
       - objects: { kind: pod, name: cafe, where: { 'status.initContainerStatuses[0].state.terminated.reason': Completed, 'status.conditions[type=Ready].status': 'True' } }
-    compareLanes: true
     measures:
       ready: { first: ready }
     results:

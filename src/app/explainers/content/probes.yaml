@@ -216,7 +216,6 @@ stops:
       zh-CN: 服务器每次还没启动完，就因存活探针失败而被重启。
     goal:
       objects: { kind: pod, name: slow, where: { 'status.containerStatuses[0].restartCount': { min: 2 } } }
-    compareLanes: true
     measures:
       kills: { count: killed }
       ready: { first: ready }
@@ -254,18 +253,17 @@ stops:
       zh-CN: 存活探针很慢时，服务器能启动，但卡死后要过很久才会被重启。
     goal:
       objects: { kind: pod, name: hangs, where: { 'status.containerStatuses[0].restartCount': { min: 1 } } }
-    compareLanes: true
     measures:
       ready: { first: ready }
       killed: { first: killed }
-      late: { first: killed, minus: 50 }
+      late: { first: killed, after: hangs }
     results:
       - seen: { ready: null }
         says: { en: 'It was killed after $SEEN(killed) s, and has never finished starting.', zh-CN: 它在第 $SEEN(killed) 秒就被杀死，一次也没能启动完。 }
       - says: { en: 'It started, and its hang was caught after $SEEN(late) s.', zh-CN: 它启动成功了，卡死 $SEEN(late) 秒后被发现。 }
     turn:
       ask: { en: 'let it start, yet catch the hang within 10 s.', zh-CN: 让它能启动，又能在卡死后 10 秒内被发现。 }
-      seen: { ready: { max: 50 }, late: { min: 0, max: 10 } }
+      seen: { killed: { min: 50 }, late: { max: 10 } }
       solution: { period: 2, startup: 'on' }
 
 table:

@@ -332,7 +332,6 @@ stops:
       zh-CN: 只许多一个、不许缺时，五个 Pod 要换五轮。
     goal:
       objects: { kind: pods, count: 5, every: true, where: { 'spec.containers[0].image': nginx:1.29 } }
-    compareLanes: true
     measures:
       took: { last: ready, of: web }
       least: { least: ready, of: web }

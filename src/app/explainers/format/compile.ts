@@ -76,12 +76,12 @@ function compileBranch(written: WrittenBranch, { files, start }: Context): Branc
 }
 
 function compileKnobs(written: WrittenStop, { files, start }: Context): KnobSet | undefined {
-  const { knobs, subject, lines, measures, results, turn, compareLanes } = written;
+  const { knobs, subject, lines, measures, results, turn } = written;
   if (knobs.length === 0) return undefined;
 
   // The knobs of other stops keep their starting values.
   const inputs = fillAll(compileActions(written.do, files), { ...start, kept: knobs });
-  return { knobs, inputs, scene: sceneOf(written), subject, lines: lines?.trimEnd(), measures, results, turn, comparesLanes: compareLanes };
+  return { knobs, inputs, scene: sceneOf(written), subject, lines: lines?.trimEnd(), measures, results, turn };
 }
 
 /** A choice is shown like its stop, unless it says otherwise. */

@@ -70,5 +70,4 @@ export const knobFields = {
   measures: z.record(z.string(), measure).default({}),
   results: z.array(z.strictObject({ ...condition, says: textUpTo(SENTENCE_MAX) })).default([]),
   turn: z.strictObject({ ...condition, ask: textUpTo(SENTENCE_MAX), solution: z.record(z.string(), knobValue) }).optional(),
-  compareLanes: z.boolean().default(false),
 };

@@ -2,7 +2,7 @@
 import type { Goal } from '#app/lessons/goals/goal.ts';
 import type { Text } from '#app/lessons/lesson.ts';
 import type { ChapterScene, UserInput } from '#protocol/index.ts';
-import type { Measure } from './measures.ts';
+import type { Bounds, Measure } from './measures.ts';
 
 export interface KnobOption {
   readonly value: string;
@@ -52,7 +52,7 @@ export interface KnobInput {
 }
 
 /** A measure must have this value, or lie in this range. `null` asks that it has no value. */
-export type Expected = string | number | null | { readonly min?: number | undefined; readonly max?: number | undefined };
+export type Expected = string | number | null | Bounds;
 
 /** A state of the cluster at the end of a try. */
 export interface Condition {
@@ -77,8 +77,6 @@ export interface KnobSet {
   /** The first sentence whose condition holds says what came of a try. The last one has no condition. */
   readonly results: readonly (Condition & { readonly says: Text })[];
   readonly turn?: Turn | undefined;
-  /** The lanes of the try before are drawn below those of this one. */
-  readonly comparesLanes: boolean;
 }
 
 export const TYPED_LENGTH_MAX = 63;
@@ -123,6 +121,14 @@ export function valueAfterClick(knob: OptionsKnob, value: string, clicked: strin
   const members = membersOf(value);
   return withMembers(knob, members.includes(clicked) ? members.filter((member) => member !== clicked) : [...members, clicked]);
 }
+
+interface Outcome {
+  readonly says: Text;
+  readonly meetsTurn: boolean;
+}
+
+/** A sentence may leave out something that the goal asks for, so two tries with one sentence can still differ. */
+export const isSameOutcome = (a: Outcome, b: Outcome): boolean => a.says.en === b.says.en && a.meetsTurn === b.meetsTurn;
 
 export function areSameValues(knobs: readonly Knob[], a: KnobValues, b: KnobValues): boolean {
   return knobs.every(({ name }) => a[name] === b[name]);

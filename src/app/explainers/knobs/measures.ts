@@ -1,10 +1,11 @@
 // Reads one figure of a try from the cluster: from a command's output, or from the lanes.
 import { SECOND_US } from '#lib/base/time.ts';
 import { outputIn, tryCommand } from '#app/lessons/goals/kind.ts';
+import type { GoalQuantity } from '#app/scenes/lanes/goal-rows.ts';
 import type { Model } from '#app/scenes/model.ts';
 import type { WorldClient } from '#app/state/worker-client.ts';
 import type { PodSummary } from '#protocol/index.ts';
-import type { Interval, Lane, LaneState, Lanes, MarkEvent, PodLanes } from '#protocol/lanes.ts';
+import type { Interval, Lane, LaneState, Lanes, MarkEvent, PodLanes, Quantity } from '#protocol/lanes.ts';
 
 /** The start of a state in the lanes, a mark, or the first failure of a series of probes. */
 export type LaneEvent = LaneState | MarkEvent['type'] | 'probeFailed';
@@ -26,6 +27,11 @@ export type Measure =
   | { readonly least: 'ready' | 'pods'; readonly of: string }
   | { readonly most: 'ready' | 'pods'; readonly of: string }
   | { readonly failedVisits: true };
+
+export interface Bounds {
+  readonly min?: number | undefined;
+  readonly max?: number | undefined;
+}
 
 /** Undefined if the event has not happened, or the pattern does not match. */
 export type Measured = string | number | undefined;
@@ -56,7 +62,8 @@ function podTimes({ life, endpoint, containers }: PodLanes, event: LaneEvent): r
 
   // A pod's lane repeats the ends of its containers.
   const marks = [life, ...containers.map((container) => container.life)].flatMap((lane) => lane.marks);
-  return [...new Set(timesIn({ intervals: [...life.intervals, ...endpoint], marks }, event))];
+  const hangs = containers.flatMap((container) => container.hangs);
+  return [...new Set(timesIn({ intervals: [...life.intervals, ...endpoint, ...hangs], marks }, event))];
 }
 
 /** Lists the times of an event since the lanes began, in order. */
@@ -74,30 +81,51 @@ function eventTimes(lanes: Lanes | undefined, event: LaneEvent, of: string | und
   return times.filter((atUs) => atUs >= lanes.from.atUs).toSorted((a, b) => a - b);
 }
 
-/** Returns the whole seconds until an event, counted from the start of the lanes or from the first time of the event `after`. */
-function secondsUntil(lanes: Lanes | undefined, measure: Extract<Measure, { first: unknown } | { last: unknown }>): Measured {
+type TimeMeasure = Extract<Measure, { first: unknown } | { last: unknown }>;
+
+/** Returns the stretch from the start of the lanes, or from the first time of the event `after`, until the measure's event. */
+function stretchOf(lanes: Lanes | undefined, measure: TimeMeasure): { fromUs: number; toUs: number | undefined } | undefined {
   const fromUs = measure.after ? eventTimes(lanes, measure.after, measure.of)[0] : lanes?.from.atUs;
   if (fromUs === undefined) return undefined;
 
   const isFirst = 'first' in measure;
   const times = eventTimes(lanes, isFirst ? measure.first : measure.last, measure.of).filter((atUs) => atUs >= fromUs);
-  const atUs = times.at(isFirst ? 0 : -1);
-  return atUs === undefined ? undefined : Math.round((atUs - fromUs) / SECOND_US) - (measure.minus ?? 0);
+  return { fromUs: fromUs + (measure.minus ?? 0) * SECOND_US, toUs: times.at(isFirst ? 0 : -1) };
+}
+
+function secondsUntil(lanes: Lanes | undefined, measure: TimeMeasure): number | undefined {
+  const stretch = stretchOf(lanes, measure);
+  return stretch?.toUs === undefined ? undefined : Math.round((stretch.toUs - stretch.fromUs) / SECOND_US);
 }
 
 /** Lists how many of a workload's pods were ready, or existed without being deleted, after each change. */
-function podCounts({ lanes, model }: TryEnd, counted: 'ready' | 'pods', of: string): readonly number[] {
+function podCounts({ lanes, model }: TryEnd, counted: 'ready' | 'pods', of: string): Quantity['points'] {
   const changed = lanes?.pods.filter(({ pod }) => isPodOf(pod, of)) ?? [];
   const unchanged = [...model.pods.values()].filter((pod) => isPodOf(pod, of) && !changed.some((each) => each.pod.uid === pod.uid));
   const steady = unchanged.filter(({ phase }) => (counted === 'ready' ? phase === 'Running' : phase !== 'Terminating')).length;
-  if (!lanes) return [steady];
+  if (!lanes) return [{ atUs: model.nowUs, value: steady }];
 
   const isCounted = ({ state }: Interval): boolean => (counted === 'ready' ? state === 'ready' : !LEAVING.has(state));
   const intervals = changed.flatMap(({ life }) => life.intervals).filter(isCounted);
   const changesUs = intervals.flatMap(({ fromUs, toUs }) => [fromUs, toUs]).filter((atUs) => atUs > lanes.from.atUs);
   const countAt = (atUs: number): number =>
     intervals.filter(({ fromUs, toUs, isOpen }) => fromUs <= atUs && (isOpen || atUs < toUs)).length;
-  return [lanes.from.atUs, ...changesUs].map((atUs) => steady + countAt(atUs));
+  return [lanes.from.atUs, ...changesUs.toSorted((a, b) => a - b)].map((atUs) => ({ atUs, value: steady + countAt(atUs) }));
+}
+
+/** Returns the course of a time or a number of pods that a goal limits, for the lanes. The lanes show any other measure by themselves. */
+export function goalQuantity(wanted: Measure, { min, max }: Bounds, end: TryEnd): GoalQuantity | [] {
+  if ('least' in wanted || 'most' in wanted) {
+    const [counted, bound, limit] = 'least' in wanted ? ([wanted.least, 'atLeast', min] as const) : ([wanted.most, 'atMost', max] as const);
+    const workload = end.lanes?.pods.find(({ pod }) => isPodOf(pod, wanted.of))?.pod.workload ?? `default/${wanted.of}`;
+    return limit === undefined ? [] : { type: 'count', counted, workload, changes: podCounts(end, counted, wanted.of), bound, limit };
+  }
+  if (max === undefined || !('first' in wanted || 'last' in wanted)) return [];
+
+  const stretch = stretchOf(end.lanes, wanted);
+  const seconds = secondsUntil(end.lanes, wanted) ?? Infinity;
+  const isMet = seconds >= (min ?? 0) && seconds <= max;
+  return stretch ? { type: 'time', ...stretch, minUs: (min ?? 0) * SECOND_US, maxUs: max * SECOND_US, isMet } : [];
 }
 
 /** Returns the first group of a pattern, or else its whole match. */
@@ -120,8 +148,8 @@ export async function measure(wanted: Measure, end: TryEnd): Promise<Measured> {
   }
 
   if ('count' in wanted) return eventTimes(lanes, wanted.count, wanted.of).length;
-  if ('least' in wanted) return Math.min(...podCounts(end, wanted.least, wanted.of));
-  if ('most' in wanted) return Math.max(...podCounts(end, wanted.most, wanted.of));
+  if ('least' in wanted) return Math.min(...podCounts(end, wanted.least, wanted.of).map(({ value }) => value));
+  if ('most' in wanted) return Math.max(...podCounts(end, wanted.most, wanted.of).map(({ value }) => value));
   if ('failedVisits' in wanted) {
     const outages = lanes?.visitors.flatMap((visitors) => visitors.outages) ?? [];
     return Math.round(outages.reduce((sum, { failed }) => sum + failed, 0));

@@ -1,13 +1,14 @@
 // Asks the cluster what came of a try: the sentence that is true of it, and whether it meets the goal of "Your turn".
 import { checkGoal } from '#app/lessons/goals/check.ts';
 import type { Text } from '#app/lessons/lesson.ts';
+import type { GoalQuantity } from '#app/scenes/lanes/goal-rows.ts';
 import type { Model } from '#app/scenes/model.ts';
 import type { WorldClient } from '#app/state/worker-client.ts';
 import type { Lanes } from '#protocol/lanes.ts';
 import { withPodNames } from '../pod-names.ts';
 import { fillAll } from './fill.ts';
 import type { Condition, Expected, KnobSet, KnobValues } from './knob.ts';
-import { type Measured, measure } from './measures.ts';
+import { type Measured, goalQuantity, measure } from './measures.ts';
 
 export interface TryResult {
   readonly values: KnobValues;
@@ -15,6 +16,7 @@ export interface TryResult {
   readonly says: Text;
   readonly meetsTurn: boolean;
   readonly lanes: Lanes | undefined;
+  readonly goal: readonly GoalQuantity[];
 }
 
 /** A try that has been played to its end. */
@@ -55,7 +57,13 @@ export async function resultOf(knobSet: KnobSet, played: PlayedTry, cluster: Pic
 
   const { lanes } = await cluster.query({ type: 'lanes', since: model.inputs[fromInput ?? -1]?.position });
   const seen: Record<string, Measured> = {};
-  for (const [name, wanted] of Object.entries(withPodNames(measures, model))) seen[name] = await measure(wanted, { cluster, model, lanes });
+  const quantities: (GoalQuantity | [])[] = [];
+  for (const [name, wanted] of Object.entries(withPodNames(measures, model))) {
+    seen[name] = await measure(wanted, { cluster, model, lanes });
+
+    const bounds = turn?.seen?.[name];
+    if (bounds && typeof bounds === 'object') quantities.push(goalQuantity(wanted, bounds, { cluster, model, lanes }));
+  }
 
   async function holds({ seen: expected = {}, goal }: Condition): Promise<boolean> {
     if (!Object.entries(expected).every(([name, each]) => isAsExpected(seen[name], each))) return false;
@@ -65,6 +73,13 @@ export async function resultOf(knobSet: KnobSet, played: PlayedTry, cluster: Pic
   const meetsTurn = turn !== undefined && (await holds(turn));
   for (const { says, ...condition } of results)
     if (await holds(condition))
-      return { values, seen, meetsTurn, lanes, says: { en: withSeen(says.en, seen), 'zh-CN': withSeen(says['zh-CN'], seen) } };
+      return {
+        values,
+        seen,
+        meetsTurn,
+        lanes,
+        goal: quantities.flat(),
+        says: { en: withSeen(says.en, seen), 'zh-CN': withSeen(says['zh-CN'], seen) },
+      };
   throw new Error('the last result of a stop with knobs must have no condition');
 }

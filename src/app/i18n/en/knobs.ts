@@ -11,5 +11,7 @@ export default {
   turnMet: 'You did it:',
   lastTry: 'Your last try',
   sameResult: 'The result was the same.',
+  metGoal: 'It met the goal.',
+  missedGoal: 'It did not meet the goal.',
   failed: 'These values could not be tried: {{reason}}',
 } as const;

@@ -11,5 +11,7 @@ export default {
   turnMet: '做到了：',
   lastTry: '上一次尝试',
   sameResult: '结果和这次一样。',
+  metGoal: '那一次达到了目标。',
+  missedGoal: '那一次没有达到目标。',
   failed: '这组值没能运行：{{reason}}',
 };

@@ -1,7 +1,7 @@
 // Draws a row of intervals and marks.
 import { SECOND_US } from '#lib/base/time.ts';
 import type { Interval, LaneMark, LaneState } from '#protocol/lanes.ts';
-import { type RowFrame, boxPath, crossPath, dotPath, isFolded, round } from './frame.ts';
+import { type RowFrame, boxPath, checkPath, crossPath, dotPath, isFolded } from './frame.ts';
 import { type Placed, type Range, freeParts, placeLabel, rangeOf } from './room.ts';
 import type { BarsRow } from './row.ts';
 import type { Bar, BarLook, Figure, Label, Shapes, Tone } from './scene.ts';
@@ -24,6 +24,7 @@ export const LOOKS: Readonly<Record<LaneState, BarLook>> = {
   starting: 'starting',
   ready: 'ready',
   notReady: 'starting',
+  hangs: 'down',
   backOff: 'wait',
   preStop: 'pending',
   stopping: 'wait',
@@ -116,7 +117,7 @@ function glyphOf(mark: LaneMark, x: number, middle: number, barHeight: number): 
 
   let path = crossPath(centre, middle, GLYPH_RADIUS);
   if (mark.type === 'skipped') path = `${dotPath(centre, middle, GLYPH_RADIUS + 1)}m1.5 3.5l7 -7`;
-  if (tone === 'good') path = `M${round(centre - 4)} ${round(middle)}l3 3.5l5.5 -7`;
+  if (tone === 'good') path = checkPath(centre, middle);
   return { figure: { path, paint: 'stroke', tone }, range };
 }
 

@@ -1,16 +1,20 @@
-// Draws the rows that are not bars: probes, brackets, quantities, bands of many pods, and visitors.
+// Draws the rows that are not bars: quantities, bands of many pods, and visitors.
 import { groupBy } from '#lib/base/group-by.ts';
 import { clamp } from '../diagram/curve.ts';
 import { LOOKS, barHeightIn, barRange, drawnWidth } from './bars.ts';
-import { type RowFrame, boxPath, crossPath, dotPath, isFolded, round } from './frame.ts';
-import { type Range, freeParts, labelWidth, placeLabel, rangeOf } from './room.ts';
-import { type BandRow, type BracketsRow, OUTAGE_HEIGHT, type ProbesRow, type QuantityRow, type VisitorsRow } from './row.ts';
+import { type RowFrame, boxPath, crossPath, isFolded, round } from './frame.ts';
+import { type Range, freeParts, placeLabel, rangeOf } from './room.ts';
+import { type BandRow, OUTAGE_HEIGHT, type QuantityRow, type VisitorsRow } from './row.ts';
 import { type Bar, type BarLook, type Figure, type Label, type Shapes, TEXT_HEIGHT } from './scene.ts';
-import { timeAt, xAt } from './time-scale.ts';
+import { xAt } from './time-scale.ts';
 import { intervalForms, outageForms, quantityText } from './words.ts';
 
-const PROBE = { spacing: 10, dotRadius: 3, crossRadius: 3.5 };
-const BRACKET_HEIGHT = 5;
+const BOUND_TONES: Readonly<Record<QuantityRow['bound'], Label['tone']>> = {
+  limit: 'bad',
+  target: 'warn',
+  atLeast: 'good',
+  atMost: 'good',
+};
 const STRIP = { height: 7, gap: 2 };
 const OUTAGE_WIDTH_MIN = 4;
 /** A thinner line cannot be an outline, and is a tint instead. */
@@ -18,86 +22,27 @@ const OUTLINE_FROM_THICKNESS = 3.5;
 /** The limit is drawn below the top of its row, so that a value can be seen to pass it. */
 const HEADROOM = 1.08;
 
-/** Probes that are closer than their glyphs are thinned out. A series that fails keeps its last probe, which decides. */
-export function drawProbes({ series }: ProbesRow, frame: RowFrame): Shapes {
-  const middle = frame.y + frame.height / 2;
-  const [passes, failures]: [string[], string[]] = [[], []];
-  let nextX = Infinity;
-
-  for (const { hasPassed, firstUs, lastUs, count } of series.toReversed()) {
-    const periodUs = count > 1 ? (lastUs - firstUs) / (count - 1) : Infinity;
-    for (let index = count - 1; index >= 0;) {
-      const atUs = index === 0 ? firstUs : firstUs + index * periodUs;
-      const x = xAt(frame.scale, atUs);
-      const hasRoom = nextX - x >= PROBE.spacing || (!hasPassed && index === count - 1 && nextX - x >= PROBE.spacing / 2);
-      if (hasRoom && !isFolded(frame, atUs)) {
-        if (hasPassed) passes.push(dotPath(x, middle, PROBE.dotRadius));
-        else failures.push(crossPath(x, middle, PROBE.crossRadius));
-        nextX = x;
-      }
-      index = Math.min(index - 1, Math.floor((timeAt(frame.scale, Math.min(x, nextX - PROBE.spacing)) - firstUs) / periodUs));
-    }
-  }
-
-  const figures: readonly Figure[] = [
-    { path: passes.join(''), paint: 'fill', tone: 'good' },
-    { path: failures.join(''), paint: 'stroke', tone: 'bad' },
-  ];
-  return { bars: [], labels: [], figures };
-}
-
-/** A bracket's label interrupts its line. If the bracket is too short for that, the label stands beside it. */
-export function drawBrackets({ brackets }: BracketsRow, frame: RowFrame): Shapes {
-  const y = frame.y + frame.height / 2;
-  const spans = brackets
-    .filter(({ fromUs, toUs }) => !isFolded(frame, fromUs, toUs))
-    .map((bracket) => ({ ...bracket, from: xAt(frame.scale, bracket.fromUs), to: xAt(frame.scale, bracket.toUs) }));
-  const taken: Range[] = [
-    ...frame.obstacles,
-    ...spans.flatMap(({ from, to }): Range[] => [
-      [from - 1, from + 1],
-      [to - 1, to + 1],
-    ]),
-  ];
-
-  const labels: Label[] = [];
-  const figures = spans.map(({ from, to, forms, isFailure }): Figure => {
-    const tone = isFailure ? 'bad' : 'warn';
-    const [inside, after] = [freeParts([from + 8, to - 8], taken), freeParts([to, frame.right], taken).slice(0, 2)];
-    const before = freeParts([0, from], taken).slice(-1);
-    const leftOf = (text: string): readonly Range[] => before.map(([start, end]) => [Math.max(start, end - labelWidth(text) - 12), end]);
-    const label = forms.map((text) => placeLabel([text], [...inside, ...after, ...leftOf(text)], 6)).find(Boolean);
-    if (label) {
-      labels.push({ ...label, y, tone });
-      taken.push(rangeOf(label));
-    }
-
-    const posts = [from, to].map((x) => `M${round(x)} ${y - BRACKET_HEIGHT - 2}V${y}`);
-    const line = freeParts([from, to], label ? [[label.x - 5, label.x + label.width + 3]] : []);
-    return { path: [...posts, ...line.map(([start, end]) => `M${round(start)} ${y}H${round(end)}`)].join(''), paint: 'thin', tone };
-  });
-  return { bars: [], labels, figures };
-}
-
 export function drawQuantity({ quantity: { points, limit, unit }, bound, marks }: QuantityRow, frame: RowFrame): Shapes {
   const { scale, t } = frame;
   const [top, bottom] = [frame.y + TEXT_HEIGHT / 2, frame.y + frame.height - 3];
   const greatest = points.reduce((most, { value }) => Math.max(most, value), limit * HEADROOM) || 1;
-  const yOf = (value: number): number => round(bottom - ((bottom - top) * value) / greatest);
+  // A number of pods moves by only one or two, so its row begins just below the least.
+  const least = unit === 'pods' ? Math.max(0, points.reduce((low, { value }) => Math.min(low, value), limit) - 1) : 0;
+  const yOf = (value: number): number => round(bottom - ((bottom - top) * (value - least)) / (greatest - least));
 
   // A value from before the action also fills the room before it.
   const xOf = (atUs = 0, index = 0): number => round(index === 0 && atUs <= frame.startUs ? frame.left : xAt(scale, atUs));
   const corners = points.map(({ atUs, value }, index) => `${xOf(atUs, index)} ${yOf(value)}`);
   const [startX, endX] = [xOf(points[0]?.atUs), xOf(points.at(-1)?.atUs, points.length)];
-  const kills = marks.filter(({ atUs }) => !isFolded(frame, atUs)).map(({ atUs }) => crossPath(xAt(scale, atUs), yOf(limit), 4));
+  const kills = marks.filter(({ atUs }) => !isFolded(frame, atUs)).map(({ atUs, value }) => crossPath(xAt(scale, atUs), yOf(value), 4));
 
   // The labels stand after the end of the line.
   const labelX = xAt(scale, frame.endUs) + 6;
   const labelAt = (text: string, value: number, tone: Label['tone']): Label[] => {
-    const label = placeLabel([text, quantityText(value, unit)], freeParts([labelX, frame.right], frame.obstacles), 0);
+    const label = placeLabel([...text.split('|'), quantityText(value, unit)], freeParts([labelX, frame.right], frame.obstacles), 0);
     return label ? [{ ...label, y: clamp(yOf(value), top, bottom - 4), tone }] : [];
   };
-  const boundTone = bound === 'limit' ? 'bad' : 'warn';
+  const boundTone = BOUND_TONES[bound];
   const boundLabels = limit > 0 ? labelAt(t(bound, { value: quantityText(limit, unit) }), limit, boundTone) : [];
   const latest = points.at(-1)?.value ?? 0;
   const valueLabels = latest > 0 ? labelAt(quantityText(latest, unit), latest, 'identity') : [];

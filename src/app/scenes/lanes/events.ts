@@ -1,7 +1,8 @@
 // The events of the lanes as sentences, for a screen reader.
 import type { Interval, Lane, Lanes, PodLanes, Quantity } from '#protocol/lanes.ts';
+import { isTelling } from './bracket-rows.ts';
 import { withoutBriefSteps } from './pod-lines.ts';
-import { type LanesText, clockText, intervalForms, markForms, outageForms, quantityText, repeatedForms } from './words.ts';
+import { type LanesText, bracketForms, clockText, intervalForms, markForms, outageForms, quantityText, repeatedForms } from './words.ts';
 
 interface LaneEvent {
   readonly atUs: number;
@@ -30,8 +31,9 @@ function peakEvent(subject: string, { points, limit, unit }: Quantity, bound: 'l
   return { atUs: peak.atUs, subject, text: parts.filter(Boolean).join(' · ') };
 }
 
-function podEvents({ pod: { name }, life, grace, endpoint, containers }: PodLanes, t: LanesText): readonly LaneEvent[] {
-  const details = containers.flatMap(({ probes, memory }) => [
+function podEvents({ pod: { name }, life, grace, endpoint, containers, brackets }: PodLanes, t: LanesText): readonly LaneEvent[] {
+  const details = containers.flatMap(({ probes, hangs, memory }) => [
+    ...intervalEvents(name, hangs, t),
     ...probes.flatMap(({ probe, series }) =>
       series.map(({ hasPassed, firstUs, count }) => ({
         atUs: firstUs,
@@ -41,7 +43,8 @@ function podEvents({ pod: { name }, life, grace, endpoint, containers }: PodLane
     ),
     ...(memory ? [peakEvent(`${name} ${t('row.memory')}`, memory, 'limit', t)].flat() : []),
   ]);
-  return [...laneEvents(name, life, t), ...intervalEvents(name, grace, t), ...intervalEvents(name, endpoint, t), ...details];
+  const effects = brackets.filter(isTelling).map((each) => ({ atUs: each.toUs, subject: name, text: bracketForms(each, t)[0] }));
+  return [...laneEvents(name, life, t), ...intervalEvents(name, [...grace, ...endpoint], t), ...details, ...effects];
 }
 
 function eventsOf({ nodes, workloads, pods, visitors, loops }: Lanes, t: LanesText): readonly LaneEvent[] {

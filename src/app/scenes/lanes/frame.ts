@@ -30,5 +30,7 @@ export const boxPath = (x: number, y: number, width: number, height: number): st
 export const crossPath = (x: number, y: number, radius: number): string =>
   `M${round(x - radius)} ${round(y - radius)}l${2 * radius} ${2 * radius}m0 ${-2 * radius}l${-2 * radius} ${2 * radius}`;
 
+export const checkPath = (x: number, y: number): string => `M${round(x - 4)} ${round(y)}l3 3.5l5.5 -7`;
+
 export const dotPath = (x: number, y: number, radius: number): string =>
   `M${round(x - radius)} ${round(y)}a${radius} ${radius} 0 1 0 ${2 * radius} 0a${radius} ${radius} 0 1 0 ${-2 * radius} 0`;

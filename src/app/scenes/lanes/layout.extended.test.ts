@@ -36,6 +36,7 @@ function labelsOf({ rows, ticks }: LanesScene): readonly Omit<Label, 'tone'>[] {
   return [...ticks.map(({ label }) => label), ...inBars, ...rows.flatMap(({ labels }) => labels)];
 }
 
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 const wordsOf = (scene: LanesScene): readonly string[] => labelsOf(scene).map(({ text }) => text);
 
 function geometryFaults(scene: LanesScene): readonly string[] {
@@ -64,17 +65,20 @@ const POINTS: Readonly<Record<Situation, readonly (string | RegExp)[]>> = {
   lostNode: [
     'silent: not noticed yet',
     /^dead.* still an endpoint$/,
-    'taint tolerated for 300 s',
+    'tolerated for 300 s',
+    /^replaced after 3\d\d s$/,
     /^evicted.* Terminating$/,
     /^1 in \d failed$/,
   ],
   probes: ['killed: liveness probe failed, 3 times', 'back-off 10 s'],
+  hang: [/^hangs,.* Ready$/, /^noticed and killed after \d+ s$/],
+  crash: [/^exit 137, restarted after/],
   startupProbe: ['starting: not ready', 'Ready'],
   backOff: [/10 s$/, /20 s$/, /40 s$/, /80 s$/, /160 s$/, /300 s$/, /^exit 1, 7 times/],
   longBackOff: [/^exit 1, 17 times/],
   missingImage: [/^pull failed/],
   initContainers: ['init: migrate', 'completed'],
-  preStop: [/^preStop.*10 s/, 'grace period 30 s', 'SIGKILL', 'gets no new requests'],
+  preStop: [/^preStop.*10 s/, 'grace period 30 s', 'killed 20 s after SIGTERM', 'SIGKILL', 'gets no new requests'],
   rollout: ['replaced', /^starting/, /^20 a second/],
   largeRollout: [/^0\/60/, /^60\/60/],
   statefulSet: [/^starting/],
@@ -140,6 +144,61 @@ test('a loop is folded, and its drawn and folded rounds add up', () => {
 
   expect(rows[0]).toMatchObject({ name: 'crash', note: '×3' });
   expect(fold?.text).toBe(`${17 - drawn} more`);
+});
+
+test.each([960, 340, 220])('at %i px, the failures of a probe are all drawn, or counted', (width) => {
+  for (const name of ['probes', 'startupProbe', 'hang'] as const) {
+    const rows = sceneOf(name, { width }).rows.filter(({ id }) => /(startup|liveness|readiness)$/.test(id));
+    const crosses = rows.flatMap(({ figures }) =>
+      figures.filter(({ tone }) => tone === 'bad').flatMap(({ path }) => path.match(/M/g) ?? []),
+    );
+    const counted = rows.flatMap(({ bars }) => bars.map(({ label }) => Number(/\d+/.exec(label!.text)![0])));
+
+    const killing = played(name).pods[0]!.containers[0]!.probes.filter(({ probe }) => probe !== 'readiness');
+    const failures = killing.flatMap(({ series }) => series).flatMap(({ hasPassed, count }) => (hasPassed ? [] : count));
+    expect(crosses.length + sum(counted)).toBe(sum(failures));
+  }
+});
+
+test('a routine start leaves most of the width to what follows it', () => {
+  const quick = chooseScale({
+    x: 0,
+    width: 600,
+    fromUs: 0,
+    toUs: 50 * SECOND_US,
+    eventsUs: [0.6 * SECOND_US],
+    wants: [],
+    fold: undefined,
+    isSettled: true,
+  });
+
+  expect(xAt(quick, 0.6 * SECOND_US)).toBeLessThanOrEqual(200);
+});
+
+test('two tries that began at different times share one axis, also where only one is drawn', () => {
+  const [quick, slow] = [played('probes'), played('hang')];
+  const both = layOutLanes(quick, { width: 960, maxHeight: 340, earlier: slow, t })!;
+  const bar = both.rows.findLast(({ bars }) => bars.length > 0)!.bars.find(({ look }) => look === 'down')!;
+  const hang = slow.pods[0]!.containers[0]!.hangs[0]!;
+
+  expect(slow.from.atUs).not.toBe(quick.from.atUs);
+  expect(bar.x).toBeCloseTo(xAt(both.scale, quick.from.atUs + hang.fromUs - slow.from.atUs));
+
+  const alone = layOutLanes(quick, { width: 960, maxHeight: 100, earlier: slow, t })!;
+  expect(alone.earlier).toBeUndefined();
+  expect(alone.scale.at(-1)!.toUs).toBe(both.scale.at(-1)!.toUs);
+});
+
+test('a goal is drawn as the time that it allows, and as a line across a number of pods', () => {
+  const { from } = played('rollout');
+  const changes = [4, 3, 4].map((value, index) => ({ atUs: from.atUs + index * SECOND_US, value }));
+  const goal = [
+    { type: 'time', fromUs: from.atUs, toUs: from.atUs + 20 * SECOND_US, minUs: 0, maxUs: 16 * SECOND_US, isMet: false },
+    { type: 'count', counted: 'ready', workload: 'default/web', changes, bound: 'atLeast', limit: 4 },
+  ] as const;
+
+  expect(wordsOf(sceneOf('rollout', { goal }))).toEqual(expect.arrayContaining(['within 16 s', '20 s', 'at least 4']));
+  for (const screen of SCREENS) expect(geometryFaults(sceneOf('rollout', { ...screen, goal }))).toEqual([]);
 });
 
 test('pods can be filtered, and grouped into bands', () => {

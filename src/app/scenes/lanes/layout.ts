@@ -5,14 +5,17 @@ import { clamp } from '../diagram/curve.ts';
 import { fittedPodName, shortPodName, siblingName } from '../diagram/names.ts';
 import { ticksOf } from './axis.ts';
 import { LOOKS, barForms, drawBars, openDeadlineUs, staysTerminating } from './bars.ts';
-import { drawBand, drawBrackets, drawProbes, drawQuantity, drawVisitors } from './details.ts';
+import { drawBrackets, drawDeadline } from './brackets.ts';
+import { drawBand, drawQuantity, drawVisitors } from './details.ts';
 import { chooseFold } from './fold.ts';
 import type { RowFrame } from './frame.ts';
+import { type GoalQuantity, goalRows } from './goal-rows.ts';
+import { drawProbes } from './probes.ts';
 import { type Range, labelWidth } from './room.ts';
-import { type Row, heightRange } from './row.ts';
+import { type Row, heightRange, leastHeight } from './row.ts';
 import { type RowOptions, chooseRows } from './rows.ts';
 import { BREAK_WIDTH, type LanesScene, type SceneRow, type Shapes } from './scene.ts';
-import { FOLD_WIDTH, type Want, chooseScale, xAt } from './time-scale.ts';
+import { FOLD_WIDTH, type ScaleRequest, type Want, chooseScale, delayed, xAt } from './time-scale.ts';
 import type { LanesText } from './words.ts';
 
 export interface LayoutOptions extends RowOptions {
@@ -22,12 +25,16 @@ export interface LayoutOptions extends RowOptions {
   readonly actionName?: string | undefined;
   /** The lanes of an earlier try, which are drawn below on the same scale. */
   readonly earlier?: Lanes | undefined;
+  /** The quantities that a goal limits, which are drawn below the present lanes. */
+  readonly goal?: readonly GoalQuantity[] | undefined;
 }
 
 const AXIS_HEIGHT = 22;
 const EARLIER_TITLE_HEIGHT = 26;
 /** With less height, an earlier try is left out. */
 const COMPARED_HEIGHT_MIN = 130;
+/** A goal's rows leave this much to the other rows. */
+const HEIGHT_BESIDE_GOAL_MIN = 40;
 const NAME = { widthMin: 84, share: 0.3, gap: 10, noteGap: 5 };
 /** The room for the states before the action, and for those that still hold, as a share of the width and at most in px. */
 const LEAD_IN = { share: 0.1, max: 88 };
@@ -47,7 +54,15 @@ function intervalsOf(row: Row): readonly Interval[] {
   return row.type === 'bars' || row.type === 'visitors' ? row.intervals : [];
 }
 
+/** Lists the moments that the scale must reach, although they may lie ahead. */
+function deadlinesOf(row: Row): readonly number[] {
+  if (row.type === 'brackets') return row.brackets.flatMap(({ isDeadline, toUs }) => (isDeadline ? toUs : []));
+  return row.type === 'deadline' ? [row.allowed.toUs] : intervalsOf(row).flatMap((interval) => openDeadlineUs(interval) ?? []);
+}
+
 function eventsOf(row: Row): readonly number[] {
+  if (row.type === 'deadline') return [row.allowed.fromUs, row.allowed.toUs];
+
   const ends = intervalsOf(row).flatMap(({ fromUs, toUs, isOpen }) => (isOpen ? fromUs : [fromUs, toUs]));
   return row.type === 'bars' ? [...ends, ...row.marks.map(({ atUs }) => atUs)] : ends;
 }
@@ -74,24 +89,30 @@ function wantsOf(row: Row, startUs: number, t: LanesText): readonly Want[] {
 }
 
 /** Returns the room before and after the scale. A wait from before the action keeps its reason, and a pod says that it stays Terminating. */
-function leadsOf(rows: readonly Row[], startUs: number, width: number, t: LanesText): readonly [number, number] {
-  const isEarlier = ({ fromUs }: Interval): boolean => fromUs < startUs;
-  let before = rows.flatMap(intervalsOf).some(isEarlier) ? Math.min(LEAD_IN.max, width * LEAD_IN.share) : 0;
+function leadsOf(runs: readonly Run[], width: number, t: LanesText): readonly [number, number] {
+  const rows = runs.flatMap((run) => run.rows.map((row) => ({ row, startUs: run.startUs })));
+  const hasEarlierState = rows.some(({ row, startUs }) => intervalsOf(row).some(({ fromUs }) => fromUs < startUs));
+  let before = hasEarlierState ? Math.min(LEAD_IN.max, width * LEAD_IN.share) : 0;
   let after = Math.min(LEAD_OUT.max, width * LEAD_OUT.share);
   const roomFor = (text = ''): number => Math.min(labelWidth(text) + WIDE_LEAD.padding, WIDE_LEAD.max, width * WIDE_LEAD.share);
 
-  for (const row of rows.filter((each) => each.type === 'bars'))
+  for (const { row, startUs } of rows) {
+    if (row.type !== 'bars') continue;
+
     for (const interval of row.intervals) {
-      const isEarlierWait = isEarlier(interval) && LOOKS[interval.state] === 'wait' && interval.lengthUs !== undefined;
+      const isEarlierWait = interval.fromUs < startUs && LOOKS[interval.state] === 'wait' && interval.lengthUs !== undefined;
       if (isEarlierWait) before = Math.max(before, roomFor(barForms(row, interval, t)[0]));
       if (staysTerminating(interval)) after = Math.max(after, roomFor(barForms(row, interval, t)[0]));
     }
+  }
   return [before, after];
 }
 
 function isAtRest(row: Row): boolean {
   if (row.type === 'probes') return row.series.at(-1)?.hasPassed === true;
-  return row.type !== 'quantity' && intervalsOf(row).every(({ isOpen, state }) => !isOpen || SETTLED.has(state));
+  // A number of pods changes only with the events of other rows, and a process that has ended uses nothing.
+  if (row.type === 'quantity') return row.quantity.unit === 'pods' || row.quantity.points.at(-1)?.value === 0;
+  return intervalsOf(row).every(({ isOpen, state }) => !isOpen || SETTLED.has(state));
 }
 
 /** Gives each row its least height, and the same share of what it could use beyond that. */
@@ -123,6 +144,8 @@ function draw(row: Row, frame: RowFrame): Shapes {
       return drawProbes(row, frame);
     case 'brackets':
       return drawBrackets(row, frame);
+    case 'deadline':
+      return drawDeadline(row, frame);
     case 'quantity':
       return drawQuantity(row, frame);
     case 'band':
@@ -150,44 +173,91 @@ function withEveryBreak(rows: readonly SceneRow[], breaks: readonly number[]): r
   return rows.map((row, index) => (index === 0 ? { ...row, breaks: [...row.breaks, ...undrawn] } : row));
 }
 
-/** Chooses the rows of the present lanes and of an earlier try, which share the height that is left for rows. */
-function rowsOf(lanes: Lanes, options: LayoutOptions): { own: readonly Row[]; earlier: readonly Row[]; room: number } {
-  const { maxHeight, earlier } = options;
-  const isCompared = earlier !== undefined && earlier.from.atUs === lanes.from.atUs && maxHeight >= COMPARED_HEIGHT_MIN;
-  const room = maxHeight - AXIS_HEIGHT - (isCompared ? EARLIER_TITLE_HEIGHT : 0);
-  if (!isCompared) return { own: chooseRows(lanes, room, options), earlier: [], room };
+/** The rows of one run of the action. Two tries of a knob may begin at different times. */
+interface Run {
+  readonly rows: readonly Row[];
+  readonly startUs: number;
+  readonly endUs: number;
+}
 
-  const earlierRows = chooseRows(earlier, room / 2, options).map((row) => ({ ...row, id: `earlier ${row.id}` }));
-  return { own: chooseRows(lanes, room / 2, options), earlier: earlierRows, room };
+interface Runs {
+  readonly own: Run;
+  /** It shapes the scale even where there is no height to draw it. */
+  readonly earlier: Run | undefined;
+  readonly drawn: readonly Run[];
+  /** The height that the rows share. */
+  readonly room: number;
+}
+
+const runOf = ({ from, to }: Lanes, rows: readonly Row[]): Run => ({ rows, startUs: from.atUs, endUs: to.atUs });
+
+/** Chooses the rows of the present lanes, of their goal, and of an earlier try. Returns undefined if a filter has left no row. */
+function runsOf(lanes: Lanes, options: LayoutOptions): Runs | undefined {
+  const { maxHeight, goal = [], t } = options;
+  const fitsGoal = (_: Row, index: number, rows: readonly Row[]): boolean =>
+    leastHeight(rows.slice(0, index + 1)) <= maxHeight - AXIS_HEIGHT - HEIGHT_BESIDE_GOAL_MIN;
+  const ofGoal = goalRows(goal, lanes.to.atUs, t).filter(fitsGoal);
+
+  const isCompared = options.earlier !== undefined && maxHeight - leastHeight(ofGoal) >= COMPARED_HEIGHT_MIN;
+  const room = maxHeight - AXIS_HEIGHT - (isCompared ? EARLIER_TITLE_HEIGHT : 0);
+  const roomOfEach = (room - leastHeight(ofGoal)) / (isCompared ? 2 : 1);
+
+  const ownRows = chooseRows(lanes, roomOfEach, options);
+  if (ownRows.length === 0) return undefined;
+
+  const own = runOf(lanes, [...ownRows, ...ofGoal]);
+  const earlier = options.earlier && runOf(options.earlier, chooseRows(options.earlier, roomOfEach, options));
+  return { own, earlier, drawn: earlier && isCompared ? [own, earlier] : [own], room };
+}
+
+/** Returns what the runs ask of the scale, in the times of the present one. */
+function demandsOf({ own, earlier }: Runs, t: LanesText): Pick<ScaleRequest, 'eventsUs' | 'wants' | 'toUs' | 'isSettled'> {
+  const runs = (earlier ? [own, earlier] : [own]).map((run) => ({ ...run, shiftUs: own.startUs - run.startUs }));
+  const endsUs = runs.map(({ rows, endUs, shiftUs }) => rows.flatMap(deadlinesOf).reduce((a, b) => Math.max(a, b), endUs) + shiftUs);
+
+  return {
+    eventsUs: runs.flatMap(({ rows, shiftUs }) => rows.flatMap(eventsOf).map((atUs) => atUs + shiftUs)),
+    wants: runs.flatMap(({ rows, startUs, shiftUs }) =>
+      rows
+        .flatMap((row) => wantsOf(row, startUs, t))
+        .map((want) => ({ ...want, fromUs: want.fromUs + shiftUs, toUs: want.toUs + shiftUs })),
+    ),
+    toUs: Math.max(...endsUs, own.startUs + SHORTEST_US),
+    isSettled: runs.every(({ rows }) => rows.every(isAtRest)),
+  };
 }
 
 interface Placing {
-  readonly shared: Omit<RowFrame, 'obstacles' | 'y' | 'height'>;
-  /** The height that the rows share. */
-  readonly room: number;
+  readonly shared: Omit<RowFrame, 'startUs' | 'endUs' | 'obstacles' | 'y' | 'height'>;
   readonly nameWidth: number;
-  readonly earlierEndUs: number;
   readonly breaks: readonly number[];
   /** The fold and the resting playhead. */
   readonly uprights: readonly Range[];
 }
 
-/** Draws the rows from top to bottom. Those after the first `ownCount` belong to an earlier try. */
-function placeRows(rows: readonly Row[], ownCount: number, placing: Placing): readonly SceneRow[] {
-  const { shared, room, nameWidth, earlierEndUs, breaks, uprights } = placing;
+/** Draws the rows from top to bottom. */
+function placeRows({ own, drawn, room }: Runs, { shared, nameWidth, breaks, uprights }: Placing): readonly SceneRow[] {
   const cuts = breaks.map((x): Range => [x - BREAK_WIDTH / 2, x + BREAK_WIDTH / 2]);
-  const heights = heightsOf(rows, room);
+  const rows = drawn.flatMap((run) => run.rows.map((row) => ({ row, run })));
+  const heights = heightsOf(
+    drawn.flatMap((run) => run.rows),
+    room,
+  );
 
   let nextY = AXIS_HEIGHT;
-  return rows.map((row, index): SceneRow => {
+  return rows.map(({ row, run }, index): SceneRow => {
     const height = heights[index] ?? 0;
-    const y = index === ownCount ? nextY + EARLIER_TITLE_HEIGHT : nextY;
+    const y = index === own.rows.length ? nextY + EARLIER_TITLE_HEIGHT : nextY;
     nextY = y + height;
 
-    const isEarlier = index >= ownCount;
+    const { startUs, endUs } = run;
+    const isEarlier = run !== own;
+    const scale = isEarlier ? delayed(shared.scale, startUs - own.startUs) : shared.scale;
     const obstacles = row.type === 'brackets' ? uprights : [...cuts, ...uprights];
-    const shapes = draw(row, { ...shared, endUs: isEarlier ? earlierEndUs : shared.endUs, obstacles, y, height });
-    const { id, workload, isDetail = false } = row;
+    const shapes = draw(row, { ...shared, scale, startUs, endUs, obstacles, y, height });
+
+    const { workload, isDetail = false } = row;
+    const id = isEarlier ? `earlier ${row.id}` : row.id;
     return { id, workload, isDetail, isEarlier, y, height, ...headingOf(row, nameWidth), ...shapes, breaks: cutsOf(row, shapes, breaks) };
   });
 }
@@ -195,37 +265,21 @@ function placeRows(rows: readonly Row[], ownCount: number, placing: Placing): re
 /** Returns undefined if a filter has left no row. */
 export function layOutLanes(lanes: Lanes, options: LayoutOptions): LanesScene | undefined {
   const { width, t } = options;
-  const { own, earlier, room } = rowsOf(lanes, options);
-  if (own.length === 0) return undefined;
+  const runs = runsOf(lanes, options);
+  if (!runs) return undefined;
 
-  const rows = [...own, ...earlier];
-  const [startUs, endUs] = [lanes.from.atUs, lanes.to.atUs];
-  const earlierEndUs = earlier.length > 0 ? (options.earlier?.to.atUs ?? endUs) : endUs;
-  const intervals = rows.flatMap(intervalsOf);
+  const { startUs, endUs } = runs.own;
+  const rows = runs.drawn.flatMap((run) => run.rows);
   const widestName = Math.max(...rows.map(({ name, note }) => labelWidth(shortPodName(siblingName(name))) + noteWidth(note)));
   const nameWidth = Math.max(NAME.widthMin, Math.min(widestName, width * NAME.share));
   const left = nameWidth + NAME.gap;
-  const [leadIn, leadOut] = leadsOf(rows, startUs, width - left, t);
+  const [leadIn, leadOut] = leadsOf(runs.drawn, width - left, t);
   const scaleWidth = width - left - leadIn - leadOut;
 
-  const eventsUs = rows.flatMap(eventsOf);
+  const demands = demandsOf(runs, t);
   const otherEventsUs = rows.filter((row) => row.type === 'bars' && !row.isLooping).flatMap(eventsOf);
-  const fold = earlier.length > 0 ? undefined : chooseFold(shownLoops(lanes, rows), otherEventsUs, scaleWidth);
-  const toUs = intervals.reduce(
-    (latest, interval) => Math.max(latest, openDeadlineUs(interval) ?? 0),
-    Math.max(endUs, earlierEndUs, startUs + SHORTEST_US),
-  );
-  const wants = rows.flatMap((row) => wantsOf(row, startUs, t));
-  const scale = chooseScale({
-    x: left + leadIn,
-    width: scaleWidth,
-    fromUs: startUs,
-    toUs,
-    eventsUs,
-    wants,
-    fold,
-    isSettled: rows.every(isAtRest),
-  });
+  const fold = runs.earlier ? undefined : chooseFold(shownLoops(lanes, rows), otherEventsUs, scaleWidth);
+  const scale = chooseScale({ ...demands, x: left + leadIn, width: scaleWidth, fromUs: startUs, fold });
 
   const breaks = scale
     .filter(({ kind }) => kind === 'shortened')
@@ -234,13 +288,13 @@ export function layOutLanes(lanes: Lanes, options: LayoutOptions): LanesScene | 
   const endX = xAt(scale, endUs);
   const uprights: readonly Range[] = [...(folded ? [[folded.x, folded.x + folded.width] as const] : []), [endX - 1, endX + 1]];
 
-  const shared = { t, scale, fold, startUs, endUs, left, right: width };
-  const placed = placeRows(rows, own.length, { shared, room, nameWidth, earlierEndUs, breaks, uprights });
+  const shared = { t, scale, fold, left, right: width };
+  const placed = placeRows(runs, { shared, nameWidth, breaks, uprights });
   const last = placed.at(-1) as SceneRow;
 
   const ticks = ticksOf(scale, options.actionName ?? t(`action.${lanes.action}`), [left, width], t);
-  const stopsUs = [...new Set([startUs, ...eventsUs.filter((atUs) => atUs > startUs), endUs])].sort((a, b) => a - b);
-  const firstEarlier = placed[own.length];
+  const stopsUs = [...new Set([startUs, ...demands.eventsUs.filter((atUs) => atUs > startUs), endUs])].sort((a, b) => a - b);
+  const firstEarlier = placed[runs.own.rows.length];
   const title = firstEarlier && { y: firstEarlier.y - EARLIER_TITLE_HEIGHT, text: t('lastTry') };
   return {
     width,

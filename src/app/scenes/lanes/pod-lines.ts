@@ -59,12 +59,25 @@ export function withoutBriefSteps(intervals: readonly Interval[]): readonly Inte
   return joined;
 }
 
+/** Example: Ready from 30 s to 57 s, with a hang from 50 s, becomes Ready until 50 s, and then a hang with the detail `ready`. */
+export function withHangs(intervals: readonly Interval[], hangs: readonly Interval[]): readonly Interval[] {
+  return intervals.flatMap((interval) => {
+    const { state, fromUs, toUs } = interval;
+    const hang = hangs.find((each) => each.fromUs < toUs && each.toUs > fromUs);
+    if (!hang || (state !== 'ready' && state !== 'notReady')) return interval;
+
+    const hanging: Interval = { ...interval, state: 'hangs', detail: state, fromUs: Math.max(fromUs, hang.fromUs) };
+    return hang.fromUs > fromUs ? [{ ...interval, toUs: hang.fromUs, isOpen: false }, hanging] : hanging;
+  });
+}
+
 function lineOf(pods: readonly PodLanes[], newestRevision: string): PodLine {
   const isOlder = ({ revisionName }: PodSummary): boolean => revisionName !== newestRevision;
-  const intervals = pods.flatMap(({ life, pod }, index) => {
+  const intervals = pods.flatMap(({ life, pod, containers }, index) => {
     // A pod that is still stopping gives way to the next one on its line.
     const endUs = pods[index + 1]?.createdUs ?? Infinity;
-    return withoutBriefSteps(life.intervals)
+    const hangs = containers.flatMap((container) => container.hangs);
+    return withHangs(withoutBriefSteps(life.intervals), hangs)
       .filter(({ fromUs }) => fromUs < endUs)
       .map((each) => ({ ...each, isOlder: isOlder(pod), ...(endUs < Infinity && { toUs: Math.min(each.toUs, endUs), isOpen: false }) }));
   });

@@ -1,6 +1,8 @@
 // A row of the lanes, before it has a place on the screen.
-import type { Lane, LaneMark, Outage, ProbeSeries, Quantity } from '#protocol/lanes.ts';
+import type { Lane, Outage, ProbeSeries, Quantity } from '#protocol/lanes.ts';
 import type { PodInterval, PodLine } from './pod-lines.ts';
+import type { Tone } from './scene.ts';
+import type { Stretch } from './time-scale.ts';
 import type { Forms } from './words.ts';
 
 interface Heading {
@@ -33,14 +35,30 @@ export interface ProbesRow extends Heading {
 export interface QuantityRow extends Heading {
   readonly type: 'quantity';
   readonly quantity: Quantity;
-  readonly bound: 'limit' | 'target';
-  readonly marks: readonly LaneMark[];
+  readonly bound: 'limit' | 'target' | 'atLeast' | 'atMost';
+  /** The moments at which the value broke its bound. */
+  readonly marks: readonly { readonly atUs: number; readonly value: number }[];
+}
+
+export interface NamedStretch extends Stretch {
+  readonly forms: Forms;
+  readonly tone: Tone;
+  /** Its end lies ahead, and the scale reaches to it. */
+  readonly isDeadline?: boolean;
 }
 
 /** Names stretches of the row above it. */
 export interface BracketsRow extends Heading {
   readonly type: 'brackets';
-  readonly brackets: readonly { readonly fromUs: number; readonly toUs: number; readonly forms: Forms; readonly isFailure: boolean }[];
+  readonly brackets: readonly NamedStretch[];
+}
+
+/** The time in which a goal wants something to happen, and the time that it took. */
+export interface DeadlineRow extends Heading {
+  readonly type: 'deadline';
+  readonly allowed: NamedStretch;
+  /** Undefined if it has not happened. */
+  readonly taken: NamedStretch | undefined;
 }
 
 /** Many pods, each as a thin line without words. */
@@ -58,7 +76,7 @@ export interface VisitorsRow extends Heading, Pick<Lane, 'intervals'> {
   readonly hasStrip: boolean;
 }
 
-export type Row = BarsRow | ProbesRow | QuantityRow | BracketsRow | BandRow | VisitorsRow;
+export type Row = BarsRow | ProbesRow | QuantityRow | BracketsRow | DeadlineRow | BandRow | VisitorsRow;
 
 /** The height of the red strip above the visitors' bar, with its label. */
 export const OUTAGE_HEIGHT = 14;
@@ -67,16 +85,19 @@ export const OUTAGE_HEIGHT = 14;
 export function heightRange(row: Row): readonly [number, number] {
   switch (row.type) {
     case 'bars':
+    case 'deadline':
       return [18, 32];
     case 'probes':
       return [16, 24];
     case 'brackets':
       return [18, 22];
     case 'quantity':
-      return [32, 72];
+      return row.quantity.unit === 'pods' ? [28, 48] : [32, 72];
     case 'band':
       return [18, Math.min(120, 28 + 3 * row.lines.length)];
     case 'visitors':
       return row.hasStrip ? [18 + OUTAGE_HEIGHT, 26 + OUTAGE_HEIGHT] : [18, 28];
   }
 }
+
+export const leastHeight = (rows: readonly Row[]): number => rows.reduce((sum, row) => sum + heightRange(row)[0], 0);

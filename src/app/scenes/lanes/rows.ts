@@ -4,7 +4,7 @@ import type { Lanes, NodeLane, PodLanes, WorkloadLanes } from '#protocol/lanes.t
 import type { PodSummary } from '#protocol/picture.ts';
 import { type PodLine, isJobPod, linesOf, mergeAlike, mergeLooping } from './pod-lines.ts';
 import { type Detail, podRows } from './pod-rows.ts';
-import { type BarsRow, type Row, heightRange } from './row.ts';
+import { type BarsRow, type Row, leastHeight } from './row.ts';
 import type { LanesText } from './words.ts';
 
 export interface RowOptions {
@@ -47,6 +47,8 @@ const LEVELS: readonly Level[] = [
   { packing: 'distinct', detail: 'telling', linesMax: Infinity },
   { packing: 'distinct', detail: 'essential', linesMax: Infinity },
   { packing: 'merged', detail: 'essential', linesMax: Infinity },
+  { packing: 'merged', detail: 'bracket', linesMax: Infinity },
+  { packing: 'joined', detail: 'bracket', linesMax: Infinity },
   { packing: 'merged', detail: 'none', linesMax: Infinity },
   { packing: 'joined', detail: 'none', linesMax: Infinity },
   { packing: 'joined', detail: 'none', linesMax: 4 },
@@ -56,7 +58,6 @@ const LEVELS: readonly Level[] = [
 const nameIn = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
 const isReplacedInKind = ({ life }: PodLanes): boolean =>
   life.marks.some((mark) => mark.type === 'removed' && mark.removal.type !== 'rollout');
-const leastHeight = (rows: readonly Row[]): number => rows.reduce((sum, row) => sum + heightRange(row)[0], 0);
 
 function nodeRows(nodes: readonly NodeLane[], startUs: number, mergesAlike: boolean, t: LanesText): readonly Row[] {
   const lanes = nodes.map((node) => ({ ...node, marks: [], count: 1 }));

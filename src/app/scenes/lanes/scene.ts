@@ -22,6 +22,7 @@ export type BarLook =
   | 'machine'
   | 'muted'
   | 'soft'
+  | 'goal'
   | 'visitors';
 
 export interface Bar extends Box {

@@ -47,8 +47,11 @@ const BREAK_COST = { labels: 0.25, fullWidth: 700 };
 /** A stretch shorter than this counts less, because it rarely matters. */
 const BRIEF = { us: SECOND_US, weight: 0.4 };
 
-/** The rest after events that took at least `afterUs` gets at most this share of their width. */
-const REST = { afterUs: SECOND_US / 10, share: 0.2 };
+/**
+ * The rest after events that took at least `afterUs` gets at most this share of their width. It always counts as `leastUs`, so that a
+ * routine start of half a second does not fill the scale.
+ */
+const REST = { afterUs: SECOND_US / 10, share: 0.2, leastUs: 1.2 * SECOND_US };
 
 function segmentAt(scale: TimeScale, isBefore: (segment: Segment) => boolean): Segment {
   let [low, high] = [0, scale.length - 1];
@@ -73,6 +76,10 @@ export function timeAt(scale: TimeScale, atX: number): number {
   return Math.round(fromUs + (toUs - fromUs) * share(atX - x, width));
 }
 
+/** Returns the same scale for a run whose events all come later by some time. */
+export const delayed = (scale: TimeScale, delayUs: number): TimeScale =>
+  scale.map((segment) => ({ ...segment, fromUs: segment.fromUs + delayUs, toUs: segment.toUs + delayUs }));
+
 type Weighted = Omit<Segment, 'x' | 'width'> & { readonly weight: number };
 
 /** Keeps the rest after the last event from taking the room of the events. */
@@ -80,8 +87,8 @@ function shortenRest(weighted: Weighted[]): void {
   const rest = weighted.at(-1) as Weighted;
   const before = weighted.reduce((sum, { weight }) => sum + weight, 0) - rest.weight;
   const isLong = rest.kind === 'shortened' || rest.weight > before;
-  if (isLong && before > REST.afterUs)
-    weighted.splice(-1, 1, { ...rest, kind: 'shortened', weight: Math.min(rest.weight, before * REST.share) });
+  const weight = Math.max(before * REST.share, REST.leastUs);
+  if (isLong && before > REST.afterUs && weight < rest.weight) weighted.splice(-1, 1, { ...rest, kind: 'shortened', weight });
 }
 
 function scaleWith(stretches: readonly Stretch[], { x, width, fold, isSettled }: ScaleRequest, evenLimitUs: number): TimeScale {

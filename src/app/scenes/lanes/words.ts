@@ -1,13 +1,27 @@
 // The words on the lanes. A label comes in several forms, the longest first.
 import type { TFunction } from 'i18next';
 import { SECOND_US } from '#lib/base/time.ts';
-import type { Interval, MarkEvent, Outage, Quantity } from '#protocol/lanes.ts';
+import type { Bracket, Interval, MarkEvent, Outage, Quantity } from '#protocol/lanes.ts';
 
 export type LanesText = TFunction<'lanes'>;
 export type Forms = readonly string[];
 
 /** A state whose words depend on more than the interval. */
-export type StateWord = Interval['state'] | 'running' | 'deadEndpoint' | 'stoppingInGrace' | 'visitorsServed';
+export type StateWord =
+  | Interval['state']
+  | 'running'
+  | 'deadEndpoint'
+  | 'hangsReady'
+  | 'hangsNotReady'
+  | 'stoppingInGrace'
+  | 'visitorsServed';
+
+/** By a state and its detail. */
+const DETAILED_WORDS: Readonly<Partial<Record<string, StateWord>>> = {
+  'dead endpoint': 'deadEndpoint',
+  'hangs ready': 'hangsReady',
+  'hangs notReady': 'hangsNotReady',
+};
 
 /** Kubernetes gives its waits in seconds, up to the longest back-off of a Job. */
 const SECONDS_MAX = 600;
@@ -33,7 +47,7 @@ export function clockText(us: number): string {
 
 export function intervalForms(interval: Interval, t: LanesText, word: StateWord = interval.state): Forms {
   const { detail = '', count = 0, lengthUs = 0, fromUs, toUs } = interval;
-  const state = word === 'dead' && detail === 'endpoint' ? 'deadEndpoint' : word;
+  const state = DETAILED_WORDS[`${word} ${detail}`] ?? word;
   const values = { detail, replicas: count, rate: count, length: lengthText(lengthUs, t), lasted: lengthText(toUs - fromUs, t) };
   return formsOf(t(`state.${state}`, values));
 }
@@ -50,6 +64,23 @@ export function markForms(mark: MarkEvent, t: LanesText): Forms {
       return formsOf(t('mark.jobFailed', { reason: mark.reason }));
     default:
       return formsOf(t(`mark.${mark.type}`));
+  }
+}
+
+export function bracketForms({ cause, effect, fromUs, toUs, failures = 0 }: Bracket, t: LanesText): Forms {
+  const values = { length: lengthText(toUs - fromUs, t), count: failures };
+  const isKill = effect === 'killed';
+
+  switch (cause) {
+    case 'hang':
+    case 'probeFailure':
+      return formsOf(t(`bracket.${cause}.${isKill ? 'killed' : 'notReady'}`, values));
+    case 'stopSignal':
+      return formsOf(t(`bracket.stopSignal.${isKill ? 'killed' : 'exited'}`, values));
+    case 'exit':
+      return formsOf(t('bracket.exit.restarted', values));
+    case 'podLoss':
+      return formsOf(t('bracket.podLoss.replaced', values));
   }
 }
 
@@ -71,6 +102,7 @@ export function outageForms({ fromUs, toUs, failed, total }: Outage, t: LanesTex
 }
 
 export function quantityText(value: number, unit: Quantity['unit']): string {
+  if (unit === 'pods') return String(value);
   if (unit === 'percent') return `${Math.round(value)}%`;
   if (unit === 'millicores') return `${Math.round(value)}m`;
   return value >= 1024 * MIB ? `${Number((value / 1024 / MIB).toFixed(1))}Gi` : `${Math.round(value / MIB)}Mi`;

@@ -1,8 +1,8 @@
 // The values of an explainer's knobs, and what came of the present try and the one before it. Reading and presenting share them.
 import { create } from 'zustand';
-import { type KnobSet, type KnobValues, areSameValues } from '#app/explainers/knobs/knob.ts';
+import { type KnobSet, type KnobValues, areSameValues, isSameOutcome } from '#app/explainers/knobs/knob.ts';
 import type { PlayedTry, TryResult } from '#app/explainers/knobs/result.ts';
-import { compareLanesWith } from '#app/state/earlier-lanes.ts';
+import { showInLanes } from '#app/state/knob-lanes.ts';
 import { world } from '#app/state/store.ts';
 
 interface KnobState {
@@ -51,7 +51,7 @@ export function changeKnob(knobSet: KnobSet, name: string, value: string, run: (
 export function forgetKnobResults(): void {
   clearTimeout(runTimer);
   beforeMovement = undefined;
-  compareLanesWith(undefined);
+  showInLanes({});
   useKnobs.setState(NO_RESULTS);
 }
 
@@ -64,7 +64,7 @@ export async function showKnobResult(knobSet: KnobSet, played: PlayedTry, signal
   if (signal.aborted) return;
 
   const lastTry = beforeMovement && !areSameValues(knobSet.knobs, beforeMovement.values, result.values) ? beforeMovement : undefined;
-  compareLanesWith(knobSet.comparesLanes ? lastTry?.lanes : undefined);
+  showInLanes({ earlier: lastTry && !isSameOutcome(lastTry, result) ? lastTry.lanes : undefined, goal: result.goal });
   useKnobs.setState({ knobSet, result, lastTry });
 }
 

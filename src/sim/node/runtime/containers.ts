@@ -4,6 +4,7 @@ import { NEW_CONTAINER } from './defaults.ts';
 import { newId } from './ids.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { pulledImage } from '#lib/catalog/images/registry.ts';
+import { reportFact } from '../../wire/facts.ts';
 import type { KillContainer, SetMissingImages } from '../../wire/machine.ts';
 import type {
   ConnectRequest,
@@ -120,6 +121,10 @@ export function startContainer(state: RuntimeState, { requestId, containerId }: 
     installedCalls.get().onStart(state, started, ctx);
   checkMemoryAfterStart(state, ctx);
   reportMemory(started, ctx);
+  if (Number.isFinite(plan.unhealthyFromUs)) {
+    const fromUs = ctx.nowUs + processingUs + plan.unhealthyFromUs;
+    reportFact(ctx, { type: 'hang', podUid: container.podUid, container: container.name, fromUs });
+  }
   // Send the event first, so that the kubelet has the container's status when the start response arrives.
   sendEvent(state, 'CONTAINER_STARTED_EVENT', container, ctx, processingUs);
   sendToKubelet(state, ctx, { type: 'cri-start-container-response', requestId }, processingUs);

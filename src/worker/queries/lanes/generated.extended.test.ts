@@ -44,7 +44,7 @@ function faultOf(dice: Dice, cluster: PageCluster, namespace: string, { kind, na
 }
 
 test.each(seedsIn(process.env['LANE_SEEDS'] ?? '1-3'))(
-  'seed %i: every interval and mark agrees with the simulator',
+  'seed %i: every interval, mark and bracket agrees with the simulator',
   (seed) => {
     const app = generateApplication(seed);
     const dice = new Dice(seed, 'lanes');
@@ -92,3 +92,15 @@ test('the comparison notices a wrong state, a moved mark and a missing lane', ()
   expect(markDisagreements(session, wrong, new Set(['default/import'])).join()).toMatch(/nothing shows.*has no lane/);
   expect(intervalDisagreements(session, wrong).join()).toContain('is not pending');
 });
+
+test.each(['hang', 'probes', 'crash', 'preStop', 'lostNode'] as const)(
+  'the comparison accepts the brackets of %s, but not moved ones',
+  (name) => {
+    const cluster = SITUATIONS[name]();
+    const lanes = lanesOf(cluster);
+    const pods = lanes.pods.map((pod) => ({ ...pod, brackets: pod.brackets.map((each) => ({ ...each, toUs: each.toUs - 300_000 })) }));
+
+    expect(markDisagreements(cluster.host['session'], lanes, new Set())).toEqual([]);
+    expect(markDisagreements(cluster.host['session'], { ...lanes, pods }, new Set()).join()).toContain('led to');
+  },
+);

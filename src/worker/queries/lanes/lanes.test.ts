@@ -56,6 +56,15 @@ describe('the lanes show', () => {
     expect(effectsOf(cluster)).toMatchObject({ containerEnds: [{ count: 3, last: { type: 'killed' } }], waits: [{ reason: 'backOff' }] });
   });
 
+  test('the time from a hang until a probe notices it', () => {
+    const { brackets, containers, life } = firstPod(lanesOf(SITUATIONS.hang()));
+    const startedUs = life.intervals.find(({ state }) => state === 'starting')!.fromUs;
+    const [hang] = containers[0]!.hangs;
+
+    expect(seconds(hang!.fromUs - startedUs)).toBe(60);
+    expect(brackets).toContainEqual({ cause: 'hang', effect: 'killed', fromUs: hang!.fromUs, toUs: life.marks[0]!.atUs, failures: 3 });
+  });
+
   test('a startup probe that holds the liveness probe back', () => {
     const [startup, liveness] = firstPod(lanesOf(SITUATIONS.startupProbe())).containers[0]?.probes ?? [];
 

@@ -3,6 +3,7 @@ import type { ContainerEnd, LaneMoment, MarkEvent, Phase, ProbeKind } from '#pro
 import type { ContainerStatus } from '#sim/api/generated/types.ts';
 import type { RuntimeContainer } from '#sim/wire/cri.ts';
 import type { ContainerFact } from '#sim/wire/facts.ts';
+import { ContainerBrackets } from './container-brackets.ts';
 import type { MemoryPlan } from './memory.ts';
 import { ProbeLog } from './probe-log.ts';
 import { Phases, Timeline } from './timeline.ts';
@@ -33,6 +34,7 @@ export class ContainerLife {
   readonly phases = new Phases();
   readonly marks = new Timeline<MarkEvent>();
   readonly probes = new Map<ProbeKind, ProbeLog>();
+  readonly brackets = new ContainerBrackets();
   /** Undefined while no process runs. */
   readonly memory = new Timeline<MemoryPlan | undefined>();
   activity: Activity = { type: 'none' };
@@ -71,8 +73,11 @@ export class ContainerLife {
     return { state: this.hasBeenReady ? 'notReady' : 'starting' };
   }
 
-  setStatus(status: ContainerStatus | undefined): void {
+  setStatus(moment: LaneMoment, status: ContainerStatus | undefined): void {
+    const wasReady = this.isRunning && this.isReportedReady;
     this.status = status;
+    if (wasReady && !this.isReportedReady) this.brackets.addVerdict(moment, 'readiness');
+
     // The start of a static pod's container, or one that the trace has dropped, is known only from the status.
     if (this.activity.type === 'none' && status?.state?.running) this.activity = { type: 'running' };
     this.hasBeenReady ||= this.isRunning && this.isReportedReady;
@@ -81,6 +86,8 @@ export class ContainerLife {
   losePower(moment: LaneMoment): void {
     if (this.activity.type !== 'none') this.activity = { type: 'exited' };
     if (this.memory.last) this.memory.add(moment, undefined);
+    this.brackets.endHang(moment);
+    this.brackets.forgetProcess();
   }
 
   /** Returns the container's end, if the process has ended by itself. */
@@ -89,21 +96,23 @@ export class ContainerLife {
       this.activity = { type: 'running' };
       this.runningId = id;
       this.hasBeenReady = false;
+      this.brackets.addStart(moment);
       return undefined;
     }
 
     const { activity } = this;
+    const isStopping = activity.type === 'preStop' || activity.type === 'stopping';
+    const isGraceOver = isStopping && exitCode === EXIT_CODE_SIGKILL && moment.atUs > activity.wait.deadlineUs - 1_000_000;
+    this.brackets.addExit(moment, isGraceOver ? 'killed' : 'exited');
     this.losePower(moment);
     this.activity = { type: 'exited' };
 
-    if (activity.type === 'preStop' || activity.type === 'stopping') {
-      const isAtDeadline = moment.atUs > activity.wait.deadlineUs - 1_000_000;
-      if (exitCode === EXIT_CODE_SIGKILL && isAtDeadline) this.marks.add(moment, { type: 'graceOver' });
-      return undefined;
-    }
+    if (isGraceOver) this.marks.add(moment, { type: 'graceOver' });
+    if (isStopping) return undefined;
 
     const end: ContainerEnd = reason === 'OOMKilled' ? { type: 'outOfMemory' } : { type: 'exited', exitCode };
     this.marks.add(moment, end);
+    this.brackets.addOwnExit(moment);
     return this.role === 'init' && exitCode === 0 ? undefined : end;
   }
 
@@ -112,6 +121,10 @@ export class ContainerLife {
     switch (fact.type) {
       case 'probe':
         this.probeLog(fact.probe).addResult(moment, fact.hasPassed);
+        this.brackets.addProbe(moment, fact.probe, fact.hasPassed);
+        break;
+      case 'hang':
+        this.brackets.planHang(moment, fact.fromUs);
         break;
       case 'memory':
         this.memory.add(moment, fact);
@@ -125,6 +138,7 @@ export class ContainerLife {
         break;
       case 'stopSignal':
         if (this.activity.type === 'preStop') this.activity = { ...this.activity, type: 'stopping' };
+        if (this.activity.type === 'stopping') this.brackets.addStopSignal(moment);
         break;
       case 'kill':
         return this.kill(moment, fact);
@@ -137,6 +151,10 @@ export class ContainerLife {
     if (!this.isRunning) return undefined;
 
     this.activity = { type: hasPreStop ? 'preStop' : 'stopping', wait: { lengthUs: graceUs, deadlineUs: moment.atUs + graceUs } };
+    if (reason === 'LivenessProbe') this.brackets.addVerdict(moment, 'liveness');
+    if (reason === 'StartupProbe') this.brackets.addVerdict(moment, 'startup');
+    if (!hasPreStop) this.brackets.addStopSignal(moment);
+    this.brackets.endHang(moment);
     if (!reason) return undefined;
 
     const end: ContainerEnd = { type: 'killed', reason };

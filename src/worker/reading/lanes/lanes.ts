@@ -8,7 +8,7 @@ import { summarisePod } from '../pod-summary.ts';
 import type { ContainerLife } from './container-life.ts';
 import { findLoops } from './loops.ts';
 import { memoryQuantity } from './memory.ts';
-import { replacementsOf } from './replacements.ts';
+import { replacementBracket, replacementsOf } from './replacements.ts';
 import type { Scope, ScopedPod } from './scope.ts';
 import type { Span, Timeline } from './timeline.ts';
 import type { WorkloadLife } from './workload-life.ts';
@@ -57,18 +57,24 @@ function hasChanged(pod: ScopedPod): boolean {
   return life.phases.at(span.from.position)?.value?.state === 'ready' && containers.some(beginsToFail);
 }
 
-function containerLanes(name: string, { role, phases, marks, probes, memory }: ContainerLife, span: Span, pod: Pod): ContainerLanes {
+function containerLanes(name: string, life: ContainerLife, span: Span, pod: Pod): ContainerLanes {
+  const { role, phases, marks, probes, brackets, memory } = life;
   return {
     startUpUs: parseBehavior(behaviorOf(pod.metadata.annotations, name, role === 'init')).readyAfterUs,
     name,
     isInit: role === 'init',
     life: { intervals: phases.intervals(span), marks: marksOf(marks, span) },
     probes: Array.from(probes, ([probe, log]) => ({ probe, series: log.series(span) })).filter(({ series }) => series.length > 0),
+    hangs: brackets.hangs(span),
     memory: memoryQuantity(memory, span),
   };
 }
 
-function podLanes({ life, span, write, created }: ScopedPod, replacement: string | undefined): PodLanes {
+function podLanes(pod: ScopedPod, replacement: string | undefined, replaced: ScopedPod | undefined): PodLanes {
+  const { life, span, write, created } = pod;
+  const ofContainers = [...life.containers.values()].flatMap(({ brackets }) => brackets.within(span));
+  const ofReplacement = replaced ? replacementBracket(replaced, pod) : [];
+
   return {
     pod: summarisePod(write.object),
     createdUs: created.atUs,
@@ -77,6 +83,7 @@ function podLanes({ life, span, write, created }: ScopedPod, replacement: string
     endpoint: life.endpoint.intervals(span),
     grace: life.grace.intervals(span),
     containers: Array.from(life.containers, ([name, container]) => containerLanes(name, container, span, write.object)),
+    brackets: ofContainers.concat(ofReplacement).sort((a, b) => a.toUs - b.toUs),
   };
 }
 
@@ -132,8 +139,11 @@ export function deriveLanes(scope: Scope): Lanes | undefined {
 
   const changed = scope.pods().filter((pod) => hasChanged(pod) && !olderCronJobs.has(workloadOf(pod.write.object)));
   const replacements = replacementsOf(changed);
+  const replacedBy = new Map(changed.map((pod) => [replacements.get(pod.uid), pod]));
   const podsPerLane = Math.max(1, Math.ceil(changed.length / PODS_MAX));
-  const pods = changed.filter((_, index) => index % podsPerLane === 0).map((pod) => podLanes(pod, replacements.get(pod.uid)));
+  const pods = changed
+    .filter((_, index) => index % podsPerLane === 0)
+    .map((pod) => podLanes(pod, replacements.get(pod.uid), replacedBy.get(pod.uid)));
 
   const changedNodes = scope.nodes().filter((node) => node.life.phases.countWithin(node.span) > 0);
   const nodes = changedNodes.map((node) => ({ name: node.name, intervals: node.life.phases.intervals(node.span) }));

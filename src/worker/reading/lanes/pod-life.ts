@@ -64,7 +64,7 @@ export class PodLife {
     const { before, after, removal } = write;
     if (this.versions.entries.length === 0) this.begin(write);
     this.versions.add(write, write);
-    this.setPod(after);
+    this.setPod(write, after);
     if (!removal) return;
 
     // A pod that ends by itself stays in the picture, and its container's exit is already marked.
@@ -82,14 +82,14 @@ export class PodLife {
 
     // The trace has dropped the pod's earlier writes.
     this.versions.add(SESSION_START, { ...first, after: before, object: before, revision: 0 });
-    this.setPod(before);
+    this.setPod(SESSION_START, before);
     this.updatePhases(SESSION_START);
   }
 
-  private setPod(pod: Pod | undefined): void {
+  private setPod(moment: LaneMoment, pod: Pod | undefined): void {
     this.pod = pod;
     const { initContainerStatuses = [], containerStatuses = [] } = pod?.status ?? {};
-    for (const status of [...initContainerStatuses, ...containerStatuses]) this.containers.get(status.name)?.setStatus(status);
+    for (const status of [...initContainerStatuses, ...containerStatuses]) this.containers.get(status.name)?.setStatus(moment, status);
   }
 
   private addPower(record: PowerRecord): void {

@@ -2,6 +2,7 @@
 import { groupBy } from '#lib/base/group-by.ts';
 import { workloadOf } from '#lib/kubernetes/workload.ts';
 import type { Removal } from '#protocol/board.ts';
+import type { Bracket } from '#protocol/lanes.ts';
 import type { Pod } from '#sim/api/generated/types.ts';
 import { controllerOf, keyOf } from '#sim/api/meta.ts';
 import { revisionNameOf } from '../pod-summary.ts';
@@ -48,4 +49,13 @@ export function replacementsOf(pods: readonly ScopedPod[]): ReadonlyMap<string, 
     if (successor) replacements.set(pod.uid, successor.uid);
   }
   return replacements;
+}
+
+/** Measures the gap from a pod's last ready moment until its replacement is ready. A rollout has none, and a Job's pods serve nobody. */
+export function replacementBracket(lost: ScopedPod, replacement: ScopedPod): Bracket | [] {
+  if (firstRemoval(lost)?.value.type === 'rollout' || controllerOf(lost.write.object)?.kind === 'Job') return [];
+
+  const fromUs = lost.life.phases.intervals(lost.span).findLast(({ state }) => state === 'ready')?.toUs;
+  const toUs = replacement.life.phases.intervals(replacement.span).find(({ state }) => state === 'ready')?.fromUs;
+  return fromUs !== undefined && toUs !== undefined && fromUs < toUs ? { cause: 'podLoss', effect: 'replaced', fromUs, toUs } : [];
 }

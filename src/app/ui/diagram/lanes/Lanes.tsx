@@ -1,8 +1,8 @@
 // The lanes of the open cluster. Put them last in a flex column, of whose height they take a share.
 import { useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useEarlierLanes } from '#app/state/earlier-lanes.ts';
 import { identityOf } from '#app/state/identity.ts';
+import { useKnobLanes } from '#app/state/knob-lanes.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
 import { useWorld } from '#app/state/store.ts';
 import { useHasWideTerminal } from '#app/ui/actions/layout.ts';
@@ -92,7 +92,7 @@ function Panel({ lanes, seek, keptFree = 0 }: PanelProps): React.JSX.Element {
   const nowUs = useWorld((state) => state.model.nowUs);
   const inputs = useWorld((state) => state.model.inputs);
   const isIllustration = useViewRules((rules) => rules.isIllustration);
-  const earlier = useEarlierLanes((state) => state.lanes);
+  const { earlier, goal } = useKnobLanes();
   const ownUse = isIllustration ? 'illustration' : 'usual';
   const panel = useRef<HTMLElement>(null);
   const room = useRoom(panel);
@@ -123,6 +123,7 @@ function Panel({ lanes, seek, keptFree = 0 }: PanelProps): React.JSX.Element {
           width={room.width - CHROME.width}
           maxHeight={chartHeight(room, keptFree, earlier ? 'compared' : ownUse)}
           earlier={earlier}
+          goal={goal}
           actionName={verbOf(lanes, inputs)}
           identityOf={identityOf}
           nowUs={nowUs}

@@ -30,11 +30,11 @@ const EventList = memo(function EventList({ lanes }: { readonly lanes: Lanes }):
 });
 
 export function LanesChart(props: Props): React.JSX.Element | null {
-  const { lanes, width, maxHeight, actionName, showsPod, groupOf, earlier, identityOf, nowUs, onSeek } = props;
+  const { lanes, width, maxHeight, actionName, showsPod, groupOf, earlier, goal, identityOf, nowUs, onSeek } = props;
   const { t } = useTranslation('lanes');
   const scene = useMemo(
-    () => layOutLanes(lanes, { width, maxHeight, actionName, showsPod, groupOf, earlier, t }),
-    [lanes, width, maxHeight, actionName, showsPod, groupOf, earlier, t],
+    () => layOutLanes(lanes, { width, maxHeight, actionName, showsPod, groupOf, earlier, goal, t }),
+    [lanes, width, maxHeight, actionName, showsPod, groupOf, earlier, goal, t],
   );
   if (!scene) return null;
 

@@ -28,6 +28,7 @@ function BarShape({ bar, identity }: { readonly bar: Bar; readonly identity: num
     <div
       className={cx(POD_LOOKS.has(bar.look) && look['pod'], styles['bar'])}
       data-look={bar.look}
+      data-tone={bar.look === 'goal' ? 'good' : undefined}
       data-identity={identity}
       data-older={bar.isOlder || undefined}
       style={{ left: rem(x), top: rem(y), width: rem(width), height: rem(height) }}

@@ -1,6 +1,6 @@
 // Shows the result of a knob run, the previous result, and the "Your turn" goal. Like the controls, this component uses no store.
 import type { ReactNode } from 'react';
-import type { KnobSet } from '#app/explainers/knobs/knob.ts';
+import { type KnobSet, isSameOutcome } from '#app/explainers/knobs/knob.ts';
 import type { TryResult } from '#app/explainers/knobs/result.ts';
 import type { Language } from '#app/i18n/index.ts';
 import { type KnobTexts, valueText } from './KnobControls.tsx';
@@ -27,6 +27,12 @@ function differences({ knobSet, language, texts, result }: KnobOutcomeProps, { v
   return pairs.join(' · ');
 }
 
+function lastResult({ language, texts, result, renderProse }: KnobOutcomeProps, lastTry: TryResult): ReactNode {
+  if (lastTry.says.en !== result?.says.en) return renderProse(lastTry.says[language]);
+  if (isSameOutcome(lastTry, result)) return texts.sameResult;
+  return lastTry.meetsTurn ? texts.metGoal : texts.missedGoal;
+}
+
 export function KnobOutcome(props: KnobOutcomeProps): React.JSX.Element {
   const { knobSet, language, texts, placeholder, result, lastTry, isOutdated = false, renderProse, children } = props;
   const { turn } = knobSet;
@@ -49,7 +55,7 @@ export function KnobOutcome(props: KnobOutcomeProps): React.JSX.Element {
       {lastTry && (
         <p className="knob-last-try" data-testid="knob-last-try">
           <b>{`${texts.lastTry} · ${differences(props, lastTry)}`}</b>
-          {lastTry.says.en === result?.says.en ? texts.sameResult : renderProse(lastTry.says[language])}
+          {lastResult(props, lastTry)}
         </p>
       )}
     </>
