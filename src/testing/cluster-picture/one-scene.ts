@@ -54,7 +54,8 @@ function consoleHeight({ inputs, outputs }: Model, inputCount: number, hasOutput
 function lanesHeight({ nodes, pods, visitors, workloads }: Lanes): number {
   const containerRows = pods.flatMap(({ containers }) => containers).map(({ probes, memory }) => 1 + probes.length + (memory ? 2 : 0));
   const autoscalerRows = 3 * workloads.filter(({ autoscaler }) => autoscaler).length;
-  const rows = containerRows.reduce((sum, count) => sum + count, nodes.length + visitors.length + autoscalerRows);
+  const bracketRows = pods.some(({ brackets }) => brackets.length > 0) ? 1 : 0;
+  const rows = containerRows.reduce((sum, count) => sum + count, nodes.length + visitors.length + autoscalerRows + bracketRows);
   return Math.min(LANES_PX.most, Math.max(LANES_PX.least, LANES_PX.frame + rows * LANES_PX.row));
 }
 
@@ -91,7 +92,7 @@ export class StopPictures {
     const answer = isCluster ? await cluster.query<'cluster'>({ type: 'cluster', showSystem: mark.system === true, since }) : undefined;
     const { lanes } = isCluster && !mark.without?.includes('lanes') ? await cluster.query<'lanes'>({ type: 'lanes', since }) : {};
 
-    const lanesPx = !lanes ? 0 : lanesHeight(lanes) + (stop.knobSet?.comparesLanes ? LANES_PX.earlierTry : 0);
+    const lanesPx = !lanes ? 0 : lanesHeight(lanes) + (stop.knobSet ? LANES_PX.earlierTry : 0);
     const consolePx = consoleHeight(model, stop.branches[0].inputs.length, mark.output === true);
     this.stops.set(index, { mark, model, answer, consolePx, lanesPx });
   }
