@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { ObjectSummary } from '#protocol/index.ts';
+import type { NodeSummary, ObjectSummary } from '#protocol/index.ts';
 import { endOf, startOf } from './curve.ts';
 import { connect } from './edges.ts';
 import { scrollToShow } from './fit.ts';
-import { drawnTaints, fittedCaption } from './pods.ts';
+import { drawnTaints, fittedCaption, lampOf, nodeState } from './pods.ts';
 import { fittedName, fittedPodName, fittedStatus, inLetters, shortPodName } from './names.ts';
 import { revisionBadge } from './revisions.ts';
 
@@ -20,9 +20,9 @@ describe('the short name of a pod', () => {
   });
 });
 
-it('shortens a pod name by its hash, then its suffix, then its application', () => {
+it('shortens a pod name by its hash, then most of its suffix, then its application', () => {
   const names = [27, 26, 17, 13, 8].map((letters) => fittedPodName('cartservice-5d8f9c7b6-k2x8p', inLetters(letters)));
-  expect(names).toEqual(['cartservice-5d8f9c7b6-k2x8p', 'cartservice-…-k2x8p', 'cartservice…k2x8p', 'cartservice-…', 'cartser…']);
+  expect(names).toEqual(['cartservice-5d8f9c7b6-k2x8p', 'cartservice-…-k2x8p', 'cartservice…k2x8p', 'cartservic…8p', 'carts…8p']);
   expect(fittedPodName('elasticsearch-2', inLetters(10))).toBe('elastic…-2');
 });
 
@@ -38,8 +38,26 @@ it('shortens the pods of one ReplicaSet alike, whatever the width of their suffi
     const [narrow, wide] = ['ljlt2', 'mw9dx'].map((suffix) =>
       fittedPodName(`shop-stable-5d8f9c7b6-${suffix}`, (text) => widthOf(text) <= room),
     );
-    expect(narrow?.replace('ljlt2', 'mw9dx')).toBe(wide);
+    expect(narrow?.replace('ljlt2', 'mw9dx').replace(/t2$/, 'dx')).toBe(wide);
   }
+});
+
+it.each(['web-567cd74cd7', 'recommendationservice-5d8f9c7b6', 'agent'])('tells the pods of %s apart in any room', (owner) => {
+  for (let letters = 4; letters < 40; letters++) {
+    const names = ['f28hl', 'nzw9x', 'zcgwl'].map((suffix) => fittedPodName(`${owner}-${suffix}`, inLetters(letters)));
+    expect(new Set(names).size).toBe(3);
+  }
+});
+
+it('lights a green lamp only on a node that has power and is ready', () => {
+  const node = { up: true, ready: 'True', taints: [], unschedulable: false } as unknown as NodeSummary;
+  const lampWith = (change: Partial<NodeSummary>) => lampOf(nodeState({ ...node, ...change }));
+
+  expect(lampWith({})).toBe('green');
+  expect(lampWith({ unschedulable: true })).toBe('amber');
+  expect([lampWith({ ready: 'False' }), lampWith({ ready: 'Unknown' })]).toEqual(['red', 'red']);
+  // The API server still reports Ready for a while after the power has gone.
+  expect([lampWith({ up: false }), lampWith({ up: false, ready: 'Unknown' })]).toEqual(['dark', 'dark']);
 });
 
 it('shortens other names in their middle', () => {

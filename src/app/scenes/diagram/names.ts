@@ -14,8 +14,10 @@ const ORDINAL = /-\d{1,3}$/;
 /** A card is never sized for less of a name than this many letters, unless its view gives it a fixed size. */
 export const LEAST_LETTERS = 20;
 
-/** A pod's name keeps its suffix only beside this many letters of the application's name. */
+/** A pod's name keeps its whole suffix only beside this many letters of the application's name. */
 const LETTERS_BEFORE_SUFFIX = 12;
+
+const LEAST_SUFFIX_LETTERS = 2;
 
 /** Tells whether a text fits into the room that it has. */
 export type Fits = (text: string) => boolean;
@@ -68,7 +70,7 @@ export function withoutSharedStart(name: string, others: readonly string[]): str
 
 /**
  * Returns the longest form of a pod's name that fits. An ellipsis replaces the hash first, then the end of a long application name, then
- * the random suffix, and then more of the application's name. An ordinal stays.
+ * the start of the random suffix, and then more of the application's name. An ordinal and the end of a suffix stay, so that siblings differ.
  */
 export function fittedPodName(name: string, fits: Fits): string {
   const suffix = SUFFIX.exec(name)?.[0] ?? '';
@@ -84,8 +86,10 @@ export function fittedPodName(name: string, fits: Fits): string {
   const beforeSuffix = suffix && startThatFits(application, suffix, fitsSiblings);
   if (beforeSuffix.length >= LETTERS_BEFORE_SUFFIX) return `${beforeSuffix}…${suffix}`;
 
-  const end = suffix ? '' : ordinal;
-  return `${startThatFits(application, end, fits)}…${end}`;
+  if (!suffix) return `${startThatFits(application, ordinal, fits)}…${ordinal}`;
+
+  const start = startThatFits(application.replace(/-$/, ''), WIDE_SUFFIX.slice(0, LEAST_SUFFIX_LETTERS), fits);
+  return `${start}…${suffix.slice(-LEAST_SUFFIX_LETTERS)}`;
 }
 
 /** Drops whole words from the start of a status, as in `…ConfigError`. If its last two do not fit, `phase` takes its place. */
