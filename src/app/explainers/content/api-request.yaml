@@ -33,21 +33,19 @@ stops:
 
   - name: { en: Who are you?, zh-CN: 你是谁？ }
     text:
-      en: Whoever controls this API controls the cluster, so a request must pass several checks. The first is **authentication**, in which a certificate or a token proves who is calling. We send only a made-up token (a real kubectl would add your certificate, if any, and get in with that). [Authenticate](#api-stage-Authenticate) refuses it with 401, [Unauthorized](#chapter-output).
-      zh-CN: 掌握了这个 API 就掌握了集群，所以请求要过好几关。第一关是**身份认证**：用证书或令牌证明你是谁。我们只带一个编造的令牌（真实的 kubectl 若配有证书，会一并发送，并凭它通过认证），[认证](#api-stage-Authenticate)阶段以 401 [Unauthorized](#chapter-output) 拒绝了它。
+      en: Whoever controls this API controls the cluster, so a request must pass several checks. The first is **authentication**, in which a certificate or a token proves who is calling. We try to delete `web` with [a made-up token](#api-sender). [Authenticate](#api-phase-Authenticate) does not recognise it and answers [401 Unauthorized](#api-status), so the other checks never see the request.
+      zh-CN: 掌握了这个 API 就掌握了集群，所以请求要过好几关。第一关是**身份认证**：用证书或令牌证明你是谁。我们拿[一个编造的令牌](#api-sender)去删除 `web`。[认证](#api-phase-Authenticate)阶段不认识它，返回 [401 Unauthorized](#api-status)，后面的关卡根本见不到这个请求。
     keywords: ['401', Unauthorized, You must be logged in to the server, 认证方式]
     do:
-      - run: kubectl create namespace test --token=made-up
-    play: [submit, refused]
-    view: { name: flow }
-    output: true
-    subject: [kube-apiserver]
+      - request: { method: DELETE, url: *web, token: made-up }
+    view: *api
     says:
       en: The API server cannot tell who sent this token, and answers 401.
       zh-CN: API 服务器认不出这个令牌属于谁，返回 401。
     goal:
-      - ran: { command: create, output: { contains: Unauthorized } }
-      - objects: { kind: namespace, name: test, count: 0 }
+      - request: { method: DELETE, url: /deployments/web }
+      - output: { of: kubectl get deployments --token=made-up, contains: Unauthorized }
+      - *unchanged
 
   - name: { en: May you do this?, zh-CN: 你有权限吗？ }
     text:
@@ -66,7 +64,6 @@ stops:
       - { when: { method: PATCH }, request: { method: PATCH, url: *web, body: '{ "spec": { "replicas": 2 } }', user: alice } }
       - { when: { method: DELETE }, request: { method: DELETE, url: *web, user: alice } }
     view: *api
-    subject: ['#api-status']
     says:
       en: No rule lets alice delete a Deployment, so she gets 403 Forbidden.
       zh-CN: 没有规则允许 alice 删除 Deployment，她得到 403 Forbidden。

@@ -74,6 +74,7 @@ export default {
     preview: 'Answered by a copy of the cluster at this moment. Nothing was sent.',
     certificate: 'Sent over TLS as {{user}}.',
     stages: 'Inside the API server',
+    check: { Authenticate: 'Who are you?', Authorize: 'May you?', Admit: 'Is it acceptable?', Store: 'in etcd' },
     allStages: 'Every stage',
     waiting: 'No response yet. It arrives as playback continues, if the API server is running.',
     headers: 'Headers',

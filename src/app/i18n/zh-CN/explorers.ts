@@ -74,6 +74,7 @@ export default {
     preview: '响应来自集群此刻的快照，没有真正发送请求。',
     certificate: '以 {{user}} 的身份通过 TLS 发送。',
     stages: '在 API 服务器内部',
+    check: { Authenticate: '你是谁？', Authorize: '有权限吗？', Admit: '内容合规吗？', Store: '读写 etcd' },
     allStages: '全部阶段',
     waiting: '还没有响应。只要 API 服务器在运行，继续播放就会收到。',
     headers: '响应头',

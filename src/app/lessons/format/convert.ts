@@ -58,7 +58,8 @@ export function clusterOf(
   };
 }
 
-function draftOf({ user, ...request }: ValidRequest): RequestDraft {
+function draftOf({ user, token, ...request }: ValidRequest): RequestDraft {
+  if (token !== undefined) return { ...DEFAULT_DRAFT, ...request, token, as: 'token' };
   if (user === undefined) return { ...DEFAULT_DRAFT, ...request };
   return { ...DEFAULT_DRAFT, ...request, user, as: user === 'system:anonymous' ? 'anonymous' : 'user' };
 }

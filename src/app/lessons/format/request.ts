@@ -10,6 +10,7 @@ export const requestSchema = z
     body: z.string().default('').describe('JSON text.'),
     patchType: z.enum(PATCH_TYPES).default(DEFAULT_DRAFT.patchType),
     user: word.optional().describe('The administrator by default.'),
+    token: word.optional().describe('A bearer token, which is sent in place of a user.'),
   })
   .meta({ id: 'request' });
 

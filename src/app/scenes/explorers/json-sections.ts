@@ -27,12 +27,19 @@ export function jsonSections(value: unknown): readonly JsonSection[] | undefined
   });
 }
 
-const FIRST = ['name', 'namespace', 'labels'];
+const FIRST = ['name', 'namespace', 'resourceVersion', 'labels'];
 
 function inReadingOrder(metadata: unknown): unknown {
   const rank = (name: string): number =>
     name === 'managedFields' ? FIRST.length + 1 : FIRST.includes(name) ? FIRST.indexOf(name) : FIRST.length;
   return Object.fromEntries(Object.entries(metadata ?? {}).sort(([a], [b]) => rank(a) - rank(b)));
+}
+
+/** Returns the fields that an object has in both its spec and its status, such as `replicas`: what is wanted, and what is reported. */
+export function comparedFields(value: unknown): readonly string[] {
+  const { spec, status } = (value ?? {}) as { readonly spec?: unknown; readonly status?: unknown };
+  if (typeof status !== 'object' || status === null) return [];
+  return Object.keys(spec ?? {}).filter((name) => name in status);
 }
 
 export function parseJson(text: string): unknown {

@@ -5,15 +5,13 @@ import type { HttpRequest } from '#protocol/index.ts';
 import { world } from '#app/state/store.ts';
 import { discoveryLinks } from '#app/scenes/explorers/examples.ts';
 import { headerText, requestText, statusLine } from '#app/scenes/explorers/http.ts';
-import { parseJson } from '#app/scenes/explorers/json-sections.ts';
-import { PHASES, outcomeOf } from '#app/scenes/flow/stages.ts';
+import { comparedFields, parseJson } from '#app/scenes/explorers/json-sections.ts';
 import { Section } from '#app/ui/diagram/explanation/links.tsx';
 import { StagesView } from '#app/ui/diagram/explanation/StagesView.tsx';
 import { Button } from '#app/ui/kit/Button.tsx';
-import { Icon } from '#app/ui/kit/Icon.tsx';
-import { OUTCOME_TONES } from '#app/ui/diagram/subject.ts';
 import styles from './Explorers.module.css';
 import { Code, MarkedJson } from './MarkedJson.tsx';
+import { RequestRoute } from './RequestRoute.tsx';
 import { UrlParts } from './UrlParts.tsx';
 
 interface ExchangeProps {
@@ -27,6 +25,7 @@ interface ExchangeProps {
 export function Exchange({ http, answer, isPreview, onFollow }: ExchangeProps): React.JSX.Element {
   const { t } = useTranslation('explorers');
   const { user } = http.credentials;
+  const stages = answer?.stages ?? [];
   const status = useRef<HTMLParagraphElement>(null);
   const hasResponse = answer?.response !== undefined;
   useEffect(() => {
@@ -46,10 +45,20 @@ export function Exchange({ http, answer, isPreview, onFollow }: ExchangeProps): 
         <div className={styles['rawRequest']} data-control>
           <Code text={requestText(http)} label={t('api.request')} testId="api-request" />
         </div>
-        {(isPreview || user !== '') && <p className={styles['note']}>{isPreview ? t('api.preview') : t('api.certificate', { user })}</p>}
+        {(isPreview || user !== '') && (
+          <p className={styles['note']} data-control>
+            {isPreview ? t('api.preview') : t('api.certificate', { user })}
+          </p>
+        )}
       </Section>
       <Section title={t('api.stages')}>
-        <Phases stages={answer?.stages ?? []} />
+        <RequestRoute credentials={http.credentials} stages={stages} />
+        {stages.length > 0 && (
+          <details data-control>
+            <summary>{t('api.allStages')}</summary>
+            <StagesView explanation={{ about: 'request', stages, code: 0 }} story={undefined} />
+          </details>
+        )}
       </Section>
       <Section title={t('api.response')}>
         <p
@@ -67,54 +76,20 @@ export function Exchange({ http, answer, isPreview, onFollow }: ExchangeProps): 
   );
 }
 
-function Phases({ stages }: Pick<ApiExchangeAnswer, 'stages'>): React.JSX.Element {
-  const { t } = useTranslation('explorers');
-  const { t: ts } = useTranslation('stage');
-  return (
-    <>
-      <ol className={styles['phases']}>
-        {PHASES.map((phase) => {
-          const outcome = outcomeOf(phase, stages);
-          return (
-            <li
-              key={phase}
-              data-outcome={outcome}
-              data-tone={OUTCOME_TONES[outcome ?? '']}
-              data-testid={`api-phase-${phase}`}
-              title={ts(`apiserver.phase.${phase}`)}
-            >
-              {outcome && (
-                <span role="img" aria-label={ts(`apiserver.outcome.${outcome}`)}>
-                  <Icon name={outcome === 'refused' ? 'close' : outcome === 'waiting' ? 'more' : 'check'} size={14} />
-                </span>
-              )}
-              {ts(`apiserver.phaseName.${phase}`)}
-            </li>
-          );
-        })}
-      </ol>
-      {stages.length > 0 && (
-        <details data-control>
-          <summary>{t('api.allStages')}</summary>
-          <StagesView explanation={{ about: 'request', stages, code: 0 }} story={undefined} />
-        </details>
-      )}
-    </>
-  );
-}
-
 function ResponseBody({
   answer,
   onFollow,
 }: { readonly answer: ApiExchangeAnswer } & Pick<ExchangeProps, 'onFollow'>): React.JSX.Element | null {
   const { t } = useTranslation('explorers');
-  const { response, stream, omitted, messageId } = answer;
+  const { response, stream, omitted, messageId, stages } = answer;
   const text = response?.body ?? '';
   const json = useMemo(() => (stream ? undefined : parseJson(text)), [stream, text]);
   if (!response) return null;
   const links = discoveryLinks(json);
+  // An illustration leaves out the body of a refusal, because the route above it already has its message.
+  const isRefusal = stages.some(({ outcome, code }) => outcome === 'refused' && code !== 'NotFound');
   return (
-    <div className={styles['form']} data-testid="api-response">
+    <div className={styles['form']} data-testid="api-response" data-control={isRefusal || undefined}>
       {stream === 'open' && (
         <div className={styles['row']}>
           <p className={styles['note']}>{t('api.streaming')}</p>
@@ -133,7 +108,7 @@ function ResponseBody({
           ))}
         </div>
       )}
-      {json !== undefined && <MarkedJson value={json} />}
+      {json !== undefined && <MarkedJson value={json} marked={comparedFields(json)} />}
       {json === undefined && text !== '' && (
         <div data-stream={stream}>
           <Code text={text} label={t('api.response')} />

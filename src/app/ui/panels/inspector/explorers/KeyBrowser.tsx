@@ -156,6 +156,9 @@ function Revisions({
   const { revisions, value, compactRevision } = answer;
   const oldest = revisions.at(-1);
   if (!oldest) return <p className={styles['note']}>{t('etcd.missing')}</p>;
+
+  const written = revisions.find(({ revision }) => revision === value?.revision);
+  const changed = (written?.fields ?? []).flatMap((path) => path.split('.')[1] ?? []);
   return (
     <>
       <Section title={t('etcd.revisions')}>
@@ -176,7 +179,7 @@ function Revisions({
       </Section>
       {value && (
         <Section title={t('etcd.value', { revision: value.revision })}>
-          <MarkedJson value={value.object} />
+          <MarkedJson value={value.object} marked={['resourceVersion', ...changed]} />
           <p className={styles['note']}>{t('etcd.protobuf')}</p>
         </Section>
       )}

@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { jsonSections } from '#app/scenes/explorers/json-sections.ts';
 import styles from './Explorers.module.css';
@@ -9,7 +9,7 @@ export function Code({
   label,
   testId,
 }: {
-  readonly text: string;
+  readonly text: ReactNode;
   readonly label: string;
   readonly testId?: string;
 }): React.JSX.Element {
@@ -20,8 +20,24 @@ export function Code({
   );
 }
 
-/** An object's JSON, with kind, metadata, spec and status marked. */
-export function MarkedJson({ value }: { readonly value: unknown }): React.JSX.Element {
+/** Marks the named fields among those directly below a section's own, such as `  "replicas": 3,` below `"spec": {`. */
+function withMarks(text: string, names: readonly string[]): ReactNode {
+  if (names.length === 0) return text;
+
+  return text.split(/(?<=^ {2})(".*[^,{[\n])(?=,?$)/m).map((piece, index) => {
+    const isMarked = index % 2 === 1 && names.some((name) => piece.startsWith(`${JSON.stringify(name)}:`));
+    return isMarked ? <mark key={piece}>{piece}</mark> : piece;
+  });
+}
+
+interface JsonProps {
+  readonly value: unknown;
+  /** The names of the fields to emphasise. */
+  readonly marked: readonly string[];
+}
+
+/** An object's JSON, divided into kind, metadata, spec and status. */
+export function MarkedJson({ value, marked }: JsonProps): React.JSX.Element {
   const { t } = useTranslation('explorers');
   const sections = useMemo(() => jsonSections(value) ?? [{ part: 'other', text: JSON.stringify(value, null, 2) } as const], [value]);
   return (
@@ -33,7 +49,7 @@ export function MarkedJson({ value }: { readonly value: unknown }): React.JSX.El
               <b>{part}</b> {t(`json.${part}`)}
             </p>
           )}
-          <Code text={text} label={t(`json.${part}`)} />
+          <Code text={withMarks(text, marked)} label={t(`json.${part}`)} />
         </div>
       ))}
     </div>
