@@ -16,6 +16,7 @@ export const CAUSE_KINDS = [
   'delete',
   'measure',
   'autoscale',
+  'operate',
   'job',
   'node',
 ] as const;
@@ -37,8 +38,8 @@ export interface CauseChoice {
 export type CauseActor =
   | { readonly type: 'kubelet'; readonly probe?: ProbeKind | undefined }
   | { readonly type: 'kernel' | 'scheduler' | 'autoscaler' | 'budget' | 'podSecurity' | 'apiServer' }
-  /** A controller is named by the kind that it looks after, a client by its program, and a quota by its object. */
-  | { readonly type: 'controller' | 'client' | 'quota'; readonly name: string };
+  /** A controller is named by the kind that it looks after, a client or an operator by its program, and a quota by its object. */
+  | { readonly type: 'controller' | 'client' | 'operator' | 'quota'; readonly name: string };
 
 export type CauseTarget =
   | { readonly type: 'pod'; readonly uid: string; readonly key: string; readonly workload: string }
@@ -90,6 +91,7 @@ export type DeedCode =
 export type DetailCode =
   | 'wanted'
   | 'perNode'
+  | 'forOwner'
   | 'quotaUsed'
   | 'quotaNeeds'
   | 'budget'

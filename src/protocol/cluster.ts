@@ -104,8 +104,11 @@ export interface ClusterDisk {
   readonly name: string;
   /** Such as `1Gi`; '' if it states none. */
   readonly size: string;
-  /** `pending`: a claim without a volume. `released`: a volume whose claim is gone. `available`: a volume that was never claimed. */
-  readonly state: 'bound' | 'pending' | 'released' | 'available';
+  /**
+   * `pending`: a claim without a volume. `released`: a volume whose claim is gone. `failed`: one that could then not be reclaimed.
+   * `available`: a volume that was never claimed.
+   */
+  readonly state: 'bound' | 'pending' | 'released' | 'failed' | 'available';
   /** The StorageClass that a pending claim names, if there is none of that name. */
   readonly missingClass?: string;
   /** The nodes from which it can be used. Undefined if all can. */

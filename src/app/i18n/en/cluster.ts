@@ -156,6 +156,7 @@ export default {
     detail: {
       wanted: 'wanted {{wanted}}, found {{had}}',
       perNode: 'one for each node',
+      forOwner: 'as {{kind}} {{name}} asks',
       quotaUsed: '{{resource}}: {{used}} of {{limit}} used',
       quotaNeeds: 'it must state {{needed}}',
       budget: 'too few would be left',
@@ -282,6 +283,7 @@ export default {
     pending: 'no volume yet',
     missingClass: 'no StorageClass {{name}}',
     released: 'released',
+    failed: 'failed to reclaim',
     available: 'unclaimed',
     files_zero: 'empty',
     files_one: '{{count}} file',

@@ -137,6 +137,7 @@ export default {
     detail: {
       wanted: '期望 {{wanted}} 个，当时有 {{had}} 个',
       perNode: '每个节点一个',
+      forOwner: '按照 {{kind}} {{name}} 的要求',
       quotaUsed: '{{resource}}：已用 {{used}}，上限 {{limit}}',
       quotaNeeds: '必须写明 {{needed}}',
       budget: '否则可用的 Pod 太少',
@@ -259,6 +260,7 @@ export default {
     pending: '还没有卷',
     missingClass: '没有 StorageClass {{name}}',
     released: '已释放',
+    failed: '回收失败',
     available: '未被申领',
     files_zero: '空',
     files_other: '{{count}} 个文件',

@@ -3,7 +3,8 @@ import { instanceOf, kindOf } from '#lib/kubernetes/actor-id.ts';
 import { MACHINE, MACHINE_NAMES, machineId } from '#lib/kubernetes/control-plane.ts';
 import type { ClusterAnswer } from '#protocol/cluster.ts';
 import type { ComponentFacts, NodeSummary } from '#protocol/index.ts';
-import { type NodeState, nodeState } from '../diagram/pods.ts';
+import { type NodeState, type PodLook, nodeState } from '../diagram/pods.ts';
+import { lacksQuorum } from '../diagram/quorum.ts';
 import type { Model } from '../model.ts';
 import { isPlaneComponent } from './layers.ts';
 import { type Tile, componentTile } from './tiles.ts';
@@ -102,14 +103,15 @@ export function groupMachines(all: readonly Machine[], limit: number, wanted: Re
 }
 
 /** Lists the machines of a simulated control plane with their components. Elsewhere, the components are static pods on a node. */
-export function controlPlaneMachines({ parts, controlPlane }: ComponentFacts): readonly Machine[] {
+export function controlPlaneMachines({ parts, controlPlane, etcd }: ComponentFacts): readonly Machine[] {
   const components = parts.filter(({ id }) => isPlaneComponent(id) && kindOf(id) !== MACHINE);
   if (components.length === 0) return [];
 
+  const runningLook = (id: string): PodLook => (kindOf(id) === 'etcd' && lacksQuorum(etcd.members) ? 'notReady' : 'ready');
   return (controlPlane ? MACHINE_NAMES : ['']).map((name) => {
     const isOff = parts.some(({ id, stopped }) => stopped && id === machineId(name));
     const own = components.filter(({ id }) => name === '' || instanceOf(id) === name);
-    const tiles = own.map(({ id, stopped }) => componentTile(id, isOff ? 'down' : stopped ? 'failed' : 'ready'));
+    const tiles = own.map(({ id, stopped }) => componentTile(id, isOff ? 'down' : stopped ? 'failed' : runningLook(id)));
     return { ...BLANK_MACHINE, id: machineId(name), type: 'controlPlane', name, state: isOff ? 'off' : 'ready', tiles };
   });
 }

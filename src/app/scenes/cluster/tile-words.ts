@@ -191,8 +191,10 @@ export function tileWords(tile: Tile, scene: ClusterScene, showsCauses: boolean,
       return podWords(tile, scene, showsCauses, t);
     case 'container':
       return containerWords(tile.container, scene, t);
-    case 'component':
-      return { title: componentName(tile.actor, t), lines: linesOf({ state: tile.look !== 'ready' && t('pod.stopped') }) };
+    case 'component': {
+      const state = tile.look !== 'ready' && t(tile.look === 'notReady' ? 'stage:etcd.noMajority' : 'pod.stopped');
+      return { title: componentName(tile.actor, t), lines: linesOf({ state }) };
+    }
     case 'stack': {
       const [pod] = tile.pods;
       const first: PodTile | undefined = pod && tile.workload ? { ...tile, type: 'pod', pod } : undefined;

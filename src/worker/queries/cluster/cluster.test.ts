@@ -134,6 +134,21 @@ describe('the objects in the answer', () => {
     ]);
   });
 
+  it('tell a volume that could not be deleted from a released one', () => {
+    const volume = (name: string, persistentVolumeReclaimPolicy: string) => {
+      const spec = { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], storageClassName: name, hostPath: { path: `/${name}` } };
+      return [
+        object('v1', 'PersistentVolume', name, { ...spec, persistentVolumeReclaimPolicy }, ''),
+        claim(name, { storageClassName: name }),
+      ];
+    };
+    cluster.apply([...volume('kept', 'Retain'), ...volume('stuck', 'Delete')], 20);
+    cluster.type('kubectl delete pvc kept stuck');
+
+    const states = Object.fromEntries(cluster.answer.disks.map(({ name, state }) => [name, state]));
+    expect(states).toMatchObject({ kept: 'released', stuck: 'failed' });
+  });
+
   it('use zones once a pod is spread over them', () => {
     const constraint = { maxSkew: 1, topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway' };
     cluster.apply([pod('spread', NGINX, { topologySpreadConstraints: [constraint] })], 1);

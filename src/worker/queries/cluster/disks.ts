@@ -19,6 +19,7 @@ const COUNTED_NODES_MAX = 12;
 function stateOf({ claim, volume }: Usage): ClusterDisk['state'] {
   if (claim) return volume ? 'bound' : 'pending';
   if (volume?.metadata.name === undefined) return 'bound';
+  if (volume.status?.phase === 'Failed') return 'failed';
   return volume.spec?.claimRef?.uid ? 'released' : 'available';
 }
 

@@ -1,5 +1,6 @@
 // Chooses the one event of the current action that the Cluster picture draws as its cause.
 import type { CauseChoice, CauseTarget, ClusterCause, NamedCause } from '#protocol/cluster-cause.ts';
+import { keyOf } from '#sim/api/meta.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
 import type { History } from '../lanes/history.ts';
 import type { Moment } from '../lanes/records.ts';
@@ -9,6 +10,7 @@ import { type Candidate, WEIGHTS } from './candidate.ts';
 import { creations } from './creations.ts';
 import { nodeEvent, placement, workloadEvent } from './decisions.ts';
 import { nodeAgentEvents, standingProbes } from './node-agents.ts';
+import { operatorEvent } from './operators.ts';
 import { refusal } from './refusals.ts';
 import { removalOf } from './removals.ts';
 
@@ -67,6 +69,9 @@ function listCandidates(sources: CauseSources, { step }: CauseChoice): readonly 
     ...latestWithin(history.refusals, span)
       .flatMap((record) => refusal(record, pods))
       .filter(isStillRefused),
+    ...latestWithin(history.ownedDeployments, span)
+      .filter(({ object }) => workloads.has(keyOf(object)))
+      .flatMap((write) => operatorEvent(write, kernel)),
     ...ofWorkloads,
     ...ofNodes,
   ];

@@ -1,6 +1,6 @@
 // Reads the trace into records, for the board and the lanes. Each part of the trace is read once.
 import { instanceOf, kindOf } from '#lib/kubernetes/actor-id.ts';
-import type { Pod } from '#sim/api/generated/types.ts';
+import type { Deployment, Pod } from '#sim/api/generated/types.ts';
 import type { PlanExplanation } from '#sim/controllers/controller.ts';
 import type { Explanation } from '#sim/kernel/actor.ts';
 import type { FederatedKernel } from '#sim/kernel/federated-kernel.ts';
@@ -30,12 +30,13 @@ import { type SubjectWrite, Subjects } from './subjects.ts';
 /** A watch event follows its commit within this many deliveries. */
 const COMMIT_SEARCH_MAX = 5_000;
 
-const WRITE_TYPES: readonly (readonly [prefix: string, type: SubjectWrite['type']])[] = [
+const WRITE_TYPES: readonly (readonly [prefix: string, type: SubjectWrite['type'] | 'deployment'])[] = [
   ['/registry/pods/', 'pod'],
   ['/registry/minions/', 'node'],
   ['/registry/endpointslices/', 'slice'],
   ['/registry/jobs/', 'job'],
   ['/registry/cronjobs/', 'cronJob'],
+  ['/registry/deployments/', 'deployment'],
 ];
 
 /** Requests for these change no object, whatever their verb. */
@@ -59,6 +60,11 @@ function explainsDeletions(explanation: Explanation): explanation is PlanExplana
 const beginsDeletion = ({ before, after }: Write<Pod>): boolean =>
   before !== undefined && !before.metadata.deletionTimestamp && (!after || after.metadata.deletionTimestamp !== undefined);
 
+function resizesOwnedDeployment({ type, kv, previous }: EtcdEvent): boolean {
+  const [before, after] = [previous?.value, kv.value] as readonly (Deployment | undefined)[];
+  return type === 'PUT' && after?.metadata.ownerReferences !== undefined && before?.spec?.replicas !== after.spec?.replicas;
+}
+
 function commitPosition(trace: Trace, { during }: TraceEntry, position: number): number {
   for (let at = position; at > position - COMMIT_SEARCH_MAX; at--) if (trace.idAt(at) === during) return at;
   return position;
@@ -70,6 +76,8 @@ export class History {
   placements: PlacementRecord[] = [];
   commands: CommandRecord[] = [];
   refusals: RefusalRecord[] = [];
+  /** The creations and changes of size of Deployments that have an owner. */
+  ownedDeployments: Write<Deployment>[] = [];
   readonly subjects = new Subjects();
   private readonly kernel: Kernel;
   private removals: Removals;
@@ -143,6 +151,7 @@ export class History {
     this.placements = this.placements.filter(isKept);
     this.commands = this.commands.filter(({ readAt }) => readAt <= validUntil);
     this.refusals = this.refusals.filter(isKept);
+    this.ownedDeployments = this.ownedDeployments.filter(isKept);
     this.subjects.keep(isKept);
     this.lastRequest = { id: 0, inputId: 0 };
 
@@ -181,7 +190,7 @@ export class History {
   private addWrite(entry: TraceEntry, event: EtcdEvent): void {
     const { key, modRevision, value } = event.kv;
     const type = WRITE_TYPES.find(([prefix]) => key.startsWith(prefix))?.[1];
-    if (!type) return;
+    if (!type || (type === 'deployment' && !resizesOwnedDeployment(event))) return;
 
     const id = `${modRevision}${key}`;
     if (this.reported.has(id)) return;
@@ -190,7 +199,10 @@ export class History {
     const before = event.previous?.value;
     const after = event.type === 'PUT' ? value : undefined;
     const moment = this.momentOf(entry, commitPosition(this.kernel.trace, entry, this.position));
-    const plain = { type, before, after, object: after ?? before ?? value, revision: modRevision, ...moment } as SubjectWrite;
+    const change = { before, after, object: after ?? before ?? value, revision: modRevision, ...moment };
+    if (type === 'deployment') return void this.ownedDeployments.push(change as Write<Deployment>);
+
+    const plain = { type, ...change } as SubjectWrite;
     const write = plain.type === 'pod' ? this.withRemoval(plain) : plain;
 
     this.subjects.addWrite(write);

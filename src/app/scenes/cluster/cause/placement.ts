@@ -188,7 +188,9 @@ export function placeCause(
   if (!aim) return undefined;
 
   const isOnNode = actor.type === 'kubelet' || actor.type === 'kernel';
-  const controlPlane = actor.type === 'client' ? undefined : layout.machines.find(({ machine }) => machine.type === 'controlPlane');
+  // Of several control-plane machines, the cause does not say which one acted.
+  const planes = layout.machines.filter(({ machine }) => machine.type === 'controlPlane');
+  const controlPlane = actor.type === 'client' || actor.type === 'operator' || planes.length > 1 ? undefined : planes[0];
   const obstacles = [...obstaclesOf(scene, layout, workloads), ...(target.type === 'refusedPod' ? [aim.box] : [])];
   const frames = [...[...layout.machines, ...layout.bands].map(({ box }) => box), ...(layout.wall ? [layout.wall] : [])];
   const home = (isOnNode ? aim.machine : controlPlane)?.box;

@@ -28,7 +28,7 @@ const OWN_NAMES = ['node', 'eviction', 'garbage'] as const;
 function actorText(actor: CauseActor, t: ClusterText): string {
   if (actor.type === 'kubelet' && actor.probe) return t(`cause.probe.${actor.probe}`);
   if (!('name' in actor)) return t(`cause.actor.${actor.type}`);
-  if (actor.type === 'client') return actor.name;
+  if (actor.type === 'client' || actor.type === 'operator') return actor.name;
 
   const ownName = actor.type === 'controller' && OWN_NAMES.find((name) => name === actor.name);
   return t(`cause.actor.${ownName || actor.type}`, { name: actor.name });

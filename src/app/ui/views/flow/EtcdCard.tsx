@@ -1,7 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import { keyOfEtcdKey } from '#app/state/objects.ts';
 import { useWorld } from '#app/state/store.ts';
+import { lacksQuorum, runningMembers } from '#app/scenes/diagram/quorum.ts';
 import { MEMBERS } from '#app/scenes/flow/scene.ts';
+import { Note } from '../../diagram/Card.tsx';
 import { ExplorerLink } from '../../diagram/ExplorerLink.tsx';
 import styles from './Card.module.css';
 import { Card } from './Card.tsx';
@@ -27,10 +29,10 @@ export function EtcdCard({ actor, box, scene }: CardData): React.JSX.Element {
       title="etcd"
       hasMembers={hasMembers}
       hint={t('etcd.hint')}
-      purpose={isDetailed ? <LastWrite /> : t(scene.plane ? 'etcd.replicated' : 'purpose.etcd')}
+      purpose={isDetailed ? <LastWrite /> : <Purpose isReplicated={scene.plane !== undefined} />}
       aside={
         <>
-          {(isDetailed || hasMembers) && <Counters withRevision={isDetailed} />}
+          {isDetailed && <Counters />}
           {(hasMembers || scene.plane) && <ExplorerLink panel="raft" />}
         </>
       }
@@ -41,13 +43,28 @@ export function EtcdCard({ actor, box, scene }: CardData): React.JSX.Element {
   );
 }
 
-function Counters({ withRevision }: { readonly withRevision: boolean }): React.JSX.Element {
+/** Says what etcd is for or, once a member has stopped, whether the others are enough. */
+function Purpose({ isReplicated }: { readonly isReplicated: boolean }): React.ReactNode {
+  const { t } = useTranslation('stage');
+  const members = useWorld((state) => state.model.facts.etcd.members);
+  const running = runningMembers(members);
+  if (running === members.length) return t(isReplicated ? 'etcd.replicated' : 'purpose.etcd');
+
+  const isLost = lacksQuorum(members);
+  return (
+    <Note tone={isLost ? 'bad' : 'good'} data-testid="etcd-majority">
+      {t('etcd.running', { running, all: members.length, verdict: t(isLost ? 'etcd.noMajority' : 'etcd.majority') })}
+    </Note>
+  );
+}
+
+function Counters(): React.JSX.Element {
   const { t } = useTranslation('stage');
   const { members, revision } = useWorld((state) => state.model.facts.etcd);
   const term = Math.max(...members.map((member) => member.term));
   const counters = [
     ...(members.length > 0 ? [{ text: t('etcd.term', { term }), hint: t('etcd.termHint') }] : []),
-    ...(withRevision ? [{ text: t('etcd.revision', { revision }), hint: t('etcd.revisionHint') }] : []),
+    { text: t('etcd.revision', { revision }), hint: t('etcd.revisionHint') },
   ];
   return <span title={counters.map(({ hint }) => hint).join('\n')}>{counters.map(({ text }) => text).join(' · ')}</span>;
 }
