@@ -59,16 +59,17 @@ stops:
 
   - name: { en: The pod network, zh-CN: Pod 网络 }
     text:
-      en: Kubernetes leaves the pods’ addresses to a **network plugin**, and kubeadm installs none. Until there is one, the node is NotReady, and even the cluster’s DNS pods wait. We apply Flannel, after relaxing SELinux so that it may write its files. Now [cp-1](nodes//cp-1) [becomes Ready](#lanes).
-      zh-CN: Pod 的地址由**网络插件**分配，而 kubeadm 并不附带任何一种。装上之前，节点一直是 NotReady，连集群的 DNS Pod 也只能等着。我们先放宽 SELinux，好让插件写入自己的文件，再安装 Flannel。[cp-1](nodes//cp-1) 随即[变为就绪](#lanes)。
+      en: Kubernetes leaves the pods’ addresses to a **network plugin**, and kubeadm installs none. Until there is one, the node is NotReady, and even the cluster’s DNS pods wait. We apply Flannel, after relaxing SELinux so that it may write its files. With [the plugin](cni/cp-1) in place, [cp-1](nodes//cp-1) reports that it is Ready.
+      zh-CN: Pod 的地址由**网络插件**分配，而 kubeadm 并不附带任何一种。装上之前，节点一直是 NotReady，连集群的 DNS Pod 也只能等着。我们先放宽 SELinux，好让插件写入自己的文件，再安装 Flannel。有了[插件](cni/cp-1)，[cp-1](nodes//cp-1) 随即上报自己已经就绪。
     keywords: [cni plugin not initialized, NetworkPluginNotReady]
     do:
       - run: ssh cp-1 setenforce 0
       - apply: flannel.yaml
-    since: 2
+      - run: kubectl get nodes
     play: [setup_networkInstalled]
-    view: { name: cluster, without: [namespaces] }
-    subject: [nodes//cp-1]
+    view: *flow
+    output: true
+    subject: [cni/cp-1, nodes//cp-1]
     says:
       en: With a network plugin, the first node becomes Ready.
       zh-CN: 有了网络插件，第一个节点就绪了。
@@ -85,6 +86,7 @@ stops:
       - run: ssh node-1 'swapoff -a; setenforce 0'
       # The token and the hash are those that kubeadm init prints in this cluster.
       - run: ssh node-1 kubeadm join 172.18.0.2:6443 --token 2ac193.ce98084ebd2c5295 --discovery-token-ca-cert-hash sha256:d04af036959fd8d76c59093cab2b56352d28423256fb6603ed80dd7852712021
+    until: nodeReady
     play: [setup_discovered, setup_joined]
     view: *flow
     subject: [nodes//node-1]
@@ -148,6 +150,7 @@ stops:
     since: 3
     play: [createPods, start]
     view: { name: cluster, without: [lanes, namespaces] }
+    cause: { kind: schedule, of: web }
     subject: [deployments.apps/default/web]
     says:
       en: Three nodes are Ready, and the application runs on the two workers.

@@ -19,8 +19,9 @@ stops:
       zh-CN: 任何组件都可能崩溃，所以集群把必须记住的东西统一放进数据库 [etcd](etcd)。里面存的是**对象**，即节点、[Pod](#stored-Pod-web) 等的记录，而不是镜像、日志或应用的文件。我们把颜色配置存成 [ConfigMap](configmaps/default/theme)。它要经过 [API 服务器](kube-apiserver)，视图中只有这个组件与 etcd 相连。
     do:
       - run: kubectl create configmap theme --from-literal=colour=red
+    until: store
     play: [submit, store]
-    view: { name: flow }
+    view: &flow { name: flow }
     subject: [configmaps/default/theme]
     says:
       en: etcd holds every object, and only the API server talks to it.
@@ -90,19 +91,21 @@ stops:
 
   - name: { en: Three copies, zh-CN: 三份数据 }
     text:
-      en: One copy would be too risky, so our etcd has three members, which agree through the **Raft** algorithm. [The leader](#raft-etcd-2) adds each write to [a log](#raft-logs) and sends it to the others. The write is **committed**, or final, once a majority has it. We stop [one member](#raft-etcd-0). The cluster’s routine writes go on, each with two ticks.
-      zh-CN: 只存一份太危险，所以这里的 etcd 有三个成员，靠 **Raft** 算法达成一致。[领导者](#raft-etcd-2)把每次写入追加到[日志](#raft-logs)，再发给其他成员；过半成员都记下了，这次写入才算**提交**。我们停掉[一个成员](#raft-etcd-0)，集群的例行写入照常进行，每条都有两个对勾。
+      en: One copy would be too risky, so our etcd has three members, which agree through the **Raft** algorithm. [The leader](#member-etcd-2) adds each write to a log and sends it to the others. The write is **committed**, or final, once a majority has it. We stop [one member](#member-etcd-0), and save [another ConfigMap](configmaps/default/sizes). [Two of three](#etcd-majority) are enough to store it.
+      zh-CN: 只存一份太危险，所以这里的 etcd 有三个成员，靠 **Raft** 算法达成一致。[领导者](#member-etcd-2)把每次写入追加到日志，再发给其他成员；过半成员都记下了，这次写入才算**提交**。我们停掉[一个成员](#member-etcd-0)，再保存[一个 ConfigMap](configmaps/default/sizes)。[三个里还有两个](#etcd-majority)，足以把它存下。
     keywords: [Raft, consensus, 强一致性, 共识算法]
     do:
       - fault: { type: componentStop, component: etcd/etcd-0 }
-    play: [componentStop]
-    view: { name: flow, explorer: raft }
-    subject: ['#raft-logs']
+      - run: kubectl create configmap sizes --from-literal=font=12
+    until: store
+    play: [componentStop, submit, store]
+    view: *flow
+    subject: [configmaps/default/sizes]
     says:
-      en: Two of the three members have the new entries, which is enough to commit them.
-      zh-CN: 三个成员中有两个记下了新条目，足以提交。
+      en: Two of the three members have the new object, which is enough to commit it.
+      zh-CN: 三个成员中有两个记下了新对象，足以提交。
     goal:
-      output: { of: kubectl create configmap another, contains: created }
+      objects: { kind: configmap, name: sizes }
 
   - name: { en: A second member stops, zh-CN: 再停一个成员 }
     text:
@@ -120,7 +123,7 @@ stops:
       - fault: { type: componentStop, component: etcd/etcd-1 }
       - run: kubectl get configmap theme
     play: [componentStop]
-    view: { name: cluster, layers: [control-plane], without: [lanes] }
+    view: *flow
     output: true
     says:
       en: Without a majority of etcd’s members, requests fail, but the pods keep running.

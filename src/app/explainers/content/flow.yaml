@@ -156,8 +156,8 @@ stops:
       en: Inside a node
       zh-CN: 节点内部
     text:
-      en: Inside a node, the kubelet calls [the container runtime](container-runtime/*), such as containerd, through an interface named **CRI**. The runtime first makes a **sandbox**, which the pod’s containers will share, and [the network plugin](cni/*) gives it [an IP address](#sandbox-address). A disk would already have been mounted by [the storage plugin](csi-node/*). So “Disk, network” is drawn inside “Run”.
-      zh-CN: 在节点内部，kubelet 通过 **CRI** 接口调用 containerd 这类[容器运行时](container-runtime/*)。运行时先建好**沙箱**，供 Pod 内各容器共用，再由[网络插件](cni/*)给它分配 [IP 地址](#sandbox-address)。如果用到磁盘，[存储插件](csi-node/*)会提前挂载好。所以视图中“存储、网络”画在“运行”之内。
+      en: Inside a node, the kubelet calls [the container runtime](container-runtime/*), such as containerd, through an interface named **CRI**. The runtime first makes a **sandbox**, which the pod’s containers will share, and [the network plugin](cni/*) gives it [an IP address](#sandbox-address). A disk would already have been mounted by [the storage plugin](csi-node/*).
+      zh-CN: 在节点内部，kubelet 通过 **CRI** 接口调用 containerd 这类[容器运行时](container-runtime/*)。运行时先建好**沙箱**，供 Pod 内各容器共用，再由[网络插件](cni/*)给它分配 [IP 地址](#sandbox-address)。如果用到磁盘，[存储插件](csi-node/*)会提前挂载好。
     keywords: [CRI, container runtime, containerd, 容器运行时]
     note:
       en: Each kubelet watches for pods bound to its own node. It asks the container runtime for a sandbox, and the network plugin gives that an IP address.

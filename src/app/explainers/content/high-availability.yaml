@@ -35,6 +35,7 @@ stops:
     label: { en: Stop the leader, zh-CN: 停掉领导者 }
     do:
       - fault: { type: componentStop, component: kube-scheduler/cp-1 }
+    until: takeover
     play: [componentStop, wait_lease, takeover]
     view: *flow
     subject: ['#lease-kube-scheduler']
@@ -87,10 +88,11 @@ stops:
     do:
       - fault: { type: componentStop, component: control-plane/cp-2 }
       - &four { run: kubectl scale deployment web --replicas=4 }
+    until: etcdSilent
     play: [machineStop]
     view: *flow
     output: true
-    subject: ['#machine-cp-3']
+    subject: [etcd/cp-3]
     says:
       en: One etcd member of three is no quorum, so nothing can be changed.
       zh-CN: 三个 etcd 成员只剩一个，不够法定人数，什么也改不了。
@@ -105,7 +107,7 @@ stops:
       - visitors: { service: web, rate: 2 }
       - run: kubectl get pods
     play: [visitorsSet]
-    view: { name: cluster, layers: [control-plane] }
+    view: &cluster { name: cluster, layers: [control-plane], without: [lanes] }
     output: true
     subject: [services/default/web]
     says:
@@ -127,7 +129,8 @@ stops:
       - { when: { running: 3 }, fault: { type: componentStart, component: control-plane/cp-1 } }
       - *four
     play: [machineStart, createPods]
-    view: &cluster { name: cluster, layers: [control-plane], without: [lanes] }
+    view: *cluster
+    cause: none
     output: true
     subject: [newPods]
     says:
@@ -166,6 +169,7 @@ stops:
       - run: kubectl scale deployment web --replicas=5
     play: [createPods]
     view: *cluster
+    cause: none
     output: true
     subject: [newPods]
     says:

@@ -33,7 +33,7 @@ stops:
       kind: Website
       spec:
         replicas: 2
-    view: { name: flow }
+    view: &flow { name: flow }
     output: true
     subject: [kube-apiserver]
     says:
@@ -57,8 +57,9 @@ stops:
     do:
       - apply: website-crd.yaml
       - *create
+    until: store
     play: [store]
-    view: { name: flow }
+    view: *flow
     subject: ['#stored-Website-blog']
     says:
       en: The Website is stored, but a definition alone starts no pod.
@@ -69,28 +70,27 @@ stops:
 
   - name: { en: Add the operator, zh-CN: 装上 Operator }
     text:
-      en: Acting on it is the job of an **operator**, a program that watches this kind and does what a human administrator would. Ours runs in [an ordinary pod](pods/website-system/*). It finds [the Website](websites.demo.wheelhouse.dev/default/blog), and creates [a Deployment](deployments.apps/default/blog) and [a Service](services/default/blog) for it. A real operator, say for a database, may also handle backups and upgrades.
-      zh-CN: 让它生效的是 **Operator**：这个程序监视这类对象，替运维人员做该做的事。它自己就运行在[普通的 Pod](pods/website-system/*) 里，一发现[这个 Website](websites.demo.wheelhouse.dev/default/blog)，就为它创建了 [Deployment](deployments.apps/default/blog) 和 [Service](services/default/blog)。数据库等应用的 Operator 往往还负责备份和升级。
+      en: Acting on it is the job of an **operator**, a program that watches this kind and does what a human administrator would. Ours runs in [an ordinary pod](pods/website-system/*). It finds [the Website](#chapter-output), and creates [a Deployment](deployments.apps/default/blog) and [a Service](services/default/blog) for it. A real operator, say for a database, may also handle backups and upgrades.
+      zh-CN: 让它生效的是 **Operator**：这个程序监视这类对象，替运维人员做该做的事。它自己就运行在[普通的 Pod](pods/website-system/*) 里，一发现[这个 Website](#chapter-output)，就为它创建了 [Deployment](deployments.apps/default/blog) 和 [Service](services/default/blog)。数据库等应用的 Operator 往往还负责备份和升级。
     keywords: [custom controller, 自定义控制器]
     do:
       - apply: website-operator.yaml
-      - run: kubectl -n website-system logs deploy/website-operator --limit-bytes=151
+      - &list { run: kubectl get websites }
     output: true
     play: [operatorCreates]
-    view: &apps { name: apps }
-    subject: [&blog websites.demo.wheelhouse.dev/default/blog]
+    view: &cluster { name: cluster, without: [lanes, namespaces] }
+    cause: operate
     says:
       en: The operator turns the Website into a Deployment with two pods, and a Service.
       zh-CN: Operator 把 Website 变成了一个两副本的 Deployment 和一个 Service。
     goal:
       - objects: { kind: websites, name: blog, where: { status.readyReplicas: 2 } }
       - objects: { kind: service, name: blog }
-      - ran: { command: logs, output: { contains: Created Service blog } }
 
   - name: { en: It keeps watching, zh-CN: 持续调谐 }
     text:
-      en: An installer would now be finished, but an operator keeps comparing [the Website](websites.demo.wheelhouse.dev/default/blog) with what exists, and corrects what differs. That changes where you make your edits. Ask for another number of pods on the Website, or directly on [the Deployment](deployments.apps/default/blog), and see which change lasts.
-      zh-CN: 安装脚本到这里就结束了，Operator 却会一直比较 [Website](websites.demo.wheelhouse.dev/default/blog) 与实际情况，有偏差就纠正。所以改配置要改对地方。想改变 Pod 的数量，可以改 Website，也可以直接改 [Deployment](deployments.apps/default/blog)，看看哪种改法留得住。
+      en: An installer would now be finished, but an operator keeps comparing [the Website](#chapter-output) with what exists, and corrects what differs. That changes where you make your edits. Ask for another number of pods on the Website, or directly on [the Deployment](deployments.apps/default/blog), and see which change lasts.
+      zh-CN: 安装脚本到这里就结束了，Operator 却会一直比较 [Website](#chapter-output) 与实际情况，有偏差就纠正。所以改配置要改对地方。想改变 Pod 的数量，可以改 Website，也可以直接改 [Deployment](deployments.apps/default/blog)，看看哪种改法留得住。
     knobs:
       - name: kind
         label: { en: Scale the, zh-CN: 修改哪个对象 }
@@ -99,11 +99,11 @@ stops:
       - { name: replicas, label: { en: Replicas, zh-CN: 副本数 }, min: 1, max: 5, start: 3 }
     do:
       - run: kubectl scale $KNOB(kind) blog --replicas=$KNOB(replicas)
-      - run: kubectl -n website-system logs deploy/website-operator --since=1m
+      - *list
     output: true
     play: [operatorUpdates]
-    view: *apps
-    subject: [*blog, deployments.apps/default/blog]
+    view: *cluster
+    cause: operate
     says:
       en: We scale the Deployment to three, and the operator sets it back to the Website’s two.
       zh-CN: 我们把 Deployment 扩到三个副本，Operator 又按 Website 改回了两个。
@@ -118,15 +118,17 @@ stops:
 
   - name: { en: Without the operator, zh-CN: Operator 停止之后 }
     text:
-      en: An operator often has to clean up before an object goes. So ours has put a **finalizer** on the Website, a mark that holds up its deletion. We stop the operator and delete [the Website](websites.demo.wheelhouse.dev/default/blog). The deletion waits, and [its pods](pods/default/blog-*) run on, until the operator returns and removes the mark.
-      zh-CN: 对象消失之前，Operator 往往要先做清理，所以它给 Website 加了 **Finalizer**，一个让删除暂缓的标记。我们停掉 Operator，再删除 [Website](websites.demo.wheelhouse.dev/default/blog)。删除卡住了，[Pod](pods/default/blog-*) 也照常运行，要等 Operator 回来去掉标记才能完成。
+      en: An operator often has to clean up before an object goes. So ours has put a **finalizer** on the Website, a mark that holds up its deletion. We stop the operator and delete [the Website](#chapter-output). The deletion waits, and [its pods](pods/default/blog-*) run on, until the operator returns and removes the mark.
+      zh-CN: 对象消失之前，Operator 往往要先做清理，所以它给 Website 加了 **Finalizer**，一个让删除暂缓的标记。我们停掉 Operator，再删除 [Website](#chapter-output)。删除卡住了，[Pod](pods/default/blog-*) 也照常运行，要等 Operator 回来去掉标记才能完成。
     keywords: [finalizer, stuck in Terminating]
     do:
       - run: kubectl -n website-system scale deployment website-operator --replicas=0
       - run: kubectl delete website blog --wait=false
+      - run: kubectl get websites -o custom-columns=NAME:.metadata.name,DELETED:.metadata.deletionTimestamp,FINALIZERS:.metadata.finalizers
+    output: true
     play: [storeTerminate]
-    view: *apps
-    subject: [*blog]
+    view: *cluster
+    cause: none
     says:
       en: Without its operator, the Website’s deletion cannot finish, and its pods keep running.
       zh-CN: 没有 Operator，Website 的删除无法完成，Pod 仍在运行。

@@ -208,6 +208,7 @@ stops:
       - apply: read-only.yaml
       - run: kubectl exec read-only -- rm index.html
     view: *plain
+    cause: none
     output: true
     subject: [pods/default/read-only]
     lines: |
@@ -241,6 +242,7 @@ stops:
     since: 2
     play: [start, exit]
     view: *plain
+    cause: none
     output: true
     lines: |
       command: [$KNOB(deed.command)]

@@ -102,7 +102,7 @@ function Reading({ explainer, still }: { readonly explainer: Explainer; readonly
   const stage = useRef<HTMLDivElement>(null);
   const keptRoom = useKeptRoom(explainer.plan, stage);
   // The rail of a pod's stages helps only where the stops go through one story.
-  const hasRail = explainer.stops.some(({ branches }) => branches[0].until === 'store');
+  const hasRail = ['store', 'bind'].every((code) => explainer.stops.some(({ branches }) => branches[0].until === code));
 
   useEffect(() => {
     document.title = `${explainer.question[language]} · ${t('shell:product')}`;

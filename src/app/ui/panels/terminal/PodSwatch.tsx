@@ -1,7 +1,5 @@
-import { identityOf } from '#app/state/identity.ts';
 import { podRowOf } from '#app/terminal/pod-rows.ts';
-import look from '../../diagram/look.module.css';
-import { cx } from '../../kit/classNames.ts';
+import { Pod } from '../../diagram/Pod.tsx';
 import styles from './Terminal.module.css';
 
 /** Draws the pod of a printed line in the margin, as small as a letter. */
@@ -9,12 +7,5 @@ export function PodSwatch({ line }: { readonly line: string }): React.JSX.Elemen
   const row = podRowOf(line);
   if (!row) return null;
 
-  return (
-    <span
-      className={cx(look['pod'], styles['swatch'])}
-      data-identity={identityOf(row.workload)}
-      data-look={row.look}
-      data-testid="terminal-swatch"
-    />
-  );
+  return <Pod className={styles['swatch']} look={row.look} workload={row.workload} data-testid="terminal-swatch" />;
 }

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { FederationAnswer, MemberCard, PropagationPath } from '#protocol/index.ts';
 import { useWorld } from '#app/state/store.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
 import { Canvas } from '../../diagram/Canvas.tsx';
 import { Edges, type Link } from '../../diagram/Edge.tsx';
 import styles from './Federation.module.css';
@@ -57,12 +58,13 @@ export function FederationView(): React.JSX.Element {
   const { t } = useTranslation('federation');
   const federation = useAnswer({ type: 'federation' });
   const focus = useWorld((state) => state.story?.step.focus) ?? NO_FOCUS;
+  const isIllustration = useViewRules((rules) => rules.isIllustration);
   const [chosen, choose] = useState('');
   if (!federation) return <div />;
   const { members, entrance, visitors } = federation;
   const path = shownPath(federation, focus, chosen);
   return (
-    <Canvas label={t('label')} className={styles['scene']} data-testid="federation">
+    <Canvas label={t('label')} className={styles['scene']} data-illustration={isIllustration || undefined} data-testid="federation">
       <Host federation={federation} path={path} onChoose={choose} />
       <div className={styles['columns']}>
         {members.map((member) => (

@@ -1,8 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { podLook } from '#app/scenes/diagram/pods.ts';
-import look from '../../diagram/look.module.css';
-import { cx } from '../../kit/classNames.ts';
+import { Pod } from '../../diagram/Pod.tsx';
 import { IconButton } from '../../kit/Button.tsx';
 import { PHASES } from '../../kit/phases.ts';
 import { isTyping, listShortcuts } from '../../kit/shortcuts.ts';
@@ -66,9 +65,9 @@ export function Legend({ Place }: { readonly Place: React.ComponentType<{ readon
           <ul aria-label={t('legend.heading.pods')}>
             {PHASES.map((phase) => (
               <li key={phase}>
-                <span className={cx(look['pod'], styles['pod'])} data-look={podLook(phase, false)} data-identity={0}>
+                <Pod className={styles['pod']} look={podLook(phase, false)} data-identity={0}>
                   <PhaseGlyph phase={phase} size={10} decorative />
-                </span>
+                </Pod>
                 {tp(phase)}
               </li>
             ))}

@@ -127,7 +127,7 @@ function Flow({ openNode }: FlowProps): React.JSX.Element {
   const wrapper = useRef<HTMLDivElement>(null);
   const { scene, view, fit, lookInside, leave } = useFittedScene(wrapper, openNode);
   const nodes = useMemo(() => flowNodes(scene, lookInside), [scene, lookInside]);
-  const showsAllParts = useViewRules((rules) => rules.showsAllParts);
+  const isQuiet = useViewRules((rules) => rules.isIllustration || !rules.showsAllParts);
   const isDetailed = useIsDetailed();
   const { zoom } = view;
   return (
@@ -142,7 +142,7 @@ function Flow({ openNode }: FlowProps): React.JSX.Element {
       data-detailed={isDetailed || undefined}
       data-open={scene.open?.node}
       data-zoomed={scene.nearness > 1 || undefined}
-      data-quiet={showsAllParts ? undefined : 'flow'}
+      data-quiet={isQuiet ? 'flow' : undefined}
       data-testid="stage"
       onClickCapture={markTapped}
     >

@@ -1,15 +1,24 @@
 import { kindOf } from '#lib/kubernetes/actor-id.ts';
 import type { RailStage } from '#protocol/index.ts';
+import { useWorld } from '#app/state/store.ts';
 import { useIsReached, useIsStageReached } from '../../actions/useIsReached.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
 import { useFocus } from './focus.ts';
 
 /** The stage that brings each of a node's components, also if the user skips its steps. */
 const STAGES: Readonly<Record<string, RailStage>> = { kubelet: 'run', 'container-runtime': 'run', cni: 'plugins', 'csi-node': 'plugins' };
 
-/** Whether a story has reached this kind of component, by its stage or by a message. It then appears on all nodes. */
+/**
+ * Whether a story has reached this kind of component, by its stage or by a message. It then appears on all nodes.
+ * Beside prose it appears only while it acts, unless the machines are being set up, where each part is installed in turn.
+ */
 export function useIsPartReached(actor: string): boolean {
   const kind = kindOf(actor);
   const isAtStage = useIsStageReached(STAGES[kind]);
   const isInvolved = useFocus(({ actors }) => actors.has(kind));
-  return useIsReached(kind, isAtStage || isInvolved);
+  const isReached = useIsReached(kind, isAtStage || isInvolved);
+
+  const isIllustration = useViewRules((rules) => rules.isIllustration);
+  const isSetUp = useWorld(({ model }) => model.facts.setup !== undefined);
+  return isIllustration && !isSetUp ? isInvolved : isReached;
 }

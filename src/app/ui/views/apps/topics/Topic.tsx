@@ -1,6 +1,7 @@
 import type { ComponentProps, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppPicture } from '#app/state/view-sections.ts';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Canvas } from '#app/ui/diagram/Canvas.tsx';
 import { Edges, type Link } from '#app/ui/diagram/Edge.tsx';
 import { NamedPod } from '#app/ui/diagram/NamedPod.tsx';
@@ -17,9 +18,12 @@ interface TopicProps {
 /** The picture of one topic. Each child is a column of cards. */
 export function Topic({ picture, links, more = 0, children }: TopicProps): React.JSX.Element {
   const { t } = useTranslation('apps');
+  const isIllustration = useViewRules((rules) => rules.isIllustration);
   return (
     <Canvas label={t(`${picture}.name`)} className={styles['topic']} data-testid={`apps-${picture}`}>
-      <div className={styles[picture]}>{children}</div>
+      <div className={styles[picture]} data-illustration={isIllustration || undefined}>
+        {children}
+      </div>
       <More count={more} />
       <Edges links={links} />
     </Canvas>
