@@ -44,7 +44,6 @@ stops:
       zh-CN: API 服务器认不出这个令牌属于谁，返回 401。
     goal:
       - request: { method: DELETE, url: /deployments/web }
-      - output: { of: kubectl get deployments --token=made-up, contains: Unauthorized }
       - *unchanged
 
   - name: { en: May you do this?, zh-CN: 你有权限吗？ }
