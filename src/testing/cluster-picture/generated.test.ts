@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { layOut } from '#app/scenes/cluster/layout.ts';
 import { type ClusterScene, type Room, clusterScene } from '#app/scenes/cluster/scene.ts';
 import type { SlotMemory } from '#app/scenes/cluster/slots.ts';
+import { CAUSE_KINDS, type CauseChoice, type ClusterCause } from '#protocol/cluster-cause.ts';
 import type { ClusterAnswer } from '#protocol/cluster.ts';
 import type { DryRunAnswer, UserInput } from '#protocol/index.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
@@ -12,6 +13,8 @@ import { seedsIn } from '../diagnosis/generated-checks.ts';
 import { makeMistake } from '../diagnosis/generated-mistakes.ts';
 import { apply, command } from '../story.ts';
 import { COUNTS_COMMAND, OBJECTS_COMMAND, drawnFacts, livingGhosts, printedFacts } from './agreement.ts';
+import { causeDisagreements } from './cause-agreement.ts';
+import { causeGeometryFaults } from './cause-geometry.ts';
 import { geometryFaults } from './geometry.ts';
 
 /** Seed 30 loses a machine until its pods are evicted. */
@@ -40,6 +43,13 @@ class WatchedCluster extends DiagnosedCluster {
     const scene = clusterScene(this.model, answer, options);
     if (room === LAPTOP) this.slots = scene.slots;
     return scene;
+  }
+
+  /** Lists the arrows that the picture can have now: at rest, during playback, and for each kind that a stop can name. */
+  causes(): readonly ClusterCause[] {
+    const choices: readonly CauseChoice[] = [{}, { step: { kinds: [], focus: [] } }, ...CAUSE_KINDS.map((kind) => ({ named: { kind } }))];
+    const answers = choices.map((cause) => this.host.handle({ type: 'query', query: { type: 'cluster', showSystem: false, cause } }) as ClusterAnswer);
+    return [...new Map(answers.flatMap(({ cause }) => (cause ? [[JSON.stringify(cause), cause]] : []))).values()];
   }
 
   /** Lets time pass. Returns whether an object has changed meanwhile. */
@@ -93,7 +103,7 @@ function pickFault(cluster: WatchedCluster, { namespace, tiers }: Application, d
   ]);
 }
 
-test.each(SEEDS)('seed %i: the picture agrees with kubectl, and its boxes fit', (seed) => {
+test.each(SEEDS)('seed %i: the picture agrees with kubectl and the trace, and its boxes and arrows fit', (seed) => {
   const dice = new Dice(seed, 'picture');
   const app = generateApplication(seed);
   if (dice.oneIn(2)) makeMistake(app, dice);
@@ -110,6 +120,14 @@ test.each(SEEDS)('seed %i: the picture agrees with kubectl, and its boxes fit', 
       expect(drawnFacts(scene, offNodes)).toEqual(printedFacts(objects, counts, offNodes));
       expect(livingGhosts(scene, objects, offNodes)).toEqual([]);
       expect(ROOMS.flatMap((room) => geometryFaults(layOut(cluster.sceneIn(room), room)))).toEqual([]);
+
+      const causes = cluster.causes();
+      expect(causes.flatMap((cause) => causeDisagreements(cause, cluster.host['session'].kernel))).toEqual([]);
+      for (const room of ROOMS) {
+        const inRoom = cluster.sceneIn(room);
+        const layout = layOut(inRoom, room);
+        expect(causes.flatMap((cause) => causeGeometryFaults(cause, inRoom, layout))).toEqual([]);
+      }
     }
   };
 

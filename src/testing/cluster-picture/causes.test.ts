@@ -1,0 +1,181 @@
+// The figure and the arrow that say who acted.
+import { expect, test } from 'vitest';
+import { causeChoice } from '#app/scenes/cluster/cause/choice.ts';
+import { contains } from '#app/scenes/cluster/cause/boxes.ts';
+import { bottomOf, layOut } from '#app/scenes/cluster/layout.ts';
+import { type ClusterScene, type Room, clusterScene } from '#app/scenes/cluster/scene.ts';
+import { EMPTY_MODEL, applyUpdate } from '#app/scenes/model.ts';
+import { configOf } from '#app/state/config.ts';
+import type { CauseChoice, ClusterCause } from '#protocol/cluster-cause.ts';
+import type { Reply } from '#protocol/index.ts';
+import { pod } from '../page-cluster.ts';
+import { PicturedCluster } from '../pictured-cluster.ts';
+import { causeDisagreements } from './cause-agreement.ts';
+import { causeGeometryFaults, placed, textOf } from './cause-geometry.ts';
+
+const LAPTOP: Room = { width: 955, height: 400 };
+const PROJECTOR: Room = { width: 853, height: 220 };
+const PHONE: Room = { width: 380, height: 400 };
+
+class CausedCluster extends PicturedCluster {
+  private model = EMPTY_MODEL;
+
+  constructor(nodes = 2) {
+    super(configOf(nodes));
+    const handle = this.host.handle.bind(this.host);
+    this.host.handle = (command): Reply => {
+      const reply = handle(command);
+      if (reply.type === 'update') this.model = applyUpdate(this.model, reply);
+      return reply;
+    };
+    this.play(5);
+  }
+
+  sceneIn(room: Room, choice: CauseChoice = {}, showsCauses = true): ClusterScene {
+    const answer = this.query({ type: 'cluster', showSystem: false, cause: choice });
+    return clusterScene(this.model, answer, { room, choices: {}, showSystem: false, showsCauses, selected: undefined, slots: new Map() });
+  }
+
+  /** Returns the cause in words, once it has agreed with the trace and has found a clean place on each screen. */
+  told(choice: CauseChoice = {}): string | undefined {
+    const { cause } = this.sceneIn(LAPTOP, choice);
+    if (!cause) return undefined;
+
+    expect(causeDisagreements(cause, this.host['session'].kernel)).toEqual([]);
+    for (const room of [LAPTOP, PROJECTOR, PHONE]) this.expectPlaced(cause, room, choice);
+
+    const { actor, deed, detail } = textOf(cause);
+    return [actor, deed, detail].filter(Boolean).join(' | ');
+  }
+
+  named(kind: string, of?: string): string | undefined {
+    return this.told({ named: { kind, of } });
+  }
+
+  private expectPlaced(cause: ClusterCause, room: Room, choice: CauseChoice): void {
+    const scene = this.sceneIn(room, choice);
+    const layout = layOut(scene, room);
+    expect(placed(cause, scene, layout), `${cause.deed.code} at ${room.width}x${room.height}`).toBeDefined();
+    expect(causeGeometryFaults(cause, scene, layout)).toEqual([]);
+  }
+}
+
+function behaving(name: string, behavior: string, container: object = {}, spec: object = {}): object {
+  const metadata = { name, annotations: { 'wheelhouse.dev/behavior': behavior } };
+  return { ...pod(name, { image: 'nginx:1.27', ...container }, spec), metadata };
+}
+
+test('a story passes from the controller to the scheduler and the kubelet, and rests on the controller', () => {
+  const cluster = new CausedCluster();
+  cluster.input({ type: 'kubectl', args: 'create deployment web --image=nginx:1.27 --replicas=2'.split(' '), files: [] });
+
+  const told: (string | undefined)[] = [];
+  for (let step = 0; step < 30; step++) {
+    const reply = cluster.host.handle({ type: 'story', move: 'next', playing: false });
+    const frame = reply.type === 'update' ? reply.story : undefined;
+    const words = cluster.told(causeChoice({ frame, isStoryLevel: true, named: undefined, isAtStop: false }));
+    if (words !== told.at(-1)) told.push(words);
+    if (frame?.result) break;
+  }
+
+  expect(told.map((words) => words?.replace(/node-\d/, 'NODE'))).toEqual([
+    'ReplicaSet controller | creates 2 pods | wanted 2, found 0',
+    'scheduler | picks NODE | the best of 2 that fit',
+    'kubelet | pulls nginx:1.27',
+    'kubelet | starts nginx',
+    'ReplicaSet controller | creates 2 pods | wanted 2, found 0',
+  ]);
+});
+
+test('a controller replaces and deletes pods, and a stop may ask for another event or for none', () => {
+  const cluster = new CausedCluster();
+  cluster.type('kubectl create deployment web --image=nginx:1.27 --replicas=3', 20);
+  const [name] = cluster.kubectl('get pods -o name').split('\n');
+
+  cluster.type(`kubectl delete ${name}`, 10);
+  expect(cluster.told()).toBe('ReplicaSet controller | creates a replacement | wanted 3, found 2');
+  expect(cluster.named('delete')).toBe('kubectl | deletes it');
+  expect(cluster.named('signal', 'web')).toBe('kubelet | asks it to stop: SIGTERM | it has 30 s to end');
+  expect(cluster.named('signal', 'other')).toBe(cluster.told());
+  expect(cluster.named('none')).toBeUndefined();
+  expect(cluster.sceneIn(LAPTOP, {}, false).cause).toBeUndefined();
+
+  cluster.type('kubectl scale deployment web --replicas=2', 10);
+  expect(cluster.told()).toBe('ReplicaSet controller | deletes it | wanted 2, found 3');
+
+  const scene = cluster.sceneIn(LAPTOP);
+  const layout = layOut(scene, LAPTOP);
+  expect(bottomOf(placed(scene.cause!, scene, layout)!.icon)).toBeLessThanOrEqual(layout.machines[0]!.box.y);
+});
+
+test('a kubelet counts failed probes against the threshold, from inside its machine', () => {
+  const cluster = new CausedCluster();
+  const livenessProbe = { httpGet: { path: '/index.html', port: 80 }, periodSeconds: 10, failureThreshold: 2 };
+  cluster.apply([pod('web', { image: 'nginx:1.27', livenessProbe })], 25);
+  expect(cluster.named('probe')).toBe('kubelet: liveness probe | GET /index.html: 200');
+
+  cluster.type('kubectl exec web -- rm /usr/share/nginx/html/index.html', 9);
+  expect(cluster.told()).toBe('kubelet: liveness probe | GET /index.html: 404 | failure 1 of 2');
+
+  cluster.play(30);
+  expect(cluster.told()).toBe('kubelet: liveness probe | GET /index.html: 404 | 2 of 2, so it restarts app');
+  expect(cluster.named('restart')).toBe('kubelet | restarts app | it had been killed');
+
+  const scene = cluster.sceneIn(LAPTOP);
+  const { aim, icon } = placed(scene.cause!, scene, layOut(scene, LAPTOP))!;
+  expect(contains(aim.machine!.box, icon)).toBe(true);
+});
+
+test('the kernel, the kubelet and the scheduler each answer for their own failure', () => {
+  const cluster = new CausedCluster();
+  cluster.apply([behaving('leak', 'memory=+20Mi/s', { resources: { limits: { memory: '64Mi' } } })], 30);
+  expect(cluster.told()).toBe('Linux kernel | kills it at its 64Mi limit');
+
+  cluster.type('kubectl delete pod leak', 5);
+  cluster.apply([behaving('deaf', 'ignore-term', {}, { terminationGracePeriodSeconds: 5 })], 10);
+  cluster.type('kubectl delete pod deaf', 10);
+  expect(cluster.told()).toBe('kubelet | kills it: SIGKILL | its 5 s are over');
+
+  cluster.type('kubectl run typo --image=nginx:no-such-tag', 8);
+  expect(cluster.told()).toBe('kubelet | cannot pull nginx:no-such-tag | tries again after 10 s');
+
+  cluster.type('kubectl delete pod typo', 5);
+  cluster.apply([pod('huge', { image: 'nginx:1.27', resources: { requests: { cpu: '100' } } })], 5);
+  expect(cluster.told()).toBe('scheduler | finds no node that fits');
+
+  cluster.type('kubectl delete pod huge', 5);
+  cluster.apply([behaving('greedy', 'memory=+200Mi/s', {}, { restartPolicy: 'Never' })], 60);
+  expect(cluster.told()).toMatch(/^kubelet \| evicts it \| the node is low on memory$|^Linux kernel \| kills it: node out of memory$/);
+});
+
+test('a quota refuses a workload’s pod and a bare one', () => {
+  const cluster = new CausedCluster();
+  cluster.type('kubectl create quota team --hard=pods=2', 2);
+  cluster.type('kubectl create deployment web --image=nginx:1.27 --replicas=3', 20);
+  expect(cluster.told()).toBe('ResourceQuota | refuses a pod | pods: 2 of 2 used');
+
+  cluster.type('kubectl scale deployment web --replicas=2', 10);
+  cluster.type('kubectl run extra --image=nginx:1.27', 2);
+  expect(cluster.told()).toBe('ResourceQuota | refuses a pod | pods: 2 of 2 used');
+  expect(cluster.answer.cause?.target).toEqual({ type: 'refusedPod', name: 'extra' });
+});
+
+test('the autoscaler shows the measurement by which it has scaled', () => {
+  const cluster = new CausedCluster();
+  cluster.type('kubectl create deployment web --image=nginx:1.27 --replicas=1', 5);
+  cluster.type('kubectl set resources deployment web --requests=memory=1Mi', 20);
+  cluster.type('kubectl autoscale deployment web --max=3 --memory=50%', 70);
+
+  expect(cluster.told()).toMatch(/^autoscaler \| scales from \d to 3 \| Memory was \d+%, target 50%$/);
+  expect(cluster.named('measure')).toMatch(/^autoscaler \| keeps 3 pods/);
+});
+
+test('the check against the trace notices a cause that its messages do not show', () => {
+  const cluster = new CausedCluster();
+  cluster.type('kubectl create deployment web --image=nginx:1.27', 10);
+  const cause = cluster.answer.cause!;
+  const { kernel } = cluster.host['session'];
+
+  expect(causeDisagreements({ ...cause, actor: { type: 'controller', name: 'Job' } }, kernel)).toHaveLength(1);
+  expect(causeDisagreements({ ...cause, kind: 'delete' }, kernel)).toHaveLength(1);
+});
