@@ -8,6 +8,7 @@ export const CAUSE_KINDS = [
   'schedule',
   'pull',
   'start',
+  'run',
   'probe',
   'restart',
   'outOfMemory',
@@ -37,7 +38,7 @@ export interface CauseChoice {
 
 export type CauseActor =
   | { readonly type: 'kubelet'; readonly probe?: ProbeKind | undefined }
-  | { readonly type: 'kernel' | 'scheduler' | 'autoscaler' | 'budget' | 'podSecurity' | 'apiServer' }
+  | { readonly type: 'kernel' | 'runtime' | 'docker' | 'scheduler' | 'autoscaler' | 'budget' | 'podSecurity' | 'apiServer' }
   /** A controller is named by the kind that it looks after, a client or an operator by its program, and a quota by its object. */
   | { readonly type: 'controller' | 'client' | 'operator' | 'quota'; readonly name: string };
 
@@ -45,12 +46,15 @@ export type CauseTarget =
   | { readonly type: 'pod'; readonly uid: string; readonly key: string; readonly workload: string }
   | { readonly type: 'workload'; readonly workload: string }
   | { readonly type: 'node'; readonly name: string }
+  /** A container that Docker runs. */
+  | { readonly type: 'container'; readonly node: string; readonly name: string }
   /** A pod without a workload that was never stored. */
   | { readonly type: 'refusedPod'; readonly name: string };
 
 export type DeedCode =
   | 'create'
   | 'createNamed'
+  | 'createAgain'
   | 'createNew'
   | 'replace'
   | 'refusePod'
@@ -61,6 +65,7 @@ export type DeedCode =
   | 'pull'
   | 'failToPull'
   | 'start'
+  | 'run'
   | 'failToStart'
   | 'probePasses'
   | 'probeFails'
@@ -77,6 +82,7 @@ export type DeedCode =
   | 'evict'
   | 'reject'
   | 'delete'
+  | 'deleteSpare'
   | 'deleteOld'
   | 'scale'
   | 'keepSize'
@@ -99,6 +105,7 @@ export type DetailCode =
   | 'fitting'
   | 'onlyFitting'
   | 'retry'
+  | 'askedByKubelet'
   | 'verbatim'
   | 'probeCount'
   | 'probeRestarts'
@@ -115,6 +122,7 @@ export type DetailCode =
   | 'preempted'
   | 'ownerGone'
   | 'nodeGone'
+  | 'namespaceGone'
   | 'measured'
   | 'measuredBefore'
   | 'window'

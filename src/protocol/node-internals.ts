@@ -144,6 +144,8 @@ export interface FollowedImage {
   readonly build: { readonly node: string; readonly base: string } | undefined;
   readonly isInRegistry: boolean;
   readonly onNodes: readonly string[];
+  /** The nodes that have an earlier image of the same name, each with the layers that only that one has. */
+  readonly earlierCopies: readonly { readonly node: string; readonly layers: readonly Pick<FollowedLayer, 'id' | 'createdBy'>[] }[];
   /** Bottom first. */
   readonly layers: readonly FollowedLayer[];
 }

@@ -41,11 +41,13 @@ function showsNodeAgent({ deed, target, tone, actor }: ClusterCause, entry: Trac
   const process = message.type === 'cri-container-event' && message.container.podUid === uid ? message.container : undefined;
   const has = (type: Fact['type']): boolean => facts.some((fact) => fact.type === type);
 
+  if (actor.type === 'docker') return entry.body.type === 'docker-restart';
   if (deed.code === 'failToStart') return changesIn<Pod>(entry, 'pods').some(({ after }) => after?.metadata.uid === uid);
   if (kindOf(kernel.actorId(entry.to)) !== 'kubelet') return false;
   if (actor.type === 'kernel') return process?.reason === 'OOMKilled';
 
   switch (deed.code) {
+    case 'run':
     case 'start':
     case 'restart':
       return process?.state === 'CONTAINER_RUNNING' && process.attempt > 0 === (deed.code === 'restart');
@@ -60,7 +62,9 @@ function showsNodeAgent({ deed, target, tone, actor }: ClusterCause, entry: Trac
     case 'stopSignal':
       return has(deed.code);
     default:
-      return facts.some((fact) => fact.type === 'probe' && 'probe' in actor && fact.probe === actor.probe && fact.hasPassed === (tone === 'good'));
+      return facts.some(
+        (fact) => fact.type === 'probe' && 'probe' in actor && fact.probe === actor.probe && fact.hasPassed === (tone === 'good'),
+      );
   }
 }
 
@@ -95,7 +99,8 @@ function showsNodeChange({ target, deed }: ClusterCause, entry: TraceEntry): boo
 function shows(cause: ClusterCause, entry: TraceEntry, kernel: Kernel): boolean {
   const { kind, actor, target } = cause;
   const message = entry.body as Message;
-  const isOfTarget = (pod: ApiObject | undefined): boolean => pod !== undefined && 'workload' in target && workloadOf(pod) === target.workload;
+  const isOfTarget = (pod: ApiObject | undefined): boolean =>
+    pod !== undefined && 'workload' in target && workloadOf(pod) === target.workload;
 
   switch (kind) {
     case 'create':
@@ -106,7 +111,9 @@ function shows(cause: ClusterCause, entry: TraceEntry, kernel: Kernel): boolean 
     case 'node':
       return showsNodeChange(cause, entry) && isSentBy(actor, entry, kernel);
     case 'refuse':
-      return message.type === 'api-response' && JSON.stringify(message.body).includes('quota') === (actor.type === 'quota') && message.code > 400;
+      return (
+        message.type === 'api-response' && JSON.stringify(message.body).includes('quota') === (actor.type === 'quota') && message.code > 400
+      );
     case 'schedule':
       return showsPlacement(cause, entry);
     case 'measure':

@@ -60,7 +60,9 @@ function faultsOf({ aim, points, icon, name, label, detail }: PlacedCause, scene
   const own = Object.entries({ icon, name, label, detail }).flatMap(([part, box]): NamedBox[] => (box ? [[`the ${part}`, box]] : []));
   const others = boxesWithWords(scene, layout);
   const isAim = (box: Box): boolean => contains(box, aim.box) && contains(aim.box, box);
-  const crossed = [...own, ...others.filter(([, box]) => !isAim(box))].filter(([, box]) => segmentsOf(points).some((line) => overlaps(line, box)));
+  const crossed = [...own, ...others.filter(([, box]) => !isAim(box))].filter(([, box]) =>
+    segmentsOf(points).some((line) => overlaps(line, box)),
+  );
 
   const [start, tip] = [points[0], points.at(-1)].map((point) => ({ x: NaN, y: NaN, ...point, width: 0, height: 0 })) as [Box, Box];
   const picture = { x: 0, y: 0, width: layout.width, height: layout.height };

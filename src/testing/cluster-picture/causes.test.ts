@@ -8,6 +8,7 @@ import { EMPTY_MODEL, applyUpdate } from '#app/scenes/model.ts';
 import { configOf } from '#app/state/config.ts';
 import type { CauseChoice, ClusterCause } from '#protocol/cluster-cause.ts';
 import type { Reply } from '#protocol/index.ts';
+import type { Kernel } from '#sim/kernel/kernel.ts';
 import { pod } from '../page-cluster.ts';
 import { PicturedCluster } from '../pictured-cluster.ts';
 import { causeDisagreements } from './cause-agreement.ts';
@@ -16,6 +17,17 @@ import { causeGeometryFaults, placed, textOf } from './cause-geometry.ts';
 const LAPTOP: Room = { width: 955, height: 400 };
 const PROJECTOR: Room = { width: 853, height: 220 };
 const PHONE: Room = { width: 380, height: 400 };
+
+function expectSound(cause: ClusterCause, kernel: Kernel, sceneIn: (room: Room) => ClusterScene): void {
+  expect(causeDisagreements(cause, kernel)).toEqual([]);
+
+  for (const room of [LAPTOP, PROJECTOR, PHONE]) {
+    const scene = sceneIn(room);
+    const layout = layOut(scene, room);
+    expect(placed(cause, scene, layout), `${cause.deed.code} at ${room.width}x${room.height}`).toBeDefined();
+    expect(causeGeometryFaults(cause, scene, layout)).toEqual([]);
+  }
+}
 
 class CausedCluster extends PicturedCluster {
   private model = EMPTY_MODEL;
@@ -41,8 +53,7 @@ class CausedCluster extends PicturedCluster {
     const { cause } = this.sceneIn(LAPTOP, choice);
     if (!cause) return undefined;
 
-    expect(causeDisagreements(cause, this.host['session'].kernel)).toEqual([]);
-    for (const room of [LAPTOP, PROJECTOR, PHONE]) this.expectPlaced(cause, room, choice);
+    expectSound(cause, this.host['session'].kernel, (room) => this.sceneIn(room, choice));
 
     const { actor, deed, detail } = textOf(cause);
     return [actor, deed, detail].filter(Boolean).join(' | ');
@@ -50,13 +61,6 @@ class CausedCluster extends PicturedCluster {
 
   named(kind: string, of?: string): string | undefined {
     return this.told({ named: { kind, of } });
-  }
-
-  private expectPlaced(cause: ClusterCause, room: Room, choice: CauseChoice): void {
-    const scene = this.sceneIn(room, choice);
-    const layout = layOut(scene, room);
-    expect(placed(cause, scene, layout), `${cause.deed.code} at ${room.width}x${room.height}`).toBeDefined();
-    expect(causeGeometryFaults(cause, scene, layout)).toEqual([]);
   }
 }
 
@@ -101,7 +105,7 @@ test('a controller replaces and deletes pods, and a stop may ask for another eve
   expect(cluster.sceneIn(LAPTOP, {}, false).cause).toBeUndefined();
 
   cluster.type('kubectl scale deployment web --replicas=2', 10);
-  expect(cluster.told()).toBe('ReplicaSet controller | deletes it | wanted 2, found 3');
+  expect(cluster.told()).toBe('ReplicaSet controller | deletes a pod | wanted 2, found 3');
 
   const scene = cluster.sceneIn(LAPTOP);
   const layout = layOut(scene, LAPTOP);
@@ -168,6 +172,17 @@ test('the autoscaler shows the measurement by which it has scaled', () => {
 
   expect(cluster.told()).toMatch(/^autoscaler \| scales from \d to 3 \| Memory was \d+%, target 50%$/);
   expect(cluster.named('measure')).toMatch(/^autoscaler \| keeps 3 pods/);
+});
+
+test('Docker restarts a container only while it has its machine', () => {
+  const cluster = new CausedCluster();
+  cluster.type('docker run -d --name web --restart always nginx:1.27', 10);
+  cluster.type('ssh node-1 pkill -9 nginx', 5);
+  expect(cluster.told()).toBe('Docker | restarts web | --restart always');
+
+  cluster.input({ type: 'nodeStop', node: 'node-1' });
+  cluster.play(60);
+  expect(cluster.told()).toBe('node controller | marks it NotReady | its heartbeats have stopped');
 });
 
 test('the check against the trace notices a cause that its messages do not show', () => {

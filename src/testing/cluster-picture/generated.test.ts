@@ -48,7 +48,9 @@ class WatchedCluster extends DiagnosedCluster {
   /** Lists the arrows that the picture can have now: at rest, during playback, and for each kind that a stop can name. */
   causes(): readonly ClusterCause[] {
     const choices: readonly CauseChoice[] = [{}, { step: { kinds: [], focus: [] } }, ...CAUSE_KINDS.map((kind) => ({ named: { kind } }))];
-    const answers = choices.map((cause) => this.host.handle({ type: 'query', query: { type: 'cluster', showSystem: false, cause } }) as ClusterAnswer);
+    const answers = choices.map(
+      (cause) => this.host.handle({ type: 'query', query: { type: 'cluster', showSystem: false, cause } }) as ClusterAnswer,
+    );
     return [...new Map(answers.flatMap(({ cause }) => (cause ? [[JSON.stringify(cause), cause]] : []))).values()];
   }
 

@@ -79,7 +79,7 @@ stops:
       zh-CN: 这个服务器每处理一个请求都要做一些计算。我们在 Service 后面运行一个副本。它的 CPU 请求是 500m：自动扩缩器以这个数为基准计算利用率，没有它就无法工作。
     do:
       - apply: busy-server.yaml
-    view: &plain { name: cluster, without: [lanes] }
+    view: &plain { name: cluster, layers: [cpu-use], without: [lanes] }
     says:
       en: One pod stands behind the Service, and has nothing to do yet.
       zh-CN: Service 后面只有一个 Pod，它暂时无事可做。
@@ -175,8 +175,8 @@ stops:
     keywords: [desiredReplicas, algorithm, maxReplicas, 算法]
     label: { en: Target 50%, zh-CN: 目标 50% }
     note:
-      en: 'The rule is on the autoscaler’s card: replicas times current usage, divided by the target, rounded up. The autoscaler only writes that number to the Deployment, and the usual controllers do the rest.'
-      zh-CN: 规则就写在扩缩器的卡片上：副本数乘以当前利用率，除以目标值，再向上取整。自动扩缩器只把这个数字写进 Deployment，其余的由原有的控制器完成。
+      en: 'The rule is replicas times current usage, divided by the target, rounded up. The autoscaler only writes that number to the Deployment, and the usual controllers do the rest.'
+      zh-CN: 规则是：副本数乘以当前利用率，除以目标值，再向上取整。自动扩缩器只把这个数字写进 Deployment，其余的由原有的控制器完成。
     poll:
       question:
         en: The autoscaler’s 0% is about to become 120%. How far will it scale?
@@ -189,9 +189,9 @@ stops:
         - en: To the maximum, eight
           zh-CN: 一直扩到上限的八个 Pod
       right: 1
-    until: bind
-    play: [wait_metrics, autoscale]
-    view: &cluster { name: cluster }
+    until: launch
+    play: [wait_metrics, autoscale, launch]
+    view: &cluster { name: cluster, layers: [cpu-use] }
     cause: autoscale
     subject: [ deployments.apps/default/web ]
     says:
@@ -204,7 +204,7 @@ stops:
       - label: { en: Target 80%, zh-CN: 目标 80% }
         do:
           - { apply: autoscaler.yaml, replace: [{ from: 'averageUtilization: 50', to: 'averageUtilization: 80' }] }
-        until: bind
+        until: launch
         play: [autoscale]
         cause: autoscale
         subject: [deployments.apps/default/web]
@@ -220,19 +220,19 @@ stops:
       en: Share the load
       zh-CN: 分担负载
     text:
-      en: With the target of 50%, [three pods](pods/default/web-*) now share the visitors. Their average falls to about 40%, and [the answers](#requests-chart) come faster. [The same calculation](#cluster-actor) still gives three, so the number holds. Adding pods is called **horizontal** scaling. Separate add-ons resize pods (the Vertical Pod Autoscaler) or add nodes (the Cluster Autoscaler).
-      zh-CN: 目标为 50% 时，[三个 Pod](pods/default/web-*) 分担了访问，平均利用率降到 40% 左右，[响应](#requests-chart)也变快了。[再算一次](#cluster-actor)仍然是三个，副本数就此稳定。这种增减 Pod 个数的做法叫**水平**扩缩。要自动调大单个 Pod 或增加节点，得另装 VPA 或 Cluster Autoscaler。
+      en: With the target of 50%, [three pods](pods/default/web-*) now share the visitors. Their average [falls to about 40%](#lanes). [The same calculation](#cluster-actor) still gives three, so the number holds. Adding pods is called **horizontal** scaling. Separate add-ons resize pods (the Vertical Pod Autoscaler) or add nodes (the Cluster Autoscaler).
+      zh-CN: 目标为 50% 时，[三个 Pod](pods/default/web-*) 分担了访问，平均利用率[降到 40% 左右](#lanes)。[再算一次](#cluster-actor)仍然是三个，副本数就此稳定。这种增减 Pod 个数的做法叫**水平**扩缩。要自动调大单个 Pod 或增加节点，得另装 VPA 或 Cluster Autoscaler。
     keywords: [VPA, Cluster Autoscaler, horizontal, vertical, 垂直扩缩]
     note:
-      en: As more pods share the requests, the average falls to about the target or below, and the latency falls too in the chart.
-      zh-CN: 分担请求的 Pod 多了，平均利用率降到目标值附近或以下，图表中的延迟也随之下降。
-    play: [launch, ready]
+      en: As more pods share the requests, the average falls to about the target or below, as the chart below the machines shows.
+      zh-CN: 分担请求的 Pod 多了，平均利用率降到目标值附近或以下，机器下方的图表也能看出来。
+    play: [ready]
     view: *cluster
     cause: measure
     subject: [ deployments.apps/default/web ]
     says:
-      en: Three pods now share the traffic (blue figures), and their CPU use is under the target.
-      zh-CN: 三个 Pod 分担了流量（蓝色数字），CPU 利用率降到了目标以下。
+      en: Three pods now share the traffic, and their CPU use is under the target.
+      zh-CN: 三个 Pod 分担了流量，CPU 利用率降到了目标以下。
     goal:
       - objects: { kind: pods, count: 3, where: { 'status.conditions[type=Ready].status': 'True' } }
       - objects: { kind: hpa, name: web, where: { 'status.currentMetrics[0].resource.current.averageUtilization': { max: 49 } } }
@@ -241,8 +241,8 @@ stops:
       en: The load stops
       zh-CN: 负载消失
     note:
-      en: The requests have stopped. The cards show the last measurement, which will soon fall to zero.
-      zh-CN: 请求已经停止。卡片上还是上一次的测量值，很快就会降到零。
+      en: The requests have stopped. The autoscaler still has its last measurement, which will soon fall to zero.
+      zh-CN: 请求已经停止。自动扩缩器手里还是上一次的测量值，很快就会降到零。
     do:
       - visitors: { service: web, rate: 0 }
     until: visitorsStop
@@ -250,8 +250,8 @@ stops:
     view: *cluster
     cause: measure
     says:
-      en: The requests have just stopped. The three pods still show their last measurement.
-      zh-CN: 请求刚刚停止，三个 Pod 上显示的还是上一次的测量值。
+      en: The requests have just stopped. The autoscaler still has its last measurement.
+      zh-CN: 请求刚刚停止，自动扩缩器的读数还是上一次的测量值。
     goal:
       objects: { kind: pods, count: 3, where: { 'status.conditions[type=Ready].status': 'True' } }
 

@@ -14,13 +14,13 @@ files:
     text: |
       FROM busybox:1.36
       COPY about.txt /
-      COPY menu.txt /
+      COPY noodles.txt /menu.txt
       ENTRYPOINT ["cat"]
       CMD ["/menu.txt"]
   - name: about.txt
     text: |
       Open every day
-  - name: menu.txt
+  - name: noodles.txt
     text: |
       Noodles
   - name: first.yaml

@@ -37,6 +37,7 @@ stops:
       - fault: { type: nodeStop, node: node-1 }
     play: [nodeStop]
     view: *plain
+    cause: none
     says:
       en: With only Docker, the server is lost with its machine, and node-2 stays empty.
       zh-CN: 只用 Docker 时，机器一坏服务就停了，node-2 始终空着。
@@ -147,14 +148,14 @@ stops:
 
   - name: { en: Where is Docker now?, zh-CN: Docker 去哪儿了 }
     text:
-      en: Each node still needs a program that starts containers, a **container runtime**. This used to be Docker, but Kubernetes 1.24 removed its adapter, dockershim. Inside node-2, Kubernetes’ agent, [the kubelet](#process-kubelet), calls [containerd](#process-containerd), which Docker itself is built on. Images built with Docker run unchanged.
-      zh-CN: 每个节点仍然需要一个真正启动容器的程序，即**容器运行时**。过去用的是 Docker，但对接 Docker 的 dockershim 已在 1.24 移除。看看 node-2 内部：Kubernetes 的节点代理 [kubelet](#process-kubelet) 直接调用 [containerd](#process-containerd)，Docker 的底层用的也是它。用 Docker 构建的镜像照样能运行。
+      en: Each node still needs a program that starts containers, a **container runtime**. This used to be Docker, but Kubernetes 1.24 removed its adapter, dockershim. On each node, Kubernetes’ agent, the kubelet, now calls [containerd](#cluster-actor), which Docker itself is built on. Images built with Docker run unchanged.
+      zh-CN: 每个节点仍然需要一个真正启动容器的程序，即**容器运行时**。过去用的是 Docker，但对接 Docker 的 dockershim 已在 1.24 移除。现在，Kubernetes 的节点代理 kubelet 直接调用 [containerd](#cluster-actor)，Docker 的底层用的也是它。用 Docker 构建的镜像照样能运行。
     keywords: [dockershim, containerd]
     do:
       - run: kubectl get nodes -o custom-columns=NAME:.metadata.name,RUNTIME:.status.nodeInfo.containerRuntimeVersion
-    view: { name: node, select: nodes//node-2, nodeDetails: [] }
+    view: *managed
+    cause: run
     output: true
-    subject: ['#process-containerd', '#process-kubelet']
     says:
       en: The nodes run their containers with containerd, and do not need Docker.
       zh-CN: 节点用 containerd 运行容器，不需要 Docker。

@@ -44,6 +44,8 @@ export interface ClusterLayout extends Omit<MachineLayout, 'height'>, Room {
 export const WORKLOAD_GAP_PX = 6;
 /** The height of the words in the gutter. */
 export const NOTE_PX = 22;
+/** The figure of a cause stands in the gutter, unless the picture is very low. */
+const FIGURE_GUTTER_PX = 40;
 const WORKLOAD_WIDTH = { least: 112, most: 640, mostInTwoLines: 560 };
 const ARRIVING_WIDTH = { all: 0.1, least: 48, tile: 104 };
 const OUTSIDE_WIDTH = { usual: 132, narrow: 84, lane: 18, label: 20 };
@@ -113,7 +115,8 @@ function layOutOutsiders({ outsiders }: ClusterScene, area: Box, bars: ClusterLa
 
 function gutterHeight({ note, doors, services, routers }: Footprint, sizes: Sizes): number {
   const forNote = note > 0 ? NOTE_PX + 12 : sizes.gutter / 2;
-  const usual = services + routers > 0 ? sizes.gutter : sizes.gutter / 2;
+  const forFigure = Math.min(FIGURE_GUTTER_PX, 2 * sizes.gutter);
+  const usual = Math.max(forFigure, services + routers > 0 ? sizes.gutter : 0);
   return Math.round(Math.max(usual, forNote + (doors > 0 ? DOOR_DEPTH_PX + 6 : 0)));
 }
 

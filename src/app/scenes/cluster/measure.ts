@@ -23,9 +23,8 @@ function longestTitle({ machines }: ClusterScene): number {
   return Math.max(0, ...tiles.map((tile) => (tile.type === 'pod' ? nameParts(tile.pod).title : tile.name).length));
 }
 
-function hasNote({ request, machines }: ClusterScene): boolean {
-  const hasReplacement = machines.some(({ tiles }) => tiles.some((tile) => tile.type === 'pod' && tile.ghost?.replacement));
-  return (request !== undefined && !request.loopback) || hasReplacement;
+function hasNote({ request }: ClusterScene): boolean {
+  return request !== undefined && !request.loopback;
 }
 
 /** Among more pods, a level is only a narrow gauge. Among more disks, their files are only counted. */

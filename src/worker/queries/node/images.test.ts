@@ -41,4 +41,10 @@ test('an image is followed from its build through the registry to a node', () =>
     [true, 1],
     [false, 0],
   ]);
+  expect(followed()?.earlierCopies).toEqual([]);
+
+  docker('build -t student/a:v1 .', 'three');
+  const query = { type: 'images', name: 'student/a:v1', nodes: NODES } as const;
+  const { image } = player.host.handle({ type: 'query', query }) as ImagesAnswer;
+  expect(image).toMatchObject({ onNodes: [], earlierCopies: [{ layers: [{ createdBy: 'ADD start.sh /' }] }] });
 });

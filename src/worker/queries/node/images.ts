@@ -23,6 +23,16 @@ function storedOn({ images, dockerImages }: RuntimeState, withDocker: boolean): 
   return [...images, ...(withDocker ? dockerImages : [])].map(([name, image]) => [shortName(name), contentOf(image)]);
 }
 
+function earlierCopies(name: string, image: BuiltImage, runtimes: Runtimes): FollowedImage['earlierCopies'] {
+  return [...runtimes].flatMap(([node, runtime]) => {
+    const [, earlier] = storedOn(runtime, false).find(([each, stored]) => each === name && stored.id !== image.id) ?? [];
+    if (!earlier) return [];
+
+    const own = earlier.layers.filter(({ id, files }) => files !== undefined && !hasLayer(image, id));
+    return { node, layers: own.map(({ id, createdBy }) => ({ id, createdBy })) };
+  });
+}
+
 function follow(
   name: string,
   known: ReadonlyMap<string, BuiltImage>,
@@ -57,6 +67,7 @@ function follow(
     build: own && { node: own.node, base: image.base },
     isInRegistry: !own || own.pushed?.id === image.id,
     onNodes: nodesWith((stored) => stored.id === image.id),
+    earlierCopies: earlierCopies(name, image, runtimes),
     layers,
   };
 }

@@ -13,6 +13,7 @@ import { nodeAgentEvents, standingProbes } from './node-agents.ts';
 import { operatorEvent } from './operators.ts';
 import { refusal } from './refusals.ts';
 import { removalOf } from './removals.ts';
+import { containerRun, dockerRestart } from './runtimes.ts';
 
 export interface CauseSources {
   readonly kernel: Kernel;
@@ -72,19 +73,20 @@ function listCandidates(sources: CauseSources, { step }: CauseChoice): readonly 
     ...latestWithin(history.ownedDeployments, span)
       .filter(({ object }) => workloads.has(keyOf(object)))
       .flatMap((write) => operatorEvent(write, kernel)),
+    ...latestWithin(history.dockerRestarts, span, 1).flatMap((record) => dockerRestart(record, kernel)),
     ...ofWorkloads,
     ...ofNodes,
   ];
 }
 
-/** Lists the results from before the action that still hold: passing probes, and each autoscaler's last measurement. */
+/** Lists what only a stop can ask for, even if it began before the action: passing probes, running containers and measurements. */
 function standingEvents({ kernel, scope, pods, workloads }: CauseSources): readonly Candidate[] {
   const measurements = [...workloads.keys()].flatMap((workload) => {
     const { records = [] } = scope.subjects.workloads.get(workload) ?? {};
     const last = records.findLast(({ position }) => position <= scope.span.to.position);
     return last?.type === 'fact' && last.fact.type === 'autoscale' ? workloadEvent(workload, last) : [];
   });
-  return [...pods.flatMap((pod) => standingProbes(pod, kernel.trace)), ...measurements];
+  return [...pods.flatMap((pod) => standingProbes(pod, kernel.trace)), ...pods.flatMap(containerRun), ...measurements];
 }
 
 /** Whether a target has a name. A pod also goes by that of its workload. */

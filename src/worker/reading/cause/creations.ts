@@ -1,7 +1,7 @@
 // The events in which a controller or the user creates pods.
 import { groupBy } from '#lib/base/group-by.ts';
 import { workloadOf } from '#lib/kubernetes/workload.ts';
-import type { CauseActor, CauseWords, DeedCode, DetailCode } from '#protocol/cluster-cause.ts';
+import type { CauseActor, CauseWords, DeedCode } from '#protocol/cluster-cause.ts';
 import { controllerOf } from '#sim/api/meta.ts';
 import type { PlanExplanation } from '#sim/controllers/controller.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
@@ -33,14 +33,14 @@ export function clientOf(request: TraceEntry | undefined): CauseActor {
 }
 
 /** Says how many pods a ReplicaSet wanted and how many it had, from the plan that led to a write. */
-export function countsBehind(kernel: Kernel, write: PodWrite | undefined): CauseWords<DetailCode> | undefined {
+export function countsBehind(kernel: Kernel, write: PodWrite | undefined): Readonly<Record<'wanted' | 'had', number>> | undefined {
   const owner = write && controllerOf(write.object);
   if (owner?.kind !== 'ReplicaSet') return undefined;
 
   const key = `${write?.object.metadata.namespace}/${owner.name}`;
   const { explanations = [] } = messageBeingHandled(kernel, requestOf(kernel, write?.messageId)) ?? {};
   const plan = (explanations as readonly PlanExplanation[]).find((each) => each.about === 'plan' && each.key === key);
-  return plan && { code: 'wanted', params: { wanted: plan.desired['replicas'] ?? 0, had: plan.observed['replicas'] ?? 0 } };
+  return plan && { wanted: Number(plan.desired['replicas']), had: Number(plan.observed['replicas']) };
 }
 
 /** Returns the last of some pods, and those before it that the same decision has created. */
@@ -54,7 +54,8 @@ function deedOf(last: ScopedPod, count: number, isNewVersion: boolean, isReplace
   const params = { count, name: object.metadata.name ?? '' };
   const { kind } = controllerOf(object) ?? {};
 
-  if (count === 1 && (kind === undefined || kind === 'StatefulSet')) return { code: 'createNamed', params };
+  if (count === 1 && (kind === undefined || kind === 'StatefulSet'))
+    return { code: kind && isReplacement ? 'createAgain' : 'createNamed', params };
   if (isNewVersion) return { code: 'createNew', params };
   return { code: isReplacement && kind !== 'Job' ? 'replace' : 'create', params };
 }
@@ -76,13 +77,15 @@ export function creations(pods: readonly ScopedPod[], kernel: Kernel): readonly 
     const isNewVersion = kind === 'ReplicaSet' && siblings.some((pod) => ownerOf(pod) !== ownerOf(last) && isLivingAt(pod, first));
     const isReplacement = batch.every(({ uid }) => replacements.has(uid));
     const counts = isNewVersion ? undefined : countsBehind(kernel, firstWriteOf(first));
+    // Pods that were missed one after another have several plans, of which the first explains only some.
+    const wanted = counts && counts.wanted - counts.had >= batch.length ? ({ code: 'wanted', params: counts } as const) : undefined;
 
     return {
       kind: 'create',
       actor: kind ? { type: 'controller', name: kind } : clientOf(requestOf(kernel, firstWriteOf(last)?.messageId)),
       target: podTarget(last),
       deed: deedOf(last, batch.length, isNewVersion, isReplacement),
-      detail: kind === 'DaemonSet' ? { code: 'perNode' } : counts,
+      detail: kind === 'DaemonSet' ? { code: 'perNode' } : wanted,
       tone: 'now',
       weight: kind ? 'change' : 'request',
       position: last.created.position,

@@ -26,8 +26,11 @@ const DELETING_CONTROLLERS: Readonly<Record<string, string>> = {
 
 function describe(removal: Removal, write: PodWrite, kernel: Kernel): Description | undefined {
   switch (removal.type) {
-    case 'scaleDown':
-      return { ...DELETION, actor: controller(removal.controller), detail: countsBehind(kernel, write) };
+    case 'scaleDown': {
+      const counts = countsBehind(kernel, write);
+      const deed = { code: 'deleteSpare', params: { count: counts ? counts.had - counts.wanted : 1 } } as const;
+      return { ...DELETION, actor: controller(removal.controller), deed, detail: counts && { code: 'wanted', params: counts } };
+    }
     case 'rollout':
       return { ...DELETION, actor: controller(removal.controller), deed: { code: 'deleteOld' } };
     case 'ownerGone':
@@ -35,7 +38,8 @@ function describe(removal: Removal, write: PodWrite, kernel: Kernel): Descriptio
       return { ...DELETION, actor: controller('garbage'), detail: { code: removal.type } };
     case 'deleted': {
       const name = DELETING_CONTROLLERS[removal.user];
-      if (name) return { ...DELETION, actor: controller(name) };
+      const detail = { code: 'namespaceGone', params: { name: write.object.metadata.namespace ?? '' } } as const;
+      if (name) return { ...DELETION, actor: controller(name), detail: name === 'Namespace' ? detail : undefined };
       return { ...DELETION, actor: clientOf(requestOf(kernel, write.messageId)), weight: 'routine' };
     }
     case 'drain':

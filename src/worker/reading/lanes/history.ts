@@ -6,6 +6,7 @@ import type { Explanation } from '#sim/kernel/actor.ts';
 import type { FederatedKernel } from '#sim/kernel/federated-kernel.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
 import type { Trace, TraceEntry } from '#sim/kernel/trace.ts';
+import type { DockerRestart } from '#sim/node/runtime/docker-state.ts';
 import { isRead } from '#sim/rest/query-options.ts';
 import type { AttemptExplanation } from '#sim/scheduler/actor.ts';
 import type { LoggedInput, Session } from '#sim/session.ts';
@@ -17,6 +18,7 @@ import { findCausingBody } from '../causing-request.ts';
 import { isUserClient } from '../user-clients.ts';
 import {
   type CommandRecord,
+  type DockerRestartRecord,
   type Moment,
   type PlacementRecord,
   type PodWrite,
@@ -78,6 +80,7 @@ export class History {
   refusals: RefusalRecord[] = [];
   /** The creations and changes of size of Deployments that have an owner. */
   ownedDeployments: Write<Deployment>[] = [];
+  dockerRestarts: DockerRestartRecord[] = [];
   readonly subjects = new Subjects();
   private readonly kernel: Kernel;
   private removals: Removals;
@@ -109,7 +112,7 @@ export class History {
   }
 
   private readMessage(entry: TraceEntry): void {
-    const message = entry.body as Message;
+    const message = entry.body as Message | DockerRestart;
     switch (message.type) {
       case 'etcd-watch-event':
         for (const event of message.events) this.addWrite(entry, event);
@@ -124,6 +127,11 @@ export class History {
       case 'api-request':
         if (isUserClient(kindOf(this.kernel.actorId(entry.from))) && changesObject(message)) this.addCommand(entry);
         return;
+      case 'docker-restart': {
+        const node = instanceOf(this.kernel.actorId(entry.to));
+        this.dockerRestarts.push({ node, containerId: message.containerId, ...this.momentOf(entry) });
+        return;
+      }
       case 'api-response':
         if (REFUSAL_CODES.has(message.code)) this.addRefusal(entry, message);
         return;
@@ -152,6 +160,7 @@ export class History {
     this.commands = this.commands.filter(({ readAt }) => readAt <= validUntil);
     this.refusals = this.refusals.filter(isKept);
     this.ownedDeployments = this.ownedDeployments.filter(isKept);
+    this.dockerRestarts = this.dockerRestarts.filter(isKept);
     this.subjects.keep(isKept);
     this.lastRequest = { id: 0, inputId: 0 };
 

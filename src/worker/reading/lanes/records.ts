@@ -49,6 +49,7 @@ export type FactRecord<F extends Fact = Fact> = Moment & { readonly type: 'fact'
 export type ProcessRecord = Moment & { readonly type: 'process'; readonly container: RuntimeContainer };
 export type PowerRecord = Moment & { readonly type: 'power'; readonly node: string; readonly isOn: boolean };
 export type EndpointRecord = Moment & { readonly type: 'endpoint'; readonly slice: string; readonly isReady: boolean };
+export type DockerRestartRecord = Moment & { readonly node: string; readonly containerId: string };
 /** The API server has refused to create or to evict a pod. */
 export type RefusalRecord = Moment & { readonly request: ApiRequest; readonly message: string };
 /** The first request by which an input changes an object. */

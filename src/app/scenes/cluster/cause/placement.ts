@@ -2,7 +2,7 @@
 //
 // Each way to the aim gives the figure a place at its far end. The name, the label and the detail then take the cheapest free spots
 // around them, and the cheapest whole wins. A crowded picture thus gets a smaller figure, loses the detail, and at last has no cause.
-import type { ClusterCause } from '#protocol/cluster-cause.ts';
+import type { CauseActor, ClusterCause } from '#protocol/cluster-cause.ts';
 import { type Box, type Point, centreOf, clamp } from '../../diagram/curve.ts';
 import type { Size } from '../grid.ts';
 import { type ClusterLayout, bottomOf, rightOf } from '../layout.ts';
@@ -48,8 +48,10 @@ interface Site {
   readonly isOnNode: boolean;
 }
 
+const ON_NODE: ReadonlySet<CauseActor['type']> = new Set(['kubelet', 'kernel', 'runtime', 'docker']);
+
 const ICONS = [
-  { px: 38, cost: 0 },
+  { px: 34, cost: 0 },
   { px: 26, cost: 22 },
 ];
 const ICON_GAP_PX = 3;
@@ -88,7 +90,7 @@ function costOf(box: Box, site: Site): number {
   return linesCost(padded, site) + (isOnOtherMachine ? COST.onOtherMachine : 0) + (isOutOfHome ? COST.awayFromHome : 0);
 }
 
-/** A kubelet and a kernel stand in their machine, or else on its top. Every other actor stands above the machines, or in its own. */
+/** A part of a node stands in its machine, or else on its top. Any other stands above the machines, best above its own. */
 function figureCost(icon: Box, { layout, home, isOnNode }: Site): number {
   const middle = centreOf(icon);
   if (home && contains(home, icon)) return 0;
@@ -99,7 +101,8 @@ function figureCost(icon: Box, { layout, home, isOnNode }: Site): number {
   }
 
   const top = layout.machines[0]?.box.y ?? Infinity;
-  if (bottomOf(icon) <= top) return home ? COST.awayFromHome : 0;
+  const isAway = home !== undefined && (middle.x < home.x || middle.x > rightOf(home));
+  if (bottomOf(icon) <= top) return isAway ? 2 * COST.awayFromHome : 0;
   return icon.y < top ? COST.misplacedFigure : Infinity;
 }
 
@@ -187,7 +190,7 @@ export function placeCause(
   const aim = aimAt(target, scene, layout, workloads);
   if (!aim) return undefined;
 
-  const isOnNode = actor.type === 'kubelet' || actor.type === 'kernel';
+  const isOnNode = ON_NODE.has(actor.type);
   // Of several control-plane machines, the cause does not say which one acted.
   const planes = layout.machines.filter(({ machine }) => machine.type === 'controlPlane');
   const controlPlane = actor.type === 'client' || actor.type === 'operator' || planes.length > 1 ? undefined : planes[0];

@@ -28,8 +28,8 @@ const [UP, DOWN, LEFT, RIGHT] = [
 
 /** The head stops short of its aim, which may have a ring. */
 const TIP_GAP_PX = 7;
-/** A line keeps this far from every obstacle. */
-const CLEARANCE_PX = 2;
+/** A line keeps this far from every obstacle, unless it has to squeeze through a gap. */
+const CLEARANCE_PX = { usual: 8, inGap: 2 };
 /** A way may bend or end at each of these steps along its ray, and first after `first`. */
 const RAY_PX = { first: 18, step: 8, longest: 420 };
 /** The middle of a pod's top is left to its Service. */
@@ -80,6 +80,14 @@ function approachesTo(aim: Aim, layout: ClusterLayout): readonly Approach[] {
   return [...upwards, ...(box === machine.box ? [] : fromSides), ...detours];
 }
 
+/** Lists the distances along a ray at which a way may bend or end. One of them stands the figure just above the machines. */
+function stepsAlong(start: Point, direction: Point, { machines }: ClusterLayout): readonly number[] {
+  const { first, step, longest } = RAY_PX;
+  const steps = Array.from({ length: Math.floor((longest - first) / step) }, (_, index) => first + index * step);
+  const toTop = direction === UP ? start.y - (machines[0]?.box.y ?? 0) : 0;
+  return toTop >= first ? [...steps, toTop].sort((a, b) => a - b) : steps;
+}
+
 /** @param legsPx returns the lengths that are worth trying for the piece at the figure, which begins at a point */
 export function routesTo(
   aim: Aim,
@@ -87,22 +95,23 @@ export function routesTo(
   obstacles: readonly Box[],
   legsPx: (bend: Point, direction: Point) => readonly number[],
 ): readonly Route[] {
-  const others = obstacles.filter((box) => box !== aim.box).map((box) => grown(box, CLEARANCE_PX));
-  const isClear = (a: Point, b: Point): boolean => {
-    const line = boxBetween(a, b);
+  const others = obstacles.filter((box) => box !== aim.box);
+  const hasClearance = (a: Point, b: Point, px: number): boolean => {
+    const line = grown(boxBetween(a, b), px);
     const isInPicture = b.x > 0 && b.y > 0 && b.x < layout.width && b.y < layout.height;
     return isInPicture && !others.some((box) => overlaps(line, box));
   };
 
   const routes: Route[] = [];
   for (const { points, direction } of approachesTo(aim, layout)) {
+    const isThroughGap = points.length > 1;
+    const isClear = (a: Point, b: Point): boolean => hasClearance(a, b, CLEARANCE_PX[isThroughGap ? 'inGap' : 'usual']);
     const start = points.at(-1);
     if (!start || !points.every((point, index) => isClear(points[index - 1] ?? point, point))) continue;
 
     const rest = points.toReversed();
-    const isThroughGap = points.length > 1;
     const turns = direction.x === 0 ? [LEFT, RIGHT] : [UP];
-    for (let px = RAY_PX.first; px <= RAY_PX.longest; px += RAY_PX.step) {
+    for (const px of stepsAlong(start, direction, layout)) {
       const bend = moved(start, direction, px);
       if (!isClear(start, bend)) break;
 

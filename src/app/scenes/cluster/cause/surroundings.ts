@@ -7,7 +7,7 @@ import { BAND_LABEL_PX } from '../grid.ts';
 import { type ClusterLayout, bottomOf, rightOf } from '../layout.ts';
 import { FLAG_ROW_PX, type PlacedMachine, REQUEST_BAR_PX } from '../machine-layout.ts';
 import type { ClusterScene } from '../scene.ts';
-import { podKeysOf, podsOf } from '../tiles.ts';
+import { type Tile, containerId, podKeysOf, podsOf } from '../tiles.ts';
 
 /** The boxes of the workloads' lines, by `namespace/name`. Their words decide their widths. */
 export type WorkloadBoxes = ReadonlyMap<string, Box>;
@@ -22,7 +22,7 @@ export interface Aim {
   readonly tileId?: string;
 }
 
-const REFUSED_POD = { width: 104, height: 40, gap: 12 };
+const REFUSED_POD = { width: 104, leastWidth: 44, height: 40, gap: 12 };
 const ZONE_LABEL_PX = 20;
 /** The room for the word before a namespace's name. */
 const BAND_PREFIX_PX = 96;
@@ -31,6 +31,8 @@ export function aimAt(target: CauseTarget, scene: ClusterScene, layout: ClusterL
   switch (target.type) {
     case 'pod':
       return aimAtPod(target.uid, scene, layout);
+    case 'container':
+      return aimAtTile(layout, ({ id }) => id === containerId(target.node, target.name));
     case 'workload': {
       const box = workloads.get(target.workload);
       return box && { box, machine: undefined, gap: layout.sizes.barGap + 2 };
@@ -43,20 +45,25 @@ export function aimAt(target: CauseTarget, scene: ClusterScene, layout: ClusterL
       const row = layout.workloads.box;
       const taken = [...workloads.values(), ...layout.arriving.map(({ box }) => box)];
       const x = Math.max(row.x, ...taken.map((box) => rightOf(box) + REFUSED_POD.gap));
-      const box = { x, y: row.y, width: REFUSED_POD.width, height: Math.min(REFUSED_POD.height, row.height) };
-      return box.height > 0 && rightOf(box) <= layout.width ? { box, machine: undefined, gap: layout.sizes.barGap + 2 } : undefined;
+      const width = Math.min(REFUSED_POD.width, layout.width - layout.sizes.margin - x);
+      const box = { x, y: row.y, width, height: Math.min(REFUSED_POD.height, row.height) };
+      return box.height > 0 && width >= REFUSED_POD.leastWidth ? { box, machine: undefined, gap: layout.sizes.barGap + 2 } : undefined;
     }
   }
 }
 
-function aimAtPod(uid: string, { opened }: ClusterScene, { machines, arriving }: ClusterLayout): Aim | undefined {
+function aimAtTile({ machines, arriving }: ClusterLayout, isWanted: (tile: Tile) => boolean): Aim | undefined {
   for (const machine of [...machines, undefined]) {
-    if (machine?.inside && opened?.id === uid) return { box: machine.inside, machine, gap: 0, tileId: uid };
-
-    const placed = (machine?.tiles ?? arriving).find(({ tile }) => podsOf(tile).some((pod) => pod.uid === uid));
+    const placed = (machine?.tiles ?? arriving).find(({ tile }) => isWanted(tile));
     if (placed) return { box: placed.box, machine, gap: placed.gap, tileId: placed.tile.id };
   }
   return undefined;
+}
+
+function aimAtPod(uid: string, { opened }: ClusterScene, layout: ClusterLayout): Aim | undefined {
+  const machine = opened?.id === uid ? layout.machines.find(({ inside }) => inside) : undefined;
+  if (machine?.inside) return { box: machine.inside, machine, gap: 0, tileId: uid };
+  return aimAtTile(layout, (tile) => podsOf(tile).some((pod) => pod.uid === uid));
 }
 
 function footerOf({ machine, box }: PlacedMachine, scene: ClusterScene, layout: ClusterLayout): Box {

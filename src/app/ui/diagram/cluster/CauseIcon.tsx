@@ -3,6 +3,7 @@ import type { CauseActor } from '#protocol/cluster-cause.ts';
 
 const ring = (radius: number): string => `M12 ${12 - radius}a${radius} ${radius} 0 1 0 .01 0Z`;
 const LOOP = 'M5.5 11A6.6 6.6 0 0 1 17.5 8.3M18 4.5v4h-4M18.5 13A6.6 6.6 0 0 1 6.5 15.7M6 19.5v-4h4';
+const CRATE = 'm12 4 7 4v8l-7 4-7-4V8Zm-7 4 7 4 7-4m-7 4v8';
 const SHIELD = 'M12 4 5.5 6.5v5c0 4 2.7 7 6.5 8.5 3.8-1.5 6.5-4.5 6.5-8.5v-5Z';
 
 /** Path data on a grid of 24 by 24. */
@@ -11,6 +12,8 @@ const OUTLINES: Readonly<Record<CauseActor['type'], string>> = {
   kubelet: `${ring(5.5)}M12 3.5v17M4.6 7.75l14.8 8.5M4.6 16.25l14.8-8.5`,
   // A processor
   kernel: 'M7 7h10v10H7ZM10 4v3m4-3v3m-4 10v3m4-3v3M4 10h3m-3 4h3m10-4h3m-3 4h3',
+  runtime: CRATE,
+  docker: CRATE,
   controller: LOOP,
   operator: LOOP,
   // A fork in the road

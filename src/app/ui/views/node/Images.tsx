@@ -22,8 +22,17 @@ import { useMachines } from './useMachines.ts';
 const NODES_MAX = 3;
 const LABEL_LETTERS = 32;
 
-const labelOf = ({ id, createdBy, isBase }: FollowedLayer): string =>
-  isBase ? fittedName(createdBy, inLetters(LABEL_LETTERS)) : id.slice('sha256:'.length, 14);
+const FILE_LETTERS = 16;
+
+type NamedLayer = Pick<FollowedLayer, 'id' | 'createdBy'> & { readonly isBase?: boolean };
+
+/** Names a layer by its base image, by the one file that it adds, as in `COPY menu.txt /`, or else by the start of its digest. */
+function labelOf({ id, createdBy, isBase }: NamedLayer): string {
+  if (isBase) return fittedName(createdBy, inLetters(LABEL_LETTERS));
+
+  const file = /^(?:COPY|ADD) (?:\S*\/)?(\w[\w.-]*) \S+$/.exec(createdBy)?.[1];
+  return file && file.length <= FILE_LETTERS ? file : id.slice('sha256:'.length, 14);
+}
 
 function Layer({ layer }: { readonly layer: FollowedLayer }): React.JSX.Element {
   const { id, createdBy, sizeBytes, isCached, sharedWith } = layer;
@@ -39,20 +48,26 @@ function Layer({ layer }: { readonly layer: FollowedLayer }): React.JSX.Element 
   );
 }
 
-/** The layers that the registry or a node has. */
-function Copies({
-  layers,
-  has,
-}: {
+interface CopiesProps {
   readonly layers: readonly FollowedLayer[];
   readonly has: (layer: FollowedLayer) => boolean;
-}): React.ReactNode {
+  /** The layers of an earlier image of the same name. They stand in place of the missing ones. */
+  readonly earlier?: readonly NamedLayer[] | undefined;
+}
+
+/** The layers that the registry or a node has. */
+function Copies({ layers, has, earlier = [] }: CopiesProps): React.ReactNode {
   const { t } = useTranslation('node');
   return (
     <div className={styles['line']}>
-      {layers.map((layer) => (
+      {(earlier.length > 0 ? layers.filter(has) : layers).map((layer) => (
         <Chip key={layer.id} tone="identity" title={has(layer) ? undefined : t('images.missing')} data-missing={!has(layer) || undefined}>
           {labelOf(layer)} {has(layer) ? '✓' : '–'}
+        </Chip>
+      ))}
+      {earlier.map((layer) => (
+        <Chip key={layer.id} tone="warn" title={layer.createdBy}>
+          {labelOf(layer)}
         </Chip>
       ))}
     </div>
@@ -76,6 +91,14 @@ function PodsOn({ node, keys }: { readonly node: string; readonly keys: readonly
       {others.length > 0 && <Note>+{others.length}</Note>}
     </div>
   );
+}
+
+function PullState({ image, node }: { readonly image: FollowedImage; readonly node: string }): React.JSX.Element {
+  const { t } = useTranslation('node');
+  if (image.onNodes.includes(node)) return <Note tone="good">{t('images.pulled')}</Note>;
+
+  const hasEarlier = image.earlierCopies.some((copy) => copy.node === node);
+  return <Note>{hasEarlier ? t('images.earlier', { tag: image.name.split(':').at(-1) ?? '' }) : t('images.notPulled')}</Note>;
 }
 
 function Dockerfile({ base, layers }: { readonly base: string; readonly layers: readonly FollowedLayer[] }): React.JSX.Element {
@@ -160,7 +183,7 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
   const answer = useAnswer({ type: 'images', name: chosen, nodes }, true);
   if (!answer?.image) return answer && <EmptyState title={t('images.empty')} text={t('images.hint')} />;
   const { image, names } = answer;
-  const { name, build, isInRegistry, onNodes } = image;
+  const { name, build, isInRegistry, earlierCopies } = image;
   const layers = image.layers.filter(({ hasFiles }) => hasFiles);
   const picker = !isIllustration && names.length > 1 && <ImagePicker names={names} name={name} choose={choose} />;
   return (
@@ -196,18 +219,18 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
             state={summaries.has(each) ? nodeState(summaries.get(each)) : 'bare'}
             size="tile"
             data-testid={`image-node-${each}`}
-            aside={
-              <Note tone={onNodes.includes(each) ? 'good' : undefined}>
-                {t(onNodes.includes(each) ? 'images.pulled' : 'images.notPulled')}
-              </Note>
-            }
+            aside={<PullState image={image} node={each} />}
           >
-            <Copies layers={layers} has={(layer) => layer.onNodes.includes(each)} />
+            <Copies
+              layers={layers}
+              has={(layer) => layer.onNodes.includes(each)}
+              earlier={earlierCopies.find((copy) => copy.node === each)?.layers}
+            />
             <PodsOn node={each} keys={answer.pods} />
           </Machine>
         ))}
       </div>
-      <Note>{t('images.idea')}</Note>
+      {!isIllustration && <Note>{t('images.idea')}</Note>}
       <Edges links={linksOf(image, nodes, isPortrait)} />
     </Canvas>
   );
