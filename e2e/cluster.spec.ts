@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { clickControl } from './controls.ts';
 import { steps, test } from './journey.ts';
 import { expect, expectAccessible, settled } from './support.ts';
 import { findLayoutFaults } from './walk/legibility.ts';
@@ -123,6 +124,15 @@ test(
       ).toHaveAttribute('data-look', 'down');
       await playhead.press('End');
       await expect(readyPods(page)).toHaveCount(3);
+    },
+    'no view gives the machine without power a green lamp': async (page) => {
+      const node = await page.locator('[data-testid=cluster-machine][data-state=off]').getAttribute('data-name');
+      const drawn = page.locator('#view-panel [data-lamp]').filter({ hasText: node ?? '' });
+
+      for (const view of ['flow', 'scheduling', 'cluster']) {
+        await clickControl(page, `view-tab-${view}`);
+        await expect(drawn).toHaveAttribute('data-lamp', /dark|red/);
+      }
     },
     'a layer adds its details': async (page) => {
       await page.getByTestId('cluster-layers').click();

@@ -110,6 +110,8 @@ function shows(cause: ClusterCause, entry: TraceEntry, kernel: Kernel): boolean 
       return showsRemoval(cause, entry) && isSentBy(actor, entry, kernel);
     case 'node':
       return showsNodeChange(cause, entry) && isSentBy(actor, entry, kernel);
+    case 'operate':
+      return changesIn<ApiObject>(entry, 'deployments').some(({ after }) => isOfTarget(after)) && isSentBy(actor, entry, kernel);
     case 'refuse':
       return (
         message.type === 'api-response' && JSON.stringify(message.body).includes('quota') === (actor.type === 'quota') && message.code > 400

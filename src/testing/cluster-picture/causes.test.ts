@@ -6,6 +6,7 @@ import { bottomOf, layOut } from '#app/scenes/cluster/layout.ts';
 import { type ClusterScene, type Room, clusterScene } from '#app/scenes/cluster/scene.ts';
 import { EMPTY_MODEL, applyUpdate } from '#app/scenes/model.ts';
 import { configOf } from '#app/state/config.ts';
+import { WEBSITE_OPERATOR } from '#lib/catalog/addons/website-operator.ts';
 import type { CauseChoice, ClusterCause } from '#protocol/cluster-cause.ts';
 import type { Reply } from '#protocol/index.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
@@ -172,6 +173,23 @@ test('the autoscaler shows the measurement by which it has scaled', () => {
 
   expect(cluster.told()).toMatch(/^autoscaler \| scales from \d to 3 \| Memory was \d+%, target 50%$/);
   expect(cluster.named('measure')).toMatch(/^autoscaler \| keeps 3 pods/);
+});
+
+test('an operator creates a Deployment, and undoes a change that the user makes to it', () => {
+  const cluster = new CausedCluster();
+  for (const text of [WEBSITE_OPERATOR.manifest.text, WEBSITE_OPERATOR.example?.text ?? '']) {
+    cluster.input({ type: 'kubectl', args: ['apply', '-f', 'all.yaml'], files: [{ name: 'all.yaml', text }] });
+    cluster.play(15);
+  }
+  const expectCause = (deed: string): void => {
+    const cause = cluster.answer.cause!;
+    expect(textOf(cause)).toMatchObject({ actor: 'website-operator', deed, detail: 'as Website blog asks' });
+    expect(causeDisagreements(cause, cluster.host['session'].kernel)).toEqual([]);
+  };
+  expectCause('creates blog');
+
+  cluster.type('kubectl scale deployment blog --replicas=3', 10);
+  expectCause('scales from 3 to 2');
 });
 
 test('Docker restarts a container only while it has its machine', () => {
