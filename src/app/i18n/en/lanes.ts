@@ -63,6 +63,7 @@ export default {
     pressure: '{{detail}}|pressure',
     pending: 'Pending: no node|Pending',
     creating: 'starting',
+    notStarted: 'waits to start, for {{lasted}}|waits to start|waits',
     pulling: 'pulling the image|pulling|pull',
     pullBackOff: 'pull failed: back-off {{length}}|back-off {{length}}|wait {{length}}|{{length}}',
     blocked: '{{detail}}|cannot start',

@@ -52,6 +52,7 @@ export default {
     pressure: '{{detail}}|有压力',
     pending: 'Pending：没有节点|Pending',
     creating: '启动中',
+    notStarted: '等待启动，已有 {{lasted}}|等待启动|等待',
     pulling: '正在拉取镜像|拉取镜像|拉取',
     pullBackOff: '拉取失败，退避 {{length}}|退避 {{length}}|{{length}}',
     blocked: '{{detail}}|无法启动',

@@ -41,7 +41,7 @@ export const LOOKS: Readonly<Record<LaneState, BarLook>> = {
   visitors: 'visitors',
 };
 
-const BAR = { heightMax: 24, widthMin: 3, gap: 1.5, padding: 7 };
+const BAR = { heightMax: 28, widthMin: 3, gap: 1.5, padding: 7 };
 /** A stop that is narrower than this would lie under the mark that begins it. */
 const QUICK_STOP_WIDTH = 16;
 const GLYPH_RADIUS = 4;
@@ -49,6 +49,8 @@ const GLYPH_RADIUS = 4;
 const LABEL_REACH = 24;
 /** A kubelet that is running removes a stopped pod sooner than this. */
 const STAYS_FROM_US = 3 * SECOND_US;
+/** A pod that has not got to its containers after this long is waiting for something, such as its disk. */
+const SLOW_CREATION_US = 20 * SECOND_US;
 
 export const barHeightIn = (rowHeight: number): number => Math.min(BAR.heightMax, Math.round(rowHeight * 0.55 + 6));
 
@@ -78,6 +80,8 @@ export function drawnWidth(interval: Interval, [x, end]: Range, label: Placed | 
 export function barForms({ isTask, marks }: BarsRow, interval: Interval, t: LanesText): Forms {
   // This bar reaches a deadline that the container may never meet, so its words name the deadline.
   if (interval.state === 'stopping' && openDeadlineUs(interval) !== undefined) return intervalForms(interval, t, 'stoppingInGrace');
+
+  if (interval.state === 'creating' && interval.toUs - interval.fromUs >= SLOW_CREATION_US) return intervalForms(interval, t, 'notStarted');
 
   const isWork = isTask === true && (interval.state === 'ready' || interval.state === 'init');
   const forms = intervalForms(interval, t, isWork ? 'running' : interval.state);

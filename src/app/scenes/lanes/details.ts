@@ -7,7 +7,7 @@ import { type Range, freeParts, placeLabel, rangeOf } from './room.ts';
 import { type BandRow, OUTAGE_HEIGHT, type QuantityRow, type VisitorsRow } from './row.ts';
 import { type Bar, type BarLook, type Figure, type Label, type Shapes, TEXT_HEIGHT } from './scene.ts';
 import { xAt } from './time-scale.ts';
-import { intervalForms, outageForms, quantityText } from './words.ts';
+import { intervalForms, isComplete, outageForms, quantityText } from './words.ts';
 
 const BOUND_TONES: Readonly<Record<QuantityRow['bound'], Label['tone']>> = {
   limit: 'bad',
@@ -15,7 +15,7 @@ const BOUND_TONES: Readonly<Record<QuantityRow['bound'], Label['tone']>> = {
   atLeast: 'good',
   atMost: 'good',
 };
-const STRIP = { height: 7, gap: 2 };
+const STRIP = { height: 11, gap: 1 };
 const OUTAGE_WIDTH_MIN = 4;
 /** A thinner line cannot be an outline, and is a tint instead. */
 const OUTLINE_FROM_THICKNESS = 3.5;
@@ -108,7 +108,17 @@ function outageShapes({ outages, hasStrip }: VisitorsRow, frame: RowFrame, flowY
     const after = freeParts([end, ranges[index + 1]?.[0] ?? frame.right], frame.obstacles).slice(0, 2);
     const beside = inside ? undefined : placeLabel(forms, after, 6);
 
-    bars.push({ id: `outage ${index}`, x, y, width: end - x, height, look: 'outage', label: inside && { ...inside, x: inside.x - x } });
+    // A stretch in which nothing was answered also covers the bar below the strip.
+    const ownHeight = isComplete(outage) ? flowY + flowHeight - y : height;
+    bars.push({
+      id: `outage ${index}`,
+      x,
+      y,
+      width: end - x,
+      height: ownHeight,
+      look: 'outage',
+      label: inside && { ...inside, x: inside.x - x },
+    });
     if (beside && hasStrip) labels.push({ ...beside, y: labelY, tone: 'bad' });
     else if (beside)
       bars.push({
@@ -129,7 +139,7 @@ export function drawVisitors(row: VisitorsRow, frame: RowFrame): Shapes {
   const height = barHeightIn(frame.height - strip - 2);
   const y = frame.y + strip + (frame.height - strip - height) / 2;
   const failures = outageShapes(row, frame, y, height);
-  const taken = row.hasStrip ? frame.obstacles : [...frame.obstacles, ...failures.bars.map(rangeOf)];
+  const taken = [...frame.obstacles, ...failures.bars.filter((bar) => bar.y + bar.height > y).map(rangeOf)];
 
   const flow = row.intervals.flatMap((interval, index): Bar | [] => {
     const [x, end] = barRange(interval, frame);

@@ -41,6 +41,7 @@ const LEAD_IN = { share: 0.1, max: 88 };
 const LEAD_OUT = { share: 0.26, max: 90 };
 /** Either room grows this far for a label that says too little when it is shortened. */
 const WIDE_LEAD = { share: 0.28, max: 176, padding: 12 };
+const PROBE_PERIODS_AT_REST = 3;
 const SHORTEST_US = SECOND_US / 10;
 /** The width that a mark, or a bar without words, needs to be told from its neighbours. */
 const UNLABELLED_WIDTH = 24;
@@ -82,6 +83,10 @@ function wantsOf(row: Row, startUs: number, t: LanesText): readonly Want[] {
 
   return row.intervals.filter(isWithin).map((interval) => {
     const forms = barForms(row, interval, t);
+    // The length of a back-off says more than its words, so it asks only for the room of its number.
+    if (interval.state === 'backOff' || interval.state === 'pullBackOff')
+      return wanted(interval, labelWidth(forms.at(-1) ?? '') + BREAK_WIDTH);
+
     const isRoutine =
       interval.state === 'pulling' || interval.state === 'creating' || (interval.toUs - interval.fromUs < SECOND_US && !interval.isOpen);
     return wanted(interval, isRoutine ? UNLABELLED_WIDTH : labelWidth(forms[1] ?? forms[0] ?? '') + 2 * BREAK_INSET);
@@ -113,6 +118,14 @@ function isAtRest(row: Row): boolean {
   // A number of pods changes only with the events of other rows, and a process that has ended uses nothing.
   if (row.type === 'quantity') return row.quantity.unit === 'pods' || row.quantity.points.at(-1)?.value === 0;
   return intervalsOf(row).every(({ isOpen, state }) => !isOpen || SETTLED.has(state));
+}
+
+/** Where pods have only started, their probes are the subject, and get the room for a few periods. */
+function probingRestUs(rows: readonly Row[]): number {
+  const hasEvents = rows.some((row) => row.type === 'visitors' || (row.type === 'bars' && row.marks.length > 0));
+  const repeated = rows.flatMap((row) => (row.type === 'probes' ? row.series : [])).filter(({ count }) => count > 1);
+  const periodUs = repeated.reduce((least, { firstUs, lastUs, count }) => Math.min(least, (lastUs - firstUs) / (count - 1)), Infinity);
+  return hasEvents || repeated.length === 0 ? 0 : PROBE_PERIODS_AT_REST * periodUs;
 }
 
 /** Gives each row its least height, and the same share of what it could use beyond that. */
@@ -211,7 +224,7 @@ function runsOf(lanes: Lanes, options: LayoutOptions): Runs | undefined {
 }
 
 /** Returns what the runs ask of the scale, in the times of the present one. */
-function demandsOf({ own, earlier }: Runs, t: LanesText): Pick<ScaleRequest, 'eventsUs' | 'wants' | 'toUs' | 'isSettled'> {
+function demandsOf({ own, earlier }: Runs, t: LanesText): Pick<ScaleRequest, 'eventsUs' | 'wants' | 'toUs' | 'isSettled' | 'restUs'> {
   const runs = (earlier ? [own, earlier] : [own]).map((run) => ({ ...run, shiftUs: own.startUs - run.startUs }));
   const endsUs = runs.map(({ rows, endUs, shiftUs }) => rows.flatMap(deadlinesOf).reduce((a, b) => Math.max(a, b), endUs) + shiftUs);
 
@@ -224,6 +237,7 @@ function demandsOf({ own, earlier }: Runs, t: LanesText): Pick<ScaleRequest, 'ev
     ),
     toUs: Math.max(...endsUs, own.startUs + SHORTEST_US),
     isSettled: runs.every(({ rows }) => rows.every(isAtRest)),
+    restUs: probingRestUs(own.rows),
   };
 }
 

@@ -80,5 +80,12 @@ export function podRows(own: BarsRow, line: PodLine, detail: Detail, t: LanesTex
   if (detail === 'bracket') return [own, ...rows.slice(0, 1)];
 
   const hasSlowStop = line.pods.some(({ grace }) => grace.some(isSlowStop));
-  return [...containerRows({ ...own, hasNamedEnds: namesEnds }, line, detail, t), ...rows, endpointRow(own, line, hasSlowStop, t)].flat();
+  const ofContainers = containerRows({ ...own, hasNamedEnds: namesEnds }, line, detail, t);
+
+  // The brackets stand below the last container that has ended.
+  const ended = ofContainers.findLastIndex((row) => row.type === 'bars' && row.isDetail === true && row.marks.length > 0);
+  return [
+    ...ofContainers.toSpliced(ended < 0 ? ofContainers.length : ended + 1, 0, ...rows),
+    endpointRow(own, line, hasSlowStop, t),
+  ].flat();
 }

@@ -1,13 +1,16 @@
 // Draws a row of probes. Their failures lead to a kill, so the number that is drawn must be the true one.
 import type { ProbeSeries } from '#protocol/lanes.ts';
+import { clamp } from '../diagram/curve.ts';
 import { type RowFrame, crossPath, dotPath, isFolded } from './frame.ts';
 import { type Range, labelWidth } from './room.ts';
 import type { ProbesRow } from './row.ts';
 import { type Bar, type Shapes, TEXT_HEIGHT } from './scene.ts';
 import { timeAt, xAt } from './time-scale.ts';
 
-const DOT = { spacing: 10, radius: 3 };
+const DOT = { spacing: 10, spacingMax: 60, radius: 3 };
 const CROSS = { spacing: 8, radius: 3 };
+/** The glyphs of a row of this height are half as large again, if they are this far apart. */
+const LARGE = { rowHeight: 22, spacing: 14, factor: 1.5 };
 /** Crosses move to the left by at most this much to make room for each other. If that is not enough, their number is written. */
 const CROSS_SHIFT_MAX = 3 * CROSS.spacing;
 const COUNT_PADDING = 5;
@@ -60,18 +63,21 @@ function countBar(xs: readonly number[], endX: number, { t, y, height }: RowFram
   return { id: `failures ${x}`, ...box, look: 'bad', label: { text, x: COUNT_PADDING, width: labelWidth(text) } };
 }
 
-/** Passes that are closer than their dots are thinned out. */
+/** Passes that are closer than their dots are thinned out. In a shortened stretch they keep their spacing, so as not to seem faster. */
 function passXs(series: readonly ProbeSeries[], frame: RowFrame): readonly number[] {
+  const even = frame.scale.find(({ kind }) => kind === 'even');
+  const widthPerUs = even ? even.width / (even.toUs - even.fromUs) : 0;
   const xs: number[] = [];
   let nextX = Infinity;
 
   for (const { firstUs, lastUs, count } of series.filter(({ hasPassed }) => hasPassed).toReversed()) {
     const periodUs = count > 1 ? (lastUs - firstUs) / (count - 1) : Infinity;
+    const spacing = clamp(0.8 * widthPerUs * (count > 1 ? periodUs : 0), DOT.spacing, DOT.spacingMax);
     for (let index = count - 1; index >= 0;) {
       const atUs = index === 0 ? firstUs : firstUs + index * periodUs;
       const x = xAt(frame.scale, atUs);
-      if (nextX - x >= DOT.spacing && !isFolded(frame, atUs)) xs.push((nextX = x));
-      index = Math.min(index - 1, Math.floor((timeAt(frame.scale, Math.min(x, nextX - DOT.spacing)) - firstUs) / periodUs));
+      if (nextX - x >= spacing && !isFolded(frame, atUs)) xs.push((nextX = x));
+      index = Math.min(index - 1, Math.floor((timeAt(frame.scale, Math.min(x, nextX - spacing)) - firstUs) / periodUs));
     }
   }
   return xs;
@@ -93,12 +99,15 @@ export function drawProbes({ series }: ProbesRow, frame: RowFrame): Shapes {
 
   const isClear = (x: number): boolean => taken.every(([from, to]) => x <= from - CROSS.spacing || x >= to + CROSS.spacing);
   const dots = passXs(series, frame).filter(isClear);
+  const places = [...dots, ...crosses].sort((a, b) => a - b);
+  const isLarge = frame.height >= LARGE.rowHeight && places.every((x, index) => x - (places[index - 1] ?? -Infinity) >= LARGE.spacing);
+  const size = isLarge ? LARGE.factor : 1;
   return {
     bars,
     labels: [],
     figures: [
-      { path: dots.map((x) => dotPath(x, middle, DOT.radius)).join(''), paint: 'fill', tone: 'good' },
-      { path: crosses.map((x) => crossPath(x, middle, CROSS.radius)).join(''), paint: 'stroke', tone: 'bad' },
+      { path: dots.map((x) => dotPath(x, middle, size * DOT.radius)).join(''), paint: 'fill', tone: 'good' },
+      { path: crosses.map((x) => crossPath(x, middle, size * CROSS.radius)).join(''), paint: 'stroke', tone: 'bad' },
     ],
   };
 }

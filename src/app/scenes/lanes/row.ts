@@ -86,11 +86,11 @@ export function heightRange(row: Row): readonly [number, number] {
   switch (row.type) {
     case 'bars':
     case 'deadline':
-      return [18, 32];
+      return [18, 38];
     case 'probes':
-      return [16, 24];
+      return [16, 28];
     case 'brackets':
-      return [18, 22];
+      return [18, 26];
     case 'quantity':
       return row.quantity.unit === 'pods' ? [28, 48] : [32, 72];
     case 'band':

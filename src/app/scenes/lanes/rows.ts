@@ -228,7 +228,11 @@ export function chooseRows(lanes: Lanes, height: number, options: RowOptions): r
     );
   const bands = groups && Array.from(groups, ([name, lines]) => bandRow(name, name, lines, lanes.podsPerLane));
 
-  for (const level of LEVELS) {
+  // Where pods are removed, the probes of those that start as usual are beside the point.
+  const hasRemovals = lanes.pods.some(({ life }) => life.marks.some(({ type }) => type === 'removed'));
+  const levels = LEVELS.filter(({ detail }) => !hasRemovals || (detail !== 'all' && detail !== 'telling'));
+
+  for (const level of levels) {
     const ofWorkload = (workload: Workload): readonly Row[] => [
       ...autoscalerRows(workload, t),
       ...withJobs(workload, lineRows(workload, level, lanes.podsPerLane, t)),

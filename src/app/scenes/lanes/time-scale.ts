@@ -30,6 +30,8 @@ export interface ScaleRequest extends Stretch {
   readonly fold: Fold | undefined;
   /** The last stretch shows only that all is well. */
   readonly isSettled: boolean;
+  /** The least time for which that stretch counts, such as a few periods of a probe. */
+  readonly restUs?: number;
 }
 
 /** The segments follow each other without a gap. There is at least one. */
@@ -83,15 +85,15 @@ export const delayed = (scale: TimeScale, delayUs: number): TimeScale =>
 type Weighted = Omit<Segment, 'x' | 'width'> & { readonly weight: number };
 
 /** Keeps the rest after the last event from taking the room of the events. */
-function shortenRest(weighted: Weighted[]): void {
+function shortenRest(weighted: Weighted[], restUs = 0): void {
   const rest = weighted.at(-1) as Weighted;
   const before = weighted.reduce((sum, { weight }) => sum + weight, 0) - rest.weight;
   const isLong = rest.kind === 'shortened' || rest.weight > before;
-  const weight = Math.max(before * REST.share, REST.leastUs);
+  const weight = Math.max(before * REST.share, REST.leastUs, restUs);
   if (isLong && before > REST.afterUs && weight < rest.weight) weighted.splice(-1, 1, { ...rest, kind: 'shortened', weight });
 }
 
-function scaleWith(stretches: readonly Stretch[], { x, width, fold, isSettled }: ScaleRequest, evenLimitUs: number): TimeScale {
+function scaleWith(stretches: readonly Stretch[], { x, width, fold, isSettled, restUs }: ScaleRequest, evenLimitUs: number): TimeScale {
   const weighted = stretches.map(({ fromUs, toUs }): Weighted => {
     const lengthUs = toUs - fromUs;
     if (fromUs === fold?.fromUs) return { fromUs, toUs, kind: 'folded', weight: 0 };
@@ -101,7 +103,7 @@ function scaleWith(stretches: readonly Stretch[], { x, width, fold, isSettled }:
     return { fromUs, toUs, kind: 'shortened', weight };
   });
 
-  if (isSettled) shortenRest(weighted);
+  if (isSettled) shortenRest(weighted, restUs);
 
   const total = weighted.reduce((sum, { weight }) => sum + weight, 0) || 1;
   const room = width - (fold ? FOLD_WIDTH : 0);

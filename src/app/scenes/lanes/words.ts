@@ -13,6 +13,7 @@ export type StateWord =
   | 'deadEndpoint'
   | 'hangsReady'
   | 'hangsNotReady'
+  | 'notStarted'
   | 'stoppingInGrace'
   | 'visitorsServed';
 
@@ -89,13 +90,16 @@ export function repeatedForms(mark: MarkEvent, count: number, t: LanesText): For
   return count === 1 ? forms : [...forms.map((text) => t('times', { text, count })), `${count}×`];
 }
 
-export function outageForms({ fromUs, toUs, failed, total }: Outage, t: LanesText): Forms {
+export const isComplete = ({ failed, total }: Outage): boolean => failed / total > 0.97;
+
+export function outageForms(outage: Outage, t: LanesText): Forms {
+  const { fromUs, toUs, failed, total } = outage;
   const number = t('outage.count', { failed });
   if (toUs - fromUs < SHARE_FROM_US) return [number];
 
-  const share = failed / total;
-  if (share > 0.97) return [t('outage.all'), number];
+  if (isComplete(outage)) return [t('outage.all'), number];
 
+  const share = failed / total;
   const every = Math.round(1 / share);
   const isSimpleFraction = every >= 2 && Math.abs(share * every - 1) < 0.12;
   return [isSimpleFraction ? t('outage.share', { every }) : t('outage.percent', { percent: Math.round(share * 100) }), number];

@@ -3,7 +3,7 @@ import { configOf, withMemberClusters } from '#app/state/config.ts';
 import { federationExample } from '#lib/catalog/federation.ts';
 import { SECOND_US } from '#lib/base/time.ts';
 import type { ActionEffects, Interval, Lanes, LanesAnswer, PodLanes } from '#protocol/lanes.ts';
-import { SITUATIONS, lanesOf, workload } from '#testing/lane-situations.ts';
+import { SITUATIONS, behaving, lanesOf, workload } from '#testing/lane-situations.ts';
 import { PageCluster } from '#testing/page-cluster.ts';
 import { StoryPlayer, apply } from '#testing/story.ts';
 import { actionEffects } from '#worker/reading/lanes/effects.ts';
@@ -63,6 +63,24 @@ describe('the lanes show', () => {
 
     expect(seconds(hang!.fromUs - startedUs)).toBe(60);
     expect(brackets).toContainEqual({ cause: 'hang', effect: 'killed', fromUs: hang!.fromUs, toUs: life.marks[0]!.atUs, failures: 3 });
+  });
+
+  test('as many failures before a pod leaves its Service as its probe allows', () => {
+    const cluster = new PageCluster();
+    cluster.apply(
+      [
+        workload(
+          'Deployment',
+          'web',
+          1,
+          { readinessProbe: { httpGet: { path: '/', port: 80 }, periodSeconds: 3 } },
+          behaving('unhealthy-after=20s'),
+        ),
+      ],
+      40,
+    );
+
+    expect(firstPod(lanesOf(cluster)).brackets).toMatchObject([{ cause: 'hang', effect: 'notReady', failures: 3 }]);
   });
 
   test('a startup probe that holds the liveness probe back', () => {

@@ -120,6 +120,7 @@ export class ContainerLife {
   addFact(moment: LaneMoment, fact: ContainerFact): ContainerEnd | undefined {
     switch (fact.type) {
       case 'probe':
+        if (fact.probe === 'readiness' && this.probeLog(fact.probe).isRepeat(moment, fact.hasPassed)) break;
         this.probeLog(fact.probe).addResult(moment, fact.hasPassed);
         this.brackets.addProbe(moment, fact.probe, fact.hasPassed);
         break;

@@ -12,7 +12,7 @@ type Deed =
   | { readonly type: 'restart'; readonly after: RunEnd | undefined }
   | { readonly type: 'backOff'; readonly after: RunEnd | undefined; readonly lengthUs: number }
   | { readonly type: 'outOfMemory'; readonly limitBytes: number }
-  /** `lengthUs` is the wait until the next pull, or the grace period. */
+  /** `lengthUs` is the wait until the next pull, or the grace period. At the stop signal, it is the rest of that. */
   | { readonly type: 'pullBackOff' | 'preStop' | 'stopSignal' | 'killSignal'; readonly lengthUs: number }
   /** `failures` counts those in a row, and is 0 for a probe that passed. */
   | { readonly type: 'probe'; readonly probe: ProbeKind; readonly failures: number; readonly hasEverPassed: boolean };
@@ -76,8 +76,11 @@ export class PodActs extends Timeline<PodAct> {
         run.stop = { graceUs: fact.graceUs, deadlineUs: record.atUs + fact.graceUs };
         if (fact.hasPreStop) this.addDeed(record, container, { type: 'preStop', lengthUs: fact.graceUs });
         return;
+      case 'hang':
+        return;
       case 'stopSignal':
-        if (run.stop && !run.end) this.addDeed(record, container, { type: 'stopSignal', lengthUs: run.stop.graceUs });
+        if (run.stop && !run.end)
+          this.addDeed(record, container, { type: 'stopSignal', lengthUs: Math.max(0, run.stop.deadlineUs - record.atUs) });
     }
   }
 

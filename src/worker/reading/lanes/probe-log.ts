@@ -4,6 +4,8 @@ import { type Entry, type Span, Timeline } from './timeline.ts';
 
 /** Probes that are this far off the beat of a series begin a new one. */
 const JITTER_US = 100_000;
+/** No period is shorter than a second. */
+const REPEAT_WITHIN_US = 900_000;
 
 interface Result {
   readonly hasPassed: boolean;
@@ -13,6 +15,12 @@ interface Result {
 
 export class ProbeLog {
   private readonly results = new Timeline<Result>();
+
+  /** When a pod stops being ready, the kubelet probes it once more at once. That probe would seem to count towards the verdict. */
+  isRepeat({ atUs }: LaneMoment, hasPassed: boolean): boolean {
+    const last = this.results.entries.at(-1);
+    return last?.value.hasPassed === hasPassed && atUs - last.atUs < REPEAT_WITHIN_US;
+  }
 
   addResult(moment: LaneMoment, hasPassed: boolean): void {
     const { entries, last } = this.results;
