@@ -10,6 +10,7 @@ export const CLUSTER_LAYERS = [
   'control-plane',
   'inside',
   'processes',
+  'process-ids',
   'cpu-use',
   'memory-use',
 ] as const;

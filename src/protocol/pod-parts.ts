@@ -29,6 +29,7 @@ export interface ProbePart {
 export interface ProcessPart {
   /** In the process's own PID namespace. */
   readonly pid: number;
+  readonly hostPid: number;
   readonly name: string;
   /** Running, sleeping, stopped or zombie. */
   readonly state: 'R' | 'S' | 'T' | 'Z';

@@ -1,11 +1,11 @@
 // Checks an explainer: its form, and every stop and choice in a cluster.
 import { findClosingProblem, parseCheck } from '#app/explainers/closing.ts';
-import { type Branch, type Explainer, paragraphsOf } from '#app/explainers/explainer.ts';
+import { type Branch, type Explainer, type Stop, paragraphsOf } from '#app/explainers/explainer.ts';
 import { plainText, spansOf } from '#app/explainers/markup.ts';
 import { Recorder, recordedIn } from '#app/explainers/recorder.ts';
 import { checkGoal } from '#app/lessons/goals/check.ts';
 import { lastError } from '#app/lessons/run/problem.ts';
-import { EMPTY_MODEL, applyUpdate } from '#app/scenes/model.ts';
+import { EMPTY_MODEL, type Model, applyUpdate } from '#app/scenes/model.ts';
 import { chaptersOf } from '#app/scenes/story/chapters.ts';
 import type { ClusterDriver } from '#app/state/driver.ts';
 import type { UserInput } from '#protocol/index.ts';
@@ -109,11 +109,27 @@ export async function playProblems(
   }
 
   const problems: string[] = [];
-  for (const [index, { name, branches }] of explainer.stops.entries())
+  const restartsOf = ({ pods }: Model): ReadonlyMap<string, number> =>
+    new Map([...pods.values()].map(({ uid, restarts }) => [uid, restarts]));
+  let restartsBefore = restartsOf(model);
+  /** The pods that were restarted in a stop that is only presented. A reader must not meet them, having seen no reason. */
+  const restartedUnseen = new Set<string>();
+
+  function checkRestarts({ name, text }: Stop): void {
+    for (const { uid, restarts, key, namespace } of model.pods.values()) {
+      if (namespace === 'kube-system') continue;
+      if (!text && restarts > (restartsBefore.get(uid) ?? 0)) restartedUnseen.add(uid);
+      if (text && restartedUnseen.has(uid)) problems.push(`${name.en}: ${key} has restarts that no paragraph explains`);
+    }
+    restartsBefore = restartsOf(model);
+  }
+
+  for (const [index, stop] of explainer.stops.entries())
     // The first branch comes last, because the next stop goes on from it.
-    for (const branch of [...branches.keys()].toReversed()) {
-      const place = `${name.en}, branch ${branch + 1}`;
-      await recorder.recordThrough(index, branches[branch]);
+    for (const branch of [...stop.branches.keys()].toReversed()) {
+      const place = `${stop.name.en}, branch ${branch + 1}`;
+      await recorder.recordThrough(index, stop.branches[branch]);
+      if (branch === 0) checkRestarts(stop);
 
       const problem = await problemAt(index);
       if (problem) problems.push(`${place}: ${problem}`);

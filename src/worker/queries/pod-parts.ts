@@ -104,7 +104,7 @@ function imageState(
 
 function processParts(processes: readonly LinuxProcess[]): readonly ProcessPart[] {
   const shown = processes.filter(({ role, state }, index) => role !== 'shim' && (index < PROCESSES_MAX || state === 'Z'));
-  return shown.slice(0, PROCESSES_MAX + 1).map(({ innerPid, name, state }) => ({ pid: innerPid, name, state }));
+  return shown.slice(0, PROCESSES_MAX + 1).map(({ pid, innerPid, name, state }) => ({ pid: innerPid, hostPid: pid, name, state }));
 }
 
 function containerPart(sources: PodSources, view: ContainerView, index: number): ContainerPart {

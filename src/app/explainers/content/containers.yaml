@@ -11,6 +11,7 @@ answer:
   en: 'A virtual machine boots its own kernel on hardware that a hypervisor provides. A container is an ordinary process on the host’s shared kernel: namespaces limit what it sees, and cgroups limit what it uses. Containers therefore start faster and are smaller, but are less strongly isolated.'
   zh-CN: 虚拟机运行在 Hypervisor 提供的虚拟硬件上，要启动自己的内核。容器只是共用宿主机内核的普通进程，由命名空间限定它能看到什么，由 cgroup 限定它能用多少资源。所以容器启动更快、体积更小，但隔离性不如虚拟机。
 
+cluster: { nodes: 1 }
 files:
   - name: two-containers.yaml
     text: |
@@ -33,7 +34,6 @@ files:
       metadata:
         name: busy
       spec:
-        nodeName: node-2
         restartPolicy: Never
         containers:
           - name: app
@@ -49,7 +49,6 @@ files:
       metadata:
         name: greedy
       spec:
-        nodeName: node-3
         restartPolicy: Never
         containers:
           - name: app
@@ -85,13 +84,14 @@ stops:
       en: Namespaces
       zh-CN: 命名空间
     text:
-      en: 'What keeps containers apart, then? The kernel gives each a private view of the machine, through Linux **namespaces**: `pid` for processes and `mnt` for files. A pod shares `net`, the network, which `pause` holds open. [The process of app](#process-hello-app) has the number, or **PID**, 1 in its container, and another on [the host](#host-namespaces), which sees every process.'
-      zh-CN: 那容器靠什么隔离呢？内核用 Linux **命名空间**让每个容器只看到机器的一部分：`pid` 管进程，`mnt` 管文件，`net` 管网络（Pod 内共用，由 `pause` 持有）。进程的编号叫 **PID**。[app 的进程](#process-hello-app)在自己的命名空间里是 1 号，在[宿主机](#host-namespaces)上则另有一个编号，因为宿主机看得到所有进程。
+      en: 'What keeps containers apart, then? The kernel gives each a private view of the machine, through Linux **namespaces**: `pid` for processes and `mnt` for files. A pod shares `net`, the network, which `pause` holds open. [The process of app](#process-hello-app) has the number, or **PID**, [1 in its container](#inner-pid), and another on [the host](#host-pid), which sees every process.'
+      zh-CN: 那容器靠什么隔离呢？内核用 Linux **命名空间**让每个容器只看到机器的一部分：`pid` 管进程，`mnt` 管文件，`net` 管网络（Pod 内共用，由 `pause` 持有）。进程的编号叫 **PID**。[app 的进程](#process-hello-app)在自己的命名空间里是 [1 号](#inner-pid)，在[宿主机](#host-pid)上则另有一个编号，因为宿主机看得到所有进程。
     note:
       en: Namespaces decide what a process sees. Each container has its own mnt and pid namespaces, so its own files and process list, in which it is PID 1. The two share net, ipc and uts, so they have one IP address and one host name. A third process, pause, was started first and holds these shared namespaces.
       zh-CN: 命名空间决定进程能看到什么。每个容器有自己的 mnt 和 pid 命名空间，所以文件和进程列表各自独立，在容器里它就是 PID 1。两个容器共用 net、ipc 和 uts，所以 IP 和主机名相同。第三个进程 pause 最先启动，这些共用的命名空间由它持有。
-    subject: ['#sandbox-container']
-    view: { name: node, section: processes, select: nodes//node-1, nodeDetails: [veth] }
+    subject: ['#inner-pid']
+    view: { name: cluster, layers: [process-ids], without: [lanes], nodeDetails: [] }
+    cause: none
     says:
       en: Each container has its own pid and mnt namespaces. They share net, and so one IP address.
       zh-CN: 每个容器有自己的 pid 和 mnt 命名空间；net 是共用的，所以只有一个 IP。
@@ -113,7 +113,7 @@ stops:
         do:
           - run: ssh node-1 'ps -eo pid,comm | grep -E "kubelet|hello-app|sleep"'
         output: true
-        subject: ['#host-namespaces']
+        subject: ['#host-pid']
         says:
           en: The host lists the processes of both containers beside its own.
           zh-CN: 在宿主机上，两个容器的进程和宿主机自己的进程列在一起。
@@ -145,7 +145,7 @@ stops:
       - run: ssh node-1 pkill -9 hello-app
     play: [crash, restart]
     subject: ['#sandbox-container:name=app']
-    view: &inside { name: cluster, layers: [inside], select: pods/default/web }
+    view: &inside { name: cluster, layers: [process-ids], nodeDetails: [] }
     says:
       en: Only app was restarted, as a new process. The pod keeps its IP address.
       zh-CN: 只有 app 重启了，换成了一个新进程。Pod 的 IP 不变。
@@ -185,17 +185,19 @@ stops:
       en: A CPU limit
       zh-CN: CPU 限制
     note:
-      en: This is node-2. Cgroups decide what a process may use, and the limit of 500m is a setting of the cgroup.
-      zh-CN: 这是 node-2。cgroup 决定进程能用多少资源，500m 的限制就是 cgroup 里的一项设置。
+      en: We replace web with busy. Cgroups decide what a process may use, and the limit of 500m is a setting of the cgroup.
+      zh-CN: 我们把 web 换成 busy。cgroup 决定进程能用多少资源，500m 的限制就是 cgroup 里的一项设置。
     do:
+      - run: kubectl delete pod web
       - apply: busy.yaml
+    since: 2
     until: start
     play: [start]
-    subject: ['#cgroup-busy']
-    view: { name: node, section: processes, select: nodes//node-2, nodeDetails: [cgroups], hostProcesses: false }
+    subject: [pods/default/busy]
+    view: { name: cluster, layers: [cpu-use], without: [lanes] }
     says:
-      en: 'busy is still asleep. The red mark on its cgroup is its limit: 50% of one CPU.'
-      zh-CN: busy 还在休眠。cgroup 上的红色标记是它的限制值：一个 CPU 的 50%。
+      en: 'busy is still asleep. The red line is its limit: 50% of one CPU.'
+      zh-CN: busy 还在休眠。红线是它的限制值：一个 CPU 的 50%。
     goal:
       objects: { kind: pod, name: busy, where: { status.phase: Running, 'spec.containers[0].resources.limits.cpu': 500m } }
 
@@ -203,11 +205,11 @@ stops:
       en: At the CPU limit
       zh-CN: 达到 CPU 限制
     text:
-      en: A virtual machine has only the CPUs that it was given, but a process could take them all. So each container also gets a **cgroup**, with which the kernel measures and limits what it uses. On another node we have started `busy`, which wants two CPUs and is limited to half of one. [Its cgroup](#cgroup-busy) holds it at 50% of one CPU.
-      zh-CN: 虚拟机只能用分给它的 CPU，普通进程却可能把 CPU 全部占满。所以每个容器还会被放进一个 **cgroup**，内核靠它统计并限制用量。我们在另一个节点上启动了 `busy`，它想用两个 CPU，限制值却只有半个。[它的 cgroup](#cgroup-busy) 把用量压在了半个 CPU（50%）。
+      en: A virtual machine has only the CPUs that it was given, but a process could take them all. So each container also gets a **cgroup**, with which the kernel measures and limits what it uses. We have replaced `web` with `busy`, which wants two CPUs and is limited to half of one. [Its cgroup](pods/default/busy) holds it at 50% of one CPU.
+      zh-CN: 虚拟机只能用分给它的 CPU，普通进程却可能把 CPU 全部占满。所以每个容器还会被放进一个 **cgroup**，内核靠它统计并限制用量。我们把 `web` 换成了 `busy`，它想用两个 CPU，限制值却只有半个。[它的 cgroup](pods/default/busy) 把用量压在了半个 CPU（50%）。
     note:
-      en: The kernel gives it 50 ms of CPU time in every 100 ms, then makes it wait. The gauge stays at the red mark, although the node has CPUs to spare.
-      zh-CN: 内核每 100 ms 只给它 50 ms 的 CPU 时间，用完就得等。即使节点还有空闲的 CPU，用量也停在红色标记处。
+      en: The kernel gives it 50 ms of CPU time in every 100 ms, then makes it wait. The level stays at the red line, although the node has CPUs to spare.
+      zh-CN: 内核每 100 ms 只给它 50 ms 的 CPU 时间，用完就得等。即使节点还有空闲的 CPU，用量也停在红线处。
     poll:
       question:
         en: On an idle node, a container is limited to half a CPU. What if it wants two?
@@ -221,8 +223,9 @@ stops:
           zh-CN: 借用空闲的 CPU
       right: 1
     play: [doneRunning]
-    subject: ['#cgroup-busy']
-    view: { name: node, section: processes, select: nodes//node-2, nodeDetails: [cgroups], hostProcesses: false }
+    cause: none
+    subject: [pods/default/busy]
+    view: { name: cluster, layers: [cpu-use], without: [lanes] }
     says:
       en: The kernel holds busy at 50% of one CPU, although the node has CPUs to spare.
       zh-CN: 尽管节点还有空闲的 CPU，内核仍把 busy 限制在一个 CPU 的 50%。
@@ -237,14 +240,16 @@ stops:
       en: A memory limit
       zh-CN: 内存限制
     note:
-      en: This is node-3. This time the red mark is on the memory gauge.
-      zh-CN: 这是 node-3。这一次，红色标记在内存的用量条上。
+      en: We replace busy with greedy. This time the red line limits memory.
+      zh-CN: 我们把 busy 换成 greedy。这一次，红线限制的是内存。
     do:
+      - run: kubectl delete pod busy
       - apply: greedy.yaml
+    since: 2
     until: start
     play: [start]
-    subject: ['#cgroup-greedy']
-    view: { name: node, section: processes, select: nodes//node-3, nodeDetails: [cgroups], hostProcesses: false }
+    subject: [pods/default/greedy]
+    view: { name: cluster, layers: [memory-use], without: [lanes] }
     says:
       en: greedy is still asleep, in a cgroup that allows 100 MiB of memory.
       zh-CN: greedy 还在休眠，它的 cgroup 只允许使用 100 MiB 内存。
@@ -255,8 +260,8 @@ stops:
       en: At the memory limit
       zh-CN: 达到内存限制
     text:
-      en: A process can wait for CPU time, but not for memory. On a third node, [greedy](pods/default/greedy) asks for 200 MiB in a cgroup that allows 100. [At the limit](#lanes), the kernel kills the container, which shows **OOMKilled**, for “out of memory”. One kernel enforces all these boundaries, so a flaw in it endangers every container on the machine.
-      zh-CN: CPU 时间不够可以等，内存不够却等不来。在第三个节点上，[greedy](pods/default/greedy) 要用 200 MiB，它的 cgroup 只允许 100 MiB。[一到限制值](#lanes)，内核就杀死了容器，状态显示 **OOMKilled**，即因内存不足被杀死。所有这些隔离都靠同一个内核来保证，内核一旦有漏洞，整台机器上的容器都有危险。
+      en: A process can wait for CPU time, but not for memory. Our next pod, [greedy](pods/default/greedy), asks for 200 MiB in a cgroup that allows 100. [At the limit](#lanes), the kernel kills the container, which shows **OOMKilled**, for “out of memory”. One kernel enforces all these boundaries, so a flaw in it endangers every container on the machine.
+      zh-CN: CPU 时间不够可以等，内存不够却等不来。接下来的 [greedy](pods/default/greedy) 要用 200 MiB，它的 cgroup 只允许 100 MiB。[一到限制值](#lanes)，内核就杀死了容器，状态显示 **OOMKilled**，即因内存不足被杀死。所有这些隔离都靠同一个内核来保证，内核一旦有漏洞，整台机器上的容器都有危险。
     note:
       en: 'A process can wait for CPU time, but not for memory. The kernel kills it, although the node has memory to spare, and the container shows OOMKilled. To sum up: a container is a process, with namespaces for what it sees and cgroups for what it uses.'
       zh-CN: CPU 时间不够可以等，内存不够却等不来。即使节点还有空闲的内存，内核也会直接杀死进程，容器显示 OOMKilled。总结：容器就是进程，命名空间管它能看到什么，cgroup 管它能用多少。
@@ -274,7 +279,7 @@ stops:
       right: 0
     play: [outOfMemory]
     subject: [pods/default/greedy]
-    view: { name: cluster }
+    view: { name: cluster, layers: [memory-use] }
     says:
       en: 'The kernel killed greedy at its 100 MiB limit: OOMKilled. Its cgroup is gone too.'
       zh-CN: greedy 达到 100 MiB 的限制值，被内核杀死（OOMKilled），它的 cgroup 也已删除。

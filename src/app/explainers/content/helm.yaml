@@ -138,6 +138,7 @@ stops:
       - run: helm install test ./web
       - run: kubectl get secrets -o name
     play: [createReplicaSet]
+    cause: none
     view: { name: cluster, without: [lanes, versions] }
     output: true
     subject: [deployments.apps/default/test]

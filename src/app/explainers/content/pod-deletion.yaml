@@ -35,6 +35,7 @@ files:
         labels: {app: cache}
       spec:
         nodeName: node-2
+        tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists}]
         containers:
           - name: app
             image: redis:7
@@ -93,6 +94,8 @@ files:
               preStop:
                 sleep: {seconds: 10}
 setup:
+  - run: ssh node-1 crictl pull nginx:1.27
+  - run: ssh node-2 crictl pull nginx:1.27
   - apply: cache.yaml
 
 stops:
@@ -197,7 +200,7 @@ stops:
       - run: kubectl delete pod cache-2 --wait=false
       - run: sleep 60
       - run: kubectl get pods
-    since: 2
+    cause: { kind: delete, of: cache-2 }
     play: [nodeStop, storeTerminate]
     view: *cluster
     output: true
@@ -248,6 +251,7 @@ stops:
       - run: kubectl rollout restart deployment web
     since: 5
     play: [createReplicaSet, roundReplace, roundLast]
+    cause: signal
     view: *cluster
     lines: |
       preStop:

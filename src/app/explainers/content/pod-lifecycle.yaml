@@ -138,7 +138,7 @@ stops:
       - run: kubectl run broken --image=busybox:1.36 -- false
     since: 2
     play: [start, crash]
-    view: { name: cluster, layers: [inside], without: [lanes] }
+    view: *opened
     subject: ['#pod-phase']
     says:
       en: The container keeps failing, and yet the pod’s phase is Running.
@@ -158,7 +158,7 @@ stops:
       - run: kubectl get pod always -o 'custom-columns=PHASE:.status.phase,READY:.status.conditions[?(@.type=="Ready")].status'
     since: 3
     play: [nodeLost]
-    view: { name: cluster, without: [inside] }
+    view: *opened
     output: true
     subject: ['#chapter-output']
     says:
@@ -181,6 +181,7 @@ stops:
       - apply: task.yaml
     since: 3
     play: [start, exit, crash, complete]
+    cause: none
     view: *opened
     subject: ['#pod-phase']
     lines: |

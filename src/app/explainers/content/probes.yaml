@@ -98,6 +98,8 @@ files:
               periodSeconds: $KNOB(period)
               failureThreshold: 3
             $KNOB(startup.probe)
+setup:
+  - run: ssh node-1 crictl pull nginx:1.27
 
 stops:
   - name: { en: 'Running, but does it work?', zh-CN: 在运行不等于正常 }
@@ -108,6 +110,7 @@ stops:
     do:
       - apply: web.yaml
     view: &cluster { name: cluster }
+    cause: probe
     says:
       en: Three servers have the same check, each as a different kind of probe.
       zh-CN: 三个服务器做同样的检查，只是探针的种类不同。

@@ -165,6 +165,8 @@ stops:
       zh-CN: 很多人的第一个项目就是这个样子：状态全绿，每次访问都有响应。但这并不能说明 Pod 或节点出事时会怎样。
     do:
       - apply: shop.yaml
+      - run: curl -s 203.0.113.2
+    cause: none
     subject: [deployments.apps/default/web, deployments.apps/default/mysql]
     view: &plain { name: cluster, without: [lanes] }
     says:
@@ -279,7 +281,7 @@ stops:
       en: Why it stays stuck
       zh-CN: 为什么会卡住
     text:
-      en: To see why, we power off node-2. Six minutes later there is [a new database pod](newPods), but it cannot start. [Its claim](persistentvolumeclaims/default/data) is **ReadWriteOnce**, so the disk serves one node at a time, and node-2 still has it. Kubernetes cannot tell a dead node from one that is cut off and still writing.
+      en: To see why, we power off node-2. After six minutes there is [a new database pod](newPods), but it cannot start. [Its claim](persistentvolumeclaims/default/data) is **ReadWriteOnce**, so the disk serves one node at a time, and node-2 still has it. Kubernetes cannot tell a dead node from one that is cut off and still writing.
       zh-CN: 为了看清原因，我们给 node-2 断电。六分钟后有了[新的数据库 Pod](newPods)，它却启动不了：[PVC](persistentvolumeclaims/default/data) 的访问模式是 **ReadWriteOnce**，磁盘同一时间只能给一个节点用，而它还挂在 node-2 上。Kubernetes 分不清节点是真的宕机，还是只是失联、仍在写盘。
     keywords: [Multi-Attach error for volume, FailedAttachVolume]
     note:
@@ -287,7 +289,9 @@ stops:
       zh-CN: Kubernetes 分不清节点是真的宕机，还是只是失联、仍在写盘，所以不会挪动 ReadWriteOnce 的磁盘，要由管理员确认节点确实已经断电。
     do:
       - fault: { type: nodeStop, node: node-2 }
+      - run: sleep 120
     play: [nodeStop, nodeLost, evictAndReplace, multiAttach]
+    cause: none
     subject: [persistentvolumeclaims/default/data]
     view: { name: cluster }
     says:

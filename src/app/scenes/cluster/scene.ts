@@ -244,7 +244,8 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
   const layers = withChoices(decidingLayers(model, answer, pods, options.showsCauses), options.choices);
   const planePods = layers.has('control-plane') && !options.showSystem ? [...model.pods.values()].filter(isStaticSystemPod) : [];
   const tiles = podTiles(model, answer, [...planePods, ...pods], layers);
-  const opened = layers.has('inside') || layers.has('processes') ? podToOpen(tiles, answer, options.selected) : undefined;
+  const opened =
+    layers.has('inside') || layers.has('processes') || layers.has('process-ids') ? podToOpen(tiles, answer, options.selected) : undefined;
   const byNode = tilesByNode(tiles, answer);
 
   const wanted = new Set(opened ? [opened.pod.node] : nodesOnRoute(answer.request, model));

@@ -59,10 +59,12 @@ function Loopback({ request, loopback: { from, to }, containerCount }: LoopbackP
 export function OpenedPod({ tile: { pod, look }, style }: { readonly tile: PodTile; readonly style: CSSProperties }): React.JSX.Element {
   const { scene, controls } = useDrawing();
   const { request, nowUs } = scene;
-  const withProcesses = scene.layers.has('processes');
+  const showsHostIds = scene.layers.has('process-ids');
+  const withProcesses = showsHostIds || scene.layers.has('processes');
   const parts = useAnswer({ type: 'podParts', pod: pod.key, withProcesses }, true, Math.floor(nowUs / 1e6))?.parts;
   const active = useWorld(({ story }) => (story?.step.focus.includes(`pods/${pod.key}`) ? story.step.part : undefined));
   const showsPhase = useViewRules((rules) => rules.showsPodPhase);
+  const namesSandbox = useViewRules((rules) => rules.showsPodPhase && !rules.isIllustration);
   const tools = useTools();
 
   const [caller] = request?.route ?? [];
@@ -76,7 +78,15 @@ export function OpenedPod({ tile: { pod, look }, style }: { readonly tile: PodTi
       data-phase={pod.phase}
       {...tools.handlers}
     >
-      <PodParts pod={pod} parts={parts} active={active} isDown={look === 'down'} namesSandbox={showsPhase} showsFiles>
+      <PodParts
+        pod={pod}
+        parts={parts}
+        active={active}
+        isDown={look === 'down'}
+        namesSandbox={namesSandbox}
+        showsHostIds={showsHostIds}
+        showsFiles
+      >
         {request && loopback && <Loopback request={request} loopback={loopback} containerCount={parts?.containers.length ?? 0} />}
         {showsPhase && <Phases current={parts?.phase} />}
       </PodParts>

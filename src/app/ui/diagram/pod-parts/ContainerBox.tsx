@@ -10,7 +10,7 @@ import { PROBE_LOOKS } from '../probe-looks.ts';
 import type { Tone } from '../subject.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import styles from './PodParts.module.css';
-import { Processes } from './Processes.tsx';
+import { ProcessIds, Processes } from './Processes.tsx';
 
 interface ContainerProps {
   readonly container: ContainerPart;
@@ -78,10 +78,14 @@ function Deadline({ container: { deadline }, active }: ContainerProps): React.Re
 interface ContainerBoxProps extends ContainerProps {
   readonly showsMounts: boolean;
   readonly showsProcessIds: boolean;
+  readonly showsHostIds: boolean;
+  /** Its machine has no power, so its last known state says nothing. */
+  readonly isDown: boolean;
 }
 
 /** A container: its image, its state, its probes and its failure. */
-export function ContainerBox({ container, active, showsMounts, showsProcessIds }: ContainerBoxProps): React.JSX.Element {
+export function ContainerBox(props: ContainerBoxProps): React.JSX.Element {
+  const { container, active, showsMounts, showsProcessIds, showsHostIds, isDown } = props;
   const { t } = useTranslation('stage');
   const { name, kind, image, imageState, pulledBytes, state, probes, problem, processes, mountPaths } = container;
   const [stateText, tone] = stateOf(container, t);
@@ -124,9 +128,10 @@ export function ContainerBox({ container, active, showsMounts, showsProcessIds }
           </Note>
         )}
       </span>
-      {processes.length > 0 && <Processes processes={processes} showsIds={showsProcessIds} />}
+      {showsHostIds && processes[0] && <ProcessIds process={processes[0]} />}
+      {!showsHostIds && processes.length > 0 && <Processes processes={processes} showsIds={showsProcessIds} />}
       <span className={styles['facts']}>
-        {stateText && (
+        {stateText && !isDown && (
           <Note tone={tone} className={styles['state']}>
             {stateText}
           </Note>

@@ -21,10 +21,12 @@ interface PodPartsProps {
   readonly isDown?: boolean;
   /** Also names the pause container and the token volume, which every pod has. */
   readonly isComplete?: boolean;
-  /** Without it, only a sandbox that is missing or has stopped is named. */
+  /** Without it, the sandbox is named only if it has a problem. */
   readonly namesSandbox?: boolean;
   /** Draws the files in the volumes, and where each container mounts them. */
   readonly showsFiles?: boolean;
+  /** Gives each process both its IDs: inside its container, and on the host. */
+  readonly showsHostIds?: boolean;
   /** Drawn below the containers. */
   readonly children?: React.ReactNode;
 }
@@ -65,6 +67,8 @@ export function PodParts(props: PodPartsProps): React.JSX.Element {
               key={container.name}
               container={container}
               showsProcessIds={hasTellingIds(parts)}
+              isDown={isDown === true}
+              showsHostIds={props.showsHostIds === true}
               showsMounts={showsFiles && volumes.length === 1}
               active={isActive(container, parts.containers, active) ? active : undefined}
             />
@@ -112,9 +116,7 @@ function Sandbox({ parts, active, isComplete, isEnding, namesSandbox }: SandboxP
     >
       {sandboxProblem && <Problem problem={sandboxProblem} />}
       {hasPause && <PauseContainer parts={parts} />}
-      {!sandboxProblem && !hasPause && (namesSandbox || sandbox === 'stopped') && (
-        <Note tone={active === 'sandbox' ? 'now' : undefined}>{name}</Note>
-      )}
+      {!sandboxProblem && !hasPause && namesSandbox && <Note tone={active === 'sandbox' ? 'now' : undefined}>{name}</Note>}
       <span
         className={styles['address']}
         data-exists={hasAddress}

@@ -29,6 +29,18 @@ export function Processes({ processes, showsIds }: ProcessesProps): React.JSX.El
   );
 }
 
+/** A container's main process, between the two IDs by which it is known. */
+export function ProcessIds({ process: { name, pid, hostPid } }: { readonly process: ProcessPart }): React.JSX.Element {
+  const { t } = useTranslation('cluster');
+  return (
+    <span className={styles['processIds']} data-testid={`process-${name}`}>
+      <code>{name}</code>
+      <span data-testid="inner-pid">{t('pod.innerPid', { pid })}</span>
+      <span data-testid="host-pid">{t('pod.hostPid', { pid: hostPid })}</span>
+    </span>
+  );
+}
+
 /** The container that holds the pod's network, in the line of the pod's address. */
 export function PauseContainer({ parts }: { readonly parts: PodParts }): React.JSX.Element {
   const { t } = useTranslation('cluster');

@@ -7,7 +7,7 @@ import { Button } from '../../kit/Button.tsx';
 import { Menu, MenuItem, MenuLine, MenuSwitch } from '../../kit/Menu.tsx';
 
 /** Only a simulated node can tell what is inside a pod. */
-const SIMULATED_LAYERS: Layers = new Set(['inside', 'processes', 'cpu-use', 'memory-use']);
+const SIMULATED_LAYERS: Layers = new Set(['inside', 'processes', 'process-ids', 'cpu-use', 'memory-use']);
 
 export function LayersMenu({ shown }: { readonly shown: Layers }): React.JSX.Element {
   const t = useClusterText();
