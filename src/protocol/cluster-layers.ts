@@ -4,6 +4,7 @@ export const CLUSTER_LAYERS = [
   'requests',
   'labels',
   'addresses',
+  'pod-network',
   'versions',
   'zones',
   'namespaces',

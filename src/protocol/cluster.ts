@@ -80,10 +80,10 @@ export interface ClusterService {
   readonly workload: string | undefined;
 }
 
-/** An Ingress, or an HTTPRoute with its Gateway. */
+/** An Ingress, an HTTPRoute with its Gateway, or a Gateway that has no route. */
 export interface ClusterRouter {
   readonly key: string;
-  readonly kind: 'Ingress' | 'HTTPRoute';
+  readonly kind: 'Ingress' | 'HTTPRoute' | 'Gateway';
   readonly namespace: string;
   readonly name: string;
   /** The address at which a controller serves it; '' if none does. */
@@ -198,8 +198,50 @@ export interface Ghost {
   readonly replacement: string | undefined;
 }
 
+/** How a request came to one of its stops. */
+export interface Arrival {
+  /** The address and port that were called. Set at the first stop of each connection. */
+  readonly address?: string;
+  /** The host and path that a router was asked for. */
+  readonly asked?: string;
+  /** The router's rule that led here, and this backend's share of its requests. */
+  readonly rule?: { readonly match: string; readonly share: number };
+  /** The server's port, and the number of endpoints among which its Service chose. */
+  readonly port?: number;
+  readonly among?: number | undefined;
+  /** The NetworkPolicies that allowed it, or that forbid it to no effect. Those that stopped it are in its failure. */
+  readonly policy?: { readonly verdict: 'allowed' | 'ignored'; readonly names: readonly string[] } | undefined;
+  readonly transit?: PodTransit | undefined;
+}
+
+/** The way of a pod's packet through the pod network. */
+interface PodTransit {
+  /** The client's node, and then the server's if that is another. */
+  readonly nodes: readonly string[];
+  readonly hasBridge: boolean;
+  readonly source: string;
+  /** The source address that the server sees. */
+  readonly seenSource: string;
+  readonly destination: string;
+  /** The protocol and the addresses of the outer packet. */
+  readonly tunnel?: { readonly protocol: string; readonly from: string; readonly to: string };
+}
+
+/** A pod's question to DNS. */
+export interface NameLookup {
+  readonly host: string;
+  /** The name that was found, or else the first that was tried. */
+  readonly fullName: string;
+  /** Empty if the lookup failed. */
+  readonly addresses: readonly string[];
+  /** The name for which it is an alias. */
+  readonly aliasOf?: string;
+}
+
+export type RequestStop = RequestPlace & { readonly arrival?: Arrival };
+
 /** A place that a request passes. Pods are named as `namespace/name`, and Services and routers by their keys. */
-export type RequestStop =
+type RequestPlace =
   | { readonly type: 'outside' }
   /** The load balancer of a Service or a router. */
   | { readonly type: 'balancer'; readonly of: string }
@@ -232,6 +274,8 @@ export interface ClusterRequest {
   readonly address: string;
   /** From the client to the place that answered or stopped it, through the tiers. One that got nowhere has only its client. */
   readonly route: readonly RequestStop[];
+  /** Set if a pod asked DNS for the address. After a command such as nslookup, the route is that pod alone. */
+  readonly lookup?: NameLookup | undefined;
   readonly result: 'pending' | 'answered' | 'failed';
   /** Such as `200 OK`; '' if there was no HTTP response. */
   readonly status: string;
@@ -275,7 +319,13 @@ export interface ClusterAnswer {
   readonly hiddenPods: readonly string[];
   readonly ghosts: readonly Ghost[];
   /** The nodes that are drawn with an address or have no power. */
-  readonly machines: readonly { readonly name: string; readonly address: string; readonly offSinceUs: number | undefined }[];
+  readonly machines: readonly {
+    readonly name: string;
+    readonly address: string;
+    /** The block from which its pods get their addresses. */
+    readonly podRange?: string | undefined;
+    readonly offSinceUs: number | undefined;
+  }[];
   /** A pod's spread constraint or affinity, or a disk that is in use, names zones. */
   readonly usesZones: boolean;
   /** A pod chooses its node by the node's labels. */

@@ -5,6 +5,7 @@ const CLUSTER_PARTS: Readonly<Record<string, string>> = {
   services: 'cluster-service',
   'ingresses.networking.k8s.io': 'cluster-router',
   'httproutes.gateway.networking.k8s.io': 'cluster-router',
+  'gateways.gateway.networking.k8s.io': 'cluster-router',
   persistentvolumeclaims: 'cluster-disk',
   'deployments.apps': 'cluster-workload',
   'replicasets.apps': 'cluster-workload',

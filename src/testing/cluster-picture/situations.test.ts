@@ -1,6 +1,5 @@
 // The Cluster picture in the situations that teachers draw.
 import { expect, test } from 'vitest';
-import { requestWay } from '#app/scenes/cluster/journeys.ts';
 import type { LayerChoices } from '#app/scenes/cluster/layers.ts';
 import { layOut, leastHeight } from '#app/scenes/cluster/layout.ts';
 import { Paths } from '#app/scenes/cluster/paths.ts';
@@ -13,6 +12,7 @@ import { configOf } from '#app/state/config.ts';
 import type { Reply } from '#protocol/index.ts';
 import { pod } from '../page-cluster.ts';
 import { PicturedCluster, routeText } from '../pictured-cluster.ts';
+import { callFaults, drawCall } from './calls.ts';
 import { geometryFaults } from './geometry.ts';
 
 const LAPTOP: Room = { width: 955, height: 400 };
@@ -104,15 +104,16 @@ test('a NodePort is a door in every machine, and a request passes the door, the 
   expect(layout.doors.map(({ id }) => id)).toEqual([1, 2, 3].map((number) => `ports/node-${number}/${port}`));
 
   const [{ tile, box }] = tiles as [(typeof tiles)[number]];
-  const way = requestWay(scene, layout, paths)!;
-  expect(way.stops).toEqual(['client', `ports/node-2/${port}`, 'services/default/web', `pods/default/${tile.name}`]);
-  expect(way.start.x).toBeLessThan(layout.wall!.x);
-  expect(way.end.y).toBe(box.y);
+  const { legs } = drawCall(scene, layout)!.placed;
+  expect(legs.map(({ leg }) => leg.to)).toEqual([`ports/node-2/${port}`, 'services/default/web', `pods/default/${tile.name}`]);
+  expect(legs[0]!.points[0]!.x).toBeLessThan(layout.wall!.x);
+  expect(legs[2]!.points.at(-1)!.y).toBeGreaterThanOrEqual(box.y);
+  expect(callFaults(scene, layout)).toEqual([]);
   expect(wiresOf(scene, layout, paths).filter(({ type }) => type === 'live')).toHaveLength(1);
 
   cluster.type(`curl -m 1 http://${scene.services[0]!.clusterIp}`, 3);
   const refused = cluster.draw();
-  expect(requestWay(refused.scene, refused.layout, refused.paths)!.end.x).toBe(refused.layout.wall!.x);
+  expect(drawCall(refused.scene, refused.layout)!.placed.legs[0]!.points.at(-1)!.x).toBe(refused.layout.wall!.x);
 });
 
 test('12 machines and 60 pods fit on a projector, and more are grouped without losing a pod', () => {
@@ -172,9 +173,9 @@ test('an earlier request keeps its result when the cluster changes, and a delete
   expect(routeText(cluster.request)).toBe(route);
 
   cluster.type('kubectl delete service web');
-  const { scene, layout, paths } = cluster.draw();
+  const { scene, layout } = cluster.draw();
   expect(layout.doors).toEqual([]);
-  expect(requestWay(scene, layout, paths)).toBeUndefined();
+  expect(drawCall(scene, layout)).toBeUndefined();
 });
 
 test('a pod opens by itself when a container has ended and left its files in an emptyDir', () => {

@@ -53,14 +53,14 @@ setup:
 stops:
   - name: { en: Ask by name, zh-CN: 按名字查找 }
     text:
-      en: A Service’s address is usually assigned when it is created, so a program cannot know it beforehand. Finding it is called **service discovery**. [Our client](pods/default/client) simply calls `web`, and [the cluster’s DNS server](#network-dns) returns the address of [that Service](services/default/web). The server is **CoreDNS**, which replaced kube-dns as the default in Kubernetes 1.13. Its own Service is still named `kube-dns`.
-      zh-CN: Service 的地址通常在创建时才分配，程序无法事先知道，找到它的过程叫做**服务发现**。[客户端](pods/default/client)只管访问 `web`，[集群的 DNS](#network-dns) 就会返回[这个 Service](services/default/web) 的地址。这台 DNS 服务器是 **CoreDNS**，从 Kubernetes 1.13 起取代 kube-dns 成为默认选择，不过它自己的 Service 仍然叫 `kube-dns`。
+      en: A Service’s address is usually assigned when it is created, so a program cannot know it beforehand. Finding it is called **service discovery**. [Our client](pods/default/client) simply calls `web`, and [the cluster’s DNS server](#cluster-dns) returns the address of [that Service](services/default/web). The server is **CoreDNS**, which replaced kube-dns as the default in Kubernetes 1.13. Its own Service is still named `kube-dns`.
+      zh-CN: Service 的地址通常在创建时才分配，程序无法事先知道，找到它的过程叫做**服务发现**。[客户端](pods/default/client)只管访问 `web`，[集群的 DNS](#cluster-dns) 就会返回[这个 Service](services/default/web) 的地址。这台 DNS 服务器是 **CoreDNS**，从 Kubernetes 1.13 起取代 kube-dns 成为默认选择，不过它自己的 Service 仍然叫 `kube-dns`。
     keywords: [CoreDNS, kube-dns, service discovery, 服务发现]
     do:
       - &byName
         run: kubectl exec client -- wget -qO- web
-    view: &overview { name: network, section: overview }
-    subject: &dns ['#network-dns']
+    view: &cluster { name: cluster, layers: [addresses, namespaces], without: [lanes] }
+    subject: &dns ['#cluster-dns']
     says:
       en: DNS turns the name web into the Service’s cluster IP.
       zh-CN: DNS 把 web 这个名字解析成了 Service 的集群 IP。
@@ -69,12 +69,13 @@ stops:
 
   - name: { en: The full name, zh-CN: 完整的名字 }
     text:
-      en: Why was one word enough? We print [the pod’s DNS settings](#chapter-output), which the kubelet wrote. They give the server’s address and the **search domains**, endings that are tried in turn. The first has the pod’s own namespace, `default`, so `web` became [the full name](#network-dns), `web.default.svc.cluster.local`.
-      zh-CN: 为什么只写 `web` 就够了？看看 kubelet 写好的 [DNS 配置](#chapter-output)：里面有服务器的地址，还有**搜索域**，即解析时依次尝试的后缀。第一个后缀带着 Pod 自己的命名空间 `default`，于是 `web` 被补成了[完整的名字](#network-dns) `web.default.svc.cluster.local`。
+      en: Why was one word enough? We print [the pod’s DNS settings](#chapter-output), which the kubelet wrote. They give the server’s address and the **search domains**, endings that are tried in turn. The first has the pod’s own namespace, `default`, so `web` became [the full name](#cluster-dns), `web.default.svc.cluster.local`.
+      zh-CN: 为什么只写 `web` 就够了？看看 kubelet 写好的 [DNS 配置](#chapter-output)：里面有服务器的地址，还有**搜索域**，即解析时依次尝试的后缀。第一个后缀带着 Pod 自己的命名空间 `default`，于是 `web` 被补成了[完整的名字](#cluster-dns) `web.default.svc.cluster.local`。
     keywords: [resolv.conf, FQDN, svc.cluster.local, 搜索域]
     do:
+      - run: kubectl exec client -- nslookup web
       - run: kubectl exec client -- cat /etc/resolv.conf
-    view: *overview
+    view: *cluster
     output: true
     subject: *dns
     says:
@@ -85,8 +86,8 @@ stops:
 
   - name: { en: From another namespace, zh-CN: 从另一个命名空间访问 }
     text:
-      en: A short name therefore depends on who asks. We start [a second client](pods/team/guest) in the namespace `team`. For this pod, `web` means a Service in `team`, and [DNS](#network-dns) knows none. To reach [ours](services/default/web), it must spell out more of the full name.
-      zh-CN: 可见短名字指的是谁，要看是谁在问。我们在命名空间 `team` 里启动[第二个客户端](pods/team/guest)。对它来说，`web` 指的是 `team` 里的 Service，[DNS](#network-dns) 自然查不到。要访问[我们的 Service](services/default/web)，就得把名字写得更完整一些。
+      en: A short name therefore depends on who asks. We start [a second client](pods/team/guest) in the namespace `team`. For this pod, `web` means a Service in `team`, and [DNS](#cluster-dns) knows none. To reach [ours](services/default/web), it must spell out more of the full name.
+      zh-CN: 可见短名字指的是谁，要看是谁在问。我们在命名空间 `team` 里启动[第二个客户端](pods/team/guest)。对它来说，`web` 指的是 `team` 里的 Service，[DNS](#cluster-dns) 自然查不到。要访问[我们的 Service](services/default/web)，就得把名字写得更完整一些。
     keywords: [bad address, NXDOMAIN, no such host, Could not resolve host, 跨命名空间]
     poll:
       question: { en: A pod in another namespace calls web. What happens?, zh-CN: 另一个命名空间里的 Pod 访问 web，会怎样？ }
@@ -106,7 +107,7 @@ stops:
     do:
       - run: kubectl run guest -n team --image=busybox:1.36 -- sleep infinity
       - run: kubectl exec $KNOB(caller) -n $KNOB(caller.namespace) -- wget -T 3 -qO- $KNOB(host)
-    view: *overview
+    view: *cluster
     subject: *dns
     play: [stream]
     says:
@@ -137,12 +138,10 @@ stops:
     keywords: [Temporary failure in name resolution, 域名解析失败]
     label: { en: by name, zh-CN: 用名字 }
     do:
-      - &deleteGuest
-        run: kubectl delete pod guest -n team
       - &stopDns
         run: kubectl scale deployment coredns -n kube-system --replicas=0
       - *byName
-    view: *overview
+    view: *cluster
     subject: [pods/default/client]
     play: [stream]
     says:
@@ -153,7 +152,6 @@ stops:
     choices:
       - label: { en: by address, zh-CN: 用地址 }
         do:
-          - *deleteGuest
           - *stopDns
           - run: kubectl exec client -- wget -qO- 10.96.0.80
         subject: [services/default/web]
@@ -169,11 +167,12 @@ stops:
       zh-CN: 恢复 CoreDNS 之后，再看一种不依赖 DNS 的老办法：容器启动时，会得到本命名空间各个 Service 的**环境变量**，如 `WEB_SERVICE_HOST`，运行期间不再更新。API 服务器的 Service `kubernetes` 比较特殊，它的变量在每个命名空间里都有。[原来的客户端](pods/default/client)比 Service 启动得早，所以没有 `web` 的变量，[新建的 Pod](pods/default/late) 才有。
     keywords: [SERVICE_HOST, 环境变量]
     do:
+      - run: kubectl delete pod guest -n team
       - run: kubectl scale deployment coredns -n kube-system --replicas=2
       - run: kubectl run late --image=busybox:1.36 -- sleep infinity
       - run: kubectl exec client -- env
       - run: kubectl exec late -- env
-    view: *overview
+    view: { name: network, section: overview }
     subject: [pods/default/late]
     play: [stream]
     says:

@@ -8,7 +8,7 @@ answer:
   en: An Ingress lets many Services share one external address, by routing HTTP requests by host and path (layer 7), and it can terminate TLS. It is only a list of rules, which an Ingress controller must carry out. Its successor is the Gateway API.
   zh-CN: Ingress 按域名和路径转发 HTTP 请求（七层路由），让多个 Service 共用一个外部地址，还可以终止 TLS。它本身只是一组规则，必须由 Ingress 控制器来执行。它的继任者是 Gateway API。
 
-cluster: { nodes: 1 }
+cluster: { nodes: 3 }
 files:
   - name: apps.yaml
     text: |
@@ -30,9 +30,11 @@ files:
         labels:
           app: shop
       spec:
+        nodeName: node-2
         containers:
           - name: hello
             image: gcr.io/google-samples/hello-app:1.0
+            resources: {requests: {cpu: 1}}
       ---
       apiVersion: v1
       kind: Service
@@ -52,9 +54,11 @@ files:
         labels:
           app: blog
       spec:
+        nodeName: node-3
         containers:
           - name: hello
             image: gcr.io/google-samples/hello-app:1.0
+            resources: {requests: {cpu: 1}}
   - name: ingress.yaml
     text: |
       apiVersion: networking.k8s.io/v1
@@ -117,12 +121,12 @@ setup:
 stops:
   - name: { en: Only rules, zh-CN: 只有规则 }
     text:
-      en: 'A Service forwards connections without reading them, so [a shop](services/default/shop) and [a blog](services/default/blog) would each need a load balancer. An **Ingress** lets them share one, by saying which web address belongs to which Service. We create [one with two rules](#network-Ingress-web), but there is still [no way in](#network-outside): Kubernetes only stores the rules.'
-      zh-CN: Service 只转发连接，不看其中的内容，所以[商店](services/default/shop)和[博客](services/default/blog)得各配一个负载均衡器。**Ingress** 写明哪个网址归哪个 Service，让它们共用一个入口。我们创建了[带两条规则的 Ingress](#network-Ingress-web)，可外面仍然[进不来](#network-outside)：Kubernetes 只是把规则存了起来。
+      en: 'A Service forwards connections without reading them, so [a shop](services/default/shop) and [a blog](services/default/blog) would each need a load balancer. An **Ingress** lets them share one, by saying which web address belongs to which Service. We create [one with two rules](ingresses.networking.k8s.io/default/web), but there is still [no way in](#cluster-client): Kubernetes only stores the rules.'
+      zh-CN: Service 只转发连接，不看其中的内容，所以[商店](services/default/shop)和[博客](services/default/blog)得各配一个负载均衡器。**Ingress** 写明哪个网址归哪个 Service，让它们共用一个入口。我们创建了[带两条规则的 Ingress](ingresses.networking.k8s.io/default/web)，可外面仍然[进不来](#cluster-client)：Kubernetes 只是把规则存了起来。
     keywords: [no address, Ingress 不生效]
     do:
       - apply: ingress.yaml
-    view: &overview { name: network, section: overview }
+    view: &cluster { name: cluster, without: [lanes, namespaces] }
     subject: &ingress [ingresses.networking.k8s.io/default/web]
     play: [store]
     says:
@@ -133,13 +137,13 @@ stops:
 
   - name: { en: A controller carries them out, zh-CN: 由控制器执行规则 }
     text:
-      en: The work is done by an **Ingress controller**, which you must install. Ours is [a proxy in a pod](#network-router-proxy), which follows every Ingress that names its class. It comes with [one load balancer](#network-door-*) for all of them. We install it and ask for the front page, and [the shop](pods/default/shop) answers.
-      zh-CN: 真正干活的是 **Ingress 控制器**，它需要另外安装。这里用的是[一个运行在 Pod 里的反向代理](#network-router-proxy)，凡是指定由它处理的 Ingress，都共用它的[一个负载均衡器](#network-door-*)。装好之后访问首页，[商店](pods/default/shop)就应答了。
+      en: The work is done by an **Ingress controller**, which you must install. Ours is [a proxy in a pod](pods/ingress-nginx/ingress-nginx-controller-*), which follows every Ingress that names its class. It comes with [one load balancer](#cluster-balancer) for all of them. We install it and ask for the front page, and [the shop](pods/default/shop) answers.
+      zh-CN: 真正干活的是 **Ingress 控制器**，它需要另外安装。这里用的是[一个运行在 Pod 里的反向代理](pods/ingress-nginx/ingress-nginx-controller-*)，凡是指定由它处理的 Ingress，都共用它的[一个负载均衡器](#cluster-balancer)。装好之后访问首页，[商店](pods/default/shop)就应答了。
     keywords: [ingress-nginx, IngressClass, reverse proxy, 反向代理]
     do:
       - apply: ingress-nginx.yaml
       - run: curl -H Host:shop.test 203.0.113.2/
-    view: *overview
+    view: *cluster
     subject: *ingress
     lines: 'ingressClassName: nginx'
     play: [balancer, ready]
@@ -151,8 +155,8 @@ stops:
 
   - name: { en: The path chooses, zh-CN: 按路径转发 }
     text:
-      en: We call the same address with another **path**, the part of the URL after the name. The proxy compares it with [the rules](#network-backend), and the longest match wins. A `Prefix` rule compares whole parts between slashes, so `/blog` covers `/blog/today`. An `Exact` rule covers only its own path.
-      zh-CN: 地址不变，我们换一个**路径**，也就是网址中域名后面的部分。代理拿它与各条[规则](#network-backend)比较，匹配最长的胜出。`Prefix` 规则以斜杠为界逐段比较，所以 `/blog` 能匹配 `/blog/today`；`Exact` 规则则要求完全相同。
+      en: We call the same address with another **path**, the part of the URL after the name. The proxy compares it with [the rules](#cluster-router), and the longest match wins. A `Prefix` rule compares whole parts between slashes, so `/blog` covers `/blog/today`. An `Exact` rule covers only its own path.
+      zh-CN: 地址不变，我们换一个**路径**，也就是网址中域名后面的部分。代理拿它与各条[规则](#cluster-router)比较，匹配最长的胜出。`Prefix` 规则以斜杠为界逐段比较，所以 `/blog` 能匹配 `/blog/today`；`Exact` 规则则要求完全相同。
     keywords: [pathType, Prefix, path-based routing, 七层]
     knobs:
       - { name: path, label: { en: Type any path, zh-CN: 输入任意路径 }, suggestions: [/blog/today, /blog, /cart, /old/blog], start: /blog/today }
@@ -160,7 +164,7 @@ stops:
     do:
       - { when: { pathType: Exact }, apply: ingress.yaml }
       - run: curl -H Host:shop.test 203.0.113.2$KNOB(path)
-    view: *overview
+    view: *cluster
     lines: |
       - path: /blog
         pathType: $KNOB(pathType)
@@ -187,8 +191,8 @@ stops:
 
   - name: { en: Another host, zh-CN: 换一个域名 }
     text:
-      en: Every request also carries the **host**, the name that the visitor typed, so one address can serve many sites. At first, [our rules](#network-Ingress-web) are only for `shop.test`. For any other name, or the bare IP address, the proxy itself answers 404.
-      zh-CN: 每个请求还带着访客输入的**域名**（Host），所以一个地址可以承载多个网站。起初，[两条规则](#network-Ingress-web)都只针对 `shop.test`。换成别的域名，或者直接用 IP 地址，代理就自己返回 404。
+      en: Every request also carries the **host**, the name that the visitor typed, so one address can serve many sites. At first, [our rules](ingresses.networking.k8s.io/default/web) are only for `shop.test`. For any other name, or the bare IP address, the proxy itself answers 404.
+      zh-CN: 每个请求还带着访客输入的**域名**（Host），所以一个地址可以承载多个网站。起初，[两条规则](ingresses.networking.k8s.io/default/web)都只针对 `shop.test`。换成别的域名，或者直接用 IP 地址，代理就自己返回 404。
     keywords: [404 Not Found, Host header, virtual host, 虚拟主机]
     poll:
       question: { en: The rules name shop.test. Who answers a visitor of news.test?, zh-CN: 规则里写的是 shop.test。访问 news.test，谁来应答？ }
@@ -209,8 +213,7 @@ stops:
     do:
       - { when: { ruleHost: [wildcard, any] }, apply: ingress.yaml }
       - run: curl -fsS -H Host:$KNOB(host) 203.0.113.2/
-    view: *overview
-    output: true
+    view: *cluster
     subject: *ingress
     lines: '- host: $KNOB(ruleHost.field)'
     play: [connect]
@@ -229,15 +232,17 @@ stops:
 
   - name: { en: The Gateway API, zh-CN: Gateway API }
     text:
-      en: Ingress still works, but gains no new features, and our controller, ingress-nginx, was retired in March 2026. We replace both with the Gateway API and [a controller for it](pods/nginx-gateway/nginx-gateway-*). An administrator first creates [the entrance](#network-Gateway-web), a **Gateway**.
-      zh-CN: Ingress 仍然可用，但不再增加新功能，这里用的控制器 ingress-nginx 也已在 2026 年 3 月退役。我们把它们换成 Gateway API 和[相应的控制器](pods/nginx-gateway/nginx-gateway-*)。先由管理员创建[入口](#network-Gateway-web)，即 **Gateway**。
+      en: Ingress still works, but gains no new features, and our controller, ingress-nginx, was retired in March 2026. We replace both with the Gateway API and [a controller for it](pods/nginx-gateway/nginx-gateway-*). An administrator first creates [the entrance](#cluster-router), a **Gateway**.
+      zh-CN: Ingress 仍然可用，但不再增加新功能，这里用的控制器 ingress-nginx 也已在 2026 年 3 月退役。我们把它们换成 Gateway API 和[相应的控制器](pods/nginx-gateway/nginx-gateway-*)。先由管理员创建[入口](#cluster-router)，即 **Gateway**。
     keywords: [Gateway API, 网关]
     do:
       - run: kubectl delete -f ingress.yaml -f ingress-nginx.yaml
       - apply: nginx-gateway.yaml
       - apply: gateway.yaml
-    view: *overview
-    subject: ['#network-Gateway-web']
+    since: 3
+    cause: none
+    view: *cluster
+    subject: ['#cluster-router']
     play: [balancer]
     says:
       en: The Gateway has an address, but no rules yet.
@@ -247,12 +252,12 @@ stops:
 
   - name: { en: Attach a route, zh-CN: 挂上路由 }
     text:
-      en: The rules are a separate object, an **HTTPRoute**, so each team can change its own without touching the Gateway. We attach [the same two rules](#network-backend) and ask for `/blog`, and [the blog](pods/default/blog) answers.
-      zh-CN: 规则写在单独的 **HTTPRoute** 对象里，各团队改自己的规则，不必动 Gateway。我们挂上[同样的两条规则](#network-backend)，再访问 `/blog`，[博客](pods/default/blog)就应答了。
+      en: The rules are a separate object, an **HTTPRoute**, so each team can change its own without touching the Gateway. We attach [the same two rules](#cluster-router) and ask for `/blog`, and [the blog](pods/default/blog) answers.
+      zh-CN: 规则写在单独的 **HTTPRoute** 对象里，各团队改自己的规则，不必动 Gateway。我们挂上[同样的两条规则](#cluster-router)，再访问 `/blog`，[博客](pods/default/blog)就应答了。
     do:
       - apply: route.yaml
       - run: curl -H Host:shop.test 203.0.113.3/blog
-    view: *overview
+    view: *cluster
     subject: [pods/default/blog]
     play: [gateway_routes]
     says:

@@ -82,14 +82,14 @@ stops:
 
   - name: { en: The kernel rewrites the packet, zh-CN: 内核改写数据包 }
     text:
-      en: Now [the pod client](pods/default/client) looks up that address (dotted line) and calls it. Before the packet leaves node-1, [the rules](#network-rules-node-1) pick one pod and [replace the packet’s destination](#packet-hop:code=dnat) with that pod’s address. This is called **DNAT**, destination network address translation. The kernel remembers its choice, so the whole connection stays with that pod.
-      zh-CN: 现在 [client 这个 Pod](pods/default/client) 查到该地址（虚线），发出请求。数据包还没离开 node-1，[规则](#network-rules-node-1)就选中了一个 Pod，[把目的地址改成它的 IP](#packet-hop:code=dnat)，这叫做 **DNAT**（目的地址转换）。内核会记住这次选择，所以同一条连接始终发往同一个 Pod。
+      en: Now the pod `client` on node-1 calls [that address](services/default/web). Before the packet leaves node-1, [the rules](#network-rule) pick one pod and [replace the packet’s destination](#network-rewrite) with that pod’s address. This is called **DNAT**, destination network address translation. The kernel remembers its choice, so the whole connection stays with that pod.
+      zh-CN: 现在 node-1 上的 Pod `client` 访问[这个地址](services/default/web)。数据包还没离开 node-1，[规则](#network-rule)就选中了一个 Pod，[把目的地址改成它的 IP](#network-rewrite)，这叫做 **DNAT**（目的地址转换）。内核会记住这次选择，所以同一条连接始终发往同一个 Pod。
     keywords: [DNAT, NAT]
     do:
       - &request
         run: kubectl exec client -- wget -qO- web
-    view: { name: network, section: path, lastStep: 4 }
-    subject: ['#packet-hop:code=dnat']
+    view: *rules
+    subject: ['#network-rewrite']
     says:
       en: Still on node-1, the kernel replaces the Service’s address with a pod’s.
       zh-CN: 还在 node-1 上，内核就把 Service 的地址换成了 Pod 的地址。
@@ -98,8 +98,8 @@ stops:
 
   - name: { en: Stop kube-proxy, zh-CN: 停止 kube-proxy }
     text:
-      en: Despite its name, kube-proxy took no part in that request. To prove it, we stop [kube-proxy](#network-proxy-process) on node-1 and call again. [The answer](#chapter-output) still arrives, because [the rules](#network-rule) stay in the kernel. In its original userspace mode, kube-proxy did carry the traffic, but Kubernetes 1.26 removed that mode.
-      zh-CN: 名字里虽然有“代理”，kube-proxy 却没有经手刚才的请求。不信就停掉 node-1 上的 [kube-proxy](#network-proxy-process)，再访问一次：[响应](#chapter-output)照样回来了，因为[规则](#network-rule)还留在内核里。早期的 userspace 模式确实由它亲自转发，但这种模式已在 Kubernetes 1.26 中移除。
+      en: Despite its name, kube-proxy took no part in that request. To prove it, we stop [kube-proxy](#network-proxy-process) on node-1 and call again. The answer still arrives, because [the rules](#network-rule) stay in the kernel. In its original userspace mode, kube-proxy did carry the traffic, but Kubernetes 1.26 removed that mode.
+      zh-CN: 名字里虽然有“代理”，kube-proxy 却没有经手刚才的请求。不信就停掉 node-1 上的 [kube-proxy](#network-proxy-process)，再访问一次：响应照样回来了，因为[规则](#network-rule)还留在内核里。早期的 userspace 模式确实由它亲自转发，但这种模式已在 Kubernetes 1.26 中移除。
     keywords: [userspace]
     poll:
       question: { en: We stop kube-proxy on the client’s node. What happens to a request?, zh-CN: 停掉客户端所在节点的 kube-proxy，请求会怎样？ }
@@ -110,9 +110,8 @@ stops:
       right: 1
     do:
       - fault: { type: componentStop, component: kube-proxy/node-1 }
-      - run: kubectl exec client -- sh -c 'wget -qO- web | grep title'
+      - run: kubectl exec client -- wget -qO- web
     view: *rules
-    output: true
     says:
       en: The request is answered. kube-proxy only writes the rules, and the kernel applies them.
       zh-CN: 请求得到了响应：kube-proxy 只负责写规则，执行规则的是内核。

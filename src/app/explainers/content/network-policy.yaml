@@ -143,7 +143,7 @@ stops:
     do:
       - &fromGuest
         run: kubectl exec guest -- wget -qO- -T 3 api
-    view: &overview { name: network, section: overview }
+    view: &cluster { name: cluster, layers: [labels], without: [lanes, addresses] }
     subject: [pods/default/guest]
     play: [stream]
     says:
@@ -154,16 +154,16 @@ stops:
 
   - name: { en: Isolate a pod, zh-CN: 隔离一个 Pod }
     text:
-      en: 'A **NetworkPolicy** selects pods by their labels, and lists the connections that they may have. Ours selects the API and covers **ingress**, which means incoming connections, but it lists none. The view draws this as [a wall](#network-wall). Now even the call from [the shop](pods/default/shop) times out. Only the API’s own node can still connect, as the kubelet does for its probes. To deny by default, write `podSelector: {}`, which selects every pod in the namespace.'
-      zh-CN: '**NetworkPolicy** 按标签选中 Pod，再列出允许哪些连接。这条策略选中了 API，管的是**入站**（Ingress）方向，却一条连接也没有列出，视图中把它画成[一堵墙](#network-wall)。现在连[商店](pods/default/shop)的请求也超时了。只有 API 所在的节点仍能连进来，比如 kubelet 执行探针时。要想默认拒绝，就写 `podSelector: {}`，它会选中命名空间里的所有 Pod。'
+      en: 'A **NetworkPolicy** selects pods by their labels, and lists the connections that they may have. Ours selects the API and covers **ingress**, which means incoming connections, but it lists none. The view draws this as [a wall](#cluster-policy). Now even the call from [the shop](pods/default/shop) times out. Only the API’s own node can still connect, as the kubelet does for its probes. To deny by default, write `podSelector: {}`, which selects every pod in the namespace.'
+      zh-CN: '**NetworkPolicy** 按标签选中 Pod，再列出允许哪些连接。这条策略选中了 API，管的是**入站**（Ingress）方向，却一条连接也没有列出，视图中把它画成[一堵墙](#cluster-policy)。现在连[商店](pods/default/shop)的请求也超时了。只有 API 所在的节点仍能连进来，比如 kubelet 执行探针时。要想默认拒绝，就写 `podSelector: {}`，它会选中命名空间里的所有 Pod。'
     keywords: [default deny, deny all, podSelector, download timed out, 默认拒绝]
     label: { en: only the API, zh-CN: 只选中 API }
     do:
       - apply: deny.yaml
       - &fromShop
         run: kubectl exec shop -- wget -qO- -T 3 api
-    view: *overview
-    subject: [networkpolicies.networking.k8s.io/default/deny-all]
+    view: *cluster
+    subject: ['#cluster-policy']
     lines: |
       podSelector:
         matchLabels: {app: api}
@@ -180,7 +180,7 @@ stops:
           - apply: deny.yaml
             replace: [{ from: "podSelector:\n    matchLabels: {app: api}", to: 'podSelector: {}' }]
           - *fromShop
-        subject: [networkpolicies.networking.k8s.io/default/deny-all]
+        subject: ['#cluster-policy']
         lines: |
           podSelector: {}
           policyTypes: [Ingress]
@@ -194,8 +194,8 @@ stops:
 
   - name: { en: A second policy, zh-CN: 第二条策略 }
     text:
-      en: 'We add a second policy, which makes [an opening](#network-opening) for pods labelled `app=shop`. It names the pod’s port, 8080, and not the Service’s. The two policies cannot conflict, because rules only ever allow: one matching rule is enough, and the reply may always return.'
-      zh-CN: 再加一条策略，给带 `app=shop` 标签的 Pod 开[一个口子](#network-opening)。端口要写 Pod 的 8080，而不是 Service 的端口。两条策略不会冲突，因为规则只有“允许”一种：只要有一条匹配就放行，响应也总能返回。
+      en: 'We add a second policy, which makes [an opening](#cluster-policy) for pods labelled `app=shop`. It names the pod’s port, 8080, and not the Service’s. The two policies cannot conflict, because rules only ever allow: one matching rule is enough, and the reply may always return.'
+      zh-CN: 再加一条策略，给带 `app=shop` 标签的 Pod 开[一个口子](#cluster-policy)。端口要写 Pod 的 8080，而不是 Service 的端口。两条策略不会冲突，因为规则只有“允许”一种：只要有一条匹配就放行，响应也总能返回。
     keywords: [allow list, 白名单]
     poll:
       question: { en: 'One policy allows nothing, and another allows the shop. Does its call pass?', zh-CN: 一条策略什么都不放行，另一条放行商店。商店的请求能通过吗？ }
@@ -206,8 +206,8 @@ stops:
       right: 1
     label: { en: from shop, zh-CN: 从 shop 访问 }
     do: [{ apply: allow.yaml }, *fromShop]
-    view: *overview
-    subject: ['#network-opening']
+    view: *cluster
+    subject: ['#cluster-policy']
     lines: &allow |
       ingress:
         - from:
@@ -232,12 +232,12 @@ stops:
 
   - name: { en: Who enforces it, zh-CN: 由谁来执行 }
     text:
-      en: 'Kubernetes itself only stores policies. The **network plugin**, here Calico, turns them into packet filters on each node. We follow a packet from [the guest](pods/default/guest): it travels all the way to node-2, and [is dropped there](#packet-hop:code=ingressDenied). With a plugin that has no such filters, such as Flannel on its own, policies silently do nothing.'
-      zh-CN: Kubernetes 自己只保存策略，把它变成各节点上过滤规则的是**网络插件**，这里是 Calico。跟踪 [guest](pods/default/guest) 发出的数据包：它一路到达 node-2，才[在那里被丢弃](#packet-hop:code=ingressDenied)。如果插件没有这项功能，比如单独使用的 Flannel，策略就不起作用，也不会报错。
+      en: 'Kubernetes itself only stores policies. The **network plugin**, here Calico, turns them into packet filters on each node. We follow a packet from [the guest](pods/default/guest): it travels all the way to node-2, and [is dropped there](#cluster-leg-policy). With a plugin that has no such filters, such as Flannel on its own, policies silently do nothing.'
+      zh-CN: Kubernetes 自己只保存策略，把它变成各节点上过滤规则的是**网络插件**，这里是 Calico。跟踪 [guest](pods/default/guest) 发出的数据包：它一路到达 node-2，才[在那里被丢弃](#cluster-leg-policy)。如果插件没有这项功能，比如单独使用的 Flannel，策略就不起作用，也不会报错。
     keywords: [Calico, policy has no effect, 策略不生效]
     do: [*fromGuest]
-    view: { name: network, section: path }
-    subject: ['#packet-hop:code=ingressDenied']
+    view: { name: cluster, layers: [labels, pod-network], without: [lanes, addresses] }
+    subject: ['#cluster-leg-policy']
     says:
       en: Calico drops the guest’s packet on the node where the API runs.
       zh-CN: Calico 在 API 所在的节点上丢弃了 guest 的数据包。
@@ -245,13 +245,13 @@ stops:
 
   - name: { en: Outgoing connections, zh-CN: 出站连接 }
     text:
-      en: A policy can also limit **egress**, the connections that a pod opens. We let [the shop](pods/default/shop) call the API, and here lies a common trap. To find the name `api`, the shop must first ask [DNS](#network-dns), and that is outgoing traffic too. The call works only if port 53 is also allowed.
-      zh-CN: 策略也能限制**出站**（Egress），即 Pod 主动发起的连接。我们允许[商店](pods/default/shop)访问 API，这里有个常见的坑：要找到 `api` 这个名字，得先查询 [DNS](#network-dns)，而这也是出站流量。只有同时放行 53 端口，请求才能成功。
+      en: A policy can also limit **egress**, the connections that a pod opens. We let [the shop](pods/default/shop) call the API, and here lies a common trap. To find the name `api`, the shop must first ask [DNS](#cluster-dns), and that is outgoing traffic too. The call works only if port 53 is also allowed.
+      zh-CN: 策略也能限制**出站**（Egress），即 Pod 主动发起的连接。我们允许[商店](pods/default/shop)访问 API，这里有个常见的坑：要找到 `api` 这个名字，得先查询 [DNS](#cluster-dns)，而这也是出站流量。只有同时放行 53 端口，请求才能成功。
     keywords: [egress, port 53, 出站]
     label: { en: only the API, zh-CN: 只放行 API }
     do: [{ apply: egress.yaml }, *fromShop]
-    view: *overview
-    subject: ['#network-dns']
+    view: *cluster
+    subject: ['#cluster-dns']
     lines: |
       policyTypes: [Egress]
       egress:
@@ -270,7 +270,7 @@ stops:
           - apply: egress.yaml
             replace: [{ from: 'egress:', to: "egress:\n    - ports:\n        - {port: 53, protocol: UDP}\n        - {port: 53, protocol: TCP}" }]
           - *fromShop
-        subject: ['#network-dns']
+        subject: ['#cluster-dns']
         lines: |
           - ports:
               - {port: 53, protocol: UDP}
@@ -283,8 +283,8 @@ stops:
 
   - name: { en: Which pod to select, zh-CN: 该选中哪个 Pod }
     text:
-      en: We start afresh, and add [a payments server](pods/default/payments). An ingress policy puts [its wall](#network-wall) around the pods that it selects, not around those in its rules. At first, ours has them the wrong way round.
-      zh-CN: 清掉之前的策略，再加一个[支付服务器](pods/default/payments)。入站策略的[墙](#network-wall)围住的是它选中的 Pod，而不是规则里提到的 Pod。起初，这条策略把两者写反了。
+      en: We start afresh, and add [a payments server](pods/default/payments). An ingress policy puts [its wall](#cluster-policy) around the pods that it selects, not around those in its rules. At first, ours has them the wrong way round.
+      zh-CN: 清掉之前的策略，再加一个[支付服务器](pods/default/payments)。入站策略的[墙](#cluster-policy)围住的是它选中的 Pod，而不是规则里提到的 Pod。起初，这条策略把两者写反了。
     knobs:
       - name: selected
         label: { en: The policy selects, zh-CN: 策略选中 }
@@ -306,7 +306,7 @@ stops:
       - run: kubectl delete networkpolicies --all
       - apply: payments.yaml
       - run: kubectl exec $KNOB(caller) -- wget -qO- -T 3 $KNOB(called)
-    view: *overview
+    view: *cluster
     lines: |
       podSelector: $KNOB(selected.selector)
       ingress:

@@ -57,10 +57,11 @@ setup:
 stops:
   - name: { en: An address for each pod, zh-CN: 每个 Pod 一个地址 }
     text:
-      en: 'Programs should not have to care which machine they run on, so every pod gets an address that works throughout the cluster. Kubernetes leaves this to a **CNI plugin** (Container Network Interface), here Flannel. Each node has its own range: pods on [node-1](#network-node-node-1) begin with 10.244.1, and those on [node-2](#network-node-node-2) with 10.244.2.'
-      zh-CN: 程序不该操心自己跑在哪台机器上，所以每个 Pod 都有一个全集群通用的地址。Kubernetes 把这件事交给 **CNI 插件**（容器网络接口），这里用的是 Flannel。每个节点分到一个网段：[node-1](#network-node-node-1) 上的 Pod 以 10.244.1 开头，[node-2](#network-node-node-2) 上的以 10.244.2 开头。
+      en: 'Programs should not have to care which machine they run on, so every pod gets an address that works throughout the cluster. Kubernetes leaves this to a **CNI plugin** (Container Network Interface), here Flannel. Each node has its own range: pods on [node-1](nodes//node-1) begin with 10.244.1, and those on [node-2](nodes//node-2) with 10.244.2.'
+      zh-CN: 程序不该操心自己跑在哪台机器上，所以每个 Pod 都有一个全集群通用的地址。Kubernetes 把这件事交给 **CNI 插件**（容器网络接口），这里用的是 Flannel。每个节点分到一个网段：[node-1](nodes//node-1) 上的 Pod 以 10.244.1 开头，[node-2](nodes//node-2) 上的以 10.244.2 开头。
     keywords: [CNI, pod CIDR, 网络模型]
-    view: { name: network, section: path }
+    view: &cluster { name: cluster, layers: [addresses, pod-network], without: [lanes] }
+    cause: none
     subject: [pods/default/client, pods/default/near, pods/default/far]
     says:
       en: Each node has a range of addresses, so a pod’s address tells where it runs.
@@ -71,13 +72,13 @@ stops:
 
   - name: { en: On the same node, zh-CN: 同一个节点上 }
     text:
-      en: First [the client](pods/default/client) calls [its neighbour](pods/default/near). Each pod has a virtual cable, called a **veth pair**, that is plugged into the node’s **bridge**, a network switch made of software. [The bridge](#network-bridge-node-1) hands the packet from one cable to the other, so it never leaves the machine.
-      zh-CN: 先让[客户端](pods/default/client)访问[它的邻居](pods/default/near)。每个 Pod 都有一根虚拟网线，叫做 **veth 对**，另一头插在节点的**网桥**上。[网桥](#network-bridge-node-1)是用软件实现的交换机，它把数据包从一根网线送进另一根，全程不出这台机器。
+      en: First [the client](pods/default/client) calls [its neighbour](pods/default/near). Each pod has a virtual cable, called a **veth pair**, that is plugged into the node’s **bridge**, a network switch made of software. [The bridge](#cluster-bridge) hands the packet from one cable to the other, so it never leaves the machine.
+      zh-CN: 先让[客户端](pods/default/client)访问[它的邻居](pods/default/near)。每个 Pod 都有一根虚拟网线，叫做 **veth 对**，另一头插在节点的**网桥**上。[网桥](#cluster-bridge)是用软件实现的交换机，它把数据包从一根网线送进另一根，全程不出这台机器。
     keywords: [veth, bridge, 网桥]
     do:
       - run: kubectl exec client -- wget -qO- $IP(near):8080
-    view: { name: network, section: path, lastStep: 4 }
-    subject: ['#network-bridge-node-1']
+    view: *cluster
+    subject: ['#cluster-bridge']
     says:
       en: Between pods on one node, the packet only crosses the bridge.
       zh-CN: 同一节点上的 Pod 通信，数据包只经过网桥。
@@ -86,15 +87,15 @@ stops:
 
   - name: { en: Through a tunnel, zh-CN: 穿过隧道 }
     text:
-      en: Now it calls [the pod on node-2](pods/default/far). The network between the machines knows only the nodes’ addresses. So [the plugin’s tunnel device](#network-uplink-node-1) puts the packet [inside an outer one](#packet-hop:code=tunnel), addressed from node-1 to node-2. Such tunnels form an **overlay** network. Flannel wraps packets in the **VXLAN** format, while Calico, another plugin, uses IP-in-IP here.
-      zh-CN: 再访问 [node-2 上的 Pod](pods/default/far)。机器之间的网络只认识节点的地址，于是[插件的隧道设备](#network-uplink-node-1)把数据包[装进一个外层数据包](#packet-hop:code=tunnel)，从 node-1 发往 node-2。用这类隧道搭起来的网络叫**覆盖网络**（Overlay）。Flannel 的封装格式是 **VXLAN**，另一种插件 Calico 在这里用的是 IP-in-IP。
+      en: Now it calls [the pod on node-2](pods/default/far). The network between the machines knows only the nodes’ addresses. So the plugin puts the packet [inside an outer one](#cluster-tunnel), addressed from node-1 to node-2. Such tunnels form an **overlay** network. Flannel wraps packets in the **VXLAN** format, while Calico, another plugin, uses IP-in-IP here.
+      zh-CN: 再访问 [node-2 上的 Pod](pods/default/far)。机器之间的网络只认识节点的地址，于是插件把数据包[装进一个外层数据包](#cluster-tunnel)，从 node-1 发往 node-2。用这类隧道搭起来的网络叫**覆盖网络**（Overlay）。Flannel 的封装格式是 **VXLAN**，另一种插件 Calico 在这里用的是 IP-in-IP。
     keywords: [VXLAN, overlay, flannel.1, IPIP, IP-in-IP, encapsulation, 封装]
     label: Flannel
     do:
       - &callFar
         run: kubectl exec client -- wget -qO- $IP(far):8080
-    view: { name: network, section: path, lastStep: 2 }
-    subject: ['#packet-hop:code=tunnel']
+    view: *cluster
+    subject: ['#cluster-tunnel']
     says:
       en: The outer packet has the nodes’ addresses, and the inner one has the pods’.
       zh-CN: 外层数据包写的是节点的地址，内层写的是 Pod 的地址。
@@ -106,7 +107,7 @@ stops:
       - label: Calico
         cluster: &calico { nodes: 2, options: { network.plugin: calico } }
         do: [*callFar]
-        subject: ['#packet-hop:code=tunnel']
+        subject: ['#cluster-tunnel']
         says:
           en: Calico only adds an IP header. Within one subnet, its tunnel can be turned off.
           zh-CN: Calico 只多加一个 IP 头。节点同在一个子网时，还可以关掉隧道。
@@ -116,8 +117,8 @@ stops:
 
   - name: { en: The sender’s address, zh-CN: 发送方的地址 }
     text:
-      en: Which sender does the receiver see? Between pods, the wrapping is removed and [the packet](#packet-hop) arrives with the address of [the client](pods/default/client), as Kubernetes requires. A server on the internet could not reply to that address, so for such calls the node puts in its own. That is **source NAT**.
-      zh-CN: 接收方看到的发送方是谁？在 Pod 之间，外层封装拆掉后，[数据包](#packet-hop)带着[客户端](pods/default/client)的地址原样到达，这正是 Kubernetes 的要求。互联网上的服务器却没法回复这种地址，所以访问外网时，节点会换上自己的地址，这叫**源地址转换**（SNAT）。
+      en: Which sender does the receiver see? Between pods, the wrapping is removed and [the packet](#cluster-leg) arrives with the address of [the client](pods/default/client), as Kubernetes requires. A server on the internet could not reply to that address, so for such calls the node puts in its own. That is **source NAT**.
+      zh-CN: 接收方看到的发送方是谁？在 Pod 之间，外层封装拆掉后，[数据包](#cluster-leg)带着[客户端](pods/default/client)的地址原样到达，这正是 Kubernetes 的要求。互联网上的服务器却没法回复这种地址，所以访问外网时，节点会换上自己的地址，这叫**源地址转换**（SNAT）。
     keywords: [SNAT, masquerade, source IP, 访问外网]
     poll:
       question: { en: Which sender’s address does the pod on node-2 see?, zh-CN: node-2 上的 Pod 看到的源地址是谁的？ }
@@ -128,8 +129,8 @@ stops:
       right: 0
     label: { en: to a pod, zh-CN: 访问 Pod }
     do: [*callFar]
-    view: { name: network, section: path, lastStep: 4 }
-    subject: ['#packet-hop']
+    view: *cluster
+    subject: ['#cluster-leg']
     says:
       en: The packet arrives with both pods’ addresses unchanged.
       zh-CN: 数据包到达时，两个 Pod 的地址都没有变。
@@ -138,8 +139,7 @@ stops:
       - label: { en: to the internet, zh-CN: 访问互联网 }
         do:
           - run: kubectl exec client -- wget -qO- example.com
-        view: { name: network, section: path, lastStep: 3 }
-        subject: ['#packet-hop']
+        subject: ['#cluster-leg']
         says:
           en: The packet leaves the cluster with node-1’s address as its source.
           zh-CN: 数据包离开集群时，源地址换成了 node-1 的地址。
@@ -148,15 +148,15 @@ stops:
 
   - name: { en: Flannel or Calico, zh-CN: Flannel 还是 Calico }
     text:
-      en: 'Flannel itself only connects pods. Calico makes [each node](#network-node-node-*) a router, which announces its pods’ ranges by the routing protocol **BGP**, and it also filters packets. We add a **NetworkPolicy**, a firewall rule that here forbids all incoming calls. Flannel lets [the packet](#packet-hop) pass, but in a cluster built with Calico it is dropped.'
-      zh-CN: Flannel 本身只管连通。Calico 则让[每个节点](#network-node-node-*)充当路由器，用路由协议 **BGP** 通告自己的 Pod 网段，而且还能过滤数据包。我们加一条 **NetworkPolicy**，即 Pod 的防火墙规则，禁止所有入站连接。Flannel 照样放行[数据包](#packet-hop)；换成用 Calico 搭建的集群，它就被丢弃了。
+      en: 'Flannel itself only connects pods. Calico makes [each node](nodes//node-*) a router, which announces its pods’ ranges by the routing protocol **BGP**, and it also filters packets. We add a **NetworkPolicy**, a firewall rule that here forbids all incoming calls. Flannel lets [the packet](#cluster-leg) pass, but in a cluster built with Calico it is dropped.'
+      zh-CN: Flannel 本身只管连通。Calico 则让[每个节点](nodes//node-*)充当路由器，用路由协议 **BGP** 通告自己的 Pod 网段，而且还能过滤数据包。我们加一条 **NetworkPolicy**，即 Pod 的防火墙规则，禁止所有入站连接。Flannel 照样放行[数据包](#cluster-leg)；换成用 Calico 搭建的集群，它就被丢弃了。
     keywords: [Calico, BGP]
     label: Flannel
     do: &denyAndCall
       - apply: deny-all.yaml
       - run: kubectl exec client -- wget -qO- -T 3 $IP(far):8080
-    view: { name: network, section: path, lastStep: 3 }
-    subject: ['#packet-hop:code=policyIgnored']
+    view: *cluster
+    subject: ['#cluster-leg-policy']
     says:
       en: Flannel ignores the NetworkPolicy. Enforcing it takes a plugin such as Calico.
       zh-CN: Flannel 不理会 NetworkPolicy，要让它生效，得用 Calico 这样的插件。
@@ -167,7 +167,7 @@ stops:
       - label: Calico
         cluster: *calico
         do: *denyAndCall
-        subject: ['#packet-hop:code=ingressDenied']
+        subject: ['#cluster-leg-policy']
         says:
           en: Calico enforces the same policy, and drops the packet on node-2.
           zh-CN: Calico 执行了同一条策略，在 node-2 上丢弃了数据包。

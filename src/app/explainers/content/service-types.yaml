@@ -143,8 +143,8 @@ stops:
 
   - name: { en: LoadBalancer, zh-CN: LoadBalancer }
     text:
-      en: Visitors should not depend on one node, which may fail. **LoadBalancer** asks the cloud for [a load balancer](#cluster-balancer) with an address of its own, which usually passes each call to a healthy node. [The cluster IP and the node port](#chapter-output) remain. Without a cloud, or an add-on such as MetalLB, the address would stay `<pending>`.
-      zh-CN: 节点会出故障，不能让访客只认某一个节点。**LoadBalancer** 向云平台申请一个有独立地址的[负载均衡器](#cluster-balancer)，它通常把请求交给某个健康的节点。[集群 IP 和节点端口](#chapter-output)仍然保留。如果既没有云平台，也没有 MetalLB 之类的插件，这个地址会一直显示 `<pending>`。
+      en: Visitors should not depend on one node, which may fail. **LoadBalancer** asks the cloud for [a load balancer](#cluster-balancer) with an address of its own, which usually passes each call to a healthy node’s port. The cluster IP and [the node ports](#cluster-node-port) remain. Without a cloud, or an add-on such as MetalLB, the address would stay `<pending>`.
+      zh-CN: 节点会出故障，不能让访客只认某一个节点。**LoadBalancer** 向云平台申请一个有独立地址的[负载均衡器](#cluster-balancer)，它通常把请求交给某个健康节点的端口。集群 IP 和[节点端口](#cluster-node-port)仍然保留。如果既没有云平台，也没有 MetalLB 之类的插件，这个地址会一直显示 `<pending>`。
     keywords: [LoadBalancer, EXTERNAL-IP pending, MetalLB, 负载均衡器]
     knobs:
       - name: address
@@ -160,9 +160,7 @@ stops:
       - { when: { outage: 'on' }, fault: { type: nodeStop, node: node-1 } }
       - { when: { outage: 'on' }, run: sleep 60 }
       - run: curl -sS -m 3 $KNOB(address)
-      - run: kubectl get service web
     view: *cluster
-    output: true
     subject: ['#cluster-balancer']
     lines: 'type: LoadBalancer'
     play: [balancer, service_balancer]
@@ -179,15 +177,14 @@ stops:
 
   - name: { en: Headless, zh-CN: 无头 Service }
     text:
-      en: Some clients must choose the pod themselves, such as one member of a database. We create [the Service](services/default/web) again with `None` as its cluster IP, which makes it **headless**. Now [DNS](#chapter-output) answers with the address of each ready pod, and the client connects directly, to the pod’s own port.
-      zh-CN: 有些客户端需要自己选 Pod，比如要连接数据库的某个成员。我们重建 [Service](services/default/web)，把集群 IP 设为 `None`，它就成了**无头 Service**（Headless）。现在 [DNS](#chapter-output) 返回每个就绪 Pod 的地址，客户端直接连接 Pod 自己的端口。
+      en: Some clients must choose the pod themselves, such as one member of a database. We create [the Service](services/default/web) again with `None` as its cluster IP, which makes it **headless**. Now [DNS](#cluster-dns) answers with the address of each ready pod, and the client connects directly, to the pod’s own port.
+      zh-CN: 有些客户端需要自己选 Pod，比如要连接数据库的某个成员。我们重建 [Service](services/default/web)，把集群 IP 设为 `None`，它就成了**无头 Service**（Headless）。现在 [DNS](#cluster-dns) 返回每个就绪 Pod 的地址，客户端直接连接 Pod 自己的端口。
     keywords: [headless, 'clusterIP: None', 无头服务]
     do:
       - run: kubectl replace --force -f headless.yaml
-      - run: kubectl exec client -- wget -qO- web:8080
       - run: kubectl exec client -- nslookup web.default.svc.cluster.local
+      - run: kubectl exec client -- wget -qO- web:8080
     view: *cluster
-    output: true
     subject: *service
     lines: 'clusterIP: None'
     play: [service_headless]

@@ -77,6 +77,7 @@ stops:
     lines: |
       selector:
         app: $KNOB(selector)
+    cause: none
     play: [endpoints]
     says:
       en: The Service web selects three pods. A fourth pod, client, will send the requests.
@@ -97,8 +98,8 @@ stops:
       en: Look up the name
       zh-CN: 解析名字
     text:
-      en: Now [the client](pods/default/client) needs to know only the Service’s name. We look it up, and the cluster’s DNS returns a single address, the **cluster IP** on [the Service’s card](services/default/web). No pod has this address, and it stays the same for as long as the Service exists, so a client can safely remember it.
-      zh-CN: 现在[客户端](pods/default/client)只需要知道 Service 的名字。查询一下，集群的 DNS 只返回一个地址，就是 [Service 卡片](services/default/web)上的**集群 IP**。它不属于任何 Pod，只要 Service 还在就不会变，客户端可以放心记住它。
+      en: Now [the client](pods/default/client) needs to know only the Service’s name. We look it up, and [the cluster’s DNS](#cluster-dns) returns a single address, the **cluster IP** on [the Service’s card](services/default/web). No pod has this address, and it stays the same for as long as the Service exists, so a client can safely remember it.
+      zh-CN: 现在[客户端](pods/default/client)只需要知道 Service 的名字。查询一下，[集群的 DNS](#cluster-dns) 只返回一个地址，就是 [Service 卡片](services/default/web)上的**集群 IP**。它不属于任何 Pod，只要 Service 还在就不会变，客户端可以放心记住它。
     keywords: [cluster IP]
     note:
       en: 'The answer is the cluster IP on the Service’s card. It is virtual: no pod has it, and no process listens there. DNS does not choose a pod.'
@@ -118,7 +119,6 @@ stops:
     do:
       - run: kubectl exec client -- nslookup web.default.svc.cluster.local
     view: &addresses { name: cluster, layers: [addresses], without: [lanes] }
-    output: true
     subject: [ services/default/web ]
     play: [request_resolved]
     says:

@@ -91,6 +91,8 @@ export default {
     none: 'No node has kube-proxy’s rules. Without kube-proxy, the network plugin routes Services.',
     send: 'Send visitors',
     kernel: 'Kernel',
+    calledBy: '{{pod}} calls it',
+    rewrites: 'Rewrites the destination',
     missing: 'No rule on {{node}}',
     writes: 'writes the rules',
     connection: 'Connection',

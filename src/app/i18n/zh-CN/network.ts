@@ -88,6 +88,8 @@ export default {
   rules: {
     node: '节点',
     port: 'Service 端口',
+    calledBy: '{{pod}} 访问它',
+    rewrites: '改写目的地址',
     none: '没有任何节点带有 kube-proxy 的规则。没有 kube-proxy 时，由网络插件转发 Service 的流量。',
     send: '发送访客流量',
     kernel: '内核',

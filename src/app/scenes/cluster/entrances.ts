@@ -31,7 +31,7 @@ export const balancerId = (of: string): string => `balancers/${of}`;
 const externalId = (host: string): string => `hosts/${host}`;
 
 /** Returns the id by which the layout knows a stop. `client` is the id of the one who sends from outside. */
-export function stopId(stop: RequestStop, client: string): string {
+function stopId(stop: RequestStop, client: string): string {
   switch (stop.type) {
     case 'outside':
       return client;
@@ -53,15 +53,31 @@ export function stopId(stop: RequestStop, client: string): string {
   }
 }
 
+/** Returns the stops of a route with their ids. Ingresses that share a load balancer have one drawing of it. */
+export function drawnStops(
+  route: readonly RequestStop[],
+  client: string,
+  { routers, outsiders }: Pick<ClusterAnswer, 'routers'> & { readonly outsiders: readonly Outsider[] },
+): readonly (RequestStop & { readonly id: string })[] {
+  return route.flatMap((stop, index) => {
+    // A router's bar holds its controller's pod, so the way need not go down to that pod's machine and back.
+    if (stop.type === 'pod' && index > 0 && route[index + 1]?.type === 'router') return [];
+
+    const { address } = (stop.type === 'balancer' && routers.find(({ key }) => key === stop.of)) || {};
+    const shared = outsiders.find((each) => each.type === 'balancer' && each.address === address);
+    return { ...stop, id: shared?.id ?? stopId(stop, client) };
+  });
+}
+
 type Shown = Pick<ClusterAnswer, 'services' | 'routers' | 'containers' | 'request' | 'traffic'>;
 
-/** A LoadBalancer Service has node ports too, but they get a door only once a client has called one directly. */
-export function doorsOf({ services, routers, containers, request }: Shown): readonly Door[] {
+/** A LoadBalancer Service has node ports too. They get doors once a request has passed one, or with `showsPorts`. */
+export function doorsOf({ services, routers, containers, request }: Shown, showsPorts: boolean): readonly Door[] {
   const [, entered, next] = request?.route ?? [];
   const ofServices = services.flatMap(({ key, type, ports, workload }) =>
     ports.flatMap(({ nodePort }): Door[] => {
-      const isCalled = entered?.type === 'nodePort' && entered.port === nodePort;
-      return nodePort !== undefined && (type === 'NodePort' || isCalled)
+      const isCalled = request?.route.some((stop) => stop.type === 'nodePort' && stop.port === nodePort) === true;
+      return nodePort !== undefined && (type === 'NodePort' || isCalled || showsPorts)
         ? [{ port: nodePort, node: undefined, target: key, workload }]
         : [];
     }),

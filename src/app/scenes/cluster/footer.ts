@@ -2,17 +2,22 @@
 import type { PodSummary } from '#protocol/index.ts';
 import { drawnTaints } from '../diagram/pods.ts';
 import { RESOURCES, type Resource } from '../scheduling/requests.ts';
+import { showsPodRanges } from './layers.ts';
 import type { Machine } from './machines.ts';
 import type { ClusterScene } from './scene.ts';
 import { detailsOf, podsOf } from './tiles.ts';
 
 export interface Flag {
-  readonly type: 'state' | 'stopped' | 'taint' | 'label' | 'address';
+  readonly type: 'state' | 'stopped' | 'taint' | 'label' | 'address' | 'podRange';
   readonly text: string;
 }
 
 /** @param hasStateOnPlate the plate is wide enough to name the machine's state */
-export function flagsOf({ node, state, address, type }: Machine, { layers }: ClusterScene, hasStateOnPlate: boolean): readonly Flag[] {
+export function flagsOf(
+  { node, state, address, podRange, type }: Machine,
+  { layers }: ClusterScene,
+  hasStateOnPlate: boolean,
+): readonly Flag[] {
   const flags = (kind: Flag['type'], texts: readonly string[] = []): readonly Flag[] => texts.map((text) => ({ type: kind, text }));
   // Kubernetes' own taints repeat the state.
   const taints = drawnTaints(node).filter((taint) => !taint.startsWith('node.kubernetes.io/'));
@@ -22,6 +27,7 @@ export function flagsOf({ node, state, address, type }: Machine, { layers }: Clu
     ...flags('stopped', node?.up ? node.stopped : []),
     ...flags('taint', taints),
     ...flags('label', layers.has('labels') ? node?.labels : []),
+    ...flags('podRange', showsPodRanges(layers) && podRange ? [podRange] : []),
     ...flags('address', layers.has('addresses') && address !== '' ? [address] : []),
   ];
 }

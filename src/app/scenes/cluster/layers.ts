@@ -18,6 +18,8 @@ const ADDRESS_FAILURES: ReadonlySet<string> = new Set(['portClosed', 'noServiceP
 const FEW_PODS = 3;
 const NUMERIC_ADDRESS = /^\d+\.\d+\.\d+\.\d+/;
 
+export const showsPodRanges = (layers: Layers): boolean => layers.has('pod-network') && layers.has('addresses');
+
 export const isPlaneComponent = (id: string): boolean => isOnMachine(id) || kindOf(id) !== 'kube-proxy';
 
 /** Whether one workload, or the pods behind one Service, have more than one version. */
@@ -76,6 +78,7 @@ export function decidingLayers(model: Model, answer: ClusterAnswer, pods: readon
     requests: showsCauses && isShortOfResources(answer),
     labels: hasChangedLabels || (showsCauses && (usesNodeLabels || hasUnmatchedSelector(answer, pods))),
     addresses: showsCauses && isAboutAddresses(answer),
+    'pod-network': false,
     versions: hasSeveralVersions(answer, pods, model.pods) || pods.some((pod) => wasUpdated(pod, model.objects)),
     zones: usesZones,
     namespaces: spansNamespaces(answer, pods),

@@ -50,6 +50,8 @@ const WORKLOAD_WIDTH = { least: 112, most: 640, mostInTwoLines: 560 };
 const ARRIVING_WIDTH = { all: 0.1, least: 48, tile: 104 };
 const OUTSIDE_WIDTH = { usual: 132, narrow: 84, lane: 18, label: 20 };
 const OUTSIDER_HEIGHT = { most: 84, least: 34, gap: 14 };
+/** The room below the routers for a rule's arrow and its label, in gaps between bars. */
+const RULE_ROOM_GAPS = 3;
 const DOOR_WIDTH_PX = 50;
 const NAMED_TILE = { width: 48, height: 20 };
 const LEGIBLE_TILE = { width: 60, height: 34 };
@@ -136,7 +138,7 @@ function layOutBars(scene: ClusterScene, area: Box, sizes: Sizes): Pick<ClusterL
   for (let row = 0; row < footprint.routers; row++) next(sizes.barGap + 2, scene.routers[row]?.key);
 
   // A router's rules need room to lead down to the Services.
-  const firstGap = sizes.barGap + (footprint.routers > 0 ? 8 : 2);
+  const firstGap = sizes.barGap + (footprint.routers > 0 ? RULE_ROOM_GAPS * sizes.barGap : 2);
   for (let row = 0; row < footprint.services; row++) next(row > 0 ? sizes.barGap : firstGap, scene.services[row]?.key);
   return { bars, folded: scene.foldedServices.length > 0 ? folded : undefined, bottom: y };
 }
@@ -153,7 +155,7 @@ function layOutFrom(scene: ClusterScene, room: Room, sizes: Sizes, spare: number
   const inner = { x: outsideWidth + inset, y: inset, width: room.width - outsideWidth - 2 * inset, height: room.height - 2 * inset };
 
   // Spare height widens the gutter a little, and the rest lies above and below the picture.
-  const wider = footprint.services > 0 ? Math.min(24, Math.floor(spare / 3)) : 0;
+  const wider = footprint.services > 0 ? Math.min(footprint.note > 0 ? 44 : 24, Math.floor(spare / 3)) : 0;
   const shift = Math.floor((spare - wider) / 2);
   const workloads = layOutWorkloads(scene, { ...inner, y: inner.y + shift }, sizes);
   const { bars, folded, bottom: barsBottom } = layOutBars(scene, { ...inner, y: bottomOf(workloads.box) }, sizes);

@@ -2,6 +2,7 @@
 import type { Box } from '../diagram/curve.ts';
 import { footprintOf, levelCount, slotOf } from './measure.ts';
 import { BAND_LABEL_PX, type Grid, type Size, bandsHeight, fitGrid, slotBox } from './grid.ts';
+import { showsPodRanges } from './layers.ts';
 import { BLANK_MACHINE, type Machine } from './machines.ts';
 import { type ClusterScene, hasBands } from './scene.ts';
 import type { Sizes } from './sizes.ts';
@@ -144,7 +145,8 @@ interface Arrangement extends Size, Pick<MachineLayout, 'rowGap' | 'flagRows' | 
 const holdsOpenedPod = ({ opened }: ClusterScene, { members }: Machine): boolean => members.includes(opened?.pod.node ?? '');
 /** Whether a machine has room for an opened pod. */
 const isWide = (scene: ClusterScene, { members }: Machine): boolean => footprintOf(scene).openNodes.some((name) => members.includes(name));
-const pleasingHeight = (scene: ClusterScene): number => PLEASING_HEIGHT_PX + (footprintOf(scene).levels > 0 ? HEADROOM_PX : 0);
+const pleasingHeight = (scene: ClusterScene): number =>
+  PLEASING_HEIGHT_PX + (footprintOf(scene).levels > 0 || showsPodRanges(scene.layers) ? HEADROOM_PX : 0);
 const labelHeightOf = ({ bands }: ClusterScene): number => (bands.length > 0 ? BAND_LABEL_PX : 0);
 
 /** @param areaMax the greatest area of a tile */

@@ -21,6 +21,7 @@ export interface Machine {
   readonly members: readonly string[];
   readonly zone: string;
   readonly address: string;
+  readonly podRange?: string | undefined;
   readonly offSinceUs: number | undefined;
   readonly tiles: readonly Tile[];
 }
@@ -57,9 +58,21 @@ export function listMachines(model: Model, answer: ClusterAnswer, tilesByNode: R
 
   return namesOf(model, tilesByNode.keys()).map((name) => {
     const node = model.nodes.get(name);
-    const { address = '', offSinceUs } = known.get(name) ?? {};
+    const { address = '', podRange, offSinceUs } = known.get(name) ?? {};
     const [state, tiles] = [stateOf(name, model), tilesByNode.get(name) ?? []];
-    return { id: `nodes//${name}`, type: 'node', name, state, node, members: [name], zone: node?.zone ?? '', address, offSinceUs, tiles };
+    return {
+      id: `nodes//${name}`,
+      type: 'node',
+      name,
+      state,
+      node,
+      members: [name],
+      zone: node?.zone ?? '',
+      address,
+      podRange,
+      offSinceUs,
+      tiles,
+    };
   });
 }
 

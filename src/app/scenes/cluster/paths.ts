@@ -1,4 +1,4 @@
-// Finds the way between two parts of the picture. Ways run only through the gaps, so that they cross no text.
+// Finds the way of a standing connection between two parts of the picture. Ways run only through the gaps, so that they cross no text.
 import type { Box, Point } from '../diagram/curve.ts';
 import { WIRED_GAP_PX } from './grid.ts';
 import { type ClusterLayout, bottomOf, rightOf } from './layout.ts';
@@ -57,7 +57,7 @@ export class Paths {
 
   /** The line between the outside and the cluster's wall. */
   private get outsideLane(): number {
-    return (this.layout.wall?.x ?? 0) - 7;
+    return (this.layout.wall?.x ?? 0) - 10;
   }
 
   /**
@@ -88,10 +88,9 @@ export class Paths {
     return [{ x: between, y: lane }, { x: between, y: ownLane }, { x, y: ownLane }, ...end];
   }
 
-  /** Returns the way from the nearest lane to a part. A bar has none, because it can be met anywhere. */
+  /** Returns the way from the nearest lane to a part. */
   private approach(place: Place, port: keyof typeof PORTS): readonly Point[] {
     if (place.type === 'onMachine') return this.descent(place, port);
-    if (place.type === 'bar') return [];
 
     const { y } = middleOf(place.box);
     return [
@@ -100,8 +99,30 @@ export class Paths {
     ];
   }
 
-  /** Returns the way from `from`, which a way has reached at `at`, to `to`. */
-  private leg(from: Place, at: Point | undefined, to: Place): readonly Point[] {
+  /** Returns the way between something outside and the left end of a bar. */
+  private toBarEnd(outside: Box, bar: Box): readonly Point[] {
+    const { y } = middleOf(bar);
+    const startY = y > outside.y + CORNER_PX && y < bottomOf(outside) - CORNER_PX ? y : middleOf(outside).y;
+    return [
+      { x: rightOf(outside), y: startY },
+      { x: this.outsideLane, y: startY },
+      { x: this.outsideLane, y },
+      { x: bar.x, y },
+    ];
+  }
+
+  /** Returns the way between a bar and another part, from the bar on. */
+  private fromBar(bar: Box, other: Place, port: keyof typeof PORTS): readonly Point[] {
+    if (other.type === 'outside') return this.toBarEnd(other.box, bar).toReversed();
+
+    const rest = other.type === 'onMachine' ? this.descent(other, port) : [{ x: ruleX(bar, other.box), y: other.box.y }];
+    return [{ x: rest[0]?.x ?? bar.x, y: bottomOf(bar) }, ...rest];
+  }
+
+  private leg(from: Place, to: Place): readonly Point[] {
+    if (from.type === 'bar') return this.fromBar(from.box, to, 'arrival');
+    if (to.type === 'bar') return this.fromBar(to.box, from, 'departure').toReversed();
+
     if (from.type === 'outside' && to.type === 'outside' && to.box.y > from.box.y && to.box.y - bottomOf(from.box) < from.box.height) {
       const { x } = middleOf(from.box);
       return [
@@ -110,17 +131,8 @@ export class Paths {
       ];
     }
 
-    const exit =
-      from.type === 'bar' ? [at ?? { x: from.box.x + BAR_ENTRY_PX, y: bottomOf(from.box) }] : this.approach(from, 'departure').toReversed();
+    const [exit, entry] = [this.approach(from, 'departure').toReversed(), this.approach(to, 'arrival')];
     const last = exit.at(-1) ?? middleOf(from.box);
-    if (to.type === 'bar') {
-      // A way runs along the lower edge of a bar, where it hides none of its words.
-      const y = bottomOf(to.box);
-      const x = from.type === 'bar' ? ruleX(from.box, to.box) : last.x;
-      return [...exit, { x, y: last.y }, { x, y }, { x: Math.max(x, to.box.x + BAR_ENTRY_PX), y }];
-    }
-
-    const entry = this.approach(to, 'arrival');
     const [first = last] = entry;
     const corner = from.type === 'outside' ? { x: last.x, y: first.y } : { x: first.x, y: last.y };
     return [...exit, corner, ...entry];
@@ -129,12 +141,7 @@ export class Paths {
   /** Returns the way through the parts with these ids, as one list of points for each leg. Parts that are not drawn are left out. */
   through(ids: readonly string[]): readonly (readonly Point[])[] {
     const places = ids.flatMap((id) => this.places.get(id) ?? []);
-    const legs: (readonly Point[])[] = [];
-    for (const [index, to] of places.slice(1).entries()) {
-      const from = places[index];
-      if (from) legs.push(this.leg(from, legs.at(-1)?.at(-1), to));
-    }
-    return legs;
+    return places.slice(1).map((to, index) => this.leg(places[index] ?? to, to));
   }
 }
 
@@ -144,7 +151,7 @@ export function ruleX(router: Box, service: Box): number {
   return Math.round(router.x + Math.max(BAR_ENTRY_PX + 8, router.width * 0.66 - rowsDown * 16));
 }
 
-function withoutStraightPoints(points: readonly Point[]): readonly Point[] {
+export function withoutStraightPoints(points: readonly Point[]): readonly Point[] {
   const kept: Point[] = [];
   for (const point of points) {
     const [before, last] = [kept.at(-2), kept.at(-1)];

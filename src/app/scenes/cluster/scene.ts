@@ -267,7 +267,7 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
   const withOpened = nodes.map((node) => (opened && node.members.includes(opened.pod.node) ? withTile(node, opened) : node));
   const bands = bandsOf(nodes, layers);
   const bars = chooseBars(answer, options);
-  const doors = doorsOf({ ...answer, ...bars });
+  const doors = doorsOf({ ...answer, ...bars }, layers.has('addresses'));
   const wantedPods = answer.workloads.reduce((sum, { progress }) => sum + (progress.type === 'replicas' ? progress.wanted : 0), 0);
   return {
     ...bars,

@@ -1,17 +1,19 @@
 // The standing connections of the picture: from Services to their endpoints, from the outside to its entrances, and from pods to disks.
 import type { ClusterService } from '#protocol/cluster.ts';
 import type { Point } from '../diagram/curve.ts';
+import type { Call } from './call-legs.ts';
 import { CLIENT, balancerId } from './entrances.ts';
 import { WIRED_GAP_PX } from './grid.ts';
 import { type ClusterLayout, bottomOf, rightOf } from './layout.ts';
-import { type Paths, middleOf, pathText, ruleX, wayText } from './paths.ts';
+import { type Paths, middleOf, ruleX } from './paths.ts';
 import type { ClusterScene } from './scene.ts';
 
 export interface Wire {
+  /** The ids of its two ends, with a space between them. */
   readonly id: string;
   /** `cut`: the Service selects the pod, but sends it nothing. `possible`: a way that requests could take. `traffic`: one that they do. */
   readonly type: 'live' | 'cut' | 'possible' | 'traffic';
-  readonly path: string;
+  readonly points: readonly Point[];
   readonly workload: string | undefined;
   /** The point at which it is joined to a bar, and the one at which it is cut. */
   readonly joint?: Point;
@@ -36,14 +38,14 @@ function endpointWires(service: ClusterService, shift: number, layout: ClusterLa
     const descent = paths.descent(place, 'arrival', shift);
     const joint = { x: descent[0]?.x ?? 0, y: bottomOf(bar) };
     const stubEnd = { x: joint.x, y: layout.gutter.y + Math.min(14, layout.gutter.height * STUB_SHARE) };
-    const path = pathText([joint, ...(isReady ? descent : [stubEnd])]);
+    const points = [joint, ...(isReady ? descent : [stubEnd])];
     if (!isReady && (place.depth > 0 || place.machine.row > 0)) continue;
 
     const placeId = `${service.key} ${place.box.x} ${place.box.y}`;
     wires.set(placeId, {
-      id: `${service.key} ${id}`,
+      id: `${service.key} pods/${id}`,
       type: isReady ? 'live' : 'cut',
-      path,
+      points,
       workload: service.workload,
       joint,
       end: stubEnd,
@@ -66,19 +68,21 @@ function ruleWires({ routers, services }: ClusterScene, { bars }: ClusterLayout)
       if (!from || !to || !rules.some((rule) => rule.service === service.key)) return [];
 
       const joint = { x: ruleX(from, to), y: to.y };
-      const path = pathText([{ x: joint.x, y: bottomOf(from) }, joint]);
-      return [{ id: `${key} ${service.key}`, type: address === '' ? 'possible' : 'live', path, workload: service.workload, joint }];
+      const points = [{ x: joint.x, y: bottomOf(from) }, joint];
+      return [{ id: `${key} ${service.key}`, type: address === '' ? 'possible' : 'live', points, workload: service.workload, joint }];
     }),
   );
 }
 
-function doorWires({ doors, bars }: ClusterLayout, client: string, paths: Paths): readonly Wire[] {
-  return doors.flatMap(({ id, door, machine }): Wire[] => {
-    const street: Wire = { id: `to ${id}`, type: 'possible', path: wayText(paths.through([client, id])), workload: undefined };
-    if (machine.row > 0 || !bars.has(door.target)) return [street];
+function doorWires({ doors, bars, outsiders }: ClusterLayout, client: string, paths: Paths): readonly Wire[] {
+  return doors.flatMap(({ id, door: { target, workload }, machine }): Wire[] => {
+    const balancer = outsiders.find(({ outsider }) => outsider.type === 'balancer' && outsider.bar === target && outsider.address !== '');
+    const from = balancer?.outsider.id ?? client;
+    const street: Wire = { id: `${from} ${id}`, type: 'possible', points: paths.through([from, id]).flat(), workload: undefined };
+    if (machine.row > 0 || !bars.has(target)) return [street];
 
-    const [way = []] = paths.through([id, door.target]);
-    return [street, { id, type: 'possible', path: pathText(way), workload: door.workload, joint: way.at(-1) }];
+    const points = paths.through([id, target]).flat();
+    return [street, { id: `${id} ${target}`, type: 'possible', points, workload, joint: points.at(-1) }];
   });
 }
 
@@ -86,7 +90,7 @@ function outsideWires({ outsiders, routers, services, doors }: ClusterScene, cli
   const wire = (ids: readonly string[], type: Wire['type'], workload?: string): Wire => ({
     id: ids.join(' '),
     type,
-    path: wayText(paths.through(ids)),
+    points: paths.through(ids).flat(),
     workload,
   });
   const workloadOf = (key: string | undefined): string | undefined => services.find((service) => service.key === key)?.workload;
@@ -97,7 +101,9 @@ function outsideWires({ outsiders, routers, services, doors }: ClusterScene, cli
     if (type === 'external') return [wire([id, bar], outsider.isAlias ? 'possible' : 'live')];
     if (type !== 'balancer' || outsider.address === '') return [];
 
-    const served = [bar, ...routers.filter(({ key, address }) => key !== bar && address === outsider.address).map(({ key }) => key)];
+    // A load balancer whose node ports are drawn leads to those.
+    const shared = routers.filter(({ key, address }) => key !== bar && address === outsider.address).map(({ key }) => key);
+    const served = [bar, ...shared].filter((key) => !doors.some(({ target }) => target === key));
     return [wire([client, id], 'possible'), ...served.map((key) => wire([balancerId(bar), key], 'live', workloadOf(key)))];
   });
   const toRouters = routers.filter(
@@ -122,8 +128,8 @@ function diskWires({ pods }: ClusterScene, layout: ClusterLayout, paths: Paths):
 
         const x = isClear ? middle.x : sideX;
         const endX = Math.min(rightOf(box) - 12, Math.max(box.x + 12, x));
-        const path = pathText([...start, { x, y: shelf.y - 4 }, { x: endX, y: shelf.y - 4 }, { x: endX, y: box.y }]);
-        return [{ id: `${disk.key} ${pod}`, type: isMounted ? 'live' : 'possible', path, workload: pods.get(pod)?.workload }];
+        const points = [...start, { x, y: shelf.y - 4 }, { x: endX, y: shelf.y - 4 }, { x: endX, y: box.y }];
+        return [{ id: `${disk.key} ${pod}`, type: isMounted ? 'live' : 'possible', points, workload: pods.get(pod)?.workload }];
       }),
     ),
   );
@@ -138,5 +144,13 @@ export function wiresOf(scene: ClusterScene, layout: ClusterLayout, paths: Paths
     ...scene.services.flatMap((service, index) => endpointWires(service, shiftOf(index), layout, paths)),
     ...diskWires(scene, layout, paths),
   ];
-  return wires.filter(({ path }) => path !== '');
+  return wires.filter(({ points }) => points.length > 0);
+}
+
+/** Leaves out the connections that the legs of a call replace, and the ways from outside that it did not take. */
+export function wiresBeside({ legs, request }: Call, wires: readonly Wire[]): readonly Wire[] {
+  if (request.isOutdated) return wires;
+
+  const replaced = new Set(legs.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]));
+  return wires.filter(({ id, type, joint }) => !replaced.has(id) && (type !== 'possible' || joint !== undefined));
 }

@@ -4,6 +4,7 @@ import type { ActionEffects } from '#protocol/lanes.ts';
 import type { ClusterState } from '#sim/cluster.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
 import { internalIpOf } from '#sim/node/args.ts';
+import { podBlockOf } from '#sim/node/network/pod-networks.ts';
 import type { RuntimeState } from '#sim/node/runtime/state.ts';
 import { type FoundContainer, dockerContainers, isRunning } from '#sim/software/docker/call.ts';
 import { carriesTraffic } from '#sim/software/docker/network.ts';
@@ -26,9 +27,18 @@ export function listMachines({ kernel, network }: Sources, { waits }: ActionEffe
       .map((node) => ({ name: node.metadata.name ?? '', address: addressOf(node), offSinceUs: undefined }));
 
   const offSince = new Map(waits.filter(({ reason }) => reason === 'poweredOff').map(({ id, sinceUs }) => [id, sinceUs]));
+  const podRangeOf = (name: string): string | undefined => {
+    const { podCIDR } = network.nodes.find(({ metadata }) => metadata.name === name)?.spec ?? {};
+    return podCIDR && podBlockOf(network.podNetwork, podCIDR);
+  };
   return [...machines]
     .filter(([, { up }], position) => position < ADDRESSED_MACHINES_MAX || !up)
-    .map(([name, { index, up }]) => ({ name, address: internalIpOf(index), offSinceUs: up ? undefined : offSince.get(name) }));
+    .map(([name, { index, up }]) => ({
+      name,
+      address: internalIpOf(index),
+      podRange: podRangeOf(name),
+      offSinceUs: up ? undefined : offSince.get(name),
+    }));
 }
 
 function stateOf(found: FoundContainer, hasPower: boolean): DockerContainer['state'] {

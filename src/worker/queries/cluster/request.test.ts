@@ -69,9 +69,14 @@ describe('a request to a Service or a pod', () => {
     );
   });
 
-  it('is absent until the user sends one, and a lookup is none', () => {
-    cluster.type('kubectl exec client -- nslookup web');
+  it('is absent until the user sends one, and a lookup is one that stays with its pod', () => {
     expect(cluster.answer.request).toBeUndefined();
+
+    expect(cluster.send('kubectl exec client -- nslookup web')).toBe('pod client');
+    const addresses = [cluster.answer.services[0]?.clusterIp];
+    expect(cluster.request.lookup).toEqual({ host: 'web', fullName: 'web.default.svc.cluster.local', addresses });
+    expect(cluster.send('kubectl exec client -- nslookup wbe')).toBe('pod client ! dnsUnknown');
+    expect(cluster.request.lookup).toEqual({ host: 'wbe', fullName: 'wbe.default.svc.cluster.local', addresses: [] });
   });
 
   it.each([
@@ -107,7 +112,7 @@ describe('a request to a Service or a pod', () => {
     expect(cluster.send(`curl -m 1 ${podIp}:8080`, 2)).toBe('outside > pod web ! internal');
     expect(cluster.send(`curl -m 1 ${clusterIp}`, 2)).toBe('outside > service web ! internal');
     expect(cluster.send(`curl -m 1 ${balancerAddress()}:81`, 2)).toBe('outside > balancer public ! noServicePort');
-    expect(cluster.send(`curl ${balancerAddress()}`)).toBe('outside > balancer public > service public > pod web');
+    expect(cluster.send(`curl ${balancerAddress()}`)).toMatch(/^outside > balancer public > node-\d:3\d{4} > service public > pod web$/);
   });
 
   it('has the address as it was written, the status, and an id of its own', () => {
@@ -164,11 +169,12 @@ describe('a request to a Service or a pod', () => {
       cluster.input({ type: 'visitors', kind: 'Service', namespace: 'default', name, rate: 5 });
     cluster.play(3);
 
-    const { traffic } = cluster.answer;
+    const { traffic, services } = cluster.answer;
+    const publicPort = services.find(({ name }) => name === 'public')?.ports[0]?.nodePort;
     expect(traffic.map(({ routes }) => routes.map(routeText))).toEqual([
       ['outside > service web > pod web'],
       [1, 2, 3].map((node) => `outside > node-${node}:30080 > service door > pod web`),
-      ['outside > balancer public > service public > pod web'],
+      [1, 2, 3].map((node) => `outside > balancer public > node-${node}:${publicPort} > service public > pod web`),
       ['outside > service empty ! noEndpoints'],
     ]);
     expect(traffic.map(({ failing }) => failing)).toEqual([0, 0, 0, 1]);

@@ -13,6 +13,7 @@ import type { Connection } from '../../connections/network-state.ts';
 import { isUsersOwn, writtenAddress } from '../../connections/request.ts';
 import { httpStatusOf } from '../../reading/http-status.ts';
 import { internalTarget } from '../../reading/visits.ts';
+import { lastTypedLookup, lookupOf } from './lookups.ts';
 import { machinesIn } from './machines.ts';
 import { type Places, serviceKeyOf } from './places.ts';
 import { type Leg, type RouteReader, hostOf, statusFailure } from './routes.ts';
@@ -101,6 +102,12 @@ function legFromOutside(routes: RouteReader, request: UserRequest, failure: Requ
   return forwarded ?? unroutedLeg(routes.places, request, failure);
 }
 
+function connectionOnNode({ network }: Sources, node: string, sent: NodeRequest): Connection | undefined {
+  return network.connections.findLast(
+    (each) => each.node === node && each.atUs >= sent.atUs && !each.request.outside && each.request.requestId === sent.requestId,
+  );
+}
+
 function legFromNode(routes: RouteReader, node: string, sent: NodeRequest, failure: RequestFailure | undefined): Leg {
   if (sent.loopback) {
     const isClosed = failure?.code === 'refused';
@@ -111,9 +118,7 @@ function legFromNode(routes: RouteReader, node: string, sent: NodeRequest, failu
   }
 
   const { places } = routes;
-  const connection = places.sources.network.connections.findLast(
-    (each) => each.node === node && each.atUs >= sent.atUs && !each.request.outside && each.request.requestId === sent.requestId,
-  );
+  const connection = connectionOnNode(places.sources, node, sent);
   if (connection) return routes.follow(connection);
 
   // Docker's networks and the network between bare machines have no log.
@@ -152,11 +157,34 @@ function sharesOf(routes: RouteReader, { host, port }: UserRequest['dial'], sinc
   return Object.keys(shares).length > 0 ? shares : undefined;
 }
 
+/** Describes the user's last lookup as a request that ends at DNS, unless it was made before `sinceUs`. */
+function lookupRequest(routes: RouteReader, sinceUs: number, changedUs: number | undefined): ClusterRequest | undefined {
+  const typed = lastTypedLookup(routes.places.sources.network);
+  const lookup = typed && typed.connection.atUs > sinceUs && lookupOf(typed.connection);
+  if (!lookup) return undefined;
+
+  const { connection, host } = typed;
+  const { id, atUs, request } = connection;
+  const { failure } = lookup.addresses.length === 0 ? routes.follow(connection) : {};
+  return {
+    id,
+    client: 'terminal',
+    address: host,
+    route: [{ type: 'pod', key: `${request.namespace}/${request.pod}` }],
+    lookup: { ...lookup, host },
+    result: failure ? 'failed' : 'answered',
+    status: '',
+    failure: failure && { ...failure, params: { ...failure.params, host } },
+    isOutdated: changedUs !== undefined && changedUs > atUs,
+  };
+}
+
 /** `changedUs` is the time at which the user last changed the cluster. */
 export function lastRequest(routes: RouteReader, changedUs: number | undefined): ClusterRequest | undefined {
   const { sources } = routes.places;
   const sent = latestSent(sources);
-  if (!sent) return undefined;
+  const onlyLookup = lookupRequest(routes, sent?.request.atUs ?? -1, changedUs);
+  if (onlyLookup || !sent) return onlyLookup;
 
   const { id, atUs, dial, result } = sent.request;
   const seen = clientFailure(sent.request, sources.kernel.nowUs);
@@ -169,12 +197,16 @@ export function lastRequest(routes: RouteReader, changedUs: number | undefined):
   if (isElsewhere) return undefined;
 
   const shares = sharesOf(routes, dial, changedUs ?? 0);
+  const connection = sent.node === undefined || loopback ? undefined : connectionOnNode(sources, sent.node, sent.request);
+  const address = writtenAddress(dial);
+  const stops = leg.stops.map((stop, index) => (index === 0 ? { arrival: { address }, ...stop } : stop));
   const ending = result ? 'answered' : 'pending';
   return {
     id,
     client: dial.asked?.visit === 'page' ? 'browser' : 'terminal',
-    address: writtenAddress(dial),
-    route: [clientOf(sources, sent), ...leg.stops],
+    address,
+    route: [clientOf(sources, sent), ...stops],
+    lookup: connection && lookupOf(connection),
     result: failure ? 'failed' : ending,
     status: httpStatusOf(result?.text ?? ''),
     failure,

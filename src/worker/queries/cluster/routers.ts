@@ -42,7 +42,7 @@ function routersServedBy({ cluster }: Sources, workload: ApiObject, routers: rea
   const owner = controllerOf(workload);
   if (owner?.kind === 'Gateway') {
     const gateway = `gateways.${GATEWAY_API}/${workload.metadata.namespace}/${owner.name}`;
-    return routers.filter(({ parents }) => parents.includes(gateway));
+    return routers.filter(({ key, parents }) => key === gateway || parents.includes(gateway));
   }
 
   const container = containerRunning(workload, INGRESS_NGINX);
@@ -103,7 +103,7 @@ function describeRouter({ services, network }: Sources, router: MapRouter, proxy
 
   return {
     key,
-    kind: kind === 'Ingress' ? 'Ingress' : 'HTTPRoute',
+    kind,
     namespace: key.split('/')[1] ?? '',
     name,
     address,
@@ -116,11 +116,13 @@ function describeRouter({ services, network }: Sources, router: MapRouter, proxy
 
 export function readRouting(sources: Sources): Routing {
   const { cluster, network, isShown } = sources;
-  const byAge = cluster.listByAge('ingress', `${GATEWAY_API}/httproutes`).filter(isShown).slice(0, ROUTERS_MAX);
+  const byAge = cluster.listByAge('ingress', `${GATEWAY_API}/httproutes`, `${GATEWAY_API}/gateways`).filter(isShown).slice(0, ROUTERS_MAX);
   if (byAge.length === 0) return { routers: [], proxies: [], folded: new Set(), hiddenPods: [] };
 
   const all = routersOf(network, new Set());
-  const routers = byAge.flatMap((object) => all.find(({ kind, key }) => kind === object.kind && nameIn(key) === keyOf(object)) ?? []);
+  const routers = byAge
+    .flatMap((object) => all.find(({ kind, key }) => kind === object.kind && nameIn(key) === keyOf(object)) ?? [])
+    .filter(({ key }) => !all.some(({ parents }) => parents.includes(key)));
   const proxies = findProxies(sources, routers);
   const proxyOf = ({ key }: MapRouter): Proxy | undefined => proxies.find((proxy) => proxy.routers.includes(key));
   const folded = proxies.filter(({ pods }) => pods.some(isPodReady)).flatMap((proxy) => partsOf(sources, proxy));

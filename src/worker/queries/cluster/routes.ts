@@ -8,6 +8,7 @@ import type { Dial } from '#sim/wire/network.ts';
 import type { Connection } from '../../connections/network-state.ts';
 import { decisiveConnection, failedHopOf, proxyExplanationOf } from '../../connections/request.ts';
 import { podAt } from '../../connections/service-hops.ts';
+import { withArrivals } from './arrivals.ts';
 import { type Places, serviceKeyOf } from './places.ts';
 
 /** The stops after a client, and the failure at the last of them. Without stops, the client itself has failed. */
@@ -104,12 +105,17 @@ export class RouteReader {
     const stops = [...this.entrance(connection, service, router)];
     if (service && !router) stops.push({ type: 'service', key: serviceKeyOf(service) });
     if (router && isStoppedByRules) stops.push({ type: 'router', key: router });
-    return { stops: [...stops, ...this.server(connection)], failure };
+    return { stops: withArrivals([...stops, ...this.server(connection)], connection, this.places.sources.network), failure };
   }
 
-  /** Returns the load balancer or the port of a machine through which a connection came, if any. */
+  /** Returns the load balancer and the port of a machine through which a connection came, if any. */
   private entrance({ node, sender, request, route }: Connection, service: Service | undefined, router: string | undefined): RequestStop[] {
-    if (sender === LOAD_BALANCER && service) return [{ type: 'balancer', of: router ?? serviceKeyOf(service) }];
+    if (sender === LOAD_BALANCER && service) {
+      const balancer: RequestStop = { type: 'balancer', of: router ?? serviceKeyOf(service) };
+      // A router stands for its proxy's Service, and for that Service's node ports.
+      const port = router ? undefined : route.facts?.match?.port.nodePort;
+      return port === undefined ? [balancer] : [balancer, { type: 'nodePort', node, port }];
+    }
 
     const machine = this.places.machineAt(route.addresses[0] ?? '', node);
     if (machine === undefined) return [];
@@ -148,15 +154,16 @@ export class RouteReader {
     const passed = stops.map((stop) =>
       stop.type === 'balancer' && router && !stop.of.startsWith('services/') ? { ...stop, of: router } : stop,
     );
-    if (router) passed.push({ type: 'router', key: router });
-    if (!('status' in decision)) return { stops: service ? [...passed, { type: 'service', key: service }] : passed, failure: undefined };
+    const asked = hostOf(request.dial) + (request.dial.asked?.path ?? '');
+    if (router) passed.push({ type: 'router', key: router, arrival: { asked } });
+    if (!('status' in decision)) {
+      const { host = '', path = '', share = 1 } = decision.rule ?? {};
+      if (service) passed.push({ type: 'service', key: service, arrival: { rule: { match: host + path, share } } });
+      return { stops: passed, failure: undefined };
+    }
 
     const code = PROXY_FAILURES[decision.status];
-    const params = {
-      status: statusLine,
-      request: hostOf(request.dial) + (request.dial.asked?.path ?? ''),
-      service: service?.split('/')[2] ?? '',
-    };
+    const params = { status: statusLine, request: asked, service: service?.split('/')[2] ?? '' };
     return { stops: passed, failure: code ? { code, params } : statusFailure(statusLine) };
   }
 

@@ -19,12 +19,15 @@ const WINDOW_US = LATEST_US + VISITOR_TIMEOUT_US;
 
 const OUTSIDE: RequestStop = { type: 'outside' };
 
+/** Requests that differ only in how they arrived have one route. */
+const placeOnly = (stop: RequestStop): RequestStop => ({ ...stop, arrival: undefined });
+
 /** Groups the latest requests that have ended or been stopped by their routes. */
 function routesOf(routes: RouteReader, client: RequestStop, connections: readonly Connection[]): ClusterTraffic['routes'] {
   const legs = connections.slice(-SAMPLES_MAX).flatMap((connection) => {
     const leg = routes.follow(connection);
     const isKnown = (connection.outcome !== undefined || leg.failure !== undefined) && !routes.isIncomplete(connection);
-    return isKnown ? leg : [];
+    return isKnown ? { ...leg, stops: leg.stops.map(placeOnly) } : [];
   });
 
   // The keys are sorted, so that a route keeps its place from one answer to the next.

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import type { ClusterRouter, ClusterService } from '#protocol/cluster.ts';
 import { isPodDown, podLook } from '#app/scenes/diagram/pods.ts';
+import { WIDE_BAR_PX, barName, ruleText, serviceFacts, serviceKind } from '#app/scenes/cluster/bar-words.ts';
 import { nameParts } from '#app/scenes/cluster/tiles.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import { identityOf } from '#app/state/identity.ts';
@@ -15,8 +16,6 @@ import styles from './Cluster.module.css';
 import { boxStyle, useDrawing } from './context.ts';
 import { useClusterText } from './texts.ts';
 
-/** From these widths on, a bar names its type in full, and its button has words. */
-const WIDE_PX = { kind: 480, button: 700 };
 const FOLDED_WIDTH_PX = { chip: 118, label: 150 };
 
 interface BarProps {
@@ -49,46 +48,30 @@ function Bar({ bar, kind, workload, facts, status }: BarProps): ReactNode {
       {...highlightAttributes(highlight ?? (passed.includes(bar.key) ? 'now' : undefined))}
     >
       <button type="button" className={styles['barName']} onClick={() => inspectObject(bar.key)}>
-        {kind} <b style={{ fontSize: layout.sizes.font }}>{scene.layers.has('namespaces') ? `${bar.name}.${bar.namespace}` : bar.name}</b>
+        {kind} <b style={{ fontSize: layout.sizes.font }}>{barName(bar, scene)}</b>
       </button>
       <span className={styles['facts']} data-extras>
         {facts.map((fact, index) => fact && <span key={index}>{fact}</span>)}
       </span>
       {status}
-      {controls?.bar(bar, box.width >= WIDE_PX.button && layout.bars.size === 1)}
+      {controls?.bar(bar, box.width >= WIDE_BAR_PX.button && layout.bars.size === 1)}
     </div>
   );
-}
-
-/** Writes a rule as `example.com/cart`, or `/cart 10%` if it takes any host and has other backends too. */
-function ruleText({ match, share }: ClusterRouter['rules'][number]): string {
-  return [match.replace(/^\*(?=\/)/, ''), share < 1 && `${Math.round(share * 100)}%`].filter(Boolean).join(' ');
 }
 
 export function ServiceBar({ service }: { readonly service: ClusterService }): React.JSX.Element {
   const t = useClusterText();
   const { scene, layout, showsCauses } = useDrawing();
-  const { type, selector, clusterIp, ports, endpoints, unlistedReady = 0, isSticky, workload } = service;
+  const { type, endpoints, unlistedReady = 0, workload } = service;
   const count = endpoints.filter(({ isReady }) => isReady).length + unlistedReady;
 
-  const portText = ports.map(({ port, target }) => `:${port} → :${target}`).join(', ');
-  const rules = scene.routers.flatMap((router) => router.rules.filter((rule) => rule.service === service.key));
-  const facts = [
-    rules.length > 0 && t('service.routed', { rules: rules.map(ruleText).join(', ') }),
-    isSticky && t('service.sticky'),
-    showsCauses && service.isLocal && t('service.local'),
-    scene.layers.has('labels') && selector !== '' && <code>{t('service.selector', { selector })}</code>,
-    scene.layers.has('addresses') && type !== 'ExternalName' && <code>{`${clusterIp}${portText}`}</code>,
-    type === 'Headless' && t('service.headless'),
-    type === 'ExternalName' && t('service.alias', { host: endpoints[0]?.id ?? '' }),
-  ];
+  const facts = serviceFacts(service, scene, showsCauses, t).map(({ text, isCode }) => (isCode ? <code key={text}>{text}</code> : text));
   const status = type !== 'ExternalName' && (
     <span className={styles['status']} data-tone={count === 0 ? 'bad' : undefined} data-testid="cluster-endpoints">
       {t('service.endpoints', { count })}
     </span>
   );
-  const kind = t(`service.kind.${layout.gutter.width >= WIDE_PX.kind ? type : 'ClusterIP'}`);
-  return <Bar bar={service} kind={kind} workload={workload} facts={facts} status={status} />;
+  return <Bar bar={service} kind={serviceKind(service, layout.gutter.width, t)} workload={workload} facts={facts} status={status} />;
 }
 
 export function RouterBar({ router }: { readonly router: ClusterRouter }): React.JSX.Element {
@@ -114,14 +97,14 @@ export function RouterBar({ router }: { readonly router: ClusterRouter }): React
       </b>
     );
   });
-  const controller = pod && layout.gutter.width >= WIDE_PX.kind && (
+  const controller = pod && layout.gutter.width >= WIDE_BAR_PX.kind && (
     <span
       className={cx(look['pod'], styles['controller'])}
       title={`${pod.name}\n${t('router.controller', { node: pod.node })}`}
       data-identity={identityOf(pod.workload)}
       data-look={podLook(pod.phase, isDown)}
     >
-      {layout.gutter.width >= WIDE_PX.button ? t('router.controller', { node: pod.node }) : nameParts(pod).title}
+      {layout.gutter.width >= WIDE_BAR_PX.button ? t('router.controller', { node: pod.node }) : nameParts(pod).title}
     </span>
   );
   const unserved = router.address === '' && !pod && (
@@ -129,14 +112,22 @@ export function RouterBar({ router }: { readonly router: ClusterRouter }): React
       {t('router.noController')}
     </span>
   );
-  return <Bar bar={router} kind={router.kind} workload={undefined} facts={[rules]} status={controller || unserved} />;
+  return (
+    <Bar
+      bar={router}
+      kind={router.kind}
+      workload={undefined}
+      facts={[router.kind === 'Gateway' ? t('router.noRoutes') : rules]}
+      status={controller || unserved}
+    />
+  );
 }
 
 /** The Services that have no bar. Choosing one gives it a bar. */
 export function FoldedServices({ box }: { readonly box: Box }): React.JSX.Element {
   const t = useClusterText();
   const { foldedServices } = useDrawing().scene;
-  const hasLabel = box.width >= WIDE_PX.kind;
+  const hasLabel = box.width >= WIDE_BAR_PX.kind;
   const fitting = Math.max(1, Math.floor((box.width - (hasLabel ? FOLDED_WIDTH_PX.label : 50)) / (FOLDED_WIDTH_PX.chip * 0.7)));
   const hidden = foldedServices.slice(fitting);
 

@@ -1,6 +1,5 @@
 // Draws a laid-out scene: machines with their pods, the bars above them, the disks below, and what is outside.
 import { type ReactNode, useMemo, useRef, useState } from 'react';
-import { type RequestWay, requestWay } from '#app/scenes/cluster/journeys.ts';
 import type { ClusterLayout } from '#app/scenes/cluster/layout.ts';
 import { Paths } from '#app/scenes/cluster/paths.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
@@ -11,6 +10,7 @@ import { fittedName, inLetters } from '#app/scenes/diagram/names.ts';
 import { identityOf } from '#app/state/identity.ts';
 import { useWorld } from '#app/state/store.ts';
 import { FoldedServices, RouterBar, ServiceBar } from './Bars.tsx';
+import { Call, PolicyWalls } from './Call.tsx';
 import { Cause } from './Cause.tsx';
 import styles from './Cluster.module.css';
 import { TrafficDots, WireLines, trafficWires } from './Connections.tsx';
@@ -18,15 +18,15 @@ import { type ClusterControls, DrawingContext, boxStyle, useDrawing } from './co
 import { DiskShelf } from './Disks.tsx';
 import { MachineCard } from './MachineCard.tsx';
 import { Outside } from './Outside.tsx';
-import { RequestEnd, RequestLine, RequestNote } from './Request.tsx';
 import { useClusterText } from './texts.ts';
 import { TileCard } from './TileCard.tsx';
+import { useCall } from './useCall.ts';
 import { useCause } from './useCause.ts';
 import { Workloads } from './Workloads.tsx';
 
 /** The average width of a letter on a plate, as a share of the font's size. */
 const PLATE_LETTER_EM = 0.6;
-const NOTE_TOP_PX = 9;
+const NO_PARTS: readonly string[] = [];
 
 /** The machines with their zones, bands and doors. */
 export function Machines(): ReactNode {
@@ -81,24 +81,22 @@ export function Machines(): ReactNode {
 interface WaysProps {
   readonly paths: Paths;
   readonly wires: readonly Wire[];
-  readonly way: RequestWay | undefined;
+  /** The legs of a call stand out, so the other lines are paler. */
+  readonly stepsBack: boolean;
 }
 
-/** The lines between the parts, with what travels on them and what is written there. */
-function Ways({ paths, wires, way }: WaysProps): React.JSX.Element {
-  const { width, height, gutter } = useDrawing().layout;
+/** The standing connections between the parts, and the requests that keep travelling on them. */
+function Ways({ paths, wires, stepsBack }: WaysProps): React.JSX.Element {
+  const { width, height } = useDrawing().layout;
 
   return (
     <>
-      <svg className={styles['lines']} width={width} height={height} aria-hidden>
+      <svg className={styles['lines']} width={width} height={height} data-steps-back={stepsBack || undefined} aria-hidden>
         <WireLines wires={wires} />
-        {way && <RequestLine request={way.request} path={way.path} start={way.start} />}
       </svg>
       <div className={styles['dots']}>
         <TrafficDots paths={paths} />
       </div>
-      {way && <RequestEnd key={way.request.id} request={way.request} path={way.path} end={way.end} />}
-      {way && <RequestNote request={way.request} area={{ ...gutter, y: gutter.y + NOTE_TOP_PX }} fromX={way.start.x} toX={way.end.x} />}
     </>
   );
 }
@@ -113,17 +111,12 @@ interface ClusterPictureProps {
 export function ClusterPicture({ scene, layout, showsCauses, controls }: ClusterPictureProps): React.JSX.Element {
   const t = useClusterText();
   const [lastBoxes] = useState(() => new Map<string, Box>());
-  const { paths, wires, way, passed } = useMemo(() => {
+  const { paths, wires } = useMemo(() => {
     const found = new Paths(scene, layout);
-    const ofRequest = requestWay(scene, layout, found);
-    const isCurrent = ofRequest !== undefined && !ofRequest.request.isOutdated;
-    return {
-      paths: found,
-      wires: [...wiresOf(scene, layout, found), ...trafficWires(scene, found)],
-      way: ofRequest,
-      passed: isCurrent ? ofRequest.stops : [],
-    };
+    return { paths: found, wires: [...wiresOf(scene, layout, found), ...trafficWires(scene, found)] };
   }, [scene, layout]);
+  const call = useCall({ scene, layout, paths, wires, showsCauses });
+  const passed = call?.passed ?? NO_PARTS;
 
   // There is one arrow at a time. A request comes after the action that it follows, and an outdated one before it.
   const element = useRef<HTMLDivElement>(null);
@@ -170,7 +163,9 @@ export function ClusterPicture({ scene, layout, showsCauses, controls }: Cluster
         {shelves.map((shelf) => (
           <DiskShelf key={shelf.id} shelf={shelf} />
         ))}
-        <Ways paths={paths} wires={wires} way={cause ? undefined : way} />
+        <PolicyWalls />
+        <Ways paths={paths} wires={call?.wires ?? wires} stepsBack={passed.length > 0 && !scene.request?.shares} />
+        {call && !cause && <Call {...call} />}
         {cause && <Cause key={cause.text.sentence} {...cause} />}
       </div>
     </DrawingContext>

@@ -44,6 +44,7 @@ function Flags({ machine, width }: { readonly machine: SceneMachine; readonly wi
   const textOf = ({ type, text }: Flag): string => {
     const isNarrow = width < 150;
     if (type === 'state') return stateText(isNarrow ? { ...machine, offSinceUs: undefined } : machine, scene.nowUs, t);
+    if (type === 'podRange' && !isNarrow) return t('machine.podRange', { range: text });
     if (type === 'stopped') return t('machine.stopped', { name: text });
     return type === 'taint' && !isNarrow ? t('machine.taint', { taint: shortTaint(text) }) : text;
   };

@@ -1,31 +1,24 @@
-// The last request: its way, a token that travels along it once, and how it ended.
-import type { CSSProperties } from 'react';
+// The token and the sign of the last request, and the way and the note of one that stays inside its pod.
+import { type CSSProperties, useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ClusterRequest, RequestFailure } from '#protocol/cluster.ts';
 import en from '#app/i18n/en/cluster.ts';
-import { nameInKey } from '#app/scenes/board/words.ts';
+import { outcomeText } from '#app/scenes/cluster/call-legs.ts';
 import { NOTE_PX } from '#app/scenes/cluster/layout.ts';
 import type { Box, Point } from '#app/scenes/diagram/curve.ts';
 import { shortPodName } from '#app/scenes/diagram/names.ts';
+import { Arrow } from './Arrow.tsx';
 import { useDrawing } from './context.ts';
 import styles from './Request.module.css';
 import { useClusterText } from './texts.ts';
 
-const SIGNS = { answered: '✓', failed: '✕', pending: '…' } as const;
-const TONES = { answered: 'good', failed: 'bad', pending: 'now' } as const;
+export const RESULT_TONES = { answered: 'good', failed: 'bad', pending: 'now' } as const;
 
 /** The usual width of a note, and its distance from the way. */
 const NOTE_WIDTH_PX = 300;
 const NOTE_GAP_PX = 16;
 
-const WIDTH_FOR_PX = { address: 420, sender: 640 };
-
-/** Names a sender inside the cluster. One outside has a figure of its own. */
-function senderName({ route: [sender] }: ClusterRequest): string | undefined {
-  if (sender?.type === 'pod') return nameInKey(sender.key);
-  if (sender?.type === 'container') return sender.name;
-  return sender?.type === 'machine' ? sender.node : undefined;
-}
+const ADDRESS_FROM_PX = 420;
 
 const isOwnFailure = (code: string): code is keyof typeof en.request.failure => Object.hasOwn(en.request.failure, code);
 
@@ -33,8 +26,34 @@ export function useFailureText(): (failure: RequestFailure) => string {
   const t = useClusterText();
   const { t: hopText } = useTranslation('network');
   // Each hop has its own parameters, which the typed `t` cannot express for a union of codes.
-  return ({ code, params }) =>
-    isOwnFailure(code) ? t(`request.failure.${code}`) : shortPodName(hopText(`hop.${code}.title` as 'hop.dnsSilent.title', params));
+  return useCallback(
+    ({ code, params }) =>
+      isOwnFailure(code)
+        ? t(`request.failure.${code}`, { request: String(params['request']) })
+        : shortPodName(hopText(`hop.${code}.title` as 'hop.dnsSilent.title', params)),
+    [t, hopText],
+  );
+}
+
+/** Travels along a way once. Give it the request's id as its key. */
+export function RequestToken({ result, path }: { readonly result: ClusterRequest['result']; readonly path: string }): React.JSX.Element {
+  return <i className={styles['token']} style={{ offsetPath: `path("${path}")` }} data-result={result} data-testid="cluster-token" />;
+}
+
+/** The cross at the place where a request has failed. */
+export function RequestSign({ request, at }: { readonly request: ClusterRequest; readonly at: Point }): React.JSX.Element {
+  return (
+    <svg
+      className={styles['end']}
+      style={{ left: at.x, top: at.y }}
+      viewBox="0 0 20 20"
+      data-tone={request.isOutdated ? 'soft' : 'bad'}
+      aria-hidden
+    >
+      <circle cx="10" cy="10" r="9" />
+      <path d="m6.5 6.5 7 7m0-7-7 7" />
+    </svg>
+  );
 }
 
 interface WayProps {
@@ -42,36 +61,23 @@ interface WayProps {
   readonly path: string;
 }
 
-/** The way, for an `svg` element. */
+/** The way of a request to localhost, for an `svg` element. */
 export function RequestLine({ request, path, start }: WayProps & { readonly start: Point }): React.JSX.Element {
+  const tone = request.isOutdated ? 'soft' : 'now';
   return (
-    <g className={styles['way']} data-earlier={request.isOutdated || undefined} data-testid="cluster-request-path">
-      <path d={path} className={styles['halo']} />
-      <path d={path} />
-      <circle cx={start.x} cy={start.y} r={5} />
+    <g data-tone={tone} data-testid="cluster-request-path">
+      <Arrow path={path} tone={tone} />
+      <circle cx={start.x} cy={start.y} r={5} fill="var(--tone)" />
     </g>
   );
 }
 
-/** The token, and the sign that it leaves where it has arrived or bounced. Give it the request's id as its key. */
-export function RequestEnd({ request: { result, isOutdated }, path, end }: WayProps & { readonly end: Point }): React.JSX.Element {
+/** The token and the sign of a request to localhost. Give it the request's id as its key. */
+export function RequestEnd({ request, path, end }: WayProps & { readonly end: Point }): React.JSX.Element {
   return (
     <>
-      {!isOutdated && (
-        <i className={styles['token']} style={{ offsetPath: `path("${path}")` }} data-result={result} data-testid="cluster-token" />
-      )}
-      {result !== 'pending' && (
-        <svg
-          className={styles['end']}
-          style={{ left: end.x, top: end.y }}
-          viewBox="0 0 20 20"
-          data-tone={isOutdated ? 'soft' : TONES[result]}
-          aria-hidden
-        >
-          <circle cx="10" cy="10" r="9" />
-          <path d={result === 'failed' ? 'm6.5 6.5 7 7m0-7-7 7' : 'm5.8 10.3 3 3 5.4-6.2'} />
-        </svg>
-      )}
+      {!request.isOutdated && <RequestToken result={request.result} path={path} />}
+      {request.result === 'failed' && <RequestSign request={request} at={end} />}
     </>
   );
 }
@@ -89,12 +95,8 @@ export function RequestNote({ request, area, fromX, toX }: NoteProps): React.JSX
   const t = useClusterText();
   const failureText = useFailureText();
   const { showsCauses } = useDrawing();
-  const { result, failure, status, address, isOutdated } = request;
-  const sender = senderName(request);
-
-  const reason = failure && showsCauses ? [failureText(failure), failure.code === 'status' && status] : [status || t('request.hidden')];
-  const outcome = { pending: [t('request.pending')], answered: [status || t('request.answered')], failed: reason }[result];
-  const text = outcome.filter(Boolean).join(': ');
+  const { result, address, isOutdated } = request;
+  const text = outcomeText(request, { t, failureText, showsCauses });
   const style = { left: area.x, top: area.y, width: area.width, height: NOTE_PX };
 
   const room = { left: toX - area.x, right: area.x + area.width - toX };
@@ -107,16 +109,13 @@ export function RequestNote({ request, area, fromX, toX }: NoteProps): React.JSX
         className={styles['note']}
         role="status"
         title={`${t('request.label')}: ${address}\n${text}`}
-        data-tone={isOutdated ? 'soft' : TONES[result]}
+        data-tone={isOutdated ? 'soft' : RESULT_TONES[result]}
         data-result={result}
         data-testid="cluster-request"
       >
         {isOutdated && `${t('request.earlier')}: `}
-        {area.width >= WIDTH_FOR_PX.sender && sender && `${sender} → `}
-        {area.width >= WIDTH_FOR_PX.address && <code>{address} </code>}
-        <b>
-          {SIGNS[result]} {text}
-        </b>
+        {area.width >= ADDRESS_FROM_PX && <code>{address} </code>}
+        <b>{text}</b>
       </p>
     </div>
   );

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { NetworkAnswer, PortRules } from '#protocol/index.ts';
 import { useWorld } from '#app/state/store.ts';
 import { nodeState } from '#app/scenes/diagram/pods.ts';
-import { rulesOf } from '#app/scenes/network/rules.ts';
+import { type RuleCall, callThrough, rulesOf } from '#app/scenes/network/rules.ts';
 import { sendVisitors } from '../../actions/objects.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { Canvas } from '../../diagram/Canvas.tsx';
@@ -26,8 +26,9 @@ interface KubeProxyProps {
   readonly onChoose: (choice: { readonly node: string; readonly port: string }) => void;
 }
 
-export function KubeProxy({ answer: { rules, nodes, proxyConfig, podNetwork }, onChoose }: KubeProxyProps): React.JSX.Element {
+export function KubeProxy({ answer: { rules, nodes, proxyConfig, podNetwork, path }, onChoose }: KubeProxyProps): React.JSX.Element {
   const { t } = useTranslation('network');
+  const isAsking = useViewRules((each) => each.isAsking);
   const modeMenu = proxyConfig !== undefined && <ProxyMode config={proxyConfig} />;
   if (!rules?.port) return <EmptyState text={t('rules.none')} action={modeMenu} />;
   const choice = { node: rules.node, port: rules.port.id };
@@ -58,7 +59,7 @@ export function KubeProxy({ answer: { rules, nodes, proxyConfig, podNetwork }, o
         </div>
       </ViewHeader>
       <Canvas label="kube-proxy" className={styles['kubeProxy']} data-testid="network-drawing" data-pod-network={podNetwork}>
-        <Choice rules={rules} port={rules.port} />
+        <Choice rules={rules} port={rules.port} call={isAsking ? undefined : callThrough(rules, path)} />
       </Canvas>
     </>
   );
@@ -67,9 +68,10 @@ export function KubeProxy({ answer: { rules, nodes, proxyConfig, podNetwork }, o
 interface ChoiceProps {
   readonly rules: PortRules;
   readonly port: NonNullable<PortRules['port']>;
+  readonly call: RuleCall | undefined;
 }
 
-function Choice({ rules, port }: ChoiceProps): React.JSX.Element {
+function Choice({ rules, port, call }: ChoiceProps): React.JSX.Element {
   const { t } = useTranslation('network');
   const isIllustration = useViewRules((rules) => rules.isIllustration);
   const { namespace, service: name, address } = port;
@@ -81,12 +83,16 @@ function Choice({ rules, port }: ChoiceProps): React.JSX.Element {
   const links: readonly Link[] = [
     { from: key, to: 'kernel', state: 'now', isBusy },
     isUserspace ? { from: 'kernel', to: 'process', state: 'now', isBusy } : { from: 'process', to: 'kernel', end: 'arrow', isDashed: true },
-    ...list.map((rule) => ({ from: rule.address, to: `to ${rule.address}`, route: 'across', end: 'arrow', isBusy }) as const),
+    ...list.map(({ address: target }): Link => {
+      const isTaken = target === call?.rewritten;
+      return { from: target, to: `to ${target}`, route: 'across', end: 'arrow', isBusy, ...(isTaken && { state: 'now' }) };
+    }),
   ];
   return (
     <>
       <ObjectCard objectKey={key} kind="Service" name={name} className={styles['source']} data-testid={`object-Service-${name}`}>
         <span>{address}</span>
+        {call && <Chip tone="now">{t('rules.calledBy', { pod: call.client })}</Chip>}
         {!isBusy && (
           <Button
             small
@@ -100,12 +106,13 @@ function Choice({ rules, port }: ChoiceProps): React.JSX.Element {
           </Button>
         )}
       </ObjectCard>
-      <NodeRules rules={rules} port={port} />
+      <NodeRules rules={rules} port={port} call={call} />
       <div className={styles['chosen']}>
         {list.map(({ address: target, pod }) => {
           const share = isBusy ? traffic?.pods.find((each) => each.key === `pods/${pod}`)?.share : undefined;
           const detail = share === undefined ? target : <b>{t('rules.share', { percent: Math.round(share * 100) })}</b>;
-          return <Pod key={target} id={pod} anchor={`to ${target}`} detail={detail} />;
+          const answer = target === call?.rewritten && call.isAnswered && <b>{`${target} ✓ ${t('verdict.done')}`}</b>;
+          return <Pod key={target} id={pod} anchor={`to ${target}`} detail={answer || detail} />;
         })}
         {port.missing.slice(0, MISSING_MAX).map(({ address: target, pod }) => (
           <Pod key={target} id={pod} highlight="refused" detail={<Note tone="bad">{t('rules.missing', { node: rules.node })}</Note>} />
@@ -118,7 +125,7 @@ function Choice({ rules, port }: ChoiceProps): React.JSX.Element {
   );
 }
 
-function NodeRules({ rules, port }: ChoiceProps): React.JSX.Element {
+function NodeRules({ rules, port, call }: ChoiceProps): React.JSX.Element {
   const { t } = useTranslation('network');
   const { node, mode, scheduler } = rules;
   const summary = useWorld(({ model }) => model.nodes.get(node));
@@ -131,11 +138,18 @@ function NodeRules({ rules, port }: ChoiceProps): React.JSX.Element {
       <Note>{t(`rules.how.${isUserspace ? 'rr' : mode === 'ipvs' ? scheduler : mode}`)}</Note>
       {port.isSticky && <Chip tone="now">{t('overview.sticky')}</Chip>}
       {list.map(({ code, value, address }) => (
-        <Row key={address} anchor={address} data-testid="network-rule">
+        <Row key={address} anchor={address} tone={address === call?.rewritten ? 'now' : undefined} data-testid="network-rule">
           <b>{t(`rules.when.${code}`, { value })}</b>
           <span className={styles['optional']}>{address}</span>
         </Row>
       ))}
+      {call && (
+        <Note tone="now" data-testid="network-rewrite">
+          {t('rules.rewrites')}
+          <br />
+          {`${call.called} → ${call.rewritten}`}
+        </Note>
+      )}
       {list.length === 0 && <Row tone="bad">{t(`rules.${port.verdict}`)}</Row>}
       {list.length < port.targets.length && <Note>{t('morePods', { count: port.targets.length - list.length })}</Note>}
     </>

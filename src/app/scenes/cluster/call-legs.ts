@@ -1,0 +1,190 @@
+// Tells the last request as the legs of a call: which parts each one joins, and what is written beside it.
+import type { Arrival, ClusterRequest, NameLookup, RequestFailure, RequestStop } from '#protocol/cluster.ts';
+import { ruleText } from './bar-words.ts';
+import { CLIENT, drawnStops } from './entrances.ts';
+import type { Paths } from './paths.ts';
+import type { ClusterScene } from './scene.ts';
+import type { ClusterText } from './tile-words.ts';
+
+/** A part that is drawn only while a call passes it. */
+export interface CallPart {
+  readonly id: string;
+  readonly type: 'dns' | 'bridge';
+  readonly title: string;
+  readonly detail?: string | undefined;
+  /** The id of the part near which it stands. A bridge stands inside that part's machine. */
+  readonly near: string;
+  readonly isSilent?: boolean;
+}
+
+export interface CallLeg {
+  readonly from: string;
+  /** Undefined if the call got nowhere. */
+  readonly to: string | undefined;
+  /** Its label, and then shorter ones for less room. */
+  readonly words: readonly string[];
+  /** The call ended on the way: at the policy of its client or its server, or at the cluster's wall. */
+  readonly stoppedAt?: 'clientPolicy' | 'serverPolicy' | 'wall' | undefined;
+  /** What NetworkPolicy did with the call, where the outcome does not say so. */
+  readonly policy?: { readonly text: string; readonly tone: 'good' | 'warn' | 'bad' } | undefined;
+  readonly isTunnel?: boolean;
+}
+
+export interface Call {
+  readonly request: ClusterRequest;
+  readonly legs: readonly CallLeg[];
+  readonly parts: readonly CallPart[];
+  /** How it ended. Undefined after a lookup alone, whose leg has the answer. */
+  readonly outcome: string | undefined;
+}
+
+export interface CallWords {
+  readonly t: ClusterText;
+  readonly failureText: (failure: RequestFailure) => string;
+  /** False in a puzzle, which must not give the cause away. */
+  readonly showsCauses: boolean;
+}
+
+type Stop = RequestStop & { readonly id: string };
+
+export const DNS = 'dns';
+const LISTED_ADDRESSES_MAX = 2;
+const STOPPED_AT: Partial<Record<RequestFailure['code'], CallLeg['stoppedAt']>> = {
+  dnsBlocked: 'clientPolicy',
+  egressDenied: 'clientPolicy',
+  ingressDenied: 'serverPolicy',
+  internal: 'wall',
+};
+const LOOKUP_FAILURES: ReadonlySet<string> = new Set(['dnsUnknown', 'dnsAliasUnknown', 'dnsBlocked', 'dnsSilent']);
+
+export function outcomeText({ result, failure, status }: ClusterRequest, { t, failureText, showsCauses }: CallWords): string {
+  if (result === 'pending') return `… ${t('request.pending')}`;
+  if (result === 'answered') return `✓ ${status || t('request.answered')}`;
+
+  const reason = failure && showsCauses ? [failureText(failure), failure.code === 'status' && status] : [status || t('request.hidden')];
+  return `✕ ${reason.filter(Boolean).join(': ')}`;
+}
+
+function lookupWords({ host, addresses, aliasOf }: NameLookup, t: ClusterText): readonly string[] {
+  const count = t('call.addresses', { count: addresses.length });
+  const answers = [
+    aliasOf !== undefined && t('call.alias', { name: aliasOf }),
+    addresses.length > 0 && addresses.length <= LISTED_ADDRESSES_MAX && addresses.join(', '),
+    addresses.length > 1 && count,
+  ].filter((answer) => answer !== false);
+  return [...answers.map((answer) => `${host}? ${answer}`), ...answers, `${host}?`];
+}
+
+function choiceWords({ among = 1, port }: Arrival, t: ClusterText): readonly string[] {
+  const choice = t('call.choice', { count: among });
+  if (port === undefined) return [];
+  return among > 1 ? [t('call.choiceAndPort', { count: among, port }), choice] : [t('call.port', { port })];
+}
+
+function legWords(from: Stop, to: Stop, t: ClusterText): readonly string[] {
+  const { arrival = {} } = to;
+  const { address, asked, rule } = arrival;
+
+  // A load balancer and a node's port show their own addresses.
+  if (to.type === 'balancer' || from.type === 'nodePort') return asked === undefined ? [] : [asked];
+  if (asked !== undefined) return [asked];
+  if (rule) return [t('call.rule', { rule: ruleText(rule) }), ruleText(rule)];
+  if (from.type === 'service') return choiceWords(arrival, t);
+  if (from.type === 'balancer' && to.type === 'nodePort') return [t('call.picks', { node: to.node })];
+  if (address === undefined) return [];
+  return from.type === 'machine' ? [t('call.fromNode', { node: from.node, address }), address] : [address];
+}
+
+function policyOf({ policy }: Arrival, { t, showsCauses }: CallWords): CallLeg['policy'] {
+  if (!policy || !showsCauses) return undefined;
+  return {
+    text: t(`call.policy.${policy.verdict}`, { policy: policy.names.join(', ') }),
+    tone: policy.verdict === 'allowed' ? 'good' : 'warn',
+  };
+}
+
+/** Divides a pod's direct call into the legs through the pod network: to its node's bridge, to the other node's, and to the server. */
+function transitLegs(leg: CallLeg, transit: NonNullable<Arrival['transit']>, t: ClusterText): Pick<Call, 'legs' | 'parts'> {
+  const { nodes, hasBridge, source, seenSource, destination, tunnel } = transit;
+  const title = t(hasBridge ? 'call.bridge' : 'call.routes');
+  const parts = nodes.map((node, index): CallPart => {
+    return { id: `bridges/${node}`, type: 'bridge', title, near: index === 0 ? leg.from : (leg.to ?? leg.from) };
+  });
+  const [first = '', second] = parts.map(({ id }) => id);
+
+  const betweenNodes = tunnel ? [t('call.tunnel', tunnel), t('call.tunnelOnly', tunnel)] : [t('call.routed')];
+  const arrives = t(seenSource === source ? 'call.source' : 'call.sourceNat', { address: seenSource });
+  const legs: readonly CallLeg[] = [
+    { from: leg.from, to: first, words: [`${source} → ${destination}`, destination] },
+    ...(second === undefined ? [] : [{ from: first, to: second, words: betweenNodes, isTunnel: tunnel !== undefined }]),
+    { ...leg, from: second ?? first, words: second === undefined && seenSource === source ? [] : [arrives] },
+  ];
+  return { legs, parts };
+}
+
+/** Returns the legs between the stops of a route. */
+function routeLegs(stops: readonly Stop[], { layers }: ClusterScene, words: CallWords): Pick<Call, 'legs' | 'parts'> {
+  const pieces = stops.slice(1).map((to, index) => {
+    const from = stops[index] ?? to;
+    const { arrival = {} } = to;
+    const leg = { from: from.id, to: to.id, words: legWords(from, to, words.t), policy: policyOf(arrival, words) };
+
+    const isThroughPodNetwork = layers.has('pod-network') && index === 0 && from.type === 'pod';
+    return isThroughPodNetwork && arrival.transit ? transitLegs(leg, arrival.transit, words.t) : { legs: [leg], parts: [] };
+  });
+  return { legs: pieces.flatMap(({ legs }) => legs), parts: pieces.flatMap(({ parts }) => parts) };
+}
+
+/** Returns the legs to DNS: the client's own lookup, and one that failed for a later tier. */
+function lookupLegs(request: ClusterRequest, stops: readonly Stop[], { t, showsCauses }: CallWords): readonly (CallLeg | undefined)[] {
+  const { lookup, failure, route, isOutdated } = request;
+  const hasFailed = LOOKUP_FAILURES.has(failure?.code ?? '');
+  const legFrom = (stop: Stop | undefined, words: readonly string[]): CallLeg | undefined =>
+    stop?.type === 'pod' ? { from: stop.id, to: DNS, words } : undefined;
+
+  // Of an earlier request, the lookup is drawn only if nothing followed it.
+  const isAll = route.length === 1;
+  const isOwnShown = lookup !== undefined && (isAll ? showsCauses || !hasFailed : !isOutdated);
+  const isLaterShown = hasFailed && !isAll && showsCauses;
+  return [
+    isOwnShown ? legFrom(stops[0], lookupWords(lookup, t)) : undefined,
+    isLaterShown ? legFrom(stops.at(-1), [`${failure?.params['host']}?`]) : undefined,
+  ];
+}
+
+/** Returns undefined if the picture has no call to draw between its parts. */
+export function callOf(scene: ClusterScene, paths: Paths, words: CallWords): Call | undefined {
+  const { request, layers } = scene;
+  if (!request || (request.loopback && (scene.opened || request.isOutdated))) return undefined;
+
+  const { lookup, failure, result, isOutdated } = request;
+  // A port without a door, such as a closed one, is drawn as its machine.
+  const all = drawnStops(request.route, CLIENT, scene).map((stop) =>
+    stop.type === 'nodePort' && !paths.placeOf(stop.id) ? { ...stop, id: `nodes//${stop.node}` } : stop,
+  );
+  const stops = all.filter(({ id }) => paths.placeOf(id));
+  // A call that has lost its ends, such as to a pod that is gone, would tell something else.
+  if (!stops[0] || (isOutdated && stops.length < all.length)) return undefined;
+
+  const [own, later] = stops[0] === all[0] ? lookupLegs(request, stops, words) : [];
+  const onward = routeLegs(stops, scene, words);
+  const endsAtDns = own !== undefined && onward.legs.length === 0 && (!failure || LOOKUP_FAILURES.has(failure.code));
+  const isStuck = !endsAtDns && !later && (onward.legs.length === 0 || failure?.code === 'egressDenied');
+  const falseStart = isStuck && { from: (stops.at(-1) ?? stops[0]).id, to: undefined, words: stops.length > 1 ? [] : [request.address] };
+
+  const found = [own, ...onward.legs, later, falseStart].filter((leg) => leg !== undefined && leg !== false);
+  const stoppedAt = failure && (words.showsCauses || failure.code === 'internal') ? STOPPED_AT[failure.code] : undefined;
+  const node = stoppedAt === 'serverPolicy' && layers.has('pod-network') ? stops.at(-1)?.arrival?.transit?.nodes.at(-1) : undefined;
+  const dropped = node !== undefined && ({ policy: { text: words.t('call.policy.dropped', { node }), tone: 'bad' } } as const);
+  const legs = found.map((leg) => (leg === found.at(-1) ? { ...leg, stoppedAt, ...dropped } : leg));
+
+  const asker = own ?? later;
+  const detail = own && layers.has('namespaces') && lookup?.fullName !== lookup?.host ? lookup?.fullName : undefined;
+  const dns: readonly CallPart[] = asker
+    ? [{ id: DNS, type: 'dns', title: 'DNS', detail, near: asker.from, isSilent: failure?.code === 'dnsSilent' }]
+    : [];
+  const ending = outcomeText(request, words);
+  const current = endsAtDns && result === 'answered' ? undefined : ending;
+  const outcome = isOutdated ? `${words.t('request.earlier')}: ${request.address} ${ending}` : current;
+  return { request, legs, parts: [...dns, ...onward.parts], outcome };
+}
