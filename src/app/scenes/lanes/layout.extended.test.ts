@@ -71,7 +71,7 @@ const POINTS: Readonly<Record<Situation, readonly (string | RegExp)[]>> = {
     /^1 in \d failed$/,
   ],
   probes: ['killed: liveness probe failed, 3 times', 'back-off 10 s'],
-  hang: [/^hangs,.* Ready$/, /^noticed and killed after \d+ s$/],
+  hang: [/^broken,.* Ready$/, /^noticed and killed after \d+ s$/],
   crash: [/^exit 137, restarted after/],
   startupProbe: ['starting: not ready', 'Ready'],
   backOff: [/10 s$/, /20 s$/, /40 s$/, /80 s$/, /160 s$/, /300 s$/, /^exit 1, 7 times/],

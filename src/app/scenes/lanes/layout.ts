@@ -33,6 +33,8 @@ const AXIS_HEIGHT = 22;
 const EARLIER_TITLE_HEIGHT = 26;
 /** With less height, an earlier try is left out. */
 const COMPARED_HEIGHT_MIN = 130;
+/** The present try may take this share of the height, and an earlier one gets the rest. */
+const PRESENT_TRY_SHARE = 0.62;
 /** A goal's rows leave this much to the other rows. */
 const HEIGHT_BESIDE_GOAL_MIN = 40;
 const NAME = { widthMin: 84, share: 0.3, gap: 10, noteGap: 5 };
@@ -213,13 +215,14 @@ function runsOf(lanes: Lanes, options: LayoutOptions): Runs | undefined {
 
   const isCompared = options.earlier !== undefined && maxHeight - leastHeight(ofGoal) >= COMPARED_HEIGHT_MIN;
   const room = maxHeight - AXIS_HEIGHT - (isCompared ? EARLIER_TITLE_HEIGHT : 0);
-  const roomOfEach = (room - leastHeight(ofGoal)) / (isCompared ? 2 : 1);
+  const roomOfTries = room - leastHeight(ofGoal);
 
-  const ownRows = chooseRows(lanes, roomOfEach, options);
+  const ownRows = chooseRows(lanes, roomOfTries * (isCompared ? PRESENT_TRY_SHARE : 1), options);
   if (ownRows.length === 0) return undefined;
 
   const own = runOf(lanes, [...ownRows, ...ofGoal]);
-  const earlier = options.earlier && runOf(options.earlier, chooseRows(options.earlier, roomOfEach, options));
+  const earlierRoom = roomOfTries - (isCompared ? leastHeight(ownRows) : 0);
+  const earlier = options.earlier && runOf(options.earlier, chooseRows(options.earlier, earlierRoom, options));
   return { own, earlier, drawn: earlier && isCompared ? [own, earlier] : [own], room };
 }
 
