@@ -13,6 +13,6 @@ export const CLUSTER_LAYERS = [
   'processes',
   'process-ids',
   'cpu-use',
-  'memory-use',
+  'memory-use', 'claims',
 ] as const;
 export type ClusterLayer = (typeof CLUSTER_LAYERS)[number];

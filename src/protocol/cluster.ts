@@ -117,6 +117,9 @@ export interface ClusterDisk {
   readonly zone: string | undefined;
   readonly users: readonly { readonly pod: string; readonly isMounted: boolean }[];
   readonly fileCount: number;
+  readonly claim?: { readonly phase: string; readonly accessModes: readonly string[]; readonly className: string };
+  /** Set if it is a PersistentVolume. */
+  readonly volume?: { readonly name: string; readonly phase: string; readonly reclaimPolicy: string };
   /** The newest few. */
   readonly files: readonly VolumeFile[];
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { StopPictures } from '#testing/cluster-picture/one-scene.ts';
 import { placementNoteCodes, playProblems } from '#testing/explainers.ts';
 import { knobProblems } from '#testing/knobs.ts';
 import { readExplainers } from '../../../tools/explainer-files.ts';
@@ -9,14 +10,17 @@ const SHOWN_NOTES: Readonly<Record<string, readonly string[]>> = {
   spread: ['spreadAfterRollout', 'spreadAfterRemoval'],
 };
 
-test.each(readExplainers())('every stop and choice of $id reaches its goal, and no sound rule gets a note', async (explainer) => {
+test.each(readExplainers())('every stop and choice of $id reaches its goal, no sound rule gets a note, and nothing moves', async (explainer) => {
   const notes = new Set<string | undefined>();
-  const problems = await playProblems(explainer, async (_place, _recorder, cluster) => {
+  const pictures = new StopPictures(explainer);
+  const problems = await playProblems(explainer, async (_place, recorder, cluster) => {
+    await pictures.note(recorder, cluster);
     for (const code of await placementNoteCodes(cluster)) notes.add(code);
   });
 
   expect(problems).toEqual([]);
   expect([...notes]).toEqual(SHOWN_NOTES[explainer.id] ?? []);
+  expect(explainer.plan && pictures.movesWith(explainer.plan), `Run npm run plans -- ${explainer.id}`).toEqual([]);
 });
 
 const SEED = Number(process.env['KNOB_SEED'] ?? 1);

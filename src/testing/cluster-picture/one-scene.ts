@@ -59,7 +59,7 @@ function lanesHeight({ nodes, pods, visitors, workloads }: Lanes): number {
   return Math.min(LANES_PX.most, Math.max(LANES_PX.least, LANES_PX.frame + rows * LANES_PX.row));
 }
 
-function boxesOf({ machines, bars, outsiders }: ClusterLayout): ReadonlyMap<string, Box> {
+function boxesOf({ scene, layout: { machines, bars, outsiders } }: DrawnStop): ReadonlyMap<string, Box> {
   const pods = machines.flatMap(({ machine, tiles }) =>
     tiles.flatMap(({ tile, box }) => (tile.type === 'pod' ? [[`pod ${tile.name} (${tile.id}) on ${machine.id}`, box] as const] : [])),
   );
@@ -68,6 +68,7 @@ function boxesOf({ machines, bars, outsiders }: ClusterLayout): ReadonlyMap<stri
     ...bars,
     ...outsiders.map(({ outsider, box }) => [outsider.id, box] as const),
     ...pods,
+    ...machines.flatMap(({ inside }) => (inside ? [[`opened pod ${scene.opened?.name} (${scene.opened?.id})`, inside] as const] : [])),
   ]);
 }
 
@@ -137,7 +138,7 @@ export class StopPictures {
 
   /** Lists the steps within the Cluster picture in which something that stays gets another box, each with the first such thing. */
   movesWith(plan: RoomPlan): readonly string[] {
-    const boxes = this.draw(plan).map((drawn) => drawn && boxesOf(drawn.layout));
+    const boxes = this.draw(plan).map((drawn) => drawn && boxesOf(drawn));
 
     return boxes.flatMap((after, index) => {
       const before = boxes[index - 1];

@@ -177,6 +177,7 @@ stops:
     since: 2
     play: [start, outOfMemory]
     view: { name: cluster, layers: [memory-use] }
+    cause: outOfMemory
     lines: 'resources: {limits: {memory: $KNOB(memory)Mi}}'
     says:
       en: The kernel kills the container at 100 MiB, and again after every restart.

@@ -124,7 +124,7 @@ stops:
     do:
       - fault: { type: containerKill, namespace: default, pod: first, container: writer }
       - run: kubectl exec first -- cat /data/diary
-    view: { name: cluster, layers: [inside], select: pods/default/first, nodeDetails: [] }
+    view: { name: cluster, layers: [inside], without: [lanes, labels, zones], nodeDetails: [] }
     output: true
     subject: ['#sandbox-volume']
     lines: &emptyDir |
@@ -143,7 +143,7 @@ stops:
           - run: kubectl delete pod first
           - { apply: pod.yaml, replace: [{ from: first, to: second }] }
           - run: kubectl exec second -- cat /data/diary
-        view: { name: cluster, layers: [inside], without: [lanes], select: pods/default/second, nodeDetails: [] }
+        view: { name: cluster, layers: [inside], without: [lanes, labels, zones], nodeDetails: [] }
         subject: ['#sandbox-volume']
         lines: *emptyDir
         play: [teardown, volume, start]
@@ -155,15 +155,16 @@ stops:
 
   - name: { en: Ask for storage, zh-CN: 申请存储 }
     text:
-      en: Lasting storage must be separate from the pod. We ask for it with a **PersistentVolumeClaim** (PVC), which gives a size and a **StorageClass**, a kind of storage that the cluster offers. [Our claim](#storage-pvc) is `Pending`, because this class waits for a pod, to learn where the disk is needed.
-      zh-CN: 要长久保存，存储就得独立于 Pod。我们用 **PVC** 来申请，写明要多大、要哪个 **StorageClass**（存储类），也就是集群提供的哪一种存储。[这个 PVC](#storage-pvc) 暂时处于 `Pending`，因为这种存储要等 Pod 出现，才知道该把磁盘建在哪里。
+      en: Lasting storage must be separate from the pod. We ask for it with a **PersistentVolumeClaim** (PVC), which gives a size and a **StorageClass**, a kind of storage that the cluster offers. [Our claim](#cluster-claim) is `Pending`, because this class waits for a pod, to learn where the disk is needed.
+      zh-CN: 要长久保存，存储就得独立于 Pod。我们用 **PVC** 来申请，写明要多大、要哪个 **StorageClass**（存储类），也就是集群提供的哪一种存储。[这个 PVC](#cluster-claim) 暂时处于 `Pending`，因为这种存储要等 Pod 出现，才知道该把磁盘建在哪里。
     keywords: [PVC Pending, WaitForFirstConsumer, waiting for first consumer, SC]
     do:
       - &deleteFirst
         run: kubectl delete pod first
       - apply: claim.yaml
-    view: &storage { name: storage }
-    subject: ['#storage-pvc']
+    since: 2
+    view: &storage { name: cluster, layers: [claims], without: [lanes, labels, zones] }
+    subject: ['#cluster-claim']
     lines: |
       storageClassName: cloud-disk
       accessModes: [ReadWriteOnce]
@@ -180,13 +181,13 @@ stops:
 
   - name: { en: A disk is made, zh-CN: 制备磁盘 }
     text:
-      en: We start a pod that names the claim. The class’s storage plugin, a **CSI driver**, creates [a disk](#storage-disk), and a **PersistentVolume** (PV) to stand for it. [Claim](#storage-pvc) and [PV](#storage-pv) are now `Bound`, one to one. A PV that an administrator made beforehand would be `Available` until a claim took it.
-      zh-CN: 启动一个引用该 PVC 的 Pod。StorageClass 指定的存储插件，即 **CSI 驱动**，随即创建[磁盘](#storage-disk)和代表它的 **PV**。[PVC](#storage-pvc) 与 [PV](#storage-pv) 一对一绑定，状态变为 `Bound`。如果 PV 是管理员事先建好的，它在被申领之前是 `Available`。
+      en: We start a pod that names the claim. The class’s storage plugin, a **CSI driver**, creates [a disk](#cluster-volume), and a **PersistentVolume** (PV) to stand for it. [Claim](#cluster-claim) and [PV](#cluster-volume) are now `Bound`, one to one. A PV that an administrator made beforehand would be `Available` until a claim took it.
+      zh-CN: 启动一个引用该 PVC 的 Pod。StorageClass 指定的存储插件，即 **CSI 驱动**，随即创建[磁盘](#cluster-volume)和代表它的 **PV**。[PVC](#cluster-claim) 与 [PV](#cluster-volume) 一对一绑定，状态变为 `Bound`。如果 PV 是管理员事先建好的，它在被申领之前是 `Available`。
     keywords: [CSI, dynamic provisioning, static provisioning, Bound, Available, 动态供应]
     do:
       - { apply: pod.yaml, replace: [{ from: 'emptyDir: {}', to: 'persistentVolumeClaim: {claimName: data}' }] }
     view: *storage
-    subject: ['#storage-pv']
+    subject: ['#cluster-volume']
     lines: 'persistentVolumeClaim: {claimName: data}'
     play: [provisionDynamic, attach, start]
     says:
@@ -198,8 +199,8 @@ stops:
 
   - name: { en: A pod on another node, zh-CN: 另一个节点上的 Pod }
     text:
-      en: We delete that pod, and start [another](pods/default/second) on node-2 with the same claim. The cloud disk can follow within its zone, so [the diary](#storage-file-diary) now has a line from each pod. A **hostPath** volume, which is a directory of the node itself, would have stayed behind on node-1.
-      zh-CN: 删掉这个 Pod，在 node-2 上用同一个 PVC 启动[另一个](pods/default/second)。两个节点同在一个可用区，云盘可以挂接过去，[日记](#storage-file-diary)里两个 Pod 写的内容都在。如果用的是 **hostPath** 卷，也就是节点自己的目录，数据就会留在 node-1 上带不走。
+      en: We delete that pod, and start [another](pods/default/second) on node-2 with the same claim. The cloud disk can follow within its zone, so [the diary](#volume-file) now has a line from each pod. A **hostPath** volume, which is a directory of the node itself, would have stayed behind on node-1.
+      zh-CN: 删掉这个 Pod，在 node-2 上用同一个 PVC 启动[另一个](pods/default/second)。两个节点同在一个可用区，云盘可以挂接过去，[日记](#volume-file)里两个 Pod 写的内容都在。如果用的是 **hostPath** 卷，也就是节点自己的目录，数据就会留在 node-1 上带不走。
     poll:
       question: { en: A new pod on node-2 takes over the claim. What does it find?, zh-CN: node-2 上的新 Pod 接着用这个 PVC，会看到什么？ }
       options:
@@ -211,7 +212,7 @@ stops:
       - *deleteFirst
       - { apply: pod.yaml, replace: [{ from: first, to: second }, { from: node-1, to: node-2 }] }
     view: *storage
-    subject: ['#storage-disk']
+    subject: ['#cluster-volume']
     play: [detach, attach, start]
     says:
       en: A new pod on another node finds what the first pod wrote.
@@ -221,8 +222,8 @@ stops:
 
   - name: { en: Access modes, zh-CN: 访问模式 }
     text:
-      en: Can [a third pod](pods/default/third) share the storage from node-1? That depends on the **access mode** of [the claim](#storage-pvc). `ReadWriteOnce` allows one node at a time. `ReadWriteMany` allows several, but needs a new claim on a shared file system. There are also `ReadOnlyMany`, and `ReadWriteOncePod` for a single pod.
-      zh-CN: node-1 上的[第三个 Pod](pods/default/third) 能同时使用这块存储吗？这要看 [PVC](#storage-pvc) 的**访问模式**。`ReadWriteOnce` 同一时间只允许一个节点；`ReadWriteMany` 允许多个，但得在共享文件系统上新建 PVC。此外还有多节点只读的 `ReadOnlyMany`，和只限一个 Pod 的 `ReadWriteOncePod`。
+      en: Can [a third pod](pods/default/third) share the storage from node-1? That depends on the **access mode** of [the claim](#cluster-claim). `ReadWriteOnce` allows one node at a time. `ReadWriteMany` allows several, but needs a new claim on a shared file system. There are also `ReadOnlyMany`, and `ReadWriteOncePod` for a single pod.
+      zh-CN: node-1 上的[第三个 Pod](pods/default/third) 能同时使用这块存储吗？这要看 [PVC](#cluster-claim) 的**访问模式**。`ReadWriteOnce` 同一时间只允许一个节点；`ReadWriteMany` 允许多个，但得在共享文件系统上新建 PVC。此外还有多节点只读的 `ReadOnlyMany`，和只限一个 Pod 的 `ReadWriteOncePod`。
     keywords: [RWO, RWX, ROX, Multi-Attach error, 共享存储]
     label: ReadWriteOnce
     do:
@@ -256,8 +257,8 @@ stops:
 
   - name: { en: Reclaim policies, zh-CN: 回收策略 }
     text:
-      en: Now we delete the pods and the claim, and then claim again. The old PV’s **reclaim policy** decides what happens to [the data](#storage-disk). `Delete`, a StorageClass’s default, destroys the disk. If we first change it to `Retain`, [the PV](#storage-pv) stays, as `Released`, but no new claim gets it until an administrator frees it. A third policy, `Recycle`, has been deprecated since Kubernetes 1.10.
-      zh-CN: 现在删除 Pod 和 PVC，再重新申请。[数据](#storage-disk)的去留由 PV 的**回收策略**决定。StorageClass 默认用 `Delete`，连磁盘一起销毁。如果事先改成 `Retain`，[PV](#storage-pv) 就会保留下来，状态变为 `Released`，但管理员处理之前，新的 PVC 用不了它。第三种策略 `Recycle` 从 Kubernetes 1.10 起已被弃用。
+      en: Now we delete the pods and the claim, and then claim again. The old PV’s **reclaim policy** decides what happens to [the data](#cluster-volume). `Delete`, a StorageClass’s default, destroys the disk. If we first change it to `Retain`, [the PV](#cluster-volume) stays, as `Released`, but no new claim gets it until an administrator frees it. A third policy, `Recycle`, has been deprecated since Kubernetes 1.10.
+      zh-CN: 现在删除 Pod 和 PVC，再重新申请。[数据](#cluster-volume)的去留由 PV 的**回收策略**决定。StorageClass 默认用 `Delete`，连磁盘一起销毁。如果事先改成 `Retain`，[PV](#cluster-volume) 就会保留下来，状态变为 `Released`，但管理员处理之前，新的 PVC 用不了它。第三种策略 `Recycle` 从 Kubernetes 1.10 起已被弃用。
     keywords: [Retain, Recycle, Released, persistentVolumeReclaimPolicy]
     label: Retain
     do:
@@ -267,7 +268,7 @@ stops:
         run: kubectl delete pod/second pod/third pvc/data
       - apply: claim.yaml
     view: *storage
-    subject: ['#storage-pv']
+    subject: ['#cluster-volume']
     play: [gone, detach]
     says:
       en: With Retain, the PV is Released and keeps the diary. Delete would have destroyed it.
@@ -277,7 +278,7 @@ stops:
     choices:
       - label: Delete
         do: [*deleteAll, { apply: claim.yaml }]
-        subject: ['#storage-pvc']
+        subject: ['#cluster-claim']
         play: [gone, detach]
         says:
           en: The PV, the disk and the diary are gone. The new claim starts with nothing.
@@ -326,7 +327,7 @@ stops:
       - { when: { loss: node }, fault: { type: nodeStop, node: node-1 } }
       - { when: { loss: node }, run: 'kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute' }
       - run: kubectl exec deployment/diary -- cat /data/diary
-    view: { name: cluster, layers: [inside], without: [lanes], nodeDetails: [] }
+    view: { name: cluster, layers: [inside, claims], without: [lanes, labels, zones], nodeDetails: [] }
     output: true
     lines: |
       - name: data

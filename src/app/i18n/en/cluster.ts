@@ -25,6 +25,7 @@ export default {
       'process-ids': 'Process IDs in one pod',
       'cpu-use': 'CPU use',
       'memory-use': 'Memory use',
+      claims: 'Claims and volumes',
     },
   },
   machine: {
@@ -298,6 +299,9 @@ export default {
   },
   disk: {
     label: 'Disks',
+    claim: 'Claim',
+    noClaim: 'no claim',
+    noVolumeOf: 'no disk yet from class {{name}}',
     pending: 'no volume yet',
     missingClass: 'no StorageClass {{name}}',
     released: 'released',

@@ -25,6 +25,7 @@ export default {
       'process-ids': '一个 Pod 的进程号',
       'cpu-use': 'CPU 用量',
       'memory-use': '内存用量',
+      claims: 'PVC 和 PV',
     },
   },
   machine: {
@@ -269,6 +270,9 @@ export default {
   },
   disk: {
     label: '磁盘',
+    claim: 'PVC',
+    noClaim: '没有 PVC',
+    noVolumeOf: '{{name}} 还没有制备磁盘',
     pending: '还没有卷',
     missingClass: '没有 StorageClass {{name}}',
     released: '已释放',

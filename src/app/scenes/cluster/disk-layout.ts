@@ -2,6 +2,7 @@
 import type { ClusterDisk } from '#protocol/cluster.ts';
 import type { Box } from '../diagram/curve.ts';
 import type { PlacedMachine } from './machine-layout.ts';
+import { footprintOf } from './measure.ts';
 import { type ClusterScene, hasBands } from './scene.ts';
 
 export interface Shelf {
@@ -14,7 +15,7 @@ export interface Shelf {
 
 export const SHELF_GAP_PX = 8;
 const SHELF_ROWS_MAX = 3;
-const DISK_WIDTH = { least: 96, most: 250 };
+const DISK_WIDTH = { least: 96, most: 250, withFiles: 340 };
 const PADDING_PX = 3;
 const COUNT_WIDTH_PX = 40;
 
@@ -64,12 +65,12 @@ export function spreadOut(wanted: readonly number[], step: number, least: number
   return places;
 }
 
-function shelfOf(span: Span, y: number, height: number, centreOf: (disk: ClusterDisk) => number | undefined): Shelf {
+function shelfOf(span: Span, y: number, height: number, widest: number, centreOf: (disk: ClusterDisk) => number | undefined): Shelf {
   const room = span.right - span.left - PADDING_PX;
   const fitting = Math.max(1, Math.floor(room / (DISK_WIDTH.least + PADDING_PX)));
   const countWidth = span.disks.length > fitting ? COUNT_WIDTH_PX : 0;
   const shown = span.disks.toSorted((a, b) => Number(b.users.length > 0) - Number(a.users.length > 0)).slice(0, fitting);
-  const width = Math.floor(Math.min(DISK_WIDTH.most, (room - countWidth) / shown.length - PADDING_PX));
+  const width = Math.floor(Math.min(widest, (room - countWidth) / shown.length - PADDING_PX));
 
   const wanted = shown.map((disk) => ({ disk, x: (centreOf(disk) ?? (span.left + span.right) / 2) - width / 2 })).sort((a, b) => a.x - b.x);
   const lefts = wanted.map(({ x }) => Math.round(x));
@@ -87,9 +88,13 @@ function shelfOf(span: Span, y: number, height: number, centreOf: (disk: Cluster
 
 export const shelfHeight = (diskHeight: number): number => diskHeight + 2 * PADDING_PX;
 
-/** A disk lies as nearly as possible under the machine of the first pod that uses it. */
+/** A disk lies as nearly as possible under the machine of the first pod that uses it. With its claim, it lies in the middle. */
 export function layOutDisks(scene: ClusterScene, machines: readonly PlacedMachine[], top: number, diskHeight: number): readonly Shelf[] {
+  const { claims, diskFiles } = footprintOf(scene);
+  const widest = claims + diskFiles > 0 ? DISK_WIDTH.withFiles : DISK_WIDTH.most;
   const centreOf = ({ users }: ClusterDisk): number | undefined => {
+    if (claims > 0) return undefined;
+
     const node = scene.pods.get(users[0]?.pod ?? '')?.node ?? '';
     const box = machines.find(({ machine }) => machine.members.includes(node))?.box;
     return box && box.x + box.width / 2;
@@ -97,6 +102,6 @@ export function layOutDisks(scene: ClusterScene, machines: readonly PlacedMachin
 
   const height = shelfHeight(diskHeight);
   return shelfRows(scene.disks, machines).flatMap((spans, row) =>
-    spans.map((span) => shelfOf(span, top + SHELF_GAP_PX + row * (height + SHELF_GAP_PX), height, centreOf)),
+    spans.map((span) => shelfOf(span, top + SHELF_GAP_PX + row * (height + SHELF_GAP_PX), height, widest, centreOf)),
   );
 }

@@ -33,6 +33,8 @@ const NO_COUNTS = {
   shelves: 0,
   /** The disks are high enough for their files. */
   diskFiles: 0,
+  /** A disk is drawn as its claim and its volume. */
+  claims: 0,
 };
 
 type Counts = Readonly<typeof NO_COUNTS>;

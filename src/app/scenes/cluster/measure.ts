@@ -68,6 +68,7 @@ function ownFootprint(scene: ClusterScene): Footprint {
     besideOpened: machines.find(({ members }) => members.includes(opened?.pod.node ?? ''))?.tiles.length ?? 0,
     shelves: Math.min(1, scene.disks.length),
     diskFiles: Number(scene.disks.length <= FEW.disks && scene.disks.some(({ files }) => files.length > 0)),
+    claims: Number(scene.layers.has('claims')),
     openNodes: opened ? [opened.pod.node] : [],
   };
 }

@@ -36,6 +36,8 @@ const FULL_NAMES_FROM = 0.4;
 /** The height that a disk's files add to it, from this share of the way to the roomiest sizes on. */
 export const DISK_FILES_PX = 36;
 const FILES_FROM = 0.45;
+/** The height of a claim and its volume together. */
+const CLAIMED_DISK_PX = 90;
 
 /** An opened pod needs as much more height as this many rows. */
 const OPENED_POD_ROWS = 3;
@@ -43,7 +45,7 @@ const OPENED_POD_ROWS = 3;
 const shareBetween = (value: number, low: number, high: number): number => Math.min(1, Math.max(0, (value - low) / (high - low)));
 
 export function sizesFor(scene: ClusterScene, { width, height }: Room): Sizes {
-  const { routers, services, foldedServices, shelves, diskFiles, openNodes, controlPlanes, nodes, waiting } = footprintOf(scene);
+  const { routers, services, foldedServices, shelves, diskFiles, claims, openNodes, controlPlanes, nodes, waiting } = footprintOf(scene);
   const rows = routers + services + foldedServices + Math.min(1, shelves);
   const furtherRows = Math.max(0, rows - 1) + (openNodes.length > 0 ? OPENED_POD_ROWS : 0);
   const byHeight = shareBetween(height - furtherRows * HEIGHTS.perRow, HEIGHTS.tight, HEIGHTS.roomy);
@@ -53,6 +55,7 @@ export function sizesFor(scene: ClusterScene, { width, height }: Room): Sizes {
   const byBoth = Math.min(byHeight, (byHeight + byWidth) / 2);
   const nameShare = Math.min(byHeight, byWidth) / FULL_NAMES_FROM;
   const font = nameFontWithin(FONT_PX.text + nameShare * (FONT_PX.name - FONT_PX.text));
+  const forFiles = diskFiles > 0 && byHeight >= FILES_FROM ? DISK_FILES_PX : 0;
   return {
     margin: size('margin', Math.min(byHeight, byWidth)),
     workload: size('workload', byHeight),
@@ -61,7 +64,7 @@ export function sizesFor(scene: ClusterScene, { width, height }: Room): Sizes {
     gutter: size('gutter', byBoth),
     machineGap: size('machineGap', Math.min(byWidth, 0.4 + byHeight)),
     plate: size('plate', Math.min(byHeight, 0.15 + byWidth)),
-    disk: size('disk', byHeight) + (diskFiles > 0 && byHeight >= FILES_FROM ? DISK_FILES_PX : 0),
+    disk: claims > 0 ? CLAIMED_DISK_PX : size('disk', byHeight) + forFiles,
     font,
     plateFont: byWidth === 1 ? FONT_PX.name : font,
   };

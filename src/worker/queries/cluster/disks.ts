@@ -47,6 +47,15 @@ function missingClassOf({ cluster }: Sources, { claim, volume }: Usage): string 
   return !volume && name && !cluster.get(`/registry/storageclasses/${name}`) ? name : undefined;
 }
 
+function objectsOf({ claim, volume }: Usage): Pick<ClusterDisk, 'claim' | 'volume'> {
+  const { accessModes = [], storageClassName: className = '' } = claim?.spec ?? {};
+  const [name, reclaimPolicy = ''] = [volume?.metadata.name, volume?.spec?.persistentVolumeReclaimPolicy];
+  return {
+    ...(claim && { claim: { phase: claim.status?.phase ?? 'Pending', accessModes, className } }),
+    ...(name !== undefined && { volume: { name, phase: volume?.status?.phase ?? 'Pending', reclaimPolicy } }),
+  };
+}
+
 function describeDisk(sources: Sources, usage: Usage): ClusterDisk {
   const { kernel, network } = sources;
   const { claim, volume, pods } = usage;
@@ -58,6 +67,7 @@ function describeDisk(sources: Sources, usage: Usage): ClusterDisk {
 
   return {
     ...identityOf(usage),
+    ...objectsOf(usage),
     size: String(volume?.spec?.capacity?.['storage'] ?? claim?.spec?.resources?.requests?.['storage'] ?? ''),
     state: stateOf(usage),
     ...(missingClass !== undefined && { missingClass }),

@@ -9,6 +9,7 @@ import { inspectObject } from '../../actions/inspect.ts';
 import { KindIcon } from '../icons.tsx';
 import { highlightAttributes, useObjectHighlight } from '../subject.ts';
 import { VolumeFiles } from '../VolumeFiles.tsx';
+import { ClaimedDisk } from './ClaimedDisk.tsx';
 import styles from './Cluster.module.css';
 import { boxStyle, useDrawing } from './context.ts';
 import { useClusterText } from './texts.ts';
@@ -24,6 +25,15 @@ function Disk({ disk, box, shelf }: { readonly disk: ClusterDisk; readonly box: 
   const highlight = useObjectHighlight(key);
 
   const workload = scene.pods.get(users[0]?.pod ?? '')?.workload;
+  const shared = {
+    style: boxStyle(box, shelf),
+    'data-identity': workload === undefined ? undefined : identityOf(workload),
+    'data-testid': 'cluster-disk',
+    'data-name': name,
+    'data-state': state,
+  };
+  if (scene.layers.has('claims') && (disk.claim ?? disk.volume)) return <ClaimedDisk disk={disk} {...shared} />;
+
   const place = reach?.length === 1 && zone === undefined ? reach[0] : zone;
   const hasFiles = files.length > 0 && box.height >= DISK_FILES_PX + WITH_FILES_PX;
   const facts = [
@@ -36,12 +46,8 @@ function Disk({ disk, box, shelf }: { readonly disk: ClusterDisk; readonly box: 
     <button
       type="button"
       className={styles['disk']}
-      style={boxStyle(box, shelf)}
+      {...shared}
       title={[name, ...facts].join('\n')}
-      data-identity={workload === undefined ? undefined : identityOf(workload)}
-      data-testid="cluster-disk"
-      data-name={name}
-      data-state={state}
       data-shape="object"
       data-tall={(box.height >= TWO_LINES_FROM_PX && !hasFiles) || undefined}
       data-files={hasFiles || undefined}
