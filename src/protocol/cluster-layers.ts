@@ -13,6 +13,7 @@ export const CLUSTER_LAYERS = [
   'processes',
   'process-ids',
   'cpu-use',
-  'memory-use', 'claims',
+  'memory-use',
+  'claims',
 ] as const;
 export type ClusterLayer = (typeof CLUSTER_LAYERS)[number];

@@ -153,8 +153,8 @@ export interface UseLevel {
   readonly limit: number;
   /** What its machine has. */
   readonly capacity: number;
-  /** Set while it is throttled: what it would use without its limit. */
-  readonly wanted?: number;
+  /** It is at its CPU limit. */
+  readonly isThrottled?: boolean;
   /** The use at which its last run was killed or evicted. */
   readonly endedAt?: number;
 }

@@ -10,18 +10,21 @@ const SHOWN_NOTES: Readonly<Record<string, readonly string[]>> = {
   spread: ['spreadAfterRollout', 'spreadAfterRemoval'],
 };
 
-test.each(readExplainers())('every stop and choice of $id reaches its goal, no sound rule gets a note, and nothing moves', async (explainer) => {
-  const notes = new Set<string | undefined>();
-  const pictures = new StopPictures(explainer);
-  const problems = await playProblems(explainer, async (_place, recorder, cluster) => {
-    await pictures.note(recorder, cluster);
-    for (const code of await placementNoteCodes(cluster)) notes.add(code);
-  });
+test.each(readExplainers())(
+  'every stop and choice of $id reaches its goal, no sound rule gets a note, and nothing moves',
+  async (explainer) => {
+    const notes = new Set<string | undefined>();
+    const pictures = new StopPictures(explainer);
+    const problems = await playProblems(explainer, async (_place, recorder, cluster) => {
+      await pictures.note(recorder, cluster);
+      for (const code of await placementNoteCodes(cluster)) notes.add(code);
+    });
 
-  expect(problems).toEqual([]);
-  expect([...notes]).toEqual(SHOWN_NOTES[explainer.id] ?? []);
-  expect(explainer.plan && pictures.movesWith(explainer.plan), `Run npm run plans -- ${explainer.id}`).toEqual([]);
-});
+    expect(problems).toEqual([]);
+    expect([...notes]).toEqual(SHOWN_NOTES[explainer.id] ?? []);
+    expect(explainer.plan && pictures.movesWith(explainer.plan), `Run npm run plans -- ${explainer.id}`).toEqual([]);
+  },
+);
 
 const SEED = Number(process.env['KNOB_SEED'] ?? 1);
 

@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest';
 import type { LayerChoices } from '#app/scenes/cluster/layers.ts';
 import { layOut, leastHeight } from '#app/scenes/cluster/layout.ts';
+import { levelsOf, marksOf } from '#app/scenes/cluster/levels.ts';
+import { footprintOf } from '#app/scenes/cluster/measure.ts';
 import { Paths } from '#app/scenes/cluster/paths.ts';
 import { type Room, clusterScene } from '#app/scenes/cluster/scene.ts';
 import type { SlotMemory } from '#app/scenes/cluster/slots.ts';
@@ -190,7 +192,7 @@ test('a pod opens by itself when a container has ended and left its files in an 
   expect(cluster.draw().scene.opened).toBeUndefined();
 
   cluster.play(20);
-  expect(cluster.draw().scene.opened?.name).toBe('site');
+  expect(cluster.draw().scene.opened).toMatchObject({ name: 'site', details: { emptyDirFiles: ['index.html'] } });
 });
 
 test('a picture fits into the least height that it asks for, with room for its pods’ names', () => {
@@ -227,4 +229,54 @@ test('pods stand on the floor with room above them, and keep their boxes when mo
 
   cluster.type('kubectl scale deployment web --replicas=6', 20);
   expect(cluster.draw({ room }).tiles.map((tile) => tile.box)).toContainEqual(podBox);
+});
+
+test('a workload’s places show a stalled rollout, and the version stays on the pods after the rollback', () => {
+  const cluster = clusterWithWeb(2, 2);
+  const places = (choices: LayerChoices = {}) =>
+    cluster.draw({ choices }).scene.workloads[0]!.groups.map((group) => [group.badge, ...group.places.map(({ state }) => state)].join(' '));
+  expect(places()).toEqual([' ready ready']);
+
+  cluster.type('kubectl set image deployment/web nginx=nginx:missing', 10);
+  expect(places()).toEqual(['1.27 ready ready', 'missing failing empty']);
+
+  cluster.type('kubectl rollout undo deployment/web', 10);
+  cluster.type('kubectl cordon node-1');
+  expect(cluster.draw().tiles.map(({ tile }) => tile.badge)).toEqual(['1.27', '1.27']);
+  expect(places()).toEqual([' ready ready']);
+  expect(places({ versions: true })).toEqual(['1.27 ready ready', 'missing']);
+});
+
+test('use is a level that comes by itself at a limit, and stays after a kill', () => {
+  const cluster = new DrawnCluster(1);
+  const stress = (name: string, command: string, resources: object) =>
+    pod(name, { image: 'polinux/stress', command: command.split(' '), resources }, { restartPolicy: 'Never' });
+  const levels = () => {
+    const { scene, tiles, layout } = cluster.draw();
+    expect(geometryFaults(layout)).toEqual([]);
+    return levelsOf(tiles.at(-1)!.tile, scene);
+  };
+
+  cluster.apply([stress('busy', 'stress --cpu 2', { requests: { cpu: '250m' }, limits: { cpu: '500m' } })], 15);
+  expect(levels()).toMatchObject([{ resource: 'cpu', used: 500, isThrottled: true }]);
+  expect(marksOf(levels()[0]!).map(({ type, amount }) => `${type} ${amount}`)).toEqual(['request 250', 'limit 500', 'node 4000']);
+
+  cluster.type('kubectl delete pod busy --now', 5);
+  cluster.apply([stress('greedy', 'stress --vm 1 --vm-bytes 200M --vm-hang 0', { limits: { memory: '100Mi' } })], 15);
+  expect(levels()).toMatchObject([{ resource: 'memory', used: 0, endedAt: 100 * 2 ** 20 }]);
+});
+
+test('a picture that keeps the room of a later scene moves nothing when that scene comes', () => {
+  const cluster = clusterWithWeb(3, 3);
+  const room = { width: 955, height: 480 };
+  const boxes = ({ layout }: ReturnType<typeof cluster.draw>) => layout.machines.slice(0, 3).map(({ box }) => box);
+  const early = cluster.draw({ room });
+
+  cluster.type('kubectl expose deployment web --name=outside --port=80 --type=NodePort');
+  cluster.apply([pod('big', { image: 'nginx', resources: { requests: { cpu: '6' } } })], 5);
+  const late = cluster.draw({ room });
+  expect(boxes(late)).not.toEqual(boxes(early));
+
+  const kept = footprintOf(late.scene);
+  expect(layOut({ ...early.scene, kept }, room).machines.map(({ box }) => box)).toEqual(boxes(late));
 });

@@ -83,6 +83,7 @@ stops:
       en: Containers on one machine share its CPUs and memory. To keep count, Linux puts each container’s processes in a control group, or **cgroup**. But counting is not yet limiting. [The pod busy](pods/default/busy) runs four endless loops, and [its cgroup’s count](#gauge-cpu) shows that they take almost all four CPUs of this node.
       zh-CN: 同一台机器上的容器共用 CPU 和内存。为了分别记账，Linux 把每个容器的进程放进一个控制组，即 **cgroup**。不过记账并不等于限制。[Pod busy](pods/default/busy) 跑着四个死循环，从[它的 cgroup 记下的用量](#gauge-cpu)可以看到，节点的四个 CPU 几乎全被它占了。
     view: &cpu { name: cluster, layers: [cpu-use], without: [lanes] }
+    cause: none
     subject: [pods/default/busy]
     says:
       en: Without a limit, one container takes almost all four CPUs of the node.
@@ -113,6 +114,7 @@ stops:
     since: 2
     play: [start]
     view: *cpu
+    cause: none
     subject: [pods/default/busy]
     lines: 'resources: {limits: {cpu: $KNOB(cpu)m}}'
     says:
@@ -136,6 +138,7 @@ stops:
     do:
       - run: kubectl exec busy -- cat /sys/fs/cgroup/cpu.max
     view: *cpu
+    cause: none
     output: true
     subject: ['#chapter-output']
     says:
@@ -155,6 +158,7 @@ stops:
     since: 2
     play: [start]
     view: { name: cluster, layers: [memory-use], without: [lanes] }
+    cause: none
     subject: [pods/default/cache]
     lines: 'resources: {limits: {memory: 100Mi}}'
     says:

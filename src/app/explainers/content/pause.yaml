@@ -34,6 +34,7 @@ stops:
       en: This pod declares two containers, but the node runs a third, [pause](#sandbox). `app` and `shell` must share one **network namespace**, Linux’s name for a private set of network devices and ports, which has [the pod’s IP address](#sandbox-address). Either may exit at any time, so neither can hold it. pause only sleeps, and so hardly ever fails.
       zh-CN: 这个 Pod 只声明了 `app` 和 `shell`，节点上却多出一个 [pause](#sandbox)。两个容器要共用一个 Linux **网络命名空间**，也就是一套独立的网卡和端口，[Pod 的 IP 地址](#sandbox-address)就配在里面。它们随时可能退出，交给谁保管都不可靠。pause 启动后一直休眠，几乎不会出错，正合适。
     view: &processes { name: cluster, layers: [processes], without: [lanes], nodeDetails: [] }
+    cause: none
     subject: ['#sandbox']
     says:
       en: pause holds the pod’s network namespace, and app and shell have joined it.
@@ -53,7 +54,7 @@ stops:
         run: ssh node-1 curl -sm 3 10.244.1.253:8080
     play: [crash, restart]
     subject: ['#sandbox-address']
-    view: &inside { name: cluster, layers: [processes], nodeDetails: [] }
+    view: &inside { name: cluster, layers: [processes], without: [addresses], nodeDetails: [] }
     says:
       en: Only app was restarted, and the pod has kept its address.
       zh-CN: 只有 app 重启了，Pod 的地址没有变。
@@ -123,6 +124,7 @@ stops:
       - &wait
         run: sleep 3
     view: *processes
+    cause: none
     subject: ['#process-sleep:state=Z']
     says:
       en: PID 1 in shell is sleep, which collects no exit codes, so a zombie remains.
@@ -145,6 +147,7 @@ stops:
         run: kubectl exec web -c shell -- ps -o pid,stat,comm
     since: 2
     view: *processes
+    cause: none
     output: true
     subject: ['#process-pause']
     lines: 'shareProcessNamespace: true'

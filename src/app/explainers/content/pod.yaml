@@ -72,6 +72,7 @@ stops:
       en: A container usually runs one program, but some programs must work side by side. So Kubernetes places containers on its machines in groups, called **pods**. Most pods have only one container. [The pod shop](#pod-shop) has two, [a web server](#sandbox-container:name=web) and [a helper](#sandbox-container:name=helper) that writes its page. They are created together, on one node, and are deleted together.
       zh-CN: 一个容器通常只运行一个程序，可有些程序必须紧密配合。所以 Kubernetes 以组为单位部署容器，一组就是一个 **Pod**。多数 Pod 只有一个容器，[shop 这个 Pod](#pod-shop) 有两个：[Web 服务器](#sandbox-container:name=web)和为它生成页面的[辅助容器](#sandbox-container:name=helper)。它们在同一个节点上一起创建，也一起删除。
     view: &pod { name: cluster, layers: [inside], without: [lanes], nodeDetails: [] }
+    cause: none
     subject: ['#sandbox-container']
     says:
       en: One pod holds two containers, each with its own image, on one node.

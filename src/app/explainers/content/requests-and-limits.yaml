@@ -143,6 +143,7 @@ stops:
     since: 2
     subject: [ pods/default/busy ]
     view: *requests
+    cause: none
     lines: |
       requests: {cpu: $KNOB(reserved)m, memory: 64Mi}
       $KNOB(limit.line)
@@ -167,6 +168,7 @@ stops:
       - apply: cache.yaml
       - run: kubectl get pods -o 'custom-columns=POD:.metadata.name,QOS:.status.qosClass,REQUEST:.spec..requests.cpu,LIMIT:.spec..limits.cpu'
     view: *requests
+    cause: none
     output: true
     subject: [ '#chapter-output' ]
     says:

@@ -164,6 +164,7 @@ stops:
       - apply: claim.yaml
     since: 2
     view: &storage { name: cluster, layers: [claims], without: [lanes, labels, zones] }
+    cause: none
     subject: ['#cluster-claim']
     lines: |
       storageClassName: cloud-disk
@@ -187,6 +188,7 @@ stops:
     do:
       - { apply: pod.yaml, replace: [{ from: 'emptyDir: {}', to: 'persistentVolumeClaim: {claimName: data}' }] }
     view: *storage
+    cause: none
     subject: ['#cluster-volume']
     lines: 'persistentVolumeClaim: {claimName: data}'
     play: [provisionDynamic, attach, start]
@@ -212,6 +214,7 @@ stops:
       - *deleteFirst
       - { apply: pod.yaml, replace: [{ from: first, to: second }, { from: node-1, to: node-2 }] }
     view: *storage
+    cause: none
     subject: ['#cluster-volume']
     play: [detach, attach, start]
     says:
@@ -229,6 +232,7 @@ stops:
     do:
       - &third { apply: pod.yaml, replace: [{ from: second, to: third }, { from: node-2, to: node-1 }] }
     view: *storage
+    cause: none
     subject: [pods/default/third]
     lines: 'accessModes: [ReadWriteOnce]'
     play: [bind, multiAttach]
@@ -240,6 +244,7 @@ stops:
       - output: { of: kubectl describe pod third, contains: FailedAttachVolume }
     choices:
       - label: ReadWriteMany
+        cause: none
         do:
           - run: kubectl delete -f pod.yaml -f claim.yaml
           - run: kubectl apply -f cephfs.yaml -f shared-claim.yaml -f pod.yaml
@@ -268,6 +273,7 @@ stops:
         run: kubectl delete pod/second pod/third pvc/data
       - apply: claim.yaml
     view: *storage
+    cause: none
     subject: ['#cluster-volume']
     play: [gone, detach]
     says:
@@ -277,6 +283,7 @@ stops:
       objects: { kind: pv, where: { status.phase: Released } }
     choices:
       - label: Delete
+        cause: none
         do: [*deleteAll, { apply: claim.yaml }]
         subject: ['#cluster-claim']
         play: [gone, detach]

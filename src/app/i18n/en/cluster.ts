@@ -75,6 +75,7 @@ export default {
     noRequests: 'requests none',
     nodeSelector: 'needs node {{label}}',
     noLabels: 'no labels',
+    diskHeld: '{{node}} holds its disk',
     waitsForDisk: 'waits for its disk',
     noOwner: 'no owner',
     requests_one: '{{count}} request',
@@ -234,7 +235,7 @@ export default {
     memory: 'uses {{amount}}',
     throttled: 'throttled at {{amount}} CPU',
     ended: '✕ ended at {{amount}}',
-    mark: { request: 'request {{amount}}', limit: 'limit {{amount}}', node: 'node has {{amount}}', wanted: 'wants {{amount}}' },
+    mark: { request: 'request {{amount}}', limit: 'limit {{amount}}', node: 'node has {{amount}}' },
   },
   places: {
     old: 'old',

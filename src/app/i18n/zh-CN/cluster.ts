@@ -73,6 +73,7 @@ export default {
     noRequests: '没有资源请求',
     nodeSelector: '要求节点 {{label}}',
     noLabels: '没有标签',
+    diskHeld: '磁盘被 {{node}} 占用',
     waitsForDisk: '等待磁盘',
     noOwner: '没有属主',
     requests_other: '{{count}} 个请求',
@@ -213,7 +214,7 @@ export default {
     memory: '使用 {{amount}}',
     throttled: '被限流在 {{amount}} CPU',
     ended: '✕ 终止于 {{amount}}',
-    mark: { request: '请求 {{amount}}', limit: '限制 {{amount}}', node: '节点共 {{amount}}', wanted: '需要 {{amount}}' },
+    mark: { request: '请求 {{amount}}', limit: '限制 {{amount}}', node: '节点共 {{amount}}' },
   },
   places: {
     old: '旧',

@@ -8,7 +8,7 @@ about:
   zh-CN: 为什么数据库的 Pod 没了，数据还在。
 cluster:
   nodes: 3
-view: storage
+view: { name: cluster, layers: [claims] }
 
 files:
   - name: diary.yaml

@@ -8,7 +8,7 @@ about:
   zh-CN: Deployment 怎样更换 Pod，遇到有问题的版本又会怎样。
 cluster:
   nodes: 3
-view: apps
+view: { name: cluster, layers: [versions] }
 
 files:
   - name: servers.yaml

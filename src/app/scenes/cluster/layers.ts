@@ -88,7 +88,7 @@ export function decidingLayers(model: Model, answer: ClusterAnswer, pods: readon
     processes: false,
     'process-ids': false,
     claims: false,
-    'cpu-use': showsCauses && answer.pods.some(({ levels }) => levels?.cpu.wanted !== undefined),
+    'cpu-use': showsCauses && answer.pods.some(({ levels }) => levels?.cpu.isThrottled),
     'memory-use': showsCauses && answer.pods.some(({ levels }) => levels?.memory.endedAt !== undefined),
   };
   return new Set((Object.keys(decides) as ClusterLayer[]).filter((layer) => decides[layer]));

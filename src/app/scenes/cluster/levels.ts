@@ -8,12 +8,15 @@ export interface Level extends UseLevel {
   readonly resource: Resource;
 }
 
-/** A line across a level, or the top of its fill. */
+/** A line across a level. */
 export interface LevelMark {
-  /** `node` is the ceiling of a container without a limit. */
-  readonly type: 'request' | 'limit' | 'node' | 'wanted';
+  /** `node` is all that the machine has. */
+  readonly type: 'request' | 'limit' | 'node';
   readonly amount: number;
 }
+
+/** A level has the scale of its machine, unless its limit is less than this share of that. */
+const LEAST_SHARE_OF_NODE = 1 / 16;
 
 /** Lists the levels that are drawn in a tile. */
 export function levelsOf(tile: Tile, { layers }: Pick<ClusterScene, 'layers'>): readonly Level[] {
@@ -29,11 +32,12 @@ export function levelsOf(tile: Tile, { layers }: Pick<ClusterScene, 'layers'>): 
 }
 
 /** Lists a level's marks from the bottom up. The last one is the top of its scale. */
-export function marksOf({ request, limit, wanted = 0, capacity }: UseLevel): readonly LevelMark[] {
+export function marksOf({ request, limit, capacity }: UseLevel): readonly LevelMark[] {
+  const hasOwnScale = limit > 0 && limit < capacity * LEAST_SHARE_OF_NODE;
   const marks: readonly LevelMark[] = [
     { type: 'request', amount: request },
-    limit > 0 ? { type: 'limit', amount: limit } : { type: 'node', amount: capacity },
-    { type: 'wanted', amount: wanted },
+    { type: 'limit', amount: limit },
+    { type: 'node', amount: hasOwnScale ? 0 : capacity },
   ];
   return marks.filter(({ amount }) => amount > 0).toSorted((a, b) => a.amount - b.amount);
 }

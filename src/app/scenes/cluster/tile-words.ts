@@ -104,9 +104,15 @@ function podNotes({ pod, details }: PodTile, scene: ClusterScene, t: ClusterText
   ].filter((note) => note !== false);
 }
 
-/** Whether a pod that is on a node cannot start, because one of its disks is not mounted there yet. */
-function waitsForDisk({ pod }: PodTile, { disks }: ClusterScene): boolean {
-  return pod.phase === 'Creating' && disks.some(({ users }) => users.some((user) => user.pod === pod.key && !user.isMounted));
+/** Says that a pod which is on a node cannot start, because one of its disks is not mounted there yet. */
+function diskWaitText({ pod }: PodTile, { disks, pods }: ClusterScene, t: ClusterText): string | undefined {
+  const disk = pod.phase === 'Creating' && disks.find(({ users }) => users.some((user) => user.pod === pod.key && !user.isMounted));
+  if (!disk) return undefined;
+
+  const isForOneNode = disk.claim?.accessModes.every((mode) => mode === 'ReadWriteOnce') === true;
+  const holders = disk.users.filter(({ isMounted }) => isMounted).flatMap((user) => pods.get(user.pod)?.node ?? []);
+  const node = isForOneNode ? holders.find((holder) => holder !== pod.node) : undefined;
+  return node === undefined ? t('pod.waitsForDisk') : t('pod.diskHeld', { node });
 }
 
 /** Says how many of the user's repeated requests a pod got, if it is among those that could have got them. */
@@ -136,7 +142,7 @@ function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: C
     removal,
     showsCauses && ghost && removalText(ghost.removal, t),
     showsCauses && probe,
-    showsCauses && !isDead && waitsForDisk(tile, scene) && t('pod.waitsForDisk'),
+    showsCauses && !isDead && diskWaitText(tile, scene, t),
     state && restarts,
   ];
   const believed = isDead && isStored && !isStuck ? t('pod.believed', { status: pod.status }) : undefined;

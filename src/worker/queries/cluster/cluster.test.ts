@@ -127,10 +127,10 @@ describe('the objects in the answer', () => {
 
     const users = [{ pod: 'default/writer', isMounted: true }];
     expect(cluster.answer.disks).toMatchObject([
-      { key: 'persistentvolumeclaims/default/data', state: 'bound', size: '1Gi', users, fileCount: 2 },
+      { key: 'persistentvolumeclaims/default/data', state: 'bound', size: '1Gi', users, fileCount: 2, volume: { phase: 'Bound' } },
       { name: 'waiting', state: 'pending', users: [] },
       { key: 'persistentvolumes//spare', state: 'available', size: '5Gi' },
-      { key: 'node-2:/var/shop', name: '/var/shop', reach: ['node-2'], users, fileCount: 1 },
+      { key: 'node-2:/var/shop', name: '/var/shop', reach: ['node-2'], users, files: [{ path: 'c' }] },
     ]);
   });
 

@@ -27,13 +27,9 @@ function settingsOf({ spec, status }: MeasuredContainer, resource: Resource): Pi
   return { request: parse(requests?.[resource] ?? '0'), limit: parse(limits?.[resource] ?? '0') };
 }
 
-function cpuLevel(container: MeasuredContainer, { cores, processes }: LinuxSnapshot): UseLevel {
-  const { cpuMilli = 0, ownerId, isThrottled = false } = container.cgroup ?? {};
-  const level = { container: container.spec.name, used: cpuMilli, capacity: cores * 1000, ...settingsOf(container, 'cpu') };
-  if (!isThrottled) return level;
-
-  const own = processes.filter(({ containerId }) => containerId === ownerId);
-  return { ...level, wanted: own.reduce((sum, { wantedMilli }) => sum + wantedMilli, 0) };
+function cpuLevel(container: MeasuredContainer, { cores }: LinuxSnapshot): UseLevel {
+  const { cpuMilli = 0, isThrottled = false } = container.cgroup ?? {};
+  return { container: container.spec.name, used: cpuMilli, capacity: cores * 1000, isThrottled, ...settingsOf(container, 'cpu') };
 }
 
 /** Reads the use from a status such as `… Container app was using 921600Ki, request is 0, has larger consumption of memory.` */

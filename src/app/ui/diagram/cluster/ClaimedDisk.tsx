@@ -37,7 +37,10 @@ function Volume({ disk: { volume, claim, size, files } }: { readonly disk: Clust
   const t = useClusterText();
   const key = volume && `persistentvolumes//${volume.name}`;
   const highlight = useObjectHighlight(key);
-  if (!key) return <span className={styles['missing']}>{claim?.className ? t('disk.noVolumeOf', { name: claim.className }) : t('disk.pending')}</span>;
+  if (!key)
+    return (
+      <span className={styles['missing']}>{claim?.className ? t('disk.noVolumeOf', { name: claim.className }) : t('disk.pending')}</span>
+    );
 
   const { name, phase, reclaimPolicy } = volume;
   return (

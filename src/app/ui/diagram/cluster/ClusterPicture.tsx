@@ -130,7 +130,7 @@ export function ClusterPicture({ scene, layout, showsCauses, controls }: Cluster
 
   const { width, height, folded, arriving, shelves } = layout;
   const hasTiles = scene.opened !== undefined || arriving.length > 0 || scene.machines.some(({ tiles }) => tiles.length > 0);
-  const isEmpty = !hasTiles && scene.workloads.length === 0;
+  const isEmpty = !hasTiles && scene.workloads.length + scene.disks.length === 0;
   return (
     <DrawingContext value={drawing}>
       <div

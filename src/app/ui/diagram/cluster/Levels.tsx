@@ -16,9 +16,9 @@ const amountText = ({ resource }: Level, amount: number): string =>
 const isAtEnd = ({ endedAt, used }: Level): boolean => endedAt !== undefined && used === 0;
 
 export function levelHeading(level: Level, t: ClusterText): string {
-  const { resource, used, endedAt = 0, wanted } = level;
+  const { resource, used, endedAt = 0, isThrottled } = level;
   if (isAtEnd(level)) return t('level.ended', { amount: amountText(level, endedAt) });
-  return t(wanted === undefined ? `level.${resource}` : 'level.throttled', { amount: amountText(level, used) });
+  return t(isThrottled ? 'level.throttled' : `level.${resource}`, { amount: amountText(level, used) });
 }
 
 interface LevelProps {
@@ -30,20 +30,19 @@ interface LevelProps {
 
 export function LevelGauge({ level, height, hasWords }: LevelProps): React.JSX.Element {
   const t = useClusterText();
-  const { resource, used, wanted, endedAt } = level;
+  const { resource, used, isThrottled, endedAt } = level;
   const marks = marksOf(level);
   const room = hasWords ? height - HEIGHT.heading - HEIGHT.bottom : height;
   const scale = (room - (hasWords ? HEIGHT.top : 3)) / Math.max(used, endedAt ?? 0, marks.at(-1)?.amount ?? 1);
   const wantedBottoms = marks.map(({ amount }) => amount * scale - HEIGHT.label / 2);
   const labelBottoms = spreadOut(wantedBottoms, HEIGHT.label, 0, room - HEIGHT.label);
-  const isTroubled = wanted !== undefined || isAtEnd(level);
+  const isTroubled = isThrottled === true || isAtEnd(level);
 
   return (
     <span className={styles['level']} style={{ height }} data-testid={`gauge-${resource}`} data-words={hasWords || undefined}>
       {hasWords && <b data-troubled={isTroubled || undefined}>{levelHeading(level, t)}</b>}
       <span className={styles['scale']} style={{ height: room }}>
         <i className={styles['vessel']} />
-        {wanted !== undefined && <i className={styles['wanted']} style={{ height: wanted * scale }} />}
         {endedAt !== undefined && <i className={styles['ended']} style={{ height: endedAt * scale }} />}
         <i className={styles['used']} style={{ height: Math.max(used > 0 ? 2 : 0, used * scale) }} />
         {marks.map(({ type, amount }) => (

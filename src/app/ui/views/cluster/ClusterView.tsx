@@ -27,7 +27,10 @@ function Picture({ onLeastHeight }: { readonly onLeastHeight: (height: number) =
   const selected = useSelection(({ selection }) => (selection?.type === 'object' ? selection.key : undefined));
   const showsCauses = useViewRules((rules) => !rules.hidesCauses);
   const canAct = useViewRules((rules) => rules.canAct);
-  const { model, answer } = useSnapshot(showSystem);
+  const { model, answer: full } = useSnapshot(showSystem);
+  // A stop that wants no arrow does not want that of an earlier request either.
+  const dropsRequest = useViewRules((rules) => rules.cause?.kind === 'none') && full.request?.isOutdated === true;
+  const answer = useMemo(() => (dropsRequest ? { ...full, request: undefined } : full), [full, dropsRequest]);
   const kept = use(KeptRoomContext)?.footprint;
 
   return (

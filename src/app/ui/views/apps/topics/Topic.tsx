@@ -20,7 +20,12 @@ export function Topic({ picture, links, more = 0, children }: TopicProps): React
   const { t } = useTranslation('apps');
   const isIllustration = useViewRules((rules) => rules.isIllustration);
   return (
-    <Canvas label={t(`${picture}.name`)} className={styles['topic']} data-testid={`apps-${picture}`}>
+    <Canvas
+      label={t(`${picture}.name`)}
+      className={styles['topic']}
+      data-anchored={(isIllustration && picture === 'settings') || undefined}
+      data-testid={`apps-${picture}`}
+    >
       <div className={styles[picture]} data-illustration={isIllustration || undefined}>
         {children}
       </div>
