@@ -92,8 +92,9 @@ test(
       await expect(lastCommand(page)).toContainText(`kubectl delete pod/${name}`);
       await expect(page.getByTestId('cluster-ghost')).toHaveAttribute('data-name', name ?? '');
       await expect(page.getByTestId('cluster-ghost')).toContainText('deleted');
-      await expect(page.getByTestId('cluster-replacement')).toHaveCount(1);
       await waitForOutcome(page);
+      await expect(page.getByTestId('cluster-replacement')).toHaveCount(1);
+      await expect(page.getByTestId('cluster-cause').getByRole('button')).toHaveAccessibleName(/^ReplicaSet controller to web-.*: creates a replacement/);
       await expectAccessible(page, '#view-panel');
     },
     'a machine loses power, and the playhead of the lanes goes back to the wait': async (page) => {

@@ -7,6 +7,7 @@ import { DASHBOARD_ADDON } from '#lib/catalog/addons/monitoring.ts';
 import { VIEW_NAMES, type ViewId } from '#protocol/index.ts';
 import { type Application, manifestOf } from '#testing/diagnosis/generated-apps.ts';
 import { generateUnusualApplication } from '#testing/diagnosis/generated-proportions.ts';
+import { findArrowFaults } from './arrows.ts';
 import { clickControl } from './controls.ts';
 import { test } from './journey.ts';
 import { chooseItem, expect, settled } from './support.ts';
@@ -48,7 +49,7 @@ class Inspection {
     await settled(this.page);
     const found = await findLayoutFaults(this.page, MINIMUM_PX[this.screen.isPresenter ? 'presenter' : 'usual']);
     const faults = found.filter(({ fault }) => fault !== 'shortened' && fault !== 'off-screen');
-    return [...new Set(faults.map(({ fault, text }) => `${fault}: ${text.slice(0, 120)}`))];
+    return [...new Set(faults.map(({ fault, text }) => `${fault}: ${text.slice(0, 120)}`)), ...(await findArrowFaults(this.page))];
   }
 
   async check(picture: string): Promise<void> {
@@ -84,6 +85,13 @@ async function checkStory(inspection: Inspection): Promise<void> {
     await inspection.check(`step ${step}`);
     await page.getByTestId('step').dispatchEvent('click');
   }
+}
+
+/** Checks the figure and the arrow that explain the result of the Apply. */
+async function checkCause(inspection: Inspection): Promise<void> {
+  await showView(inspection.page, 'cluster');
+  await expect(inspection.page.getByTestId('cluster-cause')).toBeVisible();
+  await inspection.check('cause');
 }
 
 /** Sends visitors to a Service with its card's menu, whose button the card may have no room for. */
@@ -130,6 +138,7 @@ async function checkApplication(inspection: Inspection, text: string, service: s
   await inspection.useScreen(screens[0]!);
   if (isThorough) await checkStory(inspection);
   await skipToResult(page);
+  await checkCause(inspection);
   await sendVisitors(page, service);
 
   for (const isFirstLanguage of [true, false]) {

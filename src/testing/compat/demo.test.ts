@@ -43,6 +43,13 @@ it('finds the hidden lanes of a shared explainer, and the inputs with which its 
   expect(marks.slice(2, 4)).toMatchObject([{ without: ['lanes'], fromInput: 6 }, { fromInput: 8 }]);
 });
 
+it('finds the events that the chapters of a shared explainer are about', () => {
+  const { inputs, demo } = readLink('../saved-work/cause-demo.link');
+  const causes = chaptersOf(inputs, demo?.marks).map(({ mark }) => mark.cause);
+
+  expect(causes).toEqual([{ kind: 'create' }, undefined, undefined, { kind: 'create', of: 'web' }, undefined]);
+});
+
 it('finds the scene of a cluster that was taken over', () => {
   const { scene = {} } = readLink('../saved-work/scene.link');
   expect(checkScene(scene)).toMatchObject({ view: 'network', section: 'kube-proxy' });

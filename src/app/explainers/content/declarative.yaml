@@ -99,7 +99,7 @@ stops:
     until: recreate
     play: [recreate]
     view: *plain
-    cause: create
+    cause: { kind: create, of: web }
     subject: [newPods]
     says:
       en: Two pods are desired and one is left, so the controller creates one.
