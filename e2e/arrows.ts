@@ -19,7 +19,9 @@ export function findArrowFaults(page: Page): Promise<readonly string[]> {
       const { left, top, right, bottom } = element.getBoundingClientRect();
       return points.some(({ x, y }) => x > left && x < right && y > top && y < bottom);
     });
-    const cut = words.filter((element) => element.scrollWidth > element.clientWidth + 1 && getComputedStyle(element).overflow === 'visible');
+    const cut = words.filter(
+      (element) => element.scrollWidth > element.clientWidth + 1 && getComputedStyle(element).overflow === 'visible',
+    );
     return [
       ...crossed.map(({ textContent }) => `crossed by the arrow: ${textContent}`),
       ...cut.map(({ textContent }) => `wider than its place: ${textContent}`),

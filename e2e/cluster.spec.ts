@@ -94,7 +94,9 @@ test(
       await expect(page.getByTestId('cluster-ghost')).toContainText('deleted');
       await waitForOutcome(page);
       await expect(page.getByTestId('cluster-replacement')).toHaveCount(1);
-      await expect(page.getByTestId('cluster-cause').getByRole('button')).toHaveAccessibleName(/^ReplicaSet controller to web-.*: creates a replacement/);
+      await expect(page.getByTestId('cluster-cause').getByRole('button')).toHaveAccessibleName(
+        /^ReplicaSet controller to web-.*: creates a replacement/,
+      );
       await expectAccessible(page, '#view-panel');
     },
     'a machine loses power, and the playhead of the lanes goes back to the wait': async (page) => {

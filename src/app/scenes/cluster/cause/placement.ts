@@ -69,8 +69,10 @@ const COST = {
   misplacedFigure: 130,
   withoutDetail: 170,
 };
-/** The search gives up after this many places for the figure. */
-const STANDS_MAX = 400;
+/** The search tries this many places for the figure, and more while it has found none with room for all words. */
+const STANDS_MAX = { usual: 50, crowded: 250 };
+/** For each of them, it tries to add the detail to this many places of the label. */
+const LABELS_MAX = 4;
 
 /** Returns the cost of the borders and the connections that run through a box. */
 function linesCost(box: Box, { frames, wires }: Site): number {
@@ -115,7 +117,7 @@ function routeCost({ points, isThroughGap }: Route, { wires }: Site): number {
   return length * COST.perPx + tooShort * COST.perPxTooShort + detours + onWires * COST.onWire;
 }
 
-/** Lists the places for the figure, the cheapest first. */
+/** Lists the places for the figure, the cheapest first, without looking at what is there. */
 function standsOf(site: Site, { label }: CauseSizes): readonly Stand[] {
   const { aim, layout, obstacles, home } = site;
   const legsPx = (bend: Point, direction: Point): readonly number[] => {
@@ -123,28 +125,32 @@ function standsOf(site: Site, { label }: CauseSizes): readonly Stand[] {
     return [label.width + 28, 130, 72, 24, ...(toHome > 0 ? [toHome] : [])];
   };
 
-  const stands = routesTo(aim, layout, obstacles, legsPx).flatMap((route) =>
-    ICONS.flatMap(({ px, cost }): Stand | [] => {
-      const [start = centreOf(aim.box)] = route.points;
+  const stands: Stand[] = [];
+  for (const route of routesTo(aim, layout, obstacles, legsPx)) {
+    const [start = centreOf(aim.box)] = route.points;
+    for (const { px, cost } of ICONS) {
       const reach = px / 2 + ICON_GAP_PX;
       const [x, y] = [start.x + route.direction.x * reach - px / 2, start.y + route.direction.y * reach - px / 2];
       const icon = { x, y, width: px, height: px };
 
       const asFigure = figureCost(icon, site);
-      const total = asFigure < Infinity ? cost + asFigure + costOf(icon, site) : Infinity;
-      return total < Infinity ? { route, icon, cost: total + routeCost(route, site) } : [];
-    }),
-  );
-  return stands.sort((a, b) => a.cost - b.cost).slice(0, STANDS_MAX);
+      if (asFigure < Infinity) stands.push({ route, icon, cost: cost + asFigure + routeCost(route, site) });
+    }
+  }
+  return stands.sort((a, b) => a.cost - b.cost);
 }
 
-/** Returns the spots that are free, the cheapest first. One that would leave the picture at a side is moved into it. */
-function freeSpots(spots: readonly Spot[], taken: readonly Box[], site: Site): readonly Spot[] {
-  const free = spots.flatMap((spot): Spot | [] => {
-    const box = { ...spot.box, x: clamp(spot.box.x, 3, site.layout.width - spot.box.width - 3) };
-    const cost = taken.some((other) => overlaps(box, other)) ? Infinity : spot.cost + costOf(box, site);
-    return cost < Infinity ? { box, cost } : [];
-  });
+/** Returns the free spots that cost less than `budget`, the cheapest first. One that would leave the picture at a side is moved into it. */
+function freeSpots(spots: readonly Spot[], taken: readonly Box[], site: Site, budget: number): readonly Spot[] {
+  const free: Spot[] = [];
+  for (const spot of spots) {
+    const { x, y, width, height } = spot.box;
+    const box = { x: clamp(x, 3, site.layout.width - width - 3), y, width, height };
+    if (spot.cost >= budget || taken.some((other) => overlaps(box, other))) continue;
+
+    const cost = spot.cost + costOf(box, site);
+    if (cost < budget) free.push({ box, cost });
+  }
   return free.sort((a, b) => a.cost - b.cost);
 }
 
@@ -155,7 +161,7 @@ function withWords(stand: Stand, sizes: CauseSizes, site: Site, budget: number):
   const lines = segments.map((line) => grown(line, 5));
   let best: (PlacedCause & { readonly cost: number }) | undefined;
 
-  for (const name of freeSpots(nameSpots(icon, sizes.name), [icon, ...lines], site).slice(0, 2)) {
+  for (const name of freeSpots(nameSpots(icon, sizes.name), [icon, ...lines], site, budget - stand.cost).slice(0, 2)) {
     const [left, top] = [Math.min(icon.x, name.box.x), Math.min(icon.y, name.box.y)];
     const figure = boxBetween(
       { x: left, y: top },
@@ -164,11 +170,17 @@ function withWords(stand: Stand, sizes: CauseSizes, site: Site, budget: number):
     const taken = [grown(icon, 2), grown(name.box, 2), ...lines];
     if (stand.cost + name.cost >= (best?.cost ?? budget)) break;
 
-    for (const label of freeSpots(labelSpots(segments, figure, sizes.label, sizes.detail), taken, site)) {
+    const labels = freeSpots(
+      labelSpots(segments, figure, sizes.label, sizes.detail),
+      taken,
+      site,
+      (best?.cost ?? budget) - stand.cost - name.cost,
+    );
+    for (const label of labels.slice(0, LABELS_MAX)) {
       const soFar = stand.cost + name.cost + label.cost;
       if (soFar >= (best?.cost ?? budget)) break;
 
-      const [detail] = sizes.detail ? freeSpots(detailSpots(label.box, sizes.detail), [...taken, label.box], site) : [];
+      const [detail] = sizes.detail ? freeSpots(detailSpots(label.box, sizes.detail), [...taken, label.box], site, COST.withoutDetail) : [];
       const cost = soFar + (detail?.cost ?? (sizes.detail ? COST.withoutDetail : 0));
       if (cost >= (best?.cost ?? budget)) continue;
 
@@ -178,6 +190,26 @@ function withWords(stand: Stand, sizes: CauseSizes, site: Site, budget: number):
   }
   return best;
 }
+
+function search(site: Site, sizes: CauseSizes): PlacedCause | undefined {
+  let best: ReturnType<typeof withWords>;
+  let tried = 0;
+
+  for (const stand of standsOf(site, sizes)) {
+    const budget = best?.cost ?? Infinity;
+    const hasAllWords = best !== undefined && (best.detail !== undefined || !sizes.detail);
+    if (stand.cost >= budget || tried >= STANDS_MAX[hasAllWords ? 'usual' : 'crowded']) break;
+
+    const cost = stand.cost + costOf(stand.icon, site);
+    if (cost >= budget) continue;
+
+    tried++;
+    best = withWords({ ...stand, cost }, sizes, site, budget) ?? best;
+  }
+  return best;
+}
+
+let lastSearch: { readonly key: string; readonly found: PlacedCause | undefined } | undefined;
 
 /** Returns undefined if the target is not drawn, or there is no room. */
 export function placeCause(
@@ -199,10 +231,8 @@ export function placeCause(
   const home = (isOnNode ? aim.machine : controlPlane)?.box;
   const site = { layout, aim, obstacles, frames, wires: wireBoxes(scene, layout), home, isOnNode };
 
-  let best: ReturnType<typeof withWords>;
-  for (const stand of standsOf(site, sizes)) {
-    if (stand.cost >= (best?.cost ?? Infinity)) break;
-    best = withWords(stand, sizes, site, best?.cost ?? Infinity) ?? best;
-  }
-  return best;
+  // Most moments of a playback change no box, so the last result is used again.
+  const key = JSON.stringify([sizes, aim.box, aim.gap, layout.width, layout.height, obstacles, frames, site.wires, home, isOnNode]);
+  if (key !== lastSearch?.key) lastSearch = { key, found: search(site, sizes) };
+  return lastSearch.found && { ...lastSearch.found, aim };
 }

@@ -31,7 +31,7 @@ const TIP_GAP_PX = 7;
 /** A line keeps this far from every obstacle, unless it has to squeeze through a gap. */
 const CLEARANCE_PX = { usual: 8, inGap: 2 };
 /** A way may bend or end at each of these steps along its ray, and first after `first`. */
-const RAY_PX = { first: 18, step: 8, longest: 420 };
+const RAY_PX = { first: 18, step: 12, longest: 420 };
 /** The middle of a pod's top is left to its Service. */
 const TOP_SHARES = [0.22, 0.78];
 
