@@ -105,6 +105,7 @@ test(
         .filter({ has: readyPods(page) })
         .first()
         .getAttribute('data-name');
+      const place = await machine(page, node ?? '').boundingBox();
       await page.getByTestId(`power-${node}`).click();
       await expect(machine(page, node ?? '')).toHaveAttribute('data-state', 'off');
       await expect(
@@ -115,6 +116,9 @@ test(
       await expect(readyPods(page)).toHaveCount(3);
       await waitForOutcome(page);
       await expectAccessible(page, '#view-panel');
+
+      // The lanes have gained rows.
+      expect(await machine(page, node ?? '').boundingBox()).toEqual(place);
 
       const playhead = page.getByTestId('lanes-playhead');
       const { width, height } = (await playhead.boundingBox()) ?? { width: 0, height: 0 };

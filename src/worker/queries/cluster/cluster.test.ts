@@ -88,7 +88,13 @@ describe('the objects in the answer', () => {
     );
 
     expect(podNamed('huge')?.queued).toEqual({ type: 'rejected', plugins: ['NodeResourcesFit'], resources: ['cpu'] });
-    expect(podNamed('unready')).toEqual({ key: 'default/unready', labels: ['app=unready'], failingProbe: 'readiness', isIsolated: true });
+    expect(podNamed('unready')).toEqual({
+      levels: expect.anything(),
+      key: 'default/unready',
+      labels: ['app=unready'],
+      failingProbe: 'readiness',
+      isIsolated: true,
+    });
     expect(podNamed('unhealthy')?.endedRuns?.reason).toBe('liveness');
     expect(podNamed('crashing')).toMatchObject({ endedRuns: { reason: 'exited', exitCode: 3 }, wait: { reason: 'backOff' } });
     expect(cluster.answer).toMatchObject({ usesNodeLabels: true, hasChangedLabels: false });
