@@ -54,6 +54,7 @@ export type CauseTarget =
 export type DeedCode =
   | 'create'
   | 'createNamed'
+  | 'createDeployment'
   | 'createAgain'
   | 'createNew'
   | 'replace'

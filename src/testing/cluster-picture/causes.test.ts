@@ -186,7 +186,7 @@ test('an operator creates a Deployment, and undoes a change that the user makes 
     expect(textOf(cause)).toMatchObject({ actor: 'website-operator', deed, detail: 'as Website blog asks' });
     expect(causeDisagreements(cause, cluster.host['session'].kernel)).toEqual([]);
   };
-  expectCause('creates blog');
+  expectCause('creates the Deployment');
 
   cluster.type('kubectl scale deployment blog --replicas=3', 10);
   expectCause('scales from 3 to 2');

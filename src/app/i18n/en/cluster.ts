@@ -122,6 +122,7 @@ export default {
       create_one: 'creates a pod',
       create_other: 'creates {{count}} pods',
       createNamed: 'creates pod {{name}}',
+      createDeployment: 'creates the Deployment',
       createAgain: 'creates {{name}} again',
       createNew_one: 'creates a new-version pod',
       createNew_other: 'creates {{count}} new-version pods',

@@ -35,6 +35,7 @@ export default {
   restore: 'Reconnect',
   cutLabel: 'Cut off {{member}}',
   restoreLabel: 'Reconnect {{member}}',
+  clusterIn: 'Cluster in {{zone}}',
   noPods: 'no pods',
   morePods: '+{{count}}',
   visitors: {

@@ -106,6 +106,7 @@ export default {
     deed: {
       create_other: '创建 {{count}} 个 Pod',
       createNamed: '创建 Pod {{name}}',
+      createDeployment: '创建 Deployment',
       createAgain: '重新创建 {{name}}',
       createNew_other: '创建 {{count}} 个新版 Pod',
       replace_other: '补建 {{count}} 个 Pod',

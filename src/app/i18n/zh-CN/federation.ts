@@ -27,6 +27,7 @@ export default {
   restore: '恢复',
   cutLabel: '断开 {{member}}',
   restoreLabel: '恢复 {{member}} 的连接',
+  clusterIn: '{{zone}} 的集群',
   noPods: '没有 Pod',
   morePods: '+{{count}}',
   visitors: {

@@ -17,13 +17,12 @@ export function operatorEvent({ before, object, position, messageId }: Write<Dep
   const sender = kindOf(kernel.actorId(request.from));
   if (isUserClient(sender) || sender === 'kube-controller-manager') return [];
 
-  const { name = '' } = object.metadata;
   const count = object.spec?.replicas ?? 1;
   return {
     kind: 'operate',
     actor: { type: 'operator', name: sender },
     target: { type: 'workload', workload: keyOf(object) },
-    deed: before ? { code: 'scale', params: { from: before.spec?.replicas ?? 1, count } } : { code: 'createNamed', params: { name } },
+    deed: before ? { code: 'scale', params: { from: before.spec?.replicas ?? 1, count } } : { code: 'createDeployment' },
     detail: { code: 'forOwner', params: { kind: owner.kind, name: owner.name } },
     tone: 'now',
     weight: 'intervention',

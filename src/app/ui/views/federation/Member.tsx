@@ -19,7 +19,7 @@ export function Member({ member }: { readonly member: MemberCard }): React.JSX.E
   return (
     <ObjectCard
       anchor={name}
-      kind={zone}
+      kind={t('clusterIn', { zone })}
       name={name}
       objectKey={`member/${name}`}
       isAbsent={isCut}
