@@ -30,6 +30,7 @@ async function openDecision(browser: Browser, url: string, nodes: number): Promi
   await waitUntilUsable(page, nodes);
   await writeFile(page, POD);
   await page.getByTestId('apply').click();
+  await page.getByTestId('scheduling-pod').waitFor();
   await page.getByTestId('decision').waitFor();
   await page.getByTestId('play').getByText('Play', { exact: true }).waitFor();
   return page;

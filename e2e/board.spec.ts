@@ -15,9 +15,11 @@ test('the board plays a scale-down, and leads to a decision and back', async ({ 
     await expect(page.getByTestId('play')).toHaveText('Play');
   });
 
-  await test.step('a scale-down opens the board and plays its moves', async () => {
+  await test.step('a scale-down starts at its first move, on the same nodes', async () => {
+    const place = await page.getByTestId('decision-node-node-2').boundingBox();
     await apply(page, web(6), 'configured');
     await expect(caption).toContainText('The ReplicaSet scales down');
+    expect(await page.getByTestId('board-node').nth(1).boundingBox()).toMatchObject({ x: place?.x, width: place?.width });
     await page.getByTestId('to-end').click();
     await expect(caption).toContainText('plays no part when pods are removed');
     await expect(page.getByTestId('board-count').filter({ hasText: '0' })).toHaveCount(1);
@@ -25,6 +27,7 @@ test('the board plays a scale-down, and leads to a decision and back', async ({ 
   });
 
   await test.step('the lines lead to an earlier run, which opens', async () => {
+    await page.getByTestId('board-open').click();
     await page.getByTestId('board-lines').click({ position: { x: 5, y: 40 } });
     await expect(board).toHaveAttribute('data-move', 'before');
     await page.keyboard.press('ArrowRight');
@@ -55,18 +58,20 @@ test('the board plays a scale-down, and leads to a decision and back', async ({ 
   });
 });
 
-test('the last step of a board that has opened by itself leads to a decision', async ({ page }) => {
+test('correcting a Pending pod starts at the filters of its successor, on one timeline with its removal', async ({ page }) => {
   await openWorld(page);
   await page.getByTestId('view-tab-scheduling').click();
-  await apply(page, [deployment('web', 2, '100m')], 'created');
-  await page.getByTestId('decision').press('q');
-  await expect(page.getByTestId('play')).toHaveText('Play');
+  await apply(page, [deployment('web', 1, '6')], 'created');
+  await page.getByTestId('skip-to-result').click();
+  await expect(page.getByTestId('decision-caption')).toContainText('stays Pending');
 
-  await apply(page, [deployment('web', 1, '100m')], 'configured');
-  await expect(page.getByTestId('board')).toBeVisible();
+  await apply(page, [deployment('web', 1, '1')], 'configured');
+  await expect(page.getByTestId('decision-pod')).toContainText('needs 1 CPU');
+  await page.getByTestId('sequence-step').nth(1).click();
+  await expect(page.getByTestId('decision-caption')).toContainText('Every node passes the filters');
+
   await page.getByTestId('to-end').click();
   await expect(page.getByTestId('board-caption')).toContainText('web has its node');
-
-  await page.getByTestId('decision-open').click();
-  await expect(page.getByTestId('decision')).toBeVisible();
+  await page.getByTestId('sequence-step').first().click();
+  await expect(page.getByTestId('decision-pod')).toContainText('needs 1 CPU');
 });

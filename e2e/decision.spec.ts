@@ -1,8 +1,8 @@
 import { revealed } from './cards.ts';
-import { apply, node, pod } from './decisions.ts';
+import { apply, node, pod, practise } from './decisions.ts';
 import { test } from './journey.ts';
 import { expect, expectAccessible } from './support.ts';
-import { openMessages, pause, pods, setSpeed } from './world.ts';
+import { openMessages, openWorld, pause, pods, setSpeed } from './world.ts';
 
 test('a decision is drawn on the nodes and stepped with the arrow keys', async ({ page }) => {
   await openMessages(page);
@@ -17,7 +17,7 @@ test('a decision is drawn on the nodes and stepped with the arrow keys', async (
   await (await revealed(page, 'open-scheduling-card')).click();
   await page.getByTestId('scheduling-pod').selectOption('default/web');
   await expect(page.getByTestId('decision-pod')).toContainText('disk=ssd');
-  await page.getByTestId('decision-predict').click();
+  await practise(page, 'decision-predict');
   await expect(page.locator('[data-testid^=decision-node-][data-verdict=pending]')).toHaveCount(3);
   await page.getByTestId('decision-node-node-3').getByRole('button').click();
   await expect(page.getByTestId('decision-node-node-1')).toContainText('Not tolerated');
@@ -28,9 +28,12 @@ test('a decision is drawn on the nodes and stepped with the arrow keys', async (
   await expect(page.getByTestId('decision-node-node-3')).toHaveAttribute('data-verdict', 'chosen');
   await expect(page.getByTestId('decision-caption')).toContainText('You were right.');
   await expectAccessible(page, '[data-testid=scheduling]');
-  await page.getByTestId('decision-what-if').click();
-  await page.getByTestId('decision-node-node-1').getByRole('button', { name: 'taint gpu' }).click();
+  await practise(page, 'decision-predict');
+  await page.getByTestId('decision-node-node-1').getByTestId('edit-node').click();
+  await page.getByTestId('edit-panel').getByRole('button', { name: 'gpu:NoSchedule' }).click();
   await expect(page.getByTestId('decision-node-node-1')).toHaveAttribute('data-verdict', /feasible|chosen/);
+  await expectAccessible(page, '[data-testid=edit-panel]');
+  await page.keyboard.press('Escape');
   await page.getByTestId('decision-request-cpu').fill('4500');
   await expect(page.getByTestId('decision-node-node-3')).toContainText('500m CPU short');
   await expectAccessible(page, '[data-testid=scheduling]');
@@ -44,8 +47,49 @@ test('a decision is drawn on the nodes and stepped with the arrow keys', async (
   await page.getByTestId('decision-apply').click();
   await expect(page.getByText('node/node-1 untainted').first()).toBeAttached();
   await expect(page.getByText('pod/web replaced').first()).toBeAttached({ timeout: 30_000 });
-  await page.getByTestId('scheduling-newer').getByRole('button').click();
   await expect(page.getByTestId('decision-pod')).toContainText('500m CPU');
+  await expect(page.getByTestId('decision-apply')).toHaveCount(0);
+});
+
+test('the view opens on an example, and the user’s own pod is then edited on the picture', async ({ page }) => {
+  const card = (number: number) => page.getByTestId(`decision-node-node-${number}`);
+
+  await test.step('the example is stepped through and edited, but cannot be applied', async () => {
+    await openWorld(page);
+    await page.getByTestId('view-tab-scheduling').click();
+    await expect(page.getByTestId('decision-example')).toBeVisible();
+    await page.keyboard.press('ArrowRight');
+    await expect(card(1)).toContainText('Has no disk=ssd');
+    await page.keyboard.press('End');
+    await expect(card(4)).toContainText('38% of CPU left free');
+    await page.getByTestId('remove-rule').press('Enter');
+    await expect(card(1)).toHaveAttribute('data-verdict', /feasible|chosen/);
+    await expect(page.getByTestId('decision-changes')).toHaveText('nodeSelector: null');
+    await expect(page.getByTestId('decision-apply')).toHaveCount(0);
+  });
+
+  await test.step('the user’s cluster takes over at its first move', async () => {
+    await page.getByTestId('apply').click();
+    await expect(page.getByTestId('decision-queue')).toContainText('Pod 1 of 3');
+    await expect(card(4)).toHaveCount(0);
+  });
+
+  await test.step('a label and an affinity draw the pod to a new node', async () => {
+    await page.getByTestId('edit-add-node').click();
+    await card(4).getByTestId('edit-node').press('Enter');
+    await page.getByRole('textbox', { name: 'Add a label' }).fill('rack=top');
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('Escape');
+    await page.getByTestId('add-rule').click();
+    await page.getByTestId('rules-prefers').getByRole('button', { name: 'rack=top' }).click();
+    await expect(card(4)).toContainText('has rack=top');
+    await expect(page.getByTestId('decision-changes')).toContainText('nodeAffinity');
+    await expect(page.getByTestId('fact-nodes').locator('dd')).toHaveText('3');
+
+    await page.getByTestId('decision-apply').click();
+    await expect(page.getByTestId('decision-pod')).toContainText(/web-\w+-\w+.*prefers rack/, { timeout: 30_000 });
+    await expect(card(4)).toHaveAttribute('data-verdict', 'chosen', { timeout: 30_000 });
+  });
 });
 
 test('in a large cluster, the transport plays a Deployment pod after pod, and a link keeps the step', async ({ page }) => {
@@ -62,10 +106,10 @@ test('in a large cluster, the transport plays a Deployment pod after pod, and a 
   await queue.getByRole('button', { name: '1', exact: true }).click();
   await expect(queue).toContainText('Pod 1 of 3');
   await expect(page.locator('[data-testid^=decision-node-][data-verdict=pending]')).toHaveCount(9);
-  await page.getByTestId('decision-predict').click();
+  await practise(page, 'decision-predict');
   await page.locator('[data-tile][data-verdict]').last().click();
   await expect(page.getByTestId('decision')).toContainText('Your guess');
-  await page.getByTestId('decision-predict').click();
+  await practise(page, 'decision-predict');
   await page.getByTestId('play').click();
   await expect(queue).toContainText('Pod 3 of 3');
   await expect(page.getByTestId('play')).toHaveText('Play');
@@ -86,13 +130,8 @@ test('the view follows each action, and a pending pod is placed by one of its re
   await page.getByTestId('view-tab-scheduling').click();
   await setSpeed(page, 'beats 256');
   await apply(page, [pod('first', '100m')], 'pod/first created');
-  await expect(page.getByTestId('decision-magnified')).toContainText('to scale');
-  await expect(page.getByTestId('decision-small-cpu').first()).toContainText('+100m');
-  const share = await page
-    .locator('[data-incoming=cpu]')
-    .first()
-    .evaluate((block) => block.getBoundingClientRect().height / (block.parentElement?.getBoundingClientRect().height ?? 0));
-  expect(share).toBeCloseTo(100 / 4000, 2);
+  await expect(page.getByTestId('decision-magnified').first()).toHaveText('4 CPU, magnified');
+  await expect(page.locator('[data-incoming=cpu]').first()).toContainText('100m');
   await apply(page, [pod('picky', '1', { nodeSelector: { roof: 'open' } })], 'pod/picky created');
   await expect(page.getByTestId('decision-pod')).toContainText('picky');
   await pause(page);

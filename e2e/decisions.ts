@@ -33,6 +33,12 @@ export async function openDecision(page: Page, name: string): Promise<void> {
   await expect(page.getByTestId('walk-says')).not.toBeEmpty({ timeout: 20_000 });
 }
 
+/** Chooses Predict or the game from the Practise menu. */
+export async function practise(page: Page, item: 'decision-predict' | 'open-game'): Promise<void> {
+  await page.getByTestId('scheduling-practise').click();
+  await page.getByTestId(item).click();
+}
+
 /** Switches to Details, unless the view reopened there. */
 export async function showDetails(page: Page): Promise<void> {
   const details = page.getByTestId('scheduling-details');

@@ -1,9 +1,10 @@
+import { practise } from './decisions.ts';
 import { test } from './journey.ts';
 import { expect, expectAccessible, openPage } from './support.ts';
 
 test('the student places a queue by dragging and by keyboard, and is compared with the scheduler', async ({ page }) => {
   await openPage(page, '?view=scheduling');
-  await page.getByTestId('open-game').click();
+  await practise(page, 'open-game');
   const target = (pod: string, node: string) => page.getByRole('button', { name: `Place ${pod} on ${node}` });
   const feedback = page.getByTestId('game-feedback');
   await page.getByTestId('game-pod').dragTo(target('web-1', 'node-1'));
@@ -22,7 +23,7 @@ test('the student places a queue by dragging and by keyboard, and is compared wi
   await expect(page.getByTestId('game-scheduler')).toContainText('Pending: db');
   await expectAccessible(page, '[data-testid=game]');
   await page.getByTestId('game-leave').click();
-  await expect(page.getByTestId('open-game')).toBeFocused();
+  await expect(page.getByTestId('scheduling-practise')).toBeFocused();
 });
 
 test('a link opens a generated round, and a wrong answer opens the deciding step', async ({ page }) => {

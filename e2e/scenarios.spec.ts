@@ -18,6 +18,7 @@ const VERDICTS = {
 const MAX_STEPS = 8;
 
 async function stepThrough(page: Page, verdicts: readonly string[]): Promise<void> {
+  await expect(page.getByTestId('scheduling-pod')).toHaveValue(/^default\//);
   await expect(page.locator('[data-testid^=decision-node-][data-verdict=pending]')).toHaveCount(3);
   for (let step = 0; step < MAX_STEPS; step++) await page.keyboard.press('ArrowRight');
   for (const [i, verdict] of verdicts.entries())
@@ -28,7 +29,8 @@ test('each ready cluster opens on its first step and is stepped through with the
   test.slow();
   await page.goto('./?view=scheduling&scenario=nonsense');
   await expect(page.getByText('There is no example “nonsense”').first()).toBeVisible();
-  await page.getByTestId('scenario-resources').click();
+  await page.getByTestId('scenario-menu').click();
+  await page.getByTestId('scenario-menu-resources').click();
   await stepThrough(page, ['rejected', 'rejected', 'chosen']);
   for (const [id, verdicts] of Object.entries(VERDICTS))
     await test.step(id, async () => {

@@ -24,7 +24,17 @@ import type { ImagesAnswer, ImagesQuery, NodeInternalsAnswer } from './node-inte
 import type { PlacementAnswer, PlacementBoardAnswer, PlacementQuery } from './placement.ts';
 import type { ReleaseAnswer, ReleaseQuery } from './releases.ts';
 import type { ReviewAnswer, ReviewQuery } from './review.ts';
-import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
+import type {
+  AttemptAnswer,
+  AttemptsAnswer,
+  ConfigurationAnswer,
+  EditedAttemptAnswer,
+  EditedAttemptQuery,
+  NodeObjectAnswer,
+  SchedulingChoicesAnswer,
+  WhatIfAnswer,
+  WhatIfEdits,
+} from './scheduling.ts';
 import type { BrowserAddressAnswer, BrowserAnswer, BrowserQuery } from './browser.ts';
 import type { BoardAnswer, BoardQuery } from './board.ts';
 import type { CommandEffect } from './command-effect.ts';
@@ -124,6 +134,9 @@ export type Query =
   | { readonly type: 'nodeObject'; readonly messageId: number; readonly node: string }
   /** Repeats a scheduling attempt with `edits` applied, without affecting the session. */
   | { readonly type: 'whatIf'; readonly messageId: number; readonly edits: WhatIfEdits }
+  | EditedAttemptQuery
+  /** The choices for editing the pod of an attempt, and the nodes. */
+  | { readonly type: 'schedulingChoices'; readonly messageId: number }
   /** Whether a KubeSchedulerConfiguration could be applied. */
   | { readonly type: 'configuration'; readonly yaml: string };
 
@@ -363,6 +376,8 @@ export type Answer =
   | AttemptAnswer
   | NodeObjectAnswer
   | WhatIfAnswer
+  | EditedAttemptAnswer
+  | SchedulingChoicesAnswer
   | ExplorerAnswer
   | GameAnswer
   | GeneratedRoundAnswer

@@ -2,6 +2,7 @@
 import type { Node, Pod } from '#sim/api/generated/types.ts';
 import type { Attempt } from '#sim/scheduler/framework/attempt.ts';
 import type { Backoff } from '#sim/scheduler/queue.ts';
+import type { MachineSpec } from '#sim/wire/machine.ts';
 import type { PodPhase } from './picture.ts';
 import type { Narration } from './update.ts';
 
@@ -40,8 +41,6 @@ export interface AttemptsAnswer {
   readonly pod: string;
   readonly attempts: readonly AttemptSummary[];
   readonly place: QueuePlace | undefined;
-  /** With ranked decisions, the time of the latest action that moved pods, if the board shows it better than a decision. */
-  readonly boardActionUs?: number | undefined;
 }
 
 /** The allocatable and free amounts of a resource, in millicores or bytes. */
@@ -144,6 +143,9 @@ export interface FoundAttempt {
   readonly filters: readonly string[];
   readonly weights: Readonly<Record<string, number>>;
 }
+/** The message id of the example's attempt, which is made in a practice cluster. */
+export const EXAMPLE_ATTEMPT = -1;
+
 export interface AttemptAnswer {
   readonly type: 'attempt';
   readonly messageId: number;
@@ -180,6 +182,45 @@ export interface WhatIfAnswer {
   readonly attempt: Attempt | undefined;
   readonly problems: readonly EditProblem[];
 }
+
+/** The parts of a node that can be edited on the picture. */
+export interface NodeSettings {
+  readonly name: string;
+  readonly labels: Readonly<Record<string, string>>;
+  /** In kubectl's notation, without the taint of a cordon. */
+  readonly taints: readonly string[];
+  readonly isCordoned: boolean;
+  /** The machine, which has the node's size. */
+  readonly machine: MachineSpec;
+  /** The requests of its pods, in millicores and bytes. */
+  readonly requested: { readonly cpu: number; readonly memory: number };
+}
+/** The things of a cluster that an edit on the picture can refer to. */
+export interface SchedulingChoicesAnswer {
+  readonly type: 'schedulingChoices';
+  readonly nodes: readonly NodeSettings[];
+  /** The labels of the placed pods in the namespace, as `key=value`. */
+  readonly podLabels: readonly string[];
+  readonly priorityClasses: readonly { readonly name: string; readonly value: number }[];
+}
+/** Asks what the scheduler would do with the pod of an attempt if edits were applied now. */
+export interface EditedAttemptQuery {
+  readonly type: 'editedAttempt';
+  readonly messageId: number;
+  /** The pod's manifest. */
+  readonly pod: string;
+  /** The edits create the pod anew. Otherwise it is Pending, and is only tried again. */
+  readonly isRecreated: boolean;
+  /** The changed and the new nodes. */
+  readonly nodes: readonly NodeSettings[];
+  readonly weights: WhatIfEdits['weights'];
+}
+export interface EditedAttemptAnswer {
+  readonly type: 'editedAttempt';
+  readonly found: FoundAttempt | undefined;
+  readonly problems: readonly EditProblem[];
+}
+
 export interface ConfigurationAnswer {
   readonly type: 'configuration';
   readonly problems: readonly EditProblem[];

@@ -11,15 +11,13 @@ interface BoardState {
   readonly openRuns: readonly number[];
   /** The workload that the user has chosen, or ''. */
   readonly workload: string;
-  /** The user, a link or a lesson has asked for the board, so a new action does not replace it with a decision. */
-  readonly isKept: boolean;
-  /** The position of the action at which the user left the board for a decision. */
-  readonly leftAt?: number | undefined;
+  /** The lanes of all moves are folded out. A placement is then one step, instead of opening into its decision. */
+  readonly hasLanes: boolean;
   /** The move on screen, its workload, and the attempt that decided it. */
   readonly shown?: { readonly step: number; readonly workload: string; readonly pod: string; readonly messageId: number } | undefined;
 }
 
-const START: BoardState = { step: undefined, openRuns: [], workload: '', isKept: false };
+const START: BoardState = { step: undefined, openRuns: [], workload: '', hasLanes: false };
 
 export const useBoard = create<BoardState>(() => START);
 
@@ -36,7 +34,7 @@ export function addBoardParameters(parameters: URLSearchParams): void {
 
 export function openLinkedBoard(parameters: URLSearchParams): void {
   const step = Number.parseInt(parameters.get('step') ?? '') - 1;
-  openBoard({ isKept: true, step: step >= 0 ? step : undefined, workload: parameters.get('workload') ?? '' });
+  openBoard({ hasLanes: true, step: step >= 0 ? step : undefined, workload: parameters.get('workload') ?? '' });
 }
 
 /** Shows a move by its index, or the start of the latest action. */
@@ -62,10 +60,6 @@ export function chooseBoardWorkload(workload: string): void {
 
 export function noteShownMove(shown: BoardState['shown']): void {
   useBoard.setState({ shown });
-}
-
-export function noteBoardLeft(action: number): void {
-  useBoard.setState({ leftAt: action });
 }
 
 /** Keeps the board at the move on screen, so that a jump does not show a chapter's result before its moves. */

@@ -82,7 +82,7 @@ export function showStep(steps: PictureSteps, step: number): void {
   const index = Math.min(step, steps.count - 1);
   playSequence(false);
   if (steps.of === 'board') {
-    openBoard({ isKept: true, workload: steps.workload, step: steps.moves[index] });
+    openBoard({ hasLanes: true, workload: steps.workload, step: steps.moves[index] });
   } else if (steps.of === 'decision') {
     openScheduling({ pod: steps.pod, messageId: steps.id, tab: 'picture' });
     showPictureStep(index);

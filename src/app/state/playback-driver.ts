@@ -2,13 +2,13 @@
 import type { Level } from './level.ts';
 import { type Mode, baseOf, currentMode } from './mode.ts';
 import type { Pace } from './player.ts';
-import { isSchedulingShown, useScheduling } from './scheduling.ts';
+import { isDetailsTab, isSchedulingShown, useScheduling } from './scheduling.ts';
 import { useWorld } from './store.ts';
 
 /**
  * - `lesson`: the open task holds playback, and chooses the picture.
  * - `demo`: playback goes from stop to stop, for a clicker or a reader. Each stop chooses its picture.
- * - `board`: an action runs to its result at once, and the board then plays its moves.
+ * - `board`: an action runs to its result at once, and the Scheduling view then plays its moves.
  * - `user`: the transport plays the cluster at the chosen level and pace.
  */
 export type PlaybackDriver = 'lesson' | 'demo' | 'board' | 'user';
@@ -16,22 +16,22 @@ export type PlaybackDriver = 'lesson' | 'demo' | 'board' | 'user';
 export interface PlaybackChoices {
   readonly level: Level;
   readonly pace: Pace;
-  /** The board is the only picture on screen. */
-  readonly isBoardAlone: boolean;
+  /** The Scheduling view's picture is on screen. */
+  readonly showsMoves: boolean;
 }
 
-export function playbackDriverOf(mode: Mode, { level, pace, isBoardAlone }: PlaybackChoices): PlaybackDriver {
+export function playbackDriverOf(mode: Mode, { level, pace, showsMoves }: PlaybackChoices): PlaybackDriver {
   if (baseOf(mode).name === 'lesson') return 'lesson';
   if (mode.name === 'demo' || mode.name === 'reading') return 'demo';
 
   const playsStories = level === 'story' && pace.mode === 'beats';
-  return isBoardAlone && playsStories ? 'board' : 'user';
+  return showsMoves && playsStories ? 'board' : 'user';
 }
 
 export function currentPlaybackChoices(): PlaybackChoices {
   const { level, pace } = useWorld.getState();
   const { place } = useScheduling.getState();
-  return { level, pace, isBoardAlone: isSchedulingShown() && place.tab === 'board' };
+  return { level, pace, showsMoves: isSchedulingShown() && !isDetailsTab(place.tab) };
 }
 
 export const currentPlaybackDriver = (): PlaybackDriver => playbackDriverOf(currentMode(), currentPlaybackChoices());

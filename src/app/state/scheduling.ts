@@ -29,7 +29,7 @@ interface SchedulingState {
   readonly ranked: AttemptSummary | undefined;
   /** The user has skipped to the result of the latest action, so its decision opens at the result. */
   readonly isSkipped: boolean;
-  /** The picture is playing because of a new action, and stops at its result. */
+  /** The view has chosen its place by itself, and the user has not stepped since. Playback then stops at a decision's result. */
   readonly isFollowing: boolean;
 }
 

@@ -7,6 +7,8 @@ export interface Sequence {
   /** A short name for each step. */
   readonly names: readonly string[];
   readonly step: number;
+  /** The step within the picture on screen, if the sequence has other pictures too. A link names this one. */
+  readonly ownStep?: number;
   readonly goTo: (step: number) => void;
   /** The sentence about the current step. */
   readonly caption: string;

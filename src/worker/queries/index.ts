@@ -39,7 +39,7 @@ import { logsAnswer } from '../reading/logs.ts';
 import { drillCausesAnswer } from './drill-causes.ts';
 import { explorers } from './explorers/lazy-modules.ts';
 import { roundGenerator } from './scheduling/generated-rounds/lazy-modules.ts';
-import { attemptQueries, gameQueries } from './scheduling/lazy-modules.ts';
+import { attemptQueries, editQueries, gameQueries } from './scheduling/lazy-modules.ts';
 import { laneQueries } from './lanes/lazy-modules.ts';
 import { loggingQueries } from './logging/lazy-modules.ts';
 import { machineFileAnswer } from './machine-file.ts';
@@ -190,6 +190,10 @@ export function answer(session: Session, picture: Picture, query: PlayheadQuery,
       return attemptQueries.get().nodeObjectAnswer(session, query.messageId, query.node);
     case 'whatIf':
       return attemptQueries.get().whatIfAnswer(session, query.messageId, query.edits);
+    case 'editedAttempt':
+      return editQueries.get().editedAttemptAnswer(session, query);
+    case 'schedulingChoices':
+      return editQueries.get().choicesAnswer(session, query.messageId);
     case 'game':
       return gameQueries.get().gameAnswer(query);
     case 'generatedRound':

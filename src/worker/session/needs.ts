@@ -24,7 +24,7 @@ import { dockerCli } from '#sim/software/docker/cli/lazy-modules.ts';
 import { federationModule, openApiDocuments, queries, snapshotLoader } from './lazy-modules.ts';
 import { federationReader, setupFacts } from '../reading/lazy-modules.ts';
 import { browserModule } from '#workstation/browser/lazy-modules.ts';
-import { attemptQueries, gameQueries } from '../queries/scheduling/lazy-modules.ts';
+import { attemptQueries, editQueries, gameQueries } from '../queries/scheduling/lazy-modules.ts';
 import { boardQueries } from '../queries/scheduling/board/lazy-modules.ts';
 import { browserQueries } from '../queries/browser/lazy-modules.ts';
 import { clusterQueries } from '../queries/cluster/lazy-modules.ts';
@@ -71,6 +71,8 @@ const BY_QUERY: Table<Query['type']> = {
   attempts: [queries, attemptQueries],
   nodeObject: [queries, attemptQueries],
   whatIf: [queries, attemptQueries],
+  editedAttempt: [queries, attemptQueries, editQueries],
+  schedulingChoices: [queries, attemptQueries, editQueries],
   game: [queries, gameQueries],
   board: [queries, boardQueries],
   browser: [queries, browserQueries, ...BROWSER],

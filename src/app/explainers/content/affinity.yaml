@@ -265,7 +265,7 @@ stops:
       - apply: web.yaml
     since: 2
     play: [ schedule, bind ]
-    view: { name: cluster, without: [ lanes ] }
+    view: { name: scheduling }
     lines: |
       # affinity.podAntiAffinity
       $KNOB(rule.lines)

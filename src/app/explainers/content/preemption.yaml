@@ -198,7 +198,7 @@ stops:
       zh-CN: '[mail](pods/default/mail) 赶不走任何人，因为正在运行的 Pod 和它一样重要。不过我们删掉 `api` 之后，两个等待中的 Pod 会按优先级依次重试：`mail` 得到了空出来的节点，[batch](pods/default/batch) 等得再久，也得继续等。'
     do:
       - run: kubectl delete pod api
-    view: { name: scheduling, section: board }
+    view: { name: scheduling, section: board, lastStep: 3 }
     subject: [ pods/default/mail ]
     says:
       en: The free node goes to mail, and batch keeps waiting.
@@ -213,7 +213,7 @@ stops:
       zh-CN: 优先级低并不会让 Pod 跑得慢，集群也不会特意为别人空着位置。我们把 `web` 也删掉，此时没有更重要的 Pod 在等，[batch](pods/default/batch) 终于运行起来。集群又满了：一个 Pod 优先级是 100，另一个是 10。
     do:
       - run: kubectl delete pod web
-    view: { name: scheduling, section: board }
+    view: { name: scheduling, section: board, lastStep: 3 }
     subject: [ pods/default/batch ]
     says:
       en: With nobody ahead of it, batch gets the next free node.
@@ -238,7 +238,7 @@ stops:
     label: { en: May preempt, zh-CN: 可以抢占 }
     do:
       - apply: pay.yaml
-    view: &cluster { name: cluster, layers: [ requests ], without: [ lanes ] }
+    view: &victims { name: scheduling, select: pods/default/pay, lastStep: 3 }
     lines: 'priorityClassName: high'
     says:
       en: The scheduler deletes batch, the least important pod, to make room for pay.
@@ -264,8 +264,8 @@ stops:
 
   - name: { en: Choose the victim, zh-CN: 决定谁来让位 }
     text:
-      en: Now [node-1](nodes//node-1) is filled by two pods of priority 100, and [node-2](nodes//node-2) by `db` alone. [pay](pods/default/pay) needs a whole node. Disruption budgets aside, the scheduler compares each node’s most important victim first, and only then the others.
-      zh-CN: 现在 [node-1](nodes//node-1) 被两个优先级 100 的 Pod 占满，[node-2](nodes//node-2) 被 `db` 独占，而 [pay](pods/default/pay) 需要一整个节点。不考虑干扰预算时，调度器先比较各节点上最重要的那个被抢占者，打平了才看其余的。
+      en: Now [node-1](nodes//node-1) is filled by two pods of priority 100, and [node-2](nodes//node-2) by `db` alone. [pay](#decision-pod) needs a whole node. Disruption budgets aside, the scheduler compares each node’s most important victim first, and only then the others.
+      zh-CN: 现在 [node-1](nodes//node-1) 被两个优先级 100 的 Pod 占满，[node-2](nodes//node-2) 被 `db` 独占，而 [pay](#decision-pod) 需要一整个节点。不考虑干扰预算时，调度器先比较各节点上最重要的那个被抢占者，打平了才看其余的。
     knobs:
       - { name: db, label: { en: The priority of db, zh-CN: db 的优先级 }, min: 50, max: 300, step: 50, start: 200 }
       - { name: pay, label: { en: The priority of pay, zh-CN: pay 的优先级 }, min: 50, max: 300, step: 50, start: 300 }
@@ -275,7 +275,7 @@ stops:
       - apply: pay.yaml
         replace: [ { from: high, to: pay } ]
     since: 3
-    view: *cluster
+    view: *victims
     lines: |
       # PriorityClass db
       value: $KNOB(db)

@@ -49,6 +49,7 @@ stops:
       - run: kubectl get events --field-selector reason=Scheduled -o custom-columns=BY:.reportingComponent,EVENT:.message
     output: true
     view: &plain { name: cluster, without: [ lanes ] }
+    cause: schedule
     says:
       en: Six pods are bound to the two nodes that exist, three to each.
       zh-CN: 六个 Pod 绑定到现有的两个节点，一边三个。
@@ -90,6 +91,7 @@ stops:
       - run: kubectl delete pod $POD(web@node-1)
     play: [ schedule, bind ]
     view: *plain
+    cause: schedule
     subject: [ newPods ]
     says:
       en: The deleted pod is replaced by a new one, which goes to node-3.
@@ -117,6 +119,7 @@ stops:
       - run: kubectl rollout restart deployment web
     play: [ roundReplace, roundLast ]
     view: { name: cluster, without: [ lanes, versions ] }
+    cause: schedule
     subject: [ newPods ]
     says:
       en: All six pods were replaced and placed afresh, two on each node.

@@ -130,8 +130,8 @@ stops:
 
   - name: { en: 'Then, score', zh-CN: 第二步：打分 }
     text:
-      en: Among the nodes that are left, **scoring** (once called “priorities”) decides, and the highest [total](#decision-score) wins. By default an emptier node earns more, which spreads the load. The scheduler can also be told to pack nodes tightly, so that fewer are needed.
-      zh-CN: 剩下的节点由**打分**（旧称“优选”）来决定，[总分](#decision-score)最高的胜出。默认是越空的节点得分越高，以便分散负载；也可以反过来，让调度器尽量把节点装满，好少用几台机器。
+      en: Among the nodes that are left, **scoring** (once called “priorities”) decides, and the [best score](#decision-score) wins. By default an emptier node earns more, which spreads the load. The scheduler can also be told to pack nodes tightly, so that fewer are needed.
+      zh-CN: 剩下的节点由**打分**（旧称“优选”）来决定，[得分](#decision-score)最高的胜出。默认是越空的节点得分越高，以便分散负载；也可以反过来，让调度器尽量把节点装满，好少用几台机器。
     note:
       en: 'All three nodes pass the filters, so the scores decide. By default the scheduler favours the node with the most unreserved room, which spreads the load. The node with neither big nor medium has the highest total: about three quarters of both its CPU and its memory would stay free.'
       zh-CN: 三个节点都通过了过滤，于是由分数决定。默认情况下，调度器偏好未预留资源最多的节点，以分散负载。既没有 big 也没有 medium 的节点总分最高：它的 CPU 和内存都还能剩下约四分之三。

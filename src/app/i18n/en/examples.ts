@@ -14,9 +14,4 @@ export default {
     scheduling: 'Scheduling',
     api: 'The API server',
   },
-  scheduling: {
-    title: 'Watch the scheduler choose a node',
-    text: 'Apply a pod of your own, or pick an example. Your cluster stays in My clusters.',
-    inLesson: 'Apply a pod, and its scheduling decision appears here.',
-  },
 } as const;

@@ -2,7 +2,9 @@ import picture from './decision.ts';
 
 export default {
   picture,
-  title: 'Scheduling',
+  practise: 'Practise',
+  empty: 'Watch the scheduler choose a node',
+  emptyText: 'Apply a pod, and its scheduling decision appears here.',
   pod: 'Pod',
   attempt: 'Attempt',
   attemptName: '{{number}} · {{time}}',

@@ -14,9 +14,4 @@ export default {
     scheduling: '调度',
     api: 'API 服务器',
   },
-  scheduling: {
-    title: '看调度器如何选择节点',
-    text: '应用你自己的 Pod，或者选一个示例。原来的集群保留在“我的集群”里。',
-    inLesson: '应用一个 Pod，它的调度决策就会显示在这里。',
-  },
 } as const;

@@ -2,7 +2,9 @@ import picture from './decision.ts';
 
 export default {
   picture,
-  title: '调度',
+  practise: '练习',
+  empty: '看调度器如何选择节点',
+  emptyText: '应用一个 Pod，它的调度决策就会显示在这里。',
   pod: 'Pod',
   attempt: '尝试',
   attemptName: '第 {{number}} 次 · {{time}}',

@@ -2,7 +2,6 @@ import { createInstance } from 'i18next';
 import { describe, expect, test } from 'vitest';
 import en from '#app/i18n/en/board.ts';
 import { configOf } from '#app/state/config.ts';
-import type { Board } from '#protocol/board.ts';
 import { ZONE, boardOf, deployment, priorityClass, spread } from '#testing/board.ts';
 import { PAINT_TAINT, TOLERATES_ALL, running, tolerating } from '#testing/diagnosis/defeated-objects.ts';
 import { SHARED_ROLLOUT, daemons } from '#testing/diagnosis/placement-objects.ts';
@@ -12,8 +11,9 @@ import { HOSTNAME, frameAt } from './frame.ts';
 import { layOutBoardLanes } from './lanes.ts';
 import { groupNodes } from './layout.ts';
 import { lifelineRows } from './lifelines.ts';
-import { type LaidOutMachines, boardSlots, layOutBoardMachines } from './machines.ts';
+import { boardSlots, podsOn, shownRemovals } from './nodes.ts';
 import { boardSteps, stepWithMove } from './steps.ts';
+import { actionTimeline } from './timeline.ts';
 
 const i18n = createInstance();
 await i18n.init({ lng: 'en', resources: { en: { board: en } }, interpolation: { escapeValue: false } });
@@ -35,29 +35,22 @@ function play(objects: readonly object[], ...commands: string[]): PageCluster {
   return cluster;
 }
 
-function opensBoard(cluster: PageCluster): boolean {
-  const rankedAfterUs = cluster.host.save().inputs.at(-1)?.atUs;
-  return cluster.query({ type: 'attempts', pod: '', limit: 1, rankedAfterUs }).boardActionUs !== undefined;
+/** Lists the timeline of the latest action, with a mark on the moves that open into a decision. */
+function timelineOf(cluster: PageCluster): readonly string[] {
+  const { moves } = boardOf(cluster);
+  const timeline = actionTimeline(moves, moves.at(-1)?.action ?? 0);
+  return timeline.map(({ event, messageId, staysPending }) => `${staysPending ? 'pending' : event.type}${messageId === 0 ? '' : '*'}`);
 }
 
 const fixed = (name: string, nodeName: string, cpu: number, spec = {}) =>
   pod(name, { image: 'nginx:1.27', resources: { requests: { cpu } } }, { nodeName, ...spec });
 const UNEVEN = [fixed('mill', 'node-3', 2), fixed('press', 'node-2', 1)];
 
-function machinesAt(board: Board, move: number, room = { width: 950, height: 260 }): LaidOutMachines {
-  const frame = frameAt(board, move);
-  const event = board.moves[move]?.event;
-  const context = { ...board, revision: frame.revision, ruleIndex: 0, hasVersions: false, hasPriorities: false, budgeted: undefined };
-  const removed = event?.type === 'removed' ? event.pod : undefined;
-  const input = { ...boardSlots(board), frame, grouping: groupNodes(frame), context, removed, unnamedZone: '', hasRequests: false };
-  return layOutBoardMachines(input, room);
-}
-
 describe('a spread constraint', () => {
   test('is broken by a rollout in which the old pods count', () => {
     const cluster = play([...UNEVEN, deployment('kiosk', 5, '100m', spread('kiosk', HOSTNAME))], 'rollout restart deployment kiosk');
     expect(captions(cluster)).toMatch(/old pods still count[^]*3 \/ 1 \/ 1 despite maxSkew 1.*matchLabelKeys/);
-    expect(opensBoard(cluster)).toBe(true);
+    expect(timelineOf(cluster).filter((move) => move !== 'placed*' && move !== 'removed')).toEqual(['end']);
 
     const board = boardOf(cluster);
     const rows = lifelineRows(board, boardSteps(board.moves), 0);
@@ -72,19 +65,20 @@ describe('a spread constraint', () => {
 
   test('is drawn with every pod in a place of its own, which it keeps through a rollout', () => {
     const board = boardOf(play([deployment('kiosk', 5, '100m', spread('kiosk', HOSTNAME))], 'rollout restart deployment kiosk'));
-    const places = new Map<string, string>();
+    const { slots } = boardSlots(board);
 
     for (const move of board.moves.keys()) {
-      const tiles = machinesAt(board, move).layout.machines.flatMap((machine) => machine.tiles);
-      expect(new Set(tiles.map(({ box }) => `${box.x} ${box.y}`)).size).toBe(tiles.length);
-
-      for (const { tile, box } of tiles) {
-        const place = `${box.x} ${box.y}`;
-        expect(places.get(tile.id) ?? place).toBe(place);
-        places.set(tile.id, place);
-      }
+      const frame = frameAt(board, move);
+      const pods = frame.nodes.flatMap((node) =>
+        podsOn(
+          node,
+          frame,
+          shownRemovals(board, move, frame).map((removal) => removal.pod),
+        ),
+      );
+      expect(new Set(pods.map(({ node, uid }) => `${node} ${slots.get(uid)}`)).size).toBe(pods.length);
     }
-    expect(places.size).toBe(10);
+    expect(slots.size).toBe(10);
   });
 
   test('holds in a rollout with matchLabelKeys', () => {
@@ -180,15 +174,21 @@ test('a pod of higher priority overtakes one that has waited longer', () => {
     'scale deployment till --replicas=1',
     'scale deployment kiosk --replicas=1',
   );
-  expect(opensBoard(cluster)).toBe(false);
+  expect(timelineOf(cluster)).toEqual(['pending*']);
 
   cluster.run(['scale', 'deployment', 'mill', '--replicas=2'], 45);
-  expect(opensBoard(cluster)).toBe(true);
+  expect(timelineOf(cluster)).toEqual(['removed', 'placed*', 'pending*']);
   expect(captions(cluster)).toMatch(/kiosk.* has the higher priority.*till.* waited too[^]*till.* still waits for 3 free CPU/);
 });
 
-test('a drain that leaves a pod Pending opens its decision', () => {
-  expect(opensBoard(play([deployment('web', 3, '3')], 'drain node-1 --ignore-daemonsets'))).toBe(false);
+test('the timeline of a drain begins with its cordon, and ends at the pod that stays Pending', () => {
+  expect(timelineOf(play([deployment('web', 3, '3')], 'drain node-1 --ignore-daemonsets'))).toEqual(['node', 'removed', 'pending*']);
+});
+
+test('a preemption is one move of the timeline, with its victim and its second attempt', () => {
+  const cluster = play([priorityClass('gold', 9000), ...[1, 2, 3].map((number) => fixed(`mill-${number}`, `node-${number}`, 3))]);
+  cluster.apply([deployment('kiosk', 1, '3', { priorityClassName: 'gold' })], 45);
+  expect(timelineOf(cluster)).toEqual(['notPlaced*']);
 });
 
 test('an undone action leaves no moves', () => {
@@ -210,11 +210,6 @@ test('many placements are one step that can be opened, and many nodes keep their
 
   const grouping = groupNodes(frameAt(board, Infinity));
   expect(grouping.groups.map(({ name }) => name)).toEqual(['zone-a', 'zone-b', 'zone-c']);
-
-  const { machines, zones } = machinesAt(board, Infinity).layout;
-  expect(zones.map(({ name }) => name)).toEqual(['zone-a', 'zone-b', 'zone-c']);
-  expect(machines.flatMap(({ tiles }) => tiles)).toHaveLength(18);
-  expect(machinesAt(board, Infinity, { width: 300, height: 80 }).layout.machines).toEqual([]);
 });
 
 test('a spread that two Deployments share is broken by the old pods of both', () => {

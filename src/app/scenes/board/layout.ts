@@ -1,4 +1,4 @@
-// Groups the nodes of the board, and arranges them where they are too many for the Cluster picture.
+// Groups the nodes of the board, and arranges them where they are too many for a row of cards.
 import type { BoardNode } from '#protocol/board.ts';
 import { type BoardFrame, HOSTNAME, compareNames } from './frame.ts';
 

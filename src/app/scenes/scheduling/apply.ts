@@ -34,16 +34,26 @@ interface Operation {
 }
 
 const isTree = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null;
-const isFromAdmission = ({ key, tolerationSeconds }: Toleration): boolean =>
+export const isFromAdmission = ({ key, tolerationSeconds }: Toleration): boolean =>
   tolerationSeconds === 300 && !!key?.startsWith('node.kubernetes.io/');
+
+/** Leaves the other entries alone, because `matchLabelKeys` writes a pod's own revision into their selectors. */
+function listPatch(before: readonly unknown[], after: readonly unknown[], path: string): readonly Operation[] {
+  const lacks = (list: readonly unknown[], entry: unknown): boolean => !list.some((each) => JSON.stringify(each) === JSON.stringify(entry));
+  const removals = before.flatMap((entry, i): readonly Operation[] =>
+    lacks(after, entry) ? [{ op: 'remove', path: `${path}/${i}` }] : [],
+  );
+  const additions = after.filter((entry) => lacks(before, entry)).map((value): Operation => ({ op: 'add', path: `${path}/-`, value }));
+  return [...removals.toReversed(), ...additions];
+}
 
 /** Returns a JSON patch. Resources and tolerations are written whole, because a template may lack what admission added to its pod. */
 function patchOf(before: unknown, after: unknown, path: string): readonly Operation[] {
   if (JSON.stringify(before) === JSON.stringify(after)) return [];
   if (after === undefined) return [{ op: 'remove', path }];
   if (path.endsWith('/tolerations')) return [{ op: 'add', path, value: (after as Toleration[]).filter((each) => !isFromAdmission(each)) }];
-  if (!isTree(before) || !isTree(after) || before['length'] !== after['length'] || path.endsWith('/resources'))
-    return [{ op: 'add', path, value: after }];
+  if (Array.isArray(before) && Array.isArray(after) && before.length !== after.length) return listPatch(before, after, path);
+  if (!isTree(before) || !isTree(after) || path.endsWith('/resources')) return [{ op: 'add', path, value: after }];
   return Object.keys({ ...before, ...after }).flatMap((key) => patchOf(before[key], after[key], `${path}/${key.replaceAll('/', '~1')}`));
 }
 
@@ -60,6 +70,13 @@ const TEMPLATE_OWNERS: ReadonlySet<string> = new Set(['ReplicaSet', 'StatefulSet
 export const ownerOf = ({ metadata }: Pod): { readonly kind: string; readonly name: string } | undefined =>
   metadata.ownerReferences?.find(({ controller }) => controller);
 
+/** Names a pod's workload for kubectl, as in `deployment/web -n shop`. */
+export function workloadTarget(pod: Pod): string {
+  const [namespace, name] = workloadOf(pod).split('/');
+  const owner = ownerOf(pod);
+  return `${name === owner?.name ? owner?.kind.toLowerCase() : 'deployment'}/${name} -n ${namespace}`;
+}
+
 /**
  * Returns the command that changes a pod by editing its owner's template, or by recreating a bare pod from `file`. Returns undefined if
  * the owner does not allow the change: a Job's template is immutable, and so are the labels that a selector needs.
@@ -71,8 +88,7 @@ export function podCommand(before: Pod, after: Pod, file: string): string | unde
   // A DaemonSet writes the node affinity of its pods itself.
   const isOverwritten = owner.kind === 'DaemonSet' && patch.some(({ path }) => path.includes('/nodeAffinity'));
   if (!TEMPLATE_OWNERS.has(owner.kind) || isOverwritten || (before.metadata.labels && !after.metadata.labels)) return undefined;
-  const [namespace, name] = workloadOf(before).split('/');
-  const target = `${name === owner.name ? owner.kind.toLowerCase() : 'deployment'}/${name} -n ${namespace}`;
+  const target = workloadTarget(before);
   const index = Number(/\/containers\/(\d+)\/resources$/.exec(patch[0]?.path ?? '')?.[1]);
   if (patch.length > 1 || Number.isNaN(index)) return `kubectl patch ${target} --type=json -p '${JSON.stringify(patch)}'`;
   return `kubectl set resources ${target} ${resourceFlags(before.spec?.containers[index], after.spec?.containers[index])}`;

@@ -1,36 +1,40 @@
 // Decides which nodes of a decision get a card, and how the cards share the view.
 import { clamp } from '../diagram/curve.ts';
+import { THIN_SHARE_IF_TALL } from './blocks.ts';
 import type { SceneNode } from './scene.ts';
 
-export interface Arrangement {
+/** The sizes of a row of nodes. They depend only on the room, so a node keeps its place from one move to the next. */
+export interface NodeRow {
+  readonly cardsPerRow: number;
+  /** The smallest width of a card, and the smallest height of its pods. */
+  readonly cardPx: number;
+  readonly columnPx: number;
+  readonly isShort: boolean;
+  /** A card has its text beside its pods, because the view is short. */
+  readonly isWide: boolean;
+  /** How many pods fit on a node as tiles with their names. */
+  readonly namedPods: number;
+  readonly nameLetters: number;
+  /** How many letters fit in a block, if there are two columns. */
+  readonly letters: number;
+  readonly thinShare: number | undefined;
+}
+
+export interface Arrangement extends NodeRow {
   readonly cards: readonly SceneNode[];
   /** Where all nodes are drawn as tiles, if not every node has a card. */
   readonly tiles: 'below' | 'beside' | undefined;
-  readonly cardsPerRow: number;
-  /** The smallest width of a card, and the smallest height of its columns. */
-  readonly cardPx: number;
-  readonly columnPx: number;
-  /** The smallest height of the columns of scores. */
-  readonly scorePx: number;
-  readonly isShort: boolean;
-  /** There is no height to spare for larger tags and pods. */
-  readonly isTight: boolean;
-  /** A card has its text beside its columns, because the view is short. */
-  readonly isWide: boolean;
-  /** How many of a node's pods get a card. */
-  readonly namedPods: number;
-  readonly nameLetters: number;
-  /** How many letters fit in a block. */
-  readonly letters: number;
 }
 
-const CARD_PX = { min: 120, usual: 190, wide: 250 } as const;
+type Room = Readonly<Record<'width' | 'height', number>>;
+
+const CARD_PX = { min: 120, usual: 190, wide: 250, max: 300 } as const;
 const [PADDING_PX, TILES_PX, LETTER_PX] = [16, 220, 7];
 export const SHORT_PX = 400;
 const COLUMN_PX = { min: 56, max: 150 } as const;
 const GAP_PX = 8;
-/** A column of scores has a line for each part, its total and its base, and the height that shows the points. */
-const SCORE_PX = { part: 18, rest: 48, least: 16, most: 80 } as const;
+/** The room of a pod's tile, and the height that the rest of the picture takes. */
+const TILE_PX = { width: 92, height: 54, rest: 250, restWithoutFoot: 170 } as const;
 /** The width of a letter of a node's name, and of everything else in its line. */
 const NAME_PX = { letter: 8.6, rest: 52 } as const;
 const [MAX_CARDS, ENLARGED, MIN_CANDIDATES] = [8, 4, 2];
@@ -70,31 +74,49 @@ function enlargedByRegion(scene: readonly SceneNode[], max: number, picked: stri
   return cards;
 }
 
-/** `parts` is the number of scores that differ between nodes. `rival` is the node that the caption compares with the winner. */
-export function arrange(
-  scene: readonly SceneNode[],
-  { width, height }: Readonly<Record<'width' | 'height', number>>,
-  parts: number,
-  { picked = '', rival = '', hasGauges = false, isCrowded = false } = {},
-): Arrangement {
-  const fitting = (px: number): number => clamp(Math.floor(px / CARD_PX.min), 3, MAX_CARDS);
-  const isShort = height < SHORT_PX && width > 1.5 * height;
-  const tiles = scene.length <= fitting(width - PADDING_PX) ? undefined : isShort ? 'beside' : 'below';
-  const rowPx = width - PADDING_PX - (tiles === 'beside' ? TILES_PX : 0);
-  const enlarge = new Set(scene.map(({ node }) => node.region)).size > 1 ? enlargedByRegion : enlargedOf;
-  const cards = tiles ? enlarge(scene, Math.min(ENLARGED, fitting(rowPx)), picked, rival) : scene;
-  const cardsPerRow = clamp(cards.length, 1, fitting(rowPx));
-  const sharePx = Math.floor(rowPx / cardsPerRow) - GAP_PX;
-  const isWide = isShort && sharePx >= CARD_PX.wide && (!hasGauges || parts > 0);
-  const cardPx = Math.min(sharePx, isWide ? CARD_PX.wide : CARD_PX.usual);
-  const letters = Math.floor(((isWide ? 0.45 : 1) * cardPx - PADDING_PX / 2) / 2 / LETTER_PX);
-  const nameLetters = Math.floor((cardPx - NAME_PX.rest) / NAME_PX.letter);
+const fitting = (px: number): number => clamp(Math.floor(px / CARD_PX.min), 3, MAX_CARDS);
+const isShortRoom = ({ width, height }: Room): boolean => height < SHORT_PX && width > 1.5 * height;
 
-  const isTight = isShort || isCrowded || tiles !== undefined;
-  const sparePx = isTight ? 0 : height - SHORT_PX;
-  const pointsPx = clamp(hasGauges ? sparePx : sparePx / 2, isShort ? 0 : SCORE_PX.least, SCORE_PX.most);
-  const scorePx = parts === 0 ? 0 : SCORE_PX.rest + parts * SCORE_PX.part + pointsPx;
-  const columnPx = clamp(sparePx, COLUMN_PX.min, COLUMN_PX.max);
-  const namedPods = 3 - Number(isTight) - Number(parts > 0 || !hasGauges);
-  return { cards, tiles, cardsPerRow, cardPx, columnPx, scorePx, isShort, isTight, isWide, namedPods, nameLetters, letters };
+/** Whether every node gets a card. */
+export const fitInRow = (nodes: number, { width }: Room): boolean => nodes <= fitting(width - PADDING_PX);
+
+/** Without `hasFoot`, the nodes have no verdict, and their pods get its room. */
+export function nodeRow(
+  cards: number,
+  room: Room,
+  { tiles, hasFoot = true }: Partial<Pick<Arrangement, 'tiles'> & { hasFoot: boolean }> = {},
+): NodeRow {
+  const isShort = isShortRoom(room);
+  const rowPx = room.width - PADDING_PX - (tiles === 'beside' ? TILES_PX : 0);
+  const cardsPerRow = clamp(cards, 1, fitting(rowPx));
+  const sharePx = Math.floor(rowPx / cardsPerRow) - GAP_PX;
+  const isWide = isShort && hasFoot && sharePx >= CARD_PX.wide;
+  const cardPx = Math.min(sharePx, isWide ? CARD_PX.wide : CARD_PX.usual);
+
+  const podsPx = (isWide ? 0.45 : 1) * Math.min(sharePx, CARD_PX.max) - PADDING_PX / 2;
+  const sparePx = isShort || tiles ? 0 : room.height - SHORT_PX;
+  const restPx = hasFoot ? TILE_PX.rest : TILE_PX.restWithoutFoot;
+  const tileRows = tiles ? 1 : Math.floor((room.height - restPx) / TILE_PX.height) + Number(isWide);
+  return {
+    cardsPerRow,
+    cardPx,
+    columnPx: clamp(sparePx, COLUMN_PX.min, COLUMN_PX.max),
+    isShort,
+    isWide,
+    namedPods: clamp(Math.floor(podsPx / TILE_PX.width), 1, 2) * Math.max(1, tileRows),
+    nameLetters: Math.floor((cardPx - NAME_PX.rest) / NAME_PX.letter),
+    letters: Math.floor(podsPx / 2 / LETTER_PX),
+    thinShare: sparePx > COLUMN_PX.min ? THIN_SHARE_IF_TALL : undefined,
+  };
+}
+
+/** `picked` is the node that the user has chosen, and `rival` the one that the caption compares with the winner. */
+export function arrange(scene: readonly SceneNode[], room: Room, { picked = '', rival = '' } = {}): Arrangement {
+  if (fitInRow(scene.length, room)) return { ...nodeRow(scene.length, room), cards: scene, tiles: undefined };
+
+  const tiles = isShortRoom(room) ? 'beside' : 'below';
+  const rowPx = room.width - PADDING_PX - (tiles === 'beside' ? TILES_PX : 0);
+  const enlarge = new Set(scene.map(({ node }) => node.region)).size > 1 ? enlargedByRegion : enlargedOf;
+  const cards = enlarge(scene, Math.min(ENLARGED, fitting(rowPx)), picked, rival);
+  return { ...nodeRow(cards.length, room, { tiles }), cards, tiles };
 }

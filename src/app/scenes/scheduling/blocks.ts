@@ -1,6 +1,7 @@
 // Computes the blocks that represent a node's pods in one resource column.
 import type { AttemptNode, FoundAttempt } from '#protocol/index.ts';
-import type { Resource } from './requests.ts';
+import { clamp } from '../diagram/curve.ts';
+import { RESOURCES, type Resource } from './requests.ts';
 import { isCpuOrMemory, roomOn } from './resources.ts';
 import type { SceneNode } from './scene.ts';
 
@@ -18,7 +19,10 @@ export interface Block {
 /** A pod below this fraction of a column would be too thin to see or label. */
 const THIN_SHARE = 0.15;
 
-export const isThin = (amount: number, top: number): boolean => amount > 0 && amount < THIN_SHARE * top;
+/** The same for a column of the full height. */
+export const THIN_SHARE_IF_TALL = 0.06;
+
+export const isThin = (amount: number, top: number, share = THIN_SHARE): boolean => amount > 0 && amount < share * top;
 
 /** Returns the amounts at the top of the tallest columns. All nodes share this scale, whichever pod is being scheduled. */
 export function columnTops(nodes: readonly AttemptNode[]): Readonly<Record<Resource, number>> {
@@ -42,6 +46,40 @@ export function columnTopsWithRoom(
   const needed = Math.max(tallest('cpu') / tops.cpu, tallest('memory') / tops.memory) / OVERFLOW;
   const shrink = Math.min(MAX_SHRINK, Math.max(1, needed));
   return { cpu: Math.ceil(tops.cpu * shrink), memory: Math.ceil(tops.memory * shrink) };
+}
+
+type Amounts = Readonly<Record<Resource, number>>;
+
+const mostRequested = (nodes: readonly AttemptNode[], resource: Resource): number =>
+  Math.max(0, ...nodes.map((node) => node[resource].all - node[resource].free));
+
+/** Memory is ample below the first share of a node, and also below the second if CPU is scarcer. */
+const AMPLE_MEMORY = { always: 0.3, besideCpu: 0.6 };
+
+/** Lists the resources that get a column: those that any pod requests. Memory that is nowhere near its limit would only repeat the pods. */
+export function requestedResources(nodes: readonly AttemptNode[], requests: Amounts): readonly Resource[] {
+  const requested = RESOURCES.filter((resource) => requests[resource] + mostRequested(nodes, resource) > 0);
+  const shareOf = (node: AttemptNode, resource: Resource): number => 1 - (node[resource].free - requests[resource]) / node[resource].all;
+  const isAmple = nodes.every((node) => shareOf(node, 'memory') < clamp(shareOf(node, 'cpu'), AMPLE_MEMORY.always, AMPLE_MEMORY.besideCpu));
+  return isAmple && requests.cpu > 0 ? ['cpu'] : requested;
+}
+
+/** A magnified column has room for this many pods like the one to be placed. */
+const MAGNIFIED_PODS = 5;
+
+/**
+ * Lowers the tops of columns that are nearly empty, so that a small request can be seen. Such a column shows only the bottom of its node.
+ *
+ * Example: pods of 100m on nodes of 4 CPU get columns that end at 500m.
+ */
+export function magnifiedTops(nodes: readonly AttemptNode[], requests: Amounts, tops: Amounts): Amounts {
+  const topOf = (resource: Resource): number => {
+    const request = requests[resource];
+    const smallest = Math.min(...nodes.map((node) => node[resource].all));
+    const pods = Math.max(MAGNIFIED_PODS, Math.ceil(mostRequested(nodes, resource) / request) + 2);
+    return isThin(request, tops[resource]) && pods * request < smallest && !isThin(1, pods) ? pods * request : tops[resource];
+  };
+  return { cpu: topOf('cpu'), memory: topOf('memory') };
 }
 
 /** A resource's column: the request of the pod to be placed, and the amount at the top. */

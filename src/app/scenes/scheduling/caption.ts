@@ -11,7 +11,7 @@ type FilterCode = 'filter' | 'filterSampled' | 'passed' | 'sampled' | 'narrowed'
 type ResultCode = 'landed' | 'nominated' | 'none' | 'only' | 'ruledOut' | 'tradeOff' | 'outweighed' | 'tie' | 'won' | 'wonMostly';
 
 export interface DecisionCaption {
-  readonly code: 'start' | 'score' | 'scoreWithDefaults' | 'sameScore' | 'preempt' | 'retry' | 'terminated' | FilterCode | ResultCode;
+  readonly code: 'start' | 'score' | 'scoreWithDefaults' | 'preempt' | 'retry' | 'terminated' | FilterCode | ResultCode;
   readonly params: Readonly<Record<string, string | number>>;
   /** The Filter plugin and the measures of scores that the sentence names. The page translates them. */
   readonly terms?: Readonly<Partial<Record<'reason' | 'measure' | 'ours' | 'theirs', string>>>;
@@ -51,10 +51,8 @@ function filterCaption({ found: { attempt }, step: { plugin }, scene }: Decision
 function resultCaption({ found: { attempt }, scene }: DecisionFrame): DecisionCaption {
   if (!attempt.node) return { code: attempt.preemption?.nominated ? 'nominated' : 'none', params: {} };
   const { rival, margin, ahead, behind } = contestOf(attempt);
-  const { total = 0, tied } = attempt;
   const lead = ahead?.by ?? 0;
-  // The caption quotes only the totals, because the cards show them together with all of their parts.
-  const params = { rival, tied, total, rivalTotal: total - margin };
+  const params = { rival, tied: attempt.tied };
   const terms = { ours: measureOf(attempt, ahead?.plugin ?? ''), theirs: measureOf(attempt, behind?.plugin ?? '') };
   if (behind && margin > 0) return { code: lead > behind.by ? 'tradeOff' : 'outweighed', params, terms };
   const own = scene.find(({ node }) => node.name === attempt.node)?.node.preference ?? Infinity;
@@ -82,10 +80,9 @@ function stepCaption(frame: DecisionFrame): DecisionCaption {
     case 'filter':
       return filterCaption(frame);
     case 'score': {
-      const weight = found.attempt.detail?.columns?.find(({ plugin }) => plugin === step.plugin)?.weight ?? 1;
       const measure = measureOf(found.attempt, step.plugin);
-      const code = measure === 'LeastAllocated' && weight === 1 && hasPodWithoutRequests(frame) ? 'scoreWithDefaults' : 'score';
-      return { code: step.plugin === '' ? 'sameScore' : code, params: { weight }, terms: { measure } };
+      const code = measure === 'LeastAllocated' && hasPodWithoutRequests(frame) ? 'scoreWithDefaults' : 'score';
+      return { code, params: {}, terms: { measure } };
     }
     case 'retry':
       return { code: areVictimsGone ? 'terminated' : 'retry', params: {} };

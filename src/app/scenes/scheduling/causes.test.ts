@@ -8,10 +8,9 @@ import { blocksOf, otherColumns } from './blocks.ts';
 import { captionOf } from './caption.ts';
 import { emphasisOf } from './emphasis.ts';
 import { fieldsRead } from './fields-read.ts';
-import { comparedAmount, freeShareOn, idleRoomOn, requestText } from './resources.ts';
+import { comparedAmount, idleRoomOn, requestText } from './resources.ts';
 import { ruleLinks } from './rule-links.ts';
 import { type DecisionFrame, decisionSteps, frameOf, regionsOf, volumesIn } from './scene.ts';
-import { baseScores } from './scores.ts';
 import { countedPods, lacksCountedPods, podTags, selectorOn } from './tags.ts';
 import { legendOf } from './tiles.ts';
 import { victimReason, whySpared } from './victims.ts';
@@ -163,8 +162,8 @@ test('each zone of a large cluster keeps a card, also if the pod is first spread
     (topologyKey) => ({ topologyKey, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', labelSelector: selecting('web') }) as const,
   );
   const { scene, found } = frameAt(decide([web(5, { topologySpreadConstraints })], { count: 9 }));
-  expect(emphasisOf(found)).toMatchObject({ isByRules: true, hasRegions: true });
-  const { cards } = arrange(scene, { width: 950, height: 540 }, 0);
+  expect(emphasisOf(found)).toMatchObject({ hasColumns: false, hasRegions: true });
+  const { cards } = arrange(scene, { width: 950, height: 540 });
   expect(new Set(cards.map(({ node }) => node.region))).toEqual(new Set(['zone-0', 'zone-1', 'zone-2']));
 });
 
@@ -283,21 +282,6 @@ describe('a rule is joined only to the value that satisfies it', () => {
     const found = decide(['taint node node-1 team=blue:NoExecute', 'taint node node-2 team=red:NoSchedule', web(1, { tolerations })]);
     expect(linkedRules(found, '').slice(0, 2)).toEqual([expect.stringContaining('team=blue'), expect.stringContaining('team=red')]);
   });
-});
-
-test('a gauge includes the pod only on the node that gets it', () => {
-  const found = decide(['cordon node-3', pod('mill', cpu('1'), { nodeName: 'node-1' }), pod('till', cpu('2'))]);
-  const shares = decisionSteps(found, undefined).map((_, step) => frameAt(found, step).scene.map((each) => freeShareOn(each, 'cpu', 2000)));
-
-  expect(shares.pop()).toEqual([0.75, 0.5, 1]);
-  expect(new Set(shares.map(String))).toEqual(new Set(['0.75,1,1']));
-});
-
-test('the listed base scores add up to the base points of every node', () => {
-  const found = decide([web(2)]);
-  const sum = baseScores(found.attempt).reduce((total, { points }) => total + points, 0);
-  expect(baseScores(found.attempt)).toContainEqual({ plugin: 'TaintToleration', normalised: 100, weight: 3, points: 300 });
-  expect(frameAt(found).scene.map(({ tally }) => tally?.common)).toEqual([sum, sum, sum]);
 });
 
 const [MI, GI] = [2 ** 20, 2 ** 30];

@@ -1,45 +1,44 @@
 // Chooses the things that get the room in a decision's picture. The choice is the same at every step.
 import type { FoundAttempt } from '#protocol/index.ts';
-import { columnTops, type ColumnScale, isThin, otherColumns } from './blocks.ts';
-import { RESOURCES } from './requests.ts';
-import { isDecidedByRules, rejectingPlugins } from './scene.ts';
+import { type ColumnScale, otherColumns, requestedResources } from './blocks.ts';
+import type { Resource } from './requests.ts';
+import { rejectingPlugins } from './scene.ts';
 import { decidingScores } from './scores.ts';
-import { hasManyTags } from './tags.ts';
 
 interface Emphasis {
   /** The number of scores that differ between nodes. */
   readonly parts: number;
-  readonly isByRules: boolean;
-  /** Affinity or spreading decides. */
+  /** The resources that get a column. */
+  readonly resources: readonly Resource[];
+  readonly others: readonly ColumnScale[];
+  /** Pods are blocks as tall as their requests. Otherwise they are tiles, because nothing is requested or because rules count them. */
+  readonly hasColumns: boolean;
+  /** Particular pods decide, by an affinity, a spread constraint or a host port. */
   readonly countsPods: boolean;
   readonly hasRegions: boolean;
-  readonly isCrowded: boolean;
-  readonly others: readonly ColumnScale[];
+  /** The pod's manifest has rules or volumes of its own. */
+  readonly hasOwnRules: boolean;
 }
 
-/** Whether no column of CPU or memory would have a block that is large enough to label. */
-function areColumnsEmpty({ nodes, requests }: FoundAttempt): boolean {
-  const tops = columnTops(nodes);
-  return RESOURCES.every((resource) => {
-    const most = Math.max(requests[resource], ...nodes.map((node) => node[resource].all - node[resource].free));
-    return most === 0 || isThin(most, tops[resource]);
-  });
-}
+const RULES_ABOUT_PODS: ReadonlySet<string> = new Set(['spreads', 'near', 'away', 'ratherNear', 'ratherAway']);
 
 export function emphasisOf(found: FoundAttempt): Emphasis {
-  const { attempt, asks, nodes, pod } = found;
+  const { attempt, asks, nodes, pod, requests } = found;
   const filters = rejectingPlugins(attempt);
   const scores = decidingScores(attempt);
-  const countsPods = [...filters, ...scores].some((plugin) => plugin === 'InterPodAffinity' || plugin === 'PodTopologySpread');
-  const isFilteredByRules = filters.length > 0 && !filters.includes('NodeResourcesFit');
+  const [resources, others] = [requestedResources(nodes, requests), otherColumns(found)];
+
+  const hasRuleAboutPods = asks.some(({ kind }) => RULES_ABOUT_PODS.has(kind));
+  const isRepelled = [...filters, ...scores].some((plugin) => plugin === 'InterPodAffinity' || plugin === 'NodePorts');
   const hasOwnRules = asks.length > 0 || (pod.spec?.volumes ?? []).some(({ persistentVolumeClaim }) => persistentVolumeClaim);
 
   return {
     parts: scores.length,
-    isByRules: isDecidedByRules(attempt) || (isFilteredByRules && areColumnsEmpty(found)),
-    countsPods,
-    hasRegions: (countsPods || hasOwnRules) && nodes.some(({ region }) => region),
-    isCrowded: hasManyTags(found),
-    others: otherColumns(found),
+    resources,
+    others,
+    hasColumns: filters.includes('NodeResourcesFit') || (resources.length + others.length > 0 && !hasRuleAboutPods),
+    countsPods: hasRuleAboutPods || isRepelled,
+    hasOwnRules,
+    hasRegions: (hasOwnRules || scores.includes('PodTopologySpread')) && nodes.some(({ region }) => region),
   };
 }

@@ -5,12 +5,13 @@ import { podInfoOf } from '#sim/scheduler/pod-info.ts';
 import { WorldHost } from '#worker/host.ts';
 import { podWithRequests } from './apply.ts';
 import { arrange } from './arrangement.ts';
-import { columnTops } from './blocks.ts';
+import { columnTops, magnifiedTops } from './blocks.ts';
 import { captionOf } from './caption.ts';
-import { whatIfPlan } from './plans.ts';
+import { emphasisOf } from './emphasis.ts';
+import { NO_PICTURE_EDITS, planEdits } from './plans.ts';
 import { amountText, MEBI } from './requests.ts';
-import { type DecisionFrame, decisionSteps, frameOf, isDecidedByRules, regionsOf } from './scene.ts';
-import { factsOf } from './scores.ts';
+import { type DecisionFrame, decisionSteps, frameOf, regionsOf } from './scene.ts';
+import { factsOf } from './score-facts.ts';
 import { countedPods, podTags, tileMarks } from './tags.ts';
 import { legendOf, squareAt, squaresOf } from './tiles.ts';
 
@@ -93,19 +94,26 @@ const preferring = (weights: Readonly<Record<string, number>>): Partial<PodSpec>
   },
 });
 
-describe('the CPU and memory columns shrink', () => {
-  const isShrunk = (cluster: Cluster): boolean => isDecidedByRules(cluster.found(cluster.firstId).attempt);
+describe('pods are drawn', () => {
+  const emphasis = (cluster: Cluster) => emphasisOf(cluster.found(cluster.firstId));
 
-  test('if labels, taints or siblings decide', () => {
-    expect(isShrunk(new Cluster().deploy({ nodeSelector: { disk: 'ssd' } }))).toBe(true);
-    expect(isShrunk(new Cluster().run('kubectl taint node node-1 a=b:NoSchedule').deploy({}))).toBe(true);
-    expect(isShrunk(new Cluster().deploy({}, 2))).toBe(true);
+  test('as tiles if nothing is requested, or if a rule counts them', () => {
+    const away = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: labels } };
+    const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [away] } };
+    expect(emphasis(new Cluster().deploy({ containers: [{ name: 'app', image: 'nginx:1.27' }] })).hasColumns).toBe(false);
+    expect(emphasis(new Cluster().deploy({ affinity })).hasColumns).toBe(false);
   });
 
-  test('not if nothing decides, or a node lacks room', () => {
-    const tooLarge = { containers: [container('app', '5')] };
-    expect(isShrunk(new Cluster().deploy({}))).toBe(false);
-    expect(isShrunk(new Cluster().run('kubectl taint node node-1 a=b:NoSchedule').deploy(tooLarge))).toBe(false);
+  test('in a column for each resource that is requested', () => {
+    const containers = [{ name: 'app', image: 'nginx:1.27', resources: { requests: { cpu: '1' } } }];
+    expect(emphasis(new Cluster().deploy({ containers }))).toMatchObject({ hasColumns: true, resources: ['cpu'] });
+  });
+
+  test('magnified if they are small, and a tie has no step for the scores', () => {
+    const found = new Cluster().deploy({ containers: [container('app', '100m', '4Gi')] }).found();
+    const whole = columnTops(found.nodes);
+    expect(magnifiedTops(found.nodes, found.requests, whole)).toEqual({ cpu: 500, memory: whole.memory });
+    expect(decisionSteps(found, undefined).map(({ kind }) => kind)).toEqual(['start', 'filter', 'result']);
   });
 });
 
@@ -153,11 +161,11 @@ test('the free room of a pod without requests is said to assume default ones', (
         .found(),
     );
     const parts = scene[0]?.tally?.parts.filter(({ plugin }) => plugin === 'NodeResourcesFit') ?? [];
-    return parts.flatMap((part) => factsOf(part, found.requests)).map(({ code }) => code);
+    return parts.flatMap((part) => factsOf(found, scene[0]!.node, part)).map(({ code }) => code);
   };
 
   expect(factsAboutRoom({ containers: [{ name: 'app', image: 'nginx:1.27' }] })).toEqual(['freeWithDefaults']);
-  expect(factsAboutRoom({})).toEqual(['free']);
+  expect(factsAboutRoom({})).toEqual(['freeCpu']);
 });
 
 test('weights are traced to points, and the caption names the trade-off when the preferred node loses', () => {
@@ -170,7 +178,7 @@ test('weights are traced to points, and the caption names the trade-off when the
   );
   const part = frame.scene[1]?.tally?.parts.find(({ plugin }) => plugin === 'NodeAffinity');
   expect(part).toMatchObject({ normalised: 25, weight: 2, points: 50 });
-  expect(part && factsOf(part, frame.found.requests)).toEqual([{ code: 'weights', params: { raw: 20 } }]);
+  expect(part && factsOf(frame.found, frame.scene[1]!.node, part)).toEqual([{ code: 'hasLabels', params: { labels: 'fast=1' } }]);
   expect(captionOf(frame)).toMatchObject({
     code: 'tradeOff',
     params: { node: 'node-2', rival: 'node-1' },
@@ -178,19 +186,15 @@ test('weights are traced to points, and the caption names the trade-off when the
   });
 });
 
-test('the numbers in the caption of a result are totals on the cards, which are the sums of their parts', () => {
+test('the winner has the longest bar, although the scores in which all nodes are equal are left out', () => {
   const cluster = new Cluster()
     .run('kubectl label node node-1 ssd=1')
     .deploy({ ...preferring({ ssd: 80 }), containers: [container('app', '700m')] }, 5);
   const frames = cluster.attempts().map(({ messageId }) => resultOf(cluster.found(messageId)));
   expect(frames.map((frame) => captionOf(frame).code)).toContain('tradeOff');
   for (const frame of frames) {
-    const { params } = captionOf(frame);
-    const sums = [params['node'], params['rival']].map((name) => {
-      const tally = frame.scene.find(({ node }) => node.name === name)?.tally;
-      return tally?.parts.reduce((sum, { points }) => sum + points, tally.common);
-    });
-    expect([params['total'], params['rivalTotal']]).toEqual(sums);
+    const lengths = frame.scene.map(({ tally }) => tally?.parts.reduce((sum, { share }) => sum + share, 0) ?? 0);
+    expect(lengths[frame.scene.findIndex(({ verdict }) => verdict === 'chosen')]).toBeCloseTo(Math.max(...lengths));
   }
 });
 
@@ -255,7 +259,8 @@ describe('a pod with an init container and two containers', () => {
 
   test('gets the dragged requests from the command of the what-if', () => {
     const requests = { cpu: 100, memory: 256 * MEBI };
-    for (const command of whatIfPlan(found, { requests, nodes: found.nodes }).commands('')) cluster.run(command);
+    const choices = { type: 'schedulingChoices', nodes: [], podLabels: [], priorityClasses: [] } as const;
+    for (const command of planEdits(found, choices, { ...NO_PICTURE_EDITS, requests }, false)?.commands('') ?? []) cluster.run(command);
     expect(cluster.found().requests).toEqual(requests);
   });
 });
@@ -266,7 +271,7 @@ test('with many nodes, the winner and one node for each reason are enlarged, and
     .run('kubectl taint node node-5 gpu:NoSchedule');
   const found = cluster.deploy({ nodeSelector: { disk: 'ssd' } }).found();
   const { scene } = resultOf(found);
-  const { cards, tiles } = arrange(scene, { width: 750, height: 520 }, 0);
+  const { cards, tiles } = arrange(scene, { width: 750, height: 520 });
   expect([tiles, ...cards.map(({ rejection, verdict }) => rejection?.plugin ?? verdict)]).toEqual([
     'below',
     'chosen',

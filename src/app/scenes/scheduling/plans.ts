@@ -1,27 +1,95 @@
-// The commands that carry out a what-if in the real cluster.
-import type { FoundAttempt } from '#protocol/index.ts';
+// Turns the edits on the picture into a question to the scheduler, and into the changes that make them in the real cluster.
+import type { EditedAttemptQuery, FoundAttempt, SchedulingChoicesAnswer, UserInput } from '#protocol/index.ts';
 import type { Pod } from '#sim/api/generated/types.ts';
-import { manifestOf, ownerOf, podCommand, podWithRequests } from './apply.ts';
-import { changesOf, commandOf } from './scene-edits.ts';
+import { manifestOf, ownerOf, podCommand, podWithRequests, workloadTarget } from './apply.ts';
+import { editablePod } from './fixes.ts';
+import { type NodeEdit, nodeChanges } from './node-edits.ts';
+import { type RuleEdit, changedLines, podWithRules } from './pod-edits.ts';
+
+export interface PictureEdits {
+  readonly requests: Partial<FoundAttempt['requests']>;
+  readonly rules: readonly RuleEdit[];
+  readonly nodes: readonly NodeEdit[];
+  readonly weights: FoundAttempt['weights'];
+}
+
+export const NO_PICTURE_EDITS: PictureEdits = { requests: {}, rules: [], nodes: [], weights: {} };
 
 export interface Plan {
   /** Node changes come first, so that they are in effect when the pod is recreated. `file` names the manifest. */
   readonly commands: (file: string) => readonly string[];
   /** The manifest that recreates a bare pod. */
   readonly manifest: () => string | undefined;
+}
+
+export interface EditPlan extends Plan {
+  readonly question: Omit<EditedAttemptQuery, 'messageId'>;
+  /** The machines to remove and to add, before the commands. */
+  readonly machines: readonly UserInput[];
+  /** The commands that change the cluster rather than the pod. */
+  readonly clusterCommands: readonly string[];
+  /** The lines of the pod's YAML that change. */
+  readonly lines: () => string;
   /** The pod's owner does not allow its change. */
   readonly isRefused: boolean;
 }
 
-function planOf(nodeCommands: readonly string[], before: Pod, after: Pod): Plan {
-  const command = (file: string): string | undefined => (after === before ? undefined : podCommand(before, after, file));
-  return {
-    commands: (file) => [...nodeCommands, command(file) ?? []].flat(),
-    manifest: () => (after === before || ownerOf(before) ? undefined : manifestOf(after)),
-    isRefused: after !== before && command('') === undefined,
-  };
+/** Admission fills in these two from the PriorityClass, and refuses a pod that states other values. */
+function withoutPriority(pod: Pod): Pod {
+  if (!pod.spec) return pod;
+  const { priority: _priority, preemptionPolicy: _policy, ...spec } = pod.spec;
+  return { ...pod, spec };
 }
 
-export function whatIfPlan(found: FoundAttempt, { requests, nodes }: Pick<FoundAttempt, 'requests' | 'nodes'>): Plan {
-  return planOf(changesOf(found.nodes, nodes).map(commandOf), found.pod, podWithRequests(found, requests));
+/** The scheduler never moves a pod, so an edit takes effect only in a new one. Returns undefined if the owner refuses the change. */
+function recreation(before: Pod, after: Pod, file: string): readonly string[] | undefined {
+  const owner = ownerOf(before);
+  const change = after === before && owner ? '' : podCommand(withoutPriority(before), withoutPriority(after), file);
+  if (change === undefined) return undefined;
+  if (!owner) return [change];
+
+  const target = workloadTarget(before);
+  if (owner.kind === 'ReplicaSet' && target.startsWith('deployment/')) return [change || `kubectl rollout restart ${target}`];
+
+  // Deleting the pod of a Job would count as a failure.
+  const deletion =
+    owner.kind === 'Job' ? '' : `kubectl delete pod ${before.metadata.name} -n ${before.metadata.namespace} --ignore-not-found`;
+  return [change, deletion].filter(Boolean);
+}
+
+function classCommands({ spec }: Pod, before: Pod, { priorityClasses }: SchedulingChoicesAnswer): readonly string[] {
+  const name = spec?.priorityClassName;
+  const isNew = name !== undefined && name !== before.spec?.priorityClassName && !priorityClasses.some((each) => each.name === name);
+  return isNew ? [`kubectl create priorityclass ${name} --value=${spec?.priority}`] : [];
+}
+
+/** Returns undefined if the edits change nothing. `isPending` says that the attempt's pod is still waiting. */
+export function planEdits(
+  found: FoundAttempt,
+  choices: SchedulingChoicesAnswer,
+  edits: PictureEdits,
+  isPending: boolean,
+): EditPlan | undefined {
+  const before = found.pod;
+  const after = podWithRules(podWithRequests(found, { ...found.requests, ...edits.requests }), edits.rules);
+  const changes = nodeChanges(choices.nodes, edits.nodes);
+  const weights = Object.fromEntries(Object.entries(edits.weights).filter(([plugin, weight]) => weight !== found.weights[plugin]));
+  const hasWeights = Object.keys(weights).length > 0;
+  if (after === before && changes.length === 0 && !hasWeights) return undefined;
+
+  const machines = changes.flatMap(({ inputs }) => inputs);
+  const clusterCommands = [...changes.flatMap(({ commands }) => commands), ...classCommands(after, before, choices)];
+  // After the first of several changes, a Pending pod could be placed before the others are made.
+  const isRecreated = !isPending || after !== before || hasWeights || machines.length + clusterCommands.length > 1;
+  const nodes = changes.map(({ settings }) => settings);
+
+  return {
+    question: { type: 'editedAttempt', pod: JSON.stringify(editablePod(after)), isRecreated, nodes, weights },
+    machines,
+    clusterCommands,
+    commands: (file) => [...clusterCommands, ...((isRecreated && recreation(before, after, file)) || [])],
+    manifest: () => (isRecreated && !ownerOf(before) ? manifestOf(withoutPriority(after)) : undefined),
+    lines: () => changedLines(before, after),
+    isRefused: recreation(before, after, '') === undefined,
+  };
 }

@@ -4,7 +4,7 @@ import inspector from '#app/i18n/en/inspector.ts';
 import { deployment } from '#testing/board.ts';
 import { PageCluster } from '#testing/page-cluster.ts';
 import { findingWords } from '../findings/words.ts';
-import { type PresentProblem, outranksAction, presentProblem } from './present-problem.ts';
+import { type PresentProblem, presentProblem } from './present-problem.ts';
 
 function problemAfter(objects: readonly object[], ...commands: string[]): PresentProblem | undefined {
   const cluster = new PageCluster();
@@ -43,13 +43,4 @@ describe('the present problem', () => {
   test('is none after a drain that has finished', () => {
     expect(problemAfter([deployment('till', 3, '100m')], 'drain node-1 --ignore-daemonsets')).toBeUndefined();
   });
-});
-
-test.each([
-  ['an action that moved no pod', { node: 'node-1' }, false, true, true],
-  ['a placement that was made before the view opened', { node: 'node-1' }, true, false, true],
-  ['a placement that the user watches', { node: 'node-1' }, true, true, false],
-  ['a new Pending pod', { node: '' }, true, false, false],
-])('a problem is weighed against %s', (_, leading, hasMovedPods, isWatched, outranks) => {
-  expect(outranksAction({ type: 'pending', pod: 'default/huge' }, { leading, hasMovedPods, isWatched })).toBe(outranks);
 });

@@ -1,6 +1,5 @@
 // Picks the finding that the Scheduling view shows in place of a decision that went well.
 import type { Finding } from '#protocol/diagnosis.ts';
-import type { AttemptSummary } from '#protocol/index.ts';
 
 /** A problem of a node, such as a blocked drain, is seen on the board. A pod without a node has a decision. */
 export type PresentProblem = { readonly type: 'node'; readonly finding: Finding } | { readonly type: 'pending'; readonly pod: string };
@@ -18,19 +17,4 @@ export function presentProblem(findings: readonly Finding[], waitingPods: readon
   const troubled = new Set(problems.flatMap(({ pods }) => pods));
   const pod = waitingPods.find((key) => troubled.has(POD_PREFIX + key));
   return pod === undefined ? undefined : { type: 'pending', pod };
-}
-
-interface LatestAction {
-  /** The decision that would be shown. It is an earlier action's if this one caused none. */
-  readonly leading: Pick<AttemptSummary, 'node'> | undefined;
-  /** The action has placed, rejected or removed a pod. */
-  readonly hasMovedPods: boolean;
-  /** The view was open when the action began. */
-  readonly isWatched: boolean;
-}
-
-/** An action keeps its own picture if the user is watching it, or if it has left a pod without a node. */
-export function outranksAction(problem: PresentProblem | undefined, { leading, hasMovedPods, isWatched }: LatestAction): boolean {
-  if (!problem) return false;
-  return !hasMovedPods || (!isWatched && leading?.node !== '');
 }

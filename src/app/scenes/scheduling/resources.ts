@@ -23,12 +23,6 @@ export function requestText(resource: string, request: number): string {
   return isInBytes(resource) && request % MEBI !== 0 ? `${shortQuantity('memory', request)} ≈ ${compared}` : compared;
 }
 
-/** Returns the share of a resource that the pods drawn on a node leave free. Only the chosen node has the new pod among them. */
-export function freeShareOn({ node, verdict }: SceneNode, resource: Resource, request: number): number {
-  const { free, all } = node[resource];
-  return Math.max(0, verdict === 'chosen' ? free - request : free) / Math.max(1, all);
-}
-
 /** Returns a resource that the pod requests and that no node has any of. */
 export function unofferedResource({ otherRequests = {}, nodes }: FoundAttempt): string | undefined {
   return Object.keys(otherRequests).find((resource) => nodes.length > 0 && nodes.every((node) => roomOn(node, resource).all === 0));

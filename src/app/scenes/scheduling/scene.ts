@@ -4,7 +4,7 @@ import type { AttemptNode, AttemptSummary, FoundAttempt } from '#protocol/index.
 import type { AttemptVolume } from '#protocol/scheduling.ts';
 import type { Attempt, FilterConflict } from '#sim/scheduler/framework/attempt.ts';
 import type { Resource } from './requests.ts';
-import { contestOf, decidingScores, leadingScore, type Tally, talliesOf } from './scores.ts';
+import { decidingScores, leadingScore, type Tally, talliesOf } from './scores.ts';
 
 export interface SceneStep {
   readonly kind: 'start' | 'filter' | 'score' | 'preempt' | 'retry' | 'result';
@@ -46,16 +46,6 @@ export function sceneSteps(attempt: Attempt, filters: readonly string[]): readon
   ];
 }
 
-const isAboutResources = (plugin: string): boolean => plugin.startsWith('NodeResources');
-
-/** Whether labels, taints, neighbours or zones decide an attempt, while CPU and memory neither rule out a node nor make the winner. */
-export function isDecidedByRules(attempt: Attempt): boolean {
-  const deciding = [...rejectingPlugins(attempt), leadingScore(attempt), contestOf(attempt).behind?.plugin].flatMap(
-    (plugin) => plugin || [],
-  );
-  return deciding.length > 0 && !deciding.some(isAboutResources);
-}
-
 /** Returns each node as drawn after the given steps. A node that the scheduler did not evaluate stays `pending`. */
 export function sceneOf(attempt: Attempt, nodes: readonly AttemptNode[], done: readonly SceneStep[]): readonly SceneNode[] {
   const { detail, preemption } = attempt;
@@ -94,7 +84,8 @@ export function sceneOf(attempt: Attempt, nodes: readonly AttemptNode[], done: r
 
 /** The steps of an attempt. `landing` is the attempt that binds the pod after a preemption. */
 export function decisionSteps({ attempt, filters }: FoundAttempt, landing: FoundAttempt | undefined): readonly SceneStep[] {
-  const steps = sceneSteps(attempt, filters);
+  // If all nodes score alike, the result says so.
+  const steps = sceneSteps(attempt, filters).filter(({ kind, plugin }) => kind !== 'score' || plugin !== '');
   return landing ? steps.toSpliced(-1, 0, { kind: 'retry', plugin: '' }) : steps;
 }
 

@@ -1,5 +1,4 @@
 // The parts of a node's total, and the comparison that explains the winner.
-import type { FoundAttempt } from '#protocol/index.ts';
 import type { Attempt, ScoreRow, ScoreTerm } from '#sim/scheduler/framework/attempt.ts';
 import { differences } from './formulas.ts';
 
@@ -21,10 +20,21 @@ export interface Tally {
   readonly total: number;
 }
 
-/** The score plugins that do not give all nodes the same points. */
+const BALANCE = 'NodeResourcesBalancedAllocation';
+
+function keepsOrderWithout(rows: readonly ScoreRow[], plugin: string): boolean {
+  const totals = rows.map(({ total, plugins }) => ({ total, rest: total - (plugins[plugin]?.[2] ?? 0) })).sort((a, b) => a.total - b.total);
+  return totals.every(({ total, rest }, i) => {
+    const lower = totals[i - 1] ?? { total, rest };
+    return Math.sign(total - lower.total) === Math.sign(rest - lower.rest);
+  });
+}
+
+/** The score plugins that do not give all nodes the same points. The balance nearly always differs a little, and counts only if it changes their order. */
 export function decidingScores({ detail }: Attempt): readonly string[] {
-  const plugins = (detail?.columns ?? []).map(({ plugin }) => plugin);
-  return plugins.filter((plugin) => new Set(detail?.score?.map((row) => row.plugins[plugin]?.[2])).size > 1);
+  const { columns = [], score: rows = [] } = detail ?? {};
+  const differing = columns.map(({ plugin }) => plugin).filter((plugin) => new Set(rows.map((row) => row.plugins[plugin]?.[2])).size > 1);
+  return differing.filter((plugin) => plugin !== BALANCE || !keepsOrderWithout(rows, plugin));
 }
 
 /** Returns the tally of each scored node once the given plugins have been added. */
@@ -45,50 +55,10 @@ export function talliesOf(attempt: Attempt, added: readonly string[]): ReadonlyM
   return new Map(rows.map((row) => [row.node, tallyOf(row)]));
 }
 
-/** Lists the scores that give every scored node the same points. Together they are a tally's `common`. */
-export function baseScores(attempt: Attempt): readonly Pick<ScorePart, 'plugin' | 'normalised' | 'weight' | 'points'>[] {
-  const { columns = [], score: [row] = [] } = attempt.detail ?? {};
-  const deciding = decidingScores(attempt);
-  return columns.flatMap(({ plugin, weight }) => {
-    const [, normalised = 0, points = 0] = row?.plugins[plugin] ?? [];
-    return points > 0 && !deciding.includes(plugin) ? { plugin, normalised, weight, points } : [];
-  });
-}
-
 /** Names what a plugin rates. For NodeResourcesFit that is its scoring strategy. */
 export function measureOf({ detail }: Attempt, plugin: string): string {
   const code = detail?.score?.[0]?.how?.[plugin]?.[0]?.code;
   return code === 'LeastAllocated' || code === 'MostAllocated' ? code : plugin;
-}
-
-export interface ScoreFact {
-  readonly code:
-    | ('free' | 'freeWithDefaults' | 'full' | 'moreEven' | 'asEven' | 'lessEven')
-    | ('taints' | 'noTaints' | 'weights' | 'noWeights' | 'liked' | 'disliked' | 'neutral')
-    | ('onNode' | 'noneOnNode' | 'inDomain' | 'noneInDomain' | 'image' | 'noImage' | 'raw');
-  readonly params: ScoreTerm['params'];
-}
-
-/** Returns the facts about a node from which a part's 0 to 100 points follow. A pod without requests is scored with default ones. */
-export function factsOf({ plugin, raw, terms }: ScorePart, { cpu, memory }: FoundAttempt['requests']): readonly ScoreFact[] {
-  const fact = (code: ScoreFact['code'], params: ScoreFact['params'] = {}): readonly ScoreFact[] => [
-    { code, params: { raw: Math.abs(raw), ...params } },
-  ];
-  const balance = terms.find(({ code }) => code === 'balance');
-  const gain = Number(balance?.params['after']) - Number(balance?.params['before']);
-  if (balance) return fact(gain > 0 ? 'moreEven' : gain < 0 ? 'lessEven' : 'asEven');
-  if (terms[0]?.code === 'LeastAllocated') return fact(cpu + memory === 0 ? 'freeWithDefaults' : 'free');
-  if (terms[0]?.code === 'MostAllocated') return fact('full');
-  if (plugin === 'TaintToleration') return raw > 0 ? fact('taints', { count: raw }) : fact('noTaints');
-  if (plugin === 'NodeAffinity') return fact(raw > 0 ? 'weights' : 'noWeights');
-  if (plugin === 'InterPodAffinity') return fact(raw > 0 ? 'liked' : raw < 0 ? 'disliked' : 'neutral');
-  if (plugin === 'ImageLocality') return fact(raw > 0 ? 'image' : 'noImage');
-  if (plugin !== 'PodTopologySpread' || terms[0]?.code !== 'domain') return fact('raw', { raw });
-
-  return terms.flatMap(({ params: { topologyKey, count = 0, domain = '' } }) => {
-    if (topologyKey === 'kubernetes.io/hostname') return fact(count === 0 ? 'noneOnNode' : 'onNode', { count });
-    return fact(count === 0 ? 'noneInDomain' : 'inDomain', { count, domain });
-  });
 }
 
 interface Lead {
@@ -120,7 +90,8 @@ export function contestOf(attempt: Attempt): Contest {
       .map((row) => ({ row, plugin })),
   );
   const rival = preferred?.row ?? runnerUp ?? { node: '', total };
-  const leads = differences(attempt, node, rival.node);
+  const deciding = decidingScores(attempt);
+  const leads = differences(attempt, node, rival.node).filter(({ plugin }) => deciding.includes(plugin));
   const ahead = leads.find(({ by }) => by > 0);
   const loss = leads.find(({ plugin, by }) => (preferred ? plugin === preferred.plugin : -by > NOTABLE_SHARE * (ahead?.by ?? 0)));
   return { rival: rival.node, margin: total - rival.total, ahead, behind: loss && { plugin: loss.plugin, by: -loss.by } };

@@ -2,7 +2,7 @@
 import { comparedQuantity } from '#protocol/pending/compared-quantity.ts';
 import type { AttemptNode, FoundAttempt, PodConstraint, PodRelation } from '#protocol/index.ts';
 import type { NodeSelectorRequirement, Pod } from '#sim/api/generated/types.ts';
-import { RESOURCES, requestSources } from './requests.ts';
+import { RESOURCES, type Resource, requestSources } from './requests.ts';
 import { requestText } from './resources.ts';
 import { rejectingPlugins, type SceneNode, type SceneStep } from './scene.ts';
 import { decidingScores } from './scores.ts';
@@ -34,6 +34,8 @@ export interface CardTag {
   readonly index?: number;
   /** For a tag of a node, the label's whole key or the whole taint. */
   readonly evidence?: string;
+  /** The resource that the tag requests, if it is CPU or memory. */
+  readonly resource?: Resource;
   /** A preference, which costs or earns points but rules nothing out. */
   readonly isSoft?: boolean;
 }
@@ -58,10 +60,10 @@ function cpuAndMemoryTags({ pod, requests }: AskingPod): readonly CardTag[] {
     const request = requests[resource];
     const text = requestText(resource, request);
     const { init, containers } = requestSources(pod.spec, resource);
-    if (init) return { code: 'fromInit', text, detail: init };
-    if (containers.length > MAX_LISTED) return { code: 'fromContainers', text, detail: String(containers.length) };
+    if (init) return { code: 'fromInit', resource, text, detail: init };
+    if (containers.length > MAX_LISTED) return { code: 'fromContainers', resource, text, detail: String(containers.length) };
     const sum = containers.map(({ name, amount }) => `${name} ${comparedQuantity({ resource, request }, amount)}`).join(' + ');
-    return { code: 'plain', text: containers.length > 1 ? `${text} (${sum})` : text };
+    return { code: 'plain', resource, text: containers.length > 1 ? `${text} (${sum})` : text };
   });
 }
 
@@ -165,10 +167,6 @@ export function nodeTags({ node, rejection, passed }: Pick<SceneNode, 'node' | '
 }
 
 export const MAX_TAGS = { pod: 7, node: 4 } as const;
-
-/** Whether the pod or a node has more tags than its card shows. */
-export const hasManyTags = (found: FoundAttempt): boolean =>
-  podTags(found).length > MAX_TAGS.pod || found.nodes.some((node) => nodeTags({ node }).length > MAX_TAGS.node);
 
 export interface CountedPods {
   readonly relation: PodRelation;

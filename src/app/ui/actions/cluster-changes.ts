@@ -19,7 +19,7 @@ export async function addNode(node: MachineSpec): Promise<void> {
 }
 
 /** Runs a plan's commands in the terminal. The manifest that recreates a bare pod opens in the editor. */
-export async function runPlan(file: string, { manifest, commands }: Pick<Plan, 'manifest' | 'commands'>): Promise<void> {
+export async function runPlan(file: string, { manifest, commands }: Plan): Promise<void> {
   const text = manifest();
   if (text !== undefined) {
     flushEdits();

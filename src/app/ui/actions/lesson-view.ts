@@ -38,7 +38,7 @@ export function showLessonView({ name, select: selected, tab, level, section, la
   if (explorer === 'etcd') showEtcdPath(selected ?? '');
   if (explorer === 'loop') showController(selected ?? '');
   if (explorer || request) return openExplorer(explorer ?? 'api');
-  if (name === 'scheduling' && section === 'board') return openBoard({ isKept: true, step: RESULT_STEP });
+  if (name === 'scheduling' && section === 'board') return openBoard({ hasLanes: true, step: RESULT_STEP });
   if (name === 'scheduling' && selected === undefined) openScheduling();
   if (selected === undefined) return;
   if (name === 'scheduling' && selected.startsWith('pods/')) openScheduling({ pod: selected.slice('pods/'.length) });

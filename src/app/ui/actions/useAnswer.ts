@@ -9,10 +9,11 @@ const PLAYING_MS = 400;
 
 /**
  * Runs a query, and again whenever the playhead moves. Returns `undefined` until the first result or, with `lasting`, the result of the
- * previous query. A change of `tick` also runs it again, for results that depend on time alone.
+ * previous query. A change of `tick` also runs it again, for results that depend on time alone. Without a query, nothing
+ * is asked.
  */
 export function useAnswer<T extends Answer['type']>(
-  query: Query & { readonly type: T },
+  query: (Query & { readonly type: T }) | undefined,
   lasting = false,
   tick = 0,
 ): AnswerOf<T> | undefined {
@@ -23,10 +24,10 @@ export function useAnswer<T extends Answer['type']>(
   const playing = useWorld((state) => state.playing);
   const ready = useWorld((state) => state.status === 'ready');
   const [answer, setAnswer] = useState<{ readonly id: string; readonly answer: AnswerOf<T> }>();
-  const id = JSON.stringify(query);
+  const id = query ? JSON.stringify(query) : '';
   const last = useRef({ id: '', askedMs: 0 });
   useEffect(() => {
-    if (!ready) return undefined;
+    if (!ready || id === '') return undefined;
     // Rebuild the query from its JSON, because callers create a new object on each render.
     const asked = JSON.parse(id) as Query & { readonly type: T };
     const ask = (): void => {

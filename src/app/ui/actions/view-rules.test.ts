@@ -8,7 +8,7 @@ const PLAIN: ModeDetails = {
   lesson: { lesson: undefined, at: 0, ...TASK_START },
   demo: { demo: { marks: [] }, stop: undefined, isDriving: false, isTryingKnobs: false, hands: {} },
   stop: { stop: undefined, step: 0, hasStepsLeft: false, closed: undefined, isAsking: false, isBetween: false, frame: undefined },
-  playback: { level: 'story', pace: { mode: 'beats', speed: 1 }, isBoardAlone: false },
+  playback: { level: 'story', pace: { mode: 'beats', speed: 1 }, showsMoves: false },
   layout: { activity: 'exploring', isEmbedded: false, isTabbed: false },
 };
 const PRESENTED: ModeDetails = { ...PLAIN, layout: { ...PLAIN.layout, activity: 'presenting' } };

@@ -17,7 +17,9 @@ export function addStepParameters({ searchParams }: URL): void {
   if (!isSchedulingShown()) return;
   searchParams.set('tab', place.tab);
   if (place.tab === 'board') return addBoardParameters(searchParams);
-  const shown = place.tab === 'picture' ? (useSequencePlayer.getState().sequence?.step ?? 0) : step;
+
+  const { sequence } = useSequencePlayer.getState();
+  const shown = place.tab === 'picture' ? (sequence?.ownStep ?? sequence?.step ?? 0) : step;
   searchParams.set('step', String(shown + 1));
 }
 

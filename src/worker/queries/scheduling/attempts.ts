@@ -13,7 +13,9 @@ import { NO_EDITS, replayDecision } from '#sim/scheduler/what-if.ts';
 import type { SchedulingEdits } from '#sim/scheduler/what-if.ts';
 import type { Session } from '#sim/session.ts';
 import { parseManifest } from '#workstation/kubectl/manifest.ts';
-import { boardActionUs } from './board/opening.ts';
+import { EXAMPLE_ATTEMPT } from '#protocol/scheduling.ts';
+import type { Attempt } from '#sim/scheduler/framework/attempt.ts';
+import { exampleCluster } from './lazy-modules.ts';
 import { isUncounted, placementConstraints, nodesOf, otherRequestsOf } from './attempt-facts.ts';
 import { tiedVolumes } from './attempt-volumes.ts';
 import { configurationOf, withoutKubectlPrefix } from './configuration.ts';
@@ -30,6 +32,7 @@ import type {
   AttemptSummary,
   AttemptsAnswer,
   EditProblem,
+  FoundAttempt,
   NodeObjectAnswer,
   QueuePlace,
   WhatIfAnswer,
@@ -51,7 +54,6 @@ export function attemptsAnswer(session: Session, pod: string, limit: number, ran
     pod,
     attempts: listed.slice(0, limit).map((each) => summaryOf(session, each)),
     place: pod === '' ? undefined : queuePlaceOf(session, pod),
-    boardActionUs: rankedAfterUs === undefined ? undefined : boardActionUs(session, rankedAfterUs),
   };
 }
 
@@ -113,47 +115,55 @@ function queuePlaceOf({ kernel }: Session, pod: string): QueuePlace | undefined 
 
 // ---------------------------------------------------------------- one attempt
 
-/** Recomputes an attempt's full table from the scheduler's state just before it. */
-export function attemptAnswer(session: Session, messageId: MessageId): AttemptAnswer {
-  const moment = attemptMoment(session, messageId);
-  const decided = moment && replayDecision(moment, NO_EDITS);
-  if (!moment || !decided || !('outcome' in decided)) return { type: 'attempt', messageId, found: undefined };
-  const { state, pod, atUs, explanation } = moment;
+/** What is needed to draw an attempt, which need not have happened in the session. */
+export interface DecisionMoment extends Omit<AttemptMoment, 'messageId' | 'explanation'> {
+  readonly explanation: Pick<AttemptMoment['explanation'], 'attempts' | 'wokenBy' | 'backoff'>;
+}
+
+export function momentOf(session: Session, messageId: MessageId): DecisionMoment | undefined {
+  return messageId === EXAMPLE_ATTEMPT ? exampleCluster.get().exampleMoment() : attemptMoment(session, messageId);
+}
+
+/** Adds to an attempt the pod and the nodes from which it was made. */
+export function describeAttempt({ state, pod, atUs, explanation, usage }: DecisionMoment, attempt: Attempt): FoundAttempt {
   const framework = state.frameworkFor(pod);
   const { requests } = podInfoOf(pod);
   return {
-    type: 'attempt',
-    messageId,
-    found: {
-      atUs,
-      pod,
-      attempt: decided,
-      attempts: explanation.attempts,
-      wokenBy: explanation.wokenBy,
-      backoff: explanation.backoff,
-      nodes: nodesOf(state, pod, moment.usage),
-      otherRequests: otherRequestsOf(pod),
-      isUncounted: isUncounted(pod),
-      volumes: tiedVolumes(pod, state.listers).map(({ volume }) => volume),
-      requests: { cpu: requests.get('cpu'), memory: requests.get('memory') },
-      asks: placementConstraints(pod),
-      profile: framework?.schedulerName ?? '',
-      filters: framework?.filter.map(({ plugin }) => plugin.name) ?? [],
-      weights: Object.fromEntries(framework?.score.map(({ plugin, weight }) => [plugin.name, weight]) ?? []),
-    },
+    atUs,
+    pod,
+    attempt,
+    attempts: explanation.attempts,
+    wokenBy: explanation.wokenBy,
+    backoff: explanation.backoff,
+    nodes: nodesOf(state, pod, usage),
+    otherRequests: otherRequestsOf(pod),
+    isUncounted: isUncounted(pod),
+    volumes: tiedVolumes(pod, state.listers).map(({ volume }) => volume),
+    requests: { cpu: requests.get('cpu'), memory: requests.get('memory') },
+    asks: placementConstraints(pod),
+    profile: framework?.schedulerName ?? '',
+    filters: framework?.filter.map(({ plugin }) => plugin.name) ?? [],
+    weights: Object.fromEntries(framework?.score.map(({ plugin, weight }) => [plugin.name, weight]) ?? []),
   };
+}
+
+/** Recomputes an attempt's full table from the scheduler's state just before it. */
+export function attemptAnswer(session: Session, messageId: MessageId): AttemptAnswer {
+  const moment = momentOf(session, messageId);
+  const decided = moment && replayDecision(moment, NO_EDITS);
+  return { type: 'attempt', messageId, found: decided && 'outcome' in decided ? describeAttempt(moment, decided) : undefined };
 }
 
 /** Returns a node as the scheduler saw it during that attempt. */
 export function nodeObjectAnswer(session: Session, messageId: MessageId, node: string): NodeObjectAnswer {
-  return { type: 'nodeObject', messageId, node, object: attemptMoment(session, messageId)?.state.cache.node(node)?.node };
+  return { type: 'nodeObject', messageId, node, object: momentOf(session, messageId)?.state.cache.node(node)?.node };
 }
 
 // ---------------------------------------------------------------- what if
 
 /** Recomputes an attempt with edits, without changing the session. Returns the problems instead if the edits are invalid. */
 export function whatIfAnswer(session: Session, messageId: MessageId, wanted: WhatIfEdits): WhatIfAnswer {
-  const moment = attemptMoment(session, messageId);
+  const moment = momentOf(session, messageId);
   if (!moment) return { type: 'whatIf', messageId, attempt: undefined, problems: [] };
   const problems: EditProblem[] = [];
   const edits = editsOf(moment, wanted, problems);
@@ -165,7 +175,7 @@ export function whatIfAnswer(session: Session, messageId: MessageId, wanted: Wha
 }
 
 function editsOf(
-  moment: AttemptMoment,
+  moment: DecisionMoment,
   { pod, nodes, configuration, weights, disabled }: WhatIfEdits,
   problems: EditProblem[],
 ): SchedulingEdits {
@@ -186,7 +196,7 @@ function editsOf(
  * Parses and validates an edited Pod or Node as the API server would. The identity and any omitted status fields come from `original`,
  * because the text shows only the fields that a user would edit.
  */
-function readObject(
+export function readObject(
   where: 'pod' | 'node',
   text: string,
   original: ApiObject | undefined,

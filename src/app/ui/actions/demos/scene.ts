@@ -42,7 +42,7 @@ function showNamedSection(name: string | undefined): void {
 function showPicture({ view, section, layers, without, pod = '', workload = '' }: ChapterScene, decisionStep: number): void {
   const knownView = VIEW_NAMES.find((id) => id === view);
   if (knownView === 'scheduling' && section === 'board') {
-    openBoard({ isKept: true, workload, step: RESULT_STEP });
+    openBoard({ hasLanes: true, workload, step: RESULT_STEP });
   } else if (knownView === 'scheduling') {
     openScheduling({ pod, tab: 'picture' });
     showPictureStep(decisionStep);

@@ -5,12 +5,12 @@ import { Button } from '../../kit/Button.tsx';
 
 /** Opens the table of nodes, unless a lesson hides the controls that add nodes. */
 export function NodesButton(): React.JSX.Element | null {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation('scheduling');
   if (!useViewRules((rules) => rules.canEditNodes)) return null;
 
   return (
-    <Button small look="outlined" data-testid="scheduling-nodes" onClick={() => openNodeTable()}>
-      {t('facts.nodes')}
+    <Button small data-testid="scheduling-nodes" onClick={() => openNodeTable()}>
+      {t('picture.edit.allNodes')}
     </Button>
   );
 }

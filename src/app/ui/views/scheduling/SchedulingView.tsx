@@ -8,6 +8,8 @@ import { playSequence } from '#app/state/sequence.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import { useWhatIfs } from '#app/state/what-if.ts';
 import type { AttemptSummary, FoundAttempt, QueuePlace } from '#protocol/index.ts';
+import { EXAMPLE_ATTEMPT } from '#protocol/scheduling.ts';
+import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import { wasPlacedBeforeCopy } from '#app/scenes/scheduling/copied-pod.ts';
 import { nodeToAdd } from '#app/scenes/scheduling/node-to-add.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -19,7 +21,7 @@ import { ConfigurationTab } from './ConfigurationTab.tsx';
 import { useAttempt, useAttempts } from './data.ts';
 import { Follow } from './Follow.tsx';
 import { isGameInAddress } from './game/address.ts';
-import { Game, GameButton } from './game/Game.tsx';
+import { Game } from './game/Game.tsx';
 import { Header } from './Header.tsx';
 import { HistoryTab } from './HistoryTab.tsx';
 import { PendingTab } from './PendingTab.tsx';
@@ -29,7 +31,8 @@ import { BoardProvider, useTargets } from './picture/Target.tsx';
 import { PredictSwitch } from './Predict.tsx';
 import { Comparison } from './remedies/Comparison.tsx';
 import { makeRoom, makeRoomAcross } from './room.ts';
-import { Examples } from './Examples.tsx';
+import { PlaceBar } from './PlaceBar.tsx';
+import { MovesLoader } from './timeline/moves.ts';
 import { NodeSteps, StepsTab } from './StepsTab.tsx';
 import { TargetBoard } from './TargetBoard.tsx';
 import { isTold, takeUp, useWalk } from '#app/state/decision-details.ts';
@@ -38,7 +41,22 @@ import { HiddenCause } from '../../diagram/findings/HiddenCause.tsx';
 import { WhatIfTab } from './WhatIfTab.tsx';
 import styles from './Scheduling.module.css';
 
-/** Shows the board, or one scheduling attempt as a picture or in detail. */
+function useHasOwnPods(): boolean {
+  return useWorld(({ model }) => {
+    for (const { namespace } of model.pods.values()) if (!isSystemNamespace(namespace)) return true;
+    return false;
+  });
+}
+
+/** Whether the view has nothing of the user's to show, and may show the example. A lesson and a demo have their own subject. */
+function useShowsExample(hasAttempts: boolean): boolean {
+  const isOpenPlace = useScheduling(({ place }) => place.pod === '' && place.tab !== 'board');
+  const isAllowed = useViewRules(({ offersExamples, canChoosePicture }) => offersExamples && canChoosePicture);
+  const hasNodes = useWorld(({ model }) => model.nodes.size > 0);
+  return !useHasOwnPods() && !hasAttempts && isOpenPlace && isAllowed && hasNodes;
+}
+
+/** Shows the moves of the user's actions, and each placement as a decision on the same nodes or in detail. */
 export function SchedulingView(): React.JSX.Element {
   const { pod, messageId, number, tab } = useScheduling((state) => state.place);
   const comparison = useWhatIfs((state) => state.comparison);
@@ -55,11 +73,15 @@ export function SchedulingView(): React.JSX.Element {
   }, [pod, messageId, newest]);
   const shown = answer?.attempts.find((each) => each.messageId === messageId);
   useEffect(makeRoom, []);
+  useEffect(() => () => playSequence(false), []);
   const presenter = usePreferences((state) => state.presenter);
   // The picture fits any width, but the tables of Details need more with presenter mode's larger text.
   useEffect(() => (hasDetails ? makeRoomAcross() : undefined), [hasDetails, presenter]);
   const [game, setGame] = useState<'closed' | 'open' | 'left'>(() => (isGameInAddress() ? 'open' : 'closed'));
   const hasTarget = useTargets().length > 0;
+  const isExample = useShowsExample(answer?.attempts.length !== 0);
+  const canChoosePicture = useViewRules((rules) => rules.canChoosePicture);
+  const isIllustration = useViewRules((rules) => rules.isIllustration);
   if (game === 'open')
     return (
       <div className={styles['view']} data-testid="scheduling">
@@ -73,19 +95,25 @@ export function SchedulingView(): React.JSX.Element {
       </div>
     );
   const body =
-    answer?.attempts.length === 0 ? (
+    answer?.attempts.length === 0 && !isExample ? (
       <NoAttempts pod={pod} place={answer.place} />
     ) : (
-      <Decision pod={pod} messageId={messageId} attempts={answer?.attempts ?? []} />
+      <Decision pod={pod} messageId={isExample ? EXAMPLE_ATTEMPT : messageId} attempts={answer?.attempts ?? []} />
     );
   const decision = hasTarget ? <BoardProvider>{pod === '' ? <TargetBoard /> : body}</BoardProvider> : body;
+  const placeBar = !isExample && !isIllustration && (
+    <PlaceBar pod={pod} attempts={pod === '' ? [] : (answer?.attempts ?? [])} shown={shown} />
+  );
   return (
     <div className={styles['view']} data-testid="scheduling">
-      <Header pod={pod} attempts={pod === '' ? [] : (answer?.attempts ?? [])} shown={shown}>
-        <GameButton focused={game === 'left'} onClick={() => setGame('open')} />
-      </Header>
+      {!isIllustration && (
+        <Header hasDecision={tab === 'picture' && (isExample || pod !== '')} hasLeftGame={game === 'left'} onGame={() => setGame('open')} />
+      )}
+      {(canChoosePicture || tab === 'board') && !hasDetails && <MovesLoader />}
       <Follow isLoaded={pod !== '' && answer !== undefined} hasTarget={hasTarget} />
+      {hasDetails && placeBar}
       {tab === 'board' ? <BoardView /> : decision}
+      {!hasDetails && placeBar}
     </div>
   );
 }
@@ -103,7 +131,7 @@ function NoAttempts({ pod, place }: { readonly pod: string; readonly place: Queu
         action={<AddNode node={nodeToAdd(useWorld.getState().model)} />}
       />
     );
-  if (pod === '') return <Examples />;
+  if (pod === '') return <EmptyState title={t('empty')} text={t('emptyText')} />;
   const why =
     node !== ''
       ? t(isCopied ? 'copied' : 'named', { node })
@@ -129,9 +157,12 @@ function Decision({ pod, messageId, attempts }: AttemptsProps & { readonly pod: 
   useEffect(() => {
     if (found && found !== 'gone') takeUp(messageId, found);
   }, [messageId, found]);
-  // Playback continues from one pod's picture to the next, but stops when the view closes.
   const gone = found === 'gone';
-  useEffect(() => () => playSequence(false), [picture, gone]);
+  // Playback continues from one move to the next, but not into or out of Details.
+  useEffect(() => {
+    if (gone || !picture) playSequence(false);
+    return picture ? undefined : () => playSequence(false);
+  }, [picture, gone]);
   if (gone) {
     return (
       <EmptyState

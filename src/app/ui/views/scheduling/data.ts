@@ -22,13 +22,25 @@ interface Loaded {
   readonly found: FoundAttempt | undefined;
 }
 
+let preloaded: Loaded | undefined;
+
+/** Loads an attempt ahead of its picture, which then has it from its first render. */
+export async function preloadAttempt(messageId: number): Promise<void> {
+  const { inputs } = useWorld.getState().model;
+  const { found } = await world.query({ type: 'attempt', messageId }).catch(() => ({ found: undefined }));
+  preloaded = found && { messageId, inputs, found };
+}
+
 /** The full results of an attempt: undefined while loading, `gone` if there is no such attempt. */
 export function useAttempt(messageId: number): FoundAttempt | 'gone' | undefined {
   // A message id is valid for one list of inputs. Two tries with other values can have the same ids and positions.
   const inputs = useWorld((state) => state.model.inputs);
   const [loaded, setLoaded] = useState<Loaded>();
+  const isLoaded = loaded?.messageId === messageId && loaded.inputs === inputs;
+  if (!isLoaded && preloaded?.messageId === messageId && preloaded.inputs === inputs) setLoaded(preloaded);
+
   useEffect(() => {
-    if (messageId === 0) return undefined;
+    if (messageId === 0 || isLoaded) return undefined;
     let current = true;
     world.query({ type: 'attempt', messageId }).then(
       ({ found }) => {
@@ -41,7 +53,7 @@ export function useAttempt(messageId: number): FoundAttempt | 'gone' | undefined
     return () => {
       current = false;
     };
-  }, [messageId, inputs]);
+  }, [messageId, inputs, isLoaded]);
   if (loaded?.messageId !== messageId) return undefined;
 
   // The current attempt stays on screen while it reloads after an input.

@@ -81,5 +81,3 @@ export function useLinkedEdits({ attempt: { pod }, attempts: attempt }: FoundAtt
     setLinkedWhatIf(undefined);
   }, [linked, pod, attempt, messageId]);
 }
-
-export const planFileOf = ({ pod }: FoundAttempt): string => `${pod.metadata.name}-what-if.yaml`;

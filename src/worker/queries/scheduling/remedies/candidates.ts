@@ -110,6 +110,15 @@ function groupRemedies(workload: Workload, pod: Pod, group: PendingGroup): reado
   });
 }
 
+/** From this many cores on, a request without a unit was meant in millicores. */
+const IMPLAUSIBLE_CORES = 100;
+
+/** Adds the `m` that `cpu: 500` has left out. */
+function millicoresRemedy(workload: Workload, pod: Pod): Steps {
+  const cores = requestOf(pod, 'cpu') / 1000;
+  return Number.isInteger(cores) && cores >= IMPLAUSIBLE_CORES ? [requestStep(workload, 'cpu', cores)] : [];
+}
+
 /** Replaces a key that no node has, such as the retired `failure-domain.beta.kubernetes.io/zone`, with the one that was meant. */
 function topologyKeyRemedy(workload: Workload, pod: Pod): Steps {
   const from = unknownTopologyKey(workload, pod);
@@ -173,7 +182,12 @@ function pendingRemedies(workload: Workload, pod: Pod, pending: Pending): readon
   const isRollingOut = outdated.length > 0;
   const mayHaveOldPods = keepsPendingPods(object) && (object.metadata.generation ?? 1) > 1;
 
-  const steps = [...topologyKeyRemedy(workload, pod), ...labelValueRemedies(workload, pod), ...priorityRemedy(workload, pod)];
+  const steps = [
+    ...millicoresRemedy(workload, pod),
+    ...topologyKeyRemedy(workload, pod),
+    ...labelValueRemedies(workload, pod),
+    ...priorityRemedy(workload, pod),
+  ];
   if (mayHaveOldPods) steps.push({ kind: 'deletePending' });
   if (mayHaveOldPods && placed.length > 0) steps.push({ kind: 'deleteOld' });
   if (isSkewed && hasTaintedNode) steps.push({ kind: 'honorTaints' });

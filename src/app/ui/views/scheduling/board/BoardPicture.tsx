@@ -1,33 +1,24 @@
-// Draws one step of the board: the rule, the queue, and the zones with their nodes.
-import { useMemo, useState } from 'react';
+// Draws one move: the scheduler with its queue and its rule, and the nodes.
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { StepContext } from '#app/scenes/board/caption.ts';
-import { shownCounts } from '#app/scenes/board/counts.ts';
 import { exceedsSkew } from '#app/scenes/board/frame.ts';
-import { groupNodes } from '#app/scenes/board/layout.ts';
-import { type BoardSlots, boardSlots, layOutBoardMachines } from '#app/scenes/board/machines.ts';
 import { queueAt } from '#app/scenes/board/queue.ts';
-import type { Box } from '#app/scenes/diagram/curve.ts';
-import { useViewRules } from '#app/ui/actions/useViewRules.ts';
+import { fitInRow, nodeRow } from '#app/scenes/scheduling/arrangement.ts';
 import type { Room } from '#app/ui/diagram/Canvas.tsx';
 import { Chip, Note } from '#app/ui/diagram/Card.tsx';
-import { Machines } from '#app/ui/diagram/cluster/ClusterPicture.tsx';
-import { DrawingContext } from '#app/ui/diagram/cluster/context.ts';
 import { Edges, type Link } from '#app/ui/diagram/Edge.tsx';
 import { Segments } from '#app/ui/diagram/ViewHeader.tsx';
-import { cx } from '#app/ui/kit/classNames.ts';
-import type { Board, BoardRule } from '#protocol/board.ts';
-import cluster from '../../../diagram/cluster/Cluster.module.css';
-import { type ShownStep, boardAnnotations } from './annotations.tsx';
+import type { BoardPod, BoardRule, Removal } from '#protocol/board.ts';
+import { SchedulerBand } from '../picture/Stage.tsx';
 import { BoardQueue } from './BoardQueue.tsx';
+import { MoveNodes } from './MoveNodes.tsx';
 import { NodeTally } from './NodeTally.tsx';
+import { type Needs, type ShownStep, needsOf, shownStep } from './shown-step.ts';
 import styles from './Board.module.css';
 
-const PLACEMENT: readonly Link[] = [{ from: 'queued', to: 'target', route: 'elbow', state: 'now' }];
-/** The room that the nodes do not get, in px of the scene. */
-const MARGINS = { width: 20, height: 86, lowHeight: 56, rule: 26 };
-/** In a lower picture, the queue has one line. */
-const TWO_LINE_QUEUE_FROM = 290;
+/** The room that the bars of a large cluster do not get, in px of the scene. */
+const MARGINS = { width: 20, height: 126 };
 
 function RuleLine({ frame: { rules, counts }, onRule }: Pick<Props, 'frame' | 'onRule'>): React.JSX.Element {
   const { t } = useTranslation('board');
@@ -61,83 +52,73 @@ function RuleLine({ frame: { rules, counts }, onRule }: Pick<Props, 'frame' | 'o
   );
 }
 
-interface Needs extends BoardSlots {
-  readonly hasVersions: boolean;
-  readonly hasPriorities: boolean;
-  readonly hasRequests: boolean;
+/** Names the part that has removed a pod, because that is seldom the scheduler. */
+function Remover({ removal: { type } }: { readonly removal: Removal }): React.JSX.Element {
+  const { t } = useTranslation('board');
+  return (
+    <Chip tone="now" anchor="remover" className={styles['remover']} data-testid="board-remover">
+      {t(`remover.${type}`)}
+    </Chip>
+  );
 }
 
-/** Returns what the board needs in any of its steps, so that one layout serves them all. */
-function needsOf(board: Board): Needs {
-  const pods = board.moves.flatMap(({ changes }) => changes.pods.flatMap(([, pod]) => (pod && !pod.isSystem ? pod : [])));
-  const versions = pods.filter(({ workload }) => workload === board.workload).map(({ version }) => version);
-  return {
-    ...boardSlots(board),
-    hasVersions: new Set(versions).size > 1,
-    hasPriorities: new Set(pods.map(({ priority }) => priority)).size > 1,
-    hasRequests: pods.some(({ cpuMilli, memoryBytes }) => cpuMilli + memoryBytes > 0),
-  };
-}
-
-function shownStep({ board, step, frame }: StepContext, { hasVersions, hasPriorities }: Needs): ShownStep {
-  const { workload, involved, moves } = board;
-  const last = step.isRun ? undefined : moves[step.last]?.event;
-
-  // The budgets are those of the present, and matter only to a preemption or a drain.
-  const mayEvict = hasPriorities || frame.nodes.some(({ unschedulable }) => unschedulable);
-  const budgeted = mayEvict && moves[step.last]?.action === moves.at(-1)?.action ? board.budgeted : undefined;
-  return {
-    frame,
-    grouping: groupNodes(frame),
-    counts: shownCounts({ board, step, frame }),
-    context: { workload, involved, revision: frame.revision, ruleIndex: frame.counts?.index ?? -1, hasVersions, hasPriorities, budgeted },
-    event: last?.pod || last?.type === 'node' ? last : undefined,
-  };
+/** An arrow ends at the highest of a node's removed pods, so that it crosses none of the others. */
+function highestRemoved(removals: ShownStep['removals'], { slots }: Needs): readonly BoardPod[] {
+  const pods = removals.map(({ pod }) => pod).filter(({ node }) => node !== '');
+  const ascending = pods.toSorted((a, b) => (slots.get(a.uid) ?? 0) - (slots.get(b.uid) ?? 0));
+  return [...new Map(ascending.map((pod) => [pod.node, pod])).values()];
 }
 
 interface Props extends StepContext, React.PropsWithChildren {
   readonly room: Room;
+  /** The nodes keep room for a verdict, as in a decision. */
+  readonly hasFoot?: boolean;
   readonly onRule?: ((ruleNumber: number) => void) | undefined;
 }
 
 /** The children stand at the end of the queue. */
-export function BoardPicture({ board, step, frame, room, onRule, children }: Props): React.JSX.Element {
+export function BoardPicture({ board, step, frame, room, hasFoot = false, onRule, children }: Props): React.JSX.Element {
   const { t } = useTranslation('board');
-  const isAtStop = useViewRules(({ stopPosition }) => stopPosition !== undefined);
-  const [lastBoxes] = useState(() => new Map<string, Box>());
   const needs = useMemo(() => needsOf(board), [board]);
   const shown = shownStep({ board, step, frame }, needs);
-  const { event, grouping, context } = shown;
+  const { event, grouping, removals } = shown;
 
   const isPlacement = event?.type === 'placed' && event.attempt !== undefined;
   const isFirstInQueue = isPlacement || (event?.type !== 'queued' && event?.pod?.node === '');
   const entries = queueAt(board, step.last, frame, isFirstInQueue ? event?.pod : undefined);
 
-  const isLow = room.height < TWO_LINE_QUEUE_FROM;
-  const height = room.height - (isLow ? MARGINS.lowHeight : MARGINS.height) - (board.rules.length > 0 ? MARGINS.rule : 0);
-  const nodesRoom = { width: room.width - MARGINS.width, height };
+  const hasRules = board.rules.length > 0;
+  const hasCards = fitInRow(frame.nodes.length, room);
   const unnamedZone = grouping.by === 'domain' ? t('noLabel', { key: frame.counts?.rule.topologyKey }) : t('noZone');
-  const removed = event?.type === 'removed' ? event.pod : undefined;
-  const { scene, layout } = layOutBoardMachines({ ...needs, ...shown, removed, unnamedZone }, nodesRoom);
-  const annotations = boardAnnotations(shown, layout, isAtStop, t);
-  const hasMachines = scene.machines.length > 0;
+  const row = nodeRow(frame.nodes.length, room, { hasFoot });
+  const tallyRoom = { width: room.width - MARGINS.width, height: room.height - MARGINS.height };
+
+  const after = (
+    <>
+      {removals[0] && <Remover removal={removals[0].removal} />}
+      {children}
+    </>
+  );
+  const links: readonly Link[] = isPlacement
+    ? [{ from: 'queued', to: event.pod.node, route: 'down', state: 'now' }]
+    : highestRemoved(removals, needs).map(({ uid }) => ({ from: 'remover', to: `moved ${uid}`, route: 'down', state: 'now' }));
 
   return (
-    <DrawingContext value={{ scene, layout, annotations, lastBoxes, showsCauses: true, passed: [], controls: undefined }}>
-      {board.rules.length > 0 && <RuleLine frame={frame} onRule={onRule} />}
-      <BoardQueue entries={entries} context={context} event={event} width={room.width} isLow={isLow}>
-        {children}
-      </BoardQueue>
-      <div className={styles['nodes']} style={{ minHeight: height }}>
-        {hasMachines ? (
-          <div className={cx(cluster['picture'], styles['machines'])} style={{ height: layout.height }}>
-            <Machines />
-          </div>
-        ) : (
-          <NodeTally {...shown} room={nodesRoom} peak={needs.peak} unnamedZone={unnamedZone} />
-        )}
-      </div>
-      {isPlacement && hasMachines && <Edges key={step.last} links={PLACEMENT} />}
-    </DrawingContext>
+    <>
+      <SchedulerBand room={room} before={<Note>{t('queue')}</Note>} after={after} data-testid="board-queue">
+        <div className={styles['waiting']}>
+          {hasRules && <RuleLine frame={frame} onRule={onRule} />}
+          <BoardQueue entries={entries} shown={shown} width={room.width} />
+        </div>
+      </SchedulerBand>
+      {hasCards ? (
+        <MoveNodes shown={shown} needs={needs} row={row} hasRules={hasRules} hasFoot={hasFoot} unnamedZone={unnamedZone} />
+      ) : (
+        <div className={styles['nodes']}>
+          <NodeTally {...shown} room={tallyRoom} peak={needs.peak} unnamedZone={unnamedZone} />
+        </div>
+      )}
+      {hasCards && <Edges key={step.last} links={links} />}
+    </>
   );
 }

@@ -1,32 +1,28 @@
 import { useTranslation } from 'react-i18next';
-import { type PodContext, boardTile } from '#app/scenes/board/machines.ts';
 import type { QueueEntry } from '#app/scenes/board/queue.ts';
 import { waitText } from '#app/scenes/board/words.ts';
-import { Note, Zone } from '#app/ui/diagram/Card.tsx';
-import { TileCard } from '#app/ui/diagram/cluster/TileCard.tsx';
+import { Note } from '#app/ui/diagram/Card.tsx';
 import type { MoveEvent } from '#protocol/board.ts';
+import { type PodDrawing, PodTile } from '../picture/PodTiles.tsx';
 import { useWords } from '../words.ts';
+import { type ShownStep, drawingOf } from './shown-step.ts';
 import styles from './Board.module.css';
 
-const ENTRY_WIDTH = { oneLine: 310, twoLines: 240 };
-const TILE = { oneLine: { width: 124, height: 24 }, twoLines: { width: 112, height: 44 } };
-/** The room of the label, the count of further pods, and the step's button. */
-const FIXED_WIDTH = 230;
+const ENTRY_WIDTH = 250;
+/** The room of the scheduler's name, the count of further pods, and the step's button. */
+const FIXED_WIDTH = 250;
 
-interface Props extends React.PropsWithChildren {
+interface Props {
   readonly entries: readonly QueueEntry[];
-  readonly context: PodContext;
-  readonly event: MoveEvent | undefined;
+  readonly shown: ShownStep;
   readonly width: number;
-  readonly isLow: boolean;
 }
 
 /** The waiting pods in order, each with what it waits for or what has woken it. */
-export function BoardQueue({ entries, context, event, width, isLow, children }: Props): React.JSX.Element {
+export function BoardQueue({ entries, shown, width }: Props): React.JSX.Element {
   const { t } = useTranslation('board');
   const words = useWords();
-  const form = isLow ? 'oneLine' : 'twoLines';
-  const shown = entries.slice(0, Math.max(1, Math.floor((width - FIXED_WIDTH) / ENTRY_WIDTH[form])));
+  const drawn = entries.slice(0, Math.max(1, Math.floor((width - FIXED_WIDTH) / ENTRY_WIDTH)));
 
   function noteOf({ pod, wokenBy }: QueueEntry, own: MoveEvent | undefined): string {
     if (wokenBy) return t('woken', { event: words.woken(wokenBy, 'none') });
@@ -39,25 +35,26 @@ export function BoardQueue({ entries, context, event, width, isLow, children }: 
   }
 
   return (
-    <Zone className={styles['queue']} label={t('queue')} data-low={isLow || undefined} data-testid="board-queue">
+    <div className={styles['queue']}>
       {entries.length === 0 && <Note>{t('emptyQueue')}</Note>}
-      {shown.map((entry, place) => {
-        const own = event?.pod?.uid === entry.pod.uid ? event : undefined;
+      {drawn.map((entry, place) => {
+        const own = shown.event?.pod?.uid === entry.pod.uid ? shown.event : undefined;
         const note = noteOf(entry, own);
-        // At its placement a pod is also drawn on its node, so here it has another id.
-        const tile = { ...boardTile(entry.pod, context), id: `queued ${place}`, look: 'pending' } as const;
+        const drawing = drawingOf(entry.pod, shown, t);
+        const pod: PodDrawing = {
+          ...drawing,
+          look: 'pending',
+          attributes: { ...drawing.attributes, 'data-event': undefined, 'data-anchor': own && 'queued' },
+        };
         return (
           <div key={place} className={styles['entry']}>
-            <b>{place + 1}</b>
-            <div style={TILE[form]} data-anchor={own && 'queued'}>
-              <TileCard placed={{ tile, box: { x: 0, y: 0, ...TILE[form] }, depth: 0, gap: 0 }} />
-            </div>
+            {entries.length > 1 && <b>{place + 1}</b>}
+            <PodTile pod={pod} />
             <Note title={note}>{note}</Note>
           </div>
         );
       })}
-      {entries.length > shown.length && <b>{t('more', { number: entries.length - shown.length })}</b>}
-      {children}
-    </Zone>
+      {entries.length > drawn.length && <b>{t('more', { number: entries.length - drawn.length })}</b>}
+    </div>
   );
 }

@@ -1,4 +1,4 @@
-// Loads the board, and lends the moves to the transport.
+// Draws a move that is not opened into a decision, and below it the lanes of all moves if they are folded out.
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { boardCaption } from '#app/scenes/board/caption.ts';
@@ -8,9 +8,6 @@ import { noteShownMove, showBoardStep, unfoldRun, useBoard } from '#app/state/bo
 import { highlightFields } from '#app/state/highlighted-fields.ts';
 import { RESULT_STEP } from '#app/state/scheduling.ts';
 import { type Sequence, goToStep } from '#app/state/sequence.ts';
-import { useWorld } from '#app/state/store.ts';
-import { boardActions, chapterName, useChapters } from '#app/ui/actions/demos/chapters.ts';
-import { useAnswer } from '#app/ui/actions/useAnswer.ts';
 import { Canvas } from '#app/ui/diagram/Canvas.tsx';
 import { HiddenCause } from '#app/ui/diagram/findings/HiddenCause.tsx';
 import { wordsOf } from '#app/ui/diagram/findings/texts.ts';
@@ -20,6 +17,9 @@ import { useBoardPlayback } from '#app/state/board-playback.ts';
 import { RemedyRow } from '../remedies/RemedyRow.tsx';
 import { Deferred } from '../Deferred.tsx';
 import { Steps } from '../Steps.tsx';
+import picture from '../picture/Picture.module.css';
+import { type Action, useLoadedMoves } from '../timeline/moves.ts';
+import { TimelineSteps } from '../timeline/TimelineSteps.tsx';
 import { usePresentProblem } from '../usePresentProblem.ts';
 import { BoardLanes, lanesHeight } from './BoardLanes.tsx';
 import { BoardPicture } from './BoardPicture.tsx';
@@ -28,18 +28,6 @@ import styles from './Board.module.css';
 
 /** A larger picture is drawn a frame after its caption, so that neither frame is long. */
 const DEFERRED_FROM_NODES = 24;
-
-interface Action {
-  readonly position: number;
-  readonly name: string;
-}
-
-/** Lists the user's actions up to the playhead. A lesson's set-up is the starting point, and has no moves. */
-function useActions(): readonly Action[] {
-  const chapters = useChapters();
-  const playhead = useWorld(({ model }) => model.position);
-  return boardActions(chapters, playhead).map((chapter) => ({ position: chapter.position, name: chapterName(chapter) }));
-}
 
 /** Marks the drawn rule in the editor, except at a removal, which does not read it. */
 function useRuleLines(board: BoardAnswer, { counts }: BoardFrame, event: Move['event']): void {
@@ -54,11 +42,11 @@ function useRuleLines(board: BoardAnswer, { counts }: BoardFrame, event: Move['e
   }, [pod, field]);
 }
 
-/** A link may name a move inside a run, which opens that run. */
-function useSteps({ moves }: BoardAnswer): { readonly steps: readonly BoardStep[]; readonly index: number } {
+/** Only the lanes sum up runs. A link may name a move inside a run, which opens that run. */
+function useSteps({ moves }: BoardAnswer, hasLanes: boolean): { readonly steps: readonly BoardStep[]; readonly index: number } {
   const wanted = useBoard(({ step }) => step);
   const openRuns = useBoard((state) => state.openRuns);
-  const steps = useMemo(() => boardSteps(moves, ({ first }) => openRuns.includes(first)), [moves, openRuns]);
+  const steps = useMemo(() => boardSteps(moves, ({ first }) => !hasLanes || openRuns.includes(first)), [moves, openRuns, hasLanes]);
   const index = stepWithMove(moves, steps, wanted);
 
   const step = steps[index];
@@ -75,10 +63,25 @@ function useCaption(event: Move['event'], caption: string): Pick<Sequence, 'capt
   return event.type === 'end' && problem?.type === 'node' ? { caption: wordsOf(problem.finding).headline, result: 'problem' } : { caption };
 }
 
+function useStepNames({ moves }: BoardAnswer, steps: readonly BoardStep[], actions: readonly Action[]): readonly string[] {
+  const { t } = useTranslation('board');
+  return useMemo(() => {
+    const labels = t('step', { returnObjects: true });
+    return steps.map(({ first, last, isRun, repeats }) => {
+      const move = moves[last] as Move;
+      if (repeats) return t('step.repeats', { repeats });
+      if (isRun) return t('step.run', { moves: last - first + 1 });
+      return move.event.type === 'before' ? (actions[move.action]?.name ?? '') : labels[move.event.type];
+    });
+  }, [moves, steps, actions, t]);
+}
+
 function SteppedBoard({ board, actions }: { readonly board: BoardAnswer; readonly actions: readonly Action[] }): React.JSX.Element {
   const { t } = useTranslation('board');
   const offersRemedies = useViewRules((rules) => rules.offersBoardRemedies);
-  const { steps, index } = useSteps(board);
+  const hasLanes = useBoard((state) => state.hasLanes);
+  const showsLanes = useViewRules((rules) => rules.showsLanes);
+  const { steps, index } = useSteps(board, hasLanes);
   const [chosenRule, setChosenRule] = useState<number>();
   const ruleNumber = useMemo(() => chosenRule ?? leadingRule(board), [board, chosenRule]);
 
@@ -89,28 +92,27 @@ function SteppedBoard({ board, actions }: { readonly board: BoardAnswer; readonl
   useRuleLines(board, frame, event);
   useEffect(() => noteShownMove({ step: step.last, workload: board.workload, ...decisionOf(event) }), [board, step, event]);
 
-  const names = useMemo(() => {
-    const labels = t('step', { returnObjects: true });
-    return steps.map(({ first, last, isRun, repeats }) => {
-      const move = board.moves[last] as Move;
-      if (repeats) return t('step.repeats', { repeats });
-      if (isRun) return t('step.run', { moves: last - first + 1 });
-      return move.event.type === 'before' ? (actions[move.action]?.name ?? '') : labels[move.event.type];
-    });
-  }, [board, steps, actions, t]);
-
+  const names = useStepNames(board, steps, actions);
   const isLast = (target: number): boolean => target === steps.length - 1;
   const goTo = (target: number): void => showBoardStep(isLast(target) ? RESULT_STEP : steps[target]?.last);
+  const shared = { ...told, testId: 'board-caption', skip: isLast(index) ? undefined : () => goToStep(RESULT_STEP) };
 
   return (
     <div className={styles['view']} data-testid="board" data-move={step.isRun ? 'run' : event.type}>
-      <Canvas label={t('label')} className={styles['scene']}>
+      <Canvas label={t('label')} className={picture['scene']}>
         {({ width, height }) => {
-          const linesHeight = steps.length > 1 ? lanesHeight(height) : 0;
+          const linesHeight = hasLanes && showsLanes && steps.length > 1 ? lanesHeight(height) : 0;
           return (
             <>
               <Deferred when={frame.nodes.length > DEFERRED_FROM_NODES}>
-                <BoardPicture board={board} step={step} frame={frame} room={{ width, height: height - linesHeight }} onRule={setChosenRule}>
+                <BoardPicture
+                  board={board}
+                  step={step}
+                  frame={frame}
+                  room={{ width, height: height - linesHeight }}
+                  hasFoot={!hasLanes}
+                  onRule={setChosenRule}
+                >
                   <StepButton step={step} event={event} />
                 </BoardPicture>
               </Deferred>
@@ -131,27 +133,32 @@ function SteppedBoard({ board, actions }: { readonly board: BoardAnswer; readonl
         }}
       </Canvas>
       {isLast(index) && offersRemedies && <RemedyRow workload={board.workload} testId="board-remedies" limit={1} />}
-      <Steps
-        names={names}
-        step={index}
-        goTo={goTo}
-        {...told}
-        testId="board-caption"
-        isCompact
-        skip={isLast(index) ? undefined : () => goToStep(RESULT_STEP)}
-      />
+      {hasLanes ? (
+        <Steps {...shared} names={names} step={index} goTo={goTo} isCompact />
+      ) : (
+        <TimelineSteps {...shared} move={step.last} names={[names[index] ?? '']} step={0} goTo={() => undefined} />
+      )}
     </div>
   );
 }
 
-export function BoardView(): React.ReactNode {
-  const actions = useActions();
-  const workload = useBoard((state) => state.workload);
-  const board = useAnswer({ type: 'board', actions: actions.map(({ position }) => position), workload }, true);
-  const hidesReasons = useViewRules((rules) => rules.hidesSchedulingReasons);
-  useBoardPlayback(actions.at(-1)?.position ?? -1, board);
+/** Plays the moves of each new action while the lanes are folded out. */
+function LanesPlayback(): null {
+  const { board, latestAction } = useLoadedMoves();
+  useBoardPlayback(latestAction, board);
+  return null;
+}
 
-  if (!board) return undefined;
-  if (hidesReasons && frameAt(board, Infinity).podsByNode.has('')) return <HiddenCause />;
-  return <SteppedBoard key={board.workload} board={board} actions={actions} />;
+export function BoardView(): React.JSX.Element {
+  const { board, actions } = useLoadedMoves();
+  const hasLanes = useBoard((state) => state.hasLanes);
+  const hidesReasons = useViewRules((rules) => rules.hidesSchedulingReasons);
+  const isHidden = board && hidesReasons && frameAt(board, Infinity).podsByNode.has('');
+
+  return (
+    <>
+      {hasLanes && <LanesPlayback />}
+      {isHidden ? <HiddenCause /> : board && <SteppedBoard key={board.workload} board={board} actions={actions} />}
+    </>
+  );
 }

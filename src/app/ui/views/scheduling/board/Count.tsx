@@ -4,7 +4,7 @@ import { identityOf } from '#app/state/identity.ts';
 import styles from './Board.module.css';
 
 /** From this width of its zone or node on, a count names its old and new pods. */
-export const WIDE_COUNT_PX = 250;
+export const WIDE_COUNT_PX = 190;
 
 export function Count({ count, isWide }: { readonly count: ShownCount; readonly isWide: boolean }): React.JSX.Element {
   const { t } = useTranslation('board');

@@ -1,10 +1,10 @@
-// The nodes of a cluster that is too large for the Cluster picture. Each is a bar of its new, old and other pods, with their number.
+// The nodes of a cluster that is too large for a row of cards. Each is a bar of its new, old and other pods, with their number.
 import { memo, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { shallow } from 'zustand/shallow';
 import { countedDomain, isOlder } from '#app/scenes/board/frame.ts';
 import { NODES_DRAWN_MAX, type NodeGroup, tallyLayout } from '#app/scenes/board/layout.ts';
-import { type PodContext, isQuietPod } from '#app/scenes/board/machines.ts';
+import { type PodContext, isQuietPod } from '#app/scenes/board/nodes.ts';
 import { distinctNames } from '#app/scenes/diagram/distinct-names.ts';
 import { fittedName, inLetters } from '#app/scenes/diagram/names.ts';
 import { nodeState } from '#app/scenes/diagram/pods.ts';
@@ -12,7 +12,7 @@ import { identityOf } from '#app/state/identity.ts';
 import type { Room } from '#app/ui/diagram/Canvas.tsx';
 import { Note, Zone } from '#app/ui/diagram/Card.tsx';
 import type { BoardNode, BoardPod } from '#protocol/board.ts';
-import { type ShownStep, nodeOfMove } from './annotations.tsx';
+import { type ShownStep, nodeOfMove } from './shown-step.ts';
 import { Count, WIDE_COUNT_PX } from './Count.tsx';
 import styles from './Board.module.css';
 

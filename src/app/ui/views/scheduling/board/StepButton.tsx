@@ -5,7 +5,7 @@ import { showBoardStep, unfoldRun } from '#app/state/board.ts';
 import { playSequence } from '#app/state/sequence.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
 import type { Move } from '#protocol/board.ts';
-import { openDecision } from './BoardControls.tsx';
+import { openDecision } from '../timeline/moves.ts';
 
 /** Returns the attempt that decided a move. Its pod is '' if the scheduler had no part in it. */
 export function decisionOf(event: Move['event']): { readonly pod: string; readonly messageId: number } {

@@ -4,7 +4,7 @@ import { frameAt, leadingRule } from '#app/scenes/board/frame.ts';
 import { Canvas } from '#app/ui/diagram/Canvas.tsx';
 import type { Board } from '#protocol/board.ts';
 import { BoardPicture } from './BoardPicture.tsx';
-import styles from './Board.module.css';
+import styles from '../picture/Picture.module.css';
 
 /** Fills its box with the last state of a board. */
 export function StillBoard({ board }: { readonly board: Board }): React.JSX.Element {

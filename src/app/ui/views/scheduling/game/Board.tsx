@@ -1,7 +1,12 @@
 import { workloadOf } from '#lib/kubernetes/workload.ts';
 import type { AttemptNode, GameTurn } from '#protocol/index.ts';
+import { Columns } from '../picture/Columns.tsx';
 import { NodeCard } from '../picture/NodeCard.tsx';
+import { Neighbours, Unmetered } from '../picture/Residents.tsx';
+import { Stamp } from '../picture/Stamp.tsx';
+import { NodeTags } from '../picture/Tags.tsx';
 import styles from '../picture/Picture.module.css';
+import type { SceneNode } from '#app/scenes/scheduling/scene.ts';
 import { columnTops } from '#app/scenes/scheduling/blocks.ts';
 
 interface Props {
@@ -22,10 +27,27 @@ export function Board({ nodes, turn, tried, overlay }: Props): React.JSX.Element
     <div className={styles['nodes']} style={{ '--cards': nodes.length } as React.CSSProperties}>
       {nodes.map((node) => {
         const rejection = tried?.includes(node.name) ? turn?.objections[node.name]?.[0] : undefined;
-        const verdict = rejection ? 'rejected' : 'pending';
-        return (
-          <NodeCard key={node.name} ghost={ghost} scene={{ node, verdict, rejection, victims: [] }}>
+        const scene: SceneNode = { node, verdict: rejection ? 'rejected' : 'pending', rejection, victims: [] };
+        const tags = (
+          <>
+            <NodeTags scene={scene} />
+            <Neighbours scene={scene} step={undefined} />
+            <Unmetered scene={scene} ghost={ghost} />
             {overlay?.(node.name)}
+          </>
+        );
+        return (
+          <NodeCard
+            key={node.name}
+            name={node.name}
+            anchor={node.name}
+            state="ready"
+            tags={tags}
+            foot={<Stamp scene={scene} frame={undefined} />}
+            data-testid={`decision-node-${node.name}`}
+            data-verdict={scene.verdict}
+          >
+            <Columns scene={scene} ghost={ghost} />
           </NodeCard>
         );
       })}

@@ -113,17 +113,3 @@ export function Game({ onLeave }: { readonly onLeave: () => void }): React.JSX.E
     </div>
   );
 }
-
-/** `focused` returns the focus to the button after the game. */
-export function GameButton({ focused, onClick }: { readonly focused: boolean; readonly onClick: () => void }): React.JSX.Element {
-  const { t } = useTranslation('game');
-  const button = useRef<HTMLButtonElement>(null);
-  useEffect(() => {
-    if (focused) button.current?.focus();
-  }, [focused]);
-  return (
-    <Button ref={button} small look="outlined" data-testid="open-game" onClick={onClick}>
-      {t('title')}
-    </Button>
-  );
-}

@@ -3,15 +3,13 @@ import { useTranslation } from 'react-i18next';
 import type { FoundAttempt, GameTopic } from '#protocol/index.ts';
 import { isRightPick } from '#app/scenes/game/judge.ts';
 import { type QuestionNode, type QuestionPod, questionNode, questionScene } from '#app/scenes/game/question.ts';
-import type { DecisionFrame, SceneNode } from '#app/scenes/scheduling/scene.ts';
+import type { DecisionFrame } from '#app/scenes/scheduling/scene.ts';
 import { decidingScores } from '#app/scenes/scheduling/scores.ts';
 import { Canvas } from '#app/ui/diagram/Canvas.tsx';
 import { Chip } from '#app/ui/diagram/Card.tsx';
 import { Gauge } from '#app/ui/diagram/Gauge.tsx';
 import { Machine } from '#app/ui/diagram/Machine.tsx';
 import { NamedPod } from '#app/ui/diagram/NamedPod.tsx';
-import { BasePoints } from '../picture/BasePoints.tsx';
-import { ScoreColumn } from '../picture/ScoreColumn.tsx';
 import { Stamp } from '../picture/Stamp.tsx';
 import { Tags, WaitingPod } from '../picture/Tags.tsx';
 import game from './Game.module.css';
@@ -85,11 +83,6 @@ function Resident({ round, pod }: { readonly round: Props; readonly pod: Questio
   );
 }
 
-function Verdict({ frame, scene }: { readonly frame: DecisionFrame; readonly scene: SceneNode }): React.JSX.Element {
-  if (!scene.tally) return <Stamp scene={scene} frame={frame} />;
-  return <ScoreColumn frame={frame} tally={scene.tally} isChosen={scene.verdict === 'chosen'} />;
-}
-
 function RoundNode({ round, card }: { readonly round: Props; readonly card: QuestionNode }): React.JSX.Element {
   const { t } = useTranslation('game');
   const { topic, picked, frame } = round;
@@ -120,7 +113,7 @@ function RoundNode({ round, card }: { readonly round: Props; readonly card: Ques
         </div>
         {topic !== 'preempt' && <PickButton round={round} name={name} />}
       </Machine>
-      <div className={styles['verdict']}>{frame && scene && <Verdict frame={frame} scene={scene} />}</div>
+      <div className={styles['verdict']}>{frame && scene && <Stamp frame={frame} scene={scene} />}</div>
     </div>
   );
 }
@@ -147,7 +140,6 @@ export function RoundPicture(round: Props): React.JSX.Element {
               <RoundNode key={card.name} round={round} card={card} />
             ))}
           </div>
-          {topic === 'score' && <div className={styles['basePoints']}>{frame && <BasePoints frame={frame} />}</div>}
         </>
       )}
     </Canvas>

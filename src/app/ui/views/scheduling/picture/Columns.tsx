@@ -2,22 +2,34 @@
 import { useTranslation } from 'react-i18next';
 import { identityOf } from '#app/state/identity.ts';
 import { type Block, type ColumnScale, OVERFLOW, blockName, blocksOf, isThin } from '#app/scenes/scheduling/blocks.ts';
-import { type Resource, RESOURCES } from '#app/scenes/scheduling/requests.ts';
+import { type Resource, RESOURCES, capacityText } from '#app/scenes/scheduling/requests.ts';
 import { type Comparison, comparedQuantity } from '#protocol/pending/compared-quantity.ts';
 import { comparedAmount, idleRoomOn, isCpuOrMemory, roomOn } from '#app/scenes/scheduling/resources.ts';
+import { podLook } from '#app/scenes/diagram/pods.ts';
+import { Pod } from '#app/ui/diagram/Pod.tsx';
 import type { SceneNode } from '#app/scenes/scheduling/scene.ts';
+import { type PodDrawing, podProps } from './PodTiles.tsx';
 import styles from './Picture.module.css';
 
 /** The pod to be placed, and how the columns of all nodes are drawn. */
 export interface Ghost extends Readonly<Record<Resource, number>> {
+  /** Empty if no pod is to be placed. The requests then only choose the units. */
   readonly workload: string;
   readonly priority?: number | undefined;
   /** The attempt preempts pods, so a block's priority matters more than its amount. */
   readonly isPreempting?: boolean;
   /** The amounts at the top of the tallest columns. */
   readonly tops: Readonly<Record<Resource, number>>;
+  /** By default both CPU and memory have a column. */
+  readonly resources?: readonly Resource[];
   readonly others?: readonly ColumnScale[];
+  /** The blocks of these pods, by key, say more than their name and request. */
+  readonly drawings?: ReadonlyMap<string, PodDrawing>;
+  /** Every block names its priority, if it has room. */
+  readonly hasPriorities?: boolean;
   readonly letters?: number;
+  /** A block below this share of its column has its label above the stack. */
+  readonly thinShare?: number | undefined;
   /** Makes the block draggable. */
   readonly onResize?: ((resource: Resource, amount: number) => void) | undefined;
 }
@@ -48,8 +60,6 @@ function quantityText(comparison: Comparison, amount: number): string {
 
 interface ThinLabelsProps extends Omit<Props, 'scene'> {
   readonly blocks: readonly Block[];
-  /** The request of the pod to be placed, or 0 if this node does not draw it. */
-  readonly incoming: number;
   /** The height of the stack of blocks, as a CSS length. */
   readonly bottom: string;
 }
@@ -58,26 +68,20 @@ const MAX_THIN_LABELS = 3;
 const MIN_NAME_LETTERS = 3;
 
 /** Labels the blocks that are too thin for text. The labels are above the stack, in the order of their blocks. */
-function ThinLabels({ blocks, incoming, ghost, resource, request, top, bottom }: ThinLabelsProps): React.JSX.Element {
+function ThinLabels({ blocks, ghost, resource, request, top, bottom }: ThinLabelsProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
-  const { workload, letters = DEFAULT_LETTERS } = ghost;
-  const own: Block = { key: 'incoming', workload, pods: 1, amount: incoming, priority: 0, victim: false, isReady: false };
-  const thin = [own, ...blocks.toReversed()].filter(({ amount }) => isThin(amount, top));
+  const { letters = DEFAULT_LETTERS } = ghost;
+  const thin = blocks.toReversed().filter(({ amount }) => isThin(amount, top, ghost.thinShare));
   return (
     <div className={styles['thinLabels']} style={{ bottom }} data-testid={`decision-small-${resource}`}>
       {thin.slice(0, MAX_THIN_LABELS).map((block) => {
-        const amount = `${block === own ? '+' : ''}${quantityText({ resource, request }, block.amount)}`;
+        const amount = quantityText({ resource, request }, block.amount);
         const quantity = block.victim ? t('picture.tag.priority', { text: block.priority }) : amount;
         const nameLetters = letters - quantity.length - 1;
         const name = blockName(block, nameLetters);
         const hasName = nameLetters >= MIN_NAME_LETTERS && name.length <= nameLetters;
         return (
-          <span
-            key={block.key}
-            data-identity={identityOf(block.workload)}
-            data-tone={block.victim ? 'bad' : 'identity'}
-            data-incoming-label={block === own || undefined}
-          >
+          <span key={block.key} data-identity={identityOf(block.workload)} data-tone={block.victim ? 'bad' : 'identity'}>
             {hasName ? `${name} ${quantity}` : quantity}
           </span>
         );
@@ -86,99 +90,125 @@ function ThinLabels({ blocks, incoming, ghost, resource, request, top, bottom }:
   );
 }
 
-function Capacity({ scene, resource, request }: Pick<Props, 'scene' | 'resource' | 'request'>): React.ReactNode {
+function Capacity({ scene, resource, request, top }: Omit<Props, 'ghost'>): React.ReactNode {
   const { t } = useTranslation('scheduling');
   const { all, free } = roomOn(scene.node, resource);
   const capacity = comparedAmount({ resource, request }, all);
-  if (isCpuOrMemory(resource)) return capacity;
+  if (isCpuOrMemory(resource) && top >= all)
+    return <span>{resource === 'cpu' ? capacity : t('picture.memory', { amount: capacityText(resource, all) })}</span>;
+  if (isCpuOrMemory(resource)) {
+    const text = t('picture.magnified', { capacity: capacityText(resource, all) });
+    return (
+      <span title={text} data-testid="decision-magnified">
+        {text}
+      </span>
+    );
+  }
 
   const amount = all === 0 ? t('picture.noneOf', { resource }) : capacity;
   const text = resource === 'pods' ? t('picture.podSlots', { taken: all - free, all }) : amount;
   return <span title={text}>{text}</span>;
 }
 
-function residentAttributes({ workload, victim, isReady }: Block): Readonly<Record<`data-${string}`, unknown>> {
-  return {
-    'data-state': victim ? 'victim' : 'placed',
-    'data-ready': isReady || undefined,
-    'data-identity': identityOf(workload),
-    'data-tone': victim ? 'bad' : 'identity',
-  };
+interface BlockProps extends Omit<Props, 'scene'>, Omit<React.ComponentProps<typeof Pod>, 'resource'> {
+  readonly block: Pick<Block, 'workload' | 'pods' | 'amount'> & Pick<Ghost, 'priority'>;
+  /** The amount below the block. */
+  readonly below?: number;
+  /** The block is drawn tall enough for its name, however little it requests. */
+  readonly isEnlarged?: boolean;
+  readonly badge?: string | undefined;
 }
 
-function Column({ scene, ghost, resource, request, top }: Props): React.JSX.Element {
+function PodBlock({ block, below = 0, isEnlarged, badge, ghost, resource, request, top, ...rest }: BlockProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
+  const { letters = DEFAULT_LETTERS, isPreempting, hasPriorities } = ghost;
+  const { amount, priority = 0 } = block;
+  const namesPriority = isPreempting || (hasPriorities && letters > MIN_PRIORITY_LETTERS);
+
+  return (
+    <Pod
+      className={styles['block']}
+      title={t('picture.requests', { name: blockName(block), amount: comparedAmount({ resource, request }, amount) })}
+      style={{ height: `${(100 * Math.min(amount, OVERFLOW * top - below)) / top}%` }}
+      {...rest}
+    >
+      {amount > 0 && (isEnlarged || !isThin(amount, top, ghost.thinShare)) && (
+        <>
+          <span>{[blockName(block, letters), badge].filter(Boolean).join(' ')}</span>
+          <small>{quantityText({ resource, request }, amount)}</small>
+          {namesPriority && <i>{t('picture.tag.priority', { text: priority })}</i>}
+        </>
+      )}
+    </Pod>
+  );
+}
+
+function ResidentBlock({ block, ...scale }: Omit<Props, 'scene'> & { readonly block: Block }): React.JSX.Element {
+  const { key, workload, victim, isReady } = block;
+  const drawing = scale.ghost.drawings?.get(key);
+  if (drawing) return <PodBlock {...scale} block={block} badge={drawing.badge} {...podProps(drawing)} />;
+
+  const look = victim ? 'failed' : podLook(isReady ? 'Running' : 'Creating', false);
+  return <PodBlock {...scale} block={block} workload={workload} look={look} data-state={victim ? 'victim' : 'placed'} />;
+}
+
+function Column({ scene, ...scale }: Props): React.JSX.Element {
+  const { ghost, resource, request, top } = scale;
   const { all, free, used = 0 } = roomOn(scene.node, resource);
-  const { letters = DEFAULT_LETTERS } = ghost;
   const onResize = isCpuOrMemory(resource) ? ghost.onResize?.bind(undefined, resource) : undefined;
   const blocks = blocksOf(scene, resource, top);
   const lacksRoom = scene.rejection?.plugin === 'NodeResourcesFit';
-  const hasGhost = (!scene.rejection || lacksRoom) && (request > 0 || onResize !== undefined);
-  const incoming = hasGhost ? request : 0;
-  const hasPriorities = request > 0 && (ghost.isPreempting || (Boolean(ghost.priority) && letters > MIN_PRIORITY_LETTERS));
+  const hasGhost = (!scene.rejection || lacksRoom) && request > 0 && ghost.workload !== '';
+  const isTooLarge = lacksRoom && request > free && scene.victims.length === 0;
+  const isChosen = scene.verdict === 'chosen';
   const percent = (amount: number): string => `${(100 * amount) / top}%`;
-  const block = (
-    pods: Parameters<typeof blockName>[0] & Pick<Ghost, 'priority'>,
-    amount: number,
-    below = 0,
-  ): React.ComponentProps<'span'> => ({
-    className: styles['block'],
-    title: t('picture.requests', { name: blockName(pods), amount: comparedAmount({ resource, request }, amount) }),
-    style: { height: percent(Math.min(amount, OVERFLOW * top - below)) },
-    children: amount > 0 && !isThin(amount, top) && (
-      <>
-        <span>{blockName(pods, letters)}</span>
-        <small>{quantityText({ resource, request }, amount)}</small>
-        {hasPriorities && <i>{t('picture.tag.priority', { text: pods.priority ?? 0 })}</i>}
-      </>
-    ),
-  });
+
   return (
-    <div className={styles['column']} data-unasked={(request === 0 && ghost.cpu + ghost.memory > 0 && !onResize) || undefined}>
+    <div className={styles['column']}>
       <div>
         <div
           className={styles['tank']}
-          data-overfull={(lacksRoom && request > free) || undefined}
-          style={{ '--capacity': percent(all) } as React.CSSProperties}
+          data-overfull={isTooLarge || undefined}
+          data-magnified={all > top || undefined}
+          style={{ '--capacity': percent(Math.min(all, OVERFLOW * top)) } as React.CSSProperties}
         >
-          {blocks.map((each) => (
-            <span key={each.key} {...block(each, each.amount)} {...residentAttributes(each)} />
+          {blocks.map((block) => (
+            <ResidentBlock key={block.key} block={block} {...scale} />
           ))}
           {hasGhost && (
-            <span
-              {...block({ ...ghost, pods: 1 }, request, all - free)}
-              data-state={scene.verdict === 'chosen' ? 'placed' : 'ghost'}
+            <PodBlock
+              {...scale}
+              block={{ ...ghost, pods: 1, amount: request }}
+              below={all - free}
+              isEnlarged
+              workload={ghost.workload}
+              look={isTooLarge ? 'failed' : podLook(isChosen ? 'Creating' : 'Pending', false)}
+              data-state={isChosen ? 'placed' : 'ghost'}
               data-incoming={resource}
               data-open-ended={all - free + request > OVERFLOW * top || undefined}
               data-no-pan={onResize && ''}
-              data-identity={identityOf(ghost.workload)}
-              data-tone={lacksRoom && request > free ? 'bad' : 'identity'}
               onPointerDown={onResize && ((event) => drag(event, (share) => onResize(request + share * top)))}
             />
           )}
           {idleRoomOn(scene)?.resource === resource && <i className={styles['used']} style={{ height: percent(used) }} />}
           <ThinLabels
+            {...scale}
             blocks={blocks}
-            incoming={incoming}
-            ghost={ghost}
-            resource={resource}
-            request={request}
-            top={top}
-            bottom={percent(all - free + incoming)}
+            bottom={`calc(${percent(all - free)} + ${hasGhost ? `max(${percent(request)}, 18px)` : '0px'})`}
           />
         </div>
       </div>
-      <Capacity scene={scene} resource={resource} request={request} />
+      <Capacity scene={scene} resource={resource} request={request} top={top} />
     </div>
   );
 }
 
 /** CPU and memory give way to other resources unless the pod requests them. */
 export function Columns({ scene, ghost }: Pick<Props, 'scene' | 'ghost'>): React.JSX.Element {
-  const { others = [], letters = DEFAULT_LETTERS } = ghost;
-  const usual = RESOURCES.map((resource) => ({ resource, request: ghost[resource], top: ghost.tops[resource] }));
-  const scales = [...usual.filter(({ request }) => request > 0 || others.length === 0 || ghost.onResize), ...others];
-  const fitted = { ...ghost, letters: Math.floor((letters * usual.length) / scales.length) };
+  const { resources = RESOURCES, others = [], letters = DEFAULT_LETTERS } = ghost;
+  const usual = resources.map((resource) => ({ resource, request: ghost[resource], top: ghost.tops[resource] }));
+  const scales = [...usual.filter(({ request }) => request > 0 || others.length === 0), ...others];
+  const fitted = { ...ghost, letters: Math.floor((letters * RESOURCES.length) / scales.length) };
   return (
     <div className={styles['columns']} data-preempting={ghost.isPreempting || undefined}>
       {scales.map((scale) => (

@@ -1,7 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { Note } from '#app/ui/diagram/Card.tsx';
 import { formatVirtualSecond } from '#app/ui/kit/virtualTime.ts';
-import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { useAllAttempts } from '../data.ts';
 
 const US_PER_S = 1_000_000;
@@ -10,13 +9,8 @@ const US_PER_S = 1_000_000;
 export function Moment({ atUs, pod }: { readonly atUs: number; readonly pod: string }): React.ReactNode {
   const { t } = useTranslation('scheduling');
   const count = useAllAttempts().filter((each) => each.atUs > atUs && each.pod !== pod && each.node !== '' && !each.later).length;
-  // A slide or an explainer has no clock to compare the time with.
-  if (useViewRules((rules) => rules.isUnpanned) && count === 0) return undefined;
+  if (count === 0) return undefined;
 
   const time = formatVirtualSecond(atUs - (atUs % US_PER_S));
-  return (
-    <Note data-testid="decision-moment">
-      {count === 0 ? t('picture.decidedAt', { time }) : t('picture.decidedBefore', { time, count })}
-    </Note>
-  );
+  return <Note data-testid="decision-moment">{t('picture.decidedBefore', { time, count })}</Note>;
 }

@@ -3,56 +3,46 @@ import { useTranslation } from 'react-i18next';
 import { workloadOf } from '#lib/kubernetes/workload.ts';
 import type { FoundAttempt } from '#protocol/index.ts';
 import { distinctNames } from '#app/scenes/diagram/distinct-names.ts';
-import { type Arrangement, arrange } from '#app/scenes/scheduling/arrangement.ts';
-import { columnTops, columnTopsWithRoom, isThin } from '#app/scenes/scheduling/blocks.ts';
+import { arrange } from '#app/scenes/scheduling/arrangement.ts';
+import { columnTops, columnTopsWithRoom, magnifiedTops } from '#app/scenes/scheduling/blocks.ts';
 import { emphasisOf } from '#app/scenes/scheduling/emphasis.ts';
-import { RESOURCES } from '#app/scenes/scheduling/requests.ts';
 import { ruleLinks } from '#app/scenes/scheduling/rule-links.ts';
-import {
-  byName,
-  type DecisionFrame,
-  isDecidedByRules,
-  type Region,
-  regionsOf,
-  type SceneNode,
-  volumesIn,
-} from '#app/scenes/scheduling/scene.ts';
+import { byName, type DecisionFrame, type Region, regionsOf, type SceneNode, volumesIn } from '#app/scenes/scheduling/scene.ts';
 import { contestOf } from '#app/scenes/scheduling/scores.ts';
 import { tileMarks } from '#app/scenes/scheduling/tags.ts';
-import { openInNodeView } from '#app/ui/actions/open-node.ts';
 import type { Room } from '#app/ui/diagram/Canvas.tsx';
-import { Chip, Note } from '#app/ui/diagram/Card.tsx';
 import { Edges } from '#app/ui/diagram/Edge.tsx';
 import { useViewRules } from '#app/ui/actions/useViewRules.ts';
-import { BasePoints } from './BasePoints.tsx';
+import { useEditor } from '../edit/editor.ts';
 import type { Ghost } from './Columns.tsx';
 import { linksTo } from './links.ts';
-import { NodeCard } from './NodeCard.tsx';
+import { type DecisionLook, DecisionNode } from './DecisionNode.tsx';
 import { RegionZone } from './RegionZone.tsx';
 import { BoardContext, Slots } from './Target.tsx';
 import { Tiles } from './Tiles.tsx';
-import { Toggles } from './Toggles.tsx';
+import { NodeGrid } from './Stage.tsx';
 import { useArrival } from './useArrival.ts';
-import type { Controls } from './useWhatIf.ts';
 import styles from './Picture.module.css';
 
 interface Props {
   readonly frame: DecisionFrame;
-  /** The attempt without the changes of a what-if. */
-  readonly actual: FoundAttempt;
   readonly room: Room;
-  readonly whatIf: Controls | undefined;
+  readonly isExample: boolean;
+  /** Defined during a what-if, whose blocks can be dragged. */
+  readonly onResize: Ghost['onResize'];
   readonly guess: string;
   /** Defined while the user is asked to predict the winner. */
   readonly onGuess: ((node: string) => void) | undefined;
 }
 
-function ghostOf({ pod, requests, nodes, attempt }: FoundAttempt, isWhole: boolean): Ghost {
-  const tops = isWhole ? columnTopsWithRoom(nodes, requests) : columnTops(nodes);
+function ghostOf({ pod, requests, nodes, attempt }: FoundAttempt, isShrunk: boolean, isMagnified: boolean): Ghost {
+  const whole = isShrunk ? columnTopsWithRoom(nodes, requests) : columnTops(nodes);
+  const tops = isMagnified ? magnifiedTops(nodes, requests, whole) : whole;
   return {
     ...requests,
     workload: workloadOf(pod),
     priority: pod.spec?.priority,
+    hasPriorities: Boolean(pod.spec?.priority),
     isPreempting: Boolean(attempt.preemption?.nominated),
     tops,
   };
@@ -63,29 +53,6 @@ function withoutZonalVolumes(scene: SceneNode, found: FoundAttempt, region: Regi
   const zonal = region ? volumesIn(found, region) : [];
   const claims = scene.node.claims?.filter((name) => !zonal.some(({ claim }) => claim === name)) ?? [];
   return { ...scene, node: { ...scene.node, claims } };
-}
-
-function sizesOf({ cardsPerRow, cardPx, columnPx, scorePx }: Arrangement, parts: number): React.CSSProperties {
-  return {
-    '--cards': cardsPerRow,
-    '--card': `${cardPx}px`,
-    '--column': `${columnPx}px`,
-    '--parts': parts,
-    '--scores': `${scorePx}px`,
-  } as React.CSSProperties;
-}
-
-function layoutAttributes(
-  { isWide, isTight, isShort, scorePx }: Arrangement,
-  hasGauges: boolean,
-): Readonly<Record<string, true | undefined>> {
-  return {
-    'data-wide': isWide || undefined,
-    'data-tight': isTight || undefined,
-    'data-short': isShort || undefined,
-    'data-gauges': hasGauges || undefined,
-    'data-scored': scorePx > 0 || undefined,
-  };
 }
 
 function useShortNames(nodes: FoundAttempt['nodes'], letters: number): ReadonlyMap<string, string> {
@@ -106,9 +73,9 @@ function withLabels(scene: SceneNode, known: readonly Pick<SceneNode['node'], 'n
 }
 
 /** The nodes as cards, inside their regions where those matter. In a large cluster most are tiles. */
-export function Nodes({ frame, actual, room, whatIf, guess, onGuess }: Props): React.JSX.Element {
+export function Nodes({ frame, room, isExample, onResize, guess, onGuess }: Props): React.JSX.Element {
   const { t } = useTranslation('scheduling');
-  const { found, scene, step, preempting } = frame;
+  const { found, scene, step } = frame;
   const board = use(BoardContext);
   const [picked, setPicked] = useState('');
   const pick = useCallback(
@@ -118,54 +85,60 @@ export function Nodes({ frame, actual, room, whatIf, guess, onGuess }: Props): R
     },
     [onGuess],
   );
-  const { parts, isByRules, countsPods, hasRegions, isCrowded, others } = useMemo(() => emphasisOf(found), [found]);
+  // The edited node keeps its card, whatever its verdict becomes.
+  const edited = useEditor(({ editedNode }) => editedNode);
+  const isResized = useEditor(({ edits }) => Object.keys(edits.requests).length > 0);
+  const { parts, resources, others, hasColumns, countsPods, hasRegions, hasOwnRules } = useMemo(() => emphasisOf(found), [found]);
   const rival = step.kind === 'result' ? contestOf(found.attempt).rival : '';
-  // A what-if keeps the columns, because their blocks are dragged.
-  const hasGauges = !whatIf && (preempting ? isDecidedByRules(preempting.attempt) : isByRules);
-  const layout = arrange(scene, room, parts, { picked, rival, hasGauges, isCrowded: isCrowded || board !== undefined });
-  const { cards, tiles, cardsPerRow, namedPods, letters } = layout;
-  const names = useShortNames(actual.nodes, layout.nameLetters);
-  const cluster = useArrival(step.kind === 'result' && !whatIf);
+  const layout = arrange(scene, room, { picked: edited || picked, rival });
+  const { cards, tiles, cardsPerRow, namedPods, letters, thinShare } = layout;
+  const names = useShortNames(found.nodes, layout.nameLetters);
+  const cluster = useArrival(step.kind === 'result' && !onResize);
 
-  // On a slide, shrunken columns would answer the question at the first step.
+  // On a slide, shrunken columns would answer the question at the first step. During a drag, the scale must not change.
   const isAsking = useViewRules((rules) => rules.isSlide) && step.kind === 'start';
-  const ghost = { ...ghostOf(found, !whatIf && !isAsking), others, letters, onResize: whatIf?.resize };
-  const isSmall = RESOURCES.some((resource) => isThin(actual.requests[resource], ghost.tops[resource]));
+  const ghost = { ...ghostOf(found, !onResize && !isAsking, !isResized), resources, others, letters, thinShare, onResize };
   const marks = useMemo(() => tileMarks(found.pod, found.nodes), [found.pod, found.nodes]);
-  const regions = hasRegions ? regionsOf(found, scene) : [];
-  const zones = cards.length > cardsPerRow ? [] : regions.filter(({ nodes }) => nodes.some((each) => cards.includes(each)));
+  // Default spreading counts zones from the second pod on. Grouping a few nodes by zone only then would make them change places.
+  const regions = hasRegions && (hasOwnRules || tiles) ? regionsOf(found, scene) : [];
+  // A zone of one node says no more than that node's label, unless it has a count or a disk.
+  const areZonesTelling = countsPods || Boolean(found.volumes?.length) || regions.length < scene.length;
+  const zones =
+    cards.length > cardsPerRow || !areZonesTelling ? [] : regions.filter(({ nodes }) => nodes.some((each) => cards.includes(each)));
   const zoneOf = ({ node }: SceneNode): Region | undefined => zones.find(({ name }) => name === (node.region ?? ''));
-  const links = ruleLinks(frame, whatIf ? [] : cards);
-  const decision = { frame, hasGauges, hasScores: parts > 0, namedPods, countsPods };
+  const links = ruleLinks(frame, cards);
+  const hasSmallTiles = cards.some(({ node }) => node.residents.length >= namedPods + Number(node.name !== found.attempt.node));
+  const look: DecisionLook = { frame, ghost, hasColumns, countsPods, hasSmallTiles, isExample };
 
   const card = (each: SceneNode): React.JSX.Element => {
     const { name } = each.node;
-    const tags = whatIf && <Toggles found={actual} name={name} whatIf={whatIf} onToggle={() => setPicked(name)} />;
-    const events = { onSelect: onGuess && (() => pick(name)), onDoubleClick: () => openInNodeView(`nodes//${name}`) };
-    const drawn = withoutZonalVolumes(withLabels(each, board?.nodes), found, zoneOf(each));
-    const own = { name: names.get(name) ?? name, linked: links.get(name)?.evidence };
     return (
-      <NodeCard key={name} scene={drawn} ghost={ghost} decision={decision} tags={tags} {...own} {...events}>
+      <DecisionNode
+        key={name}
+        {...look}
+        scene={withoutZonalVolumes(withLabels(each, board?.nodes), found, zoneOf(each))}
+        name={names.get(name) ?? name}
+        linked={links.get(name)?.evidence}
+        isGuess={guess === name}
+        onGuess={onGuess && (() => pick(name))}
+      >
         {board && <Slots slots={board.slots} node={name} />}
-        {guess === name && <Chip tone="warn">{t('picture.guess')}</Chip>}
-      </NodeCard>
+      </DecisionNode>
     );
   };
-  const picker = { nodes: byName(actual.nodes), label: t(onGuess ? 'picture.predict' : 'picture.enlarge'), onPick: pick };
+  const picker = { nodes: byName(found.nodes), label: t(onGuess ? 'picture.predict' : 'picture.enlarge'), onPick: pick };
   return (
     <>
-      <div ref={cluster} className={styles['cluster']} data-tiles={tiles} style={sizesOf(layout, parts)}>
-        <div className={styles['nodes']} {...layoutAttributes(layout, hasGauges)} data-regions={zones.length > 0 || undefined}>
+      <div ref={cluster} className={styles['cluster']} data-tiles={tiles}>
+        <NodeGrid row={layout} parts={parts} hasZones={zones.length > 0}>
           {zones.length === 0 && cards.map(card)}
           {zones.map((region) => (
             <RegionZone key={region.name} frame={frame} region={region} cards={cards} renderCard={card} />
           ))}
-        </div>
+        </NodeGrid>
         {tiles && <Tiles scene={scene} regions={regions} cards={cards} marks={marks} {...picker} />}
       </div>
-      <BasePoints frame={frame} />
       {board && <Slots slots={board.slots} node="" />}
-      {isSmall && !hasGauges && <Note data-testid="decision-magnified">{t('picture.toScale')}</Note>}
       <Edges links={cards.slice(0, cardsPerRow).flatMap((each) => linksTo(frame, each, links.get(each.node.name), zoneOf(each)))} />
     </>
   );

@@ -5,27 +5,37 @@ import { highlightFields } from '#app/state/highlighted-fields.ts';
 import { openScheduling, showPictureStep as goTo, useScheduling } from '#app/state/scheduling.ts';
 import { useSequencePlayer } from '#app/state/sequence.ts';
 import { useWorld } from '#app/state/store.ts';
-import { SHORT_PX } from '#app/scenes/scheduling/arrangement.ts';
+import { EXAMPLE_ATTEMPT } from '#protocol/scheduling.ts';
+import type { Resource } from '#app/scenes/scheduling/requests.ts';
+import { useAnswer } from '#app/ui/actions/useAnswer.ts';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
+import { Chip, Note } from '#app/ui/diagram/Card.tsx';
+import { lazyComponent } from '#app/ui/kit/lazy.tsx';
 import { captionOf } from '#app/scenes/scheduling/caption.ts';
 import { fieldsRead } from '#app/scenes/scheduling/fields-read.ts';
 import { type DecisionFrame, decisionSteps, frameOf, preemptionStory } from '#app/scenes/scheduling/scene.ts';
 import { openInNodeView } from '#app/ui/actions/open-node.ts';
 import { skipToResult } from '#app/ui/actions/skip-to-result.ts';
-import { Canvas } from '#app/ui/diagram/Canvas.tsx';
+import { Canvas, type Room } from '#app/ui/diagram/Canvas.tsx';
 import { isTyping } from '#app/ui/kit/shortcuts.ts';
 import { useAttempt } from '../data.ts';
 import { Deferred } from '../Deferred.tsx';
-import { Steps } from '../Steps.tsx';
+import { WhatIfButtons, usePodControls } from '../edit/EditButtons.tsx';
+import { EditableContext, setRequest, useEditor } from '../edit/editor.ts';
+import { useWhatIf } from '../edit/useWhatIf.ts';
+import { DecisionSteps } from '../timeline/TimelineSteps.tsx';
 import { useCaption, useStepNames } from './labels.ts';
 import { Moment } from './Moment.tsx';
 import { Nodes } from './Nodes.tsx';
 import { Queue } from './Queue.tsx';
 import { Remedies } from './Remedies.tsx';
-import { Sliders } from './Sliders.tsx';
+import { SchedulerBand } from './Stage.tsx';
 import { WaitingPod } from './Tags.tsx';
 import { MAX_BUTTONS } from './Tiles.tsx';
-import { type Controls, useWhatIf } from './useWhatIf.ts';
 import styles from './Picture.module.css';
+
+const Changes = lazyComponent(async () => (await import('../edit/Changes.tsx')).Changes, { preload: false });
+const Panel = lazyComponent(async () => (await import('../edit/Panel.tsx')).Panel, { preload: false });
 
 /** Takes the focus for the arrow keys, unless the picture is playing or the user is typing elsewhere. */
 function focusOnMount(element: HTMLElement | null): void {
@@ -39,14 +49,11 @@ interface Props {
   readonly queue: readonly string[];
 }
 
-/** A narrower view has no room beside the pod. */
-const NARROW_PX = 600;
 /** The editor redraws last. */
 const MARK_DELAY_MS = 120;
 
 /** Highlights, in the editor, the fields that the step reads. */
-function useFieldMarks(frame: DecisionFrame): void {
-  const { attempt } = frame.found;
+function useFieldMarks(frame: DecisionFrame, { attempt }: FoundAttempt): void {
   const joined = fieldsRead(frame).join('\n');
   useEffect(() => {
     const timer = setTimeout(highlightFields, MARK_DELAY_MS, `pods/${attempt.pod}`, joined ? joined.split('\n') : []);
@@ -55,15 +62,58 @@ function useFieldMarks(frame: DecisionFrame): void {
   useEffect(() => () => highlightFields('', []), []);
 }
 
-interface SceneProps extends Pick<Props, 'queue'> {
+interface SceneProps extends Props {
   /** The attempt without the changes of a what-if. */
   readonly actual: FoundAttempt;
-  readonly found: FoundAttempt;
   readonly landing: FoundAttempt | undefined;
-  readonly whatIf: Controls | undefined;
 }
 
-const Scene = memo(function Scene({ actual, found, landing, whatIf, queue }: SceneProps): React.JSX.Element {
+interface BandProps extends Omit<SceneProps, 'found' | 'landing'> {
+  readonly frame: DecisionFrame;
+  readonly room: Room;
+}
+
+function Band({ actual, messageId, queue, frame: { found, step }, room }: BandProps): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
+  const controls = usePodControls();
+  const isWhatIf = useScheduling(({ mode }) => mode === 'whatIf');
+  const { pod } = actual.attempt;
+  const isExample = messageId === EXAMPLE_ATTEMPT;
+  const isUnplaced = step.kind === 'result' && !found.attempt.node;
+
+  const place = isExample ? (
+    <Chip tone="warn" data-testid="decision-example">
+      {t('picture.example')}
+    </Chip>
+  ) : isWhatIf ? (
+    <Note>{t('picture.ifApplied')}</Note>
+  ) : (
+    <Queue keys={queue} current={queue.indexOf(pod)} />
+  );
+  const after = (
+    <>
+      {isUnplaced && !found.attempt.preemption?.nominated ? (
+        <Note tone="bad">{t('picture.pending')}</Note>
+      ) : (
+        !isExample && !isWhatIf && <Moment atUs={found.atUs} pod={pod} />
+      )}
+      <WhatIfButtons messageId={messageId} />
+    </>
+  );
+  return (
+    <SchedulerBand room={room} before={place} after={after}>
+      <WaitingPod
+        found={found}
+        step={step}
+        controls={controls}
+        highlight={isUnplaced ? 'refused' : undefined}
+        onDoubleClick={controls ? undefined : () => openInNodeView(`pods/${pod}`)}
+      />
+    </SchedulerBand>
+  );
+}
+
+const Scene = memo(function Scene({ actual, found, landing, messageId, queue }: SceneProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { mode, pictureStep, isFollowing } = useScheduling();
   const isPlaying = useSequencePlayer((state) => state.playing);
@@ -74,12 +124,14 @@ const Scene = memo(function Scene({ actual, found, landing, whatIf, queue }: Sce
     setGuess(node);
     goTo(1);
   }, []);
+
   const isAsking = mode === 'predict' && guess === '';
-  const index = isAsking ? 0 : Math.min(whatIf ? Infinity : pictureStep, steps.length - 1);
+  const index = isAsking ? 0 : Math.min(pictureStep, steps.length - 1);
   const frame = useMemo(() => frameOf(found, landing, steps.slice(0, index + 1)), [found, landing, steps, index]);
-  useFieldMarks(frame);
+  useFieldMarks(frame, actual);
+
   const { pod, node, detail, preemption } = frame.found.attempt;
-  const isResult = frame.step.kind === 'result';
+  const [isResult, isWhatIf, isExample] = [frame.step.kind === 'result', mode === 'whatIf', messageId === EXAMPLE_ATTEMPT];
   const verdict =
     isResult && guess && (guess === node || detail?.best.includes(guess) ? t('picture.right') : t('picture.wrong', { node: guess }));
   const caption = [useCaption(captionOf(frame)), verdict].filter(Boolean).join(' ');
@@ -87,56 +139,63 @@ const Scene = memo(function Scene({ actual, found, landing, whatIf, queue }: Sce
   const place = queue.indexOf(pod);
   const nextPod = place === -1 || mode !== 'watch' || (isFollowing && isPlaying) ? undefined : queue[place + 1];
   const names = useStepNames(found, steps);
-  const isStill = whatIf !== undefined || isAsking;
+
+  const onResize = isWhatIf ? (resource: Resource, amount: number) => setRequest(actual, resource, amount) : undefined;
   const canvas = (
     <Canvas label={t('picture.stage')} className={styles['scene']}>
       {(room) => (
         <>
-          <div
-            className={styles['waiting']}
-            data-short={room.height < SHORT_PX || undefined}
-            data-narrow={room.width < NARROW_PX || undefined}
-          >
-            <div>{!whatIf && <Queue keys={queue} current={place} />}</div>
-            <WaitingPod
-              found={found}
-              step={frame.step}
-              anchor="pod"
-              highlight={index === 0 ? 'now' : isResult && !node ? 'refused' : undefined}
-              onDoubleClick={() => openInNodeView(`pods/${pod}`)}
-            />
-            <div>{!whatIf && <Moment atUs={frame.found.atUs} pod={pod} />}</div>
-          </div>
-          <Nodes frame={frame} actual={actual} room={room} whatIf={whatIf} guess={guess} onGuess={isAsking ? onGuess : undefined} />
+          <Band actual={actual} messageId={messageId} queue={queue} frame={frame} room={room} />
+          <Nodes
+            frame={frame}
+            room={room}
+            isExample={isExample}
+            onResize={onResize}
+            guess={guess}
+            onGuess={isAsking ? onGuess : undefined}
+          />
         </>
       )}
     </Canvas>
   );
   return (
     <>
-      <Deferred when={!whatIf && found.nodes.length > MAX_BUTTONS}>{canvas}</Deferred>
-      {isPending && !whatIf && <Remedies found={actual} />}
-      <Steps
-        names={isStill ? [t(whatIf ? 'picture.whatIf' : 'picture.predict')] : names}
-        step={isStill ? 0 : index}
+      <Deferred when={!isWhatIf && found.nodes.length > MAX_BUTTONS}>{canvas}</Deferred>
+      {isPending && !isWhatIf && <Remedies found={actual} />}
+      <DecisionSteps
+        messageId={mode === 'watch' ? messageId : 0}
+        names={isAsking ? [t('picture.predict')] : names}
+        step={index}
         goTo={goTo}
-        caption={isAsking ? t('picture.ask') : caption}
+        caption={isAsking ? t('picture.ask') : isExample && index === 0 && !isWhatIf ? t('picture.exampleStart') : caption}
         result={isResult ? (node ? 'done' : 'problem') : undefined}
         testId="decision-caption"
-        skip={isStill || isResult ? undefined : () => void skipToResult()}
+        skip={isAsking || isResult ? undefined : () => void skipToResult()}
         onward={nextPod ? () => openScheduling({ pod: nextPod }) : undefined}
       />
     </>
   );
 });
 
-function Story({ found, landing, ...place }: Props & Pick<SceneProps, 'landing'>): React.JSX.Element {
-  const isTrying = useScheduling(({ mode }) => mode === 'whatIf');
-  const whatIf = useWhatIf(found, place.messageId, isTrying);
+function Story({ found, landing, ...place }: Omit<SceneProps, 'actual'>): React.JSX.Element {
+  const mode = useScheduling((state) => state.mode);
+  // A lesson and a slide get the controls only on request.
+  const hasControls = useViewRules(({ canAct, canChoosePicture, isSlide }) => canAct && canChoosePicture && !isSlide);
+  const isEditable = mode === 'whatIf' || (hasControls && mode === 'watch');
+
+  const panel = useEditor((state) => state.panel);
+  const choices = useAnswer(mode === 'whatIf' || panel ? { type: 'schedulingChoices', messageId: place.messageId } : undefined);
+  const editable = useMemo(() => ({ actual: found, choices }), [found, choices]);
+  const whatIf = useWhatIf(editable, place.messageId);
+  const result = whatIf?.result;
+
   return (
     <div ref={focusOnMount} tabIndex={-1} className={styles['picture']} data-testid="decision" data-what-if={whatIf && ''}>
-      {whatIf && <Sliders found={found} whatIf={whatIf} />}
-      <Scene {...place} actual={found} found={whatIf?.result ?? found} landing={whatIf ? undefined : landing} whatIf={whatIf?.controls} />
+      <EditableContext value={isEditable ? editable : undefined}>
+        <Scene {...place} actual={found} found={result ?? found} landing={result ? undefined : landing} />
+      </EditableContext>
+      {whatIf && choices && <Changes actual={found} whatIf={whatIf} isExample={place.messageId === EXAMPLE_ATTEMPT} />}
+      {panel && choices && <Panel key={panel.node} panel={panel} found={result ?? found} choices={choices} />}
     </div>
   );
 }

@@ -1,8 +1,9 @@
-// A zone, or another topology domain, around the cards of its nodes.
+// What a decision says about a zone: its count, its skew and its volumes.
 import { useTranslation } from 'react-i18next';
 import { type DecisionFrame, type Region, type SceneNode, volumesIn } from '#app/scenes/scheduling/scene.ts';
-import { Chip, Note, Zone } from '#app/ui/diagram/Card.tsx';
+import { Chip, Note } from '#app/ui/diagram/Card.tsx';
 import { KindIcon } from '#app/ui/diagram/icons.tsx';
+import { NodeZone } from './Stage.tsx';
 import styles from './Picture.module.css';
 
 interface Props {
@@ -83,13 +84,8 @@ export function RegionZone({ cards: all, renderCard, ...props }: RegionZoneProps
     </>
   );
   return (
-    <Zone className={styles['region']} style={{ gridColumn: `span ${cards.length}` }} label={label} data-testid={`decision-zone-${name}`}>
-      {cards.map(({ node }, i) => (
-        <i key={i} data-anchor={`over ${node.name}`} style={{ gridColumn: i + 1 }}>
-          <i className={styles['entry']} data-anchor={`over entry ${node.name}`} />
-        </i>
-      ))}
+    <NodeZone label={label} nodes={cards.map(({ node }) => node.name)} testId={`decision-zone-${name}`}>
       {cards.map(renderCard)}
-    </Zone>
+    </NodeZone>
   );
 }

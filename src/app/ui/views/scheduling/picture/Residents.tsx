@@ -1,99 +1,116 @@
-// The pods on a node's card.
+// The pods on a node's card during a decision, other than the blocks of its columns.
+import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
+import { shortPodName } from '#app/scenes/diagram/names.ts';
+import { podLook } from '#app/scenes/diagram/pods.ts';
 import { blockName, blocksOf } from '#app/scenes/scheduling/blocks.ts';
 import { neighboursAnchor } from '#app/scenes/scheduling/rule-links.ts';
 import type { SceneNode, SceneStep } from '#app/scenes/scheduling/scene.ts';
 import { countedPods, lacksCountedPods, selectorOn } from '#app/scenes/scheduling/tags.ts';
 import { Chip, Note } from '#app/ui/diagram/Card.tsx';
-import { NamedPod } from '#app/ui/diagram/NamedPod.tsx';
 import type { Ghost } from './Columns.tsx';
+import { type PodDrawing, PodTiles } from './PodTiles.tsx';
 import styles from './Picture.module.css';
 
-const MAX_DOTS = 6;
-
-interface NeighboursProps {
-  readonly scene: SceneNode;
-  readonly step: SceneStep | undefined;
-  /** The number of pods that get a card. The others are dots. */
-  readonly named: number;
-  /** Also draws the pods that no rule counts, because no column shows them. */
-  readonly hasAll: boolean;
-  /** Says so if no pod here counts, because that decides too. */
-  readonly tellsAbsence: boolean;
+/** A generated name would not fit on a tile, so such a pod has the name of its workload. */
+function titleOf(key: string, workload: string): string {
+  const [name = '', owner = ''] = [key.split('/')[1], workload.split('/')[1]];
+  return name === owner || /^-\d+$/.test(name.slice(owner.length)) ? shortPodName(name) : owner;
 }
 
-export function Neighbours({ scene, step, named, hasAll, tellsAbsence }: NeighboursProps): React.ReactNode {
+/** Draws a node's pods. One that a rule counts says why, and the first of those is where the rule's line ends. */
+function drawingsOf(scene: SceneNode, step: SceneStep | undefined, t: TFunction<'scheduling'>): readonly PodDrawing[] {
+  const { node, victims } = scene;
+  const counted = countedPods(scene, step).flatMap(({ pods, ...why }) => pods.map((pod) => ({ pod, ...why })));
+
+  return node.residents.map((pod): PodDrawing => {
+    const { key, workload, phase = 'Running', priority = 0 } = pod;
+    const drawing = { key, workload, title: titleOf(key, workload), look: podLook(phase, false) };
+    if (victims.includes(key))
+      return { ...drawing, look: 'terminating', highlight: 'refused', notes: [t('picture.tag.priority', { text: priority })] };
+
+    const why = counted.find((each) => each.pod === pod);
+    if (!why) return drawing;
+
+    const note = selectorOn(node, pod, why.relation) ?? (why.relation === 'spread' ? '' : t(`picture.related.${why.relation}`));
+    const attributes = { 'data-anchor': why === counted[0] ? neighboursAnchor(node.name) : undefined };
+    return { ...drawing, highlight: why.highlight, notes: [note], attributes };
+  });
+}
+
+/** Says that no pod here matches a rule, because that decides too. */
+function Absence({ scene: { node, rejection } }: { readonly scene: SceneNode }): React.ReactNode {
   const { t } = useTranslation('scheduling');
-  const { name, residents, counted: matches } = scene.node;
-  const selectors = Object.keys(matches);
-  const selector = selectors.length === 1 ? selectors[0] : undefined;
+  const [selector, ...others] = Object.keys(node.counted);
+  if (selector === undefined || !lacksCountedPods(node)) return undefined;
 
-  const counted = countedPods(scene, step).flatMap(({ relation, pods, highlight }) =>
-    pods.map((pod) => ({ ...pod, highlight, note: selectorOn(scene.node, pod, relation) ?? t(`picture.related.${relation}`) })),
-  );
-  const others = residents
-    .filter(({ relations }) => hasAll && !relations?.length)
-    .map((pod) => ({ ...pod, highlight: 'faint' as const, note: '' }));
-
-  // Victims come first, so that they get the cards.
-  const all = [...counted, ...others];
-  const victims = all
-    .filter(({ key }) => scene.victims.includes(key))
-    .map((pod) => ({ ...pod, note: t('picture.tag.priority', { text: pod.priority ?? 0 }) }));
-  const pods = [...victims, ...all.filter(({ key }) => !scene.victims.includes(key))];
-  const isAbsent = tellsAbsence && lacksCountedPods(scene.node);
-  if (pods.length === 0 && !isAbsent) return undefined;
-
-  const cards = named - Number(isAbsent);
   return (
-    <div className={styles['neighbours']} data-anchor={neighboursAnchor(name)}>
-      {isAbsent && (
-        <Note className={styles['absent']} tone={scene.rejection?.collision?.code === 'affinity' ? 'bad' : undefined}>
-          {selector ? t('picture.noPodWith', { selector }) : t(selectors.length > 0 ? 'picture.noMatchingPod' : 'picture.fact.noneOnNode')}
-        </Note>
-      )}
-      {pods.slice(0, cards + MAX_DOTS).map(({ key, workload, phase = 'Running', highlight, note }, i) => (
-        <NamedPod
-          key={key}
-          size={i < cards ? 'line' : 'dot'}
-          pod={{ name: key.split('/')[1] ?? '', workload, phase: scene.victims.includes(key) ? 'Terminating' : phase }}
-          highlight={highlight}
-          hint={note}
-          onDoubleClick={undefined}
-        >
-          {i < cards && note && <Note>{note}</Note>}
-        </NamedPod>
-      ))}
-      {pods.length > cards + MAX_DOTS && <Note>+{pods.length - cards - MAX_DOTS}</Note>}
-    </div>
+    <Note
+      className={styles['absent']}
+      anchor={neighboursAnchor(node.name)}
+      tone={rejection?.collision?.code === 'affinity' ? 'bad' : undefined}
+    >
+      {others.length === 0 ? t('picture.noPodWith', { selector }) : t('picture.noMatchingPod')}
+    </Note>
   );
 }
 
 interface Props {
   readonly scene: SceneNode;
-  readonly ghost: Ghost;
+  readonly step: SceneStep | undefined;
 }
 
-/** The pod on the node that gets it. Every node keeps room for it, so that nothing moves when it arrives. */
-export function Arrival({ scene, ghost: { workload }, name }: Props & { readonly name: string }): React.JSX.Element {
+interface ResidentsProps extends Props {
+  readonly isSmall: boolean;
+  /** The pod to be placed. */
+  readonly incoming: Pick<PodDrawing, 'key' | 'workload'>;
+}
+
+/** All pods of a node as tiles, and the new one on the node that gets it. */
+export function Residents({ scene, step, isSmall, incoming: { key, workload } }: ResidentsProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
+  const arrival: PodDrawing = {
+    key: `${key} `,
+    workload,
+    title: titleOf(key, workload),
+    look: podLook('Creating', false),
+    highlight: 'now',
+    notes: [t('picture.placed')],
+    attributes: { 'data-incoming': 'none' },
+  };
+  const isChosen = scene.verdict === 'chosen';
+
   return (
-    <div className={styles['arrival']}>
-      {scene.verdict === 'chosen' && (
-        <NamedPod size="line" pod={{ name, workload, phase: 'Creating' }} highlight="now" data-incoming="none" onDoubleClick={undefined}>
-          <Note>{t('picture.placed')}</Note>
-        </NamedPod>
-      )}
-    </div>
+    <PodTiles className={styles['pods']} isSmall={isSmall} pods={[...drawingsOf(scene, step, t), ...(isChosen ? [arrival] : [])]}>
+      {!isChosen && <Absence scene={scene} />}
+    </PodTiles>
+  );
+}
+
+const MAX_NEIGHBOURS = 3;
+
+/** Names the pods that a rule counts, above columns that would not tell them from the others. */
+export function Neighbours({ scene, step }: Props): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
+  const pods = drawingsOf(scene, step, t).filter(({ attributes }) => attributes);
+
+  return (
+    <>
+      <Absence scene={scene} />
+      {pods.slice(0, MAX_NEIGHBOURS).map(({ key, title, workload, highlight, notes = [], attributes }) => (
+        <Chip key={key} tone="identity" workload={workload} highlight={highlight} {...attributes}>
+          {[title, ...notes].filter(Boolean).join(' · ')}
+        </Chip>
+      ))}
+      {pods.length > MAX_NEIGHBOURS && <Note>+{pods.length - MAX_NEIGHBOURS}</Note>}
+    </>
   );
 }
 
 /** The pods that take no room in the columns, because they request nothing. */
-export function Unmetered({ scene, ghost }: Props): React.ReactNode {
+export function Unmetered({ scene, ghost }: { readonly scene: SceneNode; readonly ghost: Ghost }): React.ReactNode {
   const { t } = useTranslation('scheduling');
-  // A pod that is drawn as a neighbour is not drawn again.
-  const residents = scene.node.residents.filter(({ relations }) => !relations?.length);
-  const blocks = blocksOf({ ...scene, node: { ...scene.node, residents } }, 'none');
+  const blocks = blocksOf(scene, 'none');
   const isPlaced = ghost.cpu + ghost.memory === 0 && !ghost.others?.length && scene.verdict === 'chosen';
   if (!isPlaced && blocks.length === 0) return undefined;
 

@@ -4,16 +4,16 @@ import { useTranslation } from 'react-i18next';
 import type { FoundAttempt } from '#protocol/index.ts';
 import { shortPodName } from '#app/scenes/diagram/names.ts';
 import { comparedAmount, idleRoomOn } from '#app/scenes/scheduling/resources.ts';
-import { type DecisionFrame, rejectingPlugins, reservedOn, type SceneNode } from '#app/scenes/scheduling/scene.ts';
-import { podTags } from '#app/scenes/scheduling/tags.ts';
+import { type DecisionFrame, reservedOn, type SceneNode } from '#app/scenes/scheduling/scene.ts';
 import { victimReason, whySpared } from '#app/scenes/scheduling/victims.ts';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Row } from '#app/ui/diagram/Card.tsx';
 import { rejectionText } from '#app/ui/diagram/rejection-text.ts';
-import { useLabel } from './labels.ts';
+import { Score } from './Score.tsx';
 import styles from './Picture.module.css';
 
 interface Verdict {
-  readonly tone: 'good' | 'bad' | 'warn' | 'soft';
+  readonly tone: 'now' | 'good' | 'bad' | 'warn' | 'soft';
   readonly title: string;
   readonly detail?: React.ReactNode;
 }
@@ -46,7 +46,7 @@ function rejectionDetail(scene: SceneNode, t: TFunction<'scheduling'>): React.Re
   if (reserved) return t('picture.reserved', { amount: comparedAmount({ resource: reserved.resource, request }, reserved.amount) });
 
   const idle = idleRoomOn(scene);
-  if (!idle) return scene.rejection?.plugin;
+  if (!idle) return undefined;
   return (
     <>
       {t('picture.requested', { amount: idle.requested })}{' '}
@@ -57,48 +57,32 @@ function rejectionDetail(scene: SceneNode, t: TFunction<'scheduling'>): React.Re
   );
 }
 
-function filterVerdict(scene: SceneNode, t: TFunction<'scheduling'>): Verdict | undefined {
+function filterVerdict(scene: SceneNode, frame: DecisionFrame | undefined, t: TFunction<'scheduling'>): Verdict | undefined {
   if (scene.rejection) return { tone: 'bad', title: `✕ ${rejectionText(scene.rejection, t)}`, detail: rejectionDetail(scene, t) };
-  return scene.verdict === 'pending' ? undefined : { tone: 'good', title: `✓ ${t('picture.passes')}` };
+  if (scene.verdict === 'pending') return undefined;
+
+  const isTie = frame?.step.kind === 'result' && frame.found.attempt.tied > 1;
+  if (scene.verdict === 'chosen') return { tone: 'now', title: t(isTie ? 'picture.drawn' : 'picture.chosen') };
+  return isTie ? { tone: 'soft', title: t('picture.tied') } : { tone: 'good', title: `✓ ${t('picture.passes')}` };
 }
 
+/** Draws a node's scores, or else what the filters or a preemption say about it. */
 export function Stamp({ scene, frame }: { readonly scene: SceneNode; readonly frame: DecisionFrame | undefined }): React.ReactNode {
   const { t } = useTranslation('scheduling');
+  // Lessons ask about the plugins by name.
+  const namesPlugin = useViewRules(({ driver }) => driver === 'lesson');
+  if (frame && scene.tally?.parts.length) return <Score frame={frame} scene={scene} tally={scene.tally} />;
+
   const { step, preempting } = frame ?? {};
-  const verdict = (preempting && preemptionVerdict(preempting, scene.node.name, t)) ?? filterVerdict(scene, t);
+  const verdict = (preempting && preemptionVerdict(preempting, scene.node.name, t)) ?? filterVerdict(scene, frame, t);
   if (!verdict) return undefined;
 
+  const detail = verdict.detail ?? (namesPlugin && scene.rejection?.plugin);
   const isNow = step?.kind === 'filter' && (!scene.rejection || scene.rejection.plugin === step.plugin);
   return (
     <Row className={styles['stamp']} tone={verdict.tone} title={scene.rejection?.plugin} data-subject={isNow ? 'now' : undefined}>
       <b>{verdict.title}</b>
-      {verdict.detail && <span>{verdict.detail}</span>}
+      {detail && <span>{detail}</span>}
     </Row>
-  );
-}
-
-/** The filters that concern every pod. */
-const USUAL_FILTERS = ['TaintToleration', 'NodeAffinity', 'NodeResourcesFit'];
-const MAX_CHECKS = 4;
-
-/** Ticks off the main filters, in the room that the scores take later. */
-export function Checks({ scene, frame: { found } }: { readonly scene: SceneNode; readonly frame: DecisionFrame }): React.JSX.Element {
-  const label = useLabel();
-  const ruled = podTags(found).flatMap(({ plugin, isSoft }) => (plugin && !isSoft ? plugin : []));
-  const main = [...new Set([...rejectingPlugins(found.attempt), ...ruled, ...USUAL_FILTERS])].slice(0, MAX_CHECKS);
-  return (
-    <div className={styles['checks']}>
-      {found.filters
-        .filter((plugin) => main.includes(plugin))
-        .map((plugin) => {
-          const isPassed = scene.verdict === 'feasible' || scene.passed?.includes(plugin);
-          return (
-            <Row key={plugin} tone={isPassed ? 'good' : 'soft'} title={plugin}>
-              <span>{label('filter', plugin)}</span>
-              <b>{isPassed && '✓'}</b>
-            </Row>
-          );
-        })}
-    </div>
   );
 }

@@ -1,13 +1,13 @@
-import type { ComponentProps } from 'react';
 import { useTranslation } from 'react-i18next';
 import { workloadOf } from '#lib/kubernetes/workload.ts';
 import { withConjunctions } from '#app/scenes/scheduling/conjunctions.ts';
 import { tagAnchor } from '#app/scenes/scheduling/rule-links.ts';
-import type { SceneStep } from '#app/scenes/scheduling/scene.ts';
-import { type AskingPod, type CardTag, MAX_TAGS, podTags } from '#app/scenes/scheduling/tags.ts';
+import type { SceneNode, SceneStep } from '#app/scenes/scheduling/scene.ts';
+import { type AskingPod, type CardTag, MAX_TAGS, nodeTags, podTags } from '#app/scenes/scheduling/tags.ts';
 import { Chip } from '#app/ui/diagram/Card.tsx';
 import { KindIcon } from '#app/ui/diagram/icons.tsx';
-import { NamedPod } from '#app/ui/diagram/NamedPod.tsx';
+import { Pod } from '#app/ui/diagram/Pod.tsx';
+import type { Highlight } from '#app/ui/diagram/subject.ts';
 import styles from './Picture.module.css';
 
 export function useTagText(): (tag: CardTag) => string {
@@ -21,9 +21,11 @@ interface TagsProps {
   readonly node?: string;
   /** The anchor of the tag that is joined to a rule of the pod. */
   readonly linked?: string | undefined;
+  /** Returns a button for the end of a tag. */
+  readonly buttonOf?: ((tag: CardTag) => React.ReactNode) | undefined;
 }
 
-export function Tags({ tags, node = '', linked }: TagsProps): React.ReactNode {
+export function Tags({ tags, node = '', linked, buttonOf }: TagsProps): React.ReactNode {
   const { t } = useTranslation('scheduling');
   const textOf = useTagText();
   return tags.map((tag, i) => {
@@ -41,7 +43,8 @@ export function Tags({ tags, node = '', linked }: TagsProps): React.ReactNode {
         data-linked={anchor === linked || undefined}
       >
         {tag.code === 'hasVolume' && <KindIcon kind="Volume" />}
-        {textOf(tag)}
+        <span>{textOf(tag)}</span>
+        {buttonOf?.(tag)}
         {tone === 'good' && <small>✓ {t('picture.tolerated')}</small>}
       </Chip>
     );
@@ -49,7 +52,7 @@ export function Tags({ tags, node = '', linked }: TagsProps): React.ReactNode {
 }
 
 /** Shows about `max` tags, and counts the others. Those that the step checks, or that cause a rejection, are always shown. */
-export function CappedTags({ tags, max, ...rest }: TagsProps & { readonly max: number }): React.JSX.Element {
+function CappedTags({ tags, max, ...rest }: TagsProps & { readonly max: number }): React.JSX.Element {
   const textOf = useTagText();
   const isMinor = (tag: CardTag): boolean => (!tag.tone || tag.tone === 'good') && tagAnchor(rest.node ?? '', tag) !== rest.linked;
   const hidden = tags.length > max ? tags.slice(max - 1).filter(isMinor) : [];
@@ -61,26 +64,52 @@ export function CappedTags({ tags, max, ...rest }: TagsProps & { readonly max: n
   );
 }
 
-interface Props extends Omit<ComponentProps<typeof NamedPod>, 'pod'> {
+export function NodeTags({ scene, linked }: Pick<TagsProps, 'linked'> & { readonly scene: SceneNode }): React.JSX.Element {
+  return <CappedTags tags={nodeTags(scene)} max={MAX_TAGS.node} node={scene.node.name} linked={linked} />;
+}
+
+/** The controls with which the pod is edited on its card. */
+export interface PodControls {
+  /** Replaces the tags of the requests. */
+  readonly requests: (tags: readonly CardTag[]) => React.ReactNode;
+  readonly buttonOf: TagsProps['buttonOf'];
+  readonly afterRules: React.ReactNode;
+}
+
+interface Props extends React.HTMLAttributes<HTMLElement> {
   readonly found: AskingPod;
   readonly step?: SceneStep | undefined;
+  readonly highlight?: Highlight | undefined;
+  readonly controls?: PodControls | undefined;
 }
 
 /** The pod to be placed, with what it asks for. Its rules come last, so that their links to the nodes cross no text. */
-export function WaitingPod({ found, step, children, ...rest }: Props): React.JSX.Element {
-  const pod = { name: found.pod.metadata.name ?? '', workload: workloadOf(found.pod), phase: 'Pending' } as const;
+export function WaitingPod({ found, step, controls, children, ...rest }: Props): React.JSX.Element {
   const tags = podTags(found, step);
-  const rules = tags.filter(({ plugin }) => plugin);
-  const amounts = tags.filter(({ plugin }) => !plugin);
+  const isRule = ({ plugin, code }: CardTag): boolean => plugin !== undefined || code === 'priority';
+  const rules = tags.filter(isRule);
+  const amounts = tags.filter((tag) => !isRule(tag));
+
   return (
-    <NamedPod pod={pod} size="line" className={styles['pod']} data-testid="decision-pod" onDoubleClick={undefined} {...rest}>
-      <Tags tags={amounts} />
+    <Pod
+      as="div"
+      look="pending"
+      workload={workloadOf(found.pod)}
+      className={styles['pod']}
+      data-testid="decision-pod"
+      data-anchor="pod"
+      data-editable={controls && ''}
+      {...rest}
+    >
+      <b>{found.pod.metadata.name}</b>
+      {controls ? controls.requests(amounts) : <Tags tags={amounts} />}
       {children}
-      {rules.length > 0 && (
+      {(rules.length > 0 || controls) && (
         <span className={styles['rules']}>
-          <CappedTags tags={rules} max={Math.max(2, MAX_TAGS.pod - amounts.length)} />
+          <CappedTags tags={rules} max={controls ? Infinity : Math.max(2, MAX_TAGS.pod - amounts.length)} buttonOf={controls?.buttonOf} />
+          {controls?.afterRules}
         </span>
       )}
-    </NamedPod>
+    </Pod>
   );
 }

@@ -7,7 +7,7 @@ import { diskAnchor } from './RegionZone.tsx';
 /** A rule's line enters a card at its right edge, where there is no text, and runs straight down from there. */
 export function linksTo(
   { found, step }: DecisionFrame,
-  { node, verdict }: SceneNode,
+  { node, verdict, victims }: SceneNode,
   link: RuleLink | undefined,
   region: Region | undefined,
 ): readonly Link[] {
@@ -21,6 +21,7 @@ export function linksTo(
   const disk = disks.find(({ claim }) => link?.rule === tagAnchor('', { code: 'volume', text: claim }));
   const evidence = disk ? diskAnchor(node.region ?? '', disk.claim) : link?.evidence;
 
+  if (step.kind === 'preempt' && victims.length > 0) return [{ ...look, state: 'now', from: 'pod', to: prefix + node.name }];
   if (!link) return verdict === (isResult ? 'chosen' : 'feasible') ? [{ ...look, from: 'pod', to: prefix + node.name }] : [];
   if (!evidence) return [{ ...look, from: link.rule, to: prefix + node.name }];
   return [

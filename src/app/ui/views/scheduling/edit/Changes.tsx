@@ -1,0 +1,134 @@
+// Shows the YAML and the commands that would make the edits on the picture, and applies them.
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { workloadOf } from '#lib/kubernetes/workload.ts';
+import type { FoundAttempt } from '#protocol/index.ts';
+import { withWeights } from '#app/scenes/scheduling/apply.ts';
+import { runningConfiguration } from '#app/scenes/scheduling/configuration.ts';
+import type { EditPlan } from '#app/scenes/scheduling/plans.ts';
+import { decidingScores, measureOf } from '#app/scenes/scheduling/scores.ts';
+import { setSchedulingMode } from '#app/state/scheduling.ts';
+import { useWorld, world } from '#app/state/store.ts';
+import { runPlan } from '#app/ui/actions/cluster-changes.ts';
+import { takeFailure } from '#app/ui/actions/session/failures.ts';
+import { Button } from '#app/ui/kit/Button.tsx';
+import { notify, reasonOf } from '#app/ui/kit/notices.ts';
+import { useLabel } from '../picture/labels.ts';
+import { CompareButton } from '../remedies/CompareButton.tsx';
+import { RequestSlider } from './EditButtons.tsx';
+import { changeEdits, useEditor } from './editor.ts';
+import type { WhatIf } from './useWhatIf.ts';
+import styles from './Changes.module.css';
+
+const MAX_WEIGHT = 10;
+
+const fileOf = ({ pod }: FoundAttempt): string => `${pod.metadata.name}-what-if.yaml`;
+
+async function apply(found: FoundAttempt, plan: EditPlan): Promise<void> {
+  const { weights } = plan.question;
+  const { inputs, position } = useWorld.getState().model;
+  const yaml = Object.keys(weights).length > 0 && withWeights(runningConfiguration(inputs, position), found.profile, weights);
+  const preparations = [...(yaml ? [{ type: 'schedulerConfigure', yaml } as const] : []), ...plan.machines];
+  setSchedulingMode('watch');
+
+  for (const input of preparations) {
+    if (!(await world.input(input, false))) throw new Error(takeFailure());
+    // An old Node has to be gone before its successor registers, and a new one ready before the pod is created.
+    await world.step('quiet');
+  }
+  await runPlan(fileOf(found), plan);
+}
+
+interface Props {
+  readonly actual: FoundAttempt;
+  readonly whatIf: WhatIf;
+  /** The example's cluster cannot be changed. */
+  readonly isExample: boolean;
+}
+
+/** The sliders that few edits need: memory for a pod that requests none, and the weights of the scores that differ. */
+function MoreSliders({ actual, whatIf, isExample }: Props): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
+  const label = useLabel();
+  const weights = useEditor(({ edits }) => edits.weights);
+  const deciding = new Set([actual, whatIf.result ?? actual].flatMap(({ attempt }) => decidingScores(attempt)));
+  const plugins = Object.entries(actual.weights).filter(
+    ([plugin, weight]) => deciding.has(plugin) || (weights[plugin] ?? weight) !== weight,
+  );
+
+  return (
+    <fieldset className={styles['more']} aria-label={t('tabs.whatIf')}>
+      {actual.requests.memory === 0 && <RequestSlider actual={actual} resource="memory" />}
+      {plugins.map(([plugin, weight]) => (
+        <label key={plugin} title={plugin}>
+          {label('score', measureOf(actual.attempt, plugin))} × {weights[plugin] ?? weight}
+          <input
+            type="range"
+            data-testid={`decision-weight-${plugin}`}
+            max={Math.max(MAX_WEIGHT, weight)}
+            value={weights[plugin] ?? weight}
+            onChange={({ target }) => changeEdits(() => ({ weights: { ...weights, [plugin]: target.valueAsNumber } }))}
+          />
+        </label>
+      ))}
+      {!isExample && <CompareButton workload={workloadOf(actual.pod)} label="openWorkload" />}
+    </fieldset>
+  );
+}
+
+function Lines({ actual, plan, isExample }: Omit<Props, 'whatIf'> & { readonly plan: EditPlan }): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
+  const { machines, clusterCommands, question } = plan;
+  const yaml = plan.lines();
+
+  const notes = [
+    ...Object.entries(question.weights).map(([plugin, weight]) => t('picture.configure', { plugin, weight })),
+    ...machines.flatMap((input, index) => {
+      const isReplaced = machines[index - 1]?.type === 'nodeRemove';
+      return input.type === 'nodeAdd' ? t(isReplaced ? 'picture.edit.replaces' : 'picture.edit.adds', { ...input.node }) : [];
+    }),
+  ];
+  // The patch of a workload would only repeat the YAML.
+  const recreation = yaml === '' && !isExample ? plan.commands(fileOf(actual)).slice(clusterCommands.length) : [];
+  const commands = [...clusterCommands, ...recreation.map((command) => `${command}  # ${t('picture.edit.recreates')}`)];
+
+  return (
+    <pre className={styles['lines']} tabIndex={0} role="group" aria-label={t('picture.edit.changes')} data-testid="decision-changes">
+      {[...notes.map((note) => `# ${note}`), ...commands, yaml].filter(Boolean).join('\n')}
+    </pre>
+  );
+}
+
+export function Changes(props: Props): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
+  const { actual, whatIf, isExample } = props;
+  const { plan, problem } = whatIf;
+  // A what-if that was opened without an edit, or from a link with weights, has all sliders.
+  const [hasMore] = useState(() => !plan || Object.keys(plan.question.weights).length > 0);
+  const obstacle = problem || (plan?.isRefused ? t('picture.immutable') : '');
+
+  function run(): void {
+    if (plan) apply(actual, plan).catch((error: unknown) => notify(reasonOf(error), { kind: 'problem' }));
+  }
+
+  return (
+    <div className={styles['changes']} data-no-export>
+      {hasMore && <MoreSliders {...props} />}
+      {plan && !obstacle ? (
+        <Lines actual={actual} plan={plan} isExample={isExample} />
+      ) : (
+        <p role="status">{obstacle || t('picture.dragHint')}</p>
+      )}
+      <div className={styles['buttons']}>
+        {plan && !obstacle && !isExample && (
+          <Button small look="primary" data-testid="decision-apply" onClick={run}>
+            {t('picture.apply')}
+          </Button>
+        )}
+        <Button small look="outlined" data-testid="decision-discard" onClick={() => setSchedulingMode('watch')}>
+          {t('picture.edit.discard')}
+        </Button>
+      </div>
+    </div>
+  );
+}

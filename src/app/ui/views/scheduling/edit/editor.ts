@@ -1,0 +1,89 @@
+// The edits on the picture. They last as long as the view's mode is `whatIf`, and change the cluster only when they are applied.
+import { createContext } from 'react';
+import { create } from 'zustand';
+import type { FoundAttempt, SchedulingChoicesAnswer } from '#protocol/index.ts';
+import { SIZES } from '#app/scenes/scheduling/fixes.ts';
+import type { NodeEdit } from '#app/scenes/scheduling/node-edits.ts';
+import { NO_PICTURE_EDITS, type PictureEdits } from '#app/scenes/scheduling/plans.ts';
+import type { RuleEdit } from '#app/scenes/scheduling/pod-edits.ts';
+import type { Resource } from '#app/scenes/scheduling/requests.ts';
+import { RESULT_STEP, noteFollowing, setSchedulingMode, useScheduling } from '#app/state/scheduling.ts';
+import { playSequence } from '#app/state/sequence.ts';
+
+/** The open panel: that of a node, or the pod's rules if `node` is empty. It stays where it was opened. */
+export interface OpenPanel {
+  readonly node: string;
+  readonly opener: HTMLElement;
+  readonly place: DOMRect;
+}
+
+interface EditorState {
+  readonly edits: PictureEdits;
+  readonly panel: OpenPanel | undefined;
+  /** The node that was edited last. */
+  readonly editedNode: string;
+}
+
+export const useEditor = create<EditorState>(() => ({ edits: NO_PICTURE_EDITS, panel: undefined, editedNode: '' }));
+
+useScheduling.subscribe(({ mode, place }, before) => {
+  const hasEnded = before.mode === 'whatIf' && mode !== 'whatIf';
+  if (hasEnded || place.messageId !== before.place.messageId) useEditor.setState(useEditor.getInitialState());
+});
+
+/** The attempt that is edited, and the choices of its cluster. */
+export interface Editable {
+  readonly actual: FoundAttempt;
+  readonly choices: SchedulingChoicesAnswer | undefined;
+}
+
+/** Undefined while the picture has no controls. */
+export const EditableContext = createContext<Editable | undefined>(undefined);
+
+/** Changes the edits, and shows their result. */
+export function changeEdits(change: (edits: PictureEdits) => Partial<PictureEdits>): void {
+  const { mode, pictureStep } = useScheduling.getState();
+  if (mode !== 'whatIf' || pictureStep !== RESULT_STEP) {
+    playSequence(false);
+    setSchedulingMode('whatIf');
+    noteFollowing({ isFollowing: false, pictureStep: RESULT_STEP });
+  }
+  useEditor.setState(({ edits }) => ({ edits: { ...edits, ...change(edits) } }));
+}
+
+export function editRule(edit: RuleEdit): void {
+  changeEdits(({ rules }) => ({ rules: [...rules, edit] }));
+}
+
+export function editNode(edit: NodeEdit): void {
+  changeEdits(({ nodes }) => ({ nodes: [...nodes, edit] }));
+  useEditor.setState({ editedNode: edit.node });
+}
+
+export function openPanel(node: string, opener: HTMLElement): void {
+  playSequence(false);
+  noteFollowing({ isFollowing: false });
+  useEditor.setState({ panel: { node, opener, place: opener.getBoundingClientRect() } });
+}
+
+export function closePanel(): void {
+  useEditor.setState({ panel: undefined });
+}
+
+/** Memory moves in small steps if the pod requests little. */
+export function requestStep({ requests }: FoundAttempt, resource: Resource): number {
+  if (resource === 'cpu') return requests.cpu % 100 === 0 ? 100 : 10;
+  return requests.memory < SIZES.memory ? SIZES.memory / 64 : SIZES.memory / 4;
+}
+
+/** Returns the slider's maximum, slightly above the capacity of the largest node. */
+export function maxRequest({ requests, nodes }: FoundAttempt, resource: Resource): number {
+  return Math.max(requests[resource], ...nodes.map((node) => node[resource].all)) + SIZES[resource];
+}
+
+export function setRequest(actual: FoundAttempt, resource: Resource, wanted: number): void {
+  const step = requestStep(actual, resource);
+  const amount = Math.round(Math.max(0, Math.min(wanted, maxRequest(actual, resource))) / step) * step;
+  if (useEditor.getState().edits.requests[resource] !== amount)
+    changeEdits(({ requests }) => ({ requests: { ...requests, [resource]: amount } }));
+}

@@ -1,0 +1,85 @@
+// Pods as tiles of one size, for a picture in which their requests do not matter.
+import type { PodLook } from '#app/scenes/diagram/pods.ts';
+import { shortTag } from '#app/scenes/diagram/names.ts';
+import { Pod, PodBadge } from '#app/ui/diagram/Pod.tsx';
+import type { Highlight } from '#app/ui/diagram/subject.ts';
+import { cx } from '#app/ui/kit/classNames.ts';
+import styles from './PodTiles.module.css';
+
+/** How one pod is drawn, as a tile or as a block. */
+export interface PodDrawing {
+  readonly key: string;
+  readonly title: string;
+  readonly workload: string;
+  readonly look: PodLook;
+  readonly isOlder?: boolean;
+  readonly badge?: string;
+  readonly notes?: readonly string[];
+  readonly highlight?: Highlight | undefined;
+  /** The tile's place on its node. By default tiles follow each other. */
+  readonly slot?: number | undefined;
+  readonly onClick?: (() => void) | undefined;
+  readonly attributes?: Readonly<Record<`data-${string}`, unknown>>;
+}
+
+/** The properties that a pod's tile and its block share. */
+export function podProps({
+  key,
+  workload,
+  look,
+  isOlder,
+  highlight,
+  notes = [],
+  onClick,
+  attributes,
+}: PodDrawing): React.ComponentProps<typeof Pod> {
+  const title = [key.slice(key.indexOf('/') + 1), ...notes].join('\n');
+  return { workload, look, isOlder, highlight, title, ...attributes, ...(onClick && { as: 'button', onClick, 'aria-label': title }) };
+}
+
+export function PodTile({ pod, isSmall }: { readonly pod: PodDrawing; readonly isSmall?: boolean }): React.JSX.Element {
+  const { title, badge, notes = [] } = pod;
+  return (
+    <Pod className={styles['tile']} data-small={isSmall || undefined} {...podProps(pod)}>
+      {!isSmall && (
+        <>
+          <span>
+            <b>{title}</b>
+            {badge && <PodBadge>{shortTag(badge)}</PodBadge>}
+          </span>
+          {notes[0] && <small>{notes[0]}</small>}
+        </>
+      )}
+    </Pod>
+  );
+}
+
+const MAX_TILES = 48;
+
+interface Props extends React.PropsWithChildren {
+  readonly pods: readonly PodDrawing[];
+  /** There are too many pods for their names. */
+  readonly isSmall: boolean;
+  readonly className?: string | undefined;
+}
+
+export function PodTiles({ pods, isSmall, className, children }: Props): React.JSX.Element {
+  const bySlot = new Map(pods.map((pod, index) => [pod.slot ?? index, pod]));
+  const slots = Math.min(MAX_TILES, Math.max(-1, ...bySlot.keys()) + 1);
+  const hidden = [...bySlot.keys()].filter((slot) => slot >= slots).length;
+
+  return (
+    <div className={cx(styles['tiles'], className)}>
+      {Array.from({ length: slots }, (_, slot) => {
+        const pod = bySlot.get(slot);
+        return pod ? (
+          <PodTile key={pod.key} pod={pod} isSmall={isSmall} />
+        ) : (
+          <i key={slot} className={styles['tile']} data-small={isSmall || undefined} />
+        );
+      })}
+      {hidden > 0 && <b>+{hidden}</b>}
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,74 @@
+// Loads the moves for the Scheduling view, and opens one of them.
+import { useEffect, useMemo } from 'react';
+import { create } from 'zustand';
+import type { TimelineMove } from '#app/scenes/board/timeline.ts';
+import { openBoard, useBoard } from '#app/state/board.ts';
+import { RESULT_STEP, isSchedulingShown, noteFollowing, openScheduling, useScheduling } from '#app/state/scheduling.ts';
+import { playSequence } from '#app/state/sequence.ts';
+import { useWorld } from '#app/state/store.ts';
+import { boardActions, chapterName, useChapters } from '#app/ui/actions/demos/chapters.ts';
+import { useAnswer } from '#app/ui/actions/useAnswer.ts';
+import type { BoardAnswer } from '#protocol/board.ts';
+import { preloadAttempt } from '../data.ts';
+
+export interface Action {
+  readonly position: number;
+  readonly name: string;
+}
+
+interface LoadedMoves {
+  /** It stays while the board for other actions is loading. */
+  readonly board: BoardAnswer | undefined;
+  /** The actions that `board` is about. */
+  readonly actions: readonly Action[];
+  /** The position of the latest action up to the playhead, or -1. */
+  readonly latestAction: number;
+}
+
+export const useLoadedMoves = create<LoadedMoves>(() => ({ board: undefined, actions: [], latestAction: -1 }));
+
+/** Keeps `useLoadedMoves` up to date while it is mounted. A lesson's set-up is the starting point, and has no moves. */
+export function MovesLoader(): null {
+  const chapters = useChapters();
+  const playhead = useWorld(({ model }) => model.position);
+  const listed = JSON.stringify(
+    boardActions(chapters, playhead).map((each): Action => ({ position: each.position, name: chapterName(each) })),
+  );
+  const actions = useMemo(() => JSON.parse(listed) as readonly Action[], [listed]);
+
+  const chosen = useBoard((state) => state.workload);
+  const workload = useScheduling(({ place }) => (place.tab === 'board' ? chosen : ''));
+  const board = useAnswer({ type: 'board', actions: actions.map(({ position }) => position), workload });
+
+  useEffect(
+    () => useLoadedMoves.setState({ latestAction: actions.at(-1)?.position ?? -1, ...(board && { board, actions }) }),
+    [board, actions],
+  );
+  useEffect(() => () => useLoadedMoves.setState(useLoadedMoves.getInitialState()), []);
+  return null;
+}
+
+/** Steps into an attempt. Without one, the first move of the latest action opens. */
+export function openDecision(pod = '', messageId = 0): void {
+  playSequence(false);
+  openScheduling({ pod, messageId, tab: 'picture' });
+}
+
+let latestOpening: symbol | undefined;
+
+/**
+ * Shows a move of the timeline. The picture on screen stays until the move's decision has loaded, so that the nodes do not blink.
+ * Returns false if the user has gone elsewhere meanwhile.
+ */
+export async function openMove({ index, event, messageId }: TimelineMove, pictureStep: number, isFollowing = false): Promise<boolean> {
+  const opening = (latestOpening = Symbol('opening'));
+  const { place } = useScheduling.getState();
+  if (messageId !== 0) await preloadAttempt(messageId);
+  if (opening !== latestOpening || place !== useScheduling.getState().place || !isSchedulingShown()) return false;
+
+  const { followed } = useScheduling.getState();
+  if (messageId === 0) openBoard({ step: event.type === 'end' ? RESULT_STEP : index });
+  else openScheduling({ pod: event.pod?.key ?? '', messageId, tab: 'picture' });
+  noteFollowing({ followed, isFollowing, pictureStep });
+  return true;
+}
