@@ -107,20 +107,18 @@ test.each(Array.from({ length: last - first + 1 }, (_, index) => first + index))
       expect(shown.problems).toEqual([]);
       apply(cluster, plan);
 
-      // A Pending pod that the change cannot help is not tried again.
       const later = attemptsOfShop(cluster).slice(before.length);
-      const real = plan.question.isRecreated ? later.find((each) => each.attempts === 1) : later.find((each) => each.pod === key);
+      const isShown = (each: (typeof later)[number]): boolean => (plan.question.isRecreated ? each.attempts === 1 : each.pod === key);
+      const attempt = later.find(isShown);
+      const real = attempt && cluster.query({ type: 'attempt', messageId: attempt.messageId }).found;
+
+      // A Pending pod that the change cannot help is not tried again.
+      const isLeftAlone = !real && !plan.question.isRecreated && !shown.found?.attempt.node;
       const context = { round, commands: plan.commands(FILE), machines: plan.machines.length };
-      if (!real)
-        expect({ ...context, isRecreated: plan.question.isRecreated, node: shown.found?.attempt.node }).toEqual({
-          ...context,
-          isRecreated: false,
-        });
-      else
-        expect({ ...context, ...verdictsOf(cluster.query({ type: 'attempt', messageId: real.messageId }).found!) }).toEqual({
-          ...context,
-          ...verdictsOf(shown.found!),
-        });
+      expect({ ...context, verdicts: real && verdictsOf(real) }).toEqual({
+        ...context,
+        verdicts: isLeftAlone ? undefined : verdictsOf(shown.found!),
+      });
     }
   },
 );
