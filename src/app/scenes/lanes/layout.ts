@@ -44,6 +44,8 @@ const LEAD_OUT = { share: 0.26, max: 90 };
 /** Either room grows this far for a label that says too little when it is shortened. */
 const WIDE_LEAD = { share: 0.28, max: 176, padding: 12 };
 const PROBE_PERIODS_AT_REST = 3;
+/** Later outages, as in a loop, do not shape the scale. */
+const SCALED_OUTAGES_MAX = 3;
 const SHORTEST_US = SECOND_US / 10;
 /** The width that a mark, or a bar without words, needs to be told from its neighbours. */
 const UNLABELLED_WIDTH = 24;
@@ -67,6 +69,7 @@ function eventsOf(row: Row): readonly number[] {
   if (row.type === 'deadline') return [row.allowed.fromUs, row.allowed.toUs];
 
   const ends = intervalsOf(row).flatMap(({ fromUs, toUs, isOpen }) => (isOpen ? fromUs : [fromUs, toUs]));
+  if (row.type === 'visitors') return [...ends, ...row.outages.slice(0, SCALED_OUTAGES_MAX).flatMap(({ fromUs, toUs }) => [fromUs, toUs])];
   return row.type === 'bars' ? [...ends, ...row.marks.map(({ atUs }) => atUs)] : ends;
 }
 
