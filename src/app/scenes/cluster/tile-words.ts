@@ -135,14 +135,15 @@ function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: C
   const restarts = pod.restarts > 0 && !isDead ? t('pod.restarts', { count: pod.restarts }) : undefined;
   // Without a kubelet to confirm its end, a StatefulSet's pod keeps its name, and so cannot be replaced.
   const isStuck = look === 'ghost' && isStored && ghost?.replacement === undefined;
-  const state = isStuck ? t('ghost.stuck') : stateText(tile, t);
+  // A pod that waits for its disk is not starting, and a small card has only one line to say so.
+  const diskWait = showsCauses && !isDead ? diskWaitText(tile, scene, t) : undefined;
+  const state = isStuck ? t('ghost.stuck') : (diskWait ?? stateText(tile, t));
   const probe = look === 'notReady' && details?.failingProbe === 'readiness' && t('pod.failsReadiness');
   const removal = (look === 'terminating' || isStuck) && ghost ? t(`ghost.reason.${ghost.removal.type}`) : undefined;
   const reasons = [
     removal,
     showsCauses && ghost && removalText(ghost.removal, t),
     showsCauses && probe,
-    showsCauses && !isDead && diskWaitText(tile, scene, t),
     state && restarts,
   ];
   const believed = isDead && isStored && !isStuck ? t('pod.believed', { status: pod.status }) : undefined;
