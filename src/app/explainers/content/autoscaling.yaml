@@ -11,6 +11,8 @@ answer:
   en: Every 15 seconds, the HorizontalPodAutoscaler (HPA) compares a metric, usually the pods’ CPU use from metrics-server, with a target. It sets the replicas to the current number × the measured value ÷ the target, rounded up, within its minimum and maximum. By default it scales up promptly, but waits five minutes to scale down.
   zh-CN: HorizontalPodAutoscaler（HPA）每 15 秒把一项指标与目标值比较一次，最常用的是 metrics-server 提供的 CPU 用量。期望副本数 = 当前副本数 × 测量值 ÷ 目标值，向上取整，且不超出设定的范围。默认情况下扩容立即进行，缩容则要等五分钟。
 
+cluster: { nodes: 2 }
+
 files:
   - name: busy-server.yaml
     text: |
@@ -36,9 +38,6 @@ files:
                     cpu: 500m
                   limits:
                     cpu: 700m
-                readinessProbe:
-                  tcpSocket:
-                    port: 80
       ---
       apiVersion: v1
       kind: Service
@@ -226,7 +225,7 @@ stops:
     note:
       en: As more pods share the requests, the average falls to about the target or below, as the chart below the machines shows.
       zh-CN: 分担请求的 Pod 多了，平均利用率降到目标值附近或以下，机器下方的图表也能看出来。
-    play: [ready]
+    play: [visitorsAnswered]
     view: *cluster
     cause: measure
     subject: [ deployments.apps/default/web ]
