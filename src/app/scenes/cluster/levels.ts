@@ -15,7 +15,7 @@ export interface LevelMark {
   readonly amount: number;
 }
 
-/** A level has the scale of its machine, unless its limit is less than this share of that. */
+/** A level has the scale of its machine, unless its limit is less than this share of that above zero or above its request. */
 const LEAST_SHARE_OF_NODE = 1 / 16;
 
 /** Lists the levels that are drawn in a tile. */
@@ -33,7 +33,9 @@ export function levelsOf(tile: Tile, { layers }: Pick<ClusterScene, 'layers'>): 
 
 /** Lists a level's marks from the bottom up. The last one is the top of its scale. */
 export function marksOf({ request, limit, capacity }: UseLevel): readonly LevelMark[] {
-  const hasOwnScale = limit > 0 && limit < capacity * LEAST_SHARE_OF_NODE;
+  const leastStep = capacity * LEAST_SHARE_OF_NODE;
+  const areLinesTooClose = request > 0 && request < limit && limit - request < leastStep;
+  const hasOwnScale = limit > 0 && (limit < leastStep || areLinesTooClose);
   const marks: readonly LevelMark[] = [
     { type: 'request', amount: request },
     { type: 'limit', amount: limit },
