@@ -15,7 +15,7 @@ test('keys, clicks, scrolling and choices drive the picture in both directions',
 
   await page.keyboard.press('ArrowRight');
   await expectStop(page, 2);
-  await expect(page.getByTestId('network')).toHaveAttribute('data-picture', 'path');
+  await expect(page.getByTestId('network-rewrite')).toContainText(/10\.96\.\S+ → 10\.244\./);
 
   await stops.nth(3).getByRole('heading').click();
   await expectStop(page, 4);

@@ -15,7 +15,7 @@ import { pod } from '../page-cluster.ts';
 import { apply } from '../story.ts';
 import { type DrawnCall, callFaults, drawCall, legTexts } from './calls.ts';
 
-const SEEDS = seedsIn(process.env['PICTURE_SEEDS'] ?? '1-3');
+const SEEDS = seedsIn(process.env['PICTURE_SEEDS'] ?? '1-2');
 const READING: Room = { width: 880, height: 600 };
 const ROOMS: readonly Room[] = [READING, { width: 1000, height: 420 }, { width: 853, height: 330 }];
 

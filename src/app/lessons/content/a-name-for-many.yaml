@@ -8,7 +8,7 @@ about:
   zh-CN: Service 是什么，它怎样找到自己的 Pod。
 cluster:
   nodes: 3
-view: {name: network, section: overview}
+view: { name: cluster, layers: [labels] }
 
 files:
   - name: service.yaml
@@ -104,8 +104,8 @@ tasks:
           - run: kubectl exec deploy/shop -- sh -c 'curl -s $(hostname)'
       - actions: { run: 'kubectl exec customer -- wget -q0- http://shop' }
     learned:
-      en: DNS resolved the name to the Service’s cluster IP, and the customer’s node forwarded the connection to one of the three pods. **Packet path** shows each hop, with the rule that it used.
-      zh-CN: DNS 把名字解析为 Service 的集群 IP，顾客所在的节点再把连接转给三个 Pod 之一。**数据包路径**会画出每一跳，以及它用到的规则。
+      en: DNS resolved the name to the Service’s cluster IP, and the customer’s node forwarded the connection to one of the three pods. In the Network view, **Packet path** shows each hop, with the rule that it used.
+      zh-CN: DNS 把名字解析为 Service 的集群 IP，顾客所在的节点再把连接转给三个 Pod 之一。网络视图里的**数据包路径**会画出每一跳，以及它用到的规则。
 
   - ask:
       en: 'Close the shop for the night: scale the Deployment `shop` to zero. When its pods are gone, send the customer’s request again.'

@@ -6,7 +6,7 @@ title:
 about:
   en: The selector says which pods a Service reaches, and targetPort says on which port.
   zh-CN: 选择算符决定 Service 通向哪些 Pod，targetPort 决定通向哪个端口。
-view: {name: network, section: overview}
+view: { name: cluster, layers: [labels, addresses] }
 
 files:
   - name: service.yaml
@@ -70,8 +70,8 @@ setup:
 
 tasks:
   - ask:
-      en: The Service `web` has two mistakes. Call `http://web` from the pod `client`, in the terminal or with Send, and see where the request stops.
-      zh-CN: Service `web` 有两处错误。在终端里或用“发送”按钮，从 Pod `client` 访问 `http://web`，看看请求停在哪里。
+      en: The Service `web` has two mistakes. Call `http://web` from the pod `client`, in the terminal or with **Send a request**, and see where the request stops.
+      zh-CN: Service `web` 有两处错误。在终端里或用**发送请求**按钮，从 Pod `client` 访问 `http://web`，看看请求停在哪里。
     hints:
       - text:
           en: Run `wget` inside `client`. `-T 3` makes it give up after three seconds.

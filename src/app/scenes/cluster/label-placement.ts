@@ -35,10 +35,8 @@ export function splitLine(points: readonly Point[], distance: number): readonly 
   return [points, []];
 }
 
-function isWithin(box: Box, other: Box, gap: number): boolean {
-  const gaps = gapsBetween(box, other);
-  return gaps.x < gap && gaps.y < gap;
-}
+const isWithin = (a: Box, b: Box, gap: number): boolean =>
+  a.x < b.x + b.width + gap && b.x < a.x + a.width + gap && a.y < b.y + b.height + gap && b.y < a.y + a.height + gap;
 
 function isFree(box: Box, { solids, bars, arrows, bounds }: Obstacles): boolean {
   const isInside =
@@ -103,8 +101,10 @@ export function placeNear(point: Point, size: Size, obstacles: Obstacles): Box |
 
   for (let y = bounds.y; y + size.height <= bounds.y + bounds.height; y += STEP_PX / 2)
     for (let x = bounds.x; x + size.width <= bounds.x + bounds.width; x += 4 * STEP_PX) {
-      const box = { x, y, ...size };
-      const gaps = gapsBetween(box, { ...point, width: 0, height: 0 });
+      const box = { x, y, width: size.width, height: size.height };
+      if (!isFree(box, obstacles)) continue;
+
+      const gaps = gapsBetween(box, { x: point.x, y: point.y, width: 0, height: 0 });
       candidates.push({ box, cost: Math.max(0, gaps.x) + Math.max(0, gaps.y) });
     }
   return bestPlace(candidates, obstacles);

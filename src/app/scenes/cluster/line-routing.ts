@@ -1,6 +1,7 @@
 // Finds a line of horizontal and vertical pieces from one box to another, around what is in its way. It searches a grid whose lines run
 // between the edges of the obstacles.
 import { groupBy } from '#lib/base/group-by.ts';
+import { memoize } from '#lib/base/memoize.ts';
 import type { Box, Point } from '../diagram/curve.ts';
 import { withoutStraightPoints } from './paths.ts';
 
@@ -38,6 +39,8 @@ const CORNER_INSET_PX = 14;
 
 /** Costs are in px of length. */
 const COST = { obstructed: 20_000, behindWords: 900, bend: 40, side: 24, offCentre: 0.4, perShortPx: 2.5 };
+/** The search takes the rest of a way to cost this multiple of its distance, so it tries fewer detours. */
+const DISTANCE_WEIGHT = 1.25;
 const CROSSING_COST = { frame: 6, bar: 30, wire: 14, arrow: 120 };
 const COST_PER_PX_BESIDE = { border: 0.7, wire: 2, arrow: 2 };
 
@@ -73,28 +76,61 @@ export const gapsBetween = (a: Box, b: Box): Point => ({
   y: Math.max(a.y, b.y) - Math.min(a.y + a.height, b.y + b.height),
 });
 
-/** Returns for how many px a piece runs through or beside a box, and at what distance. */
-function passing(piece: Box, box: Box): { readonly length: number; readonly distance: number } {
-  const gaps = gapsBetween(piece, box);
-  return piece.width === 0 ? { length: -gaps.y, distance: gaps.x } : { length: -gaps.x, distance: gaps.y };
+/** A stretch of a grid line that costs extra. One without length is a crossing. */
+interface Toll {
+  readonly from: number;
+  readonly to: number;
+  readonly fixed: number;
+  readonly perPx: number;
 }
 
-/** Prices a piece's way beside a box: `tooClose` within the clearance, and `perPx` up to the comfortable distance. */
-function costBeside(piece: Box, box: Box, tooClose: number, perPx: number): number {
-  const { length, distance } = passing(piece, box);
-  if (length <= 0 || distance >= COMFORT_PX) return 0;
-  return (distance < CLEARANCE_PX ? tooClose : 0) + length * perPx * (1 - Math.max(0, distance) / COMFORT_PX);
-}
+/** Lists the tolls on the vertical line at `x`. */
+function tollsAt(x: number, { solids, barWords, bars, frames, wires, arrows }: Obstacles, isAcrossBars: boolean): readonly Toll[] {
+  const tolls: Toll[] = [];
+  const distanceTo = (box: Box): number => Math.max(box.x - x, x - box.x - box.width);
+  const addBeside = (box: Box, tooClose: number, perPx: number): void => {
+    const distance = Math.max(0, distanceTo(box));
+    const fixed = distance < CLEARANCE_PX ? tooClose : 0;
+    if (distance < COMFORT_PX && box.height > 0) tolls.push({ from: box.y, to: box.y + box.height, fixed, perPx: perPx * (1 - distance / COMFORT_PX) });
+  };
+  const addLines = (lines: readonly Box[], crossing: number, tooClose: number, perPx: number): void => {
+    for (const line of lines) {
+      if (line.width === 0) addBeside(line, tooClose, perPx);
+      else if (distanceTo(line) <= 0) tolls.push({ from: line.y, to: line.y, fixed: crossing, perPx: 0 });
+    }
+  };
 
-function costAtLines(piece: Box, lines: readonly Box[], crossing: number, tooClose: number, perPx: number): number {
-  let cost = 0;
-  for (const line of lines) {
-    const isParallel = (line.width === 0) === (piece.width === 0);
-    const gaps = gapsBetween(piece, line);
-    if (isParallel) cost += costBeside(piece, line, tooClose, perPx);
-    else if (gaps.x <= 0 && gaps.y <= 0) cost += crossing;
+  for (const solid of solids) addBeside(solid, COST.obstructed, COST_PER_PX_BESIDE.border);
+  for (const words of barWords) addBeside(words, COST.behindWords, 0);
+  for (const bar of bars) {
+    const fixed = isAcrossBars ? 0 : COST.obstructed;
+    if (distanceTo(bar) <= 0) tolls.push({ from: bar.y, to: bar.y + bar.height, fixed, perPx: CROSSING_COST.bar / bar.height });
   }
-  return cost;
+  addLines(frames, CROSSING_COST.frame, COST.obstructed, COST_PER_PX_BESIDE.border);
+  addLines(wires, CROSSING_COST.wire, COST.bend, COST_PER_PX_BESIDE.wire);
+  addLines(arrows, CROSSING_COST.arrow, COST.obstructed, COST_PER_PX_BESIDE.arrow);
+  return tolls;
+}
+
+/** Returns a function that prices the stretch between two places of a vertical line. */
+function pricesOf(obstacles: Obstacles, isAcrossBars: boolean): (line: number, a: number, b: number) => number {
+  const tollsOn = memoize((x: number) => tollsAt(x, obstacles, isAcrossBars));
+
+  return (line, a, b) => {
+    const [low, high] = [Math.min(a, b), Math.max(a, b)];
+    let cost = high - low;
+    for (const { from, to, fixed, perPx } of tollsOn(line)) {
+      const length = Math.min(high, to) - Math.max(low, from);
+      if (length > 0 || (length === 0 && from === to)) cost += fixed + length * perPx;
+    }
+    return cost;
+  };
+}
+
+/** Swaps x and y, so that horizontal lines can be priced as vertical ones. */
+function transposed({ solids, barWords, bars, frames, wires, arrows, bounds }: Obstacles): Obstacles {
+  const swap = (boxes: readonly Box[]): readonly Box[] => boxes.map(({ x, y, width, height }) => ({ x: y, y: x, width: height, height: width }));
+  return { solids: swap(solids), barWords: swap(barWords), bars: swap(bars), frames: swap(frames), wires: swap(wires), arrows: swap(arrows), bounds };
 }
 
 /** Lists the grid's lines in one direction: the middle between each two edges, and in a wide space also one near each. */
@@ -123,56 +159,46 @@ interface Visit {
   readonly row: number;
   readonly heading: Side;
   readonly cost: number;
-  /** `cost` and the least that the rest can cost. */
+  /** `cost` and what the rest will probably cost. */
   readonly estimate: number;
   readonly previous: Visit | Point;
 }
 
 class Search {
-  private readonly obstacles: Obstacles;
-  private readonly borders: readonly Box[];
   private readonly target: Box;
   private readonly costMax: number;
   private readonly xs: readonly number[];
   private readonly ys: readonly number[];
+  private readonly verticalCost: ReturnType<typeof pricesOf>;
+  private readonly horizontalCost: ReturnType<typeof pricesOf>;
   /** Sorted so that the most promising is the last. */
   private readonly open: Visit[] = [];
-  private readonly leastCosts = new Map<number, number>();
-  private readonly pieceCosts = new Map<number, number>();
+  private readonly leastCosts: Float64Array;
 
   constructor(ends: readonly [LineEnd, LineEnd], obstacles: Obstacles, costMax: number) {
     const { bars, barWords, frames, wires, arrows, bounds } = obstacles;
     const solids = [...obstacles.solids, ...ends.map(({ box }) => box)];
-    this.obstacles = { ...obstacles, solids };
-    this.borders = [...frames, ...bars].flatMap(bordersOf);
+    const priced = { ...obstacles, solids, frames: [...frames, ...bars].flatMap(bordersOf) };
+    this.verticalCost = pricesOf(priced, true);
+    this.horizontalCost = pricesOf(transposed(priced), false);
     this.costMax = costMax;
     this.target = ends[1].box;
 
     const boxes = [...solids, ...bars, ...barWords, ...frames, ...wires, ...arrows];
     const ownXs = ends.flatMap(({ box, x }) => [x ?? box.x, ...[0.2, 0.5, 0.8].map((share) => box.x + share * box.width)]);
-    const ownYs = ends.flatMap(({ box }) => [box.y + box.height / 2, box.y - STUB_PX]);
+    const ownYs = ends.flatMap(({ box }) => [box.y + box.height / 2, box.y - STUB_PX]).filter((y) => y > bounds.y);
     const [xEdges, yEdges] = [boxes.flatMap(({ x, width }) => [x, x + width]), boxes.flatMap(({ y, height }) => [y, y + height])];
     this.xs = gridLines(xEdges, ownXs, bounds.x, bounds.x + bounds.width);
     this.ys = gridLines(yEdges, ownYs, bounds.y, bounds.y + bounds.height);
+    this.leastCosts = new Float64Array(this.xs.length * this.ys.length * SIDES.length).fill(costMax);
   }
 
-  private pointAt({ column, row }: Pick<Visit, 'column' | 'row'>): Point {
+  private pointAt(column: number, row: number): Point {
     return { x: this.xs[column] ?? NaN, y: this.ys[row] ?? NaN };
   }
 
-  private costOf(piece: Box): number {
-    const { solids, bars, barWords, wires, arrows } = this.obstacles;
-    let cost = piece.width + piece.height;
-
-    for (const solid of solids) cost += costBeside(piece, solid, COST.obstructed, COST_PER_PX_BESIDE.border);
-    for (const words of barWords) cost += costBeside(piece, words, COST.behindWords, 0);
-    for (const bar of bars) {
-      const { length, distance } = passing(piece, bar);
-      if (length > 0 && distance <= 0) cost += piece.width > 0 ? COST.obstructed : (CROSSING_COST.bar * length) / bar.height;
-    }
-    cost += costAtLines(piece, this.borders, CROSSING_COST.frame, COST.obstructed, COST_PER_PX_BESIDE.border);
-    cost += costAtLines(piece, wires, CROSSING_COST.wire, COST.bend, COST_PER_PX_BESIDE.wire);
-    return cost + costAtLines(piece, arrows, CROSSING_COST.arrow, COST.obstructed, COST_PER_PX_BESIDE.arrow);
+  private costOf(from: Point, to: Point): number {
+    return from.x === to.x ? this.verticalCost(from.x, from.y, to.y) : this.horizontalCost(from.y, from.x, to.x);
   }
 
   /** Lists the stubs that leave one side of an end, up to the first that is long enough for an arrow's head. */
@@ -197,64 +223,63 @@ class Search {
       return reached.map(({ index, distance }): Stub => {
         const crossing = isVertical ? { column: lineIndex, row: index } : { column: index, row: lineIndex };
         const placeCost = offCentre * COST.offCentre + (isVertical ? 0 : COST.side) + Math.max(0, STUB_PX - distance) * COST.perShortPx;
-        return { ...crossing, border, side, cost: placeCost + this.costOf(spanOf(border, this.pointAt(crossing))) };
+        return { ...crossing, border, side, cost: placeCost + this.costOf(border, this.pointAt(crossing.column, crossing.row)) };
       });
     });
   }
 
-  private keyOf({ column, row }: Pick<Visit, 'column' | 'row'>, heading: Side): number {
+  private keyOf(column: number, row: number, heading: Side = 'top'): number {
     return (row * this.xs.length + column) * SIDES.length + SIDES.indexOf(heading);
   }
 
-  private offer(visit: Omit<Visit, 'estimate'>): void {
-    const key = this.keyOf(visit, visit.heading);
-    if (visit.cost >= (this.leastCosts.get(key) ?? this.costMax)) return;
-    this.leastCosts.set(key, visit.cost);
+  private offer(column: number, row: number, heading: Side, cost: number, previous: Visit | Point): void {
+    const key = this.keyOf(column, row, heading);
+    if (cost >= (this.leastCosts[key] ?? 0)) return;
+    this.leastCosts[key] = cost;
 
-    const gaps = gapsBetween({ ...this.pointAt(visit), width: 0, height: 0 }, this.target);
-    const estimate = visit.cost + Math.max(0, gaps.x) + Math.max(0, gaps.y);
-    let [low, high] = [0, this.open.length];
-    while (low < high) {
+    const { x, y } = this.pointAt(column, row);
+    const gaps = gapsBetween({ x, y, width: 0, height: 0 }, this.target);
+    const estimate = cost + DISTANCE_WEIGHT * (Math.max(0, gaps.x) + Math.max(0, gaps.y));
+    let low = 0;
+    for (let high = this.open.length; low < high; ) {
       const middle = (low + high) >> 1;
       if ((this.open[middle]?.estimate ?? 0) >= estimate) low = middle + 1;
       else high = middle;
     }
-    this.open.splice(low, 0, { ...visit, estimate });
+    this.open.splice(low, 0, { column, row, heading, cost, estimate, previous });
   }
 
   private expand(visit: Visit): void {
+    const from = this.pointAt(visit.column, visit.row);
     for (const heading of SIDES) {
-      const next = { column: visit.column + STEPS[heading].x, row: visit.row + STEPS[heading].y };
-      const point = this.pointAt(next);
-      if (heading === OPPOSITE[visit.heading] || Number.isNaN(point.x + point.y)) continue;
+      const column = visit.column + STEPS[heading].x;
+      const row = visit.row + STEPS[heading].y;
+      const to = this.pointAt(column, row);
+      if (heading === OPPOSITE[visit.heading] || Number.isNaN(to.x + to.y)) continue;
 
-      // A piece costs the same in both directions.
-      const key = heading === 'right' || heading === 'bottom' ? this.keyOf(visit, heading) : this.keyOf(next, OPPOSITE[heading]);
-      const pieceCost = this.pieceCosts.get(key) ?? this.costOf(spanOf(this.pointAt(visit), point));
-      this.pieceCosts.set(key, pieceCost);
-      this.offer({ ...next, heading, cost: visit.cost + pieceCost + (heading === visit.heading ? 0 : COST.bend), previous: visit });
+      this.offer(column, row, heading, visit.cost + this.costOf(from, to) + (heading === visit.heading ? 0 : COST.bend), visit);
     }
   }
 
   private pointsTo(last: Visit | Point): readonly Point[] {
-    return 'previous' in last ? [...this.pointsTo(last.previous), this.pointAt(last)] : [last];
+    return 'previous' in last ? [...this.pointsTo(last.previous), this.pointAt(last.column, last.row)] : [last];
   }
 
   find(from: LineEnd, to: LineEnd): readonly Point[] {
     const lastPieces = to.sides.flatMap((side) => this.stubsAt(to, side)).filter(({ cost }) => cost < this.costMax);
     if (lastPieces.length === 0) return [];
 
-    const arrivals = groupBy(lastPieces, (stub) => this.keyOf(stub, 'top'));
-    for (const stub of from.sides.flatMap((side) => this.stubsAt(from, side)))
-      this.offer({ column: stub.column, row: stub.row, heading: stub.side, cost: stub.cost, previous: stub.border });
+    const arrivals = groupBy(lastPieces, ({ column, row }) => this.keyOf(column, row));
+    for (const { column, row, side, cost, border } of from.sides.flatMap((each) => this.stubsAt(from, each))) this.offer(column, row, side, cost, border);
 
     let best = { cost: this.costMax, points: [] as readonly Point[] };
     for (let visit = this.open.pop(); visit && visit.estimate < best.cost; visit = this.open.pop()) {
-      if (visit.cost > (this.leastCosts.get(this.keyOf(visit, visit.heading)) ?? Infinity)) continue;
+      const { column, row, heading } = visit;
+      if (visit.cost > (this.leastCosts[this.keyOf(column, row, heading)] ?? 0)) continue;
 
-      for (const { side, border, cost: stubCost } of arrivals.get(this.keyOf(visit, 'top')) ?? []) {
-        const cost = visit.cost + stubCost + (visit.heading === OPPOSITE[side] ? 0 : COST.bend);
-        if (visit.heading !== side && cost < best.cost) best = { cost, points: [...this.pointsTo(visit), border] };
+      for (const { side, border, cost: stubCost } of arrivals.get(this.keyOf(column, row)) ?? []) {
+        const cost = visit.cost + stubCost + (heading === OPPOSITE[side] ? 0 : COST.bend);
+        if (heading !== side && cost < best.cost) best = { cost, points: [...this.pointsTo(visit), border] };
       }
       this.expand(visit);
     }

@@ -115,14 +115,19 @@ export function ClusterPicture({ scene, layout, showsCauses, controls }: Cluster
     const found = new Paths(scene, layout);
     return { paths: found, wires: [...wiresOf(scene, layout, found), ...trafficWires(scene, found)] };
   }, [scene, layout]);
-  const call = useCall({ scene, layout, paths, wires, showsCauses });
-  const passed = call?.passed ?? NO_PARTS;
 
   // There is one arrow at a time. A request comes after the action that it follows, and an outdated one before it.
   const element = useRef<HTMLDivElement>(null);
   const cause = useCause(scene.request && !scene.request.isOutdated ? undefined : scene.cause, scene, layout, element);
   const isUnderWay = useWorld(({ playing, frame }) => playing && frame !== undefined && frame.result === undefined);
-  const foreground = isUnderWay ? cause?.placed.aim.tileId : undefined;
+  const hasNoCall = scene.request?.isOutdated === true && (isUnderWay || scene.cause !== undefined);
+  const call = useCall({ scene, layout, paths, wires, showsCauses }, hasNoCall);
+  const passed = call?.passed ?? NO_PARTS;
+  const aim = cause?.placed.aim.tileId;
+  const foreground = useMemo(() => {
+    const tiles = aim === undefined ? (call?.tiles ?? []) : [aim];
+    return isUnderWay && tiles.length > 0 ? tiles : undefined;
+  }, [isUnderWay, aim, call]);
   const drawing = useMemo(
     () => ({ scene, layout, showsCauses, controls, lastBoxes, passed, foreground }),
     [scene, layout, showsCauses, controls, lastBoxes, passed, foreground],
@@ -165,7 +170,7 @@ export function ClusterPicture({ scene, layout, showsCauses, controls }: Cluster
         ))}
         <PolicyWalls />
         <Ways paths={paths} wires={call?.wires ?? wires} stepsBack={passed.length > 0 && !scene.request?.shares} />
-        {call && !cause && <Call {...call} />}
+        {call && <Call {...call} />}
         {cause && <Cause key={cause.text.sentence} {...cause} />}
       </div>
     </DrawingContext>

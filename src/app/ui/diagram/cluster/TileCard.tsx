@@ -261,7 +261,7 @@ export function TileCard({ placed: { tile, box }, origin }: { readonly placed: P
       className={styles['slot']}
       style={boxStyle(box, origin)}
       data-identity={tile.workload === undefined ? undefined : identityOf(tile.workload)}
-      data-steps-back={(foreground !== undefined && foreground !== tile.id && !highlight) || undefined}
+      data-steps-back={(foreground !== undefined && !foreground.includes(tile.id) && !highlight) || undefined}
       {...tools.handlers}
     >
       {tile.look === 'ghost' ? (

@@ -46,8 +46,8 @@ export interface Drawing {
   readonly showsCauses: boolean;
   /** The ids of the parts that the last request passed. */
   readonly passed: readonly string[];
-  /** The id of the tile that a cause points at while playback moves. The other tiles step back meanwhile. */
-  readonly foreground?: string | undefined;
+  /** The ids of the tiles that a cause points at, or that a call passes, while playback moves. The other tiles step back meanwhile. */
+  readonly foreground?: readonly string[] | undefined;
   readonly controls: ClusterControls | undefined;
   readonly annotations?: Annotations;
   /** The last box of each tile, from which one that changes its machine sets out. */
