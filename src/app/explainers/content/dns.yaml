@@ -49,6 +49,7 @@ setup:
   - run: kubectl create namespace team
   - apply: pods.yaml
   - apply: web.yaml
+  - run: kubectl run guest -n team --image=busybox:1.36 -- sleep infinity
 
 stops:
   - name: { en: Ask by name, zh-CN: 按名字查找 }
@@ -86,8 +87,8 @@ stops:
 
   - name: { en: From another namespace, zh-CN: 从另一个命名空间访问 }
     text:
-      en: A short name therefore depends on who asks. We start [a second client](pods/team/guest) in the namespace `team`. For this pod, `web` means a Service in `team`, and [DNS](#cluster-dns) knows none. To reach [ours](services/default/web), it must spell out more of the full name.
-      zh-CN: 可见短名字指的是谁，要看是谁在问。我们在命名空间 `team` 里启动[第二个客户端](pods/team/guest)。对它来说，`web` 指的是 `team` 里的 Service，[DNS](#cluster-dns) 自然查不到。要访问[我们的 Service](services/default/web)，就得把名字写得更完整一些。
+      en: A short name therefore depends on who asks. [A second client](pods/team/guest) runs in the namespace `team`. For this pod, `web` means a Service in `team`, and [DNS](#cluster-dns) knows none. To reach [ours](services/default/web), it must spell out more of the full name.
+      zh-CN: 可见短名字指的是谁，要看是谁在问。[第二个客户端](pods/team/guest)运行在命名空间 `team` 里。对它来说，`web` 指的是 `team` 里的 Service，[DNS](#cluster-dns) 自然查不到。要访问[我们的 Service](services/default/web)，就得把名字写得更完整一些。
     keywords: [bad address, NXDOMAIN, no such host, Could not resolve host, 跨命名空间]
     poll:
       question: { en: A pod in another namespace calls web. What happens?, zh-CN: 另一个命名空间里的 Pod 访问 web，会怎样？ }
@@ -105,7 +106,6 @@ stops:
         start: guest
       - { name: host, label: { en: Type any name, zh-CN: 输入任意名字 }, suggestions: [web, web.team, default.web, example.com], start: web }
     do:
-      - run: kubectl run guest -n team --image=busybox:1.36 -- sleep infinity
       - run: kubectl exec $KNOB(caller) -n $KNOB(caller.namespace) -- wget -T 3 -qO- $KNOB(host)
     view: *cluster
     subject: *dns

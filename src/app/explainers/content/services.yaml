@@ -192,7 +192,6 @@ stops:
       right: 0
     do:
       - run: kubectl delete pod $POD(web)
-      - run: kubectl exec client -- wget -qO- web:8080
     view: *addresses
     subject: [ newPods ]
     play: [endpointRemoved, launch]

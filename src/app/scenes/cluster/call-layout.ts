@@ -39,6 +39,8 @@ export interface CallLayout {
 /** A part at which a leg begins or ends. */
 interface End extends LineEnd {
   readonly type: 'bar' | 'outside' | 'tile' | 'door' | 'other';
+  /** Another tile stands above it, so a line leaves it sideways. */
+  readonly isCovered?: boolean;
   /** The machine of a tile, and the room above that machine's tiles. */
   readonly machine?: { readonly box: Box; readonly headroom: Box };
 }
@@ -82,7 +84,14 @@ function endOf(id: string, layout: ClusterLayout, paths: Paths): End | undefined
   const { machine } = place;
   if (box === machine.box) return { type: 'other', box: topEdge(box), sides: ['top'], x: box.x + box.width / 4 };
   if (layout.doors.some((door) => door.id === id)) return { type: 'door', box, sides: ['top'], x };
-  return { type: 'tile', box, sides: ['top', 'left', 'right'], x, machine: { box: machine.box, headroom: machine.headroom } };
+  return {
+    type: 'tile',
+    box,
+    sides: ['top', 'left', 'right'],
+    x,
+    isCovered: place.depth > 0,
+    machine: { box: machine.box, headroom: machine.headroom },
+  };
 }
 
 interface LabelAt {
@@ -134,7 +143,8 @@ class CallPlacer {
     const height = clamp(area.height - 2 * PART_PX.margin, PART_PX.leastHeight, wantedHeight);
 
     const nearBox = near?.box ?? area;
-    const wantedX = clamp(part.type === 'dns' ? nearBox.x : middleOf(nearBox).x - width / 2, area.x, area.x + area.width - width);
+    const above = part.type === 'dns' ? nearBox.x : middleOf(nearBox).x - width / 2;
+    const wantedX = clamp(near?.isCovered ? rightOf(nearBox) + TIP_PX - width / 2 : above, area.x, area.x + area.width - width);
     const top = area.y + Math.min(PART_PX.top, (area.height - height) / (part.type === 'dns' ? 2 : 4));
     const candidates: Candidate[] = [];
     for (let x = wantedX % PART_PX.step; x + width <= area.x + area.width; x += PART_PX.step)

@@ -91,7 +91,8 @@ function tollsAt(x: number, { solids, barWords, bars, frames, wires, arrows }: O
   const addBeside = (box: Box, tooClose: number, perPx: number): void => {
     const distance = Math.max(0, distanceTo(box));
     const fixed = distance < CLEARANCE_PX ? tooClose : 0;
-    if (distance < COMFORT_PX && box.height > 0) tolls.push({ from: box.y, to: box.y + box.height, fixed, perPx: perPx * (1 - distance / COMFORT_PX) });
+    if (distance < COMFORT_PX && box.height > 0)
+      tolls.push({ from: box.y, to: box.y + box.height, fixed, perPx: perPx * (1 - distance / COMFORT_PX) });
   };
   const addLines = (lines: readonly Box[], crossing: number, tooClose: number, perPx: number): void => {
     for (const line of lines) {
@@ -129,8 +130,17 @@ function pricesOf(obstacles: Obstacles, isAcrossBars: boolean): (line: number, a
 
 /** Swaps x and y, so that horizontal lines can be priced as vertical ones. */
 function transposed({ solids, barWords, bars, frames, wires, arrows, bounds }: Obstacles): Obstacles {
-  const swap = (boxes: readonly Box[]): readonly Box[] => boxes.map(({ x, y, width, height }) => ({ x: y, y: x, width: height, height: width }));
-  return { solids: swap(solids), barWords: swap(barWords), bars: swap(bars), frames: swap(frames), wires: swap(wires), arrows: swap(arrows), bounds };
+  const swap = (boxes: readonly Box[]): readonly Box[] =>
+    boxes.map(({ x, y, width, height }) => ({ x: y, y: x, width: height, height: width }));
+  return {
+    solids: swap(solids),
+    barWords: swap(barWords),
+    bars: swap(bars),
+    frames: swap(frames),
+    wires: swap(wires),
+    arrows: swap(arrows),
+    bounds,
+  };
 }
 
 /** Lists the grid's lines in one direction: the middle between each two edges, and in a wide space also one near each. */
@@ -241,7 +251,7 @@ class Search {
     const gaps = gapsBetween({ x, y, width: 0, height: 0 }, this.target);
     const estimate = cost + DISTANCE_WEIGHT * (Math.max(0, gaps.x) + Math.max(0, gaps.y));
     let low = 0;
-    for (let high = this.open.length; low < high; ) {
+    for (let high = this.open.length; low < high;) {
       const middle = (low + high) >> 1;
       if ((this.open[middle]?.estimate ?? 0) >= estimate) low = middle + 1;
       else high = middle;
@@ -270,7 +280,8 @@ class Search {
     if (lastPieces.length === 0) return [];
 
     const arrivals = groupBy(lastPieces, ({ column, row }) => this.keyOf(column, row));
-    for (const { column, row, side, cost, border } of from.sides.flatMap((each) => this.stubsAt(from, each))) this.offer(column, row, side, cost, border);
+    for (const { column, row, side, cost, border } of from.sides.flatMap((each) => this.stubsAt(from, each)))
+      this.offer(column, row, side, cost, border);
 
     let best = { cost: this.costMax, points: [] as readonly Point[] };
     for (let visit = this.open.pop(); visit && visit.estimate < best.cost; visit = this.open.pop()) {
