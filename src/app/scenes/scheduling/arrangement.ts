@@ -74,11 +74,14 @@ function enlargedByRegion(scene: readonly SceneNode[], max: number, picked: stri
   return cards;
 }
 
+/** This many nodes stay in their row and their order, even on a phone. */
+const ALWAYS_IN_ROW = 4;
+
 const fitting = (px: number): number => clamp(Math.floor(px / CARD_PX.min), 3, MAX_CARDS);
 const isShortRoom = ({ width, height }: Room): boolean => height < SHORT_PX && width > 1.5 * height;
 
 /** Whether every node gets a card. */
-export const fitInRow = (nodes: number, { width }: Room): boolean => nodes <= fitting(width - PADDING_PX);
+export const fitInRow = (nodes: number, { width }: Room): boolean => nodes <= Math.max(ALWAYS_IN_ROW, fitting(width - PADDING_PX));
 
 /** Without `hasFoot`, the nodes have no verdict, and their pods get its room. */
 export function nodeRow(
@@ -88,7 +91,7 @@ export function nodeRow(
 ): NodeRow {
   const isShort = isShortRoom(room);
   const rowPx = room.width - PADDING_PX - (tiles === 'beside' ? TILES_PX : 0);
-  const cardsPerRow = clamp(cards, 1, fitting(rowPx));
+  const cardsPerRow = clamp(cards, 1, Math.max(tiles ? 0 : ALWAYS_IN_ROW, fitting(rowPx)));
   const sharePx = Math.floor(rowPx / cardsPerRow) - GAP_PX;
   const isWide = isShort && hasFoot && sharePx >= CARD_PX.wide;
   const cardPx = Math.min(sharePx, isWide ? CARD_PX.wide : CARD_PX.usual);
@@ -104,7 +107,7 @@ export function nodeRow(
     isShort,
     isWide,
     namedPods: clamp(Math.floor(podsPx / TILE_PX.width), 1, 2) * Math.max(1, tileRows),
-    nameLetters: Math.floor((cardPx - NAME_PX.rest) / NAME_PX.letter),
+    nameLetters: Math.max('node-1'.length, Math.floor((cardPx - NAME_PX.rest) / NAME_PX.letter)),
     letters: Math.floor(podsPx / 2 / LETTER_PX),
     thinShare: sparePx > COLUMN_PX.min ? THIN_SHARE_IF_TALL : undefined,
   };

@@ -47,7 +47,7 @@ interface Props {
 }
 
 /** The sliders that few edits need: memory for a pod that requests none, and the weights of the scores that differ. */
-function MoreSliders({ actual, whatIf, isExample }: Props): React.JSX.Element {
+function MoreSliders({ actual, whatIf }: Props): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const label = useLabel();
   const weights = useEditor(({ edits }) => edits.weights);
@@ -71,7 +71,6 @@ function MoreSliders({ actual, whatIf, isExample }: Props): React.JSX.Element {
           />
         </label>
       ))}
-      {!isExample && <CompareButton workload={workloadOf(actual.pod)} label="openWorkload" />}
     </fieldset>
   );
 }
@@ -128,6 +127,7 @@ export function Changes(props: Props): React.JSX.Element {
         <Button small look="outlined" data-testid="decision-discard" onClick={() => setSchedulingMode('watch')}>
           {t('picture.edit.discard')}
         </Button>
+        {!isExample && <CompareButton workload={workloadOf(actual.pod)} label="openWorkload" />}
       </div>
     </div>
   );
