@@ -125,7 +125,7 @@ export function podTags(found: AskingPod, step?: SceneStep): readonly CardTag[] 
 
 export const shortKey = (label: string): string => label.replace(/^[^=]*\//, '');
 
-export function taintTag(taint: string): CardTag {
+function taintTag(taint: string): CardTag {
   const isSoft = taint.endsWith(':PreferNoSchedule');
   return { code: isSoft ? 'softTaint' : 'taint', text: shortKey(taint.replace(/:(Prefer)?NoSchedule$/, '').replace(':', ' ')), isSoft };
 }

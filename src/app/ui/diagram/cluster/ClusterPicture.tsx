@@ -29,27 +29,23 @@ const PLATE_LETTER_EM = 0.6;
 const NO_PARTS: readonly string[] = [];
 
 /** The machines with their zones, bands and doors. */
-export function Machines(): ReactNode {
+function Machines(): ReactNode {
   const t = useClusterText();
-  const { layout, annotations } = useDrawing();
+  const { layout } = useDrawing();
   const { machines, zones, bands, doors, sizes } = layout;
 
   // On a wide plate, the light, the state and the buttons need about half.
-  const width = Math.min(...machines.map(({ box }) => box.width)) - (annotations?.asideWidth ?? 0);
+  const width = Math.min(...machines.map(({ box }) => box.width));
   const letters = Math.max(4, Math.floor(Math.max(Math.min(width - 6, 130), width * 0.5) / (sizes.plateFont * PLATE_LETTER_EM)));
   const names = machines.map(({ machine }) => machine.name);
   const labels = distinctNames(names, letters);
   return (
     <>
-      {zones.map(({ name, box }) => {
-        const { attributes, aside } = annotations?.zone(name) ?? {};
-        return (
-          <div key={name} className={styles['zone']} style={boxStyle(box)} data-testid="cluster-zone" data-name={name} {...attributes}>
-            <b title={name}>{name}</b>
-            {aside}
-          </div>
-        );
-      })}
+      {zones.map(({ name, box }) => (
+        <div key={name} className={styles['zone']} style={boxStyle(box)} data-testid="cluster-zone" data-name={name}>
+          <b title={name}>{name}</b>
+        </div>
+      ))}
       {machines.map((placed) => (
         <MachineCard
           key={placed.machine.id}

@@ -65,11 +65,11 @@ function Flags({ machine, width }: { readonly machine: SceneMachine; readonly wi
 /** Returns what a machine's plate has room for. */
 function usePlate({ machine, box }: PlacedMachine, name: string): Partial<ComponentProps<typeof Machine>> {
   const t = useClusterText();
-  const { scene, layout, controls, annotations } = useDrawing();
+  const { scene, layout, controls } = useDrawing();
   const { plate, plateFont: font } = layout.sizes;
   const tools = useTools();
 
-  const nameWidth = textWidth(name, font) + (annotations?.asideWidth ?? 0);
+  const nameWidth = textWidth(name, font);
   const hasLight = box.width >= nameWidth + PLATE_EXTRA_PX.light;
   const hasButtons = box.width >= nameWidth + PLATE_EXTRA_PX.buttons;
   const hasClock = box.width >= nameWidth + PLATE_EXTRA_PX.clock;
@@ -88,7 +88,6 @@ function usePlate({ machine, box }: PlacedMachine, name: string): Partial<Compon
         <b className={styles['name']}>{name}</b>
       ),
     note: layout.hasStateOnPlate && machine.state !== 'ready' && state,
-    aside: annotations?.machine(machine).aside,
     controls: hasButtons ? <span className={styles['buttons']}>{buttons}</span> : tools.isShown && <Tools>{buttons}</Tools>,
   };
 }
@@ -129,10 +128,9 @@ interface MachineCardProps {
 
 export function MachineCard({ placed, label }: MachineCardProps): React.JSX.Element {
   const t = useClusterText();
-  const { scene, layout, annotations } = useDrawing();
+  const { scene, layout } = useDrawing();
   const { machine, box, tiles, inside } = placed;
-  const annotation = annotations?.machine(machine);
-  const highlight = useObjectHighlight(machine.node && !annotation ? machine.id : undefined);
+  const highlight = useObjectHighlight(machine.node ? machine.id : undefined);
 
   const isWide = box.width >= 150;
   const groupName = isWide ? t('machine.group', { count: machine.members.length }) : `+${machine.members.length}`;
@@ -145,14 +143,13 @@ export function MachineCard({ placed, label }: MachineCardProps): React.JSX.Elem
       {...plate}
       name={name}
       state={machine.state === 'gone' ? 'off' : machine.state}
-      highlight={annotation?.highlight ?? highlight}
+      highlight={highlight}
       className={styles['machine']}
       style={{ ...boxStyle(box), '--radius': `${Math.min(16, Math.round(layout.sizes.plate / 2.6))}px` } as React.CSSProperties}
       aria-label={`${machine.name || name}, ${stateText(machine, scene.nowUs, t)}`}
       data-testid={machine.type === 'node' ? 'cluster-machine' : machine.type === 'group' ? 'cluster-group' : 'cluster-control-plane'}
       data-name={machine.name}
       data-type={machine.type}
-      {...annotation?.attributes}
     >
       {tiles.map((tile) => (
         <TileCard key={tile.tile.id} placed={tile} origin={box} />

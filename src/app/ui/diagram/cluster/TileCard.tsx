@@ -217,15 +217,13 @@ function inspect(tile: Tile): void {
 /** @param origin the box of the machine that it stands on */
 export function TileCard({ placed: { tile, box }, origin }: { readonly placed: PlacedTile; readonly origin?: Box }): React.JSX.Element {
   const t = useClusterText();
-  const { scene, showsCauses, controls, annotations, foreground } = useDrawing();
-  const annotation = annotations?.tile(tile);
+  const { scene, showsCauses, controls, foreground } = useDrawing();
   const pod = tile.type === 'pod' && tile.look !== 'ghost' ? tile.pod : undefined;
-  const ownHighlight = useObjectHighlight(annotation ? annotation.objectKey : pod && `pods/${pod.key}`);
-  const highlight = annotation?.highlight ?? ownHighlight;
+  const highlight = useObjectHighlight(pod && `pods/${pod.key}`);
   const tools = useTools();
   const element = useTravel(tile.id, box);
 
-  const words = annotation?.words ?? tileWords(tile, scene, showsCauses, t);
+  const words = tileWords(tile, scene, showsCauses, t);
   const levels = levelsOf(tile, scene);
   const lines = words.lines.filter(({ role }) => role !== 'id' && role !== 'wait');
   const told = [...lines.map(({ text }) => text), ...levels.map((level) => levelHeading(level, t))];
@@ -246,7 +244,6 @@ export function TileCard({ placed: { tile, box }, origin }: { readonly placed: P
     'data-type': tile.type,
     'data-shape': 'pod',
     'data-phase': pod?.phase,
-    ...annotation?.attributes,
   };
   const wordsProps = { tile, words, box, isInStory: ownHighlight === 'now' };
   const hasLevels = levels.length > 0 && box.width >= 2 * WORDS_FROM.width;
@@ -269,7 +266,7 @@ export function TileCard({ placed: { tile, box }, origin }: { readonly placed: P
           {content}
         </Pod>
       ) : (
-        <Pod as="button" onClick={annotation?.onClick ?? onClick} {...attributes}>
+        <Pod as="button" onClick={onClick} {...attributes}>
           {content}
         </Pod>
       )}

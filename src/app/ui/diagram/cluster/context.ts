@@ -4,10 +4,7 @@ import type { PodSummary } from '#protocol/index.ts';
 import type { ClusterLayout } from '#app/scenes/cluster/layout.ts';
 import type { Machine } from '#app/scenes/cluster/machines.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
-import type { TileWords } from '#app/scenes/cluster/tile-words.ts';
-import type { Tile } from '#app/scenes/cluster/tiles.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
-import type { Highlight } from '../subject.ts';
 
 /** The buttons that a view puts on the picture. */
 export interface ClusterControls {
@@ -16,28 +13,6 @@ export interface ClusterControls {
   readonly workload: (workload: ClusterWorkload) => ReactNode;
   /** @param hasRoom the button may have words */
   readonly bar: (bar: ClusterService | ClusterRouter, hasRoom: boolean) => ReactNode;
-}
-
-/** Replaces a part's own highlight, and adds to its attributes or overrides them. */
-interface Annotation {
-  readonly highlight?: Highlight | undefined;
-  readonly attributes: Readonly<Record<`data-${string}`, string | boolean | undefined>>;
-}
-
-interface TileAnnotation extends Annotation {
-  readonly words: TileWords;
-  /** With its key, a pod follows the highlights of the present moment. */
-  readonly objectKey: string | undefined;
-  readonly onClick: (() => void) | undefined;
-}
-
-/** The additions of a view that draws the machines for a purpose of its own, and perhaps at another moment than the present. */
-export interface Annotations {
-  readonly tile: (tile: Tile) => TileAnnotation;
-  /** `aside` stands at the end of the plate, which keeps `asideWidth` px free for it. */
-  readonly machine: (machine: Machine) => Annotation & { readonly aside: ReactNode };
-  readonly asideWidth: number;
-  readonly zone: (name: string) => Pick<Annotation, 'attributes'> & { readonly aside: ReactNode };
 }
 
 export interface Drawing {
@@ -49,7 +24,6 @@ export interface Drawing {
   /** The ids of the tiles that a cause points at, or that a call passes, while playback moves. The other tiles step back meanwhile. */
   readonly foreground?: readonly string[] | undefined;
   readonly controls: ClusterControls | undefined;
-  readonly annotations?: Annotations;
   /** The last box of each tile, from which one that changes its machine sets out. */
   readonly lastBoxes: Map<string, Box>;
 }

@@ -32,6 +32,10 @@ interface ActionsProps {
   readonly onLeave?: (() => void) | undefined;
 }
 
+const faultyPlace = ({ fields, places }: LocatedFinding): Place | undefined => places.find(({ field }) => field === fields[0]);
+
+const hasFix = (finding: LocatedFinding): boolean => finding.fix !== undefined && faultyPlace(finding)?.written !== undefined;
+
 /** Quotes the lines of source files that are not open, and says how an edit of such a line reaches the pods. */
 function SourceLines({ finding: { fields, places } }: Pick<ActionsProps, 'finding'>): React.JSX.Element {
   const { t } = useTranslation('findings');
@@ -50,10 +54,10 @@ function SourceLines({ finding: { fields, places } }: Pick<ActionsProps, 'findin
 export function FindingActions({ finding, fileId, onLeave }: ActionsProps): React.JSX.Element {
   const { t } = useTranslation('findings');
   const [showsCommands, setShowsCommands] = useState(finding.isUnexplained);
-  const { subject, fields, places, fix, remedyCommand, commands } = finding;
+  const { subject, places, fix, remedyCommand, commands } = finding;
   const hidesCauses = useViewRules((rules) => rules.hidesCauses);
   const isComponent = subject.kind === COMPONENT_KIND;
-  const faulty = places.find(({ field }) => field === fields[0]);
+  const faulty = faultyPlace(finding);
   const reveal = ({ file, range }: Place): void => {
     onLeave?.();
     showEditor();
@@ -138,7 +142,7 @@ export function FindingCard({ startsOpen, ...props }: ActionsProps & { readonly 
         {cause || subject.kind === COMPONENT_KIND ? headline : `${subject.kind} ${subject.name} · ${headline}`}
       </summary>
       <Reasons finding={props.finding} />
-      {(isOpen || props.finding.triedWorkload === undefined) && <Advice finding={props.finding} onLeave={props.onLeave} />}
+      {(isOpen || props.finding.triedWorkload === undefined) && <Advice finding={props.finding} hasFix={hasFix(props.finding)} onLeave={props.onLeave} />}
       {isInDialog && affected.length > 0 && (
         <p>{t('affects', { objects: affected.map(({ kind, name }) => `${kind} ${name}`).join(', ') })}</p>
       )}

@@ -16,11 +16,13 @@ interface Props {
   readonly workload: string;
   /** The finding is about Pending pods. */
   readonly isPending: boolean;
+  /** The finding has a button of its own that corrects a mistyped value. */
+  readonly hasFix: boolean;
   /** Closes the dialog that has the finding. */
   readonly onLeave?: (() => void) | undefined;
 }
 
-function FirstRemedy({ workload, isPending, onLeave }: Props): React.ReactNode {
+function FirstRemedy({ workload, isPending, hasFix, onLeave }: Props): React.ReactNode {
   const { t } = useTranslation('remedies');
   const canAct = useViewRules((rules) => rules.canAct);
   const { status, now, cures, failures, isChallenge } = useRemedies(workload);
@@ -31,6 +33,7 @@ function FirstRemedy({ workload, isPending, onLeave }: Props): React.ReactNode {
     return !isChallenge && failures.length > 0 && <output>{triedText(failures, t)}</output>;
   }
 
+  const repeatsFix = hasFix && first.steps.every(({ kind }) => kind === 'labelValue');
   const compare = (): void => {
     onLeave?.();
     closeInspector();
@@ -39,7 +42,7 @@ function FirstRemedy({ workload, isPending, onLeave }: Props): React.ReactNode {
   };
   return (
     <RemedyCard remedy={first} testId="finding-remedy">
-      {canAct && <TakeRemedy remedy={first} look="primary" testIds={TEST_IDS} onLeave={onLeave} />}
+      {canAct && !repeatsFix && <TakeRemedy remedy={first} look="primary" testIds={TEST_IDS} onLeave={onLeave} />}
       {canAct && (
         <Button small look="outlined" data-testid="finding-compare" onClick={compare}>
           {others.length > 0 ? t('compareWithMore', { count: others.length }) : t('compare')}

@@ -77,8 +77,8 @@ export function requestStep({ requests }: FoundAttempt, resource: Resource): num
 }
 
 /** Returns the slider's maximum, slightly above the capacity of the largest node. */
-export function maxRequest({ requests, nodes }: FoundAttempt, resource: Resource): number {
-  return Math.max(requests[resource], ...nodes.map((node) => node[resource].all)) + SIZES[resource];
+export function maxRequest({ nodes }: FoundAttempt, resource: Resource): number {
+  return Math.max(0, ...nodes.map((node) => node[resource].all)) + SIZES[resource];
 }
 
 export function setRequest(actual: FoundAttempt, resource: Resource, wanted: number): void {

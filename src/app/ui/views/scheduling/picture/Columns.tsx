@@ -168,6 +168,7 @@ function Column({ scene, ...scale }: Props): React.JSX.Element {
       <div>
         <div
           className={styles['tank']}
+          data-tall={ghost.thinShare !== undefined || undefined}
           data-overfull={isTooLarge || undefined}
           data-magnified={all > top || undefined}
           style={{ '--capacity': percent(Math.min(all, OVERFLOW * top)) } as React.CSSProperties}

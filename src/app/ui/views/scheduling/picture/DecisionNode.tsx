@@ -21,6 +21,8 @@ export interface DecisionLook {
   readonly countsPods: boolean;
   readonly hasSmallTiles: boolean;
   readonly isExample: boolean;
+  /** The view has no height for a row of buttons. */
+  readonly isShort: boolean;
 }
 
 interface Props extends DecisionLook, React.PropsWithChildren {
@@ -42,7 +44,7 @@ function useShownState({ node }: SceneNode, isExample: boolean): MachineState {
 }
 
 export function DecisionNode(props: Props): React.JSX.Element {
-  const { frame, ghost, hasColumns, countsPods, hasSmallTiles, isExample, scene, name, linked, isGuess, onGuess, children } = props;
+  const { frame, ghost, hasColumns, countsPods, hasSmallTiles, isExample, isShort, scene, name, linked, isGuess, onGuess, children } = props;
   const { t } = useTranslation('scheduling');
   const { step, found } = frame;
   const { node, verdict, victims } = scene;
@@ -55,7 +57,7 @@ export function DecisionNode(props: Props): React.JSX.Element {
     <>
       <NodeTags scene={scene} linked={linked} />
       <Tags tags={unasked.map(labelTag)} node={node.name} />
-      <EditNodeButton node={node.name} hasWords={!hasTags} />
+      {!isShort && <EditNodeButton node={node.name} hasWords={!hasTags} />}
       {hasColumns && countsPods && <Neighbours scene={scene} step={step} />}
       {hasColumns && <Unmetered scene={scene} ghost={ghost} />}
       {children}
@@ -68,6 +70,7 @@ export function DecisionNode(props: Props): React.JSX.Element {
       anchor={node.name}
       state={state}
       tags={tags}
+      controls={isShort && <EditNodeButton node={node.name} hasWords={false} />}
       foot={<Stamp scene={scene} frame={frame} />}
       highlight={verdict === 'chosen' || (step.kind === 'preempt' && victims.length > 0) ? 'now' : undefined}
       data-testid={`decision-node-${node.name}`}

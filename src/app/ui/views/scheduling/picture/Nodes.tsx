@@ -108,7 +108,7 @@ export function Nodes({ frame, room, isExample, onResize, guess, onGuess }: Prop
   const zoneOf = ({ node }: SceneNode): Region | undefined => zones.find(({ name }) => name === (node.region ?? ''));
   const links = ruleLinks(frame, cards);
   const hasSmallTiles = cards.some(({ node }) => node.residents.length >= namedPods + Number(node.name !== found.attempt.node));
-  const look: DecisionLook = { frame, ghost, hasColumns, countsPods, hasSmallTiles, isExample };
+  const look: DecisionLook = { frame, ghost, hasColumns, countsPods, hasSmallTiles, isExample, isShort: layout.isShort };
 
   const card = (each: SceneNode): React.JSX.Element => {
     const { name } = each.node;
