@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { remedyTitle, runningText } from '#app/scenes/scheduling/remedies.ts';
 import { setSchedulingMode, useScheduling } from '#app/state/scheduling.ts';
 import { playSequence } from '#app/state/sequence.ts';
+import { useViews } from '#app/state/views.ts';
 import { useWorld } from '#app/state/store.ts';
 import { type ComparisonPlace, closeComparison, openComparison, useSharedWhatIf } from '#app/state/what-if.ts';
 import { focusStage } from '#app/ui/actions/layout.ts';
@@ -34,8 +35,11 @@ function useClosing(): void {
       useWorld.subscribe(({ model }, before) => {
         if (countActions(model.inputs) !== countActions(before.model.inputs)) closeComparison();
       }),
-      useScheduling.subscribe(({ open, place }, before) => {
-        if (!open || place.pod !== before.place.pod) closeComparison();
+      useScheduling.subscribe(({ place }, before) => {
+        if (place.pod !== before.place.pod) closeComparison();
+      }),
+      useViews.subscribe(({ main }) => {
+        if (main !== 'scheduling') closeComparison();
       }),
     ];
     return () => stops.forEach((stop) => stop());
