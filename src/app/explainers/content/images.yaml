@@ -78,7 +78,7 @@ stops:
       en: The base and the two COPY lines have become the image’s three layers.
       zh-CN: 基础镜像加上两条 COPY，构成了镜像的三个层。
     goal:
-      output: { of: 'docker history student/cafe:v1', matches: '(?s)COPY menu.*COPY about' }
+      output: { of: 'docker history student/cafe:v1', matches: '(?s)COPY noodles.*COPY about' }
 
   - name: { en: 'Push, pull and run', zh-CN: 推送、拉取、运行 }
     text:

@@ -76,7 +76,7 @@ tasks:
   - ask:
       en: 'Run the image: `$ docker run -d -p 8080:80 student/hello:v1`. `-d` keeps it in the background, and `-p` leads the machine’s port 8080 to the container’s port 80. Then open your page: `open http://localhost:8080`'
       zh-CN: '运行这个镜像：`$ docker run -d -p 8080:80 student/hello:v1`。`-d` 表示后台运行，`-p` 把机器的 8080 端口接到容器的 80 端口。然后打开你的页面：`open http://localhost:8080`'
-    view: node
+    view: cluster
     hints:
       - text:
           en: 'Type the command in the terminal. The options go before the image’s name, and the machine’s port comes first.'
@@ -142,7 +142,7 @@ tasks:
   - ask:
       en: 'A Deployment asks Kubernetes for several copies of a pod. Ask for three: `kubectl create deployment hello --image=student/hello:v1 --replicas=3`'
       zh-CN: Deployment 可以让 Kubernetes 运行同一个 Pod 的多个副本。创建一个三副本的 Deployment：`kubectl create deployment hello --image=student/hello:v1 --replicas=3`
-    view: flow
+    view: cluster
     predict:
       - ask:
           en: You have built and run `student/hello:v1` with Docker on node-1. You are about to ask Kubernetes for three pods of it, on three nodes. Which will start?
