@@ -245,7 +245,7 @@ export function TileCard({ placed: { tile, box }, origin }: { readonly placed: P
     'data-shape': 'pod',
     'data-phase': pod?.phase,
   };
-  const wordsProps = { tile, words, box, isInStory: ownHighlight === 'now' };
+  const wordsProps = { tile, words, box, isInStory: highlight === 'now' };
   const hasLevels = levels.length > 0 && box.width >= 2 * WORDS_FROM.width;
   const content = hasLevels ? <WordsWithLevels {...wordsProps} levels={levels} /> : <Words {...wordsProps} />;
 
