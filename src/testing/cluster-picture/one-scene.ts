@@ -9,7 +9,7 @@ import { type ClusterScene, type Room, clusterScene } from '#app/scenes/cluster/
 import type { SlotMemory } from '#app/scenes/cluster/slots.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import type { Model } from '#app/scenes/model.ts';
-import { isWaiting } from '#app/scenes/story/chapters.ts';
+import { isShownInConsole, isWaiting } from '#app/scenes/story/chapters.ts';
 import type { ClusterDriver } from '#app/state/driver.ts';
 import { formatCommand } from '#app/terminal/format-command.ts';
 import { CLUSTER_LAYERS } from '#protocol/cluster-layers.ts';
@@ -43,7 +43,7 @@ function consoleHeight({ inputs, outputs }: Model, inputCount: number, hasOutput
     text.split('\n').reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / CONSOLE.letters)), 0);
 
   const own = inputs.slice(inputs.length - inputCount).map(({ input }) => input);
-  const commands = own.filter((input) => !isWaiting(input)).map((input) => (input.type === 'kubectl' ? formatCommand(input) : ''));
+  const commands = own.filter(isShownInConsole).map((input) => (input.type === 'kubectl' ? formatCommand(input) : ''));
   const printing = inputs.findLastIndex(({ input }) => !isWaiting(input));
   const output = hasOutput ? outputs.find(({ inputIndex }) => inputIndex === printing) : undefined;
 

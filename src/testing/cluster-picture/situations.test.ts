@@ -280,3 +280,18 @@ test('a picture that keeps the room of a later scene moves nothing when that sce
   const kept = footprintOf(late.scene);
   expect(layOut({ ...early.scene, kept }, room).machines.map(({ box }) => box)).toEqual(boxes(late));
 });
+
+test('a pod that returns under its name keeps its place, and its ghost steps aside', () => {
+  const cluster = new DrawnCluster(1);
+  const labels = { app: 'db' };
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'db', image: 'nginx:1.27' }] } };
+  const spec = { serviceName: 'db', selector: { matchLabels: labels }, template };
+  cluster.applyText(JSON.stringify({ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec }), 10);
+  const { box } = cluster.draw().tiles[0]!;
+
+  cluster.type('kubectl delete pod db-0', 10);
+  const { tiles, layout } = cluster.draw();
+  expect(tiles.find(({ tile }) => tile.look === 'ready')?.box).toEqual(box);
+  expect(tiles).toHaveLength(2);
+  expect(geometryFaults(layout)).toEqual([]);
+});

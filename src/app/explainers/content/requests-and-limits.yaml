@@ -215,6 +215,7 @@ stops:
     since: 3
     output: true
     subject: [ pods/default/idle ]
+    cause: schedule
     view: *requests
     says:
       en: idle shrinks to 1 CPU without a restart, and web fits at last.

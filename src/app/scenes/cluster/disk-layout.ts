@@ -91,7 +91,8 @@ export const shelfHeight = (diskHeight: number): number => diskHeight + 2 * PADD
 /** A disk lies as nearly as possible under the machine of the first pod that uses it. With its claim, it lies in the middle. */
 export function layOutDisks(scene: ClusterScene, machines: readonly PlacedMachine[], top: number, diskHeight: number): readonly Shelf[] {
   const { claims, diskFiles } = footprintOf(scene);
-  const widest = claims + diskFiles > 0 ? DISK_WIDTH.withFiles : DISK_WIDTH.most;
+  const forFiles = Math.min(DISK_WIDTH.withFiles, Math.max(DISK_WIDTH.most, (machines[0]?.box.width ?? 0) - 4 * PADDING_PX));
+  const widest = claims > 0 ? DISK_WIDTH.withFiles : diskFiles > 0 ? forFiles : DISK_WIDTH.most;
   const centreOf = ({ users }: ClusterDisk): number | undefined => {
     if (claims > 0) return undefined;
 

@@ -31,7 +31,6 @@ const repeated = (count: number, state: Place['state']): readonly Place[] =>
 /** A place follows what the API server says, so a pod on a dead machine fills it until that is noticed. */
 function stateOf({ pod, look }: PodTile): Place['state'] {
   if (pod.phase === 'Running') return 'ready';
-  if (pod.node === '') return 'empty';
   return look === 'failed' ? 'failing' : 'starting';
 }
 

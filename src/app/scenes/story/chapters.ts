@@ -212,3 +212,11 @@ export function titleOf(input: UserInput): ChapterTitle {
       return { key: 'setting', name: '' };
   }
 }
+
+const SHOWN_SLEEP_SECONDS = 60;
+
+/** Whether an input is listed among its chapter's commands. Of those that only wait, a long sleep is. */
+export function isShownInConsole(input: UserInput): boolean {
+  const isLongSleep = input.type === 'kubectl' && input.program === 'sleep' && Number(input.args[0]) >= SHOWN_SLEEP_SECONDS;
+  return isLongSleep || !isWaiting(input);
+}

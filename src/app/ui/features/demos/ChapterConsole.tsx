@@ -1,16 +1,11 @@
 import { useTranslation } from 'react-i18next';
-import { inputIndexesOf, isWaiting, titleOf } from '#app/scenes/story/chapters.ts';
+import { inputIndexesOf, isShownInConsole, isWaiting, titleOf } from '#app/scenes/story/chapters.ts';
 import { useDemo } from '#app/state/demo.ts';
 import { useWorld } from '#app/state/store.ts';
 import { formatCommand, shortenImages } from '#app/terminal/format-command.ts';
 import type { UserInput } from '#protocol/index.ts';
 import { titleText, useChapters } from '../../actions/demos/chapters.ts';
 import styles from './ChapterConsole.module.css';
-
-const SHOWN_SLEEP_SECONDS = 60;
-
-const isLongSleep = (input: UserInput): boolean =>
-  input.type === 'kubectl' && input.program === 'sleep' && Number(input.args[0]) >= SHOWN_SLEEP_SECONDS;
 
 function lineOf(input: UserInput): string {
   if (input.type === 'kubectl') return `$ ${shortenImages(formatCommand(input))}`;
@@ -35,7 +30,7 @@ export function ChapterConsole({ onlyLast = false, isEmpty = false, leastHeightP
 
   const own = inputIndexesOf(chapters, index, inputs).flatMap((inputIndex) => {
     const input = inputs[inputIndex]?.input;
-    return input && (!isWaiting(input) || isLongSleep(input)) ? { input, inputIndex } : [];
+    return input && isShownInConsole(input) ? { input, inputIndex } : [];
   });
   const printing = chapters[index]?.mark.read ? own[0] : own.findLast(({ input }) => !isWaiting(input));
   const output = useWorld(({ model }) => model.outputs.find(({ inputIndex }) => inputIndex === printing?.inputIndex));
