@@ -12,6 +12,7 @@ export const CAUSE_KINDS = [
   'probe',
   'restart',
   'outOfMemory',
+  'throttle',
   'signal',
   'evict',
   'delete',
@@ -75,6 +76,7 @@ export type DeedCode =
   | 'probeRefused'
   | 'restart'
   | 'backOff'
+  | 'throttle'
   | 'killAtLimit'
   | 'killWithoutLimit'
   | 'preStop'
@@ -97,6 +99,7 @@ export type DeedCode =
 
 export type DetailCode =
   | 'wanted'
+  | 'cpuQuota'
   | 'perNode'
   | 'forOwner'
   | 'quotaUsed'

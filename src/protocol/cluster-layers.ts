@@ -14,6 +14,7 @@ export const CLUSTER_LAYERS = [
   'process-ids',
   'cpu-use',
   'memory-use',
+  'qos',
   'claims',
 ] as const;
 export type ClusterLayer = (typeof CLUSTER_LAYERS)[number];

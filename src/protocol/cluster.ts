@@ -117,7 +117,13 @@ export interface ClusterDisk {
   readonly zone: string | undefined;
   readonly users: readonly { readonly pod: string; readonly isMounted: boolean }[];
   readonly fileCount: number;
-  readonly claim?: { readonly phase: string; readonly accessModes: readonly string[]; readonly className: string };
+  readonly claim?: {
+    readonly phase: string;
+    readonly accessModes: readonly string[];
+    readonly className: string;
+    readonly size: string;
+    readonly waitsForPod: boolean;
+  };
   /** Set if it is a PersistentVolume. */
   readonly volume?: { readonly name: string; readonly phase: string; readonly reclaimPolicy: string };
   /** The newest few. */
@@ -189,6 +195,7 @@ export interface ClusterPodDetails {
   readonly emptyDirFiles?: readonly string[];
   /** Set in a cluster with few pods. */
   readonly levels?: PodLevels;
+  readonly qosClass?: 'Guaranteed' | 'Burstable' | 'BestEffort';
   /** A NetworkPolicy selects it. */
   readonly isIsolated?: boolean;
 }

@@ -57,6 +57,8 @@ export interface ContainerPart {
   readonly deadline: PartDeadline | undefined;
   /** The paths at which it mounts the pod's own volumes. */
   readonly mountPaths: readonly string[];
+  /** One of its processes has written the newest file in the pod's own volumes. */
+  readonly isLastWriter: boolean;
   /** Empty unless the query asks for them. */
   readonly processes: readonly ProcessPart[];
 }
@@ -81,6 +83,8 @@ export interface PodParts {
   /** The pod's `status.phase`. */
   readonly phase: string;
   readonly sandbox: 'absent' | 'present' | 'stopped';
+  /** The number of sandboxes that the pod has had before this one. */
+  readonly sandboxAttempt: number;
   readonly sandboxProblem: PartProblem | undefined;
   readonly ip: string;
   readonly isHostNetwork: boolean;

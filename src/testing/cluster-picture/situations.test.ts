@@ -259,6 +259,7 @@ test('use is a level that comes by itself at a limit, and stays after a kill', (
 
   cluster.apply([stress('busy', 'stress --cpu 2', { requests: { cpu: '250m' }, limits: { cpu: '500m' } })], 15);
   expect(levels()).toMatchObject([{ resource: 'cpu', used: 500, isThrottled: true }]);
+  expect(cluster.answer.cause).toMatchObject({ kind: 'throttle', actor: { type: 'kernel' }, detail: { params: { quotaMs: 50 } } });
   expect(marksOf(levels()[0]!).map(({ type, amount }) => `${type} ${amount}`)).toEqual(['request 250', 'limit 500', 'node 4000']);
 
   cluster.type('kubectl delete pod busy --now', 5);

@@ -37,6 +37,8 @@ interface PodSources {
   readonly warnings: readonly Event[];
   /** The processes of its node, if they are wanted. */
   readonly processes: readonly LinuxProcess[];
+  /** The process that wrote last, which is named after its container's ID. */
+  readonly lastWriter: string | undefined;
 }
 
 const PROCESSES_MAX = 4;
@@ -131,6 +133,7 @@ function containerPart(sources: PodSources, view: ContainerView, index: number):
     mountPaths: (specOf(sources.pod, view).volumeMounts ?? []).flatMap(({ name, mountPath }) =>
       name.startsWith(TOKEN_PREFIX) ? [] : mountPath,
     ),
+    isLastWriter: runs.some(({ id }) => sources.lastWriter?.startsWith(id)),
     processes: processParts(sources.processes.filter(({ containerId }) => containerId === run?.id)),
   };
 }
@@ -183,7 +186,9 @@ export function podPartsAnswer(kernel: Kernel, key: string, withProcesses = fals
     .sort((a, b) => a.attempt - b.attempt);
   const warnings = cluster.events(pod).filter(({ type }) => type === 'Warning');
   const processes = withProcesses && runtime ? snapshotOf(runtime, cluster.unixUs).processes : [];
-  const sources: PodSources = { cluster, pod, worker, runs, warnings, processes };
+  const writes = (worker?.volumes ?? []).flatMap(({ name }) => runtime?.volumes.get(`${uid}/${name}`) ?? []);
+  const lastWriter = writes.findLast(({ is, by, unixUs }) => is === 'file' && by !== '' && unixUs <= cluster.unixUs)?.by;
+  const sources: PodSources = { cluster, pod, worker, runs, warnings, processes, lastWriter };
   const sandbox = [...(runtime?.sandboxes.values() ?? [])].findLast(({ podUid }) => podUid === uid);
   // A new sandbox is not ready either, until it has its network.
   const isNew = worker?.phase === 'creatingSandbox';
@@ -192,6 +197,7 @@ export function podPartsAnswer(kernel: Kernel, key: string, withProcesses = fals
   const parts: PodParts = {
     phase: pod.status?.phase ?? 'Pending',
     sandbox: !sandbox ? 'absent' : isPresent ? 'present' : 'stopped',
+    sandboxAttempt: sandbox?.attempt ?? 0,
     sandboxProblem: sandbox ? undefined : problemOf(sandboxWarning, 'sandbox'),
     ip: sandbox?.ip ?? '',
     isHostNetwork: isHostNetwork(pod),

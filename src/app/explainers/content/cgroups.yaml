@@ -114,7 +114,7 @@ stops:
     since: 2
     play: [start]
     view: *cpu
-    cause: none
+    cause: throttle
     subject: [pods/default/busy]
     lines: 'resources: {limits: {cpu: $KNOB(cpu)m}}'
     says:
@@ -138,7 +138,7 @@ stops:
     do:
       - run: kubectl exec busy -- cat /sys/fs/cgroup/cpu.max
     view: *cpu
-    cause: none
+    cause: throttle
     output: true
     subject: ['#chapter-output']
     says:
@@ -208,6 +208,7 @@ stops:
     since: 2
     play: [start, outOfMemory]
     view: { name: cluster, layers: [cpu-use, memory-use], without: [lanes] }
+    cause: throttle
     lines: 'resources: {limits: {cpu: 2500m, memory: 200Mi}}'
     says:
       en: Below both limits, the program is neither throttled nor killed.

@@ -126,6 +126,7 @@ stops:
       - run: kubectl exec shop -c helper -- sh -c 'echo Sale today > /site/index.html'
       - *fetch
     view: *pod
+    cause: none
     output: true
     subject: ['#sandbox-volume']
     lines: 'volumeMounts: [{name: site, mountPath: /site}]'
@@ -152,6 +153,7 @@ stops:
     since: 2
     play: [network, init, start]
     view: &overTime { name: cluster, layers: [inside], nodeDetails: [] }
+    cause: none
     subject: ['#sandbox-container:name=prepare']
     lines: |
       initContainers:
@@ -180,6 +182,7 @@ stops:
     since: 2
     play: [sidecar, start]
     view: *overTime
+    cause: none
     subject: ['#sandbox-container:name=log-reader']
     lines: |
       initContainers:

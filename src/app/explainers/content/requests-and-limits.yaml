@@ -143,7 +143,7 @@ stops:
     since: 2
     subject: [ pods/default/busy ]
     view: *requests
-    cause: none
+    cause: throttle
     lines: |
       requests: {cpu: $KNOB(reserved)m, memory: 64Mi}
       $KNOB(limit.line)
@@ -167,10 +167,10 @@ stops:
     do:
       - apply: cache.yaml
       - run: kubectl get pods -o 'custom-columns=POD:.metadata.name,QOS:.status.qosClass,REQUEST:.spec..requests.cpu,LIMIT:.spec..limits.cpu'
-    view: *requests
+    view: { name: cluster, layers: [ requests, cpu-use, qos ], without: [ lanes ] }
     cause: none
     output: true
-    subject: [ '#chapter-output' ]
+    subject: [ pods/default/cache ]
     says:
       en: idle is Guaranteed, busy is Burstable, and cache, without numbers, is BestEffort.
       zh-CN: idle 是 Guaranteed，busy 是 Burstable，什么都没写的 cache 是 BestEffort。

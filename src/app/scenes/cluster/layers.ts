@@ -87,6 +87,7 @@ export function decidingLayers(model: Model, answer: ClusterAnswer, pods: readon
       (request?.loopback !== undefined && !request.isOutdated) || (pods.length <= FEW_PODS && podWithLastingFiles(answer) !== undefined),
     processes: false,
     'process-ids': false,
+    qos: false,
     claims: false,
     'cpu-use': showsCauses && answer.pods.some(({ levels }) => levels?.cpu.isThrottled),
     'memory-use': showsCauses && answer.pods.some(({ levels }) => levels?.memory.endedAt !== undefined),

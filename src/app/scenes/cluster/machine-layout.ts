@@ -53,7 +53,7 @@ export const DOOR_DEPTH_PX = 10;
 const TILE = { width: 112, widthWithFacts: 140, widest: 170, letter: 7, height: 41, line: 15 };
 /** The size of a level with its words, and the height of the pod's own words above it. */
 const LEVEL = { width: 165, height: 140, words: 42 };
-const MACHINE_WIDTH = { most: 480, mostWithLevels: 680, waiting: 230 };
+const MACHINE_WIDTH = { most: 480, mostWithLevels: 680, waiting: 280 };
 const ZONE = { padding: 7, label: 20 };
 /** The width from which a plate names its machine's state. A smaller font needs less. */
 const STATE_ON_PLATE_FROM = { px: 270, em: 18.5 };
@@ -143,8 +143,13 @@ interface Arrangement extends Size, Pick<MachineLayout, 'rowGap' | 'flagRows' | 
 }
 
 const holdsOpenedPod = ({ opened }: ClusterScene, { members }: Machine): boolean => members.includes(opened?.pod.node ?? '');
-/** Whether a machine has room for an opened pod. */
-const isWide = (scene: ClusterScene, { members }: Machine): boolean => footprintOf(scene).openNodes.some((name) => members.includes(name));
+/** Whether a machine has room for an opened pod. Of two nodes both have, because different widths would look like different sizes. */
+function isWide(scene: ClusterScene, machine: Machine): boolean {
+  const { openNodes, nodes, besideOpened } = footprintOf(scene);
+  if (openNodes.length > 0 && nodes === 2 && besideOpened === 0) return hasBands(machine) && machine.id !== KEPT_PLACE;
+  return openNodes.some((name) => machine.members.includes(name));
+}
+
 const pleasingHeight = (scene: ClusterScene): number =>
   PLEASING_HEIGHT_PX + (footprintOf(scene).levels > 0 || showsPodRanges(scene.layers) ? HEADROOM_PX : 0);
 const labelHeightOf = ({ bands }: ClusterScene): number => (bands.length > 0 ? BAND_LABEL_PX : 0);
@@ -177,7 +182,11 @@ function arrange(scene: ClusterScene, blocks: readonly Block[], area: Size, size
 
   // One or two waiting pods leave the nodes the width that they do not need.
   const isWaitingNarrow =
-    rows === 1 && footprint.waiting > 0 && footprint.waitingSlots <= 2 && gridsWidth / gridColumns > MACHINE_WIDTH.waiting;
+    rows === 1 &&
+    footprint.waiting > 0 &&
+    footprint.waitingSlots <= 2 &&
+    (footprint.requestBars === 0 || footprint.levels > 0) &&
+    gridsWidth / gridColumns > MACHINE_WIDTH.waiting;
   const shared = isWaitingNarrow && gridColumns > 1 ? (gridsWidth - MACHINE_WIDTH.waiting) / (gridColumns - 1) : gridsWidth / gridColumns;
   const widest = footprint.levels > 0 ? MACHINE_WIDTH.mostWithLevels : MACHINE_WIDTH.most;
   const width = gridColumns === 0 ? insideWidth : Math.floor(Math.min(widest, shared));

@@ -140,12 +140,7 @@ function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: C
   const state = isStuck ? t('ghost.stuck') : (diskWait ?? stateText(tile, t));
   const probe = look === 'notReady' && details?.failingProbe === 'readiness' && t('pod.failsReadiness');
   const removal = (look === 'terminating' || isStuck) && ghost ? t(`ghost.reason.${ghost.removal.type}`) : undefined;
-  const reasons = [
-    removal,
-    showsCauses && ghost && removalText(ghost.removal, t),
-    showsCauses && probe,
-    state && restarts,
-  ];
+  const reasons = [removal, showsCauses && ghost && removalText(ghost.removal, t), showsCauses && probe, state && restarts];
   const believed = isDead && isStored && !isStuck ? t('pod.believed', { status: pod.status }) : undefined;
 
   const lines = linesOf({
@@ -154,7 +149,7 @@ function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: C
     alert: showsCauses && !isDead && details && endText(details, pod, t),
     reason: [...reasons, successorText(tile, scene, t)].filter((text) => typeof text === 'string'),
     wait: details?.wait && details.wait.untilUs > scene.nowUs && t(`pod.wait.${details.wait.reason}`),
-    share: shareText(tile, scene, t),
+    share: shareText(tile, scene, t) ?? (scene.layers.has('qos') && details?.qosClass),
     fact: layerFacts(tile, scene, t),
     note: [
       ...(tile.isOlder && look === 'ready' ? [t('pod.oldVersion')] : []),

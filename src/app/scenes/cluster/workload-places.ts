@@ -39,7 +39,7 @@ function holdsPlace({ pod, look }: PodTile): boolean {
   return pod.owner !== '' && !hasEnded;
 }
 
-/** The filled places are the count that `kubectl get` prints. The pods that are not ready take the next ones. */
+/** The pods that are not ready take the places after the filled ones. */
 function countedPlaces(wanted: number, filled: number, unready: readonly Place['state'][]): readonly Place[] {
   const scale = Math.min(1, PLACES_MAX / Math.max(1, wanted, filled));
   const countOf = (state: Place['state']): number => Math.ceil(unready.filter((each) => each === state).length * scale);
@@ -108,5 +108,11 @@ export function placesOf(
   const isRollout = pods.some(({ pod }) => isOlderPod(pod, model.objects));
   const isGrouped = isListed && (isRollout || (showsRevisions && kind === 'Deployment'));
   const groups = isGrouped ? revisionGroups(workload, wanted, pods, model, showsRevisions) : [];
-  return groups.length > 0 ? groups : together(countedPlaces(wanted, progress.ready, pods.map(stateOf)));
+  if (groups.length > 0) return groups;
+
+  // The workload's status lags behind a pod that has just been deleted.
+  const states = pods.map(stateOf);
+  const ready =
+    tiles.length > 0 && isListed ? Math.min(progress.ready, states.filter((state) => state === 'ready').length) : progress.ready;
+  return together(countedPlaces(wanted, ready, states));
 }

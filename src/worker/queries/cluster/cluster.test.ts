@@ -90,6 +90,7 @@ describe('the objects in the answer', () => {
     expect(podNamed('huge')?.queued).toEqual({ type: 'rejected', plugins: ['NodeResourcesFit'], resources: ['cpu'] });
     expect(podNamed('unready')).toEqual({
       levels: expect.anything(),
+      qosClass: 'BestEffort',
       key: 'default/unready',
       labels: ['app=unready'],
       failingProbe: 'readiness',

@@ -2,7 +2,7 @@
 import { groupBy } from '#lib/base/group-by.ts';
 import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import type { ClusterDisk } from '#protocol/cluster.ts';
-import type { PersistentVolume } from '#sim/api/generated/types.ts';
+import type { PersistentVolume, StorageClass } from '#sim/api/generated/types.ts';
 import { keyOf } from '#sim/api/meta.ts';
 import { volumeFitsNode } from '#sim/api/volumes.ts';
 import { isTerminal } from '#sim/controllers/pods.ts';
@@ -47,11 +47,14 @@ function missingClassOf({ cluster }: Sources, { claim, volume }: Usage): string 
   return !volume && name && !cluster.get(`/registry/storageclasses/${name}`) ? name : undefined;
 }
 
-function objectsOf({ claim, volume }: Usage): Pick<ClusterDisk, 'claim' | 'volume'> {
+function objectsOf({ cluster }: Sources, { claim, volume, pods }: Usage): Pick<ClusterDisk, 'claim' | 'volume'> {
   const { accessModes = [], storageClassName: className = '' } = claim?.spec ?? {};
+  const size = String(claim?.spec?.resources?.requests?.['storage'] ?? '');
+  const storageClass = cluster.get(`/registry/storageclasses/${className}`) as StorageClass | undefined;
+  const waitsForPod = !volume && pods.length === 0 && storageClass?.volumeBindingMode === 'WaitForFirstConsumer';
   const [name, reclaimPolicy = ''] = [volume?.metadata.name, volume?.spec?.persistentVolumeReclaimPolicy];
   return {
-    ...(claim && { claim: { phase: claim.status?.phase ?? 'Pending', accessModes, className } }),
+    ...(claim && { claim: { phase: claim.status?.phase ?? 'Pending', accessModes, className, size, waitsForPod } }),
     ...(name !== undefined && { volume: { name, phase: volume?.status?.phase ?? 'Pending', reclaimPolicy } }),
   };
 }
@@ -67,7 +70,7 @@ function describeDisk(sources: Sources, usage: Usage): ClusterDisk {
 
   return {
     ...identityOf(usage),
-    ...objectsOf(usage),
+    ...objectsOf(sources, usage),
     size: String(volume?.spec?.capacity?.['storage'] ?? claim?.spec?.resources?.requests?.['storage'] ?? ''),
     state: stateOf(usage),
     ...(missingClass !== undefined && { missingClass }),

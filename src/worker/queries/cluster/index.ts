@@ -30,6 +30,7 @@ export function clusterAnswer(session: Session, query: ClusterQuery, told: ToldC
   const disks = listDisks(sources);
   const containers = listContainers(sources);
   const routes = new RouteReader(new Places(sources, routing, containers));
+  const pods = listPods(sources, effects);
 
   return {
     type: 'cluster',
@@ -38,14 +39,14 @@ export function clusterAnswer(session: Session, query: ClusterQuery, told: ToldC
     routers: routing.routers,
     disks,
     containers,
-    pods: listPods(sources, effects),
+    pods,
     hiddenPods: routing.hiddenPods,
     ghosts: listGhosts(sources, effects),
     machines: listMachines(sources, effects),
     usesZones: sources.pods.some(namesZones) || disks.some(({ zone, users }) => zone !== undefined && users.length > 0),
     usesNodeLabels: sources.pods.some(namesNodeLabels),
     hasChangedLabels: effects.from !== undefined && hasChangedLabels(sources, effects.from.position),
-    cause: readCause(session, query, told, sources, { workloads, hiddenPods: routing.hiddenPods }),
+    cause: readCause(session, query, told, sources, { workloads, pods, hiddenPods: routing.hiddenPods }),
     request: asItHappened(session, lastRequest(routes, effects.from?.atUs)),
     traffic: listTraffic(routes),
   };

@@ -86,6 +86,7 @@ export function listPods(sources: Sources, effects: ActionEffects): readonly Clu
       ...specFacts(pod),
       ...(emptyDirFiles.length > 0 && { emptyDirFiles }),
       ...(levels && { levels }),
+      qosClass: pod.status?.qosClass as ClusterPodDetails['qosClass'],
       ...(failingProbe && { failingProbe }),
       ...(policies.length > 0 && { isIsolated: true }),
     };

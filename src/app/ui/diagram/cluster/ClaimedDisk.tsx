@@ -13,7 +13,7 @@ function Claim({ disk: { key, name, claim } }: { readonly disk: ClusterDisk }): 
   const highlight = useObjectHighlight(claim && key);
   if (!claim) return <span className={styles['missing']}>{t('disk.noClaim')}</span>;
 
-  const { phase, accessModes, className } = claim;
+  const { phase, accessModes, className, size } = claim;
   return (
     <button
       type="button"
@@ -27,7 +27,7 @@ function Claim({ disk: { key, name, claim } }: { readonly disk: ClusterDisk }): 
     >
       <KindIcon kind="PersistentVolumeClaim" />
       <span>
-        {t('disk.claim')} <b>{name}</b> <em>{phase}</em> · {accessModes.join(', ')}
+        {t('disk.claim')} <b>{name}</b> · <em>{phase}</em> · {size} · {accessModes.join(', ')}
       </span>
     </button>
   );
@@ -39,7 +39,9 @@ function Volume({ disk: { volume, claim, size, files } }: { readonly disk: Clust
   const highlight = useObjectHighlight(key);
   if (!key)
     return (
-      <span className={styles['missing']}>{claim?.className ? t('disk.noVolumeOf', { name: claim.className }) : t('disk.pending')}</span>
+      <span className={styles['missing']}>
+        {claim?.className ? t(claim.waitsForPod ? 'disk.waitsForPod' : 'disk.noVolumeOf', { name: claim.className }) : t('disk.pending')}
+      </span>
     );
 
   const { name, phase, reclaimPolicy } = volume;
@@ -56,7 +58,7 @@ function Volume({ disk: { volume, claim, size, files } }: { readonly disk: Clust
     >
       <KindIcon kind="Volume" />
       <span>
-        PV <b>{shortVolumeName(name)}</b> <em>{phase}</em> · {claim ? size : reclaimPolicy}
+        PV <b>{shortVolumeName(name)}</b> · <em>{phase}</em> · {claim ? size : reclaimPolicy}
       </span>
       {files.length > 0 && <VolumeFiles files={files} lines={2} />}
     </button>

@@ -98,7 +98,7 @@ export function Outside(): ReactNode {
     <div role="group" aria-label={t('outside')} data-testid="cluster-outside">
       <div className={styles['wall']} style={boxStyle(wall)} />
       <p className={styles['outsideLabel']} style={{ top: wall.y, width: wall.x - 4 }}>
-        {t(wall.x > 120 ? 'outside' : 'outsideShort')}
+        {outsiders.length > 0 && t(wall.x > 120 ? 'outside' : 'outsideShort')}
       </p>
       {outsiders.map(({ outsider, box }) => (
         <OutsiderCard key={outsider.id} outsider={outsider} box={box} />

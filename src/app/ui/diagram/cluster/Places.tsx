@@ -72,11 +72,7 @@ function Bar({ places }: { readonly places: readonly Place[] }): React.JSX.Eleme
 export function Places({ workload, wording }: { readonly workload: DrawnWorkload; readonly wording: PlacesWording }): React.JSX.Element {
   const t = useClusterText();
   const { groups, partition, name } = workload;
-  const line = (
-    <span className={styles['partition']} data-testid={`partition-${name}`}>
-      {partitionText(workload, wording, t)}
-    </span>
-  );
+  const line = <span className={styles['partition']} data-testid={`partition-${name}`} />;
 
   const draw = ({ state, isOlder, ordinal }: Place, index: number): React.JSX.Element => (
     <Fragment key={index}>
@@ -102,6 +98,7 @@ export function Places({ workload, wording }: { readonly workload: DrawnWorkload
           </span>
         );
       })}
+      {partition !== undefined && <b>{partitionText(workload, wording, t)}</b>}
     </span>
   );
 }

@@ -13,6 +13,8 @@ import { useClusterText } from './texts.ts';
 
 const WORDS_FROM_PX = { short: 120, long: 200 };
 
+const BAR_MARGINS_PX = 20;
+
 const percent = (share: number): string => `${100 * share}%`;
 
 /** All bars have one scale, on which the largest node or the waiting pod fills a bar. */
@@ -40,7 +42,8 @@ export function RequestBar({ machine, resource, width }: RequestBarProps): React
   const waiting = podShortOf(resource, scene);
   const isShort = waiting !== undefined && requestOf(waiting, resource) > capacity - requested;
   const amounts = { amount: amountText(resource, Math.max(0, capacity - requested)), capacity: amountText(resource, capacity) };
-  const long = t('machine.freeOf', amounts);
+  // Beside a level of use, “free” would be taken for “unused”.
+  const long = t(scene.layers.has(`${resource}-use`) ? 'machine.unrequestedOf' : 'machine.freeOf', amounts);
   const words = isShort ? t('machine.onlyFree', amounts) : width >= WORDS_FROM_PX.long ? long : t('machine.free', amounts);
   return (
     <div
@@ -68,12 +71,17 @@ export function NeededBar({ pod, resource }: { readonly pod: PodSummary; readonl
   const t = useClusterText();
   const amount = requestOf(pod, resource);
   const scale = Math.max(useScale(resource), amount);
+  const { machines } = useDrawing().layout;
   if (amount === 0) return undefined;
 
+  // The place of the waiting pods may be narrower than a node.
+  const widthOf = (type: Machine['type']): number =>
+    (machines.find(({ machine }) => machine.type === type)?.box.width ?? 0) - BAR_MARGINS_PX;
+  const share = Math.min(1, (amount / scale) * Math.max(1, widthOf('node') / widthOf('waiting')));
   return (
     <div className={styles['requests']} style={{ height: REQUEST_BAR_PX }} data-identity={identityOf(pod.workload)}>
       <span>{t('machine.needs', { amount: amountText(resource, amount) })}</span>
-      <span className={styles['needed']} style={{ width: percent(amount / scale) }} />
+      <span className={styles['needed']} style={{ width: percent(share) }} />
     </div>
   );
 }

@@ -117,13 +117,16 @@ function Words({ tile, words: { title, lines }, box, isInStory }: WordsProps): R
   // A line of little weight is left out rather than cut.
   const isCut = ({ role, text }: Line): boolean =>
     role === 'id' ? room < ID_EM * font : role === 'note' && rows <= lines.length && !fits(font, room + 4)(text);
-  const legible = lines.filter((line) => !isCut(line));
+  // A reason that is too long for one row takes that of the id.
+  const needsRow =
+    rows <= lines.length && lines.some(({ role, text }) => (role === 'alert' || role === 'reason') && !fits(font, room - 6)(text));
+  const legible = lines.filter((line) => !isCut(line) && !(needsRow && line.role === 'id'));
   const shown = firstLines(legible, rows - Number(badge !== false && !isBadgeBeside));
   const hasGlyph = phase !== undefined && !shown.some(({ role }) => role === 'state');
   const fitsTitle = fits(titleFont, titleRoom - (hasGlyph ? GLYPH_PX : 0));
   const name = count && !shown.includes(count) ? count.text : fittedTitle(title, scene, fitsTitle);
   // The longest line may take a row that is left over.
-  const tooLong = rows > lines.length ? shown.find(({ role, text }) => role !== 'state' && !fits(font, room - 6)(text)) : undefined;
+  const tooLong = rows > legible.length ? shown.find(({ role, text }) => role !== 'state' && !fits(font, room - 6)(text)) : undefined;
   const wait = detailsOf(tile)?.wait;
 
   const draw = (line: Line): ReactNode => {

@@ -56,6 +56,15 @@ function Probe({ probe: { type, target, state, answer } }: { readonly probe: Pro
   );
 }
 
+function Mount({ path, hasWritten }: { readonly path: string; readonly hasWritten: boolean }): React.JSX.Element {
+  const { t } = useTranslation('cluster');
+  return (
+    <code className={styles['mount']} data-wrote={hasWritten || undefined}>
+      {hasWritten ? t('pod.wroteTo', { path }) : path}
+    </code>
+  );
+}
+
 /** The story's wait if it is about this container, or else the time left of its back-off or grace period. */
 function Deadline({ container: { deadline }, active }: ContainerProps): React.ReactNode {
   const { t } = useTranslation(['stage', 'story']);
@@ -141,7 +150,7 @@ export function ContainerBox(props: ContainerBoxProps): React.JSX.Element {
           <Probe key={probe.type} probe={probe.state === 'failing' && isStarting ? { ...probe, state: 'waiting' } : probe} />
         ))}
         <Deadline container={container} active={active} />
-        {showsMounts && mountPaths[0] && <code className={styles['mount']}>{mountPaths[0]}</code>}
+        {showsMounts && mountPaths[0] && <Mount path={mountPaths[0]} hasWritten={container.isLastWriter} />}
       </span>
     </div>
   );

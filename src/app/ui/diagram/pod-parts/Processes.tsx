@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { PodParts, ProcessPart } from '#protocol/index.ts';
+import { Note } from '../Card.tsx';
 import { KindIcon } from '../icons.tsx';
 import styles from './PodParts.module.css';
 
@@ -8,11 +9,12 @@ interface ProcessesProps {
   readonly showsIds: boolean;
 }
 
+const sharesProcesses = ({ containers }: PodParts): boolean =>
+  containers.some(({ processes }) => processes.length > 0 && processes.every(({ pid }) => pid !== 1));
+
 /** Process IDs say something only where a zombie is left, or where a container does not have its own PID 1. */
-export function hasTellingIds({ containers }: PodParts): boolean {
-  const hasZombie = containers.some(({ processes }) => processes.some(({ state }) => state === 'Z'));
-  const isShared = containers.some(({ processes }) => processes.length > 0 && processes.every(({ pid }) => pid !== 1));
-  return hasZombie || isShared;
+export function hasTellingIds(parts: PodParts): boolean {
+  return sharesProcesses(parts) || parts.containers.some(({ processes }) => processes.some(({ state }) => state === 'Z'));
 }
 
 /** The processes of one container, with their IDs as the container sees them. */
@@ -51,7 +53,9 @@ export function PauseContainer({ parts }: { readonly parts: PodParts }): React.J
         <b>pause</b>
       </span>
       {hasTellingIds(parts) && <Processes processes={parts.pauseProcesses} showsIds />}
-      <span className={styles['holds']}>{t('pod.holdsNetwork')}</span>
+      {sharesProcesses(parts) && <b>{t('pod.collects')}</b>}
+      {parts.sandboxAttempt > 0 && !hasTellingIds(parts) && <Note tone="bad">{t('pod.newSandbox')}</Note>}
+      {!sharesProcesses(parts) && <span className={styles['holds']}>{t('pod.holdsNetwork')}</span>}
     </>
   );
 }

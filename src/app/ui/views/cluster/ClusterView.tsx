@@ -28,8 +28,9 @@ function Picture({ onLeastHeight }: { readonly onLeastHeight: (height: number) =
   const showsCauses = useViewRules((rules) => !rules.hidesCauses);
   const canAct = useViewRules((rules) => rules.canAct);
   const { model, answer: full } = useSnapshot(showSystem);
-  // A stop that wants no arrow does not want that of an earlier request either.
-  const dropsRequest = useViewRules((rules) => rules.cause?.kind === 'none') && full.request?.isOutdated === true;
+  // A stop that wants no arrow does not want that of an earlier request or of one to localhost either.
+  const isMinor = full.request?.isOutdated === true || full.request?.loopback !== undefined;
+  const dropsRequest = useViewRules((rules) => rules.cause?.kind === 'none') && isMinor;
   const answer = useMemo(() => (dropsRequest ? { ...full, request: undefined } : full), [full, dropsRequest]);
   const kept = use(KeptRoomContext)?.footprint;
 
