@@ -9,9 +9,10 @@ export interface RoomPlan {
   readonly belowOthersPx: number;
 }
 
-/** The picture keeps at least this share of the figure. */
-const PICTURE_SHARE_MIN = 0.54;
+/** The picture keeps at least this share of the figure. A low figure, as on a phone, gives it more, up to `lowPx`. */
+const LEAST = { share: 0.54, lowShare: 0.66, lowPx: 280 };
 
 export function clusterPictureHeight({ belowClusterPx }: RoomPlan, figureHeight: number): number {
-  return Math.round(Math.max(figureHeight - belowClusterPx, figureHeight * PICTURE_SHARE_MIN));
+  const least = Math.max(figureHeight * LEAST.share, Math.min(LEAST.lowPx, figureHeight * LEAST.lowShare));
+  return Math.round(Math.max(figureHeight - belowClusterPx, least));
 }

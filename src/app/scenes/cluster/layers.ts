@@ -23,7 +23,7 @@ export const showsPodRanges = (layers: Layers): boolean => layers.has('pod-netwo
 export const isPlaneComponent = (id: string): boolean => isOnMachine(id) || kindOf(id) !== 'kube-proxy';
 
 /** Whether one workload, or the pods behind one Service, have more than one version. */
-function hasSeveralVersions({ services, ghosts }: ClusterAnswer, pods: readonly PodSummary[], all: Model['pods']): boolean {
+export function hasSeveralVersions({ services, ghosts }: ClusterAnswer, pods: readonly PodSummary[], all: Model['pods']): boolean {
   const revisions = new Map<string, string>();
   for (const { workload, revisionName } of [...pods, ...ghosts.map(({ pod }) => pod)]) {
     if (revisionName !== (revisions.get(workload) ?? revisionName)) return true;

@@ -3,10 +3,11 @@ import { groupBy } from '#lib/base/group-by.ts';
 import { isBuiltInWorkload, isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import type { ClusterAnswer, ClusterRequest, ClusterService, ClusterWorkload } from '#protocol/cluster.ts';
 import type { PodSummary } from '#protocol/index.ts';
+import { wasUpdated } from '../diagram/revisions.ts';
 import type { Model } from '../model.ts';
 import { type Door, type Outsider, doorsOf, outsidersOf } from './entrances.ts';
 import type { Footprint } from './footprint.ts';
-import { type LayerChoices, type Layers, decidingLayers, podWithLastingFiles, withChoices } from './layers.ts';
+import { type LayerChoices, type Layers, decidingLayers, hasSeveralVersions, podWithLastingFiles, withChoices } from './layers.ts';
 import { BLANK_MACHINE, type Machine, controlPlaneMachines, groupMachines, listMachines } from './machines.ts';
 import { type SlotMemory, asideId, assignSlots, slotKey } from './slots.ts';
 import { type PodTile, type Tile, containerTile, podTile, stackTiles } from './tiles.ts';
@@ -103,15 +104,19 @@ function drawnPods({ pods }: Model, { hiddenPods, pods: details }: ClusterAnswer
   return order.size === 0 ? shown : shown.sort((a, b) => (order.get(a.key) ?? order.size) - (order.get(b.key) ?? order.size));
 }
 
-function podTiles(model: Model, answer: ClusterAnswer, pods: readonly PodSummary[], layers: Layers): readonly PodTile[] {
+function podTiles(
+  model: Model,
+  answer: ClusterAnswer,
+  pods: readonly PodSummary[],
+  hasVersion: (pod: PodSummary) => boolean,
+): readonly PodTile[] {
   const details = new Map(answer.pods.map((each) => [each.key, each]));
   const ghosts = new Map(answer.ghosts.map((ghost) => [ghost.pod.uid, ghost]));
-  const hasVersions = layers.has('versions');
   const gone = answer.ghosts.filter(({ pod }) => model.pods.get(pod.key)?.uid !== pod.uid).slice(-GHOSTS_MAX);
 
   return [
-    ...gone.map((ghost) => podTile(ghost.pod, model, hasVersions, { details: undefined, ghost })),
-    ...pods.map((pod) => podTile(pod, model, hasVersions, { details: details.get(pod.key), ghost: ghosts.get(pod.uid) })),
+    ...gone.map((ghost) => podTile(ghost.pod, model, hasVersion(ghost.pod), { details: undefined, ghost })),
+    ...pods.map((pod) => podTile(pod, model, hasVersion(pod), { details: details.get(pod.key), ghost: ghosts.get(pod.uid) })),
   ];
 }
 
@@ -251,7 +256,10 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
   const pods = drawnPods(model, answer, options);
   const layers = withChoices(decidingLayers(model, answer, pods, options.showsCauses), options.choices);
   const planePods = layers.has('control-plane') && !options.showSystem ? [...model.pods.values()].filter(isStaticSystemPod) : [];
-  const tiles = podTiles(model, answer, [...planePods, ...pods], layers);
+  // After a rollout, the version stays only on the pods that it concerned, so that the others keep the room for their names.
+  const isOnAllPods = options.choices.versions === true || hasSeveralVersions(answer, pods, model.pods);
+  const hasVersion = (pod: PodSummary): boolean => layers.has('versions') && (isOnAllPods || wasUpdated(pod, model.objects));
+  const tiles = podTiles(model, answer, [...planePods, ...pods], hasVersion);
   const opened =
     layers.has('inside') || layers.has('processes') || layers.has('process-ids') ? podToOpen(tiles, answer, options.selected) : undefined;
   const byNode = tilesByNode(tiles, answer);
