@@ -13,7 +13,8 @@ test('the keyboard solves a turn, the last try stays, and the link keeps the val
   const [result, turn] = [stop.getByTestId('knob-result'), stop.getByTestId('your-turn')];
   await expect(result).toContainText('caught after 34 s');
   await expect(turn).not.toHaveAttribute('data-met');
-  await expect(page.locator('[data-testid=lane][data-name=goal]')).toContainText('34 s');
+  await expect(page.locator('[data-testid=lane][data-name="time allowed"]')).toContainText('34 s');
+  await expect(page.getByTestId('goal-parts').locator('li:not([data-met])')).toContainText('within 10 s');
 
   await stop.getByRole('slider').press('Home');
   await expect(stop.locator('pre')).toContainText('periodSeconds: 2');

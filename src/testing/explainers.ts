@@ -1,6 +1,7 @@
 // Checks an explainer: its form, and every stop and choice in a cluster.
 import { findClosingProblem, parseCheck } from '#app/explainers/closing.ts';
 import { type Branch, type Explainer, type Stop, paragraphsOf } from '#app/explainers/explainer.ts';
+import { conditionsOf } from '#app/explainers/knobs/turn-parts.ts';
 import { plainText, spansOf } from '#app/explainers/markup.ts';
 import { Recorder, recordedIn } from '#app/explainers/recorder.ts';
 import { checkGoal } from '#app/lessons/goals/check.ts';
@@ -61,6 +62,9 @@ export function formProblems(explainer: Explainer): readonly string[] {
       const last = results.at(-1);
       return last !== undefined && last.seen === undefined && last.goal === undefined;
     }),
+    'each condition of a turn has a part': knobSets.every(
+      ({ turn }) => !turn || [...conditionsOf(turn).keys()].join() === Object.keys(turn.parts).join(),
+    ),
     'no two knobs have the same name': new Set(knobNames).size === knobNames.length,
 
     'each branch of a choice has a label': stops.every(({ branches }) => branches.length === 1 || branches.every(({ label }) => label)),

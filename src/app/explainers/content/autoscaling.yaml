@@ -319,6 +319,8 @@ stops:
     turn:
       ask: { en: settle at exactly five pods., zh-CN: 让副本数恰好稳定在五个。 }
       seen: { pods: 5 }
+      parts:
+        pods: { en: '5 pods, now $SEEN(pods)', zh-CN: '5 个 Pod，现在 $SEEN(pods) 个' }
       solution: { visitors: 20 }
 
 quiz:

@@ -229,6 +229,9 @@ stops:
     turn:
       ask: { en: 'hold over 150 MiB and get throttled, but not killed.', zh-CN: 占用 150 MiB 以上的内存，让它被限流，但不被杀死。 }
       seen: { waits: { min: 1 }, bytes: { min: 157286400 } }
+      parts:
+        waits: { en: 'throttled', zh-CN: '被限流' }
+        bytes: { en: 'alive with over 150 MiB', zh-CN: '存活且占用超过 150 MiB' }
       solution: { workers: 3, appetite: 180 }
 
 table:

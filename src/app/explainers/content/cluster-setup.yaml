@@ -136,6 +136,9 @@ stops:
     turn:
       ask: { en: make node-2 Ready with only two of the steps., zh-CN: 只做其中两步，就让 node-2 就绪。 }
       seen: { status: Ready, firewall: active }
+      parts:
+        status: { en: 'node-2 is Ready', zh-CN: 'node-2 就绪' }
+        firewall: { en: 'only two steps', zh-CN: '只做两步' }
       solution: { steps: 'swap,selinux' }
 
   - name: { en: The finished cluster, zh-CN: 搭好的集群 }

@@ -157,6 +157,10 @@ stops:
     turn:
       ask: { en: 'let the fourth pod be created, but never started.', zh-CN: 让第四个 Pod 创建出来，却永远启动不了。 }
       seen: { pods: 4, ready: 3, failed: 0 }
+      parts:
+        pods: { en: '4 pods, now $SEEN(pods)', zh-CN: '4 个 Pod，现在 $SEEN(pods) 个' }
+        ready: { en: 'only 3 run, now $SEEN(ready)', zh-CN: '只有 3 个运行，现在 $SEEN(ready) 个' }
+        failed: { en: 'no visit fails', zh-CN: '访问不失败' }
       solution: { stopped: scheduler }
 
 table:

@@ -195,6 +195,9 @@ stops:
     turn:
       ask: { en: let worker keep exiting without any back-off., zh-CN: 让 worker 照样反复退出，却一次也不退避。 }
       seen: { waits: 0, exits: { min: 2 } }
+      parts:
+        waits: { en: 'no back-off, now $SEEN(waits)', zh-CN: '不退避，现在 $SEEN(waits) 次' }
+        exits: { en: 'keeps exiting', zh-CN: '反复退出' }
       solution: { runs: 11 }
 
 table:

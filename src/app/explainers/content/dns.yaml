@@ -129,6 +129,9 @@ stops:
       ask: { en: 'reach our Service from guest, by name.', zh-CN: 从 guest 用名字访问到我们的 Service。 }
       seen: { answer: Hostname }
       goal: { ran: { command: '(?i)exec guest.*web\.default' } }
+      parts:
+        answer: { en: 'our server answers', zh-CN: '我们的服务器应答' }
+        goal: { en: 'called by name from guest', zh-CN: '从 guest 用名字访问' }
       solution: { host: web.default }
 
   - name: { en: When DNS is down, zh-CN: DNS 停止工作时 }

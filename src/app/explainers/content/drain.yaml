@@ -156,6 +156,10 @@ stops:
     turn:
       ask: { en: 'finish the drain with four pods always ready, and as few replicas as possible.', zh-CN: 完成腾空，始终保持四个 Pod 就绪，副本数越少越好。 }
       seen: { drained: node-2 drained, least: { min: 4 }, replicas: 5 }
+      parts:
+        drained: { en: 'drained', zh-CN: '完成腾空' }
+        least: { en: '4 always ready, now $SEEN(least)', zh-CN: '始终 4 个就绪，现在 $SEEN(least) 个' }
+        replicas: { en: 'fewest replicas', zh-CN: '副本最少' }
       solution: { budget: 4, replicas: 5 }
 
 quiz:

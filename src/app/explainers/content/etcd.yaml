@@ -58,6 +58,8 @@ stops:
     turn:
       ask: { en: send a patch that makes no new revision., zh-CN: 发出一次修改，却不产生新的修订版本。 }
       seen: { same: no change }
+      parts:
+        same: { en: 'a patch with no new revision', zh-CN: '修改不产生新的修订版本' }
       solution: { colour: red }
 
   - name: { en: Who hears of a change, zh-CN: 谁会得知变化 }

@@ -105,6 +105,8 @@ stops:
     turn:
       ask: { en: 'run four pods in member1, and one in each of the others.', zh-CN: 让 member1 运行四个 Pod，其他成员各一个。 }
       seen: { shares: 4 1 1 }
+      parts:
+        shares: { en: 'pods per member 4 1 1, now $SEEN(shares)', zh-CN: '各成员的 Pod 数为 4 1 1，现在是 $SEEN(shares)' }
       solution: { replicas: 6, weight: 4 }
 
   - name: { en: A member is cut off, zh-CN: 一个成员失联 }

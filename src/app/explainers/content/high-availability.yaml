@@ -195,6 +195,9 @@ stops:
         - fault: { type: componentStop, component: kube-apiserver/cp-2 }
         - fault: { type: componentStop, component: kube-scheduler/cp-2 }
         - fault: { type: componentStop, component: etcd/cp-1 }
+      parts:
+        ready: { en: 'the new pod runs', zh-CN: '新 Pod 运行起来' }
+        goal: { en: 'five parts stopped', zh-CN: '停掉五个组件' }
       solution: { servers: 2, schedulers: 2, members: 1 }
 
 table:

@@ -193,6 +193,9 @@ stops:
       seen: { menu: Dumplings }
       goal:
         objects: { kind: pods, count: 1, where: { 'spec.containers[0].imagePullPolicy': { not: Always } } }
+      parts:
+        menu: { en: 'prints Dumplings, now $SEEN(menu)', zh-CN: '打印 Dumplings，现在是 $SEEN(menu)' }
+        goal: { en: 'without Always', zh-CN: '不用 Always' }
       solution: { node: node-1 }
 
   - name: { en: Another command, zh-CN: 更换启动命令 }

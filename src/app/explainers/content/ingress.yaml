@@ -187,6 +187,10 @@ stops:
       ask: { en: 'with Prefix, find a path that begins with /blog, yet reaches the shop.', zh-CN: 保持 Prefix，找一个以 /blog 开头、却到达商店的路径。 }
       seen: { server: shop, type: Prefix }
       goal: { ran: { command: '113\.2/blog' } }
+      parts:
+        server: { en: 'reaches the shop', zh-CN: '到达商店' }
+        type: { en: 'with Prefix', zh-CN: '保持 Prefix' }
+        goal: { en: 'begins with /blog', zh-CN: '以 /blog 开头' }
       solution: { path: /blogger }
 
   - name: { en: Another host, zh-CN: 换一个域名 }

@@ -135,6 +135,10 @@ stops:
     turn:
       ask: { en: 'finish six runs within 30 s, with as few pods at once as you can.', zh-CN: 在 30 秒内完成六次，同时运行的 Pod 越少越好。 }
       seen: { done: 6, took: { max: 30 }, most: { max: 3 } }
+      parts:
+        done: { en: '6 runs, now $SEEN(done)', zh-CN: '完成 6 次，现在 $SEEN(done) 次' }
+        took: { en: 'within 30 s', zh-CN: '30 秒以内' }
+        most: { en: 'at most 3 at once', zh-CN: '同时最多 3 个' }
       solution: { completions: 6, parallelism: 3 }
 
   - name: { en: Retries, zh-CN: 失败重试 }

@@ -132,6 +132,8 @@ stops:
     turn:
       ask: { en: select apple alone., zh-CN: 只选中 apple。 }
       seen: { names: apple }
+      parts:
+        names: { en: 'only apple is selected', zh-CN: '只选中 apple' }
       solution: { conditions: 'app=shop,env=prod' }
 
   - name: { en: A Service selects, zh-CN: Service 也靠标签 }
@@ -217,6 +219,8 @@ stops:
     turn:
       ask: { en: make the ReplicaSet delete a pod., zh-CN: 让 ReplicaSet 删掉一个 Pod。 }
       goal: *noneMade
+      parts:
+        goal: { en: 'the ReplicaSet deletes a pod', zh-CN: 'ReplicaSet 删掉一个 Pod' }
       solution: { pod: cherry, label: app=shop }
 
   - name: { en: Sets of values, zh-CN: 基于集合的选择 }

@@ -142,6 +142,9 @@ stops:
     turn:
       ask: { en: 'run three replicas with the smallest quota that allows them.', zh-CN: 用尽可能小的配额，让三个副本都运行起来。 }
       seen: { ready: 3, hard: 5 }
+      parts:
+        ready: { en: '3 replicas, now $SEEN(ready)', zh-CN: '3 个副本，现在 $SEEN(ready) 个' }
+        hard: { en: 'the smallest quota for them', zh-CN: '配额恰好够用' }
       solution: { quota: 5 }
 
   - name: { en: And the network?, zh-CN: 网络隔离吗 }

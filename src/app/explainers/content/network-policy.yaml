@@ -329,6 +329,10 @@ stops:
         - connects: { from: app=shop, to: payments, port: 80 }
         - connects: { from: app=guest, to: payments, port: 80, blocked: true }
         - connects: { from: app=guest, to: api, port: 80 }
+      parts:
+        goal1: { en: 'shop reaches payments', zh-CN: '商店能访问 payments' }
+        goal2: { en: 'guest does not', zh-CN: 'guest 不能' }
+        goal3: { en: 'guest reaches api', zh-CN: 'guest 能访问 api' }
       solution: { selected: payments, admitted: shop }
 
 quiz:

@@ -111,6 +111,10 @@ stops:
       ask: { en: 'restart both containers, but keep the address.', zh-CN: 让两个容器都重启，同时保住原来的地址。 }
       seen: { app: { min: 2 }, shell: { min: 1 } }
       goal: *firstAddress
+      parts:
+        app: { en: 'app restarts again', zh-CN: 'app 再次重启' }
+        shell: { en: 'shell restarts', zh-CN: 'shell 重启' }
+        goal: { en: 'the address stays', zh-CN: '地址不变' }
       solution: { victims: 'app,shell' }
 
   - name: { en: A zombie, zh-CN: 僵尸进程 }

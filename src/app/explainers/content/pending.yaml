@@ -221,6 +221,9 @@ stops:
     turn:
       ask: { en: get it running with as many CPUs as possible., zh-CN: 让它运行起来，并且请求尽可能多的 CPU。 }
       seen: { node: node-1, cpu: 4 }
+      parts:
+        node: { en: 'api gets a node', zh-CN: 'api 分到节点' }
+        cpu: { en: 'the most CPUs that fit', zh-CN: 'CPU 请求恰好放得下' }
       solution: { cpu: 4, disk: ssd, tolerates: 'on' }
 
 quiz:

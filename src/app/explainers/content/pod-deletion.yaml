@@ -299,6 +299,8 @@ stops:
     turn:
       ask: { en: let the worker finish without SIGKILL., zh-CN: 让 worker 做完收尾，不被 SIGKILL 杀死。 }
       seen: { killed: null }
+      parts:
+        killed: { en: 'finishes without SIGKILL', zh-CN: '不被 SIGKILL 杀死' }
       solution: { grace: 35 }
 
 quiz:

@@ -202,6 +202,8 @@ stops:
     turn:
       ask: { en: make the pod reach the phase Failed., zh-CN: 让 Pod 进入 Failed 阶段。 }
       seen: { phase: Failed }
+      parts:
+        phase: { en: 'the phase Failed, now $SEEN(phase)', zh-CN: '进入 Failed，现在是 $SEEN(phase)' }
       solution: { policy: Never, code: 1 }
 
 table:

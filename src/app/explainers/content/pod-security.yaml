@@ -343,6 +343,9 @@ stops:
     turn:
       ask: { en: 'get the pod admitted, and keep it running.', zh-CN: 让 Pod 获准创建，并且正常运行。 }
       seen: { missing: null, failures: 0 }
+      parts:
+        missing: { en: 'admitted', zh-CN: '获准创建' }
+        failures: { en: 'no crash', zh-CN: '不崩溃' }
       solution: { settings: 'user,drop,escalation,seccomp' }
 
 table:

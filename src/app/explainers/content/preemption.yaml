@@ -301,6 +301,9 @@ stops:
     turn:
       ask: { en: 'make db the victim, without ranking it below the two small pods.', zh-CN: 让 db 被抢占，但它的优先级不能低于那两个小 Pod。 }
       seen: { node: node-2, db: { min: 100 } }
+      parts:
+        node: { en: 'db is the victim', zh-CN: 'db 被抢占' }
+        db: { en: 'db does not rank lowest', zh-CN: 'db 的优先级不是最低' }
       solution: { db: 100 }
 
 quiz:

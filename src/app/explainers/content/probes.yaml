@@ -267,6 +267,9 @@ stops:
     turn:
       ask: { en: 'let it start, yet catch the hang within 10 s.', zh-CN: 让它能启动，又能在卡死后 10 秒内被发现。 }
       seen: { killed: { min: 50 }, late: { max: 10 } }
+      parts:
+        killed: { en: 'it may start', zh-CN: '能启动' }
+        late: { en: 'the hang is caught within 10 s', zh-CN: '卡死后 10 秒内被发现' }
       solution: { period: 2, startup: 'on' }
 
 table:

@@ -248,6 +248,9 @@ stops:
       goal:
         - ran: { command: logs monitor, exitCode: 0 }
         - permissions: { serviceAccount: robot, namespace: default, atMost: [{ verbs: [get], resources: [pods, pods/log] }] }
+      parts:
+        goal1: { en: 'robot reads logs', zh-CN: 'robot 能读日志' }
+        goal2: { en: 'no right to spare', zh-CN: '没有多余的权限' }
       solution: { resources: 'pods,pods/log', verbs: get }
 
 table:

@@ -210,6 +210,9 @@ stops:
     turn:
       ask: { en: 'give 2.0 one request in six, on average.', zh-CN: 让 2.0 平均得到六分之一的请求。 }
       seen: { oldPods: 5, newPods: 1 }
+      parts:
+        oldPods: { en: 'five shares for 1.0', zh-CN: '1.0 占五份' }
+        newPods: { en: 'one for 2.0', zh-CN: '2.0 占一份' }
       solution: { old: 5 }
 
 table:

@@ -348,6 +348,10 @@ stops:
     turn:
       ask: { en: 'finish within 16 s, with at least four ready and at most seven pods.', zh-CN: 在 16 秒内完成，就绪的不少于四个，总数不超过七个。 }
       seen: { took: { max: 16 }, least: { min: 4 }, most: { max: 7 } }
+      parts:
+        took: { en: 'within 16 s', zh-CN: '16 秒以内' }
+        least: { en: 'at least 4 ready', zh-CN: '至少 4 个就绪' }
+        most: { en: 'at most 7 pods', zh-CN: '最多 7 个 Pod' }
       solution: { surge: 2, missing: 1 }
 
 table:

@@ -192,6 +192,8 @@ stops:
     turn:
       ask: { en: make node-3 win., zh-CN: 让 node-3 胜出。 }
       seen: { node: node-3 }
+      parts:
+        node: { en: 'node-3 wins, now $SEEN(node)', zh-CN: 'node-3 胜出，现在是 $SEEN(node)' }
       solution: { cpu: 2, strategy: MostAllocated }
 
   - name: { en: A huge pod, zh-CN: 一个超大的 Pod }

@@ -259,6 +259,8 @@ stops:
     turn:
       ask: { en: 'find the longest toleration with which three pods run again within two minutes.', zh-CN: 要在两分钟内恢复到三个 Pod，找出最长的容忍时长。 }
       seen: { whole: { min: 95, max: 120 } }
+      parts:
+        whole: { en: '3 pods just within 120 s, now $SEEN(whole) s', zh-CN: '恰好在 120 秒内恢复，现在用了 $SEEN(whole) 秒' }
       solution: { tolerates: 60 }
 
 table:

@@ -166,6 +166,9 @@ stops:
     turn:
       ask: { en: 'call port 80, and get an answer.', zh-CN: 改为访问 80 端口，并得到应答。 }
       seen: { answer: Welcome, port: 80 }
+      parts:
+        answer: { en: 'an answer', zh-CN: '得到应答' }
+        port: { en: 'on port 80, now $SEEN(port)', zh-CN: '使用 80 端口，现在是 $SEEN(port)' }
       solution: { called: 80, port: 80 }
 
   - name:

@@ -102,6 +102,8 @@ stops:
     turn:
       ask: { en: update exactly two pods., zh-CN: 恰好更新两个 Pod。 }
       seen: { updated: 2 }
+      parts:
+        updated: { en: '2 pods updated, now $SEEN(updated)', zh-CN: '更新 2 个 Pod，现在 $SEEN(updated) 个' }
       solution: { partition: 1 }
 
   - name: { en: A pod is lost, zh-CN: 途中丢了一个 Pod }

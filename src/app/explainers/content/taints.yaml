@@ -229,6 +229,9 @@ stops:
     turn:
       ask: { en: have node-2 run your pod and no other., zh-CN: 让 node-2 上只运行你的 Pod。 }
       seen: { node: node-2, old: null }
+      parts:
+        node: { en: 'your pod on node-2', zh-CN: '你的 Pod 在 node-2 上' }
+        old: { en: 'no other pod there', zh-CN: '那里没有其他 Pod' }
       solution: { effect: NoExecute, tolerates: 'on', selects: 'on' }
 
 table:

@@ -295,6 +295,8 @@ stops:
     turn:
       ask: { en: make the request arrive., zh-CN: 让请求顺利到达。 }
       seen: { answer: Welcome }
+      parts:
+        answer: { en: 'the request arrives', zh-CN: '请求顺利到达' }
       solution: { app: store, target: 80, role: frontend }
 
 table:

@@ -358,6 +358,9 @@ stops:
     turn:
       ask: { en: 'lose the node, but keep the diary.', zh-CN: 失去节点，但保住日记。 }
       seen: { earlier: here, node: node-2 }
+      parts:
+        earlier: { en: 'the diary is kept', zh-CN: '保住日记' }
+        node: { en: 'on another node', zh-CN: '换到另一个节点' }
       solution: { volume: cloud }
 
 table:

@@ -111,6 +111,9 @@ stops:
     turn:
       ask: { en: 'keep the site running, although a machine with a server loses power.', zh-CN: 让一台运行着服务的机器断电，而网站一刻也不中断。 }
       seen: { lost: { min: 1 }, left: { min: 1 } }
+      parts:
+        lost: { en: 'a server loses power', zh-CN: '有服务断电' }
+        left: { en: 'the site keeps running', zh-CN: '网站不中断' }
       solution: { copies: 2 }
 
   - name: { en: Change the desired state, zh-CN: 修改期望状态 }

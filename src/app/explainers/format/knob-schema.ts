@@ -8,6 +8,7 @@ import type { LaneEvent } from '../knobs/measures.ts';
 import { label, textUpTo } from './texts.ts';
 
 const SENTENCE_MAX = 260;
+const PART_MAX = 60;
 
 export const knobValue = z.union([z.string(), z.number()]).transform(String);
 const parts = z.record(z.string(), knobValue).default({});
@@ -69,5 +70,12 @@ export const knobFields = {
   knobs: z.array(knob).max(4).default([]),
   measures: z.record(z.string(), measure).default({}),
   results: z.array(z.strictObject({ ...condition, says: textUpTo(SENTENCE_MAX) })).default([]),
-  turn: z.strictObject({ ...condition, ask: textUpTo(SENTENCE_MAX), solution: z.record(z.string(), knobValue) }).optional(),
+  turn: z
+    .strictObject({
+      ...condition,
+      ask: textUpTo(SENTENCE_MAX),
+      parts: z.record(z.string(), textUpTo(PART_MAX)),
+      solution: z.record(z.string(), knobValue),
+    })
+    .optional(),
 };

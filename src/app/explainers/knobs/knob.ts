@@ -62,6 +62,8 @@ export interface Condition {
 
 export interface Turn extends Condition {
   readonly ask: Text;
+  /** A few words for each condition: by the name of a measure, `goal`, or `goal1` and so on for the entries of a list. */
+  readonly parts: Readonly<Record<string, Text>>;
   /** Values that meet the goal. The other knobs keep their starting values. */
   readonly solution: KnobValues;
 }

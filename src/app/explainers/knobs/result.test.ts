@@ -62,6 +62,10 @@ test('the time that a goal limits is measured for the lanes', async () => {
 test('two tries with the same sentence differ if only one meets the goal', async () => {
   const [missed, met] = await resultsAt('cgroups', -1, { workers: '3' }, { workers: '3', appetite: '180' });
 
+  expect([missed, met].map((result) => result!.parts.map(({ isMet }) => isMet))).toEqual([
+    [true, false],
+    [true, true],
+  ]);
   expect(missed!.says).toEqual(met!.says);
   expect(isSameOutcome(missed!, met!)).toBe(false);
   expect(isSameOutcome(met!, met!)).toBe(true);
@@ -70,7 +74,7 @@ test('two tries with the same sentence differ if only one meets the goal', async
 test('a turn that the starting values meet, or that its solution misses, is reported', async () => {
   const explainer = readExplainer('services');
   const first = explainer.stops[0]!;
-  const turn = { ask: first.name, seen: { endpoints: 'web' }, solution: { selector: 'wbe' } };
+  const turn = { ask: first.name, parts: { endpoints: first.name }, seen: { endpoints: 'web' }, solution: { selector: 'wbe' } };
 
   expect(await knobProblems({ ...explainer, stops: [{ ...first, knobSet: { ...first.knobSet!, turn } }] }, 1)).toEqual([
     expect.stringContaining('the starting values do not meet the turn'),

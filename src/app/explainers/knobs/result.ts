@@ -9,12 +9,20 @@ import { withPodNames } from '../pod-names.ts';
 import { fillAll } from './fill.ts';
 import type { Condition, Expected, KnobSet, KnobValues } from './knob.ts';
 import { type Measured, goalQuantity, measure } from './measures.ts';
+import { conditionsOf } from './turn-parts.ts';
+
+/** One condition of “Your turn”. */
+interface TurnPart {
+  readonly says: Text;
+  readonly isMet: boolean;
+}
 
 export interface TryResult {
   readonly values: KnobValues;
   readonly seen: Readonly<Record<string, Measured>>;
   readonly says: Text;
   readonly meetsTurn: boolean;
+  readonly parts: readonly TurnPart[];
   readonly lanes: Lanes | undefined;
   readonly goal: readonly GoalQuantity[];
 }
@@ -70,16 +78,14 @@ export async function resultOf(knobSet: KnobSet, played: PlayedTry, cluster: Pic
     return goal === undefined || (await checkGoal(withPodNames(goal, model), cluster, { setupInputs: 0, fromPosition })).holds;
   }
 
-  const meetsTurn = turn !== undefined && (await holds(turn));
+  const filled = (text: Text): Text => ({ en: withSeen(text.en, seen), 'zh-CN': withSeen(text['zh-CN'], seen) });
+  const parts: TurnPart[] = [];
+  for (const [name, condition] of turn ? conditionsOf(turn) : [])
+    parts.push({ says: filled(turn?.parts[name] ?? { en: name, 'zh-CN': name }), isMet: await holds(condition) });
+
+  const meetsTurn = turn !== undefined && parts.every(({ isMet }) => isMet);
+  const goal = quantities.flat().map((each) => ({ ...each, meetsTurn }));
   for (const { says, ...condition } of results)
-    if (await holds(condition))
-      return {
-        values,
-        seen,
-        meetsTurn,
-        lanes,
-        goal: quantities.flat(),
-        says: { en: withSeen(says.en, seen), 'zh-CN': withSeen(says['zh-CN'], seen) },
-      };
+    if (await holds(condition)) return { values, seen, meetsTurn, parts, lanes, goal, says: filled(says) };
   throw new Error('the last result of a stop with knobs must have no condition');
 }

@@ -47,7 +47,7 @@ export default {
     exit: { restarted: 'restarted after {{length}}|restarted' },
     podLoss: { replaced: 'replaced after {{length}}|{{length}}' },
   },
-  goal: { row: 'goal', within: 'within {{max}}', between: '{{min}} to {{max}}', ready: 'ready pods', pods: 'all pods' },
+  goal: { row: 'time allowed', within: 'within {{max}}', between: '{{min}} to {{max}}', ready: 'ready pods', pods: 'all pods' },
   atLeast: 'goal: at least {{value}}|at least {{value}}',
   atMost: 'goal: at most {{value}}|at most {{value}}',
   limit: 'limit {{value}}',

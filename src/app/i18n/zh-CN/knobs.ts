@@ -9,6 +9,8 @@ export default {
   notAllowed: '这个值还没有运行。请以英文字母、数字或斜杠开头，中间不加空格，其他符号只能用 . - _ :',
   turn: '轮到你了：',
   turnMet: '做到了：',
+  goalOpen: '你的目标',
+  goalMet: '目标达成',
   lastTry: '上一次尝试',
   sameResult: '结果和这次一样。',
   metGoal: '那一次达到了目标。',

@@ -37,7 +37,7 @@ export default {
     exit: { restarted: '{{length}}后重启|已重启' },
     podLoss: { replaced: '{{length}}后新 Pod 就绪|{{length}}' },
   },
-  goal: { row: '目标', within: '{{max}}以内', between: '{{min}}到 {{max}}', ready: '就绪的 Pod', pods: '全部 Pod' },
+  goal: { row: '时间要求', within: '{{max}}以内', between: '{{min}}到 {{max}}', ready: '就绪的 Pod', pods: '全部 Pod' },
   atLeast: '目标：至少 {{value}}|至少 {{value}}',
   atMost: '目标：最多 {{value}}|最多 {{value}}',
   limit: '限制 {{value}}',

@@ -1,6 +1,6 @@
 // Draws the rows that measure a stretch of time: brackets, and a goal's deadline.
 import { barHeightIn } from './bars.ts';
-import { type RowFrame, checkPath, crossPath, isFolded, round } from './frame.ts';
+import { type RowFrame, checkPath, crossPath, dotPath, isFolded, round } from './frame.ts';
 import { type Placed, type Range, freeParts, labelWidth, placeLabel, rangeOf } from './room.ts';
 import type { BracketsRow, DeadlineRow } from './row.ts';
 import type { Bar, Figure, Label, Shapes } from './scene.ts';
@@ -63,7 +63,7 @@ export function drawBrackets({ brackets }: BracketsRow, frame: RowFrame): Shapes
   return { bars: [], labels, figures };
 }
 
-/** The allowed time is a green bar. A tick in it, or a cross outside it, shows when the thing happened. */
+/** The allowed time is a green bar. A tick or a dot in it, or a cross outside it, shows when the thing happened. */
 export function drawDeadline({ allowed, taken }: DeadlineRow, frame: RowFrame): Shapes {
   const [y, height] = [frame.y + frame.height / 2, barHeightIn(frame.height)];
   const zone: Range = [xAt(frame.scale, allowed.fromUs), xAt(frame.scale, allowed.toUs)];
@@ -85,6 +85,8 @@ export function drawDeadline({ allowed, taken }: DeadlineRow, frame: RowFrame): 
   if (length) labels.push({ ...length, y, tone: taken.tone });
 
   const overrun = linePath([zone[1], glyphX - 2 * GLYPH_RADIUS], y, []);
-  const path = taken.tone === 'good' ? checkPath(glyphX, y) : crossPath(glyphX, y, GLYPH_RADIUS) + overrun;
+  let path = dotPath(glyphX, y, 1);
+  if (taken.tone === 'good') path = checkPath(glyphX, y);
+  if (taken.tone === 'bad') path = crossPath(glyphX, y, GLYPH_RADIUS) + overrun;
   return { bars, labels, figures: [{ path, paint: 'stroke', tone: taken.tone }] };
 }

@@ -11,6 +11,8 @@ interface TimeGoal {
   readonly minUs: number;
   readonly maxUs: number;
   readonly isMet: boolean;
+  /** The rest of the goal is met too. Only then does the time get a tick. */
+  readonly meetsTurn?: boolean;
 }
 
 /** The number of a workload's pods after each change. */
@@ -25,14 +27,17 @@ interface CountGoal {
 
 export type GoalQuantity = TimeGoal | CountGoal;
 
-function timeRow({ fromUs, toUs, minUs, maxUs, isMet }: TimeGoal, id: string, t: LanesText): Row {
+function timeRow({ fromUs, toUs, minUs, maxUs, isMet, meetsTurn }: TimeGoal, id: string, t: LanesText): Row {
   const text = t(minUs > 0 ? 'goal.between' : 'goal.within', { min: lengthText(minUs, t), max: lengthText(maxUs, t) });
+  const toneIfMet = meetsTurn ? 'good' : 'soft';
+  const tone = isMet ? toneIfMet : 'bad';
+
   return {
     type: 'deadline',
     id,
     name: t('goal.row'),
     allowed: { fromUs: fromUs + minUs, toUs: fromUs + maxUs, forms: [text], tone: 'good' },
-    taken: toUs === undefined ? undefined : { fromUs, toUs, forms: [lengthText(toUs - fromUs, t)], tone: isMet ? 'good' : 'bad' },
+    taken: toUs === undefined ? undefined : { fromUs, toUs, forms: [lengthText(toUs - fromUs, t)], tone },
   };
 }
 

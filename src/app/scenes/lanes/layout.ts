@@ -52,6 +52,7 @@ const UNLABELLED_WIDTH = 24;
 /** A break stands this far before the end of its stretch, which leaves the rest to a label. */
 const BREAK_INSET = 14;
 
+const BACK_OFFS: ReadonlySet<Interval['state']> = new Set(['backOff', 'pullBackOff', 'jobBackOff']);
 const SETTLED: ReadonlySet<Interval['state']> = new Set(['ready', 'nodeReady', 'cordoned', 'endpoint', 'visitors']);
 
 function intervalsOf(row: Row): readonly Interval[] {
@@ -89,8 +90,7 @@ function wantsOf(row: Row, startUs: number, t: LanesText): readonly Want[] {
   return row.intervals.filter(isWithin).map((interval) => {
     const forms = barForms(row, interval, t);
     // The length of a back-off says more than its words, so it asks only for the room of its number.
-    if (interval.state === 'backOff' || interval.state === 'pullBackOff')
-      return wanted(interval, labelWidth(forms.at(-1) ?? '') + BREAK_WIDTH);
+    if (BACK_OFFS.has(interval.state)) return wanted(interval, labelWidth(forms.at(-1) ?? '') + BREAK_WIDTH);
 
     const isRoutine =
       interval.state === 'pulling' || interval.state === 'creating' || (interval.toUs - interval.fromUs < SECOND_US && !interval.isOpen);

@@ -3,6 +3,7 @@ import { type Explainer, paragraphsOf } from '#app/explainers/explainer.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { notify, reasonOf } from '../../kit/notices.ts';
+import { GoalParts } from './GoalParts.tsx';
 import styles from './Reader.module.css';
 import { showParagraph, useReader } from './reader.ts';
 import { stepParagraph } from './scrolling.ts';
@@ -50,6 +51,7 @@ export function ReaderControls({ explainer }: { readonly explainer: Explainer })
         data-testid="explainer-replay"
         onClick={() => void showParagraph(paragraph, branch)}
       />
+      <GoalParts />
       <Button
         look="outlined"
         hint={t('takeOverHint')}
