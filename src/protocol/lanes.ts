@@ -45,7 +45,10 @@ export type LaneState =
 
 export interface Phase {
   readonly state: LaneState;
-  /** The init container's name, the kubelet's reason, the resource under pressure, or `endpoint` for a dead pod that still is one. */
+  /**
+   * The init container's name, the kubelet's reason, the resource under pressure, `endpoint` for a dead pod that still is one, or
+   * `poweredOff` for a terminating one on a dead node.
+   */
   readonly detail?: string;
   /** A number of replicas, or of visitors in a second. */
   readonly count?: number;

@@ -182,11 +182,14 @@ stops:
 
   - name: { en: Startup, zh-CN: 启动探针 }
     text:
-      en: A **startup probe** asks only whether the program has finished starting, and stops at its first success. When we take the page away from [the pod with that probe](pods/default/startup), nobody notices. It stays Ready and answers with errors, just as a pod without probes would. One fault has now had three different results.
-      zh-CN: '**启动探针**只问程序启动完了没有，成功一次之后就不再执行。我们移走[带启动探针的 Pod](pods/default/startup) 的页面，结果谁也没有发现。它依然就绪，对请求却只能返回错误，和没有探针一样。同一个故障，得到了三种不同的结果。'
+      en: A **startup probe** asks only whether the program has finished starting, and stops at its first success. We start [the pod with that probe](pods/default/startup) afresh, then take its page away, and nobody notices. It stays Ready and answers with errors, just as a pod without probes would. One fault has now had three different results.
+      zh-CN: '**启动探针**只问程序启动完了没有，成功一次之后就不再执行。我们重新启动[带启动探针的 Pod](pods/default/startup)，再移走它的页面，结果谁也没有发现。它依然就绪，对请求却只能返回错误，和没有探针一样。同一个故障，得到了三种不同的结果。'
     do:
+      - run: kubectl delete pod startup
+      - apply: web.yaml
       - run: kubectl exec startup -- mv index.html hidden
       - run: ssh node-1 curl -s $IP(startup)/index.html
+    since: 2
     view: { name: cluster, without: [addresses] }
     subject: [pods/default/startup]
     says:

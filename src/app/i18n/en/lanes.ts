@@ -28,6 +28,8 @@ export default {
     new: 'new',
     ready: '{{ready}}/{{total}} Ready',
   },
+  unconfirmed: 'waits for the kubelet of a dead node to confirm|no kubelet confirms',
+  startupOver: 'passed once, so it checks no more|checks no more',
   startUp: 'the {{seconds}} s that it needs to start|needs {{seconds}} s',
   bracket: {
     hang: {
@@ -85,8 +87,8 @@ export default {
     down: 'down with its node|down',
     tolerated: 'tolerated for {{length}}|tolerated {{length}}|{{length}}',
     terminating: 'Terminating',
-    endpoint: 'gets requests|serving|in',
-    noEndpoint: 'gets no new requests|no requests|out',
+    endpoint: 'on the Service’s list|listed|in',
+    noEndpoint: 'off the Service’s list|off the list|out',
     grace: 'grace period {{length}}|grace {{length}}',
     jobBackOff: 'retry after {{length}}|waits {{length}}|{{length}}',
     replicas: 'wants {{replicas}}|{{replicas}}',

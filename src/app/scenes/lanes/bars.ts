@@ -44,6 +44,7 @@ export const LOOKS: Readonly<Record<LaneState, BarLook>> = {
 const BAR = { heightMax: 28, widthMin: 3, gap: 1.5, padding: 7 };
 /** A stop that is narrower than this would lie under the mark that begins it. */
 const QUICK_STOP_WIDTH = 16;
+const LABELLED_HOOK_WIDTH = 64;
 const GLYPH_RADIUS = 4;
 /** A label may stand this far from its mark, behind the bars of a pod that is stopping. */
 const LABEL_REACH = 24;
@@ -163,10 +164,19 @@ function waitLabel(row: BarsRow, last: Bar | undefined, frame: RowFrame, taken: 
   return label && { ...label, y: frame.y + frame.height / 2, tone: 'warn' };
 }
 
+/** A cross at the start of a preStop hook's bar would say that the hook has failed. */
+function beginsLongHook({ type, atUs }: LaneMark, { intervals }: BarsRow, frame: RowFrame): boolean {
+  const hook = type === 'removed' && intervals.find(({ state, fromUs }) => state === 'preStop' && Math.abs(fromUs - atUs) < SECOND_US);
+  if (!hook) return false;
+
+  const [from, to] = barRange(hook, frame);
+  return to - from >= LABELLED_HOOK_WIDTH;
+}
+
 export function drawBars(row: BarsRow, frame: RowFrame): Shapes {
   const middle = frame.y + frame.height / 2;
   const placed = row.marks
-    .filter(({ atUs }) => !isFolded(frame, atUs))
+    .filter((mark) => !isFolded(frame, mark.atUs) && !beginsLongHook(mark, row, frame))
     .map((mark) => ({ mark, ...glyphOf(mark, xAt(frame.scale, mark.atUs), middle, barHeightIn(frame.height)) }));
 
   // Of two marks in one place, the later says more: a Job's result follows its last pod's exit.

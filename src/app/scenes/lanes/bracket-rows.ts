@@ -78,6 +78,14 @@ function startUpBrackets({ pods }: PodLine, t: LanesText): readonly NamedStretch
   return isAtRisk ? [{ fromUs, toUs, forms, tone: 'warn' }] : [];
 }
 
+/** Says why a pod that the user has deleted on a dead node stays. */
+function unconfirmedBrackets({ intervals, marks }: PodLine, t: LanesText): readonly NamedStretch[] {
+  const last = intervals.at(-1);
+  const isDeleted = marks.some((mark) => mark.type === 'removed' && mark.removal.type === 'deleted');
+  if (!isDeleted || last?.state !== 'terminating' || last.detail !== 'poweredOff' || !isSlowStop(last)) return [];
+  return [{ fromUs: last.fromUs, toUs: last.toUs, forms: t('unconfirmed').split('|'), tone: 'bad' }];
+}
+
 /** Keeps the first bracket of each cause. Where a probe first takes a pod out of service and another then kills it, the kill says more. */
 function causeBrackets({ pods }: PodLine, t: LanesText): readonly NamedStretch[] {
   const all = pods.flatMap(({ brackets }) => brackets).filter((each) => each.cause !== 'exit' && isTelling(each));
@@ -118,7 +126,7 @@ export function bracketRows(own: BarsRow, line: PodLine, t: LanesText): LineBrac
     (grace) => !causes.some(({ fromUs, toUs }) => isSameMoment(fromUs, grace.fromUs) && isSameMoment(toUs, grace.toUs)),
   );
 
-  const all = [...causes, ...(ends && !isEndNamed ? [ends] : []), ...graces, ...startUpBrackets(line, t)];
+  const all = [...causes, ...(ends && !isEndNamed ? [ends] : []), ...unconfirmedBrackets(line, t), ...graces, ...startUpBrackets(line, t)];
   const rows = packed(all).map((brackets, index): BracketsRow => ({
     type: 'brackets',
     id: `${own.id} brackets ${index}`,

@@ -1,6 +1,6 @@
 // Lays the lanes out in a given width and greatest height.
 import { SECOND_US } from '#lib/base/time.ts';
-import type { Interval, Lanes } from '#protocol/lanes.ts';
+import type { Interval, Lanes, Outage } from '#protocol/lanes.ts';
 import { clamp } from '../diagram/curve.ts';
 import { fittedPodName, shortPodName, siblingName } from '../diagram/names.ts';
 import { ticksOf } from './axis.ts';
@@ -44,8 +44,8 @@ const LEAD_OUT = { share: 0.26, max: 90 };
 /** Either room grows this far for a label that says too little when it is shortened. */
 const WIDE_LEAD = { share: 0.28, max: 176, padding: 12 };
 const PROBE_PERIODS_AT_REST = 3;
-/** Later outages, as in a loop, do not shape the scale. */
-const SCALED_OUTAGES_MAX = 3;
+/** The first few outages that are shorter than this shape the scale. A longer one is seen anyway. */
+const BRIEF_OUTAGES = { us: 5 * SECOND_US, count: 3 };
 const SHORTEST_US = SECOND_US / 10;
 /** The width that a mark, or a bar without words, needs to be told from its neighbours. */
 const UNLABELLED_WIDTH = 24;
@@ -66,11 +66,16 @@ function deadlinesOf(row: Row): readonly number[] {
   return row.type === 'deadline' ? [row.allowed.toUs] : intervalsOf(row).flatMap((interval) => openDeadlineUs(interval) ?? []);
 }
 
+function briefOutageEnds(outages: readonly Outage[]): readonly number[] {
+  const brief = outages.filter(({ fromUs, toUs }) => toUs - fromUs < BRIEF_OUTAGES.us);
+  return brief.slice(0, BRIEF_OUTAGES.count).flatMap(({ fromUs, toUs }) => [fromUs, toUs]);
+}
+
 function eventsOf(row: Row): readonly number[] {
   if (row.type === 'deadline') return [row.allowed.fromUs, row.allowed.toUs];
 
   const ends = intervalsOf(row).flatMap(({ fromUs, toUs, isOpen }) => (isOpen ? fromUs : [fromUs, toUs]));
-  if (row.type === 'visitors') return [...ends, ...row.outages.slice(0, SCALED_OUTAGES_MAX).flatMap(({ fromUs, toUs }) => [fromUs, toUs])];
+  if (row.type === 'visitors') return [...ends, ...briefOutageEnds(row.outages)];
   return row.type === 'bars' ? [...ends, ...row.marks.map(({ atUs }) => atUs)] : ends;
 }
 

@@ -30,7 +30,7 @@ function probeRows(own: BarsRow, containers: readonly ContainerLanes[], detail: 
     if (detail !== 'all' && lastFailure < 0) return [];
     if (detail === 'essential' && probe === 'readiness' && lastFailure < firstPass) return [];
 
-    return { type: 'probes', id: `${own.id} ${probe}`, name: t(`row.${probe}`), isDetail: true, series };
+    return { type: 'probes', id: `${own.id} ${probe}`, name: t(`row.${probe}`), isDetail: true, series, isStartup: probe === 'startup' };
   });
 }
 

@@ -2,7 +2,7 @@
 import type { ProbeSeries } from '#protocol/lanes.ts';
 import { clamp } from '../diagram/curve.ts';
 import { type RowFrame, crossPath, dotPath, isFolded } from './frame.ts';
-import { type Range, labelWidth } from './room.ts';
+import { type Range, freeParts, labelWidth, placeLabel } from './room.ts';
 import type { ProbesRow } from './row.ts';
 import { type Bar, type Shapes, TEXT_HEIGHT } from './scene.ts';
 import { timeAt, xAt } from './time-scale.ts';
@@ -83,7 +83,7 @@ function passXs(series: readonly ProbeSeries[], frame: RowFrame): readonly numbe
   return xs;
 }
 
-export function drawProbes({ series }: ProbesRow, frame: RowFrame): Shapes {
+export function drawProbes({ series, isStartup }: ProbesRow, frame: RowFrame): Shapes {
   const middle = frame.y + frame.height / 2;
   const [crosses, bars, taken]: [number[], Bar[], Range[]] = [[], [], []];
 
@@ -102,9 +102,13 @@ export function drawProbes({ series }: ProbesRow, frame: RowFrame): Shapes {
   const places = [...dots, ...crosses].sort((a, b) => a - b);
   const isLarge = frame.height >= LARGE.rowHeight && places.every((x, index) => x - (places[index - 1] ?? -Infinity) >= LARGE.spacing);
   const size = isLarge ? LARGE.factor : 1;
+
+  const last = series.at(-1);
+  const after = isStartup && last?.hasPassed ? freeParts([xAt(frame.scale, last.lastUs) + DOT.spacing, frame.right], frame.obstacles) : [];
+  const label = placeLabel(frame.t('startupOver').split('|'), after.slice(0, 1), COUNT_PADDING);
   return {
     bars,
-    labels: [],
+    labels: label ? [{ ...label, y: middle, tone: 'soft' }] : [],
     figures: [
       { path: dots.map((x) => dotPath(x, middle, size * DOT.radius)).join(''), paint: 'fill', tone: 'good' },
       { path: crosses.map((x) => crossPath(x, middle, size * CROSS.radius)).join(''), paint: 'stroke', tone: 'bad' },

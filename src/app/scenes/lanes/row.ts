@@ -30,6 +30,8 @@ export interface BarsRow extends Heading, Lane {
 export interface ProbesRow extends Heading {
   readonly type: 'probes';
   readonly series: readonly ProbeSeries[];
+  /** The probe stops at its first success. */
+  readonly isStartup: boolean;
 }
 
 export interface QuantityRow extends Heading {

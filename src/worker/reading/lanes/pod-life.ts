@@ -150,7 +150,7 @@ export class PodLife {
 
   private phaseOf(pod: Pod, stopping: Phase | undefined, holding: Phase | undefined): Phase | undefined {
     if (stopping) return stopping;
-    if (pod.metadata.deletionTimestamp) return { state: 'terminating' };
+    if (pod.metadata.deletionTimestamp) return { state: 'terminating', ...(this.isPoweredOff && { detail: 'poweredOff' }) };
     if (!pod.spec?.nodeName) return { state: 'pending' };
     if (this.toleration) return this.toleration;
 
