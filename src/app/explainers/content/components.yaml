@@ -19,7 +19,7 @@ stops:
       zh-CN: 集群把决策和执行分开。干活的机器是[工作节点](nodes//*)，容器以 **Pod** 为单位在上面运行，现在有[两个 web Pod](pods/default/web-*)。**控制平面**过去叫 Master（主节点），Kubernetes 从 1.20 起逐步停用了这个叫法。它的[四个主要组件](#cluster-control-plane)决定运行什么、在哪里运行。下面逐个停掉，看看各有什么用。
     keywords: [master, worker, minion, architecture, 架构]
     view: &cluster { name: cluster, layers: [control-plane], without: [lanes] }
-    cause: none
+    cause: schedule
     says:
       en: The control plane decides, and the worker nodes run the pods.
       zh-CN: 控制平面负责决策，工作节点负责运行 Pod。

@@ -228,7 +228,7 @@ stops:
     do:
       - run: kubectl scale deployment web --replicas=5
     play: all
-    subject: [ newPods ]
+    subject: [ newPods, kube-controller-manager, kube-scheduler, kubelet/node-2, kubelet/node-3 ]
     says:
       en: Two pods were added, and the first three kept running.
       zh-CN: 新增了两个 Pod，原来的三个继续运行。

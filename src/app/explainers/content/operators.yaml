@@ -118,17 +118,15 @@ stops:
 
   - name: { en: Without the operator, zh-CN: Operator 停止之后 }
     text:
-      en: An operator often has to clean up before an object goes. So ours has put a **finalizer** on the Website, a mark that holds up its deletion. We stop the operator and delete [the Website](#chapter-output). The deletion waits, and [its pods](pods/default/blog-*) run on, until the operator returns and removes the mark.
-      zh-CN: 对象消失之前，Operator 往往要先做清理，所以它给 Website 加了 **Finalizer**，一个让删除暂缓的标记。我们停掉 Operator，再删除 [Website](#chapter-output)。删除卡住了，[Pod](pods/default/blog-*) 也照常运行，要等 Operator 回来去掉标记才能完成。
+      en: An operator often has to clean up before an object goes. So ours has put a **finalizer** on the Website, a mark that holds up its deletion. We stop the operator and delete [the Website](websites.demo.wheelhouse.dev/default/blog). The deletion waits, and [its pods](pods/default/blog-*) run on, until the operator returns and removes the mark.
+      zh-CN: 对象消失之前，Operator 往往要先做清理，所以它给 Website 加了 **Finalizer**，一个让删除暂缓的标记。我们停掉 Operator，再删除 [Website](websites.demo.wheelhouse.dev/default/blog)。删除卡住了，[Pod](pods/default/blog-*) 也照常运行，要等 Operator 回来去掉标记才能完成。
     keywords: [finalizer, stuck in Terminating]
     do:
       - run: kubectl -n website-system scale deployment website-operator --replicas=0
       - run: kubectl delete website blog --wait=false
-      - run: kubectl get websites -o custom-columns=NAME:.metadata.name,DELETED:.metadata.deletionTimestamp,FINALIZERS:.metadata.finalizers
-    output: true
     play: [storeTerminate]
-    view: *cluster
-    cause: none
+    view: { name: apps }
+    subject: [websites.demo.wheelhouse.dev/default/blog, deployments.apps/website-system/website-operator]
     says:
       en: Without its operator, the Website’s deletion cannot finish, and its pods keep running.
       zh-CN: 没有 Operator，Website 的删除无法完成，Pod 仍在运行。

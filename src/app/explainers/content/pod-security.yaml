@@ -186,6 +186,7 @@ stops:
       - run: kubectl exec as-root -- rm index.html
       - run: kubectl exec as-user -- rm index.html
     view: &plain { name: cluster, without: [lanes] }
+    cause: none
     output: true
     lines: |
       securityContext:

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { HOST_CLUSTER } from '#lib/kubernetes/federation.ts';
 import { FAILOVER_MANIFEST, federationExample } from '#lib/catalog/federation.ts';
 import type { FederationAnswer, PolicyCard, PropagationPath, WorkCard } from '#protocol/index.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { Chip, Note, ObjectCard, Zone } from '../../diagram/Card.tsx';
 import { KindIcon } from '../../diagram/icons.tsx';
@@ -144,6 +145,7 @@ interface HostProps {
 
 function HostHeader({ federation: { paths, failoverPolicies }, path, onChoose }: HostProps): React.JSX.Element {
   const { t } = useTranslation('federation');
+  const isIllustration = useViewRules((rules) => rules.isIllustration);
   return (
     <div className={styles['line']}>
       <h2>
@@ -163,6 +165,7 @@ function HostHeader({ federation: { paths, failoverPolicies }, path, onChoose }:
           ))}
         </select>
       )}
+      {isIllustration && failoverPolicies.length > 0 && <Chip tone="warn">{t('failoverPolicy')}</Chip>}
       <FailoverSwitch policies={failoverPolicies} />
       <Button
         small

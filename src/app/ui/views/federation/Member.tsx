@@ -3,7 +3,7 @@ import type { MemberCard } from '#protocol/index.ts';
 import { world } from '#app/state/store.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
-import { Note, ObjectCard } from '../../diagram/Card.tsx';
+import { Chip, Note, ObjectCard } from '../../diagram/Card.tsx';
 import { NamedPod } from '../../diagram/NamedPod.tsx';
 import { enterCluster } from './actions.ts';
 import styles from './Federation.module.css';
@@ -43,7 +43,7 @@ export function Member({ member }: { readonly member: MemberCard }): React.JSX.E
       <div className={styles['line']}>
         <Note tone={isReady ? 'good' : 'bad'}>{t(isReady ? 'ready' : 'notReady')}</Note>
         {isCut && <Note tone="bad">{t('isCut')}</Note>}
-        {isEvicting && <Note tone="bad">NoExecute</Note>}
+        {isEvicting && <Chip tone="warn">{t('isEvicting')}</Chip>}
         <Button
           small
           look="outlined"

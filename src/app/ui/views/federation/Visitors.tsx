@@ -22,7 +22,7 @@ export function Visitors({ entrance, visitors }: Pick<FederationAnswer, 'entranc
       data-answered={answered}
       data-failed={failed}
     >
-      <Note>{t(entrance ? 'visitors.via' : 'visitors.needsService')}</Note>
+      <Note data-control={!entrance || undefined}>{t(entrance ? 'visitors.via' : 'visitors.needsService')}</Note>
       {rate > 0 && <span>{t('visitors.rate', { rate })}</span>}
       {visitors && <Note tone="good">{t('visitors.answered', number(answered))}</Note>}
       {visitors && <Note tone={failed > 0 ? 'bad' : undefined}>{t('visitors.failed', number(failed))}</Note>}

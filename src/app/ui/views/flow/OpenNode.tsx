@@ -20,6 +20,7 @@ import { ActorIcon } from '../../diagram/icons.tsx';
 import { useFocus, useHighlight } from './focus.ts';
 import styles from './OpenNode.module.css';
 import { usePodsOn } from './PodList.tsx';
+import { useViewRules } from '../../actions/useViewRules.ts';
 import { useIsPartReached } from './useIsPartReached.ts';
 
 type NodeComponent = 'kubelet' | 'container-runtime' | 'cni' | 'csi-node';
@@ -48,7 +49,8 @@ export function OpenNode({ tile, pod, stopped, isOff }: OpenNodeProps): React.JS
   const actors = useFocus((state) => state.actors);
   // A story brings the plugins when it calls them. A node that the user opens has them at once.
   const isTold = useWorld(({ story }) => story?.step.part !== undefined);
-  const hasPlugins = useIsPartReached('cni') || !isTold || isOff || stopped.length > 0;
+  const isIllustration = useViewRules((rules) => rules.isIllustration);
+  const hasPlugins = useIsPartReached('cni') || isIllustration || !isTold || isOff || stopped.length > 0;
   const shown = tile.parts.filter(({ kind }) => hasPlugins || kind === 'kubelet' || kind === 'container-runtime');
   const [kubelet, runtime, cni, csi] = shown.map(({ box }) => box);
   const calls = [[kubelet, runtime], [runtime, cni], ...(csi?.x === kubelet?.x ? [[kubelet, csi]] : [])];

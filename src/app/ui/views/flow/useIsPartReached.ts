@@ -19,6 +19,6 @@ export function useIsPartReached(actor: string): boolean {
   const isReached = useIsReached(kind, isAtStage || isInvolved);
 
   const isIllustration = useViewRules((rules) => rules.isIllustration);
-  const isSetUp = useWorld(({ model }) => model.facts.setup !== undefined);
+  const isSetUp = useWorld(({ model }) => model.facts.setup !== undefined && kind !== 'csi-controller');
   return isIllustration && !isSetUp ? isInvolved : isReached;
 }
