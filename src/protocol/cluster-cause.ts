@@ -16,6 +16,7 @@ export const CAUSE_KINDS = [
   'signal',
   'evict',
   'delete',
+  'scale',
   'measure',
   'autoscale',
   'operate',
@@ -129,6 +130,8 @@ export type DetailCode =
   | 'namespaceGone'
   | 'measured'
   | 'measuredBefore'
+  | 'measuredEarlier'
+  | 'asInFile'
   | 'window'
   | 'stillRunning'
   | 'succeeded'

@@ -110,6 +110,7 @@ function shows(cause: ClusterCause, entry: TraceEntry, kernel: Kernel): boolean 
       return showsRemoval(cause, entry) && isSentBy(actor, entry, kernel);
     case 'node':
       return showsNodeChange(cause, entry) && isSentBy(actor, entry, kernel);
+    case 'scale':
     case 'operate':
       return changesIn<ApiObject>(entry, 'deployments').some(({ after }) => isOfTarget(after)) && isSentBy(actor, entry, kernel);
     case 'refuse':

@@ -7,8 +7,10 @@ import { type PlacedCause, placeCause } from '#app/scenes/cluster/cause/placemen
 import type { WorkloadBoxes } from '#app/scenes/cluster/cause/surroundings.ts';
 import { type CauseText, causeSizes, causeText } from '#app/scenes/cluster/cause/words.ts';
 import { type ClusterLayout, WORKLOAD_GAP_PX, bottomOf } from '#app/scenes/cluster/layout.ts';
+import { Paths } from '#app/scenes/cluster/paths.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
 import type { ClusterText } from '#app/scenes/cluster/tile-words.ts';
+import { wiresOf } from '#app/scenes/cluster/wires.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import type { ClusterCause } from '#protocol/cluster-cause.ts';
 
@@ -41,7 +43,8 @@ function workloadBoxes({ workloads }: ClusterScene, layout: ClusterLayout): Work
 }
 
 export function placed(cause: ClusterCause, scene: ClusterScene, layout: ClusterLayout, text = textOf(cause)): PlacedCause | undefined {
-  return placeCause(cause, causeSizes(cause, text), scene, layout, workloadBoxes(scene, layout));
+  const wires = wiresOf(scene, layout, new Paths(scene, layout));
+  return placeCause(cause, causeSizes(cause, text), { scene, layout, wires, workloads: workloadBoxes(scene, layout) });
 }
 
 function boxesWithWords(scene: ClusterScene, layout: ClusterLayout): readonly NamedBox[] {

@@ -107,6 +107,7 @@ test('a controller replaces and deletes pods, and a stop may ask for another eve
 
   cluster.type('kubectl scale deployment web --replicas=2', 10);
   expect(cluster.told()).toBe('ReplicaSet controller | deletes a pod | wanted 2, found 3');
+  expect(cluster.named('scale')).toBe('kubectl | scales from 3 to 2');
 
   const scene = cluster.sceneIn(LAPTOP);
   const layout = layOut(scene, LAPTOP);

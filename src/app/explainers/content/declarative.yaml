@@ -61,7 +61,7 @@ stops:
         replicas: 2
     play: [store, createReplicaSet]
     view: *plain
-    subject: [deployments.apps/default/web]
+    subject: [deployments.apps/default/web, newPods]
     says:
       en: The Deployment stores the goal, and the cluster works out the steps.
       zh-CN: Deployment 记下了目标，步骤由集群自己决定。
@@ -121,6 +121,7 @@ stops:
       - { when: { verb: create }, run: kubectl create -f web.yaml }
     play: [createPods, deletePods]
     view: *plain
+    cause: scale
     output: true
     subject: [deployments.apps/default/web]
     lines: 'replicas: 2'

@@ -123,6 +123,7 @@ export default {
     notPushed: 'Not pushed yet',
     pulled: 'pulled',
     notPulled: 'not pulled',
+    override: 'the pod’s {{field}}: [{{words}}]',
     earlier: 'still has the old {{tag}}',
     missing: 'missing',
     idea: 'A build reuses cached layers, and a push or a pull sends only the missing ones.',

@@ -111,6 +111,7 @@ export default {
     notPushed: '尚未推送',
     pulled: '已拉取',
     notPulled: '尚未拉取',
+    override: 'Pod 的 {{field}}: [{{words}}]',
     earlier: '还是旧的 {{tag}}',
     missing: '缺少',
     idea: '构建会复用缓存的层；推送和拉取只传输对方缺少的层。',

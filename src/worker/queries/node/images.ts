@@ -96,6 +96,8 @@ export function imagesAnswer(kernel: Kernel, { name, nodes }: ImagesQuery): Imag
   const kubelets = nodes.flatMap((node) => (kernel.stateOf(kubeletId(node)) as KubeletState | undefined) ?? []);
   const pods = kubelets.flatMap((kubelet) => [...kubelet.pods.values()].map(({ pod }) => pod));
   const followed = known.has(name) ? name : chooseImage(pods, users, names);
-  const usesFollowed = (pod: Pod): boolean => imagesOf(pod).some((image) => [image, `${image}:latest`].map(shortName).includes(followed));
-  return { type: 'images', names, image: follow(followed, known, users, runtimes), pods: pods.filter(usesFollowed).map(keyOf) };
+  const isFollowed = (image = ''): boolean => [image, `${image}:latest`].map(shortName).includes(followed);
+  const running = pods.filter((pod) => imagesOf(pod).some(isFollowed));
+  const { command, args } = running.at(-1)?.spec?.containers.find(({ image }) => isFollowed(image)) ?? {};
+  return { type: 'images', names, image: follow(followed, known, users, runtimes), pods: running.map(keyOf), overrides: { command, args } };
 }

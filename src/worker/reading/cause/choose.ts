@@ -10,7 +10,7 @@ import { type Candidate, WEIGHTS } from './candidate.ts';
 import { creations } from './creations.ts';
 import { nodeEvent, placement, workloadEvent } from './decisions.ts';
 import { nodeAgentEvents, standingProbes } from './node-agents.ts';
-import { operatorEvent } from './operators.ts';
+import { operatorEvent, resizeByUser } from './operators.ts';
 import { refusal } from './refusals.ts';
 import { removalOf } from './removals.ts';
 import { containerRun, dockerRestart } from './runtimes.ts';
@@ -70,9 +70,9 @@ function listCandidates(sources: CauseSources, { step }: CauseChoice): readonly 
     ...latestWithin(history.refusals, span)
       .flatMap((record) => refusal(record, pods))
       .filter(isStillRefused),
-    ...latestWithin(history.ownedDeployments, span)
+    ...latestWithin(history.resizedDeployments, span)
       .filter(({ object }) => workloads.has(keyOf(object)))
-      .flatMap((write) => operatorEvent(write, kernel)),
+      .flatMap((write) => [operatorEvent(write, kernel), resizeByUser(write, kernel)].flat()),
     ...latestWithin(history.dockerRestarts, span, 1).flatMap((record) => dockerRestart(record, kernel)),
     ...ofWorkloads,
     ...ofNodes,
@@ -84,7 +84,8 @@ function standingEvents({ kernel, scope, pods, workloads }: CauseSources): reado
   const measurements = [...workloads.keys()].flatMap((workload) => {
     const { records = [] } = scope.subjects.workloads.get(workload) ?? {};
     const last = records.findLast(({ position }) => position <= scope.span.to.position);
-    return last?.type === 'fact' && last.fact.type === 'autoscale' ? workloadEvent(workload, last) : [];
+    const events = last?.type === 'fact' && last.fact.type === 'autoscale' ? [workloadEvent(workload, last)].flat() : [];
+    return events.map((event): Candidate => ({ ...event, detail: { code: 'measuredEarlier', params: event.detail?.params } }));
   });
   return [...pods.flatMap((pod) => standingProbes(pod, kernel.trace)), ...pods.flatMap(containerRun), ...measurements];
 }

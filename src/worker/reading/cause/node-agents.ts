@@ -15,6 +15,7 @@ type Description = Pick<ClusterCause, 'kind' | 'deed' | 'detail' | 'amount' | 't
 /** Only this many of a pod's latest acts are looked at, because a probe can fail for hours. */
 const ACTS_MAX = 60;
 const DEFAULT_FAILURE_THRESHOLD = 3;
+const EXIT_CODE_SIGKILL = 137;
 const MEBIBYTE = 2 ** 20;
 
 const containerOf = ({ spec }: Pod, name: string): Container | undefined =>
@@ -59,7 +60,7 @@ function describeProbe(act: ProbeAct, spec: Probe, isLatest: boolean, trace: Tra
 }
 
 function endDetail(end: RunEnd | undefined): CauseWords<DetailCode> | undefined {
-  if (end?.type === 'exited') return { code: 'exited', params: { exitCode: end.exitCode } };
+  if (end?.type === 'exited' && end.exitCode !== EXIT_CODE_SIGKILL) return { code: 'exited', params: { exitCode: end.exitCode } };
   return end && { code: 'killed' };
 }
 

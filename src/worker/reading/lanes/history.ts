@@ -62,9 +62,9 @@ function explainsDeletions(explanation: Explanation): explanation is PlanExplana
 const beginsDeletion = ({ before, after }: Write<Pod>): boolean =>
   before !== undefined && !before.metadata.deletionTimestamp && (!after || after.metadata.deletionTimestamp !== undefined);
 
-function resizesOwnedDeployment({ type, kv, previous }: EtcdEvent): boolean {
+function resizesDeployment({ type, kv, previous }: EtcdEvent): boolean {
   const [before, after] = [previous?.value, kv.value] as readonly (Deployment | undefined)[];
-  return type === 'PUT' && after?.metadata.ownerReferences !== undefined && before?.spec?.replicas !== after.spec?.replicas;
+  return type === 'PUT' && before?.spec?.replicas !== after?.spec?.replicas;
 }
 
 function commitPosition(trace: Trace, { during }: TraceEntry, position: number): number {
@@ -78,8 +78,8 @@ export class History {
   placements: PlacementRecord[] = [];
   commands: CommandRecord[] = [];
   refusals: RefusalRecord[] = [];
-  /** The creations and changes of size of Deployments that have an owner. */
-  ownedDeployments: Write<Deployment>[] = [];
+  /** The creations and changes of size of Deployments. */
+  resizedDeployments: Write<Deployment>[] = [];
   dockerRestarts: DockerRestartRecord[] = [];
   readonly subjects = new Subjects();
   private readonly kernel: Kernel;
@@ -159,7 +159,7 @@ export class History {
     this.placements = this.placements.filter(isKept);
     this.commands = this.commands.filter(({ readAt }) => readAt <= validUntil);
     this.refusals = this.refusals.filter(isKept);
-    this.ownedDeployments = this.ownedDeployments.filter(isKept);
+    this.resizedDeployments = this.resizedDeployments.filter(isKept);
     this.dockerRestarts = this.dockerRestarts.filter(isKept);
     this.subjects.keep(isKept);
     this.lastRequest = { id: 0, inputId: 0 };
@@ -199,7 +199,7 @@ export class History {
   private addWrite(entry: TraceEntry, event: EtcdEvent): void {
     const { key, modRevision, value } = event.kv;
     const type = WRITE_TYPES.find(([prefix]) => key.startsWith(prefix))?.[1];
-    if (!type || (type === 'deployment' && !resizesOwnedDeployment(event))) return;
+    if (!type || (type === 'deployment' && !resizesDeployment(event))) return;
 
     const id = `${modRevision}${key}`;
     if (this.reported.has(id)) return;
@@ -209,7 +209,7 @@ export class History {
     const after = event.type === 'PUT' ? value : undefined;
     const moment = this.momentOf(entry, commitPosition(this.kernel.trace, entry, this.position));
     const change = { before, after, object: after ?? before ?? value, revision: modRevision, ...moment };
-    if (type === 'deployment') return void this.ownedDeployments.push(change as Write<Deployment>);
+    if (type === 'deployment') return void this.resizedDeployments.push(change as Write<Deployment>);
 
     const plain = { type, ...change } as SubjectWrite;
     const write = plain.type === 'pod' ? this.withRemoval(plain) : plain;

@@ -2,15 +2,16 @@
 //
 // Each way to the aim gives the figure a place at its far end. The name, the label and the detail then take the cheapest free spots
 // around them, and the cheapest whole wins. A crowded picture thus gets a smaller figure, loses the detail, and at last has no cause.
-import type { CauseActor, ClusterCause } from '#protocol/cluster-cause.ts';
+import type { CauseActor, CauseTarget, ClusterCause, DeedCode } from '#protocol/cluster-cause.ts';
 import { type Box, type Point, centreOf, clamp } from '../../diagram/curve.ts';
 import type { Size } from '../grid.ts';
 import { type ClusterLayout, bottomOf, rightOf } from '../layout.ts';
 import type { ClusterScene } from '../scene.ts';
+import type { Wire } from '../wires.ts';
 import { boxBetween, contains, grown, overlaps, segmentsOf } from './boxes.ts';
 import { type Route, routesTo } from './routes.ts';
 import { type Spot, detailSpots, labelSpots, nameSpots } from './spots.ts';
-import { type Aim, type WorkloadBoxes, aimAt, obstaclesOf, wireBoxes } from './surroundings.ts';
+import { type Aim, type WorkloadBoxes, aimAt, obstaclesOf } from './surroundings.ts';
 
 export interface CauseSizes {
   readonly name: Size;
@@ -30,6 +31,8 @@ export interface PlacedCause {
   readonly backed: readonly Box[];
 }
 
+type Found = PlacedCause & { readonly cost: number };
+
 interface Stand {
   readonly route: Route;
   readonly icon: Box;
@@ -40,7 +43,8 @@ interface Site {
   readonly layout: ClusterLayout;
   readonly aim: Aim;
   readonly obstacles: readonly Box[];
-  readonly wires: readonly Box[];
+  /** The pieces of the connections, each with the cost of covering it. */
+  readonly wires: readonly Spot[];
   /** The boxes whose borders are drawn. */
   readonly frames: readonly Box[];
   /** The machine in which the actor runs, if that is drawn. */
@@ -64,6 +68,9 @@ const COST = {
   throughGap: 110,
   onBorder: 45,
   onWire: 24,
+  onTraffic: 150,
+  outsideWall: 120,
+  atWorkload: 70,
   awayFromHome: 40,
   onOtherMachine: 70,
   misplacedFigure: 130,
@@ -77,7 +84,7 @@ const LABELS_MAX = 4;
 /** Returns the cost of the borders and the connections that run through a box. */
 function linesCost(box: Box, { frames, wires }: Site): number {
   const isOnBorder = frames.some((frame) => overlaps(box, frame) && !contains(frame, box));
-  return (isOnBorder ? COST.onBorder : 0) + wires.filter((wire) => overlaps(box, wire)).length * COST.onWire;
+  return (isOnBorder ? COST.onBorder : 0) + wires.reduce((sum, wire) => sum + (overlaps(box, wire.box) ? wire.cost : 0), 0);
 }
 
 /** Returns what a box costs at its place, which is infinite where it covers words or leaves the picture. */
@@ -89,7 +96,8 @@ function costOf(box: Box, site: Site): number {
 
   const isOnOtherMachine = isOnNode && layout.machines.some((machine) => machine.box !== home && overlaps(padded, machine.box));
   const isOutOfHome = isOnNode && home !== undefined && !contains(home, box);
-  return linesCost(padded, site) + (isOnOtherMachine ? COST.onOtherMachine : 0) + (isOutOfHome ? COST.awayFromHome : 0);
+  const outsideWall = layout.wall && box.x < layout.wall.x ? COST.outsideWall : 0;
+  return outsideWall + linesCost(padded, site) + (isOnOtherMachine ? COST.onOtherMachine : 0) + (isOutOfHome ? COST.awayFromHome : 0);
 }
 
 /** A part of a node stands in its machine, or else on its top. Any other stands above the machines, best above its own. */
@@ -108,13 +116,16 @@ function figureCost(icon: Box, { layout, home, isOnNode }: Site): number {
   return icon.y < top ? COST.misplacedFigure : Infinity;
 }
 
-function routeCost({ points, isThroughGap }: Route, { wires }: Site): number {
+function routeCost({ points, isThroughGap }: Route, { wires, frames }: Site): number {
   const segments = segmentsOf(points);
   const length = segments.reduce((sum, { width, height }) => sum + width + height, 0);
-  const onWires = segments.filter((line) => line.width === 0 && wires.some((wire) => overlaps(grown(line, 3), wire))).length;
+  const isAlongLine = (line: Box): boolean =>
+    wires.some((wire) => wire.box.height > wire.box.width && overlaps(grown(line, 3), wire.box)) ||
+    frames.some((frame) => overlaps(grown(line, 4), frame) && [frame.x, rightOf(frame)].some((x) => Math.abs(x - line.x) < 4));
+  const alongLines = segments.filter((line) => line.width === 0 && isAlongLine(line)).length;
   const tooShort = Math.max(0, GOOD_LENGTH_PX - length);
   const detours = (segments.length - 1) * COST.bend + (isThroughGap ? COST.throughGap : 0);
-  return length * COST.perPx + tooShort * COST.perPxTooShort + detours + onWires * COST.onWire;
+  return length * COST.perPx + tooShort * COST.perPxTooShort + detours + alongLines * COST.onBorder;
 }
 
 /** Lists the places for the figure, the cheapest first, without looking at what is there. */
@@ -155,11 +166,11 @@ function freeSpots(spots: readonly Spot[], taken: readonly Box[], site: Site, bu
 }
 
 /** Places the words around a figure, if that can be done for less than `budget`. */
-function withWords(stand: Stand, sizes: CauseSizes, site: Site, budget: number): (PlacedCause & { readonly cost: number }) | undefined {
+function withWords(stand: Stand, sizes: CauseSizes, site: Site, budget: number): Found | undefined {
   const { route, icon } = stand;
   const segments = segmentsOf(route.points);
   const lines = segments.map((line) => grown(line, 5));
-  let best: (PlacedCause & { readonly cost: number }) | undefined;
+  let best: Found | undefined;
 
   for (const name of freeSpots(nameSpots(icon, sizes.name), [icon, ...lines], site, budget - stand.cost).slice(0, 2)) {
     const [left, top] = [Math.min(icon.x, name.box.x), Math.min(icon.y, name.box.y)];
@@ -191,8 +202,8 @@ function withWords(stand: Stand, sizes: CauseSizes, site: Site, budget: number):
   return best;
 }
 
-function search(site: Site, sizes: CauseSizes): PlacedCause | undefined {
-  let best: ReturnType<typeof withWords>;
+function search(site: Site, sizes: CauseSizes): Found | undefined {
+  let best: Found | undefined;
   let tried = 0;
 
   for (const stand of standsOf(site, sizes)) {
@@ -209,30 +220,60 @@ function search(site: Site, sizes: CauseSizes): PlacedCause | undefined {
   return best;
 }
 
-let lastSearch: { readonly key: string; readonly found: PlacedCause | undefined } | undefined;
+/** The parts of a drawn picture that a cause must find room among. */
+export interface Picture {
+  readonly scene: ClusterScene;
+  readonly layout: ClusterLayout;
+  readonly wires: readonly Wire[];
+  readonly workloads: WorkloadBoxes;
+}
 
-/** Returns undefined if the target is not drawn, or there is no room. */
-export function placeCause(
-  { actor, target }: ClusterCause,
-  sizes: CauseSizes,
-  scene: ClusterScene,
-  layout: ClusterLayout,
-  workloads: WorkloadBoxes,
-): PlacedCause | undefined {
+function siteOf({ type }: CauseActor, target: CauseTarget, { scene, layout, wires, workloads }: Picture): Site | undefined {
   const aim = aimAt(target, scene, layout, workloads);
   if (!aim) return undefined;
 
-  const isOnNode = ON_NODE.has(actor.type);
   // Of several control-plane machines, the cause does not say which one acted.
   const planes = layout.machines.filter(({ machine }) => machine.type === 'controlPlane');
-  const controlPlane = actor.type === 'client' || actor.type === 'operator' || planes.length > 1 ? undefined : planes[0];
-  const obstacles = [...obstaclesOf(scene, layout, workloads), ...(target.type === 'refusedPod' ? [aim.box] : [])];
-  const frames = [...[...layout.machines, ...layout.bands].map(({ box }) => box), ...(layout.wall ? [layout.wall] : [])];
-  const home = (isOnNode ? aim.machine : controlPlane)?.box;
-  const site = { layout, aim, obstacles, frames, wires: wireBoxes(scene, layout), home, isOnNode };
+  const controlPlane = type === 'client' || type === 'operator' || planes.length > 1 ? undefined : planes[0];
+  const isOnNode = ON_NODE.has(type);
+  const piecesOf = (wire: Wire): readonly Spot[] =>
+    segmentsOf(wire.points).map((line) => ({ box: grown(line, 2), cost: wire.type === 'traffic' ? COST.onTraffic : COST.onWire }));
+
+  return {
+    layout,
+    aim,
+    obstacles: [...obstaclesOf(scene, layout, workloads), ...(target.type === 'refusedPod' ? [aim.box] : [])],
+    frames: [...[...layout.machines, ...layout.bands].map(({ box }) => box), ...(layout.wall ? [layout.wall] : [])],
+    wires: wires.flatMap(piecesOf),
+    home: (isOnNode ? aim.machine : controlPlane)?.box,
+    isOnNode,
+  };
+}
+
+/** The deeds on pods whose words are also true of the pods' workload. */
+const COUNTED_DEEDS: ReadonlySet<DeedCode> = new Set(['create', 'createNew', 'replace', 'deleteSpare', 'deleteOld']);
+
+/** Where the way to a pod is crowded, its controller points at its workload instead. */
+function searchWithFallback({ actor, target, deed }: ClusterCause, sizes: CauseSizes, site: Site, picture: Picture): Found | undefined {
+  const direct = search(site, sizes);
+  const directCost = direct?.cost ?? Infinity;
+  if (target.type !== 'pod' || !COUNTED_DEEDS.has(deed.code) || directCost < COST.atWorkload) return direct;
+
+  const atWorkload = siteOf(actor, { type: 'workload', workload: target.workload }, picture);
+  const other = atWorkload && search(atWorkload, sizes);
+  return other && other.cost + COST.atWorkload < directCost ? other : direct;
+}
+
+let lastSearch: { readonly key: string; readonly found: PlacedCause | undefined } | undefined;
+
+/** Returns undefined if the target is not drawn, or there is no room. */
+export function placeCause(cause: ClusterCause, sizes: CauseSizes, picture: Picture): PlacedCause | undefined {
+  const site = siteOf(cause.actor, cause.target, picture);
+  if (!site) return undefined;
 
   // Most moments of a playback change no box, so the last result is used again.
-  const key = JSON.stringify([sizes, aim.box, aim.gap, layout.width, layout.height, obstacles, frames, site.wires, home, isOnNode]);
-  if (key !== lastSearch?.key) lastSearch = { key, found: search(site, sizes) };
-  return lastSearch.found && { ...lastSearch.found, aim };
+  const { layout, aim, ...boxes } = site;
+  const key = JSON.stringify([cause.deed.code, sizes, aim.box, aim.gap, aim.tileId, layout.width, layout.height, boxes]);
+  if (key !== lastSearch?.key) lastSearch = { key, found: searchWithFallback(cause, sizes, site, picture) };
+  return lastSearch.found;
 }

@@ -30,7 +30,12 @@ function around(box: Box, size: Size, gap: number, [below, right, left, above]: 
   ];
 }
 
-export const nameSpots = (icon: Box, size: Size): readonly Spot[] => around(icon, size, GAP_PX.name, [0, 1, 2, 6]);
+/** A name stands next to its figure, or else below the line that leaves the figure sideways. */
+export function nameSpots(icon: Box, size: Size): readonly Spot[] {
+  const belowLine = icon.y + icon.height / 2 + GAP_PX.line;
+  const xs = [rightOf(icon) + GAP_PX.name, icon.x - GAP_PX.name - size.width];
+  return [...around(icon, size, GAP_PX.name, [0, 1, 2, 6]), ...xs.map((x) => spot(x, belowLine, size, COST.awayFromLine))];
+}
 
 function alongHorizontal(line: Box, size: Size): readonly Spot[] {
   const spare = line.width - size.width;

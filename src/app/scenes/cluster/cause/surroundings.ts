@@ -7,7 +7,7 @@ import { BAND_LABEL_PX } from '../grid.ts';
 import { type ClusterLayout, bottomOf, rightOf } from '../layout.ts';
 import { FLAG_ROW_PX, type PlacedMachine, REQUEST_BAR_PX } from '../machine-layout.ts';
 import type { ClusterScene } from '../scene.ts';
-import { type Tile, containerId, podKeysOf, podsOf } from '../tiles.ts';
+import { type Tile, containerId, podsOf } from '../tiles.ts';
 
 /** The boxes of the workloads' lines, by `namespace/name`. Their words decide their widths. */
 export type WorkloadBoxes = ReadonlyMap<string, Box>;
@@ -87,17 +87,4 @@ export function obstaclesOf(scene: ClusterScene, layout: ClusterLayout, workload
     ...bands.map(({ name, box }) => ({ ...box, width: Math.min(box.width, BAND_PREFIX_PX + textWidth(name)), height: BAND_LABEL_PX })),
     ...zones.map(({ box }) => ({ ...box, y: bottomOf(box) - ZONE_LABEL_PX, height: ZONE_LABEL_PX })),
   ];
-}
-
-/** Lists the lines that lead from the Services down to their pods. Covering one is allowed, but looks worse. */
-export function wireBoxes({ services }: ClusterScene, { machines, gutter }: ClusterLayout): readonly Box[] {
-  const endpoints = new Set(services.flatMap((service) => service.endpoints.map(({ id }) => id)));
-
-  return machines
-    .flatMap(({ tiles }) => tiles)
-    .filter(({ tile }) => podKeysOf(tile).some((key) => endpoints.has(key)))
-    .map(({ box, depth, gap }) => {
-      const x = depth === 0 ? box.x + box.width / 2 : box.x - gap / 2;
-      return { x: x - 2, y: gutter.y, width: 4, height: box.y - gutter.y };
-    });
 }

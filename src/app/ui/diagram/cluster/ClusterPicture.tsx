@@ -114,7 +114,7 @@ export function ClusterPicture({ scene, layout, showsCauses, controls }: Cluster
 
   // There is one arrow at a time. A request comes after the action that it follows, and an outdated one before it.
   const element = useRef<HTMLDivElement>(null);
-  const cause = useCause(scene.request && !scene.request.isOutdated ? undefined : scene.cause, scene, layout, element);
+  const cause = useCause(scene.request && !scene.request.isOutdated ? undefined : scene.cause, scene, layout, wires, element);
   const isUnderWay = useWorld(({ playing, frame }) => playing && frame !== undefined && frame.result === undefined);
   const hasNoCall = scene.request?.isOutdated === true && (isUnderWay || scene.cause !== undefined);
   const call = useCall({ scene, layout, paths, wires, showsCauses }, hasNoCall);

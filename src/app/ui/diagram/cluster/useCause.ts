@@ -6,6 +6,7 @@ import type { WorkloadBoxes } from '#app/scenes/cluster/cause/surroundings.ts';
 import { causeSizes, causeText } from '#app/scenes/cluster/cause/words.ts';
 import type { ClusterLayout } from '#app/scenes/cluster/layout.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
+import type { Wire } from '#app/scenes/cluster/wires.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import type { DrawnCause } from './Cause.tsx';
 import { useClusterText } from './texts.ts';
@@ -23,6 +24,7 @@ export function useCause(
   cause: ClusterCause | undefined,
   scene: ClusterScene,
   layout: ClusterLayout,
+  wires: readonly Wire[],
   picture: RefObject<HTMLElement | null>,
 ): DrawnCause | undefined {
   const t = useClusterText();
@@ -44,7 +46,7 @@ export function useCause(
     if (!cause) return undefined;
 
     const text = causeText(cause, t);
-    const placed = placeCause(cause, causeSizes(cause, text), scene, layout, workloads);
+    const placed = placeCause(cause, causeSizes(cause, text), { scene, layout, wires, workloads });
     return placed && { cause, text, placed };
-  }, [cause, scene, layout, workloads, t]);
+  }, [cause, scene, layout, wires, workloads, t]);
 }

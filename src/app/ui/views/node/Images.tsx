@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { FollowedImage, FollowedLayer } from '#protocol/index.ts';
+import type { FollowedImage, FollowedLayer, ImagesAnswer } from '#protocol/index.ts';
 import { useWorld } from '#app/state/store.ts';
 import { fittedName, inLetters } from '#app/scenes/diagram/names.ts';
 import { nodeState } from '#app/scenes/diagram/pods.ts';
@@ -23,6 +23,7 @@ const NODES_MAX = 3;
 const LABEL_LETTERS = 32;
 
 const FILE_LETTERS = 16;
+const OVERRIDE_LETTERS = 60;
 
 type NamedLayer = Pick<FollowedLayer, 'id' | 'createdBy'> & { readonly isBase?: boolean };
 
@@ -101,8 +102,16 @@ function PullState({ image, node }: { readonly image: FollowedImage; readonly no
   return <Note>{hasEarlier ? t('images.earlier', { tag: image.name.split(':').at(-1) ?? '' }) : t('images.notPulled')}</Note>;
 }
 
-function Dockerfile({ base, layers }: { readonly base: string; readonly layers: readonly FollowedLayer[] }): React.JSX.Element {
+interface DockerfileProps extends Pick<ImagesAnswer, 'overrides'> {
+  readonly base: string;
+  readonly layers: readonly FollowedLayer[];
+}
+
+function Dockerfile({ base, layers, overrides: { command, args } }: DockerfileProps): React.JSX.Element {
   const { t } = useTranslation('node');
+  // A pod's `command` drops CMD too.
+  const isReplaced = (line: string): boolean =>
+    line.startsWith('CMD ') ? (command ?? args) !== undefined : line.startsWith('ENTRYPOINT ') && command !== undefined;
   const isCommitted = layers.every((layer) => layer.isBase || layer.isCommitted) && layers.some((layer) => layer.isCommitted);
   return (
     <ObjectCard
@@ -124,7 +133,15 @@ function Dockerfile({ base, layers }: { readonly base: string; readonly layers: 
               data-setting={!hasFiles || undefined}
               title={hasFiles ? undefined : t('images.noLayer')}
             >
-              {createdBy}
+              {isReplaced(createdBy) ? <s>{createdBy}</s> : createdBy}
+            </code>
+          ),
+      )}
+      {Object.entries({ command, args }).map(
+        ([field, words]) =>
+          words && (
+            <code key={field} data-testid="image-override">
+              <b>{t('images.override', { field, words: words.join(', ').slice(0, OVERRIDE_LETTERS) })}</b>
             </code>
           ),
       )}
@@ -188,7 +205,7 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
   const picker = !isIllustration && names.length > 1 && <ImagePicker names={names} name={name} choose={choose} />;
   return (
     <Canvas label={t('section.images')} className={styles['images']} data-testid="image-path" data-identity={0}>
-      {build && <Dockerfile base={build.base} layers={image.layers} />}
+      {build && <Dockerfile base={build.base} layers={image.layers} overrides={answer.overrides} />}
       <ObjectCard
         anchor="image"
         kind={build ? t('images.builtOn', { node: build.node }) : t('images.public')}
