@@ -108,7 +108,7 @@ function packed(brackets: readonly NamedStretch[]): readonly (readonly NamedStre
   return rows;
 }
 
-export interface LineBrackets {
+interface LineBrackets {
   /** The most telling row first. */
   readonly rows: readonly BracketsRow[];
   /** A bracket says how the containers ended. */
