@@ -64,10 +64,12 @@ test(
       await expect(lastCommand(page)).toContainText(/curl .*:30080/);
       await expect(page.getByTestId('cluster-request')).toContainText('200 OK');
       await expect(page.getByTestId('cluster-outside')).toContainText('Terminal');
+      await expect(page.getByTestId('cluster-cause').getByTestId('cluster-leg')).toHaveText([/^1/, /^2/, /^3/]);
 
       await run(page, 'kubectl exec deploy/web -c helper -- wget -qO- shop');
       await expect(page.getByTestId('cluster-request')).toContainText('DNS does not know shop');
       await expect(page.getByTestId('cluster-request')).toHaveAttribute('data-result', 'failed');
+      await expect(page.getByTestId('cluster-dns')).toBeVisible();
     },
     'a request to localhost opens its pod': async (page) => {
       await run(page, 'kubectl exec deploy/web -c helper -- wget -qO- localhost');

@@ -31,14 +31,14 @@ async function clickThrough(
   page: Page,
   { id, stops: chapters }: Explainer,
   language: Language,
-  checkedChapter: number,
+  checkedStops: string,
   expectStep: (step: number) => Promise<void>,
 ): Promise<readonly string[]> {
   await presentDemo(page, id, language);
   const stops: string[] = [];
   const click = async (key: 'PageDown' | 'PageUp'): Promise<string> => {
     const stop = await clickOnce(page, key);
-    if (stop.startsWith(`${checkedChapter}-`)) await expectStep(Number(stop.split('-')[2]));
+    if (stop.startsWith(`${checkedStops}-`)) await expectStep(Number(stop.split('-')[2]));
     await expectReadable(page, stop, plainText(chapters[Number.parseInt(stop) - 1]?.branches[0].says[language] ?? ''));
     return stop;
   };
@@ -68,7 +68,7 @@ async function expectControlsOnDemand(page: Page): Promise<void> {
 
 test('a clicker steps through scheduling decisions in both directions, and the controls appear on demand', async ({ page }) => {
   test.slow();
-  const stops = await clickThrough(page, readExplainer('scheduling'), 'en', 3, async (step) => {
+  const stops = await clickThrough(page, readExplainer('scheduling'), 'en', '3', async (step) => {
     await expect(page.getByTestId('decision-node-node-2')).toHaveAttribute('data-verdict', step === 0 ? 'pending' : 'rejected');
     await expect(page.locator('[data-verdict=chosen]')).toHaveCount(Number(step === 3));
   });
@@ -87,10 +87,10 @@ test('a clicker steps through scheduling decisions in both directions, and the c
 
 test('a clicker moves a packet along its path in both directions', async ({ page }) => {
   test.slow();
-  const stops = await clickThrough(page, readExplainer('kube-proxy'), 'zh-CN', 2, (step) =>
+  const stops = await clickThrough(page, readExplainer('services'), 'zh-CN', '6-done', (step) =>
     expect(page.getByTestId('packet-hop').nth(step)).toHaveAttribute('aria-current', 'step'),
   );
-  expect(stops).toEqual(expect.arrayContaining(['2-done-0', '2-done-3']));
+  expect(stops).toEqual(expect.arrayContaining(['6-done-0', '6-done-3']));
 });
 
 test('each slide of the rollout fits its picture, and its lanes or charts are whole', async ({ page }) => {

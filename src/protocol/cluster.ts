@@ -80,12 +80,16 @@ export interface ClusterService {
   readonly workload: string | undefined;
 }
 
-/** An Ingress, an HTTPRoute with its Gateway, or a Gateway that has no route. */
+/** An Ingress, a Gateway or an HTTPRoute. */
 export interface ClusterRouter {
   readonly key: string;
   readonly kind: 'Ingress' | 'HTTPRoute' | 'Gateway';
   readonly namespace: string;
   readonly name: string;
+  /** The key of the first Gateway that has accepted an HTTPRoute. */
+  readonly gateway?: string | undefined;
+  /** The number of routes that a Gateway has accepted. */
+  readonly routeCount?: number;
   /** The address at which a controller serves it; '' if none does. */
   readonly address: string;
   /** The address belongs to a load balancer, and not to a node. */

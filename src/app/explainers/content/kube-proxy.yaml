@@ -89,7 +89,6 @@ stops:
       - &request
         run: kubectl exec client -- wget -qO- web
     view: *rules
-    subject: ['#network-rewrite']
     says:
       en: Still on node-1, the kernel replaces the Service’s address with a pod’s.
       zh-CN: 还在 node-1 上，内核就把 Service 的地址换成了 Pod 的地址。

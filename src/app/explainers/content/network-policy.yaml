@@ -163,7 +163,7 @@ stops:
       - &fromShop
         run: kubectl exec shop -- wget -qO- -T 3 api
     view: *cluster
-    subject: ['#cluster-policy']
+    subject: ['#cluster-request']
     lines: |
       podSelector:
         matchLabels: {app: api}
@@ -180,7 +180,7 @@ stops:
           - apply: deny.yaml
             replace: [{ from: "podSelector:\n    matchLabels: {app: api}", to: 'podSelector: {}' }]
           - *fromShop
-        subject: ['#cluster-policy']
+        subject: ['#cluster-request']
         lines: |
           podSelector: {}
           policyTypes: [Ingress]
@@ -207,7 +207,7 @@ stops:
     label: { en: from shop, zh-CN: 从 shop 访问 }
     do: [{ apply: allow.yaml }, *fromShop]
     view: *cluster
-    subject: ['#cluster-policy']
+    subject: ['#cluster-leg-policy']
     lines: &allow |
       ingress:
         - from:

@@ -136,7 +136,6 @@ stops:
     since: 4
     play: [launch]
     view: &tracks { name: cluster, layers: [versions, labels], without: [lanes, addresses] }
-    output: true
     lines: 'selector: {app: shop, track: old}'
     says:
       en: Both versions are ready, but all 24 requests go to 1.0.
@@ -164,7 +163,6 @@ stops:
       - *count
     play: [endpoints]
     view: *tracks
-    output: true
     lines: 'selector: {app: shop, track: new}'
     says:
       en: All 24 requests now go to 2.0, and the old pods stand by.
@@ -188,8 +186,7 @@ stops:
       - *count
     since: 3
     play: [endpoints]
-    view: { name: cluster, layers: [versions], without: [lanes, labels, addresses] }
-    output: true
+    view: *tracks
     lines: 'selector: {app: shop}'
     says:
       en: One pod in four runs 2.0, so on average it gets a quarter of the requests.

@@ -24,8 +24,11 @@ export function ruleText({ match, share }: Pick<ClusterRouter['rules'][number], 
 export const barName = ({ name, namespace }: ClusterService | ClusterRouter, { layers }: ClusterScene): string =>
   layers.has('namespaces') ? `${name}.${namespace}` : name;
 
-export const serviceKind = ({ type }: ClusterService, barWidth: number, t: ClusterText): string =>
-  t(`service.kind.${barWidth >= WIDE_BAR_PX.kind ? type : 'ClusterIP'}`);
+/** The default type is named only when it has kept a request out. */
+export function serviceKind({ type }: ClusterService, { request }: ClusterScene, barWidth: number, t: ClusterText): string {
+  if (barWidth < WIDE_BAR_PX.kind) return t('service.kind.ClusterIP');
+  return type === 'ClusterIP' && request?.failure?.code === 'internal' ? t('service.internalKind') : t(`service.kind.${type}`);
+}
 
 /** Lists what a Service's bar says after its name, the most important first. */
 export function serviceFacts(
@@ -60,7 +63,7 @@ export function barWordBoxes(scene: ClusterScene, { bars, sizes }: ClusterLayout
     const isRouter = 'rules' in bar;
     const words = isRouter
       ? [bar.kind, ...bar.rules.map(ruleText)]
-      : [serviceKind(bar, box.width, t), ...serviceFacts(bar, scene, true, t).map(({ text }) => text)];
+      : [serviceKind(bar, scene, box.width, t), ...serviceFacts(bar, scene, true, t).map(({ text }) => text)];
     const start = words.reduce(
       (sum, text) => sum + textWidth(text) + ROOM_PX.gap,
       textWidth(barName(bar, scene), sizes.font) + ROOM_PX.gap,

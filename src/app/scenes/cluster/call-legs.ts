@@ -75,6 +75,12 @@ function lookupWords({ host, addresses, aliasOf }: NameLookup, t: ClusterText): 
   return [...answers.map((answer) => `${host}? ${answer}`), ...answers, `${host}?`];
 }
 
+/** Writes the name that was asked for in full. If the lookup is all that happened, it says where the ending came from. */
+function fullNameText({ host, fullName }: NameLookup, isAll: boolean, t: ClusterText): string | undefined {
+  if (fullName === host) return undefined;
+  return isAll && fullName.startsWith(`${host}.`) ? t('call.completed', { host, domain: fullName.slice(host.length + 1) }) : fullName;
+}
+
 function choiceWords({ among = 1, port }: Arrival, t: ClusterText): readonly string[] {
   const choice = t('call.choice', { count: among });
   if (port === undefined) return [];
@@ -179,7 +185,7 @@ export function callOf(scene: ClusterScene, paths: Paths, words: CallWords): Cal
   const legs = found.map((leg) => (leg === found.at(-1) ? { ...leg, stoppedAt, ...dropped } : leg));
 
   const asker = own ?? later;
-  const detail = own && layers.has('namespaces') && lookup?.fullName !== lookup?.host ? lookup?.fullName : undefined;
+  const detail = own && lookup && layers.has('namespaces') ? fullNameText(lookup, endsAtDns && !failure, words.t) : undefined;
   const dns: readonly CallPart[] = asker
     ? [{ id: DNS, type: 'dns', title: 'DNS', detail, near: asker.from, isSilent: failure?.code === 'dnsSilent' }]
     : [];

@@ -135,7 +135,7 @@ function layOutBars(scene: ClusterScene, area: Box, sizes: Sizes): Pick<ClusterL
   };
 
   const folded = footprint.foldedServices > 0 ? next(sizes.barGap + 2) : undefined;
-  for (let row = 0; row < footprint.routers; row++) next(sizes.barGap + 2, scene.routers[row]?.key);
+  for (let row = 0; row < footprint.routers; row++) next(sizes.barGap + (row > 0 ? 2 * sizes.barGap : 2), scene.routers[row]?.key);
 
   // A router's rules need room to lead down to the Services.
   const firstGap = sizes.barGap + (footprint.routers > 0 ? RULE_ROOM_GAPS * sizes.barGap : 2);

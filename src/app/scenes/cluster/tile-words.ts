@@ -95,10 +95,11 @@ function layerFacts(tile: PodTile, scene: ClusterScene, t: ClusterText): readonl
 }
 
 function podNotes({ pod, details }: PodTile, scene: ClusterScene, t: ClusterText): readonly string[] {
+  const served = scene.routers.find(({ controllerPods }) => controllerPods.includes(pod.key));
   const hasTaints = scene.machines.some(({ node }) => node?.taints.some((taint) => taint.startsWith(pod.tolerates ?? ' ')));
   return [
     details?.emptyDirFiles !== undefined && t('pod.emptyDir', { files: details.emptyDirFiles.join(', ') }),
-    scene.routers.some(({ controllerPods }) => controllerPods.includes(pod.key)) && t('pod.proxy'),
+    served !== undefined && t(served.kind === 'Ingress' ? 'pod.proxy' : 'pod.gatewayProxy'),
     hasTaints && t('stage:pod.tolerates', { taint: pod.tolerates }),
     details?.isIsolated === true && t('pod.isolated'),
   ].filter((note) => note !== false);

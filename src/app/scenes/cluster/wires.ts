@@ -95,6 +95,10 @@ function outsideWires({ outsiders, routers, services, doors }: ClusterScene, cli
   });
   const workloadOf = (key: string | undefined): string | undefined => services.find((service) => service.key === key)?.workload;
 
+  const isAttached = (key: string): boolean =>
+    routers.some((each) => each.key === key && routers.some((other) => other.key === each.gateway));
+  const attachments = routers.flatMap(({ key, gateway = '' }) => (isAttached(key) ? wire([gateway, key], 'live') : []));
+
   const own = outsiders.flatMap((outsider): Wire[] => {
     const { id, type, bar } = outsider;
     if (bar === undefined) return [];
@@ -102,14 +106,16 @@ function outsideWires({ outsiders, routers, services, doors }: ClusterScene, cli
     if (type !== 'balancer' || outsider.address === '') return [];
 
     // A load balancer whose node ports are drawn leads to those.
-    const shared = routers.filter(({ key, address }) => key !== bar && address === outsider.address).map(({ key }) => key);
+    const shared = routers
+      .filter(({ key, address }) => key !== bar && address === outsider.address && !isAttached(key))
+      .map(({ key }) => key);
     const served = [bar, ...shared].filter((key) => !doors.some(({ target }) => target === key));
     return [wire([client, id], 'possible'), ...served.map((key) => wire([balancerId(bar), key], 'live', workloadOf(key)))];
   });
   const toRouters = routers.filter(
-    ({ key, address, hasBalancer }) => address !== '' && !hasBalancer && !doors.some(({ target }) => target === key),
+    ({ key, address, hasBalancer }) => address !== '' && !hasBalancer && !isAttached(key) && !doors.some(({ target }) => target === key),
   );
-  return [...own, ...toRouters.map(({ key }) => wire([client, key], 'possible'))];
+  return [...own, ...attachments, ...toRouters.map(({ key }) => wire([client, key], 'possible'))];
 }
 
 /** A disk's connection leaves its pod at the bottom, or at the side if other tiles may lie below. It runs behind the machine's plate. */

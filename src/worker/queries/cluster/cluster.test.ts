@@ -198,16 +198,19 @@ describe('the answer during a story', () => {
 });
 
 describe('the answer in other clusters', () => {
-  it("folds a Gateway's proxy into its route", () => {
+  it("folds a Gateway's proxy into the Gateway and its route", () => {
     const cluster = new PicturedCluster();
     cluster.applyText(nginxGateway.text, 15);
     cluster.applyText(exampleText('gateway'), 25);
 
     expect(cluster.answer.workloads.map(({ name }) => name)).toEqual(['hello-v1', 'hello-v2']);
     expect(cluster.answer.services.map(({ name }) => name)).toEqual(['hello-v1', 'hello-v2']);
-    expect(cluster.answer.routers).toMatchObject([{ kind: 'HTTPRoute', name: 'hello', hasBalancer: true }]);
+    expect(cluster.answer.routers).toMatchObject([
+      { kind: 'Gateway', name: 'web', routeCount: 1 },
+      { kind: 'HTTPRoute', name: 'hello', hasBalancer: true, gateway: 'gateways.gateway.networking.k8s.io/default/web' },
+    ]);
     expect(cluster.send(`curl -H Host:example.com -H X-Tester:yes ${cluster.answer.routers[0]?.address}`)).toBe(
-      'outside > balancer hello > pod web-nginx > router hello > service hello-v2 > pod hello-v2',
+      'outside > balancer hello > pod web-nginx > router web > router hello > service hello-v2 > pod hello-v2',
     );
   });
 

@@ -19,6 +19,14 @@ function isUpstreamOf(upstream: string, serviceKey: string): boolean {
   return upstream.startsWith(`${namespace}-${name}-`) || upstream.startsWith(`${namespace}_${name}_`);
 }
 
+interface FollowedRule {
+  readonly router: string | undefined;
+  /** The Gateway to which the router is attached. */
+  readonly gateway: string | undefined;
+  readonly match: string;
+  readonly service: string;
+}
+
 export class Places {
   readonly sources: Sources;
   private readonly routing: Routing;
@@ -81,15 +89,18 @@ export class Places {
   }
 
   /** Returns the router whose rule a proxy's pod has followed, and the Service of that rule. Without a rule, the host decides. */
-  ruleBehind(pod: string, { rule, upstream }: Decision, host: string): { readonly router?: string; readonly service?: string } {
+  ruleBehind(pod: string, { rule, upstream }: Decision, host: string): Partial<FollowedRule> {
     const proxy = this.routing.proxies.find(({ pods }) => pods.some((each) => keyOf(each) === pod));
     const routers = proxy ? this.routersOf(proxy) : this.routing.routers;
-    const rules = routers.flatMap(({ key, rules: own }) => own.map(({ match, service }) => ({ router: key, match, service })));
+    const rules = routers.flatMap(({ key, gateway, rules: own }) =>
+      own.map(({ match, service }) => ({ router: key, gateway, match, service })),
+    );
 
     // The upstream `default-web-api-80` could belong to `web` or to `web-api`.
     const leading = rules.filter(({ service }) => isUpstreamOf(upstream, service)).sort((a, b) => b.service.length - a.service.length);
     const followed = leading.find(({ match }) => match === `${rule?.host || '*'}${rule?.path}`) ?? leading[0];
-    return followed ?? { router: this.routerOfHost(routers, host)?.key };
+    const ofHost = this.routerOfHost(routers, host);
+    return followed ?? { router: ofHost?.key, gateway: ofHost?.gateway };
   }
 
   private routersOf(proxy: Proxy): readonly ClusterRouter[] {

@@ -106,6 +106,7 @@ function describeRouter({ services, network }: Sources, router: MapRouter, proxy
     kind,
     namespace: key.split('/')[1] ?? '',
     name,
+    gateway: router.parents[0],
     address,
     hasBalancer,
     ...(!hasBalancer && nodePorts.length > 0 && { nodePorts }),
@@ -120,15 +121,16 @@ export function readRouting(sources: Sources): Routing {
   if (byAge.length === 0) return { routers: [], proxies: [], folded: new Set(), hiddenPods: [] };
 
   const all = routersOf(network, new Set());
-  const routers = byAge
-    .flatMap((object) => all.find(({ kind, key }) => kind === object.kind && nameIn(key) === keyOf(object)) ?? [])
-    .filter(({ key }) => !all.some(({ parents }) => parents.includes(key)));
+  const routers = byAge.flatMap((object) => all.find(({ kind, key }) => kind === object.kind && nameIn(key) === keyOf(object)) ?? []);
   const proxies = findProxies(sources, routers);
   const proxyOf = ({ key }: MapRouter): Proxy | undefined => proxies.find((proxy) => proxy.routers.includes(key));
   const folded = proxies.filter(({ pods }) => pods.some(isPodReady)).flatMap((proxy) => partsOf(sources, proxy));
 
   return {
-    routers: routers.map((router) => describeRouter(sources, router, proxyOf(router))),
+    routers: routers.map((router) => ({
+      ...describeRouter(sources, router, proxyOf(router)),
+      ...(router.kind === 'Gateway' && { routeCount: all.filter(({ parents }) => parents.includes(router.key)).length }),
+    })),
     proxies,
     folded: new Set(folded),
     hiddenPods: folded.filter(({ kind }) => kind === 'Job').flatMap((job) => cluster.podsOf(job).filter(isTerminal).map(keyOf)),

@@ -150,15 +150,16 @@ export class RouteReader {
     const { decision } = proxyExplanationOf(this.places.sources.kernel, connectId) ?? {};
     if (!decision || last?.type !== 'pod') return undefined;
 
-    const { router, service } = this.places.ruleBehind(last.key, decision, hostOf(request.dial));
+    const { router, gateway, match = '', service } = this.places.ruleBehind(last.key, decision, hostOf(request.dial));
     const passed = stops.map((stop) =>
       stop.type === 'balancer' && router && !stop.of.startsWith('services/') ? { ...stop, of: router } : stop,
     );
     const asked = hostOf(request.dial) + (request.dial.asked?.path ?? '');
-    if (router) passed.push({ type: 'router', key: router, arrival: { asked } });
+    const routers = [gateway, router].filter((key) => key !== undefined);
+    passed.push(...routers.map((key, index): RequestStop => ({ type: 'router', key, arrival: index === 0 ? { asked } : {} })));
     if (!('status' in decision)) {
-      const { host = '', path = '', share = 1 } = decision.rule ?? {};
-      if (service) passed.push({ type: 'service', key: service, arrival: { rule: { match: host + path, share } } });
+      const { share = 1 } = decision.rule ?? {};
+      if (service) passed.push({ type: 'service', key: service, arrival: { rule: { match, share } } });
       return { stops: passed, failure: undefined };
     }
 

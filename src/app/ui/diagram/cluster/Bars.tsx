@@ -54,7 +54,7 @@ function Bar({ bar, kind, workload, facts, status }: BarProps): ReactNode {
         {facts.map((fact, index) => fact && <span key={index}>{fact}</span>)}
       </span>
       {status}
-      {controls?.bar(bar, box.width >= WIDE_BAR_PX.button && layout.bars.size === 1)}
+      {kind !== 'Gateway' && controls?.bar(bar, box.width >= WIDE_BAR_PX.button && layout.bars.size === 1)}
     </div>
   );
 }
@@ -71,12 +71,13 @@ export function ServiceBar({ service }: { readonly service: ClusterService }): R
       {t('service.endpoints', { count })}
     </span>
   );
-  return <Bar bar={service} kind={serviceKind(service, layout.gutter.width, t)} workload={workload} facts={facts} status={status} />;
+  return <Bar bar={service} kind={serviceKind(service, scene, layout.gutter.width, t)} workload={workload} facts={facts} status={status} />;
 }
 
 export function RouterBar({ router }: { readonly router: ClusterRouter }): React.JSX.Element {
   const t = useClusterText();
-  const { scene, layout } = useDrawing();
+  const { scene, layout, passed } = useDrawing();
+  const followed = passed.includes(router.key) ? scene.request?.route.find(({ arrival }) => arrival?.rule)?.arrival?.rule : undefined;
   const [pod] = router.controllerPods.flatMap((key) => scene.pods.get(key) ?? []);
   const isDown = useWorld(({ model }) => pod !== undefined && isPodDown(pod, model));
   const services = [...scene.services, ...scene.foldedServices];
@@ -92,12 +93,14 @@ export function RouterBar({ router }: { readonly router: ClusterRouter }): React
         title={`${rule.match} → ${name}`}
         data-identity={backend?.workload && identityOf(backend.workload)}
         data-tone={backend ? 'identity' : 'bad'}
+        data-followed={(rule.match === followed?.match && passed.includes(rule.service)) || undefined}
       >
         {backend ? ruleText(rule) : `${ruleText(rule)} → ${name}: ${t('router.missing')}`}
       </b>
     );
   });
-  const controller = pod && layout.gutter.width >= WIDE_BAR_PX.kind && (
+  const hasGatewayBar = scene.routers.some(({ key }) => key === router.gateway);
+  const controller = pod && !hasGatewayBar && layout.gutter.width >= WIDE_BAR_PX.kind && (
     <span
       className={cx(look['pod'], styles['controller'])}
       title={`${pod.name}\n${t('router.controller', { node: pod.node })}`}
@@ -117,7 +120,7 @@ export function RouterBar({ router }: { readonly router: ClusterRouter }): React
       bar={router}
       kind={router.kind}
       workload={undefined}
-      facts={[router.kind === 'Gateway' ? t('router.noRoutes') : rules]}
+      facts={[router.kind === 'Gateway' ? t('router.routes', { count: router.routeCount ?? 0 }) : rules]}
       status={controller || unserved}
     />
   );

@@ -1,7 +1,7 @@
 // The last request as the numbered legs of a call, with the parts that appear only for it.
 import type { ReactNode } from 'react';
 import { arrowLabelSize } from '#app/scenes/cluster/arrow-label.ts';
-import { type CallLayout, POLICY_WALL_PX, type PlacedLeg } from '#app/scenes/cluster/call-layout.ts';
+import { type CallLayout, DETAILED_PART_PX, POLICY_WALL_PX, type PlacedLeg } from '#app/scenes/cluster/call-layout.ts';
 import type { Call as SceneCall } from '#app/scenes/cluster/call-legs.ts';
 import { lineLength, splitLine } from '#app/scenes/cluster/label-placement.ts';
 import { pathText, wayText } from '#app/scenes/cluster/paths.ts';
@@ -110,7 +110,7 @@ export function Call({ call: { request }, placed: { legs, parts, outcome } }: Dr
             </svg>
             {part.title}
           </b>
-          {part.detail !== undefined && <span>{part.detail}</span>}
+          {box.height >= DETAILED_PART_PX && <span>{part.detail}</span>}
         </span>
       ))}
       {legs.map((placed, index) => (
