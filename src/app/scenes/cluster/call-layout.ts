@@ -57,9 +57,19 @@ interface Plan extends Omit<Call, 'request'> {
 /** A policy's wall stands this far outside its pod. */
 export const POLICY_WALL_PX = 5;
 /** The height of a part that has room for its detail. */
-export const DETAILED_PART_PX = 40;
+export const DETAILED_PART_PX = 38;
 const POLICY_ICON_PX = 18;
-const PART_PX = { height: 32, heightWithDetail: DETAILED_PART_PX, leastHeight: 22, padding: 14, icon: 22, margin: 7, top: 24, step: 8 };
+const PART_PX = {
+  height: 32,
+  heightWithDetail: DETAILED_PART_PX,
+  leastHeight: 22,
+  padding: 14,
+  icon: 22,
+  margin: 7,
+  leastMargins: 4,
+  top: 24,
+  step: 8,
+};
 const FALSE_START_PX = 52;
 const LEAVING_PX = 44;
 /** The room around the end of an arrow, for its head and the sign of a failure. */
@@ -139,7 +149,7 @@ class CallPlacer {
     const { gutter } = this.plan;
     const near = this.ends.get(part.near);
     const area = (part.type === 'bridge' ? near?.machine?.headroom : undefined) ?? gutter;
-    const hasDetail = part.detail !== undefined && area.height >= PART_PX.heightWithDetail + PART_PX.margin;
+    const hasDetail = part.detail !== undefined && area.height >= PART_PX.heightWithDetail + PART_PX.leastMargins;
     const wordsWidth = Math.max(textWidth(part.title, FONT_PX.name) + PART_PX.icon, hasDetail ? textWidth(part.detail) : 0);
     const width = Math.min(area.width, Math.ceil(wordsWidth) + 2 * PART_PX.padding);
     const height = hasDetail ? PART_PX.heightWithDetail : clamp(area.height - 2 * PART_PX.margin, PART_PX.leastHeight, PART_PX.height);

@@ -39,8 +39,6 @@ const CORNER_INSET_PX = 14;
 
 /** Costs are in px of length. */
 const COST = { obstructed: 20_000, behindWords: 900, bend: 40, side: 24, offCentre: 0.4, perShortPx: 2.5 };
-/** The search takes the rest of a way to cost this multiple of its distance, so it tries fewer detours. */
-const DISTANCE_WEIGHT = 1.25;
 const CROSSING_COST = { frame: 6, bar: 30, wire: 14, arrow: 120 };
 const COST_PER_PX_BESIDE = { border: 0.7, wire: 2, arrow: 2 };
 
@@ -169,7 +167,7 @@ interface Visit {
   readonly row: number;
   readonly heading: Side;
   readonly cost: number;
-  /** `cost` and what the rest will probably cost. */
+  /** `cost` and the least that the rest can cost. */
   readonly estimate: number;
   readonly previous: Visit | Point;
 }
@@ -249,7 +247,7 @@ class Search {
 
     const { x, y } = this.pointAt(column, row);
     const gaps = gapsBetween({ x, y, width: 0, height: 0 }, this.target);
-    const estimate = cost + DISTANCE_WEIGHT * (Math.max(0, gaps.x) + Math.max(0, gaps.y));
+    const estimate = cost + Math.max(0, gaps.x) + Math.max(0, gaps.y);
     let low = 0;
     for (let high = this.open.length; low < high;) {
       const middle = (low + high) >> 1;
