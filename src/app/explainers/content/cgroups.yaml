@@ -137,6 +137,7 @@ stops:
     keywords: [cpu.max, cpu.cfs_quota_us, cgroup v1, /sys/fs/cgroup]
     do:
       - run: kubectl exec busy -- cat /sys/fs/cgroup/cpu.max
+    since: 0
     view: *cpu
     cause: throttle
     output: true

@@ -76,6 +76,7 @@ function Picture({ hasRail, plan }: { readonly hasRail: boolean; readonly plan: 
       <div
         style={endsWithPicture && keptRoom ? { flex: `0 1 ${keptRoom.heightPx}px` } : undefined}
         className={cx(frame['work'], styles['picture'])}
+        data-alone={endsWithPicture || undefined}
         data-inspecting={isInspecting || undefined}
         data-explorer={isExploring || undefined}
       >
