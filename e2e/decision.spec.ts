@@ -20,7 +20,7 @@ test('a decision is drawn on the nodes and stepped with the arrow keys', async (
   await practise(page, 'decision-predict');
   await expect(page.locator('[data-testid^=decision-node-][data-verdict=pending]')).toHaveCount(3);
   await page.getByTestId('decision-node-node-3').getByRole('button').click();
-  await expect(page.getByTestId('decision-node-node-1')).toContainText('Not tolerated');
+  await expect(page.getByTestId('decision-node-node-1')).toContainText('Kept out by a taint');
   await expect(page.getByTestId('decision-link')).toHaveAttribute('data-state', 'refused');
   await page.keyboard.press('ArrowRight');
   await expect(page.getByTestId('decision-node-node-2')).toHaveAttribute('data-verdict', 'rejected');

@@ -116,7 +116,7 @@ stops:
       - run: kubectl get pod web -o 'jsonpath={.status.conditions[0].message}'
     view: { name: scheduling, select: pods/default/web }
     output: true
-    subject: [ '#chapter-output' ]
+    subject: [ '#chapter-output', '#decision-reason' ]
     says:
       en: Each number in the message counts the nodes that failed for one reason.
       zh-CN: 消息里的每个数字，是因该原因被排除的节点数。

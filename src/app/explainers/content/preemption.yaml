@@ -178,7 +178,7 @@ stops:
     do:
       - apply: batch.yaml
       - apply: mail.yaml
-    view: { name: scheduling, section: board }
+    view: { name: scheduling, section: board, without: [ lanes ] }
     subject: [ '#board-queue' ]
     lines: |
       kind: PriorityClass
@@ -198,7 +198,7 @@ stops:
       zh-CN: '[mail](pods/default/mail) 赶不走任何人，因为正在运行的 Pod 和它一样重要。不过我们删掉 `api` 之后，两个等待中的 Pod 会按优先级依次重试：`mail` 得到了空出来的节点，[batch](pods/default/batch) 等得再久，也得继续等。'
     do:
       - run: kubectl delete pod api
-    view: { name: scheduling, section: board, lastStep: 3 }
+    view: { name: scheduling, section: board, without: [ lanes ], lastStep: 3 }
     subject: [ pods/default/mail ]
     says:
       en: The free node goes to mail, and batch keeps waiting.
@@ -213,7 +213,7 @@ stops:
       zh-CN: 优先级低并不会让 Pod 跑得慢，集群也不会特意为别人空着位置。我们把 `web` 也删掉，此时没有更重要的 Pod 在等，[batch](pods/default/batch) 终于运行起来。集群又满了：一个 Pod 优先级是 100，另一个是 10。
     do:
       - run: kubectl delete pod web
-    view: { name: scheduling, section: board, lastStep: 3 }
+    view: { name: scheduling, section: board, without: [ lanes ], lastStep: 3 }
     subject: [ pods/default/batch ]
     says:
       en: With nobody ahead of it, batch gets the next free node.

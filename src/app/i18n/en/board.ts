@@ -3,8 +3,8 @@ export default {
   allMovesHint: 'Every placement and removal as one step, with a lane for each node',
   removed: '{{pod}} is removed',
   remover: {
-    scaleDown: 'Its controller scales down',
-    rollout: 'Its controller removes an old pod',
+    scaleDown: 'The {{controller}} controller scales down',
+    rollout: 'The {{controller}} controller removes an old pod',
     preemption: 'The scheduler preempts it',
     taint: 'The eviction controller removes it',
     pressure: 'The kubelet evicts it',

@@ -3,8 +3,8 @@ export default {
   allMovesHint: '每次放置和移除各占一步，每个节点一条泳道',
   removed: '{{pod}} 被移除',
   remover: {
-    scaleDown: '控制器缩容',
-    rollout: '控制器删除旧 Pod',
+    scaleDown: '{{controller}} 控制器缩容',
+    rollout: '{{controller}} 控制器删除旧 Pod',
     preemption: '调度器抢占它',
     taint: '驱逐控制器删除它',
     pressure: 'kubelet 驱逐它',

@@ -20,7 +20,7 @@ export interface Block {
 const THIN_SHARE = 0.15;
 
 /** The same for a column of the full height. */
-export const THIN_SHARE_IF_TALL = 0.06;
+export const THIN_SHARE_IF_TALL = 0.05;
 
 export const isThin = (amount: number, top: number, share = THIN_SHARE): boolean => amount > 0 && amount < share * top;
 
@@ -34,6 +34,12 @@ export function columnTops(nodes: readonly AttemptNode[]): Readonly<Record<Resou
 export const OVERFLOW = 1.2;
 /** Columns that shrank further would have no room for their labels. */
 const MAX_SHRINK = 2;
+
+/** Like `columnTops`, with some room above them that does not depend on the pod, so that a series of pictures has one scale. */
+export function steadyTops(nodes: readonly AttemptNode[]): Readonly<Record<Resource, number>> {
+  const { cpu, memory } = columnTops(nodes);
+  return { cpu: cpu * OVERFLOW, memory: memory * OVERFLOW };
+}
 
 /** Like `columnTops`, but shrinks all columns alike, so that a pod that does not fit is drawn whole. */
 export function columnTopsWithRoom(

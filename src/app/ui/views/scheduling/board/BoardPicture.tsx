@@ -53,11 +53,11 @@ function RuleLine({ frame: { rules, counts }, onRule }: Pick<Props, 'frame' | 'o
 }
 
 /** Names the part that has removed a pod, because that is seldom the scheduler. */
-function Remover({ removal: { type } }: { readonly removal: Removal }): React.JSX.Element {
+function Remover({ removal }: { readonly removal: Removal }): React.JSX.Element {
   const { t } = useTranslation('board');
   return (
     <Chip tone="now" anchor="remover" className={styles['remover']} data-testid="board-remover">
-      {t(`remover.${type}`)}
+      {t(`remover.${removal.type}`, { controller: 'controller' in removal ? removal.controller : '' })}
     </Chip>
   );
 }
@@ -93,9 +93,12 @@ export function BoardPicture({ board, step, frame, room, hasFoot = false, onRule
   const row = nodeRow(frame.nodes.length, room, { hasFoot });
   const tallyRoom = { width: room.width - MARGINS.width, height: room.height - MARGINS.height };
 
+  // Whoever removes a pod takes the place of the scheduler, unless pods are waiting.
+  const remover = removals[0] && <Remover removal={removals[0].removal} />;
+  const isOnlyRemoval = remover !== undefined && entries.length === 0;
   const after = (
     <>
-      {removals[0] && <Remover removal={removals[0].removal} />}
+      {!isOnlyRemoval && remover}
       {children}
     </>
   );
@@ -105,10 +108,14 @@ export function BoardPicture({ board, step, frame, room, hasFoot = false, onRule
 
   return (
     <>
-      <SchedulerBand room={room} before={<Note>{t('queue')}</Note>} after={after} data-testid="board-queue">
+      <SchedulerBand room={room} isNameless={isOnlyRemoval} before={<Note>{t('queue')}</Note>} after={after} data-testid="board-queue">
         <div className={styles['waiting']}>
           {hasRules && <RuleLine frame={frame} onRule={onRule} />}
-          <BoardQueue entries={entries} shown={shown} width={room.width} />
+          {isOnlyRemoval ? (
+            <div className={styles['queue']}>{remover}</div>
+          ) : (
+            <BoardQueue entries={entries} shown={shown} width={room.width} />
+          )}
         </div>
       </SchedulerBand>
       {hasCards ? (

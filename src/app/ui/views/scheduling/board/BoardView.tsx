@@ -110,7 +110,7 @@ function SteppedBoard({ board, actions }: { readonly board: BoardAnswer; readonl
                   step={step}
                   frame={frame}
                   room={{ width, height: height - linesHeight }}
-                  hasFoot={!hasLanes}
+                  hasFoot={!hasLanes || !showsLanes}
                   onRule={setChosenRule}
                 >
                   <StepButton step={step} event={event} />

@@ -8,9 +8,11 @@ import { distinctNames } from '#app/scenes/diagram/distinct-names.ts';
 import { shortPodName } from '#app/scenes/diagram/names.ts';
 import { nodeState } from '#app/scenes/diagram/pods.ts';
 import type { NodeRow } from '#app/scenes/scheduling/arrangement.ts';
-import { columnTops, magnifiedTops, requestedResources } from '#app/scenes/scheduling/blocks.ts';
+import { columnTops, magnifiedTops, requestedResources, steadyTops } from '#app/scenes/scheduling/blocks.ts';
 import type { SceneNode } from '#app/scenes/scheduling/scene.ts';
-import { Row } from '#app/ui/diagram/Card.tsx';
+import { capacityText } from '#app/scenes/scheduling/requests.ts';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
+import { Note, Row } from '#app/ui/diagram/Card.tsx';
 import type { BoardNode, BoardPod } from '#protocol/board.ts';
 import { Columns, type Ghost } from '../picture/Columns.tsx';
 import { NodeCard } from '../picture/NodeCard.tsx';
@@ -72,6 +74,8 @@ interface MoveNodeProps extends Pick<Props, 'shown' | 'needs' | 'row' | 'hasFoot
 
 function MoveNode({ node, name, pods, columns, shown, needs, row, hasFoot }: MoveNodeProps): React.JSX.Element {
   const { t } = useTranslation('board');
+  // A larger node scores better, and tiles do not show its size.
+  const hasOtherSize = shown.frame.nodes.some(({ cpuMilli }) => cpuMilli !== node.cpuMilli);
   const scene: SceneNode = { node: drawnNode(node, pods), verdict: 'pending', victims: [] };
   const isCurrent = node.name === nodeOfMove(shown.event);
   const drawings = pods.map((pod): PodDrawing => {
@@ -82,6 +86,7 @@ function MoveNode({ node, name, pods, columns, shown, needs, row, hasFoot }: Mov
   const tags = (
     <>
       <NodeTags scene={scene} />
+      {!columns && hasOtherSize && <Note>{t('picture.holds', { ns: 'scheduling', amount: capacityText('cpu', node.cpuMilli) })}</Note>}
       {columns && <Unmetered scene={scene} ghost={columns} />}
     </>
   );
@@ -112,6 +117,7 @@ function MoveNode({ node, name, pods, columns, shown, needs, row, hasFoot }: Mov
 }
 
 export function MoveNodes({ hasRules, unnamedZone, ...look }: Props): React.JSX.Element {
+  const isIllustration = useViewRules((rules) => rules.isIllustration);
   const { shown, needs, row } = look;
   const { frame, grouping, counts, removals } = shown;
   const podsOf = (node: BoardNode): readonly BoardPod[] =>
@@ -127,7 +133,7 @@ export function MoveNodes({ hasRules, unnamedZone, ...look }: Props): React.JSX.
 
   const drawn = frame.nodes.map((node) => drawnNode(node, podsOf(node)));
   const resources = hasRules ? [] : requestedResources(drawn, needs.requests);
-  const tops = magnifiedTops(drawn, needs.requests, columnTops(drawn));
+  const tops = magnifiedTops(drawn, needs.requests, isIllustration ? steadyTops(drawn) : columnTops(drawn));
   const scale: Ghost = {
     workload: '',
     ...needs.requests,

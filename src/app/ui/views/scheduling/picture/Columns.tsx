@@ -4,7 +4,7 @@ import { identityOf } from '#app/state/identity.ts';
 import { type Block, type ColumnScale, OVERFLOW, blockName, blocksOf, isThin } from '#app/scenes/scheduling/blocks.ts';
 import { type Resource, RESOURCES, capacityText } from '#app/scenes/scheduling/requests.ts';
 import { type Comparison, comparedQuantity } from '#protocol/pending/compared-quantity.ts';
-import { comparedAmount, idleRoomOn, isCpuOrMemory, roomOn } from '#app/scenes/scheduling/resources.ts';
+import { comparedAmount, isCpuOrMemory, roomOn } from '#app/scenes/scheduling/resources.ts';
 import { podLook } from '#app/scenes/diagram/pods.ts';
 import { Pod } from '#app/ui/diagram/Pod.tsx';
 import type { SceneNode } from '#app/scenes/scheduling/scene.ts';
@@ -95,7 +95,11 @@ function Capacity({ scene, resource, request, top }: Omit<Props, 'ghost'>): Reac
   const { all, free } = roomOn(scene.node, resource);
   const capacity = comparedAmount({ resource, request }, all);
   if (isCpuOrMemory(resource) && top >= all)
-    return <span>{resource === 'cpu' ? capacity : t('picture.memory', { amount: capacityText(resource, all) })}</span>;
+    return (
+      <span>
+        {resource === 'cpu' ? t('picture.holds', { amount: capacity }) : t('picture.memory', { amount: capacityText(resource, all) })}
+      </span>
+    );
   if (isCpuOrMemory(resource)) {
     const text = t('picture.magnified', { capacity: capacityText(resource, all) });
     return (
@@ -152,9 +156,19 @@ function ResidentBlock({ block, ...scale }: Omit<Props, 'scene'> & { readonly bl
   return <PodBlock {...scale} block={block} workload={workload} look={look} data-state={victim ? 'victim' : 'placed'} />;
 }
 
+/** Marks the node's capacity on the block that exceeds it. */
+function FullLine(): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
+  return (
+    <span className={styles['full']}>
+      <b>{t('picture.full')}</b>
+    </span>
+  );
+}
+
 function Column({ scene, ...scale }: Props): React.JSX.Element {
   const { ghost, resource, request, top } = scale;
-  const { all, free, used = 0 } = roomOn(scene.node, resource);
+  const { all, free } = roomOn(scene.node, resource);
   const onResize = isCpuOrMemory(resource) ? ghost.onResize?.bind(undefined, resource) : undefined;
   const blocks = blocksOf(scene, resource, top);
   const lacksRoom = scene.rejection?.plugin === 'NodeResourcesFit';
@@ -169,7 +183,6 @@ function Column({ scene, ...scale }: Props): React.JSX.Element {
         <div
           className={styles['tank']}
           data-tall={ghost.thinShare !== undefined || undefined}
-          data-overfull={isTooLarge || undefined}
           data-magnified={all > top || undefined}
           style={{ '--capacity': percent(Math.min(all, OVERFLOW * top)) } as React.CSSProperties}
         >
@@ -191,7 +204,7 @@ function Column({ scene, ...scale }: Props): React.JSX.Element {
               onPointerDown={onResize && ((event) => drag(event, (share) => onResize(request + share * top)))}
             />
           )}
-          {idleRoomOn(scene)?.resource === resource && <i className={styles['used']} style={{ height: percent(used) }} />}
+          {isTooLarge && <FullLine />}
           <ThinLabels
             {...scale}
             blocks={blocks}

@@ -4,7 +4,7 @@ import { workloadOf } from '#lib/kubernetes/workload.ts';
 import type { FoundAttempt } from '#protocol/index.ts';
 import { distinctNames } from '#app/scenes/diagram/distinct-names.ts';
 import { arrange } from '#app/scenes/scheduling/arrangement.ts';
-import { columnTops, columnTopsWithRoom, magnifiedTops } from '#app/scenes/scheduling/blocks.ts';
+import { columnTops, columnTopsWithRoom, magnifiedTops, steadyTops } from '#app/scenes/scheduling/blocks.ts';
 import { emphasisOf } from '#app/scenes/scheduling/emphasis.ts';
 import { ruleLinks } from '#app/scenes/scheduling/rule-links.ts';
 import { byName, type DecisionFrame, type Region, regionsOf, type SceneNode, volumesIn } from '#app/scenes/scheduling/scene.ts';
@@ -35,9 +35,17 @@ interface Props {
   readonly onGuess: ((node: string) => void) | undefined;
 }
 
-function ghostOf({ pod, requests, nodes, attempt }: FoundAttempt, isShrunk: boolean, isMagnified: boolean): Ghost {
-  const whole = isShrunk ? columnTopsWithRoom(nodes, requests) : columnTops(nodes);
-  const tops = isMagnified ? magnifiedTops(nodes, requests, whole) : whole;
+/** A drag, an explainer and a slide's question keep one scale. On the slide, shrunken columns would give the answer away. */
+function useTops({ found: { nodes, requests }, step }: DecisionFrame, isDraggable: boolean): Ghost['tops'] {
+  const isIllustration = useViewRules((rules) => rules.isIllustration);
+  const isAsking = useViewRules((rules) => rules.isSlide) && step.kind === 'start';
+  const isResized = useEditor(({ edits }) => Object.keys(edits.requests).length > 0);
+
+  const whole = isIllustration ? steadyTops(nodes) : isDraggable || isAsking ? columnTops(nodes) : columnTopsWithRoom(nodes, requests);
+  return isResized ? whole : magnifiedTops(nodes, requests, whole);
+}
+
+function ghostOf({ pod, requests, attempt }: FoundAttempt, tops: Ghost['tops']): Ghost {
   return {
     ...requests,
     workload: workloadOf(pod),
@@ -87,7 +95,6 @@ export function Nodes({ frame, room, isExample, onResize, guess, onGuess }: Prop
   );
   // The edited node keeps its card, whatever its verdict becomes.
   const edited = useEditor(({ editedNode }) => editedNode);
-  const isResized = useEditor(({ edits }) => Object.keys(edits.requests).length > 0);
   const { parts, resources, others, hasColumns, countsPods, hasRegions, hasOwnRules } = useMemo(() => emphasisOf(found), [found]);
   const rival = step.kind === 'result' ? contestOf(found.attempt).rival : '';
   const layout = arrange(scene, room, { picked: edited || picked, rival });
@@ -95,9 +102,8 @@ export function Nodes({ frame, room, isExample, onResize, guess, onGuess }: Prop
   const names = useShortNames(found.nodes, layout.nameLetters);
   const cluster = useArrival(step.kind === 'result' && !onResize);
 
-  // On a slide, shrunken columns would answer the question at the first step. During a drag, the scale must not change.
-  const isAsking = useViewRules((rules) => rules.isSlide) && step.kind === 'start';
-  const ghost = { ...ghostOf(found, !onResize && !isAsking, !isResized), resources, others, letters, thinShare, onResize };
+  const tops = useTops(frame, onResize !== undefined);
+  const ghost = { ...ghostOf(found, tops), resources, others, letters, thinShare, onResize };
   const marks = useMemo(() => tileMarks(found.pod, found.nodes), [found.pod, found.nodes]);
   // Default spreading counts zones from the second pod on. Grouping a few nodes by zone only then would make them change places.
   const regions = hasRegions && (hasOwnRules || tiles) ? regionsOf(found, scene) : [];

@@ -10,12 +10,14 @@ const NARROW_PX = 600;
 
 interface BandProps extends Omit<React.ComponentProps<'div'>, 'ref'> {
   readonly room: Room;
+  /** The step is not the scheduler's, and the band does not name it. */
+  readonly isNameless?: boolean;
   /** Stands below the scheduler's name. */
   readonly before?: React.ReactNode;
   readonly after?: React.ReactNode;
 }
 
-export function SchedulerBand({ room, before, after, children, ...rest }: BandProps): React.JSX.Element {
+export function SchedulerBand({ room, isNameless, before, after, children, ...rest }: BandProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   return (
     <div
@@ -25,8 +27,8 @@ export function SchedulerBand({ room, before, after, children, ...rest }: BandPr
       {...rest}
     >
       <div>
-        <b className={styles['scheduler']}>{t('picture.scheduler')}</b>
-        {before}
+        {!isNameless && <b className={styles['scheduler']}>{t('picture.scheduler')}</b>}
+        {!isNameless && before}
       </div>
       {children}
       <div>{after}</div>

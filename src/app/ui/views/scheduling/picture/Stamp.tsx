@@ -6,7 +6,7 @@ import { shortPodName } from '#app/scenes/diagram/names.ts';
 import { comparedAmount, idleRoomOn } from '#app/scenes/scheduling/resources.ts';
 import { type DecisionFrame, reservedOn, type SceneNode } from '#app/scenes/scheduling/scene.ts';
 import { victimReason, whySpared } from '#app/scenes/scheduling/victims.ts';
-import { useViewRules } from '#app/ui/actions/useViewRules.ts';
+import { useIsSubject, useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Row } from '#app/ui/diagram/Card.tsx';
 import { rejectionText } from '#app/ui/diagram/rejection-text.ts';
 import { Score } from './Score.tsx';
@@ -33,7 +33,7 @@ function preemptionVerdict(found: FoundAttempt, node: string, t: TFunction<'sche
     );
   }
 
-  const victims = nominated.pods.map(({ name, priority }) => t('picture.victim', { name: shortPodName(name), priority }));
+  const victims = nominated.pods.map(({ name }) => shortPodName(name));
   const names = victims.slice(0, MAX_NAMED).join(', ') + (victims.length > MAX_NAMED ? ` +${victims.length - MAX_NAMED}` : '');
   const { code = 'only', spared = '', budget = '' } = victimReason(found) ?? {};
   const detail = t(`picture.remark.victim.${code}`, { spared: shortPodName(spared.split('/')[1] ?? ''), budget });
@@ -50,9 +50,7 @@ function rejectionDetail(scene: SceneNode, t: TFunction<'scheduling'>): React.Re
   return (
     <>
       {t('picture.requested', { amount: idle.requested })}{' '}
-      <span className={styles['usedKey']} data-testid="decision-used">
-        {t('picture.used', { amount: idle.used })}
-      </span>
+      <span data-testid="decision-used">{t('picture.used', { amount: idle.used })}</span>
     </>
   );
 }
@@ -66,11 +64,22 @@ function filterVerdict(scene: SceneNode, frame: DecisionFrame | undefined, t: TF
   return isTie ? { tone: 'soft', title: t('picture.tied') } : { tone: 'good', title: `✓ ${t('picture.passes')}` };
 }
 
+/** The part of the scheduler's message that counts this node. */
+function Reason({ frame, reason }: { readonly frame: DecisionFrame; readonly reason: string }): React.JSX.Element {
+  const count = frame.scene.filter(({ rejection }) => rejection?.reason === reason).length;
+  return (
+    <code className={styles['reason']} data-testid="decision-reason">
+      {count} {reason}
+    </code>
+  );
+}
+
 /** Draws a node's scores, or else what the filters or a preemption say about it. */
 export function Stamp({ scene, frame }: { readonly scene: SceneNode; readonly frame: DecisionFrame | undefined }): React.ReactNode {
   const { t } = useTranslation('scheduling');
   // Lessons ask about the plugins by name.
   const namesPlugin = useViewRules(({ driver }) => driver === 'lesson');
+  const quotesReason = useIsSubject('#decision-reason');
   if (frame && scene.tally?.parts.length) return <Score frame={frame} scene={scene} tally={scene.tally} />;
 
   const { step, preempting } = frame ?? {};
@@ -82,7 +91,11 @@ export function Stamp({ scene, frame }: { readonly scene: SceneNode; readonly fr
   return (
     <Row className={styles['stamp']} tone={verdict.tone} title={scene.rejection?.plugin} data-subject={isNow ? 'now' : undefined}>
       <b>{verdict.title}</b>
-      {detail && <span>{detail}</span>}
+      {quotesReason && frame && scene.rejection ? (
+        <Reason frame={frame} reason={scene.rejection.reason} />
+      ) : (
+        detail && <span>{detail}</span>
+      )}
     </Row>
   );
 }

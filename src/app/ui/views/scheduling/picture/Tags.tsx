@@ -104,6 +104,7 @@ export function WaitingPod({ found, step, controls, children, ...rest }: Props):
       <b>{found.pod.metadata.name}</b>
       {controls ? controls.requests(amounts) : <Tags tags={amounts} />}
       {children}
+      <i className={styles['exit']} data-anchor="pod exit" />
       {(rules.length > 0 || controls) && (
         <span className={styles['rules']}>
           <CappedTags tags={rules} max={controls ? Infinity : Math.max(2, MAX_TAGS.pod - amounts.length)} buttonOf={controls?.buttonOf} />

@@ -21,8 +21,8 @@ export function linksTo(
   const disk = disks.find(({ claim }) => link?.rule === tagAnchor('', { code: 'volume', text: claim }));
   const evidence = disk ? diskAnchor(node.region ?? '', disk.claim) : link?.evidence;
 
-  if (step.kind === 'preempt' && victims.length > 0) return [{ ...look, state: 'now', from: 'pod', to: prefix + node.name }];
-  if (!link) return verdict === (isResult ? 'chosen' : 'feasible') ? [{ ...look, from: 'pod', to: prefix + node.name }] : [];
+  if (step.kind === 'preempt' && victims.length > 0) return [{ ...look, state: 'now', from: 'pod exit', to: prefix + node.name }];
+  if (!link) return verdict === (isResult ? 'chosen' : 'feasible') ? [{ ...look, from: 'pod exit', to: prefix + node.name }] : [];
   if (!evidence) return [{ ...look, from: link.rule, to: prefix + node.name }];
   return [
     { ...look, from: link.rule, to: entry, end: 'none' },
