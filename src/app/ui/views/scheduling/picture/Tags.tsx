@@ -4,6 +4,7 @@ import { withConjunctions } from '#app/scenes/scheduling/conjunctions.ts';
 import { tagAnchor } from '#app/scenes/scheduling/rule-links.ts';
 import type { SceneNode, SceneStep } from '#app/scenes/scheduling/scene.ts';
 import { type AskingPod, type CardTag, MAX_TAGS, nodeTags, podTags } from '#app/scenes/scheduling/tags.ts';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Chip } from '#app/ui/diagram/Card.tsx';
 import { KindIcon } from '#app/ui/diagram/icons.tsx';
 import { Pod } from '#app/ui/diagram/Pod.tsx';
@@ -88,7 +89,9 @@ export function WaitingPod({ found, step, controls, children, ...rest }: Props):
   const tags = podTags(found, step);
   const isRule = ({ plugin, code }: CardTag): boolean => plugin !== undefined || code === 'priority';
   const rules = tags.filter(isRule);
-  const amounts = tags.filter((tag) => !isRule(tag));
+  // Beside prose, a request that is not there is no subject.
+  const isIllustration = useViewRules((view) => view.isIllustration);
+  const amounts = tags.filter((tag) => !isRule(tag) && !(isIllustration && tag.code === 'noRequests'));
 
   return (
     <Pod
