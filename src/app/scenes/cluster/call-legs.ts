@@ -38,7 +38,7 @@ export interface Call {
   readonly outcome: string | undefined;
 }
 
-export interface CallWords {
+interface CallWords {
   readonly t: ClusterText;
   readonly failureText: (failure: RequestFailure) => string;
   /** False in a puzzle, which must not give the cause away. */
