@@ -5,6 +5,9 @@ export default {
   practise: 'Practise',
   empty: 'Watch the scheduler choose a node',
   emptyText: 'Apply a pod, and its scheduling decision appears here.',
+  close: 'Leave Scheduling',
+  room: 'More room: collapse the editor and the timeline',
+  lessRoom: 'Restore the editor and the timeline',
   pod: 'Pod',
   attempt: 'Attempt',
   attemptName: '{{number}} · {{time}}',
@@ -111,6 +114,7 @@ export default {
     bind: '{{pod}} is bound to {{node}}.',
   },
   matrix: {
+    basePoints: 'Every node gets the same {{points}} base points from {{plugins}}.',
     filter: 'Filter: each plugin’s verdict for each node',
     score: 'Score: each plugin’s score for each node',
     node: 'Node',

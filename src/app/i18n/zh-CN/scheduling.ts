@@ -5,6 +5,9 @@ export default {
   practise: '练习',
   empty: '看调度器如何选择节点',
   emptyText: '应用一个 Pod，它的调度决策就会显示在这里。',
+  close: '离开调度视图',
+  room: '腾出空间：收起编辑器和时间线',
+  lessRoom: '恢复编辑器和时间线',
   pod: 'Pod',
   attempt: '尝试',
   attemptName: '第 {{number}} 次 · {{time}}',
@@ -97,6 +100,7 @@ export default {
     bind: '{{pod}} 绑定到 {{node}}。',
   },
   matrix: {
+    basePoints: '每个节点都从 {{plugins}} 得到相同的基础分 {{points}}。',
     filter: 'Filter：每个插件对每个节点的判定',
     score: 'Score：每个插件给每个节点的分数',
     node: '节点',

@@ -13,13 +13,16 @@ interface ExampleListProps {
   readonly look: 'rows' | 'cards';
   /** An example's test id is its kind's prefix and its id. */
   readonly testIdPrefixes: Readonly<Record<ExampleKind, string>>;
+  /** Gives an example's title a second test id in the same way. */
+  readonly titleTestIdPrefix?: string;
   readonly current?: Example | undefined;
   readonly onClick: (example: Example) => void;
   readonly onDoubleClick?: (example: Example) => void;
 }
 
 /** Examples, grouped by subject. A list of one subject has no heading. */
-export function ExampleList({ examples, look, testIdPrefixes, current, onClick, onDoubleClick }: ExampleListProps): React.JSX.Element {
+export function ExampleList(props: ExampleListProps): React.JSX.Element {
+  const { examples, look, testIdPrefixes, titleTestIdPrefix, current, onClick, onDoubleClick } = props;
   const { t } = useTranslation('examples');
   const language = usePreferences((state) => state.language);
   const subjects = EXAMPLE_SUBJECTS.filter((subject) => examples.some((example) => example.subject === subject));
@@ -34,7 +37,9 @@ export function ExampleList({ examples, look, testIdPrefixes, current, onClick, 
         onClick={() => onClick(example)}
         onDoubleClick={() => onDoubleClick?.(example)}
       >
-        <span className={styles['title']}>{example.title[language]}</span>
+        <span className={styles['title']} data-testid={titleTestIdPrefix && `${titleTestIdPrefix}-${example.id}`}>
+          {example.title[language]}
+        </span>
         <span className={styles['kind']} role="img" aria-label={t(`kind.${example.kind}`)} title={t(`kind.${example.kind}`)}>
           <Icon name={KIND_ICONS[example.kind]} />
         </span>

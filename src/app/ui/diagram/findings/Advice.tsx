@@ -18,7 +18,9 @@ export function Advice({ finding, hasFix = false, onLeave }: Props): React.JSX.E
   return (
     <>
       {remedy && <p>{remedy}</p>}
-      {triedWorkload !== undefined && <FindingRemedies workload={triedWorkload} isPending={symptom !== undefined} hasFix={hasFix} onLeave={onLeave} />}
+      {triedWorkload !== undefined && (
+        <FindingRemedies workload={triedWorkload} isPending={symptom !== undefined} hasFix={hasFix} onLeave={onLeave} />
+      )}
     </>
   );
 }

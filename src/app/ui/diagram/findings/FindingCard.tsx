@@ -142,7 +142,9 @@ export function FindingCard({ startsOpen, ...props }: ActionsProps & { readonly 
         {cause || subject.kind === COMPONENT_KIND ? headline : `${subject.kind} ${subject.name} · ${headline}`}
       </summary>
       <Reasons finding={props.finding} />
-      {(isOpen || props.finding.triedWorkload === undefined) && <Advice finding={props.finding} hasFix={hasFix(props.finding)} onLeave={props.onLeave} />}
+      {(isOpen || props.finding.triedWorkload === undefined) && (
+        <Advice finding={props.finding} hasFix={hasFix(props.finding)} onLeave={props.onLeave} />
+      )}
       {isInDialog && affected.length > 0 && (
         <p>{t('affects', { objects: affected.map(({ kind, name }) => `${kind} ${name}`).join(', ') })}</p>
       )}

@@ -16,6 +16,7 @@ export function ExamplesDialog({ onClose }: { readonly onClose: () => void }): R
             examples={examples.filter(({ subject }) => subject === 'scheduling')}
             look="cards"
             testIdPrefixes={{ cluster: 'scenario-menu', file: 'scenario-menu-file' }}
+            titleTestIdPrefix="scenario"
             onClick={({ kind, id }) => {
               void openChosenExample(kind, id);
               onClose();

@@ -15,6 +15,7 @@ import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/Icon.tsx';
 import { formatVirtualTime } from '../../kit/virtualTime.ts';
 import { BoardCompareButton } from './remedies/CompareButton.tsx';
+import { RoomButtons } from './RoomButtons.tsx';
 import { openDecision, useLoadedMoves } from './timeline/moves.ts';
 import styles from './Scheduling.module.css';
 
@@ -184,7 +185,7 @@ export function PlaceBar({ pod, attempts, shown }: Props): React.JSX.Element {
       )}
       <span className={styles['spring']} />
       {hasLanes && <BoardCompareButton />}
-      {!details && <LanesButton areOut={hasLanes} />}
+      {details ? <RoomButtons /> : <LanesButton areOut={hasLanes} />}
     </div>
   );
 }

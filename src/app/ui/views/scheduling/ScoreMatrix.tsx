@@ -87,6 +87,7 @@ export function ScoreMatrix({ found }: { readonly found: FoundAttempt }): React.
         </div>
       )}
       {chosen && <Choice attempt={attempt} />}
+      <BasePoints attempt={attempt} equal={scale.equal} />
     </section>
   );
 }
@@ -190,6 +191,21 @@ function ScoreCell({ found, row, head, column, equal, now, keys }: CellProps): R
         {scored && <small>{how}</small>}
       </button>
     </td>
+  );
+}
+
+/** Sums the scores that are the same on every node, and so decide nothing. */
+function BasePoints({ attempt, equal }: { readonly attempt: Attempt; readonly equal: Scale['equal'] }): React.ReactNode {
+  const { t } = useTranslation('scheduling');
+  const pointsOf = (plugin: string): number => attempt.detail?.score?.[0]?.plugins[plugin]?.[2] ?? 0;
+  const plugins = [...equal].filter((plugin) => pointsOf(plugin) > 0);
+  if (plugins.length === 0) return null;
+
+  const points = plugins.reduce((sum, plugin) => sum + pointsOf(plugin), 0);
+  return (
+    <p className={styles['because']} data-testid="decision-base-points">
+      {t('matrix.basePoints', { points, plugins: plugins.join(' + ') })}
+    </p>
   );
 }
 

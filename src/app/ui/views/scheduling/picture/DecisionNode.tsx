@@ -44,7 +44,8 @@ function useShownState({ node }: SceneNode, isExample: boolean): MachineState {
 }
 
 export function DecisionNode(props: Props): React.JSX.Element {
-  const { frame, ghost, hasColumns, countsPods, hasSmallTiles, isExample, isShort, scene, name, linked, isGuess, onGuess, children } = props;
+  const { frame, ghost, hasColumns, countsPods, hasSmallTiles, isExample, isShort, scene, name, linked, isGuess, onGuess, children } =
+    props;
   const { t } = useTranslation('scheduling');
   const { step, found } = frame;
   const { node, verdict, victims } = scene;
