@@ -33,7 +33,7 @@ function VisitorsItem({ bar, traffic }: { readonly bar: ClusterService | Cluster
   const { key, namespace, name } = bar;
   const hasVisitors = traffic.visitors.some(({ target, rate }) => target === key && rate > 0);
   const kind = 'rules' in bar ? bar.kind : 'Service';
-  if (kind === 'HTTPRoute' || ('type' in bar && bar.type === 'ExternalName')) return undefined;
+  if (kind === 'HTTPRoute' || kind === 'Gateway' || ('type' in bar && bar.type === 'ExternalName')) return undefined;
 
   const stop = (): void => void world.input({ type: 'visitors', kind, namespace, name, rate: 0, remove: true });
   return (
