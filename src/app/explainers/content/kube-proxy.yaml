@@ -97,8 +97,8 @@ stops:
 
   - name: { en: Stop kube-proxy, zh-CN: 停止 kube-proxy }
     text:
-      en: Despite its name, kube-proxy took no part in that request. To prove it, we stop [kube-proxy](#network-proxy-process) on node-1 and call again. The answer still arrives, because [the rules](#network-rule) stay in the kernel. In its original userspace mode, kube-proxy did carry the traffic, but Kubernetes 1.26 removed that mode.
-      zh-CN: 名字里虽然有“代理”，kube-proxy 却没有经手刚才的请求。不信就停掉 node-1 上的 [kube-proxy](#network-proxy-process)，再访问一次：响应照样回来了，因为[规则](#network-rule)还留在内核里。早期的 userspace 模式确实由它亲自转发，但这种模式已在 Kubernetes 1.26 中移除。
+      en: Despite its name, kube-proxy took no part in that request. To prove it, we stop [kube-proxy](#network-proxy-process) on node-1 and call again. [The answer](#chapter-output) still arrives, because [the rules](#network-rule) stay in the kernel. In its original userspace mode, kube-proxy did carry the traffic, but Kubernetes 1.26 removed that mode.
+      zh-CN: 名字里虽然有“代理”，kube-proxy 却没有经手刚才的请求。不信就停掉 node-1 上的 [kube-proxy](#network-proxy-process)，再访问一次：[响应](#chapter-output)照样回来了，因为[规则](#network-rule)还留在内核里。早期的 userspace 模式确实由它亲自转发，但这种模式已在 Kubernetes 1.26 中移除。
     keywords: [userspace]
     poll:
       question: { en: We stop kube-proxy on the client’s node. What happens to a request?, zh-CN: 停掉客户端所在节点的 kube-proxy，请求会怎样？ }
@@ -109,8 +109,9 @@ stops:
       right: 1
     do:
       - fault: { type: componentStop, component: kube-proxy/node-1 }
-      - run: kubectl exec client -- wget -qO- web
+      - run: kubectl exec client -- sh -c 'wget -qO- web | grep title'
     view: *rules
+    output: true
     says:
       en: The request is answered. kube-proxy only writes the rules, and the kernel applies them.
       zh-CN: 请求得到了响应：kube-proxy 只负责写规则，执行规则的是内核。
