@@ -100,6 +100,7 @@ export function WaitingPod({ found, step, controls, children, ...rest }: Props):
       workload={workloadOf(found.pod)}
       className={styles['pod']}
       data-testid="decision-pod"
+      data-shape="pod"
       data-anchor="pod"
       data-editable={controls && ''}
       {...rest}
