@@ -70,16 +70,17 @@ test('a clicker steps through scheduling decisions in both directions, and the c
   test.slow();
   const stops = await clickThrough(page, readExplainer('scheduling'), 'en', '3', async (step) => {
     await expect(page.getByTestId('decision-node-node-2')).toHaveAttribute('data-verdict', step === 0 ? 'pending' : 'rejected');
-    await expect(page.locator('[data-verdict=chosen]')).toHaveCount(Number(step === 3));
+    // The other two nodes tie, which is one step.
+    await expect(page.locator('[data-verdict=chosen]')).toHaveCount(Number(step === 2));
   });
   const inChapter = (number: number): readonly string[] => stops.filter((stop) => stop.startsWith(`${number}-`));
-  expect(inChapter(3)).toEqual(['3-question-0', '3-done-1', '3-done-2', '3-done-3']);
+  expect(inChapter(3)).toEqual(['3-question-0', '3-done-1', '3-done-2']);
 
   for (const stop of inChapter(1).slice(1)) expect(await clickOnce(page, 'PageDown')).toBe(stop);
   await expectControlsOnDemand(page);
   await expectAccessible(page);
   // Presses that arrive before the picture has been drawn count too.
-  for (let presses = 0; presses < 5; presses++) await page.keyboard.press('PageDown');
+  for (let presses = 0; presses < 4; presses++) await page.keyboard.press('PageDown');
   await expect.poll(() => stopOf(page)).toBe('4-done-1');
   await page.getByTestId('presenter').click();
   await expect(page.getByTestId('play')).toBeInViewport({ ratio: 0.9 });
