@@ -227,11 +227,11 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     (now) => expect(cgroupOf(now, 'busy')?.cpuLimitMilli).toBe(500),
     (now) =>
       expect([nodeOf(now, 'busy'), cgroupOf(now, 'busy')]).toMatchObject([
-        'node-2',
+        'node-1',
         { quotaUs: 50_000, periodUs: 100_000, cpuLimitMilli: 500 },
       ]),
     (now) => expect(cgroupOf(now, 'greedy')?.memoryLimitBytes).toBe(100 * 2 ** 20),
-    (now) => expect(ask(now, { type: 'nodeInternals', node: 'node-3' }).linux?.oomKills).toHaveLength(1),
+    (now) => expect(ask(now, { type: 'nodeInternals', node: 'node-1' }).linux?.oomKills).toHaveLength(1),
   ],
 };
 
