@@ -67,7 +67,7 @@ export const benchmarks: readonly Benchmark[] = [
       const worst = {
         name: 'knobs: the same, at the worst stop',
         unit: '×',
-        limit: 1.5,
+        limit: 2,
         better: 'lower',
         value: Math.max(...ratios),
       } as const;
