@@ -155,13 +155,13 @@ export interface ClusterWait {
   readonly untilUs: number;
 }
 
-/** What one container uses of a resource, in millicores or bytes. A request or a limit that it does not have is 0. */
+/** One container's usage of a resource, in millicores or bytes. A request or a limit that it does not have is 0. */
 export interface UseLevel {
   readonly container: string;
   readonly used: number;
   readonly request: number;
   readonly limit: number;
-  /** What its machine has. */
+  /** The node's amount of the resource. */
   readonly capacity: number;
   /** It is at its CPU limit. */
   readonly isThrottled?: boolean;

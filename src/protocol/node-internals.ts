@@ -156,6 +156,6 @@ export interface ImagesAnswer {
   readonly image: FollowedImage | undefined;
   /** The pods on the nodes that use the image, as `namespace/name`. */
   readonly pods: readonly string[];
-  /** What the last of those pods runs in place of the image's ENTRYPOINT and CMD. */
+  /** The command that the last of those pods runs in place of the image's ENTRYPOINT and CMD. */
   readonly overrides: { readonly command?: readonly string[] | undefined; readonly args?: readonly string[] | undefined };
 }

@@ -114,7 +114,7 @@ interface LabelAt {
 }
 
 class CallPlacer {
-  /** How badly the things fit that it has placed. */
+  /** The penalty of the placement so far. A lower one fits better. */
   flaws = 0;
   private readonly plan: Plan;
   private readonly ends: Map<string, End | undefined>;

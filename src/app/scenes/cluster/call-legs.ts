@@ -25,7 +25,7 @@ export interface CallLeg {
   readonly words: readonly string[];
   /** The call ended on the way: at the policy of its client or its server, or at the cluster's wall. */
   readonly stoppedAt?: 'clientPolicy' | 'serverPolicy' | 'wall' | undefined;
-  /** What NetworkPolicy did with the call, where the outcome does not say so. */
+  /** The NetworkPolicy verdict on the call, unless the outcome already states it. */
   readonly policy?: { readonly text: string; readonly tone: 'good' | 'warn' | 'bad' } | undefined;
   readonly isTunnel?: boolean;
 }
@@ -34,7 +34,7 @@ export interface Call {
   readonly request: ClusterRequest;
   readonly legs: readonly CallLeg[];
   readonly parts: readonly CallPart[];
-  /** How it ended. Undefined after a lookup alone, whose leg has the answer. */
+  /** The call's outcome. Undefined after a lookup alone, whose leg has the answer. */
   readonly outcome: string | undefined;
 }
 

@@ -33,7 +33,7 @@ function gapFor({ width, height }: Size): number {
   return Math.round(Math.min(GAP_MAX_PX, Math.max(WIRED_GAP_PX, Math.min(width / 10, height / 6.5))));
 }
 
-/** What a grid must hold. */
+/** The requirements for a grid of pods. */
 export interface GridContent {
   /** The number of slots in each band. */
   readonly slots: readonly number[];

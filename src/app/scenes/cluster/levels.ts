@@ -1,4 +1,4 @@
-// What a pod uses, as a level between the lines of its request and its limit.
+// Computes the levels of a pod's CPU and memory usage, with lines for its request and its limit.
 import type { UseLevel } from '#protocol/cluster.ts';
 import type { Resource } from '../scheduling/requests.ts';
 import type { ClusterScene } from './scene.ts';

@@ -1,4 +1,4 @@
-// What a workload wants, as a row of places that its pods fill.
+// Turns a workload's desired replicas into a row of places that its pods fill.
 import type { ClusterWorkload } from '#protocol/cluster.ts';
 import { isOlderPod, revisionBadge, revisionsOf } from '../diagram/revisions.ts';
 import type { Model } from '../model.ts';

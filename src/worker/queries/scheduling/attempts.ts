@@ -115,7 +115,7 @@ function queuePlaceOf({ kernel }: Session, pod: string): QueuePlace | undefined 
 
 // ---------------------------------------------------------------- one attempt
 
-/** What is needed to draw an attempt, which need not have happened in the session. */
+/** The data for drawing a scheduling attempt, which need not have happened in the session. */
 export interface DecisionMoment extends Omit<AttemptMoment, 'messageId' | 'explanation'> {
   readonly explanation: Pick<AttemptMoment['explanation'], 'attempts' | 'wokenBy' | 'backoff'>;
 }

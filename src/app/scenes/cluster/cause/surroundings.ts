@@ -1,4 +1,4 @@
-// What a cause points at in a laid-out picture, and what it must keep clear of.
+// Finds the target of a cause's arrow in the layout, and the obstacles that the arrow must avoid.
 import type { CauseTarget } from '#protocol/cluster-cause.ts';
 import type { Box } from '../../diagram/curve.ts';
 import { textWidth } from '../../diagram/text-width.ts';

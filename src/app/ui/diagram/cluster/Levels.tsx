@@ -1,4 +1,4 @@
-// What a pod uses, as a level with lines for its request and its limit.
+// Draws a pod's CPU or memory usage as a level, with lines for its request and its limit.
 import { spreadOut } from '#app/scenes/cluster/disk-layout.ts';
 import { type Level, marksOf } from '#app/scenes/cluster/levels.ts';
 import type { ClusterText } from '#app/scenes/cluster/tile-words.ts';

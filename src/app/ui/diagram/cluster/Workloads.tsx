@@ -76,7 +76,7 @@ const FULLEST: Wording = {
   isBar: false,
 };
 
-/** What is given up for room, in this order. */
+/** The parts of a workload's card that are dropped when space is short, in this order. */
 const SAVINGS: readonly Partial<Wording>[] = [
   {},
   { hasButtons: false },

@@ -20,7 +20,7 @@ export interface ShownStep {
   readonly removals: readonly RemovalEvent[];
 }
 
-/** What the board needs in any of its steps, so that one layout serves them all. */
+/** The space that the board needs across all its steps, so that one layout serves them all. */
 export interface Needs extends BoardSlots {
   readonly hasVersions: boolean;
   readonly hasPriorities: boolean;

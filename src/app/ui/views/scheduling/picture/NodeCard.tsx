@@ -5,7 +5,7 @@ import styles from './Picture.module.css';
 interface Props extends ComponentProps<typeof Machine> {
   /** The node's labels and taints. */
   readonly tags: React.ReactNode;
-  /** What the step says about the node. Its room is kept while it is empty, unless it is `false`. */
+  /** The step's verdict on the node. Its room is kept while it is empty, unless it is `false`. */
   readonly foot: React.ReactNode;
 }
 

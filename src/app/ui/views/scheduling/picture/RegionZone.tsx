@@ -1,4 +1,4 @@
-// What a decision says about a zone: its count, its skew and its volumes.
+// Draws a zone in a scheduling decision: its count, its skew and its volumes.
 import { useTranslation } from 'react-i18next';
 import { type DecisionFrame, type Region, type SceneNode, volumesIn } from '#app/scenes/scheduling/scene.ts';
 import { Chip, Note } from '#app/ui/diagram/Card.tsx';
