@@ -12,5 +12,5 @@ test.each([
 });
 
 test('an unknown behaviour version is refused', () => {
-  expect(() => behaviorOptions('10')).toThrow('--behavior-version must be from 1 to 9, not "10"');
+  expect(() => behaviorOptions('11')).toThrow('--behavior-version must be from 1 to 10, not "11"');
 });

@@ -23,6 +23,7 @@ const FOURTH = '967c64bb';
 const FIFTH = 'd170ab08';
 const SIXTH = '4a8b049c';
 const SEVENTH = 'f80fc7fa';
+const EIGHTH = 'aeebd697';
 
 const kubectl = (line: string, ...more: readonly string[]): CommandLine => ({ args: [...line.split(' '), ...more], files: [] });
 const apply = (text: string): CommandLine => ({ args: ['apply', '-f', 'file.yaml'], files: [{ name: 'file.yaml', text }] });
@@ -329,6 +330,15 @@ export const RULE_SCENARIOS: Readonly<Record<string, RuleScenario>> = {
   stressMemory: {
     savedBy: SEVENTH,
     commands: [pod('load', `image: acme/load, command: [stress-ng, --vm, '4', --vm-bytes, 50M], resources: {limits: {memory: 100Mi}}`)],
+  },
+  replacedMachines: {
+    savedBy: EIGHTH,
+    commands: [
+      WEB,
+      { type: 'nodeRemove', node: 'node-1' },
+      { type: 'nodeAdd', node: { name: 'node-1', zone: 'zone-a', cpu: '8', memory: '8Gi', pods: 110 } },
+      kubectl('delete pod web --wait=false'),
+    ],
   },
   nfsVolumes: {
     savedBy: FOURTH,

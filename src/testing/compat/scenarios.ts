@@ -118,6 +118,13 @@ function endlessPrograms(user: User): void {
   user.kubectl('run sonar --image=busybox:1.36 --restart=Never -- ping -w 5 127.0.0.1', 20);
 }
 
+function replacedMachine(user: User): void {
+  user.kubectl('create deployment web --image=nginx:1.27 --replicas=3');
+  user.submitInput({ type: 'nodeRemove', node: 'node-2' }, 5);
+  user.submitInput({ type: 'nodeAdd', node: { name: 'node-2', zone: 'zone-b', cpu: '8', memory: '8Gi', pods: 110 } }, 30);
+  user.kubectl('rollout restart deployment web', 60);
+}
+
 function courseCluster(user: User): void {
   user.kubectl('create deployment web --image=nginx:1.27 --replicas=4');
   user.kubectl('label node worker02 disk=fast');
@@ -139,6 +146,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   'three-etcd-members': { config: withEtcdMembers(configOf(3), 3), play: etcdMembers },
   services: { config: configOf(3), play: services },
   'endless-programs': { config: configOf(3), play: endlessPrograms },
+  'replaced-machine': { config: configOf(3), play: replacedMachine },
   'course-cluster': { config: changedConfig(configOf(3), COURSE_CHANGE), play: courseCluster },
 };
 

@@ -109,6 +109,8 @@ export const RULES = {
   podKubectl: 9,
   /** Each worker of stress-ng allocates the whole of `--vm-bytes`, as those of stress do. */
   stressMemory: 9,
+  /** After a machine has been replaced under its name, the API server refuses every status of the pods that were bound to it. */
+  replacedMachines: 10,
 } satisfies Record<string, BehaviorVersion>;
 
 export type Rule = keyof typeof RULES;

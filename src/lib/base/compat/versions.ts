@@ -1,9 +1,9 @@
 // A cluster keeps the behaviour version with which it was made (docs/formats.md). Saved work records it as cluster options.
 
-export const BEHAVIOR_VERSIONS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
+export const BEHAVIOR_VERSIONS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] as const;
 export type BehaviorVersion = (typeof BEHAVIOR_VERSIONS)[number];
 
-export const CURRENT_BEHAVIOR: BehaviorVersion = 9;
+export const CURRENT_BEHAVIOR: BehaviorVersion = 10;
 /** The version of a teacher's lesson file that names none. */
 export const UNNAMED_LESSON_BEHAVIOR: BehaviorVersion = 3;
 
@@ -22,6 +22,7 @@ export const VERSION_OPTIONS: Readonly<Record<BehaviorVersion, Readonly<Record<s
   7: { ...VERSION_3, 'simulation.strict': 'true', 'simulation.version': '7' },
   8: { ...VERSION_3, 'simulation.strict': 'true', 'simulation.version': '8' },
   9: { ...VERSION_3, 'simulation.strict': 'true', 'simulation.version': '9' },
+  10: { ...VERSION_3, 'simulation.strict': 'true', 'simulation.version': '10' },
 };
 
 export const CURRENT_OPTIONS = VERSION_OPTIONS[CURRENT_BEHAVIOR];

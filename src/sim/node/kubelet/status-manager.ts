@@ -114,6 +114,7 @@ function write(state: KubeletState, worker: PodWorker, status: PodStatus, ctx: C
     known.metadata.uid ?? '',
     known.status ?? {},
     mergedStatus(worker, known.status ?? {}, status, formatTime(ctx.unixUs)),
+    hasRule(state.args.options, 'replacedMachines'),
   );
   if (patch) {
     state.statusInFlight = worker.uid;

@@ -64,20 +64,21 @@ function isEmpty(object: object): boolean {
   return true;
 }
 
-/** podIPs is merged by `ip`, so an old IP must be deleted explicitly after the sandbox is recreated. */
-function replaceAddresses(status: Record<string, Json>, old: PodStatus, next: PodStatus): void {
-  const addresses = (next.podIPs ?? []).map(({ ip }) => ({ ip }));
-  const gone = (old.podIPs ?? []).filter(({ ip }) => !addresses.some((address) => address.ip === ip));
-  status['podIPs'] = [...addresses, ...gone.map(({ ip }) => ({ $patch: 'delete', ip }))];
-  status['$setElementOrder/podIPs'] = addresses;
+/** The lists of addresses are merged by `ip`, so an old IP must be deleted explicitly. */
+function replaceAddresses(status: Record<string, Json>, list: 'podIPs' | 'hostIPs', old: PodStatus, next: PodStatus): void {
+  const addresses = (next[list] ?? []).map(({ ip }) => ({ ip }));
+  const gone = (old[list] ?? []).filter(({ ip }) => !addresses.some((address) => address.ip === ip));
+  status[list] = [...addresses, ...gone.map(({ ip }) => ({ $patch: 'delete', ip }))];
+  status[`$setElementOrder/${list}`] = addresses;
 }
 
 /** Builds a pod status patch with the UID as a precondition. Returns undefined if the API is already up to date. */
-export function podStatusPatch(uid: string, old: PodStatus, next: PodStatus): JsonObject | undefined {
+export function podStatusPatch(uid: string, old: PodStatus, next: PodStatus, replacesHostIps: boolean): JsonObject | undefined {
   const status = changedMembers(old as unknown as Members, next as unknown as Members) ?? {};
   const isAddressGone = old.podIP !== undefined && next.podIP === undefined;
   if (isAddressGone) status['podIP'] = null;
-  if (isAddressGone || status['podIPs']) replaceAddresses(status, old, next);
+  if (isAddressGone || status['podIPs']) replaceAddresses(status, 'podIPs', old, next);
+  if (replacesHostIps && old.hostIPs && status['hostIPs']) replaceAddresses(status, 'hostIPs', old, next);
   withConditions(status, old.conditions, next.conditions);
   return isEmpty(status) ? undefined : { metadata: { uid }, status };
 }
