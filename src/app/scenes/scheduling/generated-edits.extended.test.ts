@@ -81,7 +81,7 @@ function verdictsOf(found: FoundAttempt): object {
   };
 }
 
-const [first = 1, last = first] = (process.env['EDIT_SEEDS'] ?? '1-8').split('-').map(Number);
+const [first = 1, last = first] = (process.env['EDIT_SEEDS'] ?? '1-12').split('-').map(Number);
 
 test.each(Array.from({ length: last - first + 1 }, (_, index) => first + index))(
   'seed %i: applied edits get the verdicts that were shown',

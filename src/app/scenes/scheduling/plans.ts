@@ -1,4 +1,5 @@
 // Turns the edits on the picture into a question to the scheduler, and into the changes that make them in the real cluster.
+import { sortedJson } from '#lib/base/sorted-json.ts';
 import type { EditedAttemptQuery, FoundAttempt, SchedulingChoicesAnswer, UserInput } from '#protocol/index.ts';
 import type { Pod } from '#sim/api/generated/types.ts';
 import { manifestOf, ownerOf, podCommand, podWithRequests, workloadTarget } from './apply.ts';
@@ -71,7 +72,9 @@ export function planEdits(
   isPending: boolean,
 ): EditPlan | undefined {
   const before = found.pod;
-  const after = podWithRules(podWithRequests(found, { ...found.requests, ...edits.requests }), edits.rules);
+  const edited = podWithRules(podWithRequests(found, { ...found.requests, ...edits.requests }), edits.rules);
+  // A rule that was added and removed again leaves an equal pod.
+  const after = sortedJson(edited) === sortedJson(before) ? before : edited;
   const changes = nodeChanges(choices.nodes, edits.nodes);
   const weights = Object.fromEntries(Object.entries(edits.weights).filter(([plugin, weight]) => weight !== found.weights[plugin]));
   const hasWeights = Object.keys(weights).length > 0;
