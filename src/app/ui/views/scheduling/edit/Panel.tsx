@@ -65,6 +65,12 @@ interface Props {
 
 const RULE_KINDS = ['selects', 'prefers', 'near', 'away', 'spreads', 'tolerates', 'priority'] as const;
 
+/** Names the text for a kind of rule without choices. Every node has labels, and there is always a priority. */
+function whyEmpty(kind: AddedRule['kind']): 'noTaints' | 'noOwnLabel' | 'noLabels' {
+  if (kind === 'tolerates') return 'noTaints';
+  return kind === 'spreads' ? 'noOwnLabel' : 'noLabels';
+}
+
 function Rules({ found, choices, nodes }: Props): React.ReactNode {
   const { t } = useTranslation('scheduling');
   const rules = ruleChoices(found, choices, nodes);
@@ -83,7 +89,7 @@ function Rules({ found, choices, nodes }: Props): React.ReactNode {
     const own = rules.filter((rule) => rule.kind === kind).map((rule) => ({ text: textOf(rule), onChoose: () => add(rule) }));
     return (
       <Choices key={kind} label={t(`picture.edit.rule.${kind}`)} testId={`rules-${kind}`} choices={own}>
-        {own.length === 0 && <span>{t(kind === 'tolerates' ? 'picture.edit.noTaints' : 'picture.edit.noLabels')}</span>}
+        {own.length === 0 && <span>{t(`picture.edit.${whyEmpty(kind)}`)}</span>}
       </Choices>
     );
   });
