@@ -226,5 +226,24 @@ test(
       // The decision is not covered.
       await page.getByTestId('station-bind').click({ trial: true });
     },
+    'Details can share the stage with Flow, take more room, and be left': async (page) => {
+      const beside = page.getByTestId('scheduling-beside');
+      const scheduler = page.getByTestId('component-kube-scheduler');
+      await beside.click();
+      await expect(scheduler).toBeInViewport();
+      await expect(page.getByTestId('station-bind')).toBeInViewport();
+      await beside.click();
+      await expect(scheduler).toHaveCount(0);
+
+      await page.setViewportSize({ width: 1024, height: 768 });
+      await expect(beside).toHaveAttribute('aria-disabled', 'true');
+
+      const room = page.getByTestId('scheduling-room');
+      const wasRoomy = (await room.getAttribute('aria-pressed')) === 'true';
+      await room.click();
+      await expect(room).toHaveAttribute('aria-pressed', String(!wasRoomy));
+      await page.getByTestId('scheduling-close').click();
+      await expect(page.getByTestId('view-tab-flow')).toHaveAttribute('aria-selected', 'true');
+    },
   }),
 );

@@ -31,6 +31,8 @@ interface SchedulingState {
   readonly isSkipped: boolean;
   /** The view has chosen its place by itself, and the user has not stepped since. Playback then stops at a decision's result. */
   readonly isFollowing: boolean;
+  /** Details shares the stage with Flow. */
+  readonly isBesideFlow: boolean;
 }
 
 export const useScheduling = create<SchedulingState>(() => ({
@@ -42,6 +44,7 @@ export const useScheduling = create<SchedulingState>(() => ({
   ranked: undefined,
   isSkipped: false,
   isFollowing: false,
+  isBesideFlow: false,
 }));
 
 /** The picture's step for the result of any decision. */
@@ -102,6 +105,10 @@ export function useIsDecisionAhead(): boolean {
   // While the cluster plays, the view may be about to follow the action to a new decision.
   const isPlaying = useWorld(({ playing }) => playing);
   return isShown && (hasSteps || isPlaying);
+}
+
+export function showBesideFlow(isBesideFlow: boolean): void {
+  useScheduling.setState({ isBesideFlow });
 }
 
 export function showPictureStep(pictureStep: number): void {

@@ -6,6 +6,8 @@ export default {
   empty: 'Watch the scheduler choose a node',
   emptyText: 'Apply a pod, and its scheduling decision appears here.',
   close: 'Leave Scheduling',
+  besideFlow: 'Show Flow beside these tables',
+  besideNoRoom: 'The window is too narrow to show both side by side',
   room: 'More room: collapse the editor and the timeline',
   lessRoom: 'Restore the editor and the timeline',
   pod: 'Pod',

@@ -6,6 +6,8 @@ export default {
   empty: '看调度器如何选择节点',
   emptyText: '应用一个 Pod，它的调度决策就会显示在这里。',
   close: '离开调度视图',
+  besideFlow: '在表格旁显示流程视图',
+  besideNoRoom: '窗口太窄，无法并排显示',
   room: '腾出空间：收起编辑器和时间线',
   lessRoom: '恢复编辑器和时间线',
   pod: 'Pod',

@@ -310,6 +310,21 @@ export function makeRoomForDecision(): void {
   if (widthOf('stage') < DECISION_REM * remPx()) requestEditorFold('decision', true);
 }
 
+/** The width of the folded editor, including its handle. */
+const FOLDED_REM = 3.25;
+
+/** Flow and the tables of a scheduling decision need 39 rem each. */
+export const besideFlowPx = (): number => 78 * remPx();
+
+/** Whether the window is wide enough for Flow beside a decision's tables, once the editor is folded. */
+export function hasRoomBesideFlow(): boolean {
+  return (currentActivity() === 'lesson' ? widthOf('stage') : globalThis.innerWidth - FOLDED_REM * remPx()) >= besideFlowPx();
+}
+
+export function makeRoomBesideFlow(): void {
+  if (widthOf('stage') < besideFlowPx()) requestEditorFold('decision', true);
+}
+
 export function releaseRoomForDecision(): void {
   requestEditorFold('decision', false);
 }

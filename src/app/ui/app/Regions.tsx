@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { useDemo } from '#app/state/demo.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { hasMainButton, useIsHidden, useLesson } from '#app/lessons/state.ts';
+import { useScheduling } from '#app/state/scheduling.ts';
 import { useHasSheet } from '#app/state/sheet.ts';
 import { useWorld } from '#app/state/store.ts';
 import { VIEW_PANEL_ID, useCurrentView } from '#app/state/views.ts';
@@ -25,7 +26,7 @@ import { useOfferName } from '../actions/screen/main-offer.ts';
 import { useHasMainBar } from '../actions/task-bar.ts';
 import { isInPane, useLog } from '../actions/terminal/log.ts';
 import styles from './AppLayout.module.css';
-import { closeInspector, focusStage, PANEL_IDS, useLayout } from '../actions/layout.ts';
+import { besideFlowPx, closeInspector, focusStage, PANEL_IDS, useLayout } from '../actions/layout.ts';
 
 export const Terminal = lazyComponent(async () => (await import('../panels/terminal/TerminalPanel.tsx')).TerminalPanel);
 export const Browser = lazyComponent(async () => (await import('../panels/browser/BrowserPanel.tsx')).BrowserPanel, { preload: false });
@@ -81,17 +82,23 @@ function StageArea({ hasTabs }: { readonly hasTabs: boolean }): ReactNode {
   const isTabbed = useTabbed();
   const isPortrait = (isTabbed || isEmbedded) && isPortraitSize(width, height);
   const isQuiet = useIsQuiet();
+  const isBesideFlow = useScheduling((state) => state.isBesideFlow) && width >= besideFlowPx();
   return (
     <div
       ref={area}
       id={VIEW_PANEL_ID}
       {...(hasTabs && { role: 'tabpanel', 'aria-labelledby': `view-tab-${current}` })}
-      className={styles['view']}
+      className={cx(styles['view'], isBesideFlow && styles['two'])}
       data-portrait={isPortrait || undefined}
       data-quiet={isQuiet ? 'lesson' : undefined}
       onClickCapture={isQuiet ? markTapped : undefined}
     >
       <PortraitContext value={isPortrait}>
+        {isBesideFlow && (
+          <div className={styles['aside']}>
+            <VIEWS.flow />
+          </div>
+        )}
         <div className={styles['aside']}>
           <Stage />
         </div>
