@@ -60,12 +60,11 @@ function lanesHeight({ nodes, pods, visitors, workloads }: Lanes): number {
 }
 
 function boxesOf({ scene, layout: { machines, bars, outsiders } }: DrawnStop): ReadonlyMap<string, Box> {
-  const pods = machines.flatMap(({ machine, tiles }) => {
-    // A ghost steps aside for the pod that has taken its name.
-    const names = new Set(tiles.filter(({ tile }) => tile.look !== 'ghost').map(({ tile }) => tile.name));
-    const staying = tiles.filter(({ tile }) => tile.type === 'pod' && !(tile.look === 'ghost' && names.has(tile.name)));
-    return staying.map(({ tile, box }) => [`pod ${tile.name} (${tile.id}) on ${machine.id}`, box] as const);
-  });
+  const pods = machines.flatMap(({ machine, tiles }) =>
+    tiles
+      .filter(({ tile }) => tile.type === 'pod')
+      .map(({ tile, box }) => [`pod ${tile.name} (${tile.id}) on ${machine.id}`, box] as const),
+  );
   return new Map([
     ...machines.map(({ machine, box }) => [machine.id, box] as const),
     ...bars,

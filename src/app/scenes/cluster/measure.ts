@@ -4,14 +4,11 @@ import { type Footprint, mergeFootprints } from './footprint.ts';
 import { levelsOf } from './levels.ts';
 import type { Machine } from './machines.ts';
 import { type ClusterScene, areaOf, hasBands } from './scene.ts';
-import { asideId, slotKey } from './slots.ts';
+import { slotKey } from './slots.ts';
 import { type Tile, nameParts } from './tiles.ts';
 
-export function slotOf({ slots, bands }: ClusterScene, machine: Machine, { id, name, namespace, look }: Tile): number {
-  const area = areaOf(machine, namespace, bands);
-  const isTakenOver = look === 'ghost' && machine.tiles.some((other) => other.name === name && other.look !== 'ghost');
-  const aside = isTakenOver ? slots.get(slotKey(area, asideId(id))) : undefined;
-  return aside ?? slots.get(slotKey(area, id)) ?? 0;
+export function slotOf({ slots, bands }: ClusterScene, machine: Machine, { id, namespace }: Tile): number {
+  return slots.get(slotKey(areaOf(machine, namespace, bands), id)) ?? 0;
 }
 
 /** The lines that a healthy pod has below its name: the end of its name, and those of the layers. */

@@ -9,7 +9,7 @@ import { type Door, type Outsider, doorsOf, outsidersOf } from './entrances.ts';
 import type { Footprint } from './footprint.ts';
 import { type LayerChoices, type Layers, decidingLayers, hasSeveralVersions, podWithLastingFiles, withChoices } from './layers.ts';
 import { BLANK_MACHINE, type Machine, controlPlaneMachines, groupMachines, listMachines } from './machines.ts';
-import { type SlotMemory, asideId, assignSlots, slotKey } from './slots.ts';
+import { type SlotMemory, assignSlots } from './slots.ts';
 import { type PodTile, type Tile, containerTile, podTile, stackTiles } from './tiles.ts';
 import { type PlaceGroup, placesOf } from './workload-places.ts';
 
@@ -209,23 +209,15 @@ export function areaOf(machine: Machine, namespace: string, bands: readonly stri
 
 export const hasBands = ({ type }: Machine): boolean => type === 'node' || type === 'group';
 
-/** A pod that returns under its name, as a StatefulSet's does, takes the slot of its ghost, and the ghost steps aside. */
 function slotsOf(machines: readonly Machine[], bands: readonly string[], memory: SlotMemory): SlotMemory {
   const areas = new Map<string, string[]>();
-  const inherited = new Map<string, number>();
-
   for (const machine of machines) {
-    for (const { id, name, namespace, look } of machine.tiles) {
+    for (const { id, namespace } of machine.tiles) {
       const area = areaOf(machine, namespace, bands);
-      const isHeir = (other: Tile): boolean => other.name === name && other.namespace === namespace && other.look !== 'ghost';
-      const heir = look === 'ghost' ? machine.tiles.find(isHeir) : undefined;
-      const slot = memory.get(slotKey(area, id));
-      if (heir && slot !== undefined && !memory.has(slotKey(area, heir.id))) inherited.set(slotKey(area, heir.id), slot);
-
-      areas.set(area, [...(areas.get(area) ?? []), heir ? asideId(id) : id]);
+      areas.set(area, [...(areas.get(area) ?? []), id]);
     }
   }
-  return assignSlots(areas, inherited.size > 0 ? new Map([...memory, ...inherited]) : memory);
+  return assignSlots(areas, memory);
 }
 
 function drawnWorkloads(

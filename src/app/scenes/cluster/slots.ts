@@ -12,9 +12,6 @@ const FEW_SLOTS = 4;
 
 export const slotKey = (area: string, id: string): string => `${area} ${id}`;
 
-/** Names the second slot of a ghost whose own has been taken over. */
-export const asideId = (id: string): string => `${id} aside`;
-
 function assignInArea(area: string, ids: readonly string[], memory: SlotMemory, assigned: Map<string, number>): void {
   const taken = new Set<number>();
   const unplaced: string[] = [];
