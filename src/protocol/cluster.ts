@@ -119,7 +119,8 @@ export interface ClusterDisk {
   readonly reach: readonly string[] | undefined;
   /** The zone that it is tied to, if any. */
   readonly zone: string | undefined;
-  readonly users: readonly { readonly pod: string; readonly isMounted: boolean }[];
+  /** A pod `holdsIt` if it is being deleted, and the disk is still attached to its node. */
+  readonly users: readonly { readonly pod: string; readonly isMounted: boolean; readonly holdsIt?: boolean }[];
   readonly fileCount: number;
   readonly claim?: {
     readonly phase: string;

@@ -282,7 +282,7 @@ test('a picture that keeps the room of a later scene moves nothing when that sce
   expect(layOut({ ...early.scene, kept }, room).machines.map(({ box }) => box)).toEqual(boxes(late));
 });
 
-test('a pod that returns under its name keeps its place, and its ghost steps aside', () => {
+test('a pod that returns under its name stands beside its ghost, which stays in its place', () => {
   const cluster = new DrawnCluster(1);
   const labels = { app: 'db' };
   const template = { metadata: { labels }, spec: { containers: [{ name: 'db', image: 'nginx:1.27' }] } };
@@ -292,7 +292,26 @@ test('a pod that returns under its name keeps its place, and its ghost steps asi
 
   cluster.type('kubectl delete pod db-0', 10);
   const { tiles, layout } = cluster.draw();
-  expect(tiles.find(({ tile }) => tile.look === 'ready')?.box).toEqual(box);
+  expect(tiles.find(({ tile }) => tile.look === 'ghost')?.box).toEqual(box);
   expect(tiles).toHaveLength(2);
   expect(geometryFaults(layout)).toEqual([]);
+});
+
+test('a pod that was evicted from a dead node still holds its disk, and its successor waits', () => {
+  const cluster = new DrawnCluster(4);
+  const labels = { app: 'db' };
+  const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const container = { name: 'db', image: 'nginx:1.27', volumeMounts: [{ name: 'data', mountPath: '/data' }] };
+  const podSpec = { containers: [container], volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] };
+  const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: podSpec } };
+  cluster.applyText(JSON.stringify({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data' }, spec: claim }), 1);
+  cluster.applyText(JSON.stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'db' }, spec }), 30);
+  const [first] = [...cluster.draw().scene.pods.values()].filter(({ namespace }) => namespace === 'default');
+
+  cluster.input({ type: 'nodeStop', node: first!.node });
+  cluster.play(400);
+  const { scene, layout } = cluster.draw();
+  const wires = wiresOf(scene, layout, new Paths(scene, layout));
+  expect(wires.find(({ id }) => id.endsWith(first!.key))?.type).toBe('live');
+  expect(wires.filter(({ id }) => !id.endsWith(first!.key)).every(({ type }) => type === 'possible')).toBe(true);
 });

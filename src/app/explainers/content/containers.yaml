@@ -223,7 +223,7 @@ stops:
           zh-CN: 借用空闲的 CPU
       right: 1
     play: [doneRunning]
-    cause: none
+    cause: throttle
     subject: [pods/default/busy]
     view: { name: cluster, layers: [cpu-use], without: [lanes] }
     says:

@@ -122,8 +122,9 @@ function outsideWires({ outsiders, routers, services, doors }: ClusterScene, cli
 function diskWires({ pods }: ClusterScene, layout: ClusterLayout, paths: Paths): readonly Wire[] {
   return layout.shelves.flatMap(({ disks, box: shelf }) =>
     disks.flatMap(({ disk, box }) =>
-      disk.users.flatMap(({ pod, isMounted }): Wire[] => {
-        const place = paths.placeOf(`pods/${pod}`);
+      disk.users.flatMap(({ pod, isMounted, holdsIt }): Wire[] => {
+        // A pod that was evicted from a dead node is drawn as a ghost, which has only its UID.
+        const place = paths.placeOf(`pods/${pod}`) ?? paths.placeOf(pods.get(pod)?.uid ?? '');
         if (place?.type !== 'onMachine' || place.machine.machine.type === 'waiting') return [];
 
         const middle = middleOf(place.box);
@@ -135,7 +136,7 @@ function diskWires({ pods }: ClusterScene, layout: ClusterLayout, paths: Paths):
         const x = isClear ? middle.x : sideX;
         const endX = Math.min(rightOf(box) - 12, Math.max(box.x + 12, x));
         const points = [...start, { x, y: shelf.y - 4 }, { x: endX, y: shelf.y - 4 }, { x: endX, y: box.y }];
-        return [{ id: `${disk.key} ${pod}`, type: isMounted ? 'live' : 'possible', points, workload: pods.get(pod)?.workload }];
+        return [{ id: `${disk.key} ${pod}`, type: isMounted || holdsIt ? 'live' : 'possible', points, workload: pods.get(pod)?.workload }];
       }),
     ),
   );

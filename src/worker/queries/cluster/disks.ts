@@ -2,7 +2,7 @@
 import { groupBy } from '#lib/base/group-by.ts';
 import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import type { ClusterDisk } from '#protocol/cluster.ts';
-import type { PersistentVolume, StorageClass } from '#sim/api/generated/types.ts';
+import type { PersistentVolume, Pod, StorageClass } from '#sim/api/generated/types.ts';
 import { keyOf } from '#sim/api/meta.ts';
 import { volumeFitsNode } from '#sim/api/volumes.ts';
 import { isTerminal } from '#sim/controllers/pods.ts';
@@ -59,6 +59,11 @@ function objectsOf({ cluster }: Sources, { claim, volume, pods }: Usage): Pick<C
   };
 }
 
+function holdsDisk({ metadata, spec }: Pod, { attachments }: Usage): boolean {
+  const isAttached = attachments.some((each) => each.spec.nodeName === spec?.nodeName && each.status?.attached);
+  return metadata.deletionTimestamp !== undefined && isAttached;
+}
+
 function describeDisk(sources: Sources, usage: Usage): ClusterDisk {
   const { kernel, network } = sources;
   const { claim, volume, pods } = usage;
@@ -76,7 +81,9 @@ function describeDisk(sources: Sources, usage: Usage): ClusterDisk {
     ...(missingClass !== undefined && { missingClass }),
     reach,
     zone: place?.isZone ? place.name : undefined,
-    users: pods.slice(0, USERS_MAX).map((pod) => ({ pod: keyOf(pod), isMounted: isMounted(kernel, pod, volumeInPod(pod, usage)) })),
+    users: pods
+      .slice(0, USERS_MAX)
+      .map((pod) => ({ pod: keyOf(pod), isMounted: isMounted(kernel, pod, volumeInPod(pod, usage)), holdsIt: holdsDisk(pod, usage) })),
     ...(volume ? contentOf(sources, volume, [...new Set([...nodesUsedBy(usage), ...(reach ?? [])])]) : { files: [], fileCount: 0 }),
   };
 }
