@@ -1,5 +1,5 @@
-// Sets up the page's two languages. To add a namespace, create a file in each language's folder and list it in that language's index (or in
-// en/later.ts if the first view does not need it). texts.test.ts checks that the languages match.
+// Sets up the page's two languages. To add a namespace, create a file in each language's folder and list it in that language's index, or in
+// en/later.ts and zh-CN/all.ts if it loads with its feature. texts.test.ts checks that the languages match.
 import i18next from 'i18next';
 import { initReactI18next } from 'react-i18next';
 import * as en from './en/index.ts';

@@ -2,6 +2,7 @@ import i18next from 'i18next';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import en from '#app/i18n/en/rules.ts';
+import chinese from '#app/i18n/zh-CN/rules.ts';
 import { useWorld } from '#app/state/store.ts';
 import type { ProxyChain, ProxyMode, ProxyRulesAnswer } from '#protocol/index.ts';
 import { CopyButton } from '../../kit/CopyButton.tsx';
@@ -10,6 +11,7 @@ import shared from '../../diagram/explanation/Details.module.css';
 import styles from './RulesTab.module.css';
 
 i18next.addResourceBundle('en', 'rules', en);
+i18next.addResourceBundle('zh-CN', 'rules', chinese);
 
 const MODES: readonly ProxyMode[] = ['iptables', 'nftables', 'ipvs', 'userspace'];
 /** Longer lists are truncated. */

@@ -1,6 +1,7 @@
 import i18next from 'i18next';
 import { useTranslation } from 'react-i18next';
 import en from '#app/i18n/en/dashboard.ts';
+import chinese from '#app/i18n/zh-CN/dashboard.ts';
 import { ScopePickers } from './Connection.tsx';
 import styles from './Dashboard.module.css';
 import { lazyComponent } from '../../kit/lazy.tsx';
@@ -15,6 +16,7 @@ const SECTIONS: Readonly<Record<SectionId, React.ComponentType>> = {
 };
 
 i18next.addResourceBundle('en', 'dashboard', en);
+i18next.addResourceBundle('zh-CN', 'dashboard', chinese);
 
 export function DashboardView(): React.JSX.Element {
   const { t } = useTranslation('dashboard');

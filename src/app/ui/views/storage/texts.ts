@@ -1,6 +1,8 @@
-// The view's English texts load with the view. The Chinese ones are in that language's bundle.
+// The view's texts load with the view.
 import i18next from 'i18next';
 import en from '#app/i18n/en/storage.ts';
+import chinese from '#app/i18n/zh-CN/storage.ts';
 import '../../kit/texts/inspector.ts';
 
 i18next.addResourceBundle('en', 'storage', en);
+i18next.addResourceBundle('zh-CN', 'storage', chinese);

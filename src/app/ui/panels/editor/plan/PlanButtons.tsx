@@ -2,6 +2,7 @@ import i18next from 'i18next';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import en from '#app/i18n/en/plan.ts';
+import chinese from '#app/i18n/zh-CN/plan.ts';
 import { commonFolder, shortFolder } from '#app/project/paths.ts';
 import { type Plan, planText } from '#app/project/plan/plan.ts';
 import { useWorld } from '#app/state/store.ts';
@@ -13,6 +14,7 @@ import styles from '../ActionBar.module.css';
 import { PlanDialog } from './PlanDialog.tsx';
 
 i18next.addResourceBundle('en', 'plan', en);
+i18next.addResourceBundle('zh-CN', 'plan', chinese);
 
 /** Planning renders charts, so it waits for a pause in typing. */
 const EDIT_DELAY_MS = 1_500;

@@ -2,6 +2,7 @@ import i18next from 'i18next';
 import { Tabs } from 'radix-ui';
 import { useTranslation } from 'react-i18next';
 import en from '#app/i18n/en/explorers.ts';
+import chinese from '#app/i18n/zh-CN/explorers.ts';
 import { EXPLORER_PANELS, switchExplorer } from '#app/state/selection.ts';
 import type { ExplorerPanel } from '#app/state/selection.ts';
 import { useWorld } from '#app/state/store.ts';
@@ -14,6 +15,7 @@ import { KeyBrowser } from './KeyBrowser.tsx';
 import { RaftPanel } from './RaftPanel.tsx';
 
 i18next.addResourceBundle('en', 'explorers', en);
+i18next.addResourceBundle('zh-CN', 'explorers', chinese);
 
 interface ExplorersProps {
   readonly panel: ExplorerPanel;

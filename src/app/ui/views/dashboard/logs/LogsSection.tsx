@@ -2,6 +2,7 @@ import i18next from 'i18next';
 import { useTranslation } from 'react-i18next';
 import { LOGGING } from '#lib/catalog/addons/logging.ts';
 import en from '#app/i18n/en/logging.ts';
+import chinese from '#app/i18n/zh-CN/logging.ts';
 import { useWorld } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
 import { pipelineStatus } from '#app/scenes/logs/status.ts';
@@ -14,6 +15,7 @@ import { Pipeline } from './Pipeline.tsx';
 import { Search } from './Search.tsx';
 
 i18next.addResourceBundle('en', 'logging', en);
+i18next.addResourceBundle('zh-CN', 'logging', chinese);
 
 /** Containers print without any message being sent, so the section also refreshes at this interval of virtual time. */
 const REFRESH_US = 1_000_000;

@@ -4,14 +4,14 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import projectHomework from '#app/i18n/en/project-homework.ts';
 import rubric from '#app/i18n/en/rubric.ts';
-import trials from '#app/i18n/en/trials.ts';
 import chineseProjectHomework from '#app/i18n/zh-CN/project-homework.ts';
 import type { ProjectWording } from '#app/marking/projects/words.ts';
 import { sentenceOf } from '#app/ui/diagram/findings/texts.ts';
 import { usePreferences } from '#app/ui/kit/preferences.ts';
+import '#app/ui/kit/texts/trials.ts';
 import '../../texts.ts';
 
-for (const [area, texts] of Object.entries({ projectHomework, rubric, trials })) i18next.addResourceBundle('en', area, texts);
+for (const [area, texts] of Object.entries({ projectHomework, rubric })) i18next.addResourceBundle('en', area, texts);
 i18next.addResourceBundle('zh-CN', 'projectHomework', chineseProjectHomework);
 
 export function useProjectWording(): ProjectWording {
