@@ -8,7 +8,7 @@ import type { Model } from '#app/scenes/model.ts';
 import { isWithinLimits } from '#app/lessons/format/parse.ts';
 import { checkGoal, willHold } from '#app/lessons/goals/check.ts';
 import { goalSchema } from '#app/lessons/format/goal-schema.ts';
-import type { Goal } from '#app/lessons/goals/goal.ts';
+import { type Goal, conditionsOf } from '#app/lessons/goals/goal.ts';
 import { isPart } from './targets.ts';
 
 /** Reads a chapter's check. Returns undefined if it is not a lesson goal in YAML. */
@@ -44,8 +44,11 @@ export async function findClosingProblem(
   const context = { setupInputs: 0, fromPosition };
   // The next chapter's action is already queued at its position, and would also run in the copy in which a goal tries its commands.
   const isActionQueued = model.inputs.some(({ position }) => position === model.position);
-  const holds = isActionQueued
-    ? await willHold({ goal }, cluster, context, model.position - 1)
-    : (await checkGoal(goal, cluster, context)).holds;
+  // A goal about a command's result needs no copy, and the command may have ended only at this position.
+  const needsCopy = conditionsOf(goal).some(({ ran }) => ran?.exitCode === undefined && ran?.output === undefined);
+  const holds =
+    isActionQueued && needsCopy
+      ? await willHold({ goal }, cluster, context, model.position - 1)
+      : (await checkGoal(goal, cluster, context)).holds;
   return holds ? undefined : { code: 'unmet', detail: check };
 }
