@@ -75,7 +75,8 @@ async function ratioOf(measured: () => unknown, reference: () => unknown): Promi
 /** Returns the commands as they were run. */
 async function rehearsed(sheet: Sheet): Promise<readonly string[]> {
   const commands: string[] = [];
-  for await (const { text, verdict, cause } of rehearse(sheet, { config: DEFAULT_CONFIG, name: 'lab.md', files: [] }, hostDriver())) {
+  for await (const { step, text, verdict, cause } of rehearse(sheet, { config: DEFAULT_CONFIG, name: 'lab.md', files: [] }, hostDriver())) {
+    if (step.kind === 'file') continue;
     if (verdict !== 'works') throw new Error(`${text}: ${cause}`);
     commands.push(text);
   }

@@ -30,6 +30,8 @@ export type Command =
   | { readonly type: 'stepBack'; readonly granularity: Granularity; readonly background: boolean }
   /** Moves by story steps. While `playing`, commands in the terminal run ahead of the playhead. */
   | { readonly type: 'story'; readonly move: StoryMove; readonly playing: boolean }
+  /** Runs until the newest command has answered, and for `afterUs` more. The next command then finds its work under way. */
+  | { readonly type: 'runToAnswer'; readonly afterUs: number }
   /** Without moving, shows the cluster as the story has told it so far, or exactly. A `story` command implies the first, other moves the second. */
   | { readonly type: 'show'; readonly state: 'told' | 'exact' }
   /** Plays in real time: advances virtual time by `us`, but stops after `maxMessages` foreground messages. */

@@ -69,6 +69,16 @@ export interface SavedSheet {
   readonly runs: readonly { readonly step: number; readonly atUs: number }[];
   /** The steps whose files have been written. */
   readonly written: readonly number[];
+  /** Absent in a sheet of release 1.4.0, whose steps are those that its reader found. */
+  readonly reading?: SheetReading | undefined;
+}
+
+/** How a sheet's text is read into steps. The text itself is never changed. */
+export interface SheetReading {
+  /** The ids of the parts whose reading the user has reversed. */
+  readonly corrections: readonly string[];
+  /** The files that came with the sheet's folder, and that no block may overwrite. */
+  readonly keptFiles: readonly string[];
 }
 
 /** A teacher's text is in one language, while built-in demos have both. Always rendered as plain text. */

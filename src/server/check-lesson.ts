@@ -16,12 +16,14 @@ import { UsageError } from './users.ts';
 import { CURRENT_BEHAVIOR, behaviorOf } from '#lib/base/compat/versions.ts';
 
 const USAGE = `Usage: wheelhouse check [--lang en|zh-CN] FILE...
+       wheelhouse check [--lang en|zh-CN] --json FILE.md
 
 Validates each lesson, runs its set-up, and solves its tasks with their solutions.
 Every goal must fail when its task begins and hold after the solution.
 The experiment of a question must prove its right option. Answers that were not proved are listed.
-A Markdown file is rehearsed as a sheet, with the manifests of its folder. Each line that fails or is not simulated is listed.
-Exits with 0 if all lessons pass and no line of a sheet fails, 1 if not, and 2 if a file cannot be read.`;
+A Markdown file is rehearsed as a sheet, with the manifests of its folder. It lists each line that fails or is not simulated,
+and what was not used and might be a step. With --json, it prints every step with its result, and every line that was not used.
+Exits with 0 if all lessons pass and each sheet has commands and none fails, 1 if not, and 2 if a file cannot be read.`;
 
 interface Report {
   readonly isPassed: boolean;
@@ -55,7 +57,7 @@ export async function checkLessons(args: string[], print: (line: string) => void
   const { values, positionals } = parseArgs({
     args,
     allowPositionals: true,
-    options: { help: { type: 'boolean', short: 'h' }, lang: { type: 'string' } },
+    options: { help: { type: 'boolean', short: 'h' }, lang: { type: 'string' }, json: { type: 'boolean', default: false } },
   });
   if (values.help) {
     print(USAGE);
@@ -64,13 +66,16 @@ export async function checkLessons(args: string[], print: (line: string) => void
   const language = values.lang ?? (process.env['LANG']?.startsWith('zh') ? 'zh-CN' : 'en');
   if (language !== 'en' && language !== 'zh-CN') throw new UsageError(`--lang ${language}: expected en or zh-CN`);
   if (positionals.length === 0) throw new UsageError('expected a lesson file: wheelhouse check FILE');
+  if (values.json && (positionals.length > 1 || !positionals.every(hasMarkdownName)))
+    throw new UsageError('--json takes one Markdown file: wheelhouse check --json FILE.md');
+
   const i18n = createInstance();
   await i18n.init({ lng: language, resources: { en: { lessons: en }, 'zh-CN': { lessons: zh } }, interpolation: { escapeValue: false } });
   const t = i18n.getFixedT(language, 'lessons');
   let exitCode = 0;
   for (const file of positionals) {
     if (hasMarkdownName(file)) {
-      if (!(await (await import('./check-sheet.ts')).checkSheet(file, language, print))) exitCode = 1;
+      if (!(await (await import('./check-sheet.ts')).checkSheet(file, { language, isJson: values.json }, print))) exitCode = 1;
       continue;
     }
 

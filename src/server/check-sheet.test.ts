@@ -7,12 +7,15 @@ import { checkLessons } from './check-lesson.ts';
 const folder = mkdtempSync(join(tmpdir(), 'sheet-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-async function check(contents: string | Uint8Array): Promise<{ readonly exitCode: number; readonly output: string }> {
+async function check(
+  contents: string | Uint8Array,
+  ...flags: readonly string[]
+): Promise<{ readonly exitCode: number; readonly output: string }> {
   const file = join(folder, 'lab.md');
   writeFileSync(file, contents);
 
   const lines: string[] = [];
-  const exitCode = await checkLessons(['--lang', 'en', file], (line) => lines.push(line.replace(file, 'lab.md')));
+  const exitCode = await checkLessons(['--lang', 'en', ...flags, file], (line) => lines.push(line.replace(file, 'lab.md')));
   return { exitCode, output: lines.join('\n') };
 }
 
@@ -31,6 +34,28 @@ test('a sheet in GBK uses the manifests of its folder and the nodes of its cours
   expect(output).toContain('with the nodes worker01, worker02, worker03');
   expect(output).toContain('lab.md: works: 2, not simulated: 1');
   expect(exitCode).toBe(0);
+});
+
+test('a sheet without a command fails, and lists what might be one', async () => {
+  const { exitCode, output } = await check('# Lab\n\nDo not run `kubectl delete pods --all` yet.\n');
+  expect(exitCode).toBe(1);
+  expect(output).toMatch(/has no commands[^]*lab\.md:3: not used: kubectl delete pods --all\n {4}It stands in a sentence/);
+});
+
+test('--json prints each step with its result, and each line that is not used', async () => {
+  const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: notice}\n';
+  const apply = 'kubectl apply -f notice.yaml';
+  const { output } = await check(`~~~yaml\n${manifest}~~~\n~~~sh\n# Send it\n${apply}\n~~~\nEdit \`notice.yaml\`.\n`, '--json');
+
+  expect(JSON.parse(output)).toMatchObject({
+    steps: [
+      { line: 2, kind: 'file', name: 'notice.yaml', text: manifest, result: 'written' },
+      { line: 8, kind: 'command', text: apply, result: 'works' },
+      { line: 10, kind: 'edit', text: 'Edit notice.yaml.', result: 'edit' },
+    ],
+    skipped: [{ line: 7, text: '# Send it', reason: 'comment' }],
+  });
+  await expect(checkLessons(['--json', 'lesson.yaml'])).rejects.toThrow('--json takes one Markdown file');
 });
 
 test('a sheet that is too long is refused', async () => {

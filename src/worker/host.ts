@@ -72,7 +72,7 @@ const METRICS_WARMUP_US = 9_000_000;
 const TRACE_LIMIT = 1_000_000;
 /** The messages of a large cluster are mostly about pods, and each keeps an old version of one in memory. */
 const LARGE_CLUSTER = { nodes: 500, traceLimit: 300_000 };
-const MOVES_PLAYHEAD: ReadonlySet<Command['type']> = new Set(['step', 'stepBack', 'advance', 'seek', 'undo', 'fork']);
+const MOVES_PLAYHEAD: ReadonlySet<Command['type']> = new Set(['step', 'stepBack', 'advance', 'runToAnswer', 'seek', 'undo', 'fork']);
 const CHANGES_HISTORY: ReadonlySet<Command['type']> = new Set(['input', 'undo', 'fork']);
 const NOTHING_MOVED: Moved = { beat: [], count: 0, quiet: false };
 
@@ -142,6 +142,9 @@ export class WorldHost {
     switch (command.type) {
       case 'story':
         return this.moveStory(command.move, command.playing);
+      case 'runToAnswer':
+        this.story.runToAnswer(command.afterUs);
+        return this.update(NOTHING_MOVED);
       case 'show':
         this.story.show(command.state);
         return this.update(NOTHING_MOVED);

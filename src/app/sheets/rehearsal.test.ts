@@ -1,14 +1,13 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '#app/state/config.ts';
+import type { ProgramOutput } from '#app/terminal/output.ts';
 import type { FileText } from '#protocol/index.ts';
 import { hostDriver } from '#server/host-driver.ts';
-import { parseSheet } from './read/parse.ts';
+import { fenced, readSheetLines } from '#testing/sheets/reading.ts';
 import { type LineReport, rehearse } from './rehearsal.ts';
 
 async function reportsOf(transcript: string, files: readonly FileText[] = []): Promise<readonly LineReport[]> {
-  const sheet = parseSheet(`\`\`\`console\n${transcript}\n\`\`\``, 'lab.md');
-  if (typeof sheet === 'string') throw new Error(sheet);
-
+  const sheet = readSheetLines([fenced('console', transcript)]);
   const reports: LineReport[] = [];
   for await (const report of rehearse(sheet, { config: DEFAULT_CONFIG, name: 'lab/lab.md', files }, hostDriver())) reports.push(report);
   return reports;
@@ -59,7 +58,7 @@ $ kubectl run web --image=ngnix:1.27`);
     'works',
   ]);
   expect(reports[0]?.cause).toContain('pods "missing" not found');
-  expect(reports.at(-1)?.findings).toEqual([expect.stringContaining('ngnix')]);
+  expect(reports.at(-1)?.notes).toEqual([expect.stringContaining('ngnix')]);
 });
 
 test('lines go into the shell of a pod until one is meant for the prompt, and endless commands do not hold the rest up', async () => {
@@ -95,4 +94,47 @@ test('a file is found where the sheet’s folder has it', async () => {
 test('a line that goes on after an error, or without a program, does not count as working', async () => {
   const reports = await reportsOf('$ IP=$(kubectl get pod missing)\n$ NAME=$(echo a: b | yq .a)\n$ sed -i /swap/d /etc/fstab');
   expect(reports.map(({ verdict }) => verdict)).toEqual(['fails', 'notSimulated', 'notSimulated']);
+});
+
+const outputOf = (report: LineReport | undefined): string =>
+  report?.commands.map(({ output }) => (output as ProgramOutput).stdout).join('') ?? '';
+
+test('a watch, a rollout status and a read of a passing state start with the change before them', async () => {
+  const reports = await reportsOf(`$ kubectl create deployment web --image=nginx:1.26
+$ kubectl rollout status deployment/web | grep Waiting
+$ kubectl set image deployment/web nginx=nginx:1.27
+$ kubectl get pods -w
+$ kubectl delete pod web-5d9f8b6c7-x2k4j
+$ kubectl get pods
+web-5d9f8b6c7-x2k4j   1/1   Terminating   0   1m
+$ kubectl get pods
+NAME                  READY   STATUS    RESTARTS   AGE
+web-5d9f8b6c7-9qwzt   0/1     Pending   0          1m
+$ kubectl logs web`);
+
+  expect(notWorking(reports)).toEqual([expect.stringMatching(/^kubectl logs web: /)]);
+  expect(outputOf(reports[3])).toMatch(/ContainerCreating[^]*Terminating/);
+  expect(outputOf(reports[5])).toContain('Terminating');
+  expect(reports[6]?.notes).toEqual(['The author’s STATUS is Pending. Here it is Running.']);
+  expect(reports[7]?.notes).toEqual([expect.stringMatching(/The only one that fits is web-\w+-\w+/)]);
+});
+
+test('a rollout that stays stuck does not work, unless the sheet goes on to roll it back', async () => {
+  const reports = await reportsOf(`$ kubectl create deployment web --image=nginx:1.27
+$ kubectl set image deployment/web nginx=ngnix:1.28
+$ kubectl rollout undo deployment/web
+$ kubectl set image deployment/web nginx=ngnix:1.29
+$ kubectl version
+$ kubectl rollout status deployment/web --timeout=5s`);
+  expect(reports.map(({ verdict }) => verdict)).toEqual(['works', 'expected', 'works', 'stuck', 'works', 'fails']);
+});
+
+test('a block leaves the folder’s file as it is, and is listed if it differs', async () => {
+  const manifest = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`;
+  const files = ['a', 'b'].map((name) => ({ name: `lab/${name}.yaml`, text: manifest(name) }));
+  const transcript = `$ cat a.yaml\n${manifest('other')}$ cat b.yaml\n# A remark\n${manifest('b')}$ kubectl apply -f a.yaml`;
+
+  const reports = await reportsOf(transcript, files);
+  expect(reports.map(({ verdict }) => verdict)).toEqual(['kept', 'same', 'works']);
+  expect(outputOf(reports[2])).toBe('configmap/a created\n');
 });

@@ -1,53 +1,6 @@
-// The rules for running a sheet's steps, which the page and the rehearsal share.
-import { type Directory, FileError } from '#app/terminal/directory.ts';
+// The order of a sheet's steps, which the page and the rehearsal share.
 import type { SavedSheet } from '#protocol/index.ts';
-import { isClusterCommand, isInnerPrompt, kubectlAliasIn } from './read/command-lines.ts';
-import type { Command, Sheet, SheetFile, Step } from './sheet.ts';
-
-/**
- * - `prompt`: the terminal's own prompt. A shell that is still open in a pod or on a node is closed first.
- * - `shell`: the shell that an earlier command has opened.
- * - `nowhere`: the line belongs in such a shell, and none is open.
- */
-export type Place = 'prompt' | 'shell' | 'nowhere';
-
-export const isExit = (text: string): boolean => /^(?:exit|logout|quit)\b/.test(text);
-
-/** Decides where a command is typed. `opener` is the command whose shell is open, if there is one. */
-export function placeOf(step: Step<Command>, opener: Step<Command> | undefined): Place {
-  const hasInnerPrompt = isInnerPrompt(step.prompt);
-  if (!opener) return isExit(step.text) || (hasInnerPrompt && !isClusterCommand(step.text)) ? 'nowhere' : 'prompt';
-
-  const isBackAtOpener = step.prompt === opener.prompt && step.prompt.length > 1;
-  if (isExit(step.text) || (hasInnerPrompt && !isBackAtOpener)) return 'shell';
-
-  // A lone prompt, such as `$`, is the same everywhere.
-  const isLocal =
-    isClusterCommand(step.text) || kubectlAliasIn(step.text) !== undefined || /\.ya?ml\b/.test(step.text.split('\n', 1).join());
-  return isBackAtOpener || isLocal || step.chapter > opener.chapter + 1 ? 'prompt' : 'shell';
-}
-
-/** Whether a shell runs no program that would swallow the next line. After `kubectl run -it`, its first prompt is not seen. */
-export const endsWithPrompt = (output: string): boolean => /(?:[#$>] |try pressing enter\.\s*)$/.test(output);
-
-/**
- * Lists the files to write before a step runs: the last version of each that the sheet shows up to there. A block is written only once,
- * so that the reader's changes stay. `written` has the indexes of those that were.
- */
-export function filesDue({ steps }: Sheet, index: number, written: readonly number[]): readonly Step<SheetFile>[] {
-  const latest = new Map<string, Step<SheetFile>>();
-  for (const step of steps.slice(0, index + 1)) if (step.kind === 'file') latest.set(step.name, step);
-  return [...latest.values()].filter((file) => !written.includes(file.index));
-}
-
-/** A name that cannot be written, such as a folder's, is left to the command that reads it. */
-export function writeSheetFile({ name, text }: SheetFile, directory: Directory): void {
-  try {
-    directory.write(name, text);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-  }
-}
+import type { Sheet, Step } from './sheet.ts';
 
 /** The place of the clicker: the chapter on screen, and the index of the step that it runs next. */
 export type Position = Pick<SavedSheet, 'chapter' | 'next'>;
@@ -84,4 +37,23 @@ export function moveBefore(sheet: Sheet, position: Position): Move | undefined {
 
   const chapter = shownChapters(sheet).findLast((index) => index < current);
   return chapter === undefined ? undefined : { chapter };
+}
+
+type Progress = Pick<SavedSheet, 'next' | 'runs' | 'written'>;
+
+/** Counts the reader's progress again, after a correction has added or removed steps. */
+export function renumbered({ next, runs, written }: Progress, before: Sheet, after: Sheet): Progress {
+  const indexes = new Map(after.steps.map(({ id, index }) => [id, index]));
+  const indexOf = (step: number): number | undefined => indexes.get(before.steps[step]?.id ?? '');
+  const lastPassed = before.steps.slice(0, next).findLast(({ index }) => indexOf(index) !== undefined);
+
+  return {
+    next: lastPassed ? (indexOf(lastPassed.index) ?? 0) + 1 : 0,
+    // The first run also tells where the sheet's own commands begin, so it stays without its step.
+    runs: runs.flatMap(({ step, atUs }, place) => {
+      const index = indexOf(step) ?? (place === 0 ? Number.MAX_SAFE_INTEGER : undefined);
+      return index === undefined ? [] : { step: index, atUs };
+    }),
+    written: written.flatMap((step) => indexOf(step) ?? []),
+  };
 }

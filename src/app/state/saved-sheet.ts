@@ -7,6 +7,7 @@ export const SHEET_LIMITS = { characters: 300_000, parts: 5_000, name: 500 } as 
 
 const isCount = (value: unknown): value is number => typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value.slice(0, SHEET_LIMITS.parts) : []);
+const textsOf = (value: unknown): readonly string[] => listOf(value).filter((each) => typeof each === 'string');
 
 function runOf(value: unknown): SavedSheet['runs'] {
   const { step, atUs } = isObject(value) ? value : {};
@@ -16,7 +17,7 @@ function runOf(value: unknown): SavedSheet['runs'] {
 /** Returns undefined if there is no text. Invalid progress is dropped, and a text above the limit is refused when it is read. */
 export function checkSheet(value: unknown): SavedSheet | undefined {
   if (!isObject(value)) return undefined;
-  const { name, text, chapter, next, runs, written } = value;
+  const { name, text, chapter, next, runs, written, reading } = value;
   if (typeof name !== 'string' || typeof text !== 'string') return undefined;
 
   return {
@@ -26,5 +27,6 @@ export function checkSheet(value: unknown): SavedSheet | undefined {
     next: isCount(next) ? next : 0,
     runs: listOf(runs).flatMap(runOf),
     written: listOf(written).filter(isCount),
+    ...(isObject(reading) && { reading: { corrections: textsOf(reading['corrections']), keptFiles: textsOf(reading['keptFiles']) } }),
   };
 }

@@ -18,7 +18,13 @@ export function changeSheet(change: Partial<Omit<SavedSheet, 'name' | 'text'>>):
   useSheet.setState(({ saved }) => ({ saved: saved && { ...saved, ...change } }));
 }
 
-export const unplayedSheet = ({ name, text }: FileText): SavedSheet => ({ name, text, chapter: 0, next: 0, runs: [], written: [] });
+export const unplayedSheet = (sheet: Pick<SavedSheet, 'name' | 'text' | 'reading'>): SavedSheet => ({
+  ...sheet,
+  chapter: 0,
+  next: 0,
+  runs: [],
+  written: [],
+});
 
 /** Returns the open sheet at its start, for a new cluster that takes the place of the open one. */
 export function restartedSheet(): SavedSheet | undefined {

@@ -42,6 +42,8 @@ export class HeadlessTerminal {
   private inputs: readonly UserInput[] = [];
   /** The input index of the last command that reads what is typed. */
   private reader: number | undefined;
+  /** The last change has printed its answer, and has not been played to its result. */
+  private isChangeUnderWay = false;
 
   constructor(driver: ClusterDriver, config: WorldConfig, given: readonly FileText[], web: Web) {
     const files = new Map(given.map(({ name, text }) => [name, text]));
@@ -58,7 +60,7 @@ export class HeadlessTerminal {
       clusterOptions: () => config.options,
       clear: () => undefined,
       firstNode: () => config.nodes[0]?.name,
-      kubectl: (line) => this.runInCluster(line),
+      kubectl: (line) => this.runInCluster(line, false),
       recordSkipped: async (step) => void (await this.give({ ...step, type: 'stepSkipped' })),
       addNode: async (node) => void (await this.give({ type: 'nodeAdd', node })),
       runReadOnly: async (line) => (await driver.query<'look'>({ ...line, type: 'look' })).output ?? failed(terminalText('onlyReads')),
@@ -89,8 +91,13 @@ export class HeadlessTerminal {
     return output && output.exitCode === undefined ? output.stdout : undefined;
   }
 
-  /** Runs a line at the prompt. */
-  async run(text: string): Promise<LineResult> {
+  /** Whether the last command that was given to the cluster is still running. */
+  get isLeftWaiting(): boolean {
+    return this.outputs.get(this.inputs.length - 1)?.exitCode === undefined;
+  }
+
+  /** Runs a line at the prompt. With `leavesUnderWay`, its change is not played to the result; see `runToAnswer` and `finishChange`. */
+  async run(text: string, leavesUnderWay = false): Promise<LineResult> {
     const parsed = parseLine(text);
     if (parsed.kind !== 'script') {
       const near = parsed.kind === 'invalid' ? parsed.near : text.slice(-1);
@@ -104,9 +111,9 @@ export class HeadlessTerminal {
     let limit: string | undefined;
     let outputs: readonly ProgramOutput[] = [];
 
-    const kubectl: TerminalEnvironment['kubectl'] = async (line, ...rest) => {
+    const kubectl: TerminalEnvironment['kubectl'] = async (line) => {
       clearTimeout(timer);
-      const output = await this.around.kubectl(line, ...rest);
+      const output = await this.runInCluster(line, leavesUnderWay);
       this.finished.push({ line, output });
       timer = setTimeout(stop, SHELL_MS_MAX);
       if (++commands >= COMMANDS_MAX || output.exitCode === undefined) stop();
@@ -131,6 +138,16 @@ export class HeadlessTerminal {
     } finally {
       clearTimeout(timer);
     }
+  }
+
+  /** Goes to the moment at which a change that is under way has answered, and `afterUs` further. Returns false if there is none. */
+  async runToAnswer(afterUs: number): Promise<boolean> {
+    if (this.isChangeUnderWay) await this.update({ type: 'runToAnswer', afterUs });
+    return this.isChangeUnderWay;
+  }
+
+  async finishChange(): Promise<void> {
+    if (this.isChangeUnderWay) await this.playToResult();
   }
 
   /** Sends text to the open shell, and returns what it has printed since. */
@@ -163,22 +180,33 @@ export class HeadlessTerminal {
     return this.inputs.length - 1;
   }
 
+  /** Plays only the first step of a change, which gets it its answer, as in the page. */
+  private async begin(input: UserInput): Promise<number> {
+    await this.update({ type: 'input', input });
+    const { story } = await this.update({ type: 'story', move: 'next', playing: true });
+    this.isChangeUnderWay = story?.result === undefined;
+    return this.inputs.length - 1;
+  }
+
   private playToResult(): Promise<Update> {
+    this.isChangeUnderWay = false;
     return this.update({ type: 'story', move: 'result', playing: false });
   }
 
   /** As in the page, a read is answered from a copy of the cluster, and is given to the cluster as well. */
-  private async runInCluster(line: CommandLine): Promise<ProgramOutput> {
+  private async runInCluster(line: CommandLine, leavesUnderWay: boolean): Promise<ProgramOutput> {
     const { output, changes, follows } = await this.driver.query<'look'>({ ...line, type: 'look', isPrinted: true });
     if (output && line.program === 'date') return output;
 
     const command = { ...line, type: 'kubectl', ...(!changes && { looks: true }) } as const;
-    const index = await this.give(changes ? withImageFacts(command, this.around.files.all(), this.inputs) : command);
+    const input = changes ? withImageFacts(command, this.around.files.all(), this.inputs) : command;
+    const index = await (changes && leavesUnderWay ? this.begin(input) : this.give(input));
     if (output) return output;
 
     const reads = inputModeOf(line);
     if (reads) this.reader = index;
-    const isWaiting = (): boolean => this.outputs.get(index)?.exitCode === undefined && !follows && !reads;
+    const isEndless = follows && !line.args.includes('rollout');
+    const isWaiting = (): boolean => this.outputs.get(index)?.exitCode === undefined && !isEndless && !reads;
     for (let move = 0; move < MOVES_MAX && isWaiting(); move++) await this.playToResult();
     return this.outputs.get(index) ?? { ...NO_OUTPUT, exitCode: undefined };
   }

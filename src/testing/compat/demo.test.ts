@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { SavedSession } from '#protocol/index.ts';
+import { parseEarlierSheet } from '#app/sheets/compat/parse.ts';
 import { parseSheet } from '#app/sheets/read/parse.ts';
 import { checkScene } from '#app/state/saved-demo.ts';
 import { decodeSession } from '#app/state/share.ts';
@@ -57,11 +58,22 @@ it('finds the scene of a cluster that was taken over', () => {
 
 it('finds the sheet of a link, with its progress and the settings of its cluster', () => {
   const { sheet, config, inputs } = readLink('../saved-work/sheet.link');
-  const read = sheet && parseSheet(sheet.text, sheet.name);
+  const read = sheet && parseEarlierSheet(sheet.text, sheet.name);
   if (typeof read !== 'object') throw new Error('the sheet cannot be read');
 
+  expect(sheet?.reading).toBeUndefined();
   expect(read.steps[sheet?.next ?? 0]).toMatchObject({ text: 'kubectl get pods -o wide' });
   expect(sheet?.runs.map(({ step }) => read.steps[step])).toMatchObject([{ text: 'kubectl apply -f blue.yaml' }]);
   expect(inputs).toHaveLength(1);
   expect(config.nodes).toHaveLength(2);
+});
+
+it('finds the corrections of a sheet’s link, and the files that its folder keeps', () => {
+  const { sheet } = readLink('../saved-work/corrected-sheet.link');
+  const read = sheet && parseSheet(sheet.text, sheet.name, sheet.reading?.corrections);
+
+  expect(read).toMatchObject({
+    steps: [{ name: 'notice.yaml' }, { text: 'kubectl apply -f notice.yaml' }, { text: 'kubectl get configmaps' }],
+  });
+  expect(sheet?.reading?.keptFiles).toEqual(['lab/notice.yaml']);
 });

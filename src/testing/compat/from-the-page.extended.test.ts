@@ -5,7 +5,7 @@ import { inflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { parseHandIn } from '#app/marking/hand-in.ts';
 import { type ProgressFile, parseProgress } from '#app/lessons/homework/progress-file.ts';
-import { parseSheet } from '#app/sheets/read/parse.ts';
+import { parseEarlierSheet } from '#app/sheets/compat/parse.ts';
 import { readLinkedWhatIf } from '#app/state/what-if-link.ts';
 import { loadLessonFor } from '#app/lessons/lookup.ts';
 import type { Call, CallsAnswer } from '#protocol/calls.ts';
@@ -116,7 +116,7 @@ async function markedRows(assignment: string): Promise<readonly string[]> {
 
 /** Takes a sheet's steps from where it was saved, up to the one at index `end`. */
 async function continueSheet(terminal: PageTerminal, { name, text, next }: SavedSheet, end: number): Promise<void> {
-  for (const step of accepted(parseSheet(text, name)).steps.slice(next, end)) {
+  for (const step of accepted(parseEarlierSheet(text, name)).steps.slice(next, end)) {
     if (step.kind === 'file') terminal.files.set(step.name, step.text);
     else await terminal.type(step.text);
   }

@@ -13,6 +13,8 @@ import { ToldCluster } from './told-cluster.ts';
 
 /** A story does not look further ahead than this for the end of a command. */
 const LONGEST_COMMAND_US = 3_600_000_000;
+/** A command that prints nothing more for this long waits for its work, as `kubectl delete pod` does. */
+const ANSWER_PAUSE_US = 100_000;
 
 const lengthOf = ({ stdout, stderr }: RunOutput): number => stdout.length + stderr.length;
 
@@ -139,6 +141,24 @@ export class LiveStory {
   reachPrinted(): void {
     this.runToPreviews();
     this.forgetPrinted();
+  }
+
+  /** Runs until the newest command has ended, or has printed and waits, and for `afterUs` more. */
+  runToAnswer(afterUs: number): void {
+    const { session, source } = this;
+    const inputIndex = source.inputs().length - 1;
+    let untilUs = session.kernel.nowUs + LONGEST_COMMAND_US;
+    let printedLength = 0;
+
+    session.hurry(() => {
+      for (let output = source.outputOf(inputIndex); output?.exitCode === undefined; output = source.outputOf(inputIndex)) {
+        if (output && lengthOf(output) > printedLength)
+          [printedLength, untilUs] = [lengthOf(output), session.kernel.nowUs + ANSWER_PAUSE_US];
+        if (session.nextTimeUs > untilUs) return;
+        session.step();
+      }
+      session.runUntil(session.kernel.nowUs + afterUs);
+    });
   }
 
   /** Runs a read-only command at the point where earlier commands have taken effect, without interrupting the story. */

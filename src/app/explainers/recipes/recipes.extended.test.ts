@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { fitCommand } from '#app/sheets/fit/fit.ts';
 import { parseSheet } from '#app/sheets/read/parse.ts';
-import { writeSheetFile } from '#app/sheets/steps.ts';
+import { writeSheetFile } from '#app/sheets/writing.ts';
 import { HeadlessTerminal } from '#app/terminal/headless.ts';
 import { EXIT_CODE_INTERRUPTED, type ProgramOutput } from '#app/terminal/output.ts';
 import { hostDriver } from '#server/host-driver.ts';

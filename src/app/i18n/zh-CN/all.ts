@@ -4,3 +4,4 @@ export { default as drills } from './drills.ts';
 export { default as homework } from './homework.ts';
 export { default as practice } from './practice.ts';
 export { default as projectHomework } from './project-homework.ts';
+export { default as sheets } from './sheets.ts';

@@ -40,7 +40,6 @@ export { default as scheduling } from './scheduling.ts';
 export { default as release } from './release.ts';
 export { default as setup } from './setup.ts';
 export { default as sharing } from './sharing.ts';
-export { default as sheets } from './sheets.ts';
 export { default as shell } from './shell.ts';
 export { default as shortcuts } from './shortcuts.ts';
 export { default as stage } from './stage.ts';

@@ -4,7 +4,7 @@ import type { Directory } from '#app/terminal/directory.ts';
 import { kubectlAliasIn } from '../read/command-lines.ts';
 import type { Command, Sheet, Step } from '../sheet.ts';
 import { addresses } from './addresses.ts';
-import { generatedNames } from './names.ts';
+import { generatedNames, onlyFittingPod } from './names.ts';
 import type { Cluster, Substitution } from './objects.ts';
 import { movedPaths } from './paths.ts';
 import { placeholders, unsetVariables } from './placeholders.ts';
@@ -38,7 +38,10 @@ const CHOICES_MAX = 12;
 const FITTED_LENGTH_MAX = 2_000;
 
 /** Prefers the earlier choice for this name, and then an object that stands for no other name, so that two pods stay two. */
-function ordered({ from, choices }: Substitution, chosen: Chosen): Substitution {
+function ordered(substitution: Substitution, chosen: Chosen): Substitution {
+  const { from, choices, offer } = substitution;
+  if (offer !== undefined) return chosen[from] === offer ? { from, choices: [offer, from] } : substitution;
+
   const isName = /^[a-z]/.test(from) && choices.length > 1;
   const taken = isName ? Object.entries(chosen).flatMap(([name, choice]) => (/^[a-z]/.test(name) ? choice : [])) : [];
   const rank = (choice: string): number => (chosen[from] === choice ? 0 : taken.includes(choice) ? 2 : 1);
@@ -78,9 +81,10 @@ export async function fitCommand(
     earlier().some(({ text }) => [`${name}=`, `for ${name} `, `read ${name}`].some((way) => text.includes(way)));
 
   const alias = kubectlAliasIn(head);
+  const names = await generatedNames(head, cluster);
   const found = [
     ...(alias === undefined || isSet(alias) ? [] : [{ from: alias, choices: ['kubectl'] }]),
-    ...(await generatedNames(head, cluster)),
+    ...(names.length > 0 || isInShell ? names : await onlyFittingPod(head, cluster)),
     ...(await placeholders(head, cluster)),
     ...(isInShell ? [] : await unsetVariables(head, isSet, cluster)),
     ...(await addresses(head, printed, cluster)),

@@ -48,3 +48,26 @@ export async function generatedNames(command: string, cluster: Cluster): Promise
     return choices.length === 0 || choices.includes(from) ? [] : { from, choices };
   });
 }
+
+/** Captures the name after a verb that takes a pod. The command's options must have been removed. */
+const POD_ARGUMENT = /\s(?:logs|exec|attach|port-forward|(?:get|describe|delete|label) (?:po|pods?)) ([a-z][a-z\d-]*)(?!\S)/;
+
+/**
+ * Offers the only pod that fits a name which no pod has, such as `web-5d9f8b6c7-x2k4j` for `web` or `web-pod`. The author may mean the
+ * error, so the name stays until the user takes the offer.
+ */
+export async function onlyFittingPod(command: string, cluster: Cluster): Promise<readonly Substitution[]> {
+  const from = POD_ARGUMENT.exec(command.replaceAll(/\s(?:-[nco]|--namespace|--container)[ =]\S+|\s-\S+/g, ''))?.[1];
+  if (from === undefined) return [];
+
+  const names = inReachOf(command, await listObjects(cluster, 'pods')).map(nameOfObject);
+  const firstWord = (name: string): string => name.split('-', 1).join();
+  const ways = [
+    names.filter((name) => name.startsWith(from)),
+    names.filter((name) => firstWord(name) === firstWord(from)),
+    // A generated name says that the author's pod had another name than any reader's.
+    ownerOfPodName(from) === undefined ? [] : names,
+  ];
+  const [offer, ...others] = ways.find((fitting) => fitting.length > 0) ?? [];
+  return offer === undefined || others.length > 0 || names.includes(from) ? [] : [{ from, choices: [from], offer }];
+}

@@ -8,6 +8,8 @@ export interface Substitution {
   readonly from: string;
   /** Empty if nothing here fits. */
   readonly choices: readonly string[];
+  /** A likely choice that is not used until the user chooses it. */
+  readonly offer?: string;
 }
 
 export interface StoredObject {
@@ -19,11 +21,17 @@ export interface StoredObject {
     readonly labels?: Readonly<Record<string, string>>;
   };
   readonly spec?: {
+    readonly replicas?: number;
+    readonly paused?: boolean;
+    readonly updateStrategy?: { readonly type?: string; readonly rollingUpdate?: { readonly partition?: number } };
     readonly clusterIP?: string;
     readonly ports?: readonly { readonly port: number; readonly nodePort?: number }[];
     readonly containers?: readonly { readonly name: string }[];
   };
   readonly status?: {
+    readonly replicas?: number;
+    readonly updatedReplicas?: number;
+    readonly readyReplicas?: number;
     readonly podIP?: string;
     readonly addresses?: readonly { readonly type: string; readonly address: string }[];
     readonly loadBalancer?: { readonly ingress?: readonly { readonly ip?: string }[] };

@@ -7,7 +7,7 @@ const PATH =
   /(?:\s(?:-[fk]|--filename|--from-file|--from-env-file)[ =]+|^(?:sudo )?(?:(?:cd|cat|vim?|nano|bash|sh|source) +|(?=\.\/)))([\w~.$/](?:[\w~./:@${}-]|\\ )*)(?!\S)/g;
 
 /** Counts the parts that two paths share at their ends. */
-function sharedEnd(first: string, second: string): number {
+export function sharedEnd(first: string, second: string): number {
   const [a = [], b = []] = [first, second].map((path) => path.split('/').filter(Boolean).toReversed());
   const differing = a.findIndex((part, index) => part !== b[index]);
   return differing < 0 ? a.length : differing;

@@ -1,90 +1,111 @@
 // Reads Markdown into a sheet. This is a pure function, and runs nothing.
+//
+//     Markdown --dialects, then the parser--> blocks --> commands, code and prose --> files and edits --> corrections --> chapters
 import { SHEET_LIMITS } from '#app/state/saved-sheet.ts';
-import type { Part, Sheet, SheetChapter, Step } from '../sheet.ts';
-import { type Block, type CodeBlock, blocksOf, frontMatterTitle } from './blocks.ts';
-import { readsAsCommand, splitPrompt } from './command-lines.ts';
-import { type ReadPart, withFiles } from './files.ts';
-import { plainWords, proseParts } from './prose.ts';
-import { languageOf, transcriptOf } from './transcript.ts';
+import type { Sheet, SheetChapter, SheetProblem, Step } from '../sheet.ts';
+import { type Block, type CodeBlock, blocksOf } from './blocks.ts';
+import { withCautions, withLaterWarnings } from './cautions.ts';
+import { withCorrections } from './corrections.ts';
+import { toCommonMark } from './dialects/index.ts';
+import { frontMatterTitle } from './dialects/slides.ts';
+import { type Code, type Draft, announcesOutput, beyondProse, leadOf, partsAfter, partsBefore } from './drafts.ts';
+import { CREATES_FILE, ownName } from './file-names.ts';
+import { type ClassedDraft, withFiles } from './files.ts';
+import { withInstructions } from './instructions.ts';
+import { fileOpenedBy, namesIn } from './manifests.ts';
+import { plainWords } from './markup.ts';
+import { proseParts, withUnfencedCode } from './prose.ts';
+import { sourceOf } from './source.ts';
+import { isOutputLanguage, showsRootPrompt, styleOf } from './styles.ts';
+import { printsAssignments, transcriptOf, withoutNumbering } from './transcript.ts';
 
-export type SheetProblem = 'tooLong' | 'tooManyParts';
+/** Whether a block is the text of a script, which the reader saves and does not type. */
+function isScriptFile({ info, lines }: CodeBlock, before: readonly Draft[]): boolean {
+  const isScriptName = (name = ''): boolean => name.endsWith('.sh');
+  const lead = leadOf(before, before.length);
+  const opener = beyondProse(partsBefore(before, before.length));
+  const opened = opener?.kind === 'command' ? fileOpenedBy(opener.text) : undefined;
 
-/** The end of a sentence that introduces printed output. */
-const ANNOUNCES_OUTPUT = /\b(?:outputs?|similar to|should see|looks? like|results?|prints?|response)\b|输出|结果|显示|返回/i;
-/** A transcript that was copied from a log has these. */
-const TERMINAL_COLOUR = /\p{Cc}(?<!\s)\[[\d;]{0,20}m/gu;
-const ANNOUNCEMENT_LENGTH = 80;
-
-interface ReadChapter extends Omit<SheetChapter, 'parts'> {
-  readonly parts: ReadPart[];
+  const name = opened?.isEditor ? opened.name : CREATES_FILE.test(lead) ? namesIn(lead).at(-1) : undefined;
+  const isNamed = isScriptName(name) && !lines.some((line) => line.includes(name ?? ''));
+  return isNamed || isScriptName(ownName({ info, text: '' })) || lines[0]?.startsWith('#!') === true;
 }
 
-function beginsCode(line: string): boolean {
-  const { prompt, rest } = splitPrompt(line);
-  return prompt !== '' || readsAsCommand(rest) || /^(?:apiVersion|kind): /.test(line);
+/** `before` has the sheet's parts so far. */
+function codeParts(written: CodeBlock, before: readonly Draft[], hasRootPrompts: boolean): readonly Draft[] {
+  const { line, language, info, aside } = written;
+  const text = written.lines.join('\n').trimEnd();
+  if (aside === 'hidden') return [{ kind: 'unused', reason: 'hidden', line, text }];
+
+  const previous = before.at(-1);
+  const isOutputExpected =
+    announcesOutput(leadOf(before, before.length)) || (previous?.kind === 'command' && printsAssignments(previous.text));
+  const block = withoutNumbering(written);
+  const style = isScriptFile(block, before) ? undefined : styleOf(block, { isOutputExpected, hasRootPrompts });
+  if (style) return withCautions(transcriptOf(block, style), before);
+
+  const code: Code = { kind: 'code', line, text, language, info, isPrinted: isOutputLanguage(language), aside };
+  return [code];
 }
 
-function codeParts(block: CodeBlock, before: ReadPart | undefined): readonly ReadPart[] {
-  const isAnnounced = before?.kind === 'prose' && ANNOUNCES_OUTPUT.test(before.markdown.slice(-ANNOUNCEMENT_LENGTH));
-  const about = { line: block.line, language: languageOf(block), info: block.info };
+function draftsOf(blocks: readonly Block[]): readonly Draft[] {
+  const hasRootPrompts = blocks.some((block) => block.kind === 'code' && showsRootPrompt(block));
+  const parts: Draft[] = [];
+  for (const block of blocks) {
+    if (parts.length > SHEET_LIMITS.parts) break;
 
-  const transcript = transcriptOf(block, isAnnounced);
-  if (transcript) return transcript.map((part) => (part.kind === 'listing' ? { ...part, ...about, language: '', info: '' } : part));
+    if (block.kind === 'heading') parts.push({ ...block, title: plainWords(block.title) });
+    else for (const part of block.kind === 'prose' ? proseParts(block) : codeParts(block, parts, hasRootPrompts)) parts.push(part);
+  }
+  return parts;
+}
 
-  const text = block.lines.join('\n').replace(/^\n+/, '').trimEnd();
-  return text === '' ? [] : [{ kind: 'listing', role: 'code', text, ...about }];
+/** Gives each command the output that the sheet shows for it, perhaps after a sentence such as "You should see". */
+function withPrinted(parts: readonly ClassedDraft[]): readonly ClassedDraft[] {
+  return parts.map((part, index) => {
+    const next = part.kind === 'command' ? beyondProse(partsAfter(parts, index)) : undefined;
+    return part.kind === 'command' && next?.kind === 'listing' && next.role === 'output' ? { ...part, printed: next.text } : part;
+  });
 }
 
 /** A separator begins a chapter with the same title, unless a heading follows it. */
-function chaptersOf(blocks: readonly Block[], title: string): readonly ReadChapter[] {
-  let chapter: ReadChapter = { title, level: 0, parts: [] };
-  const chapters = [chapter];
-  for (const block of blocks) {
-    if (block.kind === 'prose') for (const part of proseParts(block)) chapter.parts.push(part);
-    else if (block.kind === 'code') for (const part of codeParts(block, chapter.parts.at(-1))) chapter.parts.push(part);
-    else if (block.kind === 'heading' || chapter.parts.length > 0) {
-      const heading = block.kind === 'heading' ? { title: plainWords(block.title), level: block.level } : { level: 0 };
-      chapter = { title: chapter.title, ...heading, parts: [] };
-      chapters.push(chapter);
+function sheetOf(parts: readonly ClassedDraft[], title: string): Sheet {
+  type OpenChapter = SheetChapter & { readonly parts: SheetChapter['parts'][number][] };
+  const chapters: OpenChapter[] = [];
+  const steps: Step[] = [];
+  let chapter: OpenChapter | undefined;
+
+  for (const part of parts) {
+    if (part.kind === 'heading') {
+      if (part.level > 0) chapters.push((chapter = { title: part.title, level: part.level, parts: [] }));
+      else if (chapter?.parts.length) chapter = undefined;
+      continue;
+    }
+
+    if (!chapter) chapters.push((chapter = { title: chapters.at(-1)?.title ?? title, level: 0, parts: [] }));
+    if (part.kind === 'prose') chapter.parts.push({ kind: 'prose', markdown: part.markdown });
+    else if (part.kind === 'listing' || part.kind === 'unused') chapter.parts.push(part);
+    else {
+      const step = { ...part, index: steps.length, chapter: chapters.length - 1 };
+      steps.push(step);
+      chapter.parts.push(step);
     }
   }
-  return chapters.filter(({ level, parts }) => level > 0 || parts.length > 0);
+  return { title, chapters, steps };
 }
 
-/** `name` is the title of a sheet that has no other. */
-export function parseSheet(text: string, name: string): Sheet | SheetProblem {
+/** `name` is the title of a sheet that has no other. `corrections` has the ids of the parts whose reading the user has reversed. */
+export function parseSheet(text: string, name: string, corrections: readonly string[] = []): Sheet | SheetProblem {
   if (text.length > SHEET_LIMITS.characters) return 'tooLong';
 
-  const lines = text
-    .replace(/^\uFEFF/, '')
-    .replaceAll('\u00A0', ' ')
-    .replaceAll(TERMINAL_COLOUR, '')
-    .split(/\r\n|\r|\n/);
-  const blocks = blocksOf(lines, beginsCode);
-  const firstHeading = blocks.find((block) => block.kind === 'heading');
-  const title = frontMatterTitle(lines) || plainWords(firstHeading?.title ?? '') || name;
+  const source = sourceOf(text);
+  const blocks = blocksOf(toCommonMark(source)).flatMap((block) => (block.kind === 'prose' ? withUnfencedCode(block) : [block]));
+  const drafts = draftsOf(blocks);
+  if (drafts.length >= SHEET_LIMITS.parts) return 'tooManyParts';
 
-  const read = chaptersOf(blocks, title);
-  const readParts = read.flatMap(({ parts }) => parts);
-  if (read.length + readParts.length > SHEET_LIMITS.parts) return 'tooManyParts';
+  const heading = drafts.find((part) => part.kind === 'heading' && part.level > 0);
+  const title = frontMatterTitle(source) || (heading?.kind === 'heading' && heading.title) || name;
 
-  // A file may be named by a command of the next slide, so all parts are searched together.
-  const replacements = withFiles(readParts);
-  const steps: Step[] = [];
-  let start = 0;
-
-  const chapters = read.map((chapter, chapterIndex): SheetChapter => {
-    const numbered = (part: Part): SheetChapter['parts'][number] => {
-      if (part.kind === 'prose') return part;
-      if (part.kind === 'listing') return { kind: 'listing', role: part.role, text: part.text };
-
-      const step = { ...part, index: steps.length, chapter: chapterIndex };
-      steps.push(step);
-      return step;
-    };
-    start += chapter.parts.length;
-    const parts = replacements.slice(start - chapter.parts.length, start).flat();
-    return { ...chapter, parts: parts.map(numbered) };
-  });
-  return { title, chapters, steps };
+  const parts = withCorrections(withInstructions(withFiles(withLaterWarnings(drafts))), corrections);
+  return parts.length > 2 * SHEET_LIMITS.parts ? 'tooManyParts' : sheetOf(withPrinted(parts), title);
 }

@@ -1,92 +1,154 @@
-// Tidies a sheet's prose, and finds the commands that stand in it.
-import type { Command, Prose } from '../sheet.ts';
-import { type Block, RUN_MARK, indentOf } from './blocks.ts';
-import { isClusterCommand, readsAsCommand, splitPrompt, withoutRemark } from './command-lines.ts';
+// Tidies a sheet's prose, and finds the code that stands in it without a fence.
+import type { Command, Unused } from '../sheet.ts';
+import { type Block, type ProseBlock, codeBlockOf } from './blocks.ts';
+import { isClusterCommand, isSynopsis, looksPrinted, readsAsCommand, withoutRemark } from './command-lines.ts';
+import { RUN_MARK } from './dialects/killercoda.ts';
+import { type Passage, type Sentence, commandAt, offered } from './drafts.ts';
+import { plainWords, withoutTags } from './markup.ts';
+import { splitPrompt } from './prompts.ts';
+import { type Source, type SourceLine, findLine, indentOf, isBlank, shifted } from './source.ts';
 
-const TAG_NAMES =
-  'a b big blockquote br center code dd details div dl dt em embed figcaption figure font h[1-6] hr i iframe img kbd li mark object ol p ' +
-  'section small source span strong sub summary sup svg table tbody td th thead tr u ul video';
-/** Other words in angle brackets, such as `<pod-name>`, are text. */
-const TAG = new RegExp(String.raw`</?(?:${TAG_NAMES.replaceAll(' ', '|')})(?:\s[^<>]*)?/?>|<!--[^<>]*-->`, 'gi');
-/** The components of a slide tool, such as `<v-click>`, `<Arrow />` and `<note kind="tip">`, and any closing tag. */
-const COMPONENT = /<v-[^<>]*>|<\/[\w-]+>|<[\w-]+ *\/>|<[\w-]+ [\w:-]+="[^<>]*>/g;
-/** The marks of site generators and slide tools: `{{copy}}`, `{{< note >}}`, `{% raw %}`, `.lab[`, a lone `]`, `???` and `:::tip`. */
-const DIRECTIVE = /(?<=`)\{\{[^{}]*\}\}|\{\{[<%][^{}]*\}\}|\{%[^{}]*%\}|^\.[a-z-]+\[|^(?:\]|\?{3}|:{3}.*)$/g;
-const INLINE_CODE = /(`+)([^`]+)\1(\{\{[^{}]*\}\})?/g;
-/** The words before a command that the reader is to run. */
-const INVITATION = /(?:\b(?:run|execute|type|enter|try)(?: the command)?|(?:执行|运行|输入)(?:命令)?)\s*$|[:：]\s*$/i;
-const LINE_START = /^[\s>]*(?:(?:[-*+]|\d+[.)、])\s*)?/;
-const INLINE_LENGTH_MAX = 2_000;
+/** Captures inline code, and a mark such as {{exec}} after it. */
+const INLINE_CODE = /(?<!`)(`{1,3})([^`]+)\1(\{\{[^{}]*\}\})?/g;
+const LINE_START = /^[\s>]*(?:(?:[-*+]\s|\d+[.)、])\s*)?/;
+const LIST_ITEM = /^[\s>]*(?:[-*+]|\d+[.)])\s/;
+const SENTENCE_END = /(?<=[.!?]\*{0,2})(?=\s+[A-Z`*[])|(?<=[。！？；])/;
+const YAML_LINE = /^\s*(?:[\w."'/-]+:(?: |$)|- |#)|^\s{2}/;
+const LINE_LENGTH_MAX = 2_000;
 
-/** Code in backticks keeps its tags. */
-export function withoutTags(text: string): string {
-  const pieces = text
-    .split(/(`[^`]*`)/)
-    .map((piece, index) => (index % 2 === 1 ? piece : piece.replaceAll(TAG, '').replaceAll(COMPONENT, '')));
-  return pieces.join('').replaceAll(DIRECTIVE, '');
+/** Whether a line belongs to a sentence that runs over several lines. */
+function isWithinSentence(lines: Source, index: number): boolean {
+  const [before = '', own = '', after = ''] = [-1, 0, 1].map((offset) => lines[index + offset]?.text ?? '');
+  const isLedInto = !LIST_ITEM.test(own) && /\b(?:a|the|with|using|use|like|as|of|and|or|not run|,)$/i.test(before.trimEnd());
+  const isContinued = /^\s*(?:[,.，。]|(?:to|and|or|which|that|if|is|will|command|instead|for|in)\b(?!.*;))/.test(after);
+  return isLedInto || isContinued;
 }
 
-/** Returns Markdown's words without its marks, for a title or a quoted sentence. */
-export function plainWords(markdown: string): string {
-  return withoutTags(markdown.slice(0, INLINE_LENGTH_MAX))
-    .replaceAll(/!?\[([^[\]]*)\]\([^()]*\)/g, '$1')
-    .replaceAll(/\*+|`+|\{#[\w-]+\}| #+$|\\(?=\W)/g, '')
-    .trim();
+/** Returns the code of a line that has nothing but a command in backticks. */
+function loneInlineCode(text: string): string | undefined {
+  const bare = withoutTags(text).replace(LINE_START, '').trimEnd();
+  const code = /^\*{0,2}(`{1,3})([^`]+)\1\*{0,2}$/.exec(bare)?.[2]?.trim() ?? '';
+  const { rest } = splitPrompt(code);
+  const isMention = !rest.includes(' ') || (rest.startsWith('kubectl ') && !isWholeCommand(rest));
+  return readsAsCommand(rest) && !isMention ? code : undefined;
 }
 
-/** Lists the commands in backticks that are meant to be run. A mention such as "`kubectl get` lists objects" is not. */
-function inlineCommands(line: string): readonly { readonly text: string; readonly isAlone: boolean }[] {
-  if (line.length > INLINE_LENGTH_MAX || line.trimStart().startsWith('|')) return [];
+/** Whether a line is a command that lacks any mark of code. */
+function isBareCommand(text: string): boolean {
+  const { prompt, rest } = splitPrompt(text.replace(/^\s*> /, ''));
+  const command = withoutRemark(rest);
+  const isSentence = /[,，。：:]$|[a-z]\.$|`|\p{Script=Han}|\b(?:is|to|the|will|command)\b /u.test(command.replace(/\s#.*/, ''));
+  if (!readsAsCommand(command)) return false;
+  return prompt !== '' || (!isSentence && (isClusterCommand(command) || indentOf(text) >= 4));
+}
 
-  return [...line.matchAll(INLINE_CODE)].flatMap(({ 0: whole, 2: code = '', 3: mark = '', index }) => {
-    const text = splitPrompt(code.trim()).rest;
-    const before = line.slice(0, index).replace(LINE_START, '').replaceAll('*', '');
-    const isAlone = before === '' && /^[\s*]*$/.test(withoutTags(line.slice(index + whole.length)));
-    const isWhole = isClusterCommand(text) && text.split(' ').length > 2;
-    const isMeant = readsAsCommand(text) && (isAlone ? text.includes(' ') : isWhole && INVITATION.test(before));
-    return RUN_MARK.test(mark) || isMeant ? { text, isAlone } : [];
+/** Returns the number of lines of code that begin at a line: a command with its further lines and its output, or a manifest. */
+function bareCodeLength(lines: Source, start: number): number {
+  const first = lines[start]?.text ?? '';
+  if (/^\s*apiVersion: \S+\s*$/.test(first)) {
+    const isYaml = (text: string): boolean => indentOf(text) >= indentOf(first) && YAML_LINE.test(text.slice(indentOf(first)));
+    return findLine(lines, start, ({ text }) => !isBlank(text) && !isYaml(text)) - start;
+  }
+  if (!isBareCommand(first) || isWithinSentence(lines, start)) return 0;
+
+  const hasPrompt = splitPrompt(first).prompt !== '';
+  const isCode = (text: string): boolean => hasPrompt || first.includes('<<') || looksPrinted(text) || readsAsCommand(text);
+  let end = start + 1;
+  while (!isBlank(lines[end]?.text) && (lines[end - 1]?.text.endsWith('\\') || isCode(lines[end]?.text ?? ''))) end++;
+  return end - start;
+}
+
+/** Splits prose at the code that has lines of its own. */
+export function withUnfencedCode({ lines }: ProseBlock): readonly Block[] {
+  const blocks: Block[] = [];
+  let proseStart = 0;
+
+  for (let index = 0; index < lines.length; index++) {
+    const line = lines[index] as SourceLine;
+    if (line.text.length > LINE_LENGTH_MAX || isBlank(line.text)) continue;
+
+    const inline = line.text.includes('`') || line.text.includes('<code>') ? loneInlineCode(line.text) : undefined;
+    const isAlone = inline !== undefined && !isWithinSentence(lines, index);
+    const bare = lines.slice(index, index + bareCodeLength(lines, index));
+    const code = isAlone ? [{ ...line, text: inline }] : bare.map((each) => ({ ...each, text: each.text.replace(/^\s*> /, '') }));
+    if (code.length === 0) continue;
+
+    blocks.push({ kind: 'prose', lines: lines.slice(proseStart, index) }, ...codeBlockOf(code, '', RUN_MARK.test(line.text)));
+    proseStart = index + code.length;
+    index = proseStart - 1;
+  }
+  return [...blocks, { kind: 'prose', lines: lines.slice(proseStart) }];
+}
+
+/** "`kubectl get` lists objects" and "`helm install`" only name a command. */
+function isWholeCommand(text: string): boolean {
+  const words = text.split(/\s+/);
+  if (/^(?:kubectl|k) (?:version|cluster-info|api-\w+|proxy|events)$|^minikube \w+$|^helm (?:list|ls)$/.test(text)) return true;
+  if (/^(?:kubectl|k) (?:rollout|set|config|create|auth) [a-z-]+$/.test(text)) return /config (?:view|get-|current-)/.test(text);
+  return words.length > (/^(?:kubectl|k|helm|docker|git|kubeadm) /.test(text) ? 2 : 1);
+}
+
+/** A command within a sentence is only offered, unless the author has marked it to be run. */
+function inlineCommands(paragraph: Source): readonly (Command | Unused)[] {
+  return paragraph.flatMap(({ text: written, line, aside }) => {
+    const markdown = written.length > LINE_LENGTH_MAX ? '' : written.replaceAll(/<code>([^<>`]+)<\/code>/g, '`$1`');
+    return [...markdown.matchAll(INLINE_CODE)].flatMap(({ 2: code = '', 3: mark = '' }): readonly (Command | Unused)[] => {
+      const { prompt, rest } = splitPrompt(code.trim());
+      const command = commandAt(line, rest, prompt);
+      if (RUN_MARK.test(mark)) return [aside ? offered(command, aside) : command];
+      return readsAsCommand(rest) && isWholeCommand(rest) && !isSynopsis(rest) ? [offered(command, 'inSentence')] : [];
+    });
   });
 }
 
-/** Returns the command of a line that has nothing else, and lacks any mark of code. */
-function bareCommand(line: string): Pick<Command, 'prompt' | 'text'> | undefined {
-  const { prompt, rest } = splitPrompt(withoutTags(line).replace(/^\s*> /, ''));
-  const text = withoutRemark(rest);
-  const isSentence = /[,，。：:]$|[a-z]\.$|`|\p{Script=Han}|\b(?:is|to|the|will|command)\b /u.test(text);
-  return readsAsCommand(text) && (prompt !== '' || (text.startsWith('kubectl ') && !isSentence)) ? { prompt, text } : undefined;
+function paragraphsOf(lines: Source): readonly Source[] {
+  const paragraphs: SourceLine[][] = [];
+  for (const [index, line] of lines.entries()) {
+    const previous = lines[index - 1];
+    const begins = !isBlank(line.text) && (isBlank(previous?.text) || LIST_ITEM.test(line.text));
+    if (begins || !previous) paragraphs.push([]);
+    paragraphs.at(-1)?.push(line);
+  }
+  return paragraphs;
+}
+
+function sentencesOf(paragraph: Source): readonly Sentence[] {
+  const markdown = paragraph.map(({ text }) => text.replace(LINE_START, '')).join('\n');
+  let row = 0;
+  return markdown.split(SENTENCE_END).flatMap((written) => {
+    const line = paragraph[row + Number(/^ *\n/.test(written))]?.line ?? 0;
+    row += written.split('\n').length - 1;
+    const text = plainWords(written);
+    return text === '' ? [] : { line, text };
+  });
 }
 
 /** The text after a code block in a list is still indented, which alone would make it code. */
-function withoutListIndent(lines: readonly string[]): readonly string[] {
-  const first = lines.find((line) => line.trim() !== '') ?? '';
-  return lines.map((line) => line.slice(Math.min(indentOf(first), indentOf(line))));
+function passageOf(paragraphs: readonly Source[]): readonly Passage[] {
+  const lines = paragraphs.flat();
+  const first = lines.find(({ text }) => !isBlank(text));
+  const markdown = lines.map(({ text }) => shifted(withoutTags(text), -indentOf(first?.text ?? ''))).join('\n');
+  if (/^[\s>]*$/.test(markdown)) return [];
+  return [{ kind: 'prose', markdown: markdown.trim(), sentences: paragraphs.flatMap(sentencesOf), aside: first?.aside }];
 }
 
-/** A command within a sentence follows its paragraph. One that is alone on its line takes the line's place. */
-export function proseParts({ line: firstLine, lines }: Extract<Block, { readonly kind: 'prose' }>): readonly (Prose | Command)[] {
-  const parts: (Prose | Command)[] = [];
-  let text: string[] = [];
-  let commands: Command[] = [];
+/** The commands within a paragraph follow it. */
+export function proseParts({ lines }: ProseBlock): readonly (Passage | Command | Unused)[] {
+  const parts: (readonly (Passage | Command | Unused)[])[] = [];
+  let pending: Source[] = [];
+  const flush = (): void => {
+    parts.push(passageOf(pending));
+    pending = [];
+  };
 
-  function flush(): void {
-    const markdown = withoutListIndent(text).join('\n').trim();
-    if (markdown !== '') parts.push({ kind: 'prose', markdown });
-    parts.push(...commands);
-    [text, commands] = [[], []];
-  }
+  for (const paragraph of paragraphsOf(lines)) {
+    if (paragraph[0]?.aside !== pending[0]?.[0]?.aside) flush();
+    pending.push(paragraph);
 
-  for (const [index, line] of lines.entries()) {
-    const startsParagraph = line.trim() === '' || /^\s*(?:[-*+]|\d+[.)])\s/.test(line);
-    if (startsParagraph && commands.length > 0) flush();
-
-    const bare = bareCommand(line);
-    const found = bare ? [{ ...bare, isAlone: true }] : inlineCommands(line).map((each) => ({ ...each, prompt: '' }));
-    for (const { text: command, prompt } of found)
-      commands.push({ kind: 'command', line: firstLine + index, text: command, prompt, printed: '' });
-
-    if (found[0]?.isAlone) flush();
-    else text.push(withoutTags(line));
+    const commands = inlineCommands(paragraph);
+    if (commands.length > 0) flush();
+    parts.push(commands);
   }
   flush();
-  return parts;
+  return parts.flat();
 }

@@ -1,186 +1,173 @@
-// Reads a code block as a terminal's transcript: commands, with the comments and the printed output between them.
-import { parseLine } from '#lib/shell/parser.ts';
-import type { Command, Listing } from '../sheet.ts';
-import { type CodeBlock, indentOf } from './blocks.ts';
-import { isClusterCommand, mayBeCommand, readsAsCommand, splitPrompt, withoutListMarks, withoutRemark } from './command-lines.ts';
+// Reads a code block as a terminal's transcript, and classes each of its lines.
+import type { Command, Unused } from '../sheet.ts';
+import type { CodeBlock } from './blocks.ts';
+import {
+  isAssignment,
+  isClusterCommand,
+  isScriptLine,
+  isSynopsis,
+  mightBeCommand,
+  readsAsCommand,
+  withoutListMarks,
+} from './command-lines.ts';
+import { type Code, commandAt, offered } from './drafts.ts';
+import { LineJoiner } from './joined-lines.ts';
+import { splitPrompt } from './prompts.ts';
+import { findLine, indentOf, isBlank } from './source.ts';
+import { type Style, beginsManifest, commandAfterHash, isComment } from './styles.ts';
 
-const SHELL = /^(?:bash|sh|shell|zsh|console|terminal|shell-?session|sh-session|powershell|ps1?|cmd|bat|linux|kubectl|command)$/;
-const PLAIN = /^(?:text|txt|plain|plaintext|none|)$/;
-const OUTPUT = /^(?:output|out|log|logs|stdout|result)$/;
-/** Captures the word that ends a here-document. */
-const HERE_DOCUMENT = /(?<!<)<<-?\s*\\?["']?([A-Za-z_]\w*)/;
-const COMMENT = /^\s*(?:#|\/\/|\p{Script=Han}|\d+[.、)] ?\p{Script=Han})/u;
-/** The most lines of a loop or of a quoted text. */
-const SCRIPT_LINES_MAX = 60;
+/** `unclear` lines could be commands. `manifest` and `output` lines are kept together with their neighbours. */
+type LineClass = 'command' | 'unclear' | 'commentedOut' | 'comment' | 'manifest' | 'output';
 
-export const languageOf = ({ info }: CodeBlock): string => /^\{?\.?([\w-]*)(?![\w=-])/.exec(info)?.[1]?.toLowerCase() ?? '';
-
-/**
- * - `prompts`: only the lines after a prompt are commands.
- * - `rootPrompts`: the same, with a lone `#` for a prompt.
- * - `script`: the lines are commands, unless they look like output.
- * - `plain`: the block says nothing about itself, so only known programs count.
- */
-type Style = 'prompts' | 'rootPrompts' | 'script' | 'plain';
-
-function afterRootPrompt(line: string): string | undefined {
-  const rest = /^[#>] ?(\S.*)/.exec(line)?.[1];
-  // `# kubectl 常用命令` is a comment.
-  return rest !== undefined && readsAsCommand(rest) && !/^\S+ \p{Script=Han}/u.test(rest) ? rest : undefined;
+interface Run {
+  readonly lineClass: 'comment' | 'manifest' | 'output';
+  readonly start: number;
 }
 
-/** Returns undefined if the block has no commands. */
-function styleOf(block: CodeBlock, isAnnouncedAsOutput: boolean): Style | undefined {
-  const language = languageOf(block);
-  const lines = block.lines.filter((line) => line.trim() !== '');
-  const first = lines.find((line) => !COMMENT.test(line)) ?? '';
-  const isShell = SHELL.test(language) || block.isMarked;
-  const mayHaveCommands = isShell || PLAIN.test(language);
-  if (OUTPUT.test(language)) return undefined;
+/** The commands that print commands: a script's text, or advice on what to run next. */
+const PRINTS_COMMANDS =
+  /^(?:sudo )?(?:cat \S+\.sh|history|helm (?:install|upgrade|status|get)|kubeadm|minikube start|kind create)\b|\s(?:-h|--help)\b/;
+/** The commands that print a file, which may hold anything. */
+const PRINTS_FILE = /^(?:sudo )?(?:cat|less|more|head|tail|grep) [^<>]*$/;
 
-  const beginsWithCommand = isShell ? mayBeCommand(first) : readsAsCommand(first) && (mayHaveCommands || isClusterCommand(first));
-  // Indented prompts stand in the examples that a program prints.
-  const hasPrompt = (line: string): boolean => splitPrompt(line).prompt !== '' && (line === first || indentOf(line) < 2);
-  if (mayHaveCommands ? lines.some(hasPrompt) && !(beginsWithCommand && isClusterCommand(first)) : hasPrompt(first)) return 'prompts';
-  if (beginsWithCommand || block.isMarked) return isShell ? 'script' : 'plain';
-
-  const rootLine = lines.findIndex((line) => afterRootPrompt(line) !== undefined);
-  if (rootLine >= 0 && (first === '' || rootLine <= lines.indexOf(first))) return 'rootPrompts';
-  return isShell && !isAnnouncedAsOutput && !/^[A-Z]{4}|^[\w-]+:/.test(first) ? 'plain' : undefined;
-}
-
-function isUnfinished(text: string): boolean {
-  try {
-    return parseLine(text).kind === 'unfinished';
-  } catch {
-    // The line is nested too deeply, which the terminal reports when it is run.
-    return false;
-  }
-}
+/** Whether a command prints lines such as `HOME=/root`. */
+export const printsAssignments = (command: string): boolean => /(?:^|\s)(?:env|printenv|set)\s*(?:$|\|)|(?:^|\s)cat [^<>]+$/.test(command);
 
 class TranscriptReader {
-  readonly parts: (Command | Listing)[] = [];
+  readonly parts: (Command | Unused | Code)[] = [];
   private readonly block: CodeBlock;
   private readonly style: Style;
+  private readonly joiner: LineJoiner;
   private at = 0;
-  private listing: { readonly role: Listing['role']; readonly lines: string[] } | undefined;
-  /** After one script that never ends, the block's further lines stand alone. That keeps the reading linear. */
-  private joinsScripts = true;
+  private run: Run | undefined;
+  /** The command whose output may follow. A comment ends that. */
+  private lastCommand: string | undefined;
+  /** The index of the next line that is neither empty nor a comment. */
+  private nextContent = -1;
 
   constructor(block: CodeBlock, style: Style) {
     this.block = block;
     this.style = style;
+    this.joiner = new LineJoiner(block.lines);
   }
 
   read(): void {
     while (this.at < this.block.lines.length) {
       const line = this.block.lines[this.at] ?? '';
-      const start = this.commandIn(line);
-      if (start) this.readCommand(start.prompt, start.rest);
-      else this.readListing(line);
+      const lineClass = isBlank(line) ? undefined : this.classOf(line);
+      if (lineClass === 'command' || lineClass === 'unclear' || lineClass === 'commentedOut') this.readCommand(line, lineClass);
+      else {
+        if (lineClass && lineClass !== this.run?.lineClass) this.beginRun(lineClass);
+        this.at++;
+      }
     }
-    this.endListing();
+    this.endRun();
   }
 
-  private commandIn(line: string): { readonly prompt: string; readonly rest: string } | undefined {
-    const isInOutput = this.listing?.role === 'output';
-    if (isInOutput && indentOf(line) > 1) return undefined;
-
-    const split = splitPrompt(line);
-    if (split.prompt !== '') return split;
-    if (this.style === 'rootPrompts') {
-      const rest = afterRootPrompt(line);
-      return rest === undefined ? undefined : { prompt: '#', rest };
-    }
-    if (COMMENT.test(line) || line.trim() === '') return undefined;
-
-    // An author may forget a prompt, but a program's output may also suggest a command.
-    if (this.style === 'prompts') return !isInOutput && line.startsWith('kubectl ') && readsAsCommand(line) ? split : undefined;
-    if (isInOutput) {
-      const isSetApart = this.listing?.lines.at(-1)?.trim() === '';
-      return readsAsCommand(line) && (isSetApart || isClusterCommand(line)) ? split : undefined;
-    }
-    return this.block.isMarked || (this.style === 'script' ? mayBeCommand(line) : readsAsCommand(line)) ? split : undefined;
+  private get followsGap(): boolean {
+    return isBlank(this.block.lines[this.at - 1]);
   }
 
-  private readListing(line: string): void {
-    const { listing } = this;
-    const followsGap = listing?.role !== 'output' || listing.lines.at(-1)?.trim() === '';
-    // `cat` prints the comments of a file too.
-    const isInFile = this.parts.at(-1)?.kind === 'command' && /^\s*(?:apiVersion|kind):/.test(this.block.lines[this.at + 1] ?? '');
-    const role = COMMENT.test(line) && followsGap && !isInFile && indentOf(line) < 2 ? 'comment' : 'output';
+  private classOf(line: string): LineClass {
+    const running = this.run?.lineClass;
+    const isInText = running === 'output' || running === 'manifest';
+    if (isInText && indentOf(line) > 1) return running;
 
-    if (line.trim() === '' || listing?.role === role) listing?.lines.push(line);
-    else {
-      this.endListing();
-      this.listing = { role, lines: [line] };
-    }
-    this.at++;
+    const { prompt, rest } = splitPrompt(line);
+    if (prompt !== '') return rest === '' || rest === '^C' ? 'output' : rest.startsWith('#') ? 'comment' : 'command';
+    if (isComment(line)) return this.classOfComment(line);
+    if (running === 'manifest' && !readsAsCommand(line)) return 'manifest';
+    if (beginsManifest(line) && running !== 'output' && !this.block.isMarked) return 'manifest';
+
+    if (this.style === 'script') return running === 'output' ? this.classAfterOutput(line) : this.classInScript(line);
+    return this.classWithoutPrompt(line);
   }
 
-  private endListing(): void {
-    if (this.listing) this.parts.push({ kind: 'listing', role: this.listing.role, text: this.listing.lines.join('\n').trimEnd() });
-    this.listing = undefined;
-  }
-
-  private readCommand(prompt: string, first: string): void {
-    this.endListing();
-    const line = this.block.line + this.at;
-    this.at++;
-
-    const head = this.withContinuedLines(first);
-    const delimiter = HERE_DOCUMENT.exec(head)?.[1];
-    const text = delimiter === undefined ? this.withRestOfScript(withoutRemark(head)) : this.withHereDocument(head, delimiter);
-    if (text.startsWith('#')) this.parts.push({ kind: 'listing', role: 'comment', text });
-    else if (text !== '' && text !== '^C') this.parts.push({ kind: 'command', line, text, prompt, printed: '' });
-  }
-
-  /** Joins the lines that end with a backslash, or with PowerShell's backtick. A shell shows `> ` before each further line. */
-  private withContinuedLines(first: string): string {
-    const lines = [first.trimEnd()];
-    while (/\\$| [`^]$/.test(lines.at(-1) ?? '') && this.at < this.block.lines.length) {
-      lines.push(`${lines.pop()?.slice(0, -1)}\\`, (this.block.lines[this.at] ?? '').replace(/^> (?=\s*-)/, '  ').trimEnd());
-      this.at++;
-    }
-    return lines.join('\n');
-  }
-
-  private withHereDocument(head: string, delimiter: string): string {
+  private classOfComment(line: string): LineClass {
     const { lines } = this.block;
-    const isEchoed = lines[this.at]?.startsWith('>') ?? false;
-    const body: string[] = [];
-    while (this.at < lines.length) {
-      const line = (lines[this.at++] ?? '').replace(isEchoed ? /^> ?/ : /^$/, '');
-      if (line.trim() === delimiter) break;
-      body.push(line);
-    }
-    return [head, ...body, delimiter].join('\n');
+    const hasCommand = commandAfterHash(line) !== undefined;
+    if (hasCommand && this.style === 'rootPrompts') return 'command';
+
+    if (this.nextContent <= this.at) this.nextContent = findLine(lines, this.at, (each) => !isBlank(each) && !isComment(each));
+    const next = lines[this.nextContent] ?? '';
+    const leadsToCommand = readsAsCommand(next) || splitPrompt(next).prompt !== '';
+    const running = this.run?.lineClass;
+
+    // A file has comments of its own, and a program may print some.
+    const isInManifest = running === 'manifest' ? next !== '' && !leadsToCommand : running !== 'output' && beginsManifest(next);
+    if (isInManifest && line.trimStart().startsWith('#')) return 'manifest';
+    if (hasCommand) return 'commentedOut';
+    return running === 'output' && !this.followsGap && !leadsToCommand && this.style !== 'rootPrompts' ? 'output' : 'comment';
   }
 
-  /** Adds the further lines of a loop, a pipeline or a quoted text. */
-  private withRestOfScript(head: string): string {
-    if (!this.joinsScripts || !isUnfinished(head)) return head;
+  private classInScript(line: string): LineClass {
+    const isPrinted = isAssignment(line) && !readsAsCommand(line) && !this.followsGap && printsAssignments(this.lastCommand ?? '');
+    if (this.block.isMarked || (isScriptLine(line) && !isPrinted)) return 'command';
 
-    let text = head;
-    for (const [index, line] of this.block.lines.slice(this.at, this.at + SCRIPT_LINES_MAX).entries()) {
-      text += `\n${line.replace(/^> /, '')}`;
-      if (isUnfinished(text)) continue;
-      this.at += index + 1;
-      return text;
-    }
-    this.joinsScripts = false;
-    return head;
+    // Output needs a command before it.
+    const isLoneWord = this.lastCommand === undefined && /^[a-z][\w-]*$/.test(line.trim());
+    return mightBeCommand(line) || isLoneWord ? 'unclear' : 'output';
+  }
+
+  private classAfterOutput(line: string): LineClass {
+    if (!isScriptLine(line) || (isAssignment(line) && !readsAsCommand(line) && !this.followsGap)) return 'output';
+
+    const last = this.lastCommand ?? '';
+    const isKnown = readsAsCommand(line) && line.trim().includes(' ') && !PRINTS_FILE.test(last);
+    return !PRINTS_COMMANDS.test(last) && (this.followsGap || isKnown) ? 'command' : 'unclear';
+  }
+
+  /** An author may forget a prompt, but a program may also print a command. */
+  private classWithoutPrompt(line: string): LineClass {
+    if (!readsAsCommand(line)) return 'output';
+
+    const isPrintedText = [PRINTS_COMMANDS, PRINTS_FILE].some((pattern) => pattern.test(this.lastCommand ?? ''));
+    const isForgotten = this.style === 'prompts' && this.run?.lineClass !== 'output' && !isPrintedText && isClusterCommand(line);
+    if (isForgotten) return 'command';
+    return isClusterCommand(line) || (this.run?.lineClass !== 'output' && !isPrintedText) ? 'unclear' : 'output';
+  }
+
+  private beginRun(lineClass: Run['lineClass']): void {
+    this.endRun();
+    this.run = { lineClass, start: this.at };
+    if (lineClass === 'comment') this.lastCommand = undefined;
+  }
+
+  private endRun(): void {
+    const { run, block } = this;
+    if (!run) return;
+
+    const place = { line: block.line + run.start, text: block.lines.slice(run.start, this.at).join('\n').trimEnd() };
+    const isPrinted = run.lineClass === 'output' ? this.parts.length > 0 || this.style !== 'script' : this.lastCommand !== undefined;
+    const language = run.lineClass === 'manifest' ? 'yaml' : '';
+
+    if (run.lineClass === 'comment') this.parts.push({ kind: 'unused', reason: 'comment', ...place });
+    else this.parts.push({ kind: 'code', ...place, language, info: '', isPrinted, aside: block.aside });
+    this.run = undefined;
+  }
+
+  private readCommand(line: string, lineClass: 'command' | 'unclear' | 'commentedOut'): void {
+    this.endRun();
+    const afterHash = commandAfterHash(line);
+    const { prompt, rest } = afterHash === undefined ? splitPrompt(line) : { prompt: lineClass === 'command' ? '#' : '', rest: afterHash };
+
+    const lines = lineClass === 'commentedOut' ? [rest] : this.joiner.commandAt(this.at, rest, prompt !== '');
+    const command = commandAt(this.block.line + this.at, lines.join('\n'), prompt);
+    this.at += lines.length;
+    if (lineClass === 'command') this.lastCommand = command.text;
+
+    const reason = lineClass === 'command' ? (this.block.aside ?? (isSynopsis(command.text) ? 'synopsis' : undefined)) : lineClass;
+    this.parts.push(reason ? offered(command, reason) : command);
   }
 }
 
-/** Returns undefined if the block has no command. */
-export function transcriptOf(written: CodeBlock, isAnnouncedAsOutput: boolean): readonly (Command | Listing)[] | undefined {
-  // The lines of a here-document are data.
-  const block = written.lines.some((line) => line.includes('<<')) ? written : { ...written, lines: written.lines.map(withoutListMarks) };
-  const style = styleOf(block, isAnnouncedAsOutput);
-  if (!style) return undefined;
-
+export function transcriptOf(block: CodeBlock, style: Style): readonly (Command | Unused | Code)[] {
   const reader = new TranscriptReader(block, style);
   reader.read();
-  return reader.parts.some(({ kind }) => kind === 'command') ? reader.parts : undefined;
+  return reader.parts;
+}
+
+/** Removes the numbers of a list of commands. The lines of a here-document are data. */
+export function withoutNumbering(block: CodeBlock): CodeBlock {
+  return block.lines.some((line) => line.includes('<<')) ? block : { ...block, lines: block.lines.map(withoutListMarks) };
 }

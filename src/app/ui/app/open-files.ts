@@ -21,6 +21,9 @@ const LIMITS = { fileMb: MAX_FILE_MB, totalMb: MAX_TOTAL_MB, files: MAX_FILES };
 const REJECTIONS_SHOWN = 2;
 const MB = 1024 * 1024;
 
+/** `note` says which files were left out for lack of room. */
+type Opened = ReadFiles & { readonly note?: string };
+
 /** Adds all clusters to the library and opens the first. */
 async function openClusters([first, ...others]: SessionFile['clusters']): Promise<void> {
   if (!first) return;
@@ -39,7 +42,7 @@ async function addSessionFiles(files: SessionFile['files'], lesson: LessonProgre
   if (ofLessons.length > 0) await (await import('../actions/start-lesson.ts')).importFiles(ofLessons, []);
 }
 
-function describe({ files, sessions, refused, skipped }: ReadFiles, names: readonly string[]): string {
+function describe({ files, sessions, refused, skipped, note }: Opened, names: readonly string[]): string {
   const t = i18next.getFixedT(null, 'work');
   const guessed = files.find((file) => file.guessed);
   const clusters = sessions.flatMap((session) => session.clusters).length;
@@ -54,6 +57,7 @@ function describe({ files, sessions, refused, skipped }: ReadFiles, names: reado
     files.length + sessions.length + refused.length === 0 && t('open.nothing'),
     guessed !== undefined && t('open.guessed', { name: guessed.name, encoding: guessed.guessed }),
     files.length > 0 && skipped > 0 && t('open.skipped', { count: skipped }),
+    note ?? false,
   ]
     .filter((sentence) => sentence !== false)
     .join(' ');
@@ -79,10 +83,10 @@ const isFromCluster = ({ text }: { readonly text: string }): boolean => /\buid"?
 /** Nodes cannot be applied, so files with them are copied into the simulator at once. */
 const hasNodes = ({ text }: { readonly text: string }): boolean => /\ballocatable"?:/.test(text);
 
-async function openWithFiles(sheet: ReadFiles['files'][number], read: ReadFiles): Promise<void> {
+async function openWithFiles(sheet: ReadFiles['files'][number], read: Opened): Promise<void> {
   const isOpened = await (await import('../actions/sheets/open.ts')).openSheet(sheet, read.files);
   const names = read.files.map(({ name }) => name);
-  if (isOpened && read.refused.length > 0) notifyUntilRead({ kind: 'problem', text: describe(read, names) });
+  if (isOpened && (read.refused.length > 0 || read.note !== undefined)) notifyUntilRead({ kind: 'problem', text: describe(read, names) });
   else if (isOpened && sheet.guessed) notify(describe(read, names));
 }
 
@@ -97,6 +101,18 @@ function sheetOfferAmong(names: readonly string[]): Notice['action'] {
   return { label: i18next.t('openAsSheet', { ns: 'editor' }), run };
 }
 
+/** Returns undefined if there are too many files. A course's folder, which has sheets, opens with as many as there is room for. */
+async function readListing(listing: Listing): Promise<Opened | undefined> {
+  const opened = await openListing(listing);
+  if (opened !== 'tooManyFiles') return withSheetFiles(opened, listing);
+
+  const { files: sheets } = await withSheetFiles({ files: [], sessions: [], refused: [], skipped: 0 }, listing);
+  if (sheets.length === 0) return undefined;
+
+  const course = await (await import('#app/sheets/course-folder.ts')).openCourseFolder(listing, sheets);
+  return { ...course, files: [...course.files, ...sheets] };
+}
+
 async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
   const [only] = picked !== 'tooMany' && picked.length === 1 ? picked : [];
   if (only && (await readFormat(only.blob)) === ASSIGNMENT_FORMAT)
@@ -106,11 +122,9 @@ async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
   const isHomework = useLessonMenu.getState().tab === 'homework' || (listing !== undefined && (await hasAttempt(listing)));
   if (isHomework) return (await import('../features/course/homework/marking.ts')).markFiles(picked);
 
-  const opened = listing ? await openListing(listing) : 'tooManyFiles';
-  if (!listing || opened === 'tooManyFiles')
-    return notifyUntilRead({ kind: 'problem', text: i18next.t('open.tooMany', { ns: 'work', ...LIMITS }) });
+  const read = listing && (await readListing(listing));
+  if (!read) return notifyUntilRead({ kind: 'problem', text: i18next.t('open.tooMany', { ns: 'work', ...LIMITS }) });
 
-  const read = await withSheetFiles(opened, listing);
   const sheet = read.sessions.length === 0 ? mainSheetOf(read.files) : undefined;
   if (sheet) return openWithFiles(sheet, read);
 
@@ -134,10 +148,11 @@ async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
     read.sessions.flatMap(({ files }) => files),
     cluster?.lesson,
   );
-  const isProblem = read.refused.length > 0 || read.files.length + read.sessions.length === 0;
-  if (isProblem) notifyUntilRead({ kind: 'problem', text: describe(read, names) });
+  const isProblem = read.refused.length > 0 || read.note !== undefined || read.files.length + read.sessions.length === 0;
+  const action = sheetOfferAmong(names);
+  if (isProblem) notifyUntilRead({ kind: 'problem', text: describe(read, names), ...(action && { action }) });
   else if (snapshots.length > 0) (await import('../actions/open-snapshot.ts')).offerSnapshot(snapshots);
-  else notify(describe(read, names), { action: sheetOfferAmong(names) });
+  else notify(describe(read, names), { action });
   // If the replay fails or diverges, its notice replaces the one above.
   await openClusters(read.sessions.flatMap(({ clusters }) => clusters));
 }

@@ -13,6 +13,7 @@ import { type Cursor, START, isAtEnd, stopAfter, stopBefore } from '#app/scenes/
 import { holdBoard } from '#app/state/board.ts';
 import { currentMode, onModeEnd } from '#app/state/mode.ts';
 import { currentChapters, currentCursor } from './chapters.ts';
+import { enqueueMove, watchPresentationEnd } from './queue.ts';
 import { clearScene, showQuestionScene, showScene } from './scene.ts';
 import { showTab } from '../layout.ts';
 import { offerTrials } from '../trials/offer.ts';
@@ -21,29 +22,10 @@ import { offerTrials } from '../trials/offer.ts';
 const MAX_JUMP_STEPS = 200;
 const LAST_STEP = Number.MAX_SAFE_INTEGER;
 
-let queue: Promise<unknown> = Promise.resolve();
 /** Identifies the latest move. Only that move may record its final position. */
 let moves = 0;
-let endedDemos = 0;
 
-onModeEnd('demo', () => {
-  endedDemos++;
-  moves++;
-});
-
-/** Returns a function that tells whether the demo that is open now has ended since. */
-function watchDemoEnd(): () => boolean {
-  const before = endedDemos;
-  return () => endedDemos !== before;
-}
-
-/** Runs moves one after another, so that no press of the remote is lost. A move is dropped if its demo ends while it waits. */
-export function enqueueMove(move: () => Promise<void>): Promise<void> {
-  const isOver = watchDemoEnd();
-  const result = queue.then(() => (isOver() ? undefined : move()));
-  queue = result.catch(() => undefined);
-  return result;
-}
+onModeEnd('demo', () => moves++);
 
 function setStop({ index, phase }: Cursor, isDriving: boolean, end?: ChapterEnd): number {
   setDemoStop({ ...end, index, phase, position: useWorld.getState().model.position }, isDriving);
@@ -112,7 +94,7 @@ function arrive(stop: Cursor, end: ChapterEnd, step: number): void {
 
 async function jumpTo(stop: Cursor, step = LAST_STEP): Promise<void> {
   const chapters = currentChapters();
-  const isOver = watchDemoEnd();
+  const isOver = watchPresentationEnd();
   const needsEnd = stop.phase === 'done' || (stop.phase === 'question' && asksAboutDecision(chapters[stop.index]));
   setStop(stop, true);
   // Leave the other view first, where the jump would show the answer.
@@ -185,7 +167,7 @@ export function nextStop(): Promise<void> {
     if (!stop) return showSummary(cursor);
     lock();
     if (cursor.phase === 'playing' && useWorld.getState().playing) return jumpTo(stop, 0);
-    const isOver = watchDemoEnd();
+    const isOver = watchPresentationEnd();
     if (cursor.index < 0) await jumpTo(START);
     if (isOver()) return;
     if (asksAboutDecision(chapters[stop.index])) return jumpTo(stop, 0);

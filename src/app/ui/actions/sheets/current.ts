@@ -2,11 +2,11 @@
 import { create } from 'zustand';
 import { folderOf } from '#app/project/paths.ts';
 import type { Chosen, FittedCommand } from '#app/sheets/fit/fit.ts';
-import { type SheetProblem, parseSheet } from '#app/sheets/read/parse.ts';
-import type { Command, Sheet, SheetFile, Step } from '#app/sheets/sheet.ts';
+import { parseSheet } from '#app/sheets/read/parse.ts';
+import type { Command, Sheet, SheetFile, SheetProblem, Step } from '#app/sheets/sheet.ts';
 import { useSheet } from '#app/state/sheet.ts';
 import { showView } from '#app/state/views.ts';
-import type { FileText, SavedSheet } from '#protocol/index.ts';
+import type { SavedSheet } from '#protocol/index.ts';
 import { followByDefault } from '../following.ts';
 import { restartShell } from '../terminal/session.ts';
 import '#app/sheets/texts.ts';
@@ -25,12 +25,14 @@ interface Playing {
   readonly opener: Step<Command> | undefined;
   /** The file or the edit that a presentation shows. */
   readonly shown: Step<SheetFile> | Step<Command> | undefined;
+  /** The last command was started together with a change, so its story is that change's. */
+  readonly isFollowingChange: boolean;
   /** The number of presses and clicks that have not been carried out. */
   readonly pendingMoves: number;
   readonly isRehearsing: boolean;
 }
 
-const NOT_STARTED = { runs: {}, chosen: {}, opener: undefined, shown: undefined, isRehearsing: false } as const;
+const NOT_STARTED = { runs: {}, chosen: {}, opener: undefined, shown: undefined, isFollowingChange: false, isRehearsing: false } as const;
 
 export const usePlaying = create<Playing>()(() => ({ ...NOT_STARTED, pendingMoves: 0 }));
 
@@ -44,11 +46,40 @@ export function chooseSubstitute(from: string, choice: string): void {
   changePlaying(({ chosen }) => ({ chosen: { ...chosen, [from]: choice } }));
 }
 
-let lastRead: (FileText & { readonly sheet: Sheet | SheetProblem }) | undefined;
+type EarlierReader = (text: string, name: string) => Sheet | SheetProblem;
 
-export function readSheet({ name, text }: FileText): Sheet | SheetProblem {
-  if (lastRead?.text !== text || lastRead.name !== name) lastRead = { name, text, sheet: parseSheet(text, name) };
+/** The reader of release 1.4.0, which is downloaded only for a sheet that that release has saved. */
+const useEarlierReader = create<{ readonly reader: EarlierReader | 'notLoaded' | undefined }>()(() => ({ reader: undefined }));
+
+/** Resolves when the open sheet can be read, or its reader has failed to load. */
+export async function whenSheetRead(): Promise<void> {
+  const { saved } = useSheet.getState();
+  if (!saved || saved.reading || useEarlierReader.getState().reader) return;
+
+  const module = await import('#app/sheets/compat/parse.ts').catch(() => undefined);
+  useEarlierReader.setState({ reader: module?.parseEarlierSheet ?? 'notLoaded' });
+}
+
+type SheetSource = Pick<SavedSheet, 'name' | 'text' | 'reading'>;
+/** Undefined while the reader is being downloaded. */
+type ReadSheet = Sheet | SheetProblem | 'notLoaded' | undefined;
+
+let lastRead: (SheetSource & { readonly sheet: Sheet | SheetProblem }) | undefined;
+
+export function readSheet({ name, text, reading }: SheetSource): ReadSheet {
+  if (lastRead?.text === text && lastRead.name === name && lastRead.reading?.corrections === reading?.corrections) return lastRead.sheet;
+
+  const reader = reading ? parseSheet : useEarlierReader.getState().reader;
+  if (typeof reader !== 'function') return reader;
+
+  lastRead = { name, text, reading, sheet: reading ? parseSheet(text, name, reading.corrections) : reader(text, name) };
   return lastRead.sheet;
+}
+
+/** Unlike `useOpenSheet`, this does not change with the reader's progress. */
+export function useReadSheet(): ReadSheet {
+  useEarlierReader();
+  return useSheet(({ saved }) => saved && readSheet(saved));
 }
 
 export interface OpenSheet {
@@ -56,14 +87,17 @@ export interface OpenSheet {
   readonly saved: SavedSheet;
 }
 
-function openSheetOf(saved: SavedSheet | undefined): OpenSheet | undefined {
+export function currentSheet(): OpenSheet | undefined {
+  const { saved } = useSheet.getState();
   const sheet = saved && readSheet(saved);
   return saved && typeof sheet === 'object' ? { sheet, saved } : undefined;
 }
 
-export const currentSheet = (): OpenSheet | undefined => openSheetOf(useSheet.getState().saved);
-
-export const useOpenSheet = (): OpenSheet | undefined => openSheetOf(useSheet(({ saved }) => saved));
+export function useOpenSheet(): OpenSheet | undefined {
+  const sheet = useReadSheet();
+  const saved = useSheet((state) => state.saved);
+  return saved && typeof sheet === 'object' ? { sheet, saved } : undefined;
+}
 
 /** A sheet gets a shell of its own, in its folder, and takes its aliases and variables away when it closes. */
 function begin(saved: SavedSheet | undefined): void {
@@ -75,5 +109,7 @@ function begin(saved: SavedSheet | undefined): void {
 
 useSheet.subscribe(({ saved }, before) => {
   if (saved?.text !== before.saved?.text) begin(saved);
+  void whenSheetRead();
 });
 if (useSheet.getState().saved) begin(useSheet.getState().saved);
+void whenSheetRead();

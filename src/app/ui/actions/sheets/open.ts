@@ -1,4 +1,5 @@
 // Opens a Markdown file as a sheet, in a new cluster.
+import { baseName } from '#lib/shell/paths.ts';
 import { isBelow, projectOf } from '#app/project/paths.ts';
 import { sheetProblemText } from '#app/sheets/words.ts';
 import { type OpenOutcome, createCluster } from '#app/state/clusters/open.ts';
@@ -15,17 +16,21 @@ import { readSheet } from './current.ts';
 
 const CLUSTER_NAME_MAX = 80;
 
-/** Opens a sheet in a new cluster of the given configuration. */
-export async function openSheetIn(config: WorldConfig, file: FileText): Promise<OpenOutcome> {
-  const sheet = readSheet(file);
-  if (typeof sheet === 'string') {
-    notifyUntilRead({ kind: 'problem', text: sheetProblemText(sheet, file.name) });
+/** Opens a sheet in a new cluster of the given configuration. `folder` has the files that come with it. */
+export async function openSheetIn(config: WorldConfig, { name, text }: FileText, folder: readonly FileText[] = []): Promise<OpenOutcome> {
+  // A block can only be written under a name that the text has.
+  const keptFiles = folder.map((file) => file.name).filter((path) => text.includes(baseName(path)));
+  const source = { name, text, reading: { corrections: [], keptFiles } };
+
+  const sheet = readSheet(source);
+  if (typeof sheet !== 'object') {
+    notifyUntilRead({ kind: 'problem', text: sheetProblemText(sheet ?? 'notLoaded', name) });
     return 'failed';
   }
 
   await filesLoaded;
   closeInspector();
-  return createCluster(config, { origin: 'new', name: sheet.title.slice(0, CLUSTER_NAME_MAX) }, unplayedSheet(file));
+  return createCluster(config, { origin: 'new', name: sheet.title.slice(0, CLUSTER_NAME_MAX) }, unplayedSheet(source));
 }
 
 /** `files` came with the sheet. It gets copies of them. Returns whether it has opened. */
@@ -33,7 +38,7 @@ export async function openSheet(file: FileText, files: readonly FileText[]): Pro
   // The nodes that the user has set up stay, but those of a lesson or a demo do not.
   const isOwnCluster = ['exploring', 'sheet'].includes(currentMode().name);
   const config = withCurrentDefaults(isOwnCluster ? world.config : DEFAULT_CONFIG);
-  if ((await openSheetIn(config, file)) !== 'opened') return false;
+  if ((await openSheetIn(config, file, files)) !== 'opened') return false;
 
   for (const { name, text } of files) if (name !== file.name) writeFile(name, text);
   return true;

@@ -1,26 +1,14 @@
 // Runs all commands of the open sheet by itself, as a recipe's Try it does.
 import { useCluster } from '#app/state/clusters/current.ts';
-import { useSheet } from '#app/state/sheet.ts';
 import { type WorldState, useWorld } from '#app/state/store.ts';
 import { isQuiet } from '#protocol/index.ts';
 import { useLog } from '../terminal/log.ts';
 import { currentSheet } from './current.ts';
 import { holdsPrompt, runCommand } from './run.ts';
+import { until } from './until.ts';
 
 /** The time to read the outcome of a change, before the next command replaces it. */
 const OUTCOME_MS = 1_500;
-
-function until(isMet: () => boolean): Promise<void> {
-  return new Promise((resolve) => {
-    const check = (): void => {
-      if (!isMet()) return;
-      for (const unsubscribe of subscriptions) unsubscribe();
-      resolve();
-    };
-    const subscriptions = [useWorld.subscribe(check), useLog.subscribe(check), useSheet.subscribe(check)];
-    check();
-  });
-}
 
 const isAtRest = ({ playing, model }: WorldState): boolean => !playing && model.quiet;
 
@@ -40,10 +28,14 @@ export async function playSheet(): Promise<void> {
   const steps = currentSheet()?.sheet.steps ?? [];
 
   for (const step of steps.filter((each) => each.kind === 'command')) {
+    // A watch has started together with its change.
+    if (step.index < (currentSheet()?.saved.next ?? 0)) continue;
+
     const inputCount = useWorld.getState().model.inputs.length;
     await runCommand(step);
 
-    const isTakenOver = (): boolean => useCluster.getState().generation !== generation || currentSheet()?.saved.next !== step.index + 1;
+    const next = currentSheet()?.saved.next;
+    const isTakenOver = (): boolean => useCluster.getState().generation !== generation || currentSheet()?.saved.next !== next;
     await until(() => isTakenOver() || (!useLog.getState().entries.some(holdsPrompt) && hasBegun(useWorld.getState())));
 
     const newInputs = useWorld.getState().model.inputs.slice(inputCount);

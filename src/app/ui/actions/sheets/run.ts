@@ -1,60 +1,43 @@
 // Runs a sheet's steps in the page's terminal, for a click on Run and for the clicker.
 import i18next from 'i18next';
 import { type FittedCommand, fitCommand, withChoices } from '#app/sheets/fit/fit.ts';
-import type { Command, SheetFile, Step } from '#app/sheets/sheet.ts';
-import {
-  type Place,
-  endsWithPrompt,
-  filesDue,
-  isExit,
-  moveAfter,
-  moveBefore,
-  placeOf,
-  startOfChapter,
-  writeSheetFile,
-} from '#app/sheets/steps.ts';
-import { useCluster } from '#app/state/clusters/current.ts';
-import { saveCluster, whenOpened } from '#app/state/clusters/open.ts';
+import { type Follower, followerOf } from '#app/sheets/followers.ts';
+import { type Place, endsWithPrompt, isExit, placeOf } from '#app/sheets/places.ts';
+import type { Command, Sheet, SheetFile, Step } from '#app/sheets/sheet.ts';
+import { moveAfter, moveBefore, startOfChapter } from '#app/sheets/steps.ts';
+import { filesDue, folderVersionOf, writeSheetFile } from '#app/sheets/writing.ts';
 import { handKeysBack, isInFrame } from '#app/state/embed.ts';
-import { releasePause } from '#app/state/playback.ts';
+import { isSkipping, releasePause } from '#app/state/playback.ts';
 import { changeSheet } from '#app/state/sheet.ts';
 import { type WorldState, useWorld, world } from '#app/state/store.ts';
 import { NO_OUTPUT } from '#app/terminal/output.ts';
 import { type SessionInput, isQuiet } from '#protocol/index.ts';
 import { describeCourseOffer } from '../course-cluster.ts';
-import { reportFailure } from '../files/actions.ts';
+import { watchPresentationEnd } from '../demos/queue.ts';
 import { currentActivity, showEditor, showTerminal, showTerminalBeside, uncoverTools } from '../layout.ts';
 import { skipToResult } from '../skip-to-result.ts';
 import { typeInto } from '../terminal/commands.ts';
 import { useConsent } from '../terminal/consent.ts';
-import { type Entry, type Mismatch, addEntry, changeEntry, isInPane, isReading, offerLine, removeEntry, useLog } from '../terminal/log.ts';
+import {
+  type Entry,
+  type Mismatch,
+  addEntry,
+  changeEntry,
+  findEntry,
+  isInPane,
+  isReading,
+  offerLine,
+  removeEntry,
+  useLog,
+} from '../terminal/log.ts';
 import { currentDirectory, interrupt, resolveMismatch, start, stop } from '../terminal/session.ts';
 import { type OpenSheet, changePlaying, currentSheet, usePlaying } from './current.ts';
+import { enqueueSheetMove } from './moves.ts';
+import { until } from './until.ts';
 
-/** A line that has not ended after this many results, or after this many waits for the shell, is taken for endless and interrupted. */
+/** A line that has not ended after this many results, or after this long a wait for the shell, is taken for endless and interrupted. */
 const SKIPS_MAX = 60;
-const WAITS_MAX = 200;
-const WAIT_MS = 50;
-
-let queue = Promise.resolve();
-
-/** Carries out moves one after another, so that no press is lost. A move is dropped if another cluster has been opened meanwhile. */
-function enqueue(move: (open: OpenSheet) => Promise<void>): Promise<void> {
-  const { generation } = useCluster.getState();
-  changePlaying(({ pendingMoves }) => ({ pendingMoves: pendingMoves + 1 }));
-
-  queue = queue
-    .then(async () => {
-      await whenOpened();
-      const open = currentSheet();
-      if (!open || useCluster.getState().generation !== generation) return;
-      await move(open);
-      await saveCluster('content');
-    })
-    .catch(reportFailure)
-    .finally(() => changePlaying(({ pendingMoves }) => ({ pendingMoves: pendingMoves - 1 })));
-  return queue;
-}
+const WAIT_MS_MAX = 10_000;
 
 /** Whether a line holds the prompt. A watch, a job in the background and a shell do not. */
 export function holdsPrompt({ state, said, isDetached }: Entry): boolean {
@@ -65,7 +48,7 @@ export function holdsPrompt({ state, said, isDetached }: Entry): boolean {
 /** Whether the story of a change is being played. That of a read is not worth a press of its own. */
 export function isPlayingChange({ playing, frame, model }: WorldState): boolean {
   const input = model.inputs[frame?.inputIndex ?? model.inputs.length - 1]?.input;
-  return playing && frame?.result === undefined && input !== undefined && !isQuiet(input);
+  return playing && frame?.result === undefined && input !== undefined && (!isQuiet(input) || usePlaying.getState().isFollowingChange);
 }
 
 /** Whether the newest input has yet to reach its outcome. A skip from an outcome would pass minutes of idle time. */
@@ -82,12 +65,15 @@ const isWaitingInCluster = ({ model: { inputs, outputs } }: WorldState): boolean
 async function finishLastCommand(): Promise<void> {
   const holder = (): Entry | undefined => useLog.getState().entries.find(holdsPrompt);
 
+  const needsSkip = (state = useWorld.getState()): boolean =>
+    !state.busy && !isSkipping() && (isUnderWay(state) || isWaitingInCluster(state));
+
+  await until(() => !isSkipping(), WAIT_MS_MAX);
   if (isUnderWay(useWorld.getState())) await skipToResult();
-  for (let [skips, waits] = [0, 0]; holder() && skips < SKIPS_MAX && waits < WAITS_MAX; waits++) {
-    await new Promise((resolve) => setTimeout(resolve, WAIT_MS));
-    if (!holder() || !(isUnderWay(useWorld.getState()) || isWaitingInCluster(useWorld.getState()))) continue;
+  for (let skips = 0; skips < SKIPS_MAX; skips++) {
+    const hasMoved = await until(() => !holder() || needsSkip(), WAIT_MS_MAX);
+    if (!hasMoved || !holder()) break;
     await skipToResult();
-    skips++;
   }
 
   const endless = holder();
@@ -117,16 +103,16 @@ async function prepareShell(isKept: boolean): Promise<void> {
   if (!isKept && shellEntry()) await tellShell(() => stop(shell.id));
 }
 
-const placeFor = (step: Step<Command>): Place => placeOf(step, shellEntry() && (usePlaying.getState().opener ?? step));
+const placeFor = (sheet: Sheet, step: Step<Command>): Place => placeOf(sheet, step, shellEntry() && (usePlaying.getState().opener ?? step));
 
 export function fitToCluster({ sheet }: OpenSheet, step: Step<Command>): Promise<FittedCommand> {
   const { chosen } = usePlaying.getState();
-  return fitCommand(sheet, step, { cluster: world, directory: currentDirectory(), chosen, isInShell: placeFor(step) === 'shell' });
+  return fitCommand(sheet, step, { cluster: world, directory: currentDirectory(), chosen, isInShell: placeFor(sheet, step) === 'shell' });
 }
 
 function writeFilesUpTo({ sheet, saved }: OpenSheet, { index }: Step): void {
   const due = filesDue(sheet, index, saved.written);
-  for (const file of due) writeSheetFile(file, currentDirectory());
+  for (const file of due) writeSheetFile(file, currentDirectory(), saved.reading?.keptFiles);
 
   const isReplaced = (step: Step | undefined): boolean => step?.kind === 'file' && due.some(({ name }) => name === step.name);
   changeSheet({ written: [...saved.written.filter((each) => !isReplaced(sheet.steps[each])), ...due.map((file) => file.index)] });
@@ -146,9 +132,9 @@ function refuse(text: string, sentence: string): number {
 }
 
 /** Types a command where it belongs, and returns its entry in the log if it has one. */
-async function typeCommand(step: Step<Command>, { text, unfilled }: FittedCommand): Promise<number | undefined> {
+async function typeCommand(sheet: Sheet, step: Step<Command>, { text, unfilled }: FittedCommand): Promise<number | undefined> {
   const t = i18next.getFixedT(null, 'sheets');
-  const place = placeFor(step);
+  const place = placeFor(sheet, step);
   if (place === 'nowhere') return isExit(text) ? undefined : refuse(text, t('noShell'));
 
   await prepareShell(place === 'shell');
@@ -163,28 +149,60 @@ async function typeCommand(step: Step<Command>, { text, unfilled }: FittedComman
   return start(text) ? useLog.getState().entries.at(-1)?.id : refuse(text, t('unfinished'));
 }
 
-async function runStep(open: OpenSheet, step: Step): Promise<void> {
-  await finishLastCommand();
+/** `chapter` is the one that is on screen afterwards. */
+async function beginStep(open: OpenSheet, step: Step, chapter: number): Promise<void> {
   writeFilesUpTo(open, step);
 
   const run = { step: step.index, atUs: useWorld.getState().model.nowUs };
-  changeSheet({ chapter: step.chapter, next: step.index + 1, runs: [...open.saved.runs, run] });
+  changeSheet({ chapter, next: step.index + 1, runs: [...open.saved.runs, run] });
   changePlaying({ shown: step.kind === 'file' || step.edit ? step : undefined });
   callUpTerminal();
   if (step.kind === 'file') return;
 
   const fitted = await fitToCluster(open, step);
-  const entry = await typeCommand(step, fitted);
+  const entry = await typeCommand(open.sheet, step, fitted);
   changePlaying(({ runs, chosen }) => ({ runs: { ...runs, [step.index]: { fitted, entry } }, chosen: withChoices(chosen, fitted) }));
 }
 
-export const runCommand = (step: Step<Command>): Promise<void> => enqueue((open) => runStep(open, step));
+/** Starts a command as soon as the change before it has answered. If that has failed, or needs the user, the command waits its turn. */
+async function beginFollower(change: Step, { step, delayUs }: Follower): Promise<void> {
+  const isOver = watchPresentationEnd();
+  const entry = (): Entry | undefined => findEntry(usePlaying.getState().runs[change.index]?.entry ?? -1);
+  const isHeld = (): boolean => useConsent.getState().questions.length > 0 || useWorld.getState().held;
+  await until(() => !entry() || entry()?.state === 'ended' || isHeld(), WAIT_MS_MAX);
+
+  const hasWorked = entry()?.state === 'ended' && entry()?.said.every(({ exitCode }) => exitCode === 0);
+  if (!hasWorked || isOver() || !isPlayingChange(useWorld.getState())) return;
+
+  await world.runToAnswer(delayUs);
+  const open = currentSheet();
+  if (!open || isOver()) return;
+
+  changePlaying({ isFollowingChange: true });
+  await beginStep(open, step, change.chapter);
+  // A line that was refused has not started playback.
+  if (findEntry(usePlaying.getState().runs[step.index]?.entry ?? -1)?.advice) world.play();
+}
+
+async function runStep(open: OpenSheet, step: Step): Promise<void> {
+  await finishLastCommand();
+  changePlaying({ isFollowingChange: false });
+  await beginStep(open, step, step.chapter);
+
+  // At the deeper levels, a change plays for long before it answers.
+  const follower = useWorld.getState().level === 'story' ? followerOf(open.sheet, step) : undefined;
+  if (follower) await beginFollower(step, follower);
+}
+
+export const runCommand = (step: Step<Command>): Promise<void> => enqueueSheetMove((open) => runStep(open, step));
 
 /** Writes a file, unless the reader has it already, and opens it in the editor. */
 export function editFile(file: Step<SheetFile>): Promise<void> {
-  return enqueue(async (open) => {
+  return enqueueSheetMove(async (open) => {
     writeFilesUpTo(open, file);
-    currentDirectory().open(file.name);
+    const kept = folderVersionOf(file, currentDirectory(), open.saved.reading?.keptFiles ?? []);
+    if (kept) currentDirectory().home.open(kept.name);
+    else currentDirectory().open(file.name);
     changePlaying({ shown: undefined });
     showEditor();
   });
@@ -205,7 +223,7 @@ function closeUsedPanes(): void {
 
 /** Goes to the result of the running command, or else to the next step or chapter. */
 export function nextSheetStop(): Promise<void> {
-  return enqueue(async (open) => {
+  return enqueueSheetMove(async (open) => {
     if (useConsent.getState().questions.length > 0) return;
 
     const mismatch = offeredMismatch(useLog.getState());
@@ -223,13 +241,20 @@ export function nextSheetStop(): Promise<void> {
   });
 }
 
-/** Undoes everything since a step was run, also what the lecturer has typed after it. */
-async function takeBack({ saved }: OpenSheet, { index }: Step): Promise<void> {
-  const run = saved.runs.at(-1);
+/** Returns the step that a press has begun with: the change, if a step was started together with one. */
+function firstOfPress({ sheet, saved }: OpenSheet, step: Step): Step {
+  const change = sheet.steps[step.index - 1];
+  const hasRunBoth = saved.runs.at(-1)?.step === step.index && saved.runs.at(-2)?.step === change?.index;
+  return change && hasRunBoth && followerOf(sheet, change) ? change : step;
+}
+
+/** Undoes everything since the last press has run its steps, also what the lecturer has typed after it. */
+async function takeBack({ saved }: OpenSheet, { index }: Step, stepCount: number): Promise<void> {
+  const run = saved.runs.at(-stepCount);
   if (run?.step !== index) return;
 
   await prepareShell(usePlaying.getState().opener?.index !== index);
-  const { [index]: last, ...runs } = usePlaying.getState().runs;
+  const { [index]: last, [index + stepCount - 1]: _follower, ...runs } = usePlaying.getState().runs;
   const later = useLog.getState().entries.filter(({ id }) => id >= (last?.entry ?? Infinity));
   for (const { id, state } of later) if (state === 'running') stop(id);
 
@@ -239,25 +264,26 @@ async function takeBack({ saved }: OpenSheet, { index }: Step): Promise<void> {
 
   for (const { id } of later) removeEntry(id);
   changePlaying({ runs });
-  changeSheet({ runs: saved.runs.slice(0, -1) });
+  changeSheet({ runs: saved.runs.slice(0, -stepCount) });
 }
 
 export function previousSheetStop(): Promise<void> {
-  return enqueue(async (open) => {
+  return enqueueSheetMove(async (open) => {
     const move = moveBefore(open.sheet, open.saved);
     changePlaying({ shown: undefined });
     callUpTerminal();
     if (!move) return isInFrame ? handKeysBack('previous') : undefined;
     if ('chapter' in move) return changeSheet(move);
 
-    await takeBack(open, move.step);
-    changeSheet({ chapter: move.step.chapter, next: move.step.index });
+    const first = firstOfPress(open, move.step);
+    await takeBack(open, first, move.step.index - first.index + 1);
+    changeSheet({ chapter: first.chapter, next: first.index });
   });
 }
 
 /** The commands in between are not run. */
 export function goToChapter(chapter: number): Promise<void> {
-  return enqueue(async ({ sheet }) => {
+  return enqueueSheetMove(async ({ sheet }) => {
     changePlaying({ shown: undefined });
     changeSheet(startOfChapter(sheet, chapter));
   });

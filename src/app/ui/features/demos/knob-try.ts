@@ -7,7 +7,7 @@ import { changeDemo, setDemoScene, setTryingKnobs, useDemo } from '#app/state/de
 import { useWorld, world } from '#app/state/store.ts';
 import { worker } from '#app/state/world.ts';
 import type { Chapter } from '#app/scenes/story/chapters.ts';
-import { enqueueMove } from '../../actions/demos/present.ts';
+import { enqueueMove } from '../../actions/demos/queue.ts';
 import { showWholeScene } from '../../actions/demos/scene.ts';
 import { showKnobResult, valuesOf } from '../../actions/knobs.ts';
 import { recordUnseen, sendUnseen } from '../../actions/unseen-cluster.ts';

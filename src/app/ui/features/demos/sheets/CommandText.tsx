@@ -34,9 +34,18 @@ export function useFitted(step: Step<Command> | undefined): FittedCommand | unde
 
 function Substituted({ text, substitution }: Required<Piece>): React.JSX.Element {
   const { t } = useTranslation('sheets');
-  const { from, choices } = substitution;
+  const { from, choices, offer } = substitution;
   const [choice] = choices;
   if (choice === undefined) return <mark className={styles['unfilled']}>{from}</mark>;
+  if (offer !== undefined)
+    return (
+      <>
+        {from}{' '}
+        <button type="button" className={styles['offer']} data-testid="sheet-offer" onClick={() => chooseSubstitute(from, offer)}>
+          {t('offerPod', { pod: offer })}
+        </button>
+      </>
+    );
 
   const trigger = (
     <button type="button" className={styles['choice']} aria-label={t('inPlaceOf', { choice, from })} data-testid="sheet-substitute">

@@ -1,7 +1,8 @@
 // The blocks of a sheet that is being studied: commands with their Run buttons, files, and what is only shown.
 import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Command, Listing, SheetChapter, SheetFile, Step } from '#app/sheets/sheet.ts';
+import { followerOf } from '#app/sheets/followers.ts';
+import type { Command, SheetChapter, SheetFile, Step } from '#app/sheets/sheet.ts';
 import { failureOfLine } from '#app/sheets/verdicts.ts';
 import { useSheet } from '#app/state/sheet.ts';
 import { currentSheet, usePlaying } from '../../../actions/sheets/current.ts';
@@ -10,10 +11,9 @@ import { useLog } from '../../../actions/terminal/log.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Icon } from '../../../kit/Icon.tsx';
 import { CommandText, useFitted } from './CommandText.tsx';
+import { DropButton, KeptNote, ListingBlock, UnusedBlock, descriptionOf } from './Corrections.tsx';
 import { Prose } from './Prose.tsx';
 import styles from './SheetPanel.module.css';
-
-const LABEL_LENGTH_MAX = 80;
 
 export const stepId = ({ index }: Pick<Step, 'index'>): string => `sheet-step-${index}`;
 
@@ -23,6 +23,12 @@ function nextCommandIndex(next: number): number | undefined {
   let index = next;
   while (steps[index]?.kind === 'file') index++;
   return steps[index]?.index;
+}
+
+function startsWithChange({ index }: Step): boolean {
+  const sheet = currentSheet()?.sheet;
+  const change = sheet?.steps[index - 1];
+  return sheet !== undefined && change !== undefined && followerOf(sheet, change) !== undefined;
 }
 
 function useHasFailed(step: Step<Command>): boolean {
@@ -41,7 +47,7 @@ function CommandRow({ step }: { readonly step: Step<Command> }): React.JSX.Eleme
 
   // A command that the reader points at shows what it would run now, and one that has run shows what it did run.
   const [isPointedAt, setPointedAt] = useState(false);
-  const offered = useFitted(isNext || (isPointedAt && !hasRun) ? step : undefined);
+  const offered = useFitted(isNext || (isPointedAt && (!hasRun || hasFailed)) ? step : undefined);
   const asRun = usePlaying(({ runs }) => runs[step.index]?.fitted);
 
   return (
@@ -66,17 +72,19 @@ function CommandRow({ step }: { readonly step: Step<Command> }): React.JSX.Eleme
       <code>
         <CommandText pieces={(offered ?? asRun)?.pieces ?? [{ text: step.text }]} />
         {step.isImplied && <span className={styles['comment']}> {t('implied')}</span>}
+        {startsWithChange(step) && <span className={styles['comment']}> {t('withChange')}</span>}
       </code>
       <Button
         small
         look={isNext ? 'primary' : hasRun ? 'quiet' : 'outlined'}
         icon={step.edit ? 'edit' : hasRun ? 'reload' : 'play'}
-        aria-description={step.text.slice(0, LABEL_LENGTH_MAX)}
+        aria-description={descriptionOf(step.text)}
         data-testid="sheet-run"
         onClick={({ detail: clickCount }) => clickCount <= 1 && void runCommand(step)}
       >
         {t(step.edit ? 'edit' : 'run')}
       </Button>
+      <DropButton step={step} />
     </div>
   );
 }
@@ -97,21 +105,11 @@ function FileBlock({ file }: { readonly file: Step<SheetFile> }): React.JSX.Elem
         >
           {t('edit')}
         </Button>
+        <DropButton step={file} />
       </p>
+      <KeptNote file={file} />
       <pre>{file.text}</pre>
     </div>
-  );
-}
-
-function ListingBlock({ role, text }: Listing): React.JSX.Element {
-  const { t } = useTranslation('sheets');
-  if (role === 'comment') return <pre className={styles['comment']}>{text}</pre>;
-
-  // Tables scroll sideways, which the keyboard must be able to do.
-  return (
-    <pre className={styles['listing']} data-role={role} tabIndex={0} title={role === 'output' ? t('printed') : undefined}>
-      {text}
-    </pre>
   );
 }
 
@@ -120,7 +118,9 @@ function PartView({ part }: { readonly part: SheetChapter['parts'][number] }): R
     case 'prose':
       return <Prose markdown={part.markdown} />;
     case 'listing':
-      return <ListingBlock {...part} />;
+      return <ListingBlock listing={part} />;
+    case 'unused':
+      return <UnusedBlock part={part} />;
     case 'command':
       return <CommandRow step={part} />;
     case 'file':
@@ -134,7 +134,7 @@ export const ChapterView = memo(function ChapterView({ chapter }: { readonly cha
     <div className={styles['chapter']} data-level={Math.min(level, 3)}>
       {level > 0 && title !== '' && <h3>{title}</h3>}
       {parts.map((part, index) => (
-        <PartView key={index} part={part} />
+        <PartView key={('id' in part && `part ${part.id}`) || index} part={part} />
       ))}
     </div>
   );

@@ -1,19 +1,20 @@
-// Lists the lines of a sheet that fail or are not simulated, while a rehearsal finds them.
+// Lists the lines of a sheet that are not used, and those that do not simply work, while a rehearsal finds them.
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type LineReport, type LineVerdict, isWorthListing } from '#app/sheets/rehearsal.ts';
-import type { Sheet } from '#app/sheets/sheet.ts';
-import { verdictCounts } from '#app/sheets/words.ts';
+import { type LineReport, isWorthListing } from '#app/sheets/rehearsal.ts';
+import { type Sheet, type Unused, mightBeStep, unusedParts } from '#app/sheets/sheet.ts';
+import { type VerdictCount, firstLineOf, stepLabel, unusedReasonText, verdictCounts } from '#app/sheets/words.ts';
 import { adoptCourseSettings, describeCourseOffer, mismatchOf } from '../../../actions/course-cluster.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
 import { downloadForSheet, mayDownload } from '../../../actions/sheets/downloads.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
+import { unusedId } from './Corrections.tsx';
 import { stepId } from './Parts.tsx';
 import styles from './RehearsalDialog.module.css';
 import { type Rehearsal, useRehearsal } from './useRehearsal.ts';
 
-const TONES: Readonly<Record<LineVerdict, string>> = {
+const TONES: Readonly<Record<VerdictCount['verdict'], string>> = {
   works: 'good',
   expected: 'good',
   edit: 'now',
@@ -21,27 +22,41 @@ const TONES: Readonly<Record<LineVerdict, string>> = {
   needsValue: 'warn',
   needsDownload: 'warn',
   notSimulated: 'soft',
+  stuck: 'warn',
+  written: 'good',
+  same: 'good',
+  kept: 'warn',
+  unused: 'soft',
 };
 
-function Row({ report, onClose }: { readonly report: LineReport; readonly onClose: () => void }): React.JSX.Element {
+interface RowProps {
+  readonly line: number;
+  /** The id of its element in the sheet. */
+  readonly target: string;
+  readonly text: string;
+  readonly verdict: VerdictCount['verdict'];
+  readonly cause: string;
+  readonly notes: readonly string[];
+}
+
+function Row({ line, target, text, verdict, cause, notes, onClose }: RowProps & { readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation('sheets');
-  const { step, text, verdict, cause, findings } = report;
   const showInSheet = (): void => {
     onClose();
-    document.getElementById(stepId(step))?.scrollIntoView({ block: 'center' });
+    document.getElementById(target)?.scrollIntoView({ block: 'center' });
   };
 
   return (
     <li className={styles['row']} data-tone={TONES[verdict]} data-verdict={verdict} data-testid="rehearsal-line">
       <Button small onClick={showInSheet}>
-        {t('rehearsal.line', { line: step.line })}
+        {t('rehearsal.line', { line })}
       </Button>
       <div>
-        <code>{text.replaceAll(/ *\\\n\s*/g, ' ').split('\n', 1)}</code>
+        <code>{text}</code>
         {cause !== '' && <p>{cause}</p>}
-        {findings.map((finding, index) => (
+        {notes.map((note, index) => (
           <p key={index} className={styles['finding']}>
-            {t('afterwards', { finding })}
+            {note}
           </p>
         ))}
       </div>
@@ -50,22 +65,53 @@ function Row({ report, onClose }: { readonly report: LineReport; readonly onClos
   );
 }
 
-function Status({ rehearsal, total }: { readonly rehearsal: Rehearsal; readonly total: number }): React.JSX.Element {
+/** Lists the steps that are worth a look among the parts that were not used, in the sheet's order. */
+function rowsOf(reports: readonly LineReport[], unused: readonly Unused[]): readonly RowProps[] {
+  const ofSteps = reports
+    .filter(isWorthListing)
+    .map(({ step, text, verdict, cause, notes }) => ({
+      line: step.line,
+      target: stepId(step),
+      text: stepLabel(step, text),
+      verdict,
+      cause,
+      notes,
+    }));
+  const ofUnused = unused.map((part): RowProps => ({
+    line: part.line,
+    target: unusedId(part),
+    text: firstLineOf(part.text),
+    verdict: 'unused',
+    cause: unusedReasonText(part),
+    notes: [],
+  }));
+  return [...ofSteps, ...ofUnused].toSorted((a, b) => a.line - b.line);
+}
+
+interface StatusProps {
+  readonly rehearsal: Rehearsal;
+  readonly unused: readonly Unused[];
+  /** The number of commands. */
+  readonly total: number;
+}
+
+function Status({ rehearsal, unused, total }: StatusProps): React.JSX.Element {
   const { t } = useTranslation('sheets');
   const { reports, state } = rehearsal;
-  const done = reports.length;
+  const done = reports.filter(({ step }) => step.kind === 'command').length;
+  const isClean = unused.length === 0 && !reports.some(isWorthListing);
   const sentences = {
     running: t('rehearsal.progress', { done: Math.min(done + 1, total), total }),
     stopped: t('rehearsal.stopped', { done, total }),
     crashed: t('rehearsal.crashed', { done: done + 1, reason: state.name === 'crashed' ? state.reason : '' }),
-    finished: reports.some(isWorthListing) ? '' : t('rehearsal.passed'),
+    finished: total === 0 ? t('noCommands') : isClean ? t('rehearsal.passed') : '',
   };
 
   return (
     <div className={styles['status']} data-testid="rehearsal-status" data-state={state.name}>
       {state.name === 'running' && <progress value={done} max={total} aria-label={t('rehearsal.title')} />}
       <p role="status" aria-busy={state.name === 'running'}>
-        {verdictCounts(reports).map(({ verdict, text }) => (
+        {verdictCounts(reports, unused).map(({ verdict, text }) => (
           <span key={verdict} className={styles['verdict']} data-tone={TONES[verdict]}>
             {text}
           </span>
@@ -119,19 +165,20 @@ function Attempt({ sheet, onClose, onAgain }: DialogProps & { readonly onAgain: 
   const rehearsal = useRehearsal(sheet);
   const { reports, state, stop } = rehearsal;
   const isRunning = state.name === 'running';
+  const unused = unusedParts(sheet).filter(mightBeStep);
 
   return (
     <>
       <div className={styles['head']}>
-        <Status rehearsal={rehearsal} total={sheet.steps.filter(({ kind }) => kind === 'command').length} />
+        <Status rehearsal={rehearsal} unused={unused} total={sheet.steps.filter(({ kind }) => kind === 'command').length} />
         <Button look="outlined" data-testid={isRunning ? 'rehearsal-stop' : 'rehearsal-again'} onClick={isRunning ? stop : onAgain}>
           {t(isRunning ? 'rehearsal.stop' : 'rehearsal.again')}
         </Button>
       </div>
       {!isRunning && <Remedies reports={reports} onAgain={onAgain} />}
       <ul>
-        {reports.filter(isWorthListing).map((report) => (
-          <Row key={report.step.index} report={report} onClose={onClose} />
+        {rowsOf(reports, unused).map((row) => (
+          <Row key={`${row.target} ${row.text}`} {...row} onClose={onClose} />
         ))}
       </ul>
     </>

@@ -1,7 +1,8 @@
 // The bottom of a presented sheet: the command that the clicker runs next. A file or an edit is shown above it.
 import { useTranslation } from 'react-i18next';
 import type { Piece } from '#app/sheets/fit/fit.ts';
-import type { Command, Edit, SheetFile, Step } from '#app/sheets/sheet.ts';
+import { followerOf } from '#app/sheets/followers.ts';
+import type { Command, Edit, Sheet, SheetFile, Step } from '#app/sheets/sheet.ts';
 import { type Move, chapterAt, moveAfter, shownChapters } from '#app/sheets/steps.ts';
 import { useWorld } from '#app/state/store.ts';
 import { type OpenSheet, useOpenSheet, usePlaying } from '../../../actions/sheets/current.ts';
@@ -13,6 +14,7 @@ import { Icon } from '../../../kit/Icon.tsx';
 import footerStyles from '../SlideFooter.module.css';
 import { useAutoHide } from '../useAutoHide.ts';
 import { CommandText, useFitted } from './CommandText.tsx';
+import { KeptNote } from './Corrections.tsx';
 import styles from './SheetFooter.module.css';
 
 /** The rows of one column of a file on a projector. */
@@ -54,7 +56,7 @@ export function NextMove({ sheet, saved, isPlain = false }: OpenSheet & { readon
   );
 }
 
-function useClickerHint(move: Move | undefined): string {
+function useClickerHint(sheet: Sheet, move: Move | undefined): string {
   const { t } = useTranslation('sheets');
   const isAsked = useConsent(({ questions }) => questions.length > 0);
   const isPlaying = useWorld(isPlayingChange);
@@ -65,6 +67,7 @@ function useClickerHint(move: Move | undefined): string {
   if (isPlaying) return t('clicker.finishes');
   if (!move) return '';
   if ('chapter' in move) return t('clicker.chapter');
+  if (followerOf(sheet, move.step)) return t('clicker.runsBoth');
   return t(move.step.kind === 'file' ? 'clicker.shows' : move.step.edit ? 'clicker.edits' : 'clicker.runs');
 }
 
@@ -82,6 +85,7 @@ function FileSlide({ file }: { readonly file: Step<SheetFile> }): React.JSX.Elem
           {t('edit')}
         </Button>
       </p>
+      <KeptNote file={file} />
       <pre style={{ columnCount }} data-columns={columnCount}>
         {file.text}
       </pre>
@@ -110,7 +114,7 @@ export function SheetCover(): React.ReactNode {
 function Footer({ sheet, saved }: OpenSheet): React.JSX.Element {
   const { t } = useTranslation('demos');
   const edit = usePlaying(({ shown }) => (shown?.kind === 'command' ? shown.edit : undefined));
-  const hint = useClickerHint(moveAfter(sheet, saved));
+  const hint = useClickerHint(sheet, moveAfter(sheet, saved));
   const chapters = shownChapters(sheet);
   const done = (chapters.indexOf(chapterAt(sheet, saved)) + 1 + saved.next) / (chapters.length + sheet.steps.length || 1);
   useAutoHide();

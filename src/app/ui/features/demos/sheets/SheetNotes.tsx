@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { SheetChapter } from '#app/sheets/sheet.ts';
 import { chapterAt, shownChapters } from '#app/sheets/steps.ts';
+import { unusedReasonText } from '#app/sheets/words.ts';
 import { type OpenSheet, useOpenSheet } from '../../../actions/sheets/current.ts';
 import { nextSheetStop, previousSheetStop } from '../../../actions/sheets/run.ts';
 import { Button } from '../../../kit/Button.tsx';
@@ -12,8 +13,14 @@ import { NextMove } from './SheetFooter.tsx';
 import styles from './SheetNotes.module.css';
 
 function Note({ part, next }: { readonly part: SheetChapter['parts'][number]; readonly next: number }): React.JSX.Element {
+  const { t } = useTranslation('sheets');
   if (part.kind === 'prose') return <Prose markdown={part.markdown} />;
   if (part.kind === 'listing') return <pre className={styles['listing']}>{part.text}</pre>;
+  if (part.kind === 'unused') {
+    const reason = part.reason === 'comment' ? '' : `\n${t('notUsed', { reason: unusedReasonText(part) })}`;
+    return <pre className={styles['listing']}>{part.text + reason}</pre>;
+  }
+
   return (
     <pre
       className={styles['step']}

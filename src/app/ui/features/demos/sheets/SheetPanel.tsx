@@ -1,14 +1,14 @@
 // A sheet for study: its text beside the picture, above the terminal.
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Sheet } from '#app/sheets/sheet.ts';
+import { type Sheet, hasCommands } from '#app/sheets/sheet.ts';
 import { sheetProblemText } from '#app/sheets/words.ts';
 import { leaveDemo } from '#app/state/clusters/open.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { useSheet } from '#app/state/sheet.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
 import { showTerminalBeside } from '../../../actions/layout.ts';
-import { readSheet, showRehearsal } from '../../../actions/sheets/current.ts';
+import { showRehearsal, useReadSheet } from '../../../actions/sheets/current.ts';
 import { startSheetAgain } from '../../../actions/sheets/start.ts';
 import { Button, IconButton } from '../../../kit/Button.tsx';
 import { setPreference } from '../../../kit/preferences.ts';
@@ -60,11 +60,11 @@ function Text({ sheet }: { readonly sheet: Sheet }): React.JSX.Element {
   useEffect(() => {
     const index = (useSheet.getState().saved?.next ?? 0) - 1;
     document.getElementById(stepId({ index }))?.scrollIntoView({ block: 'center' });
-  }, [sheet]);
+  }, []);
 
   return (
     <article className={styles['text']}>
-      {sheet.steps.length === 0 && <p className={styles['problem']}>{t('noCommands')}</p>}
+      {!hasCommands(sheet) && <p className={styles['problem']}>{t('noCommands')}</p>}
       {sheet.chapters.map((chapter, index) => (
         <ChapterView key={index} chapter={chapter} />
       ))}
@@ -75,11 +75,11 @@ function Text({ sheet }: { readonly sheet: Sheet }): React.JSX.Element {
 export function SheetPanel(): React.ReactNode {
   const name = useSheet(({ saved }) => saved?.name);
   const text = useSheet(({ saved }) => saved?.text);
+  const sheet = useReadSheet();
   const panel = useRef<HTMLDivElement>(null);
   useEffect(showTerminalBeside, [text]);
-  if (name === undefined || text === undefined) return null;
+  if (name === undefined || sheet === undefined) return null;
 
-  const sheet = readSheet({ name, text });
   const isRead = typeof sheet === 'object';
   const startAgain = (): void => {
     panel.current?.scrollIntoView({ block: 'start' });

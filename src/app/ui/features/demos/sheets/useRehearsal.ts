@@ -35,6 +35,7 @@ export function useRehearsal(sheet: Sheet): Rehearsal {
         session: session.inputs.length > 0 ? session : undefined,
         name: session.sheet?.name ?? '',
         files: useFiles.getState().files,
+        keptFiles: session.sheet?.reading?.keptFiles ?? [],
       };
       if (isCurrent) for await (const report of rehearse(sheet, start, cluster)) if (isCurrent) setReports((before) => [...before, report]);
       return { name: 'finished' };

@@ -1,0 +1,15 @@
+// Turns the Markdown of slide tools and course sites into CommonMark. A sheet does not say which it is written in, so every step runs.
+import type { Source } from '../source.ts';
+import { docusaurus } from './docusaurus.ts';
+import { fences } from './fences.ts';
+import { html } from './html.ts';
+import { hugoAndJekyll } from './hugo-jekyll.ts';
+import { jupyter } from './jupyter.ts';
+import { killercoda } from './killercoda.ts';
+import { mkdocs } from './mkdocs.ts';
+import { slides, withoutFrontMatter } from './slides.ts';
+
+/** Killercoda's marks go first, because they keep a fence from closing its block. */
+const STEPS = [withoutFrontMatter, killercoda, fences, html, hugoAndJekyll, docusaurus, mkdocs, jupyter, slides];
+
+export const toCommonMark = (source: Source): Source => STEPS.reduce((lines, step) => step(lines), source);

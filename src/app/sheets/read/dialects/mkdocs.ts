@@ -1,0 +1,30 @@
+// MkDocs indents the content of a tab (`=== "Linux"`) and of a note (`!!! tip "Title"`), which CommonMark would take for code.
+import { type Source, type SourceLine, findLine, indentOf, isBlank } from '../source.ts';
+import { type Tab, joinTabs, labelLines, outdented } from './tabs.ts';
+
+const TAB = /^\s*===[+!]* +["“](.*)["”]\s*$/;
+const NOTE = /^\s*(?:!!!|\?\?\?\+?) +([\w-]+)(?:[\w -]*"(.*)")?/;
+const DEPTH_MAX = 8;
+
+export function mkdocs(source: Source, depth = 0): Source {
+  const pieces: Source[] = [];
+  let tabs: Tab[] = [];
+
+  for (let index = 0; index < source.length;) {
+    const start = source[index] as SourceLine;
+    const text = start.fenced || depth > DEPTH_MAX ? '' : start.text;
+    const [tab, note] = [TAB.exec(text), NOTE.exec(text)];
+
+    const endsBody = (line: SourceLine): boolean => !isBlank(line.text) && indentOf(line.text) <= indentOf(text);
+    const end = tab || note ? findLine(source, index + 1, endsBody) : index + 1;
+    const body = tab || note ? mkdocs(outdented(source.slice(index + 1, end)), depth + 1) : [];
+    index = end;
+
+    if (tab) tabs.push({ start, label: tab[1] ?? '', body });
+    else {
+      pieces.push(joinTabs(tabs), note ? [...labelLines(start, note[2] ?? note[1] ?? ''), ...body] : [start]);
+      tabs = [];
+    }
+  }
+  return [...pieces.flat(), ...joinTabs(tabs)];
+}

@@ -1,0 +1,11 @@
+// Writes and reads the sheets of tests.
+import { parseSheet } from '#app/sheets/read/parse.ts';
+import type { Sheet } from '#app/sheets/sheet.ts';
+
+export const fenced = (info: string, ...lines: readonly string[]): string => ['```' + info, ...lines, '```'].join('\n');
+
+export function readSheetLines(lines: readonly string[], corrections: readonly string[] = []): Sheet {
+  const sheet = parseSheet(lines.join('\n'), 'lab.md', corrections);
+  if (typeof sheet === 'string') throw new Error(sheet);
+  return sheet;
+}
