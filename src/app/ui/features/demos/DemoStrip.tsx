@@ -1,7 +1,5 @@
 import { useTranslation } from 'react-i18next';
 import type { ChapterMark } from '#protocol/index.ts';
-import { leaveDemo } from '#app/state/clusters/open.ts';
-import { isEmbedded } from '#app/state/embed.ts';
 import { isOnOwnDetour, useDemo } from '#app/state/demo.ts';
 import { useWorld } from '#app/state/store.ts';
 import type { Chapter } from '#app/scenes/story/chapters.ts';
@@ -16,14 +14,14 @@ import { useMediaQuery } from '../../kit/useMediaQuery.ts';
 import { chapterName, demoText, useChapterCommand, useChapters, useCursor, useIsAnswered } from '../../actions/demos/chapters.ts';
 import styles from './DemoStrip.module.css';
 import { keepDetour } from '../../actions/demos/detour.ts';
-import { openNotesWindow } from './notes-window.ts';
 import { showDemoDialog, showSpotlight, useDemoPanels } from '../../actions/demos/panels.ts';
-import { nextStop, previousStop, returnToDemo } from '../../actions/demos/present.ts';
+import { returnToDemo } from '../../actions/demos/present.ts';
 import { useIsSummary } from '../../actions/demos/slide.ts';
 import { useShownStop } from '#app/state/demo-stop.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { ClosingProblem } from './ClosingProblem.tsx';
 import { Excerpt } from './Excerpt.tsx';
+import { ChapterCount, Strip } from './Strip.tsx';
 import { Tally } from './Tally.tsx';
 import '../../kit/texts/demos.ts';
 
@@ -51,8 +49,7 @@ function Tools(): React.JSX.Element {
   const { t } = useTranslation('demos');
   const spotlight = useDemoPanels((state) => state.spotlight);
   return (
-    <span className={styles['tools']}>
-      <IconButton icon="file" label={t('notes.open')} data-testid="demo-notes" onClick={openNotesWindow} />
+    <>
       <IconButton
         icon="fit"
         label={t('spotlight.label')}
@@ -61,28 +58,7 @@ function Tools(): React.JSX.Element {
         onClick={() => showSpotlight(!spotlight)}
       />
       <IconButton icon="qr" label={t('qr.title')} data-testid="demo-qr" onClick={() => showDemoDialog('qr')} />
-    </span>
-  );
-}
-
-function Buttons({ hasStarted, hasNext }: Readonly<Record<'hasStarted' | 'hasNext', boolean>>): React.JSX.Element {
-  const { t } = useTranslation('demos');
-  const canLeave = usePreferences(({ presenter }) => !presenter) && !isEmbedded;
-  return (
-    <div className={styles['buttons']} data-auto-hide>
-      <Tools />
-      <IconButton
-        icon="chevronLeft"
-        label={t('previous')}
-        unavailable={!hasStarted}
-        data-testid="demo-previous"
-        onClick={() => void previousStop()}
-      />
-      <Button look="outlined" hint={t('nextHint')} unavailable={!hasNext} data-testid="demo-next" onClick={() => void nextStop()}>
-        {t(hasStarted ? 'next' : 'start')}
-      </Button>
-      {canLeave && <IconButton icon="close" label={t('leave')} data-testid="demo-leave" onClick={() => void leaveDemo()} />}
-    </div>
+    </>
   );
 }
 
@@ -134,7 +110,7 @@ function Heading({ chapters, cursor }: { readonly chapters: readonly Chapter[]; 
   const showsCommand = mark.name && command && cursor.phase !== 'question' && !isAboveOutput;
   return (
     <>
-      <span className={styles['count']}>{`${cursor.index + 1} / ${chapters.length}`}</span>
+      <ChapterCount chapter={cursor.index + 1} count={chapters.length} />
       <strong data-testid="demo-name" hidden={isQuestionTitle}>
         {chapterName(chapter)}
       </strong>
@@ -169,22 +145,19 @@ function Presentation(): React.JSX.Element | null {
   // Hide the notes from the audience in presenter mode, or when they have their own window.
   const showsNotes = !presenter && !hasNotesWindow && !isSummary;
   return (
-    <section
-      className={styles['strip']}
-      aria-label={t('strip')}
-      data-testid="demo-strip"
-      data-chapter={index + 1}
-      data-phase={isSummary ? 'summary' : phase}
-      data-step={step}
-      data-steps-left={hasStepsLeft || undefined}
-      data-moving={isDriving || undefined}
+    <Strip
+      label={t('strip')}
+      heading={isSummary ? <strong data-testid="demo-name">{t('summary.name')}</strong> : <Heading chapters={chapters} cursor={cursor} />}
+      chapter={index + 1}
+      phase={isSummary ? 'summary' : phase}
+      step={step}
+      hasStepsLeft={hasStepsLeft}
+      isMoving={isDriving}
+      tools={<Tools />}
+      hasPrevious={index >= 0}
+      hasNext={hasNext}
+      nextLabel={t(index >= 0 ? 'next' : 'start')}
     >
-      <div className={styles['row']}>
-        <p className={styles['heading']} aria-live="polite">
-          {isSummary ? <strong data-testid="demo-name">{t('summary.name')}</strong> : <Heading chapters={chapters} cursor={cursor} />}
-        </p>
-        <Buttons hasStarted={index >= 0} hasNext={hasNext} />
-      </div>
       {!isSlide && (
         <div
           className={styles['words']}
@@ -201,7 +174,7 @@ function Presentation(): React.JSX.Element | null {
         </div>
       )}
       {mark && <Excerpt mark={mark} />}
-    </section>
+    </Strip>
   );
 }
 

@@ -7,12 +7,12 @@ import { useWorld } from '#app/state/store.ts';
 import { captionParts } from '#app/scenes/story/caption.ts';
 import type { Chapter } from '#app/scenes/story/chapters.ts';
 import { type Cursor, stopAfter } from '#app/scenes/story/stops.ts';
-import { Button } from '../../kit/Button.tsx';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
 import { chapterName, demoText, useChapters, useCursor } from '../../actions/demos/chapters.ts';
 import { handleHandsKey } from './keys.ts';
 import { copyAppearance, watchWindow } from './notes-window.ts';
+import { NotesPage } from './NotesPage.tsx';
 import styles from './NotesWindow.module.css';
 import { nextStop, previousStop, returnToDemo } from '../../actions/demos/present.ts';
 import { useIsSummary } from '../../actions/demos/slide.ts';
@@ -75,37 +75,21 @@ function Notes(): React.JSX.Element {
   const { question, answer, note } = chapter?.mark ?? {};
   const heading = chapter ? `${cursor.index + 1} / ${chapters.length} · ${chapterName(chapter)}` : general.heading;
   return (
-    <main className={styles['notes']} data-testid="notes" data-phase={cursor.phase}>
-      <h1>{heading}</h1>
-      <div className={styles['text']} role="region" aria-label={t('edit.note')} tabIndex={0} data-testid="notes-text">
-        {question && (
-          <p className={styles['question']}>
-            {demoText(question)} <strong>{demoText(answer)}</strong>
-          </p>
-        )}
-        <Tally mark={chapter?.mark} cursor={cursor} showsRight />
-        <ClosingProblem />
-        <p>{chapter ? demoText(note) : general.text}</p>
-      </div>
-      {chapter && frame && (
-        <section>
-          <h2>{t('notes.onScreen')}</h2>
-          <p>{demoText(closing) || sequence?.caption || captionParts(frame.caption, i18n).map(({ text }) => text)}</p>
-        </section>
+    <NotesPage
+      heading={heading}
+      phase={cursor.phase}
+      onScreen={chapter && frame && (demoText(closing) || sequence?.caption || captionParts(frame.caption, i18n).map(({ text }) => text))}
+      next={prepared ? <p>{t('detour.back')}</p> : <NextStop chapters={chapters} cursor={cursor} />}
+    >
+      {question && (
+        <p className={styles['question']}>
+          {demoText(question)} <strong>{demoText(answer)}</strong>
+        </p>
       )}
-      <section data-testid="notes-next">
-        <h2>{t('notes.next')}</h2>
-        {prepared ? <p>{t('detour.back')}</p> : <NextStop chapters={chapters} cursor={cursor} />}
-      </section>
-      <div className={styles['buttons']}>
-        <Button look="outlined" onClick={() => void previousStop()}>
-          {t('previous')}
-        </Button>
-        <Button look="primary" onClick={() => void nextStop()}>
-          {t('nextHint')}
-        </Button>
-      </div>
-    </main>
+      <Tally mark={chapter?.mark} cursor={cursor} showsRight />
+      <ClosingProblem />
+      <p>{chapter ? demoText(note) : general.text}</p>
+    </NotesPage>
   );
 }
 

@@ -5,14 +5,13 @@ import { chapterAt, moveAfter, moveBefore, shownChapters } from '#app/sheets/ste
 import { useWorld } from '#app/state/store.ts';
 import { showTerminal, useActivity } from '../../../actions/layout.ts';
 import { type OpenSheet, showRehearsal, useOpenSheet, usePlaying } from '../../../actions/sheets/current.ts';
-import { goToChapter, holdsPrompt, isPlayingChange, nextSheetStop, previousSheetStop } from '../../../actions/sheets/run.ts';
+import { goToChapter, holdsPrompt, isPlayingChange } from '../../../actions/sheets/run.ts';
 import { useLog } from '../../../actions/terminal/log.ts';
 import { Button, IconButton } from '../../../kit/Button.tsx';
 import { lazyComponent } from '../../../kit/lazy.tsx';
 import { Menu, MenuChoices } from '../../../kit/Menu.tsx';
 import '../../../kit/texts/demos.ts';
-import styles from '../DemoStrip.module.css';
-import { openNotesWindow } from '../notes-window.ts';
+import { ChapterCount, Strip } from '../Strip.tsx';
 
 // The notes window copies the page's styles when it opens, so the notes are downloaded with this layer.
 export { SheetNotes } from './SheetNotes.tsx';
@@ -32,32 +31,8 @@ function ChapterMenu({ sheet, saved }: OpenSheet): React.JSX.Element {
   );
 }
 
-function Buttons({ sheet, saved }: OpenSheet): React.JSX.Element {
-  const { t } = useTranslation(['demos', 'sheets']);
-  const hasNext = useWorld(isPlayingChange) || moveAfter(sheet, saved) !== undefined;
-  return (
-    <div className={styles['buttons']} data-auto-hide>
-      <span className={styles['tools']}>
-        <IconButton icon="file" label={t('notes.open')} data-testid="demo-notes" onClick={openNotesWindow} />
-        <IconButton icon="check" label={t('sheets:rehearse')} data-testid="sheet-rehearse" onClick={() => showRehearsal(true)} />
-        <ChapterMenu sheet={sheet} saved={saved} />
-      </span>
-      <IconButton
-        icon="chevronLeft"
-        label={t('previous')}
-        unavailable={!moveBefore(sheet, saved)}
-        data-testid="demo-previous"
-        onClick={() => void previousSheetStop()}
-      />
-      <Button look="outlined" hint={t('nextHint')} unavailable={!hasNext} data-testid="demo-next" onClick={() => void nextSheetStop()}>
-        {t('next')}
-      </Button>
-    </div>
-  );
-}
-
 function SheetStrip({ sheet, saved }: OpenSheet): React.JSX.Element {
-  const { t } = useTranslation('sheets');
+  const { t } = useTranslation(['demos', 'sheets']);
   const isMoving = usePlaying(({ pendingMoves }) => pendingMoves > 0);
   const isRunning = useLog(({ entries }) => entries.some(holdsPrompt));
   const isPlaying = useWorld(isPlayingChange);
@@ -65,24 +40,30 @@ function SheetStrip({ sheet, saved }: OpenSheet): React.JSX.Element {
 
   const shown = shownChapters(sheet);
   const chapter = chapterAt(sheet, saved);
+  const place = shown.indexOf(chapter) + 1;
   return (
-    <section
-      className={styles['strip']}
-      aria-label={t('name')}
-      data-testid="demo-strip"
-      data-chapter={shown.indexOf(chapter) + 1}
-      data-step={saved.next}
-      data-phase={isPlaying || isRunning ? 'playing' : 'done'}
-      data-moving={isMoving || undefined}
-    >
-      <div className={styles['row']}>
-        <p className={styles['heading']} aria-live="polite">
-          <span className={styles['count']}>{`${shown.indexOf(chapter) + 1} / ${shown.length}`}</span>
+    <Strip
+      label={t('sheets:name')}
+      heading={
+        <>
+          <ChapterCount chapter={place} count={shown.length} />
           <strong data-testid="demo-name">{sheet.chapters[chapter]?.title}</strong>
-        </p>
-        <Buttons sheet={sheet} saved={saved} />
-      </div>
-    </section>
+        </>
+      }
+      chapter={place}
+      phase={isPlaying || isRunning ? 'playing' : 'done'}
+      step={saved.next}
+      isMoving={isMoving}
+      tools={
+        <>
+          <IconButton icon="check" label={t('sheets:rehearse')} data-testid="sheet-rehearse" onClick={() => showRehearsal(true)} />
+          <ChapterMenu sheet={sheet} saved={saved} />
+        </>
+      }
+      hasPrevious={moveBefore(sheet, saved) !== undefined}
+      hasNext={isPlaying || moveAfter(sheet, saved) !== undefined}
+      nextLabel={t('next')}
+    />
   );
 }
 

@@ -5,9 +5,7 @@ import type { SheetChapter } from '#app/sheets/sheet.ts';
 import { chapterAt, shownChapters } from '#app/sheets/steps.ts';
 import { unusedReasonText } from '#app/sheets/words.ts';
 import { type OpenSheet, useOpenSheet } from '../../../actions/sheets/current.ts';
-import { nextSheetStop, previousSheetStop } from '../../../actions/sheets/run.ts';
-import { Button } from '../../../kit/Button.tsx';
-import windowStyles from '../NotesWindow.module.css';
+import { NotesPage } from '../NotesPage.tsx';
 import { Prose } from './Prose.tsx';
 import { NextMove } from './SheetFooter.tsx';
 import styles from './SheetNotes.module.css';
@@ -33,7 +31,6 @@ function Note({ part, next }: { readonly part: SheetChapter['parts'][number]; re
 }
 
 function Notes({ sheet, saved }: OpenSheet): React.JSX.Element {
-  const { t } = useTranslation('demos');
   const text = useRef<HTMLDivElement>(null);
   const shown = shownChapters(sheet);
   const index = chapterAt(sheet, saved);
@@ -47,28 +44,19 @@ function Notes({ sheet, saved }: OpenSheet): React.JSX.Element {
   }, [index, saved.next]);
 
   return (
-    <main className={windowStyles['notes']} data-testid="notes">
-      <h1>{`${shown.indexOf(index) + 1} / ${shown.length} · ${chapter?.title ?? ''}`}</h1>
-      <div ref={text} className={windowStyles['text']} role="region" aria-label={t('edit.note')} tabIndex={0} data-testid="notes-text">
-        {chapter?.parts.map((part, place) => (
-          <Note key={`${index} ${place}`} part={part} next={saved.next} />
-        ))}
-      </div>
-      <section className={styles['next']} data-testid="notes-next">
-        <h2>{t('notes.next')}</h2>
-        <p>
+    <NotesPage
+      heading={`${shown.indexOf(index) + 1} / ${shown.length} · ${chapter?.title ?? ''}`}
+      textRef={text}
+      next={
+        <p className={styles['next']}>
           <NextMove sheet={sheet} saved={saved} isPlain />
         </p>
-      </section>
-      <div className={windowStyles['buttons']}>
-        <Button look="outlined" onClick={() => void previousSheetStop()}>
-          {t('previous')}
-        </Button>
-        <Button look="primary" onClick={() => void nextSheetStop()}>
-          {t('nextHint')}
-        </Button>
-      </div>
-    </main>
+      }
+    >
+      {chapter?.parts.map((part, place) => (
+        <Note key={`${index} ${place}`} part={part} next={saved.next} />
+      ))}
+    </NotesPage>
   );
 }
 
