@@ -122,10 +122,10 @@ it.each([
 });
 
 describe('no red problem follows', () => {
-  it.each(['', 'storageClassName: standard,'])('a refused default-storageclass, for a claim with %j', async (named) => {
+  it.each(['', 'storageClassName: standard,'])('a refused add-on with a default class, for a claim with %j', async (named) => {
     const spec = `{${named} accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}`;
     open({ 'claim.yaml': `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: ${spec}}` });
-    await type('kubectl delete sc standard; minikube addons enable default-storageclass; kubectl apply -f claim.yaml; sleep 20');
+    await type('kubectl delete sc standard; microk8s enable hostpath-storage; kubectl apply -f claim.yaml; sleep 20');
 
     expect(findings()).toMatchObject([{ verdict: 'notSimulated', cause: { params: { effect: 'defaultClass' } } }]);
     await type('kubectl apply -f claim.yaml');

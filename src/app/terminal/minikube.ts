@@ -1,6 +1,7 @@
-// Emulates `minikube` and `kind` as tutorials use them. Queries describe the existing cluster, images are loaded by the workstation, and the
-// ingress add-on is a manifest. Commands that start or open something print the Wheelhouse equivalent.
+// Emulates `minikube` and `kind` as tutorials use them. Queries describe the existing cluster, images are loaded by the workstation, and
+// add-ons are manifests. Commands that start or open something print the Wheelhouse equivalent.
 import { minikubeIngress } from '#lib/catalog/addons/ingress-nginx.ts';
+import { MINIKUBE_ADDONS } from '#lib/catalog/addons/minikube.ts';
 import { parseLeniently } from '#lib/go/lenient-flags.ts';
 import { kubectl } from './kubectl.ts';
 import { dockerEnv, imageBuild } from './minikube-docker.ts';
@@ -25,6 +26,10 @@ const NEEDLESS = new Map<string, TextKey>([
   ['addons', 'minikube.addon'],
   ['stop', 'minikube.end'],
   ['delete', 'minikube.end'],
+]);
+const ADDON_VERBS = new Map([
+  ['enable', ['apply']],
+  ['disable', ['delete', '--ignore-not-found']],
 ]);
 const IMAGE_COMMANDS = /^(?:image|load|cache|podman-env)$/;
 
@@ -63,19 +68,16 @@ async function firstNodeAddress({ around }: Process): Promise<string> {
   return (await around.runReadOnly({ args: ['get', 'nodes', '-o', `jsonpath=${ADDRESS}`], files: [] })).stdout.trim();
 }
 
-/** Applies or deletes the ingress add-on's manifest. kubectl's output is shown only if it fails. */
-async function switchIngress(isEnabled: boolean, process: Process): Promise<ProgramResult> {
+/** Applies or deletes an add-on's manifest. kubectl's output is shown only if it fails. */
+async function addons(args: readonly string[], process: Process): Promise<ProgramResult> {
   const { around, signal } = process;
-  const manifest = minikubeIngress(await firstNodeAddress(process));
-  const verb = isEnabled ? ['apply'] : ['delete', '--ignore-not-found'];
-  const result = asResult(await around.kubectl({ args: [...verb, '-f', manifest.name], files: [manifest] }, () => undefined, signal));
-  return result.exitCode === 0 ? out(`* The 'ingress' addon is ${isEnabled ? 'enabled' : 'disabled'}\n`) : result;
-}
+  const [action = '', name = ''] = parseLeniently(args, 'p|profile=').words;
+  const verb = ADDON_VERBS.get(action);
+  const manifest = verb && (name === 'ingress' ? minikubeIngress(await firstNodeAddress(process)) : MINIKUBE_ADDONS.get(name));
+  if (!verb || !manifest) return explain('minikube', 'addons', process);
 
-function addons(args: readonly string[], process: Process): ProgramResult | Promise<ProgramResult> {
-  const [action, name] = parseLeniently(args, 'p|profile=').words;
-  const isSwitch = action === 'enable' || action === 'disable';
-  return isSwitch && name === 'ingress' ? switchIngress(action === 'enable', process) : explain('minikube', 'addons', process);
+  const result = asResult(await around.kubectl({ args: [...verb, '-f', manifest.name], files: [manifest] }, () => undefined, signal));
+  return result.exitCode === 0 ? out(`* The '${name}' addon is ${action}d\n`) : result;
 }
 
 /** Asks with a request that the page shows. */

@@ -14,6 +14,7 @@ export default {
   pane: { enter: 'Move to a pane', leave: 'Move back to the terminal', mark: 'goes on in its pane' },
   fix: 'Fix',
   fixTitle: 'Puts the corrected command at the prompt, without running it',
+  showAll: 'Show all',
   undone: 'undone',
   waiting: 'runs when the command above finishes',
   held: 'The cluster is paused. The command continues when you press Play.',
@@ -56,7 +57,7 @@ Tab completes a word, the up arrow recalls earlier commands, Ctrl+C interrupts a
     noNodePort: 'minikube service: This Service has no node port. Give it the type NodePort, or use kubectl port-forward.',
     tunnel: 'No tunnel is needed: Services of type LoadBalancer get an external IP that curl can reach.',
     addon:
-      'Of {{name}}, only enable ingress and disable ingress are simulated. For others, use “Add-ons” in the top bar’s ⋯ menu, which installs and removes them by applying their manifests.',
+      'Of {{name}}, only enable and disable are simulated, for ingress, dashboard, metrics-server, default-storageclass and storage-provisioner. For others, use “Add-ons” in the top bar’s ⋯ menu, which installs and removes them by applying their manifests.',
     end: '{{name}} is not simulated. This cluster runs for as long as the page is open. Use “Reset” to start over.',
     images:
       'This use of {{name}} is not simulated. Build an image into the cluster with minikube image build -t app:v1 . or load one with minikube image load app:v1 or kind load docker-image app:v1',
@@ -64,7 +65,7 @@ Tab completes a word, the up arrow recalls earlier commands, Ctrl+C interrupts a
     fixedNodes: 'This lesson does not let you add nodes.',
     buildUsage: 'minikube image build needs a tag and a directory here: minikube image build -t app:v1 .',
     other:
-      '{{name}} is not simulated. minikube has ip, status, service NAME, image load, image build, docker-env, addons enable ingress, node add, ssh and kubectl here; use kubectl for the rest.',
+      '{{name}} is not simulated. minikube has ip, status, service NAME, image load, image build, docker-env, addons enable, node add, ssh and kubectl here; use kubectl for the rest.',
   },
   missing: {
     node: '{{name}} is not simulated in this terminal, which is outside the cluster. It belongs on a node. Log in to one, as with ssh {{node}}',

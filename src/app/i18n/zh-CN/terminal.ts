@@ -14,6 +14,7 @@ export default {
   pane: { enter: '移到窗格', leave: '移回终端', mark: '在窗格中继续运行' },
   fix: '修正',
   fixTitle: '把改好的命令填到命令行，不会直接执行',
+  showAll: '查看全部',
   undone: '已撤销',
   waiting: '等上面的命令结束后运行',
   held: '集群已暂停。继续播放后，命令才会往下执行。',
@@ -51,7 +52,8 @@ Tab 补全，↑ 调出输入过的命令，Ctrl+C 结束命令，Ctrl+L 清屏�
     service: '点击上面的地址，即可在浏览器中打开。',
     noNodePort: 'minikube service：这个 Service 没有节点端口。请把它的类型改为 NodePort，或使用 kubectl port-forward。',
     tunnel: '不需要隧道：LoadBalancer 类型的 Service 在这里会得到一个 curl 能访问的地址。',
-    addon: '{{name}} 只模拟了 enable ingress 和 disable ingress。其他附加组件请使用顶栏 ⋯ 菜单里的“附加组件”，它通过应用清单来安装和移除。',
+    addon:
+      '{{name}} 只模拟了 ingress、dashboard、metrics-server、default-storageclass 和 storage-provisioner 的 enable 和 disable。其他附加组件请使用顶栏 ⋯ 菜单里的“附加组件”，它通过应用清单来安装和移除。',
     end: '没有模拟 {{name}}。集群会一直运行到页面关闭。点击“重置”可以从头开始。',
     images:
       '没有模拟 {{name}} 的这种用法。可以用 minikube image build -t app:v1 . 把镜像直接构建到集群里，或者用 minikube image load app:v1 或 kind load docker-image app:v1 加载镜像。',
@@ -59,7 +61,7 @@ Tab 补全，↑ 调出输入过的命令，Ctrl+C 结束命令，Ctrl+L 清屏�
     fixedNodes: '这节课不允许添加节点。',
     buildUsage: '这里的 minikube image build 需要标签和目录：minikube image build -t app:v1 .',
     other:
-      '没有模拟 {{name}}。这里的 minikube 只有 ip、status、service NAME、image load、image build、docker-env、addons enable ingress、node add、ssh 和 kubectl，其他操作请用 kubectl。',
+      '没有模拟 {{name}}。这里的 minikube 只有 ip、status、service NAME、image load、image build、docker-env、addons enable、node add、ssh 和 kubectl，其他操作请用 kubectl。',
   },
   missing: {
     node: '这个终端在集群之外，没有模拟 {{name}}。它要在节点上运行，请先登录那个节点，例如：ssh {{node}}',
