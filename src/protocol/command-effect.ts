@@ -29,8 +29,6 @@ export interface CommandEffect {
   readonly written: readonly WrittenObject[];
   /** The first is of the kind that the command asked for. A long list is cut. */
   readonly listed: readonly ListedObject[];
-  /** The command chose what it lists by a label selector. */
-  readonly selectsByLabel: boolean;
   /** It acted as another user, asked what a user may do, or was refused for lack of a permission. */
   readonly testsAccess: boolean;
   /** It sent a request over the network, as curl does. */

@@ -89,7 +89,6 @@ export function readEffect(kernel: Kernel, entries: readonly TraceEntry[], stdou
   return {
     written: [],
     listed: shownObjects(exchanges, stdout).slice(0, LISTED_MAX).map(listedObject),
-    selectsByLabel: Boolean(exchanges.find(isRead)?.request.options.labelSelector),
     testsAccess: exchanges.some(testsAccess),
     sendsRequest: entries.some(isOwnRequest),
   };

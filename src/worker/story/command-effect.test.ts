@@ -53,7 +53,8 @@ describe('in the course of a lecture', { timeout: 60_000 }, () => {
   test('labels of pods are seen in Labels, and those of a node in a layer', () => {
     expect(pictureAfter('label pods --all tier=front', 'cluster')).toBe('labels');
     expect(pictureAfter('get pods', 'labels')).toBe('labels');
-    expect(pictureAfter('get pods -l tier=front', 'cluster')).toBe('labels');
+    expect(pictureAfter('get pods -l tier=front', 'cluster')).toBe('cluster');
+    expect(pictureAfter('get pods -l tier=front', 'labels')).toBe('labels');
     expect(pictureAfter('logs deploy/blue', 'cluster')).toBe('cluster');
 
     const { effect } = run('label node node-1 disk=ssd');

@@ -89,10 +89,9 @@ function picturesOfWrites(written: readonly WrittenObject[]): Pictures {
   return replacesPods ? pictures : pictures.filter((picture) => picture !== 'settings' && picture !== 'storage');
 }
 
-function picturesOfReads({ listed, selectsByLabel }: CommandEffect): Pictures {
+function picturesOfReads({ listed }: CommandEffect): Pictures {
   const [first] = listed;
   if (!first) return [];
-  if (first.kind === 'Pod' && selectsByLabel) return ['labels'];
 
   const subjects = listed.filter(({ kind }) => kind === first.kind);
   if (subjects.every(({ uses }) => uses.includes('unscheduled'))) return ['scheduling'];
