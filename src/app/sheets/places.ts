@@ -54,3 +54,9 @@ export function placeOf(sheet: Sheet, step: Step<Command>, opener: Step<Command>
   const needsShell = isInnerPrompt(step.prompt) && !usesCluster(step) && !hasOwnPrompt(step, commandsOf(sheet.steps));
   return isExit(step.text) || needsShell ? 'nowhere' : 'prompt';
 }
+
+/** Returns the local port of a `port-forward` or a `proxy`. An author ends such a command with Ctrl+C before another takes its port. */
+export function listenedPort(text: string): string | undefined {
+  if (/^(?:kubectl|k) proxy\b/.test(text)) return /(?:--port|-p)[ =](\d+)/.exec(text)?.[1] ?? '8001';
+  return /\sport-forward\s.*?\s(\d+)(?::\S+)?(?!\S)/.exec(text)?.[1];
+}

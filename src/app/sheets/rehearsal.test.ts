@@ -138,3 +138,20 @@ test('a block leaves the folder’s file as it is, and is listed if it differs',
   expect(reports.map(({ verdict }) => verdict)).toEqual(['kept', 'same', 'works']);
   expect(outputOf(reports[2])).toBe('configmap/a created\n');
 });
+
+test('minikube installs the add-ons that this cluster has, also those that it has already', async () => {
+  const names = ['default-storageclass', 'storage-provisioner', 'metrics-server', 'dashboard'];
+  const reports = await reportsOf(`$ kubectl delete storageclass standard
+${[...names, 'default-storageclass'].map((name) => `$ minikube addons enable ${name}`).join('\n')}
+$ kubectl get storageclass standard
+$ kubectl get deployment kubernetes-dashboard -n kubernetes-dashboard
+$ minikube addons enable istio`);
+
+  expect(notWorking(reports)).toEqual([expect.stringMatching(/^minikube addons enable istio: .*only enable and disable/)]);
+  expect(outputOf(reports.at(-3))).toContain('standard (default)');
+});
+
+test('a node’s kubeconfig becomes this terminal’s, and a listener makes way for the next on its port', async () => {
+  const reports = await reportsOf('$ export KUBECONFIG=/etc/kubernetes/admin.conf\n$ kubectl proxy\n$ kubectl proxy --port=8001');
+  expect(notWorking(reports)).toEqual([]);
+});

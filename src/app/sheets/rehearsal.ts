@@ -13,7 +13,7 @@ import type { FileText, SavedSession, WorldConfig } from '#protocol/index.ts';
 import { differenceOf } from './differences.ts';
 import { type Chosen, type FittedCommand, fitCommand, withChoices } from './fit/fit.ts';
 import { followerOf } from './followers.ts';
-import { type Place, endsWithPrompt, isExit, placeOf } from './places.ts';
+import { type Place, endsWithPrompt, isExit, listenedPort, placeOf } from './places.ts';
 import { isBrokenOnPurpose, isRolloutStatus, stuckRollouts } from './rollouts.ts';
 import type { Command, Sheet, SheetFile, Step } from './sheet.ts';
 import { type Failure, failureOf, failureOfLine } from './verdicts.ts';
@@ -147,6 +147,9 @@ class Rehearsal {
 
     if (terminal.shellOutput !== undefined) await terminal.type('exit\n');
     if (terminal.shellOutput !== undefined) await terminal.stopShell();
+
+    const port = listenedPort(text);
+    if (port !== undefined) await terminal.stopCommands((running) => listenedPort(running) === port);
     this.opener = step;
     return this.runAtPrompt(step, text);
   }

@@ -14,6 +14,7 @@ import {
 import type { FinishedCommand } from './course-mismatch.ts';
 import { Directory } from './directory.ts';
 import { environmentOf, terminalText } from './environment.ts';
+import { formatCommand } from './format-command.ts';
 import { ShellState, runScript } from './host.ts';
 import { inputModeOf } from './input-mode.ts';
 import { LimitError } from './limits.ts';
@@ -158,6 +159,14 @@ export class HeadlessTerminal {
 
     const { stdout, stderr } = this.outputs.get(inputIndex) ?? before;
     return (stdout.slice(before.stdout.length) + stderr.slice(before.stderr.length)).replaceAll('\r\n', '\n');
+  }
+
+  /** Interrupts the running commands whose text passes a test. */
+  async stopCommands(isMeant: (text: string) => boolean): Promise<void> {
+    for (const [inputIndex, input] of this.inputs.entries()) {
+      const isRunning = this.outputs.has(inputIndex) && this.outputs.get(inputIndex)?.exitCode === undefined;
+      if (isRunning && input.type === 'kubectl' && isMeant(formatCommand(input))) await this.give({ type: 'kubectlStop', inputIndex });
+    }
   }
 
   /** Interrupts the command that has opened the shell. */

@@ -1,10 +1,13 @@
 // Finds the sheet's files where a command looks for them in the author's folders, or in the repository that the sheet came from.
-import type { Directory } from '#app/terminal/directory.ts';
+import { type Directory, KUBECONFIG_FILE } from '#app/terminal/directory.ts';
 import type { Substitution } from './objects.ts';
 
 /** Captures the path after `-f`, `-k` or `cd`, that of `cat`, an editor or a shell, and that of a script. */
 const PATH =
   /(?:\s(?:-[fk]|--filename|--from-file|--from-env-file)[ =]+|^(?:sudo )?(?:(?:cd|cat|vim?|nano|bash|sh|source) +|(?=\.\/)))([\w~.$/](?:[\w~./:@${}-]|\\ )*)(?!\S)/g;
+
+/** A guide for kubeadm points kubectl to the file that only a control-plane node has. */
+const NODE_KUBECONFIG = '/etc/kubernetes/admin.conf';
 
 /** Counts the parts that two paths share at their ends. */
 export function sharedEnd(first: string, second: string): number {
@@ -22,6 +25,8 @@ function pathsIn(directory: Directory): readonly string[] {
 }
 
 export function movedPaths(command: string, directory: Directory): readonly Substitution[] {
+  const usesNodeKubeconfig = command.includes(`KUBECONFIG=${NODE_KUBECONFIG}`) && !directory.exists(NODE_KUBECONFIG);
+  if (usesNodeKubeconfig) return [{ from: NODE_KUBECONFIG, choices: [KUBECONFIG_FILE] }];
   if (/\slogs\s|^(?:tail|rm|docker)\s|^cat\s.*>/.test(command)) return [];
 
   return [...command.matchAll(PATH)].flatMap(([, from = '']) => {

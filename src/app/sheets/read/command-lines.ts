@@ -21,7 +21,8 @@ const ENGLISH_WORDS = wordsOf(
 );
 const KUBECTL_VERBS = new Set([...VERBS, 'completion', 'convert', 'plugin', 'krew', 'alpha', 'rolling-update', 'help', 'ns', 'ctx']);
 /** `./run.sh`, `. env.sh`, `[ -d work ]`, `(cd lab && make)`, `greet() {` and any program with an option. */
-const SHELL_SYNTAX = /^(?:\.{1,2}\/\S|\. \S|\[\[? .* \]|\( ?[a-z]+ .*[;&|]|\w+ ?\(\) ?\{|[a-z][\w-]*(?: [\w./-]+)* --?[a-z])/;
+const SHELL_SYNTAX =
+  /^(?:\.{1,2}\/\S|\. \S|\[\[? (?:.* )?(?:-\w+|[!=]=?) .* \]|\( ?[a-z]+ .*[;&|]|\w+ ?\(\) ?\{|[a-z][\w-]*(?: [\w./-]+)* --?[a-z])/;
 /** `kubectl [command]`, `kubectl <verb> pods`, `[flags]`, `[-n NAME]`, `(-f FILE | TYPE)` and `kubectl run ...`. */
 const SYNOPSIS =
   /^(?:kubectl|k|helm|minikube) [<[]|\[(?:flags|options?|command|--?\w[^\]]*)\]|\[\w+ ?\|[^\]]*\]|\(-\w \w+ \||\s(?:\.{3}|…)$/i;
@@ -73,7 +74,7 @@ export function readsAsCommand(line: string): boolean {
   if (kubectlAliasIn(text) !== undefined) return true;
   if (/^[A-Za-z_]\w*=["']?(?:\$\(|`)/.test(text)) return true;
   if (!PROGRAMS.has(program) || looksPrinted(text)) return false;
-  return !ENGLISH_WORDS.has(program) || !isSentence(text);
+  return !ENGLISH_WORDS.has(program) || args[0] === 'kubectl' || !isSentence(text);
 }
 
 /** Whether a line is a command, given that its block is a script. `kubens -c` and `kubectl gte pods` are, and `pod/web created` is not. */
@@ -99,7 +100,9 @@ export function withoutRemark(text: string): string {
   if (text.includes('\n') || text.length > JUDGED_LENGTH_MAX) return text;
 
   const masked = text.replaceAll(/"[^"]*"|'[^']*'/g, (quoted) => '_'.repeat(quoted.length));
-  const start = masked.search(/ \/\/(?: |\p{Script=Han})| {2}\p{Script=Han}|(?<=\S)#\s*\p{Script=Han}| ?（| <-+ | ←/u);
+  const start = masked.search(
+    / \/\/(?: |\p{Script=Han})| {2}\p{Script=Han}|(?<=\S)#\s*\p{Script=Han}| ?（| <-+ | ←| `(?=[^`]*\p{Script=Han})[^`]*`$/u,
+  );
   // A remark within a comment is left to the shell.
   return (start < 0 || / #/.test(masked.slice(0, start)) ? text : text.slice(0, start)).trimEnd();
 }

@@ -4,6 +4,7 @@ import { type Code, type Draft, beyondProse, commandIn, leadOf, partsAfter, part
 import {
   fileOpenedBy,
   isAbridged,
+  isApplying,
   isManifestName,
   isSameFile,
   isWholeManifest,
@@ -143,7 +144,14 @@ function manifestName(place: Place): string | undefined {
   // The next command's file is this block only if it has no other.
   const next = only(paths.filter(({ command, isNear }) => isNear && command === paths[0]?.command))?.path;
   const unwrittenName = [next, named].find((name) => name !== undefined && isNew(name));
-  return unwrittenName ?? next;
+  return unwrittenName ?? next ?? nameInCommandBefore(place);
+}
+
+/** An author may give the command first, and then the file that it applies. */
+function nameInCommandBefore({ parts, index, isNew }: Place): string | undefined {
+  const command = beyondProse(partsBefore(parts, index));
+  const path = command?.kind === 'command' && isApplying(command.text) ? only(pathsIn(command.text)) : undefined;
+  return path !== undefined && isNew(path) && !path.includes('://') ? path : undefined;
 }
 
 function otherName(place: Place): string | undefined {

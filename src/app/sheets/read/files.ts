@@ -1,10 +1,10 @@
 // Classes the code that has no commands: as a file, as output, or as not used.
 import { baseName } from '#lib/shell/paths.ts';
-import type { Command, Listing, SheetFile, Unused, UnusedReason } from '../sheet.ts';
+import type { Listing, SheetFile, Unused, UnusedReason } from '../sheet.ts';
 import { looksPrinted } from './command-lines.ts';
 import { type Code, type Draft, announcesOutput, beyondProse, commandIn, leadOf, offered, partsBefore } from './drafts.ts';
 import { type Place, fileNameOf } from './file-names.ts';
-import { fileOpenedBy, isFromCluster, isWholeManifest, looksLikeYaml, writtenBy } from './manifests.ts';
+import { fileOpenedBy, isApplying, isFromCluster, isWholeManifest, looksLikeYaml, pathsIn, writtenBy } from './manifests.ts';
 import { isPlainLanguage, isShellLanguage } from './styles.ts';
 
 export type ClassedDraft = Exclude<Draft, Code>;
@@ -49,6 +49,8 @@ export function withFiles(parts: readonly Draft[]): readonly ClassedDraft[] {
   const written = new Set<string>();
   const isNew = (path: string): boolean => !written.has(baseName(path));
   const openers = new Set<Draft | undefined>();
+  /** The files that the sheet shows only after the command that applies them. */
+  const lateFiles = new Map<Draft, SheetFile>();
 
   const classed = parts.map((part, index): ClassedDraft => {
     if (part.kind === 'command') for (const path of writtenBy(part.text)) written.add(baseName(path));
@@ -62,11 +64,19 @@ export function withFiles(parts: readonly Draft[]): readonly ClassedDraft[] {
     const file: SheetFile = { kind: 'file', line: part.line, name: named.name, text: `${part.text}\n` };
     if (part.aside) return offered(file, part.aside);
 
-    if (named.isOpened) openers.add(beyondProse(partsBefore(parts, index)));
+    const before = beyondProse(partsBefore(parts, index));
+    const isApplied = before?.kind === 'command' && isApplying(before.text) && pathsIn(before.text).includes(file.name);
+    if (isApplied && isNew(file.name)) lateFiles.set(before, file);
+    if (named.isOpened) openers.add(before);
     written.add(baseName(named.name));
     return file;
   });
-  return classed.map((part) => (openers.has(part) ? offered(part as Command, 'opensFile') : part));
+
+  const moved = new Set<Draft>(lateFiles.values());
+  return classed.flatMap((part): readonly ClassedDraft[] => {
+    if (part.kind !== 'command') return moved.has(part) ? [] : [part];
+    return [lateFiles.get(part) ?? [], openers.has(part) ? offered(part, 'opensFile') : part].flat();
+  });
 }
 
 function isPrintedObject(place: Place, name: string): boolean {

@@ -9,7 +9,10 @@ import { applyCommand, fileOpenedBy, isApplying, isManifestName, isSameFile, nam
 const BEFORE_VERB = String.raw`(?:^|[,;:] |\b(?:and|then|now|please|first|next|finally|just|to|let['’]?s|let us|we|you|must|should|can|will|['’]ll) )`;
 const instructionWith = (verbs: string, chinese: string): RegExp => new RegExp(String.raw`${BEFORE_VERB}(?:${verbs})\b|${chinese}`, 'i');
 
-const EDITS = instructionWith('edit|modify|change|uncomment|comment out', '修改|编辑|更改|改为|改成');
+const EDITS = instructionWith(
+  'edit|modify|change|uncomment|comment out|(?:copy|delete) (?:all |the )+(?:contents?|lines?)|make (?:\\w+ ){1,2}changes?',
+  '修改|编辑|更改|改为|改成',
+);
 /** These may also describe what the next command does, as in "update the Deployment". */
 const MAY_EDIT = instructionWith(
   'update|add|append|insert|replace|remove|set|increase|decrease|adjust|fix',

@@ -60,7 +60,7 @@ export const isFromCluster = (text: string): boolean => /^ {2,4}"?(?:uid|resourc
 /** A manifest that could be applied: neither a pattern, nor abridged, nor printed by a cluster. */
 export function isWholeManifest(text: string): boolean {
   const hasHeader = /^(?:\{\s*| {2,4}(?="))?"?apiVersion"? *:/m.test(text) && /^(?: {2,4}(?="))?"?kind"? *:/m.test(text);
-  const isPattern = /^(?:apiVersion|kind): *[<[{]/m.test(text);
+  const isPattern = /^(?:apiVersion|kind): *[<[{]|^ {1,4}name: *(?:#.*)?$/m.test(text);
   return hasHeader && !isPattern && /metadata|kustomize|^nodes:/m.test(text) && !isAbridged(text) && !isFromCluster(text);
 }
 

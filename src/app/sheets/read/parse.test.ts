@@ -40,6 +40,7 @@ describe('commands', () => {
     ['a test', '[ -d work ] || mkdir work'],
     ['an assignment', 'NS=dev'],
     ['a long dash', 'kubectl –n kube-system get pods'],
+    ['a watch of plain words', 'watch kubectl get pods'],
     ['a misspelt verb', 'kubectl gte pods'],
   ])('may begin a script with %s', (_, line) => {
     expect(stepsOf(fenced('bash', line, 'export A=b', GET))).toEqual([line, 'export A=b', GET]);
@@ -51,7 +52,7 @@ describe('commands', () => {
   });
 
   test('lose a remark in Chinese', () => {
-    expect(stepsOf(fenced('shell', '查看 Pod', `${GET}   查看状态`, `${GET} //再看一次`))).toEqual([GET, GET]);
+    expect(stepsOf(fenced('shell', '查看 Pod', `${GET}   查看状态`, `${GET} //再看一次`, `${GET} \`第三次\``))).toEqual([GET, GET, GET]);
   });
 
   test('go on over continued lines, loops and here-documents', () => {
@@ -113,6 +114,7 @@ describe('what is uncertain is not run', () => {
     ['hidden', ['{/*', fenced('bash', DELETE), '*/}']],
     ['hidden', ['{% comment %}', fenced('bash', DELETE), '{% endcomment %}']],
     ['unclear', [fenced('console', '$ helm status web', 'NOTES:', DELETE)]],
+    ['unclear', ['Example:', fenced('', 'like so', `    ${DELETE}`)]],
     ['unclear', ['The output is:', fenced('', 'NOTES:', DELETE)]],
   ])('%s: %j', (reason, lines) => {
     const sheet = [fenced('bash', GET), ...lines];
@@ -124,6 +126,11 @@ describe('what is uncertain is not run', () => {
     const block = fenced('bash', 'kubectl get [flags]', 'frobnicate web', GET);
     expect(stepsOf(block)).toEqual([GET]);
     expect(unusedOf(block)).toEqual(['synopsis: kubectl get [flags]', 'unclear: frobnicate web']);
+  });
+
+  test('a diagram is no test, and another program’s line in the text is only offered', () => {
+    expect(stepsOf(fenced('bash', '[ Control plane ]'), 'ctr images list -q')).toEqual([]);
+    expect(unusedOf('ctr images list -q')).toEqual(['unclear: ctr images list -q']);
   });
 
   test('a warning about one command leaves the next block alone', () => {
@@ -155,6 +162,11 @@ describe('files', () => {
 
   test('get their name from the next command, also on the next slide', () => {
     expect(stepsOf('# One', fenced('yaml', ...POD), '---', fenced('', APPLY))).toEqual(['file pod.yaml', APPLY]);
+  });
+
+  test('are written before the command that the sheet gives first, and a form to fill in is none', () => {
+    const form = fenced('yaml', ...POD.with(3, '  name: # yours'));
+    expect(stepsOf(form, fenced('', APPLY), 'With this content:', fenced('yaml', ...POD))).toEqual(['file pod.yaml', APPLY]);
   });
 
   test('get their names from their headings, in whichever order they are applied', () => {

@@ -1,7 +1,7 @@
 // Tidies a sheet's prose, and finds the code that stands in it without a fence.
 import type { Command, Unused } from '../sheet.ts';
 import { type Block, type ProseBlock, codeBlockOf } from './blocks.ts';
-import { isClusterCommand, isSynopsis, looksPrinted, readsAsCommand, withoutRemark } from './command-lines.ts';
+import { isClusterCommand, isSynopsis, looksPrinted, mightBeCommand, readsAsCommand, withoutRemark } from './command-lines.ts';
 import { RUN_MARK } from './dialects/killercoda.ts';
 import { type Passage, type Sentence, commandAt, offered } from './drafts.ts';
 import { plainWords, withoutTags } from './markup.ts';
@@ -83,6 +83,7 @@ export function withUnfencedCode({ lines }: ProseBlock): readonly Block[] {
 /** "`kubectl get` lists objects" and "`helm install`" only name a command. */
 function isWholeCommand(text: string): boolean {
   const words = text.split(/\s+/);
+  if (/ -[fk]$/.test(text)) return false;
   if (/^(?:kubectl|k) (?:version|cluster-info|api-\w+|proxy|events)$|^minikube \w+$|^helm (?:list|ls)$/.test(text)) return true;
   if (/^(?:kubectl|k) (?:rollout|set|config|create|auth) [a-z-]+$/.test(text)) return /config (?:view|get-|current-)/.test(text);
   return words.length > (/^(?:kubectl|k|helm|docker|git|kubeadm) /.test(text) ? 2 : 1);
@@ -92,6 +93,10 @@ function isWholeCommand(text: string): boolean {
 function inlineCommands(paragraph: Source): readonly (Command | Unused)[] {
   return paragraph.flatMap(({ text: written, line, aside }) => {
     const markdown = written.length > LINE_LENGTH_MAX ? '' : written.replaceAll(/<code>([^<>`]+)<\/code>/g, '`$1`');
+    const bare = markdown.replace(LINE_START, '').trim();
+    const isLooseCommand = !/[`:：]|\p{Script=Han}/u.test(bare.replaceAll(/\S:\S/g, '')) && readsAsCommand(bare) && mightBeCommand(bare);
+    if (isLooseCommand) return [offered(commandAt(line, bare), 'unclear')];
+
     return [...markdown.matchAll(INLINE_CODE)].flatMap(({ 2: code = '', 3: mark = '' }): readonly (Command | Unused)[] => {
       const { prompt, rest } = splitPrompt(code.trim());
       const command = commandAt(line, rest, prompt);
@@ -113,7 +118,8 @@ function paragraphsOf(lines: Source): readonly Source[] {
 }
 
 function sentencesOf(paragraph: Source): readonly Sentence[] {
-  const markdown = paragraph.map(({ text }) => text.replace(LINE_START, '')).join('\n');
+  // The rows of a table are no sentences.
+  const markdown = paragraph.map(({ text }) => (/^\s*\|/.test(text) ? '' : text.replace(LINE_START, ''))).join('\n');
   let row = 0;
   return markdown.split(SENTENCE_END).flatMap((written) => {
     const line = paragraph[row + Number(/^ *\n/.test(written))]?.line ?? 0;

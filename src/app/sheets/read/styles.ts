@@ -80,5 +80,7 @@ export function styleOf(block: CodeBlock, { isOutputExpected, hasRootPrompts }: 
   const hasClusterCommand = lines.some((line) => isBareCommand(line) && isClusterCommand(line));
   if (beginsManifest(first)) return hasClusterCommand ? 'script' : undefined;
   if (isShellLanguage(language) && !isOutputExpected && !looksPrinted(first)) return 'script';
-  return hasClusterCommand || (mayHaveRootPrompts && first === '') ? 'unsure' : undefined;
+
+  const hasIndentedCommand = isTerminal && !isOutputExpected && lines.some((line) => readsAsCommand(line) && isClusterCommand(line));
+  return hasClusterCommand || hasIndentedCommand || (mayHaveRootPrompts && first === '') ? 'unsure' : undefined;
 }

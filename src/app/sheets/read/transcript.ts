@@ -71,7 +71,9 @@ class TranscriptReader {
   private classOf(line: string): LineClass {
     const running = this.run?.lineClass;
     const isInText = running === 'output' || running === 'manifest';
-    if (isInText && indentOf(line) > 1) return running;
+    // Indented commands stand in the advice that a program prints, if there is a program.
+    const mayBeOwnCommand = running === 'output' && this.lastCommand === undefined && readsAsCommand(line) && isClusterCommand(line);
+    if (isInText && indentOf(line) > 1) return mayBeOwnCommand ? 'unclear' : running;
 
     const { prompt, rest } = splitPrompt(line);
     if (prompt !== '') return rest === '' || rest === '^C' ? 'output' : rest.startsWith('#') ? 'comment' : 'command';
