@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
 import { expect, expectAccessible } from './support.ts';
@@ -28,7 +29,7 @@ test(
       await chooser.setFiles(LAB);
 
       await expect(page.getByTestId('sheet')).toContainText('Picture, not loaded: The plan');
-      await expect(page.getByTestId('sheet-run')).toHaveCount(12);
+      await expect(page.getByTestId('sheet-run')).toHaveCount(15);
       await expect(page.getByTestId('terminal-entry')).toHaveCount(0);
       await expect(page).not.toHaveTitle('changed');
       expect(foreign).toEqual([]);
@@ -38,6 +39,12 @@ test(
     async 'Run writes the file that the command needs'(page) {
       await page.getByTestId('sheet-run').first().click();
       await expect(page.getByTestId('terminal-log')).toContainText('deployment.apps/blue created');
+    },
+
+    async 'a command in a sentence is only offered, and one click makes it a step'(page) {
+      await page.getByTestId('sheet-unused').getByTestId('sheet-correct').click();
+      await expect(page.getByTestId('sheet-run')).toHaveCount(16);
+      await expect(page.getByTestId('sheet-command').filter({ hasText: 'get nodes' }).getByTestId('sheet-correct')).toBeFocused();
     },
 
     async 'a rehearsal lists the line that would fail'(page) {
@@ -62,7 +69,23 @@ test(
       await expect(page.getByTestId('terminal-log')).not.toContainText('deleted');
     },
 
-    async 'its link opens at the start, on the same nodes'(page) {
+    async 'a watch starts with its change, and long output opens at the author’s lines'(page) {
+      await clickTo(page, /set image/);
+      await clickTo(page, /describe/);
+      await expect(page.getByTestId('terminal-entry').last()).toContainText('get pods -w');
+
+      await clickTo(page, /get nodes/);
+      await expect(page.getByTestId('terminal-pane').last()).toContainText('Terminating');
+      await expect(page.getByTestId('terminal-entry').last().getByText('Replicas:').first()).toBeInViewport();
+      await expect(page.getByTestId('narrator')).not.toHaveAttribute('data-step', 'read');
+
+      await page.getByTestId('terminal-show-all').last().click();
+      await expect(page.getByTestId('terminal-whole-output')).toContainText('Events:');
+      await expectAccessible(page);
+      await page.keyboard.press('Escape');
+    },
+
+    async 'its link opens at the start, on the same nodes and with the correction'(page) {
       await page.keyboard.press('Alt+Shift+P');
       await page.getByTestId('share').click();
       const link = await page.getByTestId('share-address').inputValue();
@@ -70,6 +93,7 @@ test(
       await page.goto('about:blank');
       await page.goto(link);
       await expect(page.getByTestId('sheet-command').first()).toHaveAttribute('aria-current', 'step');
+      await expect(page.getByTestId('sheet-run')).toHaveCount(16);
       await page.getByTestId('sheet-run').first().click();
       await expect(page.getByTestId('terminal-log')).toContainText('deployment.apps/blue created');
       await expect(page.getByTestId('panel-stage')).toContainText('node-4');
@@ -79,6 +103,12 @@ test(
       await page.getByTestId('sheet-leave').click();
       await expect(page.getByTestId('file-tab')).toHaveCount(1);
       await expect(page.getByTestId('file-tab')).not.toContainText('blue.yaml');
+    },
+
+    async 'a sheet that release 1.4.0 saved goes on where it was'(page) {
+      await page.goto('about:blank');
+      await page.goto(readFileSync('src/testing/saved-work/sheet.link', 'utf8').trim());
+      await expect(page.locator('[data-testid=sheet-command][aria-current]')).toContainText('kubectl get pods -o wide');
     },
   }),
 );

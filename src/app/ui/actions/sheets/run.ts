@@ -2,7 +2,7 @@
 import i18next from 'i18next';
 import { type FittedCommand, fitCommand, withChoices } from '#app/sheets/fit/fit.ts';
 import { type Follower, followerOf } from '#app/sheets/followers.ts';
-import { type Place, endsWithPrompt, isExit, placeOf } from '#app/sheets/places.ts';
+import { type Place, endsWithPrompt, isExit, listenedPort, placeOf } from '#app/sheets/places.ts';
 import type { Command, Sheet, SheetFile, Step } from '#app/sheets/sheet.ts';
 import { moveAfter, moveBefore, startOfChapter } from '#app/sheets/steps.ts';
 import { filesDue, folderVersionOf, writeSheetFile } from '#app/sheets/writing.ts';
@@ -10,6 +10,7 @@ import { handKeysBack, isInFrame } from '#app/state/embed.ts';
 import { isSkipping, releasePause } from '#app/state/playback.ts';
 import { changeSheet } from '#app/state/sheet.ts';
 import { type WorldState, useWorld, world } from '#app/state/store.ts';
+import { useViews } from '#app/state/views.ts';
 import { NO_OUTPUT } from '#app/terminal/output.ts';
 import { type SessionInput, isQuiet } from '#protocol/index.ts';
 import { describeCourseOffer } from '../course-cluster.ts';
@@ -103,6 +104,11 @@ async function prepareShell(isKept: boolean): Promise<void> {
   if (!isKept && shellEntry()) await tellShell(() => stop(shell.id));
 }
 
+async function freePort(port: string | undefined): Promise<void> {
+  const listener = useLog.getState().entries.find(({ state, typed }) => state === 'running' && listenedPort(typed) === port);
+  if (port !== undefined && listener) await tellShell(() => stop(listener.id));
+}
+
 const placeFor = (sheet: Sheet, step: Step<Command>): Place => placeOf(sheet, step, shellEntry() && (usePlaying.getState().opener ?? step));
 
 export function fitToCluster({ sheet }: OpenSheet, step: Step<Command>): Promise<FittedCommand> {
@@ -145,8 +151,13 @@ async function typeCommand(sheet: Sheet, step: Step<Command>, { text, unfilled }
   }
   if (place === 'shell') return void typeInto(`${text}\n`);
 
+  await freePort(listenedPort(text));
   changePlaying({ opener: step });
-  return start(text) ? useLog.getState().entries.at(-1)?.id : refuse(text, t('unfinished'));
+  if (!start(text)) return refuse(text, t('unfinished'));
+
+  const entry = useLog.getState().entries.at(-1)?.id;
+  if (entry !== undefined) changeEntry(entry, { printed: step.printed });
+  return entry;
 }
 
 /** `chapter` is the one that is on screen afterwards. */
@@ -288,3 +299,10 @@ export function goToChapter(chapter: number): Promise<void> {
     changeSheet(startOfChapter(sheet, chapter));
   });
 }
+
+// A lecturer talks about a read's output at once, so its caption says what it has shown, and not which request it sent last.
+useWorld.subscribe(({ frame, playing }, before) => {
+  const isAsking = playing && frame !== before.frame && frame?.caption.code === 'read';
+  // The requests are the point of the Flow view.
+  if (isAsking && currentSheet() && useViews.getState().main !== 'flow') queueMicrotask(() => void skipToResult());
+});

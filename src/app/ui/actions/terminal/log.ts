@@ -24,6 +24,8 @@ export interface Entry {
   readonly isDetached?: boolean;
   /** While the line runs, its output is in a pane beside the picture. Undefined until that is decided. */
   readonly hasPane?: boolean;
+  /** Set for a sheet's command: the output that its author shows, if any. Long output opens there, or else at its beginning. */
+  readonly printed?: string;
   readonly advice?: CommandAdvice | undefined;
   readonly mismatch?: Mismatch | undefined;
 }

@@ -4,6 +4,7 @@ import { CLEAR_SCREEN } from '#lib/base/screen.ts';
 import { translateHints } from '#app/i18n/hints.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import { Button } from '../../kit/Button.tsx';
+import { lazyComponent } from '../../kit/lazy.tsx';
 import { cx } from '../../kit/classNames.ts';
 import type { CommandAdvice } from '#app/advice/commands/command-text.ts';
 import { type Entry, changeEntry, isFullScreen, isInPane, isReading, offerLine } from '../../actions/terminal/log.ts';
@@ -20,6 +21,11 @@ import { useTabbed } from '../../kit/screen.ts';
 import { PodSwatch } from './PodSwatch.tsx';
 import { CourseOffer } from './CourseOffer.tsx';
 import styles from './Terminal.module.css';
+
+const OutputDialog = lazyComponent(async () => (await import('./OutputDialog.tsx')).OutputDialog, { preload: false });
+
+/** The terminal of a presentation has room for about this many lines. */
+const SHORT_OUTPUT_LINES = 6;
 
 /** Limits the displayed lines to keep the page fast. Pipes and files still get the full output. */
 const LINES_MAX = 10_000;
@@ -191,14 +197,45 @@ function Advice({ advice: { sentence, fixed }, said }: Pick<Entry, 'said'> & { r
   );
 }
 
+/** Offers the whole screen to the long output of a sheet's command. */
+function WholeOutput({ entry: { typed, said } }: { readonly entry: Entry }): React.ReactNode {
+  const { t } = useTranslation('terminal');
+  const [isOpen, setOpen] = useState(false);
+  if (said.flatMap(({ stdout }) => stdout.split('\n', SHORT_OUTPUT_LINES + 2)).length <= SHORT_OUTPUT_LINES + 1) return undefined;
+
+  return (
+    <>
+      <Button small look="outlined" className={styles['showAll']} data-testid="terminal-show-all" onClick={() => setOpen(true)}>
+        {t('showAll')}
+      </Button>
+      {isOpen && (
+        <OutputDialog command={typed} onClose={() => setOpen(false)}>
+          {said.map((each, index) => (
+            <Output key={index} said={each} />
+          ))}
+        </OutputDialog>
+      )}
+    </>
+  );
+}
+
 /** One command line and its output. */
 export const LogEntry = memo(function LogEntry({ entry }: { readonly entry: Entry }): React.JSX.Element {
   const { t } = useTranslation('terminal');
   const { typed, said, state, undone } = entry;
   const hasPane = isInPane(entry);
+  const isOfSheet = entry.printed !== undefined;
+  // The labels are the last column, and the reason for the command.
+  const wraps = isOfSheet && typed.includes('--show-labels');
   return (
-    <div className={cx(styles['entry'], undone && styles['gone'])} data-state={state} data-testid="terminal-entry">
+    <div
+      className={cx(styles['entry'], undone && styles['gone'])}
+      data-state={state}
+      data-wraps={wraps || undefined}
+      data-testid="terminal-entry"
+    >
       <p className={styles['typed']} data-one-line={!typed.includes('\n') || undefined}>
+        {isOfSheet && state === 'ended' && <WholeOutput entry={entry} />}
         <span className={styles['sign']} aria-hidden="true">
           ${' '}
         </span>

@@ -8,6 +8,7 @@ import { DownloadConsent } from './DownloadConsent.tsx';
 import { Examples } from './Examples.tsx';
 import { LogEntry } from './LogEntry.tsx';
 import { clearLog, useLog } from '../../actions/terminal/log.ts';
+import { openingScrollTop } from './opening.ts';
 import { Prompt } from './Prompt.tsx';
 import styles from './Terminal.module.css';
 
@@ -28,27 +29,39 @@ function onClick({ target }: MouseEvent, scroller: HTMLElement): void {
   else inspectObject(object);
 }
 
-/** Keeps the log scrolled to the end, unless the user has scrolled up. */
+/** Where the log stays as it grows: at the place that the newest command opens at, at its end, or where the user has scrolled to. */
+interface Anchor {
+  place: 'opening' | 'end' | 'free';
+  /** The position that the log was last given. */
+  top: number;
+  newest: number;
+}
+
+function scrollToAnchor(scroller: HTMLElement, anchor: Anchor): void {
+  if (anchor.place === 'free') return;
+
+  const opening = anchor.place === 'opening' ? openingScrollTop(scroller, useLog.getState().entries.at(-1)) : undefined;
+  scroller.scrollTop = opening ?? scroller.scrollHeight;
+  anchor.top = scroller.scrollTop;
+}
+
+/** Keeps the log scrolled to the end, or to the opening of a sheet's output, unless the user has scrolled away. */
 function useScroller(): React.RefObject<HTMLDivElement | null> {
   const place = useRef<HTMLDivElement>(null);
   const entries = useLog((state) => state.entries);
-  const seen = useRef({ atEnd: true, newest: 0 });
+  const anchor = useRef<Anchor>({ place: 'end', top: 0, newest: 0 });
   useEffect(() => {
     const scroller = place.current;
     if (scroller === null) return undefined;
     const listening = new AbortController();
     const { signal } = listening;
-    scroller.addEventListener(
-      'scroll',
-      () => {
-        seen.current.atEnd = scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight < NEAR_PX;
-      },
-      { passive: true, signal },
-    );
+    const onScroll = (): void => {
+      if (anchor.current.place === 'opening' && scroller.scrollTop === anchor.current.top) return;
+      anchor.current.place = scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight < NEAR_PX ? 'end' : 'free';
+    };
+    scroller.addEventListener('scroll', onScroll, { passive: true, signal });
     scroller.addEventListener('click', (event) => onClick(event, scroller), { signal });
-    const resizes = new ResizeObserver(() => {
-      if (seen.current.atEnd) scroller.scrollTop = scroller.scrollHeight;
-    });
+    const resizes = new ResizeObserver(() => scrollToAnchor(scroller, anchor.current));
     resizes.observe(scroller);
     return () => {
       listening.abort();
@@ -56,10 +69,15 @@ function useScroller(): React.RefObject<HTMLDivElement | null> {
     };
   }, []);
   useLayoutEffect(() => {
+    const scroller = place.current;
     const newest = entries.at(-1)?.id ?? 0;
-    if (place.current && (seen.current.atEnd || newest !== seen.current.newest)) place.current.scrollTop = place.current.scrollHeight;
-    if (place.current && newest !== seen.current.newest) place.current.scrollLeft = 0;
-    seen.current.newest = newest;
+    if (!scroller) return;
+
+    if (newest !== anchor.current.newest) {
+      anchor.current = { place: 'opening', top: 0, newest };
+      scroller.scrollLeft = 0;
+    }
+    scrollToAnchor(scroller, anchor.current);
   }, [entries]);
   return place;
 }
