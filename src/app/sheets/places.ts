@@ -1,5 +1,5 @@
 // Decides whether a sheet's command is typed at the terminal's own prompt, or into a shell that an earlier command has opened.
-import { isClusterCommand, kubectlAliasIn } from './read/command-lines.ts';
+import { isClusterCommand } from './read/command-lines.ts';
 import { hostOfPrompt, isInnerPrompt } from './read/prompts.ts';
 import type { Command, Sheet, Step } from './sheet.ts';
 
@@ -21,11 +21,9 @@ export const endsWithPrompt = (output: string): boolean => /(?:[#$>] |try pressi
 
 const commandsOf = (steps: readonly Step[]): readonly Step<Command>[] => steps.filter((step) => step.kind === 'command');
 
-const usesCluster = ({ text }: Command): boolean => isClusterCommand(text) || kubectlAliasIn(text) !== undefined;
-
 /** Whether the author has typed kubectl at the same machine's prompt before. A lone sign, such as `$`, is the same everywhere. */
 function hasOwnPrompt({ prompt }: Command, earlier: readonly Command[]): boolean {
-  return prompt.length > 1 && earlier.some((each) => usesCluster(each) && hostOfPrompt(each.prompt) === hostOfPrompt(prompt));
+  return prompt.length > 1 && earlier.some((each) => isClusterCommand(each.text) && hostOfPrompt(each.prompt) === hostOfPrompt(prompt));
 }
 
 function belongsInShell({ steps, chapters }: Sheet, step: Step<Command>, opener: Step<Command>): boolean {
@@ -35,14 +33,20 @@ function belongsInShell({ steps, chapters }: Sheet, step: Step<Command>, opener:
 
   const isInPod = !/(?:^|\s)ssh\b/.test(opener.text);
   const namesManifest = /\.ya?ml\b/.test(step.text.split('\n', 1).join());
-  if (step.edit?.name || step.leavesShell || usesCluster(step) || namesManifest || (isInPod && WORKSTATION_PROGRAM.test(step.text)))
+  if (
+    step.edit?.name ||
+    step.leavesShell ||
+    isClusterCommand(step.text) ||
+    namesManifest ||
+    (isInPod && WORKSTATION_PROGRAM.test(step.text))
+  )
     return false;
 
   // An author who has shown the shell's prompt, and then shows the first one again, has left the shell.
   const between = commandsOf(steps.slice(opener.index + 1, step.index));
   if (step.prompt === opener.prompt && between.some(({ prompt }) => prompt !== opener.prompt)) return false;
 
-  const ending = commandsOf(steps.slice(step.index + 1)).find((each) => isExit(each.text) || usesCluster(each));
+  const ending = commandsOf(steps.slice(step.index + 1)).find((each) => isExit(each.text) || isClusterCommand(each.text));
   const isInSameSection = chapters.slice(opener.chapter + 1, step.chapter + 1).every(({ level }) => level === 0);
   return isInSameSection || step.prompt !== opener.prompt || (ending !== undefined && isExit(ending.text));
 }
@@ -51,7 +55,7 @@ function belongsInShell({ steps, chapters }: Sheet, step: Step<Command>, opener:
 export function placeOf(sheet: Sheet, step: Step<Command>, opener: Step<Command> | undefined): Place {
   if (opener) return belongsInShell(sheet, step, opener) ? 'shell' : 'prompt';
 
-  const needsShell = isInnerPrompt(step.prompt) && !usesCluster(step) && !hasOwnPrompt(step, commandsOf(sheet.steps));
+  const needsShell = isInnerPrompt(step.prompt) && !isClusterCommand(step.text) && !hasOwnPrompt(step, commandsOf(sheet.steps));
   return isExit(step.text) || needsShell ? 'nowhere' : 'prompt';
 }
 

@@ -46,6 +46,7 @@ $ istioctl install -y
 $ kubectl logs <pod-name>
 $ kubectl apply -f https://k8s.io/examples/pods/simple-pod.yaml
 $ kubectl auth can-i delete nodes --as=anna
+$ kubectl edit namespace default
 $ kubectl run web --image=ngnix:1.27`);
 
   expect(reports.map(({ verdict }) => verdict)).toEqual([
@@ -55,6 +56,7 @@ $ kubectl run web --image=ngnix:1.27`);
     'needsValue',
     'needsDownload',
     'works',
+    'edit',
     'works',
   ]);
   expect(reports[0]?.cause).toContain('pods "missing" not found');

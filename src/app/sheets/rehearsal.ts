@@ -14,7 +14,7 @@ import { differenceOf } from './differences.ts';
 import { type Chosen, type FittedCommand, fitCommand, withChoices } from './fit/fit.ts';
 import { followerOf } from './followers.ts';
 import { type Place, endsWithPrompt, isExit, listenedPort, placeOf } from './places.ts';
-import { isBrokenOnPurpose, isRolloutStatus, stuckRollouts } from './rollouts.ts';
+import { isBrokenOnPurpose, isRolloutStatus, stuckRollouts, workloadIn } from './rollouts.ts';
 import type { Command, Sheet, SheetFile, Step } from './sheet.ts';
 import { type Failure, failureOf, failureOfLine } from './verdicts.ts';
 import { type FileResult, writeSheetFile } from './writing.ts';
@@ -163,11 +163,8 @@ class Rehearsal {
 
     const failure = failureOfLine(outputs, step.printed);
     const stderr = outputs.map((output) => output.stderr).join('');
-    const isStuck = isRolloutStatus(text) && /exceeded its progress deadline|timed out/.test(stderr);
-    if (isStuck || (isRolloutStatus(text) && this.terminal.isLeftWaiting)) {
-      const stuck = await stuckRollouts(this.driver);
-      return this.stuckAt(step, stuck.length > 0 ? stuck : [text.replace(/.*rollout status /, '')]);
-    }
+    const hasGivenUp = /exceeded its progress deadline|timed out/.test(stderr);
+    if (isRolloutStatus(text) && (hasGivenUp || this.terminal.isLeftWaiting)) return this.stuckAt(step, [workloadIn(text)]);
 
     if (failure)
       return judgedOf(

@@ -8,6 +8,12 @@ const SHOWS_FAULT = /ImagePullBackOff|ErrImagePull|CrashLoopBackOff|exceeded its
 
 export const isRolloutStatus = (text: string): boolean => /\srollout status\s/.test(text);
 
+/** Returns the `deployment/web` of a `rollout status`. */
+export function workloadIn(text: string): string {
+  const withoutOptions = text.replaceAll(/\s(?:-n|--namespace|--timeout) \S+|\s-\S+/g, '');
+  return /rollout status ([^|;&#]*)/.exec(withoutOptions)?.[1]?.trim() ?? '';
+}
+
 function isIncomplete({ spec, status }: StoredObject): boolean {
   const wanted = spec?.replicas ?? 1;
   const { replicas = 0, updatedReplicas = 0, readyReplicas = 0 } = status ?? {};

@@ -43,6 +43,8 @@ export class HeadlessTerminal {
   private inputs: readonly UserInput[] = [];
   /** The input index of the last command that reads what is typed. */
   private reader: number | undefined;
+  /** The running line's changes are not played to their results. */
+  private leavesUnderWay = false;
   /** The last change has printed its answer, and has not been played to its result. */
   private isChangeUnderWay = false;
 
@@ -61,7 +63,7 @@ export class HeadlessTerminal {
       clusterOptions: () => config.options,
       clear: () => undefined,
       firstNode: () => config.nodes[0]?.name,
-      kubectl: (line) => this.runInCluster(line, false),
+      kubectl: (line) => this.runInCluster(line),
       recordSkipped: async (step) => void (await this.give({ ...step, type: 'stepSkipped' })),
       addNode: async (node) => void (await this.give({ type: 'nodeAdd', node })),
       runReadOnly: async (line) => (await driver.query<'look'>({ ...line, type: 'look' })).output ?? failed(terminalText('onlyReads')),
@@ -105,6 +107,7 @@ export class HeadlessTerminal {
       return { outputs: [failed(terminalText('syntax', { near }), 2)] };
     }
 
+    this.leavesUnderWay = leavesUnderWay;
     const control = new AbortController();
     const stop = (): void => control.abort();
     let timer = setTimeout(stop, SHELL_MS_MAX);
@@ -112,9 +115,9 @@ export class HeadlessTerminal {
     let limit: string | undefined;
     let outputs: readonly ProgramOutput[] = [];
 
-    const kubectl: TerminalEnvironment['kubectl'] = async (line) => {
+    const kubectl: TerminalEnvironment['kubectl'] = async (line, ...rest) => {
       clearTimeout(timer);
-      const output = await this.runInCluster(line, leavesUnderWay);
+      const output = await this.around.kubectl(line, ...rest);
       this.finished.push({ line, output });
       timer = setTimeout(stop, SHELL_MS_MAX);
       if (++commands >= COMMANDS_MAX || output.exitCode === undefined) stop();
@@ -203,13 +206,13 @@ export class HeadlessTerminal {
   }
 
   /** As in the page, a read is answered from a copy of the cluster, and is given to the cluster as well. */
-  private async runInCluster(line: CommandLine, leavesUnderWay: boolean): Promise<ProgramOutput> {
+  private async runInCluster(line: CommandLine): Promise<ProgramOutput> {
     const { output, changes, follows } = await this.driver.query<'look'>({ ...line, type: 'look', isPrinted: true });
     if (output && line.program === 'date') return output;
 
     const command = { ...line, type: 'kubectl', ...(!changes && { looks: true }) } as const;
     const input = changes ? withImageFacts(command, this.around.files.all(), this.inputs) : command;
-    const index = await (changes && leavesUnderWay ? this.begin(input) : this.give(input));
+    const index = await (changes && this.leavesUnderWay ? this.begin(input) : this.give(input));
     if (output) return output;
 
     const reads = inputModeOf(line);

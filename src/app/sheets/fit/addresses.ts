@@ -30,13 +30,13 @@ interface Objects {
   readonly nodes: readonly StoredObject[];
 }
 
-/** Returns the first two words of the last printed row that has a value. One of them is the name, as the other may be a namespace. */
+/** Returns the first two words of the printed rows that have a value, the last row first. One is a name, and the other may be a namespace. */
 function namesInRowWith(value: string, printed: string): readonly string[] {
   const pattern = new RegExp(String.raw`[\s:]${value.replaceAll('.', String.raw`\.`)}(?![\d.])`);
-  const row = printed.split('\n').findLast((line) => pattern.test(line)) ?? '';
-  return row
-    .trim()
-    .split(/\s+/, 2)
+  const rows = printed.split('\n').filter((line) => pattern.test(line));
+  return rows
+    .toReversed()
+    .flatMap((row) => row.trim().split(/\s+/, 2))
     .map((word) => word.replace(/^\w+\//, ''));
 }
 
@@ -50,8 +50,8 @@ function addressChoices(
   if (LOOPBACK.test(address)) return [];
 
   const names = namesInRowWith(address, printed);
-  const service = services.find((each) => names.includes(nameOfObject(each)));
-  const namedPods = names.flatMap((name) => podsLike(name, pods));
+  const [service] = names.flatMap((name) => services.filter((each) => nameOfObject(each) === name));
+  const namedPods = names.map((name) => podsLike(name, pods)).find((like) => like.length > 0) ?? [];
   if (namedPods.length > 0 && !(service && SERVICE_RANGE.test(address))) return namedPods.map(({ status }) => status?.podIP);
   if (service) return [SERVICE_RANGE.test(address) ? undefined : externalAddressOf(service), clusterAddressOf(service)];
 
@@ -79,7 +79,12 @@ export async function addresses(command: string, printed: () => string, cluster:
   const ofHosts = hosts.map(([, from = '', port = '']) => ({ from, choices: addressChoices(from, port, printed(), own) }));
   const ofPorts = ports.map((from) => {
     const names = namesInRowWith(from, printed());
-    return { from, choices: [...own.services.filter((each) => names.includes(nameOfObject(each))), ...own.services].flatMap(nodePortsOf) };
+    return {
+      from,
+      choices: [...names.flatMap((name) => own.services.filter((each) => nameOfObject(each) === name)), ...own.services].flatMap(
+        nodePortsOf,
+      ),
+    };
   });
   return [...ofHosts, ...ofPorts]
     .map(({ from, choices }) => ({ from, choices: [...new Set(choices)].filter((choice) => choice !== undefined) }))

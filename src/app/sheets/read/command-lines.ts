@@ -35,7 +35,8 @@ const withoutQuoted = (text: string): string => text.replaceAll(/"[^"]*"|'[^']*'
 export const isProgram = (word: string): boolean => PROGRAMS.has(word);
 
 /** A command that talks to the cluster from the user's own machine. */
-export const isClusterCommand = (text: string): boolean => /(?:^|[\s(|;&`])(?:kubectl|helm|minikube)\s|^(?:k|kind)\s/.test(text);
+export const isClusterCommand = (text: string): boolean =>
+  /(?:^|[\s(|;&`])(?:kubectl|helm|minikube)\s|^(?:k|kind)\s/.test(text) || kubectlAliasIn(text) !== undefined;
 
 export const isAssignment = (text: string): boolean => /^[A-Za-z_]\w*=\S/.test(text);
 
@@ -101,7 +102,7 @@ export function withoutRemark(text: string): string {
 
   const masked = text.replaceAll(/"[^"]*"|'[^']*'/g, (quoted) => '_'.repeat(quoted.length));
   const start = masked.search(
-    / \/\/(?: |\p{Script=Han})| {2}\p{Script=Han}|(?<=\S)#\s*\p{Script=Han}| ?（| <-+ | ←| `(?=[^`]*\p{Script=Han})[^`]*`$/u,
+    / \/\/(?: |\p{Script=Han})| {2}[-=>]*\p{Script=Han}|(?<=\S)#\s*\p{Script=Han}| ?（| <-+ | ←| `(?=[^`]*\p{Script=Han})[^`]*`$/u,
   );
   // A remark within a comment is left to the shell.
   return (start < 0 || / #/.test(masked.slice(0, start)) ? text : text.slice(0, start)).trimEnd();

@@ -160,7 +160,8 @@ function otherName(place: Place): string | undefined {
   const [before] = partsBefore(parts, index);
   const inHeading = before?.kind === 'heading' ? only(namesIn(before.title)) : undefined;
   const name = ownName(code) ?? namesIn(lead).at(-1) ?? inHeading;
-  if (code.language === 'dockerfile' && /^FROM /m.test(code.text)) return name?.includes('Dockerfile') ? name : 'Dockerfile';
+  if ((code.language === 'dockerfile' || name === 'Dockerfile') && /^FROM /m.test(code.text))
+    return name?.includes('Dockerfile') ? name : 'Dockerfile';
   if (name === undefined || isAbridged(code.text)) return undefined;
 
   const isGiven = CREATES_FILE.test(lead) || namesIn(code.info).length > 0;

@@ -20,10 +20,12 @@ const MAY_EDIT = instructionWith(
 );
 const APPLIES = instructionWith(
   'apply|re-?apply|deploy|redeploy',
-  '(?:重新|再次|然后|并)(?:应用|部署)|应用(?:该|此|这|上|一下|配置|文件|清单)|apply',
+  '(?:重新|再次|然后|并)(?:应用|部署)|应用(?:该|此|这|上|一下|配置|文件|清单)|(?:应用|部署)[^，。]{0,30}\\.ya?ml|apply',
 );
 const NEGATED =
   /\b(?:not|never|without|no need to) (?:\w+ ){0,2}(?:edit|modify|change|apply)|n['’]t (?:\w+ ){0,2}(?:edit|modify|change|apply)|(?:不要|不用|无需|不需要|不能)(?:修改|编辑|更改)/i;
+/** Chinese verbs have no imperative form. These words show that a sentence only speaks about a change. */
+const DESCRIBES_CHANGE = /(?:有|不可|临时)(?:修改|更改)|(?:修改|更改)(?:的|了|后的|方式)|(?:修改|更改)[^，。]{0,12}会/;
 const MENTIONS_FILE = /\b(?:files?|manifests?|ya?ml)\b|文件|清单|yaml/i;
 const KUBECTL_EDIT = /^(?:\w+=\S+ )?(?:kubectl|k)\b[^|\n]* edit /;
 /** A command that makes a change by itself. */
@@ -84,7 +86,7 @@ class InstructionReader {
     if (part.kind === 'command') return [this.withEdit(part, index)];
     if (isFragment(part) && this.excerpts.has(part)) return [{ kind: 'listing', role: 'excerpt', line: part.line, text: part.text }];
 
-    const sentences = sentencesOf(part).filter(({ text }) => !NEGATED.test(text));
+    const sentences = sentencesOf(part).filter(({ text }) => !NEGATED.test(text) && !DESCRIBES_CHANGE.test(text));
     if (sentences.length === 0) return [part];
 
     const following = partsAfter(this.parts, index);

@@ -4,7 +4,7 @@ import type { Command } from '../sheet.ts';
 import { commandAt } from './drafts.ts';
 import { indentOf, isBlank } from './source.ts';
 
-const FILE_NAME = /(?<![\w./:~-])[\w./~-]*\w\.(?:ya?ml|json|properties|conf|env|html|txt|sh|py|js)(?![\w-])|\bDockerfile\b/g;
+const FILE_NAME = /(?<![\w./:~-])[\w./~-]*\w\.(?:ya?ml|json|properties|conf|env|html|txt|sh|py|js|go)(?![\w-])|\bDockerfile\b/g;
 const FILE_FLAG = /\s(?:-f|--filename)[ =]+["']?([^\s"'|;]+\.(?:ya?ml|json))/g;
 const WRITTEN_FILE = /(?:>|\btee|\s-[oO]) *([\w./~-]+\.\w+)/g;
 /** Captures the editor or the pager, and its file. */

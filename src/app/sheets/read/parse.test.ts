@@ -51,7 +51,21 @@ describe('commands', () => {
     expect(stepsOf(block)).toEqual(['kk expose deployment web --port=80', 'kk get svc web']);
   });
 
+  test('may lack the prompt that others have, unless they begin a sentence', () => {
+    expect(stepsOf(fenced('', `$ ${GET}`, '', 'docker build .', `${GET} 命令会列出 Pod`))).toEqual([GET, 'docker build .']);
+  });
+
+  test('are two steps if one line has a change and its watch', () => {
+    expect(stepsOf(fenced('sh', `${APPLY} && ${GET} -w`, `${APPLY} && ${GET}`))).toEqual([APPLY, `${GET} -w`, `${APPLY} && ${GET}`]);
+  });
+
+  test('know the output that stands below them as a comment', () => {
+    const { steps } = read([fenced('sh', GET, ...TABLE.map((row) => `# ${row}`), GET, '# Now wait')]);
+    expect(steps).toMatchObject([{ printed: TABLE.join('\n') }, { printed: '' }]);
+  });
+
   test('lose a remark in Chinese', () => {
+    expect(stepsOf(fenced('shell', `${GET}   ----三个`))).toEqual([GET]);
     expect(stepsOf(fenced('shell', '查看 Pod', `${GET}   查看状态`, `${GET} //再看一次`, `${GET} \`第三次\``))).toEqual([GET, GET, GET]);
   });
 
@@ -220,6 +234,7 @@ describe('files', () => {
     expect(stepsOf(...file, fenced('', 'kubectl logs web'))).toEqual(['file pod.yaml', 'kubectl logs web']);
     expect(unusedOf(...file)).toEqual([`notApplied: ${APPLY}`]);
     expect(unusedOf(...file, 'Apply the file.')).toEqual(['applySentence: Apply the file.']);
+    expect(unusedOf('部署 `web.yaml` 作为后端。')).toEqual(['applySentence: 部署 web.yaml 作为后端。']);
     expect(unusedOf(...file, 'Apply the file:', fenced('', APPLY))).toEqual([]);
   });
 });
@@ -249,6 +264,10 @@ describe('edits', () => {
       'editSentence: Change the port in the manifest.',
     ]);
     expect(stepsOf(fenced('', APPLY, '# edit pod.yaml', APPLY))).toEqual([APPLY, APPLY]);
+  });
+
+  test('are not made of a Chinese sentence about the effect of a change', () => {
+    expect(stepsOf(applied, '修改容器配置会触发重启：', applied)).toEqual([APPLY, APPLY]);
   });
 
   test('are not made of a sentence that describes the next command', () => {

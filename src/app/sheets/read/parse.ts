@@ -2,9 +2,10 @@
 //
 //     Markdown --dialects, then the parser--> blocks --> commands, code and prose --> files and edits --> corrections --> chapters
 import { SHEET_LIMITS } from '#app/state/saved-sheet.ts';
-import type { Sheet, SheetChapter, SheetProblem, Step } from '../sheet.ts';
+import type { Command, Sheet, SheetChapter, SheetProblem, Step } from '../sheet.ts';
 import { type Block, type CodeBlock, blocksOf } from './blocks.ts';
 import { withCautions, withLaterWarnings } from './cautions.ts';
+import { looksPrinted } from './command-lines.ts';
 import { withCorrections } from './corrections.ts';
 import { toCommonMark } from './dialects/index.ts';
 import { frontMatterTitle } from './dialects/slides.ts';
@@ -60,13 +61,20 @@ function draftsOf(blocks: readonly Block[]): readonly Draft[] {
   return parts;
 }
 
-/** Gives each command the output that the sheet shows for it, perhaps after a sentence such as "You should see". */
-function withPrinted(parts: readonly ClassedDraft[]): readonly ClassedDraft[] {
-  return parts.map((part, index) => {
-    const next = part.kind === 'command' ? beyondProse(partsAfter(parts, index)) : undefined;
-    return part.kind === 'command' && next?.kind === 'listing' && next.role === 'output' ? { ...part, printed: next.text } : part;
-  });
+/** Returns the output that the sheet shows for a command: below it, perhaps as a comment, or after a sentence such as "You should see". */
+function printedFor(command: Command, parts: readonly ClassedDraft[], index: number): string {
+  const next = beyondProse(partsAfter(parts, index));
+  if (next?.kind === 'listing' && next.role === 'output') return next.text;
+
+  const below = parts[index + 1];
+  const isCommentBelow =
+    below?.kind === 'unused' && below.reason === 'comment' && below.line === command.line + command.text.split('\n').length;
+  const uncommented = isCommentBelow ? below.text.replaceAll(/^# ?/gm, '') : '';
+  return looksPrinted(uncommented.split('\n', 1).join()) ? uncommented : '';
 }
+
+const withPrinted = (parts: readonly ClassedDraft[]): readonly ClassedDraft[] =>
+  parts.map((part, index) => (part.kind === 'command' ? { ...part, printed: printedFor(part, parts, index) } : part));
 
 /** A separator begins a chapter with the same title, unless a heading follows it. */
 function sheetOf(parts: readonly ClassedDraft[], title: string): Sheet {

@@ -37,7 +37,8 @@ export const beginsManifest = (line: string): boolean => /^(?:(?:apiVersion|kind
 /** Returns the command of `# kubectl get pods`. `# kubectl 常用命令` and `# watch the pods` have none. */
 export function commandAfterHash(line: string): string | undefined {
   const rest = /^# ?(\S.*)/.exec(line)?.[1];
-  const isRemark = rest === undefined || /^\S+ (?:\S+ )?\p{Script=Han}|^\S+ (?:the|a|an|to|all|it|and|this|your) /u.test(rest);
+  const isRemark =
+    rest === undefined || /^\S+ (?:\S+ ?)?\p{Script=Han}|^\S+ (?:the|an?|another|to|all|it|this|your) |^[^#'"]* and /u.test(rest);
   return !isRemark && readsAsCommand(rest) ? rest : undefined;
 }
 

@@ -1,4 +1,5 @@
 // Reads a code block as a terminal's transcript, and classes each of its lines.
+import { isWatch } from '../followers.ts';
 import type { Command, Unused } from '../sheet.ts';
 import type { CodeBlock } from './blocks.ts';
 import {
@@ -32,6 +33,12 @@ const PRINTS_FILE = /^(?:sudo )?(?:cat|less|more|head|tail|grep) [^<>]*$/;
 
 /** Whether a command prints lines such as `HOME=/root`. */
 export const printsAssignments = (command: string): boolean => /(?:^|\s)(?:env|printenv|set)\s*(?:$|\|)|(?:^|\s)cat [^<>]+$/.test(command);
+
+/** Splits `kubectl apply -f a.yaml && kubectl get pods -w`, so that the watch can start while the change is under way. */
+function withWatchApart(command: Command): readonly Command[] {
+  const [, change, watch = ''] = /^(kubectl [^\n"'|;&#]*[^\s"'|;&#]) *(?:&&|;) *(kubectl [^\n;&]+)$/.exec(command.text) ?? [];
+  return change !== undefined && isWatch(watch) ? [change, watch].map((text) => ({ ...command, text })) : [command];
+}
 
 class TranscriptReader {
   readonly parts: (Command | Unused | Code)[] = [];
@@ -124,8 +131,9 @@ class TranscriptReader {
     if (!readsAsCommand(line)) return 'output';
 
     const isPrintedText = [PRINTS_COMMANDS, PRINTS_FILE].some((pattern) => pattern.test(this.lastCommand ?? ''));
-    const isForgotten = this.style === 'prompts' && this.run?.lineClass !== 'output' && !isPrintedText && isClusterCommand(line);
-    if (isForgotten) return 'command';
+    const isForgotten = this.style === 'prompts' && this.run?.lineClass !== 'output' && !isPrintedText;
+    // A sentence may begin with a command.
+    if (isForgotten && line.trim().includes(' ') && !/^[^#"']*\p{Script=Han}/u.test(line)) return 'command';
     return isClusterCommand(line) || (this.run?.lineClass !== 'output' && !isPrintedText) ? 'unclear' : 'output';
   }
 
@@ -159,7 +167,7 @@ class TranscriptReader {
     if (lineClass === 'command') this.lastCommand = command.text;
 
     const reason = lineClass === 'command' ? (this.block.aside ?? (isSynopsis(command.text) ? 'synopsis' : undefined)) : lineClass;
-    this.parts.push(reason ? offered(command, reason) : command);
+    this.parts.push(...(reason ? [offered(command, reason)] : withWatchApart(command)));
   }
 }
 
