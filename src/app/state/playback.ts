@@ -328,12 +328,6 @@ export const playback = {
     if (verdict === 'hold') holdForLesson();
     else markAtRest();
   },
-  /** Stops where the newest command has answered, so that the next one finds its work under way. That one starts playback again. */
-  async runToAnswer(afterUs: number): Promise<void> {
-    pauseForInteraction();
-    await run(() => worker().update({ type: 'runToAnswer', afterUs }), 0);
-    releasePause();
-  },
   /** Goes to the first step of the chapter that begins at a position. */
   async openChapter(position: number): Promise<void> {
     await playback.seek({ position });

@@ -26,7 +26,7 @@ export default {
   use: 'Use',
   useHint: 'Make this a step',
   dropHint: 'Do not use this',
-  asCommands: 'Not output',
+  asCommands: 'Not output?',
   asCommandsHint: 'Read these lines as steps',
   excerpt: 'Part of the file',
   notUsed: 'Not used: {{reason}}',

@@ -25,7 +25,7 @@ export default {
   use: '采用',
   useHint: '把它作为一步',
   dropHint: '不采用这一项',
-  asCommands: '这不是输出',
+  asCommands: '不是输出？',
   asCommandsHint: '把这些行当作要执行的步骤',
   excerpt: '文件片段',
   notUsed: '未采用：{{reason}}',

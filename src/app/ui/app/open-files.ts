@@ -86,7 +86,8 @@ const hasNodes = ({ text }: { readonly text: string }): boolean => /\ballocatabl
 async function openWithFiles(sheet: ReadFiles['files'][number], read: Opened): Promise<void> {
   const isOpened = await (await import('../actions/sheets/open.ts')).openSheet(sheet, read.files);
   const names = read.files.map(({ name }) => name);
-  if (isOpened && (read.refused.length > 0 || read.note !== undefined)) notifyUntilRead({ kind: 'problem', text: describe(read, names) });
+  if (isOpened && read.refused.length > 0) notifyUntilRead({ kind: 'problem', text: describe(read, names) });
+  else if (isOpened && read.note !== undefined) notify(read.note, { kind: 'problem' });
   else if (isOpened && sheet.guessed) notify(describe(read, names));
 }
 
@@ -148,7 +149,7 @@ async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
     read.sessions.flatMap(({ files }) => files),
     cluster?.lesson,
   );
-  const isProblem = read.refused.length > 0 || read.note !== undefined || read.files.length + read.sessions.length === 0;
+  const isProblem = read.refused.length > 0 || read.files.length + read.sessions.length === 0;
   const action = sheetOfferAmong(names);
   if (isProblem) notifyUntilRead({ kind: 'problem', text: describe(read, names), ...(action && { action }) });
   else if (snapshots.length > 0) (await import('../actions/open-snapshot.ts')).offerSnapshot(snapshots);

@@ -11,6 +11,7 @@ import { isSkipping, releasePause } from '#app/state/playback.ts';
 import { changeSheet } from '#app/state/sheet.ts';
 import { type WorldState, useWorld, world } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
+import { run as runInWorker, worker } from '#app/state/world.ts';
 import { NO_OUTPUT } from '#app/terminal/output.ts';
 import { type SessionInput, isQuiet } from '#protocol/index.ts';
 import { describeCourseOffer } from '../course-cluster.ts';
@@ -175,6 +176,13 @@ async function beginStep(open: OpenSheet, step: Step, chapter: number): Promise<
   changePlaying(({ runs, chosen }) => ({ runs: { ...runs, [step.index]: { fitted, entry } }, chosen: withChoices(chosen, fitted) }));
 }
 
+/** Stops where the newest command has answered, so that the next one finds its work under way. That one starts playback again. */
+async function runToAnswer(afterUs: number): Promise<void> {
+  world.pause();
+  await runInWorker(() => worker().update({ type: 'runToAnswer', afterUs }), 0);
+  releasePause();
+}
+
 /** Starts a command as soon as the change before it has answered. If that has failed, or needs the user, the command waits its turn. */
 async function beginFollower(change: Step, { step, delayUs }: Follower): Promise<void> {
   const isOver = watchPresentationEnd();
@@ -185,7 +193,7 @@ async function beginFollower(change: Step, { step, delayUs }: Follower): Promise
   const hasWorked = entry()?.state === 'ended' && entry()?.said.every(({ exitCode }) => exitCode === 0);
   if (!hasWorked || isOver() || !isPlayingChange(useWorld.getState())) return;
 
-  await world.runToAnswer(delayUs);
+  await runToAnswer(delayUs);
   const open = currentSheet();
   if (!open || isOver()) return;
 
@@ -267,12 +275,13 @@ async function takeBack({ saved }: OpenSheet, { index }: Step, stepCount: number
   await prepareShell(usePlaying.getState().opener?.index !== index);
   const { [index]: last, [index + stepCount - 1]: _follower, ...runs } = usePlaying.getState().runs;
   const later = useLog.getState().entries.filter(({ id }) => id >= (last?.entry ?? Infinity));
-  for (const { id, state } of later) if (state === 'running') stop(id);
 
   const isLaterChange = ({ input, atUs }: SessionInput): boolean => atUs >= run.atUs && !isQuiet(input);
   const changes = useWorld.getState().model.inputs.filter(isLaterChange).length;
   for (let count = 0; count < changes; count++) await world.undo();
 
+  // A watch that was undone has ended by itself. Stopping it earlier would add an input while the others are taken back.
+  for (const { id } of later) if (findEntry(id)?.state === 'running') stop(id);
   for (const { id } of later) removeEntry(id);
   changePlaying({ runs });
   changeSheet({ runs: saved.runs.slice(0, -stepCount) });
