@@ -38,7 +38,8 @@ export type Block = CodeBlock | HeadingBlock | ProseBlock;
  * that follows `<details>` without an empty line.
  */
 const UNNEEDED_CONSTRUCTS =
-  'attention autolink characterEscape characterReference codeText definition hardBreakEscape htmlFlow htmlText labelEnd labelStartImage labelStartLink';
+  'attention autolink characterEscape characterReference codeText definition hardBreakEscape htmlFlow htmlText ' +
+  'labelEnd labelStartImage labelStartLink';
 const OPTIONS: Options = { extensions: [{ disable: { null: UNNEEDED_CONSTRUCTS.split(' ') } }] };
 /** The parser's time grows with the square of the number of lists and quotes that begin on one line. */
 const DEEP_NESTING = /^(?:\s{0,8}(?:>|[-*+]\s|\d{1,9}[.)]\s)){12}/;

@@ -17,7 +17,8 @@ const PROGRAMS = wordsOf(
 /** The programs whose name may also begin a sentence or a line of output. */
 const ENGLISH_WORDS = wordsOf(
   'for while until if make find host service open more less free top head tail code source export date exit clear go id kind node links ' +
-    'route jobs mount kill watch http kubelet containerd hostname uptime env tree echo sleep java python ping set test time timeout read wait',
+    'route jobs mount kill watch http kubelet containerd hostname uptime env tree echo sleep java python ping ' +
+    'set test time timeout read wait',
 );
 const KUBECTL_VERBS = new Set([...VERBS, 'completion', 'convert', 'plugin', 'krew', 'alpha', 'rolling-update', 'help', 'ns', 'ctx']);
 /** `./run.sh`, `. env.sh`, `[ -d work ]`, `(cd lab && make)`, `greet() {` and any program with an option. */

@@ -1,6 +1,7 @@
 // The parts of a sheet while it is being read, and the ways to look at a part's neighbours.
 import type { Command, Listing, SheetFile, Unused, UnusedReason } from '../sheet.ts';
 import type { HeadingBlock } from './blocks.ts';
+import { ANNOUNCES_OUTPUT, ASKS_NO_CHANGE } from './phrases.ts';
 import type { Aside } from './source.ts';
 
 export interface Sentence {
@@ -33,6 +34,8 @@ export type Draft = HeadingBlock | Passage | Code | Command | SheetFile | Listin
 
 /** The most parts between two that belong together, such as a manifest and the command that applies it. */
 const REACH = 16;
+const ANNOUNCEMENT_LENGTH = 80;
+const SENTENCE_MAX = 300;
 
 export const commandAt = (line: number, text: string, prompt = ''): Command => ({ kind: 'command', line, text, prompt, printed: '' });
 
@@ -47,9 +50,9 @@ export function commandIn(part: Draft | undefined): Command | undefined {
   return step?.kind === 'command' ? step : undefined;
 }
 
-/** Comments, and the commands that a sentence mentions, do not separate the parts around them. */
+/** Comments, and the offers for a sentence, do not separate the parts around them. */
 const isRemark = (part: Draft): boolean =>
-  part.kind === 'unused' && ['comment', 'commentedOut', 'hidden', 'inSentence'].includes(part.reason);
+  part.kind === 'unused' && ['comment', 'commentedOut', 'hidden', 'inSentence', 'applySentence'].includes(part.reason);
 
 export const partsWithin = (parts: readonly Draft[], index: number): readonly Draft[] => parts.slice(index + 1, index + 1 + REACH);
 
@@ -77,8 +80,14 @@ export function leadOf(parts: readonly Draft[], index: number): string {
   return before?.kind === 'prose' ? (before.sentences.at(-1)?.text ?? '') : '';
 }
 
-/** Whether a sentence introduces printed output. */
-export const announcesOutput = (sentence: string): boolean =>
-  /\b(?:outputs?|similar to|(?:should|will|'ll) (?:see|get)|looks? like|results?|prints?|response|returns?)\b|输出|结果|显示|返回/i.test(
-    sentence.slice(-80),
-  );
+/** Whether a sentence ends by introducing printed output. */
+export const announcesOutput = (sentence: string): boolean => ANNOUNCES_OUTPUT.test(sentence.slice(-ANNOUNCEMENT_LENGTH));
+
+/** Lists the sentences of prose or of a comment that may tell the reader to do something. */
+export function instructionsIn(part: Draft): readonly Sentence[] {
+  const isComment = part.kind === 'unused' && part.reason === 'comment';
+  const sentences = isComment ? [{ line: part.line, text: commentWords(part.text) }] : part.kind === 'prose' ? part.sentences : [];
+  return sentences.filter(({ text }) => !ASKS_NO_CHANGE.test(text));
+}
+
+export const shortened = (text: string): string => (text.length > SENTENCE_MAX ? `${text.slice(0, SENTENCE_MAX)}…` : text);

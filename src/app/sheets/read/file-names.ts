@@ -13,6 +13,7 @@ import {
   objectNameOf,
   pathsIn,
 } from './manifests.ts';
+import { CREATES_FILE } from './phrases.ts';
 
 /** A block in its sheet. */
 export interface Place {
@@ -23,7 +24,6 @@ export interface Place {
   readonly isNew: (path: string) => boolean;
 }
 
-export const CREATES_FILE = /\b(?:create|save|write|paste|copy|put|named|called)\b|创建|新建|保存|编写|写入|添加文件/i;
 /** The usual abbreviations of kinds in the names of files. */
 const SHORT_KINDS: Readonly<Record<string, string>> = {
   deployment: 'deploy',

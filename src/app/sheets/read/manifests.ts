@@ -1,7 +1,7 @@
 // What the reader can tell about a manifest, and about the files that a text or a command names.
 import { baseName } from '#lib/shell/paths.ts';
 import type { Command } from '../sheet.ts';
-import { commandAt } from './drafts.ts';
+import { type Draft, commandAt, commandIn } from './drafts.ts';
 import { indentOf, isBlank } from './source.ts';
 
 const FILE_NAME = /(?<![\w./:~-])[\w./~-]*\w\.(?:ya?ml|json|properties|conf|env|html|txt|sh|py|js|go)(?![\w-])|\bDockerfile\b/g;
@@ -25,6 +25,14 @@ export const isApplying = (command: string): boolean => /\s(?:apply|create|repla
 /** Lists the files that a command writes. */
 export const writtenBy = (command: string): readonly string[] =>
   [...command.split('\n', 1).join().matchAll(WRITTEN_FILE)].map(([, path = '']) => path);
+
+/** Maps the base name of each file that a sheet gives, writes or applies to its path. */
+export function knownPaths(parts: readonly Draft[]): ReadonlyMap<string, string> {
+  const commands = parts.flatMap((part) => commandIn(part)?.text ?? []);
+  const given = parts.flatMap((part) => (part.kind === 'file' ? part.name : []));
+  const paths = [...commands.flatMap(pathsIn), ...commands.flatMap(writtenBy), ...given];
+  return new Map(paths.filter((path) => !path.includes('://')).map((path) => [baseName(path), path]));
+}
 
 /** Reads `vi pod.yaml` or `cat pod.yaml`. */
 export function fileOpenedBy(command: string): { readonly name: string; readonly isEditor: boolean } | undefined {

@@ -254,9 +254,14 @@ describe('edits', () => {
   test.each([
     ['before a comment', ['Edit `pod.yaml` so that it has one label.', fenced('', '# send it again', APPLY)]],
     ['that is not the last', ['Now update the selector. Both versions then get requests.', applied]],
+    ['before a command that changes something else', ['Edit `pod.yaml` to add a port.', fenced('', 'echo done')]],
     ['in Chinese', ['把副本数改为 3，再应用一次：', applied]],
   ])('are found in a sentence %s', (_, lines) => {
-    expect(stepsOf(applied, ...lines)).toEqual([APPLY, 'stop: vi pod.yaml', APPLY]);
+    expect(stepsOf(applied, ...lines)).toEqual([APPLY, 'stop: vi pod.yaml', expect.not.stringContaining('stop')]);
+  });
+
+  test('come before the offer to apply their file', () => {
+    expect(labelsOf(read([applied, 'Edit `pod.yaml`. Then apply it.'], ['4.1']))).toEqual([APPLY, 'stop: vi pod.yaml', APPLY]);
   });
 
   test('are only offered if the file is not certain, or the sentence is a comment', () => {

@@ -3,6 +3,7 @@
 //     Markdown --dialects, then the parser--> blocks --> commands, code and prose --> files and edits --> corrections --> chapters
 import { SHEET_LIMITS } from '#app/state/saved-sheet.ts';
 import type { Command, Sheet, SheetChapter, SheetProblem, Step } from '../sheet.ts';
+import { withApplyOffers } from './applies.ts';
 import { type Block, type CodeBlock, blocksOf } from './blocks.ts';
 import { withCautions, withLaterWarnings } from './cautions.ts';
 import { looksPrinted } from './command-lines.ts';
@@ -10,11 +11,12 @@ import { withCorrections } from './corrections.ts';
 import { toCommonMark } from './dialects/index.ts';
 import { frontMatterTitle } from './dialects/slides.ts';
 import { type Code, type Draft, announcesOutput, beyondProse, leadOf, partsAfter, partsBefore } from './drafts.ts';
-import { CREATES_FILE, ownName } from './file-names.ts';
+import { withEdits } from './edits.ts';
+import { ownName } from './file-names.ts';
 import { type ClassedDraft, withFiles } from './files.ts';
-import { withInstructions } from './instructions.ts';
 import { fileOpenedBy, namesIn } from './manifests.ts';
 import { plainWords } from './markup.ts';
+import { CREATES_FILE } from './phrases.ts';
 import { proseParts, withUnfencedCode } from './prose.ts';
 import { sourceOf } from './source.ts';
 import { isOutputLanguage, showsRootPrompt, styleOf } from './styles.ts';
@@ -114,6 +116,7 @@ export function parseSheet(text: string, name: string, corrections: readonly str
   const heading = drafts.find((part) => part.kind === 'heading' && part.level > 0);
   const title = frontMatterTitle(source) || (heading?.kind === 'heading' && heading.title) || name;
 
-  const parts = withCorrections(withInstructions(withFiles(withLaterWarnings(drafts))), corrections);
+  const classed = withFiles(withLaterWarnings(drafts));
+  const parts = withCorrections(withEdits(withApplyOffers(classed)), corrections);
   return parts.length > 2 * SHEET_LIMITS.parts ? 'tooManyParts' : sheetOf(withPrinted(parts), title);
 }

@@ -82,6 +82,6 @@ export function styleOf(block: CodeBlock, { isOutputExpected, hasRootPrompts }: 
   if (beginsManifest(first)) return hasClusterCommand ? 'script' : undefined;
   if (isShellLanguage(language) && !isOutputExpected && !looksPrinted(first)) return 'script';
 
-  const hasIndentedCommand = isTerminal && !isOutputExpected && lines.some((line) => readsAsCommand(line) && isClusterCommand(line));
+  const hasIndentedCommand = isTerminal && lines.some((line) => readsAsCommand(line) && isClusterCommand(line));
   return hasClusterCommand || hasIndentedCommand || (mayHaveRootPrompts && first === '') ? 'unsure' : undefined;
 }
