@@ -14,6 +14,7 @@ import {
 import type { FinishedCommand } from './course-mismatch.ts';
 import { Directory } from './directory.ts';
 import { environmentOf, terminalText } from './environment.ts';
+import { formatCommand } from './format-command.ts';
 import { ShellState, runScript } from './host.ts';
 import { inputModeOf } from './input-mode.ts';
 import { LimitError } from './limits.ts';
@@ -42,6 +43,10 @@ export class HeadlessTerminal {
   private inputs: readonly UserInput[] = [];
   /** The input index of the last command that reads what is typed. */
   private reader: number | undefined;
+  /** The running line's changes are not played to their results. */
+  private leavesUnderWay = false;
+  /** The last change has printed its answer, and has not been played to its result. */
+  private isChangeUnderWay = false;
 
   constructor(driver: ClusterDriver, config: WorldConfig, given: readonly FileText[], web: Web) {
     const files = new Map(given.map(({ name, text }) => [name, text]));
@@ -89,14 +94,20 @@ export class HeadlessTerminal {
     return output && output.exitCode === undefined ? output.stdout : undefined;
   }
 
-  /** Runs a line at the prompt. */
-  async run(text: string): Promise<LineResult> {
+  /** Whether the last command that was given to the cluster is still running. */
+  get isLeftWaiting(): boolean {
+    return this.outputs.get(this.inputs.length - 1)?.exitCode === undefined;
+  }
+
+  /** Runs a line at the prompt. With `leavesUnderWay`, its change is not played to the result; see `runToAnswer` and `finishChange`. */
+  async run(text: string, leavesUnderWay = false): Promise<LineResult> {
     const parsed = parseLine(text);
     if (parsed.kind !== 'script') {
       const near = parsed.kind === 'invalid' ? parsed.near : text.slice(-1);
       return { outputs: [failed(terminalText('syntax', { near }), 2)] };
     }
 
+    this.leavesUnderWay = leavesUnderWay;
     const control = new AbortController();
     const stop = (): void => control.abort();
     let timer = setTimeout(stop, SHELL_MS_MAX);
@@ -133,6 +144,16 @@ export class HeadlessTerminal {
     }
   }
 
+  /** Goes to the moment at which a change that is under way has answered, and `afterUs` further. Returns false if there is none. */
+  async runToAnswer(afterUs: number): Promise<boolean> {
+    if (this.isChangeUnderWay) await this.update({ type: 'runToAnswer', afterUs });
+    return this.isChangeUnderWay;
+  }
+
+  async finishChange(): Promise<void> {
+    if (this.isChangeUnderWay) await this.playToResult();
+  }
+
   /** Sends text to the open shell, and returns what it has printed since. */
   async type(text: string): Promise<string> {
     const inputIndex = this.reader ?? -1;
@@ -141,6 +162,14 @@ export class HeadlessTerminal {
 
     const { stdout, stderr } = this.outputs.get(inputIndex) ?? before;
     return (stdout.slice(before.stdout.length) + stderr.slice(before.stderr.length)).replaceAll('\r\n', '\n');
+  }
+
+  /** Interrupts the running commands whose text passes a test. */
+  async stopCommands(isMeant: (text: string) => boolean): Promise<void> {
+    for (const [inputIndex, input] of this.inputs.entries()) {
+      const isRunning = this.outputs.has(inputIndex) && this.outputs.get(inputIndex)?.exitCode === undefined;
+      if (isRunning && input.type === 'kubectl' && isMeant(formatCommand(input))) await this.give({ type: 'kubectlStop', inputIndex });
+    }
   }
 
   /** Interrupts the command that has opened the shell. */
@@ -163,7 +192,16 @@ export class HeadlessTerminal {
     return this.inputs.length - 1;
   }
 
+  /** Plays only the first step of a change, which gets it its answer, as in the page. */
+  private async begin(input: UserInput): Promise<number> {
+    await this.update({ type: 'input', input });
+    const { story } = await this.update({ type: 'story', move: 'next', playing: true });
+    this.isChangeUnderWay = story?.result === undefined;
+    return this.inputs.length - 1;
+  }
+
   private playToResult(): Promise<Update> {
+    this.isChangeUnderWay = false;
     return this.update({ type: 'story', move: 'result', playing: false });
   }
 
@@ -173,12 +211,14 @@ export class HeadlessTerminal {
     if (output && line.program === 'date') return output;
 
     const command = { ...line, type: 'kubectl', ...(!changes && { looks: true }) } as const;
-    const index = await this.give(changes ? withImageFacts(command, this.around.files.all(), this.inputs) : command);
+    const input = changes ? withImageFacts(command, this.around.files.all(), this.inputs) : command;
+    const index = await (changes && this.leavesUnderWay ? this.begin(input) : this.give(input));
     if (output) return output;
 
     const reads = inputModeOf(line);
     if (reads) this.reader = index;
-    const isWaiting = (): boolean => this.outputs.get(index)?.exitCode === undefined && !follows && !reads;
+    const isEndless = follows && !line.args.includes('rollout');
+    const isWaiting = (): boolean => this.outputs.get(index)?.exitCode === undefined && !isEndless && !reads;
     for (let move = 0; move < MOVES_MAX && isWaiting(); move++) await this.playToResult();
     return this.outputs.get(index) ?? { ...NO_OUTPUT, exitCode: undefined };
   }

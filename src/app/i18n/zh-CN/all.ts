@@ -15,3 +15,4 @@ export { default as logging } from './logging.ts';
 export { default as storage } from './storage.ts';
 export { default as trials } from './trials.ts';
 export { default as node } from './node.ts';
+export { default as sheets } from './sheets.ts';
