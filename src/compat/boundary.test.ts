@@ -59,6 +59,7 @@ const FILES_WITH_OLDER_BEHAVIOR: readonly string[] = [
   'sim/wire/cri.ts',
   'sim/world.ts',
   'app/terminal/kubectl.ts',
+  'app/ui/actions/sheets/current.ts',
   'worker/connections/settings.ts',
   'worker/host.ts',
   'worker/queries/rubric/applies.ts',

@@ -340,6 +340,15 @@ export const RULE_SCENARIOS: Readonly<Record<string, RuleScenario>> = {
       kubectl('delete pod web --wait=false'),
     ],
   },
+  ingressCopies: {
+    savedBy: EIGHTH,
+    commands: [
+      apply(ingressNginx.text.replace('registry.k8s.io/ingress-nginx/controller', 'someone/ingress-nginx-controller')),
+      WEB,
+      kubectl('create ingress web --class=nginx --rule=/*=web:80'),
+    ],
+    probe: kubectl('exec web -- curl -s ingress-nginx-controller.ingress-nginx'),
+  },
   nfsVolumes: {
     savedBy: FOURTH,
     commands: [

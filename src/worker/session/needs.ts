@@ -5,8 +5,9 @@ import { memberCountOf } from '#lib/kubernetes/federation.ts';
 import { isObject } from '#lib/base/is-object.ts';
 import type { LazyModule } from '#lib/base/lazy-module.ts';
 import { engineOf } from '#lib/calls/engines.ts';
+import { CURRENT_OPTIONS } from '#lib/base/compat/versions.ts';
 import type { CatalogueImage } from '#lib/catalog/images/entry.ts';
-import { pulledImage } from '#lib/catalog/images/registry.ts';
+import { imageThatRuns, pulledImage } from '#lib/catalog/images/registry.ts';
 import { re2 } from '#lib/go/lazy-modules.ts';
 import { helmModule } from '#workstation/lazy-helm.ts';
 import { allKubectlCommands } from '#workstation/lazy-kubectl.ts';
@@ -160,7 +161,14 @@ function containersOf(object: unknown): readonly Readonly<Record<string, unknown
   return [...[initContainers, containers].flat().filter(isObject), ...containersOf(template ?? jobTemplate)];
 }
 
-function containerNeeds({ image, command, args, stdin, lifecycle, ...rest }: Readonly<Record<string, unknown>>): Needs {
+/** A copy of ingress-nginx runs as the original, or as a stand-in in an older cluster. */
+function containerNeeds(container: Readonly<Record<string, unknown>>): Needs {
+  const { image } = container;
+  const original = typeof image === 'string' ? imageThatRuns(image, CURRENT_OPTIONS) : image;
+  return original === image ? imageNeeds(container) : [...imageNeeds(container), ...imageNeeds({ ...container, image: original })];
+}
+
+function imageNeeds({ image, command, args, stdin, lifecycle, ...rest }: Readonly<Record<string, unknown>>): Needs {
   const entry = typeof image === 'string' ? pulledImage(image) : undefined;
   const software = entry?.software === undefined || PRELOADED_SOFTWARE.has(entry.software) ? [] : [onDemandSoftware];
   if (entry?.actor) return [...software, ...(BY_ACTOR[entry.actor.kind] ?? [])];

@@ -111,6 +111,8 @@ export const RULES = {
   stressMemory: 9,
   /** After a machine has been replaced under its name, the API server refuses every status of the pods that were bound to it. */
   replacedMachines: 10,
+  /** A copy of ingress-nginx in someone's own account is a stand-in, and routes nothing. */
+  ingressCopies: 10,
 } satisfies Record<string, BehaviorVersion>;
 
 export type Rule = keyof typeof RULES;

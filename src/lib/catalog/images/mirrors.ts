@@ -65,3 +65,12 @@ export function possibleOriginals(repository: string): readonly string[] {
   const paths = COPY_HOST.test(host) && !AMBIGUOUS.test(name) ? [path, name] : [path];
   return paths.map((each) => qualify(`docker.io/${each}`));
 }
+
+/**
+ * Returns the image of ingress-nginx that a repository copies. Guides keep such copies in any account, with the path written as one name:
+ * `someone/ingress-nginx-controller` or `someone/google-containers.ingress-nginx.controller`.
+ */
+export function ingressNginxOriginal(repository: string): string | undefined {
+  if (/(?:ingress[-_]nginx[-_./]|nginx-ingress-)controller$/.test(repository)) return `${KUBERNETES}ingress-nginx/controller`;
+  return repository.endsWith('kube-webhook-certgen') ? `${KUBERNETES}ingress-nginx/kube-webhook-certgen` : undefined;
+}

@@ -1,10 +1,12 @@
 // Simulates the registries: whether a pull succeeds, and containerd's error if it does not.
 import { hasRule } from '#lib/base/compat/rules.ts';
+import type { ClusterOptions } from '#lib/base/compat/versions.ts';
 import { findRepository } from './aliases.ts';
 import { CATALOGUE } from './catalogue.ts';
 import type { CatalogueImage } from './entry.ts';
 import { lookUpImage, standIn } from './lookup.ts';
 import type { ImageMistake } from './lookup.ts';
+import { ingressNginxOriginal } from './mirrors.ts';
 import { isNonexistentName } from './mistakes.ts';
 import { hasStandIns } from './option.ts';
 import { digestOf, parseImage } from './reference.ts';
@@ -53,6 +55,13 @@ export function pulledImage(name: string): CatalogueImage {
   const reference = parseImage(name);
   const found = (typeof reference === 'string' ? undefined : findRepository(reference.repository)) ?? lookUpImage(name);
   return 'mistake' in found ? standIn(name) : found;
+}
+
+/** Returns the name of the image that runs in a pod. It differs from `name` for a copy of ingress-nginx, which would be a stand-in. */
+export function imageThatRuns(name: string, options: ClusterOptions): string {
+  const { isStandIn, repository } = pulledImage(name);
+  const original = isStandIn && hasRule(options, 'ingressCopies') ? ingressNginxOriginal(repository) : undefined;
+  return original ?? name;
 }
 
 const failure = ({ familiar }: ImageReference, cause: string): string =>

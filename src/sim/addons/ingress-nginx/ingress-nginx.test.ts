@@ -1,6 +1,7 @@
 // Tests ingress-nginx by installing its manifest and sending requests from outside the cluster.
 import { describe, expect, it } from 'vitest';
 import { ingressNginx } from '#lib/catalog/addons/ingress-nginx.ts';
+import { STAND_IN_OPTIONS } from '#lib/catalog/images/option.ts';
 import { TestCluster } from '#testing/clusters.ts';
 import type { Ingress } from '../../api/generated/types.ts';
 import { hashWorld } from '../../kernel/hash.ts';
@@ -198,4 +199,18 @@ describe('ingress-nginx', () => {
     session.runUntil(untilUs);
     expect(hashWorld(session.kernel.checkpoint())).toBe(want);
   });
+});
+
+it.each([
+  'someone/ingress-nginx-controller',
+  'someone/google-containers.ingress-nginx.controller',
+  'harbor.school.cn/ingress-nginx/controller',
+])('routes requests under the name %s', (copy) => {
+  const cluster = new TestCluster(1, 1, undefined, ['cloud-controller-manager'], STAND_IN_OPTIONS);
+  cluster.apply(ingressNginx.text.replace('registry.k8s.io/ingress-nginx/controller', copy));
+  cluster.apply(app('shop') + ingress('site', 'shop.example', [to('/', 'Prefix', 'shop')]));
+  cluster.run(40);
+
+  expect(responderOf(cluster, 'http://shop.example/')).toBe('shop');
+  expect(responderOf(cluster, 'http://other.example/')).toBe('404');
 });

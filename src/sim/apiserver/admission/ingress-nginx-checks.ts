@@ -1,5 +1,5 @@
 // The Ingresses that the admission webhook of ingress-nginx refuses: a pattern in a plain path, and a host and path that are taken.
-import { pulledImage } from '#lib/catalog/images/registry.ts';
+import { imageThatRuns, pulledImage } from '#lib/catalog/images/registry.ts';
 import type { ConfigMap, Container, Ingress, IngressClass, Pod, ValidatingWebhookConfiguration } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { StatusError, badRequest } from '../../api/status.ts';
@@ -36,7 +36,7 @@ function runningControllers(attributes: Attributes): readonly Controller[] {
   const running = (listCached(attributes, 'pods', '') as readonly Pod[]).filter(({ status }) => status?.phase === 'Running');
   return running.flatMap(({ metadata: { namespace = '' }, spec }) =>
     (spec?.containers ?? [])
-      .filter(({ image = '' }) => pulledImage(image).actor?.kind === 'ingress-nginx')
+      .filter(({ image = '' }) => pulledImage(imageThatRuns(image, attributes.server.config.options)).actor?.kind === 'ingress-nginx')
       .map((container) => ({ namespace, container })),
   );
 }

@@ -3,7 +3,7 @@ import { hasRule } from '#lib/base/compat/rules.ts';
 import { NEW_CONTAINER } from './defaults.ts';
 import { newId } from './ids.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { pulledImage } from '#lib/catalog/images/registry.ts';
+import { imageThatRuns, pulledImage } from '#lib/catalog/images/registry.ts';
 import { reportFact } from '../../wire/facts.ts';
 import type { KillContainer, SetMissingImages } from '../../wire/machine.ts';
 import type {
@@ -80,9 +80,15 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
   const withFacts = state.imageFacts ? imageFactsModule.get().withImageFacts(state, withDevices) : withDevices;
   const assumed = state.assumed?.[config.image];
   const plain = assumed ? { ...withFacts, assumedStartUs: assumed.startSeconds * 1_000_000 } : withFacts;
-  state.containers.set(id, newContainerRecord(container, image.built ? state.dockerd.get().applyImage(plain, image.built) : plain));
+  const runs = image.built ? state.dockerd.get().applyImage(plain, image.built) : withOriginalImage(state, plain);
+  state.containers.set(id, newContainerRecord(container, runs));
   const response: CreateContainerResponse = { type: 'cri-create-container-response', requestId, containerId: id };
   sendToKubelet(state, ctx, response, CREATE_US + ctx.random.below(CREATE_JITTER_US));
+}
+
+function withOriginalImage({ args }: RuntimeState, config: ContainerConfig): ContainerConfig {
+  const image = imageThatRuns(config.image, args.options);
+  return image === config.image ? config : { ...config, image };
 }
 
 /** Returns containerd's error for a security profile that the node lacks. AppArmor profiles cannot be loaded in the simulator. */

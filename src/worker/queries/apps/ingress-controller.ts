@@ -1,9 +1,11 @@
 // Makes ingress-nginx a part of the entrance. While it works, each Ingress names it, and its own objects get no cards.
-import { pulledImage } from '#lib/catalog/images/registry.ts';
+import { imageThatRuns, pulledImage } from '#lib/catalog/images/registry.ts';
 import { isPodReady } from '#sim/api/conditions.ts';
 import type { Container, IngressClass, Pod } from '#sim/api/generated/types.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import { INGRESS_NGINX } from '#sim/wire/actors.ts';
+import type { ClusterReader } from '../../reading/cluster-reader.ts';
+import { optionsOf } from '../../reading/behavior-rules.ts';
 import { type Stored, phrase, templateOf } from './cluster.ts';
 import type { Graph } from './graph.ts';
 
@@ -23,12 +25,13 @@ const NAMED_KINDS: ReadonlySet<string> = new Set([
 ]);
 
 /** Returns the container of a workload that runs a simulated program, such as `ingress-nginx`. */
-export function containerRunning(workload: ApiObject, program: string): Container | undefined {
-  return templateOf(workload)?.spec?.containers.find(({ image = '' }) => pulledImage(image).actor?.kind === program);
+export function containerRunning(cluster: Pick<ClusterReader, 'kernel'>, workload: ApiObject, program: string): Container | undefined {
+  const runsProgram = ({ image = '' }: Container): boolean => pulledImage(imageThatRuns(image, optionsOf(cluster))).actor?.kind === program;
+  return templateOf(workload)?.spec?.containers.find(runsProgram);
 }
 
 function isController(graph: Graph, stored: Stored): boolean {
-  return !graph.cluster.controller(stored) && containerRunning(stored.object, INGRESS_NGINX) !== undefined;
+  return !graph.cluster.controller(stored) && containerRunning(graph.cluster, stored.object, INGRESS_NGINX) !== undefined;
 }
 
 const withDependents = (graph: Graph, objects: readonly Stored[]): readonly Stored[] =>

@@ -45,7 +45,7 @@ function routersServedBy({ cluster }: Sources, workload: ApiObject, routers: rea
     return routers.filter(({ key, parents }) => key === gateway || parents.includes(gateway));
   }
 
-  const container = containerRunning(workload, INGRESS_NGINX);
+  const container = containerRunning(cluster, workload, INGRESS_NGINX);
   if (!container) return [];
 
   const flags = flagsOf([...(container.command ?? []), ...(container.args ?? [])]);
@@ -70,10 +70,10 @@ function findProxies(sources: Sources, routers: readonly MapRouter[]): readonly 
 }
 
 /** Lists a proxy's workload and Services with those that were installed for it. A Job that has not completed stays apart. */
-function partsOf({ workloads, services }: Sources, proxy: Proxy): readonly ApiObject[] {
+function partsOf({ cluster, workloads, services }: Sources, proxy: Proxy): readonly ApiObject[] {
   const isOfGateway = controllerOf(proxy.workload)?.kind === 'Gateway';
   if (isOfGateway) {
-    const controllers = workloads.filter((each) => containerRunning(each, GATEWAY_CONTROLLER) && hasReadyPod(each));
+    const controllers = workloads.filter((each) => containerRunning(cluster, each, GATEWAY_CONTROLLER) && hasReadyPod(each));
     const theirServices = services.filter((service) => controllers.some((each) => selectsPodsOf(service, each)));
     return [proxy.workload, ...proxy.services, ...controllers, ...theirServices];
   }
