@@ -32,6 +32,7 @@ const PROMPTS = [
   '└─$ ',
   '~/lab (main) ❯ ',
   '➜  lab git:(main) ✗ ',
+  '(base) ➜  lab git:(main) ✗ ',
   'PS C:\\Users\\Anna Li> ',
   'C:\\lab>',
 ];

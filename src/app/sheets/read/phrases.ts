@@ -54,6 +54,8 @@ const NEGATION = /do not|don['’]t|never|no need to|not (?:need|have) to|should
 export const FORBIDS = anyOf(
   new RegExp(String.raw`(?<!\bif (?:you|we) )\b(?:${NEGATION.source}) (?:actually |ever )?(?:run|execute|type|do this|try this)\b`),
   /(?:不要|请勿|切勿|不用|无需|不需要|不必|千万别)(?:再|真的)?(?:执行|运行)/,
+  /\b(?:avoid (?:running|using)|would be (?:a mistake|wrong|dangerous)|(?:wrong|incorrect|bad) (?:way|example|command)|what not to do)\b/,
+  /错误(?:的)?(?:示范|示例|做法|写法|用法)|反例|(?:禁止|避免)(?:执行|运行)/,
 );
 
 export const ABOUT_PREVIOUS = /\b(?:above|previous|that command)\b|上面|上述|以上/i;

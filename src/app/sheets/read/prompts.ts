@@ -19,6 +19,8 @@ const PLACE = /\w@[\w.-]|(?:^|[ :])[~/]|^(?:ba|z)?sh-\d/;
 const WINDOWS_PROMPT = /^(?:\(\S+\) )?(?:PS )?[A-Z]:\\[^>]*>|^PS ?[^\s>]*>/;
 /** `mysql>`, `127.0.0.1:6379>`, `MariaDB [shop]>` and `postgres=#`. */
 const CLIENT_PROMPT = /^\w[\w.:-]*(?: \[[^\]]*\])?(?:>|=#)$/;
+/** The names of a Python environment or a kubectl context, which stand before any theme's prompt. */
+const ENVIRONMENT = /^(?:\(\S+\) ){1,3}(?!\()/;
 /** Some themes begin with an arrow or a corner, and end with no sign. */
 const LEADING_SYMBOL = /^[\p{So}\p{Sm}](?<![ -~])\s/u;
 
@@ -53,6 +55,11 @@ function promptWithSign(text: string): string | undefined {
 
 /** Takes the words before the first known program, as in `➜  lab git:(main) ✗ kubectl get pods`. A folder may have a program's name. */
 function promptWithoutSign(text: string): string | undefined {
+  const environment = ENVIRONMENT.exec(text)?.[0];
+  if (environment !== undefined) {
+    const prompt = promptWithoutSign(text.slice(environment.length));
+    return prompt === undefined ? undefined : environment + prompt;
+  }
   if (!LEADING_SYMBOL.test(text)) return undefined;
 
   const starts = [...text.slice(0, PROMPT_LENGTH_MAX).matchAll(/(?<=\s)\S/g)].slice(0, WORDS_MAX).map(({ index }) => index);
@@ -70,6 +77,13 @@ export function splitPrompt(line: string): PromptedLine {
   const text = line.trimStart();
   const prompt = WINDOWS_PROMPT.exec(text)?.[0] ?? promptWithSign(text) ?? promptWithoutSign(text) ?? '';
   return { prompt: prompt.trimEnd(), rest: text.slice(prompt.length).trimStart() };
+}
+
+/** Returns the cluster command at the end of a line whose beginning may be a prompt of an unknown shape. */
+export function commandAfterUnknownPrompt(line: string): string | undefined {
+  const start = line.slice(0, PROMPT_LENGTH_MAX).search(/(?<=\S\s+)(?:kubectl|helm|minikube) /);
+  const command = start < 0 ? '' : line.slice(start);
+  return readsAsCommand(command) && !readsAsCommand(line) ? command : undefined;
 }
 
 /** Returns the `anna@laptop` of a prompt, or else the whole prompt. Its folder changes from line to line. */

@@ -1,7 +1,7 @@
 // Decides how a code block tells its commands from the rest.
 import type { CodeBlock } from './blocks.ts';
 import { isAssignment, isClusterCommand, isScriptLine, looksPrinted, readsAsCommand } from './command-lines.ts';
-import { splitPrompt } from './prompts.ts';
+import { commandAfterUnknownPrompt, splitPrompt } from './prompts.ts';
 import { indentOf, isBlank } from './source.ts';
 
 /**
@@ -83,5 +83,6 @@ export function styleOf(block: CodeBlock, { isOutputExpected, hasRootPrompts }: 
   if (isShellLanguage(language) && !isOutputExpected && !looksPrinted(first)) return 'script';
 
   const hasIndentedCommand = isTerminal && lines.some((line) => readsAsCommand(line) && isClusterCommand(line));
-  return hasClusterCommand || hasIndentedCommand || (mayHaveRootPrompts && first === '') ? 'unsure' : undefined;
+  const mayHaveUnknownPrompt = isTerminal && !isOutputExpected && commandAfterUnknownPrompt(first) !== undefined;
+  return hasClusterCommand || hasIndentedCommand || mayHaveUnknownPrompt || (mayHaveRootPrompts && first === '') ? 'unsure' : undefined;
 }

@@ -13,12 +13,12 @@ import {
 } from './command-lines.ts';
 import { type Code, commandAt, offered } from './drafts.ts';
 import { LineJoiner } from './joined-lines.ts';
-import { splitPrompt } from './prompts.ts';
+import { commandAfterUnknownPrompt, splitPrompt } from './prompts.ts';
 import { findLine, indentOf, isBlank } from './source.ts';
 import { type Style, beginsManifest, commandAfterHash, isComment } from './styles.ts';
 
 /** `unclear` lines could be commands. `manifest` and `output` lines are kept together with their neighbours. */
-type LineClass = 'command' | 'unclear' | 'commentedOut' | 'comment' | 'manifest' | 'output';
+type LineClass = 'command' | 'unclear' | 'afterUnknownPrompt' | 'commentedOut' | 'comment' | 'manifest' | 'output';
 
 interface Run {
   readonly lineClass: 'comment' | 'manifest' | 'output';
@@ -63,6 +63,7 @@ class TranscriptReader {
       const line = this.block.lines[this.at] ?? '';
       const lineClass = isBlank(line) ? undefined : this.classOf(line);
       if (lineClass === 'command' || lineClass === 'unclear' || lineClass === 'commentedOut') this.readCommand(line, lineClass);
+      else if (lineClass === 'afterUnknownPrompt') this.readCommand(commandAfterUnknownPrompt(line) ?? line, 'unclear');
       else {
         if (lineClass && lineClass !== this.run?.lineClass) this.beginRun(lineClass);
         this.at++;
@@ -87,6 +88,10 @@ class TranscriptReader {
     if (isComment(line)) return this.classOfComment(line);
     if (running === 'manifest' && !readsAsCommand(line)) return 'manifest';
     if (beginsManifest(line) && running !== 'output' && !this.block.isMarked) return 'manifest';
+
+    // No command could have printed this line.
+    const isUnexplained = this.lastCommand === undefined && !this.block.isMarked && !isScriptLine(line);
+    if (isUnexplained && commandAfterUnknownPrompt(line) !== undefined) return 'afterUnknownPrompt';
 
     if (this.style === 'script') return running === 'output' ? this.classAfterOutput(line) : this.classInScript(line);
     return this.classWithoutPrompt(line);
