@@ -322,7 +322,8 @@ export function hasRoomBesideFlow(): boolean {
 }
 
 export function makeRoomBesideFlow(): void {
-  if (widthOf('stage') < besideFlowPx()) requestEditorFold('decision', true);
+  // The editor may be folded for the inspector, which is about to close.
+  if (foldRequesters.size > 0 || widthOf('stage') < besideFlowPx()) requestEditorFold('decision', true);
 }
 
 export function releaseRoomForDecision(): void {
