@@ -10,7 +10,7 @@ const KUBECTL_EDIT = /^(?:\w+=\S+ )?(?:kubectl|k)\b[^|\n]* edit /;
 /** A command that makes a change by itself. */
 const MAKES_CHANGE = /^(?:sudo )?(?:sed|vim?|nano|code|yq|cat *[<>]|echo)\b|\s(?:edit|patch|set|scale|label|annotate|taint) |<</;
 
-/** What follows a sentence. */
+/** The code that follows a sentence in the sheet. */
 interface Sequel {
   /** The lines of a file that the author shows. */
   readonly fragment: Unused | undefined;

@@ -1,4 +1,4 @@
-// What the reader can tell about a manifest, and about the files that a text or a command names.
+// Recognises manifests, and finds the file names in a text or a command.
 import { baseName } from '#lib/shell/paths.ts';
 import type { Command } from '../sheet.ts';
 import { type Draft, commandAt, commandIn } from './drafts.ts';

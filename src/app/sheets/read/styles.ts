@@ -12,7 +12,7 @@ import { indentOf, isBlank } from './source.ts';
  */
 export type Style = 'prompts' | 'rootPrompts' | 'script' | 'unsure';
 
-/** What the rest of the sheet says about a block. */
+/** The hints about a code block that come from the rest of the sheet. */
 export interface BlockContext {
   /** The sentence or the command before it makes it likely to be output. */
   readonly isOutputExpected: boolean;

@@ -10,7 +10,7 @@ interface NotesPageProps {
   readonly phase?: string;
   /** The caption that the class sees. */
   readonly onScreen?: ReactNode;
-  /** What the next press does. */
+  /** The description of the clicker's next step. */
   readonly next: ReactNode;
   /** Gets the element in which the notes scroll. */
   readonly textRef?: Ref<HTMLDivElement>;

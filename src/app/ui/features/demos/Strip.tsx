@@ -51,7 +51,7 @@ interface StripProps extends ButtonsProps {
   readonly step: number;
   readonly hasStepsLeft?: boolean;
   readonly isMoving: boolean;
-  /** What stands below the heading. */
+  /** The content below the heading. */
   readonly children?: ReactNode;
 }
 
