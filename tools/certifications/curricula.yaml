@@ -1,5 +1,10 @@
 # The curricula of the certifications, in our own words, and the topics of the course that belong to each competency.
-# docs/extending.md describes the fields. After a change, run `npm run certifications`.
+# After a change, run `npm run certifications`. A competency has these fields:
+#
+#   topics   The topics that teach it. Each brings its explainer, its lessons and the challenges that it prepares.
+#   lessons  Replaces those lessons, if the competency is only a part of its topics.
+#   recipes  The recipes that belong to it.
+#   gap      The words for the part that nothing covers.
 
 - certification: CKAD
   domains:

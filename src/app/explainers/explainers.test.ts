@@ -1,8 +1,9 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { hostDriver } from '#server/host-driver.ts';
 import { formProblems, playProblems } from '#testing/explainers.ts';
 import { termsIn } from '#testing/path-terms.ts';
-import { readExplainer, readExplainers } from '../../../tools/explainer-files.ts';
+import { readExplainer, readExplainers, readLessonItem } from '../../../tools/explainer-files.ts';
 import type { Explainer } from './explainer.ts';
 import { compileExplainer } from './format/compile.ts';
 import { plainText, spansOf } from './markup.ts';
@@ -21,6 +22,15 @@ test.each(EXPLAINERS)('the answer of $id begins with a sentence that needs no te
       .join(),
   );
   expect(firstSentences.flatMap((sentence) => termsIn(sentence))).toEqual([]);
+});
+
+test('the template for a new explainer has the right form, and reaches its goals', async () => {
+  const source = readFileSync(new URL('template.yaml', import.meta.url), 'utf8');
+  // The template is no topic of the course, so it borrows the id of one.
+  const template = compileExplainer('pod', source, (lesson) => readLessonItem(lesson).title);
+
+  expect(formProblems(template)).toEqual([]);
+  expect(await playProblems(template)).toEqual([]);
 });
 
 test('an invalid file is refused with its name and the field', () => {

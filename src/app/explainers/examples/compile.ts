@@ -1,4 +1,4 @@
-// Compiles the file of a subject's examples, as docs/extending.md describes it. This runs at build time.
+// Compiles the file of a subject's examples. This runs at build time. example.ts describes the fields.
 import { parse } from 'yaml';
 import * as z from 'zod';
 import type { Language } from '#app/i18n/index.ts';
@@ -13,7 +13,7 @@ import { textUpTo } from '../format/texts.ts';
 import { defaultFile } from './default-file.ts';
 import type { Example, ExampleSubject } from './example.ts';
 
-/** Matches the mark of a comment, such as `#2`, at the end of a line. */
+/** Matches a mark such as `#2` at the end of a line. The second of the file's `comments` replaces it, in the user's language. */
 const COMMENT_MARK = /#(\d+)$/gm;
 
 const includable = (language: Language): readonly FileText[] => [defaultFile(language), ...INCLUDES];
@@ -27,6 +27,7 @@ const writtenFile = z
     return marks.length === comments.length && comments.every((_, index) => marks.includes(index + 1));
   }, 'must have one mark for each comment: #1 for the first, #2 for the second');
 
+/** A step that prepares a cluster before its file is applied: a command, another file, or a configuration of the scheduler. */
 const setupStep = z.union([
   z.strictObject({ run: command }).transform(({ run }) => inputOf({ command: run }, [])),
   z.strictObject({ apply: word, text: z.string() }).transform(({ apply, text }) => inputOf({ apply }, [{ name: apply, text }])),

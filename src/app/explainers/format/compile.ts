@@ -112,7 +112,7 @@ function compileStop(written: WrittenStop, context: Context): Stop {
 
 export function compileExplainer(id: string, source: string, lessonTitle: (lesson: string) => Text): Explainer {
   const chapter = EXPLAINER_CHAPTERS.find(({ ids }) => ids.includes(id));
-  if (!chapter) throw new Error(`Add the explainer ${id} to contents.ts.`);
+  if (!chapter) throw new Error(`Add the explainer ${id} as a topic to src/app/lessons/content/course.ts.`);
 
   const result = explainerSchema.safeParse(parse(source));
   if (!result.success) throw new Error(`${id}.yaml is not valid:\n${z.prettifyError(result.error)}`);

@@ -1,4 +1,5 @@
-// The file of an explainer, as docs/extending.md describes it. Its cluster, files, actions and goals are those of a lesson.
+// The fields of an explainer's file. Its cluster, files, actions and goals are those of a lesson. ../template.yaml is a short example,
+// and docs/extending.md has the steps for adding one.
 import * as z from 'zod';
 import { lessonSchema } from '#app/lessons/format/schema.ts';
 import { STEP_NAMES } from '#app/lessons/format/step-names.ts';
@@ -22,21 +23,28 @@ const stepCode = z.string().refine((code) => STEP_NAMES.has(code), 'is not the c
 
 const causeKind = z.enum([...CAUSE_KINDS, 'none']);
 
+/** As a lesson's `view`, but without `level` and `request`. */
 const view = z.strictObject({
   name: z.enum(VIEW_NAMES),
   section: z.enum([...APP_PICTURES, ...NETWORK_PICTURES, ...NODE_SECTIONS, ...SECTION_IDS, 'board']).optional(),
   layers: z.array(z.enum(CLUSTER_LAYERS)).optional(),
+  /** The layers of the Cluster view to hide. `lanes` hides the timeline below it. */
   without: z.array(z.enum([...CLUSTER_LAYERS, 'lanes'])).optional(),
+  /** The object or component to select. In the section `board` of Scheduling, it names a workload. */
   select: z.string().optional(),
   tab: z.enum(INSPECTOR_TABS).optional(),
   explorer: z.enum(EXPLORER_PANELS).optional(),
   system: z.literal(true).optional(),
   nodeDetails,
   hostProcesses: z.literal(false).optional(),
+  /** A scheduling decision, a packet's path and the board play steps of their own. They end at this one. */
   lastStep: z.int().min(1).optional(),
 });
 
-/** A lesson's action, which may depend on the stop's knobs. */
+/**
+ * A lesson's action, which may depend on the stop's knobs. With `when: { name: [values] }`, it runs only while that knob has one of the
+ * values. `rateFrom` names the knob that sets the rate of a `visitors` action.
+ */
 const stopAction = z
   .looseObject({ when: z.record(z.string(), z.union([knobValue, z.array(knobValue)])).optional(), rateFrom: z.string().optional() })
   .transform(({ when, rateFrom, ...action }, context) => {
@@ -47,31 +55,61 @@ const stopAction = z
     return parsed.data ? { when: wanted, rateFrom, action: parsed.data } : z.NEVER;
   });
 
+/** One way in which a stop can go: the stop's own, or one of its `choices`. */
 const branch = z.strictObject({
+  /** The text of the button. If a stop has choices, the stop and each choice need one. */
   label: label.optional(),
+  /**
+   * The actions. Each is played until the cluster is at rest, which takes about 50 virtual seconds. Without any, the previous action plays
+   * on. `$POD(web)`, `$POD(web@node-2)` and `$IP(web)` stand for a pod of the workload `web`.
+   */
   do: z.array(stopAction).default([]),
+  /**
+   * The action, counted from 1, from which the timeline and the removed pods are drawn; by default the first. With 0, or if the stop only
+   * waits, they are drawn from the last change before the stop.
+   */
   since: z.int().min(0).optional(),
+  /** The caption code of the story step at which the stop ends. By default it ends at the outcome. */
   until: stepCode.optional(),
+  /** The caption codes of the story steps to animate, or `all`. By default the picture goes straight to the end. */
   play: z.union([z.literal('all'), z.array(stepCode)]).default([]),
   view: view.optional(),
+  /**
+   * The kind of event that the Cluster view's arrow shows, such as `probe` or `{ kind: create, of: web }`. `of` names a pod, a workload or
+   * a node. By default, or if no such event happened, the view chooses one.
+   */
   cause: z.union([causeKind.transform((kind) => ({ kind })), z.strictObject({ kind: causeKind, of: z.string() })]).optional(),
+  /** Shows the simulated browser. */
   browser: z.literal(true).optional(),
+  /** Shows what the last command printed. */
   output: z.literal(true).optional(),
+  /** The things that stay highlighted, as targets (see ../targets.ts). An object's key must be exact here, without `*`. */
   subject: z.array(z.string()).default([]),
+  /** The lines of YAML that cause the result. They must be in a file that the explainer has used. */
   lines: z.string().optional(),
+  /** The components that the reader has not met yet, or `all`. The picture calls them by their job. */
   unnamed: z.union([z.literal('all'), z.array(z.enum(NAMED_COMPONENTS))]).optional(),
+  /** The result in one sentence, for the projector. */
   says: textUpTo(DEMO_LIMITS.closing),
+  /** The state of the cluster that makes the texts true. The tests check it. */
   goal: goalSchema,
 });
 
 const stop = branch.extend({
+  /** The heading. */
   name: prose,
+  /** The paragraph. A stop without one appears only when a teacher presents the explainer. */
   text: prose.optional(),
+  /** The note for a teacher who presents the stop; by default the paragraph. */
   note: prose.optional(),
+  /** The terms and error messages for which the search opens this stop. */
   keywords: z.array(z.string()).default([]),
+  /** Prints the stop on a new page, with its picture at full width. */
   poster: z.literal(true).optional(),
+  /** Asked before the stop plays, unless the reader's page opens at this stop. `right` counts from 0. */
   poll: z.strictObject({ question: prose, options: z.array(label).min(2).max(DEMO_LIMITS.options), right: z.int().min(0) }).optional(),
   ...knobFields,
+  /** Other actions that the reader may choose. The next stop always goes on from the stop's own actions. */
   choices: z.array(branch.extend({ cluster })).max(4).default([]),
 });
 

@@ -1,4 +1,4 @@
-// Compiles the file of a group of recipes, as docs/extending.md describes it. This runs at build time.
+// Compiles the file of a group of recipes. This runs at build time. recipe.ts describes the fields.
 import { parse } from 'yaml';
 import * as z from 'zod';
 import { clusterOf } from '#app/lessons/format/convert.ts';
