@@ -21,13 +21,14 @@ cluster: { nodes: 2 }
 # The stop, counted from 1, whose picture stands for the explainer in Learn and in the preview of a link.
 thumbnail: 1
 
-# Each stop goes on in the cluster that the previous one left.
+# Three to seven stops, each of which goes on in the cluster that the previous one left.
+# Their English paragraphs and the answer have 250 to 560 words in all.
 stops:
   - name: { en: One copy, zh-CN: 只有一份 }
     # **Stars** mark a term where it is explained. A link highlights a thing in the picture, and both languages need the same links.
     text:
-      en: Imagine a small shop with a website. On a quiet day, one copy of its web server is enough. We ask for that copy with a **Deployment**, an object that says which program to run and how many times. Watch [our Deployment](deployments.apps/default/web) start [one pod](newPods). A **pod** is one running copy of the program, and it lives on one of the two machines in the picture.
-      zh-CN: 想象一家有网站的小店。生意清淡的日子里，Web 服务器运行一份就够了。我们用一个 **Deployment** 提出这个要求，这种对象写明了要运行哪个程序、运行几份。看[我们的 Deployment](deployments.apps/default/web) 启动[一个 Pod](newPods)。**Pod** 就是正在运行的一份程序，它位于图中两台机器之一。
+      en: Imagine a small shop with a website. On a quiet day, one copy of its web server is enough. We ask for that copy with a **Deployment**, an object that says which program to run and how many times. Watch [our Deployment](deployments.apps/default/web) start [one pod](newPods). A **pod** is one running copy of the program, and it lives on one of our two machines. If that copy is busy, every visitor has to wait for it.
+      zh-CN: 想象一家有网站的小店。生意清淡的日子里，Web 服务器运行一份就够了。我们用一个 **Deployment** 提出这个要求，这种对象写明了要运行哪个程序、运行几份。看[我们的 Deployment](deployments.apps/default/web) 启动[一个 Pod](newPods)。**Pod** 就是正在运行的一份程序，它位于我们的两台机器之一。这一份忙起来，所有访客都得等它。
     # The actions, as in a lesson.
     do:
       - run: kubectl create deployment web --image=nginx:1.27
@@ -58,8 +59,8 @@ stops:
 
   - name: { en: Fewer copies, zh-CN: 少运行几份 }
     text:
-      en: The sale is over, so we lower the number again. The same comparison now finds too many pods, and Kubernetes stops those that are no longer wanted. You can also choose zero. Then every pod stops, and nobody can reach the website. But [the Deployment](deployments.apps/default/web) stays, and it still knows which program to run, so one command brings the website back in the morning.
-      zh-CN: 促销结束，我们把数字调低。同样的比较这次发现 Pod 太多了，于是 Kubernetes 停掉不再需要的那些。你也可以选择零，这时所有 Pod 都会停止，谁也访问不了网站。不过 [Deployment](deployments.apps/default/web) 还在，它仍然记得该运行哪个程序，所以第二天早上一条命令就能恢复网站。
+      en: The sale is over, so we lower the number again. The same comparison now finds too many pods, and Kubernetes stops those that are no longer wanted. You can also choose zero. Then every pod stops, and nobody can reach the website. But [the Deployment](deployments.apps/default/web) stays, and it still knows which program to run, so one command brings the website back in the morning. Nothing has to be set up again.
+      zh-CN: 促销结束，我们把数字调低。同样的比较这次发现 Pod 太多了，于是 Kubernetes 停掉不再需要的那些。你也可以选择零，这时所有 Pod 都会停止，谁也访问不了网站。不过 [Deployment](deployments.apps/default/web) 还在，它仍然记得该运行哪个程序，所以第二天早上一条命令就能恢复网站，什么都不用重新设置。
     # At least one stop has `choices` or `knobs`. With choices, `label` names the button of the stop's own actions.
     label: { en: One replica, zh-CN: 一个副本 }
     do:

@@ -1,4 +1,11 @@
 // A run of all trials of one application. The page, the commands, lessons' goals and marking all get their results from it.
+//
+// For example, this is how a database without a volume is found:
+// 1. baseline.ts lets a copy of the cluster settle, and sends a few requests to learn which Services and Ingresses answer.
+// 2. scenarios.ts lists the failures to try, such as deleting the database's pod.
+// 3. play.ts deletes the pod in a further copy. data-watch.ts sees the new pod open another data directory, so the data is lost.
+// 4. weaknesses.ts finds the field of the manifest that is to blame, and cures.ts proposes a PersistentVolumeClaim.
+// 5. When the user opens that result, cure-check.ts applies the proposal in a copy, and plays all trials again.
 import type { Trial, TrialPlan, TrialReport, TrialResult, TrialSettings } from '#protocol/trials.ts';
 import { objectName } from '../diagnosis/finding.ts';
 import { type Baseline, prepareBaseline } from './baseline.ts';
