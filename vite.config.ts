@@ -21,6 +21,7 @@ import { compiledLessons } from './tools/lessons-plugin.ts';
 import { oneDomPurify } from './tools/one-dompurify-plugin.ts';
 import { precompress } from './tools/precompress-plugin.ts';
 import { FIRST_VIEW, preloadFirstView } from './tools/preload-plugin.ts';
+import { unusedReactFlowParts } from './tools/react-flow-plugin.ts';
 import { serviceWorker } from './tools/service-worker-plugin.ts';
 import { testPreview } from './tools/test-preview-plugin.ts';
 
@@ -125,6 +126,7 @@ export default defineConfig({
     react(),
     oldestBrowsers(),
     oneDomPurify(),
+    unusedReactFlowParts(),
     cssTypes(),
     contentSecurityPolicy(),
     policyHeaders(),
@@ -149,6 +151,8 @@ export default defineConfig({
       { find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' },
       // Monaco gets our version of DOMPurify in place of its own copy.
       { find: /^\.\/dompurify\/dompurify\.js$/, replacement: 'dompurify' },
+      // React Flow imports a runtime for React 18. React 19 has it built in.
+      { find: /^react-compiler-runtime$/, replacement: 'react/compiler-runtime' },
     ],
   },
   worker: {

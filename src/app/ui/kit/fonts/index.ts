@@ -1,6 +1,6 @@
 // The page's fonts. The basic files come last, so that they take precedence.
-import '@fontsource-variable/inter/wght.css';
 import '@fontsource-variable/jetbrains-mono/wght.css';
+import './inter.css';
 import './fonts.css';
 
 const FAMILIES = ['Inter Variable', 'JetBrains Mono Variable'];

@@ -1,4 +1,4 @@
-import { useStore } from '@xyflow/react';
+import { useViewportStore } from '@xyflow/react';
 import { useTranslation } from 'react-i18next';
 import type { Mark } from '#app/scenes/mark-store.ts';
 import { involvedAreas, placeLabels, textAreas } from '#app/scenes/flow/label-placement.ts';
@@ -40,7 +40,7 @@ export function BeatMessages({ scene, wholeZoom }: { readonly scene: Scene; read
   const playing = useWorld((state) => state.playing);
   const readable = useWorld((state) => (state.flight?.durationMs ?? 0) >= READABLE_MS);
   const marks = useFocus((state) => state.marks);
-  const zoom = useStore((state) => state.transform[2]);
+  const zoom = useViewportStore((state) => state.transform[2]);
   if (!readable || marks.length === 0) return null;
   const hops = marks.flatMap((mark): readonly Hop[] => {
     const curve = curveBetween(scene, mark.from, mark.to);

@@ -1,4 +1,4 @@
-import { useStoreApi } from '@xyflow/react';
+import { useReactFlowStoreApi } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
 import type { Mark, MarkStore } from '#app/scenes/mark-store.ts';
 import { lengthOf } from '#app/scenes/diagram/curve.ts';
@@ -52,7 +52,7 @@ function hopsOf(flight: Flight, marks: MarkStore, scene: Scene): readonly Hop[] 
 export function MessageLayer({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
   const travelling = useRef<readonly Hop[]>([]);
-  const store = useStoreApi();
+  const { viewportStore } = useReactFlowStoreApi();
   const flight = useWorld((state) => (state.story ? undefined : (state.passing ?? state.flight)));
   const marks = useWorld((state) => state.marks);
   const theme = usePreferences((state) => state.theme);
@@ -68,11 +68,11 @@ export function MessageLayer({ scene }: { readonly scene: Scene }): React.JSX.El
     travelling.current = [...travelling.current.filter((hop) => hop.startedMs < flight.startedMs), ...hopsOf(flight, marks, scene)];
     let frame = requestAnimationFrame(function draw(nowMs) {
       travelling.current = travelling.current.filter(({ startedMs, ms }) => nowMs < startedMs + ms + PULSE_MS);
-      drawAll(context, travelling.current, nowMs, store.getState().transform, ink);
+      drawAll(context, travelling.current, nowMs, viewportStore.getState().transform, ink);
       if (travelling.current.length > 0) frame = requestAnimationFrame(draw);
     });
     return () => cancelAnimationFrame(frame);
-  }, [flight, marks, scene, store, theme]);
+  }, [flight, marks, scene, viewportStore, theme]);
   return <canvas ref={canvas} className={styles['messages']} aria-hidden="true" />;
 }
 

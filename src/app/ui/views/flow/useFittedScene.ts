@@ -1,4 +1,4 @@
-import { useReactFlow, useStore } from '@xyflow/react';
+import { useReactFlow, useViewportStore } from '@xyflow/react';
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
 import { useWorld } from '#app/state/store.ts';
@@ -61,7 +61,7 @@ export function useFittedScene(place: RefObject<HTMLDivElement | null>, openNode
   );
   const view = frame.viewport;
   const whole = useMemo(() => sceneFor(cluster, frame), [cluster, frame]);
-  const nearness = useStore((state) => zoomStepAt(state.transform[2], view.zoom));
+  const nearness = useViewportStore((state) => zoomStepAt(state.transform[2], view.zoom));
   const scene = useMemo(() => {
     // Zoomed in, the tiles show their pods' parts anyway.
     if (nearness > 1) return sceneFor(cluster, frame, nearness);

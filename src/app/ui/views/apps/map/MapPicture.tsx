@@ -1,5 +1,5 @@
 // The map of an application: entrances on the left, then the workloads in the order of their calls.
-import { type NodeChange, ReactFlow, ReactFlowProvider, ViewportPortal, useReactFlow, useStore } from '@xyflow/react';
+import { type NodeChangeset, ReactFlow, ReactFlowProvider, ViewportPortal, useReactFlow, useViewportStore } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
 import { type RefObject, useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -83,7 +83,7 @@ function Footer({ map, layout, onShowAll, onShowDetails }: FooterProps): React.J
   const { t } = useTranslation('apps');
   const litPath = useLitPath();
   const hidesCauses = useViewRules((rules) => rules.hidesCauses);
-  const hidden = useStore(({ transform: [left, top, zoom], width, height }) => {
+  const hidden = useViewportStore(({ transform: [left, top, zoom], width, height }) => {
     const isShown = (start: number, length: number, offset: number, room: number): boolean =>
       start * zoom + offset >= -1 && (start + length) * zoom + offset <= room + 1;
     const boxes = [...(layout?.boxes.values() ?? [])];
@@ -116,10 +116,10 @@ function Footer({ map, layout, onShowAll, onShowDetails }: FooterProps): React.J
 }
 
 /** Keeps the sizes that React Flow reports for the nodes. */
-function useMeasured(): readonly [ReadonlyMap<string, Size>, (changes: readonly NodeChange<CardNode>[]) => void] {
+function useMeasured(): readonly [ReadonlyMap<string, Size>, (changes: NodeChangeset<CardNode>) => void] {
   const [measured, setMeasured] = useState<ReadonlyMap<string, Size>>(new Map());
-  const onChange = useCallback((changes: readonly NodeChange<CardNode>[]) => {
-    const sizes = changes.flatMap((each) => (each.type === 'dimensions' && each.dimensions ? [[each.id, each.dimensions] as const] : []));
+  const onChange = useCallback((changes: NodeChangeset<CardNode>) => {
+    const sizes = changes.getByType('dimensions').flatMap(({ id, dimensions }) => (dimensions ? [[id, dimensions] as const] : []));
     if (sizes.length > 0) setMeasured((last) => new Map([...last, ...sizes]));
   }, []);
   return [measured, onChange];
