@@ -1,4 +1,7 @@
 // Boots the default cluster in the built worker, and writes its picture into index.html for a first visit to show at once.
+//
+// The simulator is deterministic, so the page can treat the stored `Update` as the worker's reply to `open`. Commands queue behind the real
+// reply.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -1,4 +1,7 @@
 // Preloads the scripts of the first view, so that they download in parallel, and puts its styles in index.html.
+//
+// The page and the simulator are split into several files, so that the smaller ones compile while the largest still downloads. The price of
+// putting the styles into index.html is that they are not cached separately.
 import type { HtmlTagDescriptor, Plugin, Rollup } from 'vite';
 import { FIRST_STYLES_ID } from '#app/ui/app/first-styles.ts';
 

@@ -1,4 +1,5 @@
 /** `npm run stills -- [ID…]`: draws the stills of the explainers, `gallery` and `first-screen` from the build in dist/ into stills/. */
+// The stills are committed, because the build has no browser.
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';

@@ -128,7 +128,7 @@ function isAllowed(request: IncomingMessage): boolean {
   return isLocalRequest(request) && headers.origin === undefined && headers['sec-fetch-site'] === undefined;
 }
 
-/** Converts a YAML request to JSON, because the page reads only JSON. */
+/** Converts a YAML request to JSON, because the page reads only JSON. Duplicate keys therefore get no warning. */
 function toJsonRequest(http: HttpRequest): HttpRequest {
   const type = http.headers['content-type'] ?? '';
   const { accept = '', ...headers } = http.headers;

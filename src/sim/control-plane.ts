@@ -1,4 +1,6 @@
 // Finds the instances of control-plane components, whether the cluster has one machine or three.
+//
+// Code outside the simulator must use these functions and never a fixed actor id, because the ids differ with three machines.
 import type { Server } from './apiserver/server.ts';
 import type { LeaderLoop } from './client/leader-loop.ts';
 import type { ActorId } from './kernel/actor.ts';

@@ -1,5 +1,8 @@
 // Opens sessions and runs the page's commands, loading the code that each one needs first. An exception costs only the action that
 // caused it.
+//
+// Only this runner recovers from exceptions. Unit tests use `WorldHost` directly, which throws, and the page logs each exception, which
+// fails a browser test. Recovery therefore hides no bug from the tests. A query that throws without simulating anything undoes nothing.
 import { loadAllModules, takeMissedModules } from '#lib/base/lazy-module.ts';
 import type { LazyModule } from '#lib/base/lazy-module.ts';
 import type { Command, Failure, Reply, SavedSession, Update, UserInput, WorldConfig } from '#protocol/index.ts';

@@ -1,3 +1,8 @@
+// Runs a command of kubectl or helm.
+//
+// A checkpoint may copy the workstation between a request and its response. Commands such as `drain` would be unreadable as state machines,
+// so a command is a generator, and a copy resumes it by replaying the recorded responses. A command must therefore depend only on its
+// arguments, files, kubeconfig, start time and responses.
 import { PatchError } from '#sim/api/patch/error.ts';
 import type { HelmBehavior } from '#workstation/helm/behavior.ts';
 import type { HelmSettings } from '#workstation/helm/settings.ts';

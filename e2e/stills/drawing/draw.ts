@@ -1,4 +1,8 @@
 // Runs in the page: redraws a part of it as SVG shapes, in the order in which the browser paints them.
+//
+// The drawing is measured from the live page, so views need no code for it. Unlike a copy of their HTML, an SVG scales to any width. Unlike
+// a screenshot, it holds both themes in a few KiB, and two versions can be compared in one browser. Canvases and blurred shadows are left
+// out, so the tests that compare stills do not see them.
 import { drawBox, drawOutline, paddingBox } from './boxes.ts';
 import { type Box, SQUARE_CORNERS, type Shape, boxTag, contains, isEmpty, overlaps, tag } from './geometry.ts';
 import { type Placed, Sheet, lengthOf } from './sheet.ts';

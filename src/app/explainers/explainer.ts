@@ -1,4 +1,8 @@
 // An explainer: a question, its short answer, and stops that show the answer in a running cluster. The build compiles it from content/.
+//
+// Grade a stop's picture blind: describe it at 1366×768 first, and read its paragraph only afterwards. A grader who has read the paragraph
+// finds its point in almost any picture. In the grading for release 1.5.0, 269 of 285 stops showed their point and none misled. In the
+// other 16, the point was missing or only in a command's output. These grades are model-labelled.
 import type { Language } from '#app/i18n/index.ts';
 import type { Goal } from '#app/lessons/goals/goal.ts';
 import type { Text } from '#app/lessons/lesson.ts';

@@ -1,4 +1,7 @@
 // Runs an explainer in a cluster, as a teacher would, and marks each stop as the chapter of a demo.
+//
+// For a reader, the recorder runs only as far as the current stop, and forks the session to go back or to try a choice. The first picture
+// therefore waits only for its own inputs, and a stop looks the same however the reader reached it.
 import type { Text } from '#app/lessons/lesson.ts';
 import { EMPTY_MODEL, type Model, applyUpdate } from '#app/scenes/model.ts';
 import { chaptersOf, isWaiting, markAt } from '#app/scenes/story/chapters.ts';

@@ -1,4 +1,8 @@
 // The room that an explainer keeps for all of its stops, so that nothing moves from one to the next. `npm run plans` measures it.
+//
+// The plans are measured ahead and committed, because a reader's page plays only as far as the current stop, and the build runs no
+// simulator for them. A scene that needs more room still gets it. A presented demo uses no plan, because a projector has no height to
+// spare.
 import type { Footprint } from '../scenes/cluster/footprint.ts';
 
 export interface RoomPlan {

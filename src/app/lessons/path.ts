@@ -1,4 +1,7 @@
 // The path through the course. A topic is read, practised and checked, in that order, and one function says which step comes next.
+//
+// The main button, the header and the Learn page all ask that function. Which path a student follows is derived from their progress, and is
+// never stored.
 import { CORE_PATH, COURSE, LESSON_IDS } from './content/course.ts';
 
 /** A topic has the id of its explainer. The lessons that close a chapter belong to no topic. */

@@ -1,4 +1,7 @@
 // Grades attempts against the teacher's copy of a lesson, in a separate simulator.
+//
+// A goal is checked at the moment that the page recorded for it, even if it no longer holds once the cluster is at rest. Earlier hand-ins
+// would otherwise lose marks.
 import { isObject } from '#lib/base/is-object.ts';
 import type { SavedSession } from '#protocol/index.ts';
 import type { TaskRecord } from '#app/state/clusters/cluster.ts';

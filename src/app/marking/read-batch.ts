@@ -1,4 +1,7 @@
 // Reads the lessons' hand-ins and attempts in an export.
+//
+// The student is taken from each hand-in and not from the file's owner, because one file, such as a chat log, may hold the work of several
+// students. All archives are opened at once, so that the limits are checked before a table changes.
 import { sha256Hex } from '#lib/base/sha256.ts';
 import { sortedJson } from '#lib/base/sorted-json.ts';
 import { readText } from '#app/state/read-text.ts';

@@ -1,4 +1,6 @@
 // Remembers which parts of the page have appeared for this user. A part appears when it first has something to do, and then stays.
+//
+// A lesson keeps its own record, because a student who comes from exploring would otherwise begin the lesson with every control on screen.
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import { type Mode, baseOf, currentMode, useMode } from './mode.ts';

@@ -1,4 +1,6 @@
 // Playing, stepping and seeking, at the chosen level of detail.
+//
+// A story step lasts as long as its caption takes to read. Steps of equal length would be either too fast or too tedious.
 import i18next from 'i18next';
 import type { Granularity, StoryFrame, StoryMove, Update } from '#protocol/index.ts';
 import { isAutoscaled, restHorizonUs } from '#protocol/idle.ts';

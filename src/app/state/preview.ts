@@ -1,4 +1,7 @@
 // Shows a second cluster in place of the user's own, which waits unchanged in its worker. Nothing of a preview is saved.
+//
+// The preview has a second worker, because reopening the user's session afterwards would lose the history after its last input, a lesson's
+// unsaved state and the run of trials. The preview refuses inputs, so a watched trial always ends with the result that the table gave.
 import type { Update } from '#protocol/index.ts';
 import { MarkStore } from '#app/scenes/mark-store.ts';
 import { enterTrialPreview } from './mode.ts';

@@ -1,4 +1,7 @@
 // Opens the objects of `kubectl edit` and `kubectl create --edit` as a file in the editor.
+//
+// Unlike with a real editor, the tab stays open after a save. It also stands for the copy that kubectl keeps after a refusal, and the
+// causes of the refusal are printed instead of being put at the top of the file.
 import i18next from 'i18next';
 import type { CommandLine } from '#protocol/index.ts';
 import type { ProgramOutput } from './output.ts';

@@ -1,4 +1,6 @@
 // jq compiled for browsers. It is large, so it loads on first use.
+//
+// This is the real program in WebAssembly, which is why the page's content security policy allows WebAssembly.
 import { readFile, readable } from '#lib/shell/programs/paths.ts';
 import type { ProgramResult } from './output.ts';
 import type { TerminalProgram } from './process.ts';

@@ -1,5 +1,8 @@
 // Emulates `minikube` and `kind` as tutorials use them. Queries describe the existing cluster, images are loaded by the workstation, and
 // add-ons are manifests. Commands that start or open something print the Wheelhouse equivalent.
+//
+// Every profile and cluster name means this cluster. Loading an image that was never built loads the public image or a stand-in, where the
+// real commands fail.
 import { minikubeIngress } from '#lib/catalog/addons/ingress-nginx.ts';
 import { MINIKUBE_ADDONS } from '#lib/catalog/addons/minikube.ts';
 import { parseLeniently } from '#lib/go/lenient-flags.ts';

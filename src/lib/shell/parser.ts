@@ -1,4 +1,6 @@
 // Parses a script into a tree of lists, pipelines, loops, conditions and simple commands.
+//
+// The shell is our own, because no small library parses quotes, here-documents and `$( )` and also detects incomplete input.
 import { NO_REDIRECTS, arithmeticCommand, arithmeticLoop, isArithmeticToken } from './arithmetic-commands.ts';
 import type { Dialect } from './dialect.ts';
 import { withoutDollarQuotes } from './dollar-quotes.ts';

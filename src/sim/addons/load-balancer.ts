@@ -1,5 +1,7 @@
 // The cloud provider's load balancers, outside the cluster. Each has an address and forwards connections to nodes unchanged, so
 // kube-proxy's rules see that address (ipMode VIP). Responses return directly to the client.
+//
+// With the traffic policy `Local`, it asks at each connection whether the node has a pod. A real load balancer checks periodically.
 import type { JsonObject } from '../api/generated/types.ts';
 import type { Actor, ActorId, Context, StartMessage } from '../kernel/actor.ts';
 import { formatAddress, parseAddress, rangeOf } from '../net/addresses.ts';

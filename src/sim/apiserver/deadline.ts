@@ -1,5 +1,7 @@
 // Handles a request's `timeout` parameter (models the WithRequestDeadline and WithTimeoutForNonLongRunningRequests filters, which run
 // before authentication). Requests without a timeout skip this module.
+//
+// A read without a timeout gets 504 after waiting 34 s for etcd, as a write does. The real server lets such a read wait 60 s.
 import { parseGoDuration } from '#lib/go/duration.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import { resetForRetry, newCall, record, isPodStream } from './call.ts';

@@ -1,6 +1,8 @@
 // The API server's client for a multi-member etcd (models clientv3 with a list of endpoints). It uses one member and fails over to the next
 // when that one is down, unresponsive or unable to commit. Reads are retried automatically; writes that may have been committed are not.
 // With a single member there is no failover, and requests are not tracked.
+//
+// The real client balances its requests over all members.
 import { ERR_LEADER_CHANGED, ERR_TIMEOUT, isWrite } from '../wire/etcd.ts';
 import { membersOf } from '../wire/actors.ts';
 import type { EtcdCompact, EtcdLeaseGrant, EtcdRange, EtcdTxn } from '../wire/etcd.ts';

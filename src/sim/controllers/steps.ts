@@ -1,6 +1,8 @@
 // Lets a sync with many dependent writes be written as straight-line code. The body stops at the first write without a response. When the
 // response arrives, the body is replayed from the top with all responses so far. Everything that it reads must come from its input or
 // through `remember`, so that every replay takes the same path.
+//
+// A sync takes several rounds because real controllers choose a write from the last response, as slow start does when it creates pods.
 import { errorText, isNamespaceTerminating, isSuccess } from './api-errors.ts';
 import type { CloudCall, EventDraft, PlanExplanation, Round, Write, WriteResult } from './controller.ts';
 import type { Fact } from '../wire/facts.ts';

@@ -1,5 +1,7 @@
 // One member of an etcd cluster (models etcdserver). Writes go through the Raft log and every member applies them once committed. Reads
 // wait until this member has applied the leader's commit index. Requests that wait too long time out.
+//
+// Unlike in real etcd, lease renewals go through the Raft log, and leadership is never transferred.
 import { API_SERVER, API_SERVERS } from '../wire/actors.ts';
 import type { ActorId, Context, Explanation } from '../kernel/actor.ts';
 import { OptionError } from '#lib/base/option-error.ts';

@@ -1,3 +1,7 @@
+// Links keep their messages in order, as TCP does, so one slow message holds up all that follow it on the same link. A sender must
+// therefore not model a long wait as a slow message. A rate-limited request waits in its client instead, and answers to pods' connections
+// use `sendApart`.
+
 const PAGE_BITS = 7;
 const PAGE_MASK = (1 << PAGE_BITS) - 1;
 /** Template for an empty page. Copying it keeps each page an array of unboxed doubles. */

@@ -1,5 +1,8 @@
-// Several clusters on one clock, with one queue and one trace (docs/decisions.md). Code that reads the kernel sees only the
+// Several clusters on one clock, with one queue and one trace. Code that reads the kernel sees only the
 // cluster in focus, under its usual actor ids. The focus never affects the simulation.
+//
+// All clusters share one kernel, because a kernel for each would need a second implementation of positions, checkpoints and replay. Every
+// view works inside a member cluster without knowing about federations.
 import type { Actor, ActorId, Body, Explanation, LinkFault, MessageId } from './actor.ts';
 import { ClusterScope, addressIn, clusterOf, scopedActor } from './cluster-scope.ts';
 import type { ForCluster } from './cluster-scope.ts';

@@ -1,4 +1,7 @@
 // The bounds of one evaluation of a process. A step is a command, a round of a loop, or some hundred characters of output.
+//
+// All loops of an evaluation spend one budget. When it is used up, a timer resumes the process from its saved frames
+// (src/lib/shell/frames.ts). `$( )` and `xargs` save no frames, so they are given up with a message if they run too long.
 
 export interface Limits {
   /** An evaluation stops at the first of these that it passes beyond the present. The process goes on when that moment has come. */

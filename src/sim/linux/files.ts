@@ -1,5 +1,7 @@
 // The filesystem seen by a container's processes: its writable layer and its mounted volumes. Only files that were created, changed or
 // deleted are tracked. The image's own files are assumed to exist, with unknown content.
+//
+// Files are lists of timestamped events, because a process is evaluated ahead of time. A reader sees a write only once its time has come.
 import { absolute } from '#lib/shell/paths.ts';
 import { formatTime } from '#lib/base/time.ts';
 import type { Access, FileEvent, Mount, ProcessUser } from '../wire/files.ts';

@@ -141,7 +141,7 @@ export interface EtcdCrash {
 
 /**
  * Resumes heartbeats after a member stops or starts or a link between members changes. Real etcd has no such message; see
- * docs/decisions.md.
+ * src/sim/etcd/raft/heartbeats.ts.
  */
 export interface EtcdWake {
   readonly type: 'etcd-wake';

@@ -1,4 +1,7 @@
 // Facts that components publish for the lanes, and that no message carries. A report explains no decision and changes no state.
+//
+// The API objects are not enough to draw from. A pod's status says neither why a container was killed nor when a wait ends, and Events are
+// merged and rate-limited. A fact is attached to the message being handled, so adding one changes no message and no saved work.
 import type { Context, Explanation } from '../kernel/actor.ts';
 import type { KillReason } from './cri.ts';
 

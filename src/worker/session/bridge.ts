@@ -1,5 +1,12 @@
 // Serves external clients. Their HTTP requests become simulation inputs, and the API server's responses are read from the trace and
 // converted back to HTTP.
+//
+// No other process can reach a Web Worker, so the server forwards `/cluster` to the page over a WebSocket. Requests are inputs so that
+// rewinding, saving and sharing still work. Discovery and OpenAPI requests are not recorded, because kubectl sends them before every
+// command.
+//
+// Clients do not wait for the animation: the world runs ahead to the response, and playback follows at its own pace. A rewound session is
+// read-only, because a write would discard the later history, and a watch that reconnects must never cause that.
 import type { Kind } from '#sim/api/kind.ts';
 import { toHttpResponse, presentEvent, presentStatus } from '#sim/rest/present.ts';
 import type { HttpResponse } from '#sim/rest/present.ts';

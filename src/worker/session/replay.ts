@@ -1,4 +1,7 @@
 // Locates the moments of a saved session during replay, and detects when this simulator diverges from the one that saved it.
+//
+// A fingerprint does not notice every difference. It misses a change that keeps the messages' ids, etcd's revision and the random streams,
+// such as a reworded event. It also misses anything that happens after the last recorded fingerprint.
 import { fnv1a } from '#lib/base/prng.ts';
 import { etcdIn } from '#sim/etcd/members.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';

@@ -1,4 +1,6 @@
 // Groups milestones into the steps of a story: parallel pods share a step, and repeats fold into one.
+//
+// A wait that the story knows becomes a countdown. The countdown shows how long the wait really took, not its configured length.
 import type { WaitReason } from '#protocol/index.ts';
 import { groupBy } from '#lib/base/group-by.ts';
 import { failedProbeOf } from './exit-captions.ts';

@@ -1,4 +1,7 @@
 // The last step of a story: what the action means now, or what is stuck and why.
+//
+// The outcome states the first finding that stops an object or a workload which the action affected. A finding that the action caused or
+// removed comes before one that was already there. Without a finding, the outcome states the most important change.
 import type { Finding } from '#protocol/diagnosis.ts';
 import type { Caption, CaptionCode, CaptionParams, RailFailure, RailStage } from '#protocol/index.ts';
 import type { TierPath } from '#protocol/tiers.ts';

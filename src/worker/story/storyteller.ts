@@ -1,4 +1,10 @@
 // Moves the playhead by story steps. Steps are planned by looking ahead, because a step ends with the last of several parallel pods.
+//
+// An episode runs from an input, or from a moment of rest, to the next rest and its outcome. A CronJob usually has one episode for each
+// run. The views never draw the future that was simulated for a plan, and a new input discards it.
+//
+// Reaching a step replays from a checkpoint, so a very long episode is not told step by step. After `MAX_MESSAGES`, captions give only
+// totals.
 import type { Session } from '#sim/session.ts';
 import type { RunOutput } from '#workstation/kubectl/messages.ts';
 import type { CommandEffect } from '#protocol/command-effect.ts';

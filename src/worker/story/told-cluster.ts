@@ -1,4 +1,7 @@
 // The cluster as a story has told it so far: every object and every pod's parts in a real, but possibly earlier, version.
+//
+// Only the views of a story step read this state. The outcome, the request and message levels, commands, lesson goals and the counts of a
+// large rollout use the exact state.
 import type { Pod } from '#sim/api/generated/types.ts';
 import { etcdIn, membersIn } from '#sim/etcd/members.ts';
 import type { EtcdState } from '#sim/etcd/state.ts';

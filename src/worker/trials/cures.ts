@@ -1,4 +1,7 @@
 // The changes to a manifest that may cure each weakness. They are guesses until the trials have been played with them.
+//
+// A database whose disk belongs to one node gets no cure for the loss of that node. Shared storage would pass the trial, but is poor
+// advice.
 import { databaseImageOf } from '#lib/catalog/images/databases.ts';
 import type { FieldName } from '#protocol/diagnosis.ts';
 import type { Cure, CureAdvice, CureEdit } from '#protocol/trials.ts';

@@ -1,4 +1,8 @@
 // The usual assumptions about the servers of an application. Its code does not run, so its speed cannot be measured.
+//
+// The input `assume` gives these start-up times and capacities to the simulator, and delays endpoints. It is all that the simulator knows
+// about trials. Without it, a missing probe or preStop hook would cost a visit only by chance. Annotating the workloads instead would start
+// a rollout, which moves pods and can lose data.
 import { groupBy } from '#lib/base/group-by.ts';
 import { ENGINE_PORTS } from '#lib/calls/engines.ts';
 import type { ProgramKind } from '#lib/calls/image-facts.ts';

@@ -1,4 +1,10 @@
 // A run of all trials of one application. The page, the commands, lessons' goals and marking all get their results from it.
+//
+// A trial gives a copy of the cluster visitors and one command or fault. These are ordinary inputs, so watching a trial only repeats them.
+//
+// A result should not depend on the seed. Which pods share a node does vary with it, so the tests require only the result for the worst
+// node to stay the same, and only for generated applications. Even that can vary if two Deployments of one replica stand behind one
+// Service.
 import type { Trial, TrialPlan, TrialReport, TrialResult, TrialSettings } from '#protocol/trials.ts';
 import { objectName } from '../diagnosis/finding.ts';
 import { type Baseline, prepareBaseline } from './baseline.ts';

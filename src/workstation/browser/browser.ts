@@ -1,4 +1,7 @@
 // The browser on the user's machine. It connects as curl does, follows redirects, and loads a page's style sheets and pictures.
+//
+// A visit is a read-only input. "Keep reloading" is one input and a timer, so that the session does not grow with each reload. Its requests
+// are background traffic, which lets the cluster come to rest.
 import { addressInHosts } from '#lib/base/hosts-file.ts';
 import { BROWSER_LIMITS, RELOAD_INTERVAL_US, portOf, resolveLink, withoutFragment } from '#lib/base/web-address.ts';
 import type { Pod } from '#sim/api/generated/types.ts';

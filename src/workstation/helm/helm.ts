@@ -1,4 +1,7 @@
 // The built-in helm. Like a command of kubectl, it is a generator that yields its requests to the workstation.
+//
+// `now` and the random functions of templates follow from the command's start time, so that every rendering and every replay gives the same
+// text.
 import { KubectlError } from '#workstation/kubectl/errors.ts';
 import type { Task } from '#workstation/kubectl/program.ts';
 import type { Shell } from '#workstation/kubectl/shell.ts';

@@ -1,4 +1,6 @@
 // A knob is a named value that stands in a stop's manifests and commands. The reader changes it, and the stop is played again.
+//
+// A knob changes only its own stop, so that no value can make a later paragraph false.
 import type { Goal } from '#app/lessons/goals/goal.ts';
 import type { Text } from '#app/lessons/lesson.ts';
 import type { ChapterScene, UserInput } from '#protocol/index.ts';

@@ -1,4 +1,6 @@
 // Reads one figure of a try from the cluster: from a command's output, or from the lanes.
+//
+// Figures about time come from the lanes, because a lesson's goal sees only one moment.
 import { SECOND_US } from '#lib/base/time.ts';
 import { outputIn, tryCommand } from '#app/lessons/goals/kind.ts';
 import type { GoalQuantity } from '#app/scenes/lanes/goal-rows.ts';

@@ -1,5 +1,7 @@
 // The course, in order. To add a lesson, put ID.yaml in this folder and list its id here. The tests solve each lesson, and course.test.ts
 // holds the rules for the course as a whole.
+//
+// Lessons, explainers and demos all take their order from this table.
 import type { Text } from '../lesson.ts';
 
 interface ChapterPlan {

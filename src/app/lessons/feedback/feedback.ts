@@ -1,4 +1,7 @@
 // Judges a student's work on a task. What is wanted and what is so now come from the goal. A miss and its cause need evidence.
+//
+// A cause that is guessed from a command's text is often wrong, and a step that differs from the solution may still be a good one. So the
+// reason that Kubernetes gives is used first, and a proof in a copy of the cluster last. A checklist is never compared with its solution.
 import { findError } from '#lib/kubernetes/messages/classify.ts';
 import type { Refusal } from '#app/advice/refusal.ts';
 import type { ObservedInput } from '#protocol/index.ts';

@@ -1,4 +1,7 @@
 // The numbers that the board writes on the domains of a rule.
+//
+// The scheduler's own functions decide which pods and nodes a rule counts, and the page only adds them up. Sending the count of every
+// domain with every move would grow with the number of pods times the number of nodes.
 import type { StepContext } from './caption.ts';
 import { type BoardFrame, type DomainCount, exceedsSkew, frameAt } from './frame.ts';
 

@@ -1,4 +1,7 @@
 // The state of the board after a move: a fold over the moves so far.
+//
+// Each move carries what has changed since the previous one, so the page steps through them without asking the worker or moving the
+// playhead.
 import type { Board, BoardNode, BoardPod, BoardRule } from '#protocol/board.ts';
 
 export interface DomainCount {

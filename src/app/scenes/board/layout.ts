@@ -1,4 +1,6 @@
 // Groups the nodes of the board, and arranges them where they are too many for a row of cards.
+//
+// Every node is drawn by itself for as long as possible, because merging nodes would hide how many pods each one has.
 import type { BoardNode } from '#protocol/board.ts';
 import { type BoardFrame, HOSTNAME, compareNames } from './frame.ts';
 

@@ -1,4 +1,7 @@
 // Lists the moves of one action as the Scheduling view's timeline, in which a placement opens into its decision.
+//
+// Each decision needs a replay, so only the one on screen is loaded. Demos and links count the steps of one decision or the moves of the
+// board, so that they do not depend on this timeline.
 import type { Move } from '#protocol/board.ts';
 
 export interface TimelineMove {

@@ -1,4 +1,7 @@
 // Gives the legs of a call their lines, and its parts and labels their places. Each thing keeps clear of those that were placed before.
+//
+// The lines are searched for in the finished picture. Fixed tracks would have to run along the bars, and would need room for every possible
+// call.
 import { memoize } from '#lib/base/memoize.ts';
 import { type Box, type Point, clamp } from '../diagram/curve.ts';
 import { textWidth } from '../diagram/text-width.ts';

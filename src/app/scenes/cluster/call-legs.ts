@@ -1,4 +1,8 @@
 // Tells the last request as the legs of a call: which parts each one joins, and what is written beside it.
+//
+// The picture simplifies in three ways. DNS is drawn above the pod that asks, because the places of CoreDNS's pods say nothing about the
+// answer. A request through an Ingress passes the controller's bar, and does not go down to the machine of the controller's pod. A load
+// balancer is drawn through the node port of the node that it chose, although the simulated packet keeps its address.
 import type { Arrival, ClusterRequest, NameLookup, RequestFailure, RequestStop } from '#protocol/cluster.ts';
 import { ruleText } from './bar-words.ts';
 import { CLIENT, drawnStops } from './entrances.ts';

@@ -1,5 +1,8 @@
 // Gives every part of the Cluster picture its place. From the top: workloads, routers, Services, machines and disks. The outside is at
 // the left.
+//
+// The layout is a pure function of a scene and its room, so one picture serves a phone and a projector, and is tested without a browser.
+// The outside is at the left and not on top, because the lanes below the picture make height scarce.
 import type { Box } from '../diagram/curve.ts';
 import { SHELF_GAP_PX, type Shelf, layOutDisks, shelfHeight, shelfRows, spreadOut } from './disk-layout.ts';
 import { type Door, type Outsider, doorId } from './entrances.ts';

@@ -1,4 +1,6 @@
 // Computes the levels of a pod's CPU and memory usage, with lines for its request and its limit.
+//
+// Levels use the scale of their node, so that pods can be compared.
 import type { UseLevel } from '#protocol/cluster.ts';
 import type { Resource } from '../scheduling/requests.ts';
 import type { ClusterScene } from './scene.ts';

@@ -1,4 +1,6 @@
 // Gives each tile a numbered slot on its machine, which it keeps for as long as it exists.
+//
+// A pod's slot depends on pods that have since gone, so each scene takes the slots of the previous scene as an input.
 
 /** The slots that tiles have had, by `area id`. A tile that is gone stays listed, so that it returns to its slot when time goes back. */
 export type SlotMemory = ReadonlyMap<string, number>;

@@ -1,4 +1,7 @@
 // Decides in which pictures the effect of a command is seen.
+//
+// A command such as `kubectl apply -f app.yaml` says nothing about its effect, so the decision uses the objects that the command wrote or
+// read. The worker looks ahead to the end of the story for them, so that the view changes once, before the story plays.
 import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import type { ClusterLayer } from '#protocol/cluster-layers.ts';
 import type { CommandEffect, ObjectAspect, TouchedObject, WrittenObject } from '#protocol/command-effect.ts';

@@ -1,6 +1,12 @@
 // Reads Markdown into a sheet. This is a pure function, and runs nothing.
 //
 //     Markdown --dialects, then the parser--> blocks --> commands, code and prose --> files and edits --> corrections --> chapters
+//
+// No reader understands every author, so only what is certain becomes a step. Everything else is listed as not used, with a reason.
+//
+// Measure the reader on public beginners' sheets that are chosen before they are tried. The last eight had 325 commands and edits. One was
+// run although its author did not mean it, six parts were dropped without being listed, and 26 failed because of the reader or the
+// rehearsal. These counts are model-labelled, and were taken before the corrections that they led to.
 import { SHEET_LIMITS } from '#app/state/saved-sheet.ts';
 import type { Command, Sheet, SheetChapter, SheetProblem, Step } from '../sheet.ts';
 import { withApplyOffers } from './applies.ts';

@@ -1,5 +1,7 @@
 // metrics-server v0.8: scrapes every kubelet every 15 seconds, keeps the last two samples, and serves metrics.k8s.io from them behind the
 // API server's aggregation layer.
+//
+// Unlike the real program, it receives numbers from the kubelets instead of text, and serves no OpenAPI documents.
 import { instanceOf } from '#lib/kubernetes/actor-id.ts';
 import { formatTime } from '#lib/base/time.ts';
 import type { APIService, ClusterRole, JsonObject } from '../../api/generated/types.ts';

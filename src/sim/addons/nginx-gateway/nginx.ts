@@ -1,4 +1,7 @@
 // A Gateway's nginx: rule matching and request handling (models the configuration that NGINX Gateway Fabric writes).
+//
+// Unlike the real proxy, it has no agent, and is configured by one message. Of an HTTPRoute's filters, only redirects, rewrites and header
+// changes have an effect.
 import { capturesOf, matchesPattern } from '#lib/go/regexp.ts';
 import { hostOf, headerOf, isKeepAlive } from '../../net/http-text.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';

@@ -1,4 +1,6 @@
 // Statically estimates the worst-case cost of an expression (models cel-go's checker/cost.go and apiserver/pkg/cel/library/cost.go).
+//
+// The real API server also meters the cost while an expression runs. The simulator only makes this estimate.
 import type { Props } from '../custom/props.ts';
 import { additionalOf, itemsOf } from '../custom/props.ts';
 import { matchMethod } from './cel-go-compat.ts';

@@ -1,6 +1,9 @@
 // Runs validation rules. A rule is a check, a list of rules, or a table from field names to rules. rules.ts has the common checks.
 // Errors come in the order of the rules, so a field whose errors the real server reports at two times appears in two tables. A rule is
 // skipped for an absent field, unless it is about absence, as `required` is.
+//
+// Rules are tables so that the real messages come in the real order, each rule is easy to find, and the compiler can check the field names
+// against the API types.
 import { Errors, Path } from './field.ts';
 
 /** Reports the problems of a value. `C` is the type of the context, and `P` that of the enclosing object. */

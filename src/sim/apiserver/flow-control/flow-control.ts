@@ -1,4 +1,7 @@
 // API Priority and Fairness: decides whether a request executes, waits or is rejected (models util/flowcontrol).
+//
+// Unlike in the real server, a request takes at most one seat, and only while it waits for etcd or a backend. Accepted watches lack the
+// `X-Kubernetes-PF-*` headers, `dump_queues` and `dump_requests` are not served, and edits to the default objects are always kept.
 import { assert } from '#lib/base/assert.ts';
 import { compare } from '#lib/base/order.ts';
 import type { FlowSchemaSpec, PolicyRulesWithSubjects, PriorityLevelConfigurationSpec } from '../../api/generated/types.ts';

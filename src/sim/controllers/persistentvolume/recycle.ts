@@ -1,4 +1,6 @@
 // The Recycle reclaim policy: a pod scrubs a released volume, which then becomes available again.
+//
+// The real controller repeats the events of the recycler pod on the volume. This one does not.
 import type { PersistentVolume, Pod, Volume } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { keyFor, keyOf } from '../../api/meta.ts';

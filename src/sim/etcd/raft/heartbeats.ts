@@ -1,4 +1,7 @@
 // Leader heartbeats, which are suspended (`resting`) while the group is idle.
+//
+// Real etcd sends ten heartbeats a second, which would be four times all other traffic in a quiet cluster. That is also why a cluster has
+// one member by default. When a member or a link changes, the `cluster` actor wakes the group, so that an election takes a realistic time.
 import type { RaftHeartbeat, RaftHeartbeatResponse } from '../../wire/raft.ts';
 import { ELECTION_US, HEARTBEAT_US, send, waitForLeader } from './state.ts';
 import type { MemberId, RaftClock, Raft } from './state.ts';

@@ -1,4 +1,6 @@
 // The resources that pods hold on this node, and whether another pod fits beside them.
+//
+// After a restart, the allocations are recovered from the pods' statuses. The real kubelet reads them from a checkpoint file.
 import type { Pod } from '../../api/generated/types.ts';
 import { competes, rejectionOf } from './admission.ts';
 import type { Rejection } from './admission.ts';

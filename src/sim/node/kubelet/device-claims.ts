@@ -1,5 +1,8 @@
 // Dynamic resource allocation: drivers prepare a pod's claimed devices before its sandbox is created, and unprepare them after its
 // containers stop (models pkg/kubelet/cm/dra).
+//
+// Binding conditions, `extendedResourceName` and eviction by device taints are not simulated. Containers see only the example driver's
+// variables, and a restarted kubelet does not unprepare the claims from before its restart.
 import type { Container, Pod, ResourceResourceClaim } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { claimOf, resourceClaimOwnerError, isReservedFor, notCreatedYet } from '../../api/resource-claims.ts';

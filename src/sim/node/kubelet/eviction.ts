@@ -1,5 +1,8 @@
 // The eviction manager reports node pressure and evicts pods one at a time until it ends (models pkg/kubelet/eviction). This file has the
 // shared logic and memory eviction. See disk-eviction.ts for disk eviction.
+//
+// Unlike on a real node, the machine notifies the kubelet of pressure, and unused images are collected only then. An evicted pod reports
+// how its containers exited, where a real one often has `ContainerStatusUnknown`.
 import { tolerationOf } from '../../api/taints.ts';
 import type { Pod, Taint } from '../../api/generated/types.ts';
 import { formatQuantity, quantityFromValue, value } from '../../api/quantity.ts';

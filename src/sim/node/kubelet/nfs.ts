@@ -1,4 +1,6 @@
 // Decides whether a node can mount an NFS volume. Any server that it can resolve is a stand-in that exports every path.
+//
+// The storage plugin then mounts the volume through CSI calls, where a real kubelet runs `mount`.
 import { isNonexistentName } from '#lib/catalog/images/mistakes.ts';
 import { nfsHandleOf } from '#lib/kubernetes/nfs.ts';
 import { absolute } from '#lib/shell/paths.ts';

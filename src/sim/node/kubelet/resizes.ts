@@ -1,4 +1,6 @@
 // In-place resizes that wait for room on the node. A round plans the outcome for all waiting pods, and then carries the plan out.
+//
+// Unlike on a real node, a resize is never `Infeasible`, and a pod's own `status.resources` is set only if it has pod-level resources.
 import { compare } from '#lib/base/order.ts';
 import { formatTime } from '#lib/base/time.ts';
 import type { Pod } from '../../api/generated/types.ts';

@@ -1,5 +1,8 @@
 // Static pods run from the kubelet's manifest directory, whether or not the API server is reachable (models pkg/kubelet/config file.go, and
 // how pod workers and HandlePodCleanups treat such pods).
+//
+// Unlike on a real node, an invalid manifest is reported only once for each change, and a manifest's UID is ignored. A static pod that does
+// not fit is rejected, and preempts nothing.
 import type { Pod } from '../../api/generated/types.ts';
 import { goQuote } from '#lib/go/format.ts';
 import { keyOf } from '../../api/meta.ts';

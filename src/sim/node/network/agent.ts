@@ -1,5 +1,11 @@
 // The part of a node's network stack that routes connections. It follows kube-proxy's rules if the cluster has kube-proxy, and otherwise
 // resolves Services itself. It starts watching the cluster at the node's first outgoing connection.
+//
+// The watches start late so that traffic on one node creates no work for a thousand others. A real plugin would have been watching all
+// along, so its caches begin with what etcd last stored (`watchWarm`).
+//
+// kube-proxy's rules may be stale, and the plugin follows them all the same. It resolves a pod's names itself only if no Service has the
+// cluster's DNS address.
 import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { LazyMap } from '#lib/base/lazy-map.ts';
 import { podNetworkOf } from '#lib/kubernetes/pod-network.ts';

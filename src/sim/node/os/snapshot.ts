@@ -1,4 +1,6 @@
 // The entry point through which views and the kernel read the Linux model.
+//
+// Processes and cgroups are derived from the runtime's records. Only what a user changes is stored.
 import { runningCommands } from '../runtime/processes.ts';
 import type { RuntimeState } from '../runtime/state.ts';
 import { buildSnapshot } from './build-snapshot.ts';

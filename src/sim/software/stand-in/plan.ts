@@ -1,4 +1,7 @@
 // Decides where a stand-in's stated calls go. It reads the stored objects, as the worker does when it draws the same calls.
+//
+// A real program knows which calls matter, but a stand-in has to guess them from the names of Services and workloads. Only this plan reads
+// etcd directly. The call itself goes through DNS, the node's rules and the NetworkPolicies.
 import { ENGINE_PORTS, engineOf } from '#lib/calls/engines.ts';
 import type { Stated, StatedCall } from '#lib/calls/stated-calls.ts';
 import type { Pod, Service } from '../../api/generated/types.ts';

@@ -1,4 +1,8 @@
 // Chooses the one event of the current action that the Cluster picture draws as its cause.
+//
+// During a story, the latest event that fits the step wins. At rest, the event that explains most wins: a kill comes before the restart
+// that follows it, and an autoscaler before the pods that it asked for. An explainer can ask for a kind of event, but the words always come
+// from the trace.
 import type { CauseChoice, CauseTarget, ClusterCause, NamedCause } from '#protocol/cluster-cause.ts';
 import { keyOf } from '#sim/api/meta.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';

@@ -1,4 +1,7 @@
 // Adds Kubernetes' own reasons to an outcome that does not account for them, also if a controller has repaired the damage.
+//
+// A rule of the diagnosis covers only the cases that it was written for, and a cluster that has repaired itself has no finding. Without
+// this module, the outcome would report success in both cases.
 import { isSystemNamespace, workloadOf } from '#lib/kubernetes/workload.ts';
 import { classifyMessage } from '#lib/kubernetes/messages/classify.ts';
 import type { UserInput } from '#protocol/index.ts';

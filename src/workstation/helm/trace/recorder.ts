@@ -1,4 +1,6 @@
 // Records, while a chart is rendered, which values each action reads and which text it writes.
+//
+// A map of values is recognised by object identity, wherever a template has passed it.
 import { isList, isMap, memberOf, unwrap } from '#lib/go/template/data.ts';
 import type { Value, ValueMap } from '#lib/go/template/data.ts';
 import type { Origin, Span } from '#lib/go/template/tracer.ts';

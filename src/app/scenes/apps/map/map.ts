@@ -1,4 +1,7 @@
 // Builds the map of an application: its cards, and the edges for routes and calls between them.
+//
+// A call is named on a line of the caller's card, where its edge starts. A label in the middle of an edge would need a gap as wide as
+// `SPRING_DATASOURCE_URL` between every two tiers, and four tiers would then not fit beside a lesson.
 import type { Finding } from '#protocol/diagnosis.ts';
 import type { AppLink, AppsAnswer, Call, TrafficSource } from '#protocol/index.ts';
 import type { TracedCall } from '#protocol/traffic.ts';

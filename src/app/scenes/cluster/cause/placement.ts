@@ -2,6 +2,8 @@
 //
 // Each way to the aim gives the figure a place at its far end. The name, the label and the detail then take the cheapest free spots
 // around them, and the cheapest whole wins. A crowded picture thus gets a smaller figure, loses the detail, and at last has no cause.
+//
+// The layout keeps no room for a cause, because room for every possible actor would be empty most of the time.
 import type { CauseActor, CauseTarget, ClusterCause, DeedCode } from '#protocol/cluster-cause.ts';
 import { type Box, type Point, centreOf, clamp } from '../../diagram/curve.ts';
 import type { Size } from '../grid.ts';

@@ -1,4 +1,8 @@
 // Enters and leaves the reading mode without loading the page again. The user's work waits meanwhile, and comes back as it was.
+//
+// An explainer's cluster is opened in the same worker as the user's, and is never stored. A second worker would spare the replay on the way
+// back, but each new lesson would then wait for a worker to start. A static page lacks the head of the full page, so it is left by loading
+// that page.
 import '../../kit/texts/path.ts';
 import i18next from 'i18next';
 import { flushSync } from 'react-dom';

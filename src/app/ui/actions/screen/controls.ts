@@ -1,4 +1,6 @@
 // Decides which tabs and tools are on screen. The others wait in a menu until they have something to do.
+//
+// A control has the same test id in the menu as on screen. Every control can always be reached, so the page needs no beginners' mode.
 import type { Lesson } from '#app/lessons/lesson.ts';
 import { toolsOf } from '#app/lessons/tools.ts';
 import { type UserInput, VIEW_NAMES, type ViewId } from '#protocol/index.ts';

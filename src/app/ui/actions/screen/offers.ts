@@ -1,4 +1,7 @@
 // Decides what the main button offers a newcomer: apply the file, power off a node, update under visitors, and then the course.
+//
+// The offer follows only from the cluster's inputs, its objects and the open file. Nothing is stored for it, so a reload, a link and Undo
+// all lead to the right offer.
 import type { FileText, NodeSummary, ObjectSummary, PodSummary, UserInput } from '#protocol/index.ts';
 
 /** The images of which a newer version is known to exist. */

@@ -1,4 +1,7 @@
 // Carries out the main button's later offers, with the same inputs and edits that a user would make.
+//
+// Before the update, the lost node is powered on, a Service is created and visitors are started. These three actions are not played,
+// because their stories would delay the update by a minute.
 import { world } from '#app/state/store.ts';
 import { showView } from '#app/state/views.ts';
 import type { UserInput } from '#protocol/index.ts';

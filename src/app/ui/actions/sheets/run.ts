@@ -1,4 +1,7 @@
 // Runs a sheet's steps in the page's terminal, for a click on Run and for the clicker.
+//
+// A demo replays a recording, but a sheet is run live. Its commands depend on edits, downloads and the names in this cluster, and none may
+// run unasked. Going back is therefore Undo. A sheet has its own files and shell, so that it cannot reach the user's.
 import i18next from 'i18next';
 import { type FittedCommand, fitCommand, withChoices } from '#app/sheets/fit/fit.ts';
 import { type Follower, followerOf } from '#app/sheets/followers.ts';

@@ -1,5 +1,7 @@
 // Connects the terminal to the session. Typed kubectl commands become inputs, and the session's commands appear in the log, including those
 // from a button, a reload or a shared link.
+//
+// A session stores commands, but not the pipelines or directories around them, so a reload restores their output unfiltered.
 import { IN_THE_EDITOR, OPENS_FILE } from '#lib/kubernetes/messages/phrases.ts';
 import i18next from 'i18next';
 import type { SkippedStep } from '#lib/kubernetes/skipped-step.ts';

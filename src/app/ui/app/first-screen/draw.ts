@@ -1,4 +1,7 @@
 // Draws the first screen for the window's size. The picture's measurements come from Flow's own layout.
+//
+// This puts Flow's layout functions into index.html a second time. A scaled drawing would avoid that, but would match the live page at only
+// one window size.
 import { svgPath } from '#app/scenes/diagram/curve.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import { curveBetween } from '#app/scenes/flow/routes.ts';

@@ -1,4 +1,7 @@
 // The script that shows the first screen. The build bundles it into the head of index.html, so it runs before any file has arrived.
+//
+// The first screen is a copy of the live page's markup, in each language and layout, in which only the main button works. The live page
+// takes over the focus and any press of that button when it replaces the copy.
 import { WATCH_META } from '#protocol/watch.ts';
 import { TABBED } from '../../kit/breakpoints.ts';
 import { type Preferences, initialPreferences, shownTheme } from '../../kit/initial-preferences.ts';

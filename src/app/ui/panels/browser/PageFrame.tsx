@@ -1,4 +1,8 @@
 // The sandboxed frame. It is loaded once, and the page puts each visit's elements into it, so the real browser never navigates.
+//
+// A visited page is someone else's text, and has three guards. sanitise.ts removes whatever could run or load. The sandbox allows no
+// script, form or navigation. The frame's own policy forbids all requests. Never add `allow-scripts`: the frame shares our origin, so a
+// script in it could reach the whole page.
 import { useLayoutEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../kit/Button.tsx';

@@ -1,3 +1,5 @@
+// The terminal is a text log and not an emulator such as xterm.js, which only full-screen programs would need. In a log, wide tables can
+// scroll and the names of objects can be links.
 import '../../actions/terminal/texts.ts';
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,4 +1,7 @@
 // Follows the pods and nodes through the history, and turns each record that matters into a move.
+//
+// A pod counts as placed as soon as the scheduler chooses its node. The binding is stored later, but the next attempt already counts the
+// pod.
 import type { BoardChanges, BoardNode, BoardPod, MoveEvent, NodeChange, PodWait } from '#protocol/board.ts';
 import type { Node, Pod } from '#sim/api/generated/types.ts';
 import { jsonEqual } from '#sim/api/json-equal.ts';
