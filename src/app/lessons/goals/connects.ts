@@ -1,4 +1,6 @@
 // Goal: a connection would reach a pod that listens, or would be blocked by a NetworkPolicy.
+// The route is worked out from the objects, as if kube-proxy and DNS were up to date. The goal must hold for every running client pod,
+// whichever endpoint the connection reaches.
 import type { ConnectionAnswer } from '#protocol/index.ts';
 import type { SpecOf } from '../format/condition-schemas.ts';
 import { CONNECTION_OBSERVATIONS } from './observation.ts';

@@ -1,4 +1,5 @@
 // Goal: the scheduler has put some pods on given nodes, and no tie could have gone wrong.
+// The scheduler's decisions are read from the last million messages, so pods that are older than those must be created again.
 import type { SpecOf } from '../format/condition-schemas.ts';
 import { defineGoal } from './kind.ts';
 

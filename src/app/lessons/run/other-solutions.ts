@@ -33,6 +33,7 @@ export async function tryOtherSolutions(
       await performAll(actions, files, driver);
       await settle(driver);
       await driver.update({ type: 'advance', us: GRACE_US, maxMessages: 300_000 });
+      // A near miss cannot enter an answer, so the goal's answer counts as entered correctly.
       const { holds, items } = await checkTask(task, driver, { ...context, answer: await rightAnswer(task.goal, driver) });
       const firstUnmet = items.findIndex((item) => !item.holds) + 1;
       if (holds) problems.push({ task: at, code: 'nearMissPasses', entry });
