@@ -1,4 +1,4 @@
-// The names of the time zones, and when their offsets change.
+// The names of the time zones, and when their offsets change. The changes are known until 2038.
 import offsetsDocument from './generated/zone-offsets.json';
 import zonesDocument from './generated/time-zones.json';
 

@@ -1,7 +1,10 @@
 import type { Prng } from '#lib/base/prng.ts';
 import type { LinkFault } from './actor.ts';
 
-/** One-way latency in microseconds: `baseUs` plus a uniform jitter in [0, jitterUs). */
+/**
+ * One-way latency in microseconds: `baseUs` plus a uniform jitter in [0, jitterUs). Links have no bandwidth limit, so the size of a message
+ * does not affect its latency.
+ */
 export interface Latency {
   readonly baseUs: number;
   readonly jitterUs: number;

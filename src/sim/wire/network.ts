@@ -1,4 +1,5 @@
-// Connections and DNS queries between processes, network plugins and container runtimes.
+// Connections and DNS queries between processes, network plugins and container runtimes. A connection has no source port, because
+// the simulation does not model single packets.
 import type { ActorId, MessageId } from '../kernel/actor.ts';
 import type { DatabaseReply, DatabaseRequest } from './database.ts';
 import type { RawHttpRequest } from './http.ts';

@@ -1,4 +1,5 @@
-// A small operator that runs in an ordinary pod, with its service account's permissions.
+// A small operator that runs in an ordinary pod, with its service account's permissions. It has no leader election, so its
+// Deployment should have only one replica.
 import { instanceOf } from '#lib/kubernetes/actor-id.ts';
 import type { ConfigMap, Deployment, Service } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';

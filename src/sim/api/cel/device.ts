@@ -79,6 +79,7 @@ function evaluateSelector(expression: string, driver: string, device: Device): C
   return compiled.program.run({
     device: {
       driver,
+      // A selector can read this field, but it has no other effect in the simulation.
       allowMultipleAllocations: device.allowMultipleAllocations ?? false,
       attributes: byDomain(device.attributes, driver, attributeValue),
       capacity: byDomain(device.capacity, driver, ({ value }) => celQuantity(value)),

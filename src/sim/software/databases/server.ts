@@ -18,7 +18,10 @@ import { hasDatabase } from './prepare.ts';
 
 export { prepareDatabase } from './prepare.ts';
 
-/** A server tries its lock for the last time this long before it would be ready. */
+/**
+ * A server tries its lock for the last time this long before it would be ready. So a second MySQL on one directory exits after about
+ * 7 seconds, where a real one keeps trying for about 100.
+ */
 const LAST_TRY_US = 1_000;
 
 function viewOf({ volumes }: RuntimeState, { folder }: DatabaseServer, { unixUs }: Context): FolderView {
