@@ -6,6 +6,12 @@
 // 3. play.ts deletes the pod in a further copy. data-watch.ts sees the new pod open another data directory, so the data is lost.
 // 4. weaknesses.ts finds the field of the manifest that is to blame, and cures.ts proposes a PersistentVolumeClaim.
 // 5. When the user opens that result, cure-check.ts applies the proposal in a copy, and plays all trials again.
+//
+// A trial gives a copy of the cluster visitors and one command or fault. These are ordinary inputs, so watching a trial only repeats them.
+//
+// A result should not depend on the seed. Which pods share a node does vary with it, so the tests require only the result for the worst
+// node to stay the same, and only for generated applications. Even that can vary if two Deployments of one replica stand behind one
+// Service.
 import type { Trial, TrialPlan, TrialReport, TrialResult, TrialSettings } from '#protocol/trials.ts';
 import { objectName } from '../diagnosis/finding.ts';
 import { type Baseline, prepareBaseline } from './baseline.ts';
