@@ -41,8 +41,9 @@ const DATA_FILE = /\.(?:jsonl?|ya?ml|md|sh|link|gz)$/;
 
 /** Whether a path in the repository ends with this one. `*` and a word in capitals, as in `content/ID.yaml`, stand for any name. */
 function exists(path: string): boolean {
-  // A name such as `.test.ts` is only an ending.
+  // A relative import may be in any folder, and a name such as `.test.ts` is only an ending.
   const pattern = path
+    .replace(/^(?:\.+\/)+/, '')
     .replace(/^\./, '*.')
     .replaceAll('.', '\\.')
     .replaceAll(/\*|\b[A-Z]+\b/g, '[^/]*');
