@@ -9,6 +9,7 @@ export interface FormerName {
 }
 
 const ROLLOUT = 'rollout: 300 replicas on 3 nodes, first';
+const KNOBS = 'knobs: CPU to rerun an explainer’s step with another value, against playing it, median';
 const PEER = 'rollout: times faster than the outdated @ngrok/webernetes 0.3.5, first rollout';
 const SCALE = 'scale: cost per pod at 10,000 pods against 1,000';
 const SLOW_LINK = 'slow link: bytes until the first Apply is answered, gzipped';
@@ -26,6 +27,7 @@ export const FORMER_NAMES: readonly FormerName[] = [
   { name: 'page: scripts before the first usable view, worker included, gzipped', now: SLOW_LINK },
   { name: 'homework: marking 30 attempts, against their replays', now: 'homework: marking 30 attempts' },
   { name: 'checklist: added worker CPU in a challenge', now: 'checklist: verdict against twice the action or a second' },
+  { name: 'knobs: CPU of a try against that of its stop, median of all stops with knobs', now: KNOBS },
 
   { name: '1,000 replicas on 100 nodes, code compiled', nearest: SCALE },
   { name: '5,000 pods bound on 1,000 nodes, control plane end to end', nearest: SCALE },

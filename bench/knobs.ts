@@ -1,4 +1,5 @@
-// Compares the CPU time of a knob's try, up to its sentence, with that of its stop when a reader first comes to it.
+// Compares the CPU time of running an explainer's step again with another value of a knob, with that of playing the step for the first time.
+// Running it again includes rewinding the cluster to the start of the step, so the ratio is highest for steps that cost little.
 import { readFileSync } from 'node:fs';
 import { EXPLAINER_IDS } from '#app/explainers/contents.ts';
 import type { Explainer } from '#app/explainers/explainer.ts';
@@ -58,14 +59,14 @@ async function measureAll(): Promise<readonly number[]> {
 
 export const benchmarks: readonly Benchmark[] = [
   {
-    name: 'knobs: CPU of a try against that of its stop, median of all stops with knobs',
+    name: 'knobs: CPU to rerun an explainer’s step with another value, against playing it, median',
     unit: '×',
     limit: 1.5,
     better: 'lower',
     run: async () => {
       const ratios = await measureAll();
       const worst = {
-        name: 'knobs: the same, at the worst stop',
+        name: 'knobs: the same, at the worst step',
         unit: '×',
         limit: 2,
         better: 'lower',
