@@ -2,6 +2,8 @@
 import compat from 'core-js-compat';
 import type { Plugin } from 'vite';
 
+// Firefox has the CSS selector `:has()` only from version 121. Before that, some panels adapt less to their content, so use the selector
+// only for refinements.
 const OLDEST_BROWSERS = { chrome: '109', firefox: '115', safari: '16.4' } as const;
 
 export const BUILD_TARGETS: string[] = Object.entries(OLDEST_BROWSERS).map(([name, version]) => name + version);

@@ -25,7 +25,10 @@ export interface WorldConfig {
 
 /** A user action. A session stores these inputs, not their effects. */
 export type UserInput =
-  /** `looks` marks a read-only command, which undo skips. `imageFacts` has what the open projects newly say about its images. */
+  /**
+   * `looks` marks a read-only command, which undo skips. `imageFacts` has what the open projects newly say about its images. The last two
+   * files of a saved `kubectl edit` are the text that was opened and the edited text, in that order.
+   */
   | ({ readonly type: 'kubectl'; readonly looks?: boolean; readonly imageFacts?: FactsByImage } & CommandLine)
   /** A command that the terminal has refused or replaced. */
   | ({ readonly type: 'stepSkipped' } & SkippedStep)

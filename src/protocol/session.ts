@@ -137,7 +137,10 @@ export interface ChapterMark extends ChapterScene {
   readonly actionKey: string;
   /** For an added chapter: how long after the action it starts. `deliveries` applies only while the action's position is `from`. */
   readonly offset?: { readonly from: number; readonly deliveries: number; readonly us: number } | undefined;
-  /** The action is part of the chapter before it or, without one, of a set-up that is not played. */
+  /**
+   * The action is part of the chapter before it or, without one, of a set-up that is not played. Releases up to 1.2.0 ignore this field,
+   * and show the action as a chapter.
+   */
   readonly joined?: true | undefined;
   /** The added chapter is about the command that it begins with, which only reads. */
   readonly read?: true | undefined;

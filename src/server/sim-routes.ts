@@ -1,4 +1,7 @@
 // The non-Kubernetes endpoints of a served cluster: clock, inputs and trace.
+//
+// The responses are a public interface. `nowUs` is the virtual time in microseconds, and `delivered` is the number of events that have been
+// simulated. Invalid input changes nothing, and gets a Status with the code 400. An advance gets 500 if components loop without progress.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { TLSSocket } from 'node:tls';
 import { Errors } from '#sim/api/validation/field.ts';
@@ -143,6 +146,9 @@ function count(query: URLSearchParams, name: string, absent: number, errors: Err
   return Number(text);
 }
 
+/**
+ * Returns `entries`, which are the messages from the id `from` on that the trace still holds, and `lastId`, the id of the newest message.
+ */
 function trace(world: WorldServer, query: URLSearchParams): Answer {
   const errors = new Errors();
   const [from, limit] = [count(query, 'from', 1, errors), count(query, 'limit', 1000, errors)];
@@ -155,6 +161,7 @@ function trace(world: WorldServer, query: URLSearchParams): Answer {
   return ok({ lastId: world.kernel.lastId, entries });
 }
 
+/** Returns the pod's scheduling `attempts` that are still in the trace. */
 function attempts(world: WorldServer, pod: string): unknown {
   const found = [];
   for (let id = 1; id <= world.kernel.lastId; id++) {

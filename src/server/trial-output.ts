@@ -72,6 +72,12 @@ function obstacleOf({ plan, absent }: TriedProject, { projects: { t, trials } }:
   return plan.obstacle && obstacleSentence(plan.obstacle, trials);
 }
 
+/**
+ * Describes one trial. docs/serve.md lists most of its fields.
+ *
+ * `isNormal` marks harm that any cluster would have. `weakness` has the `code` of the cause, its `workload` and a `message`. In `cause`, a
+ * missing field is placed at the nearest field above it, and a field of a chart at its value or template.
+ */
 function trialEntry(report: TrialReport, tried: TriedProject, { projects: { trials } }: Texts): object {
   const { kind, target, result, dataLost, isStuck, visits, harmedSeconds, cause } = report;
   const place = placeOf(tried, cause);
@@ -94,6 +100,17 @@ function trialEntry(report: TrialReport, tried: TriedProject, { projects: { tria
   };
 }
 
+/**
+ * Returns the output of `wheelhouse trial --json`, whose fields must keep working once they are released.
+ *
+ * - `trials` has an entry for each trial, even if causes repeat.
+ * - `findings` lists the refused commands and the findings, without those that only follow from a refused object.
+ * - `notRunBecause` says why no trial ran, or is null.
+ * - `omissions` has sentences about the data that was not checked and the trials that were left out.
+ * - `assumptions` has the start-up time and the capacity that were assumed for each program.
+ * - `steps` has the commands that applied the project, and `otherWays` those of the alternatives that were not tried.
+ * - `planNotes` has sentences about the plan's stand-ins, and about what the plan left out.
+ */
 export function trialJson(tried: TriedProject, texts: Texts): object {
   const { plan, reports, steps, otherWays } = tried;
   const { trials } = texts.projects;

@@ -4,7 +4,9 @@ import { storedStandings } from './attempt-standing.ts';
 import { type PathProgress, type PathStep, findStep, idOfStep } from './path.ts';
 import { LAST_STEP_KEY, storedIds } from './stored-progress.ts';
 
-/** The value is a query string, such as `flow=3&pod=1`. */
+/**
+ * The key of the stop at which each explainer was left. The value is a query string, such as `flow=3&pod=1`. A progress file leaves it out.
+ */
 const STOPS_KEY = 'explainers.stops';
 
 export function storedPathProgress(): PathProgress {

@@ -109,6 +109,7 @@ export function firstMissed({ places, tasks }: Marks): MarkPlace | undefined {
 
 const isRecorded = (record: TaskRecord): boolean => Object.keys(record).length > 0;
 
+/** Tasks count in order, up to the first unsolved one. If that task is a checklist, each item that is met at the end earns its mark. */
 function marksOf(lesson: Lesson, { progress }: Attempt, { solved, items, undecided, isUnverified }: Marked): Marks {
   const { tasks } = lesson;
   const places = placesOf(lesson);

@@ -7,6 +7,7 @@ import { type Mode, baseOf, currentMode, useMode } from './mode.ts';
 import { readStored, writeStored } from './storage.ts';
 import { keepWhileReading } from './suspended-work.ts';
 
+/** The localStorage key. Its value lists the names of the parts, oldest first. Unknown names are ignored. */
 const KEY = 'appeared';
 
 const storedNames = (): readonly string[] => readStored(KEY)?.split(' ') ?? [];

@@ -5,6 +5,7 @@ export type AddonStorage = 'local' | 'disk' | 'cephfs' | 'glusterfs';
 
 export const driverName = (storage: AddonStorage): string => `${storage}.csi.wheelhouse.dev`;
 
+/** The two shared file systems behave alike. Their servers are not simulated, and so never fail. */
 export const isSharedFileSystem = (storage: string | undefined): boolean => storage === 'cephfs' || storage === 'glusterfs';
 
 /** Returns the storage system behind an add-on's driver, or undefined for any other driver. */

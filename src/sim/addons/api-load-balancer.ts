@@ -2,6 +2,8 @@
 // It chooses a server for each client's connection, and the kernel then carries that client's messages straight to the server.
 //
 // Relaying the messages instead would add two deliveries to each request, and would hide the real client from the trace and the stories.
+//
+// The load balancer itself never fails.
 import { API_LOAD_BALANCER } from '#lib/kubernetes/control-plane.ts';
 import { connectionClosed } from '../client/errors.ts';
 import type { Actor, ActorId, Context, StartMessage } from '../kernel/actor.ts';

@@ -2,6 +2,9 @@
 // before authentication). Requests without a timeout skip this module.
 //
 // A read without a timeout gets 504 after waiting 34 s for etcd, as a write does. The real server lets such a read wait 60 s.
+//
+// The timeout counts in virtual time, and streams ignore it. A value that is not positive or exceeds 60 s means 60 s. A request gets 429
+// once it has queued for a quarter of its timeout, and 504 at its deadline. A write that has timed out may still take effect.
 import { parseGoDuration } from '#lib/go/duration.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import { resetForRetry, newCall, record, isPodStream } from './call.ts';

@@ -49,7 +49,11 @@ export const WEAVE_RANGE = '10.32.0.0/12';
 export const podRangeOf = (options: NodeArgs['options']): string =>
   podNetworkOf(options) === 'weave' ? WEAVE_RANGE : (options[POD_RANGE_OPTION] ?? POD_RANGE);
 
-/** Returns the /24 that the machine provider assigns to a machine. After 10.255.255.0 it continues at 10.224.0.0, in the same /11. */
+/**
+ * Returns the /24 that the machine provider assigns to a machine. After 10.255.255.0 it continues at 10.224.0.0, in the same /11.
+ *
+ * The kubelet registers its Node with this range, except on bare machines. In a real cluster, the controller manager assigns it.
+ */
 export function podCidrOf(index: number): string {
   return `10.${224 + ((20 + Math.floor(index / 256)) % 32)}.${index % 256}.0/24`;
 }

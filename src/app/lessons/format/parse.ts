@@ -1,4 +1,4 @@
-// Parses a lesson from YAML. The text is untrusted, so its size, depth and patterns are limited (docs/en/teacher/writing-lessons.md).
+// Parses a lesson from YAML. The text is untrusted, so its size, depth and patterns are limited.
 import { type Document, LineCounter, isMap, isNode, isScalar, isSeq, parseDocument, visit } from 'yaml';
 import { isObject } from '#lib/base/is-object.ts';
 import { sha256Hex } from '#lib/base/sha256.ts';

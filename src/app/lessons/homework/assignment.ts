@@ -1,4 +1,4 @@
-// A list of lessons with rules, which a teacher gives out as one link or file. docs/formats.md describes it.
+// A list of lessons with rules, which a teacher gives out as one link or file. docs/formats.md lists its versions.
 import { isObject } from '#lib/base/is-object.ts';
 import { sha256Hex } from '#lib/base/sha256.ts';
 import { FAULT_KINDS, planDrill } from '../drills/plan.ts';

@@ -1,4 +1,4 @@
-// The file that a student hands in. docs/formats.md describes it.
+// The file that a student hands in. docs/formats.md lists its versions.
 import { isObject } from '#lib/base/is-object.ts';
 import type { SavedSession } from '#protocol/index.ts';
 import type { LessonProgress } from '#app/state/clusters/cluster.ts';

@@ -24,6 +24,7 @@ export interface StartedLesson {
 /** A file of version 1 to 3 has no list of ids but `finished`. */
 export interface ProgressFile extends IdLists {
   readonly finished: readonly string[];
+  /** The last finished and the last unfinished attempt at each lesson, separately for each assignment. */
   readonly started: readonly StartedLesson[];
   readonly review: readonly Card[];
   /** Missing before version 3. */

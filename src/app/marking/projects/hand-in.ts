@@ -1,4 +1,4 @@
-// The file in which a student hands in their own project. docs/formats.md describes it.
+// The file in which a student hands in their own project. docs/formats.md lists its versions.
 import { isObject } from '#lib/base/is-object.ts';
 import type { FactsByImage, SourceLine } from '#lib/calls/image-facts.ts';
 import type { FileText } from '#protocol/index.ts';

@@ -1,4 +1,4 @@
-// The assignment "deploy your own application": a rubric of checks with points. docs/formats.md describes its file.
+// The assignment "deploy your own application": a rubric of checks with points. docs/formats.md lists its versions.
 import { isObject } from '#lib/base/is-object.ts';
 import { sha256Hex } from '#lib/base/sha256.ts';
 import { PROJECT_CHECKS, type ProjectCheck } from '#protocol/review.ts';

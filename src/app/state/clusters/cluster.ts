@@ -46,6 +46,7 @@ export interface LessonProgress {
   readonly source?: string;
   /** Indexed by task. */
   readonly records?: readonly TaskRecord[];
+  /** Set if the lesson was started from an assignment. Session and progress files keep it, but attempts, hand-ins and links do not. */
   readonly assigned?: Assigned;
 }
 

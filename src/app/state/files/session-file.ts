@@ -1,4 +1,4 @@
-// A session file: clusters with their history, and the editor's files. docs/formats.md describes the format.
+// A session file: clusters with their history, and the editor's files. docs/formats.md lists its versions.
 import { isObject } from '#lib/base/is-object.ts';
 import type { LessonProgress } from '../clusters/cluster.ts';
 import { checkProgress } from '../clusters/progress.ts';

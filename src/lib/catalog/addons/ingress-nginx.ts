@@ -78,7 +78,10 @@ export const ingressNginx: Manifest = { name: 'ingress-nginx.yaml', text: textOf
 /** The text that lessons of earlier releases include. Marking compares a set-up's files letter by letter. */
 export const ingressNginxWithOneLabel: Manifest = { ...ingressNginx, text: textOf({ ...BEHIND_LOAD_BALANCER, podLabels: NAME_LABEL }) };
 
-/** minikube's add-on. There, host ports make the controller answer at the node's address; here, an external IP does. */
+/**
+ * minikube's add-on. There, host ports make the controller answer at the node's address; here, an external IP does. The Deployment also
+ * selects its pods by only one label, where the real one uses several.
+ */
 export const minikubeIngress = (address: string): Manifest => ({
   name: 'ingress-deploy.yaml',
   text: textOf({ podLabels: POD_LABELS, exposure: ['type: NodePort', `externalIPs: [${address}]`], isDefault: true }),

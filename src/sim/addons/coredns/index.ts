@@ -1,5 +1,8 @@
 // CoreDNS, running in ordinary pods. It reads its Corefile, watches the API with its service account's permissions, and answers DNS
 // queries.
+//
+// Only the plugins `kubernetes`, `hosts`, `rewrite name`, `forward`, `log`, `health`, `ready` and `reload` have an effect. There is no
+// cache, and `forward` ignores its target and always answers from the simulated internet.
 import { instanceOf } from '#lib/kubernetes/actor-id.ts';
 import type { Service } from '../../api/generated/types.ts';
 import { NAMESPACES, SERVICES } from '../../api/resources.ts';

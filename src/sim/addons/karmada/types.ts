@@ -1,4 +1,7 @@
 // The parts of Karmada's API that are simulated.
+//
+// A PropagationPolicy can select resources and clusters, have a priority, and duplicate replicas or divide them by weight. There are no
+// override policies.
 import type { LabelSelector, Taint } from '../../api/generated/types.ts';
 import type { ApiObject, GroupVersionResource } from '../../api/meta.ts';
 import {

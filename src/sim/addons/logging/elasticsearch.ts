@@ -1,4 +1,6 @@
 // A single Elasticsearch server. It keeps its index in files in its data directory, and reads them back when it starts.
+//
+// Unlike the real server, it has only one index, which keeps at most `MAX_LINES` lines. It has no scoring, query DSL or replication.
 import { SIMULATES } from '#lib/kubernetes/messages/phrases.ts';
 import { instanceOf } from '#lib/kubernetes/actor-id.ts';
 import type { Actor, Context, StartMessage } from '../../kernel/actor.ts';

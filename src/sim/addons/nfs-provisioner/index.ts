@@ -82,6 +82,7 @@ function toRuntime(message: FromProgram, ctx: Context): void {
   ctx.send(runtimeId(instanceOf(ctx.self)), message);
 }
 
+/** The log lines are shorter than those of the real provisioner. */
 function log({ args: { containerId } }: ProvisionerState, line: string, ctx: Context): void {
   toRuntime({ type: 'program-prints', containerId, lines: [line] }, ctx);
 }

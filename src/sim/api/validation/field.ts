@@ -60,6 +60,7 @@ const titles: Readonly<Record<FieldError['type'], string>> = {
   InternalError: 'Internal error',
 };
 
+/** A map that was sent as `{}` prints as `null`, unlike on the real server, because decoding has already dropped it. */
 function formatValue(value: unknown): string {
   if (value instanceof Preformatted) return value.text;
   if (typeof value === 'string') return goQuote(value);

@@ -219,7 +219,10 @@ export function key<T, C, P>(...rules: Inner<string, C, P>[]): Check<T, C, P> {
   return (_, at) => check(at.key, at.with<string, C>(undefined, at.context));
 }
 
-/** Applies the rules to each key of a map, at the map's own path. `values` follows each key, for its value. */
+/**
+ * Applies the rules to each key of a map, at the map's own path. `values` follows each key, for its value. Errors come in the order of the
+ * keys, whereas the real server reports them in a random order.
+ */
 export function keys<T, C, P>(rules: Inner<string, C, P>, values: Inner<T, C, P> = []): Check<MapOf<T>, C, P> {
   const [checkKey, checkValue] = [compile<string, C, P>(rules), compile<T, C, P>(values)];
   return (map, at) => {

@@ -123,6 +123,7 @@ function pathTwo(item: JsonObject): JsonObject {
   );
 }
 
+/** Writes each parameter out in full. The real version 2 document defines common parameters once, and refers to them. */
 function parametersTwo(parameters: readonly JsonObject[]): readonly JsonObject[] {
   return parameters.map(({ schema, ...rest }) => ({ ...rest, ...(schema as JsonObject) }));
 }

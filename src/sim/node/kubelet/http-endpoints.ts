@@ -34,6 +34,7 @@ const text = (content: string, mediaType?: string): EndpointResponse => ({
 const json = (value: unknown): EndpointResponse => text(JSON.stringify(value), 'application/json');
 const partialMetrics = ({ args }: KubeletState, metrics: string): EndpointResponse =>
   text(metrics + (hasNotes(args.options) ? PARTIAL_METRICS : ''), MEDIA_TYPE);
+/** The paths that a real kubelet serves and this server does not, such as the machine's log files at /logs/. */
 const UNSIMULATED_PATH = /^\/(?:flagz|statusz|metrics\/(?:probes|slis)|logs|debug|run|exec|attach|portForward|checkpoint)(?:\/|$)/;
 const NOT_FOUND: EndpointResponse = { status: 404, text: '404 page not found\n' };
 const NOT_ALLOWED: EndpointResponse = { status: 405, text: '405: Method Not Allowed' };

@@ -1,5 +1,5 @@
 // The kubelet's metrics in Prometheus text format: /metrics, /metrics/resource (models collectors/resource_metrics.go) and
-// /metrics/cadvisor. Only metrics for which the simulated node has data are included.
+// /metrics/cadvisor. Only metrics for which the simulated node has data are included, so there are none for disks or the network.
 import { metricText } from '#lib/kubernetes/prometheus.ts';
 import type { Sample } from '#lib/kubernetes/prometheus.ts';
 import { featureMetrics } from '../../api/lazy-modules.ts';

@@ -108,6 +108,7 @@ export function onProbeTimer(state: KubeletState, worker: PodWorker, { view: ind
   send(state, worker, view, spec, call, ctx);
 }
 
+/** A network probe goes to the runtime actor, which knows the container's ports. A real kubelet connects to the pod itself. */
 function send(state: KubeletState, worker: PodWorker, view: ContainerView, spec: Probe, requestId: number, ctx: Context): void {
   const containerId = view.current?.id ?? '';
   const timeoutSeconds = spec.timeoutSeconds ?? 1;

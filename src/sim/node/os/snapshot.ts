@@ -1,6 +1,8 @@
 // The entry point through which views and the kernel read the Linux model.
 //
 // Processes and cgroups are derived from the runtime's records. Only what a user changes is stored.
+//
+// The memory of a process or a cgroup includes no page cache, so the kernel has nothing to reclaim before it kills a process.
 import { runningCommands } from '../runtime/processes.ts';
 import type { RuntimeState } from '../runtime/state.ts';
 import { buildSnapshot } from './build-snapshot.ts';

@@ -43,7 +43,7 @@ export function failSandbox(state: RuntimeState, { requestId, config }: RunPodSa
 
 const isSystemMount = ({ volume, subPath, readOnly }: Mount): boolean => volume === HOST && !readOnly && /^(?:etc|opt|usr)\b/.test(subPath);
 
-/** SELinux in enforcing mode denies containers write access to the machine's system directories. */
+/** SELinux in enforcing mode denies containers write access to the machine's /etc, /opt and /usr. No other effect of it is simulated. */
 export function withSelinux(state: RuntimeState, request: CreateContainerRequest): CreateContainerRequest {
   if (bareOf(state).selinux !== 'enforcing' || !request.config.mounts.some(isSystemMount)) return request;
   const mounts = request.config.mounts.map((mount) => (isSystemMount(mount) ? { ...mount, deniesWrites: true } : mount));
@@ -100,7 +100,10 @@ export function rejectStream(state: RuntimeState, requestId: number, ctx: Contex
   return true;
 }
 
-/** Whether the firewall drops a connection from another machine. Traffic to pods arrives inside VXLAN packets. */
+/**
+ * Whether the firewall drops a connection from another machine. Traffic to pods arrives inside VXLAN packets. A node port is never blocked,
+ * even if it has not been opened, because the network plugin has already replaced it with a pod's address.
+ */
 export function dropsConnection(state: RuntimeState, { pod, port, protocol }: NetConnect, ctx: Context): boolean {
   if (kindOf(ctx.from) !== 'cni' || ctx.from === cniId(state.nodeName)) return false;
   return pod === '' ? protocol === 'TCP' && blocksPort(state, port) : blocksPort(state, VXLAN_PORT, 'udp');

@@ -1,4 +1,8 @@
 // A database server locks its data directory, sets it up if it is empty, checks logins and counts the visits that it stores.
+//
+// Every stored visit survives a power failure. That includes Redis, which really saves only now and then. Redis takes no lock, as in
+// reality, but a real PostgreSQL in another container may overlook the lock and damage the data. Replication is not simulated, so each
+// replica has its own count.
 import type { Engine } from '#lib/calls/addresses.ts';
 import { UNKNOWN_LOGINS, findLoginFault } from '#lib/calls/logins.ts';
 import type { LoginFault } from '#lib/calls/logins.ts';

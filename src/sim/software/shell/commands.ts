@@ -40,6 +40,7 @@ import { expandBraces, hasBraces } from '#lib/shell/braces.ts';
 import { dialectOf, errorInImage, hasGnuTools, promptInImage } from '../images/wording.ts';
 import { parseDurationUs } from '../../linux/durations.ts';
 
+/** The virtual time that one command of a script takes. A loop that only counts is therefore much slower than in a real shell. */
 export const COMMAND_US = 3_000;
 const FORMAT_ERROR = 255;
 export const EXIT_CODE_SIGTERM = 143;

@@ -1,4 +1,7 @@
 // A stand-in makes the calls that its settings state: for each request, or now and then if it has no port.
+//
+// A stand-in does not know its program's routes. It makes every call for every path except that of a probe, and asks the next tier for `/`.
+// A call that connects fails only if its status is 500 or above, or if it times out.
 import { SECOND_US } from '#lib/base/time.ts';
 import { engineOf } from '#lib/calls/engines.ts';
 import { containerCalls } from '#lib/calls/stated-calls.ts';

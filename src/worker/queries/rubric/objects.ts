@@ -72,6 +72,7 @@ function doubtAboutPolicies(application: Application): Judgement | undefined {
   return policy && undecided({ code: 'unknownKind', params: { kind: policy.kind } }, fieldOf(policy, ''));
 }
 
+/** The check is met if a policy keeps unlabelled pods away from each database, and still lets the database's clients in. */
 export function judgePolicies(application: Application): Judgement {
   const { examination, databases, servers } = application;
   const policies = application.objects('NetworkPolicy');

@@ -1,4 +1,7 @@
 // Traces a stored revision. Its Secret has neither the subcharts nor the names of value files, so the command that made it is read again.
+//
+// A release that the real Helm installed has no such command. Its trace shows neither its subcharts' templates nor the file that set a
+// value.
 import type { ValueMap } from '#lib/go/template/data.ts';
 import type { CommandLine, FileText } from '#workstation/kubectl/messages.ts';
 import type { HelmBehavior } from '../behavior.ts';
@@ -38,7 +41,10 @@ export interface ReleaseRecord {
   readonly deployments: readonly Deployment[];
 }
 
-/** Like the cluster of an install, except that it is not asked for objects or custom kinds. */
+/**
+ * Like the cluster of an install, except that it is not asked for objects or custom kinds. `lookup` therefore finds nothing in the Release
+ * view and in the editor's check of a chart.
+ */
 export const TRACED_CLUSTER: ClusterFacts = {
   ...NO_CLUSTER,
   kubeVersion: SERVER_VERSION,

@@ -1,4 +1,6 @@
 // kubectl cp. It uploads by piping an archive to `tar` in the container.
+//
+// Unlike the real command, it copies no empty folders, and none of the files that come with an image.
 import { packTar, unpackTar } from '#lib/base/tar.ts';
 import type { TarEntry } from '#lib/base/tar.ts';
 import type { RequestSpec } from '#sim/client/requests.ts';

@@ -12,6 +12,7 @@ import { LINK_ATTRIBUTE } from './sanitise.ts';
 /** Applies in addition to the page's own policy, which allows requests to Wheelhouse's origin. */
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
 const EMPTY_PAGE = `<!doctype html><meta http-equiv="Content-Security-Policy" content="${POLICY}">`;
+/** In Safari, clicks in the frame cannot be followed, so this many of a page's links become buttons below it. */
 const LISTED_LINKS_MAX = 20;
 
 /** WebKit calls no listeners in a frame that may not run scripts, not even those of its parent. */

@@ -40,6 +40,7 @@ function requireImage(all: readonly ImageDetails[], name: string): ImageDetails 
 
 const shorten = ({ flags }: DockerLine, text: string, length: number): string =>
   flags.has('no-trunc') || text.length <= length ? text : `${text.slice(0, length - 1)}…`;
+/** Public images have no creation time in the simulator, so they are listed without an age. */
 const ageOf = (process: ProgramProcess, unixUs: number): string => (unixUs === 0 ? 'N/A' : formatAge(process, unixUs));
 const dateOf = (unixUs: number): string => (unixUs === 0 ? 'N/A' : formatTime(unixUs).replace('T', ' ').replace('Z', ' +0000 UTC'));
 
