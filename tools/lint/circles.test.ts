@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 
 type Imports = ReadonlyMap<string, readonly string[]>;
 
-const FOLDERS = ['lib/shell', 'sim', 'workstation', 'compat', 'app'].map((name) => join('src', name));
+const FOLDERS = ['src', 'e2e', 'bench', 'tools'];
 const OWN_IMPORT = /\b(?:from |import[ (])'([.#][^']*)'/g;
 
 const importsIn = (path: string, source: string): readonly string[] =>
@@ -34,8 +34,8 @@ test('finds a circle through a dynamic import', () => {
   expect(circlesIn(imports)).toEqual(['a → b → a']);
 });
 
-test('the simulator and the page have no import circle', () => {
+test('no source file is in an import circle', () => {
   const paths = FOLDERS.flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)));
-  const sources = paths.filter((path) => /\.tsx?$/.test(path));
+  const sources = paths.filter((path) => /\.(?:tsx?|mjs)$/.test(path));
   expect(circlesIn(new Map(sources.map((path) => [path, importsIn(path, readFileSync(path, 'utf8'))])))).toEqual([]);
 });

@@ -1,4 +1,5 @@
 // Reads milestones from requests, watch events and inputs.
+import { type VisitorsChanged, targetKey } from '#sim/addons/visitors/index.ts';
 import { findCondition } from '#sim/api/conditions.ts';
 import { kindOf } from '#lib/kubernetes/actor-id.ts';
 import { workloadOf } from '#lib/kubernetes/workload.ts';
@@ -152,4 +153,13 @@ export function readInput({ body }: TraceEntry): readonly Occurrence[] {
   const key = pod ? podKey(namespace, pod) : node && nodeKey(node);
   const action = body.type === 'link' && fields['cut'] === true ? 'link-cut' : body.type;
   return [{ type: 'fault', key, action, component, names: { ...names, node } }];
+}
+
+/** Returns the change of rate in a message that the visitors sent to themselves. */
+export function readVisitorsChange({ body }: TraceEntry): readonly Occurrence[] {
+  if (body.type !== 'visitors-changed') return NOTHING;
+  const { kind, name, rate, remove } = body as VisitorsChanged;
+  const action = rate === 0 || remove ? 'visitors-stop' : 'visitors-set';
+  const names = { kind, name, rate: rate.toLocaleString('en') };
+  return [{ type: 'fault', key: targetKey(body as VisitorsChanged), action, component: '', names }];
 }

@@ -1,23 +1,12 @@
-// Visitors in the story: the step at which their rate changes, and the summary of their requests in the outcome.
+// Summarises the visitors' requests in a story's outcome.
 import type { Caption } from '#protocol/index.ts';
-import { type VisitorsChanged, targetKey } from '#sim/addons/visitors/index.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
-import type { TraceEntry } from '#sim/kernel/trace.ts';
 import { browserOf, isFailedVisit } from '../reading/browser.ts';
 import { sumOf, visitorGroups, visitorsTraffic } from '../reading/visitors.ts';
 import { machineOutcomes } from './lazy-modules.ts';
-import { NOTHING, isFault } from './milestone.ts';
-import type { Milestone, Occurrence } from './milestone.ts';
+import { isFault } from './milestone.ts';
+import type { Milestone } from './milestone.ts';
 import { type Outcome, about } from './outcome.ts';
-
-/** Returns the change of rate in a message that the visitors sent to themselves. */
-export function readVisitorsChange({ body }: TraceEntry): readonly Occurrence[] {
-  if (body.type !== 'visitors-changed') return NOTHING;
-  const { kind, name, rate, remove } = body as VisitorsChanged;
-  const action = rate === 0 || remove ? 'visitors-stop' : 'visitors-set';
-  const names = { kind, name, rate: rate.toLocaleString('en') };
-  return [{ type: 'fault', key: targetKey(body as VisitorsChanged), action, component: '', names }];
-}
 
 /** Generic outcomes, which a summary of the traffic may replace. */
 const PLAIN_OUTCOMES: ReadonlySet<Caption['code']> = new Set(['settled', 'service_noVisitors']);

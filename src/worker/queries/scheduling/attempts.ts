@@ -15,7 +15,8 @@ import type { Session } from '#sim/session.ts';
 import { parseManifest } from '#workstation/kubectl/manifest.ts';
 import { EXAMPLE_ATTEMPT } from '#protocol/scheduling.ts';
 import type { Attempt } from '#sim/scheduler/framework/attempt.ts';
-import { exampleCluster } from './lazy-modules.ts';
+import type { DecisionMoment } from './decision-moment.ts';
+import { exampleCluster } from './lazy-example.ts';
 import { isUncounted, placementConstraints, nodesOf, otherRequestsOf } from './attempt-facts.ts';
 import { tiedVolumes } from './attempt-volumes.ts';
 import { configurationOf, withoutKubectlPrefix } from './configuration.ts';
@@ -23,7 +24,6 @@ import { lineOfField } from '#lib/yaml/locate-field.ts';
 import { rankedDecisions, tracedAttempts } from '../../reading/decisions.ts';
 import type { TracedAttempt } from '../../reading/decisions.ts';
 import { attemptMoment } from '../../reading/moments.ts';
-import type { AttemptMoment } from '../../reading/moments.ts';
 import { ClusterReader } from '../../reading/cluster-reader.ts';
 import { uneditedBuiltIns } from '../../reading/user-objects.ts';
 import { narrate } from '../../presenters/index.ts';
@@ -114,11 +114,6 @@ function queuePlaceOf({ kernel }: Session, pod: string): QueuePlace | undefined 
 }
 
 // ---------------------------------------------------------------- one attempt
-
-/** The data for drawing a scheduling attempt, which need not have happened in the session. */
-export interface DecisionMoment extends Omit<AttemptMoment, 'messageId' | 'explanation'> {
-  readonly explanation: Pick<AttemptMoment['explanation'], 'attempts' | 'wokenBy' | 'backoff'>;
-}
 
 export function momentOf(session: Session, messageId: MessageId): DecisionMoment | undefined {
   return messageId === EXAMPLE_ATTEMPT ? exampleCluster.get().exampleMoment() : attemptMoment(session, messageId);

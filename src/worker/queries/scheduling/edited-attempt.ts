@@ -15,7 +15,7 @@ import { CLUSTER } from '#sim/wire/actors.ts';
 import type { MachineSpec } from '#sim/wire/machine.ts';
 import { ClusterReader } from '../../reading/cluster-reader.ts';
 import { describeAttempt, momentOf, readObject } from './attempts.ts';
-import { exampleCluster } from './lazy-modules.ts';
+import { exampleCluster } from './lazy-example.ts';
 import { nodeWith, settingsOf } from './machine-node.ts';
 
 interface Present {

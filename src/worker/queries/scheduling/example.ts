@@ -6,7 +6,7 @@ import { defaultConfiguration } from '#sim/scheduler/config/configuration.ts';
 import { SchedulerState } from '#sim/scheduler/state.ts';
 import type { MachineSpec } from '#sim/wire/machine.ts';
 import { ZONE_LABEL } from '../node-table/table-node.ts';
-import type { DecisionMoment } from './attempts.ts';
+import type { DecisionMoment } from './decision-moment.ts';
 import { nodeWith } from './machine-node.ts';
 
 /** The CPU that each application requests on a node. */

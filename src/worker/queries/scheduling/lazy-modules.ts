@@ -2,5 +2,4 @@ import { lazyModule } from '#lib/base/lazy-module.ts';
 
 export const attemptQueries = lazyModule(() => import('./attempts.ts'));
 export const editQueries = lazyModule(() => import('./edited-attempt.ts'));
-export const exampleCluster = lazyModule(() => import('./example.ts'));
 export const gameQueries = lazyModule(() => import('./game.ts'));
