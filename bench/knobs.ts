@@ -8,6 +8,7 @@ import { resultOf } from '#app/explainers/knobs/result.ts';
 import { Recorder, recordedIn } from '#app/explainers/recorder.ts';
 import { loadAllModules } from '#lib/base/lazy-module.ts';
 import { hostDriver } from '#server/host-driver.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import { type Benchmark, median } from './lib.ts';
 
 const ROUNDS = 3;
@@ -15,7 +16,7 @@ const ROUNDS = 3;
 /** The bench runs as a bundle in another folder, so the path is relative to the working directory. */
 function readExplainer(id: string): Explainer {
   const source = readFileSync(`src/app/explainers/content/${id}.yaml`, 'utf8');
-  return compileExplainer(id, source, (lesson) => ({ en: lesson, 'zh-CN': lesson }));
+  return compileExplainer(id, source, (lesson) => inEachLanguage(() => lesson));
 }
 
 async function cpuUsOf(work: () => Promise<void>): Promise<number> {

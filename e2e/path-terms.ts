@@ -1,8 +1,8 @@
 /** Checks that the picture shows no term of the glossary before the core path has introduced it. */
 import type { Page } from '@playwright/test';
-import type { Language } from '#app/i18n/index.ts';
 import { placeName, termsKnownAt, unexplainedTerms } from '#testing/path-terms.ts';
 import type { Place } from '#testing/path-texts.ts';
+import { closestLanguage } from '#lib/base/languages.ts';
 import { expect } from './support.ts';
 
 /** Real output and YAML, which the page sets in these elements, may use any term. */
@@ -29,7 +29,7 @@ export function pictureLines(page: Page, place: Place): Promise<readonly string[
 
 /** Call this once a stop has played, or once a task is done. Both count from 1. */
 export async function expectIntroducedTerms(page: Page, place: Place): Promise<void> {
-  const language: Language = (await page.locator('html').getAttribute('lang')) === 'zh-CN' ? 'zh-CN' : 'en';
+  const language = closestLanguage((await page.locator('html').getAttribute('lang')) ?? '');
   const known = termsKnownAt(place);
 
   const early = (await pictureLines(page, place)).flatMap((line) =>

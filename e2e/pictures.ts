@@ -11,6 +11,7 @@ import { encodeSession } from '#app/state/share.ts';
 import { ZONE, boardOf, deployment, spread } from '#testing/board.ts';
 import { PageCluster } from '#testing/page-cluster.ts';
 import { pollProject, zipOf } from '#testing/project-export.ts';
+import { LANGUAGES, type Language, SOURCE_LANGUAGE } from '#lib/base/languages.ts';
 import { LAUNCH_OPTIONS } from './browser.ts';
 import { clickOnce, stopOf } from './demo-stops.ts';
 import { expectStop } from './explainer-stops.ts';
@@ -20,8 +21,7 @@ import { clearStorage, settled } from './support.ts';
 import { applyAndRun, openWorld, setSpeed, writeFile } from './world.ts';
 
 /** The names on the two sample attempts and projects, by language. */
-const STUDENTS = { en: ['Student A', 'Student B'], 'zh-CN': ['学生甲', '学生乙'] } as const;
-type Language = keyof typeof STUDENTS;
+const STUDENTS: Readonly<Record<Language, readonly [string, string]>> = { en: ['Student A', 'Student B'], 'zh-CN': ['学生甲', '学生乙'] };
 
 const VIEWPORT = { width: 1366, height: 768 };
 /** The time for which the README's animation shows each step. */
@@ -80,7 +80,7 @@ async function flow(page: Page, language: Language): Promise<void> {
     frames.push({ picture: await capture(page), durationMs: STEP_MS });
     if ((await page.locator('[data-step=network]').count()) > 0) {
       await save(page, 'flow', language);
-      if (language === 'en') await page.screenshot({ path: 'public/preview.jpg', quality: 70 });
+      if (language === SOURCE_LANGUAGE) await page.screenshot({ path: 'public/preview.jpg', quality: 70 });
     }
     if ((await page.locator('[data-testid=narrator][data-result=done]').count()) > 0) break;
     await step(page, 'ArrowRight');
@@ -294,7 +294,7 @@ try {
   page.setDefaultTimeout(ACTION_TIMEOUT_MS);
   // tsx wraps named functions in this helper, including those that are evaluated in the page.
   await page.addInitScript('globalThis.__name = (named) => named');
-  for (const language of ['en', 'zh-CN'] as const)
+  for (const language of LANGUAGES)
     for (const scene of scenes) {
       await clearStorage(page);
       await scene(page, language);

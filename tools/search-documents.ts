@@ -9,7 +9,8 @@ import type { Recipe } from '#app/explainers/recipes/recipe.ts';
 import type { Passages, SearchDocument } from '#app/explainers/search/document.ts';
 import { LESSON_TOPICS } from '#app/explainers/search/lesson-topics.ts';
 import { wordsOf } from '#app/explainers/search/words.ts';
-import type { Language } from '#app/i18n/index.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
+import { LANGUAGES, type Language } from '#app/i18n/index.ts';
 import { LESSON_IDS } from '#app/lessons/content/course.ts';
 import { withVariables } from '#app/lessons/format/variables.ts';
 import { TERMS, type Term } from '#app/lessons/glossary/terms.ts';
@@ -20,8 +21,9 @@ import { readRecipes } from './recipe-files.ts';
 const ROOT = resolve(import.meta.dirname, '..');
 const read = (path: string): string => readFileSync(resolve(ROOT, path), 'utf8');
 
-const inBoth = (textIn: (language: Language) => string): Text => ({ en: textIn('en'), 'zh-CN': textIn('zh-CN') });
-const stringsOf = (value: unknown): readonly string[] => textsOf(value).flatMap((text) => [text.en, text['zh-CN']].map(plainText));
+const EXAMPLE_KEYWORDS: Text = { en: 'example sample', 'zh-CN': '示例' };
+
+const stringsOf = (value: unknown): readonly string[] => textsOf(value).flatMap((text) => Object.values(text).map(plainText));
 const phrasesOf = (texts: readonly string[]): readonly string[] => [...new Set(texts.map((text) => wordsOf(text).join(' ')))];
 
 /** Each word is kept once, and sorted, which makes the file compress well. */
@@ -73,6 +75,12 @@ type WrittenLesson = Pick<Lesson, 'title' | 'about' | 'ability'> & { readonly ta
 /** Reads a lesson with its variables filled in, as in the variant that a link opens. */
 export function readLessonTexts(id: string): WrittenLesson {
   const written = parse(read(`src/app/lessons/content/${id}.yaml`)) as Record<string, unknown>;
+
+  // A teacher's lesson may lack a language, but a built-in one may not.
+  for (const text of textsOf(written)) {
+    const missing = LANGUAGES.find((language) => !(language in text));
+    if (missing) throw new Error(`lessons/content/${id}.yaml has no ${missing} text for “${text.en}”`);
+  }
   return withVariables(written, 0) as WrittenLesson;
 }
 
@@ -91,7 +99,7 @@ function lessonEntry(id: string): Entry {
     stops: [],
   };
   const quoted = textsOf([about, tasks.map(({ learned }) => learned)]);
-  return { document, passages: [inBoth((language) => quoted.map((text) => text[language]).join('\n'))] };
+  return { document, passages: [inEachLanguage((language) => quoted.map((text) => text[language]).join('\n'))] };
 }
 
 function exampleEntry(example: Example): Entry {
@@ -101,7 +109,7 @@ function exampleEntry(example: Example): Entry {
     id: new URLSearchParams(linkParametersOf(example)).toString(),
     title,
     names: phrasesOf(stringsOf(title)),
-    keywords: distinctWords(['example sample 示例']),
+    keywords: distinctWords(stringsOf(EXAMPLE_KEYWORDS)),
     summary: distinctWords(stringsOf(about)),
     text: '',
     stops: [],
@@ -139,13 +147,13 @@ function sectionsOf(language: Language, page: string): readonly { readonly headi
     });
 }
 
-/** Returns an entry for each section. A page has the same sections in both languages. */
+/** Returns an entry for each section. A page has the same sections in every language. */
 function manualEntries(page: string): readonly Entry[] {
-  const sections = { en: sectionsOf('en', page), 'zh-CN': sectionsOf('zh-CN', page) };
+  const sections = inEachLanguage((language) => sectionsOf(language, page));
 
   return sections.en.map((_, index) => {
-    const title = inBoth((language) => sections[language][index]?.heading ?? page);
-    const body = inBoth((language) => sections[language][index]?.body ?? '');
+    const title = inEachLanguage((language) => sections[language][index]?.heading ?? page);
+    const body = inEachLanguage((language) => sections[language][index]?.body ?? '');
     const names = phrasesOf(stringsOf(title));
     const text = distinctWords(stringsOf(body));
     return { document: { kind: 'manual', id: page, title, names, keywords: '', summary: '', text, stops: [] }, passages: [body] };
@@ -173,5 +181,5 @@ export function searchFiles(explainers: readonly Explainer[]): SearchFiles {
 
   const textsIn = (language: Language): readonly Passages[] =>
     entries.map(({ passages }) => passages.map((text) => plainText(text[language])));
-  return { documents: entries.map(({ document }) => document), texts: { en: textsIn('en'), 'zh-CN': textsIn('zh-CN') } };
+  return { documents: entries.map(({ document }) => document), texts: inEachLanguage(textsIn) };
 }

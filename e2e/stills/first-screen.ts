@@ -1,10 +1,9 @@
-// Copies the first screen from the live page, in both languages and in each of its layouts.
+// Copies the first screen from the live page, in every language and in each of its layouts.
 import { resolve } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import { buildSync } from 'esbuild';
-import enNarrator from '#app/i18n/en/narrator.ts';
-import type { Language } from '#app/i18n/index.ts';
-import zhNarrator from '#app/i18n/zh-CN/narrator.ts';
+import { ALL_TEXTS } from '#app/i18n/all-texts.ts';
+import { LANGUAGES, type Language } from '#app/i18n/index.ts';
 import type { Cluster } from '#app/scenes/flow/scene.ts';
 import { EMPTY_MODEL, applyUpdate } from '#app/scenes/model.ts';
 import { DEFAULT_PICTURE_ID } from '#app/state/config.ts';
@@ -24,8 +23,6 @@ const WINDOWS = [
   { width: 390, height: 844 },
   { width: 390, height: 664 },
 ] as const;
-
-const PRESSED: Readonly<Record<Language, string>> = { en: enNarrator.downloading, 'zh-CN': zhNarrator.downloading };
 
 /** Opens the page as a first visit finds it on a slow link: without the simulator and the full editor. */
 async function openBarePage(page: Page, language: Language): Promise<void> {
@@ -77,12 +74,14 @@ export async function firstScreenStill(browser: Browser, baseURL: string | undef
         pages[copy.pageKind] ??= copy.page;
         pictures[copy.pictureKind] ??= copy.picture;
       }
-      return { title: await page.title(), pressed: PRESSED[language], pages, pictures };
+      return { title: await page.title(), pressed: ALL_TEXTS[language].narrator.downloading, pages, pictures };
     } finally {
       await page.close();
     }
   }
 
-  const markups = { en: await markupIn('en'), 'zh-CN': await markupIn('zh-CN') };
+  const markups: Partial<Record<Language, FirstScreenMarkup>> = {};
+  for (const language of LANGUAGES) markups[language] = await markupIn(language);
+
   return `${JSON.stringify({ cluster, ...markups } satisfies Partial<FirstScreen>, undefined, 2)}\n`;
 }

@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import type { ViewportSize } from '@playwright/test';
-import type { Language } from '#app/i18n/index.ts';
+import { LANGUAGES, type Language } from '#app/i18n/index.ts';
 import { DEMO_IDS, WALK_IDS, type WalkSettings } from './course.ts';
 import { type Screen, parseScreen } from './screens.ts';
 import { STORIES, storyOfFile } from './stories.ts';
@@ -60,7 +60,8 @@ export function parseOptions(args: string[]): Options {
   if (file !== undefined && !statSync(file, { throwIfNoEntry: false })?.isFile())
     throw new Error(`--file must name a manifest, but "${file}" is not a file.`);
   if (theme !== 'light' && theme !== 'dark') throw new Error(`--theme must be light or dark, not "${theme}".`);
-  if (lang !== 'en' && lang !== 'zh-CN') throw new Error(`--lang must be en or zh-CN, not "${lang}".`);
+  const language = LANGUAGES.find((each) => each === lang);
+  if (!language) throw new Error(`--lang must be ${LANGUAGES.join(' or ')}, not "${lang}".`);
   if (!/^[1-9]\d*$/.test(jobs)) throw new Error(`--jobs must be a whole number from 1, not "${jobs}".`);
   const fileStory = file === undefined ? {} : storyOfFile(file);
   const stories = { ...STORIES, ...fileStory };
@@ -72,7 +73,7 @@ export function parseOptions(args: string[]): Options {
   return {
     ids,
     stories,
-    language: lang,
+    language,
     ...screen,
     theme,
     capturesSteps: steps || blind,

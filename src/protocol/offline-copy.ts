@@ -1,4 +1,5 @@
 // The rules of the offline copy, which the build, the page and the service worker share.
+import { LANGUAGES } from '#lib/base/languages.ts';
 
 /** The page asks the service worker for the files of its language with this message. */
 export interface LanguageRequest {
@@ -6,7 +7,7 @@ export interface LanguageRequest {
 }
 
 /** Matches `assets/zh-CN-DgGW9NH8.js` or `assets/flow.en-Bq3xLp0a.webp`. Monaco writes the tag in lower case. */
-const LANGUAGE_ASSET = /(?:^|\/)assets\/(?:[\w-]+\.)?(en|zh-cn)-[\w-]{8}\.[\w.]+$/i;
+const LANGUAGE_ASSET = new RegExp(String.raw`(?:^|/)assets/(?:[\w-]+\.)?(${LANGUAGES.join('|')})-[\w-]{8}\.[\w.]+$`, 'i');
 
 /** Returns the language, in lower case, of a file that only this language needs. */
 export const languageOfFile = (path: string): string | undefined => LANGUAGE_ASSET.exec(path)?.[1]?.toLowerCase();

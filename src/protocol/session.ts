@@ -1,4 +1,5 @@
 // A session as it is saved and shared (docs/formats.md). Links outlive releases, so only optional fields may be added.
+import type { SavedText } from '#lib/base/languages.ts';
 import type { NamedCause } from './cluster-cause.ts';
 import type { UserInput, WorldConfig } from './inputs.ts';
 
@@ -81,8 +82,8 @@ export interface SheetReading {
   readonly keptFiles: readonly string[];
 }
 
-/** A teacher's text is in one language, while built-in demos have both. Always rendered as plain text. */
-export type DemoText = string | { readonly en: string; readonly 'zh-CN': string };
+/** A teacher's text is in one language, while built-in demos have those of their release. Always rendered as plain text. */
+export type DemoText = string | SavedText;
 
 /** The state of the page during a chapter. */
 export interface ChapterScene {

@@ -2,8 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { type TFunction, createInstance } from 'i18next';
-import en from '#app/i18n/en/lessons.ts';
-import zh from '#app/i18n/zh-CN/lessons.ts';
+import { ALL_TEXTS } from '#app/i18n/all-texts.ts';
 import { readLesson } from '#app/lessons/format/parse.ts';
 import { LessonError } from '#app/lessons/format/problems.ts';
 import { experimentsOf } from '#app/lessons/lesson.ts';
@@ -11,12 +10,13 @@ import { problemText, solveProblemLines, unprovedText } from '#app/lessons/messa
 import { solveLesson } from '#app/lessons/run/solve.ts';
 import { unprovedAnswers } from '#app/lessons/run/unproved.ts';
 import { hasMarkdownName } from '#app/project/markdown.ts';
+import { LANG_USAGE, chosenLanguage } from './cli-language.ts';
 import { hostDriver } from './host-driver.ts';
 import { UsageError } from './users.ts';
 import { CURRENT_BEHAVIOR, behaviorOf } from '#lib/base/compat/versions.ts';
 
-const USAGE = `Usage: wheelhouse check [--lang en|zh-CN] FILE...
-       wheelhouse check [--lang en|zh-CN] --json FILE.md
+const USAGE = `Usage: wheelhouse check [${LANG_USAGE}] FILE...
+       wheelhouse check [${LANG_USAGE}] --json FILE.md
 
 Validates each lesson, runs its set-up, and solves its tasks with their solutions.
 Every goal must fail when its task begins and hold after the solution.
@@ -63,14 +63,13 @@ export async function checkLessons(args: string[], print: (line: string) => void
     print(USAGE);
     return 0;
   }
-  const language = values.lang ?? (process.env['LANG']?.startsWith('zh') ? 'zh-CN' : 'en');
-  if (language !== 'en' && language !== 'zh-CN') throw new UsageError(`--lang ${language}: expected en or zh-CN`);
+  const language = chosenLanguage(values.lang);
   if (positionals.length === 0) throw new UsageError('expected a lesson file: wheelhouse check FILE');
   if (values.json && (positionals.length > 1 || !positionals.every(hasMarkdownName)))
     throw new UsageError('--json takes one Markdown file: wheelhouse check --json FILE.md');
 
   const i18n = createInstance();
-  await i18n.init({ lng: language, resources: { en: { lessons: en }, 'zh-CN': { lessons: zh } }, interpolation: { escapeValue: false } });
+  await i18n.init({ lng: language, resources: ALL_TEXTS, interpolation: { escapeValue: false } });
   const t = i18n.getFixedT(language, 'lessons');
   let exitCode = 0;
   for (const file of positionals) {

@@ -3,14 +3,11 @@ import { type i18n as I18n, createInstance } from 'i18next';
 import { setSchema } from '#app/advice/files/known-schema.ts';
 import { type ApiSchema, editorSchema } from '#app/advice/files/schema.ts';
 import api from '#sim/api/generated/schemas.json';
-import * as en from '#app/i18n/en/index.ts';
-import * as later from '#app/i18n/en/later.ts';
-import type { Language } from '#app/i18n/index.ts';
-import * as zhCN from '#app/i18n/zh-CN/all.ts';
+import { ALL_TEXTS } from '#app/i18n/all-texts.ts';
 import type { ProjectWording } from '#app/marking/projects/words.ts';
 import type { Wording } from '#app/marking/remarks.ts';
 import { findingSentence } from '#app/scenes/findings/words.ts';
-import { UsageError } from './users.ts';
+import { chosenLanguage } from './cli-language.ts';
 
 export interface Output {
   readonly isTTY?: boolean;
@@ -23,11 +20,10 @@ export interface Texts {
   readonly projects: ProjectWording;
 }
 
-export async function textsFor(asked = process.env['LANG']?.startsWith('zh') ? 'zh-CN' : 'en'): Promise<Texts> {
-  if (asked !== 'en' && asked !== 'zh-CN') throw new UsageError(`--lang ${asked}: expected en or zh-CN`);
-  const language: Language = asked;
+export async function textsFor(flag?: string): Promise<Texts> {
+  const language = chosenLanguage(flag);
   const i18n = createInstance();
-  await i18n.init({ lng: language, resources: { en: { ...en, ...later }, 'zh-CN': { ...zhCN } }, interpolation: { escapeValue: false } });
+  await i18n.init({ lng: language, resources: ALL_TEXTS, interpolation: { escapeValue: false } });
 
   // The advice would load the schemas from a file that the package does not have.
   setSchema(editorSchema(api.schemas as Record<string, ApiSchema>, {}));

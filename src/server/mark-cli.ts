@@ -22,6 +22,7 @@ import { compressedStore, filesAt, timedDriver } from './mark-support.ts';
 import { droppedFiles } from './project-files.ts';
 import { UsageError } from './users.ts';
 import { readingRemark } from '#app/marking/projects/remarks.ts';
+import { LANG_USAGE } from './cli-language.ts';
 
 const USAGE = `Usage: wheelhouse mark [OPTIONS] PATH...
 
@@ -32,7 +33,7 @@ Progress and the class summary go to standard error.
   --canvas FILE       also write them to FILE as Canvas imports them
   --assignment FILE   the assignment's file; by default, the one that most hand-ins name
   --lesson FILE       a lesson of your own that the assignment's file does not bring; may be repeated
-  --lang en|zh-CN     the language of the table
+  ${LANG_USAGE}     the language of the table
   --projects          mark the students' own projects: PATH is a platform's export, with a ZIP or a folder
                       for each student. The rubric is that of --assignment, or else the default one.
   --reasons FILE      with --projects, also write each student's reasons to FILE

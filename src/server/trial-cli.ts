@@ -7,6 +7,7 @@ import { PROJECT_LIMITS } from '#app/project/project.ts';
 import { withinLimits } from '#app/project/time-limit.ts';
 import { hasFailed, tryProject } from './try-project.ts';
 import { isAvoidable } from '#protocol/trials.ts';
+import { LANG_USAGE } from './cli-language.ts';
 import { type Output, textsFor, writeLines } from './cli-texts.ts';
 import { timedDriver } from './mark-support.ts';
 import { projectFilesAt } from './project-files.ts';
@@ -20,7 +21,7 @@ loses nodes and adds load, each in a copy of the cluster, and prints the finding
 PATH is a folder, a ZIP archive, a chart or a YAML file. None of the project's code runs.
   --fail-on avoidable   ignore harm that no manifest could avoid, and fail if no failure was simulated
   --json                print the results as JSON, one entry for each simulated failure
-  --lang en|zh-CN       the language of the sentences
+  ${LANG_USAGE}       the language of the sentences
 
 It takes up to ${PROJECT_LIMITS.objects} objects and ${PROJECT_LIMITS.pods} pods.
 Exits with 1 for a problem or a failure that the project does not survive, 2 for input that cannot be read, and otherwise 0.`;

@@ -121,7 +121,7 @@ function taskBreaches(task: Task): readonly string[] {
       task.kind !== 'deed' || task.checklist !== undefined || task.steps !== undefined || changesIn(task) < 2,
     'has a hint before the solution': isClickable(task) || task.hints.length > 0,
     'keeps each command apart from the next piece of code': textsOf(task).every((text) => !Object.values(text).some(runsIntoCode)),
-    'has the same commands in both languages': commandsIn(task.ask.en) === commandsIn(task.ask['zh-CN']),
+    'has the same commands in every language': Object.values(task.ask).every((ask) => commandsIn(ask) === commandsIn(task.ask.en)),
   };
   return Object.keys(rules).filter((rule) => !rules[rule]);
 }

@@ -58,7 +58,7 @@ export function formProblems(explainer: Explainer): readonly string[] {
     [`the ${words} words are between ${WORDS.min} and ${WORDS.max}`]: words >= WORDS.min && words <= WORDS.max,
     'the thumbnail names a paragraph': explainer.thumbnail <= paragraphs.length,
     'the table links only to explainers': linkedTopics.every((id) => EXPLAINER_IDS.includes(id)),
-    'there are other wordings': wordings.en.length > 0 && wordings['zh-CN'].length > 0,
+    'there are other wordings': Object.values(wordings).every(({ length }) => length > 0),
     'a paragraph has a choice or knobs': paragraphs.some(({ branches, knobSet }) => branches.length > 1 || knobSet),
     'a stop with knobs has a paragraph and inputs, and no choices': stops.every(
       ({ knobSet, text, branches }) => !knobSet || (text && branches.length === 1 && branches[0].inputs.length > 0),
@@ -77,7 +77,9 @@ export function formProblems(explainer: Explainer): readonly string[] {
     'the last stop ends at an outcome': stops.at(-1)?.branches[0].until === undefined,
     'the closing question has one right option of three or more':
       quiz.options.length >= 3 && quiz.options.filter(({ right }) => right).length === 1,
-    'both languages name the same things': paragraphs.every(({ text }) => targetsIn(text.en) === targetsIn(text['zh-CN'])),
+    'all languages name the same things': paragraphs.every(({ text }) =>
+      Object.values(text).every((each) => targetsIn(each) === targetsIn(text.en)),
+    ),
     'quoted lines are in a file that was used': stops.every(({ branches }, index) =>
       branches.every((each) => quotesUsedFile(each, inputsBefore(index))),
     ),

@@ -41,7 +41,7 @@ export function triesOf({ knobs, turn }: KnobSet, seed: number): readonly KnobVa
 function problemsOf({ knobs, turn }: KnobSet, results: readonly TryResult[]): readonly string[] {
   const solution = JSON.stringify({ ...startValues(knobs), ...turn?.solution });
   const solved = results.find(({ values }) => JSON.stringify(values) === solution);
-  const sentences = results.flatMap(({ says }) => [says.en, says['zh-CN']]);
+  const sentences = results.flatMap(({ says }) => Object.values(says));
 
   const rules = {
     'the starting values do not meet the turn': results[0]?.meetsTurn === false,

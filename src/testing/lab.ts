@@ -2,6 +2,7 @@
 import type { FindingsAnswer } from '#protocol/diagnosis.ts';
 import type { UserInput } from '#protocol/index.ts';
 import { bareConfigOf } from '#app/state/config.ts';
+import { LANGUAGES } from '#lib/base/languages.ts';
 import { unfoundedProblems } from './diagnosis/red-outcomes.ts';
 import { StoryPlayer, captionText } from './story.ts';
 
@@ -22,7 +23,9 @@ export class Lab extends StoryPlayer {
 
   run(input: UserInput): Result {
     const frames = this.playToOutcome(input);
-    const incomplete = frames.flatMap((frame) => [captionText(frame), captionText(frame, 'zh-CN')]).find((text) => /\{\{|say\./.test(text));
+    const incomplete = frames
+      .flatMap((frame) => LANGUAGES.map((language) => captionText(frame, language)))
+      .find((text) => /\{\{|say\./.test(text));
     if (incomplete) throw new Error(`a caption is incomplete: ${incomplete}`);
 
     const { findings } = this.host.handle({ type: 'query', query: { type: 'findings' } }) as FindingsAnswer;

@@ -4,13 +4,14 @@ import { CORE_PATH } from '#app/lessons/content/course.ts';
 import type { Text } from '#app/lessons/lesson.ts';
 import { playLesson } from '#app/lessons/run/play.ts';
 import { hostDriver } from '#server/host-driver.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import { earlyTerms, earlyUsesOnCorePath, placeName, readPassages, termsKnownAt, unexplainedTerms } from './path-terms.ts';
 import { type Passage, corePathPassages, readCoreLesson } from './path-texts.ts';
 import { captionText } from './story.ts';
 
 describe('a term is introduced', () => {
   const NONE: ReadonlySet<string> = new Set();
-  const both = (text: string): Text => ({ en: text, 'zh-CN': text });
+  const both = (text: string): Text => inEachLanguage(() => text);
   const passage = (parts: Partial<Passage>): Passage => ({
     place: { topic: 'pod', stop: 1 },
     part: 'text',
@@ -32,7 +33,7 @@ describe('a term is introduced', () => {
   });
 
   test('in each language separately', () => {
-    const marked = passage({ prose: [{ en: 'This is a **pod**.', 'zh-CN': '就是它。' }] });
+    const marked = passage({ prose: [{ ...both('This is a **pod**.'), 'zh-CN': '就是它。' }] });
     expect(earlyIn(marked, passage({ prose: [both('Pod')] }))).toEqual(['pod']);
   });
 

@@ -1,7 +1,8 @@
 // Finds the glossary's terms that the core path shows before it has introduced them.
 // A term is introduced by the sentence that explains it, which marks it as `**term**`. Each language is followed separately.
 import { plainText, spansOf } from '#app/explainers/markup.ts';
-import type { Language } from '#app/i18n/index.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
+import { LANGUAGES, type Language } from '#app/i18n/index.ts';
 import { findTerms } from '#app/lessons/glossary/find-terms.ts';
 import { type Passage, type Place, corePathPassages } from './path-texts.ts';
 
@@ -63,7 +64,7 @@ function readPassage(passage: Passage, before: KnownTerms): ReadPassage {
   const known = { ...before };
   const uses: EarlyUse[] = [];
 
-  for (const language of ['en', 'zh-CN'] as const) {
+  for (const language of LANGUAGES) {
     for (const { [language]: text } of passage.prose) {
       uses.push({ place: passage.place, text, terms: earlyTerms(text, known[language]) });
       known[language] = withTermsOf(text, known[language]);
@@ -77,7 +78,7 @@ function readPassage(passage: Passage, before: KnownTerms): ReadPassage {
 /** Reads passages in order, as a student who knows no term at first. */
 export function readPassages(passages: readonly Passage[]): readonly ReadPassage[] {
   const read: ReadPassage[] = [];
-  for (const passage of passages) read.push(readPassage(passage, read.at(-1)?.known ?? { en: new Set(), 'zh-CN': new Set() }));
+  for (const passage of passages) read.push(readPassage(passage, read.at(-1)?.known ?? inEachLanguage(() => new Set<string>())));
   return read;
 }
 

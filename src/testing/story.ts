@@ -3,8 +3,8 @@ import { createInstance } from 'i18next';
 import '#worker/all-modules.ts';
 import * as en from '#app/i18n/en/index.ts';
 import lessons from '#app/i18n/en/lessons.ts';
-import * as zhCN from '#app/i18n/zh-CN/all.ts';
-import type { Language } from '#app/i18n/index.ts';
+import { ALL_TEXTS } from '#app/i18n/all-texts.ts';
+import { LANGUAGES, type Language } from '#app/i18n/index.ts';
 import type { Command, StoryFrame, StoryMove, Update, UserInput, WorldConfig } from '#protocol/index.ts';
 import { DEFAULT_CONFIG } from '#app/state/config.ts';
 import { EMPTY_MODEL, applyUpdate } from '#app/scenes/model.ts';
@@ -14,12 +14,7 @@ import type { CaptionPart } from '#app/scenes/story/caption.ts';
 import { WorldHost } from '#worker/host.ts';
 
 const i18n = createInstance();
-void i18n.init({
-  resources: { en: { ...en, lessons }, 'zh-CN': zhCN },
-  lng: 'en',
-  initAsync: false,
-  interpolation: { escapeValue: false },
-});
+void i18n.init({ resources: { ...ALL_TEXTS, en: { ...en, lessons } }, lng: 'en', initAsync: false, interpolation: { escapeValue: false } });
 
 function partsOf({ caption }: StoryFrame, language: Language, isPlain = false): readonly CaptionPart[] {
   void i18n.changeLanguage(language);
@@ -45,12 +40,13 @@ function ownWords(frame: StoryFrame, language: Language): string {
   return frame.caption.leftovers ? text.replace(/“.+”/, '“”') : text;
 }
 
-/** Returns what is wrong with the wording of these steps' captions, in English and in Chinese. */
+/** Returns what is wrong with the wording of these steps' captions, in every language. */
 export function captionFaults(frames: readonly StoryFrame[]): readonly string[] {
   return frames.flatMap((frame) => {
-    const [english, chinese] = [ownWords(frame, 'en'), ownWords(frame, 'zh-CN')];
+    const texts = LANGUAGES.map((language) => ownWords(frame, language));
+    const chinese = ownWords(frame, 'zh-CN');
     const faults = Object.entries(CAPTION_FAULTS).flatMap(([fault, pattern]) =>
-      [english, chinese].filter((text) => pattern.test(text)).map((text) => `${fault} in ${frame.caption.code}: ${text}`),
+      texts.filter((text) => pattern.test(text)).map((text) => `${fault} in ${frame.caption.code}: ${text}`),
     );
     return /\p{Script=Han}/u.test(chinese) ? faults : [...faults, `no Chinese in ${frame.caption.code}: ${chinese}`];
   });

@@ -7,9 +7,10 @@ import { EXPLAINER_IDS } from '#app/explainers/contents.ts';
 import { explainerOfLesson } from '#app/explainers/links/lessons.ts';
 import type { Language } from '#app/i18n/index.ts';
 import { COURSE, LESSON_IDS } from '#app/lessons/content/course.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import { readRecipes } from '../recipe-files.ts';
 
-const text = z.strictObject({ en: z.string(), 'zh-CN': z.string() });
+const text = z.strictObject(inEachLanguage(() => z.string()));
 
 const competencySchema = z.strictObject({
   name: text,

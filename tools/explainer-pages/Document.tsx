@@ -1,17 +1,20 @@
 // The parts that all static pages have.
 import type { ReactNode } from 'react';
-import en from '#app/i18n/en/explainer.ts';
-import type { Language } from '#app/i18n/index.ts';
-import zhCN from '#app/i18n/zh-CN/explainer.ts';
+import { ALL_TEXTS } from '#app/i18n/all-texts.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
+import { LANGUAGES, type Language } from '#app/i18n/index.ts';
+import { LANGUAGE_NAMES } from '#app/i18n/language-names.ts';
 import { STATIC_STYLES_ID } from '#app/ui/app/first-styles.ts';
 import type { ArticleTexts } from '#app/ui/features/explainers/Article.tsx';
 import { STATIC_PAGE_SCRIPT } from './inline-script.ts';
 
-export const TEXTS: Readonly<Record<Language, ArticleTexts>> = { en, 'zh-CN': zhCN };
-export const PAGE_LANGUAGES = Object.keys(TEXTS) as readonly Language[];
+export const TEXTS: Readonly<Record<Language, ArticleTexts>> = inEachLanguage((language) => ALL_TEXTS[language].explainer);
 
-const LANGUAGE_NAMES: Readonly<Record<Language, string>> = { en: 'English', 'zh-CN': '中文' };
-const LOCALES: Readonly<Record<Language, string>> = { en: 'en_US', 'zh-CN': 'zh_CN' };
+/** Open Graph names a language with its region, such as `en_US`. */
+function localeOf(language: Language): string {
+  const likely = new Intl.Locale(language).maximize();
+  return `${likely.language}_${likely.region}`;
+}
 
 export interface PageContext {
   readonly language: Language;
@@ -48,9 +51,9 @@ function Bar({ context: { language, root }, name }: Pick<DocumentProps, 'context
         <b>Wheelhouse</b>
       </a>
       {name && <a href={root + pagePath(language)}>{TEXTS[language].allQuestions}</a>}
-      {PAGE_LANGUAGES.filter((other) => other !== language).map((other) => (
+      {LANGUAGES.filter((other) => other !== language).map((other) => (
         <a key={other} className="actions" lang={other} href={root + pagePath(other, name)}>
-          {LANGUAGE_NAMES[other]}
+          {LANGUAGE_NAMES[other].name}
         </a>
       ))}
     </header>
@@ -68,13 +71,13 @@ export function Document(props: DocumentProps): React.JSX.Element {
         <meta name="description" content={description} />
         <meta property="og:type" content={explainerId ? 'article' : 'website'} />
         <meta property="og:site_name" content="Wheelhouse" />
-        <meta property="og:locale" content={LOCALES[language]} />
+        <meta property="og:locale" content={localeOf(language)} />
         <meta property="og:title" content={title} />
         <meta property="og:description" content={description} />
         <meta property="og:image" content={root + (preview?.path ?? 'preview.jpg')} />
         {preview && <meta property="og:image:alt" content={preview.description} />}
         <meta name="twitter:card" content="summary_large_image" />
-        {PAGE_LANGUAGES.map((each) => (
+        {LANGUAGES.map((each) => (
           <link key={each} rel="alternate" hrefLang={each} href={root + pagePath(each, name)} />
         ))}
         <link rel="icon" href={`${root}favicon.svg`} type="image/svg+xml" />

@@ -2,14 +2,11 @@
 import { createInstance } from 'i18next';
 import { I18nextProvider, useTranslation } from 'react-i18next';
 import type { Outline } from '#app/explainers/outline.ts';
-import en from '#app/i18n/en/learn.ts';
-import zhCN from '#app/i18n/zh-CN/learn.ts';
+import { ALL_TEXTS } from '#app/i18n/all-texts.ts';
 import { MENU_TABS, type MenuTab } from '#app/ui/actions/course-menu.ts';
 import { OutlineContext, type OutlineLinks, useOutlineSetting } from '#app/ui/kit/outline/context.ts';
 import { CorePath, Suggestions, WholeCourse } from '#app/ui/kit/outline/Course.tsx';
 import { Document, type PageContext, pagePath } from './Document.tsx';
-
-const LEARN_TEXTS = { en: { learn: en }, 'zh-CN': { learn: zhCN } };
 
 function Contents({ context: { root }, outline }: { readonly context: PageContext; readonly outline: Outline }): React.JSX.Element {
   const { t } = useTranslation('learn');
@@ -46,14 +43,14 @@ function Contents({ context: { root }, outline }: { readonly context: PageContex
 export function contentsPage(context: PageContext, outline: Outline): React.JSX.Element {
   const { language, root } = context;
   const texts = createInstance();
-  void texts.init({ resources: LEARN_TEXTS, lng: language, initAsync: false, interpolation: { escapeValue: false } });
+  void texts.init({ resources: ALL_TEXTS, lng: language, initAsync: false, interpolation: { escapeValue: false } });
 
   const links: OutlineLinks = {
     page: (parameters) => `${root}?${new URLSearchParams({ ...parameters, lang: language }).toString()}`,
     explainer: (id, step) => root + pagePath(language, id) + (step === 'check' ? '#check' : ''),
     still: (id) => `${root}explain/${language}/${id}.svg`,
   };
-  const { heading, summary } = LEARN_TEXTS[language].learn;
+  const { heading, summary } = ALL_TEXTS[language].learn;
 
   return (
     <Document context={context} title={heading} description={summary}>

@@ -2,9 +2,9 @@
 import type { Explainer, Paragraph } from '#app/explainers/explainer.ts';
 import { type KnobSet, startValues } from '#app/explainers/knobs/knob.ts';
 import { plainText } from '#app/explainers/markup.ts';
-import knobsEn from '#app/i18n/en/knobs.ts';
+import { ALL_TEXTS } from '#app/i18n/all-texts.ts';
 import type { Language } from '#app/i18n/index.ts';
-import knobsZhCN from '#app/i18n/zh-CN/knobs.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import { FIRST_STYLES_ID } from '#app/ui/app/first-styles.ts';
 import { Article, DecidingLines, Prose } from '#app/ui/features/explainers/Article.tsx';
 import { AllBranches, AnsweredQuiz } from '#app/ui/features/explainers/FullText.tsx';
@@ -14,7 +14,7 @@ import { KnobOutcome } from '#app/ui/kit/knobs/KnobOutcome.tsx';
 import { Document, type PageContext, TEXTS } from './Document.tsx';
 import { previewOf, still } from './still.tsx';
 
-const KNOB_TEXTS: Readonly<Record<Language, KnobTexts>> = { en: knobsEn, 'zh-CN': knobsZhCN };
+const KNOB_TEXTS: Readonly<Record<Language, KnobTexts>> = inEachLanguage((language) => ALL_TEXTS[language].knobs);
 
 /** The files with which the picture starts, relative to the site's folder. */
 export interface PageAssets {

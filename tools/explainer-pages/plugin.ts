@@ -2,20 +2,21 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import type { Plugin, Rollup } from 'vite';
 import { RECIPES_PAGE } from '#protocol/offline-copy.ts';
-import type { Language } from '#app/i18n/index.ts';
+import { LANGUAGES, type Language, SOURCE_LANGUAGE } from '#lib/base/languages.ts';
 import { FIRST_STYLES_ID } from '#app/ui/app/first-styles.ts';
 import { courseOutline } from '../course-outline.ts';
 import { readExplainers } from '../explainer-files.ts';
 import { withImports } from '../preload-plugin.ts';
 import { readRecipes } from '../recipe-files.ts';
 import { contentsPage } from './contents-page.tsx';
-import { PAGE_LANGUAGES, pagePath } from './Document.tsx';
+import { pagePath } from './Document.tsx';
 import { recipesPage } from './recipes-page.tsx';
 import { type PageAssets, explainerPage } from './explainer-page.tsx';
 import { contentsStyles, recipesStyles, staticStyles } from './styles.ts';
 
 const START = 'src/app/ui/app/reading/start.tsx';
-const START_MODULES: Readonly<Record<Language, readonly string[]>> = { en: [START], 'zh-CN': [START, 'src/app/i18n/zh-CN/index.ts'] };
+const startModules = (language: Language): readonly string[] =>
+  language === SOURCE_LANGUAGE ? [START] : [START, `src/app/i18n/${language}/index.ts`];
 
 const FIRST_STYLES = new RegExp(`<style id="${FIRST_STYLES_ID}"[^>]*>(.*?)</style>`, 's');
 const BASIC_FONT_RULE = /@font-face\{[^}]*-basic[^}]*\}/g;
@@ -28,7 +29,7 @@ function startFiles(bundle: Rollup.OutputBundle, html: string, language: Languag
   const entry = chunks.find(({ isEntry, fileName }) => isEntry && scripts.has(fileName))?.fileName;
   if (!entry) throw new Error('explainer-pages: index.html loads no module');
 
-  for (const module of START_MODULES[language]) {
+  for (const module of startModules(language)) {
     const chunk = chunks.find(({ moduleIds }) => moduleIds.some((id) => id.endsWith(module)));
     if (!chunk) throw new Error(`explainer-pages: there is no chunk of ${module}`);
     withImports(bundle, chunk.fileName, scripts);
@@ -66,7 +67,7 @@ export function explainerPages(policy: string): Plugin {
           void this.emitFile({ type: 'asset', fileName, source: htmlOf(page, policy) });
 
         write('explain/index.html', contentsPage({ language: 'en', root: '../', styles: contentsStyles() }, outline));
-        for (const language of PAGE_LANGUAGES) {
+        for (const language of LANGUAGES) {
           const context = { language, root: '../../', styles };
           const assets = { ...shared, ...startFiles(bundle, html, language) };
 

@@ -72,6 +72,23 @@ const CASES: Record<string, { source: string; rules: readonly string[] }> = {
   'src/sim/async.ts': { source: 'export async function x() { return 1; }\n', rules: ['house(synchronous)'] },
   'src/sim/await.ts': { source: 'export const x = await 1;\n', rules: ['house(synchronous)'] },
   'src/sim/generator.ts': { source: 'export function* x() { yield 1; }\n', rules: ['house(synchronous)'] },
+  'src/app/ui/kit/lazy-view.ts': { source: "export const load = () => import('../views/flow/view.ts');\n", rules: ['house(layers)'] },
+  'src/app/ui/views/flow/view.ts': { source: 'export const x = 1;\n', rules: [] },
+  'src/app/scenes/language-ternary.ts': {
+    source: "export const x = (language: string) => (language === 'en' ? ', ' : '、');\n",
+    rules: ['house(no-language-branches)'],
+  },
+  'src/app/scenes/language-list.ts': { source: "export const x = ['en', 'zh-CN'];\n", rules: ['house(no-language-branches)'] },
+  'src/app/scenes/language-union.ts': { source: "export type X = 'en' | 'zh-CN';\n", rules: ['house(no-language-branches)'] },
+  'src/app/scenes/language-prefix.ts': {
+    source: "export const x = (tag: string) => tag.startsWith('zh');\n",
+    rules: ['house(no-language-branches)'],
+  },
+  'src/app/scenes/language-pattern.ts': {
+    source: 'export const x = (tag: string) => /^zh/.test(tag);\n',
+    rules: ['house(no-language-branches)'],
+  },
+  'src/app/scenes/language-table.ts': { source: "export const x = { en: 'Students', 'zh-CN': '学生' };\n", rules: [] },
   'src/app/ui/kit/allowed.ts': { source: 'export async function x() { return Date.now(); }\n', rules: [] },
   'src/app/ui/kit/silenced.ts': { source: '// @ts-expect-error\nexport const x: number = 1;\n', rules: ['house(no-suppressions)'] },
   'src/app/ui/kit/long-function.ts': {

@@ -1,5 +1,6 @@
 /** The project's own lint rules, run by oxlint as a plugin and tested in tools/lint/lint.test.ts. */
 import { relative, sep } from 'node:path';
+import { languageViolation } from './languages.mjs';
 import { importedPath, violation } from './layers.mjs';
 import { modeImportViolation, storeWriteViolation } from './stores.mjs';
 
@@ -71,6 +72,19 @@ const ownStoreWrites = {
   },
 };
 
+/** Keeps the code independent of which languages there are. */
+const noLanguageBranches = {
+  create(context) {
+    const from = posix(relative(context.cwd, context.filename));
+    return {
+      Literal(node) {
+        const message = languageViolation(from, node);
+        if (message) context.report({ node, message });
+      },
+    };
+  },
+};
+
 /** The compiler finds the classes of a CSS module only through a relative path. */
 const relativeCssModules = {
   create(context) {
@@ -120,6 +134,7 @@ export default {
     layers,
     synchronous,
     'no-suppressions': noSuppressions,
+    'no-language-branches': noLanguageBranches,
     'no-mode-in-views': noModeInViews,
     'own-store-writes': ownStoreWrites,
     'relative-css-modules': relativeCssModules,

@@ -1,19 +1,22 @@
 // Explains the refusals of a project, for its marks and for `wheelhouse trial`.
 import i18next from 'i18next';
-import type { Language } from '#app/i18n/index.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import chinese from '#app/i18n/zh-CN/advice.ts';
 import { placeIn } from '#app/project/places.ts';
 import type { FileText } from '#protocol/index.ts';
 import type { Judgement } from '#protocol/review.ts';
+import type { Language, TranslatedLanguage } from '#lib/base/languages.ts';
 import { type Refusal, examineFiles } from './refusal.ts';
 import { remedyFor } from './remedies.ts';
 import { inLanguage } from './texts.ts';
 
-i18next.addResourceBundle('zh-CN', 'advice', chinese);
+/** The page has loaded only its own language, and a mark needs all of them. */
+const TRANSLATIONS: Readonly<Record<TranslatedLanguage, object>> = { 'zh-CN': chinese };
+for (const [language, texts] of Object.entries(TRANSLATIONS)) i18next.addResourceBundle(language, 'advice', texts);
 
 export interface ProjectRefusal extends Judgement, Pick<Refusal, 'place' | 'refused'> {
-  /** In each language, because marks are stored. */
-  readonly advice?: Readonly<Record<Language, string | undefined>> | undefined;
+  /** In each language, because marks are stored. A stored mark lacks the languages that were added since. */
+  readonly advice?: Readonly<Partial<Record<Language, string>>> | undefined;
 }
 
 async function explain(judgement: Judgement, files: readonly FileText[]): Promise<ProjectRefusal> {
@@ -23,7 +26,7 @@ async function explain(judgement: Judgement, files: readonly FileText[]): Promis
 
   const { refused, advise } = await examineFiles(files, problem ? [problem] : []);
   const sentence = (): string | undefined => advise().sentence ?? remedyFor(reason.params.message);
-  const advice = { en: inLanguage('en', sentence), 'zh-CN': inLanguage('zh-CN', sentence) };
+  const advice = inEachLanguage((language) => inLanguage(language, sentence));
   return { ...judgement, place: advise().place ?? place, refused, advice };
 }
 

@@ -2,6 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { hostDriver } from '#server/host-driver.ts';
 import { formProblems, playProblems } from '#testing/explainers.ts';
 import { termsIn } from '#testing/path-terms.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
+import { LANGUAGES } from '#app/i18n/index.ts';
 import { readExplainer, readExplainers } from '../../../tools/explainer-files.ts';
 import type { Explainer } from './explainer.ts';
 import { compileExplainer } from './format/compile.ts';
@@ -24,7 +26,7 @@ test.each(EXPLAINERS)('the answer of $id begins with a sentence that needs no te
 });
 
 test('an invalid file is refused with its name and the field', () => {
-  expect(() => compileExplainer('pod', 'question: {en: Why?}', () => ({ en: '', 'zh-CN': '' }))).toThrow(/pod\.yaml.*question\["zh-CN"\]/s);
+  expect(() => compileExplainer('pod', 'question: {en: Why?}', () => inEachLanguage(() => ''))).toThrow(/pod\.yaml.*question\["zh-CN"\]/s);
 });
 
 test('brackets and stars that are no markup stay text', () => {
@@ -42,7 +44,7 @@ test('a link to a topic is told from a name in the picture', () => {
 test('guessing the closing questions by place or by length scores at most ten points above chance', () => {
   const questions = EXPLAINERS.map(({ quiz }) => quiz.options);
   const scores = [0, 1, 2].map((place) => questions.filter((options) => options[place]?.right).length);
-  for (const language of ['en', 'zh-CN'] as const) {
+  for (const language of LANGUAGES) {
     const longest = questions.map((options) => options.toSorted((a, b) => b.text[language].length - a.text[language].length)[0]);
     scores.push(longest.filter((option) => option?.right).length);
   }

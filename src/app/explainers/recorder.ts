@@ -12,6 +12,7 @@ import {
   type WorldConfig,
   isQuiet,
 } from '#protocol/index.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import type { Branch, Explainer, Stop } from './explainer.ts';
 import type { KnobValues } from './knobs/knob.ts';
 import type { PlayedTry } from './knobs/result.ts';
@@ -50,7 +51,7 @@ interface Recorded extends StopStart {
   readonly newPods: readonly string[];
 }
 
-export const withoutMarkup = (text: Text): Text => ({ en: plainText(text.en), 'zh-CN': plainText(text['zh-CN']) });
+export const withoutMarkup = (text: Text): Text => inEachLanguage((language) => plainText(text[language]));
 
 /** Returns the index of the input with which a branch's lanes begin. A branch that only waits goes on with the lanes before it. */
 function firstShownInput({ inputs, since }: Branch): number | undefined {
@@ -223,7 +224,7 @@ function noteWithChoices({ text, note = text, branches: [, ...others] }: Stop): 
     const choices = others.map(({ label, says }) => `• ${label?.[language] ?? ''} → ${says[language]}`);
     return [note?.[language], '', OTHER_CHOICES[language], ...choices].join('\n').trim();
   };
-  return withoutMarkup({ en: noteIn('en'), 'zh-CN': noteIn('zh-CN') });
+  return withoutMarkup(inEachLanguage(noteIn));
 }
 
 /** Adds the parts that a reader finds in the article to the recorded marks. */

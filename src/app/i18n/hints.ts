@@ -1,6 +1,7 @@
 // Translates the hints that Wheelhouse adds to the output of programs. The simulator prints them in English, because its messages are part
 // of saved sessions and marks, so they are replaced only for display.
 import i18next from 'i18next';
+import { SOURCE_LANGUAGE } from '#lib/base/languages.ts';
 import en from './en/hints.ts';
 
 interface Hint {
@@ -22,7 +23,7 @@ const HINTS = (Object.keys(en) as (keyof typeof en)[]).map(hintOf);
 
 /** Returns a program's output with Wheelhouse's hints in the page's language. Everything else stays as it was printed. */
 export function translateHints(output: string): string {
-  if (i18next.language === 'en') return output;
+  if (i18next.language === SOURCE_LANGUAGE) return output;
   let text = output;
   for (const { key, start, pattern } of HINTS) {
     if (!text.includes(start)) continue;

@@ -1,13 +1,14 @@
-// Sets up the page's two languages. To add a namespace, create a file in each language's folder and list it in that language's index, or in
+// Sets up the page's languages. To add a namespace, create a file in each language's folder and list it in that language's index, or in
 // en/later.ts and zh-CN/all.ts if it loads with its feature. Chinese texts that no explainer shows may go in
 // zh-CN/workbench.zh-CN.ts instead. texts.test.ts checks that the languages match.
 import i18next from 'i18next';
 import { initReactI18next } from 'react-i18next';
+import type { Language, TranslatedLanguage } from '#lib/base/languages.ts';
 import * as en from './en/index.ts';
 import type * as later from './en/later.ts';
 
-export const LANGUAGES = ['en', 'zh-CN'] as const;
-export type Language = (typeof LANGUAGES)[number];
+export { LANGUAGES, type Language } from '#lib/base/languages.ts';
+
 /** The i18next namespaces that group the texts. */
 export type Area = keyof typeof en;
 
@@ -35,8 +36,14 @@ export function startTranslations(): void {
 
 type Bundle = Readonly<Record<string, object>>;
 
-/** The downloads of each language but English. A reader of an explainer needs only the `common` texts. */
-const BUNDLES: Readonly<Partial<Record<string, Readonly<Record<'common' | 'workbench', () => Promise<Bundle>>>>>> = {
+interface Downloads {
+  /** Loads the language's `index.ts`. It has every namespace, unless some are split off to shorten the download, as in Chinese. */
+  readonly common: () => Promise<Bundle>;
+  /** Loads the namespaces that a reader of an explainer does not need. */
+  readonly workbench?: () => Promise<Bundle>;
+}
+
+const BUNDLES: Readonly<Record<TranslatedLanguage, Downloads> & Partial<Record<string, Downloads>>> = {
   'zh-CN': { common: () => import('./zh-CN/index.ts'), workbench: () => import('./zh-CN/workbench.zh-CN.ts') },
 };
 
@@ -46,7 +53,7 @@ async function loadTexts(language: string): Promise<void> {
   const loaders = BUNDLES[language];
   if (!loaders) return;
 
-  const bundles = await Promise.all([loaders.common(), needsWorkbench ? loaders.workbench() : {}]);
+  const bundles = await Promise.all([loaders.common(), (needsWorkbench && loaders.workbench?.()) || {}]);
   for (const bundle of bundles) for (const [area, texts] of Object.entries(bundle)) i18next.addResourceBundle(language, area, texts);
 }
 

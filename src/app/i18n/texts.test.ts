@@ -1,9 +1,9 @@
-import { expect, test } from 'vitest';
-import * as first from './en/index.ts';
-import * as later from './en/later.ts';
-import * as zhCN from './zh-CN/all.ts';
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { LANGUAGES, SOURCE_LANGUAGE } from '#lib/base/languages.ts';
+import { ALL_TEXTS } from './all-texts.ts';
 
-const en = { ...first, ...later };
+const { en } = ALL_TEXTS;
 
 /** Lists each text with its path. Plural forms differ between languages, so they are compared as one key. */
 function texts(tree: unknown, path = ''): [string, string][] {
@@ -24,23 +24,35 @@ function variables(tree: unknown): Map<string, string[]> {
   return new Map([...byKey].map(([key, names]) => [key, [...names].toSorted()]));
 }
 
-test('both languages have the same texts', () => {
-  expect(keys(zhCN)).toEqual(keys(en));
-});
-
-test('a text names the same values in both languages', () => {
-  const chinese = variables(zhCN);
-  const different = [...variables(en)].filter(([key, names]) => String(chinese.get(key)) !== String(names)).map(([key]) => key);
-  expect(different).toEqual([]);
-});
-
 test('no text is empty, placeheld or shouting', () => {
-  const bad = [...texts(en), ...texts(zhCN)].filter(([, text]) => text.trim() === '' || /TODO|FIXME|[!！]/.test(text));
+  const bad = texts(ALL_TEXTS).filter(([, text]) => text.trim() === '' || /TODO|FIXME|[!！]/.test(text));
   expect(bad).toEqual([]);
 });
 
-test('Chinese texts are Chinese, except for names that stay as they are', () => {
-  const english = new Map(texts(en));
-  const untranslated = texts(zhCN).filter(([key, text]) => english.get(key) === text && /[a-z]{4,} [a-z]{3,}/.test(text));
-  expect(untranslated).toEqual([]);
+describe.each(LANGUAGES.filter((language) => language !== SOURCE_LANGUAGE))('the translation %s', (language) => {
+  const translation = ALL_TEXTS[language];
+
+  test('has the same texts as English', () => {
+    expect(keys(translation)).toEqual(keys(en));
+  });
+
+  test('names the same values in each text', () => {
+    const translated = variables(translation);
+    const different = [...variables(en)].filter(([key, names]) => String(translated.get(key)) !== String(names)).map(([key]) => key);
+    expect(different).toEqual([]);
+  });
+
+  test('has no English text, except for names that stay as they are', () => {
+    const english = new Map(texts(en));
+    const untranslated = texts(translation).filter(([key, text]) => english.get(key) === text && /[a-z]{4,} [a-z]{3,}/.test(text));
+    expect(untranslated).toEqual([]);
+  });
+
+  test('is part of each notice that index.html shows when the page cannot start', () => {
+    const html = readFileSync(new URL('../../../index.html', import.meta.url), 'utf8');
+    const notices = html.split(/(?=<div [^>]*role="alert"|<noscript>)/).slice(1);
+
+    expect(notices).not.toEqual([]);
+    expect(notices.filter((notice) => !notice.includes(`lang="${language}"`))).toEqual([]);
+  });
 });

@@ -214,7 +214,7 @@ export function experimentsOf(task: Task): readonly (Experiment & { readonly pre
 /** Returns every text in a lesson, or in a part of one. */
 export function textsOf(value: unknown): readonly Text[] {
   if (typeof value !== 'object' || value === null) return [];
-  return 'en' in value && 'zh-CN' in value ? [value as Text] : Object.values(value).flatMap(textsOf);
+  return 'en' in value ? [value as Text] : Object.values(value).flatMap(textsOf);
 }
 
 /** Returns the file that an action applies, with its changes made. */

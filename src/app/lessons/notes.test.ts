@@ -2,13 +2,20 @@ import { expect, test } from 'vitest';
 import { commandLineOf, formatCommand } from '#app/state/command-line.ts';
 import type { TaskRecord } from '#app/state/clusters/cluster.ts';
 import type { SessionInput } from '#protocol/index.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import { builtInLesson } from './content/built-in.ts';
 import type { Lesson, Task } from './lesson.ts';
 import { actionsByTask } from './notes.ts';
 
 const first = builtInLesson('first-pod')!;
 const deed = first.tasks[0]!;
-const question: Task = { kind: 'question', ask: { en: 'Run `kubectl get pods`.', 'zh-CN': '' }, hints: [], options: [], shuffle: false };
+const question: Task = {
+  kind: 'question',
+  ask: { ...inEachLanguage(() => ''), en: 'Run `kubectl get pods`.' },
+  hints: [],
+  options: [],
+  shuffle: false,
+};
 const lesson: Lesson = { ...first, before: [{ command: 'kubectl create ns a' }], tasks: [deed, question, deed] };
 
 const inputs = ['create ns a', 'run wrong', 'run web', 'get pods', 'delete pod web', 'get nodes'].map((line, index): SessionInput => ({

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import type { Act, ActionTask } from './lesson.ts';
 import { firstPanelOf, toolsOf } from './tools.ts';
 
 const lesson = { files: [{ name: 'app.yaml', text: '' }] };
 const task = (ask: string, ...solution: Act[]): ActionTask =>
-  ({ kind: 'deed', ask: { en: ask, 'zh-CN': ask }, solution }) as Partial<ActionTask> as ActionTask;
+  ({ kind: 'deed', ask: inEachLanguage(() => ask), solution }) as Partial<ActionTask> as ActionTask;
 
 test.each([
   [task('Run `kubectl get pods`.'), ['terminal']],

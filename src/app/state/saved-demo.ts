@@ -2,6 +2,7 @@
 import type { Cursor } from '#app/scenes/story/stops.ts';
 import { isObject } from '#lib/base/is-object.ts';
 import type { ChapterMark, ChapterScene, DemoSummary, DemoText, SavedDemo, SavedSession } from '#protocol/index.ts';
+import { LANGUAGES, type SavedText } from '#lib/base/languages.ts';
 
 export const DEMO_LIMITS = {
   marks: 500,
@@ -28,9 +29,10 @@ const identifiersOf = (value: unknown): readonly string[] | undefined =>
 
 function textOf(value: unknown, limit: number): DemoText | undefined {
   if (typeof value === 'string') return value.slice(0, limit) || undefined;
-  if (!isObject(value)) return undefined;
-  const { en, 'zh-CN': zh } = value;
-  return typeof en === 'string' && typeof zh === 'string' ? { en: en.slice(0, limit), 'zh-CN': zh.slice(0, limit) } : undefined;
+  if (!isObject(value) || typeof value['en'] !== 'string') return undefined;
+
+  const saved = LANGUAGES.filter((language) => typeof value[language] === 'string');
+  return Object.fromEntries(saved.map((language) => [language, String(value[language]).slice(0, limit)])) as SavedText;
 }
 
 function selectionOf(value: unknown): ChapterScene['selection'] {

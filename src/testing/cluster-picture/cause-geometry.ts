@@ -1,7 +1,7 @@
 // Checks the figure, the arrow and the words of a cause against the rest of the Cluster picture.
 import { createInstance } from 'i18next';
-import en from '#app/i18n/en/cluster.ts';
-import zhCN from '#app/i18n/zh-CN/cluster.ts';
+import { ALL_TEXTS } from '#app/i18n/all-texts.ts';
+import { LANGUAGES, type Language } from '#app/i18n/index.ts';
 import { contains, grown, overlaps, segmentsOf } from '#app/scenes/cluster/cause/boxes.ts';
 import { type PlacedCause, placeCause } from '#app/scenes/cluster/cause/placement.ts';
 import type { WorkloadBoxes } from '#app/scenes/cluster/cause/surroundings.ts';
@@ -16,16 +16,15 @@ import type { ClusterCause } from '#protocol/cluster-cause.ts';
 
 type NamedBox = readonly [name: string, box: Box];
 
-const LANGUAGES = ['en', 'zh-CN'] as const;
 /** The width of a workload's line with a short name and its usual words. */
 const WORKLOAD_WIDTH_PX = 260;
 /** An arrow's tip lies at most this far from its aim. */
 const TIP_REACH_PX = 8;
 
 const i18n = createInstance();
-await i18n.init({ resources: { en: { cluster: en }, 'zh-CN': { cluster: zhCN } }, interpolation: { escapeValue: false } });
+await i18n.init({ resources: ALL_TEXTS, interpolation: { escapeValue: false } });
 
-export function textOf(cause: ClusterCause, language: (typeof LANGUAGES)[number] = 'en'): CauseText {
+export function textOf(cause: ClusterCause, language: Language = 'en'): CauseText {
   return causeText(cause, i18n.getFixedT(language, ['cluster', 'stage']) as ClusterText);
 }
 

@@ -8,6 +8,7 @@ import { INCLUDES } from '#app/lessons/format/includes.ts';
 import { lessonSchema } from '#app/lessons/format/schema.ts';
 import { inputOf } from '#app/lessons/lesson.ts';
 import type { FileText, UserInput } from '#protocol/index.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import { explainerId } from '../format/explainer-id.ts';
 import { textUpTo } from '../format/texts.ts';
 import { defaultFile } from './default-file.ts';
@@ -67,7 +68,7 @@ function fileIn(file: WrittenExample['file'], language: Language): FileText {
 }
 
 function compileExample(written: WrittenExample, subject: ExampleSubject): Example {
-  const file = { en: fileIn(written.file, 'en'), 'zh-CN': fileIn(written.file, 'zh-CN') };
+  const file = inEachLanguage((language) => fileIn(written.file, language));
   if (written.kind === 'file') return { ...written, subject, file };
 
   const { cluster, ...rest } = written;

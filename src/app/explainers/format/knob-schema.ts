@@ -3,6 +3,7 @@ import * as z from 'zod';
 import en from '#app/i18n/en/lanes.ts';
 import { command } from '#app/lessons/format/fields.ts';
 import { goalSchema } from '#app/lessons/format/goal-schema.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import { type Knob, isAllowed } from '../knobs/knob.ts';
 import type { LaneEvent } from '../knobs/measures.ts';
 import { label, textUpTo } from './texts.ts';
@@ -17,7 +18,7 @@ const named = { name: z.string().regex(/^[a-z]\w*$/i), label, start: knobValue }
 const option = z
   .union([knobValue.transform((value) => ({ value })), z.looseObject({})])
   .pipe(z.strictObject({ value: knobValue, label: label.optional(), parts, target: z.string().optional() }))
-  .transform((written) => ({ ...written, label: written.label ?? { en: written.value, 'zh-CN': written.value } }));
+  .transform((written) => ({ ...written, label: written.label ?? inEachLanguage(() => written.value) }));
 const options = z.array(option).min(2).max(8);
 
 const rangeKnob = z

@@ -11,6 +11,7 @@ import { CLUSTER_LAYERS } from '#protocol/cluster-layers.ts';
 import { VIEW_NAMES } from '#protocol/index.ts';
 import { knobFields, knobValue } from './knob-schema.ts';
 import { NAMED_COMPONENTS } from '#protocol/named-components.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import { label, textUpTo } from './texts.ts';
 
 const { cluster, files, setup: actions, nodeDetails } = lessonSchema.shape;
@@ -78,7 +79,7 @@ const stop = branch.extend({
 export const explainerSchema = z.strictObject({
   question: prose,
   title: prose.optional(),
-  wordings: z.strictObject({ en: z.array(z.string()), 'zh-CN': z.array(z.string()) }),
+  wordings: z.strictObject(inEachLanguage(() => z.array(z.string()))),
   answer: prose,
   cluster,
   files,

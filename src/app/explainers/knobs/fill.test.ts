@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import { fillInputs, fillText } from './fill.ts';
 import { type Knob, type OptionsKnob, isAllowed, valueAfterClick } from './knob.ts';
 
-const label = { en: '', 'zh-CN': '' };
+const label = inEachLanguage(() => '');
 const option = (value: string, parts = {}) => ({ value, label, parts });
 
 const share: Knob = { type: 'range', name: 'share', label, min: 0, max: 1, step: 0.1, unit: '', start: '0.2' };

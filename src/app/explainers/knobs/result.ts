@@ -5,6 +5,7 @@ import type { GoalQuantity } from '#app/scenes/lanes/goal-rows.ts';
 import type { Model } from '#app/scenes/model.ts';
 import type { WorldClient } from '#app/state/worker-client.ts';
 import type { Lanes } from '#protocol/lanes.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import { withPodNames } from '../pod-names.ts';
 import { fillAll } from './fill.ts';
 import type { Condition, Expected, KnobSet, KnobValues } from './knob.ts';
@@ -78,10 +79,10 @@ export async function resultOf(knobSet: KnobSet, played: PlayedTry, cluster: Pic
     return goal === undefined || (await checkGoal(withPodNames(goal, model), cluster, { setupInputs: 0, fromPosition })).holds;
   }
 
-  const filled = (text: Text): Text => ({ en: withSeen(text.en, seen), 'zh-CN': withSeen(text['zh-CN'], seen) });
+  const filled = (text: Text): Text => inEachLanguage((language) => withSeen(text[language], seen));
   const parts: TurnPart[] = [];
   for (const [name, condition] of turn ? conditionsOf(turn) : [])
-    parts.push({ says: filled(turn?.parts[name] ?? { en: name, 'zh-CN': name }), isMet: await holds(condition) });
+    parts.push({ says: filled(turn?.parts[name] ?? inEachLanguage(() => name)), isMet: await holds(condition) });
 
   const meetsTurn = turn !== undefined && parts.every(({ isMet }) => isMet);
   const goal = quantities.flat().map((each) => ({ ...each, meetsTurn }));

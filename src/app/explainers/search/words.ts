@@ -1,4 +1,4 @@
-// Splits English, Chinese and mixed text into the words of the index.
+// Splits a text in any mix of languages into the words of the index.
 import { FILLERS, SIMPLIFIED_CHARACTERS, SYNONYMS } from './vocabulary.ts';
 
 export const isChinese = (text: string): boolean => /\p{Script=Han}/u.test(text);
@@ -32,9 +32,12 @@ export interface LocatedWord {
   readonly end: number;
 }
 
+/** Matches a word in any alphabet, or a run of Chinese characters. */
+const WORD_RUN = /(?:(?!\p{Script=Han})[\p{L}\p{M}\d]){2,}|\p{Script=Han}+/gu;
+
 /** Takes English as stems and Chinese as overlapping pairs, and skips single characters. `offset` is the text's place in a longer one. */
 function plainWordsIn(text: string, offset: number): readonly LocatedWord[] {
-  return [...text.matchAll(/[a-z\d]{2,}|\p{Script=Han}+/gu)].flatMap(({ 0: run, index }) => {
+  return [...text.matchAll(WORD_RUN)].flatMap(({ 0: run, index }) => {
     const start = offset + index;
     if (!isChinese(run)) return { word: stemOf(run), start, end: start + run.length };
     return Array.from({ length: run.length - 1 }, (_, at) => ({ word: run.slice(at, at + 2), start: start + at, end: start + at + 2 }));

@@ -8,7 +8,7 @@ export default {
   notLoadedDo:
     'The connection may have failed, or the page may have been updated since you opened it. Your files and your cluster are kept.',
   close: 'Close',
-  language: 'The Chinese translation could not be loaded, so the page stays in English.',
+  language: 'The translation could not be loaded, so the page stays in English.',
   pageTitle: 'The page stopped working',
   pageDo: 'Your files and your cluster are saved in this browser. Reload the page to continue where you left off.',
   reload: 'Reload',

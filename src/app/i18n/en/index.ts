@@ -1,4 +1,4 @@
-// Lists the translation namespaces. Each needs one line here and one in ../zh-CN/index.ts.
+// Lists the translation namespaces. Each needs one line here and one in each other language's index.
 export { default as editor } from './editor.ts';
 export { default as errors } from './errors.ts';
 export { default as explorerLinks } from './explorer-links.ts';

@@ -47,7 +47,6 @@ export default {
       whereIAmExplain: 'To continue elsewhere or ask for help. It opens your task, with your cluster, files and answers so far.',
     },
   },
-  language: { switchTo: '切换到中文', name: '中文' },
   theme: { label: 'Theme', system: 'System', light: 'Light', dark: 'Dark' },
   presenter: {
     start: 'Present',

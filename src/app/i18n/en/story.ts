@@ -548,6 +548,9 @@ export default {
   minutes: '{{minutes}} minutes',
   field: 'the field {{fieldKey}}',
   fieldUnder: 'the field {{fieldKey}} under {{parent}}',
+  separator: { names: ', ', lastName: ' and ', clauses: '; ' },
+  nextSentence: ' {{text}}',
+  reasons: '{{text}}',
   andMore: '{{names}} and {{others}} more',
   andMoreNodes: '{{names}} and {{others}} more',
 } as const;

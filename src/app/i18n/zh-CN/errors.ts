@@ -7,7 +7,7 @@ export default {
   notLoaded: '页面的这一部分没能加载',
   notLoadedDo: '可能是网络中断，也可能是打开之后页面已经更新。文件和集群都保留着。',
   close: '关闭',
-  language: '中文文本没能加载，页面暂时保持英文。',
+  language: '译文没能加载，页面暂时保持英文。',
   pageTitle: '页面出错了',
   pageDo: '文件和集群都保存在这个浏览器里。重新加载页面即可从原处继续。',
   reload: '重新加载',

@@ -46,7 +46,6 @@ export default {
       whereIAmExplain: '适合换设备继续或向别人求助。打开后就是你正在做的任务，带有你的集群、文件和已有的答案。',
     },
   },
-  language: { switchTo: 'Switch to English', name: 'English' },
   theme: { label: '主题', system: '跟随系统', light: '浅色', dark: '深色' },
   presenter: {
     start: '投影',

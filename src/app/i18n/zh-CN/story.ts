@@ -503,6 +503,10 @@ export default {
   minutes: '{{minutes}} 分钟',
   field: '字段 {{fieldKey}}',
   fieldUnder: '{{parent}} 下的字段 {{fieldKey}}',
+  separator: { names: '、', lastName: '、', clauses: '；' },
+  nextSentence: '{{text}}',
+  // The space sets a node's name apart from the word before it. A caption drops it between two Chinese characters.
+  reasons: ' {{text}}',
   andMore: '{{names}} 及另外 {{others}} 个',
   andMoreNodes: '{{names}} 及另外 {{others}} 个节点',
 } as const;

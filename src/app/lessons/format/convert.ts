@@ -1,5 +1,7 @@
-// Converts a valid document to a Lesson: fills in defaults and the missing language.
+// Converts a valid document to a Lesson: fills in defaults and the missing languages.
 import type { FileText, WorldConfig } from '#protocol/index.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
+import { LANGUAGES } from '#lib/base/languages.ts';
 import { configOf, withControlPlanes, withEtcdMembers } from '#app/state/config.ts';
 import { DEFAULT_DRAFT, type RequestDraft, httpRequestOf } from '#app/scenes/explorers/http.ts';
 import { type Goal, entriesOf } from '../goals/goal.ts';
@@ -29,9 +31,12 @@ type Machine = WorldConfig['nodes'][number];
 /** Files for earlier versions could not mark a goal as passing, so any of theirs may be. */
 const JUDGED_AT_REST_SINCE: BehaviorVersion = 6;
 
+/** A missing language gets the first one that the file has, which is English if it has that. */
 function textOf(text: Written<'title'> | number): Text {
-  if (typeof text !== 'object') return { en: String(text), 'zh-CN': String(text) };
-  return { en: text.en ?? text['zh-CN'] ?? '', 'zh-CN': text['zh-CN'] ?? text.en ?? '' };
+  if (typeof text !== 'object') return inEachLanguage(() => String(text));
+
+  const [fallback = ''] = LANGUAGES.flatMap((language) => text[language] ?? []);
+  return inEachLanguage((language) => text[language] ?? fallback);
 }
 
 const optionalText = (text: Written<'title'> | undefined): Text | undefined => (text === undefined ? undefined : textOf(text));

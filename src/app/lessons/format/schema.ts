@@ -14,12 +14,14 @@ import { requestSchema } from './request.ts';
 import { variablesSchema } from './variables.ts';
 import { STEP_NAMES } from './step-names.ts';
 import { BEHAVIOR_VERSIONS, CURRENT_BEHAVIOR } from '#lib/base/compat/versions.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
+import { LANGUAGES } from '#lib/base/languages.ts';
 
 export const NODES_MAX = 100;
 
 const markdown = z.string().min(1).max(3_000);
 const text = z
-  .union([markdown, z.strictObject({ en: markdown.optional(), 'zh-CN': markdown.optional() }).superRefine(someOf('en', 'zh-CN'))])
+  .union([markdown, z.strictObject(inEachLanguage(() => markdown.optional())).superRefine(someOf(...LANGUAGES))])
   .meta({ id: 'text', description: 'Markdown without HTML: one text, or one for each language.' });
 
 /** An option's text may be a number, because YAML parses unquoted digits as one. */

@@ -32,10 +32,11 @@ const AMBIGUOUS_BY_FORM = new Map(AMBIGUOUS_WORDS.flatMap((word) => byForm(word.
 
 /** The longest form wins, so that "liveness probe" is not read as "probe", nor "etcd 集群" as "etcd". */
 const FORMS = [...TERM_BY_FORM.keys()].toSorted((a, b) => b.length - a.length);
-const CHINESE = FORMS.filter((form) => HAN.test(form)).join('|');
-const ENGLISH = FORMS.filter((form) => !HAN.test(form)).join('|');
-/** An English term must stand alone: `node-1` and `pod.yaml` are names. */
-const PATTERN = new RegExp(String.raw`${CHINESE}|(?<![\w./=-])(?:${ENGLISH})(?![\w/=-]|\.\w)`, 'g');
+const UNSPACED = FORMS.filter((form) => HAN.test(form)).join('|');
+const SPACED = FORMS.filter((form) => !HAN.test(form)).join('|');
+const LETTER = String.raw`\w\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Greek}`;
+/** In a language with spaces, a term must stand alone: `node-1` and `pod.yaml` are names. */
+const PATTERN = new RegExp(String.raw`${UNSPACED}|(?<![${LETTER}./=-])(?:${SPACED})(?![${LETTER}/=-]|\.\w)`, 'gu');
 const SENTENCE_END = /[.?!]\s|[。？！]/;
 
 function sentenceAt(text: string, index: number): string {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import type { Act, ActionTask } from '../lesson.ts';
 import { fileActionAt } from './file-action.ts';
 import { actionToRepeat, nextAction } from './next-action.ts';
@@ -6,7 +7,7 @@ import { taskActions } from './task-actions.ts';
 
 const files = ['app.yaml', 'Dockerfile', 'shop/values.yaml', 'base/kustomization.yaml'].map((name) => ({ name, text: '' }));
 const task = (ask: string, ...solution: Act[]): ActionTask =>
-  ({ kind: 'deed', ask: { en: ask, 'zh-CN': ask }, solution }) as Partial<ActionTask> as ActionTask;
+  ({ kind: 'deed', ask: inEachLanguage(() => ask), solution }) as Partial<ActionTask> as ActionTask;
 const afterEdit = (name: string, command: string): Act => ({ command, files: [{ name, text: 'edited' }] });
 
 test.each([

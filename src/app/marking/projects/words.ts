@@ -32,7 +32,7 @@ export function reasonText({ reason, finding, weakness, trial, advice }: Omit<It
   return joinSentences(
     [
       lookAlike && t(`lookAlike.${lookAlike.kind}`, { line: lookAlike.line }),
-      advice?.[wording.language ?? 'en'],
+      advice?.[wording.language ?? 'en'] ?? advice?.en,
       reason.code !== 'cause' && String(t(`reasons.${reason.code}`, { replace: reason.params })),
       trial && t('label', { title: trialTitle(trial, trials) }),
       finding && trials.sentenceOf(finding),

@@ -11,6 +11,7 @@ import { MACHINE, isOnMachine } from '#lib/kubernetes/control-plane.ts';
 import { rejectionsText } from '../findings/rejections.ts';
 import { leftoversText } from './leftovers.ts';
 import { reasonText } from './reason-text.ts';
+import { nameList } from './name-list.ts';
 
 /** A run of text. One that names a workload is drawn in its identity colour. */
 export interface CaptionPart {
@@ -53,10 +54,7 @@ export function captionParts(
   const t = i18n.t as unknown as (key: string | readonly string[], values?: object) => string;
   const values: Record<string, string | number> = { ...params };
   const names = workloads.slice(0, workloads.length === NAMED_WORKLOADS + 1 ? undefined : NAMED_WORKLOADS).map((_, index) => mark(index));
-  const others = workloads.length - names.length;
-  const list =
-    i18n.language !== 'en' ? names.join('、') : others > 0 ? names.join(', ') : names.join(', ').replace(/, (?=[^,]*$)/, ' and ');
-  values['app'] = others > 0 ? t('story:andMore', { names: list, others }) : list;
+  values['app'] = nameList(names, workloads.length - names.length, 'andMore', i18n);
   const named = workloads.findIndex((workload) => nameOf(workload) === params['name']);
   if (named >= 0 && WORKLOAD_KIND.test(String(params['kind'])) && !/service|endpoints/i.test(code)) values['name'] = mark(named);
   for (const name of TIER_PARAMS) {
@@ -175,12 +173,14 @@ function tidy(text: string): string {
 const WORD_MS = 300;
 /** 400 Chinese characters a minute. */
 const CHARACTER_MS = 150;
+/** Matches the letters of Chinese and Japanese, which have no spaces between words. */
+const UNSPACED_LETTER = /[\u3040-\u9fff]/g;
 const MIN_MS = 2_400;
 const MAX_MS = 8_000;
 
 export function readingMs(parts: readonly CaptionPart[]): number {
   const text = parts.map((part) => part.text).join('');
-  const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
-  const words = text.match(/[A-Za-z0-9][^\s\p{Script=Han}，。：（）]*/gu)?.length ?? 0;
+  const characters = text.match(UNSPACED_LETTER)?.length ?? 0;
+  const words = text.replace(UNSPACED_LETTER, ' ').match(/[\p{L}\d][^\s，。：（）]*/gu)?.length ?? 0;
   return Math.min(MAX_MS, Math.max(MIN_MS, words * WORD_MS + characters * CHARACTER_MS));
 }

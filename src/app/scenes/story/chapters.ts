@@ -32,7 +32,7 @@ const MAX_KEY_LENGTH = 200;
 const ADDED: ChapterTitle = { key: 'added', name: '' };
 
 export const textIn = (text: DemoText | undefined, language: Language): string =>
-  typeof text === 'object' ? text[language] : (text ?? '');
+  typeof text === 'object' ? (text[language] ?? text.en) : (text ?? '');
 
 function actionsOf(inputs: readonly SessionInput[]): readonly Action[] {
   return inputs.flatMap((given, inputIndex) => {

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { useIsHidden } from '#app/lessons/state.ts';
 import { showSystemNamespaces, useCurrentView, useViews } from '#app/state/views.ts';
+import { LANGUAGE_NAMES } from '#app/i18n/language-names.ts';
 import { openLessonMenu } from '../actions/course-menu.ts';
 import { chooseFollowing, useIsFollowingCommands } from '../actions/following.ts';
 import { focusBrowser, focusTerminal, showHelp, showSearch } from '../actions/layout.ts';
@@ -16,6 +17,7 @@ import { setPreference, usePreferences } from '../kit/preferences.ts';
 import { PHONE } from '../kit/screen.ts';
 import { useMediaQuery } from '../kit/useMediaQuery.ts';
 import { PlaybackItems } from '../panels/transport/PlaybackItems.tsx';
+import { forOtherLanguages } from './other-languages.ts';
 import { ThemeChoices } from './ThemeChoices.tsx';
 import { useUndo } from './useUndo.ts';
 
@@ -51,9 +53,11 @@ export function MoreItems({ inMenu, onOpen }: MoreItemsProps): React.JSX.Element
 
   return (
     <>
-      <MenuItem icon="globe" testId="language" onSelect={() => setPreference('language', language === 'en' ? 'zh-CN' : 'en')}>
-        {t('language.switchTo')}
-      </MenuItem>
+      {forOtherLanguages(language, (other, testId) => (
+        <MenuItem key={other} icon="globe" testId={testId} onSelect={() => setPreference('language', other)}>
+          {LANGUAGE_NAMES[other].switchTo}
+        </MenuItem>
+      ))}
       {inMenu.has('learn') && item('lessons', 'lesson', t('learn'), () => openLessonMenu())}
       {item('demos', 'demo', t('story:demos'), () => openLessonMenu('teach'))}
       {inMenu.has('share') && item('share', 'share', t('share.label'), () => onOpen('share'))}

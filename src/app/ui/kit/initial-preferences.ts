@@ -1,6 +1,6 @@
 // Reads the preferences with which the page starts. The script in index.html does so too, so this module imports no library.
-import type { Language } from '#app/i18n/index.ts';
 import { staticLanguage } from '#app/state/reading.ts';
+import { type Language, closestLanguage } from '#lib/base/languages.ts';
 
 export const THEMES = ['system', 'light', 'dark'] as const;
 export type Theme = (typeof THEMES)[number];
@@ -13,10 +13,9 @@ export interface Preferences {
 
 export const PARAMETERS: Readonly<Record<keyof Preferences, string>> = { language: 'lang', theme: 'theme', presenter: 'presenter' };
 
-/** Maps a language tag to a UI language: Chinese for any `zh` tag, otherwise English. Returns undefined for an empty tag. */
+/** Maps a language tag to a UI language. Returns undefined for an empty tag. */
 export function languageOf(tag: string | undefined): Language | undefined {
-  if (tag === undefined || tag === '') return undefined;
-  return /^zh\b/i.test(tag) ? 'zh-CN' : 'en';
+  return tag ? closestLanguage(tag) : undefined;
 }
 
 function themeOf(text: string | undefined): Theme | undefined {

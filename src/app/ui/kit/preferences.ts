@@ -1,7 +1,7 @@
 // User preferences: language, theme and presenter mode. URL parameters override stored values, which override browser defaults.
 import i18next from 'i18next';
 import { create } from 'zustand';
-import { LANGUAGES, type Language, setLanguage } from '#app/i18n/index.ts';
+import { type Language, setLanguage } from '#app/i18n/index.ts';
 import { explainerOf, isReading, useMode } from '#app/state/mode.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
 import { notify } from './notices.ts';
@@ -9,6 +9,7 @@ import { SMALL } from './breakpoints.ts';
 import { PARAMETERS, type Preferences, type Theme, darkQuery, initialPreferences, shownTheme } from './initial-preferences.ts';
 import { useMediaQuery } from './useMediaQuery.ts';
 import { editAddress } from '#app/state/address.ts';
+import { SOURCE_LANGUAGE } from '#lib/base/languages.ts';
 
 export { type Theme, shownTheme };
 
@@ -19,7 +20,7 @@ export { type Theme, shownTheme };
 const PRESENTER_SCALE = { usual: 1.5, small: 1.2 } as const;
 
 function reportMissingLanguage(language: Language): void {
-  usePreferences.setState({ language: LANGUAGES[0] });
+  usePreferences.setState({ language: SOURCE_LANGUAGE });
   const { t } = i18next;
   notify(t('language', { ns: 'errors' }), {
     kind: 'problem',
@@ -47,7 +48,7 @@ function storedForm(value: Preferences[keyof Preferences]): string {
   return typeof value === 'boolean' ? (value ? 'on' : 'off') : value;
 }
 
-export const usePreferences = create<Preferences>()(() => ({ language: LANGUAGES[0], theme: 'system', presenter: false }));
+export const usePreferences = create<Preferences>()(() => ({ language: SOURCE_LANGUAGE, theme: 'system', presenter: false }));
 
 /** Returns the current UI scale factor. */
 export function useUiScale(): number {

@@ -1,12 +1,11 @@
+import type { Language } from '#lib/base/languages.ts';
+
 export interface Manifest {
   readonly name: string;
   readonly text: string;
 }
 
-interface Text {
-  readonly en: string;
-  readonly 'zh-CN': string;
-}
+type Text = Readonly<Record<Language, string>>;
 
 /** An optional part of a cluster, which the Add-ons panel installs with `kubectl apply` and removes with `kubectl delete`. */
 export interface Addon {

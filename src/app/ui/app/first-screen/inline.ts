@@ -20,22 +20,24 @@ function storedPreference(key: string): string | undefined {
 function show(screen: HTMLElement, { language, theme }: Preferences): void {
   const firstScreen = unpackMarkup(document.getElementById(MARKUP_ID)?.textContent ?? '') as FirstScreen;
   const markup = firstScreen[language];
+  if (!markup) return;
+
   const root = document.documentElement;
   const button = (): HTMLElement | null => screen.querySelector(MAIN_ACTION);
 
-  function showPress(): void {
+  const showPress = (): void => {
     screen.dataset['pressed'] = '';
     button()?.setAttribute('aria-disabled', 'true');
     screen.querySelector('[aria-live]')?.replaceChildren(markup.pressed);
-  }
+  };
 
-  function draw(): void {
+  const draw = (): void => {
     const hadFocus = screen.contains(document.activeElement);
     root.toggleAttribute('data-touch', matchMedia(TABBED).matches);
     drawFirstScreen(screen, markup, firstScreen.cluster);
     if (hadFocus) button()?.focus();
     if ('pressed' in screen.dataset) showPress();
-  }
+  };
 
   function onKeyDown(event: KeyboardEvent): void {
     if (event.key !== ' ' || !screen.offsetWidth) return;

@@ -15,7 +15,8 @@ export interface FirstScreenMarkup {
   readonly pictures: Readonly<Record<string, string>>;
 }
 
-export interface FirstScreen extends Readonly<Record<Language, FirstScreenMarkup>> {
+/** A new language has no markup until the stills are taken again. */
+export interface FirstScreen extends Readonly<Partial<Record<Language, FirstScreenMarkup>>> {
   readonly cluster: Cluster;
 }
 

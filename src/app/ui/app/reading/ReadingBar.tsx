@@ -4,6 +4,8 @@ import type { Language } from '#app/i18n/index.ts';
 import { embedSnippet, isEmbedded } from '#app/state/embed.ts';
 import { explainerAddress, isStaticPage, pageAddress, translationAddress } from '#app/state/reading.ts';
 import { writeStored } from '#app/state/storage.ts';
+import { LANGUAGE_NAMES } from '#app/i18n/language-names.ts';
+import { forOtherLanguages } from '../other-languages.ts';
 import { writeKnobValues } from '../../actions/reading/address.ts';
 import { useReader } from '../../actions/reading/reader.ts';
 import { openLessonMenu } from '../../actions/course-menu.ts';
@@ -73,9 +75,11 @@ function MoreMenu(): React.JSX.Element {
   const language = usePreferences((state) => state.language);
   return (
     <Menu align="end" trigger={<Button square icon="more" aria-label={t('more')} data-testid="more" />}>
-      <MenuItem testId="language" onSelect={() => switchLanguage(language === 'en' ? 'zh-CN' : 'en')}>
-        {t('language.switchTo')}
-      </MenuItem>
+      {forOtherLanguages(language, (other, testId) => (
+        <MenuItem key={other} testId={testId} onSelect={() => switchLanguage(other)}>
+          {LANGUAGE_NAMES[other].switchTo}
+        </MenuItem>
+      ))}
       <MenuLine />
       <ThemeChoices />
     </Menu>

@@ -2,6 +2,8 @@
 import { useTranslation } from 'react-i18next';
 import { useWorld } from '#app/state/store.ts';
 import { useWatch } from '#app/state/watch-client.ts';
+import { LANGUAGE_NAMES } from '#app/i18n/language-names.ts';
+import { forOtherLanguages } from '../other-languages.ts';
 import { Facts } from '../Facts.tsx';
 import bar from '../TopBar.module.css';
 import { Wordmark } from '../Wordmark.tsx';
@@ -20,12 +22,13 @@ const THEME_ICONS = { system: 'system', light: 'sun', dark: 'moon' } as const;
 function Preferences(): React.JSX.Element {
   const { t } = useTranslation('shell');
   const { language, theme, presenter } = usePreferences();
-  const otherLanguage = language === 'en' ? 'zh-CN' : 'en';
   return (
     <>
-      <Button hint={t('language.switchTo')} data-testid="language" onClick={() => setPreference('language', otherLanguage)}>
-        {t('language.name')}
-      </Button>
+      {forOtherLanguages(language, (other, testId) => (
+        <Button key={other} hint={LANGUAGE_NAMES[other].switchTo} data-testid={testId} onClick={() => setPreference('language', other)}>
+          {LANGUAGE_NAMES[other].name}
+        </Button>
+      ))}
       <IconButton
         icon={THEME_ICONS[theme]}
         label={`${t('theme.label')}: ${t(`theme.${theme}`)}`}

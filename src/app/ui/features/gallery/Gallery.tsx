@@ -1,6 +1,6 @@
 // A page for development, at `?gallery`, that shows the diagram kit without a cluster. The production build leaves it out.
 import { type CSSProperties, useState } from 'react';
-import type { Language } from '#app/i18n/index.ts';
+import { LANGUAGES, type Language } from '#app/i18n/index.ts';
 import { Segments } from '../../diagram/ViewHeader.tsx';
 import { type Theme, setPreference, shownTheme, usePreferences } from '../../kit/preferences.ts';
 import styles from './Gallery.module.css';
@@ -25,7 +25,7 @@ export function Gallery(): React.JSX.Element {
         />
         <Segments
           label="Language"
-          options={optionsOf(['en', 'zh-CN'])}
+          options={optionsOf(LANGUAGES)}
           value={language}
           onChange={(id: Language) => setPreference('language', id)}
         />

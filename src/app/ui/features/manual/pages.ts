@@ -2,10 +2,15 @@
 import type { Language } from '#app/i18n/index.ts';
 
 const DOCS = '../../../../../docs';
-const SOURCES = import.meta.glob<string>('../../../../../docs/{en,zh-CN}/*/*.md', { query: '?raw', import: 'default', eager: true });
+const SOURCES = import.meta.glob<string>('../../../../../docs/*/{student,teacher}/*.md', { query: '?raw', import: 'default', eager: true });
 const PICTURES = import.meta.glob<string>('../../../../../docs/pictures/*', { query: '?url', import: 'default', eager: true });
 
-export const READERS = [
+interface Reader {
+  readonly title: Readonly<Record<Language, string>>;
+  readonly pages: readonly string[];
+}
+
+export const READERS: readonly Reader[] = [
   {
     title: { en: 'Students', 'zh-CN': '学生' },
     pages: ['getting-started', 'explainers', 'views', 'problems', 'terminal', 'browser', 'trials', 'your-work', 'what-is-simulated'].map(
@@ -18,7 +23,7 @@ export const READERS = [
       (name) => `teacher/${name}.md`,
     ),
   },
-] as const;
+];
 
 export interface Place {
   /** A path below the language's folder. */

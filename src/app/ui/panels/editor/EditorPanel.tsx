@@ -61,16 +61,17 @@ type Full = ComponentType<React.ComponentProps<typeof MonacoText>>;
 type Loading = { readonly kind: 'loading' | 'failed' } | { readonly kind: 'ready'; readonly Full: Full };
 
 /** Monaco reads its translations once, before it starts. English is built in. */
-async function loadMenus(language: Language): Promise<void> {
-  if (language === 'zh-CN') await import('monaco-editor/nls/lang/zh-cn.js');
-}
+const LOAD_MENUS: Readonly<Record<Language, () => Promise<unknown>>> = {
+  en: () => Promise.resolve(),
+  'zh-CN': () => import('monaco-editor/nls/lang/zh-cn.js'),
+};
 
 /** Loads the full editor after the simulator, and never shows it during IME composition. */
 function useFullEditor(): Loading {
   const [loading, setLoading] = useState<Loading>({ kind: 'loading' });
   useEffect(() => {
     downloadLater(() =>
-      loadMenus(usePreferences.getState().language)
+      LOAD_MENUS[usePreferences.getState().language]()
         .then(() => import('./monaco/MonacoText.tsx'))
         .then(
           (module) => whenNotComposing(() => setLoading({ kind: 'ready', Full: module.MonacoText })),

@@ -17,6 +17,7 @@ import { type ProgramOutput, inPrintedOrder } from '#app/terminal/output.ts';
 import { Unbroken } from '../../kit/Unbroken.tsx';
 import { tableHeading } from '#app/terminal/pane-table.ts';
 import { shellTurns, waitingPrompt } from '#app/terminal/shell-prompts.ts';
+import type { Language } from '#app/i18n/index.ts';
 import { useTabbed } from '../../kit/screen.ts';
 import { PodSwatch } from './PodSwatch.tsx';
 import { CourseOffer } from './CourseOffer.tsx';
@@ -33,10 +34,14 @@ const LINES_MAX = 10_000;
 /** Object names are not linked in longer output, where it would be slow and of little use. */
 const LINKED_MAX = 40_000;
 
+/** The word with which the texts of `hints.ts` begin a line. */
+const HINT_STARTS: Readonly<Record<Language, string>> = { en: 'hint: ', 'zh-CN': '提示：' };
+
 /** Output scrolls sideways, except for the lines that hold a sentence. These are their beginnings. */
 const SENTENCE_STARTS = [
   // Wheelhouse's own hints, which a login prints among its output.
-  /hint: |提示：|.*Wheelhouse /,
+  new RegExp(Object.values(HINT_STARTS).join('|')),
+  /.*Wheelhouse /,
   // Events, node conditions, and fields with their further lines, as `describe` and `events` print them.
   /.* {2}(?:Normal|Warning) {2}/,
   / {2}\w+ +(?:True|False|Unknown) +\w{3}, /,

@@ -38,7 +38,7 @@ export const CaptionText = memo(function CaptionText({ frame }: { readonly frame
   const lead = note || leftovers || pointsToNote ? undefined : leadOf(offer, frame);
   const whole = captionParts(caption, i18n, isPlain);
   const parts = inLesson ? withoutDone(whole, i18n) : whole;
-  const space = i18n.language === 'en' ? ' ' : '';
+  const next = (text: string): string => t('nextSentence', { text });
   const context = parts.map(({ text }) => text).join('');
   return (
     <>
@@ -51,9 +51,9 @@ export const CaptionText = memo(function CaptionText({ frame }: { readonly frame
           </b>
         ),
       )}
-      {openProblems !== undefined && !inLesson && !offer && space + t('openProblems', { count: openProblems })}
-      {pointsToNote && space + t('noteInEditor')}
-      {lead && <span data-hint>{space + t(lead, { ns: 'narrator' })}</span>}
+      {openProblems !== undefined && !inLesson && !offer && next(t('openProblems', { count: openProblems }))}
+      {pointsToNote && next(t('noteInEditor'))}
+      {lead && <span data-hint>{next(t(lead, { ns: 'narrator' }))}</span>}
     </>
   );
 });

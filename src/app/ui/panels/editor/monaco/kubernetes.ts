@@ -16,14 +16,10 @@ import { fixAt, whenValidated, offerFixes } from './fixes.ts';
 
 const SCHEMA_URI = 'wheelhouse://schemas/kubernetes.json';
 
-async function loadTexts(language: Language): Promise<FieldTexts> {
-  switch (language) {
-    case 'en':
-      return (await import('../hover/en.ts')).hoverEn;
-    case 'zh-CN':
-      return (await import('../hover/zh-CN.ts')).hoverZhCN;
-  }
-}
+const LOAD_HOVER_TEXTS: Readonly<Record<Language, () => Promise<FieldTexts>>> = {
+  en: async () => (await import('../hover/en.ts')).hoverEn,
+  'zh-CN': async () => (await import('../hover/zh-CN.ts')).hoverZhCN,
+};
 
 interface ForeignWorkerOptions {
   readonly createData?: unknown;
@@ -119,7 +115,7 @@ const monacoForYaml = {
 let services: MonacoYaml | undefined;
 
 async function configure(wanted: () => ServiceConfiguration): Promise<void> {
-  const texts = await loadTexts(wanted().language);
+  const texts = await LOAD_HOVER_TEXTS[wanted().language]();
   const schema = editorSchema(wanted().schemas, texts, wanted().custom);
   setSchema(schema);
   const options: MonacoYamlOptions = {
