@@ -60,6 +60,7 @@ const FILES_WITH_OLDER_BEHAVIOR: readonly string[] = [
   'sim/world.ts',
   'app/terminal/kubectl.ts',
   'app/ui/actions/sheets/current.ts',
+  'app/ui/features/demos/knob-try.ts',
   'worker/connections/settings.ts',
   'worker/host.ts',
   'worker/queries/rubric/applies.ts',

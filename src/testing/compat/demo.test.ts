@@ -7,6 +7,7 @@ import { parseSheet } from '#app/sheets/read/parse.ts';
 import { checkScene } from '#app/state/saved-demo.ts';
 import { decodeSession } from '#app/state/share.ts';
 import { chaptersOf, textIn } from '#app/scenes/story/chapters.ts';
+import { demoSupportsKnobs } from '#lib/base/compat/demos.ts';
 
 function readLink(path: string): SavedSession & { readonly scene?: Record<string, unknown> } {
   const link = readFileSync(new URL(path, import.meta.url), 'utf8');
@@ -42,6 +43,19 @@ it('finds the hidden lanes of a shared explainer, and the inputs with which its 
   const marks = chaptersOf(inputs, demo?.marks).map(({ mark }) => mark);
 
   expect(marks.slice(2, 4)).toMatchObject([{ without: ['lanes'], fromInput: 6 }, { fromInput: 8 }]);
+});
+
+it.each([
+  ['../saved-work/explainer-demo.link', false],
+  ['from-the-page/f80fc7fa/3-changed-ready-demo.link', false],
+  ['../saved-work/knob-demo.link', true],
+  ['../saved-work/cause-demo.link', true],
+])('tells whether the ready demo in %s supports knobs', (path, supportsKnobs) => {
+  const { config, demo } = readLink(path);
+
+  expect(demoSupportsKnobs(config.options)).toBe(supportsKnobs);
+  // The release that brought the knobs also began to record `fromInput`.
+  expect(demo?.marks.some(({ fromInput }) => fromInput !== undefined)).toBe(supportsKnobs);
 });
 
 it('finds the events that the chapters of a shared explainer are about', () => {

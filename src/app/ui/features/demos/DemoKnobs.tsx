@@ -5,6 +5,7 @@ import { fillText } from '#app/explainers/knobs/fill.ts';
 import { loadExplainer } from '#app/explainers/load.ts';
 import { plainText } from '#app/explainers/markup.ts';
 import { isOnOwnDetour, useDemo } from '#app/state/demo.ts';
+import { world } from '#app/state/store.ts';
 import { useChapters, useCursor, useIsAnswered } from '../../actions/demos/chapters.ts';
 import { showKnobLines } from '../../actions/demos/panels.ts';
 import { changeKnob, forgetKnobResults, setKnobValues, useShownKnobs } from '../../actions/knobs.ts';
@@ -60,7 +61,10 @@ export function DemoKnobs({ explainerId }: { readonly explainerId: string }): Re
   const cursor = useCursor(chapters);
   const isAnswered = useIsAnswered(cursor);
   const isOnDetour = useDemo(isOnOwnDetour);
-  const knobStop = useMemo(() => explainer && knobStopAt(explainer, chapters, cursor.index), [explainer, chapters, cursor.index]);
+  const knobStop = useMemo(
+    () => explainer && knobStopAt(explainer, chapters, cursor.index, world.config),
+    [explainer, chapters, cursor.index],
+  );
 
   // The knobs could give away the answer to an open question.
   if (!knobStop || isOnDetour || cursor.phase === 'question') return undefined;

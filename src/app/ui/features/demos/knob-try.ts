@@ -7,6 +7,9 @@ import { changeDemo, setDemoScene, setTryingKnobs, useDemo } from '#app/state/de
 import { useWorld, world } from '#app/state/store.ts';
 import { worker } from '#app/state/world.ts';
 import type { Chapter } from '#app/scenes/story/chapters.ts';
+import { demoSupportsKnobs } from '#lib/base/compat/demos.ts';
+import { LANGUAGES } from '#lib/base/languages.ts';
+import type { DemoText, WorldConfig } from '#protocol/index.ts';
 import { enqueueMove } from '../../actions/demos/queue.ts';
 import { showWholeScene } from '../../actions/demos/scene.ts';
 import { showKnobResult, valuesOf } from '../../actions/knobs.ts';
@@ -22,17 +25,19 @@ export interface KnobStop {
 
 let latestTry = new AbortController();
 
+/** Compares the languages that the demo was saved with. A name that a teacher has typed is a plain string. */
+const isSavedName = (saved: DemoText | undefined, name: Stop['name']): boolean =>
+  typeof saved === 'object' && LANGUAGES.every((language) => saved[language] === undefined || saved[language] === name[language]);
+
 /** Returns undefined unless the chapter has knobs, and the demo still has the explainer's stops. A teacher may have changed them. */
-export function knobStopAt(explainer: Explainer, chapters: readonly Chapter[], index: number): KnobStop | undefined {
+export function knobStopAt(explainer: Explainer, chapters: readonly Chapter[], index: number, config: WorldConfig): KnobStop | undefined {
   const { setup, stops } = explainer;
   const stop = stops[index];
-  const isUnchanged = JSON.stringify(chapters.map(({ mark }) => mark.name)) === JSON.stringify(stops.map(({ name }) => name));
-  if (!stop?.knobSet || !isUnchanged) return undefined;
+  const isUnchanged = chapters.length === stops.length && stops.every(({ name }, at) => isSavedName(chapters[at]?.mark.name, name));
+  if (!stop?.knobSet || !isUnchanged || !demoSupportsKnobs(config.options)) return undefined;
 
   const inputCount = setup.length + stops.slice(0, index).flatMap(({ branches }) => branches[0].inputs).length;
-  // A demo that an earlier release has recorded has no `fromInput`.
-  const isOfThisRelease = chapters.some(({ mark }) => mark.fromInput !== undefined);
-  return isOfThisRelease ? { explainer, stop, knobSet: stop.knobSet, inputCount } : undefined;
+  return { explainer, stop, knobSet: stop.knobSet, inputCount };
 }
 
 async function playTry({ explainer, stop, knobSet, inputCount }: KnobStop, signal: AbortSignal): Promise<void> {
