@@ -3,10 +3,8 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import * as en from '#app/i18n/en/index.ts';
-import * as enLater from '#app/i18n/en/later.ts';
+import { ALL_TEXTS } from '#app/i18n/all-texts.ts';
 import { LANGUAGES } from '#app/i18n/index.ts';
-import * as zhCN from '#app/i18n/zh-CN/all.ts';
 import { LESSON_IDS } from '#app/lessons/content/course.ts';
 import { VIEW_NAMES } from '#protocol/index.ts';
 import { main } from '#server/wheelhouse-cli.ts';
@@ -23,7 +21,6 @@ const pagesIn = (folder: string): string[] =>
     .map((name) => `${folder}/${name.replaceAll('\\', '/')}`);
 const chineseOf = (path: string): string => (path === 'README.md' ? 'README.zh-CN.md' : path.replace('/en/', '/zh-CN/'));
 const MANUAL = pagesIn('docs/en');
-const TEXTS = { en: { ...en, ...enLater }, 'zh-CN': zhCN };
 
 const FENCE = /^ *```(.*)\n([^]*?)^ *```$/gm;
 const proseOf = (path: string): string => read(path).replaceAll(FENCE, '');
@@ -63,13 +60,13 @@ test('both languages have the same pages, sections, table rows and commands', ()
 });
 
 test.each(LANGUAGES)('bold text in the %s manual is a label of the page', (language) => {
-  const labels = new Set([...stringsIn(TEXTS[language]), ...readExamples().map(({ title }) => title[language])]);
+  const labels = new Set([...stringsIn(ALL_TEXTS[language]), ...readExamples().map(({ title }) => title[language])]);
   const bold = pagesIn(`docs/${language}`).flatMap((path) => matchesIn(proseOf(path), /\*\*([^*]+)\*\*/g));
   expect(bold.filter((text) => !labels.has(text.replace('\n', ' ')))).toEqual([]);
 });
 
 test.each(LANGUAGES)('the %s manual has a section for every view, and lists every lesson', (language) => {
-  const views = VIEW_NAMES.map((id) => anchorOf(TEXTS[language].views.name[id]));
+  const views = VIEW_NAMES.map((id) => anchorOf(ALL_TEXTS[language].views.name[id]));
   expect(anchorsOf(`docs/${language}/student/views.md`)).toEqual(expect.arrayContaining(views));
   const rows = matchesIn(read(`docs/${language}/teacher/first-class.md`), /^\|(.*)/gm).join('');
   expect(matchesIn(rows, /`(.*?)`/g)).toEqual(LESSON_IDS);

@@ -25,6 +25,7 @@ export { default as board } from './board.ts';
 export { default as lanes } from './lanes.ts';
 export { default as scheduling } from './scheduling.ts';
 export { default as release } from './release.ts';
+export { default as reset } from './reset.ts';
 export { default as setup } from './setup.ts';
 export { default as sharing } from './sharing.ts';
 export { default as shell } from './shell.ts';

@@ -78,7 +78,7 @@ export function MoreItems({ inMenu, onOpen }: MoreItemsProps): React.JSX.Element
       {!tools.includes('terminal') && allowsTerminal && item('terminal-toggle', 'terminal', t('panels.terminal'), focusTerminal)}
       {!tools.includes('browser') && item('browser-toggle', 'browser', t('panels.browser'), focusBrowser)}
       {inMenu.has('clusters') && item('clusters', 'clusters', t('work:clusters.title'), () => onOpen('clusters'))}
-      {item('reset', 'reset', t('reset.label'), () => onOpen('reset'))}
+      {item('reset', 'reset', t('reset'), () => onOpen('reset'))}
       <MenuLine />
 
       {!tools.includes('playback') && <PlaybackItems />}

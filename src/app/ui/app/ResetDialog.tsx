@@ -1,8 +1,10 @@
+import i18next from 'i18next';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hasBareMachines } from '#lib/kubernetes/bare-machines.ts';
 import { memberCountOf } from '#lib/kubernetes/federation.ts';
 import { POD_NETWORKS, podNetworkOf } from '#lib/kubernetes/pod-network.ts';
+import en from '#app/i18n/en/reset.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { type EtcdMembers, controlPlanesOf, etcdMembersOf } from '#app/state/config.ts';
 import { world } from '#app/state/store.ts';
@@ -11,6 +13,8 @@ import { Dialog } from '../kit/Dialog.tsx';
 import { notify, reasonOf } from '../kit/notices.ts';
 import type { FramePort } from '../actions/session/frame-port.ts';
 import styles from './ResetDialog.module.css';
+
+i18next.addResourceBundle('en', 'reset', en);
 
 const COUNTS = [1, 3] as const;
 const WORDS = { 1: 'one', 3: 'three' } as const;
@@ -43,7 +47,7 @@ function Choices<T extends string | number>({ legend, name, options, describe, v
 
 /** Confirms a reset and asks for the control plane's topology and the pod network, which a lesson sets itself. */
 export function ResetDialog({ port, onClose }: { readonly port: FramePort; readonly onClose: () => void }): React.JSX.Element {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation(['reset', 'shell']);
   const isLesson = useLesson((state) => state.lesson !== undefined);
   const [chosen, choose] = useState<EtcdMembers>(etcdMembersOf(world.config));
   const [machines, setMachines] = useState(controlPlanesOf(world.config));
@@ -56,52 +60,52 @@ export function ResetDialog({ port, onClose }: { readonly port: FramePort; reado
   const reset = (): void => {
     onClose();
     port.reset(isReplicated ? 1 : chosen, network, memberClusters, machines).then(
-      () => notify(t('reset.done')),
+      () => notify(t('done')),
       (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),
     );
   };
   const counts = (of: 'machines' | 'members'): Pick<ChoicesProps<1 | 3>, 'options' | 'describe'> => ({
     options: COUNTS,
-    describe: (count) => [t(`reset.members.${WORDS[count]}`), t(`reset.${of}Hint.${WORDS[count]}`)],
+    describe: (count) => [t(`members.${WORDS[count]}`), t(`${of}Hint.${WORDS[count]}`)],
   });
   return (
     <Dialog
       open
       onClose={onClose}
-      title={t('reset.title')}
-      explain={t('reset.explain')}
+      title={t('title')}
+      explain={t('explain')}
       testId="reset-dialog"
       actions={
         <>
-          <Button onClick={onClose}>{t('cancel')}</Button>
+          <Button onClick={onClose}>{t('shell:cancel')}</Button>
           <Button look="primary" data-testid="reset-confirm" onClick={reset}>
-            {t('reset.confirm')}
+            {t('confirm')}
           </Button>
         </>
       }
     >
       {!isLesson && !isBare && (
         <Choices
-          legend={t('reset.clusters')}
+          legend={t('clusters')}
           name="clusters"
           options={SHAPES}
-          describe={(shape) => [t(`reset.shapes.${shape}`), t(`reset.shapesHint.${shape}`)]}
+          describe={(shape) => [t(`shapes.${shape}`), t(`shapesHint.${shape}`)]}
           value={memberClusters > 0 ? 'federation' : 'single'}
           onChoose={(shape) => setMemberClusters(shape === 'single' ? 0 : 3)}
         />
       )}
       {!isLesson && canReplicate && (
-        <Choices legend={t('reset.machines')} name="control-planes" {...counts('machines')} value={machines} onChoose={setMachines} />
+        <Choices legend={t('machines')} name="control-planes" {...counts('machines')} value={machines} onChoose={setMachines} />
       )}
       {!isLesson && !isReplicated && (
-        <Choices legend={t('reset.etcd')} name="etcd-members" {...counts('members')} value={chosen} onChoose={choose} />
+        <Choices legend={t('etcd')} name="etcd-members" {...counts('members')} value={chosen} onChoose={choose} />
       )}
       {!isLesson && (
         <Choices
-          legend={t('reset.podNetwork')}
+          legend={t('podNetwork')}
           name="pod-network"
           options={POD_NETWORKS}
-          describe={(each) => [t(`reset.networks.${each}`), t(`reset.networksHint.${each}`)]}
+          describe={(each) => [t(`networks.${each}`), t(`networksHint.${each}`)]}
           value={network}
           onChoose={setNetwork}
         />

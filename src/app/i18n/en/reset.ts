@@ -1,0 +1,22 @@
+export default {
+  title: 'Reset the cluster?',
+  explain: 'A new cluster opens. This one is kept in My clusters, and your files in the editor stay as they are.',
+  confirm: 'Start over',
+  done: 'The cluster has been reset. The previous one is in My clusters.',
+  machines: 'Control-plane machines',
+  machinesHint: { one: 'The simplest to follow.', three: 'Highly available: works on if one machine fails.' },
+  etcd: 'etcd members',
+  clusters: 'Clusters',
+  shapes: { single: 'One cluster', federation: 'A federation' },
+  shapesHint: { single: 'A control plane and its nodes.', federation: 'A Karmada host with three member clusters in different zones.' },
+  podNetwork: 'Pod network',
+  networks: { bridge: 'Default', flannel: 'Flannel', calico: 'Calico', weave: 'Weave' },
+  networksHint: {
+    bridge: 'A bridge and plain routes. Enforces NetworkPolicy.',
+    flannel: 'A bridge and VXLAN. Ignores NetworkPolicy.',
+    calico: 'A route for each pod, and IP-in-IP. Enforces NetworkPolicy.',
+    weave: 'One flat subnet. Enforces NetworkPolicy. The project is archived.',
+  },
+  members: { one: 'One', three: 'Three' },
+  membersHint: { one: 'Fast, and enough for most uses.', three: 'They use Raft and tolerate the loss of one member.' },
+};

@@ -1,0 +1,22 @@
+export default {
+  title: '要重置集群吗？',
+  explain: '将打开一个新集群。当前集群会保留在“我的集群”里，编辑器里的文件保持不变。',
+  confirm: '从头开始',
+  done: '集群已重置，原来的集群在“我的集群”里。',
+  etcd: 'etcd 的成员',
+  clusters: '集群',
+  shapes: { single: '单个集群', federation: '联邦' },
+  shapesHint: { single: '一个控制平面和它的节点。', federation: '一个联邦控制平面（Karmada），加上位于不同可用区的三个成员集群。' },
+  machines: '控制平面机器',
+  machinesHint: { one: '最容易看懂。', three: '高可用：坏掉一台仍能工作。' },
+  podNetwork: 'Pod 网络',
+  networks: { bridge: '默认', flannel: 'Flannel', calico: 'Calico', weave: 'Weave' },
+  networksHint: {
+    bridge: '网桥加普通路由，执行 NetworkPolicy。',
+    flannel: '网桥加 VXLAN，忽略 NetworkPolicy。',
+    calico: '每个 Pod 一条路由，使用 IP-in-IP，执行 NetworkPolicy。',
+    weave: '一个扁平子网，执行 NetworkPolicy。该项目已归档。',
+  },
+  members: { one: '一个', three: '三个' },
+  membersHint: { one: '启动快，大多数情况够用。', three: '通过 Raft 达成一致，少一个也照常工作。' },
+};
