@@ -1,4 +1,4 @@
-// Lists the translation namespaces. Each needs one line here and one in ../zh-CN/index.ts.
+// Lists the translation namespaces. Each needs one line here and one in each other language's index.
 export { default as editor } from './editor.ts';
 export { default as errors } from './errors.ts';
 export { default as explorerLinks } from './explorer-links.ts';
@@ -7,7 +7,6 @@ export { default as frame } from './frame.ts';
 export { default as phases } from './phases.ts';
 export { default as release } from './release.ts';
 export { default as shell } from './shell.ts';
-export { default as shortcuts } from './shortcuts.ts';
 export { default as stage } from './stage.ts';
 export { default as timeline } from './timeline.ts';
 export { default as narrator } from './narrator.ts';
