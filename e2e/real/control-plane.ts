@@ -13,6 +13,19 @@ type Program = (typeof PROGRAMS)[number];
 /** `viewer` has no permissions until a test grants them. */
 export type User = 'admin' | 'viewer';
 
+/** Flags by name, without the dashes. Each is added to the default flags or replaces one, and null removes one. */
+export type Flags = Readonly<Record<string, string | null>>;
+
+export interface ControlPlaneOptions {
+  readonly apiServerFlags?: Flags;
+  readonly controllerManagerFlags?: Flags;
+  readonly schedulerFlags?: Flags;
+  /** Starts neither the controller manager nor the scheduler, so that only requests change objects. */
+  readonly apiServerOnly?: boolean;
+  /** Further lines of the API server's token file: `token,user,uid,"group,group"`. */
+  readonly tokens?: readonly string[];
+}
+
 const START_LIMIT_MS = 180_000;
 const POLL_MS = 250;
 const AUDIT_POLICY = { apiVersion: 'audit.k8s.io/v1', kind: 'Policy', rules: [{ level: 'Metadata', users: ['viewer'] }] };
@@ -20,6 +33,11 @@ const AUDIT_POLICY = { apiVersion: 'audit.k8s.io/v1', kind: 'Policy', rules: [{ 
 function findProgram(name: Program): string | undefined {
   const folders = (process.env['KUBERNETES_BIN'] ?? process.env['PATH'] ?? '').split(delimiter);
   return folders.map((folder) => join(folder, name)).find((path) => existsSync(path));
+}
+
+/** Returns the path of a program, for callers that run it with their own arguments. */
+export function programPath(name: Program): string {
+  return findProgram(name) ?? name;
 }
 
 /** Names the programs that are not installed, or returns undefined if all are. */
@@ -38,6 +56,10 @@ async function freePorts(count: number): Promise<readonly number[]> {
   return ports;
 }
 
+function commandLine(defaults: Flags, changes: Flags = {}): readonly string[] {
+  return Object.entries({ ...defaults, ...changes }).flatMap(([name, value]) => (value === null ? [] : [`--${name}=${value}`]));
+}
+
 const isRunning = (child: ChildProcess): boolean => child.exitCode === null && child.signalCode === null;
 
 export async function killProcess(child: ChildProcess): Promise<void> {
@@ -50,12 +72,18 @@ export class ControlPlane {
   readonly folder = mkdtempSync(join(tmpdir(), 'wheelhouse-real-'));
   /** The URL of a `kubectl proxy` with the administrator's credentials. */
   adminUrl = '';
+  etcdUrl = '';
+  /** The API server's own port on 127.0.0.1. It serves HTTPS with a self-signed certificate. */
+  apiPort = 0;
   private readonly processes = new Map<string, ChildProcess>();
-  private etcdUrl = '';
-  private apiPort = 0;
+  private readonly options: ControlPlaneOptions;
+
+  constructor(options: ControlPlaneOptions = {}) {
+    this.options = options;
+  }
 
   async start(): Promise<void> {
-    process.once('exit', () => this.processes.forEach((child) => child.kill('SIGKILL')));
+    process.once('exit', this.cleanUpAtExit);
     const [clientPort, peerPort, apiPort = 0] = await freePorts(3);
     const peerUrl = `http://127.0.0.1:${peerPort}`;
     this.etcdUrl = `http://127.0.0.1:${clientPort}`;
@@ -73,32 +101,39 @@ export class ControlPlane {
     await this.waitFor('etcd', async () => (await fetch(`${this.etcdUrl}/health`)).ok);
     this.adminUrl = await this.startProxy('admin');
     await this.startApiServer();
+    if (!this.options.apiServerOnly) await this.startControllers();
+  }
+
+  private async startControllers(): Promise<void> {
     // Without leader election, both survive a restart of the API server.
-    const flags = [`--kubeconfig=${this.path('admin.json')}`, '--leader-elect=false', '--secure-port=0', '--kube-api-qps=300'];
-    this.run('scheduler', 'kube-scheduler', flags);
+    const flags: Flags = { kubeconfig: this.path('admin.json'), 'leader-elect': 'false', 'secure-port': '0', 'kube-api-qps': '300' };
+    this.run('scheduler', 'kube-scheduler', commandLine(flags, this.options.schedulerFlags));
+
     // The node lifecycle controller would mark nodes without a kubelet as unreachable.
-    this.run('controllers', 'kube-controller-manager', [...flags, '--controllers=*,-node-lifecycle-controller']);
+    const managerFlags: Flags = { ...flags, controllers: '*,-node-lifecycle-controller' };
+    this.run('controllers', 'kube-controller-manager', commandLine(managerFlags, this.options.controllerManagerFlags));
     await this.waitFor('controllers', async () => (await fetch(`${this.adminUrl}/api/v1/namespaces/default/serviceaccounts/default`)).ok);
   }
 
   async startApiServer(): Promise<void> {
-    this.run('apiserver', 'kube-apiserver', [
-      `--etcd-servers=${this.etcdUrl}`,
-      '--bind-address=127.0.0.1',
-      '--advertise-address=127.0.0.1',
-      '--endpoint-reconciler-type=none',
-      `--secure-port=${this.apiPort}`,
-      `--cert-dir=${this.path('certificates')}`,
-      `--token-auth-file=${this.path('tokens.csv')}`,
-      '--authorization-mode=RBAC',
-      '--service-account-issuer=wheelhouse-test',
-      `--service-account-key-file=${this.path('accounts.key')}`,
-      `--service-account-signing-key-file=${this.path('accounts.key')}`,
-      '--service-cluster-ip-range=10.96.0.0/16',
-      '--disable-admission-plugins=TaintNodesByCondition',
-      `--audit-policy-file=${this.path('audit-policy.json')}`,
-      `--audit-log-path=${this.path('audit.log')}`,
-    ]);
+    const flags: Flags = {
+      'etcd-servers': this.etcdUrl,
+      'bind-address': '127.0.0.1',
+      'advertise-address': '127.0.0.1',
+      'endpoint-reconciler-type': 'none',
+      'secure-port': String(this.apiPort),
+      'cert-dir': this.path('certificates'),
+      'token-auth-file': this.path('tokens.csv'),
+      'authorization-mode': 'RBAC',
+      'service-account-issuer': 'wheelhouse-test',
+      'service-account-key-file': this.path('accounts.key'),
+      'service-account-signing-key-file': this.path('accounts.key'),
+      'service-cluster-ip-range': '10.96.0.0/16',
+      'disable-admission-plugins': 'TaintNodesByCondition',
+      'audit-policy-file': this.path('audit-policy.json'),
+      'audit-log-path': this.path('audit.log'),
+    };
+    this.run('apiserver', 'kube-apiserver', commandLine(flags, this.options.apiServerFlags));
     await this.waitFor('apiserver', async () => (await fetch(`${this.adminUrl}/readyz`)).ok);
   }
 
@@ -121,7 +156,7 @@ export class ControlPlane {
   /** Runs kubectl as the administrator, and returns its output. */
   kubectl(args: readonly string[], input = ''): Promise<string> {
     return new Promise((resolve, reject) => {
-      const child = execFile(findProgram('kubectl') ?? 'kubectl', [...this.kubectlFlags('admin'), ...args], (error, stdout) =>
+      const child = execFile(programPath('kubectl'), [...this.kubectlFlags('admin'), ...args], (error, stdout) =>
         error ? reject(new Error(error.message)) : resolve(stdout),
       );
       child.stdin?.on('error', () => undefined).end(input);
@@ -145,7 +180,14 @@ export class ControlPlane {
   async stop(): Promise<void> {
     await Promise.all([...this.processes.values()].map(killProcess));
     rmSync(this.folder, { recursive: true, force: true });
+    process.off('exit', this.cleanUpAtExit);
   }
+
+  /** An exit handler cannot wait for the programs to end, so removing their folder may need retries. */
+  private readonly cleanUpAtExit = (): void => {
+    for (const child of this.processes.values()) child.kill('SIGKILL');
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 3 });
+  };
 
   private path(name: string): string {
     return join(this.folder, name);
@@ -163,7 +205,8 @@ export class ControlPlane {
     const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
     writeFileSync(this.path('accounts.key'), privateKey.export({ type: 'pkcs1', format: 'pem' }));
     const tokens = { admin: randomUUID(), viewer: randomUUID() };
-    writeFileSync(this.path('tokens.csv'), `${tokens.admin},admin,1,system:masters\n${tokens.viewer},viewer,2\n`);
+    const tokenLines = [`${tokens.admin},admin,1,system:masters`, `${tokens.viewer},viewer,2`, ...(this.options.tokens ?? [])];
+    writeFileSync(this.path('tokens.csv'), `${tokenLines.join('\n')}\n`);
     writeFileSync(this.path('audit-policy.json'), JSON.stringify(AUDIT_POLICY));
     for (const [user, token] of Object.entries(tokens)) {
       const kubeconfig = {
@@ -180,7 +223,7 @@ export class ControlPlane {
 
   private run(name: string, program: Program, args: readonly string[]): void {
     const log = openSync(this.path(`${name}.log`), 'w');
-    this.processes.set(name, spawn(findProgram(program) ?? program, args, { stdio: ['ignore', log, log] }));
+    this.processes.set(name, spawn(programPath(program), args, { stdio: ['ignore', log, log] }));
     closeSync(log);
   }
 
@@ -191,5 +234,16 @@ export class ControlPlane {
       if (!child || !isRunning(child) || Date.now() > deadline) throw new Error(`${name} did not start:\n${this.log(name).slice(-3000)}`);
       await sleep(POLL_MS);
     }
+  }
+}
+
+/** Starts a control plane, runs `work` against it, and stops it, also after a failure. */
+export async function withControlPlane<T>(options: ControlPlaneOptions, work: (plane: ControlPlane) => Promise<T>): Promise<T> {
+  const plane = new ControlPlane(options);
+  try {
+    await plane.start();
+    return await work(plane);
+  } finally {
+    await plane.stop();
   }
 }
