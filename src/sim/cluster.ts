@@ -45,6 +45,7 @@ import type { ControlPlaneHost, JoinMachines } from './control-plane-machines.ts
 import { controlPlaneMachines } from './lazy-modules.ts';
 import type { SchedulerConfigure } from './wire/scheduler.ts';
 import { dockerDaemon } from './software/lazy-modules.ts';
+import { type KubernetesVersion, currentKubernetes, kubernetesOf, userAgentOf } from '#lib/kubernetes/version.ts';
 
 export type Component =
   | 'apiserver'
@@ -115,12 +116,12 @@ export interface ClusterState {
 }
 
 /** Acts as the cloud controller manager, which deletes the Node of a removed machine. */
-const IDENTITY: Identity = {
-  userAgent: 'cloud-controller-manager/v1.36.2',
+const identityOf = (kubernetes: KubernetesVersion): Identity => ({
+  userAgent: userAgentOf('cloud-controller-manager', kubernetes),
   qps: 0,
   burst: 0,
   credentials: { user: 'system:cloud-controller-manager', groups: ['system:masters', 'system:authenticated'] },
-};
+});
 
 const PLANE: readonly (readonly ActorId[])[] = [
   [ETCD],
@@ -160,7 +161,7 @@ export const clusterActor: Actor<
     imageLoads: [],
     loadedStandIns: [],
     poweredOff: [],
-    client: new ApiClient(IDENTITY),
+    client: new ApiClient(identityOf(currentKubernetes())),
   }),
   receive(state, message, ctx) {
     switch (message.type) {
@@ -168,6 +169,7 @@ export const clusterActor: Actor<
         return;
       case 'boot':
         state.boot = message;
+        state.client = new ApiClient(identityOf(kubernetesOf(message.options)));
         return hasBareMachines(message.options) ? bootBareMachines(state, message, ctx) : bootStep(state, 0, ctx);
       case 'reboot-machine':
         return reboot(state, message.node, ctx);
@@ -226,7 +228,7 @@ export const clusterActor: Actor<
       case 'login-end':
         return carryLogin(state, message, ctx);
       case 'install':
-        return install(state.client, message, ctx);
+        return install(state.client, message, kubernetesOf(state.boot?.options ?? {}), ctx);
       default:
         for (const event of state.client.receive(ctx, message))
           if (event.kind === 'response' && event.tag !== 'node-removed') afterInstall(event.tag, event.response.code, ctx);
@@ -255,7 +257,7 @@ function bootStep(state: ClusterState, step: number, ctx: Context): void {
   const { components = [], nodes = [], options = {}, addons = [] } = state.boot ?? {};
   const stage = PLANE[step];
   if (!stage) {
-    for (const object of addons) install(state.client, { type: 'install', object }, ctx);
+    for (const object of addons) install(state.client, { type: 'install', object }, kubernetesOf(options), ctx);
     if (components.includes('nodes')) for (const node of nodes) addMachine(state, node, options, ctx);
     return;
   }

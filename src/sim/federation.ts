@@ -1,6 +1,6 @@
 // The infrastructure of a federation: it starts the host and the members, and cuts a member off.
 import { HOST_CLUSTER, zoneOfMember } from '#lib/kubernetes/federation.ts';
-import { karmadaControllerManager } from './addons/karmada/controller-manager.ts';
+import { type ManagerArgs, karmadaControllerManager } from './addons/karmada/controller-manager.ts';
 import { karmadaDefinitions } from './addons/karmada/definitions.ts';
 import { karmadaScheduler } from './addons/karmada/scheduler.ts';
 import { executionSpace } from './addons/karmada/types.ts';
@@ -14,6 +14,7 @@ import { API_SERVER, CLUSTER, VISITORS } from './wire/actors.ts';
 import { FEDERATION, GLOBAL_VISITORS, KARMADA_CONTROLLER_MANAGER, KARMADA_SCHEDULER } from './wire/federation.ts';
 import { VERSION_OPTIONS, behaviorOf } from '#lib/base/compat/versions.ts';
 import { NOTES_OPTIONS, hasNotes } from '#lib/kubernetes/simulation-notes.ts';
+import { type KubernetesVersion, kubernetesOf } from '#lib/kubernetes/version.ts';
 
 export interface CutMember {
   readonly type: 'cluster-cut' | 'cluster-restore';
@@ -21,6 +22,7 @@ export interface CutMember {
 }
 interface StartKarmada {
   readonly type: 'start-karmada';
+  readonly kubernetes: KubernetesVersion;
 }
 
 export interface FederationState {
@@ -73,9 +75,9 @@ function federationActor(members: readonly string[]): Actor<FederationState, Boo
           const nodes = message.nodes.map((node) => ({ ...node, zone: zoneOfMember(member) }));
           ctx.spawn(addressIn(member, CLUSTER), { ...message, nodes });
         }
-        ctx.after(KARMADA_START_US, { type: 'start-karmada' } satisfies StartKarmada);
+        ctx.after(KARMADA_START_US, { type: 'start-karmada', kubernetes: kubernetesOf(message.options) } satisfies StartKarmada);
       } else if (message.type === 'start-karmada') {
-        ctx.spawn(KARMADA_CONTROLLER_MANAGER, members);
+        ctx.spawn(KARMADA_CONTROLLER_MANAGER, { members, kubernetes: message.kubernetes } satisfies ManagerArgs);
         ctx.spawn(KARMADA_SCHEDULER);
       } else switchMember(state, message, ctx);
     },

@@ -5,13 +5,15 @@ import type { ApiObject } from './api/meta.ts';
 import type { ApiClient, Identity } from './client/client.ts';
 import { createRequest } from './client/requests.ts';
 import type { Context } from './kernel/actor.ts';
+import { type KubernetesVersion, userAgentOf } from '#lib/kubernetes/version.ts';
 
-const IDENTITY: Identity = {
-  userAgent: 'kubeadm/v1.36.2',
+export const kubeadmIdentity = (kubernetes: KubernetesVersion): Identity => ({
+  userAgent: userAgentOf('kubeadm', kubernetes),
   qps: 0,
   burst: 0,
   credentials: { user: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] },
-};
+});
+
 const RETRY_US = 500_000;
 const CREATED = 201;
 const EXISTS = 409;
@@ -22,11 +24,11 @@ export interface Install {
   readonly object: ApiObject;
 }
 
-export function install<T>(client: ApiClient<T | Install>, wanted: Install, ctx: Context): void {
+export function install<T>(client: ApiClient<T | Install>, wanted: Install, kubernetes: KubernetesVersion, ctx: Context): void {
   const { apiVersion, kind: name, metadata } = wanted.object;
   const kind = byKind(apiVersion, name);
   if (!kind) throw new Error(`an addon brings an object that no API serves: ${apiVersion} ${name}`);
-  client.request(ctx, createRequest(gvrOf(kind), wanted.object, metadata.namespace ?? ''), wanted, IDENTITY);
+  client.request(ctx, createRequest(gvrOf(kind), wanted.object, metadata.namespace ?? ''), wanted, kubeadmIdentity(kubernetes));
 }
 
 /** Retries a failed create, because the API server may not have been ready yet. */

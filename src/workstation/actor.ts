@@ -28,6 +28,7 @@ import type { MachineKubectl } from '#sim/wire/setup.ts';
 import type { UserRequest } from '#sim/wire/user-request.ts';
 import { DEFAULT_MACHINE, SKIPPED_BUILD_VARIABLE } from '#sim/wire/docker.ts';
 import { type SkippedStep, shortStep } from '#lib/kubernetes/skipped-step.ts';
+import { type KubernetesVersion, kubernetesOf, userAgentOf } from '#lib/kubernetes/version.ts';
 
 /** Identifies the run that a response belongs to. */
 interface Tag {
@@ -43,6 +44,7 @@ export interface KubectlState {
   readonly runClass: () => typeof Run;
   /** Set by the first docker command. From then on, localhost also reaches the Docker host, as with Docker Desktop. */
   usesDocker?: boolean;
+  readonly kubernetes: KubernetesVersion;
   /** The commands connect from a node. The browser stays outside the cluster. */
   readonly isOnNode: boolean;
   /** Set by the first `helm repo add`. */
@@ -58,7 +60,7 @@ export interface KubectlState {
 }
 
 /** The client-go rate limits that kubectl configures. */
-const IDENTITY: Identity = { userAgent: 'kubectl/v1.36.2', qps: 50, burst: 300, credentials: ADMINISTRATOR };
+const RATE_LIMITS = { qps: 50, burst: 300 };
 
 /** A sleep has ended, or a wait on a stream has timed out. */
 interface Timer {
@@ -93,14 +95,19 @@ const standardRunClass = (): typeof Run => commands.get().Run;
 
 export const kubectlActor: Actor<KubectlState, Message> = {
   kind: 'kubectl',
-  init: (_id, args) => ({
-    isOnNode: hasPromptOnNode((args as { readonly options?: ClusterOptions } | undefined)?.options ?? {}),
-    client: new ApiClient<Tag>(IDENTITY),
-    runs: new Map(),
-    config: DEFAULT_CONFIG,
-    servers: serversOf(DEFAULT_CONFIG),
-    runClass: standardRunClass,
-  }),
+  init(_id, args) {
+    const options = (args as { readonly options?: ClusterOptions } | undefined)?.options ?? {};
+    const kubernetes = kubernetesOf(options);
+    return {
+      kubernetes,
+      isOnNode: hasPromptOnNode(options),
+      client: new ApiClient<Tag>({ userAgent: userAgentOf('kubectl', kubernetes), ...RATE_LIMITS, credentials: ADMINISTRATOR }),
+      runs: new Map(),
+      config: DEFAULT_CONFIG,
+      servers: serversOf(DEFAULT_CONFIG),
+      runClass: standardRunClass,
+    };
+  },
   receive(state, message, ctx) {
     if (ctx.self === TERMINAL) return receiveInTerminal(message, ctx);
     switch (message.type) {
@@ -117,6 +124,7 @@ export const kubectlActor: Actor<KubectlState, Message> = {
         return;
       case 'machine-kubectl': {
         const run = state.runClass().onMachine(ctx.messageId, message.call, ctx.unixUs);
+        run.kubernetes = state.kubernetes;
         state.runs.set(run.id, run);
         state.callers = { ...state.callers, [run.id]: { machine: ctx.from, requestId: message.requestId } };
         return runUntilBlocked(state, run, run.begin(), ctx);
@@ -179,6 +187,7 @@ function start(state: KubectlState, command: RunCommand, ctx: Context): void {
     state.servers,
   );
   state.runs.set(run.id, run);
+  run.kubernetes = state.kubernetes;
   if (state.repositories) run.repositories = state.repositories;
   if (isDocker) state.usesDocker = true;
   if (command.imageFacts) addImageFacts(command.imageFacts, ctx);
@@ -225,7 +234,7 @@ function begin(state: KubectlState, run: Run, ask: Effect, ctx: Context): Effect
   const timer: Timer = { type: 'kubectl-timer', run: run.id, step: run.step };
   switch (ask.type) {
     case 'request':
-      state.client.request(ctx, ask.request, { run: run.id }, identityOf(ask.user));
+      state.client.request(ctx, ask.request, { run: run.id }, identityOf(state, ask.user));
       return undefined;
     case 'sleep':
       ctx.after(ask.us, timer);
@@ -240,7 +249,7 @@ function begin(state: KubectlState, run: Run, ask: Effect, ctx: Context): Effect
       ctx.send(CLUSTER, { ...ask.load, type: 'load-image', requestId: requestIdOf(timer) });
       return undefined;
     case 'open':
-      ctx.send(API_SERVER, streamRequest(run.open(ask.stream), ask.request, ask.user));
+      ctx.send(API_SERVER, streamRequest(run.open(ask.stream), ask.request, identityOf(state, ask.user)));
       return { type: 'done' };
     case 'login': {
       const login: Login = { ...ask.login, type: 'login', requestId: run.open(ask.stream, ask.login.machine), client: ctx.self };
@@ -371,11 +380,11 @@ function onNetwork(state: KubectlState, { requestId, ...dialled }: NetDialRespon
   deliverAt(state, stepOf(requestId), { type: 'dialled', dialled }, ctx);
 }
 
-const identityOf = (credentials: User): Identity => (credentials === ADMINISTRATOR ? IDENTITY : { ...IDENTITY, credentials });
+const identityOf = ({ client }: KubectlState, credentials: User): Identity => ({ ...client.identity, credentials });
 
 /** Streams have negative ids, to distinguish them from the client's ordinary requests. */
-function streamRequest(requestId: number, { gvr, ...spec }: RequestSpec, credentials: User): ApiRequest {
-  return { type: 'api-request', requestId, ...gvr, ...spec, credentials, userAgent: IDENTITY.userAgent };
+function streamRequest(requestId: number, { gvr, ...spec }: RequestSpec, { credentials, userAgent }: Identity): ApiRequest {
+  return { type: 'api-request', requestId, ...gvr, ...spec, credentials, userAgent };
 }
 
 function close(run: Run, stream: number, ctx: Context): void {

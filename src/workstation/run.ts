@@ -23,6 +23,7 @@ import { Shell } from '#workstation/kubectl/shell.ts';
 import { ssh } from './ssh.ts';
 import { docker } from './docker.ts';
 import { loadImages } from './image-load.ts';
+import { type KubernetesVersion, currentKubernetes } from '#lib/kubernetes/version.ts';
 
 const EMPTY_OUTPUT: RunOutput = { stdout: '', stderr: '', exitCode: undefined, problems: [], diffs: [] };
 /** The shell's exit code for a program ended by Ctrl-C. */
@@ -58,6 +59,8 @@ export class Run {
   config: KubeConfig | undefined;
   /** The chart repositories when the command began. */
   repositories: HelmSettings['repositories'] = [];
+  /** The cluster's version, which is also that of kubectl. */
+  kubernetes: KubernetesVersion = currentKubernetes();
   /** Set for helm, which may change them. */
   private helmSettings: HelmSettings | undefined;
   readonly command: RunCommand;
@@ -121,7 +124,7 @@ export class Run {
       const { program: beside } = this.command;
       if (beside === 'helm') return this.beginHelm();
       if (beside) {
-        this.shell = new this.ownClass.Shell(parseFlags([], GLOBAL_FLAGS, ''), this.command, this.before, this.startUs, this.servers);
+        this.shell = this.newShell(parseFlags([], GLOBAL_FLAGS, ''), this.before);
         const { args } = this.command;
         if (beside === 'docker') this.program = docker(args, this.shell);
         else if (beside === 'minikube' || beside === 'kind') this.program = loadImages(beside, args, this.shell);
@@ -148,8 +151,14 @@ export class Run {
   private openShell(line: ParsedLine): Shell {
     this.kubeconfig = line.flags.text('kubeconfig');
     this.read = this.ownClass.readConfig(this.source);
-    this.shell = new this.ownClass.Shell(line, this.command, this.read, this.startUs, this.servers);
+    this.shell = this.newShell(line, this.read);
     return this.shell;
+  }
+
+  private newShell(line: ParsedLine, config: KubeConfig): Shell {
+    const shell = new this.ownClass.Shell(line, this.command, config, this.startUs, this.servers);
+    shell.kubernetes = this.kubernetes;
+    return shell;
   }
 
   private beginHelm(): Effect | undefined {
@@ -179,6 +188,7 @@ export class Run {
     const copy = new this.ownClass(this.id, this.command, this.before, this.startUs, this.servers);
     copy.output = this.output;
     copy.repositories = this.repositories;
+    copy.kubernetes = this.kubernetes;
     copy.answers = [...this.answers];
     copy.streams = this.streams;
     copy.asked = this.asked;

@@ -6,7 +6,7 @@ import { checkPodCidr, defaultSettings, requireValues } from '#sim/software/kube
 import { KUBECONFIGS, init } from '#sim/software/kubeadm/init.ts';
 import { flagsOf, podManifest, type PlaneSettings } from '#sim/software/kubeadm/manifests.ts';
 import { IP_FORWARD, KUBELET_CERTIFICATE } from '#sim/software/kubeadm/phases.ts';
-import { Run, VERSION } from '#sim/software/kubeadm/run.ts';
+import { Run } from '#sim/software/kubeadm/run.ts';
 import { API_PORT, CA_CERT, CA_KEY } from '#sim/software/bare-machine/settings.ts';
 import { parseDurationUs } from '#sim/linux/durations.ts';
 import type { PlaneComponent } from '#sim/wire/setup.ts';
@@ -47,16 +47,16 @@ function olderFlagsOf(component: PlaneComponent, settings: PlaneSettings): reado
 }
 
 export function olderInit(run: Run): void {
-  const { address, name } = run;
+  const { address, name, gitVersion } = run;
   const settings = defaultSettings(run);
   requireValues(run, {
     'apiserver-advertise-address': [address],
     'control-plane-endpoint': [address, settings.endpoint, name, `${name}:${API_PORT}`],
     'service-cidr': [settings.serviceCidr],
-    'kubernetes-version': [VERSION, VERSION.slice(1), 'stable', 'stable-1'],
+    'kubernetes-version': [gitVersion, gitVersion.slice(1), 'stable', 'stable-1'],
   });
   init(run, checkPodCidr(settings), {
     writeCredentials: writePlaceholders,
-    staticPodManifest: (component) => podManifest(component, settings.repository, olderFlagsOf(component, settings), ''),
+    staticPodManifest: (component) => podManifest(component, settings, olderFlagsOf(component, settings), ''),
   });
 }

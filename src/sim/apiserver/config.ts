@@ -5,12 +5,18 @@ import type { Catalog } from './catalog.ts';
 import type { Credentials } from '../wire/api.ts';
 import type { ServiceRange } from '../net/service-range.ts';
 import { DEFAULT_SERVICE_RANGE, addressAt, serviceRange } from '../net/service-range.ts';
-import { VERSION, customVersion } from '../api/version.ts';
+import { customVersion } from '../api/version.ts';
 import { CURRENT_OPTIONS } from '#lib/base/compat/versions.ts';
 import { hasNotes } from '#lib/kubernetes/simulation-notes.ts';
+import { type KubernetesVersion, kubernetesOf } from '#lib/kubernetes/version.ts';
 
 /** Builds the OpenAPI document for a path; undefined if there is none. Optional, because the documents are large. */
-export type OpenApiSource = (path: string, catalog: Catalog, definitions: readonly CustomResourceDefinition[]) => JsonObject | undefined;
+export type OpenApiSource = (
+  path: string,
+  catalog: Catalog,
+  definitions: readonly CustomResourceDefinition[],
+  kubernetes: KubernetesVersion,
+) => JsonObject | undefined;
 
 export interface ServerConfig {
   /** The `host:port` of the `kubernetes` Service's endpoint, where pods reach the server. */
@@ -38,8 +44,8 @@ export interface ServerConfig {
   readonly hasNotes: boolean;
   /** Answers an unexpected exception with status 500, for a host that cannot undo the action that caused it. */
   readonly recoversFromPanics?: boolean;
-  /** Reported by /version. */
-  readonly gitVersion: string;
+  /** The value of --version, which /version reports in place of the cluster's own. */
+  readonly gitVersion?: string;
 }
 
 const DISTRIBUTIONS = ['kubernetes', 'openshift'] as const;
@@ -64,7 +70,6 @@ export const DEFAULT_CONFIG: ServerConfig = {
   distribution: 'kubernetes',
   options: CURRENT_OPTIONS,
   hasNotes: false,
-  gitVersion: VERSION.gitVersion,
 };
 
 /** The cluster IP of the `kubernetes` Service: the first address of the Service range. */
@@ -104,7 +109,7 @@ export function withFlags(config: ServerConfig, args: unknown): ServerConfig {
     ...(distribution !== undefined && {
       distribution: oneOf(DISTRIBUTIONS, distribution, `distribution ${JSON.stringify(distribution)} is not known`),
     }),
-    ...(version !== undefined && { gitVersion: customVersion(version) }),
+    ...(version !== undefined && { gitVersion: customVersion(version, kubernetesOf(options)) }),
     options,
     hasNotes: hasNotes(options),
     ...accessFlags(config, flags),

@@ -5,10 +5,11 @@ import { externalAddress } from './config.ts';
 import type { ServerConfig } from './config.ts';
 import type { RequestOptions } from '../wire/api.ts';
 import { aggregatedDiscovery, apiGroup, apiGroupList, apiResourceList, apiVersions, healthChecks, rootPaths } from './discovery.ts';
-import { VERSION } from '../api/version.ts';
+import { versionInfo } from '../api/version.ts';
 import { unsimulatedEndpoint } from '../net/diagnostics.ts';
 import type { PlainText } from '../rest/present.ts';
 import type { AggregatedForm } from '../rest/negotiation.ts';
+import { kubernetesOf } from '#lib/kubernetes/version.ts';
 
 /** The response for a non-resource path. */
 export interface Document {
@@ -44,7 +45,7 @@ export function documentAt(
     case undefined:
       return json(rootPaths(from.catalog));
     case 'version':
-      return parts.length === 1 ? json({ ...VERSION, gitVersion: from.config.gitVersion }) : PAGE_NOT_FOUND;
+      return parts.length === 1 ? versionDocument(from) : PAGE_NOT_FOUND;
     case 'healthz':
     case 'livez':
     case 'readyz':
@@ -102,7 +103,12 @@ function groupDocument(
 /** An unknown OpenAPI path gets an empty body with no content type. */
 const NO_OPEN_API: Document = { code: 404, body: { plainText: '', mediaType: '' } };
 
+function versionDocument({ config }: DocumentSource): Document {
+  const info = versionInfo(kubernetesOf(config.options));
+  return json({ ...info, gitVersion: config.gitVersion ?? info.gitVersion });
+}
+
 function openApiDocument(path: string, { catalog, config, definitions }: DocumentSource): Document {
-  const document = config.openApi?.(path, catalog, definitions);
+  const document = config.openApi?.(path, catalog, definitions, kubernetesOf(config.options));
   return document ? json(document) : NO_OPEN_API;
 }

@@ -8,6 +8,7 @@ import type { Document } from './documents.ts';
 import { dumpPriorityLevels, flowControlMetrics } from './flow-control/report.ts';
 import type { Server } from './server.ts';
 import { buildInfo } from '../api/version.ts';
+import { kubernetesOf } from '#lib/kubernetes/version.ts';
 
 /** Returns the response for a path under /metrics or /debug, or undefined for other paths. */
 export function metricsAt(path: string, server: Server): Document | undefined {
@@ -40,7 +41,7 @@ function serverMetrics(server: Server): string {
       `[STABLE] (Deprecated since 1.34.0) [DEPRECATED, consider using apiserver_resource_objects instead] ${help}`,
       objects.map(({ name, size }) => ({ labels: { resource: name }, value: size })),
     ),
-    buildInfo(),
+    buildInfo(kubernetesOf(server.config.options)),
     featureMetrics.get().featureGatesText(),
     server.config.hasNotes ? PARTIAL_METRICS : '',
   ].join('');

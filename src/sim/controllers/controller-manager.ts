@@ -29,12 +29,15 @@ import type { Assume } from '../wire/assumptions.ts';
 import { parseOptions } from './options.ts';
 import type { Options } from './options.ts';
 import { instanceOf } from '#lib/kubernetes/actor-id.ts';
+import { kubernetesOf, userAgentOf } from '#lib/kubernetes/version.ts';
+import type { ClusterOptions } from '#lib/base/compat/versions.ts';
 
 export const CONTROLLER_MANAGER = 'kube-controller-manager';
 
 /** Process arguments. Flags have no leading dashes: `{'node-monitor-grace-period': '6s'}`. */
 export interface ControllerManagerArgs {
   readonly flags?: Readonly<Record<string, string>>;
+  readonly options?: ClusterOptions;
 }
 
 type Message =
@@ -165,7 +168,7 @@ function identityOf({ kind, credentials: own }: ManagerProgram, options: Options
           groups: ['system:serviceaccounts', 'system:serviceaccounts:kube-system', 'system:authenticated'],
         };
   const { 'kube-api-qps': qps = 0, 'kube-api-burst': burst = 0 } = options.numbers;
-  return { userAgent: `${kind}/v1.36.2 (linux/amd64) kubernetes/unknown/${suffix}`, credentials, qps, burst };
+  return { userAgent: `${userAgentOf(kind, options.kubernetes)} (linux/amd64) kubernetes/unknown/${suffix}`, credentials, qps, burst };
 }
 
 const SAME_RATE = { qps: 1, burst: 1 };
@@ -193,7 +196,7 @@ function isEnabled({ name, enabledOption }: Controller, { numbers, texts }: Opti
 }
 
 function init(id: ActorId, program: ManagerProgram, args: ControllerManagerArgs): ControllerManagerState {
-  const options = parseOptions(args.flags ?? {});
+  const options = parseOptions(args.flags ?? {}, kubernetesOf(args.options ?? {}));
   for (const flag of Object.keys(args.flags ?? {}))
     if (!program.acceptsFlag(flag))
       throw new OptionError(`flag --${flag} is not supported: ${program.kind} runs no controller that uses it`);

@@ -1,6 +1,7 @@
 // The supported flags of kube-controller-manager, with their real names and defaults (1.36).
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { OptionError } from '#lib/base/option-error.ts';
+import type { KubernetesVersion } from '#lib/kubernetes/version.ts';
 
 /** A `duration` is written in Go's notation (`1m30s`) and stored as microseconds. A `boolean` is stored as 0 or 1. */
 type FlagType = 'duration' | 'number' | 'boolean' | 'text';
@@ -95,13 +96,14 @@ export function flagWarnings(flags: Readonly<Record<string, string>>): readonly 
 export interface Options {
   readonly numbers: Readonly<Record<string, number>>;
   readonly texts: Readonly<Record<string, string>>;
+  readonly kubernetes: KubernetesVersion;
 }
 
 /**
  * Applies flags over the defaults. Flags have no leading dashes: `{'node-monitor-grace-period': '6s'}`. Throws OptionError for an unknown
  * flag, a malformed value, or mutually exclusive flags.
  */
-export function parseOptions(flags: Readonly<Record<string, string>>): Options {
+export function parseOptions(flags: Readonly<Record<string, string>>, kubernetes: KubernetesVersion): Options {
   const numbers: Record<string, number> = {};
   const texts: Record<string, string> = {};
   for (const [name, flag] of Object.entries(FLAGS)) set(name, flag.type, flag.value, numbers, texts);
@@ -111,7 +113,7 @@ export function parseOptions(flags: Readonly<Record<string, string>>): Options {
     if (!flag) throw new OptionError(`unknown flag: --${name}`);
     set(name, flag.type, value, numbers, texts);
   }
-  const options = { numbers, texts };
+  const options = { numbers, texts, kubernetes };
   if (numbers['allocate-node-cidrs'] && numbers['node-cidr-mask-size']) checkMaskSize(options);
   return options;
 }

@@ -17,6 +17,7 @@ import type { Variable } from '../wire/cri.ts';
 import type { CatalogueImage } from '#lib/catalog/images/entry.ts';
 import type { Unsimulated } from '#lib/kubernetes/unsimulated.ts';
 import { kernelEntry, type KernelEntry } from './kernel-entries.ts';
+import { currentKubernetes } from '#lib/kubernetes/version.ts';
 
 /** The container environment in which a command runs. */
 export interface ShellHost {
@@ -290,6 +291,7 @@ export const NO_MACHINE: MachineView = {
   usedBytes: 2 ** 28,
   diskBytes: 2 ** 36,
   diskUsedBytes: 2 ** 33,
+  kubernetes: currentKubernetes(),
   bootUnixUs: 0,
   processes: () => [],
 };

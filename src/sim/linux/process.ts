@@ -14,6 +14,7 @@ import type { BareMachine } from '../wire/setup.ts';
 import type { Dialect } from '#lib/shell/dialect.ts';
 import type { LoopHost } from '#lib/shell/frames.ts';
 import type { Host, Program } from '#lib/shell/program.ts';
+import type { KubernetesVersion } from '#lib/kubernetes/version.ts';
 
 /** The host of a program on a node or in a container. It adds the clock, the processes and the history of the files. */
 export interface ToolProcess extends Host, LoopHost {
@@ -84,6 +85,8 @@ export interface MachineView {
   readonly diskBytes: number;
   readonly diskUsedBytes: number;
   readonly bootUnixUs: number;
+  /** The version of its kubelet and kubeadm. */
+  readonly kubernetes: KubernetesVersion;
   /** The processes that the caller sees, with the PIDs that they have there. */
   processes(): readonly LinuxProcess[];
   /** The caller's PID on the host, and the kernel's state. Absent outside a machine. */

@@ -28,6 +28,8 @@ import { NAME, SchedulerState, identityOf } from './state.ts';
 import type { Tag } from './state.ts';
 import { instanceOf } from '#lib/kubernetes/actor-id.ts';
 import type { SchedulerConfigure } from '../wire/scheduler.ts';
+import { kubernetesOf } from '#lib/kubernetes/version.ts';
+import type { ClusterOptions } from '#lib/base/compat/versions.ts';
 
 export { SchedulerState } from './state.ts';
 
@@ -78,11 +80,15 @@ const LEASE = { leaseDurationUs: 15_000_000, renewDeadlineUs: 10_000_000, retryP
 export const schedulerActor: Actor<SchedulerState, Message> = {
   kind: NAME,
   init(id, args) {
-    const flags = (args as { readonly flags?: Readonly<Record<string, string>> } | undefined)?.flags ?? {};
+    const { flags = {}, options = {} } = (args ?? {}) as {
+      readonly flags?: Readonly<Record<string, string>>;
+      readonly options?: ClusterOptions;
+    };
     const settings = {
       qps: Number(flags['kube-api-qps'] ?? 50),
       burst: Number(flags['kube-api-burst'] ?? 100),
       leaderElect: flags['leader-elect'] !== 'false',
+      kubernetes: kubernetesOf(options),
       endpoint: localApiServer(id),
     };
     return new SchedulerState(settings, defaultConfiguration());

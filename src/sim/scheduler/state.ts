@@ -16,6 +16,7 @@ import { AssumedClaims } from './devices/assumed-claims.ts';
 import { Nominator } from './nominator.ts';
 import { SchedulingQueue } from './queue.ts';
 import type { QueueContext, QueuedPod } from './queue.ts';
+import { type KubernetesVersion, userAgentOf } from '#lib/kubernetes/version.ts';
 
 /** An in-progress binding: write the volumes, wait until they are bound, then bind the pod. Immutable. */
 export interface Binding {
@@ -47,18 +48,16 @@ export interface SchedulerFlags {
   readonly qps: number;
   readonly burst: number;
   readonly leaderElect: boolean;
+  readonly kubernetes: KubernetesVersion;
   readonly endpoint?: ActorId;
 }
 
 const CREDENTIALS = { user: 'system:kube-scheduler', groups: ['system:authenticated'] };
-const USER_AGENTS = {
-  scheduler: 'kube-scheduler/v1.36.2 (linux/amd64) kubernetes/unknown/scheduler',
-  events: 'kube-scheduler/v1.36.2 (linux/amd64) kubernetes/unknown/events',
-};
 
 /** Events use a separate client with its own rate limit, so that they never wait behind bindings. */
-export function identityOf(flags: SchedulerFlags, client: keyof typeof USER_AGENTS = 'scheduler'): Identity {
-  return { userAgent: USER_AGENTS[client], qps: flags.qps, burst: flags.burst, credentials: CREDENTIALS };
+export function identityOf(flags: SchedulerFlags, client: 'scheduler' | 'events' = 'scheduler'): Identity {
+  const userAgent = `${userAgentOf(NAME, flags.kubernetes)} (linux/amd64) kubernetes/unknown/${client}`;
+  return { userAgent, qps: flags.qps, burst: flags.burst, credentials: CREDENTIALS };
 }
 
 export class SchedulerState {

@@ -1,2 +1,8 @@
+import { type KubernetesVersion, releaseName } from '#lib/kubernetes/version.ts';
+
 /** The release of Helm whose behaviour this one follows. */
-export const BUILD_INFO = { Version: 'v4.2.0+wheelhouse', GitCommit: '', GitTreeState: '', GoVersion: '', KubeClientVersion: 'v1.36' };
+export const HELM_VERSION = 'v4.2.0+wheelhouse';
+
+export function buildInfoOf(kubernetes: KubernetesVersion): Readonly<Record<string, string>> {
+  return { Version: HELM_VERSION, GitCommit: '', GitTreeState: '', GoVersion: '', KubeClientVersion: `v${releaseName(kubernetes)}` };
+}

@@ -5,14 +5,16 @@ import type { ApiResponse, Credentials } from '#sim/wire/api.ts';
 import { METHODS, addressOf, patchTypes } from '#sim/rest/routes.ts';
 import type { RequestSpec } from '#sim/client/requests.ts';
 import { httpDate, reasonOf } from '#sim/net/http-text.ts';
+import { type KubernetesVersion, userAgentOf } from '#lib/kubernetes/version.ts';
 
-const USER_AGENT = 'kubectl/v1.36.2 (linux/amd64) kubernetes/bb826b1';
+const SHORT_COMMIT_CHARS = 7;
 /** The maximum logged body length, by verbosity. */
 const BODY_MAX: Readonly<Record<number, number>> = { 8: 1024, 9: 10_240 };
 
 export interface Exchange {
   readonly server: string;
   readonly user: Credentials;
+  readonly kubernetes: KubernetesVersion;
   readonly request: RequestSpec;
   readonly response: ApiResponse;
   readonly beganUs: number;
@@ -35,13 +37,13 @@ function truncateBody(text: string, verbosity: number): string {
   return text.length <= max ? text : `${text.slice(0, max)} [truncated ${text.length - max} chars]`;
 }
 
-function requestHeaders({ patchType, body }: RequestSpec, { token = '' }: Credentials): readonly string[] {
+function requestHeaders({ patchType, body }: RequestSpec, { token = '' }: Credentials, kubernetes: KubernetesVersion): readonly string[] {
   const mediaType = Object.keys(patchTypes).find((type) => patchTypes[type] === patchType) ?? 'application/json';
   return [
     'Accept: application/json',
     ...(token === '' ? [] : ['Authorization: Bearer <masked>']),
     ...(body === undefined ? [] : [`Content-Type: ${mediaType}`]),
-    `User-Agent: ${USER_AGENT}`,
+    `User-Agent: ${userAgentOf('kubectl', kubernetes)} (linux/amd64) kubernetes/${kubernetes.kubectl.gitCommit.slice(0, SHORT_COMMIT_CHARS)}`,
   ];
 }
 
@@ -57,7 +59,10 @@ function responseHeaders({ body, warnings, headers = {} }: ApiResponse, length: 
 }
 
 /** The log lines for one request and its response. */
-export function exchangeLines({ server, user, request, response, beganUs, endedUs }: Exchange, verbosity: number): readonly string[] {
+export function exchangeLines(
+  { server, user, kubernetes, request, response, beganUs, endedUs }: Exchange,
+  verbosity: number,
+): readonly string[] {
   const { verb, gvr, ...rest } = request;
   const method = METHODS[verb];
   const url = server + addressOf(gvr, rest);
@@ -67,7 +72,7 @@ export function exchangeLines({ server, user, request, response, beganUs, endedU
   const infoLine = (unixUs: number, source: string, text: string): string => klogLine('I', unixUs, 1, source, text);
   if (verbosity === 6) return [infoLine(endedUs, 'round_trippers.go:632', `"Response" ${where} ${status} ${took}`)];
 
-  const sent = requestHeaders(request, user);
+  const sent = requestHeaders(request, user, kubernetes);
   const curl = `curl -v -X${method}  ${sent.map((header) => `-H ${goQuote(header)}`).join(' ')} '${url}'\n`;
   const asked = infoLine(
     beganUs,

@@ -18,6 +18,7 @@ import { exchangeLines } from './request-log.ts';
 import type { JsonObject } from '#lib/base/json.ts';
 import type { ShellHost } from '#sim/linux/host.ts';
 import { envFilePairs } from './env-file.ts';
+import { type KubernetesVersion, currentKubernetes } from '#lib/kubernetes/version.ts';
 
 export type KustomizationDecoder = (file: FileText) => JsonObject;
 
@@ -44,6 +45,8 @@ export class Shell {
   readonly verbosity: number;
   /** Microseconds since 1970. */
   unixUs: number;
+  /** The cluster's version, which is also that of kubectl. */
+  kubernetes: KubernetesVersion = currentKubernetes();
   /** Custom kinds, cached after discovery. */
   custom: readonly Mapping[] | undefined;
   stdout = '';
@@ -193,7 +196,8 @@ export function* send(shell: Shell, request: RequestSpec): Task<ApiResponse> {
     throw new KubectlError(message, { status: { reason: CONNECTION_REFUSED, message, code: 0 } });
   }
   if (shell.verbosity >= 6) {
-    const exchange = { server: shell.server, user: shell.user, request, response: answer.response, beganUs, endedUs: answer.unixUs };
+    const { server, user, kubernetes } = shell;
+    const exchange = { server, user, kubernetes, request, response: answer.response, beganUs, endedUs: answer.unixUs };
     for (const line of exchangeLines(exchange, shell.verbosity)) shell.printStderr(line);
   }
   for (const warning of answer.response.warnings) {

@@ -8,6 +8,8 @@ import { create, syncStatus, update, withCondition } from './control-loop.ts';
 import type { ControlLoop, Write } from './control-loop.ts';
 import { matchesAffinity } from './placement.ts';
 import type { Cluster, ClusterTaintPolicy, ConditionMatch } from './types.ts';
+import { type KubernetesVersion, gitVersionOf } from '#lib/kubernetes/version.ts';
+import type { Context } from '../../kernel/actor.ts';
 
 /** The defaults of --cluster-status-update-frequency, and of --cluster-failure-threshold and --cluster-success-threshold. */
 export const PROBE_PERIOD_US = 10_000_000;
@@ -59,7 +61,13 @@ function newCluster(name: string): Write {
   });
 }
 
-export function syncCluster(name: string, health: Health | undefined, loop: ControlLoop, nowUs: number, unixUs: number): readonly Write[] {
+export function syncCluster(
+  name: string,
+  health: Health | undefined,
+  loop: ControlLoop,
+  kubernetes: KubernetesVersion,
+  { nowUs, unixUs }: Context,
+): readonly Write[] {
   const cluster = loop.get<Cluster>('Cluster', name);
   if (!cluster) return [newCluster(name)];
   if (!health) return [];
@@ -69,7 +77,7 @@ export function syncCluster(name: string, health: Health | undefined, loop: Cont
       ? { status: 'True', reason: 'ClusterReady', message: 'cluster is healthy and ready to accept workloads' }
       : { status: 'False', reason: 'ClusterNotReachable', message: 'cluster is not reachable' };
     return syncStatus(cluster, {
-      kubernetesVersion: 'v1.36.2',
+      kubernetesVersion: gitVersionOf(kubernetes),
       conditions: withCondition(conditions, { type: 'Ready', ...ready }, unixUs),
     });
   }

@@ -15,13 +15,19 @@ import type { LoopTimer, Reconciler, Write } from './control-loop.ts';
 import { ALL_KINDS, MANAGED_LABEL, PROPAGATED_KINDS, bindingName, executionSpace } from './types.ts';
 import type { Cluster, ResourceBinding, Template, Work } from './types.ts';
 import { ensureWork, execute, workName } from './works.ts';
+import type { KubernetesVersion } from '#lib/kubernetes/version.ts';
 
 interface ProbeTimer {
   readonly type: 'karmada-probe';
 }
 
-interface ManagerState {
+export interface ManagerArgs {
   readonly members: readonly string[];
+  /** The version of the member clusters. */
+  readonly kubernetes: KubernetesVersion;
+}
+
+interface ManagerState extends ManagerArgs {
   readonly loop: ControlLoop;
   readonly health: Map<string, Health>;
   /** The time of each health check that has not been answered yet. */
@@ -111,7 +117,7 @@ function reconcilerOf(state: ManagerState, ctx: Context): Reconciler {
     writesFor(key, loop) {
       const [kind, , name = ''] = key.split('/');
       if (kind !== 'Cluster') return syncTemplate(state, key, ctx);
-      return state.members.includes(name) ? syncCluster(name, state.health.get(name), loop, ctx.nowUs, ctx.unixUs) : [];
+      return state.members.includes(name) ? syncCluster(name, state.health.get(name), loop, state.kubernetes, ctx) : [];
     },
     onResponse(member, { code }) {
       state.probedUs.delete(member);
@@ -122,8 +128,8 @@ function reconcilerOf(state: ManagerState, ctx: Context): Reconciler {
 
 export const karmadaControllerManager: Actor<ManagerState, StartMessage | ClientMessage | LoopTimer | ProbeTimer> = {
   kind: KARMADA_CONTROLLER_MANAGER,
-  init: (_id, members) => ({
-    members: members as readonly string[],
+  init: (_id, args) => ({
+    ...(args as ManagerArgs),
     loop: new ControlLoop(KARMADA_CONTROLLER_MANAGER),
     health: new Map(),
     probedUs: new Map(),

@@ -4,12 +4,12 @@ import { sha256Hex } from '#lib/base/sha256.ts';
 import type { CustomResourceDefinition, Json, JsonObject } from '../../api/generated/types.ts';
 import { apiVersionOf } from '../../api/meta.ts';
 import type { Catalog } from '../catalog.ts';
-import { VERSION } from '../../api/version.ts';
 import { customSchemas } from './custom.ts';
 import { documentKey, informationPaths, pathsOf } from './operations.ts';
 import { schemasFor, sharedKinds } from './schemas.ts';
+import { type KubernetesVersion, currentKubernetes, gitVersionOf, releaseName } from '#lib/kubernetes/version.ts';
 
-const INFO: JsonObject = { title: 'Kubernetes', version: `${VERSION.emulationMajor}.${VERSION.emulationMinor}` };
+const infoOf = (kubernetes: KubernetesVersion): JsonObject => ({ title: 'Kubernetes', version: releaseName(kubernetes) });
 const CUSTOM_INFO: JsonObject = { title: 'Kubernetes CRD Swagger', version: 'v0.1.0' };
 const SECURITY: JsonObject = {
   BearerToken: { type: 'apiKey', description: 'Bearer Token authentication', name: 'authorization', in: 'header' },
@@ -18,13 +18,19 @@ const SECURITY: JsonObject = {
 const documents = new WeakMap<Catalog, Map<string, JsonObject>>();
 
 /** Returns the OpenAPI document for a path, or undefined if there is none. */
-export function openApi(path: string, catalog: Catalog, definitions: readonly CustomResourceDefinition[]): JsonObject | undefined {
+export function openApi(
+  path: string,
+  catalog: Catalog,
+  definitions: readonly CustomResourceDefinition[],
+  kubernetes = currentKubernetes(),
+): JsonObject | undefined {
   let known = documents.get(catalog);
   if (!known) documents.set(catalog, (known = new Map()));
-  let document = known.get(path);
+  const key = `${gitVersionOf(kubernetes)} ${path}`;
+  let document = known.get(key);
   if (!document) {
-    document = make(path.replace(/\/+$/, ''), { catalog, definitions });
-    if (document) known.set(path, document);
+    document = make(path.replace(/\/+$/, ''), { catalog, definitions, kubernetes });
+    if (document) known.set(key, document);
   }
   return document;
 }
@@ -32,6 +38,7 @@ export function openApi(path: string, catalog: Catalog, definitions: readonly Cu
 interface Source {
   readonly catalog: Catalog;
   readonly definitions: readonly CustomResourceDefinition[];
+  readonly kubernetes: KubernetesVersion;
 }
 
 function make(path: string, source: Source): JsonObject | undefined {
@@ -51,11 +58,11 @@ function partsOf({ groups }: Catalog): readonly DocumentPart[] {
 }
 
 /** The v3 index. Clients cache each document until its hash changes. */
-function root({ catalog, definitions }: Source): JsonObject {
+function root({ catalog, definitions, kubernetes }: Source): JsonObject {
   const entry = ({ key, group, version }: DocumentPart): readonly [string, JsonObject] => {
     const text = JSON.stringify([
-      VERSION.gitVersion,
-      catalog.custom.length === 0 ? '' : openApi(`/openapi/v3/${key}`, catalog, definitions),
+      gitVersionOf(kubernetes),
+      catalog.custom.length === 0 ? '' : openApi(`/openapi/v3/${key}`, catalog, definitions, kubernetes),
       group,
       version,
     ]);
@@ -70,7 +77,7 @@ function informationOf({ groups, custom }: Catalog): Readonly<Record<string, Jso
   return informationPaths(groups.map(({ name }) => name).filter((name) => name !== '' && !custom.some(({ group }) => group === name)));
 }
 
-function versionThree(key: string, { catalog, definitions }: Source): JsonObject | undefined {
+function versionThree(key: string, { catalog, definitions, kubernetes }: Source): JsonObject | undefined {
   const part = partsOf(catalog).find((candidate) => candidate.key === key);
   const paths = part ? pathsIn(part, catalog) : informationOf(catalog)[key];
   if (!paths) return undefined;
@@ -78,7 +85,7 @@ function versionThree(key: string, { catalog, definitions }: Source): JsonObject
   const schemas = schemasFor(paths, part ? { ...sharedKinds(part), ...customSchemas(part.group, part.version, definitions, 3) } : {});
   return {
     openapi: '3.0.0',
-    info: isCustom ? CUSTOM_INFO : INFO,
+    info: isCustom ? CUSTOM_INFO : infoOf(kubernetes),
     paths,
     components: { ...(Object.keys(schemas).length > 0 ? { schemas } : {}), securitySchemes: SECURITY },
   };
@@ -95,7 +102,7 @@ function isCustomGroup({ custom }: Catalog, group: string): boolean {
 
 // ---- version 2 ----
 
-function versionTwo({ catalog, definitions: custom }: Source): JsonObject {
+function versionTwo({ catalog, definitions: custom, kubernetes }: Source): JsonObject {
   const all: Record<string, Json> = {};
   for (const part of partsOf(catalog)) Object.assign(all, pathsIn(part, catalog));
   for (const paths of Object.values(informationOf(catalog))) Object.assign(all, paths);
@@ -106,7 +113,7 @@ function versionTwo({ catalog, definitions: custom }: Source): JsonObject {
   const paths = Object.fromEntries(Object.entries(all).map(([path, item]) => [path, pathTwo(item as JsonObject)]));
   return {
     swagger: '2.0',
-    info: INFO,
+    info: infoOf(kubernetes),
     paths,
     definitions: schemaTwo(definitions, true),
     securityDefinitions: SECURITY,

@@ -1,7 +1,7 @@
 // cloud-controller-manager. Only its service controller is modelled: nodes are added and removed independently and start with their
 // addresses. On bare metal it does not run, and LoadBalancer Services stay pending.
 import { managerActor } from '../controller-manager.ts';
-import type { ControllerManagerState } from '../controller-manager.ts';
+import type { ControllerManagerArgs, ControllerManagerState } from '../controller-manager.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { CLOUD_CONTROLLER_MANAGER, LOAD_BALANCER } from '../../wire/actors.ts';
 import { serviceController } from './service-controller.ts';
@@ -16,7 +16,10 @@ const manager = managerActor({
 export const cloudControllerManager: Actor<ControllerManagerState> = {
   ...(manager as Actor<ControllerManagerState>),
   // There is only one instance, so leader election is off by default.
-  init: (id, args) => manager.init(id, { flags: { 'leader-elect': 'false', ...(args as { readonly flags?: object } | undefined)?.flags } }),
+  init(id, args) {
+    const given = (args ?? {}) as ControllerManagerArgs;
+    return manager.init(id, { ...given, flags: { 'leader-elect': 'false', ...given.flags } });
+  },
   receive(state, message, ctx) {
     if (message.type === 'start' && !ctx.exists(LOAD_BALANCER)) ctx.spawn(LOAD_BALANCER);
     (manager as Actor<ControllerManagerState>).receive(state, message, ctx);

@@ -30,7 +30,7 @@ import { onMemoryLow, onStorageUsed, clearPressure } from './eviction.ts';
 import { onGraceExpired, onPreStopResponse } from './kill.ts';
 import { onLeaseResponse, onLeaseTimer } from './lease.ts';
 import { isMirror } from './mirror-pods.ts';
-import { bootIdOf, KUBELET_VERSION } from './node-object.ts';
+import { bootIdOf } from './node-object.ts';
 import {
   adoptNode,
   queryRuntime,
@@ -64,6 +64,7 @@ import { onPodDeleted, onStatusRetry, onStatusWritten } from './status-manager.t
 import { advance, onClaimsFetched, onPodRelisted, mountNow, requestSync, unmountLocalVolumes } from './sync.ts';
 import { writeVolumes } from './volume-files.ts';
 import { hasBareMachines } from '#lib/kubernetes/bare-machines.ts';
+import { kubernetesOf, userAgentOf } from '#lib/kubernetes/version.ts';
 
 type KubeletMessage =
   | ClientMessage
@@ -86,9 +87,9 @@ type KubeletMessage =
 const QPS = 50;
 const BURST = 100;
 
-function identityOf(nodeName: string): Identity {
+function identityOf(nodeName: string, { options }: NodeArgs): Identity {
   return {
-    userAgent: `kubelet/${KUBELET_VERSION} (linux/amd64) kubernetes`,
+    userAgent: `${userAgentOf('kubelet', kubernetesOf(options))} (linux/amd64) kubernetes`,
     qps: QPS,
     burst: BURST,
     credentials: { user: `system:node:${nodeName}`, groups: ['system:nodes', 'system:authenticated'] },
@@ -101,7 +102,7 @@ function newState(nodeName: string, args: NodeArgs): KubeletState {
     args,
     clusterDns: args.settings?.clusterDns ?? clusterDnsOf(args.options),
     serviceVariables: new LazyMap(),
-    client: new ApiClient<KubeletTag>(identityOf(nodeName)),
+    client: new ApiClient<KubeletTag>(identityOf(nodeName, args)),
     recorder: new EventRecorder('kubelet', nodeName),
     pods: newPods(),
     found: new LazyMap(),

@@ -13,6 +13,7 @@ import type { KubeletState } from './state.ts';
 import { measuredPods, sumOf } from './summary.ts';
 import type { MeasuredPod } from './summary.ts';
 import { scopeCgroup } from '../os/placement.ts';
+import { kubernetesOf } from '#lib/kubernetes/version.ts';
 
 const seconds = (us: number): number => us / 1_000_000;
 const cpuSeconds = ({ cpuNs }: MachineStats): number => cpuNs / 1_000_000_000;
@@ -45,7 +46,7 @@ export function kubeletMetrics(state: KubeletState, ctx: Context): string {
       counted('container_type', startedContainers),
     ),
     metricText('counter', 'kubelet_started_pods_total', '[ALPHA] Cumulative number of pods started', [{ labels: {}, value: started.pods }]),
-    buildInfo(),
+    buildInfo(kubernetesOf(state.args.options)),
     featureMetrics.get().featureGatesText(),
     metricText('gauge', 'process_start_time_seconds', '[STABLE] Start time of the process since unix epoch in seconds.', [
       { labels: {}, value: seconds(ctx.unixUs - ctx.nowUs + startedUs) },

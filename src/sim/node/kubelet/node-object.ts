@@ -21,8 +21,8 @@ import { volumesInUse } from './volumes.ts';
 import { hasBareMachines } from '#lib/kubernetes/bare-machines.ts';
 import { joinErrors } from './log.ts';
 import { findCondition } from '../../api/conditions.ts';
+import { gitVersionOf, kubernetesOf } from '#lib/kubernetes/version.ts';
 
-export const KUBELET_VERSION = 'v1.36.2';
 const DISK = formatQuantity(quantityFromValue(DISK_BYTES, 'BinarySI'));
 const DISK_ALLOCATABLE_PERCENT = 90n;
 const MAX_IMAGES = 50;
@@ -69,7 +69,7 @@ function systemInfo(state: KubeletState): NodeSystemInfo {
     kernelVersion: '6.12.48+deb13-amd64',
     osImage: 'Debian GNU/Linux 13 (trixie)',
     containerRuntimeVersion: `containerd://${state.runtimeVersion}`,
-    kubeletVersion: KUBELET_VERSION,
+    kubeletVersion: gitVersionOf(kubernetesOf(state.args.options)),
     kubeProxyVersion: '',
     operatingSystem: 'linux',
     architecture: 'amd64',

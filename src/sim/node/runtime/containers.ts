@@ -45,13 +45,13 @@ import { replanLaterBinders } from './ports.ts';
 import { localConnection, passToUpstream } from './proxies.ts';
 import { serveRequest } from './requests.ts';
 import { newContainerRecord, withExitIn } from './records.ts';
+import { kubernetesOf, releaseName } from '#lib/kubernetes/version.ts';
 
 const CREATE_US = 50_000;
 const CREATE_JITTER_US = 40_000;
 const START_US = 50_000;
 const START_JITTER_US = 60_000;
 const CONNECT_US = 800;
-const PROBE_AGENT = 'kube-probe/1.36';
 
 export function createContainer(state: RuntimeState, { requestId, sandboxId, config: given }: CreateContainerRequest, ctx: Context): void {
   const fail = (code: RpcError['code'], message: string): void =>
@@ -273,17 +273,13 @@ export function connect(state: RuntimeState, request: ConnectRequest, ctx: Conte
   let statusCode = found.outcome === 'answered' ? found.statusCode : 0;
   if (record && handler === 'httpGet' && found.outcome === 'answered') {
     const client = state.networks.get(record.container.sandboxId)?.gateway ?? LOCALHOST;
-    const asked: RawHttpRequest = { method: 'GET', path, version: 'HTTP/1.1', headers: [['User-Agent', PROBE_AGENT]] };
+    const agent = `kube-probe/${releaseName(kubernetesOf(state.args.options))}`;
+    const asked: RawHttpRequest = { method: 'GET', path, version: 'HTTP/1.1', headers: [['User-Agent', agent]] };
     if (passToUpstream(state, record, localConnection(requestId, port, asked, client), 'probe', ctx)) return;
     if (hasRequestEffects(record)) statusCode = serveRequest(state, record, port, asked, client, ctx)?.answer.status ?? statusCode;
     else {
       if (servesFiles(state, record)) statusCode = statusAt(state, record, port, path, client, ctx.unixUs) ?? statusCode;
-      recordAccess(
-        state,
-        record,
-        { unixUs: ctx.unixUs, client, request: `GET ${path} HTTP/1.1`, status: statusCode, agent: PROBE_AGENT },
-        ctx,
-      );
+      recordAccess(state, record, { unixUs: ctx.unixUs, client, request: `GET ${path} HTTP/1.1`, status: statusCode, agent }, ctx);
     }
   }
   const response: ConnectResponse = { type: 'connect-response', requestId, outcome: found.outcome, statusCode };

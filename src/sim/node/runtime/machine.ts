@@ -8,6 +8,7 @@ import type { ContainerRecord, RuntimeState } from './state.ts';
 import { buildSnapshot } from '../os/build-snapshot.ts';
 import type { LinuxSnapshot } from '../../linux/model.ts';
 import { visibleProcesses } from '../../linux/names.ts';
+import { kubernetesOf } from '#lib/kubernetes/version.ts';
 
 interface Viewer {
   readonly record: ContainerRecord;
@@ -27,6 +28,7 @@ export function machineAt(state: RuntimeState, unixUs: number, { record, pid, co
     diskBytes: DISK_BYTES,
     diskUsedBytes: usedDisk(state, unixUs),
     bootUnixUs: state.bootUnixUs,
+    kubernetes: kubernetesOf(state.args.options),
     processes() {
       const { processes } = linux();
       const self = processes.find((process) => process.pid === pid);

@@ -12,6 +12,7 @@ import { reply } from '../../node/runtime/state.ts';
 import type { RuntimeState } from '../../node/runtime/state.ts';
 import { isInPod } from '../../node/runtime/docker-state.ts';
 import { SELINUX_CONFIG, bareOf, recordEvent, updateBare } from './settings.ts';
+import { kubernetesOf } from '#lib/kubernetes/version.ts';
 
 const SHUTDOWN_US = 500_000;
 
@@ -25,10 +26,10 @@ export function executeCall(state: RuntimeState, { requestId, call }: SetupCalle
   switch (call.op) {
     case 'api':
     case 'discover':
-      return sendToClient(node, { type: 'kubeadm-call', requestId, call }, ctx);
+      return sendToClient(state, { type: 'kubeadm-call', requestId, call }, ctx);
     case 'etcd':
       if (!isRunning(state, 'etcd')) return reply(requestId, '', ctx, 0, 'refused');
-      return sendToClient(node, { type: 'kubeadm-call', requestId, call: { ...call, address: internalIpOf(state.args.index) } }, ctx);
+      return sendToClient(state, { type: 'kubeadm-call', requestId, call: { ...call, address: internalIpOf(state.args.index) } }, ctx);
     case 'kubectl':
       return void ctx.send('kubectl', { type: 'machine-kubectl', requestId, call });
     case 'wait': {
@@ -54,8 +55,8 @@ export function executeCall(state: RuntimeState, { requestId, call }: SetupCalle
   reply(requestId, '', ctx);
 }
 
-function sendToClient(node: string, call: KubeadmCall, ctx: Context): void {
-  if (!ctx.exists(kubeadmId(node))) ctx.spawn(kubeadmId(node));
+function sendToClient({ nodeName: node, args }: RuntimeState, call: KubeadmCall, ctx: Context): void {
+  if (!ctx.exists(kubeadmId(node))) ctx.spawn(kubeadmId(node), kubernetesOf(args.options));
   ctx.send(kubeadmId(node), call);
 }
 

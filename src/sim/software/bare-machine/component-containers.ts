@@ -20,6 +20,7 @@ import { PLANE_COMPONENTS, errorLine } from './containers.ts';
 import { imageOf } from '../kubeadm/images.ts';
 import { ETCD_DATA } from '../kubeadm/manifests.ts';
 import { bareOf } from './settings.ts';
+import { type KubernetesVersion, kubernetesOf } from '#lib/kubernetes/version.ts';
 
 const EXIT_US = 500_000;
 /** How long the API server tries to reach etcd. */
@@ -59,9 +60,9 @@ function exit(state: RuntimeState, record: ContainerRecord, error: string, ctx: 
 }
 
 /** Returns warnings about the parts of a pod, other than its flags, that would change what the real component does. */
-function podWarnings(component: PlaneComponent, { config }: ContainerRecord): readonly string[] {
+function podWarnings(component: PlaneComponent, { config }: ContainerRecord, kubernetes: KubernetesVersion): readonly string[] {
   const tagOf = (image: string): string => image.slice(image.lastIndexOf(':') + 1);
-  const tag = tagOf(imageOf(component, ''));
+  const tag = tagOf(imageOf(component, '', kubernetes));
   const data = config.mounts.find(({ containerPath }) => containerPath === ETCD_DATA)?.subPath ?? ETCD_DATA.slice(1);
   return [
     ...(tagOf(config.image) === tag ? [] : [goesOnWith(config.image, tag)]),
@@ -91,7 +92,11 @@ export function onComponentStarted(state: RuntimeState, containerId: string, ctx
     return update(
       state,
       record,
-      [...(hostNetwork ? [] : [goesOnWith('hostNetwork: false', 'hostNetwork: true')]), ...podWarnings(component, record), ...warnings],
+      [
+        ...(hostNetwork ? [] : [goesOnWith('hostNetwork: false', 'hostNetwork: true')]),
+        ...podWarnings(component, record, kubernetesOf(state.args.options)),
+        ...warnings,
+      ],
       { componentFlags: flags, ...componentPorts(component, record), ...(component === 'etcd' && { programs: ETCD_PROGRAMS }) },
     );
   if (component !== 'kube-apiserver')

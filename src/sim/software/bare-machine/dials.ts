@@ -1,11 +1,12 @@
 // Connections between machines before they have a pod network, such as a ping or a check of the API server's port.
 import { SIMULATES } from '#lib/kubernetes/messages/phrases.ts';
-import { VERSION } from '../../api/version.ts';
+import { versionInfo } from '../../api/version.ts';
 import type { RuntimeState } from '../../node/runtime/state.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { Dial, DialResult, NetDialResponse } from '../../wire/network.ts';
 import type { MachineDirectory, MachineReport } from '../../wire/setup.ts';
 import { API_PORT, bareOf } from './settings.ts';
+import { type KubernetesVersion, kubernetesOf } from '#lib/kubernetes/version.ts';
 
 const ROUND_TRIP_US = 400;
 const SSH_PORT = 22;
@@ -22,8 +23,8 @@ function outcomeOf({ protocol, port }: Dial, target: MachineReport, directory: M
 }
 
 /** The API server lets anonymous clients read only its health and version. */
-function anonymousResponse(path: string): string {
-  if (path === '/version') return `HTTP/1.1 200 OK\r\n\r\n${JSON.stringify(VERSION, undefined, 2)}`;
+function anonymousResponse(path: string, kubernetes: KubernetesVersion): string {
+  if (path === '/version') return `HTTP/1.1 200 OK\r\n\r\n${JSON.stringify(versionInfo(kubernetes), undefined, 2)}`;
   return HEALTH_PATH.test(path) ? 'HTTP/1.1 200 OK\r\n\r\nok' : 'HTTP/1.1 403 Forbidden\r\n\r\nforbidden\n';
 }
 
@@ -41,7 +42,7 @@ export function dialMachine(state: RuntimeState, requestId: number, dial: Dial, 
     addresses: [target?.address ?? dial.host],
     missing: isUnsimulated ? OTHER_PORTS : '',
     secure,
-    text: outcome === 'answered' && secure && dial.asked ? anonymousResponse(dial.asked.path) : '',
+    text: outcome === 'answered' && secure && dial.asked ? anonymousResponse(dial.asked.path, kubernetesOf(state.args.options)) : '',
   };
   ctx.after(outcome === 'timeout' ? Math.min(dial.timeoutUs, CONNECT_TIMEOUT_US) : ROUND_TRIP_US, response);
 }

@@ -8,13 +8,8 @@ import { ETCD, runtimeId } from '../../wire/actors.ts';
 import type { EtcdResponse } from '../../wire/etcd.ts';
 import { KUBEADM } from '../../wire/setup.ts';
 import type { ApiCall, ClusterInfoResponse, EtcdCall, EtcdReading, KubeadmCall } from '../../wire/setup.ts';
-
-const IDENTITY = {
-  userAgent: 'kubeadm/v1.36.2',
-  qps: 0,
-  burst: 0,
-  credentials: { user: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] },
-};
+import type { KubernetesVersion } from '#lib/kubernetes/version.ts';
+import { kubeadmIdentity } from '../../installer.ts';
 
 function requestOf({ verb, gvr, namespace = '', name = '', body }: ApiCall): ReturnType<typeof getRequest> {
   switch (verb) {
@@ -52,7 +47,7 @@ export const kubeadmClient: Actor<
   StartMessage | KubeadmCall | ClusterInfoResponse | EtcdResponse | ClientMessage
 > = {
   kind: KUBEADM,
-  init: () => ({ client: new ApiClient(IDENTITY), reads: new Map() }),
+  init: (_id, kubernetes) => ({ client: new ApiClient(kubeadmIdentity(kubernetes as KubernetesVersion)), reads: new Map() }),
   receive({ client, reads }, message, ctx) {
     switch (message.type) {
       case 'start':

@@ -6,10 +6,10 @@ import { noEffect } from '../system/hints.ts';
 import { warn } from '../system/output.ts';
 import { fieldsOf, isObject, readObject, textOf } from '../system/yaml-fields.ts';
 import type { ProgramProcess } from '../../linux/process.ts';
-import { KubeadmError, VERSION } from './run.ts';
+import { KubeadmError } from './run.ts';
 import type { Run } from './run.ts';
 
-const DEFAULTS = `apiVersion: kubeadm.k8s.io/v1beta4
+const defaultsOf = (gitVersion: string): string => `apiVersion: kubeadm.k8s.io/v1beta4
 bootstrapTokens:
 - groups:
   - system:bootstrappers:kubeadm:default-node-token
@@ -39,7 +39,7 @@ etcd:
     dataDir: /var/lib/etcd
 imageRepository: registry.k8s.io
 kind: ClusterConfiguration
-kubernetesVersion: ${VERSION.slice(1)}
+kubernetesVersion: ${gitVersion.slice(1)}
 networking:
   dnsDomain: cluster.local
   serviceSubnet: 10.96.0.0/12
@@ -81,7 +81,7 @@ const HARMLESS = [
   'nodeRegistration.imagePullPolicy: IfNotPresent',
 ];
 
-export const printDefaults = (run: Run): void => run.print(DEFAULTS);
+export const printDefaults = (run: Run): void => run.print(defaultsOf(run.gitVersion));
 
 function checkVersion(apiVersion: string, kind: string, process: ProgramProcess): void {
   const migrate = "'kubeadm config migrate'";

@@ -4,31 +4,37 @@ import { callService } from '../system/command.ts';
 import { goesOnWith, alternativeHint } from '../system/hints.ts';
 import { warn } from '../system/output.ts';
 import { ETCD_VERSION } from '../system/etcdctl.ts';
-import { KubeadmError, VERSION } from './run.ts';
+import { KubeadmError } from './run.ts';
 import type { Run } from './run.ts';
+import { type KubernetesVersion, gitVersionOf, releaseName } from '#lib/kubernetes/version.ts';
 
 export const DEFAULT_REPOSITORY = 'registry.k8s.io';
 const COMMON_MIRROR = 'registry.aliyuncs.com/google_containers';
-const OWN_VERSION = /^(?:v?1\.36\.2|(?:stable|latest)(?:-1(?:\.36)?)?)$/;
 const OTHER_VERSION = /^(?:v?\d+\.\d+\.\d+\S*|(?:stable|latest)-[\d.]+)$/;
 
-export const imageOf = (component: string, repository: string): string =>
-  `${repository}/${component}:${component === 'etcd' ? `${ETCD_VERSION}-0` : VERSION}`;
+export const imageOf = (component: string, repository: string, kubernetes: KubernetesVersion): string =>
+  `${repository}/${component}:${component === 'etcd' ? `${ETCD_VERSION}-0` : gitVersionOf(kubernetes)}`;
 
 /** Moves an image of registry.k8s.io to a mirror. Mirrors have no directories, so `coredns/coredns` becomes `coredns`. */
 export const mirrored = (image: string, repository: string): string =>
   repository === DEFAULT_REPOSITORY ? image : repository + image.slice(image.lastIndexOf('/'));
 
+/** Lists the values of --kubernetes-version that select kubeadm's own version. */
+function namesOf(kubernetes: KubernetesVersion): readonly string[] {
+  const labels = ['stable', 'latest'].flatMap((label) => [label, `${label}-1`, `${label}-${releaseName(kubernetes)}`]);
+  return [gitVersionOf(kubernetes), gitVersionOf(kubernetes).slice(1), ...labels];
+}
+
 /** Checks --kubernetes-version and --image-repository, and returns the repository. */
-export function repositoryOf({ args, process }: Run): string {
-  const version = args.value('kubernetes-version') ?? VERSION;
-  if (!OWN_VERSION.test(version)) {
+export function repositoryOf({ args, process, kubernetes, gitVersion }: Run): string {
+  const version = args.value('kubernetes-version') ?? gitVersion;
+  if (!namesOf(kubernetes).includes(version)) {
     if (!OTHER_VERSION.test(version))
       throw new KubeadmError(`version "${version}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`);
-    warn(process, goesOnWith(`Kubernetes ${version}`, VERSION));
+    warn(process, goesOnWith(`Kubernetes ${version}`, gitVersion));
   }
   const repository = args.value('image-repository')?.replace(/\/$/, '') ?? DEFAULT_REPOSITORY;
-  if (pulledImage(imageOf('kube-proxy', repository)).actor?.kind === 'kube-proxy') return repository;
+  if (pulledImage(imageOf('kube-proxy', repository, kubernetes)).actor?.kind === 'kube-proxy') return repository;
   throw new KubeadmError(alternativeHint(`--image-repository ${repository}`, `${DEFAULT_REPOSITORY}, ${COMMON_MIRROR}`));
 }
 
@@ -36,10 +42,12 @@ function imagesOf(run: Run): readonly string[] {
   const repository = repositoryOf(run);
   const coreDns = /"image":"([^"]*coredns[^"]*)"/.exec(JSON.stringify(run.machine.directory?.addons ?? []))?.[1];
   return [
-    ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'].map((name) => imageOf(name, repository)),
+    ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'].map((name) =>
+      imageOf(name, repository, run.kubernetes),
+    ),
     ...(coreDns ? [mirrored(coreDns, repository)] : []),
     `${repository}/pause:3.10`,
-    imageOf('etcd', repository),
+    imageOf('etcd', repository, run.kubernetes),
   ];
 }
 

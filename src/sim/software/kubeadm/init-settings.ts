@@ -77,10 +77,10 @@ function checkedSettings(run: Run, standard: InitSettings): InitSettings {
 }
 
 export function defaultSettings(run: Run): InitSettings {
-  const { args, address } = run;
+  const { args, address, kubernetes } = run;
   const [podCidr, serviceCidr] = [args.value('pod-network-cidr') ?? '', run.machine.directory?.serviceCidr ?? ''];
   const endpoint = `${address}:${API_PORT}`;
-  return { address, podCidr, serviceCidr, repository: DEFAULT_REPOSITORY, endpoint, skippedPhases: [] };
+  return { address, podCidr, serviceCidr, repository: DEFAULT_REPOSITORY, kubernetes, endpoint, skippedPhases: [] };
 }
 
 export function settingsOf(run: Run): InitSettings {

@@ -14,7 +14,7 @@ import { settingsOf } from './init-settings.ts';
 import type { InitSettings } from './init-settings.ts';
 import { staticPodManifest } from './manifests.ts';
 import { HEALTH_TIMEOUT_US, dnsAddressIn, preflight, startKubelet, waitForNode } from './phases.ts';
-import { KubeadmError, VERSION } from './run.ts';
+import { KubeadmError } from './run.ts';
 import type { Run } from './run.ts';
 import { chooseToken, createToken, joinCommand, ttlOf, uniqueHex } from './tokens.ts';
 
@@ -39,7 +39,7 @@ export function init(run: Run, settings = settingsOf(run), steps = FILE_STEPS): 
     throw new KubeadmError(
       `this would start a second cluster, and ${SIMULATES} one. Use kubeadm join here, or first run kubeadm reset on ${other}.`,
     );
-  run.print(`[init] Using Kubernetes version: ${VERSION}`);
+  run.print(`[init] Using Kubernetes version: ${run.gitVersion}`);
   const runs = (phase: string): boolean => !settings.skippedPhases.some((each) => `${phase}/`.startsWith(`${each}/`));
   if (runs('preflight')) preflight(run, 'init', PLANE_COMPONENTS.map(manifestPath));
   writeFiles(run, settings, steps);

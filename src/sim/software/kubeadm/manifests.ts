@@ -3,6 +3,7 @@ import type { PlaneComponent } from '../../wire/setup.ts';
 import { PKI } from '../system/certificates.ts';
 import { API_PORT } from '../bare-machine/settings.ts';
 import { imageOf } from './images.ts';
+import type { KubernetesVersion } from '#lib/kubernetes/version.ts';
 
 export const ETCD_DATA = '/var/lib/etcd';
 
@@ -15,6 +16,7 @@ interface Networks {
 
 export interface PlaneSettings extends Networks {
   readonly repository: string;
+  readonly kubernetes: KubernetesVersion;
 }
 
 const CPU_REQUESTS: Readonly<Record<PlaneComponent, string>> = {
@@ -84,12 +86,12 @@ function volumesOf(component: PlaneComponent): string {
 }
 
 export function staticPodManifest(component: PlaneComponent, settings: PlaneSettings): string {
-  return podManifest(component, settings.repository, flagsOf(component, settings), mountsOf(component)) + volumesOf(component);
+  return podManifest(component, settings, flagsOf(component, settings), mountsOf(component)) + volumesOf(component);
 }
 
 export const podManifest = (
   component: PlaneComponent,
-  repository: string,
+  { repository, kubernetes }: PlaneSettings,
   flags: readonly string[],
   mounts: string,
 ): string => `apiVersion: v1
@@ -104,7 +106,7 @@ spec:
   containers:
   - command:
     - ${component}
-${flags.map((flag) => `    - --${flag}\n`).join('')}    image: ${imageOf(component, repository)}
+${flags.map((flag) => `    - --${flag}\n`).join('')}    image: ${imageOf(component, repository, kubernetes)}
     name: ${component}
     resources:
       requests:

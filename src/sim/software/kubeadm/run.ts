@@ -1,6 +1,5 @@
 // One run of kubeadm: its output, its files and its requests. A pending request or an error ends the evaluation by throwing.
 import type { LenientLine } from '#lib/go/lenient-flags.ts';
-import { KUBELET_VERSION } from '../../node/kubelet/node-object.ts';
 import type { ServiceName } from '../../wire/machine.ts';
 import type { DialResult } from '../../wire/network.ts';
 import type { ApiCall, BareMachine, SetupCall, SetupEvent, SetupEventCode, WaitTarget } from '../../wire/setup.ts';
@@ -10,8 +9,7 @@ import type { ProgramProcess } from '../../linux/process.ts';
 import { machineOf } from '../bare-machine/programs/call.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
 import { processDisk, type Disk } from '../system/disk.ts';
-
-export const VERSION = KUBELET_VERSION;
+import { type KubernetesVersion, gitVersionOf } from '#lib/kubernetes/version.ts';
 
 export class KubeadmError extends CliError {
   constructor(message: string) {
@@ -35,6 +33,14 @@ export class Run {
 
   get machine(): BareMachine {
     return machineOf(this.process);
+  }
+
+  get kubernetes(): KubernetesVersion {
+    return this.process.machine.kubernetes;
+  }
+
+  get gitVersion(): string {
+    return gitVersionOf(this.kubernetes);
   }
 
   get disk(): Disk {

@@ -1,7 +1,7 @@
 import type { Run } from './run.ts';
-import { VERSION } from './run.ts';
 
 export function version(run: Run): void {
   const isShort = run.args.value('o', 'output') === 'short';
-  run.print(isShort ? VERSION : `kubeadm version: &version.Info{Major:"1", Minor:"36", GitVersion:"${VERSION}", Platform:"linux/amd64"}`);
+  const info = `Major:"1", Minor:"${run.kubernetes.minor}", GitVersion:"${run.gitVersion}", Platform:"linux/amd64"`;
+  run.print(isShort ? run.gitVersion : `kubeadm version: &version.Info{${info}}`);
 }

@@ -1,19 +1,16 @@
 // The package managers of a node. What a cluster needs is installed already, and there are no repositories to install more from.
 import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { readArgs } from '#lib/shell/programs/args.ts';
-import { KUBELET_VERSION } from '../../node/kubelet/node-object.ts';
 import { RUNTIME_VERSION } from '../../node/runtime/runtime.ts';
 import type { ProgramProcess } from '../../linux/process.ts';
 import { readAll } from '#lib/shell/program.ts';
 import { processDisk, settingLines } from './disk.ts';
 import { goesOnWith, leaveOut, noEffect } from './hints.ts';
 import { exitWith, joinLines, warn } from './output.ts';
+import { gitVersionOf } from '#lib/kubernetes/version.ts';
 
-const KUBERNETES = `${KUBELET_VERSION.slice(1)}-1.1`;
-const VERSIONS: ReadonlyMap<string, string> = new Map([
-  ...['kubeadm', 'kubectl', 'kubelet'].map((name) => [name, KUBERNETES] as const),
-  ...['containerd', 'containerd.io'].map((name) => [name, `${RUNTIME_VERSION}-1`] as const),
-]);
+/** The packages that have a version. */
+const VERSIONED: ReadonlySet<string> = new Set(['kubeadm', 'kubectl', 'kubelet', 'containerd', 'containerd.io']);
 /** Other packages whose programs a node has, or that only support those. */
 const INSTALLED: ReadonlySet<string> = new Set(
   `apt-transport-https ca-certificates conntrack conntrack-tools container-selinux cri-tools curl device-mapper-persistent-data
@@ -27,7 +24,11 @@ const READING = 'Reading package lists... Done\nBuilding dependency tree... Done
 const UNCHANGED = '0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.';
 const NO_REPOSITORIES = `${DOES_NOT_SIMULATE} package repositories. The machine already has what a cluster needs.`;
 
-const isInstalled = (name: string): boolean => VERSIONS.has(name) || INSTALLED.has(name);
+const isInstalled = (name: string): boolean => VERSIONED.has(name) || INSTALLED.has(name);
+
+function versionOf(name: string, { machine }: ProgramProcess): string {
+  return name.startsWith('containerd') ? `${RUNTIME_VERSION}-1` : `${gitVersionOf(machine.kubernetes).slice(1)}-1.1`;
+}
 
 /** Splits `kubelet=1.28.1-00` or `kubelet-1.28.1` into its name and version. */
 function parsePackage(word: string): { readonly name: string; readonly version: string } {
@@ -38,7 +39,7 @@ function parsePackage(word: string): { readonly name: string; readonly version: 
 function installPackages(words: readonly string[], isApt: boolean, process: ProgramProcess): void {
   for (const word of words) {
     const { name, version } = parsePackage(word);
-    const own = VERSIONS.get(name);
+    const own = VERSIONED.has(name) ? versionOf(name, process) : undefined;
     if (!isInstalled(name)) warn(process, noEffect(word));
     else if (!(own ?? '').startsWith(version.replace(/[-*].*/, ''))) warn(process, goesOnWith(word, own ? `${name} ${own}` : name));
     else if (isApt) process.emit(`${name} is already the newest version${own ? ` (${own})` : ''}.\n`);
@@ -47,8 +48,8 @@ function installPackages(words: readonly string[], isApt: boolean, process: Prog
 }
 
 function listVersions(words: readonly string[], process: ProgramProcess): number {
-  for (const [name, version] of VERSIONS)
-    if (words.length === 0 || words.includes(name)) process.emit(`${name} | ${version} | installed\n`);
+  for (const name of VERSIONED)
+    if (words.length === 0 || words.includes(name)) process.emit(`${name} | ${versionOf(name, process)} | installed\n`);
   return warn(process, NO_REPOSITORIES);
 }
 
@@ -59,12 +60,12 @@ export function managePackages(name: string, given: readonly string[], process: 
   if (!isApt) warn(process, `This machine runs Debian, which uses apt. Wheelhouse accepts ${name} too.`);
   if (
     /^(?:update|upgrade|dist-upgrade|full-upgrade|makecache|clean|autoremove|repolist|config-manager)$/.test(verb) &&
-    words.every((word) => !VERSIONS.has(word))
+    words.every((word) => !VERSIONED.has(word))
   )
     return warn(process, NO_REPOSITORIES);
   if (/^(?:list|madison|policy|search|show|info)$/.test(verb)) return listVersions(words, process);
   const isRemoval = /^(?:remove|purge|erase)$/.test(verb);
-  const kept = isRemoval ? words.find((word) => VERSIONS.has(word) && !word.startsWith('containerd')) : undefined;
+  const kept = isRemoval ? words.find((word) => VERSIONED.has(word) && !word.startsWith('containerd')) : undefined;
   if (kept !== undefined || (!isRemoval && verb !== 'install'))
     return exitWith(process, leaveOut([name, verb, ...words].join(' ')), isApt ? APT_FAILED : 1);
   if (isApt) process.emit(READING);

@@ -1,6 +1,5 @@
 // The administration programs of every node, which load at the first login. One that returns undefined leaves the command to the registry.
 import { named } from '#lib/shell/registry.ts';
-import { KUBELET_VERSION } from '../../node/kubelet/node-object.ts';
 import { CRI_SOCKET } from '../../node/machine/paths.ts';
 import type { MachineProgram, MachinePrograms, ProgramProcess } from '../../linux/process.ts';
 import { containerd } from './containerd.ts';
@@ -14,10 +13,11 @@ import { exitWith, warn } from './output.ts';
 import { addRepository, aptMark, dpkg, managePackages, rpm } from './packages.ts';
 import { cp, editor, gpg, hostnamectl, install, lsbRelease } from './system-tools.ts';
 import { manageUnits } from './units.ts';
+import { gitVersionOf } from '#lib/kubernetes/version.ts';
 
 const kubelet: MachineProgram = (args, process) =>
   args[0] === '--version'
-    ? exitWith(process, `Kubernetes ${KUBELET_VERSION}`)
+    ? exitWith(process, `Kubernetes ${gitVersionOf(process.machine.kubernetes)}`)
     : exitWith(process, alternativeHint(['kubelet', ...args].join(' '), 'systemctl restart kubelet, journalctl -u kubelet'), 1);
 
 /** Every login is root, so sudo and su only start a command or a shell. There is no other user to become. */

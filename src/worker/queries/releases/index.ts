@@ -16,6 +16,8 @@ import type { ReleaseSummary, RevisionSummary, RevisionTrace } from '#protocol/r
 import type { Secret } from '#sim/api/generated/types.ts';
 import type { KubectlState } from '#workstation/actor.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
+import { kubernetesOf } from '#lib/kubernetes/version.ts';
+import { optionsOf } from '../../reading/behavior-rules.ts';
 
 /** A Secret never changes, so whatever follows from it is computed once. */
 interface Revision {
@@ -47,7 +49,7 @@ function recordOf({ kernel }: ClusterReader, revisions: readonly Revision[]): Re
   const deployments = runs
     .filter(({ command: { program, args } }) => program === 'helm' && (args.includes('install') || args.includes('upgrade')))
     .map(({ command, startUs, helmBehavior = CURRENT_HELM }): Deployment => ({ line: command, startUs, behavior: helmBehavior }));
-  return { revisions: revisions.map(({ release }) => release), deployments };
+  return { revisions: revisions.map(({ release }) => release), deployments, kubernetes: kubernetesOf(optionsOf({ kernel })) };
 }
 
 function summaryOf(cluster: ClusterReader, revisions: readonly Revision[]): ReleaseSummary {

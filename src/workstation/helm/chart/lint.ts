@@ -9,7 +9,7 @@ import { logLine, surroundingsOf } from '../command.ts';
 import type { Invocation } from '../command.ts';
 import { readYamlMap } from '../encodings.ts';
 import { HelmError } from '../errors.ts';
-import { NO_CLUSTER } from '../render/cluster.ts';
+import { noCluster } from '../render/cluster.ts';
 import { readDocument, splitDocuments } from '../render/documents.ts';
 import type { Document } from '../render/documents.ts';
 import type { FailureReason } from '../render/engine.ts';
@@ -112,7 +112,7 @@ function lintTemplates(invocation: Invocation, chart: Chart, values: ValueMap): 
     shell.printStderr(logLine(reason === 'fail' ? 'INFO' : 'WARN', title, { message }));
   }
 
-  const surroundings = { ...surroundingsOf(invocation, NO_CLUSTER), onFailure };
+  const surroundings = { ...surroundingsOf(invocation, noCluster(shell.kubernetes)), onFailure };
   const rendered = tried(() => renderChart(resolveDependencies(chart, values), values, release, surroundings));
   if (rendered instanceof HelmError) return remarksOn('templates/', [['ERROR', rendered.message]]);
 

@@ -15,7 +15,7 @@ import { draftOf, renderOrder } from '../release/draft.ts';
 import type { Draft, Order } from '../release/draft.ts';
 import type { Release } from '../release/release.ts';
 import { summaryOf } from '../release/summary.ts';
-import { NO_CLUSTER, withClusterFacts } from '../render/cluster.ts';
+import { noCluster, withClusterFacts } from '../render/cluster.ts';
 import type { ClusterFacts } from '../render/cluster.ts';
 
 export const DRY_RUN: Flag = flag('dry-run', 'string', { bare: 'unset' });
@@ -54,7 +54,7 @@ export function* draftFor(invocation: Invocation, order: Order, dryRun: DryRun):
   }
 
   const render = (cluster: ClusterFacts): readonly FileText[] => renderOrder(invocation, order, cluster);
-  return draftOf(invocation, order, dryRun === 'client' ? render(NO_CLUSTER) : yield* withClusterFacts(shell, render));
+  return draftOf(invocation, order, dryRun === 'client' ? render(noCluster(shell.kubernetes)) : yield* withClusterFacts(shell, render));
 }
 
 export function printRelease(invocation: Invocation, release: Release, dryRun: DryRun): void {

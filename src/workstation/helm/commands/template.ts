@@ -10,7 +10,7 @@ import { draftOf, renderOrder } from '../release/draft.ts';
 import type { Order } from '../release/draft.ts';
 import type { Release } from '../release/release.ts';
 import { hooksText } from '../release/summary.ts';
-import { NO_CLUSTER } from '../render/cluster.ts';
+import { noCluster } from '../render/cluster.ts';
 import { isNotes, splitDocuments, withSource } from '../render/documents.ts';
 import { nameAndChart, requireValidName } from './install.ts';
 import { OTHER_RELEASE_FLAGS, RELEASE_FLAGS } from './release-flags.ts';
@@ -20,7 +20,7 @@ function renderRelease(invocation: Invocation, order: Order): Release {
   const { shell, flags } = invocation;
   let rendered: readonly FileText[] = [];
   try {
-    rendered = renderOrder(invocation, order, NO_CLUSTER);
+    rendered = renderOrder(invocation, order, noCluster(shell.kubernetes));
     return draftOf(invocation, order, rendered).release;
   } catch (error) {
     if (!(error instanceof HelmError)) throw error;

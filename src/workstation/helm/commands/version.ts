@@ -1,7 +1,7 @@
 import { goQuote } from '#lib/go/format.ts';
 import { bool } from '#workstation/kubectl/flags.ts';
 import type { HelmCommand } from '../command.ts';
-import { BUILD_INFO } from '../version.ts';
+import { HELM_VERSION, buildInfoOf } from '../version.ts';
 
 export const version: HelmCommand = {
   name: 'version',
@@ -11,7 +11,7 @@ export const version: HelmCommand = {
   flags: [bool('short')],
   notSimulated: 'template',
   run({ shell, flags }) {
-    const fields = Object.entries(BUILD_INFO).map(([name, value]) => `${name}:${goQuote(value)}`);
-    shell.print(flags.on('short') ? BUILD_INFO.Version : `version.BuildInfo{${fields.join(', ')}}`);
+    const fields = Object.entries(buildInfoOf(shell.kubernetes)).map(([name, value]) => `${name}:${goQuote(value)}`);
+    shell.print(flags.on('short') ? HELM_VERSION : `version.BuildInfo{${fields.join(', ')}}`);
   },
 };

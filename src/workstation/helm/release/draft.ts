@@ -18,6 +18,7 @@ import { formatTimestamp } from '../time.ts';
 import { HOOK_ANNOTATION, hookOf } from './hooks.ts';
 import { storedChart } from './release.ts';
 import type { Hook, Release } from './release.ts';
+import { gitVersionOf } from '#lib/kubernetes/version.ts';
 
 /** A chart whose dependencies are resolved, and the user's values. */
 export interface Order {
@@ -34,8 +35,9 @@ export interface Draft {
 
 export function renderOrder(invocation: Invocation, { chart, values, release }: Order, cluster: ClusterFacts): readonly FileText[] {
   const { kubeVersion } = chart.metadata;
-  if (kubeVersion !== undefined && !isTextInRange(cluster.kubeVersion, kubeVersion))
-    throw new HelmError(`chart requires kubeVersion: ${kubeVersion} which is incompatible with Kubernetes ${cluster.kubeVersion}`);
+  const gitVersion = gitVersionOf(cluster.kubernetes);
+  if (kubeVersion !== undefined && !isTextInRange(gitVersion, kubeVersion))
+    throw new HelmError(`chart requires kubeVersion: ${kubeVersion} which is incompatible with Kubernetes ${gitVersion}`);
   return renderChart(chart, values, release, surroundingsOf(invocation, cluster));
 }
 

@@ -8,7 +8,8 @@ import type { Metadata } from '../chart/metadata.ts';
 import { toBase64, toYaml } from '../encodings.ts';
 import { fixed, int } from '../functions/define.ts';
 import { globMatcher } from '../paths.ts';
-import { BUILD_INFO } from '../version.ts';
+import { buildInfoOf } from '../version.ts';
+import { type KubernetesVersion, gitVersionOf } from '#lib/kubernetes/version.ts';
 
 export interface ReleaseFacts {
   readonly name: string;
@@ -77,13 +78,15 @@ export function filesObject(files: readonly FileText[]): GoObject {
 const struct = (type: string, fields: ValueMap, text: string): GoObject => new GoObject({ type, data: fields, fields, text });
 
 /** `hasApi` takes a text such as `apps/v1` or `apps/v1/Deployment`. */
-export function capabilitiesObject(kubeVersion: string, hasApi: (api: string) => boolean, apis: readonly string[]): GoObject {
+export function capabilitiesObject(kubernetes: KubernetesVersion, hasApi: (api: string) => boolean, apis: readonly string[]): GoObject {
+  const kubeVersion = gitVersionOf(kubernetes);
+  const buildInfo = buildInfoOf(kubernetes);
   const [Major = '', Minor = ''] = kubeVersion.slice(1).split('.');
   const version = { Version: kubeVersion, GitVersion: kubeVersion, Major, Minor, String: kubeVersion };
   const fields = {
     KubeVersion: struct('common.KubeVersion', version, `{${kubeVersion} ${kubeVersion} ${Major} ${Minor}}`),
     APIVersions: new GoObject({ type: 'common.VersionSet', data: apis, methods: { Has: fixed(['string'], hasApi) } }),
-    HelmVersion: struct('version.BuildInfo', { ...BUILD_INFO }, `{${Object.values(BUILD_INFO).join(' ')}}`),
+    HelmVersion: struct('version.BuildInfo', { ...buildInfo }, `{${Object.values(buildInfo).join(' ')}}`),
   };
   return new GoObject({ type: '*common.Capabilities', data: fields, fields });
 }

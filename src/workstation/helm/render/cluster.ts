@@ -14,6 +14,7 @@ import { getRequest, listRequest } from '#sim/client/requests.ts';
 import { deepCopy } from '../functions/dicts.ts';
 import { LimitError } from '../limits.ts';
 import { findKind } from '../release/objects.ts';
+import type { KubernetesVersion } from '#lib/kubernetes/version.ts';
 
 export interface Lookup {
   readonly apiVersion: string;
@@ -24,7 +25,7 @@ export interface Lookup {
 }
 
 export interface ClusterFacts {
-  readonly kubeVersion: string;
+  readonly kubernetes: KubernetesVersion;
   readonly hasApi: (api: string) => boolean;
   /** Returns an empty map for a missing object. Throws CallError. */
   readonly lookup: (wanted: Lookup) => Value;
@@ -33,9 +34,10 @@ export interface ClusterFacts {
 export const BUILT_IN_APIS = [...new Set(allKinds.map(({ group, version }) => apiVersionOf(group, version)))];
 
 /** For `helm template` and `helm lint`, which ask no cluster. */
-export const NO_CLUSTER: ClusterFacts = { kubeVersion: 'v1.36.0', hasApi: (api) => BUILT_IN_APIS.includes(api), lookup: () => ({}) };
+export function noCluster(kubernetes: KubernetesVersion): ClusterFacts {
+  return { kubernetes: { ...kubernetes, patch: 0 }, hasApi: (api) => BUILT_IN_APIS.includes(api), lookup: () => ({}) };
+}
 
-export const SERVER_VERSION = 'v1.36.2';
 const MAX_QUESTIONS = 100;
 
 /** Ends a rendering that needs an answer from the API server. */
@@ -86,7 +88,7 @@ export function* withClusterFacts<T>(shell: Shell, render: (cluster: ClusterFact
 
   for (let asked = 0; asked <= MAX_QUESTIONS; asked++) {
     try {
-      return render({ kubeVersion: SERVER_VERSION, hasApi, lookup });
+      return render({ kubernetes: shell.kubernetes, hasApi, lookup });
     } catch (error) {
       if (!(error instanceof Question)) throw error;
       yield* error.ask();

@@ -67,8 +67,8 @@ function withHelmErrors<T>(name: string, run: () => T): T {
 
 /** Returns the text of each template that is not a partial, sorted by name. Throws HelmError. */
 export function renderChart(chart: Chart, userValues: ValueMap, release: ReleaseFacts, surroundings: Surroundings): readonly FileText[] {
-  const { kubeVersion, hasApi } = surroundings.cluster;
-  const shared = { Release: releaseObject(release), Capabilities: capabilitiesObject(kubeVersion, hasApi, BUILT_IN_APIS) };
+  const { kubernetes, hasApi } = surroundings.cluster;
+  const shared = { Release: releaseObject(release), Capabilities: capabilitiesObject(kubernetes, hasApi, BUILT_IN_APIS) };
   const templates: ChartTemplate[] = [];
   const values = deepCopy(computeValues(chart, userValues));
   surroundings.tracer?.follow(values);

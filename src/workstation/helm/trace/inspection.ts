@@ -17,10 +17,11 @@ import { outputFault } from './output-faults.ts';
 import type { Piece } from './pieces.ts';
 import { Recorder } from './recorder.ts';
 import { renderFault } from './render-faults.ts';
-import { TRACED_CLUSTER, UNKNOWN_COMMAND, templatesOf } from './revision.ts';
+import { UNKNOWN_COMMAND, templatesOf, tracedCluster } from './revision.ts';
 import { valuesOf, withUnread } from './traced-values.ts';
 import { typeFault } from './type-faults.ts';
 import type { TracedValue } from './types.ts';
+import { currentKubernetes } from '#lib/kubernetes/version.ts';
 
 export interface Inspection {
   readonly faults: readonly Fault[];
@@ -61,7 +62,7 @@ export function inspect(order: ChartOrder): Inspection {
 
   const recorder = new Recorder();
   const facts = { name: order.name, namespace: 'default', revision: 1, isUpgrade: false };
-  const surroundings = { ...surroundingsOf(UNKNOWN_COMMAND, TRACED_CLUSTER), tracer: recorder };
+  const surroundings = { ...surroundingsOf(UNKNOWN_COMMAND, tracedCluster(currentKubernetes())), tracer: recorder };
   const rendered = attempt(() => renderChart(chart, order.values, facts, surroundings));
   if (rendered instanceof HelmError)
     return { faults: [renderFault(rendered, order, sources, recorder.openMiss)], values: [], documents: [], fileOf };

@@ -10,7 +10,7 @@ import { fromBase64, fromJson } from '../encodings.ts';
 import { HelmError, NotSimulatedError } from '../errors.ts';
 import { suppliedValues } from '../release/release.ts';
 import type { Release } from '../release/release.ts';
-import { NO_CLUSTER, SERVER_VERSION } from '../render/cluster.ts';
+import { noCluster } from '../render/cluster.ts';
 import type { ClusterFacts } from '../render/cluster.ts';
 import { documentsOfManifest } from '../render/documents.ts';
 import { renderChart } from '../render/render.ts';
@@ -24,6 +24,7 @@ import { Recorder } from './recorder.ts';
 import { valuesOf, withUnread } from './traced-values.ts';
 import type { Recipe, RevisionTrace, SentObject } from './types.ts';
 import { leavesOf } from './value-paths.ts';
+import type { KubernetesVersion } from '#lib/kubernetes/version.ts';
 
 /** An install or an upgrade that has been run. */
 export interface Deployment {
@@ -36,14 +37,14 @@ export interface Deployment {
 export interface ReleaseRecord {
   readonly revisions: readonly Release[];
   readonly deployments: readonly Deployment[];
+  readonly kubernetes: KubernetesVersion;
 }
 
 /** Like the cluster of an install, except that it is not asked for objects or custom kinds. */
-export const TRACED_CLUSTER: ClusterFacts = {
-  ...NO_CLUSTER,
-  kubeVersion: SERVER_VERSION,
-  hasApi: (api) => NO_CLUSTER.hasApi(api.replace(/\/[A-Z]\w*$/, '')),
-};
+export function tracedCluster(kubernetes: KubernetesVersion): ClusterFacts {
+  const { hasApi, lookup } = noCluster(kubernetes);
+  return { kubernetes, hasApi: (api) => hasApi(api.replace(/\/[A-Z]\w*$/, '')), lookup };
+}
 
 /** The time and behaviour for a chart that no command of the session has rendered. */
 export const UNKNOWN_COMMAND = { startUs: 0, behavior: CURRENT_HELM };
@@ -132,7 +133,10 @@ export function traceRevision(record: ReleaseRecord, revision: Release): Revisio
   const facts = { name, namespace, revision: version, isUpgrade: info.first_deployed !== info.last_deployed };
   let isComplete = order !== undefined || !written.metadata.dependencies;
   try {
-    renderChart(chart, supplied, facts, { ...surroundingsOf(order ?? UNKNOWN_COMMAND, TRACED_CLUSTER), tracer: recorder });
+    renderChart(chart, supplied, facts, {
+      ...surroundingsOf(order ?? UNKNOWN_COMMAND, tracedCluster(record.kubernetes)),
+      tracer: recorder,
+    });
   } catch (error) {
     // A template may fail without its subcharts or its lookups. Its objects are then shown without links.
     if (!(error instanceof HelmError || error instanceof NotSimulatedError)) throw error;

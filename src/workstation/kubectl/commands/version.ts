@@ -6,20 +6,19 @@ import type { Command } from '../command.ts';
 import { KubectlError } from '../errors.ts';
 import { bool, flag } from '../flags.ts';
 import { fetch } from '../shell.ts';
+import { type KubernetesVersion, gitVersionOf } from '#lib/kubernetes/version.ts';
 
-/** The kubectl release that this one models. */
-const CLIENT_VERSION = {
+const clientVersionOf = ({ minor, kubectl }: KubernetesVersion): Readonly<Record<string, string>> & { readonly gitVersion: string } => ({
   major: '1',
-  minor: '36',
-  gitVersion: 'v1.36.4',
-  gitCommit: 'bb826b1d48562f110659e64e8ec444327433db95',
+  minor: String(minor),
+  gitVersion: gitVersionOf({ minor, patch: kubectl.patch }),
+  gitCommit: kubectl.gitCommit,
   gitTreeState: 'clean',
-  buildDate: '2026-09-29T20:03:31Z',
-  goVersion: 'go1.27.1',
+  buildDate: kubectl.buildDate,
+  goVersion: kubectl.goVersion,
   compiler: 'gc',
   platform: 'linux/amd64',
-};
-const KUSTOMIZE_VERSION = 'v5.8.1';
+});
 
 export const version: Command = {
   name: 'version',
@@ -33,9 +32,12 @@ export const version: Command = {
     const serverVersion = flags.on('client')
       ? undefined
       : yield* fetch<{ readonly gitVersion: string }>(shell, getRequest({ group: '', version: '', resource: '' }, '', '/version'));
-    const all = { clientVersion: CLIENT_VERSION, kustomizeVersion: KUSTOMIZE_VERSION, ...(serverVersion && { serverVersion }) };
+
+    const clientVersion = clientVersionOf(shell.kubernetes);
+    const { kustomizeVersion } = shell.kubernetes.kubectl;
+    const all = { clientVersion, kustomizeVersion, ...(serverVersion && { serverVersion }) };
     if (output !== '') return shell.print(output === 'yaml' ? goYaml(all) : goJson(all, 2));
-    shell.print(`Client Version: ${CLIENT_VERSION.gitVersion}\nKustomize Version: ${KUSTOMIZE_VERSION}`);
+    shell.print(`Client Version: ${clientVersion.gitVersion}\nKustomize Version: ${kustomizeVersion}`);
     if (serverVersion) shell.print(`Server Version: ${serverVersion.gitVersion}`);
   },
 };

@@ -17,6 +17,7 @@ import { attempt, fetch } from '../../shell.ts';
 import type { Shell } from '../../shell.ts';
 import { withWriteOptions } from '../../writes.ts';
 import { pruneObject } from './prune.ts';
+import { userAgentOf } from '#lib/kubernetes/version.ts';
 
 const PREFIX = 'applyset.kubernetes.io';
 
@@ -109,7 +110,7 @@ export class ApplySet {
     const annotations = {
       [`${PREFIX}/additional-namespaces`]: namespaces.join(','),
       [`${PREFIX}/contains-group-kinds`]: kinds.join(','),
-      [`${PREFIX}/tooling`]: 'kubectl/v1.36.2',
+      [`${PREFIX}/tooling`]: userAgentOf('kubectl', shell.kubernetes),
     };
     const parent = { apiVersion: 'v1', kind: kind.kind, metadata: { name, annotations, labels: { [`${PREFIX}/id`]: this.id } } };
     const request = patchRequest(gvrOf(kind), shell.namespace, name, 'apply', parent);
