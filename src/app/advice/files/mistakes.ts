@@ -14,6 +14,7 @@ import type { Span } from './edits.ts';
 import { withoutTabs } from './tabs.ts';
 import { findValueMistakes } from './values.ts';
 import { adviceText } from '../texts.ts';
+import { findNewerFeatures } from '../newer/notes.ts';
 
 /** All occurrences of one kind of mistake. The sentence and the range describe the first, and the fix corrects them all. */
 export interface Mistake extends Advice {
@@ -106,7 +107,10 @@ export function mistakeAt(mistakes: readonly Mistake[], text: string, range: Tex
   return mistakes.find(({ explains }) => explains.some(([start, end]) => from >= start && from <= end));
 }
 
-/** `isRefused` says that kubectl or the editor has found an error. Without one, the nesting is taken as meant. */
+/**
+ * Lists a file's mistakes, and then the notes on its features of newer releases. `isRefused` says that kubectl or the editor has found an
+ * error. Without one, the nesting is taken as meant.
+ */
 export function findMistakes(text: string, isRefused: boolean): readonly Mistake[] {
   if (text.length > MAX_FILE_LENGTH) return [];
   const candidates = splitDocuments(text).flatMap(({ start, end }) =>
@@ -116,7 +120,8 @@ export function findMistakes(text: string, isRefused: boolean): readonly Mistake
   const findings = candidates.filter(({ at }) => !mistakeAt(slips, text, rangeOf(text, at)));
   const byKind = groupBy(findings, ({ code, found }) => (code === 'image' ? `${code} ${found}` : code));
   const grouped = [...byKind.values()].flatMap((alike) => (alike[0] ? toMistake(text, alike[0], alike) : []));
-  return [...slips, ...grouped].map((mistake) => withHelpfulFix(text, mistake));
+  const mistakes = [...slips, ...grouped].map((mistake) => withHelpfulFix(text, mistake));
+  return [...mistakes, ...findNewerFeatures(text)];
 }
 
 /** Loads the schema first, which the plain editor of touch screens has not done. */

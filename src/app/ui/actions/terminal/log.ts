@@ -27,6 +27,8 @@ export interface Entry {
   /** Set for a sheet's command: the output that its author shows, if any. Long output opens there, or else at its beginning. */
   readonly printed?: string;
   readonly advice?: CommandAdvice | undefined;
+  /** Notes on the features of newer Kubernetes releases in its manifests. */
+  readonly notes?: readonly string[];
   readonly mismatch?: Mismatch | undefined;
 }
 

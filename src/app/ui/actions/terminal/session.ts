@@ -157,6 +157,17 @@ function advise(entry: number, typed: string, said: readonly ProgramOutput[]): v
     .catch(() => undefined);
 }
 
+const newerReleases = lazyModule(() => import('#app/advice/newer/command-notes.ts'), { preload: false });
+
+/** Adds notes on the features of newer Kubernetes releases that a command's manifests use. A failed download is ignored. */
+async function noteNewerFeatures(entry: number, line: FinishedCommand['line']): Promise<void> {
+  if (line.files.length === 0 || !toolsExplain(useLesson.getState())) return;
+  await newerReleases.load().catch(() => undefined);
+
+  const notes = newerReleases.value?.notesOnCommand(line) ?? [];
+  if (notes.length > 0) changeEntry(entry, { notes: [...new Set([...(findEntry(entry)?.notes ?? []), ...notes])] });
+}
+
 /** Offers to adapt the cluster if a command seems to be written for another one. A lesson's cluster stays as it is. */
 function offerCourseSettings(entry: number, finished: FinishedCommand): void {
   const settings = useLesson.getState().lesson ? undefined : mismatchOf([finished]);
@@ -199,6 +210,7 @@ function run(entry: number, typed: string, script: ShellNode, origin: Origin): P
       isLocal = false;
       const output = await environment.kubectl(line, ...rest);
       offerCourseSettings(entry, { line, output });
+      void noteNewerFeatures(entry, line);
       return output;
     },
   };

@@ -223,6 +223,8 @@ function WholeOutput({ entry: { typed, said } }: { readonly entry: Entry }): Rea
 export const LogEntry = memo(function LogEntry({ entry }: { readonly entry: Entry }): React.JSX.Element {
   const { t } = useTranslation('terminal');
   const { typed, said, state, undone } = entry;
+  // The advice on a refused file may be one of the notes.
+  const notes = entry.notes?.filter((note) => note !== entry.advice?.sentence) ?? [];
   const hasPane = isInPane(entry);
   const isOfSheet = entry.printed !== undefined;
   // The labels are the last column, and the reason for the command.
@@ -248,6 +250,9 @@ export const LogEntry = memo(function LogEntry({ entry }: { readonly entry: Entr
       </p>
       {!hasPane && said.map((each, index) => <Output key={index} said={each} />)}
       {entry.advice && <Advice advice={entry.advice} said={said} />}
+      {notes.map((sentence) => (
+        <Advice key={sentence} advice={{ sentence }} said={[]} />
+      ))}
       {entry.mismatch && <CourseOffer mismatch={entry.mismatch} />}
       {state === 'running' && !hasPane && <Running entry={entry} />}
     </div>
