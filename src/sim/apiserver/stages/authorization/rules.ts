@@ -69,14 +69,14 @@ export function pathAllowed(rule: PolicyRule, verb: string, path: string): boole
   );
 }
 
-interface CompactRole {
+export interface CompactRole {
   readonly name: string;
   readonly namespace?: string;
   readonly aggregateTo?: string;
   readonly aggregates?: string;
   readonly rules?: readonly (readonly string[])[];
 }
-interface CompactBinding {
+export interface CompactBinding {
   readonly name: string;
   readonly namespace?: string;
   readonly role: string;
