@@ -24,6 +24,10 @@ export interface ControlPlaneOptions {
   readonly apiServerOnly?: boolean;
   /** Further lines of the API server's token file: `token,user,uid,"group,group"`. */
   readonly tokens?: readonly string[];
+  /** The API server's port, for recordings that show it. By default, a free port is chosen. */
+  readonly apiPort?: number;
+  /** Runs after etcd has started and before the API server does. */
+  readonly fillEtcd?: (etcdUrl: string) => Promise<void>;
 }
 
 const START_LIMIT_MS = 180_000;
@@ -56,6 +60,14 @@ async function freePorts(count: number): Promise<readonly number[]> {
   return ports;
 }
 
+async function requireFreePort(port: number): Promise<void> {
+  const server = createServer().listen(port, '127.0.0.1');
+  await once(server, 'listening').catch((cause: unknown) => {
+    throw new Error(`The API server needs port ${port}, which is in use. Is another recording running?`, { cause });
+  });
+  await once(server.close(), 'close');
+}
+
 function commandLine(defaults: Flags, changes: Flags = {}): readonly string[] {
   return Object.entries({ ...defaults, ...changes }).flatMap(([name, value]) => (value === null ? [] : [`--${name}=${value}`]));
 }
@@ -84,10 +96,11 @@ export class ControlPlane {
 
   async start(): Promise<void> {
     process.once('exit', this.cleanUpAtExit);
+    if (this.options.apiPort !== undefined) await requireFreePort(this.options.apiPort);
     const [clientPort, peerPort, apiPort = 0] = await freePorts(3);
     const peerUrl = `http://127.0.0.1:${peerPort}`;
     this.etcdUrl = `http://127.0.0.1:${clientPort}`;
-    this.apiPort = apiPort;
+    this.apiPort = this.options.apiPort ?? apiPort;
     this.writeCredentials();
     this.run('etcd', 'etcd', [
       `--data-dir=${this.path('etcd')}`,
@@ -99,6 +112,7 @@ export class ControlPlane {
       '--unsafe-no-fsync',
     ]);
     await this.waitFor('etcd', async () => (await fetch(`${this.etcdUrl}/health`)).ok);
+    await this.options.fillEtcd?.(this.etcdUrl);
     this.adminUrl = await this.startProxy('admin');
     await this.startApiServer();
     if (!this.options.apiServerOnly) await this.startControllers();

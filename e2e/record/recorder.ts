@@ -28,6 +28,8 @@ export interface SuiteResult {
   readonly played: readonly string[];
   readonly unplayable: readonly UnplayableCase[];
   readonly differences: readonly Difference[];
+  /** Sentences that say what the comparison leaves out. */
+  readonly notes?: readonly string[];
 }
 
 export interface RecordRequest {

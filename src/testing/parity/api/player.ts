@@ -1,20 +1,16 @@
 // Replays recorded exchanges against a simulated API server, through the same HTTP translation that real clients use.
-import { isObject } from '#lib/base/is-object.ts';
 import { parseTime } from '#lib/base/time.ts';
 import type { HttpResponse } from '#sim/rest/present.ts';
 import type { Credentials } from '#sim/wire/api.ts';
 import { impersonation } from '#server/credentials.ts';
 import { exchange } from '#server/exchange.ts';
 import { WorldServer } from '#server/world-server.ts';
-import type { Answer, RecordedRequest, Scenario, Step } from './scenario.ts';
-import { Comparison, comparable } from './template.ts';
+import type { Answer, Scenario, Step } from './scenario.ts';
+import { type RequestHeaders, WATCH_MS, answerOf, captureVariables, prepareRequest } from './step.ts';
+import { Comparison, comparable, withoutColumnTexts } from './template.ts';
 import { CURRENT_BEHAVIOR, VERSION_OPTIONS } from '#lib/base/compat/versions.ts';
 
-/** Becomes the field manager `parity`. */
-const USER_AGENT = 'parity/1.0';
-const ADMIN_TOKEN = 'admin-token';
 const WATCH_STEP_US = 10_000;
-const WATCH_MS = 3000;
 /** The reference time for the ages in some responses. */
 const RECORDED_US = parseTime('2026-11-20T12:00:00Z') ?? 0;
 
@@ -48,7 +44,7 @@ export function playScenario(world: WorldServer, scenario: Scenario): readonly D
   for (const [index, step] of scenario.steps.entries()) {
     world.advance((step.settleMs ?? 0) * 1000);
     const answer = perform(world, step, variables);
-    for (const [name, path] of Object.entries(step.capture ?? {})) variables.set(name, valueAt(answer.body, path));
+    captureVariables(step, answer, variables);
     const text = differenceOf(step, answer, comparison);
     if (text !== undefined) differences.push({ step: index, name: step.name, text });
   }
@@ -70,32 +66,13 @@ function differenceOf({ expect: expected, ...step }: Step, answer: Answer, compa
   );
 }
 
-/** The descriptions of table columns are Kubernetes' prose, which the simulator does not serve. */
-function withoutColumnTexts(body: unknown): unknown {
-  if (typeof body === 'string')
-    return body.includes('\ncolumnDefinitions:\n') ? body.replace(/^- description: .*(?:\n(?: {4}.*)?$)*/gm, '-') : body;
-  const blank = (key: string, value: unknown): unknown =>
-    key === 'columnDefinitions' && Array.isArray(value) ? value.map((column: object) => ({ ...column, description: '' })) : value;
-  const text = JSON.stringify(body ?? null);
-  return text.includes('"columnDefinitions"') ? JSON.parse(text, blank) : body;
-}
-
 function perform(world: WorldServer, step: Step, variables: ReadonlyMap<string, unknown>): Answer {
-  const { body, ...rest } = step.request;
-  const request = expand(rest, variables) as RecordedRequest;
-  const sent = body === undefined ? undefined : expand(body, variables);
-  const text = sent === undefined ? '' : typeof sent === 'string' ? sent : JSON.stringify(sent);
+  const { method, url, headers, body, token } = prepareRequest(step, variables);
   let response: HttpResponse | undefined;
   const lines: string[] = [];
   const watch = exchange(
     world,
-    {
-      method: request.method,
-      url: request.path,
-      headers: headersOf(request, sent !== undefined),
-      body: text,
-      credentials: credentialsOf(request),
-    },
+    { method, url, headers: joined(headers), body, credentials: credentialsOf(token, headers) },
     {
       answer: (answer) => {
         response = answer;
@@ -113,93 +90,11 @@ function perform(world: WorldServer, step: Step, variables: ReadonlyMap<string, 
   return answerOf({ status: 200, headers: { 'content-type': 'application/json' }, body: '' }, lines, step);
 }
 
-function headersOf({ headers = {} }: RecordedRequest, hasBody: boolean): Record<string, string | undefined> {
-  const all: Record<string, string | undefined> = {
-    'user-agent': USER_AGENT,
-    accept: 'application/json',
-    'content-type': hasBody ? 'application/json' : undefined,
-  };
-  for (const [name, value] of Object.entries(headers)) all[name.toLowerCase()] = value ?? undefined;
-  return all;
+function joined(headers: RequestHeaders): Record<string, string> {
+  return Object.fromEntries(Object.entries(headers).map(([name, values]) => [name.toLowerCase(), values.join(', ')]));
 }
 
-function credentialsOf({ token = ADMIN_TOKEN, as, headers = {} }: RecordedRequest): Credentials {
-  const wanted = as
-    ? [
-        'Impersonate-User',
-        as.user,
-        ...(as.groups ?? []).flatMap((group) => ['Impersonate-Group', group]),
-        ...(as.uid === undefined ? [] : ['Impersonate-Uid', as.uid]),
-      ]
-    : [];
-  const impersonate = impersonation([
-    ...wanted,
-    ...Object.entries(headers).flatMap(([name, value]) => (value === null ? [] : [name, value])),
-  ]);
+function credentialsOf(token: string, headers: RequestHeaders): Credentials {
+  const impersonate = impersonation(Object.entries(headers).flatMap(([name, values]) => values.flatMap((value) => [name, value])));
   return { user: '', groups: [], token, ...(impersonate && { impersonate }) };
-}
-
-function answerOf({ status, headers, body }: HttpResponse, lines: readonly string[], step: Step): Answer {
-  const text = (name: string): string | undefined => {
-    const value = headers[name];
-    return typeof value === 'string' ? value : undefined;
-  };
-  const contentType = text('content-type') ?? '';
-  const [allow, retryAfter, warnings] = [text('allow'), text('retry-after'), headers['warning']];
-  const isWatch = step.watch !== undefined && status === 200;
-  return {
-    status,
-    contentType,
-    ...(allow !== undefined && { allow }),
-    ...(retryAfter !== undefined && { retryAfter }),
-    ...(warnings !== undefined && { warnings: warningTexts([warnings].flat().join(', ')) }),
-    body: isWatch ? lines.slice(0, step.watch?.events).map((line) => JSON.parse(line) as unknown) : parsed(body, contentType),
-  };
-}
-
-function parsed(body: string, contentType: string): unknown {
-  if (!contentType.includes('json') && !body.startsWith('{')) return body;
-  try {
-    return JSON.parse(body) as unknown;
-  } catch {
-    return body;
-  }
-}
-
-function warningTexts(header: string): readonly string[] {
-  return [...header.matchAll(/\d{3} [^ ]+ "((?:[^"\\]|\\.)*)"/g)].map(([, text = '']) => text.replaceAll(/\\(.)/g, '$1'));
-}
-
-function valueAt(value: unknown, path: string): unknown {
-  if (path === '') return value;
-  return path.split('.').reduce<unknown>((at, key) => {
-    if (Array.isArray(at)) return at[Number(key)] as unknown;
-    return isObject(at) ? at[key.replaceAll('~1', '.')] : undefined;
-  }, value);
-}
-
-/** Expands variables (`${name}`, `{$from: name, $merge: patch}`) and repeated text (`{$repeat: [text, times]}`). */
-function expand(value: unknown, variables: ReadonlyMap<string, unknown>): unknown {
-  if (typeof value === 'string') {
-    const whole = /^\$\{(\w+)\}$/.exec(value)?.[1];
-    return whole === undefined ? value.replaceAll(/\$\{(\w+)\}/g, (_, name: string) => String(variables.get(name))) : variables.get(whole);
-  }
-  if (Array.isArray(value)) return value.map((item) => expand(item, variables));
-  if (!isObject(value)) return value;
-  if ('$from' in value) return merged(variables.get(String(value['$from'])) ?? {}, expand(value['$merge'] ?? {}, variables));
-  if ('$repeat' in value) {
-    const [text, times] = value['$repeat'] as [string, number];
-    return text.repeat(times);
-  }
-  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, expand(member, variables)]));
-}
-
-function merged(target: unknown, patch: unknown): unknown {
-  if (!isObject(patch)) return patch;
-  const out: Record<string, unknown> = { ...(isObject(target) ? target : {}) };
-  for (const [key, value] of Object.entries(patch)) {
-    if (value === null) delete out[key];
-    else out[key] = merged(out[key], value);
-  }
-  return out;
 }

@@ -4,7 +4,8 @@ import { isObject } from '#lib/base/is-object.ts';
 import type { Plain } from '../controllers/json.ts';
 import type { Step } from './scenario.ts';
 
-const FORMS: Readonly<Record<string, string>> = {
+/** The regular expression of each token's values. */
+export const FORMS: Readonly<Record<string, string>> = {
   uid: '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}',
   rv: '\\d+',
   rand: '[a-z0-9]{5}',
@@ -66,17 +67,17 @@ export class Comparison {
     }
     if (isObject(expected) && isObject(actual)) {
       for (const key of new Set([...Object.keys(expected), ...Object.keys(actual)])) {
-        const found = this.difference(
-          expected[key],
-          actual[key],
-          ignored,
-          /^[A-Za-z_]\w*$/.test(key) ? `${path}.${key}` : `${path}[${JSON.stringify(key)}]`,
-        );
+        const found = this.difference(expected[key], actual[key], ignored, memberPath(path, key));
         if (found !== undefined) return found;
       }
       return undefined;
     }
     return expected === actual ? undefined : differs;
+  }
+
+  /** Returns the numbered token, such as `<uid:1>`, that has matched a value. */
+  tokenOf(form: string, value: string): string | undefined {
+    return this.tokens.get(`${form} ${value}`);
   }
 
   private unify(template: string, text: string): boolean {
@@ -97,6 +98,21 @@ export class Comparison {
     }
     return true;
   }
+}
+
+/** Extends a path in the notation of a step's `ignore`. */
+export function memberPath(path: string, key: string): string {
+  return /^[A-Za-z_]\w*$/.test(key) ? `${path}.${key}` : `${path}[${JSON.stringify(key)}]`;
+}
+
+/** The descriptions of table columns are Kubernetes' prose, which the simulator does not serve. */
+export function withoutColumnTexts(body: unknown): unknown {
+  if (typeof body === 'string')
+    return body.includes('\ncolumnDefinitions:\n') ? body.replace(/^- description: .*(?:\n(?: {4}.*)?$)*/gm, '-') : body;
+  const blank = (key: string, value: unknown): unknown =>
+    key === 'columnDefinitions' && Array.isArray(value) ? value.map((column: object) => ({ ...column, description: '' })) : value;
+  const text = JSON.stringify(body ?? null);
+  return text.includes('"columnDefinitions"') ? JSON.parse(text, blank) : body;
 }
 
 const SHOWN = 400;
