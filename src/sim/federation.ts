@@ -75,7 +75,8 @@ function federationActor(members: readonly string[]): Actor<FederationState, Boo
           const nodes = message.nodes.map((node) => ({ ...node, zone: zoneOfMember(member) }));
           ctx.spawn(addressIn(member, CLUSTER), { ...message, nodes });
         }
-        ctx.after(KARMADA_START_US, { type: 'start-karmada', kubernetes: kubernetesOf(message.options) } satisfies StartKarmada);
+        const start: StartKarmada = { type: 'start-karmada', kubernetes: kubernetesOf(message.options) };
+        ctx.after(KARMADA_START_US, start);
       } else if (message.type === 'start-karmada') {
         ctx.spawn(KARMADA_CONTROLLER_MANAGER, { members, kubernetes: message.kubernetes } satisfies ManagerArgs);
         ctx.spawn(KARMADA_SCHEDULER);

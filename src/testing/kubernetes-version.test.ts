@@ -16,7 +16,8 @@ const BEFORE_UPGRADE = (CURRENT_BEHAVIOR - 1) as BehaviorVersion;
 const SAVED = KUBERNETES_BY_BEHAVIOR[BEFORE_UPGRADE];
 
 // Pretends that the current behaviour version came with an upgrade. The simulator loads afterwards, so its constants see the upgrade too.
-const current = vi.spyOn(KUBERNETES_BY_BEHAVIOR, CURRENT_BEHAVIOR, 'get').mockReturnValue(UPGRADED);
+const table: Record<string, KubernetesVersion> = KUBERNETES_BY_BEHAVIOR;
+const current = vi.spyOn(table, String(CURRENT_BEHAVIOR), 'get').mockReturnValue(UPGRADED);
 const { DEFAULT_CONFIG, bareConfigOf, withMemberClusters } = await import('#app/state/config.ts');
 const { WorldHost } = await import('#worker/host.ts');
 const { INIT, PREPARE } = await import('./lab.ts');
@@ -91,7 +92,8 @@ function userAgents(host: Host): string {
   return [...agents].join('\n');
 }
 
-const storedObjects = (host: Host): string => JSON.stringify(etcdIn(host['session'].kernel)?.store.range('/registry/', '/registry0', 0, 0).kvs);
+const storedObjects = (host: Host): string =>
+  JSON.stringify(etcdIn(host['session'].kernel)?.store.range('/registry/', '/registry0', 0, 0).kvs);
 
 const mention = ({ minor }: KubernetesVersion): RegExp => new RegExp(String.raw`(?<![\d.:])1\.${minor}(?!\d)|minor\W+${minor}\b`, 'i');
 

@@ -1,14 +1,21 @@
 // Makes schemas.json: the OpenAPI v3 schemas of every group, with sorted keys and without descriptions.
 import { isObject } from '#lib/base/is-object.ts';
 import { byKey } from '#lib/base/order.ts';
+import { apiVersionOf } from '#sim/api/meta.ts';
 import { differingFields } from '../differing-fields.ts';
 import { type DataDifference, type DataFile, listDifferences, pairBy, readJson } from './data-file.ts';
+
+const KINDS = 'x-kubernetes-group-version-kind';
 
 interface Schema {
   readonly description?: string;
   readonly properties?: Schemas;
   readonly required?: readonly string[];
   readonly enum?: readonly string[];
+  readonly allOf?: readonly Schema[];
+  readonly items?: Schema;
+  readonly additionalProperties?: Schema;
+  readonly [KINDS]?: readonly Readonly<Record<'group' | 'version' | 'kind', string>>[];
   readonly [keyword: string]: unknown;
 }
 type Schemas = Readonly<Record<string, Schema>>;
@@ -33,6 +40,40 @@ function withoutDescriptions({ description: _, properties, ...keywords }: Schema
 const withSortedKeys = (_key: string, value: unknown): unknown =>
   isObject(value) && !Array.isArray(value) ? Object.fromEntries(Object.entries(value).sort(byKey)) : value;
 
+/**
+ * Some builds give the items of lists and maps a default that has no effect (kubernetes/kube-openapi#606), and so wrap their references:
+ * `{ allOf: [{ $ref }], default: {} }` means `{ $ref }`. Hundreds of such differences would hide the others.
+ */
+function plainItems({ default: _, allOf, items, ...rest }: Schema): Schema {
+  return { ...rest, ...allOf?.[0], ...(items && { items: plainItems(items) }) };
+}
+
+/** Returns the keywords that are not compared as lists. */
+function otherKeywords(schema: Schema): Schema {
+  const { properties: _properties, required: _required, enum: _enum, [KINDS]: _kinds, items, additionalProperties, ...rest } = schema;
+  return {
+    ...rest,
+    ...(items && { items: plainItems(items) }),
+    ...(additionalProperties && { additionalProperties: plainItems(additionalProperties) }),
+  };
+}
+
+const kindsOf = (schema: Schema): readonly string[] =>
+  (schema[KINDS] ?? []).map(({ group, version, kind }) => `${apiVersionOf(group, version)} ${kind}`);
+
+/** Reports the defaults that `plainItems` hides, as one difference in their number. */
+function itemDefaultDifferences(committed: Schemas, fresh: Schemas): readonly DataDifference[] {
+  const count = (schemas: Schemas): number =>
+    Object.values(schemas)
+      .flatMap(({ properties = {} }) => Object.values(properties))
+      .filter(({ items, additionalProperties }) => (items ?? additionalProperties)?.['default'] !== undefined).length;
+
+  const [recorded, now] = [count(committed), count(fresh)];
+  return recorded === now
+    ? []
+    : [{ kind: 'All types', field: '(number of lists and maps whose items have a default)', recorded, new: now }];
+}
+
 function schemaDifferences(kind: string, step: string, field: string, committed?: Schema, fresh?: Schema): readonly DataDifference[] {
   if (!committed || !fresh) {
     const presence = (schema: Schema | undefined): string | undefined => schema && 'defined';
@@ -41,12 +82,12 @@ function schemaDifferences(kind: string, step: string, field: string, committed?
 
   const below = (name: string): string => (field === '' ? name : `${field}.${name}`);
   const keyword = (name: string): string => `${field} (${name})`.trim();
-  const others = ({ properties: _properties, required: _required, enum: _enum, ...rest }: Schema): Schema => rest;
   const properties = pairBy(Object.entries(committed.properties ?? {}), Object.entries(fresh.properties ?? {}), ([name]) => name);
   return [
     ...listDifferences({ kind, step, field: keyword('required') }, committed.required, fresh.required),
     ...listDifferences({ kind, step, field: keyword('enum') }, committed.enum, fresh.enum),
-    ...differingFields(others(committed), others(fresh)).map((each) => ({ ...each, kind, step, field: keyword(each.field) })),
+    ...listDifferences({ kind, step, field: keyword(KINDS) }, kindsOf(committed), kindsOf(fresh)),
+    ...differingFields(otherKeywords(committed), otherKeywords(fresh)).map((each) => ({ ...each, kind, step, field: keyword(each.field) })),
     ...properties.flatMap((pair) => schemaDifferences(kind, step, below(pair.key), pair.committed?.[1], pair.fresh?.[1])),
   ];
 }
@@ -69,8 +110,10 @@ export const schemasFile: DataFile<SchemasData> = {
 
   format: (data) => JSON.stringify(data, withSortedKeys),
 
-  compare: (committed, fresh) =>
-    pairBy(Object.entries(committed.schemas), Object.entries(fresh.schemas), ([name]) => name).flatMap((pair) =>
+  compare: (committed, fresh) => [
+    ...itemDefaultDifferences(committed.schemas, fresh.schemas),
+    ...pairBy(Object.entries(committed.schemas), Object.entries(fresh.schemas), ([name]) => name).flatMap((pair) =>
       schemaDifferences(pair.key.slice(pair.key.lastIndexOf('.') + 1), pair.key, '', pair.committed?.[1], pair.fresh?.[1]),
     ),
+  ],
 };

@@ -8,6 +8,7 @@ import type { MachineSpec } from '#sim/wire/machine.ts';
 import { ZONE_LABEL } from '../node-table/table-node.ts';
 import type { DecisionMoment } from './attempts.ts';
 import { nodeWith } from './machine-node.ts';
+import { currentKubernetes } from '#lib/kubernetes/version.ts';
 
 /** The CPU that each application requests on a node. */
 const NODES = [
@@ -37,7 +38,7 @@ function podOf(app: string, name: string, cpu: string, spec: Partial<PodSpec>): 
 }
 
 export function exampleMoment(): DecisionMoment {
-  const state = new SchedulerState({ qps: 0, burst: 0, leaderElect: false }, defaultConfiguration());
+  const state = new SchedulerState({ qps: 0, burst: 0, leaderElect: false, kubernetes: currentKubernetes() }, defaultConfiguration());
   for (const [index, machine] of EXAMPLE_MACHINES.entries()) {
     const { name, zone, labels } = machine;
     state.cache.setNode(nodeWith({ name, labels: { ...labels, [ZONE_LABEL]: zone }, taints: [], isCordoned: false, machine }));
