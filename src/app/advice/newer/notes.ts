@@ -1,12 +1,18 @@
 // Finds the features of newer Kubernetes releases in a file, and says how the simulated release treats them.
+import i18next from 'i18next';
+import english from '#app/i18n/en/newer.ts';
+import chinese from '#app/i18n/zh-CN/newer.ts';
 import { isObject } from '#lib/base/is-object.ts';
 import { type TextRange, offsetsOf, rangeOf } from '#lib/base/text-range.ts';
 import { currentKubernetes, releaseName } from '#lib/kubernetes/version.ts';
 import { type LocatedObject, locateObjects } from '#lib/yaml/locate-field.ts';
 import { MAX_FILE_LENGTH } from '../files/documents.ts';
 import type { Span } from '../files/edits.ts';
-import { adviceText } from '../texts.ts';
+import { adviceLanguage } from '../texts.ts';
 import { NEWER_FEATURES, type NewerFeature, POD_SPEC } from './features.ts';
+
+i18next.addResourceBundle('en', 'newer', english);
+i18next.addResourceBundle('zh-CN', 'newer', chinese);
 
 export interface NewerNote {
   readonly sentence: string;
@@ -85,9 +91,10 @@ function spanOfLines(text: string, { start, end }: LocatedObject['lines']): Span
 
 function sentenceFor({ minor, values, newDefault, effect }: NewerFeature, { path, value, object }: Use): string {
   const field = lastName(newDefault?.field ?? path);
-  return adviceText(`newer.${effect}`, {
+  return i18next.getFixedT(adviceLanguage(), 'newer')(effect, {
     field,
-    setting: values ? `${field}: ${String(value)}` : field,
+    // A name such as `mode` says little without its parent.
+    setting: values ? `${field}: ${String(value)}` : path.split('.').slice(-2).join('.'),
     value: newDefault?.value ?? String(value),
     kind: object.kind,
     release: releaseName({ minor }),
@@ -113,10 +120,10 @@ function mayUse(text: string, { subject, fields, values }: NewerFeature): boolea
   return (subject === POD_SPEC || text.includes(kind)) && words.some((word) => text.includes(word));
 }
 
-/** Returns one note for each newer feature that a file uses. */
+/** Returns one note for each newer feature that a file uses, in the order of their lines. */
 export function findNewerFeatures(text: string): readonly NewerNote[] {
   if (text.length > MAX_FILE_LENGTH) return [];
   const candidates = Object.values<NewerFeature>(NEWER_FEATURES).filter((feature) => mayUse(text, feature));
   const objects = candidates.length > 0 ? locateObjects(text) : [];
-  return candidates.flatMap((feature) => noteOn(text, feature, objects));
+  return candidates.flatMap((feature) => noteOn(text, feature, objects)).sort((a, b) => a.range.startLine - b.range.startLine);
 }

@@ -24,6 +24,7 @@ export { default as inspector } from './inspector.ts';
 export { default as learn } from './learn.ts';
 export { default as lessons } from './lessons.ts';
 export { default as logging } from './logging.ts';
+export { default as newer } from './newer.ts';
 export { default as network } from './network.ts';
 export { default as node } from './node.ts';
 export { default as practice } from './practice.ts';
