@@ -168,9 +168,7 @@ export const clusterActor: Actor<
       case 'start':
         return;
       case 'boot':
-        state.boot = message;
-        state.client = new ApiClient(identityOf(kubernetesOf(message.options)));
-        return hasBareMachines(message.options) ? bootBareMachines(state, message, ctx) : bootStep(state, 0, ctx);
+        return bootCluster(state, message, ctx);
       case 'reboot-machine':
         return reboot(state, message.node, ctx);
       case 'boot-step':
@@ -250,6 +248,15 @@ function hostOf(state: ClusterState, ctx: Context): ControlPlaneHost {
     components: REPLICATED.filter((kind) => isWanted(kind, components)).flatMap(instancesOf),
     spawn: (id) => ctx.spawn(id, { flags: flagsFor(kindOf(id), options), options }),
   };
+}
+
+function bootCluster(state: ClusterState, boot: Boot, ctx: Context): void {
+  state.boot = boot;
+  // The cluster's version is known only now.
+  state.client = new ApiClient(identityOf(kubernetesOf(boot.options)));
+
+  if (hasBareMachines(boot.options)) bootBareMachines(state, boot, ctx);
+  else bootStep(state, 0, ctx);
 }
 
 /** Starts etcd, the API server, its clients and then the machines, one second apart, as systemd units would order them. */

@@ -2,17 +2,11 @@
 import { gvrOf } from './api/kind.ts';
 import { byKind } from './api/kinds/index.ts';
 import type { ApiObject } from './api/meta.ts';
-import type { ApiClient, Identity } from './client/client.ts';
+import type { ApiClient } from './client/client.ts';
+import { kubeadmIdentity } from './client/kubeadm-identity.ts';
 import { createRequest } from './client/requests.ts';
 import type { Context } from './kernel/actor.ts';
-import { type KubernetesVersion, userAgentOf } from '#lib/kubernetes/version.ts';
-
-export const kubeadmIdentity = (kubernetes: KubernetesVersion): Identity => ({
-  userAgent: userAgentOf('kubeadm', kubernetes),
-  qps: 0,
-  burst: 0,
-  credentials: { user: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] },
-});
+import type { KubernetesVersion } from '#lib/kubernetes/version.ts';
 
 const RETRY_US = 500_000;
 const CREATED = 201;

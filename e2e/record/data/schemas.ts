@@ -29,7 +29,8 @@ const mapValues = <From, To>(object: Readonly<Record<string, From>>, change: (va
   Object.fromEntries(Object.entries(object).map(([key, value]) => [key, change(value)]));
 
 /** Removes the keyword `description` at every depth. A property of that name, as in PriorityClass, stays. */
-function withoutDescriptions({ description: _, properties, ...keywords }: Schema): Schema {
+function withoutDescriptions(schema: Schema): Schema {
+  const { description: _, properties, ...keywords } = schema;
   const inner = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(inner);
     return isObject(value) ? withoutDescriptions(value) : value;
@@ -44,7 +45,8 @@ const withSortedKeys = (_key: string, value: unknown): unknown =>
  * Some builds give the items of lists and maps a default that has no effect (kubernetes/kube-openapi#606), and so wrap their references:
  * `{ allOf: [{ $ref }], default: {} }` means `{ $ref }`. Hundreds of such differences would hide the others.
  */
-function plainItems({ default: _, allOf, items, ...rest }: Schema): Schema {
+function plainItems(schema: Schema): Schema {
+  const { default: _, allOf, items, ...rest } = schema;
   return { ...rest, ...allOf?.[0], ...(items && { items: plainItems(items) }) };
 }
 

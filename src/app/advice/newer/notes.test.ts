@@ -76,23 +76,28 @@ describe('each newer feature', () => {
     const stored = cluster.kubectl(`get ${kind} new -o json`).replace(/"kubectl.kubernetes.io\/last-applied.*/, '');
     cluster.run(['delete', kind, 'new', '--force', '--ignore-not-found']);
 
+    const fieldName = (newDefault?.field ?? fields[0] ?? '').replace(/.*\./, '');
+    const isLeftOut = stored.includes(`"kind": "${kind}"`) && !stored.includes(`"${fieldName}"`);
+    const observed: Readonly<Record<NewerFeature['effect'], boolean>> = {
+      dropped: isLeftOut,
+      olderDefault: isLeftOut,
+      refused: stderr.includes(fieldName),
+      notServed: stderr.includes(`no matches for kind "${kind}"`),
+      podRejected: stored.includes('"reason": "SysctlForbidden"'),
+    };
     const isRefused = effect === 'refused' || effect === 'notServed';
-    const fieldName = (newDefault?.field ?? fields[0])?.split('.').at(-1);
+    expect(observed).toMatchObject({ [effect]: true });
     expect(exitCode).toBe(isRefused ? 1 : 0);
     expect(stderr).not.toContain('Wheelhouse');
-    if (!isRefused) expect(stored).toContain(`"kind": "${kind}"`);
-    if (effect === 'refused') expect(stderr).toContain(fieldName);
-    if (effect === 'notServed') expect(stderr).toContain(`no matches for kind "${kind}"`);
-    if (effect === 'podRejected') expect(stored).toContain('"reason": "SysctlForbidden"');
-    if (effect === 'dropped' || effect === 'olderDefault') expect(stored).not.toContain(`"${fieldName}"`);
 
     const notes = await reviewFile(file.text, isRefused);
-    const [{ sentence = '', range } = {}] = notes;
+    const [{ sentence, range } = {}] = notes;
     expect(notes).toHaveLength(1);
     expect(file.text.split('\n')[(range?.startLine ?? 0) - 1]?.trim().startsWith(marked)).toBe(true);
     expect(notesOnCommand(line)).toEqual([`new.yaml:${range?.startLine}: ${sentence}`]);
-    if (isRefused)
-      expect(await explainRefusal({ typed: 'kubectl apply', stderr, problems, files: [file] })).toMatchObject({ sentence, fix: undefined });
+
+    const refusal = await explainRefusal({ typed: 'kubectl apply', stderr, problems, files: [file] });
+    expect(refusal).toMatchObject({ sentence: isRefused ? sentence : undefined, fix: undefined });
 
     const translated = inLanguage('zh-CN', () => findNewerFeatures(file.text))[0]?.sentence;
     expect(translated).toMatch(/\p{Script=Han}/u);

@@ -9,7 +9,7 @@ import type { EtcdResponse } from '../../wire/etcd.ts';
 import { KUBEADM } from '../../wire/setup.ts';
 import type { ApiCall, ClusterInfoResponse, EtcdCall, EtcdReading, KubeadmCall } from '../../wire/setup.ts';
 import type { KubernetesVersion } from '#lib/kubernetes/version.ts';
-import { kubeadmIdentity } from '../../installer.ts';
+import { kubeadmIdentity } from '../../client/kubeadm-identity.ts';
 
 function requestOf({ verb, gvr, namespace = '', name = '', body }: ApiCall): ReturnType<typeof getRequest> {
   switch (verb) {
