@@ -172,6 +172,18 @@ it('needs only kubectl apply and the stories for a Deployment and its Service, t
   expect(replies.filter(({ type }) => type === 'failure')).toEqual([]);
 });
 
+const CLAIM = `apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {storageClassName: missing, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}`;
+
+const POD_WITH_AFFINITY = `apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec:
+  containers: [{name: web, image: 'nginx:1.27'}]
+  affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone, labelSelector: {}}]}}`;
+
 it.each<[string, readonly Command[]]>([
   ['the step at the playhead', [open(configOf(1)), { type: 'query', query: { type: 'storyStep' } }]],
   ['the next step', [open(configOf(1)), { type: 'query', query: { type: 'nextStep' } }]],
@@ -182,6 +194,8 @@ it.each<[string, readonly Command[]]>([
   ['a command other than apply', [open(configOf(1)), look('get pods'), kubectl('create namespace shop'), RESULT]],
   ['an operator', [open(configOf(1)), apply(WEBSITE_OPERATOR.manifest.text), RESULT]],
   ['a CronJob in a time zone', [open(configOf(1)), apply(ZONED_CRON_JOB), RESULT]],
+  ['a claim', [open(configOf(1)), apply(CLAIM), RESULT]],
+  ['a pod with an affinity', [open(configOf(1)), apply(POD_WITH_AFFINITY), RESULT]],
   ["the API server's metrics", [open(configOf(1)), look('get --raw /metrics')]],
   ['a generated manifest', [open(configOf(1)), look('create deployment web --image=nginx --dry-run=client -o yaml')]],
   ['a command in a container', [open(configOf(1)), kubectl('create job once --image=busybox -- date'), RESULT, look('explain job')]],

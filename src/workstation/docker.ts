@@ -1,6 +1,6 @@
 // docker in the terminal. It logs in to the default machine and runs the command there, with the editor's files.
 import { NO_NODE_IS_ON } from '#lib/kubernetes/messages/phrases.ts';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import { SYN_TIMEOUT_US } from '#sim/linux/reach.ts';
 import { DEFAULT_MACHINE } from '#sim/wire/docker.ts';
 import { KubectlError } from '#workstation/kubectl/errors.ts';

@@ -1,7 +1,7 @@
 // The commands of a lesson: one program with quoted arguments and an optional `< FILE`. Nothing is expanded.
 import type { CommandLine, FileText } from '#protocol/index.ts';
 import { cleanPath } from '#lib/shell/paths.ts';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import { dockerNeeds } from '#lib/shell/programs/docker-line.ts';
 
 const OTHER_PROGRAMS = ['curl', 'wget', 'docker', 'helm', 'kind', 'minikube', 'ssh', 'sleep', 'date'] as const;

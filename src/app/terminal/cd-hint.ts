@@ -1,6 +1,6 @@
 // Says which `cd` a command needs, if it misses a file that an opened folder has. A README assumes that its reader is in the project.
 import { type Directory, HOME, pathBelow } from './directory.ts';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import type { ProgramResult } from './output.ts';
 import type { Process } from './process.ts';
 

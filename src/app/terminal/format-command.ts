@@ -1,4 +1,4 @@
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 
 /** Returns a command as it would be typed. */
 export const formatCommand = ({ program, args }: { readonly program?: string | undefined; readonly args: readonly string[] }): string =>

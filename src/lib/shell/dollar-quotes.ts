@@ -1,7 +1,7 @@
 // Bash's $'…' strings, in which escapes such as \n are decoded.
 import { perDialect } from './dialect.ts';
 import { decodeEscapes } from './programs/printf.ts';
-import { singleQuoted } from './tokens.ts';
+import { singleQuoted } from './quote.ts';
 
 const HERE_DOCUMENT = /(?<!<)<<-?[ \t]*['"\\]?(?<delimiter>\w+).*?\n\t*\k<delimiter>(?=\n|$)/.source;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseLine, parseShell } from './parser.ts';
-import { quote } from './tokens.ts';
+import { quote } from './quote.ts';
 import { expandWord } from './words.ts';
 import type { ShellScope } from './words.ts';
 

@@ -1,6 +1,7 @@
 // Splits a script into operators and words. A newline becomes `;`, and a here-document becomes a here-string.
 import { perDialect } from './dialect.ts';
 import type { Dialect } from './dialect.ts';
+import { singleQuoted } from './quote.ts';
 import { ShellSyntaxError } from './syntax.ts';
 
 const OPERATOR = /\n|;;|;|&&|\|\||\||&(?!>)|\(|\)|\{(?=\s)|\}(?=\s|;|$)/.source;
@@ -31,13 +32,6 @@ const BEFORE_COMMAND = new Set('; & && || | ! { ( for while until if then elif e
 function conditionTokens(text: string, dialect: Dialect): readonly string[] {
   const words = text.match(PATTERNS[dialect].conditionWord) ?? [];
   return ['[[', ...words.flatMap((word) => (word === '&&' || word === '||' ? [']]', word, '[['] : [word])), ']]'];
-}
-
-export const singleQuoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
-
-/** Quotes a word so that the shell reads it back unchanged. */
-export function quote(word: string): string {
-  return /^[\w@%+=:,./-]+$/.test(word) ? word : singleQuoted(word);
 }
 
 const HERE_DOCUMENT = /<<-?[ \t]*(['"]?)(\w+)\1([^\n]*)\n((?:[^\n]*\n)*?)[ \t]*\2(?=\n|$)/g;

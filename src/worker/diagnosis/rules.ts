@@ -3,8 +3,6 @@ import type { Finding } from '#protocol/diagnosis.ts';
 import type { BuiltInKind } from '#sim/api/kinds/index.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import { builtInKindOf } from '../reading/picture-kinds.ts';
-import { bindingFindings, policyBindingFindings, roleFindings } from './access/access-findings.ts';
-import { autoscalerFindings } from './workloads/autoscaler-findings.ts';
 import { callFindings } from './calls/call-findings.ts';
 import { commandFindings } from './access/command-findings.ts';
 import { componentFindings } from './cluster/component-findings.ts';
@@ -16,16 +14,14 @@ import { dataNotes } from './storage/data-findings.ts';
 import { diskNotes } from './storage/disk-notes.ts';
 import type { Examination } from './examination.ts';
 import { federationFindings } from './cluster/federation-findings.ts';
-import { gatewayFindings, ingressFindings, routeFindings } from './network/ingress-findings.ts';
+import type * as FurtherRules from './further-rules.ts';
+import { furtherRules } from './lazy-modules.ts';
 import { loopFindings } from './containers/loop-findings.ts';
 import { manifestNotes } from './cluster/manifest-findings.ts';
 import { nodeFindings } from './cluster/node-findings.ts';
 import { conditionFindings, finalizerFindings } from './cluster/object-findings.ts';
-import { policyFindings } from './network/policy-findings.ts';
-import { secretFindings } from './access/secret-findings.ts';
 import { serviceFindings } from './network/service-findings.ts';
 import { setupFindings } from './cluster/setup-findings.ts';
-import { claimFindings, volumeFindings } from './storage/storage-findings.ts';
 import { lingeringFindings, namespaceFindings } from './cluster/termination-findings.ts';
 import { workloadNotes } from './workloads/workload-notes.ts';
 
@@ -51,6 +47,11 @@ function workloadFindings(examination: Examination, workload: ApiObject): readon
   ];
 }
 
+/** Returns a rule that asks for its module only when it is applied. */
+function further(name: keyof typeof FurtherRules & `${string}Findings`): Rule {
+  return (examination, object) => furtherRules.get()[name](examination, object);
+}
+
 const BUILT_IN_RULES: Readonly<Partial<Record<BuiltInKind, Rule>>> = {
   Pod: workloadFindings,
   Deployment: workloadFindings,
@@ -64,21 +65,21 @@ const BUILT_IN_RULES: Readonly<Partial<Record<BuiltInKind, Rule>>> = {
   Namespace: namespaceFindings,
   PodDisruptionBudget: budgetFindings,
   Service: serviceFindings,
-  Ingress: ingressFindings,
-  NetworkPolicy: policyFindings,
-  PersistentVolumeClaim: claimFindings,
-  PersistentVolume: volumeFindings,
-  Secret: secretFindings,
-  Role: roleFindings,
-  ClusterRole: roleFindings,
-  RoleBinding: bindingFindings,
-  ClusterRoleBinding: bindingFindings,
-  ValidatingAdmissionPolicyBinding: policyBindingFindings,
-  MutatingAdmissionPolicyBinding: policyBindingFindings,
-  HorizontalPodAutoscaler: autoscalerFindings,
+  Ingress: further('ingressFindings'),
+  NetworkPolicy: further('policyFindings'),
+  PersistentVolumeClaim: further('claimFindings'),
+  PersistentVolume: further('volumeFindings'),
+  Secret: further('secretFindings'),
+  Role: further('roleFindings'),
+  ClusterRole: further('roleFindings'),
+  RoleBinding: further('bindingFindings'),
+  ClusterRoleBinding: further('bindingFindings'),
+  ValidatingAdmissionPolicyBinding: further('policyBindingFindings'),
+  MutatingAdmissionPolicyBinding: further('policyBindingFindings'),
+  HorizontalPodAutoscaler: further('autoscalerFindings'),
 };
 
-const GATEWAY_RULES: Readonly<Record<string, Rule>> = { Gateway: gatewayFindings, HTTPRoute: routeFindings };
+const GATEWAY_RULES: Readonly<Record<string, Rule>> = { Gateway: further('gatewayFindings'), HTTPRoute: further('routeFindings') };
 
 /** The resources that are examined besides workloads, nodes and custom resources, by their prefixes in etcd. */
 export const EXAMINED_RESOURCES: readonly string[] = [

@@ -23,6 +23,7 @@ import * as sim from '#sim/lazy-modules.ts';
 import { imageFactsModule } from '#sim/node/runtime/lazy-modules.ts';
 import { dockerCli } from '#sim/software/docker/cli/lazy-modules.ts';
 import { federationModule, openApiDocuments, queries, snapshotLoader } from './lazy-modules.ts';
+import { furtherRules } from '../diagnosis/lazy-modules.ts';
 import { federationReader, setupFacts } from '../reading/lazy-modules.ts';
 import { browserModule } from '#workstation/browser/lazy-modules.ts';
 import { attemptQueries, editQueries, gameQueries } from '../queries/scheduling/lazy-modules.ts';
@@ -56,7 +57,7 @@ const SHELL: Needs = [nodeShell, onDemandSoftware, re2, imageLayouts, machineOut
 const BROWSER: Needs = [browserModule, ...SHELL];
 
 /** The trials run kubectl in copies of the cluster, and their cures add probes and hooks. */
-const TRIALS: Needs = [queries, trialQueries, commands, allKubectlCommands, ...SHELL];
+const TRIALS: Needs = [queries, trialQueries, commands, allKubectlCommands, furtherRules, ...SHELL];
 
 /** A query that is not listed needs `queries`. */
 const BY_QUERY: Table<Query['type']> = {
@@ -87,7 +88,7 @@ const BY_QUERY: Table<Query['type']> = {
   dashboardParse: [queries, dashboardQueries],
   dashboardSend: [queries, dashboardQueries, sim.dashboard],
   dashboardTable: [queries, dashboardQueries],
-  experiment: [queries, experimentQueries, commands, allKubectlCommands],
+  experiment: [queries, experimentQueries, commands, allKubectlCommands, furtherRules],
   kindExport: [queries, kindExport],
   lanes: [queries, laneQueries],
   logPipeline: [queries, loggingQueries],
@@ -110,7 +111,7 @@ const BY_QUERY: Table<Query['type']> = {
 /** The programs beside kubectl run in the shell, and some need more. */
 const BY_PROGRAM: Table<NonNullable<CommandLine['program']>> = {
   docker: [dockerCli, dockerDaemon],
-  helm: [helmModule, releaseQueries],
+  helm: [helmModule, releaseQueries, furtherRules],
   ssh: [dockerCli, dockerDaemon, sim.nodeAdmin],
 };
 
@@ -126,6 +127,10 @@ const BY_ARGUMENT: ReadonlyMap<string, Needs> = new Map([
   ['explain', [openApiDocuments]],
   ['port-forward', [machineOutcomes]],
 ]);
+
+/** The kinds of a first manifest. Nearly every other kind has its findings in `furtherRules`, or creates objects that do. */
+const PLAIN_KINDS: ReadonlySet<unknown> = new Set(['ConfigMap', 'Deployment', 'Namespace', 'Pod', 'Service']);
+const FURTHER_POD_FIELDS = /"(?:affinity|topologySpreadConstraints|ephemeral)":/;
 
 const BY_KIND: ReadonlyMap<unknown, Needs> = new Map<string, Needs>([
   ['CronJob', [zoneDatabase]],
@@ -182,7 +187,14 @@ function imageNeeds({ image, command, args, stdin, lifecycle, ...rest }: Readonl
 function objectNeeds(object: Readonly<Record<string, unknown>>): Needs {
   const containers = containersOf(object);
   const hasDatabase = containers.some(({ image }) => typeof image === 'string' && engineOf({ image }));
-  return [...(BY_KIND.get(object['kind']) ?? []), ...containers.flatMap(containerNeeds), ...(hasDatabase ? [databaseServers] : [])];
+  const isPlain = PLAIN_KINDS.has(object['kind']) && !FURTHER_POD_FIELDS.test(JSON.stringify(object['spec'] ?? {}));
+
+  return [
+    ...(BY_KIND.get(object['kind']) ?? []),
+    ...containers.flatMap(containerNeeds),
+    ...(hasDatabase ? [databaseServers] : []),
+    ...(isPlain ? [] : [furtherRules]),
+  ];
 }
 
 /** `kubectl get` sorts the fields that it prints. Other commands may print them in Go's order. */
@@ -194,7 +206,7 @@ function printerNeeds(args: readonly string[]): Needs {
 function commandLineNeeds({ program, args, files }: CommandLine): Needs {
   if (program) return [commands, ...SHELL, ...(BY_PROGRAM[program] ?? [])];
   const objects = files.flatMap((file) => parseManifest(file).documents.map(({ object }) => object));
-  const kubectl = args[0] === 'apply' ? [commands] : [commands, allKubectlCommands];
+  const kubectl = args[0] === 'apply' ? [commands] : [commands, allKubectlCommands, furtherRules];
   const byArgument = args.flatMap((word) => BY_ARGUMENT.get(word.replace(/=.*/s, '')) ?? []);
   return [...kubectl, ...byArgument, ...printerNeeds(args), ...objects.flatMap(objectNeeds)];
 }
@@ -204,7 +216,7 @@ function requestNeeds({ url }: HttpRequest): Needs {
   if (url.endsWith('/metrics')) return [featureMetrics];
 
   // An external client may send any object.
-  return [cel, customResources, zoneDatabase, ...SHELL];
+  return [cel, customResources, zoneDatabase, furtherRules, ...SHELL];
 }
 
 function inputNeeds(input: UserInput): Needs {

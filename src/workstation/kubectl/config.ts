@@ -1,7 +1,7 @@
 // The kubeconfig: the cluster, user and namespace to use (models client-go's tools/clientcmd).
 import { klogLine } from '#lib/kubernetes/klog.ts';
 import { parseGoDuration } from '#lib/go/duration.ts';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import { KubectlError } from './errors.ts';
 import type { Flags } from './flags.ts';
 import type { KubeConfig, ClusterEntry, UserEntry, ContextEntry } from './default-config.ts';

@@ -1,5 +1,5 @@
 // Reduces a project's instructions to the commands that its plan reads, so that a hand-in has the same plan and no further password.
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import { groupBy } from '#lib/base/group-by.ts';
 import type { FileText } from '#protocol/index.ts';
 import { formatCommand } from '#app/state/command-line.ts';

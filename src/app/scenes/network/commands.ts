@@ -1,7 +1,7 @@
 // The commands behind the controls of the Network view.
 import { parseDocument } from 'yaml';
 import type { RequestSender, RequestTarget } from '#protocol/index.ts';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 
 const TIMEOUT_SECONDS = '3';
 const DEBUG_IMAGE = 'busybox:1.36';

@@ -1,6 +1,6 @@
 // The kubectl arguments behind the Storage view's controls.
 import type { StoragePod } from '#protocol/index.ts';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 
 export const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 

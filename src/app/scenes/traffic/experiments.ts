@@ -1,6 +1,6 @@
 // Predefined pairs of futures to compare. The two command lists in a pair differ in one respect.
 import type { AppObject, AppsAnswer } from '#protocol/index.ts';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import { LinkIndex } from '../apps/bands.ts';
 import { patchCommand, rolloutCommand, scaleCommand } from '../apps/commands.ts';
 

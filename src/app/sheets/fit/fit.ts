@@ -1,5 +1,5 @@
 // Fits a sheet's command to this cluster, which lacks the author's generated names, addresses and folders.
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import type { Directory } from '#app/terminal/directory.ts';
 import { kubectlAliasIn } from '../read/command-lines.ts';
 import type { Command, Sheet, Step } from '../sheet.ts';

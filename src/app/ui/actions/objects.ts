@@ -5,7 +5,7 @@ import { clearSelection } from '#app/state/selection.ts';
 import { world } from '#app/state/store.ts';
 import { closeInspector, showTerminalBeside } from './layout.ts';
 import { notify, reasonOf } from '../kit/notices.ts';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 
 export function commandLine(args: readonly string[]): string {
   return ['kubectl', ...args].map(quote).join(' ');

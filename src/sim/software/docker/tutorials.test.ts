@@ -1,6 +1,6 @@
 // Steps of beginners' Docker tutorials that must give the real result, or say what is not simulated.
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import { DEFAULT_CONFIG } from '#app/state/config.ts';
 import { PageCluster } from '#testing/page-cluster.ts';
 import { PageTerminal } from '#testing/page-terminal.ts';

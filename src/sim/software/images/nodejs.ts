@@ -2,7 +2,7 @@
 import { fail } from '#lib/shell/program.ts';
 import { readArgs } from '#lib/shell/programs/args.ts';
 import type { Args } from '#lib/shell/programs/args.ts';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import { absolute } from '../../linux/files.ts';
 import { runAppServer, serveAt } from './app-servers.ts';
 import {

@@ -8,9 +8,7 @@ import { topOwnerOf } from '../../reading/owners.ts';
 import { isPreinstalled } from '../../reading/user-objects.ts';
 import type { Examination } from '../examination.ts';
 import { findingOf, templateOf } from '../finding.ts';
-import { ineffectiveRuleNotes } from './ineffective-rules.ts';
-import { selfDefeatingRuleNotes } from './self-defeating-rules.ts';
-import { spreadNotes } from './spread-notes.ts';
+import { furtherRules } from '../lazy-modules.ts';
 
 const KINDS_WITH_REPLICAS: ReadonlySet<string> = new Set(['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController']);
 
@@ -51,6 +49,7 @@ export function placementNotes(examination: Examination, examined: ApiObject): r
   const [pod] = pods;
   if (!pod || isChanging) return [];
 
+  const { ineffectiveRuleNotes, selfDefeatingRuleNotes, spreadNotes } = furtherRules.get();
   const isPlaced = pods.every(({ spec }) => spec?.nodeName);
   const notes = [
     ...selfDefeatingRuleNotes(cluster, workload, pods),

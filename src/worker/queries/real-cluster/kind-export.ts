@@ -2,7 +2,7 @@
 import { stringify } from 'yaml';
 import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import type { KindExportAnswer } from '#protocol/real-cluster.ts';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import type { Node, Secret, Service } from '#sim/api/generated/types.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';

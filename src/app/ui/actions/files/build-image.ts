@@ -1,5 +1,5 @@
 // The editor's action for a Dockerfile.
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import { showTerminal } from '../layout.ts';
 import { HOME } from '#app/terminal/directory.ts';
 import { start, useDirectory } from '../terminal/session.ts';

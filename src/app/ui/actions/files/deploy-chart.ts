@@ -1,5 +1,5 @@
 // Runs the editor's Install or Upgrade in the terminal, where it can be recalled with other flags.
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import { HOME } from '#app/terminal/directory.ts';
 import type { ChartCommand } from '#app/project/charts.ts';
 import { showTerminal } from '../layout.ts';

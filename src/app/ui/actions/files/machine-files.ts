@@ -1,5 +1,5 @@
 // Files on a machine that `vi` opens in the editor. Their tabs are named as scp would name them: `node-1:/etc/fstab`.
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import { world } from '#app/state/store.ts';
 import { activateFile, fileNamed, flushEdits, writeFile } from './files.ts';
 

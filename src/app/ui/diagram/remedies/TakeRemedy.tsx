@@ -13,7 +13,7 @@ import { type EditorFile, fileWithId, flushEdits, useFiles } from '#app/ui/actio
 import { editFiles } from '#app/ui/actions/trials/edit-files.ts';
 import { useSearchedFiles } from '#app/ui/diagram/findings/useLocated.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import { type FileRemedy, type KubectlArgs, REMEDY_FILE, type Remedy, type RemedyPlan } from '#protocol/remedies.ts';
 import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { noteFixTaken } from '#app/ui/actions/hints.ts';

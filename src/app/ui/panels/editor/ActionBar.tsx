@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { fileTypeOf } from '#lib/base/file-type.ts';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import { useWorld } from '#app/state/store.ts';
 import { roleOf } from '#app/project/roles.ts';
 import type { ApplyTarget } from '#app/project/targets.ts';

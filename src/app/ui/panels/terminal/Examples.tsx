@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { useWorld, type WorldState } from '#app/state/store.ts';
 import { activeFile, useFiles } from '../../actions/files/files.ts';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import { start } from '../../actions/terminal/session.ts';
 import styles from './Terminal.module.css';
 import { useViewRules } from '../../actions/useViewRules.ts';

@@ -1,6 +1,6 @@
 import '#app/ui/actions/releases.ts';
 import { useTranslation } from 'react-i18next';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import { applyFile } from '#app/ui/actions/files/answers.ts';
 import { useChart } from '#app/ui/actions/files/chart.ts';
 import { Button } from '#app/ui/kit/Button.tsx';

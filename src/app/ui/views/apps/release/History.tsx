@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ReleaseSummary, RevisionChange, RevisionSummary } from '#protocol/releases.ts';
-import { quote } from '#lib/shell/tokens.ts';
+import { quote } from '#lib/shell/quote.ts';
 import { runCommandLine } from '#app/ui/actions/objects.ts';
 import { Zone } from '#app/ui/diagram/Card.tsx';
 import { Button } from '#app/ui/kit/Button.tsx';
