@@ -12,6 +12,8 @@ type Pair = readonly [recorded: unknown, fresh: unknown];
 function identityOf(item: unknown): unknown {
   if (!isObject(item)) return JSON.stringify(item);
   const { metadata, name, type } = item;
+  // The volume of a pod's token has a random suffix.
+  if (typeof name === 'string' && name.startsWith('kube-api-access-')) return 'kube-api-access';
   return (isObject(metadata) ? metadata['name'] : name) ?? type ?? JSON.stringify(item);
 }
 

@@ -5,17 +5,18 @@ import { comparable, memberPath, withoutColumnTexts } from '#testing/parity/api/
 import { type FieldDifference, differingFields } from '../differing-fields.ts';
 import { kindNamed } from '../kind-names.ts';
 import type { Difference } from '../recorder.ts';
+import { setUpReasonOf } from './set-up-reasons.ts';
 
 /** `/apis/apps/v1/namespaces/shop/deployments/web` gives `Deployment`. */
-function kindOfRequest({ request, expect }: Step): string {
+function kindOfRequest({ request }: Step): string {
   const resource = /^\/(?:api|apis\/[^/]+)\/[^/]+\/(?:watch\/)?(?:namespaces\/[^/?]+\/(?!status|finalize))?([^/?]+)/.exec(
     request.path,
   )?.[1];
   if (resource === undefined) return 'Discovery and server information';
 
-  const answeredKind = isObject(expect.body) && expect.body['kind'] !== 'Status' ? expect.body['kind'] : undefined;
-  const isReview = typeof answeredKind === 'string' && answeredKind.endsWith('Review');
-  return kindNamed(resource) ?? (isReview ? answeredKind : 'Custom and other resources');
+  // Reviews are not stored, so they are not among the built-in kinds.
+  const sentKind = isObject(request.body) ? String(request.body['kind']) : '';
+  return kindNamed(resource) ?? (sentKind.endsWith('Review') ? sentKind : 'Custom and other resources');
 }
 
 function blankIgnored(value: unknown, ignored: readonly string[], path = '$'): unknown {
@@ -25,10 +26,11 @@ function blankIgnored(value: unknown, ignored: readonly string[], path = '$'): u
   return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, blankIgnored(member, ignored, memberPath(path, key))]));
 }
 
-/** Returns the parts of a body that the parity test compares. */
+/** Returns the parts of a body that the parity test compares. Text is compared line by line. */
 function comparedBody(step: Step): unknown {
   const body = step.unordered ? comparable(step.expect.body, step) : step.expect.body;
-  return blankIgnored(withoutColumnTexts(body), step.ignore ?? []);
+  const compared = blankIgnored(withoutColumnTexts(body), step.ignore ?? []);
+  return typeof compared === 'string' ? compared.split('\n') : compared;
 }
 
 /** Returns the messages of a refusal by the field that they are about, such as `spec.ports[].name (error)`. */
@@ -47,8 +49,15 @@ function outcomeOf({ status, body }: Answer): string {
   return isObject(body) && typeof body['message'] === 'string' ? `${status} ${body['message']}` : String(status);
 }
 
-/** The object's fields have the same path in a list and in a watch event as on their own. */
-const LIST_PREFIX = /^(items\[\]|\[\]\.object)\./;
+function watchErrorOf({ body }: Answer): string | undefined {
+  const event: unknown = Array.isArray(body) ? body.find((item) => isObject(item) && item['type'] === 'ERROR') : undefined;
+  return isObject(event) && isObject(event['object']) ? String(event['object']['message']) : undefined;
+}
+
+/** Gives a field the same path in a list and in a watch event as in the object itself. */
+function fieldOfObject(path: string): string {
+  return path === '' || path === '[]' ? '(body)' : path.replace(/^(items\[\]|\[\]\.object)\./, '');
+}
 
 function stepDifferences(recorded: Step, fresh: Step): readonly FieldDifference[] {
   const [recordedBody, freshBody] = [comparedBody(recorded), comparedBody(fresh)];
@@ -60,12 +69,15 @@ function stepDifferences(recorded: Step, fresh: Step): readonly FieldDifference[
     return fields.map((field) => ({ field, recorded: outcomeOf(recorded.expect), new: outcomeOf(fresh.expect) }));
   }
 
+  const watchErrors = differingFields(watchErrorOf(recorded.expect), watchErrorOf(fresh.expect), '(watch error)');
+  if (watchErrors.length > 0) return watchErrors;
+
   const headers = differingFields({ ...recorded.expect, body: undefined }, { ...fresh.expect, body: undefined });
   // A refusal's message repeats the errors of its fields.
   const body = errors.length > 0 ? errors : differingFields(recordedBody, freshBody);
   return [
     ...headers.map((difference) => ({ ...difference, field: `(${difference.field.replace('[]', '')})` })),
-    ...body.map((difference) => ({ ...difference, field: difference.field.replace(LIST_PREFIX, '') || '(body)' })),
+    ...body.map((difference) => ({ ...difference, field: fieldOfObject(difference.field) })),
   ];
 }
 
@@ -76,6 +88,7 @@ export function scenarioDifferences(recorded: Scenario, fresh: Scenario): readon
       case: recorded.id,
       step: `step ${i + 1}, ${step.name}`,
       ...difference,
+      setUpReason: setUpReasonOf(difference),
     })),
   );
 }

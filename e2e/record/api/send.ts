@@ -7,18 +7,21 @@ import { type PreparedRequest, WATCH_MS, answerOf, captureVariables, prepareRequ
 
 const RESPONSE_LIMIT_MS = 90_000;
 
-/**
- * The API server admits and authorizes requests from caches, which lag behind a write. These are the pauses after a write to a resource.
- * Policies are compiled once a second, and a custom resource is served only after several controllers have run.
- */
-const CACHE_DELAYS_MS: readonly (readonly [path: RegExp, ms: number])[] = [
-  [/\/(customresourcedefinitions|\w+admissionpolic\w+)\b/, 2000],
-  [/\/(\w*roles|\w*rolebindings|\w+classes|limitranges|resourcequotas|serviceaccounts|nodes)\b|\/namespaces(\/[^/]+)?$/, 100],
-];
+/** Policies are compiled once a second, and a custom resource is served only after several controllers have run. */
+const SLOW_TO_TAKE_EFFECT = /\/(customresourcedefinitions|\w+admissionpolic\w+)\b/;
+const SLOW_EFFECT_MS = 2000;
+/** Admission and authorization read these resources from caches. A new namespace or service account is found without one. */
+const CACHED = /\/(\w*roles|\w*rolebindings|\w+classes|limitranges|resourcequotas|nodes)\b|\/serviceaccounts\/|\/namespaces\/[^/]+$/;
+const CACHE_LAG_MS = 250;
 
-function cacheDelayMs({ request: { method, path } }: Step, { status }: Answer): number {
-  if (method === 'GET' || status >= 300) return 0;
-  return CACHE_DELAYS_MS.find(([resources]) => resources.test(path))?.[1] ?? 0;
+/** Returns how long a write needs to take effect. A scenario that states its own pauses gets no others. */
+function pauseAfterMs({ steps }: Scenario, { request: { method, path } }: Step, { status }: Answer): number {
+  if (method === 'GET' || status >= 300 || steps.some(({ settleMs }) => settleMs !== undefined)) return 0;
+  if (SLOW_TO_TAKE_EFFECT.test(path)) return SLOW_EFFECT_MS;
+
+  // Any object can be the parameter of a policy.
+  const hasPolicy = steps.some((step) => step.request.path.includes('admissionpolic'));
+  return hasPolicy || CACHED.test(path) ? CACHE_LAG_MS : 0;
 }
 
 function open(agent: Agent, { method, url, headers, body, token }: PreparedRequest): Promise<IncomingMessage> {
@@ -59,10 +62,10 @@ function readBody(response: IncomingMessage, watch: Step['watch']): Promise<stri
 export async function sendScenario(agent: Agent, scenario: Scenario): Promise<readonly Answer[]> {
   const variables = new Map<string, unknown>();
   const answers: Answer[] = [];
-  let delayMs = 0;
+  let pauseMs = 0;
 
   for (const step of scenario.steps) {
-    await sleep(Math.max(delayMs, step.settleMs ?? 0));
+    await sleep(Math.max(pauseMs, step.settleMs ?? 0));
     const response = await open(agent, prepareRequest(step, variables));
     const status = response.statusCode ?? 0;
     const watch = status === 200 ? step.watch : undefined;
@@ -72,10 +75,10 @@ export async function sendScenario(agent: Agent, scenario: Scenario): Promise<re
     const answer = answerOf({ status, headers, body }, watch ? completeLines(body) : [], step);
     captureVariables(step, answer, variables);
     answers.push(answer);
-    delayMs = cacheDelayMs(step, answer);
+    pauseMs = pauseAfterMs(scenario, step, answer);
   }
 
   // The next scenario must not meet a policy that this one has just deleted.
-  await sleep(delayMs);
+  await sleep(pauseMs);
   return answers;
 }

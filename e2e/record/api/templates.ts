@@ -36,7 +36,8 @@ const NUMBERED_PATTERNS: Readonly<Record<string, RegExp>> = {
   port: /(?<=\d:)3\d{4}(?=\/)/g,
 };
 const TIME_PATTERNS = ['time', 'microtime', 'gotime'].map((form) => [form, new RegExp(FORMS[form] ?? '', 'g')] as const);
-const AGE = new RegExp(`^${FORMS['age']}$`);
+/** Finds the age in the table cells `5m` and `3 (5m ago)`. */
+export const AGE_IN_CELL = new RegExp(`^${FORMS['age']}$|${FORMS['age']}(?= ago\\))`);
 
 const isList = (body: unknown): boolean => isObject(body) && ('items' in body || 'rows' in body);
 
@@ -63,7 +64,7 @@ class Tokenizer {
     if (value === '') return value;
     if (path.endsWith('.metadata.continue')) return '<continue>';
     if (path.endsWith('.status.token')) return '<token>';
-    if (path.endsWith('.cells') && AGE.test(value)) return '<age>';
+    if (path.endsWith('.cells') && AGE_IN_CELL.test(value)) return value.replace(AGE_IN_CELL, '<age>');
     // The resource version of a whole list depends on other scenarios' writes, so it has no number.
     if (path === '.body.metadata.resourceVersion' && isList(answer.body)) return '<rv>';
     if (path.endsWith('.resourceVersion')) return this.token('rv', value);

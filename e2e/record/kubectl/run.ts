@@ -9,8 +9,7 @@ import { programPath } from '../../real/control-plane.ts';
 const COMMAND_LIMIT_MS = 60_000;
 const OUTPUT_LIMIT_BYTES = 64 * 1024 * 1024;
 /** A command starts no later than this within a second. */
-const LATEST_START_MS = 500;
-const READ_ATTEMPTS = 3;
+const LATEST_START_MS = 700;
 
 /** A word such as `45s` or `3d2h`. Amounts of CPU look the same, and are recognized by their context: `cpu: 100m`, `100m (5%)`. */
 export const AGE = /(?<=^|[\s(])(?<!cpu:? +)(?:\d+[smhdy]){1,2}(?=$|[\s)])(?! \(\d+%\))/gm;
@@ -24,11 +23,12 @@ export interface Run {
 }
 
 /** Returns undefined if the command does not end in time. */
-function runOnce({ args, files = {}, stdin = '' }: Recording, home: string): Promise<Run | undefined> {
+function execute({ args, files = {}, stdin = '' }: Recording, home: string): Promise<Run | undefined> {
   const cwd = mkdtempSync(join(home, 'command-'));
   for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
   // `kubectl diff` needs the PATH. Nothing else of the user's environment may reach kubectl, least of all their kubeconfig.
-  const env = { PATH: process.env['PATH'], HOME: home, KUBECONFIG: join(home, 'kubeconfig'), TZ: 'UTC' };
+  // GOGC saves the garbage collections of a process that ends within a moment.
+  const env = { PATH: process.env['PATH'], HOME: home, KUBECONFIG: join(home, 'kubeconfig'), TZ: 'UTC', GOGC: '800' };
   const options = { cwd, env, timeout: COMMAND_LIMIT_MS, killSignal: 'SIGKILL', maxBuffer: OUTPUT_LIMIT_BYTES } as const;
 
   return new Promise((resolve, reject) => {
@@ -46,19 +46,15 @@ function runOnce({ args, files = {}, stdin = '' }: Recording, home: string): Pro
   });
 }
 
-const secondOf = (ms: number): number => Math.floor(ms / 1000);
+const hasAges = (text = ''): boolean => text.search(AGE) >= 0;
 
 /**
- * The parity test computes ages from the time at which a command started, so a command should end within that second. It starts early
- * in a second, and one that only reads is repeated if it printed ages and was too slow. `home` holds the file `kubeconfig`.
+ * The parity test computes ages from the time at which a command started, so a command that prints ages or sets a time should end within
+ * that second. Such a command starts early in a second. `home` holds the file `kubeconfig`.
  */
 export async function runCommand(recording: Recording, home: string): Promise<Run | undefined> {
-  for (let attempt = 1; ; attempt++) {
-    const lateMs = Date.now() % 1000;
-    if (lateMs > LATEST_START_MS || attempt > 1) await sleep(1000 - lateMs);
-
-    const run = await runOnce(recording, home);
-    const hasUnsureAges = run !== undefined && secondOf(run.startMs) !== secondOf(Date.now()) && run.stdout.search(AGE) >= 0;
-    if (!hasUnsureAges || recording.mutates !== false || attempt === READ_ATTEMPTS) return run;
-  }
+  const dependsOnClock = recording.mutates !== false || hasAges(recording.stdout);
+  const lateMs = Date.now() % 1000;
+  if (dependsOnClock && lateMs > LATEST_START_MS) await sleep(1000 - lateMs);
+  return execute(recording, home);
 }
