@@ -4,4 +4,5 @@ import type { Recorder } from './recorder.ts';
 export const RECORDERS: Readonly<Record<string, () => Promise<Recorder>>> = {
   api: async () => (await import('./api/record.ts')).recordApi,
   kubectl: async () => (await import('./kubectl/record.ts')).recordKubectl,
+  data: async () => (await import('./data/record.ts')).recordDataFiles,
 };
