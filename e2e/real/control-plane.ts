@@ -109,8 +109,13 @@ export class ControlPlane {
     const flags: Flags = { kubeconfig: this.path('admin.json'), 'leader-elect': 'false', 'secure-port': '0', 'kube-api-qps': '300' };
     this.run('scheduler', 'kube-scheduler', commandLine(flags, this.options.schedulerFlags));
 
-    // The node lifecycle controller would mark nodes without a kubelet as unreachable.
-    const managerFlags: Flags = { ...flags, controllers: '*,-node-lifecycle-controller' };
+    const managerFlags: Flags = {
+      ...flags,
+      // The node lifecycle controller would mark nodes without a kubelet as unreachable.
+      controllers: '*,-node-lifecycle-controller',
+      'service-account-private-key-file': this.path('accounts.key'),
+      'root-ca-file': this.path('certificates/apiserver.crt'),
+    };
     this.run('controllers', 'kube-controller-manager', commandLine(managerFlags, this.options.controllerManagerFlags));
     await this.waitFor('controllers', async () => (await fetch(`${this.adminUrl}/api/v1/namespaces/default/serviceaccounts/default`)).ok);
   }

@@ -17,6 +17,7 @@ import type { FakeKubeletInput, FakeKubeletState } from './fake-kubelet.ts';
 import { RECORDER, recorder } from './recorder.ts';
 import type { RecorderInput, RecorderState } from './recorder.ts';
 import { requestSpec } from './rest.ts';
+import type { ScenarioCluster } from './scenario-cluster.ts';
 import type { RecordedRequest } from './scenario.ts';
 import { CURRENT_BEHAVIOR, VERSION_OPTIONS } from '#lib/base/compat/versions.ts';
 
@@ -64,21 +65,17 @@ const EPOCH_SHIFT_US = 660_000;
 /** More events than any step needs. It stops a message loop from hanging the tests. */
 const EVENT_BUDGET = 3_000_000;
 
-/** `--node-monitor-period=1s` → `controller-manager.node-monitor-period`: `1s` */
-function options(kcmFlags: readonly string[]): Readonly<Record<string, string>> {
+/** Returns all flags of a recorded cluster. `--node-monitor-period=1s` becomes `controller-manager.node-monitor-period`: `1s`. */
+export function recordedFlags(kcmFlags: readonly string[]): Readonly<Record<string, string>> {
   const flags = kcmFlags.map((flag) => /^--([^=]+)=(.*)$/.exec(flag)).filter((match) => match !== null);
-  return {
-    ...VERSION_OPTIONS[CURRENT_BEHAVIOR],
-    ...RECORDED_FLAGS,
-    ...Object.fromEntries(flags.map(([, name, value]) => [`controller-manager.${name}`, value ?? ''])),
-  };
+  return { ...RECORDED_FLAGS, ...Object.fromEntries(flags.map(([, name, value]) => [`controller-manager.${name}`, value ?? ''])) };
 }
 
 /** Booted control planes, keyed by seed and flags. Copying one is much faster than booting. */
 const booted = new Map<string, Kernel>();
 
 /** Drives the kernel on behalf of a scenario, which runs outside of virtual time. */
-export class Cluster {
+export class Cluster implements ScenarioCluster {
   readonly kernel: Kernel;
   private asked = 0;
 
@@ -96,7 +93,7 @@ export class Cluster {
       type: 'boot',
       components: ['apiserver', 'controller-manager', 'scheduler'],
       nodes: [],
-      options: options(kcmFlags),
+      options: { ...VERSION_OPTIONS[CURRENT_BEHAVIOR], ...recordedFlags(kcmFlags) },
     };
     this.kernel.input('cluster', boot);
     this.kernel.runUntil(BOOT_STEPS_US);
@@ -141,7 +138,7 @@ export class Cluster {
     return true;
   }
 
-  /** Runs until the condition holds, checking only when the recorder has seen something new. Cheaper than `until`. */
+  /** Cheaper than `until`, because it checks less often. */
   untilSeen(condition: () => boolean, limitMs: number): boolean {
     let checked = -1;
     return this.until(() => {
@@ -175,14 +172,12 @@ export class Cluster {
     this.kernel.input(METRICS_SERVER, { type: 'start' });
   }
 
-  /** Sets the CPU usage of a namespace's pods. */
   setLoad(namespace: string, load: Load): void {
     const input: FakeMetricsInput = { type: 'load', namespace, load };
     this.kernel.input(METRICS_SERVER, input);
     this.kernel.step();
   }
 
-  /** Sends an input to the fake kubelet and waits for its immediate writes. */
   operate(input: FakeKubeletInput): void {
     this.kernel.input(FAKE_KUBELET, input);
     this.kernel.step();

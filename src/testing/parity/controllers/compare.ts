@@ -201,7 +201,7 @@ function compareOrder({ expect: { order, orderNodes, orderVariants } }: Scenario
 }
 
 /** Fields that depend on an arbitrary choice among equal nodes. */
-const FREE_CHOICE: ReadonlySet<string> = new Set(['nodeName', 'hostIP', 'zone']);
+export const FREE_CHOICE: ReadonlySet<string> = new Set(['nodeName', 'hostIP', 'zone']);
 
 function compareFinal({ expect: { final, finalSometimes }, nodesMatter }: Scenario, recording: Recording): Verdict {
   const differences = Object.entries(final).map(([key, want]) => {

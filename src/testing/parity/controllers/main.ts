@@ -35,10 +35,10 @@ function describeSection({ name, failures }: Section): string {
 }
 
 /** Plays one scenario, prints its verdict, and returns the sections that failed. */
-function check(scenario: Scenario): readonly string[] {
+async function check(scenario: Scenario): Promise<readonly string[]> {
   const { id, slug } = scenario;
   try {
-    const run = playScenario(scenario, Number(args.seed));
+    const run = await playScenario(scenario, Number(args.seed));
     const recording = normalise(run);
     if (args.out !== undefined) {
       mkdirSync(args.out, { recursive: true });
@@ -61,9 +61,9 @@ function check(scenario: Scenario): readonly string[] {
   }
 }
 
-const results = loadScenarios(args.scenarios)
-  .filter(isWanted)
-  .map((scenario) => ({ topic: scenario.topic, wrong: check(scenario) }));
+const results: { readonly topic: string; readonly wrong: readonly string[] }[] = [];
+for (const scenario of loadScenarios(args.scenarios).filter(isWanted))
+  results.push({ topic: scenario.topic, wrong: await check(scenario) });
 for (const topic of new Set(results.map((result) => result.topic))) {
   const ofTopic = results.filter((result) => result.topic === topic);
   console.log(`${topic.padEnd(16)} ${ofTopic.filter(({ wrong }) => wrong.length === 0).length} of ${ofTopic.length}`);

@@ -38,7 +38,7 @@ const withoutLives = (text: string): string => text.replace(/(-<node-[^>]*>)#\d+
 const isOwn = (name: string, namespace: string): boolean => name === namespace || name.startsWith(`${namespace}-`);
 
 /** Whether a log entry is about the scenario. */
-function belongs({ plural, object }: LogEntry, namespace: string, include: Include): boolean {
+export function belongs({ plural, object }: Pick<LogEntry, 'plural' | 'object'>, namespace: string, include: Include): boolean {
   const { name = '', namespace: where } = object.metadata;
   if (plural === 'namespaces') return isOwn(name, namespace);
   if (where)

@@ -1,5 +1,5 @@
-// Converts a recorded HTTP request to a request for the simulated API server.
-import type { PatchType, RequestOptions, RequestVerb } from '#sim/wire/api.ts';
+// Converts between recorded HTTP requests and the requests of simulated clients.
+import type { ApiRequest, PatchType, RequestOptions, RequestVerb } from '#sim/wire/api.ts';
 import type { RequestSpec } from '#sim/client/requests.ts';
 import type { RecordedRequest } from './scenario.ts';
 
@@ -12,6 +12,7 @@ interface Target {
   readonly subresource: string;
 }
 
+export const DEFAULT_PATCH_TYPE = 'application/strategic-merge-patch+json';
 const PATCH_TYPES: Readonly<Record<string, PatchType>> = {
   'application/json-patch+json': 'json',
   'application/merge-patch+json': 'merge',
@@ -86,7 +87,42 @@ export function requestSpec({ method, path, body, contentType }: RecordedRequest
     namespace,
     name,
     options: optionsOf(query),
-    patchType: verb === 'patch' ? PATCH_TYPES[contentType ?? 'application/strategic-merge-patch+json'] : undefined,
+    patchType: verb === 'patch' ? PATCH_TYPES[contentType ?? DEFAULT_PATCH_TYPE] : undefined,
     body: body ?? (method === 'DELETE' ? deleteOptions(query) : undefined),
+  };
+}
+
+const METHODS: Readonly<Record<RequestVerb, string>> = {
+  get: 'GET',
+  list: 'GET',
+  watch: 'GET',
+  create: 'POST',
+  update: 'PUT',
+  patch: 'PATCH',
+  delete: 'DELETE',
+  deletecollection: 'DELETE',
+};
+
+type Address = Pick<ApiRequest, 'group' | 'version' | 'namespace' | 'resource' | 'name' | 'subresource'>;
+
+export function resourcePath({ group, version, namespace, resource, name, subresource }: Address): string {
+  const prefix = group === '' ? ['api'] : ['apis', group];
+  const scope = namespace === '' ? [] : ['namespaces', namespace];
+  return `/${[...prefix, version, ...scope, resource, name, subresource].filter((part) => part !== '').join('/')}`;
+}
+
+/** Converts a request of the fake kubelet or of an informer to HTTP. Of the options, these use only the two of a list and watch. */
+export function httpRequest(request: Address & Pick<ApiRequest, 'verb' | 'options' | 'patchType' | 'body'>): RecordedRequest {
+  const { verb, options, patchType, body } = request;
+  const query = new URLSearchParams();
+  if (verb === 'watch') query.set('watch', 'true');
+  if (options.resourceVersion !== undefined) query.set('resourceVersion', options.resourceVersion);
+  if (options.allowWatchBookmarks) query.set('allowWatchBookmarks', 'true');
+
+  return {
+    method: METHODS[verb],
+    path: resourcePath(request) + (query.size > 0 ? `?${query.toString()}` : ''),
+    body,
+    contentType: Object.keys(PATCH_TYPES).find((type) => PATCH_TYPES[type] === patchType),
   };
 }

@@ -1,9 +1,10 @@
-// Plays the steps of a recorded scenario against a simulated cluster on virtual time.
+// Plays the steps of a recorded scenario against a cluster: a simulated one on virtual time, or a real one for a new recording.
 import { isObject } from '#lib/base/is-object.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import type { Pod } from '#sim/api/generated/types.ts';
 import type { ApiResponse } from '#sim/wire/api.ts';
 import { Cluster, MS } from './cluster.ts';
+import type { ScenarioCluster } from './scenario-cluster.ts';
 import type { Run } from './normalise.ts';
 import { getCached, listCached } from './recorder.ts';
 import { WATCHED } from './resources.ts';
@@ -14,6 +15,8 @@ import { fulfils } from './where.ts';
 export interface Played extends Run {
   /** The steps that differed from the recording: rejected requests, and waits that timed out. */
   readonly problems: readonly string[];
+  /** The indexes of the waits that timed out. */
+  readonly timedOutSteps: readonly number[];
 }
 
 const WAIT_MS = 30_000;
@@ -38,10 +41,11 @@ interface Status {
 }
 
 class Player {
-  private readonly cluster: Cluster;
+  private readonly cluster: ScenarioCluster;
   private readonly scenario: Scenario;
   private readonly steps: Step[] = [];
   private readonly problems: string[] = [];
+  private readonly timedOutSteps: number[] = [];
   private readonly marks = new Map<string, number>();
   private readonly marksRv: Record<string, number> = {};
   private readonly timing: Record<string, number> = {};
@@ -54,16 +58,16 @@ class Player {
   private lastChangeUs = 0;
   private previousMs = 0;
 
-  constructor(cluster: Cluster, scenario: Scenario) {
+  constructor(cluster: ScenarioCluster, scenario: Scenario) {
     this.cluster = cluster;
     this.scenario = scenario;
   }
 
-  play(): Played {
-    this.setUp();
+  async play(): Promise<Played> {
+    await this.setUp();
     // Timestamps have one-second resolution, and real runs started at any point in a second. Starting just before a full second makes ages
     // the same in every run, and makes a half-second operation cross into the next second, as it often did.
-    this.cluster.advance((1000 + START_MS - (this.cluster.unixMs % 1000)) % 1000);
+    await this.cluster.advance((1000 + START_MS - (this.cluster.unixMs % 1000)) % 1000);
     const initial = listCached(this.cluster.recorder, 'nodes').map((object): LogEntry => ({
       t: this.cluster.nowMs,
       rv: Number(object.metadata.resourceVersion),
@@ -76,7 +80,7 @@ class Player {
     this.lastChangeUs = this.cluster.nowUs;
     this.previousMs = this.cluster.nowMs;
     this.marks.set('start', this.cluster.nowMs);
-    for (const step of this.scenario.steps) this.step(step);
+    for (const step of this.scenario.steps) await this.step(step);
     const { namespace, include, expect } = this.scenario;
     const log = [...initial, ...this.cluster.recorder.log.slice(this.before)];
     const problems = [...this.problems, ...this.cluster.kubelet.problems];
@@ -89,64 +93,64 @@ class Player {
       steps: this.steps,
       timing: this.timing,
       problems,
+      timedOutSteps: this.timedOutSteps,
     };
   }
 
   /** Waits for the nodes to be Ready and untainted, then creates the namespace and waits for its default objects. */
-  private setUp(): void {
+  private async setUp(): Promise<void> {
     const {
       cluster: { nodes, kubelet },
       namespace,
     } = this.scenario;
-    this.cluster.operate({ type: 'configure', timing: kubelet });
+    await this.cluster.operate({ type: 'configure', timing: kubelet });
     if (this.scenario.steps.some(({ metrics }) => metrics)) this.cluster.startMetrics();
-    for (const spec of nodes) this.cluster.operate({ type: 'node-add', spec });
+    for (const spec of nodes) await this.cluster.operate({ type: 'node-add', spec });
     const isReady = { 'spec.podCIDR': { exists: true }, 'status.conditions[type=Ready].status': 'True' };
     const isTainted = { 'spec.taints[key=node.kubernetes.io/not-ready].effect': { exists: true } };
-    this.require({ resource: 'nodes', count: nodes.length, where: isReady });
-    this.require({ resource: 'nodes', count: 0, where: isTainted });
-    this.cluster.advance(BEFORE_START_MS);
-    this.cluster.request({
+    await this.require({ resource: 'nodes', count: nodes.length, where: isReady });
+    await this.require({ resource: 'nodes', count: 0, where: isTainted });
+    await this.cluster.advance(BEFORE_START_MS);
+    await this.cluster.request({
       method: 'POST',
       path: '/api/v1/namespaces',
       body: { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } },
     });
-    this.require({ resource: 'serviceaccounts', namespace, name: 'default' });
-    this.require({ resource: 'configmaps', namespace, name: 'kube-root-ca.crt' });
+    await this.require({ resource: 'serviceaccounts', namespace, name: 'default' });
+    await this.require({ resource: 'configmaps', namespace, name: 'kube-root-ca.crt' });
     // The recorded build had an extra controller that created this ConfigMap in every namespace, and quotas count it.
     const metadata = { name: 'openshift-service-ca.crt', namespace };
-    this.cluster.request({
+    await this.cluster.request({
       method: 'POST',
       path: `/api/v1/namespaces/${namespace}/configmaps`,
       body: { apiVersion: 'v1', kind: 'ConfigMap', metadata },
     });
   }
 
-  private require(wait: Wait): void {
-    if (!this.wait(wait)) throw new Error(`the cluster does not become what the scenario begins with: ${JSON.stringify(wait)}`);
+  private async require(wait: Wait): Promise<void> {
+    if (!(await this.wait(wait))) throw new Error(`the cluster does not become what the scenario begins with: ${JSON.stringify(wait)}`);
   }
 
-  private step(recorded: Step): void {
+  private async step(recorded: Step): Promise<void> {
     const step = this.substitute(recorded) as Step;
     const begunMs = this.cluster.nowMs;
-    const response = this.perform(step);
+    const response = await this.perform(step);
     if (step.mark !== undefined) this.setMark(step, begunMs);
     const { response: _recorded, ...played } = recorded;
     this.steps.push(response ? { ...played, response } : played);
   }
 
   /** Performs a step, and returns the response if it is a request. */
-  private perform(step: Step): Step['response'] {
+  private async perform(step: Step): Promise<Step['response']> {
     const { request, wait, ref, node, kubelet, watch } = step;
     if (request) return this.request(step);
-    if (wait) {
-      if (!this.wait(wait)) this.problems.push(`wait timed out: ${JSON.stringify(wait)}`);
-    } else if (step.settle !== undefined) this.settle(step.settle, step.maxMs ?? SETTLE_MAX_MS);
-    else if (step.sleep !== undefined) this.cluster.advance(step.sleep);
-    else if (step.align) this.cluster.advance((60_000 + step.align.second * 1000 - (this.cluster.unixMs % 60_000)) % 60_000);
+    if (wait) await this.waitOrNote(wait);
+    else if (step.settle !== undefined) await this.settle(step.settle, step.maxMs ?? SETTLE_MAX_MS);
+    else if (step.sleep !== undefined) await this.cluster.advance(step.sleep);
+    else if (step.align) await this.cluster.advance((60_000 + step.align.second * 1000 - (this.cluster.unixMs % 60_000)) % 60_000);
     else if (ref) this.nameObject(ref);
-    else if (node) this.operateNode(node);
-    else if (kubelet) this.operatePod(kubelet);
+    else if (node) await this.operateNode(node);
+    else if (kubelet) await this.operatePod(kubelet);
     else if (watch)
       this.cluster.sendToRecorder({ type: 'watch', plural: watch.plural, gvr: requestSpec({ method: 'GET', path: watch.path }).gvr });
     else if (step.metrics) this.cluster.setLoad(this.scenario.namespace, step.metrics);
@@ -176,13 +180,13 @@ class Player {
     this.previousMs = nowMs;
   }
 
-  private request({ request, response: recorded }: Step): Step['response'] {
+  private async request({ request, response: recorded }: Step): Promise<Step['response']> {
     if (!request) return undefined;
-    const { code, body } = this.cluster.request(request);
+    const { code, body } = await this.cluster.request(request);
     const isRefused = code >= 300;
     if (recorded && recorded.code >= 300 ? code !== recorded.code : isRefused)
       this.problems.push(`request ${request.method} ${request.path}: ${code} ${(body as Status).message ?? ''}`);
-    this.catchUp(request.path, body);
+    await this.catchUp(request.path, body);
     if (!isRefused) return { code };
     const { reason, message, details } = body as Status;
     return {
@@ -194,16 +198,22 @@ class Player {
   }
 
   /** Polls until the watch has delivered this write, because the response arrives first and later waits must see the write. */
-  private catchUp(path: string, body: ApiResponse['body']): void {
+  private async catchUp(path: string, body: ApiResponse['body']): Promise<void> {
     const version = Number((body as ApiObject).metadata?.resourceVersion);
     const plural = requestSpec({ method: 'GET', path }).gvr.resource;
     if (!version || !WATCHED[plural]) return;
     const limitUs = this.cluster.nowUs + CATCH_UP_MS * MS;
-    do this.cluster.advance(CATCH_UP_POLL_MS);
+    do await this.cluster.advance(CATCH_UP_POLL_MS);
     while ((this.cluster.recorder.seenRv.get(plural) ?? 0) < version && this.cluster.nowUs < limitUs);
   }
 
-  private wait(wait: Wait): boolean {
+  private async waitOrNote(wait: Wait): Promise<void> {
+    if (await this.wait(wait)) return;
+    this.problems.push(`wait timed out: ${JSON.stringify(wait)}`);
+    this.timedOutSteps.push(this.steps.length);
+  }
+
+  private async wait(wait: Wait): Promise<boolean> {
     return this.cluster.untilSeen(() => this.isSatisfied(wait), wait.timeoutMs ?? WAIT_MS);
   }
 
@@ -225,7 +235,7 @@ class Player {
   }
 
   /** Runs until no object of the scenario, other than Events, has changed for `quietMs`. */
-  private settle(quietMs: number, maxMs: number): void {
+  private async settle(quietMs: number, maxMs: number): Promise<void> {
     const limitUs = this.cluster.nowUs + maxMs * MS;
     this.lookForChanges();
     this.lastChangeUs = Math.max(this.lastChangeUs, this.cluster.nowUs - (quietMs * MS) / 2);
@@ -235,7 +245,7 @@ class Player {
         this.problems.push('settle: never quiet');
         return;
       }
-      this.cluster.advanceUntil(Math.min(this.cluster.nowUs + SETTLE_POLL_MS * MS, limitUs));
+      await this.cluster.advanceUntil(Math.min(this.cluster.nowUs + SETTLE_POLL_MS * MS, limitUs));
       this.lookForChanges();
     }
   }
@@ -278,25 +288,30 @@ class Player {
     for (const [suffix, fact] of Object.entries(facts)) if (fact !== undefined) this.names.set(`${as}${suffix}`, fact);
   }
 
-  private operateNode({ stop, start, add, remove }: NonNullable<Step['node']>): void {
-    if (stop !== undefined) this.cluster.operate({ type: 'node-stop', name: stop });
-    if (start !== undefined) this.cluster.operate({ type: 'node-start', name: start });
-    if (add) this.cluster.operate({ type: 'node-add', spec: add });
-    if (remove !== undefined) this.cluster.operate({ type: 'node-remove', name: remove });
+  private async operateNode({ stop, start, add, remove }: NonNullable<Step['node']>): Promise<void> {
+    if (stop !== undefined) await this.cluster.operate({ type: 'node-stop', name: stop });
+    if (start !== undefined) await this.cluster.operate({ type: 'node-start', name: start });
+    if (add) await this.cluster.operate({ type: 'node-add', spec: add });
+    if (remove !== undefined) await this.cluster.operate({ type: 'node-remove', name: remove });
   }
 
-  private operatePod({ pod, ready, exit }: NonNullable<Step['kubelet']>): void {
+  private async operatePod({ pod, ready, exit }: NonNullable<Step['kubelet']>): Promise<void> {
     const uid = getCached(this.cluster.recorder, 'pods', this.scenario.namespace, pod)?.metadata.uid;
     if (uid === undefined) {
       this.problems.push(`kubelet: no pod ${pod}`);
       return;
     }
-    if (ready !== undefined) this.cluster.operate({ type: 'pod-ready', uid, ready });
-    if (exit !== undefined) this.cluster.operate({ type: 'pod-exit', uid, code: exit });
+    if (ready !== undefined) await this.cluster.operate({ type: 'pod-ready', uid, ready });
+    if (exit !== undefined) await this.cluster.operate({ type: 'pod-exit', uid, code: exit });
   }
 }
 
-/** Runs a scenario in a new cluster. Throws if the setup fails. */
-export function playScenario(scenario: Scenario, seed: number): Played {
-  return new Player(new Cluster(seed, scenario.cluster.kcmFlags), scenario).play();
+/** Runs a scenario in a cluster that has no nodes yet. Rejects if the setup fails. */
+export function playIn(cluster: ScenarioCluster, scenario: Scenario): Promise<Played> {
+  return new Player(cluster, scenario).play();
+}
+
+/** Runs a scenario in a new simulated cluster. */
+export function playScenario(scenario: Scenario, seed: number): Promise<Played> {
+  return playIn(new Cluster(seed, scenario.cluster.kcmFlags), scenario);
 }

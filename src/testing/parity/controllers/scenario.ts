@@ -203,9 +203,9 @@ export interface LogEntry {
 }
 
 /** One JSON line per scenario. docs/parity.md describes how each file was recorded. */
-const FIXTURES = ['fixtures/scenarios.ndjson.gz', 'fixtures/further.ndjson.gz'];
+export const FIXTURES = ['fixtures/scenarios.ndjson.gz', 'fixtures/further.ndjson.gz'];
 
-function unpack(fixture: string): readonly Scenario[] {
+export function loadFixture(fixture: string): readonly Scenario[] {
   const lines = gunzipSync(readFileSync(new URL(fixture, import.meta.url)))
     .toString('utf8')
     .split('\n');
@@ -214,7 +214,7 @@ function unpack(fixture: string): readonly Scenario[] {
 
 /** Loads the bundled scenarios, or those in a directory with one JSON file each. */
 export function loadScenarios(directory?: string): readonly Scenario[] {
-  if (directory === undefined) return FIXTURES.flatMap(unpack);
+  if (directory === undefined) return FIXTURES.flatMap(loadFixture);
   const files = readdirSync(directory)
     .filter((name) => name.endsWith('.json'))
     .sort();

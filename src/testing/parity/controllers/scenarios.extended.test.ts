@@ -26,8 +26,8 @@ const SEED_DEPENDENT: Readonly<Record<string, string>> = {
 const FURTHER_SEEDS = [6, 11, 16];
 
 /** Plays a scenario, and lists the player's problems, every failed comparison, and all states of each object whose trajectory differs. */
-function differences(scenario: Scenario, seed = SEED): readonly string[] {
-  const played = playScenario(scenario, seed);
+async function differences(scenario: Scenario, seed = SEED): Promise<readonly string[]> {
+  const played = await playScenario(scenario, seed);
   const recording = normalise(played);
   const found = compareScenario(scenario, recording).sections.flatMap(({ name, failures }) => failures.map((text) => `${name}: ${text}`));
   // A comparison reports only the first state that differs, which would leave the later ones unchecked.
@@ -51,20 +51,20 @@ describe('scenarios recorded with real controllers', () => {
     ).toEqual([]);
   });
 
-  it.each(cases((id) => !(id in KNOWN_DIFFERENCES || id in SEED_DEPENDENT)))('%s %s', (_id, _slug, scenario) => {
-    expect(differences(scenario)).toEqual([]);
+  it.each(cases((id) => !(id in KNOWN_DIFFERENCES || id in SEED_DEPENDENT)))('%s %s', async (_id, _slug, scenario) => {
+    expect(await differences(scenario)).toEqual([]);
   });
 
-  it.each(cases((id) => id in SEED_DEPENDENT))('%s %s matches with one of four seeds', (_id, _slug, scenario) => {
+  it.each(cases((id) => id in SEED_DEPENDENT))('%s %s matches with one of four seeds', async (_id, _slug, scenario) => {
     let found: readonly string[] = [];
     for (const seed of [SEED, ...FURTHER_SEEDS]) {
-      found = differences(scenario, seed);
+      found = await differences(scenario, seed);
       if (found.length === 0) break;
     }
     expect(found).toEqual([]);
   });
 
-  it.each(cases((id) => id in KNOWN_DIFFERENCES))('%s %s has exactly its known differences', (id, _slug, scenario) => {
-    expect(differences(scenario)).toEqual(KNOWN_DIFFERENCES[id]);
+  it.each(cases((id) => id in KNOWN_DIFFERENCES))('%s %s has exactly its known differences', async (id, _slug, scenario) => {
+    expect(await differences(scenario)).toEqual(KNOWN_DIFFERENCES[id]);
   });
 });
