@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { recordedFlags } from '#testing/parity/controllers/cluster.ts';
 import { type Played, playIn } from '#testing/parity/controllers/runner.ts';
 import type { Scenario } from '#testing/parity/controllers/scenario.ts';
-import { type ControlPlane, type ControlPlaneOptions, type Flags, withControlPlane } from '../../real/control-plane.ts';
+import { ControlPlane, type ControlPlaneOptions, type Flags } from '../../real/control-plane.ts';
 import { cleanUp } from './clean-up.ts';
 import { serveMetrics } from './metrics-api.ts';
 import { RealCluster } from './real-cluster.ts';
@@ -57,14 +57,32 @@ async function playQueue(plane: ControlPlane, queue: Scenario[], onPlayed: OnPla
   metrics?.close();
 }
 
-/** Plays scenarios that need the same flags and APIs. */
+/** Starting takes far more processor time than playing, so control planes start one after another. */
+let lastStart: Promise<unknown> = Promise.resolve();
+
+async function playInNewPlane(options: ControlPlaneOptions, queue: Scenario[], onPlayed: OnPlayed): Promise<void> {
+  const plane = new ControlPlane(options);
+  const started = lastStart.then(() => (queue.length > 0 ? plane.start() : undefined));
+  lastStart = started.catch(() => undefined);
+  try {
+    await started;
+    if (queue.length > 0) await playQueue(plane, queue, onPlayed);
+  } finally {
+    await plane.stop();
+  }
+}
+
+/** Plays scenarios that need the same flags and APIs. If a control plane does not start, the others take its share. */
 async function playGroup(scenarios: readonly Scenario[], onPlayed: OnPlayed): Promise<void> {
   const queue = [...scenarios];
   const work = async (): Promise<void> => {
-    while (queue[0]) await withControlPlane(planeOptions(queue[0]), (plane) => playQueue(plane, queue, onPlayed));
+    while (queue[0]) await playInNewPlane(planeOptions(queue[0]), queue, onPlayed);
   };
   const planes = Math.min(MAX_PLANES, Math.ceil(scenarios.length / MIN_SCENARIOS_PER_PLANE));
-  await Promise.all(Array.from({ length: planes }, work));
+  const results = await Promise.allSettled(Array.from({ length: planes }, work));
+
+  const failure = results.find((result) => result.status === 'rejected');
+  if (failure && queue.length > 0) throw failure.reason;
 }
 
 /** Plays each scenario once, in control planes that are started for this call. */
