@@ -11,8 +11,8 @@ import { RealCluster } from './real-cluster.ts';
 
 /** Scenarios mostly wait, so two cores can serve this many control planes of one configuration. */
 const MAX_PLANES = 6;
-/** Starting a control plane takes about as long as a few scenarios. */
-const MIN_SCENARIOS_PER_PLANE = 6;
+/** Starting a control plane takes as much processor time as several scenarios, so a small selection gets few of them. */
+const SCENARIOS_PER_PLANE = 12;
 /** The garbage collector and the quota controller begin a moment after the other controllers. */
 const WARM_UP_MS = 3000;
 
@@ -26,7 +26,12 @@ function planeOptions({ cluster }: Scenario): ControlPlaneOptions {
 
   // Each null undoes a default of ControlPlane that the recorded clusters did not have.
   return {
-    apiServerFlags: { ...flagsOf('apiserver.'), 'disable-admission-plugins': null },
+    apiServerFlags: {
+      ...flagsOf('apiserver.'),
+      'disable-admission-plugins': null,
+      // The fake nodes have made-up addresses, to which the API server must never connect. None has an address of this type.
+      'kubelet-preferred-address-types': 'ExternalDNS',
+    },
     controllerManagerFlags: { ...flagsOf('controller-manager.'), controllers: null },
     schedulerFlags: { 'kube-api-qps': null },
   };
@@ -78,7 +83,7 @@ async function playGroup(scenarios: readonly Scenario[], onPlayed: OnPlayed): Pr
   const work = async (): Promise<void> => {
     while (queue[0]) await playInNewPlane(planeOptions(queue[0]), queue, onPlayed);
   };
-  const planes = Math.min(MAX_PLANES, Math.ceil(scenarios.length / MIN_SCENARIOS_PER_PLANE));
+  const planes = Math.min(MAX_PLANES, Math.ceil(scenarios.length / SCENARIOS_PER_PLANE));
   const results = await Promise.allSettled(Array.from({ length: planes }, work));
 
   const failure = results.find((result) => result.status === 'rejected');

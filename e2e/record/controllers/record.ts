@@ -6,7 +6,7 @@ import { normalise } from '#testing/parity/controllers/normalise.ts';
 import type { Played } from '#testing/parity/controllers/runner.ts';
 import { FIXTURES, type Recording, type Scenario, loadFixture } from '#testing/parity/controllers/scenario.ts';
 import type { Difference, RecordRequest, Recorder } from '../recorder.ts';
-import { confirm } from './confirm.ts';
+import { CONFIRMING_PLAYS, confirm } from './confirm.ts';
 import { playAll } from './play.ts';
 import { settledDifferences } from './settled-differences.ts';
 
@@ -14,6 +14,11 @@ const SUITE_FOLDER = 'src/testing/parity/controllers';
 const DETAILS_FILE = 'controllers-details.txt';
 /** A scenario is unplayable once this many plays have ended with an error. */
 const MAX_ERRORS = 3;
+const NOTES = [
+  `Real controllers race, so this section lists only differences of responses, awaited states, final objects, event texts and invariants that appeared in ${CONFIRMING_PLAYS} plays out of ${CONFIRMING_PLAYS}.`,
+  'Each kind and field is confirmed in the first scenario that shows it, and only these examples are counted as cases.',
+  `\`${DETAILS_FILE}\` compares every play in full, including the order of states and the counts of events. It varies from run to run.`,
+];
 
 interface Play {
   readonly recording: Recording;
@@ -110,5 +115,6 @@ export const recordControllers: Recorder = async ({ write, isSelected }) => {
       .filter((history) => !isPlayable(history))
       .map(({ scenario, errors }) => ({ case: scenario.id, reason: errors.at(-1) ?? '' })),
     differences,
+    notes: NOTES,
   };
 };
