@@ -4,7 +4,7 @@ import { type Recording, view } from '#testing/parity/kubectl/recording.ts';
 import type { FieldDifference } from '../differing-fields.ts';
 import { kindNamed } from '../kind-names.ts';
 import type { Difference } from '../recorder.ts';
-import { AGE } from './run.ts';
+import { AGE, hasAges } from './run.ts';
 
 /** A recording, with the structure of its output if it is an `explain` command. */
 export interface Command {
@@ -18,10 +18,12 @@ function kindOfCommand({ args, files = {} }: Recording): string {
   return named.find((kind) => kind !== undefined) ?? /^kind: (\w+)/m.exec(Object.values(files).join('\n'))?.[1] ?? 'No particular kind';
 }
 
-/** Ages depend on the moment of the command, and so does the width of their columns. */
-function linesOf(text = ''): readonly string[] {
-  const masked = text.replace(AGE, '<age>');
-  return (masked === text ? text : masked.replaceAll(/(?<=\S) {2,}/g, '  ')).split('\n');
+/** Splits two outputs into lines. Ages depend on the moment of the command, and so does the width of their columns. */
+function comparedLines(recorded = '', fresh = ''): readonly [readonly string[], readonly string[]] {
+  const masksAges = hasAges(recorded) || hasAges(fresh);
+  const linesOf = (text: string): readonly string[] =>
+    (masksAges ? text.replace(AGE, '<age>').replaceAll(/(?<=\S) {2,}/g, '  ') : text).split('\n');
+  return [linesOf(recorded), linesOf(fresh)];
 }
 
 /** Returns the label of a line such as `  Node-Selectors:  <none>` or `"gitVersion": "v1.36.4"`. */
@@ -47,11 +49,17 @@ function outputDifferences(recorded: Command, fresh: Command): readonly FieldDif
   const hasOtherProse = fields.length === 0 && recorded.recording.digest !== fresh.recording.digest;
   return [
     ...(before.exitCode === after.exitCode ? [] : [{ field: 'exit code', recorded: before.exitCode, new: after.exitCode }]),
-    ...lineDifferences('stdout', linesOf(before.stdout), linesOf(after.stdout)),
-    ...lineDifferences('stderr', linesOf(before.stderr), linesOf(after.stderr)),
+    ...lineDifferences('stdout', ...comparedLines(before.stdout, after.stdout)),
+    ...lineDifferences('stderr', ...comparedLines(before.stderr, after.stderr)),
     ...fields,
     ...(hasOtherProse ? [{ field: 'digest of the descriptions', recorded: recorded.recording.digest, new: fresh.recording.digest }] : []),
   ];
+}
+
+function setUpReasonOf({ recorded, new: fresh }: FieldDifference): string | undefined {
+  const withoutModule = (text: unknown): string => String(text).replace('in scheme "k8s.io/kubectl/', 'in scheme "');
+  if (recorded === fresh || withoutModule(recorded) !== withoutModule(fresh)) return undefined;
+  return 'The message names a source file of kubectl, whose path depends on how kubectl was built.';
 }
 
 export function commandDifferences(recorded: Command, fresh: Command): readonly Difference[] {
@@ -62,5 +70,6 @@ export function commandDifferences(recorded: Command, fresh: Command): readonly 
     field: `${args[0] ?? 'kubectl'}: ${difference.field}`,
     case: id,
     step: ['kubectl', ...args].join(' '),
+    setUpReason: setUpReasonOf(difference),
   }));
 }

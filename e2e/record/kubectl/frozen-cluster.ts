@@ -1,4 +1,5 @@
 // Writes the frozen cluster's objects straight into etcd. Creating them through the API would replace their UIDs, times and statuses.
+import type { Service } from '#sim/api/generated/types.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import { byKind } from '#sim/api/kinds/index.ts';
 import type { ShiftedClock } from './clock.ts';
@@ -45,10 +46,23 @@ async function put(etcdUrl: string, key: string, value: string): Promise<number>
   return Number(header.revision);
 }
 
+const NODE_PORTS = { first: 30_000, last: 32_767 };
+
+/** The API server keeps a bitmap of the node ports in use. Without it, it would add a warning event to each Service that has one. */
+function nodePortAllocation(objects: readonly ApiObject[]): object {
+  const ports = (objects.filter(({ kind }) => kind === 'Service') as readonly Service[])
+    .flatMap(({ spec }) => [spec?.healthCheckNodePort, ...(spec?.ports ?? []).map(({ nodePort }) => nodePort)])
+    .filter((port) => port !== undefined);
+  const bitmap = ports.reduce((bits, port) => bits | (1n << BigInt(port - NODE_PORTS.first)), 0n).toString(16);
+  const data = Buffer.from(bitmap.length % 2 === 0 ? bitmap : `0${bitmap}`, 'hex').toString('base64');
+  return { apiVersion: 'v1', kind: 'RangeAllocation', range: `${NODE_PORTS.first}-${NODE_PORTS.last}`, data };
+}
+
 const revisionOf = (object: ApiObject): number => Number(object.metadata.resourceVersion);
 
 export async function writeObjects(etcdUrl: string, objects: readonly ApiObject[], clock: ShiftedClock): Promise<void> {
-  let revision = 0;
+  let revision = await put(etcdUrl, '/registry/ranges/servicenodeports', JSON.stringify(nodePortAllocation(objects)));
+
   for (const object of objects.toSorted((a, b) => revisionOf(a) - revisionOf(b))) {
     // An object's resource version is the revision of its write, so other writes fill the gaps.
     while (revision < revisionOf(object) - 1) revision = await put(etcdUrl, '/filler', '');

@@ -46,7 +46,7 @@ function execute({ args, files = {}, stdin = '' }: Recording, home: string): Pro
   });
 }
 
-const hasAges = (text = ''): boolean => text.search(AGE) >= 0;
+export const hasAges = (text = ''): boolean => text.search(AGE) >= 0;
 
 /**
  * The parity test computes ages from the time at which a command started, so a command that prints ages or sets a time should end within
