@@ -10,7 +10,7 @@ import { withoutColumnTexts } from '#testing/parity/api/template.ts';
 import type { SuiteResult } from './recorder.ts';
 
 /** Cases that are the same in Kubernetes 1.34 and in the committed recordings. */
-const EQUAL_CASES = { api: ['003-life-services', '158-watch-basic'], kubectl: ['events-10', 'm-create-01'] } as const;
+const EQUAL_CASES = { api: ['003-life-services', '158-watch-basic'], controllers: ['215'], kubectl: ['events-10', 'm-create-01'] } as const;
 
 /** Differences between the committed recordings and Kubernetes 1.34, which CI installs. */
 const KNOWN_DIFFERENCES = [

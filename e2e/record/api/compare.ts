@@ -6,6 +6,7 @@ import { type FieldDifference, differingFields } from '../differing-fields.ts';
 import { kindNamed } from '../kind-names.ts';
 import type { Difference } from '../recorder.ts';
 import { setUpReasonOf } from './set-up-reasons.ts';
+import { AGE_IN_YAML } from './templates.ts';
 
 /** `/apis/apps/v1/namespaces/shop/deployments/web` gives `Deployment`. */
 function kindOfRequest({ request }: Step): string {
@@ -30,7 +31,7 @@ function blankIgnored(value: unknown, ignored: readonly string[], path = '$'): u
 function comparedBody(step: Step): unknown {
   const body = step.unordered ? comparable(step.expect.body, step) : step.expect.body;
   const compared = blankIgnored(withoutColumnTexts(body), step.ignore ?? []);
-  return typeof compared === 'string' ? compared.split('\n') : compared;
+  return typeof compared === 'string' ? compared.replace(AGE_IN_YAML, '<age>').split('\n') : compared;
 }
 
 /** Returns the messages of a refusal by the field that they are about, such as `spec.ports[].name (error)`. */

@@ -39,6 +39,9 @@ const TIME_PATTERNS = ['time', 'microtime', 'gotime'].map((form) => [form, new R
 /** Finds the age in the table cells `5m` and `3 (5m ago)`. */
 export const AGE_IN_CELL = new RegExp(`^${FORMS['age']}$|${FORMS['age']}(?= ago\\))`);
 
+/** Finds the age among the cells of a table that is written as YAML. */
+export const AGE_IN_YAML = new RegExp(`(?<=^  - )${FORMS['age']}$`, 'gm');
+
 const isList = (body: unknown): boolean => isObject(body) && ('items' in body || 'rows' in body);
 
 class Tokenizer {
@@ -72,7 +75,7 @@ class Tokenizer {
   }
 
   private tokenizeText(value: string): string {
-    let text = value;
+    let text = value.replace(AGE_IN_YAML, '<age>');
     for (const [form, pattern] of Object.entries(NUMBERED_PATTERNS))
       text = text.replace(pattern, (found) => (form !== 'rv' && this.isConstant(found) ? found : this.token(form, found)));
     for (const [form, pattern] of TIME_PATTERNS) text = text.replace(pattern, (found) => (this.isConstant(found) ? found : `<${form}>`));
