@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { recordedFlags } from '#testing/parity/controllers/cluster.ts';
 import { type Played, playIn } from '#testing/parity/controllers/runner.ts';
 import type { Scenario } from '#testing/parity/controllers/scenario.ts';
-import { ControlPlane, type ControlPlaneOptions, type Flags } from '../../real/control-plane.ts';
+import { type ControlPlane, type ControlPlaneOptions, type Flags, withControlPlane } from '../../real/control-plane.ts';
 import { cleanUp } from './clean-up.ts';
 import { serveMetrics } from './metrics-api.ts';
 import { RealCluster } from './real-cluster.ts';
@@ -62,18 +62,26 @@ async function playQueue(plane: ControlPlane, queue: Scenario[], onPlayed: OnPla
   metrics?.close();
 }
 
-/** Starting takes far more processor time than playing, so control planes start one after another. */
-let lastStart: Promise<unknown> = Promise.resolve();
+/** Settles when the last control plane in line has started or failed. */
+let lastStart: Promise<void> = Promise.resolve();
 
+/** Starting takes far more processor time than playing, so control planes start one after another. */
 async function playInNewPlane(options: ControlPlaneOptions, queue: Scenario[], onPlayed: OnPlayed): Promise<void> {
-  const plane = new ControlPlane(options);
-  const started = lastStart.then(() => (queue.length > 0 ? plane.start() : undefined));
-  lastStart = started.catch(() => undefined);
+  const previousStart = lastStart;
+  let letNextStart: (() => void) | undefined;
+  lastStart = new Promise((resolve) => {
+    letNextStart = resolve;
+  });
+  await previousStart;
+
   try {
-    await started;
-    if (queue.length > 0) await playQueue(plane, queue, onPlayed);
+    if (queue.length === 0) return;
+    await withControlPlane(options, (plane) => {
+      letNextStart?.();
+      return playQueue(plane, queue, onPlayed);
+    });
   } finally {
-    await plane.stop();
+    letNextStart?.();
   }
 }
 

@@ -31,6 +31,8 @@ export class RealCluster implements ScenarioCluster {
   private readonly connection = new AbortController();
   /** Emits `ran` after the actors have run, and `metrics ID` with each answer of the fake metrics API. */
   private readonly events = new EventEmitter();
+  /** The latest request of the actors for each path. */
+  private readonly latestByPath = new Map<string, Promise<IncomingMessage>>();
   private timer: NodeJS.Timeout | undefined;
   private metricsRequests = 0;
 
@@ -161,7 +163,7 @@ export class RealCluster implements ScenarioCluster {
   /** Sends an actor's request to the real API server, and delivers the response or the events of the watch. */
   private async forward(from: ActorId, request: ApiRequest): Promise<void> {
     const { requestId, resource, verb } = request;
-    const response = await this.open(httpRequest(request));
+    const response = await this.openInOrder(httpRequest(request));
     if (verb !== 'watch' || response.statusCode !== 200) {
       this.deliver(from, { type: 'api-response', requestId, warnings: [], ...(await readAnswer(response)) });
       return;
@@ -172,6 +174,14 @@ export class RealCluster implements ScenarioCluster {
       this.deliver(from, { type: 'watch-event', requestId, resource, event: type, object });
     }
     this.deliver(from, { type: 'watch-end', requestId });
+  }
+
+  /** The actors rely on ordered delivery. Over separate connections, a pod's status `Pending` could overtake its later `Running`. */
+  private openInOrder(request: RecordedRequest): Promise<IncomingMessage> {
+    const previous = this.latestByPath.get(request.path);
+    const opened = previous ? previous.then(() => this.open(request)) : this.open(request);
+    this.latestByPath.set(request.path, opened);
+    return opened;
   }
 
   private open({ method, path, body, contentType }: RecordedRequest): Promise<IncomingMessage> {
