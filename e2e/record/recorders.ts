@@ -5,4 +5,5 @@ export const RECORDERS: Readonly<Record<string, () => Promise<Recorder>>> = {
   api: async () => (await import('./api/record.ts')).recordApi,
   controllers: async () => (await import('./controllers/record.ts')).recordControllers,
   kubectl: async () => (await import('./kubectl/record.ts')).recordKubectl,
+  data: async () => (await import('./data/record.ts')).recordDataFiles,
 };
