@@ -24,7 +24,7 @@ interface Resource {
   readonly etcdFolder: string;
 }
 
-function resourceOf({ apiVersion = '', kind = '' }: ApiObject, objects: readonly ApiObject[]): Resource {
+function resourceOf({ apiVersion, kind }: ApiObject, objects: readonly ApiObject[]): Resource {
   const builtIn = byKind(apiVersion, kind);
   if (builtIn) return { plural: builtIn.plural, etcdFolder: ETCD_FOLDERS[builtIn.plural] ?? builtIn.plural };
 
