@@ -41,7 +41,7 @@ export async function cleanUp(cluster: RealCluster, namespace: string): Promise<
   // The namespaces go first, so that no controller can replace a deleted pod.
   const namespaces = leftovers(cluster, namespace).filter(({ gvr }) => gvr.resource === 'namespaces');
   for (const leftover of namespaces) await remove(cluster, leftover);
-  for (const name of [...cluster.kubelet.nodes.keys()]) await cluster.operate({ type: 'node-remove', name });
+  for (const name of cluster.kubelet.nodes.keys()) await cluster.operate({ type: 'node-remove', name });
 
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     for (const leftover of leftovers(cluster, namespace)) await remove(cluster, leftover);
