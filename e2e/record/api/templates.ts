@@ -36,7 +36,11 @@ const NUMBERED_PATTERNS: Readonly<Record<string, RegExp>> = {
   port: /(?<=\d:)3\d{4}(?=\/)/g,
 };
 const TIME_PATTERNS = ['time', 'microtime', 'gotime'].map((form) => [form, new RegExp(FORMS[form] ?? '', 'g')] as const);
-const AGE = new RegExp(`^${FORMS['age']}$`);
+/** Finds the age in the table cells `5m` and `3 (5m ago)`. */
+export const AGE_IN_CELL = new RegExp(`^${FORMS['age']}$|${FORMS['age']}(?= ago\\))`);
+
+/** Finds the age among the cells of a table that is written as YAML. */
+export const AGE_IN_YAML = new RegExp(`(?<=^  - )${FORMS['age']}$`, 'gm');
 
 const isList = (body: unknown): boolean => isObject(body) && ('items' in body || 'rows' in body);
 
@@ -63,7 +67,7 @@ class Tokenizer {
     if (value === '') return value;
     if (path.endsWith('.metadata.continue')) return '<continue>';
     if (path.endsWith('.status.token')) return '<token>';
-    if (path.endsWith('.cells') && AGE.test(value)) return '<age>';
+    if (path.endsWith('.cells') && AGE_IN_CELL.test(value)) return value.replace(AGE_IN_CELL, '<age>');
     // The resource version of a whole list depends on other scenarios' writes, so it has no number.
     if (path === '.body.metadata.resourceVersion' && isList(answer.body)) return '<rv>';
     if (path.endsWith('.resourceVersion')) return this.token('rv', value);
@@ -71,7 +75,7 @@ class Tokenizer {
   }
 
   private tokenizeText(value: string): string {
-    let text = value;
+    let text = value.replace(AGE_IN_YAML, '<age>');
     for (const [form, pattern] of Object.entries(NUMBERED_PATTERNS))
       text = text.replace(pattern, (found) => (form !== 'rv' && this.isConstant(found) ? found : this.token(form, found)));
     for (const [form, pattern] of TIME_PATTERNS) text = text.replace(pattern, (found) => (this.isConstant(found) ? found : `<${form}>`));
