@@ -33,6 +33,7 @@ for (const id of ids) {
 
 const lines = EXPLAINER_IDS.filter((id) => plans[id]).map((id) => `  "${id}": ${JSON.stringify(plans[id])}`);
 writeFileSync(ROOM_PLANS_PATH, `{\n${lines.join(',\n')}\n}\n`);
+console.log(`Wrote ${ROOM_PLANS_PATH}.`);
 console.log(
-  `Of ${totals.steps} steps, ${totals.changesOfView} change the view, and ${totals.moves} move something in the Cluster picture.`,
+  `Of ${totals.steps} steps from one paragraph to the next, ${totals.changesOfView} change the view, and ${totals.moves} move something in the Cluster picture.`,
 );

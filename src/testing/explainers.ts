@@ -55,7 +55,7 @@ export function formProblems(explainer: Explainer): readonly string[] {
   const rules = {
     'the answer has two or three sentences': sentences >= 2 && sentences <= 3,
     'there are three to seven paragraphs': paragraphs.length >= 3 && paragraphs.length <= 7,
-    [`the ${words} words are between ${WORDS.min} and ${WORDS.max}`]: words >= WORDS.min && words <= WORDS.max,
+    [`there are ${WORDS.min} to ${WORDS.max} words (now ${words})`]: words >= WORDS.min && words <= WORDS.max,
     'the thumbnail names a paragraph': explainer.thumbnail <= paragraphs.length,
     'the table links only to explainers': linkedTopics.every((id) => EXPLAINER_IDS.includes(id)),
     'there are other wordings': Object.values(wordings).every(({ length }) => length > 0),
@@ -84,7 +84,7 @@ export function formProblems(explainer: Explainer): readonly string[] {
       branches.every((each) => quotesUsedFile(each, inputsBefore(index))),
     ),
   };
-  return Object.entries(rules).flatMap(([rule, holds]) => (holds ? [] : rule));
+  return Object.entries(rules).flatMap(([rule, holds]) => (holds ? [] : `Broken rule: ${rule}`));
 }
 
 export async function placementNoteCodes(cluster: ClusterDriver): Promise<readonly (string | undefined)[]> {
