@@ -1,5 +1,7 @@
 // npm run release -- [--out DIR] [--tag vX.Y.Z] [--address URL]
 // Writes the package, the site as a ZIP, and the same site in DIR/site for publishing at URL.
+// Many chat apps show a link's preview picture only if the page gives the picture's full address. The Pages workflow passes --address
+// for that reason. To get previews on another host, pass the site's URL and upload DIR/site, which is .cache/release/site by default.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

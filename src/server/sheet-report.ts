@@ -1,4 +1,21 @@
-// The two forms in which `wheelhouse check` reports on a sheet. docs/en/teacher/sheets.md describes the JSON.
+// The two forms in which `wheelhouse check` reports on a sheet. docs/en/teacher/sheets.md shows an example of the JSON.
+//
+// In the JSON, `steps` lists what was run, and `skipped` lists the lines that were left out, each with a `reason`.
+// A step's `kind` is `command`, `edit` (the sheet asks the reader to change a file) or `file` (a block that is saved as a file).
+// For an edit or a file, `name` is the file's name.
+//
+// The `result` of a command or an edit is one of:
+// - `works`, `fails` or `notSimulated`.
+// - `expected`: the command fails with the error that the sheet shows.
+// - `stuck`: a rollout does not finish.
+// - `needsValue`: a placeholder could not be filled in.
+// - `needsDownload`: the command reads a file from the web.
+// - `edit`: the reader must change a file by hand.
+//
+// The `result` of a file is one of:
+// - `written`: the block was saved.
+// - `same`: the sheet's folder already has an equal file.
+// - `kept`: the sheet's folder has a different file with that name, which is used instead.
 import i18next from 'i18next';
 import { type LineReport, isWorthListing } from '#app/sheets/rehearsal.ts';
 import { type Sheet, type Unused, mightBeStep, unusedParts } from '#app/sheets/sheet.ts';

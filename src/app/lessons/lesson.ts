@@ -125,7 +125,10 @@ export interface ActionTask extends TaskBase {
   readonly wanted?: Text;
   readonly checklist?: readonly Item[];
   readonly steps?: readonly Step[];
-  /** Conditions that a right attempt meets. They decide nothing, but after a miss the first that fails explains it. */
+  /**
+   * Conditions that a right attempt meets. They decide nothing, but after a miss the first that fails explains it.
+   * They are most useful when the goal only checks a command's output, which does not show what is wrong with the objects.
+   */
   readonly clues?: Goal;
   /** The goal may hold for only a moment. Any other must still hold when the cluster comes to rest. */
   readonly isPassing: boolean;

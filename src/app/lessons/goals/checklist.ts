@@ -1,4 +1,6 @@
 // Checks the items of a checklist. It runs at every story step, so it reads objects directly and runs as few commands as it can.
+// Slow goals, such as `output` and `exec`, are checked only when playback has stopped. A lesson should therefore prefer `objects` and
+// `connects`, which are ticked while the animation plays.
 import type { Finding } from '#protocol/diagnosis.ts';
 import type { WorldClient } from '#app/state/worker-client.ts';
 import { plainObservation } from '../feedback/plain.ts';

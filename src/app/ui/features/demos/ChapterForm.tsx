@@ -29,6 +29,7 @@ function useSelectedPart(): ChapterScene['selection'] {
   return useSelection(({ selection }) => (selection?.type === 'message' || selection?.type === 'explorer' ? undefined : selection));
 }
 
+/** A chapter's closing sentence is the caption at its end. With a `check`, it is shown only if the cluster meets that lesson goal. */
 function ClosingFields({ mark }: { readonly mark: ChapterMark }): React.JSX.Element {
   const { t } = useTranslation('demos');
   const selected = useSelectedPart();
@@ -179,6 +180,7 @@ function SceneFields({ mark }: { readonly mark: ChapterMark }): React.JSX.Elemen
   );
 }
 
+/** A 1280×720 projector has room for a question of 65 characters, and about 70 more for all its options, or half as many in Chinese. */
 function OptionFields({ mark }: { readonly mark: ChapterMark }): React.JSX.Element {
   const { t } = useTranslation('demos');
   const setOption = (changed: number, text: string): void => {
