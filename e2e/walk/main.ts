@@ -1,4 +1,8 @@
-/** `npm run walk`: plays lessons, ready demos and stories in Chromium as a student would, and writes a contact sheet. */
+/**
+ * `npm run walk`: plays lessons, ready demos and stories in Chromium as a student would, and writes a contact sheet.
+ * It fails if a task cannot be solved, if a task is solved before the student acts, or if a task names a control that is not on screen.
+ * It also reports text that is covered, cut off or too small.
+ */
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type BrowserContext, chromium } from '@playwright/test';

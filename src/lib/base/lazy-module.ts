@@ -1,5 +1,12 @@
 // Code that the page's worker downloads only when a session needs it. Loading happens between commands, so the simulator stays
 // synchronous. Programs in Node import src/worker/all-modules.ts instead.
+//
+// `get` throws if its module has not been downloaded. The worker then downloads the module and repeats the user's command, so a module
+// that is missing from src/worker/session/needs.ts only costs time. Code that catches this exception must not cache its result, because
+// that result was computed without the module.
+//
+// Keep the top level of a lazily loaded module cheap, because user input has to wait while that code runs. Put slow set-up into a function
+// that runs when it is first needed.
 
 const declared = new Set<LazyModule>();
 const missed = new Set<LazyModule>();

@@ -1,6 +1,7 @@
 // Lets a sync with many dependent writes be written as straight-line code. The body stops at the first write without a response. When the
 // response arrives, the body is replayed from the top with all responses so far. Everything that it reads must come from its input or
-// through `remember`, so that every replay takes the same path.
+// through `remember`, so that every replay takes the same path. Wrap side effects in `once`, so that a replay does not repeat them.
+// The body is stopped by an exception, so a `catch` inside it must rethrow everything except `SyncError`.
 //
 // A sync takes several rounds because real controllers choose a write from the last response, as slow start does when it creates pods.
 import { errorText, isNamespaceTerminating, isSuccess } from './api-errors.ts';

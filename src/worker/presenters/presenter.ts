@@ -17,7 +17,10 @@ export interface Presenter<M> {
   readonly kind: Column<M, MessageKind>;
   /** Short untranslated text on the moving message. */
   readonly label: Column<M, string>;
-  /** False for routine traffic such as heartbeats, probes and cache filling, which is hidden by default. */
+  /**
+   * False for routine traffic such as heartbeats, probes and cache filling, which is hidden by default.
+   * Keep this check fast, because it runs for every message.
+   */
   readonly foreground: Column<M, boolean>;
   readonly response?: true;
   readonly refused?: Column<M, boolean>;
