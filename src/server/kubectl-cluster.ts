@@ -12,11 +12,13 @@ import type { WorldServerOptions } from './world-server.ts';
 export interface KubectlInvocation {
   readonly args: readonly string[];
   readonly stdin?: string;
+  /** The texts of the files that the command may read, by name. */
   readonly files?: Readonly<Record<string, string>>;
   /** The current time in RFC 3339. Must not be earlier than the last change. */
   readonly now?: string;
   /** If false, the command runs in a copy of the cluster, so that a later command may use an earlier time. */
   readonly mutates?: boolean;
+  /** If true, the command starts again with a new cluster. */
   readonly reset?: boolean;
 }
 

@@ -1,5 +1,9 @@
 // Code that the page's worker downloads only when a session needs it. Loading happens between commands, so the simulator stays
 // synchronous. Programs in Node import src/worker/all-modules.ts instead.
+//
+// Each lazy module is a whole feature. Splitting components such as the kubelet into smaller pieces would save a fifth of the first
+// download. We decided against that, because a manifest that needs a further piece would have to wait for its download, and calls between
+// the pieces would become indirect.
 
 const declared = new Set<LazyModule>();
 const missed = new Set<LazyModule>();

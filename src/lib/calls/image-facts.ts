@@ -1,4 +1,5 @@
 // The facts that a project's own files state about the program in one of its images. The session keeps them.
+// Opening a session does not search the files again, so the code that finds the facts may change without a new version.
 import { lastPartOf, parseImage } from '#lib/catalog/images/reference.ts';
 import type { Engine } from './addresses.ts';
 import type { Entry } from './entry.ts';

@@ -1,4 +1,5 @@
 // Marks the sample and every fourth of the other hand-ins again in a changed simulator, and `WHOLE_CORPUS=1` all of them.
+// The changed simulator sends extra messages, as a later release might, and the marks must stay the same.
 import { loadLessonFor } from '#app/lessons/lookup.ts';
 import { isInSample, testMarksAfterChange } from './corpus-suite.ts';
 

@@ -94,7 +94,10 @@ function clusterTests(manifests: readonly FileText[]): readonly FileText[] {
   return tests.flatMap(workloadsIn).length < others.flatMap(workloadsIn).length ? tests : [];
 }
 
-/** Finds a folder of NetworkPolicies that a script passes over while it applies the workloads in the folders beside it. */
+/**
+ * Finds a folder of NetworkPolicies that a script passes over while it applies the workloads in the folders beside it. It is unclear
+ * whether the student meant to apply that folder, so the project is marked both with and without it.
+ */
 function unappliedPolicies(manifests: readonly FileText[], uses: ReadonlyMap<FileText, readonly GuideCommand[]>): readonly FileText[] {
   const parentOf = ({ name }: FileText): string => folderOf(folderOf(name));
   const scripted = manifests.filter((file) => uses.get(file)?.some((use) => use.file.endsWith('.sh')) && workloadsIn(file).length > 0);

@@ -48,7 +48,10 @@ function corrected(part: Correctable, id: string, corrections: ReadonlySet<strin
   return reversed(part).flatMap((each, index) => (index === 0 ? { ...each, id } : corrected(each, `${id}/${index}`, corrections)));
 }
 
-/** A part's id is its line, such as `12`. Further parts of the same line are `12.1` and so on. */
+/**
+ * A part's id is its first line, such as `12`. Further parts of the same line are `12.1` and so on, and further parts that a correction
+ * created are `12/1` and so on. Saved sheets list these ids in `reading.corrections`, so later releases must give the same ids.
+ */
 export function withCorrections(parts: readonly ClassedDraft[], ids: readonly string[]): readonly ClassedDraft[] {
   const corrections = new Set(ids);
   const counts = new Map<number, number>();

@@ -5,7 +5,10 @@ export interface Moment {
   readonly atUs: number;
 }
 
-/** The moment at which a task was solved. Positions change with the simulator, so read it through `locate` in solved-moments.ts. */
+/**
+ * The moment at which a task was solved. Marking replays the student's cluster to this moment, and checks the task there. Positions change
+ * with the simulator, so read the moment through `locate` in solved-moments.ts.
+ */
 export interface SolvedMoment extends Moment {
   /** The index of the last input before it, or -1, and the virtual time since that input. Earlier releases did not record this. */
   readonly after?: { readonly input: number; readonly us: number };
