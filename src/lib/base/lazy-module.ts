@@ -7,6 +7,10 @@
 //
 // Keep the top level of a lazily loaded module cheap, because user input has to wait while that code runs. Put slow set-up into a function
 // that runs when it is first needed.
+//
+// Each lazy module is a whole feature. Splitting components such as the kubelet into smaller pieces would save a fifth of the first
+// download. We decided against that, because a manifest that needs a further piece would have to wait for its download, and calls between
+// the pieces would become indirect.
 
 const declared = new Set<LazyModule>();
 const missed = new Set<LazyModule>();
