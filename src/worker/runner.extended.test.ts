@@ -1,4 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { furtherRules } from './diagnosis/lazy-modules.ts';
 import './all-modules.ts';
 import { LazyModule } from '#lib/base/lazy-module.ts';
 import { WEBSITE_OPERATOR } from '#lib/catalog/addons/website-operator.ts';
@@ -131,6 +132,7 @@ it('leaves the session as it was if a download fails in the middle of a command'
   const runner = newRunner();
   unloadModules(onlyFirstAction);
   arrive(allKubectlCommands);
+  arrive(furtherRules);
   const [, , failed, saved] = await runAll([...START_DRIVER, advance(60), SAVE], runner);
   expect(failed).toMatchObject({ type: 'failure', what: 'notDownloaded' });
   arrive(deviceDriver);
