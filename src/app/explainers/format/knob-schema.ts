@@ -66,7 +66,7 @@ const timing = { after: event.optional(), minus: z.number().optional(), of };
 const counted = z.enum(['ready', 'pods']);
 
 const measure = z.union([
-  // What a command prints in a copy of the cluster, or the first group of the pattern `match` in that.
+  // The output of a command that runs in a copy of the cluster. With `match`, only the first capture group of that pattern.
   z.strictObject({ output: command, match: z.string().optional() }),
   // The first group of a pattern in the output of the stop's own last command.
   z.strictObject({ printed: z.string() }),
