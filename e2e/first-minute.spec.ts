@@ -105,6 +105,7 @@ test('the main button leads from the first Apply to the course', async ({ page }
   await test.step('the first lesson is as quiet as the bare page', async () => {
     await main.click();
     await expect(page.getByTestId('lesson')).toContainText('A first pod');
+    await expect(narrator).toContainText('Read your task to begin');
     await expect(page.getByTestId('apply')).toBeEnabled();
     await settled(page);
     const controls = await controlsOf(page);

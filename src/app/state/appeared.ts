@@ -6,6 +6,7 @@ import { create } from 'zustand';
 import { type Mode, baseOf, currentMode, useMode } from './mode.ts';
 import { readStored, writeStored } from './storage.ts';
 import { keepWhileReading } from './suspended-work.ts';
+import { useWorld } from './world.ts';
 
 /** The localStorage key. Its value lists the names of the parts, oldest first. Unknown names are ignored. */
 const KEY = 'appeared';
@@ -55,9 +56,11 @@ export function markAppeared(...added: readonly string[]): void {
 
 /** Whether a part is on screen: it is due now, or it has been before. */
 export function useHasAppeared(name: string, isDue: boolean): boolean {
+  // While a cluster opens, the views still show the previous one, whose parts must not enter a new lesson's record.
+  const isRecorded = useWorld(({ status }) => isDue && status !== 'opening');
   useEffect(() => {
-    if (isDue) markAppeared(name);
-  }, [name, isDue]);
+    if (isRecorded) markAppeared(name);
+  }, [name, isRecorded]);
 
   return useAppeared((state) => appearedNames(state).has(name)) || isDue;
 }
