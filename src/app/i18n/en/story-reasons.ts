@@ -24,7 +24,7 @@ export default {
   modified: 'the object has changed since it was read',
   fieldConflict: 'another tool has changed a field that it sets, and only --force-conflicts overwrites that',
   quantity: 'an amount is not written as a number with a known unit, such as 1Gi or 500m',
-  unknownField: 'the field {{fieldKey}} is misspelt, or in the wrong place',
+  unknownField: 'there is no field {{fieldKey}} in that place',
   podImmutable: 'most fields of an existing pod cannot be changed',
   immutable: '{{fieldWords}} cannot be changed in this way after creation',
   probeWithoutAction: 'the {{field}} needs httpGet, tcpSocket, grpc or exec',

@@ -17,7 +17,7 @@ test.each([
   ],
   ['is invalid: spec.template.spec.containers[0].image: Required value', 'the field image under containers is missing or empty'],
   ['is invalid: data[index.html]: Invalid value: ""', 'the value of the field data is not valid'],
-  ['unknown field "spec.template.containers"', 'the field containers is misspelt, or in the wrong place'],
+  ['unknown field "spec.template.containers"', 'there is no field containers in that place'],
 ])('names the field of “%s” in words', (message, expected) => {
   const reason = classifyMessage('cluster', message);
   expect(reason && reasonText(reason.code, reason.params, i18n.t as unknown as Translate)).toBe(expected);
