@@ -55,7 +55,7 @@ function Disk({ disk, box, shelf }: { readonly disk: ClusterDisk; readonly box: 
       onClick={() => inspectObject(key.startsWith('/') ? `nodes//${reach?.[0]}` : key)}
     >
       <KindIcon kind="Volume" />
-      <span>
+      <span className={styles['diskLabel']}>
         <b>{shortVolumeName(name)}</b> <span>{facts.join(' · ')}</span>
       </span>
       {hasFiles && <VolumeFiles files={files} lines={2} />}
