@@ -37,7 +37,7 @@ const NodePicker = memo(function NodePicker({ nodes, label, onPick }: PickerProp
   const select = useRef<HTMLSelectElement>(null);
   return (
     <span className={styles['tags']}>
-      <select ref={select} aria-label={t('picture.node')} data-testid="decision-pick">
+      <select ref={select} aria-label={t('picture.node')} data-testid="decision-pick" data-long={nodes.length > MAX_BUTTONS || undefined}>
         {nodes.map(({ name }) => (
           <option key={name}>{name}</option>
         ))}
@@ -147,14 +147,16 @@ export function Tiles({ scene, regions, cards, marks: all, ...picker }: Props): 
   return (
     <Zone className={styles['overview']} role="group" aria-label={t('picture.allNodes')}>
       <div className={styles['tags']}>
-        {legendOf(scene).map(({ verdict, key, plugin, count }) => (
-          <Chip key={key} tone={VERDICT_TONES[verdict]} title={plugin}>
-            {plugin ? `✕ ${label('rulesOut', key)}` : t(`picture.verdict.${verdict}`)} × {count}
-          </Chip>
-        ))}
-        {marks.map(({ glyph, tag }) => (
-          <Note key={glyph}>{`${glyph} ${tagText(tag)}`}</Note>
-        ))}
+        <span className={styles['legend']}>
+          {legendOf(scene).map(({ verdict, key, plugin, count }) => (
+            <Chip key={key} tone={VERDICT_TONES[verdict]} title={plugin}>
+              {plugin ? `✕ ${label('rulesOut', key)}` : t(`picture.verdict.${verdict}`)} × {count}
+            </Chip>
+          ))}
+          {marks.map(({ glyph, tag }) => (
+            <Note key={glyph}>{`${glyph} ${tagText(tag)}`}</Note>
+          ))}
+        </span>
         <NodePicker {...picker} />
       </div>
       <Groups scene={scene} regions={regions}>
