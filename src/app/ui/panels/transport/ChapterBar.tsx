@@ -70,7 +70,7 @@ function Segments({ label, testId, names, current, progress, onOpen, isCompact }
             >
               <span className={isInLesson ? 'sr-only' : styles['title']}>{name}</span>
               <span className={styles['track']}>
-                <span style={{ width: `${filled * 100}%` }} />
+                <span style={{ transform: `scaleX(${filled})` }} />
               </span>
             </button>
           </li>
