@@ -1,5 +1,4 @@
 import { lazyModule } from '#lib/base/lazy-module.ts';
 
 export const cel = lazyModule(() => import('./cel/index.ts'));
-export const featureMetrics = lazyModule(() => import('./feature-metrics.ts'));
 export const zoneDatabase = lazyModule(() => import('./zone-database.ts'));

@@ -1,7 +1,7 @@
 // /metrics and /metrics/slis in Prometheus text format. Covers the real server's metrics that can be derived from current state.
 import { MEDIA_TYPE, metricText } from '#lib/kubernetes/prometheus.ts';
 import type { Labels, Sample } from '#lib/kubernetes/prometheus.ts';
-import { featureMetrics } from '../api/lazy-modules.ts';
+import { featureGatesText } from '../api/feature-metrics.ts';
 import { PARTIAL_METRICS } from '../net/diagnostics.ts';
 import { healthChecks } from './discovery.ts';
 import type { Document } from './documents.ts';
@@ -42,7 +42,7 @@ function serverMetrics(server: Server): string {
       objects.map(({ name, size }) => ({ labels: { resource: name }, value: size })),
     ),
     buildInfo(kubernetesOf(server.config.options)),
-    featureMetrics.get().featureGatesText(),
+    featureGatesText(),
     server.config.hasNotes ? PARTIAL_METRICS : '',
   ].join('');
 }

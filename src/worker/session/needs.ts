@@ -12,13 +12,11 @@ import { re2 } from '#lib/go/lazy-modules.ts';
 import { helmModule } from '#workstation/lazy-helm.ts';
 import { allKubectlCommands } from '#workstation/lazy-kubectl.ts';
 import { commands } from '#workstation/lazy-modules.ts';
-import { editSave } from '#workstation/kubectl/commands/lazy-edit-save.ts';
-import { fieldOrders, goTemplates, kustomize } from '#workstation/kubectl/lazy-modules.ts';
+import { goTemplates, kustomize } from '#workstation/kubectl/lazy-modules.ts';
 import { parseManifest } from '#workstation/kubectl/manifest.ts';
 import type { Command, CommandLine, HttpRequest, ExpectedCommands, Query, UserInput, WorldConfig } from '#protocol/index.ts';
 import { customResources } from '#sim/api/custom/lazy-modules.ts';
-import { cel, featureMetrics, zoneDatabase } from '#sim/api/lazy-modules.ts';
-import { ingressNginxChecks } from '#sim/apiserver/admission/lazy-modules.ts';
+import { cel, zoneDatabase } from '#sim/api/lazy-modules.ts';
 import * as sim from '#sim/lazy-modules.ts';
 import { imageFactsModule } from '#sim/node/runtime/lazy-modules.ts';
 import { dockerCli } from '#sim/software/docker/cli/lazy-modules.ts';
@@ -119,11 +117,7 @@ const BY_PROGRAM: Table<NonNullable<CommandLine['program']>> = {
 const BY_ARGUMENT: ReadonlyMap<string, Needs> = new Map([
   ...['--', 'attach', 'cp', 'debug', 'exec', 'run'].map((word): [string, Needs] => [word, SHELL]),
   ...['-k', '--kustomize'].map((word): [string, Needs] => [word, [kustomize]]),
-  ...['--overrides', '--save-config'].map((word): [string, Needs] => [word, [fieldOrders]]),
   ...['--template', 'go-template', 'go-template-file'].map((word): [string, Needs] => [word, [goTemplates]]),
-  ...['edit', 'edit-last-applied'].map((word): [string, Needs] => [word, [editSave]]),
-  ['--raw', [fieldOrders, featureMetrics]],
-  ['ingress', [ingressNginxChecks]],
   ['explain', [openApiDocuments]],
   ['port-forward', [machineOutcomes]],
 ]);
@@ -137,7 +131,7 @@ const BY_KIND: ReadonlyMap<unknown, Needs> = new Map<string, Needs>([
   ['CustomResourceDefinition', [cel, customResources, re2]],
   ['DeviceClass', [cel]],
   ['HTTPRoute', [re2]],
-  ['Ingress', [re2, ingressNginxChecks]],
+  ['Ingress', [re2]],
   ['MutatingAdmissionPolicy', [cel]],
   ['MutatingWebhookConfiguration', [cel]],
   ['ResourceClaim', [cel]],
@@ -197,23 +191,16 @@ function objectNeeds(object: Readonly<Record<string, unknown>>): Needs {
   ];
 }
 
-/** `kubectl get` sorts the fields that it prints. Other commands may print them in Go's order. */
-function printerNeeds(args: readonly string[]): Needs {
-  const hasFormat = args.some((word) => word.startsWith('-o') || word.startsWith('--output'));
-  return hasFormat && !args.includes('get') ? [fieldOrders] : [];
-}
-
 function commandLineNeeds({ program, args, files }: CommandLine): Needs {
   if (program) return [commands, ...SHELL, ...(BY_PROGRAM[program] ?? [])];
   const objects = files.flatMap((file) => parseManifest(file).documents.map(({ object }) => object));
   const kubectl = args[0] === 'apply' ? [commands] : [commands, allKubectlCommands, furtherRules];
   const byArgument = args.flatMap((word) => BY_ARGUMENT.get(word.replace(/=.*/s, '')) ?? []);
-  return [...kubectl, ...byArgument, ...printerNeeds(args), ...objects.flatMap(objectNeeds)];
+  return [...kubectl, ...byArgument, ...objects.flatMap(objectNeeds)];
 }
 
 function requestNeeds({ url }: HttpRequest): Needs {
   if (url.startsWith('/openapi/')) return [openApiDocuments];
-  if (url.endsWith('/metrics')) return [featureMetrics];
 
   // An external client may send any object.
   return [cel, customResources, zoneDatabase, furtherRules, ...SHELL];

@@ -5,8 +5,10 @@ import type { Json, JsonObject } from '#sim/api/generated/types.ts';
 import { schemaOf } from '#sim/api/schema.ts';
 import type { Schema } from '#sim/api/schema.ts';
 import { KubectlError } from './errors.ts';
-import { fieldOrders } from './lazy-modules.ts';
+import order from './field-order.json';
 import { builtInMapping } from './mapping.ts';
+
+const ORDERS = order.types as Readonly<Record<string, string | undefined>>;
 
 export function inGoFieldOrder(object: JsonObject): JsonObject {
   const schemaName = builtInMapping(object)?.schema;
@@ -21,7 +23,7 @@ function orderBySchema(value: Json | undefined, schema: Schema | undefined): Jso
   if (Array.isArray(value)) return (value as readonly Json[]).map((each) => orderBySchema(each, schema?.items));
   if (typeof value !== 'object' || value === null) return value ?? null;
   const object = value as JsonObject;
-  const names = fieldOrders.get().fieldNamesOf(schema?.name ?? '') ?? Object.keys(object).sort();
+  const names = ORDERS[schema?.name ?? '']?.split(' ') ?? Object.keys(object).sort();
   return Object.fromEntries(
     names
       .filter((name) => object[name] !== undefined)

@@ -3,4 +3,3 @@ import { lazyModule } from '#lib/base/lazy-module.ts';
 
 export const kustomize = lazyModule(() => import('./kustomize/build.ts'));
 export const goTemplates = lazyModule(() => import('#lib/go/template/template.ts'));
-export const fieldOrders = lazyModule(() => import('./field-orders.ts'));

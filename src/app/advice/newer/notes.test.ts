@@ -1,6 +1,8 @@
 import { readFileSync, readdirSync } from 'node:fs';
+import i18next from 'i18next';
 import { describe, expect, test } from 'vitest';
 import { isMap, isScalar, parseAllDocuments, stringify, visit } from 'yaml';
+import chinese from '#app/i18n/zh-CN/advice.ts';
 import { currentKubernetes, releaseName } from '#lib/kubernetes/version.ts';
 import { PageCluster, pod } from '#testing/page-cluster.ts';
 import { reviewFile } from '../files/mistakes.ts';
@@ -9,6 +11,8 @@ import { inLanguage } from '../texts.ts';
 import { notesOnCommand } from './command-notes.ts';
 import { NEWER_FEATURES, type NewerFeature } from './features.ts';
 import { findNewerFeatures } from './notes.ts';
+
+i18next.addResourceBundle('zh-CN', 'advice', chinese);
 
 const IMAGE = { image: 'nginx:1.27' };
 const object = (apiVersion: string, kind: string, spec: object): object => ({ apiVersion, kind, metadata: { name: 'new' }, spec });

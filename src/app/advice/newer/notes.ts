@@ -1,18 +1,12 @@
 // Finds the features of newer Kubernetes releases in a file, and says how the simulated release treats them.
-import i18next from 'i18next';
-import english from '#app/i18n/en/newer.ts';
-import chinese from '#app/i18n/zh-CN/newer.ts';
 import { isObject } from '#lib/base/is-object.ts';
 import { type TextRange, offsetsOf, rangeOf } from '#lib/base/text-range.ts';
 import { currentKubernetes, releaseName } from '#lib/kubernetes/version.ts';
 import { type LocatedObject, locateObjects } from '#lib/yaml/locate-field.ts';
 import { MAX_FILE_LENGTH } from '../files/documents.ts';
 import type { Span } from '../files/edits.ts';
-import { adviceLanguage } from '../texts.ts';
+import { adviceText } from '../texts.ts';
 import { NEWER_FEATURES, type NewerFeature, POD_SPEC } from './features.ts';
-
-i18next.addResourceBundle('en', 'newer', english);
-i18next.addResourceBundle('zh-CN', 'newer', chinese);
 
 export interface NewerNote {
   readonly sentence: string;
@@ -91,7 +85,7 @@ function spanOfLines(text: string, { start, end }: LocatedObject['lines']): Span
 
 function sentenceFor({ minor, values, newDefault, effect }: NewerFeature, { path, value, object }: Use): string {
   const field = lastName(newDefault?.field ?? path);
-  return i18next.getFixedT(adviceLanguage(), 'newer')(effect, {
+  return adviceText(`newer.${effect}`, {
     field,
     // A name such as `mode` says little without its parent.
     setting: values ? `${field}: ${String(value)}` : path.split('.').slice(-2).join('.'),

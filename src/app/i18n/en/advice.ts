@@ -26,6 +26,14 @@ export default {
     emptyValue: 'Remove the {{found}} on line {{line}}. It says that the field is empty, so nothing can be added below it.',
     otherLines: '{{sentence}} Other lines to change: {{lines}}.',
   },
+  newer: {
+    dropped: '{{setting}} needs Kubernetes {{release}} or later. Wheelhouse behaves as {{simulated}}, which drops this field.',
+    refused: '{{setting}} needs Kubernetes {{release}} or later. Wheelhouse behaves as {{simulated}}, which refuses it.',
+    notServed: '{{kind}} in {{value}} needs Kubernetes {{release}} or later. Wheelhouse behaves as {{simulated}}, which does not serve it.',
+    podRejected: '{{value}} needs Kubernetes {{release}} or later. Wheelhouse behaves as {{simulated}}, whose kubelet rejects the pod.',
+    olderDefault:
+      'From Kubernetes {{release}} on, {{field}} defaults to {{value}}. Wheelhouse behaves as {{simulated}}, which has the older default.',
+  },
   shape: {
     field: '{{name}} on line {{line}}',
     item: 'The item of {{name}} on line {{line}}',

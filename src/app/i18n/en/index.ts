@@ -7,6 +7,8 @@ export { default as frame } from './frame.ts';
 export { default as phases } from './phases.ts';
 export { default as release } from './release.ts';
 export { default as shell } from './shell.ts';
+export { default as reset } from './reset.ts';
+export { default as shortcuts } from './shortcuts.ts';
 export { default as stage } from './stage.ts';
 export { default as timeline } from './timeline.ts';
 export { default as narrator } from './narrator.ts';

@@ -12,7 +12,6 @@ export { default as nodeTable } from './node-table.ts';
 export { default as real } from './real.ts';
 export { default as explorers } from './explorers.ts';
 export { default as rules } from './rules.ts';
-export { default as newer } from './newer.ts';
 export { default as logging } from './logging.ts';
 export { default as storage } from './storage.ts';
 export { default as trials } from './trials.ts';

@@ -3,10 +3,8 @@ import { useChaos } from '#app/state/chaos-switch.ts';
 import { FAULTS_BUTTON_ID } from '../actions/layout.ts';
 import type { FramePort } from '../actions/session/frame-port.ts';
 import { Button } from '../kit/Button.tsx';
-import { lazyComponent } from '../kit/lazy.tsx';
 import { Menu, MenuHeading } from '../kit/Menu.tsx';
-
-const FaultItems = lazyComponent(async () => (await import('./FaultItems.tsx')).FaultItems);
+import { FaultItems } from './FaultItems.tsx';
 
 /** The menu of available faults: stop a node, kill a container, cut a link, slow down etcd. */
 export function FaultsMenu({ port }: { readonly port: FramePort | undefined }): React.JSX.Element {

@@ -1,10 +1,8 @@
-import i18next from 'i18next';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hasBareMachines } from '#lib/kubernetes/bare-machines.ts';
 import { memberCountOf } from '#lib/kubernetes/federation.ts';
 import { POD_NETWORKS, podNetworkOf } from '#lib/kubernetes/pod-network.ts';
-import en from '#app/i18n/en/reset.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { type EtcdMembers, controlPlanesOf, etcdMembersOf } from '#app/state/config.ts';
 import { world } from '#app/state/store.ts';
@@ -13,8 +11,6 @@ import { Dialog } from '../kit/Dialog.tsx';
 import { notify, reasonOf } from '../kit/notices.ts';
 import type { FramePort } from '../actions/session/frame-port.ts';
 import styles from './ResetDialog.module.css';
-
-i18next.addResourceBundle('en', 'reset', en);
 
 const COUNTS = [1, 3] as const;
 const WORDS = { 1: 'one', 3: 'three' } as const;

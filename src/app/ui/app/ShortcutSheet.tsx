@@ -1,12 +1,8 @@
-import i18next from 'i18next';
 import { useTranslation } from 'react-i18next';
-import en from '#app/i18n/en/shortcuts.ts';
 import { Dialog } from '../kit/Dialog.tsx';
 import { KeyHint } from '../kit/KeyHint.tsx';
 import { type ShortcutGroup, useShortcuts } from '../kit/shortcuts.ts';
 import styles from './ShortcutSheet.module.css';
-
-i18next.addResourceBundle('en', 'shortcuts', en);
 
 const ORDER: readonly ShortcutGroup[] = ['page', 'editor', 'playback', 'demo', 'decision'];
 

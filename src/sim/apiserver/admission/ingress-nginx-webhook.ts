@@ -1,7 +1,7 @@
 // Stands in for the admission webhook of ingress-nginx, which the add-on's manifests leave out because admission is synchronous.
 import { hasRule } from '#lib/base/compat/rules.ts';
 import type { Ingress } from '../../api/generated/types.ts';
-import { ingressNginxChecks } from './lazy-modules.ts';
+import { checkIngress } from './ingress-nginx-checks.ts';
 import type { AdmissionPlugin } from './plugin.ts';
 
 export const ingressNginxWebhook: AdmissionPlugin = {
@@ -10,6 +10,6 @@ export const ingressNginxWebhook: AdmissionPlugin = {
   resources: ['ingresses.networking.k8s.io'],
   operations: ['CREATE', 'UPDATE'],
   validate(object, attributes) {
-    if (hasRule(attributes.server.config.options, 'ingressWebhook')) ingressNginxChecks.get().checkIngress(object as Ingress, attributes);
+    if (hasRule(attributes.server.config.options, 'ingressWebhook')) checkIngress(object as Ingress, attributes);
   },
 };

@@ -2,7 +2,7 @@
 // /metrics/cadvisor. Only metrics for which the simulated node has data are included, so there are none for disks or the network.
 import { metricText } from '#lib/kubernetes/prometheus.ts';
 import type { Sample } from '#lib/kubernetes/prometheus.ts';
-import { featureMetrics } from '../../api/lazy-modules.ts';
+import { featureGatesText } from '../../api/feature-metrics.ts';
 import { value } from '../../api/quantity.ts';
 import { buildInfo } from '../../api/version.ts';
 import type { Context } from '../../kernel/actor.ts';
@@ -47,7 +47,7 @@ export function kubeletMetrics(state: KubeletState, ctx: Context): string {
     ),
     metricText('counter', 'kubelet_started_pods_total', '[ALPHA] Cumulative number of pods started', [{ labels: {}, value: started.pods }]),
     buildInfo(kubernetesOf(state.args.options)),
-    featureMetrics.get().featureGatesText(),
+    featureGatesText(),
     metricText('gauge', 'process_start_time_seconds', '[STABLE] Start time of the process since unix epoch in seconds.', [
       { labels: {}, value: seconds(ctx.unixUs - ctx.nowUs + startedUs) },
     ]),

@@ -17,7 +17,7 @@ import { selectedItems } from '../selection.ts';
 import { type Shell, fetch } from '../shell.ts';
 import { sortedKeys } from '../templates.ts';
 import { RECORD, VALIDATE, managerFlag, validationOf } from '../writes.ts';
-import { editSave } from './lazy-edit-save.ts';
+import { saveEdit } from './edit-save.ts';
 
 /** Created lazily: capturing an error's stack trace during module load makes V8 scan the whole script again. */
 export const noEditor = (): KubectlError =>
@@ -87,7 +87,7 @@ export const edit: Command = {
     const opened = shell.flags.all('filename').includes(STDIN) ? undefined : fileNamed(shell, STDIN);
     const edited = shell.files.at(-1);
     if (opened?.text === '') return open(shell);
-    return opened && edited && edited !== opened ? editSave.get().saveEdit(shell, opened, edited) : refuse(shell);
+    return opened && edited && edited !== opened ? saveEdit(shell, opened, edited) : refuse(shell);
   },
 };
 

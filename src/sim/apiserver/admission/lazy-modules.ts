@@ -1,3 +1,0 @@
-import { lazyModule } from '#lib/base/lazy-module.ts';
-
-export const ingressNginxChecks = lazyModule(() => import('./ingress-nginx-checks.ts'));
