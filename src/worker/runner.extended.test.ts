@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { furtherRules } from './diagnosis/lazy-modules.ts';
+import { LAZY_RULES } from './diagnosis/lazy-modules.ts';
 import './all-modules.ts';
 import { LazyModule } from '#lib/base/lazy-module.ts';
 import { WEBSITE_OPERATOR } from '#lib/catalog/addons/website-operator.ts';
@@ -132,7 +132,7 @@ it('leaves the session as it was if a download fails in the middle of a command'
   const runner = newRunner();
   unloadModules(onlyFirstAction);
   arrive(allKubectlCommands);
-  arrive(furtherRules);
+  LAZY_RULES.forEach(arrive);
   const [, , failed, saved] = await runAll([...START_DRIVER, advance(60), SAVE], runner);
   expect(failed).toMatchObject({ type: 'failure', what: 'notDownloaded' });
   arrive(deviceDriver);
@@ -186,6 +186,15 @@ spec:
   containers: [{name: web, image: 'nginx:1.27'}]
   affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone, labelSelector: {}}]}}`;
 
+const SECRET = 'apiVersion: v1\nkind: Secret\nmetadata: {name: login}\nstringData: {password: secret}';
+
+const NETWORK_POLICY = 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: closed}\nspec: {podSelector: {}}';
+
+const AUTOSCALER = `apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {name: web}
+spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}`;
+
 it.each<[string, readonly Command[]]>([
   ['the step at the playhead', [open(configOf(1)), { type: 'query', query: { type: 'storyStep' } }]],
   ['the next step', [open(configOf(1)), { type: 'query', query: { type: 'nextStep' } }]],
@@ -198,6 +207,9 @@ it.each<[string, readonly Command[]]>([
   ['a CronJob in a time zone', [open(configOf(1)), apply(ZONED_CRON_JOB), RESULT]],
   ['a claim', [open(configOf(1)), apply(CLAIM), RESULT]],
   ['a pod with an affinity', [open(configOf(1)), apply(POD_WITH_AFFINITY), RESULT]],
+  ['a Secret', [open(configOf(1)), apply(SECRET), RESULT]],
+  ['a NetworkPolicy', [open(configOf(1)), apply(NETWORK_POLICY), RESULT]],
+  ['an autoscaler', [open(configOf(1)), apply(AUTOSCALER), RESULT]],
   ["the API server's metrics", [open(configOf(1)), look('get --raw /metrics')]],
   ['a generated manifest', [open(configOf(1)), look('create deployment web --image=nginx --dry-run=client -o yaml')]],
   ['a command in a container', [open(configOf(1)), kubectl('create job once --image=busybox -- date'), RESULT, look('explain job')]],

@@ -1,4 +1,5 @@
 // Lists the rules for each kind of object.
+import type { LazyModule } from '#lib/base/lazy-module.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
 import type { BuiltInKind } from '#sim/api/kinds/index.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
@@ -14,8 +15,7 @@ import { dataNotes } from './storage/data-findings.ts';
 import { diskNotes } from './storage/disk-notes.ts';
 import type { Examination } from './examination.ts';
 import { federationFindings } from './cluster/federation-findings.ts';
-import type * as FurtherRules from './further-rules.ts';
-import { furtherRules } from './lazy-modules.ts';
+import { accessRules, autoscalerRules, networkRules, storageRules } from './lazy-modules.ts';
 import { loopFindings } from './containers/loop-findings.ts';
 import { manifestNotes } from './cluster/manifest-findings.ts';
 import { nodeFindings } from './cluster/node-findings.ts';
@@ -48,8 +48,8 @@ function workloadFindings(examination: Examination, workload: ApiObject): readon
 }
 
 /** Returns a rule that asks for its module only when it is applied. */
-function further(name: keyof typeof FurtherRules & `${string}Findings`): Rule {
-  return (examination, object) => furtherRules.get()[name](examination, object);
+function lazyRule<Name extends string>(module: LazyModule<Readonly<Record<NoInfer<Name>, Rule>>>, name: Name): Rule {
+  return (examination, object) => module.get()[name](examination, object);
 }
 
 const BUILT_IN_RULES: Readonly<Partial<Record<BuiltInKind, Rule>>> = {
@@ -65,21 +65,24 @@ const BUILT_IN_RULES: Readonly<Partial<Record<BuiltInKind, Rule>>> = {
   Namespace: namespaceFindings,
   PodDisruptionBudget: budgetFindings,
   Service: serviceFindings,
-  Ingress: further('ingressFindings'),
-  NetworkPolicy: further('policyFindings'),
-  PersistentVolumeClaim: further('claimFindings'),
-  PersistentVolume: further('volumeFindings'),
-  Secret: further('secretFindings'),
-  Role: further('roleFindings'),
-  ClusterRole: further('roleFindings'),
-  RoleBinding: further('bindingFindings'),
-  ClusterRoleBinding: further('bindingFindings'),
-  ValidatingAdmissionPolicyBinding: further('policyBindingFindings'),
-  MutatingAdmissionPolicyBinding: further('policyBindingFindings'),
-  HorizontalPodAutoscaler: further('autoscalerFindings'),
+  Ingress: lazyRule(networkRules, 'ingressFindings'),
+  NetworkPolicy: lazyRule(networkRules, 'policyFindings'),
+  PersistentVolumeClaim: lazyRule(storageRules, 'claimFindings'),
+  PersistentVolume: lazyRule(storageRules, 'volumeFindings'),
+  Secret: lazyRule(accessRules, 'secretFindings'),
+  Role: lazyRule(accessRules, 'roleFindings'),
+  ClusterRole: lazyRule(accessRules, 'roleFindings'),
+  RoleBinding: lazyRule(accessRules, 'bindingFindings'),
+  ClusterRoleBinding: lazyRule(accessRules, 'bindingFindings'),
+  ValidatingAdmissionPolicyBinding: lazyRule(accessRules, 'policyBindingFindings'),
+  MutatingAdmissionPolicyBinding: lazyRule(accessRules, 'policyBindingFindings'),
+  HorizontalPodAutoscaler: lazyRule(autoscalerRules, 'autoscalerFindings'),
 };
 
-const GATEWAY_RULES: Readonly<Record<string, Rule>> = { Gateway: further('gatewayFindings'), HTTPRoute: further('routeFindings') };
+const GATEWAY_RULES: Readonly<Record<string, Rule>> = {
+  Gateway: lazyRule(networkRules, 'gatewayFindings'),
+  HTTPRoute: lazyRule(networkRules, 'routeFindings'),
+};
 
 /** The resources that are examined besides workloads, nodes and custom resources, by their prefixes in etcd. */
 export const EXAMINED_RESOURCES: readonly string[] = [

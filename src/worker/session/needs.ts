@@ -21,7 +21,7 @@ import * as sim from '#sim/lazy-modules.ts';
 import { imageFactsModule } from '#sim/node/runtime/lazy-modules.ts';
 import { dockerCli } from '#sim/software/docker/cli/lazy-modules.ts';
 import { federationModule, openApiDocuments, queries, snapshotLoader } from './lazy-modules.ts';
-import { furtherRules } from '../diagnosis/lazy-modules.ts';
+import { LAZY_RULES, accessRules, autoscalerRules, networkRules, placementRules, storageRules } from '../diagnosis/lazy-modules.ts';
 import { federationReader, setupFacts } from '../reading/lazy-modules.ts';
 import { browserModule } from '#workstation/browser/lazy-modules.ts';
 import { attemptQueries, editQueries, gameQueries } from '../queries/scheduling/lazy-modules.ts';
@@ -55,7 +55,7 @@ const SHELL: Needs = [nodeShell, onDemandSoftware, re2, imageLayouts, machineOut
 const BROWSER: Needs = [browserModule, ...SHELL];
 
 /** The trials run kubectl in copies of the cluster, and their cures add probes and hooks. */
-const TRIALS: Needs = [queries, trialQueries, commands, allKubectlCommands, furtherRules, ...SHELL];
+const TRIALS: Needs = [queries, trialQueries, commands, allKubectlCommands, ...LAZY_RULES, ...SHELL];
 
 /** A query that is not listed needs `queries`. */
 const BY_QUERY: Table<Query['type']> = {
@@ -86,7 +86,7 @@ const BY_QUERY: Table<Query['type']> = {
   dashboardParse: [queries, dashboardQueries],
   dashboardSend: [queries, dashboardQueries, sim.dashboard],
   dashboardTable: [queries, dashboardQueries],
-  experiment: [queries, experimentQueries, commands, allKubectlCommands, furtherRules],
+  experiment: [queries, experimentQueries, commands, allKubectlCommands, ...LAZY_RULES],
   kindExport: [queries, kindExport],
   lanes: [queries, laneQueries],
   logPipeline: [queries, loggingQueries],
@@ -109,36 +109,52 @@ const BY_QUERY: Table<Query['type']> = {
 /** The programs beside kubectl run in the shell, and some need more. */
 const BY_PROGRAM: Table<NonNullable<CommandLine['program']>> = {
   docker: [dockerCli, dockerDaemon],
-  helm: [helmModule, releaseQueries, furtherRules],
+  helm: [helmModule, releaseQueries, ...LAZY_RULES],
   ssh: [dockerCli, dockerDaemon, sim.nodeAdmin],
 };
 
 /** By any argument of kubectl. A command for a container follows `--`. */
 const BY_ARGUMENT: ReadonlyMap<string, Needs> = new Map([
   ...['--', 'attach', 'cp', 'debug', 'exec', 'run'].map((word): [string, Needs] => [word, SHELL]),
-  ...['-k', '--kustomize'].map((word): [string, Needs] => [word, [kustomize]]),
+  ...['-k', '--kustomize'].map((word): [string, Needs] => [word, [kustomize, ...LAZY_RULES]]),
   ...['--template', 'go-template', 'go-template-file'].map((word): [string, Needs] => [word, [goTemplates]]),
   ['explain', [openApiDocuments]],
   ['port-forward', [machineOutcomes]],
 ]);
 
-/** The kinds of a first manifest. Nearly every other kind has its findings in `furtherRules`, or creates objects that do. */
-const PLAIN_KINDS: ReadonlySet<unknown> = new Set(['ConfigMap', 'Deployment', 'Namespace', 'Pod', 'Service']);
-const FURTHER_POD_FIELDS = /"(?:affinity|topologySpreadConstraints|ephemeral)":/;
-
 const BY_KIND: ReadonlyMap<unknown, Needs> = new Map<string, Needs>([
+  ['ClusterRole', [accessRules]],
+  ['ClusterRoleBinding', [accessRules]],
   ['CronJob', [zoneDatabase]],
   ['CustomResourceDefinition', [cel, customResources, re2]],
   ['DeviceClass', [cel]],
-  ['HTTPRoute', [re2]],
-  ['Ingress', [re2]],
+  ['Gateway', [networkRules]],
+  ['HorizontalPodAutoscaler', [autoscalerRules]],
+  ['HTTPRoute', [re2, networkRules]],
+  ['Ingress', [re2, networkRules]],
   ['MutatingAdmissionPolicy', [cel]],
+  ['MutatingAdmissionPolicyBinding', [accessRules]],
   ['MutatingWebhookConfiguration', [cel]],
+  ['NetworkPolicy', [networkRules]],
+  ['PersistentVolume', [storageRules]],
+  ['PersistentVolumeClaim', [storageRules]],
   ['ResourceClaim', [cel]],
   ['ResourceClaimTemplate', [cel]],
+  ['Role', [accessRules]],
+  ['RoleBinding', [accessRules]],
+  ['Secret', [accessRules]],
   ['ValidatingAdmissionPolicy', [cel]],
+  ['ValidatingAdmissionPolicyBinding', [accessRules]],
   ['ValidatingWebhookConfiguration', [cel]],
 ]);
+
+/** By a field at any depth of an object's `spec`. */
+const BY_FIELD: Readonly<Record<string, LazyModule>> = {
+  affinity: placementRules,
+  ephemeral: storageRules,
+  topologySpreadConstraints: placementRules,
+  volumeClaimTemplates: storageRules,
+};
 
 /** By the actor that runs in an image's containers. */
 const BY_ACTOR: Table<NonNullable<CatalogueImage['actor']>['kind']> = {
@@ -181,20 +197,21 @@ function imageNeeds({ image, command, args, stdin, lifecycle, ...rest }: Readonl
 function objectNeeds(object: Readonly<Record<string, unknown>>): Needs {
   const containers = containersOf(object);
   const hasDatabase = containers.some(({ image }) => typeof image === 'string' && engineOf({ image }));
-  const isPlain = PLAIN_KINDS.has(object['kind']) && !FURTHER_POD_FIELDS.test(JSON.stringify(object['spec'] ?? {}));
+  const spec = JSON.stringify(object['spec'] ?? {});
+  const byField = Object.entries(BY_FIELD).flatMap(([field, module]) => (spec.includes(`"${field}":`) ? [module] : []));
 
   return [
     ...(BY_KIND.get(object['kind']) ?? []),
     ...containers.flatMap(containerNeeds),
     ...(hasDatabase ? [databaseServers] : []),
-    ...(isPlain ? [] : [furtherRules]),
+    ...byField,
   ];
 }
 
 function commandLineNeeds({ program, args, files }: CommandLine): Needs {
   if (program) return [commands, ...SHELL, ...(BY_PROGRAM[program] ?? [])];
   const objects = files.flatMap((file) => parseManifest(file).documents.map(({ object }) => object));
-  const kubectl = args[0] === 'apply' ? [commands] : [commands, allKubectlCommands, furtherRules];
+  const kubectl = args[0] === 'apply' ? [commands] : [commands, allKubectlCommands, ...LAZY_RULES];
   const byArgument = args.flatMap((word) => BY_ARGUMENT.get(word.replace(/=.*/s, '')) ?? []);
   return [...kubectl, ...byArgument, ...objects.flatMap(objectNeeds)];
 }
@@ -203,7 +220,7 @@ function requestNeeds({ url }: HttpRequest): Needs {
   if (url.startsWith('/openapi/')) return [openApiDocuments];
 
   // An external client may send any object.
-  return [cel, customResources, zoneDatabase, furtherRules, ...SHELL];
+  return [cel, customResources, zoneDatabase, ...LAZY_RULES, ...SHELL];
 }
 
 function inputNeeds(input: UserInput): Needs {

@@ -4,7 +4,7 @@ import type { ExpectedCommands } from '#protocol/index.ts';
 import { imageLayouts } from '#sim/software/lazy-modules.ts';
 import { allKubectlCommands } from '#workstation/lazy-kubectl.ts';
 import { commands } from '#workstation/lazy-modules.ts';
-import { furtherRules } from '../diagnosis/lazy-modules.ts';
+import { LAZY_RULES } from '../diagnosis/lazy-modules.ts';
 import { queries } from './lazy-modules.ts';
 import { expectedNeeds } from './needs.ts';
 import { stories } from '../story/lazy-storyteller.ts';
@@ -16,6 +16,6 @@ const load = (modules: readonly LazyModule[]): Promise<unknown> => Promise.allSe
 export const preloadFirstAction = (): Promise<unknown> => load([commands, stories]);
 
 /** The first story asks queries while it plays, and a lesson's goals run kubectl. Any request or ending container may read an image's files. */
-export const preloadModules = (): Promise<unknown> => load([queries, allKubectlCommands, imageLayouts, furtherRules]);
+export const preloadModules = (): Promise<unknown> => load([queries, allKubectlCommands, imageLayouts, ...LAZY_RULES]);
 
 export const preloadExpected = (expected: ExpectedCommands): Promise<unknown> => load(expectedNeeds(expected));

@@ -8,7 +8,7 @@ import { topOwnerOf } from '../../reading/owners.ts';
 import { isPreinstalled } from '../../reading/user-objects.ts';
 import type { Examination } from '../examination.ts';
 import { findingOf, templateOf } from '../finding.ts';
-import { furtherRules } from '../lazy-modules.ts';
+import { placementRules } from '../lazy-modules.ts';
 
 const KINDS_WITH_REPLICAS: ReadonlySet<string> = new Set(['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController']);
 
@@ -49,7 +49,7 @@ export function placementNotes(examination: Examination, examined: ApiObject): r
   const [pod] = pods;
   if (!pod || isChanging) return [];
 
-  const { ineffectiveRuleNotes, selfDefeatingRuleNotes, spreadNotes } = furtherRules.get();
+  const { ineffectiveRuleNotes, selfDefeatingRuleNotes, spreadNotes } = placementRules.get();
   const isPlaced = pods.every(({ spec }) => spec?.nodeName);
   const notes = [
     ...selfDefeatingRuleNotes(cluster, workload, pods),

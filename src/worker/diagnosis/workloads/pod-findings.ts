@@ -37,7 +37,7 @@ import { podSymptoms, waitSymptom } from './pod-symptoms.ts';
 import { preemptionCause } from '../scheduling/preempted-pods.ts';
 import { rejectionsOf } from '../scheduling/rejections.ts';
 import { schedulerNameCause, schedulingCause } from '../scheduling/scheduling-causes.ts';
-import { furtherRules } from '../lazy-modules.ts';
+import { storageRules } from '../lazy-modules.ts';
 import { volumePlaceCause } from '../storage/volume-places.ts';
 import { rejectionOf } from '../reasons.ts';
 
@@ -186,7 +186,7 @@ function findingsOfClaims(examination: Examination, workload: ApiObject, pod: Po
       return findingOf(workload, { symptom, cause: { code: 'noClaim', params: { claim: name } }, commands, ...target });
     }
 
-    const { neededClaimFindings } = furtherRules.get();
+    const { neededClaimFindings } = storageRules.get();
     const findings = neededClaimFindings(examination, claim).map((finding) => withEffect(finding, workload, symptom));
     const suffix = `-${pod.metadata.name}`;
     if (workload.kind !== 'StatefulSet' || !name.endsWith(suffix)) return findings;

@@ -1,0 +1,3 @@
+// The rules about permissions, admission policies and Secrets.
+export { bindingFindings, policyBindingFindings, roleFindings } from './access-findings.ts';
+export { secretFindings } from './secret-findings.ts';
