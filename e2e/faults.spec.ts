@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { holdBack } from './hold-back.ts';
 import { steps, test } from './journey.ts';
 import { clickControl } from './controls.ts';
 import { chooseItem, expect, expectAccessible } from './support.ts';
@@ -100,16 +101,30 @@ test(
   }),
 );
 
-/** Blocks the simulator's worker for the given time, or forever. */
-async function block(page: Page, ms: number): Promise<void> {
-  await (
-    await worldWorker(page)
-  ).evaluate((forMs) => {
+/** Blocks the simulator's worker with a synchronous request, until the returned function is called. */
+async function block(page: Page): Promise<() => void> {
+  const release = await holdBack(page, /favicon\.svg\?blocking/);
+  const worker = await worldWorker(page);
+  const requested = page.waitForRequest(/favicon\.svg\?blocking/);
+
+  await worker.evaluate(() => {
     setTimeout(() => {
-      const end = Date.now() + forMs;
-      while (Date.now() < end);
+      const request = new XMLHttpRequest();
+      request.open('GET', '../favicon.svg?blocking', false);
+      request.send();
     });
-  }, ms);
+  });
+  await requested;
+  return release;
+}
+
+async function blockForever(page: Page): Promise<void> {
+  const worker = await worldWorker(page);
+  await worker.evaluate(() => {
+    setTimeout(() => {
+      for (;;);
+    });
+  });
 }
 
 /** Restores the session and waits for its replay. The old picture stays on screen meanwhile. */
@@ -155,13 +170,14 @@ test.describe('a simulator worker that fails', () => {
       },
       'a long computation is announced and awaited; an endless one can be stopped': async (page) => {
         const place = await page.getByTestId('timeline-canvas').getAttribute('aria-valuenow');
-        await block(page, 8_000);
+        const release = await block(page);
         await page.getByTestId('step').click();
-        await expect(page.getByTestId('narrator')).toContainText('still computing', { timeout: 7_000 });
+        await expect(page.getByTestId('narrator')).toContainText('still computing');
+        release();
         await expect(page.getByTestId('stop-computing')).toHaveCount(0);
         await expect(page.getByTestId('session-failed')).toHaveCount(0);
         await expect(page.getByTestId('timeline-canvas')).not.toHaveAttribute('aria-valuenow', place ?? '');
-        await block(page, 3_600_000);
+        await blockForever(page);
         await page.getByTestId('step').click();
         await page.keyboard.press('Control+Backquote');
         await page.getByTestId('terminal-input').fill('kubectl get pods');

@@ -6,7 +6,7 @@ import { exchange } from './exchange.ts';
 import { WorldServer } from './world-server.ts';
 
 const credentials = { user: 'admin', groups: ['system:masters', 'system:authenticated'] };
-const turn = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 5));
+const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 function requestOf(change: Partial<ApiRequest>): Omit<ApiRequest, 'requestId'> {
   return {

@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ApiRequest } from '#sim/wire/api.ts';
 import { WallClock } from './wall-clock.ts';
 import { WorldServer } from './world-server.ts';
@@ -19,48 +19,86 @@ const LIST: Omit<ApiRequest, 'requestId'> = {
   userAgent: 'test',
 };
 
-let clock: WallClock | undefined;
-afterEach(() => clock?.stop());
+/** The time that one turn of the event loop takes on the test's clock. */
+const TURN_MS = 0.25;
 
-function newWorld(): { readonly world: WorldServer; readonly aheadMs: () => number } {
-  const world = new WorldServer({ seed: 1, components: ['apiserver'], options: {}, nodes: [] });
-  clock = new WallClock(world, (error) => {
-    throw error;
-  });
-  const zeroMs = performance.now() - world.kernel.nowUs / 1000;
-  return { world, aheadMs: () => world.kernel.nowUs / 1000 - (performance.now() - zeroMs) };
+let world: WorldServer;
+let clock: WallClock;
+/** The only real time that the cluster sees. Only `turn` moves it. */
+let nowMs: number;
+let startUs: number;
+let immediates: (() => void)[];
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  immediates = [];
+  vi.stubGlobal('setImmediate', (work: () => void) => immediates.push(work));
+
+  nowMs = 0;
+  world = new WorldServer({ seed: 1, components: ['apiserver'], options: {}, nodes: [] });
+  startUs = world.kernel.nowUs;
+  clock = new WallClock(
+    world,
+    (error) => expect.unreachable(String(error)),
+    () => nowMs,
+  );
+});
+
+afterEach(() => {
+  clock.stop();
+  vi.unstubAllGlobals();
+  vi.useRealTimers();
+});
+
+const aheadUs = () => world.kernel.nowUs - startUs - nowMs * 1000;
+
+function turn() {
+  nowMs += TURN_MS;
+  if (Number.isInteger(nowMs)) vi.advanceTimersByTime(1);
+  for (const work of immediates.splice(0)) work();
 }
 
-const answer = (world: WorldServer): Promise<number> =>
-  new Promise((resolve) => {
-    world.send(LIST, (output) => resolve(output.type === 'api-response' ? output.code : 0));
-  });
+function wait(ms: number, afterTurn = () => {}) {
+  for (let passedMs = 0; passedMs < ms; passedMs += TURN_MS) {
+    turn();
+    afterTurn();
+  }
+}
+
+/** Sends requests, and returns the list to which their status codes are added. */
+function send(count: number) {
+  const codes: number[] = [];
+  for (let sent = 0; sent < count; sent++) world.send(LIST, (output) => codes.push(output.type === 'api-response' ? output.code : 0));
+  return codes;
+}
 
 describe('a cluster on the wall clock', () => {
-  it('never runs ahead of the clock, however many requests arrive', async () => {
-    const { world, aheadMs } = newWorld();
-    let furthestMs = -Infinity;
-    for (let i = 0; i < 20; i++) {
-      expect(await Promise.all(Array.from({ length: 200 }, () => answer(world)))).toEqual(Array.from({ length: 200 }, () => 200));
-      furthestMs = Math.max(furthestMs, aheadMs());
+  it('never runs ahead of the clock, however many requests arrive', () => {
+    let furthestUs = -Infinity;
+    const measure = () => void (furthestUs = Math.max(furthestUs, aheadUs()));
+
+    for (let round = 0; round < 20; round++) {
+      const codes = send(200);
+      measure();
+      wait(100, measure);
+      expect(codes).toEqual(Array.from({ length: 200 }, () => 200));
     }
-    expect(furthestMs).toBeLessThan(1);
+
+    expect(furthestUs).toBe(0);
     expect(world.isAwaited).toBe(false);
   });
 
-  it('advances without requests', async () => {
-    const { world, aheadMs } = newWorld();
-    const beforeUs = world.kernel.nowUs;
-    await vi.waitFor(() => expect(world.kernel.nowUs).toBeGreaterThan(beforeUs + 60_000));
-    expect(aheadMs()).toBeLessThan(1);
+  it('advances without requests', () => {
+    wait(60);
+    expect(world.kernel.nowUs).toBe(startUs + 60_000);
   });
 
-  it('continues from the new time after a manual advance', async () => {
-    const { world } = newWorld();
+  it('continues from the new time after a manual advance', () => {
     world.advance(3_600_000_000);
-    expect(await answer(world)).toBe(200);
-    const us = world.kernel.nowUs;
-    await vi.waitFor(() => expect(world.kernel.nowUs).toBeGreaterThan(us + 40_000));
-    expect(world.kernel.nowUs).toBeLessThan(us + 3_600_000_000);
+    const codes = send(1);
+    wait(40);
+
+    expect(codes).toEqual([200]);
+    expect(world.kernel.nowUs).toBe(startUs + 3_600_000_000 + 40_000);
   });
 });

@@ -1,4 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { eventually } from '#testing/eventually.ts';
 import { LAZY_RULES } from './diagnosis/lazy-modules.ts';
 import './all-modules.ts';
 import { LazyModule } from '#lib/base/lazy-module.ts';
@@ -146,7 +147,7 @@ it('loads the remaining modules and forgets its commands when it has recorded ma
   expect(deviceDriver.value).toBeUndefined();
   expect(runner).toHaveProperty('history.length', 2);
   await runner.run(apply(`# ${'x'.repeat(HISTORY_SIZE_MAX)}`));
-  await vi.waitFor(() => expect(runner).toHaveProperty('history', undefined));
+  await eventually(() => expect(runner).toHaveProperty('history', undefined));
   expect(MODULES.filter(({ value }) => value === undefined)).toEqual([]);
   expect((await runner.run(advance(1))).type).toBe('update');
 });

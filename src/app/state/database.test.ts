@@ -1,6 +1,7 @@
 import 'fake-indexeddb/auto';
 import type { DBSchema } from 'idb';
 import { expect, test, vi } from 'vitest';
+import { eventually } from '#testing/eventually.ts';
 import { Database } from './database.ts';
 
 interface Schema extends DBSchema {
@@ -33,7 +34,7 @@ test('a page in the back/forward cache holds no transaction, and finishes its wr
     await transaction.objectStore('notes').put('interrupted', 'a');
     hide();
   });
-  await vi.waitFor(() => expect(hide).toHaveBeenCalled());
+  await eventually(() => expect(hide).toHaveBeenCalled());
   const later = database.transact((transaction) => transaction.objectStore('notes').put('later', 'b'));
   expect(await stored()).toEqual([]);
 

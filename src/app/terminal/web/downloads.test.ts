@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 // `fetch` is a mock throughout: no request leaves the test.
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { eventually } from '#testing/eventually.ts';
 import { startTranslations } from '#app/i18n/index.ts';
 import { parseLesson } from '#app/lessons/format/parse.ts';
 import { useLesson } from '#app/lessons/state.ts';
@@ -189,7 +190,7 @@ describe('consent', () => {
   it('is withdrawn by Ctrl+C', async () => {
     reply = undefined;
     submit(`kubectl apply -f ${POD}`);
-    await vi.waitFor(() => expect(asked).toHaveLength(1));
+    await eventually(() => expect(asked).toHaveLength(1));
     interrupt();
     expect(await output()).toBe('');
     expect(useConsent.getState().questions).toEqual([]);

@@ -1,4 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import { eventually } from '#testing/eventually.ts';
 import { EMPTY_MODEL } from '#app/scenes/model.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import type { ObjectSummary } from '#protocol/index.ts';
@@ -21,16 +22,16 @@ test('fetches CRDs when they are added or changed, and drops them when deleted',
     .mockImplementation((asked) => Promise.resolve({ type: 'object', object: { key: Reflect.get(asked, 'key') as unknown } } as never));
   const [a, b] = [summary(A), summary(B)];
   show(a, summary('configmaps/default/x'));
-  await vi.waitFor(() => expect(named()).toEqual([A]));
+  await eventually(() => expect(named()).toEqual([A]));
   show(a, b);
-  await vi.waitFor(() => expect(named()).toEqual([A, B]));
+  await eventually(() => expect(named()).toEqual([A, B]));
   show(a, b, summary('configmaps/default/y'));
   expect(query.mock.calls.map(([asked]) => Reflect.get(asked, 'key'))).toEqual([A, B]);
   show({ ...a });
-  await vi.waitFor(() => expect(named()).toEqual([A]));
+  await eventually(() => expect(named()).toEqual([A]));
   expect(query).toHaveBeenCalledTimes(3);
   show();
-  await vi.waitFor(() => expect(named()).toEqual([]));
+  await eventually(() => expect(named()).toEqual([]));
 });
 
 test('ignores a stale response that arrives after a later change', async () => {
@@ -45,5 +46,5 @@ test('ignores a stale response that arrives after a later change', async () => {
   show(summary(B));
   answers[1]?.({ key: B });
   answers[0]?.({ key: A });
-  await vi.waitFor(() => expect(named()).toEqual([B]));
+  await eventually(() => expect(named()).toEqual([B]));
 });

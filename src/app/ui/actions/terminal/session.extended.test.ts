@@ -1,5 +1,6 @@
 // @vitest-environment happy-dom
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
+import { eventually } from '#testing/eventually.ts';
 import '#worker/all-modules.ts';
 import { startTranslations } from '#app/i18n/index.ts';
 import type { Lesson } from '#app/lessons/lesson.ts';
@@ -27,7 +28,7 @@ Object.assign(globalThis, { Worker: InlineWorker });
 const entries = (): readonly Entry[] => useLog.getState().entries;
 const entryText = (entry: Entry | undefined): string => (entry?.said ?? []).map(({ stdout, stderr }) => stdout + stderr).join('');
 const untilEnded = (count: number): Promise<void> =>
-  vi.waitFor(() => expect(entries().filter(({ state }) => state === 'ended')).toHaveLength(count), { timeout: 20_000 });
+  eventually(() => expect(entries().filter(({ state }) => state === 'ended')).toHaveLength(count));
 
 /** Runs a line to completion and returns its output. */
 async function type(line: string): Promise<string> {
@@ -58,7 +59,7 @@ it('answers reads immediately, and runs writes as the simulation plays', async (
   await world.step();
   const { position } = useWorld.getState().model;
   expect(await type('get pods')).toMatch(/^NAME +READY .*\nweb /);
-  await vi.waitFor(() => expect(useWorld.getState().model.inputs).toHaveLength(2));
+  await eventually(() => expect(useWorld.getState().model.inputs).toHaveLength(2));
   expect(useWorld.getState().model.position).toBe(position);
   await world.seek({ position: useWorld.getState().model.inputs[0]?.position ?? 0 });
   expect(await type('get pods')).toContain('No resources found');
@@ -68,11 +69,11 @@ it('answers reads immediately, and runs writes as the simulation plays', async (
 it('keeps a watch running until Control-C, while other lines run', async () => {
   submit('kubectl get pods -w');
   expect(await type('kubectl apply -f web.yaml')).toBe('pod/web created\n');
-  await vi.waitFor(() => expect(entryText(entries()[0])).toMatch(/web .* Running/), { timeout: 20_000 });
+  await eventually(() => expect(entryText(entries()[0])).toMatch(/web .* Running/));
   expect(entries()[0]?.state).toBe('running');
   interrupt();
   await untilEnded(2);
-  await vi.waitFor(() => expect(useWorld.getState().model.inputs.at(-1)?.input.type).toBe('kubectlStop'));
+  await eventually(() => expect(useWorld.getState().model.inputs.at(-1)?.input.type).toBe('kubectlStop'));
 }, 60_000);
 
 it('frees the prompt for a background job, and gives panes to the lines that keep printing', async () => {
@@ -115,26 +116,26 @@ it('sends input to a container shell until it exits', async () => {
   await type('kubectl wait --for=condition=Ready pod/web');
   submit('kubectl exec -it web -- sh');
   const shell = (): Entry | undefined => entries().find(({ typed }) => typed.includes('exec'));
-  await vi.waitFor(() => expect(entryText(shell())).toMatch(/# $/), { timeout: 20_000 });
+  await eventually(() => expect(entryText(shell())).toMatch(/# $/));
   submit('hostname');
-  await vi.waitFor(() => expect(entryText(shell())).toContain('hostname\r\nweb\r\n'), { timeout: 20_000 });
+  await eventually(() => expect(entryText(shell())).toContain('hostname\r\nweb\r\n'));
   interrupt();
   submit('exit');
-  await vi.waitFor(() => expect(shell()?.state).toBe('ended'), { timeout: 20_000 });
+  await eventually(() => expect(shell()?.state).toBe('ended'));
   expect(await type('echo here')).toBe('here\n');
 }, 90_000);
 
 it('logs in to a node and logs out', async () => {
   submit('ssh node-1');
   const session = (): Entry | undefined => entries().find(({ typed }) => typed === 'ssh node-1');
-  await vi.waitFor(() => expect(entryText(session())).toMatch(/# $/), { timeout: 20_000 });
+  await eventually(() => expect(entryText(session())).toMatch(/# $/));
   // A clicked command runs locally, not in the SSH session.
   start('kubectl get nodes -o name');
-  await vi.waitFor(() => expect(entryText(entries().at(-1))).toBe('node/node-1\n'), { timeout: 20_000 });
+  await eventually(() => expect(entryText(entries().at(-1))).toBe('node/node-1\n'));
   submit('systemctl is-active kubelet');
-  await vi.waitFor(() => expect(entryText(entries().at(-1))).toContain('kubelet\r\nactive\r\n'), { timeout: 20_000 });
+  await eventually(() => expect(entryText(entries().at(-1))).toContain('kubelet\r\nactive\r\n'));
   submit('exit');
-  await vi.waitFor(() => expect(session()?.state).toBe('ended'), { timeout: 20_000 });
+  await eventually(() => expect(session()?.state).toBe('ended'));
   expect(await type("ssh node-1 'cat /etc/hostname' | tr a-z A-Z")).toBe('NODE-1\n');
   expect(await type('echo noted | ssh node-1 "cat > /tmp/note; cat /tmp/note"')).toBe('noted\n');
 }, 90_000);
@@ -144,17 +145,16 @@ it.each(['top', 'watch date'])(
   async (program) => {
     submit('ssh node-1');
     const session = (): Entry => entries()[0] as Entry;
-    const until = (check: () => void): Promise<void> => vi.waitFor(check, { timeout: 20_000 });
-    await until(() => expect(entryText(session())).toMatch(/# $/));
+    await eventually(() => expect(entryText(session())).toMatch(/# $/));
     expect(pressKey('q')).toBe(false);
     submit(program);
-    await until(() => expect(isFullScreen(session())).toBe(true));
+    await eventually(() => expect(isFullScreen(session())).toBe(true));
     expect([pressKey('e'), pressKey('q')]).toEqual([false, true]);
     submit('hostname');
-    await until(() => expect(entryText(session())).toMatch(/\nnode-1\r\n.*# $/));
+    await eventually(() => expect(entryText(session())).toMatch(/\nnode-1\r\n.*# $/));
     expect(isFullScreen(session())).toBe(false);
     submit(program);
-    await until(() => expect(isFullScreen(session())).toBe(true));
+    await eventually(() => expect(isFullScreen(session())).toBe(true));
     submit('exit');
     await untilEnded(1);
   },
@@ -163,7 +163,7 @@ it.each(['top', 'watch date'])(
 
 it('leaves its own watch with q', async () => {
   submit('watch get nodes');
-  await vi.waitFor(() => expect(entryText(entries()[0])).toContain('node-1'), { timeout: 20_000 });
+  await eventually(() => expect(entryText(entries()[0])).toContain('node-1'));
   expect(pressKey('q')).toBe(true);
   await untilEnded(1);
 }, 60_000);
@@ -180,7 +180,7 @@ it.each([
     world.setPace({ mode: 'beats', speed });
     const before = Number(await type('date +%s'));
     await type('sleep 5');
-    await vi.waitFor(() => expect(useWorld.getState().playing).toBe(false), { timeout: 20_000 });
+    await eventually(() => expect(useWorld.getState().playing).toBe(false));
     expect(Number(await type('date +%s')) - before).toBe(5);
     world.setLevel('story');
   },
@@ -248,7 +248,7 @@ it("hides a lesson's setup commands", async () => {
 
 it('interrupts a command that was submitted outside the terminal', async () => {
   await world.input({ type: 'kubectl', args: ['get', 'pods', '-w'], files: [] });
-  await vi.waitFor(() => expect(entries()).toMatchObject([{ state: 'running' }]));
+  await eventually(() => expect(entries()).toMatchObject([{ state: 'running' }]));
   interrupt();
   await untilEnded(1);
 }, 60_000);

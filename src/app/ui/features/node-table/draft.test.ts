@@ -1,4 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import { eventually } from '#testing/eventually.ts';
 import { world } from '#app/state/store.ts';
 import { DEFAULT_NODE_ROW } from '#protocol/node-table.ts';
 import { chooseStartingPoint, openDraft, setPastedText, useDraft } from './draft.ts';
@@ -16,7 +17,7 @@ function holdAnswers(): () => Promise<void> {
 
   return async () => {
     release?.();
-    await vi.waitFor(() => expect(useDraft.getState().plan).toBeDefined());
+    await eventually(() => expect(useDraft.getState().plan).toBeDefined());
   };
 }
 
