@@ -48,6 +48,26 @@ test('a reload continues the cluster of an example that the address opened', asy
   await stepThrough(page, VERDICTS.taints);
 });
 
+test('the address of an example opens the tab that it names', async ({ page }) => {
+  test.slow();
+  const parts = {
+    board: '[data-testid=board-lines]',
+    picture: '[data-testid=decision]:not([data-what-if])',
+    steps: '[data-testid=scheduling-steps]',
+    pending: '[data-testid=pending]',
+    whatIf: '[data-testid=what-if]',
+    history: '[data-testid=attempt-history]',
+    configuration: '[data-testid=scheduler-configuration]',
+  };
+  for (const [tab, part] of Object.entries(parts))
+    await test.step(tab, async () => {
+      await page.goto(`./?${tab === 'steps' ? '' : 'view=scheduling&'}scenario=pending&tab=${tab}`);
+      // The parameter leaves the address once the example has opened.
+      await expect(page).not.toHaveURL(/scenario=/, { timeout: 30_000 });
+      await expect(page.locator(part)).toBeVisible();
+    });
+});
+
 test('the editor’s list opens a ready cluster, and the list of Scheduling opens a file', async ({ page }) => {
   const downloads: string[] = [];
   page.on('request', (request) => request.url().endsWith('/examples.json') && downloads.push(request.url()));

@@ -14,7 +14,12 @@ export interface SchedulingPlace {
   readonly number: number;
   readonly tab: SchedulingTab;
 }
-export type SchedulingTab = 'board' | 'picture' | 'steps' | 'pending' | 'whatIf' | 'history' | 'configuration';
+
+/** The values of the address's `tab`. The view goes on from `whatIf` to the edits on the picture. */
+const TABS = ['board', 'picture', 'steps', 'pending', 'whatIf', 'history', 'configuration'] as const;
+export type SchedulingTab = (typeof TABS)[number];
+
+export const linkedTab = (parameters: URLSearchParams): SchedulingTab | undefined => TABS.find((tab) => tab === parameters.get('tab'));
 
 interface SchedulingState {
   readonly place: SchedulingPlace;

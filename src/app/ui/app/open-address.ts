@@ -7,6 +7,7 @@ import { configFromAddress } from '#app/state/config.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { isReading, useMode } from '#app/state/mode.ts';
 import { pageAddress } from '#app/state/reading.ts';
+import { linkedTab } from '#app/state/scheduling.ts';
 import { openSharedStop, startDemo } from '../actions/demos/present.ts';
 import { keepLinkUntilSaved } from '../actions/session/keep-link.ts';
 import { type Link, hasSessionLink, openLink, readLink, reportBadLink } from '../actions/session/links.ts';
@@ -22,9 +23,9 @@ export function useIsAwaitingAddress(): boolean {
 }
 
 /** These parameters make a new cluster or file, in order of precedence. */
-const CREATORS: Readonly<Record<string, (value: string) => Promise<OpenOutcome>>> = {
+const CREATORS: Readonly<Record<string, (value: string, parameters: URLSearchParams) => Promise<OpenOutcome>>> = {
   demo: async (id) => (await import('../features/demos/open.ts')).openReadyDemo(id),
-  scenario: async (id) => (await import('../actions/examples/open.ts')).openLinkedExample('cluster', id),
+  scenario: async (id, parameters) => (await import('../actions/examples/open.ts')).openLinkedExample('cluster', id, linkedTab(parameters)),
   sample: async (id) => (await import('../actions/examples/open.ts')).openLinkedExample('file', id),
   try: async (id) => (await import('../features/course/recipes/try.ts')).tryRecipe(id),
   snapshot: async (pod) => (await import('../actions/open-snapshot.ts')).openWatchedCluster(pod),
@@ -35,7 +36,7 @@ function openerOf(address: URL): (() => Promise<OpenOutcome>) | undefined {
   const lesson = lessonInAddress(address);
   if (lesson || hasLessonLink()) return async () => (await lessons()).openFromAddress(lesson);
   const [name, creator] = Object.entries(CREATORS).find(([each]) => address.searchParams.has(each)) ?? [];
-  return creator && (() => creator(address.searchParams.get(name ?? '') ?? ''));
+  return creator && (() => creator(address.searchParams.get(name ?? '') ?? '', address.searchParams));
 }
 
 /** Downloads the address's lesson beside the simulator, so that it can start as soon as a cluster has booted. */

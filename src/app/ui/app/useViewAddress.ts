@@ -1,7 +1,6 @@
 // Keeps `?view=` in sync with the open view. The Scheduling view adds `pod=ns/name`, and in a share link also `tab` and `step`.
 import { useEffect } from 'react';
-import { isSchedulingShown, openScheduling, showDetailsStep, showPictureStep, useScheduling } from '#app/state/scheduling.ts';
-import type { SchedulingTab } from '#app/state/scheduling.ts';
+import { isSchedulingShown, linkedTab, openScheduling, showDetailsStep, showPictureStep, useScheduling } from '#app/state/scheduling.ts';
 import { addBoardParameters, openLinkedBoard } from '#app/state/board.ts';
 import { useSequencePlayer } from '#app/state/sequence.ts';
 import { showView, useViews } from '#app/state/views.ts';
@@ -9,7 +8,6 @@ import { VIEW_NAMES } from '#protocol/index.ts';
 import { editAddress } from '#app/state/address.ts';
 
 const VIEW = 'scheduling';
-const TABS: readonly SchedulingTab[] = ['picture', 'steps', 'pending', 'whatIf', 'history', 'configuration'];
 
 /** Adds the tab and step, which the address bar does not track continuously. */
 export function addStepParameters({ searchParams }: URL): void {
@@ -50,7 +48,7 @@ export function useViewAddress(): void {
       if (searchParams.get('tab') !== 'picture') showDetailsStep(step);
       openScheduling({
         pod: searchParams.get('pod') ?? '',
-        tab: TABS.find((tab) => tab === searchParams.get('tab')) ?? (searchParams.has('step') ? 'steps' : 'picture'),
+        tab: linkedTab(searchParams) ?? (searchParams.has('step') ? 'steps' : 'picture'),
       });
       if (searchParams.get('tab') === 'picture' && Number.isInteger(step) && step > 0) showPictureStep(step);
     } else if (view) showView(view);

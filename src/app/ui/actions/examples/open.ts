@@ -4,9 +4,10 @@ import i18next from 'i18next';
 import { type ClusterExample, type Example, type ExampleKind, clusterInputsOf } from '#app/explainers/examples/example.ts';
 import { loadExamples } from '#app/explainers/examples/load.ts';
 import { useLesson } from '#app/lessons/state.ts';
+import { openBoard } from '#app/state/board.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
 import { type OpenOutcome, createCluster, saveCluster } from '#app/state/clusters/open.ts';
-import { leaveScheduling, openScheduling } from '#app/state/scheduling.ts';
+import { type SchedulingTab, leaveScheduling, openScheduling } from '#app/state/scheduling.ts';
 import { world } from '#app/state/store.ts';
 import { notify } from '../../kit/notices.ts';
 import { usePreferences } from '../../kit/preferences.ts';
@@ -20,7 +21,7 @@ function openFile({ file }: Example): void {
   showFile(name, text);
 }
 
-async function openCluster(example: ClusterExample): Promise<void> {
+async function openCluster(example: ClusterExample, tab: SchedulingTab): Promise<void> {
   const { language } = usePreferences.getState();
   closeInspector();
   // The view would otherwise keep an attempt of the previous cluster.
@@ -38,12 +39,15 @@ async function openCluster(example: ClusterExample): Promise<void> {
   }
   if (isOpen()) await saveCluster('playhead');
 
+  if (!isOpen()) return;
+  if (tab === 'board') return openBoard({ hasLanes: true });
+
   // In a preemption, only the first attempt names the victims.
-  if (isOpen()) openScheduling({ pod: example.pod, number: 1, tab: 'picture' });
+  openScheduling({ pod: example.pod, number: 1, tab });
 }
 
 /** Opens an example by its kind and id, or else tells the user why it cannot. */
-async function open(kind: ExampleKind, id: string, beforeOpening: () => unknown): Promise<OpenOutcome> {
+async function open(kind: ExampleKind, id: string, beforeOpening: () => unknown, tab: SchedulingTab = 'picture'): Promise<OpenOutcome> {
   const examples = await loadExamples().catch(() => undefined);
   if (!examples) {
     notify(i18next.t('notLoaded', { ns: 'errors' }), { kind: 'problem' });
@@ -58,7 +62,7 @@ async function open(kind: ExampleKind, id: string, beforeOpening: () => unknown)
 
   await beforeOpening();
   await filesLoaded;
-  if (example.kind === 'cluster') await openCluster(example);
+  if (example.kind === 'cluster') await openCluster(example, tab);
   else openFile(example);
   return 'opened';
 }
@@ -69,8 +73,10 @@ export function openChosenExample(kind: ExampleKind, id: string): Promise<OpenOu
 }
 
 /** Opens the example of a link. A file belongs among the user's own, so it ends a lesson, as a new cluster does. */
-export function openLinkedExample(kind: ExampleKind, id: string): Promise<OpenOutcome> {
-  return open(kind, id, async () => {
+export function openLinkedExample(kind: ExampleKind, id: string, tab?: SchedulingTab): Promise<OpenOutcome> {
+  async function endLesson(): Promise<void> {
     if (kind === 'file' && useLesson.getState().lesson) await (await import('../start-lesson.ts')).leaveLesson();
-  });
+  }
+
+  return open(kind, id, endLesson, tab);
 }
