@@ -63,10 +63,13 @@ for (const [language, theme] of [
         await expect(page.getByTestId('score-matrix')).toBeVisible();
         await settled(page);
         await expectAccessible(page);
-        for (const part of ['station-filter', 'scheduling-tab-whatIf', 'scheduling-tab-configuration']) {
+        for (const part of ['station-filter', 'scheduling-tab-configuration']) {
           await page.getByTestId(part).click();
           await expectAccessible(page, '[data-testid=scheduling]');
         }
+        await page.getByTestId('scheduling-tab-whatIf').click();
+        await expect(page.getByTestId('what-if')).toBeVisible();
+        await expectAccessible(page, '[data-testid=scheduling]');
       },
     }),
   );

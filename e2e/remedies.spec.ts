@@ -1,3 +1,4 @@
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { apply } from './decisions.ts';
 import { expect, expectAccessible, test } from './support.ts';
@@ -45,6 +46,32 @@ test('a remedy is compared and written into the file, and links keep each what-i
   await expect(page.getByTestId('comparison-caption')).toHaveText('With your edited file, 2 of 2 pods run.', { timeout: 30_000 });
   await page.getByTestId('apply').click();
   await expect(page.getByTestId('comparison')).toHaveCount(0);
+});
+
+test('the link of an earlier release’s What if tab opens on the picture, and is shared again', async ({ page }) => {
+  await page.goto('./?scenario=preemption');
+  await expect(page).not.toHaveURL(/scenario=/, { timeout: 30_000 });
+  const pod = await page.getByTestId('scheduling-pod').inputValue();
+  await page.getByTestId('share').click();
+  await expect(page.getByTestId('share-address')).toHaveValue(/#s=/);
+  const [, encoded = ''] = (await page.getByTestId('share-address').inputValue()).split('#s=');
+  const session = JSON.parse(inflateRawSync(Buffer.from(encoded, 'base64url')).toString()) as object;
+
+  // The picture usually draws a preemption's second attempt as part of the first.
+  const text = 'apiVersion: v1\nkind: Node\nspec: {unschedulable: true}\n';
+  const edits = { nodes: [{ name: 'node-2', text }], weights: {}, disabled: ['DefaultPreemption'] };
+  const link = deflateRawSync(JSON.stringify({ ...session, whatIf: { kind: 'details', pod, attempt: 2, edits } })).toString('base64url');
+
+  async function expectWhatIf(): Promise<void> {
+    await expect(page.getByTestId('what-if-verdict')).toHaveText('No node fits any more', { timeout: 30_000 });
+    await expect(page.getByTestId('what-if-node-text')).toHaveValue(text);
+    await expect(page.getByTestId('decision-node-node-2')).toContainText('Cordoned');
+  }
+
+  await page.goto(`./?view=scheduling&pod=${pod}&tab=whatIf&step=9#s=${link}`);
+  await expectWhatIf();
+  await reopenFromLink(page);
+  await expectWhatIf();
 });
 
 test('a finding offers the first tried remedy, and one click takes both of its steps', async ({ page }) => {

@@ -144,18 +144,38 @@ test(
       });
       await test.step('without YAML: a taint as kubectl takes it, a label away, another request', async () => {
         await page.getByTestId('what-if-node-choice').selectOption('node-1');
-        await page.getByTestId('add-taints').fill('team=a');
+        await page.getByTestId('add-taints').fill('team=a:Sometimes');
+        await page.keyboard.press('Enter');
         await expect(page.getByTestId('add-taints')).toHaveAttribute('aria-invalid', 'true');
         await page.getByTestId('add-taints').fill('team=a:NoSchedule');
         await page.keyboard.press('Enter');
         await expect(side('node-1', 'after')).toHaveText('rejected by TaintToleration');
+        await expect(text).toHaveValue(/key: team/);
         await reset();
-        await page.getByRole('button', { name: 'Remove disk=ssd' }).click();
+        await page.getByTestId('what-if').getByRole('button', { name: 'disk=ssd', pressed: true }).click();
         await expect(side('node-1', 'after')).toHaveText('rejected by NodeAffinity');
         await reset();
         await page.getByTestId('request-cpu').fill('16');
         await expect(side('node-1', 'after')).toHaveText('rejected by NodeResourcesFit');
         await reset();
+      });
+      await test.step('the form and the picture make the same edits, and only those with a command are applied', async () => {
+        await page.getByTestId('request-cpu').fill('2');
+        await expect(page.getByTestId('decision-request-cpu')).toHaveValue('2000');
+        await page.getByTestId('what-if-at-attempt').uncheck();
+        await page.getByTestId('decision-request-cpu').fill('3000');
+        await expect(page.getByTestId('request-cpu')).toHaveValue('3');
+        await expect(page.getByTestId('decision-apply')).toHaveCount(0);
+        await reset();
+        await page.getByTestId('decision-request-cpu').fill('3000');
+        await expect(page.getByTestId('decision-apply')).toBeVisible();
+        await page.getByTestId('what-if-at-attempt').check();
+        await expect(page.getByTestId('decision-apply')).toHaveCount(0);
+        await reset();
+        await page.getByTestId('decision-more-edits').press('Enter');
+        await expect(page.getByTestId('what-if')).toHaveCount(0);
+        await page.keyboard.press('Enter');
+        await page.getByTestId('what-if-node').click();
       });
       await test.step('a label', async () => {
         await page.getByTestId('what-if-node-choice').selectOption('node-2');
@@ -189,6 +209,7 @@ test(
         await expectAccessible(page);
       });
       // The what-if changes left the session unchanged, and a configuration can be tried before it is applied.
+      await page.getByTestId('scheduling-details').click();
       await page.getByTestId('scheduling-tab-configuration').click();
       await expect(page.getByTestId('scheduler-configuration')).toContainText('This is the running configuration.');
       await page.getByTestId('template-packing').click();
@@ -207,6 +228,7 @@ test(
       await expectAccessible(page);
       await page.getByTestId('try-request').click();
       await expect(page.getByTestId('what-if-verdict')).toContainText('It fits');
+      await page.getByTestId('scheduling-details').click();
       await page.getByTestId('scheduling-tab-pending').click();
       await page.getByTestId('add-node').click();
       await expect(page.getByTestId('scheduling-newer')).toContainText('to node-4', { timeout: 40_000 });

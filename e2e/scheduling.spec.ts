@@ -153,6 +153,8 @@ test('another weight makes another winner, and the session does not change', asy
   await page.getByTestId('weight-NodeResourcesFit').fill('30');
   await expect(page.getByTestId('what-if-verdict')).toContainText('node-1 instead of');
   await expect(page.getByTestId('what-if-table').locator('[data-side=after][data-chosen]')).toHaveCount(1);
+  await expect(page.getByTestId('decision-node-node-1')).toHaveAttribute('data-verdict', 'chosen');
+  await page.getByTestId('scheduling-details').click();
   await page.getByTestId('scheduling-tab-configuration').click();
   await page.getByTestId('configuration-text').fill('percentageOfNodesToScore: 200');
   await expect(page.getByTestId('edit-problems')).toContainText('percentageOfNodesToScore');

@@ -32,8 +32,6 @@ import type {
   EditedAttemptQuery,
   NodeObjectAnswer,
   SchedulingChoicesAnswer,
-  WhatIfAnswer,
-  WhatIfEdits,
 } from './scheduling.ts';
 import type { BrowserAddressAnswer, BrowserAnswer, BrowserQuery } from './browser.ts';
 import type { BoardAnswer, BoardQuery } from './board.ts';
@@ -130,13 +128,11 @@ export type Query =
   | { readonly type: 'attempts'; readonly pod: string; readonly limit: number; readonly rankedAfterUs?: number }
   /** The full table of one scheduling attempt. */
   | { readonly type: 'attempt'; readonly messageId: number }
-  /** A node as the scheduler saw it during a scheduling attempt. */
-  | { readonly type: 'nodeObject'; readonly messageId: number; readonly node: string }
-  /** Repeats a scheduling attempt with `edits` applied, without affecting the session. */
-  | { readonly type: 'whatIf'; readonly messageId: number; readonly edits: WhatIfEdits }
+  /** A node as the scheduler saw it during a scheduling attempt or, with `isPresent`, as it sees it now. */
+  | { readonly type: 'nodeObject'; readonly messageId: number; readonly node: string; readonly isPresent?: boolean }
   | EditedAttemptQuery
   /** The choices for editing the pod of an attempt, and the nodes. */
-  | { readonly type: 'schedulingChoices'; readonly messageId: number }
+  | { readonly type: 'schedulingChoices'; readonly messageId: number; readonly isAtAttempt?: boolean }
   /** Whether a KubeSchedulerConfiguration could be applied. */
   | { readonly type: 'configuration'; readonly yaml: string };
 
@@ -375,7 +371,6 @@ export type Answer =
   | AttemptsAnswer
   | AttemptAnswer
   | NodeObjectAnswer
-  | WhatIfAnswer
   | EditedAttemptAnswer
   | SchedulingChoicesAnswer
   | ExplorerAnswer

@@ -158,16 +158,6 @@ export interface NodeObjectAnswer {
   readonly object: Node | undefined;
 }
 
-/** The changes for a what-if attempt. Texts are whole objects in YAML, and an omitted status is left unchanged. */
-export interface WhatIfEdits {
-  readonly pod: string | undefined;
-  readonly nodes: readonly { readonly name: string; readonly text: string }[];
-  readonly configuration: string | undefined;
-  /** The weights of Score plugins. A weight of 0 disables the score. */
-  readonly weights: Readonly<Record<string, number>>;
-  /** Plugins that are disabled entirely. */
-  readonly disabled: readonly string[];
-}
 /** An error in an edit, with the field path (empty for the whole text) and the line (0 if unknown). */
 export interface EditProblem {
   readonly where: 'pod' | 'node' | 'configuration';
@@ -175,12 +165,6 @@ export interface EditProblem {
   readonly field: string;
   readonly message: string;
   readonly line: number;
-}
-export interface WhatIfAnswer {
-  readonly type: 'whatIf';
-  readonly messageId: number;
-  readonly attempt: Attempt | undefined;
-  readonly problems: readonly EditProblem[];
 }
 
 /** The parts of a node that can be edited on the picture. */
@@ -203,17 +187,30 @@ export interface SchedulingChoicesAnswer {
   readonly podLabels: readonly string[];
   readonly priorityClasses: readonly { readonly name: string; readonly value: number }[];
 }
-/** Asks what the scheduler would do with the pod of an attempt if edits were applied now. */
+/** A node's manifest. The status fields that it omits are left unchanged. */
+export interface NodeText {
+  readonly name: string;
+  readonly text: string;
+}
+/** Asks what the scheduler would do with the pod of an attempt after edits. */
 export interface EditedAttemptQuery {
   readonly type: 'editedAttempt';
   readonly messageId: number;
+  /** Decides in the cluster as it was at the attempt, rather than as it is now. */
+  readonly isAtAttempt: boolean;
   /** The pod's manifest. */
   readonly pod: string;
-  /** The edits create the pod anew. Otherwise it is Pending, and is only tried again. */
+  /** The edits create the pod anew. Otherwise it is still waiting, and is only tried again. */
   readonly isRecreated: boolean;
-  /** The changed and the new nodes. */
+  readonly nodeTexts: readonly NodeText[];
+  /** The changed and the new nodes. They take effect after `nodeTexts`. */
   readonly nodes: readonly NodeSettings[];
-  readonly weights: WhatIfEdits['weights'];
+  /** A KubeSchedulerConfiguration that replaces the scheduler's own. */
+  readonly configuration: string | undefined;
+  /** The weights of Score plugins. A weight of 0 disables the score. */
+  readonly weights: FoundAttempt['weights'];
+  /** Plugins that are disabled entirely. */
+  readonly disabled: readonly string[];
 }
 export interface EditedAttemptAnswer {
   readonly type: 'editedAttempt';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseManifest } from '#workstation/kubectl/manifest.ts';
-import { withField, withTag } from './scheduling/fields.ts';
+import { withField } from './scheduling/fields.ts';
 import { objectText, yamlText } from './yaml-text.ts';
 
 test('writes shared values in full instead of using aliases', () => {
@@ -17,7 +17,6 @@ test.each(['yes', 'No', 'on', 'OFF', 'y', 'n', 'true', 'null', '010', '0o14', '0
     const read = (text = ''): unknown => parseManifest({ name: 'node.yaml', text }).documents[0]?.object;
     const [before, after] = [yamlText(node({ a: 'b' })), node({ a: 'b', [word]: word })];
     expect(read(yamlText(after))).toEqual(after);
-    expect(read(withTag(before, 'labels', `${word}=${word}`))).toEqual(after);
     expect(read(withField(before, ['metadata', 'labels', word], word))).toEqual(after);
   },
 );

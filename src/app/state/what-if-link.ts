@@ -41,7 +41,14 @@ const schema = z.discriminatedUnion('kind', [
     toggles: z.array(z.object({ node: z.string(), tag, text: z.string() })).readonly(),
     rules: z.array(ruleEdit).readonly().optional(),
     nodes: z.array(nodeEdit).readonly().optional(),
+    isAtAttempt: z.boolean().optional(),
+    /** The pod with all its edits. It takes the place of `requests` and `rules`. */
+    podText: z.string().optional(),
+    nodeTexts: z.array(namedText).readonly().optional(),
+    configuration: z.string().optional(),
+    disabled: z.array(z.string()).readonly().optional(),
   }),
+  // Only earlier releases write this kind. Its edits are made at the attempt.
   z.object({
     kind: z.literal('details'),
     ...decision,

@@ -187,13 +187,11 @@ export function answer(session: Session, picture: Picture, query: PlayheadQuery,
     case 'attempt':
       return attemptQueries.get().attemptAnswer(session, query.messageId);
     case 'nodeObject':
-      return attemptQueries.get().nodeObjectAnswer(session, query.messageId, query.node);
-    case 'whatIf':
-      return attemptQueries.get().whatIfAnswer(session, query.messageId, query.edits);
+      return attemptQueries.get().nodeObjectAnswer(session, query.messageId, query.node, query.isPresent);
     case 'editedAttempt':
       return editQueries.get().editedAttemptAnswer(session, query);
     case 'schedulingChoices':
-      return editQueries.get().choicesAnswer(session, query.messageId);
+      return editQueries.get().choicesAnswer(session, query.messageId, query.isAtAttempt);
     case 'game':
       return gameQueries.get().gameAnswer(query);
     case 'generatedRound':

@@ -70,7 +70,6 @@ const BY_QUERY: Table<Query['type']> = {
   attempt: [queries, attemptQueries],
   attempts: [queries, attemptQueries],
   nodeObject: [queries, attemptQueries],
-  whatIf: [queries, attemptQueries],
   editedAttempt: [queries, attemptQueries, editQueries],
   schedulingChoices: [queries, attemptQueries, editQueries],
   game: [queries, gameQueries],

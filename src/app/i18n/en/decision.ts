@@ -32,6 +32,7 @@ export default {
   example: 'An example',
   exampleStart: 'An example, until you apply a pod of your own: shop needs a node. Step forward with →.',
   ifApplied: 'if applied now',
+  atAttempt: 'if changed then',
   edit: {
     cpu: 'needs {{amount}}',
     memory: 'memory {{amount}}',

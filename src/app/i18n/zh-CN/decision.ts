@@ -32,6 +32,7 @@ export default {
   example: '这是示例',
   exampleStart: '在你应用自己的 Pod 之前，先看一个示例：shop 需要一个节点。按 → 看下一步。',
   ifApplied: '假如现在应用',
+  atAttempt: '假如当时改动',
   edit: {
     cpu: '需要 {{amount}}',
     memory: '内存 {{amount}}',

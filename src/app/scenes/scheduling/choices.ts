@@ -1,7 +1,6 @@
 // Lists the rules that can be added to a pod, and the labels and taints that can be given to a node. They come from what exists.
 import type { FoundAttempt, NodeSettings, SchedulingChoicesAnswer } from '#protocol/index.ts';
-import type { Tag } from './fields.ts';
-import { isOwnTag, tagsOn } from './node-edits.ts';
+import { type Tag, isOwnTag, tagsOn } from './node-edits.ts';
 import { type AddedRule, HOSTNAME, ZONE, sharedLabels } from './pod-edits.ts';
 
 /** Offered in a cluster that has none of its own. */

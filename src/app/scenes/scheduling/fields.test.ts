@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { requestFields, tagsOf, withField, withTag, withoutTag } from './fields.ts';
+import { requestFields, withField } from './fields.ts';
 
 const POD = `kind: Pod
 spec:
@@ -10,13 +10,6 @@ spec:
         requests:
           cpu: 500m
     - name: side
-`;
-const NODE = `kind: Node
-metadata:
-  name: a
-  labels:
-    disk: hdd
-spec: {}
 `;
 
 test('container requests are read and changed without touching other fields', () => {
@@ -33,15 +26,4 @@ test('container requests are read and changed without touching other fields', ()
   expect(requestFields(more).map(({ value }) => value)).toEqual(['500m', '1Gi', '1', '']);
   expect(requestFields(withField(more, cpu.path, ''))[0]?.value).toBe('');
   expect(requestFields('spec: [')).toEqual([]);
-});
-
-test('labels and taints use kubectl notation', () => {
-  const tainted = withTag(NODE, 'taints', 'team=a:NoSchedule') ?? '';
-  expect(tagsOf(tainted, 'taints')).toEqual(['team=a:NoSchedule']);
-  expect(tagsOf(withTag(tainted, 'taints', 'old:PreferNoSchedule') ?? '', 'taints')).toEqual(['team=a:NoSchedule', 'old:PreferNoSchedule']);
-  expect(tagsOf(withTag(tainted, 'taints', 'team=b:NoSchedule') ?? '', 'taints')).toEqual(['team=b:NoSchedule']);
-  expect(tagsOf(withoutTag(tainted, 'taints', 'team=a:NoSchedule'), 'taints')).toEqual([]);
-  expect(tagsOf(withTag(NODE, 'labels', 'disk=ssd') ?? '', 'labels')).toEqual(['disk=ssd']);
-  expect(tagsOf(withoutTag(NODE, 'labels', 'disk=hdd'), 'labels')).toEqual([]);
-  expect([withTag(NODE, 'taints', 'team=a'), withTag(NODE, 'labels', 'disk')]).toEqual([undefined, undefined]);
 });

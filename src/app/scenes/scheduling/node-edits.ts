@@ -1,8 +1,10 @@
 // Applies the edits on the picture to the settings of the nodes, and finds the commands and inputs that do the same in the cluster.
 import type { NodeSettings, UserInput } from '#protocol/index.ts';
+import type { Taint } from '#sim/api/generated/types.ts';
 import type { MachineSpec } from '#sim/wire/machine.ts';
-import type { Tag } from './fields.ts';
 import { HOSTNAME, ZONE } from './pod-edits.ts';
+
+export type Tag = 'labels' | 'taints';
 
 export type NodeEdit =
   /** Adds a label or a taint, or removes it if the node has it. `text` is as kubectl writes it: `disk=ssd`, `team=a:NoSchedule`. */
@@ -78,15 +80,17 @@ function tagCommands(before: NodeSettings, after: NodeSettings, tag: Tag): reado
   return changes.length === 0 ? [] : [`kubectl ${tag === 'taints' ? 'taint' : 'label'} node ${after.name} ${changes.join(' ')}`];
 }
 
+/** Reads kubectl's notation, such as `team=a:NoSchedule`. */
+export function parseTaint(text: string): Taint {
+  const [pair = '', effect] = text.split(':');
+  const [key = '', value] = pair.split('=');
+  return { key, ...(value && { value }), effect: effect as Taint['effect'] };
+}
+
 /** The machine registers with the node's labels, taints and cordon. */
 function machineOf({ machine, labels, taints, isCordoned }: NodeSettings): MachineSpec {
   const { unschedulable: _before, ...rest } = machine;
-  const parsed = taints.filter(isOwnTag).map((text) => {
-    const [pair = '', effect] = text.split(':');
-    const [key = '', value] = pair.split('=');
-    return { key, ...(value && { value }), effect: effect as 'NoSchedule' };
-  });
-  return { ...rest, labels, taints: parsed, ...(isCordoned && { unschedulable: true }) };
+  return { ...rest, labels, taints: taints.filter(isOwnTag).map(parseTaint), ...(isCordoned && { unschedulable: true }) };
 }
 
 export interface NodeChange {

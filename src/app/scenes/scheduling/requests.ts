@@ -26,12 +26,16 @@ export function capacityText(resource: Resource, amount: number): string {
 interface RequestSources {
   /** The init container that needs more than the running containers together, and so sets the pod's request. */
   readonly init: string | undefined;
+  /** The pod's effective request, without its overhead. */
+  readonly total: number;
   /** The running containers that request the resource. Empty if the pod has a request of its own. */
   readonly containers: readonly { readonly name: string; readonly amount: number }[];
 }
 
 export function requestSources(spec: PodSpec | undefined, resource: string): RequestSources {
-  if (!spec || spec.resources?.requests?.[resource] !== undefined) return { init: undefined, containers: [] };
+  const own = spec?.resources?.requests?.[resource];
+  if (!spec || own !== undefined) return { init: undefined, total: amountOf(resource, own), containers: [] };
+
   const requested = ({ resources }: Container): number => amountOf(resource, resources?.requests?.[resource]);
   const sum = (list: readonly Container[]): number => list.reduce((total, each) => total + requested(each), 0);
   const running = [...spec.containers, ...sidecarsOf(spec)].filter((each) => requested(each) > 0);
@@ -41,6 +45,7 @@ export function requestSources(spec: PodSpec | undefined, resource: string): Req
     .sort((a, b) => b.amount - a.amount);
   return {
     init: largest && largest.amount > sum(running) ? largest.name : undefined,
+    total: Math.max(largest?.amount ?? 0, sum(running)),
     containers: running.map((each) => ({ name: each.name, amount: requested(each) })),
   };
 }

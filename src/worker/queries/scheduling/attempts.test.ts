@@ -1,8 +1,17 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { WorldHost } from '../../host.ts';
-import type { Answer, AttemptAnswer, AttemptsAnswer, Query, Update, UserInput, WhatIfAnswer, WhatIfEdits } from '#protocol/index.ts';
+import type {
+  Answer,
+  AttemptAnswer,
+  AttemptsAnswer,
+  EditedAttemptAnswer,
+  EditedAttemptQuery,
+  Query,
+  Update,
+  UserInput,
+} from '#protocol/index.ts';
 
-const NONE: WhatIfEdits = { pod: undefined, nodes: [], configuration: undefined, weights: {}, disabled: [] };
+const NONE = { isAtAttempt: true, isRecreated: false, nodeTexts: [], nodes: [], configuration: undefined, weights: {}, disabled: [] };
 const pod = (name: string, cpu: string, extra = ''): string => `apiVersion: v1
 kind: Pod
 metadata:
@@ -35,8 +44,8 @@ const table = (messageId: number): NonNullable<AttemptAnswer['found']> => {
   if (!found) throw new Error(`message ${messageId} was no attempt`);
   return found;
 };
-const whatIf = (messageId: number, edits: Partial<WhatIfEdits>): WhatIfAnswer =>
-  ask({ type: 'whatIf', messageId, edits: { ...NONE, ...edits } });
+const whatIf = (messageId: number, edits: Partial<EditedAttemptQuery>): EditedAttemptAnswer =>
+  ask({ type: 'editedAttempt', messageId, pod: JSON.stringify(table(messageId).pod), ...NONE, ...edits });
 const state = (): Update => host.fullUpdate();
 
 beforeAll(() => {
@@ -102,22 +111,29 @@ test('lists every attempt with the reason why the pod was requeued', () => {
 describe('what-if edits', () => {
   test('a smaller request fits, and the cluster is unchanged', () => {
     const id = newest('default/big');
-    expect(whatIf(id, { pod: pod('big', '1') }).attempt).toMatchObject({ outcome: 'scheduled' });
+    expect(whatIf(id, { pod: pod('big', '1') }).found?.attempt).toMatchObject({ outcome: 'scheduled' });
     expect(table(id).attempt.outcome).toBe('unschedulable');
+  });
+
+  test('later pods count now, but not at the attempt', () => {
+    const id = newest('default/one');
+    const feasible = (isAtAttempt: boolean) => whatIf(id, { isAtAttempt, pod: pod('one', '3500m') }).found?.attempt.feasibleNodes;
+    expect(feasible(true)).toBe(3);
+    expect(feasible(false)).toBeLessThan(3);
   });
 
   test('a taint excludes the winning node', () => {
     const id = newest('default/two');
     const winner = table(id).attempt.node ?? '';
     const text = `apiVersion: v1\nkind: Node\nmetadata: {name: ${winner}, labels: {topology.kubernetes.io/zone: a}}\nspec:\n  taints: [{key: team, value: a, effect: NoSchedule}]\n`;
-    const { attempt } = whatIf(id, { nodes: [{ name: winner, text }] });
+    const attempt = whatIf(id, { nodeTexts: [{ name: winner, text }] }).found?.attempt;
     expect(attempt?.node).not.toBe(winner);
     expect(attempt?.detail?.filter?.find((row) => row.node === winner)?.first).toMatchObject({ plugin: 'TaintToleration' });
   });
 
   test('weights and plugins can be changed', () => {
     const id = newest('default/two');
-    const { attempt } = whatIf(id, { weights: { NodeResourcesFit: 10 }, disabled: ['ImageLocality'] });
+    const attempt = whatIf(id, { weights: { NodeResourcesFit: 10 }, disabled: ['ImageLocality'] }).found?.attempt;
     expect(attempt?.detail?.columns?.find(({ plugin }) => plugin === 'NodeResourcesFit')?.weight).toBe(10);
     expect(attempt?.detail?.columns?.some(({ plugin }) => plugin === 'ImageLocality')).toBe(false);
   });
@@ -132,8 +148,8 @@ describe('what-if edits', () => {
       'profiles[0].plugins.score.enabled[0].name',
     ],
   ] as const)('an error in the %s is reported', (where, edits, field) => {
-    const { problems, attempt } = whatIf(newest('default/big'), edits);
-    expect(attempt).toBeUndefined();
+    const { problems, found } = whatIf(newest('default/big'), edits);
+    expect(found).toBeUndefined();
     expect(problems[0]).toMatchObject({ where, field: expect.stringContaining(field) as string });
   });
 });

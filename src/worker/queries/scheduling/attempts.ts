@@ -1,43 +1,24 @@
-// Queries about scheduling attempts: listing them, recomputing one in full, and recomputing one with what-if edits.
-import type { Node, Pod } from '#sim/api/generated/types.ts';
-import { documentOf } from '#lib/go/json.ts';
-import { decodeBody } from '#sim/api/decode-body.ts';
-import { byKind } from '#sim/api/kinds/index.ts';
-import type { ApiObject } from '#sim/api/meta.ts';
+// Queries about scheduling attempts: listing them, and recomputing one in full.
 import type { MessageId } from '#sim/kernel/actor.ts';
 import { podInfoOf } from '#sim/scheduler/pod-info.ts';
 import { backoffEndUs } from '#sim/scheduler/queue.ts';
 import type { SchedulerState } from '#sim/scheduler/state.ts';
 import { NAME } from '#sim/scheduler/state.ts';
 import { NO_EDITS, replayDecision } from '#sim/scheduler/what-if.ts';
-import type { SchedulingEdits } from '#sim/scheduler/what-if.ts';
 import type { Session } from '#sim/session.ts';
-import { parseManifest } from '#workstation/kubectl/manifest.ts';
 import { EXAMPLE_ATTEMPT } from '#protocol/scheduling.ts';
 import type { Attempt } from '#sim/scheduler/framework/attempt.ts';
 import type { DecisionMoment } from './decision-moment.ts';
 import { exampleCluster } from './lazy-example.ts';
 import { isUncounted, placementConstraints, nodesOf, otherRequestsOf } from './attempt-facts.ts';
 import { tiedVolumes } from './attempt-volumes.ts';
-import { configurationOf, withoutKubectlPrefix } from './configuration.ts';
-import { lineOfField } from '#lib/yaml/locate-field.ts';
 import { rankedDecisions, tracedAttempts } from '../../reading/decisions.ts';
 import type { TracedAttempt } from '../../reading/decisions.ts';
 import { attemptMoment } from '../../reading/moments.ts';
 import { ClusterReader } from '../../reading/cluster-reader.ts';
 import { uneditedBuiltIns } from '../../reading/user-objects.ts';
 import { narrate } from '../../presenters/index.ts';
-import type {
-  AttemptAnswer,
-  AttemptSummary,
-  AttemptsAnswer,
-  EditProblem,
-  FoundAttempt,
-  NodeObjectAnswer,
-  QueuePlace,
-  WhatIfAnswer,
-  WhatIfEdits,
-} from '#protocol/index.ts';
+import type { AttemptAnswer, AttemptSummary, AttemptsAnswer, FoundAttempt, NodeObjectAnswer, QueuePlace } from '#protocol/index.ts';
 import { activeInstance } from '#sim/control-plane.ts';
 
 // ---------------------------------------------------------------- attempt list
@@ -149,79 +130,14 @@ export function attemptAnswer(session: Session, messageId: MessageId): AttemptAn
   return { type: 'attempt', messageId, found: decided && 'outcome' in decided ? describeAttempt(moment, decided) : undefined };
 }
 
-/** Returns a node as the scheduler saw it during that attempt. */
-export function nodeObjectAnswer(session: Session, messageId: MessageId, node: string): NodeObjectAnswer {
-  return { type: 'nodeObject', messageId, node, object: momentOf(session, messageId)?.state.cache.node(node)?.node };
+/** Returns the scheduler's present state, or undefined while it does not run. */
+export function presentState({ kernel }: Session, messageId: MessageId): SchedulerState | undefined {
+  if (messageId === EXAMPLE_ATTEMPT) return exampleCluster.get().exampleMoment().state;
+  return kernel.stateOf(activeInstance(kernel, NAME)) as SchedulerState | undefined;
 }
 
-// ---------------------------------------------------------------- what if
-
-/** Recomputes an attempt with edits, without changing the session. Returns the problems instead if the edits are invalid. */
-export function whatIfAnswer(session: Session, messageId: MessageId, wanted: WhatIfEdits): WhatIfAnswer {
-  const moment = momentOf(session, messageId);
-  if (!moment) return { type: 'whatIf', messageId, attempt: undefined, problems: [] };
-  const problems: EditProblem[] = [];
-  const edits = editsOf(moment, wanted, problems);
-  const decided = problems.length === 0 ? replayDecision(moment, edits) : undefined;
-  if (decided && 'outcome' in decided) return { type: 'whatIf', messageId, attempt: decided, problems };
-  if (decided)
-    problems.push({ where: 'pod', name: moment.pod.metadata.name ?? '', field: decided.field, message: decided.message, line: 0 });
-  return { type: 'whatIf', messageId, attempt: undefined, problems };
-}
-
-function editsOf(
-  moment: DecisionMoment,
-  { pod, nodes, configuration, weights, disabled }: WhatIfEdits,
-  problems: EditProblem[],
-): SchedulingEdits {
-  const known = (name: string): Node | undefined => moment.state.cache.node(name)?.node;
-  return {
-    weights,
-    disabled,
-    pod: pod === undefined ? undefined : (readObject('pod', pod, moment.pod, moment.pod.metadata.name ?? '', problems) as Pod | undefined),
-    nodes: nodes.flatMap(({ name, text }) => {
-      const node = readObject('node', text, known(name), name, problems) as Node | undefined;
-      return node ? [node] : [];
-    }),
-    configuration: configuration === undefined ? undefined : configurationOf(configuration, problems),
-  };
-}
-
-/**
- * Parses and validates an edited Pod or Node as the API server would. The identity and any omitted status fields come from `original`,
- * because the text shows only the fields that a user would edit.
- */
-export function readObject(
-  where: 'pod' | 'node',
-  text: string,
-  original: ApiObject | undefined,
-  name: string,
-  problems: EditProblem[],
-): ApiObject | undefined {
-  const problem = (field: string, message: string, line = 0): undefined => {
-    problems.push({ where, name, field, message, line });
-  };
-  const {
-    documents: [first],
-    problems: [broken],
-  } = parseManifest({ name, text });
-  if (broken) return problem('', withoutKubectlPrefix(broken.message), broken.line);
-  const kind = byKind('v1', where === 'pod' ? 'Pod' : 'Node');
-  if (!first || !kind) return problem('', 'the text is empty');
-  const decoded = decodeBody(
-    { text, document: documentOf(first.object) },
-    { group: kind.group, version: kind.version, kind: kind.kind, schema: kind.schema },
-    'Strict',
-  );
-  if (!decoded.ok) return problem('', decoded.message);
-  const object = kind.applyDefaults(withIdentity(decoded.object, original));
-  const [refusal] = kind.validate(object);
-  return refusal ? problem(refusal.path, refusal.message, lineOfField(text, refusal.path)) : object;
-}
-
-function withIdentity(edited: ApiObject, original: ApiObject | undefined): ApiObject {
-  if (!original) return edited;
-  const { labels, annotations } = edited.metadata ?? {};
-  const status = { ...(Reflect.get(original, 'status') as object | undefined), ...(Reflect.get(edited, 'status') as object | undefined) };
-  return { ...original, ...edited, metadata: { ...original.metadata, labels, ...(annotations && { annotations }) }, status } as ApiObject;
+/** Returns a node as the scheduler saw it during that attempt, or as it sees it now. */
+export function nodeObjectAnswer(session: Session, messageId: MessageId, node: string, isPresent = false): NodeObjectAnswer {
+  const state = isPresent ? presentState(session, messageId) : momentOf(session, messageId)?.state;
+  return { type: 'nodeObject', messageId, node, object: state?.cache.node(node)?.node };
 }

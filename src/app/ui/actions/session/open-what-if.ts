@@ -15,7 +15,7 @@ export function openLinkedWhatIf(field: unknown): void {
     if (linked.file) showFile(linked.file.name, linked.file.text);
     openComparison(linked.workload, linked.choice);
   } else {
-    openScheduling({ pod: linked.pod, number: linked.attempt, tab: linked.kind === 'details' ? 'whatIf' : 'picture' });
+    openScheduling({ pod: linked.pod, number: linked.attempt, tab: 'picture' });
     setLinkedWhatIf(linked);
   }
 }

@@ -1,15 +1,14 @@
 import { useTranslation } from 'react-i18next';
 import { create } from 'zustand';
 import { runningConfiguration } from '#app/scenes/scheduling/configuration.ts';
-import { showSchedulingTab, useScheduling } from '#app/state/scheduling.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import { Button } from '../../kit/Button.tsx';
 import { notify } from '../../kit/notices.ts';
 import { takeFailure } from '../../actions/session/failures.ts';
 import { UnsimulatedSettings, useConfigurationCheck } from './ConfigurationCheck.tsx';
-import { Templates } from './ConfigurationEdit.tsx';
-import { beginEdits, edit } from './edits.ts';
+import { showEdits } from './edit/editor.ts';
 import { Problems } from './Problems.tsx';
+import { Templates } from './Templates.tsx';
 import styles from './Scheduling.module.css';
 
 /** The draft survives closing the view. */
@@ -30,11 +29,7 @@ export function ConfigurationTab(): React.JSX.Element {
       notify(ok ? t('configuration.applied') : takeFailure(), ok ? {} : { kind: 'problem' });
     });
   };
-  const tryIt = (): void => {
-    beginEdits(useScheduling.getState().place.messageId);
-    edit({ configuration: yaml });
-    showSchedulingTab('whatIf');
-  };
+  const tryIt = (): void => showEdits({ isAtAttempt: true, configuration: yaml });
   const state = yaml === running ? t('configuration.same') : problems?.length === 0 ? t('configuration.valid') : '';
   return (
     <section className={styles['configuration']} data-testid="scheduler-configuration">

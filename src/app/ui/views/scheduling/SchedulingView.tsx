@@ -19,6 +19,7 @@ import { AddNode } from './AddNode.tsx';
 import { BoardView } from './board/BoardView.tsx';
 import { ConfigurationTab } from './ConfigurationTab.tsx';
 import { useAttempt, useAttempts } from './data.ts';
+import { showEdits } from './edit/editor.ts';
 import { Follow } from './Follow.tsx';
 import { isGameInAddress } from './game/address.ts';
 import { Game } from './game/Game.tsx';
@@ -38,7 +39,6 @@ import { TargetBoard } from './TargetBoard.tsx';
 import { isTold, takeUp, useWalk } from '#app/state/decision-details.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { HiddenCause } from '../../diagram/findings/HiddenCause.tsx';
-import { WhatIfTab } from './WhatIfTab.tsx';
 import styles from './Scheduling.module.css';
 
 function useHasOwnPods(): boolean {
@@ -158,6 +158,11 @@ function Decision({ pod, messageId, attempts }: AttemptsProps & { readonly pod: 
     if (found && found !== 'gone') takeUp(messageId, found);
   }, [messageId, found]);
   const gone = found === 'gone';
+  // An address with `tab=whatIf` leads on to the picture once its attempt is known.
+  const wantsWhatIf = useScheduling((state) => state.place.tab === 'whatIf');
+  useEffect(() => {
+    if (wantsWhatIf && found && !gone) showEdits();
+  }, [wantsWhatIf, found, gone]);
   // Playback continues from one move to the next, but not into or out of Details.
   useEffect(() => {
     if (gone || !picture) playSequence(false);
@@ -176,7 +181,7 @@ function Decision({ pod, messageId, attempts }: AttemptsProps & { readonly pod: 
       />
     );
   }
-  if (!found)
+  if (!found || wantsWhatIf)
     return (
       <p className={styles['loading']} role="status">
         {t('loading')}
@@ -197,10 +202,10 @@ function DecisionTabs({ found, messageId, attempts }: AttemptsProps & { readonly
   const wanted = useScheduling((state) => state.place.tab);
   const told = useWalk(isTold);
   const pending = found.attempt.outcome !== 'scheduled';
-  const tabs: readonly Exclude<SchedulingTab, 'picture' | 'board'>[] =
-    pending && told ? ['steps', 'pending', 'whatIf', 'history', 'configuration'] : ['steps', 'whatIf', 'history', 'configuration'];
-  // These tabs would reveal the outcome that the user has yet to predict.
-  const isClosed = (each: SchedulingTab): boolean => !told && (each === 'whatIf' || each === 'history');
+  const tabs: readonly Exclude<SchedulingTab, 'picture' | 'board' | 'whatIf'>[] =
+    pending && told ? ['steps', 'pending', 'history', 'configuration'] : ['steps', 'history', 'configuration'];
+  // The attempts and the what-if would reveal the outcome that the user has yet to predict.
+  const isClosed = (each: SchedulingTab): boolean => !told && each === 'history';
   const tab = tabs.find((each) => each === wanted && !isClosed(each)) ?? 'steps';
   return (
     <Tabs.Root
@@ -218,6 +223,9 @@ function DecisionTabs({ found, messageId, attempts }: AttemptsProps & { readonly
           ))}
         </Tabs.List>
         {tab === 'steps' && <NodeSteps />}
+        <Button small icon="fork" unavailable={!told} data-testid="scheduling-tab-whatIf" onClick={() => showEdits()}>
+          {t('picture.whatIf')}
+        </Button>
         <PredictSwitch />
       </div>
       <Tabs.Content className={styles['steps']} value="steps" tabIndex={-1}>
@@ -225,9 +233,6 @@ function DecisionTabs({ found, messageId, attempts }: AttemptsProps & { readonly
       </Tabs.Content>
       <Tabs.Content className={styles['scroll']} value="pending" tabIndex={-1}>
         <PendingTab found={found} messageId={messageId} attempts={attempts} />
-      </Tabs.Content>
-      <Tabs.Content className={styles['scroll']} value="whatIf" tabIndex={-1}>
-        <WhatIfTab key={messageId} found={found} messageId={messageId} />
       </Tabs.Content>
       <Tabs.Content className={styles['scroll']} value="history" tabIndex={-1}>
         <HistoryTab pod={found.attempt.pod} shown={messageId} attempts={attempts} />

@@ -60,14 +60,14 @@ export function useAttempt(messageId: number): FoundAttempt | 'gone' | undefined
   return loaded.inputs === inputs ? (loaded.found ?? 'gone') : loaded.found;
 }
 
-/** Returns a node as the scheduler saw it at that attempt. */
-export function useNodeObject(messageId: number, node: string): NodeObjectAnswer['object'] {
-  const key = `${messageId} ${node}`;
+/** Returns a node as the scheduler saw it at that attempt, or as it sees it now. */
+export function useNodeObject(messageId: number, node: string, isPresent = false): NodeObjectAnswer['object'] {
+  const key = `${messageId} ${node} ${isPresent}`;
   const [loaded, setLoaded] = useState<{ readonly key: string; readonly object: NodeObjectAnswer['object'] }>();
   useEffect(() => {
     if (messageId === 0 || node === '') return undefined;
     let current = true;
-    world.query({ type: 'nodeObject', messageId, node }).then(
+    world.query({ type: 'nodeObject', messageId, node, isPresent }).then(
       ({ object }) => {
         if (current) setLoaded({ key, object });
       },
@@ -76,6 +76,6 @@ export function useNodeObject(messageId: number, node: string): NodeObjectAnswer
     return () => {
       current = false;
     };
-  }, [key, messageId, node]);
+  }, [key, messageId, node, isPresent]);
   return loaded?.key === key ? loaded.object : undefined;
 }

@@ -11,12 +11,13 @@ import { setSchedulingMode } from '#app/state/scheduling.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import { runPlan } from '#app/ui/actions/cluster-changes.ts';
 import { takeFailure } from '#app/ui/actions/session/failures.ts';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
 import { notify, reasonOf } from '#app/ui/kit/notices.ts';
 import { useLabel } from '../picture/labels.ts';
 import { CompareButton } from '../remedies/CompareButton.tsx';
 import { RequestSlider } from './EditButtons.tsx';
-import { changeEdits, useEditor } from './editor.ts';
+import { setWeight, toggleForm, useEditor } from './editor.ts';
 import type { WhatIf } from './useWhatIf.ts';
 import styles from './Changes.module.css';
 
@@ -57,7 +58,7 @@ function MoreSliders({ actual, whatIf }: Props): React.JSX.Element {
   );
 
   return (
-    <fieldset className={styles['more']} aria-label={t('tabs.whatIf')}>
+    <fieldset className={styles['more']} aria-label={t('picture.whatIf')}>
       {actual.requests.memory === 0 && <RequestSlider actual={actual} resource="memory" />}
       {plugins.map(([plugin, weight]) => (
         <label key={plugin} title={plugin}>
@@ -65,9 +66,9 @@ function MoreSliders({ actual, whatIf }: Props): React.JSX.Element {
           <input
             type="range"
             data-testid={`decision-weight-${plugin}`}
-            max={Math.max(MAX_WEIGHT, weight)}
+            max={Math.max(MAX_WEIGHT, weight, weights[plugin] ?? 0)}
             value={weights[plugin] ?? weight}
-            onChange={({ target }) => changeEdits(() => ({ weights: { ...weights, [plugin]: target.valueAsNumber } }))}
+            onChange={({ target }) => setWeight(plugin, target.valueAsNumber)}
           />
         </label>
       ))}
@@ -98,13 +99,32 @@ function Lines({ actual, plan, isExample }: Omit<Props, 'whatIf'> & { readonly p
   );
 }
 
+/** Says why the edits cannot be applied. Empty if they can, or if there are none. */
+function useObstacle({ plan, problems }: WhatIf): string {
+  const { t } = useTranslation('scheduling');
+  const isAtAttempt = useEditor(({ edits }) => edits.isAtAttempt);
+  const isFormOpen = useEditor((state) => state.isFormOpen);
+
+  // The form lists the problems itself.
+  if (problems.length > 0 && isFormOpen) return t('whatIf.problem');
+  if (problems.length > 0) return problems.map(({ field, message }) => (field ? `${field}: ${message}` : message)).join(' ');
+
+  if (isAtAttempt) return t('whatIf.past');
+  if (plan?.isPreview) return t('whatIf.preview');
+  return plan?.isRefused ? t('picture.immutable') : '';
+}
+
 export function Changes(props: Props): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { actual, whatIf, isExample } = props;
-  const { plan, problem } = whatIf;
+  const { plan } = whatIf;
+  const isFormOpen = useEditor((state) => state.isFormOpen);
   // A what-if that was opened without an edit, or from a link with weights, has all sliders.
   const [hasMore] = useState(() => !plan || Object.keys(plan.question.weights).length > 0);
-  const obstacle = problem || (plan?.isRefused ? t('picture.immutable') : '');
+  const obstacle = useObstacle(whatIf);
+
+  const changesNodes = plan !== undefined && plan.question.nodes.length > 0;
+  const isAllowed = useViewRules(({ canAct, canEditNodes }) => canAct && (canEditNodes || !changesNodes));
 
   function run(): void {
     if (plan) apply(actual, plan).catch((error: unknown) => notify(reasonOf(error), { kind: 'problem' }));
@@ -112,14 +132,14 @@ export function Changes(props: Props): React.JSX.Element {
 
   return (
     <div className={styles['changes']} data-no-export>
-      {hasMore && <MoreSliders {...props} />}
+      {hasMore && !isFormOpen && <MoreSliders {...props} />}
       {plan && !obstacle ? (
         <Lines actual={actual} plan={plan} isExample={isExample} />
       ) : (
         <p role="status">{obstacle || t('picture.dragHint')}</p>
       )}
       <div className={styles['buttons']}>
-        {plan && !obstacle && !isExample && (
+        {plan && !obstacle && !isExample && isAllowed && (
           <Button small look="primary" data-testid="decision-apply" onClick={run}>
             {t('picture.apply')}
           </Button>
@@ -128,6 +148,9 @@ export function Changes(props: Props): React.JSX.Element {
           {t('picture.edit.discard')}
         </Button>
         {!isExample && <CompareButton workload={workloadOf(actual.pod)} label="openWorkload" />}
+        <Button small look="outlined" aria-expanded={isFormOpen} data-testid="decision-more-edits" onClick={toggleForm}>
+          {t(isFormOpen ? 'whatIf.closeForm' : 'whatIf.form')}
+        </Button>
       </div>
     </div>
   );

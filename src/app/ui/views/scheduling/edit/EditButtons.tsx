@@ -1,11 +1,12 @@
 // The controls on the pod's card and on the nodes.
-import { use } from 'react';
+import { use, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { FoundAttempt } from '#protocol/index.ts';
 import { isOwnTag, nodeAddition, nodesWithEdits, tagsOn } from '#app/scenes/scheduling/node-edits.ts';
 import type { RemovedRule } from '#app/scenes/scheduling/pod-edits.ts';
 import { RESOURCES, type Resource, amountText } from '#app/scenes/scheduling/requests.ts';
 import type { CardTag } from '#app/scenes/scheduling/tags.ts';
+import { writtenRequests } from '#app/scenes/scheduling/yaml-edits.ts';
 import { setSchedulingMode, useScheduling } from '#app/state/scheduling.ts';
 import { world } from '#app/state/store.ts';
 import { useViewRules } from '#app/ui/actions/useViewRules.ts';
@@ -23,7 +24,9 @@ interface SliderProps {
 
 export function RequestSlider({ actual, resource, text }: SliderProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
-  const amount = useEditor(({ edits }) => edits.requests[resource]) ?? actual.requests[resource];
+  const podText = useEditor(({ edits }) => edits.podText);
+  const written = useMemo(() => (podText === undefined ? undefined : writtenRequests(podText)), [podText]);
+  const amount = useEditor(({ edits }) => edits.requests[resource]) ?? (written ?? actual.requests)[resource];
   const words = t(`picture.edit.${resource}`, { amount: text ?? amountText(resource, amount) });
   return (
     <label className={styles['slider']} title={words}>
@@ -159,7 +162,8 @@ export function WhatIfButtons({ messageId }: { readonly messageId: number }): Re
   if (!canAct) return undefined;
 
   async function addNode(): Promise<void> {
-    const { nodes } = await world.query({ type: 'schedulingChoices', messageId });
+    const { isAtAttempt } = useEditor.getState().edits;
+    const { nodes } = await world.query({ type: 'schedulingChoices', messageId, isAtAttempt });
     editNode(nodeAddition(nodesWithEdits(nodes, useEditor.getState().edits.nodes)));
   }
 

@@ -4,8 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { Popover } from 'radix-ui';
 import type { FoundAttempt, NodeSettings, SchedulingChoicesAnswer } from '#protocol/index.ts';
 import { ruleChoices, tagChoices } from '#app/scenes/scheduling/choices.ts';
-import type { Tag } from '#app/scenes/scheduling/fields.ts';
-import { nodesWithEdits, tagsOn } from '#app/scenes/scheduling/node-edits.ts';
+import { type Tag, nodesWithEdits, tagsOn } from '#app/scenes/scheduling/node-edits.ts';
 import { type AddedRule, HOSTNAME } from '#app/scenes/scheduling/pod-edits.ts';
 import { RESOURCES, type Resource, amountOf } from '#app/scenes/scheduling/requests.ts';
 import { shortKey } from '#app/scenes/scheduling/tags.ts';
@@ -98,15 +97,15 @@ function Rules({ found, choices, nodes }: Props): React.ReactNode {
 const NOTATIONS = { labels: /^[\w./-]+=[\w.-]*$/, taints: /^[\w./-]+(=[\w.-]+)?:(NoSchedule|PreferNoSchedule|NoExecute)$/ };
 const PLACEHOLDERS = { labels: 'key=value', taints: 'key=value:NoSchedule' };
 
-function NodeTags({
-  node,
-  tag,
-  known,
-}: {
+interface TagsProps {
   readonly node: NodeSettings;
   readonly tag: Tag;
   readonly known: readonly string[];
-}): React.JSX.Element {
+  /** The form can be open beside a panel, so it has test ids of its own. */
+  readonly isInForm?: boolean;
+}
+
+export function NodeTags({ node, tag, known, isInForm }: TagsProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const [typed, setTyped] = useState('');
   const [isRefused, setRefused] = useState(false);
@@ -126,7 +125,7 @@ function NodeTags({
 
   const choices = known.map((text) => ({ text, isOn: own.includes(text), onChoose: () => toggle(text) }));
   return (
-    <Choices label={t(`picture.edit.${tag}`)} testId={`node-${tag}-choices`} choices={choices}>
+    <Choices label={t(`picture.edit.${tag}`)} testId={`${isInForm ? 'what-if' : 'node'}-${tag}-choices`} choices={choices}>
       <form onSubmit={submit}>
         <input
           aria-label={t(`picture.edit.new.${tag}`)}
@@ -135,6 +134,7 @@ function NodeTags({
           autoCapitalize="none"
           spellCheck={false}
           value={typed}
+          data-testid={isInForm ? `add-${tag}` : undefined}
           onChange={({ target }) => setTyped(target.value)}
         />
         <IconButton small icon="add" type="submit" label={t(`picture.edit.new.${tag}`)} />

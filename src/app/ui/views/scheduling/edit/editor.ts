@@ -7,7 +7,7 @@ import type { NodeEdit } from '#app/scenes/scheduling/node-edits.ts';
 import { NO_PICTURE_EDITS, type PictureEdits } from '#app/scenes/scheduling/plans.ts';
 import type { RuleEdit } from '#app/scenes/scheduling/pod-edits.ts';
 import type { Resource } from '#app/scenes/scheduling/requests.ts';
-import { RESULT_STEP, noteFollowing, setSchedulingMode, useScheduling } from '#app/state/scheduling.ts';
+import { RESULT_STEP, noteFollowing, setSchedulingMode, showSchedulingTab, useScheduling } from '#app/state/scheduling.ts';
 import { playSequence } from '#app/state/sequence.ts';
 
 /** The open panel: that of a node, or the pod's rules if `node` is empty. It stays where it was opened. */
@@ -20,11 +20,12 @@ export interface OpenPanel {
 interface EditorState {
   readonly edits: PictureEdits;
   readonly panel: OpenPanel | undefined;
-  /** The node that was edited last. */
+  readonly isFormOpen: boolean;
+  /** The node that was edited or chosen last. */
   readonly editedNode: string;
 }
 
-export const useEditor = create<EditorState>(() => ({ edits: NO_PICTURE_EDITS, panel: undefined, editedNode: '' }));
+export const useEditor = create<EditorState>(() => ({ edits: NO_PICTURE_EDITS, panel: undefined, isFormOpen: false, editedNode: '' }));
 
 useScheduling.subscribe(({ mode, place }, before) => {
   const hasEnded = before.mode === 'whatIf' && mode !== 'whatIf';
@@ -51,13 +52,61 @@ export function changeEdits(change: (edits: PictureEdits) => Partial<PictureEdit
   useEditor.setState(({ edits }) => ({ edits: { ...edits, ...change(edits) } }));
 }
 
+/** Keeps the moment at which the edits are made. */
+export function resetEdits(): void {
+  useEditor.setState(({ edits: { isAtAttempt } }) => ({ edits: { ...NO_PICTURE_EDITS, isAtAttempt } }));
+}
+
+/** Goes to the picture with its form open. A what-if that begins here is about the attempt, as Details is. */
+export function showEdits(change: Partial<PictureEdits> = {}): void {
+  const isNew = useScheduling.getState().mode !== 'whatIf';
+  changeEdits(({ isAtAttempt }) => ({ isAtAttempt: isNew || isAtAttempt, ...change }));
+  useEditor.setState(({ editedNode }) => ({ isFormOpen: true, editedNode: change.nodeTexts?.[0]?.name ?? editedNode }));
+
+  // The picture would otherwise move on to an action that was taken while Details was open.
+  noteFollowing({ followed: undefined });
+  showSchedulingTab('picture');
+}
+
+export function toggleForm(): void {
+  useEditor.setState(({ isFormOpen }) => ({ isFormOpen: !isFormOpen }));
+}
+
+/** The text includes the pod's earlier edits, so it replaces them. */
+export function setPodText(podText: string | undefined): void {
+  changeEdits(() => ({ podText, requests: {}, rules: [] }));
+}
+
+/** The text includes the node's earlier edits, so it replaces them. */
+export function setNodeText(name: string, text: string): void {
+  changeEdits(({ nodeTexts, nodes }) => ({
+    nodeTexts: [...nodeTexts.filter((each) => each.name !== name), { name, text }],
+    nodes: nodes.filter(({ node }) => node !== name),
+  }));
+}
+
+export function chooseNode(editedNode: string): void {
+  useEditor.setState({ editedNode });
+}
+
+/** Without a weight, the plugin has its own again. */
+export function setWeight(plugin: string, weight: number | undefined): void {
+  changeEdits(({ weights: { [plugin]: _before, ...others } }) => ({
+    weights: weight === undefined ? others : { ...others, [plugin]: weight },
+  }));
+}
+
+export function setPluginEnabled(plugin: string, isEnabled: boolean): void {
+  changeEdits(({ disabled }) => ({ disabled: [...disabled.filter((each) => each !== plugin), ...(isEnabled ? [] : [plugin])] }));
+}
+
 export function editRule(edit: RuleEdit): void {
   changeEdits(({ rules }) => ({ rules: [...rules, edit] }));
 }
 
 export function editNode(edit: NodeEdit): void {
   changeEdits(({ nodes }) => ({ nodes: [...nodes, edit] }));
-  useEditor.setState({ editedNode: edit.node });
+  chooseNode(edit.node);
 }
 
 export function openPanel(node: string, opener: HTMLElement): void {

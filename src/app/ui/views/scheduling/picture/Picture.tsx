@@ -7,7 +7,6 @@ import { useSequencePlayer } from '#app/state/sequence.ts';
 import { useWorld } from '#app/state/store.ts';
 import { EXAMPLE_ATTEMPT } from '#protocol/scheduling.ts';
 import type { Resource } from '#app/scenes/scheduling/requests.ts';
-import { useAnswer } from '#app/ui/actions/useAnswer.ts';
 import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Chip, Note } from '#app/ui/diagram/Card.tsx';
 import { lazyComponent } from '#app/ui/kit/lazy.tsx';
@@ -22,7 +21,7 @@ import { useAttempt } from '../data.ts';
 import { Deferred } from '../Deferred.tsx';
 import { WhatIfButtons, usePodControls } from '../edit/EditButtons.tsx';
 import { EditableContext, setRequest, useEditor } from '../edit/editor.ts';
-import { useWhatIf } from '../edit/useWhatIf.ts';
+import { useChoices, useLinkedEdits, useWhatIf } from '../edit/useWhatIf.ts';
 import { DecisionSteps } from '../timeline/TimelineSteps.tsx';
 import { useCaption, useStepNames } from './labels.ts';
 import { Moment } from './Moment.tsx';
@@ -35,11 +34,13 @@ import { MAX_BUTTONS } from './Tiles.tsx';
 import styles from './Picture.module.css';
 
 const Changes = lazyComponent(async () => (await import('../edit/Changes.tsx')).Changes, { preload: false });
+const Form = lazyComponent(async () => (await import('../edit/Form.tsx')).Form, { preload: false });
 const Panel = lazyComponent(async () => (await import('../edit/Panel.tsx')).Panel, { preload: false });
 
 /** Takes the focus for the arrow keys, unless the picture is playing or the user is typing elsewhere. */
 function focusOnMount(element: HTMLElement | null): void {
-  const isBusy = isTyping(document.activeElement) && !element?.parentElement?.contains(document.activeElement);
+  const view = element?.parentElement?.parentElement;
+  const isBusy = isTyping(document.activeElement) && !view?.contains(document.activeElement);
   if (!isBusy && !useSequencePlayer.getState().playing) element?.focus({ preventScroll: true });
 }
 
@@ -77,6 +78,7 @@ function Band({ actual, messageId, queue, frame: { found, step }, room }: BandPr
   const { t } = useTranslation('scheduling');
   const controls = usePodControls();
   const isWhatIf = useScheduling(({ mode }) => mode === 'whatIf');
+  const isAtAttempt = useEditor(({ edits }) => edits.isAtAttempt);
   const { pod } = actual.attempt;
   const isExample = messageId === EXAMPLE_ATTEMPT;
   const isUnplaced = step.kind === 'result' && !found.attempt.node;
@@ -86,7 +88,7 @@ function Band({ actual, messageId, queue, frame: { found, step }, room }: BandPr
       {t('picture.example')}
     </Chip>
   ) : isWhatIf ? (
-    <Note>{t('picture.ifApplied')}</Note>
+    <Note>{t(isAtAttempt ? 'picture.atAttempt' : 'picture.ifApplied')}</Note>
   ) : (
     <Queue keys={queue} current={queue.indexOf(pod)} />
   );
@@ -184,25 +186,33 @@ function Story({ found, landing, ...place }: Omit<SceneProps, 'actual'>): React.
   const isEditable = mode === 'whatIf' || (hasControls && mode === 'watch');
 
   const panel = useEditor((state) => state.panel);
-  const choices = useAnswer(mode === 'whatIf' || panel ? { type: 'schedulingChoices', messageId: place.messageId } : undefined);
+  const isFormOpen = useEditor((state) => state.isFormOpen);
+  const choices = useChoices(place.messageId);
   const editable = useMemo(() => ({ actual: found, choices }), [found, choices]);
   const whatIf = useWhatIf(editable, place.messageId);
   const result = whatIf?.result;
 
   return (
-    <div ref={focusOnMount} tabIndex={-1} className={styles['picture']} data-testid="decision" data-what-if={whatIf && ''}>
-      <EditableContext value={isEditable ? editable : undefined}>
-        <Scene {...place} actual={found} found={result ?? found} landing={result ? undefined : landing} />
-      </EditableContext>
-      {whatIf && choices && <Changes actual={found} whatIf={whatIf} isExample={place.messageId === EXAMPLE_ATTEMPT} />}
-      {panel && choices && <Panel key={panel.node} panel={panel} found={result ?? found} choices={choices} />}
+    <div className={styles['story']} data-has-form={isFormOpen || undefined}>
+      <div ref={focusOnMount} tabIndex={-1} className={styles['picture']} data-testid="decision" data-what-if={whatIf && ''}>
+        <EditableContext value={isEditable ? editable : undefined}>
+          <Scene {...place} actual={found} found={result ?? found} landing={result ? undefined : landing} />
+        </EditableContext>
+        {whatIf && choices && <Changes actual={found} whatIf={whatIf} isExample={place.messageId === EXAMPLE_ATTEMPT} />}
+        {panel && choices && <Panel key={panel.node} panel={panel} found={result ?? found} choices={choices} />}
+      </div>
+      {whatIf && choices && isFormOpen && <Form actual={found} messageId={place.messageId} choices={choices} whatIf={whatIf} />}
     </div>
   );
 }
 
 /** Draws a scheduling attempt on the nodes, step by step. An attempt that is part of a preemption shows the whole preemption. */
 export function Picture({ found, messageId, queue, attempts }: Props & { readonly attempts: readonly AttemptSummary[] }): React.ReactNode {
-  const story = preemptionStory(attempts, messageId);
+  useLinkedEdits(found);
+
+  // A what-if at the attempt is about that attempt alone.
+  const isAtAttempt = useEditor(({ edits }) => edits.isAtAttempt);
+  const story = isAtAttempt ? undefined : preemptionStory(attempts, messageId);
   const firstId = story?.first ?? messageId;
   const earlier = useAttempt(firstId === messageId ? 0 : firstId);
   const landing = useAttempt(story?.landing ?? 0);
