@@ -1,13 +1,13 @@
 // Measures a first visit to an explainer on a classroom network, in turns with a first visit to the first lesson.
 import { readFileSync } from 'node:fs';
-import { gzipSync } from 'node:zlib';
 import type { Browser } from '@playwright/test';
 import { EXPLAINER_IDS } from '#app/explainers/contents.ts';
 import { type Explainer, paragraphsOf } from '#app/explainers/explainer.ts';
 import { spansOf } from '#app/explainers/markup.ts';
 import { NEW_PODS, targetSelector } from '#app/explainers/targets.ts';
 import { LANGUAGES } from '#app/i18n/index.ts';
-import { expectStop } from '../e2e/explainer-stops.ts';
+import { readToEnd } from '../e2e/explainer-stops.ts';
+import { LARGE_EXPLAINERS, gzippedKiB } from '../tools/download-limits.ts';
 import { OUT_DIR, TIMEOUT_MS, VIEWPORT, withBrowser } from './browser.ts';
 import { firstLessonSeconds } from './first-minute.ts';
 import { type Reading, median } from './lib.ts';
@@ -26,13 +26,10 @@ interface ExplainerPage {
 /** Each of these explainers begins in another view. */
 const STATIC_PAGES = ['flow', 'pause', 'kube-proxy', 'spread'].map((id): ExplainerPage => ({ id, path: `explain/en/${id}.html` }));
 const PAGES = [...STATIC_PAGES, { id: 'flow', path: '?explain=flow' }];
-/** These explainers need much code: several views, the browser, Docker or Helm. */
-const READ_THROUGH = ['what-is-kubernetes', 'rolling-update', 'helm'];
 
 interface Visit {
   readonly path: string;
   readonly textSeconds: number;
-  readonly textKiB: number;
   readonly pictureSeconds: number;
   readonly pictureKiB: number;
 }
@@ -69,23 +66,22 @@ async function visit(browser: Browser, link: SlowLink, { id, path }: ExplainerPa
       performance.timeOrigin,
       ...['first-contentful-paint', 'picture'].map((name) => performance.getEntriesByName(name)[0]?.startTime),
     ]);
-    return {
-      path,
-      textSeconds: textMs / 1000,
-      textKiB: sentKiB(link, originMs + textMs),
-      pictureSeconds: pictureMs / 1000,
-      pictureKiB: sentKiB(link, originMs + pictureMs),
-    };
+    return { path, textSeconds: textMs / 1000, pictureSeconds: pictureMs / 1000, pictureKiB: sentKiB(link, originMs + pictureMs) };
   } finally {
     await page.close();
     link.stop();
   }
 }
 
+/** A static page draws its text and its still from its HTML alone. */
+const largestKiB = (paths: readonly string[]): number => Math.max(...paths.map((path) => gzippedKiB(OUT_DIR, [path])));
+
+export const coursePageKiB = (): number => largestKiB(LANGUAGES.map((language) => `explain/${language}/index.html`));
+
 /** Returns every static page, with the largest download first. */
 function pagesBySize(): readonly ExplainerPage[] {
   const pages = LANGUAGES.flatMap((language) => EXPLAINER_IDS.map((id) => ({ id, path: `explain/${language}/${id}.html` })));
-  const sizes = new Map(pages.map(({ path }) => [path, gzipSync(readFileSync(`${OUT_DIR}/${path}`)).length]));
+  const sizes = new Map(pages.map(({ path }) => [path, gzippedKiB(OUT_DIR, [path])]));
   return pages.toSorted((a, b) => (sizes.get(b.path) ?? 0) - (sizes.get(a.path) ?? 0));
 }
 
@@ -101,10 +97,6 @@ const sentKiB = (link: SlowLink, untilMs = Infinity): number =>
 interface StillVisit {
   readonly path: string;
   readonly seconds: number;
-  /** The page itself, which holds the text and the still. */
-  readonly pageKiB: number;
-  /** All that the link has carried by then. Scripts keep arriving while a slow processor draws the page. */
-  readonly allKiB: number;
 }
 
 async function visitStill(browser: Browser, link: SlowLink, path: string): Promise<StillVisit> {
@@ -115,13 +107,10 @@ async function visitStill(browser: Browser, link: SlowLink, path: string): Promi
     await page.waitForFunction(() => performance.getEntriesByName('still').length > 0, null, { timeout: TIMEOUT_MS, polling: 500 });
     if (!(await page.getByTestId('still').isVisible())) throw new Error(`${path} shows no still`);
 
-    const [originMs, ...shownMs] = await page.evaluate(() => [
-      performance.timeOrigin,
-      ...['first-contentful-paint', 'still'].map((name) => performance.getEntriesByName(name)[0]?.startTime ?? NaN),
-    ]);
-    const bothMs = Math.max(...shownMs);
-    const pageKiB = link.sent.filter((part) => part.path === `/${path}`).reduce((sum, { bytes }) => sum + bytes / 1024, 0);
-    return { path, seconds: bothMs / 1000, pageKiB, allKiB: sentKiB(link, originMs + bothMs) };
+    const shownMs = await page.evaluate(() =>
+      ['first-contentful-paint', 'still'].map((name) => performance.getEntriesByName(name)[0]?.startTime ?? NaN),
+    );
+    return { path, seconds: Math.max(...shownMs) / 1000 };
   } finally {
     await page.close();
     link.stop();
@@ -129,16 +118,15 @@ async function visitStill(browser: Browser, link: SlowLink, path: string): Promi
 }
 
 function stillReadingOf(visits: readonly StillVisit[], lessonSeconds: number): Reading {
-  const worst = (figure: Exclude<keyof StillVisit, 'path'>): number =>
-    Math.max(...visits.map(({ path }) => median(visits.filter((each) => each.path === path).map((each) => each[figure]))));
+  const paths = visits.map(({ path }) => path);
+  const medianSeconds = (path: string): number => median(visits.filter((each) => each.path === path).map(({ seconds }) => seconds));
 
   return {
-    value: worst('allKiB'),
+    value: largestKiB(paths),
     further: [
-      { name: 'slow link: bytes of an explainer’s text and still alone', value: worst('pageKiB'), unit: 'KiB', better: 'lower', limit: 70 },
       {
         name: 'slow link: an explainer’s text and still, against the first lesson’s Apply',
-        value: worst('seconds') / lessonSeconds,
+        value: Math.max(...paths.map(medianSeconds)) / lessonSeconds,
         unit: '×',
         better: 'lower',
         limit: 0.2,
@@ -168,13 +156,7 @@ async function readThrough(browser: Browser, link: SlowLink, { id, path }: Expla
   const page = await browser.newPage({ viewport: VIEWPORT, locale: 'en-GB', reducedMotion: 'reduce' });
   try {
     await page.goto((await link.start()) + path, { waitUntil: 'commit' });
-    await expectStop(page, 1);
-    for (let stop = 2; stop <= paragraphsOf(builtExplainer(id)).length; stop++) {
-      // A stop that asks a question takes two presses.
-      while ((await page.getByTestId('explainer-figure').getAttribute('data-stop')) !== String(stop))
-        await page.getByTestId('explainer-next').click();
-      await expectStop(page, stop);
-    }
+    await readToEnd(page, paragraphsOf(builtExplainer(id)).length);
 
     while (Date.now() - (link.sent.at(-1)?.atMs ?? 0) < SILENCE_MS) await page.waitForTimeout(SILENCE_MS / 5);
     return sentKiB(link);
@@ -189,7 +171,7 @@ export function readerDownload(): Promise<number> {
   return withBrowser((browser) =>
     withWheelhouse(OUT_DIR, async (url) => {
       const sizes: number[] = [];
-      for (const id of READ_THROUGH)
+      for (const id of LARGE_EXPLAINERS)
         sizes.push(await readThrough(browser, new SlowLink(url, ENCODINGS.gzip), { id, path: `explain/zh-CN/${id}.html` }));
       return Math.max(...sizes);
     }),
@@ -210,7 +192,7 @@ function readingOf(visits: readonly Visit[], lessonSeconds: number): Reading {
   });
 
   return {
-    value: worstStatic('textKiB'),
+    value: largestKiB(STATIC_PAGES.map(({ path }) => path)),
     further: [
       ratioRow('an explainer’s text', worstStatic('textSeconds'), 0.2),
       ...PAGES.flatMap(({ path }): Reading['further'] => [

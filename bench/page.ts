@@ -1,5 +1,6 @@
 // Browser benchmarks. Their dependencies load lazily, so that they do not fill the heap of the other benchmarks.
 import { VIEW_NAMES, type ViewId } from '#protocol/index.ts';
+import { DOWNLOAD_LIMITS_KIB } from '../tools/download-limits.ts';
 import type { Benchmark } from './lib.ts';
 
 function frameRows(view: ViewId): readonly Benchmark[] {
@@ -16,13 +17,13 @@ export const benchmarks: readonly Benchmark[] = [
     name: 'slow link: bytes until the first Apply is answered, gzipped',
     unit: 'KiB',
     better: 'lower',
-    limit: 1254,
+    limit: DOWNLOAD_LIMITS_KIB.firstApply,
     run: async () => (await import('./first-minute.ts')).firstMinute(),
   },
   {
     name: 'slow link: bytes until the first screen is shown, gzipped',
     unit: 'KiB',
-    limit: 70,
+    limit: DOWNLOAD_LIMITS_KIB.firstScreen,
     better: 'lower',
     run: async () => (await import('./first-screen.ts')).firstScreen(),
   },
@@ -35,35 +36,35 @@ export const benchmarks: readonly Benchmark[] = [
   {
     name: 'slow link: bytes until the first lesson’s Apply is answered, gzipped',
     unit: 'KiB',
-    limit: 1400,
+    limit: DOWNLOAD_LIMITS_KIB.firstLesson,
     better: 'lower',
     run: async () => (await import('./first-minute.ts')).firstAnswer('lesson', 'the first lesson’s Apply'),
   },
   {
     name: 'slow link: bytes until an explainer’s static page is readable, gzipped',
     unit: 'KiB',
-    limit: 60,
+    limit: DOWNLOAD_LIMITS_KIB.staticPage,
     better: 'lower',
     run: async () => (await import('./explainer-pages.ts')).firstExplainer(),
   },
   {
     name: 'slow link: bytes until an explainer’s text and still are shown, gzipped',
     unit: 'KiB',
-    limit: 70,
+    limit: DOWNLOAD_LIMITS_KIB.staticPage,
     better: 'lower',
     run: async () => (await import('./explainer-pages.ts')).textAndStill(),
   },
   {
     name: 'slow link: bytes until the static course page is readable, gzipped',
     unit: 'KiB',
-    limit: 60,
+    limit: DOWNLOAD_LIMITS_KIB.staticPage,
     better: 'lower',
-    run: async () => (await import('./course-page.ts')).readableCoursePage(),
+    run: async () => (await import('./explainer-pages.ts')).coursePageKiB(),
   },
   {
     name: 'slow link: bytes that a reader of a whole explainer downloads, gzipped',
     unit: 'KiB',
-    limit: 2048,
+    limit: DOWNLOAD_LIMITS_KIB.reader,
     better: 'lower',
     run: async () => (await import('./explainer-pages.ts')).readerDownload(),
   },

@@ -18,6 +18,17 @@ export async function expectStop(page: Page, stop: number, choice = 1): Promise<
     .waitFor({ state: 'detached', timeout: 180_000 });
 }
 
+/** Reads an explainer from its first paragraph to its last. */
+export async function readToEnd(page: Page, paragraphCount: number): Promise<void> {
+  await expectStop(page, 1);
+  for (let stop = 2; stop <= paragraphCount; stop++) {
+    // A stop that asks a question takes two presses.
+    while ((await page.getByTestId('explainer-figure').getAttribute('data-stop')) !== String(stop))
+      await page.getByTestId('explainer-next').click();
+    await expectStop(page, stop);
+  }
+}
+
 /** Lists the targets of the current paragraph's names that are not in the picture. Any pod counts for `newPods`. */
 export async function missingTargets(page: Page): Promise<readonly string[]> {
   const names = page.locator('[data-testid=explainer-stop][aria-current] [data-targets]');
