@@ -4,13 +4,13 @@ import { EXPLAINER_IDS } from '#app/explainers/contents.ts';
 import { type Branch, type Explainer, type Stop, paragraphsOf } from '#app/explainers/explainer.ts';
 import { conditionsOf } from '#app/explainers/knobs/turn-parts.ts';
 import { plainText, spansOf } from '#app/explainers/markup.ts';
-import { Recorder, recordedIn } from '#app/explainers/recorder.ts';
+import { Recorder, recordedIn, saveDemo } from '#app/explainers/recorder.ts';
 import { checkGoal } from '#app/lessons/goals/check.ts';
 import { lastError } from '#app/lessons/run/problem.ts';
 import { EMPTY_MODEL, type Model, applyUpdate } from '#app/scenes/model.ts';
 import { chaptersOf } from '#app/scenes/story/chapters.ts';
 import type { ClusterDriver } from '#app/state/driver.ts';
-import type { UserInput } from '#protocol/index.ts';
+import type { SavedSession, UserInput } from '#protocol/index.ts';
 import { hostDriver } from '#server/host-driver.ts';
 import { isPlacementNote } from '#worker/diagnosis/scheduling/placement-notes.ts';
 
@@ -92,11 +92,18 @@ export async function placementNoteCodes(cluster: ClusterDriver): Promise<readon
   return findings.filter(isPlacementNote).map(({ cause }) => cause?.code);
 }
 
-/** Plays every stop and choice as a reader does, and describes those whose goal or subject fails. `onPlayed` sees the end of each. */
-export async function playProblems(
+interface PlayedExplainer {
+  /** The stops and choices whose goal or subject fails. */
+  readonly problems: readonly string[];
+  /** The demo of the stops, each with its first choice. */
+  readonly demo: SavedSession;
+}
+
+/** Plays every stop and choice as a reader does. `onPlayed` sees the end of each. */
+export async function playExplainer(
   explainer: Explainer,
   onPlayed?: (place: string, recorder: Recorder, cluster: ClusterDriver) => Promise<void>,
-): Promise<readonly string[]> {
+): Promise<PlayedExplainer> {
   const cluster = hostDriver();
   let model = EMPTY_MODEL;
   const send: ClusterDriver['update'] = async (command) => {
@@ -146,5 +153,5 @@ export async function playProblems(
       if (problem) problems.push(`${place}: ${problem}`);
       await onPlayed?.(place, recorder, cluster);
     }
-  return problems;
+  return { problems, demo: await saveDemo(explainer, recorder.marks, cluster) };
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { hostDriver } from '#server/host-driver.ts';
-import { formProblems, playProblems } from '#testing/explainers.ts';
+import { formProblems, playExplainer } from '#testing/explainers.ts';
 import { termsIn } from '#testing/path-terms.ts';
 import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import { LANGUAGES } from '#app/i18n/index.ts';
@@ -32,7 +32,7 @@ test('the template for a new explainer has the right form, and reaches its goals
   const template = compileExplainer('pod', source, (lesson) => readLessonItem(lesson).title);
 
   expect(formProblems(template)).toEqual([]);
-  expect(await playProblems(template)).toEqual([]);
+  expect((await playExplainer(template)).problems).toEqual([]);
 });
 
 test('an invalid file is refused with its name and the field', () => {
@@ -89,6 +89,7 @@ describe('recording', () => {
     const explainer = readExplainer('pause');
     const first = explainer.stops[0]!;
     const wrong = { ...first.branches[0], goal: { objects: { kind: 'pods', count: 2 } } };
-    expect(await playProblems({ ...explainer, stops: [{ ...first, branches: [wrong] }] })).toEqual([expect.stringContaining('unmet')]);
+    const { problems } = await playExplainer({ ...explainer, stops: [{ ...first, branches: [wrong] }] });
+    expect(problems).toEqual([expect.stringContaining('unmet')]);
   });
 });

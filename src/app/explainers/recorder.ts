@@ -242,14 +242,19 @@ function demoOf({ id, title, question, answer, table, stops }: Explainer, record
   return { title: title ?? question, readyId: id, locked: true, marks, summary };
 }
 
-/** Records a whole explainer, and returns the session of its demo. */
-export async function recordDemo(explainer: Explainer, cluster: Omit<ClusterDriver, 'query'>): Promise<SavedSession> {
-  const { setup, stops } = explainer;
-  const recorder = new Recorder(explainer, recordedIn(cluster));
-  await recorder.recordThrough(stops.length - 1);
+type DemoCluster = Omit<ClusterDriver, 'query'>;
 
+/** Returns the session of an explainer's demo, from the cluster in which its last stop has been recorded. */
+export async function saveDemo(explainer: Explainer, marks: readonly ChapterMark[], cluster: DemoCluster): Promise<SavedSession> {
   // Save the demo at its start, so that its ending is not visible while it opens.
-  const first = (await cluster.save()).inputs[setup.length];
+  const first = (await cluster.save()).inputs[explainer.setup.length];
   if (first) await cluster.update({ type: 'seek', to: { position: first.position } });
-  return { ...(await cluster.save()), demo: demoOf(explainer, recorder.marks) };
+  return { ...(await cluster.save()), demo: demoOf(explainer, marks) };
+}
+
+/** Records a whole explainer, and returns the session of its demo. */
+export async function recordDemo(explainer: Explainer, cluster: DemoCluster): Promise<SavedSession> {
+  const recorder = new Recorder(explainer, recordedIn(cluster));
+  await recorder.recordThrough(explainer.stops.length - 1);
+  return saveDemo(explainer, recorder.marks, cluster);
 }
