@@ -45,7 +45,7 @@ const SHARED_FILES = TEST_FILES.filter((path) => !ISOLATED_FILES.includes(path))
  * `wheelhouse mark`, the mutation suite and the check of terms are left to Vite, which bundles the lessons and can load tools/.
  */
 const NATIVE_MODULES =
-  /^(?!.*\/node_modules\/|.*\/(?:mark-cli|mutations\/suite|path-terms|path-texts)\.ts$).*\/src\/(lib(?!\/polyfills)|sim|workstation|compat|protocol|worker|server|testing)\/.*(?<!\.test)\.ts$/;
+  /^(?!.*\/node_modules\/|.*\/(?:mark-cli|course-suite|from-the-page-suite|mutations\/suite|path-terms|path-texts)\.ts$).*\/src\/(lib(?!\/polyfills)|sim|workstation|compat|protocol|worker|server|testing)\/.*(?<!\.test)\.ts$/;
 
 /** These start first, so that no core is left to finish one of them alone. Vitest would start the files with the least text last. */
 const LONG_FILES = [

@@ -1,11 +1,17 @@
 // The tests of a lesson. They run in a row, and check a goal only once at the moments that they have in common.
 // STRAY_SEEDS=1-10 runs more seeds.
 import { afterAll, describe, expect, test } from 'vitest';
+import { CORE_PATH } from '#app/lessons/content/course.ts';
 import type { Lesson } from '#app/lessons/lesson.ts';
+import { LANGUAGES } from '#app/i18n/index.ts';
+import { builtInLesson } from '#app/lessons/content/built-in.ts';
+import { LESSONS } from '#app/lessons/content/index.ts';
 import { variantId } from '#app/lessons/variant.ts';
-import { findFeedbackProblems } from './feedback-problems.ts';
-import { MAIN_LESSON_IDS, findLessonProblems } from './lesson-problems.ts';
+import type { StoryFrame } from '#protocol/index.ts';
+import { findLessonProblems } from './lesson-problems.ts';
+import { termsKnownAt, unexplainedTerms } from './path-terms.ts';
 import { SharedAnswers } from './shared-answers.ts';
+import { captionText } from './story.ts';
 import { strayThrough } from './straying.ts';
 import { isInShare } from './test-share.ts';
 
@@ -15,42 +21,60 @@ const SEEDS = Array.from({ length: last - first + 1 }, (_, index) => first + ind
 /** The last project tries some twenty solutions under traffic. */
 const TIMEOUT_MS = 900_000;
 
-/** Only Vite can load the built-in lessons, so the test file passes this in. */
-type FindLesson = (id: string) => Lesson | undefined;
+/** Lists the terms that a task's captions show before the core path has introduced them. */
+function earlyTermsInCaptions({ id, componentNames }: Lesson, task: number, frames: readonly StoryFrame[]): readonly string[] {
+  const known = termsKnownAt({ lesson: id, task }, 'action');
+
+  return LANGUAGES.flatMap((language) => {
+    const texts = frames.map((frame) => captionText(frame, language, componentNames === false));
+    return texts.flatMap((text) => unexplainedTerms(text, known, language).map((term) => `task ${task}: ${term} in “${text}”`));
+  });
+}
 
 /** Every lesson is played to its end. Only those in this run's share are also played with slips and strays. */
-function testLesson(lesson: Lesson, index: number, findLesson: FindLesson): void {
+function testLesson(lesson: Lesson, index: number): void {
   const { id, hasVariants, tasks } = lesson;
+  const seeds = isInShare(index) ? SEEDS.map((seed) => seed + id.length) : [];
   const answers = new SharedAnswers();
   afterAll(() => answers.clear());
 
-  const variant = hasVariants ? findLesson(variantId(id, 1)) : undefined;
-  const played = [...(MAIN_LESSON_IDS.includes(id) ? [] : [lesson]), ...(variant ? [variant] : [])];
-  test.each(played)('$id plays to its end, with sound captions', { timeout: TIMEOUT_MS }, async (each) => {
-    expect(await findLessonProblems(each, { experiments: each !== variant }, answers)).toEqual([]);
+  test('plays to its end with sound captions and verdicts, and a slip gets a Fix that works', { timeout: TIMEOUT_MS }, async () => {
+    const captions = new Map<number, readonly StoryFrame[]>();
+    const onFrames = (task: number, frames: readonly StoryFrame[]): void => void captions.set(task, frames);
+
+    expect(await findLessonProblems(lesson, { experiments: true, slipSeeds: seeds, onFrames }, answers)).toEqual([]);
+    if (!CORE_PATH.includes(id)) return;
+
+    expect([...captions.values()].flat()).not.toEqual([]);
+    expect([...captions].flatMap(([task, frames]) => earlyTermsInCaptions(lesson, task, frames))).toEqual([]);
   });
 
-  test.runIf(isInShare(index)).each(SEEDS)(
-    'no look, given command or correct step is called a miss, and a slip gets one verdict whose Fix works (seed %i)',
-    { timeout: TIMEOUT_MS },
-    async (seed) => {
-      expect(await findFeedbackProblems(lesson, seed + id.length, answers)).toEqual([]);
-    },
-  );
+  const variant = hasVariants ? builtInLesson(variantId(id, 1)) : undefined;
+  if (variant)
+    test('a variant plays to its end with sound captions and verdicts', { timeout: TIMEOUT_MS }, async () => {
+      expect(await findLessonProblems(variant, { experiments: false, slipSeeds: [] }, answers)).toEqual([]);
+    });
 
-  test.runIf(isInShare(index)).each(SEEDS)(
-    'a student who strays in every task finishes with full marks (seed %i)',
-    { timeout: TIMEOUT_MS },
-    async (seed) => {
-      expect(await strayThrough(lesson, seed + id.length, answers)).toEqual(tasks.map(() => true));
-    },
-  );
+  test.each(seeds)('a student who strays in every task finishes with full marks (seed %i)', { timeout: TIMEOUT_MS }, async (seed) => {
+    expect(await strayThrough(lesson, seed, answers)).toEqual(tasks.map(() => true));
+  });
 }
 
-/** Tests the lessons with odd or with even numbers. The course is in two test files, so that two cores can share it. */
-export function testCourse(numbers: 'odd' | 'even', course: readonly Lesson[], findLesson: FindLesson): void {
-  const lessons = course.filter((_lesson, index) => index % 2 === (numbers === 'odd' ? 0 : 1));
-  describe.each(lessons.map((lesson, index) => [lesson.id, lesson, index] as const))('%s', (_id, lesson, index) => {
-    testLesson(lesson, index, findLesson);
+const FIRST_LESSON_IDS: readonly string[] = ['first-pod', 'first-deployment', 'pods-come-back', 'settings'];
+
+const coreLessons = LESSONS.filter(({ id }) => CORE_PATH.includes(id));
+const otherLessons = LESSONS.filter(({ id }) => !CORE_PATH.includes(id));
+
+/** Each group has a test file, and each lesson is in one group. The largest is divided in two, so that two cores can share it. */
+const GROUPS = {
+  first: coreLessons.filter(({ id }) => FIRST_LESSON_IDS.includes(id)),
+  core: coreLessons.filter(({ id }) => !FIRST_LESSON_IDS.includes(id)),
+  odd: otherLessons.filter((_lesson, index) => index % 2 === 0),
+  even: otherLessons.filter((_lesson, index) => index % 2 === 1),
+};
+
+export function testLessons(group: keyof typeof GROUPS): void {
+  describe.each(GROUPS[group].map((lesson, index) => [lesson.id, lesson, index] as const))('%s', (_id, lesson, index) => {
+    testLesson(lesson, index);
   });
 }

@@ -1,27 +1,22 @@
-// Checks what a lesson tells a student: after the commands of its texts, after each step of its solutions, and after a slip in them.
+// Checks what a lesson tells a student: after the commands of its texts, and after a slip in its solutions.
 import { verdictText } from './verdict-text.ts';
 import type { Fix } from '#app/advice/refusal.ts';
 import { appliedBy, solutionInputs, typedLine } from '#app/lessons/feedback/actions.ts';
 import type { Feedback } from '#app/lessons/feedback/verdict.ts';
 import { commandLineOf } from '#app/state/command-line.ts';
 import { type SlippedSolution, withSlip } from './mutations/solution-slips.ts';
-import { findOwnChanges } from '#app/lessons/feedback/own-changes.ts';
 import { plainObservation } from '#app/lessons/feedback/plain.ts';
-import { type TaskContext, contextOf, observeInputs, rightAnswer } from '#app/lessons/goals/check.ts';
+import { type TaskContext, contextOf } from '#app/lessons/goals/check.ts';
 import { type ActionTask, type Lesson, filesBefore } from '#app/lessons/lesson.ts';
 import type { TaskPlayback } from '#app/lessons/playback-rules.ts';
 import { type ClusterDriver, returnTo, settle } from '#app/state/driver.ts';
 import { asTyped } from '#app/lessons/run/play.ts';
-import { setUp } from '#app/lessons/run/solve.ts';
 import { withFieldValue } from '#app/scenes/findings/fields.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
 import type { UserInput } from '#protocol/index.ts';
-import { hostDriver } from '#server/host-driver.ts';
 import type { TaskRecord } from '#app/state/clusters/cluster.ts';
-import { isExercise } from './course-rules.ts';
 import { findBlamedSteps } from './harmless-steps.ts';
 import { PlaybackModes } from './playback-modes.ts';
-import type { SharedAnswers } from './shared-answers.ts';
 
 /** Matches a path's selector, a status field, an Event's name, a missing value, and a missing text. */
 const INTERNALS = /\w\[(?:\*|\w+=)|jsonpath|\bstatus\.|\.[0-9a-f]{16}\b|undefined|\{\{|^(?:finding|now)\./;
@@ -40,7 +35,8 @@ export function internalsIn(feedback: Feedback | undefined, { lastCheck }: TaskP
   });
 }
 
-interface Run {
+/** An open task. `records` has an entry for it and for each earlier one. */
+export interface Run {
   readonly lesson: Lesson;
   readonly at: number;
   readonly task: ActionTask;
@@ -48,7 +44,7 @@ interface Run {
   readonly records: TaskRecord[];
 }
 
-const contextIn =
+export const contextIn =
   ({ lesson, at, records }: Run) =>
   (): TaskContext =>
     contextOf(lesson, records, at);
@@ -131,77 +127,7 @@ async function slipProblems(run: Run, seed: number): Promise<readonly string[]> 
   return problems.map((problem) => `${slip.kind} in “${slip.inputs.map(typedLine)[slip.step]}”: ${problem}`);
 }
 
-async function solutionProblems(run: Run): Promise<readonly string[]> {
-  const { lesson, at, task, driver, records } = run;
-  const problems: string[] = [];
-  const modes = new PlaybackModes(lesson, at, driver, contextIn(run));
-  const ticks = (): readonly boolean[] => (task.steps && modes.playing.lastCheck?.steps) ?? [];
-
-  await modes.accepting();
-  if (ticks().includes(true)) problems.push(`step ${ticks().indexOf(true) + 1} is ticked at the start`);
-  if (await modes.playing.startsByItself()) await modes.play(undefined);
-
-  const inputs = solutionInputs(lesson, at);
-  for (const [index, input] of inputs.entries()) {
-    await modes.play(await asTyped(input, driver), index < inputs.length - 1);
-    const feedback = await modes.feedback();
-    if (feedback?.state === 'missed') problems.push(`action ${index + 1} is called a miss: ${verdictText(feedback).because}`);
-    if (feedback?.state === 'noProgress' && !task.checklist)
-      problems.push(`action ${index + 1} is said not to help: ${verdictText(feedback).because}`);
-    problems.push(...internalsIn(feedback, modes.playing));
-  }
-
-  const changes = await findOwnChanges({ lesson, at, cluster: driver }, await observeInputs(driver, contextIn(run)()));
-  if (changes.length > 0) problems.push(`the solution is said to leave the lesson's path: ${changes.join(', ')}`);
-
-  records[at] = { answer: await rightAnswer(task.goal, driver) };
-  const accepting = await modes.accepting();
-  if (accepting.length === 0 || !(await modes.agree())) problems.push(`the solution passes only by: ${accepting.join(', ')}`);
-  if (ticks().includes(false)) problems.push(`step ${ticks().indexOf(false) + 1} is not ticked at the end`);
-  records[at] = { ...records[at], solvedAt: modes.playing.solvedAt };
-  return problems;
-}
-
-/** The notes of the diagnosis that a lesson's text explains, by their causes. */
-const EXPLAINED_NOTES: Readonly<Record<string, readonly string[]>> = {
-  'a-name-for-many': ['noReplicas'],
-  calico: ['policyClosed'],
-  'cluster-logging': ['noReplicas'],
-  'cluster-setup': ['unsimulated'],
-  'dashboard-and-metrics': ['unsimulated'],
-  'network-policy': ['policyClosed', 'policyNoDns'],
-  'node-affinity': ['placementPreference'],
-  'service-accounts': ['ruleScope'],
-  'special-services': ['noSelector'],
-};
-
-async function unexplainedNotes({ lesson, driver }: Run): Promise<readonly string[]> {
-  // In an exercise, the student writes the files.
-  if (isExercise(lesson)) return [];
-
-  const { findings } = await driver.query<'findings'>({ type: 'findings' });
-  const notes = findings.filter(({ verdict }) => verdict !== 'problem').map(({ cause, symptom }) => cause?.code ?? symptom?.code ?? '');
-  return notes.filter((code) => !EXPLAINED_NOTES[lesson.id]?.includes(code)).map((code) => `raises the note ${code}`);
-}
-
-export async function findFeedbackProblems(lesson: Lesson, seed: number, answers: SharedAnswers): Promise<readonly string[]> {
-  const driver = answers.wrap(hostDriver());
-  await setUp(lesson, driver);
-
-  const records: TaskRecord[] = [];
-  const problems: string[] = [];
-  for (const [at, task] of lesson.tasks.entries()) {
-    records.push({});
-    if (task.kind !== 'deed') continue;
-
-    const run = { lesson, at, task, driver, records };
-    const found = [
-      ...(await findBlamedSteps(run, contextIn(run), seed)),
-      ...(await slipProblems(run, seed)),
-      ...(await solutionProblems(run)),
-      ...(await unexplainedNotes(run)),
-    ];
-    problems.push(...found.map((problem) => `task ${at + 1}: ${problem}`));
-  }
-  return problems;
+/** Tries harmless commands and a slip, and returns to the start of the task. */
+export async function findFeedbackProblems(run: Run, seed: number): Promise<readonly string[]> {
+  return [...(await findBlamedSteps(run, contextIn(run), seed)), ...(await slipProblems(run, seed))];
 }

@@ -1,13 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { LANGUAGES } from '#app/i18n/index.ts';
 import { CORE_PATH } from '#app/lessons/content/course.ts';
 import type { Text } from '#app/lessons/lesson.ts';
-import { playLesson } from '#app/lessons/run/play.ts';
-import { hostDriver } from '#server/host-driver.ts';
 import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import { earlyTerms, earlyUsesOnCorePath, placeName, readPassages, termsKnownAt, unexplainedTerms } from './path-terms.ts';
-import { type Passage, corePathPassages, readCoreLesson } from './path-texts.ts';
-import { captionText } from './story.ts';
+import { type Passage, corePathPassages } from './path-texts.ts';
 
 describe('a term is introduced', () => {
   const NONE: ReadonlySet<string> = new Set();
@@ -59,24 +55,4 @@ test('a text on screen is judged by its place on the path', () => {
 
 test('no text of the core path shows a term before it is introduced', () => {
   expect(earlyUsesOnCorePath().map(({ place, terms, text }) => `${placeName(place)}: ${terms.join(', ')} in “${text}”`)).toEqual([]);
-});
-
-test.each(CORE_PATH)('no caption of %s shows a term before it is introduced', async (id) => {
-  const lesson = readCoreLesson(id);
-  const early: string[] = [];
-  let captions = 0;
-
-  for await (const { at, acts } of playLesson(lesson, hostDriver())) {
-    const known = termsKnownAt({ lesson: id, task: at + 1 }, 'action');
-    for (const frame of acts.flatMap(({ frames }) => frames)) {
-      captions++;
-      for (const language of LANGUAGES) {
-        const text = captionText(frame, language, lesson.componentNames === false);
-        early.push(...unexplainedTerms(text, known, language).map((term) => `task ${at + 1}: ${term} in “${text}”`));
-      }
-    }
-  }
-
-  expect(captions).toBeGreaterThan(0);
-  expect(early).toEqual([]);
 });

@@ -4,7 +4,7 @@ import type { TaskContext } from '#app/lessons/goals/check.ts';
 import type { Lesson } from '#app/lessons/lesson.ts';
 import { TaskPlayback } from '#app/lessons/playback-rules.ts';
 import type { ClusterDriver } from '#app/state/driver.ts';
-import type { Answer, UserInput } from '#protocol/index.ts';
+import type { Answer, StoryFrame, UserInput } from '#protocol/index.ts';
 import type { Moment } from '#app/state/clusters/cluster.ts';
 import type { Verdict } from '#app/state/player.ts';
 
@@ -33,6 +33,18 @@ const MODES: Readonly<Record<string, Mode>> = {
   },
 };
 
+/** This mode checks the goal only after story steps, as `playLesson` does. */
+const UNAIDED_MODE = '×256';
+
+/** One action, as a student sees it whom the page's timer does not help. */
+export interface PlayedAction {
+  /** The steps until playback stopped. */
+  readonly frames: readonly StoryFrame[];
+  readonly isEndless: boolean;
+  /** Playback stopped short of the goal, and only the other modes went on. */
+  readonly isStalled: boolean;
+}
+
 export class PlaybackModes {
   /** The rules of plain playing. */
   readonly playing: TaskPlayback;
@@ -54,20 +66,29 @@ export class PlaybackModes {
   }
 
   /** Gives an input, and plays until every mode has stopped, or with `toOutcome` at most to the first outcome. */
-  async play(input: UserInput | undefined, toOutcome = false): Promise<void> {
+  async play(input: UserInput | undefined, toOutcome = false): Promise<PlayedAction> {
     if (input) await this.driver.update({ type: 'input', input });
     for (const { rules } of this.modes) rules.forget(input);
 
+    const unaided = this.modes.find(({ name }) => name === UNAIDED_MODE);
+    const frames: StoryFrame[] = [];
+    let isStalled = false;
     let moving = this.modes;
+    const isUnaidedMoving = (): boolean => moving.some((mode) => mode === unaided);
+
     for (let step = 0; step < STEPS_MAX && moving.length > 0; step++) {
-      const { position, nowUs, quiet } = await this.driver.update({ type: 'story', move: 'next', playing: true });
+      if (!isUnaidedMoving() && !toOutcome) isStalled = unaided?.rules.solvedAt === undefined;
+
+      const { story, position, nowUs, quiet } = await this.driver.update({ type: 'story', move: 'next', playing: true });
       this.answers.clear();
-      if (quiet && toOutcome) return;
+      if (story && isUnaidedMoving()) frames.push(story);
+      if (quiet && toOutcome) return { frames, isEndless: false, isStalled };
 
       const verdicts: Verdict[] = [];
       for (const { follow, rules } of moving) verdicts.push(await follow(rules, { position, atUs: nowUs }, quiet));
       moving = moving.filter((_mode, index) => verdicts[index] === 'play');
     }
+    return { frames, isEndless: isUnaidedMoving(), isStalled };
   }
 
   /** Checks the goal while paused, and returns the names of the modes that have accepted it. */

@@ -1,15 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LANGUAGES } from '#app/i18n/index.ts';
-import { MAIN_LESSON_IDS, findLessonProblems } from '#testing/lesson-problems.ts';
-import { builtInLesson } from './content/built-in.ts';
 import { LESSON_IDS } from './content/course.ts';
 import { LESSONS } from './content/index.ts';
 import { type Text, textsOf } from './lesson.ts';
-
-test.each(MAIN_LESSON_IDS)('%s plays to its end, with sound captions', async (id) => {
-  expect(await findLessonProblems(builtInLesson(id)!, { experiments: true })).toEqual([]);
-});
 
 test('every question has an experiment', () => {
   const unproved = LESSONS.flatMap(({ id, tasks }) =>

@@ -1,5 +1,3 @@
-import { testCourse } from '#testing/course-suite.ts';
-import { builtInLesson } from './content/built-in.ts';
-import { LESSONS } from './content/index.ts';
+import { testLessons } from '#testing/course-suite.ts';
 
-testCourse('even', LESSONS, builtInLesson);
+testLessons('even');

@@ -2,24 +2,22 @@
 import { expect, test } from 'vitest';
 import { isInShare } from '../test-share.ts';
 import { changeSimulator } from './change-simulator.ts';
-import { type Recording, readRecordings, recordedCommits } from './corpus.ts';
+import { LATEST_RELEASE, type Recording, readRecordings, recordedCommits } from './corpus.ts';
 import { type FindLesson, expectedOf, marksOf, reopen } from './reopen.ts';
 
-const SAMPLE = new Set(['rolling-update', 'drill-7', 'rule imageContents']);
+/** Whether a recording is of the latest release, or is the case of a behaviour rule. A new release replaces the one before it here. */
+export const isOpenedAtLanding = ({ name }: Recording, commit: string): boolean => commit === LATEST_RELEASE || name.startsWith('rule ');
 
-export const isInSample = ({ name }: Recording): boolean => SAMPLE.has(name);
+/** A share has work of every release, and takes other lessons from one release than from the next. */
+export function testOpening(isIncluded: (recording: Recording, commit: string) => boolean, findLesson: FindLesson): void {
+  for (const [release, commit] of recordedCommits().entries()) {
+    const recordings = readRecordings(commit).filter((recording) => isIncluded(recording, commit));
 
-/** The sample always runs. Of the rest, a share has work of every release, and takes other lessons from one release than from the next. */
-function isSkipped(recording: Recording, index: number): boolean {
-  return !isInSample(recording) && !isInShare(index);
-}
-
-export function testOpening(isIncluded: (recording: Recording) => boolean, findLesson: FindLesson): void {
-  for (const [release, commit] of recordedCommits().entries())
-    for (const [index, recording] of readRecordings(commit).filter(isIncluded).entries())
-      test.skipIf(isSkipped(recording, release + index))(`saved by ${commit}: ${recording.name} opens whole`, async () => {
+    for (const [index, recording] of recordings.entries())
+      test.runIf(isInShare(release + index))(`saved by ${commit}: ${recording.name} opens whole`, async () => {
         expect(await reopen(recording, findLesson)).toMatchObject(expectedOf(recording));
       });
+  }
 }
 
 export function testMarksAfterChange(isIncluded: (recording: Recording) => boolean, findLesson: FindLesson): void {

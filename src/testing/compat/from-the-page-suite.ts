@@ -1,5 +1,6 @@
 // Links, files and hand-ins that the pages of released commits saved, with the results that those pages showed.
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
@@ -39,27 +40,30 @@ interface Expected {
   readonly whatIf?: { readonly cpu: string };
   /** The contents of a progress file. `outputs` are those of its last lesson, and `finishedCluster` those of its first. */
   readonly imported?: {
+    readonly begun?: readonly string[];
+    readonly read?: readonly string[];
     readonly finished: readonly string[];
     readonly attempts: readonly { readonly id: string; readonly task: number }[];
     readonly cards: readonly object[];
-    readonly editedFiles: readonly object[];
+    readonly editedFiles?: readonly object[];
+    readonly lessonFiles?: readonly object[];
   };
-  /** Where a sheet stands after the steps that are taken before `outputs`. */
-  readonly continued?: { readonly sheet?: { readonly next: number } };
+  /** Where a sheet stands, or which actions a lesson has, after the steps that are taken before `outputs`. */
+  readonly continued?: { readonly sheet?: { readonly next: number }; readonly actions?: readonly string[] };
   readonly finishedCluster?: readonly (readonly string[])[];
 }
 
 const FOLDER = new URL('from-the-page/', import.meta.url);
 const FILES = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).map((name) => name.replaceAll('\\', '/'));
 
+/** The edits that a student made after opening a file, which its `.expected.json` takes for granted. */
+const LATER_EDITS: Readonly<Record<string, { readonly file: string; readonly from: string; readonly to: string }>> = {
+  'd7d1b53c/5-topic-half-way.progress.json': { file: 'hello.yaml', from: 'name: hello', to: 'name: heron' },
+};
+
 const read = (name: string): string => readFileSync(new URL(name, FOLDER), 'utf8');
 const sibling = (name: string, ending: string): string => name.replace(/\..*/, `.${ending}.json`);
 const expectedOf = (name: string): Expected => JSON.parse(read(sibling(name, 'expected'))) as Expected;
-
-const SAVED = FILES.filter((name) => /\.(link|attempt|wheelhouse|hand-in|progress)/.test(name));
-/** The hand-in of a project has files and no session. */
-const PROJECTS = SAVED.filter((name) => expectedOf(name).gradebook);
-const NAMES = SAVED.filter((name) => !PROJECTS.includes(name));
 
 const solvedIn = ({ marks, mark }: Expected): string | undefined => marks?.solved ?? mark?.[0];
 
@@ -122,6 +126,15 @@ async function continueSheet(terminal: PageTerminal, { name, text, next }: Saved
   }
 }
 
+/** Makes the student's edit, and runs the actions that came after those of the session. */
+async function continueLesson(terminal: PageTerminal, name: string, { inputs }: SavedSession): Promise<void> {
+  const edit = LATER_EDITS[name];
+  if (!edit) return;
+
+  terminal.files.set(edit.file, terminal.files.get(edit.file)?.replace(edit.from, edit.to) ?? '');
+  for (const action of expectedOf(name).continued?.actions?.slice(inputs.length) ?? []) await terminal.type(`kubectl ${action}`);
+}
+
 /** Opens a session, and runs the command at the start of each of `outputs`. Returns each with the lines that it prints. */
 async function runAgain(name: string, session: SavedSession, outputs: readonly (readonly string[])[]): Promise<readonly string[][]> {
   const terminal = new PageTerminal(session.config);
@@ -129,6 +142,7 @@ async function runAgain(name: string, session: SavedSession, outputs: readonly (
   for (const file of filesOf(name, session)) terminal.files.set(file.name, file.text);
   if (session.demo) playToEnd(terminal, session);
   if (session.sheet) await continueSheet(terminal, session.sheet, expectedOf(name).continued?.sheet?.next ?? 0);
+  await continueLesson(terminal, name, session);
 
   const results: string[][] = [];
   for (const [command = ''] of outputs) {
@@ -138,79 +152,98 @@ async function runAgain(name: string, session: SavedSession, outputs: readonly (
   return results;
 }
 
-test.each(NAMES)('%s opens whole', async (name) => {
-  const outputs = outputsIn(expectedOf(name));
-  expect(await runAgain(name, await sessionOf(name), outputs)).toEqual(outputs);
-});
+function testSessions(names: readonly string[]): void {
+  test.each(names)('%s opens whole', async (name) => {
+    const outputs = outputsIn(expectedOf(name));
+    expect(await runAgain(name, await sessionOf(name), outputs)).toEqual(outputs);
+  });
 
-test.each(NAMES.filter((name) => expectedOf(name).imported))('%s keeps its lessons, cards, files and finished cluster', async (name) => {
-  const { imported, finishedCluster = [] } = expectedOf(name);
-  const { finished, started, review, files } = progressIn(name);
+  test.each(names.filter((name) => expectedOf(name).imported))('%s keeps its lessons, cards, files and finished cluster', async (name) => {
+    const { imported, finishedCluster = [] } = expectedOf(name);
+    const { begun, read: readTopics, finished, started, review, files } = progressIn(name);
 
-  const listed = (attempts: readonly { id: string; task: number }[] = []) => attempts.map(({ id, task }) => `${id} ${task}`).sort();
-  expect(finished.toSorted()).toEqual(imported?.finished.toSorted());
-  expect(listed(started.map(({ progress }) => progress))).toEqual(listed(imported?.attempts));
-  expect(review).toEqual(expect.arrayContaining([...(imported?.cards ?? [])]));
-  for (const file of imported?.editedFiles ?? []) expect(files).toContainEqual(expect.objectContaining(file));
-  expect(await runAgain(name, accepted(started[0]?.session ?? 'it has no lesson'), finishedCluster)).toEqual(finishedCluster);
-});
+    const listed = (attempts: readonly { id: string; task: number }[] = []) => attempts.map(({ id, task }) => `${id} ${task}`).sort();
+    expect(finished.toSorted()).toEqual(imported?.finished.toSorted());
+    expect(begun).toEqual(expect.arrayContaining([...(imported?.begun ?? [])]));
+    expect(readTopics).toEqual(expect.arrayContaining([...(imported?.read ?? [])]));
+    expect(listed(started.map(({ progress }) => progress))).toEqual(listed(imported?.attempts));
+    expect(review).toEqual(expect.arrayContaining([...(imported?.cards ?? [])]));
+    for (const file of [...(imported?.editedFiles ?? []), ...(imported?.lessonFiles ?? [])])
+      expect(files).toContainEqual(expect.objectContaining(file));
+    expect(await runAgain(name, accepted(started[0]?.session ?? 'it has no lesson'), finishedCluster)).toEqual(finishedCluster);
+  });
 
-test.each(NAMES.filter((name) => expectedOf(name).demo))('%s keeps the texts of its demo', (name) => {
-  const { inputs, demo } = sessionInLink(read(name));
-  const chapters = chaptersOf(inputs, demo?.marks).map(({ mark }) => mark);
-  const texts = JSON.stringify({ title: demo?.title, chapters, summary: demo?.summary });
-  const inEnglish: unknown = JSON.parse(texts, (_, value: { en?: string } | null) => value?.en ?? value);
+  test.each(names.filter((name) => expectedOf(name).demo))('%s keeps the texts of its demo', (name) => {
+    const { inputs, demo } = sessionInLink(read(name));
+    const chapters = chaptersOf(inputs, demo?.marks).map(({ mark }) => mark);
+    const texts = JSON.stringify({ title: demo?.title, chapters, summary: demo?.summary });
+    const inEnglish: unknown = JSON.parse(texts, (_, value: { en?: string } | null) => value?.en ?? value);
 
-  expect(inEnglish).toMatchObject(expectedOf(name).demo ?? {});
-});
+    expect(inEnglish).toMatchObject(expectedOf(name).demo ?? {});
+  });
 
-test.each(NAMES.filter((name) => expectedOf(name).whatIf))('%s keeps its what-if', (name) => {
-  const encoded = Buffer.from(/#s=([\w-]*)/.exec(read(name))?.[1] ?? '', 'base64url');
-  const { whatIf } = JSON.parse(inflateRawSync(encoded).toString()) as { whatIf: unknown };
+  test.each(names.filter((name) => expectedOf(name).whatIf))('%s keeps its what-if', (name) => {
+    const encoded = Buffer.from(/#s=([\w-]*)/.exec(read(name))?.[1] ?? '', 'base64url');
+    const { whatIf } = JSON.parse(inflateRawSync(encoded).toString()) as { whatIf: unknown };
 
-  expect(readLinkedWhatIf(whatIf)).toMatchObject({ requests: { cpu: Number(expectedOf(name).whatIf?.cpu) } });
-});
+    expect(readLinkedWhatIf(whatIf)).toMatchObject({ requests: { cpu: Number(expectedOf(name).whatIf?.cpu) } });
+  });
 
-test.each(NAMES.filter((name) => expectedOf(name).calls))('%s keeps its calls', async (name) => {
-  const session = await sessionOf(name);
-  const { host } = new PageTerminal(session.config).cluster;
-  host.restore(session);
+  test.each(names.filter((name) => expectedOf(name).calls))('%s keeps its calls', async (name) => {
+    const session = await sessionOf(name);
+    const { host } = new PageTerminal(session.config).cluster;
+    host.restore(session);
 
-  const { calls } = host.handle({ type: 'query', query: { type: 'calls' } }) as CallsAnswer;
-  expect(calls.map((call) => `${callLabel(call)} ${call.isBroken ? 'broken' : 'whole'}`).sort()).toEqual(expectedOf(name).calls);
-});
+    const { calls } = host.handle({ type: 'query', query: { type: 'calls' } }) as CallsAnswer;
+    expect(calls.map((call) => `${callLabel(call)} ${call.isBroken ? 'broken' : 'whole'}`).sort()).toEqual(expectedOf(name).calls);
+  });
 
-test.each(NAMES.filter((name) => solvedIn(expectedOf(name))))('%s keeps its marks, also in a changed simulator', async (name) => {
-  const marks = await marksOf(read(name), loadLessonFor);
-  expect(`${marks.solved} / ${marks.outOf}`).toBe(solvedIn(expectedOf(name)));
-  changeSimulator();
-  expect(await marksOf(read(name), loadLessonFor)).toEqual(marks);
-});
+  test.each(names.filter((name) => expectedOf(name).chapters))('%s keeps its chapters and stops', (name) => {
+    const { inputs, demo } = sessionInLink(read(name));
+    const chapters = chaptersOf(inputs, demo?.marks);
+    const stops: string[] = [];
+    for (let stop: Cursor | undefined = START; stop; stop = stopAfter(chapters, stop)) stops.push(`${stop.index + 1}-${stop.phase}`);
 
-test.each(NAMES.filter((name) => expectedOf(name).chapters))('%s keeps its chapters and stops', (name) => {
-  const { inputs, demo } = sessionInLink(read(name));
-  const chapters = chaptersOf(inputs, demo?.marks);
-  const stops: string[] = [];
-  for (let stop: Cursor | undefined = START; stop; stop = stopAfter(chapters, stop)) stops.push(`${stop.index + 1}-${stop.phase}`);
+    expect(expectedOf(name)).toMatchObject({ title: demo?.title, stops });
+    expect(chapters.map(({ mark }) => fieldsOf(mark))).toEqual(expectedOf(name).chapters);
+  });
+}
 
-  expect(expectedOf(name)).toMatchObject({ title: demo?.title, stops });
-  expect(chapters.map(({ mark }) => fieldsOf(mark))).toEqual(expectedOf(name).chapters);
-});
-
-test.each(FILES.filter((name) => name.endsWith('.assignment.json') && !expectedOf(name).gradebook))(
-  '%s keeps its table, also in a changed simulator',
-  async (name) => {
-    const rows = await markedRows(name);
-    expect(rows).toEqual(expectedOf(name).marks?.csv?.map((start): unknown => expect.stringContaining(`${start},`)));
-
+function testMarks(names: readonly string[], projects: readonly string[], files: readonly string[]): void {
+  test.each(names.filter((name) => solvedIn(expectedOf(name))))('%s keeps its marks, also in a changed simulator', async (name) => {
+    const marks = await marksOf(read(name), loadLessonFor);
+    expect(`${marks.solved} / ${marks.outOf}`).toBe(solvedIn(expectedOf(name)));
     changeSimulator();
-    expect(await markedRows(name)).toEqual(rows);
-  },
-);
+    expect(await marksOf(read(name), loadLessonFor)).toEqual(marks);
+  });
 
-test.each(PROJECTS)('%s keeps the mark of each check', async (name) => {
-  const [number, student, ...marks] = expectedOf(name).gradebook?.[0]?.split(',') ?? [];
-  const [row = ''] = await markedRows(sibling(name, 'assignment'));
+  test.each(files.filter((name) => name.endsWith('.assignment.json') && !expectedOf(name).gradebook))(
+    '%s keeps its table, also in a changed simulator',
+    async (name) => {
+      const rows = await markedRows(name);
+      expect(rows).toEqual(expectedOf(name).marks?.csv?.map((start): unknown => expect.stringContaining(`${start},`)));
 
-  for (const part of [number, student, marks.join()]) expect(row).toContain(part);
-});
+      changeSimulator();
+      expect(await markedRows(name)).toEqual(rows);
+    },
+  );
+
+  test.each(projects)('%s keeps the mark of each check', async (name) => {
+    const [number, student, ...marks] = expectedOf(name).gradebook?.[0]?.split(',') ?? [];
+    const [row = ''] = await markedRows(sibling(name, 'assignment'));
+
+    for (const part of [number, student, marks.join()]) expect(row).toContain(part);
+  });
+}
+
+/** Tests the files in the folders of these commits. */
+export function testFilesFromPage(isIncluded: (commit: string) => boolean): void {
+  const files = FILES.filter((name) => isIncluded(dirname(name)));
+  const saved = files.filter((name) => /\.(link|attempt|wheelhouse|hand-in|progress)/.test(name));
+  // The hand-in of a project has files and no session.
+  const projects = saved.filter((name) => expectedOf(name).gradebook);
+  const sessions = saved.filter((name) => !projects.includes(name));
+
+  testSessions(sessions);
+  testMarks(sessions, projects, files);
+}
