@@ -1,9 +1,9 @@
-import { readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { basename } from 'node:path';
 import { defineConfig } from '@playwright/test';
 import { SHORT_VISIT_OPTIONS } from './e2e/browser.ts';
 import { findBrowser, preferHeadlessShell } from './tools/find-browser.mjs';
-import { isInSelectedSuite } from './tools/test-suites.ts';
+import { listTestFiles } from './tools/test-suites.ts';
 
 /** A port of our own, so that a development server on Vite's usual ones is not taken for the build under test. */
 const PORT = Number(process.env['E2E_PORT'] ?? 4719);
@@ -19,7 +19,7 @@ const launchOptions = { ...SHORT_VISIT_OPTIONS, executablePath };
 
 const headlessPath = preferHeadlessShell(executablePath);
 
-const SPECS = readdirSync(new URL('e2e', import.meta.url)).filter((name) => name.endsWith('.spec.ts') && isInSelectedSuite(name));
+const SPECS = listTestFiles().flatMap((path) => (path.startsWith('e2e/') ? basename(path) : []));
 const BRIDGE = ['bridge.spec.ts'];
 /** Only the full browser can tell whether the page is installable, and has settings that block site data. */
 const FULL_BROWSER = ['hosting.spec.ts', 'denied.spec.ts'];

@@ -1,17 +1,13 @@
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer } from 'vitest/node';
 import type { TestSpecification } from 'vitest/node';
 import { generateDescriptions } from './tools/generate-descriptions.mjs';
-import { isInSelectedSuite } from './tools/test-suites.ts';
+import { listTestFiles } from './tools/test-suites.ts';
 
 generateDescriptions();
 
-const TEST_FILES = ['src', 'tools', 'bench'].flatMap((folder) =>
-  readdirSync(new URL(folder, import.meta.url), { recursive: true, encoding: 'utf8' })
-    .filter((path) => /\.test\.tsx?$/.test(path) && isInSelectedSuite(path))
-    .map((path) => `${folder}/${path.replaceAll('\\', '/')}`),
-);
+const TEST_FILES = listTestFiles().filter((path) => !path.startsWith('e2e/'));
 
 /** Signs that a test file changes its process: a DOM, mocks, fake timers, a store's state or the current language. */
 const CHANGES_GLOBAL_STATE =
@@ -42,7 +38,7 @@ const SHARED_FILES = TEST_FILES.filter((path) => !ISOLATED_FILES.includes(path))
 
 /**
  * The simulator's layers, which Node loads itself (see tools/native-loader.mjs). `vi.mock` does not reach the imports between them.
- * `wheelhouse mark`, the mutation suite and the check of terms are left to Vite, which bundles the lessons and can load tools/.
+ * `wheelhouse mark`, three test suites and the check of terms are left to Vite, which bundles the lessons and can load tools/.
  */
 const NATIVE_MODULES =
   /^(?!.*\/node_modules\/|.*\/(?:mark-cli|course-suite|from-the-page-suite|mutations\/suite|path-terms|path-texts)\.ts$).*\/src\/(lib(?!\/polyfills)|sim|workstation|compat|protocol|worker|server|testing)\/.*(?<!\.test)\.ts$/;
@@ -51,16 +47,16 @@ const NATIVE_MODULES =
 const LONG_FILES = [
   'whole-course-odd.extended.test.ts',
   'whole-course-even.extended.test.ts',
-  'corpus.extended.test.ts',
+  'earlier-releases.extended.test.ts',
+  'core-path.extended.test.ts',
+  'latest-release.extended.test.ts',
   'corpus-marks.extended.test.ts',
   'generated.extended.test.ts',
   'server/kubectl.extended.test.ts',
   'chaos.extended.test.ts',
   'scenarios.extended.test.ts',
-  'recorded-demos.extended.test.ts',
   'explainers.extended.test.ts',
   'mutations.extended.test.ts',
-  'corpus.test.ts',
 ];
 
 class LongFilesFirst extends BaseSequencer {
@@ -100,6 +96,7 @@ const PROJECT_OPTIONS = {
   // A limit for what hangs, not for what is slow: the machine may be busy.
   testTimeout: 180_000,
   hookTimeout: 180_000,
+  expect: { poll: { timeout: 60_000 } },
 };
 
 const SEED_SETUP = 'src/testing/property-seed.ts';

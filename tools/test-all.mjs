@@ -1,7 +1,8 @@
 /**
  * `npm test`: the static checks and the main suite. Independent steps run side by side, and one step's failure does not hide
  * another's. The last line is "N passed, N failed, N skipped": the tests of the test runners, and one for each other step.
- * `--extended` runs the other suite (see test-suites.ts).
+ * `--landing` runs what .ci/run adds to it, and `--extended` every test file that it leaves out (see test-suites.ts).
+ * `--release [PART…]` runs everything, or the named parts.
  * `--changed [BASE]` runs only the static checks and the unit tests that a change affects.
  * WHEELHOUSE_REUSE_BUILD=1 tests the page that is already in dist/.
  */
@@ -11,6 +12,7 @@ import { availableParallelism, cpus, totalmem } from 'node:os';
 import { delimiter, resolve } from 'node:path';
 import { changedSources } from './changed-files.mjs';
 import { outcomeOfPlaywright, outcomeOfVitest } from './test-reports.mjs';
+import { PARTS, PART_NAMES, listTestFiles } from './test-suites.ts';
 
 /**
  * @typedef {import('./test-reports.mjs').Outcome} Outcome
@@ -20,7 +22,7 @@ import { outcomeOfPlaywright, outcomeOfVitest } from './test-reports.mjs';
  */
 
 /** Stops a step that hangs. It must be long enough for a busy machine. */
-const STEP_LIMIT_MS = 60 * 60_000;
+const STEP_LIMIT_MS = 180 * 60_000;
 /** The project's own tools take precedence. */
 const PATH = [resolve('node_modules/.bin'), process.env['PATH']].join(delimiter);
 /** The script of each tool. Node starts it without a shell, which on Windows would split its arguments and cut a long list of them. */
@@ -77,12 +79,7 @@ const VITEST_REPORTERS = [
   '--reporter=json',
   `--outputFile.json=${REPORTS.unit}`,
 ];
-const UNIT_TESTS = {
-  title: 'Unit tests and parity with recorded Kubernetes',
-  command: ['vitest', 'run', ...VITEST_REPORTERS],
-  count: countVitest,
-};
-const EXTENDED_UNIT_TESTS = { ...UNIT_TESTS, title: 'The whole course and long runs' };
+const UNIT_TESTS = { title: 'Unit tests', command: ['vitest', 'run', ...VITEST_REPORTERS], count: countVitest };
 const BROWSER_TESTS = { title: 'End to end in Chromium', command: ['playwright', 'test'], count: countPlaywright };
 
 const heading = (title) => `\n── ${title} ${'─'.repeat(Math.max(2, 74 - title.length))}`;
@@ -117,7 +114,8 @@ async function run({ title, command, env, count }) {
   };
   if (count) flush();
   const [tool, ...args] = command;
-  const child = spawn(process.execPath, [resolve('node_modules', SCRIPTS[tool]), ...args], {
+  const [program, ...script] = tool in SCRIPTS ? [process.execPath, resolve('node_modules', SCRIPTS[tool])] : [tool];
+  const child = spawn(program, [...script, ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
     timeout: STEP_LIMIT_MS,
     env: { ...env, ...process.env, PATH },
@@ -140,20 +138,45 @@ async function run({ title, command, env, count }) {
 rmSync('.cache/reports', { recursive: true, force: true });
 mkdirSync('.cache/reports', { recursive: true });
 
+/** @returns {Result} */
+const notRun = ({ title }) => ({ title: `${title} (not run: no build)`, passed: 0, failed: 1, skipped: 0, failures: [], seconds: 0 });
+
 /**
- * @param {'main' | 'extended'} suite
- * @param {Step[]} steps run beside the build, before the browser tests
+ * @param {readonly string[]} parts
+ * @param {readonly string[]} programs the tests in .ci/programs to run at the end
  */
-async function runSuite(suite, steps) {
-  process.env['TEST_SUITE'] = suite;
+async function runParts(parts, programs = []) {
+  process.env['TEST_SUITE'] = parts.join();
+  const files = listTestFiles();
+  const afterBuild = [
+    ...(files.some((path) => path.startsWith('e2e/')) ? [BROWSER_TESTS] : []),
+    ...programs.map((name) => ({ title: `With another program: ${name}`, command: ['bash', '.ci/programs', name] })),
+  ];
   const reusesBuild = process.env['WHEELHOUSE_REUSE_BUILD'] === '1' && existsSync('dist/index.html');
-  const finished = await Promise.all((reusesBuild ? steps : [...steps, BUILD]).map(run));
+  const sideBySide = [
+    ...(parts.includes('main') ? STATIC_CHECKS : []),
+    ...(files.some((path) => !path.startsWith('e2e/')) ? [UNIT_TESTS] : []),
+    ...(afterBuild.length > 0 && !reusesBuild ? [BUILD] : []),
+  ];
+
+  const finished = await Promise.all(sideBySide.map(run));
+  const hasBuild = !finished.some(({ title, failed }) => title === BUILD.title && failed > 0);
 
   // Run the browser tests alone, because a page that is short of CPU behaves differently.
-  const browser = finished.some(({ title, failed }) => title === BUILD.title && failed > 0)
-    ? { title: `${BROWSER_TESTS.title} (not run: no build)`, passed: 0, failed: 1, skipped: 0, failures: [], seconds: 0 }
-    : await run(BROWSER_TESTS);
-  return [...finished, browser];
+  for (const step of afterBuild) finished.push(hasBuild ? await run(step) : notRun(step));
+  return finished;
+}
+
+function runRelease(names) {
+  const unknown = names.find((name) => !PART_NAMES.includes(name));
+  if (unknown !== undefined) {
+    console.error(`The release suite has no part "${unknown}". Its parts are ${PART_NAMES.join(', ')}.`);
+    process.exit(2);
+  }
+
+  const parts = names.length > 0 ? names : PART_NAMES;
+  const programs = parts.flatMap((name) => PARTS[name].programs ?? []);
+  return runParts(parts, programs);
 }
 
 function runChanged(base) {
@@ -163,10 +186,12 @@ function runChanged(base) {
   return Promise.all([...STATIC_CHECKS, ...unitTests].map(run));
 }
 
-function runCommand([flag, base]) {
-  if (flag === '--changed') return runChanged(base);
-  if (flag === '--extended') return runSuite('extended', [EXTENDED_UNIT_TESTS]);
-  return runSuite('main', [...STATIC_CHECKS, UNIT_TESTS]);
+function runCommand([flag, ...args]) {
+  if (flag === '--changed') return runChanged(args[0]);
+  if (flag === '--release') return runRelease(args);
+  if (flag === '--landing') return runParts(['landing']);
+  if (flag === '--extended') return runParts(PART_NAMES.filter((name) => name !== 'main'));
+  return runParts(['main']);
 }
 
 const results = await runCommand(process.argv.slice(2));

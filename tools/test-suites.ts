@@ -1,22 +1,199 @@
-/** Divides the test files between `npm test` and `npm run test:extended`, which name their suite in `TEST_SUITE`. */
-import { basename } from 'node:path';
+/**
+ * Says which tests each suite runs. Every test file belongs to one part:
+ *
+ * - `npm test` runs the part `main`.
+ * - `.ci/run` runs `main` and `landing`.
+ * - `npm run test:release` runs all parts, or those that follow `--`.
+ */
+import { readdirSync } from 'node:fs';
 
-/** The browser tests of `npm test`. */
-const MAIN_JOURNEYS: readonly string[] = [
-  'first-minute.spec.ts',
-  'main-job.spec.ts',
-  'story.spec.ts',
-  'lessons.spec.ts',
-  'start-up.spec.ts',
-];
-
-function suiteOf(path: string): 'main' | 'extended' {
-  if (path.endsWith('.spec.ts')) return MAIN_JOURNEYS.includes(basename(path)) ? 'main' : 'extended';
-  return /\.extended\.test\.tsx?$/.test(path) ? 'extended' : 'main';
+interface Part {
+  /** Each entry is the start of a path. If several match a file, the longest decides. */
+  readonly files?: readonly string[];
+  /** The tests in .ci/programs, which need other programs. */
+  readonly programs?: readonly string[];
 }
 
-/** Whether a test file is part of this run. If no suite is named, every file is. */
-export function isInSelectedSuite(path: string): boolean {
-  const selected = process.env['TEST_SUITE'];
-  return !selected || selected === suiteOf(path);
+export const PARTS = {
+  // Also has every unit test that is listed nowhere, unless its name ends in `.extended.test.ts`.
+  main: {
+    files: [
+      // The three uses: studying, stepping through a decision, and presenting
+      'e2e/main-job.',
+      'e2e/lessons.',
+      'e2e/decision.',
+      'e2e/demos.',
+      'e2e/download-sizes.',
+      // The recordings of real Kubernetes
+      'src/testing/parity/controllers/',
+      'src/testing/parity/node/',
+    ],
+  },
+
+  // Also has every browser test and every extended unit test that is listed nowhere.
+  landing: {
+    files: [
+      // Unit tests that take too long for each change
+      'src/app/advice/newer/notes.test.',
+      'src/app/i18n/hints.test.',
+      'src/app/lessons/chinese-terms.test.',
+      'src/app/lessons/playback-rules.test.',
+      'src/app/lessons/revisions.test.',
+      'src/app/lessons/run/run.test.',
+      'src/app/marking/class.test.',
+      'src/app/scenes/apps/map/map.test.',
+      'src/app/scenes/board/board.test.',
+      'src/app/scenes/scheduling/causes.test.',
+      'src/app/scenes/scheduling/picture.test.',
+      'src/app/terminal/host.test.',
+      'src/app/terminal/programs.test.',
+      'src/app/terminal/tutorials.test.',
+      'src/app/terminal/web/downloads.test.',
+      'src/app/ui/actions/session/saved-work.test.',
+      'src/app/ui/app/mode-walk.test.',
+      'src/app/ui/features/course/homework/marking.test.',
+      'src/app/ui/features/course/preload.test.',
+      'src/app/ui/views/scheduling/StepsTab.test.',
+      'src/sim/addons/coredns/coredns.test.',
+      'src/sim/apiserver/actor.test.',
+      'src/sim/apiserver/flow-control/flow-control.test.',
+      'src/sim/node/network/network.test.',
+      'src/sim/scheduler/schedule-pod.test.',
+      'src/sim/software/docker/tutorials.test.',
+      'src/sim/software/shell/endless.test.',
+      'src/sim/world.test.',
+      'src/testing/cluster-picture/causes.test.',
+      'src/testing/cluster-picture/generated.test.',
+      'src/testing/cluster-picture/situations.test.',
+      'src/testing/course-cluster.test.',
+      'src/testing/kubernetes-version.test.',
+      'src/testing/sheets/generated.test.',
+      'src/worker/queries/cluster/cluster.test.',
+      'src/worker/queries/cluster/request.test.',
+      'src/worker/queries/lanes/lanes.test.',
+      'src/worker/story/pod-story.test.',
+      'tools/lessons-plugin.test.',
+      'tools/lint/lint.test.',
+      'tools/search-documents.test.',
+      // One short test of each finished feature
+      'src/server/projects.',
+      'src/workstation/helm/helm.',
+      'src/worker/session/federation.',
+      'src/server/custom-resources.',
+      'src/server/facade.',
+      'src/server/watch/mirror.',
+    ],
+  },
+
+  // The lessons beside the core path
+  course: { files: ['src/app/lessons/whole-course-', 'e2e/walk.'] },
+
+  // The knobs and stills of every explainer
+  explainers: { files: ['src/app/explainers/knobs/every-knob.', 'e2e/stills.'] },
+
+  'saved-work': { files: ['src/testing/compat/earlier-releases.', 'src/testing/compat/corpus-marks.'] },
+
+  // Long runs with generated input
+  generated: {
+    files: [
+      'src/testing/chaos/chaos.',
+      'src/testing/diagnosis/generated.',
+      'src/testing/fuzz/',
+      'src/testing/mutations/mutations.',
+      'src/testing/trials/generated.',
+    ],
+  },
+
+  // The browser tests of what is not in daily use
+  page: {
+    files: [
+      'e2e/authoring.',
+      'e2e/cluster-setup.',
+      'e2e/dashboard.',
+      'e2e/denied.',
+      'e2e/explorers.',
+      'e2e/high-availability.',
+      'e2e/hosting.',
+      'e2e/limits.',
+      'e2e/logs.',
+      'e2e/practice-test.',
+    ],
+  },
+
+  projects: {
+    files: [
+      'e2e/project.',
+      'e2e/project-',
+      'src/app/marking/projects/',
+      'src/app/project/',
+      'src/app/terminal/project-steps.',
+      'src/app/ui/features/course/homework/project/',
+      'src/testing/diagnosis/projects.',
+      'src/worker/queries/rubric/',
+    ],
+  },
+
+  helm: {
+    files: [
+      'src/app/terminal/helm.',
+      'src/testing/parity/helm/',
+      'src/worker/scenarios/releases.',
+      'src/worker/story/outcomes/helm.',
+      'src/workstation/helm/',
+    ],
+  },
+
+  federation: { files: ['e2e/federation.', 'src/sim/addons/karmada/'] },
+
+  'custom-resources': {
+    files: [
+      'e2e/operator.',
+      'src/app/ui/actions/session/definitions.',
+      'src/app/ui/panels/editor/customKinds.',
+      'src/sim/addons/website-operator/',
+      'src/sim/api/custom/',
+      'src/sim/apiserver/definitions/',
+      'src/sim/apiserver/openapi/custom-schemas.',
+      'src/worker/scenarios/custom.',
+      'src/workstation/kubectl/custom.',
+    ],
+  },
+
+  // The `wheelhouse` command: `serve`, the bridge and the smaller subcommands
+  serve: { files: ['e2e/bridge.', 'src/server/'] },
+
+  watch: { files: ['e2e/snapshot.', 'src/server/watch/', 'src/worker/queries/real-cluster/'] },
+
+  package: { files: ['e2e/package.'], programs: ['actionlint'] },
+
+  browsers: { files: ['e2e/older-browsers.'], programs: ['firefox', 'old-firefox', 'webkit'] },
+
+  'real-cluster': { programs: ['real-cluster', 'recorder'] },
+} satisfies Record<string, Part>;
+
+type PartName = keyof typeof PARTS;
+
+export const PART_NAMES = Object.keys(PARTS) as readonly PartName[];
+
+export const LISTED_FILES = PART_NAMES.flatMap((name) => {
+  const { files = [] }: Part = PARTS[name];
+  return files.map((start) => ({ start, name }));
+}).toSorted((a, b) => b.start.length - a.start.length);
+
+/** Returns the part of a test file, whose path begins at the repository's root. */
+export function partOf(path: string): PartName {
+  const listed = LISTED_FILES.find(({ start }) => path.startsWith(start));
+  if (listed) return listed.name;
+
+  return /\.(spec|extended\.test)\.tsx?$/.test(path) ? 'landing' : 'main';
+}
+
+/** Lists the test files of some parts, which are separated by commas. Without any, it lists all. */
+export function listTestFiles(parts = process.env['TEST_SUITE']): readonly string[] {
+  const files = ['src', 'tools', 'bench', 'e2e'].flatMap((folder) =>
+    readdirSync(new URL(`../${folder}`, import.meta.url), { recursive: true, encoding: 'utf8' })
+      .filter((path) => (folder === 'e2e' ? /\.spec\.ts$/ : /\.test\.tsx?$/).test(path))
+      .map((path) => `${folder}/${path.replaceAll('\\', '/')}`),
+  );
+  return parts ? files.filter((path) => parts.split(',').includes(partOf(path))) : files;
 }

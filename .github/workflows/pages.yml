@@ -15,7 +15,7 @@ jobs:
     uses: ./.github/workflows/test.yml
     with:
       linux-only: true
-      skip-extended: true
+      skip-landing: true
 
   publish:
     needs: test

@@ -8,11 +8,8 @@ permissions:
   contents: read
 
 jobs:
-  # This includes the extended tests, which have most of the saved work and many of the recordings.
   test:
-    uses: ./.github/workflows/test.yml
-    with:
-      linux-only: true
+    uses: ./.github/workflows/release-suite.yml
 
   release:
     needs: test

@@ -9,8 +9,8 @@ on:
         description: Leave out Windows and macOS.
         type: boolean
         default: false
-      skip-extended:
-        description: Leave out `npm run test:extended`.
+      skip-landing:
+        description: Leave out `npm run test:landing`.
         type: boolean
         default: false
 
@@ -36,10 +36,10 @@ jobs:
         run: sudo apt-get update && sudo apt-get install -y fonts-noto-cjk
       - run: npm test
 
-  extended:
-    if: ${{ !inputs.skip-extended }}
+  landing:
+    if: ${{ !inputs.skip-landing }}
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -53,6 +53,6 @@ jobs:
           version: v1.34.3
       - run: npm ci
       - run: sudo apt-get update && sudo apt-get install -y fonts-noto-cjk
-      - run: npm run test:extended
+      - run: npm run test:landing
         env:
           KUBECTL_PATH: ${{ steps.kubectl.outputs.kubectl-path }}
