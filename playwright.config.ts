@@ -41,9 +41,11 @@ const ANIMATED = [
   'main-job.spec.ts',
   'network.spec.ts',
   'screens.spec.ts',
+  'sessions.spec.ts',
   'start-up.spec.ts',
   'story-file.spec.ts',
   'story.spec.ts',
+  'three-uses.spec.ts',
   'traffic.spec.ts',
 ];
 const REDUCED_MOTION = { contextOptions: { reducedMotion: 'reduce' } } as const;

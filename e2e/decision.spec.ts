@@ -1,55 +1,8 @@
 import { revealed } from './cards.ts';
-import { apply, node, pod, practise } from './decisions.ts';
+import { apply, pod, practise } from './decisions.ts';
 import { test } from './journey.ts';
 import { expect, expectAccessible } from './support.ts';
 import { openMessages, openWorld, pause, pods, setSpeed } from './world.ts';
-
-test('a decision is drawn on the nodes and stepped with the arrow keys', async ({ page }) => {
-  await openMessages(page);
-  await setSpeed(page, 'beats 256');
-  const nodes = [
-    node('node-1', { disk: 'ssd' }, [{ key: 'gpu', effect: 'NoSchedule' }]),
-    node('node-2', { disk: 'hdd' }),
-    node('node-3', { disk: 'ssd' }),
-  ];
-  await apply(page, [...nodes, pod('web', '1500m', { nodeSelector: { disk: 'ssd' } })], 'pod/web created');
-  await expect(page.getByTestId('node-node-1').getByTestId('node-taints')).toHaveText('taint gpu:NoSchedule');
-  await (await revealed(page, 'open-scheduling-card')).click();
-  await page.getByTestId('scheduling-pod').selectOption('default/web');
-  await expect(page.getByTestId('decision-pod')).toContainText('disk=ssd');
-  await practise(page, 'decision-predict');
-  await expect(page.locator('[data-testid^=decision-node-][data-verdict=pending]')).toHaveCount(3);
-  await page.getByTestId('decision-node-node-3').getByRole('button').click();
-  await expect(page.getByTestId('decision-node-node-1')).toContainText('Kept out by a taint');
-  await expect(page.getByTestId('decision-link')).toHaveAttribute('data-state', 'refused');
-  await page.keyboard.press('ArrowRight');
-  await expect(page.getByTestId('decision-node-node-2')).toHaveAttribute('data-verdict', 'rejected');
-  await page.keyboard.press('ArrowRight');
-  await expect(page.getByTestId('decision-node-node-3')).toHaveAttribute('data-verdict', 'chosen');
-  await expect(page.getByTestId('decision-caption')).toContainText('You were right.');
-  await expectAccessible(page, '[data-testid=scheduling]');
-  await practise(page, 'decision-predict');
-  await page.getByTestId('decision-node-node-1').getByTestId('edit-node').click();
-  await page.getByTestId('edit-panel').getByRole('button', { name: 'gpu:NoSchedule' }).click();
-  await expect(page.getByTestId('decision-node-node-1')).toHaveAttribute('data-verdict', /feasible|chosen/);
-  await expectAccessible(page, '[data-testid=edit-panel]');
-  await page.keyboard.press('Escape');
-  await page.getByTestId('decision-request-cpu').fill('4500');
-  await expect(page.getByTestId('decision-node-node-3')).toContainText('500m CPU short');
-  await expectAccessible(page, '[data-testid=scheduling]');
-  // Dragging the block to the bottom of the window lowers the request to nothing.
-  await page.getByTestId('decision-node-node-3').locator('[data-incoming=cpu]').hover();
-  await page.mouse.down();
-  await page.mouse.move(0, 5000);
-  await page.mouse.up();
-  await expect(page.getByTestId('decision-request-cpu')).toHaveValue('0');
-  await page.getByTestId('decision-request-cpu').fill('500');
-  await page.getByTestId('decision-apply').click();
-  await expect(page.getByText('node/node-1 untainted').first()).toBeAttached();
-  await expect(page.getByText('pod/web replaced').first()).toBeAttached({ timeout: 30_000 });
-  await expect(page.getByTestId('decision-pod')).toContainText('500m CPU');
-  await expect(page.getByTestId('decision-apply')).toHaveCount(0);
-});
 
 test('the view opens on an example, and the user’s own pod is then edited on the picture', async ({ page }) => {
   const card = (number: number) => page.getByTestId(`decision-node-node-${number}`);

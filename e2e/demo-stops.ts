@@ -12,6 +12,11 @@ export function stopOf(page: Page): Promise<string> {
   });
 }
 
+export async function expectStop(page: Page, chapter: number, phase = 'done'): Promise<void> {
+  const strip = page.locator(`[data-testid=demo-strip][data-chapter="${chapter}"][data-phase=${phase}]:not([data-moving])`);
+  await expect(strip).toBeVisible({ timeout: 60_000 });
+}
+
 export async function presentDemo(page: Page, id: string, language: string): Promise<void> {
   await page.setViewportSize(PROJECTOR);
   await page.addInitScript(() => sessionStorage.setItem('wheelhouse.pace', 'beats 64'));

@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
-import { clickOnce, stopOf } from './demo-stops.ts';
+import { clickOnce, expectStop, stopOf } from './demo-stops.ts';
 import { test } from './journey.ts';
 import { clickControl } from './controls.ts';
-import { chooseItem, expect, expectAccessible, expectStored } from './support.ts';
+import { expect, expectAccessible, expectStored } from './support.ts';
 import { openWorld, pods, setSpeed } from './world.ts';
 
 const MARKUP = '<img src=x onerror=alert(1)> stays text';
@@ -13,11 +13,6 @@ const rightOption = (page: Page): Locator => page.getByTestId('demo-option').fil
 async function run(page: Page, line: string): Promise<void> {
   await page.getByTestId('terminal-input').fill(line);
   await page.getByTestId('terminal-input').press('Enter');
-}
-
-async function expectStop(page: Page, chapter: number, phase = 'done'): Promise<void> {
-  const strip = page.locator(`[data-testid=demo-strip][data-chapter="${chapter}"][data-phase=${phase}]:not([data-moving])`);
-  await expect(strip).toBeVisible({ timeout: 60_000 });
 }
 
 async function expectOutcome(page: Page, running: number): Promise<void> {
@@ -158,27 +153,6 @@ test('a teacher prepares a demo, shares it, and drives it in a new profile with 
   });
   await profile.close();
   expect(errors).toEqual([]);
-});
-
-test('a ready demo opens from the address, and offers its short link as a QR code', async ({ page }) => {
-  await page.goto('./?demo=flow&lang=zh-CN');
-  await expectStop(page, 0);
-  await expect(page.getByTestId('demo-name')).toHaveText('部署流程');
-  await page.getByTestId('chapter').nth(2).click();
-  await expectStop(page, 3);
-  await expect(page.getByTestId('narrator')).toHaveAttribute('data-step', 'createReplicaSet');
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await page.getByTestId('presenter').click();
-  await page.keyboard.press('PageDown');
-  await expectStop(page, 4, 'question');
-  await page.keyboard.type('a12b7');
-  await expect(page.getByTestId('demo-hands')).toHaveText(['12', '7', '0']);
-  await expect.poll(async () => (await page.locator('#view-panel').boundingBox())?.height).toBeGreaterThanOrEqual(0.6 * 720);
-  await page.getByTestId('presenter').click();
-  await chooseItem(page, 'demos');
-  await page.getByTestId('demos-qr').click();
-  await expect(page.getByTestId('qr-address')).toHaveValue(/\/\?demo=flow$/);
-  await expect(page.getByTestId('qr-code')).toBeVisible();
 });
 
 test('Present offers the explainers, and one plays from its set-up to a summary that a teacher can change', async ({ page }) => {

@@ -18,12 +18,9 @@ export const PARTS = {
   // Also has every unit test that is listed nowhere, unless its name ends in `.extended.test.ts`.
   main: {
     files: [
-      // The three uses: studying, stepping through a decision, and presenting
-      'e2e/main-job.',
-      'e2e/lessons.',
-      'e2e/decision.',
-      'e2e/demos.',
       'e2e/download-sizes.',
+      'e2e/main-job.',
+      'e2e/three-uses.',
       // The recordings of real Kubernetes
       'src/testing/parity/controllers/',
       'src/testing/parity/node/',
@@ -35,6 +32,7 @@ export const PARTS = {
     files: [
       // Unit tests that take too long for each change
       'src/app/advice/newer/notes.test.',
+      'src/app/explainers/examples/examples.test.',
       'src/app/i18n/hints.test.',
       'src/app/lessons/chinese-terms.test.',
       'src/app/lessons/playback-rules.test.',
@@ -43,8 +41,10 @@ export const PARTS = {
       'src/app/marking/class.test.',
       'src/app/scenes/apps/map/map.test.',
       'src/app/scenes/board/board.test.',
+      'src/app/scenes/board/rollout-captions.test.',
       'src/app/scenes/scheduling/causes.test.',
       'src/app/scenes/scheduling/picture.test.',
+      'src/app/sheets/rehearsal.test.',
       'src/app/terminal/host.test.',
       'src/app/terminal/programs.test.',
       'src/app/terminal/tutorials.test.',
@@ -54,24 +54,36 @@ export const PARTS = {
       'src/app/ui/features/course/homework/marking.test.',
       'src/app/ui/features/course/preload.test.',
       'src/app/ui/views/scheduling/StepsTab.test.',
+      'src/lib/base/id-map.test.',
       'src/sim/addons/coredns/coredns.test.',
+      'src/sim/addons/ingress-nginx/ingress-nginx.test.',
       'src/sim/apiserver/actor.test.',
       'src/sim/apiserver/flow-control/flow-control.test.',
+      'src/sim/node/kubelet.test.',
+      'src/sim/node/login.test.',
       'src/sim/node/network/network.test.',
+      'src/sim/scheduler/cases.test.',
       'src/sim/scheduler/schedule-pod.test.',
       'src/sim/software/docker/tutorials.test.',
       'src/sim/software/shell/endless.test.',
       'src/sim/world.test.',
+      'src/testing/cluster-picture/calls.test.',
       'src/testing/cluster-picture/causes.test.',
       'src/testing/cluster-picture/generated.test.',
       'src/testing/cluster-picture/situations.test.',
       'src/testing/course-cluster.test.',
       'src/testing/kubernetes-version.test.',
+      'src/testing/mutations/tool-files.test.',
+      'src/testing/outcomes/accounting.test.',
+      'src/testing/remedies/remedies.test.',
       'src/testing/sheets/generated.test.',
       'src/worker/queries/cluster/cluster.test.',
       'src/worker/queries/cluster/request.test.',
       'src/worker/queries/lanes/lanes.test.',
       'src/worker/story/pod-story.test.',
+      'src/worker/trials/run.test.',
+      'src/workstation/kubectl/devices.test.',
+      'src/workstation/kubectl/kubeconfig.test.',
       'tools/lessons-plugin.test.',
       'tools/lint/lint.test.',
       'tools/search-documents.test.',
@@ -93,30 +105,49 @@ export const PARTS = {
 
   'saved-work': { files: ['src/testing/compat/earlier-releases.', 'src/testing/compat/corpus-marks.'] },
 
-  // Long runs with generated input
-  generated: {
+  // Long runs of the simulator, with random faults or input
+  simulator: { files: ['src/testing/chaos/chaos.', 'src/testing/fuzz/', 'src/worker/session/bulk-input.', 'src/worker/story/long-sleep.'] },
+
+  // Generated applications and mistakes, and every remedy
+  diagnosis: {
     files: [
-      'src/testing/chaos/chaos.',
       'src/testing/diagnosis/generated.',
-      'src/testing/fuzz/',
       'src/testing/mutations/mutations.',
+      'src/testing/mutations/samples.',
+      'src/testing/outcomes/accounting.extended.',
+      'src/testing/remedies/causes.',
+      'src/testing/remedies/symptoms.',
       'src/testing/trials/generated.',
     ],
   },
 
-  // The browser tests of what is not in daily use
+  // The browser tests of rarer features, and those that measure many screens
   page: {
     files: [
+      'e2e/apps.',
+      'e2e/assignments.',
       'e2e/authoring.',
+      'e2e/bad-input.',
       'e2e/cluster-setup.',
       'e2e/dashboard.',
       'e2e/denied.',
+      'e2e/downloads.',
+      'e2e/embed.',
+      'e2e/explainer-pages.',
       'e2e/explorers.',
+      'e2e/geometry.',
       'e2e/high-availability.',
       'e2e/hosting.',
       'e2e/limits.',
       'e2e/logs.',
+      'e2e/old-session.',
+      'e2e/phone.',
+      'e2e/practice.',
       'e2e/practice-test.',
+      'e2e/scheduling-cases.',
+      'e2e/screens.',
+      'e2e/story-file.',
+      'e2e/trials.',
     ],
   },
 

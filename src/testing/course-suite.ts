@@ -60,7 +60,7 @@ function testLesson(lesson: Lesson, index: number): void {
   });
 }
 
-const FIRST_LESSON_IDS: readonly string[] = ['first-pod', 'first-deployment', 'pods-come-back', 'settings'];
+const FIRST_LESSON_IDS: readonly string[] = ['first-pod', 'first-deployment'];
 
 const coreLessons = LESSONS.filter(({ id }) => CORE_PATH.includes(id));
 const otherLessons = LESSONS.filter(({ id }) => !CORE_PATH.includes(id));

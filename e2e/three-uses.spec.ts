@@ -1,0 +1,147 @@
+/** One test for each use of the page: studying, stepping through a scheduling decision, and presenting. */
+import { revealed } from './cards.ts';
+import { apply, node, pod, practise } from './decisions.ts';
+import { expectStop } from './demo-stops.ts';
+import { test } from './journey.ts';
+import { chooseItem, expect, expectAccessible } from './support.ts';
+import { openMessages, pods, setSpeed } from './world.ts';
+
+test('a lesson survives a wrong answer and a reload, can solve a task, and restores the previous cluster afterwards', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openMessages(page);
+  await setSpeed(page, 'beats 256');
+  await page.getByTestId('apply').click();
+  await expect(pods(page, 'Running')).toHaveCount(3);
+
+  await page.getByTestId('lessons').click();
+  await expect(page.getByTestId('lesson-list')).toBeVisible();
+  await expectAccessible(page, '[data-testid=lesson-list]');
+  await page.getByTestId('lesson-first-deployment').click();
+  const lesson = page.getByTestId('lesson');
+  await expect(lesson).toContainText('Task 1 of 4');
+  await expect(page).toHaveURL(/lesson=first-deployment/);
+  await expect(pods(page, 'Running')).toHaveCount(0);
+
+  await page.getByTestId('apply').click();
+  await expect(page.getByTestId('lesson-learned')).toBeVisible();
+  await expectAccessible(page, '[data-testid=lesson]');
+  await page.getByTestId('lesson-next').click();
+
+  await page.getByTestId('lesson-option-2').click();
+  await expect(lesson).toContainText('A kubelet runs the pods');
+  await expect(page.getByTestId('lesson-next')).toHaveCount(0);
+  await page.getByTestId('lesson-option-1').click();
+  await page.getByTestId('lesson-next').click();
+
+  // A reload returns to the same task.
+  await expect(lesson).toContainText('Task 3 of 4');
+  await page.reload();
+  await expect(lesson).toContainText('Task 3 of 4');
+
+  await page.getByTestId('lesson-task-1').click();
+  await expect(page.getByTestId('note-did')).toContainText('kubectl apply -f servers.yaml');
+  await expectAccessible(page, '[data-testid=lesson]');
+  await page.getByTestId('lesson-task-2').click();
+  await expect(page.getByTestId('note-answered')).toContainText(/\(wrong\).*\(right\)/);
+  await page.getByTestId('lesson-more').click();
+  await expect(page.getByTestId('lesson-task-4')).toBeDisabled();
+  await page.keyboard.press('Escape');
+  await page.getByTestId('lesson-notes-close').click();
+
+  await page.getByTestId('step-back').click();
+  await page.getByTestId('lesson-next').click();
+  await expect(page.getByTestId('to-end')).toHaveAttribute('aria-disabled', 'true');
+
+  await page.getByTestId('lesson-hint').click();
+  await page.getByTestId('lesson-show').click();
+  await expect(pods(page, 'Running')).toHaveCount(5);
+  await page.getByTestId('lesson-next').click();
+  await expect(page.getByTestId('lesson-following')).toContainText('Skip to the next lesson: YAML');
+  await expect(page.getByTestId('lesson-helped')).toBeVisible();
+  await expect(lesson).not.toContainText('You can now');
+
+  await page.getByTestId('lesson-leave').click();
+  await expect(lesson).toHaveCount(0);
+  await expect(pods(page, 'Running')).toHaveCount(3);
+  await page.getByTestId('lessons').click();
+  await expect(page.getByTestId('lesson-first-deployment').getByRole('img')).toHaveAccessibleName('Finished');
+  await expect(page.getByTestId('course-next')).toBeVisible();
+  await expect(page.getByTestId('course-progress')).toContainText('Core path: 1 of 19');
+  await expect(page.getByTestId('core-first-deployment').getByRole('img')).toHaveAccessibleName('Finished');
+  await expect(page.getByTestId('core-will-it-survive')).toHaveText(/^19/);
+
+  // A finished lesson opens as its notes.
+  await page.getByTestId('core-first-deployment').click();
+  await expect(page.getByTestId('lesson-note')).toHaveCount(4);
+  await expect(page.getByTestId('note-did').first()).toBeInViewport();
+  await page.getByTestId('lesson-again').click();
+  await expect(lesson).toContainText('Task 1 of 4');
+});
+
+test('a decision is drawn on the nodes and stepped with the arrow keys', async ({ page }) => {
+  await openMessages(page);
+  await setSpeed(page, 'beats 256');
+  const nodes = [
+    node('node-1', { disk: 'ssd' }, [{ key: 'gpu', effect: 'NoSchedule' }]),
+    node('node-2', { disk: 'hdd' }),
+    node('node-3', { disk: 'ssd' }),
+  ];
+  await apply(page, [...nodes, pod('web', '1500m', { nodeSelector: { disk: 'ssd' } })], 'pod/web created');
+  await expect(page.getByTestId('node-node-1').getByTestId('node-taints')).toHaveText('taint gpu:NoSchedule');
+  await (await revealed(page, 'open-scheduling-card')).click();
+  await page.getByTestId('scheduling-pod').selectOption('default/web');
+  await expect(page.getByTestId('decision-pod')).toContainText('disk=ssd');
+  await practise(page, 'decision-predict');
+  await expect(page.locator('[data-testid^=decision-node-][data-verdict=pending]')).toHaveCount(3);
+  await page.getByTestId('decision-node-node-3').getByRole('button').click();
+  await expect(page.getByTestId('decision-node-node-1')).toContainText('Kept out by a taint');
+  await expect(page.getByTestId('decision-link')).toHaveAttribute('data-state', 'refused');
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByTestId('decision-node-node-2')).toHaveAttribute('data-verdict', 'rejected');
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByTestId('decision-node-node-3')).toHaveAttribute('data-verdict', 'chosen');
+  await expect(page.getByTestId('decision-caption')).toContainText('You were right.');
+  await expectAccessible(page, '[data-testid=scheduling]');
+  await practise(page, 'decision-predict');
+  await page.getByTestId('decision-node-node-1').getByTestId('edit-node').click();
+  await page.getByTestId('edit-panel').getByRole('button', { name: 'gpu:NoSchedule' }).click();
+  await expect(page.getByTestId('decision-node-node-1')).toHaveAttribute('data-verdict', /feasible|chosen/);
+  await expectAccessible(page, '[data-testid=edit-panel]');
+  await page.keyboard.press('Escape');
+  await page.getByTestId('decision-request-cpu').fill('4500');
+  await expect(page.getByTestId('decision-node-node-3')).toContainText('500m CPU short');
+  await expectAccessible(page, '[data-testid=scheduling]');
+  // Dragging the block to the bottom of the window lowers the request to nothing.
+  await page.getByTestId('decision-node-node-3').locator('[data-incoming=cpu]').hover();
+  await page.mouse.down();
+  await page.mouse.move(0, 5000);
+  await page.mouse.up();
+  await expect(page.getByTestId('decision-request-cpu')).toHaveValue('0');
+  await page.getByTestId('decision-request-cpu').fill('500');
+  await page.getByTestId('decision-apply').click();
+  await expect(page.getByText('node/node-1 untainted').first()).toBeAttached();
+  await expect(page.getByText('pod/web replaced').first()).toBeAttached({ timeout: 30_000 });
+  await expect(page.getByTestId('decision-pod')).toContainText('500m CPU');
+  await expect(page.getByTestId('decision-apply')).toHaveCount(0);
+});
+
+test('a ready demo opens from the address, and offers its short link as a QR code', async ({ page }) => {
+  await page.goto('./?demo=flow&lang=zh-CN');
+  await expectStop(page, 0);
+  await expect(page.getByTestId('demo-name')).toHaveText('部署流程');
+  await page.getByTestId('chapter').nth(2).click();
+  await expectStop(page, 3);
+  await expect(page.getByTestId('narrator')).toHaveAttribute('data-step', 'createReplicaSet');
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.getByTestId('presenter').click();
+  await page.keyboard.press('PageDown');
+  await expectStop(page, 4, 'question');
+  await page.keyboard.type('a12b7');
+  await expect(page.getByTestId('demo-hands')).toHaveText(['12', '7', '0']);
+  await expect.poll(async () => (await page.locator('#view-panel').boundingBox())?.height).toBeGreaterThanOrEqual(0.6 * 720);
+  await page.getByTestId('presenter').click();
+  await chooseItem(page, 'demos');
+  await page.getByTestId('demos-qr').click();
+  await expect(page.getByTestId('qr-address')).toHaveValue(/\/\?demo=flow$/);
+  await expect(page.getByTestId('qr-code')).toBeVisible();
+});
