@@ -50,10 +50,13 @@ function testLesson(lesson: Lesson, index: number): void {
   });
 
   const variant = hasVariants ? builtInLesson(variantId(id, 1)) : undefined;
-  if (variant)
-    test('a variant plays to its end with sound captions and verdicts', { timeout: TIMEOUT_MS }, async () => {
-      expect(await findLessonProblems(variant, { experiments: false, slipSeeds: [] }, answers)).toEqual([]);
-    });
+  test.each(variant ? [variant] : [])(
+    'the variant $id plays to its end with sound captions and verdicts',
+    { timeout: TIMEOUT_MS },
+    async (each) => {
+      expect(await findLessonProblems(each, { experiments: false, slipSeeds: [] }, answers)).toEqual([]);
+    },
+  );
 
   test.each(seeds)('a student who strays in every task finishes with full marks (seed %i)', { timeout: TIMEOUT_MS }, async (seed) => {
     expect(await strayThrough(lesson, seed, answers)).toEqual(tasks.map(() => true));
