@@ -115,6 +115,17 @@ metadata:
   expect(names()).toBe('chart-2 live-1');
 });
 
+test('a rollback without a number returns to the revision before the latest', () => {
+  const configMap = (color: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: paint}\ndata: {color: ${color}}`;
+  helm('install paint c', configMap('red'));
+  helm('upgrade paint c', configMap('green'));
+  helm('upgrade paint c', configMap('blue'));
+
+  helm('rollback paint');
+
+  expect(kubectl('get configmap paint -o jsonpath={.data.color}')).toBe('green');
+});
+
 test('installs the folder crds before the objects, and deletes no definition', () => {
   const definition = (kind: string, annotations = '{}'): string => `apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

@@ -66,6 +66,17 @@ test('permissions counts grants in other namespaces and through groups', async (
   expect(await attempt(bindAll)).toMatchObject({ code: 'permittedEverywhere', params: { verb: 'list', resource: 'deployments.apps' } });
 });
 
+test.each([
+  ['delete', 'deployments.apps'],
+  ['list', 'secrets'],
+])('permissions allows a verb only with its own resources, and so not %s %s', async (verb, resource) => {
+  const attempt = await start('goal: {permissions: {serviceAccount: default, atMost: [{verbs: [list], resources: [deployments.apps]}]}}');
+  const role = `kubectl create role extra --verb=${verb} --resource=${resource}`;
+  const bind = 'kubectl create rolebinding extra --role=extra --serviceaccount=default:default';
+
+  expect(await attempt(role, bind)).toMatchObject({ code: 'permitted', params: { verb, resource } });
+});
+
 test('survives counts a pod that was added after a stop only at the next try', async () => {
   const attempt = await start('goal: {survives: {selector: app=web}}');
   const stop: Act = { input: { type: 'nodeStop', node: 'node-1' } };
