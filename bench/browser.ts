@@ -19,10 +19,15 @@ export async function launchBrowser(): Promise<Browser> {
   return chromium.launch({ ...LAUNCH_OPTIONS, executablePath: await findBrowser() });
 }
 
-/** Serves the page, then calls `work` with a browser and the URL. The first benchmark of a run builds the page for all. */
-export async function withBrowser<T>(work: (browser: Browser, url: string) => Promise<T>): Promise<T> {
+/** The first benchmark of a run builds the page for all. */
+export async function buildPage(): Promise<void> {
   const builtMs = statSync(`${OUT_DIR}/index.html`, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   if (builtMs < Number(process.env[RUN_START] ?? Infinity)) await build({ logLevel: 'error', build: { outDir: OUT_DIR } });
+}
+
+/** Serves the page, then calls `work` with a browser and the URL. */
+export async function withBrowser<T>(work: (browser: Browser, url: string) => Promise<T>): Promise<T> {
+  await buildPage();
   const browser = await launchBrowser();
   try {
     return await withSite(OUT_DIR, (url) => work(browser, url));

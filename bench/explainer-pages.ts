@@ -8,7 +8,7 @@ import { NEW_PODS, targetSelector } from '#app/explainers/targets.ts';
 import { LANGUAGES } from '#app/i18n/index.ts';
 import { readToEnd } from '../e2e/explainer-stops.ts';
 import { LARGE_EXPLAINERS, gzippedKiB } from '../tools/download-limits.ts';
-import { OUT_DIR, TIMEOUT_MS, VIEWPORT, withBrowser } from './browser.ts';
+import { OUT_DIR, TIMEOUT_MS, VIEWPORT, buildPage, withBrowser } from './browser.ts';
 import { firstLessonSeconds } from './first-minute.ts';
 import { type Reading, median } from './lib.ts';
 import { ENCODINGS, SlowLink } from './slow-link.ts';
@@ -76,7 +76,10 @@ async function visit(browser: Browser, link: SlowLink, { id, path }: ExplainerPa
 /** A static page draws its text and its still from its HTML alone. */
 const largestKiB = (paths: readonly string[]): number => Math.max(...paths.map((path) => gzippedKiB(OUT_DIR, [path])));
 
-export const coursePageKiB = (): number => largestKiB(LANGUAGES.map((language) => `explain/${language}/index.html`));
+export async function coursePageKiB(): Promise<number> {
+  await buildPage();
+  return largestKiB(LANGUAGES.map((language) => `explain/${language}/index.html`));
+}
 
 /** Returns every static page, with the largest download first. */
 function pagesBySize(): readonly ExplainerPage[] {
