@@ -82,8 +82,20 @@ function withOlderStartRules(runtime: Actor<RuntimeState>, options: Boot['option
   return { ...runtime, init: (id, args) => ({ ...runtime.init(id, args), startRules }) };
 }
 
+function withoutExpectation(body: Body): Body | Message {
+  const message = body as Message;
+  if (message.type !== 'cri-create-container') return body;
+  const { expectation: _, ...config } = message.config;
+  return { ...message, config };
+}
+
+function withoutAssumptions(runtime: Actor<RuntimeState>, options: Boot['options']): Actor<RuntimeState> {
+  if (hasRule(options, 'assumedSoundness')) return runtime;
+  return { ...runtime, receive: (state, message, ctx) => runtime.receive(state, withoutExpectation(message), ctx) };
+}
+
 function withOlderDatabases(actor: Actor<RuntimeState>, options: Boot['options']): Actor<RuntimeState> {
-  const runtime = withOlderStartRules(actor, options);
+  const runtime = withOlderStartRules(withoutAssumptions(actor, options), options);
   if (hasRule(options, 'dataDirectories')) return runtime;
   const older = { hasNoDatabases: true, ...(!hasRule(options, 'databaseChecks') && { checkStart: checkPresence }) };
   return { ...runtime, init: (id, args) => ({ ...runtime.init(id, args), ...older }) };

@@ -39,6 +39,8 @@ export interface FieldName extends ObjectName {
   readonly path: string;
   /** For a value of several lines, such as a file in a ConfigMap: the line within the value, counted from 0. */
   readonly line?: number;
+  /** For an entry of a Secret's `data`: a fix moves it to `stringData`, and keeps its value. */
+  readonly movesToStringData?: boolean;
   /** For a container's image: the line of the project's file that has the value. */
   readonly source?: SourceLine;
 }

@@ -77,7 +77,9 @@ export type RemedyStep =
   | { readonly kind: 'deleteSurplus'; readonly pods: readonly string[] }
   | { readonly kind: 'labelValue'; readonly key: string; readonly from: string; readonly to: string }
   | { readonly kind: 'prefer'; readonly rule: AffinityRule }
-  | { readonly kind: 'topologyKey'; readonly from: string; readonly to: string }
+  /** Makes the required term of a pod affinity with this index look in another namespace. */
+  | { readonly kind: 'namespaces'; readonly term: number; readonly to: string }
+  | { readonly kind: 'topologyKey' | 'labelKey'; readonly from: string; readonly to: string }
   | { readonly kind: 'replicas' | 'moreReplicas'; readonly from: number; readonly to: number }
   | { readonly kind: 'priority'; readonly name: string; readonly value: number }
   | { readonly kind: 'addNodes'; readonly machines: readonly MachineSpec[] };
@@ -119,6 +121,8 @@ export interface Remedy {
   readonly outcome: WorkloadOutcome;
   /** The problem is gone, for all pods. */
   readonly cures: boolean;
+  /** It gives up a required pod affinity, and no pod ends beside its partner. */
+  readonly leavesPartner?: boolean;
 }
 
 /** The steps that keep all placement rules, requests, replicas and machines, in the order in which they are offered. */
@@ -126,6 +130,8 @@ export const KEEPING_STEPS: readonly RemedyStep['kind'][] = [
   'deletePending',
   'deleteOld',
   'topologyKey',
+  'labelKey',
+  'namespaces',
   'honorTaints',
   'matchLabelKeys',
   'maxUnavailable',

@@ -110,6 +110,8 @@ interface Causes {
   variableOfImage: { found: string; meant: string };
   variableOfSpring: { found: string; meant: string };
   secretNewline: { entry: string };
+  /** `meant` is the field that takes plain text. */
+  secretPlainText: { entry: string; meant: string };
   passwordSpace: { setting: string };
   noHeadless: { service: string };
 
@@ -139,6 +141,10 @@ interface Causes {
 
   // Scheduling.
   nodeLabel: { label: string };
+  nodeLabelPrefix: { label: string; fullKey: string };
+  unknownNode: { node: string; nodes: string };
+  volumeUnknownNode: { volume: string; node: string; nodes: string };
+  volumeUnknownZone: { volume: string; zone: string; zones: string };
   runtimeClassLabel: { label: string; class: string };
   hostNetworkPort: { port: string };
   nodeTaint: { node: string; taint: string };
@@ -179,6 +185,7 @@ interface Causes {
   cordonTolerated: { node: string };
   memoryUnrequested: { node: string };
   placementPreference: { label: string };
+  preferencePrefix: { label: string; fullKey: string };
   placementConditions: { rule: string };
   termsAdmitEveryNode: NoParams;
   termsAdmitExcludedNode: { node: string };
@@ -245,9 +252,17 @@ interface Causes {
   // Limits of the simulator.
   unsimulated: { item: string };
   standInProbes: { container: string };
+  assumedRunning: { program: string };
+  assumedSuccess: { program: string };
+  assumedProbe: { program: string };
+  assumedFile: { program: string; path: string };
+  assumedPages: { program: string; path: string };
+  assumedImageFile: { path: string };
   /** `missing` names what the step would have made, and `effect` selects the way on. */
   skippedStep: { step: string; effect: StepEffect; missing: string };
   unsimulatedProgram: { container: string };
+  /** `program` has the right to make what is missing through the API. */
+  unsimulatedWriter: { program: string; missing: string };
   unsimulatedVolume: { volume: string };
   unsimulatedProvisioner: { provisioner: string };
   unsimulatedController: { controller: string };

@@ -76,6 +76,8 @@ export interface SavedSheet {
 
 /** How a sheet's text is read into steps. The text itself is never changed. */
 export interface SheetReading {
+  /** The revision of the rules that found the steps. Absent for the first. */
+  readonly revision?: number | undefined;
   /** The ids of the parts whose reading the user has reversed. */
   readonly corrections: readonly string[];
   /** The files that came with the sheet's folder, and that no block may overwrite. */
@@ -145,6 +147,8 @@ export interface ChapterMark extends ChapterScene {
   readonly joined?: true | undefined;
   /** The added chapter is about the command that it begins with, which only reads. */
   readonly read?: true | undefined;
+  /** The clicker passes over the chapter, unless the teacher goes deeper. Releases up to 1.5.0 ignore this field. */
+  readonly deeper?: true | undefined;
   readonly name?: DemoText | undefined;
   readonly note?: DemoText | undefined;
   readonly question?: DemoText | undefined;

@@ -12,5 +12,5 @@ test.each([
 });
 
 test('an unknown behaviour version is refused', () => {
-  expect(() => behaviorOptions('11')).toThrow('--behavior-version must be from 1 to 10, not "11"');
+  expect(() => behaviorOptions('12')).toThrow('--behavior-version must be from 1 to 11, not "12"');
 });

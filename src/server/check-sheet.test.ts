@@ -1,6 +1,6 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { checkLessons } from './check-lesson.ts';
 
@@ -60,4 +60,65 @@ test('--json prints each step with its result, and each line that is not used', 
 
 test('a sheet that is too long is refused', async () => {
   await expect(check('a'.repeat(400_000))).rejects.toThrow('300,000 characters');
+});
+
+/** Writes a scenario's files into a folder of its own, and returns that folder. */
+function scenarioFolder(name: string, files: Readonly<Record<string, string>>): string {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name, path)), { recursive: true });
+    writeFileSync(join(folder, name, path), text);
+  }
+  return join(folder, name);
+}
+
+const configMap = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`;
+const marked = (command: string): string => `\`\`\`\n${command}\n\`\`\`{{exec}}\n`;
+
+test('a page of a Killercoda scenario is checked with the scripts, the assets and the other pages', async () => {
+  const details = {
+    intro: { text: 'intro.md', background: 'prepare.sh', foreground: 'wait.sh' },
+    steps: [{ title: 'Load', text: 'step1/text.md', verify: 'step1/verify.sh' }, { text: 'step2.md' }],
+    assets: { host01: [{ file: '*.yaml', target: '/root/extra' }] },
+  };
+  const scenario = scenarioFolder('kiosk', {
+    'index.json': JSON.stringify({ title: 'The kiosk', details }),
+    'intro.md': 'This takes two minutes.',
+    'prepare.sh': `cat > /root/kiosk.yaml <<'END'\n${configMap('kiosk')}END\ntouch /tmp/finished\n`,
+    'wait.sh': 'while [ ! -f /tmp/finished ]; do sleep 1; done\nexport NAME=kiosk\n',
+    'assets/prices.yaml': configMap('prices'),
+    'step1/text.md': `# Load them\n\n${marked('kubectl apply -f /root/kiosk.yaml -f ~/extra/prices.yaml\ngrep name kiosk.yaml')}`,
+    'step2.md': `---\ntitle: Look\n---\n${marked('kubectl get configmap $NAME prices\nkubectl get configmap hours')}`,
+  });
+
+  const lines: string[] = [];
+  await checkLessons(['--lang', 'en', '--json', join(scenario, 'step1/text.md')], (line) => lines.push(line));
+  expect(JSON.parse(lines.join('\n'))).toMatchObject({
+    steps: [
+      { file: join(scenario, 'prepare.sh'), line: 1, text: 'bash ~/kiosk/prepare.sh', result: 'works' },
+      { file: join(scenario, 'wait.sh'), line: 1, text: 'source ~/kiosk/wait.sh', result: 'works' },
+      { file: join(scenario, 'step1/text.md'), line: 4, result: 'works', details: [] },
+      { line: 5, result: 'works' },
+      { file: join(scenario, 'step2.md'), line: 5, result: 'works' },
+      { line: 6, result: 'fails' },
+    ],
+    skipped: [],
+  });
+});
+
+test('a scenario’s folder is checked whole, and a file that it lacks is named', async () => {
+  const details = { steps: [{ text: 'one.md', background: 'gone.sh' }] };
+  const scenario = scenarioFolder('short', { 'index.json': JSON.stringify({ details }), 'one.md': marked('kubectl logs web') });
+
+  const lines: string[] = [];
+  expect(await checkLessons(['--lang', 'en', scenario], (line) => lines.push(line))).toBe(1);
+  expect(lines[0]).toContain('names gone.sh, which is not among the opened files');
+  expect(lines[1]).toBe(`${join(scenario, 'one.md')}:2: fails: kubectl logs web`);
+});
+
+test.each([
+  ['{"details": {"steps": [,]}}', 'index.json is not valid JSON'],
+  ['{"details": {"steps": [{"text": "gone.md"}, 7]}}', 'None of the pages'],
+])('the index %s is refused', async (text, message) => {
+  const scenario = scenarioFolder('broken', { 'index.json': text });
+  await expect(checkLessons(['--lang', 'en', join(scenario, 'index.json')])).rejects.toThrow(message);
 });

@@ -2,7 +2,7 @@
 //
 // In the JSON, `steps` lists what was run, and `skipped` lists the lines that were left out, each with a `reason`.
 // A step's `kind` is `command`, `edit` (the sheet asks the reader to change a file) or `file` (a block that is saved as a file).
-// For an edit or a file, `name` is the file's name.
+// For an edit or a file, `name` is the file's name. In a scenario, `file` is the page or the script that has the `line`.
 //
 // The `result` of a command or an edit is one of:
 // - `works`, `fails` or `notSimulated`.
@@ -18,19 +18,22 @@
 // - `kept`: the sheet's folder has a different file with that name, which is used instead.
 import i18next from 'i18next';
 import { type LineReport, isWorthListing } from '#app/sheets/rehearsal.ts';
-import { type Sheet, type Unused, mightBeStep, unusedParts } from '#app/sheets/sheet.ts';
-import { firstLineOf, stepLabel, unusedReasonText, verdictCounts } from '#app/sheets/words.ts';
+import type { Origin } from '#app/sheets/scenario/origins.ts';
+import { type Sheet, type Unused, firstLineOf, mightBeStep, unusedParts } from '#app/sheets/sheet.ts';
+import { stepLabel, unusedReasonText, verdictCounts } from '#app/sheets/words.ts';
 
 export interface CheckedSheet {
   readonly sheet: Sheet;
   readonly reports: readonly LineReport[];
   /** Sentences about the whole sheet. */
   readonly notes: readonly string[];
+  /** Finds the file of a line, if the sheet was joined from several. */
+  readonly originOf?: (line: number) => Origin | undefined;
 }
 
 const detailsOf = ({ cause, notes }: LineReport): readonly string[] => [...cause.split('\n'), ...notes].filter((line) => line !== '');
 
-export function textLines({ sheet, reports, notes }: CheckedSheet, file: string): readonly string[] {
+export function textLines({ sheet, reports, notes, originOf }: CheckedSheet, file: string): readonly string[] {
   const t = i18next.getFixedT(null, 'sheets');
   const unused = unusedParts(sheet).filter(mightBeStep);
 
@@ -49,15 +52,21 @@ export function textLines({ sheet, reports, notes }: CheckedSheet, file: string)
     })),
   ].toSorted((a, b) => a.line - b.line);
   const counts = verdictCounts(reports, unused).map(({ text }) => text);
+  const placeOf = (line: number): string => {
+    const origin = originOf?.(line) ?? { file, line };
+    return `${origin.file}:${origin.line}`;
+  };
 
   return [
     ...notes.map((note) => `${file}: ${note}`),
-    ...rows.flatMap(({ line, heading, details }) => [`${file}:${line}: ${heading}`, ...details.map((detail) => `    ${detail}`)]),
+    ...rows.flatMap(({ line, heading, details }) => [`${placeOf(line)}: ${heading}`, ...details.map((detail) => `    ${detail}`)]),
     ...(counts.length > 0 ? [`${file}: ${counts.join(', ')}`] : []),
   ];
 }
 
-function jsonStep(report: LineReport): object {
+type JsonEntry = { readonly line: number } & Readonly<Record<string, unknown>>;
+
+function jsonStep(report: LineReport): JsonEntry {
   const { step, text, verdict } = report;
   const ranAs = text === step.text ? [] : [i18next.t('rehearsal.ranAs', { ns: 'sheets', text })];
   const outcome = { result: verdict, details: [...ranAs, ...detailsOf(report)] };
@@ -67,10 +76,13 @@ function jsonStep(report: LineReport): object {
   return { line: step.line, kind: 'edit', name: step.edit.name, text: step.edit.instruction, ...outcome };
 }
 
-function skippedLines({ line, text, reason }: Unused): readonly object[] {
+function skippedLines({ line, text, reason }: Unused): readonly JsonEntry[] {
   return text.split('\n').flatMap((each, index) => (each.trim() === '' ? [] : { line: line + index, text: each, reason }));
 }
 
-export function jsonLines({ sheet, reports }: CheckedSheet): readonly string[] {
-  return JSON.stringify({ steps: reports.map(jsonStep), skipped: unusedParts(sheet).flatMap(skippedLines) }, undefined, 2).split('\n');
+export function jsonLines({ sheet, reports, originOf }: CheckedSheet): readonly string[] {
+  const withOrigin = (entry: JsonEntry): JsonEntry => ({ ...entry, ...originOf?.(entry.line) });
+  const steps = reports.map(jsonStep).map(withOrigin);
+  const skipped = unusedParts(sheet).flatMap(skippedLines).map(withOrigin);
+  return JSON.stringify({ steps, skipped }, undefined, 2).split('\n');
 }

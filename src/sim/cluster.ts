@@ -102,6 +102,8 @@ export interface ClusterState {
   imageFacts?: FactsByImage;
   boot: Boot | undefined;
   machines: Map<string, Machine>;
+  /** The machines that have been removed. */
+  formerMachines: readonly MachineSpec[];
   lastIndex: number;
   /** Full names of the images that the user treats as missing. */
   missingImages: readonly string[];
@@ -155,6 +157,7 @@ export const clusterActor: Actor<
   init: () => ({
     boot: undefined,
     machines: new Map(),
+    formerMachines: [],
     lastIndex: 0,
     missingImages: [],
     userImages: [],
@@ -403,7 +406,10 @@ function bootBareMachines(state: ClusterState, { nodes, options, addons = [] }: 
 
 /** Removes a machine permanently and deletes its Node object. */
 function removeMachine(state: ClusterState, node: string, ctx: Context): void {
-  if (!state.machines.delete(node)) return;
+  const machine = state.machines.get(node);
+  if (!machine) return;
+  state.machines.delete(node);
+  state.formerMachines = [...state.formerMachines, machine.spec];
   for (const id of partsOf(node)) ctx.halt(id);
   state.client.request(ctx, deleteRequest(NODES, '', node), 'node-removed');
 }

@@ -17,3 +17,10 @@ export function readsAsSheet(text: string): boolean {
   const before = text.slice(0, firstCode);
   return firstCode < Infinity && HEADING.test(before) && !MANIFEST_LINE.test(before) && COMMAND.test(text.slice(firstCode));
 }
+
+/** The file that lists the steps of a Killercoda scenario. It is also the name of the sheet that they make. */
+export const hasScenarioName = (name: string): boolean => /(?:^|\/)index\.json$/.test(name);
+
+/** Whether a file is a scenario's index, even if its JSON has a mistake. It has `"details": { "steps": …` or an intro. */
+export const isScenarioIndex = ({ name, text }: FileText): boolean =>
+  hasScenarioName(name) && /"details"\s*:/.test(text) && /"(?:steps|intro)"\s*:/.test(text);

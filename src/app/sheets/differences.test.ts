@@ -22,3 +22,26 @@ test.each([
 ])('%s are no disagreement', (_, command, printed) => {
   expect(differenceOf(command, printed, table(RUNNING))).toBeUndefined();
 });
+
+const WARNING = 'Warning: v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice';
+
+test.each([
+  ['here', table(RUNNING), table(RUNNING, WARNING)],
+  ['of the author', table(RUNNING, WARNING), table(RUNNING)],
+  ['in kubectl’s log', table('W0102 15:04:05.000000 1 warnings.go:70] old', RUNNING), table(RUNNING)],
+])('a warning %s is no row', (_, printed, output) => {
+  expect(differenceOf('kubectl get pods', printed, output)).toBeUndefined();
+});
+
+test.each([
+  'Error: unknown flag: --show-labels',
+  'The Pod "web" is invalid: spec: Forbidden',
+  'curl: (7) Failed to connect to localhost port 80',
+  "touch: cannot touch 'a': Read-only file system",
+])('a command that works here is noted if the author shows "%s"', (author) => {
+  expect(differenceOf('kubectl exec web -- run', author, '')).toEqual({ code: 'error', author });
+});
+
+test('an error in a log is no refusal', () => {
+  expect(differenceOf('kubectl logs web', 'Error: no database', 'started')).toBeUndefined();
+});

@@ -16,10 +16,32 @@ const HEADING = /^(?:NAME|NAMESPACE|REVISION)\s+[A-Z]/;
 const ABOUT_CLUSTER =
   /\s(?:no|nodes?|ns|namespaces?|sc|storageclass(?:es)?|cs|crds?|clusterrole\w*|api-resources|top|config|-A|--all-namespaces)(?!\S)|kube-system/;
 const ELLIPSIS = /^[\s[(]*(?:\.{3}|…)/m;
+/** `Warning: v1 Endpoints is deprecated`, or a line of kubectl's log such as `W0102 15:04:05.000000 ...`. */
+const WARNING = /^(?:warning:|[WEI]\d{4} \d)/i;
+/** kubectl's errors, such as `error: unknown flag`, which mean a refusal on any line. */
+const KUBECTL_ERROR = /^(?:Error from server|error: ).*/m;
+/** How other refusals begin: `Error: unknown flag`, `The Pod "web" is invalid`, `curl: (7) Failed` or `sh: ps: not found`. */
+const REFUSAL =
+  /^(?:(?:error|fatal)\b[: ]|The \S+ "[^"]*" is invalid|Unable to connect|The connection to |\S* *Exiting due to |curl: \(\d+\)|wget: )|^\S+: .*(?:not found|denied|not permitted|no such file|read-only)/i;
+/** The commands whose output may quote an error, such as `kubectl logs web`. */
+const QUOTES_ERRORS = /(?:^|\s)(?:logs|cat|tail|head|grep|echo|journalctl)\s/;
+
+const linesWithoutWarnings = (text: string): readonly string[] =>
+  text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => !WARNING.test(line));
+
+/** Returns the line of an output which says that the command was refused. */
+function refusalIn(command: string, output: string): string | undefined {
+  const first = linesWithoutWarnings(output).find((line) => line !== '') ?? '';
+  const isRefusal = REFUSAL.test(first) && !QUOTES_ERRORS.test(command);
+  return KUBECTL_ERROR.exec(output)?.[0] ?? (isRefusal ? first : undefined);
+}
 
 /** Returns the only table of a text. */
 function tableOf(text: string): Table | undefined {
-  const lines = text.split('\n').map((line) => line.trim());
+  const lines = linesWithoutWarnings(text);
   const start = lines.findIndex((line) => HEADING.test(line));
   if (start < 0 || lines.findLastIndex((line) => HEADING.test(line)) !== start) return undefined;
 
@@ -37,8 +59,8 @@ function valuesIn({ columns, rows }: Table, column: string): string {
 
 /** Returns the first clear disagreement of a command that has worked. */
 export function differenceOf(command: string, printed: string, output: string): Difference | undefined {
-  const error = /^(?:Error from server|error: ).*/m.exec(printed)?.[0];
-  if (error !== undefined) return /^(?:Error from server|error: )/m.test(output) ? undefined : { code: 'error', author: error };
+  const error = refusalIn(command, printed);
+  if (error !== undefined) return refusalIn(command, output) === undefined ? { code: 'error', author: error } : undefined;
 
   const author = tableOf(printed);
   if (!author || isWatch(command) || ABOUT_CLUSTER.test(command)) return undefined;

@@ -1,4 +1,7 @@
 // Decides whether a sheet's command is typed at the terminal's own prompt, or into a shell that an earlier command has opened.
+import { hasScenarioName } from '#app/project/markdown.ts';
+import { folderOf } from '#app/project/paths.ts';
+import type { ShellStart } from '#app/terminal/host.ts';
 import { isClusterCommand } from './read/command-lines.ts';
 import { hostOfPrompt, isInnerPrompt } from './read/prompts.ts';
 import type { Command, Sheet, Step } from './sheet.ts';
@@ -13,6 +16,11 @@ export type Place = 'prompt' | 'shell' | 'nowhere';
 /** The programs of a workstation or a node, which the images of pods do not have. */
 const WORKSTATION_PROGRAM =
   /^(?:sudo )?(?:docker|docker-compose|podman|git|code|kustomize|kubectx|kubens|k9s|ssh|scp|open|vagrant|gcloud|az|aws|eksctl)\b/;
+
+/** A sheet's commands run in its folder. Those of a scenario run in the home directory of root. `name` is the sheet's path. */
+export function shellStartOf(name: string): ShellStart {
+  return hasScenarioName(name) ? { folder: '', isRootAtHome: true } : { folder: folderOf(name), isRootAtHome: false };
+}
 
 export const isExit = (text: string): boolean => /^(?:exit|logout|quit)\b/.test(text);
 

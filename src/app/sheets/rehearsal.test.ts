@@ -157,3 +157,54 @@ test('a node’s kubeconfig becomes this terminal’s, and a listener makes way 
   const reports = await reportsOf('$ export KUBECONFIG=/etc/kubernetes/admin.conf\n$ kubectl proxy\n$ kubectl proxy --port=8001');
   expect(notWorking(reports)).toEqual([]);
 });
+
+test('the add-on metrics-server has a Deployment, and a line that needs an add-on which is not simulated does not fail', async () => {
+  const reports = await reportsOf(`$ minikube addons enable metrics-server
+$ kubectl rollout status deployment/metrics-server -n kube-system
+$ kubectl top nodes
+$ minikube addons enable registry
+$ kubectl get service registry -n kube-system
+$ kubectl get service shop`);
+
+  expect(reports.map(({ verdict }) => verdict)).toEqual(['works', 'works', 'works', 'notSimulated', 'notSimulated', 'fails']);
+  expect(reports.flatMap(({ notes }) => notes)).toEqual([expect.stringMatching(/metrics-server.* not fully simulated/)]);
+  expect(reports[4]?.cause).toContain('minikube addons enable registry');
+});
+
+test('minikube refuses kubectl’s flags before the two dashes, and a warning is no row', async () => {
+  const reports = await reportsOf(`$ minikube kubectl get nodes --show-labels
+Error: unknown flag: --show-labels
+$ minikube kubectl get pods -A
+$ minikube kubectl -p lab get nodes -- --show-labels
+$ kubectl get endpoints
+NAME         ENDPOINTS           AGE
+kubernetes   192.168.49.2:8443   12s`);
+
+  expect(reports.map(({ verdict }) => verdict)).toEqual(['expected', 'fails', 'works', 'works']);
+  expect(reports[1]?.cause).toContain("Error: unknown shorthand flag: 'A' in -A");
+  expect(outputOf(reports[2])).toContain('LABELS');
+  expect(reports[3]?.notes).toEqual([]);
+});
+
+test('a download from the internet is not simulated, nor is a line that uses its file', async () => {
+  const reports = await reportsOf(`$ curl -fLO https://dl.k8s.io/release/v1.31.0/bin/linux/arm64/kubectl
+$ chmod +x kubectl
+$ curl -LO "https://dl.k8s.io/release/$(curl -L -s https://dl.k8s.io/release/stable.txt)/bin/linux/amd64/kubectl"
+$ curl -sfL https://get.k3s.io | sh -
+$ wget https://get.helm.sh/helm-v3.16.0-linux-amd64.tar.gz
+$ mv linux-amd64/helm /tmp/helm
+$ kubectl run box --image=busybox:1.36 --rm -i --restart=Never -- wget -qO- www.wikipedia.org`);
+
+  expect(reports.filter(({ verdict }) => verdict !== 'notSimulated')).toEqual([]);
+  expect(reports.map(({ cause }) => cause).join()).not.toContain('/etc/hosts');
+});
+
+test('the host of an Ingress is not on the internet, and a missing manifest is not blamed on a download', async () => {
+  const reports = await reportsOf(`$ kubectl create ingress shop --rule=shop.com/=shop:80
+$ curl http://shop.com
+$ curl -O https://dl.k8s.io/kubectl
+$ kubectl apply -f web.yaml`);
+
+  expect(reports.map(({ verdict }) => verdict)).toEqual(['works', 'fails', 'notSimulated', 'fails']);
+  expect(reports[1]?.cause).toContain('/etc/hosts');
+});

@@ -2,20 +2,21 @@
 import i18next from 'i18next';
 import { adviseOnCommand } from '#app/advice/commands/command.ts';
 import { translateHints } from '#app/i18n/hints.ts';
-import { folderOf } from '#app/project/paths.ts';
 import { findingSentence } from '#app/scenes/findings/words.ts';
 import type { ClusterDriver } from '#app/state/driver.ts';
 import type { FinishedCommand } from '#app/terminal/course-mismatch.ts';
 import { HeadlessTerminal } from '#app/terminal/headless.ts';
 import type { ProgramOutput } from '#app/terminal/output.ts';
+import { rawUrlOf } from '#app/terminal/web/addresses.ts';
 import type { Web } from '#app/terminal/web/requests.ts';
 import type { FileText, SavedSession, WorldConfig } from '#protocol/index.ts';
 import { differenceOf } from './differences.ts';
 import { type Chosen, type FittedCommand, fitCommand, withChoices } from './fit/fit.ts';
 import { followerOf } from './followers.ts';
-import { type Place, endsWithPrompt, isExit, listenedPort, placeOf } from './places.ts';
+import { type Place, endsWithPrompt, isExit, listenedPort, placeOf, shellStartOf } from './places.ts';
 import { isBrokenOnPurpose, isRolloutStatus, stuckRollouts, workloadIn } from './rollouts.ts';
-import type { Command, Sheet, SheetFile, Step } from './sheet.ts';
+import { type Command, type Sheet, type SheetFile, type Step, firstLineOf } from './sheet.ts';
+import { findSkippedCause } from './skipped.ts';
 import { type Failure, failureOf, failureOfLine } from './verdicts.ts';
 import { type FileResult, writeSheetFile } from './writing.ts';
 import './texts.ts';
@@ -51,7 +52,7 @@ export interface RehearsalStart {
   readonly config: WorldConfig;
   /** The inputs that came before the sheet's first command. */
   readonly session?: SavedSession | undefined;
-  /** The sheet's own path. Its commands run in its folder. */
+  /** The sheet's own path. It decides where its commands run. */
   readonly name: string;
   readonly files: readonly FileText[];
   /** The files that no block may overwrite. By default, all of `files`. */
@@ -77,6 +78,8 @@ class Rehearsal {
   private readonly keptFiles: readonly string[];
   private readonly knownFindings = new Set<string>();
   private readonly downloads: Download[] = [];
+  /** The steps that were not simulated, or need a download. */
+  private readonly skipped: Step<Command>[] = [];
   private chosen: Chosen = {};
   private opener: Step<Command> | undefined;
   /** The number of changes whose effects have been looked at, and the rollouts that were stuck then. */
@@ -91,8 +94,7 @@ class Rehearsal {
     this.sheet = sheet;
     this.driver = driver;
     this.keptFiles = keptFiles ?? files.map((file) => file.name);
-    this.terminal = new HeadlessTerminal(driver, config, files, web);
-    this.terminal.changeDirectory(folderOf(name) || '.');
+    this.terminal = new HeadlessTerminal(driver, config, files, web, shellStartOf(name));
   }
 
   write(step: Step<SheetFile>): LineReport {
@@ -112,7 +114,7 @@ class Rehearsal {
     const place = placeOf(sheet, step, terminal.shellOutput === undefined ? undefined : this.opener);
     const surroundings = { cluster: driver, directory: terminal.directory, chosen: this.chosen, isInShell: place === 'shell' };
     const fitted = await fitCommand(sheet, step, surroundings);
-    const judged = await this.run(step, fitted, place);
+    const judged = this.withSkippedCause(step, await this.run(step, fitted, place));
 
     const follower = followerOf(sheet, step);
     const isUnderWay = follower !== undefined && (await terminal.runToAnswer(follower.delayUs));
@@ -125,6 +127,15 @@ class Rehearsal {
     const offers = outcome.verdict === 'fails' ? offersIn(fitted) : [];
     const notes = [...findings, ...offers, ...(difference === undefined ? [] : [difference])];
     return { step, text: fitted.text, ...outcome, notes, commands: terminal.takeFinishedCommands() };
+  }
+
+  /** Notes a step that was skipped, and does not blame the sheet for a failure that follows from one. */
+  private withSkippedCause(step: Step<Command>, judged: Judged): Judged {
+    if (judged.verdict === 'notSimulated' || judged.verdict === 'needsDownload') this.skipped.push(step);
+
+    const cause = judged.verdict === 'fails' ? findSkippedCause(this.skipped, step, judged.cause) : undefined;
+    if (!cause) return judged;
+    return { verdict: 'notSimulated', cause: i18next.t('followsSkipped', { ns: 'sheets', command: firstLineOf(cause.text) }) };
   }
 
   private stuckAt(step: Step<Command>, names: readonly string[]): Judged {
@@ -157,8 +168,7 @@ class Rehearsal {
   private async runAtPrompt(step: Step<Command>, text: string): Promise<Judged> {
     const { outputs, limit } = await this.terminal.run(text, followerOf(this.sheet, step) !== undefined);
     const [download] = this.downloads.splice(0);
-    if (download) return { verdict: 'needsDownload', cause: i18next.t('needsDownload', { ns: 'sheets' }), download };
-
+    if (download) return judgedDownload(download);
     if (limit !== undefined) return { verdict: 'notSimulated', cause: limit };
 
     const failure = failureOfLine(outputs, step.printed);
@@ -207,13 +217,28 @@ class Rehearsal {
   }
 }
 
+/** The files that a teacher can put beside the sheet, such as `components.yaml`. */
+const TEXT_FILE = /\.(?:ya?ml|json|conf|properties|env|html|sql)$/i;
+/** An archive or a package, such as `helm.tar.gz`. */
+const PACKED_FILE = /\.(?:t?gz|tar|xz|bz2|zip|deb|rpm|exe|msi|pkg|dmg)$/i;
+
+/** A program, an installer or an archive would be of no use here, even if the teacher supplied it. */
+function judgedDownload(download: Download): Judged {
+  const { address, tab } = download;
+  const isUsable = TEXT_FILE.test(tab) || (rawUrlOf(address) !== undefined && !PACKED_FILE.test(tab));
+  if (isUsable) return { verdict: 'needsDownload', cause: i18next.t('needsDownload', { ns: 'sheets' }), download };
+  return { verdict: 'notSimulated', cause: i18next.t('noInternet', { ns: 'sheets', address }) };
+}
+
 function judgedOf({ verdict, message }: Failure, advice?: string): Judged {
   const said = translateHints(message) || i18next.t('silentFailure', { ns: 'sheets' });
   return { verdict, cause: advice === undefined ? said : `${said}\n${advice}` };
 }
 
 function differenceText({ text, printed }: Command, outputs: readonly ProgramOutput[]): string | undefined {
-  const difference = differenceOf(text, printed, outputs.map(({ stdout, stderr }) => stdout + stderr).join(''));
+  // An empty line ends a table, so that a note after it is no row.
+  const streams = [outputs.map(({ stdout }) => stdout).join(''), outputs.map(({ stderr }) => stderr).join('')];
+  const difference = differenceOf(text, printed, streams.join('\n\n'));
   return difference && i18next.t(`differs.${difference.code}`, { ns: 'sheets', ours: '', ...difference });
 }
 

@@ -70,6 +70,7 @@ const MIGHT_BE_STEP = {
   notApplied: true,
   editSentence: true,
   applySentence: true,
+  taskSentence: true,
 } as const;
 
 export type UnusedReason = keyof typeof MIGHT_BE_STEP;
@@ -108,3 +109,10 @@ export const unusedParts = ({ chapters }: Sheet): readonly Unused[] =>
   chapters.flatMap(({ parts }) => parts.filter((part) => part.kind === 'unused'));
 
 export const hasCommands = ({ steps }: Sheet): boolean => steps.some(({ kind }) => kind === 'command');
+
+/** Joins continued lines, and leaves out the rest of a long text. */
+export const firstLineOf = (text: string): string =>
+  text
+    .replaceAll(/ *\\\n\s*/g, ' ')
+    .split('\n', 1)
+    .join();

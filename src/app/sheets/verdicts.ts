@@ -30,7 +30,11 @@ const ERROR_KINDS = [
   /denied|read-only/i,
   /cannot evict|cannot delete/i,
   /no such file/i,
+  /unknown (?:shorthand )?flag/i,
+  /unknown command/i,
 ];
+/** kubectl exec and kubectl run add only this to what the container's program has printed: `pod default/box terminated (Error)`. */
+const CONTAINER_ENDED = /^command terminated|\bpod \S+ terminated \(/;
 const MESSAGE_LINES_MAX = 4;
 const MESSAGE_MAX = 600;
 
@@ -45,7 +49,10 @@ export function failureOf(output: string, printed: string, isSkipped = false): F
     .slice(0, MESSAGE_MAX);
 
   if (isSkipped || LIMIT.test(output)) return { verdict: 'notSimulated', message };
-  return { verdict: ERROR_KINDS.some((kind) => kind.test(output) && kind.test(printed)) ? 'expected' : 'fails', message };
+
+  const isSameLine = firstError >= 0 && printed.includes(lines[firstError]?.trim() ?? '');
+  const isSameKind = ERROR_KINDS.some((kind) => kind.test(output) && kind.test(printed));
+  return { verdict: isSameLine || isSameKind ? 'expected' : 'fails', message };
 }
 
 /** Returns undefined if a line has worked. An exit code with an answer, like the "no" of `kubectl auth can-i`, is no failure. */
@@ -58,8 +65,7 @@ export function failureOfLine(outputs: readonly ProgramOutput[], printed: string
 
   const failing = outputs.find((output) => (hasFailed(output) && hasError(output)) || hasFailedInside(output));
   if (failing) {
-    // kubectl exec adds only the exit code to what the container's program has printed.
-    const text = failing.stderr.startsWith('command terminated') ? failing.stdout + failing.stderr : failing.stderr;
+    const text = CONTAINER_ENDED.test(failing.stderr) ? failing.stdout + failing.stderr : failing.stderr;
     return failureOf(text, printed, failing.isSkipped);
   }
 

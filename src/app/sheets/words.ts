@@ -2,7 +2,7 @@
 import i18next from 'i18next';
 import { SHEET_LIMITS } from '#app/state/saved-sheet.ts';
 import type { LineReport, LineVerdict } from './rehearsal.ts';
-import type { SheetProblem, Step, Unused } from './sheet.ts';
+import { type SheetProblem, type Step, type Unused, firstLineOf } from './sheet.ts';
 import './texts.ts';
 
 export function sheetProblemText(problem: SheetProblem | 'notLoaded', name: string): string {
@@ -11,13 +11,6 @@ export function sheetProblemText(problem: SheetProblem | 'notLoaded', name: stri
 }
 
 export const unusedReasonText = ({ reason }: Unused): string => i18next.t(`unused.${reason}`, { ns: 'sheets' });
-
-/** Joins continued lines, and leaves out the rest of a long text. */
-export const firstLineOf = (text: string): string =>
-  text
-    .replaceAll(/ *\\\n\s*/g, ' ')
-    .split('\n', 1)
-    .join();
 
 /** Names a step in a list: a file by its name, and a command as it was run. */
 export const stepLabel = (step: Step, text: string): string => (step.kind === 'file' ? step.name : firstLineOf(text));

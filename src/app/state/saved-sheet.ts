@@ -14,6 +14,10 @@ function runOf(value: unknown): SavedSheet['runs'] {
   return isCount(step) && isCount(atUs) ? [{ step, atUs }] : [];
 }
 
+function readingOf({ revision, corrections, keptFiles }: Readonly<Record<string, unknown>>): SavedSheet['reading'] {
+  return { ...(isCount(revision) && { revision }), corrections: textsOf(corrections), keptFiles: textsOf(keptFiles) };
+}
+
 /** Returns undefined if there is no text. Invalid progress is dropped, and a text above the limit is refused when it is read. */
 export function checkSheet(value: unknown): SavedSheet | undefined {
   if (!isObject(value)) return undefined;
@@ -27,6 +31,6 @@ export function checkSheet(value: unknown): SavedSheet | undefined {
     next: isCount(next) ? next : 0,
     runs: listOf(runs).flatMap(runOf),
     written: listOf(written).filter(isCount),
-    ...(isObject(reading) && { reading: { corrections: textsOf(reading['corrections']), keptFiles: textsOf(reading['keptFiles']) } }),
+    ...(isObject(reading) && { reading: readingOf(reading) }),
   };
 }

@@ -9,6 +9,7 @@ import type { Files } from './files.ts';
 import { withinLimit } from './limits.ts';
 
 export const HOME = '/home/student';
+export const ROOT_HOME = '/root';
 /** kubectl keeps this file itself, so it is not a tab. */
 export const KUBECONFIG_FILE = `${HOME}/.kube/config`;
 
@@ -17,6 +18,8 @@ export class FileAttributes {
   readonly folders = new Set([HOME, '/tmp']);
   /** Whether a file may be executed, for those whose mode has been set. */
   readonly executables = new Map<string, boolean>();
+  /** `/root` is another name of the home directory, for instructions that were written for the user root. */
+  isRootAtHome = false;
 }
 
 /** A file cannot be written. */
@@ -61,7 +64,9 @@ export class Directory implements Files, FileSystem {
   }
 
   absolute(path: string): string {
-    return resolve(this.path, path);
+    const place = resolve(this.path, path);
+    const isInRootHome = place === ROOT_HOME || pathBelow(ROOT_HOME, place) !== undefined;
+    return this.attributes.isRootAtHome && isInRootHome ? HOME + place.slice(ROOT_HOME.length) : place;
   }
 
   /** The name of the tab that has, or would have, this path. The home directory itself is `.`. */

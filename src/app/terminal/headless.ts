@@ -15,7 +15,7 @@ import type { FinishedCommand } from './course-mismatch.ts';
 import { Directory } from './directory.ts';
 import { environmentOf, terminalText } from './environment.ts';
 import { formatCommand } from './format-command.ts';
-import { ShellState, runScript } from './host.ts';
+import { type ShellStart, ShellState, runScript } from './host.ts';
 import { inputModeOf } from './input-mode.ts';
 import { LimitError } from './limits.ts';
 import { NO_OUTPUT, type ProgramOutput, failed } from './output.ts';
@@ -28,6 +28,8 @@ const MOVES_MAX = 8;
 const COMMANDS_MAX = 60;
 const SHELL_MS_MAX = 3_000;
 
+const AT_HOME: ShellStart = { folder: '', isRootAtHome: false };
+
 export interface LineResult {
   readonly outputs: readonly ProgramOutput[];
   /** The terminal's sentence about a program or a file that it lacks, even if the line has gone on without it. */
@@ -37,7 +39,7 @@ export interface LineResult {
 export class HeadlessTerminal {
   readonly around: TerminalEnvironment;
   private readonly driver: ClusterDriver;
-  private readonly state = new ShellState();
+  private readonly state: ShellState;
   private readonly outputs = new Map<number, CommandOutput>();
   private readonly finished: FinishedCommand[] = [];
   private inputs: readonly UserInput[] = [];
@@ -48,9 +50,10 @@ export class HeadlessTerminal {
   /** The last change has printed its answer, and has not been played to its result. */
   private isChangeUnderWay = false;
 
-  constructor(driver: ClusterDriver, config: WorldConfig, given: readonly FileText[], web: Web) {
+  constructor(driver: ClusterDriver, config: WorldConfig, given: readonly FileText[], web: Web, start = AT_HOME) {
     const files = new Map(given.map(({ name, text }) => [name, text]));
     this.driver = driver;
+    this.state = ShellState.at(start);
     this.around = environmentOf({
       files: {
         all: () => Array.from(files, ([name, text]) => ({ name, text })),
@@ -82,10 +85,6 @@ export class HeadlessTerminal {
   /** Returns the commands that have reached the cluster since the last call. */
   takeFinishedCommands(): readonly FinishedCommand[] {
     return this.finished.splice(0);
-  }
-
-  changeDirectory(path: string): void {
-    this.state.directory = this.directory.absolute(path);
   }
 
   /** The output so far of the shell that is open in a pod or on a node. Undefined if there is none. */
@@ -125,7 +124,7 @@ export class HeadlessTerminal {
     };
     const say: TerminalEnvironment['say'] = (key, values) => {
       const sentence = this.around.say(key, values);
-      if (key.startsWith('missing.') || key === 'nodeFile' || key === 'option') limit ??= sentence;
+      if (key.startsWith('missing.') || ['nodeFile', 'option', 'internet'].includes(key)) limit ??= sentence;
       return sentence;
     };
     const show = (said: readonly ProgramOutput[]): void => {

@@ -4,6 +4,7 @@ import { hasBraces } from '#lib/shell/braces.ts';
 import { interpretAsync } from '#lib/shell/interpreter.ts';
 import type { InterpreterHost } from '#lib/shell/interpreter.ts';
 import { parseShell } from '#lib/shell/parser.ts';
+import { absolute } from '#lib/shell/paths.ts';
 import { filters } from '#lib/shell/programs/filters.ts';
 import type { NodeOf, Redirects, ShellNode } from '#lib/shell/syntax.ts';
 import { ASSIGNMENT, Variables } from '#lib/shell/variables.ts';
@@ -19,6 +20,13 @@ import { EXIT_CODE_INTERRUPTED, type ProgramResult, type ProgramOutput, NO_OUTPU
 import { Transcript, merged } from './transcript.ts';
 import { isKubectlLine } from './verbs.ts';
 
+/** Where a new shell begins. */
+export interface ShellStart {
+  /** A folder of the editor; empty for the home directory. */
+  readonly folder: string;
+  readonly isRootAtHome: boolean;
+}
+
 /** The shell state that persists between command lines. */
 export class ShellState {
   variables = Variables.at({ environment: [], own: [], arguments: [] });
@@ -27,6 +35,13 @@ export class ShellState {
   lastCode = 0;
   directory = HOME;
   readonly attributes = new FileAttributes();
+
+  static at({ folder, isRootAtHome }: ShellStart): ShellState {
+    const state = new ShellState();
+    state.directory = absolute(folder || '.', HOME);
+    state.attributes.isRootAtHome = isRootAtHome;
+    return state;
+  }
 
   copy(): ShellState {
     return Object.assign(new ShellState(), this, { variables: Variables.at(this.variables.point) });

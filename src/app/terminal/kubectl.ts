@@ -13,6 +13,7 @@ import { hasRule } from '#lib/base/compat/rules.ts';
 const WHOLE = /^()(.*)$/s;
 const PATH_FLAGS: Readonly<Record<string, RegExp>> = {
   '-f': WHOLE,
+  '-Rf': WHOLE,
   '--filename': WHOLE,
   '-k': WHOLE,
   '--kustomize': WHOLE,

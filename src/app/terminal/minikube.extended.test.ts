@@ -76,6 +76,14 @@ describe('loading an image', () => {
   });
 });
 
+it('saves an add-on as the manifest that was applied, so that a later release cannot change it', async () => {
+  const own = new PageTerminal();
+  await own.type('minikube addons enable metrics-server');
+  const [saved] = own.cluster.host.save().inputs;
+
+  expect(saved?.input).toMatchObject({ type: 'kubectl', files: [{ text: expect.stringContaining('kind: Deployment') as string }] });
+});
+
 describe('the ingress add-on', () => {
   it('serves Ingresses without a class at the address of minikube, and its pods have the usual labels', async () => {
     await type('kubectl create deployment menu --image=nginx:1.27; kubectl expose deployment menu --port=80');

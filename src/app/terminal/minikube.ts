@@ -8,6 +8,7 @@ import { MINIKUBE_ADDONS } from '#lib/catalog/addons/minikube.ts';
 import { parseLeniently } from '#lib/go/lenient-flags.ts';
 import { kubectl } from './kubectl.ts';
 import { dockerEnv, imageBuild } from './minikube-docker.ts';
+import { minikubeKubectl } from './minikube-kubectl.ts';
 import { addNode } from './minikube-node.ts';
 import { notSimulated } from './missing-programs.ts';
 import { type ProgramResult, failed, out } from './output.ts';
@@ -136,7 +137,7 @@ export const minikube: TerminalProgram = async (given, process) => {
   if (verb === 'addons') return addons(args, process);
   if (verb === 'node' && args[0] === 'add') return addNode(args.slice(1), process);
   if (verb === 'status') return status(process);
-  if (verb === 'kubectl') return kubectl(command(args), process);
+  if (verb === 'kubectl') return minikubeKubectl(args, process);
   if (verb === 'ssh') {
     const isNamed = args[0] === '-n' || args[0] === '--node';
     const name = isNamed ? (args[1] ?? '') : (await kubectl(['get', 'nodes', '-o', 'jsonpath={.items[0].metadata.name}'], process)).stdout;

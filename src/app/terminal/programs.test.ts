@@ -104,6 +104,7 @@ describe('directories', () => {
     for (const path of ['app', 'app/', './app/']) expect(await names(`-f ${path}`)).toBe('configmap/a\n');
     expect(await names('-f .')).toMatch(/^configmap\/z\n.* not those in app\/\. Add -R/);
     expect(await names('-R -f .')).toBe('configmap/a\nconfigmap/z\n');
+    expect(await names('-Rf .')).toBe('configmap/a\nconfigmap/z\n');
   });
 
   it('records the path of a certificate as it is written, and reads /dev/stdin', async () => {

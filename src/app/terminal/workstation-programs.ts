@@ -8,7 +8,8 @@ import { named } from '#lib/shell/registry.ts';
 import { docker } from './docker.ts';
 import { withClusterDaemon } from './minikube-docker.ts';
 import type { ProgramResult } from './output.ts';
-import { type Process, type TerminalProgram, asResult, readAll, stdinFile } from './process.ts';
+import { type Process, type TerminalProgram, asResult, readAll, refuse, stdinFile } from './process.ts';
+import { internetHostOf } from './web/internet.ts';
 import { isDownload } from './web/requests.ts';
 
 const runOnWorkstation = (line: CommandLine, { around, hear, signal }: Process): Promise<ProgramResult> =>
@@ -34,10 +35,39 @@ function withBodies(args: readonly string[], process: Process): readonly string[
   return words;
 }
 
+/** The places where a cluster's objects name the hosts that they serve. */
+const SERVED_HOSTS = [
+  ['ingresses', '{.items[*].spec.rules[*].host}'],
+  ['httproutes', '{.items[*].spec.hostnames[*]}'],
+] as const;
+
+/** Whether an Ingress or an HTTPRoute has a host, or a wildcard that covers it. */
+async function isServedByCluster(host: string, { around }: Process): Promise<boolean> {
+  for (const [kind, path] of SERVED_HOSTS) {
+    const { stdout } = await around.runReadOnly({ args: ['get', kind, '-A', '-o', `jsonpath=${path}`], files: [] });
+    const names = stdout.split(/\s+/);
+    if (names.some((name) => name === host || (name.startsWith('*.') && host.endsWith(name.slice(1))))) return true;
+  }
+  return false;
+}
+
+/** Returns the site on the internet that curl or wget would connect to, if there is one. */
+async function findInternetHost(program: HttpClient, words: readonly string[], process: Process): Promise<string | undefined> {
+  const isRedirected = words.includes('--resolve') || words.includes('--connect-to');
+  const [host] = readHttpArgs(program, words).words.flatMap((word) => internetHostOf(word) ?? []);
+  return host === undefined || isRedirected || (await isServedByCluster(host, process)) ? undefined : host;
+}
+
 /** Runs curl or wget outside the cluster, and saves what it has downloaded. */
 async function request(program: HttpClient, words: readonly string[], process: Process): Promise<ProgramResult> {
   const hosts = process.files.read(HOSTS_FILE) ?? DEFAULT_HOSTS;
-  if (isDownload(words) && !entryInHosts(hosts, words)) return (await import('./web/downloads.ts')).download(program, words, process);
+  if (!entryInHosts(hosts, words)) {
+    if (isDownload(words)) return (await import('./web/downloads.ts')).download(program, words, process);
+
+    const host = await findInternetHost(program, words, process);
+    if (host !== undefined) return refuse(process.around.say('internet', { name: program, host }));
+  }
+
   const given = withBodies(words, process);
   // -O names the file after the URL.
   const options = readHttpArgs(program, given);

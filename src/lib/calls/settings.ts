@@ -40,6 +40,8 @@ export interface ContainerSources<P extends Place = Place> {
   readonly annotation: P | undefined;
   /** Leaves a placeholder as it is if its default has another. */
   readonly hasFlatPlaceholders?: boolean | undefined;
+  /** Takes the value of `LOG_HOSTNAME=true` for a host. */
+  readonly callsSwitches?: boolean | undefined;
 }
 
 /** `$(NAME)`, which the kubelet expands in a command. */

@@ -100,10 +100,17 @@ function statedCalls<P extends Place>(all: readonly Setting<P>[]): readonly Stat
   return settings.flatMap((setting) => addressesIn(setting).map((address) => callOf(setting, address, byName)));
 }
 
+/** The values of a switch whose name ends like that of an address, as in `LOG_HOSTNAME=true` or `HTTP_Server On`. */
+const SWITCH_VALUE = /^(?:true|false|yes|no|on|off|enabled|disabled|none)$/i;
+
+function isSwitch({ host, scheme, source }: StatedCall): boolean {
+  return SWITCH_VALUE.test(host.value) && scheme === '' && source !== 'annotation';
+}
+
 /** Lists the calls that a container is set to make, without those that its pod's annotation removes. */
 export function containerCalls<P extends Place>(sources: ContainerSources<P>): readonly StatedCall<P>[] {
   const { removed } = annotatedCalls(sources.annotation?.text ?? '');
   const isRemoved = ({ source, host }: StatedCall<P>): boolean =>
     source !== 'annotation' && (removed.includes(host.value) || removed.includes(host.setting));
-  return statedCalls(containerSettings(sources)).filter((call) => !isRemoved(call));
+  return statedCalls(containerSettings(sources)).filter((call) => !isRemoved(call) && (sources.callsSwitches || !isSwitch(call)));
 }

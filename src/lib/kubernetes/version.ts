@@ -42,6 +42,7 @@ export const KUBERNETES_BY_BEHAVIOR: Readonly<Record<BehaviorVersion, Kubernetes
   8: KUBERNETES_1_36,
   9: KUBERNETES_1_36,
   10: KUBERNETES_1_36,
+  11: KUBERNETES_1_36,
 };
 
 export const kubernetesOf = (options: ClusterOptions): KubernetesVersion => KUBERNETES_BY_BEHAVIOR[behaviorOf(options)];

@@ -29,6 +29,13 @@ export type ShellNode =
 
 export type NodeOf<Kind extends ShellNode['kind']> = Extract<ShellNode, { readonly kind: Kind }>;
 
+/** Lists the simple command with which a script ends: `nginx` in `date && nginx`, but nothing in `nginx | tee` or `nginx &`. */
+export function lastSimpleCommand(node: ShellNode): readonly NodeOf<'command'>[] {
+  const last = node.kind === 'sequence' ? node.items.at(-1)?.node : undefined;
+  if (last) return lastSimpleCommand(last);
+  return node.kind === 'command' && !node.body && !node.background ? [node] : [];
+}
+
 /** `<`, `<<EOF`, `>`, `>>`, `2>`, `2>&1` and `>&2`. */
 export interface Redirects {
   readonly input: string | undefined;

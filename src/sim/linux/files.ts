@@ -34,7 +34,20 @@ export interface FileView {
   /** The process's own events after this time are recomputed. */
   readonly sinceUs: number;
   readonly nowUs: number;
+  /** Keeps track of what programs that are not simulated may write, and of the paths that are looked for in vain. */
+  readonly assumesSoundness?: boolean | undefined;
 }
+
+/** The looks at a path that is not tracked. `count` is the number of different moments. */
+export interface Lookups {
+  readonly firstUs: number;
+  readonly lastUs: number;
+  readonly count: number;
+}
+
+/** The name of the event that marks a directory for an unknown writer. */
+const WRITER_MARK = '.unknown-writer';
+const LOOKUPS_MAX = 500;
 
 /** Maximum number of file events simulated ahead for one process. */
 const EVENTS_MAX = 400;
@@ -86,6 +99,8 @@ const isLayer = ({ containerPath }: Mount): boolean => containerPath === '/';
 export class Files {
   /** File events made by this process. */
   readonly made: FileEvent[] = [];
+  readonly lookups = new Map<string, Lookups>();
+  readsAssumedFile = false;
   private readonly view: FileView;
   /** Directories that exist in the container regardless of its image. */
   private readonly madeFolders: readonly string[];
@@ -165,7 +180,9 @@ export class Files {
 
   private latest(place: ResolvedPath, atUs: number): FileEvent | undefined {
     const history = this.historyOf(place);
-    return history[lastUntil(history, this.view.startedUnixUs + atUs)];
+    const event = history[lastUntil(history, this.view.startedUnixUs + atUs)];
+    if (event?.assumption?.kind === 'writesFile') this.readsAssumedFile = true;
+    return event;
   }
 
   /** An untracked path exists if the image or the node may contain it. */
@@ -198,6 +215,7 @@ export class Files {
     if (place.mount.isPublished && place.inside === place.mount.subPath) return true;
     const latest = this.latest(place, atUs);
     if (latest) return latest.is === 'folder';
+    this.recordLookup(path, atUs);
     const { mount, inside } = place;
     const { layout } = mount;
     const isUsual = layout
@@ -212,7 +230,52 @@ export class Files {
 
   /** Whether the path was, or may have been, created or mounted rather than shipped in the image. */
   isUserProvided(path: string, atUs: number): boolean {
-    return this.isKnown(path, atUs) || (this.isMounted(path) && this.mayHold(path, atUs));
+    if (this.isKnown(path, atUs)) return true;
+    this.recordLookup(path, atUs);
+    return this.isMounted(path) && this.mayHold(path, atUs);
+  }
+
+  private recordLookup(path: string, atUs: number): void {
+    if (!this.view.assumesSoundness) return;
+    const earlier = this.lookups.get(path);
+    if (earlier ? earlier.lastUs === atUs : this.lookups.size >= LOOKUPS_MAX) return;
+    this.lookups.set(path, { firstUs: earlier?.firstUs ?? atUs, lastUs: atUs, count: (earlier?.count ?? 0) + 1 });
+  }
+
+  /** Whether anything creates or deletes the path, at any time. */
+  hasHistory(path: string): boolean {
+    return this.historyOf(this.resolvePath(path)).length > 0;
+  }
+
+  /** Returns the place and time of an event, as its volume stores them. */
+  stamp(path: string, atUs: number): Pick<FileEvent, 'volume' | 'path' | 'unixUs'> {
+    const { mount, inside } = this.resolvePath(path);
+    return { volume: mount.volume, path: inside, unixUs: this.view.startedUnixUs + atUs };
+  }
+
+  /** Records that a program which is not simulated may write to the process's volumes from now on. */
+  markUnknownWriter(program: string, atUs: number): void {
+    if (!this.view.assumesSoundness) return;
+    for (const { containerPath, readOnly } of this.mounted) {
+      const isMarked = readOnly || this.unknownWriterOf(containerPath, atUs) !== undefined;
+      if (!isMarked)
+        this.put(`${containerPath}/${WRITER_MARK}`, atUs, { is: undefined, content: undefined, adds: false, unknownWriter: program });
+    }
+  }
+
+  /** Returns the program that may have written a path of a volume by now, and since when it could. */
+  unknownWriterOf(path: string, atUs: number): { readonly program: string; readonly sinceUs: number } | undefined {
+    const { mount, inside } = this.resolvePath(path);
+    if (isLayer(mount)) return undefined;
+
+    // The writer may have mounted a larger part of the volume.
+    const names = inside === '' ? [] : inside.split('/');
+    for (let depth = names.length; depth >= 0; depth--) {
+      const [mark] = this.historyOf({ mount, inside: [...names.slice(0, depth), WRITER_MARK].join('/') });
+      const sinceUs = (mark?.unixUs ?? Infinity) - this.view.startedUnixUs;
+      if (mark?.unknownWriter !== undefined && sinceUs <= atUs) return { program: mark.unknownWriter, sinceUs };
+    }
+    return undefined;
   }
 
   /** Whether the path is tracked, so that its type is known. */
@@ -405,7 +468,7 @@ export class Files {
     for (const each of [path, ...this.below(path, atUs)]) this.put(each, atUs, { is: undefined, content: undefined, adds: false });
   }
 
-  private put(path: string, atUs: number, change: Pick<FileEvent, 'is' | 'content' | 'adds' | 'sizeBytes' | 'access'>): void {
+  private put(path: string, atUs: number, change: Omit<FileEvent, 'volume' | 'path' | 'unixUs' | 'by'>): void {
     const place = this.resolvePath(path);
     const { mount, inside } = place;
     if (this.isFull || this.isReadOnly(path) || atUs <= this.settledUs) return;

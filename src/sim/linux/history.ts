@@ -3,6 +3,7 @@
 import type { Dial, DialResult } from '../wire/network.ts';
 import type { SavedFrame } from '#lib/shell/frames.ts';
 import type { Unsimulated } from '#lib/kubernetes/unsimulated.ts';
+import type { Guesses } from './guesses.ts';
 import type { DialSample } from './repeated-dials.ts';
 import type { StageStreams } from './sinks.ts';
 import type { InputPosition } from './input.ts';
@@ -60,6 +61,7 @@ export interface ShellCheckpoint {
   readonly pace: LoopPace;
   readonly hostname: string;
   readonly unsimulated: readonly Unsimulated[];
+  readonly guesses: Guesses;
   /** The number of background jobs so far that number their own connections. */
   readonly jobCount: number;
   readonly atUs: number;

@@ -1,4 +1,6 @@
 // The inputs and results of running a command.
+import type { MissingFile } from './assumed-files.ts';
+import type { Guesses } from './guesses.ts';
 import { DEFAULT_CAPABILITIES, hasCapability } from './capabilities.ts';
 import { KernelFiles } from './kernel-files.ts';
 import type { KernelView } from './model.ts';
@@ -15,6 +17,7 @@ import { INSTALLED_IN } from './files.ts';
 import type { LocalCall, MachinePrograms, MachineView } from './process.ts';
 import type { Variable } from '../wire/cri.ts';
 import type { CatalogueImage } from '#lib/catalog/images/entry.ts';
+import type { NodeOf, ShellNode } from '#lib/shell/syntax.ts';
 import type { Unsimulated } from '#lib/kubernetes/unsimulated.ts';
 import { kernelEntry, type KernelEntry } from './kernel-entries.ts';
 import { currentKubernetes } from '#lib/kubernetes/version.ts';
@@ -25,7 +28,7 @@ export interface ShellHost {
   readonly startUs: number;
   /** The container's mounts, writable layer first. Defaults to an unmodified layer alone. */
   readonly mounts?: readonly Mount[];
-  readonly volumes?: FileView['volumes'];
+  readonly volumes?: FileView['volumes'] | undefined;
   /** Whether the container's main program is listening at the given time. */
   readonly listening: (atUs: number) => boolean;
   /** Calls a server in the same pod. If absent, such servers are dialled like remote ones. */
@@ -76,8 +79,31 @@ export interface ShellHost {
   readonly runsKubectl?: boolean;
   /** Each worker of stress-ng allocates the whole of `--vm-bytes`. */
   readonly multipliesStressMemory?: boolean;
+  /** nc takes the value of `-q` for its host. */
+  readonly misreadsNetcatDelay?: boolean | undefined;
+  /** A guess may avert a failure. See `ContainerConfig.expectation`. */
+  readonly assumesSoundness?: boolean;
+  /** The container's main program, if that is not simulated. */
+  readonly unknownProgram?: string | undefined;
+  /** Replaces today's rules in an older cluster. */
+  readonly execRules?: ExecRules | undefined;
   /** Starts the machine's own shell in place of the standard one. */
   readonly interpreter?: ((host: ShellHost) => Interpreter) | undefined;
+}
+
+/** The script of `sh -c`. The shell is `unknown` for `sh` in an image whose distribution is not known. */
+export interface ShellScript {
+  readonly text: string;
+  readonly root: ShellNode;
+  readonly shell: 'ash' | 'bash' | 'dash' | 'unknown';
+}
+
+/** Says when a shell replaces itself with a command, as if that began with `exec`. */
+export interface ExecRules {
+  /** Lists the commands that replace a shell which has no trap. */
+  lastCommands(script: ShellScript): readonly NodeOf<'command'>[];
+  /** Whether a shell that has set traps stays. `conditions` still have one, as in `EXIT INT`. A trap for SIGTERM keeps every shell. */
+  staysForTraps(shell: ShellScript['shell'], conditions: string): boolean;
 }
 
 export interface Interpreter {
@@ -118,6 +144,11 @@ export interface ShellRun {
   readonly end: { readonly atUs: number; readonly exitCode: number } | undefined;
   /** The arguments of the last program that it ran, if that program is unknown. */
   readonly guessedArgs: readonly string[] | undefined;
+  readonly guesses: Guesses;
+  /** The files that it has missed, and that may exist on a real cluster. */
+  readonly missing: readonly MissingFile[];
+  /** It has looked at a file that is only assumed to exist, so the size and the age of that file are guesses. */
+  readonly readsAssumedFile: boolean;
   /** Its file events since the checkpoint at which it began. */
   readonly files: readonly FileEvent[];
   /** Volumes that it read. A change to them may change the result. */
@@ -162,7 +193,8 @@ const NO_VOLUMES = new Map<string, never>();
 
 export function filesFor(host: ShellHost): KernelFiles {
   const { startUs, mounts = LAYER, volumes = NO_VOLUMES, by = '', startedUnixUs = 0, nowUs = startUs, from, user = ROOT_USER } = host;
-  return new KernelFiles({ mounts, volumes, by, user, folder: host.folder ?? '/', startedUnixUs, nowUs, sinceUs: from?.atUs ?? startUs });
+  const { folder = '/', assumesSoundness } = host;
+  return new KernelFiles({ mounts, volumes, by, user, folder, startedUnixUs, nowUs, sinceUs: from?.atUs ?? startUs, assumesSoundness });
 }
 
 /** Base class for a process: its host, filesystem and clock. */
@@ -221,6 +253,10 @@ export class HostedProcess {
 
   get multipliesStressMemory(): boolean {
     return this.host.multipliesStressMemory === true;
+  }
+
+  get misreadsNetcatDelay(): boolean {
+    return this.host.misreadsNetcatDelay === true;
   }
 
   get ignoresQueries(): boolean {

@@ -33,6 +33,7 @@ export interface ToolProcess extends Host, LoopHost {
   readonly runsDatabaseScripts: boolean;
   readonly runsKubectl: boolean;
   readonly multipliesStressMemory: boolean;
+  readonly misreadsNetcatDelay: boolean;
   /** The container's image name with its tag, or '' if unknown. */
   readonly image: string;
   /** Prints a line about a limit of the simulation on stderr. */

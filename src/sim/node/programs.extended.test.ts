@@ -37,8 +37,8 @@ describe('a command that is not in the image', () => {
 
   it('is not confused with an installed program that is not simulated', () => {
     expect(
-      worldWith({ image: 'postgres:16', command: ['psql', '-c', 'select 1'] }).pod('box')?.status?.containerStatuses?.[0]?.lastState,
-    ).toMatchObject({ terminated: { exitCode: 0 } });
+      worldWith({ image: 'postgres:16', command: ['psql', '-c', 'select 1'] }).pod('box')?.status?.containerStatuses?.[0],
+    ).toMatchObject({ ready: true, restartCount: 0 });
   });
 });
 
@@ -262,10 +262,12 @@ describe("containers that see each other's processes", () => {
   });
 });
 
+const MOUNTS_V = { name: 'main', image: 'nginx:1.27', volumeMounts: [{ name: 'v', mountPath: '/v' }] };
+
 it('a volume of a removed plugin keeps its pod waiting', () => {
   const world = new NodeWorld();
   const volumes = [{ name: 'v', glusterfs: { endpoints: 'cluster', path: 'v' } }];
-  world.addPod('box', { volumes, containers: [{ name: 'main', image: 'nginx:1.27' }] });
+  world.addPod('box', { volumes, containers: [MOUNTS_V] });
   world.run(10);
   expect(world.status('box')).toBe('ContainerCreating');
   expect(world.events('box').at(-1)).toMatch(
@@ -280,7 +282,7 @@ describe('a hostPath', () => {
     ['/var/log', 'File', 'file'],
   ] as const)('%s must be a %s', (path, type, name) => {
     const world = new NodeWorld();
-    world.addPod('box', { volumes: [{ name: 'v', hostPath: { path, type } }], containers: [{ name: 'main', image: 'nginx:1.27' }] });
+    world.addPod('box', { volumes: [{ name: 'v', hostPath: { path, type } }], containers: [MOUNTS_V] });
     world.run(10);
     expect(world.status('box')).toBe('ContainerCreating');
     expect(world.events('box').at(-1)).toMatch(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Pod } from '../api/generated/types.ts';
+import type { Pod, Volume } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
 import { CSI_DRIVER } from '../wire/csi-node.ts';
 import type { KubeletState } from './kubelet/state.ts';
@@ -8,6 +8,10 @@ import { NodeWorld } from './testing.ts';
 
 type Spec = NonNullable<Pod['spec']>;
 const web = (more: Partial<Spec>): Spec => ({ containers: [{ name: 'web', image: 'nginx:1.28' }], ...more });
+const mounting = (volume: Volume): Spec => ({
+  containers: [{ name: 'web', image: 'nginx:1.28', volumeMounts: [{ name: volume.name, mountPath: '/files' }] }],
+  volumes: [volume],
+});
 const configMap = (name: string, data: Readonly<Record<string, string>>): ApiObject =>
   ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace: 'default' }, data }) as ApiObject;
 
@@ -43,7 +47,7 @@ const calls = (world: NodeWorld, from: number): readonly string[] =>
 describe('configMap and secret volumes', () => {
   it('block the pod while their object is missing', () => {
     const world = new NodeWorld();
-    world.addPod('p', web({ volumes: [{ name: 'cfg', configMap: { name: 'settings' } }] }));
+    world.addPod('p', mounting({ name: 'cfg', configMap: { name: 'settings' } }));
     world.run(10);
     expect(world.status('p')).toBe('ContainerCreating');
     expect(world.events('p')).toEqual([
@@ -57,7 +61,7 @@ describe('configMap and secret volumes', () => {
 
   it('retry with a back-off that doubles from half a second', () => {
     const world = new NodeWorld();
-    world.addPod('p', web({ volumes: [{ name: 's', secret: { secretName: 'keys' } }] }));
+    world.addPod('p', mounting({ name: 's', secret: { secretName: 'keys' } }));
     world.run(33);
     const gets = world.transcript(0).filter((line) => line === 'kubelet → kube-apiserver: get secrets').length;
     expect(gets).toBe(7);
@@ -67,8 +71,8 @@ describe('configMap and secret volumes', () => {
   it('may be optional, and otherwise must contain the listed keys', () => {
     const world = new NodeWorld();
     world.put('configmaps', configMap('settings', { a: '1' }));
-    world.addPod('optional', web({ volumes: [{ name: 'cfg', configMap: { name: 'none', optional: true } }] }));
-    world.addPod('key', web({ volumes: [{ name: 'cfg', configMap: { name: 'settings', items: [{ key: 'b', path: 'b' }] } }] }));
+    world.addPod('optional', mounting({ name: 'cfg', configMap: { name: 'none', optional: true } }));
+    world.addPod('key', mounting({ name: 'cfg', configMap: { name: 'settings', items: [{ key: 'b', path: 'b' }] } }));
     world.run(10);
     expect(world.ready('optional')).toBe(true);
     expect(world.events('key')[0]).toContain('configmap references non-existent config key: b');
@@ -77,7 +81,7 @@ describe('configMap and secret volumes', () => {
   it('fetch an object once for all pods that start together', () => {
     const world = new NodeWorld();
     world.put('configmaps', configMap('settings', { a: '1' }));
-    for (const name of ['a', 'b', 'c']) world.addPod(name, web({ volumes: [{ name: 'cfg', configMap: { name: 'settings' } }] }));
+    for (const name of ['a', 'b', 'c']) world.addPod(name, mounting({ name: 'cfg', configMap: { name: 'settings' } }));
     world.run(10);
     expect(world.transcript(0).filter((line) => line === 'kubelet → kube-apiserver: get configmaps')).toHaveLength(1);
   });
@@ -88,7 +92,7 @@ describe('configMap and secret volumes', () => {
       { serviceAccountToken: { path: 'token' } },
       { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
     ];
-    world.addPod('p', web({ volumes: [{ name: 'kube-api-access-x', projected: { sources } }] }));
+    world.addPod('p', mounting({ name: 'kube-api-access-x', projected: { sources } }));
     world.run(10);
     expect(world.ready('p')).toBe(true);
   });

@@ -151,6 +151,8 @@ export interface ContainerConfig extends ContainerLimits, Privileges {
   readonly devices?: readonly DeviceClaimReference[];
   /** True if the container is expected to finish, because the pod's other containers or a Job wait for it. */
   readonly isTask?: boolean;
+  /** What the container does in a working application. If this is absent, as under Docker, a guess never averts a failure. */
+  readonly expectation?: 'keepsRunning' | 'mayFinish';
 }
 
 export interface RuntimeCondition {

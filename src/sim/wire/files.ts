@@ -1,5 +1,6 @@
 // Mounts, and the contents of a volume as a history of file events.
 import { bytesOfText } from '#lib/base/byte-text.ts';
+import type { Assumption } from '#lib/kubernetes/assumptions.ts';
 
 /** A change to a file or directory. Readers see only the events before the current time. */
 export interface FileEvent {
@@ -23,6 +24,10 @@ export interface FileEvent {
   readonly access?: Access;
   /** The process has waited for the disk, as with fsync, so the change survives a power failure. */
   readonly isSynced?: boolean;
+  /** Set if nothing that is simulated has made the file, and why it is there all the same. */
+  readonly assumption?: Assumption;
+  /** The event changes no file. It says that this program, which is not simulated, may write anything beside and below its path. */
+  readonly unknownWriter?: string;
 }
 
 /** Orders events by time, then by process, so that all readers see the same order within one microsecond. */
@@ -69,6 +74,8 @@ export interface ImageLayout {
   /** `unknown`: the path is in a directory whose entries are not listed. Undefined if it does not exist. */
   kindAt(path: string): 'file' | 'folder' | 'unknown' | undefined;
   namesIn(folder: string): readonly string[];
+  /** Whether the real image may have a path that is not listed. */
+  mayHaveUnlisted(path: string): boolean;
 }
 export const NO_FILES: readonly FileEvent[] = [];
 

@@ -25,6 +25,7 @@ const FIFTH = 'd170ab08';
 const SIXTH = '4a8b049c';
 const SEVENTH = 'f80fc7fa';
 const EIGHTH = 'aeebd697';
+const NINTH = 'd7d1b53c';
 
 const kubectl = (line: string, ...more: readonly string[]): CommandLine => ({ args: [...line.split(' '), ...more], files: [] });
 const apply = (text: string): CommandLine => ({ args: ['apply', '-f', 'file.yaml'], files: [{ name: 'file.yaml', text }] });
@@ -374,6 +375,30 @@ export const RULE_SCENARIOS: Readonly<Record<string, RuleScenario>> = {
       { type: 'schedulerConfigure', yaml: 'profiles: [{schedulerName: default-scheduler}, {schedulerName: second}]' },
     ],
   },
+  shellExec: {
+    savedBy: NINTH,
+    commands: [pod('web', `image: "nginx:alpine", command: [sh, -c, "nginx -g 'daemon off;'\\n"]`), kubectl('delete pod web --wait=false')],
+  },
+  assumedSoundness: {
+    savedBy: NINTH,
+    // The second pod is created only once the first is ready.
+    commands: [
+      apply(`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: mailer}, spec: {replicas: 2, selector: {matchLabels: {app: mailer}},
+        template: {metadata: {labels: {app: mailer}}, spec: {containers: [
+          {name: mailer, image: "anna/mailer:v2", readinessProbe: {exec: {command: [cat, /tmp/ready]}}}]}}}}`),
+    ],
+  },
+  unusedVolumes: { savedBy: NINTH, commands: [pod('web', 'image: nginx', 'volumes: [{name: spare, secret: {secretName: absent}}]')] },
+  netcatDelay: { savedBy: NINTH, commands: [WEB, runOnce('nc -q 1 -z web 80')] },
+  switchValues: {
+    savedBy: NINTH,
+    commands: [
+      MYSQL,
+      kubectl('run pool --image=anna/pool:v1 --env=MYSQL_LOG_HOSTNAME=true --port=80 --expose'),
+      runOnce('wget -T 5 -O- pool'),
+    ],
+  },
+  earlyTags: { savedBy: NINTH, commands: [kubectl('run db --image=postgres:10.4 --restart=Never')] },
   nfsVolumes: {
     savedBy: FOURTH,
     commands: [

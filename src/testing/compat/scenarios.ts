@@ -133,6 +133,12 @@ function courseCluster(user: User): void {
   user.kubectl('run lister --image=bitnami/kubectl --restart=Never -- get pods', 30);
 }
 
+function assumedPrograms(user: User): void {
+  user.kubectl('create deployment lookout --image=redis:7 --replicas=2 -- redis-sentinel');
+  user.kubectl('create job dump --image=postgres:16 -- pg_dump shop', 30);
+  user.kubectl(`delete pod ${user.podName('lookout', 1)}`, 45);
+}
+
 const COURSE_CHANGE = planClusterChange(configOf(3), { nodeNames: ['master', 'worker01'], isPromptOnNode: true });
 
 interface Scenario {
@@ -148,6 +154,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   'endless-programs': { config: configOf(3), play: endlessPrograms },
   'replaced-machine': { config: configOf(3), play: replacedMachine },
   'course-cluster': { config: changedConfig(configOf(3), COURSE_CHANGE), play: courseCluster },
+  'assumed-programs': { config: configOf(3), play: assumedPrograms },
 };
 
 export function playScenario({ config, play }: Scenario): WorldHost {

@@ -27,6 +27,7 @@ import {
   WAIT_FOR_TABLE,
   WEB,
   WRITE_STATIC_POD,
+  WRITTEN_SITE,
   affinity,
   autoscaled,
   caller,
@@ -85,6 +86,8 @@ import {
   UNEVEN_LOAD,
   ZONE,
   daemons,
+  diskOn,
+  NEEDS_DNS,
   inZone,
   preferring,
   replicas,
@@ -387,6 +390,7 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
       pod({ image: 'mysql:8.4', envFrom: [{ secretRef: { name: 'menu' } }] }),
     ]),
   ],
+  secretPlainText: [marks('password', [object('v1', 'Secret', { data: { password: 'changeme' } })])],
   passwordSpace: [
     marks('password', [
       object('v1', 'ConfigMap', { data: { 'application.properties': 'spring.datasource.password=walnut \n' } }),
@@ -455,6 +459,28 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
       pod({}, affinity('nodeAffinity', { nodeSelectorTerms: [{ matchExpressions: [{ key: 'disk', operator: 'In', values: ['ssd'] }] }] })),
     ]),
   ],
+  nodeLabelPrefix: [marks('zone', [running({}, { nodeSelector: { zone: 'zone-a' } })])],
+  unknownNode: [
+    marks('worker01', [running({}, { nodeName: 'worker01' })]),
+    marks('worker01', [running({}, { nodeSelector: { [HOSTNAME]: 'worker01' } })]),
+    marks('worker01', [
+      running(
+        {},
+        affinity('nodeAffinity', {
+          nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: ['worker01'] }] }],
+        }),
+      ),
+    ]),
+  ],
+  volumeUnknownNode: [
+    marks('worker01', [diskOn(HOSTNAME, 'worker01'), ...claiming({ storageClassName: 'menu' })]),
+    marks('worker01', [
+      storageClass('kubernetes.io/no-provisioner', LATE),
+      diskOn(HOSTNAME, 'worker01'),
+      ...claiming({ storageClassName: 'menu' }),
+    ]),
+  ],
+  volumeUnknownZone: [marks('us-east-1a', [diskOn(ZONE, 'us-east-1a'), ...claiming({ storageClassName: 'menu' })])],
   runtimeClassLabel: [
     marks('runtimeClassName', [
       object('node.k8s.io/v1', 'RuntimeClass', { handler: 'runc', scheduling: { nodeSelector: { sandbox: 'gvisor' } } }),
@@ -507,7 +533,7 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
   spreadAfterRemoval: [steps([replicas(10, spreadBy(ZONE))], 'kubectl scale deployment menu --replicas=3')],
   placementTopology: [marks('rack', [pod({}, affinity('podAntiAffinity', [{ labelSelector: SELECTOR, topologyKey: 'rack' }]))])],
   placementSelector: [marks('labelSelector', [replicas(2, spreadBy(ZONE, { labelSelector: { matchLabels: { app: 'meun' } } }))])],
-  placementNamespace: [marks('labelSelector', [replicas(1, AVOIDS_DNS)])],
+  placementNamespace: [marks('labelSelector', [replicas(1, AVOIDS_DNS)]), marks('labelSelector', [replicas(1, NEEDS_DNS)])],
   placementAnnotation: [marks('scheduler.alpha', [running({}, {}, ANNOTATED_AFFINITY)])],
   nodeNameSkipsTaint: [steps(`kubectl ${REPAIR_TAINT}`, [NEIGHBOUR])],
   taintFilterDisabled: [
@@ -518,6 +544,11 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
   ],
   cordonTolerated: [steps('kubectl cordon node-2', [running({}, TOLERATES_ALL)])],
   memoryUnrequested: [marks('containers', [running({}, {}, USES_6GI)])],
+  preferencePrefix: [
+    marks('zone', [
+      running({}, preferring('nodeAffinity', { preference: { matchExpressions: [{ key: 'zone', operator: 'In', values: ['zone-a'] }] } })),
+    ]),
+  ],
   placementPreference: [
     marks('disk', [pod({}, preferring('nodeAffinity', { preference: { matchExpressions: [{ key: 'disk', operator: 'Exists' }] } }))]),
   ],
@@ -632,6 +663,19 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
   skippedStep: [steps([pod({ image: 'menu-api:v1' })], 'docker compose build')],
   unsimulated: [steps([pod({ image: 'alpine/helm', command: ['sh', '-c', 'helm version; sleep 900'] })])],
   standInProbes: [steps([pod({ image: 'astudent/menu:v1', livenessProbe: { httpGet: { path: '/health', port: 80 } } })])],
+  assumedRunning: [steps([pod({ image: 'redis:7', command: ['redis-sentinel'] })])],
+  assumedSuccess: [steps([pod({}, { initContainers: [{ name: 'dump', image: 'postgres:16', command: ['pg_dump'] }] })])],
+  assumedProbe: [steps([pod({ image: 'astudent/menu:v1', readinessProbe: { exec: { command: ['pgrep', 'celery'] } } })])],
+  assumedFile: [steps([pod({ image: 'astudent/menu:v1', readinessProbe: { exec: { command: ['cat', '/tmp/up'] } } })])],
+  assumedPages: [steps([WRITTEN_SITE])],
+  assumedImageFile: [steps([pod({ ...postgres(11), command: ['sh', '-c', '/docker-entrypoint.sh postgres'] })])],
+  unsimulatedWriter: [
+    steps([
+      ...granting({ verbs: ['patch'] }, { kind: 'ServiceAccount', name: 'default' }),
+      pod({ image: 'astudent/elector:v1' }),
+      object('v1', 'Service', { spec: { selector: { app: 'menu', role: 'leader' }, ports: [{ port: 80 }] } }),
+    ]),
+  ],
   unsimulatedProgram: [
     marks('command', [pod({ image: 'busybox:1.36', command: ['awk', 'BEGIN { print 1 > "/tmp/count" }'] })]),
     marks('command', [pod({}, { initContainers: [{ name: 'wait', image: 'mysql:8.4', command: ['sh', '-c', WAIT_FOR_TABLE] }] })]),

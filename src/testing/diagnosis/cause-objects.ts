@@ -46,6 +46,11 @@ export const SELECTOR = { matchLabels: { app: 'menu' } };
 export const REPLICATED = { selector: SELECTOR, template: { metadata: { labels: SELECTOR.matchLabels }, spec: { containers: [NGINX] } } };
 export const SITES = { mountPath: '/etc/nginx/conf.d' };
 export const SERVICE = object('v1', 'Service', { spec: { ports: [{ name: 'web', port: 80 }] } });
+const PAGES = { volumeMounts: [{ name: 'pages', mountPath: '/usr/share/nginx/html' }] };
+export const WRITTEN_SITE = pod(PAGES, {
+  initContainers: [{ name: 'build', image: 'astudent/builder:v1', ...PAGES }],
+  volumes: [{ name: 'pages', emptyDir: {} }],
+});
 export const TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 export const RBAC = 'rbac.authorization.k8s.io/v1';
 

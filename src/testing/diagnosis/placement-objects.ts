@@ -34,6 +34,14 @@ export function inZone(zone: string): readonly object[] {
   return [{ ...volume({ storageClassName: zone, nodeAffinity }), metadata: { name: zone } }, claim({ storageClassName: zone }, zone)];
 }
 
+/** A volume of the class menu, on the nodes with a label. */
+export function diskOn(key: string, value: string): object {
+  const nodeAffinity = { required: { nodeSelectorTerms: [{ matchExpressions: [{ key, operator: 'In', values: [value] }] }] } };
+  return volume({ storageClassName: 'menu', nodeAffinity });
+}
+
+export const NEEDS_DNS = affinity('podAffinity', [{ labelSelector: { matchLabels: { 'k8s-app': 'kube-dns' } }, topologyKey: ZONE }]);
+
 export const usingClaims = (...names: readonly string[]): object => ({
   volumes: names.map((name) => ({ name, persistentVolumeClaim: { claimName: name } })),
 });

@@ -13,7 +13,8 @@ const CASES: readonly (readonly [string, readonly string[], boolean])[] = [
   ['nginx:1.27', ['bash', '-c', `${NGINX} | tee /tmp/log`], false],
   ['nginx:1.27', ['sh', '-c', `trap 'exit 0' TERM; ${NGINX} & wait`], true],
   ['nginx:1.27', ['sh', '-c', `exec sh -c "exec ${NGINX}"`], true],
-  ['nginx:1.27-alpine', ['sh', '-c', `date\n${NGINX}\n`], true],
+  ['nginx:1.27-alpine', ['sh', '-c', `date\n${NGINX}\n`], false],
+  ['nginx:1.27-alpine', ['sh', '-c', `date\n${NGINX}`], true],
   ['nginx:1.27-alpine', ['sh', '-c', `${NGINX}; date`], false],
   ['nginx:1.27-alpine', ['sh', '-c', `${NGINX} & wait`], false],
   ['nginx:1.27-alpine', ['sh', '-c', 'nginx; sleep 9000'], false],
@@ -24,6 +25,7 @@ const CASES: readonly (readonly [string, readonly string[], boolean])[] = [
   ['httpd:2.4', ['httpd-foreground'], true],
   // The shell of an unknown image may replace itself.
   ['astudent/app:v1', ['sh', '-c', './migrate && ./server'], true],
+  ['astudent/app:v1', ['sh', '-c', './migrate\n./server\n'], true],
 ];
 
 test('a server stops on SIGTERM only if no shell stays in front of it', () => {
@@ -37,6 +39,16 @@ test('a server stops on SIGTERM only if no shell stays in front of it', () => {
   cluster.run(['delete', 'pods', '--all', '--wait=false'], 15);
   const left = cluster.kubectl('get pods -o name').split('\n');
   expect(CASES.map(([image, command], index) => [image, command, !left.includes(`pod/p${index}`)])).toEqual(CASES);
+});
+
+test.each([
+  ['sleep 9000', 'sleep 9000'],
+  ['sleep 9000\n', 'sh -c sleep 9000'],
+])('ps shows the process that is PID 1: %j', (script, first) => {
+  const cluster = new PageCluster();
+  cluster.apply([pod('idle', { image: 'busybox:1.36', command: ['sh', '-c', script] })], 20);
+
+  expect(cluster.run(['exec', 'idle', '--', 'ps'])).toMatch(new RegExp(`^ +1 root +\\S+ ${first}`, 'm'));
 });
 
 test.each([

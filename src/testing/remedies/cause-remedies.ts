@@ -22,9 +22,10 @@ import {
   postgres,
   script,
   volume,
+  claiming,
 } from '../diagnosis/cause-objects.ts';
 import { HOSTNAME, TOLERATES_ALL, condition, nodeTerms, podRule, running } from '../diagnosis/defeated-objects.ts';
-import { ZONE, requesting, spreadBy } from '../diagnosis/placement-objects.ts';
+import { ZONE, diskOn, requesting, spreadBy } from '../diagnosis/placement-objects.ts';
 import { service } from '../diagnosis/student.ts';
 import type { Step } from './patient.ts';
 import {
@@ -107,6 +108,16 @@ const OVERCOMMITTED: readonly Step[] = [
 ];
 const REQUEST_USE: readonly Step[] = [container({ resources: { requests: { memory: '3950Mi' } } }, { nodeSelector: null }), AFTER_PRESSURE];
 const WRITE_LESS = container({ command: ['sh', '-c', 'fallocate -l 10M /files/big; sleep 3600'] });
+
+const LOOK_IN_KUBE_SYSTEM = retype('"topologyKey"', '"namespaces":["kube-system"],"topologyKey"');
+const FULL_ZONE_KEY = retype('"zone"', `"${ZONE}"`);
+const NAME_NODE_1 = retype('worker01', 'node-1');
+
+/** Deletes a pod, its claim and its volume, and applies them again with the volume in another place. */
+const moveDisk = (key: string, value: string): readonly Step[] => [
+  'kubectl delete pod,pvc,pv menu',
+  [diskOn(key, value), ...claiming({ storageClassName: 'menu' })],
+];
 
 export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
   otherNamespace: [follow([object('v1', 'ConfigMap', {})])],
@@ -248,6 +259,7 @@ export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
   variableOfImage: [follow(retype('PASWORD', 'PASSWORD'))],
   variableOfSpring: [follow(retype('PROFILE_', 'PROFILES_'))],
   secretNewline: [follow(retype(btoa('top\n'), btoa('top')))],
+  secretPlainText: [follow(retype('"data"', '"stringData"'))],
   passwordSpace: [follow(retype('walnut ', 'walnut'), recreate('menu'))],
   noHeadless: [follow([object('v1', 'Service', { spec: { clusterIP: 'None', selector: SELECTOR.matchLabels } })])],
 
@@ -298,7 +310,12 @@ export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
   runtimeClassLabel: TRIED,
   hostNetworkPort: TRIED,
   nodeTopology: [follow(BY_HOST)],
-  nodeTopologyPrefix: [follow(retype('"zone"', `"${ZONE}"`))],
+  nodeTopologyPrefix: [follow(FULL_ZONE_KEY)],
+  nodeLabelPrefix: [follow(FULL_ZONE_KEY)],
+  preferencePrefix: [follow(FULL_ZONE_KEY)],
+  unknownNode: [follow(NAME_NODE_1, wait(60)), given(1, NAME_NODE_1), given(2, NAME_NODE_1)],
+  volumeUnknownNode: [follow(...moveDisk(HOSTNAME, 'node-1')), given(1, ...moveDisk(HOSTNAME, 'node-1'))],
+  volumeUnknownZone: [follow(...moveDisk(ZONE, 'zone-a'))],
   claimNeedsScheduler: [follow([volume({ storageClassName: 'menu' })], podSpec(SERVE_ON_NODE_2))],
   claimInUse: [
     follow([claim({}, 'own')], podSpec({ volumes: [{ name: 'files', persistentVolumeClaim: { claimName: 'own' } }] })),
@@ -327,7 +344,7 @@ export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
   spreadAfterRemoval: TRIED,
   placementTopology: [follow(BY_HOST)],
   placementSelector: [follow(retype('meun', 'menu'))],
-  placementNamespace: [follow(retype('"topologyKey"', '"namespaces":["kube-system"],"topologyKey"'))],
+  placementNamespace: [follow(LOOK_IN_KUBE_SYSTEM), given(1, LOOK_IN_KUBE_SYSTEM)],
   placementAnnotation: [
     follow(change('Deployment', { spec: { template: { metadata: { annotations: null }, spec: { affinity: { nodeAffinity: {} } } } } })),
   ],
@@ -426,6 +443,13 @@ export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
   // Limits of the simulator.
   unsimulated: NO_ADVICE,
   standInProbes: NO_ADVICE,
+  assumedRunning: NO_ADVICE,
+  assumedSuccess: NO_ADVICE,
+  assumedProbe: NO_ADVICE,
+  assumedFile: NO_ADVICE,
+  assumedPages: NO_ADVICE,
+  assumedImageFile: NO_ADVICE,
+  unsimulatedWriter: NO_ADVICE,
   skippedStep: NO_ADVICE,
   unsimulatedProgram: [given(0, container({ command: SLEEP })), given(1, podSpec({ initContainers: null }))],
   unsimulatedVolume: [

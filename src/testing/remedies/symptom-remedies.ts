@@ -316,10 +316,10 @@ export const SYMPTOM_REMEDIES: Readonly<Record<SymptomRemedy, Row>> = {
       ),
     ),
   ],
-  nodeGone: [given([[pod({}, { nodeName: 'node-9' })]], wait(60))],
+  nodeGone: [given([stop(CONTROLLERS), REMOVE_MACHINE, [pod({}, { nodeName: 'node-2' })]], start(CONTROLLERS), wait(90))],
   nodeGone_inTemplate: [
-    given([[running({}, { nodeName: 'node-9' })]], podSpec({ nodeName: null }), wait(60)),
-    given([[running({}, { nodeName: 'node-9' })]], podSpec({ nodeName: 'node-1' }), wait(60)),
+    given([REMOVE_MACHINE, [running({}, { nodeName: 'node-2' })]], podSpec({ nodeName: null }), wait(60)),
+    given([REMOVE_MACHINE, [running({}, { nodeName: 'node-2' })]], podSpec({ nodeName: 'node-1' }), wait(60)),
   ],
   noKubelet: [
     given([stop(CONTROLLERS), { type: 'kubeletStop', node: 'node-2' }], { type: 'kubeletStart', node: 'node-2' }, start(CONTROLLERS)),

@@ -25,6 +25,7 @@ export const DIALECTS: Readonly<Record<string, Writer>> = {
   slides: (block) => ['.lab[', ...fence(block), ']', '', '<!--', ...DECOY, '-->', '---', 'class: center'],
   Killercoda: (block) => fence(block).with(-1, block.language === 'bash' ? '```{{exec}}' : '```{{copy}}'),
   'MkDocs tabs': (block) => ['=== "Linux"', '', ...prefixed('    ', fence(block)), '', '=== "Windows"', '', ...prefixed('    ', DECOY)],
+  'MkDocs blocks': (block) => ['/// tab | kind', ...DECOY, '///', '/// tab | minikube', '    select: true', ...fence(block), '///'],
   'MkDocs note': (block) => ['!!! example "Try it"', ...prefixed('    ', fence(block))],
   Docusaurus: (block) => [
     '<Tabs>',

@@ -5,6 +5,7 @@ import type { ApiObject } from '#sim/api/meta.ts';
 import { weighCalls } from '#sim/net/call-needs.ts';
 import { HostNames } from '#sim/net/host-names.ts';
 import type { LatestCall } from '#sim/node/network/latest-calls.ts';
+import { usesUnknownInput } from '../reading/assumptions.ts';
 import type { ClusterReader } from '../reading/cluster-reader.ts';
 import { templateOf } from '#sim/api/pod-template.ts';
 import { engineOf, enginesOf } from '#lib/calls/engines.ts';
@@ -112,7 +113,7 @@ class CallFinder {
       });
       const matches = calls.filter((call) => call.stated && call.stated.role !== 'browser' && isSameCall(call, made, routed));
       for (const call of confirmedBy(made, matches)) calls[calls.indexOf(call)] = { ...call, ...this.observed(call.end, made) };
-      if (matches.length === 0 && !made.isProxied && !made.stated) calls.push(this.madeOnly(caller, made, routed, pods));
+      if (matches.length === 0 && !made.isProxied && !made.stated) calls.push(...this.madeOnly(caller, made, routed, pods));
     }
 
     const isToItself = ({ targets }: CheckedCall): boolean => targets.length === 1 && targets[0] === workload;
@@ -180,13 +181,16 @@ class CallFinder {
     return { made, keepsFailing, end: keepsFailing && shouldWork ? { type: made.isNotSimulated ? 'notSimulated' : 'unexplained' } : end };
   }
 
-  private madeOnly({ workload }: Caller, made: LatestCall, routed: RoutedCall, pods: readonly Pod[]): CheckedCall {
+  private madeOnly({ workload }: Caller, made: LatestCall, routed: RoutedCall, pods: readonly Pod[]): readonly CheckedCall[] {
     const pod = pods.find(({ metadata }) => metadata.name === made.pod);
     const waiting = pod?.status?.initContainerStatuses?.find(({ ready }) => !ready);
     const container = waiting?.name ?? templateOf(workload).spec?.containers[0]?.name ?? '';
+    // A script may have built the name from an output that is empty only here.
+    if (routed.end.type === 'unknownHost' && pod && usesUnknownInput(this.cluster.kernel, pod, container)) return [];
+
     const isOver = pod?.status?.phase === 'Succeeded' || made.outcome === 'answered' || (pod !== workload && !this.made.isRecent(made));
     const targets = this.names.services.workloadsBehind(routed.service);
-    return { ...routed, ...this.observed(routed.end, made), caller: workload, container, targets, isOver };
+    return [{ ...routed, ...this.observed(routed.end, made), caller: workload, container, targets, isOver }];
   }
 }
 

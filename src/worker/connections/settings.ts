@@ -77,6 +77,7 @@ class SettingsReader {
       placeOfFact: ({ file, line, text }) => ({ ...this.ownPlace('image', text), source: { file, line, text } }),
       annotation: this.annotation(),
       hasFlatPlaceholders: !clusterHasRule(this.cluster, 'nestedPlaceholders'),
+      callsSwitches: !clusterHasRule(this.cluster, 'switchValues'),
     };
   }
 

@@ -7,6 +7,7 @@ import type { ApiObject } from '#sim/api/meta.ts';
 import type { ClusterReader } from '../reading/cluster-reader.ts';
 import { topLevelWorkloads } from '../reading/owners.ts';
 import { isPreinstalled, userObjects } from '../reading/user-objects.ts';
+import { withUnknownWriter } from './access/unknown-writers.ts';
 import type { Examination } from './examination.ts';
 import { explainedBy, merged, objectName } from './finding.ts';
 import { CLUSTER_RULES, EXAMINED_RESOURCES, applyRules, settingFindings } from './rules.ts';
@@ -18,6 +19,11 @@ const RANKS: Readonly<Record<Verdict, number>> = { problem: 0, note: 2, notSimul
 /** A limit of the simulator that stops something comes right after the problems. */
 const rankOf = ({ verdict, symptom }: Finding): number => (verdict === 'notSimulated' && symptom ? 1 : RANKS[verdict]);
 const ranked = (findings: readonly Finding[]): readonly Finding[] => merged(findings).toSorted((a, b) => rankOf(a) - rankOf(b));
+
+/** Turns a problem into a limit of the simulator, if it may follow from a step or a program that did not run. */
+function withLimits(cluster: ClusterReader, finding: Finding): Finding {
+  return withUnknownWriter(cluster, withSkippedStep(cluster, finding));
+}
 
 /** The diagnosis of a cluster at one moment. Each object is examined once, when it is first asked about. */
 export class Diagnosis implements Examination {
@@ -38,7 +44,7 @@ export class Diagnosis implements Examination {
   }
 
   of(object: ApiObject): readonly Finding[] {
-    const findings = this.findings.get(object) ?? ranked(applyRules(this, object).map((finding) => withSkippedStep(this.cluster, finding)));
+    const findings = this.findings.get(object) ?? ranked(applyRules(this, object).map((finding) => withLimits(this.cluster, finding)));
     this.findings.set(object, findings);
     return findings;
   }
@@ -50,7 +56,7 @@ export class Diagnosis implements Examination {
     // Workloads may call each other, so the failures are stored before their roots are looked for.
     const observed = workloadFailures(this, workload);
     this.failures.set(workload, observed);
-    const failures = explainedBy(observed, () => settingFindings(this, workload)).map((finding) => withSkippedStep(this.cluster, finding));
+    const failures = explainedBy(observed, () => settingFindings(this, workload)).map((finding) => withLimits(this.cluster, finding));
     this.failures.set(workload, failures);
     return failures;
   }

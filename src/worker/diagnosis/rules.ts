@@ -10,6 +10,7 @@ import { componentFindings } from './cluster/component-findings.ts';
 import { budgetFindings } from './scheduling/drain-findings.ts';
 import { placementNotes } from './scheduling/placement-notes.ts';
 import { blindSpotNotes } from './scheduling/scheduler-blind-spots.ts';
+import { daemonSetKeyNotes } from './scheduling/scheduling-causes.ts';
 import { tolerationNotes } from './scheduling/timed-tolerations.ts';
 import { dataNotes } from './storage/data-findings.ts';
 import { diskNotes } from './storage/disk-notes.ts';
@@ -42,6 +43,7 @@ function workloadFindings(examination: Examination, workload: ApiObject): readon
     ...diskNotes(examination, workload),
     ...workloadNotes(examination, workload),
     ...placementNotes(examination, workload),
+    ...daemonSetKeyNotes(examination, workload),
     ...blindSpotNotes(examination, workload),
     ...tolerationNotes(examination, workload),
   ];

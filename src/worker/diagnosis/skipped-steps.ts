@@ -31,7 +31,7 @@ function missingImage({ symptom, cause }: Finding): string | undefined {
 }
 
 /** A finding that knows the name or the namespace that was meant is the user's own slip. */
-const isSlip = ({ fix, cause }: Finding): boolean => fix !== undefined || cause?.code === 'otherNamespace';
+export const isSlip = ({ fix, cause }: Finding): boolean => fix !== undefined || cause?.code === 'otherNamespace';
 
 /** Whether a finding comes from a Secret that is missing, or whose values a stand-in has invented. */
 function isFromSecret({ symptom, fields }: Finding, secret: string): boolean {
@@ -144,7 +144,10 @@ const CONSEQUENCES: Readonly<Record<StepEffect, Consequences>> = {
           : undefined,
   },
   nodes: {
-    inFinding: ({ cause }) => (cause?.code === 'nodeLabel' && TOOL_LABEL.test(cause.params.label) ? cause.params.label : undefined),
+    inFinding({ cause, symptom }) {
+      if (cause?.code === 'unknownNode' && symptom?.code !== 'nodeGone') return `kubernetes.io/hostname=${cause.params.node}`;
+      return cause?.code === 'nodeLabel' && TOOL_LABEL.test(cause.params.label) ? cause.params.label : undefined;
+    },
     inError: /nodes "(minikube[^"]*|[^"]*-(?:control-plane|worker\d*))" not found/,
   },
   nodeFiles: { inFinding: ({ cause }) => (cause?.code === 'mountHostPath' ? cause.params.path : undefined) },

@@ -1,7 +1,9 @@
 // Answers the queries for findings.
+import type { Unsimulated } from '#lib/kubernetes/unsimulated.ts';
 import type { DiagnosisAnswer, FindingsAnswer } from '#protocol/diagnosis.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
 import { Diagnosis } from '../diagnosis/diagnosis.ts';
+import { assumptionsIn } from '../reading/assumptions.ts';
 import { ClusterReader } from '../reading/cluster-reader.ts';
 import { imageUse, imagesOf } from '../reading/stand-ins.ts';
 import { unsimulatedIn } from '../reading/unsimulated.ts';
@@ -21,10 +23,13 @@ export function diagnosisAnswer(kernel: Kernel, etcdKey: string, isUnderWay = fa
 
   const pods = diagnosis.cluster.podsOf(object);
   const images = new Set(pods.flatMap(imagesOf));
+  // A finding says already what is assumed of such a program.
+  const assumed = pods.slice(0, 1).flatMap((pod) => assumptionsIn(kernel, pod).slice(0, 1));
+  const isExplained = ({ name }: Unsimulated): boolean => assumed.some((each) => 'program' in each && each.program === name);
   return {
     type: 'diagnosis',
     findings: diagnosis.of(object),
     images: [...images].map((image) => imageUse(kernel, image)),
-    unsimulated: unsimulatedIn(kernel, pods),
+    unsimulated: unsimulatedIn(kernel, pods).filter((item) => !isExplained(item)),
   };
 }

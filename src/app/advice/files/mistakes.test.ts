@@ -99,6 +99,24 @@ test.each<[text: string, line: number, says: string]>([
   expect(objectsOf(mistakes[0]?.mended?.())).toEqual(objectsOf(SHOP));
 });
 
+test('a gap that is left unfilled is not taken for a field without its colon', () => {
+  const text = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: site\nspec:\n  selector:\n    TODO\n  ports:\n    - port: 80\n';
+  const mistakes = findMistakes(text, true);
+
+  expect(mistakes).toMatchObject([{ sentence: 'Line 7 still says TODO. Replace each TODO in the file first.' }]);
+  expect(mistakes[0]?.mended).toBeUndefined();
+});
+
+const FIELD_LINES = SHOP.split('\n').flatMap((text, index) => (text.includes(':') ? { text, line: index + 1 } : []));
+
+test.each(FIELD_LINES)('the lost colon of line $line is blamed on that line', ({ text, line }) => {
+  const lines = SHOP.split('\n').with(line - 1, text.replace(':', ''));
+  const mistakes = findMistakes(lines.join('\n'), true);
+
+  expect(mistakes).toMatchObject([{ sentence: expect.stringContaining('needs a colon'), range: { startLine: line } }]);
+  expect(mistakes[0]?.mended?.()).toBe(SHOP);
+});
+
 test.each([
   ['flattened-labels', true, 4, 'indentation is lost', '  labels:\n    tier: front\n'],
   ['long-dash', true, 9, 'long dash', '    - name: main\n'],

@@ -9,6 +9,7 @@ import { type Advice, MAX_DOCUMENT_LENGTH, MAX_FILE_LENGTH } from './documents.t
 import { ensureSchema } from './known-schema.ts';
 import type { DocumentMistake } from './document-mistake.ts';
 import { findIndentationMistake } from './indentation.ts';
+import { findMissingColon } from './missing-colon.ts';
 import { hasFewerFaults, withHelpfulFix } from './progress.ts';
 import type { Span } from './edits.ts';
 import { withoutTabs } from './tabs.ts';
@@ -76,8 +77,9 @@ function findInDocument(text: string, start: number, end: number, isRefused: boo
     return { ...finding, at, edits: finding.edits.map((edit) => shiftEdit(edit, start)), explains: explains ?? at };
   };
   // kubectl accepts the duplicate keys that a missing dash leaves, but this parser reports them.
-  const indentation = isRefused || document.errors.length > 0 ? findIndentationMistake(source) : undefined;
-  if (indentation) return [place(indentation, [start, end])];
+  const isFaulty = isRefused || document.errors.length > 0;
+  const structural = isFaulty ? (findMissingColon(source) ?? findIndentationMistake(source)) : undefined;
+  if (structural) return [place(structural, [start, end])];
   return document.errors.length > 0 ? [] : findValueMistakes(source, document).map((finding) => place(finding));
 }
 

@@ -28,7 +28,6 @@ describe("common syntax mistakes are found at kubectl's error line and fixed", (
   test.each([
     ['no space after a colon', 'name: web', 'name:web', '4 Line 4 needs a space after the “:”. mended'],
     ['no space after a dash', '- port', '-port', '9 Line 9 needs a space after the “-”. mended'],
-    ['no colon', 'metadata:', 'metadata', '3 metadata on line 3 needs a colon after it. mended'],
     [
       'a template',
       'name: web',

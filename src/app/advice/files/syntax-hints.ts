@@ -3,7 +3,7 @@ import type { Advice } from './documents.ts';
 import { adviceText } from '../texts.ts';
 
 interface Rule {
-  readonly kind: 'template' | 'gap' | 'reserved' | 'tag' | 'colon' | 'noColon' | 'openQuote' | 'column';
+  readonly kind: 'template' | 'gap' | 'reserved' | 'tag' | 'colon' | 'openQuote' | 'column';
   readonly pattern: RegExp;
   /** The rule applies only if kubectl's error matches, because such a line can otherwise be valid. */
   readonly said?: RegExp;
@@ -23,7 +23,6 @@ const rules: readonly Rule[] = [
   { kind: 'reserved', pattern: /: +(?<found>[@`%])/, mend: quoted },
   { kind: 'tag', pattern: /^[ -]*image: +(?<found>[\w./-]+:) +[\w.-]+\s*$/, mend: (line) => line.replace(/: +(?=\S+\s*$)/, ':') },
   { kind: 'colon', pattern: new RegExp(String.raw`^${KEY}: +[^"'[{|>\s].*?(?<found>:)(?: |$)`), mend: quoted, said: /mapping values/ },
-  { kind: 'noColon', pattern: /^[ -]*(?<found>[A-Za-z][\w./-]*)\s*$/, mend: (line) => `${line.trimEnd()}:`, said: /expected ':'/ },
 ];
 
 const OPEN_QUOTE: Rule = {

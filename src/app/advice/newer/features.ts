@@ -1,12 +1,15 @@
 // The fields, values and kinds that work by default only in a newer Kubernetes than the simulated one, and the defaults that change.
-// An upgrade removes the entries of its release, and adds those of later ones. Features that are off by default are not listed.
+// An upgrade removes the entries of its release, and adds those of later ones. Of the features that are off by default, only
+// two that users often meet are listed.
 
 /** The subject of the fields that a pod and every pod template have. */
 export const POD_SPEC = 'PodSpec';
 
 export interface NewerFeature {
-  /** The minor version of the release that turns it on. */
+  /** The minor version of the release that turns it on or, with `isAlpha`, of the latest release that the source describes. */
   readonly minor: number;
+  /** It is alpha and off by default in that release, and no source says when that will change. */
+  readonly isAlpha?: boolean;
   /** The pull request that the changelog names, or else the page of the feature gate. */
   readonly source: string;
   /** A kind with its group, or `POD_SPEC`. */
@@ -97,14 +100,16 @@ export const NEWER_FEATURES = {
   storageVersionMigration: { minor: 37, source: pull(138560), ...newKind('StorageVersionMigration', 'storagemigration.k8s.io', 'v1') },
 
   stopSignal: {
-    minor: 38,
+    minor: 37,
+    isAlpha: true,
     source: gate('ContainerStopSignals'),
     subject: POD_SPEC,
     fields: inContainers('lifecycle.stopSignal'),
     effect: 'dropped',
   },
   emptyDirMode: {
-    minor: 38,
+    minor: 37,
+    isAlpha: true,
     source: gate('EmptyDirVolumeMode'),
     subject: POD_SPEC,
     fields: ['volumes[].emptyDir.mode'],

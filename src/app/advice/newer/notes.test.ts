@@ -114,6 +114,12 @@ describe('each newer feature', () => {
   });
 });
 
+test.each(['stopSignal', 'emptyDirMode'] as const)('the note on %s promises no release, since its sources show only an alpha', (id) => {
+  const [note] = findNewerFeatures(stringify(MANIFESTS[id][0]));
+
+  expect(note?.sentence).toContain('is alpha, and off by default, in Kubernetes 1.37.');
+});
+
 test('a field of a pod is found in a template, also inside a List', () => {
   const cronJob = object('batch/v1', 'CronJob', { jobTemplate: { spec: { template: template({ lifecycle: { stopSignal: 'SIGINT' } }) } } });
   const text = stringify({ apiVersion: 'v1', kind: 'List', items: [podWith({}), cronJob] });

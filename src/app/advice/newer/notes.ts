@@ -83,9 +83,10 @@ function spanOfLines(text: string, { start, end }: LocatedObject['lines']): Span
   return [from + Math.max(0, text.slice(from).search(/\S/)), lineEnd < 0 ? text.length : lineEnd];
 }
 
-function sentenceFor({ minor, values, newDefault, effect }: NewerFeature, { path, value, object }: Use): string {
+function sentenceFor({ minor, isAlpha, values, newDefault, effect }: NewerFeature, { path, value, object }: Use): string {
   const field = lastName(newDefault?.field ?? path);
-  return adviceText(`newer.${effect}`, {
+  const alphaText = effect === 'dropped' ? 'alphaDropped' : 'alphaRefused';
+  return adviceText(`newer.${isAlpha ? alphaText : effect}`, {
     field,
     // A name such as `mode` says little without its parent.
     setting: values ? `${field}: ${String(value)}` : path.split('.').slice(-2).join('.'),

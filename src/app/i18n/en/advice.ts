@@ -10,7 +10,6 @@ export default {
     reserved: 'A value cannot begin with “{{found}}”. Put the value on line {{line}} in quotes.',
     tag: 'The image on line {{line}} has a space before its tag. Remove it.',
     colon: 'The value on line {{line}} contains a colon. Put it in quotes.',
-    noColon: '{{found}} on line {{line}} needs a colon after it.',
     openQuote: 'The quote on line {{line}} is never closed.',
     column: 'Line {{line}} starts in column {{found}}. All fields of an object must have the same indentation.',
     mend: 'Fix',
@@ -29,6 +28,10 @@ export default {
   newer: {
     dropped: '{{setting}} needs Kubernetes {{release}} or later. Wheelhouse behaves as {{simulated}}, which drops this field.',
     refused: '{{setting}} needs Kubernetes {{release}} or later. Wheelhouse behaves as {{simulated}}, which refuses it.',
+    alphaDropped:
+      '{{setting}} is alpha, and off by default, in Kubernetes {{release}}. Wheelhouse behaves as {{simulated}}, which drops this field.',
+    alphaRefused:
+      '{{setting}} is alpha, and off by default, in Kubernetes {{release}}. Wheelhouse behaves as {{simulated}}, which refuses it.',
     notServed: '{{kind}} in {{value}} needs Kubernetes {{release}} or later. Wheelhouse behaves as {{simulated}}, which does not serve it.',
     podRejected: '{{value}} needs Kubernetes {{release}} or later. Wheelhouse behaves as {{simulated}}, whose kubelet rejects the pod.',
     olderDefault:
@@ -132,6 +135,8 @@ export default {
     flat: 'The indentation is lost from line {{line}} on, as often happens in copying. YAML needs it to tell what belongs under what. Check the nesting once it is restored.',
     shifted: 'Line {{line}} has the wrong indentation: {{found}} belongs under {{meant}}, in line with any other fields there.',
     shiftedTop: 'Line {{line}} has the wrong indentation: {{found}} belongs at the top level.',
+    gap: 'Line {{line}} still says {{found}}. Replace each {{found}} in the file first.',
+    noColon: '{{found}} on line {{line}} needs a colon after it.',
     missingDash: 'Line {{line}} needs a dash before {{found}}, because it starts an item of the list {{meant}}.',
     extraDash:
       'The dash before {{found}} on line {{line}} starts a new item in {{meant}}. Remove it, so that {{found}} belongs to the item above.',

@@ -119,6 +119,8 @@ export default {
     noAccount: 'Create it, or correct the subject’s name and namespace.',
     volumeUnused: 'To use that volume, create the claim with storageClassName: "{{offered}}", {{modes}} and at most {{size}}.',
     secretNewline: 'Programs read it as part of the value. Encode the value with echo -n.',
+    secretPlainText:
+      'Values under data are decoded from base64, so a program gets other bytes than you wrote. Put plain text under stringData.',
     passwordSpace:
       'The space is part of the password, so a server that has it without one refuses the login. Remove it, and then replace the pods. A file in an image also needs a new build.',
     processVariable: 'Set it under env, preferably from a Secret.',
@@ -159,6 +161,13 @@ export default {
     mountKey: 'Name one of its keys, or add this one.',
     mountHostPath: 'A hostPath is on the pod’s node, not on your computer. Create it there, or use a ConfigMap or a claim.',
     nodeTopologyPrefix: 'Write the full key in topologyKey. The view shows only its last part.',
+    nodeLabelPrefix: 'Write the full key. The view shows only its last part.',
+    unknownNode: 'Write the name of one of these nodes, or remove the rule and let the scheduler choose.',
+    volumeUnknownNode:
+      'In its nodeAffinity, name the node that has the disk. That field cannot be changed, so delete the volume and its claim, and apply them again.',
+    volumeUnknownZone:
+      'In its nodeAffinity, name the zone that has the disk. That field cannot be changed, so delete the volume and its claim, and apply them again.',
+    preferencePrefix: 'The preference has no effect until it has the full key. The view shows only its last part.',
     claimNeedsScheduler:
       'The claim’s class uses WaitForFirstConsumer. Replace nodeName with a nodeSelector for kubernetes.io/hostname, and recreate the pod.',
     claimInUse: 'Give each pod its own claim, or recreate the claim with an access mode that several pods can share.',
@@ -282,9 +291,16 @@ export default {
     unsimulatedVolume:
       'It needs that storage system on a real cluster too. To go on here, use a claim of the class standard, or an emptyDir.',
     unsimulatedProvisioner: 'A real cluster needs it installed too. To go on here, create the claim with the class standard.',
+    unsimulatedWriter: 'That program’s role lets it create or change such objects, so your files may well be right.',
     unsimulatedController: 'To go on here, install the add-on for ingress-nginx, which is retired, and set ingressClassName to nginx.',
     standInProbes:
       'Wheelhouse neither runs this image nor asks a registry for its tag. The real program may fail these probes. To see one fail here, use nginx and a path that it lacks.',
+    assumedRunning: 'A stand-in runs in its place. On a real cluster, a program that ends is restarted again and again.',
+    assumedSuccess: 'Its work is not done here, and it may fail on a real cluster.',
+    assumedProbe: 'The probe or hook depends on the real program, and may fail on a real cluster.',
+    assumedFile: 'On a real cluster, check that the program writes to this very path.',
+    assumedPages: 'Every page there is found here. A real server finds only those that the program has written.',
+    assumedImageFile: 'Check the path in the real image, for example with docker run and ls.',
     unsimulated: 'The result on a real cluster may differ.',
   },
 };

@@ -70,6 +70,7 @@ export default {
   tail: 'Wheelhouse cannot follow a container log file. Use kubectl logs -f instead.',
   imageFiles: 'Wheelhouse does not simulate the files in an image',
   awkRedirect: 'Wheelhouse does not simulate output redirection in print',
+  sedFile: 'Wheelhouse does not simulate scripts in files',
   crictlHelp: 'Wheelhouse does not simulate its help',
   crictlFollow: 'Wheelhouse does not simulate logs --follow; use kubectl logs -f',
   systemctlStatus: 'Wheelhouse does not simulate status without a unit',

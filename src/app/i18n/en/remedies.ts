@@ -30,6 +30,9 @@ export default {
   notStarting: '{{count}} would not start',
   runNew: '{{running}} of {{count}} new pods run',
   uneven: 'uneven',
+  apart: 'none beside its partner',
+  onlyApart:
+    'Without the rule, the pods would run, but none beside the pods that it asks for. Check that those run, and have the rule’s labels.',
   preempts: 'preempts {{names}}',
   notEnough: 'Not enough:',
   step: {
@@ -57,6 +60,8 @@ export default {
     labelValue: 'Ask for {{key}}={{to}}',
     moreReplicas: 'Run more replicas',
     topologyKey: 'Use a label that the nodes have',
+    labelKey: 'Use the label’s full key',
+    namespaces: 'Look in the namespace {{to}}',
     replicas: 'Run fewer replicas',
     priority: 'Give it a higher priority',
     addNodes_one: 'One more node',
@@ -84,6 +89,8 @@ export default {
     labelValue: 'No node has the value that the pods ask for, but one has a similar value.',
     moreReplicas: 'With more of the pods that they must be near, more nodes can take these pods.',
     other: 'The pods of {{name}} stand in the way, so that workload is the one to change.',
+    labelKey: 'The nodes have this label only under its full key.',
+    namespaces: 'The pods that they must be near are in another namespace, which the rule has to name.',
     topologyKey: 'A rule can tell nodes apart only by a label that they have.',
     replicas: 'The workload then asks for only as many pods as can be placed.',
     priority: 'With a higher priority, the scheduler preempts other pods to make room.',

@@ -23,6 +23,12 @@ export default {
   notLoaded: 'This sheet could not be opened, because a part of the page did not load. Check the connection, and reload the page.',
   folderTooLarge:
     'The folder is too large to open whole. {{opened}} of its {{total}} other files were opened, first those that a sheet names.',
+  scenario: {
+    script: 'This script prepares the steps below. Killercoda runs it by itself.',
+    missing: 'The index names {{path}}, which is not among the opened files. Open the whole folder that has the index.',
+    noPages: 'None of the pages that {{name}} lists is among the opened files. Open the whole folder that has it.',
+    invalid: '{{name}} is not valid JSON. Correct it, and open the folder again. {{error}}',
+  },
   use: 'Use',
   useHint: 'Make this a step',
   dropHint: 'Do not use this',
@@ -55,6 +61,7 @@ export default {
     notApplied: 'No command of the sheet applies this file.',
     editSentence: 'It may ask for an edit.',
     applySentence: 'It says to apply a file, but gives no command.',
+    taskSentence: 'It asks for a change to the cluster, but gives no command.',
   },
   differs: {
     rows: 'Rows in the author’s output: {{author}}. Here: {{ours}}.',
@@ -88,6 +95,7 @@ export default {
     passed: 'Every command works.',
     again: 'Rehearse again',
     line: 'Line {{line}}',
+    inFile: 'In {{file}}',
     downloads: 'The sheet needs these files from the web:',
     download: 'Download them and rehearse again',
     notDownloaded: '{{address}} could not be downloaded. Save it in the sheet’s folder, and open that folder.',
@@ -115,5 +123,7 @@ export default {
   afterwards: 'Afterwards: {{finding}}',
   silentFailure: 'It ends with an error code, and prints nothing.',
   needsDownload: 'A rehearsal downloads nothing by itself. Put the file beside the sheet.',
+  noInternet: 'The internet is not simulated, so {{address}} is not downloaded.',
+  followsSkipped: 'It needs what an earlier line would have made, and that line did not run here: {{command}}',
   notEdited: 'The rehearsal changes nothing here, so later lines may go differently.',
 } as const;

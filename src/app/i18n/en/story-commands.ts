@@ -201,4 +201,5 @@ export default {
   request_unknownOutside: 'Your terminal is outside the cluster and cannot resolve {{host}}, so it sent no request.',
   request_gaveUp: 'No answer came in time, so the request timed out.',
   request_unresolved: 'The name {{host}} could not be resolved to an address.',
+  request_unresolved_pod: '{{host}} is a pod, and other pods cannot find it by its name. A Service gives it a name in DNS.',
 } as const;

@@ -273,7 +273,8 @@ export default {
   object_condition: '{{kind}} {{name}} is stored, but its condition {{type}} is not met.',
   object_recreated: '{{kind}} {{name}} was deleted, but a controller has created it again.',
   object_removedAgain: '{{kind}} {{name}} was stored, and has since been removed.',
-  object_removedAgain_noNode: 'Pod {{name}} has been deleted, because its nodeName {{node}} is not a node of this cluster.',
+  object_removedAgain_noNode:
+    'Pod {{name}} has been deleted, because its nodeName {{node}} is not a node of this cluster. Its nodes are {{nodes}}.',
   object_removedAgain_surplus: 'Pod {{name}} matched the selector of {{owner}}, which had enough pods and deleted it.',
   object_record: '{{kind}} {{name}} is stored. It is only a record, so it starts nothing by itself.',
   object_namedByOthers: '{{kind}} {{name}} is stored. It takes effect through the objects that use it.',

@@ -62,6 +62,7 @@ Tab completes a word, the up arrow recalls earlier commands, Ctrl+C interrupts a
     images:
       'This use of {{name}} is not simulated. Build an image into the cluster with minikube image build -t app:v1 . or load one with minikube image load app:v1 or kind load docker-image app:v1',
     nodeUsage: 'minikube node add only adds a worker here, and takes no options. For other nodes, click Nodes in the top bar.',
+    dashes: 'minikube takes the flags before -- for its own. Put -- after the word kubectl, as in minikube kubectl -- get pods -A',
     fixedNodes: 'This lesson does not let you add nodes.',
     buildUsage: 'minikube image build needs a tag and a directory here: minikube image build -t app:v1 .',
     other:
@@ -115,6 +116,8 @@ Tab completes a word, the up arrow recalls earlier commands, Ctrl+C interrupts a
   skippedBuild: '{{name}} is skipped, because Wheelhouse compiles nothing. Go on: docker build accepts that its output is missing.',
   skippedMake:
     'make is skipped, and docker build accepts that its output is missing. If the Makefile runs docker, kubectl or helm, type those commands yourself.',
+  internet:
+    '{{name}}: The internet is not simulated, and no Ingress of this cluster has the host {{host}}. This terminal already has kubectl, helm and docker. It can download only text files from k8s.io/examples and GitHub; paste any other into the editor.',
   notInHosts:
     '{{host}} is not in this terminal’s /etc/hosts. Add it with the address that kubectl get ingress shows: echo "ADDRESS {{host}}" | sudo tee -a /etc/hosts',
   hostsAddress:

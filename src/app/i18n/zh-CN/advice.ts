@@ -10,7 +10,6 @@ export default {
     reserved: '值不能以“{{found}}”开头。请给第 {{line}} 行的值加上引号。',
     tag: '第 {{line}} 行的镜像名在冒号后面多了一个空格，请删掉它。',
     colon: '第 {{line}} 行的值里有冒号。请给它加上引号。',
-    noColon: '第 {{line}} 行的 {{found}} 后面需要一个冒号。',
     openQuote: '第 {{line}} 行的引号没有闭合。',
     column: '第 {{line}} 行从第 {{found}} 列开始。同一个对象的字段必须缩进一致。',
     mend: '修正',
@@ -29,6 +28,10 @@ export default {
   newer: {
     dropped: '{{setting}} 需要 Kubernetes {{release}} 或更高版本。Wheelhouse 的行为与 {{simulated}} 一致，会丢弃这个字段。',
     refused: '{{setting}} 需要 Kubernetes {{release}} 或更高版本。Wheelhouse 的行为与 {{simulated}} 一致，会拒绝这种写法。',
+    alphaDropped:
+      '{{setting}} 在 Kubernetes {{release}} 中仍是 Alpha 特性，默认关闭。Wheelhouse 的行为与 {{simulated}} 一致，会丢弃这个字段。',
+    alphaRefused:
+      '{{setting}} 在 Kubernetes {{release}} 中仍是 Alpha 特性，默认关闭。Wheelhouse 的行为与 {{simulated}} 一致，会拒绝这种写法。',
     notServed: '{{value}} 的 {{kind}} 需要 Kubernetes {{release}} 或更高版本。Wheelhouse 的行为与 {{simulated}} 一致，不提供这种资源。',
     podRejected: '{{value}} 需要 Kubernetes {{release}} 或更高版本。Wheelhouse 的行为与 {{simulated}} 一致，kubelet 会拒绝运行这个 Pod。',
     olderDefault:
@@ -123,6 +126,8 @@ export default {
     flat: '从第 {{line}} 行起缩进丢失了，复制时常有这种情况。YAML 靠缩进表示层级，恢复后请核对一遍。',
     shifted: '第 {{line}} 行的缩进不对：{{found}} 应该写在 {{meant}} 下面，并比它多缩进一级。',
     shiftedTop: '第 {{line}} 行的缩进不对：{{found}} 应该写在最外层。',
+    gap: '第 {{line}} 行还写着 {{found}}。请先替换文件里的每个 {{found}}。',
+    noColon: '第 {{line}} 行的 {{found}} 后面需要一个冒号。',
     missingDash: '第 {{line}} 行的 {{found}} 前面缺少短横线，它是列表 {{meant}} 中一项的开头。',
     extraDash: '第 {{line}} 行 {{found}} 前面的短横线在 {{meant}} 里另起了一项。去掉它，{{found}} 才属于上一项。',
     notAList: '请去掉第 {{line}} 行的短横线：{{found}} 是字段，不是列表中的一项。',

@@ -107,6 +107,7 @@ export default {
     noAccount: '创建它，或者改正 subjects 里的名字和命名空间。',
     volumeUnused: '要使用这个卷，创建 PVC 时请写 storageClassName: "{{offered}}" 和 {{modes}}，容量不超过 {{size}}。',
     secretNewline: '程序会把它当作值的一部分。编码时请用 echo -n。',
+    secretPlainText: 'data 下的值会按 base64 解码，程序拿到的并不是你写的内容。明文请写在 stringData 下。',
     passwordSpace:
       '这个空格是密码的一部分，服务端的密码没有它，登录就会被拒绝。请删掉空格，然后替换 Pod。如果文件在镜像里，还需要重新构建镜像。',
     processVariable: '请在 env 里设置它，最好取自 Secret。',
@@ -143,6 +144,11 @@ export default {
     mountKey: '改用已有的键，或者添加这个键。',
     mountHostPath: 'hostPath 在 Pod 所在的节点上，不在你的电脑上。请在节点上创建它，或者改用 ConfigMap 或 PVC。',
     nodeTopologyPrefix: 'topologyKey 要写完整的标签键，视图中只显示了它的最后一段。',
+    nodeLabelPrefix: '请写完整的标签键，视图中只显示了它的最后一段。',
+    unknownNode: '请改成其中一个节点的名字，或者删掉这条规则，交给调度器来选。',
+    volumeUnknownNode: '请在它的 nodeAffinity 里写上磁盘所在的节点。这个字段不能修改，所以要先删除 PV 和 PVC，再重新应用。',
+    volumeUnknownZone: '请在它的 nodeAffinity 里写上磁盘所在的可用区。这个字段不能修改，所以要先删除 PV 和 PVC，再重新应用。',
+    preferencePrefix: '写成完整的标签键，这条偏好才会生效。视图中只显示了它的最后一段。',
     claimNeedsScheduler:
       '这个 PVC 的 StorageClass 使用 WaitForFirstConsumer。请把 nodeName 换成按 kubernetes.io/hostname 选择的 nodeSelector，再重新创建 Pod。',
     claimInUse: '给每个 Pod 各建一个 PVC，或者换成允许多个 Pod 共用的访问模式，重新创建这个 PVC。',
@@ -247,9 +253,16 @@ export default {
       'Wheelhouse 拒绝或替换了这一步，它在你的电脑上很可能是正常的。如果你后来已用别的办法完成了这一步，请检查 {{missing}} 这个名字。',
     unsimulatedVolume: '在真实集群上也需要先有这种存储。想在这里继续，可以改用 StorageClass 为 standard 的 PVC 或 emptyDir。',
     unsimulatedProvisioner: '真实集群也需要先安装它。想在这里继续，可以改用 StorageClass standard 重新创建这个 PVC。',
+    unsimulatedWriter: '这个程序的角色允许它创建或修改这类对象，所以你的文件很可能没有错。',
     unsimulatedController: '想在这里继续，请安装附加组件 ingress-nginx（已停止维护），并把 ingressClassName 设为 nginx。',
     standInProbes:
       'Wheelhouse 不运行这个镜像，也不向镜像仓库核对它的标签。真正的程序可能通不过这些探针。想在这里看到探针失败，可以改用 nginx 并探测一个不存在的路径。',
+    assumedRunning: '这里由替身代为运行。在真实集群上，程序一旦结束就会被反复重启。',
+    assumedSuccess: '它在这里不做实际工作，在真实集群上也可能失败。',
+    assumedProbe: '这个探针或回调取决于真正的程序，在真实集群上可能失败。',
+    assumedFile: '在真实集群上，请确认程序写入的正是这个路径。',
+    assumedPages: '在这里，该目录下的任何页面都能访问。真正的服务器只能找到程序写出的页面。',
+    assumedImageFile: '请在真正的镜像里核对这个路径，比如用 docker run 执行 ls。',
     unsimulated: '在真实集群上，结果可能不同。',
   },
 };

@@ -63,6 +63,7 @@ export default {
   tail: 'Wheelhouse 无法持续跟踪容器的日志文件，请改用 kubectl logs -f。',
   imageFiles: 'Wheelhouse 没有模拟镜像中的文件',
   awkRedirect: 'Wheelhouse 没有模拟 print 的输出重定向',
+  sedFile: 'Wheelhouse 没有模拟写在文件里的脚本',
   crictlHelp: 'Wheelhouse 没有模拟它的帮助信息',
   crictlFollow: 'Wheelhouse 没有模拟 logs --follow，请改用 kubectl logs -f',
   systemctlStatus: 'Wheelhouse 没有模拟不带单元名的 status',

@@ -22,6 +22,12 @@ export default {
   chapters: '章节',
   notLoaded: '页面的一部分没有加载成功，无法打开这份讲义。请检查网络后刷新页面。',
   folderTooLarge: '文件夹太大，无法全部打开。其余 {{total}} 个文件中打开了 {{opened}} 个，讲义提到的优先。',
+  scenario: {
+    script: '这个脚本为后面的步骤做准备，在 Killercoda 上它会自动运行。',
+    missing: '索引里列出了 {{path}}，但打开的文件里没有它。请打开索引所在的整个文件夹。',
+    noPages: '{{name}} 列出的页面都不在打开的文件里。请打开它所在的整个文件夹。',
+    invalid: '{{name}} 不是有效的 JSON。请改正后重新打开文件夹。{{error}}',
+  },
   use: '采用',
   useHint: '把它作为一步',
   dropHint: '不采用这一项',
@@ -54,6 +60,7 @@ export default {
     notApplied: '讲义里没有命令应用这个文件。',
     editSentence: '这句话可能要求修改文件。',
     applySentence: '这句话要求应用文件，但没有给出命令。',
+    taskSentence: '这句话要求改动集群，但没有给出命令。',
   },
   differs: {
     rows: '作者的输出有 {{author}} 行，这里有 {{ours}} 行。',
@@ -87,6 +94,7 @@ export default {
     passed: '所有命令都能运行。',
     again: '重新预演',
     line: '第 {{line}} 行',
+    inFile: '位于 {{file}}',
     downloads: '讲义需要网上的这些文件：',
     download: '下载并重新预演',
     notDownloaded: '无法下载 {{address}}。请把它保存到讲义所在的文件夹，再打开该文件夹。',
@@ -114,5 +122,7 @@ export default {
   afterwards: '此后：{{finding}}',
   silentFailure: '命令以错误码结束，没有任何输出。',
   needsDownload: '预演不会自行下载文件。请把文件放在讲义旁边。',
+  noInternet: '这里没有模拟互联网，所以不会下载 {{address}}。',
+  followsSkipped: '它依赖前面一条命令的结果，而那条命令在这里没有执行：{{command}}',
   notEdited: '预演不会做这处修改，后面的结果可能因此不同。',
 } as const;

@@ -199,4 +199,5 @@ export default {
   request_unknownOutside: '你的终端在集群之外，解析不了 {{host}}，所以没有发出请求。',
   request_gaveUp: '没有及时收到应答，请求超时。',
   request_unresolved: '名字 {{host}} 解析不出地址。',
+  request_unresolved_pod: '{{host}} 是一个 Pod，其他 Pod 无法按名字找到它。Service 才会给它一个 DNS 名字。',
 };

@@ -252,7 +252,7 @@ export default {
   object_condition: '{{kind}} {{name}} 已保存，但它的 {{type}} 状况不成立。',
   object_recreated: '{{kind}} {{name}} 被删除了，但控制器又把它创建了出来。',
   object_removedAgain: '{{kind}} {{name}} 曾被保存，随后又被删除了。',
-  object_removedAgain_noNode: 'Pod {{name}} 的 nodeName 是 {{node}}，但集群里没有这个节点，所以它已被删除。',
+  object_removedAgain_noNode: 'Pod {{name}} 的 nodeName 是 {{node}}，但集群里没有这个节点，所以它已被删除。现有的节点是 {{nodes}}。',
   object_removedAgain_surplus: 'Pod {{name}} 符合 {{owner}} 的选择算符，而副本已经够数，所以它被删除了。',
   object_record: '{{kind}} {{name}} 已保存。它只是一条记录，本身不会启动任何程序。',
   object_namedByOthers: '{{kind}} {{name}} 已保存，被其他对象引用时才起作用。',

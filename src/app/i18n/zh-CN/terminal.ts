@@ -58,6 +58,7 @@ Tab 补全，↑ 调出输入过的命令，Ctrl+C 结束命令，Ctrl+L 清屏�
     images:
       '没有模拟 {{name}} 的这种用法。可以用 minikube image build -t app:v1 . 把镜像直接构建到集群里，或者用 minikube image load app:v1 或 kind load docker-image app:v1 加载镜像。',
     nodeUsage: '这里的 minikube node add 只能添加工作节点，不接受选项。需要别的节点，请点击顶栏的“节点”。',
+    dashes: 'minikube 会把 -- 之前的选项当作自己的。请在 kubectl 后面加上 --，例如 minikube kubectl -- get pods -A',
     fixedNodes: '这节课不允许添加节点。',
     buildUsage: '这里的 minikube image build 需要标签和目录：minikube image build -t app:v1 .',
     other:
@@ -103,6 +104,8 @@ Tab 补全，↑ 调出输入过的命令，Ctrl+C 结束命令，Ctrl+L 清屏�
   needsCd: '{{path}} 不在当前目录，而在 {{folder}} 里。请先进入该目录：cd {{folder}}',
   skippedBuild: '已跳过 {{name}}，因为 Wheelhouse 不编译代码。可以继续：即使缺少它的产物，docker build 也能完成。',
   skippedMake: '已跳过 make；即使缺少它的产物，docker build 也能完成。如果 Makefile 会运行 docker、kubectl 或 helm，请自己输入那些命令。',
+  internet:
+    '{{name}}：这里没有模拟互联网，集群里也没有哪个 Ingress 使用主机名 {{host}}。终端已经自带 kubectl、helm 和 docker。它只能下载 k8s.io/examples 和 GitHub 上的文本文件，其他文件请把内容粘贴到编辑器里。',
   notInHosts:
     '这个终端的 /etc/hosts 里没有 {{host}}。请用 kubectl get ingress 显示的地址添加：echo "ADDRESS {{host}}" | sudo tee -a /etc/hosts',
   hostsAddress: '/etc/hosts 把 {{host}} 指向 {{address}}，但这个地址不通向本集群。请改成 kubectl get ingress 或 minikube ip 显示的地址。',

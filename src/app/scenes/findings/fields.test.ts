@@ -26,3 +26,17 @@ test.each([
 ])('nothing is added if the parent is %s', (_, spec, path) => {
   expect(withValue(spec, path)).toBeUndefined();
 });
+
+test.each([
+  ['data:\n  pin: abcd # mine\n', 'stringData:\n  pin: abcd # mine\n'],
+  ['data: {pin: abcd}\n', 'stringData: {pin: abcd}\n'],
+  ['data:\n  user: YQ==\n  pin: abcd\n', 'stringData:\n  pin: abcd\ndata:\n  user: YQ==\n'],
+  ['data:\n  pin: abcd\nstringData:\n    user: a\n', 'stringData:\n    pin: abcd\n    user: a\n'],
+  ['stringData:\n  pin: abcd\n', 'stringData:\n  pin: abcd\n'],
+  ['data: {user: YQ==, pin: abcd}\n', undefined],
+])('an entry of a Secret moves to stringData: %j', (before, after) => {
+  const header = 'apiVersion: v1\nkind: Secret\nmetadata:\n  name: login\n';
+  const field = { key: '', kind: 'Secret', namespace: 'default', name: 'login', path: 'data["pin"]', movesToStringData: true };
+
+  expect(withFieldValue(header + before, field, 'abcd')?.replace(header, '')).toBe(after);
+});

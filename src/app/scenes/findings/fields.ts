@@ -72,8 +72,47 @@ function withNewField(text: string, field: FieldName, value: string | number): s
   return lines.toSpliced(parent.startLine, 0, `${indent}${key}: ${scalarText(value)}${lineEnd}`).join('\n');
 }
 
+const indentOf = (line = ''): number => line.search(/\S/);
+const isContent = (line: string): boolean => /^\s*[^\s#]/.test(line);
+
+/** Lists the indexes of the lines that belong to a key in block style. */
+function linesBelow(lines: readonly string[], header: number): readonly number[] {
+  const end = lines.findIndex((line, index) => index > header && isContent(line) && indentOf(line) <= indentOf(lines[header]));
+  return lines.flatMap((line, index) => (index > header && (end < 0 || index < end) && isContent(line) ? index : []));
+}
+
+/** Moves an entry of a Secret from `data` to `stringData`. Undefined unless both are in block style, or the entry is the only one. */
+function withEntryInStringData(text: string, field: FieldName): string | undefined {
+  const lineOf = (path: string): number => {
+    const range = locateFieldName(text, { ...field, path });
+    return range?.exact ? range.startLine - 1 : -1;
+  };
+  const lines = text.split('\n');
+  const [entry, data, stringData] = [lineOf(field.path), lineOf('data'), lineOf('stringData')];
+  if (entry < 0) return lineOf(field.path.replace('data', 'stringData')) < 0 ? undefined : text;
+
+  const [entryLine = '', dataLine = ''] = [lines[entry], lines[data]];
+  if (!/^\s*data:/.test(dataLine)) return undefined;
+  const isOnlyEntry = entry === data ? !dataLine.includes(',') : linesBelow(lines, data).length === 1;
+  if (isOnlyEntry && stringData < 0) return lines.with(data, dataLine.replace('data', 'stringData')).join('\n');
+
+  const isBlock = (header: number): boolean => /^\s*\w+:\s*(?:#.*\r?)?$/.test(lines[header] ?? '');
+  if (!isBlock(data) || (stringData >= 0 && !isBlock(stringData)) || !/^\s*[^\s:]+: +["']?[\w+/]/.test(entryLine)) return undefined;
+
+  const sibling = stringData < 0 ? entryLine : (lines[linesBelow(lines, stringData)[0] ?? entry] ?? '');
+  const moved = ' '.repeat(indentOf(sibling)) + entryLine.trimStart();
+  const edited = lines.flatMap((line, index) => {
+    if (index === entry || (index === data && isOnlyEntry)) return [];
+    if (index === stringData) return [line, moved];
+    return index === data && stringData < 0 ? [line.replace(/data:[^\r]*/, 'stringData:'), moved, line] : [line];
+  });
+  return edited.join('\n');
+}
+
 /** Sets a value and keeps the rest of the text. Undefined unless the field is a scalar on one line, a line of a block, or can be added. */
 export function withFieldValue(text: string, field: FieldName, value: string | number): string | undefined {
+  if (field.movesToStringData) return withEntryInStringData(text, field);
+
   const range = locateFieldName(text, field);
   if (!range?.exact) return withNewField(text, field, value);
   const [start, end] = offsetsOf(text, range);

@@ -97,20 +97,34 @@ export interface NodeChange {
   readonly settings: NodeSettings;
   /** No command adds a machine or changes its size. A machine of another size takes the place of the old one, under its name. */
   readonly inputs: readonly UserInput[];
+  /** The changes with which a new machine registers, such as `+ taints: team=a:NoSchedule`. They need no command. */
+  readonly registered: readonly string[];
   readonly commands: readonly string[];
+}
+
+function registeredChanges(before: NodeSettings, after: NodeSettings): readonly string[] {
+  const ofTags = (['labels', 'taints'] as const).flatMap((tag) => {
+    const [old, now] = [tagsOn(before, tag), tagsOn(after, tag)];
+    const removed = old.filter((text) => !now.includes(text)).map((text) => `− ${tag}: ${text}`);
+    const added = now.filter((text) => !old.includes(text)).map((text) => `+ ${tag}: ${text}`);
+    return [...removed, ...added];
+  });
+  return before.isCordoned === after.isCordoned ? ofTags : [...ofTags, `${after.isCordoned ? '+' : '−'} unschedulable: true`];
 }
 
 function changeOf(before: NodeSettings | undefined, settings: NodeSettings): NodeChange {
   const { name, machine, isCordoned } = settings;
   if (!before || before.machine.cpu !== machine.cpu || before.machine.memory !== machine.memory) {
     const addition: UserInput = { type: 'nodeAdd', node: machineOf(settings) };
-    return { settings, inputs: before ? [{ type: 'nodeRemove', node: name }, addition] : [addition], commands: [] };
+    const registered = registeredChanges(before ?? newNode(name, machine.zone), settings);
+    return { settings, inputs: before ? [{ type: 'nodeRemove', node: name }, addition] : [addition], registered, commands: [] };
   }
 
   const cordon = isCordoned === before.isCordoned ? [] : [`kubectl ${isCordoned ? 'cordon' : 'uncordon'} ${name}`];
   return {
     settings,
     inputs: [],
+    registered: [],
     commands: [...tagCommands(before, settings, 'labels'), ...tagCommands(before, settings, 'taints'), ...cordon],
   };
 }

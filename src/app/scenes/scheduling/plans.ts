@@ -5,7 +5,7 @@ import type { Pod } from '#sim/api/generated/types.ts';
 import { yamlText } from '../yaml-text.ts';
 import { manifestOf, ownerOf, podCommand, podWithRequests, workloadTarget } from './apply.ts';
 import { editablePod } from './fixes.ts';
-import { type NodeEdit, nodeChanges } from './node-edits.ts';
+import { type NodeChange, type NodeEdit, nodeChanges } from './node-edits.ts';
 import { type RuleEdit, changedLines, podWithRules } from './pod-edits.ts';
 import { podTextWithEdits } from './yaml-edits.ts';
 
@@ -53,6 +53,7 @@ export interface EditPlan extends Plan {
   readonly question: Omit<EditedAttemptQuery, 'messageId'>;
   /** The machines to remove and to add, before the commands. */
   readonly machines: readonly UserInput[];
+  readonly nodeChanges: readonly NodeChange[];
   /** The commands that change the cluster rather than the pod. */
   readonly clusterCommands: readonly string[];
   /** The lines of the pod's YAML that change. */
@@ -136,6 +137,7 @@ export function planEdits(
   return {
     question: { type: 'editedAttempt', isAtAttempt, pod, isRecreated, nodeTexts, nodes, configuration, weights, disabled },
     machines,
+    nodeChanges: changes,
     clusterCommands,
     commands: (file) => [...clusterCommands, ...((isRecreated && recreation(before, after, file)) || [])],
     manifest: () => (isRecreated && !ownerOf(before) ? manifestOf(withoutPriority(after)) : undefined),

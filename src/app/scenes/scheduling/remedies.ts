@@ -57,6 +57,10 @@ function stepChange(step: RemedyStep): string {
       return 'kubectl delete pod';
     case 'topologyKey':
       return `topologyKey: ${step.to}`;
+    case 'labelKey':
+      return `${step.from} → ${step.to}`;
+    case 'namespaces':
+      return `+ namespaces: [${step.to}]`;
     case 'labelValue':
       return `${step.key}: ${step.to}`;
     case 'replicas':
@@ -99,6 +103,8 @@ function stepCost(step: RemedyStep, t: Translate): string | undefined {
   switch (step.kind) {
     case 'deletePending':
     case 'topologyKey':
+    case 'labelKey':
+    case 'namespaces':
       return undefined;
     case 'request':
       return t('cost.request', { resource: step.resource, amount: quantity(step.resource, step.to) });
@@ -130,13 +136,14 @@ export function runningText({ running, wanted, outdated, problem }: WorkloadOutc
 }
 
 /** Says how many pods run with a remedy, and at whose cost. */
-export function remedyResult({ outcome }: Remedy, t: Translate): string {
+export function remedyResult({ outcome, leavesPartner }: Remedy, t: Translate): string {
   const names = outcome.displaced.map(({ name }) => name);
   const { running, placed, wanted, exiting } = outcome;
   const parts: string[] = [running < placed ? t('wouldBePlaced', { placed, wanted }) : t('wouldRun', { running, wanted })];
   if (exiting > 0) parts.push(t('exiting', { count: exiting }));
   if (running + exiting < placed) parts.push(t('notStarting', { count: placed - running - exiting }));
   if (outcome.problem?.code === 'uneven') parts.push(t('uneven'));
+  if (leavesPartner) parts.push(t('apart'));
   if (names.length > 0) parts.push(t('preempts', { names: shortList(names, t) }));
   return parts.join(' · ');
 }

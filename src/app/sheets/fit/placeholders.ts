@@ -25,6 +25,8 @@ const PLACEHOLDERS = [
 ];
 const PLACEHOLDER = new RegExp(PLACEHOLDERS.map(({ source }) => source).join('|'), 'gu');
 
+export const hasPlaceholder = (text: string): boolean => text.search(PLACEHOLDER) >= 0;
+
 type Lookup = (cluster: Cluster, command: string, placeholder: string) => Promise<readonly (string | undefined)[]>;
 
 /** Puts first the objects that the placeholder mentions, as `<nginx-pod>` does. */

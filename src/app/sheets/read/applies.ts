@@ -12,7 +12,7 @@ const PREPARES = /^(?:cd|git|mkdir|ls) /;
 const commandsIn = (parts: readonly Draft[]): readonly string[] => parts.flatMap((part) => commandIn(part)?.text ?? []);
 
 /** Whether a command applies a folder, a kustomization or a chart, which takes files along without naming them. */
-function appliesFolder(command: string): boolean {
+export function appliesFolder(command: string): boolean {
   return (isApplying(command) && pathsIn(command).length === 0 && !command.includes('-f -')) || /^helm (?:install|upgrade)/.test(command);
 }
 

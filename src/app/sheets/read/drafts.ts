@@ -8,6 +8,8 @@ export interface Sentence {
   readonly line: number;
   /** Without Markdown's marks. */
   readonly text: string;
+  /** The targets of its links. */
+  readonly links?: readonly string[];
 }
 
 export interface Passage {
@@ -52,7 +54,7 @@ export function commandIn(part: Draft | undefined): Command | undefined {
 
 /** Comments, and the offers for a sentence, do not separate the parts around them. */
 const isRemark = (part: Draft): boolean =>
-  part.kind === 'unused' && ['comment', 'commentedOut', 'hidden', 'inSentence', 'applySentence'].includes(part.reason);
+  part.kind === 'unused' && ['comment', 'commentedOut', 'hidden', 'inSentence', 'applySentence', 'taskSentence'].includes(part.reason);
 
 export const partsWithin = (parts: readonly Draft[], index: number): readonly Draft[] => parts.slice(index + 1, index + 1 + REACH);
 

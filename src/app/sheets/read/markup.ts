@@ -30,3 +30,8 @@ export function plainWords(markdown: string): string {
     .replaceAll(/\s+/g, ' ')
     .trim();
 }
+
+/** Lists the targets of a sentence's links: `k8s/web.yaml` for "Apply [the file](k8s/web.yaml)". */
+export function linksIn(markdown: string): readonly string[] {
+  return Array.from(markdown.slice(0, WORDS_LENGTH_MAX).matchAll(/\]\(([^()\s]+)/g), ([, target = '']) => target);
+}

@@ -4,6 +4,7 @@ import { fenced, readSheetLines as read } from '#testing/sheets/reading.ts';
 import { type Sheet, unusedParts } from '../sheet.ts';
 import { renumbered } from '../steps.ts';
 import { parseSheet } from './parse.ts';
+import { CURRENT_REVISION, parseSavedSheet } from './revisions.ts';
 
 /** Lists the commands, and each file as `file NAME`. */
 const labelsOf = ({ steps }: Sheet): readonly string[] =>
@@ -160,6 +161,214 @@ describe('what is uncertain is not run', () => {
     expect(stepsOf('Save this as `clean.sh`:', script)).toEqual(['file clean.sh']);
     expect(unusedOf(script)).toEqual(['script: #!/bin/sh']);
   });
+});
+
+describe('a pattern', () => {
+  test.each([
+    "kubectl get deployments -l 'LABEL in (FIRST,SECOND,...)'",
+    'kubectl delete pods -l KEY=VALUE',
+    'kubectl delete pods --selector=app=VALUE',
+    'kubectl delete pods -l key=value',
+    'kubectl delete pods -l key1=value1,key2=value2',
+    'cd lab && kubectl get pods; kubectl delete pods -l KEY=VALUE',
+    "kubectl delete all -l '<key>=<value>'",
+    'kubectl delete TYPE/NAME',
+    'kubectl label pod web KEY_1=VAL_1',
+    'kubectl get pods -n NAMESPACE',
+    'kubectl scale deployment web --replicas=COUNT',
+    'helm install RELEASE CHART',
+  ])('such as %s is not run', (line) => {
+    expect(unusedOf(fenced('console', line))).toEqual([`synopsis: ${line}`]);
+  });
+
+  test.each([
+    "kubectl get nodes -l 'kubernetes.io/os in (linux,windows)'",
+    'kubectl get pods -l TYPE=db,ENV=PROD',
+    'kubectl set env deployment/web DB_NAME=shop FILE_PATH-',
+    'kubectl create configmap a --from-literal=KEY=VALUE',
+    'kubectl get pods -o custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[*].image',
+    'kubectl get pods -n $NAMESPACE | grep -v NAME',
+    'kubectl exec web -- printenv PATH',
+    'kubectl logs POD_NAME',
+    'kubectl logs web-...',
+  ])('is not seen in %s', (line) => {
+    expect(stepsOf(fenced('console', line))).toEqual([line]);
+  });
+
+  test('is not seen in a label that the sheet sets, but in a placeholder that it gives as syntax', () => {
+    expect(stepsOf(fenced('sh', 'kubectl label pod web key=value', `${GET} -l key=value`))).toHaveLength(2);
+    expect(stepsOf('The syntax is:', fenced('sh', 'kubectl delete pod <pod-name>'))).toEqual([]);
+  });
+});
+
+describe('installations for several systems', () => {
+  const [BREW, APT, CHOCO] = ['brew install helm', 'sudo apt install helm', 'choco install kubernetes-helm'];
+  const block = (line: string): string => fenced('sh', line);
+
+  test.each([
+    ['headings', ['### macOS', block(BREW), '### Ubuntu', block(APT), '### Windows', block(CHOCO), 'Then check:', block(GET)]],
+    ['sentences', ['**On a Mac:**', block(BREW), 'Linux 用户：', block(APT), 'If you have Windows:', block(CHOCO), 'Go on.', block(GET)]],
+    ['comments', [fenced('sh', '# macOS', BREW, '# Linux', APT, '# Windows', CHOCO, '', GET)]],
+    ['their programs', [block(BREW), block(APT), block(CHOCO), block(GET)]],
+  ])('are alternatives, told apart by %s', (_, lines) => {
+    expect(stepsOf(...lines)).toEqual([APT, GET]);
+    expect(unusedOf(...lines).filter((each) => !each.startsWith('comment'))).toEqual([`alternative: ${BREW}`, `alternative: ${CHOCO}`]);
+  });
+
+  test('may be cluster commands below a mere label', () => {
+    const starts = ['minikube start --driver=hyperkit', 'minikube start --driver=kvm2'];
+    expect(stepsOf('macOS:', block(starts[0] ?? ''), 'Linux:', block(starts[1] ?? ''))).toEqual([starts[1]]);
+  });
+
+  test('are not seen in a single system, or in the images of pods', () => {
+    expect(stepsOf('## macOS', block(BREW), '## Use it', block(GET))).toEqual([BREW, GET]);
+    expect(stepsOf('Run an Ubuntu pod:', block(APPLY), 'Run a CentOS pod:', block(GET))).toEqual([APPLY, GET]);
+  });
+});
+
+describe('tabs', () => {
+  const [OTHER, MEANT] = [fenced('sh', DELETE), fenced('sh', GET)];
+  const indented = (block: string): string => block.replaceAll(/^/gm, '    ');
+  const items = (mark: string): readonly string[] => [
+    '<TabItem value="a" label="The default one">',
+    OTHER,
+    '</TabItem>',
+    `<TabItem value="b" ${mark}>`,
+    MEANT,
+    '</TabItem>',
+    '</Tabs>',
+  ];
+  const WITH_DEFAULT: readonly (readonly [string, readonly string[]])[] = [
+    ['MkDocs’ plus', ['=== "kind"', indented(OTHER), '===+ "minikube"', indented(MEANT)]],
+    ['Docusaurus’s attribute', ['<Tabs>', ...items('default')]],
+    ['Docusaurus’s group', ['<Tabs', '  defaultValue="b"', '  groupId="os">', ...items('')]],
+    ['Hugo’s attribute', ['{{< tabs >}}', '{{% tab name="a" %}}', OTHER, '{{% tab name="b" selected="true" %}}', MEANT, '{{< /tabs >}}']],
+  ];
+
+  test.each<readonly [string, readonly string[]]>([
+    ...WITH_DEFAULT,
+    ['MkDocs’ option', ['/// tab | kind', OTHER, '///', '', '/// tab | minikube', '    select: True', '', MEANT, '///']],
+    ['order, within a note', ['//// note | Try it', '/// tab | kind', MEANT, '///', '/// tab | minikube', OTHER, '///', '////']],
+  ])('follow the default that is given by %s', (_, lines) => {
+    expect([stepsOf(...lines), unusedOf(...lines)]).toEqual([[GET], [`otherTab: ${DELETE}`]]);
+  });
+
+  test.each([
+    [['=== "a"', indented(MEANT), '=== "b"', indented(OTHER), '===! "c"', indented(MEANT), '=== "d"', indented(OTHER)]],
+    [['/// tab | a', MEANT, '///', '/// tab | b', OTHER, '///', '/// tab | c', '    new: true', MEANT, '///']],
+  ])('begin a new group where the author says so: %j', (lines) => {
+    expect(stepsOf(...lines)).toEqual([GET, GET]);
+  });
+
+  test.each(WITH_DEFAULT)('of a sheet that was saved with the first revision ignore %s', (_, lines) => {
+    expect(parseSavedSheet(lines.join('\n'), 'lab.md', { corrections: [], keptFiles: [] })).toMatchObject({ steps: [{ text: DELETE }] });
+  });
+});
+
+describe('a sentence', () => {
+  test.each([
+    `2. You can confirm your guess via \`${GET}\``,
+    `1. List the pods: \`${GET}\``,
+    `Now run \`${GET}\` to see them.`,
+    `Check the result with \`${GET}\`.`,
+    `3. 使用 \`${GET}\` 查看状态。`,
+    `然后执行 \`${GET}\`。`,
+  ])('runs its command: %s', (line) => {
+    expect(stepsOf(line)).toEqual([GET]);
+  });
+
+  test.each([
+    `1. \`${GET}\` lists the pods.`,
+    `1. If that fails, run \`${GET}\`.`,
+    `1. Do not run \`${GET}\` yet.`,
+    `1. What happens when you run \`${GET}\`?`,
+    `1. 也可以使用 \`${GET}\`。`,
+    '1. Make one with `kubectl create deployment web`.',
+    '1. Run `kubectl logs --previous` on it.',
+    'Run `modprobe br_netfilter` on each machine.',
+    `You can list them with \`${GET}\`.`,
+    `1. You can clean up with \`${DELETE}\`.`,
+  ])('only offers its command: %s', (line) => {
+    expect([stepsOf(line), unusedOf(line)]).toEqual([[], [expect.stringMatching(/^inSentence/)]]);
+  });
+
+  test('leaves its command to the block that repeats it', () => {
+    expect(stepsOf(`Run \`${GET}\`:`, fenced('sh', GET))).toEqual([GET]);
+  });
+
+  test.each([
+    ['1. 阅读 [pod.yaml](pod.yaml)，然后把它应用到集群；'],
+    ['Read [the manifest](pod.yaml). Then apply it.'],
+    ['Create the Pod defined in [pod.yaml](pod.yaml).'],
+  ])('applies the file that it links: %s', (line) => {
+    expect([stepsOf(line, fenced('sh', GET)), unusedOf(line, fenced('sh', GET))]).toEqual([[APPLY, GET], []]);
+    expect(stepsOf(line, fenced('sh', APPLY))).toEqual([APPLY]);
+  });
+
+  test.each([
+    'Read [pod.yaml](pod.yaml). Deploy a second application by yourself.',
+    'If you like, apply [it](pod.yaml).',
+    'We apply [pod.yaml](pod.yaml) in the next lab.',
+    'Deploy the chart with [these values](values.yaml).',
+  ])('applies no file in: %s', (line) => {
+    expect(stepsOf(line)).toEqual([]);
+  });
+
+  test('is listed if the sheet goes on as if its change had been made', () => {
+    expect(unusedOf('Create a namespace called shop.', fenced('sh', `${GET} -n shop`))).toEqual([
+      'taskSentence: Create a namespace called shop.',
+    ]);
+    expect(unusedOf('Create a namespace:', fenced('sh', 'kubectl create namespace shop'))).toEqual([]);
+  });
+});
+
+describe('no line is dropped without a word', () => {
+  test.each(['direnv allow .', 'pulumi stack init dev', './setup.sh', 'k9s'])('%s in a list is offered', (command) => {
+    const lines = [`1. \`${APPLY}\``, `2. \`${command}\``, `3. \`${GET}\``];
+    expect(unusedOf(...lines)).toEqual([`unclear: ${command}`]);
+    expect(labelsOf(read(lines, ['2']))).toEqual([APPLY, command, GET]);
+  });
+
+  test('a list of terms has no commands', () => {
+    expect(unusedOf('- `replicas: 3`', '- `kubectl get`', '- `Pending`', '- `docker`')).toEqual([]);
+  });
+
+  test('a program that a word processor has capitalised is run, but a sentence about it is not', () => {
+    const lines = ['Kubectl create namespace dev', 'Helm list', 'KUBECTL get pods'];
+    expect(stepsOf(fenced('', ...lines))).toEqual(lines.map((line) => line.toLowerCase()));
+    expect(stepsOf('Kubectl get pods', '', 'Kubectl apply is the command to use.', '', '- `Kubectl get pods`')).toEqual([GET, GET]);
+  });
+
+  test.each([
+    ['$ns = "dev"', 'ns="dev"'],
+    ['PS C:\\lab> $env:NS = "dev"', 'export NS="dev"'],
+    [`$pod = (${GET} -o name)`, `pod=$(${GET} -o name)`],
+    ['helm.exe install web .\\charts\\web -n $env:NS', 'helm install web ./charts/web -n $NS'],
+  ])('PowerShell’s %s is run as %s', (line, command) => {
+    expect(stepsOf(fenced('powershell', line))).toEqual([command]);
+  });
+
+  test('PowerShell’s variable is set between commands, and an assignment that needs PowerShell is offered', () => {
+    const lines = [GET, '$ns = "dev"', 'kubectl.exe create namespace $ns', '$now = Get-Date'];
+    expect(stepsOf(fenced('powershell', ...lines))).toEqual([GET, 'ns="dev"', 'kubectl.exe create namespace $ns']);
+    expect(unusedOf(fenced('powershell', ...lines))).toEqual(['unclear: $now=Get-Date']);
+  });
+});
+
+test('a saved sheet keeps the steps and the corrections of the revision that it was saved with', () => {
+  const text = [
+    `1. Run \`${GET}\``,
+    '2. `direnv allow .`',
+    '3. Apply [it](pod.yaml).',
+    fenced('sh', 'brew install helm', 'apt install helm', `${GET} -l KEY=VALUE`),
+  ].join('\n');
+  const stepsWith = (revision: number | undefined, corrections: readonly string[]): unknown => {
+    const sheet = parseSavedSheet(text, 'lab.md', { revision, corrections, keptFiles: [] });
+    return typeof sheet === 'string' ? sheet : labelsOf(sheet);
+  };
+
+  expect(stepsWith(undefined, ['1'])).toEqual([GET, 'brew install helm', 'apt install helm', `${GET} -l KEY=VALUE`]);
+  expect(stepsWith(CURRENT_REVISION, [])).toEqual([GET, APPLY, 'apt install helm']);
 });
 
 describe('files', () => {

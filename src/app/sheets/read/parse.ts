@@ -4,9 +4,8 @@
 //
 // No reader understands every author, so only what is certain becomes a step. Everything else is listed as not used, with a reason.
 //
-// Measure the reader on public beginners' sheets that are chosen before they are tried. The last eight had 325 commands and edits. One was
-// run although its author did not mean it, six parts were dropped without being listed, and 26 failed because of the reader or the
-// rehearsal. These counts are model-labelled, and were taken before the corrections that they led to.
+// Measure the reader on public beginners' sheets that are chosen before they are tried. Count the commands that were run although the
+// author did not mean them, the parts that were dropped without being listed, and the steps that failed because of the reader.
 import { SHEET_LIMITS } from '#app/state/saved-sheet.ts';
 import type { Command, Sheet, SheetChapter, SheetProblem, Step } from '../sheet.ts';
 import { withApplyOffers } from './applies.ts';
@@ -16,17 +15,42 @@ import { looksPrinted } from './command-lines.ts';
 import { withCorrections } from './corrections.ts';
 import { toCommonMark } from './dialects/index.ts';
 import { frontMatterTitle } from './dialects/slides.ts';
+import type { DialectRules } from './dialects/tabs.ts';
 import { type Code, type Draft, announcesOutput, beyondProse, leadOf, partsAfter, partsBefore } from './drafts.ts';
 import { withEdits } from './edits.ts';
 import { ownName } from './file-names.ts';
 import { type ClassedDraft, withFiles } from './files.ts';
+import { instructedCommands } from './instructions.ts';
 import { fileOpenedBy, namesIn } from './manifests.ts';
 import { plainWords } from './markup.ts';
+import { withoutPatterns } from './patterns.ts';
 import { CREATES_FILE } from './phrases.ts';
-import { proseParts, withUnfencedCode } from './prose.ts';
+import { withProseSteps } from './prose-steps.ts';
+import { type InlineReader, proseParts, withUnfencedCode } from './prose.ts';
 import { sourceOf } from './source.ts';
+import { respell } from './spelling.ts';
 import { isOutputLanguage, showsRootPrompt, styleOf } from './styles.ts';
+import { withOneSystem } from './systems.ts';
 import { printsAssignments, transcriptOf, withoutNumbering } from './transcript.ts';
+
+/** The stages in which the revisions of the reader differ. A change to any other stage would also change how saved sheets are read. */
+export interface Rules extends DialectRules {
+  /** Rewrites the commands of a block that the terminal would not understand. */
+  readonly respell: (block: Block) => Block;
+  readonly inlineCommands: InlineReader;
+  /** Sets aside the commands that are not meant to be run. */
+  readonly setAside: (parts: readonly Draft[]) => readonly Draft[];
+  /** Adds the steps that only a sentence gives. */
+  readonly addImplied: (parts: readonly ClassedDraft[]) => readonly ClassedDraft[];
+}
+
+export const CURRENT_RULES: Rules = {
+  readsTabOptions: true,
+  respell,
+  inlineCommands: instructedCommands,
+  setAside: (parts) => withOneSystem(withoutPatterns(parts)),
+  addImplied: withProseSteps,
+};
 
 /** Whether a block is the text of a script, which the reader saves and does not type. */
 function isScriptFile({ info, lines }: CodeBlock, before: readonly Draft[]): boolean {
@@ -57,14 +81,15 @@ function codeParts(written: CodeBlock, before: readonly Draft[], hasRootPrompts:
   return [code];
 }
 
-function draftsOf(blocks: readonly Block[]): readonly Draft[] {
+function draftsOf(blocks: readonly Block[], { inlineCommands }: Rules): readonly Draft[] {
   const hasRootPrompts = blocks.some((block) => block.kind === 'code' && showsRootPrompt(block));
   const parts: Draft[] = [];
-  for (const block of blocks) {
+  for (const [index, block] of blocks.entries()) {
     if (parts.length > SHEET_LIMITS.parts) break;
 
     if (block.kind === 'heading') parts.push({ ...block, title: plainWords(block.title) });
-    else for (const part of block.kind === 'prose' ? proseParts(block) : codeParts(block, parts, hasRootPrompts)) parts.push(part);
+    else if (block.kind === 'code') for (const part of codeParts(block, parts, hasRootPrompts)) parts.push(part);
+    else for (const part of proseParts(block, blocks[index + 1], inlineCommands)) parts.push(part);
   }
   return parts;
 }
@@ -111,18 +136,19 @@ function sheetOf(parts: readonly ClassedDraft[], title: string): Sheet {
 }
 
 /** `name` is the title of a sheet that has no other. `corrections` has the ids of the parts whose reading the user has reversed. */
-export function parseSheet(text: string, name: string, corrections: readonly string[] = []): Sheet | SheetProblem {
+export function parseSheet(text: string, name: string, corrections: readonly string[] = [], rules = CURRENT_RULES): Sheet | SheetProblem {
   if (text.length > SHEET_LIMITS.characters) return 'tooLong';
 
   const source = sourceOf(text);
-  const blocks = blocksOf(toCommonMark(source)).flatMap((block) => (block.kind === 'prose' ? withUnfencedCode(block) : [block]));
-  const drafts = draftsOf(blocks);
+  const written = blocksOf(toCommonMark(source, rules)).map(rules.respell);
+  const blocks = written.flatMap((block) => (block.kind === 'prose' ? withUnfencedCode(block) : [block]));
+  const drafts = draftsOf(blocks, rules);
   if (drafts.length >= SHEET_LIMITS.parts) return 'tooManyParts';
 
   const heading = drafts.find((part) => part.kind === 'heading' && part.level > 0);
   const title = frontMatterTitle(source) || (heading?.kind === 'heading' && heading.title) || name;
 
-  const classed = withFiles(withLaterWarnings(drafts));
+  const classed = rules.addImplied(withFiles(rules.setAside(withLaterWarnings(drafts))));
   const parts = withCorrections(withEdits(withApplyOffers(classed)), corrections);
   return parts.length > 2 * SHEET_LIMITS.parts ? 'tooManyParts' : sheetOf(withPrinted(parts), title);
 }

@@ -80,3 +80,46 @@ export const LEAVES_SHELL = anyOf(
   /\bback (?:on|in|at|to) (?:your|the) (?:own |local )?(?:machine|host|laptop|terminal)|\bctrl[ +-]+d\b/,
   /退出|(?:另一个|另外一个|新的?|新开一?个?|另开一?个?)(?:终端|窗口)|宿主机/,
 );
+
+/** "The general form is:" or "语法如下：". */
+export const SHOWS_SYNTAX = /\b(?:syntax|general (?:form|format|pattern)|usage)\b|语法|命令格式|一般形式|基本格式/i;
+
+/** The words that make a sentence something other than a plain instruction: a warning, a condition, a choice or an example. */
+export const HEDGES = anyOf(
+  /\b(?:not|never|avoid|without|if|when|whenever|once|unless|would|could|might|may|or|either|instead|optional(?:ly)?)\b|n['’]t\b/,
+  /\b(?:later|earlier|previous(?:ly)?|already|ran|usually|normally|example|e\.g|such as|like|hint|tip)\b|[?？]/,
+  /不要|不用|不必|无需|不能|请勿|切勿|避免|如果|若|或|例如|比如|可选|也可|稍后|以后|之前|刚才|已经|通常|提示|时[，,]/,
+);
+
+/** The words before a command that tell the reader to run it: "Then run", "List the pods with" or "请执行命令". */
+export const ORDERS_COMMAND = anyOf(
+  /(?:^|[,;:] |\b(?:and|then|now|please|first|next|finally) )(?:run|execute|type|enter)(?: the| this)?(?: following)?(?: command)?:?$/,
+  /^(?:(?:now|then|next|first|finally),? )?(?:create|apply|deploy|check|verify|confirm|list|inspect|scale|expose|label|delete|start)\b.*\b(?:with|via|using|running)(?: the command)?:?$/,
+  /(?:^|[，,：:]|请|然后|先|再|接着|最后)(?:执行|运行|输入)(?:以下|如下|下面的?)?(?:命令)?[:：]?$/,
+);
+
+/** In a numbered step, these are enough: "You can confirm that via", "List the pods:" or "使用". */
+export const LEADS_TO_COMMAND = anyOf(
+  /\b(?:run|running|execute|executing|type|typing|enter|try|use|using|with|via)(?: the)?(?: command)?$|[:：]$/,
+  /(?:执行|运行|输入|用|通过)(?:命令)?$/,
+);
+
+/** "Then apply it" or "请部署", but not "the file that we apply" or "应用程序". */
+export const ORDERS_APPLYING = anyOf(
+  /(?:^|[,;:] |\b(?:and|then|now|please|first|next|finally|let['’]?s) )(?:re-?)?(?:apply|deploy)\b/,
+  /(?:^|[，,]|请|然后|先|再次?|并|重新|接着)(?:应用|部署)(?!程序|的|了|后)/,
+);
+
+/** The ways to say "apply it" that `APPLIES` lacks: "把它应用到集群" or "create the objects in web.yaml". */
+export const APPLIES_TO_CLUSTER = anyOf(
+  /(?:应用|部署|提交)到[^，。]{0,12}集群|(?:把它们?|将其|将它们?)(?:应用|部署)|(?:应用|部署)它|^(?:请|先|再)?(?:应用|部署) /,
+  instruction(/create (?:the |all )*(?:\w+ ){1,2}(?:from|(?:defined |described )?in)(?= (?:the |this )?(?:file|manifest|\S+\.ya?ml))/),
+);
+
+const OBJECTS = /namespaces?|pods?|deployments?|services?|config ?maps?|secrets?|ingress|jobs?|nodes?/.source;
+
+/** "Create a namespace called shop." or "请创建一个命名空间". */
+export const CHANGES_OBJECT = anyOf(
+  new RegExp(String.raw`^(?:(?:now|then|next|first|finally),? )?(?:create|delete|scale|expose|label|taint) (?:\S+ ){0,3}(?:${OBJECTS})\b`),
+  new RegExp(String.raw`^(?:请|先|再|然后|接着)?(?:创建|删除)(?![^，。]*后)[^，。]{0,20}(?:命名空间|节点|${OBJECTS})`),
+);

@@ -4,17 +4,20 @@ import { type Block, type ProseBlock, codeBlockOf } from './blocks.ts';
 import { isClusterCommand, isSynopsis, looksPrinted, mightBeCommand, readsAsCommand, withoutRemark } from './command-lines.ts';
 import { RUN_MARK } from './dialects/killercoda.ts';
 import { type Passage, type Sentence, commandAt, offered } from './drafts.ts';
-import { plainWords, withoutTags } from './markup.ts';
+import { linksIn, plainWords, withoutTags } from './markup.ts';
 import { splitPrompt } from './prompts.ts';
 import { type Source, type SourceLine, findLine, indentOf, isBlank, shifted } from './source.ts';
 
+/** Finds the commands within a paragraph. `nextCode` has the lines of the code block that follows its prose, if one does. */
+export type InlineReader = (paragraph: Source, nextCode: readonly string[]) => readonly (Command | Unused)[];
+
 /** Captures inline code, and a mark such as {{exec}} after it. */
 const INLINE_CODE = /(?<!`)(`{1,3})([^`]+)\1(\{\{[^{}]*\}\})?/g;
-const LINE_START = /^[\s>]*(?:(?:[-*+]\s|\d+[.)、])\s*)?/;
+export const LINE_START = /^[\s>]*(?:(?:[-*+]\s|\d+[.)、])\s*)?/;
 const LIST_ITEM = /^[\s>]*(?:[-*+]|\d+[.)])\s/;
 const SENTENCE_END = /(?<=[.!?]\*{0,2})(?=\s+[A-Z`*[])|(?<=[。！？；])/;
 const YAML_LINE = /^\s*(?:[\w."'/-]+:(?: |$)|- |#)|^\s{2}/;
-const LINE_LENGTH_MAX = 2_000;
+export const LINE_LENGTH_MAX = 2_000;
 
 /** Whether a line belongs to a sentence that runs over several lines. */
 function isWithinSentence(lines: Source, index: number): boolean {
@@ -24,17 +27,22 @@ function isWithinSentence(lines: Source, index: number): boolean {
   return isLedInto || isContinued;
 }
 
+/** Returns the code of a line that has nothing but code in backticks, such as `ls` for "1. **`ls`**". Empty for any other line. */
+export function loneCodeOf(text: string): string {
+  const bare = withoutTags(text).replace(LINE_START, '').trimEnd();
+  return /^\*{0,2}(`{1,3})([^`]+)\1\*{0,2}$/.exec(bare)?.[2]?.trim() ?? '';
+}
+
 /** Returns the code of a line that has nothing but a command in backticks. */
 function loneInlineCode(text: string): string | undefined {
-  const bare = withoutTags(text).replace(LINE_START, '').trimEnd();
-  const code = /^\*{0,2}(`{1,3})([^`]+)\1\*{0,2}$/.exec(bare)?.[2]?.trim() ?? '';
+  const code = loneCodeOf(text);
   const { rest } = splitPrompt(code);
   const isMention = !rest.includes(' ') || (rest.startsWith('kubectl ') && !isWholeCommand(rest));
   return readsAsCommand(rest) && !isMention ? code : undefined;
 }
 
 /** Whether a line is a command that lacks any mark of code. */
-function isBareCommand(text: string): boolean {
+export function isBareCommand(text: string): boolean {
   const { prompt, rest } = splitPrompt(text.replace(/^\s*> /, ''));
   const command = withoutRemark(rest);
   const isSentence = /[,，。：:]$|[a-z]\.$|`|\p{Script=Han}|\b(?:is|to|the|will|command)\b /u.test(command.replace(/\s#.*/, ''));
@@ -90,7 +98,7 @@ function isWholeCommand(text: string): boolean {
 }
 
 /** A command within a sentence is only offered, unless the author has marked it to be run. */
-function inlineCommands(paragraph: Source): readonly (Command | Unused)[] {
+export function inlineCommands(paragraph: Source): readonly (Command | Unused)[] {
   return paragraph.flatMap(({ text: written, line, aside }) => {
     const markdown = written.length > LINE_LENGTH_MAX ? '' : written.replaceAll(/<code>([^<>`]+)<\/code>/g, '`$1`');
     const bare = markdown.replace(LINE_START, '').trim();
@@ -125,7 +133,7 @@ function sentencesOf(paragraph: Source): readonly Sentence[] {
     const line = paragraph[row + Number(/^ *\n/.test(written))]?.line ?? 0;
     row += written.split('\n').length - 1;
     const text = plainWords(written);
-    return text === '' ? [] : { line, text };
+    return text === '' ? [] : { line, text, links: linksIn(written) };
   });
 }
 
@@ -139,7 +147,11 @@ function passageOf(paragraphs: readonly Source[]): readonly Passage[] {
 }
 
 /** The commands within a paragraph follow it. */
-export function proseParts({ lines }: ProseBlock): readonly (Passage | Command | Unused)[] {
+export function proseParts(
+  { lines }: ProseBlock,
+  next: Block | undefined,
+  commandsIn: InlineReader,
+): readonly (Passage | Command | Unused)[] {
   const parts: (readonly (Passage | Command | Unused)[])[] = [];
   let pending: Source[] = [];
   const flush = (): void => {
@@ -151,7 +163,7 @@ export function proseParts({ lines }: ProseBlock): readonly (Passage | Command |
     if (paragraph[0]?.aside !== pending[0]?.[0]?.aside) flush();
     pending.push(paragraph);
 
-    const commands = inlineCommands(paragraph);
+    const commands = commandsIn(paragraph, next?.kind === 'code' ? next.lines : []);
     if (commands.length > 0) flush();
     parts.push(commands);
   }

@@ -121,6 +121,24 @@ export const RULES = {
   retainedVolumes: 10,
   /** A pod that waits for its scheduler stays Pending when a profile of that name is added. */
   addedProfiles: 10,
+  /**
+   * Every shell but dash replaces itself with the simple command that ends its script, unless it has a trap for SIGTERM. `ps` shows that
+   * command as PID 1 in every shell.
+   */
+  shellExec: 11,
+  /**
+   * A program that is not simulated ends at once in a well-known image, and writes only where its arguments say. A probe that depends on such
+   * a program fails, and an image has only the files that are listed for it.
+   */
+  assumedSoundness: 11,
+  /** A pod waits for a volume that none of its containers mounts, for example if its Secret is missing. */
+  unusedVolumes: 11,
+  /** `nc -q 1 db 5432` looks for a host named 1. */
+  netcatDelay: 11,
+  /** A stand-in takes the value of `LOG_HOSTNAME=true` for a host, and calls it. */
+  switchValues: 11,
+  /** PostgreSQL needs a password even in the images from before February 2020. */
+  earlyTags: 11,
 } satisfies Record<string, BehaviorVersion>;
 
 export type Rule = keyof typeof RULES;

@@ -33,9 +33,65 @@ spec:
 `,
 };
 
+/** Guides wait for the Deployment, and look for its pod. The simulator's own metrics-server answers the requests. */
+const METRICS_SERVER: Manifest = {
+  name: METRICS_SERVER_ADDON.manifest.name,
+  text: `apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: metrics-server
+  namespace: kube-system
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: metrics-server
+  namespace: kube-system
+  labels:
+    k8s-app: metrics-server
+spec:
+  selector:
+    matchLabels:
+      k8s-app: metrics-server
+  template:
+    metadata:
+      labels:
+        k8s-app: metrics-server
+    spec:
+      serviceAccountName: metrics-server
+      priorityClassName: system-cluster-critical
+      containers:
+        - name: metrics-server
+          image: registry.k8s.io/metrics-server/metrics-server:v0.8.1
+          ports:
+            - name: https
+              containerPort: 10250
+          resources:
+            requests:
+              cpu: 100m
+              memory: 200Mi
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: metrics-server
+  namespace: kube-system
+  labels:
+    k8s-app: metrics-server
+spec:
+  selector:
+    k8s-app: metrics-server
+  ports:
+    - name: https
+      port: 443
+      targetPort: https
+---
+${METRICS_SERVER_ADDON.manifest.text}`,
+};
+
 export const MINIKUBE_ADDONS: ReadonlyMap<string, Manifest> = new Map([
   ['dashboard', DASHBOARD_ADDON.manifest],
   ['default-storageclass', DEFAULT_CLASS],
-  ['metrics-server', METRICS_SERVER_ADDON.manifest],
+  ['metrics-server', METRICS_SERVER],
   ['storage-provisioner', PROVISIONER],
 ]);

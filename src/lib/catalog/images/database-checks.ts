@@ -75,6 +75,10 @@ const POSTGRES_PASSWORD_ERROR = [
   '       superuser. For example, "-e POSTGRES_PASSWORD=password" on "docker run".',
 ];
 
+/** The check for a password came with 9.4.26, 9.5.21, 9.6.17, 10.12, 11.7 and 12.2. A tag such as `10` has moved on since. */
+const EARLY_POSTGRES =
+  /(?:^|\/)postgres:(?:9\.[0-3](?:\.\d+)?|9\.4\.(?:1?\d|2[0-5])|9\.5\.(?:1?\d|20)|9\.6\.(?:\d|1[0-6])|10\.(?:\d|1[01])|11\.[0-6]|12\.[01])(?:[-@]|$)/;
+
 export const POSTGRES_CHECKS: readonly StartCheck[] = [
   valueAndFile('POSTGRES_PASSWORD'),
   // Only the method `trust` needs no password.
@@ -82,6 +86,7 @@ export const POSTGRES_CHECKS: readonly StartCheck[] = [
     unset: withFiles('POSTGRES_PASSWORD'),
     values: { POSTGRES_HOST_AUTH_METHOD: /^(?!trust$)/ },
     isOfSetUp: true,
+    exceptIn: EARLY_POSTGRES,
     lines: POSTGRES_PASSWORD_ERROR,
   },
 ];

@@ -11,6 +11,8 @@ export interface StartCheck {
   readonly isOfSetUp?: boolean;
   /** The failure comes after the data directory is filled. If that is a volume, the next attempt skips the set-up and starts. */
   readonly leavesData?: boolean;
+  /** Matches the names of the images that were built before the check was added. */
+  readonly exceptIn?: RegExp;
   /** The error. `{timestamp}` and `{time}` stand for the moment of the start. */
   readonly lines: readonly string[];
 }

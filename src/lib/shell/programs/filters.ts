@@ -1,5 +1,6 @@
 // Text filters for pipelines. Only common options are supported.
 import { compare } from '#lib/base/order.ts';
+import { DOES_NOT_SIMULATE } from '#lib/kubernetes/messages/phrases.ts';
 import { runAwk } from './awk.ts';
 import { decodeBytes, encodeBytes, latin1Text } from '#lib/base/base64.ts';
 import { bytesOfText, textOfBytes } from '#lib/base/byte-text.ts';
@@ -198,20 +199,18 @@ function cut(args: readonly string[], text: string): FilterResult {
   return ok(join(linesOf(text).map((line) => line.split(delimiter).filter(isInRanges).join(delimiter))));
 }
 
+function sedError(script: string, args: Args): string {
+  if (args.has('f', 'file')) return `sed: ${DOES_NOT_SIMULATE} scripts in files`;
+  const isUnterminated = /^[^s]*s([^\w\s])(?:(?!\1).)*(?:\1(?:(?!\1).)*)?$/s.test(script);
+  return isUnterminated ? "sed: unmatched '/'" : `sed: unsupported command ${script}`;
+}
+
 function sed(words: readonly string[], text: string): FilterResult {
   const args = readArgs(words, 'e', ['expression']);
   const script = args.all('e', 'expression').join('\n') || (args.words[0] ?? '');
   try {
     const lines = runSed(script, { isQuiet: args.has('n', 'quiet'), isExtended: args.has('E') || args.has('r') }, linesOf(text));
-    return lines
-      ? ok(join(lines))
-      : {
-          text: '',
-          exitCode: 1,
-          error: /^[^s]*s([^\w\s])(?:(?!\1).)*(?:\1(?:(?!\1).)*)?$/s.test(script)
-            ? "sed: unmatched '/'"
-            : `sed: unsupported command ${script}`,
-        };
+    return lines ? ok(join(lines)) : { text: '', exitCode: 1, error: sedError(script, args) };
   } catch {
     return { text: '', exitCode: 1, error: 'sed: bad regex' };
   }

@@ -238,6 +238,7 @@ function containerConfig(
     behavior: behaviorOf(worker.pod.metadata.annotations, view.name, view.kind === 'init'),
     ...(spec.resources?.claims && { devices: devicesOf(state, worker, spec) }),
     ...(isTask(worker.pod, view) && { isTask: true }),
+    expectation: isAlwaysRestarted(worker.pod, spec, view) ? 'keepsRunning' : 'mayFinish',
   };
 }
 
@@ -252,6 +253,10 @@ function namedPorts(spec: Container): readonly number[] {
 
 function isTask({ metadata: { ownerReferences } }: Pod, { kind }: ContainerView): boolean {
   return kind === 'init' || ownerReferences?.some((owner) => owner.kind === 'Job') === true;
+}
+
+function isAlwaysRestarted(pod: Pod, { restartPolicy }: Container, { kind }: ContainerView): boolean {
+  return kind === 'sidecar' || (kind === 'container' && (restartPolicy ?? pod.spec?.restartPolicy ?? 'Always') === 'Always');
 }
 
 function hostnameOf({ nodeName }: KubeletState, pod: Pod): string {

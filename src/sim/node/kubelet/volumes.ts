@@ -95,6 +95,13 @@ function noPlugin(volumeName: string): Preparation {
   return { kind: 'unprocessed', message: `failed to get Plugin from volumeSpec for volume "${volumeName}" err=no volume plugin matched` };
 }
 
+/** The kubelet does not set up a volume that no container uses, so that volume cannot fail. An unused claim is still mounted here. */
+function isSkipped(state: KubeletState, pod: Pod, { name, persistentVolumeClaim, ephemeral }: Volume): boolean {
+  if (persistentVolumeClaim ?? ephemeral) return false;
+  const isUsed = allContainers(pod).some(({ volumeMounts }) => volumeMounts?.some((mount) => mount.name === name));
+  return !isUsed && hasRule(state.args.options, 'unusedVolumes');
+}
+
 /**
  * Mounts the volumes that are ready. Returns an error if a claim could not be processed at all, which fails the sync. Other failures are
  * retried separately.
@@ -105,7 +112,7 @@ export function mountPending(state: KubeletState, worker: PodWorker, ctx: Contex
   for (const volume of worker.volumes) {
     if (volume.phase !== 'pending') continue;
     const spec = worker.pod.spec?.volumes?.find((each) => each.name === volume.name);
-    const preparation = spec ? prepare(state, worker, spec, ctx) : READY;
+    const preparation = spec && !isSkipped(state, worker.pod, spec) ? prepare(state, worker, spec, ctx) : READY;
     switch (preparation.kind) {
       case 'ready':
         setVolume(worker, volume.name, { phase: 'mounted' });

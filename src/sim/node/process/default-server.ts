@@ -1,6 +1,7 @@
 // Runs the start-up of an image's default server, which needs no shell.
 import type { CatalogueImage } from '#lib/catalog/images/entry.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
+import { NO_MISSING_FILES, missingFiles } from '../../linux/assumed-files.ts';
 import type { ShellHost, ShellRun } from '../../linux/host.ts';
 import { StreamedProcess } from '../../linux/streams.ts';
 import { startServer } from './server-start.ts';
@@ -9,7 +10,7 @@ import { serverOf } from './image-software.ts';
 /** When a server reads its configuration and binds its ports, counted from the start of its container. */
 export const SETUP_US = 1_000;
 
-type DefaultServerRun = Pick<ShellRun, 'end' | 'serving' | 'wanted' | 'files' | 'parts' | 'unsimulated'>;
+type DefaultServerRun = Pick<ShellRun, 'end' | 'serving' | 'wanted' | 'files' | 'parts' | 'unsimulated' | 'missing'>;
 
 class DefaultServer extends StreamedProcess {
   get over(): boolean {
@@ -25,7 +26,8 @@ class DefaultServer extends StreamedProcess {
     const exitCode = serverOf(image).run?.(this, config, image) ?? startServer(image, [...config.command, ...config.args], this);
     const { serving, wanted, parts, unsimulated } = this;
     const end = this.forever || this.waiting ? undefined : { atUs: this.nowUs, exitCode };
-    return { end, serving: end ? undefined : serving, wanted, parts, unsimulated, files: this.files.made };
+    const missing = end ? missingFiles(this.files, undefined) : NO_MISSING_FILES;
+    return { end, serving: end ? undefined : serving, wanted, parts, unsimulated, missing, files: this.files.made };
   }
 }
 

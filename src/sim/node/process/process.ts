@@ -11,7 +11,9 @@ import { SERVER_COMMANDS } from '#lib/catalog/images/catalogue.ts';
 import { shellReplacesItself } from '#lib/catalog/images/distributions.ts';
 import { kubectlImageCommand } from '#lib/catalog/images/kubectl-images.ts';
 import { isOfficial } from '#lib/catalog/images/reference.ts';
-import { HostedProcess, SHELL_PROCESS, type TermTrapResult } from '../../linux/host.ts';
+import { type MissingFile, NO_MISSING_FILES, attemptWithAssumedFiles, missingFiles } from '../../linux/assumed-files.ts';
+import type { Guesses } from '../../linux/guesses.ts';
+import { HostedProcess, SHELL_PROCESS, type TermTrapResult, filesFor } from '../../linux/host.ts';
 import type { PrintedPart, ShellHost, ShellRun, Userland } from '../../linux/host.ts';
 import { NO_VOLUMES } from '../../linux/files.ts';
 import { NO_FILES, type Mount } from '../../wire/files.ts';
@@ -19,6 +21,7 @@ import type { FileEvent } from '../../wire/files.ts';
 import { EMPTY_HISTORY } from '../../linux/history.ts';
 import type { PendingDial, RunningServer } from '../../linux/history.ts';
 import type { BusySpan } from '../../linux/load.ts';
+import { programName } from '../../linux/names.ts';
 import { outOfMemoryUs } from '../../linux/memory.ts';
 import type { MemoryStep } from '../../linux/memory.ts';
 import { contentsOf } from './image-software.ts';
@@ -27,9 +30,11 @@ import type { ProcessInput } from '../../linux/input.ts';
 import type { Unsimulated } from '#lib/kubernetes/unsimulated.ts';
 import type { ServerSetup } from '../../wire/servers.ts';
 import { SETUP_US, startDefaultServer } from './default-server.ts';
+import { assumedServerOf, withServer } from './assumed-server.ts';
+import { hasUnknownProgram } from './server-start.ts';
 import { queryOutput } from './server-queries.ts';
 import { START_RULES, type StartRules } from './start-rules.ts';
-import { type DirectoryRefusal, type StartChecker, checkStart } from './start-checks.ts';
+import { type DirectoryRefusal, type StartChecker, checkStart, withChecksOfTag } from './start-checks.ts';
 import { installedLayouts, installedShell } from '../software.ts';
 
 /** Times are relative to the start of the process. Infinity means never. */
@@ -51,6 +56,13 @@ export interface ProcessPlan extends ServerSetup {
   readonly isStandInServer?: boolean;
   /** True for a stand-in that exits successfully without doing anything. */
   readonly isStandInTask?: boolean;
+  readonly guesses?: Guesses;
+  /** The program of a script that is not simulated, and that a stand-in server replaces. */
+  readonly assumedServer?: string;
+  /** The files that it misses, and that may exist on a real cluster. */
+  readonly missing?: readonly MissingFile[];
+  /** The files that the plan relies on, and that are not stored yet. */
+  readonly assumedFiles?: readonly FileEvent[];
   /** Its document root. */
   readonly root: string | undefined;
   readonly httpPaths: readonly string[] | undefined;
@@ -120,11 +132,35 @@ export function planProcess(image: CatalogueImage, config: ContainerConfig, inpu
   if (clash !== undefined) return { ...NOT_STARTED, startError: clash };
   const behavior = parseBehavior(config.behavior);
   const argv = argvOf(image, config, rulesOf(inputs));
-  const started = argv === undefined ? planDefaultProgram(image, config, inputs) : planCommand(image, config, argv, inputs);
+  const started = planWithAssumedFiles(image, config, argv, inputs);
   const base = inputs.reloaded ? { ...started, ...inputs.reloaded, ports: inputs.reloaded.bound ?? [] } : started;
   const program = config.command[0] ?? config.args[0] ?? '/entrypoint';
   const plan = withRefusal(withBehavior(withAssumedStart(base, image, config), behavior, program), inputs.database?.refusal);
   return withCpu(withMemory(plan, behavior, config.memoryLimitBytes), behavior, config.cpuLimitMilli);
+}
+
+/** Returns when a process does what it would not do in a working application. */
+function failureTime({ startError, exit }: ProcessPlan, { expectation }: ContainerConfig): number | undefined {
+  if (startError !== '') return 0;
+  return exit?.exitCode === 0 && expectation !== 'keepsRunning' ? undefined : exit?.atUs;
+}
+
+function planWithAssumedFiles(
+  image: CatalogueImage,
+  config: ContainerConfig,
+  argv: readonly string[] | undefined,
+  inputs: ReceivedInputs,
+): ProcessPlan {
+  const { result, assumedFiles } = attemptWithAssumedFiles(inputs.volumes, (volumes) => {
+    const given = volumes === inputs.volumes ? inputs : { ...inputs, volumes };
+    const plan = argv === undefined ? planDefaultProgram(image, config, given) : planCommand(image, config, argv, given);
+    const isUncertain = plan.guesses?.input !== undefined;
+    return { result: plan, failsAtUs: failureTime(plan, config), isUncertain, missing: plan.missing ?? NO_MISSING_FILES };
+  });
+  // Arguments that name no program are meant for the entrypoint that an unknown image may have.
+  const mayHaveEntrypoint = image.isStandIn && config.baseImage === undefined && config.command.length === 0;
+  if (result.startError !== '' && mayHaveEntrypoint && config.expectation !== undefined) return planDefaultProgram(image, config, inputs);
+  return assumedFiles.length > 0 ? { ...result, assumedFiles } : result;
 }
 
 /** Replaces the start-up time of the image's server with the one that a trial assumes. */
@@ -188,6 +224,9 @@ function argvOf(image: CatalogueImage, config: ContainerConfig, rules: StartRule
   const ofKubectlImage = rules.runsKubectl ? kubectlImageCommand(image, config.args) : undefined;
   if (ofKubectlImage) return ofKubectlImage;
   const argument = config.args[0];
+  // A command-line tool such as alpine/git is one more program that is not simulated.
+  const isTool = image.kind === 'once' && image.entrypoint && config.expectation !== undefined;
+  if (isTool && argument !== undefined) return [programName(image.repository), ...config.args];
   if (argument === undefined && config.stdin)
     return image.isStandIn && config.containerPorts.length === 0 ? ['sh'] : defaultShell(image, config);
   if (argument === undefined || image.entrypoint) return undefined;
@@ -228,8 +267,7 @@ function baseMemory({ memoryMi }: CatalogueImage): MemoryStep {
 function planDefaultProgram(image: CatalogueImage, config: ContainerConfig, inputs: ReceivedInputs): ProcessPlan {
   // A custom image that runs as a task, with arguments or as a stand-in, is assumed to complete.
   const completesAsTask = image.bringsPrograms && config.isTask && (config.args.length > 0 || image.isStandIn);
-  if (image.kind === 'once' || completesAsTask)
-    return planOf(image, config, { exit: exitOf(image.startMs * 1000, 0), ...(image.isStandIn && { isStandInTask: true }) });
+  if (image.kind === 'once' || completesAsTask) return planDefaultTask(image, config, inputs);
   if (image.kind === 'shell') {
     // Without stdin it reads EOF and exits.
     return config.stdin ? planOf(image, config, {}) : planOf(image, config, { exit: exitOf(image.startMs * 1000, 0) });
@@ -238,16 +276,26 @@ function planDefaultProgram(image: CatalogueImage, config: ContainerConfig, inpu
   if (text !== undefined)
     return planOf(image, config, { startupOutput: [{ atUs: SETUP_US, text, to: 'out' }], exit: exitOf(QUERY_EXIT_US, 0) });
 
-  const refusal = (inputs.checkStart ?? checkStart)(image, config, inputs.database?.isInitialized === true);
+  const checked = rulesOf(inputs).checksEveryTag ? image : withChecksOfTag(image, config);
+  const refusal = (inputs.checkStart ?? checkStart)(checked, config, inputs.database?.isInitialized === true);
   if (refusal) return planOf(image, config, { refusal, exit: exitOf(REFUSAL_EXIT_US, 1) });
   return planDefaultServer(image, config, inputs);
 }
 
+function planDefaultTask(image: CatalogueImage, config: ContainerConfig, inputs: ReceivedInputs): ProcessPlan {
+  const files = filesFor(hostOf(image, config, inputs));
+  if (hasUnknownProgram(image)) files.markUnknownWriter(config.image, SETUP_US);
+
+  const exit = exitOf(image.startMs * 1000, 0);
+  return planOf(image, config, { exit, files: files.made, ...(image.isStandIn && { isStandInTask: true }) });
+}
+
 function planDefaultServer(image: CatalogueImage, config: ContainerConfig, inputs: ReceivedInputs): ProcessPlan {
-  const { end, serving, wanted, files, parts, unsimulated } = startDefaultServer(image, config, hostOf(image, config, inputs));
+  const { end, serving, wanted, files, parts, unsimulated, missing } = startDefaultServer(image, config, hostOf(image, config, inputs));
   const shared = {
     ...(files.length > 0 && { files }),
     ...(parts.length > 0 && { startupOutput: parts }),
+    ...(missing.length > 0 && { missing }),
     ...(unsimulated.length > 0 && { unsimulated }),
   };
   const startUs = image.startMs * 1000;
@@ -340,6 +388,9 @@ function hostOf(image: CatalogueImage, config: ContainerConfig, inputs: Received
     runsDatabaseScripts: rulesOf(inputs).runsDatabaseScripts,
     runsKubectl: rulesOf(inputs).runsKubectl,
     multipliesStressMemory: rulesOf(inputs).multipliesStressMemory,
+    misreadsNetcatDelay: rulesOf(inputs).misreadsNetcatDelay,
+    assumesSoundness: config.expectation !== undefined,
+    execRules: rulesOf(inputs).execRules,
     hasTar: image.bare !== true,
     userland: { ...userlandOf(config), image },
     ...(config.tty && { prompt: promptOf(image) }),
@@ -348,11 +399,31 @@ function hostOf(image: CatalogueImage, config: ContainerConfig, inputs: Received
 
 function planCommand(image: CatalogueImage, config: ContainerConfig, argv: readonly string[], inputs: ReceivedInputs): ProcessPlan {
   const host = hostOf(image, config, inputs);
-  const problem = inputs.from
-    ? undefined
-    : installedShell.get().execProblem({ ...userlandOf(config), image }, argv[0] ?? '', new HostedProcess(host));
-  if (problem !== undefined) return { ...NOT_STARTED, startError: problem };
+  const runc = new HostedProcess(host);
+  const problem = inputs.from ? undefined : installedShell.get().execProblem({ ...userlandOf(config), image }, argv[0] ?? '', runc);
+  if (problem !== undefined) return { ...NOT_STARTED, startError: problem, missing: missingFiles(runc.files, undefined) };
+
   const run = serverPlanOf(installedShell.get().runCommand(argv, host), image, config);
+  const server = assumedServerOf(run, config);
+  if (!server) return withPortsOfJob(planOfRun(run, image, config, argv, inputs), run, config);
+
+  const ports = portsOf(image, { ...config, command: [], args: server.args });
+  const plan = planOfRun(withServer(run, server, [...new Set([...ports, ...config.containerPorts])]), image, config, argv, inputs);
+  return { ...plan, assumedServer: server.name, ...(!image.isStandIn && { isStandInServer: true }) };
+}
+
+/** A program that a script has left in the background may listen on any port that the container declares. */
+function withPortsOfJob(plan: ProcessPlan, { guesses, serving }: ShellRun, { containerPorts }: ContainerConfig): ProcessPlan {
+  return serving && guesses.server?.isInBackground ? { ...plan, ports: [...new Set([...plan.ports, ...containerPorts])] } : plan;
+}
+
+function planOfRun(
+  run: ShellRun,
+  image: CatalogueImage,
+  config: ContainerConfig,
+  argv: readonly string[],
+  inputs: ReceivedInputs,
+): ProcessPlan {
   const init = initWithoutHandler(run, config, argv);
   const missesSignal = missesStopSignal(config, argv) || (init !== undefined && !rulesOf(inputs).signalsPassShells);
   const stop = missesSignal ? undefined : stopOf(run);
@@ -367,6 +438,8 @@ function planCommand(image: CatalogueImage, config: ContainerConfig, argv: reado
     ...(!stop && init === SHELL_PROCESS && { isPlainShell: true }),
     traps: run.trap !== undefined && !run.serving,
     wanted: run.wanted,
+    guesses: run.guesses,
+    missing: run.missing,
     ...(run.unsimulated.length > 0 && { unsimulated: run.unsimulated }),
   };
   if (run.serving) {
@@ -494,6 +567,7 @@ export function cpuTimeNs({ cpu }: ProcessPlan, sinceUs: number): number {
 
 /** Whether the catalogue or the command line tells on which ports a container's program listens. */
 export function hasKnownPorts(config: ContainerConfig, plan: ProcessPlan): boolean {
+  if (plan.assumedServer !== undefined) return plan.bound !== undefined;
   const { bringsPrograms, ports } = pulledImage(config.image);
   return !bringsPrograms || ports.length > 0 || (!config.hasGenericImage && plan.bound !== undefined);
 }
@@ -502,6 +576,11 @@ export function hasKnownPorts(config: ContainerConfig, plan: ProcessPlan): boole
 export function standsIn(image: CatalogueImage, { listensFromUs, unsimulated = [] }: ProcessPlan): boolean {
   const isUnsimulated = image.isStandIn === true || unsimulated.some(({ kind }) => kind === 'code' || kind === 'program');
   return listensFromUs < NEVER_US && isUnsimulated;
+}
+
+/** Names the program of a container that is not simulated, if it runs one. */
+export function unknownProgramOf({ image }: ContainerConfig, { guesses, listensFromUs }: ProcessPlan): string | undefined {
+  return guesses?.program ?? (listensFromUs < NEVER_US && hasUnknownProgram(pulledImage(image)) ? image : undefined);
 }
 
 export type PortResponse = { readonly outcome: 'answered'; readonly statusCode: number } | { readonly outcome: 'refused' };
@@ -544,18 +623,26 @@ export function printedParts(
   return { parts: parts.filter(({ atUs }) => atUs <= untilUs), point };
 }
 
-/** Returns the commands that the main process is running at a given time, the foreground one last. */
+interface RunningCommands {
+  /** The foreground command is the last. */
+  readonly commands: readonly (readonly string[])[];
+  /** The container's shell has not replaced itself with a command. */
+  readonly hasShell: boolean;
+}
+
+/** Returns the commands that the main process is running at a given time. */
 export function runningCommandsAt(
   image: CatalogueImage,
   config: ContainerConfig,
   startedUnixUs: number,
   atUs: number,
   inputs: ReceivedInputs,
-): readonly (readonly string[])[] {
+): RunningCommands {
   const argv = argvOf(image, config, rulesOf(inputs));
-  return argv === undefined
-    ? []
-    : installedShell.get().runCommand(argv, { ...hostOf(image, config, inputs), startedUnixUs, record: { untilUs: atUs } }).doing;
+  if (argv === undefined) return { commands: [], hasShell: false };
+
+  const run = installedShell.get().runCommand(argv, { ...hostOf(image, config, inputs), startedUnixUs, record: { untilUs: atUs } });
+  return { commands: run.doing, hasShell: run.firstProgram === SHELL_PROCESS && !rulesOf(inputs).hidesShells };
 }
 
 /** Splits output parts into log lines. */

@@ -54,10 +54,14 @@ export function serverName(image: CatalogueImage, { image: name }: ContainerConf
   }
 }
 
+export function documentRoot({ root, image }: Pick<ServerContext, 'root' | 'image'>): string | undefined {
+  return root ?? (image.accessLog && ROOTS[image.accessLog]);
+}
+
 /** Builds the response for a request that the process handles with `status`, which is 404 for paths that it does not serve. */
 export function buildHttpResponse(status: number, asked: RawHttpRequest, from: ServerContext): HttpAnswer {
   const path = asked.path.split('?')[0] ?? '/';
-  const root = from.root ?? (from.image.accessLog && ROOTS[from.image.accessLog]);
+  const root = documentRoot(from);
   const folder = root === '/' ? '' : root;
   const found = folder === undefined || status >= 500 ? undefined : (redirect(asked, folder, from) ?? fromFolder(path, folder, from));
   if (found) return found;

@@ -7,6 +7,9 @@ import { bindPorts, writeServerFiles } from './start-errors.ts';
 
 const isPlaceholder = (image: CatalogueImage): boolean => image.isPlaceholder === true || isApproximate(image);
 
+/** Whether none of the work of an image's own program is simulated. */
+export const hasUnknownProgram = (image: CatalogueImage): boolean => !image.actor && isPlaceholder(image);
+
 /** Whether the catalogue knows the image, but its server only listens. */
 export function onlyListens(image: CatalogueImage): boolean {
   if (image.actor || image.isStandIn) return false;
@@ -29,6 +32,7 @@ function noteUnsimulated(image: CatalogueImage, words: readonly string[], proces
 /** Returns the exit code. A server that has started keeps its process running. */
 export function startServer(image: CatalogueImage, words: readonly string[], process: ServerProcess): number {
   noteUnsimulated(image, words, process);
+  if (hasUnknownProgram(image)) process.files.markUnknownWriter(process.image, process.nowUs);
   const server = isApproximate(image) ? undefined : serverOf(image);
   const setup = { bound: boundPorts(image, words, process), loopback: loopbackOf(words) };
   const failure = server?.prepare?.(process) ?? bindPorts(process, setup, server?.bindError) ?? writeServerFiles(process, server?.writes);

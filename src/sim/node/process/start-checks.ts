@@ -34,6 +34,12 @@ function isSkipped({ needsEntrypoint, leavesData }: StartCheck, { volumes = [] }
 export const checkStart: StartChecker = (image, config, hasData) =>
   image.startChecks?.find((check) => fails(check, config) && !(hasData && check.isOfSetUp) && !isSkipped(check, image, config))?.lines;
 
+/** Leaves out the checks that the container's tag does not have yet. */
+export function withChecksOfTag(image: CatalogueImage, config: ContainerConfig): CatalogueImage {
+  const startChecks = image.startChecks?.filter(({ exceptIn }) => !exceptIn?.test(config.image));
+  return startChecks ? { ...image, startChecks } : image;
+}
+
 /** Fills in the times of a failed check's lines. */
 export function withTimes(lines: StartCheck['lines'], unixUs: number): readonly string[] {
   const timestamp = formatTime(unixUs).replace('T', ' ').replace('Z', '+00:00');

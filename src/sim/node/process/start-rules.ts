@@ -1,6 +1,7 @@
 // The rules by which a container's image and command line decide how it starts. An older cluster replaces them.
 import type { DatabaseImage } from '#lib/catalog/images/databases.ts';
 import type { CatalogueImage } from '#lib/catalog/images/entry.ts';
+import type { ExecRules } from '../../linux/host.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { mountProblem } from './mount-conflicts.ts';
 import { configuredPorts } from './server-ports.ts';
@@ -16,12 +17,21 @@ export interface StartRules {
   /** Lists the settings that move a database's data directory. */
   readonly directorySettings: (image: DatabaseImage) => readonly string[];
   readonly hasFlatPlaceholders: boolean;
+  /** A stand-in takes the value of `LOG_HOSTNAME=true` for a host. */
+  readonly callsSwitches: boolean;
+  /** An entrypoint's checks also apply to the tags that were built before them. */
+  readonly checksEveryTag: boolean;
   /** kubectl is simulated in the images that have it. */
   readonly runsKubectl: boolean;
   /** Each worker of stress-ng allocates the whole of `--vm-bytes`. */
   readonly multipliesStressMemory: boolean;
+  /** nc takes the value of `-q` for its host. */
+  readonly misreadsNetcatDelay: boolean;
   /** A server gets the stop signal although a shell is PID 1. */
   readonly signalsPassShells: boolean;
+  readonly execRules?: ExecRules;
+  /** The list of processes shows the last command of a script as PID 1, although the shell has stayed. */
+  readonly hidesShells: boolean;
 }
 
 export const START_RULES: StartRules = {
@@ -31,7 +41,11 @@ export const START_RULES: StartRules = {
   runsDatabaseScripts: true,
   directorySettings: ({ directorySettings, ignoredSettings = [] }) => directorySettings.filter((name) => !ignoredSettings.includes(name)),
   hasFlatPlaceholders: false,
+  callsSwitches: false,
+  checksEveryTag: false,
   runsKubectl: true,
   multipliesStressMemory: false,
+  misreadsNetcatDelay: false,
   signalsPassShells: false,
+  hidesShells: false,
 };

@@ -119,7 +119,7 @@ export function startContainer(state: RuntimeState, { requestId, containerId }: 
   state.containers.set(containerId, started);
   if (plan.wanted) setTimer(ctx, processingUs + plan.wanted.atUs, { type: 'process-dial', containerId });
   replanLaterBinders(state, started, ctx);
-  if (plan.files.length > 0) storeProcessFileEvents(state, started, ctx);
+  if (plan.files.length > 0 || plan.assumedFiles) storeProcessFileEvents(state, started, ctx);
   scheduleNextPlan(state, containerId, ctx);
   startProgram(state, state.containers.get(containerId) ?? started, image, processingUs, ctx);
   watchDatabase(state, containerId, ctx);
@@ -241,8 +241,8 @@ function serverFor(
 }
 
 /** Whether a server certainly does not use TLS: it is not a custom program, and the port does not end in 443. */
-function isPlain({ config }: ContainerRecord, port: number): boolean {
-  return port % 1000 !== 443 && !pulledImage(config.image).bringsPrograms;
+function isPlain({ config, plan }: ContainerRecord, port: number): boolean {
+  return port % 1000 !== 443 && plan.assumedServer === undefined && !pulledImage(config.image).bringsPrograms;
 }
 
 /** Returns the HTTP status that the kubelet gets for a path, following redirects. */

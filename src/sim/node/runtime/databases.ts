@@ -1,6 +1,7 @@
 // The runtime's interface to the database servers, which src/sim/software/databases supplies.
 import type { Engine } from '#lib/calls/addresses.ts';
 import { engineOf } from '#lib/calls/engines.ts';
+import { pulledImage } from '#lib/catalog/images/registry.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { DatabaseReply, DatabaseRequest } from '../../wire/database.ts';
 import { Slot } from '../software.ts';
@@ -36,6 +37,8 @@ export function withDatabase(state: RuntimeState, record: ContainerRecord, unixU
 export function watchDatabase(state: RuntimeState, containerId: string, ctx: Context): void {
   const record = state.containers.get(containerId);
   if (record?.database?.phase !== 'unused' || record.database.refusal || record.plan.bindsAtUs === Infinity) return;
+  // Another program of a database's image, such as redis-sentinel, does not open the data directory.
+  if (record.plan.assumedServer !== undefined && !pulledImage(record.config.image).isStandIn) return;
 
   state.containers.set(containerId, { ...record, database: { ...record.database, phase: 'starting' } });
   const dueUnixUs = record.container.startedUnixUs + record.plan.bindsAtUs;

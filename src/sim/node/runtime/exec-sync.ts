@@ -2,17 +2,19 @@
 import type { Context } from '../../kernel/actor.ts';
 import type { ExecSyncRequest, ExecSyncResponse } from '../../wire/cri.ts';
 import type { RpcError } from '../../wire/rpc.ts';
-import { execIn, containerEnvironment } from '../process/process.ts';
+import { attemptWithAssumedFiles } from '../../linux/assumed-files.ts';
+import { containerEnvironment } from '../process/process.ts';
 import { EMPTY_HISTORY, withCheckpoint, withDialRecord } from '../../linux/history.ts';
 import type { DialRecord } from '../../linux/history.ts';
+import { runAssumingSoundness } from './assumed-probes.ts';
 import { dialFor } from './dials.ts';
-import { machineFrom, execError } from './processes.ts';
+import { attemptExec, machineFrom, execError } from './processes.ts';
 import { localCaller } from './serving.ts';
 import { sendToKubelet, setTimer } from './state.ts';
 import type { ExecCall, ExecDone, RuntimeState } from './state.ts';
 import { terminateFromInside } from './stop.ts';
 import { runSinceUs } from './stream-parts.ts';
-import { commandName, storeFileEvents } from './volumes.ts';
+import { commandName, storeAssumedFiles, storeFileEvents } from './volumes.ts';
 
 export const EXEC_US = 25_000;
 
@@ -26,6 +28,8 @@ export function execSync(state: RuntimeState, { requestId, containerId, command,
     const message = `failed to exec in container: container is in ${record?.container.state ?? 'CONTAINER_UNKNOWN'} state`;
     return sendToKubelet(state, ctx, failure(requestId, 'Unknown', message));
   }
+  const { assumedFiles } = attemptWithAssumedFiles(state.volumes, (volumes) => attemptExec(volumes, record, command[0] ?? '', ctx));
+  storeAssumedFiles(state, record, assumedFiles, ctx);
   const problem = execError(state, record, command, ctx);
   if (problem !== undefined) return sendToKubelet(state, ctx, failure(requestId, 'Unknown', problem), EXEC_US);
   const sinceUs = runSinceUs(record, ctx);
@@ -41,20 +45,20 @@ export function execSync(state: RuntimeState, { requestId, containerId, command,
 function resumeExec(state: RuntimeState, requestId: number, call: ExecCall, ctx: Context): void {
   const record = state.containers.get(call.containerId);
   if (!record) return;
-  const { containerId, command, sinceUs, limitUs, past } = call;
+  const { containerId, sinceUs, limitUs, past } = call;
   const { startedUnixUs } = record.container;
   // Negate the kubelet's request ID so that it cannot collide with a stream ID from the API server.
   const by = commandName(containerId, -requestId);
   const nowUs = runSinceUs(record, ctx);
-  const run = execIn(record.plan, sinceUs, command, limitUs < Infinity, {
+  const run = runAssumingSoundness(state, record, call, ctx, {
     ...localCaller(state, record),
     heard: past.heard,
     from: past.point,
     nowUs,
     by,
-    volumes: state.volumes,
     startedUnixUs,
     interpreter: state.interpreter,
+    misreadsNetcatDelay: state.startRules?.misreadsNetcatDelay,
     machine: machineFrom(state, record, record.container.pid),
     ...containerEnvironment(record.config, containerId),
   });

@@ -37,7 +37,8 @@ export function environmentAt(
   tty: boolean,
 ): Partial<ShellHost> {
   const image = pulledImage(config.image);
-  const environment = { ...containerEnvironment(config, id, tty), multipliesStressMemory: startRules.multipliesStressMemory };
+  const { multipliesStressMemory, misreadsNetcatDelay } = startRules;
+  const environment = { ...containerEnvironment(config, id, tty), multipliesStressMemory, misreadsNetcatDelay };
   const userland = { ...userlandOf(config), programs: own };
   if (id !== HOST) return { ...environment, userland, runsKubectl: startRules.runsKubectl, ...(tty && { prompt: promptOf(image) }) };
   return {

@@ -3,7 +3,8 @@ import { randomId } from '#lib/base/hex.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { HOST } from '../../linux/files.ts';
 import { runningCommandsAt, containerEnvironment, userlandOf } from '../process/process.ts';
-import { HostedProcess } from '../../linux/host.ts';
+import { type Attempt, NO_MISSING_FILES, missingFiles } from '../../linux/assumed-files.ts';
+import { HostedProcess, type ShellHost } from '../../linux/host.ts';
 import type { MachineView, NodeLogs, ServicesView } from '../../linux/process.ts';
 import type { LogFile, LogLine } from '../../wire/logs.ts';
 import { logFilesOf, peekLogFile } from './log-files.ts';
@@ -60,18 +61,39 @@ export const runningCommands: CommandsOf = (state, record, image, atUs) => {
   const own = staticCommands(state, record, image, atUs);
   const words = commandLineOf(state, record, image);
   if (words.length === 0 || own.length > 1) return own;
-  const all = runningCommandsAt(image, config, container.startedUnixUs, atUs, receivedInputs(state, record, atUs)).map((each) =>
-    each.join(' '),
-  );
+  const { commands, hasShell } = runningCommandsAt(image, config, container.startedUnixUs, atUs, receivedInputs(state, record, atUs));
+  const all = commands.map((each) => each.join(' '));
   const doing = all.filter((command) => !command.endsWith(ZOMBIE_SUFFIX));
   const [last = ''] = doing.slice(-1);
-  // A shell execs its last command, which replaces it in the process list and does not reap the shell's background jobs.
+  // A command that has replaced its shell takes its place in the process list, and does not reap the shell's background jobs.
   const script = words.length === 3 && words[1] === '-c' ? (words[2] ?? '').trimEnd() : '';
   const isLast = last !== '' && script.endsWith(last) && /(?:^|[;&\n])\s*(?:exec\s+)?$/.test(script.slice(0, -last.length));
-  return isLast
+  return isLast && !hasShell
     ? [last, ...all.toSpliced(all.lastIndexOf(last), 1)]
     : [words.join(' '), ...doing.filter((each) => each !== words.join(' '))];
 };
+
+/** Looks for a program in a running container, as runc does. The result is runc's error. */
+export function attemptExec(
+  volumes: ShellHost['volumes'],
+  record: ContainerRecord,
+  program: string,
+  ctx: Context,
+): Attempt<string | undefined> {
+  const { container, config } = record;
+  const runc = new HostedProcess({
+    startUs: runSinceUs(record, ctx),
+    startedUnixUs: container.startedUnixUs,
+    volumes,
+    listening: () => false,
+    assumesSoundness: config.expectation !== undefined,
+    ...containerEnvironment(config, container.id),
+  });
+
+  const result = installedShell.get().execProblem(userlandOf(config), program, runc);
+  if (result === undefined) return { result, failsAtUs: undefined, missing: NO_MISSING_FILES };
+  return { result, failsAtUs: 0, missing: missingFiles(runc.files, undefined) };
+}
 
 /** Returns containerd's error if runc cannot execute a command in a container, otherwise undefined. */
 export function execError(
@@ -80,11 +102,7 @@ export function execError(
   [program = '']: readonly string[],
   ctx: Context,
 ): string | undefined {
-  const { container, config } = record;
-  const startUs = runSinceUs(record, ctx);
-  const { startedUnixUs } = container;
-  const host = { startUs, startedUnixUs, volumes: state.volumes, listening: () => false, ...containerEnvironment(config, container.id) };
-  const problem = installedShell.get().execProblem(userlandOf(config), program, new HostedProcess(host));
+  const problem = attemptExec(state.volumes, record, program, ctx).result;
   return (
     problem &&
     `failed to exec in container: failed to start exec "${randomId(ctx.random)}": OCI runtime exec failed: exec failed: unable to start container process: ${problem}`

@@ -27,6 +27,9 @@ export function serverLogLines(state: RuntimeState, record: ContainerRecord, ima
     return at(plan.exit?.atUs ?? 0, output.split('\n'));
   const startup = linesOf(plan.startupOutput ?? []);
   if (plan.listensFromUs === Infinity) return plan.isStandInTask ? at(0, standInLines(config, plan)) : startup;
+  if (plan.assumedServer !== undefined && !image.isStandIn)
+    return [...at(plan.listensFromUs, standInLines({ ...config, image: plan.assumedServer }, plan)), ...accessLines(state, record, image)];
+
   const hasStopped = container.state === 'CONTAINER_EXITED' && exitCode === 0;
   const onlyListens = !config.hasGenericImage && !image.isStandIn && plan.unsimulated?.some(({ kind }) => kind === 'program');
   const note = `Wheelhouse only partly simulates ${config.image}: it listens, but does none of the real program's work.`;
@@ -38,12 +41,17 @@ export function serverLogLines(state: RuntimeState, record: ContainerRecord, ima
       plan.listensFromUs,
       image.isStandIn ? standInLines(config, plan) : (readyLines?.({ image, config, unixUs: startedUnixUs }) ?? []),
     ),
-    ...(state.accesses.get(container.id) ?? []).map((access) => ({
-      atUs: access.unixUs - startedUnixUs,
-      text: lineOf(state, record, image, access),
-    })),
+    ...accessLines(state, record, image),
     ...(hasStopped && shutdownLines ? at(finishedUnixUs - startedUnixUs, shutdownLines(finishedUnixUs)) : []),
   ];
+}
+
+function accessLines(state: RuntimeState, record: ContainerRecord, image: CatalogueImage): readonly PrintedLine[] {
+  const { id, startedUnixUs } = record.container;
+  return (state.accesses.get(id) ?? []).map((access) => ({
+    atUs: access.unixUs - startedUnixUs,
+    text: lineOf(state, record, image, access),
+  }));
 }
 
 const SETTINGS_FILE = /\.(?:conf|cnf)$|conf\.d$|initdb\.d(?:\/|$)/;

@@ -10,7 +10,8 @@ import type { PortResponse, ReceivedInputs } from '../process/process.ts';
 import { TEXT, buildHttpResponse, healthyRequests, parseDirective, serverName } from '../process/server-responses.ts';
 import { installedServers } from '../process/image-software.ts';
 import type { LogLine, ServerContext, SiteDecision } from '../process/image-software.ts';
-import { Files } from '../../linux/files.ts';
+import { NO_MISSING_FILES, attemptWithAssumedFiles, missingFiles } from '../../linux/assumed-files.ts';
+import { type FileView, Files } from '../../linux/files.ts';
 import { machineAt } from './machine.ts';
 import { staticCommands } from './process-list.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
@@ -19,9 +20,10 @@ import { withHeaders } from '../../net/proxy-program.ts';
 import { bindChecker } from './ports.ts';
 
 /** Returns a read-only view of a container's files. */
-export function filesOf({ volumes }: RuntimeState, { container: { id, startedUnixUs }, config }: ContainerRecord): Files {
+export function filesOf({ volumes }: Pick<FileView, 'volumes'>, { container: { id, startedUnixUs }, config }: ContainerRecord): Files {
   const { mounts = [] } = containerEnvironment(config, id);
-  return new Files({ mounts, volumes, by: '', startedUnixUs, sinceUs: Infinity, nowUs: Infinity });
+  const assumesSoundness = config.expectation !== undefined;
+  return new Files({ mounts, volumes, by: '', startedUnixUs, sinceUs: Infinity, nowUs: Infinity, assumesSoundness });
 }
 
 export function serverContext(
@@ -95,6 +97,23 @@ export interface ServerResponse {
 const REQUEST_MS = 0.2;
 export const LOCALHOST = '127.0.0.1';
 
+/** Answers with a page that an unknown program may have written, in place of an error. Such pages are not stored, since any may be asked for. */
+function withAssumedPages<Response extends Pick<SiteDecision, 'answer' | 'upstream'>>(
+  state: RuntimeState,
+  record: ContainerRecord,
+  from: ServerContext,
+  respond: (from: ServerContext) => Response,
+): Response {
+  return attemptWithAssumedFiles(state.volumes, (volumes = state.volumes) => {
+    const files = volumes === state.volumes ? from.files : filesOf({ volumes }, record);
+    const result = respond({ ...from, files });
+    if (result.upstream || result.answer.status < 400) return { result, failsAtUs: undefined, missing: NO_MISSING_FILES };
+
+    const missing = missingFiles(files, undefined).filter(({ forms }) => forms[0]?.assumption?.kind === 'writesFile');
+    return { result, failsAtUs: 0, missing };
+  }).result;
+}
+
 /** Applies a container's nginx configuration to a request. Returns undefined if it has none, or if an annotation makes it fail. */
 export function decideByConfiguration(
   state: RuntimeState,
@@ -103,8 +122,11 @@ export function decideByConfiguration(
   unixUs: number,
 ): SiteDecision | undefined {
   const { config, plan } = record;
-  if (!plan.site || connectToPort(record, unixUs, 'tcpSocket', port, '').outcome === 'refused') return undefined;
-  return installedServers.get().applySite(plan.site, port, asked, serverContext(state, record, pulledImage(config.image), client, unixUs));
+  const { site } = plan;
+  if (!site || connectToPort(record, unixUs, 'tcpSocket', port, '').outcome === 'refused') return undefined;
+
+  const context = serverContext(state, record, pulledImage(config.image), client, unixUs);
+  return withAssumedPages(state, record, context, (from) => installedServers.get().applySite(site, port, asked, from));
 }
 
 /** Returns a server's response and its wire text, or undefined if it does not respond. */
@@ -126,10 +148,12 @@ export function respondToRequest(
     return { answer, text, requestMs: REQUEST_MS, logLines: logLines(answer.status, bytesOfText(answer.body).length) };
   }
   const body = at.statusCode === 200 ? record.bodies?.[`${port}${asked.path}`] : undefined;
-  const answer =
+  const { answer } =
     body === undefined
-      ? buildHttpResponse(at.statusCode, asked, serverContext(state, record, image, client, unixUs))
-      : { status: 200, type: TEXT, body };
+      ? withAssumedPages(state, record, serverContext(state, record, image, client, unixUs), (from) => ({
+          answer: buildHttpResponse(at.statusCode, asked, from),
+        }))
+      : { answer: { status: 200, type: TEXT, body } };
   return { answer, requestMs: image.requestMs ?? REQUEST_MS, text: writeHttp(answer, asked, serverName(image, record.config), unixUs) };
 }
 

@@ -99,6 +99,8 @@ export interface ContainerRecord {
   readonly database?: DatabaseServer;
   /** The number of requests served. Counted only for a server that fails after a fixed number of requests. */
   readonly requests?: number;
+  /** The program that is not simulated, and for whose sake a probe or a hook has passed. */
+  readonly probeAssumedFor?: string;
   /** Set for a stand-in whose settings name other servers. */
   readonly calls?: ContainerCalls;
   /** StopContainer requests that are waiting for the container to exit. */

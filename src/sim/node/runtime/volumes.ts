@@ -2,6 +2,7 @@
 // When those change, every process that read them is re-evaluated. CSI volumes are mounted with their storage's contents, and writes are
 // flushed back to it.
 import type { Context } from '../../kernel/actor.ts';
+import { ASSUMED_BY } from '../../linux/assumed-files.ts';
 import { divergenceTime } from '../../linux/file-history.ts';
 import { machineFiles } from '../machine/files.ts';
 import { KERNEL_COMMAND_LINE } from '../machine/paths.ts';
@@ -50,6 +51,11 @@ export function storeProcessFileEvents(state: RuntimeState, record: ContainerRec
     past,
   } = record;
   storeFileEvents(state, record, id, startedUnixUs + (past.point?.atUs ?? 0), plan.files, ctx);
+  storeAssumedFiles(state, record, plan.assumedFiles ?? NO_FILES, ctx);
+}
+
+export function storeAssumedFiles(state: RuntimeState, record: ContainerRecord, files: readonly FileEvent[], ctx: Context): void {
+  if (files.length > 0) storeFileEvents(state, record, ASSUMED_BY, Infinity, files, ctx);
 }
 
 /** Discards the future file events of a container whose processes have exited. */

@@ -252,7 +252,7 @@ export function getent([database = '', host = '']: readonly string[], process: C
 
 /** Models busybox nc and nmap's ncat. */
 export function nc(words: readonly string[], process: ClientProcess): number | undefined {
-  const args = readArgs(words, 'wpiecs');
+  const args = readArgs(words, process.misreadsNetcatDelay ? 'wpiecs' : 'wpiecsq');
   if (args.has('l', 'listen')) {
     const port = Number(args.value('p') ?? args.words.at(-1) ?? 0);
     return listen(process, 'nc', { address: args.value('s') ?? args.words[0] ?? '', port });

@@ -148,6 +148,7 @@ export function serveAt(name: string, { host, port }: Address, shell: ImageShell
   const failure = listen(shell, name, { address, port });
   if (failure !== 0) return failure;
   shell.unsimulated.push({ kind: 'program', name });
+  shell.guessProgram(name, [], false);
   shell.emit(`${ready} http://${address}:${port}\n`, 'err');
   return 0;
 }

@@ -28,6 +28,11 @@ const ALTERNATIVES: readonly (readonly [RegExp, string])[] = [
 const UNPACKERS = /^(?:tar|unzip|g(?:un)?zip|b(?:un)?zip2|(?:un)?xz|cpio|split|patch)$/;
 /** Programs that may add any other program. */
 const INSTALLERS = /^(?:tar|unzip|install|make|cmake|dpkg|rpm|(?:update-)?alternatives|corepack|conda|rustup|cpanm?)$/;
+/** Utilities that run another program or a script, and that end only when that does. */
+const LAUNCHERS =
+  /^(?:su|runuser|setpriv|chroot|nsenter|unshare|nice|ionice|taskset|stdbuf|flock|script|run-parts|start-stop-daemon|service|perl)$/;
+/** Utilities that can serve, or report, until they are stopped. */
+const DAEMONS = /^(?:init|inetd|dnsd|ftpd|ntpd|telnetd|udhcpc|sendmail|openssl|logread|dmesg|iostat|mpstat|vmstat)$/;
 /** Programs that change only the system's settings. */
 const SETTINGS = /^(?:update-|docker-php-|a2(?:en|dis)|locale-gen$|pecl$|add-apt-repository$)/;
 
@@ -109,7 +114,16 @@ export function assumeCode(name: string, path: string, args: readonly string[], 
   if (shell.isBackground && !shell.isBuild) shell.serve([]);
   if (shell.isBuild || shell.files.isMounted(shell.folder)) markUnknown('.', shell);
   markArguments(args, shell);
+  shell.guessProgram(path.slice(path.lastIndexOf('/') + 1) || name, args, true);
   shell.guessed = { untilUs: shell.nowUs, args };
+  return 0;
+}
+
+/** Stands for a short program that may do anything, such as `python -c CODE`. */
+export function assumeScript(name: string, shell: ImageShell): number {
+  if (shell.isWatched) return refuse(name, shell);
+  assumeSuccess(name, shell);
+  shell.guessProgram(name, [], true);
   return 0;
 }
 
@@ -123,6 +137,7 @@ export function assumeProgram(name: string, args: readonly string[], shell: Imag
   const isApplication = !isUtility(name.replace(/ .*/, '')) && !SETTINGS.test(name);
   if (UNPACKERS.test(name) || (isApplication && (shell.isBuild || shell.files.isMounted(shell.folder)))) markUnknown('.', shell);
   if (isApplication || UNPACKERS.test(name) || INSTALLERS.test(name) || name === 'openssl' || name === 'gpg') markArguments(args, shell);
+  shell.guessProgram(name, args, isApplication || LAUNCHERS.test(name) || DAEMONS.test(name));
   if (isApplication) shell.guessed = { untilUs: shell.nowUs, args };
   // A daemon such as crond stays in the foreground.
   else if (name.endsWith('d') && args.some((word) => /^-[fn]$/.test(word))) shell.runForever();

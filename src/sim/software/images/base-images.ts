@@ -193,6 +193,11 @@ const IMAGES: Readonly<Record<string, Entry>> = {
   phpmyadmin: PHP_SITE,
 };
 
+/** The programs that some image is known to have. Every image that has one of them lists it. */
+export const LISTED_PROGRAMS: ReadonlySet<string> = new Set(
+  [...Object.values(SYSTEMS), ...Object.values(IMAGES), { programs: BUILD_TOOLS }].flatMap(({ programs }) => wordsOf(programs)),
+);
+
 function nameOf(repository: string): string {
   const [, language] = /\/distroless\/(?:(java|nodejs|python)|static|base|cc)/.exec(repository) ?? [];
   if (repository.includes('/distroless/')) return language === undefined ? 'distroless' : `distroless/${language}`;

@@ -42,6 +42,7 @@ export const git: ImageProgram = (args, shell, name) => {
   const [verb, url = '', folder = lastPart(url).replace(/\.git$/, '')] = readArgs(args, 'bcC', ['branch', 'depth']).words;
   if (verb === 'clone') markUnknown(folder, shell);
   else if (/^(?:pull|checkout|submodule)$/.test(verb ?? '')) markUnknown('.', shell);
+  shell.guessProgram(name, args, false);
   return assumeSuccess(name, shell);
 };
 

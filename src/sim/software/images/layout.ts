@@ -1,9 +1,12 @@
 // The file system of a base image: which paths exist, and the files that describe its users and its release.
 import { memoize } from '#lib/base/memoize.ts';
+import { nearest } from '#lib/base/spelling.ts';
+import { pulledImage } from '#lib/catalog/images/registry.ts';
 import type { FileEvent, ImageLayout } from '../../wire/files.ts';
 import { fileFromStart } from '../../linux/files.ts';
-import { baseImageOf } from './base-images.ts';
+import { LISTED_PROGRAMS, baseImageOf } from './base-images.ts';
 import type { BaseImage } from './base-images.ts';
+import { NEVER_DEPENDENCIES } from './locate.ts';
 import { releaseOf } from './releases.ts';
 
 /** A `tree` is a directory whose entries are not listed. */
@@ -49,7 +52,26 @@ function userFiles({ name: image, users, family }: BaseImage): readonly FileEven
   ];
 }
 
-function layoutOfBase(base: BaseImage): ImageLayout {
+/** A file at the top, or anything in the system's directories. The others, such as /app or /config, are the user's to fill. */
+const IMAGE_PATH = /^(?:(?:bin|etc|lib|opt|sbin|usr|var\/lib)\/.*)?[\w.+-]+$/;
+
+/** Whether a server's image may have a path that is not listed. It has no misspelt program, and none of those that are listed elsewhere. */
+function mayServerHave({ programs }: BaseImage, path: string): boolean {
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  if (!IMAGE_PATH.test(path)) return false;
+  if (programs.has(name)) return true;
+
+  const isKnownElsewhere = LISTED_PROGRAMS.has(name) || NEVER_DEPENDENCIES.has(name);
+  return !isKnownElsewhere && nearest(name, [...programs]) === undefined;
+}
+
+/** The files of a distribution, a language and nginx are listed in full. Of other servers, only the best-known ones are. */
+function isListedInPart(image: string): boolean {
+  const { kind, isOfficialNginx, isStandIn } = pulledImage(image);
+  return kind === 'server' && !isOfficialNginx && !isStandIn;
+}
+
+function layoutOfBase(base: BaseImage, isPartial: boolean): ImageLayout {
   const kinds = kindsOf(base);
   const hasProgram = (path: string): boolean =>
     PROGRAM_FOLDER.test(parentOf(path)) && base.programs.has(path.slice(path.lastIndexOf('/') + 1));
@@ -63,6 +85,7 @@ function layoutOfBase(base: BaseImage): ImageLayout {
       while (!kinds.has(parent)) parent = parentOf(parent);
       return kinds.get(parent) === 'tree' ? 'unknown' : undefined;
     },
+    mayHaveUnlisted: (path) => isPartial && mayServerHave(base, path),
     namesIn(folder) {
       if (folder === 'bin' || folder === 'usr/bin') return [...base.programs];
       const paths = [...kinds.keys()].filter((path) => path !== '' && parentOf(path) === folder);
@@ -73,7 +96,7 @@ function layoutOfBase(base: BaseImage): ImageLayout {
 
 const layouts = memoize((image: string): { readonly layout?: ImageLayout } => {
   const base = baseImageOf(image);
-  return base ? { layout: layoutOfBase(base) } : {};
+  return base ? { layout: layoutOfBase(base, isListedInPart(image)) } : {};
 });
 
 /** Returns undefined for an image whose contents are not known. */

@@ -24,7 +24,7 @@ export const PACKAGES_MARK = '.packages';
 const SYSTEM_FOLDER = /^\/(?:usr\/(?:local\/)?)?s?bin$/;
 const PACKAGE_MANAGERS = new Set(wordsOf('apk apt apt-get apt-cache yum dnf microdnf'));
 /** Programs that are asked for by name, and seldom arrive as a dependency. */
-const NEVER_DEPENDENCIES = new Set(
+export const NEVER_DEPENDENCIES = new Set(
   wordsOf(`bash zsh sudo curl wget git gcc g++ make python python3 pip pip3 node npm npx yarn java javac mvn gradle go cargo ruby php composer nginx
     vi vim nano ping ps top ip ifconfig netstat nslookup dig nc telnet jq unzip useradd groupadd systemctl docker kubectl source [[
     flask gunicorn uvicorn streamlit poetry pipenv vite tsc nodemon ng next react-scripts`),

@@ -126,7 +126,7 @@ function runScript(name: string, script: string, args: readonly string[], folder
     );
   } else if (name === 'npm') return fail(shell, `npm error Missing script: "${script}"`);
   else code = runPackageProgram([script, ...args], shell);
-  if (TASKS.test(script)) shell.guessed = undefined;
+  if (TASKS.test(script)) [shell.guessed, shell.guesses] = [undefined, { ...shell.guesses, server: undefined }];
   return code;
 }
 

@@ -6,7 +6,16 @@ import { runPython } from '#lib/shell/programs/python.ts';
 import { INSTALLED_IN, absolute } from '../../linux/files.ts';
 import { runProgram } from '../shell/programs.ts';
 import { runAppServer, serveAt } from './app-servers.ts';
-import { addPackagePrograms, addProgram, assumeCode, assumeSuccess, markProgramsUnknown, markUnknown, refuse } from './assumptions.ts';
+import {
+  addPackagePrograms,
+  addProgram,
+  assumeCode,
+  assumeScript,
+  assumeSuccess,
+  markProgramsUnknown,
+  markUnknown,
+  refuse,
+} from './assumptions.ts';
 import type { ImageProgram, ImageShell } from './image-shell.ts';
 import { releaseOf } from './releases.ts';
 import { baseOf, locate } from './locate.ts';
@@ -120,8 +129,7 @@ function runFile(file: string, args: readonly string[], shell: ImageShell, progr
   const isUnlisted = !files.layout && !files.isMounted(path);
   if (!isUnlisted && !files.exists(path, nowUs))
     return fail(shell, `${program}: can't open file '${path}': [Errno 2] No such file or directory`, 2);
-  if (path.endsWith('/manage.py'))
-    return runAppServer(args, shell, 'manage.py') ?? (shell.isWatched ? refuse('manage.py', shell) : assumeSuccess('manage.py', shell));
+  if (path.endsWith('/manage.py')) return runAppServer(args, shell, 'manage.py') ?? assumeScript('manage.py', shell);
   const source = files.contentOf(path, nowUs) ?? '';
   const address = pythonAddress(source, shell.environment);
   if (address) return serveAt('python', address, shell, ' * Running on');
@@ -143,5 +151,5 @@ export const runPythonProgram: ImageProgram = (words, shell, program) => {
   if (!first.startsWith('-')) return runFile(first, words.slice(at + 1), shell, program);
   if (first.endsWith('m')) return runModule(second, words.slice(at + 2), shell, program);
   shell.advanceTime(50_000);
-  return runPython(second, shell) ?? (shell.isWatched ? refuse('python', shell) : assumeSuccess('python', shell));
+  return runPython(second, shell) ?? assumeScript('python', shell);
 };

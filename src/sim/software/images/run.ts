@@ -133,6 +133,11 @@ export function runInImage(program: string, args: readonly string[], shell: Imag
   }
 }
 
+/** Implements `sh FILE` for a script whose text is not known, such as the entrypoint of an image. */
+export function runUnknownScript(path: string, args: readonly string[], shell: ImageShell): number {
+  return runByName(path, args, shell, true);
+}
+
 export const hasProgramInImage = (name: string, shell: ImageShell): boolean => /file|image|assumed/.test(locateIn(shell, name).is);
 
 const PROCESS_TOOLS = /^(?:ps|top|pgrep|pidof|pkill|killall)$/;

@@ -4,10 +4,12 @@ import { BUILTINS, runBuiltin } from './builtins.ts';
 import { isPathPattern, matchingPaths } from './pathnames.ts';
 import type { BuiltinShell } from './builtins.ts';
 import { absolute } from '../../linux/files.ts';
-import { FirstProcess, lastCommandOf } from './first-process.ts';
+import { EXEC_RULES } from './exec-rules.ts';
+import { FirstProcess } from './first-process.ts';
 import { isForkBomb } from './fork-bomb.ts';
+import { type Guesses, NO_GUESSES } from '../../linux/guesses.ts';
 import type { KernelFiles } from '../../linux/kernel-files.ts';
-import type { ShellHost, Userland } from '../../linux/host.ts';
+import type { ExecRules, ShellHost, ShellScript, Userland } from '../../linux/host.ts';
 import { isBusyWork } from '../../linux/load.ts';
 import type { FrameKind } from '#lib/shell/frames.ts';
 import { readLeadingArgs } from '#lib/shell/programs/args.ts';
@@ -33,7 +35,7 @@ import type { ShellScope } from '#lib/shell/words.ts';
 import { accountWith } from '../images/accounts.ts';
 import type { ImageShell } from '../images/image-shell.ts';
 import { baseOf } from '../images/locate.ts';
-import { hasProgramInImage, noteMissingServer, runInImage } from '../images/run.ts';
+import { hasProgramInImage, noteMissingServer, runInImage, runUnknownScript } from '../images/run.ts';
 import { hasImageProgram, isAbsent, isInstalled, isSimulated, lacksProgram } from '../images/userland.ts';
 import { SECOND_US } from '#lib/base/time.ts';
 import { expandBraces, hasBraces } from '#lib/shell/braces.ts';
@@ -50,6 +52,8 @@ export const EXIT_CODE_SIGINT = 130;
 const EXIT_CODE_SYNTAX = 2;
 /** The EXIT trap is stored as a variable. The space keeps it from colliding with a real name. */
 const EXIT_TRAP = 'trap EXIT';
+/** The conditions that have a trap are stored likewise, separated by spaces. */
+const TRAPPED = 'trapped conditions';
 /** The count of uses of `$RANDOM` is stored likewise. */
 const RANDOM_DRAWS = 'draws of RANDOM';
 const RANDOM_VALUES = 32_768;
@@ -102,6 +106,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
   private calling = 0;
   protected lastCode = 0;
   private failed = false;
+  guesses: Guesses = NO_GUESSES;
   private substitutedFiles = 0;
   /** When the last command in the background ends. */
   protected busyUntilUs = 0;
@@ -114,8 +119,8 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
   isBackground = false;
   shellProgram: string | undefined;
   protected readonly firstProcess = new FirstProcess();
-  /** The last command of the running script, if its shell would replace itself with that. */
-  private lastCommand: NodeOf<'command'> | undefined;
+  /** The commands of the running script with which its shell would replace itself. */
+  private lastCommands: readonly NodeOf<'command'>[] = [];
 
   constructor(host: ShellHost, files?: KernelFiles) {
     super(host, files);
@@ -147,7 +152,24 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
   explain(note: PathNote, path: string): boolean {
     const text = noteText(this, note, this.fs.absolute(path));
     if (text) this.note(text);
+    if (text && note === 'unknownContent') this.guessInput(path);
     return text !== false;
+  }
+
+  private guessInput(input: string): void {
+    if (this.host.assumesSoundness) this.guesses = { ...this.guesses, input };
+  }
+
+  guessProgram(name: string, args: readonly string[], mayBeServer: boolean): void {
+    if (!this.host.assumesSoundness) return;
+    const { nowUs, isBackground: isInBackground, guesses } = this;
+    // A server that a loop restarts has listened since the first round.
+    const atUs = guesses.server?.name === name ? guesses.server.atUs : nowUs;
+    this.guesses = { ...guesses, program: name, ...(mayBeServer && { server: { name, args, atUs, isInBackground } }) };
+    this.files.markUnknownWriter(name, nowUs);
+
+    const { output } = this.plumbing;
+    if (output && !output.isLost) this.guessInput(name);
   }
 
   get isBuild(): boolean {
@@ -198,26 +220,41 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     return this.isBash;
   }
 
-  private runText(given: string, replacesShell = false): number {
+  private get execRules(): ExecRules {
+    return this.host.execRules ?? EXEC_RULES;
+  }
+
+  private get shellKind(): ShellScript['shell'] {
+    if (!this.hasImageContents) return 'unknown';
+    const dialect = dialectOf(this);
+    return dialect === 'ash' && !baseOf(this.userland) ? 'unknown' : dialect;
+  }
+
+  private get staysForTrap(): boolean {
+    const conditions = this.variables.get(TRAPPED);
+    return this.trap !== undefined || (conditions !== undefined && this.execRules.staysForTraps(this.shellKind, conditions));
+  }
+
+  private runText(given: string, mayReplaceShell = false): number {
     let script = given;
     const frame = this.frames.enter(TEXT_FRAME, () => script);
     script = frame.resumed ?? script;
     const node = parseShell(this.isNodeBash ? withoutProcessSubstitution(script) : script, this.dialect, this.hasArithmeticCommands);
 
-    const outer = this.lastCommand;
-    this.lastCommand = replacesShell ? lastCommandOf(node) : undefined;
+    const outer = this.lastCommands;
+    this.lastCommands = mayReplaceShell ? this.execRules.lastCommands({ text: script, root: node, shell: this.shellKind }) : [];
     const code = this.run(node);
-    this.lastCommand = outer;
+    this.lastCommands = outer;
     frame.leave();
     return code;
   }
 
-  /** Runs a simple command. Without a trap, the last one of `sh -c` takes the shell's place, as if it began with `exec`. */
+  /** Runs a simple command. Without a trap, the last one of `sh -c` may take the shell's place, as if it began with `exec`. */
   protected runInShell(node: NodeOf<'command'>): number {
     const run = (): number => this.runSimpleCommand(node.words, node.redirects.errors !== undefined);
-    if (node !== this.lastCommand || this.trap !== undefined) return run();
+    if (!this.lastCommands.includes(node) || this.staysForTrap) return run();
 
-    const program = node.words.find((word) => !ASSIGNMENT.test(word));
+    const program = node.words.find((word) => !ASSIGNMENT.test(word) && word !== 'command');
     const isProgram = program !== undefined && !BUILTINS.has(program) && !this.functions.has(program);
     return isProgram ? this.firstProcess.replacedBy(program, run) : run();
   }
@@ -544,10 +581,8 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
       variables.setOptions(options);
       return variables;
     };
-    // Debian's shell stays as the parent of its last command.
-    const replacesShell = source === 'option' && !(this.hasImageContents && dialectOf(this) === 'dash');
     const runScript = (): number => {
-      const lastCode = this.runText(text, replacesShell);
+      const lastCode = this.runText(text, source === 'option');
       this.runExitTrap();
       this.inner = this.variables;
       return lastCode;
@@ -698,7 +733,12 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     if (flag >= 0) return this.script(settings + script, given[0] ?? 'sh', given.slice(1), options.join(''), 'option');
     const [file, ...rest] = args.filter((word) => !/^-\w*$/.test(word));
     if (file === undefined) return this.prompt();
+    if (this.isUnknownScript(file)) return runUnknownScript(absolute(file, this.folder), rest, this);
     return this.readScript(file, (text) => this.script(text, file, rest, options.join(''), 'file')) ?? 2;
+  }
+
+  private isUnknownScript(file: string): boolean {
+    return this.host.assumesSoundness === true && this.fs.exists(file) && !this.fs.isFolder(file) && this.fs.read(file) === undefined;
   }
 
   private prompt(): number {
@@ -715,6 +755,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     if (isThere && this.files.mayRead(path, this.nowUs)) {
       const text = this.files.contentOf(path, this.nowUs);
       if (text === undefined && this.isNodeBash) this.explain('unknownContent', path);
+      if (text === undefined) this.guessInput(path);
       return run(text ?? '');
     }
     this.emit(`sh: ${who}can't open '${file}': ${isThere ? 'Permission denied' : 'No such file or directory'}\n`, 'err');
@@ -821,6 +862,14 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
 
   /** SIGTERM is the only signal that is delivered. */
   private setTrap(args: readonly string[]): void {
+    const [action = '', ...conditions] = args;
+    const others = this.variables
+      .get(TRAPPED)
+      ?.split(' ')
+      .filter((each) => !conditions.includes(each));
+    const added = action === '' || action === '-' ? [] : conditions;
+    if (others || added.length > 0) this.variables.set(TRAPPED, [...(others ?? []), ...added].join(' ').trim());
+
     if (args.some((word) => /^(?:EXIT|0)$/.test(word))) this.variables.set(EXIT_TRAP, args[0] === '-' ? '' : (args[0] ?? ''));
     if (args.some((word) => /^(?:SIG)?TERM$|^15$/.test(word))) this.trap = args[0] === '-' ? undefined : args[0];
   }

@@ -1,14 +1,6 @@
 // Follows which program is the process that a container's command has started. Only that process gets the stop signal.
-import type { NodeOf, ShellNode } from '#lib/shell/syntax.ts';
 import { SHELL_PROCESS } from '../../linux/host.ts';
 import { programName } from '../../linux/names.ts';
-
-/** Returns the simple command with which a script ends: `nginx` in `date && nginx`, but nothing in `nginx | tee` or `nginx &`. */
-export function lastCommandOf(node: ShellNode): NodeOf<'command'> | undefined {
-  const last = node.kind === 'sequence' ? node.items.at(-1)?.node : undefined;
-  if (last) return lastCommandOf(last);
-  return node.kind === 'command' && !node.body && !node.background ? node : undefined;
-}
 
 export class FirstProcess {
   /** Undefined while the command's own program is the first process. */

@@ -2,6 +2,7 @@
 // they change, and what they print. A command that uses the network waits for the response.
 import { readFile } from '#lib/shell/programs/paths.ts';
 import { CommandRunner, EXIT_CODE_SIGINT, EXIT_CODE_SIGTERM } from './commands.ts';
+import { missingFiles } from '../../linux/assumed-files.ts';
 import { absolute } from '../../linux/files.ts';
 import { interpretSync } from '#lib/shell/interpreter.ts';
 import type { FrameKind, Loop, LoopControl } from '#lib/shell/frames.ts';
@@ -126,6 +127,9 @@ export class ShellInterpreter extends CommandRunner implements InterpreterHost, 
       end,
       steps: this.budget.spent,
       guessedArgs: end?.atUs === this.guessed?.untilUs ? this.guessed?.args : undefined,
+      guesses: this.guesses,
+      missing: missingFiles(this.files, this.guesses.program ?? this.host.unknownProgram),
+      readsAssumedFile: this.files.readsAssumedFile,
       files: this.files.made,
       reads: this.files.reads,
       knownUntilUs: this.knownUntilUs,
@@ -289,6 +293,7 @@ export class ShellInterpreter extends CommandRunner implements InterpreterHost, 
       pace: this.pace,
       hostname: this.hostname,
       unsimulated: [...new Map(this.unsimulated.map((note) => [`${note.kind} ${note.name}`, note])).values()],
+      guesses: this.guesses,
       jobCount: this.jobCount,
       atUs: this.nowUs,
       folder: this.folder,
@@ -323,6 +328,7 @@ export class ShellInterpreter extends CommandRunner implements InterpreterHost, 
     this.trap = from.trap;
     this.stdin.rewind(from.input);
     this.unsimulated.push(...from.unsimulated);
+    this.guesses = from.guesses;
     if (from.hostname !== this.hostname) this.adoptHostname(from.hostname);
   }
 
@@ -436,6 +442,7 @@ export class ShellInterpreter extends CommandRunner implements InterpreterHost, 
     this.stopsMainUs ??= job.stopsMainUs;
     this.serving = job.serving ?? this.serving;
     for (const note of job.unsimulated) this.unsimulated.push(note);
+    this.guesses = { ...this.guesses, ...job.guesses };
     this.knowUntil(job.knownUntilUs);
     if (job.limitUs < Infinity && !task) job.load.end(job.limitUs);
     if (task) {

@@ -59,6 +59,7 @@ export function containerSources(state: RuntimeState, record: ContainerRecord, p
     mountPaths: volumeMounts.map(({ mountPath }) => mountPath),
     facts: record.config.facts,
     hasFlatPlaceholders: state.startRules?.hasFlatPlaceholders,
+    callsSwitches: state.startRules?.callsSwitches,
     placeOfFact: ({ text }) => ({ text }),
     annotation: annotation === undefined ? undefined : { text: annotation },
   };

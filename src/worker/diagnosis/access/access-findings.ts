@@ -7,6 +7,7 @@ import { ruleAllows } from '#sim/apiserver/stages/authorization/rules.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
 import { affecting, describeCommand, fieldOf, findingOf, missingTarget, specField } from '../finding.ts';
 import { bindingsIn, clusterResourcesOf, isExtension, roleOf, unknownVerbsOf } from '../../reading/roles.ts';
+import { hasOnlyUnknownClients } from '../../reading/unknown-clients.ts';
 import { isPreinstalled } from '../../reading/user-objects.ts';
 import { topOwnerOf } from '../../reading/owners.ts';
 import type { Examination } from '../examination.ts';
@@ -107,10 +108,14 @@ function scopeNotes(cluster: ClusterReader, binding: RoleBinding, role: Role): r
 /** Examines the rules of a Role or ClusterRole, once a binding grants it. */
 export function roleFindings({ cluster }: Examination, role: Role): readonly Finding[] {
   if (isPreinstalled(role) || !bindingsIn(cluster).some((binding) => roleOf(cluster, binding) === role)) return [];
-  return (role.rules ?? []).flatMap((rule, index) => [
+
+  const findings = (role.rules ?? []).flatMap((rule, index) => [
     ...ruleFindings(role, rule, `rules[${index}]`),
     ...verbNotes(role, rule, `rules[${index}]`),
   ]);
+  // A rule that grants nothing does no harm to a program that never needs it.
+  const mayBeHarmless = findings.length > 0 && hasOnlyUnknownClients(cluster, role);
+  return mayBeHarmless ? findings.map((finding) => ({ ...finding, verdict: 'note' })) : findings;
 }
 
 function missingRoleFinding(cluster: ClusterReader, binding: RoleBinding): Finding {

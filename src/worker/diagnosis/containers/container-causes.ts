@@ -15,6 +15,7 @@ import { classifyMessage } from '#lib/kubernetes/messages/classify.ts';
 import { shortLookupCause } from './lookup-causes.ts';
 import { staleImageCause } from './stale-images.ts';
 import type { ExaminedContainer } from '../storage/mount-causes.ts';
+import { usesUnknownInput } from '../../reading/assumptions.ts';
 import { runsUnsimulatedCode } from '../../reading/unsimulated.ts';
 import { imageUse } from '../../reading/stand-ins.ts';
 
@@ -71,6 +72,10 @@ function explain(failed: ExaminedContainer, symptom: Symptom): Details {
     case 'outOfMemory':
       return memoryCause(symptom.params.limit, at);
     case 'containerConfig': {
+      // The message has the errors of a postStart hook, such as that of a download from the internet.
+      if (classifyMessage('error', symptom.message)?.code === 'notSimulated')
+        return { ...unsimulatedProgramCause(failed), fields: [at('lifecycle')] };
+
       const runsAsRoot = classifyMessage('cluster', symptom.message)?.code === 'runsAsRoot';
       return { fields: [runsAsRoot ? securityField(failed, 'runAsNonRoot') : at(container.lifecycle ? 'lifecycle' : 'name')] };
     }
@@ -122,6 +127,10 @@ export function containerCause(cluster: ClusterReader, workload: ApiObject, pod:
   // Without a command, the args go to the image's ENTRYPOINT, which is unknown for a stand-in.
   const hasUnknownEntrypoint = !container.command?.length && imageUse(cluster.kernel, container.image ?? '').standIn;
   if (symptom.code === 'exitsAtOnce' && !details.cause && hasUnknownEntrypoint) return unsimulatedProgramCause(failed);
+
+  // An unknown program prints nothing, so a script that reads its output may fail or wait for no fault of its own.
+  const isOfScript = ['crash', 'exitsAtOnce', 'initRunning'].includes(symptom.code);
+  if (isOfScript && !details.cause && usesUnknownInput(cluster.kernel, pod, container.name)) return unsimulatedProgramCause(failed);
 
   // Code that is not run here cannot keep a container alive, write a file or serve a path, although it may on a real cluster.
   const dependsOnProgram = ['exitsAtOnce', 'initRunning', 'livenessProbe', 'readinessProbe', 'startupProbe'].includes(symptom.code);

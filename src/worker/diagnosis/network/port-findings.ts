@@ -5,6 +5,7 @@ import type { Pod, Service, ServicePort } from '#sim/api/generated/types.ts';
 import { controllerOf } from '#sim/api/meta.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import { LAST_APPLIED } from '#sim/apiserver/managed-fields/conflicts.ts';
+import { hasUnknownPorts } from '../../reading/assumptions.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
 import { topOwnerOf } from '../../reading/owners.ts';
 import { declaredPorts, isAccepted, targetOf } from '../../reading/ports.ts';
@@ -101,6 +102,12 @@ function isOptional({ pod, target }: Backend): boolean {
   return target.port === HTTPS_PORT || declaredPorts(pod).some(({ containerPort }) => containerPort === target.port);
 }
 
+/** Whether the real programs of a pod may listen on ports that are closed here. */
+function mayListenOnMore({ kernel }: ClusterReader, pod: Pod, { listening }: Target): boolean {
+  if (listening.length === 0) return hasUnknownPorts(kernel, pod);
+  return pod.spec?.containers.every(({ image = '' }) => HAS_FURTHER_PORTS.test(image)) ?? false;
+}
+
 /** Whether clients reach the pods directly, so that the Service's ports forward nothing. An Ingress would still use them. */
 function isCalledDirectly(cluster: ClusterReader, { metadata, spec }: Service): boolean {
   return spec?.clusterIP === 'None' && cluster.list('ingress', metadata.namespace).length === 0;
@@ -123,9 +130,9 @@ export function portFindings(cluster: ClusterReader, service: Service, pods: rea
       return findingOf(service, { ...details, verdict: 'note', symptom: undefined, cause: { ...details.cause, code: 'headlessPort' } });
 
     const hasWorkingPort = byPort.some((others) => others !== backends && others.every(accepts));
-    const mayBeOpen = failing[0].pod.spec?.containers.every(({ image = '' }) => HAS_FURTHER_PORTS.test(image));
-    if (details.cause?.code === 'targetPort' && mayBeOpen) {
-      const cause = { code: 'unsimulated', params: { item: `targetPort ${details.cause.params.port}` } } as const;
+    const { pod, target } = failing[0];
+    if (target.state === 'closed' && mayListenOnMore(cluster, pod, target)) {
+      const cause = { code: 'unsimulated', params: { item: `targetPort ${target.port}` } } as const;
       const symptom = hasWorkingPort ? undefined : details.symptom;
       return findingOf(service, { verdict: 'notSimulated', cause, symptom, fields: details.fields });
     }

@@ -2,7 +2,7 @@
 import { editDistance } from '#lib/base/edit-distance.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
 import { isPodReady } from '#sim/api/conditions.ts';
-import type { EndpointSlice, Pod, Service } from '#sim/api/generated/types.ts';
+import type { EndpointSlice, Pod, Service, StatefulSet } from '#sim/api/generated/types.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import { hasLabels } from '#sim/api/selectors.ts';
 import type { Labels } from '#sim/api/selectors.ts';
@@ -20,6 +20,7 @@ import { exposedPortNotes } from './project-ports.ts';
 
 /** The search for the labels that a selector was meant to have is limited to this many workloads. */
 const MAX_COMPARED = 300;
+const POD_NAME = 'statefulset.kubernetes.io/pod-name';
 
 const labelsOf = (workload: ApiObject): Labels => templateOf(workload).metadata?.labels ?? {};
 const listLabels = (labels: Labels): readonly string[] => Object.entries(labels).map(([key, value]) => `${key}=${value}`);
@@ -81,10 +82,22 @@ function selectorCause(examination: Examination, service: Service, selector: Lab
   return { symptom, fields, fix: selectorFix(examination.cluster, service, workload, key) };
 }
 
+/** Whether a selector picks one pod of a StatefulSet by its name. That pod may not exist yet, because an earlier one is not ready. */
+function selectsOnePodOf(workload: ApiObject, { [POD_NAME]: name = '', ...others }: Labels): boolean {
+  const [, set, ordinal] = /^(.+)-(\d+)$/.exec(name) ?? [];
+  if (workload.kind !== 'StatefulSet' || workload.metadata.name !== set) return false;
+
+  const { replicas = 1, ordinals } = (workload as StatefulSet).spec ?? {};
+  const index = Number(ordinal) - (ordinals?.start ?? 0);
+  return index >= 0 && index < replicas && hasLabels(labelsOf(workload), others);
+}
+
 /** Examines a Service without ready pods. If its selector is right, its workloads have the fault. */
 function emptyServiceFindings(examination: Examination, service: Service, selector: Labels, pods: readonly Pod[]): readonly Finding[] {
   const isSelected = (workload: ApiObject): boolean =>
-    workload.kind !== 'Pod' && workload.metadata.namespace === service.metadata.namespace && hasLabels(labelsOf(workload), selector);
+    workload.kind !== 'Pod' &&
+    workload.metadata.namespace === service.metadata.namespace &&
+    (hasLabels(labelsOf(workload), selector) || selectsOnePodOf(workload, selector));
   const workloads = new Set([
     ...pods.map((pod) => topOwnerOf(examination.cluster, pod)),
     ...examination.once(workloadsIn).filter(isSelected),

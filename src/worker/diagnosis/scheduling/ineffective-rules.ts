@@ -8,6 +8,7 @@ import type { ClusterReader } from '../../reading/cluster-reader.ts';
 import { topLevelWorkloads } from '../../reading/owners.ts';
 import type { Examination } from '../examination.ts';
 import { type Details, kubectl, similarName, specField, templateOf } from '../finding.ts';
+import { fullLabelKey, nodeLabelKeys } from './label-keys.ts';
 
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
@@ -38,9 +39,7 @@ function selectablePods({ cluster }: Examination): readonly LabelledPod[] {
   }));
 }
 
-const nodeLabelKeys = ({ cluster }: Examination): readonly string[] => [
-  ...new Set(cluster.listAll('minions').flatMap(({ metadata }) => Object.keys(metadata.labels ?? {}))),
-];
+const labelKeysOfNodes = ({ cluster }: Examination): readonly string[] => nodeLabelKeys(cluster);
 
 function spreadConstraints({ metadata, spec }: Pod): readonly PodRule[] {
   return (spec?.topologySpreadConstraints ?? []).map(({ topologyKey, whenUnsatisfiable, labelSelector }, index) => {
@@ -89,7 +88,7 @@ function isMetOnlySeparately(selector: Selector, pods: readonly LabelledPod[]): 
 
 function podRuleNote(examination: Examination, workload: ApiObject, rule: PodRule): Details | undefined {
   const { name, path, topologyKey: label } = rule;
-  const keys = examination.once(nodeLabelKeys);
+  const keys = examination.once(labelKeysOfNodes);
   if (!rule.requiresLabel && !keys.includes(label))
     return {
       cause: { code: 'placementTopology', params: { rule: name, label } },
@@ -130,7 +129,11 @@ function nodePreferenceNotes(cluster: ClusterReader, workload: ApiObject, { spec
 
     const label = unmet.values?.length ? `${unmet.key}=${unmet.values.join('|')}` : unmet.key;
     const path = `affinity.nodeAffinity.${PREFERRED}[${term}].preference.matchExpressions[${matchExpressions.indexOf(unmet)}].key`;
-    return [{ cause: { code: 'placementPreference', params: { label } }, fields: [specField(workload, path)], commands: SHOW_NODE_LABELS }];
+    const details = { fields: [specField(workload, path)], commands: SHOW_NODE_LABELS };
+
+    const fullKey = fullLabelKey(cluster, unmet.key);
+    if (fullKey) return [{ ...details, cause: { code: 'preferencePrefix', params: { label: unmet.key, fullKey } }, fix: fullKey }];
+    return [{ ...details, cause: { code: 'placementPreference', params: { label } } }];
   });
 }
 

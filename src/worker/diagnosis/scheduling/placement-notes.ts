@@ -23,6 +23,7 @@ const OF_RULE: ReadonlySet<CauseCode | undefined> = new Set([
   'placementSelector',
   'placementNamespace',
   'placementPreference',
+  'preferencePrefix',
   'placementConditions',
   'termsAdmitEveryNode',
   'termsAdmitExcludedNode',
@@ -35,7 +36,8 @@ const OF_RULE: ReadonlySet<CauseCode | undefined> = new Set([
 ] as const);
 
 export const isSpreadNote = ({ cause }: Finding): boolean => OF_SPREAD.has(cause?.code);
-export const isPlacementNote = (finding: Finding): boolean => isSpreadNote(finding) || OF_RULE.has(finding.cause?.code);
+export const isPlacementNote = (finding: Finding): boolean =>
+  finding.verdict === 'note' && (isSpreadNote(finding) || OF_RULE.has(finding.cause?.code));
 
 export function placementNotes(examination: Examination, examined: ApiObject): readonly Finding[] {
   const { cluster } = examination;

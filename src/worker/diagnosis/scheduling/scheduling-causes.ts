@@ -1,5 +1,5 @@
 // Follows the scheduler's reasons for rejecting the nodes to the fields of a pod template.
-import type { FieldName } from '#protocol/diagnosis.ts';
+import type { FieldName, Finding } from '#protocol/diagnosis.ts';
 import type { Symptom } from '#protocol/symptoms.ts';
 import type { Deployment, Node, Pod, RuntimeClass, Taint } from '#sim/api/generated/types.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
@@ -7,16 +7,21 @@ import { requiredNodeAffinityMatches } from '#sim/api/node-affinity.ts';
 import { matchesLabelSelector } from '#sim/api/selectors.ts';
 import { tolerationOf } from '#sim/api/taints.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
-import { describeCommand, fieldOf, similarName, specField, stringsIn, templateOf } from '../finding.ts';
+import type { Examination } from '../examination.ts';
+import { describeCommand, fieldOf, findingOf, similarName, specField, stringsIn, templateOf } from '../finding.ts';
 import type { Details } from '../finding.ts';
 import { topOwnerOf } from '../../reading/owners.ts';
 import type { Classified } from '#lib/kubernetes/messages/classify.ts';
 import { schedulerReasons } from '../reasons.ts';
 import { impliedRequestCause } from './implied-requests.ts';
+import { fullLabelKey, nodeLabelKeys } from './label-keys.ts';
+import { partnersInOtherNamespaces } from './partners.ts';
+import { HOSTNAME_LABEL, unknownAffinityCause, unknownNodeCause } from './unknown-places.ts';
 import { ownAntiAffinityCause, shortageCause, taintedDomainCause } from './pending-causes.ts';
 import { attemptNow, rejectionsOf, schedulerIn } from './rejections.ts';
 
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+const SHOW_LABELS = 'kubectl get nodes --show-labels';
 
 const nodeValues = (cluster: ClusterReader, key: string): readonly string[] =>
   cluster.listAll('minions').flatMap(({ metadata }) => metadata.labels?.[key] ?? []);
@@ -65,7 +70,7 @@ function listTaints(tainted: readonly TaintedNode[]): string {
 }
 
 function nodeLabelCause(cluster: ClusterReader, workload: ApiObject, pod: Pod): Details {
-  const commands = [describeCommand(pod), 'kubectl get nodes --show-labels'];
+  const commands = [describeCommand(pod), SHOW_LABELS];
   for (const { key, values, path, keyPath } of requiredLabels(pod)) {
     const offered = nodeValues(cluster, key);
     if (values.some((value) => offered.includes(value))) continue;
@@ -80,13 +85,16 @@ function nodeLabelCause(cluster: ClusterReader, workload: ApiObject, pod: Pod): 
       };
 
     const paths = keyPath && offered.length === 0 ? [path, keyPath] : [path];
-    return {
-      cause: { code: 'nodeLabel', params },
-      fields: paths.map((each) => specField(workload, each)),
-      fix: similarName(values[0] ?? '', offered),
-      commands,
-    };
+    const fields = paths.map((each) => specField(workload, each));
+    const fullKey = fullLabelKey(cluster, key);
+    if (fullKey) return { cause: { code: 'nodeLabelPrefix', params: { label: key, fullKey } }, fields: fields.toReversed(), commands };
+
+    const unknown = key === HOSTNAME_LABEL ? unknownNodeCause(cluster, values, fields, key) : undefined;
+    return { cause: unknown?.cause ?? { code: 'nodeLabel', params }, fields, fix: similarName(values[0] ?? '', offered), commands };
   }
+  const ofAffinity = unknownAffinityCause(cluster, workload, pod);
+  if (ofAffinity) return { ...ofAffinity, commands };
+
   const fields = [specField(workload, pod.spec?.affinity?.nodeAffinity ? 'affinity' : 'nodeSelector')];
   const tainted = taintedChoices(cluster, pod);
   if (!tainted[0]) return { fields, commands };
@@ -103,6 +111,15 @@ function nodeLabelCause(cluster: ClusterReader, workload: ApiObject, pod: Pod): 
     fields: [...fields, fieldOf(node, 'spec.taints')],
     commands: [pod, node].map(describeCommand),
   };
+}
+
+/** Notes a DaemonSet that selects no node because of a short key. It gets no pod that could be Pending. */
+export function daemonSetKeyNotes({ cluster }: Examination, workload: ApiObject): readonly Finding[] {
+  const { spec } = templateOf(workload);
+  if (workload.kind !== 'DaemonSet' || !spec || cluster.podsOf(workload).length > 0) return [];
+
+  const details = nodeLabelCause(cluster, workload, { apiVersion: 'v1', kind: 'Pod', metadata: {}, spec });
+  return details.cause?.code === 'nodeLabelPrefix' ? [findingOf(workload, { ...details, verdict: 'note', commands: [SHOW_LABELS] })] : [];
 }
 
 function requestFields(workload: ApiObject, resource: string, isCopied: boolean): readonly FieldName[] {
@@ -168,12 +185,22 @@ function ruleCause(cluster: ClusterReader, workload: ApiObject, pod: Pod, rule: 
   );
   if (!unknown) return { fields: [field, ...replicaFields(workload, rule)] };
 
-  const keys = new Set(cluster.listAll('minions').flatMap(({ metadata }) => Object.keys(metadata.labels ?? {})));
   const [label, fields] = [unknown.text, [fieldOf(workload, unknown.path)]];
-  const fullKey = [...keys].find((key) => key.endsWith(`/${label}`));
+  const fullKey = fullLabelKey(cluster, label);
   if (fullKey) return { cause: { code: 'nodeTopologyPrefix', params: { label, fullKey } }, fields, fix: fullKey };
 
-  return { cause: { code: 'nodeTopology', params: { label } }, fields, fix: similarName(label, [...keys]) };
+  return { cause: { code: 'nodeTopology', params: { label } }, fields, fix: similarName(label, nodeLabelKeys(cluster)) };
+}
+
+function partnerCause(cluster: ClusterReader, workload: ApiObject, pod: Pod): Details | undefined {
+  const [partner] = partnersInOtherNamespaces(cluster, pod);
+  return (
+    partner && {
+      cause: { code: 'placementNamespace', params: { rule: 'podAffinity', namespace: partner.namespace } },
+      fields: [specField(workload, `affinity.podAffinity.${REQUIRED}[${partner.term}].labelSelector`)],
+      commands: [describeCommand(pod), 'kubectl get pods -A --show-labels'],
+    }
+  );
 }
 
 function reasonCause(cluster: ClusterReader, workload: ApiObject, pod: Pod, reason: Classified<'scheduler'> | undefined): Details {
@@ -191,7 +218,7 @@ function reasonCause(cluster: ClusterReader, workload: ApiObject, pod: Pod, reas
     case 'ports':
       return pod.spec?.hostNetwork ? hostNetworkCause(cluster, workload, pod) : { fields: hostPortFields(workload, pod) };
     case 'podAffinity':
-      return ruleCause(cluster, workload, pod, 'affinity.podAffinity');
+      return partnerCause(cluster, workload, pod) ?? ruleCause(cluster, workload, pod, 'affinity.podAffinity');
     case 'podAntiAffinity':
       return { cause: ownAntiAffinityCause(cluster, workload, pod), ...ruleCause(cluster, workload, pod, 'affinity.podAntiAffinity') };
     case 'spread':

@@ -9,6 +9,7 @@ import { describeCommand, fieldOf, findingOf, isBlocking, namesOf, similarName }
 import type { Details } from '../finding.ts';
 import type { Examination } from '../examination.ts';
 import type { Symptom } from '#protocol/symptoms.ts';
+import { isAwaitedVolume, unknownVolumePlace } from '../scheduling/unknown-places.ts';
 import { nfsProvisionerCause } from './nfs-findings.ts';
 import { claimPluginSymptom, volumePluginSymptom } from './volume-symptoms.ts';
 
@@ -164,8 +165,11 @@ export function neededClaimFindings(examination: Examination, claim: PersistentV
   return finding.cause ? [finding] : [];
 }
 
-/** Notes a volume of a removed plugin that no claim has taken yet. */
-export function volumeFindings(_: Examination, volume: PersistentVolume): readonly Finding[] {
+/** Notes a volume that no pod could use: its place is unknown, or its plugin has been removed and no claim has taken it yet. */
+export function volumeFindings({ cluster }: Examination, volume: PersistentVolume): readonly Finding[] {
+  const ofPlace = unknownVolumePlace(cluster, volume);
+  if (ofPlace && !isAwaitedVolume(cluster, volume)) return [findingOf(volume, { verdict: 'note', ...ofPlace })];
+
   const symptom = volume.spec?.claimRef ? undefined : volumePluginSymptom(volume);
   return symptom ? [findingOf(volume, { verdict: 'note', symptom, fields: [fieldOf(volume, 'spec')] })] : [];
 }

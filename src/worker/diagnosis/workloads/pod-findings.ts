@@ -37,6 +37,7 @@ import { podSymptoms, waitSymptom } from './pod-symptoms.ts';
 import { preemptionCause } from '../scheduling/preempted-pods.ts';
 import { rejectionsOf } from '../scheduling/rejections.ts';
 import { schedulerNameCause, schedulingCause } from '../scheduling/scheduling-causes.ts';
+import { unknownClaimPlace, unknownNodeCause } from '../scheduling/unknown-places.ts';
 import { storageRules } from '../lazy-modules.ts';
 import { volumePlaceCause } from '../storage/volume-places.ts';
 import { rejectionOf } from '../reasons.ts';
@@ -153,9 +154,13 @@ function causeOf(examination: Examination, workload: ApiObject, pod: Pod, sympto
       return (
         sharedClaimCause(cluster, workload, pod) ??
         exclusiveClaimCause(cluster, pod, symptom) ??
+        unknownClaimPlace(cluster, pod) ??
         preemptionCause(cluster, workload) ??
         volumePlaceCause(cluster, workload, pod)
       );
+    case 'volumeNode':
+    case 'volumeZone':
+      return unknownClaimPlace(cluster, pod);
     case 'volumeInUse':
       return sharedClaimCause(cluster, workload, pod);
     case 'unseen':
@@ -168,7 +173,8 @@ function causeOf(examination: Examination, workload: ApiObject, pod: Pod, sympto
     case 'nodeGone': {
       const fields = fieldsWith(workload, /\.nodeName$/, symptom.params.node);
       const comesBack = workload.kind !== 'Pod' && fields.length > 0;
-      return { fields, ...(comesBack && { symptom: { ...symptom, variant: 'inTemplate' } }) };
+      const unknown = fields.length > 0 ? unknownNodeCause(cluster, [symptom.params.node], fields) : undefined;
+      return { fields, ...(comesBack && { symptom: { ...symptom, variant: 'inTemplate' } }), ...unknown };
     }
     default:
       if ('image' in symptom.params) return { fields: fieldsWith(workload, /\.image$/, symptom.params.image), fix: symptom.suggestion };

@@ -38,7 +38,10 @@ function replicatedFailures(examination: Examination, workload: Replicated, top:
     return [waitingForControllers(examination, top, symptom), ...ofPods];
   }
 
-  const reported = [...refusalFinding(examination.cluster, workload, top), ...ofPods];
+  // A StatefulSet waits for its failing pod, and not to retry a request that was once refused.
+  const waitsForPod = workload.kind === 'StatefulSet' && ofPods.length > 0;
+  const refusals = refusalFinding(examination.cluster, workload, top);
+  const reported = [...refusals.filter(({ symptom }) => !waitsForPod || symptom?.code !== 'retryPending'), ...ofPods];
   const known = reported.length > 0 ? reported : terminationFindings(examination, top, terminating);
   if (known.length > 0 || !examination.isAtRest) return known;
   return [findingOf(top, { symptom: hold === 'paused' ? { code: 'paused', params: {} } : { code: 'incomplete', params: counts } })];

@@ -1,9 +1,12 @@
 // Notes the settings of a workload that let its pods run, but probably not as intended.
+import type { Assumption } from '#lib/kubernetes/assumptions.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
+import type { RuleCause } from '#protocol/root-causes.ts';
 import { isPodReady } from '#sim/api/conditions.ts';
 import type { Container, Pod, Service, StatefulSet } from '#sim/api/generated/types.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import { hasLabels } from '#sim/api/selectors.ts';
+import { assumptionsIn, programLabel } from '../../reading/assumptions.ts';
 import { unsimulatedIn } from '../../reading/unsimulated.ts';
 import { imageUse } from '../../reading/stand-ins.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
@@ -91,13 +94,39 @@ function refusalNotes(cluster: ClusterReader, workload: ApiObject, pod: Pod): re
   });
 }
 
+function causeOfAssumption(assumption: Assumption): RuleCause {
+  // It is not known in which directory of PATH the image has a program.
+  if (assumption.kind === 'imageHasFile')
+    return { code: 'assumedImageFile', params: { path: assumption.path.replace(/^.*\/s?bin\//, '') } };
+
+  const program = programLabel(assumption.program);
+  switch (assumption.kind) {
+    case 'keepsRunning':
+      return { code: 'assumedRunning', params: { program } };
+    case 'succeeds':
+      return { code: 'assumedSuccess', params: { program } };
+    case 'passesProbe':
+      return { code: 'assumedProbe', params: { program } };
+    case 'writesFile':
+      return { code: 'assumedFile', params: { program, path: assumption.path } };
+    case 'writesPages':
+      return { code: 'assumedPages', params: { program, path: assumption.path } };
+  }
+}
+
+/** One note on an assumption says more than the general notes on what is not simulated, and so takes their place. */
+function limitNotes(cluster: ClusterReader, pod: Pod, pods: readonly Pod[]): readonly Details[] {
+  const [assumption] = assumptionsIn(cluster.kernel, pod);
+  if (assumption) return [{ verdict: 'notSimulated', cause: causeOfAssumption(assumption), commands: [] }];
+  return [...simulationNotes(cluster, pods), ...standInProbeNotes(cluster, pod)];
+}
+
 function simulationNotes({ kernel }: ClusterReader, pods: readonly Pod[]): readonly Details[] {
   // A stand-in accepts any command, which the real image may not.
   const standIn = pods[0]?.spec?.containers.find(({ image = '', command, args }) => (command ?? args) && imageUse(kernel, image).standIn);
   const ignored = unsimulatedIn(kernel, pods)[0] ?? (standIn && { kind: 'program', name: standIn.image ?? '' });
   if (!ignored) return [];
-  // An image's registry, path and digest would not fit in a caption.
-  const item = ignored.kind === 'program' ? ignored.name.replace(/^.*\//, '').replace(/@.*/, '') : ignored.name;
+  const item = ignored.kind === 'program' ? programLabel(ignored.name) : ignored.name;
   return [{ verdict: 'notSimulated', cause: { code: 'unsimulated', params: { item } }, commands: [] }];
 }
 
@@ -125,8 +154,7 @@ export function workloadNotes({ cluster }: Examination, examined: ApiObject): re
     ...buildNotes(cluster, workload, pods),
     ...refusalNotes(cluster, workload, pod),
     ...oldProvisionerNotes(workload, pod),
-    ...simulationNotes(cluster, pods),
-    ...standInProbeNotes(cluster, pod),
+    ...limitNotes(cluster, pod, pods),
   ].map((details) => findingOf(workload, { verdict: 'note', ...details }));
   return [...notes, ...nfsNotes(cluster, workload, pod)];
 }

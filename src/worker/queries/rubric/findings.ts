@@ -32,6 +32,8 @@ const OF_OWN_CLUSTER: ReadonlySet<CauseCode | SymptomCode | undefined> = new Set
   'ingressClass',
   'ingressNoController',
   'nodeLabel',
+  'nodeLabelPrefix',
+  'unknownNode',
   'runtimeClassLabel',
   'nodeGone',
   'mountHostPath',
@@ -45,7 +47,7 @@ const OF_OWN_CLUSTER: ReadonlySet<CauseCode | SymptomCode | undefined> = new Set
   'noMetrics',
 ] as const);
 
-/** These only say more about a lack of room, so their symptom is judged. */
+/** These only say more about a lack of room or of a fitting node, so their symptom is judged. */
 const OF_SHORTAGE: ReadonlySet<CauseCode> = new Set([
   'resourceNotOffered',
   'daemonNodeFull',
@@ -54,6 +56,9 @@ const OF_SHORTAGE: ReadonlySet<CauseCode> = new Set([
   'requestFromLimit',
   'requestFromLimitRange',
   'hostNetworkPort',
+  'placementNamespace',
+  'volumeUnknownNode',
+  'volumeUnknownZone',
 ] as const);
 
 /** The kubelet's event for a local PersistentVolume whose directory is not on the node. */

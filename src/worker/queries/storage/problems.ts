@@ -21,11 +21,15 @@ const OF_STORAGE: ReadonlySet<SymptomCode> = new Set([
   'mount',
 ]);
 
+/** The words of these symptoms would mislead once their cause is known. */
+const SHOWN_BY_CAUSE: ReadonlySet<SymptomCode> = new Set(['claimNoVolume', 'volumeNode', 'volumeZone']);
+
 function problemAmong(findings: readonly Finding[], pod?: Pod): StorageProblem | undefined {
   for (const { symptom: root, effects, verdict, cause } of findings) {
     const symptoms: readonly (Symptom | undefined)[] = [root, ...effects.map((effect) => effect.symptom)];
     const symptom = symptoms.find((each) => each && OF_STORAGE.has(each.code));
-    if (symptom) return { ...symptom, verdict, ...(symptom.code === 'claimNoVolume' && { cause }), ...(pod && { pod: keyOf(pod) }) };
+    if (symptom)
+      return { ...symptom, verdict, ...(SHOWN_BY_CAUSE.has(symptom.code) && cause && { cause }), ...(pod && { pod: keyOf(pod) }) };
   }
   return undefined;
 }

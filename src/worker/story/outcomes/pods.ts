@@ -10,7 +10,7 @@ import type { Outcome } from '../outcome.ts';
 import { ownerOf, topOwnerOf } from '../../reading/owners.ts';
 import { changedLabels, nameOf, namespaceOf, workloadsOf } from './ending.ts';
 import type { Ending, Meaning, Subject } from './ending.ts';
-import { objectName } from '../../diagnosis/finding.ts';
+import { namesOf, objectName } from '../../diagnosis/finding.ts';
 import { builtInKindOf } from '../../reading/picture-kinds.ts';
 import { nodeNamed } from './nodes.ts';
 import { accessChange } from './policies.ts';
@@ -54,7 +54,7 @@ export function removalCause({ cluster, milestones }: Ending, object: ApiObject)
   if (builtInKindOf(object) !== 'Pod') return {};
 
   const node = (object as Pod).spec?.nodeName;
-  if (node && !nodeNamed(cluster, node)) return { variant: 'noNode', node };
+  if (node && !nodeNamed(cluster, node)) return { variant: 'noNode', node, nodes: listOf(namesOf(cluster.listAll('minions'))) };
 
   const adoption = ofType(milestones, 'adopt').find(({ key }) => key === objectName(object).key);
   return adoption ? { variant: 'surplus', owner: adoption.workload.slice(adoption.workload.indexOf('/') + 1) } : {};

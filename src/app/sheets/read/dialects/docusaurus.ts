@@ -1,13 +1,13 @@
 // Docusaurus writes MDX: imports, comments in braces, and tabs as components.
 import { type Source, mapText } from '../source.ts';
 import { withoutComments } from './enclosed.ts';
-import { enclosedTabs } from './tabs.ts';
+import { type DialectRules, enclosedTabs } from './tabs.ts';
 
 const IMPORT = /^import [\w{}, *]+ from ['"]/;
 const TAB_END = /<\/Tab(?:Item)?>/;
 
-export function docusaurus(source: Source): Source {
+export function docusaurus(source: Source, rules: DialectRules): Source {
   const visible = withoutComments(source, { opening: /\{\s?\/\*/, closing: /\*\/\s?\}/ });
   const plain = mapText(visible, (text) => (IMPORT.test(text) ? '' : text.replace(TAB_END, '')));
-  return enclosedTabs(plain, { groupStart: /^\s*<Tabs\b/, groupEnd: /^\s*<\/Tabs>/, tabStart: /^\s*<Tab(?:Item)?\b[^>]*>/ });
+  return enclosedTabs(plain, rules, { groupStart: /^\s*<Tabs\b/, groupEnd: /^\s*<\/Tabs>/, tabStart: /^\s*<Tab(?:Item)?\b[^>]*>/ });
 }

@@ -1,7 +1,7 @@
 // Hugo's shortcodes (`{{< highlight yaml >}}`) and Jekyll's tags (`{% highlight yaml %}`) enclose code, comments and tabs.
 import { type Source, fence, mapText } from '../source.ts';
 import { type Marks, replaceEnclosed, withoutComments } from './enclosed.ts';
-import { enclosedTabs } from './tabs.ts';
+import { type DialectRules, enclosedTabs } from './tabs.ts';
 
 const START = String.raw`(?:\{\{[<%]|\{%-?) ?`;
 const END = String.raw`(?:[>%]\}\}|%\})`;
@@ -15,7 +15,7 @@ const TAB_END = new RegExp(closing('tab'));
 /** Jekyll removes these from code too. */
 const RAW = /\{%-? ?(?:end)?raw ?-?%\}/g;
 
-export function hugoAndJekyll(source: Source): Source {
+export function hugoAndJekyll(source: Source, rules: DialectRules): Source {
   const unescaped = source.map((line) => ({ ...line, text: line.text.replaceAll(RAW, '') }));
   const highlighted = replaceEnclosed(unescaped, marksOf('highlight'), (lines, mark) =>
     fence(/highlight +"?(\w+)/.exec(mark)?.[1] ?? '', lines),
@@ -26,7 +26,7 @@ export function hugoAndJekyll(source: Source): Source {
   ]);
 
   const visible = mapText(withoutComments(withCodeTabs, marksOf('comment')), (text) => text.replace(TAB_END, ''));
-  return enclosedTabs(visible, {
+  return enclosedTabs(visible, rules, {
     groupStart: new RegExp(String.raw`^\s*${opening('(?:tabs|tabpane)')}`),
     groupEnd: new RegExp(String.raw`^\s*${closing('(?:tabs|tabpane)')}`),
     tabStart: new RegExp(String.raw`^\s*${opening('tab')}`),

@@ -6,10 +6,25 @@ import { html } from './html.ts';
 import { hugoAndJekyll } from './hugo-jekyll.ts';
 import { jupyter } from './jupyter.ts';
 import { killercoda } from './killercoda.ts';
+import { mkdocsBlocks } from './mkdocs-blocks.ts';
 import { mkdocs } from './mkdocs.ts';
 import { slides, withoutFrontMatter } from './slides.ts';
+import type { DialectRules } from './tabs.ts';
+
+type Conversion = (source: Source, rules: DialectRules) => Source;
 
 /** Killercoda's marks go first, because they keep a fence from closing its block. */
-const STEPS = [withoutFrontMatter, killercoda, fences, html, hugoAndJekyll, docusaurus, mkdocs, jupyter, slides];
+const STEPS: readonly Conversion[] = [
+  withoutFrontMatter,
+  killercoda,
+  fences,
+  html,
+  hugoAndJekyll,
+  docusaurus,
+  mkdocsBlocks,
+  mkdocs,
+  jupyter,
+  slides,
+];
 
-export const toCommonMark = (source: Source): Source => STEPS.reduce((lines, step) => step(lines), source);
+export const toCommonMark: Conversion = (source, rules) => STEPS.reduce((lines, step) => step(lines, rules), source);

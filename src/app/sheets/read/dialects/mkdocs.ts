@@ -1,12 +1,13 @@
 // MkDocs indents the content of a tab (`=== "Linux"`) and of a note (`!!! tip "Title"`), which CommonMark would take for code.
 import { type Source, type SourceLine, findLine, indentOf, isBlank } from '../source.ts';
-import { type Tab, joinTabs, labelLines, outdented } from './tabs.ts';
+import { type DialectRules, type Tab, joinTabs, labelLines, outdented } from './tabs.ts';
 
-const TAB = /^\s*===[+!]* +["“](.*)["”]\s*$/;
+/** Captures the signs and the label of `===+ "Linux"`. `+` makes the tab the default, and `!` begins a new group. */
+const TAB = /^\s*===([+!]*) +["“](.*)["”]\s*$/;
 const NOTE = /^\s*(?:!!!|\?\?\?\+?) +([\w-]+)(?:[\w -]*"(.*)")?/;
 const DEPTH_MAX = 8;
 
-export function mkdocs(source: Source, depth = 0): Source {
+export function mkdocs(source: Source, rules: DialectRules, depth = 0): Source {
   const pieces: Source[] = [];
   let tabs: Tab[] = [];
 
@@ -17,14 +18,17 @@ export function mkdocs(source: Source, depth = 0): Source {
 
     const endsBody = (line: SourceLine): boolean => !isBlank(line.text) && indentOf(line.text) <= indentOf(text);
     const end = tab || note ? findLine(source, index + 1, endsBody) : index + 1;
-    const body = tab || note ? mkdocs(outdented(source.slice(index + 1, end)), depth + 1) : [];
+    const body = tab || note ? mkdocs(outdented(source.slice(index + 1, end)), rules, depth + 1) : [];
     index = end;
 
-    if (tab) tabs.push({ start, label: tab[1] ?? '', body });
-    else {
-      pieces.push(joinTabs(tabs), note ? [...labelLines(start, note[2] ?? note[1] ?? ''), ...body] : [start]);
+    const signs = (rules.readsTabOptions && tab?.[1]) || '';
+    if (!tab || signs.includes('!')) {
+      pieces.push(joinTabs(tabs));
       tabs = [];
     }
+
+    if (tab) tabs.push({ start, label: tab[2] ?? '', body, isDefault: signs.includes('+') });
+    else pieces.push(note ? [...labelLines(start, note[2] ?? note[1] ?? ''), ...body] : [start]);
   }
   return [...pieces.flat(), ...joinTabs(tabs)];
 }

@@ -1,8 +1,8 @@
 // The open sheet as it was read, and the state of its steps that is not saved.
 import { create } from 'zustand';
-import { folderOf } from '#app/project/paths.ts';
 import type { Chosen, FittedCommand } from '#app/sheets/fit/fit.ts';
-import { parseSheet } from '#app/sheets/read/parse.ts';
+import { shellStartOf } from '#app/sheets/places.ts';
+import { parseSavedSheet } from '#app/sheets/read/revisions.ts';
 import type { Command, Sheet, SheetFile, SheetProblem, Step } from '#app/sheets/sheet.ts';
 import { useSheet } from '#app/state/sheet.ts';
 import { showView } from '#app/state/views.ts';
@@ -69,10 +69,12 @@ let lastRead: (SheetSource & { readonly sheet: Sheet | SheetProblem }) | undefin
 export function readSheet({ name, text, reading }: SheetSource): ReadSheet {
   if (lastRead?.text === text && lastRead.name === name && lastRead.reading?.corrections === reading?.corrections) return lastRead.sheet;
 
-  const reader = reading ? parseSheet : useEarlierReader.getState().reader;
+  const reader: EarlierReader | 'notLoaded' | undefined = reading
+    ? () => parseSavedSheet(text, name, reading)
+    : useEarlierReader.getState().reader;
   if (typeof reader !== 'function') return reader;
 
-  lastRead = { name, text, reading, sheet: reading ? parseSheet(text, name, reading.corrections) : reader(text, name) };
+  lastRead = { name, text, reading, sheet: reader(text, name) };
   return lastRead.sheet;
 }
 
@@ -102,7 +104,7 @@ export function useOpenSheet(): OpenSheet | undefined {
 /** A sheet gets a shell of its own, in its folder, and takes its aliases and variables away when it closes. */
 function begin(saved: SavedSheet | undefined): void {
   changePlaying(NOT_STARTED);
-  restartShell(folderOf(saved?.name ?? ''));
+  restartShell(shellStartOf(saved?.name ?? ''));
   followByDefault(saved !== undefined);
   if (saved?.runs.length === 0) showView('cluster');
 }

@@ -1,6 +1,8 @@
 // Opens a Markdown file as a sheet, in a new cluster.
 import { baseName } from '#lib/shell/paths.ts';
 import { isBelow, projectOf } from '#app/project/paths.ts';
+import { CURRENT_REVISION } from '#app/sheets/read/revisions.ts';
+import { scenarioOf } from '#app/sheets/scenario/join.ts';
 import { sheetProblemText } from '#app/sheets/words.ts';
 import { type OpenOutcome, createCluster } from '#app/state/clusters/open.ts';
 import { DEFAULT_CONFIG, withCurrentDefaults } from '#app/state/config.ts';
@@ -16,11 +18,14 @@ import { readSheet } from './current.ts';
 
 const CLUSTER_NAME_MAX = 80;
 
-/** Opens a sheet in a new cluster of the given configuration. `folder` has the files that come with it. */
-export async function openSheetIn(config: WorldConfig, { name, text }: FileText, folder: readonly FileText[] = []): Promise<OpenOutcome> {
-  // A block can only be written under a name that the text has.
-  const keptFiles = folder.map((file) => file.name).filter((path) => text.includes(baseName(path)));
-  const source = { name, text, reading: { corrections: [], keptFiles } };
+/** Opens a sheet in a new cluster of the given configuration. `keptFiles` names the files that no block may overwrite. */
+export async function openSheetIn(
+  config: WorldConfig,
+  { name, text }: FileText,
+  keptFiles: readonly string[] = [],
+  onOpened?: () => void,
+): Promise<OpenOutcome> {
+  const source = { name, text, reading: { revision: CURRENT_REVISION, corrections: [], keptFiles } };
 
   const sheet = readSheet(source);
   if (typeof sheet !== 'object') {
@@ -30,18 +35,30 @@ export async function openSheetIn(config: WorldConfig, { name, text }: FileText,
 
   await filesLoaded;
   closeInspector();
-  return createCluster(config, { origin: 'new', name: sheet.title.slice(0, CLUSTER_NAME_MAX) }, unplayedSheet(source));
+  return createCluster(config, { origin: 'new', name: sheet.title.slice(0, CLUSTER_NAME_MAX) }, unplayedSheet(source), onOpened);
 }
 
-/** `files` came with the sheet. It gets copies of them. Returns whether it has opened. */
+/** `files` came with the sheet. It gets copies of them. A page of a scenario opens the whole scenario. Returns whether it has opened. */
 export async function openSheet(file: FileText, files: readonly FileText[]): Promise<boolean> {
+  const scenario = scenarioOf(file, files);
+  if (scenario && 'problem' in scenario) {
+    notifyUntilRead({ kind: 'problem', text: scenario.problem });
+    return false;
+  }
+
+  const sheet = scenario?.sheet ?? file;
+  // A block can only be written under a name that the text has.
+  const keptFiles = (scenario?.files ?? files.filter(({ name }) => file.text.includes(baseName(name)))).map(({ name }) => name);
+
   // The nodes that the user has set up stay, but those of a lesson or a demo do not.
   const isOwnCluster = ['exploring', 'sheet'].includes(currentMode().name);
   const config = withCurrentDefaults(isOwnCluster ? world.config : DEFAULT_CONFIG);
-  if ((await openSheetIn(config, file, files)) !== 'opened') return false;
 
-  for (const { name, text } of files) if (name !== file.name) writeFile(name, text);
-  return true;
+  // The sheet is on screen before its cluster has been saved, and a link that is made then must have the files.
+  const writeFiles = (): void => {
+    for (const { name, text } of scenario?.files ?? files) if (name !== sheet.name) writeFile(name, text);
+  };
+  return (await openSheetIn(config, sheet, keptFiles, writeFiles)) === 'opened';
 }
 
 /** Opens one of the editor's files. The other files of its project come along. */

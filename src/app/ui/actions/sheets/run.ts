@@ -36,7 +36,7 @@ import {
   useLog,
 } from '../terminal/log.ts';
 import { currentDirectory, interrupt, resolveMismatch, start, stop } from '../terminal/session.ts';
-import { type OpenSheet, changePlaying, currentSheet, usePlaying } from './current.ts';
+import { type OpenSheet, changePlaying, currentSheet, usePlaying, whenSheetRead } from './current.ts';
 import { enqueueSheetMove } from './moves.ts';
 import { until } from './until.ts';
 
@@ -241,6 +241,17 @@ function closeUsedPanes(): void {
   const own = Object.values(usePlaying.getState().runs).flatMap(({ entry }) => entry ?? []);
   for (const entry of useLog.getState().entries)
     if (isInPane(entry) && own.includes(entry.id) && entry.id < Math.max(...own)) stop(entry.id);
+}
+
+/** Whether the clicker has somewhere to go in the sheet. */
+export async function hasSheetStop(direction: 'next' | 'previous'): Promise<boolean> {
+  await whenSheetRead();
+  const open = currentSheet();
+  if (!open) return false;
+  if (direction === 'previous') return moveBefore(open.sheet, open.saved) !== undefined;
+
+  const isBusy = useConsent.getState().questions.length > 0 || isPlayingChange(useWorld.getState());
+  return isBusy || offeredMismatch(useLog.getState()) !== undefined || moveAfter(open.sheet, open.saved) !== undefined;
 }
 
 /** Goes to the result of the running command, or else to the next step or chapter. */

@@ -63,6 +63,7 @@ class ConfigurationReader {
     const { files, nowUs } = this.process;
     if (folder === undefined || files.isUserProvided(pattern, nowUs)) this.unknownPath ??= folder ?? pattern;
     const names = files.list(folder ?? pattern, nowUs).filter((name) => name.startsWith(start) && name.endsWith(end));
+    if (names.length === 0 && files.unknownWriterOf(folder ?? pattern, nowUs)) this.unknownPath ??= folder ?? pattern;
     this.isStock &&= names.length > 0;
     return names.map((name) => `${folder}/${name}`);
   }

@@ -8,6 +8,8 @@ import type { Node, Pod } from '#sim/api/generated/types.ts';
 import { controllerOf } from '#sim/api/meta.ts';
 import { hasForbiddingTaint } from '#sim/api/taints.ts';
 import { namesOf, similarName } from '#worker/diagnosis/finding.ts';
+import { fullLabelKey } from '#worker/diagnosis/scheduling/label-keys.ts';
+import { partnersInOtherNamespaces } from '#worker/diagnosis/scheduling/partners.ts';
 import { dryRun, newMachines, requestForAll, requestOf, requestStep } from './capacity.ts';
 import { type Guess, otherWorkloadGuesses } from './other-workloads.ts';
 import { keepsPendingPods } from './plan.ts';
@@ -129,8 +131,8 @@ function topologyKeyRemedy(workload: Workload, pod: Pod): Steps {
   return to === undefined ? [] : [{ kind: 'topologyKey', from, to }];
 }
 
-/** Replaces a required label value that no node has with a similar one that some node has, such as `sdd` with `ssd`. */
-function labelValueRemedies({ nodes }: Workload, { spec }: Pod): Steps {
+/** Replaces a required label value that no node has with a similar one, such as `sdd` with `ssd`, and a short key with its full one. */
+function labelRemedies({ cluster, nodes }: Workload, { spec }: Pod): Steps {
   const terms = spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
   const required = [
     ...Object.entries(spec?.nodeSelector ?? {}).map(([key, value]) => ({ key, values: [value] })),
@@ -138,6 +140,9 @@ function labelValueRemedies({ nodes }: Workload, { spec }: Pod): Steps {
   ];
 
   return required.flatMap(({ key, values = [] }): Steps => {
+    const fullKey = fullLabelKey(cluster, key);
+    if (fullKey) return [{ kind: 'labelKey', from: key, to: fullKey }];
+
     const offered = nodes.flatMap(({ metadata }) => metadata.labels?.[key] ?? []);
     const [from = ''] = values;
     const to = values.some((value) => offered.includes(value)) ? undefined : similarName(from, offered);
@@ -185,7 +190,7 @@ function pendingRemedies(workload: Workload, pod: Pod, pending: Pending): readon
   const steps = [
     ...millicoresRemedy(workload, pod),
     ...topologyKeyRemedy(workload, pod),
-    ...labelValueRemedies(workload, pod),
+    ...labelRemedies(workload, pod),
     ...priorityRemedy(workload, pod),
   ];
   if (mayHaveOldPods) steps.push({ kind: 'deletePending' });
@@ -195,7 +200,11 @@ function pendingRemedies(workload: Workload, pod: Pod, pending: Pending): readon
   if (isRollingOut) steps.push({ kind: 'maxUnavailable' }, { kind: 'recreate' });
   if (isScalable(workload) && !isRollingOut && placed.length > 0) steps.push({ kind: 'replicas', from: wanted, to: placed.length });
 
+  const partners = partnersInOtherNamespaces(workload.cluster, pod);
+  const namespaceSteps = partners.map(({ term, namespace }): RemedyStep => ({ kind: 'namespaces', term, to: namespace }));
+
   return [
+    ...(namespaceSteps.length > 0 ? [namespaceSteps] : []),
     ...steps.map((step) => [step]),
     ...pending.groups.slice(0, MAX_GROUPS).flatMap((group) => groupRemedies(workload, pod, group)),
     // The pod of a DaemonSet is tied to its node.

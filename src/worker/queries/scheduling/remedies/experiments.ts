@@ -13,6 +13,7 @@ import type { Configure } from '#sim/scheduler/actor.ts';
 import { readConfiguration } from '#sim/scheduler/config/configuration.ts';
 import { NAME as SCHEDULER } from '#sim/scheduler/state.ts';
 import { CLUSTER } from '#sim/wire/actors.ts';
+import { isAnyBesidePartner } from '#worker/diagnosis/scheduling/partners.ts';
 import type { Future } from '#worker/trials/future.ts';
 import { type Sliced, tryChange } from '#worker/trials/try-change.ts';
 import { type Candidate, candidatesFor } from './candidates.ts';
@@ -39,6 +40,12 @@ function isCured(before: WorkloadOutcome, after: WorkloadOutcome): boolean {
   return before.waiting > 0 || (after.problem?.code !== before.problem?.code && after.problem?.code !== 'uneven');
 }
 
+/** Whether a pod affinity has become a preference that none of the pods meets. */
+function endsApart({ waiting: [original] }: Workload, steps: readonly RemedyStep[], changed: Workload | undefined): boolean {
+  const isPreferred = steps.some((step) => step.kind === 'prefer' && step.rule === 'podAffinity');
+  return isPreferred && !!original && !!changed && !isAnyBesidePartner(changed.cluster, original, changed.placed);
+}
+
 interface Played {
   readonly remedy: Remedy;
   /** The workload that the steps have changed, as it ended. */
@@ -61,7 +68,8 @@ function* playSteps(baseline: Baseline, id: string, { target, steps }: Guess): S
   // A change to another workload must not leave that one's pods Pending instead.
   const changed = readWorkload(future.kernel, target.key);
   const cures = isCured(baseline.outcome, outcome) && changed?.waiting.length === 0;
-  return { remedy: { kind: 'remedy', id, steps, other, plan, outcome, cures }, changed };
+  const leavesPartner = cures && other === undefined && endsApart(baseline.workload, steps, changed);
+  return { remedy: { kind: 'remedy', id, steps, other, plan, outcome, cures, ...(leavesPartner && { leavesPartner }) }, changed };
 }
 
 /** These steps start a rollout, and have no say in how it goes. */
@@ -72,6 +80,8 @@ const MAY_BE_BLOCKED: ReadonlySet<RemedyStep['kind']> = new Set([
   'tolerate',
   'topologyKey',
   'labelValue',
+  'labelKey',
+  'namespaces',
   'honorTaints',
   'relax',
 ]);
@@ -100,11 +110,14 @@ function* playCandidate(baseline: Baseline, { id, variants }: Candidate, mayRecr
 
 function* playRemedies(baseline: Baseline): Results {
   let isRecreateEnough = false;
+  const lastResorts: Remedy[] = [];
   for (const candidate of candidatesFor(baseline.workload)) {
     const remedy: Remedy | undefined = yield* playCandidate(baseline, candidate, !isRecreateEnough);
     if (remedy?.cures && remedy.id === 'recreate') isRecreateEnough = true;
-    yield remedy;
+    if (remedy?.leavesPartner) lastResorts.push(remedy);
+    else yield remedy;
   }
+  yield* lastResorts;
 }
 
 function* playFile({ future: original, workload }: Baseline, { args, files }: Extract<Experiment, { kind: 'file' }>): Results {

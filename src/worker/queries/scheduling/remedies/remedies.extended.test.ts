@@ -102,6 +102,32 @@ const ids = (remedies: readonly Remedy[]): readonly string[] => remedies.map(({ 
 const sound = (running: number): object => ({ running, waiting: 0, outdated: 0, problem: undefined });
 
 describe('Pending pods', () => {
+  test('an affinity to a pod of another namespace first gets that namespace, which the file then has', () => {
+    const memo = { ...other('memo', 1, {}), metadata: { name: 'memo', namespace: 'stores' } };
+    const cluster = new Cluster().run('create namespace stores').apply(memo, web(1, { affinity: { podAffinity: requiring('memo') } }));
+    const [first] = cluster.cures();
+    expect(first && remedyTitle(first, t)).toBe('Look in the namespace stores');
+    expect(cluster.take(first)).toMatchObject(sound(1));
+    expect(cluster.text).toMatch(/namespaces:\s+(?:- |\[ ?)stores/);
+  });
+
+  test('a preference that leaves no pod beside its partner comes last, and says so', () => {
+    const full = other('memo', 1, { ...cpu(3), nodeSelector: { [HOST]: 'node-1' } });
+    const cures = new Cluster().apply(full, web(1, { ...cpu(2), affinity: { podAffinity: requiring('memo') } })).cures();
+    const last = cures.at(-1);
+    expect(cures.length).toBeGreaterThan(1);
+    expect(last).toMatchObject({ id: 'prefer:podAffinity', leavesPartner: true });
+    expect(last && remedyResult(last, t)).toContain('none beside its partner');
+  });
+
+  test('a short key of a nodeSelector first gets the key that the nodes have', () => {
+    const cluster = new Cluster().apply(web(1, { nodeSelector: { zone: 'zone-b' } }));
+    const [first] = cluster.cures();
+    expect(first?.steps).toEqual([{ kind: 'labelKey', from: 'zone', to: ZONE }]);
+    expect(cluster.take(first)).toMatchObject(sound(1));
+    expect(cluster.text).toContain(`${ZONE}: zone-b`);
+  });
+
   test('a rollout that waits for its own old pods gets another strategy, and the file keeps the new image', () => {
     const cluster = new Cluster().apply(web(3, cpu(2.5))).run('set image deployment/web main=nginx:1.28');
     const cures = cluster.cures();

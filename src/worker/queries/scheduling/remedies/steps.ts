@@ -16,6 +16,7 @@ import { templateOf } from '#sim/api/pod-template.ts';
 import { withValueAt } from './differences.ts';
 
 const HIGHEST_WEIGHT = 100;
+const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 
 function asPreference(affinity: Affinity, rule: AffinityRule): Affinity {
   const terms =
@@ -45,6 +46,26 @@ function withLabelValue(spec: PodSpec, { key, from, to }: Extract<RemedyStep, { 
     term.matchExpressions ? { ...term, matchExpressions: term.matchExpressions.map(corrected) } : term,
   );
   return withValueAt(spec, ['affinity', 'nodeAffinity', 'requiredDuringSchedulingIgnoredDuringExecution', 'nodeSelectorTerms'], terms);
+}
+
+function withLabelKey(spec: PodSpec, from: string, to: string): PodSpec {
+  const renamed = (key: string): string => (key === from ? to : key);
+  const nodeSelector = Object.fromEntries(Object.entries(spec.nodeSelector ?? {}).map(([key, value]) => [renamed(key), value]));
+  const selected = spec.nodeSelector ? { ...spec, nodeSelector } : spec;
+
+  const terms = spec.affinity?.nodeAffinity?.[REQUIRED]?.nodeSelectorTerms.map((term) =>
+    term.matchExpressions
+      ? { ...term, matchExpressions: term.matchExpressions.map((each) => ({ ...each, key: renamed(each.key) })) }
+      : term,
+  );
+  return terms ? withValueAt(selected, ['affinity', 'nodeAffinity', REQUIRED, 'nodeSelectorTerms'], terms) : selected;
+}
+
+function withNamespace(spec: PodSpec, { term, to }: Extract<RemedyStep, { kind: 'namespaces' }>): PodSpec {
+  const terms = spec.affinity?.podAffinity?.[REQUIRED]?.map((each, index) =>
+    index === term ? { ...each, namespaces: [...(each.namespaces ?? []), to] } : each,
+  );
+  return withValueAt(spec, ['affinity', 'podAffinity', REQUIRED], terms);
 }
 
 /** Writes out the requests that a pod got from its limits or from a LimitRange, so that they can be lowered. */
@@ -83,6 +104,10 @@ function podSpecWith(spec: PodSpec, step: RemedyStep, pod: Pod | undefined): Pod
       ) as PodSpec;
     case 'labelValue':
       return withLabelValue(spec, step);
+    case 'labelKey':
+      return withLabelKey(spec, step.from, step.to);
+    case 'namespaces':
+      return withNamespace(spec, step);
     case 'priority':
       return { ...spec, priorityClassName: step.name };
     default:

@@ -1,9 +1,11 @@
 // Lists the lines of a sheet that are not used, and those that do not simply work, while a rehearsal finds them.
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type LineReport, isWorthListing } from '#app/sheets/rehearsal.ts';
-import { type Sheet, type Unused, mightBeStep, unusedParts } from '#app/sheets/sheet.ts';
-import { type VerdictCount, firstLineOf, stepLabel, unusedReasonText, verdictCounts } from '#app/sheets/words.ts';
+import { type Origin, originFinder } from '#app/sheets/scenario/origins.ts';
+import { type Sheet, type Unused, firstLineOf, mightBeStep, unusedParts } from '#app/sheets/sheet.ts';
+import { type VerdictCount, stepLabel, unusedReasonText, verdictCounts } from '#app/sheets/words.ts';
+import { useSheet } from '#app/state/sheet.ts';
 import { adoptCourseSettings, describeCourseOffer, mismatchOf } from '../../../actions/course-cluster.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
 import { downloadForSheet, mayDownload } from '../../../actions/sheets/downloads.ts';
@@ -39,7 +41,13 @@ interface RowProps {
   readonly notes: readonly string[];
 }
 
-function Row({ line, target, text, verdict, cause, notes, onClose }: RowProps & { readonly onClose: () => void }): React.JSX.Element {
+interface RowContext {
+  /** The file that has the line, if the sheet is a scenario. */
+  readonly origin: Origin | undefined;
+  readonly onClose: () => void;
+}
+
+function Row({ line, origin, target, text, verdict, cause, notes, onClose }: RowProps & RowContext): React.JSX.Element {
   const { t } = useTranslation('sheets');
   const showInSheet = (): void => {
     onClose();
@@ -49,10 +57,11 @@ function Row({ line, target, text, verdict, cause, notes, onClose }: RowProps & 
   return (
     <li className={styles['row']} data-tone={TONES[verdict]} data-verdict={verdict} data-testid="rehearsal-line">
       <Button small onClick={showInSheet}>
-        {t('rehearsal.line', { line })}
+        {t('rehearsal.line', { line: origin?.line ?? line })}
       </Button>
       <div>
         <code>{text}</code>
+        {origin && <p>{t('rehearsal.inFile', { file: origin.file })}</p>}
         {cause !== '' && <p>{cause}</p>}
         {notes.map((note, index) => (
           <p key={index} className={styles['finding']}>
@@ -166,6 +175,8 @@ function Attempt({ sheet, onClose, onAgain }: DialogProps & { readonly onAgain: 
   const { reports, state, stop } = rehearsal;
   const isRunning = state.name === 'running';
   const unused = unusedParts(sheet).filter(mightBeStep);
+  const text = useSheet(({ saved }) => saved?.text ?? '');
+  const originOf = useMemo(() => originFinder(text), [text]);
 
   return (
     <>
@@ -178,7 +189,7 @@ function Attempt({ sheet, onClose, onAgain }: DialogProps & { readonly onAgain: 
       {!isRunning && <Remedies reports={reports} onAgain={onAgain} />}
       <ul>
         {rowsOf(reports, unused).map((row) => (
-          <Row key={`${row.target} ${row.text}`} {...row} onClose={onClose} />
+          <Row key={`${row.target} ${row.text}`} {...row} origin={originOf(row.line)} onClose={onClose} />
         ))}
       </ul>
     </>

@@ -78,14 +78,16 @@ function MoreSliders({ actual, whatIf }: Props): React.JSX.Element {
 
 function Lines({ actual, plan, isExample }: Omit<Props, 'whatIf'> & { readonly plan: EditPlan }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
-  const { machines, clusterCommands, question } = plan;
+  const { nodeChanges, clusterCommands, question } = plan;
   const yaml = plan.lines();
 
   const notes = [
     ...Object.entries(question.weights).map(([plugin, weight]) => t('picture.configure', { plugin, weight })),
-    ...machines.flatMap((input, index) => {
-      const isReplaced = machines[index - 1]?.type === 'nodeRemove';
-      return input.type === 'nodeAdd' ? t(isReplaced ? 'picture.edit.replaces' : 'picture.edit.adds', { ...input.node }) : [];
+    ...nodeChanges.flatMap(({ inputs, registered, settings: { name, machine } }) => {
+      if (inputs.length === 0) return [];
+      const isReplaced = inputs.some(({ type }) => type === 'nodeRemove');
+      const details = registered.length > 0 ? [t('picture.edit.registers', { name }), ...registered.map((line) => `  ${line}`)] : [];
+      return [t(isReplaced ? 'picture.edit.replaces' : 'picture.edit.adds', { ...machine }), ...details];
     }),
   ];
   // The patch of a workload would only repeat the YAML.

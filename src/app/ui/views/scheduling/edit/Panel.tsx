@@ -8,6 +8,7 @@ import { type Tag, nodesWithEdits, tagsOn } from '#app/scenes/scheduling/node-ed
 import { type AddedRule, HOSTNAME } from '#app/scenes/scheduling/pod-edits.ts';
 import { RESOURCES, type Resource, amountOf } from '#app/scenes/scheduling/requests.ts';
 import { shortKey } from '#app/scenes/scheduling/tags.ts';
+import { type TagMistake, readTypedTag } from '#app/scenes/scheduling/typed-tags.ts';
 import { Button, IconButton } from '#app/ui/kit/Button.tsx';
 import { overlays } from '#app/ui/kit/overlays.ts';
 import { NodesButton } from '../NodesButton.tsx';
@@ -94,7 +95,6 @@ function Rules({ found, choices, nodes }: Props): React.ReactNode {
   });
 }
 
-const NOTATIONS = { labels: /^[\w./-]+=[\w.-]*$/, taints: /^[\w./-]+(=[\w.-]+)?:(NoSchedule|PreferNoSchedule|NoExecute)$/ };
 const PLACEHOLDERS = { labels: 'key=value', taints: 'key=value:NoSchedule' };
 
 interface TagsProps {
@@ -108,16 +108,15 @@ interface TagsProps {
 export function NodeTags({ node, tag, known, isInForm }: TagsProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const [typed, setTyped] = useState('');
-  const [isRefused, setRefused] = useState(false);
+  const [mistake, setMistake] = useState<TagMistake>();
   const own = tagsOn(node, tag);
   const toggle = (text: string): void => editNode({ type: 'toggle', node: node.name, tag, text });
 
   function submit(event: React.SubmitEvent): void {
     event.preventDefault();
-    const text = typed.trim() + (tag === 'taints' && !typed.includes(':') ? ':NoSchedule' : '');
-    const isValid = NOTATIONS[tag].test(text);
-    setRefused(!isValid);
-    if (!isValid) return;
+    const { text, mistake: found } = readTypedTag(tag, typed);
+    setMistake(found);
+    if (found) return;
 
     if (!own.includes(text)) toggle(text);
     setTyped('');
@@ -129,7 +128,7 @@ export function NodeTags({ node, tag, known, isInForm }: TagsProps): React.JSX.E
       <form onSubmit={submit}>
         <input
           aria-label={t(`picture.edit.new.${tag}`)}
-          aria-invalid={isRefused}
+          aria-invalid={mistake !== undefined}
           placeholder={PLACEHOLDERS[tag]}
           autoCapitalize="none"
           spellCheck={false}
@@ -139,7 +138,7 @@ export function NodeTags({ node, tag, known, isInForm }: TagsProps): React.JSX.E
         />
         <IconButton small icon="add" type="submit" label={t(`picture.edit.new.${tag}`)} />
       </form>
-      {isRefused && <span role="alert">{t('picture.edit.notation', { example: PLACEHOLDERS[tag] })}</span>}
+      {mistake && <span role="alert">{t(`picture.edit.mistake.${mistake.code}`, { example: PLACEHOLDERS[tag], part: mistake.part })}</span>}
     </Choices>
   );
 }
