@@ -4,7 +4,6 @@ import { relative, resolve } from 'node:path';
 import react from '@vitejs/plugin-react';
 import type { Connect, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { COURSE } from '#app/lessons/content/course.ts';
 import { WEB_ORIGIN } from '#protocol/web-origin.ts';
 import { bridge } from '#server/bridge-plugin.ts';
 import { policyHeader, policyOf } from '#server/framing.ts';
@@ -17,7 +16,7 @@ import { explainerFiles } from './tools/explainers-plugin.ts';
 import { bundleFirstScreenScript, firstScreen } from './tools/first-screen-plugin.ts';
 import { generateDescriptions } from './tools/generate-descriptions.mjs';
 import { lessonSchemaFile } from './tools/lesson-schema-plugin.ts';
-import { compiledLessons } from './tools/lessons-plugin.ts';
+import { chapterChunkOf, compiledLessons } from './tools/lessons-plugin.ts';
 import { oneDomPurify } from './tools/one-dompurify-plugin.ts';
 import { precompress } from './tools/precompress-plugin.ts';
 import { FIRST_VIEW, preloadFirstView } from './tools/preload-plugin.ts';
@@ -105,12 +104,6 @@ function bundleAtOnce(): Plugin {
     apply: 'serve',
     config: () => ({ build: { rolldownOptions: { experimental: { devMode: { lazy: false } } } } }),
   };
-}
-
-/** Names the chunk of a lesson's file. Each chapter is one download. */
-function chapterChunkOf(moduleId: string): string | null {
-  const index = COURSE.findIndex(({ ids }) => ids.some((id) => moduleId.endsWith(`src/app/lessons/content/${id}.yaml?raw`)));
-  return index < 0 ? null : `chapter-${index + 1}`;
 }
 
 /** Names a class of a CSS module by its file's path and not its content, so that the first screen's markup outlasts a change of styles. */

@@ -1,20 +1,22 @@
-// The frames of the Cluster view with 12 machines, 60 pods and visitors.
+// The frames of the Cluster view during a rollout under visitors.
 import type { Page } from '@playwright/test';
 import { setSpeed, writeFile } from '../e2e/world.ts';
 import { TIMEOUT_MS, VIEWPORT, frameTimes, waitUntilUsable, withBrowser } from './browser.ts';
 import { percentile } from './lib.ts';
 
-const NODES = 12;
-const PODS = 60;
+/** The large rollout is told in totals, so it has no motion, and a drag asks the worker for each picture. */
+const SIZES = { small: { nodes: 3, pods: 6 }, large: { nodes: 12, pods: 60 } };
+type SizeName = keyof typeof SIZES;
+
 const FRAMES_MS = 10_000;
 /** The pointer crosses the lanes in this time, and is moved once a frame. */
 const DRAG = { crossingMs: 2500, stepMs: 16 };
 
-const manifest = (tag: string): string => `apiVersion: apps/v1
+const manifest = (pods: number, tag: string): string => `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
 spec:
-  replicas: ${PODS}
+  replicas: ${pods}
   selector: {matchLabels: {app: web}}
   template:
     metadata: {labels: {app: web}}
@@ -27,8 +29,8 @@ metadata: {name: web}
 spec: {selector: {app: web}, ports: [{port: 80}]}
 `;
 
-async function apply(page: Page, tag: string): Promise<void> {
-  await writeFile(page, manifest(tag));
+async function apply(page: Page, pods: number, tag: string): Promise<void> {
+  await writeFile(page, manifest(pods, tag));
   await page.getByTestId('apply').click();
   await page.locator('[data-testid=narrator]:not([data-result])').waitFor();
 }
@@ -39,24 +41,25 @@ async function skipToResult(page: Page): Promise<void> {
 }
 
 /** Calls `measure` when a rollout of all pods under visitors has just begun. */
-function duringRollout(measure: (page: Page) => Promise<readonly number[]>): Promise<number> {
+function duringRollout(size: SizeName, measure: (page: Page) => Promise<readonly number[]>): Promise<number> {
+  const { nodes, pods } = SIZES[size];
   return withBrowser(async (browser, url) => {
     const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
-    await page.goto(`${url}?view=cluster&nodes=${NODES}`);
-    await waitUntilUsable(page, NODES);
-    await apply(page, '1.27');
+    await page.goto(`${url}?view=cluster&nodes=${nodes}`);
+    await waitUntilUsable(page, nodes);
+    await apply(page, pods, '1.27');
     await skipToResult(page);
 
     await page.getByTestId('cluster-send').click();
     await page.getByTestId('cluster-send-visitors').click();
     await page.getByTestId('request-dot').first().waitFor({ state: 'attached', timeout: TIMEOUT_MS });
     await setSpeed(page, 'beats 1');
-    await apply(page, '1.28');
+    await apply(page, pods, '1.28');
     return percentile(await measure(page), 95);
   });
 }
 
-export const playingFrameMs = (): Promise<number> => duringRollout((page) => frameTimes(page, FRAMES_MS));
+export const playingFrameMs = (): Promise<number> => duringRollout('large', (page) => frameTimes(page, FRAMES_MS));
 
 async function dragToAndFro(page: Page): Promise<void> {
   const box = await page.getByTestId('lanes-playhead').boundingBox();
@@ -74,8 +77,8 @@ async function dragToAndFro(page: Page): Promise<void> {
   await page.mouse.up();
 }
 
-export function draggingFrameMs(): Promise<number> {
-  return duringRollout(async (page) => {
+export function draggingFrameMs(size: SizeName): Promise<number> {
+  return duringRollout(size, async (page) => {
     await skipToResult(page);
     const [times] = await Promise.all([frameTimes(page, FRAMES_MS), dragToAndFro(page)]);
     return times;

@@ -1,7 +1,7 @@
 // Measures the page's start-up, and the long frames of the first story on a slow computer.
 import type { Browser, Page } from '@playwright/test';
 import { againstBaseline } from './baseline.ts';
-import { TIMEOUT_MS, VIEWPORT, waitUntilStarted, withBrowser } from './browser.ts';
+import { OUT_DIR, TIMEOUT_MS, VIEWPORT, waitUntilStarted, withBrowser } from './browser.ts';
 import { median } from './lib.ts';
 import type { Reading } from './lib.ts';
 
@@ -20,36 +20,57 @@ async function withPage<T>(browser: Browser, work: (page: Page) => Promise<T>): 
   }
 }
 
+interface TimedFrame {
+  readonly ms: number;
+  /** Something was travelling at its start, and still was at its end. */
+  readonly isInTravel: boolean;
+}
+
 /** Runs in the page. Presses Apply, and records the time between frames until a second after the outcome has appeared. */
-function playFirstStory(): Promise<number[]> {
+function playFirstStory(): Promise<TimedFrame[]> {
   return new Promise((resolve) => {
-    const times: number[] = [];
+    const frames: TimedFrame[] = [];
     let [beforeMs, endMs] = [performance.now(), Infinity];
+    let wasTravelling = false;
+
     const onFrame = (nowMs: number): void => {
-      times.push(nowMs - beforeMs);
+      const isTravelling = document.querySelector('[data-testid=time-handle]:is([data-phase=travels], [data-phase=reports])') !== null;
+      frames.push({ ms: nowMs - beforeMs, isInTravel: wasTravelling && isTravelling });
       beforeMs = nowMs;
+      wasTravelling = isTravelling;
+
       if (endMs === Infinity && document.querySelector('[data-testid=narrator][data-step=doneRunning]')) endMs = nowMs + 1000;
       if (nowMs < endMs) requestAnimationFrame(onFrame);
-      else resolve(times);
+      else resolve(frames);
     };
     requestAnimationFrame(onFrame);
     document.querySelector<HTMLElement>('[data-testid=apply]')?.click();
   });
 }
 
-/** Counts the long frames of one visit. It relies only on test ids that the baseline has too. */
-function countLongFrames(browser: Browser, url: string): Promise<number> {
+/** Lists the long frames of one visit. It needs only test ids that the baseline has too. */
+function listLongFrames(browser: Browser, url: string): Promise<readonly TimedFrame[]> {
   return withPage(browser, async (page) => {
     await page.goto(url);
     await waitUntilStarted(page);
 
     const devTools = await page.context().newCDPSession(page);
     await devTools.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
-    return (await page.evaluate(playFirstStory)).filter((ms) => ms > LONG_FRAME_MS).length;
+    return (await page.evaluate(playFirstStory)).filter(({ ms }) => ms > LONG_FRAME_MS);
   });
 }
 
-export const firstStoryFrames = (): Promise<Reading> => againstBaseline('first story: frames over 100 ms', countLongFrames);
+export async function firstStoryFrames(): Promise<Reading> {
+  const countsInTravel: number[] = [];
+  const { value, further } = await againstBaseline('first story: frames over 100 ms', async (browser, url, site) => {
+    const frames = await listLongFrames(browser, url);
+    if (site === OUT_DIR) countsInTravel.push(frames.filter(({ isInTravel }) => isInTravel).length);
+    return frames.length;
+  });
+
+  const name = 'first story: those of them while something travels';
+  return { value, further: [...further, { name, value: median(countsInTravel), unit: 'frames', limit: 0, better }] };
+}
 
 /** Runs in the page. Measures every frame, and marks those in which the editor shows the file. */
 function markStartUp(): void {

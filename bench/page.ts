@@ -76,6 +76,13 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => (await import('./path.ts')).readingToPractice(),
   },
   {
+    name: 'lecture: the step into the next demo, against an ordinary step',
+    unit: '×',
+    limit: 2,
+    better: 'lower',
+    run: async () => (await import('./lecture.ts')).lectureJoin(),
+  },
+  {
     name: 'start-up: until the editor shows the first file',
     unit: 's',
     better: 'lower',
@@ -101,7 +108,14 @@ export const benchmarks: readonly Benchmark[] = [
     unit: 'ms',
     limit: 34,
     better: 'lower',
-    run: async () => (await import('./cluster-view.ts')).draggingFrameMs(),
+    run: async () => (await import('./cluster-view.ts')).draggingFrameMs('large'),
+  },
+  {
+    name: 'cluster view: p95 frame in a drag with 3 machines and 6 pods',
+    unit: 'ms',
+    limit: 34,
+    better: 'lower',
+    run: async () => (await import('./cluster-view.ts')).draggingFrameMs('small'),
   },
   {
     name: 'decision: p95 what-if redraw, 100 nodes',

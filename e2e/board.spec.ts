@@ -1,4 +1,5 @@
 import { ZONE, deployment, spread } from '#testing/board.ts';
+import { clickControl } from './controls.ts';
 import { apply } from './decisions.ts';
 import { expect, expectAccessible, test } from './support.ts';
 import { openWorld } from './world.ts';
@@ -20,7 +21,7 @@ test('the board plays a scale-down, and leads to a decision and back', async ({ 
     await apply(page, web(6), 'configured');
     await expect(caption).toContainText('The ReplicaSet scales down');
     expect(await page.getByTestId('board-node').nth(1).boundingBox()).toMatchObject({ x: place?.x, width: place?.width });
-    await page.getByTestId('to-end').click();
+    await clickControl(page, 'to-end');
     await expect(caption).toContainText('plays no part when pods are removed');
     await expect(page.getByTestId('board-count').filter({ hasText: '0' })).toHaveCount(1);
     await expectAccessible(page, '[data-testid=scheduling]');
@@ -70,7 +71,7 @@ test('correcting a Pending pod starts at the filters of its successor, on one ti
   await page.getByTestId('sequence-step').nth(1).click();
   await expect(page.getByTestId('decision-caption')).toContainText('Every node passes the filters');
 
-  await page.getByTestId('to-end').click();
+  await clickControl(page, 'to-end');
   await expect(page.getByTestId('board-caption')).toContainText('web has its node');
   await page.getByTestId('sequence-step').first().click();
   await expect(page.getByTestId('decision-pod')).toContainText('needs 1 CPU');

@@ -87,7 +87,7 @@ test(
       const name = await readyPods(page).first().getAttribute('data-name');
       await readyPods(page).first().focus();
       for (const tool of ['cluster-look-inside', 'cluster-send-from', 'cluster-delete']) {
-        await page.keyboard.press('Tab');
+        await page.keyboard.press('ArrowRight');
         await expect(page.getByTestId(tool)).toBeFocused();
       }
       await page.keyboard.press('Enter');

@@ -30,6 +30,9 @@ test('the view opens on an example, and the user’s own pod is then edited on t
   await test.step('a label and an affinity draw the pod to a new node', async () => {
     await page.getByTestId('edit-add-node').click();
     await card(4).getByTestId('edit-node').press('Enter');
+    await page.getByRole('textbox', { name: 'Add a label' }).fill('rack=-top-');
+    await page.keyboard.press('Enter');
+    await expect(page.getByTestId('edit-panel').getByRole('alert')).toContainText('The value “-top-” may have only letters');
     await page.getByRole('textbox', { name: 'Add a label' }).fill('rack=top');
     await page.keyboard.press('Enter');
     await page.keyboard.press('Escape');
@@ -37,6 +40,7 @@ test('the view opens on an example, and the user’s own pod is then edited on t
     await page.getByTestId('rules-prefers').getByRole('button', { name: 'rack=top' }).click();
     await expect(card(4)).toContainText('has rack=top');
     await expect(page.getByTestId('decision-changes')).toContainText('nodeAffinity');
+    await expect(page.getByTestId('decision-changes')).toContainText('+ labels: rack=top');
     await expect(page.getByTestId('fact-nodes').locator('dd')).toHaveText('3');
 
     await page.getByTestId('decision-apply').click();
@@ -80,8 +84,8 @@ test('in a large cluster, the transport plays a Deployment pod after pod, and a 
 
 test('the view follows each action, and a pending pod is placed by one of its remedies', async ({ page }) => {
   await openMessages(page);
-  await page.getByTestId('view-tab-scheduling').click();
   await setSpeed(page, 'beats 256');
+  await page.getByTestId('view-tab-scheduling').click();
   await apply(page, [pod('first', '100m')], 'pod/first created');
   await expect(page.getByTestId('decision-magnified').first()).toHaveText('4 CPU, magnified');
   await expect(page.locator('[data-incoming=cpu]').first()).toContainText('100m');

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { clickOnce, expectStop, stopOf } from './demo-stops.ts';
 import { test } from './journey.ts';
-import { clickControl } from './controls.ts';
+import { clickControl, withControl } from './controls.ts';
 import { expect, expectAccessible, expectStored } from './support.ts';
 import { openWorld, pods, setSpeed } from './world.ts';
 
@@ -29,7 +29,7 @@ async function prepare(page: Page): Promise<string> {
   await page.getByTestId('terminal-toggle').click();
   await run(page, 'kubectl scale deployment web --replicas=5');
   await expectOutcome(page, 5);
-  await page.getByTestId('edit-chapters').click();
+  await clickControl(page, 'edit-chapters');
   await page.getByTestId('chapter-name').fill('Scale up');
   await page.getByTestId('chapter-question').fill('How many pods are created?');
   for (const [index, option] of OPTIONS.entries()) await page.getByTestId(`chapter-option-${index}`).fill(option);
@@ -50,7 +50,7 @@ async function prepare(page: Page): Promise<string> {
   await clickControl(page, 'view-tab-apps');
   await page.getByTestId('object-Deployment-web').getByRole('button').first().click();
   await page.getByTestId('inspector-close').click();
-  await page.getByTestId('edit-chapters').click();
+  await clickControl(page, 'edit-chapters');
   await page.getByTestId('chapter-add').click();
   await page.getByTestId('chapter-name').fill('Summary');
   await page.getByTestId('chapter-view').selectOption('apps');
@@ -64,7 +64,7 @@ async function prepare(page: Page): Promise<string> {
 
 async function drive(page: Page): Promise<void> {
   await expectStop(page, 0);
-  await expect(page.getByTestId('chapter')).toHaveText(['Deploy', 'Scale up', 'Summary']);
+  await withControl(page, 'chapter', (items) => expect(items).toHaveText(['Deploy', 'Scale up', 'Summary']));
   await expect(pods(page, 'Running')).toHaveCount(0);
   await page.keyboard.press('PageDown');
   await expectStop(page, 1);
@@ -125,7 +125,7 @@ async function takeDetour(page: Page): Promise<void> {
   await expectStop(page, 2, 'question');
   await expect(pods(page, 'Running')).toHaveCount(3);
   await expect(page.getByTestId('demo-hands')).toHaveText(['12', '7', '4']);
-  await expect(page.getByTestId('chapter')).toHaveText(['Deploy', 'Scale up', 'Summary']);
+  await withControl(page, 'chapter', (items) => expect(items).toHaveText(['Deploy', 'Scale up', 'Summary']));
   await page.getByTestId('terminal-input').press('PageDown');
   await expectOutcome(page, 5);
 }
@@ -179,7 +179,7 @@ test('Present offers the explainers, and one plays from its set-up to a summary 
   await expect(page.getByTestId('demo-lines')).toHaveText('mode: nftables');
 
   expect(await clickOnce(page, 'PageDown')).toBe('5-summary-0');
-  await page.getByTestId('edit-chapters').click();
+  await clickControl(page, 'edit-chapters');
   await page.getByLabel('Row 5, column 1').fill(MARKUP);
   await page.getByTestId('chapters-done').click();
   await expect(page.getByTestId('demo-summary').getByRole('row').last()).toHaveText(MARKUP);

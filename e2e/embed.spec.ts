@@ -8,7 +8,7 @@ import { ALL_FORMATS, BufferSource, Input } from 'mediabunny';
 import { revealed } from './cards.ts';
 import { test } from './journey.ts';
 import { clickOnce, stopOf } from './demo-stops.ts';
-import { clickControl } from './controls.ts';
+import { clickControl, reach } from './controls.ts';
 import { chooseItem, expect, expectAccessible } from './support.ts';
 import { applyAndRun, openWorld, setSpeed } from './world.ts';
 
@@ -59,7 +59,7 @@ async function listStorage(): Promise<readonly unknown[]> {
 }
 
 async function scaleUp(embed: FrameLocator): Promise<void> {
-  await embed.getByTestId('speed').selectOption('beats 256');
+  await setSpeed(embed, 'beats 256');
   await embed.getByTestId('scale-up').click();
   await expect(embed.locator('[data-testid^=object-Pod-][data-phase=Running]')).toHaveCount(4);
   await expect(embed.getByTestId('play')).toContainText('Play');
@@ -147,7 +147,7 @@ test('an embedded demo opens at the shared stop, and hands the clicker back to r
   await page.goto('./?demo=volumes');
   await expect.poll(() => stopOf(page), { timeout: 60_000 }).toBe('0-done-0');
   await setSpeed(page, 'beats 64');
-  await page.getByTestId('chapter').last().click();
+  await (await reach(page, 'chapter')).last().click();
   await expect.poll(() => stopOf(page)).toMatch(/^[1-9]/);
   while (!(await stopOf(page)).includes('done')) await clickOnce(page, 'PageDown');
   const [chapter = ''] = (await stopOf(page)).split('-');

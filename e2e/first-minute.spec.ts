@@ -5,6 +5,7 @@ import { expect, expectAccessible, openPage, settled } from './support.ts';
 import { openLessonAt, openWorld, pods, setSpeed, writeFile } from './world.ts';
 
 const CONTROLS_MAX = 30;
+const CONTROLS_AFTER_STORY_MAX = 50;
 const NODES = ['node-1', 'node-2', 'node-3'];
 
 /** Names everything that can be clicked or focused, in the picture too. Transparent and disabled controls count. */
@@ -59,7 +60,7 @@ test('the main button leads from the first Apply to the course', async ({ page }
     await main.click();
 
     await expect(main).toHaveText('Now power off a node');
-    for (const id of ['undo', 'faults', 'fact-pods', 'clock', 'speed']) await expect(page.getByTestId(id)).toBeVisible();
+    for (const id of ['undo', 'faults', 'fact-pods', 'clock', 'pace']) await expect(page.getByTestId(id)).toBeVisible();
     await settled(page);
     expect(await boxesOf(page, fixed)).toEqual(before);
     await expectAccessible(page);
@@ -102,8 +103,10 @@ test('the main button leads from the first Apply to the course', async ({ page }
     await expect(page.getByTestId('browser-toggle')).toBeVisible();
   });
 
-  await test.step('the first lesson is as quiet as the bare page', async () => {
+  await test.step('the course begins with reading, and its first lesson is as quiet as the bare page', async () => {
     await main.click();
+    await expect(page.getByTestId('topic-step')).toHaveAttribute('data-step', 'read');
+    await page.getByTestId('topic-step-practise').click();
     await expect(page.getByTestId('lesson')).toContainText('A first pod');
     await expect(narrator).toContainText('Read your task to begin');
     await expect(page.getByTestId('apply')).toBeEnabled();
@@ -111,6 +114,22 @@ test('the main button leads from the first Apply to the course', async ({ page }
     const controls = await controlsOf(page);
     expect(controls.length, controls.join()).toBeLessThanOrEqual(CONTROLS_MAX);
   });
+});
+
+test('the page has at most 50 controls after the first story', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openWorld(page);
+  await setSpeed(page, 'beats 64');
+  await page.getByTestId('main-action').click();
+  await expect(page.getByTestId('main-action')).toHaveText('Now power off a node');
+
+  for (const view of ['flow', 'cluster']) {
+    await page.getByTestId(`view-tab-${view}`).dispatchEvent('click');
+    await expect(page.getByTestId(view === 'flow' ? 'stage' : 'cluster-picture')).toBeVisible();
+    await settled(page);
+    const controls = await controlsOf(page);
+    expect.soft(controls.length, `${view}: ${controls.join()}`).toBeLessThanOrEqual(CONTROLS_AFTER_STORY_MAX);
+  }
 });
 
 test(

@@ -1,9 +1,10 @@
 import { revealed } from './cards.ts';
+import { reach } from './controls.ts';
 import { test } from './journey.ts';
 import { expect, expectAccessible } from './support.ts';
 import { applyAndRun, openMessages, openWorld, pause, pods, setSpeed } from './world.ts';
 
-test('the Flow view begins with the parts and their jobs, and keeps what a story has brought', async ({ page }) => {
+test('the Flow view begins with the parts and their jobs, and shows what a story has brought while one plays', async ({ page }) => {
   const expectVisible = async (visible: boolean, ...testIds: string[]) => {
     for (const testId of testIds) await expect(page.getByTestId(testId)).toBeVisible({ visible });
   };
@@ -23,8 +24,11 @@ test('the Flow view begins with the parts and their jobs, and keeps what a story
     const missing = new Set([...brought, ...unused, 'legend-toggle', 'part-kubelet/node-2']);
     await page.getByTestId('view-tab-flow').focus();
     while ((await page.locator('#panel-stage:focus-within').count()) > 0) {
-      missing.delete(await page.evaluate(() => document.activeElement?.closest('[data-testid]')?.getAttribute('data-testid') ?? ''));
-      await page.keyboard.press('Tab');
+      const focused = await page.evaluateHandle(() => document.activeElement);
+      missing.delete(await focused.evaluate((element) => element?.closest('[data-testid]')?.getAttribute('data-testid') ?? ''));
+      if (await focused.evaluate((element) => Boolean(element?.closest('[data-diagram], .react-flow'))))
+        await page.keyboard.press('ArrowRight');
+      if (await focused.evaluate((element) => element === document.activeElement)) await page.keyboard.press('Tab');
     }
     expect([...missing]).toEqual([]);
   });
@@ -37,13 +41,18 @@ test('the Flow view begins with the parts and their jobs, and keeps what a story
     await expectVisible(true, 'rail-submit');
   });
 
-  await test.step('a story brings its parts without moving anything, and they are there on the next visit', async () => {
+  await test.step('a story brings its parts without moving anything, and hides them at its end', async () => {
     await applyAndRun(page, 3);
-    await expectVisible(true, ...brought);
+    await expect(page.getByTestId('narrator')).toHaveAttribute('data-result', 'done');
+    await expectVisible(false, ...brought);
     await expect.poll(() => page.getByTestId('node-node-1').boundingBox()).toEqual(place);
+  });
 
+  await test.step('on the next visit they are there from the first step', async () => {
     await page.mouse.move(0, 0);
     await openWorld(page);
+    await (await reach(page, 'chapter')).click();
+    await expect(page.getByTestId('narrator')).toHaveAttribute('data-step', 'submit');
     await expectVisible(true, ...brought);
     await expectVisible(false, ...unused);
   });

@@ -5,13 +5,15 @@ test('the lanes follow an action, move the cluster, and fold away', async ({ pag
   const events = page.getByTestId('lanes-events').getByRole('listitem');
   const pods = page.getByTestId('cluster-pod');
 
-  await test.step('they appear when an action changes something', async () => {
+  await test.step('they appear, folded, when an action changes something', async () => {
     await openPage(page, '?view=cluster');
     await expect(page.getByTestId('cluster-machine')).toHaveCount(3);
     await expect(lanes).toHaveCount(0);
 
     await page.getByTestId('apply').click();
     await page.getByTestId('skip-to-result').click();
+    await expect(page.getByTestId('lanes-toggle')).toHaveAttribute('aria-expanded', 'false');
+    await page.getByTestId('lanes-toggle').click();
     await expect(events.last()).toContainText('Ready');
     await expect(page.getByTestId('play')).toHaveText('Play');
     await expectAccessible(page, '[data-testid=lanes]');

@@ -92,8 +92,12 @@ export class Student {
 
   private async write({ text }: FileText): Promise<void> {
     await this.expectMain('lesson-open-file', 'apply', 'build-image');
-    // Check and click in one task, because a lesson that is starting opens its file by itself.
-    await this.main('lesson-open-file').evaluateAll((buttons: HTMLElement[]) => buttons[0]?.click());
+    // The output of the command before may still bring the terminal to the front.
+    await expect(async () => {
+      // Check and click in one task, because a lesson that is starting opens its file by itself.
+      await this.main('lesson-open-file').evaluateAll((buttons: HTMLElement[]) => buttons[0]?.click());
+      await this.page.getByTestId('monaco-editor').locator('.view-lines').waitFor({ timeout: 5000 });
+    }).toPass({ timeout: 30_000 });
     await writeFile(this.page, text);
     await this.expectRoom();
   }

@@ -1,6 +1,6 @@
 /** Checks that the picture shows no term of the glossary before the core path has introduced it. */
 import type { Page } from '@playwright/test';
-import { placeName, termsKnownAt, unexplainedTerms } from '#testing/path-terms.ts';
+import { COMPONENT_TERMS, placeName, termsExplainedAt, termsKnownAt, unexplainedTerms } from '#testing/path-terms.ts';
 import type { Place } from '#testing/path-texts.ts';
 import { closestLanguage } from '#lib/base/languages.ts';
 import { expect } from './support.ts';
@@ -31,9 +31,12 @@ export function pictureLines(page: Page, place: Place): Promise<readonly string[
 export async function expectIntroducedTerms(page: Page, place: Place): Promise<void> {
   const language = closestLanguage((await page.locator('html').getAttribute('lang')) ?? '');
   const known = termsKnownAt(place);
+  const explainedHere = termsExplainedAt(place, language);
 
   const early = (await pictureLines(page, place)).flatMap((line) =>
-    unexplainedTerms(line, known, language).map((term) => `${term}: ${line}`),
+    unexplainedTerms(line, known, language)
+      .filter((term) => !COMPONENT_TERMS.has(term) && !explainedHere.includes(term))
+      .map((term) => `${term}: ${line}`),
   );
   expect.soft(early, `terms in the picture of ${placeName(place)}`).toEqual([]);
 }

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { readExplainer } from '../tools/explainer-files.ts';
 import { expectStop } from './explainer-stops.ts';
 import { expect, expectAccessible, settled, test } from './support.ts';
 import { applyAndRun, openLessonAt, openWorld, pods, setSpeed, writeFile } from './world.ts';
@@ -97,13 +98,20 @@ test('the path leaves the user’s own cluster alone, and Learn goes on where it
   await page.getByTestId('course-next').click();
   await expectStop(page, 2);
 
-  await test.step('a wrong answer to the check does not lead on', async () => {
+  await test.step('a check can be skipped', async () => {
     await page.getByTestId('topic-step-check').click();
-    await page.getByTestId('explainer-option').nth(1).click();
     await expect(page.locator('[data-main]')).toBeDisabled();
-    await page.getByTestId('explainer-option').first().click();
-    await expect(page.getByTestId('topic-end')).toContainText('You can now');
-    await expect(page.getByTestId('continue')).toHaveText('Next topic');
+    await page.getByTestId('check-skip').click();
+    await expect(page.getByTestId('explainer')).toHaveAttribute('data-id', 'pod');
+  });
+
+  await test.step('off the core path, the question has its own picture, and a wrong answer earns no tick', async () => {
+    await page.goto('./?explain=pause&lang=en#check');
+    await expectStop(page, readExplainer('pause').quiz.stop);
+    for (const option of [1, 0]) await page.getByTestId('explainer-option').nth(option).click();
+    await expect(page.getByTestId('topic-next')).toBeVisible();
+    await expect(page.getByTestId('topic-end')).not.toContainText('You can now');
+    expect(await page.evaluate(() => localStorage.getItem('wheelhouse.explainers.checked'))).toBeNull();
     await expect(page.getByTestId('explainer-figure')).toHaveAttribute('data-status', 'shown');
     await settled(page);
     await expectAccessible(page);
@@ -114,10 +122,10 @@ test('a static page has its answer at the top, and joins the path at its end', a
   await page.goto('./explain/en/labels.html?stop=99');
   await expect(page.getByTestId('continue')).toHaveText(/Practise|Show me/);
   await expect(page.locator('h1 + [data-testid=explainer-answer]')).toBeVisible();
-  await expect(page.getByTestId('explainer-following')).toHaveAttribute('href', /configuration\.html$/);
+  await expect(page.getByTestId('explainer-following')).toHaveAttribute('href', /scheduling\.html$/);
 
   await page.getByTestId('continue').filter({ hasText: 'Practise' }).click();
-  await expect(page).toHaveURL(/lesson=labels-and-selectors/);
+  await expect(page).toHaveURL(/lesson=ports-and-selectors/);
   await expectStep(page, 'practise');
 });
 

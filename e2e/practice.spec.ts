@@ -1,3 +1,4 @@
+import { withControl } from './controls.ts';
 import { downloadWith, handIn, markClass } from './homework.ts';
 import { steps, test } from './journey.ts';
 import { expect, expectAccessible } from './support.ts';
@@ -23,7 +24,7 @@ test(
       await expect(page.getByTestId('debrief-chain')).toContainText('FailedScheduling');
       await expectAccessible(page, '[data-testid=debrief]');
       await page.getByTestId('debrief-show').last().click();
-      await expect(page.getByTestId('to-end')).not.toHaveAttribute('aria-disabled', 'true');
+      await withControl(page, 'to-end', (item) => expect(item).not.toHaveAttribute('aria-disabled', 'true'));
     },
     'the attempt is marked, and one that only claims success fails': async (page) => {
       await markClass(page, await handIn(page, 'Ada'), 1);

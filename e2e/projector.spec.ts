@@ -63,7 +63,7 @@ async function expectControlsOnDemand(page: Page): Promise<void> {
   await clickControl(page, 'view-tab-apps');
   await expect(page.getByTestId('apps')).toBeVisible();
   await page.getByTestId('demo-next').click();
-  await expect.poll(() => stopOf(page)).toBe('3-question-0');
+  await expect.poll(() => stopOf(page)).toBe('3-done-2');
 }
 
 test('a clicker steps through scheduling decisions in both directions, and the controls appear on demand', async ({ page }) => {
@@ -74,24 +74,39 @@ test('a clicker steps through scheduling decisions in both directions, and the c
     await expect(page.locator('[data-verdict=chosen]')).toHaveCount(Number(step === 2));
   });
   const inChapter = (number: number): readonly string[] => stops.filter((stop) => stop.startsWith(`${number}-`));
-  expect(inChapter(3)).toEqual(['3-question-0', '3-done-1', '3-done-2']);
+  // Only the first decision is walked through.
+  expect([inChapter(1).length, inChapter(3)]).toEqual([3, ['3-question-0', '3-done-2']]);
 
   for (const stop of inChapter(1).slice(1)) expect(await clickOnce(page, 'PageDown')).toBe(stop);
   await expectControlsOnDemand(page);
   await expectAccessible(page);
   // Presses that arrive before the picture has been drawn count too.
   for (let presses = 0; presses < 4; presses++) await page.keyboard.press('PageDown');
-  await expect.poll(() => stopOf(page)).toBe('4-done-1');
+  await expect.poll(() => stopOf(page)).toBe('5-done-2');
   await page.getByTestId('presenter').click();
   await expect(page.getByTestId('play')).toBeInViewport({ ratio: 0.9 });
 });
 
-test('a clicker moves a packet along its path in both directions', async ({ page }) => {
+test('behind Go deeper, a clicker moves a packet along its path in both directions', async ({ page }) => {
   test.slow();
-  const stops = await clickThrough(page, readExplainer('services'), 'zh-CN', '6-done', (step) =>
-    expect(page.getByTestId('packet-hop').nth(step)).toHaveAttribute('aria-current', 'step'),
-  );
-  expect(stops).toEqual(expect.arrayContaining(['6-done-0', '6-done-3']));
+  await presentDemo(page, 'services', 'zh-CN');
+  while ((await clickOnce(page, 'PageDown')) !== '4-done-0');
+  await page.keyboard.press('g');
+  await expect.poll(() => stopOf(page)).toMatch(/^5-/);
+  while ((await clickOnce(page, 'PageDown')) !== '6-done-0');
+
+  const moves = [
+    ['PageDown', 1],
+    ['PageDown', 2],
+    ['PageDown', 3],
+    ['PageUp', 2],
+    ['PageUp', 1],
+  ] as const;
+  for (const [key, step] of moves) {
+    expect(await clickOnce(page, key)).toBe(`6-done-${step}`);
+    await expect(page.getByTestId('packet-hop').nth(step)).toHaveAttribute('aria-current', 'step');
+    await expect.poll(() => findIllegibleText(page, 18)).toEqual([]);
+  }
 });
 
 test('each slide of the rollout fits its picture, and its lanes or charts are whole', async ({ page }) => {
@@ -137,7 +152,7 @@ async function prepareDemo(page: Page): Promise<void> {
   await enter('browser-address', 'http://172.18.0.2:30080', 'no ready pod');
   await enter('terminal-input', 'kubectl scale deployment app-1 --replicas=1', '1 pod is running');
 
-  await page.getByTestId('edit-chapters').click();
+  await clickControl(page, 'edit-chapters');
   const edit = (index: number): Promise<void> => page.getByTestId('chapter-item').nth(index).click();
   await edit(2);
   await page.getByTestId('chapter-question').fill('Which node is ruled out?');

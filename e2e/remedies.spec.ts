@@ -21,8 +21,8 @@ async function reopenFromLink(page: Page): Promise<void> {
 
 test('a remedy is compared and written into the file, and links keep each what-if', async ({ page }) => {
   await openMessages(page);
-  await page.getByTestId('view-tab-scheduling').click();
   await setSpeed(page, 'beats 256');
+  await page.getByTestId('view-tab-scheduling').click();
   await apply(page, [deployment], 'deployment.apps/web created');
   await expect(page.getByTestId('decision-pod')).toContainText('web');
   await pause(page);
@@ -112,8 +112,8 @@ test('a remedy leaves its buttons and the nodes in sight, beside the terminal an
 
   await page.setViewportSize({ width: 1366, height: 768 });
   await openWorld(page, '?nodes=9&lang=zh-CN');
-  await page.getByTestId('view-tab-scheduling').click();
   await setSpeed(page, 'beats 256');
+  await page.getByTestId('view-tab-scheduling').click();
   await apply(page, [workload('gateway', 9), workload('worker', 9), tooLarge], 'quarterly-reporting-batch created');
   await page.getByTestId('terminal-toggle').click();
   await expect(page.getByTestId('finding-take')).toBeInViewport({ ratio: 1, timeout: 60_000 });

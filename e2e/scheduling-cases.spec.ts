@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { revealed } from './cards.ts';
+import { clickControl } from './controls.ts';
 import { apply, node, openDecision, pod } from './decisions.ts';
 import { steps, test } from './journey.ts';
 import { expect, expectAccessible, openPage } from './support.ts';
@@ -77,7 +78,7 @@ test('preemption is shown candidate by candidate, and the history says what woke
   await expect(rules.nth(1)).not.toContainText('node-3');
   await page.getByTestId('walk-forward').click();
   await expect(rules.nth(1).locator('[data-kept]')).toHaveText(/node-2/);
-  await page.getByTestId('walk-end').click();
+  await clickControl(page, 'walk-end');
   await expect(panel.locator('tr[data-winner]')).toContainText('node-2');
   await expect(rules.nth(2)).toContainText('not needed');
   await expectAccessible(page);

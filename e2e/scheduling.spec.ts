@@ -68,12 +68,12 @@ test(
       // The columns do not move after the first step.
       const lastColumn = page.getByTestId('filter-matrix').locator('thead th').last();
       const place = await lastColumn.boundingBox();
-      await page.getByTestId('walk-start').click();
+      await clickControl(page, 'walk-start');
       await page.keyboard.press('Alt+ArrowRight');
       await page.keyboard.press('Alt+ArrowRight');
       await expect(page.locator('[data-testid^=filter-row][data-refused]')).toHaveCount(0);
       expect(await lastColumn.boundingBox()).toEqual(place);
-      await page.getByTestId('walk-start').click();
+      await clickControl(page, 'walk-start');
       await expect(page.getByTestId('walk-says')).toContainText('default/second is taken from the queue');
       const progress = page.getByTestId('walk-progress');
       await page.keyboard.press('ArrowRight');
@@ -102,7 +102,7 @@ test(
         'node-3': 'PodTopologySpread',
       };
       for (let asked = 0; asked < 3; asked++) {
-        await page.getByTestId('walk-end').click();
+        await clickControl(page, 'walk-end');
         const question = await page.getByTestId('question').locator('legend').textContent();
         const about = /node-\d/.exec(question ?? '')?.[0] ?? '';
         // Only the pod's requests and the nodes' resources are shown.
@@ -187,7 +187,7 @@ test(
         .first()
         .evaluate((bar) => Number.parseFloat(getComputedStyle(bar).transitionDuration));
       expect(seconds).toBeLessThan(0.001);
-      await page.getByTestId('walk-start').click();
+      await clickControl(page, 'walk-start');
       const progress = page.getByTestId('walk-progress');
       const step = async (): Promise<number> => Number((await progress.textContent())?.split(' / ')[0]);
       const now = page.locator('tr[data-now]');

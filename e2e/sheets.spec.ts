@@ -105,6 +105,27 @@ test(
       await expect(page.getByTestId('file-tab')).not.toContainText('blue.yaml');
     },
 
+    async 'a Killercoda folder is one sheet, and its link has the script, the assets and the same steps'(page) {
+      await page.getByTestId('add-file').click();
+      const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByTestId('open-folder').click()]);
+      await chooser.setFiles('src/testing/sheets/kiosk');
+      await expect(page.getByTestId('sheet-run')).toHaveCount(3);
+
+      await page.getByTestId('share').click();
+      const link = await page.getByTestId('share-address').inputValue();
+      await page.goto('about:blank');
+      await page.goto(link);
+      await expect(page.getByTestId('sheet-run')).toHaveCount(3);
+
+      await page.getByTestId('sheet-run').nth(0).click();
+      await page.getByTestId('sheet-run').nth(1).click();
+      await expect(page.getByTestId('terminal-log')).toContainText(/configmap\/hours created\s*configmap\/prices created/);
+
+      await page.getByTestId('sheet-rehearse').click();
+      await expect(page.getByTestId('rehearsal-status')).toHaveAttribute('data-state', 'finished', { timeout: 120_000 });
+      await expect(page.getByTestId('rehearsal-line')).toContainText(/Line 7.*In hours\.md.*"menu" not found/);
+    },
+
     async 'a sheet that release 1.4.0 saved goes on where it was'(page) {
       await page.goto('about:blank');
       await page.goto(readFileSync('src/testing/saved-work/sheet.link', 'utf8').trim());

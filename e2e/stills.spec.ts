@@ -67,7 +67,7 @@ test('the gallery looks like its still, and would not with a lost arrow or a wro
     return differentPixels(page, unchanged, changed, 'light');
   }
 
-  const firstColumn = '[data-testid=gallery] > section:first-of-type';
+  const firstColumn = '[data-testid=gallery] > :nth-child(1 of section[aria-label^=With])';
   const lostArrow = `${firstColumn} g[data-state=faint] { display: none }`;
   const wrongColor = `${firstColumn} { --phase-running: var(--phase-pending) }`;
   const slightChange = `${firstColumn} { position: relative; left: 1px; --now: #356fe8 }`;

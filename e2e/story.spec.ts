@@ -1,3 +1,4 @@
+import { reach, withControl } from './controls.ts';
 import { steps, test } from './journey.ts';
 import { expect, expectAccessible, settled } from './support.ts';
 import { openWorld, pause, pods, setSpeed } from './world.ts';
@@ -76,6 +77,7 @@ test(
     },
     'at rest, any pod can be opened': async (page) => {
       await expect(page.getByTestId('open-node')).toHaveCount(0);
+      await pods(page, 'Running', 'node-3').focus();
       await page.getByTestId('node-node-3').getByTestId('open-pod').press('Enter');
       await expect(page.getByTestId('node-node-3').getByTestId('sandbox-container')).toContainText('running');
       await page.getByTestId('close-node').click();
@@ -106,9 +108,9 @@ test(
       await stepTo(page, 'wait_toleration');
       await expect(page.getByTestId('panel-narrator').getByTestId('countdown')).toHaveText('5:00');
     },
-    'the chapter bar goes back to the first apply': async (page) => {
-      await expect(page.getByTestId('chapter')).toHaveCount(4);
-      await page.getByTestId('chapter').first().click();
+    'the list of chapters goes back to the first apply': async (page) => {
+      await withControl(page, 'chapter', (items) => expect(items).toHaveCount(4));
+      await (await reach(page, 'chapter')).first().click();
       await expectStep(page, 'submit');
       await expect(pods(page, 'Running')).toHaveCount(0);
     },

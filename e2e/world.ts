@@ -88,9 +88,7 @@ export async function pause(page: Page): Promise<void> {
 
 /** Applies the open file at low speed, and pauses as soon as playback starts. */
 export async function applyAndPause(page: Page): Promise<void> {
-  // A narrow transport has no field for the speed.
-  const isNarrow = (await page.getByTestId('pace').count()) > (await page.getByTestId('speed').count());
-  if (!isNarrow) await setSpeed(page, 'beats 0.25');
+  await setSpeed(page, 'beats 0.25');
   await page.getByTestId('apply').click();
   // A pause before playback has started would have no effect.
   await expect(page.getByTestId('play')).toContainText('Pause');

@@ -35,8 +35,8 @@ test('a lesson with variants is listed with its variables filled in', () => {
 test('the core path keeps its own lessons, and only their topics', () => {
   const core = outlineOfPath(outline, CORE_PATH);
   expect(idsOf(lessonsIn(core))).toEqual(CORE_PATH);
-  expect(idsOf(core[0].topics)).toEqual(['what-is-kubernetes', 'containers', 'images']);
-  expect(core.map(({ title }) => title.en)).not.toContain('Scheduling');
+  expect(idsOf(core[0].topics)).toEqual(['what-is-kubernetes', 'pod', 'flow', 'services', 'self-healing', 'containers', 'images']);
+  expect(core.map(({ title }) => title.en)).not.toContain('Steering the scheduler');
 });
 
 test('a thumbnail is cropped to the boxes of its picture', () => {
@@ -48,6 +48,9 @@ test('a thumbnail is cropped to the boxes of its picture', () => {
     '<rect x="400" y="500" width="100" height="200" style="fill:red"/>',
   ].join('\n');
   expect(thumbnailOf(still)).toContain('viewBox="100 200 414 400"');
+
+  const words = '<text x="500" y="100" dominant-baseline="central" textLength="86" lengthAdjust="spacingAndGlyphs" style="fill:red">';
+  expect(thumbnailOf(still + words)).toContain('viewBox="100 79 500 521"');
 
   const real = readStill(stillName('pod', 'en', 'wide'))!.toString();
   expect(thumbnailOf(real)).not.toBe(real);

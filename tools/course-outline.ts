@@ -2,16 +2,18 @@
 import type { Example } from '#app/explainers/examples/example.ts';
 import type { Explainer } from '#app/explainers/explainer.ts';
 import type { Outline, OutlineExample, Topic } from '#app/explainers/outline.ts';
+import { minutesOfDemo } from '#app/lectures/lecture.ts';
 import { COURSE } from '#app/lessons/content/course.ts';
 import { readExamples } from './example-files.ts';
 import { readLessonItem } from './explainer-files.ts';
 
 const exampleItem = ({ kind, id, title, about }: Example): OutlineExample => ({ kind, id, title, about });
 
-function topicOf({ id, question, lesson }: Explainer, lessonIds: readonly string[], examples: readonly Example[]): Topic {
+function topicOf({ id, question, lesson, stops }: Explainer, lessonIds: readonly string[], examples: readonly Example[]): Topic {
   return {
     id,
     question,
+    minutes: minutesOfDemo({ stops }),
     lessons: lessonIds.map(readLessonItem),
     borrowed: lessonIds.length === 0 ? readLessonItem(lesson.id) : undefined,
     examples: examples.filter(({ topic }) => topic === id).map(exampleItem),

@@ -68,7 +68,8 @@ test.each(LANGUAGES)('bold text in the %s manual is a label of the page', (langu
 test.each(LANGUAGES)('the %s manual has a section for every view, and lists every lesson', (language) => {
   const views = VIEW_NAMES.map((id) => anchorOf(ALL_TEXTS[language].views.name[id]));
   expect(anchorsOf(`docs/${language}/student/views.md`)).toEqual(expect.arrayContaining(views));
-  const rows = matchesIn(read(`docs/${language}/teacher/first-class.md`), /^\|(.*)/gm).join('');
+  const [, , lessonIds = ''] = read(`docs/${language}/teacher/handouts.md`).split(/^## /m);
+  const rows = matchesIn(lessonIds, /^\|(.*)/gm).join('');
   expect(matchesIn(rows, /`(.*?)`/g)).toEqual(LESSON_IDS);
 });
 

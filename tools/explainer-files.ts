@@ -1,42 +1,29 @@
 // Reads the explainers' files, for the build and the tests.
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parse } from 'yaml';
 import { EXPLAINER_IDS } from '#app/explainers/contents.ts';
 import type { Explainer } from '#app/explainers/explainer.ts';
-import { compileExplainer } from '#app/explainers/format/compile.ts';
+import { compileCases, compileExplainer } from '#app/explainers/format/compile.ts';
 import type { OutlineItem } from '#app/explainers/outline.ts';
 import type { RoomPlan } from '#app/explainers/room-plan.ts';
 import { withVariables } from '#app/lessons/format/variables.ts';
 import type { Text } from '#app/lessons/lesson.ts';
-import { ALL_STEPS, CORE_STEPS, idOfStep, topicsOf } from '#app/lessons/path.ts';
+import { CORE_TOPICS } from '#app/lessons/content/course.ts';
 
 const pathOf = (folder: 'explainers' | 'lessons', id: string): string =>
   resolve(import.meta.dirname, `../src/app/${folder}/content/${id}.yaml`);
 
-type LessonTexts = OutlineItem & { readonly ability?: Text };
-
-/** Reads a lesson with its variables filled in. */
-function readLessonTexts(id: string): LessonTexts {
-  const written = parse(readFileSync(pathOf('lessons', id), 'utf8')) as Record<string, unknown>;
-  return withVariables(written, 0) as LessonTexts;
-}
-
+/** Reads a lesson's title and description, with its variables filled in. */
 export function readLessonItem(id: string): OutlineItem {
-  const { title, about } = readLessonTexts(id);
+  const written = parse(readFileSync(pathOf('lessons', id), 'utf8')) as Record<string, unknown>;
+  const { title, about } = withVariables(written, 0) as OutlineItem;
   return { id, title, about };
-}
-
-function readAbilities(topic: string): Explainer['abilities'] {
-  const lessons = ALL_STEPS.filter((step) => step.kind === 'practise' && step.topic === topic).map(idOfStep);
-  const abilities = lessons.map((id) => [id, readLessonTexts(id).ability] as const);
-  return Object.fromEntries(abilities.flatMap(([id, ability]) => (ability ? [[id, ability]] : [])));
 }
 
 /** A topic of the core path leads to the next one on it. */
 function topicAfter(id: string): string | undefined {
-  const core = topicsOf(CORE_STEPS);
-  const topics = core.slice(0, -1).includes(id) ? core : EXPLAINER_IDS;
+  const topics = CORE_TOPICS.slice(0, -1).includes(id) ? CORE_TOPICS : EXPLAINER_IDS;
   return topics[topics.indexOf(id) + 1];
 }
 
@@ -62,7 +49,13 @@ export function readExplainer(id: string): Explainer {
   return explainer;
 }
 
-/** Returns all explainers in reading order, each with its plan, its lessons' abilities and a link to the next. */
+/** Returns the cases of a topic's check. Only core topics have them. */
+export function readCases(id: string): Explainer['cases'] {
+  const path = resolve(import.meta.dirname, `../src/app/explainers/checks/${id}.yaml`);
+  return existsSync(path) ? compileCases(id, readFileSync(path, 'utf8')) : undefined;
+}
+
+/** Returns all explainers in reading order, each with its plan, its cases and a link to the next. */
 export function readExplainers(): readonly Explainer[] {
   const explainers = EXPLAINER_IDS.map(readExplainer);
   const plans = readRoomPlans();
@@ -72,7 +65,7 @@ export function readExplainers(): readonly Explainer[] {
     return {
       ...explainer,
       plan: plans[explainer.id],
-      abilities: readAbilities(explainer.id),
+      cases: readCases(explainer.id),
       next: next && { id: next.id, question: next.question },
     };
   });

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
-import { LESSON_IDS } from '#app/lessons/content/course.ts';
+import { CHECK_LESSON_IDS, LESSON_IDS } from '#app/lessons/content/course.ts';
 import type { LessonModule } from '#app/lessons/content/on-demand.ts';
 import { parseLesson } from '#app/lessons/format/parse.ts';
-import { compileLesson } from './lessons-plugin.ts';
+import { chapterChunkOf, compileLesson } from './lessons-plugin.ts';
 
 const textOf = (id: string): string => readFileSync(new URL(`../src/app/lessons/content/${id}.yaml`, import.meta.url), 'utf8');
 
@@ -21,8 +21,16 @@ async function loaderWith(ids: readonly string[]) {
 afterEach(() => void vi.resetModules());
 
 test('every compiled lesson equals the parsed one', async () => {
-  const { loadBuiltInLesson } = await loaderWith(LESSON_IDS);
-  for (const id of LESSON_IDS) expect(await loadBuiltInLesson(id)).toStrictEqual(parseLesson(textOf(id), { builtIn: true }));
+  const ids = [...LESSON_IDS, ...CHECK_LESSON_IDS];
+  const { loadBuiltInLesson } = await loaderWith(ids);
+  for (const id of ids) expect(await loadBuiltInLesson(id)).toStrictEqual(parseLesson(textOf(id), { builtIn: true }));
+});
+
+const chunkOf = (id: string): string | null => chapterChunkOf(`/src/app/lessons/content/${id}.yaml?raw`);
+
+test('a check is downloaded with the chapter of its topic', () => {
+  expect(CHECK_LESSON_IDS.map(chunkOf)).not.toContain(null);
+  expect(['check-pod', 'check-volumes'].map(chunkOf)).toEqual(['first-pod', 'data-that-stays'].map(chunkOf));
 });
 
 test('the parser is loaded for an earlier revision, but not for the latest', async () => {

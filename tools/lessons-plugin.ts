@@ -1,6 +1,7 @@
 // Checks and compiles the built-in lessons during the build, so that the page opens one without downloading the parser.
 import { readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
+import { COURSE, checkLessonId } from '#app/lessons/content/course.ts';
 import { LessonError } from '#app/lessons/format/problems.ts';
 import { loadParserParts, parseWithDocument } from '#app/lessons/format/parse.ts';
 
@@ -18,6 +19,13 @@ export async function compileLesson(path: string, text: string): Promise<string>
     if (!(error instanceof LessonError)) throw error;
     throw new Error(`${path} is not a valid lesson. \`wheelhouse check\` explains these problems:\n${error.message}`, { cause: error });
   }
+}
+
+/** Names the chunk of a lesson's file. Each chapter is one download, with the checks of its topics. */
+export function chapterChunkOf(moduleId: string): string | null {
+  const isModule = (id: string): boolean => moduleId.endsWith(`src/app/lessons/content/${id}.yaml?raw`);
+  const index = COURSE.findIndex(({ ids, topics }) => [...ids, ...Object.keys(topics).map(checkLessonId)].some(isModule));
+  return index < 0 ? null : `chapter-${index + 1}`;
 }
 
 export function compiledLessons(): Plugin {

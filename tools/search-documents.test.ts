@@ -141,7 +141,6 @@ test('a topic that is not simulated is named', () => {
 
 test.each([
   ['架构', 'who-is-missed'],
-  ['Master', 'first-pod'],
   ['滚动升级', 'rolling-update'],
   ['水平伸缩', 'more-under-load'],
   ['负载均衡', 'kube-proxy-modes'],

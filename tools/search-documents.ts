@@ -47,13 +47,21 @@ function explainerEntry(explainer: Explainer): Entry {
     keywords: '',
     summary: distinctWords(stringsOf(answer)),
     text: distinctWords(stringsOf([table, outcomes])),
-    stops: paragraphs.map(({ name, keywords, text }) => ({
+    stops: paragraphs.map(({ name, keywords, text, aside }) => ({
       name,
       keywords: phrasesOf(keywords),
-      text: distinctWords(stringsOf([name, text])),
+      text: distinctWords(stringsOf([name, text, aside])),
     })),
   };
-  return { document, passages: [answer, ...paragraphs.map(({ text }) => text)] };
+  return {
+    document,
+    passages: [
+      answer,
+      ...paragraphs.map(({ text, aside }) =>
+        inEachLanguage((language) => [text, aside].flatMap((each) => each?.[language] ?? []).join(' ')),
+      ),
+    ],
+  };
 }
 
 function recipeEntry({ id, question, wordings, answer, commands, files }: Recipe): Entry {

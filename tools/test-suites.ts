@@ -73,6 +73,7 @@ export const PARTS = {
       'src/testing/cluster-picture/situations.test.',
       'src/testing/course-cluster.test.',
       'src/testing/kubernetes-version.test.',
+      'src/testing/motion/generated.test.',
       'src/testing/mutations/tool-files.test.',
       'src/testing/outcomes/accounting.test.',
       'src/testing/remedies/remedies.test.',
@@ -97,8 +98,8 @@ export const PARTS = {
     ],
   },
 
-  // The lessons beside the core path
-  course: { files: ['src/app/lessons/whole-course-', 'e2e/walk.'] },
+  // The lessons beside the core path, and the whole core path in the browser
+  course: { files: ['src/app/lessons/whole-course-', 'e2e/walk.', 'e2e/whole-path.'] },
 
   // The knobs and stills of every explainer
   explainers: { files: ['src/app/explainers/knobs/every-knob.', 'e2e/stills.'] },
@@ -135,19 +136,25 @@ export const PARTS = {
       'e2e/embed.',
       'e2e/explainer-pages.',
       'e2e/explorers.',
+      'e2e/game.',
       'e2e/geometry.',
       'e2e/high-availability.',
       'e2e/hosting.',
       'e2e/limits.',
       'e2e/logs.',
+      'e2e/node-table.',
       'e2e/old-session.',
       'e2e/phone.',
       'e2e/practice.',
       'e2e/practice-test.',
+      'e2e/recipes.',
+      'e2e/scenarios.',
       'e2e/scheduling-cases.',
       'e2e/screens.',
       'e2e/story-file.',
+      'e2e/straying.',
       'e2e/trials.',
+      'e2e/whole-lectures.',
     ],
   },
 

@@ -55,8 +55,10 @@ export const STEPS: Readonly<Record<string, (browser: Driver) => Promise<void>>>
   },
   'the applied Deployment runs three pods': async (browser) => {
     await click(browser, 'main-action');
+    await click(browser, 'pace');
     await expectPresent(browser, byId('speed'));
     await playFast(browser);
+    await browser.press('Escape');
     await expectCount(browser, RUNNING, 3);
     await expectPresent(browser, STORY_DONE);
   },

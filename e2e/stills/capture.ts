@@ -68,7 +68,7 @@ async function drawStill(page: Page, selector: string, id: string, neededFrames 
 
 async function openExplainer(page: Page, id: string, language: Language, layout: StillLayout): Promise<void> {
   await page.setViewportSize(SCREENS[layout]);
-  await page.goto(`./?explain=${id}&lang=${language}`);
+  await page.goto(`./?explain=${id}&stop=1&lang=${language}`);
   await page.locator(`${PICTURE}[data-complete], [data-testid=explainer-failure]`).first().waitFor({ timeout: READY_TIMEOUT_MS });
 
   const failures = await page.getByTestId('explainer-failure').allTextContents();

@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import type { Language } from '#app/i18n/index.ts';
 import type { Lesson, Prediction, Task } from '#app/lessons/lesson.ts';
 import { cardSelector } from '#app/lessons/pointing.ts';
+import { withControl } from '../controls.ts';
 import { answerSteps, asksToPlay, namedControls, usualSteps } from './plan.ts';
 import type { Recorder } from './record.ts';
 import { SPECIAL_TASKS } from './special-tasks.ts';
@@ -39,7 +40,7 @@ async function waitForGoal(page: Page, task: Task, recorder: Recorder): Promise<
 /** Steps to the end of the decision that the Scheduling view shows, if it shows one. */
 async function stepThroughDecision(page: Page, recorder: Recorder): Promise<void> {
   const isLeft = async (): Promise<boolean> =>
-    (await page.getByTestId('decision-caption').isVisible()) && (await page.getByTestId('to-end').isEnabled());
+    (await page.getByTestId('decision-caption').isVisible()) && (await withControl(page, 'to-end', (item) => item.isEnabled()));
   while (await isLeft()) await perform(page, clicks('Step', 'step'), recorder);
 }
 

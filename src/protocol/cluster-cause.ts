@@ -40,7 +40,19 @@ export interface CauseChoice {
 
 export type CauseActor =
   | { readonly type: 'kubelet'; readonly probe?: ProbeKind | undefined }
-  | { readonly type: 'kernel' | 'runtime' | 'docker' | 'scheduler' | 'autoscaler' | 'budget' | 'podSecurity' | 'apiServer' }
+  | {
+      readonly type:
+        | 'kernel'
+        | 'runtime'
+        | 'docker'
+        | 'scheduler'
+        | 'autoscaler'
+        | 'budget'
+        | 'podSecurity'
+        | 'apiServer'
+        | 'user'
+        | 'program';
+    }
   /** A controller is named by the kind that it looks after, a client or an operator by its program, and a quota by its object. */
   | { readonly type: 'controller' | 'client' | 'operator' | 'quota'; readonly name: string };
 
@@ -51,7 +63,18 @@ export type CauseTarget =
   /** A container that Docker runs. */
   | { readonly type: 'container'; readonly node: string; readonly name: string }
   /** A pod without a workload that was never stored. */
-  | { readonly type: 'refusedPod'; readonly name: string };
+  | { readonly type: 'refusedPod'; readonly name: string }
+  /** Anything else that a command or a fault names. */
+  | { readonly type: 'other'; readonly name: string };
+
+/** A place that the messages of a cause pass: the home of an actor, or what a part of a node acts on. */
+export type CauseStop =
+  | { readonly type: 'client' | 'apiServer' | 'controllers' | 'scheduler' }
+  | { readonly type: 'kubelet' | 'kernel' | 'runtime'; readonly node: string }
+  | { readonly type: 'pod'; readonly uid: string }
+  | { readonly type: 'container'; readonly node: string; readonly name: string }
+  /** A machine or a Service, by its key. */
+  | { readonly type: 'object'; readonly key: string };
 
 export type DeedCode =
   | 'create'
@@ -96,7 +119,37 @@ export type DeedCode =
   | 'failJob'
   | 'cordon'
   | 'uncordon'
-  | 'markNotReady';
+  | 'markNotReady'
+  | 'evictSeveral'
+  | 'placeSeveral'
+  | 'probeAsks'
+  | 'exit'
+  | 'finish'
+  | 'createObject'
+  | 'changeObject'
+  | 'deleteObject'
+  | 'sendObjects'
+  | 'read'
+  | 'exec'
+  | 'runCommand'
+  | FaultDeed;
+
+export type FaultDeed =
+  | 'nodeStop'
+  | 'nodeStart'
+  | 'nodeRemove'
+  | 'nodeAdd'
+  | 'kubeletStop'
+  | 'kubeletStart'
+  | 'componentStop'
+  | 'componentStart'
+  | 'containerKill'
+  | 'link'
+  | 'linkRestore'
+  | 'imageRemove'
+  | 'imageRestore'
+  | 'visitors'
+  | 'visitorsStop';
 
 export type DetailCode =
   | 'wanted'
@@ -127,6 +180,7 @@ export type DetailCode =
   | 'preempted'
   | 'ownerGone'
   | 'nodeGone'
+  | 'noSuchNode'
   | 'namespaceGone'
   | 'measured'
   | 'measuredBefore'
@@ -136,7 +190,8 @@ export type DetailCode =
   | 'stillRunning'
   | 'succeeded'
   | 'failed'
-  | 'noHeartbeat';
+  | 'noHeartbeat'
+  | 'refused';
 
 /** A parameter whose name ends in `Us` is a length of time. */
 export interface CauseWords<Code> {
@@ -152,7 +207,8 @@ export interface CauseAmount {
 }
 
 export interface ClusterCause {
-  readonly kind: CauseKind;
+  /** A command, a fault and an exit are played, but never stay in the resting picture. */
+  readonly kind: CauseKind | 'command' | 'fault' | 'exit';
   readonly actor: CauseActor;
   readonly target: CauseTarget;
   readonly deed: CauseWords<DeedCode>;
@@ -162,4 +218,6 @@ export interface ClusterCause {
   readonly tone: 'now' | 'good' | 'warn' | 'bad';
   /** The messages that it stands for, the earliest first. */
   readonly messageIds: readonly number[];
+  /** From the sender of its first message, as far as its messages have come. */
+  readonly route: readonly CauseStop[];
 }

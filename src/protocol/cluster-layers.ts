@@ -16,5 +16,9 @@ export const CLUSTER_LAYERS = [
   'memory-use',
   'qos',
   'claims',
+  'settings',
+  'access',
+  'policies',
+  'names',
 ] as const;
 export type ClusterLayer = (typeof CLUSTER_LAYERS)[number];

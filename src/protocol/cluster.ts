@@ -1,10 +1,12 @@
 // The Cluster view: everything that it draws besides the summaries of pods and nodes, which the page already has.
+import type { RolesAnswer, SettingsAnswer } from './app-topics.ts';
 import type { PodWait, Removal } from './board.ts';
 import type { CauseChoice, ClusterCause } from './cluster-cause.ts';
+import type { ClusterLayer } from './cluster-layers.ts';
 import type { ActionStart } from './lanes.ts';
 import type { HopCode } from './network.ts';
 import type { PodSummary } from './picture.ts';
-import type { VolumeFile } from './pod-parts.ts';
+import type { PodParts, VolumeFile } from './pod-parts.ts';
 
 export interface ClusterQuery {
   readonly type: 'cluster';
@@ -12,6 +14,9 @@ export interface ClusterQuery {
   /** Removed pods stay as ghosts from here on. */
   readonly since?: ActionStart | undefined;
   readonly cause?: CauseChoice | undefined;
+  /** The layers that are switched on. The answer has settings, permissions and policies for those, and while the action is about them. */
+  readonly layers?: readonly ClusterLayer[] | undefined;
+  readonly revealsSecrets?: boolean | undefined;
 }
 
 /** A top-level workload. */
@@ -122,6 +127,8 @@ export interface ClusterDisk {
   /** A pod `holdsIt` if it is being deleted, and the disk is still attached to its node. */
   readonly users: readonly { readonly pod: string; readonly isMounted: boolean; readonly holdsIt?: boolean }[];
   readonly fileCount: number;
+  /** It was created empty for a claim. A directory of a node or a share may have files that are not simulated. */
+  readonly beganEmpty: boolean;
   readonly claim?: {
     readonly phase: string;
     readonly accessModes: readonly string[];
@@ -201,9 +208,17 @@ export interface ClusterPodDetails {
   /** Set in a cluster with few pods. */
   readonly levels?: PodLevels;
   readonly qosClass?: 'Guaranteed' | 'Burstable' | 'BestEffort';
-  /** A NetworkPolicy selects it. */
-  readonly isIsolated?: boolean;
+  /** Set if NetworkPolicies select it. `isOpen`: one of them allows some connections. */
+  readonly isolation?: { readonly policies: readonly string[]; readonly isOpen: boolean };
 }
+
+export type ClusterPolicy = { readonly key: string; readonly namespace: string; readonly name: string } & (
+  | { readonly kind: 'NetworkPolicy'; readonly hasRules: boolean }
+  | {
+      readonly kind: 'ResourceQuota';
+      readonly limits: readonly { readonly resource: string; readonly used: string; readonly limit: string }[];
+    }
+);
 
 /** A pod that the current action has removed. One that is still terminating, or was evicted, also has a summary with the same uid. */
 export interface Ghost {
@@ -332,7 +347,14 @@ export interface ClusterAnswer {
   readonly pods: readonly ClusterPodDetails[];
   /** The pods (`namespace/name`) that only install an ingress controller, such as its finished Jobs. They are not drawn. */
   readonly hiddenPods: readonly string[];
+  /** The workloads in the system's namespaces that are the user's, and so are drawn like any other. */
+  readonly ownSystemWorkloads: readonly string[];
   readonly ghosts: readonly Ghost[];
+  /** The nodes that pods name, although the cluster has never had them. */
+  readonly unknownNodes: readonly string[];
+  readonly settings?: SettingsAnswer;
+  readonly access?: RolesAnswer;
+  readonly policies?: readonly ClusterPolicy[];
   /** The nodes that are drawn with an address or have no power. */
   readonly machines: readonly {
     readonly name: string;
@@ -348,6 +370,8 @@ export interface ClusterAnswer {
   /** The current action has changed the labels of a pod or a node, or the selector of a Service. */
   readonly hasChangedLabels: boolean;
   readonly cause?: ClusterCause | undefined;
+  /** The inside of each pod, by `namespace/name`. Only a keyframe of a cluster with few pods has it. */
+  readonly parts?: Readonly<Record<string, PodParts | undefined>>;
   readonly request: ClusterRequest | undefined;
   readonly traffic: readonly ClusterTraffic[];
 }

@@ -142,6 +142,13 @@ export interface PodLanes {
   readonly brackets: readonly Bracket[];
 }
 
+/** Pods of one revision that are in the same state. */
+export interface UntouchedPods {
+  /** The newest of them, without the details of its containers. */
+  readonly sample: PodLanes;
+  readonly count: number;
+}
+
 export interface NodeLane {
   readonly name: string;
   readonly intervals: readonly Interval[];
@@ -200,6 +207,8 @@ export interface Lanes {
   readonly pods: readonly PodLanes[];
   /** The number of pods that each sampled pod stands for; 1 if none is left out. */
   readonly podsPerLane: number;
+  /** The other pods of the same workloads, which the action has left as they were. Counts include them. */
+  readonly untouched: readonly UntouchedPods[];
   readonly visitors: readonly VisitorsLane[];
   readonly loops: readonly Loop[];
 }

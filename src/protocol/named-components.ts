@@ -1,4 +1,4 @@
-// The components that a view can call by their job, for a reader who has not met their names yet.
+// The components whose job a view can say beside their name, for a reader who has not met them yet.
 
 export const NAMED_COMPONENTS = [
   'kube-apiserver',
@@ -9,4 +9,3 @@ export const NAMED_COMPONENTS = [
   'cni',
   'csi-node',
 ] as const;
-export type NamedComponent = (typeof NAMED_COMPONENTS)[number];

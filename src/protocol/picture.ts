@@ -81,6 +81,8 @@ export interface ObjectSummary {
   readonly hosts?: readonly string[] | undefined;
   /** The rollout revision of a ReplicaSet or ControllerRevision. */
   readonly revision?: number;
+  /** The revision of etcd at which a ReplicaSet or ControllerRevision was created. */
+  readonly createRevision?: number;
   /** Short facts about a revision's pod template that may tell it from the others. The first is the image tag. */
   readonly traits?: readonly string[];
   /** Set for the kinds that keep a number of pods running. */

@@ -18,6 +18,7 @@ import type { GameAnswer, GameQuery, GeneratedRoundAnswer, GeneratedRoundQuery }
 import type { PermissionsAnswer, PermissionsQuery, PodCommandAnswer, PodCommandQuery } from './goals.ts';
 import type { UserInput } from './inputs.ts';
 import type { LanesAnswer, LanesQuery } from './lanes.ts';
+import type { MotionAnswer, MotionQuery } from './motion.ts';
 import type { LoggingAnswer, LoggingQuery } from './logging.ts';
 import type { ConnectionAnswer, ConnectionQuery, NetworkAnswer, NetworkQuery } from './network.ts';
 import type { ImagesAnswer, ImagesQuery, NodeInternalsAnswer } from './node-internals.ts';
@@ -70,6 +71,7 @@ export type Query =
   | BoardQuery
   | ClusterQuery
   | LanesQuery
+  | MotionQuery
   | StorageQuery
   | BrowserQuery
   | ObserveQuery
@@ -260,7 +262,19 @@ export interface StoredAnswer {
 
 export type ObservedQuery = Exclude<
   Query,
-  { readonly type: 'observe' | 'forecast' | 'nextStep' | 'storyEnd' | 'outcome' | 'commandEffect' | 'look' | 'storyStep' | 'nodeUsage' }
+  {
+    readonly type:
+      | 'observe'
+      | 'forecast'
+      | 'nextStep'
+      | 'motion'
+      | 'storyEnd'
+      | 'outcome'
+      | 'commandEffect'
+      | 'look'
+      | 'storyStep'
+      | 'nodeUsage';
+  }
 >;
 
 /** Collects the data for checking a lesson's goal: several query results and the user's inputs, all from the same moment. */
@@ -382,6 +396,7 @@ export type Answer =
   | BoardAnswer
   | ClusterAnswer
   | LanesAnswer
+  | MotionAnswer
   | StorageAnswer
   | BrowserAnswer
   | BrowserAddressAnswer

@@ -1,5 +1,6 @@
 // `wheelhouse check FILE`: validates lessons and solves them, or rehearses sheets, without a browser.
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { type TFunction, createInstance } from 'i18next';
 import { ALL_TEXTS } from '#app/i18n/all-texts.ts';
@@ -9,7 +10,7 @@ import { experimentsOf } from '#app/lessons/lesson.ts';
 import { problemText, solveProblemLines, unprovedText } from '#app/lessons/messages.ts';
 import { solveLesson } from '#app/lessons/run/solve.ts';
 import { unprovedAnswers } from '#app/lessons/run/unproved.ts';
-import { hasMarkdownName } from '#app/project/markdown.ts';
+import { hasMarkdownName, hasScenarioName, isScenarioIndex } from '#app/project/markdown.ts';
 import { LANG_USAGE, chosenLanguage } from './cli-language.ts';
 import { hostDriver } from './host-driver.ts';
 import { UsageError } from './users.ts';
@@ -23,6 +24,7 @@ Every goal must fail when its task begins and hold after the solution.
 The experiment of a question must prove its right option. Answers that were not proved are listed.
 A Markdown file is rehearsed as a sheet, with the manifests of its folder. It lists each line that fails or is not simulated,
 and what was not used and might be a step. With --json, it prints every step with its result, and every line that was not used.
+A Killercoda scenario is rehearsed as one sheet, given its folder, its index.json or one of its pages.
 Exits with 0 if all lessons pass and each sheet has commands and none fails, 1 if not, and 2 if a file cannot be read.`;
 
 interface Report {
@@ -52,6 +54,14 @@ async function check(file: string, t: TFunction<'lessons'>): Promise<Report> {
   }
 }
 
+/** Whether a path is a Markdown file, or the index or the folder of a Killercoda scenario. */
+function isSheetPath(path: string): boolean {
+  if (hasMarkdownName(path) || existsSync(join(path, 'index.json'))) return true;
+
+  const name = basename(path);
+  return hasScenarioName(name) && isScenarioIndex({ name, text: readFileSync(path, 'utf8') });
+}
+
 /** Returns the exit code. */
 export async function checkLessons(args: string[], print: (line: string) => void = console.log): Promise<number> {
   const { values, positionals } = parseArgs({
@@ -65,7 +75,7 @@ export async function checkLessons(args: string[], print: (line: string) => void
   }
   const language = chosenLanguage(values.lang);
   if (positionals.length === 0) throw new UsageError('expected a lesson file: wheelhouse check FILE');
-  if (values.json && (positionals.length > 1 || !positionals.every(hasMarkdownName)))
+  if (values.json && (positionals.length > 1 || !positionals.every(isSheetPath)))
     throw new UsageError('--json takes one Markdown file: wheelhouse check --json FILE.md');
 
   const i18n = createInstance();
@@ -73,7 +83,7 @@ export async function checkLessons(args: string[], print: (line: string) => void
   const t = i18n.getFixedT(language, 'lessons');
   let exitCode = 0;
   for (const file of positionals) {
-    if (hasMarkdownName(file)) {
+    if (isSheetPath(file)) {
       if (!(await (await import('./check-sheet.ts')).checkSheet(file, { language, isJson: values.json }, print))) exitCode = 1;
       continue;
     }

@@ -5,11 +5,11 @@ import { CORE_PATH } from '#app/lessons/content/course.ts';
 import type { Lesson } from '#app/lessons/lesson.ts';
 import { LANGUAGES } from '#app/i18n/index.ts';
 import { builtInLesson } from '#app/lessons/content/built-in.ts';
-import { LESSONS } from '#app/lessons/content/index.ts';
+import { CHECK_LESSONS, LESSONS } from '#app/lessons/content/index.ts';
 import { variantId } from '#app/lessons/variant.ts';
 import type { StoryFrame } from '#protocol/index.ts';
 import { findLessonProblems } from './lesson-problems.ts';
-import { termsKnownAt, unexplainedTerms } from './path-terms.ts';
+import { COMPONENT_TERMS, termsKnownAt, unexplainedTerms } from './path-terms.ts';
 import { SharedAnswers } from './shared-answers.ts';
 import { captionText } from './story.ts';
 import { strayThrough } from './straying.ts';
@@ -27,7 +27,9 @@ function earlyTermsInCaptions({ id, componentNames }: Lesson, task: number, fram
 
   return LANGUAGES.flatMap((language) => {
     const texts = frames.map((frame) => captionText(frame, language, componentNames === false));
-    return texts.flatMap((text) => unexplainedTerms(text, known, language).map((term) => `task ${task}: ${term} in “${text}”`));
+    const earlyIn = (text: string): readonly string[] =>
+      unexplainedTerms(text, known, language).filter((term) => !COMPONENT_TERMS.has(term));
+    return texts.flatMap((text) => earlyIn(text).map((term) => `task ${task}: ${term} in “${text}”`));
   });
 }
 
@@ -63,7 +65,7 @@ function testLesson(lesson: Lesson, index: number): void {
   });
 }
 
-const FIRST_LESSON_IDS: readonly string[] = ['first-pod', 'first-deployment'];
+const FIRST_LESSON_IDS: readonly string[] = ['first-pod', 'site-deployment'];
 
 const coreLessons = LESSONS.filter(({ id }) => CORE_PATH.includes(id));
 const otherLessons = LESSONS.filter(({ id }) => !CORE_PATH.includes(id));
@@ -72,6 +74,7 @@ const otherLessons = LESSONS.filter(({ id }) => !CORE_PATH.includes(id));
 const GROUPS = {
   first: coreLessons.filter(({ id }) => FIRST_LESSON_IDS.includes(id)),
   core: coreLessons.filter(({ id }) => !FIRST_LESSON_IDS.includes(id)),
+  checks: CHECK_LESSONS,
   odd: otherLessons.filter((_lesson, index) => index % 2 === 0),
   even: otherLessons.filter((_lesson, index) => index % 2 === 1),
 };

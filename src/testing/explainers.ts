@@ -74,6 +74,8 @@ export function formProblems(explainer: Explainer): readonly string[] {
 
     'each branch of a choice has a label': stops.every(({ branches }) => branches.length === 1 || branches.every(({ label }) => label)),
     'a stop has a question for the class': stops.some(({ poll }) => poll?.options[poll.right] !== undefined),
+    'each wrong option of a poll has its reason': stops.every(({ poll }) => !poll || poll.whyNot.length === poll.options.length - 1),
+    'the closing question names a paragraph': quiz.stop <= paragraphs.length,
     'the last stop ends at an outcome': stops.at(-1)?.branches[0].until === undefined,
     'the closing question has one right option of three or more':
       quiz.options.length >= 3 && quiz.options.filter(({ right }) => right).length === 1,

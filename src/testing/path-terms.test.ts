@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { CORE_PATH } from '#app/lessons/content/course.ts';
+import { paragraphsOf } from '#app/explainers/explainer.ts';
+import { spansOf } from '#app/explainers/markup.ts';
+import { CHECK_LESSON_IDS, CORE_PATH, CORE_TOPICS } from '#app/lessons/content/course.ts';
 import type { Text } from '#app/lessons/lesson.ts';
 import { inEachLanguage } from '#app/i18n/in-each-language.ts';
+import { LANGUAGES } from '#app/i18n/index.ts';
+import { readExplainer } from '../../tools/explainer-files.ts';
 import { earlyTerms, earlyUsesOnCorePath, placeName, readPassages, termsKnownAt, unexplainedTerms } from './path-terms.ts';
 import { type Passage, corePathPassages } from './path-texts.ts';
 
@@ -40,7 +44,9 @@ describe('a term is introduced', () => {
 
 test('the walk covers every core lesson in order, between its topic’s answer and quiz', () => {
   const places = corePathPassages().map(({ place }) => place);
-  expect([...new Set(places.flatMap((place) => ('lesson' in place ? place.lesson : [])))]).toEqual(CORE_PATH);
+  const lessons = [...new Set(places.flatMap((place) => ('lesson' in place ? place.lesson : [])))];
+  expect(lessons.filter((id) => !CHECK_LESSON_IDS.includes(id))).toEqual(CORE_PATH);
+  expect(lessons.filter((id) => CHECK_LESSON_IDS.includes(id))).toEqual(CHECK_LESSON_IDS);
 
   const names = places.map(placeName);
   expect(names[names.indexOf('first-pod, task 1') - 1]).toBe('what-is-kubernetes, stop answer');
@@ -49,10 +55,36 @@ test('the walk covers every core lesson in order, between its topic’s answer a
 
 test('a text on screen is judged by its place on the path', () => {
   const text = 'The scheduler picks a node';
-  expect(unexplainedTerms(text, termsKnownAt({ lesson: 'first-pod', task: 1 }), 'en')).toEqual(['scheduler']);
-  expect(unexplainedTerms(text, termsKnownAt({ topic: 'flow', stop: 3 }), 'en')).toEqual([]);
+  expect(unexplainedTerms(text, termsKnownAt({ lesson: 'first-pod', task: 1 }, 'action'), 'en')).toEqual(['scheduler']);
+  expect(unexplainedTerms(text, termsKnownAt({ lesson: 'first-pod', task: 1 }, 'result'), 'en')).toEqual([]);
 });
 
 test('no text of the core path shows a term before it is introduced', () => {
   expect(earlyUsesOnCorePath().map(({ place, terms, text }) => `${placeName(place)}: ${terms.join(', ')} in “${text}”`)).toEqual([]);
+});
+
+test('the first five topics introduce what a Deployment and a Service need', () => {
+  const needed =
+    'cluster, node, pod, container, image, kubectl, manifest, API server, scheduler, kubelet, controller, Deployment, ReplicaSet, replica, label, selector, Service, NodePort';
+  const known = termsKnownAt({ lesson: 'pods-come-back', task: 'end' });
+  for (const language of LANGUAGES) expect([...known[language]]).toEqual(expect.arrayContaining(needed.split(', ')));
+});
+
+const TERMS_MAX = 8;
+const READ_PATH = readPassages(corePathPassages());
+
+describe.each(CORE_TOPICS)('outside “Go deeper”, the explainer %s', (topic) => {
+  test.each(LANGUAGES)('introduces at most eight terms in %s', (language) => {
+    const first = READ_PATH.findIndex(({ place }) => 'topic' in place && place.topic === topic);
+    const before = READ_PATH[first - 1]?.known[language];
+    const introduced = [...termsKnownAt({ topic, stop: 'answer' })[language]].filter((term) => !before?.has(term));
+    expect(introduced.slice(TERMS_MAX)).toEqual([]);
+  });
+
+  test.each(LANGUAGES)('has at most eight bold spans in %s', (language) => {
+    const explainer = readExplainer(topic);
+    const texts = [explainer.answer, ...paragraphsOf(explainer).flatMap(({ text, isDeeper }) => (isDeeper ? [] : text))];
+    const bold = texts.flatMap((text) => spansOf(text[language])).filter(({ type }) => type === 'term');
+    expect(bold.slice(TERMS_MAX)).toEqual([]);
+  });
 });

@@ -1,13 +1,29 @@
 // Finds the glossary's terms that the core path shows before it has introduced them.
 // A term is introduced by the sentence that explains it, which marks it as `**term**`. Each language is followed separately.
+import { paragraphsOf } from '#app/explainers/explainer.ts';
 import { plainText, spansOf } from '#app/explainers/markup.ts';
 import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import { LANGUAGES, type Language } from '#app/i18n/index.ts';
 import { findTerms } from '#app/lessons/glossary/find-terms.ts';
+import { readExplainer } from '../../tools/explainer-files.ts';
 import { type Passage, type Place, corePathPassages } from './path-texts.ts';
 
 /** The names of the glossary's terms that have been introduced, in each language. */
 export type KnownTerms = Readonly<Record<Language, ReadonlySet<string>>>;
+
+/** A picture has a component's job beside its name, and a caption says what it does. That introduces it there. */
+export const COMPONENT_TERMS: ReadonlySet<string> = new Set([
+  'API server',
+  'etcd',
+  'controller',
+  'controller manager',
+  'scheduler',
+  'kubelet',
+  'kube-proxy',
+  'container runtime',
+  'CNI',
+  'CSI',
+]);
 
 /** A quoted line of YAML, such as `type: NodePort`. */
 const QUOTED_YAML = /`(?:- )?[\w.]+:(?: [^`]*)?`/g;
@@ -29,6 +45,14 @@ export function unexplainedTerms(text: string, known: KnownTerms, language: Lang
 
 function markedTerms(markup: string, context: string): readonly string[] {
   return spansOf(markup).flatMap(({ type, text }) => (type === 'term' ? termsIn(text, context) : []));
+}
+
+/** Lists the terms that the stop's own “Go deeper” text explains, beside the picture that shows them. */
+export function termsExplainedAt(place: Place, language: Language): readonly string[] {
+  if (!('topic' in place) || typeof place.stop !== 'number') return [];
+
+  const aside = paragraphsOf(readExplainer(place.topic))[place.stop - 1]?.aside?.[language] ?? '';
+  return markedTerms(aside, shownText(aside));
 }
 
 /** Lists the terms that a paragraph uses in a sentence before the one that introduces them, or without introducing them. */

@@ -1,11 +1,11 @@
 // Lists the texts of the core path in the order in which a student meets them.
 import { readFileSync } from 'node:fs';
 import { type Explainer, type Paragraph, paragraphsOf } from '#app/explainers/explainer.ts';
-import { CORE_PATH, COURSE } from '#app/lessons/content/course.ts';
+import { CORE_PATH, COURSE, checkLessonId } from '#app/lessons/content/course.ts';
 import { parseLesson } from '#app/lessons/format/parse.ts';
 import '#app/lessons/format/with-includes.ts';
 import { type Choice, type Lesson, type Task, type Text, textsOf } from '#app/lessons/lesson.ts';
-import { readExplainer } from '../../tools/explainer-files.ts';
+import { readCases, readExplainer } from '../../tools/explainer-files.ts';
 
 /** Stops and tasks count from 1. Only stops with a paragraph count, as in `?stop=`. */
 export type Place =
@@ -35,16 +35,24 @@ function stopPassages({ name, text, poll, branches, knobSet }: Paragraph, place:
   ];
 }
 
+/** Leaves out what is folded behind “Go deeper”, which introduces nothing and may use any term. */
 function readingPassages(explainer: Explainer): readonly Passage[] {
-  const { id: topic, question, answer, table } = explainer;
+  const { id: topic, question, answer } = explainer;
   return [
-    ...paragraphsOf(explainer).flatMap((stop, index) => stopPassages(stop, { topic, stop: index + 1 }, index === 0 ? [question] : [])),
-    { place: { topic, stop: 'answer' }, part: 'text', prose: [answer], beside: textsOf(table) },
+    ...paragraphsOf(explainer).flatMap((stop, index) =>
+      stop.isDeeper ? [] : stopPassages(stop, { topic, stop: index + 1 }, index === 0 ? [question] : []),
+    ),
+    { place: { topic, stop: 'answer' }, part: 'text', prose: [answer], beside: [] },
   ];
 }
 
-function quizPassage({ id, quiz }: Explainer): Passage {
-  return { place: { topic: id, stop: 'quiz' }, part: 'question', prose: [quiz.ask], beside: textsOf(quiz.options) };
+function casePassages(topic: string): readonly Passage[] {
+  return (readCases(topic) ?? []).map(({ situation, prediction, reasons, branch }) => ({
+    place: { topic, stop: 'quiz' },
+    part: 'question',
+    prose: [],
+    beside: [situation, branch.says, ...textsOf([prediction, reasons])],
+  }));
 }
 
 function taskPassages(task: Task, place: Place, headings: readonly Text[]): readonly Passage[] {
@@ -75,8 +83,12 @@ const coreOf = (ids: readonly string[]): readonly string[] => ids.filter((id) =>
 function topicPassages([topic, lessons]: readonly [string, readonly string[]]): readonly Passage[] {
   if (coreOf(lessons).length === 0) return [];
 
-  const explainer = readExplainer(topic);
-  return [...readingPassages(explainer), ...coreOf(lessons).flatMap(lessonPassages), quizPassage(explainer)];
+  return [
+    ...readingPassages(readExplainer(topic)),
+    ...coreOf(lessons).flatMap(lessonPassages),
+    ...casePassages(topic),
+    ...lessonPassages(checkLessonId(topic)),
+  ];
 }
 
 export function corePathPassages(): readonly Passage[] {

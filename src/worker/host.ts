@@ -61,6 +61,10 @@ import { isPartlySimulated } from './reading/unsimulated.ts';
 import { VERSION_OPTIONS } from '#lib/base/compat/versions.ts';
 import { NOTES_OPTIONS } from '#lib/kubernetes/simulation-notes.ts';
 import type { TrialReport } from '#protocol/trials.ts';
+import type { MotionQuery } from '#protocol/motion.ts';
+import type { MotionSource } from './queries/motion/keyframes.ts';
+import { motionAnswer } from './queries/motion/index.ts';
+import type { ToldCluster } from './story/told-cluster.ts';
 import { trialQueries } from './queries/trials/lazy-modules.ts';
 import type { TrialStory } from './story/trial-story.ts';
 import { worldOptionsOf } from '#compat/index.ts';
@@ -197,11 +201,44 @@ export class WorldHost {
         if (command.query.type === 'observe') return queries.get().observeAnswer(this.session, this.observed, command.query);
         if (command.query.type === 'forecast') return queries.get().forecastAnswer(this.session, this.observed, command.query);
         if (command.query.type === 'nextStep') return { type: 'nextStep', step: this.story.nextStep() };
+        if (command.query.type === 'motion') return this.motion(command.query);
         if (command.query.type === 'storyEnd') return { type: 'storyEnd', position: this.story.endPosition() };
         if (command.query.type === 'outcome') return { type: 'outcome', frame: this.story.outcomeOf(command.query.inputIndex) };
         if (command.query.type === 'commandEffect') return { type: 'commandEffect', effect: this.story.effectOf(command.query.inputIndex) };
         return queries.get().answer(this.session, this.picture, command.query, this.story.told);
     }
+  }
+
+  private motion(query: MotionQuery): Reply {
+    const { session, inputs } = this;
+    const changeFor: MotionSource['changeFor'] = (picture, told) => {
+      const facts = componentFacts(session.kernel);
+      if (facts.setup) picture.reset();
+      return { facts, change: this.changeFor(picture, told) };
+    };
+
+    // A federation's story spans several clusters, of which a picture has one.
+    const steps = this.federation ? [] : this.story.stepsOf(query.range);
+    return motionAnswer({ session, inputs, changeFor }, steps, query);
+  }
+
+  /** Returns what has changed at the playhead since a picture was last asked. */
+  private changeFor(picture: Picture, told: ToldCluster | undefined): PictureChange {
+    const { kernel } = this.session;
+    const etcd = told?.etcd ?? etcdIn(kernel);
+    if (!etcd) {
+      picture.reset();
+      return EMPTY_CHANGE;
+    }
+
+    const cluster = kernel.stateOf(CLUSTER) as ClusterState;
+    return picture.change(
+      etcd,
+      (kernel.config.epochUs + kernel.nowUs) / 1000,
+      (node) => ({ up: isPowered(cluster, node), stopped: stoppedServices(kernel, node) }),
+      (pod) => ({ standIn: runsStandIn(kernel, pod), ...(isPartlySimulated(kernel, pod) && { partlySimulated: true }) }),
+      told?.hidden,
+    );
   }
 
   private get observed(): ObservedSession {
@@ -540,21 +577,10 @@ export class WorldHost {
     const truncated = position < this.reportedPosition && session.endPosition < this.reportedPosition;
     if (truncated) this.reportedPosition = position;
     const { told } = this.story;
-    const etcd = told?.etcd ?? etcdIn(kernel);
-    const cluster = kernel.stateOf(CLUSTER) as ClusterState;
-    const nowMs = (kernel.config.epochUs + kernel.nowUs) / 1000;
     const facts = componentFacts(kernel);
-    if (facts.setup?.generation !== this.storeGeneration || !etcd) this.picture.reset();
+    if (facts.setup?.generation !== this.storeGeneration) this.picture.reset();
     this.storeGeneration = facts.setup?.generation;
-    const change = etcd
-      ? this.picture.change(
-          etcd,
-          nowMs,
-          (node) => ({ up: isPowered(cluster, node), stopped: stoppedServices(kernel, node) }),
-          (pod) => ({ standIn: runsStandIn(kernel, pod), ...(isPartlySimulated(kernel, pod) && { partlySimulated: true }) }),
-          told?.hidden,
-        )
-      : EMPTY_CHANGE;
+    const change = this.changeFor(this.picture, told);
     const marks = collectMarks(session, this.reportedPosition, Math.max(position, this.reportedPosition));
     this.reportedPosition = Math.max(position, this.reportedPosition);
     const shown = lastShown(session, position, false);

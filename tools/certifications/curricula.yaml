@@ -68,7 +68,7 @@
           topics: [namespaces]
           gap: { en: 'Quotas on limits, and default limits', zh-CN: 针对限制值的配额，以及默认限制值 }
         - name: { en: Stating what a container needs, zh-CN: 声明容器需要的资源 }
-          topics: [requests-and-limits, cgroups, pending]
+          topics: [requests-and-limits, cgroups, scheduling]
         - name: { en: Settings in a ConfigMap, zh-CN: 用 ConfigMap 保存配置 }
           topics: [configuration]
           lessons: [settings, challenge-configure]
@@ -90,7 +90,7 @@
         - name: { en: Allowing and blocking connections, zh-CN: 放行和拦截连接 }
           topics: [network-policy]
         - name: { en: 'Publishing through a Service, and repairing one', zh-CN: 用 Service 发布应用并排障 }
-          topics: [services, service-types, unreachable]
+          topics: [services, labels, service-types, unreachable]
           recipes: [debug-service]
         - name: { en: Routing with an Ingress, zh-CN: 用 Ingress 转发请求 }
           topics: [ingress]

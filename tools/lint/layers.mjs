@@ -68,6 +68,7 @@ const LAYERS = {
     types: SIMULATOR,
   },
   'app/explainers': { values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/lessons', 'app/i18n'], types: SIMULATOR },
+  'app/lectures': { values: [...FOUNDATION, 'protocol', 'app/state', 'app/explainers'], types: SIMULATOR },
   'app/marking': {
     values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/project', 'app/advice', 'app/lessons', 'app/i18n'],
     types: SIMULATOR,
@@ -81,6 +82,7 @@ const LAYERS = {
       'app/terminal',
       'app/sheets',
       'app/explainers',
+      'app/lectures',
       'app/project',
       'app/advice',
       'app/lessons',

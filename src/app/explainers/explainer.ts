@@ -1,8 +1,7 @@
 // An explainer: a question, its short answer, and stops that show the answer in a running cluster. The build compiles it from content/.
 //
 // Grade a stop's picture blind: describe it at 1366×768 first, and read its paragraph only afterwards. A grader who has read the paragraph
-// finds its point in almost any picture. In the grading for release 1.5.0, 269 of 285 stops showed their point and none misled. In the
-// other 16, the point was missing or only in a command's output. These grades are model-labelled.
+// finds its point in almost any picture.
 import type { Language } from '#app/i18n/index.ts';
 import type { Goal } from '#app/lessons/goals/goal.ts';
 import type { Text } from '#app/lessons/lesson.ts';
@@ -33,14 +32,26 @@ export interface Branch {
   readonly goal: Goal;
 }
 
+export interface Poll {
+  readonly question: Text;
+  readonly options: readonly Text[];
+  readonly right: number;
+  /** For each wrong option in order, why it is wrong. */
+  readonly whyNot: readonly Text[];
+}
+
 export interface Stop {
   readonly name: Text;
   /** The paragraph, in the markup of markup.ts. A stop without one is only presented, and a reader passes through it. */
   readonly text?: Text | undefined;
+  /** The stop is folded behind “Go deeper”, on the path and in a demo. */
+  readonly isDeeper?: boolean | undefined;
+  /** A second paragraph, which is folded behind “Go deeper” on the path. */
+  readonly aside?: Text | undefined;
   /** The teacher's note, if it is not the paragraph. */
   readonly note?: Text | undefined;
   /** The question for the reader or the class, which is asked before the stop plays. */
-  readonly poll?: { readonly question: Text; readonly options: readonly Text[]; readonly right: number } | undefined;
+  readonly poll?: Poll | undefined;
   /** Terms and error messages for which a search opens this stop. */
   readonly keywords: readonly string[];
   /** On paper, the stop begins a page, and its picture has the whole width. */
@@ -51,9 +62,26 @@ export interface Stop {
   readonly knobSet?: KnobSet | undefined;
 }
 
-export interface Quiz {
+export interface Question {
   readonly ask: Text;
   readonly options: readonly { readonly text: Text; readonly because: Text; readonly right?: boolean | undefined }[];
+}
+
+export interface Quiz extends Question {
+  /** The paragraph, counted from 1, whose picture stands beside the question. */
+  readonly stop: number;
+}
+
+/** A case of a core topic's check, which the explainer has not shown. It has a cluster of its own. */
+export interface CheckCase {
+  readonly config: WorldConfig;
+  readonly setup: readonly UserInput[];
+  /** Describes the cluster as the set-up leaves it. */
+  readonly situation: Text;
+  readonly prediction: Question;
+  readonly reasons: Question['options'];
+  /** What the student predicts. */
+  readonly branch: Branch;
 }
 
 /** An explainer as another one links to it. */
@@ -77,12 +105,12 @@ export interface Explainer extends ExplainerEntry {
   /** The first row has the headings. */
   readonly table?: readonly (readonly Text[])[] | undefined;
   readonly quiz: Quiz;
+  /** The cases of the check, if the topic is on the core path. They take the place of `quiz` there. */
+  readonly cases?: readonly CheckCase[] | undefined;
   readonly lesson: { readonly id: string; readonly title: Text };
   /** The path of a page on kubernetes.io, or the address of another project's documentation. */
   readonly docs: string;
   readonly plan?: RoomPlan | undefined;
-  /** The skills that the topic's lessons teach, by the lesson's id. */
-  readonly abilities?: Readonly<Record<string, Text>> | undefined;
   readonly next?: ExplainerEntry | undefined;
 }
 

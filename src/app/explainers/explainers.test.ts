@@ -17,13 +17,15 @@ test.each(EXPLAINERS)('$id has the form of an explainer', (explainer) => {
   expect(formProblems(explainer)).toEqual([]);
 });
 
-test.each(EXPLAINERS)('the answer of $id begins with a sentence that needs no term of the glossary', ({ answer }) => {
+test.each(EXPLAINERS)('the answer of $id begins with a sentence that has only the terms of its question', ({ question, answer }) => {
   const firstSentences = Object.values(answer).map((text) =>
     plainText(text)
       .split(/[.?!]\s|[。？！]/, 1)
       .join(),
   );
-  expect(firstSentences.flatMap((sentence) => termsIn(sentence))).toEqual([]);
+  const asked = Object.values(question).flatMap((text) => termsIn(text));
+
+  expect(firstSentences.flatMap((sentence) => termsIn(sentence)).filter((term) => !asked.includes(term))).toEqual([]);
 });
 
 test('the template for a new explainer has the right form, and reaches its goals', async () => {

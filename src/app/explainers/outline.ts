@@ -17,7 +17,11 @@ export interface Topic {
   /** The id of its explainer. */
   readonly id: string;
   readonly question: Text;
+  /** The time of its demo in class. */
+  readonly minutes: number;
   readonly lessons: readonly OutlineItem[];
+  /** In the outline of a path: the topic's lessons that the path leaves out. */
+  readonly deeper?: readonly OutlineItem[];
   /** The lesson that the explainer recommends, if that has its place elsewhere and the topic has none of its own. */
   readonly borrowed?: OutlineItem | undefined;
   readonly examples: readonly OutlineExample[];
@@ -27,9 +31,12 @@ export interface OutlineChapter {
   readonly title: Text;
   readonly topics: readonly Topic[];
   readonly closing: readonly OutlineItem[];
+  readonly deeperClosing?: readonly OutlineItem[];
 }
 
 export type Outline = readonly OutlineChapter[];
+
+export const topicsIn = (outline: Outline): readonly Topic[] => outline.flatMap(({ topics }) => topics);
 
 export function lessonsIn(outline: Outline): readonly OutlineItem[] {
   return outline.flatMap(({ topics, closing }) => [...topics.flatMap(({ lessons }) => lessons), ...closing]);
@@ -38,16 +45,20 @@ export function lessonsIn(outline: Outline): readonly OutlineItem[] {
 /** Returns the title of a step's lesson, or the question of its topic. */
 export function titleOfStep(outline: Outline, step: PathStep): Text | undefined {
   if (step.kind === 'practise') return lessonsIn(outline).find(({ id }) => id === step.lesson)?.title;
-  return outline.flatMap(({ topics }) => topics).find(({ id }) => id === step.topic)?.question;
+  return topicsIn(outline).find(({ id }) => id === step.topic)?.question;
 }
 
 /** Keeps the lessons of a path, with their topics and chapters. */
 export function outlineOfPath(outline: Outline, path: readonly string[]): Outline {
   const onPath = (lessons: readonly OutlineItem[]): readonly OutlineItem[] => lessons.filter(({ id }) => path.includes(id));
+  const offPath = (lessons: readonly OutlineItem[]): readonly OutlineItem[] => lessons.filter(({ id }) => !path.includes(id));
   const chapters = outline.map(({ title, topics, closing }) => ({
     title,
-    topics: topics.map((topic) => ({ ...topic, lessons: onPath(topic.lessons) })).filter(({ lessons }) => lessons.length > 0),
+    topics: topics
+      .map((topic) => ({ ...topic, lessons: onPath(topic.lessons), deeper: offPath(topic.lessons) }))
+      .filter(({ lessons }) => lessons.length > 0),
     closing: onPath(closing),
+    deeperClosing: offPath(closing),
   }));
   return chapters.filter(({ topics, closing }) => topics.length + closing.length > 0);
 }

@@ -90,6 +90,10 @@ export class Recorder {
     return this.recorded.at(-2)?.endPosition ?? 0;
   }
 
+  get lastEndPosition(): number {
+    return this.recorded.at(-1)?.endPosition ?? 0;
+  }
+
   /** The mark of the last recorded stop. */
   get lastMark(): ChapterMark | undefined {
     return this.recorded.at(-1)?.marks[0];
@@ -108,9 +112,11 @@ export class Recorder {
    * Leaves the cluster at the end of a stop, with no future. Only the stops that differ from the last recording are played.
    *
    * Example: after `recordThrough(3)`, `recordThrough(2, other)` goes back to the end of stop 1, and plays that branch of stop 2.
+   *
+   * @param stops takes the place of the explainer's, if the reader has chosen another thing or has added actions
    */
-  async recordThrough(lastIndex: number, lastBranch?: Branch): Promise<void> {
-    const wanted = this.explainer.stops.slice(0, lastIndex + 1).map((stop, index) => {
+  async recordThrough(lastIndex: number, lastBranch?: Branch, stops = this.explainer.stops): Promise<void> {
+    const wanted = stops.slice(0, lastIndex + 1).map((stop, index) => {
       const chosen = index === lastIndex ? lastBranch : undefined;
       return { stop, branch: chosen ?? stop.branches[0] };
     });
@@ -192,7 +198,7 @@ export class Recorder {
     return marks;
   }
 
-  private async recordStop({ name, poll }: Stop, branch: Branch): Promise<void> {
+  private async recordStop({ name, poll, text, isDeeper }: Stop, branch: Branch): Promise<void> {
     const oldUids = new Set([...this.model.pods.values()].map(({ uid }) => uid));
     const start = this.endMark;
     const ownInput = firstShownInput(branch);
@@ -206,7 +212,8 @@ export class Recorder {
       ...anchor,
       joined: undefined,
       ...withPodNames(branch.scene, this.model),
-      ...poll,
+      ...(poll && { question: poll.question, options: poll.options, right: poll.right }),
+      ...((isDeeper || !text) && { deeper: true }),
       fromInput,
       name,
       closing: withoutMarkup(branch.says),

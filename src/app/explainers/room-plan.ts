@@ -9,6 +9,8 @@ export interface RoomPlan {
   readonly footprint: Partial<Footprint>;
   /** The height that the lanes, the browser and the commands need below the Cluster picture, in px. */
   readonly belowClusterPx: number;
+  /** The same in the stops that have no lanes. */
+  readonly belowAlonePx: number;
   /** The height that the commands need below any other view, in px. */
   readonly belowOthersPx: number;
 }
@@ -16,7 +18,8 @@ export interface RoomPlan {
 /** The picture keeps at least this share of the figure. A low figure, as on a phone, gives it more, up to `lowPx`. */
 const LEAST = { share: 0.54, lowShare: 0.66, lowPx: 280 };
 
-export function clusterPictureHeight({ belowClusterPx }: RoomPlan, figureHeight: number): number {
+/** @param hasLanes a stop without lanes gives their room to the machines */
+export function clusterPictureHeight({ belowClusterPx, belowAlonePx }: RoomPlan, figureHeight: number, hasLanes: boolean): number {
   const least = Math.max(figureHeight * LEAST.share, Math.min(LEAST.lowPx, figureHeight * LEAST.lowShare));
-  return Math.round(Math.max(figureHeight - belowClusterPx, least));
+  return Math.round(Math.max(figureHeight - (hasLanes ? belowClusterPx : belowAlonePx), least));
 }

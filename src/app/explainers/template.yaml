@@ -11,7 +11,7 @@ wordings:
   en: [What does kubectl scale do?]
   zh-CN: [kubectl scale 做了什么]
 
-# Two or three sentences. The first must use no term of the glossary, such as pod or node.
+# Two or three sentences. Of the glossary's terms, the first may use only those of the question.
 answer:
   en: You say how many copies of a program you want, and the system starts or stops copies until that many run. The number is the `replicas` field of a Deployment. The pods that are still wanted keep running, so visitors are served all the time.
   zh-CN: 你只要说出想让程序运行几份，系统就会启动或停止其中几份，直到数量相符。这个数字就是 Deployment 的 `replicas` 字段。仍然需要的 Pod 会继续运行，所以访客始终能得到服务。
@@ -50,6 +50,9 @@ stops:
         - { en: Two, zh-CN: 两个 }
         - { en: Three, zh-CN: 三个 }
       right: 0
+      # Why each wrong option is wrong.
+      whyNot:
+        - { en: The first pod keeps running and counts as one of the three., zh-CN: 第一个 Pod 继续运行，它也算三个之一。 }
     do:
       - run: kubectl scale deployment web --replicas=3
     view: { name: cluster }
@@ -80,6 +83,8 @@ stops:
 
 # The closing question, with three or more options. Exactly one is right.
 quiz:
+  # The paragraph whose picture stands beside it.
+  stop: 2
   ask:
     en: A Deployment runs two pods, and you ask for five. What happens to the two?
     zh-CN: 一个 Deployment 运行着两个 Pod，你把副本数改成五。原来的两个会怎样？

@@ -71,13 +71,22 @@ test('the core path follows the course from its entry', () => {
 test('the core path shows each command and flag before a task needs it', () => {
   const core = LESSONS.filter(({ id }) => CORE_PATH.includes(id));
   expect(unshownCommands(core)).toEqual([]);
-  expect(unshownCommands(core.filter(({ id }) => id !== 'room-on-a-node'))).toContainEqual(expect.stringContaining('kubectl scale'));
+  expect(unshownCommands(core.filter(({ id }) => id !== 'first-pod'))).toContainEqual('site-pod, task 3: kubectl delete');
 });
 
-test.each(CORE_PATH.slice(0, 3))('%s has a quiet picture, and a task in which the student writes something', (id) => {
+test.each(CORE_PATH.slice(0, 4))('%s has a quiet picture, and a task in which the student writes something', (id) => {
   const { isQuiet, nodeDetails, tasks } = builtInLesson(id)!;
   expect({ isQuiet, nodeDetails }).toEqual({ isQuiet: true, nodeDetails: [] });
   expect(tasks.slice(0, 2).every(isClickable)).toBe(false);
+});
+
+test.each(['site-deployment', 'site-service'])('%s is among the first five lessons, and ends with a file written from nothing', (id) => {
+  const { files, tasks } = builtInLesson(id)!;
+  const last = tasks.at(-1);
+  const applied = last?.kind === 'deed' ? last.solution.flatMap((act) => ('apply' in act ? act.apply : [])) : [];
+
+  expect(CORE_PATH.slice(0, 5)).toContain(id);
+  expect(files.filter(({ name }) => applied.includes(name)).map(({ text }) => text)).toEqual(['']);
 });
 
 test('containers-and-vms is short, and asks a question before each of its commands', () => {

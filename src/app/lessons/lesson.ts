@@ -175,7 +175,7 @@ export interface Lesson {
   readonly introductory: boolean;
   /** The picture shows its buttons on demand, and a part's label once a step has used the part. */
   readonly isQuiet?: boolean;
-  /** With `false`, the views and the usual captions say what the components do, and not what they are called. */
+  /** With `false`, the views say what each component does beside its name, and the usual captions are plainer. */
   readonly componentNames?: boolean;
   /** The details that the Node view draws. By default it draws all. */
   readonly nodeDetails?: readonly NodeDetail[];

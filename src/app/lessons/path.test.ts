@@ -1,6 +1,17 @@
 import { expect, test } from 'vitest';
 import { CORE_PATH } from './content/course.ts';
-import { ALL_STEPS, CORE_STEPS, type PathStep, findStep, idOfStep, lessonOfTopic, lessonsAfter, nextStep, stepToResume } from './path.ts';
+import {
+  ALL_STEPS,
+  CORE_STEPS,
+  type PathStep,
+  findStep,
+  idOfStep,
+  lessonOfTopic,
+  lessonsAfter,
+  nextStep,
+  stepToResume,
+  withWaivedSteps,
+} from './path.ts';
 
 function progressOf(...done: readonly PathStep[]) {
   const ids = (kind: string) => new Set(done.filter((step) => step.kind === kind).map(idOfStep));
@@ -14,12 +25,7 @@ test('a new student goes through each core topic as read, practise and check, an
   const taken: PathStep[] = [];
   for (let next = stepToResume(undefined, progressOf()); next; next = nextStep(next, progressOf(...taken))) taken.push(next);
 
-  expect(taken.slice(0, 4).map(nameOf)).toEqual([
-    'read what-is-kubernetes',
-    'practise first-pod',
-    'check what-is-kubernetes',
-    'read containers',
-  ]);
+  expect(taken.slice(0, 4).map(nameOf)).toEqual(['read what-is-kubernetes', 'practise first-pod', 'check what-is-kubernetes', 'read pod']);
   expect(taken).toEqual(CORE_STEPS);
   expect(taken.filter(({ kind }) => kind === 'practise').map(idOfStep)).toEqual(CORE_PATH);
 });
@@ -52,7 +58,7 @@ test('a returning student goes on with the unfinished step, or with the one afte
   const last = step('practise secrets');
   expect(stepToResume(last, progressOf())).toBe(last);
   expect(nameOf(stepToResume(last, progressOf(last)))).toBe('check configuration');
-  expect(nameOf(stepToResume(CORE_STEPS.at(-1), progressOf(...CORE_STEPS)))).toBe('practise running-containers');
+  expect(nameOf(stepToResume(CORE_STEPS.at(-1), progressOf(...CORE_STEPS)))).toBe('practise pods-and-templates');
   expect(stepToResume(last, progressOf(...ALL_STEPS))).toBeUndefined();
 });
 
@@ -61,11 +67,25 @@ test('skipping to the next lesson follows the core path, and stops at its end', 
 });
 
 test('a lesson that the core path leaves out is offered beside it', () => {
-  expect(lessonsAfter('first-pod')).toEqual({ nextId: 'containers-and-vms' });
+  expect(lessonsAfter('first-pod')).toEqual({ nextId: 'site-pod' });
   expect(lessonsAfter('containers-and-vms')).toEqual({ nextId: 'build-push-run', deeperId: 'running-containers' });
 });
 
 test('off the core path, the next lesson follows the course', () => {
   expect(lessonsAfter('secrets')).toEqual({ nextId: 'sidecar-and-init' });
   expect(lessonsAfter('my-own-lesson')).toEqual({});
+});
+
+test('a topic that was finished with its former lessons stays finished', () => {
+  const former = ['read flow', 'practise first-deployment', 'practise yaml-and-objects', 'check flow'].map(step);
+  const afterPod = (...done: PathStep[]) => nameOf(nextStep(step('check pod'), withWaivedSteps(progressOf(...done), new Set(), new Set())));
+
+  expect(afterPod(...former)).toBe('read services');
+  expect(afterPod(...former.slice(0, 2))).toBe('practise site-deployment');
+});
+
+test('the path leads neither to a skipped topic nor back to a check that was taken and missed', () => {
+  const taken = { ...progressOf(), practise: new Set(['check-self-healing']) };
+  const progress = withWaivedSteps(taken, new Set(['containers', 'images']), new Set());
+  expect(nameOf(nextStep(step('practise pods-come-back'), progress))).toBe('read labels');
 });

@@ -2,7 +2,7 @@
 //
 // The main button, the header and the Learn page all ask that function. Which path a student follows is derived from their progress, and is
 // never stored.
-import { CORE_PATH, COURSE, LESSON_IDS } from './content/course.ts';
+import { CORE_PATH, CORE_TOPICS, COURSE, LESSON_IDS, checkLessonId } from './content/course.ts';
 
 /** A topic has the id of its explainer. The lessons that close a chapter belong to no topic. */
 export type PathStep =
@@ -10,7 +10,10 @@ export type PathStep =
   | { readonly kind: 'practise'; readonly topic: string | undefined; readonly lesson: string };
 
 /** The ids of the explainers that have been read and checked, and of the finished lessons. */
-export type PathProgress = Readonly<Record<PathStep['kind'], ReadonlySet<string>>>;
+export type PathProgress = Readonly<Record<PathStep['kind'], ReadonlySet<string>>> & {
+  /** The steps that have no tick, and to which the path no longer leads. */
+  readonly waived?: ReadonlySet<PathStep>;
+};
 
 function stepsOfTopic(topic: string, lessons: readonly string[]): readonly PathStep[] {
   const practice = lessons.map((lesson): PathStep => ({ kind: 'practise', topic, lesson }));
@@ -24,11 +27,9 @@ export const ALL_STEPS: readonly PathStep[] = COURSE.flatMap(({ topics, closing 
 
 const isCoreLesson = (step: PathStep): boolean => step.kind === 'practise' && CORE_PATH.includes(step.lesson);
 
-const CORE_TOPICS: ReadonlySet<string | undefined> = new Set(ALL_STEPS.filter(isCoreLesson).map(({ topic }) => topic));
-
 /** The core lessons, with the explainers and checks of their topics. */
 export const CORE_STEPS: readonly PathStep[] = ALL_STEPS.filter((step) =>
-  step.kind === 'practise' ? isCoreLesson(step) : CORE_TOPICS.has(step.topic),
+  step.kind === 'practise' ? isCoreLesson(step) : CORE_TOPICS.includes(step.topic),
 );
 
 /** Returns the id of a step's lesson or explainer. */
@@ -38,7 +39,39 @@ export const idOfStep = (step: PathStep): string => (step.kind === 'practise' ? 
 export const findStep = (kind: string, id: string | undefined): PathStep | undefined =>
   ALL_STEPS.find((step) => step.kind === kind && idOfStep(step) === id);
 
-const isDone = (step: PathStep, progress: PathProgress): boolean => progress[step.kind].has(idOfStep(step));
+/** Returns the core topic whose check ends with this lesson. */
+export const topicCheckedBy = (lessonId: string): string | undefined => CORE_TOPICS.find((topic) => checkLessonId(topic) === lessonId);
+
+/** Returns the step to which a lesson belongs: its own, or a check. */
+export const stepOfLesson = (id: string): PathStep | undefined => findStep('practise', id) ?? findStep('check', topicCheckedBy(id));
+
+const isDone = (step: PathStep, progress: PathProgress): boolean =>
+  progress[step.kind].has(idOfStep(step)) || progress.waived?.has(step) === true;
+
+/** The lessons with which these topics were practised up to release 1.5. */
+const FORMER_CORE_LESSONS: Readonly<Partial<Record<string, readonly string[]>>> = {
+  flow: ['first-deployment', 'yaml-and-objects'],
+  services: ['a-name-for-many', 'ports-and-selectors'],
+  labels: ['labels-and-selectors'],
+};
+
+/**
+ * Adds the waived steps: those of a skipped topic, a check that has been taken and missed, which Review brings back, and the new lesson of
+ * a topic that was finished with its former ones.
+ */
+export function withWaivedSteps(progress: PathProgress, skipped: ReadonlySet<string>, answered: ReadonlySet<string>): PathProgress {
+  const { practise, check } = progress;
+
+  function isWaived(step: PathStep): boolean {
+    const { kind, topic = '' } = step;
+    if (skipped.has(topic)) return true;
+    if (kind === 'check') return CORE_TOPICS.includes(topic) ? practise.has(checkLessonId(topic)) : answered.has(topic);
+
+    const former = FORMER_CORE_LESSONS[topic];
+    return isCoreLesson(step) && check.has(topic) && former?.every((id) => practise.has(id)) === true;
+  }
+  return { ...progress, waived: new Set(ALL_STEPS.filter(isWaived)) };
+}
 
 export const isCoreDone = (progress: PathProgress): boolean => CORE_STEPS.every((step) => isDone(step, progress));
 

@@ -32,8 +32,10 @@ import { TaskPlayback } from './playback-rules.ts';
 import { isRefusalToBePredicted, showOpeningPrediction, stopForPrediction } from './predictions.ts';
 import { currentContext, currentRecord, record, records } from './progress.ts';
 import { findUndoneTask, reopenFrom } from './records.ts';
-import { noteFinished } from './review/store.ts';
-import { type LessonState, TASK_START, isInTest, setLessonInAddress, useLesson } from './state.ts';
+import { topicCheckedBy } from './path.ts';
+import { inputWithSiteWords } from './site-words.ts';
+import { noteCheckTask, noteFinished } from './review/store.ts';
+import { type LessonState, TASK_START, isInTest, isOnPath, setLessonInAddress, useLesson } from './state.ts';
 import { storedIds } from './stored-progress.ts';
 import { editClusterAddress } from '#app/state/address.ts';
 import { anchor } from '#app/state/clusters/solved-moments.ts';
@@ -208,7 +210,7 @@ async function prepareCluster(
   const { generation } = useCluster.getState();
   const isOpen = (): boolean => useCluster.getState().generation === generation;
   for (const [index, act] of lesson.before.entries()) {
-    if (isOpen() && (await give(inputOf(act, lesson.files))) && isOpen()) await world.step('quiet');
+    if (isOpen() && (await give(inputWithSiteWords(inputOf(act, lesson.files)))) && isOpen()) await world.step('quiet');
     // The input is missing if it was rejected, or if the user stopped a slow set-up.
     if (isOpen() && useWorld.getState().model.inputs.length <= index) return 'failed';
   }
@@ -229,9 +231,12 @@ export function next(): void {
   if (position < endPosition) void world.seek({ position: endPosition });
   if (!isInTest(useLesson.getState())) storeStanding(lesson.id, 'started');
   if (at + 1 === lesson.tasks.length) {
+    const checkedTopic = isOnPath(useLesson.getState()) ? topicCheckedBy(splitVariantId(lesson.id).baseId) : undefined;
+    if (checkedTopic) noteCheckTask(checkedTopic, lesson, records());
+    else noteFinished(lesson, records());
+
     storeStanding(lesson.id, 'finished');
     storeStanding(lesson.id, standingOfAttempt(lesson, records()));
-    noteFinished(lesson, records());
   }
   goToTask(lesson, at + 1);
   useLesson.setState({ hasJustFinished: at + 1 === lesson.tasks.length });

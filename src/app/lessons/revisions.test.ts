@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { markingDigest } from '#testing/course-rules.ts';
 import { builtInLesson } from './content/built-in.ts';
 import { loadEarlierRevisions } from './content/on-demand.ts';
-import { LESSONS } from './content/index.ts';
+import { CHECK_LESSONS, LESSONS } from './content/index.ts';
 
 const RECORDED = readFileSync(new URL('content/revisions.txt', import.meta.url), 'utf8')
   .trim()
@@ -21,6 +21,6 @@ test('every recorded revision of a lesson is still marked by the same rules', ()
 });
 
 test('the current revision of every lesson is recorded', () => {
-  const lines = LESSONS.map((lesson) => `${lesson.id} ${lesson.revision} ${markingDigest(lesson)}`);
+  const lines = [...LESSONS, ...CHECK_LESSONS].map((lesson) => `${lesson.id} ${lesson.revision} ${markingDigest(lesson)}`);
   expect(lines.filter((line) => !RECORDED.includes(line))).toEqual([]);
 });

@@ -79,10 +79,11 @@ test('an answer of an earlier release counts as reading, and one that skips the 
   expect(await loadCourseProgress()).toMatchObject({ read: new Set(['pause']), checked: new Set(['probes']) });
 });
 
-test('a right answer in the Review checks an explainer, and a later miss does not take that back', async () => {
+test('a right answer to a due card checks an explainer, and a later miss does not take that back', async () => {
   noteExplainerAnswer('pause', false);
   expect((await loadCourseProgress()).checked.size).toBe(0);
 
+  storeCards(storedCards().map((card) => ({ ...card, dueAt: 0 })));
   for (const isPassed of [true, false]) noteReview(storedCards()[0]!, isPassed);
   expect((await loadCourseProgress()).checked).toEqual(new Set(['pause']));
 });

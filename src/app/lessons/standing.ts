@@ -2,7 +2,7 @@
 import type { ClusterInfo } from '#app/state/clusters/cluster.ts';
 import { type LessonStanding, betterStanding, standingOfAttempt, storeStanding, storedStandings } from './attempt-standing.ts';
 import { lessonFor } from './lookup.ts';
-import { explainerIdOf, storedCards } from './review/store.ts';
+import { explainerIdOf, isWholeCheck, storedCards } from './review/store.ts';
 import { listClusters } from './saved-clusters.ts';
 import { isInTest } from './state.ts';
 import { addIds, storedIds } from './stored-progress.ts';
@@ -15,7 +15,7 @@ export interface CourseProgress {
   readonly standings: ReadonlyMap<string, LessonStanding>;
   /** The explainers whose last paragraph the reader has reached. */
   readonly read: ReadonlySet<string>;
-  /** The explainers whose closing question has been answered rightly. */
+  /** The explainers whose check has been passed. */
   readonly checked: ReadonlySet<string>;
   readonly clusters: readonly ClusterInfo[];
 }
@@ -54,7 +54,7 @@ function collectStandings(clusters: readonly ClusterInfo[]): ReadonlyMap<string,
 function collectExplainers(): Pick<CourseProgress, 'read' | 'checked'> {
   const cards = storedCards();
   const read = cards.filter(({ isBeforeReading }) => !isBeforeReading).flatMap((card) => explainerIdOf(card) ?? []);
-  const checked = cards.filter(({ streak }) => streak > 0).flatMap((card) => explainerIdOf(card) ?? []);
+  const checked = cards.filter((card) => isWholeCheck(card) && card.streak > 0).flatMap((card) => explainerIdOf(card) ?? []);
 
   addIds('read', read);
   addIds('checked', checked);

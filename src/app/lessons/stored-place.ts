@@ -1,7 +1,8 @@
 // The learner's place on the path, in the browser's storage. A lesson's place is saved with its cluster instead.
 import { readStored, writeStored } from '#app/state/storage.ts';
 import { storedStandings } from './attempt-standing.ts';
-import { type PathProgress, type PathStep, findStep, idOfStep } from './path.ts';
+import { type PathProgress, type PathStep, findStep, idOfStep, withWaivedSteps } from './path.ts';
+import { explainerIdOf, storedCards } from './review/store.ts';
 import { LAST_STEP_KEY, storedIds } from './stored-progress.ts';
 
 /**
@@ -9,9 +10,15 @@ import { LAST_STEP_KEY, storedIds } from './stored-progress.ts';
  */
 const STOPS_KEY = 'explainers.stops';
 
+/** Completes a learner's ticks with the steps that are waived for them. */
+export function withStoredWaivers(progress: PathProgress): PathProgress {
+  const answered = storedCards().flatMap((card) => explainerIdOf(card) ?? []);
+  return withWaivedSteps(progress, storedIds('skipped'), new Set(answered));
+}
+
 export function storedPathProgress(): PathProgress {
   const finished = [...storedStandings()].flatMap(([id, standing]) => (standing === 'started' ? [] : id));
-  return { read: storedIds('read'), practise: new Set(finished), check: storedIds('checked') };
+  return withStoredWaivers({ read: storedIds('read'), practise: new Set(finished), check: storedIds('checked') });
 }
 
 /** Returns the stop at which an explainer was left, counted from 1. */

@@ -9,6 +9,11 @@ const KEYS = {
   alone: 'lessons.alone',
   read: 'explainers.read',
   checked: 'explainers.checked',
+  /** The two halves of a core topic's check, each done without help. Both together make it `checked`. */
+  reasoned: 'checks.reasoned',
+  solved: 'checks.solved',
+  /** The topics that the learner already knows. */
+  skipped: 'explainers.skipped',
 } as const;
 
 /** The key of the explainer or the check that was last opened on the path. */

@@ -8,6 +8,7 @@ import { openBoard, useBoard } from './board.ts';
 import { type DemoState, type PictureSteps, hasSetUp, useDemo } from './demo.ts';
 import { openScheduling, showPictureStep, useScheduling } from './scheduling.ts';
 import { playSequence } from './sequence.ts';
+import { useShown } from './shown.ts';
 import { useWorld } from './store.ts';
 import { chooseHop, showNetworkPicture, showView, useViews } from './views.ts';
 
@@ -40,13 +41,16 @@ function chosenStep(steps: PictureSteps | undefined): number | undefined {
 function shownStop(): ShownStop {
   const { stop, demo, scene, isDriving, isTryingKnobs } = useDemo.getState();
   const playhead = useWorld.getState();
-  const { model, playing, frame: atPlayhead } = playhead;
+  const { model, playing } = playhead;
+  const { frame: atPlayhead, model: shown } = useShown.getState();
   if (stop && isTryingKnobs) {
     return { stop, step: 0, hasStepsLeft: false, closed: undefined, isAsking: false, isBetween: false, frame: atPlayhead };
   }
 
   const isAfterSetUp = stop?.index === START.index && hasSetUp(demo);
-  if (!stop || demo.prepared || isDriving || stop.position !== model.position) {
+  // The worker may be at the stop already, while the picture is still on its way there.
+  const isOnItsWay = shown.position < model.position;
+  if (!stop || demo.prepared || isDriving || stop.position !== model.position || isOnItsWay) {
     const isAsking = isDriving && (isAfterSetUp || stop?.phase === 'question');
     const isPassedOver = scene?.plays?.includes(atPlayhead?.caption.code ?? '') === false;
     const isBetween = isDriving && stop !== undefined && (isPassedOver || isBetweenStops(playhead, playing, stop.position));
@@ -75,7 +79,7 @@ function refresh(): void {
   if (!shallow(next, useShownStop.getState())) useShownStop.setState(next);
 }
 
-for (const store of [useDemo, useWorld, useScheduling, useBoard, useViews]) store.subscribe(refresh);
+for (const store of [useDemo, useShown, useScheduling, useBoard, useViews]) store.subscribe(refresh);
 
 /** Shows one step of a picture, also if its view has yet to load. */
 export function showStep(steps: PictureSteps, step: number): void {

@@ -15,7 +15,11 @@ export interface ClosingProblem {
 }
 
 /** The scheduling decision, packet's path or moves on the board that the clicker steps through. */
-export type PictureSteps = { readonly count: number } & (
+export type PictureSteps = {
+  readonly count: number;
+  /** The clicker begins with this step, because an earlier chapter has walked through those before it. */
+  readonly first?: number;
+} & (
   | { readonly of: 'decision' | 'path'; readonly id: number; readonly pod?: string }
   /** `moves` has the last move of each step. */
   | { readonly of: 'board'; readonly moves: readonly number[]; readonly workload: string }

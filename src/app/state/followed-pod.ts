@@ -26,16 +26,16 @@ export function followPod(key: string): void {
 }
 
 export function openPod(key: string): void {
-  const isInStory = useWorld.getState().story?.step.opensNode && useWorld.getState().story?.step.pods?.includes(key);
+  const isInStory = useWorld.getState().story?.opensNode && useWorld.getState().story?.pods?.includes(key);
   usePodChoice.setState({ chosen: key, node: isInStory ? 'story' : 'open' });
 }
 
 export function closePod(): void {
-  usePodChoice.setState({ node: useWorld.getState().story?.step.opensNode ? 'closed' : 'story' });
+  usePodChoice.setState({ node: useWorld.getState().story?.opensNode ? 'closed' : 'story' });
 }
 
 function followedKey({ story }: WorldState, { chosen, node }: PodChoice): string | undefined {
-  const pods = story?.step.pods ?? [];
+  const pods = story?.pods ?? [];
   return chosen && (node === 'open' || pods.includes(chosen)) ? chosen : pods[0];
 }
 
@@ -47,7 +47,7 @@ export function useFollowedPod(): string | undefined {
 
 function openPodOf(state: WorldState, choice: PodChoice): PodSummary | undefined {
   const isReadable = !state.playing || state.pace.speed <= MAX_OPEN_SPEED;
-  const isOpen = choice.node === 'story' ? state.story?.step.opensNode && isReadable : choice.node === 'open';
+  const isOpen = choice.node === 'story' ? state.story?.opensNode && isReadable : choice.node === 'open';
   const pod = isOpen ? state.model.pods.get(followedKey(state, choice)?.slice('pods/'.length) ?? '') : undefined;
   return pod?.node ? pod : undefined;
 }

@@ -1,27 +1,27 @@
 // Playing, stepping and seeking, at the chosen level of detail.
 //
-// A story step lasts as long as its caption takes to read. Steps of equal length would be either too fast or too tedious.
+// A story step lasts as long as its motion, which leaves time to read its caption.
 import i18next from 'i18next';
-import type { Granularity, StoryFrame, StoryMove, Update } from '#protocol/index.ts';
+import type { Granularity, StoryFrame, StoryMove, StoryStep, Update } from '#protocol/index.ts';
 import { isAutoscaled, restHorizonUs } from '#protocol/idle.ts';
 import { captionParts, readingMs } from '#app/scenes/story/caption.ts';
 import { CaptionPacer } from '#app/scenes/caption-pacer.ts';
 import type { CaptionWeight } from '#app/scenes/caption-pacer.ts';
+import type { Pacing } from '#app/scenes/motion/pacing.ts';
+import { hurryClock, pauseClock, runClock, setClockSpeed, useClock, whenClockRests } from './clock.ts';
+import { interruptedStep, playStep, prepareEpisode } from './motion.ts';
 import { rememberLevel } from './level.ts';
 import type { Level } from './level.ts';
 import { Player, beatMs } from './player.ts';
 import type { Pace, StepResult, Verdict } from './player.ts';
 import { writeStored } from './storage.ts';
 import { PACE, STEP_SHOW_MS, hooks, run, commitUpdate, useWorld, worker } from './world.ts';
-import type { ShownStep, WorldState } from './world.ts';
+import type { WorldState } from './world.ts';
 import { keepWhileReading } from './suspended-work.ts';
 
 const STEP_HORIZON_US = 600_000_000;
-/** The travel time of one wave of arrows, and the maximum fraction of a step's duration that all waves may take. */
-const WAVE_MS = 700;
-const TRAVEL_SHARE = 0.7;
-/** The time in which an object passes the API server's stages. */
-const API_STAGES_MS = 1_800;
+/** Above this speed nobody can follow a motion, so none is prepared. */
+const FASTEST_PREPARED = 8;
 
 export const captionPacer = new CaptionPacer();
 
@@ -38,28 +38,55 @@ function showMessageUpdate(update: Update, { isTold, beats }: CaptionWeight = { 
   return { quiet: update.quiet, beats: update.beatCount > 0 ? beats : 0 };
 }
 
-/** @param durationMs how long the step is on screen; 0 while paused */
-function shownStepOf({ step, result }: StoryFrame, durationMs: number, animate: boolean): ShownStep | undefined {
-  if (result || !isStory()) return undefined;
-  const fullMs = step.submission && step.submission.state !== 'sent' ? API_STAGES_MS : step.waves.length * WAVE_MS;
-  const travelMs = animate ? Math.min(fullMs, durationMs > 0 ? durationMs * TRAVEL_SHARE : Infinity) : 0;
-  return { step, startedMs: performance.now(), travelMs, durationMs };
+const shownStepOf = ({ step, result }: StoryFrame): StoryStep | undefined => (result || !isStory() ? undefined : step);
+
+/** Returns the pacing of a story whose captions are read. */
+export function captionPacing(): Pacing {
+  const dwellsOn = goal?.plays;
+  // A chapter that names no step has no captions.
+  return dwellsOn?.length === 0 ? {} : { dwellsOn, readingMs: ({ caption }) => readingMs(captionParts(caption, i18next)) };
 }
 
 /** The next step only announces a line typed into a shell. Its echo and output come after that step, so it is not held for reading. */
 let isTypedLineNext = false;
 
+/** The rest of a step that the user has paused in, or dragged the handle into. */
+function playInterruptedStep(speed: number): StepResult | undefined {
+  const step = interruptedStep();
+  if (!step) return undefined;
+
+  const leftMs = step.endMs - (useClock.getState().timeMs ?? 0);
+  void runClock(step.endMs, speed);
+  return { quiet: isAtOutcome(), beats: leftMs / beatMs(1) };
+}
+
+/** A pause just after a command still shows its first step, unless the user has done something else meanwhile. */
+function isPausedBeforeFirstStep(modelAtPlay: WorldState['model']): boolean {
+  const { model, frame, busy } = useWorld.getState();
+  const isUnmoved = model.inputs === modelAtPlay.inputs && model.position === modelAtPlay.position;
+  const isUntold = frame === undefined || frame.inputIndex < model.inputs.length - 1;
+  return isUnmoved && isUntold && !busy && !isSkipping();
+}
+
 async function playStoryStep(): Promise<StepResult> {
+  const { speed } = currentPace();
+  const rest = playInterruptedStep(speed);
+  if (rest) return rest;
+
   const isTypedLine = isTypedLineNext;
+  const pacing = captionPacing();
   isTypedLineNext = false;
-  const update = await worker().update({ type: 'story', move: 'next', playing: true });
-  const frame = update.story;
-  const isPassedOver = frame !== undefined && goal?.plays?.includes(frame.caption.code) === false;
-  const beats = frame && !isTypedLine && !isPassedOver ? readingMs(captionParts(frame.caption, i18next)) / beatMs(1) : 0;
-  const { playing, pace } = useWorld.getState();
-  const shown = frame && !isPassedOver ? shownStepOf(frame, playing ? beats * beatMs(pace.speed) : 0, true) : undefined;
-  commitUpdate(update, 0, false, shown);
-  return { quiet: update.quiet, beats };
+  const { model: unprepared } = useWorld.getState();
+  if (!isTypedLine && speed <= FASTEST_PREPARED) await prepareEpisode('next', pacing);
+  if (!player.isPlaying && !isPausedBeforeFirstStep(unprepared)) return { quiet: false, beats: 0 };
+
+  const update = await worker().update({ type: 'story', move: 'next', playing: player.isPlaying });
+  const { story: frame, quiet } = update;
+  const before = useWorld.getState().model;
+  commitUpdate(update, 0, false, frame && shownStepOf(frame));
+
+  const lengthMs = frame && !isTypedLine && isStory() ? playStep(frame, before, pacing, currentPace().speed) : 0;
+  return { quiet, beats: lengthMs / beatMs(1) };
 }
 
 /** Takes a story step without showing it. Fast playback does this in a lesson, which must see each step to hold at the right one. */
@@ -73,7 +100,7 @@ async function passStoryStep(): Promise<StepResult> {
 interface PlaybackGoal {
   readonly isReached: () => boolean;
   readonly settle: (isReached: boolean) => void;
-  /** If set, only the story steps with these caption codes stay on screen. */
+  /** If set, only the story steps with these caption codes are dwelt on. */
   readonly plays: readonly string[] | undefined;
 }
 
@@ -142,6 +169,18 @@ function currentPace(): Pace {
   return goal ? { ...pace, speed: Math.min(pace.speed, MAX_GOAL_SPEED) } : pace;
 }
 
+/** Calls back after a time, but not before the clock has ended its motion, unless the tab is hidden and so gets no frames. */
+function afterMotion(callback: () => void, ms: number): () => void {
+  let isCancelled = false;
+  const goOn = (): void => void (isCancelled || callback());
+  const timer = setTimeout(() => (document.hidden ? goOn() : void whenClockRests().then(goOn)), ms);
+
+  return () => {
+    isCancelled = true;
+    clearTimeout(timer);
+  };
+}
+
 export const player = new Player(
   {
     async step(horizonUs) {
@@ -157,10 +196,8 @@ export const player = new Player(
     finish: playToOutcome,
     isStory,
     schedule(callback, ms) {
-      if (ms > 0) {
-        const timer = setTimeout(callback, ms);
-        return () => clearTimeout(timer);
-      }
+      if (ms > 0) return afterMotion(callback, ms);
+
       const frame = requestAnimationFrame(callback);
       return () => cancelAnimationFrame(frame);
     },
@@ -173,14 +210,13 @@ export const player = new Player(
     onPlaying(playing, stopped) {
       if (playing) return useWorld.setState({ playing, held: false });
       dropGoal();
-      // When playback stops, caption the message at the playhead and freeze any countdown.
-      useWorld.setState(({ passing, flight, model, story }) => ({
+      // When playback stops, caption the message at the playhead.
+      useWorld.setState(({ passing, flight, model }) => ({
         playing,
         stopped,
         flight: passing ?? flight,
         passing: undefined,
         told: model.narration,
-        story: story && { ...story, durationMs: 0 },
       }));
       if (stopped === 'quiet' ? !useWorld.getState().frame : stopped === 'asked' && isStory()) describePlayhead();
     },
@@ -214,7 +250,7 @@ function describePlayhead(): void {
     .then(({ frame, position, isAheadOfStory }) => {
       const state = useWorld.getState();
       if (state.playing || state.frame || state.model.position !== position || !frame) return;
-      if (isStory() || frame.result) useWorld.setState({ frame, story: shownStepOf(frame, 0, false), flight: undefined });
+      if (isStory() || frame.result) useWorld.setState({ frame, story: shownStepOf(frame), flight: undefined });
       if (isStory() && isAheadOfStory) showState('told');
     })
     // Ignore the error, because the next command reports a dead worker.
@@ -276,8 +312,30 @@ function moveStory(move: StoryMove): Promise<boolean> {
   return run(
     () => worker().update({ type: 'story', move, playing: false }),
     0,
-    ({ story }) => story && shownStepOf(story, 0, move === 'next'),
+    ({ story }) => story && shownStepOf(story),
   );
+}
+
+/** Plays one story step, and stays at its end. A step that has stopped in its middle is first finished quickly. */
+async function stepStory(): Promise<void> {
+  const { speed } = currentPace();
+  if (playInterruptedStep(speed)) {
+    hurryClock();
+    await whenClockRests();
+  }
+
+  const pacing = captionPacing();
+  let before = useWorld.getState().model;
+  const move = async (): Promise<Update> => {
+    if (speed <= FASTEST_PREPARED) await prepareEpisode('next', pacing);
+    const update = await worker().update({ type: 'story', move: 'next', playing: false });
+    before = useWorld.getState().model;
+    return update;
+  };
+
+  const hasMoved = await run(move, 0, ({ story }) => story && shownStepOf(story));
+  const { frame } = useWorld.getState();
+  if (hasMoved && frame && isStory()) playStep(frame, before, pacing, speed);
 }
 
 function setLevel(level: Level): void {
@@ -297,7 +355,7 @@ export const playback = {
     pauseForInteraction();
     // After running until idle, no messages are animated.
     await (granularity === 'story'
-      ? moveStory('next')
+      ? stepStory()
       : run(
           () => worker().update({ type: 'step', granularity, background: false, horizonUs: STEP_HORIZON_US }),
           granularity === 'quiet' ? 0 : STEP_SHOW_MS,
@@ -322,6 +380,7 @@ export const playback = {
 
     const wasUnderWay = player.isPlaying && !isAtOutcome();
     pauseForInteraction();
+    hurryClock();
     const mine = (skipping = Symbol('skip'));
     // The step that playback has already asked for may be the outcome. A move from there would skip idle time instead.
     if (wasUnderWay)
@@ -378,6 +437,10 @@ export const playback = {
       playback.play();
     });
   },
+  /** Goes to the end of the next story step without playing it. */
+  async passStep(): Promise<void> {
+    await moveStory('next');
+  },
   /** At the Story level, goes to the end of the step that the playhead is in. */
   async snapToStep(): Promise<void> {
     if (isStory()) await moveStory('snap');
@@ -404,14 +467,17 @@ export const playback = {
   },
   toggle(): void {
     const state = useWorld.getState();
-    if (player.isPlaying || isClockRunning(state)) pauseForInteraction();
-    else if (isAtOutcome() && isClockRunning({ ...state, held: false })) useWorld.setState({ held: false });
+    if (player.isPlaying || isClockRunning(state) || useClock.getState().isRunning) {
+      pauseForInteraction();
+      pauseClock();
+    } else if (isAtOutcome() && isClockRunning({ ...state, held: false })) useWorld.setState({ held: false });
     else playback.play();
   },
   setPace(pace: Pace): void {
     writeStored(PACE, `${pace.mode} ${pace.speed}`, 'tab');
     const isFaster = pace.speed > useWorld.getState().pace.speed;
     useWorld.setState({ pace });
+    if (pace.mode === 'beats') setClockSpeed(pace.speed);
     if (isFaster && isStory()) player.skipWait();
   },
   /** Sets the step size. This leaves the Story level, which has no step sizes. */

@@ -113,6 +113,7 @@ function markOf(value: unknown): readonly ChapterMark[] {
       offset,
       joined: value['joined'] === true || undefined,
       ...(value['read'] === true && { read: true }),
+      ...(value['deeper'] === true && { deeper: true }),
       name: textOf(value['name'], DEMO_LIMITS.name),
       note: textOf(value['note'], DEMO_LIMITS.note),
       question: textOf(value['question'], DEMO_LIMITS.question),

@@ -19,7 +19,7 @@ import type { WorldClient } from './worker-client.ts';
 import { type WorldState, hooks, ownWorker, run, commitUpdate, useWorld, worker } from './world.ts';
 
 export { useWorld } from './world.ts';
-export type { Flight, ReplayProblem, ShownStep, WorldState } from './world.ts';
+export type { Flight, ReplayProblem, WorldState } from './world.ts';
 
 const PLAYHEAD_DELAY_MS = 700;
 let playheadTimer: ReturnType<typeof setTimeout> | undefined;

@@ -26,7 +26,7 @@ function litPath(): TierPath {
   const visited = useVisitPath.getState().path;
   const ofOutcome = frame?.step.path;
   if (ofOutcome) return ofOutcome.isOfVisit && visited !== NO_PATH ? visited : ofOutcome;
-  return (useWorld.getState().story?.step.focus.length ?? 0) > 0 ? NO_PATH : visited;
+  return (useWorld.getState().story?.focus.length ?? 0) > 0 ? NO_PATH : visited;
 }
 
 const useLit = create<TierPath>(litPath);

@@ -25,30 +25,19 @@ import { CommandAbandonedError, WorldClient, WorldFailure } from './worker-clien
 import type { WorkerLike } from './worker-client.ts';
 import { startWorker } from './world-worker.ts';
 
-/** The messages being animated, with the animation's start and duration in wall-clock time. */
+/** The messages being animated, with the length of their beat in wall-clock time. */
 export interface Flight {
   readonly ids: readonly number[];
   readonly count: number;
-  readonly startedMs: number;
   readonly durationMs: number;
+  /** After a jump, they are drawn as already delivered. */
+  readonly isDelivered: boolean;
 }
 
 /** The reason why a saved session is not shown as saved. `failed` means that the replay threw and another session is open instead. */
 export type ReplayProblem =
   | ({ readonly kind: 'diverged' } & Divergence)
   | { readonly kind: 'failed'; readonly session: SavedSession; readonly isLink: boolean };
-
-/** A story step on screen. The model already holds the state at its end. */
-export interface ShownStep {
-  readonly step: StoryStep;
-  /**
-   * The `performance.now()` at the start, and the total travel time of the waves. With 0 ms they are drawn immediately, as after a jump.
-   */
-  readonly startedMs: number;
-  readonly travelMs: number;
-  /** How long the step is on screen while playing. The countdown of a wait runs down in this time. */
-  readonly durationMs: number;
-}
 
 /** A second cluster that is shown in place of the user's own, such as a watched trial. */
 export interface Preview {
@@ -78,7 +67,7 @@ export interface WorldState {
   /** The story step at the playhead has been asked for, so `told` is about to be replaced. */
   readonly isCaptionDue: boolean;
   /** The step on screen at the Story level, which uses it instead of `flight`. Undefined once playback is idle. */
-  readonly story: ShownStep | undefined;
+  readonly story: StoryStep | undefined;
   /** The story step at the playhead, with its caption and rail. At the deeper levels only the outcome is set. */
   readonly frame: StoryFrame | undefined;
   readonly level: Level;
@@ -213,15 +202,17 @@ export const hooks: {
  * Applies an update to the page's state. `showMs` is the duration of the message animation. With `passes`, the messages are animated
  * alongside the captioned ones instead of replacing them.
  */
-export function commitUpdate(update: Update, showMs: number, passes = false, shown?: ShownStep): Update {
+export function commitUpdate(update: Update, showMs: number, passes = false, shown?: StoryStep): Update {
   const { model, marks, flight, told, frame, story } = useWorld.getState();
   if (update.truncateAfter !== undefined) marks.truncate(update.truncateAfter);
   marks.append(update.marks, update.actors);
   shareIdentities(update.pods);
   if (update.workloads) orderIdentities(update.workloads);
-  // After a jump, draw the messages as already delivered.
-  const [startedMs, durationMs] = update.full ? [0, STEP_SHOW_MS] : [performance.now(), showMs];
-  const began = update.beat.length > 0 && durationMs > 0 ? { ids: update.beat, count: update.beatCount, startedMs, durationMs } : undefined;
+  const durationMs = update.full ? STEP_SHOW_MS : showMs;
+  const began =
+    update.beat.length > 0 && durationMs > 0
+      ? { ids: update.beat, count: update.beatCount, durationMs, isDelivered: update.full }
+      : undefined;
   // An external client's request must not interrupt the current animation.
   const isKept = passes || (update.position === model.position && !update.full);
   // A story step stays on screen until the playhead moves.
@@ -245,7 +236,7 @@ export function commitUpdate(update: Update, showMs: number, passes = false, sho
 }
 
 /** Runs one command. Never throws: an error is stored in `failure` and stops playback. */
-export async function run(work: () => Promise<Update>, showMs = 0, shownOf?: (update: Update) => ShownStep | undefined): Promise<boolean> {
+export async function run(work: () => Promise<Update>, showMs = 0, shownOf?: (update: Update) => StoryStep | undefined): Promise<boolean> {
   useWorld.setState({ busy: true });
   try {
     const update = await work();

@@ -30,10 +30,10 @@ function drawnCount({ progress }: ClusterWorkload): string {
 }
 
 /** Lists the tiles with their nodes. */
-function tilesOf({ machines, arriving, opened }: ClusterScene): readonly { readonly tile: Tile; readonly node: string }[] {
+function tilesOf({ machines, waiting, opened }: ClusterScene): readonly { readonly tile: Tile; readonly node: string }[] {
   return [
     ...machines.flatMap(({ name, tiles }) => tiles.map((tile) => ({ tile, node: name }))),
-    ...arriving.map((tile) => ({ tile, node: '' })),
+    ...waiting.map((tile) => ({ tile, node: '' })),
     ...(opened ? [{ tile: opened, node: opened.pod.node }] : []),
   ];
 }

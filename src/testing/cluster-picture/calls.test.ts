@@ -111,7 +111,7 @@ describe('the words of a call', () => {
     const unknown = cluster.call(`${WGET} wbe`);
     expect([legTexts(unknown), unknown.outcome]).toEqual([['client > dns: wbe?'], '✕ it has failed with dnsUnknown']);
     const puzzle = cluster.sceneIn(READING);
-    expect(drawCall(puzzle, layOut(puzzle, READING), false)).toMatchObject({ parts: [], outcome: '✕ failed' });
+    expect(drawCall(puzzle, layOut(puzzle, READING), false)).toMatchObject({ dns: undefined, outcome: '✕ failed' });
 
     const direct = cluster.call(`${WGET} ${ip}:8080`, { 'pod-network': true });
     expect(direct.legs.map(({ to }) => to)).toEqual(['bridges/node-1', 'bridges/node-2', 'pods/default/web']);
@@ -160,14 +160,13 @@ function drawnFacts({ legs, request }: DrawnCall): object {
 }
 
 /** Reads the same facts from the messages. Of the later tiers' connections, a call shows only those that decided its answer. */
-function tracedFacts(messages: readonly Message[], { routers }: ClusterAnswer): object {
+function tracedFacts(messages: readonly Message[]): object {
   const dial = messages.find((each): each is NetDial => each.type === 'net-dial' && each.isTyped);
   const response = messages.findLast((each) => each.type === 'net-dial-response' && each.requestId === dial?.requestId);
   if (!dial || response?.type !== 'net-dial-response') throw new Error('the command has made no call');
 
   const { outcome, addresses, text, waypoints = [] } = response;
-  const proxies = routers.flatMap(({ controllerPods }) => controllerPods);
-  const [server] = waypoints.flatMap((each) => (each.type === 'connection' && each.pod && !proxies.includes(each.pod) ? each.pod : []));
+  const [server] = waypoints.flatMap((each) => (each.type === 'connection' && each.pod ? each.pod : []));
   const connected = messages.flatMap((each) => (each.type === 'net-connect' && each.protocol === 'TCP' ? each.pod : []));
   // A response has only the address that the client chose among those of the name.
   const answer = expect.toSatisfy((drawn: readonly string[]) => (addresses[0] ? drawn.includes(addresses[0]) : drawn.length === 0));
@@ -180,7 +179,7 @@ function tracedFacts(messages: readonly Message[], { routers }: ClusterAnswer): 
   };
 }
 
-test.each(SEEDS)('seed %i: the legs of each call agree with the trace, and keep clear of borders and words', (seed) => {
+test.each(SEEDS)('seed %i: the legs of each call agree with the trace, and keep clear of shapes, words and cables', (seed) => {
   const dice = new Dice(seed, 'calls');
   const app = generateApplication(seed);
   if (dice.oneIn(2)) makeMistake(app, dice);
@@ -199,7 +198,7 @@ test.each(SEEDS)('seed %i: the legs of each call agree with the trace, and keep 
   ];
   for (const line of lines) {
     const call = cluster.call(line);
-    expect(drawnFacts(call)).toEqual(tracedFacts(call.messages, cluster.answer));
+    expect(drawnFacts(call)).toEqual(tracedFacts(call.messages));
   }
   expect(cluster.faults).toEqual([]);
 });

@@ -11,6 +11,7 @@ import type { ApiRequest } from '#sim/wire/api.ts';
 import { type Fact, isFactReport } from '#sim/wire/facts.ts';
 import type { Message } from '#sim/wire/message.ts';
 import { nearestCause } from '#worker/reading/causes.ts';
+import { routeDisagreements } from './route-agreement.ts';
 
 interface Change<T> {
   readonly before: T | undefined;
@@ -139,5 +140,5 @@ export function causeDisagreements(cause: ClusterCause, kernel: Kernel): readonl
     if (!entry || entry.deliverUs > kernel.nowUs) problems.push(`names message ${id}, which has not been delivered`);
     else if (!shows(cause, entry, kernel)) problems.push(`is not shown by its ${entry.body.type}`);
   }
-  return problems.map((problem) => `${JSON.stringify(cause)} ${problem}`);
+  return [...problems.map((problem) => `${JSON.stringify(cause)} ${problem}`), ...routeDisagreements(cause, kernel)];
 }

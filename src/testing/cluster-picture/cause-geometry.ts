@@ -1,91 +1,65 @@
-// Checks the figure, the arrow and the words of a cause against the rest of the Cluster picture.
-import { createInstance } from 'i18next';
-import { ALL_TEXTS } from '#app/i18n/all-texts.ts';
+// Checks the route and the words of a cause against the rest of the Cluster picture.
 import { LANGUAGES, type Language } from '#app/i18n/index.ts';
-import { contains, grown, overlaps, segmentsOf } from '#app/scenes/cluster/cause/boxes.ts';
-import { type PlacedCause, placeCause } from '#app/scenes/cluster/cause/placement.ts';
-import type { WorkloadBoxes } from '#app/scenes/cluster/cause/surroundings.ts';
-import { type CauseText, causeSizes, causeText } from '#app/scenes/cluster/cause/words.ts';
-import { type ClusterLayout, WORKLOAD_GAP_PX, bottomOf } from '#app/scenes/cluster/layout.ts';
-import { Paths } from '#app/scenes/cluster/paths.ts';
+import { contains, grown, overlaps, squareAround } from '#app/scenes/cluster/boxes.ts';
+import { type CauseLeg, type PlacedCause, layOutCause } from '#app/scenes/cluster/cause/layout.ts';
+import { type CauseText, causeText } from '#app/scenes/cluster/cause/words.ts';
+import { obstaclesOf } from '#app/scenes/cluster/label-placement.ts';
+import type { ClusterLayout } from '#app/scenes/cluster/layout.ts';
+import { Router } from '#app/scenes/cluster/router.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
-import type { ClusterText } from '#app/scenes/cluster/tile-words.ts';
 import { wiresOf } from '#app/scenes/cluster/wires.ts';
-import type { Box } from '#app/scenes/diagram/curve.ts';
-import type { ClusterCause } from '#protocol/cluster-cause.ts';
+import type { Point } from '#app/scenes/diagram/curve.ts';
+import type { CauseStop, ClusterCause } from '#protocol/cluster-cause.ts';
+import { type NamedBox, type NamedLine, cardsOf, crossings, lineFaults, textIn, visitorLines } from './geometry.ts';
 
-type NamedBox = readonly [name: string, box: Box];
+/** A line's end lies at most this far from its stop. */
+const REACH_PX = 2;
 
-/** The width of a workload's line with a short name and its usual words. */
-const WORKLOAD_WIDTH_PX = 260;
-/** An arrow's tip lies at most this far from its aim. */
-const TIP_REACH_PX = 8;
+export const textOf = (cause: ClusterCause, language?: Language): CauseText => causeText(cause, textIn(language));
 
-const i18n = createInstance();
-await i18n.init({ resources: ALL_TEXTS, interpolation: { escapeValue: false } });
-
-export function textOf(cause: ClusterCause, language: Language = 'en'): CauseText {
-  return causeText(cause, i18n.getFixedT(language, ['cluster', 'stage']) as ClusterText);
+export function placed(cause: ClusterCause, scene: ClusterScene, layout: ClusterLayout, language?: Language): PlacedCause | undefined {
+  const router = new Router(scene, layout);
+  const obstacles = obstaclesOf({ scene, layout, t: textIn(language) }, wiresOf(scene, layout, router));
+  return layOutCause(cause, textOf(cause, language), { layout, router, obstacles });
 }
 
-/** Stands in for the browser, which gives the workloads' lines their widths. */
-function workloadBoxes({ workloads }: ClusterScene, layout: ClusterLayout): WorkloadBoxes {
-  const { box, columns, lineWidth, lineHeight: height, shown } = layout.workloads;
-  const width = Math.min(lineWidth, WORKLOAD_WIDTH_PX);
-
-  return new Map(
-    workloads.slice(0, shown).map(({ workload }, index) => {
-      const [column, row] = [index % columns, Math.floor(index / columns)];
-      return [workload, { x: box.x + column * (width + WORKLOAD_GAP_PX), y: box.y + row * (height + WORKLOAD_GAP_PX), width, height }];
-    }),
-  );
+function endFaults({ from, to, points }: CauseLeg, layout: ClusterLayout, router: Router): readonly string[] {
+  const isAt = (point: Point | undefined, stop: CauseStop): boolean => {
+    const box = stop.type === 'apiServer' ? layout.controlPlane.homes.apiServer.box : router.boxOf(stop);
+    return point !== undefined && box !== undefined && contains(grown(box, REACH_PX), squareAround(point, 0));
+  };
+  return isAt(points[0], from) && isAt(points.at(-1), to) ? [] : [`the leg from ${from.type} to ${to.type} misses one of its ends`];
 }
 
-export function placed(cause: ClusterCause, scene: ClusterScene, layout: ClusterLayout, text = textOf(cause)): PlacedCause | undefined {
-  const wires = wiresOf(scene, layout, new Paths(scene, layout));
-  return placeCause(cause, causeSizes(cause, text), { scene, layout, wires, workloads: workloadBoxes(scene, layout) });
-}
+function faultsOf({ legs, bubble }: PlacedCause, scene: ClusterScene, layout: ClusterLayout): readonly string[] {
+  const cards = cardsOf(scene, layout);
+  const lines = legs.map(({ from, to, points }): NamedLine => [`the leg from ${from.type} to ${to.type}`, points]);
+  const own: readonly NamedBox[] = bubble ? [['its words', bubble.box]] : [];
+  const cables = legs
+    .filter(({ from, to }) => from.type === 'apiServer' || to.type === 'apiServer')
+    .filter(({ from }) => from.type !== 'pod');
 
-function boxesWithWords(scene: ClusterScene, layout: ClusterLayout): readonly NamedBox[] {
-  const { machines, arriving, bars, doors, sizes } = layout;
   return [
-    ...[...machines.flatMap(({ tiles }) => tiles), ...arriving].map(({ tile, box }): NamedBox => [tile.name, box]),
-    ...machines.flatMap(({ inside }): NamedBox[] => (inside ? [['the opened pod', inside]] : [])),
-    ...machines.map(({ machine, box }): NamedBox => [machine.id, { ...box, y: bottomOf(box) - sizes.plate, height: sizes.plate }]),
-    ...doors.map(({ id, box }): NamedBox => [id, box]),
-    ...bars,
-    ...workloadBoxes(scene, layout),
-  ];
-}
-
-function faultsOf({ aim, points, icon, name, label, detail }: PlacedCause, scene: ClusterScene, layout: ClusterLayout): readonly string[] {
-  const own = Object.entries({ icon, name, label, detail }).flatMap(([part, box]): NamedBox[] => (box ? [[`the ${part}`, box]] : []));
-  const others = boxesWithWords(scene, layout);
-  const isAim = (box: Box): boolean => contains(box, aim.box) && contains(aim.box, box);
-  const crossed = [...own, ...others.filter(([, box]) => !isAim(box))].filter(([, box]) =>
-    segmentsOf(points).some((line) => overlaps(line, box)),
-  );
-
-  const [start, tip] = [points[0], points.at(-1)].map((point) => ({ x: NaN, y: NaN, ...point, width: 0, height: 0 })) as [Box, Box];
-  const picture = { x: 0, y: 0, width: layout.width, height: layout.height };
-  return [
-    ...crossed.map(([other]) => `the arrow runs through ${other}`),
-    ...(contains(grown(icon, TIP_REACH_PX), start) ? [] : ['the arrow does not begin at its figure']),
-    ...(contains(grown(aim.box, TIP_REACH_PX), tip) ? [] : ['the arrow does not reach its aim']),
-    ...own.filter(([, box]) => !contains(picture, box)).map(([part]) => `${part} leaves the picture`),
-    ...own.flatMap(([part, box], index) =>
-      [...own.slice(0, index), ...others].filter(([, other]) => overlaps(box, other)).map(([other]) => `${part} covers ${other}`),
+    ...legs.flatMap((leg) => endFaults(leg, layout, new Router(scene, layout))),
+    ...lineFaults(lines, [...cards, ...own]),
+    ...crossings(
+      visitorLines(scene, layout),
+      cables.map(({ points }) => points),
     ),
+    ...(bubble && !contains(layout.bounds, bubble.box) ? ['its words leave the picture'] : []),
+    ...cards.filter(([, box]) => bubble && overlaps(bubble.box, box)).map(([card]) => `its words cover ${card}`),
   ];
 }
 
-/** Lists the faults of a cause in both languages. One for which the picture has no room has none. */
+/** Lists the faults of a cause in both languages. One for whose words the picture has no room is only a route. */
 export function causeGeometryFaults(cause: ClusterCause, scene: ClusterScene, layout: ClusterLayout): readonly string[] {
   return LANGUAGES.flatMap((language) => {
-    const text = textOf(cause, language);
-    const drawn = placed(cause, scene, layout, text);
-    const untranslated = /\{\{|cause\./.test(text.sentence) ? ['a text is missing'] : [];
-    const faults = [...untranslated, ...(drawn ? faultsOf(drawn, scene, layout) : [])];
-    return faults.map((fault) => `${text.sentence} at ${layout.width}x${layout.height}: ${fault}`);
+    const { sentence } = textOf(cause, language);
+    const drawn = placed(cause, scene, layout, language);
+    const untranslated = /\{\{|cause\./.test(sentence) ? ['a text is missing'] : [];
+
+    // The cards are measured with their English words.
+    const faults = [...untranslated, ...(drawn && language === 'en' ? faultsOf(drawn, scene, layout) : [])];
+    return faults.map((fault) => `${sentence} at ${layout.bounds.width}x${layout.bounds.height}: ${fault}`);
   });
 }

@@ -1,21 +1,19 @@
-// The figure and the arrow that say who acted.
+// The route and the words that say who acted.
 import { expect, test } from 'vitest';
 import { causeChoice } from '#app/scenes/cluster/cause/choice.ts';
-import { contains } from '#app/scenes/cluster/cause/boxes.ts';
-import { bottomOf, layOut } from '#app/scenes/cluster/layout.ts';
-import { type ClusterScene, type Room, clusterScene } from '#app/scenes/cluster/scene.ts';
-import { EMPTY_MODEL, applyUpdate } from '#app/scenes/model.ts';
-import { configOf } from '#app/state/config.ts';
+import { causeText } from '#app/scenes/cluster/cause/words.ts';
+import { contains } from '#app/scenes/cluster/boxes.ts';
+import { layOut } from '#app/scenes/cluster/layout.ts';
+import type { ClusterScene, Room } from '#app/scenes/cluster/scene.ts';
 import { WEBSITE_OPERATOR } from '#lib/catalog/addons/website-operator.ts';
 import type { CauseChoice, ClusterCause } from '#protocol/cluster-cause.ts';
-import type { Reply } from '#protocol/index.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
 import { pod } from '../page-cluster.ts';
-import { PicturedCluster } from '../pictured-cluster.ts';
 import { causeDisagreements } from './cause-agreement.ts';
 import { causeGeometryFaults, placed, textOf } from './cause-geometry.ts';
+import { DrawnCluster, LAPTOP } from './drawn-cluster.ts';
+import { textIn } from './geometry.ts';
 
-const LAPTOP: Room = { width: 955, height: 400 };
 const PROJECTOR: Room = { width: 853, height: 220 };
 const PHONE: Room = { width: 380, height: 400 };
 
@@ -25,28 +23,18 @@ function expectSound(cause: ClusterCause, kernel: Kernel, sceneIn: (room: Room) 
   for (const room of [LAPTOP, PROJECTOR, PHONE]) {
     const scene = sceneIn(room);
     const layout = layOut(scene, room);
-    expect(placed(cause, scene, layout), `${cause.deed.code} at ${room.width}x${room.height}`).toBeDefined();
+    expect(placed(cause, scene, layout)?.bubble, `${cause.deed.code} at ${room.width}x${room.height}`).toBeDefined();
     expect(causeGeometryFaults(cause, scene, layout)).toEqual([]);
   }
 }
 
-class CausedCluster extends PicturedCluster {
-  private model = EMPTY_MODEL;
-
-  constructor(nodes = 2) {
-    super(configOf(nodes));
-    const handle = this.host.handle.bind(this.host);
-    this.host.handle = (command): Reply => {
-      const reply = handle(command);
-      if (reply.type === 'update') this.model = applyUpdate(this.model, reply);
-      return reply;
-    };
-    this.play(5);
+class CausedCluster extends DrawnCluster {
+  constructor() {
+    super(2);
   }
 
-  sceneIn(room: Room, choice: CauseChoice = {}, showsCauses = true): ClusterScene {
-    const answer = this.query({ type: 'cluster', showSystem: false, cause: choice });
-    return clusterScene(this.model, answer, { room, choices: {}, showSystem: false, showsCauses, selected: undefined, slots: new Map() });
+  sceneIn(room: Room, cause: CauseChoice = {}, showsCauses = true): ClusterScene {
+    return this.draw({ room, cause, showsCauses }).scene;
   }
 
   /** Returns the cause in words, once it has agreed with the trace and has found a clean place on each screen. */
@@ -56,7 +44,7 @@ class CausedCluster extends PicturedCluster {
 
     expectSound(cause, this.host['session'].kernel, (room) => this.sceneIn(room, choice));
 
-    const { actor, deed, detail } = textOf(cause);
+    const { actor, deed, detail } = causeText(cause, textIn(), [], false);
     return [actor, deed, detail].filter(Boolean).join(' | ');
   }
 
@@ -88,7 +76,7 @@ test('a story passes from the controller to the scheduler and the kubelet, and r
     'scheduler | picks NODE | the best of 2 that fit',
     'kubelet | pulls nginx:1.27',
     'kubelet | starts nginx',
-    'ReplicaSet controller | creates 2 pods | wanted 2, found 0',
+    'ReplicaSet controller | creates 2 pods',
   ]);
 });
 
@@ -99,7 +87,7 @@ test('a controller replaces and deletes pods, and a stop may ask for another eve
 
   cluster.type(`kubectl delete ${name}`, 10);
   expect(cluster.told()).toBe('ReplicaSet controller | creates a replacement | wanted 3, found 2');
-  expect(cluster.named('delete')).toBe('kubectl | deletes it');
+  expect(cluster.named('delete')).toBe('kubectl | deletes the pod');
   expect(cluster.named('signal', 'web')).toBe('kubelet | asks it to stop: SIGTERM | it has 30 s to end');
   expect(cluster.named('signal', 'other')).toBe(cluster.told());
   expect(cluster.named('none')).toBeUndefined();
@@ -111,7 +99,33 @@ test('a controller replaces and deletes pods, and a stop may ask for another eve
 
   const scene = cluster.sceneIn(LAPTOP);
   const layout = layOut(scene, LAPTOP);
-  expect(bottomOf(placed(scene.cause!, scene, layout)!.icon)).toBeLessThanOrEqual(layout.machines[0]!.box.y);
+  expect(placed(scene.cause!, scene, layout)!.figure).toEqual(layout.controlPlane.homes.controllers.figure);
+});
+
+test('a route passes the API server, and reaches a kubelet only if that has acted', () => {
+  const cluster = new CausedCluster();
+  const routeOf = (kind: string) => cluster.sceneIn(LAPTOP, { named: { kind } }).cause?.route.map(({ type }) => type);
+  cluster.type('kubectl create deployment web --image=nginx:1.27 --replicas=2', 20);
+  expect(routeOf('create')).toEqual(['controllers', 'apiServer', 'scheduler', 'apiServer', 'kubelet']);
+  expect(routeOf('schedule')).toEqual(['scheduler', 'apiServer', 'kubelet']);
+  expect(routeOf('start')).toEqual(['kubelet', 'pod']);
+
+  cluster.type('kubectl delete pod -l app=web', 10);
+  expect(routeOf('delete')).toEqual(['client', 'apiServer', 'kubelet']);
+
+  cluster.input({ type: 'nodeStop', node: 'node-1' });
+  cluster.play(400);
+  expect(routeOf('evict')).toEqual(['controllers', 'apiServer']);
+  expect(cluster.named('evict')).toBe('eviction controller | evicts the pod | after waiting 5 min');
+});
+
+test('a cause goes when the next command begins, also one that only reads', () => {
+  const cluster = new CausedCluster();
+  cluster.type('kubectl create deployment web --image=nginx:1.27', 20);
+  expect(cluster.told()).toBe('ReplicaSet controller | creates a pod');
+
+  cluster.type('kubectl get pods');
+  expect(cluster.told()).toBeUndefined();
 });
 
 test('a kubelet counts failed probes against the threshold, from inside its machine', () => {
@@ -128,8 +142,9 @@ test('a kubelet counts failed probes against the threshold, from inside its mach
   expect(cluster.named('restart')).toBe('kubelet | restarts app | it had been killed');
 
   const scene = cluster.sceneIn(LAPTOP);
-  const { aim, icon } = placed(scene.cause!, scene, layOut(scene, LAPTOP))!;
-  expect(contains(aim.machine!.box, icon)).toBe(true);
+  const layout = layOut(scene, LAPTOP);
+  const { box } = layout.machines.find(({ tiles }) => tiles.length > 0)!;
+  expect(contains(box, placed(scene.cause!, scene, layout)!.figure)).toBe(true);
 });
 
 test('the kernel, the kubelet and the scheduler each answer for their own failure', () => {
@@ -151,7 +166,7 @@ test('the kernel, the kubelet and the scheduler each answer for their own failur
 
   cluster.type('kubectl delete pod huge', 5);
   cluster.apply([behaving('greedy', 'memory=+200Mi/s', {}, { restartPolicy: 'Never' })], 60);
-  expect(cluster.told()).toMatch(/^kubelet \| evicts it \| the node is low on memory$|^Linux kernel \| kills it: node out of memory$/);
+  expect(cluster.told()).toMatch(/^kubelet \| evicts the pod \| the node is low on memory$|^Linux kernel \| kills it: node out of memory$/);
 });
 
 test('a quota refuses a workload’s pod and a bare one', () => {
@@ -184,7 +199,7 @@ test('an operator creates a Deployment, and undoes a change that the user makes 
   }
   const expectCause = (deed: string): void => {
     const cause = cluster.answer.cause!;
-    expect(textOf(cause)).toMatchObject({ actor: 'website-operator', deed, detail: 'as Website blog asks' });
+    expect(textOf(cause)).toMatchObject({ actor: 'Why: website-operator', deed, detail: 'as Website blog asks' });
     expect(causeDisagreements(cause, cluster.host['session'].kernel)).toEqual([]);
   };
   expectCause('creates the Deployment');
@@ -201,7 +216,7 @@ test('Docker restarts a container only while it has its machine', () => {
 
   cluster.input({ type: 'nodeStop', node: 'node-1' });
   cluster.play(60);
-  expect(cluster.told()).toBe('node controller | marks it NotReady | its heartbeats have stopped');
+  expect(cluster.told()).toBe('node controller | marks node-1 NotReady | its heartbeats have stopped');
 });
 
 test('the check against the trace notices a cause that its messages do not show', () => {
@@ -211,5 +226,10 @@ test('the check against the trace notices a cause that its messages do not show'
   const { kernel } = cluster.host['session'];
 
   expect(causeDisagreements({ ...cause, actor: { type: 'controller', name: 'Job' } }, kernel)).toHaveLength(1);
-  expect(causeDisagreements({ ...cause, kind: 'delete' }, kernel)).toHaveLength(1);
+  expect(causeDisagreements({ ...cause, kind: 'delete', route: [] }, kernel)).toHaveLength(1);
+
+  const [controllers, apiServer, scheduler, , kubelet] = cause.route;
+  const otherKubelet = { type: 'kubelet', node: JSON.stringify(kubelet).includes('node-1') ? 'node-2' : 'node-1' } as const;
+  expect(causeDisagreements({ ...cause, route: [scheduler!, kubelet!] }, kernel)).toHaveLength(1);
+  expect(causeDisagreements({ ...cause, route: [controllers!, apiServer!, otherKubelet] }, kernel)).toHaveLength(1);
 });

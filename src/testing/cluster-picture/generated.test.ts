@@ -8,20 +8,23 @@ import type { ClusterAnswer } from '#protocol/cluster.ts';
 import type { DryRunAnswer, UserInput } from '#protocol/index.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import { DiagnosedCluster } from '../diagnosis/cluster.ts';
-import { type Application, Dice, generateApplication, manifestOf } from '../diagnosis/generated-apps.ts';
+import { Dice, generateApplication, manifestOf } from '../diagnosis/generated-apps.ts';
 import { seedsIn } from '../diagnosis/generated-checks.ts';
 import { makeMistake } from '../diagnosis/generated-mistakes.ts';
-import { apply, command } from '../story.ts';
+import { apply } from '../story.ts';
 import { COUNTS_COMMAND, OBJECTS_COMMAND, drawnFacts, livingGhosts, printedFacts } from './agreement.ts';
 import { causeDisagreements } from './cause-agreement.ts';
 import { causeGeometryFaults } from './cause-geometry.ts';
-import { geometryFaults } from './geometry.ts';
+import { pickFault } from './generated-faults.ts';
+import { geometryFaults, homesOf } from './geometry.ts';
 
 /** Seed 30 loses a machine until its pods are evicted. */
 const SEEDS = [process.env['PICTURE_SEEDS'] ?? ['1-2', '30']].flat().flatMap(seedsIn);
 const FAULTS_PER_SEED = 3;
 const LAPTOP: Room = { width: 1000, height: 420 };
 const ROOMS: readonly Room[] = [LAPTOP, { width: 700, height: 300 }, { width: 380, height: 460 }];
+/** The same view with its lanes folded. */
+const WITHOUT_LANES: Room = { width: 1000, height: 640, steadyHeight: 420 };
 
 /** A write reaches kubectl within this time. */
 const SETTLING_US = 50_000;
@@ -78,38 +81,13 @@ class WatchedCluster extends DiagnosedCluster {
   }
 }
 
-function pickFault(cluster: WatchedCluster, { namespace, tiers }: Application, dice: Dice): UserInput {
-  const node = dice.pick([...cluster.model.nodes.keys()]);
-  const pods = [...cluster.model.pods.values()].filter((pod) => pod.namespace === namespace);
-  const scalable = tiers.filter(({ kind }) => kind === 'Deployment' || kind === 'StatefulSet');
-
-  const onPod = (name: string): readonly UserInput[] => [
-    command(`delete pod ${name} -n ${namespace} --wait=false`),
-    command(`label pod ${name} -n ${namespace} --overwrite app=stray`),
-  ];
-  const onWorkload = (name: string): readonly UserInput[] => [
-    command(`scale ${name} -n ${namespace} --replicas=${dice.pick([0, 1, 4, 9])}`),
-    command(`rollout restart ${name} -n ${namespace}`),
-    command(`set image ${name} -n ${namespace} *=nginx:no-such-tag`),
-  ];
-  const visits = tiers.flatMap(({ service }): UserInput[] =>
-    service ? [{ type: 'visitors', kind: 'Service', namespace, name: service.metadata.name ?? '', rate: 1 }] : [],
-  );
-
-  return dice.pick([
-    { type: cluster.model.nodes.get(node)?.up ? 'nodeStop' : 'nodeStart', node },
-    command(`drain ${node} --ignore-daemonsets --delete-emptydir-data --force --timeout=40s`),
-    ...(pods.length > 0 ? onPod(dice.pick(pods).name) : []),
-    ...(scalable.length > 0 ? onWorkload(dice.pick(scalable.map(({ kind, name }) => `${kind.toLowerCase()}/${name}`))) : []),
-    ...visits.slice(0, 1),
-  ]);
-}
-
-test.each(SEEDS)('seed %i: the picture agrees with kubectl and the trace, and its boxes and arrows fit', (seed) => {
+test.each(SEEDS)('seed %i: the picture agrees with kubectl and the trace, its boxes and lines fit, and no actor moves', (seed) => {
   const dice = new Dice(seed, 'picture');
   const app = generateApplication(seed);
   if (dice.oneIn(2)) makeMistake(app, dice);
   const cluster = new WatchedCluster(app.tiers.some(({ ingress }) => ingress) ? 'ingress' : '');
+
+  const firstHomes = new Map(ROOMS.map((room) => [room.width, homesOf(layOut(cluster.sceneIn(room), room))]));
 
   const play = (input: UserInput): void => {
     cluster.submitInput(input);
@@ -121,18 +99,19 @@ test.each(SEEDS)('seed %i: the picture agrees with kubectl and the trace, and it
       const offNodes = new Set([...cluster.model.nodes.values()].filter(({ up }) => !up).map(({ name }) => name));
       expect(drawnFacts(scene, offNodes)).toEqual(printedFacts(objects, counts, offNodes));
       expect(livingGhosts(scene, objects, offNodes)).toEqual([]);
-      expect(ROOMS.flatMap((room) => geometryFaults(layOut(cluster.sceneIn(room), room)))).toEqual([]);
 
       const causes = cluster.causes();
       expect(causes.flatMap((cause) => causeDisagreements(cause, cluster.host['session'].kernel))).toEqual([]);
-      for (const room of ROOMS) {
+      for (const room of [...ROOMS, WITHOUT_LANES]) {
         const inRoom = cluster.sceneIn(room);
         const layout = layOut(inRoom, room);
+        expect(geometryFaults(inRoom, layout, room)).toEqual([]);
+        expect(homesOf(layout)).toEqual(firstHomes.get(room.width));
         expect(causes.flatMap((cause) => causeGeometryFaults(cause, inRoom, layout))).toEqual([]);
       }
     }
   };
 
   play(apply(manifestOf(app)));
-  for (let fault = 0; fault < FAULTS_PER_SEED; fault++) play(pickFault(cluster, app, dice));
+  for (let fault = 0; fault < FAULTS_PER_SEED; fault++) play(pickFault(cluster.model, app, dice));
 });

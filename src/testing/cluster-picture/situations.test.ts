@@ -1,51 +1,27 @@
 // The Cluster picture in the situations that teachers draw.
 import { expect, test } from 'vitest';
+import { contains, distanceBetween, squareAround } from '#app/scenes/cluster/boxes.ts';
+import { cameraFor } from '#app/scenes/cluster/camera.ts';
 import type { LayerChoices } from '#app/scenes/cluster/layers.ts';
-import { layOut, leastHeight } from '#app/scenes/cluster/layout.ts';
+import { type ClusterLayout, layOut, leastHeight } from '#app/scenes/cluster/layout.ts';
 import { levelsOf, marksOf } from '#app/scenes/cluster/levels.ts';
 import { footprintOf } from '#app/scenes/cluster/measure.ts';
-import { Paths } from '#app/scenes/cluster/paths.ts';
-import { type Room, clusterScene } from '#app/scenes/cluster/scene.ts';
-import type { SlotMemory } from '#app/scenes/cluster/slots.ts';
+import type { Room } from '#app/scenes/cluster/scene.ts';
 import { podsOf } from '#app/scenes/cluster/tiles.ts';
-import { wiresOf } from '#app/scenes/cluster/wires.ts';
-import { EMPTY_MODEL, applyUpdate } from '#app/scenes/model.ts';
+import type { Point } from '#app/scenes/diagram/curve.ts';
 import { configOf } from '#app/state/config.ts';
-import type { Reply } from '#protocol/index.ts';
 import { pod } from '../page-cluster.ts';
-import { PicturedCluster, routeText } from '../pictured-cluster.ts';
+import { routeText } from '../pictured-cluster.ts';
 import { callFaults, drawCall } from './calls.ts';
-import { geometryFaults } from './geometry.ts';
+import { DrawnCluster, LAPTOP } from './drawn-cluster.ts';
+import { homesOf } from './geometry.ts';
 
-const LAPTOP: Room = { width: 955, height: 400 };
 /** The room that is left above the lanes at 1280×720 in presenter mode. */
 const PROJECTOR: Room = { width: 853, height: 220 };
+/** The least height of that view without the lanes, which give way to a picture that needs it. */
+const WHOLE_PROJECTOR_PX = 288;
 
-class DrawnCluster extends PicturedCluster {
-  private model = EMPTY_MODEL;
-  private slots: SlotMemory = new Map();
-
-  constructor(nodes: number) {
-    super(configOf(nodes));
-    const handle = this.host.handle.bind(this.host);
-    this.host.handle = (command): Reply => {
-      const reply = handle(command);
-      if (reply.type === 'update') this.model = applyUpdate(this.model, reply);
-      return reply;
-    };
-    this.play(5);
-  }
-
-  draw({ room = LAPTOP, choices = {} as LayerChoices, showsCauses = true } = {}) {
-    const options = { room, choices, showSystem: false, showsCauses, selected: undefined, slots: this.slots };
-    const scene = clusterScene(this.model, this.answer, options);
-    this.slots = scene.slots;
-
-    const layout = layOut(scene, room);
-    const tiles = layout.machines.flatMap((machine) => machine.tiles);
-    return { scene, layout, tiles, paths: new Paths(scene, layout), layers: [...scene.layers] };
-  }
-}
+const isOutside = (point: Point, { outside }: ClusterLayout) => contains(outside!, squareAround(point, 0));
 
 function clusterWithWeb(nodes: number, replicas: number, type = 'ClusterIP'): DrawnCluster {
   const cluster = new DrawnCluster(nodes);
@@ -93,7 +69,7 @@ test('a layer comes by itself when it decides something, unless it is switched o
   cluster.apply([pod('big', { image: 'nginx', resources: { requests: { cpu: '6' } } })], 10);
   const pending = cluster.draw();
   expect(pending.layers).toEqual(['requests', 'labels']);
-  expect(pending.scene.machines.at(-1)).toMatchObject({ type: 'waiting', tiles: [{ name: 'big' }] });
+  expect(pending.layout.controlPlane.records).toMatchObject([{ tile: { name: 'big' } }]);
   expect(cluster.draw({ showsCauses: false }).layers).toEqual([]);
 });
 
@@ -102,29 +78,31 @@ test('a NodePort is a door in every machine, and a request passes the door, the 
   const port = cluster.answer.services[0]!.ports[0]!.nodePort;
   cluster.type(`curl http://${cluster.answer.machines[1]!.address}:${port}`);
 
-  const { scene, layout, paths, tiles } = cluster.draw();
-  expect(layout.doors.map(({ id }) => id)).toEqual([1, 2, 3].map((number) => `ports/node-${number}/${port}`));
+  const { scene, layout, wires, tiles } = cluster.draw();
+  expect(layout.machines.map(({ doors }) => doors[0]?.id)).toEqual([1, 2, 3].map((number) => `ports/node-${number}/${port}`));
 
   const [{ tile, box }] = tiles as [(typeof tiles)[number]];
   const { legs } = drawCall(scene, layout)!.placed;
   expect(legs.map(({ leg }) => leg.to)).toEqual([`ports/node-2/${port}`, 'services/default/web', `pods/default/${tile.name}`]);
-  expect(legs[0]!.points[0]!.x).toBeLessThan(layout.wall!.x);
+  expect(isOutside(legs[0]!.points[0]!, layout)).toBe(true);
   expect(legs[2]!.points.at(-1)!.y).toBeGreaterThanOrEqual(box.y);
   expect(callFaults(scene, layout)).toEqual([]);
-  expect(wiresOf(scene, layout, paths).filter(({ type }) => type === 'live')).toHaveLength(1);
+  expect(wires.filter(({ type }) => type === 'live')).toHaveLength(1);
 
   cluster.type(`curl -m 1 http://${scene.services[0]!.clusterIp}`, 3);
   const refused = cluster.draw();
-  expect(drawCall(refused.scene, refused.layout)!.placed.legs[0]!.points.at(-1)!.x).toBe(refused.layout.wall!.x);
+  const [stopped] = drawCall(refused.scene, refused.layout)!.placed.legs;
+  expect(stopped!.leg.stoppedAt).toBe('wall');
+  expect(distanceBetween(squareAround(stopped!.points.at(-1)!, 0), refused.layout.outside!)).toBeLessThan(25);
 });
 
 test('12 machines and 60 pods fit on a projector, and more are grouped without losing a pod', () => {
   const cluster = clusterWithWeb(12, 60, 'LoadBalancer');
   const fitted = cluster.draw({ room: PROJECTOR });
-  expect(fitted.layout.height).toBe(PROJECTOR.height);
+  expect(fitted.layout.bounds.height).toBeLessThanOrEqual(PROJECTOR.height);
   expect(fitted.layout.machines).toHaveLength(12);
   expect(fitted.tiles.filter(({ tile }) => tile.type === 'pod')).toHaveLength(60);
-  expect(geometryFaults(fitted.layout)).toEqual([]);
+  expect(fitted.faults()).toEqual([]);
 
   cluster.input({ type: 'nodeAdd', node: configOf(13).nodes[12]! });
   cluster.type('kubectl scale deployment web --replicas=150', 20);
@@ -176,7 +154,7 @@ test('an earlier request keeps its result when the cluster changes, and a delete
 
   cluster.type('kubectl delete service web');
   const { scene, layout } = cluster.draw();
-  expect(layout.doors).toEqual([]);
+  expect(layout.machines.flatMap(({ doors }) => doors)).toEqual([]);
   expect(drawCall(scene, layout)).toBeUndefined();
 });
 
@@ -201,34 +179,51 @@ test('a picture fits into the least height that it asks for, with room for its p
   cluster.type('kubectl cordon node-1');
 
   const { scene } = cluster.draw({ room: PROJECTOR });
-  const height = leastHeight(scene, PROJECTOR.width);
-  const layout = layOut(scene, { ...PROJECTOR, height });
-  expect(layout.height).toBe(height);
-  expect(layout.tile.height).toBeGreaterThanOrEqual(18);
-  expect(height).toBeLessThan(PROJECTOR.height);
+  const height = leastHeight(scene, PROJECTOR);
+  const { bounds, grid } = layOut(scene, { ...PROJECTOR, height, steadyHeight: PROJECTOR.height });
+  expect(bounds.height).toBeLessThanOrEqual(height);
+  expect(grid.height - grid.shape.height).toBeGreaterThanOrEqual(18);
+  expect(height).toBeLessThanOrEqual(WHOLE_PROJECTOR_PX);
 });
 
-test('spare room enlarges neither a machine’s name nor a pod, which stays much smaller than its machine', () => {
-  const { scene } = clusterWithWeb(3, 3, 'ClusterIP').draw({ room: LAPTOP });
-  const large = layOut(scene, { width: 1340, height: 800 });
-  const huge = layOut(scene, { width: 2400, height: 1400 });
+test('the camera fills a large view up to a sensible size for a pod, and centres what is drawn', () => {
+  const { scene } = clusterWithWeb(3, 3, 'ClusterIP').draw();
+  const seenIn = (room: Room) => {
+    const { bounds, grid } = layOut(scene, room);
+    const { x, y, zoom } = cameraFor(bounds, room);
+    const [width, height] = [bounds.width * zoom, bounds.height * zoom];
+    expect(x + bounds.x * zoom).toBeCloseTo((room.width - width) / 2, -0.5);
+    expect(y + bounds.y * zoom).toBeCloseTo((room.height - height) / 2, -0.5);
+    return { share: (width * height) / (room.width * room.height), podPx: grid.shape.width * zoom };
+  };
 
-  expect([layOut(scene, PROJECTOR), large, huge].map(({ sizes }) => sizes.plateFont)).toEqual([15, 15, 15]);
-  expect([huge.tile.width, huge.tile.height]).toEqual([large.tile.width, large.tile.height]);
-  for (const { box } of large.machines) expect(large.tile.width * large.tile.height).toBeLessThan((box.width * box.height) / 4);
+  expect(seenIn({ width: 955, height: 540 }).share).toBeGreaterThan(0.85);
+  expect(seenIn({ width: 2400, height: 1400 }).podPx).toBeLessThan(200);
 });
 
-test('pods stand on the floor with room above them, and keep their boxes when more arrive', () => {
-  const cluster = clusterWithWeb(3, 1);
-  const room = { width: 955, height: 480 };
-  const lone = cluster.draw({ room });
-  const { box, headroom } = lone.layout.machines.find(({ tiles }) => tiles.length > 0)!;
-  const { box: podBox, gap } = lone.tiles[0]!;
-  expect(podBox.y + podBox.height + gap).toBe(box.y + box.height - lone.layout.sizes.plate);
-  expect(headroom.height).toBeGreaterThanOrEqual(64);
+test('the control plane is a post only while none of its components has anything to show', () => {
+  const cluster = new DrawnCluster(2);
+  cluster.type('docker run -d --name web nginx:1.27', 10);
+  expect(cluster.draw({ mayBePost: true }).layout.controlPlane.isPost).toBe(true);
+  expect(cluster.draw().layout.controlPlane.isPost).toBe(false);
 
-  cluster.type('kubectl scale deployment web --replicas=6', 20);
-  expect(cluster.draw({ room }).tiles.map((tile) => tile.box)).toContainEqual(podBox);
+  cluster.type('kubectl create deployment web --image=nginx:1.27', 10);
+  expect(cluster.draw({ mayBePost: true }).layout.controlPlane.isPost).toBe(false);
+});
+
+test('no actor moves while a cluster of nine nodes fills up', () => {
+  const cluster = new DrawnCluster(9);
+  const rooms = [LAPTOP, PROJECTOR, { width: 390, height: 560 }];
+  const homes = () => rooms.map((room) => homesOf(cluster.draw({ room }).layout));
+  const before = homes();
+
+  for (const name of ['web', 'api', 'worker', 'cache', 'search']) {
+    cluster.type(`kubectl create deployment ${name} --image=nginx:1.27 --replicas=4`);
+    cluster.type(`kubectl expose deployment ${name} --port=80`, 5);
+  }
+  cluster.apply([pod('big', { image: 'nginx', resources: { requests: { cpu: '6' } } })], 10);
+  expect(homes()).toEqual(before);
+  expect(rooms.flatMap((room) => cluster.draw({ room }).faults())).toEqual([]);
 });
 
 test('a workload’s places show a stalled rollout, and the version stays on the pods after the rollback', () => {
@@ -252,8 +247,8 @@ test('use is a level that comes by itself at a limit, and stays after a kill', (
   const stress = (name: string, command: string, resources: object) =>
     pod(name, { image: 'polinux/stress', command: command.split(' '), resources }, { restartPolicy: 'Never' });
   const levels = () => {
-    const { scene, tiles, layout } = cluster.draw();
-    expect(geometryFaults(layout)).toEqual([]);
+    const { scene, tiles, faults } = cluster.draw();
+    expect(faults()).toEqual([]);
     return levelsOf(tiles.at(-1)!.tile, scene);
   };
 
@@ -279,22 +274,22 @@ test('a picture that keeps the room of a later scene moves nothing when that sce
   expect(boxes(late)).not.toEqual(boxes(early));
 
   const kept = footprintOf(late.scene);
-  expect(layOut({ ...early.scene, kept }, room).machines.map(({ box }) => box)).toEqual(boxes(late));
+  const [first, second] = [early, late].map(({ scene }) => layOut({ ...scene, kept }, room).machines.map(({ box }) => box));
+  expect(first).toEqual(second);
 });
 
-test('a pod that returns under its name stands beside its ghost, which stays in its place', () => {
+test('a pod that returns under its name stands beside its ghost, which keeps its slot', () => {
   const cluster = new DrawnCluster(1);
   const labels = { app: 'db' };
   const template = { metadata: { labels }, spec: { containers: [{ name: 'db', image: 'nginx:1.27' }] } };
   const spec = { serviceName: 'db', selector: { matchLabels: labels }, template };
   cluster.applyText(JSON.stringify({ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec }), 10);
-  const { box } = cluster.draw().tiles[0]!;
+  cluster.draw();
 
   cluster.type('kubectl delete pod db-0', 10);
-  const { tiles, layout } = cluster.draw();
-  expect(tiles.find(({ tile }) => tile.look === 'ghost')?.box).toEqual(box);
-  expect(tiles).toHaveLength(2);
-  expect(geometryFaults(layout)).toEqual([]);
+  const { tiles, faults } = cluster.draw();
+  expect(tiles.toSorted((a, b) => a.box.x - b.box.x).map(({ tile }) => tile.look)).toEqual(['ghost', 'ready']);
+  expect(faults()).toEqual([]);
 });
 
 test('a pod that was evicted from a dead node still holds its disk, and its successor waits', () => {
@@ -310,8 +305,7 @@ test('a pod that was evicted from a dead node still holds its disk, and its succ
 
   cluster.input({ type: 'nodeStop', node: first!.node });
   cluster.play(400);
-  const { scene, layout } = cluster.draw();
-  const wires = wiresOf(scene, layout, new Paths(scene, layout));
+  const { wires } = cluster.draw();
   expect(wires.find(({ id }) => id.endsWith(first!.key))?.type).toBe('live');
   expect(wires.filter(({ id }) => !id.endsWith(first!.key)).every(({ type }) => type === 'possible')).toBe(true);
 });

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { SavedSession } from '#protocol/index.ts';
 import { parseEarlierSheet } from '#app/sheets/compat/parse.ts';
-import { parseSheet } from '#app/sheets/read/parse.ts';
+import { parseSavedSheet } from '#app/sheets/read/revisions.ts';
 import { checkScene } from '#app/state/saved-demo.ts';
 import { decodeSession } from '#app/state/share.ts';
 import { chaptersOf, textIn } from '#app/scenes/story/chapters.ts';
@@ -84,10 +84,18 @@ it('finds the sheet of a link, with its progress and the settings of its cluster
 
 it('finds the corrections of a sheet’s link, and the files that its folder keeps', () => {
   const { sheet } = readLink('../saved-work/corrected-sheet.link');
-  const read = sheet && parseSheet(sheet.text, sheet.name, sheet.reading?.corrections);
+  const read = sheet?.reading && parseSavedSheet(sheet.text, sheet.name, sheet.reading);
 
   expect(read).toMatchObject({
     steps: [{ name: 'notice.yaml' }, { text: 'kubectl apply -f notice.yaml' }, { text: 'kubectl get configmaps' }],
   });
   expect(sheet?.reading?.keptFiles).toEqual(['lab/notice.yaml']);
+});
+
+it('reads the sheet of a link by the revision that the link names', () => {
+  const { sheet } = readLink('../saved-work/revised-sheet.link');
+  const read = sheet?.reading && parseSavedSheet(sheet.text, sheet.name, sheet.reading);
+
+  expect(sheet?.reading?.revision).toBe(2);
+  expect(read).toMatchObject({ steps: [{ text: 'kubectl get nodes' }, { text: 'kubectl get configmaps' }] });
 });

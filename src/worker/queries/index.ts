@@ -88,7 +88,19 @@ const EFFECTS_WINDOW = 20_000;
 
 type PlayheadQuery = Exclude<
   Query,
-  { readonly type: 'look' | 'storyStep' | 'observe' | 'forecast' | 'nextStep' | 'storyEnd' | 'outcome' | 'commandEffect' | 'nodeUsage' }
+  {
+    readonly type:
+      | 'look'
+      | 'storyStep'
+      | 'observe'
+      | 'forecast'
+      | 'nextStep'
+      | 'motion'
+      | 'storyEnd'
+      | 'outcome'
+      | 'commandEffect'
+      | 'nodeUsage';
+  }
 >;
 
 const VIEW_QUERIES = [
@@ -258,7 +270,7 @@ function lazyAnswer(
     case 'browserAddress':
       return browserQueries.get().browserAnswer(session, picture, query);
     case 'cluster':
-      return clusterQueries.get().clusterAnswer(session, query, told);
+      return clusterQueries.get().clusterAnswer(session, picture, query, told);
     case 'dashboardTable':
     case 'dashboardMetrics':
     case 'dashboardParse':

@@ -144,7 +144,11 @@ class Collector {
       const pod = summarisePod(kv.value as Pod, this.fidelityOf(kv.value as Pod));
       this.pods.set(pod.key, pod);
     } else if (isCore(kind, 'nodes')) this.putNode(kv.value);
-    else this.objects.set(kv.key, summariseObject(kind, kv.value, this.nowMs));
+    else this.putObject(kv, summariseObject(kind, kv.value, this.nowMs));
+  }
+
+  private putObject({ key, createRevision }: KeyValue, summary: ObjectSummary): void {
+    this.objects.set(key, summary.revision === undefined ? summary : { ...summary, createRevision });
   }
 
   putNode(node: ApiObject | undefined): void {

@@ -30,6 +30,7 @@ import { browserQueries } from '../queries/browser/lazy-modules.ts';
 import { clusterQueries } from '../queries/cluster/lazy-modules.ts';
 import { dashboardQueries } from '../queries/dashboard/lazy-modules.ts';
 import { explorers } from '../queries/explorers/lazy-modules.ts';
+import { clusterMotion } from '../queries/motion/lazy-modules.ts';
 import { laneQueries } from '../queries/lanes/lazy-modules.ts';
 import { loggingQueries } from '../queries/logging/lazy-modules.ts';
 import { nodeTableQueries } from '../queries/node-table/lazy-modules.ts';
@@ -60,6 +61,7 @@ const TRIALS: Needs = [queries, trialQueries, commands, allKubectlCommands, ...L
 /** A query that is not listed needs `queries`. */
 const BY_QUERY: Table<Query['type']> = {
   look: [],
+  motion: [stories],
   nextStep: [stories],
   nodeUsage: [],
   storyEnd: [stories],
@@ -230,6 +232,7 @@ function inputNeeds(input: UserInput): Needs {
 
 function queryNeeds(query: Query): Needs {
   const needs = BY_QUERY[query.type] ?? [queries];
+  if (query.type === 'motion' && query.cluster) return [...needs, clusterMotion];
   if (query.type === 'apiExchange') return [...needs, ...requestNeeds(query.http)];
   if (query.type === 'experiment' && query.experiment.kind === 'file' && query.received === 0)
     return [...needs, ...commandLineNeeds(query.experiment)];

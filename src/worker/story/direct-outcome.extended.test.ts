@@ -174,6 +174,7 @@ test('says what a request or a command in a pod did', () => {
     ['kubectl run box --image=busybox -- sleep 9999', 'Done'],
     ['kubectl exec box -- nslookup web', 'web.default.svc.cluster.local resolves to 10.'],
     ['kubectl exec box -- nslookup absent', 'Problem: The name absent could not be resolved'],
+    ['kubectl exec deploy/web -- curl http://box', 'Problem: box is a pod, and other pods cannot find it by its name'],
     ["kubectl exec box -- sh -c 'sleep 1 &'", 'stays a zombie'],
     ['kubectl run shared --image=busybox --overrides={"spec":{"shareProcessNamespace":true}} -- sleep 9999', 'Done'],
     ["kubectl exec shared -- sh -c 'sleep 1 &'", 'in pod shared, a sleep process has ended and was reaped'],

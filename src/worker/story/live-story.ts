@@ -5,11 +5,12 @@ import type { CommandLine, RunOutput } from '#workstation/kubectl/messages.ts';
 import type { CommandEffect } from '#protocol/command-effect.ts';
 import { isQuiet } from '#protocol/index.ts';
 import type { ReadOnlyAnswer, StoryFrame, StoryMove, StoryStep, StoryStepAnswer, UserInput } from '#protocol/index.ts';
+import type { MotionQuery } from '#protocol/motion.ts';
 import { finishVisit } from '../reading/browser.ts';
 import { runReadOnlyCommand } from '../reading/dry-run.ts';
 import { LONGEST_WAIT_US } from '../reading/waiting.ts';
 import { stories } from './lazy-storyteller.ts';
-import type { StorySource, Storyteller } from './storyteller.ts';
+import type { ListedStep, StorySource, Storyteller } from './storyteller.ts';
 import { ToldCluster } from './told-cluster.ts';
 
 /** A command that prints nothing more for this long waits for its work, as `kubectl delete pod` does. */
@@ -91,6 +92,10 @@ export class LiveStory {
 
   nextStep(): StoryStep {
     return this.teller.nextStep();
+  }
+
+  stepsOf(range: MotionQuery['range']): readonly ListedStep[] {
+    return this.teller.stepsOf(range);
   }
 
   endPosition(): number | undefined {

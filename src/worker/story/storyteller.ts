@@ -10,6 +10,7 @@ import type { RunOutput } from '#workstation/kubectl/messages.ts';
 import type { CommandEffect } from '#protocol/command-effect.ts';
 import { isAutoscaled, restHorizonUs } from '#protocol/idle.ts';
 import type { SessionInput, StoryFrame, StoryMove, StoryStep } from '#protocol/index.ts';
+import type { MotionQuery } from '#protocol/motion.ts';
 import { commandEffect } from './command-effect.ts';
 import { latestDecision } from './drawings.ts';
 import { episodeOf } from './episode.ts';
@@ -42,6 +43,14 @@ interface Segment {
   output?: RunOutput | undefined;
 }
 
+/** A step, with a function that describes it. That is quickest with the playhead at the step's end. */
+export interface ListedStep extends Pick<PlannedStep, 'step' | 'heldBack'> {
+  readonly describe: () => StoryFrame;
+  /** The step before it in its episode, and the position at which that episode begins. */
+  readonly previous: Pick<PlannedStep, 'step' | 'heldBack'> | undefined;
+  readonly episodeStart: number;
+}
+
 interface StepLocation {
   readonly segment: Segment;
   readonly episode: Episode;
@@ -57,6 +66,10 @@ const IDLE_SKIP_US = 600_000_000;
 const LONG_WAIT_US = 45_000_000;
 
 const plannedAt = ({ episode, index }: StepLocation): PlannedStep => episode.steps[index] as PlannedStep;
+
+/** Lists all steps of the episode that a step belongs to. */
+const placesOf = (place: StepLocation | undefined): readonly StepLocation[] =>
+  place?.episode.steps.map((_, index) => ({ ...place, index })) ?? [];
 
 /** Fast playback stops in the silence after an episode. There, the step to describe is that episode's outcome. */
 function lastEventful(place: StepLocation | undefined, position: number): StepLocation | undefined {
@@ -104,6 +117,45 @@ export class Storyteller {
   nextStep(): StoryStep {
     this.validate();
     return plannedAt(this.target('next') as StepLocation).step;
+  }
+
+  /** Lists the steps between two positions, or those of an episode, without moving. It lists none of a rollout that is told in totals. */
+  stepsOf(range: MotionQuery['range']): readonly ListedStep[] {
+    this.validate();
+    const places =
+      typeof range === 'object' ? this.placesWithin(range.from, range.to) : placesOf(this.target(range === 'next' ? 'next' : 'stay'));
+    if (places.some(({ segment }) => segment.episodes.some(({ scan: { ending } }) => ending === 'limit'))) return [];
+
+    return places.map((place) => ({
+      step: plannedAt(place).step,
+      heldBack: plannedAt(place).heldBack,
+      describe: () => this.describeAt(place),
+      previous: place.episode.steps[place.index - 1],
+      episodeStart: place.episode.scan.fromPosition,
+    }));
+  }
+
+  private describeAt(place: StepLocation): StoryFrame {
+    const { session } = this.source;
+    const { step, caption } = plannedAt(place);
+    const isAboutState = typeof caption === 'string' && session.position !== step.toPosition;
+    return isAboutState ? session.lookAhead(() => this.frameOf(place), step.toPosition) : this.frameOf(place);
+  }
+
+  private placesWithin(from: number, to: number): readonly StepLocation[] {
+    const places: StepLocation[] = [];
+    for (let position = from; position < to;) {
+      const first = this.following(position);
+      const own = placesOf(first)
+        .slice(first.index)
+        .filter((place) => plannedAt(place).step.toPosition <= to);
+      const end = own.map(plannedAt).at(-1)?.step.toPosition ?? 0;
+      if (end <= position) break;
+
+      places.push(...own);
+      position = end;
+    }
+    return places;
   }
 
   /** Returns the position of the outcome that the playhead has yet to reach, or undefined at rest. */

@@ -239,6 +239,11 @@ stops:
         - { en: Three, zh-CN: 三个 }
         - { en: None, zh-CN: 一个也不能 }
       right: 1
+      whyNot:
+        - en: The rule is required, so two copies may not share a node, even if it has room for both.
+          zh-CN: 规则是必需的，所以即使节点放得下，两个副本也不能共用一个节点。
+        - en: Each copy is placed separately, so the one that finds no node does not hold back the others.
+          zh-CN: 每个副本是单独调度的，找不到节点的那一个不会拖累其他副本。
     knobs:
       - { name: replicas, label: { en: Replicas, zh-CN: 副本数 }, min: 2, max: 6, start: 4 }
       - name: rule
@@ -328,6 +333,7 @@ table:
   - [ 'podAffinity, podAntiAffinity', { en: Labels of other pods, zh-CN: 其他 Pod 的标签 }, { en: Yes, zh-CN: 是 } ]
 
 quiz:
+  stop: 1
   ask:
     en: A Deployment’s pod requires the node label `disk=ssd`. Somebody removes that label from its node. What happens to the pod?
     zh-CN: 某 Deployment 的 Pod 要求节点带有 `disk=ssd` 标签。有人把这个标签从它所在的节点上删了，Pod 会怎样？

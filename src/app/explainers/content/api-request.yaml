@@ -113,6 +113,11 @@ stops:
         - { en: When they have nodes, zh-CN: Pod 分到节点之后 }
         - { en: When the 3 is stored, zh-CN: 修改存下之后 }
       right: 2
+      whyNot:
+        - en: The API server does not wait for the pods. Other components start them after it has answered.
+          zh-CN: API 服务器不会等 Pod 运行。它先响应，其他组件随后才去启动 Pod。
+        - en: Other components create the pods and choose their nodes later. The API server does not wait for that.
+          zh-CN: 创建 Pod、挑选节点都是其他组件随后的工作，API 服务器不会等它们。
     do:
       - request: { method: PATCH, url: *web, body: '{ "spec": { "replicas": 3 } }' }
     view: *api
@@ -130,6 +135,7 @@ table:
   - [{ en: Admit, zh-CN: 准入与校验 }, { en: What you write, zh-CN: 写入的内容 }, { en: '403, 422 and others', zh-CN: 403、422 等 }]
 
 quiz:
+  stop: 4
   ask:
     en: Developers may create pods, but only with images from the company’s registry. Which stage can enforce the rule about images?
     zh-CN: 开发人员可以创建 Pod，但只能用公司仓库里的镜像。哪个阶段能落实对镜像的限制？

@@ -96,8 +96,8 @@ stops:
     keywords: [HPA, FailedGetResourceMetric, missing request for cpu, unknown, 弹性伸缩, 水平伸缩]
     label: { en: With a CPU request, zh-CN: 有 CPU 请求值 }
     note:
-      en: The HorizontalPodAutoscaler aims for an average of 50% of the request, with between one and eight replicas. metrics-server collects usage from the kubelets, and the autoscaler checks it every 15 seconds. The server is idle, so we stay at the minimum of one.
-      zh-CN: HorizontalPodAutoscaler 的目标是平均利用率为请求值的 50%，副本数在 1 到 8 之间。metrics-server 从各个 kubelet 收集用量，自动扩缩器每 15 秒检查一次。服务器现在很空闲，所以保持最少的一个副本。
+      en: One pod stands behind a Service, and requests half a CPU. The HorizontalPodAutoscaler aims for an average of 50% of the request, with between one and eight replicas. metrics-server collects usage from the kubelets, and the autoscaler checks it every 15 seconds. The server is idle, so we stay at the minimum of one.
+      zh-CN: Service 后面有一个 Pod，请求了半个 CPU。HorizontalPodAutoscaler 的目标是平均利用率为请求值的 50%，副本数在 1 到 8 之间。metrics-server 从各个 kubelet 收集用量，自动扩缩器每 15 秒检查一次。服务器现在很空闲，所以保持最少的一个副本。
     do:
       - apply: autoscaler.yaml
       - run: sleep 10
@@ -152,6 +152,11 @@ stops:
         - en: Its CPU limit is raised
           zh-CN: CPU 限制被调高
       right: 0
+      whyNot:
+        - en: CPU use is measured only at intervals, so the autoscaler does not know about the visitors yet.
+          zh-CN: CPU 用量每隔一段时间才采集一次，所以自动扩缩器还不知道访客来了。
+        - en: This autoscaler changes only the number of pods, and never how much CPU a pod may use.
+          zh-CN: 这个自动扩缩器只改变 Pod 的数量，不改变每个 Pod 能用多少 CPU。
     do:
       - visitors: { service: web, rate: 10 }
     until: visitorsSet
@@ -189,6 +194,11 @@ stops:
         - en: To the maximum, eight
           zh-CN: 一直扩到上限的八个 Pod
       right: 1
+      whyNot:
+        - en: Two pods would each be at 60%, which is still above the target of 50%.
+          zh-CN: 两个 Pod 分担的话，每个是 60%，仍然高于 50% 的目标。
+        - en: Eight is only the upper limit. The autoscaler adds just enough pods to bring the average down to the target.
+          zh-CN: 八个只是上限。自动扩缩器只增加够用的 Pod，让平均值降到目标就行。
     until: launch
     play: [wait_metrics, autoscale, launch]
     view: &cluster { name: cluster, layers: [cpu-use] }
@@ -263,7 +273,7 @@ stops:
       zh-CN: 最后，访客都走了。为了不因短暂的低谷删掉马上又要用的 Pod，[自动扩缩器](#lanes)会取最近五分钟里最高的计算结果，这段时间叫**稳定窗口**。等它过去，才缩回[一个 Pod](pods/default/web-*)，也就是我们设的 `minReplicas`。
     keywords: [stabilizationWindowSeconds, cooldown, flapping, 冷却时间]
     note:
-      en: The autoscaler uses its highest recommendation of the last five minutes, so that a short lull does not remove pods that are needed again a moment later. Watch the clock skip ahead. Then we are back at one replica. Scaling up is quick because overload hurts users, and scaling down is slow because waiting only costs money.
+      en: The visitors leave. The autoscaler uses its highest recommendation of the last five minutes, so that a short lull does not remove pods that are needed again a moment later. Watch the clock skip ahead. Then we are back at one replica. Scaling up is quick because overload hurts users, and scaling down is slow because waiting only costs money.
       zh-CN: 自动扩缩器采用最近五分钟内最高的建议值，以免负载刚一回落就删掉马上又要用的 Pod。注意时钟会向前跳，之后副本数回到 1。扩容要快，因为过载会影响用户；缩容可以慢，因为多等一会儿只是多花点钱。
     poll:
       question:
@@ -277,6 +287,11 @@ stops:
         - en: Only by hand
           zh-CN: 要等我们手动缩容
       right: 0
+      whyNot:
+        - en: The visitors might be back in a moment, so the autoscaler waits before it removes pods.
+          zh-CN: 访客可能马上又回来，所以自动扩缩器会先等一等，再删除 Pod。
+        - en: The autoscaler also removes pods by itself, once the load has stayed low for long enough.
+          zh-CN: 只要低负载持续得够久，自动扩缩器也会自己删除 Pod。
     play: [wait_stabilization, autoscale]
     view: *cluster
     cause: autoscale
@@ -325,6 +340,7 @@ stops:
       solution: { visitors: 20 }
 
 quiz:
+  stop: 3
   ask:
     en: Four pods each request 200m of CPU, have a limit of 400m, and use 180m. The target is 60%, with at most ten replicas. How many does the autoscaler want?
     zh-CN: 四个 Pod 的 CPU 请求值都是 200m，限制值是 400m，实际各用 180m。目标利用率为 60%，最多十个副本。期望副本数是多少？

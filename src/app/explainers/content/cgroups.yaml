@@ -106,6 +106,11 @@ stops:
         - { en: They share half a CPU, zh-CN: 合用半个 CPU }
         - { en: The container is killed, zh-CN: 容器被杀死 }
       right: 1
+      whyNot:
+        - en: The limit applies to the whole container, however many loops run inside it.
+          zh-CN: 限制值针对的是整个容器，不管里面跑着几个循环。
+        - en: A container that has used up its CPU time only has to wait for more. A CPU limit never kills it.
+          zh-CN: 容器用完了 CPU 时间，只需等下一份。CPU 限制值不会导致它被杀死。
     knobs:
       - { name: cpu, label: { en: The CPU limit, zh-CN: CPU 限制值 }, min: 250, max: 3000, step: 250, unit: m, start: 500 }
       - { name: loops, label: { en: Endless loops, zh-CN: 死循环的个数 }, min: 1, max: 4, start: 4 }
@@ -242,6 +247,7 @@ table:
   - [{ en: Memory, zh-CN: 内存 }, memory.max, { en: Is killed, zh-CN: 被杀死 }, OOMKilled]
 
 quiz:
+  stop: 2
   ask:
     en: A server is slow under load, but never restarts. Its node is almost idle. What is the likeliest cause?
     zh-CN: 一个服务在负载高时响应很慢，但从未重启，所在的节点也很空闲。最可能的原因是什么？

@@ -43,6 +43,11 @@ stops:
         - { en: The scheduler, zh-CN: 调度器 }
         - { en: A Deployment, zh-CN: 一个 Deployment }
       right: 0
+      whyNot:
+        - en: The scheduler only chooses nodes for pods and starts nothing. It also needs a running API server.
+          zh-CN: 调度器只给 Pod 挑选节点，并不启动它们，而且它自己也离不开 API 服务器。
+        - en: A Deployment is created through the API server, so there cannot be one yet.
+          zh-CN: Deployment 要通过 API 服务器才能创建，所以这时还不可能有。
     do:
       - run: ssh cp-1 swapoff -a
       - run: ssh cp-1 kubeadm init --pod-network-cidr=10.244.0.0/16
@@ -171,6 +176,7 @@ table:
   - [{ en: A cloud service, zh-CN: 托管服务 }, { en: Rented machines, zh-CN: 租用的机器 }, { en: Production, zh-CN: 生产环境 }]
 
 quiz:
+  stop: 3
   ask:
     en: '`kubeadm init` and two joins have succeeded. kubectl lists three nodes, but all stay NotReady. What is most likely missing?'
     zh-CN: '`kubeadm init` 和两次 join 都成功了，kubectl 能列出三个节点，但它们一直是 NotReady。最可能缺了什么？'

@@ -114,6 +114,11 @@ stops:
         - { en: They stop at once, zh-CN: 立即停止 }
         - { en: They stop after five minutes, zh-CN: 五分钟后停止 }
       right: 0
+      whyNot:
+        - en: The containers run on the worker nodes, and do not need the API server to keep running.
+          zh-CN: 容器运行在工作节点上，不靠 API 服务器也能继续运行。
+        - en: A node does not stop its pods when it loses contact with the API server, however long that lasts.
+          zh-CN: 节点联系不上 API 服务器时，不管过多久，都不会因此停掉自己的 Pod。
     knobs:
       - name: stopped
         label: { en: Stop (or click it in the view), zh-CN: 停掉哪些组件（也可以在视图中点击） }
@@ -175,6 +180,7 @@ table:
   - [kube-proxy, *node, { en: Writes Service rules, zh-CN: 写 Service 规则 }]
 
 quiz:
+  stop: 2
   ask:
     en: A single pod that you create by hand starts normally, but deleted web pods are no longer replaced. Which part has stopped?
     zh-CN: 手动创建的单个 Pod 能正常启动，被删除的 web Pod 却不再有人补上。是哪个组件停了？

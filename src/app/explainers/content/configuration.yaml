@@ -48,13 +48,14 @@ thumbnail: 3
 stops:
   - name: { en: As a variable, zh-CN: 作为环境变量 }
     text:
-      en: 'You want to change your site’s colours without building it again. So its settings are kept outside it: ordinary ones in a **ConfigMap**, and passwords in a **Secret**. Our ConfigMap has [the key theme](#key-theme). Watch a pod start. The value is copied into [an environment variable](#copy-THEME), a named value that its program can read.'
-      zh-CN: 你想给网站换个配色，又不想重新构建。那就把配置放在外面：普通配置放进 **ConfigMap**，密码放进 **Secret**。我们的 ConfigMap 里有 [theme 这个键](#key-theme)。看 Pod 启动：它的值被复制到[环境变量](#copy-THEME)里，程序按名字就能读到。
+      en: Your site’s words are written in its Deployment. Settings can also be kept in an object of their own, a **ConfigMap**, which many pods can share. Passwords go into a **Secret**. Our ConfigMap has [the key theme](#key-theme). When a pod starts, the value is copied into [an environment variable](#copy-THEME) for its program to read.
+      zh-CN: 你的网站显示的那句话，是直接写在 Deployment 里的。配置也可以单独放进一个对象，叫 **ConfigMap**，供多个 Pod 共用；密码则放进 **Secret**。我们的 ConfigMap 里有 [theme 这个键](#key-theme)。Pod 启动时，它的值被复制到[环境变量](#copy-THEME)里，供程序读取。
     keywords: [env, configMapKeyRef, 环境变量]
     do:
       - apply: web.yaml
     play: [start]
-    view: &settings { name: apps, section: settings }
+    view: &settings { name: cluster, layers: [settings], without: [lanes, versions] }
+    cause: none
     subject: ['#copy-THEME']
     lines: |
       env:
@@ -71,8 +72,11 @@ stops:
 
   - name: { en: As files, zh-CN: 作为文件 }
     text:
-      en: Many programs read files instead. So we also mount [the ConfigMap](configmaps/default/settings) as a **volume**, which appears as [a folder](#copies:form=files) with one file for each key. It hides whatever that folder held before. To add [a single file](#copies:form=subPath) to `/etc`, we use a **subPath** mount. The new pod has the value three times.
-      zh-CN: 很多程序读的是配置文件。所以我们再把 [ConfigMap](configmaps/default/settings) 挂载为**卷**，它在容器里是[一个目录](#copies:form=files)，每个键对应一个文件。这样会遮住目录里原有的内容；只想往 `/etc` 里加[一个文件](#copies:form=subPath)，就用 **subPath** 挂载。现在新 Pod 里有三份同样的值。
+      en: Many programs read files instead. So we also add [the ConfigMap](configmaps/default/settings) to the pod as a volume, [a folder](#copies:form=files) with one file for each key. With **subPath**, we add just [a single file](#copies:form=subPath). The new pod has the value three times.
+      zh-CN: 很多程序读的是配置文件。所以我们再把 [ConfigMap](configmaps/default/settings) 挂载为卷，它在容器里是[一个目录](#copies:form=files)，每个键对应一个文件。用 **subPath** 则可以只挂载[一个文件](#copies:form=subPath)。现在新 Pod 里有三份同样的值。
+    aside:
+      en: A volume hides whatever its folder held before. That is why a single file for `/etc` needs subPath.
+      zh-CN: 挂载卷会遮住目录里原有的内容，所以只想往 `/etc` 里加一个文件时，要用 subPath。
     keywords: [subPath, volumeMounts, 挂载配置文件]
     do:
       - apply: web.yaml
@@ -90,6 +94,7 @@ stops:
                       - name: settings
                         configMap: {name: settings}
     view: *settings
+    cause: none
     subject: ['#copies:form=files', '#copies:form=subPath']
     lines: |
       volumeMounts:
@@ -106,8 +111,8 @@ stops:
 
   - name: { en: Change the value, zh-CN: 修改配置 }
     text:
-      en: We change [the value](#key-theme) to `dark`. After a minute or so the kubelet rewrites [the folder](#copies:form=files), though the program must still read it again. [The variable](#copy-THEME) stays `light`, because it was copied at the start. So does [the subPath mount](#copies:form=subPath), which is tied to the old file.
-      zh-CN: 把[配置的值](#key-theme)改成 `dark`。大约一分钟后，kubelet 更新了[目录](#copies:form=files)，不过程序还得自己重新读取。[环境变量](#copy-THEME)是启动时复制的，仍是 `light`；[subPath 挂载](#copies:form=subPath)绑定的是旧文件，也没有变。
+      en: We change [the value](#key-theme) to `dark`. After a minute or so the kubelet rewrites [the folder](#copies:form=files), though the program must still read it again. [The variable](#copy-THEME) and [the subPath file](#copies:form=subPath) stay `light`, because they were set when the container started.
+      zh-CN: 把[配置的值](#key-theme)改成 `dark`。大约一分钟后，kubelet 更新了[目录](#copies:form=files)，不过程序还得自己重新读取。[环境变量](#copy-THEME)和 [subPath 文件](#copies:form=subPath)在容器启动时就定下了，仍是 `light`。
     keywords: [hot reload, 热更新, 热加载]
     poll:
       question: { en: We change the ConfigMap. Which copies follow?, zh-CN: 修改 ConfigMap 后，哪几份会跟着变？ }
@@ -116,10 +121,16 @@ stops:
         - { en: 'Both files, not the variable', zh-CN: 两个文件都变，环境变量不变 }
         - { en: All three, zh-CN: 三份都变 }
       right: 0
+      whyNot:
+        - en: A subPath mount stays tied to the file that was there when the container started, so it keeps the old value.
+          zh-CN: subPath 挂载一直绑定着容器启动时的那个文件，所以还是旧值。
+        - en: The variable and the subPath file are set when the container starts, and changing a ConfigMap does not restart it.
+          zh-CN: 环境变量和 subPath 文件在容器启动时就定下了，而修改 ConfigMap 不会重启容器。
     do:
       - { apply: settings.yaml, replace: [{ from: light, to: dark }] }
     play: [store]
     view: *settings
+    cause: none
     subject: ['#copies:form=files']
     says:
       en: Only the mounted folder follows. The variable and the subPath file keep the old value.
@@ -129,14 +140,15 @@ stops:
 
   - name: { en: Getting the new value, zh-CN: 怎样让新值生效 }
     text:
-      en: Only a new container gets [the variable](#copy-THEME) and [the subPath file](#copies:form=subPath) afresh, and changing a ConfigMap restarts nothing. Our pod belongs to a Deployment, which can replace it for us, in what is called a **rollout**. Here are two commands that people try.
-      zh-CN: 只有新启动的容器才会重新获取[环境变量](#copy-THEME)和 [subPath 文件](#copies:form=subPath)，而修改 ConfigMap 不会触发任何重启。我们的 Pod 归 Deployment 管，可以让它来替换，这叫**滚动更新**。试试两种常见的做法。
+      en: Only a new container gets [the variable](#copy-THEME) and [the subPath file](#copies:form=subPath) afresh, and changing a ConfigMap restarts nothing. The Deployment can replace its pods for us, which is called a **rollout**. Here are two commands that people try.
+      zh-CN: 只有新启动的容器才会重新获取[环境变量](#copy-THEME)和 [subPath 文件](#copies:form=subPath)，而修改 ConfigMap 不会触发任何重启。可以让 Deployment 来替换 Pod，这叫**滚动更新**。试试两种常见的做法。
     keywords: [kubectl rollout restart]
     label: { en: Restart it, zh-CN: 重启 Deployment }
     do:
       - run: kubectl rollout restart deployment web
     play: [createReplicaSet, launch]
     view: *settings
+    cause: none
     output: true
     subject: [newPods]
     says:
@@ -148,6 +160,7 @@ stops:
       - label: { en: Apply it again, zh-CN: 再 apply 一次 }
         do:
           - apply: web.yaml
+        cause: none
         subject: ['#copy-THEME', '#copies:form=subPath']
         says:
           en: The Deployment itself is unchanged, so the old pod stays, with its old values.
@@ -156,14 +169,18 @@ stops:
 
   - name: { en: A Secret, zh-CN: Secret }
     text:
-      en: A password belongs in a **Secret**, so that fewer people can be allowed to read it. We create [one](secrets/default/db), and it reaches [a variable](#copy-PASSWORD) as plain text. [The value that kubectl prints](#chapter-output) looks scrambled, but that is only **base64**, an encoding that anyone can reverse. Protect it by limiting access, and by turning on encryption at rest.
-      zh-CN: 密码应该放进 **Secret**，这样就能单独限制谁可以读。我们创建[一个 Secret](secrets/default/db)，它以明文进入[环境变量](#copy-PASSWORD)。[kubectl 查到的值](#chapter-output)看着像密文，其实只是 **base64** 编码，谁都能还原。真正的保护要靠收紧访问权限，并开启静态加密。
+      en: A password belongs in [a Secret](secrets/default/db), so that fewer people can be allowed to read it. It reaches [a variable](#copy-PASSWORD) in the same way. [The value that kubectl prints](#chapter-output) looks scrambled, but that is only **base64**, an encoding that anyone can reverse.
+      zh-CN: 密码应该放进 [Secret](secrets/default/db)，这样就能单独限制谁可以读。它进入[环境变量](#copy-PASSWORD)的方式是一样的。[kubectl 查到的值](#chapter-output)看着像密文，其实只是 **base64** 编码，谁都能还原。
+    aside:
+      en: The container gets the password as plain text. Protect a Secret by limiting who may read it, and by turning on encryption at rest, so that the cluster stores it encrypted.
+      zh-CN: 容器拿到的密码是明文。要保护 Secret，得收紧读取权限，并开启静态加密，让集群把它加密后再保存。
     keywords: [base64, encryption at rest, 敏感信息]
     do:
       - run: kubectl create secret generic db --from-literal=PASSWORD=example
       - run: kubectl set env deployment/web --from=secret/db
       - run: kubectl get secret db --template '{{.data.PASSWORD}} decodes to {{base64decode .data.PASSWORD}}'
     view: *settings
+    cause: none
     output: true
     subject: [secrets/default/db, '#copy-PASSWORD']
     says:
@@ -180,6 +197,7 @@ table:
   - [{ en: subPath file, zh-CN: subPath 文件 }, *atStart]
 
 quiz:
+  stop: 5
   ask:
     en: Two pods read a password from a Secret as a variable. You change the Secret, and an hour later scale to three pods. Nothing has restarted. Which have the new password?
     zh-CN: 两个 Pod 通过环境变量读取 Secret 里的密码。你修改了 Secret，一小时后扩容到三个，其间没有发生重启。哪些 Pod 拿到的是新密码？

@@ -8,8 +8,8 @@ wordings:
   en: [What is a container?, Containers versus VMs, How are containers isolated?, What are Linux namespaces?, Why do containers start so quickly?]
   zh-CN: [什么是容器, 容器和虚拟机的区别, 容器隔离的底层原理, 容器化部署有什么优点]
 answer:
-  en: 'One is an ordinary program that is fenced off from the others, while the other is a whole computer made of software. A virtual machine boots its own kernel, but a container is a process on the host’s shared kernel: Linux namespaces limit what it sees, and cgroups what it uses. Containers therefore start faster and are smaller, but are less strongly isolated.'
-  zh-CN: 前者只是被隔离起来的普通程序，后者是用软件造出来的一整台计算机。虚拟机要启动自己的内核，容器则是共用宿主机内核的进程，由 Linux 命名空间限定它能看到什么，由 cgroup 限定它能用多少资源。所以容器启动更快、体积更小，但隔离性不如虚拟机。
+  en: 'A container is an ordinary program that is fenced off from the others, while a virtual machine is a whole computer made of software. A virtual machine boots its own kernel, but a container is a process on the host’s shared kernel: Linux namespaces limit what it sees, and cgroups what it uses. Containers therefore start faster and are smaller, but are less strongly isolated.'
+  zh-CN: 容器只是被隔离起来的普通程序，虚拟机则是用软件造出来的一整台计算机。虚拟机要启动自己的内核，容器则是共用宿主机内核的进程，由 Linux 命名空间限定它能看到什么，由 cgroup 限定它能用多少资源。所以容器启动更快、体积更小，但隔离性不如虚拟机。
 
 cluster: { nodes: 1 }
 files:
@@ -64,8 +64,11 @@ stops:
       en: Containers and virtual machines
       zh-CN: 容器与虚拟机
     text:
-      en: Two programs share one computer, and must not disturb each other. You could move one into a **virtual machine**, a whole computer made by a program called a hypervisor. But it must boot [its own copy](#guest-kernel) of the **kernel**, the core of an operating system. Containers just use [the kernel that is already running](#shared-kernel). Watch one pod start in both ways, and compare [the start times](#cost-startUs). The virtual machine’s figures are estimates.
-      zh-CN: 两个程序共用一台电脑，又不能互相干扰。可以把其中一个搬进**虚拟机**，也就是由 Hypervisor 这种软件造出来的整台计算机。但它得[自己再启动一个](#guest-kernel)**内核**，即操作系统的核心。容器则直接使用[已经在运行的内核](#shared-kernel)。看同一个 Pod 的两种启动方式，再对比一下[启动时间](#cost-startUs)。虚拟机的数字是估计值。
+      en: Your site runs in a container, and shares its node with other programs. Another way to keep programs apart is a **virtual machine**, a whole computer made of software. It must boot [its own copy](#guest-kernel) of the **kernel**, the core of an operating system. Containers just use [the kernel that is already running](#shared-kernel). Here is one pod, drawn both ways. Compare [the start times](#cost-startUs).
+      zh-CN: 你的网站运行在容器里，和别的程序共用一个节点。要把程序隔开，还有一种办法是**虚拟机**，也就是用软件造出来的整台计算机。它得[自己再启动一个](#guest-kernel)**内核**，即操作系统的核心。容器则直接使用[已经在运行的内核](#shared-kernel)。图中把同一个 Pod 按两种方式都画了出来，对比一下[启动时间](#cost-startUs)。
+    aside:
+      en: The program that makes virtual machines is called a hypervisor. The figures for the virtual machine are estimates.
+      zh-CN: 用来造虚拟机的软件叫 Hypervisor。图中虚拟机的数字是估计值。
     note:
       en: 'We look inside node-1 and start a pod with two containers. No machine boots: each container is an ordinary process on the node’s kernel. A virtual machine would need a kernel of its own.'
       zh-CN: 我们进到 node-1 内部，启动一个有两个容器的 Pod。这里没有启动任何虚拟机：每个容器都只是节点内核上的普通进程。换成虚拟机，每台都要有自己的内核。
@@ -85,8 +88,11 @@ stops:
       en: Linux namespaces
       zh-CN: Linux 命名空间
     text:
-      en: What keeps containers apart, then? The kernel gives each its own view of the machine, with **Linux namespaces**. A running program is a **process**, and has a number, its **PID**. This pod has two containers, app and shell. [The process of app](#process-hello-app) is [number 1 in its container](#inner-pid). The machine, or **host**, sees every process, and gives it [another number](#host-pid). A pod’s containers share only their network, which the small helper `pause` holds open.
-      zh-CN: 那容器靠什么隔离呢？内核用 **Linux 命名空间**让每个容器只看到机器的一部分。运行中的程序叫**进程**，它的编号叫 **PID**。这个 Pod 有 app 和 shell 两个容器。[app 的进程](#process-hello-app)在自己的容器里是 [1 号](#inner-pid)。所在的机器叫**宿主机**，它看得到所有进程，给的是[另一个编号](#host-pid)。同一个 Pod 里的容器只共用网络，由辅助程序 `pause` 持有。
+      en: What keeps containers apart, then? The kernel gives each its own view of the machine, with **Linux namespaces**. A running program is a **process**, and has a number, its **PID**. This pod has two containers, app and shell. [The process of app](#process-hello-app) is [number 1 in its container](#inner-pid). The machine, or host, sees every process, and gives it [another number](#host-pid).
+      zh-CN: 那容器靠什么隔离呢？内核用 **Linux 命名空间**让每个容器只看到机器的一部分。运行中的程序叫**进程**，它的编号叫 **PID**。这个 Pod 有 app 和 shell 两个容器。[app 的进程](#process-hello-app)在自己的容器里是 [1 号](#inner-pid)。所在的机器叫宿主机，它看得到所有进程，给的是[另一个编号](#host-pid)。
+    aside:
+      en: The containers of a pod share one network namespace, which is why they have one IP address. A small helper process, `pause`, holds it open.
+      zh-CN: 同一个 Pod 里的容器共用一个网络命名空间，所以只有一个 IP 地址。这个命名空间由辅助进程 `pause` 持有。
     note:
       en: Namespaces decide what a process sees. Each container has its own mnt and pid namespaces, so its own files and process list, in which it is PID 1. The two share net, ipc and uts, so they have one IP address and one host name. A third process, pause, was started first and holds these shared namespaces.
       zh-CN: 命名空间决定进程能看到什么。每个容器有自己的 mnt 和 pid 命名空间，所以文件和进程列表各自独立，在容器里它就是 PID 1。两个容器共用 net、ipc 和 uts，所以 IP 和主机名相同。第三个进程 pause 最先启动，这些共用的命名空间由它持有。
@@ -125,6 +131,7 @@ stops:
   - name:
       en: Kill the app
       zh-CN: 杀死 app 的进程
+    deeper: true
     text:
       en: A host cannot list the processes inside a virtual machine, but a container’s process is one of its own. We kill `hello-app` from the host with an ordinary command, and [its container](#sandbox-container:name=app) [ends with it](#lanes). Kubernetes starts a new one. [The other container](#sandbox-container:name=shell) is not affected.
       zh-CN: 宿主机列不出虚拟机里的进程，容器的进程却就是宿主机自己的进程。我们在宿主机上用一条普通命令杀死 `hello-app`，[它的容器](#sandbox-container:name=app)也[随之结束](#lanes)。Kubernetes 又启动了一个新容器。[另一个容器](#sandbox-container:name=shell)不受影响。
@@ -143,6 +150,11 @@ stops:
         - en: app and shell restart
           zh-CN: app 和 shell 都重启
       right: 0
+      whyNot:
+        - en: The IP address belongs to the whole pod, and pause keeps it while app restarts.
+          zh-CN: IP 地址属于整个 Pod，app 重启期间由 pause 保留着。
+        - en: Each container has its own processes, so killing the process of app does not affect shell.
+          zh-CN: 每个容器都有自己的进程，杀死 app 的进程不会影响 shell。
     do:
       - run: ssh node-1 pkill -9 hello-app
     play: [crash, restart]
@@ -173,6 +185,11 @@ stops:
         - en: All restart; new IP
           zh-CN: 全部重启，IP 也变了
       right: 2
+      whyNot:
+        - en: Even while it sleeps, pause holds the pod’s network open. Without it, Kubernetes has to set the pod up again.
+          zh-CN: pause 虽然在休眠，却维持着 Pod 的网络。没有了它，Kubernetes 只能把 Pod 的环境重建一遍。
+        - en: The other containers use the network that pause held open, so they must restart to join the new one.
+          zh-CN: 其他容器用的是 pause 维持的网络，所以也得重启，才能加入新的网络。
     do:
       - run: ssh node-1 pkill -9 pause
     play: [crash, prepare]
@@ -189,8 +206,8 @@ stops:
       en: A CPU limit
       zh-CN: CPU 限制
     note:
-      en: We replace web with busy. Cgroups decide what a process may use, and the limit of 500m is a setting of the cgroup.
-      zh-CN: 我们把 web 换成 busy。cgroup 决定进程能用多少资源，500m 的限制就是 cgroup 里的一项设置。
+      en: We replace web with busy. Its cgroup decides what it may use, here 500m.
+      zh-CN: 我们把 web 换成 busy。它的 cgroup 决定它能用多少资源，这里是 500m。
     do:
       - run: kubectl delete pod web
       - apply: busy.yaml
@@ -209,12 +226,13 @@ stops:
   - name:
       en: At the CPU limit
       zh-CN: 达到 CPU 限制
+    deeper: true
     text:
       en: A virtual machine has only the CPUs that it was given, but a process could take them all. So each container also gets a **cgroup**, the kernel’s meter of what it uses. A **resource limit** is the most that the meter allows. Our new pod `busy` wants two CPUs, and its limit is half of one, written `500m` for 500 thousandths. [Its cgroup](pods/default/busy) holds it at 50% of one CPU.
       zh-CN: 虚拟机只能用分给它的 CPU，普通进程却可能把 CPU 全部占满。所以每个容器还有一个 **cgroup**，内核靠它统计用量。允许的最大用量叫**限制值**。新建的 Pod `busy` 想用两个 CPU，限制值却只有半个，写作 `500m`，即千分之五百。[它的 cgroup](pods/default/busy) 把用量压在了半个 CPU（50%）。
     note:
-      en: The kernel gives it 50 ms of CPU time in every 100 ms, then makes it wait. The level stays at the red line, although the node has CPUs to spare.
-      zh-CN: 内核每 100 ms 只给它 50 ms 的 CPU 时间，用完就得等。即使节点还有空闲的 CPU，用量也停在红线处。
+      en: The pod busy wants two CPUs, and its cgroup allows half of one. The kernel gives it 50 ms of CPU time in every 100 ms, then makes it wait. It stays at the red line, even with CPUs to spare.
+      zh-CN: Pod busy 想用两个 CPU，它的 cgroup 只允许半个。内核每 100 ms 只给它 50 ms 的 CPU 时间，用完就得等。即使节点还有空闲的 CPU，用量也停在表示限制值的红线处。
     poll:
       question:
         en: On an idle node, a container is limited to half a CPU. What if it wants two?
@@ -227,6 +245,11 @@ stops:
         - en: It borrows the idle CPUs
           zh-CN: 借用空闲的 CPU
       right: 1
+      whyNot:
+        - en: A process can wait for more CPU time, so the kernel has no need to kill it.
+          zh-CN: CPU 时间不够，进程可以等，内核用不着杀死它。
+        - en: The limit applies even when the node has idle CPUs.
+          zh-CN: 即使节点还有空闲的 CPU，限制值也照样生效。
     play: [doneRunning]
     cause: throttle
     subject: [pods/default/busy]
@@ -267,15 +290,18 @@ stops:
       en: At the memory limit
       zh-CN: 达到内存限制
     text:
-      en: A process can wait for CPU time, but not for memory. Our next pod, [greedy](pods/default/greedy), asks for 200 MiB in a cgroup that allows 100. [At the limit](#lanes), the kernel kills the container, which shows **OOMKilled**, for “out of memory”. One kernel enforces all these boundaries, so a flaw in it endangers every container on the machine.
-      zh-CN: CPU 时间不够可以等，内存不够却等不来。接下来的 [greedy](pods/default/greedy) 要用 200 MiB，它的 cgroup 只允许 100 MiB。[一到限制值](#lanes)，内核就杀死了容器，状态显示 **OOMKilled**，即因内存不足被杀死。所有这些隔离都靠同一个内核来保证，内核一旦有漏洞，整台机器上的容器都有危险。
+      en: One container must not take all of a node’s memory. So the kernel measures its use with a **cgroup**, and you can set a **memory limit**. A new pod, [greedy](pods/default/greedy), wants 200 MiB, and its limit is 100. [At the limit](#lanes), the kernel kills the container. The pod shows **OOMKilled**, for “out of memory”.
+      zh-CN: 不能让一个容器占光节点的内存。所以内核用 **cgroup** 统计它的用量，你可以给它设一个**内存限制值**。新建的 Pod [greedy](pods/default/greedy) 要用 200 MiB，限制值却只有 100 MiB。[一到限制值](#lanes)，内核就杀死了容器。Pod 显示 **OOMKilled**，意思是因内存不足被杀死。
+    aside:
+      en: A CPU limit only slows a program down, because a process can wait for CPU time, but not for memory. One kernel enforces all these boundaries, so a flaw in it endangers every container on the machine.
+      zh-CN: CPU 限制值只会让程序变慢，因为 CPU 时间不够可以等，内存不够却等不来。所有这些隔离都靠同一个内核来保证，内核一旦有漏洞，整台机器上的容器都有危险。
     note:
-      en: 'A process can wait for CPU time, but not for memory. The kernel kills it, although the node has memory to spare, and the container shows OOMKilled. To sum up: a container is a process, with namespaces for what it sees and cgroups for what it uses.'
-      zh-CN: CPU 时间不够可以等，内存不够却等不来。即使节点还有空闲的内存，内核也会直接杀死进程，容器显示 OOMKilled。总结：容器就是进程，命名空间管它能看到什么，cgroup 管它能用多少。
+      en: 'A new pod, greedy, wants 200 MiB, and its cgroup allows 100. The kernel kills it, although the node has memory to spare, and the container shows OOMKilled. To sum up: a container is a process, with namespaces for what it sees and cgroups for what it uses.'
+      zh-CN: 新建的 Pod greedy 要用 200 MiB，它的 cgroup 只允许 100 MiB。即使节点还有空闲的内存，内核也会直接杀死进程，容器显示 OOMKilled。总结：容器就是进程，命名空间管它能看到什么，cgroup 管它能用多少。
     poll:
       question:
         en: On an idle node, a container is limited to 100 MiB (about 100 megabytes) of memory. What if it wants 200?
-        zh-CN: 节点很空闲，容器的内存限制值是 100 MiB。它想用 200 MiB，会怎样？
+        zh-CN: 节点很空闲，但容器最多只准用 100 MiB 内存。它想用 200 MiB，会怎样？
       options:
         - en: It is killed
           zh-CN: 被杀死
@@ -284,6 +310,11 @@ stops:
         - en: It borrows memory
           zh-CN: 借用空闲的内存
       right: 0
+      whyNot:
+        - en: Running more slowly would not make the program need less memory.
+          zh-CN: 程序跑得再慢，需要的内存也不会变少。
+        - en: A container may never go above its memory limit, however much memory the node has free.
+          zh-CN: 不管节点还有多少空闲内存，容器都不能超过自己的限制值。
     play: [outOfMemory]
     subject: [pods/default/greedy]
     view: { name: cluster, layers: [memory-use] }
@@ -306,6 +337,7 @@ table:
   - [{ en: Typical size, zh-CN: 体积 }, { en: Megabytes, zh-CN: MB 级 }, { en: Gigabytes, zh-CN: GB 级 }]
 
 quiz:
+  stop: 1
   ask:
     en: A program needs a newer Linux kernel than its host has. Where can it run on that host?
     zh-CN: 一个程序需要比宿主机更新的 Linux 内核。在这台宿主机上，它可以在哪里运行？

@@ -80,6 +80,11 @@ stops:
         - { en: Two, zh-CN: 两个 }
         - { en: Four, zh-CN: 四个 }
       right: 1
+      whyNot:
+        - en: Deleting pods does not delete the Deployment, which still asks for two.
+          zh-CN: 删掉 Pod 并不会删掉 Deployment，它仍然要求两个 Pod。
+        - en: Nothing says that the two pods we started by hand should exist, so they are not replaced.
+          zh-CN: 手动启动的那两个 Pod，没有任何记录说它们应该存在，所以不会被补回来。
     do:
       - run: kubectl delete pods --all
     play: [storeTerminate, recreate]
@@ -146,6 +151,7 @@ table:
   - [{ en: Declarative, zh-CN: 声明式 }, { en: The result, zh-CN: 结果 }, apply, { en: Same result, zh-CN: 结果不变 }]
 
 quiz:
+  stop: 4
   ask:
     en: A Deployment has two pods. While the controllers are down, you ask for five replicas, and then for three. What do the controllers do when they return?
     zh-CN: 某个 Deployment 有两个 Pod。控制器停止期间，你先把副本数改成五，又改成三。控制器恢复后会怎么做？

@@ -98,6 +98,11 @@ stops:
         - { en: The name is not found, zh-CN: 查不到名字 }
         - { en: A firewall blocks the call, zh-CN: 被防火墙拦下 }
       right: 1
+      whyNot:
+        - en: A short name is looked up in the caller’s own namespace, which has no Service called web.
+          zh-CN: 短名字是在调用方自己的命名空间里查找的，而那里没有叫 web 的 Service。
+        - en: Namespaces do not block calls. The same pod gets an answer if it calls web.default.
+          zh-CN: 命名空间不会拦截请求。同一个 Pod 改为访问 web.default，就能得到响应。
     knobs:
       - name: caller
         label: { en: Who calls (or click the pod), zh-CN: 由谁访问（也可以点击 Pod） }
@@ -166,6 +171,7 @@ stops:
         goal: *answered
 
   - name: { en: Environment variables, zh-CN: 环境变量 }
+    deeper: true
     text:
       en: We restore CoreDNS, and try an older way that does without it. When a container starts, it gets **environment variables**, such as `WEB_SERVICE_HOST`, for the Services in its namespace. Those for `kubernetes`, the API server’s Service, are set in every namespace. None changes while the container runs. We started [our client](pods/default/client) before the Service existed, so it has none for `web`, while [a new pod](pods/default/late) has them.
       zh-CN: 恢复 CoreDNS 之后，再看一种不依赖 DNS 的老办法：容器启动时，会得到本命名空间各个 Service 的**环境变量**，如 `WEB_SERVICE_HOST`，运行期间不再更新。API 服务器的 Service `kubernetes` 比较特殊，它的变量在每个命名空间里都有。[原来的客户端](pods/default/client)比 Service 启动得早，所以没有 `web` 的变量，[新建的 Pod](pods/default/late) 才有。
@@ -188,6 +194,7 @@ stops:
       - output: { of: kubectl exec client -- wget -qO- web, contains: 'Hostname: web-a' }
 
 quiz:
+  stop: 3
   ask:
     en: The namespaces `test` and `prod` each have a Service `db`. A pod in `test` connects to `db`. Which does it reach?
     zh-CN: 命名空间 `test` 和 `prod` 里各有一个名为 `db` 的 Service。`test` 里的 Pod 连接 `db`，连到的是哪一个？

@@ -108,9 +108,14 @@ stops:
         - { en: The evicted one returns, zh-CN: 被驱逐的那个回来 }
         - { en: They are spread anew, zh-CN: 重新均匀分布 }
       right: 0
+      whyNot:
+        - en: The evicted pod was deleted, and its replacement already runs on another node.
+          zh-CN: 被驱逐的 Pod 已经删除了，补上的那个正在别的节点上运行。
+        - en: The scheduler places only new pods. It does not move running ones to even out the nodes.
+          zh-CN: 调度器只安排新 Pod，不会为了均匀而搬动运行中的 Pod。
     do:
       - run: kubectl uncordon node-1
-    view: { name: cluster }
+    view: *plain
     subject: [ nodes//node-1 ]
     says:
       en: node-1 can take pods again, but none moves back.
@@ -164,6 +169,7 @@ stops:
       solution: { budget: 4, replicas: 5 }
 
 quiz:
+  stop: 4
   ask:
     en: 'Three pods have a budget of `minAvailable: 3`. Which of these does it prevent?'
     zh-CN: '三个 Pod 设置了 `minAvailable: 3` 的干扰预算。它能阻止哪种情况？'

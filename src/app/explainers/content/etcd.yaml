@@ -122,6 +122,11 @@ stops:
         - { en: Neither read nor write, zh-CN: 读写都不行 }
         - { en: Both read and write, zh-CN: 读写都可以 }
       right: 1
+      whyNot:
+        - en: Reading needs a majority too, because one member alone cannot know whether its data is up to date.
+          zh-CN: 读取也需要过半成员，因为单独一个成员无法确定自己的数据是不是最新的。
+        - en: The last member has a copy of the data, but etcd needs two of its three members to answer these requests.
+          zh-CN: 剩下的成员虽然有一份数据，但三个成员里至少要有两个在线，etcd 才能处理这些请求。
     do:
       - fault: { type: componentStop, component: etcd/etcd-1 }
       - run: kubectl get configmap theme
@@ -136,6 +141,7 @@ stops:
       - output: { of: ssh node-1 sudo crictl ps, matches: web|shop }
 
 quiz:
+  stop: 1
   ask:
     en: A MySQL pod and its disk have been destroyed. You restore yesterday’s backup of etcd. What comes back?
     zh-CN: 一个 MySQL Pod 连同磁盘一起被销毁了。用昨天的 etcd 备份恢复，能找回什么？

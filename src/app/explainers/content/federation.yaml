@@ -121,6 +121,11 @@ stops:
         - { en: They are moved, zh-CN: 迁移到其他成员 }
         - { en: They are stopped, zh-CN: 被停止 }
       right: 0
+      whyNot:
+        - en: By default the host moves nothing, because the extra pods could overload the other members.
+          zh-CN: 联邦默认不做迁移，因为多出来的 Pod 可能压垮其他成员。
+        - en: member1 is a complete cluster, and does not need the host to keep its pods running.
+          zh-CN: member1 本身就是完整的集群，不靠联邦也能让自己的 Pod 继续运行。
     do:
       - visitors: { service: web, rate: 2 }
       - fault: { type: clusterCut, member: member1 }
@@ -168,6 +173,7 @@ stops:
     goal: [*moved, *firstEmpty]
 
 quiz:
+  stop: 3
   ask:
     en: While a member is cut off from the host, someone deletes one of its web pods. Who replaces it?
     zh-CN: 某个成员与联邦失联期间，它的一个 web Pod 被删除了。谁来补上？

@@ -6,8 +6,8 @@ wordings:
   en: [What happens when I run kubectl apply?, How does a Deployment become running containers?, How does the kubelet start a pod?, 'How do a Deployment, a ReplicaSet and a pod differ?']
   zh-CN: [Pod 的创建流程, 执行 kubectl apply 之后发生了什么, kubelet 如何启动 Pod, Deployment、ReplicaSet 和 Pod 是什么关系]
 answer:
-  en: Your request is stored, a machine is chosen, and that machine starts the program. The API server authenticates, authorizes and admits the pod and stores it in etcd, and the scheduler filters and scores the nodes and binds it to one. That node’s kubelet sets up its network (CNI), disks (CSI) and containers (CRI), and reports its status.
-  zh-CN: 先记下你的要求，再选一台机器，最后由那台机器启动程序。API 服务器对请求做认证、鉴权和准入，把 Pod 存入 etcd；调度器对节点过滤、打分，再把它绑定到选中的节点。该节点的 kubelet 准备好网络（CNI）和存储（CSI），启动容器（CRI），并上报状态。
+  en: Your request is stored, a machine is chosen, and that machine starts the program. The API server stores your Deployment, and controllers create as many pods as it asks for. The scheduler picks a node for each pod, and that node’s kubelet starts it.
+  zh-CN: 先记下你的要求，再选一台机器，最后由那台机器启动程序。API 服务器存下你的 Deployment，控制器按它要求的数量创建 Pod。调度器为每个 Pod 挑选节点，再由那个节点的 kubelet 启动它。
 
 files:
   - name: three-servers.yaml
@@ -41,6 +41,7 @@ stops:
     note:
       en: 'Point out the two halves of the view. The control plane decides: the API server, etcd, the controller manager and the scheduler. The three worker nodes run containers, and each has a kubelet. None of our pods exists yet. We will ask for three web servers and follow that request through every component.'
       zh-CN: 先指出视图的左右两部分。控制平面负责决策，包括 API 服务器、etcd、控制器管理器和调度器。三个工作节点负责运行容器，每个节点上都有 kubelet。现在还没有我们的 Pod。接下来我们要求运行三个 Web 服务器，看这个请求如何经过每个组件。
+    deeper: true
     play: all
     view: { name: flow }
     subject: [ kube-apiserver, kube-controller-manager, kube-scheduler, etcd ]
@@ -55,11 +56,14 @@ stops:
       en: Store the desired state
       zh-CN: 保存期望状态
     text:
-      en: You ask for three web servers, and seconds later they run. Who did what? Follow the request. [kubectl](kubectl) sends it to [the cluster’s only way in](kube-apiserver), the **API server**. That **authenticates** you ([who are you?](#api-stage-Authenticate)), **authorizes** you ([may you?](#api-stage-Authorize)) and **admits** the request ([is it acceptable?](#api-stage-Admit)). Then [a database](etcd), **etcd**, stores it as a record, an **object**. Nothing runs yet.
-      zh-CN: 你要三个 Web 服务器，几秒钟后它们就跑起来了。这中间谁做了什么？跟着请求走一遍。[kubectl](kubectl) 把它发给[集群唯一的入口](kube-apiserver)，即 **API 服务器**。这里要过三关：**认证**（[你是谁](#api-stage-Authenticate)）、**鉴权**（[有没有权限](#api-stage-Authorize)）和**准入**（[请求是否合规](#api-stage-Admit)）。然后[数据库](etcd) **etcd** 把它存成一条记录，称为**对象**。此时还没有任何东西在运行。
+      en: A pod on its own stays gone when it is deleted. So we send a Deployment, which asks for three copies of a pod. Such copies are called **replicas**. [kubectl](kubectl) sends the file to the **API server**, which [takes every request to the cluster](kube-apiserver). It checks the Deployment, and stores it in [its database](etcd) as the **desired state**. Nothing runs yet.
+      zh-CN: 单独的 Pod 删掉就没有了。所以这次我们提交一个 Deployment，要求把同一个 Pod 运行三份，每一份叫一个**副本**。[kubectl](kubectl) 把文件发给 **API 服务器**，[发给集群的请求都由它接收](kube-apiserver)。它检查过这个 Deployment，就把它存进[数据库](etcd)，作为**期望状态**。此时还没有任何东西在运行。
+    aside:
+      en: There are three checks. The API server **authenticates** you (who are you?), **authorizes** you (may you do this?) and **admits** the request (is it acceptable?). The database is **etcd**, and each record in it is an **object**.
+      zh-CN: 检查共有三关：**认证**（你是谁）、**鉴权**（有没有权限）和**准入**（请求是否合规）。这个数据库叫 **etcd**，其中的每条记录称为一个**对象**。
     note:
-      en: The manifest says what we want, not how to get there. kubectl sends it to the API server, which authenticates us, authorizes the request, admits the object and writes it to etcd. That is all that apply does. There is a Deployment now, but not a single pod.
-      zh-CN: 清单只描述想要什么，不描述怎么做。kubectl 把它发给 API 服务器，后者完成认证、鉴权和准入，再写入 etcd。apply 做的事到此为止：Deployment 已经存在，但还没有任何 Pod。
+      en: 'The manifest says what we want, not how to get there: three replicas of one pod. kubectl sends it to the API server, which checks it and stores it as the desired state. That is all that apply does. There is a Deployment now, but not a single pod.'
+      zh-CN: 清单只描述想要什么，不描述怎么做：同一个 Pod 要三个副本。kubectl 把它发给 API 服务器，后者检查之后把它存为期望状态。apply 做的事到此为止：Deployment 已经存在，但还没有任何 Pod。
     poll:
       question:
         en: We send a Deployment that asks for three pods. What is stored first?
@@ -72,10 +76,15 @@ stops:
         - en: Only the Deployment
           zh-CN: 只有 Deployment
       right: 2
+      whyNot:
+        - en: Our request contains no pods, only a Deployment that asks for them. The pods are created later.
+          zh-CN: 我们的请求里没有 Pod，只有一个要求三个 Pod 的 Deployment。Pod 是之后才创建的。
+        - en: The API server stores only the object that we sent. Another part of the cluster creates the pods afterwards.
+          zh-CN: API 服务器只存下我们提交的对象，Pod 要由别的组件随后创建。
     do:
       - apply: three-servers.yaml
     until: store
-    unnamed: [kube-controller-manager, kube-scheduler, kubelet, cni, csi-node]
+    unnamed: [kube-apiserver, kube-controller-manager, kube-scheduler, kubelet, cni, csi-node]
     lines: |
       kind: Deployment
       spec:
@@ -83,8 +92,8 @@ stops:
     play: all
     subject: [ etcd ]
     says:
-      en: The API server has stored the Deployment in etcd. There is no pod yet.
-      zh-CN: API 服务器已把 Deployment 存入 etcd，此时还没有任何 Pod。
+      en: The API server has stored the Deployment. There is no pod yet.
+      zh-CN: API 服务器已存下 Deployment，此时还没有任何 Pod。
     goal:
       - objects: { kind: deployment, name: web }
       - objects: { kind: pods, count: 0 }
@@ -93,18 +102,21 @@ stops:
       en: Controllers create the pods
       zh-CN: 控制器创建 Pod
     text:
-      en: The other parts **watch** the API server, which tells them of each change. **Controllers** make what exists match what you asked for. They run together in [one program](kube-controller-manager), the **controller manager**. One creates a **ReplicaSet**, [an object](#stored-ReplicaSet-*) whose job is to keep the number of pods. Another creates its [three pods](#stored-Pod-*). So far these are only records.
-      zh-CN: 其他组件都在**监视** API 服务器，一有变化就会收到通知。**控制器**负责让实际情况符合你的要求，它们同在[一个程序](kube-controller-manager)里，叫**控制器管理器**。一个控制器创建 **ReplicaSet**，[这个对象](#stored-ReplicaSet-*)专管 Pod 的数量；另一个再为它创建[三个 Pod](#stored-Pod-*)。眼下它们还只是几条记录。
+      en: 'A **controller** is [a program that compares](kube-controller-manager) what you asked for with what exists, and makes up the difference. One controller sees the new Deployment, and creates a **ReplicaSet** for it. [The ReplicaSet](#stored-ReplicaSet-*) has one job: to keep the right number of pods. Three are wanted and none exists, so its controller creates [three pods](#stored-Pod-*). So far they are only records.'
+      zh-CN: '**控制器**是[负责对比的程序](kube-controller-manager)：拿你的要求和实际情况比一比，差多少就补多少。一个控制器看到新的 Deployment，为它创建了 **ReplicaSet**。[ReplicaSet](#stored-ReplicaSet-*) 只管一件事：保持 Pod 的数量。现在要三个，却一个也没有，于是它的控制器创建了[三个 Pod](#stored-Pod-*)。眼下它们还只是几条记录。'
+    aside:
+      en: Controllers do not ask again and again. They **watch** the API server, which tells them of each change. The built-in controllers run together in one program, the **controller manager**.
+      zh-CN: 控制器并不反复询问，而是**监视** API 服务器，一有变化就会收到通知。内置的控制器同在一个程序里运行，叫**控制器管理器**。
     note:
-      en: 'Controllers watch the API server and compare what is wanted with what exists. The Deployment controller creates a ReplicaSet, and the ReplicaSet controller creates three pods. Look inside etcd: so far the pods are only records. They are Pending, and no container is running anywhere.'
-      zh-CN: 控制器监视 API 服务器，比较期望状态和实际状态。Deployment 控制器创建 ReplicaSet，ReplicaSet 控制器再创建三个 Pod。看看 etcd 内部：这些 Pod 只是记录，处于 Pending，还没有任何容器在运行。
+      en: 'Controllers watch the API server and compare what is wanted with what exists. The Deployment controller creates a ReplicaSet, and the ReplicaSet controller creates three pods. Look inside the database: so far the pods are only records. They are Pending, and no container is running anywhere.'
+      zh-CN: 控制器监视 API 服务器，比较期望状态和实际状态。Deployment 控制器创建 ReplicaSet，ReplicaSet 控制器再创建三个 Pod。看看数据库内部：这些 Pod 只是记录，处于 Pending，还没有任何容器在运行。
     until: createReplicaSet
-    unnamed: [kube-scheduler, kubelet, cni, csi-node]
+    unnamed: [kube-apiserver, kube-scheduler, kubelet, cni, csi-node]
     play: all
     subject: [ etcd ]
     says:
-      en: Controllers have added a ReplicaSet and three pods, which so far are only records in etcd.
-      zh-CN: 控制器创建了一个 ReplicaSet 和三个 Pod，它们目前只是 etcd 里的记录。
+      en: Controllers have added a ReplicaSet and three pods, which so far are only records.
+      zh-CN: 控制器创建了一个 ReplicaSet 和三个 Pod，它们目前还只是记录。
     goal:
       objects: { kind: pods, count: 3, where: { status.phase: Pending } }
 
@@ -112,8 +124,11 @@ stops:
       en: The scheduler’s turn
       zh-CN: 轮到调度器
     text:
-      en: A new pod has no node yet, and is **Pending** until its containers start. [The part that picks one](kube-scheduler) is the **scheduler**. It takes one pod at a time, **filters** out [the nodes](nodes//*) that cannot hold it, and **scores** the rest. A node that already has one of these pods scores lower, so they spread out.
-      zh-CN: 新 Pod 还没有节点；在容器启动之前，它的状态一直是 **Pending**。[负责挑选的组件](kube-scheduler)叫**调度器**。它一次处理一个：先**过滤**（预选）掉放不下的[节点](nodes//*)，再给剩下的**打分**（优选）。已经分到同类 Pod 的节点得分较低，所以三个 Pod 会分散开。
+      en: A new pod has no node yet. Until it runs, its status is **Pending**. The **scheduler** [picks a node](kube-scheduler) for one pod at a time. It leaves out [the nodes](nodes//*) that have no room, and gives the others a score. A node that already has one of these pods scores lower, so the pods spread out.
+      zh-CN: 新 Pod 还没有节点。在运行起来之前，它的状态是 **Pending**（等待中）。**调度器**逐个[为 Pod 挑选节点](kube-scheduler)：先排除放不下的[节点](nodes//*)，再给剩下的打分。已经分到同类 Pod 的节点得分较低，所以三个 Pod 会分散开。
+    aside:
+      en: The two steps are called **filtering** and **scoring**.
+      zh-CN: 这两步分别叫**过滤**（预选）和**打分**（优选）。
     note:
       en: The scheduler watches for pods without a node. It filters out nodes that cannot hold the pod, and scores the rest.
       zh-CN: 调度器关注还没有节点的 Pod：先过滤掉放不下的节点，再给剩下的打分。
@@ -129,8 +144,13 @@ stops:
         - en: The nodes take turns
           zh-CN: 各个节点轮流接收
       right: 1
+      whyNot:
+        - en: The first node that fits may not be the best, so the scheduler compares the nodes that fit.
+          zh-CN: 第一个放得下的节点未必最合适，所以调度器会比较放得下的节点。
+        - en: It can look like that, but the pods spread out because a node that already has one of them scores lower.
+          zh-CN: 看起来像是轮流，其实是已经分到同类 Pod 的节点得分较低，Pod 才分散开的。
     until: schedule
-    unnamed: [kubelet, cni, csi-node]
+    unnamed: [kube-apiserver, kubelet, cni, csi-node]
     play: all
     says:
       en: It scores the nodes for each pod. The node that got the first pod scores lower for the second.
@@ -144,11 +164,12 @@ stops:
     text:
       en: The scheduler never contacts a node. It sends its choice to [the API server](kube-apiserver), which writes it into [each pod’s record](#stored-Pod-*). This is the scheduler’s **binding**. Each node has [an agent](kubelet/*), the **kubelet**. It watches for pods that are bound to its node, and so learns of its new work.
       zh-CN: 调度器从不直接联系节点。它把结果交给 [API 服务器](kube-apiserver)，写进[各个 Pod 的记录](#stored-Pod-*)，这一步叫做**绑定**。每个节点上都有[一个代理程序](kubelet/*)，叫 **kubelet**。它监视着绑定到本节点的 Pod，因此马上知道来了新任务。
+    deeper: true
     note:
       en: The scheduler sends its choice to the API server as a binding. It prefers to spread replicas, so each node gets one. The scheduler never talks to a node, and nothing runs yet.
       zh-CN: 调度器把结果以 Binding 的形式提交给 API 服务器。它倾向于分散副本，所以每个节点各得一个。调度器从不直接联系节点，此时仍没有容器在运行。
     until: bind
-    unnamed: [cni, csi-node]
+    unnamed: [kube-apiserver, cni, csi-node]
     play: all
     says:
       en: The API server stores each pod’s node in etcd, and informs that node’s kubelet.
@@ -163,6 +184,7 @@ stops:
     text:
       en: The kubelet has three helpers, each with a standard interface. [The container runtime](container-runtime/*) (**CRI**) first makes a **sandbox**, the space that the pod’s containers will share. [The network plugin](cni/*) (**CNI**) gives it [an IP address](#sandbox-address). [The storage plugin](csi-node/*) (**CSI**) would have added a disk, but this pod needs none.
       zh-CN: kubelet 有三个帮手，各用一种标准接口。[容器运行时](container-runtime/*)（**CRI**）先建好**沙箱**，也就是 Pod 内各容器共用的空间。[网络插件](cni/*)（**CNI**）给它分配 [IP 地址](#sandbox-address)。[存储插件](csi-node/*)（**CSI**）负责准备磁盘，不过这个 Pod 用不着。
+    deeper: true
     keywords: [CRI, container runtime, containerd, 容器运行时]
     note:
       en: Each kubelet watches for pods bound to its own node. It asks the container runtime for a sandbox, and the network plugin gives that an IP address.
@@ -180,16 +202,20 @@ stops:
       en: Start the container
       zh-CN: 启动容器
     text:
-      en: Only now does the runtime pull the image, and start [the container](#sandbox-container) in the sandbox. The kubelet then reports to [the API server](kube-apiserver) that the pod is Running. That report is what `kubectl get pods` shows you.
-      zh-CN: 直到这时，运行时才去拉取镜像，并在沙箱里启动[容器](#sandbox-container)。随后 kubelet 向 [API 服务器](kube-apiserver)报告 Pod 已是 Running，你用 `kubectl get pods` 看到的就是这份报告。
+      en: Each node has a **kubelet**, which starts the pods that the scheduler gave to that node. Here is one node from the inside. The pod gets its IP address, the image is downloaded, and [the container](#sandbox-container) starts. The kubelet then tells [the API server](kube-apiserver) that the pod is Running. That report is what `kubectl get pods` shows you.
+      zh-CN: 每个节点上都有一个 **kubelet**，负责启动调度器分给本节点的 Pod。这是其中一个节点的内部：Pod 得到 IP 地址，镜像下载完毕，[容器](#sandbox-container)启动。随后 kubelet 告诉 [API 服务器](kube-apiserver)，Pod 已是 Running（运行中）。你用 `kubectl get pods` 看到的就是这份报告。
+    aside:
+      en: The kubelet leaves this work to the container runtime, which pulls the image and starts the container in the pod’s sandbox.
+      zh-CN: 这些活 kubelet 是交给容器运行时去做的：由它拉取镜像，并在 Pod 的沙箱里启动容器。
     note:
-      en: The runtime pulls the image and starts the container in the sandbox.
-      zh-CN: 容器运行时拉取镜像，在沙箱里启动容器。
+      en: Each node’s kubelet starts the pods that were given to its node, and reports back.
+      zh-CN: 各节点的 kubelet 启动分给本节点的 Pod，再上报状态。
     until: start
+    unnamed: [kube-apiserver, cni, csi-node]
     play: all
     says:
-      en: The runtime has pulled the image and started the container in the sandbox.
-      zh-CN: 容器运行时拉取了镜像，并在沙箱里启动了容器。
+      en: The image is downloaded, and the kubelet has started the container.
+      zh-CN: 镜像已下载，kubelet 启动了容器。
     goal:
       objects: { kind: pods, count: 3, where: { status.phase: Running } }
 
@@ -199,6 +225,7 @@ stops:
     note:
       en: The other nodes did the same, and each kubelet has reported back.
       zh-CN: 其他节点也做了同样的事，每个 kubelet 都已上报状态。
+    deeper: true
     play: all
     says:
       en: All three pods are running, one on each node.
@@ -212,8 +239,8 @@ stops:
       en: Change one number
       zh-CN: 只改一个数字
     text:
-      en: Nobody directs this chain. Each component sees a change, does one small job and writes the result back. So when one is missing, the work simply waits in front of it. We ask for [two more pods](newPods). Stop a component first, and see how far they get.
-      zh-CN: 整条链路没有总指挥：每个组件看到变化，做好自己的一件小事，再把结果写回去。所以少了哪个组件，流程就卡在哪一步。现在再增加[两个 Pod](newPods)。试着先停掉一个组件，看它们能走到哪一步。
+      en: 'Add two replicas. You change one number, and the same steps run again: a controller creates [two more pods](newPods), the scheduler picks their nodes, and the kubelets start them. A deleted pod is replaced in the same way. Each part does only its own job. Stop one of them, and see how far the new pods get.'
+      zh-CN: 再加两个副本。你只改了一个数字，同样的步骤就会再走一遍：控制器创建[两个新 Pod](newPods)，调度器挑选节点，kubelet 启动它们。Pod 被删除后，也是这样补上的。每个组件只做自己的那件事。停掉其中一个，看看新 Pod 能走到哪一步。
     label: { en: All running, zh-CN: 全部正常 }
     note:
       en: 'Scaling changes one field, and the same chain runs again. Let the class name each component before it lights up. The controller acts only on the difference: it creates two pods and leaves the other three alone.'
@@ -230,8 +257,14 @@ stops:
         - en: Five new pods replace them
           zh-CN: 被五个新 Pod 取代
       right: 0
+      whyNot:
+        - en: Only the number of pods has changed. The running pods are the same as before, so they need no restart.
+          zh-CN: 变的只是 Pod 的数量。运行中的 Pod 本身没有变化，不需要重启。
+        - en: The three running pods count towards the five, so only two are missing.
+          zh-CN: 运行中的三个 Pod 也算在五个之内，所以只缺两个。
     do:
       - run: kubectl scale deployment web --replicas=5
+    unnamed: [kube-apiserver]
     play: all
     subject: [ newPods, kube-controller-manager, kube-scheduler, kubelet/node-2, kubelet/node-3 ]
     says:
@@ -257,7 +290,7 @@ stops:
         subject: [etcd]
         says:
           en: The Deployment asks for five, but nobody creates the two pods.
-          zh-CN: etcd 里的期望副本数已是五，却没有谁去创建那两个 Pod。
+          zh-CN: Deployment 已经要求五个，却没有谁去创建那两个 Pod。
         goal:
           - objects: { kind: deployment, name: web, where: { spec.replicas: 5 } }
           - objects: { kind: pods, count: 3 }
@@ -268,6 +301,7 @@ stops:
     note:
       en: 'One Deployment owns one ReplicaSet, which owns five pods. We wrote only the first of these objects. In the control plane, nobody gave orders: each component watched the API server, did one small job and wrote the result back.'
       zh-CN: 一个 Deployment 拥有一个 ReplicaSet，ReplicaSet 拥有五个 Pod，而我们只写了第一个对象。控制平面里没有谁发号施令：每个组件都监视 API 服务器，完成一件小事，再把结果写回去。
+    deeper: true
     play: all
     view: { name: apps }
     subject: [ deployments.apps/default/web ]
@@ -278,6 +312,7 @@ stops:
       objects: { kind: replicasets, count: 1, where: { status.readyReplicas: 5 } }
 
 quiz:
+  stop: 4
   ask:
     en: How does a kubelet learn that it must run a new pod?
     zh-CN: kubelet 是怎么知道自己要运行一个新 Pod 的？
@@ -289,5 +324,5 @@ quiz:
       because: { en: It is told of every pod whose `nodeName` is its own node., zh-CN: 只要某个 Pod 的 `nodeName` 是本节点，它就会收到通知。 }
     - text: { en: It reads the pod from etcd, zh-CN: 它从 etcd 里读到了 Pod }
       because: { en: Only the API server talks to etcd., zh-CN: 只有 API 服务器会访问 etcd。 }
-lesson: first-deployment
+lesson: site-deployment
 docs: /docs/concepts/architecture/

@@ -94,6 +94,11 @@ stops:
         - { en: 'Six, old and new', zh-CN: 六个，新旧各三个 }
         - { en: 'One, as in the chart', zh-CN: 一个，回到默认值 }
       right: 2
+      whyNot:
+        - en: An upgrade that sets any value drops the values that you set earlier, unless you ask Helm to reuse them.
+          zh-CN: 升级时只要给了值，之前设的值就不再保留，除非你要求 Helm 沿用。
+        - en: An upgrade changes the existing Deployment. It does not install a second one beside it.
+          zh-CN: 升级修改的是现有的 Deployment，不会在旁边再装一个。
     do:
       - run: helm upgrade shop ./web --set image=nginx:1.28
     view: *release
@@ -152,6 +157,7 @@ stops:
       - objects: { kind: secrets, selector: owner=helm, count: 5 }
 
 quiz:
+  stop: 5
   ask:
     en: You install a chart with a Deployment in a remote cluster, and switch off your laptop. That night one of its pods is deleted. What replaces it?
     zh-CN: 你在远程集群装好一个带 Deployment 的 Chart，就合上了电脑。夜里它的一个 Pod 被删了，谁来补上？

@@ -86,6 +86,11 @@ stops:
         - { en: 'Yes, after an election', zh-CN: 能，但要等选举结束 }
         - { en: 'No, the command fails', zh-CN: 不能，命令会失败 }
       right: 2
+      whyNot:
+        - en: A new pod must be stored in etcd, which accepts no write with only one of its three members.
+          zh-CN: 新 Pod 必须存入 etcd，而三个成员只剩一个时，etcd 不接受写入。
+        - en: Winning an election also takes two of the three etcd members, so waiting does not help.
+          zh-CN: 选举同样需要三个 etcd 成员中的两个同意，所以等下去也没有用。
     do:
       - fault: { type: componentStop, component: control-plane/cp-2 }
       - &four { run: kubectl scale deployment web --replicas=4 }
@@ -209,6 +214,7 @@ table:
   - ['5', '3', '2']
 
 quiz:
+  stop: 4
   ask:
     en: Four control-plane machines, each with an etcd member, stand in two rooms, two in each. The link between the rooms breaks. Which room accepts changes?
     zh-CN: 四台控制平面机器各有一个 etcd 成员，两个机房各放两台。机房之间断网后，哪边还能接受变更？

@@ -5,8 +5,8 @@ wordings:
   en: [What is a container image?, What are image layers?, Which image pull policies are there?, How do command and args relate to ENTRYPOINT and CMD?, How does an image differ from a container?, Why does my pod still run the old image?]
   zh-CN: [镜像和容器的区别, 镜像为什么要分层, 镜像拉取策略有哪几种, CMD 和 ENTRYPOINT 的区别, command 和 args 怎样覆盖启动命令, 镜像更新了 Pod 为什么还是旧的]
 answer:
-  en: You pack the program with its files, upload the package, and each machine downloads and starts it. A build turns the Dockerfile into an image of read-only layers, you push that to a registry, and a node pulls it, as `imagePullPolicy` directs. The container runtime adds a writable layer and runs `ENTRYPOINT` with `CMD`, which a pod’s `command` and `args` replace.
-  zh-CN: 把程序连同文件打成包，上传，再由各台机器下载并启动。Dockerfile 经过构建成为由只读层组成的镜像，推送到镜像仓库后，节点按 `imagePullPolicy` 拉取。容器运行时再加上一个可写层，执行 `ENTRYPOINT` 和 `CMD`，这两项可以分别用 Pod 的 `command` 和 `args` 覆盖。
+  en: You pack the program with its files, upload the package, and each machine downloads and starts it. A build turns the Dockerfile into an image made of layers, and you push that to a registry. A node pulls the layers that it lacks, and runs the image as a container.
+  zh-CN: 把程序连同文件打成包，上传，再由各台机器下载并启动。Dockerfile 经过构建成为分层的镜像，再由你推送到镜像仓库。节点拉取自己缺少的层，然后把镜像作为容器运行起来。
 
 cluster: { nodes: 2 }
 files:
@@ -67,8 +67,8 @@ thumbnail: 2
 stops:
   - name: { en: Build, zh-CN: 构建 }
     text:
-      en: Your program works on your laptop, but on another machine a file is missing. So you pack it with all its files, as an **image**. The recipe for that is a **Dockerfile**. Watch [ours](#image-dockerfile) being built, for a program that prints a café’s menu. `FROM` names an image to start from, here the tiny Linux busybox. Each `COPY` adds a set of files on top. That makes [three such sets](#image-layer), called **layers**.
-      zh-CN: 程序在你的电脑上好好的，换一台机器却缺了文件。所以要把它连同全部文件打成一个包，这就是**镜像**。制作镜像的配方叫 **Dockerfile**。看看[这一份](#image-dockerfile)怎样构建，它打包的程序会打印餐馆的菜单。`FROM` 指定从哪个现成的镜像开始，这里是微型 Linux 系统 busybox；每条 `COPY` 再叠上一组文件。这样一共有[三组](#image-layer)，每一组叫一个**层**。
+      en: So far you have run images that other people made. To make your own, you write a recipe, a **Dockerfile**, and build it. [Ours](#image-dockerfile) is for a program that prints a café’s menu. `FROM` names an image to start from, here the tiny Linux busybox. Each `COPY` adds a set of files on top. That makes [three such sets](#image-layer), called **layers**.
+      zh-CN: 到目前为止，你运行的都是别人做好的镜像。想自己做一个，就要写一份配方，叫 **Dockerfile**，再照着它构建。[这一份](#image-dockerfile)打包的程序会打印餐馆的菜单。`FROM` 指定从哪个现成的镜像开始，这里是微型 Linux 系统 busybox；每条 `COPY` 再叠上一组文件。这样一共有[三组](#image-layer)，每一组叫一个**层**。
     keywords: [docker build, FROM, COPY, 镜像分层]
     do:
       - run: docker build -t student/cafe:v1 .
@@ -83,8 +83,11 @@ stops:
 
   - name: { en: 'Push, pull and run', zh-CN: 推送、拉取、运行 }
     text:
-      en: How does the image reach the other nodes? You upload, or **push**, it to [a server](#image-registry) called an **image registry**. Each node downloads, or **pulls**, it from there, even node-1, because Docker keeps its images to itself. A container is one run of an image, with a writable layer of its own on top. We ask for one on [node-2](#image-node-node-2). See what happens if we forget to push.
-      zh-CN: 镜像怎样到别的节点上去？先把它上传到[一台服务器](#image-registry)，即**镜像仓库**，这叫**推送**。各个节点再从那里下载，这叫**拉取**；node-1 也不例外，因为 Docker 的镜像只供它自己用。镜像每运行一次就是一个容器，各自在最上面多一个可写层。我们让 [node-2](#image-node-node-2) 运行一个。也看看忘了推送会怎样。
+      en: How does the image reach the nodes? You upload, or **push**, it to [a server](#image-registry) called an **image registry**. Each node downloads, or **pulls**, it from there. We ask for a pod with our image on [node-2](#image-node-node-2). See what happens if we forget to push.
+      zh-CN: 镜像怎样到节点上去？先把它上传到[一台服务器](#image-registry)，即**镜像仓库**，这叫**推送**。各个节点再从那里下载，这叫**拉取**。我们让 [node-2](#image-node-node-2) 用这个镜像运行一个 Pod。也看看忘了推送会怎样。
+    aside:
+      en: Even node-1, where we built the image, must pull it. Kubernetes once called Docker, but since version 1.24 it calls a container runtime such as containerd, which runs the same images and keeps its own copies. The layers are read-only, and the runtime gives each container a writable layer on top.
+      zh-CN: 镜像是在 node-1 上构建的，可就连它也得拉取。Kubernetes 以前调用的是 Docker，从 1.24 版起改为调用 containerd 等容器运行时：镜像仍然通用，但各存各的。镜像的各层都是只读的，运行时会在最上面给每个容器加一个可写层。
     keywords: [docker push, writable layer]
     label: { en: Push first, zh-CN: 先推送 }
     do:
@@ -116,9 +119,23 @@ stops:
 
   - name: { en: Why layers?, zh-CN: 为什么要分层 }
     text:
-      en: Layers save work when little has changed. We change the menu from Noodles to Dumplings, and build and push again. [The layers](#image-layer) before the change are reused, and only the last is new. We have also reused the **image tag** `v1`, the version in its name. But nobody tells [node-2](#image-node-node-2), which lacks the new layer.
-      zh-CN: 改动不大时，分层能省下很多工作。我们把菜单从 Noodles 改成 Dumplings，重新构建并推送。排在改动前面的[各层](#image-layer)直接复用，只有最后一层是新的。镜像名里表示版本的部分叫**镜像标签**，我们仍然沿用 `v1`。不过没有人通知 [node-2](#image-node-node-2)，它还没有新的那一层。
+      en: 'Layers save work. We change the menu from Noodles to Dumplings, and build and push again. [The layers](#image-layer) before the change are reused, and only the last is new. We have also reused the **image tag** `v1`, the version in its name. That is a mistake: [node-2](#image-node-node-2) already has a `v1`, and keeps the old one. Give every build a new tag.'
+      zh-CN: 分层能省下很多工作。我们把菜单从 Noodles 改成 Dumplings，重新构建并推送。排在改动前面的[各层](#image-layer)直接复用，只有最后一层是新的。镜像名里表示版本的部分叫**镜像标签**，我们仍然沿用了 `v1`。这样做不好：[node-2](#image-node-node-2) 已经有一个 `v1`，会继续用旧的。每次构建都应该换一个镜像标签。
     keywords: [build cache, 构建缓存]
+    poll:
+      question:
+        en: We change only the menu, which the last COPY adds, and push again. How many layers are uploaded?
+        zh-CN: 我们只改了最后一条 COPY 加入的菜单，再推送一次。要上传几层？
+      options:
+        - { en: All three, zh-CN: 三层都要 }
+        - { en: Only one, zh-CN: 只要一层 }
+        - { en: None, zh-CN: 一层也不用 }
+      right: 1
+      whyNot:
+        - en: The first two layers have not changed, and the registry already has them.
+          zh-CN: 前两层没有变，仓库里已经有了。
+        - en: The new menu makes a new layer, which the registry does not have yet.
+          zh-CN: 新菜单构成了新的一层，仓库里还没有。
     do:
       - run: docker build -t student/cafe:v1 .
         files:
@@ -135,13 +152,14 @@ stops:
     view: *images
     subject: ['#image-registry']
     says:
-      en: In the registry, v1 now says Dumplings. node-2 still has the old v1.
-      zh-CN: 仓库里的 v1 已经换成 Dumplings，node-2 上还是旧的 v1。
+      en: Only the last layer is new. The registry’s v1 says Dumplings, but node-2 still has the old v1.
+      zh-CN: 只有最后一层是新的。仓库里的 v1 已经换成 Dumplings，node-2 上还是旧的。
     goal:
       - ran: { command: build, output: { matches: 'CACHED \[2/3\] COPY about.*\n => \[3/3\]' } }
       - ran: { command: push, output: { contains: already exists } }
 
   - name: { en: The pull policy, zh-CN: 拉取策略 }
+    deeper: true
     text:
       en: Two images are now called `v1`. A pod’s **pull policy** decides whether its node asks [the registry](#image-registry) or trusts [its own copy](#image-node-node-2). The default is `IfNotPresent`, or `Always` if the tag is `latest` or missing. To avoid the doubt, give every build a new tag.
       zh-CN: 现在 `v1` 有新旧两个。Pod 的**拉取策略**决定节点是去问[仓库](#image-registry)，还是直接用[本地的镜像](#image-node-node-2)。默认策略是 `IfNotPresent`；镜像标签是 `latest` 或者没写时，默认是 `Always`。想避免混淆，每次构建都应该换一个镜像标签。
@@ -155,6 +173,11 @@ stops:
         - { en: The new menu, zh-CN: 新菜单 }
         - { en: An error about the tag, zh-CN: 镜像标签冲突的报错 }
       right: 0
+      whyNot:
+        - en: node-2 already has an image called v1, so by default it does not ask the registry for a newer one.
+          zh-CN: node-2 上已经有叫 v1 的镜像，默认就不会再去问仓库有没有新的。
+        - en: Reusing a tag is not an error here. The node does not even know that the registry has a different v1.
+          zh-CN: 在这里，重复使用镜像标签不算错误。节点根本不知道仓库里的 v1 已经变了。
     knobs:
       - name: policy
         label: { en: The pull policy, zh-CN: 拉取策略 }
@@ -200,6 +223,7 @@ stops:
       solution: { node: node-1 }
 
   - name: { en: Another command, zh-CN: 更换启动命令 }
+    deeper: true
     text:
       en: One image can do several jobs. In [the Dockerfile](#image-dockerfile), **ENTRYPOINT** is the program and **CMD** holds its default arguments, so our containers have run `cat /menu.txt`. A pod’s `args` replaces only `CMD`. Its `command`, despite the name, replaces `ENTRYPOINT`, and drops `CMD` too. We start a third pod, and read [what it prints](#chapter-output).
       zh-CN: 同一个镜像可以做不同的事。在 [Dockerfile](#image-dockerfile) 里，**ENTRYPOINT** 是要运行的程序，**CMD** 是默认参数，所以前面的容器执行的都是 `cat /menu.txt`。Pod 的 `args` 只覆盖 `CMD`；`command` 虽然名字像 `CMD`，覆盖的却是 `ENTRYPOINT`，而且会让 `CMD` 一并失效。我们再启动一个 Pod，看看[它的输出](#chapter-output)。
@@ -239,6 +263,7 @@ table:
   - [Never, { en: Uses its copy, zh-CN: 直接使用 }, { en: Fails, zh-CN: 报错 }]
 
 quiz:
+  stop: 5
   ask:
     en: An image has `ENTRYPOINT ["python"]` and `CMD ["app.py"]`. A pod sets only `args`, to `test.py`. What runs?
     zh-CN: 镜像里写着 `ENTRYPOINT ["python"]` 和 `CMD ["app.py"]`，Pod 只把 `args` 设为 `test.py`。实际执行什么？

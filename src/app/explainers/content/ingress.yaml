@@ -206,6 +206,11 @@ stops:
         - { en: Nobody, zh-CN: 没有谁应答 }
         - { en: 'The proxy, with an error', zh-CN: 代理，返回错误 }
       right: 2
+      whyNot:
+        - en: The rule for / applies only to shop.test. The host must match before the path is compared.
+          zh-CN: / 这条规则只针对 shop.test。域名先匹配上，才会比较路径。
+        - en: Both names lead to the same address, so the request still reaches the proxy, which answers it.
+          zh-CN: 两个域名指向同一个地址，所以请求仍然会到达代理，由它来应答。
     knobs:
       - { name: host, label: { en: Type any host, zh-CN: 输入任意域名 }, suggestions: [news.test, shop.test, www.shop.test, 203.0.113.2], start: news.test }
       - name: ruleHost
@@ -236,6 +241,7 @@ stops:
       - says: { en: 'No rule covers $KNOB(host), so the proxy answers $SEEN(status).', zh-CN: 没有规则匹配 $KNOB(host)，代理返回了 $SEEN(status)。 }
 
   - name: { en: The Gateway API, zh-CN: Gateway API }
+    deeper: true
     text:
       en: Ingress still works, but gains no new features, and our controller, ingress-nginx, was retired in March 2026. We replace both with the Gateway API and [a controller for it](pods/nginx-gateway/nginx-gateway-*). An administrator first creates [the entrance](#cluster-router), a **Gateway**.
       zh-CN: Ingress 仍然可用，但不再增加新功能，这里用的控制器 ingress-nginx 也已在 2026 年 3 月退役。我们把它们换成 Gateway API 和[相应的控制器](pods/nginx-gateway/nginx-gateway-*)。先由管理员创建[入口](#cluster-router)，即 **Gateway**。
@@ -256,6 +262,7 @@ stops:
       objects: { kind: gateway, name: web, where: { 'status.listeners[0].attachedRoutes': 0, 'status.addresses[0].value': { exists: true } } }
 
   - name: { en: Attach a route, zh-CN: 挂上路由 }
+    deeper: true
     text:
       en: The rules are a separate object, an **HTTPRoute**, so each team can change its own without touching the Gateway. We attach [the same two rules](#cluster-router) and ask for `/blog`, and [the blog](pods/default/blog) answers.
       zh-CN: 规则写在单独的 **HTTPRoute** 对象里，各团队改自己的规则，不必动 Gateway。我们挂上[同样的两条规则](#cluster-router)，再访问 `/blog`，[博客](pods/default/blog)就应答了。
@@ -277,6 +284,7 @@ table:
   - [HTTPRoute, { en: Also header and weight, zh-CN: 还有请求头和权重 }, { en: A Gateway and its controller, zh-CN: Gateway 及其控制器 }]
 
 quiz:
+  stop: 2
   ask:
     en: Your website is behind an Ingress. Now a client outside must reach PostgreSQL, which does not speak HTTP. What do you add?
     zh-CN: 网站已经通过 Ingress 对外开放。现在集群外的客户端要连接 PostgreSQL，而它用的不是 HTTP。应该添加什么？

@@ -5,8 +5,8 @@ wordings:
   en: [How does a Job differ from a CronJob?, What do completions and parallelism mean?, What happens when a Job fails?, How do I run a task on a schedule?, How do I run a batch task once?, How do I run a script every night?]
   zh-CN: [Job 和 CronJob 的区别, completions 和 parallelism 的含义, Job 失败后如何重试, 如何运行定时任务, 如何运行一次性的批处理任务, 每天定时执行一个脚本]
 answer:
-  en: One runs a task until it has succeeded, and the other starts such a task on a timetable. A Job runs pods until `completions` of them have succeeded, at most `parallelism` at a time, and gives up after `backoffLimit` retries. A CronJob creates a new Job on a schedule, and its `concurrencyPolicy` decides what happens if the last one is still running.
-  zh-CN: 前者把一项任务运行到成功为止，后者按时间表启动这样的任务。Job 运行 Pod 直到成功的个数达到 `completions`；同时运行的不超过 `parallelism` 个，重试 `backoffLimit` 次仍失败就放弃。CronJob 按时间表定期创建 Job；上一个还没结束时怎么办，由 `concurrencyPolicy` 决定。
+  en: A Job runs a task until it has succeeded, and a CronJob starts such a task on a timetable. The Job runs pods until `completions` of them have succeeded, at most `parallelism` at a time, and gives up after `backoffLimit` retries. The CronJob creates a new Job each time, and its `concurrencyPolicy` decides what happens if the last one is still running.
+  zh-CN: Job 把一项任务运行到成功为止，CronJob 按时间表启动这样的任务。Job 运行 Pod 直到成功的个数达到 `completions`；同时运行的不超过 `parallelism` 个，重试 `backoffLimit` 次仍失败就放弃。CronJob 按时间表定期创建 Job；上一个还没结束时怎么办，由 `concurrencyPolicy` 决定。
 
 cluster:
   nodes: 2
@@ -154,6 +154,11 @@ stops:
         - { en: Three, zh-CN: 三次 }
         - { en: It never stops trying, zh-CN: 一直试下去 }
       right: 1
+      whyNot:
+        - en: The backoffLimit counts only the retries, and the first attempt is not a retry.
+          zh-CN: backoffLimit 只计算重试的次数，首次尝试不算在内。
+        - en: A Job gives up once it has used all the retries that its backoffLimit allows.
+          zh-CN: 用完 backoffLimit 允许的重试次数，Job 就会放弃。
     do:
       - run: kubectl delete job mail
       - apply: broken.yaml
@@ -241,6 +246,7 @@ table:
   - [CronJob, { en: Jobs, zh-CN: Job }, { en: On a schedule, zh-CN: 按时间表反复运行 }]
 
 quiz:
+  stop: 2
   ask:
     en: 'A Job has `completions: 5`, `parallelism: 2` and `restartPolicy: Never`. One pod fails, and all others succeed. How many pods does it create in all?'
     zh-CN: '某 Job 设置了 `completions: 5`、`parallelism: 2` 和 `restartPolicy: Never`。有一个 Pod 失败，其余都成功。它一共创建了几个 Pod？'

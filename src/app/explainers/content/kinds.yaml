@@ -177,7 +177,8 @@ stops:
     do:
       - apply: shop.yaml
     play: [createReplicaSet, createPods]
-    view: &apps { name: apps }
+    view: { name: cluster, layers: [versions, namespaces], without: [lanes] }
+    cause: create
     says:
       en: We wrote one Deployment. Kubernetes added a ReplicaSet and two Pods.
       zh-CN: 我们只写了一个 Deployment，Kubernetes 添上了一个 ReplicaSet 和两个 Pod。
@@ -194,7 +195,8 @@ stops:
       zh-CN: Pod 来来去去，地址也各不相同。[Service](services/default/shop) 给它们一个固定的地址。[Ingress](ingresses.networking.k8s.io/default/shop) 则按网站的域名，把外面的访客引到这个 Service。它需要一个附加组件，我们一并装上。
     do:
       - run: kubectl apply -f entrance.yaml -f ingress-nginx.yaml
-    view: *apps
+    view: { name: cluster, layers: [versions, namespaces], without: [lanes] }
+    cause: none
     subject: [services/default/shop, ingresses.networking.k8s.io/default/shop]
     says:
       en: A visitor passes the Ingress and the Service, and arrives at a Pod.
@@ -214,9 +216,17 @@ stops:
         - { en: Into the Service, zh-CN: Service 里 }
         - { en: Into an object of its own, zh-CN: 单独的一个对象里 }
       right: 2
+      whyNot:
+        - en: A Pod’s own files are lost when the Pod is replaced, and the password would be lost with them.
+          zh-CN: Pod 一被替换，它自己的文件就没了，密码也会跟着丢失。
+        - en: A Service only gives the Pods an address. It stores no data for them.
+          zh-CN: Service 只给 Pod 提供地址，不替它们保存数据。
     do:
       - apply: data.yaml
-    view: *apps
+      - run: kubectl get configmap/settings secret/password pvc/photos
+    since: 2
+    view: { name: cluster, layers: [versions, namespaces, claims, settings], without: [lanes, zones] }
+    cause: none
     subject: [configmaps/default/settings, secrets/default/password, persistentvolumeclaims/default/photos]
     says:
       en: Settings, passwords and disks are objects beside the Pods, and outlast them.
@@ -231,7 +241,8 @@ stops:
       zh-CN: 几个团队可能共用同一批机器，所以有些对象是规则。**命名空间**是一个团队的地盘，也就是图中围住这些对象的框。[ResourceQuota](resourcequotas/default/budget) 限制这块地盘的用量，这里是最多五个 Pod。[NetworkPolicy](networkpolicies.networking.k8s.io/default/only-web) 规定哪些连接可以到达网店。
     do:
       - apply: rules.yaml
-    view: *apps
+    view: { name: cluster, layers: [versions, namespaces, claims, settings, policies], without: [lanes, zones] }
+    cause: none
     subject: [resourcequotas/default/budget, networkpolicies.networking.k8s.io/default/only-web]
     says:
       en: A policy runs nothing. It limits what other objects may do.
@@ -247,7 +258,10 @@ stops:
     poster: true
     do:
       - apply: identity.yaml
-    view: *apps
+      - run: kubectl get serviceaccount/shop role/reader rolebinding/shop-reads
+    since: 2
+    view: { name: cluster, layers: [versions, namespaces, claims, settings, policies, access], without: [lanes, zones] }
+    cause: none
     subject: [serviceaccounts/default/shop, rolebindings.rbac.authorization.k8s.io/default/shop-reads, roles.rbac.authorization.k8s.io/default/reader]
     says:
       en: One small application uses all five groups of kinds.
@@ -272,6 +286,7 @@ table:
     - '[CustomResourceDefinition](topic:operators)'
 
 quiz:
+  stop: 2
   ask:
     en: The shop’s Pods are replaced, and get new addresses. Which object lets its callers go on as before?
     zh-CN: 网店的 Pod 被替换，地址也变了。靠哪个对象，调用方才能照常访问？

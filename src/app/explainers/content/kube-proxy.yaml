@@ -108,6 +108,11 @@ stops:
         - { en: It is still answered, zh-CN: 照常得到响应 }
         - { en: It waits for kube-proxy, zh-CN: 一直等到 kube-proxy 恢复 }
       right: 1
+      whyNot:
+        - en: The rules that kube-proxy wrote stay in the kernel, and go on working without it.
+          zh-CN: kube-proxy 写好的规则还留在内核里，没有它也照样生效。
+        - en: Requests never pass through kube-proxy, so they have nothing to wait for.
+          zh-CN: 请求根本不经过 kube-proxy，所以用不着等它。
     do:
       - fault: { type: componentStop, component: kube-proxy/node-1 }
       - run: kubectl exec client -- sh -c 'wget -qO- web | grep title'
@@ -189,6 +194,7 @@ table:
   - [nftables, { en: In a map, zh-CN: 映射表 }, { en: At random, zh-CN: 随机 }, { en: Recommended, zh-CN: 推荐 }]
 
 quiz:
+  stop: 4
   ask:
     en: kube-proxy stays down on one node while a rollout replaces all pods of a Service. What happens to calls from that node to the Service?
     zh-CN: 某个节点上的 kube-proxy 一直没能恢复，其间一次滚动更新换掉了 Service 的全部 Pod。这时从该节点访问 Service 会怎样？

@@ -5,8 +5,8 @@ wordings:
   en: [What are labels for?, How does a ReplicaSet differ from a ReplicationController?, What happens if I change a pod’s label?, How do labels and annotations differ?, How does a ReplicaSet know its pods?, What does the selector of a Deployment do?]
   zh-CN: [Label 有什么作用, ReplicaSet 和 ReplicationController 的区别, 修改 Pod 的标签会怎样, 标签和注解的区别, ReplicaSet 如何维持副本数, selector 和 labels 是什么关系]
 answer:
-  en: Things carry name tags, and whatever needs them asks for a tag, not for a name. A label is such a key and value, and Services and ReplicaSets find their pods with a selector, so changing a label moves a pod in or out. A ReplicaSet accepts set-based selectors, while the older ReplicationController can only test equality.
-  zh-CN: 给东西贴上记号，要用时按记号去找，而不是按名字。标签就是这样的键值对，Service 和 ReplicaSet 都用选择算符找到自己的 Pod，所以改一个标签就能让 Pod 加入或退出。ReplicaSet 支持基于集合的选择算符，较早的 ReplicationController 只支持等值匹配。
+  en: Things carry name tags, and whatever needs them asks for a tag, not for a name. A label is such a key and value, and Services and ReplicaSets find their pods with a selector. A pod must meet every condition of the selector, so changing one label can move it in or out.
+  zh-CN: 给东西贴上记号，要用时按记号去找，而不是按名字。标签就是这样的键值对，Service 和 ReplicaSet 都用选择算符找到自己的 Pod。Pod 必须满足选择算符的每个条件，所以改一个标签就可能让它加入或退出。
 
 cluster:
   nodes: 1
@@ -106,8 +106,8 @@ thumbnail: 4
 stops:
   - name: { en: Pick pods by label, zh-CN: 按标签挑选 Pod }
     text:
-      en: You run many programs, and want only those of the shop. A list of names would soon be out of date, so you tag them. [These three pods](pods/default/*) have two **labels** each, such as `app=shop`. A **selector** is a test that the labels must pass. Change it below, and see which pods it picks.
-      zh-CN: 你运行着许多程序，只想找出属于商店的那些。名单很快就会过时，不如给它们贴上记号。这[三个 Pod](pods/default/*) 各有两个**标签**，比如 `app=shop`。**选择算符**（选择器）就是对标签提的条件。在下面改一改条件，看看选中了哪些 Pod。
+      en: 'Your site’s pods have one label, `app: site`. A pod can have many. [These three](pods/default/*) have two each: `app` says what they run, and `env` whether it is for real use or a test. A selector can have several conditions too. Change it below, and see which pods it picks.'
+      zh-CN: '你的网站的 Pod 只有 `app: site` 这一个标签，其实一个 Pod 可以有很多个。[这三个 Pod](pods/default/*) 各有两个：`app` 表示运行的是什么，`env` 表示是正式使用还是测试。选择算符也可以有多个条件。在下面改一改，看看选中了哪些 Pod。'
     keywords: [label selector, 标签选择器]
     knobs:
       - name: conditions
@@ -139,8 +139,11 @@ stops:
 
   - name: { en: A Service selects, zh-CN: Service 也靠标签 }
     text:
-      en: Objects find pods in the same way. We create a **Service**, [one address](services/default/shop) for a group of pods. It names no pod, yet its selector connects it to [apple](pods/default/apple) and [berry](pods/default/berry). Only labels count here. **Annotations** are keys and values too, but they hold notes for people and tools, and selectors ignore them.
-      zh-CN: 其他对象也这样寻找 Pod。我们创建一个 **Service**，给一组 Pod 提供[统一的地址](services/default/shop)。它没有写任何 Pod 的名字，却通过选择算符连上了 [apple](pods/default/apple) 和 [berry](pods/default/berry)。起作用的只有标签；**注解**虽然也是键值对，但只是给人和工具看的附加信息，不能用来挑选对象。
+      en: '[A Service](services/default/shop) names no pod. Its selector finds [apple](pods/default/apple) and [berry](pods/default/berry), and their addresses become its endpoints, the places to which it sends requests. If a selector matches no pod, there is no error. The Service just has no endpoints.'
+      zh-CN: '[Service](services/default/shop) 里没有写任何 Pod 的名字。它的选择算符找到了 [apple](pods/default/apple) 和 [berry](pods/default/berry)，两者的地址就成了它的端点，也就是请求的去处。选择算符一个 Pod 都没选中也不会报错，只是 Service 没有端点。'
+    aside:
+      en: '**Annotations** are keys and values too, but they hold notes for people and tools. Selectors ignore them.'
+      zh-CN: '**注解**也是键值对，但只是给人和工具看的附加信息，不能用来挑选对象。'
     keywords: [annotation, 注解]
     do:
       - apply: service.yaml
@@ -156,8 +159,8 @@ stops:
 
   - name: { en: A ReplicaSet counts, zh-CN: ReplicaSet 按标签清点 }
     text:
-      en: A **ReplicaSet** keeps a set number of pods running, and counts them with a selector. We create [one that wants three](replicasets.apps/default/shop) with `app=shop`. Two such pods exist and have no owner, so it **adopts** them as its own, and makes only [one more](newPods). [The Service](services/default/shop) picks that one up too, without being told.
-      zh-CN: '**ReplicaSet** 负责维持 Pod 的数量，清点时靠的也是选择算符。我们创建[一个 ReplicaSet](replicasets.apps/default/shop)，要求三个带 `app=shop` 的 Pod。现成的两个还没有属主，就被它**收养**了，所以只需[再建一个](newPods)。[Service](services/default/shop) 不用任何改动，也选中了这个新 Pod。'
+      en: A ReplicaSet counts its pods with a selector too. We create [one that wants three](replicasets.apps/default/shop) with `app=shop`. Two such pods exist and have no owner, so it **adopts** them as its own, and makes only [one more](newPods). [The Service](services/default/shop) picks that one up too, without being told.
+      zh-CN: ReplicaSet 清点 Pod，靠的也是选择算符。我们创建[一个 ReplicaSet](replicasets.apps/default/shop)，要求三个带 `app=shop` 的 Pod。现成的两个还没有属主，就被它**收养**了，所以只需[再建一个](newPods)。[Service](services/default/shop) 不用任何改动，也选中了这个新 Pod。
     keywords: [matchLabels, adoption]
     poll:
       question: { en: We add a ReplicaSet that keeps three app=shop pods running. How many does it create?, zh-CN: 我们加一个 ReplicaSet，让它维持三个 app=shop 的 Pod。它会新建几个？ }
@@ -166,6 +169,11 @@ stops:
         - { en: Three of its own, zh-CN: 自己另建三个 }
         - { en: 'None: the label is taken', zh-CN: 不建，标签已被占用 }
       right: 0
+      whyNot:
+        - en: A ReplicaSet also counts matching pods that have no owner yet, and two of those already exist.
+          zh-CN: 标签匹配、还没有属主的 Pod，ReplicaSet 也会算进来，而这样的 Pod 已经有两个了。
+        - en: Any number of pods can have the same label, and any number of objects can select it.
+          zh-CN: 同一个标签可以贴在任意多个 Pod 上，也可以被任意多个对象用来挑选 Pod。
     do:
       - apply: replicaset.yaml
     play: [adoptAndCreate]
@@ -186,8 +194,8 @@ stops:
 
   - name: { en: Change a label, zh-CN: 改一个标签 }
     text:
-      en: Selectors are checked again at every change. We overwrite a label, and [the ReplicaSet](replicasets.apps/default/shop) keeps its count at three. That is a handy way to take a faulty pod out of [the Service](services/default/shop) and examine it. It also means that a careless label can cost you a pod.
-      zh-CN: 每有变化，选择算符都会重新匹配。我们改掉一个标签，[ReplicaSet](replicasets.apps/default/shop) 会把数量维持在三个。用这个办法，可以把有问题的 Pod 从 [Service](services/default/shop) 里摘出来慢慢排查；反过来，随手打错一个标签，也可能害得某个 Pod 被删。
+      en: Change a pod’s label. The selectors are checked again at once, and [the ReplicaSet](replicasets.apps/default/shop) keeps its count at three. That is a handy way to take a faulty pod out of [the Service](services/default/shop) and examine it. It also means that a careless label can cost you a pod.
+      zh-CN: 改掉一个 Pod 的标签。选择算符会立刻重新匹配，[ReplicaSet](replicasets.apps/default/shop) 则把数量维持在三个。用这个办法，可以把有问题的 Pod 从 [Service](services/default/shop) 里摘出来慢慢排查；反过来，随手打错一个标签，也可能害得某个 Pod 被删。
     keywords: [kubectl label, relabel]
     knobs:
       - name: pod
@@ -225,6 +233,7 @@ stops:
       solution: { pod: cherry, label: app=shop }
 
   - name: { en: Sets of values, zh-CN: 基于集合的选择 }
+    deeper: true
     text:
       en: With [apple](pods/default/apple) moved out, can one controller select both its `app` label and [cherry’s](pods/default/cherry)? That takes a **set-based** selector, which allows several values. The ReplicaSet, added in Kubernetes 1.2, supports this. Its predecessor, the **ReplicationController**, allows only one value. We ask each for two pods. Today you would write a Deployment, which manages ReplicaSets for you.
       zh-CN: '移出的 [apple](pods/default/apple) 和 [cherry](pods/default/cherry) 的 `app` 标签不同，还能按这个标签把它们交给同一个控制器吗？这需要**基于集合**的选择算符，它能列出多个可选的值。Kubernetes 1.2 引入的 ReplicaSet 支持这种写法，它的前身 **ReplicationController** 则做不到。我们让两者各维持两个 Pod 试试。如今一般直接写 Deployment，由它管理 ReplicaSet。'
@@ -265,6 +274,7 @@ table:
   - [{ en: Set-based, zh-CN: 集合 }, 'In, NotIn, Exists, DoesNotExist', 'ReplicaSet, Deployment']
 
 quiz:
+  stop: 4
   ask:
     en: A ReplicaSet selects `app=api`. A Service selects `app=api` and `live=yes`. You remove the label `live` from one of their pods. What happens to it?
     zh-CN: ReplicaSet 选择 `app=api`，Service 则同时要求 `app=api` 和 `live=yes`。去掉其中一个 Pod 的 `live` 标签，它会怎样？
@@ -276,5 +286,5 @@ quiz:
     - text: { en: It leaves only the Service, zh-CN: 只退出 Service }
       right: true
       because: { en: 'Each selector is checked separately, and only the Service’s asks for `live`.', zh-CN: 两个选择算符互不相干，只有 Service 要求 `live`。 }
-lesson: labels-and-selectors
+lesson: ports-and-selectors
 docs: /docs/concepts/overview/working-with-objects/labels/

@@ -98,6 +98,11 @@ stops:
         - { en: Two, zh-CN: 两个 }
         - { en: All three, zh-CN: 三个 }
       right: 0
+      whyNot:
+        - en: Even two schedulers working at once could give the same free room to different pods.
+          zh-CN: 哪怕只有两个调度器同时工作，也可能把同一块空位分给不同的 Pod。
+        - en: The extra schedulers do not share the work. They only wait in case the working one fails.
+          zh-CN: 多出来的调度器并不分摊工作，只在工作的那个出故障时才接手。
     do:
       - fault: { type: componentStart, component: kube-apiserver/cp-3 }
       - run: kubectl create deployment shop --image=nginx:1.27 --replicas=3
@@ -136,6 +141,7 @@ table:
   - [etcd, { en: 'All, on every write', zh-CN: 全部，每次写入都参与 }, { en: Only safety, zh-CN: 只是更可靠 }]
 
 quiz:
+  stop: 3
   ask:
     en: A cluster has grown, and its parts are slow. Of which part do more copies share the work?
     zh-CN: 集群变大之后，各个组件都慢了下来。增加哪个组件的实例，能分摊它的工作？

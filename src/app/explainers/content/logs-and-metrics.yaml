@@ -98,6 +98,11 @@ stops:
         - { en: The file on its node, zh-CN: 节点上的文件 }
         - { en: An error, zh-CN: 一条错误 }
       right: 2
+      whyNot:
+        - en: The copy is still there, but kubectl logs reads only from the pod’s node, and never from Elasticsearch.
+          zh-CN: 副本确实还在，但 kubectl logs 只从 Pod 所在的节点读取，不会去查 Elasticsearch。
+        - en: The file on the node is deleted together with the pod.
+          zh-CN: 节点上的文件会随 Pod 一起删除。
     do:
       - run: kubectl delete pod pay
       - *logs
@@ -161,6 +166,7 @@ table:
   - [{ en: Metrics, zh-CN: 指标 }, kubelet, kubectl top, Prometheus]
 
 quiz:
+  stop: 2
   ask:
     en: An application prints nothing, and writes its log to `/app/app.log` inside its container. Where do its lines appear in our cluster?
     zh-CN: 某个应用什么也不打印，只把日志写到容器内的 `/app/app.log`。在这个集群里，哪里能看到这些日志？

@@ -145,7 +145,8 @@ stops:
     do:
       - apply: shop.yaml
     play: [schedule]
-    view: { name: scheduling, section: board, select: deployments.apps/default/whole-shop, without: [lanes] }
+    view: &sizes { name: cluster, layers: [requests], without: [lanes] }
+    cause: none
     says:
       en: Three copies of search mean three whole shops, and each takes most of a machine.
       zh-CN: 要三份搜索，就得运行三个完整的网店，每个都占去大半台机器。
@@ -190,7 +191,8 @@ stops:
       - run: kubectl apply -f checkout.yaml -f reviews.yaml -f search.yaml
     since: 3
     play: [schedule]
-    view: { name: scheduling, section: board, select: deployments.apps/default/search, without: [lanes] }
+    view: *sizes
+    cause: none
     says:
       en: Only search is copied, so the same machines have room to spare.
       zh-CN: 只有搜索被复制，同样的机器还空出不少位置。
@@ -212,6 +214,11 @@ stops:
         - { en: Only the reviews, zh-CN: 只有评论 }
         - { en: Everything on that machine, zh-CN: 同一台机器上的所有程序 }
       right: 1
+      whyNot:
+        - en: Search and checkout are now separate programs, so they do not contain the faulty code.
+          zh-CN: 搜索和结账现在是独立的程序，里面没有那段出错的代码。
+        - en: Each program runs in its own pod, so its crash does not stop the others on that machine.
+          zh-CN: 每个程序都在自己的 Pod 里运行，一个崩溃不会让同一台机器上的其他程序停下。
     do:
       - visitors: { service: checkout, rate: 5 }
       - apply: reviews.yaml
@@ -238,7 +245,8 @@ stops:
         replace: [{ from: 'reviews:v2', to: 'reviews:v1' }, { from: 'port=80,exit=1@5s', to: 'port=80' }]
       - run: kubectl scale deployment search --replicas=0
     since: 3
-    view: { name: apps }
+    view: { name: cluster, without: [lanes] }
+    cause: none
     says:
       en: Checkout runs, but its call to search fails, and so do its visitors.
       zh-CN: 结账还在运行，但它调用搜索失败，访客的请求也跟着失败。
@@ -282,6 +290,7 @@ table:
   - [{ en: Programs to look after, zh-CN: 要照看的程序 }, { en: One, zh-CN: 一个 }, { en: Many, zh-CN: 很多 }]
 
 quiz:
+  stop: 5
   ask:
     en: A team splits its monolith into ten microservices. Which problem is new?
     zh-CN: 一个团队把单体应用拆成了十个微服务。哪个问题是新出现的？

@@ -159,6 +159,11 @@ stops:
         - { en: Only if a policy allows it, zh-CN: 有策略放行才能 }
         - { en: 'No, never', zh-CN: 完全不能 }
       right: 0
+      whyNot:
+        - en: 'It is the other way round: calls between pods are allowed until a NetworkPolicy restricts them.'
+          zh-CN: 正好相反：只要没有 NetworkPolicy 加以限制，Pod 之间就可以互相访问。
+        - en: Namespaces separate names and quotas, but their pods all share one network.
+          zh-CN: 命名空间分开的是名字和配额，各命名空间的 Pod 仍然共用一个网络。
     do:
       - run: kubectl delete deployment batch -n dev
       - run: kubectl expose pod web -n prod --port=8080 --selector=app=web
@@ -200,6 +205,7 @@ table:
   - [{ en: Nodes, zh-CN: 节点 }, { en: 'No', zh-CN: 不隔离 }]
 
 quiz:
+  stop: 3
   ask:
     en: A pod in `test` has no limits, and uses all the memory that it can get. Can that harm pods in `prod`?
     zh-CN: '`test` 里的一个 Pod 没有设置资源限制，拼命占用内存。这会影响 `prod` 里的 Pod 吗？'

@@ -205,6 +205,11 @@ stops:
         - { en: 'Yes, policies add up', zh-CN: 能，策略是叠加的 }
         - { en: 'No, the older one wins', zh-CN: 不能，以先创建的为准 }
       right: 1
+      whyNot:
+        - en: Policies have no rules that forbid, so one policy cannot take away what another allows.
+          zh-CN: 策略里没有“禁止”规则，所以一条策略放行的连接，另一条拦不住。
+        - en: The order of the policies does not matter. A call passes if any one of them allows it.
+          zh-CN: 策略的先后顺序无关紧要，只要有一条允许，请求就能通过。
     label: { en: from shop, zh-CN: 从 shop 访问 }
     do: [{ apply: allow.yaml }, *fromShop]
     view: *cluster
@@ -337,6 +342,7 @@ stops:
       solution: { selected: payments, admitted: shop }
 
 quiz:
+  stop: 3
   ask:
     en: A cluster has one NetworkPolicy, which selects `db` and allows ingress from `api`. Who can connect to a third pod, `cache`?
     zh-CN: 集群里只有一条 NetworkPolicy，它选中 `db`，允许来自 `api` 的入站连接。谁能连接第三个 Pod `cache`？

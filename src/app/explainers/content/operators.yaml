@@ -5,8 +5,8 @@ wordings:
   en: [What is a CustomResourceDefinition?, How is the Kubernetes API extended?, What is the operator pattern?, How does an operator differ from a controller?, What is a finalizer?]
   zh-CN: [什么是自定义资源, 如何扩展 Kubernetes API, Operator 的工作原理, Operator 和控制器的区别, Finalizer 有什么用]
 answer:
-  en: One teaches Kubernetes a new word, such as “Website”, and the other is a program that knows what to do about it. A CustomResourceDefinition, or CRD, adds a kind of object, which the API server then validates and stores. An operator is a custom controller that watches these custom resources, and turns the knowledge of how to run one application into code.
-  zh-CN: 前者教 Kubernetes 认识一个新词，比如“Website”，后者是知道该拿它怎么办的程序。CRD（CustomResourceDefinition）增加一种对象类型，由 API 服务器校验和保存。Operator 是自定义控制器，它监视这些自定义资源，相当于把某个应用的运维经验写成了程序。
+  en: A CRD teaches Kubernetes a new word, such as “Website”, and an operator is a program that knows what to do about it. A CustomResourceDefinition, or CRD, adds a kind of object, which the API server then validates and stores. An operator is a custom controller that watches these custom resources, and turns the knowledge of how to run one application into code.
+  zh-CN: CRD 教 Kubernetes 认识一个新词，比如“Website”，Operator 是知道该拿它怎么办的程序。CRD（CustomResourceDefinition）增加一种对象类型，由 API 服务器校验和保存。Operator 是自定义控制器，它监视这些自定义资源，相当于把某个应用的运维经验写成了程序。
 
 cluster: { nodes: 1 }
 files:
@@ -55,6 +55,11 @@ stops:
         - { en: It is only stored, zh-CN: 只是存下来 }
         - { en: It is refused again, zh-CN: 再次被拒绝 }
       right: 1
+      whyNot:
+        - en: The definition only lists the fields of a Website. No program is running yet that would create pods for it.
+          zh-CN: 定义只写明了 Website 有哪些字段，还没有程序负责为它创建 Pod。
+        - en: It was refused because its kind was unknown. With the definition, the API server knows that kind.
+          zh-CN: 之前被拒绝，是因为 API 服务器不认识这种类型。有了定义，它就认识了。
     do:
       - apply: website-crd.yaml
       - *create
@@ -142,6 +147,7 @@ table:
   - [Operator, { en: Its controller, zh-CN: 该类型的控制器 }, website-operator]
 
 quiz:
+  stop: 2
   ask:
     en: You apply an object of the kind Database. kubectl says “created”, but no pod, status or event ever appears. What is most likely missing?
     zh-CN: 你提交了一个 Database 类型的对象，kubectl 显示 created，却始终没有 Pod、状态或事件出现。最可能缺了什么？

@@ -76,6 +76,11 @@ stops:
         - { en: The pod is deleted, zh-CN: Pod 被删除 }
         - { en: All containers restart, zh-CN: 所有容器都重启 }
       right: 2
+      whyNot:
+        - en: The other containers use the namespace that pause held, so they must restart to join the new one.
+          zh-CN: 其他容器用的是 pause 保管的命名空间，所以也得重启，才能加入新的命名空间。
+        - en: The pod stays, with the same name and on the same node. The kubelet only builds a new sandbox for it.
+          zh-CN: Pod 还在，名字和节点都不变，kubelet 只是给它重建了沙箱。
     knobs:
       - name: victims
         label: { en: Kill (or click it in the view), zh-CN: 杀死谁（也可以在视图中点击） }
@@ -174,6 +179,7 @@ stops:
         goal: *zombie
 
 quiz:
+  stop: 2
   ask:
     en: A pod declares one container, which crashes and is restarted five times. How many IP addresses has the pod had?
     zh-CN: 一个 Pod 只声明了一个容器，它崩溃并重启了五次。这个 Pod 先后用过几个 IP 地址？

@@ -115,9 +115,10 @@ stops:
     keywords: [ FailedScheduling, 0/3 nodes are available, Insufficient cpu, Insufficient memory, Unschedulable ]
     do:
       - run: kubectl get pod web -o 'jsonpath={.status.conditions[0].message}'
-    view: { name: scheduling, select: pods/default/web }
+    view: &nodes { name: cluster, layers: [ requests ], without: [ lanes ] }
+    cause: none
     output: true
-    subject: [ '#chapter-output', '#decision-reason' ]
+    subject: [ '#chapter-output' ]
     says:
       en: Each number in the message counts the nodes that failed for one reason.
       zh-CN: 消息里的每个数字，是因该原因被排除的节点数。
@@ -125,6 +126,7 @@ stops:
       ran: { command: get pod, output: { contains: 1 Insufficient cpu } }
 
   - name: { en: One reason hides another, zh-CN: 原因后面还有原因 }
+    deeper: true
     text:
       en: The scheduler stops checking a node at the first filter that fails, so the message may not be the whole story. We give [node-2](nodes//node-2) the missing label, and the pod is tried again at once. Only now does the scheduler say that this node is also too small, with its single CPU.
       zh-CN: 一个节点只要有一项过滤不通过，调度器就不再往下查，所以消息里的原因未必是全部。我们给 [node-2](nodes//node-2) 补上标签，Pod 立刻被重试。这时调度器才指出，这个节点只有 1 个 CPU，本来就放不下。
@@ -139,8 +141,8 @@ stops:
 
   - name: { en: Change the cluster, zh-CN: 调整集群 }
     text:
-      en: You need not fix every node, because one suitable node is enough. Decide where [the pod](#decision-pod) ought to run, and remove what stands in the way there. You do not have to create the pod again, as the scheduler notices the change by itself.
-      zh-CN: 不必把每种原因都解决掉，有一个合适的节点就够了。先想清楚[这个 Pod](#decision-pod) 应该去哪里，再排除那里的障碍。Pod 也不用重建，调度器自己会发现变化。
+      en: You need not fix every node, because one suitable node is enough. Decide where [the pod](pods/default/web) ought to run, and remove what stands in the way there. You do not have to create the pod again, as the scheduler notices the change by itself.
+      zh-CN: 不必把每种原因都解决掉，有一个合适的节点就够了。先想清楚[这个 Pod](pods/default/web) 应该去哪里，再排除那里的障碍。Pod 也不用重建，调度器自己会发现变化。
     poll:
       question:
         en: If we free the CPUs of node-3, what else does web need?
@@ -150,10 +152,16 @@ stops:
         - { en: To be applied again, zh-CN: 重新应用一次 }
         - { en: The other two nodes fixed, zh-CN: 解决另外两个节点的问题 }
       right: 0
+      whyNot:
+        - en: A Pending pod is still waiting for a node, and the scheduler tries it again by itself when room is freed.
+          zh-CN: Pending 的 Pod 一直在等节点，一有空位，调度器就会自动重试。
+        - en: A pod runs on only one node, so one suitable node is enough.
+          zh-CN: 一个 Pod 只在一个节点上运行，所以有一个合适的节点就够了。
     label: { en: Free the CPUs, zh-CN: 腾出 CPU }
     do:
       - run: kubectl delete pod batch
-    view: { name: scheduling, select: pods/default/web }
+    view: *nodes
+    subject: [ pods/default/web ]
     says:
       en: The scheduler tries again by itself, and web goes to node-3.
       zh-CN: 调度器自动重试，web 去了 node-3。
@@ -170,6 +178,7 @@ stops:
           objects: { kind: pods, selector: app=web, where: { spec.nodeName: node-1 }, count: 1 }
 
   - name: { en: Waiting for a disk, zh-CN: 在等磁盘 }
+    deeper: true
     text:
       en: Sometimes no node is at fault. `db` needs a disk, and [a request for one](persistentvolumeclaims/default/data) is a **PersistentVolumeClaim**, or claim. This one names a kind of disk, a **StorageClass**, that the cluster lacks. So the claim gets no disk, and `kubectl describe pod` calls it “unbound”. A Pending pod with no message at all means that no scheduler has seen it.
       zh-CN: 有时问题不在节点。`db` 需要磁盘，[对磁盘的申请](persistentvolumeclaims/default/data)叫 **PVC**。磁盘的种类叫 **StorageClass**，而它要的那一种，集群里并没有。于是 PVC 得不到磁盘，`kubectl describe pod` 把这叫作“unbound”。如果 Pending 的 Pod 连一条消息都没有，说明没有调度器处理过它。
@@ -186,6 +195,7 @@ stops:
       objects: { kind: pods, selector: app=db, where: { 'status.conditions[type=PodScheduled].message': { contains: unbound immediate } }, count: 1 }
 
   - name: { en: Or change the pod, zh-CN: 也可以修改 Pod }
+    deeper: true
     text:
       en: Often it is the pod that asks for the wrong thing. [This one](#decision-pod) fits nowhere at first. Its **node selector** names the label that a node must have, here a type of disk. Each change creates it anew, and may uncover a node’s next reason.
       zh-CN: 很多时候是 Pod 自己的要求不对。[这个 Pod](#decision-pod) 起初哪里都去不了。它用 **nodeSelector** 规定节点必须带有的标签，这里是磁盘的类型。每改一处，它就重新创建一次，节点的下一个原因也可能随之露出来。
@@ -228,6 +238,7 @@ stops:
       solution: { cpu: 4, disk: ssd, tolerates: 'on' }
 
 quiz:
+  stop: 2
   ask:
     en: 'A pod’s event says “0/5 nodes are available: 3 Insufficient memory, 2 node(s) had untolerated taint(s)”. What do you know about the memory of the two tainted nodes?'
     zh-CN: '某个 Pod 的事件是 `0/5 nodes are available: 3 Insufficient memory, 2 node(s) had untolerated taint(s)`。那两个有污点的节点，内存够不够？'

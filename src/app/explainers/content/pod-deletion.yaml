@@ -194,6 +194,11 @@ stops:
         - { en: It disappears at once, zh-CN: 立即消失 }
         - { en: It disappears after 30 seconds, zh-CN: 等 30 秒的宽限期结束后，自动消失 }
       right: 0
+      whyNot:
+        - en: Kubernetes cannot tell whether the program has really stopped, so it keeps the pod’s record.
+          zh-CN: Kubernetes 无法确定程序是不是真的停了，所以会保留 Pod 的记录。
+        - en: The end of the grace period does not remove the record. The kubelet must do that, and its node has no power.
+          zh-CN: 宽限期结束并不会删除记录，还得由 kubelet 来确认，可它所在的节点断电了。
     label: { en: Node off, zh-CN: 节点断电 }
     do:
       - &powerOff
@@ -305,6 +310,7 @@ stops:
       solution: { grace: 35 }
 
 quiz:
+  stop: 7
   ask:
     en: A pod has the default grace period, and a preStop hook of 20 seconds. After SIGTERM, its program needs 15 seconds to save its data. What happens?
     zh-CN: 一个 Pod 使用默认的宽限期，preStop 回调耗时 20 秒，程序收到 SIGTERM 后需要 15 秒保存数据。结果会怎样？

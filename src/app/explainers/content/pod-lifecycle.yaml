@@ -95,6 +95,11 @@ stops:
         - { en: It is started again, zh-CN: 程序被再次启动 }
         - { en: The pod is deleted, zh-CN: Pod 被删除 }
       right: 1
+      whyNot:
+        - en: The default restart policy is meant for servers, so it restarts a program even if it ended without an error.
+          zh-CN: 默认的重启策略是为常驻服务准备的，即使程序正常退出，也会再次启动它。
+        - en: The end of a program does not delete its pod. Even a pod that has finished stays in the list.
+          zh-CN: 程序退出不会导致 Pod 被删除。即使是已经结束的 Pod，也还留在列表里。
     label: { en: A clean exit, zh-CN: 正常退出 }
     do:
       - apply: others.yaml
@@ -103,7 +108,7 @@ stops:
         run: kubectl get pods -o custom-columns=POLICY:.spec.restartPolicy,PHASE:.status.phase
     since: 2
     play: [exit, restart, complete]
-    view: { name: cluster }
+    view: { name: cluster, without: [lanes] }
     subject: [pods/default/always]
     lines: 'restartPolicy: OnFailure'
     output: true
@@ -183,7 +188,7 @@ stops:
     since: 3
     play: [start, exit, crash, complete]
     cause: none
-    view: *opened
+    view: { name: cluster, layers: [inside], without: [lanes] }
     subject: ['#pod-phase']
     lines: |
       restartPolicy: $KNOB(policy)
@@ -214,6 +219,7 @@ table:
   - [Never, Succeeded, Failed, Job]
 
 quiz:
+  stop: 6
   ask:
     en: A backup pod has the policy `OnFailure`. Its program exits with 1 twice, and then with 0. Which phases follow Pending?
     zh-CN: 一个备份 Pod 的策略是 `OnFailure`，程序前两次退出码是 1，第三次是 0。它在 Pending 之后经历了哪些阶段？

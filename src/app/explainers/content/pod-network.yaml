@@ -128,6 +128,11 @@ stops:
         - { en: That of node-1, zh-CN: node-1 的 }
         - { en: That of node-2’s bridge, zh-CN: node-2 上网桥的 }
       right: 0
+      whyNot:
+        - en: The address of node-1 is only on the outer packet, which is removed before the pod receives the inner one.
+          zh-CN: node-1 的地址只写在外层数据包上，而外层在到达 Pod 之前就拆掉了。
+        - en: The bridge only passes the packet on, and does not change its addresses.
+          zh-CN: 网桥只负责转交数据包，不会改动上面的地址。
     label: { en: to a pod, zh-CN: 访问 Pod }
     do: [*callFar]
     view: *cluster
@@ -182,6 +187,7 @@ table:
   - [NetworkPolicy, { en: Needs an add-on, zh-CN: 需另装组件 }, { en: Enforced, zh-CN: 执行 }]
 
 quiz:
+  stop: 3
   ask:
     en: A firewall between the nodes starts to drop Flannel’s VXLAN packets. Which calls between pods, by IP address, fail?
     zh-CN: 节点之间的防火墙开始丢弃 Flannel 的 VXLAN 数据包。Pod 之间用 IP 互访，哪些会失败？

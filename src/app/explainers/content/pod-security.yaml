@@ -280,6 +280,11 @@ stops:
         - { en: Its pods run without the privileges, zh-CN: Pod 被去掉特权后照常运行 }
         - { en: It is refused, zh-CN: 直接被拒绝 }
       right: 0
+      whyNot:
+        - en: Pod Security admission never changes a pod. It either accepts the pod as it is, or refuses it.
+          zh-CN: Pod 安全性准入从不修改 Pod，要么原样放行，要么拒绝。
+        - en: The level is enforced on pods, and not on Deployments. The refusal comes later, when the pods are to be created.
+          zh-CN: 这个级别只拦 Pod，不拦 Deployment。要到创建 Pod 的时候才会被拒绝。
     knobs:
       - { name: level, label: { en: The level that is enforced, zh-CN: 强制执行的级别 }, options: [privileged, baseline, restricted], start: baseline }
     do:
@@ -357,6 +362,7 @@ table:
   - [restricted, { en: 'Also root, and most capabilities', zh-CN: 还有 root 和绝大多数权能 }]
 
 quiz:
+  stop: 4
   ask:
     en: A privileged pod is running. You label its namespace to enforce the level `baseline`. What happens to the pod?
     zh-CN: 一个特权 Pod 正在运行。你给它的命名空间加上标签，强制执行 `baseline` 级别。这个 Pod 会怎样？

@@ -5,8 +5,8 @@ wordings:
   en: [How does a pod differ from a container?, How do containers in one pod communicate?, What is an init container?, What is a sidecar container?, Why would a pod have several containers?, What is the smallest unit in Kubernetes?, How do I run a task before my container starts?, How do containers in a pod share files?]
   zh-CN: [Pod 和容器的区别, 同一个 Pod 里的容器如何通信, Init 容器有什么用, 什么是边车容器, Pod 内的容器共享哪些资源, Kubernetes 的最小调度单位, 如何在容器启动前执行初始化任务, 一个 Pod 里为什么要放多个容器]
 answer:
-  en: It is a small group of programs, often just one, that always run together on one machine. A pod is the smallest unit that Kubernetes deploys, and its containers share a network namespace, so one IP address and `localhost`, and can share volumes. Init containers finish before the application starts, and sidecars keep running beside it.
-  zh-CN: 它是总在同一台机器上一起运行的一小组程序，往往只有一个。Pod 是 Kubernetes 部署和调度的最小单位，其中的容器共用网络命名空间和 IP 地址，通过 `localhost` 互相访问，还可以共享卷。Init 容器在应用启动前运行完毕，边车容器则一直伴随应用运行。
+  en: 'It is a small group of programs, often just one, that always run together on one machine. Pods exist because some containers must work side by side: they share one IP address, and can share files. Kubernetes starts, copies and deletes whole pods, never single containers.'
+  zh-CN: 它是总在同一台机器上一起运行的一小组程序，往往只有一个。之所以要有 Pod，是因为有些容器必须紧挨着工作：它们共用一个 IP 地址，还可以共用文件。Kubernetes 部署、复制和删除的都是整个 Pod，而不是单个容器。
 
 cluster: { nodes: 1 }
 files:
@@ -63,15 +63,16 @@ files:
             image: nginx:1.27
             volumeMounts: [{name: logs, mountPath: /var/log/nginx}]
         volumes: [{name: logs, emptyDir: {}}]
-setup:
-  - apply: shop.yaml
 
 thumbnail: 2
 stops:
   - name: { en: Containers that belong together, zh-CN: 分不开的容器 }
     text:
-      en: One program serves a web page, and another writes it. They are of use only on the same machine. So Kubernetes places containers in groups, called **pods**. Watch [the pod shop](#pod-shop) start, with [a web server](#sandbox-container:name=web) and [its helper](#sandbox-container:name=helper). They are created together, on one node, and are deleted together. Most pods have only one container.
-      zh-CN: 一个程序提供网页，另一个负责生成它，两者必须在同一台机器上。所以 Kubernetes 以组为单位部署容器，一组就是一个 **Pod**。看 [shop 这个 Pod](#pod-shop) 启动，里面有 [Web 服务器](#sandbox-container:name=web)和[辅助容器](#sandbox-container:name=helper)。它们在同一个节点上一起创建，也一起删除。多数 Pod 只有一个容器。
+      en: Why does Kubernetes run pods, and not just containers? Because some containers must stay together. Here [a helper](#sandbox-container:name=helper) writes a page, and [a web server](#sandbox-container:name=web) shows it to visitors. On different nodes, they could not work together. So both go into one **pod**, [shop](#pod-shop). Its containers always run on the same node, and are created and deleted together. A program that needs no helper gets a pod to itself, and most do.
+      zh-CN: Kubernetes 为什么不直接运行容器，而要多一层 Pod？因为有些容器必须待在一起。这里，[辅助容器](#sandbox-container:name=helper)负责写网页，[Web 服务器](#sandbox-container:name=web)把它展示给访客。要是分到不同的节点上，它们就没法配合。所以两者放进同一个 **Pod**，也就是 [shop](#pod-shop)。Pod 里的容器总在同一个节点上，一起创建，一起删除。多数程序不需要帮手，就独自占一个 Pod。
+    do:
+      - apply: shop.yaml
+    play: [startMany]
     view: &pod { name: cluster, layers: [inside], without: [lanes], nodeDetails: [] }
     cause: none
     subject: ['#sandbox-container']
@@ -83,18 +84,26 @@ stops:
 
   - name: { en: Who is localhost?, zh-CN: localhost 是谁 }
     text:
-      en: '[The IP address](#sandbox-address) belongs to the pod’s shared environment, its **sandbox**, and not to a container. Inside a pod, **localhost**, the name for “this machine”, therefore means “this pod”, and two containers cannot listen on the same port. We ask `localhost` for the page of [the web server](pods/default/shop), which works only from the same pod.'
-      zh-CN: '[IP 地址](#sandbox-address)不属于某个容器，而属于整个 Pod 共用的环境，即**沙箱**。因此在 Pod 里，表示“本机”的 **localhost** 指的就是“本 Pod”，两个容器也不能监听同一个端口。我们通过 `localhost` 访问 [Web 服务器](pods/default/shop)，只有在同一个 Pod 里才能成功。'
+      en: A pod has one [address](#sandbox-address) on the network, its **IP address**, and all its containers share it. Each program there listens on its own number, a **port**. The web server has port 80. The name **localhost** means “my own address”, so the containers of a pod can use it to call each other. Send a request from `helper` to `localhost`, and [the web server](pods/default/shop) answers.
+      zh-CN: 每个 Pod 在网络上有一个[地址](#sandbox-address)，即 **IP 地址**，由其中所有容器共用。每个程序在这个地址上各守一个编号，叫作**端口**，Web 服务器用的是 80 端口。**localhost** 这个名字表示“我自己的地址”，所以同一个 Pod 里的容器可以用它互相访问。从 `helper` 向 `localhost` 发一个请求，[Web 服务器](pods/default/shop)就会应答。
+    aside:
+      en: The address belongs to the pod’s shared environment, its **sandbox**, which holds one Linux network namespace for all the containers. That is also why two containers of a pod cannot listen on the same port.
+      zh-CN: 这个地址属于整个 Pod 共用的环境，即**沙箱**，所有容器共用沙箱里的同一个网络命名空间。也正因为如此，同一个 Pod 里的两个容器不能监听同一个端口。
     keywords: [localhost, Address already in use]
     poll:
       question:
-        en: helper calls localhost on port 80. Who answers?
-        zh-CN: helper 访问 localhost 的 80 端口，谁会应答？
+        en: The container helper calls localhost, which means “my own address”. Who answers?
+        zh-CN: 容器 helper 访问 localhost，也就是“我自己的地址”。谁会应答？
       options:
         - { en: The container web, zh-CN: 容器 web }
         - { en: The node, zh-CN: 所在的节点 }
         - { en: 'Nobody, as helper has no server', zh-CN: 没有应答，helper 里没有服务器 }
       right: 0
+      whyNot:
+        - en: A pod has its own network, so localhost means the pod, and not the node that it runs on.
+          zh-CN: Pod 有自己的网络，所以 localhost 指的是这个 Pod，而不是它所在的节点。
+        - en: The containers of a pod share one network, so localhost also reaches a server in the other container.
+          zh-CN: 同一个 Pod 的容器共用网络，所以通过 localhost 也能访问到另一个容器里的服务器。
     label: { en: From helper, zh-CN: 从 helper 访问 }
     do:
       - &fetch
@@ -121,8 +130,11 @@ stops:
 
   - name: { en: A shared directory, zh-CN: 共用一个目录 }
     text:
-      en: Files are not shared unless you ask, because each container has its own from its image. A **volume** is a directory of the pod that several containers can mount, each at a path of its choice. `helper` writes a new page into [the volume site](#sandbox-volume), and `web` [serves it at once](#chapter-output). This kind, `emptyDir`, is deleted with the pod.
-      zh-CN: 文件默认不共享，每个容器的文件都来自各自的镜像。**卷**是属于 Pod 的目录，多个容器都可以挂载，路径各自决定。`helper` 往[卷 site](#sandbox-volume) 里写入新页面，`web` [马上就返回了新内容](#chapter-output)。这里用的是 `emptyDir` 卷，它会随 Pod 一起删除。
+      en: 'Each container has its own files, which come from its image. To share some, the pod needs a **volume**: a folder that several of its containers can use. Let `helper` write a new page into [the volume site](#sandbox-volume). `web` reads the same folder, and [serves the new page at once](#chapter-output). This is what a pod is for: one node, one address and shared folders, for containers that work as a team.'
+      zh-CN: 每个容器都有自己的文件，来自各自的镜像。想共用文件，Pod 就需要一个**卷**，也就是几个容器都能使用的文件夹。让 `helper` 往[卷 site](#sandbox-volume) 里写一个新页面。`web` 读的是同一个文件夹，所以[马上就返回了新内容](#chapter-output)。这就是 Pod 的用处：让互相配合的容器同在一个节点、共用一个地址和一些文件夹。
+    aside:
+      en: Each container mounts the volume at a path of its choice. This kind of volume, `emptyDir`, is deleted with the pod.
+      zh-CN: 每个容器把卷挂载到哪个路径，可以各自决定。这里用的是 `emptyDir` 卷，它会随 Pod 一起删除。
     do:
       - run: kubectl exec shop -c helper -- sh -c 'echo Sale today > /site/index.html'
       - *fetch
@@ -141,6 +153,7 @@ stops:
     text:
       en: Ordinary containers do not wait for each other, so a server might start before its page exists. Work that must come first goes into an **init container**. These run one at a time, and each must succeed. Here [web](#sandbox-container:name=web) may start only after [prepare](#sandbox-container:name=prepare) has written the page.
       zh-CN: 普通容器不会互相等待，服务器启动时页面可能还没写好。必须先做完的事应该交给 **Init 容器**（初始化容器），它们按顺序逐个运行，每个都必须成功。这里只有 [prepare](#sandbox-container:name=prepare) 写好页面，[web](#sandbox-container:name=web) 才能启动。
+    deeper: true
     keywords: [initContainers, 'Init:0/1', PodInitializing]
     knobs:
       - { name: takes, label: { en: prepare takes, zh-CN: prepare 的耗时 }, min: 5, max: 20, step: 5, unit: s, start: 5 }
@@ -176,6 +189,7 @@ stops:
     text:
       en: 'A helper that forwards logs should start first, keep running, and stop last. Such a **sidecar** is written as an init container with `restartPolicy: Always`. In the pod `news`, [log-reader](#sandbox-container:name=log-reader) starts first and stays beside [web](#sandbox-container:name=web). This has worked by default since Kubernetes 1.29. A second ordinary container is still fine if order does not matter.'
       zh-CN: '转发日志之类的辅助程序应该最先启动、一直运行、最后停止，这就是**边车容器**（sidecar），写法是给 Init 容器加上 `restartPolicy: Always`。在 Pod `news` 里，[log-reader](#sandbox-container:name=log-reader) 先启动，然后和 [web](#sandbox-container:name=web) 一起运行。这种写法从 Kubernetes 1.29 起默认可用；不在乎先后顺序时，仍可以只加一个普通容器。'
+    deeper: true
     keywords: [sidecar, multi-container pod]
     do:
       - run: kubectl delete pod cafe
@@ -196,12 +210,14 @@ stops:
       objects: { kind: pod, name: news, where: { 'status.initContainerStatuses[0].state.running': { exists: true }, 'status.conditions[type=Ready].status': 'True' } }
 
 table:
-  - [{ en: Container, zh-CN: 容器 }, { en: Starts, zh-CN: 启动 }, { en: Ends, zh-CN: 结束 }]
-  - [Init, { en: 'First, in order', zh-CN: 最先，按顺序 }, { en: Before the next starts, zh-CN: 下一个启动之前 }]
-  - [{ en: Sidecar, zh-CN: 边车 }, { en: 'First, in order', zh-CN: 最先，按顺序 }, { en: After the application, zh-CN: 应用结束之后 }]
-  - [{ en: Application, zh-CN: 应用 }, { en: After those, zh-CN: 在前两类之后 }, { en: When done or stopped, zh-CN: 完成或被停止时 }]
+  - [{ en: The containers of one pod, zh-CN: 同一个 Pod 里的容器 }, { en: Shared?, zh-CN: 是否共用 }]
+  - [{ en: Node, zh-CN: 节点 }, { en: Always, zh-CN: 总是共用 }]
+  - [{ en: IP address and ports, zh-CN: IP 地址和端口 }, { en: Always, zh-CN: 总是共用 }]
+  - [{ en: Files, zh-CN: 文件 }, { en: Only those in a volume, zh-CN: 只共用卷里的 }]
+  - [{ en: Image, zh-CN: 镜像 }, { en: 'No, each has its own', zh-CN: 不共用，各有各的 }]
 
 quiz:
+  stop: 1
   ask:
     en: You need five copies of a web server, and one database for them all. How do you arrange the containers?
     zh-CN: 你需要五个 Web 服务器副本，以及一个供它们共用的数据库。这些容器该怎么安排？
@@ -219,5 +235,5 @@ quiz:
       because:
         en: That makes five separate databases.
         zh-CN: 这样会得到五个互不相干的数据库。
-lesson: sidecar-and-init
+lesson: site-pod
 docs: /docs/concepts/workloads/pods/

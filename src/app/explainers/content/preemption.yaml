@@ -236,6 +236,11 @@ stops:
         - mail
         - { en: Both, zh-CN: 两个都让 }
       right: 0
+      whyNot:
+        - en: Removing mail would also make room, but the scheduler prefers the pod with the lowest priority.
+          zh-CN: 删掉 mail 也能腾出位置，但调度器会优先挑优先级最低的 Pod。
+        - en: The new pod needs only one node, and the scheduler removes no more pods than it has to.
+          zh-CN: 新 Pod 只需要一个节点，调度器不会多删 Pod。
     label: { en: May preempt, zh-CN: 可以抢占 }
     do:
       - apply: pay.yaml
@@ -308,6 +313,7 @@ stops:
       solution: { db: 100 }
 
 quiz:
+  stop: 4
   ask:
     en: Every node has 4 CPUs and is full of pods of priority 10. A pod of priority 1000 requests 6 CPUs. Whom does it preempt?
     zh-CN: 每个节点有 4 个 CPU，都被优先级 10 的 Pod 占满了。一个优先级 1000 的 Pod 请求 6 个 CPU，它会抢占谁？

@@ -5,8 +5,8 @@ wordings:
   en: [What is the difference between liveness and readiness probes?, What is a startup probe for?, How does Kubernetes do health checks?, Why is my pod Running but not Ready?, In which ways can a probe check a container?, Why is my slow application killed before it has started?]
   zh-CN: [存活探针和就绪探针的区别, Pod 的健康检查方式, 启动探针有什么用, 探针有哪几种检测方式, Pod 是 Running 却没有就绪, 应用启动慢，被探针反复重启]
 answer:
-  en: One asks whether a program can take visitors, one whether it needs a restart, and one whether it has finished starting. A failed readiness probe takes the pod out of its Services, a failed liveness probe restarts the container, and a startup probe holds both back, and restarts it if the start takes too long. The kubelet runs each as an HTTP request, a TCP connection, a gRPC call or a command.
-  zh-CN: 一种问程序能不能接待访客，一种问它要不要重启，一种问它启动完了没有。就绪探针失败，Pod 不再从 Service 接收流量；存活探针失败，容器会被重启；启动探针通过之前，另外两种都不执行，超过时限仍未通过也会重启容器。探针由 kubelet 执行，方式有 HTTP 请求、TCP 连接、gRPC 调用和执行命令四种。
+  en: One probe asks whether a program can take visitors, another whether it needs a restart, and the third whether it has finished starting. A failed readiness probe takes the pod out of its Services, a failed liveness probe restarts the container, and a startup probe holds both back, and restarts it if the start takes too long. The kubelet runs each as an HTTP request, a TCP connection, a gRPC call or a command.
+  zh-CN: 一种探针问程序能不能接待访客，一种问它要不要重启，一种问它启动完了没有。就绪探针失败，Pod 不再从 Service 接收流量；存活探针失败，容器会被重启；启动探针通过之前，另外两种都不执行，超过时限仍未通过也会重启容器。探针由 kubelet 执行，方式有 HTTP 请求、TCP 连接、gRPC 调用和执行命令四种。
 
 cluster: { nodes: 1 }
 files:
@@ -178,6 +178,11 @@ stops:
         - { en: It is replaced, zh-CN: 被新的 Pod 替换 }
         - { en: The Service skips it, zh-CN: Service 不再转发给它 }
       right: 2
+      whyNot:
+        - en: A readiness probe never restarts anything. It only decides whether the pod gets requests.
+          zh-CN: 就绪探针从不重启容器，它只决定 Pod 能不能收到请求。
+        - en: A pod is not replaced just because it is not Ready. It stays, and gets requests again once its probe passes.
+          zh-CN: Pod 不会只因为未就绪就被替换。它会留在原处，探针通过后又能收到请求。
     label: { en: The page stays away, zh-CN: 页面一直缺失 }
     do:
       - &hidePage
@@ -280,6 +285,7 @@ stops:
       - says: { en: 'It was killed $SEEN(kills|time|times), and then just made it.', zh-CN: 它被杀死了 $SEEN(kills) 次，之后才勉强启动成功。 }
 
   - name: { en: Patient and quick, zh-CN: 既要等得起，又要发现得快 }
+    deeper: true
     text:
       en: A patient liveness probe lets the program start, but is as slow to notice a real fault. [This server](pods/default/hangs) needs 30 seconds, and hangs at 50. A startup probe holds the other probes back until it has passed once, so they can afford to be quick.
       zh-CN: 存活探针放宽之后，程序能启动了，可是真出故障时发现得也慢。[这个服务器](pods/default/hangs)启动要 30 秒，到第 50 秒会卡死。启动探针通过之前，其他探针都不执行，所以它们可以放心地设得灵敏一些。
@@ -383,6 +389,7 @@ table:
   - [{ en: Liveness, zh-CN: 存活探针 }, { en: From then on, zh-CN: 此后一直执行 }, { en: Restart, zh-CN: 重启容器 }]
 
 quiz:
+  stop: 4
   ask:
     en: Once an hour, a server spends a minute reloading its data, and cannot answer. Which probe should fail during that minute?
     zh-CN: 一个服务器每小时要花一分钟重新加载数据，期间无法处理请求。这一分钟里，应该让哪种探针失败？

@@ -86,7 +86,7 @@ stops:
     do:
       - &list
         run: kubectl get pods --as=system:serviceaccount:default:robot
-    view: &roles { name: apps, section: roles }
+    view: &roles { name: cluster, layers: [access], without: [lanes] }
     subject: [serviceaccounts/default/robot]
     lines: 'serviceAccountName: robot'
     play: [refused]
@@ -108,6 +108,11 @@ stops:
         - { en: Nobody yet, zh-CN: 暂时谁也没有 }
         - { en: Pods that start later, zh-CN: 之后启动的 Pod }
       right: 1
+      whyNot:
+        - en: The namespace of a Role says where its permissions apply, and not who has them.
+          zh-CN: Role 的命名空间只说明权限在哪里有效，并不说明权限归谁。
+        - en: It does not matter when a pod starts. Its account gets the permissions only when someone grants it the Role.
+          zh-CN: 这与 Pod 何时启动无关。只有把 Role 授予它的账号，它才有这些权限。
     do: [{ apply: role.yaml }, *list]
     view: *roles
     subject: ['#object-Role-reader']
@@ -261,6 +266,7 @@ table:
   - [ClusterRole, ClusterRoleBinding, { en: The whole cluster, zh-CN: 整个集群 }]
 
 quiz:
+  stop: 4
   ask:
     en: Mei is bound to a Role that can delete pods. You also bind her to a read-only Role in that namespace. Can she still delete pods?
     zh-CN: 小梅已经绑定了一个能删除 Pod 的 Role。你又在同一命名空间给她绑定了一个只读的 Role。她还能删除 Pod 吗？

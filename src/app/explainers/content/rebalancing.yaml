@@ -87,6 +87,11 @@ stops:
         - { en: Restarting the scheduler, zh-CN: 重启调度器 }
         - { en: Deleting a pod, zh-CN: 删除一个 Pod }
       right: 2
+      whyNot:
+        - en: A crashed container is restarted in the same pod, which stays on its node.
+          zh-CN: 崩溃的容器会在原来的 Pod 里重启，Pod 仍留在原来的节点上。
+        - en: Even after a restart, the scheduler places only pods that have no node yet.
+          zh-CN: 即使重启，调度器也只安排还没有节点的 Pod。
     label: { en: Delete a pod, zh-CN: 删除一个 Pod }
     do:
       - run: kubectl delete pod $POD(web@node-1)
@@ -131,6 +136,7 @@ stops:
       - objects: { kind: pods, selector: app=web, where: { spec.nodeName: node-3 }, count: 2 }
 
 quiz:
+  stop: 2
   ask:
     en: Which of these can appear on a newly added node without anybody doing anything more?
     zh-CN: 新节点加入后，不再做任何操作，哪种 Pod 可能出现在它上面？

@@ -159,6 +159,11 @@ stops:
         - { en: They are updated to 2.0, zh-CN: 被更新到 2.0 }
         - { en: They keep running, zh-CN: 继续运行 }
       right: 2
+      whyNot:
+        - en: A Service only chooses which pods get the requests. It never deletes a pod.
+          zh-CN: Service 只决定把请求发给哪些 Pod，从不删除 Pod。
+        - en: The old pods belong to their own Deployment, which we have not changed, so they stay at 1.0.
+          zh-CN: 旧 Pod 属于它们自己的 Deployment，我们没有改动它，所以它们仍是 1.0。
     do:
       - { apply: service.yaml, replace: [{ from: 'track: old', to: 'track: new' }] }
       - *count
@@ -221,6 +226,7 @@ table:
   - [{ en: Canary, zh-CN: 金丝雀 }, { en: A share of each, zh-CN: 按比例分配 }, { en: A few, zh-CN: 少量 }, { en: Scale it to 0, zh-CN: 把新版缩到 0 }]
 
 quiz:
+  stop: 5
   ask:
     en: A new version passes all your tests, but you fear that real traffic will show a fault. As few visitors as possible should meet it. Which release fits?
     zh-CN: 新版本通过了所有测试，但你担心真实流量会暴露问题，希望受影响的访客越少越好。该用哪种发布方式？

@@ -127,6 +127,11 @@ stops:
         - { en: 0.5 CPUs, zh-CN: 0.5 个 }
         - { en: 'Nothing, as it is killed', zh-CN: 会被杀死 }
       right: 1
+      whyNot:
+        - en: The request is only what is reserved. A container may use more when the node has CPU to spare.
+          zh-CN: 请求值只是预留的量。节点有空闲的 CPU 时，容器可以用得更多。
+        - en: A container that reaches its CPU limit is only slowed down, and keeps running.
+          zh-CN: 容器用到 CPU 的限制值时只会变慢，仍然继续运行。
     knobs:
       - { name: reserved, label: { en: Its request, zh-CN: 请求值 }, min: 50, max: 500, step: 50, unit: m, start: 250 }
       - name: limit
@@ -239,6 +244,7 @@ table:
   - [ { en: More memory, zh-CN: 内存超出 }, { en: 'Allowed, but evicted first', zh-CN: 能用，但先被驱逐 }, { en: Killed (OOMKilled), zh-CN: 被杀死（OOMKilled） } ]
 
 quiz:
+  stop: 1
   ask:
     en: A node has 4 CPUs to give to pods. Each of your pods requests 1 CPU, has a limit of 2, and uses 0.1. How many fit?
     zh-CN: 节点有 4 个 CPU 可供分配。每个 Pod 请求 1 个，限制为 2 个，实际用 0.1 个。能放下几个？

@@ -60,8 +60,8 @@ stops:
       en: Version one
       zh-CN: 第一个版本
     note:
-      en: 'Three pods of nginx 1.27 stand behind a Service, which uses every ready pod, whatever its version. We want to replace them without ever having fewer than three ready.'
-      zh-CN: 'Service 后面有三个 nginx 1.27 的 Pod，只要就绪就能收到流量，不区分版本。我们的目标是换掉这三个 Pod，而就绪的 Pod 始终不少于三个。'
+      en: 'Three pods of nginx 1.27 stand behind a Service. We want to replace them without ever having fewer than three ready.'
+      zh-CN: 'Service 后面有三个 nginx 1.27 的 Pod。我们的目标是换掉这三个 Pod，而就绪的 Pod 始终不少于三个。'
     do:
       - apply: web-service.yaml
     view: &cluster { name: cluster, layers: [versions] }
@@ -76,18 +76,18 @@ stops:
       en: Visitors arrive
       zh-CN: 访客到来
     text:
-      en: 'Your site needs a new version, but people are using it right now. A **rolling update** replaces its pods a few at a time. First watch it at work: [the Service](services/default/web) spreads ten requests a second over [three pods](pods/default/web-*) of nginx 1.27. They are made from the **pod template**, a description in [the Deployment](deployments.apps/default/web).'
-      zh-CN: 网站要换新版本，可此刻正有人在用。**滚动更新**的办法是每次只替换少量 Pod。先看看它平时的样子：[Service](services/default/web) 把每秒十个请求分给[三个 Pod](pods/default/web-*)，它们运行的是 nginx 1.27。创建它们所依据的描述叫 **Pod 模板**，写在 [Deployment](deployments.apps/default/web) 里。
+      en: Your site needs a new version, but people are using it right now. A **rolling update** replaces its pods a few at a time. First send some visitors. [The Service](services/default/web) spreads ten requests a second over [three pods](pods/default/web-*) of the web server nginx 1.27, which [the Deployment](deployments.apps/default/web) made from its template.
+      zh-CN: 网站要换新版本，可此刻正有人在用。**滚动更新**的办法是每次只替换少量 Pod。先让访客进来。[Service](services/default/web) 把每秒十个请求分给[三个 Pod](pods/default/web-*)。它们是 [Deployment](deployments.apps/default/web) 按模板创建的，运行着 Web 服务器 nginx 1.27。
     note:
-      en: The Deployment keeps these pods running through a ReplicaSet. Visitors will keep coming during the update.
-      zh-CN: Deployment 通过 ReplicaSet 维持这些 Pod。更新期间，访客会一直访问。
+      en: A Deployment keeps three pods of nginx 1.27 running behind a Service, which uses every ready pod, whatever its version. We want to replace all three while visitors keep coming.
+      zh-CN: Deployment 维持着三个 nginx 1.27 的 Pod。它们在同一个 Service 后面，只要就绪就能收到流量，不区分版本。我们要在访客不断访问的同时，把这三个都换掉。
     do:
       - visitors: { service: web, rate: 10 }
     play: [visitorsSet]
     view: *cluster
     says:
-      en: The Service spreads ten requests a second over the pods, and none fails.
-      zh-CN: Service 把每秒十个请求分给各个 Pod，没有一个失败。
+      en: The Service spreads ten requests a second over three pods of nginx 1.27, and none fails.
+      zh-CN: Service 把每秒十个请求分给三个 nginx 1.27 的 Pod，没有一个失败。
     goal:
       traffic:
         service: web
@@ -102,8 +102,11 @@ stops:
       en: Version two
       zh-CN: 第二个版本
     text:
-      en: We change the image to 1.28, and pause after the first step. The strategy of [the Deployment](deployments.apps/default/web) decides that step. **maxSurge** is how many pods may be extra, and **maxUnavailable** how many may be missing. Both default to 25%, rounded up and down respectively, which for three pods allows one extra and none missing.
-      zh-CN: 把镜像改成 1.28，播放停在第一步之后。这一步怎么走，由 [Deployment](deployments.apps/default/web) 的更新策略决定：**maxSurge** 是最多能多出几个 Pod，**maxUnavailable** 是最多能缺几个。两者默认都是 25%，前者向上取整，后者向下取整，三个副本时就是可以多一个，一个也不能少。
+      en: We change the image to 1.28, and pause after the first step. Two settings of [the Deployment](deployments.apps/default/web) decide that step. **maxSurge** is how many pods may be extra, and **maxUnavailable** how many may be missing. With three pods, the defaults allow one extra and none missing.
+      zh-CN: 把镜像改成 1.28，播放停在第一步之后。这一步怎么走，由 [Deployment](deployments.apps/default/web) 的两项设置决定：**maxSurge** 是最多能多出几个 Pod，**maxUnavailable** 是最多能缺几个。三个副本时，默认可以多一个，一个也不能少。
+    aside:
+      en: Both default to 25% of the replicas. `maxSurge` is rounded up, and `maxUnavailable` down.
+      zh-CN: 两者默认都是副本数的 25%，`maxSurge` 向上取整，`maxUnavailable` 向下取整。
     keywords: [maxSurge, maxUnavailable, Recreate, strategy, kubectl set image, 更新策略, 重建]
     label: { en: Add one first, zh-CN: 先加一个 }
     note:
@@ -121,6 +124,11 @@ stops:
         - en: Updates the pods in place
           zh-CN: 直接换掉旧 Pod 里的镜像
       right: 1
+      whyNot:
+        - en: With three pods, the default strategy lets none be missing, so a new pod must be ready before an old one stops.
+          zh-CN: 三个副本时，默认策略一个也不许少，所以要等新 Pod 就绪，才能停掉旧的。
+        - en: A Deployment never changes the image of a running pod. It makes new pods from the changed template.
+          zh-CN: Deployment 不会改动运行中的 Pod 的镜像，而是按修改后的模板创建新 Pod。
     do:
       - run: kubectl set image deployment/web web=nginx:1.28
     until: createReplicaSet
@@ -174,8 +182,8 @@ stops:
       en: Replace them one by one
       zh-CN: 逐个替换
     text:
-      en: With none allowed to be missing, an old pod goes only once a new one is ready. After three rounds, [no request has failed](#lanes). That also took two settings in our template. A **probe** is a regular test of a container, and a **readiness probe** must pass before a pod gets requests. A **preStop** pause keeps an old one answering while traffic moves away.
-      zh-CN: 既然一个也不能少，就要等新 Pod 就绪，才停掉一个旧的。三轮过后，[没有一个请求失败](#lanes)。这还得益于模板里的两项设置：**探针**是对容器的定期检查，**就绪探针**通过了，Pod 才接收请求。**preStop** 等待则让旧 Pod 多服务一会儿，给流量撤走留出时间。
+      en: An old pod goes only once a new one is ready. After three rounds, [no request has failed](#lanes). That also took two settings in our template. A **probe** is a regular test of a container, and a **readiness probe** must pass before a pod gets requests. A **preStop** pause keeps an old pod answering while traffic moves away.
+      zh-CN: 要等新 Pod 就绪，才停掉一个旧的。三轮过后，[没有一个请求失败](#lanes)。这还得益于模板里的两项设置：**探针**是对容器的定期检查，**就绪探针**通过了，Pod 才接收请求。**preStop** 等待则让旧 Pod 多服务一会儿，给流量撤走留出时间。
     keywords: [zero downtime, 零停机, 滚动升级, 平滑升级]
     note:
       en: 'An old pod may go only when a new one is ready. For a moment both versions serve traffic, so they must be compatible. The old ReplicaSet stays, scaled to zero, as history.'
@@ -207,8 +215,11 @@ stops:
       en: A release with a wrong tag
       zh-CN: 一次写错镜像标签的发布
     text:
-      en: The strategy matters most when a release is broken. We ask for nginx 9.99, which does not exist, so [no new pod](newPods) becomes ready. Kubernetes does not go back by itself. After ten minutes it would only report `ProgressDeadlineExceeded`. Compare what happens to [the requests](#lanes) in the meantime.
-      zh-CN: 发布出错时，更新策略最要紧。我们发布并不存在的 nginx 9.99，[新 Pod](newPods) 永远无法就绪。Kubernetes 不会自己退回去，只会在十分钟后报告 `ProgressDeadlineExceeded`。比较一下两种策略下[请求](#lanes)的结果。
+      en: What if a release is broken? We ask for nginx 9.99, which does not exist, so [no new pod](newPods) becomes ready. The update is stuck, and Kubernetes does not go back by itself. Compare what happens to [the requests](#lanes) with the strategy Recreate, which stops all old pods first.
+      zh-CN: 如果发布的版本有问题呢？我们发布并不存在的 nginx 9.99，[新 Pod](newPods) 永远无法就绪。更新卡住了，Kubernetes 不会自己退回去。再换成先停掉全部旧 Pod 的 Recreate 策略，比较一下[请求](#lanes)的结果。
+    aside:
+      en: After ten minutes without progress, the Deployment reports `ProgressDeadlineExceeded`. It does nothing else about it.
+      zh-CN: 十分钟没有进展，Deployment 会报告 `ProgressDeadlineExceeded`，但也仅仅是报告而已。
     keywords: [ProgressDeadlineExceeded, exceeded its progress deadline, stuck rollout, 更新卡住]
     label: RollingUpdate
     note:
@@ -226,6 +237,11 @@ stops:
         - en: Requests start to fail
           zh-CN: 请求开始失败
       right: 0
+      whyNot:
+        - en: Kubernetes only reports that an update is stuck. You have to go back to the old version yourself.
+          zh-CN: Kubernetes 只会报告更新卡住了，要退回旧版本，得你自己动手。
+        - en: The new pod never becomes ready, so it gets no requests, and no old pod is stopped.
+          zh-CN: 新 Pod 始终没有就绪，所以收不到请求，旧 Pod 也一个都不会被停掉。
     do:
       - run: kubectl set image deployment/web web=nginx:9.99
     play: [createReplicaSet, pullFailed]
@@ -262,11 +278,14 @@ stops:
       en: Roll back
       zh-CN: 回滚
     text:
-      en: Each ReplicaSet keeps its template as a numbered **revision**, and ten old ones are kept by default. We undo the stuck rolling update, which copies the previous template back into [the Deployment](deployments.apps/default/web). Revision 2 becomes [revision 4](#chapter-output). Its [three pods](pods/default/web-*) never stopped, so only the broken pod has to go.
-      zh-CN: 每个 ReplicaSet 都保存着自己的模板，算作一个带编号的**修订版本**，旧的默认保留十个。我们撤销那次卡住的滚动更新，上一个模板被写回 [Deployment](deployments.apps/default/web)，修订版本 2 [改记为 4](#chapter-output)。它的[三个 Pod](pods/default/web-*) 从未停过，所以只需删掉出错的那个。
+      en: Each template is kept as a numbered [revision](#chapter-output). To **roll back**, we undo the stuck update, which copies the previous template back into [the Deployment](deployments.apps/default/web). Its [three pods](pods/default/web-*) never stopped, so only the broken pod has to go.
+      zh-CN: 每个模板都保存为一个带编号的[修订版本](#chapter-output)。**回滚**就是撤销卡住的那次更新，把上一个模板写回 [Deployment](deployments.apps/default/web)。它的[三个 Pod](pods/default/web-*) 从未停过，所以只需删掉出错的那个。
+    aside:
+      en: A revision is an old ReplicaSet, and ten are kept by default. One that is used again gets a new number, so revision 2 has become revision 4.
+      zh-CN: 每个修订版本就是一个旧的 ReplicaSet，默认保留十个。重新启用的修订版本会换一个新编号，所以修订版本 2 改记为 4。
     keywords: [kubectl rollout undo, rollout history, revisionHistoryLimit, 回退]
     note:
-      en: 'Undo copies the previous template back into the Deployment. Its ReplicaSet still has three ready pods, so the controller only scales the broken one to zero. No request failed: the readiness probe kept visitors from pods that were still starting, and a preStop pause let the old ones leave the Service before they stopped.'
+      en: 'Undo copies the previous template back into the Deployment. Its pods still run, so the broken ReplicaSet is only scaled to zero. No request failed: the readiness probe kept visitors from pods that were still starting, and a preStop pause let the old ones leave the Service before they stopped.'
       zh-CN: 回滚就是把上一个模板写回 Deployment。对应的 ReplicaSet 仍有三个就绪的 Pod，控制器只需把出错的 ReplicaSet 缩到零。全程没有请求失败：就绪探针使请求不会发给还在启动的 Pod，preStop 的等待则让旧 Pod 先退出 Service 再停止。
     poll:
       question:
@@ -280,6 +299,11 @@ stops:
         - en: None
           zh-CN: 不需要
       right: 2
+      whyNot:
+        - en: The three pods of the previous version never stopped, so they are simply kept.
+          zh-CN: 上一个版本的三个 Pod 从未停止，直接留用就行。
+        - en: The broken pod was an extra one and replaced no old pod, so nothing is missing when it goes.
+          zh-CN: 出错的 Pod 是多加的，没有顶替任何旧 Pod，删掉它也不用再补。
     do:
       - run: kubectl rollout undo deployment/web
       - run: kubectl get replicasets -o 'custom-columns=REVISION:..deployment\.kubernetes\.io/revision,IMAGE:..image,PODS:.spec.replicas'
@@ -305,6 +329,7 @@ stops:
   - name:
       en: Choose the pace
       zh-CN: 自己定节奏
+    deeper: true
     text:
       en: Extra pods cost room, and missing ones cost capacity. Allow more of either, and the update takes fewer rounds. Here [five pods](pods/default/web-*) are replaced, and each needs five seconds to start.
       zh-CN: 多出的 Pod 要占资源，缺少的 Pod 会降低处理能力。两者放得越宽，更新所需的轮数就越少。这里要替换[五个 Pod](pods/default/web-*)，每个启动需要五秒。
@@ -362,6 +387,7 @@ table:
   - [{ en: Downtime, zh-CN: 服务中断 }, { en: Avoidable, zh-CN: 可以避免 }, { en: Always, zh-CN: 不可避免 }]
 
 quiz:
+  stop: 4
   ask:
     en: 'A Deployment has ten replicas, `maxSurge: 3` and `maxUnavailable: 2`. You release a version that never becomes ready. How many old pods keep serving?'
     zh-CN: '某 Deployment 有十个副本，设置了 `maxSurge: 3` 和 `maxUnavailable: 2`。你发布的新版本始终无法就绪，最后还有几个旧 Pod 在服务？'

@@ -14,8 +14,8 @@ wordings:
     - 预选和优选是什么
     - 调度算法有哪些
 answer:
-  en: It rules out the machines that cannot run the program, gives the others points, and takes the best. The scheduler does this filtering and scoring for one waiting pod at a time, and binds the pod to the node with the highest total. It counts the resources that pods have requested, not what they use.
-  zh-CN: 先排除不能运行这个程序的机器，再给剩下的打分，选出最好的。调度器每次为一个等待中的 Pod 做过滤（预选）和打分（优选），最后把 Pod 绑定到总分最高的节点。它依据的是各个 Pod 请求的资源，而不是实际用量。
+  en: It rules out the machines that cannot run the program, gives the others points, and takes the best. The scheduler does this filtering and scoring for one waiting pod at a time, and gives the pod to the node with the highest total. It counts the resources that pods have requested, not what they use.
+  zh-CN: 先排除不能运行这个程序的机器，再给剩下的打分，选出最好的。调度器每次为一个等待中的 Pod 做过滤和打分，最后把 Pod 分配给总分最高的节点。它依据的是各个 Pod 请求的资源，而不是实际用量。
 
 files:
   - name: big.yaml
@@ -71,8 +71,8 @@ thumbnail: 2
 stops:
   - name: { en: A big pod, zh-CN: 一个大 Pod }
     text:
-      en: You have a big program, and three machines. Which should run it? The **scheduler** decides, and reads the pod’s **request**, the CPU and memory to reserve for it. Watch [the pod big](#decision-pod), which requests 3 CPUs. [All three nodes](nodes//*) have 4 and are empty, so they tie, and one is picked at random.
-      zh-CN: 你有一个大程序和三台机器，该让哪台来运行？这由**调度器**决定，它看的是 Pod 的**资源请求**，也就是要为它预留多少 CPU 和内存。看，[big](#decision-pod) 请求 3 个 CPU，而[三个节点](nodes//*)都空着，各有 4 个，得分相同，于是随机选一个。
+      en: You have a big program, and three nodes. Which should run it? The scheduler goes by the pod’s **resource request**, the CPU and memory to reserve for it. [The pod big](#decision-pod) requests 3 CPUs. [All three nodes](nodes//*) have 4 and are empty, so they tie, and one is picked at random.
+      zh-CN: 你有一个大程序和三个节点，该让哪个来运行？调度器看的是 Pod 的**资源请求**，也就是要为它预留多少 CPU 和内存。[big](#decision-pod) 请求 3 个 CPU，而[三个节点](nodes//*)都空着，各有 4 个，不分高下，于是随机选一个。
     note:
       en: 'We have three nodes with 4 CPUs each. The pod big requests 3 CPUs, so any node could take it. A request is a reservation: the scheduler counts it in full, even though this nginx is idle.'
       zh-CN: 集群有三个节点，各有 4 个 CPU。Pod big 请求 3 个 CPU，任何节点都放得下。资源请求是一种预留：即使这个 nginx 很空闲，调度器也按全额计算。
@@ -104,11 +104,14 @@ stops:
 
   - name: { en: 'First, filter', zh-CN: 第一步：过滤 }
     text:
-      en: The first phase, **filtering**, asks of each node whether the pod can run there at all. [The pod medium](#decision-pod) requests 2 CPUs. `big` is idle, but it has reserved 3 of the 4 on [node-2](nodes//node-2), so that node is ruled out. Other filters check taints, labels, ports and disks. Before Kubernetes 1.23, filters could be configured as “predicates”.
-      zh-CN: 第一阶段是**过滤**：逐个判断节点能不能运行这个 Pod。[medium](#decision-pod) 请求 2 个 CPU。`big` 虽然闲着，却已占下 [node-2](nodes//node-2) 四个 CPU 中的三个，所以这个节点被排除了。污点、标签、端口和磁盘也都在这一阶段检查。它的旧称“预选”来自 Kubernetes 1.23 移除的一种配置方式。
+      en: The scheduler first asks of each node whether the pod can run there at all. This is **filtering**. [The pod medium](#decision-pod) requests 2 CPUs. `big` is idle, but it has reserved 3 of the 4 on [node-2](nodes//node-2), so that node is ruled out.
+      zh-CN: 调度器先逐个判断节点能不能运行这个 Pod，这一步叫**过滤**。[medium](#decision-pod) 请求 2 个 CPU。`big` 虽然闲着，却已占下 [node-2](nodes//node-2) 四个 CPU 中的三个，所以这个节点被排除了。
+    aside:
+      en: Other filters check a node’s labels, ports and disks, and its taints, which are marks that keep pods away. Before Kubernetes 1.23, filters could be configured as “predicates”, and scores as “priorities”.
+      zh-CN: 节点的标签、端口、磁盘和污点（让 Pod 避开该节点的标记）也都在这一步检查。过滤旧称“预选”，打分旧称“优选”，这两个名字来自 Kubernetes 1.23 移除的一种配置方式。
     note:
-      en: Each click shows one step of the decision. Filters answer yes or no for each node. The node that holds big is rejected for insufficient CPU, and the other two remain. Taints, node selectors and required affinity rules are filters too.
-      zh-CN: 每按一次，显示决策的一步。过滤对每个节点只回答“行”或“不行”。big 所在的节点因 CPU 不足被排除，剩下两个。污点、nodeSelector 和必需的亲和性规则也都属于过滤。
+      en: big runs on node-2. Filters answer yes or no for each node. node-2 is rejected for insufficient CPU, and the other two remain. The scheduler adds up requests, and does not measure what the pods really use.
+      zh-CN: big 运行在 node-2 上。过滤对每个节点只回答“行”或“不行”。node-2 因 CPU 不足被排除，剩下两个。调度器累加的是资源请求，并不测量 Pod 的实际用量。
     poll:
       question:
         en: big requests 3 of 4 CPUs, but idles. Can medium (2 CPUs) join it?
@@ -118,6 +121,11 @@ stops:
         - { en: 'Yes, with just 1 CPU', zh-CN: 放得下，但只分到 1 个 CPU }
         - { en: 'No, 3 + 2 is over 4', zh-CN: 放不下，3 + 2 大于 4 }
       right: 2
+      whyNot:
+        - en: The scheduler counts the CPUs that are reserved, even if nothing is using them.
+          zh-CN: 调度器计算的是已经预留的 CPU，哪怕它们都闲着。
+        - en: The scheduler never gives a pod only part of its request. The node must have room for all of it.
+          zh-CN: 调度器不会只满足请求的一部分，节点必须放得下全部请求。
     do:
       - apply: medium.yaml
     view: { name: scheduling, select: pods/default/medium }
@@ -131,8 +139,8 @@ stops:
 
   - name: { en: 'Then, score', zh-CN: 第二步：打分 }
     text:
-      en: Among the nodes that are left, **scoring** (once called “priorities”) decides, and the [best score](#decision-score) wins. By default an emptier node earns more, which spreads the load. The scheduler can also be told to pack nodes tightly, so that fewer are needed.
-      zh-CN: 剩下的节点由**打分**（旧称“优选”）来决定，[得分](#decision-score)最高的胜出。默认是越空的节点得分越高，以便分散负载；也可以反过来，让调度器尽量把节点装满，好少用几台机器。
+      en: Then the nodes that are left get points. This is **scoring**, and the [best score](#decision-score) wins. By default an emptier node earns more, which spreads the load. The scheduler can also be told to pack nodes tightly, so that fewer are needed.
+      zh-CN: 接着给剩下的节点**打分**，[得分](#decision-score)最高的胜出。默认是越空的节点得分越高，以便分散负载；也可以反过来，让调度器尽量把节点装满，好少用几台机器。
     note:
       en: 'All three nodes pass the filters, so the scores decide. By default the scheduler favours the node with the most unreserved room, which spreads the load. The node with neither big nor medium has the highest total: about three quarters of both its CPU and its memory would stay free.'
       zh-CN: 三个节点都通过了过滤，于是由分数决定。默认情况下，调度器偏好未预留资源最多的节点，以分散负载。既没有 big 也没有 medium 的节点总分最高：它的 CPU 和内存都还能剩下约四分之三。
@@ -145,6 +153,11 @@ stops:
         - { en: 'The fullest, to save room', zh-CN: 最满的那个，节省空间 }
         - { en: 'Any, at random', zh-CN: 随机选一个 }
       right: 0
+      whyNot:
+        - en: The scheduler can be set up to fill nodes, but by default it spreads the load.
+          zh-CN: 调度器可以配置成尽量装满节点，但默认是分散负载。
+        - en: Chance decides only between nodes that tie for the best score, and here one node has more room than the others.
+          zh-CN: 只有最高分并列时才随机选，而这里有一个节点比其他节点都空。
     knobs:
       - { name: cpu, label: { en: CPUs that small requests, zh-CN: small 请求的 CPU 数 }, min: 1, max: 5, start: 1 }
       - name: strategy
@@ -199,20 +212,25 @@ stops:
 
   - name: { en: A huge pod, zh-CN: 一个超大的 Pod }
     text:
-      en: A pod always runs on a single node. [The pod huge](#decision-pod) requests 4 CPUs, and although 6 are free in the whole cluster, [no node](nodes//*) has 4. Nothing passes the filters, so there is nothing to score. The pod stays **Pending**, and waits in the scheduler’s queue.
-      zh-CN: 一个 Pod 只能整个放在一个节点上。[huge](#decision-pod) 请求 4 个 CPU，全集群虽然还剩 6 个，却[没有一个节点](nodes//*)凑得出 4 个。过滤之后一个不剩，也就无从打分。Pod 保持 **Pending**，在调度器的队列里等着。
+      en: A pod always runs on a single node. [The pod huge](#decision-pod) requests 4 CPUs, and although 6 are free in the whole cluster, [no node](nodes//*) has 4. So the pod waits, with the status Pending. The scheduler tries again by itself when room is freed or a node is added.
+      zh-CN: 一个 Pod 只能整个放在一个节点上。[huge](#decision-pod) 请求 4 个 CPU，全集群虽然还剩 6 个，却[没有一个节点](nodes//*)凑得出 4 个。Pod 只好等着，状态是 Pending。一旦腾出了空位或者加了节点，调度器会自己重试。
     note:
-      en: The API server accepts the pod, because the manifest is valid. Only the scheduler finds the problem, and the pod stays Pending.
-      zh-CN: 清单本身合法，所以 API 服务器接受了它。直到调度时才会发现问题，Pod 一直处于 Pending。
+      en: 'The API server accepts the pod, because the manifest is valid. Only the scheduler finds the problem. The pod is not lost: it stays Pending until the cluster changes, and kubectl describe pod shows why.'
+      zh-CN: 清单本身合法，所以 API 服务器接受了它，直到调度时才会发现问题。Pod 并没有丢：它保持 Pending，等待集群发生变化，用 kubectl describe pod 可以看到原因。
     poll:
       question:
         en: 3 + 1 + 2 CPUs are free. huge requests 4. What happens?
         zh-CN: 三个节点还剩 3 + 1 + 2 个 CPU，huge 请求 4 个。它会怎样？
       options:
         - { en: It runs across several nodes, zh-CN: 跨几个节点运行 }
-        - { en: It stays Pending, zh-CN: 一直 Pending }
+        - { en: It waits for room, zh-CN: 一直等着空位 }
         - { en: It runs with fewer CPUs, zh-CN: 少用一些 CPU，照样运行 }
       right: 1
+      whyNot:
+        - en: A pod always runs on a single node, so it cannot combine the free CPUs of several.
+          zh-CN: 一个 Pod 只能在一个节点上运行，不能把几个节点空闲的 CPU 凑起来用。
+        - en: The scheduler never lowers a request. The pod waits until one node has room for all of it.
+          zh-CN: 调度器不会调低请求。Pod 要等到有一个节点放得下全部请求。
     do:
       - apply: huge.yaml
     view: { name: scheduling, select: pods/default/huge }
@@ -235,6 +253,7 @@ stops:
       objects: { kind: pod, name: huge, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
 
   - name: { en: Add a larger node, zh-CN: 添加一个更大的节点 }
+    deeper: true
     text:
       en: A waiting pod is tried again after any change that could help. We add [a node with 8 CPUs](nodes//node-4), and the scheduler **binds** [huge](#decision-pod) there, which means that it records the node in the pod. That ends its work. The node’s kubelet starts the pod, and the other pods stay where they are.
       zh-CN: 只要集群出现可能有帮助的变化，调度器就会重试等待中的 Pod。我们加入[一个 8 CPU 的节点](nodes//node-4)，调度器随即把 [huge](#decision-pod) **绑定**过去，也就是把节点名记到 Pod 上。它的工作到此为止：启动 Pod 是该节点 kubelet 的事，其他 Pod 也都留在原处。
@@ -253,6 +272,7 @@ stops:
       - objects: { kind: pods, count: 4, where: { 'status.conditions[type=Ready].status': 'True' } }
 
 quiz:
+  stop: 2
   ask:
     en: A node would get the best score for a pod, but fails one filter. What happens?
     zh-CN: 某个节点本可以得最高分，却没通过一项过滤。结果会怎样？

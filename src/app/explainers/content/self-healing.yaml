@@ -8,8 +8,8 @@ wordings:
   en: [How does Kubernetes heal itself?, What happens to pods when a node goes down?, Why does a deleted pod come back?, Why is a node NotReady?, How long until the pods of a dead node are replaced?]
   zh-CN: [Kubernetes 的自愈机制, 节点宕机后 Pod 会怎样, 删除的 Pod 为什么又出现了, 节点为什么变成 NotReady, 节点故障后多久驱逐 Pod, 节点宕机后 Pod 为什么很久才漂移]
 answer:
-  en: Kubernetes notices the loss and makes up for it, in seconds for a crashed program and in minutes for a dead machine. The kubelet restarts a failed container in the same pod, and a ReplicaSet replaces a lost pod. A node whose heartbeats stop is marked NotReady after about 50 seconds, and five minutes later its pods are evicted and replaced on healthy nodes.
-  zh-CN: Kubernetes 会发现损失并补上：程序崩溃只要几秒，机器宕机则要几分钟。容器崩溃，由 kubelet 在原来的 Pod 里重启；Pod 丢失，由 ReplicaSet 新建一个补上。节点的心跳中断约 50 秒后，它被标为 NotReady；再过五分钟，上面的 Pod 被驱逐，由 ReplicaSet 在健康的节点上重建。
+  en: Kubernetes notices the loss and makes up for it, in seconds for a crashed program and in minutes for a dead machine. The kubelet restarts a crashed container in the same pod, and a ReplicaSet replaces a deleted pod. The pods of a dead node are replaced on other nodes after about six minutes.
+  zh-CN: Kubernetes 会发现损失并补上：程序崩溃只要几秒，机器宕机则要几分钟。容器崩溃，由 kubelet 在原来的 Pod 里重启；Pod 被删，由 ReplicaSet 新建一个补上。节点宕机，上面的 Pod 大约六分钟后会在别的节点上重建。
 
 files:
   - name: three-servers.yaml
@@ -41,8 +41,8 @@ stops:
       en: Three replicas
       zh-CN: 三个副本
     text:
-      en: Your website runs as three copies, on three machines. It is night, and nobody is watching. What if something breaks? Watch [our Deployment](deployments.apps/default/web) start the copies, or **replicas**, [one on each node](pods/default/web-*). Then we will break three things, each larger than the last.
-      zh-CN: 你的网站运行着三份，分在三台机器上。夜深了，没有人盯着，这时出了故障怎么办？先看[这个 Deployment](deployments.apps/default/web) 启动这三份，也就是三个**副本**，[每个节点各一个](pods/default/web-*)。接下来我们制造三次故障，一次比一次大。
+      en: 'Your site has survived a deleted pod. What else can it survive? [This Deployment](deployments.apps/default/web) runs three replicas, [one on each node](pods/default/web-*). You will break three things: a container, a pod and a whole node. Each time, see who repairs it, and how long that takes. Repair without anybody’s help is called **self-healing**.'
+      zh-CN: 删掉一个 Pod，你的网站照样运行。它还经得起什么？[这个 Deployment](deployments.apps/default/web) 运行着三个副本，[每个节点各一个](pods/default/web-*)。接下来你要弄坏三样东西：一个容器、一个 Pod 和一整个节点。每次都留意是谁来修、要修多久。不用人插手的修复，叫作**自愈**。
     note:
       en: We ask for three replicas and get one on each node. Kubernetes keeps comparing that number with reality. We will break three things, each larger than the last, and ask who notices.
       zh-CN: 我们要求三个副本，每个节点上各有一个。Kubernetes 会不断把这个数字与实际情况比较。接下来制造三次故障，一次比一次大，看看分别由谁发现。
@@ -63,15 +63,15 @@ stops:
       en: A container dies
       zh-CN: 容器崩溃
     text:
-      en: First we kill the container on node-2. That node’s kubelet notices within seconds and starts it again, without asking anyone. These are still [the same three pods](pods/default/web-*), with the same names and addresses. One of them has been restarted once.
-      zh-CN: 先杀死 node-2 上的容器。该节点的 kubelet 几秒内就会发现，不必请示谁，直接重启它。[三个 Pod](pods/default/web-*) 还是原来那三个，名字和地址都没变，只是其中一个重启过一次。
+      en: Crash a container, such as the one on node-2. The kubelet on that node notices within seconds, and starts it again. These are still [the same three pods](pods/default/web-*), with the same names and addresses. One of them now counts a restart.
+      zh-CN: 让一个容器崩溃，比如 node-2 上的那个。该节点的 kubelet 几秒内就会发现，并重新启动它。[三个 Pod](pods/default/web-*) 还是原来那三个，名字和地址都没变，只是其中一个记了一次重启。
     note:
       en: The node repairs this alone, without a controller or the scheduler. The pod keeps its name and its IP address. Only its restart count, which kubectl get pods shows, goes up to one.
       zh-CN: 这种故障由节点自己修复，不需要控制器或调度器。Pod 的名字和 IP 都不变。只是重启次数变成了 1，用 kubectl get pods 可以看到。
     poll:
       question:
-        en: What happens if we kill the container on node-2?
-        zh-CN: 如果杀死 node-2 上的容器，会怎样？
+        en: What happens when the container in one of the pods crashes?
+        zh-CN: 其中一个 Pod 里的容器崩溃了，会怎样？
       options:
         - en: It restarts in place
           zh-CN: 在原来的 Pod 里重启
@@ -80,11 +80,16 @@ stops:
         - en: It stays dead
           zh-CN: 不再启动
       right: 0
+      whyNot:
+        - en: Only the container has died. Its pod still exists, so no new pod is needed.
+          zh-CN: 死掉的只是容器，Pod 还在，所以不需要新的 Pod。
+        - en: The kubelet watches the containers on its node, and does not need a command from us to restart one.
+          zh-CN: kubelet 一直盯着本节点的容器，不用我们下命令就会重启它。
     do:
       - fault: { type: containerKill, namespace: default, pod: $POD(web@node-2), container: web }
     play: [ containerKill, crash, restart ]
     subject: [ pods/default/$POD(web@node-2) ]
-    view: &cluster { name: cluster }
+    view: &plain { name: cluster, without: [lanes] }
     says:
       en: The kubelet on node-2 restarted the container in the same pod.
       zh-CN: node-2 的 kubelet 在原来的 Pod 里重启了容器。
@@ -95,8 +100,8 @@ stops:
       en: A pod is deleted
       zh-CN: Pod 被删除
     text:
-      en: Next we delete that whole pod, so the kubelet has nothing left to restart. But [the Deployment](deployments.apps/default/web) has a ReplicaSet, whose job is to keep the count. It finds two pods where three are wanted, and at once creates [another](newPods), with a new name and a new address.
-      zh-CN: 再把这个 Pod 整个删掉，kubelet 就没有东西可重启了。不过 [Deployment](deployments.apps/default/web) 下面还有专管数量的 ReplicaSet。它发现应有三个、只剩两个，立刻[新建一个](newPods)，名字和地址都是新的。
+      en: Delete a whole pod, such as the one on node-2. Now the kubelet has nothing to restart. But the ReplicaSet of [the Deployment](deployments.apps/default/web) counts two pods where three are wanted. It creates [another](newPods) at once, with a new name and a new address.
+      zh-CN: 把一个 Pod 整个删掉，比如 node-2 上的那个。这下 kubelet 没有东西可重启了。不过 [Deployment](deployments.apps/default/web) 的 ReplicaSet 发现应有三个、只剩两个，立刻[新建一个](newPods)，名字和地址都是新的。
     note:
       en: A deleted pod never comes back. The ReplicaSet controller counts two where three are wanted, and creates another. It has a new name and a new IP address, which is why clients use a Service instead of pod addresses.
       zh-CN: 被删除的 Pod 不会回来。ReplicaSet 控制器发现应有三个、实际只有两个，于是新建一个。新 Pod 的名字和 IP 都变了，所以客户端应当访问 Service，而不是 Pod 的地址。
@@ -104,23 +109,26 @@ stops:
       - run: kubectl delete pod $POD(web@node-2)
     play: [ storeTerminate, recreate ]
     subject: [ newPods ]
-    view: *cluster
+    view: *plain
     says:
       en: The ReplicaSet was one short, so it got a new pod with a new name.
       zh-CN: ReplicaSet 少了一个副本，于是补上一个名字不同的新 Pod。
     goal:
       - objects: { kind: pods, count: 3, where: { 'status.conditions[type=Ready].status': 'True' } }
-      - objects: { kind: pods, count: 3, where: { 'status.containerStatuses[0].restartCount': 0 } }
+      - objects: { kind: pods, count: 1, where: { spec.nodeName: node-2, 'status.containerStatuses[0].restartCount': 0 } }
 
   - name:
       en: A node loses power
       zh-CN: 节点断电
     text:
-      en: Now [node-2](nodes//node-2) loses power. A dead machine cannot report its failure, so each kubelet sends a **heartbeat** every ten seconds. About 50 seconds after the last one (40 before Kubernetes 1.32), a controller [marks the node NotReady](#lanes). Its pod is not replaced yet, because the silence might be only a brief network fault.
-      zh-CN: 现在 [node-2](nodes//node-2) 断电了。宕机的机器没法自己报告故障，所以每个 kubelet 平时每十秒发一次**心跳**。距上一次心跳约 50 秒（Kubernetes 1.32 之前是 40 秒）后，节点控制器就[把节点标为 NotReady](#lanes)。上面的 Pod 暂时不会被替换，因为也许只是网络抖了一下。
+      en: Pull the plug of a node, such as [node-2](nodes//node-2). A dead machine cannot report its own failure. So every kubelet sends a regular sign of life, a **heartbeat**. After about 50 seconds without one, a controller [marks the node](#lanes) as **NotReady**. Its pod is not replaced yet, because the silence might be only a brief network fault.
+      zh-CN: 拔掉一个节点的电源，比如 [node-2](nodes//node-2)。宕机的机器没法自己报告故障，所以每个 kubelet 平时会定期报平安，这叫**心跳**。大约 50 秒收不到心跳，控制器就[把节点标为](#lanes) **NotReady**（未就绪）。上面的 Pod 暂时不会被替换，因为也许只是网络抖了一下。
+    aside:
+      en: A heartbeat is sent every ten seconds. Before Kubernetes 1.32, the node controller waited 40 seconds instead of 50.
+      zh-CN: 心跳每十秒发送一次。在 Kubernetes 1.32 之前，节点控制器等待的是 40 秒，而不是 50 秒。
     note:
-      en: A dead node cannot report its own failure. Its heartbeats just stop. After about 50 seconds the node controller marks it NotReady and taints it. No replacement exists yet, because the control plane cannot tell a dead machine from a broken cable.
-      zh-CN: 宕机的节点无法报告自己的故障，只是心跳停了。大约 50 秒后，节点控制器把它标为 NotReady 并加上污点。此时还没有替代的 Pod，因为控制平面分不清是机器坏了还是网线断了。
+      en: A dead node cannot report its own failure. Its heartbeats just stop. After about 50 seconds the node controller marks it NotReady. No replacement exists yet, because the control plane cannot tell a dead machine from a broken cable.
+      zh-CN: 宕机的节点无法报告自己的故障，只是心跳停了。大约 50 秒后，节点控制器把它标为 NotReady。此时还没有替代的 Pod，因为控制平面分不清是机器坏了还是网线断了。
     poll:
       question:
         en: If node-2 loses power, what happens in the first minute?
@@ -133,13 +141,18 @@ stops:
         - en: It is marked NotReady
           zh-CN: 节点被标为 NotReady
       right: 2
+      whyNot:
+        - en: The silence might be only a brief network fault, so Kubernetes waits several minutes before it replaces the pod.
+          zh-CN: 失联也许只是短暂的网络故障，所以 Kubernetes 要等几分钟才替换 Pod。
+        - en: The node might come back, so Kubernetes keeps it in the cluster.
+          zh-CN: 节点也许还会恢复，所以 Kubernetes 仍把它留在集群里。
     do:
       - fault: { type: nodeStop, node: node-2 }
     until: nodeLost
     play: [ nodeStop, wait_nodeGrace, nodeLost ]
     subject: [ nodes//node-2 ]
     keywords: [ heartbeat, NotReady, Kubelet stopped posting node status, 心跳 ]
-    view: *cluster
+    view: &cluster { name: cluster }
     cause: node
     says:
       en: Without heartbeats, node-2 is marked NotReady. Its pod is not replaced yet.
@@ -149,14 +162,17 @@ stops:
       - objects: { kind: pods, count: 3 }
 
   - name:
-      en: The pod on node-2
-      zh-CN: node-2 上的 Pod
+      en: The pod on the dead node
+      zh-CN: 宕机节点上的 Pod
     text:
-      en: A lost [node](nodes//node-2) gets a **taint**, a mark that drives pods away. By default a pod **tolerates** it, or puts up with it, for five minutes. Only then is ours evicted, so that the ReplicaSet [creates another](#lanes). Does it matter when the node returns?
-      zh-CN: 失联的[节点](nodes//node-2)会被打上**污点**，这种标记会赶走 Pod。Pod 能忍多久由**容忍度**决定，默认是五分钟。超时后它才被驱逐，ReplicaSet 随即[另建一个](#lanes)。节点如果及时恢复，又会怎样？
+      en: Kubernetes waits five more minutes for [the node](nodes//node-2). Then it gives up the pod there, which is called **eviction**, and the ReplicaSet [creates another](#lanes) on a healthy node. All this time, the other two replicas answer the visitors. That is why a site should have more than one. What changes if the node returns in time?
+      zh-CN: Kubernetes 会再等[这个节点](nodes//node-2)五分钟。等不到，就放弃上面的 Pod，这叫**驱逐**；ReplicaSet 随即在健康的节点上[另建一个](#lanes)。这段时间里，访客全靠另外两个副本接待，所以网站不能只有一个副本。节点如果及时恢复，又会怎样？
+    aside:
+      en: A lost node gets a **taint**, a mark that drives pods away. By default a pod **tolerates** it, or puts up with it, for five minutes.
+      zh-CN: 失联的节点会被打上**污点**，这种标记会赶走 Pod。Pod 能忍多久由**容忍度**决定，默认是五分钟。
     note:
-      en: By default a pod tolerates an unreachable node for five minutes, and the other two replicas carry the load. Then the pod is evicted and replaced on a healthy node. The old one stays Terminating, because only its kubelet can confirm that it has stopped.
-      zh-CN: 默认情况下，Pod 能容忍节点失联五分钟，这期间由另外两个副本承担负载。之后它被驱逐，新 Pod 在健康的节点上启动。旧 Pod 一直是 Terminating，因为只有它的 kubelet 才能确认它已停止。
+      en: By default Kubernetes waits five minutes for an unreachable node, and the other two replicas carry the load. Then the pod is evicted and replaced on a healthy node. The old one stays Terminating, because only its kubelet can confirm that it has stopped.
+      zh-CN: 默认情况下，Kubernetes 会等失联的节点五分钟，这期间由另外两个副本承担负载。之后它被驱逐，新 Pod 在健康的节点上启动。旧 Pod 一直是 Terminating，因为只有它的 kubelet 才能确认它已停止。
     label: { en: It stays off, zh-CN: 一直断电 }
     keywords: [tolerationSeconds, node.kubernetes.io/unreachable]
     play: [ wait_toleration, evictAndReplace ]
@@ -187,6 +203,7 @@ stops:
     text:
       en: The evicted pod stayed Terminating, because only its kubelet can confirm that it has stopped. We power [node-2](nodes//node-2) on, and the old pod finally disappears. The node then stays empty. [Three replicas](pods/default/web-*) are running, which is all that we asked for, and a running pod is never moved.
       zh-CN: 被驱逐的 Pod 一直停在 Terminating，因为只有它的 kubelet 才能确认它已停止。给 [node-2](nodes//node-2) 通电后，旧 Pod 终于消失，节点却空着：[三个副本](pods/default/web-*)都在运行，要求已经满足，而运行中的 Pod 不会被搬动。
+    deeper: true
     note:
       en: 'The kubelet confirms the deletion, and the old pod disappears. Three replicas are running, so nothing else has to change. To sum up: the kubelet heals containers, the ReplicaSet heals pods, and eviction handles lost nodes.'
       zh-CN: kubelet 确认删除后，旧 Pod 消失。三个副本都在运行，所以不需要再做什么。总结：容器由 kubelet 修复，Pod 由 ReplicaSet 补齐，节点失联则靠驱逐来处理。
@@ -202,11 +219,16 @@ stops:
         - en: The old one, as a fourth replica
           zh-CN: 旧的那个，成为第四个副本
       right: 1
+      whyNot:
+        - en: Kubernetes never moves a running pod, even when another node is empty.
+          zh-CN: 即使有节点空着，Kubernetes 也不会搬动运行中的 Pod。
+        - en: The old pod was already marked for deletion, so the returning kubelet removes it instead of starting it.
+          zh-CN: 旧 Pod 早已被标记为删除，kubelet 恢复后会把它清理掉，而不是再启动它。
     do:
       - fault: { type: nodeStart, node: node-2 }
     play: [ nodeStart, nodeReady, gone ]
     subject: [ nodes//node-2 ]
-    view: *cluster
+    view: *plain
     says:
       en: node-2 is back but has none of our pods, because running pods are never moved.
       zh-CN: node-2 恢复了，但上面没有我们的 Pod：运行中的 Pod 不会被搬动。
@@ -220,6 +242,7 @@ stops:
     text:
       en: A pod can set its own **toleration**. A short one heals sooner, but also replaces pods after a brief network fault. We deploy [our servers](deployments.apps/default/web) again, and cut the power.
       zh-CN: Pod 可以自己设定**容忍**的时长。设得短，恢复得快，但网络稍有中断 Pod 也会被换掉。我们重新部署[这些服务器](deployments.apps/default/web)，再断一次电。
+    deeper: true
     knobs:
       - { name: tolerates, label: { en: Pods tolerate a lost node for, zh-CN: Pod 容忍节点失联的时长 }, min: 0, max: 300, step: 30, unit: s, start: 120 }
       - name: machine
@@ -271,6 +294,7 @@ table:
   - [{ en: Node, zh-CN: 节点 }, { en: Node controller, zh-CN: 节点控制器 }, { en: New pods elsewhere, zh-CN: 在别处重建 }, { en: In about 6 minutes, zh-CN: 约 6 分钟 }]
 
 quiz:
+  stop: 2
   ask:
     en: You start a single pod with `kubectl run`, without a Deployment. From which failure does it recover?
     zh-CN: 你用 `kubectl run` 启动了一个单独的 Pod，没有 Deployment。它能从哪种故障中恢复？
@@ -282,5 +306,5 @@ quiz:
     - text: { en: Its container crashes, zh-CN: 容器崩溃 }
       right: true
       because: { en: The kubelet restarts containers without any controller., zh-CN: kubelet 重启容器，不需要任何控制器。 }
-lesson: a-node-dies
+lesson: pods-come-back
 docs: /docs/concepts/architecture/self-healing/

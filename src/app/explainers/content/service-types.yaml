@@ -5,8 +5,8 @@ wordings:
   en: ['How do ClusterIP, NodePort and LoadBalancer differ?', How do I expose an application outside the cluster?, What is a headless Service?, What is ExternalName for?, What is the range of node ports?]
   zh-CN: [ClusterIP、NodePort 和 LoadBalancer 的区别, 集群外部如何访问服务, 什么是无头 Service, 怎样对外暴露应用, ExternalName 有什么用, NodePort 的端口范围]
 answer:
-  en: 'There are four, which differ in who can call: programs inside only, or visitors from outside too. ClusterIP, the default, is private; NodePort adds a port on every node; LoadBalancer adds an external load balancer; and ExternalName is only a DNS alias. A headless Service has no cluster IP, so DNS returns its pods’ own addresses.'
-  zh-CN: 一共四种，区别在于谁能访问：只限内部的程序，还是也对外部的访客开放。默认的 ClusterIP 只在集群内可用，NodePort 再在每个节点上开一个端口，LoadBalancer 又加上外部负载均衡器，ExternalName 则只是 DNS 别名。此外，无头 Service 没有集群 IP，DNS 直接返回各个 Pod 的地址。
+  en: 'There are four, which differ in who can call: programs inside only, or visitors from outside too. ClusterIP, the default, is private; NodePort adds a port on every node; and LoadBalancer adds one address in front of the nodes. The fourth, ExternalName, is only another name for a server elsewhere.'
+  zh-CN: 一共四种，区别在于谁能访问：只限内部的程序，还是也对外部的访客开放。默认的 ClusterIP 只在集群内可用，NodePort 再在每个节点上开一个端口，LoadBalancer 又在节点前面加上一个统一的地址。第四种 ExternalName 只是给别处的服务器起个别名。
 
 cluster: { nodes: 2 }
 files:
@@ -89,8 +89,8 @@ thumbnail: 3
 stops:
   - name: { en: ClusterIP, zh-CN: ClusterIP }
     text:
-      en: Your shop runs, but can a customer at home open it? That depends on the type of [its Service](services/default/web). The default type, **ClusterIP**, is private, because most Services are called only by other pods. Try both calls below. The one from outside the cluster fails, and the one from [a pod](pods/default/client) works.
-      zh-CN: 商店跑起来了，可顾客在家里打得开吗？这要看[它的 Service](services/default/web) 是什么类型。多数 Service 只供其他 Pod 调用，所以默认的 **ClusterIP** 不对外开放。在下面两种都试试：从集群外访问不通，从 [Pod](pods/default/client) 里访问则是通的。
+      en: You could open your site in the browser because its Service had the type NodePort. [This Service](services/default/web) has the default type, ClusterIP. Its address, the cluster IP, is private, because most Services are called only by other pods. Send a request from outside the cluster, and it fails. Send one from [a pod](pods/default/client), and it works.
+      zh-CN: 你能在浏览器里打开自己的网站，是因为它的 Service 是 NodePort 类型。[这个 Service](services/default/web) 用的是默认类型 ClusterIP。它的地址叫集群 IP，不对外开放，因为多数 Service 只供其他 Pod 调用。从集群外发一个请求，不通；从 [Pod](pods/default/client) 里发，就通了。
     keywords: [ClusterIP, internal, 集群内部]
     label: { en: from outside, zh-CN: 从集群外访问 }
     do:
@@ -119,8 +119,8 @@ stops:
 
   - name: { en: NodePort, zh-CN: NodePort }
     text:
-      en: Outsiders can often reach the nodes, though. **NodePort** keeps the cluster IP, and also opens [one port on every node](#cluster-node-port), by default between 30000 and 32767. We call that port at [node-1’s address](nodes//node-1). [Both pods](pods/default/web-*) run on node-2, yet the request is answered, because node-1 passes it on.
-      zh-CN: 不过，外部往往能访问到节点。**NodePort** 保留集群 IP，同时[在每个节点上开放同一个端口](#cluster-node-port)，默认范围是 30000 到 32767。我们访问 [node-1 的这个端口](nodes//node-1)。[两个 Pod](pods/default/web-*) 都在 node-2 上，请求却照样得到响应，因为 node-1 会把它转发过去。
+      en: Outsiders can often reach the nodes, though. NodePort keeps the cluster IP, and also opens [one port on every node](#cluster-node-port), by default between 30000 and 32767. Send a request to that port of [node-1](nodes//node-1). [Both pods](pods/default/web-*) run on node-2, yet the request is answered, because node-1 passes it on.
+      zh-CN: 不过，外部往往能访问到节点。NodePort 保留集群 IP，同时[在每个节点上开放同一个端口](#cluster-node-port)，默认范围是 30000 到 32767。向 [node-1 的这个端口](nodes//node-1)发一个请求。[两个 Pod](pods/default/web-*) 都在 node-2 上，请求却照样得到响应，因为 node-1 会把它转发过去。
     keywords: [NodePort, 30000-32767, 节点端口, provided port is not in the valid range]
     poll:
       question: { en: 'Every node now opens a port for the Service. We call it on node-1, where no server runs. What does node-1 do?', zh-CN: 现在每个节点都为 Service 开放一个端口。node-1 上没有服务器，访问它的这个端口，它会怎么做？ }
@@ -129,6 +129,11 @@ stops:
         - { en: It refuses the call, zh-CN: 拒绝连接 }
         - { en: It tells us to call node-2, zh-CN: 让我们改去访问 node-2 }
       right: 0
+      whyNot:
+        - en: The port is open on every node, including those that run none of the Service’s pods.
+          zh-CN: 这个端口在每个节点上都开放，即使节点上没有这个 Service 的 Pod。
+        - en: The caller never learns where the pods run. It talks only to node-1, and gets its answer from there.
+          zh-CN: 调用方并不知道 Pod 在哪里。它只和 node-1 通信，响应也从那里返回。
     do:
       - apply: web.yaml
         replace: [{ from: 'type: ClusterIP', to: 'type: NodePort' }, { from: '8080', to: "8080\n      nodePort: 30080" }]
@@ -144,8 +149,11 @@ stops:
 
   - name: { en: LoadBalancer, zh-CN: LoadBalancer }
     text:
-      en: Visitors should not depend on one node, which may fail. The type **LoadBalancer** asks the cloud for a **load balancer**, which has [an address of its own](#cluster-balancer), and usually passes each call to a healthy node’s port. The cluster IP and [the node ports](#cluster-node-port) remain. Without a cloud, or an add-on such as MetalLB, the address would stay `<pending>`.
-      zh-CN: 节点会出故障，不能让访客只认某一个节点。**LoadBalancer** 向云平台申请一个**负载均衡器**，它有[独立的地址](#cluster-balancer)，通常把请求交给某个健康节点的端口。集群 IP 和[节点端口](#cluster-node-port)仍然保留。如果既没有云平台，也没有 MetalLB 之类的插件，这个地址会一直显示 `<pending>`。
+      en: Visitors should not depend on one node, which may fail. The type **LoadBalancer** asks the cloud for a **load balancer**, which has [an address of its own](#cluster-balancer), and usually passes each call to a healthy node’s port. The cluster IP and [the node ports](#cluster-node-port) remain. Power off node-1, and see which address still works.
+      zh-CN: 节点会出故障，不能让访客只认某一个节点。**LoadBalancer** 向云平台申请一个**负载均衡器**，它有[独立的地址](#cluster-balancer)，通常把请求交给某个健康节点的端口。集群 IP 和[节点端口](#cluster-node-port)仍然保留。给 node-1 断电，看看哪个地址还能用。
+    aside:
+      en: Kubernetes has no load balancer of its own. Without a cloud, or an add-on such as MetalLB, the Service’s EXTERNAL-IP stays `<pending>`.
+      zh-CN: Kubernetes 自己并不带负载均衡器。如果既没有云平台，也没有 MetalLB 之类的插件，Service 的 EXTERNAL-IP 会一直显示 `<pending>`。
     keywords: [LoadBalancer, EXTERNAL-IP pending, MetalLB, 负载均衡器]
     knobs:
       - name: address
@@ -177,6 +185,7 @@ stops:
       - says: { en: 'Both servers run, but nothing answers at the address of node-1.', zh-CN: 两个服务器都在运行，node-1 的地址却没有应答。 }
 
   - name: { en: Headless, zh-CN: 无头 Service }
+    deeper: true
     text:
       en: Some clients must choose the pod themselves, such as one member of a database. We create [the Service](services/default/web) again with `None` as its cluster IP, which makes it a **headless Service**. Now [DNS](#cluster-dns) answers with the address of each ready pod, and the client connects directly, to the pod’s own port.
       zh-CN: 有些客户端需要自己选 Pod，比如要连接数据库的某个成员。我们重建 [Service](services/default/web)，把集群 IP 设为 `None`，它就成了**无头 Service**（Headless）。现在 [DNS](#cluster-dns) 返回每个就绪 Pod 的地址，客户端直接连接 Pod 自己的端口。
@@ -197,6 +206,7 @@ stops:
       - ran: { command: nslookup, output: { matches: '(?s)10\.244\..*10\.244\.' } }
 
   - name: { en: ExternalName, zh-CN: ExternalName }
+    deeper: true
     text:
       en: Suppose that the application leaves the cluster, but its clients should keep the name `web`. **ExternalName** makes [the Service](services/default/web) a mere alias in DNS, a CNAME record. We call `web`, and reach [example.com](#cluster-external) directly. A real website may refuse this, because the request still names `web`.
       zh-CN: 假如应用搬到了集群外，而客户端还想沿用 `web` 这个名字呢？**ExternalName** 让 [Service](services/default/web) 变成一个别名，也就是 DNS 里的 CNAME 记录。再访问 `web`，就直接连到了 [example.com](#cluster-external)。不过请求里的域名仍是 `web`，真实的网站可能会拒绝。
@@ -227,6 +237,7 @@ table:
   - [{ en: Headless, zh-CN: 无头 }, { en: A pod’s own IP, zh-CN: Pod 自己的 IP }, *no]
 
 quiz:
+  stop: 3
   ask:
     en: You change a Service from ClusterIP to LoadBalancer. What must the pods that call it by name change?
     zh-CN: 你把一个 Service 从 ClusterIP 改成了 LoadBalancer。原来用名字访问它的 Pod 需要改什么？

@@ -127,6 +127,11 @@ stops:
         - { en: 'The scheduler, by the rule', zh-CN: 调度器，依据分布约束 }
         - { en: The kubelets, zh-CN: 各节点的 kubelet }
       right: 0
+      whyNot:
+        - en: The scheduler uses the rule only to place new pods, and takes no part in a scale-down.
+          zh-CN: 调度器只在安排新 Pod 时才用这条约束，缩容时它完全不参与。
+        - en: A kubelet knows only the pods on its own node. In a scale-down, it just stops those that were chosen.
+          zh-CN: kubelet 只了解本节点的 Pod。缩容时，它只负责停掉已被选中的那些。
     do:
       - run: kubectl scale deployment web --replicas=2
     view: *board
@@ -171,6 +176,7 @@ stops:
       - says: { en: 'If zone-b failed, three of the $KNOB(replicas) pods would be left.', zh-CN: 如果 zone-b 出故障，$KNOB(replicas) 个 Pod 还剩三个。 }
 
 quiz:
+  stop: 3
   ask:
     en: 'A Deployment has `maxSkew: 1` over zones, with `DoNotSchedule`. Zone A has three of its pods, and zone B has none. Both have room. You add one replica. What happens?'
     zh-CN: '某 Deployment 按可用区设置了 `maxSkew: 1` 和 `DoNotSchedule`。现在 A 区有三个 Pod，B 区没有，两边资源都够。再增加一个副本，会怎样？'

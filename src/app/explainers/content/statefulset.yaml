@@ -118,10 +118,15 @@ stops:
         - { en: It waits for the update, zh-CN: 等轮到它更新时才重建 }
         - { en: It returns with 7.2, zh-CN: 以 7.2 重建 }
       right: 2
+      whyNot:
+        - en: Only pods whose ordinal is at least the partition get the new version, even after a deletion.
+          zh-CN: 只有序号不小于分区值的 Pod 才会用新版本，删除后重建也一样。
+        - en: The partition holds back only the new version. A missing pod is still replaced without waiting for the update.
+          zh-CN: 分区挡住的只是新版本。缺了的 Pod 照样会重建，不用等更新。
     do:
       - run: kubectl delete pod db-0
     play: [storeTerminate, recreate]
-    view: *cluster
+    view: { name: cluster, layers: [versions], without: [lanes] }
     subject: [newPods]
     says:
       en: '`db-0` returns with the old version, because its ordinal is less than the partition.'
@@ -189,6 +194,7 @@ table:
   - [OnDelete, { en: Only pods that you delete, zh-CN: 被手动删除的 }]
 
 quiz:
+  stop: 2
   ask:
     en: 'A StatefulSet has the pods `mq-0` to `mq-4`, and `partition: 2`. You release an image that never becomes ready. Which pods are down?'
     zh-CN: '某 StatefulSet 有 `mq-0` 到 `mq-4` 五个 Pod，设置了 `partition: 2`。你发布的镜像始终无法就绪，哪些 Pod 会不可用？'

@@ -13,8 +13,8 @@ wordings:
     - 如何让节点专用于某些 Pod
     - master 节点为什么不运行 Pod
 answer:
-  en: One is a “keep out” sign on a machine, and the other is a program’s permission to ignore that sign. A taint’s effect is NoSchedule to keep new pods away, PreferNoSchedule to avoid the node if possible, or NoExecute to evict running pods too. A toleration only permits a pod to go there, and does not attract it.
-  zh-CN: 前者是挂在机器上的“闲人免进”，后者是程序手里的通行证。污点有三种效果：NoSchedule 不接收新 Pod，PreferNoSchedule 尽量不接收，NoExecute 连正在运行的也要驱逐。容忍度只是允许 Pod 进入，并不会把它吸引过去。
+  en: A taint is a “keep out” sign on a machine, and a toleration is a program’s permission to ignore that sign. A taint’s effect is NoSchedule to keep new pods away, PreferNoSchedule to avoid the node if possible, or NoExecute to evict running pods too. A toleration only permits a pod to go there, and does not attract it.
+  zh-CN: 污点是挂在机器上的“闲人免进”，容忍度是程序手里的通行证。污点有三种效果：NoSchedule 不接收新 Pod，PreferNoSchedule 尽量不接收，NoExecute 连正在运行的也要驱逐。容忍度只是允许 Pod 进入，并不会把它吸引过去。
 cluster:
   nodes:
     - { name: node-1, cpu: 16 }
@@ -139,6 +139,11 @@ stops:
         - { en: 'On node-2, unless that is full', zh-CN: node-2 满了才去别处 }
         - { en: On either node, zh-CN: 两个节点都可以 }
       right: 2
+      whyNot:
+        - en: A toleration allows a pod onto a tainted node, but does not keep it off the other nodes.
+          zh-CN: 容忍度只是允许 Pod 去有污点的节点，并不禁止它去别的节点。
+        - en: A toleration does not make the pod prefer that node. The node with the best score still wins.
+          zh-CN: 容忍度不会让 Pod 优先去那个节点，仍然是得分最高的节点胜出。
     do:
       - apply: report.yaml
     view: { name: scheduling, select: pods/default/report }
@@ -242,6 +247,7 @@ table:
   - [ NoExecute, { en: Kept out, zh-CN: 不得进入 }, { en: Evicted, zh-CN: 被驱逐 } ]
 
 quiz:
+  stop: 5
   ask:
     en: A pod’s node selector matches only one node. That node has a NoSchedule taint, which the pod does not tolerate. What happens?
     zh-CN: 某个 Pod 的 nodeSelector 只匹配一个节点，而该节点带有它不能容忍的 NoSchedule 污点。结果会怎样？

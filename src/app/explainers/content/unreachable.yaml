@@ -125,6 +125,11 @@ stops:
         - { en: The name is not found, zh-CN: 查不到这个名字 }
         - { en: The Service forwards it, zh-CN: 由 Service 转发 }
       right: 1
+      whyNot:
+        - en: The client first needs an address, and DNS does not list this pod under its own name.
+          zh-CN: 客户端得先查到地址，而这个 Pod 的名字并没有登记在 DNS 里。
+        - en: The Service is called shop, so a call to the name web never reaches it.
+          zh-CN: Service 的名字是 shop，访问 web 的请求根本到不了它那里。
     do:
       - run: kubectl exec client -- wget -T 3 -qO- web
       - *listServices
@@ -216,6 +221,11 @@ stops:
         - { en: 403 Forbidden, zh-CN: 403 Forbidden }
         - { en: A timeout, zh-CN: 超时 }
       right: 2
+      whyNot:
+        - en: A refusal is a reply, and packets that are dropped get no reply at all.
+          zh-CN: 拒绝连接也是一种回应，而被丢弃的数据包得不到任何回应。
+        - en: 403 is an answer from a web server, and this request never reaches the server.
+          zh-CN: 403 是 Web 服务器给出的响应，而这个请求根本没有到达服务器。
     label: { en: without the label, zh-CN: 没有标签 }
     do:
       - &fixPort { apply: shop.yaml, replace: [{ from: 'targetPort: 80', to: 'targetPort: 8080' }] }
@@ -308,6 +318,7 @@ table:
   - [{ en: Timeout, zh-CN: 超时 }, { en: A policy, zh-CN: 网络策略 }, get networkpolicies]
 
 quiz:
+  stop: 5
   ask:
     en: From a test pod, the server answers at its own IP address, on port 8080. Its Service lists the server as a ready endpoint, yet refuses the connection. What do you check?
     zh-CN: 从测试 Pod 直接访问服务器的 IP 和 8080 端口是通的。Service 也把它列为就绪的端点，可是经 Service 访问却被拒绝。该检查什么？

@@ -5,8 +5,8 @@ wordings:
   en: [How do a PV and a PVC differ?, How does Kubernetes persist data?, What is dynamic provisioning?, Which access modes and reclaim policies are there?, Which phases does a PersistentVolume have?, How do emptyDir and hostPath differ?, What is CSI?, Why is my data lost when the pod is replaced?, Can several pods write to the same volume?, Why is my PVC Pending?]
   zh-CN: [PV 和 PVC 的区别, 数据持久化有哪些方式, StorageClass 与动态制备, PV 的访问模式和回收策略, PV 的生命周期有哪些阶段, emptyDir 和 hostPath 的区别, 什么是 CSI, Pod 重建后数据为什么丢失, 多个 Pod 如何共享同一个存储目录, PVC 为什么一直 Pending]
 answer:
-  en: Data lasts only as long as the place where it is kept, so anything important belongs on a disk of its own. A volume is a directory that a pod mounts, and one that outlives the pod is a PersistentVolume (PV), which the pod asks for through a PersistentVolumeClaim (PVC). PVs are provisioned statically, by an administrator, or dynamically, as a StorageClass describes.
-  zh-CN: 存放的地方没了，数据也就没了，所以重要的数据要放在独立的磁盘上。卷是挂载到 Pod 里的目录，不随 Pod 消失的叫持久卷（PV），Pod 通过持久卷申领（PVC）来申请。PV 可以由管理员静态制备，也可以按 StorageClass 动态制备。
+  en: Data lasts only as long as the place where it is kept, so anything important belongs on a disk of its own. A container’s files go with the container, and an emptyDir goes with its pod. A PersistentVolume (PV) outlives pods, and a pod asks for one through a PersistentVolumeClaim (PVC).
+  zh-CN: 存放的地方没了，数据也就没了，所以重要的数据要放在独立的磁盘上。容器里的文件随容器消失，emptyDir 随 Pod 消失。持久卷（PV）则不随 Pod 消失，Pod 通过持久卷申领（PVC）来申请它。
 
 cluster:
   nodes: [{ name: node-1, zone: zone-a }, { name: node-2, zone: zone-a }]
@@ -118,8 +118,8 @@ thumbnail: 4
 stops:
   - name: { en: A volume in the pod, zh-CN: Pod 里的卷 }
     text:
-      en: 'Your program keeps a diary, and adds a line each time it starts. But a container loses its files when it restarts. So [the diary](#chapter-output) goes into a **volume**, a directory from outside the container. The simplest, **emptyDir**, lasts as long as [the pod](pods/default/*). Try both below: the old line survives a new container, but not a new pod.'
-      zh-CN: 你的程序在写日记，每次启动添一行。可容器一重启，它写的文件就没了。所以[日记](#chapter-output)要放进**卷**，即从容器外面挂载进来的目录。最简单的卷是 **emptyDir**，它与 [Pod](pods/default/*) 同生共死。在下面两种都试试：换了容器，旧的那行还在；换了 Pod，就没有了。
+      en: 'Your program keeps a diary, and adds a line each time it starts. But a container loses its files when it restarts. So [the diary](#chapter-output) goes into a volume, a directory from outside the container. The simplest, **emptyDir**, lasts as long as [the pod](pods/default/*). Try both below: the old line survives a new container, but not a new pod.'
+      zh-CN: 你的程序在写日记，每次启动添一行。可容器一重启，它写的文件就没了。所以[日记](#chapter-output)要放进卷，即从容器外面挂载进来的目录。最简单的卷是 **emptyDir**，它与 [Pod](pods/default/*) 同生共死。在下面两种都试试：换了容器，旧的那行还在；换了 Pod，就没有了。
     keywords: [emptyDir, hostPath, 存储卷, 数据卷]
     label: { en: new container, zh-CN: 换容器 }
     do:
@@ -156,8 +156,11 @@ stops:
 
   - name: { en: Ask for storage, zh-CN: 申请存储 }
     text:
-      en: Lasting storage must be separate from the pod. We ask for it with a **PersistentVolumeClaim** (PVC), which gives a size and a **StorageClass**, a kind of storage that the cluster offers. [Our claim](#cluster-claim) is `Pending`, because this class waits for a pod, to learn where the disk is needed.
-      zh-CN: 要长久保存，存储就得独立于 Pod。我们用 **PVC** 来申请，写明要多大、要哪个 **StorageClass**（存储类），也就是集群提供的哪一种存储。[这个 PVC](#cluster-claim) 暂时处于 `Pending`，因为这种存储要等 Pod 出现，才知道该把磁盘建在哪里。
+      en: Lasting storage must be separate from the pod. We ask for it with a **PersistentVolumeClaim** (PVC), or claim, which says how much we need. [Our claim](#cluster-claim) is `Pending`, because the disk is made only when a pod needs it.
+      zh-CN: 要长久保存，存储就得独立于 Pod。我们用 **PVC**（持久卷申领）来申请，写明要多大。[这个 PVC](#cluster-claim) 暂时处于 `Pending`，因为要等有 Pod 用到它，才会创建磁盘。
+    aside:
+      en: A claim also names a **StorageClass**, a kind of storage that the cluster offers, or gets the default one. This class waits for a pod, to learn where the disk is needed.
+      zh-CN: PVC 还可以指定 **StorageClass**，也就是集群提供的哪一种存储，不写就用默认的。这里的 StorageClass 要等 Pod 出现，才知道该把磁盘建在哪里。
     keywords: [PVC Pending, WaitForFirstConsumer, waiting for first consumer, SC]
     do:
       - &deleteFirst
@@ -183,8 +186,11 @@ stops:
 
   - name: { en: A disk is made, zh-CN: 制备磁盘 }
     text:
-      en: We start a pod that names the claim. The class’s storage plugin, a **CSI driver**, creates [a disk](#cluster-volume), and a **PersistentVolume** (PV) to stand for it. [Claim](#cluster-claim) and [PV](#cluster-volume) are now `Bound`, one to one. A PV that an administrator made beforehand would be `Available` until a claim took it.
-      zh-CN: 启动一个引用该 PVC 的 Pod。StorageClass 指定的存储插件，即 **CSI 驱动**，随即创建[磁盘](#cluster-volume)和代表它的 **PV**。[PVC](#cluster-claim) 与 [PV](#cluster-volume) 一对一绑定，状态变为 `Bound`。如果 PV 是管理员事先建好的，它在被申领之前是 `Available`。
+      en: We start a pod that names the claim. The cluster gets [a disk](#cluster-volume) from the cloud, and records it as a **PersistentVolume** (PV). [Claim](#cluster-claim) and [PV](#cluster-volume) now belong together, and show `Bound`.
+      zh-CN: 启动一个引用该 PVC 的 Pod。集群向云平台要来一块[磁盘](#cluster-volume)，并把它记为一个 **PV**（持久卷）。[PVC](#cluster-claim) 与 [PV](#cluster-volume) 从此一对一绑定，状态变为 `Bound`。
+    aside:
+      en: The disk is created by the StorageClass’s plugin, a **CSI driver**. This is called dynamic provisioning. With static provisioning, an administrator makes the PV beforehand, and it is `Available` until a claim takes it.
+      zh-CN: 磁盘由 StorageClass 指定的存储插件，即 **CSI 驱动**创建，这叫动态制备。静态制备则由管理员事先建好 PV，它在被申领之前是 `Available`。
     keywords: [CSI, dynamic provisioning, static provisioning, Bound, Available, 动态供应]
     do:
       - { apply: pod.yaml, replace: [{ from: 'emptyDir: {}', to: 'persistentVolumeClaim: {claimName: data}' }] }
@@ -202,8 +208,11 @@ stops:
 
   - name: { en: A pod on another node, zh-CN: 另一个节点上的 Pod }
     text:
-      en: We delete that pod, and start [another](pods/default/second) on node-2 with the same claim. The cloud disk can follow within its **zone**, or data centre, so [the diary](#volume-file) now has a line from each pod. A **hostPath** volume, which is a directory of the node itself, would have stayed behind on node-1.
-      zh-CN: 删掉这个 Pod，在 node-2 上用同一个 PVC 启动[另一个](pods/default/second)。两个节点同在一个**可用区**，也就是同一个数据中心，云盘可以挂接过去，[日记](#volume-file)里两个 Pod 写的内容都在。如果用的是 **hostPath** 卷，也就是节点自己的目录，数据就会留在 node-1 上带不走。
+      en: Delete the pod. We then start [another](pods/default/second) on node-2, with the same claim. The disk is not a part of any node, so it can follow. [The diary](#volume-file) now has a line from each pod.
+      zh-CN: 删掉这个 Pod。我们再用同一个 PVC，在 node-2 上启动[另一个](pods/default/second)。磁盘不属于任何节点，可以跟着过去。现在[日记](#volume-file)里两个 Pod 写的内容都在。
+    aside:
+      en: A cloud disk can follow only within its **zone**, or data centre. A **hostPath** volume, which is a directory of the node itself, would have stayed behind on node-1.
+      zh-CN: 云盘只能在同一个**可用区**，也就是同一个数据中心里挂接。如果用的是 **hostPath** 卷，也就是节点自己的目录，数据就会留在 node-1 上带不走。
     poll:
       question: { en: A new pod on node-2 takes over the claim. What does it find?, zh-CN: node-2 上的新 Pod 接着用这个 PVC，会看到什么？ }
       options:
@@ -211,6 +220,11 @@ stops:
         - { en: 'The same disk, wiped', zh-CN: 被清空的原磁盘 }
         - { en: The old diary, zh-CN: 原来的日记 }
       right: 2
+      whyNot:
+        - en: The claim is still bound to the same disk, so no new disk is made.
+          zh-CN: PVC 仍然绑定着原来的磁盘，所以不会创建新磁盘。
+        - en: Deleting a pod does not erase the disk of its claim, and neither does attaching that disk to another node.
+          zh-CN: 删除 Pod 不会清空 PVC 的磁盘，把磁盘挂接到别的节点也不会。
     do:
       - *deleteFirst
       - { apply: pod.yaml, replace: [{ from: first, to: second }, { from: node-1, to: node-2 }] }
@@ -225,6 +239,7 @@ stops:
       output: { of: kubectl exec second -- cat /data/diary, matches: 'first was here\nsecond was here' }
 
   - name: { en: Access modes, zh-CN: 访问模式 }
+    deeper: true
     text:
       en: Can [a third pod](pods/default/third) share the storage from node-1? That depends on the **access mode** of [the claim](#cluster-claim). `ReadWriteOnce` allows one node at a time. `ReadWriteMany` allows several, but needs a new claim on a shared file system. There are also `ReadOnlyMany`, and `ReadWriteOncePod` for a single pod.
       zh-CN: node-1 上的[第三个 Pod](pods/default/third) 能同时使用这块存储吗？这要看 [PVC](#cluster-claim) 的**访问模式**。`ReadWriteOnce` 同一时间只允许一个节点；`ReadWriteMany` 允许多个，但得在共享文件系统上新建 PVC。此外还有多节点只读的 `ReadOnlyMany`，和只限一个 Pod 的 `ReadWriteOncePod`。
@@ -262,6 +277,7 @@ stops:
           output: { of: kubectl exec third -- cat /data/diary, matches: 'second was here\nthird was here' }
 
   - name: { en: Reclaim policies, zh-CN: 回收策略 }
+    deeper: true
     text:
       en: Now we delete the pods and the claim, and then claim again. The old PV’s **reclaim policy** decides what happens to [the data](#cluster-volume). `Delete`, a StorageClass’s default, destroys the disk. If we first change it to `Retain`, [the PV](#cluster-volume) stays, as `Released`, but no new claim gets it until an administrator frees it. A third policy, `Recycle`, has been deprecated since Kubernetes 1.10.
       zh-CN: 现在删除 Pod 和 PVC，再重新申请。[数据](#cluster-volume)的去留由 PV 的**回收策略**决定。StorageClass 默认用 `Delete`，连磁盘一起销毁。如果事先改成 `Retain`，[PV](#cluster-volume) 就会保留下来，状态变为 `Released`，但管理员处理之前，新的 PVC 用不了它。第三种策略 `Recycle` 从 Kubernetes 1.10 起已被弃用。
@@ -307,6 +323,7 @@ stops:
     goal: *noVolume
 
   - name: { en: What survives?, zh-CN: 哪些数据保得住 }
+    deeper: true
     text:
       en: Volumes differ in the losses that they survive. [A Deployment](deployments.apps/default/diary) starts our program on node-1, and then something is destroyed. We mark a dead node as out of service, which frees its cloud disks without further waiting.
       zh-CN: 不同的卷，经得起的损失也不同。[一个 Deployment](deployments.apps/default/diary) 在 node-1 上启动我们的程序，随后我们毁掉一样东西。节点断电后，我们把它标记为停用，让它的云盘不必再等就能解除挂接。
@@ -372,6 +389,7 @@ table:
   - [{ en: A PV on network storage, zh-CN: 网络存储上的 PV }, *kept, *kept, *kept]
 
 quiz:
+  stop: 3
   ask:
     en: A database uses a PVC whose PV has the reclaim policy `Delete`. You delete only its Deployment. What happens to the data?
     zh-CN: 数据库使用一个 PVC，对应 PV 的回收策略是 `Delete`。你只删除了它的 Deployment，数据会怎样？

@@ -5,8 +5,8 @@ wordings:
   en: [What is K8s?, What is container orchestration?, How does Kubernetes differ from Docker?, What are the main features and benefits of Kubernetes?, Does Kubernetes still use Docker?, What is a container runtime?, Do Docker images still work now that Docker support is removed?]
   zh-CN: [什么是 k8s, 为什么需要容器编排, Kubernetes 和 Docker 的关系与区别, Kubernetes 有哪些功能和优势, k8s 为什么弃用 Docker, 什么是容器运行时, 不再支持 Docker 后镜像还能用吗]
 answer:
-  en: Kubernetes runs your programs on a group of machines, and keeps them running when a program or a machine fails. Docker runs containers on one machine, while Kubernetes keeps a desired state across many. It is an open-source system for container orchestration, and **K8s** is its short name.
-  zh-CN: Kubernetes 在一组机器上替你运行程序，程序或机器出了故障，它会让程序重新跑起来。Docker 只在一台机器上运行容器，Kubernetes 则在许多台机器上维持期望状态。它是开源的容器编排系统，简称 **K8s**。
+  en: Kubernetes runs your programs on a group of machines, and keeps them running when a program or a machine fails. Docker runs containers on one machine, and fails with that machine. You tell Kubernetes what should run, and it keeps that true across many machines.
+  zh-CN: Kubernetes 在一组机器上替你运行程序，程序或机器出了故障，它会让程序重新跑起来。Docker 只在一台机器上运行容器，机器一坏它也跟着停。而你只要告诉 Kubernetes 该运行什么，它就会在许多台机器上替你维持下去。
 
 cluster: { nodes: 2 }
 setup:
@@ -17,12 +17,15 @@ thumbnail: 4
 stops:
   - name: { en: Docker on one machine, zh-CN: 一台机器上的 Docker }
     text:
-      en: 'You run a website and a blog on one machine. In the night, both crash. Who starts them again? Each is a **container**, a program packed with all its files. **Docker** is the tool that runs them. Both hold nginx, a web server. Watch as we crash them: [blog](#cluster-container:name=blog) stays dead, and 137 is the code for “killed”. For [web](#cluster-container:name=web) we asked Docker for a restart, so it comes back.'
-      zh-CN: 你在一台机器上运行着一个网站和一个博客。半夜里，两个程序都崩溃了，谁来重启？它们各是一个**容器**，也就是和所需文件打包在一起的程序。运行容器的工具叫 **Docker**。两个容器里都是 Web 服务器 nginx。看，我们让它们都崩溃：[blog](#cluster-container:name=blog) 就此停止，137 是表示“被杀死”的代码；[web](#cluster-container:name=web) 事先向 Docker 要求了自动重启，所以又回来了。
+      en: 'You run a website and a blog on one machine. Each is a **container**: a program packed with all the files that it needs. **Docker** is a tool that runs containers. What if they crash in the night? Crash them now. [blog](#cluster-container:name=blog) stays dead. [web](#cluster-container:name=web) comes back, because we asked Docker to restart it.'
+      zh-CN: 你在一台机器上运行着一个网站和一个博客。它们各是一个**容器**，也就是和所需文件打包在一起的程序。**Docker** 是运行容器的工具。要是它们半夜崩溃了呢？现在就让它们崩溃试试。[blog](#cluster-container:name=blog) 就此停止；[web](#cluster-container:name=web) 又回来了，因为我们事先让 Docker 自动重启它。
+    aside:
+      en: Both containers run nginx, a web server. The number 137 is the exit code of a program that was killed.
+      zh-CN: 两个容器里运行的都是 Web 服务器 nginx。137 是程序被强行杀死时的退出码。
     do:
       - run: ssh node-1 pkill -9 nginx
     play: [machine_killed]
-    view: &plain { name: cluster, without: [lanes] }
+    view: &plain { name: cluster, without: [lanes, control-plane] }
     says:
       en: Docker alone can restart a crashed container on the same machine, if it is asked to.
       zh-CN: 只要事先设置，容器崩溃后 Docker 自己就能在同一台机器上重启它。
@@ -32,8 +35,8 @@ stops:
 
   - name: { en: The machine fails, zh-CN: 机器坏了 }
     text:
-      en: But Docker lives on the machine that it looks after. Such a machine is called a **node**. Now [node-1](nodes//node-1) loses power, and Docker dies with the website. [node-2](nodes//node-2) is healthy and has room, yet it stays empty. Nothing outside node-1 knows that the website should run. Somebody must notice, and start it by hand.
-      zh-CN: 可是 Docker 自己也住在这台机器上。这样的机器叫**节点**。现在 [node-1](nodes//node-1) 断电了，Docker 和网站一起停了。[node-2](nodes//node-2) 一切正常，也有空位，却始终空着：出了 node-1，谁也不知道应该有这个网站。只能等人发现，再手动启动。
+      en: A machine that runs containers is called a **node**. Pull the plug of [node-1](nodes//node-1). The website stops, and so does Docker, which ran on the same machine. [node-2](nodes//node-2) is healthy, but it stays empty, because only node-1 knew about the website. Somebody must wake up and start it by hand.
+      zh-CN: 运行容器的机器叫**节点**。拔掉 [node-1](nodes//node-1) 的电源。网站停了，同一台机器上的 Docker 也停了。[node-2](nodes//node-2) 一切正常，却始终空着，因为只有 node-1 知道有这个网站。只能等人半夜爬起来，手动启动它。
     do:
       - fault: { type: nodeStop, node: node-1 }
     play: [nodeStop]
@@ -48,8 +51,8 @@ stops:
 
   - name: { en: Tell the cluster instead, zh-CN: 改为告诉集群 }
     text:
-      en: Kubernetes looks after many nodes as one group, a **cluster**. [The part that decides](#cluster-control-plane) is its **control plane**. We start afresh, and ask for one web server with **kubectl**, the command for talking to Kubernetes. The control plane keeps [our request](deployments.apps/default/web), called a **Deployment**, and picks a node. There the container runs in [a wrapper](newPods), called a **pod**.
-      zh-CN: Kubernetes 把许多节点当作一个整体来照看，这就是**集群**。其中[做决定的部分](#cluster-control-plane)叫**控制平面**。我们从头再来，用 **kubectl** 这条和 Kubernetes 对话的命令，要一个 Web 服务。控制平面记下[这个要求](deployments.apps/default/web)，称为 **Deployment**，再挑一个节点。容器在那里运行，外面包着[一层壳](newPods)，叫作 **Pod**。
+      en: Kubernetes joins nodes into one group, a **cluster**. [The part that manages them](#cluster-control-plane) is the **control plane**. We start again, and ask it for one web server with the command **kubectl**. The control plane stores [our request](deployments.apps/default/web) as a **Deployment**, which means “keep this program running”. Then it picks a node, and starts the container there, in [a wrapper](newPods) called a **pod**.
+      zh-CN: Kubernetes 把多个节点连成一个整体，叫作**集群**。[管理这些节点的部分](#cluster-control-plane)叫**控制平面**。我们从头再来，用 **kubectl** 命令向它要一个 Web 服务器。控制平面把[这个要求](deployments.apps/default/web)存成一个 **Deployment**，意思是“让这个程序一直运行”。接着它挑一个节点，在那里启动容器。容器外面还套着[一层外壳](newPods)，叫作 **Pod**。
     do:
       - fault: { type: nodeStart, node: node-1 }
       - run: docker rm -f web blog
@@ -68,8 +71,11 @@ stops:
 
   - name: { en: The same failure again, zh-CN: 同样的故障再来一次 }
     text:
-      en: 'What we asked for is the **desired state**. The control plane keeps comparing it with what really runs. Again a node loses power. For a while it still counts as Ready, or able to work. Kubernetes then puts up with, or **tolerates**, the silence for five minutes. At last it **evicts** the pod, giving it up, and starts [a new one](newPods) on the other node. Nobody typed a command: this is **self-healing**.'
-      zh-CN: 我们提出的要求叫**期望状态**，控制平面会不断拿它和实际情况对比。又有一个节点断电了。起初它仍被当作 Ready，也就是能正常工作。发现它没了音讯，Kubernetes 还会**容忍**五分钟。等不到，就放弃上面的 Pod，这叫**驱逐**，再在另一个节点上启动[一个新的](newPods)。全程没有人输入命令，这就是**自愈**。
+      en: The control plane keeps comparing what you asked for with what really runs. Pull the plug of node-1 again. Kubernetes waits about six minutes, in case the node comes back. Then it starts [a new pod](newPods) on the other node. Nobody had to wake up or type a command.
+      zh-CN: 控制平面会不断对比你的要求和实际情况。再拔一次 node-1 的电源。Kubernetes 先等大约六分钟，看节点会不会恢复，然后在另一个节点上启动[一个新的 Pod](newPods)。没有人需要起床，也没有人输入命令。
+    aside:
+      en: What you asked for is the **desired state**, and restoring it is **self-healing**. At first the silent node still counts as Ready, or able to work. Once it is marked NotReady, the pod **tolerates** that for five minutes. Then Kubernetes gives the pod up, or **evicts** it.
+      zh-CN: 你提出的要求叫**期望状态**，自动恢复到这个状态叫**自愈**。节点刚失联时仍被当作 Ready，也就是能正常工作。被标为 NotReady 之后，Pod 还会**容忍**五分钟。等不到，Kubernetes 就放弃这个 Pod，这叫**驱逐**。
     poll:
       question:
         en: node-1 loses power again. What does Kubernetes do?
@@ -79,6 +85,11 @@ stops:
         - { en: Moves the running process, zh-CN: 把运行中的进程迁走 }
         - { en: Starts a new copy, zh-CN: 另外启动一份 }
       right: 2
+      whyNot:
+        - en: Kubernetes manages the programs on the machines. It cannot switch a machine back on.
+          zh-CN: Kubernetes 管理的是机器上的程序，它没法给机器重新通电。
+        - en: The running program was lost when the power failed, so there is nothing left to move.
+          zh-CN: 一断电，运行中的程序就没了，已经没有东西可以迁走。
     knobs:
       - { name: copies, label: { en: Copies of the server, zh-CN: 服务运行几份 }, min: 1, max: 4, start: 1 }
       - name: machine
@@ -119,10 +130,13 @@ stops:
         left: { en: 'the site keeps running', zh-CN: '网站不中断' }
       solution: { copies: 2 }
 
-  - name: { en: Change the desired state, zh-CN: 修改期望状态 }
+  - name: { en: Ask for more, zh-CN: 修改要求 }
     text:
-      en: Everyday work is done in the same way. With node-1 back, we change one value in [the Deployment](deployments.apps/default/web), and Kubernetes works out [which pods to start](newPods), where, and in what order. Managing containers across machines like this is called **orchestration**. The name Kubernetes, spoken “koo-ber-NET-eez”, is Greek for the helmsman who steers a ship. Its short form, **K8s** (“kates”), counts the eight letters between the K and the s.
-      zh-CN: 日常运维用的也是这个办法。node-1 恢复后，我们只改 [Deployment](deployments.apps/default/web) 里的一个值，至于[启动哪些 Pod](newPods)、放在哪里、先后顺序如何，都由 Kubernetes 安排。像这样跨机器管理容器，就叫**容器编排**。Kubernetes 这个名字来自希腊语，意思是舵手，读音近似“库伯内提斯”。简写 **K8s** 里的 8，指的是 K 和 s 之间的八个字母。
+      en: 'Everyday work is done in the same way: you change your request, and Kubernetes does the rest. We have switched node-1 on again. Ask [the Deployment](deployments.apps/default/web) for three copies. Kubernetes works out [which pods are missing](newPods), and picks a node for each. You can ask for a new version of the program just as easily.'
+      zh-CN: 日常工作也是这样：你只管修改要求，其余的交给 Kubernetes。node-1 已经重新通电。让 [Deployment](deployments.apps/default/web) 运行三份。Kubernetes 会算出[还缺哪些 Pod](newPods)，并为每个挑好节点。想换成程序的新版本，也一样简单。
+    aside:
+      en: Managing containers across machines is called **orchestration**, and Kubernetes is an open-source system for it. Its name, spoken “koo-ber-NET-eez”, is Greek for the helmsman who steers a ship. The short form **K8s** (“kates”) counts the eight letters between the K and the s. The idea comes from Google’s own system, Borg. Older texts call the control plane Master.
+      zh-CN: 跨机器管理容器叫**容器编排**，Kubernetes 就是一个开源的容器编排系统。它的名字来自希腊语，意思是舵手，读音近似“库伯内提斯”。简写 **K8s** 里的 8，指的是 K 和 s 之间的八个字母。这套做法源自 Google 内部的 Borg 系统。旧教材把控制平面叫作 Master（主节点）。
     label: { en: More copies, zh-CN: 多运行几份 }
     do:
       - fault: { type: nodeStart, node: node-1 }
@@ -157,6 +171,7 @@ stops:
     text:
       en: Each node still needs a program that starts containers, a **container runtime**. This used to be Docker. Kubernetes 1.24 removed its adapter for Docker, dockershim, and here uses [containerd](#cluster-actor), which Docker itself is built on. Docker still packs a program and its files into an **image**, from which any runtime can start a container.
       zh-CN: 每个节点仍然需要一个真正启动容器的程序，即**容器运行时**。过去用的是 Docker。Kubernetes 1.24 移除了对接它的 dockershim，这里用的是 [containerd](#cluster-actor)，Docker 的底层也是它。Docker 仍然用来把程序和文件打包成**镜像**，任何运行时都能用镜像启动容器。
+    deeper: true
     keywords: [dockershim, containerd]
     do:
       - run: kubectl get nodes -o custom-columns=NAME:.metadata.name,RUNTIME:.status.nodeInfo.containerRuntimeVersion
@@ -178,6 +193,7 @@ table:
   - [{ en: Recover on another machine, zh-CN: 换一台机器恢复 }, { en: By hand, zh-CN: 手动 }, { en: Automatic, zh-CN: 自动 }]
 
 quiz:
+  stop: 2
   ask:
     en: You log in to a node of a cluster, and start a container with `docker run`. The node fails. What does Kubernetes do about that container?
     zh-CN: 你登录集群的一个节点，用 `docker run` 启动了一个容器，后来这个节点坏了。Kubernetes 会怎样处理这个容器？

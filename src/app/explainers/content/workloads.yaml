@@ -122,6 +122,11 @@ stops:
       question: { en: We delete db-0. What is its replacement called?, zh-CN: 删掉 db-0，补上的 Pod 叫什么？ }
       options: [db-2, db-0, { en: It gets a random name, zh-CN: 一个随机的名字 }]
       right: 1
+      whyNot:
+        - en: A StatefulSet does not go on to the next number. It reuses the missing one, so the new pod gets the same disk.
+          zh-CN: StatefulSet 不会接着往下编号，而是补上缺的那个编号，这样新 Pod 用的还是原来的磁盘。
+        - en: That is what a Deployment does. A StatefulSet keeps the name, so that the other members can find the pod again.
+          zh-CN: 那是 Deployment 的做法。StatefulSet 会保留名字，好让其他成员还能找到这个 Pod。
     do:
       - run: kubectl delete pod db-0
     play: &replacement [storeTerminate, recreate, launch]
@@ -191,6 +196,7 @@ table:
   - [DaemonSet, { en: One per node, zh-CN: 每节点一个 }, { en: Its node, zh-CN: 所在节点 }, { en: Node agents, zh-CN: 日志、监控 }]
 
 quiz:
+  stop: 5
   ask:
     en: An order service saves everything in a separate database. You want three copies of it, and today the cluster has three nodes. Which kind fits best?
     zh-CN: 某订单服务把所有数据都存进另外的数据库。你想运行三个副本，集群目前正好有三个节点。用哪种最合适？

@@ -5,13 +5,13 @@ import { actOf, clusterOf, fileOf } from '#app/lessons/format/convert.ts';
 import '#app/lessons/format/with-includes.ts';
 import { type Text, filesAfter, inputOf } from '#app/lessons/lesson.ts';
 import { CURRENT_BEHAVIOR } from '#lib/base/compat/versions.ts';
-import type { ChapterScene, FileText } from '#protocol/index.ts';
+import type { ChapterScene, FileText, UserInput } from '#protocol/index.ts';
 import { NAMED_COMPONENTS } from '#protocol/named-components.ts';
 import { EXPLAINER_CHAPTERS } from '../contents.ts';
-import type { Branch, Explainer, Stop } from '../explainer.ts';
+import type { Branch, CheckCase, Explainer, Stop } from '../explainer.ts';
 import { type Setting, fillAll, fillInputs, isGiven } from '../knobs/fill.ts';
 import { type KnobInput, type KnobSet, startValues } from '../knobs/knob.ts';
-import { type WrittenBranch, type WrittenStop, explainerSchema } from './schema.ts';
+import { type WrittenBranch, type WrittenStop, checkSchema, explainerSchema } from './schema.ts';
 
 type WrittenView = NonNullable<WrittenBranch['view']>;
 
@@ -93,7 +93,7 @@ function compileKnobs(written: WrittenStop, { files, start }: Context): KnobSet 
 
 /** A choice is shown like its stop, unless it says otherwise. */
 function compileStop(written: WrittenStop, context: Context): Stop {
-  const { name, text, note, poll, keywords, poster, choices, view, browser, output, unnamed } = written;
+  const { name, text, deeper, aside, note, poll, keywords, poster, choices, view, browser, output, unnamed } = written;
   const others = choices.map((choice) => ({
     ...compileBranch({ view, browser, output, unnamed, ...choice }, context),
     config: choice.cluster && clusterOf(choice.cluster, true),
@@ -101,6 +101,8 @@ function compileStop(written: WrittenStop, context: Context): Stop {
   return {
     name,
     text,
+    isDeeper: deeper,
+    aside,
     note,
     poll,
     keywords,
@@ -110,27 +112,49 @@ function compileStop(written: WrittenStop, context: Context): Stop {
   };
 }
 
+function parseFile<T>(schema: z.ZodType<T>, name: string, source: string): T {
+  const result = schema.safeParse(parse(source));
+  if (!result.success) throw new Error(`${name} is not valid:\n${z.prettifyError(result.error)}`);
+  return result.data;
+}
+
+type WrittenSetup = Pick<z.output<typeof explainerSchema>, 'files' | 'setup'>;
+
+/** Returns the inputs of a set-up, and the files as it leaves them. */
+function compileSetup(written: WrittenSetup, start: Setting): { readonly setup: readonly UserInput[]; readonly files: Context['files'] } {
+  const files = (written.files ?? []).map((file) => fileOf(file, CURRENT_BEHAVIOR));
+  const actions = (written.setup ?? []).map((action) => ({ action, when: undefined, rateFrom: undefined }));
+  return { setup: fillInputs(compileActions(actions, files), start), files: changedFiles(actions, { files, start }) };
+}
+
 export function compileExplainer(id: string, source: string, lessonTitle: (lesson: string) => Text): Explainer {
   const chapter = EXPLAINER_CHAPTERS.find(({ ids }) => ids.includes(id));
   if (!chapter) throw new Error(`Add the explainer ${id} as a topic to src/app/lessons/content/course.ts.`);
 
-  const result = explainerSchema.safeParse(parse(source));
-  if (!result.success) throw new Error(`${id}.yaml is not valid:\n${z.prettifyError(result.error)}`);
-  const { cluster = {}, files: writtenFiles = [], setup: writtenSetup = [], stops: writtenStops, lesson, ...texts } = result.data;
+  const written = parseFile(explainerSchema, `${id}.yaml`, source);
+  const { cluster = {}, files: _files, setup: _setup, stops: writtenStops, lesson, ...texts } = written;
 
   const knobs = writtenStops.flatMap((stop) => stop.knobs);
   const start = { knobs, values: startValues(knobs) };
-  const firstFiles = writtenFiles.map((file) => fileOf(file, CURRENT_BEHAVIOR));
-  const setupActions = writtenSetup.map((action) => ({ action, when: undefined, rateFrom: undefined }));
-  const setup = fillInputs(compileActions(setupActions, firstFiles), start);
+  const { setup, files: firstFiles } = compileSetup(written, start);
 
   const stops: Stop[] = [];
-  let files = changedFiles(setupActions, { files: firstFiles, start });
-  for (const written of writtenStops) {
-    stops.push(compileStop(written, { files, start }));
-    files = changedFiles(written.do, { files, start });
+  let files = firstFiles;
+  for (const stop of writtenStops) {
+    stops.push(compileStop(stop, { files, start }));
+    files = changedFiles(stop.do, { files, start });
   }
 
   const config = clusterOf(cluster, true);
   return { ...texts, id, chapter: chapter.title, config, setup, stops, lesson: { id: lesson, title: lessonTitle(lesson) } };
+}
+
+export function compileCases(id: string, source: string): readonly CheckCase[] {
+  const start = { knobs: [], values: {} };
+
+  return parseFile(checkSchema, `checks/${id}.yaml`, source).cases.map((written) => {
+    const { cluster = {}, situation, prediction, reasons } = written;
+    const { setup, files } = compileSetup(written, start);
+    return { config: clusterOf(cluster, true), setup, situation, prediction, reasons, branch: compileBranch(written, { files, start }) };
+  });
 }

@@ -88,7 +88,7 @@ const branch = z.strictObject({
   subject: z.array(z.string()).default([]),
   /** The lines of YAML that cause the result. They must be in a file that the explainer has used. */
   lines: z.string().optional(),
-  /** The components that the reader has not met yet, or `all`. The picture calls them by their job. */
+  /** The components that the reader has not met yet, or `all`. The picture says their job beside their name. */
   unnamed: z.union([z.literal('all'), z.array(z.enum(NAMED_COMPONENTS))]).optional(),
   /** The result in one sentence, for the projector. */
   says: textUpTo(DEMO_LIMITS.closing),
@@ -96,23 +96,38 @@ const branch = z.strictObject({
   goal: goalSchema,
 });
 
+/** Asked before the stop plays, unless the reader's page opens at this stop. */
+const poll = z.strictObject({
+  question: prose,
+  options: z.array(label).min(2).max(DEMO_LIMITS.options),
+  /** Counted from 0. */
+  right: z.int().min(0),
+  /** For each wrong option in order, why it is wrong. */
+  whyNot: z.array(prose),
+});
+
 const stop = branch.extend({
   /** The heading. */
   name: prose,
   /** The paragraph. A stop without one appears only when a teacher presents the explainer. */
   text: prose.optional(),
+  /** Folds the stop behind “Go deeper”, on the path and in a demo. The later stops must make sense without it. */
+  deeper: z.literal(true).optional(),
+  /** A second paragraph, for history and details. On the path it is folded behind “Go deeper”. */
+  aside: prose.optional(),
   /** The note for a teacher who presents the stop; by default the paragraph. */
   note: prose.optional(),
   /** The terms and error messages for which the search opens this stop. */
   keywords: z.array(z.string()).default([]),
   /** Prints the stop on a new page, with its picture at full width. */
   poster: z.literal(true).optional(),
-  /** Asked before the stop plays, unless the reader's page opens at this stop. `right` counts from 0. */
-  poll: z.strictObject({ question: prose, options: z.array(label).min(2).max(DEMO_LIMITS.options), right: z.int().min(0) }).optional(),
+  poll: poll.optional(),
   ...knobFields,
   /** Other actions that the reader may choose. The next stop always goes on from the stop's own actions. */
   choices: z.array(branch.extend({ cluster })).max(4).default([]),
 });
+
+const options = z.array(z.strictObject({ text: label, because: prose, right: z.literal(true).optional() }));
 
 export const explainerSchema = z.strictObject({
   question: prose,
@@ -126,11 +141,29 @@ export const explainerSchema = z.strictObject({
   stops: z.array(stop).min(1),
   table: z.array(z.array(cell)).min(3).optional(),
   quiz: z.strictObject({
+    /** The paragraph, counted from 1, whose picture stands beside the question. */
+    stop: z.int().min(1),
     ask: prose,
-    options: z.array(z.strictObject({ text: label, because: prose, right: z.literal(true).optional() })),
+    options,
   }),
   lesson: z.string(),
   docs: z.string().regex(/^(\/docs\/|https:\/\/)/),
+});
+
+/** The file in ../checks/ of a core topic. Each case has a cluster, and one branch whose result the student predicts. */
+export const checkSchema = z.strictObject({
+  cases: z.array(
+    branch.omit({ label: true }).extend({
+      cluster,
+      files,
+      setup: actions,
+      /** Describes the cluster after `setup`. Review shows it without the picture. */
+      situation: prose,
+      prediction: z.strictObject({ ask: prose, options }),
+      /** The answers to “Why?”. */
+      reasons: options,
+    }),
+  ),
 });
 
 export type WrittenBranch = z.output<typeof branch>;

@@ -1,6 +1,9 @@
 /** Further words for what a lesson teaches, which its title and its aim may lack. */
 export const LESSON_TOPICS: Readonly<Record<string, string>> = {
-  'first-pod': 'orchestration Borg K8s Master 主节点 编排 容器编排 简介',
+  'first-pod': 'orchestration K8s 编排 容器编排 简介',
+  'site-pod': 'first manifest YAML env website 第一份清单 环境变量 网站',
+  'site-deployment': 'replicas template website 副本 模板 网站',
+  'site-service': 'NodePort selector website browser 选择算符 网站 浏览器',
   'containers-and-vms': 'Docker kernel virtualization 内核 虚拟化',
   'running-containers': 'docker run start stop ps inspect attach exec cp',
   'build-push-run': 'Dockerfile FROM ENV ADD ENTRYPOINT layers 镜像层 分层 构建镜像',

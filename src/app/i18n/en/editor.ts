@@ -109,7 +109,7 @@ export default {
   notConnected: 'The control plane is still starting',
   noFile: 'No file is open. Write a manifest in a new file, or open an example.',
   emptyFile: 'The file is empty. Write a manifest, or open an example.',
-  loadFailed: 'The full editor could not be loaded, so this is plain text. Everything else works.',
+  loadFailed: 'The full editor could not be loaded, so this is plain text.',
   large: 'Over 1 MB: completion, validation and highlighting are off for this file.',
   outcome: {
     dryRunSuffix: 'dry run, nothing stored',

@@ -127,7 +127,7 @@ export default {
     pressure: 'evicted: node pressure|evicted',
     kubelet: 'ended by the kubelet|ended',
     deleted: 'deleted',
-    nodeGone: 'node gone',
+    nodeGone: 'no such node',
     ownerGone: 'owner deleted|deleted',
     finished: 'finished',
     failed: 'failed',

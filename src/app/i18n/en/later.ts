@@ -48,3 +48,4 @@ export { default as trials } from './trials.ts';
 export { default as machines } from './machines.ts';
 export { default as web } from './web.ts';
 export { default as path } from './path.ts';
+export { default as touch } from './touch.ts';

@@ -42,5 +42,8 @@ export default {
   closing: 'Put it together',
   example: 'Example: {{title}}',
   ownLessons: 'Your own lessons',
-  presentExplain: 'Each topic can be presented, with notes, a question for the class and a summary. PageDown or a clicker plays it.',
+  goDeeper: 'Go deeper',
+  minutes: '{{minutes}} min',
+  afterLecture: 'The lessons that follow your lecture',
+  addToLecture: 'Add to your lecture: {{title}}',
 };

@@ -4,7 +4,6 @@ export default {
     healthy: '{{count}} of 3 healthy',
     hint: 'The one address that kubectl and the nodes use. It checks the API servers every 2 seconds and connects each client to a healthy one.',
   },
-  part: { 'kube-apiserver': 'API server', 'kube-controller-manager': 'Controllers', 'kube-scheduler': 'Scheduler' },
   clients_one: '{{count}} client',
   clients_other: '{{count}} clients',
   role: {

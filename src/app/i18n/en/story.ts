@@ -537,7 +537,6 @@ export default {
   chapters: 'Chapters',
   editChapters: 'Edit chapters',
   demos: 'Demos',
-  noChapters: 'Your actions appear here',
   everyMessage: 'Every message',
   everyMessageHint: 'Open this step at the Messages level',
   backToStory: 'Back to the overview',

@@ -77,7 +77,7 @@ export default {
   notConnected: '控制平面还在启动',
   noFile: '没有打开的文件。新建文件并写一份清单，或打开一个示例。',
   emptyFile: '文件是空的。写一份清单，或打开一个示例。',
-  loadFailed: '完整编辑器无法加载，已改用纯文本编辑，其他功能不受影响。',
+  loadFailed: '完整编辑器无法加载，已改用纯文本编辑。',
   large: '超过 1 MB：此文件的补全、检查和着色已关闭。',
   outcome: {
     created: '已创建 {{count, number}} 个对象',

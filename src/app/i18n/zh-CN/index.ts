@@ -17,6 +17,7 @@ export { default as helm } from './helm.ts';
 export { default as hints } from './hints.ts';
 export { default as learn } from './learn.ts';
 export { default as path } from './path.ts';
+export { default as touch } from './touch.ts';
 export { default as network } from './network.ts';
 export { default as phases } from './phases.ts';
 export { default as remedies } from './remedies.ts';

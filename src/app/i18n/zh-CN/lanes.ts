@@ -114,7 +114,7 @@ export default {
     pressure: '因节点压力被驱逐|被驱逐',
     kubelet: '被 kubelet 终止|被终止',
     deleted: '被删除',
-    nodeGone: '节点已不存在',
+    nodeGone: '没有这个节点',
     ownerGone: '属主已删除|被删除',
     finished: '已完成',
     failed: '已失败',

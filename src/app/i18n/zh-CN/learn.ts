@@ -41,5 +41,8 @@ export default {
   closing: '综合练习',
   example: '示例：{{title}}',
   ownLessons: '自己编写课程',
-  presentExplain: '每个主题都可以演示，附有讲稿、课堂提问和小结。按 PageDown 或用翻页笔播放。',
+  goDeeper: '深入了解',
+  minutes: '{{minutes}} 分钟',
+  afterLecture: '课后练习',
+  addToLecture: '加入你的课堂：{{title}}',
 };

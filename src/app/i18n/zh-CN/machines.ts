@@ -4,7 +4,6 @@ export default {
     healthy: '{{count}}/3 健康',
     hint: 'kubectl 和各节点只访问这一个地址。它每 2 秒检查一次各个 API 服务器，只把连接转给健康的实例。',
   },
-  part: { 'kube-apiserver': 'API 服务器', 'kube-controller-manager': '控制器管理器', 'kube-scheduler': '调度器' },
   clients_one: '{{count}} 个客户端',
   clients_other: '{{count}} 个客户端',
   role: {

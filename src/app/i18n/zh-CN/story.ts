@@ -492,7 +492,6 @@ export default {
   chapters: '章节',
   editChapters: '编辑章节',
   demos: '演示',
-  noChapters: '你的操作会显示在这里',
   everyMessage: '每条消息',
   everyMessageHint: '在“消息”级别打开这一步',
   backToStory: '回到概要',

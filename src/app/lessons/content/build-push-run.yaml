@@ -79,8 +79,8 @@ tasks:
       zh-CN: Docker 以一个小镜像为基础（FROM），记下你的问候，再加入两个文件。每条改动文件的指令产生一层：`docker history student/hello:v1`
 
   - ask:
-      en: 'A port is a numbered door for requests, and `-p` leads the machine’s port 8080 to the container’s port 80. Type `$ docker run -d -p 8080:80 student/hello:v1` and then open your page: `open http://localhost:8080`'
-      zh-CN: 端口就像网络请求进出的门，各有编号。运行这个镜像，并用 `-p` 把机器的 8080 端口接到容器的 80 端口。输入 `$ docker run -d -p 8080:80 student/hello:v1`，然后打开你的页面：`open http://localhost:8080`
+      en: 'Run the image with Docker. `-p` leads the machine’s port 8080 to the container’s port 80. Type `$ docker run -d -p 8080:80 student/hello:v1` and then open your page: `open http://localhost:8080`'
+      zh-CN: 用 Docker 运行这个镜像，`-p` 把机器的 8080 端口接到容器的 80 端口。输入 `$ docker run -d -p 8080:80 student/hello:v1`，然后打开你的页面：`open http://localhost:8080`
     view: cluster
     hints:
       - text:
@@ -110,8 +110,8 @@ tasks:
       - - run: docker run -d -p 8080:80 student/hello:v1
         - visit: http://localhost:8080/
     learned:
-      en: 'That is your greeting: the ENTRYPOINT, `start.sh`, wrote it into the page. Here, localhost means node-1, where Docker runs. To get the same page as text, type `$ curl localhost:8080`'
-      zh-CN: 页面上正是你的问候，是 ENTRYPOINT 指定的 `start.sh` 把它写进了网页。这里的 localhost 指运行 Docker 的 node-1。想以文本形式取到同一个页面，可以输入 `$ curl localhost:8080`
+      en: That is your greeting. The Dockerfile’s last line, ENTRYPOINT, starts `start.sh`, which wrote it into the page. Here, localhost means node-1, where Docker runs. To get the same page as text, type `$ curl localhost:8080`
+      zh-CN: 页面上正是你的问候。Dockerfile 最后一行的 ENTRYPOINT 启动了 `start.sh`，是它把问候写进了网页。这里的 localhost 指运行 Docker 的 node-1。想以文本形式取到同一个页面，可以输入 `$ curl localhost:8080`
 
   - ask:
       en: 'Add a comment to the end of `start.sh`: a new line such as `# my change`. Then build a second version: `$ docker build -t student/hello:v2 .`'
@@ -185,8 +185,8 @@ tasks:
       zh-CN: 你自己的层如果被复用，在输出里标着 CACHED。从第一个有改动的文件起，后面的层都要重建。所以经常变的内容要放在 Dockerfile 的最后。
 
   - ask:
-      en: 'Ask for three copies, or **replicas**: `kubectl create deployment hello --image=student/hello:v1 --replicas=3`. A node that cannot pull the image waits before it tries again. That **back-off** shows as **ImagePullBackOff**.'
-      zh-CN: 要三份，也就是三个**副本**：`kubectl create deployment hello --image=student/hello:v1 --replicas=3`。节点拉取不到镜像时，会等一等再试，这叫**退避**，显示为 **ImagePullBackOff**。
+      en: 'This command makes a Deployment without a file: `kubectl create deployment hello --image=student/hello:v1 --replicas=3`. If the pull fails, the node waits and retries (a **back-off**), and the pod shows **ImagePullBackOff**.'
+      zh-CN: 不写文件，用一条命令也能创建 Deployment：`kubectl create deployment hello --image=student/hello:v1 --replicas=3`。节点拉取不到镜像时，会等一等再试，这叫**退避**，这时 Pod 显示 **ImagePullBackOff**。
     view: cluster
     predict:
       - ask:
@@ -241,8 +241,8 @@ tasks:
       - actions:
           - run: kubectl create deployment hello --image=student/hello:v9 --replicas=3
     learned:
-      en: Kubernetes uses containerd, which does not see Docker’s images, even on node-1. Every node asks the registry, so no pod can start until the image has been uploaded there.
-      zh-CN: Kubernetes 用的是 containerd，即使在 node-1 上，它也看不到 Docker 的镜像。每个节点都从镜像仓库拉取镜像，所以镜像上传到仓库之前，Pod 一个也启动不了。
+      en: Kubernetes does not see Docker’s images, even on node-1. Every node asks the registry, so no pod can start until the image has been uploaded there.
+      zh-CN: 即使在 node-1 上，Kubernetes 也看不到 Docker 的镜像。每个节点都从镜像仓库拉取镜像，所以镜像上传到仓库之前，Pod 一个也启动不了。
 
   - ask:
       en: 'Upload the image to the registry: `docker push student/hello:v1`. The nodes try again by themselves, until all three pods run.'
@@ -264,8 +264,8 @@ tasks:
       zh-CN: 每个节点拉取了自己缺少的层，现在运行的都是你构建的镜像，里面带着你的问候。
 
 debrief:
-  en: Build, push, run is how every application reaches a cluster. Older texts have Kubernetes call Docker, but since version 1.24 it calls a runtime such as containerd, which runs the same images.
-  zh-CN: 构建、推送、运行，所有应用程序都是这样进入集群的。旧教材里 Kubernetes 调用的是 Docker；从 1.24 版起，它改为调用 containerd 等运行时，镜像仍然通用。
+  en: Build, push, run is how every application reaches a cluster. The nodes get an image only from a registry, so push it before you ask for pods.
+  zh-CN: 构建、推送、运行，所有应用程序都是这样进入集群的。节点只从镜像仓库获取镜像，所以要先推送，再创建 Pod。
 ability:
   en: Build your own image, push it, and run it in a cluster.
   zh-CN: 构建自己的镜像，推送到仓库，再放到集群里运行。

@@ -60,8 +60,8 @@ tasks:
             zh-CN: 其中有 Pod 不归控制器管理。
     hints:
       - text:
-          en: You need two objects. One keeps the pods running, and one gives them a name and a port. Separate them with a line of `---`.
-          zh-CN: 需要两个对象：一个让 Pod 保持运行，一个给它们提供名字和端口。两者之间用一行 `---` 分隔。
+          en: You need two objects, as for your site. One keeps the pods running, and one gives them a name and a port. Separate them with a line of `---`.
+          zh-CN: 和你的网站一样，需要两个对象：一个让 Pod 保持运行，一个给它们提供名字和端口。两者之间用一行 `---` 分隔。
       - when: { objects: { kind: deployments, count: 0 } }
         text:
           en: 'This prints a Deployment to start from: `$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`'

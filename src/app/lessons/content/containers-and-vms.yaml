@@ -18,8 +18,8 @@ setup:
 
 tasks:
   - ask:
-      en: 'Start the web server nginx in a container, and time it. Here ssh runs the command on node-1, and `-d` means in the background. Read the line `real` in the output of `ssh node-1 time docker run -d --name web nginx:1.27`'
-      zh-CN: 在容器里启动 Web 服务器 nginx，并给它计时。ssh 的作用是到机器 node-1 上执行命令，`-d` 让容器在后台运行。运行之后看 `real` 那一行：`ssh node-1 time docker run -d --name web nginx:1.27`
+      en: Start the web server nginx with Docker, and time it. Here ssh runs the command on node-1, and `-d` means in the background. Read the line `real` in the output of `ssh node-1 time docker run -d --name web nginx:1.27`
+      zh-CN: 用 Docker 启动 Web 服务器 nginx，并给它计时。ssh 的作用是到机器 node-1 上执行命令，`-d` 让容器在后台运行。运行之后看 `real` 那一行：`ssh node-1 time docker run -d --name web nginx:1.27`
     predict:
       - ask:
           en: A virtual machine needs tens of seconds to boot. You are about to start a web server in a container instead, from an image that is already downloaded. How long will that take?

@@ -23,6 +23,10 @@ const PLAN = [
     title: { en: 'First steps', 'zh-CN': '起步' },
     topics: {
       'what-is-kubernetes': ['first-pod'],
+      pod: ['site-pod', 'pods-and-templates'],
+      flow: ['site-deployment', 'first-deployment', 'yaml-and-objects'],
+      services: ['site-service', 'a-name-for-many'],
+      'self-healing': ['pods-come-back'],
       containers: ['containers-and-vms', 'running-containers'],
       images: ['build-push-run'],
       microservices: [],
@@ -33,10 +37,10 @@ const PLAN = [
     title: { en: 'How a cluster works', 'zh-CN': '集群如何运转' },
     topics: {
       components: [],
-      flow: ['first-deployment', 'yaml-and-objects'],
-      'self-healing': ['pods-come-back'],
+      labels: ['ports-and-selectors', 'labels-and-selectors'],
       declarative: ['declarative-and-imperative'],
-      pending: ['room-on-a-node'],
+      scheduling: ['room-on-a-node', 'bin-packing'],
+      pending: [],
       'api-request': ['a-request', 'api-as-http'],
       kinds: [],
     },
@@ -45,8 +49,6 @@ const PLAN = [
   {
     title: { en: 'Running an application', 'zh-CN': '运行应用' },
     topics: {
-      labels: ['labels-and-selectors'],
-      pod: ['pods-and-templates'],
       configuration: ['settings', 'secrets'],
       'pod-lifecycle': ['sidecar-and-init'],
       'requests-and-limits': ['requests-limits-qos'],
@@ -57,7 +59,6 @@ const PLAN = [
   {
     title: { en: 'Reaching an application', 'zh-CN': '访问应用' },
     topics: {
-      services: ['a-name-for-many', 'ports-and-selectors'],
       dns: ['service-discovery', 'three-tiers'],
       'service-types': ['sticky-sessions', 'special-services', 'from-outside'],
       ingress: ['one-address-for-all', 'a-share-for-the-new'],
@@ -68,9 +69,9 @@ const PLAN = [
   {
     title: { en: 'Updating and scaling', 'zh-CN': '更新与扩缩' },
     topics: {
-      'rolling-update': ['rolling-update'],
+      'rolling-update': ['rolling-update', 'no-request-lost'],
       releases: [],
-      'pod-deletion': ['no-request-lost'],
+      'pod-deletion': [],
       probes: ['three-probes'],
       autoscaling: ['more-under-load'],
       helm: ['kustomize', 'helm-releases', 'helm-chart'],
@@ -78,9 +79,8 @@ const PLAN = [
     closing: ['challenge-helm', 'challenge-release'],
   },
   {
-    title: { en: 'Scheduling', 'zh-CN': '调度' },
+    title: { en: 'Steering the scheduler', 'zh-CN': '控制调度' },
     topics: {
-      scheduling: ['bin-packing'],
       affinity: ['node-affinity', 'pod-affinity', 'anti-affinity'],
       spread: ['topology-spread'],
       taints: ['keep-a-node-free'],
@@ -164,18 +164,16 @@ export const TROUBLESHOOTING_IDS: readonly string[] = lessonsOf(TROUBLESHOOTING)
 /** The lessons that make about two hours, at six minutes for a lesson and twelve for a challenge. The others go deeper. */
 export const CORE_PATH: readonly string[] = [
   'first-pod',
+  'site-pod',
+  'site-deployment',
+  'site-service',
+  'pods-come-back',
   'containers-and-vms',
   'build-push-run',
-  'first-deployment',
-  'yaml-and-objects',
-  'pods-come-back',
-  'room-on-a-node',
-  'labels-and-selectors',
-  'settings',
-  'a-name-for-many',
   'ports-and-selectors',
+  'room-on-a-node',
+  'settings',
   'from-outside',
-  'writing-a-manifest',
   'challenge-shop',
   'rolling-update',
   'no-request-lost',
@@ -183,3 +181,16 @@ export const CORE_PATH: readonly string[] = [
   'detective',
   'will-it-survive',
 ];
+
+/** The topics that have a core lesson, in order. */
+export const CORE_TOPICS: readonly string[] = COURSE.flatMap(({ topics }) =>
+  Object.keys(topics).filter((topic) => topics[topic]?.some((id) => CORE_PATH.includes(id))),
+);
+
+/** The check of a core topic ends with one task, which is a lesson with this id. It is not listed with the others. */
+export const checkLessonId = (topic: string): string => `check-${topic}`;
+
+export const CHECK_LESSON_IDS: readonly string[] = CORE_TOPICS.map(checkLessonId);
+
+/** Someone who knows Docker can skip these topics with one press. */
+export const DOCKER_TOPICS: readonly string[] = ['containers', 'images'];

@@ -68,8 +68,8 @@ tasks:
       apply: diary.yaml
       replace: [{ from: 'emptyDir: {}', to: 'persistentVolumeClaim: {claimName: book}' }]
     learned:
-      en: A claim asks a StorageClass for storage. This class waited until the scheduler had chosen a node. Only then was a PersistentVolume provisioned, attached to that node and mounted in the pod.
-      zh-CN: PVC 向 StorageClass 申领存储。这个 StorageClass 先等调度器选好节点，之后才制备持久卷（PV），挂接到该节点，再为 Pod 挂载。
+      en: The claim waited until the scheduler had chosen a node for the pod. Then the cluster made a PersistentVolume for it, which the container sees as the folder `/book`.
+      zh-CN: PVC 先等调度器为 Pod 选好节点。随后集群为它创建了持久卷（PV），在容器里就是 `/book` 这个目录。
 
   - ask:
       en: Delete the pod, and watch the diary when its replacement starts.
@@ -157,12 +157,12 @@ tasks:
               en: It is kept until you delete it too
               zh-CN: 一直保留，直到你另行删除它
             because:
-              en: That is the reclaim policy Retain, which you have to ask for.
-              zh-CN: 那是 Retain 回收策略，需要你自己设置。
+              en: You can ask for that, but it is not the default.
+              zh-CN: 可以这样设置，但默认并非如此。
         experiment: { actions: *release, goal: *gone }
     learned:
-      en: The volume is gone, and the diary with it. Its reclaim policy came from the StorageClass, where the default is Delete. Use Retain for data that you cannot afford to lose.
-      zh-CN: 卷没了，日记也没了。它沿用了 StorageClass 的回收策略，默认是 Delete。丢不起的数据应当使用 Retain。
+      en: The volume is gone, and the diary with it. A volume’s **reclaim policy** decides this, and here it was the default, Delete. Use Retain for data that you cannot afford to lose.
+      zh-CN: 卷没了，日记也没了。这由卷的**回收策略**决定，这里用的是默认的 Delete。丢不起的数据应当使用 Retain。
 
 debrief:
   en: A pod names a claim, and the claim is bound to a volume that outlives the pod. Deleting the claim deletes the data, unless the reclaim policy is Retain.

@@ -172,8 +172,8 @@ tasks:
       zh-CN: 8080 端口上没有程序监听。容器不断重启，日志里却没有错误，这时就该看 Pod 的事件。
 
   - ask:
-      en: 'Open the shop: apply `service.yaml`. It holds the third mistake. Find and correct it, so that the pod `customer` can reach `http://bakery`.'
-      zh-CN: 开门营业：应用 `service.yaml`。第三个错误就在里面。找到并改正它，让 Pod `customer` 能访问 `http://bakery`。
+      en: 'Open the shop: apply `service.yaml`. It holds the third mistake. Find and correct it, so that the pod `customer` can reach `http://bakery`. All of them are in one **namespace**, a named group of objects.'
+      zh-CN: 开门营业：应用 `service.yaml`。第三个错误就在里面。找到并改正它，让 Pod `customer` 能访问 `http://bakery`。它们都在同一个**命名空间**里，也就是同一组对象。
     hints:
       - text:
           en: Does the Service have endpoints? `$ kubectl describe service bakery`

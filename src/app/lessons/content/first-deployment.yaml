@@ -53,8 +53,8 @@ tasks:
     solution:
       apply: servers.yaml
     learned:
-      en: You sent one object. The Deployment controller created a ReplicaSet for it, and the ReplicaSet controller created three pods. Only the API server ever talks to etcd.
-      zh-CN: 你只提交了一个对象。Deployment 控制器为它创建了 ReplicaSet，ReplicaSet 控制器又创建了三个 Pod。能读写 etcd 的始终只有 API 服务器。
+      en: You sent one object. The Deployment controller created a ReplicaSet for it, and the ReplicaSet controller created three pods. Only the API server ever talks to the cluster’s database, etcd.
+      zh-CN: 你只提交了一个对象。Deployment 控制器为它创建了 ReplicaSet，ReplicaSet 控制器又创建了三个 Pod。能读写集群数据库 etcd 的始终只有 API 服务器。
 
   - ask:
       en: A new pod has no node yet. Which component assigns one?

@@ -27,8 +27,8 @@ files:
 
 tasks:
   - ask:
-      en: 'You want a web server, on any machine. The file `hello.yaml` below asks for a pod. Line 4 names it, and line 8 names its program. Click **Apply** to send the file to Kubernetes, and watch where the pod goes.'
-      zh-CN: 你想要一个 Web 服务器，至于在哪台机器上运行，你并不在乎。下面的文件 `hello.yaml` 要求运行这样一个 Pod：第 2 行写它是什么，第 4 行是它的名字，第 8 行是要运行的程序。点击**应用**，把文件交给 Kubernetes，看看 Pod 去了哪里。
+      en: 'You want a web server, on any machine. `hello.yaml` below asks for a pod. Line 4 names it, and line 8 its **image**: the program, packed with all its files. Click **Apply** to send the file, and watch what happens.'
+      zh-CN: 你想要一个 Web 服务器，在哪台机器上运行都行。下面的文件 `hello.yaml` 要求运行一个 Pod，第 4 行是它的名字。第 8 行是它的**镜像**，也就是连同所需文件一起打包好的程序。点击**应用**，把文件交给 Kubernetes，看看 Pod 去了哪里。
     wanted:
       en: A pod named `hello` that is Running.
       zh-CN: 一个名为 `hello`、状态为 Running 的 Pod。
@@ -41,8 +41,8 @@ tasks:
     solution:
       apply: hello.yaml
     learned:
-      en: You only said what you want. The control plane chose a node, and that node started the web server, in a container inside a pod.
-      zh-CN: 你只是提出了要求。控制平面选出一个节点，这个节点就启动了 Web 服务器：它运行在容器里，容器又包在 Pod 里。
+      en: You only said what you want. The **API server**, which takes every request, stored your pod. The **scheduler** picked a node for it. On that node, the **kubelet** started its container.
+      zh-CN: 你只是提出了要求。接收所有请求的 **API 服务器**存下了这个 Pod，**调度器**为它挑了一个节点，那个节点上的 **kubelet** 再启动它的容器。
 
   - ask:
       en: Now start a pod of your own. In line 4 of `hello.yaml`, replace `hello` with a name that you choose, such as your own in lower case. Apply the file, and find your pod in the view.
@@ -101,21 +101,21 @@ tasks:
       zh-CN: 带着新名字的那个 Pod 就是你的，它在视图中有自己的颜色。Kubernetes 同样替它找好了节点。
 
   - ask:
-      en: 'Kubernetes notes what happens to a pod as an **event**, such as Scheduled (given a node) or Pulled (downloaded). List those of the first pod: `kubectl describe pod hello`. Which event is at the very end?'
-      zh-CN: Pod 经历的每件事，Kubernetes 都会记成一个**事件**，比如 Scheduled 表示分到了节点，Pulled 表示程序已下载。列出第一个 Pod 的事件：`kubectl describe pod hello`。输出的最末尾是哪个事件？
+      en: 'Kubernetes notes what happens to a pod as an **event**, such as Scheduled (given a node) or Pulled (image downloaded). List those of the first pod: `kubectl describe pod hello`. Which event is at the very end?'
+      zh-CN: Pod 经历的每件事，Kubernetes 都会记成一个**事件**，比如 Scheduled 表示分到了节点，Pulled 表示镜像已下载。列出第一个 Pod 的事件：`kubectl describe pod hello`。输出的最末尾是哪个事件？
     options:
       - text:
           en: Scheduled
           zh-CN: Scheduled
         because:
-          en: 'That came first: the pod was assigned to a node.'
-          zh-CN: 这是最早的事件，表示 Pod 分到了节点。
+          en: 'That came first: the scheduler picked a node for the pod.'
+          zh-CN: 这是最早的事件，表示调度器为 Pod 选好了节点。
       - text:
           en: Pulled
           zh-CN: Pulled
         because:
           en: By then the image was there, but nothing was running yet.
-          zh-CN: 那时镜像已经拉取好，但容器还没有启动。
+          zh-CN: 那时镜像已经下载好，但容器还没有启动。
       - text:
           en: Started
           zh-CN: Started
@@ -142,8 +142,8 @@ tasks:
     solution:
       run: kubectl exec hello -- curl -s http://hello
     learned:
-      en: 'That was its page. What a program prints is its **log**, and this one has noted your visit: `kubectl logs hello`. With `describe`, `exec` and `logs`, you can find out most things about a pod.'
-      zh-CN: 刚才输出的就是它的网页。程序打印的内容叫**日志**，里面记下了你的这次访问：`kubectl logs hello`。用好 `describe`、`exec` 和 `logs`，一个 Pod 的情况大多都能查清。
+      en: 'That was its page. A pod knows its own name, but other pods cannot call it by that name. What a program prints is its **log**, and this one has noted your visit: `kubectl logs hello`'
+      zh-CN: 刚才输出的就是它的网页。Pod 认得自己的名字，但别的 Pod 不能用这个名字访问它。程序打印的内容叫**日志**，里面记下了你的这次访问：`kubectl logs hello`
 
   - ask:
       en: 'Delete the first pod, and watch both nodes: `kubectl delete pod hello`'
@@ -191,12 +191,12 @@ tasks:
     solution:
       run: kubectl delete pod hello
     learned:
-      en: No Deployment asks for this pod, so nothing replaces it. That is why pods are rarely created directly. Later you will leave that to a Deployment.
-      zh-CN: 没有 Deployment 要求这个 Pod 存在，也就没有谁来重建它。所以很少有人直接创建 Pod，以后你会把这件事交给 Deployment。
+      en: Kubernetes keeps up only what you ask for, the **desired state**. No Deployment asks for this pod, so nothing replaces it. You will soon write a Deployment for your own site.
+      zh-CN: Kubernetes 只维持你提出的要求，也就是**期望状态**。没有 Deployment 要求这个 Pod 存在，也就没有谁来重建它。很快你就会为自己的网站写一个 Deployment。
 
 debrief:
-  en: You describe a pod in a file, the control plane chooses a node, and that node starts it. Older texts call the control plane Master, and trace the idea to Google’s own system, Borg.
-  zh-CN: 你用文件描述 Pod，控制平面选择节点，再由那个节点启动它。旧教材把控制平面叫作 Master（主节点），这套做法源自 Google 内部的 Borg 系统。
+  en: You describe a pod in a file, and send the file to the API server. The scheduler picks a node, and the kubelet on that node starts the pod.
+  zh-CN: 你用文件描述 Pod，再把文件交给 API 服务器。调度器挑选节点，那个节点上的 kubelet 启动 Pod。
 ability:
   en: Start a pod of your own, look inside a pod, and delete it.
   zh-CN: 启动自己的 Pod，查看 Pod 的内部，再把它删除。

@@ -68,8 +68,8 @@ tasks:
     alternatives:
       - visit: http://shop/
     learned:
-      en: 'Your machine does not use the cluster’s DNS. The cluster IP would not work either: it is a virtual address that exists only in the nodes’ forwarding rules.'
-      zh-CN: '你的电脑不使用集群的 DNS。改用集群 IP 也不行：它是虚拟地址，只存在于节点的转发规则中。'
+      en: Only pods can look up a Service’s name. The cluster IP would not work either, because only the nodes know where it leads.
+      zh-CN: 只有 Pod 才查得到 Service 的名字。改用集群 IP 也不行，因为只有节点知道它通向哪里。
 
   - ask:
       en: 'In `shop.yaml`, set the type to `NodePort`, add `nodePort: 30080` under `port: 80`, and apply it. Then open that port on a node, such as node-1: `open http://172.18.0.2:30080`'
@@ -83,14 +83,14 @@ tasks:
               en: Refuses it, because it runs no shop pod
               zh-CN: 拒绝，因为它上面没有商店的 Pod
             because:
-              en: A node port is not like `$ docker run -p`. It belongs to the Service, wherever the pods run.
-              zh-CN: 节点端口和 `$ docker run -p` 不同：它属于 Service，与 Pod 在哪里运行无关。
+              en: A node port belongs to the Service, and is open on every node, wherever the pods run.
+              zh-CN: 节点端口属于 Service，在每个节点上都开放，与 Pod 在哪里运行无关。
           - text:
               en: Hands it to the API server
               zh-CN: 交给 API 服务器
             because:
-              en: The API server only stores the Services and EndpointSlices that the nodes route by. If it stops, the shop stays open.
-              zh-CN: API 服务器只保存节点转发所依据的 Service 和 EndpointSlice。即使它停了，商店也照样营业。
+              en: The API server only stores the Service. Visitors’ requests never pass through it, so the shop stays open even if it stops.
+              zh-CN: API 服务器只负责保存 Service，访客的请求从不经过它。即使它停了，商店也照样营业。
           - text:
               en: Forwards it to a shop pod on another node
               zh-CN: 转给其他节点上的 Pod
@@ -181,8 +181,8 @@ tasks:
       - run: kubectl wait service/shop --for=jsonpath={.status.loadBalancer.ingress[0].ip} --timeout=120s
       - run: curl http://203.0.113.2
     learned:
-      en: Kubernetes requested a load balancer from the cloud and recorded its IP address. Without a cloud or an addon such as MetalLB, EXTERNAL-IP stays `<pending>`.
-      zh-CN: Kubernetes 向云平台申请了负载均衡器，并记下它的地址。如果既没有云平台，也没有 MetalLB 之类的附加组件，EXTERNAL-IP 会一直是 `<pending>`。
+      en: Kubernetes requested a load balancer from the cloud and recorded its IP address. Customers now need only that address, and no particular node.
+      zh-CN: Kubernetes 向云平台申请了负载均衡器，并记下它的地址。顾客现在只需要这个地址，不再依赖某一个节点。
 
 debrief:
   en: 'A ClusterIP Service is reachable only inside the cluster. Each further type builds on the one before: NodePort opens a port on every node, and LoadBalancer puts one address in front of the nodes.'

@@ -4,7 +4,7 @@ title:
   en: A rollout that drops no request
   zh-CN: 不丢请求的滚动更新
 about:
-  en: Release a new version of a slow starter while visitors are using it.
+  en: Release a new version of a program that starts slowly, while visitors are using it.
   zh-CN: 在访客不断访问的同时，为一个启动缓慢的应用程序发布新版本。
 cluster:
   nodes: 3
@@ -169,8 +169,8 @@ tasks:
       zh-CN: 现在 Pod 通过就绪探针的检查后才加入 Service，旧 Pod 也到那时才能停止。更新慢了一些，但一个请求也没丢。
 
   - ask:
-      en: The pods also sleep for three seconds in `preStop`. What would happen in a rollout without that?
-      zh-CN: 这些 Pod 还会在 `preStop` 中等待三秒。如果去掉它，更新时会怎样？
+      en: 'The template also has a `preStop` pause: a pod that is deleted runs on for three seconds before its program is told to stop. What would happen in a rollout without that?'
+      zh-CN: 模板里还有一段 `preStop` 等待：Pod 被删除后先继续运行三秒，程序才会收到停止通知。如果去掉它，更新时会怎样？
     options:
       - text:
           en: Nothing, because the readiness probe covers it
@@ -179,18 +179,18 @@ tasks:
           en: The probe protects a pod’s start, not its end.
           zh-CN: 探针保护的是 Pod 的启动，而不是停止。
       - text:
-          en: The old pods would be killed without SIGTERM
-          zh-CN: 旧 Pod 收不到 SIGTERM 就被杀死
+          en: The old pods would be killed without warning
+          zh-CN: 旧 Pod 收不到通知就被杀死
         because:
-          en: The kubelet sends SIGTERM in either case. `preStop` only delays it.
-          zh-CN: 无论如何 kubelet 都会发送 SIGTERM，`preStop` 只是把它推迟了。
+          en: The kubelet tells the program to stop in either case. `preStop` only delays that.
+          zh-CN: 无论如何 kubelet 都会通知程序停止，`preStop` 只是把通知推迟了。
       - text:
           en: A few requests would reach stopped pods
           zh-CN: 少数请求会发到已停止的 Pod
         right: true
         because:
-          en: The kubelet stops a pod while kube-proxy is still removing it from the nodes’ rules. The pause lets the rules change first.
-          zh-CN: kubelet 停止 Pod 时，kube-proxy 还没来得及把它从各节点的规则中去掉。等待片刻，规则就能先更新。
+          en: The nodes need a moment to learn that a pod has left the Service, and send it requests until then. The pause keeps it answering.
+          zh-CN: Pod 退出 Service 后，各个节点要过一会儿才知道，在此之前仍会把请求发给它。等待片刻，它就还能响应这些请求。
     experiment:
       actions:
         - run: kubectl patch deployment shop --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/lifecycle"}]'

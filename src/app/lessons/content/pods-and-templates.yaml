@@ -63,8 +63,8 @@ tasks:
       zh-CN: 把 ReplicaSet 的镜像改成 `nginx:1.28`，比如修改 `web.yaml` 并应用。再看看各个 Pod 的版本。
     predict:
       - ask:
-          en: A ReplicaSet keeps two pods of `nginx:1.27`. You are about to change the image in its template to `nginx:1.28`. What will happen to the two pods?
-          zh-CN: 一个 ReplicaSet 维持着两个 `nginx:1.27` 的 Pod。接下来你要把它模板里的镜像改成 `nginx:1.28`。这两个 Pod 会怎样？
+          en: A ReplicaSet keeps a number of pods running, and makes each from a model, its template. This one keeps two pods of `nginx:1.27`. You are about to change the template’s image to `nginx:1.28`. What will happen to the two pods?
+          zh-CN: ReplicaSet 负责维持一定数量的 Pod，每个都照着它的模板来造。这里的 ReplicaSet 维持着两个 `nginx:1.27` 的 Pod。接下来你要把模板里的镜像改成 `nginx:1.28`，这两个 Pod 会怎样？
         options:
           - text:
               en: New pods replace them

@@ -4,8 +4,8 @@ title:
   en: Pods come back
   zh-CN: Pod 会回来
 about:
-  en: 'A container exits, a pod is deleted, an owner is deleted: see who repairs what.'
-  zh-CN: 容器退出、Pod 被删、属主消失：看看分别由谁来修复。
+  en: 'Stop a container, delete a pod, delete a ReplicaSet: see who repairs what.'
+  zh-CN: 停掉容器、删除 Pod、删除 ReplicaSet：看看分别由谁来修复。
 cluster:
   nodes: 3
 view: cluster
@@ -64,8 +64,8 @@ tasks:
               en: Nothing, as it quit without an error
               zh-CN: 不会有接替者，因为它是正常退出的
             because:
-              en: 'A Deployment’s pods have `restartPolicy: Always`, which also covers exit code 0.'
-              zh-CN: 'Deployment 的 Pod 使用 `restartPolicy: Always`，退出码为 0 也照样重启。'
+              en: A web server should always run, so the kubelet restarts it however it ended.
+              zh-CN: Web 服务器应该一直运行，所以不管它是怎么结束的，kubelet 都会重启它。
         experiment:
           actions:
             run: kubectl exec deploy/web -- nginx -s quit
@@ -90,8 +90,8 @@ tasks:
       zh-CN: 是所在节点的 kubelet 重新启动了容器。Pod 还是原来那个，名字和地址都没变，只是 `kubectl get pods` 里的重启次数增加了。
 
   - ask:
-      en: Now delete a whole pod. Any one will do, and `kubectl get pods` lists their names.
-      zh-CN: 现在把一个 Pod 整个删掉，哪个都行。`kubectl get pods` 会列出它们的名字。
+      en: Now delete a whole pod. Any one will do, and `$ kubectl get pods` lists their names.
+      zh-CN: 现在把一个 Pod 整个删掉，哪个都行。`$ kubectl get pods` 会列出它们的名字。
     hints:
       - when:
           - objects: { kind: events, where: { reason: SuccessfulCreate }, count: { min: 4 } }
@@ -104,8 +104,8 @@ tasks:
           en: There are new pods, but not because you deleted a pod. Delete just a pod, with `$ kubectl delete pod NAME`
           zh-CN: 有新的 Pod 了，但并不是因为你删除了某个 Pod。请用 `$ kubectl delete pod NAME` 只删除 Pod。
       - text:
-          en: You deleted `hello` in the first lesson. These pods only have longer names, which Tab completes.
-          zh-CN: 第一课里你删除过 `hello`。这些 Pod 只是名字长一些，可以按 Tab 补全。
+          en: It works as with the pods of your site. Tab completes a long name.
+          zh-CN: 和删除你的网站的 Pod 一样。名字太长，可以按 Tab 补全。
       - text:
           en: Type `$ kubectl delete pod NAME`, with a name from the list.
           zh-CN: 输入 `$ kubectl delete pod NAME`，把 NAME 换成列表里的一个名字。
@@ -125,12 +125,12 @@ tasks:
       - actions:
           - run: kubectl scale deployment web --replicas=4
     learned:
-      en: The ReplicaSet controller created another pod, with a new name and none of the old one’s files. That suits a **stateless** application like this. A **stateful** one, such as a database, needs storage that outlives its pods.
-      zh-CN: ReplicaSet 控制器补建了一个 Pod：名字是新的，旧 Pod 写下的文件也都不在了。像这样的**无状态**应用不在乎这一点；数据库之类的**有状态**应用，则需要不随 Pod 消失的存储。
+      en: 'The ReplicaSet created another pod, with a new name and none of the old one’s files. This web server keeps no data, so nothing is lost: it is **stateless**. A database is **stateful**, and needs storage that outlives its pods.'
+      zh-CN: ReplicaSet 补建了一个 Pod：名字是新的，旧 Pod 写下的文件也都不在了。这个 Web 服务器不保存数据，所以没有损失，这叫**无状态**。数据库则是**有状态**的，需要不随 Pod 消失的存储。
 
   - ask:
-      en: The pods belong to a ReplicaSet, and the ReplicaSet belongs to the Deployment. Find the ReplicaSet’s name with `$ kubectl get replicasets`, and delete it as you deleted the pod.
-      zh-CN: Pod 属于 ReplicaSet，ReplicaSet 属于 Deployment。用 `$ kubectl get replicasets` 查出 ReplicaSet 的名字，再像删除 Pod 那样把它删掉。
+      en: The ReplicaSet is the **owner** of the pods, and the Deployment is the owner of the ReplicaSet. Find the ReplicaSet’s name with `$ kubectl get replicasets`, and delete it as you deleted the pod.
+      zh-CN: Pod 归 ReplicaSet 所有，ReplicaSet 就是它们的**属主**；ReplicaSet 的属主则是 Deployment。用 `$ kubectl get replicasets` 查出 ReplicaSet 的名字，再像删除 Pod 那样把它删掉。
     view: apps
     hints:
       - text:

@@ -70,8 +70,8 @@ setup:
 
 tasks:
   - ask:
-      en: The Service `web` has two mistakes. Call `http://web` from the pod `client`, in the terminal or with **Send a request**, and see where the request stops.
-      zh-CN: Service `web` 有两处错误。在终端里或用**发送请求**按钮，从 Pod `client` 访问 `http://web`，看看请求停在哪里。
+      en: 'The Service `web` has two mistakes. Call it from the pod `client`, and see where the request stops. Use **Send a request**, or run `wget`, which fetches a page, inside that pod: `$ kubectl exec client -- wget -qO- -T 3 web`'
+      zh-CN: Service `web` 有两处错误。从 Pod `client` 访问它，看看请求停在哪里。可以用**发送请求**按钮，也可以在这个 Pod 里运行获取网页的工具 `wget`：`$ kubectl exec client -- wget -qO- -T 3 web`
     hints:
       - text:
           en: Run `wget` inside `client`. `-T 3` makes it give up after three seconds.
@@ -97,8 +97,8 @@ tasks:
           - *call
           - { apply: service.yaml, replace: [{ from: 'app: website', to: 'app: web' }] }
     learned:
-      en: 'DNS knows the name, but the Service has no endpoints: its selector matches no pod. The request never leaves node-1.'
-      zh-CN: DNS 认得这个名字，但 Service 没有端点：它的选择算符没有匹配到任何 Pod。请求没能离开 node-1。
+      en: 'The name `web` exists, but the Service has no endpoints: its selector matches no pod. The request never leaves node-1.'
+      zh-CN: '`web` 这个名字是有的，但 Service 没有端点：它的选择算符没有匹配到任何 Pod。请求没能离开 node-1。'
 
   - ask:
       en: Make the selector in `service.yaml` match the web pods, and change nothing else. Apply it, and send the request again.
@@ -109,12 +109,12 @@ tasks:
           zh-CN: '接下来你只修好选择算符，再访问一次 `web`。Service 写的是 `targetPort: 80`，而 Pod 监听 8080。请求会在哪里失败？'
         options:
           - text:
-              en: 'At the client: the name does not resolve'
-              zh-CN: 在客户端：名字解析不出来
+              en: 'At the client: the name `web` is not found'
+              zh-CN: 在客户端：找不到 `web` 这个名字
             at: pods/default/client
             because:
-              en: The name resolves as long as the Service exists, whatever its ports are.
-              zh-CN: 只要 Service 存在，名字就能解析，与端口写得对不对无关。
+              en: The name works as long as the Service exists, whatever its ports are.
+              zh-CN: 只要 Service 存在，名字就找得到，与端口写得对不对无关。
           - text:
               en: 'At the Service: it leaves out pods without port 80'
               zh-CN: 在 Service：没有 80 端口的 Pod 不会成为端点
@@ -262,8 +262,8 @@ tasks:
         replace: [{ from: '- port: 80', to: '- port: 9000' }]
       - run: kubectl exec client -- wget -qO- -T 3 web:9000
     learned:
-      en: 'The cluster IP has rules only for the Service’s own `port`. A call to the pods’ port matches none, and times out: `kubectl exec client -- wget -qO- -T 3 web:8080`'
-      zh-CN: 集群 IP 上只有 Service 自己的 `port` 有转发规则。拿 Pod 的端口去访问，匹配不到规则，只会超时：`kubectl exec client -- wget -qO- -T 3 web:8080`
+      en: 'A Service’s address answers only on its own `port`. A call to it on the pods’ port times out: `kubectl exec client -- wget -qO- -T 3 web:8080`'
+      zh-CN: Service 的地址只在它自己的 `port` 上应答。拿 Pod 的端口去访问它，只会超时：`kubectl exec client -- wget -qO- -T 3 web:8080`
 
 debrief:
   en: Clients call `port`, and the Service forwards to `targetPort` on the pods that its selector matches. If a connection is refused, check first whether there are endpoints, and then their port.

@@ -73,8 +73,8 @@ tasks:
       zh-CN: '模板一变，Deployment 就为它新建一个 ReplicaSet。如图表所示，新的逐步扩容，旧的逐步缩容。如果有标红的失败访问，那是请求碰上了正在启动或停止的 Pod，下一课会讲这个问题。`open http://172.18.0.2:30080`'
 
   - ask:
-      en: 'Now make a typo: use a tag that does not exist, such as `nginx:1.82`, and apply it. Wait until the pull fails and the kubelets back off.'
-      zh-CN: 现在故意写一个不存在的镜像，比如 `nginx:1.82`，再应用。等到 kubelet 拉取失败，开始退避。
+      en: 'Now make a typo: use a version that does not exist, such as `nginx:1.82`, and apply it. Wait until a new pod shows **ImagePullBackOff**: its node could not download the image, and will try again later.'
+      zh-CN: 现在故意写一个不存在的镜像，比如 `nginx:1.82`，再应用。等到有新 Pod 显示 **ImagePullBackOff**，意思是节点下载不到镜像，过一会儿再试。
     predict:
       - ask:
           en: 'You will apply a typo: `nginx:1.82`, an image that does not exist. A quarter of an hour later, how many of the four working pods are running?'
@@ -97,8 +97,8 @@ tasks:
               en: 'Four: it has rolled itself back'
               zh-CN: 四个：它自动回滚了
             because:
-              en: A Deployment never rolls back by itself. After ten minutes it only reports `ProgressDeadlineExceeded`.
-              zh-CN: Deployment 从不自动回滚，十分钟后也只是报告 `ProgressDeadlineExceeded`。
+              en: A Deployment never rolls back by itself. After ten minutes it only reports that it is stuck.
+              zh-CN: Deployment 从不自动回滚，十分钟后也只是报告更新卡住了。
         experiment:
           actions:
             - &typo

@@ -9,6 +9,7 @@ about:
 cluster:
   nodes: 3
 view: flow
+componentNames: false
 
 files:
   - name: report.yaml
@@ -77,8 +78,8 @@ setup:
 
 tasks:
   - ask:
-      en: Every node has 4 CPUs. The pod in `report.yaml` requests 6. Apply it.
-      zh-CN: 每个节点有 4 个 CPU，而 `report.yaml` 里的 Pod 请求了 6 个。应用这个文件。
+      en: Every node has 4 CPUs. The pod in `report.yaml` asks for 6, under `resources.requests`. Apply it.
+      zh-CN: 每个节点有 4 个 CPU，而 `report.yaml` 里的 Pod 在 `resources.requests` 下请求了 6 个。应用这个文件。
     wanted:
       en: A pod of `report` that stays Pending, because it requests 6 CPUs.
       zh-CN: '`report` 的 Pod 因为请求 6 个 CPU 而保持 Pending。'
@@ -103,7 +104,7 @@ tasks:
       zh-CN: Pod 就是那张带圆环的小卡片。在电脑上，也可以点击它上方的“调度视图”。
     learned:
       en: Each card is a node. One that cannot take the pod names the filter that rejected it, and one rejection is enough. “Details” goes through the decision in full.
-      zh-CN: 每张卡片是一个节点。放不下这个 Pod 的节点上写着拒绝它的插件，只要有一个插件拒绝，节点就出局。“详情”里有完整的决策过程。
+      zh-CN: 每张卡片是一个节点。放不下这个 Pod 的节点上写着它没通过哪项过滤，只要有一项不通过，节点就出局。“详情”里有完整的决策过程。
 
   - ask:
       en: The report does not need so much. Make it request 2 CPUs in `report.yaml`, and apply it again.
@@ -160,8 +161,8 @@ tasks:
       - objects: { kind: pods, selector: app=report, where: { 'spec.containers[0].resources.requests.cpu': '2', status.phase: Running } }
     solution: *lower
     learned:
-      en: You changed the `template`, the Deployment’s pattern for its pods, so it replaced the pod. The scheduler scored each node on free resources, spreading and images. The highest total wins, and ties are broken at random.
-      zh-CN: 你改了 `template`，也就是创建 Pod 所用的模板，于是 Deployment 换了一个新 Pod。各插件按剩余资源、分散程度和已有镜像给节点打分，总分最高者胜出，同分则随机选一个。
+      en: You changed the template, so the Deployment replaced the pod. Every node passed the filters, and the one with the least CPU requested got the highest score.
+      zh-CN: 你改了模板，于是 Deployment 换了一个新 Pod。三个节点都通过了过滤，已请求的 CPU 最少的那个得分最高。
 
   - ask:
       en: 'The cluster has 12 CPUs. Ask for four pods, which also works without the file: `$ kubectl scale deployment report --replicas=4`. Enter how many of them get a node.'

@@ -241,8 +241,8 @@ tasks:
             replace: [*replicas, *pause, { from: '          ports:', to: "          readinessProbe: {tcpSocket: {port: 80}}\n          ports:" }]
         fails: 1
     learned:
-      en: It took all three. A second replica answers meanwhile, the probe keeps visits from a pod that is starting, and the pause lets the proxies drop a pod before it stops.
-      zh-CN: 三样缺一不可：第二个副本在此期间继续响应；探针不让访问落到还在启动的 Pod 上；preStop 等待让代理先摘除 Pod，再让它停止。
+      en: It took all three. A second replica answers meanwhile, the probe keeps visits from a pod that is starting, and the pause lets traffic move away from a pod before it stops.
+      zh-CN: 三样缺一不可：第二个副本在此期间继续响应；探针不让访问落到还在启动的 Pod 上；preStop 等待让流量先撤走，Pod 再停止。
 
   - ask:
       en: Simulate the failures again. One node that loses power still brings the shop down for good. **Watch** that row, and then come back. Why does the shop not recover?
@@ -278,12 +278,12 @@ tasks:
         - objects: { kind: events, where: { message: { contains: Multi-Attach } } }
         - objects: { kind: pvc, name: data, where: { status.phase: Bound } }
     learned:
-      en: No line in these files cures that. It takes a replicated or managed database. The other red row, the crowd, needs an autoscaler, which has a lesson of its own.
-      zh-CN: 这个问题改这两个文件是解决不了的，得用带复制的数据库或托管数据库。另一个红色的行是访客暴增，它需要自动扩缩，有专门的一课来讲。
+      en: No line in these files cures that. It takes a replicated or managed database. The other red row, the crowd, needs an **autoscaler**, which adds pods under load and has a lesson of its own.
+      zh-CN: 这个问题改这两个文件是解决不了的，得用带复制的数据库或托管数据库。另一个红色的行是访客暴增，它需要**自动扩缩器**按负载增加 Pod，有专门的一课来讲。
 
 debrief:
-  en: Ready pods show that an application works now, and only a failure shows whether it survives. Keep data in a claim, give a stateless tier a second replica, a readiness probe and a pause before it stops, and know which risks remain.
-  zh-CN: Pod 就绪只说明应用此刻能用，扛不扛得住要经过故障才知道。把数据放进 PVC，给无状态的那一层加上第二个副本、就绪探针和停止前的等待，并且清楚还剩下哪些风险。
+  en: Ready pods show that an application works now, and only a failure shows whether it survives. Keep data in a claim, give a web server a second replica, a readiness probe and a pause before it stops, and know which risks remain.
+  zh-CN: Pod 就绪只说明应用此刻能用，扛不扛得住要经过故障才知道。把数据放进 PVC，给 Web 服务器加上第二个副本、就绪探针和停止前的等待，并且清楚还剩下哪些风险。
 ability:
   en: Try an application against failures, and make it keep its data and lose fewer visits.
   zh-CN: 用模拟故障检验应用，让它保住数据、少丢访问。

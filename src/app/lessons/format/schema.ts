@@ -288,7 +288,10 @@ export const lessonSchema = z
     hide: z.array(z.enum(CONTROLS)).optional(),
     introductory: z.boolean().optional(),
     quiet: z.boolean().optional().describe('Shows the view’s buttons on demand, and a part’s label once a step uses it.'),
-    componentNames: z.boolean().optional().describe('With `false`, the views and the usual captions call the components by their job.'),
+    componentNames: z
+      .boolean()
+      .optional()
+      .describe('With `false`, the views say each component’s job, and the usual captions are plainer.'),
     nodeDetails,
     hostProcesses: z
       .boolean()

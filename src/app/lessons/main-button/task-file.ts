@@ -1,5 +1,6 @@
 // Chooses the file that the editor shows when a task or a prediction opens.
-import { type Lesson, type Text, writtenFiles } from '../lesson.ts';
+import type { FileText } from '#protocol/index.ts';
+import { type Lesson, type Task, type Text, writtenFiles } from '../lesson.ts';
 
 /** Returns the first of the lesson's files that a text names. */
 export function fileNamedIn(text: Text | undefined, { files }: Pick<Lesson, 'files'>): string | undefined {
@@ -13,4 +14,15 @@ export function firstFileOf(lesson: Pick<Lesson, 'files' | 'tasks'>, at: number)
   const solution = task?.kind === 'deed' ? task.solution : [];
   const files = solution.flatMap((act) => writtenFiles(act, lesson.files));
   return fileNamedIn(task?.ask, { files }) ?? files[0]?.name ?? fileNamedIn(task?.ask, lesson);
+}
+
+/** Returns the line of a file that a task's text names, or else the first that its solution changes. Lines count from 1. */
+export function firstLineOf(task: Task | undefined, { name, text }: FileText): number | undefined {
+  const [, named] = /\blines? (\d+)/i.exec(task?.ask.en ?? '') ?? [];
+  if (named !== undefined) return Number(named);
+
+  const solution = task?.kind === 'deed' ? task.solution : [];
+  const [changed] = solution.flatMap((act) => ('apply' in act && act.apply === name ? (act.changes ?? []) : []));
+  const offset = changed ? text.indexOf(changed[0]) : -1;
+  return offset < 0 ? undefined : text.slice(0, offset).split('\n').length;
 }

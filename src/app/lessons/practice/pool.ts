@@ -7,9 +7,9 @@ import { splitVariantId } from '../variant.ts';
 /** A lesson for each item of the checklist. The last one also stands for any further items. */
 export const EXERCISE_LESSONS: Readonly<Record<string, readonly string[]>> = {
   'challenge-own-image': ['build-push-run'],
-  'challenge-own-nodes': ['first-deployment', 'pods-come-back', 'room-on-a-node'],
+  'challenge-own-nodes': ['site-deployment', 'pods-come-back', 'room-on-a-node'],
   'challenge-configure': ['writing-a-manifest', 'requests-limits-qos', 'security-context', 'secrets', 'settings'],
-  'challenge-shop': ['writing-a-manifest', 'ports-and-selectors', 'from-outside', 'pods-come-back'],
+  'challenge-shop': ['site-deployment', 'ports-and-selectors', 'from-outside', 'pods-come-back'],
   'challenge-helm': ['helm-releases'],
   'challenge-release': ['writing-a-manifest', 'more-under-load', 'more-under-load', 'no-request-lost'],
   'challenge-zones': ['writing-a-manifest', 'keep-a-node-free', 'topology-spread'],

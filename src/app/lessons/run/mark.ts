@@ -1,11 +1,12 @@
 // Grades a student's session by replaying it. The recorded progress only indicates which moments to check, and is not trusted.
 import { VERSION_NUMBER, behaviorOf, isVersionOption } from '#lib/base/compat/versions.ts';
-import type { SavedSession, WorldConfig } from '#protocol/index.ts';
+import type { SavedSession, UserInput, WorldConfig } from '#protocol/index.ts';
 import type { LessonProgress, Moment, TaskRecord } from '#app/state/clusters/cluster.ts';
 import { DEFAULT_CONFIG } from '#app/state/config.ts';
 import { contextOf } from '../goals/check.ts';
 import { checkTask } from '../goals/checklist.ts';
 import { type ActionTask, type Lesson, inputOf } from '../lesson.ts';
+import { inputWithoutSiteWords } from '../site-words.ts';
 import { type ClusterDriver, settle } from '#app/state/driver.ts';
 import { sortedJson } from '#lib/base/sorted-json.ts';
 import { anchorProgress, locateRecords } from '#app/state/clusters/solved-moments.ts';
@@ -46,11 +47,13 @@ function isLessonCluster(config: WorldConfig, wanted: WorldConfig): boolean {
   return sortedJson(config.nodes) === sortedJson(wanted.nodes) && [...Object.keys(config.options), ...added].every(isWanted);
 }
 
+const inputText = (input: UserInput | undefined): string => sortedJson(input && inputWithoutSiteWords(input));
+
 function matches(lesson: Lesson, { config, inputs }: SavedSession): boolean {
   return (
     isLessonCluster(config, lesson.config) &&
     lesson.before.every(
-      (act, index) => !inputs[index]?.disabled && sortedJson(inputs[index]?.input) === sortedJson(inputOf(act, lesson.files)),
+      (act, index) => !inputs[index]?.disabled && inputText(inputs[index]?.input) === inputText(inputOf(act, lesson.files)),
     )
   );
 }

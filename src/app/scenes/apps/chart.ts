@@ -81,17 +81,24 @@ export function totalsOf(samples: readonly RolloutSample[]): Readonly<Record<'re
 
 const MAX_LEGEND = 3;
 
+interface ChartedRevision {
+  readonly label: string;
+  readonly age: number;
+  /** See `versionOf`. */
+  readonly version: number;
+}
+
 /** Labels the newest revisions with the badges of their pods, or by number if an invalid image name gives them none. */
 export function legendOf(
   { workload }: AppObject,
   revisions: RolloutAnswer['revisions'],
   objects: ReadonlyMap<string, ObjectSummary>,
-): readonly { readonly label: string; readonly age: number }[] {
+): readonly ChartedRevision[] {
   const own = [...objects.values()].filter((each) => each.workload === workload && each.kind === 'ReplicaSet');
-  return revisions.slice(-MAX_LEGEND).map(({ number, version }, index, shown) => {
+  return revisions.slice(-MAX_LEGEND).map(({ number, version: tag }, index, shown) => {
     const replicaSet = own.find(({ revision }) => revision === number);
-    const badge = replicaSet && revisionsOf(objects).get(`${replicaSet.namespace}/${replicaSet.name}`)?.badge;
-    return { label: badge || version || `#${number}`, age: shown.length - 1 - index };
+    const known = replicaSet && revisionsOf(objects).get(`${replicaSet.namespace}/${replicaSet.name}`);
+    return { label: known?.badge || tag || `#${number}`, age: shown.length - 1 - index, version: known?.index ?? number - 1 };
   });
 }
 

@@ -10,7 +10,7 @@ const PARTITION_HEIGHT = 20;
 const LEAST_LINES = 6;
 const MAX_ORDINALS = 12;
 const MAX_WITH_CONTENTS = 4;
-const DOTS = { perRow: 7, pitch: 22, header: 40, max: 84 } as const;
+const DOTS = { perRow: 6, pitch: 18, header: 40, max: 84 } as const;
 
 export interface Slot {
   readonly id: string;
@@ -99,7 +99,7 @@ export function podSlotsOf(root: AppObject | undefined, members: readonly AppObj
 }
 
 /** The line of dots on a card of the map. The widths are in px, and the dot's is also in the map's style sheet. */
-const DOT_LINE = { maxDots: 4, dotWidth: 16, letterWidth: 8 } as const;
+const DOT_LINE = { maxDots: 4, dotWidth: 20, letterWidth: 8 } as const;
 
 /** Returns how many of `total` pods get a dot in a line. If some do not, it leaves room for their number, such as "+3". */
 export function dotsInLine(total: number, widthPx: number): number {

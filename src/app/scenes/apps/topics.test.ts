@@ -55,6 +55,9 @@ test('the newest selector is lit with its pods, and system labels are left out',
   expect(litSelector(selectors, choice)?.name).toBe('api');
   cluster.kubectl(['get', 'pods', '-l', 'app in (api,web)'], 1);
   expect(litSelector(ask().selectors, choice)).toMatchObject({ requirements: [{ text: 'app in (api,web)' }], count: 3 });
+
+  cluster.kubectl(['exec', 'deploy/web', '--', 'ls', '-l'], 1);
+  expect(ask().selectors.map(({ key }) => key)).not.toContain('command');
 });
 
 test('a refused request marks what it lacks: a role, a binding, a cell or a wider scope', () => {

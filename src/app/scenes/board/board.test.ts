@@ -6,6 +6,7 @@ import { ZONE, boardOf, deployment, priorityClass, spread } from '#testing/board
 import { PAINT_TAINT, TOLERATES_ALL, running, tolerating } from '#testing/diagnosis/defeated-objects.ts';
 import { SHARED_ROLLOUT, daemons } from '#testing/diagnosis/placement-objects.ts';
 import { PageCluster, pod } from '#testing/page-cluster.ts';
+import { versionsOf } from '../diagram/revisions.ts';
 import { boardCaption } from './caption.ts';
 import { HOSTNAME, frameAt } from './frame.ts';
 import { layOutBoardLanes } from './lanes.ts';
@@ -57,9 +58,11 @@ describe('a spread constraint', () => {
     expect(rows.map(({ lines }) => lines.filter(({ isRemoved }) => !isRemoved).length)).toEqual([3, 1, 1]);
     expect(rows.flatMap(({ lines }) => lines).filter(({ isRemoved, isOlder }) => isRemoved && isOlder)).toHaveLength(5);
 
-    const input = { board, steps: boardSteps(board.moves), names: [], ruleNumber: 0, width: 900, height: 160 };
+    const pods = board.moves.flatMap(({ changes }) => changes.pods.flatMap(([, pod]) => pod ?? []));
+    const versions = versionsOf(pods, new Map());
+    const input = { board, steps: boardSteps(board.moves), names: [], ruleNumber: 0, versions, width: 900, height: 160 };
     const lanes = layOutBoardLanes(input, rows, i18n.getFixedT('en', 'board')).rows;
-    expect(lanes.flatMap(({ bars }) => bars).filter(({ isOlder }) => isOlder)).toHaveLength(5);
+    expect(lanes.flatMap(({ bars }) => bars).filter(({ version }) => version === 0)).toHaveLength(5);
     expect(lanes.at(-1)?.labels.at(-1)).toMatchObject({ text: '2', tone: 'bad' });
   });
 

@@ -2,10 +2,20 @@
 import { groupBy } from '#lib/base/group-by.ts';
 import type { Board } from '#protocol/board.ts';
 import { distinctNames } from '../diagram/distinct-names.ts';
+import { type Versions, revisionKey } from '../diagram/revisions.ts';
 import { fittedName } from '../diagram/names.ts';
 import { boxPath, crossPath } from '../lanes/frame.ts';
 import { labelWidth, placeLabel } from '../lanes/room.ts';
-import { type Bar, type Figure, type LanesPicture, type SceneRow, type Shapes, TEXT_HEIGHT, type Tick } from '../lanes/scene.ts';
+import {
+  MARK_WIDTH,
+  type Bar,
+  type Figure,
+  type LanesPicture,
+  type SceneRow,
+  type Shapes,
+  TEXT_HEIGHT,
+  type Tick,
+} from '../lanes/scene.ts';
 import { type Lifeline, type LifelineRow, skewMarks } from './lifelines.ts';
 import type { BoardStep } from './steps.ts';
 import { type BoardText, nameInKey } from './words.ts';
@@ -24,13 +34,14 @@ export interface LanesInput {
   readonly steps: readonly BoardStep[];
   readonly names: readonly string[];
   readonly ruleNumber: number;
+  readonly versions: Versions;
   readonly width: number;
   readonly height: number;
 }
 
 type StepX = (step: number) => number;
 
-function shapesOf({ kind, lines, lanes }: LifelineRow, top: number, height: number, pitch: number, xOf: StepX): Shapes {
+function shapesOf({ kind, lines, lanes }: LifelineRow, top: number, height: number, pitch: number, xOf: StepX, versions: Versions): Shapes {
   const thickness = pitch >= PITCH.cross ? pitch - Math.min(2, pitch / 5) : pitch;
   const yOf = ({ lane }: Lifeline): number => top + height / 2 + (lane - lanes / 2) * pitch;
 
@@ -40,18 +51,20 @@ function shapesOf({ kind, lines, lanes }: LifelineRow, top: number, height: numb
   const crosses: Figure = { path, paint: 'thin', tone: 'soft' };
 
   const bars = lines.map((line): Bar => {
-    const { pod, from, to, isOlder } = line;
+    const { pod, from, to } = line;
     const box = { x: xOf(from), y: yOf(line), width: xOf(to) - xOf(from), height: thickness };
-    const label = pitch >= PITCH.name ? placeLabel([nameInKey(pod.key)], [[0, box.width]], 7) : undefined;
-    return { ...box, id: `${pod.uid} ${from}`, look: kind === 'queue' ? 'pending' : 'ready', isOlder, workload: pod.workload, label };
+    const look = kind === 'queue' ? 'pending' : 'ready';
+    const version = look === 'ready' ? versions[revisionKey(pod)] : undefined;
+    const label = pitch >= PITCH.name ? placeLabel([nameInKey(pod.key)], [[version ? MARK_WIDTH : 0, box.width]], 7) : undefined;
+    return { ...box, id: `${pod.uid} ${from}`, look, version, hasMark: box.width > MARK_WIDTH + 4, workload: pod.workload, label };
   });
   if (pitch >= PITCH.bar) return { bars, labels: [], figures: [crosses] };
 
   // Thin lines that look alike are drawn as one path.
-  const alike = groupBy(bars, ({ workload, isOlder }) => `${workload} ${isOlder}`);
+  const alike = groupBy(bars, ({ workload, version }) => `${workload} ${version}`);
   const figures = Array.from(alike.values(), (same): Figure => {
     const strips = same.map((bar) => boxPath(bar.x, bar.y, bar.width, bar.height));
-    return { path: strips.join(''), paint: same[0]?.isOlder ? 'tint' : 'fill', tone: 'identity', workload: same[0]?.workload };
+    return { path: strips.join(''), paint: 'fill', tone: 'identity', version: same[0]?.version, workload: same[0]?.workload };
   });
   return { bars: [], labels: [], figures: [...figures, crosses] };
 }
@@ -78,11 +91,19 @@ export function layOutBoardLanes(input: LanesInput, rows: readonly LifelineRow[]
   const bottom = TEXT_ROW_PX + rows.length * rowHeight;
 
   const names = distinctNames(rows.map(({ name }) => name).filter(Boolean), NAME.letters);
-  const plain = { note: undefined, workload: undefined, breaks: [] };
+  const plain = { note: undefined, conclusion: undefined, workload: undefined, breaks: [] };
   const podRows = rows.map((row, number): SceneRow => {
     const y = TEXT_ROW_PX + number * rowHeight;
     const name = names.get(row.name) ?? t(row.kind === 'queue' ? 'queue' : 'lines.nodes');
-    return { ...plain, id: row.kind + row.name, name, isDetail: false, y, height: rowHeight, ...shapesOf(row, y, rowHeight, pitch, xOf) };
+    return {
+      ...plain,
+      id: row.kind + row.name,
+      name,
+      isDetail: false,
+      y,
+      height: rowHeight,
+      ...shapesOf(row, y, rowHeight, pitch, xOf, input.versions),
+    };
   });
 
   // A skew stands just after its step's move, where the playhead does not cover it.

@@ -1,19 +1,31 @@
-// The size of the label that stands beside an arrow. ui/diagram/cluster/Arrow.module.css draws it at this size.
-import { textWidth } from '../diagram/text-width.ts';
+// The size of the label beside an arrow. ui/diagram/cluster/Arrow.module.css draws it at this size.
 import { FONT_PX } from '../diagram/type-scale.ts';
-import type { Size } from './grid.ts';
+import type { Size } from './boxes.ts';
+import { wordsWidth, wrap } from './fit-words.ts';
 
-const LABEL_PX = { height: 24, padding: 11, number: 15 };
-/** Chinese letters and their punctuation are as wide as they are high, in every font. */
-const FULL_WIDTH = /[\u3000-\u9fff\uff00-\uffef]/g;
-
-/** Returns the width of bold words in either language. */
-export function wordsWidth(text: string, sizePx: number): number {
-  const narrow = text.replace(FULL_WIDTH, '');
-  return Math.ceil(textWidth(narrow, sizePx) + (text.length - narrow.length) * sizePx);
+export interface Label extends Size {
+  readonly text: string;
+  readonly rows: readonly string[];
 }
 
-export function arrowLabelSize(text: string, hasNumber = false): Size {
-  const words = wordsWidth(text, FONT_PX.tightName);
-  return { width: words + 2 * LABEL_PX.padding + (hasNumber ? LABEL_PX.number : 0), height: LABEL_PX.height };
+const LABEL_PX = { row: 16, border: 8, padding: 11 };
+const ROWS_MAX = 3;
+/** The widths at which a long label is tried, as shares of its width in one row. */
+const WIDTH_SHARES = [1, 0.62, 0.42];
+const WRAPS_FROM_PX = 130;
+
+/**
+ * Lists the ways to draw a label: in one row, and then in more if it is long.
+ * @param extraPx the width of a number or an icon before its words
+ */
+export function labelsOf(text: string, extraPx = 0): readonly Label[] {
+  const whole = wordsWidth(text, FONT_PX.tightName);
+
+  return (whole > WRAPS_FROM_PX ? WIDTH_SHARES : [1]).flatMap((share) => {
+    const rows = wrap(text, whole * share, FONT_PX.tightName);
+    if (!rows || rows.length > ROWS_MAX) return [];
+
+    const widest = Math.max(...rows.map((row) => wordsWidth(row.trimEnd(), FONT_PX.tightName)));
+    return { text, rows, width: widest + 2 * LABEL_PX.padding + extraPx, height: rows.length * LABEL_PX.row + LABEL_PX.border };
+  });
 }

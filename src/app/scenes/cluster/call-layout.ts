@@ -1,30 +1,23 @@
-// Gives the legs of a call their lines, and its parts and labels their places. Each thing keeps clear of those that were placed before.
-//
-// The lines are searched for in the finished picture. Fixed tracks would have to run along the bars, and would need room for every possible
-// call.
+// Gives the legs of a call their lines, and its labels their places. Each label keeps clear of those that were placed before.
 import { memoize } from '#lib/base/memoize.ts';
-import { type Box, type Point, clamp } from '../diagram/curve.ts';
-import { textWidth } from '../diagram/text-width.ts';
-import { FONT_PX } from '../diagram/type-scale.ts';
-import { arrowLabelSize } from './arrow-label.ts';
-import { type Call, type CallLeg, type CallPart, DNS } from './call-legs.ts';
-import { outsiderBox } from './call-obstacles.ts';
-import type { Size } from './grid.ts';
-import { type Candidate, bestPlace, lineLength, placeBeside, placeNear, splitLine } from './label-placement.ts';
-import { type ClusterLayout, bottomOf, rightOf } from './layout.ts';
-import { type LineEnd, type Obstacles, piecesOf, routeLine } from './line-routing.ts';
-import { type Paths, middleOf, ruleX } from './paths.ts';
+import type { Box, Point } from '../diagram/curve.ts';
+import { type Label, labelsOf } from './arrow-label.ts';
+import { contains, squareAround } from './boxes.ts';
+import type { Call, CallLeg } from './call-legs.ts';
+import { type Candidate, type Obstacles, placeBeside, placeNear, placeOn, withArrow, withSolid } from './label-placement.ts';
+import type { ClusterLayout } from './layout.ts';
+import { type Line, lineLength, splitLine } from './lines.ts';
+import type { Router } from './router.ts';
 
-interface PlacedLabel {
-  readonly text: string;
+export interface PlacedLabel extends Pick<Label, 'text' | 'rows'> {
   readonly box: Box;
 }
 
 interface PlacedLine {
   readonly leg: CallLeg;
   /** The way that the call took, and the rest of the way if it was stopped. */
-  readonly points: readonly Point[];
-  readonly untaken: readonly Point[];
+  readonly points: Line;
+  readonly untaken: Line;
 }
 
 export interface PlacedLeg extends PlacedLine {
@@ -35,294 +28,163 @@ export interface PlacedLeg extends PlacedLine {
 
 export interface CallLayout {
   readonly legs: readonly PlacedLeg[];
-  readonly parts: readonly { readonly part: CallPart; readonly box: Box }[];
+  readonly bridges: readonly { readonly id: string; readonly title: string; readonly box: Box }[];
   readonly outcome: PlacedLabel | undefined;
 }
 
-/** A part at which a leg begins or ends. */
-interface End extends LineEnd {
-  readonly type: 'bar' | 'outside' | 'tile' | 'door' | 'other';
-  /** Another tile stands above it, so a line leaves it sideways. */
-  readonly isCovered?: boolean;
-  /** The machine of a tile, and the room above that machine's tiles. */
-  readonly machine?: { readonly box: Box; readonly headroom: Box };
-}
-
-/** Everything that the places depend on. */
-interface Plan extends Omit<Call, 'request'> {
-  readonly ends: Readonly<Record<string, End | undefined>>;
-  readonly obstacles: Obstacles;
-  readonly gutter: Box;
-  readonly wallX: number;
+/** Everything that the places of the labels depend on. */
+interface Plan {
+  readonly lines: readonly PlacedLine[];
+  readonly outcome: string | undefined;
   readonly hasWords: boolean;
+  readonly obstacles: Obstacles;
 }
 
-/** A policy's wall stands this far outside its pod. */
-export const POLICY_WALL_PX = 5;
-/** The height of a part that has room for its detail. */
-export const DETAILED_PART_PX = 38;
-const POLICY_ICON_PX = 18;
-const PART_PX = {
-  height: 32,
-  heightWithDetail: DETAILED_PART_PX,
-  leastHeight: 22,
-  padding: 14,
-  icon: 22,
-  margin: 7,
-  leastMargins: 4,
-  top: 24,
-  step: 8,
-};
-const FALSE_START_PX = 52;
-const LEAVING_PX = 44;
-/** The room around the end of an arrow, for its head and the sign of a failure. */
-const TIP_PX = 12;
-const NUMBER_ONLY: Size = { width: 20, height: 20 };
-/** A label in two lines. They are seldom of one length, so it keeps more than half of its width. */
-const WRAPPED = { fromWidth: 170, widthShare: 0.68, height: 40 };
-const FLAWS = { endsAtMachine: 1, obstructed: 10 };
-const ALL_SIDES = ['top', 'right', 'bottom', 'left'] as const;
+/** The widths of what is drawn before the words of a leg and of a policy's verdict. */
+const PREFIX_PX = { number: 15, policy: 22 };
+const NUMBER_ONLY: Label = { text: '', rows: [], width: 20, height: 20 };
+/** A call that its own pod's policy stops gets this far. */
+const LEAVING_PX = 30;
+/** The room around the end of a call, for the sign of a failure. */
+const TIP_PX = 18;
+const SEARCH_STEP_PX = 4;
+/** A further row or a shorter wording costs as much as being this far from the wanted place. */
+const LESSER_FORM_COST_PX = 45;
+const BESIDE_COST_PX = 50;
+/** The wanted place of a leg's label along its line. */
+const LEG_SHARE = 0.5;
 
-const topEdge = ({ x, y, width }: Box): Box => ({ x, y, width, height: 0 });
-const around = ({ x, y }: Point, radius: number): Box => ({ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius });
+/** Returns how far a line runs before it leaves a box. */
+function lengthWithin(line: Line, box: Box): number {
+  const isWithin = (at: number): boolean => contains(box, squareAround(splitLine(line, at)[0].at(-1) ?? box, 0));
 
-function endOf(id: string, layout: ClusterLayout, paths: Paths): End | undefined {
-  const place = paths.placeOf(id);
-  if (!place) return undefined;
-  if (place.type === 'bar') return { type: 'bar', box: place.box, sides: ['top', 'bottom', 'left'] };
-
-  const outsider = layout.outsiders.find((each) => each.outsider.id === id);
-  const box = outsider ? outsiderBox(outsider) : place.box;
-  const { x } = middleOf(box);
-  if (place.type !== 'onMachine') return { type: 'outside', box, sides: ['top', 'right', 'bottom'], x };
-
-  const { machine } = place;
-  if (box === machine.box) return { type: 'other', box: topEdge(box), sides: ['top'], x: box.x + box.width / 4 };
-  if (layout.doors.some((door) => door.id === id)) return { type: 'door', box, sides: ['top'], x };
-  return {
-    type: 'tile',
-    box,
-    sides: ['top', 'left', 'right'],
-    x,
-    isCovered: place.depth > 0,
-    machine: { box: machine.box, headroom: machine.headroom },
-  };
+  let length = 0;
+  while (length < lineLength(line) && isWithin(length)) length += SEARCH_STEP_PX;
+  return length;
 }
 
-interface LabelAt {
-  readonly points: readonly Point[];
-  /** The wanted place along the line, from 0 to 1. */
-  readonly share: number;
-  readonly laterLegs: readonly CallLeg[];
+function lineOf(leg: CallLeg, { outside }: ClusterLayout, router: Router): PlacedLine {
+  const [from, to] = [router.placeOf(leg.from), router.placeOf(leg.to ?? '')];
+  const line = from ? (to ? router.between(from, to) : router.outOf(from)) : [];
+
+  let reach = Infinity;
+  if (leg.stoppedAt === 'clientPolicy') reach = LEAVING_PX;
+  if (leg.stoppedAt === 'wall' && outside) reach = lengthWithin(line, outside) + TIP_PX;
+
+  const [points, untaken] = splitLine(line, reach);
+  return { leg, points, untaken };
 }
 
-class CallPlacer {
-  /** The penalty of the placement so far. A lower one fits better. */
-  flaws = 0;
-  private readonly plan: Plan;
-  private readonly ends: Map<string, End | undefined>;
-  private obstacles: Obstacles;
+class LabelPlacer {
+  private readonly lines: readonly Line[];
+  /** Everything but the call's own lines. */
+  private fixed: Obstacles;
 
-  constructor(plan: Plan) {
-    this.plan = plan;
-    this.ends = new Map(Object.entries(plan.ends));
-    this.obstacles = plan.obstacles;
+  constructor({ lines, obstacles }: Plan) {
+    const tip = lines.at(-1)?.points.at(-1);
+    this.lines = lines.map(({ points, untaken }) => [...points, ...untaken]);
+    this.fixed = tip ? withSolid(obstacles, squareAround(tip, TIP_PX)) : obstacles;
   }
 
-  private occupy(box: Box): void {
-    this.obstacles = { ...this.obstacles, solids: [...this.obstacles.solids, box] };
+  private get obstacles(): Obstacles {
+    return this.lines.reduce(withArrow, this.fixed);
   }
 
-  /** The obstacles of labels and parts, which also leave the way open at the pods and doors that later legs need. */
-  private obstaclesBefore(laterLegs: readonly CallLeg[]): Obstacles {
-    const approaches = laterLegs.flatMap(({ to = '' }) => {
-      const end = this.ends.get(to);
-      if (end?.type !== 'tile') return [];
-      return around({ x: middleOf(end.box).x, y: end.box.y - TIP_PX }, TIP_PX);
-    });
-    const departures = laterLegs.flatMap(({ from }) => {
-      const start = this.ends.get(from);
-      return start?.type === 'door' ? around({ x: rightOf(start.box), y: start.box.y - 2 * TIP_PX }, 2 * TIP_PX) : [];
-    });
-    return { ...this.obstacles, solids: [...this.obstacles.solids, ...approaches, ...departures] };
+  private take(label: Label, box: Box): PlacedLabel {
+    this.fixed = withSolid(this.fixed, box);
+    return { text: label.text, rows: label.rows, box };
   }
 
-  /** DNS stands in the gutter, above the pod that asks. A bridge stands at the top of its machine. */
-  placePart(part: CallPart): Box {
-    const { gutter } = this.plan;
-    const near = this.ends.get(part.near);
-    const area = (part.type === 'bridge' ? near?.machine?.headroom : undefined) ?? gutter;
-    const hasDetail = part.detail !== undefined && area.height >= PART_PX.heightWithDetail + PART_PX.leastMargins;
-    const wordsWidth = Math.max(textWidth(part.title, FONT_PX.name) + PART_PX.icon, hasDetail ? textWidth(part.detail) : 0);
-    const width = Math.min(area.width, Math.ceil(wordsWidth) + 2 * PART_PX.padding);
-    const height = hasDetail ? PART_PX.heightWithDetail : clamp(area.height - 2 * PART_PX.margin, PART_PX.leastHeight, PART_PX.height);
+  private takeBest(forms: readonly Label[], placeOf: (label: Label) => Candidate | undefined): PlacedLabel | undefined {
+    let best: (Candidate & { readonly label: Label }) | undefined;
 
-    const nearBox = near?.box ?? area;
-    const above = part.type === 'dns' ? nearBox.x : middleOf(nearBox).x - width / 2;
-    const wantedX = clamp(near?.isCovered ? rightOf(nearBox) + TIP_PX - width / 2 : above, area.x, area.x + area.width - width);
-    const top = area.y + Math.min(PART_PX.top, (area.height - height) / (part.type === 'dns' ? 2 : 4));
-    const candidates: Candidate[] = [];
-    for (let x = wantedX % PART_PX.step; x + width <= area.x + area.width; x += PART_PX.step)
-      for (const y of [top, area.y + 3])
-        if (x >= area.x) candidates.push({ box: { x, y, width, height }, cost: Math.abs(x - wantedX) / 2 });
+    for (const [index, label] of forms.entries()) {
+      const formCost = index * LESSER_FORM_COST_PX;
+      if (best && formCost >= best.cost) break;
 
-    const wanted = { x: wantedX, y: top, width, height };
-    const free = bestPlace(candidates, this.obstacles) ?? placeNear(wanted, { width, height }, this.obstacles);
-    if (!free) this.flaws += FLAWS.obstructed;
-
-    const box = free ?? wanted;
-    this.ends.set(part.id, { type: 'other', box, sides: ALL_SIDES, x: middleOf(box).x });
-    this.occupy(box);
-    return box;
-  }
-
-  /** Returns the spot at which a call ends that found no way: on the cluster's wall, or a little above its client. */
-  private deadEnd({ type, box, machine }: End): End {
-    const { x, y } = middleOf(box);
-    if (type === 'outside') return { type: 'other', box: { x: this.plan.wallX, y: y - 1, width: 0, height: 2 }, sides: ['left'] };
-
-    const floor = machine ? Math.min(box.y, bottomOf(machine.headroom)) : box.y;
-    const spot = { x: x - TIP_PX, y: Math.max(this.plan.gutter.y + TIP_PX, floor - FALSE_START_PX), width: 2 * TIP_PX, height: 0 };
-    return { type: 'other', box: spot, sides: ['bottom'] };
-  }
-
-  private route(start: End, end: End, isForced = false): readonly Point[] {
-    // Between two bars, a leg takes the place of its rule's connection. One that returns to its start leaves and arrives side by side.
-    const x = start.type === 'bar' && end.type === 'bar' ? ruleX(start.box, end.box) : end.type === 'door' ? end.box.x : end.x;
-    const isLoop = start.box.x === end.box.x && start.box.y === end.box.y;
-    const half = (box: Box, index: number): Box => ({ ...box, x: box.x + (index * box.width) / 2, width: box.width / 2 });
-    const [from, to] = isLoop ? [start, end].map((each, index) => ({ box: half(each.box, index), sides: each.sides })) : [];
-    return routeLine(from ?? start, to ?? { ...end, x }, this.obstacles, isForced);
-  }
-
-  /** A pod that is hemmed in by others is met at the top of its machine. */
-  private lineOf(leg: CallLeg): readonly Point[] {
-    const start = this.ends.get(leg.from);
-    if (!start) return [];
-
-    const end = this.ends.get(leg.to ?? '') ?? this.deadEnd(start);
-    const direct = this.route(start, end);
-    if (direct.length > 0) return direct;
-
-    const choicesOf = (each: End): readonly End[] =>
-      each.machine ? [each, { type: 'other', box: topEdge(each.machine.box), sides: ['top'], x: each.x }] : [each];
-    const pairs = choicesOf(start).flatMap((from) => choicesOf(end).map((to) => [from, to] as const));
-    for (const [from, to] of pairs.slice(1)) {
-      const line = this.route(from, to);
-      if (line.length === 0) continue;
-
-      this.flaws += FLAWS.endsAtMachine;
-      return line;
+      const place = placeOf(label);
+      if (place && (!best || place.cost + formCost < best.cost)) best = { label, box: place.box, cost: place.cost + formCost };
     }
-    this.flaws += FLAWS.obstructed;
-    return this.route(start, end, true);
+    return best && this.take(best.label, best.box);
   }
 
-  /** Returns how far a call got along the line of its last leg. */
-  private reach({ stoppedAt }: CallLeg, points: readonly Point[]): number {
-    const total = lineLength(points);
-    if (stoppedAt === 'clientPolicy') return Math.min(total, LEAVING_PX);
-    if (stoppedAt === 'serverPolicy') return total - POLICY_WALL_PX;
-    if (stoppedAt !== 'wall') return total;
-
-    const inside = points.findIndex(({ x }) => x >= this.plan.wallX);
-    const before = points[inside - 1];
-    return before ? lineLength(points.slice(0, inside)) + this.plan.wallX - before.x : total;
+  beside(forms: readonly Label[], line: Line, share: number): PlacedLabel | undefined {
+    const { obstacles } = this;
+    return this.takeBest(forms, (label) => placeBeside(line, share, label, obstacles));
   }
 
-  /** Places the first of the texts that has room beside a line. */
-  private placeLabel(texts: readonly string[], sizeOf: (text: string) => Size, at: LabelAt): PlacedLabel | undefined {
-    const obstacles = this.obstaclesBefore(at.laterLegs);
-    for (const text of texts) {
-      const box = placeBeside(at.points, at.share, sizeOf(text), obstacles);
-      if (box) {
-        this.occupy(box);
-        return { text, box };
+  /** A leg's label sits on its line if it can, where it is not taken for that of another leg. */
+  ofLeg(forms: readonly Label[], index: number): PlacedLabel | undefined {
+    const line = this.lines[index] ?? [];
+    const [all, others] = [this.obstacles, this.lines.toSpliced(index, 1).reduce(withArrow, this.fixed)];
+
+    const worded = this.takeBest(forms, (label) => {
+      const [on, beside] = [placeOn(line, LEG_SHARE, label, others), placeBeside(line, LEG_SHARE, label, all)];
+      const aside = beside && { ...beside, cost: beside.cost + BESIDE_COST_PX };
+      return on && aside && aside.cost < on.cost ? aside : (on ?? aside);
+    });
+    if (worded) return worded;
+
+    // A number alone fits between two shapes that are side by side.
+    const middle = splitLine(line, (lineLength(line) - NUMBER_ONLY.width / 2) / 2)[0].at(-1);
+    const box = placeOn(line, LEG_SHARE, NUMBER_ONLY, others)?.box ?? (middle && squareAround(middle, NUMBER_ONLY.width));
+    return box && this.take(NUMBER_ONLY, box);
+  }
+
+  /** The outcome is never left out. Without room beside its line it moves away, and at last it covers something. */
+  outcome(text: string, line: Line): PlacedLabel | undefined {
+    const forms = labelsOf(text);
+    const end: Point = line.at(-1) ?? this.obstacles.bounds;
+    const beside = this.beside(forms, line, 1);
+    if (beside) return beside;
+
+    for (const obstacles of [this.obstacles, { ...this.obstacles, solids: [], arrows: [] }]) {
+      for (const label of forms) {
+        const place = placeNear(squareAround(end, 0), label, obstacles);
+        if (place) return this.take(label, place.box);
       }
     }
     return undefined;
   }
-
-  /** The outcome is never left out. Without room beside its line it takes two lines, then it moves away, and then it is shortened. */
-  private placeOutcome(text: string, points: readonly Point[]): PlacedLabel {
-    const { gutter } = this.plan;
-    const size = arrowLabelSize(text);
-    const wrapped = { width: Math.ceil(size.width * WRAPPED.widthShare), height: WRAPPED.height };
-    for (const each of size.width > WRAPPED.fromWidth ? [size, wrapped] : [size]) {
-      const beside = this.placeLabel([text], () => each, { points, share: 1, laterLegs: [] });
-      if (beside) return beside;
-    }
-
-    let box: Box | undefined;
-    for (let width = Math.min(size.width, gutter.width); !box && width > NUMBER_ONLY.width; width = Math.floor(width * 0.75))
-      box = placeNear(points.at(-1) ?? gutter, { ...size, width }, this.obstacles);
-    box ??= { ...gutter, ...size, width: Math.min(size.width, gutter.width) };
-    this.occupy(box);
-    return { text, box };
-  }
-
-  placeLine(leg: CallLeg): PlacedLine {
-    const line = this.lineOf(leg);
-    const [points, untaken] = splitLine(line, this.reach(leg, line));
-    const tip = leg === this.plan.legs.at(-1) ? points.slice(-1).map((point) => around(point, TIP_PX / 2)) : [];
-    this.obstacles = { ...this.obstacles, arrows: [...this.obstacles.arrows, ...piecesOf(line), ...tip] };
-    return { leg, points, untaken };
-  }
-
-  /** @param laterLegs the legs that have no line yet */
-  placeLabels(line: PlacedLine, laterLegs: readonly CallLeg[]): PlacedLeg & Pick<CallLayout, 'outcome'> {
-    const { hasWords, outcome: outcomeText, legs } = this.plan;
-    const { leg, points, untaken } = line;
-    const isLast = leg === legs.at(-1);
-    const outcome = isLast ? this.placeOutcome(outcomeText ?? leg.words[0] ?? '', points) : undefined;
-    if (!hasWords || (isLast && outcomeText === undefined)) return { ...line, outcome, label: undefined, policy: undefined };
-
-    const policySize = (text: string): Size => ({ ...arrowLabelSize(text), width: arrowLabelSize(text).width + POLICY_ICON_PX });
-    const policy = this.placeLabel(leg.policy ? [leg.policy.text] : [], policySize, { points, share: 1, laterLegs });
-
-    const labelSize = (text: string): Size => (text === '' ? NUMBER_ONLY : arrowLabelSize(text, true));
-    const beside = leg.stoppedAt === 'clientPolicy' ? [...points, ...untaken] : points;
-    const label = this.placeLabel([...leg.words, ''], labelSize, { points: beside, share: leg.to === DNS ? 0.8 : 0.4, laterLegs });
-    return { ...line, outcome, label, policy };
-  }
 }
 
-type Attempt = CallLayout & { readonly flaws: number };
+/** Places the outcome first, then the verdicts of policies, and then the words of the legs. */
+function placeLabels(plan: Plan): Omit<CallLayout, 'bridges'> {
+  const { lines, hasWords } = plan;
+  const placer = new LabelPlacer(plan);
+  const last = lines.at(-1);
+  const outcome = last && placer.outcome(plan.outcome ?? last.leg.words[0] ?? '', last.points);
 
-/** Gives each leg its labels before the next leg is drawn, which then goes around them. */
-function layOutInTurn(plan: Plan): Attempt {
-  const placer = new CallPlacer(plan);
-  const parts = plan.parts.map((part) => ({ part, box: placer.placePart(part) }));
-  const legs = plan.legs.map((leg, index) => placer.placeLabels(placer.placeLine(leg), plan.legs.slice(index + 1)));
-  return { parts, legs, outcome: legs.at(-1)?.outcome, flaws: placer.flaws };
-}
+  const policies = lines.map(({ leg, points }) =>
+    hasWords && leg.policy ? placer.beside(labelsOf(leg.policy.text, PREFIX_PX.policy), points, 1) : undefined,
+  );
+  const legs = lines.map((line, index): PlacedLeg => {
+    const forms = line.leg.words.flatMap((text) => labelsOf(text, PREFIX_PX.number));
 
-/** Draws the lines first, and leaves the rest of the room to the parts and the labels, the outcome before the others. */
-function layOutLinesFirst(plan: Plan): Attempt {
-  const placer = new CallPlacer(plan);
-  const needsPart = ({ from, to }: CallLeg): boolean => plan.parts.some(({ id }) => id === from || id === to);
-  const early = plan.legs.map((leg) => (needsPart(leg) ? undefined : placer.placeLine(leg)));
-  const parts = plan.parts.map((part) => ({ part, box: placer.placePart(part) }));
-  const lines = plan.legs.map((leg, index) => early[index] ?? placer.placeLine(leg));
-
-  const fromLast = lines.toReversed().map((line) => placer.placeLabels(line, []));
-  return { parts, legs: fromLast.toReversed(), outcome: fromLast[0]?.outcome, flaws: placer.flaws };
-}
-
-function layOutPlan(plan: Plan): CallLayout {
-  const inTurn = layOutInTurn(plan);
-  if (inTurn.flaws === 0) return inTurn;
-
-  const linesFirst = layOutLinesFirst(plan);
-  return linesFirst.flaws < inTurn.flaws ? linesFirst : inTurn;
+    // After a lookup alone, the words of its only leg are the outcome.
+    const isNumbered = hasWords && (line !== last || plan.outcome !== undefined);
+    const label = isNumbered ? placer.ofLeg(forms, index) : undefined;
+    return { ...line, label, policy: policies[index] };
+  });
+  return { legs, outcome };
 }
 
 /** The picture is laid out many times a second, and its call seldom changes. */
-const layOutOnce = memoize((plan: string) => layOutPlan(JSON.parse(plan) as Plan), 8);
+const placeLabelsOnce = memoize((plan: string) => placeLabels(JSON.parse(plan) as Plan), 8);
 
-export function layOutCall({ request, ...call }: Call, layout: ClusterLayout, paths: Paths, obstacles: Obstacles): CallLayout {
-  const ids = call.legs.flatMap(({ from, to = '' }) => [from, to]);
-  const ends = Object.fromEntries(ids.map((id) => [id, endOf(id, layout, paths)]));
-  const plan: Plan = { ...call, ends, obstacles, gutter: layout.gutter, wallX: layout.wall?.x ?? 0, hasWords: !request.isOutdated };
-  return layOutOnce(JSON.stringify(plan));
+export function layOutCall(
+  { request, legs, bridges, outcome }: Call,
+  layout: ClusterLayout,
+  router: Router,
+  obstacles: Obstacles,
+): CallLayout {
+  const placedBridges = bridges.flatMap((bridge) => {
+    const box = router.placeOf(bridge.id)?.box;
+    return box ? { ...bridge, box } : [];
+  });
+
+  const lines = legs.map((leg) => lineOf(leg, layout, router));
+  const withBridges = placedBridges.reduce((all, { box }) => withSolid(all, box), obstacles);
+  const plan: Plan = { lines, outcome, hasWords: !request.isOutdated, obstacles: withBridges };
+  return { ...placeLabelsOnce(JSON.stringify(plan)), bridges: placedBridges };
 }

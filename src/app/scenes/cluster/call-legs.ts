@@ -1,25 +1,13 @@
 // Tells the last request as the legs of a call: which parts each one joins, and what is written beside it.
 //
-// The picture simplifies in three ways. DNS is drawn above the pod that asks, because the places of CoreDNS's pods say nothing about the
-// answer. A request through an Ingress passes the controller's bar, and does not go down to the machine of the controller's pod. A load
-// balancer is drawn through the node port of the node that it chose, although the simulated packet keeps its address.
+// The picture simplifies in two ways. DNS has one place above the machines, because the places of CoreDNS's pods say nothing about the
+// answer. A load balancer is drawn through the node port of the node that it chose, although the simulated packet keeps its address.
 import type { Arrival, ClusterRequest, NameLookup, RequestFailure, RequestStop } from '#protocol/cluster.ts';
-import { ruleText } from './bar-words.ts';
-import { CLIENT, drawnStops } from './entrances.ts';
-import type { Paths } from './paths.ts';
+import { ruleText } from './entrance-words.ts';
+import { CLIENT, DNS, LOOKUP_FAILURES, drawnStops } from './entrances.ts';
+import { type Router, bridgeId } from './router.ts';
 import type { ClusterScene } from './scene.ts';
 import type { ClusterText } from './tile-words.ts';
-
-/** A part that is drawn only while a call passes it. */
-export interface CallPart {
-  readonly id: string;
-  readonly type: 'dns' | 'bridge';
-  readonly title: string;
-  readonly detail?: string | undefined;
-  /** The id of the part near which it stands. A bridge stands inside that part's machine. */
-  readonly near: string;
-  readonly isSilent?: boolean;
-}
 
 export interface CallLeg {
   readonly from: string;
@@ -37,7 +25,10 @@ export interface CallLeg {
 export interface Call {
   readonly request: ClusterRequest;
   readonly legs: readonly CallLeg[];
-  readonly parts: readonly CallPart[];
+  /** The nodes' bridges, which are drawn only while a call passes them. */
+  readonly bridges: readonly { readonly id: string; readonly title: string }[];
+  /** Set if the call has asked DNS. */
+  readonly dns: { readonly isSilent: boolean } | undefined;
   /** The call's outcome. Undefined after a lookup alone, whose leg has the answer. */
   readonly outcome: string | undefined;
 }
@@ -51,7 +42,6 @@ interface CallWords {
 
 type Stop = RequestStop & { readonly id: string };
 
-export const DNS = 'dns';
 const LISTED_ADDRESSES_MAX = 2;
 const STOPPED_AT: Partial<Record<RequestFailure['code'], CallLeg['stoppedAt']>> = {
   dnsBlocked: 'clientPolicy',
@@ -59,7 +49,6 @@ const STOPPED_AT: Partial<Record<RequestFailure['code'], CallLeg['stoppedAt']>> 
   ingressDenied: 'serverPolicy',
   internal: 'wall',
 };
-const LOOKUP_FAILURES: ReadonlySet<string> = new Set(['dnsUnknown', 'dnsAliasUnknown', 'dnsBlocked', 'dnsSilent']);
 
 export function outcomeText({ result, failure, status }: ClusterRequest, { t, failureText, showsCauses }: CallWords): string {
   if (result === 'pending') return `… ${t('request.pending')}`;
@@ -69,14 +58,16 @@ export function outcomeText({ result, failure, status }: ClusterRequest, { t, fa
   return `✕ ${reason.filter(Boolean).join(': ')}`;
 }
 
-function lookupWords({ host, addresses, aliasOf }: NameLookup, t: ClusterText): readonly string[] {
+/** @param fullName the name that was looked up, if that is to be written too */
+function lookupWords({ host, addresses, aliasOf }: NameLookup, fullName: string | undefined, t: ClusterText): readonly string[] {
   const count = t('call.addresses', { count: addresses.length });
   const answers = [
     aliasOf !== undefined && t('call.alias', { name: aliasOf }),
     addresses.length > 0 && addresses.length <= LISTED_ADDRESSES_MAX && addresses.join(', '),
     addresses.length > 1 && count,
   ].filter((answer) => answer !== false);
-  return [...answers.map((answer) => `${host}? ${answer}`), ...answers, `${host}?`];
+  const questions = [...(fullName === undefined ? [] : [`${fullName}?`]), `${host}?`];
+  return [...questions.flatMap((question) => answers.map((answer) => `${question} ${answer}`)), ...answers, ...questions];
 }
 
 /** Writes the name that was asked for in full. If the lookup is all that happened, it says where the ending came from. */
@@ -114,13 +105,11 @@ function policyOf({ policy }: Arrival, { t, showsCauses }: CallWords): CallLeg['
 }
 
 /** Divides a pod's direct call into the legs through the pod network: to its node's bridge, to the other node's, and to the server. */
-function transitLegs(leg: CallLeg, transit: NonNullable<Arrival['transit']>, t: ClusterText): Pick<Call, 'legs' | 'parts'> {
+function transitLegs(leg: CallLeg, transit: NonNullable<Arrival['transit']>, t: ClusterText): Pick<Call, 'legs' | 'bridges'> {
   const { nodes, hasBridge, source, seenSource, destination, tunnel } = transit;
   const title = t(hasBridge ? 'call.bridge' : 'call.routes');
-  const parts = nodes.map((node, index): CallPart => {
-    return { id: `bridges/${node}`, type: 'bridge', title, near: index === 0 ? leg.from : (leg.to ?? leg.from) };
-  });
-  const [first = '', second] = parts.map(({ id }) => id);
+  const bridges = nodes.map((node) => ({ id: bridgeId(node), title }));
+  const [first = '', second] = bridges.map(({ id }) => id);
 
   const betweenNodes = tunnel ? [t('call.tunnel', tunnel), t('call.tunnelOnly', tunnel)] : [t('call.routed')];
   const arrives = t(seenSource === source ? 'call.source' : 'call.sourceNat', { address: seenSource });
@@ -129,24 +118,29 @@ function transitLegs(leg: CallLeg, transit: NonNullable<Arrival['transit']>, t: 
     ...(second === undefined ? [] : [{ from: first, to: second, words: betweenNodes, isTunnel: tunnel !== undefined }]),
     { ...leg, from: second ?? first, words: second === undefined && seenSource === source ? [] : [arrives] },
   ];
-  return { legs, parts };
+  return { legs, bridges };
 }
 
 /** Returns the legs between the stops of a route. */
-function routeLegs(stops: readonly Stop[], { layers }: ClusterScene, words: CallWords): Pick<Call, 'legs' | 'parts'> {
+function routeLegs(stops: readonly Stop[], { layers }: ClusterScene, words: CallWords): Pick<Call, 'legs' | 'bridges'> {
   const pieces = stops.slice(1).map((to, index) => {
     const from = stops[index] ?? to;
     const { arrival = {} } = to;
     const leg = { from: from.id, to: to.id, words: legWords(from, to, words.t), policy: policyOf(arrival, words) };
 
     const isThroughPodNetwork = layers.has('pod-network') && index === 0 && from.type === 'pod';
-    return isThroughPodNetwork && arrival.transit ? transitLegs(leg, arrival.transit, words.t) : { legs: [leg], parts: [] };
+    return isThroughPodNetwork && arrival.transit ? transitLegs(leg, arrival.transit, words.t) : { legs: [leg], bridges: [] };
   });
-  return { legs: pieces.flatMap(({ legs }) => legs), parts: pieces.flatMap(({ parts }) => parts) };
+  return { legs: pieces.flatMap(({ legs }) => legs), bridges: pieces.flatMap(({ bridges }) => bridges) };
 }
 
 /** Returns the legs to DNS: the client's own lookup, and one that failed for a later tier. */
-function lookupLegs(request: ClusterRequest, stops: readonly Stop[], { t, showsCauses }: CallWords): readonly (CallLeg | undefined)[] {
+function lookupLegs(
+  request: ClusterRequest,
+  stops: readonly Stop[],
+  { layers }: ClusterScene,
+  { t, showsCauses }: CallWords,
+): readonly (CallLeg | undefined)[] {
   const { lookup, failure, route, isOutdated } = request;
   const hasFailed = LOOKUP_FAILURES.has(failure?.code ?? '');
   const legFrom = (stop: Stop | undefined, words: readonly string[]): CallLeg | undefined =>
@@ -156,27 +150,28 @@ function lookupLegs(request: ClusterRequest, stops: readonly Stop[], { t, showsC
   const isAll = route.length === 1;
   const isOwnShown = lookup !== undefined && (isAll ? showsCauses || !hasFailed : !isOutdated);
   const isLaterShown = hasFailed && !isAll && showsCauses;
+  const fullName = lookup && layers.has('namespaces') ? fullNameText(lookup, isAll && !failure, t) : undefined;
   return [
-    isOwnShown ? legFrom(stops[0], lookupWords(lookup, t)) : undefined,
+    isOwnShown ? legFrom(stops[0], lookupWords(lookup, fullName, t)) : undefined,
     isLaterShown ? legFrom(stops.at(-1), [`${failure?.params['host']}?`]) : undefined,
   ];
 }
 
 /** Returns undefined if the picture has no call to draw between its parts. */
-export function callOf(scene: ClusterScene, paths: Paths, words: CallWords): Call | undefined {
+export function callOf(scene: ClusterScene, router: Router, words: CallWords): Call | undefined {
   const { request, layers } = scene;
   if (!request || (request.loopback && (scene.opened || request.isOutdated))) return undefined;
 
-  const { lookup, failure, result, isOutdated } = request;
+  const { failure, result, isOutdated } = request;
   // A port without a door, such as a closed one, is drawn as its machine.
   const all = drawnStops(request.route, CLIENT, scene).map((stop) =>
-    stop.type === 'nodePort' && !paths.placeOf(stop.id) ? { ...stop, id: `nodes//${stop.node}` } : stop,
+    stop.type === 'nodePort' && !router.placeOf(stop.id) ? { ...stop, id: `nodes//${stop.node}` } : stop,
   );
-  const stops = all.filter(({ id }) => paths.placeOf(id));
+  const stops = all.filter(({ id }) => router.placeOf(id));
   // A call that has lost its ends, such as to a pod that is gone, would tell something else.
   if (!stops[0] || (isOutdated && stops.length < all.length)) return undefined;
 
-  const [own, later] = stops[0] === all[0] ? lookupLegs(request, stops, words) : [];
+  const [own, later] = stops[0] === all[0] ? lookupLegs(request, stops, scene, words) : [];
   const onward = routeLegs(stops, scene, words);
   const endsAtDns = own !== undefined && onward.legs.length === 0 && (!failure || LOOKUP_FAILURES.has(failure.code));
   const isStuck = !endsAtDns && !later && (onward.legs.length === 0 || failure?.code === 'egressDenied');
@@ -188,13 +183,9 @@ export function callOf(scene: ClusterScene, paths: Paths, words: CallWords): Cal
   const dropped = node !== undefined && ({ policy: { text: words.t('call.policy.dropped', { node }), tone: 'bad' } } as const);
   const legs = found.map((leg) => (leg === found.at(-1) ? { ...leg, stoppedAt, ...dropped } : leg));
 
-  const asker = own ?? later;
-  const detail = own && lookup && layers.has('namespaces') ? fullNameText(lookup, endsAtDns && !failure, words.t) : undefined;
-  const dns: readonly CallPart[] = asker
-    ? [{ id: DNS, type: 'dns', title: 'DNS', detail, near: asker.from, isSilent: failure?.code === 'dnsSilent' }]
-    : [];
+  const dns = (own ?? later) && { isSilent: failure?.code === 'dnsSilent' };
   const ending = outcomeText(request, words);
   const current = endsAtDns && result === 'answered' ? undefined : ending;
   const outcome = isOutdated ? `${words.t('request.earlier')}: ${request.address} ${ending}` : current;
-  return { request, legs, parts: [...dns, ...onward.parts], outcome };
+  return { request, legs, bridges: onward.bridges, dns, outcome };
 }

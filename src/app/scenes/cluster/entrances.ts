@@ -3,9 +3,12 @@ import type { ClusterAnswer, ClusterRequest, ClusterTraffic, RequestStop } from 
 import { containerId } from './tiles.ts';
 
 export const CLIENT = 'client';
+export const DNS = 'dns';
+/** The one place of the Services that have none of their own. */
+export const FOLDED_SERVICES = 'folded';
 
-/** A thing outside the cluster. `bar` is the key of the Service or the router that it belongs to. */
-export type Outsider = { readonly id: string; readonly bar: string | undefined } & (
+/** A thing outside the cluster. `entrance` is the key of the Service or the router that it belongs to. */
+export type Outsider = { readonly id: string; readonly entrance: string | undefined } & (
   | { readonly type: 'client'; readonly client: ClusterRequest['client'] | undefined }
   | { readonly type: 'visitors'; readonly traffic: ClusterTraffic }
   | { readonly type: 'balancer'; readonly address: string }
@@ -24,6 +27,13 @@ export interface Door {
 }
 
 const EXTERNAL_HOSTS_MAX = 3;
+export const LOOKUP_FAILURES: ReadonlySet<string> = new Set(['dnsUnknown', 'dnsAliasUnknown', 'dnsBlocked', 'dnsSilent']);
+
+/** Whether a request has asked DNS. Of an earlier request, the lookup counts only if nothing followed it. */
+export function asksDns({ lookup, failure, route, isOutdated, loopback }: ClusterRequest): boolean {
+  const hasOwnLookup = lookup !== undefined && (route.length === 1 || !isOutdated);
+  return !loopback && (hasOwnLookup || LOOKUP_FAILURES.has(failure?.code ?? ''));
+}
 
 export const doorId = (node: string, port: number): string => `ports/${node}/${port}`;
 export const visitorsId = (target: string): string => `visitors/${target}`;
@@ -60,8 +70,12 @@ export function drawnStops(
   { routers, outsiders }: Pick<ClusterAnswer, 'routers'> & { readonly outsiders: readonly Outsider[] },
 ): readonly (RequestStop & { readonly id: string })[] {
   return route.flatMap((stop, index) => {
-    // A router's bar holds its controller's pod, so the way need not go down to that pod's machine and back.
-    if (stop.type === 'pod' && index > 0 && route[index + 1]?.type === 'router') return [];
+    // A router is only the rules that the proxy's pod applies, so the request goes on from that pod.
+    const isApplied = stop.type === 'router' && route.slice(1, index).some(({ type }) => type === 'pod');
+    if (isApplied) return [];
+
+    const asked = stop.type === 'pod' && route[index + 1]?.type === 'router' ? route[index + 1]?.arrival?.asked : undefined;
+    if (asked !== undefined) return { ...stop, id: stopId(stop, client), arrival: { ...stop.arrival, asked } };
 
     const { address } = (stop.type === 'balancer' && routers.find(({ key }) => key === stop.of)) || {};
     const shared = outsiders.find((each) => each.type === 'balancer' && each.address === address);
@@ -71,13 +85,17 @@ export function drawnStops(
 
 type Shown = Pick<ClusterAnswer, 'services' | 'routers' | 'containers' | 'request' | 'traffic'>;
 
-/** A LoadBalancer Service has node ports too. They get doors once a request has passed one, or with `showsPorts`. */
-export function doorsOf({ services, routers, containers, request }: Shown, showsPorts: boolean): readonly Door[] {
+/**
+ * A NodePort Service has doors. The node ports of a LoadBalancer Service, and those that visitors keep coming through, get doors only once
+ * a single request has passed one, or with `showsPorts`. Visitors' lines through every door would hide those to the pods.
+ */
+export function doorsOf({ services, routers, containers, request, traffic }: Shown, showsPorts: boolean): readonly Door[] {
   const [, entered, next] = request?.route ?? [];
   const ofServices = services.flatMap(({ key, type, ports, workload }) =>
     ports.flatMap(({ nodePort }): Door[] => {
       const isCalled = request?.route.some((stop) => stop.type === 'nodePort' && stop.port === nodePort) === true;
-      return nodePort !== undefined && (type === 'NodePort' || isCalled || showsPorts)
+      const isVisited = traffic.some(({ target }) => target === key);
+      return nodePort !== undefined && ((type === 'NodePort' && !isVisited) || isCalled || showsPorts)
         ? [{ port: nodePort, node: undefined, target: key, workload }]
         : [];
     }),
@@ -102,8 +120,8 @@ export function doorsOf({ services, routers, containers, request }: Shown, shows
 
 function externalHosts({ services, request }: Shown): readonly Outsider[] {
   const hosts = new Map<string, Outsider>();
-  const add = (host: string, bar: string | undefined, isAlias: boolean): void => {
-    if (!hosts.get(host)?.bar) hosts.set(host, { type: 'external', id: externalId(host), bar, host, isAlias });
+  const add = (host: string, entrance: string | undefined, isAlias: boolean): void => {
+    if (!hosts.get(host)?.entrance) hosts.set(host, { type: 'external', id: externalId(host), entrance, host, isAlias });
   };
 
   for (const stop of request?.route ?? []) if (stop.type === 'external') add(stop.host, undefined, false);
@@ -115,7 +133,7 @@ function externalHosts({ services, request }: Shown): readonly Outsider[] {
 export function outsidersOf(shown: Shown, doors: readonly Door[]): readonly Outsider[] {
   const { services, routers, request, traffic } = shown;
   const visitors = traffic.flatMap((each): Outsider[] =>
-    each.target === undefined ? [] : [{ type: 'visitors', id: visitorsId(each.target), bar: each.target, traffic: each }],
+    each.target === undefined ? [] : [{ type: 'visitors', id: visitorsId(each.target), entrance: each.target, traffic: each }],
   );
   const balanced = [
     ...routers.flatMap(({ key, address, hasBalancer }) => (hasBalancer ? { key, address } : [])),
@@ -124,11 +142,11 @@ export function outsidersOf(shown: Shown, doors: readonly Door[]): readonly Outs
   // The Ingresses of one controller share its load balancer.
   const balancers = balanced
     .filter(({ address }, index) => address === '' || balanced.findIndex((each) => each.address === address) === index)
-    .map(({ key, address }): Outsider => ({ type: 'balancer', id: balancerId(key), bar: key, address }));
+    .map(({ key, address }): Outsider => ({ type: 'balancer', id: balancerId(key), entrance: key, address }));
 
   const client = request?.route[0]?.type === 'outside' ? request.client : undefined;
   const hasEntrance = doors.length > 0 || balancers.length > 0 || routers.length > 0;
   const isClientShown = client !== undefined || (hasEntrance && visitors.length === 0);
-  const clients: readonly Outsider[] = isClientShown ? [{ type: 'client', id: CLIENT, bar: undefined, client }] : [];
+  const clients: readonly Outsider[] = isClientShown ? [{ type: 'client', id: CLIENT, entrance: undefined, client }] : [];
   return [...clients, ...visitors, ...balancers, ...externalHosts(shown)];
 }

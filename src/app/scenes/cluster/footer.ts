@@ -13,17 +13,13 @@ export interface Flag {
 }
 
 /** @param hasStateOnPlate the plate is wide enough to name the machine's state */
-export function flagsOf(
-  { node, state, address, podRange, type }: Machine,
-  { layers }: ClusterScene,
-  hasStateOnPlate: boolean,
-): readonly Flag[] {
+export function flagsOf({ node, state, address, podRange }: Machine, { layers }: ClusterScene, hasStateOnPlate: boolean): readonly Flag[] {
   const flags = (kind: Flag['type'], texts: readonly string[] = []): readonly Flag[] => texts.map((text) => ({ type: kind, text }));
   // Kubernetes' own taints repeat the state.
   const taints = drawnTaints(node).filter((taint) => !taint.startsWith('node.kubernetes.io/'));
 
   return [
-    ...flags('state', state !== 'ready' && type !== 'waiting' && !hasStateOnPlate ? [state] : []),
+    ...flags('state', state !== 'ready' && !hasStateOnPlate ? [state] : []),
     ...flags('stopped', node?.up ? node.stopped : []),
     ...flags('taint', taints),
     ...flags('label', layers.has('labels') ? node?.labels : []),
@@ -42,8 +38,8 @@ export function amountText(resource: Resource, amount: number): string {
 }
 
 /** Returns the first pod that waits because no node has enough of a resource. */
-export function podShortOf(resource: Resource, { machines }: ClusterScene): PodSummary | undefined {
-  for (const tile of machines.find(({ type }) => type === 'waiting')?.tiles ?? []) {
+export function podShortOf(resource: Resource, { waiting }: ClusterScene): PodSummary | undefined {
+  for (const tile of waiting) {
     const { queued } = detailsOf(tile) ?? {};
     const isShort = queued?.type === 'nominated' || (queued?.type === 'rejected' && queued.resources.includes(resource));
     const [pod] = podsOf(tile);

@@ -2,27 +2,36 @@
 
 /** A count of something that is either there or not is 1 or 0. */
 const NO_COUNTS = {
-  workloads: 0,
-  arriving: 0,
+  /** The control plane has its full width. Otherwise it is a post. */
+  controlPlane: 0,
+  /** The height of the workloads' cards with all their words, in px. */
+  workloadsPx: 0,
+  waiting: 0,
+
+  // Above the machines
+  hosts: 0,
+  clients: 0,
+  balancers: 0,
   routers: 0,
   services: 0,
-  foldedServices: 0,
-  outside: 0,
-  doors: 0,
-  /** The words in the gutter. */
-  note: 0,
-  controlPlanes: 0,
+  /** The most texts above a Service or beside a router. */
+  facts: 0,
+  dns: 0,
+  /** A request is drawn with its labels. */
+  call: 0,
+
+  // The machines
   nodes: 0,
-  waiting: 0,
-  waitingSlots: 0,
-  zones: 0,
+  doors: 0,
+  bridges: 0,
   /** The slots of the fullest node, and those of its fullest band. */
   slots: 0,
   bandSlots: 0,
-  /** The lines of a healthy pod below its name, and the letters of the longest name. */
+  bands: 0,
+  /** The rows of a healthy pod's words below its name, and the letters of the longest name. */
   lines: 0,
   letters: 0,
-  /** The levels in a pod that are drawn with their words. */
+  /** The levels of a pod that are drawn with their words. */
   levels: 0,
   /** The flags of a machine, without and with its state. */
   flags: 0,
@@ -30,11 +39,13 @@ const NO_COUNTS = {
   requestBars: 0,
   /** The tiles on the machine of the opened pod. */
   besideOpened: 0,
-  shelves: 0,
-  /** The disks are high enough for their files. */
-  diskFiles: 0,
-  /** A disk is drawn as its claim and its volume. */
-  claims: 0,
+
+  // Below the machines
+  etcd: 0,
+  access: 0,
+  policies: 0,
+  settings: 0,
+  disks: 0,
 };
 
 type Counts = Readonly<typeof NO_COUNTS>;
@@ -42,6 +53,8 @@ type Counts = Readonly<typeof NO_COUNTS>;
 export interface Footprint extends Counts {
   /** The names of the nodes on which a pod is opened. */
   readonly openNodes: readonly string[];
+  /** The slots of each machine, by its id. */
+  readonly slotsOn: Readonly<Record<string, number>>;
 }
 
 const COUNT_NAMES = Object.keys(NO_COUNTS) as readonly (keyof Counts)[];
@@ -50,5 +63,10 @@ const COUNT_NAMES = Object.keys(NO_COUNTS) as readonly (keyof Counts)[];
 export function mergeFootprints(footprints: readonly Partial<Footprint>[]): Footprint {
   const counts = { ...NO_COUNTS };
   for (const name of COUNT_NAMES) counts[name] = Math.max(0, ...footprints.map((each) => each[name] ?? 0));
-  return { ...counts, openNodes: [...new Set(footprints.flatMap(({ openNodes = [] }) => openNodes))] };
+
+  const slotsOn: Record<string, number> = {};
+  for (const [id, slots] of footprints.flatMap((each) => Object.entries(each.slotsOn ?? {})))
+    slotsOn[id] = Math.max(slotsOn[id] ?? 0, slots);
+
+  return { ...counts, slotsOn, openNodes: [...new Set(footprints.flatMap(({ openNodes = [] }) => openNodes))] };
 }

@@ -1,111 +1,201 @@
-// Finds a free place for a label beside its line.
+// Finds a free place for a label, beside its line or near what it is about.
 import type { Box, Point } from '../diagram/curve.ts';
-import type { Size } from './grid.ts';
-import { type Obstacles, bordersOf, gapsBetween } from './line-routing.ts';
+import { FONT_PX } from '../diagram/type-scale.ts';
+import { type Size, contains, distanceBetween, grown, overlaps } from './boxes.ts';
+import type { PlacedRecord } from './control-plane-layout.ts';
+import { wordsWidth } from './fit-words.ts';
+import type { ClusterLayout } from './layout.ts';
+import { levelsOf } from './levels.ts';
+import { type Line, lineLength, piecesOf, splitLine } from './lines.ts';
+import type { PlacedTile } from './machine-layout.ts';
+import type { ClusterScene } from './scene.ts';
+import { usedBox } from './tile-layout.ts';
+import { type ClusterText, recordWords, tileWords } from './tile-words.ts';
+import type { Wire } from './wires.ts';
+
+export interface Obstacles {
+  /** A label never covers these: shapes, their words, and other labels. */
+  readonly solids: readonly Box[];
+  /** The pieces of the arrows, which it never covers either. */
+  readonly arrows: readonly Box[];
+  /** The pieces of the permanent lines, which it covers only if it must. */
+  readonly wires: readonly Box[];
+  readonly bounds: Box;
+}
 
 /** The space between a label and its line, and the least between a label and anything else. */
-const GAP_PX = { line: 9, solid: 2, arrow: 6 };
-const STEP_PX = 6;
+const GAP_PX = { line: 7, solid: 2, arrow: 4 };
+const STEP_PX = 7;
+const SEARCH_REACHES_PX = [35, 140, Infinity];
+/** This much of each end of a line stays free of its own label. */
+const END_PX = 14;
+/** Covering a permanent line costs as much as being this far from the wanted place. */
+const WIRE_COST_PX = 110;
+/** A label that is further from its line than the last of these no longer reads as that line's. */
+const DETACHED = { distancesPx: [0, 12, 28], costPerPx: 4 };
 
-/** Costs are in px of distance from the wanted place. */
-const COST = { border: 70, wire: 90, detachedPerPx: 4 };
-/** A label that is further from its line than this no longer reads as that line's. */
-const DETACHED_PX = [0, 14, 32];
-
-const lengthOf = (a: Point, b: Point): number => Math.abs(a.x - b.x) + Math.abs(a.y - b.y);
-
-export const lineLength = (points: readonly Point[]): number =>
-  points.reduce((sum, point, index) => sum + lengthOf(points[index - 1] ?? point, point), 0);
-
-/** Divides a line at a distance from its start. Both parts have the point at which they meet. */
-export function splitLine(points: readonly Point[], distance: number): readonly [readonly Point[], readonly Point[]] {
-  let left = Math.max(0, distance);
-  for (const [index, to] of points.entries()) {
-    const from = points[index - 1] ?? to;
-    const length = lengthOf(from, to);
-    if (length > left) {
-      const at = { x: from.x + Math.sign(to.x - from.x) * left, y: from.y + Math.sign(to.y - from.y) * left };
-      return [
-        [...points.slice(0, index), at],
-        [at, ...points.slice(index)],
-      ];
-    }
-    left -= length;
-  }
-  return [points, []];
+interface WordedPicture {
+  readonly scene: ClusterScene;
+  readonly layout: ClusterLayout;
+  readonly t: ClusterText;
 }
 
-const isWithin = (a: Box, b: Box, gap: number): boolean =>
-  a.x < b.x + b.width + gap && b.x < a.x + a.width + gap && a.y < b.y + b.height + gap && b.y < a.y + a.height + gap;
+/** Lists what is drawn with shapes or words. */
+function solidsOf({ scene, layout, t }: WordedPicture): readonly Box[] {
+  const { machines, entrances, shelf, controlPlane } = layout;
+  const boxOf = (placed: PlacedTile): Box => usedBox(placed, tileWords(placed.tile, scene, true, t), levelsOf(placed.tile, scene).length);
 
-function isFree(box: Box, { solids, bars, arrows, bounds }: Obstacles): boolean {
-  const isInside =
-    box.x >= bounds.x &&
-    box.y >= bounds.y &&
-    box.x + box.width <= bounds.x + bounds.width &&
-    box.y + box.height <= bounds.y + bounds.height;
-  const isNearSolid = (solid: Box): boolean => isWithin(box, solid, GAP_PX.solid);
-  return isInside && !solids.some(isNearSolid) && !bars.some(isNearSolid) && !arrows.some((arrow) => isWithin(box, arrow, GAP_PX.arrow));
+  const recordBox = ({ tile, box, shape }: PlacedRecord): Box => {
+    const widths = recordWords(tileWords(tile, scene, true, t)).map(({ forms }) => wordsWidth(forms[0] ?? '', FONT_PX.name));
+    return { ...box, width: Math.min(box.width, shape.width + GAP_PX.line + Math.max(0, ...widths)) };
+  };
+
+  const { title, members, workloads, more, homes, records } = controlPlane;
+  const onMachines = machines.flatMap(({ tiles, doors, footer, inside }) => [
+    ...tiles.map(boxOf),
+    ...doors.map(({ box }) => box),
+    footer,
+    inside,
+  ]);
+  const inControlPlane = [title, members, more, records.length > 0 ? controlPlane.reason : undefined, ...records.map(recordBox)];
+
+  // The scheduler's name is short, and the rest of its row is the best place for its words.
+  const nameWidth = wordsWidth(t('stage:name.kube-scheduler'), FONT_PX.tightName);
+  const scheduler = {
+    ...homes.scheduler.box,
+    width: Math.min(homes.scheduler.box.width, homes.scheduler.figure.width + nameWidth + 2 * GAP_PX.line),
+  };
+
+  const placed = [...entrances.values(), ...shelf.items, ...workloads, homes.controllers, homes.apiServer, homes.etcd];
+  return [...onMachines, ...inControlPlane, scheduler, ...placed.map((each) => each?.box)].filter((box) => box !== undefined);
 }
 
+const knownSolids = new WeakMap<ClusterLayout, { readonly t: ClusterText; readonly solids: readonly Box[] }>();
+
+/** Measuring the words of every pod is slow, and each layout is asked for by several causes. */
+function solidsOnce(picture: WordedPicture): readonly Box[] {
+  const known = knownSolids.get(picture.layout);
+  if (known?.t === picture.t) return known.solids;
+
+  const solids = solidsOf(picture);
+  knownSolids.set(picture.layout, { t: picture.t, solids });
+  return solids;
+}
+
+export function obstaclesOf(picture: WordedPicture, wires: readonly Wire[]): Obstacles {
+  return { solids: solidsOnce(picture), arrows: [], wires: wires.flatMap(({ points }) => piecesOf(points)), bounds: picture.layout.bounds };
+}
+
+export const withSolid = (obstacles: Obstacles, box: Box): Obstacles => ({ ...obstacles, solids: [...obstacles.solids, box] });
+export const withArrow = (obstacles: Obstacles, line: Line): Obstacles => ({
+  ...obstacles,
+  arrows: [...obstacles.arrows, ...piecesOf(line)],
+});
+
+function isFree(box: Box, { solids, arrows, bounds }: Obstacles): boolean {
+  if (!contains(bounds, box)) return false;
+
+  const [nearSolids, nearArrows] = [grown(box, GAP_PX.solid), grown(box, GAP_PX.arrow)];
+  return !solids.some((solid) => overlaps(nearSolids, solid)) && !arrows.some((arrow) => overlaps(nearArrows, arrow));
+}
+
+/** A place for a label. Its cost is in px of distance from the wanted place. */
 export interface Candidate {
   readonly box: Box;
   readonly cost: number;
 }
 
-/** Returns the cheapest of the free places. To hide a border or a standing connection costs extra. */
-export function bestPlace(candidates: readonly Candidate[], obstacles: Obstacles): Box | undefined {
-  const borders = obstacles.frames.flatMap(bordersOf);
+/**
+ * Returns the cheapest of the free places.
+ *
+ * Example: a place that costs 20 and covers a permanent line comes to 130, and loses to a clear one that costs 60.
+ */
+function bestPlace(candidates: readonly Candidate[], obstacles: Obstacles): Candidate | undefined {
   let best: Candidate | undefined;
 
   for (const { box, cost: ownCost } of candidates.toSorted((a, b) => a.cost - b.cost)) {
     if (best && ownCost >= best.cost) break;
     if (!isFree(box, obstacles)) continue;
 
-    const count = (lines: readonly Box[]): number => lines.filter((line) => isWithin(box, line, GAP_PX.solid + 1)).length;
-    const cost = ownCost + count(borders) * COST.border + count(obstacles.wires) * COST.wire;
+    const padded = grown(box, GAP_PX.solid);
+    const cost = ownCost + (obstacles.wires.some((wire) => overlaps(padded, wire)) ? WIRE_COST_PX : 0);
     if (!best || cost < best.cost) best = { box, cost };
   }
-  return best?.box;
+  return best;
 }
 
-/** Lists the boxes on both sides of a point of a line. */
-function boxesBeside({ x, y }: Point, isVertical: boolean, { width, height }: Size, gap: number): readonly Box[] {
-  if (isVertical) return [x + gap, x - gap - width].map((left) => ({ x: left, y: y - height / 2, width, height }));
-  return [y - gap - height, y + gap].map((top) => ({ x: x - width / 2, y: top, width, height }));
+/** Lists the boxes on all four sides of a point, and at its corners. */
+function boxesAround({ x, y }: Point, { width, height }: Size, gap: number): readonly Box[] {
+  const lefts = [x + gap, x - gap - width, x - width / 2];
+  const tops = [y - height / 2, y - gap - height, y + gap];
+  return lefts.flatMap((left) => tops.map((top) => ({ x: Math.round(left), y: Math.round(top), width, height })));
 }
 
-/** @param share the wanted place along the line, from 0 at its start to 1 at its end */
-export function placeBeside(points: readonly Point[], share: number, size: Size, obstacles: Obstacles): Box | undefined {
-  const total = lineLength(points);
+/**
+ * Returns the best free place beside a line.
+ *
+ * Example: on a line of 200 px with a share of 0.5, a place 20 px from the middle costs 8. Moving it 12 px away from the line adds 48, so a
+ * label slides along its line before it leaves it.
+ * @param share the wanted place along the line, from 0 at its start to 1 at its end
+ */
+export function placeBeside(line: Line, share: number, size: Size, obstacles: Obstacles): Candidate | undefined {
+  const total = lineLength(line);
   const candidates: Candidate[] = [];
 
-  for (let distance = total % STEP_PX; distance <= total; distance += STEP_PX) {
-    const [head] = splitLine(points, distance);
-    const [before, at] = head.slice(-2);
-    if (!before || !at) continue;
+  for (let distance = total % STEP_PX; distance <= total; distance += 2 * STEP_PX) {
+    const at = splitLine(line, distance)[0].at(-1);
+    if (!at) continue;
 
-    for (const detached of DETACHED_PX) {
-      const cost = Math.abs(distance - share * total) * 0.5 + detached * COST.detachedPerPx;
-      const boxes = boxesBeside(at, before.x === at.x, size, GAP_PX.line + detached);
-      candidates.push(...boxes.map((box) => ({ box, cost })));
+    for (const detached of DETACHED.distancesPx) {
+      const cost = Math.abs(distance - share * total) * 0.4 + detached * DETACHED.costPerPx;
+      candidates.push(...boxesAround(at, size, GAP_PX.line + detached).map((box) => ({ box, cost })));
     }
   }
   return bestPlace(candidates, obstacles);
 }
 
-/** Returns the free place that is nearest to a point, anywhere in the picture. */
-export function placeNear(point: Point, size: Size, obstacles: Obstacles): Box | undefined {
-  const { bounds } = obstacles;
+/** Returns a place on the line itself, like a bead, where it leaves both ends of the line in sight. */
+export function placeOn(line: Line, share: number, { width, height }: Size, obstacles: Obstacles): Candidate | undefined {
+  const total = lineLength(line);
+  const ends = [splitLine(line, END_PX)[0], splitLine(line, total - END_PX)[1]];
   const candidates: Candidate[] = [];
 
-  for (let y = bounds.y; y + size.height <= bounds.y + bounds.height; y += STEP_PX / 2)
-    for (let x = bounds.x; x + size.width <= bounds.x + bounds.width; x += 4 * STEP_PX) {
-      const box = { x, y, width: size.width, height: size.height };
-      if (!isFree(box, obstacles)) continue;
+  for (let distance = 0; distance <= total; distance += STEP_PX) {
+    const { x = 0, y = 0 } = splitLine(line, distance)[0].at(-1) ?? {};
+    const box = { x: Math.round(x - width / 2), y: Math.round(y - height / 2), width, height };
+    candidates.push({ box, cost: Math.abs(distance - share * total) * 0.3 });
+  }
+  return bestPlace(candidates, ends.reduce(withArrow, obstacles));
+}
 
-      const gaps = gapsBetween(box, { x: point.x, y: point.y, width: 0, height: 0 });
-      candidates.push({ box, cost: Math.max(0, gaps.x) + Math.max(0, gaps.y) });
+/** Lists the places of the picture's grid that lie within a distance of a box. */
+function placesWithin(reachPx: number, anchor: Box, { width, height }: Size, bounds: Box): readonly Candidate[] {
+  const candidates: Candidate[] = [];
+
+  for (let y = Math.ceil(bounds.y) + 1; y + height <= bounds.y + bounds.height; y += STEP_PX) {
+    if (y + height < anchor.y - reachPx || y > anchor.y + anchor.height + reachPx) continue;
+
+    for (let x = Math.ceil(bounds.x) + 1; x + width <= bounds.x + bounds.width; x += STEP_PX) {
+      if (x + width < anchor.x - reachPx || x > anchor.x + anchor.width + reachPx) continue;
+
+      const box = { x, y, width, height };
+      const offCentre = Math.hypot(x + (width - anchor.width) / 2 - anchor.x, y + (height - anchor.height) / 2 - anchor.y);
+      candidates.push({ box, cost: distanceBetween(box, anchor) + offCentre * 0.1 });
     }
-  return bestPlace(candidates, obstacles);
+  }
+  return candidates;
+}
+
+/**
+ * Returns the free place that is nearest to a box, anywhere in the picture. Of equally near places, that across its middle wins.
+ *
+ * Example: the best place within 35 px covers a line, and costs 120. The search widens to 140 px, and finds a clear one that costs 50.
+ */
+export function placeNear(anchor: Box, size: Size, obstacles: Obstacles): Candidate | undefined {
+  // A place costs at least its distance, so one that costs less than the reach of a search is the best of all.
+  for (const reachPx of SEARCH_REACHES_PX) {
+    const place = bestPlace(placesWithin(reachPx, anchor, size, obstacles.bounds), obstacles);
+    if (place && place.cost <= reachPx) return place;
+  }
+  return undefined;
 }

@@ -20,7 +20,7 @@ const NUMERIC_ADDRESS = /^\d+\.\d+\.\d+\.\d+/;
 
 export const showsPodRanges = (layers: Layers): boolean => layers.has('pod-network') && layers.has('addresses');
 
-export const isPlaneComponent = (id: string): boolean => isOnMachine(id) || kindOf(id) !== 'kube-proxy';
+const isPlaneComponent = (id: string): boolean => isOnMachine(id) || kindOf(id) !== 'kube-proxy';
 
 /** Whether one workload, or the pods behind one Service, have more than one version. */
 export function hasSeveralVersions({ services, ghosts }: ClusterAnswer, pods: readonly PodSummary[], all: Model['pods']): boolean {
@@ -56,7 +56,7 @@ function isAboutAddresses({ request }: ClusterAnswer): boolean {
 
 function spansNamespaces({ services, routers }: ClusterAnswer, pods: readonly PodSummary[]): boolean {
   const proxies = new Set(routers.flatMap(({ controllerPods }) => controllerPods));
-  const named = [...pods.filter(({ key }) => !proxies.has(key)), ...services];
+  const named = [...pods.filter(({ key }) => !proxies.has(key)), ...services, ...routers];
   return new Set(named.map(({ namespace }) => namespace)).size > 1;
 }
 
@@ -89,6 +89,10 @@ export function decidingLayers(model: Model, answer: ClusterAnswer, pods: readon
     'process-ids': false,
     qos: false,
     claims: false,
+    settings: showsCauses && (answer.settings?.sources.length ?? 0) > 0,
+    access: showsCauses && answer.access !== undefined,
+    policies: showsCauses && (answer.policies?.length ?? 0) > 0,
+    names: false,
     'cpu-use': showsCauses && answer.pods.some(({ levels }) => levels?.cpu.isThrottled),
     'memory-use': showsCauses && answer.pods.some(({ levels }) => levels?.memory.endedAt !== undefined),
   };

@@ -1,230 +1,190 @@
-// Gives every part of the Cluster picture its place. From the top: workloads, routers, Services, machines and disks. The outside is at
-// the left.
+// Gives every part of the Cluster picture its place in the scene.
+//
+//     control plane │  outside, routers, Services, DNS     Visitors come from above.
+//                   │          ╱      │      ╲
+//                   │  machine    machine    machine
+//     ███ API ██████┐  ██████◎    ██████◎    ██████◎       y = 0
+//                   └────────┴──────────┴──────────┘       The control plane's messages come from below.
+//     permissions      settings       disks
+//
+// The API server and the plates (the bars at the foot of the machines) end at y = 0, and x = 0 is the left of the control plane. What the
+// cluster gains is added upwards and downwards from there, so no actor ever moves. camera.ts brings the result into view.
 //
 // The layout is a pure function of a scene and its room, so one picture serves a phone and a projector, and is tested without a browser.
-// The outside is at the left and not on top, because the lanes below the picture make height scarce.
-import type { Box } from '../diagram/curve.ts';
-import { SHELF_GAP_PX, type Shelf, layOutDisks, shelfHeight, shelfRows, spreadOut } from './disk-layout.ts';
-import { type Door, type Outsider, doorId } from './entrances.ts';
-import type { Footprint } from './footprint.ts';
-import { DOOR_DEPTH_PX, type MachineLayout, type PlacedMachine, type PlacedTile, layOutMachines } from './machine-layout.ts';
+import { type Box, clamp } from '../diagram/curve.ts';
+import { boundsOf, grown } from './boxes.ts';
+import { type ControlPlaneLayout, TITLE_PX, depthBelowApiServer, homesHeight, layOutControlPlane } from './control-plane-layout.ts';
+import { type EntranceLayout, outsideWidth, entranceRowsOf, layOutEntrances } from './entrance-layout.ts';
+import { NAME_ROW_PX, ROW_PX } from './fit-words.ts';
+import { DOOR_PX, type MachineLayout, columnsOf, layOutMachines, sideLaneOf } from './machine-layout.ts';
 import { footprintOf } from './measure.ts';
-import { type ClusterScene, NARROW_BELOW_PX, type Room } from './scene.ts';
+import type { ClusterScene, Room } from './scene.ts';
+import { type ShelfLayout, layOutShelf, shelfHeights } from './shelf-layout.ts';
 import { type Sizes, sizesFor } from './sizes.ts';
 
-export interface PlacedDoor {
-  readonly id: string;
-  readonly door: Door;
-  readonly box: Box;
-  readonly machine: PlacedMachine;
-}
-
-export interface WorkloadRows {
-  readonly box: Box;
-  readonly columns: number;
-  readonly lineWidth: number;
-  readonly lineHeight: number;
-  /** The number of workloads that have a line. */
-  readonly shown: number;
-}
-
-export interface ClusterLayout extends Omit<MachineLayout, 'height'>, Room {
+export interface ClusterLayout extends MachineLayout, EntranceLayout {
   readonly sizes: Sizes;
-  /** The wall around the cluster. Undefined if there is nothing outside. */
-  readonly wall: Box | undefined;
-  readonly outsiders: readonly { readonly outsider: Outsider; readonly box: Box }[];
-  readonly workloads: WorkloadRows;
-  readonly arriving: readonly PlacedTile[];
-  /** The boxes of the routers and the Services, by their keys. */
-  readonly bars: ReadonlyMap<string, Box>;
-  readonly folded: Box | undefined;
-  /** The space above the machines, in which the result of a request is written. */
+  readonly controlPlane: ControlPlaneLayout;
+  /** The space between the entrances and the machines, in which the visitors' lines spread out. */
   readonly gutter: Box;
-  readonly doors: readonly PlacedDoor[];
-  readonly shelves: readonly Shelf[];
+  readonly shelf: ShelfLayout;
+  /** The area that this scene uses, with a margin. Room that is kept for other scenes lies outside it. */
+  readonly bounds: Box;
 }
 
-export const WORKLOAD_GAP_PX = 6;
-/** The height of the words in the gutter. */
-export const NOTE_PX = 22;
-/** The figure of a cause stands in the gutter, unless the picture is very low. */
-const FIGURE_GUTTER_PX = 40;
-const WORKLOAD_WIDTH = { least: 112, most: 640, mostInTwoLines: 560 };
-const ARRIVING_WIDTH = { all: 0.1, least: 48, tile: 104 };
-const OUTSIDE_WIDTH = { usual: 132, narrow: 84, lane: 18, label: 20 };
-const OUTSIDER_HEIGHT = { most: 84, least: 34, gap: 14 };
-/** The room below the routers for a rule's arrow and its label, in gaps between bars. */
-const RULE_ROOM_GAPS = 3;
-const DOOR_WIDTH_PX = 50;
-const NAMED_TILE = { width: 48, height: 20 };
-const LEGIBLE_TILE = { width: 60, height: 34 };
-const WORKLOAD_ROW_PER_PX = 170;
+/** The gutter's share of the room's height, with its limits in px. The labels of a call need more. */
+const GUTTER = { usual: { share: 0.1, least: 16, most: 56 }, withCall: { share: 0.17, least: 30, most: 104 }, alone: 40 };
 
-function layOutWorkloads(scene: ClusterScene, area: Box, sizes: Sizes): WorkloadRows {
-  const { workloads: count, openNodes, levels, arriving } = footprintOf(scene);
-  const width = area.width - Math.max(ARRIVING_WIDTH.least, Math.round(area.width * ARRIVING_WIDTH.all));
-  const columnsMax = Math.max(1, Math.floor((width + WORKLOAD_GAP_PX) / (WORKLOAD_WIDTH.least + WORKLOAD_GAP_PX)));
-  const rowsMax = Math.max(1, Math.floor(area.height / WORKLOAD_ROW_PER_PX));
-  const rows = Math.max(1, Math.min(rowsMax, Math.ceil(count / columnsMax)));
+/** An explainer is laid out in the smallest of these parts of its room that it is not cramped in, and the camera enlarges it. */
+const ENLARGEMENTS = [1.4, 1.25, 1.12];
+const UNCRAMPED = {
+  machinePx: 220,
+  controlPlanePx: 176,
+  servicePx: 170,
+  shelfSlotPx: 170,
+  shelfPx: 96,
+  openedPx: 500,
+  withOpenedPx: 330,
+  score: 0.92,
+};
+/** The limits of the room below the scheduler in an explainer, with pods that wait there, and with only a cause's words. */
+const PLANNED_QUEUE_PX = { waiting: { least: 44, most: 120 }, empty: { least: 54, most: 70 } };
 
-  const shown = scene.workloads.length > rows * columnsMax ? rows * columnsMax - 1 : scene.workloads.length;
-  const columns = Math.min(columnsMax, Math.max(1, Math.ceil(count / rows)));
-  const lineHeight = rows > 1 ? Math.min(sizes.workload, 28) : sizes.workload;
-  const widest = lineHeight >= 38 ? WORKLOAD_WIDTH.mostInTwoLines : WORKLOAD_WIDTH.most;
-  const lineWidth = Math.floor(Math.min(widest, (width + WORKLOAD_GAP_PX) / columns - WORKLOAD_GAP_PX));
+function gutterHeight(scene: ClusterScene, roomHeight: number, hasEntrances: boolean): number {
+  const { call, doors } = footprintOf(scene);
+  const forDoors = doors > 0 ? DOOR_PX.height / 2 : 0;
+  if (!hasEntrances) return (call > 0 ? GUTTER.alone : 0) + forDoors;
 
-  const usedWidth = count === 0 ? 0 : columns * (lineWidth + WORKLOAD_GAP_PX) - WORKLOAD_GAP_PX;
-  // An empty row is kept for new pods, unless an opened pod or a level needs its height.
-  const isDropped = openNodes.length + levels > 0 && count + arriving === 0;
-  const height = isDropped ? 0 : rows * (lineHeight + WORKLOAD_GAP_PX) - WORKLOAD_GAP_PX;
-  return { box: { x: area.x, y: area.y, width: usedWidth, height }, columns, lineWidth, lineHeight, shown };
+  const { share, least, most } = GUTTER[call > 0 ? 'withCall' : 'usual'];
+  return Math.round(clamp(roomHeight * share, least, most)) + forDoors;
 }
 
-/** New pods appear beside the workloads, so that nothing else moves for the moment that they have no node. */
-function layOutArriving({ arriving }: ClusterScene, { box }: WorkloadRows, right: number, sizes: Sizes): readonly PlacedTile[] {
-  const left = box.x + box.width + 2 * WORKLOAD_GAP_PX;
-  const step = Math.floor(Math.min(ARRIVING_WIDTH.tile, (right - left) / Math.max(1, arriving.length)));
-  const height = Math.min(box.height, sizes.workload);
-  return arriving.map((tile, index) => ({ tile, depth: 0, gap: 4, box: { x: left + index * step, y: box.y, width: step - 4, height } }));
+/** The heights of what lies below the floor. */
+interface Below {
+  /** The cables, and what hangs below the API server. */
+  readonly depth: number;
+  readonly fanY: number;
+  readonly shelfY: number;
+  readonly shelfHeight: number;
+  readonly total: number;
 }
 
-function layOutDoors({ doors }: ClusterScene, machines: readonly PlacedMachine[]): readonly PlacedDoor[] {
-  return machines.flatMap((placed) => {
-    const { machine, box } = placed;
-    const isNode = machine.node !== undefined || machine.type === 'group';
-    const own = doors.filter(({ node }) => (node === undefined ? isNode : node === machine.name));
-    const inset = Math.min(14, Math.max(3, Math.round((box.width - DOOR_WIDTH_PX) / 8)));
-
-    return own.slice(0, Math.max(1, Math.floor((box.width - inset) / (DOOR_WIDTH_PX + 4)))).map((door, index) => {
-      const x = box.x + inset + index * (DOOR_WIDTH_PX + 4);
-      const doorBox = { x, y: box.y - DOOR_DEPTH_PX - 1, width: DOOR_WIDTH_PX, height: 2 * DOOR_DEPTH_PX };
-      return { id: doorId(machine.name, door.port), door, machine: placed, box: doorBox };
-    });
-  });
+function belowFloor(scene: ClusterScene, sizes: Sizes, roomHeight: number): Below {
+  const depth = Math.max(sizes.drop + 2, depthBelowApiServer(scene, sizes));
+  const { shelf: shelfHeight, lane } = shelfHeights(scene, roomHeight);
+  const fanY = footprintOf(scene).access > 0 ? depth : sizes.drop + 4;
+  const shelfY = Math.max(depth + 4, fanY + lane);
+  return { depth, fanY, shelfY, shelfHeight, total: shelfHeight > 0 ? shelfY + shelfHeight : depth };
 }
 
-/** Clients begin at the top, and everything else stands as nearly as possible beside its bar. */
-function layOutOutsiders({ outsiders }: ClusterScene, area: Box, bars: ClusterLayout['bars']): ClusterLayout['outsiders'] {
-  const { most, least, gap } = OUTSIDER_HEIGHT;
-  const shown = outsiders.slice(0, Math.max(1, Math.floor(area.height / (least + 4))));
-  const step = Math.floor(Math.min(most + gap, area.height / shown.length));
-  const height = Math.max(least, step - gap);
+/** A plan knows how much room the workloads will need, so the scheduler's queue gets the rest. */
+function withPlannedQueue(scene: ClusterScene, sizes: Sizes, steadyHeight: number): Sizes {
+  if (!scene.kept) return sizes;
 
-  const wanted = shown.map(({ type, bar }) => {
-    const box = bars.get(bar ?? '');
-    return type === 'client' || type === 'visitors' ? area.y : box ? box.y + (box.height - height) / 2 : area.y + area.height;
-  });
-  const places = spreadOut(wanted, step, area.y, area.y + area.height - height);
-  return shown.map((outsider, index) => ({ outsider, box: { ...area, y: Math.round(places[index] ?? 0), height } }));
+  const { workloadsPx, waiting } = footprintOf(scene);
+  const aboveFloor = steadyHeight - 2 * sizes.margin - belowFloor(scene, sizes, steadyHeight).total;
+  const left = aboveFloor - homesHeight({ ...sizes, queue: 0 }) - workloadsPx - TITLE_PX - 2;
+  const { least, most } = PLANNED_QUEUE_PX[waiting > 0 ? 'waiting' : 'empty'];
+  return { ...sizes, queue: clamp(left, least, most) };
 }
 
-function gutterHeight({ note, doors, services, routers }: Footprint, sizes: Sizes): number {
-  const forNote = note > 0 ? NOTE_PX + 12 : sizes.gutter / 2;
-  const forFigure = Math.min(FIGURE_GUTTER_PX, 2 * sizes.gutter);
-  const usual = Math.max(forFigure, services + routers > 0 ? sizes.gutter : 0);
-  return Math.round(Math.max(usual, forNote + (doors > 0 ? DOOR_DEPTH_PX + 6 : 0)));
+function usedBounds(scene: ClusterScene, layout: Omit<ClusterLayout, 'bounds'>, depth: number): Box {
+  const { controlPlane, area, machines, entrances, outside, gutter, shelf, sizes } = layout;
+  const hasCall = scene.request !== undefined && !scene.request.loopback;
+  const sideLane = sideLaneOf(scene, 1 + (machines.at(-1)?.row ?? 0));
+
+  const optional = [outside, shelf.more?.box, hasCall ? gutter : undefined, machines.length === 0 ? area : undefined];
+  const boxes = [
+    ...(scene.hidesKubernetes ? [] : [{ ...controlPlane.box, height: controlPlane.box.height + depth }]),
+    ...machines.flatMap(({ box, doors }) => [{ ...box, width: box.width + sideLane }, ...doors.map((door) => door.box)]),
+    ...[...entrances.values(), ...shelf.items].map(({ box }) => box),
+    ...optional.filter((box) => box !== undefined),
+  ];
+  return grown(boundsOf(boxes), sizes.margin);
 }
 
-/** A row for which the scene has no bar stays empty. */
-function layOutBars(scene: ClusterScene, area: Box, sizes: Sizes): Pick<ClusterLayout, 'bars' | 'folded'> & { readonly bottom: number } {
+interface Attempt {
+  readonly layout: ClusterLayout;
+  /** Something has less room than it should have. */
+  readonly isCramped: boolean;
+}
+
+function layOutIn(scene: ClusterScene, room: Room): Attempt {
+  const { steadyHeight = room.height } = room;
   const footprint = footprintOf(scene);
-  const bars = new Map<string, Box>();
-  let { y } = area;
-  const next = (gap: number, key?: string): Box => {
-    const box = { x: area.x, y: y + gap, width: area.width, height: sizes.bar };
-    if (key !== undefined) bars.set(key, box);
-    y = box.y + box.height;
-    return box;
-  };
+  const sizes = withPlannedQueue(scene, sizesFor(scene, room), steadyHeight);
+  const width = room.width - 2 * sizes.margin;
+  const left = sizes.controlPlaneWidth + sizes.trunkGap;
 
-  const folded = footprint.foldedServices > 0 ? next(sizes.barGap + 2) : undefined;
-  for (let row = 0; row < footprint.routers; row++) next(sizes.barGap + (row > 0 ? 2 * sizes.barGap : 2), scene.routers[row]?.key);
+  // What lies above and below the machines decides how high they can be.
+  const below = belowFloor(scene, sizes, room.height);
+  const aboveFloor = room.height - 2 * sizes.margin - below.total;
+  const controlPlaneHeight =
+    homesHeight(sizes) + footprint.workloadsPx + TITLE_PX + (scene.controlPlane.machines.length > 0 ? TITLE_PX : 0);
+  const besideIt = entranceRowsOf(scene, width - left, room.height, below.shelfHeight);
+  const hasRoomAbove = besideIt.rows.length > 1 && controlPlaneHeight < aboveFloor - besideIt.height;
+  const overhang = hasRoomAbove ? Math.min(left, outsideWidth(scene, width - left)) : 0;
+  const rows = overhang > 0 ? entranceRowsOf(scene, width - left + overhang, room.height, below.shelfHeight) : besideIt;
+  const gutterPx = gutterHeight(scene, room.height, rows.height > 0);
 
-  // A router's rules need room to lead down to the Services.
-  const firstGap = sizes.barGap + (footprint.routers > 0 ? RULE_ROOM_GAPS * sizes.barGap : 2);
-  for (let row = 0; row < footprint.services; row++) next(row > 0 ? sizes.barGap : firstGap, scene.services[row]?.key);
-  return { bars, folded: scene.foldedServices.length > 0 ? folded : undefined, bottom: y };
-}
+  const columns = columnsOf(scene, width - left, steadyHeight, sizes);
+  const machines = layOutMachines(scene, columns, { x: left, height: aboveFloor - rows.height - gutterPx - 2, steadyHeight }, sizes);
+  const gutter = { ...machines.area, y: machines.area.y - gutterPx, height: gutterPx };
+  const entranceArea = { x: left - overhang, y: gutter.y - rows.height, width: width - left + overhang, height: rows.height };
+  const controlPlaneRoom = overhang > 0 ? -gutter.y - 4 : Math.max(aboveFloor, -entranceArea.y);
 
-export const bottomOf = ({ y, height }: Box): number => y + height;
-export const rightOf = ({ x, width }: Box): number => x + width;
-
-function layOutFrom(scene: ClusterScene, room: Room, sizes: Sizes, spare: number): ClusterLayout & { readonly spare: number } {
-  const footprint = footprintOf(scene);
-  const hasOutside = footprint.outside > 0;
-  const outsideWidth = hasOutside ? OUTSIDE_WIDTH[room.width < NARROW_BELOW_PX ? 'narrow' : 'usual'] : 0;
-  const edge = hasOutside ? Math.ceil(sizes.margin / 2) + 1 : 0;
-  const inset = edge + (hasOutside ? Math.max(5, Math.round(sizes.margin * 0.7)) : sizes.margin);
-  const inner = { x: outsideWidth + inset, y: inset, width: room.width - outsideWidth - 2 * inset, height: room.height - 2 * inset };
-
-  // Spare height widens the gutter a little, and the rest lies above and below the picture.
-  const wider = footprint.services > 0 ? Math.min(footprint.note > 0 ? 44 : 24, Math.floor(spare / 3)) : 0;
-  const shift = Math.floor((spare - wider) / 2);
-  const workloads = layOutWorkloads(scene, { ...inner, y: inner.y + shift }, sizes);
-  const { bars, folded, bottom: barsBottom } = layOutBars(scene, { ...inner, y: bottomOf(workloads.box) }, sizes);
-  const gutter = { ...inner, y: barsBottom, height: gutterHeight(footprint, sizes) + wider };
-
-  const freeHeight = bottomOf(inner) - (spare - wider - shift) - bottomOf(gutter);
-  const shelfStep = shelfHeight(sizes.disk) + SHELF_GAP_PX;
-  const fit = (shelves: number): MachineLayout =>
-    layOutMachines(scene, { ...inner, y: bottomOf(gutter), height: freeHeight - shelves * shelfStep }, sizes);
-  const first = fit(footprint.shelves);
-  const shelfCount = Math.max(footprint.shelves, shelfRows(scene.disks, first.machines).length);
-  const { height: machinesHeight, ...machines } = shelfCount > footprint.shelves ? fit(shelfCount) : first;
-  const shelves = layOutDisks(scene, machines.machines, bottomOf(gutter) + machinesHeight, sizes.disk);
-
-  const bottom = bottomOf(gutter) + machinesHeight + shelfCount * shelfStep;
-  const wall = {
-    x: outsideWidth + edge,
-    y: edge + shift,
-    width: room.width - outsideWidth - 2 * edge,
-    height: bottom + inset - 2 * edge - shift,
-  };
-  const { lane, label } = OUTSIDE_WIDTH;
-  const outside = { x: edge, y: wall.y + label, width: outsideWidth - lane, height: wall.height - label };
-  return {
+  const placed = {
     ...machines,
-    width: room.width,
-    height: Math.max(room.height, bottom + inset),
-    spare: Math.max(0, bottomOf(inner) - bottom),
+    ...layOutEntrances(rows, entranceArea, machines.area),
     sizes,
-    wall: hasOutside ? wall : undefined,
-    outsiders: scene.outsiders.length > 0 ? layOutOutsiders(scene, outside, bars) : [],
-    workloads,
-    arriving: layOutArriving(scene, workloads, rightOf(inner), sizes),
-    bars,
-    folded,
     gutter,
-    doors: layOutDoors(scene, machines.machines),
-    shelves,
+    controlPlane: layOutControlPlane(scene, sizes, controlPlaneRoom, machines.area.height),
+    shelf: layOutShelf(scene, { x: 0, y: below.shelfY, width, height: below.shelfHeight }, below.fanY, machines),
   };
+  const isCramped = [
+    machines.area.height < UNCRAMPED.machinePx,
+    machines.grid.score < UNCRAMPED.score,
+    footprint.controlPlane > 0 && (sizes.controlPlaneWidth < UNCRAMPED.controlPlanePx || controlPlaneHeight > aboveFloor),
+    footprint.waiting > 0 && sizes.queue < PLANNED_QUEUE_PX.waiting.most,
+    footprint.services > 0 && (rows.serviceWidth < UNCRAMPED.servicePx || rows.rows.length > 1),
+    below.shelfHeight > 0 && (placed.shelf.slotWidth < UNCRAMPED.shelfSlotPx || below.shelfHeight < UNCRAMPED.shelfPx),
+    footprint.openNodes.length > 0 && (columns.insideWidth < UNCRAMPED.openedPx || machines.area.height < UNCRAMPED.withOpenedPx),
+  ].includes(true);
+  return { layout: { ...placed, bounds: usedBounds(scene, placed, below.depth) }, isCramped };
 }
 
-/** Returns the height that a scene needs in order not to scroll, and to name its pods if they are wide enough for that. */
-export function leastHeight(scene: ClusterScene, width: number): number {
-  const room = { width, height: 0 };
-  const { height, tile } = layOutFrom(scene, room, sizesFor(scene, room), 0);
-  return height + (tile.width >= NAMED_TILE.width ? Math.max(0, NAMED_TILE.height - tile.height) : 0);
+/** Returns the height that a scene needs in order not to scroll, and to name its pods. */
+export function leastHeight(scene: ClusterScene, room: Room): number {
+  const at = (height: number): ClusterLayout => layOutIn(scene, { ...room, height, steadyHeight: room.steadyHeight ?? room.height }).layout;
+  const { bounds, grid } = at(0);
+  const rows = Math.min(
+    3,
+    grid.rows.reduce((sum, count) => sum + count, 0),
+  );
+  const estimate = Math.ceil(bounds.height + rows * 3 * ROW_PX);
+
+  // The entrances and the gutter take some of that height too.
+  const { height, shape } = at(estimate).grid;
+  return estimate + rows * Math.max(0, NAME_ROW_PX + 3 - (height - shape.height));
 }
 
-function layOutCentred(scene: ClusterScene, room: Room): ClusterLayout {
-  const sizes = sizesFor(scene, room);
-  const atTop = layOutFrom(scene, room, sizes, 0);
-  return atTop.spare < 2 ? atTop : layOutFrom(scene, room, sizes, atTop.spare);
+function reduced({ width, height, steadyHeight = height }: Room, zoom: number): Room {
+  return { width: Math.floor(width / zoom), height: Math.floor(height / zoom), steadyHeight: Math.floor(steadyHeight / zoom) };
 }
 
 /**
  * Fits a scene into its room. Only a room that is far too low gets a taller picture, which then scrolls.
  *
- * The room for other scenes is given up if it would make the picture scroll, or leave the pods too small for their words.
+ * The room for other scenes is given up if the picture would otherwise scroll.
  */
 export function layOut(scene: ClusterScene, room: Room): ClusterLayout {
-  const isLegible = ({ height, tile }: ClusterLayout): boolean =>
-    height <= room.height && tile.width >= LEGIBLE_TILE.width && tile.height >= LEGIBLE_TILE.height;
+  if (!scene.kept) return layOutIn(scene, room).layout;
 
-  const layout = layOutCentred(scene, room);
-  if (!scene.kept || isLegible(layout)) return layout;
+  const steadyRoom = { ...room, height: room.steadyHeight ?? room.height };
+  const zoom = ENLARGEMENTS.find((each) => !layOutIn(scene, reduced(steadyRoom, each)).isCramped) ?? 1;
+  const { layout } = layOutIn(scene, reduced(room, zoom));
+  if (layout.bounds.height <= room.height) return layout;
 
-  const alone = layOutCentred({ ...scene, kept: undefined }, room);
-  return isLegible(alone) || alone.height < layout.height ? alone : layout;
+  const alone = layOutIn({ ...scene, kept: undefined }, room).layout;
+  return alone.bounds.height < layout.bounds.height ? alone : layout;
 }

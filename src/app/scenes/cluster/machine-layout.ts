@@ -1,30 +1,40 @@
-// Arranges the machines in rows and zones, and the tiles on each machine.
-import type { Box } from '../diagram/curve.ts';
-import { footprintOf, levelCount, slotOf } from './measure.ts';
-import { BAND_LABEL_PX, type Grid, type Size, bandsHeight, fitGrid, slotBox } from './grid.ts';
-import { showsPodRanges } from './layers.ts';
-import { BLANK_MACHINE, type Machine } from './machines.ts';
-import { type ClusterScene, hasBands } from './scene.ts';
+// Arranges the machines on the floor beside the control plane, and the tiles on each machine.
+import { type Box, clamp } from '../diagram/curve.ts';
+import { type Size, bottomOf, boundsOf, grown, rightOf, squareAround } from './boxes.ts';
+import { type Door, doorId } from './entrances.ts';
+import { NAME_ROW_PX, ROW_PX } from './fit-words.ts';
+import { BAND_LABEL_PX, type Grid, bandsHeight, fitGrid, slotBox } from './grid.ts';
+import type { Machine } from './machines.ts';
+import { footprintOf, slotOf } from './measure.ts';
+import type { ClusterScene } from './scene.ts';
 import type { Sizes } from './sizes.ts';
+import { LEVEL_PX, type TileBoxes } from './tile-layout.ts';
 import type { Tile } from './tiles.ts';
 
-export interface PlacedTile {
+export interface PlacedTile extends TileBoxes {
   readonly tile: Tile;
+}
+
+export interface PlacedDoor {
+  readonly id: string;
+  readonly door: Door;
   readonly box: Box;
-  /** The number of tiles above it on its machine, past which a connection must run. */
-  readonly depth: number;
-  readonly gap: number;
 }
 
 export interface PlacedMachine {
   readonly machine: Machine;
   readonly box: Box;
+  /** Counted from the top. */
   readonly row: number;
   readonly tiles: readonly PlacedTile[];
   /** The box of the opened pod, if it is on this machine. */
   readonly inside: Box | undefined;
-  /** The room above its highest tile, in which the kubelet or the kernel can appear. A full machine has next to none. */
-  readonly headroom: Box;
+  /** Its flags, its requests and its plate. */
+  readonly footer: Box;
+  /** The kubelet's figure on the plate, and beside it that of the kernel or the runtime while one of those acts. */
+  readonly kubelet: Box;
+  readonly agent: Box;
+  readonly doors: readonly PlacedDoor[];
 }
 
 export interface Labelled {
@@ -34,313 +44,323 @@ export interface Labelled {
 
 export interface MachineLayout {
   readonly machines: readonly PlacedMachine[];
+  /** The room of all machines, and of those that other scenes have. */
+  readonly area: Box;
   readonly zones: readonly Labelled[];
   readonly bands: readonly Labelled[];
-  readonly height: number;
-  /** The size of the tiles on a node. */
-  readonly tile: Size;
-  readonly rowGap: number;
+  readonly grid: Grid;
   readonly flagRows: number;
   readonly hasStateOnPlate: boolean;
-  /** The height that the place of the waiting pods keeps for its words. */
-  readonly waitingFooter: number;
 }
 
 export const FLAG_ROW_PX = 19;
 export const REQUEST_BAR_PX = 34;
-/** A door reaches this far into its machine, and as far above it. */
-export const DOOR_DEPTH_PX = 10;
-const TILE = { width: 112, widthWithFacts: 140, widest: 170, letter: 7, height: 41, line: 15 };
-/** The size of a level with its words, and the height of the pod's own words above it. */
-const LEVEL = { width: 165, height: 140, words: 42 };
-const MACHINE_WIDTH = { most: 480, mostWithLevels: 680, waiting: 280 };
-const ZONE = { padding: 7, label: 20 };
-/** The width from which a plate names its machine's state. A smaller font needs less. */
-const STATE_ON_PLATE_FROM = { px: 270, em: 18.5 };
-/** The height of a machine whose tiles need less. */
-const PLEASING_HEIGHT_PX = 260;
-/** The room that a machine keeps free above its tiles. */
-const HEADROOM_PX = 64;
-/** A full machine keeps the first of these heights that leaves the tiles this share of their size. */
-const HEADROOM = { heightsPx: [HEADROOM_PX, 48, 32], leastScore: 0.9 };
-/** A tile covers at most this share of its machine. */
-const TILE_SHARE_MAX = 0.25;
+/** A door lies across the top of its machine. */
+export const DOOR_PX = { width: 50, height: 20, gap: 4, inset: 8 };
+/** A bridge is drawn at the top of its machine, with the lines to its pods below it. */
+const BRIDGE_ROOM_PX = 56;
+/** Between two rows of machines run the upper row's cable and the lower row's visitors. */
+const ROW_GAP_PX = 26;
+/** With several rows, the visitors of the lower ones come down this margin at the right. */
+export const SIDE_LANE_PX = 16;
+
+const WORDS = { leastWidth: 84, widthWithFacts: 104, widest: 150, letter: 7.4 };
+/** The size that a level with its words should have. */
+const LEVEL = { width: 160, height: 170 };
+const SHAPE_HEIGHT_MAX = { usual: 68, withLevels: 44 };
+const MACHINE_WIDTH = { least: 66, most: 420, only: 680, planned: 300 };
+const MACHINE_HEIGHT = { perRow: 120, most: 520, pleasing: 330, spare: 110 };
+/** The cords of an opened pod's settings come down side by side in this margin at the right. */
+const CORDS_LANE_PX = 34;
+/** The width from which a plate names its machine's state. */
+const STATE_ON_PLATE_FROM_PX = 300;
+/** A machine keeps the first of these heights free above its tiles that leaves them this share of their score. */
+const HEADROOM = { heightsPx: [76, 52, 28], leastScore: 0.85 };
+/** This share of the height that is left over lies below the tiles. */
+const LIFT_SHARE = 0.3;
 const FLAG_ROWS_MAX = 3;
-const ROWS_MAX = 5;
-const SMALLEST = { machineWidth: 56, tile: 11 };
+const SMALLEST_SHAPE_PX = 8;
 /** An opened pod's size, and its share of the width of all machines. It gives the headroom up before it gets lower than `leastHeight`. */
-const INSIDE = { width: 440, widest: 560, share: 0.62, narrowShare: 0.74, height: 230, leastHeight: 170, padding: 8 };
-/** A further row of machines must give tiles that are this much larger, because it makes the connections longer. */
-const ROW_COST = 1.2;
+const INSIDE = {
+  width: 440,
+  widest: 560,
+  share: 0.62,
+  narrowShare: 0.74,
+  leastHeight: 170,
+  heightWithCopies: 250,
+  height: 300,
+  padding: 16,
+};
 
-/** The machines of one zone, or those that are drawn without one. */
-interface Block {
-  readonly zone: string | undefined;
-  readonly machines: readonly Machine[];
+/** Whether a machine has room for an opened pod. Of two nodes both have, because different widths would look like different sizes. */
+function isWide(scene: ClusterScene, machine: Machine): boolean {
+  const { openNodes, nodes, besideOpened } = footprintOf(scene);
+  if (openNodes.length > 0 && nodes === 2 && besideOpened === 0) return true;
+  return openNodes.some((name) => machine.members.includes(name));
 }
 
-/** The id of a place that is kept for a machine of another scene. */
-const KEPT_PLACE = 'kept';
-
-/** Lists the scene's machines, and the empty places between them. */
-function withKeptPlaces(scene: ClusterScene): readonly Machine[] {
-  const { controlPlanes, nodes, waiting } = footprintOf(scene);
-  const filledUp = (type: Machine['type'], count: number): readonly Machine[] => {
-    const own = scene.machines.filter((machine) => (type === 'node' ? hasBands(machine) : machine.type === type));
-    return Array.from({ length: count }, (_, index) => own[index] ?? { ...BLANK_MACHINE, id: KEPT_PLACE, type, name: '', tiles: [] });
-  };
-  return [...filledUp('controlPlane', controlPlanes), ...filledUp('node', nodes), ...filledUp('waiting', waiting)];
-}
-
-function blocksOf(scene: ClusterScene): readonly Block[] {
-  const machines = withKeptPlaces(scene);
-  const zones = [...new Set(machines.map(({ zone }) => zone))].filter((zone) => zone !== '').sort();
-  if (footprintOf(scene).zones === 0 || zones.length === 0) return [{ zone: undefined, machines }];
-
-  const withoutZone = machines.filter(({ zone }) => zone === '');
-  const blocks = [
-    { zone: undefined, machines: withoutZone.filter(({ type }) => type === 'controlPlane') },
-    ...zones.map((zone) => ({ zone, machines: machines.filter((machine) => machine.zone === zone) })),
-    { zone: undefined, machines: withoutZone.filter(({ type }) => type !== 'controlPlane') },
-  ];
-  return blocks.filter((block) => block.machines.length > 0);
-}
-
-/** The size at which a tile has room for its name, its state, and its usual lines. */
-function plainTile(scene: ClusterScene): Size {
+/** The room below a pod for its name, its state, and its usual lines. */
+function wordsSize(scene: ClusterScene, levels = footprintOf(scene).levels): Size {
   const { lines, letters } = footprintOf(scene);
-  const width = Math.max(lines > 1 ? TILE.widthWithFacts : TILE.width, TILE.letter * (letters + 3));
-  return { width: Math.min(TILE.widest, width), height: TILE.height + TILE.line * Math.max(1, lines - 1) };
+  const width = clamp(WORDS.letter * letters, lines > 1 ? WORDS.widthWithFacts : WORDS.leastWidth, WORDS.widest);
+  const height = NAME_ROW_PX + 3 + ROW_PX * (lines + 1);
+  return levels > 0 ? { width: levels * LEVEL.width, height: LEVEL.height } : { width, height };
 }
 
-function wantedTile(scene: ClusterScene): Size {
-  if (footprintOf(scene).levels === 0) return plainTile(scene);
-  return { width: Math.max(1, levelCount(scene)) * LEVEL.width, height: LEVEL.words + LEVEL.height };
+/** The bands that are kept for other scenes lie on top. */
+function bandOf(scene: ClusterScene, namespace: string): number {
+  const { bands } = scene;
+  return bands.length === 0 ? 0 : footprintOf(scene).bands - bands.length + Math.max(0, bands.indexOf(namespace));
 }
 
 /** Counts the slots that every node needs in each band. */
 function slotCounts(scene: ClusterScene): readonly number[] {
   if (scene.bands.length === 0) return [Math.max(1, footprintOf(scene).slots)];
 
-  const counts = scene.bands.map(() => Math.max(1, scene.kept?.bandSlots ?? 0));
-  for (const machine of scene.machines.filter(hasBands)) {
+  const counts = Array.from({ length: footprintOf(scene).bands }, () => Math.max(1, scene.kept?.bandSlots ?? 0));
+  for (const machine of scene.machines) {
     for (const tile of machine.tiles) {
-      const band = Math.max(0, scene.bands.indexOf(tile.namespace));
+      const band = bandOf(scene, tile.namespace);
       counts[band] = Math.max(counts[band] ?? 1, slotOf(scene, machine, tile) + 1);
     }
   }
   return counts;
 }
 
-/** One way to arrange the machines. Its size is that of one machine. */
-interface Arrangement extends Size, Pick<MachineLayout, 'rowGap' | 'flagRows' | 'hasStateOnPlate'> {
-  readonly rows: number;
-  readonly header: number;
-  readonly footer: number;
-  readonly insideWidth: number;
-  readonly waitingWidth: number;
-  readonly grid: Grid;
-}
-
-const holdsOpenedPod = ({ opened }: ClusterScene, { members }: Machine): boolean => members.includes(opened?.pod.node ?? '');
-/** Whether a machine has room for an opened pod. Of two nodes both have, because different widths would look like different sizes. */
-function isWide(scene: ClusterScene, machine: Machine): boolean {
-  const { openNodes, nodes, besideOpened } = footprintOf(scene);
-  if (openNodes.length > 0 && nodes === 2 && besideOpened === 0) return hasBands(machine) && machine.id !== KEPT_PLACE;
-  return openNodes.some((name) => machine.members.includes(name));
-}
-
-const pleasingHeight = (scene: ClusterScene): number =>
-  PLEASING_HEIGHT_PX + (footprintOf(scene).levels > 0 || showsPodRanges(scene.layers) ? HEADROOM_PX : 0);
 const labelHeightOf = ({ bands }: ClusterScene): number => (bands.length > 0 ? BAND_LABEL_PX : 0);
 
-/** @param areaMax the greatest area of a tile */
-function fitTiles(scene: ClusterScene, body: Size, areaMax: number): Grid {
-  const content = { slots: slotCounts(scene), wanted: wantedTile(scene), labelHeight: labelHeightOf(scene), areaMax };
+function fitTiles(scene: ClusterScene, body: Size, levels = footprintOf(scene).levels): Grid {
+  const shapeHeightMax = SHAPE_HEIGHT_MAX[footprintOf(scene).levels > 0 ? 'withLevels' : 'usual'];
+  const content = { slots: slotCounts(scene), words: wordsSize(scene, levels), labelHeight: labelHeightOf(scene), shapeHeightMax };
   const full = fitGrid(body, content);
 
-  for (const headroom of HEADROOM.heightsPx) {
+  // Levels without room for their words are narrow gauges beside the shapes.
+  const holdsLevels = ({ width, height, shape }: Grid): boolean =>
+    levels === 0 || (width >= levels * LEVEL_PX.width && height - shape.height > LEVEL_PX.words + LEVEL_PX.height + 3);
+  if (!holdsLevels(full)) return fitTiles(scene, body, 0);
+
+  // The names of namespaces take the height that would be left free.
+  for (const headroom of scene.bands.length > 0 ? [] : HEADROOM.heightsPx) {
     const grid = fitGrid({ ...body, height: body.height - headroom }, content);
-    const isHighEnough = grid.height >= HEADROOM.leastScore * Math.min(full.height, content.wanted.height);
-    if (isHighEnough && grid.score >= HEADROOM.leastScore * full.score) return grid;
+    if (grid.score >= HEADROOM.leastScore * full.score && holdsLevels(grid)) return grid;
   }
   return full;
 }
 
-function arrange(scene: ClusterScene, blocks: readonly Block[], area: Size, sizes: Sizes, rows: number): Arrangement {
-  const zoneCount = blocks.filter(({ zone }) => zone !== undefined).length;
-  const columns = blocks.reduce((sum, { machines }) => sum + Math.ceil(machines.length / rows), 0);
-  const freeWidth = area.width - (columns - 1) * sizes.machineGap - zoneCount * 2 * ZONE.padding;
+/** The rows and widths of the machines. They depend on the room and the number of machines, unless a pod is opened. */
+export interface Columns {
+  readonly rows: number;
+  readonly columns: number;
+  readonly width: number;
+  /** The width that a machine gains for an opened pod. */
+  readonly insideWidth: number;
+  /** The width of all of them. */
+  readonly total: number;
+}
+
+/** Returns the width that lines need at the right of the machines. */
+export function sideLaneOf(scene: ClusterScene, rows: number): number {
+  const { openNodes, settings } = footprintOf(scene);
+  if (openNodes.length > 0 && settings > 0) return CORDS_LANE_PX;
+  return rows > 1 ? SIDE_LANE_PX : 0;
+}
+
+export function columnsOf(scene: ClusterScene, areaWidth: number, steadyHeight: number, { machineGap }: Sizes): Columns {
+  const footprint = footprintOf(scene);
+  const count = Math.max(1, footprint.nodes);
+  const wideCount = scene.machines.filter((machine) => isWide(scene, machine)).length;
+
+  const fitting = Math.max(1, Math.floor((areaWidth + machineGap) / (MACHINE_WIDTH.least + machineGap)));
+  const rowsMax = wideCount > 0 ? 1 : Math.max(1, Math.floor(steadyHeight / MACHINE_HEIGHT.perRow - 0.5));
+  const rows = Math.min(rowsMax, Math.ceil(count / fitting));
+  const columns = Math.ceil(count / rows);
+  const free = areaWidth - (columns - 1) * machineGap - sideLaneOf(scene, rows);
 
   // A machine that holds nothing but the opened pod needs no room beside it.
-  const footprint = footprintOf(scene);
-  const wideCount = scene.machines.filter((machine) => isWide(scene, machine)).length;
   const gridColumns = columns - (footprint.besideOpened === 0 ? wideCount : 0);
-  const insideShare = gridColumns === 0 ? 1 : area.width < INSIDE.width || wideCount > 1 ? INSIDE.narrowShare : INSIDE.share;
-  const insideWidth = wideCount > 0 ? Math.floor(Math.min((freeWidth * insideShare) / wideCount, INSIDE.widest)) : 0;
-  const gridsWidth = freeWidth - wideCount * insideWidth;
+  const insideShare = gridColumns === 0 ? 1 : areaWidth < INSIDE.width || wideCount > 1 ? INSIDE.narrowShare : INSIDE.share;
+  const insideWidth = wideCount > 0 ? Math.floor(Math.min((free * insideShare) / wideCount, INSIDE.widest)) : 0;
 
-  // One or two waiting pods leave the nodes the width that they do not need.
-  const isWaitingNarrow =
-    rows === 1 &&
-    footprint.waiting > 0 &&
-    footprint.waitingSlots <= 2 &&
-    (footprint.requestBars === 0 || footprint.levels > 0) &&
-    gridsWidth / gridColumns > MACHINE_WIDTH.waiting;
-  const shared = isWaitingNarrow && gridColumns > 1 ? (gridsWidth - MACHINE_WIDTH.waiting) / (gridColumns - 1) : gridsWidth / gridColumns;
-  const widest = footprint.levels > 0 ? MACHINE_WIDTH.mostWithLevels : MACHINE_WIDTH.most;
-  const width = gridColumns === 0 ? insideWidth : Math.floor(Math.min(widest, shared));
-  const waitingWidth = isWaitingNarrow ? MACHINE_WIDTH.waiting : width;
+  // A plan knows how many pods there will be.
+  const forPlannedPods = Math.max(MACHINE_WIDTH.planned, Math.max(footprint.slots, footprint.bandSlots) * (wordsSize(scene).width + 70));
+  const isBesideWideRow = footprint.routers > 0;
+  const widest = scene.kept && !isBesideWideRow ? forPlannedPods : MACHINE_WIDTH[count === 1 ? 'only' : 'most'];
+  const width = gridColumns === 0 ? 0 : Math.floor(Math.min(widest, (free - wideCount * insideWidth) / gridColumns));
 
-  const header = footprint.doors > 0 ? DOOR_DEPTH_PX - 2 : 0;
-  const rowGap = Math.max(sizes.machineGap, footprint.services > 0 ? 12 : 0) + 2 * header;
-  const height = Math.floor((area.height - (rows - 1) * rowGap - (zoneCount > 0 ? ZONE.padding + ZONE.label : 0)) / rows);
+  const total = gridColumns * width + wideCount * insideWidth + (columns - 1) * machineGap;
+  return { rows, columns, width, insideWidth, total };
+}
 
-  const hasStateOnPlate = width >= Math.min(STATE_ON_PLATE_FROM.px, STATE_ON_PLATE_FROM.em * sizes.font);
+interface Arrangement extends Columns, Pick<MachineLayout, 'flagRows' | 'hasStateOnPlate' | 'grid'> {
+  readonly height: number;
+  readonly footer: number;
+  /** The space between the footer and the tiles. */
+  readonly lift: number;
+}
+
+function arrange(scene: ClusterScene, columns: Columns, height: number, { plate }: Sizes): Arrangement {
+  const footprint = footprintOf(scene);
+  const width = columns.width || columns.insideWidth;
+  const hasStateOnPlate = width >= STATE_ON_PLATE_FROM_PX;
   const flagCount = hasStateOnPlate ? footprint.flags : footprint.flagsWithState;
   const flagRows = Math.min(flagCount, FLAG_ROWS_MAX, Math.max(1, Math.floor(height / 70)));
-  const footer = sizes.plate + flagRows * FLAG_ROW_PX + footprint.requestBars * REQUEST_BAR_PX;
-  const grid = fitTiles(
-    scene,
-    { width, height: height - header - footer },
-    TILE_SHARE_MAX * width * Math.min(height, pleasingHeight(scene)),
-  );
-  return { rows, width, height, header, footer, rowGap, flagRows, hasStateOnPlate, insideWidth, waitingWidth, grid };
+
+  const header = Math.max(footprint.doors * DOOR_PX.height, footprint.bridges * BRIDGE_ROOM_PX);
+  const footer = plate + flagRows * FLAG_ROW_PX + footprint.requestBars * REQUEST_BAR_PX;
+  const grid = fitTiles(scene, { width, height: height - header - footer });
+  const spare = height - header - footer - bandsHeight(grid, labelHeightOf(scene)) - (HEADROOM.heightsPx[0] ?? 0);
+  return { ...columns, height, footer, flagRows, hasStateOnPlate, grid, lift: Math.round(Math.max(0, spare * LIFT_SHARE)) };
 }
 
-function bestArrangement(scene: ClusterScene, blocks: readonly Block[], area: Size, sizes: Sizes): Arrangement {
-  const valueOf = ({ width, rows, grid }: Arrangement): number =>
-    width < SMALLEST.machineWidth ? width - SMALLEST.machineWidth - 1 : grid.score / ROW_COST ** (rows - 1);
+/** Makes the machines taller than they should be if their tiles could otherwise not be seen. An explainer's are no taller than they need be, so that the camera can come closer. */
+function fitArrangement(scene: ClusterScene, columns: Columns, wantedHeight: number, sizes: Sizes): Arrangement {
+  const forOpened = footprintOf(scene).openNodes.length > 0 ? INSIDE.leastHeight : 0;
+  const height = clamp(Math.floor(wantedHeight), sizes.plate + forOpened, MACHINE_HEIGHT.most);
 
-  let best = arrange(scene, blocks, area, sizes, 1);
-  const rowsMax = footprintOf(scene).openNodes.length > 0 ? 1 : Math.min(ROWS_MAX, blocks.flatMap(({ machines }) => machines).length);
-  for (let rows = 2; rows <= rowsMax; rows++) {
-    const candidate = arrange(scene, blocks, area, sizes, rows);
-    if (valueOf(candidate) > valueOf(best)) best = candidate;
-  }
-  return best;
+  let fitted = arrange(scene, columns, height, sizes);
+  for (let extra = 10; fitted.grid.shape.height < SMALLEST_SHAPE_PX && extra < 400; extra += 10)
+    fitted = arrange(scene, columns, height + extra, sizes);
+
+  const needed = fitted.footer + Math.max(bandsHeight(fitted.grid, labelHeightOf(scene)), forOpened > 0 ? INSIDE.height : 0);
+  // Where permissions are the subject, the camera should come close to those.
+  const pleasing =
+    footprintOf(scene).access > 0 ? needed + MACHINE_HEIGHT.spare / 4 : Math.max(MACHINE_HEIGHT.pleasing, needed + MACHINE_HEIGHT.spare);
+  const isEnlargedLater = scene.kept?.slotsOn !== undefined && columns.rows === 1;
+  return isEnlargedLater && pleasing < fitted.height ? arrange(scene, columns, pleasing, sizes) : fitted;
 }
 
-/** Makes the machines taller than the area if their tiles could otherwise not be seen, and no taller than looks well. */
-function fitArrangement(scene: ClusterScene, blocks: readonly Block[], area: Size, sizes: Sizes): Arrangement {
-  let fitted = bestArrangement(scene, blocks, area, sizes);
-  for (let extra = 20; fitted.grid.height < SMALLEST.tile && extra < 1000; extra += 20)
-    fitted = bestArrangement(scene, blocks, { ...area, height: Math.max(0, area.height) + extra }, sizes);
+function placeTiles(scene: ClusterScene, machine: Machine, box: Box, { grid, footer, lift, width }: Arrangement): readonly PlacedTile[] {
+  const area = { ...box, width: Math.min(box.width, width), height: box.height - footer - lift };
+  const used = footprintOf(scene).slotsOn[machine.id] ?? 0;
 
-  const { grid, header, footer, height } = fitted;
-  const needed = header + footer + grid.gap + bandsHeight(grid, labelHeightOf(scene));
-  const forOpened = footprintOf(scene).openNodes.length > 0 ? header + INSIDE.height + footer : 0;
-  const pleasing = Math.max(Math.max(needed, forOpened) + HEADROOM_PX, pleasingHeight(scene));
-  return { ...fitted, height: Math.round(Math.min(height, pleasing)) };
-}
-
-const waitingFooterOf = ({ height, footer }: Arrangement): number => Math.max(footer, Math.min(78, Math.round(height * 0.42)));
-
-function placeTiles(scene: ClusterScene, machine: Machine, box: Box, fitted: Arrangement): readonly PlacedTile[] {
-  const footer = machine.type === 'waiting' ? waitingFooterOf(fitted) : fitted.footer;
-  const area = { ...box, y: box.y + fitted.header, width: Math.min(box.width, fitted.width), height: box.height - fitted.header - footer };
-  const slots = machine.tiles.map((tile) => slotOf(scene, machine, tile));
-
-  const isShared = hasBands(machine);
-  const wanted = machine.type === 'controlPlane' ? { width: 150, height: 30 } : plainTile(scene);
-  const own = fitGrid(area, { slots: [Math.max(0, ...slots) + 1], wanted });
-  // A waiting pod has the size of the others, unless those are too small for its words.
-  const size = { width: Math.max(fitted.grid.width, wanted.width), height: Math.max(fitted.grid.height, wanted.height) };
-  const grid = isShared ? fitted.grid : { ...own, width: Math.min(own.width, size.width), height: Math.min(own.height, size.height) };
-
-  const placed = machine.tiles.map((tile, index) => {
-    const band = isShared ? Math.max(0, scene.bands.indexOf(tile.namespace)) : 0;
-    return { tile, gap: grid.gap, box: slotBox(grid, area, slots[index] ?? 0, band, isShared ? labelHeightOf(scene) : 0) };
+  return machine.tiles.map((tile) => {
+    const band = bandOf(scene, tile.namespace);
+    const own = slotBox(grid, area, { slot: slotOf(scene, machine, tile), band, labelHeight: labelHeightOf(scene), used });
+    return { tile, box: own, shape: { x: own.x + (own.width - grid.shape.width) / 2, y: own.y, ...grid.shape } };
   });
-  return placed.map((own) => ({ ...own, depth: placed.filter(({ box: { x, y } }) => x === own.box.x && y < own.box.y).length }));
 }
 
-/** Opens a pod in the column of its slot. The tiles from that column on move aside. */
-function openPod(scene: ClusterScene, opened: Tile, closed: PlacedMachine, fitted: Arrangement): Pick<PlacedMachine, 'tiles' | 'inside'> {
-  const { machine, box, tiles } = closed;
-  const { header, footer, insideWidth } = fitted;
-  const [own] = tiles.length > 0 ? placeTiles(scene, { ...machine, tiles: [opened] }, box, fitted) : [];
-  const left = own && tiles.some((tile) => tile.box.x < own.box.x) ? own.box.x : box.x + INSIDE.padding;
+/** The opened pod is drawn at the right of the other tiles, or in the middle of a machine that has none. */
+function insideOf(scene: ClusterScene, box: Box, { footer, insideWidth }: Arrangement): Box {
+  const body = box.height - footer - INSIDE.padding;
+  const leastHeight = footprintOf(scene).settings > 0 ? INSIDE.heightWithCopies : INSIDE.leastHeight;
+  const height = Math.min(body - INSIDE.padding / 2, clamp(body - (HEADROOM.heightsPx[0] ?? 0), leastHeight, INSIDE.height));
+  const x = rightOf(box) - insideWidth + INSIDE.padding;
+  return { x, y: box.y + body - height, width: insideWidth - 2 * INSIDE.padding, height };
+}
 
-  const body = box.height - header - footer - 2 * INSIDE.padding;
-  const height = Math.min(body, Math.max(INSIDE.leastHeight, body - HEADROOM_PX + INSIDE.padding));
-  const y = box.y + box.height - footer - INSIDE.padding - height;
-  const aside = (tile: PlacedTile): PlacedTile => ({ ...tile, box: { ...tile.box, x: tile.box.x + insideWidth } });
-  return {
-    tiles: tiles.map((tile) => (own && tile.box.x >= own.box.x ? aside(tile) : tile)),
-    inside: { x: left, y, width: insideWidth - 2 * INSIDE.padding, height },
-  };
+function placeDoors({ doors }: ClusterScene, machine: Machine, box: Box): readonly PlacedDoor[] {
+  const isNode = machine.node !== undefined || machine.type === 'group';
+  const own = doors.filter(({ node }) => (node === undefined ? isNode : node === machine.name));
+  const { height, gap } = DOOR_PX;
+
+  // The lines to the pods pass at the right of the doors.
+  const inset = clamp(box.width - DOOR_PX.width - 14, 2, DOOR_PX.inset);
+  const width = Math.min(DOOR_PX.width, box.width - 14);
+  return own
+    .slice(0, Math.max(1, Math.floor((box.width * 0.7) / (width + gap))))
+    .map((door, index) => ({
+      id: doorId(machine.name, door.port),
+      door,
+      box: { x: box.x + inset + index * (width + gap), y: box.y - height / 2, width, height },
+    }));
 }
 
 function placeMachine(
   scene: ClusterScene,
   machine: Machine,
-  at: { x: number; y: number; row: number },
+  box: Box,
   fitted: Arrangement,
-): PlacedMachine {
-  const { x, y, row } = at;
-  const { width, height, header, footer, insideWidth } = fitted;
-  const wideWidth = insideWidth + (footprintOf(scene).besideOpened > 0 ? width : 0);
-  const usualWidth = machine.type === 'waiting' ? fitted.waitingWidth : width;
-  const box = { x, y, width: isWide(scene, machine) ? wideWidth : usualWidth, height };
-  const closed = { machine, box, row, tiles: placeTiles(scene, machine, box, fitted), inside: undefined, headroom: box };
-  const { tiles, inside } = scene.opened && holdsOpenedPod(scene, machine) ? openPod(scene, scene.opened, closed, fitted) : closed;
+  { figure, plate }: Sizes,
+): Omit<PlacedMachine, 'row'> {
+  const side = Math.min(figure, Math.max(16, Math.round(box.width / 4.2)));
+  const kubelet = squareAround({ x: rightOf(box) - side / 2 - clamp(box.width / 30, 2, 7), y: bottomOf(box) - plate / 2 }, side);
+  const isOpened = machine.members.includes(scene.opened?.pod.node ?? '');
+  const isKeptForOpened = isWide(scene, machine) && footprintOf(scene).besideOpened === 0;
 
-  const tilesTop = Math.min(y + height - footer, inside?.y ?? Infinity, ...tiles.map((tile) => tile.box.y));
-  const headroom = { ...box, y: y + header, height: Math.max(0, tilesTop - y - header) };
-  return { machine, box, row, tiles, inside, headroom };
-}
-
-function placeBands(scene: ClusterScene, machines: readonly PlacedMachine[], { rows, grid, footer }: Arrangement): readonly Labelled[] {
-  return Array.from({ length: rows }, (_, row) => machines.filter((each) => each.row === row && hasBands(each.machine))).flatMap(
-    (inRow) => {
-      const [first, last] = [inRow[0]?.box, inRow.at(-1)?.box];
-      if (!first || !last) return [];
-
-      return scene.bands.map((name, band) => {
-        const top = first.y + first.height - footer - bandsHeight(grid, BAND_LABEL_PX);
-        const y = top - grid.gap / 2 + bandsHeight(grid, BAND_LABEL_PX, band) + 1;
-        const height = bandsHeight(grid, BAND_LABEL_PX, band + 1) - bandsHeight(grid, BAND_LABEL_PX, band) - 2;
-        return { name, box: { x: first.x - 4, y, width: last.x + last.width - first.x + 8, height } };
-      });
-    },
-  );
-}
-
-/** Lays the machines out from the top of an area, centred in its width. They may need less or more than its height. */
-export function layOutMachines(scene: ClusterScene, area: Box, sizes: Sizes): MachineLayout {
-  const blocks = blocksOf(scene);
-  const fitted = fitArrangement(scene, blocks, area, sizes);
-  const { rows, rowGap, flagRows, hasStateOnPlate } = fitted;
-  const hasZones = blocks.some(({ zone }) => zone !== undefined);
-  const top = area.y + (hasZones ? ZONE.padding : 0);
-  const height = rows * (fitted.height + rowGap) - rowGap + (hasZones ? ZONE.padding + ZONE.label : 0);
-
-  const placeFrom = (start: number): Pick<MachineLayout, 'machines' | 'zones'> & { readonly right: number } => {
-    const machines: PlacedMachine[] = [];
-    const zones: Labelled[] = [];
-    let left = start;
-    for (const block of blocks) {
-      const padding = block.zone === undefined ? 0 : ZONE.padding;
-      const columns = Math.ceil(block.machines.length / rows);
-      let [x, right] = [left + padding, left];
-      for (const [index, machine] of block.machines.entries()) {
-        const row = Math.floor(index / columns);
-        if (index % columns === 0) x = left + padding;
-        const placed = placeMachine(scene, machine, { x, y: top + row * (fitted.height + rowGap), row }, fitted);
-        if (machine.id !== KEPT_PLACE) machines.push(placed);
-        right = Math.max(right, x + placed.box.width + padding);
-        x += placed.box.width + sizes.machineGap;
-      }
-      if (block.zone !== undefined && scene.layers.has('zones'))
-        zones.push({ name: block.zone, box: { x: left, y: area.y, width: right - left, height } });
-      left = right + sizes.machineGap;
-    }
-    return { machines, zones, right: left - sizes.machineGap };
+  return {
+    machine,
+    box,
+    tiles: placeTiles(scene, machine, box, isKeptForOpened ? { ...fitted, width: box.width } : fitted),
+    inside: isOpened ? insideOf(scene, box, fitted) : undefined,
+    footer: { ...box, y: bottomOf(box) - fitted.footer, height: fitted.footer },
+    kubelet,
+    agent: { ...kubelet, x: kubelet.x - side - 5 },
+    doors: placeDoors(scene, machine, box),
   };
+}
 
-  const spare = area.x + area.width - placeFrom(area.x).right;
-  const { machines, zones } = placeFrom(area.x + Math.max(0, Math.floor(spare / 2)));
-  const bands = placeBands(scene, machines, fitted);
-  return { machines, zones, bands, height, tile: fitted.grid, rowGap, flagRows, hasStateOnPlate, waitingFooter: waitingFooterOf(fitted) };
+/** Frames each run of neighbouring machines that are in one zone. */
+function placeZones({ layers }: ClusterScene, machines: readonly PlacedMachine[], { machineGap, drop }: Sizes): readonly Labelled[] {
+  const runs: PlacedMachine[][] = [];
+  for (const placed of layers.has('zones') ? machines : []) {
+    const last = runs.at(-1)?.at(-1);
+    if (last?.machine.zone === placed.machine.zone && last.row === placed.row) runs.at(-1)?.push(placed);
+    else runs.push([placed]);
+  }
+
+  return runs.flatMap((run) => {
+    const name = run[0]?.machine.zone ?? '';
+    const box = grown(boundsOf(run.map((placed) => placed.box)), Math.floor(machineGap / 2) - 2);
+    return name === '' ? [] : { name, box: { ...box, height: box.height + Math.max(0, drop - machineGap / 2) } };
+  });
+}
+
+/** A namespace lies across all machines of a row. */
+function placeBands(
+  scene: ClusterScene,
+  machines: readonly PlacedMachine[],
+  { grid, footer, lift, rows }: Arrangement,
+): readonly Labelled[] {
+  return Array.from({ length: scene.bands.length > 0 ? rows : 0 }).flatMap((_, row) => {
+    const boxes = machines.filter((placed) => placed.row === row).map(({ box }) => box);
+    if (boxes.length === 0) return [];
+
+    const all = boundsOf(boxes);
+    const top = bottomOf(all) - footer - lift - bandsHeight(grid, BAND_LABEL_PX);
+    return scene.bands.map((name) => {
+      const band = bandOf(scene, name);
+      const [from, to] = [bandsHeight(grid, BAND_LABEL_PX, band), bandsHeight(grid, BAND_LABEL_PX, band + 1)];
+      return { name, box: { x: all.x + 3, y: top + from, width: all.width - 6, height: to - from - 4 } };
+    });
+  });
+}
+
+/**
+ * @param height the height that all rows should have together. Several rows have `steadyHeight`, so that the upper kubelets stay in place.
+ */
+export function layOutMachines(
+  scene: ClusterScene,
+  columns: Columns,
+  room: { readonly x: number; readonly height: number; readonly steadyHeight: number },
+  sizes: Sizes,
+): MachineLayout {
+  const { rows } = columns;
+  const wantedHeight = rows === 1 ? room.height : (room.steadyHeight * 0.9 - (rows - 1) * ROW_GAP_PX) / rows;
+  const fitted = fitArrangement(scene, columns, wantedHeight, sizes);
+  const { height, width, insideWidth, grid, flagRows, hasStateOnPlate } = fitted;
+
+  let { x } = room;
+  const machines = scene.machines.map((machine, index): PlacedMachine => {
+    const row = Math.floor(index / columns.columns);
+    if (index % columns.columns === 0) ({ x } = room);
+
+    const hasGrid = !isWide(scene, machine) || footprintOf(scene).besideOpened > 0;
+    const ownWidth = (hasGrid ? width : 0) + (isWide(scene, machine) ? insideWidth : 0);
+    const box = { x, y: -height - (rows - 1 - row) * (height + ROW_GAP_PX), width: ownWidth, height };
+    x += ownWidth + sizes.machineGap;
+    return { ...placeMachine(scene, machine, box, fitted, sizes), row };
+  });
+
+  const allHeight = rows * (height + ROW_GAP_PX) - ROW_GAP_PX;
+  const area = { x: room.x, y: -allHeight, width: columns.total, height: allHeight };
+  return {
+    machines,
+    area,
+    zones: placeZones(scene, machines, sizes),
+    bands: placeBands(scene, machines, fitted),
+    grid,
+    flagRows,
+    hasStateOnPlate,
+  };
 }

@@ -1,23 +1,19 @@
 // Decides which machines the picture draws, and which it groups.
-import { instanceOf, kindOf } from '#lib/kubernetes/actor-id.ts';
-import { MACHINE, MACHINE_NAMES, machineId } from '#lib/kubernetes/control-plane.ts';
 import type { ClusterAnswer } from '#protocol/cluster.ts';
-import type { ComponentFacts, NodeSummary } from '#protocol/index.ts';
-import { type NodeState, type PodLook, nodeState } from '../diagram/pods.ts';
-import { lacksQuorum } from '../diagram/quorum.ts';
+import type { NodeSummary } from '#protocol/index.ts';
+import { type NodeState, nodeState } from '../diagram/pods.ts';
 import type { Model } from '../model.ts';
-import { isPlaneComponent } from './layers.ts';
-import { type Tile, componentTile } from './tiles.ts';
+import type { Tile } from './tiles.ts';
 
 export interface Machine {
   readonly id: string;
-  /** `group`: the nodes that are not drawn one by one. `waiting`: the place of the pods for which there is no node. */
-  readonly type: 'node' | 'controlPlane' | 'group' | 'waiting';
+  /** `group`: the nodes that are not drawn one by one. */
+  readonly type: 'node' | 'group';
   readonly name: string;
   /** `bare`: it has not joined the cluster. `gone`: its Node has been deleted. */
   readonly state: NodeState | 'bare' | 'gone';
   readonly node: NodeSummary | undefined;
-  /** The names of the nodes that it stands for. */
+  /** The names of the nodes that it represents. */
   readonly members: readonly string[];
   readonly zone: string;
   readonly address: string;
@@ -26,7 +22,6 @@ export interface Machine {
   readonly tiles: readonly Tile[];
 }
 
-export const BLANK_MACHINE = { state: 'ready', node: undefined, members: [], zone: '', address: '', offSinceUs: undefined } as const;
 /** More zones than this share one group. */
 const GROUPED_ZONES_MAX = 3;
 
@@ -86,13 +81,15 @@ function groupOf(zone: string, machines: readonly Machine[]): Machine {
   const members = machines.map(({ name }) => name);
   const state = machines.every((machine) => machine.state === 'ready') ? 'ready' : 'notReady';
   return {
-    ...BLANK_MACHINE,
     id: `group ${zone}`,
     type: 'group',
     name: '',
     state,
+    node: undefined,
     members,
     zone,
+    address: '',
+    offSinceUs: undefined,
     tiles: machines.flatMap(({ tiles }) => tiles),
   };
 }
@@ -115,16 +112,12 @@ export function groupMachines(all: readonly Machine[], limit: number, wanted: Re
   return [...all.filter((machine) => kept.has(machine)), ...groups.filter(({ members }) => members.length > 0)];
 }
 
-/** Lists the machines of a simulated control plane with their components. Elsewhere, the components are static pods on a node. */
-export function controlPlaneMachines({ parts, controlPlane, etcd }: ComponentFacts): readonly Machine[] {
-  const components = parts.filter(({ id }) => isPlaneComponent(id) && kindOf(id) !== MACHINE);
-  if (components.length === 0) return [];
-
-  const runningLook = (id: string): PodLook => (kindOf(id) === 'etcd' && lacksQuorum(etcd.members) ? 'notReady' : 'ready');
-  return (controlPlane ? MACHINE_NAMES : ['']).map((name) => {
-    const isOff = parts.some(({ id, stopped }) => stopped && id === machineId(name));
-    const own = components.filter(({ id }) => name === '' || instanceOf(id) === name);
-    const tiles = own.map(({ id, stopped }) => componentTile(id, isOff ? 'down' : stopped ? 'failed' : runningLook(id)));
-    return { ...BLANK_MACHINE, id: machineId(name), type: 'controlPlane', name, state: isOff ? 'off' : 'ready', tiles };
-  });
+/** Lists the ways to write a machine's name: whole, and then only its last words, for as long as they tell it from the others. */
+export function machineNames(name: string, all: readonly string[]): readonly string[] {
+  const words = name.split(/(?<=[-.])/);
+  const ends = words.slice(1).map((_, index) => words.slice(index + 1).join(''));
+  const distinct = ends.filter(
+    (end) => !all.some((other) => other !== name && /[-.]$/.test(other.slice(0, -end.length)) && other.endsWith(end)),
+  );
+  return [name, ...distinct.map((end) => (/^\d+$/.test(end) ? end : `…${end}`))];
 }

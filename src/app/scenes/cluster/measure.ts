@@ -1,75 +1,111 @@
 // Counts the parts of a scene for which the layout needs room.
+import type { ClusterService } from '#protocol/cluster.ts';
 import { drawnResources, flagsOf } from './footer.ts';
 import { type Footprint, mergeFootprints } from './footprint.ts';
 import { levelsOf } from './levels.ts';
 import type { Machine } from './machines.ts';
-import { type ClusterScene, areaOf, hasBands } from './scene.ts';
+import { type ClusterScene, areaOf, drawnCause } from './scene.ts';
+import type { ShelfItem } from './shelf.ts';
 import { slotKey } from './slots.ts';
 import { type Tile, nameParts } from './tiles.ts';
+import { cardsHeight } from './workload-cards.ts';
 
 export function slotOf({ slots, bands }: ClusterScene, machine: Machine, { id, namespace }: Tile): number {
   return slots.get(slotKey(areaOf(machine, namespace, bands), id)) ?? 0;
 }
 
-/** The lines that a healthy pod has below its name: the end of its name, and those of the layers. */
-export function usualLines({ layers, bands }: ClusterScene): number {
+/** The rows that a healthy pod has below its name. */
+function usualLines({ layers, bands }: ClusterScene): number {
   const hasNamespaceLine = layers.has('namespaces') && bands.length === 0;
-  return 1 + [layers.has('labels'), layers.has('addresses'), layers.has('requests'), hasNamespaceLine].filter(Boolean).length;
+  const withLine = (['versions', 'labels', 'addresses', 'requests', 'qos'] as const).filter((layer) => layers.has(layer));
+  return withLine.length + Number(hasNamespaceLine);
 }
 
-/** The number of letters of the longest name that heads a tile on a node. */
-function longestTitle({ machines }: ClusterScene): number {
-  const tiles = machines.flatMap((machine) => (machine.type === 'controlPlane' ? [] : machine.tiles));
+/** The number of letters of the longest name of a tile on a node. */
+function longestName({ machines }: ClusterScene): number {
+  const tiles = machines.flatMap((machine) => machine.tiles);
   return Math.max(0, ...tiles.map((tile) => (tile.type === 'pod' ? nameParts(tile.pod).title : tile.name).length));
 }
 
-function hasNote({ request }: ClusterScene): boolean {
-  return request !== undefined && !request.loopback;
-}
-
-/** Among more pods, a level is only a narrow gauge. Among more disks, their files are only counted. */
-const FEW = { pods: 6, disks: 4 };
+/** Among more pods, a level is only a narrow gauge. */
+const FEW_PODS = 6;
 
 export function levelCount(scene: ClusterScene): number {
   const counts = scene.machines.flatMap(({ tiles }) => tiles.map((tile) => levelsOf(tile, scene).length)).filter((count) => count > 0);
-  return counts.length <= FEW.pods ? Math.max(0, ...counts) : 0;
+  return counts.length <= FEW_PODS ? Math.max(0, ...counts) : 0;
 }
 
-function ownFootprint(scene: ClusterScene): Footprint {
-  const { machines, opened, bands } = scene;
-  const nodes = machines.filter(hasBands);
-  const waiting = machines.find(({ type }) => type === 'waiting');
-  const usedSlots = Math.max(0, ...nodes.flatMap((machine) => machine.tiles.map((tile) => slotOf(scene, machine, tile) + 1)));
+/** Whether the control plane has anything to show besides its three figures. */
+function needsControlPlane(scene: ClusterScene): boolean {
+  const { mayBePost, workloads, waiting, layers, shelf } = scene;
+  const cause = drawnCause(scene);
+  const isActing = cause?.route.some(({ type }) => type === 'apiServer' || type === 'controllers' || type === 'scheduler') ?? false;
+  const hasAccess = shelf.items.some(({ group }) => group === 'access');
+  return !mayBePost || isActing || hasAccess || layers.has('control-plane') || workloads.length + waiting.length > 0;
+}
+
+/** Returns the number of rows that a Service's facts need, with the count of its endpoints. */
+function serviceFactCount({ type, isSticky, isLocal }: ClusterService, { layers }: ClusterScene): number {
+  const facts = [layers.has('labels'), layers.has('addresses'), isSticky, isLocal, type === 'Headless', type !== 'ClusterIP'];
+  return 1 + facts.filter(Boolean).length + Number(type === 'Headless');
+}
+
+function entranceCounts(scene: ClusterScene): Partial<Footprint> {
+  const { outsiders, routers, services, foldedServices, request, hasDns } = scene;
+  const count = (...types: readonly string[]): number => outsiders.filter(({ type }) => types.includes(type)).length;
+
+  return {
+    hosts: count('external'),
+    clients: count('client', 'visitors'),
+    balancers: count('balancer'),
+    routers: routers.length,
+    services: services.length + Math.min(1, foldedServices.length),
+    facts: Math.max(0, ...services.map((service) => serviceFactCount(service, scene))),
+    dns: Number(hasDns),
+    call: Number(request !== undefined && !request.loopback),
+  };
+}
+
+function machineCounts(scene: ClusterScene): Partial<Footprint> {
+  const { machines, opened, bands, plannedSlots } = scene;
+  const usedOn = (machine: Machine): number => Math.max(0, ...machine.tiles.map((tile) => slotOf(scene, machine, tile) + 1));
+  const usedSlots = Math.max(0, ...machines.map(usedOn));
   const mostFlags = (hasStateOnPlate: boolean): number =>
     Math.max(0, ...machines.map((machine) => flagsOf(machine, scene, hasStateOnPlate).length));
 
   return {
-    workloads: scene.workloads.length,
-    arriving: Math.min(1, scene.arriving.length),
-    routers: scene.routers.length,
-    services: scene.services.length,
-    foldedServices: Math.min(1, scene.foldedServices.length),
-    outside: Math.min(1, scene.outsiders.length),
+    nodes: machines.length,
     doors: Math.min(1, scene.doors.length),
-    note: Number(hasNote(scene)),
-    controlPlanes: machines.filter(({ type }) => type === 'controlPlane').length,
-    nodes: nodes.length,
-    waiting: waiting ? 1 : 0,
-    waitingSlots: waiting ? Math.max(0, ...waiting.tiles.map((tile) => slotOf(scene, waiting, tile) + 1)) : 0,
-    zones: Number(scene.layers.has('zones')),
-    slots: bands.length > 0 ? 0 : Math.max(usedSlots, scene.plannedSlots),
+    bridges: Number(scene.layers.has('pod-network')),
+    slots: bands.length > 0 ? 0 : Math.max(usedSlots, plannedSlots),
+    bands: bands.length,
     bandSlots: bands.length > 0 ? usedSlots : 0,
+    slotsOn: Object.fromEntries(machines.map((machine) => [machine.id, Math.max(usedOn(machine), bands.length > 0 ? 0 : plannedSlots)])),
     lines: usualLines(scene),
-    letters: longestTitle(scene),
+    letters: longestName(scene),
     levels: levelCount(scene),
     flags: mostFlags(true),
     flagsWithState: mostFlags(false),
     requestBars: drawnResources(scene).length,
     besideOpened: machines.find(({ members }) => members.includes(opened?.pod.node ?? ''))?.tiles.length ?? 0,
-    shelves: Math.min(1, scene.disks.length),
-    diskFiles: Number(scene.disks.length <= FEW.disks && scene.disks.some(({ files }) => files.length > 0)),
-    claims: Number(scene.layers.has('claims')),
     openNodes: opened ? [opened.pod.node] : [],
+  };
+}
+
+function ownFootprint(scene: ClusterScene): Partial<Footprint> {
+  const onShelf = (group: ShelfItem['group']): number => scene.shelf.items.filter((item) => item.group === group).length;
+
+  return {
+    controlPlane: Number(needsControlPlane(scene)),
+    workloadsPx: cardsHeight(scene.workloads, 'full'),
+    waiting: Number(scene.waiting.some(({ look }) => look !== 'ghost')),
+    ...entranceCounts(scene),
+    ...machineCounts(scene),
+    etcd: Number(scene.layers.has('control-plane')),
+    access: onShelf('access'),
+    policies: onShelf('policies'),
+    settings: onShelf('settings'),
+    disks: onShelf('disks'),
   };
 }
 
@@ -77,7 +113,7 @@ const known = new WeakMap<ClusterScene, Footprint>();
 
 /** Returns the room for a scene's own parts and for those that it keeps room for. */
 export function footprintOf(scene: ClusterScene): Footprint {
-  const footprint = known.get(scene) ?? mergeFootprints([ownFootprint(scene), scene.kept ?? {}]);
+  const footprint = scene.shared ?? known.get(scene) ?? mergeFootprints([ownFootprint(scene), scene.kept ?? {}]);
   known.set(scene, footprint);
   return footprint;
 }

@@ -5,10 +5,12 @@ import type { ClusterAnswer, ClusterRequest, ClusterService, ClusterWorkload } f
 import type { PodSummary } from '#protocol/index.ts';
 import { wasUpdated } from '../diagram/revisions.ts';
 import type { Model } from '../model.ts';
-import { type Door, type Outsider, doorsOf, outsidersOf } from './entrances.ts';
+import { type ControlPlane, controlPlaneOf } from './control-plane.ts';
+import { type Door, type Outsider, asksDns, doorsOf, outsidersOf } from './entrances.ts';
 import type { Footprint } from './footprint.ts';
 import { type LayerChoices, type Layers, decidingLayers, hasSeveralVersions, podWithLastingFiles, withChoices } from './layers.ts';
-import { BLANK_MACHINE, type Machine, controlPlaneMachines, groupMachines, listMachines } from './machines.ts';
+import { type Machine, groupMachines, listMachines } from './machines.ts';
+import { type Shelf, podIn, proxyNamespacesOf, shelfOf } from './shelf.ts';
 import { type SlotMemory, assignSlots } from './slots.ts';
 import { type PodTile, type Tile, containerTile, podTile, stackTiles } from './tiles.ts';
 import { type PlaceGroup, placesOf } from './workload-places.ts';
@@ -17,6 +19,8 @@ import { type PlaceGroup, placesOf } from './workload-places.ts';
 export interface Room {
   readonly width: number;
   readonly height: number;
+  /** The part of the height that stays when the lanes open. The actors' places follow from it. By default it is all. */
+  readonly steadyHeight?: number | undefined;
 }
 
 export interface SceneOptions {
@@ -30,6 +34,8 @@ export interface SceneOptions {
   readonly slots: SlotMemory;
   /** The room to keep for the parts of other scenes. */
   readonly kept?: Partial<Footprint> | undefined;
+  /** The control plane is a narrow post while none of its components has anything to show. */
+  readonly mayBePost?: boolean | undefined;
 }
 
 export interface DrawnWorkload extends ClusterWorkload {
@@ -39,15 +45,20 @@ export interface DrawnWorkload extends ClusterWorkload {
 }
 
 export interface ClusterScene
-  extends Pick<ClusterAnswer, 'routers' | 'disks' | 'cause' | 'request' | 'traffic'>, Pick<SceneOptions, 'kept'> {
+  extends
+    Pick<ClusterAnswer, 'routers' | 'disks' | 'cause' | 'request' | 'traffic' | 'unknownNodes'>,
+    Pick<SceneOptions, 'kept' | 'mayBePost'> {
   readonly workloads: readonly DrawnWorkload[];
   readonly layers: Layers;
   readonly nowUs: number;
-  /** From left to right. The place of the waiting pods is the last. */
+  readonly controlPlane: ControlPlane;
+  /** The step is about machines that run only Docker, so neither the control plane nor the kubelets are drawn. */
+  readonly hidesKubernetes: boolean;
+  /** From left to right. */
   readonly machines: readonly Machine[];
-  /** New pods that the scheduler has yet to place. */
-  readonly arriving: readonly Tile[];
-  /** The pod whose containers and volumes are drawn. */
+  /** The pods that are only records, because they have no node. */
+  readonly waiting: readonly Tile[];
+  /** The pod whose containers and volumes, or whose settings, are drawn. */
   readonly opened: PodTile | undefined;
   /** The namespaces that lie across the machines as bands. Empty if there are none or too many. */
   readonly bands: readonly string[];
@@ -55,10 +66,14 @@ export interface ClusterScene
   /** The number of pods that each node will probably hold. */
   readonly plannedSlots: number;
   readonly services: readonly ClusterService[];
-  /** The Services for which there is no room as bars. */
+  /** The Services for which there is no room. */
   readonly foldedServices: readonly ClusterService[];
   readonly doors: readonly Door[];
   readonly outsiders: readonly Outsider[];
+  readonly hasDns: boolean;
+  readonly shelf: Shelf;
+  /** The room that it shares with the other scenes of a motion, in place of its own. */
+  readonly shared?: Footprint;
   /** The pods that exist, by `namespace/name`. */
   readonly pods: Model['pods'];
   /** The pods on each node that take resources, those of the system namespaces too. */
@@ -74,7 +89,9 @@ export const NO_ANSWER: ClusterAnswer = {
   containers: [],
   pods: [],
   hiddenPods: [],
+  ownSystemWorkloads: [],
   ghosts: [],
+  unknownNodes: [],
   machines: [],
   usesZones: false,
   usesNodeLabels: false,
@@ -83,22 +100,23 @@ export const NO_ANSWER: ClusterAnswer = {
   traffic: [],
 };
 
-export const NARROW_BELOW_PX = 520;
+/** A narrower picture has fewer machines beside an opened pod, and fewer records. */
+const NARROW_BELOW_PX = 520;
 const MACHINES_MAX = { usual: 12, besideOpenPod: 4, besideOpenPodIfNarrow: 2 };
 /** The tiles of all machines together, and the range for one machine. */
-const TILES_MAX = { all: 120, least: 9, most: 64, waiting: 6, arriving: 4 };
+const TILES_MAX = { all: 120, least: 9, most: 64, group: 6, waiting: 4 };
 const GHOSTS_MAX = 12;
 const BANDS_MAX = 4;
 const ROUTERS_MAX = 2;
-/** Each bar needs this much of the picture's height, so that the machines keep most of it. */
-const HEIGHT_PER_BAR_PX = 72;
+/** Each Service needs this much of the picture's width. */
+const WIDTH_PER_SERVICE_PX = 62;
 
-const isStaticSystemPod = ({ namespace, owner }: PodSummary): boolean => isSystemNamespace(namespace) && owner.startsWith('Node/');
-
-function drawnPods({ pods }: Model, { hiddenPods, pods: details }: ClusterAnswer, { showSystem }: SceneOptions): readonly PodSummary[] {
+function drawnPods({ pods }: Model, answer: ClusterAnswer, { showSystem }: SceneOptions): readonly PodSummary[] {
+  const { hiddenPods, ownSystemWorkloads, pods: details } = answer;
   const hidden = new Set(showSystem ? [] : hiddenPods);
   const order = new Map(details.map(({ key }, index) => [key, index]));
-  const isShown = ({ key, namespace }: PodSummary): boolean => (showSystem || !isSystemNamespace(namespace)) && !hidden.has(key);
+  const isOwn = ({ namespace, workload }: PodSummary): boolean => !isSystemNamespace(namespace) || ownSystemWorkloads.includes(workload);
+  const isShown = (pod: PodSummary): boolean => (showSystem || isOwn(pod)) && !hidden.has(pod.key);
 
   const shown = [...pods.values()].filter(isShown);
   return order.size === 0 ? shown : shown.sort((a, b) => (order.get(a.key) ?? order.size) - (order.get(b.key) ?? order.size));
@@ -120,7 +138,8 @@ function podTiles(
   ];
 }
 
-function tilesByNode(tiles: readonly PodTile[], { containers }: ClusterAnswer): ReadonlyMap<string, readonly Tile[]> {
+/** The pods without a node, and those that name one which has never existed, are listed under ''. */
+function tilesByNode(tiles: readonly PodTile[], { containers, unknownNodes }: ClusterAnswer): ReadonlyMap<string, readonly Tile[]> {
   const byNode = new Map<string, Tile[]>();
   const add = (node: string, tile: Tile): void => {
     const own = byNode.get(node) ?? [];
@@ -129,14 +148,14 @@ function tilesByNode(tiles: readonly PodTile[], { containers }: ClusterAnswer): 
   };
 
   for (const container of containers) add(container.node, containerTile(container));
-  for (const tile of tiles) add(tile.pod.node, tile);
+  for (const tile of tiles) add(unknownNodes.includes(tile.pod.node) ? '' : tile.pod.node, tile);
   return byNode;
 }
 
 /** The pod to open is the one that called localhost, the selected one, or else the one with the most to see, on the selected node first. */
 function podToOpen(tiles: readonly PodTile[], answer: ClusterAnswer, selected: string | undefined): PodTile | undefined {
   const { request } = answer;
-  const placed = tiles.filter(({ look, pod }) => look !== 'ghost' && pod.node !== '');
+  const placed = tiles.filter(({ look, pod }) => look !== 'ghost' && pod.node !== '' && !answer.unknownNodes.includes(pod.node));
   const [caller] = request?.loopback && !request.isOutdated ? request.route : [];
   const withKey = (key: string | undefined): PodTile | undefined => placed.find(({ pod }) => `pods/${pod.key}` === key);
 
@@ -153,15 +172,11 @@ function podToOpen(tiles: readonly PodTile[], answer: ClusterAnswer, selected: s
   );
 }
 
-/** Whether a pod without a node has only just been created, and will be placed in a moment. */
-function isArriving(tile: Tile, { facts }: Model): boolean {
-  if (tile.type !== 'pod' || tile.look === 'ghost') return false;
-
-  const { active, backoff, unschedulable, gated } = facts.scheduler;
-  const hasScheduler = !facts.parts.some(({ id, stopped }) => stopped && id === 'kube-scheduler');
-  const isHeld = !tile.details && active.length === 0 && backoff.length + unschedulable.length + gated.length > 0;
-  const { type = 'untried' } = tile.details?.queued ?? {};
-  return hasScheduler && !isHeld && (type === 'untried' || type === 'binding');
+/** Settings open the only pod that has any, so that each of its copies can be seen. */
+function podWithCopies(tiles: readonly PodTile[], { copies }: Shelf, layers: Layers): PodTile | undefined {
+  const [only, ...others] = copies;
+  const isAlone = only?.count === 1 && others.length === 0 && !layers.has('claims');
+  return tiles.find(({ look, pod }) => isAlone && look !== 'ghost' && pod.node !== '' && pod.key === podIn(only.key));
 }
 
 function nodesOnRoute(request: ClusterRequest | undefined, { pods }: Model): readonly string[] {
@@ -171,14 +186,14 @@ function nodesOnRoute(request: ClusterRequest | undefined, { pods }: Model): rea
   });
 }
 
-/** Keeps the `limit` bars that matter most, in their own order. */
-function mostRelevant<T extends { readonly key: string }>(bars: readonly T[], limit: number, wanted: readonly string[]): readonly T[] {
+/** Keeps the `limit` Services or routers that matter most, in their own order. */
+function mostRelevant<T extends { readonly key: string }>(all: readonly T[], limit: number, wanted: readonly string[]): readonly T[] {
   const rankOf = ({ key }: T): number => (wanted.includes(key) ? wanted.indexOf(key) : wanted.length);
-  const kept = new Set(bars.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, limit));
-  return bars.filter((bar) => kept.has(bar));
+  const kept = new Set(all.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, limit));
+  return all.filter((each) => kept.has(each));
 }
 
-function chooseBars(answer: ClusterAnswer, options: SceneOptions): Pick<ClusterScene, 'routers' | 'services' | 'foldedServices'> {
+function chooseEntrances(answer: ClusterAnswer, options: SceneOptions): Pick<ClusterScene, 'routers' | 'services' | 'foldedServices'> {
   const { request, traffic, services: all } = answer;
   const wanted = [
     options.selected ?? '',
@@ -189,25 +204,25 @@ function chooseBars(answer: ClusterAnswer, options: SceneOptions): Pick<ClusterS
   ];
   const routers = mostRelevant(answer.routers, ROUTERS_MAX, wanted);
 
-  // The folded Services need a row themselves.
-  const rows = Math.max(2, Math.floor(options.room.height / HEIGHT_PER_BAR_PX) + 1 - routers.length);
-  const services = mostRelevant(all, all.length > rows ? rows - 1 : rows, wanted);
+  // The folded Services need a place themselves.
+  const places = Math.max(3, Math.floor(options.room.width / WIDTH_PER_SERVICE_PX) - routers.length);
+  const services = mostRelevant(all, all.length > places ? places - 1 : places, wanted);
   return { routers, services, foldedServices: all.filter((service) => !services.includes(service)) };
 }
 
-function bandsOf(machines: readonly Machine[], layers: Layers): readonly string[] {
+/** The namespace of a proxy lies on top, because requests pass it first. */
+function bandsOf(machines: readonly Machine[], layers: Layers, proxyNamespaces: ReadonlySet<string>): readonly string[] {
   if (!layers.has('namespaces')) return [];
 
   const namespaces = new Set(machines.flatMap(({ tiles }) => tiles.map(({ namespace }) => namespace)));
-  return namespaces.size > BANDS_MAX || namespaces.has('') ? [] : [...namespaces].sort();
+  if (namespaces.size > BANDS_MAX || namespaces.has('')) return [];
+  return [...namespaces].sort().sort((a, b) => Number(proxyNamespaces.has(b)) - Number(proxyNamespaces.has(a)));
 }
 
 /** Names the area in which a tile has its slot: its machine, or the part of the machine that lies in its namespace's band. */
 export function areaOf(machine: Machine, namespace: string, bands: readonly string[]): string {
-  return hasBands(machine) && bands.length > 0 ? `${machine.id}/${namespace}` : machine.id;
+  return bands.length > 0 ? `${machine.id}/${namespace}` : machine.id;
 }
-
-export const hasBands = ({ type }: Machine): boolean => type === 'node' || type === 'group';
 
 function slotsOf(machines: readonly Machine[], bands: readonly string[], memory: SlotMemory): SlotMemory {
   const areas = new Map<string, string[]>();
@@ -237,64 +252,70 @@ function drawnWorkloads(
   });
 }
 
-const withTile = (machine: Machine, tile: Tile): Machine => ({ ...machine, tiles: [...machine.tiles, tile] });
-
 function machineLimit({ room }: SceneOptions, opened: PodTile | undefined): number {
   if (!opened) return MACHINES_MAX.usual;
   return room.width < NARROW_BELOW_PX ? MACHINES_MAX.besideOpenPodIfNarrow : MACHINES_MAX.besideOpenPod;
 }
 
+/** Sorts the machines by their zones if the user has asked for those. Zones that come by themselves move nothing. */
+function inZones(machines: readonly Machine[], { choices }: SceneOptions): readonly Machine[] {
+  return choices.zones === true ? machines.toSorted((a, b) => a.zone.localeCompare(b.zone)) : machines;
+}
+
 export function clusterScene(model: Model, answer: ClusterAnswer, options: SceneOptions): ClusterScene {
+  const { choices, showsCauses, selected, kept, mayBePost } = options;
   const pods = drawnPods(model, answer, options);
-  const layers = withChoices(decidingLayers(model, answer, pods, options.showsCauses), options.choices);
-  const planePods = layers.has('control-plane') && !options.showSystem ? [...model.pods.values()].filter(isStaticSystemPod) : [];
+  const layers = withChoices(decidingLayers(model, answer, pods, showsCauses), choices);
+  const shelf = shelfOf(answer, layers);
+
   // After a rollout, the version stays only on the pods that it concerned, so that the others keep the room for their names.
-  const isOnAllPods = options.choices.versions === true || hasSeveralVersions(answer, pods, model.pods);
+  const isOnAllPods = choices.versions === true || hasSeveralVersions(answer, pods, model.pods);
   const hasVersion = (pod: PodSummary): boolean => layers.has('versions') && (isOnAllPods || wasUpdated(pod, model.objects));
-  const tiles = podTiles(model, answer, [...planePods, ...pods], hasVersion);
-  const opened =
-    layers.has('inside') || layers.has('processes') || layers.has('process-ids') ? podToOpen(tiles, answer, options.selected) : undefined;
+  const tiles = podTiles(model, answer, pods, hasVersion);
+  const looksInside = layers.has('inside') || layers.has('processes') || layers.has('process-ids');
+  const opensForSettings = choices.settings === true;
+  const opened = looksInside ? podToOpen(tiles, answer, selected) : opensForSettings ? podWithCopies(tiles, shelf, layers) : undefined;
   const byNode = tilesByNode(tiles, answer);
 
   const wanted = new Set(opened ? [opened.pod.node] : nodesOnRoute(answer.request, model));
   const grouped = groupMachines(listMachines(model, answer, byNode), machineLimit(options, opened), wanted, layers.has('zones'));
   const tileLimit = Math.min(TILES_MAX.most, Math.max(TILES_MAX.least, Math.floor(TILES_MAX.all / grouped.length)));
-  const nodes = grouped.map((machine) => {
+  const machines = inZones(grouped, options).map((machine) => {
     const closed = machine.tiles.filter((tile) => tile !== opened);
-    return { ...machine, tiles: stackTiles(closed, machine.type === 'group' ? TILES_MAX.waiting : tileLimit, machine.id) };
+    return { ...machine, tiles: stackTiles(closed, machine.type === 'group' ? TILES_MAX.group : tileLimit, machine.id) };
   });
 
   const unplaced = byNode.get('') ?? [];
-  const arriving = unplaced.filter((tile) => isArriving(tile, model));
-  const stuck = unplaced.filter((tile) => !isArriving(tile, model));
-  const waiting: Machine = { ...BLANK_MACHINE, id: 'waiting', type: 'waiting', name: '', tiles: stackTiles(stuck, TILES_MAX.waiting, '') };
-  const plane = layers.has('control-plane') ? controlPlaneMachines(model.facts) : [];
-  const machines = [...plane, ...nodes, ...(stuck.length > 0 ? [waiting] : [])];
-
-  // The opened pod keeps its slot.
-  const withOpened = nodes.map((node) => (opened && node.members.includes(opened.pod.node) ? withTile(node, opened) : node));
-  const bands = bandsOf(nodes, layers);
-  const bars = chooseBars(answer, options);
-  const doors = doorsOf({ ...answer, ...bars }, layers.has('addresses'));
+  const stuck = unplaced.filter((tile) => tile.type === 'pod' && tile.details?.queued?.type === 'rejected');
   const wantedPods = answer.workloads.reduce((sum, { progress }) => sum + (progress.type === 'replicas' ? progress.wanted : 0), 0);
+  const bands = bandsOf(machines, layers, proxyNamespacesOf(answer));
+  const entrances = chooseEntrances(answer, options);
+  const doors = doorsOf({ ...answer, ...entrances }, layers.has('addresses'));
+  const { disks, request, traffic, unknownNodes } = answer;
   return {
-    ...bars,
+    ...entrances,
     layers,
-    nowUs: model.nowUs,
-    workloads: drawnWorkloads(answer.workloads, tiles, model, options.choices.versions === true),
-    disks: answer.disks,
-    cause: options.showsCauses ? answer.cause : undefined,
-    request: answer.request,
-    traffic: answer.traffic,
+    disks,
+    request,
+    traffic,
+    unknownNodes,
     machines,
-    arriving: stackTiles(arriving, TILES_MAX.arriving, 'arriving'),
     opened,
     bands,
-    slots: slotsOf([...plane, ...withOpened, waiting], bands, options.slots),
-    kept: options.kept,
-    plannedSlots: plannedSlots(wantedPods - stuck.length, model.nodes.size, tileLimit),
     doors,
-    outsiders: outsidersOf({ ...answer, ...bars }, doors),
+    shelf,
+    kept,
+    mayBePost,
+    nowUs: model.nowUs,
+    controlPlane: controlPlaneOf(model.facts),
+    hidesKubernetes: choices['control-plane'] === false && answer.containers.length > 0 && tiles.length + answer.workloads.length === 0,
+    workloads: drawnWorkloads(answer.workloads, tiles, model, choices.versions === true),
+    cause: showsCauses ? answer.cause : undefined,
+    waiting: stackTiles(unplaced, options.room.width < NARROW_BELOW_PX ? 2 : TILES_MAX.waiting, ''),
+    slots: slotsOf(machines, bands, options.slots),
+    plannedSlots: opened ? 0 : plannedSlots(wantedPods - stuck.length, model.nodes.size, tileLimit),
+    outsiders: outsidersOf({ ...answer, ...entrances }, doors),
+    hasDns: request !== undefined && asksDns(request),
     pods: model.pods,
     podsByNode: model.podsByNode,
   };
@@ -305,3 +326,6 @@ function plannedSlots(pods: number, nodes: number, tileLimit: number): number {
   const perNode = Math.ceil(pods / Math.max(1, nodes));
   return perNode > tileLimit ? 1 : Math.max(1, perNode);
 }
+
+/** There is one route at a time. A request comes after the action that it follows, and an outdated one before it. */
+export const drawnCause = ({ request, cause }: ClusterScene): ClusterScene['cause'] => (request && !request.isOutdated ? undefined : cause);

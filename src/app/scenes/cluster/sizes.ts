@@ -1,71 +1,58 @@
-// The sizes of the picture's parts, in px. They grow with the height that each row can have.
-import { FONT_PX, nameFontWithin } from '../diagram/type-scale.ts';
-import { footprintOf } from './measure.ts';
+// The sizes of the parts that place the actors, in px. They follow from the room, and not from what the cluster holds, so no actor moves.
+import { clamp } from '../diagram/curve.ts';
+import { FONT_PX } from '../diagram/type-scale.ts';
 import type { ClusterScene, Room } from './scene.ts';
+import { footprintOf } from './measure.ts';
 
 export interface Sizes {
   readonly margin: number;
-  /** The height of a workload's line. */
-  readonly workload: number;
-  readonly bar: number;
-  readonly barGap: number;
-  /** The space between the bars and the machines, in which connections run. */
-  readonly gutter: number;
-  readonly machineGap: number;
+  /** The height of the API server and of a machine's plate. */
   readonly plate: number;
-  readonly disk: number;
-  /** The font size of the names on bars and workloads. */
-  readonly font: number;
-  /** The font size of a machine's name. A wide plate has room for the full size, however low it is. */
+  /** The diameter of an actor's figure. */
+  readonly figure: number;
+  /** The height of the controllers' row and of the scheduler's. */
+  readonly home: number;
+  /** The height that is kept below the scheduler for the pods that have no node. */
+  readonly queue: number;
+  /** The distance from a plate down to the cable of the kubelets. */
+  readonly drop: number;
+  readonly controlPlaneWidth: number;
+  /** The space between the control plane and the first machine, and that between two machines. */
+  readonly trunkGap: number;
+  readonly machineGap: number;
+  /** The font size of the names on plates. */
   readonly plateFont: number;
 }
 
-type Lengths = Omit<Sizes, 'font' | 'plateFont'>;
+const TIGHT = { margin: 4, plate: 24, figure: 20, home: 23, queue: 26, drop: 9 };
+const ROOMY = { margin: 12, plate: 40, figure: 30, home: 38, queue: 88, drop: 20 };
+/** The heights of the room at which the sizes are the tightest and the roomiest. */
+const HEIGHTS_PX = { tight: 190, roomy: 440 };
 
-const TIGHT: Lengths = { margin: 5, workload: 24, bar: 21, barGap: 3, gutter: 10, machineGap: 6, plate: 20, disk: 22 };
-const ROOMY: Lengths = { margin: 18, workload: 48, bar: 38, barGap: 10, gutter: 44, machineGap: 24, plate: 40, disk: 40 };
+const CONTROL_PLANE = { share: 0.225, leastPx: 116, mostPx: 216 };
+/** The cables of the controllers and the scheduler run in this margin, at the left of their figures. */
+export const CABLE_MARGIN_PX = 19;
+export const NARROW_BELOW_PX = 520;
 
-/** The heights of a picture with one bar at which the sizes are the tightest and the roomiest. Each further row adds to both. */
-const HEIGHTS = { tight: 190, roomy: 440, perRow: 48 };
-/** The widths per machine at which the same holds. */
-const WIDTHS = { tight: 60, roomy: 240 };
+export function sizesFor(scene: ClusterScene, { width, height, steadyHeight = height }: Room): Sizes {
+  const { controlPlane, nodes } = footprintOf(scene);
+  const isNarrow = width < NARROW_BELOW_PX;
+  const share = clamp((steadyHeight - HEIGHTS_PX.tight) / (HEIGHTS_PX.roomy - HEIGHTS_PX.tight), 0, 1);
+  const size = (name: keyof typeof TIGHT, own = share): number => Math.round(TIGHT[name] + own * (ROOMY[name] - TIGHT[name]));
 
-/** The share of the way from the tightest to the roomiest sizes from which names have their full size. */
-const FULL_NAMES_FROM = 0.4;
-
-/** The height that a disk's files add to it, from this share of the way to the roomiest sizes on. */
-export const DISK_FILES_PX = 36;
-const FILES_FROM = 0.45;
-/** The height of a claim and its volume together. */
-const CLAIMED_DISK_PX = 90;
-
-/** An opened pod needs as much more height as this many rows. */
-const OPENED_POD_ROWS = 3;
-
-const shareBetween = (value: number, low: number, high: number): number => Math.min(1, Math.max(0, (value - low) / (high - low)));
-
-export function sizesFor(scene: ClusterScene, { width, height }: Room): Sizes {
-  const { routers, services, foldedServices, shelves, diskFiles, claims, openNodes, controlPlanes, nodes, waiting } = footprintOf(scene);
-  const rows = routers + services + foldedServices + Math.min(1, shelves);
-  const furtherRows = Math.max(0, rows - 1) + (openNodes.length > 0 ? OPENED_POD_ROWS : 0);
-  const byHeight = shareBetween(height - furtherRows * HEIGHTS.perRow, HEIGHTS.tight, HEIGHTS.roomy);
-  const byWidth = shareBetween(width / Math.max(3, controlPlanes + nodes + waiting), WIDTHS.tight, WIDTHS.roomy);
-
-  const size = (name: keyof Lengths, share: number): number => Math.round(TIGHT[name] + share * (ROOMY[name] - TIGHT[name]));
-  const byBoth = Math.min(byHeight, (byHeight + byWidth) / 2);
-  const nameShare = Math.min(byHeight, byWidth) / FULL_NAMES_FROM;
-  const font = nameFontWithin(FONT_PX.text + nameShare * (FONT_PX.name - FONT_PX.text));
-  const forFiles = diskFiles > 0 && byHeight >= FILES_FROM ? DISK_FILES_PX : 0;
+  const widthShare = isNarrow ? Math.min(share, 0.3) : share;
+  const figure = size('figure', widthShare);
+  const fullWidth = clamp(Math.round(width * CONTROL_PLANE.share), CONTROL_PLANE.leastPx, CONTROL_PLANE.mostPx);
   return {
-    margin: size('margin', Math.min(byHeight, byWidth)),
-    workload: size('workload', byHeight),
-    bar: size('bar', byBoth),
-    barGap: size('barGap', byHeight),
-    gutter: size('gutter', byBoth),
-    machineGap: size('machineGap', Math.min(byWidth, 0.4 + byHeight)),
-    plate: size('plate', Math.min(byHeight, 0.15 + byWidth)),
-    disk: claims > 0 ? CLAIMED_DISK_PX : size('disk', byHeight) + forFiles,
-    font,
-    plateFont: byWidth === 1 ? FONT_PX.name : font,
+    margin: size('margin', widthShare),
+    plate: size('plate', widthShare),
+    figure,
+    home: isNarrow ? Math.max(32, size('home', widthShare)) : size('home'),
+    queue: size('queue'),
+    drop: size('drop'),
+    controlPlaneWidth: controlPlane > 0 ? fullWidth : CABLE_MARGIN_PX + figure + 8,
+    trunkGap: isNarrow ? 16 : 26,
+    machineGap: clamp(Math.round(width / Math.max(3, nodes) / 18), 7, 18),
+    plateFont: isNarrow ? FONT_PX.tightName : FONT_PX.name,
   };
 }

@@ -38,6 +38,8 @@ function assignInArea(area: string, ids: readonly string[], memory: SlotMemory, 
  * Returns the memory with a slot for every tile. A new tile takes the first free slot of its area.
  *
  * Tiles move only if more than half of the slots would stay empty on every machine, as after scaling from 30 pods to 3.
+ *
+ * Example: a, b and c have the slots 0, 1 and 2. If b goes and d comes, c keeps slot 2 and d takes slot 1.
  */
 export function assignSlots(areas: Areas, memory: SlotMemory): SlotMemory {
   const assigned = new Map<string, number>();

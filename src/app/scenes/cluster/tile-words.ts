@@ -1,11 +1,12 @@
-// The words on a tile. A small tile has room only for the first few by rank.
+// The words below a pod or a container. fit-words.ts chooses those for which there is room.
 import type { TFunction } from 'i18next';
 import type { Removal } from '#protocol/board.ts';
 import type { ClusterPodDetails, DockerContainer } from '#protocol/cluster.ts';
 import type { PodSummary } from '#protocol/index.ts';
-import { kindOf } from '#lib/kubernetes/actor-id.ts';
 import { nameInKey } from '../board/words.ts';
+import { shortTag, withoutSharedStart } from '../diagram/names.ts';
 import { readyContainers } from '../diagram/pods.ts';
+import { type Text, textOf, textsOf } from './fit-words.ts';
 import { amountText, drawnResources, requestOf } from './footer.ts';
 import { footprintOf } from './measure.ts';
 import { levelsOf } from './levels.ts';
@@ -14,33 +15,8 @@ import { type PodTile, type Tile, nameParts } from './tiles.ts';
 
 export type ClusterText = TFunction<['cluster', 'stage']>;
 
-/** The kinds of line from top to bottom, each with its rank. A tile keeps the lines with the lowest ranks. */
-const RANKS = { id: 8, count: 0, state: 1, alert: 2, share: 2, reason: 4, wait: 3, fact: 3, note: 6 } as const;
-
-export interface Line {
-  readonly role: keyof typeof RANKS;
-  readonly text: string;
-}
-
-export interface TileWords {
-  readonly title: string;
-  readonly lines: readonly Line[];
-}
-
-type Texts = Partial<Record<Line['role'], string | undefined | false | readonly string[]>>;
-
-function linesOf(texts: Texts): readonly Line[] {
-  const roles = Object.keys(RANKS) as Line['role'][];
-  return roles.flatMap((role) => [texts[role] || []].flat().map((text) => ({ role, text })));
-}
-
-/** Returns the most important lines, in their own order. */
-export function firstLines(lines: readonly Line[], count: number): readonly Line[] {
-  const kept = new Set(lines.toSorted((a, b) => RANKS[a.role] - RANKS[b.role]).slice(0, Math.max(0, count)));
-  return lines.filter((line) => kept.has(line));
-}
-
-function stateText({ look, pod, details, ghost }: PodTile, t: ClusterText): string | undefined {
+function stateText({ look, pod, details, ghost }: PodTile, { unknownNodes }: ClusterScene, t: ClusterText): string | undefined {
+  if (look === 'ghost' && unknownNodes.includes(pod.node)) return t('ghost.reason.deleted');
   if (look === 'ghost') return ghost && t(`ghost.reason.${ghost.removal.type}`);
   if (look === 'down') return t(pod.phase === 'Unknown' ? 'pod.lost' : 'pod.dead');
   if (look === 'ready') return undefined;
@@ -58,12 +34,13 @@ function removalText(removal: Removal, t: ClusterText): string | undefined {
   return removal.taint.startsWith('node.kubernetes.io/') ? t('ghost.nodeLost') : t('ghost.taint', { taint: removal.taint });
 }
 
-function successorText({ ghost, pod, look }: PodTile, { pods }: ClusterScene, t: ClusterText): string | undefined {
+function successorText({ ghost, pod, look }: PodTile, { pods, layers }: ClusterScene, t: ClusterText): string | undefined {
   if (!ghost) return undefined;
   if (pod.owner === '') return look === 'ghost' ? t('ghost.notReplaced') : undefined;
 
   const successor = ghost.replacement === undefined ? undefined : [...pods.values()].find(({ uid }) => uid === ghost.replacement);
-  if (!successor) return undefined;
+  if (!successor || !layers.has('names')) return undefined;
+
   const { title, id = title } = nameParts(successor);
   return successor.name === pod.name ? undefined : t('ghost.successor', { name: id });
 }
@@ -101,7 +78,6 @@ function podNotes({ pod, details }: PodTile, scene: ClusterScene, t: ClusterText
     details?.emptyDirFiles !== undefined && t('pod.emptyDir', { files: details.emptyDirFiles.join(', ') }),
     served !== undefined && t(served.kind === 'Ingress' ? 'pod.proxy' : 'pod.gatewayProxy'),
     hasTaints && t('stage:pod.tolerates', { taint: pod.tolerates }),
-    details?.isIsolated === true && t('pod.isolated'),
   ].filter((note) => note !== false);
 }
 
@@ -126,10 +102,19 @@ function shareText({ pod, look }: PodTile, { request, services }: ClusterScene, 
   return count === undefined ? undefined : t('pod.requests', { count });
 }
 
-function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: ClusterText): TileWords {
+/** Lists the ways to write a name: whole, without the words that it shares with other workloads, and as a StatefulSet's ordinal. */
+export function nameForms(name: string, { workloads }: ClusterScene, isOrdinal = false): readonly string[] {
+  const names = workloads.map((workload) => workload.name);
+  const ordinal = isOrdinal ? [name.slice(name.lastIndexOf('-') + 1)] : [];
+  return [...new Set([name, withoutSharedStart(name, names), ...ordinal])];
+}
+
+const tagOf = ({ badge }: Tile): readonly Text[] => textOf('version', badge !== '' && shortTag(badge));
+
+function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: ClusterText): readonly Text[] {
   const { pod, details, ghost, look } = tile;
   const isOwnerless = pod.owner === '' && (scene.workloads.length > 0 || details?.isOrphan === true);
-  const { title, id = isOwnerless ? t('pod.noOwner') : 'Pod' } = nameParts(pod);
+  const { title, id } = nameParts(pod);
   const isStored = scene.pods.get(pod.key)?.uid === pod.uid;
   const isDead = look === 'down' || look === 'ghost';
 
@@ -138,32 +123,34 @@ function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: C
   const isStuck = look === 'ghost' && isStored && ghost?.replacement === undefined;
   // A pod that waits for its disk is not starting, and a small card has only one line to say so.
   const diskWait = showsCauses && !isDead ? diskWaitText(tile, scene, t) : undefined;
-  const state = isStuck ? t('ghost.stuck') : (diskWait ?? stateText(tile, t));
+  const state = isStuck ? t('ghost.stuck') : (diskWait ?? stateText(tile, scene, t));
   const probe = look === 'notReady' && details?.failingProbe === 'readiness' && t('pod.failsReadiness');
-  const removal = (look === 'terminating' || isStuck) && ghost ? t(`ghost.reason.${ghost.removal.type}`) : undefined;
+  // “deleted” alone would read as if a terminating pod were gone.
+  const isRemovalTold = isStuck || (look === 'terminating' && ghost?.removal.type !== 'deleted');
+  const removal = isRemovalTold && ghost ? t(`ghost.reason.${ghost.removal.type}`) : undefined;
   const reasons = [removal, showsCauses && ghost && removalText(ghost.removal, t), showsCauses && probe, state && restarts];
   const believed = isDead && isStored && !isStuck ? t('pod.believed', { status: pod.status }) : undefined;
 
-  const lines = linesOf({
-    id,
-    state: state ?? (details?.endedRuns && restarts),
-    alert: showsCauses && !isDead && details && endText(details, pod, t),
-    reason: [...reasons, successorText(tile, scene, t)].filter((text) => typeof text === 'string'),
-    wait: details?.wait && details.wait.untilUs > scene.nowUs && t(`pod.wait.${details.wait.reason}`),
-    share: shareText(tile, scene, t) ?? (scene.layers.has('qos') && details?.qosClass),
-    fact: layerFacts(tile, scene, t),
-    note: [
-      ...(tile.isOlder && look === 'ready' ? [t('pod.oldVersion')] : []),
-      ...podNotes(tile, scene, t),
-      ...(believed ? [believed] : []),
-      ...(!state && !details?.endedRuns && restarts ? [restarts] : []),
-    ],
-  });
-  return { title, lines };
+  const wait = details?.wait && details.wait.untilUs > scene.nowUs ? [t(`pod.wait.${details.wait.reason}`), ''] : undefined;
+  return [
+    ...textOf('name', nameForms(title, scene, pod.owner.startsWith('StatefulSet/'))),
+    ...tagOf(tile),
+    ...textOf('id', scene.layers.has('names') && id),
+    ...textOf('state', state ?? (details?.endedRuns && restarts)),
+    ...textOf('alert', showsCauses && !isDead && details && endText(details, pod, t)),
+    ...textsOf('reason', [...reasons, successorText(tile, scene, t)]),
+    ...textOf('wait', wait),
+    ...textOf('share', shareText(tile, scene, t) ?? (scene.layers.has('qos') && details?.qosClass)),
+    ...textsOf('fact', layerFacts(tile, scene, t)),
+    ...textsOf('note', [isOwnerless && look !== 'ghost' && t('pod.noOwner'), ...podNotes(tile, scene, t), believed]),
+    ...textOf('note', !state && !details?.endedRuns && restarts),
+  ];
 }
 
-function containerWords(container: DockerContainer, { layers }: ClusterScene, t: ClusterText): TileWords {
-  const { name, state, exitCode = 0, restarts, ip, image } = container;
+function containerWords(container: DockerContainer, { layers }: ClusterScene, t: ClusterText): readonly Text[] {
+  const { name, state, exitCode = 0, ip, image } = container;
+  // Docker counts a restart as soon as it has decided on it.
+  const restarts = container.restarts - Number(state === 'restarting');
   const states = {
     running: undefined,
     created: t('pod.starting'),
@@ -171,42 +158,34 @@ function containerWords(container: DockerContainer, { layers }: ClusterScene, t:
     down: t('pod.dead'),
     exited: t('pod.exited', { code: exitCode }),
   };
-  const lines = linesOf({
-    state: states[state],
-    reason: [t('pod.docker'), ...(restarts > 0 ? [t('pod.restarts', { count: restarts })] : [])],
-    fact: [...(layers.has('addresses') && ip !== '' ? [ip] : []), ...(layers.has('versions') ? [image] : [])],
-  });
-  return { title: name, lines };
+  return [
+    ...textOf('name', name),
+    ...textOf('state', states[state]),
+    ...textsOf('reason', [t('pod.docker'), restarts > 0 && t('pod.restarts', { count: restarts })]),
+    ...textsOf('fact', [layers.has('addresses') && ip, layers.has('versions') && image]),
+  ];
 }
 
-function componentName(actor: string, t: ClusterText): string {
-  const kind = kindOf(actor);
-  // The full name would be cut in the middle.
-  if (kind === 'kube-controller-manager') return t('controllers');
-
-  const isNamed = kind === 'kube-apiserver' || kind === 'kube-scheduler';
-  return isNamed ? t(`stage:name.${kind}`) : actor.replace(/^etcd\/(?=etcd)|\/cp-\d$/, '');
-}
-
-export function tileWords(tile: Tile, scene: ClusterScene, showsCauses: boolean, t: ClusterText): TileWords {
+export function tileWords(tile: Tile, scene: ClusterScene, showsCauses: boolean, t: ClusterText): readonly Text[] {
   switch (tile.type) {
     case 'pod':
       return podWords(tile, scene, showsCauses, t);
     case 'container':
       return containerWords(tile.container, scene, t);
-    case 'component': {
-      const state = tile.look !== 'ready' && t(tile.look === 'notReady' ? 'stage:etcd.noMajority' : 'pod.stopped');
-      return { title: componentName(tile.actor, t), lines: linesOf({ state }) };
-    }
     case 'stack': {
       const [pod] = tile.pods;
       const first: PodTile | undefined = pod && tile.workload ? { ...tile, type: 'pod', pod } : undefined;
-      const lines = linesOf({
-        count: t('pod.count', { number: tile.pods.length }),
-        state: first && stateText(first, t),
-        fact: first && scene.layers.has('requests') && layerFacts(first, scene, t).slice(0, 1),
-      });
-      return { title: tile.name || t('pod.others'), lines };
+      return [
+        ...textOf('name', nameForms(tile.name || t('pod.others'), scene)),
+        ...tagOf(tile),
+        ...textOf('count', [t('pod.count', { number: tile.pods.length }), String(tile.pods.length)]),
+        ...textOf('state', first && stateText(first, scene, t)),
+        ...textOf('fact', first && scene.layers.has('requests') && layerFacts(first, scene, t)[0]),
+      ];
     }
   }
 }
+
+/** Keeps those of a tile's words that are drawn beside its record. */
+export const recordWords = (texts: readonly Text[]): readonly Text[] =>
+  texts.filter(({ role }) => role === 'name' || role === 'state' || role === 'count');

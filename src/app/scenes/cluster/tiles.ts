@@ -1,8 +1,8 @@
-// The things that stand on a machine: pods, their ghosts, Docker's containers and the control plane's components.
+// The things that are drawn on a machine: pods, their ghosts, and Docker's containers.
 import type { ClusterPodDetails, DockerContainer, Ghost } from '#protocol/cluster.ts';
 import type { PodSummary } from '#protocol/index.ts';
 import { type PodLook, isPodDown, podLook } from '../diagram/pods.ts';
-import { isOlderPod, revisionBadge } from '../diagram/revisions.ts';
+import { isOlderPod, revisionBadge, versionOf } from '../diagram/revisions.ts';
 import type { Model } from '../model.ts';
 
 interface TileBase {
@@ -16,6 +16,8 @@ interface TileBase {
   readonly isOlder: boolean;
   /** The tag of its revision; '' if versions are not shown. */
   readonly badge: string;
+  /** Chooses the colour and the mark of its containers. */
+  readonly version: number;
 }
 
 export interface PodTile extends TileBase {
@@ -35,21 +37,18 @@ interface StackTile extends TileBase {
   readonly ghost: Ghost | undefined;
 }
 
-export type Tile =
-  | PodTile
-  | StackTile
-  | (TileBase & { readonly type: 'container'; readonly container: DockerContainer })
-  | (TileBase & { readonly type: 'component'; readonly actor: string });
+export type Tile = PodTile | StackTile | (TileBase & { readonly type: 'container'; readonly container: DockerContainer });
 
-const NO_VERSION = { isOlder: false, badge: '' } as const;
+const NO_VERSION = { isOlder: false, badge: '', version: 0 } as const;
 
 export function podTile(pod: PodSummary, model: Model, hasVersions: boolean, known: Pick<PodTile, 'details' | 'ghost'>): PodTile {
   const isDown = isPodDown(pod, model);
   // A pod that is evicted from a machine without power stays Terminating, because no kubelet confirms its end.
   const isGone = model.pods.get(pod.key)?.uid !== pod.uid || (isDown && known.ghost !== undefined);
-  const version = hasVersions ? { isOlder: isOlderPod(pod, model.objects), badge: revisionBadge(pod, model.objects) } : NO_VERSION;
+  const tag = hasVersions ? { isOlder: isOlderPod(pod, model.objects), badge: revisionBadge(pod, model.objects) } : NO_VERSION;
   const look = isGone ? 'ghost' : podLook(pod.phase, isDown);
-  return { type: 'pod', id: pod.uid, name: pod.name, workload: pod.workload, namespace: pod.namespace, look, pod, ...known, ...version };
+  const { uid: id, name, workload, namespace } = pod;
+  return { type: 'pod', id, name, workload, namespace, look, pod, ...known, ...tag, version: versionOf(pod, model.objects) };
 }
 
 function containerLook({ state, exitCode = 0 }: DockerContainer): PodLook {
@@ -76,19 +75,15 @@ export function containerTile(container: DockerContainer): Tile {
   };
 }
 
-export function componentTile(actor: string, look: PodLook): Tile {
-  return { type: 'component', id: actor, name: actor, workload: undefined, namespace: '', look, actor, ...NO_VERSION };
-}
-
 export const podsOf = (tile: Tile): readonly PodSummary[] => (tile.type === 'stack' ? tile.pods : tile.type === 'pod' ? [tile.pod] : []);
 
 function stackOf(id: string, first: Tile, members: readonly Tile[]): Tile {
   if (members.length === 1) return first;
 
-  const { workload, namespace, look, isOlder, badge } = first;
+  const { workload, namespace, look, isOlder, badge, version } = first;
   const name = workload?.slice(namespace.length + 1) ?? '';
   const { details, ghost } = first.type === 'pod' ? first : {};
-  return { type: 'stack', id, name, workload, namespace, look, isOlder, badge, details, ghost, pods: members.flatMap(podsOf) };
+  return { type: 'stack', id, name, workload, namespace, look, isOlder, badge, version, details, ghost, pods: members.flatMap(podsOf) };
 }
 
 /**
@@ -100,7 +95,7 @@ export function stackTiles(tiles: readonly Tile[], limit: number, place: string)
 
   const groups = new Map<string, Tile[]>();
   for (const tile of tiles) {
-    const id = tile.type === 'pod' ? [place, tile.workload, tile.look, tile.badge].join(' ') : tile.id;
+    const id = tile.type === 'pod' ? [place, tile.workload, tile.look, tile.version].join(' ') : tile.id;
     const group = groups.get(id) ?? [];
     groups.set(id, group);
     group.push(tile);
@@ -117,7 +112,7 @@ export function stackTiles(tiles: readonly Tile[], limit: number, place: string)
   return [...troubledFirst.slice(0, limit - 1), ...(pods.length > 0 ? [others] : [])];
 }
 
-/** Lists the keys (`namespace/name`) of the existing pods that a tile stands for. */
+/** Lists the keys (`namespace/name`) of the existing pods that a tile represents. */
 export const podKeysOf = (tile: Tile): readonly string[] => (tile.look === 'ghost' ? [] : podsOf(tile).map(({ key }) => key));
 
 export const detailsOf = (tile: Tile): ClusterPodDetails | undefined => ('details' in tile ? tile.details : undefined);

@@ -1,163 +1,191 @@
-// The standing connections of the picture: from Services to their endpoints, from the outside to its entrances, and from pods to disks.
+// The permanent lines of the picture: from the outside to its entrances, from Services to their endpoints, and from pods to what they use.
 import type { ClusterService } from '#protocol/cluster.ts';
-import type { Point } from '../diagram/curve.ts';
+import { centreOf } from '../diagram/curve.ts';
+import { bottomOf, rightOf } from './boxes.ts';
 import type { Call } from './call-legs.ts';
+import { placeCopies } from './copies.ts';
 import { CLIENT, balancerId } from './entrances.ts';
-import { WIRED_GAP_PX } from './grid.ts';
-import { type ClusterLayout, bottomOf, rightOf } from './layout.ts';
-import { type Paths, middleOf, ruleX } from './paths.ts';
+import type { ClusterLayout } from './layout.ts';
+import { type Line, arch, lineLength, splitLine } from './lines.ts';
+import { type Router, isOnMachine } from './router.ts';
 import type { ClusterScene } from './scene.ts';
+import type { PlacedItem } from './shelf-layout.ts';
+import type { Shelf } from './shelf.ts';
+import { tripsOf } from './traffic.ts';
 
 export interface Wire {
   /** The ids of its two ends, with a space between them. */
   readonly id: string;
-  /** `cut`: the Service selects the pod, but sends it nothing. `possible`: a way that requests could take. `traffic`: one that they do. */
-  readonly type: 'live' | 'cut' | 'possible' | 'traffic';
-  readonly points: readonly Point[];
+  /** `pole`: it joins a router to the pod that applies its rules. `cord`: a pod uses an object, or one object names another. */
+  readonly kind: 'visitor' | 'pole' | 'cord';
+  /**
+   * `cut`: the Service selects the pod, but sends it nothing. `possible`: requests could take it, or it is not in use yet. `traffic`:
+   * requests take it. `used` and `refused`: the latest request has come this way, or has failed here.
+   */
+  readonly type: 'live' | 'cut' | 'possible' | 'traffic' | 'used' | 'refused';
+  readonly points: Line;
   readonly workload: string | undefined;
-  /** The point at which it is joined to a bar, and the one at which it is cut. */
-  readonly joint?: Point;
-  readonly end?: Point;
 }
 
-/** A pod that is no endpoint has only the stub of a connection. */
-const STUB_SHARE = 0.45;
-const WIRE_SPACING_PX = 6;
+/** The line to a pod that is no endpoint ends after this share of its way. */
+const STUB_SHARE = 0.55;
+const LINK_ARCH_PX = 9;
 
-function endpointWires(service: ClusterService, shift: number, layout: ClusterLayout, paths: Paths): readonly Wire[] {
-  const bar = layout.bars.get(service.key);
-  if (!bar) return [];
+function visitorWire(router: Router, [from, to]: readonly [string, string], type: Wire['type'], workload?: string): readonly Wire[] {
+  return router.through([from, to]).map((points) => ({ id: `${from} ${to}`, kind: 'visitor', type, points, workload }));
+}
 
-  const wires = new Map<string, Wire>();
+function endpointWires({ key, endpoints, workload }: ClusterService, router: Router): readonly Wire[] {
   // A ready endpoint comes last, and so replaces another one that ends at the same machine or stack.
-  for (const { id, isReady } of service.endpoints.toSorted((a, b) => Number(a.isReady) - Number(b.isReady))) {
-    const pod = paths.placeOf(`pods/${id}`);
-    const place = pod?.type === 'onMachine' && pod.gap < WIRED_GAP_PX ? paths.placeOf(pod.machine.machine.id) : pod;
-    if (place?.type !== 'onMachine' || place.machine.machine.type === 'waiting') continue;
-
-    const descent = paths.descent(place, 'arrival', shift);
-    const joint = { x: descent[0]?.x ?? 0, y: bottomOf(bar) };
-    const stubEnd = { x: joint.x, y: layout.gutter.y + Math.min(14, layout.gutter.height * STUB_SHARE) };
-    const points = [joint, ...(isReady ? descent : [stubEnd])];
-    if (!isReady && (place.depth > 0 || place.machine.row > 0)) continue;
-
-    const placeId = `${service.key} ${place.box.x} ${place.box.y}`;
-    wires.set(placeId, {
-      id: `${service.key} pods/${id}`,
-      type: isReady ? 'live' : 'cut',
-      points,
-      workload: service.workload,
-      joint,
-      end: stubEnd,
-    });
+  const wires = new Map<string, Wire>();
+  for (const { id, isReady } of endpoints.toSorted((a, b) => Number(a.isReady) - Number(b.isReady))) {
+    for (const wire of visitorWire(router, [key, `pods/${id}`], isReady ? 'live' : 'cut', workload)) {
+      const [stub] = splitLine(wire.points, lineLength(wire.points) * STUB_SHARE);
+      wires.set(JSON.stringify(wire.points.at(-1)), isReady ? wire : { ...wire, points: stub });
+    }
   }
   return [...wires.values()];
 }
 
-/**
- * Moves a Service's connections aside, so that they lie beside those of other Services: in turn not at all, to the left, and to the right.
- */
-function shiftOf(index: number): number {
-  return Math.ceil(index / 2) * WIRE_SPACING_PX * (index % 2 === 0 ? 1 : -1);
+/** Lists the lines that the recent requests take. Those from a Service to its pods are permanent lines already. */
+function trafficWires(scene: ClusterScene, router: Router): readonly Wire[] {
+  const routes = new Set(scene.traffic.flatMap((traffic) => tripsOf(traffic, scene).map(({ route }) => route)));
+
+  return [...routes].flatMap((route) => {
+    const ids = route.filter((id) => router.placeOf(id));
+    return router.through(ids).flatMap((points, index): Wire | [] => {
+      const [from = '', to = ''] = [ids[index], ids[index + 1]];
+      const workload = scene.services.find(({ key }) => key === to)?.workload;
+      return router.placeOf(from)?.type === 'service' ? [] : { id: `${from} ${to}`, kind: 'visitor', type: 'traffic', points, workload };
+    });
+  });
 }
 
-function ruleWires({ routers, services }: ClusterScene, { bars }: ClusterLayout): readonly Wire[] {
-  return routers.flatMap(({ key, rules, address }) =>
-    services.flatMap((service): Wire[] => {
-      const [from, to] = [bars.get(key), bars.get(service.key)];
-      if (!from || !to || !rules.some((rule) => rule.service === service.key)) return [];
+/** A router's rules are applied by its proxy's pod. So requests go to that pod, and from there to the Services. */
+function routerWires({ routers, services }: ClusterScene, router: Router): readonly Wire[] {
+  return routers.flatMap(({ key, gateway = '', controllerPods, rules }) => {
+    const proxy = controllerPods.map((pod) => `pods/${pod}`).find((id) => router.placeOf(id));
+    const backends = services.filter((service) => rules.some((rule) => rule.service === service.key));
 
-      const joint = { x: ruleX(from, to), y: to.y };
-      const points = [{ x: joint.x, y: bottomOf(from) }, joint];
-      return [{ id: `${key} ${service.key}`, type: address === '' ? 'possible' : 'live', points, workload: service.workload, joint }];
+    return [
+      ...visitorWire(router, [key, router.placeOf(gateway) ? gateway : (proxy ?? '')], 'live').map((wire): Wire => ({
+        ...wire,
+        kind: 'pole',
+      })),
+      ...backends.flatMap((service) => visitorWire(router, [proxy ?? key, service.key], proxy ? 'live' : 'possible', service.workload)),
+    ];
+  });
+}
+
+function outsideWires({ outsiders, routers, services }: ClusterScene, { machines }: ClusterLayout, router: Router): readonly Wire[] {
+  const client = outsiders.find(({ type }) => type === 'client' || type === 'visitors')?.id ?? CLIENT;
+  const doors = machines.flatMap((machine) => machine.doors);
+  const workloadOf = (key: string): string | undefined => services.find((service) => service.key === key)?.workload;
+  const proxyOf = (key: string): string => {
+    const pods = routers.find((each) => each.key === key)?.controllerPods ?? [];
+    return pods.map((pod) => `pods/${pod}`).find((id) => router.placeOf(id)) ?? key;
+  };
+
+  // Of the doors of one port, only the first has a line from outside. Lines to all would hide those to the pods.
+  const firstDoors = doors.filter(({ door }, index) => doors.findIndex((other) => other.door.target === door.target) === index);
+  const toDoors = firstDoors.flatMap(({ id, door }) => {
+    const from = router.placeOf(balancerId(door.target)) ? balancerId(door.target) : client;
+    return [...visitorWire(router, [from, id], 'possible'), ...visitorWire(router, [id, proxyOf(door.target)], 'possible', door.workload)];
+  });
+
+  const own = outsiders.flatMap((outsider): readonly Wire[] => {
+    const { id, type, entrance } = outsider;
+    if (entrance === undefined) return [];
+    if (type === 'external') return visitorWire(router, [entrance, id], outsider.isAlias ? 'possible' : 'live');
+    if (type !== 'balancer' || outsider.address === '') return [];
+
+    const hasDoor = doors.some(({ door }) => door.target === entrance);
+    const onward = hasDoor ? [] : visitorWire(router, [id, proxyOf(entrance)], 'live', workloadOf(entrance));
+    return [...visitorWire(router, [client, id], 'possible'), ...onward];
+  });
+
+  const direct = routers.filter(
+    ({ key, address, hasBalancer }) => address !== '' && !hasBalancer && !doors.some(({ door }) => door.target === key),
+  );
+  return [...toDoors, ...own, ...direct.flatMap(({ key }) => visitorWire(router, [client, proxyOf(key)], 'possible'))];
+}
+
+function cords(scene: ClusterScene, layout: ClusterLayout, router: Router): readonly Wire[] {
+  const copies = placeCopies(scene, layout);
+
+  return layout.shelf.items.flatMap(({ item, shape }) =>
+    item.users.flatMap(({ pod, isLive }): readonly Wire[] => {
+      const { uid = '', workload } = scene.pods.get(pod) ?? {};
+      // A pod that was evicted from a dead node is drawn as a ghost, which has only its UID.
+      const place = router.placeOf(`pods/${pod}`) ?? router.placeOf(uid);
+      if (!place || !isOnMachine(place)) return [];
+
+      const wire = { id: `${item.id} ${pod}`, kind: 'cord', type: isLive ? 'live' : 'possible', workload } as const;
+      const own = pod === scene.opened?.pod.key ? copies.filter(({ group }) => group.copies.some(({ source }) => source === item.id)) : [];
+      if (own.length === 0) return [{ ...wire, points: router.cord(place, shape) }];
+
+      // Only a folder stays connected to its source. A variable and a subPath file are copied once.
+      return own.map((placed) => ({
+        ...wire,
+        id: `${wire.id} ${placed.group.container} ${placed.group.path}`,
+        type: placed.group.form === 'files' && isLive ? 'live' : 'possible',
+        points: router.cord(place, shape, { y: centreOf(placed.box).y, lane: Math.min(2, copies.length - 1 - copies.indexOf(placed)) }),
+      }));
     }),
   );
 }
 
-function doorWires({ doors, bars, outsiders }: ClusterLayout, client: string, paths: Paths): readonly Wire[] {
-  return doors.flatMap(({ id, door: { target, workload }, machine }): Wire[] => {
-    const balancer = outsiders.find(({ outsider }) => outsider.type === 'balancer' && outsider.bar === target && outsider.address !== '');
-    const from = balancer?.outsider.id ?? client;
-    const street: Wire = { id: `${from} ${id}`, type: 'possible', points: paths.through([from, id]).flat(), workload: undefined };
-    if (machine.row > 0 || !bars.has(target)) return [street];
+function linkLine(from: PlacedItem, to: PlacedItem, all: readonly PlacedItem[]): Line {
+  const isNext = all.indexOf(to) === all.indexOf(from) + 1;
+  if (isNext && from.hasWordsBelow) return [rightOf(from.shape) + 2, to.shape.x - 2].map((x) => ({ x, y: centreOf(from.shape).y }));
 
-    const points = paths.through([id, target]).flat();
-    return [street, { id: `${id} ${target}`, type: 'possible', points, workload, joint: points.at(-1) }];
+  const topOf = ({ shape }: PlacedItem): { x: number; y: number } => ({ x: centreOf(shape).x, y: shape.y });
+  return arch(topOf(from), topOf(to), from.box.y - LINK_ARCH_PX);
+}
+
+function shelfLinks({ shelf }: ClusterScene, { shelf: { items } }: ClusterLayout): readonly Wire[] {
+  return shelf.links.flatMap(({ from, to, type }): Wire | [] => {
+    const [start, end] = [from, to].map((id) => items.find(({ item }) => item.id === id));
+    return start && end ? { id: `${from} ${to}`, kind: 'cord', type, points: linkLine(start, end, items), workload: undefined } : [];
   });
 }
 
-function outsideWires({ outsiders, routers, services, doors }: ClusterScene, client: string, paths: Paths): readonly Wire[] {
-  const wire = (ids: readonly string[], type: Wire['type'], workload?: string): Wire => ({
-    id: ids.join(' '),
-    type,
-    points: paths.through(ids).flat(),
-    workload,
-  });
-  const workloadOf = (key: string | undefined): string | undefined => services.find((service) => service.key === key)?.workload;
-
-  const isAttached = (key: string): boolean =>
-    routers.some((each) => each.key === key && routers.some((other) => other.key === each.gateway));
-  const attachments = routers.flatMap(({ key, gateway = '' }) => (isAttached(key) ? wire([gateway, key], 'live') : []));
-
-  const own = outsiders.flatMap((outsider): Wire[] => {
-    const { id, type, bar } = outsider;
-    if (bar === undefined) return [];
-    if (type === 'external') return [wire([id, bar], outsider.isAlias ? 'possible' : 'live')];
-    if (type !== 'balancer' || outsider.address === '') return [];
-
-    // A load balancer whose node ports are drawn leads to those.
-    const shared = routers
-      .filter(({ key, address }) => key !== bar && address === outsider.address && !isAttached(key))
-      .map(({ key }) => key);
-    const served = [bar, ...shared].filter((key) => !doors.some(({ target }) => target === key));
-    return [wire([client, id], 'possible'), ...served.map((key) => wire([balancerId(bar), key], 'live', workloadOf(key)))];
-  });
-  const toRouters = routers.filter(
-    ({ key, address, hasBalancer }) => address !== '' && !hasBalancer && !isAttached(key) && !doors.some(({ target }) => target === key),
-  );
-  return [...own, ...attachments, ...toRouters.map(({ key }) => wire([client, key], 'possible'))];
-}
-
-/** A disk's connection leaves its pod at the bottom, or at the side if other tiles may lie below. It runs behind the machine's plate. */
-function diskWires({ pods }: ClusterScene, layout: ClusterLayout, paths: Paths): readonly Wire[] {
-  return layout.shelves.flatMap(({ disks, box: shelf }) =>
-    disks.flatMap(({ disk, box }) =>
-      disk.users.flatMap(({ pod, isMounted, holdsIt }): Wire[] => {
-        // A pod that was evicted from a dead node is drawn as a ghost, which has only its UID.
-        const place = paths.placeOf(`pods/${pod}`) ?? paths.placeOf(pods.get(pod)?.uid ?? '');
-        if (place?.type !== 'onMachine' || place.machine.machine.type === 'waiting') return [];
-
-        const middle = middleOf(place.box);
-        const isLowestRow = layout.machines.every(({ row }) => row <= place.machine.row);
-        const isClear = isLowestRow && place.machine.tiles.every((tile) => tile.box.y <= place.box.y);
-        const sideX = isLowestRow ? rightOf(place.box) + place.gap / 2 : rightOf(place.machine.box) + layout.sizes.machineGap / 2;
-        const start = isClear ? [{ x: middle.x, y: bottomOf(place.box) }] : [rightOf(place.box), sideX].map((x) => ({ x, y: middle.y }));
-
-        const x = isClear ? middle.x : sideX;
-        const endX = Math.min(rightOf(box) - 12, Math.max(box.x + 12, x));
-        const points = [...start, { x, y: shelf.y - 4 }, { x: endX, y: shelf.y - 4 }, { x: endX, y: box.y }];
-        return [{ id: `${disk.key} ${pod}`, type: isMounted || holdsIt ? 'live' : 'possible', points, workload: pods.get(pod)?.workload }];
-      }),
-    ),
-  );
-}
-
-export function wiresOf(scene: ClusterScene, layout: ClusterLayout, paths: Paths): readonly Wire[] {
-  const client = scene.outsiders.find(({ type }) => type === 'client' || type === 'visitors')?.id ?? CLIENT;
+export function wiresOf(scene: ClusterScene, layout: ClusterLayout, router: Router): readonly Wire[] {
   const wires = [
-    ...doorWires(layout, client, paths),
-    ...outsideWires(scene, client, paths),
-    ...ruleWires(scene, layout),
-    ...scene.services.flatMap((service, index) => endpointWires(service, shiftOf(index), layout, paths)),
-    ...diskWires(scene, layout, paths),
+    ...outsideWires(scene, layout, router),
+    ...routerWires(scene, router),
+    ...trafficWires(scene, router),
+    ...scene.services.flatMap((service) => endpointWires(service, router)),
+    ...cords(scene, layout, router),
+    ...shelfLinks(scene, layout),
   ];
-  return wires.filter(({ points }) => points.length > 0);
+  return [...new Map(wires.map((wire) => [wire.id, wire])).values()];
 }
 
-/** Leaves out the connections that the legs of a call replace, and the ways from outside that it did not take. */
+/** Lists the cables that are always there: from each permanent actor to the API server. */
+export function cablesOf({ hidesKubernetes }: ClusterScene, { machines }: ClusterLayout, router: Router): readonly Line[] {
+  if (hidesKubernetes) return [];
+
+  const joined = machines.filter(({ machine }) => machine.state !== 'bare' && machine.state !== 'gone');
+  const kubelets = joined.map(({ machine }) => ({ type: 'kubelet', node: machine.members[0] ?? '' }) as const);
+
+  const stops = [{ type: 'controllers' }, { type: 'scheduler' }, { type: 'etcd' }, ...kubelets] as const;
+  return stops.map((stop) => router.cable(stop)).filter((line) => line !== undefined);
+}
+
+/** Leaves out the lines that the legs of a call replace, and the ways from outside that it did not take. */
 export function wiresBeside({ legs, request }: Call, wires: readonly Wire[]): readonly Wire[] {
   if (request.isOutdated) return wires;
 
-  const replaced = new Set(legs.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]));
-  return wires.filter(({ id, type, joint }) => !replaced.has(id) && (type !== 'possible' || joint !== undefined));
+  const replaced = new Set(legs.map(({ from, to }) => `${from} ${to}`));
+  return wires.filter(({ id, kind, type }) => !replaced.has(id) && (type !== 'possible' || kind !== 'visitor'));
+}
+
+/** Returns the line of a request that RBAC judges: from its identity to the barrier, and on to the API server if it may pass. */
+export function gateLine({ shelf, controlPlane: { gate } }: ClusterLayout, request: NonNullable<Shelf['request']>): Line {
+  const sender = shelf.items.find(({ item }) => item.id === request.subject)?.shape;
+  const { x } = centreOf(gate);
+  const laneY = (bottomOf(gate) + (sender?.y ?? bottomOf(gate))) / 2;
+  const start = sender ? [sender.y, laneY].map((y) => ({ x: centreOf(sender).x, y })) : [];
+  return [...start, { x, y: laneY }, { x, y: request.result === 'refused' ? centreOf(gate).y + 4 : 0 }];
 }

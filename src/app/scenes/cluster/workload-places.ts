@@ -8,12 +8,16 @@ export interface Place {
   /** A Job's place is `ready` once a pod has succeeded. */
   readonly state: 'ready' | 'starting' | 'failing' | 'empty';
   readonly isOlder: boolean;
+  /** Chooses the colour and the mark of its pod's containers. */
+  readonly version: number;
   /** The ordinal of a StatefulSet's pod. */
   readonly ordinal?: number;
 }
 
 /** The places of one revision, or all of them. */
 export interface PlaceGroup {
+  /** The name of the ReplicaSet or ControllerRevision. */
+  readonly name?: string;
   /** The revision's tag; '' if the places are not grouped by revision. */
   readonly badge: string;
   readonly isOlder: boolean;
@@ -25,8 +29,8 @@ const PLACES_MAX = 200;
 const GROUPS_MAX = 3;
 const STATES: readonly Place['state'][] = ['ready', 'starting', 'failing', 'empty'];
 
-const repeated = (count: number, state: Place['state']): readonly Place[] =>
-  Array.from({ length: Math.max(0, count) }, () => ({ state, isOlder: false }));
+const repeated = (count: number, state: Place['state'], version = 0): readonly Place[] =>
+  Array.from({ length: Math.max(0, count) }, () => ({ state, isOlder: false, version }));
 
 /** A place follows what the API server says, so a pod on a dead machine fills it until that is noticed. */
 function stateOf({ pod, look }: PodTile): Place['state'] {
@@ -40,19 +44,20 @@ function holdsPlace({ pod, look }: PodTile): boolean {
 }
 
 /** The pods that are not ready take the places after the filled ones. */
-function countedPlaces(wanted: number, filled: number, unready: readonly Place['state'][]): readonly Place[] {
+function countedPlaces(wanted: number, filled: number, unready: readonly Place['state'][], version = 0): readonly Place[] {
   const scale = Math.min(1, PLACES_MAX / Math.max(1, wanted, filled));
   const countOf = (state: Place['state']): number => Math.ceil(unready.filter((each) => each === state).length * scale);
 
-  const taken = [...repeated(countOf('starting'), 'starting'), ...repeated(countOf('failing'), 'failing')];
+  const taken = [...repeated(countOf('starting'), 'starting', version), ...repeated(countOf('failing'), 'failing', version)];
   const free = Math.max(0, Math.round(wanted * scale) - Math.floor(filled * scale));
-  return [...repeated(Math.floor(filled * scale), 'ready'), ...[...taken, ...repeated(free, 'empty')].slice(0, free)];
+  return [...repeated(Math.floor(filled * scale), 'ready', version), ...[...taken, ...repeated(free, 'empty')].slice(0, free)];
 }
 
 function ordinalPlaces({ name }: ClusterWorkload, wanted: number, pods: readonly PodTile[], { objects }: Model): readonly Place[] {
   return Array.from({ length: wanted }, (_, ordinal) => {
     const tile = pods.find(({ pod }) => pod.name === `${name}-${ordinal}`);
-    return { state: tile ? stateOf(tile) : 'empty', isOlder: tile !== undefined && isOlderPod(tile.pod, objects), ordinal };
+    if (!tile) return { state: 'empty', isOlder: false, version: 0, ordinal };
+    return { state: stateOf(tile), isOlder: isOlderPod(tile.pod, objects), version: tile.version, ordinal };
   });
 }
 
@@ -67,11 +72,11 @@ function revisionGroups(workload: ClusterWorkload, wanted: number, pods: readonl
   );
 
   const groups = revisions.map(({ name: revisionName }): PlaceGroup => {
-    const isOlder = revisionsOf(model.objects).get(`${namespace}/${revisionName}`)?.isOlder ?? false;
+    const { isOlder = false, index: version = 0 } = revisionsOf(model.objects).get(`${namespace}/${revisionName}`) ?? {};
     const states = pods.filter(({ pod }) => pod.revisionName === revisionName).map(stateOf);
-    const own = states.toSorted((a, b) => STATES.indexOf(a) - STATES.indexOf(b)).map((state) => ({ state, isOlder }));
+    const own = states.toSorted((a, b) => STATES.indexOf(a) - STATES.indexOf(b)).map((state) => ({ state, isOlder, version }));
     const places = isOlder ? own : [...own, ...repeated(wanted - own.length, 'empty')];
-    return { badge: revisionBadge({ namespace, revisionName }, model.objects), isOlder, places };
+    return { name: revisionName, badge: revisionBadge({ namespace, revisionName }, model.objects), isOlder, places };
   });
 
   const isUsed = ({ places, isOlder }: PlaceGroup): boolean => places.length > 0 || !isOlder;
@@ -114,5 +119,5 @@ export function placesOf(
   const states = pods.map(stateOf);
   const ready =
     tiles.length > 0 && isListed ? Math.min(progress.ready, states.filter((state) => state === 'ready').length) : progress.ready;
-  return together(countedPlaces(wanted, ready, states));
+  return together(countedPlaces(wanted, ready, states, pods.at(-1)?.version));
 }

@@ -1,4 +1,5 @@
 // Tells the revisions of a workload apart.
+import { groupBy } from '#lib/base/group-by.ts';
 import type { ObjectSummary, PodSummary } from '#protocol/index.ts';
 
 type Objects = ReadonlyMap<string, ObjectSummary>;
@@ -8,6 +9,8 @@ interface Revision {
   /** Its owner has a newer revision. */
   readonly isOlder: boolean;
   readonly badge: string;
+  /** Its place among its owner's revisions in the order of their creation, which a rollback does not change. */
+  readonly index: number;
   /** Another revision of its owner has another image tag. */
   readonly hasOtherVersion: boolean;
 }
@@ -33,12 +36,16 @@ export function revisionsOf(objects: Objects): ReadonlyMap<string, Revision> {
   }
   const revisions = new Map<string, Revision>();
   for (const family of families.values()) {
+    // After a jump in time, the objects come in the order of their names.
+    family.sort((a, b) => (a.createRevision ?? 0) - (b.createRevision ?? 0));
+
     const newest = Math.max(...family.map(({ revision = 0 }) => revision));
     const hasOtherVersion = new Set(family.map(({ traits }) => traits?.[0])).size > 1;
-    for (const each of family)
+    for (const [index, each] of family.entries())
       revisions.set(`${each.namespace}/${each.name}`, {
         isOlder: each.revision !== newest,
         badge: badgeAmong(each, family),
+        index,
         hasOtherVersion,
       });
   }
@@ -50,8 +57,32 @@ const revisionOf = (pod: Pod, objects: Objects): Revision | undefined => revisio
 
 export const isOlderPod = (pod: Pod, objects: Objects): boolean => revisionOf(pod, objects)?.isOlder ?? false;
 
+/** Returns the number that chooses the colour and the mark of a pod's containers. It is 0 until the workload's first rollout. */
+export const versionOf = (pod: Pod, objects: Objects): number => revisionOf(pod, objects)?.index ?? 0;
+
 /** Whether a pod's workload has had another version, before an update or a rollback. */
 export const wasUpdated = (pod: Pod, objects: Objects): boolean => revisionOf(pod, objects)?.hasOtherVersion ?? false;
 
 /** Returns what sets a pod's revision apart: its image tag (`1.28`), another change (`MODE=dark`), or its number (`#3`). */
 export const revisionBadge = (pod: Pod, objects: Objects): string => revisionOf(pod, objects)?.badge || (pod.version ?? '');
+
+/** The version of each revision, by `revisionKey`. */
+export type Versions = Readonly<Record<string, number>>;
+
+export const revisionKey = ({ namespace, revisionName }: Pod): string => `${namespace}/${revisionName}`;
+
+/**
+ * Returns the versions of pods from a history, which are given in the order of their creation. They agree with `versionOf`, unless the
+ * cluster lacks one of a workload's revisions. Those are then counted in the order of their pods.
+ */
+export function versionsOf(pods: readonly (Pod & Pick<PodSummary, 'workload'>)[], objects: Objects): Versions {
+  const revisions = revisionsOf(objects);
+  const revised = pods.filter(({ revisionName }) => revisionName);
+
+  const entries = [...groupBy(revised, ({ workload }) => workload).values()].flatMap((own) => {
+    const keys = [...new Set(own.map(revisionKey))];
+    const areKnown = keys.every((key) => revisions.has(key));
+    return keys.map((key, order) => [key, areKnown ? (revisions.get(key)?.index ?? 0) : order] as const);
+  });
+  return Object.fromEntries(entries);
+}

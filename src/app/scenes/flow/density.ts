@@ -1,7 +1,8 @@
-// Fits pods into a space: as cards if there are few, otherwise as progressively smaller glyphs.
+// Fits pods into a space: as cards if there are few, otherwise as progressively smaller shapes.
 import type { Box } from '../diagram/curve.ts';
+import { POD_ASPECT } from '../diagram/shape-sizes.ts';
 
-/** `card`: name, version and status. `line`: name and version. `narrow`: the start of the name. The others have only the phase glyph. */
+/** `card`: name, version and status. `line`: name and version. `narrow`: the start of the name. The others have only the shape. */
 export type Density = 'card' | 'line' | 'narrow' | 'chip' | 'many' | 'crowd' | 'specks';
 
 export interface PodGrid {
@@ -28,15 +29,14 @@ interface Size {
 const CHIP: Size = { density: 'chip', width: 20, height: 20, gap: 2 };
 const CROWD: Size = { density: 'crowd', width: 7, height: 7, gap: 1 };
 const SIZES: readonly Size[] = [
-  { density: 'card', width: 200, widest: 240, height: 42, gap: 6 },
-  { density: 'card', width: 150, widest: 230, height: 42, gap: 6 },
-  { density: 'card', width: 128, widest: 230, height: 32, gap: 4 },
-  { density: 'card', width: 128, widest: 230, height: 30, gap: 1 },
-  { density: 'line', width: 124, widest: 200, height: 20, gap: 3 },
-  { density: 'line', width: 124, widest: 200, height: 16, gap: 1 },
+  { density: 'card', width: 240, widest: 270, height: 42, gap: 6 },
+  { density: 'card', width: 156, widest: 260, height: 42, gap: 6 },
+  { density: 'card', width: 156, widest: 260, height: 32, gap: 4 },
+  { density: 'card', width: 156, widest: 260, height: 30, gap: 1 },
+  { density: 'line', width: 124, widest: 230, height: 20, gap: 3 },
+  { density: 'line', width: 124, widest: 230, height: 16, gap: 1 },
   { density: 'narrow', width: 88, widest: 124, height: 16, gap: 1 },
-  { density: 'narrow', width: 58, widest: 72, height: 20, gap: 2 },
-  { density: 'narrow', width: 58, widest: 72, height: 16, gap: 1 },
+  { density: 'chip', width: 36, height: 20, gap: 2 },
   CHIP,
   { density: 'many', width: 12, height: 12, gap: 1 },
   CROWD,
@@ -68,7 +68,16 @@ export function podGridFor(count: number, space: Pick<Box, 'width' | 'height'>, 
   };
 }
 
-/** Returns the grid of the pods in a node's heading: with their names if those are readable, and otherwise as glyphs. */
+/** The greatest share of a pod's width that its shape takes from its words. */
+const SHAPE_SHARE = { card: 0.24, line: 0.24, narrow: 0.24 } as const;
+
+/** Returns the height of the shape of a pod in a grid. */
+export function shapeHeightIn(density: Density, width: number, height: number): number {
+  if (density !== 'card' && density !== 'line' && density !== 'narrow') return Math.min(height, width / POD_ASPECT);
+  return Math.floor(Math.min(height - 2, (width * SHAPE_SHARE[density]) / POD_ASPECT));
+}
+
+/** Returns the grid of the pods in a node's heading: with their names if those are readable, and otherwise as shapes. */
 export function stripGridFor(count: number, space: Pick<Box, 'width' | 'height'>): PodGrid {
   const grid = podGridFor(count, space);
   return grid.density === 'narrow' ? { ...grid, density: 'chip', width: CHIP.width } : grid;

@@ -5,8 +5,9 @@ import { clamp } from '../diagram/curve.ts';
 import type { Box } from '../diagram/curve.ts';
 
 /**
- * `wide`: the client on the left, and the control plane in three rows. `narrow`: the client above the control plane. `low`: the API server
- * above one row of the other components, with the client above it if the space is also narrow.
+ * Every variant has the same three rows: the controller manager and the scheduler, then the API server, then etcd. `wide`: the client is on
+ * the left. `narrow`: the client is above the control plane. `low`: the rows are close together, and the client is above them if the space
+ * is also narrow.
  */
 export type Variant = 'wide' | 'narrow' | 'low';
 
@@ -146,52 +147,73 @@ function tallLayout({ variant, width, height }: Frame, share = 0.55): Layout {
   };
 }
 
+/** The heights of the rows of a low control plane, at the least and at the most of its own height. etcd takes the rest. */
+const LOW_ROWS = { least: { height: 132, control: 32, api: 42, gap: 7 }, most: { height: 280, control: 62, api: 52, gap: 18 } } as const;
+/** The room beside a card through which a route passes it. */
+export const PASSAGE = 10;
+
+type PlaneSlots = Pick<Layout['slots'], 'control' | 'api' | 'store' | 'addon' | 'occasional'>;
+
+/**
+ * Places the rows of a low control plane. Its two chips are beside the title, and their routes pass the first row.
+ *
+ *     Title          [occasional]   [addon]
+ *     [ controllers ] | [ scheduler ]    |
+ *     [            API server             ]
+ *     [               etcd                ]
+ */
+function lowRowsIn(inner: Box, titleTop: number): PlaneSlots {
+  const { least, most } = LOW_ROWS;
+  const share = clamp((inner.height - least.height) / (most.height - least.height), 0, 1);
+  const heightOf = (row: keyof typeof least): number => Math.round(least[row] + (most[row] - least[row]) * share);
+
+  const control = { ...inner, width: inner.width - PASSAGE, height: heightOf('control') };
+  const api = { ...inner, y: control.y + control.height + heightOf('gap'), height: heightOf('api') };
+  const storeTop = api.y + api.height + heightOf('gap');
+  const store = { ...inner, y: storeTop, height: inner.y + inner.height - storeTop };
+
+  const chip = { y: titleTop + 1, height: 17 };
+  const addon = { ...chip, x: inner.x + inner.width - CHIP.width, width: CHIP.width };
+  const occasionalLeft = Math.min(control.x + control.width / 2 - PASSAGE, addon.x - CHIP.wide - 4);
+  return { control, api, store, addon, occasional: { ...chip, x: occasionalLeft, width: CHIP.wide } };
+}
+
 function lowLayout({ width, height }: Frame, share: number): Layout {
   const isRoomy = height >= 280 && width >= 720;
-  const [edge, padding, titleHeight, gap] = isRoomy ? [6, 6, 26, 32] : [3, 5, 21, 20];
+  const [edge, padding, titleHeight] = isRoomy ? [6, 6, 26] : [3, 5, 21];
   const clientWidth = width < 900 ? 60 : 84;
   const isClientAbove = width < 590;
-  const [left, top] = isClientAbove ? [edge, edge + 32] : [edge + clientWidth + 14, edge];
+  const [left, top] = isClientAbove ? [edge + 2 * PASSAGE, edge + 32] : [edge + clientWidth + 14, edge];
   const zones = zonesIn(
     { x: left, y: top, width: width - edge - left, height: height - edge - top },
     clamp(Math.round((width - 400) / 14), 18, 44),
     share,
   );
-  const inner = inside(zones.controlPlane, padding, titleHeight);
-  const api = { ...inner, height: isRoomy ? 54 : 48 };
-  const row = { y: api.y + api.height + gap, height: inner.height - api.height - gap };
-  const controlWidth = Math.max(160, Math.round(inner.width * 0.49));
-  const client = isClientAbove ? { x: inner.x + 100, y: edge, width: 70, height: 26 } : { ...api, x: edge, width: clientWidth };
-  const chip = { y: top + 1, height: 17 };
+
+  const rows = lowRowsIn(inside(zones.controlPlane, padding, titleHeight), top);
+  const client = isClientAbove ? { x: edge, y: edge, width: 70, height: 26 } : { ...rows.api, x: edge, width: clientWidth };
+  const external = isClientAbove ? { ...client, x: client.x + 90, width: 92 } : { ...client, y: rows.store.y, height: 36 };
   return {
     ...zones,
     nodeArea: inside(zones.workers, padding, titleHeight),
     titleHeight,
     isTight: true,
-    slots: {
-      client,
-      api,
-      control: { ...row, x: inner.x, width: controlWidth },
-      store: { ...row, x: inner.x + controlWidth + padding, width: inner.width - controlWidth - padding },
-      addon: { ...chip, x: inner.x + inner.width - CHIP.width, width: CHIP.width },
-      occasional: { ...chip, x: inner.x + inner.width - CHIP.width - CHIP.wide - 36, width: CHIP.wide },
-      external: isClientAbove ? { ...client, x: client.x + 90, width: 92 } : { ...client, y: row.y, height: 36 },
-    },
+    slots: { ...rows, client, external },
   };
 }
 
-/** The API server is at the bottom of the control plane, next to the workers. Its routes to them run down the left edge. */
+/** The view's buttons take the corner above this. */
+const STACKED_CLIENT_TOP = 90;
+
+/** The workers are below the control plane. The API server's routes to them pass etcd on its left, and run down the left edge. */
 function stackedLayout({ width, height }: Frame, workersHeight: number): Layout {
-  const [edge, padding, titleHeight, lane, clientWidth] = [4, 5, 21, 20, 62];
+  const [edge, padding, titleHeight, lane, clientWidth] = [4, 5, 21, 10, 62];
   const left = edge + clientWidth + 8;
   const controlPlane = { x: left, y: edge, width: width - edge - left, height: height - workersHeight - lane - 2 * edge };
   const workers = { x: 22, y: height - edge - workersHeight, width: width - edge - 22, height: workersHeight };
-  const inner = inside(controlPlane, padding, titleHeight);
-  const api = { ...inner, y: inner.y + inner.height - 48, height: 48 };
-  const row = { y: inner.y, height: inner.height - api.height - (height < 440 ? 16 : 24) };
-  const controlWidth = Math.max(160, Math.round(inner.width * 0.55));
-  const chip = { y: workers.y - lane + 2, height: 17 };
-  const right = inner.x + inner.width;
+
+  const rows = lowRowsIn(inside(controlPlane, padding, titleHeight), edge);
+  const { api, store, occasional } = rows;
   return {
     controlPlane,
     workers,
@@ -199,13 +221,10 @@ function stackedLayout({ width, height }: Frame, workersHeight: number): Layout 
     titleHeight,
     isTight: true,
     slots: {
-      client: { ...api, x: edge, width: clientWidth },
-      api,
-      control: { ...row, x: inner.x, width: controlWidth },
-      store: { ...row, x: inner.x + controlWidth + padding, width: inner.width - controlWidth - padding },
-      addon: { ...chip, x: right - CHIP.width, width: CHIP.width },
-      occasional: { ...chip, x: right - CHIP.width - CHIP.wide - 36, width: CHIP.wide },
-      external: { ...chip, x: right - CHIP.wide, y: workers.y + 2, width: CHIP.wide },
+      ...rows,
+      store: { ...store, x: store.x + PASSAGE, width: store.width - PASSAGE },
+      client: { ...api, x: edge, y: Math.max(api.y, STACKED_CLIENT_TOP), width: clientWidth },
+      external: { ...occasional, x: api.x + api.width - CHIP.wide, y: workers.y + 2 },
     },
   };
 }

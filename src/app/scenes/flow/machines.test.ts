@@ -14,6 +14,7 @@ const CLUSTER: Cluster = {
   nodeComponents: ['kubelet', 'container-runtime'],
   nodes: [{ name: 'node-1', zone: 'a' }],
 };
+const ORDER = ['kube-controller-manager', 'kube-scheduler', 'kube-apiserver', 'etcd'];
 const FRAMES = { desktop: frameFor(1008, 660, false), presenter: frameFor(885, 294, true), phone: portraitFrameFor(390, 420) };
 
 const contains = (outer: Box, { x, y, width, height }: Box): boolean =>
@@ -25,6 +26,7 @@ it.each(Object.entries(FRAMES))('fits three machines and their Leases into the c
   expect(plane && contains(controlPlane, plane.leases)).toBe(true);
   for (const { box, parts } of plane?.machines ?? []) {
     expect(contains(controlPlane, box)).toBe(true);
+    expect(parts.toSorted((a, b) => a.box.y - b.box.y).map(({ id }) => id.split('/')[0])).toEqual(ORDER);
     expect(parts.every((part) => contains(box, part.box) && part.box.height >= 18)).toBe(true);
   }
 });
@@ -36,7 +38,7 @@ it('routes a kubelet to its own API server in both directions', () => {
     curveBetween(scene, 'kubelet/node-1', 'kube-apiserver/cp-2'),
     curveBetween(scene, 'kube-apiserver/cp-2', 'kubelet/node-1'),
   ];
-  const top = server && { x: server.x + server.width / 2, y: server.y };
+  const top = server && { x: server.x + server.width - 3, y: server.y };
   expect(there && endOf(there)).toEqual(top);
   expect(back && startOf(back)).toEqual(top);
 });

@@ -1,7 +1,7 @@
 // Lays out a control plane of three machines: the load balancer on top, the machines side by side, and below them what they share.
 import { instanceOf, kindOf } from '#lib/kubernetes/actor-id.ts';
 import { MACHINE_NAMES } from '#lib/kubernetes/control-plane.ts';
-import { arc, between, centreOf, clamp, reversed, through } from '../diagram/curve.ts';
+import { between, centreOf, clamp, reversed, through } from '../diagram/curve.ts';
 import type { Box, Curve } from '../diagram/curve.ts';
 import type { Frame, Layout } from './layout.ts';
 
@@ -13,7 +13,7 @@ export interface MachinePart {
 export interface PlacedMachine {
   readonly name: string;
   readonly box: Box;
-  /** The API server first, then the components that connect to it. */
+  /** From top to bottom, above the machine's plate. */
   readonly parts: readonly MachinePart[];
 }
 
@@ -29,12 +29,17 @@ export interface MachinesLayout {
   readonly store: Box | undefined;
 }
 
-const KINDS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'];
-const ROOMY = { padding: 8, balancer: 34, drop: 14, head: 24, part: 36, gap: 7, indent: 18, raft: 14, leases: 44, between: 8 } as const;
-const TIGHT = { padding: 4, balancer: 21, drop: 4, head: 17, part: 18, gap: 2, indent: 10, raft: 8, leases: 21, between: 4 } as const;
+const KINDS = ['kube-controller-manager', 'kube-scheduler', 'kube-apiserver', 'etcd'];
+const ROOMY = { padding: 8, balancer: 34, drop: 14, head: 24, part: 36, gap: 7, indent: 12, raft: 14, leases: 44, between: 8 } as const;
+const TIGHT = { padding: 4, balancer: 21, drop: 4, head: 17, part: 18, gap: 2, indent: 7, raft: 8, leases: 21, between: 4 } as const;
 type Sizes = Readonly<Record<keyof typeof ROOMY, number>>;
-const heightOf = ({ balancer, drop, head, part, gap, raft, leases, padding }: Sizes): number =>
-  balancer + drop + head + KINDS.length * (part + gap) + raft + leases + padding;
+/** The controller manager's name takes a second line, of this height. */
+const NAME_LINE = 11;
+const LEASE_LINE = 10;
+const machineHeight = ({ head, part, gap }: Sizes): number => gap + KINDS.length * (part + gap) + NAME_LINE + head;
+const heightOf = (sizes: Sizes): number => sizes.balancer + sizes.drop + machineHeight(sizes) + sizes.raft + sizes.leases + sizes.padding;
+/** The room on the right of a machine's first two components, through which the load balancer reaches the API server. */
+const DROP_LANE = 6;
 const PENDING_HEIGHT = 26;
 const STORE_MIN_HEIGHT = 84;
 /** The height of the strip at the bottom of the load balancer along which messages pass, clear of its text. */
@@ -42,20 +47,24 @@ const LANE = 8;
 
 /** Interpolates between the tight and the roomy sizes to fill a height. */
 function sizesFor(height: number, width: number): Sizes {
-  const share = clamp((height - heightOf(TIGHT)) / (heightOf(ROOMY) - heightOf(TIGHT)), 0, 1);
+  const share = clamp((height - heightOf(TIGHT) - (width < 400 ? LEASE_LINE : 0)) / (heightOf(ROOMY) - heightOf(TIGHT)), 0, 1);
   const entries = Object.entries(TIGHT).map(([name, tight]) => [name, Math.floor(tight + (ROOMY[name as keyof Sizes] - tight) * share)]);
   const sizes = Object.fromEntries(entries) as Sizes;
-  return width < 400 ? { ...sizes, padding: TIGHT.padding, indent: 12, between: TIGHT.between } : sizes;
+  if (width >= 400) return sizes;
+
+  // Narrow Leases take any spare height for a second line.
+  const narrow = { ...sizes, padding: TIGHT.padding, indent: 9, between: TIGHT.between };
+  return { ...narrow, leases: clamp(narrow.leases + height - heightOf(narrow), narrow.leases, Math.max(narrow.leases, 32)) };
 }
 
-function placeMachine(name: string, box: Box, { head, part, gap, indent }: Sizes): PlacedMachine {
-  const edge = Math.min(gap, 5);
+function placeMachine(name: string, box: Box, { part, gap, indent }: Sizes): PlacedMachine {
+  const edge = Math.min(gap, 4);
   const parts = KINDS.map((kind, row) => {
-    const left = edge + (row === 0 ? 0 : indent);
-    return {
-      id: `${kind}/${name}`,
-      box: { x: box.x + left, y: box.y + head + row * (part + gap), width: box.width - left - edge, height: part },
-    };
+    const isServer = kind === 'kube-apiserver';
+    const [left, right] = isServer ? [edge, edge] : [edge + indent, edge + DROP_LANE];
+    const y = box.y + gap + row * (part + gap) + (row === 0 ? 0 : NAME_LINE);
+    const height = part + (row === 0 ? NAME_LINE : 0);
+    return { id: `${kind}/${name}`, box: { x: box.x + left, y, width: box.width - left - right, height } };
   });
   return { name, box, parts };
 }
@@ -67,7 +76,7 @@ export function withMachines(layout: Layout, { isStacked }: Frame): Layout & { r
   const row = { x: zone.x + sizes.padding, width: zone.width - 2 * sizes.padding };
   const balancer = { ...row, y: zone.y + titleHeight, height: sizes.balancer };
   const top = balancer.y + balancer.height + sizes.drop;
-  const [width, height] = [(row.width - 2 * sizes.between) / 3, sizes.head + KINDS.length * (sizes.part + sizes.gap)];
+  const [width, height] = [(row.width - 2 * sizes.between) / 3, machineHeight(sizes)];
   const machines = MACHINE_NAMES.map((name, i) =>
     placeMachine(name, { x: row.x + i * (width + sizes.between), y: top, width, height }, sizes),
   );
@@ -81,7 +90,8 @@ export function withMachines(layout: Layout, { isStacked }: Frame): Layout & { r
   const chip = { y: zone.y + (titleHeight - 17) / 2 - 1, height: 17 };
   const addon = { ...slots.addon, ...chip, x: row.x + row.width - slots.addon.width };
   const isBeside = slots.client.x < zone.x;
-  const client = isBeside ? { ...slots.client, y: centreOf(api).y - slots.client.height / 2 } : slots.client;
+  // On a phone, the view's buttons take the place beside the load balancer.
+  const client = isBeside && !isStacked ? { ...slots.client, y: centreOf(api).y - slots.client.height / 2 } : slots.client;
   return {
     ...layout,
     slots: {
@@ -101,17 +111,38 @@ export function partOf({ machines }: MachinesLayout, actor: string): MachinePart
   return machines.find(({ name }) => name === instanceOf(actor))?.parts.find(({ id }) => id === actor);
 }
 
-/** Returns the route from the load balancer's lane down to an API server. It passes between the machine's name and its power switch. */
-export function dropTo(lane: Box, server: Box, fromX = centreOf(server).x): Curve {
-  const [x, y] = [centreOf(server).x, centreOf(lane).y];
+const dropXOf = (server: Box): number => server.x + server.width - DROP_LANE / 2;
+
+/** Returns the route from the load balancer's lane down to an API server. It passes on the right of the components above that. */
+export function dropTo(lane: Box, server: Box, fromX = dropXOf(server)): Curve {
+  const [x, y] = [dropXOf(server), centreOf(lane).y];
   return through({ x: fromX, y }, { x, y }, { x, y: server.y });
 }
 
+/** Returns the route between two members of etcd. That between the outer machines passes below the middle one. */
+function betweenPeers(plane: MachinesLayout, a: Box, b: Box): Curve {
+  if (a.x > b.x) return reversed(betweenPeers(plane, b, a));
+
+  const { machines, leases } = plane;
+  const [start, end] = [
+    { x: a.x + a.width, y: centreOf(a).y },
+    { x: b.x, y: centreOf(b).y },
+  ];
+  const middle = machines.find(({ box }) => box.x > a.x && box.x + box.width < b.x)?.box;
+  if (!middle) return through(start, end);
+
+  const [left, right] = [middle.x - 2, middle.x + middle.width + 2];
+  const y = (middle.y + middle.height + leases.y) / 2;
+  return through(start, { ...start, x: left }, { x: left, y }, { x: right, y }, { ...end, x: right }, end);
+}
+
 /** Returns the route between two components on the machines. */
-export function curveOnMachines(a: MachinePart, b: MachinePart): Curve {
-  if (kindOf(a.id) === kindOf(b.id)) return arc(a.box, b.box, 1);
+export function curveOnMachines(plane: MachinesLayout, a: MachinePart, b: MachinePart): Curve {
+  if (kindOf(a.id) === kindOf(b.id)) return betweenPeers(plane, a.box, b.box);
   if (instanceOf(a.id) !== instanceOf(b.id)) return between(a.box, b.box);
-  if (a.box.y > b.box.y) return reversed(curveOnMachines(b, a));
+  if (a.box.x > b.box.x) return reversed(curveOnMachines(plane, b, a));
+
+  // The API server begins further left than the others, and its lines run along their left side.
   const [x, y] = [a.box.x + 3, centreOf(b.box).y];
-  return through({ x, y: a.box.y + a.box.height }, { x, y }, { x: b.box.x, y });
+  return through({ x, y: y < a.box.y ? a.box.y : a.box.y + a.box.height }, { x, y }, { x: b.box.x, y });
 }

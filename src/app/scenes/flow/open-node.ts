@@ -14,29 +14,23 @@ export interface OpenTile extends TileLayout {
 
 const bottomOf = (box: Box): number => box.y + box.height;
 
-/** On a phone, the control plane becomes two low rows. */
+/** On a phone, each row of the control plane becomes one line. */
 function flattened(layout: Layout): Layout {
   const { controlPlane, workers, slots, titleHeight } = layout;
-  const height = 22;
-  const api = { ...slots.api, y: slots.control.y + height + 12, height };
-  const savedPx = bottomOf(slots.api) - bottomOf(api);
+  const [height, gap] = [20, 6];
+  const control = { ...slots.control, height };
+  const api = { ...slots.api, y: bottomOf(control) + gap, height };
+  const store = { ...slots.store, y: bottomOf(api) + gap, height };
+
+  const savedPx = bottomOf(slots.store) - bottomOf(store);
   const raise = (box: Box): Box => ({ ...box, y: box.y - savedPx });
   const grown = { ...raise(workers), height: workers.height + savedPx };
-  const storeWidth = 64;
   return {
     ...layout,
     controlPlane: { ...controlPlane, height: controlPlane.height - savedPx },
     workers: grown,
     nodeArea: inside(grown, 5, titleHeight),
-    slots: {
-      api,
-      client: { ...slots.client, y: api.y, height },
-      control: { ...slots.control, width: api.width - storeWidth - 5, height },
-      store: { ...slots.store, x: api.x + api.width - storeWidth, width: storeWidth, height },
-      addon: raise(slots.addon),
-      occasional: raise(slots.occasional),
-      external: raise(slots.external),
-    },
+    slots: { ...slots, control, api, store, client: { ...slots.client, y: api.y, height }, external: raise(slots.external) },
   };
 }
 
@@ -46,26 +40,24 @@ export function withRoomForNode(layout: Layout, { variant, width, isStacked }: F
   const { slots, titleHeight } = layout;
   const isLow = variant === 'low';
   const padding = isLow ? 5 : 8;
-  const controlPlane = { ...layout.controlPlane, width: clamp(Math.round(width * (isLow ? 0.25 : 0.28)), 176, 320) };
+  const controlPlane = { ...layout.controlPlane, width: clamp(Math.round(width * (isLow ? 0.25 : 0.28)), 192, 320) };
   const left = controlPlane.x + controlPlane.width + (variant === 'wide' ? 36 : 20);
   const workers = { ...layout.workers, x: left, width: layout.workers.x + layout.workers.width - left };
   const inner = inside(controlPlane, padding, titleHeight);
   const height = isLow ? 24 : 38;
-  const first = { ...inner, height };
-  const second = { ...first, y: bottomOf(first) + (isLow ? 16 : 30) };
-  const api = isLow ? first : second;
-  const storeTop = bottomOf(second) + (isLow ? 10 : 34);
+  const control = { ...inner, height: isLow ? 34 : height };
+  const api = { ...inner, y: bottomOf(control) + (isLow ? 10 : 30), height };
+  const storeTop = bottomOf(api) + (isLow ? 25 : 34);
   const chip = {
-    y: isLow ? slots.addon.y : storeTop - slots.addon.height - 5,
+    y: storeTop - slots.addon.height - (isLow ? 3 : 5),
     height: slots.addon.height,
     width: Math.min(108, inner.width / 2 - 10),
   };
   const addonWidth = Math.min(slots.addon.width, chip.width);
   const right = inner.x + inner.width;
   const isClientAbove = slots.client.y < controlPlane.y;
-  const client = isClientAbove
-    ? { ...slots.client, x: inner.x + (inner.width - slots.client.width) / 2 }
-    : { ...slots.client, y: api.y, height };
+  const above = isLow ? slots.client : { ...slots.client, x: inner.x + (inner.width - slots.client.width) / 2 };
+  const client = isClientAbove ? above : { ...slots.client, y: api.y, height };
   return {
     controlPlane,
     workers,
@@ -75,10 +67,10 @@ export function withRoomForNode(layout: Layout, { variant, width, isStacked }: F
     slots: {
       client,
       api,
-      control: isLow ? second : first,
+      control,
       store: { ...inner, y: storeTop, height: bottomOf(inner) - storeTop },
-      addon: { ...chip, x: isLow ? right - addonWidth : inner.x, width: addonWidth },
-      occasional: { ...chip, x: isLow ? inner.x : right - chip.width },
+      addon: { ...chip, x: inner.x, width: addonWidth },
+      occasional: { ...chip, x: right - chip.width },
       external: slots.external,
     },
   };
@@ -101,13 +93,15 @@ const COLUMN_FROM = 470;
 function openLayout(node: string, { width, height }: Box, strip: TileLayout): OpenTile {
   const isRoomy = height >= 280;
   const edge = isRoomy && width >= COLUMN_FROM ? 12 : 6;
-  const card = { y: strip.height + 2, height: isRoomy ? 44 : 24 };
-  const podTop = card.y + card.height + (isRoomy ? 22 : 12);
-  const podAt = (x: number): Box => ({ x, y: podTop, width: width - x - edge, height: height - podTop - edge });
+  const plateTop = height - strip.height;
+  const card = { y: 6, height: isRoomy ? 44 : 24 };
+  const podTop = card.y + card.height + (isRoomy ? 22 : 10);
+  const podAt = (x: number): Box => ({ x, y: podTop, width: width - x - edge, height: plateTop - podTop - 4 });
   const kinds = ['kubelet', 'container-runtime', 'cni', 'csi-node'];
   const layoutOf = (pod: Box, boxes: readonly Box[]): OpenTile => {
     const parts = boxes.map((box, index) => ({ kind: kinds[index] ?? '', box }));
-    return { ...strip, style: 'open', node, height, pod, parts };
+    const onPlate = (box: Box): Box => ({ ...box, y: box.y + plateTop });
+    return { ...strip, style: 'open', node, height, head: onPlate(strip.head), pods: onPlate(strip.pods), pod, parts };
   };
   if (width < COLUMN_FROM) {
     const gap = 16;

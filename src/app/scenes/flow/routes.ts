@@ -1,6 +1,7 @@
 // The routes that messages take through the scene.
 import { arc, between, centreOf, clamp, endOf, reversed, sideways, startOf, through, vertical } from '../diagram/curve.ts';
 import type { Box, Curve, Point } from '../diagram/curve.ts';
+import { PASSAGE } from './layout.ts';
 import { anchorOf } from './scene.ts';
 import type { Anchor, Scene } from './scene.ts';
 import { instanceOf } from '#lib/kubernetes/actor-id.ts';
@@ -31,7 +32,7 @@ function withMachine(scene: Scene, plane: MachinesLayout, from: string, to: stri
   // A link fault may name only the kind of the component that is on the same machine.
   const source = partOf(plane, from) ?? partOf(plane, `${from}/${instanceOf(to)}`);
   if (!target) return undefined;
-  if (source) return curveOnMachines(source, target);
+  if (source) return curveOnMachines(plane, source, target);
   if (from === API_LOAD_BALANCER) return dropTo(scene.slots.api, target.box);
   const outer = curveBetween(scene, from, API_LOAD_BALANCER);
   if (!outer) return undefined;
@@ -51,20 +52,22 @@ const gutterOf = ({ controlPlane, workers, isStacked }: Scene): number =>
 const laneOf = ({ controlPlane, workers }: Scene): number => (controlPlane.y + controlPlane.height + workers.y) / 2;
 /** Returns the part of the API server from which routes run down to stacked workers. They pass to the left of three machines. */
 const exitOf = ({ plane }: Pick<Scene, 'plane'>, api: Box): Box =>
-  plane ? { ...api, x: api.x - 4, width: 2 } : { ...api, width: 2 * ELBOW };
+  plane ? { ...api, x: api.x - 4, width: 2 } : { ...api, width: PASSAGE };
 
 function fromApiServer(scene: Scene, api: Box, to: Anchor): Curve {
   switch (to.role) {
     case 'client':
     case 'external':
-      return between(api, to.box);
+      return isAbovePlane(scene, to.box) ? aroundFirstRow(scene, api, to.box) : between(api, to.box);
     case 'control':
       return vertical(api, to.box);
     case 'store':
       return toStore(scene, api, to.box);
     case 'addon':
     case 'occasional':
-      return scene.open && !scene.isStacked && !scene.plane ? vertical(api, to.box) : toChip(api, to.box);
+      if (scene.plane) return toChip(api, to.box);
+      if (to.box.y < api.y) return toChipInTitle(scene, api, to);
+      return scene.open ? vertical(api, to.box) : toChip(api, to.box);
     case undefined:
       return scene.isStacked ? alongGutter(scene, { box: api, role: 'api' }, to) : toNode(scene, rightOf(api), to);
     default:
@@ -79,6 +82,25 @@ function toStore({ slots: { store, addon }, variant, open }: Scene, api: Box, me
   const clear = variant === 'low' || open ? 0 : addon.x + addon.width + ELBOW + 12;
   const x = clamp(clear, centreOf(member).x, member.x + member.width - 8);
   return vertical(api, { ...store, x: x - 1, width: 2 });
+}
+
+/** Routes a message to a chip beside a low control plane's title: an add-on past the scheduler, and any other between the two cards. */
+function toChipInTitle({ slots: { control } }: Scene, api: Box, { box, role }: Anchor): Curve {
+  const x = role === 'addon' ? api.x + api.width - PASSAGE / 2 : centreOf(control).x;
+  return through({ x, y: api.y }, { x, y: box.y + box.height });
+}
+
+const isAbovePlane = ({ variant, isStacked, plane, controlPlane }: Scene, box: Box): boolean =>
+  variant === 'low' && !isStacked && !plane && box.y < controlPlane.y;
+
+/** Routes a message from the API server's left end to a client above a low control plane. */
+function aroundFirstRow({ controlPlane }: Scene, api: Box, client: Box): Curve {
+  const [x, y] = [controlPlane.x - PASSAGE, centreOf(api).y];
+  const end =
+    client.x < x
+      ? [{ x, y: client.y + client.height }]
+      : [{ x, y: controlPlane.y - 3 }, { x: centreOf(client).x, y: controlPlane.y - 3 }, bottomOf(client)];
+  return through({ x: api.x, y }, { x, y }, ...end);
 }
 
 /** Routes a message to a chip. The chip is too close for a straight line, so the route curves into its inner side. */
@@ -132,10 +154,8 @@ export function trunkOf({ slots, workers, isStacked, plane }: Scene): Curve {
   return through(start, { x: workers.x, y: start.y });
 }
 
-/** Returns the path of a newly bound pod: from the scheduler, through the API server, to its place on the node. */
-export function podRoute({ slots: { api }, isStacked }: Scene, from: Point, to: Point): Curve {
-  if (isStacked) return through(from, { x: from.x, y: bottomOf(api).y }, to);
-  const exit = rightOf(api);
-  const corner = { x: from.x, y: exit.y };
-  return { pieces: [{ start: from, control1: corner, control2: corner, end: exit }, sideways(exit, to)] };
+/** Returns the path of a newly bound pod's record, from the API server to its place on the node. */
+export function podRoute({ slots: { api }, isStacked }: Scene, to: Point): Curve {
+  if (isStacked) return through(centreOf(api), { x: api.x + PASSAGE / 2, y: centreOf(api).y }, to);
+  return { pieces: [sideways(rightOf(api), to)] };
 }

@@ -8,7 +8,7 @@ import { nameOnTile } from './grid.ts';
 import { frameFor, portraitFrameFor } from './layout.ts';
 import { placeLabels, textAreas } from './label-placement.ts';
 import { curveBetween } from './routes.ts';
-import { anchorOf, zoomStepAt, sceneFor, viewInto } from './scene.ts';
+import { anchorOf, openSceneFor, zoomStepAt, sceneFor, viewInto } from './scene.ts';
 import type { Cluster, Scene } from './scene.ts';
 import { arrowsOf, podTravel, wavesArrived } from './story.ts';
 
@@ -52,6 +52,16 @@ describe.each(SCREENS)('on %s', (_, frame, letterPx) => {
     expect(boxesOf(scene).every((box) => contains(scene.extent, box))).toBe(true);
     expect(clashes(boxesOf(scene))).toEqual([]);
     expect(scene.cards).toEqual(sceneFor(cluster(3), frame).cards);
+  });
+
+  it('has the controller manager and then the scheduler above the API server, and etcd below it', () => {
+    for (const scene of [sceneFor(cluster(3), frame), openSceneFor(cluster(3), frame, 'node-1')]) {
+      const [etcd, server, controllers, scheduler] = PLANE.map((id) => anchorOf(scene, id)?.box) as [Box, Box, Box, Box];
+
+      expect(controllers.x).toBeLessThan(scheduler.x);
+      expect(Math.max(controllers.y + controllers.height, scheduler.y + scheduler.height)).toBeLessThan(server.y);
+      expect(server.y + server.height).toBeLessThan(etcd.y);
+    }
   });
 
   it('gives three nodes their components and pod cards, and thirty their names', () => {
@@ -139,7 +149,7 @@ describe('the grid of nodes', () => {
 
   it('draws pods smaller as their number grows, and counts those that do not fit', () => {
     const space = { width: 318, height: 100 };
-    expect([4, 8, 20, 50, 110].map((count) => podGridFor(count, space).density)).toEqual(['card', 'line', 'narrow', 'chip', 'many']);
+    expect([4, 8, 15, 50, 110].map((count) => podGridFor(count, space).density)).toEqual(['card', 'line', 'narrow', 'chip', 'many']);
     expect(podGridFor(20, { width: 130, height: 20 }, true)).toMatchObject({ density: 'chip', shown: 4 });
     expect(podGridFor(5, { width: 0, height: 0 }).shown).toBe(0);
   });
@@ -181,13 +191,12 @@ describe('a story step', () => {
   ];
 
   it('sends its waves one after another, or all at once after a jump', () => {
-    expect([0, 499, 500, 2000].map((ms) => wavesArrived(waves, 2000, ms))).toEqual([0, 0, 1, 4]);
-    expect(wavesArrived(waves, 0, 0)).toBe(4);
+    expect([0, 499, 500, 2000].map((ms) => wavesArrived(waves, { startMs: 0, endMs: 2000 }, ms))).toEqual([0, 0, 1, 4]);
+    expect(wavesArrived(waves, { startMs: 0, endMs: 0 }, 0)).toBe(4);
   });
 
-  it('lands a pod together with the wave to its kubelet', () => {
-    const { delayMs, durationMs } = podTravel(waves, 2000, 'node-2');
-    expect(delayMs + durationMs).toBe(1500);
+  it('sends a pod together with the wave to its kubelet', () => {
+    expect(podTravel(waves, { startMs: 0, endMs: 2000 }, 'node-2')).toEqual({ startMs: 1000, endMs: 1500 });
   });
 
   it('draws one arrow for each route, and one for all the nodes of a large cluster', () => {

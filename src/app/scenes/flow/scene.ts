@@ -169,11 +169,11 @@ export function viewInto(tile: Box, width: number, height: number, whole: number
 }
 
 /** The height of the scheduler's heading. */
-const TRAY_TOP = { low: 38, roomy: 43, tight: 32 } as const;
+const TRAY_TOP = { low: 21, roomy: 43, tight: 32 } as const;
 
 /** Returns the area at the bottom of the scheduler's card that holds unscheduled pods. */
 export function trayOf({ variant, isTight }: Scene, { x, y, width, height }: Box): Box {
   const side = variant === 'low' ? 5 : 8;
-  const top = Math.min(TRAY_TOP[variant === 'low' ? 'low' : variant === 'wide' && !isTight ? 'roomy' : 'tight'], height - 24);
-  return { x: x + side, y: y + top, width: width - 2 * side, height: height - top - 4 };
+  const top = Math.min(TRAY_TOP[variant === 'low' ? 'low' : variant === 'wide' && !isTight ? 'roomy' : 'tight'], height - 18);
+  return { x: x + side, y: y + top, width: width - 2 * side, height: height - top - (variant === 'low' ? 2 : 4) };
 }

@@ -3,6 +3,7 @@ import { instanceOf, kindOf } from '#lib/kubernetes/actor-id.ts';
 import type { Hop, StoryStep } from '#protocol/index.ts';
 import { reversed } from '../diagram/curve.ts';
 import type { Curve, Point } from '../diagram/curve.ts';
+import { type Span, shareOf } from '../motion/motion.ts';
 import { involvedAreas, placeLabels, textAreas } from './label-placement.ts';
 import { curveBetween, trunkOf } from './routes.ts';
 import { anchorOf, tileLayoutOf } from './scene.ts';
@@ -10,21 +11,20 @@ import type { Scene } from './scene.ts';
 
 type Waves = StoryStep['waves'];
 
-export const waveDuration = (waves: Waves, travelMs: number): number => travelMs / Math.max(1, waves.length);
-
-/** Returns how many waves have arrived after `elapsedMs`. The next one is under way. */
-export function wavesArrived(waves: Waves, travelMs: number, elapsedMs: number): number {
-  return elapsedMs >= travelMs ? waves.length : Math.max(0, Math.floor(elapsedMs / waveDuration(waves, travelMs)));
+/** Returns the part of a step's travel that one wave takes. All waves take equally long. */
+export function spanOfWaves(waves: Waves, { startMs, endMs }: Span, wave: number): Span {
+  const waveMs = (endMs - startMs) / Math.max(1, waves.length);
+  return { startMs: startMs + wave * waveMs, endMs: startMs + (wave + 1) * waveMs };
 }
 
-/** Times a pod's travel so that it arrives with the wave to its kubelet, or with the last wave if there is none. */
-export function podTravel(waves: Waves, travelMs: number, node: string): { readonly delayMs: number; readonly durationMs: number } {
+/** Returns how many waves have arrived at a time. The next one is under way. */
+export const wavesArrived = (waves: Waves, { startMs, endMs }: Span, timeMs: number): number =>
+  Math.floor(shareOf(timeMs, startMs, endMs) * waves.length);
+
+/** Times a pod's travel so that it goes with the wave to its kubelet, or with the last wave if there is none. */
+export function podTravel(waves: Waves, travel: Span, node: string): Span {
   const found = waves.findIndex((wave) => wave.some(({ to }) => kindOf(to) === 'kubelet' && instanceOf(to) === node));
-  const last = found < 0 ? Math.max(0, waves.length - 1) : found;
-  // The pod travels further than that wave, so it leaves with the previous wave.
-  const first = Math.max(0, last - 1);
-  const each = waveDuration(waves, travelMs);
-  return { delayMs: first * each, durationMs: (last + 1 - first) * each };
+  return spanOfWaves(waves, travel, found < 0 ? Math.max(0, waves.length - 1) : found);
 }
 
 export interface Arrow {

@@ -4,14 +4,14 @@ import type { Box } from '../diagram/curve.ts';
 
 export interface TileLayout {
   /**
-   * `stacked`: a row of components, the pods, then the plate. `inline`: the components lie on the plate, above the pods.
+   * `stacked`: a row of components, the pods, then the plate. `inline`: the components lie on the plate, below the pods.
    * `squeezed`: three low rows.
    * `bare`: the pods, then the plate. `open` and `strip` are the open node and the others beside it.
    */
   readonly style: 'stacked' | 'inline' | 'squeezed' | 'bare' | 'open' | 'strip';
   readonly width: number;
   readonly height: number;
-  /** The top of the tile. */
+  /** The row that has the components, or else the plate. */
   readonly head: Box;
   readonly parts: readonly { readonly kind: string; readonly box: Box }[];
   readonly pods: Box;
@@ -19,13 +19,16 @@ export interface TileLayout {
 
 const STACKED_FROM = { width: 186, height: 104 } as const;
 const INLINE_FROM_WIDTH = 276;
-/** The styles whose plate is at the bottom, with the height that it and the gap above it take. */
-const PLATE_HEIGHTS: Partial<Record<TileLayout['style'], number>> = { stacked: 32, bare: 19 };
+/** The height that the plate and the gap above it take from the bottom. */
+const PLATE_HEIGHTS = { stacked: 32, inline: 25, squeezed: 18, bare: 19, open: 0, strip: 0 } as const;
 /** The minimum height for a name, the components and one line of pods. */
 const LOWEST = 52;
 const PART_NAMES: Readonly<Record<string, string>> = { 'container-runtime': 'runtime', cni: 'CNI', 'csi-node': 'CSI' };
 
 const KUBE_PROXY_FROM_WIDTH = 72;
+/** The mean width of the components in a row from which the kubelet's chip gets room for its figure. */
+const FIGURE_FROM_WIDTH = 54;
+const FIGURE_LETTERS = 2.5;
 
 /** Returns the label for a component's chip of the given width. */
 export function partName(kind: string, width = 0): string {
@@ -38,41 +41,41 @@ function styleFor(width: number, height: number): TileLayout['style'] {
   return width >= INLINE_FROM_WIDTH ? 'inline' : 'squeezed';
 }
 
-export const plateSideOf = (style: TileLayout['style']): 'bottom' | 'top' => (style in PLATE_HEIGHTS ? 'bottom' : 'top');
-
 export const hasRoomForParts = (width: number, height: number): boolean => styleFor(width, height) !== 'bare';
 
 export function tileLayoutFor(width: number, height: number, kinds: readonly string[]): TileLayout {
   const style = styleFor(width, height);
-  const bottom = PLATE_HEIGHTS[style];
-  const frame = (headHeight: number, podsTop: number, edge: number): Omit<TileLayout, 'parts'> => ({
+  const frame = (head: Pick<Box, 'y' | 'height'>, podsTop: number, edge: number): Omit<TileLayout, 'parts'> => ({
     style,
     width,
     height,
-    head: { x: 0, y: 0, width, height: headHeight },
-    pods: { x: edge, y: podsTop, width: width - 2 * edge, height: height - podsTop - (bottom ?? Math.min(edge, height < 70 ? 2 : 6)) },
+    head: { ...head, x: 0, width },
+    pods: { x: edge, y: podsTop, width: width - 2 * edge, height: height - podsTop - PLATE_HEIGHTS[style] },
   });
-  if (style === 'bare') return { ...frame(19, height < 70 ? 2 : 4, 4), parts: [] };
-  if (style === 'squeezed')
-    return {
-      ...frame(33, clamp(height - 38, 34, 48), 4),
-      parts: partsIn({ x: 4, y: height < 72 ? 18 : 20, width: width - 8, height: 16 }, kinds),
-    };
+
+  if (style === 'bare') return { ...frame({ y: height - 19, height: 19 }, height < 70 ? 2 : 4, 4), parts: [] };
+  if (style === 'squeezed') {
+    const row = { x: 4, y: height < 72 ? 1 : 3, width: width - 8, height: 16 };
+    return { ...frame({ y: 0, height: 19 }, clamp(height - 54, 18, 32), 4), parts: partsIn(row, kinds) };
+  }
   if (style === 'inline') {
     const nameWidth = Math.max(63, width - 270);
-    const row = { x: nameWidth, y: 3, width: width - nameWidth - 44, height: 18 };
-    return { ...frame(22, height < 72 ? 25 : 32, 6), parts: partsIn(row, kinds) };
+    const row = { x: nameWidth, y: height - 21, width: width - nameWidth - 44, height: 18 };
+    return { ...frame({ y: height - 22, height: 22 }, height < 72 ? 2 : 6, 6), parts: partsIn(row, kinds) };
   }
+
   const edge = width < 240 ? 6 : 10;
   // The gap above the pods is the lane for calls between the components.
   const row = { x: edge, y: 6, width: width - 2 * edge, height: 22 };
-  return { ...frame(28, clamp(height - 74, 40, 48), edge), parts: partsIn(row, kinds) };
+  return { ...frame({ y: 0, height: 28 }, clamp(height - 74, 40, 48), edge), parts: partsIn(row, kinds) };
 }
 
 /** Divides a row among components in proportion to the length of their names. */
 function partsIn(row: Box, kinds: readonly string[]): TileLayout['parts'] {
   const gap = row.width < 240 ? 2 : 6;
-  const weightOf = (kind: string): number => partName(kind, row.width / 4).length + (kinds.length > 4 && row.width < 240 ? 1.5 : 2.5);
+  const margin = kinds.length > 4 && row.width < 240 ? 1.5 : 2.5;
+  const hasFigure = (kind: string): boolean => kind === 'kubelet' && row.width >= FIGURE_FROM_WIDTH * kinds.length;
+  const weightOf = (kind: string): number => partName(kind, row.width / 4).length + margin + (hasFigure(kind) ? FIGURE_LETTERS : 0);
   const unit = (row.width - gap * (kinds.length - 1)) / kinds.reduce((sum, kind) => sum + weightOf(kind), 0);
   let { x } = row;
   return kinds.map((kind) => {
@@ -96,7 +99,6 @@ interface VerdictLayout {
 
 /** The height of a verdict that is only a reason, and of a line of pods. */
 const REASON_HEIGHT = 18;
-const VERDICT_TOPS: Partial<Record<TileLayout['style'], number>> = { stacked: 4, bare: 1, inline: 24 };
 
 /**
  * Divides a tile, apart from its plate, between the scheduler's verdict and the pods. The verdict takes the place of the components, unless it
@@ -107,8 +109,8 @@ export function verdictLayoutOf({ style, height, pods }: TileLayout, hasPods: bo
   if (isBrief && abovePx >= (hasPods ? REASON_HEIGHT : 0))
     return { verdict: { ...pods, y: pods.y + abovePx, height: REASON_HEIGHT }, pods: { ...pods, height: abovePx }, hasParts: true };
 
-  const top = VERDICT_TOPS[style] ?? 18;
-  const free = height - top - (PLATE_HEIGHTS[style] ?? 2);
+  const top = style === 'stacked' ? 4 : 1;
+  const free = height - top - PLATE_HEIGHTS[style];
   const verdictHeight = Math.min(free, clamp(hasPods ? free - 22 : free, 16, 96));
   const podsHeight = Math.max(0, free - verdictHeight - 2);
   return {

@@ -4,7 +4,7 @@ import type { Interval, LaneMark, LaneState } from '#protocol/lanes.ts';
 import { type RowFrame, boxPath, checkPath, crossPath, dotPath, isFolded } from './frame.ts';
 import { type Placed, type Range, freeParts, placeLabel, rangeOf } from './room.ts';
 import type { BarsRow } from './row.ts';
-import type { Bar, BarLook, Figure, Label, Shapes, Tone } from './scene.ts';
+import { type Bar, type BarLook, type Figure, type Label, MARK_WIDTH, type Shapes, type Tone } from './scene.ts';
 import { xAt } from './time-scale.ts';
 import { type Forms, type LanesText, intervalForms, markForms } from './words.ts';
 
@@ -138,9 +138,12 @@ function barsOf(row: BarsRow, frame: RowFrame, taken: readonly Range[]): readonl
     if (isQuickStop && !interval.isOpen) return [];
 
     const room: Range = [x, Math.max(x + BAR.widthMin, end - BAR.gap)];
-    const label = placeLabel(barForms(row, interval, frame.t), freeParts(room, taken), BAR.padding);
+    const look = LOOKS[interval.state];
+    const version = look === 'ready' ? interval.version : undefined;
+    const labelRoom: Range = version ? [Math.min(x + MARK_WIDTH, room[1]), room[1]] : room;
+    const label = placeLabel(barForms(row, interval, frame.t), freeParts(labelRoom, taken), BAR.padding);
     const width = drawnWidth(interval, room, label, frame);
-    const bar: Bar = { id: String(index), x, y, width, height, look: LOOKS[interval.state], isOlder: interval.isOlder };
+    const bar: Bar = { id: String(index), x, y, width, height, look, version, hasMark: width >= MARK_WIDTH + BAR.padding };
     const labelled = { ...bar, label: label && { ...label, x: label.x - x } };
     if (openDeadlineUs(interval) === undefined) return labelled;
 

@@ -3,6 +3,7 @@ import { groupBy } from '#lib/base/group-by.ts';
 import { clamp } from '../diagram/curve.ts';
 import { LOOKS, barHeightIn, barRange, drawnWidth } from './bars.ts';
 import { type RowFrame, boxPath, crossPath, isFolded, round } from './frame.ts';
+import { countPods } from './pod-lines.ts';
 import { type Range, freeParts, placeLabel, rangeOf } from './room.ts';
 import { type BandRow, OUTAGE_HEIGHT, type QuantityRow, type VisitorsRow } from './row.ts';
 import { type Bar, type BarLook, type Figure, type Label, type Shapes, TEXT_HEIGHT } from './scene.ts';
@@ -57,15 +58,15 @@ export function drawQuantity({ quantity: { points, limit, unit }, bound, marks }
   return { bars: [], labels: [...boundLabels, ...valueLabels.filter(isClear)], figures: points.length > 0 ? figures : [] };
 }
 
-function thinLook(look: BarLook, thickness: number, isOlder = false): Pick<Figure, 'paint' | 'tone'> {
-  if (look === 'ready') return { paint: isOlder ? 'striped' : 'fill', tone: 'identity' };
+function thinLook(look: BarLook, thickness: number, version: number | undefined): Pick<Figure, 'paint' | 'tone' | 'version'> {
+  if (look === 'ready') return { paint: 'fill', tone: 'identity', version };
   if (look === 'wait') return { paint: 'faded', tone: 'warn' };
   if (look === 'bad' || look === 'down') return { paint: 'faded', tone: 'bad' };
   return { paint: thickness >= OUTLINE_FROM_THICKNESS ? 'outline' : 'tint', tone: look === 'ghost' ? 'soft' : 'identity' };
 }
 
-/** Ends with the number of its pods that are ready. */
-export function drawBand({ lines, podsPerLine }: BandRow, frame: RowFrame): Shapes {
+/** Ends with how many of its pods are ready, of those that are left. A band that has none left counts all. */
+export function drawBand({ lines }: BandRow, frame: RowFrame): Shapes {
   const pitch = Math.min(8, (frame.height - 4) / lines.length);
   const top = frame.y + (frame.height - pitch * lines.length) / 2;
   const thickness = pitch >= 3 ? pitch * 0.75 : pitch;
@@ -75,14 +76,15 @@ export function drawBand({ lines, podsPerLine }: BandRow, frame: RowFrame): Shap
     intervals.map((interval) => {
       const [from, to] = barRange(interval, frame);
       const path = boxPath(from, top + index * pitch, Math.max(1, Math.min(to, endX) - from), thickness);
-      return { path, workload, ...thinLook(LOOKS[interval.state], thickness, interval.isOlder) };
+      return { path, workload, ...thinLook(LOOKS[interval.state], thickness, interval.version) };
     }),
   );
-  const byLook = groupBy(strips, ({ workload, paint, tone }) => `${workload} ${paint} ${tone}`);
+  const byLook = groupBy(strips, ({ workload, paint, tone, version }) => `${workload} ${paint} ${tone} ${version}`);
   const figures = Array.from(byLook.values(), (same) => ({ ...(same[0] as Figure), path: same.map(({ path }) => path).join('') }));
 
-  const ready = lines.filter(({ intervals }) => intervals.at(-1)?.isOpen && intervals.at(-1)?.state === 'ready').length * podsPerLine;
-  const total = lines.length * podsPerLine;
+  const ready = countPods(lines.filter(({ intervals }) => intervals.at(-1)?.isOpen && intervals.at(-1)?.state === 'ready'));
+  const left = lines.filter(({ intervals }) => intervals.at(-1)?.isOpen);
+  const total = countPods(left.length > 0 ? left : lines);
   const label = placeLabel(
     [frame.t('row.ready', { ready, total }), `${ready}/${total}`],
     freeParts([endX, frame.right], frame.obstacles),

@@ -283,7 +283,18 @@ function placeRows({ own, drawn, room }: Runs, { shared, nameWidth, breaks, upri
 
     const { workload, isDetail = false } = row;
     const id = isEarlier ? `earlier ${row.id}` : row.id;
-    return { id, workload, isDetail, isEarlier, y, height, ...headingOf(row, nameWidth), ...shapes, breaks: cutsOf(row, shapes, breaks) };
+    return {
+      id,
+      workload,
+      isDetail,
+      conclusion: row.type === 'brackets' ? 'row' : row.type === 'band' ? 'note' : undefined,
+      isEarlier,
+      y,
+      height,
+      ...headingOf(row, nameWidth),
+      ...shapes,
+      breaks: cutsOf(row, shapes, breaks),
+    };
   });
 }
 

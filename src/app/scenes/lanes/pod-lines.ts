@@ -3,10 +3,11 @@ import { groupBy } from '#lib/base/group-by.ts';
 import { SECOND_US } from '#lib/base/time.ts';
 import type { Interval, Lane, LaneState, Lanes, PodLanes } from '#protocol/lanes.ts';
 import type { PodSummary } from '#protocol/picture.ts';
+import { type Versions, revisionKey } from '../diagram/revisions.ts';
 
 export interface PodInterval extends Interval {
-  /** Its pod has an older revision than the workload's newest pod. */
-  readonly isOlder?: boolean;
+  /** The version of its pod. See `versionOf`. */
+  readonly version?: number | undefined;
 }
 
 export interface PodLine extends Lane {
@@ -37,6 +38,8 @@ const FAMILIES: Readonly<Partial<Record<LaneState, string>>> = {
 };
 
 const lengthOf = ({ fromUs, toUs }: Interval): number => toUs - fromUs;
+
+export const countPods = (lines: readonly PodLine[]): number => lines.reduce((sum, { count }) => sum + count, 0);
 
 export const isJobPod = ({ owner }: PodSummary): boolean => owner.startsWith('Job/');
 
@@ -71,19 +74,26 @@ export function withHangs(intervals: readonly Interval[], hangs: readonly Interv
   });
 }
 
-function lineOf(pods: readonly PodLanes[], newestRevision: string): PodLine {
-  const isOlder = ({ revisionName }: PodSummary): boolean => revisionName !== newestRevision;
+/** The revisions of one workload. */
+export interface Revisions {
+  /** The revision of its newest pod. */
+  readonly newest: string;
+  readonly versions: Versions;
+}
+
+export function lineOf(pods: readonly PodLanes[], { newest, versions }: Revisions): PodLine {
   const intervals = pods.flatMap(({ life, pod, containers }, index) => {
     // A pod that is still stopping gives way to the next one on its line.
     const endUs = pods[index + 1]?.createdUs ?? Infinity;
+    const version = versions[revisionKey(pod)];
     const hangs = containers.flatMap((container) => container.hangs);
     return withHangs(withoutBriefSteps(life.intervals), hangs)
       .filter(({ fromUs }) => fromUs < endUs)
-      .map((each) => ({ ...each, isOlder: isOlder(pod), ...(endUs < Infinity && { toUs: Math.min(each.toUs, endUs), isOpen: false }) }));
+      .map((each) => ({ ...each, version, ...(endUs < Infinity && { toUs: Math.min(each.toUs, endUs), isOpen: false }) }));
   });
 
   const { pod } = pods.at(-1) as PodLanes;
-  return { pods, pod, intervals, marks: pods.flatMap(({ life }) => life.marks), isOlder: isOlder(pod), count: 1 };
+  return { pods, pod, intervals, marks: pods.flatMap(({ life }) => life.marks), isOlder: pod.revisionName !== newest, count: 1 };
 }
 
 function hasEndedBefore({ life }: PodLanes, atUs: number): boolean {
@@ -95,7 +105,7 @@ function hasEndedBefore({ life }: PodLanes, atUs: number): boolean {
  * Returns the lines of one workload's pods. A pod follows the one whose name it takes, any pod of its Job, or the one that it replaces
  * if `isContinued` holds for that.
  */
-export function linesOf(pods: readonly PodLanes[], isContinued: (pod: PodLanes) => boolean): readonly PodLine[] {
+export function linesOf(pods: readonly PodLanes[], revisions: Revisions, isContinued: (pod: PodLanes) => boolean): readonly PodLine[] {
   const lines: PodLanes[][] = [];
 
   for (const next of pods) {
@@ -108,9 +118,8 @@ export function linesOf(pods: readonly PodLanes[], isContinued: (pod: PodLanes) 
     else lines.push([next]);
   }
 
-  const newestRevision = pods.at(-1)?.pod.revisionName ?? '';
   const firstChangeUs = ({ marks, intervals }: PodLine): number => marks[0]?.atUs ?? intervals.at(-1)?.fromUs ?? 0;
-  const built = lines.map((line) => lineOf(line, newestRevision));
+  const built = lines.map((line) => lineOf(line, revisions));
   const older = built.filter(({ isOlder }) => isOlder).sort((a, b) => firstChangeUs(a) - firstChangeUs(b));
   return [...older, ...built.filter(({ isOlder }) => !isOlder)];
 }

@@ -66,9 +66,8 @@ export interface DeadlineRow extends Heading {
 /** Many pods, each as a thin line without words. */
 export interface BandRow extends Heading {
   readonly type: 'band';
+  /** The count of each is the number of pods that it stands for. */
   readonly lines: readonly PodLine[];
-  /** The number of pods that each line stands for. */
-  readonly podsPerLine: number;
 }
 
 export interface VisitorsRow extends Heading, Pick<Lane, 'intervals'> {

@@ -2,13 +2,15 @@
 import { groupBy } from '#lib/base/group-by.ts';
 import type { Lanes, NodeLane, PodLanes, WorkloadLanes } from '#protocol/lanes.ts';
 import type { PodSummary } from '#protocol/picture.ts';
-import { type PodLine, isJobPod, linesOf, mergeAlike, mergeLooping } from './pod-lines.ts';
+import type { Versions } from '../diagram/revisions.ts';
+import { type PodLine, countPods, isJobPod, lineOf, linesOf, mergeAlike, mergeLooping } from './pod-lines.ts';
 import { type Detail, podRows } from './pod-rows.ts';
 import { type BarsRow, type Row, leastHeight } from './row.ts';
 import type { LanesText } from './words.ts';
 
 export interface RowOptions {
   readonly t: LanesText;
+  readonly versions?: Versions;
   /** Leaves out the pods for which it is false. */
   readonly showsPod?: (pod: PodSummary) => boolean;
   /** Draws the pods as thin lines, in one band for each name that it returns, such as their node's. */
@@ -25,8 +27,9 @@ interface Workload {
   readonly key: string;
   readonly own: WorkloadLanes | undefined;
   readonly lines: readonly PodLine[];
-  /** Has every pod, with each replacement on the line of the pod that it replaces. */
+  /** Has every pod, also the untouched ones, with each replacement on the line of the pod that it replaces. */
   readonly bandLines: readonly PodLine[];
+  /** The counts of these lines and of a band's are in pods, also if the lanes are a sample. */
   readonly drawn: Readonly<Record<Packing, readonly PodLine[]>>;
   readonly isLooping: boolean;
 }
@@ -95,17 +98,17 @@ function autoscalerRows({ key, own }: Workload, t: LanesText): readonly Row[] {
 }
 
 /** Tells a line's revision from the workload's other one: by the image's tag, or else as old or new. A replacement is new too. */
-function revisionNote({ lines }: Workload, { pod, pods, isOlder }: PodLine, t: LanesText): string | undefined {
+function revisionNote({ lines, bandLines }: Workload, { pod, pods, isOlder }: PodLine, t: LanesText): string | undefined {
   const isReplacement = lines.some((line) => line.pod.uid !== pod.uid && line.pods.at(-1)?.replacement === pod.uid);
-  if (!lines.some((line) => line.isOlder)) return isReplacement && pods.length === 1 ? t('row.new') : undefined;
+  const all = [...lines, ...bandLines];
+  if (!all.some((line) => line.isOlder)) return isReplacement && pods.length === 1 ? t('row.new') : undefined;
 
-  const hasTwin = lines.some((line) => line.isOlder !== isOlder && line.pod.version === pod.version);
+  const hasTwin = all.some((line) => line.isOlder !== isOlder && line.pod.version === pod.version);
   return hasTwin || pod.version.length > 8 ? t(isOlder ? 'row.old' : 'row.new') : pod.version;
 }
 
-function ownRow(workload: Workload, line: PodLine, podsPerLane: number, t: LanesText): BarsRow {
-  const { pod, pods, intervals, marks } = line;
-  const count = line.count * podsPerLane;
+function ownRow(workload: Workload, line: PodLine, t: LanesText): BarsRow {
+  const { pod, pods, intervals, marks, count } = line;
   const isSuccession = pods.some((each) => each.pod.name !== pod.name);
   const notes = [
     revisionNote(workload, line, t),
@@ -126,24 +129,27 @@ function ownRow(workload: Workload, line: PodLine, podsPerLane: number, t: Lanes
   };
 }
 
-function bandRow(id: string, name: string, lines: readonly PodLine[], podsPerLine: number, revision?: string): Row {
-  const note = [revision, `×${lines.length * podsPerLine}`].filter(Boolean).join(' ');
-  return { type: 'band', id: `band ${id}`, name, note, lines, podsPerLine };
+/** Makes the counts of sampled lines count pods. */
+const inPods = (lines: readonly PodLine[], podsPerLane: number): readonly PodLine[] =>
+  lines.map((line) => ({ ...line, count: line.count * podsPerLane }));
+
+function bandRow(id: string, name: string, lines: readonly PodLine[], revision?: string): Row {
+  const note = [revision, `×${countPods(lines)}`].filter(Boolean).join(' ');
+  return { type: 'band', id: `band ${id}`, name, note, lines };
 }
 
-function lineRows(workload: Workload, level: Level, podsPerLane: number, t: LanesText): readonly Row[] {
+function lineRows(workload: Workload, level: Level, t: LanesText): readonly Row[] {
   const lines = workload.drawn[level.packing];
   if (lines.length > level.linesMax)
     return Array.from(
       groupBy(workload.bandLines, ({ isOlder }) => isOlder),
-      ([isOlder, band]) =>
-        bandRow(`${workload.key} ${isOlder}`, nameIn(workload.key), band, podsPerLane, revisionNote(workload, band[0] as PodLine, t)),
+      ([isOlder, band]) => bandRow(`${workload.key} ${isOlder}`, nameIn(workload.key), band, revisionNote(workload, band[0] as PodLine, t)),
     );
 
   const showsAll = level.detail === 'all' && lines.length <= ALL_DETAILS_LINES_MAX;
   const shownDetails = new Set<string>();
   return lines.flatMap((line) => {
-    const own = ownRow(workload, line, podsPerLane, t);
+    const own = ownRow(workload, line, t);
     const rows = podRows(own, line, level.detail === 'all' && !showsAll ? 'telling' : level.detail, t);
     const details = rows.map(({ id }) => id.slice(own.id.length)).join();
     const isRepeat = !showsAll && shownDetails.has(details);
@@ -169,7 +175,7 @@ function withJobs({ key, own, isLooping }: Workload, rows: readonly Row[]): read
   return [{ type: 'bars', ...heading, intervals, marks: shownMarks }, ...rows];
 }
 
-function workloadsOf(lanes: Lanes, { showsPod = () => true }: RowOptions): readonly Workload[] {
+function workloadsOf(lanes: Lanes, { showsPod = () => true, versions = {} }: RowOptions): readonly Workload[] {
   const pods = groupBy(
     lanes.pods.filter(({ pod }) => showsPod(pod)),
     ({ pod }) => pod.workload,
@@ -178,18 +184,31 @@ function workloadsOf(lanes: Lanes, { showsPod = () => true }: RowOptions): reado
   return [...new Set([...lanes.workloads.map(({ workload }) => workload), ...pods.keys()])].map((key) => {
     const loops = lanes.loops.filter(({ workload }) => workload === key);
     const looping = new Set(loops.filter(({ event }) => event.type === 'removed').flatMap((loop) => loop.pods));
-    const lines = linesOf(pods.get(key) ?? [], ({ pod }) => looping.has(pod.uid));
+    const changed = pods.get(key) ?? [];
+    const untouched = lanes.untouched.filter(({ sample: { pod } }) => pod.workload === key && showsPod(pod));
+    const byAge = [...untouched.map(({ sample }) => sample), ...changed].sort((a, b) => a.createdUs - b.createdUs);
+    const revisions = { newest: byAge.at(-1)?.pod.revisionName ?? '', versions };
+
+    const lines = linesOf(changed, revisions, ({ pod }) => looping.has(pod.uid));
     const distinctLines = mergeLooping(lines, loops);
     const mergedLines = mergeAlike(distinctLines, lanes.from.atUs, ({ pod }) => pod.revisionName);
-    const bandLines = linesOf(pods.get(key) ?? [], isReplacedInKind);
-    const joinedLines = mergeAlike(bandLines, lanes.from.atUs, ({ pod }) => pod.revisionName);
+    const successions = linesOf(changed, revisions, isReplacedInKind);
+    const joinedLines = mergeAlike(successions, lanes.from.atUs, ({ pod }) => pod.revisionName);
+
+    const untouchedLines = untouched.map(({ sample, count }) => ({ ...lineOf([sample], revisions), count }));
+    const counted = (sampled: readonly PodLine[], others: readonly PodLine[]): readonly PodLine[] =>
+      [...inPods(sampled, lanes.podsPerLane), ...others].sort((a, b) => Number(b.isOlder) - Number(a.isOlder));
+    const bandLines = counted(successions, untouchedLines);
+
+    // Untouched pods get rows of their own only in a rollout, where they are the old pods that still serve.
+    const serving = untouchedLines.filter(({ isOlder }) => isOlder);
     const own = lanes.workloads.find(({ workload }) => workload === key);
     return {
       key,
       own,
       lines,
       bandLines,
-      drawn: { distinct: distinctLines, merged: mergedLines, joined: joinedLines },
+      drawn: { distinct: counted(distinctLines, serving), merged: counted(mergedLines, serving), joined: counted(joinedLines, serving) },
       isLooping: loops.length > 0,
     };
   });
@@ -201,13 +220,13 @@ function squeezed(lanes: Lanes, workloads: readonly Workload[], height: number, 
   const [nodes, visitors] = [nodeRows(lanes.nodes, lanes.from.atUs, true, t).slice(0, 2), visitorRows(lanes, height, t).slice(0, 1)];
   const restOf = (from: number): readonly Row[] => {
     const lines = workloads.slice(from).flatMap(({ bandLines }) => bandLines);
-    return lines.length > 0 ? [bandRow('others', t(from === 0 ? 'row.all' : 'row.others'), lines, lanes.podsPerLane)] : [];
+    return lines.length > 0 ? [bandRow('others', t(from === 0 ? 'row.all' : 'row.others'), lines)] : [];
   };
 
   let rows: readonly Row[] = nodes;
   let shown = 0;
   for (const workload of workloads) {
-    const more = [...rows, ...autoscalerRows(workload, t), ...withJobs(workload, lineRows(workload, level, lanes.podsPerLane, t))];
+    const more = [...rows, ...autoscalerRows(workload, t), ...withJobs(workload, lineRows(workload, level, t))];
     if (leastHeight([...more, ...restOf(shown + 1), ...visitors]) > height) break;
     rows = more;
     shown++;
@@ -226,7 +245,7 @@ export function chooseRows(lanes: Lanes, height: number, options: RowOptions): r
       workloads.flatMap(({ lines }) => lines),
       ({ pod }) => groupOf(pod),
     );
-  const bands = groups && Array.from(groups, ([name, lines]) => bandRow(name, name, lines, lanes.podsPerLane));
+  const bands = groups && Array.from(groups, ([name, lines]) => bandRow(name, name, inPods(lines, lanes.podsPerLane)));
 
   // Where pods are removed, the probes of those that start as usual are beside the point.
   const hasRemovals = lanes.pods.some(({ life }) => life.marks.some(({ type }) => type === 'removed'));
@@ -235,7 +254,7 @@ export function chooseRows(lanes: Lanes, height: number, options: RowOptions): r
   for (const level of levels) {
     const ofWorkload = (workload: Workload): readonly Row[] => [
       ...autoscalerRows(workload, t),
-      ...withJobs(workload, lineRows(workload, level, lanes.podsPerLane, t)),
+      ...withJobs(workload, lineRows(workload, level, t)),
     ];
     const nodes = nodeRows(lanes.nodes, lanes.from.atUs, level.packing !== 'distinct', t);
     const rows = [...nodes, ...(bands ?? workloads.flatMap(ofWorkload)), ...visitorRows(lanes, height, t)];

@@ -28,7 +28,10 @@ export type BarLook =
 export interface Bar extends Box {
   readonly id: string;
   readonly look: BarLook;
-  readonly isOlder?: boolean | undefined;
+  /** The version of a ready pod, whose colour the bar has. See `versionOf`. */
+  readonly version?: number | undefined;
+  /** The bar begins with the mark of its version. */
+  readonly hasMark?: boolean;
   /** Overrides the row's workload. */
   readonly workload?: string;
   /** `x` counts from the left of the bar. */
@@ -49,8 +52,10 @@ export interface Label {
 export interface Figure {
   /** SVG path data. */
   readonly path: string;
-  readonly paint: 'fill' | 'tint' | 'faded' | 'striped' | 'outline' | 'stroke' | 'thin' | 'dashed';
+  readonly paint: 'fill' | 'tint' | 'faded' | 'outline' | 'stroke' | 'thin' | 'dashed';
   readonly tone: Tone;
+  /** Fills it with the colour of this version. */
+  readonly version?: number | undefined;
   /** Overrides the row's workload. */
   readonly workload?: string;
 }
@@ -68,6 +73,8 @@ export interface SceneRow extends Shapes {
   readonly name: string;
   readonly note: string | undefined;
   readonly isDetail: boolean;
+  /** The part of it that says how things end: all of a row of brackets, or the count in the note of a band. */
+  readonly conclusion: 'row' | 'note' | undefined;
   /** It belongs to an earlier try. */
   readonly isEarlier?: boolean;
   readonly workload: string | undefined;
@@ -100,5 +107,7 @@ export interface LanesScene extends LanesPicture {
   readonly stopsUs: readonly number[];
 }
 
+/** The room that a version's mark takes at the start of a bar. */
+export const MARK_WIDTH = 13;
 export const BREAK_WIDTH = 8;
 export const TEXT_HEIGHT = 14;

@@ -26,7 +26,7 @@ interface Room {
 const POD_SIZES: readonly PodSize[] = ['card', 'line', 'dot'];
 /** The most pods that one group draws at each size. */
 const PODS_MAX = { card: 6, line: 10, dot: 24 } as const;
-const POD_HEIGHT = { card: 50, line: 26, dot: 4 } as const;
+const POD_HEIGHT = { card: 50, line: 26, dot: 5 } as const;
 const VARIABLE = { width: 190, height: 34 } as const;
 /** The sizes that go with each size of a Service: its own, the gap beside it, and the columns of doors and routers. */
 const SIZES = {
@@ -38,6 +38,8 @@ const NODE_PORT_WIDTH = 100;
 const DNS = { width: 146, height: 100 } as const;
 const VISITORS_HEIGHT = 20;
 const DOTS_WIDTH = 147;
+/** The width of a pod's shape and padding. */
+const BESIDE_NAME = { card: 70, line: 48 } as const;
 const PADDING = 38;
 /** The height of the zones' labels, which a lower room does without. */
 const LABELS = { height: 64, from: 380 } as const;
@@ -63,11 +65,12 @@ function heightOf(enclosure: Enclosure, wanted: PodSize): number {
 
 function widthOf(enclosure: Enclosure, wanted: PodSize): number {
   const size = podSizeOf(enclosure, wanted);
-  const names = size === 'dot' ? [] : enclosure.members.map(({ id }) => 34 + textWidth(leastPodName(id.replace(/.*\//, ''))));
+  const names =
+    size === 'dot' ? [] : enclosure.members.map(({ id }) => BESIDE_NAME[size] + textWidth(leastPodName(id.replace(/.*\//, ''))));
   const variables = enclosure.members.some(({ environment }) => environment.length > 0) ? VARIABLE.width : 0;
   const pods = Math.max(
     variables,
-    size === 'card' ? 135 : size === 'dot' ? Math.min(DOTS_WIDTH, 24 * enclosure.members.length) : 0,
+    size === 'card' ? 170 : size === 'dot' ? Math.min(DOTS_WIDTH, 34 * enclosure.members.length) : 0,
     ...names,
   );
   return enclosure.policies.length > 0 ? Math.max(170, pods + 28) : pods;

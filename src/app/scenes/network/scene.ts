@@ -51,12 +51,14 @@ export interface SceneInput {
 
 export const TOP = 8;
 const COLUMN_MIN = 164;
-const COLUMN_MAX = 200;
+const COLUMN_MAX = 230;
 /** The width of everything beside a pod's name in its column, and of its share. */
-const BESIDE_NAME = 76;
+const BESIDE_NAME = 104;
 const SHARE = 34;
 const COLUMN_GAP = 10;
-const HEADER = 32;
+/** The room above the pods, and the height of the plate at the bottom. */
+const HEADROOM = 8;
+const PLATE = 24;
 const ROW = 48;
 const CARD = 43;
 const ROWS_MAX = 4;
@@ -71,7 +73,7 @@ export function sceneOf(input: SceneInput): NetworkScene {
   const shown = chooseNodes(input);
   const lists = shown.map(({ name }) => podsOn(name, input));
   const kinds = EXTERNALS.filter((kind) => path?.hops.some(({ stations }) => stations.some((each) => each.kind === kind)));
-  const fixed = TOP + HEADER + BRIDGE + RULES + UPLINK + WIRE_LABEL + (kinds.length > 0 ? EXTERNAL : 0);
+  const fixed = TOP + HEADROOM + PLATE + BRIDGE + RULES + UPLINK + WIRE_LABEL + (kinds.length > 0 ? EXTERNAL : 0);
   const involved = Math.max(1, ...lists.map((pods) => pods.filter(({ role }) => role !== undefined).length));
   const needed = Math.min(ROWS_MAX, involved);
   const fitting = Math.min(ROWS_MAX, Math.floor((height - fixed - 20) / ROW), Math.max(...lists.map((pods) => pods.length)));
@@ -158,7 +160,7 @@ interface ColumnSpace {
 function columnOf(node: NetworkNode, listed: readonly ListedPod[], { x, width, rows, gap }: ColumnSpace): NodeColumn {
   const inset = 6;
   const lanes = { down: x + inset + 9, up: x + inset + 19 };
-  const bridgeY = TOP + HEADER + rows * ROW + gap - (ROW - CARD) + 2;
+  const bridgeY = TOP + HEADROOM + rows * ROW + gap - (ROW - CARD) + 2;
   const box = (y: number, height: number): Box => ({ x: x + inset, y, width: width - 2 * inset, height });
   const rules = box(bridgeY + BRIDGE + gap, RULES);
   const uplink = box(rules.y + RULES + gap, UPLINK);
@@ -170,11 +172,11 @@ function columnOf(node: NetworkNode, listed: readonly ListedPod[], { x, width, r
     .map((pod, i, all) => ({
       ...pod,
       x: cardX,
-      y: TOP + HEADER + (rows - all.length + i) * ROW,
+      y: TOP + HEADROOM + (rows - all.length + i) * ROW,
       width: x + width - inset - cardX,
       height: CARD,
     }));
-  const height = uplink.y + UPLINK + inset - TOP;
+  const height = uplink.y + UPLINK + inset + PLATE - TOP;
   return {
     node,
     x,

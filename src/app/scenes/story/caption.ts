@@ -45,7 +45,7 @@ function chainOf(workloads: readonly string[]): string {
 export const causeText = ({ code, params, kind, name }: Cause, i18n: Pick<I18n, 't'>): string =>
   i18n.t(`cause.${code}`, { ns: 'story', replace: { kind, name, ...params } });
 
-/** With `isPlain`, the sentence names no component, if the lessons' texts have such a one. */
+/** With `isPlain`, the sentence has no term but the components' names, if the lessons' texts have such a one. */
 export function captionParts(
   { code, params, workloads, cause, note, rejections, isNotSimulated, eviction, preempted, toleratedNodes, measured, leftovers }: Caption,
   i18n: I18n,

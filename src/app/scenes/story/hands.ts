@@ -14,13 +14,15 @@ interface Option {
 export interface Hands {
   /** The number of hands for each option, by its index. */
   readonly counts: Readonly<Record<number, number>>;
+  /** The first vote, once the class has discussed and votes again. */
+  readonly firstCounts?: Hands['counts'] | undefined;
   /** The index of the option that digits go to. */
   readonly active: number;
   /** The digits typed since that option was chosen. */
   readonly digits: string;
 }
 
-export function optionsOf(mark: ChapterMark | undefined): readonly Option[] {
+export function optionsOf(mark: Pick<ChapterMark, 'question' | 'options'> | undefined): readonly Option[] {
   return OPTION_LETTERS.flatMap((letter, index) => {
     const text = mark?.question && mark.options?.[index];
     return text ? [{ index, letter, text }] : [];
@@ -33,10 +35,24 @@ export function optionsOf(mark: ChapterMark | undefined): readonly Option[] {
  */
 export function typeHands(hands: Hands | undefined, options: readonly Option[], key: string): Hands | undefined {
   if (!options[0]) return undefined;
-  const { counts, active, digits } = hands ?? { counts: {}, active: options[0].index, digits: '' };
+  if (key === ' ') return hands;
+
+  const { counts, firstCounts, active, digits }: Hands = hands ?? { counts: {}, active: options[0].index, digits: '' };
   const chosen = options.find(({ letter }) => letter === key.toUpperCase());
-  if (chosen) return { counts, active: chosen.index, digits: '' };
+  if (chosen) return { counts, firstCounts, active: chosen.index, digits: '' };
   if (key !== 'Backspace' && !/^\d$/.test(key)) return undefined;
   const typed = key === 'Backspace' ? String(counts[active] ?? '').slice(0, -1) : (digits + key).slice(0, MAX_DIGITS);
-  return { counts: { ...counts, [active]: Number(typed) }, active, digits: typed };
+  return { counts: { ...counts, [active]: Number(typed) }, firstCounts, active, digits: typed };
 }
+
+export const totalOf = (counts: Hands['counts'] = {}): number => Object.values(counts).reduce((sum, count) => sum + count, 0);
+
+export const canVoteAgain = (hands: Hands | undefined): hands is Hands => totalOf(hands?.counts) > 0 && !hands?.firstCounts;
+
+/** Keeps the counts so far as the first vote, and begins the second. */
+export const secondVote = ({ counts }: Hands, options: readonly Option[]): Hands => ({
+  counts: {},
+  firstCounts: counts,
+  active: options[0]?.index ?? 0,
+  digits: '',
+});

@@ -40,16 +40,41 @@ export function cursorAt(chapters: readonly Chapter[], playhead: Playhead): Curs
   return index < 0 ? START : { index, phase: isAtEnd(chapters, index, playhead) ? 'done' : 'playing' };
 }
 
-export function stopAfter(chapters: readonly Chapter[], { index, phase }: Cursor): Cursor | undefined {
+const isDeeper = (chapter: Chapter | undefined): boolean => chapter?.mark.deeper === true;
+
+/** Returns the chapter to which “Go deeper” leads from a stop, if the clicker would pass over it. */
+export function deeperChapterAfter(chapters: readonly Chapter[], { index, phase }: Cursor): Chapter | undefined {
+  return phase === 'done' && !isDeeper(chapters[index]) && isDeeper(chapters[index + 1]) ? chapters[index + 1] : undefined;
+}
+
+/** Passes over the chapters behind “Go deeper”, unless the cursor is among them or `goesDeeper` is set. */
+export function stopAfter(
+  chapters: readonly Chapter[],
+  { index, phase }: Cursor,
+  goesDeeper = isDeeper(chapters[index]),
+): Cursor | undefined {
   if (phase !== 'done') return { index, phase: 'done' };
-  const next = chapters[index + 1];
-  return next && { index: index + 1, phase: next.mark.question ? 'question' : 'done' };
+
+  const nextIndex = chapters.findIndex((chapter, each) => each > index && (goesDeeper || !isDeeper(chapter)));
+  const next = chapters[nextIndex];
+  return next && { index: nextIndex, phase: next.mark.question ? 'question' : 'done' };
 }
 
 export function stopBefore(chapters: readonly Chapter[], { index, phase }: Cursor): Cursor {
   if (phase !== 'question' && chapters[index]?.mark.question) return { index, phase: 'question' };
-  return { index: Math.max(-1, index - 1), phase: 'done' };
+
+  const goesDeeper = isDeeper(chapters[index]);
+  return { index: chapters.findLastIndex((chapter, each) => each < index && (goesDeeper || !isDeeper(chapter))), phase: 'done' };
 }
+
+/** Counts the chapters that the clicker shows. A deeper chapter has the number of the one before it. */
+export function placeAmongShown(chapters: readonly Chapter[], { index }: Cursor): { readonly number: number; readonly count: number } {
+  const countShown = (some: readonly Chapter[]): number => some.filter((chapter) => !isDeeper(chapter)).length;
+  return { number: countShown(chapters.slice(0, index + 1)), count: countShown(chapters) };
+}
+
+/** Returns the last stop that the clicker reaches without “Go deeper”. */
+export const lastStop = (chapters: readonly Chapter[]): Cursor => stopBefore(chapters, { index: chapters.length, phase: 'question' });
 
 const isVisit = ({ input }: SessionInput): boolean => input.type === 'visit' || input.type === 'visitRepeat';
 

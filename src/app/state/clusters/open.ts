@@ -241,14 +241,21 @@ export function importCluster(session: SavedSession, about: NewCluster): Promise
   return switchTo(() => (about.origin === 'link' ? library.addLink(session, about) : library.add(session, about)), { isImport: true });
 }
 
-/** Opens a new, empty cluster. New tabs resume it, unless it belongs to a lesson. */
+/**
+ * Opens a new, empty cluster. New tabs resume it, unless it belongs to a lesson.
+ * @param onOpened is called before the worker answers anything else
+ */
 export async function createCluster(
   config: WorldConfig,
   about: NewCluster = { origin: 'new' },
   firstSheet?: SavedSheet,
+  onOpened?: () => void,
 ): Promise<OpenOutcome> {
   const outcome = await switchTo(() => ({ ...library.create(config, about), firstSheet }));
-  if (outcome === 'opened') await saveCluster('work');
+  if (outcome !== 'opened') return outcome;
+
+  onOpened?.();
+  await saveCluster('work');
   return outcome;
 }
 

@@ -4,9 +4,10 @@ import i18next from 'i18next';
 import { LESSON_IDS } from '#app/lessons/content/course.ts';
 import { loadBuiltInLesson } from '#app/lessons/content/on-demand.ts';
 import { type Lesson, filesBefore } from '#app/lessons/lesson.ts';
-import { fileNamedIn, firstFileOf } from '#app/lessons/main-button/task-file.ts';
+import { fileNamedIn, firstFileOf, firstLineOf } from '#app/lessons/main-button/task-file.ts';
 import { latestLessonFor, lessonFor, loadLatest, loadLessonFor, loadRevisions } from '#app/lessons/lookup.ts';
 import { begin, followClusterLesson, isFinished, lastCluster, next, noteEdit, setEditorFiles } from '#app/lessons/player.ts';
+import { keepSiteWords, withSiteWords } from '#app/lessons/site-words.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { LAST_STEP_KEY } from '#app/lessons/stored-progress.ts';
 import type { Assigned, ClusterInfo, LessonProgress } from '#app/state/clusters/cluster.ts';
@@ -17,6 +18,7 @@ import { leaveScheduling } from '#app/state/scheduling.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import type { FileText } from '#protocol/index.ts';
+import { scrollToLine } from './files/answers.ts';
 import {
   activateFile,
   addFile,
@@ -57,7 +59,8 @@ function freeUpName(name: string, id: string): void {
 /**
  * Opens a lesson's file. If the user edited it earlier, `keepEdits` opens their version. Otherwise their version moves to a separate file.
  */
-function openLessonFile(lesson: Lesson, { name, text }: FileText, keepEdits: boolean): void {
+function openLessonFile(lesson: Lesson, { name, text: given }: FileText, keepEdits: boolean): void {
+  const text = withSiteWords(given);
   const id = fileIdOf(lesson, name);
   const earlier = fileWithId(id);
   if (earlier && (keepEdits || isLessonText(lesson, name, earlier.text))) {
@@ -79,11 +82,21 @@ function activateNamed(name: string | undefined): void {
   if (file) activateFile(file.id);
 }
 
+/** Shows the file of a task, scrolled to the line that the task is about. */
+function showTaskFile(lesson: Lesson, at: number, fallback?: string): void {
+  const file = fileNamed(firstFileOf(lesson, at) ?? fallback ?? '');
+  if (!file) return;
+
+  activateFile(file.id);
+  const line = firstLineOf(lesson.tasks[at], file);
+  if (line !== undefined) scrollToLine(file.id, line);
+}
+
 function openLessonFiles(lesson: Lesson, task: number, keepEdits: boolean): void {
   flushEdits();
   const files = filesBefore(lesson, task);
   for (const file of files) openLessonFile(lesson, file, keepEdits);
-  activateNamed(firstFileOf(lesson, task) ?? files[0]?.name);
+  showTaskFile(lesson, task, files[0]?.name);
 }
 
 setEditorFiles(() => {
@@ -261,7 +274,11 @@ export const startFirstLesson = (): Promise<void> => startBuiltInLesson(LESSON_I
 export function goOn(): void {
   next();
   const { lesson, at } = useLesson.getState();
-  if (lesson) activateNamed(firstFileOf(lesson, at));
+  if (!lesson) return;
+
+  const applied = useWorld.getState().model.inputs.flatMap(({ input }) => (input.type === 'kubectl' ? input.files : []));
+  if (at === 1) keepSiteWords(lesson, applied.slice(-1));
+  showTaskFile(lesson, at);
 }
 
 export async function leaveLesson(): Promise<void> {

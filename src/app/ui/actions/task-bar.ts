@@ -1,9 +1,12 @@
 // The state that the lesson, the editor and the terminal share for the row of buttons below a lesson's tools.
 import { create } from 'zustand';
 
-export type TaskBarSlot = 'main' | 'file' | 'help';
+export type TaskBarSlot = 'main' | 'file' | 'help' | 'tabBar';
 
-/** The places in the row. A phone has only the one for help, in the lesson's header, and shows the other buttons in their panels. */
+/**
+ * The places in the row. A phone has the one for help in the lesson's header, and the main button among its tabs. In landscape, that
+ * button stays in its panel.
+ */
 export const useTaskBarSlots = create<Partial<Record<TaskBarSlot, HTMLElement | null>>>()(() => ({}));
 
 /** Whether the row is the one of exploring, which has no place for a lesson's button. */

@@ -1,4 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
+import { hasReachedNode } from '#app/scenes/motion/motion.ts';
+import { useShown } from '#app/state/shown.ts';
 import { rememberAnswer, useSavedPicture } from '#app/state/clusters/saved-picture.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import type { Answer, Query } from '#protocol/index.ts';
@@ -23,11 +25,13 @@ export function useAnswer<T extends Answer['type']>(
   const isHeldBack = useWorld((state) => state.model.isHeldBack);
   const playing = useWorld((state) => state.playing);
   const ready = useWorld((state) => state.status === 'ready');
+  // The worker is at a step's end while the step's messages still travel.
+  const isAhead = useShown(({ cue, phase }) => cue?.event.type === 'story' && !hasReachedNode(phase));
   const [answer, setAnswer] = useState<{ readonly id: string; readonly answer: AnswerOf<T> }>();
   const id = query ? JSON.stringify(query) : '';
   const last = useRef({ id: '', askedMs: 0 });
   useEffect(() => {
-    if (!ready || id === '') return undefined;
+    if (!ready || id === '' || (isAhead && last.current.id === id)) return undefined;
     // Rebuild the query from its JSON, because callers create a new object on each render.
     const asked = JSON.parse(id) as Query & { readonly type: T };
     const ask = (): void => {
@@ -44,7 +48,7 @@ export function useAnswer<T extends Answer['type']>(
     const again = playing && last.current.id === id;
     const timer = setTimeout(ask, again ? last.current.askedMs + PLAYING_MS - performance.now() : 0);
     return () => clearTimeout(timer);
-  }, [id, position, inputs, isHeldBack, playing, ready, tick]);
+  }, [id, position, inputs, isHeldBack, playing, ready, tick, isAhead]);
   const saved = useSavedPicture(({ picture }) => (picture?.model.position === position ? picture.answers.get(id) : undefined));
   return (lasting || answer?.id === id ? answer?.answer : undefined) ?? (saved as AnswerOf<T> | undefined);
 }

@@ -41,7 +41,7 @@ function refresh(): void {
     ...rules,
     targets: stable(before.targets, rules.targets),
     nodeDetails: stable(before.nodeDetails, rules.nodeDetails),
-    unnamed: stable(before.unnamed, rules.unnamed),
+    newComponents: stable(before.newComponents, rules.newComponents),
   };
   if (!shallow(before, next)) useViewRules.setState(next);
 }

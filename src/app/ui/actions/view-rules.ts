@@ -1,5 +1,6 @@
 // Says what a view may show and do. Views read these rules, and never ask which mode the page is in.
 import { targetsOf } from '#app/lessons/goals/targets.ts';
+import type { Act } from '#app/lessons/lesson.ts';
 import { type NodeDetail, NODE_DETAILS, nodeDetailsAt } from '#app/lessons/node-details.ts';
 import { type LessonState, isHidden, isInTest } from '#app/lessons/state.ts';
 import type { NamedCause } from '#protocol/cluster-cause.ts';
@@ -31,6 +32,8 @@ interface TaskRules {
   readonly targets: readonly PlacementTarget[];
   /** The number of inputs that prepared the cluster, and are not the user's actions. */
   readonly setUpInputs: number;
+  /** No task of the lesson gives the control plane anything to do. */
+  readonly hasIdleControlPlane: boolean;
 }
 
 interface StopRules {
@@ -46,8 +49,9 @@ interface StopRules {
   readonly canPlaySteps: boolean;
   /** The board may offer remedies below its result. */
   readonly offersBoardRemedies: boolean;
-  readonly showsPodPhase: boolean;
   readonly showsLanes: boolean;
+  /** The step on screen was prepared with its lanes. */
+  readonly opensLanes: boolean;
   /** The index of the input with which the lanes and the ghosts begin, in place of the last action. */
   readonly fromInput: number | undefined;
   /** The event that the stop on screen is about. */
@@ -68,20 +72,25 @@ export interface ViewRules extends TaskRules, StopRules {
   readonly revealsSecrets: boolean;
   /** A view may offer controls that run commands. */
   readonly canAct: boolean;
+  /** A click on a thing offers what can be done to it, in place of the inspector. */
+  readonly offersActions: boolean;
   /** An empty view may suggest something to run or to open. */
   readonly offersExamples: boolean;
   /** A view may offer to start a lesson, which opens another cluster. */
   readonly offersLessons: boolean;
   /** The page is a slide: a title, the picture and one caption, with the controls hidden. */
   readonly isSlide: boolean;
+  readonly showsPodPhase: boolean;
+  /** `default` is named also where it is the only namespace. A lesson's student may not have met namespaces yet. */
+  readonly namesDefaultNamespace: boolean;
   /** The user only steps forward, so the picture must fit without panning. */
   readonly isUnpanned: boolean;
   /** The details that the Node view draws. */
   readonly nodeDetails: readonly NodeDetail[];
   /** Whether the host's processes are the Node view's subject, if a lesson or a demo says so. */
   readonly hostProcesses: boolean | undefined;
-  /** The kinds of component that the user has not met yet, which a view calls by their job. */
-  readonly unnamed: readonly string[];
+  /** The kinds of component that the user has not met yet, whose job a view says beside their name. */
+  readonly newComponents: readonly string[];
 }
 
 export interface PageLayout {
@@ -100,6 +109,10 @@ export interface ModeDetails {
   readonly layout: PageLayout;
 }
 
+/** Matches `docker run nginx` and `kubectl logs web`, but not `kubectl scale …` or `ssh cp-1 kubeadm init`. */
+const CHANGES_NO_OBJECT = /^(?:docker|curl|ssh(?!.*kubeadm)|kubectl (?:get|describe|logs|exec|top|explain))\b/;
+const changesNoObject = (act: Act): boolean => 'command' in act && CHANGES_NO_OBJECT.test(act.command);
+
 function taskRulesOf(state: LessonState): TaskRules {
   const { lesson, at, hidesCauses, solved, feedback } = state;
   const task = lesson?.tasks[at];
@@ -114,6 +127,7 @@ function taskRulesOf(state: LessonState): TaskRules {
     isQuiet: lesson?.isQuiet === true,
     targets: targetsOf(task),
     setUpInputs: lesson?.before.length ?? 0,
+    hasIdleControlPlane: lesson?.tasks.every((each) => each.kind !== 'deed' || each.solution.every(changesNoObject)) ?? false,
   };
 }
 
@@ -127,8 +141,8 @@ function stopRulesOf(state: DemoState, { isAsking, closed, frame, stop }: ShownS
     stopPosition: stop?.position,
     canPlaySteps: !isDriving,
     offersBoardRemedies: scene === undefined || isOnDetour,
-    showsPodPhase: scene?.nodeDetails?.length !== 0,
     showsLanes: isOnDetour || scene?.without?.includes('lanes') !== true,
+    opensLanes: !isOnDetour && scene?.view === 'cluster' && state.demo.readyId !== undefined,
     fromInput: isOnDetour ? undefined : scene?.fromInput,
     cause: isOnDetour ? undefined : scene?.cause,
   };
@@ -149,8 +163,8 @@ function hostProcessesOf({ lesson }: LessonState, { demo, scene }: DemoState): b
   return lesson.hostProcesses ?? (opensNodeView ? true : undefined);
 }
 
-/** A presenter's notes use every name, so only a reader's picture leaves some out. */
-function unnamedOf({ lesson }: LessonState, { scene }: DemoState, isReading: boolean): readonly string[] {
+/** A presenter says what the components do, so only a reader's picture adds that. */
+function newComponentsOf({ lesson }: LessonState, { scene }: DemoState, isReading: boolean): readonly string[] {
   if (isReading) return scene?.unnamed ?? [];
   return lesson?.componentNames === false ? NAMED_COMPONENTS : [];
 }
@@ -175,12 +189,15 @@ export function viewRulesOf(mode: Mode, { lesson, demo, stop, playback, layout }
     showsAllParts: base === 'reading' || base === 'demo' || base === 'sheet',
     revealsSecrets: base === 'reading' || isReadyDemo,
     canAct: base !== 'realCluster' && base !== 'reading',
+    offersActions: base === 'reading' || (isPresenting && (base === 'demo' || base === 'sheet')),
     offersExamples: base !== 'lesson' && base !== 'sheet',
     offersLessons: layout.activity === 'exploring' && !layout.isEmbedded,
     isSlide,
     isUnpanned: isSlide || base === 'reading' || (isPresenting && mode.name === 'trialPreview'),
     nodeDetails: nodeDetailsOf(lesson, demo),
+    showsPodPhase: demo.scene?.nodeDetails?.length !== 0 && lesson.lesson?.isQuiet !== true,
+    namesDefaultNamespace: base !== 'lesson',
     hostProcesses: hostProcessesOf(lesson, demo),
-    unnamed: unnamedOf(lesson, demo, base === 'reading'),
+    newComponents: newComponentsOf(lesson, demo, base === 'reading'),
   };
 }

@@ -1,6 +1,7 @@
 // The regions that every layout of the page is made of.
-import { type ReactNode, useRef } from 'react';
+import { type ReactNode, type Ref, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useLecture } from '#app/lectures/state.ts';
 import { useDemo } from '#app/state/demo.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { hasMainButton, useIsHidden, useLesson } from '#app/lessons/state.ts';
@@ -21,12 +22,15 @@ import { VIEWS } from './view-registry.ts';
 import { ViewButtons, ViewTabs } from './ViewTabs.tsx';
 import { TrialsOffer } from '../panels/transport/TrialsOffer.tsx';
 import { markTapped, useIsQuiet } from '../diagram/quiet.ts';
+import { usePictureKeys } from '../diagram/usePictureKeys.ts';
 import { useIsSummary } from '../actions/demos/slide.ts';
 import { useOfferName } from '../actions/screen/main-offer.ts';
 import { useHasMainBar } from '../actions/task-bar.ts';
 import { isInPane, useLog } from '../actions/terminal/log.ts';
 import styles from './AppLayout.module.css';
 import { besideFlowPx, closeInspector, focusStage, PANEL_IDS, useLayout } from '../actions/layout.ts';
+import { closeInspectorWithItsObject } from '../actions/inspect.ts';
+import { closeThingMenu, notePictureClick, useThingMenu } from '../actions/thing-menu.ts';
 
 export const Terminal = lazyComponent(async () => (await import('../panels/terminal/TerminalPanel.tsx')).TerminalPanel);
 export const Browser = lazyComponent(async () => (await import('../panels/browser/BrowserPanel.tsx')).BrowserPanel, { preload: false });
@@ -38,11 +42,14 @@ const LessonPanel = lazyComponent(async () => (await import('../features/course/
 const SheetPanel = lazyComponent(async () => (await import('../features/demos/sheets/SheetPanel.tsx')).SheetPanel, { preload: false });
 const FederationView = lazyComponent(async () => (await import('../views/federation/FederationView.tsx')).FederationView);
 const SummarySlide = lazyComponent(async () => (await import('../features/demos/SummarySlide.tsx')).SummarySlide);
+const LectureEnd = lazyComponent(async () => (await import('../features/demos/lectures/LectureEnd.tsx')).LectureEnd, { preload: false });
+const ThingMenu = lazyComponent(async () => (await import('../features/touch/ThingMenu.tsx')).ThingMenu, { preload: false });
 const DemoKnobs = lazyComponent(async () => (await import('../features/demos/DemoKnobs.tsx')).DemoKnobs, { preload: false });
 const ClusterBar = lazyComponent(async () => (await import('../views/federation/ClusterBar.tsx')).ClusterBar);
 
 interface RegionProps {
   readonly panel: keyof typeof PANEL_IDS;
+  readonly ref?: Ref<HTMLElement>;
   readonly className?: string;
   readonly inert?: boolean;
   /** Hides the region while a demo is presented and the pointer rests. */
@@ -51,7 +58,7 @@ interface RegionProps {
 }
 
 /** A named page region that F6 can focus, with its own error boundary. */
-export function Region({ panel, className, inert, autoHides, children }: RegionProps): React.JSX.Element {
+export function Region({ panel, ref, className, inert, autoHides, children }: RegionProps): React.JSX.Element {
   const { t } = useTranslation('shell');
   const name = t(`panels.${panel}`);
   const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
@@ -60,6 +67,7 @@ export function Region({ panel, className, inert, autoHides, children }: RegionP
   const isBesideMain = panel === 'timeline' && (hasMainBar || hasOffer);
   return (
     <section
+      ref={ref}
       id={PANEL_IDS[panel]}
       className={cx(styles['region'], className)}
       aria-label={name}
@@ -118,29 +126,35 @@ export function StageRegion({ hasTabs: wantsTabs = true, hasRail = true }: Stage
   const isFederation = useWorld((state) => state.model.facts.federation !== undefined);
   const hasEntered = useWorld((state) => state.model.facts.federation?.entered !== undefined);
   const isSummary = useIsSummary();
+  const endedLecture = useLecture(({ lecture, isOver }) => (isOver ? lecture : undefined));
   const hasPanes = useLog(({ entries }) => entries.some(isInPane));
   const explainerId = useDemo(({ demo }) => demo.readyId);
+  const menu = useThingMenu(({ open }) => open);
+  const region = useRef<HTMLElement>(null);
+  useEffect(() => closeThingMenu, []);
+  usePictureKeys(region);
   const knobs = explainerId !== undefined && <DemoKnobs key={explainerId} explainerId={explainerId} />;
   if (isSummary || (isFederation && !hasEntered))
     return (
-      <Region panel="stage" className={styles['stage']}>
+      <Region ref={region} panel="stage" className={styles['stage']}>
         {!isSummary && knobs}
         {!isSummary && <ViewButtons />}
         <div id={VIEW_PANEL_ID} className={styles['view']}>
-          {isSummary ? <SummarySlide /> : <FederationView />}
+          {endedLecture ? <LectureEnd lecture={endedLecture} /> : isSummary ? <SummarySlide /> : <FederationView />}
         </div>
       </Region>
     );
   return (
-    <Region panel="stage" className={styles['stage']}>
+    <Region ref={region} panel="stage" className={styles['stage']}>
       {knobs}
       {hasEntered && <ClusterBar />}
       {hasTabs ? <ViewTabs hasSystemSwitch={isEmbedded} /> : <ViewButtons />}
       {view === 'flow' && hasRail && <Rail />}
-      <div className={styles['viewAndPanes']}>
+      <div className={styles['viewAndPanes']} onClickCapture={({ nativeEvent }) => notePictureClick(nativeEvent)}>
         <StageArea hasTabs={hasTabs} />
         {hasPanes && <Panes />}
       </div>
+      {menu && <ThingMenu key={JSON.stringify(menu.thing)} {...menu} />}
     </Region>
   );
 }
@@ -163,6 +177,7 @@ export function InspectorRegion(): React.JSX.Element {
   const open = useLayout((state) => state.inspectorOpen);
   const settled = useLayout((state) => state.inspectorSettled);
   const needed = useLayout((state) => state.inspectorNeeded);
+  useEffect(closeInspectorWithItsObject, []);
   const close = (): void => {
     closeInspector();
     focusStage();

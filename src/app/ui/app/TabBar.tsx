@@ -2,6 +2,8 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useWorld } from '#app/state/store.ts';
 import { Icon, type IconName } from '../kit/Icon.tsx';
+import { useMediaQuery } from '../kit/useMediaQuery.ts';
+import { setTaskBarSlot } from '../actions/task-bar.ts';
 import { useLog } from '../actions/terminal/log.ts';
 import { type PanelTab, closeInspector, foldLesson, showTab, useActivity, useLayout } from '../actions/layout.ts';
 import styles from './PanelTabs.module.css';
@@ -13,6 +15,11 @@ const NAMES = {
   terminal: 'shell:panels.terminal',
   browser: 'shell:panels.browser',
 } as const;
+
+/** The tabs stand in a narrow column. Keep in sync with the style sheet. */
+const COLUMN = '(max-height: 479px) and (min-width: 560px)';
+
+const registerMainSlot = (element: HTMLElement | null): void => setTaskBarSlot('tabBar', element);
 
 /** Whether a command has run since the terminal was last on screen. */
 function useUnseenCommand(isShown: boolean): boolean {
@@ -50,6 +57,7 @@ interface TabBarProps {
 export function TabBar({ tabs, current, isViewShown }: TabBarProps): React.JSX.Element {
   const { t } = useTranslation(['frame', 'shell']);
   const inLesson = useActivity() === 'lesson';
+  const isColumn = useMediaQuery(COLUMN);
   const isPlaying = useWorld((state) => state.playing);
   const hasNews = { view: isPlaying && !isViewShown, editor: false, browser: false, terminal: useUnseenCommand(current === 'terminal') };
   return (
@@ -72,6 +80,7 @@ export function TabBar({ tabs, current, isViewShown }: TabBarProps): React.JSX.E
         </button>
       ))}
       {inLesson && <TaskToggle />}
+      {inLesson && !isColumn && <div ref={registerMainSlot} className={styles['main']} />}
     </nav>
   );
 }

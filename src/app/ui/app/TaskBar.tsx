@@ -6,7 +6,7 @@ import { cx } from '../kit/classNames.ts';
 import { MainButton } from './MainButton.tsx';
 import styles from './TaskBar.module.css';
 
-function Slot({ name }: { readonly name: TaskBarSlot }): React.JSX.Element {
+function Slot({ name }: { readonly name: Exclude<TaskBarSlot, 'tabBar'> }): React.JSX.Element {
   const register = useCallback((element: HTMLElement | null) => setTaskBarSlot(name, element), [name]);
   return <div ref={register} className={styles[name]} />;
 }

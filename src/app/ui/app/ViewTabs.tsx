@@ -78,7 +78,7 @@ export function ViewTabs({ only, hasSystemSwitch }: ViewTabsProps): React.JSX.El
   const appeared = useShownControls((shown) => shown.tabs);
   const ids = only ?? appeared;
   const current = useCurrentView();
-  const best = useWorld((state) => state.story?.step.view);
+  const best = useWorld((state) => state.story?.view);
 
   const bar = useRef<HTMLDivElement>(null);
   const row = useTabRow(bar, ids.join());

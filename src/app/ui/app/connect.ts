@@ -20,9 +20,11 @@ import type { EtcdMembers } from '#app/state/config.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { isReading } from '#app/state/mode.ts';
 import { useLesson } from '#app/lessons/state.ts';
+import { useShown } from '#app/state/shown.ts';
 import { isRestartUndoable, useWorld, world, type WorldState } from '#app/state/store.ts';
 import { worker } from '#app/state/world.ts';
 import type { SessionInput } from '#protocol/index.ts';
+import { containersOf } from '../actions/pod-containers.ts';
 import { clearAnswer } from '../actions/files/answers.ts';
 import { switchFiles } from '../actions/files/files.ts';
 import { connectPorts, usePorts } from '../actions/ports.ts';
@@ -40,13 +42,6 @@ import { CONTROL_PLANES_OPTION } from '#lib/kubernetes/control-plane.ts';
 import { editClusterAddress } from '#app/state/address.ts';
 import { openAddress, openPastedLink } from './open-address.ts';
 import { reportFailure as reportError } from '../actions/files/actions.ts';
-
-async function containersOf(namespace: string, pod: string): Promise<readonly string[]> {
-  const answer = await world.query({ type: 'object', key: `pods/${namespace}/${pod}` });
-  const spec =
-    answer.object && (Reflect.get(answer.object, 'spec') as { readonly containers?: readonly { readonly name: string }[] } | undefined);
-  return (spec?.containers ?? []).map((container) => container.name);
-}
 
 async function share(): Promise<string> {
   const { address } = await (await import('../actions/session/share.ts')).shareCluster();
@@ -87,7 +82,7 @@ const TASK_RESTART = { what: 'restart', name: '' } as const;
 
 const framePort: FramePort = {
   status: liveOf(useWorld, (state) => statusOf(state.status, state.failure?.detail ?? '', state.restored)),
-  facts: liveOf(useWorld, clusterFacts),
+  facts: liveOf(useShown, clusterFacts),
   // A lesson's setup cannot be undone.
   undoable: liveOf(useWorld, (state) =>
     isRestartUndoable(state) ? TASK_RESTART : lastInput(undoableInputs(state), useLesson.getState().lesson?.before.length ?? 0),

@@ -1,5 +1,6 @@
-// Opens what the page's address asks for: a shared session, a lesson, a demo, an example, a recipe or a snapshot.
+// Opens what the page's address asks for: a shared session, a lesson, a lecture, a demo, an example, a recipe or a snapshot.
 import { create } from 'zustand';
+import { LECTURE_FRAGMENT, LECTURE_PARAMETER } from '#app/lectures/lecture.ts';
 import { hasLessonLink, lessonInAddress } from '#app/lessons/state.ts';
 import { editClusterAddress } from '#app/state/address.ts';
 import { type OpenOutcome, resumeBeforeDemo, resumeCluster } from '#app/state/clusters/open.ts';
@@ -35,6 +36,10 @@ const CREATORS: Readonly<Record<string, (value: string, parameters: URLSearchPar
 function openerOf(address: URL): (() => Promise<OpenOutcome>) | undefined {
   const lesson = lessonInAddress(address);
   if (lesson || hasLessonLink()) return async () => (await lessons()).openFromAddress(lesson);
+  // A lecture stays in the address, because it outlasts each of its clusters.
+  if (address.searchParams.has(LECTURE_PARAMETER))
+    return async () => (await import('../features/demos/lectures/play.ts')).openAddressedLecture(address);
+
   const [name, creator] = Object.entries(CREATORS).find(([each]) => address.searchParams.has(each)) ?? [];
   return creator && (() => creator(address.searchParams.get(name ?? '') ?? '', address.searchParams));
 }
@@ -47,7 +52,7 @@ async function preloadAddressedLesson(address: URL): Promise<void> {
 
 /** Removes what would make another cluster, so that a reload continues the same one. An embed saves nothing, so it keeps its link. */
 function removeLink(address: URL): void {
-  if (!isEmbedded) address.hash = '';
+  if (!isEmbedded && !address.hash.startsWith(LECTURE_FRAGMENT)) address.hash = '';
   for (const name of Object.keys(CREATORS)) address.searchParams.delete(name);
 }
 
@@ -91,7 +96,7 @@ export async function openPastedLink(): Promise<void> {
 export async function openAddress(shown: Promise<void>, connect: () => Promise<void>): Promise<void> {
   const address = new URL(globalThis.location.href);
   const openAsked = hasSessionLink() && !lessonInAddress(address) ? undefined : openerOf(address);
-  const resume = address.searchParams.has('demo') ? resumeBeforeDemo : resumeCluster;
+  const resume = ['demo', LECTURE_PARAMETER].some((name) => address.searchParams.has(name)) ? resumeBeforeDemo : resumeCluster;
   const open = async (): Promise<OpenOutcome> => {
     const link = await readLink();
     const opening = typeof link === 'object' ? openSharedSession(link) : resume(configFromAddress());

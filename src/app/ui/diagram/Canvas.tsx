@@ -1,6 +1,7 @@
 import { type ComponentProps, type PointerEvent, type ReactNode, useLayoutEffect, useRef } from 'react';
 import { useSequencePlayer } from '#app/state/sequence.ts';
 import { useWorld } from '#app/state/store.ts';
+import { useViewRules } from '../actions/useViewRules.ts';
 import { cx } from '../kit/classNames.ts';
 import { usePreferences } from '../kit/preferences.ts';
 import { useTouch } from '../kit/screen.ts';
@@ -12,6 +13,9 @@ import { watchLayout } from './watch-layout.ts';
 
 /** The scale in presenter mode, at which 12 px of the scene are 18 px on screen. */
 const PRESENTER_SCALE = 1.5;
+/** On a slide, a name has 24 px. */
+const SLIDE_SCALE = 1.6;
+const ENLARGEMENTS = [1.6, 1.45, 1.3, 1.15, 1];
 const GROW_DELAY_MS = 500;
 
 /** The size of the view in scene px. */
@@ -24,12 +28,15 @@ interface CanvasProps extends Omit<ComponentProps<'div'>, 'children' | 'ref'> {
   readonly label: string;
   /** Leaves out the zoom controls, for a canvas that is not the view's main picture. */
   readonly isSecondary?: boolean;
+  /** Beside prose, a small scene is enlarged to fill the view. It must not depend on its `Room`. */
+  readonly mayEnlarge?: boolean;
   readonly children: ReactNode | ((room: Room) => ReactNode);
 }
 
 /** Returns the scale at which every scene is drawn, until the user zooms. */
 export function useSceneScale(): number {
-  return usePreferences(({ presenter }) => (presenter ? PRESENTER_SCALE : 1));
+  const isSlide = useViewRules((rules) => rules.isSlide);
+  return usePreferences(({ presenter }) => (isSlide ? SLIDE_SCALE : presenter ? PRESENTER_SCALE : 1));
 }
 
 function isMidStory(): boolean {
@@ -46,15 +53,16 @@ function pan({ currentTarget, target, buttons, pointerType, movementX, movementY
  * Gives a scene the room of the view. The scene is laid out by CSS in px. If it does not fit, the names on its pods and lines step down to
  * the size of the text, and if it still does not fit, it pans. During a story the names do not grow again, so that cards do not move back and forth.
  */
-export function Canvas({ label, isSecondary, className, children, ...rest }: CanvasProps): React.JSX.Element {
+export function Canvas({ label, isSecondary, mayEnlarge = false, className, children, ...rest }: CanvasProps): React.JSX.Element {
   const [frame, viewport, scene] = [useRef<HTMLDivElement>(null), useRef<HTMLDivElement>(null), useRef<HTMLDivElement>(null)];
   const fitter = useRef<Fitter>(undefined);
   const scale = useSceneScale();
+  const isEnlarged = useViewRules((rules) => mayEnlarge && rules.isIllustration);
   const isTouch = useTouch();
   const { width, height } = useSize(frame);
   useLayoutEffect(() => {
     if (!viewport.current || !scene.current || width === 0 || height === 0) return undefined;
-    const current = new Fitter(viewport.current, scene.current, scale);
+    const current = new Fitter(viewport.current, scene.current, isEnlarged ? ENLARGEMENTS.map((each) => each * scale) : [scale]);
     fitter.current = current;
     current.fit(true);
     let timer = 0;
@@ -81,7 +89,7 @@ export function Canvas({ label, isSecondary, className, children, ...rest }: Can
       stopWatching();
       unsubscribe();
     };
-  }, [viewport, scene, scale, width, height]);
+  }, [viewport, scene, scale, isEnlarged, width, height]);
   return (
     <div ref={frame} className={styles['canvas']}>
       {!isSecondary && !isTouch && (

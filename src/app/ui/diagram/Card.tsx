@@ -2,8 +2,8 @@
 //
 // A card that is short of room first drops its extras, last one first. Then its name is shortened. Its status goes last.
 import type { HTMLAttributes, MouseEvent, ReactNode } from 'react';
+import { useShown } from '#app/state/shown.ts';
 import { identityOf } from '#app/state/identity.ts';
-import { useWorld } from '#app/state/store.ts';
 import { inspectObject } from '../actions/inspect.ts';
 import { cx } from '../kit/classNames.ts';
 import styles from './Card.module.css';
@@ -60,8 +60,8 @@ function isOwnClick({ target, currentTarget }: MouseEvent): boolean {
 }
 
 function Wait(): ReactNode {
-  const shown = useWorld(({ story }) => (story?.step.wait ? story : undefined));
-  return shown && <Countdown shown={shown} />;
+  const shown = useShown(({ story }) => (story?.wait ? story : undefined));
+  return shown && <Countdown step={shown} />;
 }
 
 /** Returns what the cards of pods, machines and other objects share: their selection, their highlight and their first line. */

@@ -4,6 +4,8 @@ import { identityOf } from '#app/state/identity.ts';
 import { type Box, type Curve, endAngle, endOf, pointAt, svgPath } from '#app/scenes/diagram/curve.ts';
 import { type Route, connect } from '#app/scenes/diagram/edges.ts';
 import { cx } from '../kit/classNames.ts';
+import type { Span } from '#app/scenes/motion/motion.ts';
+import { useProgress } from './useProgress.ts';
 import styles from './Edge.module.css';
 import type { Highlight } from './subject.ts';
 import { watchLayout } from './watch-layout.ts';
@@ -33,23 +35,25 @@ interface EdgeProps extends EdgeLook, Omit<ComponentProps<'g'>, 'end'> {
   readonly curve: Curve;
   /** Multiplies the line's width and the size of its end. */
   readonly scale?: number;
-  /** Draws the edge from its start in this time, behind a dot. */
-  readonly drawMs?: number | undefined;
+  /** Draws the edge from its start within this span of the clock, behind a dot. */
+  readonly drawnIn?: Span | undefined;
 }
 
 /** An edge along a given curve, inside an `EdgeLayer`. */
 export function Edge(props: EdgeProps): React.JSX.Element {
   const { curve, state, workload, end = DEFAULT_ENDS[state ?? ''], isDashed, isBusy, label, testId, ...others } = props;
-  const { scale = 1, drawMs, className, style, children, ...rest } = others;
+  const { scale = 1, drawnIn, className, style, children, ...rest } = others;
   const path = svgPath(curve);
   const { x, y } = endOf(curve);
-  const isDrawing = drawMs !== undefined;
+  const isDrawing = drawnIn !== undefined;
+  const progress = useProgress(drawnIn);
   const atEnd = `translate(${x} ${y}) scale(${scale})`;
   return (
     <g
       {...rest}
       className={cx(styles['edge'], className)}
-      style={{ ...style, '--scale': scale, '--draw': isDrawing ? `${drawMs}ms` : undefined } as React.CSSProperties}
+      ref={progress}
+      style={{ ...style, '--scale': scale } as React.CSSProperties}
       data-state={state}
       data-identity={workload ? identityOf(workload) : undefined}
       data-dashed={isDashed || undefined}

@@ -1,25 +1,30 @@
-// The words of a `Pod` outside the Cluster picture: its name, and what the API server reports of it.
+// A pod outside the Cluster picture: its shape, and beside that its name, and what the API server reports of it.
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodSummary } from '#protocol/index.ts';
 import { useWorld } from '#app/state/store.ts';
-import { fidelityLabel, isPodDown, podLook, readyContainers } from '#app/scenes/diagram/pods.ts';
+import { type PodLook, fidelityLabel, isPodDown, podLook, readyContainers } from '#app/scenes/diagram/pods.ts';
 import { shortTag } from '#app/scenes/diagram/names.ts';
-import { isOlderPod, revisionBadge } from '#app/scenes/diagram/revisions.ts';
+import { isOlderPod, revisionBadge, versionOf } from '#app/scenes/diagram/revisions.ts';
 import { openInNodeView } from '../actions/open-node.ts';
 import { PhaseGlyph } from '../kit/PhaseGlyph.tsx';
 import styles from './Card.module.css';
 import { type CardProps, useCard } from './Card.tsx';
 import { PodName, Status } from './Name.tsx';
 import { Pod, PodBadge } from './Pod.tsx';
+import { Shape } from './shapes/Shape.tsx';
 
 /** A pod that is not in the cluster, such as one in a what-if, needs only a name, a workload and a phase. */
 type KnownPod = Pick<PodSummary, 'name' | 'workload' | 'phase'> & Partial<PodSummary>;
 
 interface NamedPodProps extends CardProps {
   readonly pod: KnownPod;
-  /** `dot` is only the glyph, `line` has the name, and `card` and `large` add a second line. */
+  /** `dot` is only the shape, `line` has the name, and `card` and `large` add a second line. */
   readonly size?: 'dot' | 'line' | 'card' | 'large';
+  /** The card itself is the capsule, for a pod that holds its containers' cards or is too small for its shape. */
+  readonly isCapsule?: boolean;
+  /** Replaces the version that the open cluster knows. See `versionOf`. */
+  readonly version?: number | undefined;
   /** Replaces the status on the second line while the pod is Running. */
   readonly detail?: ReactNode;
   /** A pod of an older revision always has its badge. */
@@ -30,8 +35,40 @@ interface NamedPodProps extends CardProps {
   readonly hint?: string;
 }
 
+interface HeadingProps extends Pick<NamedPodProps, 'pod' | 'size' | 'isCapsule' | 'version'> {
+  readonly look: PodLook;
+}
+
+/** The pod's shape and its name. A card that is the capsule itself has the glyph of its phase instead of a shape. */
+function Heading({ pod, look, size, isCapsule, version: ownVersion }: HeadingProps): React.JSX.Element {
+  const version = useWorld(({ model }) => ownVersion ?? versionOf(pod, model.objects));
+  const isRecord = look === 'pending' && !pod.node;
+  const hasGlyph = isCapsule && look !== 'ready' && size !== 'dot';
+
+  return (
+    <>
+      {hasGlyph && <PhaseGlyph phase={look === 'down' ? 'Unknown' : pod.phase} decorative />}
+      {!isCapsule && (
+        <Shape
+          kind={isRecord ? 'record' : 'pod'}
+          className={styles['podShape']}
+          look={look}
+          containers={pod.containers}
+          readyContainers={pod.ready}
+          version={version}
+        />
+      )}
+      {size !== 'dot' && (
+        <b className={styles['name']}>
+          <PodName name={pod.name} />
+        </b>
+      )}
+    </>
+  );
+}
+
 export function NamedPod(props: NamedPodProps): React.JSX.Element {
-  const { pod, size = 'card', detail, hasBadge = true, namesNode, hint, aside, ...rest } = props;
+  const { pod, size = 'card', isCapsule = false, version, detail, hasBadge = true, namesNode, hint, aside, ...rest } = props;
   const { t } = useTranslation(['stage', 'phases']);
   const isOlder = useWorld(({ model }) => isOlderPod(pod, model.objects));
   const badge = useWorld(({ model }) => revisionBadge(pod, model.objects));
@@ -45,16 +82,7 @@ export function NamedPod(props: NamedPodProps): React.JSX.Element {
   const badgeElement = tag && <PodBadge className={styles['badge']}>{isDown ? tag : shortTag(tag)}</PodBadge>;
 
   const look = podLook(pod.phase, isDown);
-  const heading = (
-    <>
-      {(look !== 'ready' || size === 'dot') && <PhaseGlyph phase={isDown ? 'Unknown' : pod.phase} decorative />}
-      {size !== 'dot' && (
-        <b className={styles['name']}>
-          <PodName name={pod.name} />
-        </b>
-      )}
-    </>
-  );
+  const heading = <Heading {...{ pod, look, size, isCapsule, version }} />;
   const isStatic = pod.owner?.startsWith('Node/');
   const ownDetail = !isDown && pod.phase === 'Running' && detail;
   const place =
@@ -89,7 +117,16 @@ export function NamedPod(props: NamedPodProps): React.JSX.Element {
     extra: size === 'line' && !aside && badgeElement,
   });
   return (
-    <Pod as={Root} look={look} isOlder={isOlder} data-phase={pod.phase} data-down={isDown || undefined} {...attributes}>
+    <Pod
+      as={Root}
+      look={look}
+      hasShape={!isCapsule}
+      isOlder={isOlder}
+      data-capsule={isCapsule || undefined}
+      data-phase={pod.phase}
+      data-down={isDown || undefined}
+      {...attributes}
+    >
       <span className={styles['head']} {...head.attributes}>
         {head.content}
       </span>

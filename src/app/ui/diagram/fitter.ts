@@ -11,18 +11,22 @@ export class Fitter {
   private subjectBottoms = '';
   private readonly viewport: HTMLElement;
   private readonly scene: HTMLElement;
-  private readonly scale: number;
+  private scale: number;
+  private readonly smallerScales: number[];
 
-  /** The scene is drawn at `scale`, unless the user zooms. */
-  constructor(viewport: HTMLElement, scene: HTMLElement, scale: number) {
+  /** The scene is drawn at the first of the scales at which it has always fitted, or else at the last, unless the user zooms. */
+  constructor(viewport: HTMLElement, scene: HTMLElement, [scale = 1, ...smallerScales]: readonly number[]) {
     this.viewport = viewport;
     this.scene = scene;
     this.scale = scale;
+    this.smallerScales = smallerScales;
   }
 
   /** Makes the names on pods and lines smaller if the scene does not fit. If `mayGrow`, gives them their full size again if it does. */
   fit(mayGrow: boolean): void {
     if (this.viewport.offsetWidth === 0) return;
+
+    while (this.smallerScales.length > 0 && !this.layOut(true)) this.scale = this.smallerScales.shift() ?? this.scale;
 
     this.isRoomy = (this.isRoomy || mayGrow) && this.layOut(true);
     const fits = this.isRoomy || this.layOut(false);

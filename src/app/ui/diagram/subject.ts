@@ -1,8 +1,8 @@
 // Decides which cards are highlighted: those that the current story step, the last read or the browser's last visit is about, and the
 // selected one.
+import { useShown } from '#app/state/shown.ts';
 import { useIsListed } from '#app/state/last-read.ts';
 import { useSelection } from '#app/state/selection.ts';
-import { useWorld } from '#app/state/store.ts';
 import { useIsOnLitPath } from '#app/state/visit-path.ts';
 import { useLayout } from '../actions/layout.ts';
 import { useIsSubject } from '../actions/useViewRules.ts';
@@ -23,7 +23,8 @@ export function useIsInspected(id: string | undefined): boolean {
 
 /** Returns the highlight of an object by its key, such as `pods/default/web-0`. */
 export function useObjectHighlight(key: string | undefined): 'now' | 'selected' | undefined {
-  const isNow = useWorld(({ story }) => key !== undefined && (story?.step.focus.includes(key) ?? false));
+  // A motion of the Cluster view marks the targets of its own cues.
+  const isNow = useShown(({ story, snapshot }) => key !== undefined && !snapshot?.cluster && (story?.focus.includes(key) ?? false));
   const isSelected = useIsInspected(key);
   const isEmphasised = useIsSubject(key);
   const isVisited = useIsOnLitPath(key);

@@ -1,12 +1,14 @@
 import { cloneElement, useState } from 'react';
 import type { ComponentProps, KeyboardEvent, ReactElement, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { cx } from './classNames.ts';
 import { Icon, type IconName } from './Icon.tsx';
 import { lazyModule } from './lazy.tsx';
 import type { DropdownMenu } from './menu-parts.ts';
 import styles from './Menu.module.css';
 import { notify } from './notices.ts';
 import { overlays } from './overlays.ts';
+import { PHONE } from './screen.ts';
 
 const radix = lazyModule(async () => (await import('./menu-parts.ts')).DropdownMenu);
 /** Menu items render only inside an open menu, so the library is loaded by then. */
@@ -40,6 +42,51 @@ export function Menu({ trigger, align = 'start', children }: MenuProps): React.J
       <Radix.Trigger asChild>{trigger}</Radix.Trigger>
       <Radix.Portal container={overlays()}>
         <Radix.Content className={styles['menu']} align={align} sideOffset={6} collisionPadding={8} loop>
+          {children}
+        </Radix.Content>
+      </Radix.Portal>
+    </Radix.Root>
+  );
+}
+
+export const loadMenus = radix.load;
+
+interface AnchoredMenuProps {
+  readonly anchor: HTMLElement;
+  readonly label: string;
+  readonly testId: string;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}
+
+/** An open menu beside an element that is not its button. Call `loadMenus` first. */
+export function AnchoredMenu({ anchor, label, testId, onClose, children }: AnchoredMenuProps): React.JSX.Element {
+  const [{ left, top, width, height }] = useState(() => anchor.getBoundingClientRect());
+  const [isByKeyboard] = useState(() => anchor.matches(':focus-visible'));
+  const Radix = parts();
+
+  function returnFocus(event: Event): void {
+    event.preventDefault();
+    if (isByKeyboard && document.activeElement === document.body) anchor.focus({ preventScroll: true });
+  }
+
+  return (
+    <Radix.Root modal={false} open onOpenChange={onClose}>
+      <Radix.Trigger asChild>
+        <span style={{ position: 'fixed', left, top, width, height, visibility: 'hidden' }} />
+      </Radix.Trigger>
+      <Radix.Portal container={overlays()}>
+        <Radix.Content
+          className={cx(styles['menu'], styles['large'])}
+          side={width > innerWidth / 3 || matchMedia(PHONE).matches ? 'bottom' : 'right'}
+          sideOffset={8}
+          collisionPadding={8}
+          loop
+          aria-label={label}
+          aria-labelledby={undefined}
+          data-testid={testId}
+          onCloseAutoFocus={returnFocus}
+        >
           {children}
         </Radix.Content>
       </Radix.Portal>

@@ -18,6 +18,7 @@ function tokensOf(theme: 'light' | 'dark'): Map<string, string> {
 
 const PHASES = ['pending', 'creating', 'running', 'notready', 'succeeded', 'failed', 'terminating', 'unknown'];
 const IDENTITIES = [0, 1, 2, 3, 4, 5].map((index) => `identity-${index}`);
+const VERSIONS = [1, 2, 3].map((index) => `version-${index}`);
 const SURFACES = ['ground', 'surface', 'surface-raised', 'surface-sunk'];
 const pairs = (front: readonly string[], back: readonly string[]): [string, string][] =>
   front.flatMap((f) => back.map((b): [string, string] => [f, b]));
@@ -32,6 +33,8 @@ const TEXT: [string, string][] = [
   ...pairs(['code-key', 'code-value', 'code-string', 'code-literal'], ['now-soft', 'code-selection', 'code-added', 'code-removed']),
   ...IDENTITIES.flatMap((id) => [...pairs([`${id}-text`], [...SURFACES, `${id}-soft`]), ...pairs(['text', 'text-soft'], [`${id}-soft`])]),
   ...pairs(['on-identity'], IDENTITIES),
+  ...pairs(['on-version'], VERSIONS),
+  ['on-actor', 'actor'],
   ...pairs(['on-plate'], ['plate', 'plate-off']),
   ...pairs(['plate-warn', 'plate-bad'], ['plate']),
   ...pairs(['text-soft', 'danger', 'caution'], ['machine-off']),

@@ -4,6 +4,7 @@ import type { Named, Phrase } from '#protocol/index.ts';
 import type { CronJob, Deployment, PodTemplateSpec } from '#sim/api/generated/types.ts';
 import { type ApiObject, controllerOf } from '#sim/api/meta.ts';
 import { etcdIn } from '#sim/etcd/members.ts';
+import type { MessageId } from '#sim/kernel/actor.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
 import type { ApiRequest, ApiResponse } from '#sim/wire/api.ts';
 import { findCausingRequest } from '../../reading/causing-request.ts';
@@ -100,12 +101,12 @@ const REQUEST_WINDOW = 20_000;
 /** Returns what `read` makes of the latest answered API request that it accepts. */
 export function latestRequest<T>(
   kernel: Kernel,
-  read: (request: ApiRequest, response: ApiResponse, client: string) => T | undefined,
+  read: (request: ApiRequest, response: ApiResponse, client: string, id: MessageId) => T | undefined,
 ): T | undefined {
   for (let id = kernel.lastId; id > Math.max(0, kernel.lastId - REQUEST_WINDOW); id--) {
     const response = kernel.trace.bodyOf(id)?.type === 'api-response' ? kernel.trace.get(id) : undefined;
     const request = response && findCausingRequest(kernel, response, 'api-request');
-    const found = request && read(request.body, response.body as ApiResponse, kernel.actorId(request.from));
+    const found = request && read(request.body, response.body as ApiResponse, kernel.actorId(request.from), request.id);
     if (found !== undefined) return found;
   }
   return undefined;

@@ -1,10 +1,12 @@
 // Lists the pod selectors in the cluster, and the labels of the pods that they test.
-import { KUBECTL } from '#workstation/kubectl/messages.ts';
+import { KUBECTL, type RunCommand } from '#workstation/kubectl/messages.ts';
 import type { LabelSelectorFacts, LabelsAnswer, Named } from '#protocol/index.ts';
 import type { Deployment, NetworkPolicy, Service } from '#sim/api/generated/types.ts';
 import { controllerOf } from '#sim/api/meta.ts';
 import { type Selector, formatSelector, matchesSelector, selectorOf, selectorOfLabels } from '#sim/api/selectors.ts';
 import { parseSelector } from '#sim/api/selector-parser.ts';
+import type { MessageId } from '#sim/kernel/actor.ts';
+import type { Kernel } from '#sim/kernel/kernel.ts';
 import { type Cluster, type Stored, latestRequest, namedOf, userObjects } from './cluster.ts';
 
 const MAX_PODS = 14;
@@ -23,6 +25,8 @@ const SELECTING_KINDS = [
 const SYSTEM_LABEL =
   /^(?:pod-template-(?:hash|generation)|controller-(?:revision-hash|uid)|job-name)$|^(?!app\.)(?:[^/]+\.)?(?:kubernetes|k8s)\.io\//;
 
+const SELECTOR_FLAG = /^(?:-[Aw]*l|--selector)/;
+
 interface Selecting extends Named {
   readonly selector: Selector;
 }
@@ -33,14 +37,27 @@ function podSelectorOf({ object }: Stored): Selector {
   return selectorOf((object as Deployment).spec?.selector);
 }
 
+/** Whether the last command before a request has a selector. kubectl also makes one up, as for `kubectl exec deploy/web`. */
+function isSelectorTyped({ trace }: Kernel, requestId: MessageId): boolean {
+  for (let id = requestId; id > 0; id--) {
+    const body = trace.bodyOf(id);
+    if (body?.type !== 'kubectl-run') continue;
+
+    const { args } = body as RunCommand;
+    const own = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
+    return own.some((arg) => SELECTOR_FLAG.test(arg));
+  }
+  return false;
+}
+
 /** Returns the selector of the user's latest command, if that listed pods by their labels. */
 function typedSelector({ kernel }: Cluster): readonly Selecting[] {
-  const found = latestRequest(kernel, (request, { code }, client) => {
+  const found = latestRequest(kernel, (request, { code }, client, id) => {
     const isRead = request.verb === 'list' && request.resource === 'pods';
     const isWrite = !['get', 'list', 'watch'].includes(request.verb);
-    return client === KUBECTL && code < 400 && (isRead || isWrite) ? request : undefined;
+    return client === KUBECTL && code < 400 && (isRead || isWrite) ? { ...request, id } : undefined;
   });
-  const text = found?.verb === 'list' ? found.options.labelSelector : undefined;
+  const text = found?.verb === 'list' && isSelectorTyped(kernel, found.id) ? found.options.labelSelector : undefined;
   return found && text ? [{ key: 'command', kind: '', namespace: found.namespace, name: '-l', selector: parseSelector(text) }] : [];
 }
 

@@ -94,7 +94,7 @@ describe('the objects in the answer', () => {
       key: 'default/unready',
       labels: ['app=unready'],
       failingProbe: 'readiness',
-      isIsolated: true,
+      isolation: { isOpen: false, policies: ['networkpolicies.networking.k8s.io/default/closed'] },
     });
     expect(podNamed('unhealthy')?.endedRuns?.reason).toBe('liveness');
     expect(podNamed('crashing')).toMatchObject({ endedRuns: { reason: 'exited', exitCode: 3 }, wait: { reason: 'backOff' } });

@@ -1,12 +1,13 @@
 // Describes claims, volumes, NFS shares and the directories of nodes that pods mount.
 import { groupBy } from '#lib/base/group-by.ts';
-import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import type { ClusterDisk } from '#protocol/cluster.ts';
 import type { PersistentVolume, Pod, StorageClass } from '#sim/api/generated/types.ts';
 import { keyOf } from '#sim/api/meta.ts';
 import { volumeFitsNode } from '#sim/api/volumes.ts';
+import { PROVISIONED_BY } from '#sim/controllers/persistentvolume/claims.ts';
 import { isTerminal } from '#sim/controllers/pods.ts';
 import { placeOf } from '../../diagnosis/storage/volume-symptoms.ts';
+import { systemPods } from '../../reading/lanes/records.ts';
 import { drawnFiles, filesOf } from '../storage/files.ts';
 import { type Usage, addressOf, isMounted, listUsages, nodesUsedBy, volumeInPod } from '../storage/usages.ts';
 import type { Sources } from './sources.ts';
@@ -15,6 +16,15 @@ const DISKS_MAX = 60;
 const USERS_MAX = 60;
 /** A directory that many nodes have, as for a DaemonSet, is searched for files on the first few. */
 const COUNTED_NODES_MAX = 12;
+
+/** A claim can name a volume that it does not get, such as one of another class. The two are then separate things. */
+function withoutUnboundPairs(usage: Usage): readonly Usage[] {
+  const { claim, volume } = usage;
+  if (!claim || !volume || volume.spec?.claimRef?.uid === claim.metadata.uid) return [usage];
+
+  const waiting = { ...usage, volume: undefined, attachments: [] };
+  return volume.spec?.claimRef?.uid ? [waiting] : [waiting, { ...usage, claim: undefined, pods: [] }];
+}
 
 function stateOf({ claim, volume }: Usage): ClusterDisk['state'] {
   if (claim) return volume ? 'bound' : 'pending';
@@ -78,6 +88,7 @@ function describeDisk(sources: Sources, usage: Usage): ClusterDisk {
     ...objectsOf(sources, usage),
     size: String(volume?.spec?.capacity?.['storage'] ?? claim?.spec?.resources?.requests?.['storage'] ?? ''),
     state: stateOf(usage),
+    beganEmpty: volume?.metadata.annotations?.[PROVISIONED_BY] !== undefined,
     ...(missingClass !== undefined && { missingClass }),
     reach,
     zone: place?.isZone ? place.name : undefined,
@@ -90,8 +101,9 @@ function describeDisk(sources: Sources, usage: Usage): ClusterDisk {
 
 /** Lists the directories that the user's pods mount. Each node has its own, although the path is the same. */
 function hostDirectories(sources: Sources): readonly ClusterDisk[] {
+  const isSystemPod = systemPods(sources.cluster);
   const mounts = sources.pods.flatMap((pod) => {
-    const isCounted = pod.spec?.nodeName && !isTerminal(pod) && !isSystemNamespace(pod.metadata.namespace ?? '');
+    const isCounted = pod.spec?.nodeName && !isTerminal(pod) && !isSystemPod(pod);
     return isCounted ? (pod.spec?.volumes ?? []).filter(({ hostPath }) => hostPath).map((volume) => ({ pod, volume })) : [];
   });
 
@@ -105,6 +117,7 @@ function hostDirectories(sources: Sources): readonly ClusterDisk[] {
       name: path,
       size: '',
       state: 'bound',
+      beganEmpty: false,
       reach,
       zone: undefined,
       users: users.slice(0, USERS_MAX).map(({ pod, volume }) => ({ pod: keyOf(pod), isMounted: isMounted(sources.kernel, pod, volume) })),
@@ -121,7 +134,10 @@ export function listDisks(sources: Sources): readonly ClusterDisk[] {
   // A volume counts from its own creation or from that of its claim, whichever is earlier.
   const ages = new Map(cluster.listByAge('persistentvolumeclaims', 'persistentvolumes').map((object, age) => [object, age]));
   const ageOf = ({ claim, volume }: Usage): number => Math.min(...[claim, volume].map((each) => (each && ages.get(each)) ?? ages.size));
-  const disks = usages.toSorted((a, b) => ageOf(a) - ageOf(b)).map((usage) => describeDisk(sources, usage));
+  const disks = usages
+    .flatMap(withoutUnboundPairs)
+    .toSorted((a, b) => ageOf(a) - ageOf(b))
+    .map((usage) => describeDisk(sources, usage));
 
   return [...disks, ...hostDirectories(sources)].slice(0, DISKS_MAX);
 }

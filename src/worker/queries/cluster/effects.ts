@@ -1,11 +1,9 @@
 // Restates what the current action has left, as the lanes read it from the trace, for the picture's pods.
-import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import type { ClusterPodDetails, ClusterWait, Ghost } from '#protocol/cluster.ts';
 import type { ActionEffects, ContainerEnds, OpenWait } from '#protocol/lanes.ts';
 import type { Pod } from '#sim/api/generated/types.ts';
 import { EXIT_CODE_SIGKILL } from '#sim/node/runtime/state.ts';
 import type { KillReason } from '#sim/wire/cri.ts';
-import type { Sources } from './sources.ts';
 
 type EndedRuns = NonNullable<ClusterPodDetails['endedRuns']>;
 
@@ -21,11 +19,8 @@ const WAITS: Readonly<Partial<Record<OpenWait['reason'], ClusterWait['reason']>>
 
 const KILLS: Readonly<Partial<Record<KillReason, EndedRuns['reason']>>> = { LivenessProbe: 'liveness', StartupProbe: 'startup' };
 
-export function listGhosts({ showSystem }: Sources, { ghosts }: ActionEffects): readonly Ghost[] {
-  return ghosts
-    .filter(({ pod }) => showSystem || !isSystemNamespace(pod.namespace))
-    .slice(-GHOSTS_MAX)
-    .map(({ pod, removal, replacement }) => ({ pod, removal, replacement }));
+export function listGhosts({ ghosts }: ActionEffects): readonly Ghost[] {
+  return ghosts.slice(-GHOSTS_MAX).map(({ pod, removal, replacement }) => ({ pod, removal, replacement }));
 }
 
 function waitOf({ reason, sinceUs, deadlineUs }: OpenWait): ClusterWait | undefined {

@@ -1,14 +1,17 @@
 // Answers the Cluster view's query. It runs many times a second, so it makes no diagnosis and bounds its lists.
+import { isSystemNamespace, workloadOf } from '#lib/kubernetes/workload.ts';
 import type { ClusterAnswer, ClusterQuery } from '#protocol/cluster.ts';
 import type { Session } from '#sim/session.ts';
 import { actionEffects } from '../../reading/lanes/effects.ts';
+import { historyOf } from '../../reading/lanes/history.ts';
+import type { Picture } from '../../reading/picture.ts';
 import type { ToldCluster } from '../../story/told-cluster.ts';
 import { readCause } from './cause.ts';
 import { listDisks } from './disks.ts';
 import { asItHappened } from './earlier-request.ts';
 import { listGhosts } from './effects.ts';
 import { hasChangedLabels } from './labels.ts';
-import { listContainers, listMachines } from './machines.ts';
+import { listContainers, listMachines, listUnknownNodes } from './machines.ts';
 import { Places } from './places.ts';
 import { listPods, namesNodeLabels, namesZones } from './pods.ts';
 import { lastRequest } from './request.ts';
@@ -16,11 +19,12 @@ import { readRouting } from './routers.ts';
 import { RouteReader } from './routes.ts';
 import { listServices } from './services.ts';
 import { DETAILED_PODS_MAX, readSources } from './sources.ts';
+import { readTopics } from './topics.ts';
 import { listTraffic } from './traffic.ts';
 import { listWorkloads } from './workloads.ts';
 
 /** With `told`, the answer has the state that the story has told. */
-export function clusterAnswer(session: Session, query: ClusterQuery, told: ToldCluster | undefined): ClusterAnswer {
+export function clusterAnswer(session: Session, picture: Picture, query: ClusterQuery, told: ToldCluster | undefined): ClusterAnswer {
   const { showSystem, since } = query;
   const sources = readSources(told?.kernel ?? session.kernel, showSystem);
   // The limit leaves as much room again for the pods that the action has removed.
@@ -31,6 +35,8 @@ export function clusterAnswer(session: Session, query: ClusterQuery, told: ToldC
   const containers = listContainers(sources);
   const routes = new RouteReader(new Places(sources, routing, containers));
   const pods = listPods(sources, effects);
+  const unknownNodes = sources.isDetailed ? listUnknownNodes(sources, effects, historyOf(session)) : [];
+  const inSystemNamespaces = sources.pods.filter(({ metadata }) => isSystemNamespace(metadata.namespace ?? ''));
 
   return {
     type: 'cluster',
@@ -41,12 +47,15 @@ export function clusterAnswer(session: Session, query: ClusterQuery, told: ToldC
     containers,
     pods,
     hiddenPods: routing.hiddenPods,
-    ghosts: listGhosts(sources, effects),
+    ownSystemWorkloads: [...new Set(inSystemNamespaces.map(workloadOf))],
+    ghosts: listGhosts(effects),
+    unknownNodes,
+    ...readTopics(query, { session, picture, sources, actionPosition: effects.from?.position }),
     machines: listMachines(sources, effects),
     usesZones: sources.pods.some(namesZones) || disks.some(({ zone, users }) => zone !== undefined && users.length > 0),
     usesNodeLabels: sources.pods.some(namesNodeLabels),
     hasChangedLabels: effects.from !== undefined && hasChangedLabels(sources, effects.from.position),
-    cause: readCause(session, query, told, sources, { workloads, pods, hiddenPods: routing.hiddenPods }),
+    cause: readCause(session, query, told, sources, { workloads, pods, hiddenPods: routing.hiddenPods, unknownNodes }),
     request: asItHappened(session, lastRequest(routes, effects.from?.atUs)),
     traffic: listTraffic(routes),
   };

@@ -24,7 +24,7 @@ const sameNodeLabels: Comparison = (before, after) =>
 const sameSelector: Comparison = (before, after) => sameLabels((before as Service).spec?.selector, (after as Service).spec?.selector);
 
 /** Returns the revision of the first write after a position, up to the playhead. */
-function firstRevisionAfter({ trace, delivered }: Kernel, position: number): number | undefined {
+export function firstRevisionAfter({ trace, delivered }: Kernel, position: number): number | undefined {
   for (let at = position + 1; at <= Math.min(delivered, position + SEARCH_MAX); at++) {
     const body = trace.bodyOf(trace.idAt(at));
     if (hasType(body, 'etcd-watch-event') && body.events[0]) return body.events[0].kv.modRevision;

@@ -10,6 +10,7 @@ import { type FoundContainer, dockerContainers, isRunning } from '#sim/software/
 import { carriesTraffic } from '#sim/software/docker/network.ts';
 import { CLUSTER, runtimeId } from '#sim/wire/actors.ts';
 import { addressOf } from '../../connections/network-state.ts';
+import type { History } from '../../reading/lanes/history.ts';
 import type { Sources } from './sources.ts';
 
 /** Beyond this many, machines are drawn too small for an address. */
@@ -39,6 +40,13 @@ export function listMachines({ kernel, network }: Sources, { waits }: ActionEffe
       podRange: podRangeOf(name),
       offSinceUs: up ? undefined : offSince.get(name),
     }));
+}
+
+/** Lists the nodes that pods name, and that are neither in the cluster nor in its history. */
+export function listUnknownNodes({ kernel, network, pods }: Sources, { ghosts }: ActionEffects, { subjects }: History): readonly string[] {
+  const named = new Set([...pods.map(({ spec }) => spec?.nodeName ?? ''), ...ghosts.map(({ pod }) => pod.node)]);
+  const existing = new Set(['', ...network.nodes.map(({ metadata }) => metadata.name)]);
+  return [...named].filter((name) => !existing.has(name) && !machinesIn(kernel).has(name) && !subjects.nodes.has(name));
 }
 
 function stateOf(found: FoundContainer, hasPower: boolean): DockerContainer['state'] {

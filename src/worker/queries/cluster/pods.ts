@@ -18,15 +18,17 @@ import { drawnFiles, filesInPod } from '../storage/files.ts';
 import { podEvents } from './effects.ts';
 import { podLevels } from './levels.ts';
 import type { Sources } from './sources.ts';
+import { hasRules, policyKeyOf } from './topics.ts';
 
 /** The pod's stored status decides, so that a story does not show an attempt before it has told it. */
 function queuedOf(kernel: Kernel, pod: Pod): PodWait {
   const { spec, status } = pod;
   if (spec?.schedulingGates?.length) return { type: 'gated' };
-  if (status?.nominatedNodeName) return { type: 'nominated', node: status.nominatedNodeName };
 
+  // A pod that only waits for its volumes is nominated too, but has not been refused.
   const condition = findCondition(status?.conditions, 'PodScheduled');
   if (condition?.status !== 'False') return { type: 'untried' };
+  if (status?.nominatedNodeName) return { type: 'nominated', node: status.nominatedNodeName };
 
   const scheduler = kernel.stateOf(activeInstance(kernel, NAME)) as SchedulerState | undefined;
   return rejectedWait(scheduler?.queue.find(keyOf(pod))?.item.unschedulablePlugins ?? [], condition.message);
@@ -69,7 +71,9 @@ export function listPods(sources: Sources, effects: ActionEffects): readonly Clu
   const { kernel, cluster, pods, isDetailed } = sources;
   if (!isDetailed) return [];
 
-  const described = podsOf(pods, cluster.listAll('networkpolicies') as readonly NetworkPolicy[]);
+  const networkPolicies = cluster.listAll('networkpolicies') as readonly NetworkPolicy[];
+  const withRules = new Set(networkPolicies.filter(hasRules).map(policyKeyOf));
+  const described = podsOf(pods, networkPolicies);
   const eventsOf = podEvents(effects);
   const levelsOf = podLevels(sources);
 
@@ -88,7 +92,7 @@ export function listPods(sources: Sources, effects: ActionEffects): readonly Clu
       ...(levels && { levels }),
       qosClass: pod.status?.qosClass as ClusterPodDetails['qosClass'],
       ...(failingProbe && { failingProbe }),
-      ...(policies.length > 0 && { isIsolated: true }),
+      ...(policies.length > 0 && { isolation: { policies, isOpen: policies.some((key) => withRules.has(key)) } }),
     };
   });
 }

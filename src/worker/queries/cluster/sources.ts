@@ -5,7 +5,9 @@ import { type ApiObject, controllerOf } from '#sim/api/meta.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
 import { NetworkState } from '../../connections/network-state.ts';
 import { ClusterReader } from '../../reading/cluster-reader.ts';
+import { systemPods } from '../../reading/lanes/records.ts';
 import { WORKLOAD_RESOURCES, isWorkloadKind } from '../../reading/owners.ts';
+import { isPreinstalled } from '../../reading/user-objects.ts';
 import { templateOf } from '../apps/cluster.ts';
 
 /** More pods than this are drawn in groups, without details. */
@@ -42,9 +44,17 @@ export function workloadOfPods(workload: ApiObject): string {
   return workloadOf({ metadata: { namespace, labels: templateOf(workload)?.metadata?.labels, ownerReferences } });
 }
 
+/** Returns a test for the objects in the system's namespaces that the user has created or edited. */
+function ownSystemObjects(cluster: ClusterReader): (object: ApiObject) => boolean {
+  const isSystemPod = systemPods(cluster);
+  const isFromHelm = ({ metadata }: ApiObject): boolean => metadata.managedFields?.some(({ manager }) => manager === 'helm') ?? false;
+  return (object) => (object.kind === 'Pod' ? !isSystemPod(object as Pod) : !isPreinstalled(object) || isFromHelm(object));
+}
+
 export function readSources(kernel: Kernel, showSystem: boolean): Sources {
   const cluster = new ClusterReader(kernel);
-  const isShown = ({ metadata }: ApiObject): boolean => showSystem || !isSystemNamespace(metadata.namespace ?? '');
+  const isOwn = ownSystemObjects(cluster);
+  const isShown = (object: ApiObject): boolean => showSystem || !isSystemNamespace(object.metadata.namespace ?? '') || isOwn(object);
   const shownPods = cluster.listAll('pods').filter(isShown);
   const isDetailed = shownPods.length <= DETAILED_PODS_MAX;
   const step = Math.ceil(shownPods.length / DETAILED_PODS_MAX);

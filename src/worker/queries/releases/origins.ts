@@ -19,7 +19,7 @@ export function fieldOrigins(
     const [name, namespace = ''] = [annotations?.['meta.helm.sh/release-name'], annotations?.['meta.helm.sh/release-namespace']];
     return name === undefined
       ? []
-      : releaseQueries.get().releaseOrigins(cluster, { namespace, name }, field, index === 0 ? fix : undefined);
+      : releaseQueries.get().releaseOrigins(cluster, { namespace, name }, field, index === 0 && !field.movesToStringData ? fix : undefined);
   });
 }
 

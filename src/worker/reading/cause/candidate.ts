@@ -17,7 +17,7 @@ import type { ScopedPod } from '../lanes/scope.ts';
 export const WEIGHTS = ['request', 'routine', 'change', 'intervention', 'trouble', 'kill'] as const;
 export type Weight = (typeof WEIGHTS)[number];
 
-export interface Candidate extends ClusterCause {
+export interface Candidate extends Omit<ClusterCause, 'route'> {
   readonly position: number;
   readonly weight: Weight;
 }

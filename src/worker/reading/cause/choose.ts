@@ -17,6 +17,7 @@ import { nodeAgentEvents, standingProbes } from './node-agents.ts';
 import { operatorEvent, resizeByUser } from './operators.ts';
 import { refusal } from './refusals.ts';
 import { removalOf } from './removals.ts';
+import { routeOf } from './route.ts';
 import { containerRun, dockerRestart } from './runtimes.ts';
 
 export interface CauseSources {
@@ -51,7 +52,8 @@ function placements({ history, scope, pods }: CauseSources, isBeingTold: boolean
   });
 }
 
-function listCandidates(sources: CauseSources, { step }: CauseChoice): readonly Candidate[] {
+/** Lists the events besides the creation, the placement and the running of pods. */
+export function otherEvents(sources: CauseSources): readonly Candidate[] {
   const { kernel, history, scope, pods, workloads } = sources;
   const { span, subjects } = scope;
   const isStillRefused = ({ target }: Candidate): boolean =>
@@ -67,9 +69,6 @@ function listCandidates(sources: CauseSources, { step }: CauseChoice): readonly 
   });
 
   return [
-    ...creations(pods, kernel),
-    ...placements(sources, step?.kinds.includes('schedule') ?? false),
-    ...pods.flatMap((pod) => nodeAgentEvents(pod, kernel.trace)),
     ...pods.flatMap((pod) => removalOf(pod, kernel)),
     ...latestWithin(history.refusals, span)
       .flatMap((record) => refusal(record, pods))
@@ -80,6 +79,16 @@ function listCandidates(sources: CauseSources, { step }: CauseChoice): readonly 
     ...latestWithin(history.dockerRestarts, span, 1).flatMap((record) => dockerRestart(record, kernel)),
     ...ofWorkloads,
     ...ofNodes,
+  ];
+}
+
+function listCandidates(sources: CauseSources, { step }: CauseChoice): readonly Candidate[] {
+  const { kernel, pods } = sources;
+  return [
+    ...creations(pods, kernel, 'latest'),
+    ...placements(sources, step?.kinds.includes('schedule') ?? false),
+    ...pods.flatMap((pod) => nodeAgentEvents(pod, kernel.trace)),
+    ...otherEvents(sources),
   ];
 }
 
@@ -113,19 +122,25 @@ function findNamed(candidates: readonly Candidate[], { kind, of }: NamedCause): 
 
 function findForStep(candidates: readonly Candidate[], { kinds, focus }: NonNullable<CauseChoice['step']>): Candidate | undefined {
   const isInFocus = ({ target }: Candidate): boolean => target.type === 'pod' && focus.includes(`pods/${target.key}`);
-  const ofKind = candidates.filter(({ kind }) => kinds.includes(kind));
+  const ofKind = candidates.filter(({ kind }) => kinds.some((wanted) => wanted === kind));
   return latest(ofKind.filter(isInFocus)) ?? latest(ofKind) ?? latest(candidates.filter(isInFocus)) ?? latest(candidates);
 }
 
-export function chooseCause(sources: CauseSources, choice: CauseChoice): ClusterCause | undefined {
+/** That a controller found no pods at all is its reason while it creates them. Beside the running pods, it would read as their number. */
+const isFirstCount = ({ detail }: Candidate): boolean => detail?.code === 'wanted' && detail.params?.['had'] === 0;
+
+/** @param notBefore events up to this position are over, unless they are asked for by name */
+export function chooseCause(sources: CauseSources, choice: CauseChoice, notBefore = 0): ClusterCause | undefined {
   const { named, step } = choice;
   if (named?.kind === 'none') return undefined;
 
   const candidates = listCandidates(sources, choice);
   const byName = named && (findNamed(candidates, named) ?? findNamed(standingEvents(sources), named));
-  const chosen = byName ?? (step ? findForStep(candidates, step) : weightiest(candidates));
+  const current = candidates.filter(({ position }) => position > notBefore);
+  const chosen = byName ?? (step ? findForStep(current, step) : weightiest(current));
   if (!chosen) return undefined;
 
-  const { kind, actor, target, deed, detail, amount, tone, messageIds } = chosen;
-  return { kind, actor, target, deed, detail, amount, tone, messageIds };
+  const { kind, actor, target, deed, amount, tone, messageIds } = chosen;
+  const detail = !step && isFirstCount(chosen) ? undefined : chosen.detail;
+  return { kind, actor, target, deed, detail, amount, tone, messageIds, route: routeOf(chosen, sources.pods, sources.kernel) };
 }

@@ -43,10 +43,15 @@ export function countsBehind(kernel: Kernel, write: PodWrite | undefined): Reado
   return plan && { wanted: Number(plan.desired['replicas']), had: Number(plan.observed['replicas']) };
 }
 
-/** Returns the last of some pods, and those before it that the same decision has created. */
-function lastBatch(pods: readonly ScopedPod[]): readonly ScopedPod[] {
-  const first = pods.findLastIndex(({ created }, index) => created.atUs - (pods[index - 1]?.created.atUs ?? -Infinity) > SAME_DECISION_US);
-  return pods.slice(first);
+/** Divides the pods of one owner into those that each of its decisions has created. */
+function batchesOf(pods: readonly ScopedPod[]): readonly (readonly ScopedPod[])[] {
+  const batches: ScopedPod[][] = [];
+  for (const [index, pod] of pods.entries()) {
+    const isSameDecision = pod.created.atUs - (pods[index - 1]?.created.atUs ?? -Infinity) <= SAME_DECISION_US;
+    if (isSameDecision) batches.at(-1)?.push(pod);
+    else batches.push([pod]);
+  }
+  return batches;
 }
 
 function deedOf(last: ScopedPod, count: number, isNewVersion: boolean, isReplacement: boolean): CauseWords<DeedCode> {
@@ -60,38 +65,45 @@ function deedOf(last: ScopedPod, count: number, isNewVersion: boolean, isReplace
   return { code: isReplacement && kind !== 'Job' ? 'replace' : 'create', params };
 }
 
-/** Lists the latest creation of each controller, and of each pod that has none. */
-export function creations(pods: readonly ScopedPod[], kernel: Kernel): readonly Candidate[] {
+export interface Creation extends Candidate {
+  readonly batch: readonly ScopedPod[];
+}
+
+/** Lists the creations of each controller, and of each pod that has none. */
+export function creations(pods: readonly ScopedPod[], kernel: Kernel, which: 'all' | 'latest'): readonly Creation[] {
   const created = pods.filter((pod) => pod.created.position > pod.span.from.position);
   const replacements = new Set(replacementsOf(pods).values());
   const byWorkload = groupBy(pods, ({ write }) => workloadOf(write.object));
+  const byOwner = [...groupBy(created, (pod) => ownerOf(pod) ?? pod.uid).values()];
 
-  return [...groupBy(created, (pod) => ownerOf(pod) ?? pod.uid).values()].flatMap((own): Candidate | [] => {
-    const batch = lastBatch(own);
-    const [first, last] = [batch[0], batch.at(-1)];
-    const kind = last && controllerOf(last.write.object)?.kind;
-    // A kubelet's copy of a static pod is not what makes that pod run.
-    if (!first || !last || kind === 'Node') return [];
+  return byOwner
+    .flatMap((own) => batchesOf(own).slice(which === 'all' ? 0 : -1))
+    .flatMap((batch): Creation | [] => {
+      const [first, last] = [batch[0], batch.at(-1)];
+      const kind = last && controllerOf(last.write.object)?.kind;
+      // A kubelet's copy of a static pod is not what makes that pod run.
+      if (!first || !last || kind === 'Node') return [];
 
-    const siblings = byWorkload.get(workloadOf(last.write.object)) ?? [];
-    const isNewVersion = kind === 'ReplicaSet' && siblings.some((pod) => ownerOf(pod) !== ownerOf(last) && isLivingAt(pod, first));
-    const isReplacement = batch.every(({ uid }) => replacements.has(uid));
-    const counts = isNewVersion ? undefined : countsBehind(kernel, firstWriteOf(first));
-    // Pods that were missed one after another have several plans, of which the first explains only some.
-    const wanted = counts && counts.wanted - counts.had >= batch.length ? ({ code: 'wanted', params: counts } as const) : undefined;
+      const siblings = byWorkload.get(workloadOf(last.write.object)) ?? [];
+      const isNewVersion = kind === 'ReplicaSet' && siblings.some((pod) => ownerOf(pod) !== ownerOf(last) && isLivingAt(pod, first));
+      const isReplacement = batch.every(({ uid }) => replacements.has(uid));
+      const counts = isNewVersion ? undefined : countsBehind(kernel, firstWriteOf(first));
+      // Pods that were missed one after another have several plans, of which the first explains only some.
+      const wanted = counts && counts.wanted - counts.had >= batch.length ? ({ code: 'wanted', params: counts } as const) : undefined;
 
-    return {
-      kind: 'create',
-      actor: kind ? { type: 'controller', name: kind } : clientOf(requestOf(kernel, firstWriteOf(last)?.messageId)),
-      target: podTarget(last),
-      deed: deedOf(last, batch.length, isNewVersion, isReplacement),
-      detail: kind === 'DaemonSet' ? { code: 'perNode' } : wanted,
-      tone: 'now',
-      weight: kind ? 'change' : 'request',
-      position: last.created.position,
-      messageIds: batch.flatMap((pod) => firstWriteOf(pod)?.messageId ?? []),
-    };
-  });
+      return {
+        batch,
+        kind: 'create',
+        actor: kind ? { type: 'controller', name: kind } : clientOf(requestOf(kernel, firstWriteOf(last)?.messageId)),
+        target: podTarget(last),
+        deed: deedOf(last, batch.length, isNewVersion, isReplacement),
+        detail: kind === 'DaemonSet' ? { code: 'perNode' } : wanted,
+        tone: 'now',
+        weight: kind ? 'change' : 'request',
+        position: last.created.position,
+        messageIds: batch.flatMap((pod) => firstWriteOf(pod)?.messageId ?? []),
+      };
+    });
 }
 
 /** Whether a pod existed when another was created. */

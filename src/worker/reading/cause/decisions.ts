@@ -110,12 +110,12 @@ export function nodeEvent(write: NodeWrite, kernel: Kernel): Candidate | [] {
   if (!before || !after) return [];
 
   if (isUnheard(after) && !isUnheard(before)) {
-    const words = { deed: { code: 'markNotReady' }, detail: { code: 'noHeartbeat' } } as const;
+    const words = { deed: { code: 'markNotReady', params: { node: target.name } }, detail: { code: 'noHeartbeat' } } as const;
     return eventAt(write, target, { kind: 'node', actor: { type: 'controller', name: 'node' }, ...words, tone: 'bad', weight: 'change' });
   }
   if (Boolean(before.spec?.unschedulable) === Boolean(after.spec?.unschedulable)) return [];
 
-  const deed = { code: after.spec?.unschedulable ? 'cordon' : 'uncordon' } as const;
+  const deed = { code: after.spec?.unschedulable ? 'cordon' : 'uncordon', params: { node: target.name } } as const;
   return eventAt(write, target, {
     kind: 'node',
     actor: clientOf(requestOf(kernel, write.messageId)),

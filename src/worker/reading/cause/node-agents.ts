@@ -142,10 +142,10 @@ function blockedContainer(pod: ScopedPod): Candidate | [] {
   };
 }
 
-export function nodeAgentEvents(pod: ScopedPod, trace: Trace): readonly Candidate[] {
+export function nodeAgentEvents(pod: ScopedPod, trace: Trace, actsMax = ACTS_MAX): readonly Candidate[] {
   const { acts } = pod.life;
   const [first, end] = [acts.countAt(pod.span.from.position), acts.countAt(pod.span.to.position)];
-  return [...candidatesOf(pod, acts.entries.slice(Math.max(first, end - ACTS_MAX), end), trace), blockedContainer(pod)].flat();
+  return [...candidatesOf(pod, acts.entries.slice(Math.max(first, end - actsMax), end), trace), blockedContainer(pod)].flat();
 }
 
 /** Lists the probes of a running pod that have passed since before the action. */

@@ -47,7 +47,10 @@ const STREAMS: ReadonlySet<string | undefined> = new Set(['exec', 'attach', 'por
 /** Forbidden, as by admission, and Too Many Requests, as for an eviction against a budget. */
 const REFUSAL_CODES: ReadonlySet<number> = new Set([403, 429]);
 
-const changesObject = (request: ApiRequest): boolean =>
+/** Matches `User "mei" cannot list resource "pods"`, and a ServiceAccount outside kube-system, but no component of the cluster. */
+const DENIAL = /User "(?!system:(?!serviceaccount:(?!kube-system:)))[^"]+" cannot \w+ resource "/;
+
+export const changesObject = (request: ApiRequest): boolean =>
   !isRead(request) && !request.options.dryRun && !STREAMS.has(request.subresource) && !request.resource.endsWith('reviews');
 
 const isAttempt = (explanation: Explanation): explanation is AttemptExplanation => explanation.about === 'attempt';
@@ -78,6 +81,8 @@ export class History {
   placements: PlacementRecord[] = [];
   commands: CommandRecord[] = [];
   refusals: RefusalRecord[] = [];
+  /** The requests of users and their programs that RBAC has refused. */
+  denials: Moment[] = [];
   /** The creations and changes of size of Deployments. */
   resizedDeployments: Write<Deployment>[] = [];
   dockerRestarts: DockerRestartRecord[] = [];
@@ -159,6 +164,7 @@ export class History {
     this.placements = this.placements.filter(isKept);
     this.commands = this.commands.filter(({ readAt }) => readAt <= validUntil);
     this.refusals = this.refusals.filter(isKept);
+    this.denials = this.denials.filter(isKept);
     this.resizedDeployments = this.resizedDeployments.filter(isKept);
     this.dockerRestarts = this.dockerRestarts.filter(isKept);
     this.subjects.keep(isKept);
@@ -188,11 +194,13 @@ export class History {
   }
 
   private addRefusal(entry: TraceEntry, { body }: ApiResponse): void {
+    const { message = '' } = body as { readonly message?: string };
+    if (DENIAL.test(message)) this.denials.push(this.momentOf(entry));
+
     const request = findCausingBody(this.kernel, entry, 'api-request');
     if (request?.resource !== 'pods' || request.verb !== 'create' || request.options.dryRun) return;
     if (request.subresource !== '' && request.subresource !== 'eviction') return;
 
-    const { message = '' } = body as { readonly message?: string };
     this.refusals.push({ request, message, ...this.momentOf(entry) });
   }
 

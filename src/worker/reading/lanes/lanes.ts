@@ -1,7 +1,9 @@
 // Derives the lanes of the things that the current action has changed.
+import { groupBy } from '#lib/base/group-by.ts';
 import { workloadOf } from '#lib/kubernetes/workload.ts';
 import type { ContainerLanes, LaneMark, Lanes, MarkEvent, PodLanes, Quantity, VisitorsLane, WorkloadLanes } from '#protocol/lanes.ts';
 import type { Pod } from '#sim/api/generated/types.ts';
+import { controllerOf } from '#sim/api/meta.ts';
 import { behaviorOf, parseBehavior } from '#sim/node/process/behavior.ts';
 import type { AutoscalerFact } from '#sim/wire/facts.ts';
 import { summarisePod } from '../pod-summary.ts';
@@ -129,6 +131,25 @@ function visitorsLanes({ subjects, span }: Scope): readonly VisitorsLane[] {
   return lanes.filter(({ intervals }) => intervals.length > 0);
 }
 
+function untouchedPods(all: readonly ScopedPod[], changed: readonly ScopedPod[]): Lanes['untouched'] {
+  const changedUids = new Set(changed.map(({ uid }) => uid));
+  const workloads = new Set(changed.map(({ write }) => workloadOf(write.object)));
+  const stateOf = ({ life, span }: ScopedPod): string | undefined => life.phases.at(span.to.position)?.value?.state;
+
+  const others = all.filter(
+    (pod) => !changedUids.has(pod.uid) && workloads.has(workloadOf(pod.write.object)) && stateOf(pod) !== undefined,
+  );
+  const groups = groupBy(others, (pod) => {
+    const { object } = pod.write;
+    const revision = object.metadata.labels?.['controller-revision-hash'] ?? controllerOf(object)?.uid;
+    return `${workloadOf(object)} ${revision} ${stateOf(pod)}`;
+  });
+  return Array.from(groups.values(), (group) => ({
+    sample: { ...podLanes(group.at(-1) as ScopedPod, undefined, undefined), containers: [], brackets: [] },
+    count: group.length,
+  }));
+}
+
 /** Returns undefined if there is nothing to show. */
 export function deriveLanes(scope: Scope): Lanes | undefined {
   const { span, subjects } = scope;
@@ -137,7 +158,8 @@ export function deriveLanes(scope: Scope): Lanes | undefined {
     olderCronJobs.has(workload) ? [] : workloadLanes(workload, life, span),
   );
 
-  const changed = scope.pods().filter((pod) => hasChanged(pod) && !olderCronJobs.has(workloadOf(pod.write.object)));
+  const all = scope.pods();
+  const changed = all.filter((pod) => hasChanged(pod) && !olderCronJobs.has(workloadOf(pod.write.object)));
   const replacements = replacementsOf(changed);
   const replacedBy = new Map(changed.map((pod) => [replacements.get(pod.uid), pod]));
   const podsPerLane = Math.max(1, Math.ceil(changed.length / PODS_MAX));
@@ -152,5 +174,6 @@ export function deriveLanes(scope: Scope): Lanes | undefined {
   const hasOutage = visitors.some(({ outages }) => outages.length > 0);
   if (nodes.length + pods.length + workloads.length === 0 && !hasOutage) return undefined;
 
-  return { action: scope.action, ...span, nodes, workloads, pods, podsPerLane, visitors, loops: findLoops(pods, workloads) };
+  const untouched = untouchedPods(all, changed);
+  return { action: scope.action, ...span, nodes, workloads, pods, podsPerLane, untouched, visitors, loops: findLoops(pods, workloads) };
 }

@@ -69,6 +69,11 @@ export class Scope {
     return new Scope(session, history.subjects, action.kind, span, isExtended ? undefined : untold);
   }
 
+  /** Returns the scope of any part of the trace, wherever the playhead is. */
+  static over(session: Session, span: Span, untold?: Untold): Scope {
+    return new Scope(session, historyOf(session).subjects, 'command', span, untold);
+  }
+
   /** Lists the user's pods that exist at some time in the span, in the order of their creation. */
   pods(): readonly ScopedPod[] {
     const found: ScopedPod[] = [];

@@ -152,6 +152,16 @@ function withTiers(kernel: Kernel, outcome: Outcome, { dial, client, result }: E
   return { ...about(restated, tiers.workloads, tiers.params), path };
 }
 
+/** Says so if a name that was not found is a pod's. With a Service of that name, as in another namespace, the Service was meant. */
+function withPodNameReason(kernel: Kernel, outcome: Outcome | undefined): Outcome | undefined {
+  if (outcome?.caption.code !== 'request_unresolved') return outcome;
+
+  const host = String(outcome.caption.params['host']);
+  const cluster = new ClusterReader(kernel);
+  const has = (resource: string): boolean => cluster.listAll(resource).some(({ metadata }) => metadata.name === host);
+  return has('pods') && !has('services') ? problem('request_unresolved', { host, variant: 'pod' }) : outcome;
+}
+
 /** A resolver tries a name with each search domain, so the name that was asked for is what the attempts have in common. */
 function lookupOutcome(lookups: readonly Exchange[]): Outcome | undefined {
   const found = lookups.findLast(({ result }) => result.outcome === 'answered' && result.addresses.length > 0);
@@ -174,7 +184,8 @@ export function requestOutcome(kernel: Kernel, entries: readonly TraceEntry[]): 
 
   const last = connections.at(-1);
   const outcome = routeFailure(kernel, last) ?? outcomes.at(-1);
-  return asRequest(last && outcome ? withTiers(kernel, outcome, last) : lookupOutcome(exchanges));
+  const described = last && outcome ? withTiers(kernel, outcome, last) : lookupOutcome(exchanges);
+  return asRequest(withPodNameReason(kernel, described));
 }
 
 /** Describes a request that failed without an answer from the cluster's network, from what its client printed. */

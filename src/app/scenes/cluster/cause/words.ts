@@ -1,10 +1,9 @@
 // The words of a cause, and the room that they need.
 import type { CauseActor, CauseAmount, CauseTarget, CauseWords, ClusterCause } from '#protocol/cluster-cause.ts';
-import type { NamedComponent } from '#protocol/named-components.ts';
 import { FONT_PX } from '../../diagram/type-scale.ts';
-import { arrowLabelSize, wordsWidth } from '../arrow-label.ts';
+import type { Size } from '../boxes.ts';
+import { ROW_PX, wordsWidth, wrap } from '../fit-words.ts';
 import type { ClusterText } from '../tile-words.ts';
-import type { CauseSizes } from './placement.ts';
 
 export interface CauseText {
   readonly actor: string;
@@ -14,14 +13,22 @@ export interface CauseText {
   readonly sentence: string;
 }
 
+/** The words of a cause as rows. */
+export interface Bubble extends Size, Readonly<Record<'actor' | 'deed' | 'detail', readonly string[]>> {
+  readonly amount: CauseAmount | undefined;
+  /** How much less it says than the fullest form. */
+  readonly losses: number;
+}
+
 /** A count with a higher limit is only written. */
 const PLACES_MAX = 6;
-/** Cause.module.css draws the amounts at these sizes. */
-const AMOUNT_PX = { place: 17, level: 72, gap: 5 };
-const LINE_PX = 18;
-const PADDING_PX = 3;
-/** A longer label ends in an ellipsis. */
-const LABEL_WIDTH_MAX_PX = 280;
+/** Cause.module.css draws the bubble at these sizes. */
+const AMOUNT_PX = { place: 17, level: 72, height: 18 };
+const DEED_ROW_PX = 17;
+const PADDING_PX = { x: 9, y: 5 };
+const BUBBLE_WIDTH_MAX_PX = 260;
+const BUBBLE_WIDTH_LEAST_PX = 104;
+const ROWS_MAX = 3;
 const SECONDS_MAX = 90;
 
 const OWN_NAMES = ['node', 'eviction', 'garbage'] as const;
@@ -55,37 +62,60 @@ function targetName(target: CauseTarget): string {
   return (target.type === 'pod' ? target.key : target.workload).split('/').at(-1) ?? '';
 }
 
-const ACTOR_COMPONENTS: Partial<Record<CauseActor['type'], NamedComponent>> = {
-  apiServer: 'kube-apiserver',
-  controller: 'kube-controller-manager',
-  scheduler: 'kube-scheduler',
-  kubelet: 'kubelet',
-};
+/** These go on in the resting picture. Any other cause is over by then. */
+const LASTING: ReadonlySet<ClusterCause['kind']> = new Set(['probe', 'throttle', 'measure', 'refuse'] as const);
 
-/** An actor that is among the `unnamed` components is called Kubernetes. */
-export function causeText(cause: ClusterCause, t: ClusterText, unnamed: readonly string[] = []): CauseText {
-  const isActorUnnamed = unnamed.includes(ACTOR_COMPONENTS[cause.actor.type] ?? '');
-  const isDetailUnnamed = cause.detail?.code === 'askedByKubelet' && unnamed.includes('kubelet');
+/**
+ * A reader to whom the controller manager is new gets its name in place of a controller's.
+ * @param isAtRest the picture only recalls the cause, which must not look as if it happened again
+ */
+export function causeText(cause: ClusterCause, t: ClusterText, newComponents: readonly string[] = [], isAtRest = true): CauseText {
+  const isNewController = cause.actor.type === 'controller' && newComponents.includes('kube-controller-manager');
 
-  const actor = isActorUnnamed ? 'Kubernetes' : actorText(cause.actor, t);
+  // By the time of a resting picture, some or all of a grace period has passed.
+  const isDetailPast = isAtRest && cause.detail?.code === 'grace';
+
+  const actor = isNewController ? t('stage:name.kube-controller-manager') : actorText(cause.actor, t);
   const deed = wordsText('deed', cause.deed, t);
-  const detail = cause.detail && !isDetailUnnamed ? wordsText('detail', cause.detail, t) : undefined;
+  const detail = cause.detail && !isDetailPast ? wordsText('detail', cause.detail, t) : undefined;
   const sentence = t('cause.sentence', { actor, target: targetName(cause.target), deed });
-  return { actor, deed, detail, sentence: detail ? t('cause.withDetail', { sentence, detail }) : sentence };
+  const heading = isAtRest && !LASTING.has(cause.kind) ? t('cause.recalled', { actor }) : actor;
+  return { actor: heading, deed, detail, sentence: detail ? t('cause.withDetail', { sentence, detail }) : sentence };
 }
 
 /** Returns the amount if it can be drawn. */
-export const drawnAmount = ({ amount }: ClusterCause): CauseAmount | undefined =>
+const drawnAmount = ({ amount }: ClusterCause): CauseAmount | undefined =>
   amount && amount.limit > 0 && (amount.type === 'level' || amount.limit <= PLACES_MAX) ? amount : undefined;
 
-export function causeSizes(cause: ClusterCause, { actor, deed, detail }: CauseText): CauseSizes {
-  const amount = drawnAmount(cause);
-  const amountWidth = amount ? AMOUNT_PX.gap + (amount.type === 'level' ? AMOUNT_PX.level : amount.limit * AMOUNT_PX.place) : 0;
-  const label = arrowLabelSize(deed);
+function bubbleOf(cause: ClusterCause, words: Partial<CauseText>, widthMax: number, losses: number): Bubble | [] {
+  const room = widthMax - 2 * PADDING_PX.x;
+  const rowsOf = (text: string | undefined, fontPx: number): readonly string[] | undefined => (text ? wrap(text, room, fontPx) : []);
+  const [actor, deed, detail] = [
+    rowsOf(words.actor, FONT_PX.text),
+    rowsOf(words.deed, FONT_PX.tightName),
+    rowsOf(words.detail, FONT_PX.text),
+  ];
+  if (!actor || !deed || !detail || Math.max(actor.length, deed.length, detail.length) > ROWS_MAX) return [];
 
-  return {
-    name: { width: wordsWidth(actor, FONT_PX.tightName) + 2 * PADDING_PX, height: LINE_PX },
-    label: { ...label, width: Math.min(label.width, LABEL_WIDTH_MAX_PX) },
-    detail: detail === undefined ? undefined : { width: amountWidth + wordsWidth(detail, FONT_PX.text) + 2 * PADDING_PX, height: LINE_PX },
-  };
+  const amount = words.detail === undefined ? undefined : drawnAmount(cause);
+  const amountWidth = amount ? (amount.type === 'level' ? AMOUNT_PX.level : amount.limit * AMOUNT_PX.place) : 0;
+  const widths = [...[...actor, ...detail].map((row) => wordsWidth(row)), ...deed.map((row) => wordsWidth(row, FONT_PX.tightName))];
+
+  const width = Math.max(amountWidth, ...widths) + 2 * PADDING_PX.x;
+  const height = (actor.length + detail.length) * ROW_PX + deed.length * DEED_ROW_PX + (amount ? AMOUNT_PX.height : 0) + 2 * PADDING_PX.y;
+  return { actor, deed, detail, amount, losses, width, height };
+}
+
+/**
+ * Lists the ways to draw the words of a cause, from the fullest to the smallest.
+ * @param narrowWidth the width of the room below the scheduler
+ */
+export function bubblesOf(cause: ClusterCause, { actor, deed, detail }: CauseText, narrowWidth: number): readonly Bubble[] {
+  const wordings = [
+    { words: { actor, deed, detail }, losses: 0 },
+    { words: { deed, detail }, losses: 3 },
+    { words: { deed }, losses: 6 },
+  ];
+  const widths = [BUBBLE_WIDTH_MAX_PX, Math.max(narrowWidth, BUBBLE_WIDTH_LEAST_PX)];
+  return wordings.flatMap(({ words, losses }) => widths.flatMap((width, index) => bubbleOf(cause, words, width, losses + index / 4)));
 }

@@ -1,7 +1,7 @@
 // Asks the cluster about the end of a chapter: the steps of its picture, and whether its closing sentence is true.
 import { boardSteps } from '#app/scenes/board/steps.ts';
 import { isReading } from '#app/state/mode.ts';
-import type { ChapterEnd } from '#app/state/demo.ts';
+import { type ChapterEnd, useDemo } from '#app/state/demo.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import { countGivenInputs, isOldRequest } from '#app/scenes/network/requests.ts';
 import { decisionSteps, preemptionStory } from '#app/scenes/scheduling/scene.ts';
@@ -18,16 +18,34 @@ async function findLeadingPod(sinceUs: number): Promise<string | undefined> {
   return attempts.find(({ later }) => !later)?.pod;
 }
 
+const isReadyDemo = (): boolean => useDemo.getState().demo.readyId !== undefined;
+
+/** Every decision has steps of these kinds. Any other, such as a preemption's, is worth a press whenever it comes. */
+const ROUTINE_STEPS: ReadonlySet<string> = new Set(['start', 'filter', 'score']);
+
+/** Returns the number of a decision's steps that a ready demo has walked through before a chapter. */
+function walkedSteps(chapters: readonly Chapter[], chapter: Chapter): number {
+  if (!isReadyDemo()) return 0;
+
+  const earlier = chapters.slice(0, chapters.indexOf(chapter)).map(({ mark }) => mark);
+  const decisions = earlier.filter(({ view, section, deeper }) => view === 'scheduling' && section !== 'board' && !deeper);
+  return Math.max(0, ...decisions.map(({ lastStep }) => lastStep ?? Infinity));
+}
+
 /** Finds a pod's latest decision or, without a pod, the latest of all. */
-async function findDecision(pod: string): Promise<ChapterEnd['steps']> {
+async function findDecision(pod: string, walked: number): Promise<ChapterEnd['steps']> {
   const { attempts } = await world.query({ type: 'attempts', pod, limit: MAX_ATTEMPTS });
   const latest = attempts.find(({ later }) => !later);
   if (!latest) return undefined;
-  if (pod === '') return findDecision(latest.pod);
+  if (pod === '') return findDecision(latest.pod, walked);
   const story = preemptionStory(attempts, latest.messageId);
   const { found } = await world.query({ type: 'attempt', messageId: story?.first ?? latest.messageId });
   const landing = story?.landing ? await world.query({ type: 'attempt', messageId: story.landing }) : undefined;
-  return found && { of: 'decision', id: latest.messageId, pod, count: decisionSteps(found, landing?.found).length };
+  if (!found) return undefined;
+
+  const steps = decisionSteps(found, landing?.found);
+  const routineCount = steps.findIndex(({ kind }) => !ROUTINE_STEPS.has(kind));
+  return { of: 'decision', id: latest.messageId, pod, count: steps.length, first: Math.min(walked, Math.max(0, routineCount)) };
 }
 
 async function findPath(sinceUs: number): Promise<ChapterEnd['steps']> {
@@ -38,7 +56,8 @@ async function findPath(sinceUs: number): Promise<ChapterEnd['steps']> {
 }
 
 /** Finds the steps of a chapter's own moves, followed by the result. */
-async function findMoves(chapters: readonly Chapter[], { mark }: Chapter): Promise<ChapterEnd['steps']> {
+async function findMoves(chapters: readonly Chapter[], chapter: Chapter): Promise<ChapterEnd['steps']> {
+  const { mark } = chapter;
   const { workload = '' } = mark;
   const actions = boardActions(chapters, useWorld.getState().model.position);
   const action = actions.findIndex((each) => each.mark === mark);
@@ -46,7 +65,8 @@ async function findMoves(chapters: readonly Chapter[], { mark }: Chapter): Promi
 
   const lastMoves = boardSteps(board.moves).map(({ last }) => last);
   const moves = lastMoves.filter((move) => board.moves[move]?.action === action || move === lastMoves.at(-1));
-  return { of: 'board', moves, workload, count: moves.length };
+  const isWalked = isReadyDemo() && chapters.some((each, index) => index < chapters.indexOf(chapter) && each.mark.section === 'board');
+  return { of: 'board', moves, workload, count: moves.length, first: isWalked ? moves.length - 1 : 0 };
 }
 
 /** Finds the outcome that ends a chapter, if the caption at the playhead would not tell it: under a decision, or after a later input. */
@@ -68,7 +88,7 @@ async function findUntoldOutcome(chapter: Chapter): Promise<ChapterEnd['outcome'
 async function findSteps(chapters: readonly Chapter[], chapter: Chapter, sinceUs: number): Promise<ChapterEnd['steps']> {
   const { mark } = chapter;
   if (mark.view === 'scheduling' && mark.section === 'board') return findMoves(chapters, chapter);
-  if (mark.view === 'scheduling') return findDecision(mark.pod ?? (await findLeadingPod(sinceUs)) ?? '');
+  if (mark.view === 'scheduling') return findDecision(mark.pod ?? (await findLeadingPod(sinceUs)) ?? '', walkedSteps(chapters, chapter));
 
   const viewed = viewMarkOf(chapters, chapters.indexOf(chapter));
   const hasPath = viewed?.view === 'network' && viewed.section === 'path' && (viewed === mark || !mark.offset);

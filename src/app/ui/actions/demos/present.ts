@@ -1,15 +1,16 @@
 // Moves through a demo from stop to stop.
 import { useCluster } from '#app/state/clusters/current.ts';
 import { saveCluster } from '#app/state/clusters/open.ts';
-import { type ChapterEnd, changeDemo, hasSetUp, setDemoStop, setHands, useDemo } from '#app/state/demo.ts';
+import { type ChapterEnd, type PictureSteps, changeDemo, hasSetUp, setDemoStop, setHands, useDemo } from '#app/state/demo.ts';
 import { showStep, useShownStop } from '#app/state/demo-stop.ts';
 import type { SharedStop } from '#app/state/saved-demo.ts';
 import { showPictureStep } from '#app/state/scheduling.ts';
 import { showView, useViews } from '#app/state/views.ts';
 import { VIEW_NAMES } from '#protocol/index.ts';
 import { useWorld, world } from '#app/state/store.ts';
-import type { Chapter } from '#app/scenes/story/chapters.ts';
-import { type Cursor, START, isAtEnd, stopAfter, stopBefore } from '#app/scenes/story/stops.ts';
+import { clearClock, useClock, whenClockRests } from '#app/state/clock.ts';
+import { type Chapter, viewMarkOf } from '#app/scenes/story/chapters.ts';
+import { type Cursor, START, isAtEnd, lastStop, stopAfter, stopBefore } from '#app/scenes/story/stops.ts';
 import { holdBoard } from '#app/state/board.ts';
 import { currentMode, onModeEnd } from '#app/state/mode.ts';
 import { currentChapters, currentCursor } from './chapters.ts';
@@ -52,7 +53,16 @@ function showSummary(last: Cursor): void {
   setStop(last, false, { isSummary: true });
 }
 
-const firstStepOf = (chapter: Chapter | undefined): number => (asksAboutDecision(chapter) ? 1 : 0);
+/** A teacher may ask for a chapter's result alone. A ready demo plays whatever its Cluster or Flow view can show. */
+function showsOnlyResult(chapters: readonly Chapter[], index: number): boolean {
+  const { view } = viewMarkOf(chapters, index) ?? {};
+  const isPlayed = useDemo.getState().demo.readyId !== undefined && (view === 'cluster' || view === 'flow');
+  return chapters[index]?.mark.plays?.length === 0 && !isPlayed;
+}
+
+function firstStepOf(chapter: Chapter | undefined, { first = 0, count }: PictureSteps): number {
+  return Math.max(asksAboutDecision(chapter) ? 1 : 0, Math.min(first, count - 1));
+}
 
 /** At the deeper levels a step ends with a message, which may belong to the next chapter. */
 async function settleAtEnd(chapters: readonly Chapter[], index: number): Promise<void> {
@@ -87,7 +97,8 @@ async function findEnd(chapters: readonly Chapter[], index: number): Promise<Cha
 /** Ends a move, unless another cluster has been opened during it. */
 function arrive(stop: Cursor, end: ChapterEnd, step: number): void {
   if (!useDemo.getState().isDriving) return;
-  if (end.steps) showStep(end.steps, stop.phase === 'question' ? 0 : step);
+  const first = currentMode().name === 'reading' ? 0 : (end.steps?.first ?? 0);
+  if (end.steps) showStep(end.steps, stop.phase === 'question' ? 0 : Math.max(step, first));
   if (stop.phase === 'done' && currentChapters()[stop.index]?.mark.section === 'trials') offerTrials();
   setStop(stop, false, end);
 }
@@ -96,6 +107,7 @@ async function jumpTo(stop: Cursor, step = LAST_STEP): Promise<void> {
   const chapters = currentChapters();
   const isOver = watchPresentationEnd();
   const needsEnd = stop.phase === 'done' || (stop.phase === 'question' && asksAboutDecision(chapters[stop.index]));
+  if (currentMode().name !== 'reading') clearClock();
   setStop(stop, true);
   // Leave the other view first, where the jump would show the answer.
   if (needsEnd && stop.phase === 'question') showScene(chapters, stop.index);
@@ -104,17 +116,23 @@ async function jumpTo(stop: Cursor, step = LAST_STEP): Promise<void> {
   const end = needsEnd ? await findEnd(chapters, stop.index) : {};
   if (isOver()) return;
 
+  // A step that was on its way when the jump began has put its motion on the clock meanwhile.
+  if (currentMode().name !== 'reading') clearClock();
   showSceneAt(chapters, stop);
   arrive(stop, end, step);
 }
 
 /** Plays from the playhead to the end of a chapter. */
-export async function playToEnd(index: number): Promise<void> {
+async function playToEnd(index: number): Promise<void> {
   const chapters = currentChapters();
   const move = setStop({ index, phase: 'playing' }, true);
   showScene(chapters, index);
   const isDone = hasEnded(chapters, index) || (await world.playUntil(() => hasEnded(chapters, index), chapters[index]?.mark.plays));
-  if (isDone && move === moves) await settleAtEnd(chapters, index);
+  if (isDone) await whenClockRests();
+  if (isDone && move === moves) {
+    clearClock();
+    await settleAtEnd(chapters, index);
+  }
   await enqueueMove(async () => {
     const end = isDone && move === moves ? await findEnd(chapters, index) : {};
     if (move === moves) arrive({ index, phase: isDone ? 'done' : 'playing' }, end, 0);
@@ -146,12 +164,8 @@ export function returnToDemo(): Promise<void> {
   return enqueueMove(resume);
 }
 
-/** The stops of a sheet are not recorded, but run when they are reached. */
-const sheetStops = () => import('../sheets/run.ts');
-
 /** Plays to the next stop, or skips to it if the chapter is already playing. */
-export function nextStop(): Promise<void> {
-  if (currentMode().name === 'sheet') return sheetStops().then(({ nextSheetStop }) => nextSheetStop());
+export function nextDemoStop(goesDeeper?: true): Promise<void> {
   return enqueueMove(async () => {
     const { demo, isTryingKnobs } = useDemo.getState();
     if (demo.prepared) await resume();
@@ -159,19 +173,20 @@ export function nextStop(): Promise<void> {
 
     const [chapters, cursor] = [currentChapters(), currentCursor()];
     const { stop: shown, step, hasStepsLeft } = useShownStop.getState();
-    if (shown?.steps && (hasStepsLeft || shown.phase === 'question')) {
-      showStep(shown.steps, step + 1);
+    if (!goesDeeper && shown?.steps && (hasStepsLeft || shown.phase === 'question')) {
+      showStep(shown.steps, Math.max(step + 1, firstStepOf(chapters[shown.index], shown.steps)));
       return void setStop({ index: shown.index, phase: 'done' }, false, shown);
     }
-    const stop = stopAfter(chapters, cursor);
+    const stop = stopAfter(chapters, cursor, goesDeeper);
     if (!stop) return showSummary(cursor);
     lock();
-    if (cursor.phase === 'playing' && useWorld.getState().playing) return jumpTo(stop, 0);
+    if (cursor.phase === 'playing' && (useWorld.getState().playing || useClock.getState().isRunning)) return jumpTo(stop, 0);
     const isOver = watchPresentationEnd();
-    if (cursor.index < 0) await jumpTo(START);
+    if (stop.index > cursor.index + 1) await jumpTo({ index: stop.index, phase: stop.phase === 'question' ? 'question' : 'playing' });
+    else if (cursor.index < 0) await jumpTo(START);
     if (isOver()) return;
     if (asksAboutDecision(chapters[stop.index])) return jumpTo(stop, 0);
-    if (stop.phase === 'done' && chapters[stop.index]?.mark.plays?.length === 0) return jumpTo(stop, 0);
+    if (stop.phase === 'done' && showsOnlyResult(chapters, stop.index)) return jumpTo(stop, 0);
     if (stop.phase === 'done' && !hasEnded(chapters, stop.index)) return void playToEnd(stop.index);
     world.pause();
     const end = stop.phase === 'done' ? await findEnd(chapters, stop.index) : {};
@@ -182,14 +197,13 @@ export function nextStop(): Promise<void> {
   });
 }
 
-export function previousStop(): Promise<void> {
-  if (currentMode().name === 'sheet') return sheetStops().then(({ previousSheetStop }) => previousSheetStop());
+export function previousDemoStop(): Promise<void> {
   return enqueueMove(async () => {
     if (useDemo.getState().demo.prepared) return resume();
     lock();
     const { stop, step } = useShownStop.getState();
     if (stop?.isSummary) return jumpTo(stop);
-    if (stop?.steps && step > firstStepOf(currentChapters()[stop.index])) return showStep(stop.steps, step - 1);
+    if (stop?.steps && step > firstStepOf(currentChapters()[stop.index], stop.steps)) return showStep(stop.steps, step - 1);
     await jumpTo(stopBefore(currentChapters(), currentCursor()));
   });
 }
@@ -202,6 +216,16 @@ export function startDemo(): Promise<void> {
     lock();
     showTab('view');
     await jumpTo(START);
+  });
+}
+
+/** Goes to the last thing that the clicker shows. */
+export function showDemoEnd(): Promise<void> {
+  return enqueueMove(async () => {
+    const last = lastStop(currentChapters());
+    lock();
+    await jumpTo(last);
+    showSummary(last);
   });
 }
 

@@ -44,7 +44,7 @@ interface AnswersState {
   /** Counts commands, so that a late response to an earlier command does not replace a newer response. */
   readonly turn: number;
   /** A range to scroll to and select. Each request is a new object. */
-  readonly reveal: { readonly fileId: string; readonly range: TextRange } | undefined;
+  readonly reveal: { readonly fileId: string; readonly range: TextRange; readonly onlyScrolls?: true } | undefined;
 }
 
 export const useAnswers = create<AnswersState>()(() => ({
@@ -165,6 +165,11 @@ export async function fixProblem(fileId: string, fixedText: string, solved: Fiel
 export function revealRange(fileId: string, range: TextRange): void {
   bringFileToFront(fileId);
   useAnswers.setState({ reveal: { fileId, range } });
+}
+
+/** Like `revealRange`, but leaves the panels, the cursor and the focus where they are. */
+export function scrollToLine(fileId: string, line: number): void {
+  useAnswers.setState({ reveal: { fileId, range: { startLine: line, startColumn: 1, endLine: line, endColumn: 1 }, onlyScrolls: true } });
 }
 
 export function forgetRevealedRange(): void {

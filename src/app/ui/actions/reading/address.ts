@@ -4,7 +4,7 @@ import { type KnobValues, isAllowed } from '#app/explainers/knobs/knob.ts';
 import { editAddress } from '#app/state/address.ts';
 import { KNOB_PARAMETER_PREFIX, readingPlaceOf } from '#app/state/reading.ts';
 import { useKnobs } from '../knobs.ts';
-import { useReader } from './reader.ts';
+import { useReader } from './reader-state.ts';
 
 /** A value that its knob does not allow is ignored. */
 export function addressedValues(paragraph: Paragraph | undefined): KnobValues {

@@ -1,6 +1,10 @@
 // Takes the student to a step of the path.
 import type { TFunction } from 'i18next';
-import type { PathStep } from '#app/lessons/path.ts';
+import { checkLessonId } from '#app/lessons/content/course.ts';
+import { CORE_STEPS, type PathStep } from '#app/lessons/path.ts';
+import { taskCard } from '#app/lessons/review/store.ts';
+import { storedIds } from '#app/lessons/stored-progress.ts';
+import { variantId } from '#app/lessons/variant.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { isStaticPage, pageAddress, stepAddress } from '#app/state/reading.ts';
 import { openLessonMenu } from '../course-menu.ts';
@@ -23,6 +27,14 @@ export function goToStep(step: PathStep | undefined): void {
   else if (!step) openLessonMenu();
   else if (isStaticPage) globalThis.location.assign(address);
   else openInPlace(step).catch(reportFailure);
+}
+
+export const startCourse = (): void => goToStep(CORE_STEPS[0]);
+
+/** Opens the check's task. After an attempt with help, that is another variant. */
+export function goToCheckTask(topic: string): void {
+  const card = storedIds('solved').has(topic) ? undefined : taskCard(topic);
+  goToStep({ kind: 'practise', topic, lesson: variantId(checkLessonId(topic), card ? card.reviews + 1 : 0) });
 }
 
 /** Names what the main button does at the end of a step. */

@@ -1,80 +1,36 @@
-// Brings the picture to the paragraph that is being read. The stops are recorded as they are needed, and played by the demos' player.
-import { create } from 'zustand';
-import { type Branch, type Explainer, type Paragraph, paragraphsOf } from '#app/explainers/explainer.ts';
+// Brings the picture to the paragraph that is being read. The stops are recorded as they are needed, and played on the clock.
+import { caseExplainer } from '#app/explainers/check-case.ts';
+import { type Branch, type Explainer, type Paragraph, type Stop, paragraphsOf } from '#app/explainers/explainer.ts';
+import { type InvitedThing, invitationOf, variantWith } from '#app/explainers/invitation.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import { branchWith } from '#app/explainers/knobs/branch.ts';
 import { Recorder } from '#app/explainers/recorder.ts';
 import type { Model } from '#app/scenes/model.ts';
 import { findStep } from '#app/lessons/path.ts';
+import { caseCard } from '#app/lessons/review/store.ts';
 import { storeLastStep, storeStop, storedStop } from '#app/lessons/stored-place.ts';
 import { addIds } from '#app/lessons/stored-progress.ts';
 import { openExplainerCluster } from '#app/state/clusters/open.ts';
 import { changeDemo, setDemoScene, useDemo } from '#app/state/demo.ts';
-import { showStep as showPictureStep } from '#app/state/demo-stop.ts';
-import type { ReadingStep } from '#app/state/reading.ts';
+import { hurryClock, isWithinMotion, pauseClock, useClock } from '#app/state/clock.ts';
+import { type ReadingPlace, type ReadingStep, isStaticPage } from '#app/state/reading.ts';
 import { leaveScheduling } from '#app/state/scheduling.ts';
-import { useWorld, world } from '#app/state/store.ts';
+import { useWorld } from '#app/state/store.ts';
 import { resetViews } from '#app/state/views.ts';
-import type { WorldConfig } from '#protocol/index.ts';
+import type { UserInput, WorldConfig } from '#protocol/index.ts';
 import { playStoriesAt } from '#app/state/playback.ts';
-import { openChapter, playToEnd, rewindToChapter, showChapterEnd } from '../demos/present.ts';
+import { openChapter, rewindToChapter, showChapterEnd } from '../demos/present.ts';
 import { clearScene } from '../demos/scene.ts';
 import { forgetKnobResults, showKnobResult, valuesOf } from '../knobs.ts';
 import { recordUnseen, sendUnseen } from '../unseen-cluster.ts';
+import { changeReader, isUnasked, resetReader, shownIndexes, useReader } from './reader-state.ts';
+import { type RecordedStop, hasViewSteps, loadMotion, playMotion, releaseHandle, takeHandle } from './stop-motion.ts';
 import { reasonOf } from '../../kit/notices.ts';
 
-export interface ReaderState {
-  /** Undefined if the page's first explainer is unknown, or could not be downloaded. */
-  readonly explainer: Explainer | undefined;
-  readonly step: ReadingStep;
-  /** The reader has gone on from the last paragraph to the short answer. */
-  readonly isAtSummary: boolean;
-  /** The option that is chosen in the closing question. */
-  readonly quizOption: number | undefined;
-  /** The index of the paragraph, and of its chosen branch. */
-  readonly paragraph: number;
-  readonly branch: number;
-  /** At `shown`, the picture is at the end of that branch. At `closed`, another cluster is being opened. */
-  readonly status: 'starting' | 'moving' | 'shown' | 'failed' | 'closed';
-  readonly failure?: string;
-  /** The keys of the pods that the stop has created. */
-  readonly newPods: readonly string[];
-  /** The branch that the cluster has taken. Two branches may end at one position, so the views start afresh when it changes. */
-  readonly recordedBranch: number;
-  /** The picture still shows another paragraph. */
-  readonly isBehind: boolean;
-  /** The current paragraph's question is open, and the picture shows the cluster before its stop. */
-  readonly isAsking: boolean;
-  /** The index of the furthest paragraph whose result has been shown. Only later ones still ask their questions. */
-  readonly revealedThrough: number;
-  /** The option that the reader has chosen, by the index of the paragraph. */
-  readonly guesses: Readonly<Partial<Record<number, number>>>;
-}
-
 interface OpenExplainer {
-  readonly paragraphs: readonly Paragraph[];
+  readonly stops: readonly Stop[];
   readonly recorder: Recorder;
 }
-
-/** The paragraph takes the place of the captions, so a step need not wait for one to be read. */
-const STORY_SPEED = 2;
-const PICTURE_STEP_MS = 1_100;
-const ALL_PICTURE_STEPS_MS = 9_000;
-
-export const useReader = create<ReaderState>()(() => ({
-  explainer: undefined,
-  step: 'question',
-  isAtSummary: false,
-  quizOption: undefined,
-  paragraph: 0,
-  branch: 0,
-  status: 'starting',
-  newPods: [],
-  recordedBranch: 0,
-  isBehind: false,
-  isAsking: false,
-  revealedThrough: 0,
-  guesses: {},
-}));
 
 let opened: OpenExplainer | undefined;
 let queue: Promise<void> = Promise.resolve();
@@ -82,10 +38,10 @@ let queue: Promise<void> = Promise.resolve();
 let latestMove = new AbortController();
 
 async function boot({ id }: Explainer, config: WorldConfig): Promise<Model> {
-  useReader.setState({ status: 'starting' });
+  changeReader({ status: 'starting' });
   if ((await openExplainerCluster(id, config)) !== 'opened') throw new Error(useWorld.getState().failure?.detail);
 
-  playStoriesAt(STORY_SPEED);
+  playStoriesAt(1);
   return useWorld.getState().model;
 }
 
@@ -99,92 +55,143 @@ function recorderOf(explainer: Explainer): Recorder {
   return recorder;
 }
 
-function wait(ms: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    setTimeout(resolve, signal.aborted ? 0 : ms);
-    signal.addEventListener('abort', () => resolve());
-  });
-}
-
 function enqueue(work: () => Promise<void>): Promise<void> {
   const owner = opened;
   queue = queue.then(work).catch((error: unknown) => {
-    if (owner === opened) useReader.setState({ status: 'failed', failure: reasonOf(error) });
+    if (owner === opened) changeReader({ status: 'failed', failure: reasonOf(error) });
   });
   return queue;
 }
 
 /** Records a stop, and leaves the playhead at its end or at its start. */
-async function record(recorder: Recorder, index: number, branch: Branch, playhead: 'start' | 'end'): Promise<void> {
+async function record({ recorder, index, branch }: RecordedStop, stops: readonly Stop[], playhead: 'start' | 'end'): Promise<void> {
   await recordUnseen(async () => {
-    await recorder.recordThrough(index, branch);
+    await recorder.recordThrough(index, branch, stops);
     if (playhead === 'start') await sendUnseen({ type: 'seek', to: { position: recorder.lastStartPosition } });
   });
 
   // The picture must not draw the new cluster with the ghosts of the stop before.
   setDemoScene({ ...useDemo.getState().scene, fromInput: recorder.lastMark?.fromInput });
   changeDemo({ marks: [...recorder.marks, recorder.endMark] });
-  useReader.setState({ newPods: recorder.newPods });
-}
-
-/** Plays the hops of a packet, the steps of a decision or the moves on the board. */
-async function playPictureSteps(signal: AbortSignal): Promise<void> {
-  const steps = useDemo.getState().stop?.steps;
-  if (!steps) return;
-
-  for (let step = 1; step < steps.count; step++) {
-    await wait(Math.min(PICTURE_STEP_MS, ALL_PICTURE_STEPS_MS / steps.count), signal);
-    if (signal.aborted) return;
-    showPictureStep(steps, step);
-  }
+  changeReader({ newPods: recorder.newPods });
 }
 
 /** Shows the cluster as it is before a stop, while its question is asked. */
-async function ask(recorder: Recorder, { index, branches }: Paragraph, signal: AbortSignal): Promise<void> {
-  await record(recorder, index, branches[0], 'start');
+async function ask({ recorder, stops }: OpenExplainer, { index, branches }: Paragraph, signal: AbortSignal): Promise<void> {
+  await record({ recorder, index, branch: branches[0] }, stops, 'start');
   if (opened?.recorder !== recorder) return;
 
   await openChapter(index);
-  if (!signal.aborted) useReader.setState({ status: 'shown', isBehind: false, recordedBranch: 0 });
+  if (!signal.aborted) changeReader({ status: 'shown', isBehind: false, recordedBranch: 0 });
 }
 
 function showMoving(recorder: Recorder, signal: AbortSignal): void {
-  if (opened?.recorder === recorder) useReader.setState({ status: 'moving', isBehind: signal.aborted });
+  if (opened?.recorder === recorder) changeReader({ status: 'moving', isBehind: signal.aborted });
 }
 
-async function move({ paragraphs, recorder }: OpenExplainer, isAnimated: boolean, signal: AbortSignal): Promise<void> {
-  const { paragraph, branch, isAsking } = useReader.getState();
-  const stop = paragraphs[paragraph] as Paragraph;
-  if (isAsking) return ask(recorder, stop, signal);
+/**
+ * How a stop comes on screen: as its result, playing, or at its beginning, where it waits for the reader. With `onward` it waits if it
+ * invites the reader to act, and otherwise plays.
+ */
+export type Entrance = 'result' | 'playing' | 'waiting' | 'onward';
 
-  const { index, branches, knobSet } = stop;
-  const values = knobSet ? valuesOf(knobSet) : {};
-  const played = knobSet ? branchWith(stop, values) : (branches[branch] ?? branches[0]);
-  const playsStory = isAnimated && played.scene.plays?.length !== 0;
+/** Shows the beginning of a stop, and puts its motion on the clock. Resolves with false if nothing moves in it. */
+async function prepareBeginning(stop: RecordedStop, signal: AbortSignal): Promise<boolean> {
+  if (hasViewSteps(stop)) await showChapterEnd(stop.index, 0);
+  else await rewindToChapter(stop.index);
+  return !signal.aborted && loadMotion(stop, 'start', signal);
+}
 
-  await record(recorder, index, played, playsStory ? 'start' : 'end');
+/** The branch of the current paragraph as it was last played. The reader's own actions go on from it. */
+let playedBranch: Branch | undefined;
+
+/** Records a stop and shows it. `onRecorded` gets the moment before its picture changes. */
+async function show(
+  stop: RecordedStop,
+  stops: readonly Stop[],
+  entrance: Entrance,
+  signal: AbortSignal,
+  onRecorded?: () => void,
+): Promise<void> {
+  const { recorder, index, branch } = stop;
+  const mayMove = entrance !== 'result';
+
+  await record(stop, stops, mayMove ? 'start' : 'end');
   if (opened?.recorder !== recorder) return;
 
-  useReader.setState({ recordedBranch: branch });
-  if (playsStory) {
-    await rewindToChapter(index);
-    showMoving(recorder, signal);
-    if (!signal.aborted) await playToEnd(index);
-  }
+  onRecorded?.();
+  takeHandle(() => enqueue(async () => void (signal.aborted || (await loadMotion(stop, 'end', signal)))));
+
+  const mayInvite = (entrance === 'waiting' || entrance === 'onward') && !hasViewSteps(stop);
+  const invitation = mayInvite ? invitationOf(stops[index] as Stop, branch, useWorld.getState().model) : undefined;
+  const hasMotion = mayMove && (await prepareBeginning(stop, signal));
   if (signal.aborted) return;
 
-  await showChapterEnd(index, isAnimated ? 0 : undefined);
+  if (hasMotion) changeReader({ invitation });
+  else await showChapterEnd(index);
   showMoving(recorder, signal);
-  if (isAnimated) await playPictureSteps(signal);
-  if (knobSet) await showKnobResult(knobSet, recorder.lastTry(values), signal);
-  if (!signal.aborted) useReader.setState({ status: 'shown' });
+
+  if (hasMotion && entrance !== 'waiting' && !invitation) await playMotion();
+  if (!signal.aborted) await rest();
 }
 
-/** Whether a paragraph has a question that the reader has not come to, answered or passed. */
-export const isUnasked = ({ poll }: Paragraph, index: number, revealedThrough: number): boolean =>
-  poll !== undefined && index > revealedThrough;
+async function move({ stops: ownStops, recorder }: OpenExplainer, entrance: Entrance, signal: AbortSignal): Promise<void> {
+  const { paragraph, branch, isAsking, variant } = useReader.getState();
+  const stops = variant?.stops ?? ownStops;
+  const paragraphs = paragraphsOf({ stops });
+  const shown = paragraphs[paragraph] as Paragraph;
+  releaseHandle();
+  if (isAsking) return ask({ stops, recorder }, shown, signal);
 
-/** Remembers the paragraph, and counts the explainer as read at its last one. The check has that picture too, but reads nothing. */
+  const { index, branches, knobSet } = shown;
+  const values = knobSet ? valuesOf(knobSet) : {};
+  const played = knobSet ? branchWith(shown, values) : (branches[branch] ?? branches[0]);
+  playedBranch = played;
+
+  await show({ recorder, index, branch: played }, stops, entrance, signal, () => {
+    const isOtherCluster = paragraph > 0 && played.config !== paragraphs[paragraph - 1]?.branches[0].config;
+    changeReader({ recordedBranch: branch, isOtherCluster });
+    showResult = async () => knobSet && showKnobResult(knobSet, recorder.lastTry(values), signal);
+  });
+}
+
+/** Shows what a stop's knobs have led to. It waits until the picture is at the stop's end for the first time. */
+let showResult: (() => Promise<unknown>) | undefined;
+
+async function rest(): Promise<void> {
+  const { signal } = latestMove;
+  const due = isWithinMotion(useClock.getState()) ? undefined : showResult;
+  if (due) showResult = undefined;
+
+  await due?.();
+  if (!signal.aborted && !useClock.getState().isRunning) changeReader({ status: 'shown' });
+}
+
+function noteActed(): void {
+  const { invitation, firstActed, paragraph } = useReader.getState();
+  if (invitation) changeReader({ firstActed: firstActed ?? paragraph });
+}
+
+/** Plays the stop on screen from where its motion is, or hurries it to its end if it plays already. */
+export function playOn(): void {
+  const { signal } = latestMove;
+  if (useClock.getState().isRunning) return hurryClock();
+
+  noteActed();
+  changeReader({ status: 'moving' });
+  void enqueue(async () => {
+    if (!signal.aborted && isWithinMotion(useClock.getState())) await playMotion();
+    if (!signal.aborted) await rest();
+  });
+}
+
+// The handle may reach the end too.
+useClock.subscribe((clock, before) => {
+  const isDraggedToEnd = opened && !before.isRunning && isWithinMotion(before) && clock.timeMs === clock.motion?.durationMs && clock.motion;
+  if (isDraggedToEnd) playOn();
+});
+
+/** Remembers the paragraph, and counts the explainer as read at its last one. The check has a picture too, but reads nothing. */
 function storeProgress(paragraph: number): void {
   const { explainer, step } = useReader.getState();
   if (!explainer) return;
@@ -194,60 +201,110 @@ function storeProgress(paragraph: number): void {
   if (step === 'check') return;
 
   if (paragraph > 0 || storedStop(explainer.id) !== undefined) storeStop(explainer.id, paragraph + 1);
-  if (paragraph === paragraphsOf(explainer).length - 1) addIds('read', [explainer.id]);
+  if (shownIndexes(useReader.getState()).every((index) => index <= paragraph)) addIds('read', [explainer.id]);
 }
 
-/** Resolves once the picture rests, or the reader has moved on. Going back shows the stop's end at once. */
-export function showParagraph(paragraph: number, branch = 0, plays = paragraph >= useReader.getState().paragraph): Promise<void> {
-  if (!opened) return queue;
+/** Going back shows a stop's end at once. */
+const entranceTo = (paragraph: number): Entrance => (paragraph >= useReader.getState().paragraph ? 'onward' : 'result');
 
+/** Stops the move that is under way, and returns the signal of the next one. */
+function beginMove(): AbortSignal {
+  pauseClock();
   latestMove.abort();
   latestMove = new AbortController();
-  const { signal } = latestMove;
+  return latestMove.signal;
+}
+
+/** Resolves once the picture rests, or the reader has moved on. */
+export function showParagraph(paragraph: number, branch = 0, entrance = entranceTo(paragraph)): Promise<void> {
+  if (!opened) return queue;
+
+  const plays = entrance !== 'result';
+  const signal = beginMove();
 
   const before = useReader.getState();
-  const stop = opened.paragraphs[paragraph];
+  const stop = paragraphsOf(opened)[paragraph];
+  const { variant, unfolded } = before;
   const isAsking = plays && stop !== undefined && isUnasked(stop, paragraph, before.revealedThrough);
   const revealedThrough = Math.max(before.revealedThrough, isAsking ? paragraph - 1 : paragraph);
 
-  if (useWorld.getState().playing) world.pause();
   if (plays || paragraph !== before.paragraph) forgetKnobResults();
   storeProgress(paragraph);
 
   const isBehind = before.isBehind || (paragraph !== before.paragraph && before.status !== 'starting');
-  useReader.setState({
+  changeReader({
     paragraph,
     branch,
     isBehind,
     isAsking,
     revealedThrough,
+    unfolded: stop?.isDeeper && !unfolded.includes(paragraph) ? [...unfolded, paragraph] : unfolded,
+    invitation: undefined,
+    variant: variant && stop && stop.index >= variant.from && stop.index <= variant.to ? variant : undefined,
+    touches: [],
     isAtSummary: before.isAtSummary && paragraph === before.paragraph,
     status: before.status === 'shown' ? 'moving' : before.status,
   });
 
-  const isAnimated = plays && !matchMedia('(prefers-reduced-motion: reduce)').matches;
   return enqueue(async () => {
-    if (opened && !signal.aborted) await move(opened, isAnimated, signal);
+    if (opened && !signal.aborted) await move(opened, entrance, signal);
   });
 }
 
-/** Plays a paragraph whose question the reader has answered or, without an option, skipped. */
+/** Goes on to a paragraph whose question the reader has answered or, without an option, skipped. */
 export function answerPoll(paragraph: number, option: number | undefined): void {
-  useReader.setState(({ guesses }) => ({ guesses: { ...guesses, [paragraph]: option }, revealedThrough: paragraph }));
-  void showParagraph(paragraph, 0, true);
+  const { guesses, step } = useReader.getState();
+  changeReader({ guesses: { ...guesses, [paragraph]: option }, revealedThrough: paragraph });
+  void showParagraph(paragraph, 0, step === 'check' ? 'playing' : 'onward');
 }
 
-export const showSummary = (): void => useReader.setState({ isAtSummary: true });
+/** Plays the waiting stop with one of the things that it invites the reader to act on. */
+export function acceptInvitation(thing: InvitedThing): void {
+  const { paragraph, invitation, variant } = useReader.getState();
+  const index = opened && paragraphsOf(opened)[paragraph]?.index;
+  if (!opened || index === undefined || thing === invitation?.things[0]) return playOn();
 
-export const chooseQuizOption = (quizOption: number): void => useReader.setState({ quizOption });
+  noteActed();
+  const chosen = variantWith(variant?.stops ?? opened.stops, index, thing);
+  changeReader({ variant: { ...chosen, from: variant?.from ?? index, to: Math.max(chosen.to, variant?.to ?? 0) } });
+  void showParagraph(paragraph, 0, 'playing');
+}
+
+const NO_TEXT = inEachLanguage(() => '');
+
+/** Plays an action of the reader's own after the stop on screen, in the same cluster. Showing a paragraph discards it. */
+export function touchPicture(input: UserInput): void {
+  const { paragraph, variant, touches: earlier } = useReader.getState();
+  if (!opened || !playedBranch) return;
+
+  const { recorder } = opened;
+  const stops = variant?.stops ?? opened.stops;
+  const { index, ...own } = paragraphsOf({ stops })[paragraph] as Paragraph;
+
+  const { view, section, layers, without, system, unnamed, browser } = playedBranch.scene;
+  const scene = { view, section, layers, without, system, unnamed, browser, output: true } as const;
+  const branch: Branch = { config: playedBranch.config, inputs: [input], scene, subject: [], says: NO_TEXT, goal: [] };
+  const touches: readonly Stop[] = [...earlier, { name: NO_TEXT, keywords: [], branches: [branch] }];
+  const played: readonly Stop[] = [...stops.slice(0, index), { ...own, branches: [playedBranch] }, ...touches];
+
+  const signal = beginMove();
+  showResult = undefined;
+  changeReader({ touches, invitation: undefined, isOtherCluster: false, status: 'moving' });
+  void enqueue(async () => {
+    if (signal.aborted) return;
+
+    releaseHandle();
+    await show({ recorder, index: played.length - 1, branch }, played, 'playing', signal);
+  });
+}
 
 /** Resolves once the moves that have been asked for are over. */
 export const whenPictureRests = (): Promise<void> => queue;
 
 /** Goes between the text and the check of the open explainer. */
 export function showStep(step: ReadingStep, paragraph: number): Promise<void> {
-  useReader.setState({ step, isAtSummary: false });
-  return showParagraph(paragraph, 0, false);
+  changeReader({ step, isAtSummary: false });
+  return showParagraph(paragraph, 0, 'result');
 }
 
 /** Stops the explainer. Once this resolves, it sends nothing more to the worker. */
@@ -255,20 +312,36 @@ export async function closeExplainer(): Promise<void> {
   opened = undefined;
   latestMove.abort();
   forgetKnobResults();
-  useReader.setState({ status: 'closed' });
-  if (useWorld.getState().playing) world.pause();
+  changeReader({ status: 'closed' });
+  pauseClock();
 
   await queue;
+  releaseHandle();
   clearScene();
   leaveScheduling();
 }
 
-/** Boots the explainer's cluster, and shows the end of a paragraph. */
-export function openExplainer(explainer: Explainer, step: ReadingStep, paragraph: number): Promise<void> {
+/** Returns the index of the case that has been asked least often. */
+function nextCase({ id, cases }: Explainer): number | undefined {
+  const counts = cases?.map((_, index) => caseCard(id, index)?.reviews ?? 0);
+  return counts?.indexOf(Math.min(...counts));
+}
+
+/**
+ * Boots the explainer's cluster, or that of a case of its check. A reader who begins finds the first stop waiting. A link to a stop shows
+ * its result, and so does a static page, whose still has that result.
+ */
+export function openExplainer(topic: Explainer, { step, stop }: Omit<ReadingPlace, 'id'>, paragraph: number): Promise<void> {
   // The moves of this explainer queue up behind the end of the one before.
   void closeExplainer().then(resetViews);
 
-  useReader.setState({ ...useReader.getInitialState(), explainer, step, paragraph }, true);
-  opened = { paragraphs: paragraphsOf(explainer), recorder: recorderOf(explainer) };
-  return showParagraph(paragraph, 0, false);
+  const checkCase = step === 'check' ? nextCase(topic) : undefined;
+  const asked = topic.cases?.[checkCase ?? -1];
+  const explainer = asked ? caseExplainer(topic, asked) : topic;
+  resetReader({ explainer, step, ...(asked ? { checkCase, revealedThrough: -1 } : { paragraph }) });
+  opened = { stops: explainer.stops, recorder: recorderOf(explainer) };
+  if (asked) return showParagraph(0, 0, 'waiting');
+
+  const isBeginning = paragraph === 0 && stop === undefined && step !== 'check' && !isStaticPage;
+  return showParagraph(paragraph, 0, isBeginning ? 'waiting' : 'result');
 }

@@ -23,7 +23,8 @@ import { notify } from '../../kit/notices.ts';
 import { closeLessonMenu } from '../course-menu.ts';
 import { setKnobValues } from '../knobs.ts';
 import { addressedValues } from './address.ts';
-import { closeExplainer, openExplainer, showStep, useReader } from './reader.ts';
+import { closeExplainer, openExplainer, showStep } from './reader.ts';
+import { useReader } from './reader-state.ts';
 
 type Opener = () => Promise<unknown>;
 
@@ -44,10 +45,10 @@ export function setWorkbenchStarter(start: typeof startWorkbench): void {
   startWorkbench = start;
 }
 
-/** Returns the index of the paragraph at which a place opens. The check has the last one's picture, and the path goes on where it was left. */
+/** Returns the index of the paragraph at which a place opens. The check has the picture that its question names, and the path goes on where it was left. */
 export function paragraphAt({ id, step, stop }: ReadingPlace, explainer: Explainer): number {
   const count = paragraphsOf(explainer).length;
-  if (step === 'check') return count - 1;
+  if (step === 'check') return explainer.quiz.stop - 1;
 
   const wanted = stop ?? (step === 'read' ? storedStop(id) : undefined) ?? 1;
   return Math.max(1, Math.min(wanted, count)) - 1;
@@ -79,11 +80,12 @@ export async function readAt(address: URL, isInHistory = false): Promise<void> {
   closeLessonMenu();
   if (!isInHistory) pushAddress(address);
   const paragraph = paragraphAt(place, explainer);
-  if (isReading() && useReader.getState().explainer === explainer) return showStep(place.step, paragraph);
+  const hasOwnCluster = place.step === 'check' && explainer.cases !== undefined;
+  if (isReading() && useReader.getState().explainer === explainer && !hasOwnCluster) return showStep(place.step, paragraph);
 
   if (!isReading()) suspend();
   setKnobValues(addressedValues(paragraphsOf(explainer)[paragraph]));
-  await openExplainer(explainer, place.step, paragraph);
+  await openExplainer(explainer, place, paragraph);
 }
 
 /** A long replay of the user's own cluster has a progress bar and a Stop button, which only the full page shows. */

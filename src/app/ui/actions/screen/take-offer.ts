@@ -34,7 +34,7 @@ async function updateUnderVisitors({ deployment, image, nextImage, stoppedNode }
 }
 
 export async function takeOffer(offer: Offer): Promise<void> {
-  if (offer.name === 'course') return (await import('../start-lesson.ts')).startFirstLesson();
+  if (offer.name === 'course') return (await import('../reading/go-to-step.ts')).startCourse();
 
   closeInspector();
   showView('cluster');

@@ -1,5 +1,6 @@
 // Creates share links, and opens the one in the page's URL.
 import i18next from 'i18next';
+import { LECTURE_PARAMETER } from '#app/lectures/lecture.ts';
 import { LESSON_FRAGMENT, lessonInAddress, setLessonInAddress } from '#app/lessons/state.ts';
 import { type OpenOutcome, importCluster } from '#app/state/clusters/open.ts';
 import type { LessonProgress } from '#app/state/clusters/cluster.ts';
@@ -48,6 +49,7 @@ export async function linkTo(session: LinkedSession, lesson?: LessonProgress, fi
   const { encodeSession, encodeText } = await codec();
   const address = releasedAddress();
   setLessonInAddress(address, lesson);
+  address.searchParams.delete(LECTURE_PARAMETER);
   const linked: LinkedSession = { ...session, records: lesson?.records, files, whatIf };
   const source = lesson?.source === undefined ? '' : `&${LESSON_FRAGMENT}${encodeText(lesson.source)}`;
   address.hash = `s=${encodeSession(linked)}${source}`;

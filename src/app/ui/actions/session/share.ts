@@ -1,7 +1,7 @@
 // Creates the link to the open cluster, with the files that belong to it.
 import { useLesson } from '#app/lessons/state.ts';
 import { type LinkChoices, type LinkContents, filesOfAppliedProjects, linkContents } from '#app/project/link-contents.ts';
-import { hasMarkdownName } from '#app/project/markdown.ts';
+import { hasMarkdownName, hasScenarioName } from '#app/project/markdown.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
 import { withoutDetour } from '#app/state/demo.ts';
 import { isEmbedded } from '#app/state/embed.ts';
@@ -26,6 +26,11 @@ function filesOf(session: SavedSession): readonly FileText[] {
   return session.sheet ? files.filter(({ name }) => !hasMarkdownName(name)) : filesOfAppliedProjects(session, files);
 }
 
+/** A scenario cannot run without its scripts and assets, so they are shared as a lesson's files are. */
+function scenarioFileNames({ sheet }: SavedSession): readonly string[] {
+  return sheet && hasScenarioName(sheet.name) ? (sheet.reading?.keptFiles ?? []) : [];
+}
+
 export async function shareCluster(choices = DEFAULT_CHOICES, isSheetAtStart = false): Promise<SharedLink> {
   const progress = useCluster.getState().info?.lesson;
   const present = withoutDetour(await world.save());
@@ -35,7 +40,7 @@ export async function shareCluster(choices = DEFAULT_CHOICES, isSheetAtStart = f
   const own = progress ? (await import('../start-lesson.ts')).ownLessonFiles() : filesOf(saved);
   const lessonNames = useLesson.getState().lesson?.files.map(({ name }) => name) ?? [];
 
-  const { session, files, ...names } = linkContents(saved, own, lessonNames, choices);
+  const { session, files, ...names } = linkContents(saved, own, [...lessonNames, ...scenarioFileNames(saved)], choices);
   const { shown } = useWhatIfs.getState();
   const whatIf = shown?.kind === 'workload' && !choices.hasManifests ? { ...shown, file: undefined } : shown;
   const linked = { ...session, stop: session.demo?.marks.length ? stopOnScreen() : undefined };

@@ -29,7 +29,7 @@ import { Directory, HOME } from '#app/terminal/directory.ts';
 import { environmentOf, terminalText as t } from '#app/terminal/environment.ts';
 import { formatCommand } from '#app/terminal/format-command.ts';
 import { addToHistory } from '#app/terminal/history.ts';
-import { ShellState, runScript } from '#app/terminal/host.ts';
+import { type ShellStart, ShellState, runScript } from '#app/terminal/host.ts';
 import {
   type Entry,
   type Mismatch,
@@ -77,9 +77,8 @@ export const useDirectory = create<{ readonly path: string }>()(() => ({ path: H
 export const currentDirectory = (): Directory => new Directory(files, state.directory, state.attributes);
 
 /** Begins a new shell in a folder of the editor, without the variables and aliases of the last one. */
-export function restartShell(folder: string): void {
-  state = new ShellState();
-  state.directory = currentDirectory().absolute(folder || '.');
+export function restartShell(place: ShellStart): void {
+  state = ShellState.at(place);
   useDirectory.setState({ path: state.directory });
 }
 

@@ -2,11 +2,10 @@ import { useTranslation } from 'react-i18next';
 import { closeLessonMenu } from '../../actions/course-menu.ts';
 import { OwnLessonActions } from '../../features/course/lessons/OwnLessonActions.tsx';
 import { DemoTools } from '../../features/demos/DemoTools.tsx';
-import { Chapters } from '../../kit/outline/Chapters.tsx';
-import { PageOutline } from '../../kit/outline/PageOutline.tsx';
+import { LectureChooser } from '../../features/demos/lectures/LectureChooser.tsx';
 import styles from './Learn.module.css';
 
-/** The tools for a teacher's own demos and lessons, and every topic as a demo. */
+/** The tools for a teacher's own demos and lessons, and the lectures and demos. */
 export function TeacherTab(): React.JSX.Element {
   const { t } = useTranslation(['learn', 'demos']);
   return (
@@ -22,17 +21,7 @@ export function TeacherTab(): React.JSX.Element {
           <OwnLessonActions onDone={closeLessonMenu} />
         </section>
       </div>
-      <PageOutline>
-        {(outline) => (
-          <section className="outline-part">
-            <div className="outline-part-head">
-              <h2>{t('present')}</h2>
-              <p>{t('presentExplain')}</p>
-            </div>
-            <Chapters outline={outline} look="present" />
-          </section>
-        )}
-      </PageOutline>
+      <LectureChooser />
     </div>
   );
 }

@@ -2,7 +2,7 @@
 import '../../kit/texts/path.ts';
 import type { MouseEvent } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type PathStep, findStep, idOfStep, lessonOfTopic, pathAt, topicsOf } from '#app/lessons/path.ts';
+import { type PathStep, findStep, idOfStep, lessonOfTopic, pathAt, stepOfLesson, topicsOf } from '#app/lessons/path.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { storedPathProgress } from '#app/lessons/stored-place.ts';
 import { splitVariantId } from '#app/lessons/variant.ts';
@@ -131,6 +131,6 @@ export function LessonSteps(): React.ReactNode {
   // The tick follows the lesson's end.
   useLesson(({ at }) => at);
 
-  const step = findStep('practise', splitVariantId(id).baseId);
+  const step = stepOfLesson(splitVariantId(id).baseId);
   return step && <TopicSteps current={step} />;
 }

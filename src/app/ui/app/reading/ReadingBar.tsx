@@ -7,7 +7,7 @@ import { writeStored } from '#app/state/storage.ts';
 import { LANGUAGE_NAMES } from '#app/i18n/language-names.ts';
 import { forOtherLanguages } from '../other-languages.ts';
 import { writeKnobValues } from '../../actions/reading/address.ts';
-import { useReader } from '../../actions/reading/reader.ts';
+import { useReader } from '../../actions/reading/reader-state.ts';
 import { openLessonMenu } from '../../actions/course-menu.ts';
 import { reportFailure } from '../../actions/files/actions.ts';
 import { leaveReading, lessonToReturnTo, openWorkAfterReading } from '../../actions/reading/switch.ts';
@@ -127,6 +127,7 @@ function Steps({ explainer }: { readonly explainer: Explainer }): React.JSX.Elem
 export function ReadingBar({ explainer }: { readonly explainer: Explainer | undefined }): React.JSX.Element {
   const { t } = useTranslation(['explainer', 'shell', 'frame']);
   const link = useReader(() => (explainer ? linkTo(explainer) : pageAddress().href));
+  const isCase = useReader(({ checkCase }) => checkCase !== undefined);
   if (isEmbedded)
     return (
       <header className={styles['bar']}>
@@ -149,7 +150,7 @@ export function ReadingBar({ explainer }: { readonly explainer: Explainer | unde
       <div className={styles['actions']}>
         <LeaveButton />
         {explainer && <ShareMenu explainer={explainer} />}
-        {explainer && <PrintButton explainer={explainer} />}
+        {explainer && !isCase && <PrintButton explainer={explainer} />}
         {explainer && (
           <Button
             icon="presenter"

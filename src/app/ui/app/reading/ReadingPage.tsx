@@ -1,12 +1,13 @@
 // The page of an explainer: its text, and the view that the current paragraph names.
 import '../../kit/texts/explainer.ts';
 import '../../kit/texts/path.ts';
-import { use, useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { EXPLAINER_IDS } from '#app/explainers/contents.ts';
 import type { Explainer } from '#app/explainers/explainer.ts';
 import { type RoomPlan, clusterPictureHeight } from '#app/explainers/room-plan.ts';
+import { isWithinMotion, useClock } from '#app/state/clock.ts';
 import { useDemo } from '#app/state/demo.ts';
 import { explainerOf, useMode } from '#app/state/mode.ts';
 import { reloadPage } from '#app/state/release.ts';
@@ -18,13 +19,15 @@ import { useViewRules } from '../../actions/useViewRules.ts';
 import { type KeptRoom, KeptRoomContext } from '../../diagram/cluster/kept-room.ts';
 import { ChapterConsole } from '../../features/demos/ChapterConsole.tsx';
 import { keepStopInAddress } from '../../actions/reading/address.ts';
-import { useReader } from '../../actions/reading/reader.ts';
+import { useReader } from '../../actions/reading/reader-state.ts';
 import { forgetHandout, requestHandout } from '../../features/explainers/Handout.tsx';
+import { InvitationRings, useIsInvited } from '../../features/explainers/Invitation.tsx';
 import { Stepper } from '../../features/explainers/Stepper.tsx';
 import { ReaderControls } from '../../features/explainers/ReaderControls.tsx';
 import { ReaderText } from '../../features/explainers/ReaderText.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { cx } from '../../kit/classNames.ts';
+import { lazyComponent } from '../../kit/lazy.tsx';
 import { OVERLAYS_ID } from '../../kit/overlays.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 import { useMediaQuery } from '../../kit/useMediaQuery.ts';
@@ -36,6 +39,10 @@ import styles from './Reading.module.css';
 import { ReadingBar } from './ReadingBar.tsx';
 import { staticStill } from './static-page.ts';
 import { Still } from './Still.tsx';
+
+const TouchOutcome = lazyComponent(async () => (await import('../../features/explainers/TouchOutcome.tsx')).TouchOutcome, {
+  preload: false,
+});
 
 /** The picture stands above the text. Keep in sync with the style sheet. */
 const STACKED = '(max-width: 899px) and (orientation: portrait)';
@@ -62,32 +69,35 @@ function closeInspectorOnEscape({ key }: KeyboardEvent): void {
 
 function useKeptRoom(plan: RoomPlan | undefined, stage: React.RefObject<HTMLElement | null>): KeptRoom | undefined {
   const { height } = useSize(stage);
-  return useMemo(() => plan && { footprint: plan.footprint, heightPx: clusterPictureHeight(plan, height) }, [plan, height]);
+  const hasLanes = useViewRules((rules) => rules.showsLanes);
+
+  return useMemo(() => {
+    if (!plan) return undefined;
+
+    const [heightPx, steadyHeightPx] = [clusterPictureHeight(plan, height, hasLanes), clusterPictureHeight(plan, height, true)];
+    return { footprint: plan.footprint, heightPx, steadyHeightPx };
+  }, [plan, height, hasLanes]);
 }
 
 /** The view comes first, so that it stays in its place whatever a stop has below it. */
 function Picture({ hasRail, plan }: { readonly hasRail: boolean; readonly plan: RoomPlan | undefined }): React.JSX.Element {
   const hasBrowser = useDemo(({ scene }) => scene?.browser === true);
   const isCluster = useDemo(({ scene }) => scene?.view === 'cluster');
-  const hasLanes = useViewRules((rules) => rules.showsLanes);
-  const keptRoom = use(KeptRoomContext);
   const isInspecting = useLayout((state) => state.inspectorOpen);
   const isExploring = useSelection(({ selection }) => selection?.type === 'explorer');
   const isAsking = useReader((state) => state.isAsking);
+  // The command depends on the thing that the reader chooses.
+  const isInvited = useIsInvited();
   useFindingsUpdates();
   useEffect(() => {
     addEventListener('keydown', closeInspectorOnEscape);
     return () => removeEventListener('keydown', closeInspectorOnEscape);
   }, []);
 
-  // Without lanes, the commands stand right below the Cluster picture.
-  const endsWithPicture = isCluster && !hasLanes && !hasBrowser && !isInspecting;
   return (
     <>
       <div
-        style={endsWithPicture && keptRoom ? { flex: `0 1 ${keptRoom.heightPx}px` } : undefined}
         className={cx(frame['work'], styles['picture'])}
-        data-alone={endsWithPicture || undefined}
         data-inspecting={isInspecting || undefined}
         data-explorer={isExploring || undefined}
       >
@@ -100,7 +110,7 @@ function Picture({ hasRail, plan }: { readonly hasRail: boolean; readonly plan: 
         <InspectorRegion />
         <div id={OVERLAYS_ID} />
       </div>
-      <ChapterConsole isEmpty={isAsking} leastHeightPx={isCluster ? undefined : plan?.belowOthersPx} />
+      <ChapterConsole isEmpty={isAsking || isInvited} leastHeightPx={isCluster ? undefined : plan?.belowOthersPx} />
     </>
   );
 }
@@ -131,7 +141,8 @@ function useHandoutForPrinting(): void {
 function Reading({ explainer }: { readonly explainer: Explainer }): React.JSX.Element {
   const { t } = useTranslation(['explainer', 'shell', 'path']);
   const language = usePreferences((state) => state.language);
-  const { paragraph, branch, recordedBranch, status, failure, isAsking, isBehind } = useReader();
+  const { paragraph, branch, recordedBranch, status, failure, isAsking, isBehind, isOtherCluster, touches } = useReader();
+  const isBeforeEnd = useClock(isWithinMotion);
   const hasFailed = useWorld((state) => state.status === 'dead') || status === 'failed';
   const stage = useRef<HTMLDivElement>(null);
   const isComplete = useIsComplete(explainer, stage);
@@ -162,6 +173,7 @@ function Reading({ explainer }: { readonly explainer: Explainer }): React.JSX.El
         data-status={status}
         data-behind={isBehind || undefined}
         data-asking={isAsking || undefined}
+        data-before-end={isBeforeEnd || undefined}
       >
         <div ref={stage} className={styles['stage']} data-testid="explainer-stage" data-complete={isComplete || undefined}>
           {hasFailed && <Failure text={t('failed')} detail={failure} />}
@@ -173,8 +185,15 @@ function Reading({ explainer }: { readonly explainer: Explainer }): React.JSX.El
                 <Picture key={recordedBranch} hasRail={hasRail} plan={explainer.plan} />
               </KeptRoomContext>
             ))}
+          <InvitationRings />
+          {isOtherCluster && isBeforeEnd && (
+            <p className={styles['otherCluster']} role="status" data-testid="explainer-other-cluster">
+              {t('otherCluster')}
+            </p>
+          )}
           {!hasFailed && still && <Still source={still} isReplaced={isComplete} />}
         </div>
+        {touches.length > 0 && <TouchOutcome />}
         <ReaderControls explainer={explainer}>{isStacked && <Stepper explainer={explainer} />}</ReaderControls>
       </div>
     </main>

@@ -1,6 +1,6 @@
 // The still of a static page. It covers the live picture of the first stop until that is complete, and then fades.
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { useReader } from '../../actions/reading/reader.ts';
+import { useReader } from '../../actions/reading/reader-state.ts';
 import styles from './Reading.module.css';
 
 /** Longer than the fading in the style sheet. */

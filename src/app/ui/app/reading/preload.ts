@@ -5,7 +5,8 @@ import { isEmbedded } from '#app/state/embed.ts';
 import { isStaticPage } from '#app/state/reading.ts';
 import { worker } from '#app/state/world.ts';
 import { type ChapterScene, type Query, VIEW_NAMES, type ViewId } from '#protocol/index.ts';
-import { useReader, whenPictureRests } from '../../actions/reading/reader.ts';
+import { whenPictureRests } from '../../actions/reading/reader.ts';
+import { shownIndexes, useReader } from '../../actions/reading/reader-state.ts';
 import { Browser, Inspector } from '../Regions.tsx';
 import { VIEWS } from '../view-registry.ts';
 import { whenPictureIsReady } from './picture-ready.ts';
@@ -28,7 +29,7 @@ function preloadParagraph(explainer: Explainer, paragraph: number): void {
   const viewed = played.findLast((branch) => branch.scene.view)?.scene;
   const view = VIEW_NAMES.find((id) => id === viewed?.view) ?? 'flow';
 
-  const queries = [...VIEW_QUERIES[view]];
+  const queries: Query['type'][] = ['motion', ...VIEW_QUERIES[view]];
   if (viewed?.section === 'board') queries.push('board');
   if (scene.browser) queries.push('browser');
   if (scene.explorer) queries.push('etcdKeys');
@@ -57,7 +58,7 @@ async function preloadPractice(id: string): Promise<void> {
 
 /** Downloads the lesson while a student on the path reads the last paragraph. Other readers may never go on. */
 export function usePreloadedLesson(explainer: Explainer): void {
-  const isAtEnd = useReader(({ step, paragraph }) => step === 'read' && paragraph === paragraphsOf(explainer).length - 1);
+  const isAtEnd = useReader((state) => state.step === 'read' && state.paragraph === shownIndexes(state).at(-1));
   useEffect(() => {
     // A failure is reported when the lesson is opened.
     if (isAtEnd && !isStaticPage && !isEmbedded) preloadPractice(explainer.lesson.id).catch(() => undefined);

@@ -33,7 +33,7 @@ function startPicture(explainer: Explainer, place: ReadingPlace): void {
   const paragraph = place.step === 'check' ? addressed : inSight;
 
   setKnobValues(addressedValues(paragraphsOf(explainer)[paragraph]));
-  void openExplainer(explainer, place.step, paragraph);
+  void openExplainer(explainer, place, paragraph);
 }
 
 async function openFirstCluster(open: () => Promise<unknown>): Promise<void> {

@@ -3,7 +3,8 @@ import i18next from 'i18next';
 import { setKnobValues, useKnobs } from '../../actions/knobs.ts';
 import { PANEL_IDS } from '../../actions/layout.ts';
 import type { StopPicture } from '../../features/explainers/Handout.tsx';
-import { showParagraph, useReader } from '../../actions/reading/reader.ts';
+import { showParagraph } from '../../actions/reading/reader.ts';
+import { useReader } from '../../actions/reading/reader-state.ts';
 import { copyElement } from '../../features/export/capture.ts';
 import { showTheme, usePreferences } from '../../kit/preferences.ts';
 import { whenPictureIsReady } from './picture-ready.ts';
@@ -36,7 +37,7 @@ export async function takeStopPictures(
   try {
     const pictures: StopPicture[] = [];
     while (pictures.length < count && !signal.aborted) {
-      await showParagraph(pictures.length, 0, false);
+      await showParagraph(pictures.length, 0, 'result');
       pictures.push(await takePicture(main));
       onProgress(pictures.length);
     }
@@ -45,6 +46,6 @@ export async function takeStopPictures(
     main.toggleAttribute('data-printing', false);
     showTheme(theme);
     setKnobValues(values);
-    await showParagraph(paragraph, branch, false);
+    await showParagraph(paragraph, branch, 'result');
   }
 }

@@ -5,30 +5,43 @@ import styles from './Arrow.module.css';
 import { boxStyle } from './context.ts';
 
 /** `soft` is for what happened earlier. */
-type Tone = 'now' | 'good' | 'warn' | 'bad' | 'soft';
+type Tone = 'now' | 'good' | 'warn' | 'bad' | 'soft' | 'identity';
 
 interface ArrowProps extends SVGAttributes<SVGPathElement> {
   /** SVG path data. The tip of the head lies at its end. */
   readonly path: string;
   readonly tone?: Tone;
+  /** It is a message to or from the API server, and so a double line like the cable that it lies on. */
+  readonly isCable?: boolean;
 }
 
 /** Draws an arrow in an `svg` element. Further attributes, such as a test id, go to its line. */
-export function Arrow({ path, tone = 'now', ...attributes }: ArrowProps): React.JSX.Element {
+export function Arrow({ path, tone = 'now', isCable = false, ...attributes }: ArrowProps): React.JSX.Element {
   const head = useId();
+  const headPx = isCable ? 11 : 13;
   return (
-    <g className={styles['arrow']} data-tone={tone}>
-      <marker id={head} viewBox="0 0 12 12" refX="9" refY="6" markerWidth="13" markerHeight="13" markerUnits="userSpaceOnUse" orient="auto">
+    <g className={styles['arrow']} data-tone={tone} data-cable={isCable || undefined}>
+      <marker
+        id={head}
+        viewBox="0 0 12 12"
+        refX="9"
+        refY="6"
+        markerWidth={headPx}
+        markerHeight={headPx}
+        markerUnits="userSpaceOnUse"
+        orient="auto"
+      >
         <path d="M0 0 12 6 0 12Z" />
       </marker>
       <path d={path} className={styles['halo']} />
-      <path d={path} markerEnd={`url(#${head})`} {...attributes} />
+      {isCable && <path d={path} className={styles['sheath']} />}
+      <path d={path} className={styles['line']} markerEnd={`url(#${head})`} {...attributes} />
     </g>
   );
 }
 
 interface ArrowLabelProps extends HTMLAttributes<HTMLElement> {
-  /** `arrowLabelSize` gives the size that its words need. In a narrower box they end in an ellipsis. */
+  /** `labelsOf` gives the size that its words need. */
   readonly box: Box;
   readonly tone?: Tone;
   /** The arrow's place among the legs of a call. */
@@ -39,7 +52,7 @@ export function ArrowLabel({ box, tone = 'now', number, children, ...attributes 
   return (
     <span className={styles['label']} style={boxStyle(box)} data-tone={tone} {...attributes}>
       {number !== undefined && <i>{number}</i>}
-      <b>{children}</b>
+      {children}
     </span>
   );
 }

@@ -1,17 +1,20 @@
-// The last request as the numbered legs of a call, with the parts that appear only for it.
+// The last request as the numbered legs of a call, with the bridges that appear only for it.
 import type { ReactNode } from 'react';
-import { arrowLabelSize } from '#app/scenes/cluster/arrow-label.ts';
-import { type CallLayout, DETAILED_PART_PX, POLICY_WALL_PX, type PlacedLeg } from '#app/scenes/cluster/call-layout.ts';
+import type { CallLayout, PlacedLeg } from '#app/scenes/cluster/call-layout.ts';
 import type { Call as SceneCall } from '#app/scenes/cluster/call-legs.ts';
-import { lineLength, splitLine } from '#app/scenes/cluster/label-placement.ts';
-import { pathText, wayText } from '#app/scenes/cluster/paths.ts';
-import { detailsOf } from '#app/scenes/cluster/tiles.ts';
-import { Icon } from '../../kit/Icon.tsx';
+import { DNS } from '#app/scenes/cluster/entrances.ts';
+import { type Line, lineLength, pathText, splitLine } from '#app/scenes/cluster/lines.ts';
+import { type Span, shareOf } from '#app/scenes/motion/motion.ts';
+import { useClock } from '#app/state/clock.ts';
+import { identityOf } from '#app/state/identity.ts';
+import { Shape } from '../shapes/Shape.tsx';
 import { Arrow, ArrowLabel } from './Arrow.tsx';
 import styles from './Call.module.css';
 import { boxStyle, useDrawing } from './context.ts';
-import { RESULT_TONES, RequestSign, RequestToken } from './Request.tsx';
+import { RESULT_TONES, RequestSign } from './Request.tsx';
+import { Token, Trail } from './Token.tsx';
 import { useClusterText } from './texts.ts';
+import { Rows } from './Words.tsx';
 
 export interface DrawnCall {
   readonly call: SceneCall;
@@ -20,29 +23,10 @@ export interface DrawnCall {
 
 /** The radius of the sign at which a failed call ends. */
 const SIGN_PX = 10;
-/** Path data on a grid of 20 by 20: a signpost, and a switch with its cables. */
-const PART_FIGURES = { dns: 'M9 2v2m0 6v8M6 18h6M3 4h11l3 3-3 3H3Z', bridge: 'M2 4h16v7H2ZM6 11v6m4-6v6m4-6v6' } as const;
+/** A switch with its cables, on a grid of 20 by 20. */
+const BRIDGE_FIGURE = 'M2 4h16v7H2ZM6 11v6m4-6v6m4-6v6';
 
-/** Draws a wall around each pod that a NetworkPolicy selects. */
-export function PolicyWalls(): ReactNode {
-  const tiles = useDrawing().layout.machines.flatMap((machine) => machine.tiles);
-
-  return tiles
-    .filter(({ tile, gap }) => detailsOf(tile)?.isIsolated === true && gap > POLICY_WALL_PX)
-    .map(({ tile, box }) => (
-      <span key={tile.id} className={styles['wall']} style={boxStyle(box)} data-testid="cluster-policy">
-        <Icon name="shield" />
-      </span>
-    ));
-}
-
-function LegLabels({
-  placed: { leg, label, policy },
-  number,
-}: {
-  readonly placed: PlacedLeg;
-  readonly number: number | undefined;
-}): ReactNode {
+function LegLabels({ placed: { leg, label, policy }, number }: { readonly placed: PlacedLeg; readonly number: number }): ReactNode {
   return (
     <>
       {label && (
@@ -53,28 +37,103 @@ function LegLabels({
           data-wordless={label.text === '' || undefined}
           data-testid={leg.isTunnel ? 'cluster-tunnel' : 'cluster-leg'}
         >
-          {label.text}
+          <b>
+            <Rows rows={label.rows} />
+          </b>
         </ArrowLabel>
       )}
       {policy && (
         <ArrowLabel box={policy.box} tone={leg.policy?.tone ?? 'good'} data-testid="cluster-leg-policy">
-          <Icon name="shield" />
-          {policy.text}
+          <Shape kind="policy" />
+          <b>
+            <Rows rows={policy.rows} />
+          </b>
         </ArrowLabel>
       )}
     </>
   );
 }
 
-export function Call({ call: { request }, placed: { legs, parts, outcome } }: DrawnCall): React.JSX.Element {
+/** Leaves out what is known only at a leg's end, and a number that has no line yet. */
+function whileUnderWay(placed: PlacedLeg): PlacedLeg {
+  const hasLabel = placed.leg.to !== DNS && placed.label?.text !== '';
+  return { ...placed, label: hasLabel ? placed.label : undefined, policy: undefined };
+}
+
+function Bridge({ title, box }: CallLayout['bridges'][number]): React.JSX.Element {
+  return (
+    <span className={styles['bridge']} style={boxStyle(box)} data-testid="cluster-bridge">
+      <b>
+        <svg viewBox="0 0 20 20" aria-hidden>
+          <path d={BRIDGE_FIGURE} />
+        </svg>
+        {title}
+      </b>
+    </span>
+  );
+}
+
+/** A call has the colour of the application that it is for. */
+function useCallColour({ request: { route } }: SceneCall): number | undefined {
+  const { services, pods } = useDrawing().scene;
+  const workloads = route.slice(1).map((stop) => {
+    if (stop.type === 'pod') return pods.get(stop.key)?.workload;
+    return stop.type === 'service' ? services.find(({ key }) => key === stop.key)?.workload : undefined;
+  });
+
+  const workload = workloads.findLast(Boolean);
+  return workload === undefined ? undefined : identityOf(workload);
+}
+
+/** The legs share a call's travel equally. Returns the number of legs behind its token, and the span of the leg that the token is on. */
+function useLegUnderWay(count: number): { readonly passed: number; readonly span: Span | undefined } {
+  const { travel } = useDrawing();
+  const { startMs = 0, endMs = 0 } = travel ?? {};
+  const passed = useClock(({ timeMs = 0 }) => (travel ? Math.min(count - 1, Math.floor(shareOf(timeMs, startMs, endMs) * count)) : count));
+
+  const legMs = (endMs - startMs) / count;
+  return { passed, span: travel && { startMs: startMs + passed * legMs, endMs: startMs + (passed + 1) * legMs } };
+}
+
+function Outcome({
+  request,
+  outcome,
+}: {
+  readonly request: SceneCall['request'];
+  readonly outcome: NonNullable<CallLayout['outcome']>;
+}): ReactNode {
   const t = useClusterText();
-  const { width, height } = useDrawing().layout;
-  const { id, result, isOutdated, address } = request;
+  const { result, isOutdated, address } = request;
+
+  return (
+    <ArrowLabel
+      box={outcome.box}
+      tone={isOutdated ? 'soft' : RESULT_TONES[result]}
+      role="status"
+      title={`${t('request.label')}: ${address}\n${outcome.text}`}
+      data-result={result}
+      data-testid="cluster-request"
+    >
+      <b>
+        <Rows rows={outcome.rows} />
+      </b>
+    </ArrowLabel>
+  );
+}
+
+export function Call({ call, placed: { legs, bridges, outcome } }: DrawnCall): React.JSX.Element {
+  const { passed, span } = useLegUnderWay(legs.length);
+  const { bounds } = useDrawing().layout;
+  const identity = useCallColour(call);
+  const { request } = call;
+  const { result, isOutdated } = request;
+  const underWay = pathText(legs[passed]?.points ?? []);
   const tone = isOutdated ? 'soft' : RESULT_TONES[result];
+  const legTone = identity === undefined ? 'soft' : 'identity';
 
   // The arrow of a failed call ends before its sign, which touches the place of the failure.
   const lastLine = legs.at(-1)?.points ?? [];
-  const shortened = (px: number): typeof lastLine => splitLine(lastLine, lineLength(lastLine) - px)[0];
+  const shortened = (px: number): Line => splitLine(lastLine, lineLength(lastLine) - px)[0];
   const hasRoom = lineLength(lastLine) > 3 * SIGN_PX;
   const sign = result === 'failed' ? shortened(hasRoom ? SIGN_PX - 2 : 0).at(-1) : undefined;
   const lineOf = ({ points }: PlacedLeg): string =>
@@ -83,54 +142,39 @@ export function Call({ call: { request }, placed: { legs, parts, outcome } }: Dr
   return (
     <div
       className={styles['call']}
+      style={boxStyle(bounds)}
       data-testid={isOutdated ? undefined : 'cluster-cause'}
       data-kind="call"
       data-earlier={isOutdated || undefined}
     >
-      <svg className={styles['lines']} width={width} height={height} data-testid="cluster-request-path" aria-hidden>
-        {legs.map((placed, index) => (
-          <g key={index} data-from={placed.leg.from} data-to={placed.leg.to}>
-            {placed.leg.isTunnel && <path className={styles['tunnel']} d={lineOf(placed)} />}
-            <path className={styles['untaken']} d={pathText(placed.untaken)} />
-            <Arrow path={lineOf(placed)} tone={isOutdated || (sign && placed.points === lastLine) ? tone : 'now'} />
-          </g>
+      <div className={styles['origin']} style={{ left: -bounds.x, top: -bounds.y }}>
+        <svg
+          className={styles['lines']}
+          style={boxStyle(bounds)}
+          viewBox={`${bounds.x} ${bounds.y} ${bounds.width} ${bounds.height}`}
+          data-identity={identity}
+          data-testid="cluster-request-path"
+          aria-hidden
+        >
+          {span && <Trail path={underWay} span={span} isCable={false} />}
+          {legs.slice(0, passed).map((placed, index) => (
+            <g key={index} data-from={placed.leg.from} data-to={placed.leg.to}>
+              {placed.leg.isTunnel && <path className={styles['tunnel']} d={lineOf(placed)} />}
+              <path className={styles['untaken']} d={pathText(placed.untaken)} />
+              <Arrow path={lineOf(placed)} tone={isOutdated || (sign && placed.points === lastLine) ? tone : legTone} />
+            </g>
+          ))}
+        </svg>
+        {bridges.map((bridge) => (
+          <Bridge key={bridge.id} {...bridge} />
         ))}
-      </svg>
-      {parts.map(({ part, box }) => (
-        <span
-          key={part.id}
-          className={styles['part']}
-          style={boxStyle(box)}
-          data-silent={part.isSilent || undefined}
-          data-testid={`cluster-${part.type}`}
-        >
-          <b>
-            <svg viewBox="0 0 20 20" aria-hidden>
-              <path d={PART_FIGURES[part.type]} />
-            </svg>
-            {part.title}
-          </b>
-          {box.height >= DETAILED_PART_PX && <span>{part.detail}</span>}
-        </span>
-      ))}
-      {legs.map((placed, index) => (
-        <LegLabels key={index} placed={placed} number={index + 1} />
-      ))}
-      {!isOutdated && <RequestToken key={id} result={result} path={wayText(legs.map(({ points }) => points))} />}
-      {sign && <RequestSign key={`sign ${id}`} request={request} at={sign} />}
-      {outcome && (
-        <ArrowLabel
-          box={outcome.box}
-          tone={tone}
-          role="status"
-          title={`${t('request.label')}: ${address}\n${outcome.text}`}
-          data-wraps={outcome.box.height > arrowLabelSize('').height || undefined}
-          data-result={result}
-          data-testid="cluster-request"
-        >
-          {outcome.text}
-        </ArrowLabel>
-      )}
+        {legs.slice(0, passed + 1).map((placed, index) => (
+          <LegLabels key={index} placed={index < passed ? placed : whileUnderWay(placed)} number={index + 1} />
+        ))}
+        {span && underWay !== '' && <Token kind="request" path={underWay} span={span} />}
+        {!span && sign && <RequestSign request={request} at={sign} />}
+        {!span && outcome && <Outcome request={request} outcome={outcome} />}
+      </div>
     </div>
   );
 }

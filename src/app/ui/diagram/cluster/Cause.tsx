@@ -1,19 +1,17 @@
-// The part that has acted, as a figure, with one arrow that says what it did.
-import type { CauseAmount, ClusterCause } from '#protocol/cluster-cause.ts';
-import type { PlacedCause } from '#app/scenes/cluster/cause/placement.ts';
-import { type CauseText, drawnAmount } from '#app/scenes/cluster/cause/words.ts';
-import { svgPath, through } from '#app/scenes/diagram/curve.ts';
+// The causes on screen: who acts, the way of its messages, what travels along that way, and its words.
+import type { ReactNode } from 'react';
+import type { CauseAmount, CauseStop, ClusterCause } from '#protocol/cluster-cause.ts';
+import type { CauseLeg } from '#app/scenes/cluster/cause/layout.ts';
+import { CORNER_PX, lineLength, pathText } from '#app/scenes/cluster/lines.ts';
+import { identityOf } from '#app/state/identity.ts';
 import { inspectMessage } from '../../actions/inspect.ts';
-import { Arrow, ArrowLabel } from './Arrow.tsx';
+import { ActorFigure } from '../shapes/ActorFigure.tsx';
+import { Arrow } from './Arrow.tsx';
 import styles from './Cause.module.css';
-import { CauseIcon } from './CauseIcon.tsx';
-import { boxStyle, useDrawing } from './context.ts';
-
-export interface DrawnCause {
-  readonly cause: ClusterCause;
-  readonly text: CauseText;
-  readonly placed: PlacedCause;
-}
+import { ORIGIN, boxStyle, useDrawing } from './context.ts';
+import { Token, type TokenKind, Trail } from './Token.tsx';
+import type { DrawnCauses, RoutedCause } from './useCause.ts';
+import { Rows } from './Words.tsx';
 
 /** A level's scale ends at this multiple of its target, unless the level is higher. */
 const LEVEL_SCALE = 2;
@@ -42,55 +40,143 @@ function Amount({ amount: { type, value, limit } }: { readonly amount: CauseAmou
   );
 }
 
-export function Cause({ cause, text, placed }: DrawnCause): React.JSX.Element {
-  const { width, height } = useDrawing().layout;
-  const { kind, actor, target, deed, tone, messageIds } = cause;
-  const [start = placed.icon, ...rest] = placed.points;
-  const amount = drawnAmount(cause);
+const stopText = (stop: CauseStop): string => ('node' in stop ? `${stop.type}/${stop.node}` : stop.type);
+const isCable = ({ from, to }: CauseLeg): boolean => from.type === 'apiServer' || to.type === 'apiServer';
+
+function tokenOf({ kind, deed }: ClusterCause): TokenKind {
+  if (kind === 'create' || kind === 'schedule') return 'record';
+  if (kind === 'probe') return 'probe';
+  if (kind === 'outOfMemory' || deed.code === 'killSignal') return 'kill';
+  if (kind === 'signal' || kind === 'delete' || kind === 'evict' || deed.code === 'deleteObject' || deed.code === 'backOff') return 'stop';
+  return kind === 'start' || kind === 'restart' || kind === 'pull' || kind === 'fault' ? 'start' : 'object';
+}
+
+/** Returns the shares of a token's whole way at which one of its legs begins and ends. Between two legs it crosses the API server. */
+function partOf(legs: readonly CauseLeg[], index: number): readonly [number, number] {
+  const lengthThrough = (count: number): number => lineLength(legs.slice(0, count).flatMap(({ points }) => points));
+  const [end, whole] = [lengthThrough(index + 1), Math.max(1, lengthThrough(legs.length))];
+  return [(end - Math.max(1, lineLength(legs[index]?.points ?? []))) / whole, end / whole];
+}
+
+function Arrows({ cause: { kind, deed, tone }, placed, passesGate }: RoutedCause): ReactNode {
+  return (passesGate ? [] : placed.legs).map((leg, index) => (
+    <g key={index} data-from={stopText(leg.from)} data-to={stopText(leg.to)}>
+      <Arrow
+        path={pathText(leg.points, CORNER_PX.square)}
+        tone={kind === 'refuse' || kind === 'command' ? tone : 'now'}
+        isCable={isCable(leg)}
+        data-testid={deed.code === 'replace' && index === 0 ? 'cluster-replacement' : undefined}
+      />
+    </g>
+  ));
+}
+
+/** The tokens of all causes. Those that take the same way are one. */
+function Travel({ routes }: Pick<DrawnCauses, 'routes'>): ReactNode {
+  const { travel } = useDrawing();
+  const wayOf = ({ placed }: RoutedCause): string =>
+    pathText(
+      placed.legs.flatMap(({ points }) => points),
+      CORNER_PX.square,
+    );
+  const ways = new Map(routes.filter(({ placed }) => placed.legs.length > 0).map((route) => [wayOf(route), route]));
+  if (!travel) return undefined;
 
   return (
-    <div className={styles['cause']} data-testid="cluster-cause" data-kind={kind} data-actor={actor.type}>
-      <svg width={width} height={height} aria-hidden>
-        <Arrow path={svgPath(through(start, ...rest))} data-testid={deed.code === 'replace' ? 'cluster-replacement' : undefined} />
+    <>
+      <svg style={boxStyle(ORIGIN)} aria-hidden>
+        {[...ways].flatMap(
+          ([
+            path,
+            {
+              placed: { legs },
+            },
+          ]) =>
+            legs.map((leg, index) => (
+              <Trail
+                key={`${path} ${index}`}
+                path={pathText(leg.points, CORNER_PX.square)}
+                span={travel}
+                isCable={isCable(leg)}
+                part={partOf(legs, index)}
+              />
+            )),
+        )}
       </svg>
-      <button
-        type="button"
-        className={styles['figure']}
-        style={boxStyle(placed.icon)}
-        title={text.sentence}
-        aria-label={text.sentence}
-        data-testid="cluster-actor"
-        onClick={() => inspectMessage(messageIds.at(-1) ?? 0)}
-      >
-        <CauseIcon type={actor.type} />
-      </button>
-      <b
-        className={styles['name']}
-        style={boxStyle(placed.name)}
-        data-backed={placed.backed.includes(placed.name) || undefined}
-        aria-hidden
-      >
-        {text.actor}
-      </b>
-      <ArrowLabel box={placed.label} tone={tone} aria-hidden>
-        {text.deed}
-      </ArrowLabel>
-      {placed.detail && (
-        <span
-          className={styles['detail']}
-          style={boxStyle(placed.detail)}
-          data-backed={placed.backed.includes(placed.detail) || undefined}
-          aria-hidden
-        >
-          {amount && <Amount amount={amount} />}
-          {text.detail}
+      {[...ways].map(([path, { cause }]) => (
+        <Token
+          key={path}
+          kind={tokenOf(cause)}
+          path={path}
+          span={travel}
+          identity={'workload' in cause.target ? identityOf(cause.target.workload) : undefined}
+        />
+      ))}
+    </>
+  );
+}
+
+function Bubble({ cause, bubble }: NonNullable<DrawnCauses['words']>): ReactNode {
+  return (
+    bubble && (
+      <span className={styles['bubble']} style={boxStyle(bubble.box)} data-tone={cause.tone} data-testid="cluster-words" aria-hidden>
+        <span className={styles['actor']}>
+          <Rows rows={bubble.actor} />
+        </span>{' '}
+        <b>
+          <Rows rows={bubble.deed} />
+        </b>{' '}
+        {bubble.amount && <Amount amount={bubble.amount} />}
+        <span>
+          <Rows rows={bubble.detail} />
         </span>
-      )}
-      {target.type === 'refusedPod' && (
-        <b className={styles['refused']} style={{ ...boxStyle(placed.aim.box), lineHeight: `${placed.aim.box.height - 3}px` }} aria-hidden>
-          {target.name}
-        </b>
-      )}
+      </span>
+    )
+  );
+}
+
+/** @param hasLeft the tokens are under way */
+export function Causes({ routes, words, actors, hasLeft }: DrawnCauses & { readonly hasLeft: boolean }): React.JSX.Element {
+  const { layout, scene, travel } = useDrawing();
+  const { bounds, controlPlane } = layout;
+  const [first] = routes;
+  const { kind, actor, messageIds } = words?.cause ?? first?.cause ?? {};
+
+  const hasClient = first?.cause.route[0]?.type === 'client' && !first.passesGate && (scene.shared !== undefined || !scene.shelf.request);
+  const agents = routes.flatMap(({ placed: { actor: own, figure } }) =>
+    own.type === 'kernel' || own.type === 'runtime' ? { type: own.type, figure } : [],
+  );
+  const isActor = first !== undefined && actors.length > 0 && first.placed.actor.type !== 'pod';
+  return (
+    <div className={styles['cause']} style={boxStyle(bounds)} data-testid="cluster-cause" data-kind={kind} data-actor={actor?.type}>
+      <div className={styles['origin']} style={{ left: -bounds.x, top: -bounds.y }}>
+        <svg style={boxStyle(ORIGIN)} aria-hidden>
+          {!travel && routes.map((route, index) => <Arrows key={index} {...route} />)}
+        </svg>
+        {hasLeft && <Travel routes={routes} />}
+        {hasClient && (
+          <ActorFigure
+            kind="client"
+            state={actors[0]?.type === 'client' ? 'acting' : 'idle'}
+            style={boxStyle(controlPlane.homes.client.figure)}
+          />
+        )}
+        {agents.map(({ type, figure }, index) => (
+          <ActorFigure key={index} kind={type} state="acting" style={boxStyle(figure)} />
+        ))}
+        {words && first && (isActor || !scene.shared) && (
+          <button
+            type="button"
+            className={styles['figure']}
+            style={boxStyle(first.placed.figure)}
+            title={words.text.sentence}
+            aria-label={words.text.sentence}
+            data-testid="cluster-actor"
+            onClick={() => inspectMessage(messageIds?.at(-1) ?? 0)}
+          />
+        )}
+        {words && <Bubble {...words} />}
+      </div>
     </div>
   );
 }

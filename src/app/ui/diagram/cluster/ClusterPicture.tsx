@@ -1,173 +1,111 @@
-// Draws a laid-out scene: machines with their pods, the bars above them, the disks below, and what is outside.
-import { type ReactNode, useMemo, useRef, useState } from 'react';
+// Draws a laid-out scene as the camera sees it.
+import { type ReactNode, useMemo } from 'react';
+import type { Camera } from '#app/scenes/cluster/camera.ts';
 import type { ClusterLayout } from '#app/scenes/cluster/layout.ts';
-import { Paths } from '#app/scenes/cluster/paths.ts';
+import { piecesOf } from '#app/scenes/cluster/lines.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
-import { type Wire, wiresOf } from '#app/scenes/cluster/wires.ts';
+import type { Wire } from '#app/scenes/cluster/wires.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
-import { distinctNames } from '#app/scenes/diagram/distinct-names.ts';
-import { fittedName, inLetters } from '#app/scenes/diagram/names.ts';
-import { identityOf } from '#app/state/identity.ts';
-import { useWorld } from '#app/state/store.ts';
-import { FoldedServices, RouterBar, ServiceBar } from './Bars.tsx';
-import { Call, PolicyWalls } from './Call.tsx';
-import { Cause } from './Cause.tsx';
+import { travelOf } from '#app/scenes/motion/motion.ts';
+import { useShown } from '#app/state/shown.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
+import { Call, type DrawnCall } from './Call.tsx';
+import { Causes } from './Cause.tsx';
 import styles from './Cluster.module.css';
-import { TrafficDots, WireLines, trafficWires } from './Connections.tsx';
-import { type ClusterControls, DrawingContext, boxStyle, useDrawing } from './context.ts';
-import { DiskShelf } from './Disks.tsx';
-import { MachineCard } from './MachineCard.tsx';
-import { Outside } from './Outside.tsx';
+import { Connections } from './Connections.tsx';
+import { type ClusterControls, DrawingContext, useDrawing } from './context.ts';
+import { ControlPlane } from './ControlPlane.tsx';
+import { Entrances } from './Entrances.tsx';
+import { Machines } from './Machines.tsx';
+import { Shelf } from './Shelf.tsx';
 import { useClusterText } from './texts.ts';
-import { TileCard } from './TileCard.tsx';
-import { useCall } from './useCall.ts';
-import { useCause } from './useCause.ts';
-import { Workloads } from './Workloads.tsx';
+import { routed, useCall } from './useCall.ts';
+import { type DrawnCauses, type PlayedCue, useCauses } from './useCause.ts';
+import { WaitClock } from './WaitClock.tsx';
 
-/** The average width of a letter on a plate, as a share of the font's size. */
-const PLATE_LETTER_EM = 0.6;
-const NO_PARTS: readonly string[] = [];
+const NONE: readonly never[] = [];
 
-/** The machines with their zones, bands and doors. */
-function Machines(): ReactNode {
+/** Says what the machines are for, while nothing stands on them. */
+function EmptyNote(): ReactNode {
   const t = useClusterText();
-  const { layout } = useDrawing();
-  const { machines, zones, bands, doors, sizes } = layout;
+  const { scene, layout } = useDrawing();
+  const isPlaying = useShown(({ snapshot }) => snapshot !== undefined);
+  const isSlide = useViewRules((rules) => rules.isSlide);
+  const { opened, waiting, machines, workloads, shelf, services, request, cause } = scene;
+  const counts = [waiting, workloads, shelf.items, services, ...machines.map(({ tiles }) => tiles)].map(({ length }) => length);
+  if (isSlide || isPlaying || opened || request || cause || counts.some((count) => count > 0)) return undefined;
 
-  // On a wide plate, the light, the state and the buttons need about half.
-  const width = Math.min(...machines.map(({ box }) => box.width));
-  const letters = Math.max(4, Math.floor(Math.max(Math.min(width - 6, 130), width * 0.5) / (sizes.plateFont * PLATE_LETTER_EM)));
-  const names = machines.map(({ machine }) => machine.name);
-  const labels = distinctNames(names, letters);
+  const { x, y, width, height } = layout.area;
   return (
-    <>
-      {zones.map(({ name, box }) => (
-        <div key={name} className={styles['zone']} style={boxStyle(box)} data-testid="cluster-zone" data-name={name}>
-          <b title={name}>{name}</b>
-        </div>
-      ))}
-      {machines.map((placed) => (
-        <MachineCard
-          key={placed.machine.id}
-          placed={placed}
-          label={fittedName(labels.get(placed.machine.name) ?? '', inLetters(letters))}
-        />
-      ))}
-      {bands.map(({ name, box }, index) => (
-        <div key={index} className={styles['band']} style={boxStyle(box)} data-testid="cluster-namespace" data-name={name}>
-          <b>{t('machine.namespace', { name })}</b>
-        </div>
-      ))}
-      {doors.map(({ id, door: { port, workload }, box, machine }) => (
-        <span
-          key={id}
-          className={styles['door']}
-          style={boxStyle(box)}
-          title={t('service.door', { port, node: machine.machine.name })}
-          data-identity={workload === undefined ? undefined : identityOf(workload)}
-          data-testid="cluster-node-port"
-        >
-          {port}
-        </span>
-      ))}
-    </>
+    <p className={styles['empty']} style={{ left: x + 10, top: y + height / 8, width: width - 20 }}>
+      <span>{t(machines.length === 0 ? 'noMachines' : 'noPods')}</span>
+    </p>
   );
 }
 
-interface WaysProps {
-  readonly paths: Paths;
-  readonly wires: readonly Wire[];
-  /** The legs of a call stand out, so the other lines are paler. */
-  readonly stepsBack: boolean;
-}
-
-/** The standing connections between the parts, and the requests that keep travelling on them. */
-function Ways({ paths, wires, stepsBack }: WaysProps): React.JSX.Element {
-  const { width, height } = useDrawing().layout;
-
-  return (
-    <>
-      <svg className={styles['lines']} width={width} height={height} data-steps-back={stepsBack || undefined} aria-hidden>
-        <WireLines wires={wires} />
-      </svg>
-      <div className={styles['dots']}>
-        <TrafficDots paths={paths} />
-      </div>
-    </>
+function linesAndLabels(wires: readonly Wire[], call: DrawnCall | undefined, causes: DrawnCauses | undefined): readonly Box[] {
+  const legs = call?.placed.legs ?? [];
+  const labels = [...legs.flatMap(({ label, policy }) => [label, policy]), call?.placed.outcome, causes?.words?.bubble];
+  const pieces = [...wires, ...legs, ...(causes?.routes.flatMap(({ placed }) => placed.legs) ?? [])].flatMap(({ points }) =>
+    piecesOf(points),
   );
+  return [...pieces, ...labels.flatMap((label) => label?.box ?? [])];
 }
 
 interface ClusterPictureProps {
   readonly scene: ClusterScene;
   readonly layout: ClusterLayout;
+  readonly camera: Camera;
+  readonly width: number;
   readonly showsCauses: boolean;
   readonly controls?: ClusterControls | undefined;
+  readonly played?: PlayedCue | undefined;
 }
 
-export function ClusterPicture({ scene, layout, showsCauses, controls }: ClusterPictureProps): React.JSX.Element {
+export function ClusterPicture({ scene, layout, camera, width, showsCauses, controls, played }: ClusterPictureProps): React.JSX.Element {
   const t = useClusterText();
-  const [lastBoxes] = useState(() => new Map<string, Box>());
-  const { paths, wires } = useMemo(() => {
-    const found = new Paths(scene, layout);
-    return { paths: found, wires: [...wiresOf(scene, layout, found), ...trafficWires(scene, found)] };
-  }, [scene, layout]);
+  const picture = routed({ scene, layout });
+  const causes = useCauses(picture, played, showsCauses);
 
-  // There is one arrow at a time. A request comes after the action that it follows, and an outdated one before it.
-  const element = useRef<HTMLDivElement>(null);
-  const cause = useCause(scene.request && !scene.request.isOutdated ? undefined : scene.cause, scene, layout, wires, element);
-  const isUnderWay = useWorld(({ playing, frame }) => playing && frame !== undefined && frame.result === undefined);
+  const isUnderWay = useShown(({ playing, frame }) => playing && frame !== undefined && frame.result === undefined);
   const hasNoCall = scene.request?.isOutdated === true && (isUnderWay || scene.cause !== undefined);
-  const call = useCall({ scene, layout, paths, wires, showsCauses }, hasNoCall);
-  const passed = call?.passed ?? NO_PARTS;
-  const aim = cause?.placed.aim.tileId;
-  const foreground = useMemo(() => {
-    const tiles = aim === undefined ? (call?.tiles ?? []) : [aim];
-    return isUnderWay && tiles.length > 0 ? tiles : undefined;
-  }, [isUnderWay, aim, call]);
-  const drawing = useMemo(
-    () => ({ scene, layout, showsCauses, controls, lastBoxes, passed, foreground }),
-    [scene, layout, showsCauses, controls, lastBoxes, passed, foreground],
-  );
+  const call = useCall(picture, showsCauses, hasNoCall);
 
-  const { width, height, folded, arriving, shelves } = layout;
-  const hasTiles = scene.opened !== undefined || arriving.length > 0 || scene.machines.some(({ tiles }) => tiles.length > 0);
-  const isEmpty = !hasTiles && scene.workloads.length + scene.disks.length === 0;
+  const { cue, phase } = played ?? {};
+  const drawing = useMemo(() => {
+    const isTravelling = cue !== undefined && phase !== 'arrived' && cue.event.type !== 'wait';
+    const travel = isTravelling ? travelOf(cue) : undefined;
+    const { actors = NONE, targets = NONE } = causes ?? {};
+    return { scene, layout, showsCauses, controls, passed: (!travel && call?.passed) || NONE, actors, targets, travel };
+  }, [scene, layout, showsCauses, controls, call, causes, cue, phase]);
+
+  // A call's legs take the place of standing lines only once they are drawn.
+  const wires = call && !drawing.travel ? call.wires : picture.wires;
   return (
     <DrawingContext value={drawing}>
       <div
-        ref={element}
         className={styles['picture']}
-        style={{ width, height }}
+        style={{ width, height: camera.height }}
         role="group"
         aria-label={t('label')}
         data-testid="cluster-picture"
         data-diagram
       >
-        <Outside />
-        <Workloads />
-        {isEmpty && (
-          <p className={styles['empty']} style={{ top: layout.workloads.box.y }}>
-            {t(scene.machines.length === 0 ? 'noMachines' : 'noPods')}
-          </p>
-        )}
-        {arriving.map((placed) => (
-          <TileCard key={placed.tile.id} placed={placed} />
-        ))}
-        {folded && <FoldedServices box={folded} />}
-        {scene.routers.map((router) => (
-          <RouterBar key={router.key} router={router} />
-        ))}
-        {scene.services.map((service) => (
-          <ServiceBar key={service.key} service={service} />
-        ))}
-        <Machines />
-        {shelves.map((shelf) => (
-          <DiskShelf key={shelf.id} shelf={shelf} />
-        ))}
-        <PolicyWalls />
-        <Ways paths={paths} wires={call?.wires ?? wires} stepsBack={passed.length > 0 && !scene.request?.shares} />
-        {call && <Call {...call} />}
-        {cause && <Cause key={cause.text.sentence} {...cause} />}
+        <div
+          className={styles['scene']}
+          style={{ transform: `translate(${camera.x}px, ${camera.y}px) scale(${camera.zoom})` }}
+          data-zoom={camera.zoom}
+        >
+          {!scene.hidesKubernetes && <ControlPlane />}
+          <Entrances dns={call?.call.dns} />
+          <Machines obstacles={layout.bands.length > 0 ? linesAndLabels(wires, call, causes) : NONE} />
+          <EmptyNote />
+          <Shelf />
+          <Connections router={picture.router} wires={wires} stepsBack={(call?.passed.length ?? 0) > 0 && !scene.request?.shares} />
+          {call && <Call {...call} />}
+          {causes && <Causes {...causes} hasLeft={phase === 'travels'} />}
+          {cue?.event.type === 'wait' && <WaitClock wait={cue.event} picture={picture} bubble={causes?.words?.bubble?.box} />}
+        </div>
       </div>
     </DrawingContext>
   );

@@ -1,10 +1,15 @@
 // Fits the Cluster picture to the space that it is given, and keeps each tile's slot from one moment to the next.
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import type { ClusterAnswer } from '#protocol/cluster.ts';
+import { backRowScale } from '#app/scenes/cluster/back-row.ts';
+import type { Size } from '#app/scenes/cluster/boxes.ts';
+import { cameraFor } from '#app/scenes/cluster/camera.ts';
+import { type LaidOutMotion, type LaidOutScene, layOutMotion } from '#app/scenes/cluster/frames.ts';
 import { layOut, leastHeight } from '#app/scenes/cluster/layout.ts';
 import { type ClusterScene, type SceneOptions, clusterScene } from '#app/scenes/cluster/scene.ts';
 import type { SlotMemory } from '#app/scenes/cluster/slots.ts';
 import type { Model } from '#app/scenes/model.ts';
+import type { Frame, Motion } from '#app/scenes/motion/motion.ts';
 import { useSize } from '../../kit/useSize.ts';
 import { useSceneScale } from '../Canvas.tsx';
 import styles from './Cluster.module.css';
@@ -14,7 +19,15 @@ import type { ClusterControls } from './context.ts';
 interface FittedClusterProps extends Omit<SceneOptions, 'room' | 'slots'> {
   readonly model: Model;
   readonly answer: ClusterAnswer;
+  /** The motion on the clock, and its frame. While there is one, it is drawn in place of `model` and `answer`. */
+  readonly playing?: (Frame & { readonly motion: Motion }) | undefined;
   readonly controls?: ClusterControls | undefined;
+  /** The height in px that the picture keeps when the lanes open. */
+  readonly steadyHeightPx?: number | undefined;
+  /** The scene is laid out for this height in px, whatever height the picture has now. */
+  readonly plannedHeightPx?: number | undefined;
+  /** The picture is a slide's, and is drawn as large as its scene allows. */
+  readonly isForBackRow?: boolean;
   /** Keeps the slots. One that outlives the component keeps them while another view is open. */
   readonly memory?: { slots: SlotMemory };
   /** Reports the height in px that the picture needs, so that its neighbours can leave it that much. */
@@ -23,43 +36,87 @@ interface FittedClusterProps extends Omit<SceneOptions, 'room' | 'slots'> {
   readonly children?: (scene: ClusterScene) => React.ReactNode;
 }
 
-function sceneWithMemory(
+function restingScene(
   model: Model,
   answer: ClusterAnswer,
   options: Omit<SceneOptions, 'slots'>,
   memory: { slots: SlotMemory },
-): ClusterScene {
+): LaidOutScene {
   const scene = clusterScene(model, answer, { ...options, slots: memory.slots });
-  memory.slots = scene.slots;
-  return scene;
+  return { scene, layout: layOut(scene, options.room) };
 }
 
-export function FittedCluster(props: FittedClusterProps): React.JSX.Element {
-  const { model, answer, choices, showSystem, showsCauses, selected, kept, controls, onLeastHeight, children } = props;
+const motionFrom = (motion: Motion, options: Omit<SceneOptions, 'slots'>, { slots }: { slots: SlotMemory }): LaidOutMotion =>
+  layOutMotion(motion, { ...options, slots });
+
+function remember(memory: { slots: SlotMemory }, { slots }: ClusterScene): void {
+  memory.slots = slots;
+}
+
+/** Returns the scale of the scene. On a slide it only steps down while the room stays the same, so that a step does not go to and fro. */
+function useScale({ model, answer, playing, isForBackRow, ...options }: FittedClusterProps, space: Size): number {
+  const usual = useSceneScale();
+  const { choices, showSystem, showsCauses, selected, mayBePost } = options;
+  const end = playing?.motion.cues.at(-1)?.after;
+  const [endModel, endAnswer] = end?.cluster ? [end.model, end.cluster] : [model, answer];
+
+  const fitting = useMemo(() => {
+    if (!isForBackRow || space.width === 0) return usual;
+    return backRowScale(endModel, endAnswer, { choices, showSystem, showsCauses, selected, mayBePost }, space) ?? usual;
+  }, [isForBackRow, usual, endModel, endAnswer, choices, showSystem, showsCauses, selected, mayBePost, space]);
+
+  const [kept, setKept] = useState({ space, scale: fitting });
+  if (kept.space !== space || fitting < kept.scale) setKept({ space, scale: fitting });
+  return isForBackRow && kept.space === space ? Math.min(kept.scale, fitting) : fitting;
+}
+
+export const FittedCluster = memo(function FittedCluster(props: FittedClusterProps): React.JSX.Element {
+  const { model, answer, choices, showSystem, showsCauses, selected, kept, mayBePost, controls, onLeastHeight, children } = props;
   const [ownMemory] = useState<{ slots: SlotMemory }>(() => ({ slots: new Map() }));
   const memory = props.memory ?? ownMemory;
   const frame = useRef<HTMLDivElement>(null);
   const space = useSize(frame);
-  const scale = useSceneScale();
-  const [width, height] = [Math.floor(space.width / scale), Math.floor(space.height / scale)];
+  const scale = useScale(props, space);
 
-  const drawn = useMemo(() => {
-    if (width === 0 || height === 0) return undefined;
-    const room = { width, height };
-    const scene = sceneWithMemory(model, answer, { room, choices, showSystem, showsCauses, selected, kept }, memory);
-    return { scene, layout: layOut(scene, room) };
-  }, [model, answer, width, height, choices, showSystem, showsCauses, selected, kept, memory]);
+  const width = Math.floor(space.width / scale);
+  const viewHeight = Math.floor(space.height / scale);
+  const height = Math.floor((props.plannedHeightPx ?? space.height) / scale);
+  const steadyHeight = props.steadyHeightPx === undefined ? height : Math.floor(props.steadyHeightPx / scale);
 
-  const needed = useMemo(() => drawn && Math.ceil(leastHeight({ ...drawn.scene, kept: undefined }, width) * scale), [drawn, width, scale]);
-  useEffect(() => onLeastHeight?.(needed ?? 0), [needed, onLeastHeight]);
+  const options = useMemo(
+    () =>
+      width > 0 && height > 0
+        ? { room: { width, height, steadyHeight }, choices, showSystem, showsCauses, selected, kept, mayBePost }
+        : undefined,
+    [width, height, steadyHeight, choices, showSystem, showsCauses, selected, kept, mayBePost],
+  );
+  const { motion, cue, phase, snapshot } = props.playing ?? {};
+  const frames = useMemo(() => motion && options && motionFrom(motion, options, memory), [motion, options, memory]);
+  const resting = useMemo(
+    () => (options && !frames ? restingScene(model, answer, options, memory) : undefined),
+    [model, answer, options, frames, memory],
+  );
+  const drawn = (snapshot && frames?.scenes.get(snapshot)) ?? resting;
+  useEffect(() => drawn && remember(memory, drawn.scene), [drawn, memory]);
 
+  // The last scene of a motion has the room of all, and keeps the height steady while it plays.
+  const measured = frames ? [...frames.scenes.values()].at(-1) : resting;
+  const neededPx = useMemo(
+    () => (measured && options ? Math.ceil(leastHeight({ ...measured.scene, kept: undefined }, options.room) * scale) : 0),
+    [measured, options, scale],
+  );
+  const [before, after] = [cue && frames?.scenes.get(cue.before), cue && frames?.scenes.get(cue.after)];
+  const played = useMemo(() => cue && phase && before && after && { cue, phase, before, after }, [cue, phase, before, after]);
+  useEffect(() => onLeastHeight?.(neededPx), [neededPx, onLeastHeight]);
+
+  const camera = drawn && cameraFor(drawn.layout.bounds, { width, height: viewHeight });
   return (
     <div ref={frame} className={styles['frame']}>
-      {drawn && (
-        <div className={styles['viewport']} data-canvas data-pans={drawn.layout.height > height || undefined}>
-          <div style={{ height: drawn.layout.height * scale }}>
+      {drawn && camera && (
+        <div className={styles['viewport']} data-canvas data-pans={camera.height > viewHeight || undefined}>
+          <div style={{ height: camera.height * scale }}>
             <div className={styles['scaled']} style={scale === 1 ? undefined : { transform: `scale(${scale})` }}>
-              <ClusterPicture scene={drawn.scene} layout={drawn.layout} showsCauses={showsCauses} controls={controls} />
+              <ClusterPicture scene={drawn.scene} layout={drawn.layout} {...{ camera, width, showsCauses, controls, played }} />
             </div>
           </div>
         </div>
@@ -67,4 +124,4 @@ export function FittedCluster(props: FittedClusterProps): React.JSX.Element {
       {drawn && children?.(drawn.scene)}
     </div>
   );
-}
+});

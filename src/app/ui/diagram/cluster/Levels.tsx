@@ -1,5 +1,5 @@
 // Draws a pod's CPU or memory usage as a level, with lines for its request and its limit.
-import { spreadOut } from '#app/scenes/cluster/disk-layout.ts';
+import { spreadOut } from '#app/scenes/cluster/boxes.ts';
 import { type Level, marksOf } from '#app/scenes/cluster/levels.ts';
 import type { ClusterText } from '#app/scenes/cluster/tile-words.ts';
 import { formatBytes } from '#app/scenes/node/units.ts';
@@ -34,8 +34,8 @@ export function LevelGauge({ level, height, hasWords }: LevelProps): React.JSX.E
   const marks = marksOf(level);
   const room = hasWords ? height - HEIGHT.heading - HEIGHT.bottom : height;
   const scale = (room - (hasWords ? HEIGHT.top : 3)) / Math.max(used, endedAt ?? 0, marks.at(-1)?.amount ?? 1);
-  const wantedBottoms = marks.map(({ amount }) => amount * scale - HEIGHT.label / 2);
-  const labelBottoms = spreadOut(wantedBottoms, HEIGHT.label, 0, room - HEIGHT.label);
+  const labels = marks.map(({ amount }) => ({ start: amount * scale - HEIGHT.label / 2, length: HEIGHT.label }));
+  const labelBottoms = spreadOut(labels, 0, room);
   const isTroubled = isThrottled === true || isAtEnd(level);
 
   return (

@@ -1,166 +1,236 @@
-// A machine with its tiles, its flags, the requests of its pods, and the plate that names it.
+// A machine with its tiles, its flags, the requests of its pods, and the plate with its name and its kubelet.
 import type { ComponentProps, ReactNode } from 'react';
-import { useTranslation } from 'react-i18next';
-import { waitText } from '#app/scenes/board/words.ts';
+import { rightOf } from '#app/scenes/cluster/boxes.ts';
+import { copiesOf } from '#app/scenes/cluster/copies.ts';
+import { wordsWidth } from '#app/scenes/cluster/fit-words.ts';
 import { type Flag, drawnResources, flagsOf } from '#app/scenes/cluster/footer.ts';
 import { FLAG_ROW_PX, type PlacedMachine } from '#app/scenes/cluster/machine-layout.ts';
 import type { Machine as SceneMachine } from '#app/scenes/cluster/machines.ts';
 import type { ClusterText } from '#app/scenes/cluster/tile-words.ts';
-import { detailsOf, podsOf } from '#app/scenes/cluster/tiles.ts';
 import { shortTaint } from '#app/scenes/diagram/pods.ts';
-import { textWidth } from '#app/scenes/diagram/text-width.ts';
+import { FONT_PX } from '#app/scenes/diagram/type-scale.ts';
 import { inspectNode } from '../../actions/inspect.ts';
 import { cx } from '../../kit/classNames.ts';
 import { Machine } from '../Machine.tsx';
+import { ActorFigure } from '../shapes/ActorFigure.tsx';
 import { useObjectHighlight } from '../subject.ts';
 import { boxStyle, useDrawing } from './context.ts';
+import { PodWithCopies } from './Copies.tsx';
 import styles from './Machine.module.css';
 import { OpenedPod } from './OpenedPod.tsx';
-import { NeededBar, RequestBar } from './RequestBars.tsx';
+import { RequestBar } from './RequestBars.tsx';
 import { useClusterText } from './texts.ts';
 import { TileCard } from './TileCard.tsx';
 import { Tools, useTools } from './Tools.tsx';
 
-/** The room that a plate needs besides its name: for the light, for the buttons too, and for the time without power too. */
-const PLATE_EXTRA_PX = { light: 34, buttons: 96, clock: 200 };
+/** The widths of what a plate has besides its name and its figures. */
+const PLATE_PX = { padding: 6, lamp: 26, buttons: 60, gap: 12 };
 const BUTTON_MAX_PX = 26;
+const FLAG_PADDING_SHARE = 0.1;
 
 function clockText(us: number): string {
   const seconds = Math.floor(us / 1e6);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
-function stateText({ state, type, offSinceUs }: SceneMachine, nowUs: number, t: ClusterText): string {
-  if (state === 'gone') return t('machine.gone');
-  if (state === 'off') return offSinceUs === undefined ? t('machine.off') : t('machine.offFor', { time: clockText(nowUs - offSinceUs) });
-  return type === 'group' && state !== 'ready' ? t('machine.groupTroubled') : t(`stage:node.state.${state}`);
+/** Lists the ways to write a machine's state, the fullest first. */
+function stateForms({ state, type, offSinceUs }: SceneMachine, nowUs: number, t: ClusterText): readonly string[] {
+  if (state === 'gone') return [t('machine.gone')];
+  if (state !== 'off') return [type === 'group' && state !== 'ready' ? t('machine.groupTroubled') : t(`stage:node.state.${state}`)];
+
+  const withClock = offSinceUs === undefined ? [] : [t('machine.offFor', { time: clockText(nowUs - offSinceUs) })];
+  return [...withClock, t('machine.off')];
 }
+
+const firstThatFits = (forms: readonly string[], width: number): string | undefined => forms.find((form) => wordsWidth(form) <= width);
 
 function Flags({ machine, width }: { readonly machine: SceneMachine; readonly width: number }): ReactNode {
   const t = useClusterText();
   const { scene, layout } = useDrawing();
   const flags = flagsOf(machine, scene, layout.hasStateOnPlate);
 
-  const textOf = ({ type, text }: Flag): string => {
-    const isNarrow = width < 150;
-    if (type === 'state') return stateText(isNarrow ? { ...machine, offSinceUs: undefined } : machine, scene.nowUs, t);
-    if (type === 'podRange' && !isNarrow) return t('machine.podRange', { range: text });
-    if (type === 'stopped') return t('machine.stopped', { name: text });
-    return type === 'taint' && !isNarrow ? t('machine.taint', { taint: shortTaint(text) }) : text;
+  const formsOf = ({ type, text }: Flag): readonly string[] => {
+    if (type === 'state') return stateForms(machine, scene.nowUs, t);
+    if (type === 'podRange') return [t('machine.podRange', { range: text }), text];
+    if (type === 'stopped') return [t('machine.stopped', { name: text }), t('controlPlane.stopped')];
+    if (type !== 'taint') return [text];
+
+    const withoutEffect = shortTaint(text).replace(/:\w+$/, '');
+    return [
+      t('machine.taint', { taint: shortTaint(text) }),
+      t('machine.taint', { taint: withoutEffect }),
+      t('machine.taint', { taint: '' }),
+    ];
   };
-  return flags.slice(0, layout.flagRows).map((flag, index) => (
-    <span
-      key={flag.text}
-      className={styles['flag']}
-      style={{ height: FLAG_ROW_PX }}
-      data-type={flag.type}
-      title={(index === layout.flagRows - 1 ? flags.slice(index) : [flag]).map(textOf).join('\n')}
-    >
-      {index === layout.flagRows - 1 && flags.length > layout.flagRows && `+${flags.length - layout.flagRows} · `}
-      {textOf(flag)}
-    </span>
-  ));
+  return flags.slice(0, layout.flagRows).map((flag, index) => {
+    const rest = index === layout.flagRows - 1 ? flags.slice(index + 1) : [];
+    const forms = formsOf(flag).map((form) => (rest.length > 0 ? `+${rest.length} · ${form}` : form));
+    return (
+      <span
+        key={flag.text}
+        className={styles['flag']}
+        style={{ height: FLAG_ROW_PX }}
+        data-type={flag.type}
+        title={[flag, ...rest].map((each) => formsOf(each)[0]).join('\n')}
+      >
+        {firstThatFits([...forms, ...formsOf(flag)], width * (1 - FLAG_PADDING_SHARE) - 3)}
+      </span>
+    );
+  });
 }
 
-/** Returns what a machine's plate has room for. */
-function usePlate({ machine, box }: PlacedMachine, name: string): Partial<ComponentProps<typeof Machine>> {
+/** Gives out a width to the parts that ask for it first. */
+class WidthBudget {
+  spare: number;
+
+  constructor(width: number) {
+    this.spare = width;
+  }
+
+  /** Returns whether there was room. */
+  take(px: number): boolean {
+    const fits = px <= this.spare;
+    if (fits) this.spare -= px;
+    return fits;
+  }
+}
+
+interface Plate {
+  readonly props: Partial<ComponentProps<typeof Machine>>;
+  /** The width that is still free. */
+  readonly spare: number;
+}
+
+/** Returns what a machine's plate has room for: its name, its lamp, its state and its buttons, in this order. */
+function usePlate({ machine, box, kubelet, agent }: PlacedMachine, names: readonly string[], hasAgent: boolean): Plate {
   const t = useClusterText();
   const { scene, layout, controls } = useDrawing();
-  const { plate, plateFont: font } = layout.sizes;
+  const { plate, plateFont } = layout.sizes;
   const tools = useTools();
 
-  const nameWidth = textWidth(name, font);
-  const hasLight = box.width >= nameWidth + PLATE_EXTRA_PX.light;
-  const hasButtons = box.width >= nameWidth + PLATE_EXTRA_PX.buttons;
-  const hasClock = box.width >= nameWidth + PLATE_EXTRA_PX.clock;
-  const state = stateText(hasClock ? machine : { ...machine, offSinceUs: undefined }, scene.nowUs, t);
-  const buttons = machine.type !== 'waiting' && controls?.machine(machine);
-  const style = { height: plate, fontSize: font, '--small-control': `${Math.min(BUTTON_MAX_PX, plate)}px` } as React.CSSProperties;
-  return {
-    plateAttributes: { className: cx(styles['plate'], !hasLight && styles['narrow']), style, ...tools.handlers },
-    hasLamp: hasLight,
+  const figures = rightOf(box) - (hasAgent ? agent : kubelet).x + 2;
+  const width = new WidthBudget(box.width - figures - PLATE_PX.padding);
+
+  const sized = names.flatMap((text) => [plateFont, FONT_PX.text].map((font) => ({ text, font })));
+  const { text: name = '', font = plateFont } = sized.find((each) => width.take(wordsWidth(each.text, each.font))) ?? {};
+  const hasLamp = width.take(PLATE_PX.lamp);
+  const states = layout.hasStateOnPlate && machine.state !== 'ready' ? stateForms(machine, scene.nowUs, t) : [];
+  const buttons = controls?.machine(machine);
+  const hasButtons = Boolean(buttons) && width.take(PLATE_PX.buttons);
+  const note = states.find((state) => width.take(wordsWidth(state) + PLATE_PX.gap)) ?? false;
+
+  const style = { height: plate, fontSize: font, '--small-control': `${Math.min(BUTTON_MAX_PX, plate)}px`, '--figures': `${figures}px` };
+  const props: Plate['props'] = {
+    plateAttributes: {
+      className: cx(styles['plate'], !hasLamp && styles['narrow']),
+      style: style as React.CSSProperties,
+      ...tools.handlers,
+    },
+    hasLamp,
+    note,
     heading:
       machine.node || (buttons && !hasButtons) ? (
-        <button type="button" className={styles['name']} title={machine.name} onClick={() => machine.node && inspectNode(machine.name)}>
+        <button
+          type="button"
+          className={styles['name']}
+          title={machine.name}
+          aria-label={machine.name}
+          onClick={() => machine.node && inspectNode(machine.name)}
+        >
           {name}
         </button>
       ) : (
         <b className={styles['name']}>{name}</b>
       ),
-    note: layout.hasStateOnPlate && machine.state !== 'ready' && state,
     controls: hasButtons ? <span className={styles['buttons']}>{buttons}</span> : tools.isShown && <Tools>{buttons}</Tools>,
   };
+  return { props, spare: hasButtons || note || hasAgent ? 0 : width.spare };
 }
 
-/** The place of the pods for which there is no node, with what the first of them waits for. */
-function Waiting({ placed: { machine, box, tiles } }: { readonly placed: PlacedMachine }): React.JSX.Element {
+/** The kubelet's figure at the end of the plate, with its name if the plate has that much to spare. */
+function Kubelet({ placed: { machine, box, kubelet }, spare }: { readonly placed: PlacedMachine; readonly spare: number }): ReactNode {
   const t = useClusterText();
-  const { t: boardText } = useTranslation('board');
-  const { scene, layout, showsCauses } = useDrawing();
-  const first = machine.tiles.find((tile) => tile.look !== 'ghost');
-  const [pod] = first ? podsOf(first) : [];
-  const wait = first && detailsOf(first)?.queued;
+  const { scene, actors, showsCauses } = useDrawing();
+  const { node, state, members } = machine;
+  if (state === 'gone' || scene.hidesKubernetes) return undefined;
 
-  const isUntried = wait?.type === 'untried' && scene.layers.has('control-plane');
-  const reason = isUntried ? t('machine.waitsForScheduler') : pod && wait && waitText({ ...pod, wait }, boardText);
-  const [resource] = drawnResources(scene);
+  const isActing = actors.some((actor) => actor.type === 'kubelet' && members.includes(actor.node));
+  const isStopped = showsCauses && node?.stopped.includes('kubelet') === true;
+  const figureState = state === 'off' || state === 'bare' ? 'absent' : isStopped ? 'stopped' : isActing ? 'acting' : 'idle';
+  const nameWidth = wordsWidth('kubelet') + PLATE_PX.gap;
   return (
-    <div className={styles['waiting']} style={boxStyle(box)} role="group" aria-label={t('machine.waiting')} data-testid="cluster-waiting">
-      {tiles.map((tile) => (
-        <TileCard key={tile.tile.id} placed={tile} origin={box} />
-      ))}
-      <div className={styles['footer']} style={{ maxHeight: layout.waitingFooter }}>
-        {resource && pod && layout.waitingFooter >= 70 && <NeededBar pod={pod} resource={resource} />}
-        <p className={styles['reason']} title={showsCauses ? reason : undefined} data-lines={layout.waitingFooter < 56 || resource ? 2 : 3}>
-          <b>{t('machine.waiting')}</b>
-          {showsCauses && reason && `: ${reason}`}
-        </p>
-      </div>
-    </div>
+    <>
+      {nameWidth <= spare && (
+        <span
+          className={styles['kubeletName']}
+          style={boxStyle({ ...kubelet, x: kubelet.x - nameWidth - 6, width: nameWidth }, box)}
+          aria-hidden
+        >
+          kubelet
+        </span>
+      )}
+      <span
+        className={styles['kubelet']}
+        style={boxStyle(kubelet, box)}
+        role="img"
+        title={`kubelet\n${t('stage:role.kubelet')}`}
+        aria-label="kubelet"
+        data-testid="cluster-kubelet"
+        data-name={machine.name}
+      >
+        <ActorFigure kind="kubelet" state={figureState} />
+      </span>
+    </>
   );
 }
 
 interface MachineCardProps {
   readonly placed: PlacedMachine;
-  /** Its name, shortened to the width of its plate. */
-  readonly label: string;
+  /** Its name, and then shorter ones that still tell it from the others. */
+  readonly names: readonly string[];
 }
 
-export function MachineCard({ placed, label }: MachineCardProps): React.JSX.Element {
+export function MachineCard({ placed, names }: MachineCardProps): React.JSX.Element {
   const t = useClusterText();
-  const { scene, layout } = useDrawing();
+  const { scene, layout, actors, targets } = useDrawing();
   const { machine, box, tiles, inside } = placed;
-  const highlight = useObjectHighlight(machine.node ? machine.id : undefined);
+  const highlight = useObjectHighlight(machine.node ? machine.id : undefined) ?? (targets.includes(machine.id) ? 'now' : undefined);
 
-  const isWide = box.width >= 150;
-  const groupName = isWide ? t('machine.group', { count: machine.members.length }) : `+${machine.members.length}`;
-  const name = machine.type === 'group' ? groupName : label || t('machine.controlPlane');
-  const plate = usePlate(placed, name);
-  if (machine.type === 'waiting') return <Waiting placed={placed} />;
-
+  const count = machine.members.length;
+  const forms = machine.type === 'group' ? [t('machine.group', { count }), `+${count}`] : names;
+  const hasAgent = actors.some((actor) => (actor.type === 'kernel' || actor.type === 'runtime') && machine.members.includes(actor.node));
+  const plate = usePlate(placed, forms, hasAgent);
+  const { opened } = scene;
   return (
     <Machine
-      {...plate}
-      name={name}
+      {...plate.props}
+      name={forms[0] ?? ''}
       state={machine.state === 'gone' ? 'off' : machine.state}
       highlight={highlight}
       className={styles['machine']}
-      style={{ ...boxStyle(box), '--radius': `${Math.min(16, Math.round(layout.sizes.plate / 2.6))}px` } as React.CSSProperties}
-      aria-label={`${machine.name || name}, ${stateText(machine, scene.nowUs, t)}`}
-      data-testid={machine.type === 'node' ? 'cluster-machine' : machine.type === 'group' ? 'cluster-group' : 'cluster-control-plane'}
+      style={{ ...boxStyle(box), '--radius': `${Math.round(layout.sizes.plate / 3)}px` } as React.CSSProperties}
+      aria-label={`${forms[0]}, ${stateForms(machine, scene.nowUs, t)[0]}`}
+      data-testid={machine.type === 'node' ? 'cluster-machine' : 'cluster-group'}
       data-name={machine.name}
       data-type={machine.type}
     >
       {tiles.map((tile) => (
         <TileCard key={tile.tile.id} placed={tile} origin={box} />
       ))}
-      {inside && scene.opened && <OpenedPod tile={scene.opened} style={boxStyle(inside, box)} />}
+      {inside &&
+        opened &&
+        (copiesOf(scene).length > 0 ? (
+          <PodWithCopies tile={opened} box={inside} origin={box} />
+        ) : (
+          <OpenedPod tile={opened} style={boxStyle(inside, box)} />
+        ))}
       <div className={styles['footer']} style={{ bottom: layout.sizes.plate }}>
         <Flags machine={machine} width={box.width} />
         {drawnResources(scene).map((resource) => (
           <RequestBar key={resource} machine={machine} resource={resource} width={box.width} />
         ))}
       </div>
+      <Kubelet placed={placed} spare={plate.spare} />
     </Machine>
   );
 }

@@ -1,16 +1,17 @@
 // The pod that is drawn with its containers and volumes, and a request to localhost inside it.
 import { type CSSProperties, useLayoutEffect, useRef, useState } from 'react';
 import type { ClusterRequest } from '#protocol/cluster.ts';
-import { pathText } from '#app/scenes/cluster/paths.ts';
+import { pathText } from '#app/scenes/cluster/lines.ts';
 import type { PodTile } from '#app/scenes/cluster/tiles.ts';
-import { useWorld } from '#app/state/store.ts';
+import { useShown } from '#app/state/shown.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { useSize } from '../../kit/useSize.ts';
 import { Phases } from '../pod-parts/Phases.tsx';
 import { PodParts } from '../pod-parts/PodParts.tsx';
 import { useDrawing } from './context.ts';
-import { RequestEnd, RequestLine, RequestNote } from './Request.tsx';
+import { RequestLine, RequestNote, RequestSign } from './Request.tsx';
+import { Token } from './Token.tsx';
 import styles from './Tile.module.css';
 import { Tools, useTools } from './Tools.tsx';
 
@@ -33,6 +34,7 @@ interface LoopbackProps {
 function Loopback({ request, loopback: { from, to }, containerCount }: LoopbackProps): React.JSX.Element {
   const strip = useRef<HTMLDivElement>(null);
   const { width } = useSize(strip);
+  const { travel } = useDrawing();
   const [ends, setEnds] = useState<{ readonly from: number; readonly to: number | undefined }>({ from: 0, to: undefined });
   useLayoutEffect(() => {
     if (strip.current) setEnds({ from: containerMiddle(strip.current, from) ?? width / 2, to: containerMiddle(strip.current, to) });
@@ -50,8 +52,9 @@ function Loopback({ request, loopback: { from, to }, containerCount }: LoopbackP
       <svg aria-hidden>
         <RequestLine request={request} path={path} start={start} />
       </svg>
-      <RequestEnd key={request.id} request={request} path={path} end={end} />
-      <RequestNote request={request} area={{ x: 0, y: LOOP.noteTop, width, height: 0 }} fromX={endX} toX={start.x} />
+      {travel && <Token kind="request" path={path} span={travel} />}
+      {!travel && request.result === 'failed' && <RequestSign request={request} at={end} />}
+      {!travel && <RequestNote request={request} area={{ x: 0, y: LOOP.noteTop, width, height: 0 }} fromX={endX} toX={start.x} />}
     </div>
   );
 }
@@ -61,8 +64,10 @@ export function OpenedPod({ tile: { pod, look }, style }: { readonly tile: PodTi
   const { request, nowUs } = scene;
   const showsHostIds = scene.layers.has('process-ids');
   const withProcesses = showsHostIds || scene.layers.has('processes');
-  const parts = useAnswer({ type: 'podParts', pod: pod.key, withProcesses }, true, Math.floor(nowUs / 1e6))?.parts;
-  const active = useWorld(({ story }) => (story?.step.focus.includes(`pods/${pod.key}`) ? story.step.part : undefined));
+  const ofKeyframe = useShown(({ snapshot }) => snapshot?.cluster?.parts?.[pod.key]);
+  const asked = useAnswer({ type: 'podParts', pod: pod.key, withProcesses }, true, ofKeyframe ? 0 : Math.floor(nowUs / 1e6))?.parts;
+  const parts = ofKeyframe ?? asked;
+  const active = useShown(({ story }) => (story?.focus.includes(`pods/${pod.key}`) ? story.part : undefined));
   const showsPhase = useViewRules((rules) => rules.showsPodPhase);
   const namesSandbox = useViewRules((rules) => rules.showsPodPhase && !rules.isIllustration);
   const tools = useTools();

@@ -1,13 +1,16 @@
 // The things outside the cluster: clients, visitors, load balancers and other hosts.
 import type { ReactNode } from 'react';
+import type { PlacedEntrance } from '#app/scenes/cluster/entrance-layout.ts';
 import type { Outsider } from '#app/scenes/cluster/entrances.ts';
+import { textOf } from '#app/scenes/cluster/fit-words.ts';
 import type { ClusterText } from '#app/scenes/cluster/tile-words.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import { formatCount } from '#app/scenes/traffic/format.ts';
-import styles from './Cluster.module.css';
 import { boxStyle, useDrawing } from './context.ts';
+import styles from './Entrances.module.css';
 import { useFailureText } from './Request.tsx';
 import { useClusterText } from './texts.ts';
+import { Words } from './Words.tsx';
 
 const person = (x: number): string => `M${x} 3a5 5 0 1 1 0 10 5 5 0 0 1 0-10ZM${x - 9} 25v-1a9 9 0 0 1 18 0v1Z`;
 
@@ -23,11 +26,6 @@ const FIGURES = {
     'M16 10a4 4 0 0 1 3.8 2.8H28L35 3h9V0l6 4.2L44 8.4v-3h-7.8l-5.3 7.4H44v-3l6 4.2-6 4.2v-3H30.9l5.3 7.4H44v-3l6 4.2-6 4.2v-3h-9l-7-9.8h-8.2A4 4 0 1 1 16 10Z',
   cloud: 'M21 26a8 8 0 0 1-1.4-15.9 11 11 0 0 1 21.2-1.5A8.8 8.8 0 0 1 43 26Z',
 } as const;
-
-/** The least heights of a card that has a figure, and a large one. */
-const HEIGHT_FOR_PX = { figure: 62, largeFigure: 84 };
-
-const NARROW_BELOW_PX = 100;
 
 interface Description {
   readonly figure: keyof typeof FIGURES;
@@ -59,49 +57,54 @@ function describe(outsider: Outsider, t: ClusterText): Description {
   }
 }
 
-function OutsiderCard({ outsider, box }: { readonly outsider: Outsider; readonly box: Box }): React.JSX.Element {
+interface OutsiderProps {
+  readonly outsider: Outsider;
+  readonly placed: PlacedEntrance;
+  readonly origin: Box;
+}
+
+function OutsiderFigure({ outsider, placed, origin }: OutsiderProps): React.JSX.Element {
   const t = useClusterText();
   const failureText = useFailureText();
-  const { passed, showsCauses } = useDrawing();
-  const isNarrow = box.width < NARROW_BELOW_PX;
+  const { showsCauses } = useDrawing();
+  const { box, shape, words } = placed;
   const { figure, name, detail, tone } = describe(outsider, t);
   const failure = outsider.type === 'visitors' && showsCauses ? outsider.traffic.routes.find((each) => each.failure)?.failure : undefined;
 
+  const texts = [...textOf('count', name), ...textOf('state', detail, { tone })];
   return (
     <div
       className={styles['outsider']}
-      style={boxStyle(box)}
+      style={boxStyle(box, origin)}
       title={[name, detail, failure && failureText(failure)].filter(Boolean).join('\n')}
       data-testid={`cluster-${outsider.type}`}
       data-type={outsider.type}
-      data-narrow={isNarrow || undefined}
       data-absent={(outsider.type === 'balancer' && outsider.address === '') || undefined}
-      data-highlight={passed.includes(outsider.id) ? 'now' : undefined}
     >
-      {box.height >= HEIGHT_FOR_PX.figure && (
-        <svg viewBox="0 0 64 28" height={box.height >= HEIGHT_FOR_PX.largeFigure && !isNarrow ? 34 : 22} aria-hidden>
-          <path d={FIGURES[figure]} />
-        </svg>
-      )}
-      <b>{name}</b>
-      {detail && <span data-tone={tone}>{detail}</span>}
+      <Words texts={texts} box={words} origin={box} side="above" />
+      <svg viewBox="0 0 64 28" style={boxStyle(shape, box)} aria-hidden>
+        <path d={FIGURES[figure]} />
+      </svg>
     </div>
   );
 }
 
 export function Outside(): ReactNode {
   const t = useClusterText();
-  const { wall, outsiders } = useDrawing().layout;
-  if (!wall) return undefined;
+  const { scene, layout } = useDrawing();
+  const { outside, entrances } = layout;
+  if (!outside) return undefined;
 
+  const placed = scene.outsiders.flatMap((outsider) => {
+    const own = entrances.get(outsider.id);
+    return own ? { outsider, placed: own } : [];
+  });
+  const label = { ...outside, y: outside.y + 2, height: (placed[0]?.placed.words.y ?? outside.y) - outside.y - 2 };
   return (
-    <div role="group" aria-label={t('outside')} data-testid="cluster-outside">
-      <div className={styles['wall']} style={boxStyle(wall)} />
-      <p className={styles['outsideLabel']} style={{ top: wall.y, width: wall.x - 4 }}>
-        {outsiders.length > 0 && t(wall.x > 120 ? 'outside' : 'outsideShort')}
-      </p>
-      {outsiders.map(({ outsider, box }) => (
-        <OutsiderCard key={outsider.id} outsider={outsider} box={box} />
+    <div className={styles['outside']} style={boxStyle(outside)} role="group" aria-label={t('outside')} data-testid="cluster-outside">
+      <Words texts={textOf('kind', [t('outside'), t('outsideShort')])} box={label} origin={outside} side="inside" />
+      {placed.map((each) => (
+        <OutsiderFigure key={each.outsider.id} {...each} origin={outside} />
       ))}
     </div>
   );

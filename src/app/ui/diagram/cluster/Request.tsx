@@ -1,10 +1,9 @@
-// The token and the sign of the last request, and the way and the note of one that stays inside its pod.
+// The sign of the last request, and the way and the note of one that stays inside its pod.
 import { type CSSProperties, useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ClusterRequest, RequestFailure } from '#protocol/cluster.ts';
 import en from '#app/i18n/en/cluster.ts';
 import { outcomeText } from '#app/scenes/cluster/call-legs.ts';
-import { NOTE_PX } from '#app/scenes/cluster/layout.ts';
 import type { Box, Point } from '#app/scenes/diagram/curve.ts';
 import { shortPodName } from '#app/scenes/diagram/names.ts';
 import { Arrow } from './Arrow.tsx';
@@ -17,6 +16,7 @@ export const RESULT_TONES = { answered: 'good', failed: 'bad', pending: 'now' } 
 /** The usual width of a note, and its distance from the way. */
 const NOTE_WIDTH_PX = 300;
 const NOTE_GAP_PX = 16;
+const NOTE_PX = 22;
 
 const ADDRESS_FROM_PX = 420;
 
@@ -33,11 +33,6 @@ export function useFailureText(): (failure: RequestFailure) => string {
         : shortPodName(hopText(`hop.${code}.title` as 'hop.dnsSilent.title', params)),
     [t, hopText],
   );
-}
-
-/** Travels along a way once. Give it the request's id as its key. */
-export function RequestToken({ result, path }: { readonly result: ClusterRequest['result']; readonly path: string }): React.JSX.Element {
-  return <i className={styles['token']} style={{ offsetPath: `path("${path}")` }} data-result={result} data-testid="cluster-token" />;
 }
 
 /** The cross at the place where a request has failed. */
@@ -69,16 +64,6 @@ export function RequestLine({ request, path, start }: WayProps & { readonly star
       <Arrow path={path} tone={tone} />
       <circle cx={start.x} cy={start.y} r={5} fill="var(--tone)" />
     </g>
-  );
-}
-
-/** The token and the sign of a request to localhost. Give it the request's id as its key. */
-export function RequestEnd({ request, path, end }: WayProps & { readonly end: Point }): React.JSX.Element {
-  return (
-    <>
-      {!request.isOutdated && <RequestToken result={request.result} path={path} />}
-      {request.result === 'failed' && <RequestSign request={request} at={end} />}
-    </>
   );
 }
 

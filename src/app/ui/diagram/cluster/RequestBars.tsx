@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import type { PodSummary } from '#protocol/index.ts';
 import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
+import { wordsWidth } from '#app/scenes/cluster/fit-words.ts';
 import { amountText, podShortOf, requestBar, requestOf } from '#app/scenes/cluster/footer.ts';
 import { REQUEST_BAR_PX } from '#app/scenes/cluster/machine-layout.ts';
 import type { Machine } from '#app/scenes/cluster/machines.ts';
@@ -10,8 +11,6 @@ import { identityOf } from '#app/state/identity.ts';
 import { useDrawing } from './context.ts';
 import styles from './Machine.module.css';
 import { useClusterText } from './texts.ts';
-
-const WORDS_FROM_PX = { short: 120, long: 200 };
 
 const BAR_MARGINS_PX = 20;
 
@@ -44,7 +43,8 @@ export function RequestBar({ machine, resource, width }: RequestBarProps): React
   const amounts = { amount: amountText(resource, Math.max(0, capacity - requested)), capacity: amountText(resource, capacity) };
   // Beside a level of use, “free” would be taken for “unused”.
   const long = t(scene.layers.has(`${resource}-use`) ? 'machine.unrequestedOf' : 'machine.freeOf', amounts);
-  const words = isShort ? t('machine.onlyFree', amounts) : width >= WORDS_FROM_PX.long ? long : t('machine.free', amounts);
+  const forms = [isShort ? t('machine.onlyFree', amounts) : long, t('machine.free', amounts), amounts.amount];
+  const words = forms.find((form) => wordsWidth(form) <= width - BAR_MARGINS_PX);
   return (
     <div
       className={styles['requests']}
@@ -52,7 +52,7 @@ export function RequestBar({ machine, resource, width }: RequestBarProps): React
       title={`${t(`machine.${resource}`)}: ${long}`}
       data-testid="cluster-requests"
     >
-      <span data-short={isShort || undefined}>{width >= WORDS_FROM_PX.short ? words : amounts.amount}</span>
+      <span data-short={isShort || undefined}>{words}</span>
       <span className={styles['capacity']} style={{ width: percent(capacity / scale) }}>
         {blocks.map(({ pod, amount }) => (
           <i
@@ -67,19 +67,17 @@ export function RequestBar({ machine, resource, width }: RequestBarProps): React
 }
 
 /** The request of a waiting pod, at the scale of the machines' bars. */
-export function NeededBar({ pod, resource }: { readonly pod: PodSummary; readonly resource: Resource }): ReactNode {
+export function NeededBar({ pod, resource, width }: Omit<RequestBarProps, 'machine'> & { readonly pod: PodSummary }): ReactNode {
   const t = useClusterText();
   const amount = requestOf(pod, resource);
   const scale = Math.max(useScale(resource), amount);
   const { machines } = useDrawing().layout;
   if (amount === 0) return undefined;
 
-  // The place of the waiting pods may be narrower than a node.
-  const widthOf = (type: Machine['type']): number =>
-    (machines.find(({ machine }) => machine.type === type)?.box.width ?? 0) - BAR_MARGINS_PX;
-  const share = Math.min(1, (amount / scale) * Math.max(1, widthOf('node') / widthOf('waiting')));
+  // The control plane may be narrower than a machine.
+  const share = Math.min(1, ((amount / scale) * ((machines[0]?.box.width ?? width) - BAR_MARGINS_PX)) / width);
   return (
-    <div className={styles['requests']} style={{ height: REQUEST_BAR_PX }} data-identity={identityOf(pod.workload)}>
+    <div className={styles['requests']} style={{ height: REQUEST_BAR_PX, margin: 0, padding: 0 }} data-identity={identityOf(pod.workload)}>
       <span>{t('machine.needs', { amount: amountText(resource, amount) })}</span>
       <span className={styles['needed']} style={{ width: percent(share) }} />
     </div>

@@ -1,158 +1,133 @@
-// One card for each workload: what it wants, and the places that its pods have filled.
-import type { WorkloadProgress } from '#protocol/cluster.ts';
-import { WORKLOAD_GAP_PX } from '#app/scenes/cluster/layout.ts';
+// One card for each workload, above the controllers: what it wants, and the places that its pods have filled.
+import type { ReactNode } from 'react';
+import { bottomOf, rightOf } from '#app/scenes/cluster/boxes.ts';
+import { CARD_PX, type PlacedWorkload } from '#app/scenes/cluster/workload-cards.ts';
+import { ROW_PX, textOf, wordsWidth } from '#app/scenes/cluster/fit-words.ts';
 import type { ClusterScene, DrawnWorkload } from '#app/scenes/cluster/scene.ts';
-import type { ClusterText } from '#app/scenes/cluster/tile-words.ts';
-import { textWidth } from '#app/scenes/diagram/text-width.ts';
+import { countsOf, fullText, noteOf, toneOf, wishOf, workloadNames } from '#app/scenes/cluster/workload-words.ts';
+import type { Box } from '#app/scenes/diagram/curve.ts';
+import { FONT_PX } from '#app/scenes/diagram/type-scale.ts';
 import { identityOf } from '#app/state/identity.ts';
-import { useViews } from '#app/state/views.ts';
 import { inspectObject } from '../../actions/inspect.ts';
-import { useViewRules } from '../../actions/useViewRules.ts';
 import { highlightAttributes, useObjectHighlight } from '../subject.ts';
-import styles from './Cluster.module.css';
-import { type Drawing, boxStyle, useDrawing } from './context.ts';
-import { Places, type PlacesWording, placesWidth } from './Places.tsx';
+import { boxStyle, useDrawing } from './context.ts';
+import { Places } from './Places.tsx';
 import { useClusterText } from './texts.ts';
 import { Tools, useTools } from './Tools.tsx';
+import { Words } from './Words.tsx';
+import styles from './Workloads.module.css';
 
-const TWO_LINES_FROM_PX = 38;
-/** The room for the padding, and for the buttons. */
-const EXTRA_PX = { frame: 34, buttons: 58 };
+const INSET_PX = { left: 10, right: 5 };
+const BUTTONS_PX = 52;
+/** A narrower card shows its buttons on hover and focus. */
+const BUTTONS_FROM_PX = 150;
+const NAME_GAP_PX = 3;
 
-function sentenceOf(progress: WorkloadProgress, t: ClusterText): string {
-  switch (progress.type) {
-    case 'replicas':
-    case 'perNode':
-      return t(`workload.${progress.type}`, { ...progress });
-    case 'cron':
-      return progress.isSuspended ? t('workload.suspended') : t('workload.cron', { ...progress });
-    case 'job': {
-      if (progress.state === 'suspended') return t('workload.suspended');
-      if (progress.state === 'failed') return t('workload.jobFailed', { ...progress });
-      const failures = progress.failed > 0 && t('workload.jobFailures', { ...progress });
-      return [t('workload.job', { ...progress }), failures].filter(Boolean).join(' ');
-    }
-  }
+const countsWidthOf = ({ progress }: DrawnWorkload): number => wordsWidth(countsOf(progress)) + 2;
+const rowOf = (area: Box, y: number, height: number): Box => ({ ...area, y, height });
+const narrowed = (box: Box, px: number): Box => ({ ...box, width: box.width - px });
+
+/** Returns the width that a short card has left beside its name and its counts. */
+function spareWidth(workload: DrawnWorkload, scene: ClusterScene, area: Box): number {
+  const nameWidths = workloadNames(workload, scene).map((name) => wordsWidth(name, FONT_PX.tightName));
+  return area.width - Math.min(...nameWidths) - countsWidthOf(workload) - NAME_GAP_PX;
 }
 
-/** Returns the counts as kubectl prints them, such as `3/4`. */
-function countsOf(progress: WorkloadProgress): string {
-  if (progress.type === 'cron') return String(progress.active);
-  return `${progress.type === 'job' ? progress.succeeded : progress.ready}/${progress.wanted}`;
+function FullCard({ placed: { workload, box }, area, hasButtons }: CardProps): ReactNode {
+  const t = useClusterText();
+  const { scene, showsCauses } = useDrawing();
+  const { kind, groups, progress } = workload;
+  const names = workloadNames(workload, scene);
+
+  const name = rowOf(area, area.y, CARD_PX.name);
+  const wish = rowOf(area, bottomOf(name), CARD_PX.wish);
+  const isByRevision = groups.some(({ badge }) => badge !== '');
+  const heading = rowOf(area, bottomOf(wish), isByRevision ? ROW_PX : 0);
+  const places = rowOf(area, bottomOf(heading), groups.length * CARD_PX.places);
+  const note = rowOf(area, bottomOf(places), bottomOf(area) - bottomOf(places));
+
+  const revisions = kind === 'Deployment' ? t('places.replicaSets', { count: groups.length }) : t('places.revisions');
+  const wishes = [wishOf(progress, t), countsOf(progress)];
+  return (
+    <>
+      <Words texts={textOf('name', [`${kind} ${names[0]}`, ...names])} box={name} origin={box} side="beside" />
+      <Words
+        texts={textOf('state', wishes, { tone: toneOf(workload) })}
+        box={narrowed(wish, hasButtons ? BUTTONS_PX : 0)}
+        origin={box}
+        side="beside"
+      />
+      <Words texts={textOf('kind', revisions)} box={heading} origin={box} side="beside" />
+      <Places workload={workload} box={places} origin={box} />
+      <Words
+        texts={textOf('note', noteOf(workload, showsCauses, t), { tone: workload.refusal && 'bad' })}
+        box={note}
+        origin={box}
+        side="beside"
+      />
+    </>
+  );
 }
 
-function toneOf({ progress, refusal, updatedReady }: DrawnWorkload): 'warn' | 'bad' | undefined {
-  if (refusal || (progress.type === 'job' && progress.state === 'failed')) return 'bad';
-  return 'ready' in progress && (updatedReady ?? progress.ready) < progress.wanted ? 'warn' : undefined;
+function ShortCard({ placed: { workload, box, form }, area, hasButtons }: CardProps): ReactNode {
+  const t = useClusterText();
+  const { scene, showsCauses } = useDrawing();
+
+  // The places show the same as the counts, so a long name may take their room.
+  const hasCounts = form === 'line' || spareWidth(workload, scene, area) >= 0;
+  const counts = hasCounts && countsOf(workload.progress);
+  const countsWidth = hasCounts ? countsWidthOf(workload) : 0;
+
+  const top = rowOf(area, area.y, form === 'line' ? area.height : CARD_PX.name);
+  const places = rowOf(narrowed(area, hasButtons ? BUTTONS_PX : 0), bottomOf(top), workload.groups.length * CARD_PX.shortPlaces);
+  const note = rowOf(area, bottomOf(places), bottomOf(area) - bottomOf(places));
+  const count = { ...top, x: rightOf(top) - countsWidth - (hasButtons ? BUTTONS_PX : 0), width: countsWidth };
+  return (
+    <>
+      <Words
+        texts={textOf('name', workloadNames(workload, scene))}
+        box={{ ...top, width: count.x - top.x - NAME_GAP_PX }}
+        origin={box}
+        side="beside"
+      />
+      <Words texts={textOf('state', counts, { tone: toneOf(workload) })} box={count} origin={box} side="beside" />
+      {form === 'short' && <Places workload={workload} box={places} origin={box} />}
+      <Words texts={textOf('alert', workload.refusal && noteOf(workload, showsCauses, t))} box={note} origin={box} side="beside" />
+    </>
+  );
 }
 
-function noteOf(workload: DrawnWorkload, showsCauses: boolean, t: ClusterText): string | undefined {
-  const { progress, refusal, autoscaler, budget } = workload;
-  if (refusal && showsCauses) return t(`workload.refusal.${refusal}`);
-  if (progress.type === 'job' && progress.parallelism > 1) return t('workload.parallelism', { number: progress.parallelism });
-  if (autoscaler) return t('workload.autoscaler', { ...autoscaler });
-  return budget && t('workload.budget', { ...budget });
-}
-
-/** One way to word the cards. All cards of a picture are worded alike. */
-interface Wording extends PlacesWording {
-  readonly hasKind: boolean;
-  /** Without it, the card has only counts. */
-  readonly hasSentence: boolean;
-  readonly hasNote: boolean;
-  readonly hasPlaces: boolean;
-  /** Without room on the card, the buttons appear on hover and focus. */
+interface CardProps {
+  readonly placed: PlacedWorkload;
+  /** The card without its padding. */
+  readonly area: Box;
   readonly hasButtons: boolean;
 }
 
-const FULLEST: Wording = {
-  hasKind: true,
-  hasSentence: true,
-  hasNote: true,
-  hasPlaces: true,
-  hasButtons: true,
-  namesRevisions: true,
-  hasWords: true,
-  isBar: false,
-};
-
-/** The parts of a workload's card that are dropped when space is short, in this order. */
-const SAVINGS: readonly Partial<Wording>[] = [
-  {},
-  { hasButtons: false },
-  { hasKind: false },
-  { namesRevisions: false },
-  { isBar: true },
-  { hasWords: false, isBar: false },
-  { hasSentence: false },
-  { isBar: true },
-  { hasPlaces: false },
-  { hasNote: false },
-];
-const WORDINGS = SAVINGS.map((_, index): Wording => Object.assign({ ...FULLEST }, ...SAVINGS.slice(0, index + 1)) as Wording);
-
-/** The places show what a workload has, so the words say only what it wants. */
-function wishOf(progress: WorkloadProgress, t: ClusterText): string {
-  return progress.type === 'replicas' || progress.type === 'perNode'
-    ? t(`workload.wants.${progress.type}`, { ...progress })
-    : sentenceOf(progress, t);
-}
-
-function progressText(workload: DrawnWorkload, { hasSentence, hasNote, isBar }: Wording, showsCauses: boolean, t: ClusterText): string {
-  const sentence = isBar ? sentenceOf(workload.progress, t) : wishOf(workload.progress, t);
-  return [hasSentence ? sentence : countsOf(workload.progress), hasNote && noteOf(workload, showsCauses, t)].filter(Boolean).join(' · ');
-}
-
-/** Says in words what the places show. */
-function fullText(workload: DrawnWorkload, showsCauses: boolean, t: ClusterText): string {
-  const { progress, updatedReady } = workload;
-  const rollout =
-    updatedReady !== undefined && 'ready' in progress && t('workload.rollout', { ready: updatedReady, wanted: progress.wanted });
-  return [sentenceOf(progress, t), rollout, noteOf(workload, showsCauses, t)].filter(Boolean).join(' · ');
-}
-
-const nameOf = ({ namespace, name }: DrawnWorkload, { layers }: ClusterScene): string =>
-  layers.has('namespaces') || namespace !== 'default' ? `${namespace}/${name}` : name;
-
-/** Returns the fullest wording with which the cards fit. */
-function fittingWording({ scene, layout, showsCauses, controls }: Drawing, t: ClusterText): Wording {
-  const { shown, lineWidth, lineHeight } = layout.workloads;
-
-  const widthOf = (workload: DrawnWorkload, wording: Wording): number => {
-    const name = textWidth(`${wording.hasKind ? workload.kind : ''} `) + textWidth(nameOf(workload, scene), layout.sizes.font);
-    const progress = textWidth(progressText(workload, wording, showsCauses, t));
-    const places = wording.hasPlaces ? placesWidth(workload, wording, t) : 0;
-    const buttons = wording.hasButtons && controls && workload.replicas !== undefined ? EXTRA_PX.buttons : 0;
-
-    const inTwoLines = isWishBesideName(workload) ? Math.max(name + progress, places) : Math.max(name, progress + places);
-    return EXTRA_PX.frame + buttons + (lineHeight >= TWO_LINES_FROM_PX ? inTwoLines : name + progress + places);
-  };
-  const fits = (wording: Wording): boolean => scene.workloads.slice(0, shown).every((workload) => widthOf(workload, wording) <= lineWidth);
-  return WORDINGS.find(fits) ?? WORDINGS.at(-1) ?? FULLEST;
-}
-
-/** The places of several revisions need a line to themselves. */
-const isWishBesideName = ({ groups }: DrawnWorkload): boolean => groups.some(({ badge }) => badge !== '');
-
-function WorkloadLine({ workload, wording }: { readonly workload: DrawnWorkload; readonly wording: Wording }): React.JSX.Element {
+function WorkloadCard({ placed }: { readonly placed: PlacedWorkload }): React.JSX.Element {
   const t = useClusterText();
-  const { scene, layout, showsCauses, controls } = useDrawing();
+  const { scene, layout, showsCauses, controls, targets } = useDrawing();
+  const { workload, box, form } = placed;
   const { key, kind, name } = workload;
-  const highlight = useObjectHighlight(key);
+  const highlight = useObjectHighlight(key) ?? (targets.includes(workload.workload) ? 'now' : undefined);
   const tools = useTools();
 
-  const { lineHeight: height } = layout.workloads;
-  const text = fullText(workload, showsCauses, t);
-  const progress = (
-    <span className={styles['progress']} data-tone={toneOf(workload)} aria-hidden>
-      {progressText(workload, wording, showsCauses, t)}
-    </span>
-  );
+  const padding = form === 'line' ? 0 : CARD_PX.padding / (form === 'full' ? 2 : 4);
+  const area = {
+    x: box.x + INSET_PX.left,
+    y: box.y + padding,
+    width: box.width - INSET_PX.left - INSET_PX.right,
+    height: box.height - 2 * padding,
+  };
   const buttons = controls?.workload(workload);
+  const hasRoomForButtons = form === 'full' || (form === 'short' && spareWidth(workload, scene, area) >= BUTTONS_PX);
+  const hasButtons = Boolean(buttons) && hasRoomForButtons && box.width >= BUTTONS_FROM_PX;
+  const text = `${kind} ${name}: ${fullText(workload, showsCauses, t)}`;
+  const Card = form === 'full' ? FullCard : ShortCard;
   return (
     <div
       className={styles['workload']}
-      style={{ height, '--small-control': `${Math.min(26, height - 4)}px` } as React.CSSProperties}
+      style={boxStyle(box, layout.controlPlane.box)}
       data-identity={identityOf(workload.workload)}
       data-testid="cluster-workload"
       data-name={name}
@@ -160,50 +135,39 @@ function WorkloadLine({ workload, wording }: { readonly workload: DrawnWorkload;
       {...highlightAttributes(highlight)}
       {...tools.handlers}
     >
-      <button
-        type="button"
-        title={`${kind} ${name}: ${text}`}
-        data-tall={height >= TWO_LINES_FROM_PX || undefined}
-        onClick={() => inspectObject(key)}
-      >
-        <span className={styles['workloadLine']}>
-          <span className={styles['workloadName']}>
-            {wording.hasKind && kind} <b style={{ fontSize: layout.sizes.font }}>{nameOf(workload, scene)}</b>
-          </span>
-          {isWishBesideName(workload) && progress}
-        </span>{' '}
-        <span className={styles['workloadLine']}>
-          {!isWishBesideName(workload) && progress}
-          {wording.hasPlaces && <Places workload={workload} wording={wording} />}
+      <button type="button" className={styles['body']} title={text} onClick={() => inspectObject(key)}>
+        <span aria-hidden>
+          <Card placed={placed} area={area} hasButtons={hasButtons} />
         </span>
         <span className="sr-only">{text}</span>
       </button>
-      {wording.hasButtons ? buttons : tools.isShown && <Tools>{buttons}</Tools>}
+      {hasButtons ? (
+        <span className={styles['buttons']} style={{ top: form === 'full' ? padding + CARD_PX.name : 7 }}>
+          {buttons}
+        </span>
+      ) : (
+        tools.isShown && <Tools>{buttons}</Tools>
+      )}
     </div>
   );
 }
 
 export function Workloads(): React.JSX.Element {
   const t = useClusterText();
-  const drawing = useDrawing();
-  const { scene, layout } = drawing;
-  const { box, shown, columns, lineWidth } = layout.workloads;
-  const hidden = scene.workloads.slice(shown);
-  // Beside prose, ReplicaSets are named only where the text asks for the versions.
-  const isIllustration = useViewRules((rules) => rules.isIllustration);
-  const asksForVersions = useViews((state) => state.clusterLayers.versions === true);
-  const fitting = fittingWording(drawing, t);
-  const wording = { ...fitting, namesRevisions: fitting.namesRevisions && (asksForVersions || !isIllustration) };
+  const { scene, layout } = useDrawing();
+  const { workloads, more, box } = layout.controlPlane;
+  const hidden = scene.workloads.slice(workloads.length);
 
   return (
-    <div
-      className={styles['workloads']}
-      style={{ ...boxStyle(box), gap: WORKLOAD_GAP_PX, gridTemplateColumns: `repeat(${columns}, ${lineWidth}px)` }}
-    >
-      {scene.workloads.slice(0, shown).map((workload) => (
-        <WorkloadLine key={workload.key} workload={workload} wording={wording} />
+    <>
+      {more && (
+        <span className={styles['more']} style={boxStyle(more, box)} title={hidden.map(({ name }) => name).join('\n')}>
+          {t('more', { number: hidden.length })}
+        </span>
+      )}
+      {workloads.toReversed().map((placed) => (
+        <WorkloadCard key={placed.workload.key} placed={placed} />
       ))}
-      {hidden.length > 0 && <span title={hidden.map(({ name }) => name).join('\n')}>{t('more', { number: hidden.length })}</span>}
-    </div>
+    </>
   );
 }

@@ -5,6 +5,8 @@ import type { Footprint } from '#app/scenes/cluster/footprint.ts';
 export interface KeptRoom {
   readonly footprint: Partial<Footprint>;
   readonly heightPx: number;
+  /** The least height of all scenes. */
+  readonly steadyHeightPx: number;
 }
 
 export const KeptRoomContext = createContext<KeptRoom | undefined>(undefined);

@@ -2,22 +2,33 @@
 import { useMemo } from 'react';
 import { layOutCall } from '#app/scenes/cluster/call-layout.ts';
 import { callOf } from '#app/scenes/cluster/call-legs.ts';
-import { obstaclesOf } from '#app/scenes/cluster/call-obstacles.ts';
+import { obstaclesOf } from '#app/scenes/cluster/label-placement.ts';
 import type { ClusterLayout } from '#app/scenes/cluster/layout.ts';
-import type { Paths } from '#app/scenes/cluster/paths.ts';
+import { Router } from '#app/scenes/cluster/router.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
-import { type Tile, podKeysOf } from '#app/scenes/cluster/tiles.ts';
-import { type Wire, wiresBeside } from '#app/scenes/cluster/wires.ts';
+import { type Wire, wiresBeside, wiresOf } from '#app/scenes/cluster/wires.ts';
 import type { DrawnCall } from './Call.tsx';
 import { useFailureText } from './Request.tsx';
 import { useClusterText } from './texts.ts';
 
-interface Picture {
+export interface RoutedPicture {
   readonly scene: ClusterScene;
   readonly layout: ClusterLayout;
-  readonly paths: Paths;
+  readonly router: Router;
   readonly wires: readonly Wire[];
-  readonly showsCauses: boolean;
+}
+
+const routedLayouts = new WeakMap<ClusterLayout, RoutedPicture>();
+
+/** Finds the lines of a layout once. */
+export function routed({ scene, layout }: Pick<RoutedPicture, 'scene' | 'layout'>): RoutedPicture {
+  const known = routedLayouts.get(layout);
+  if (known) return known;
+
+  const router = new Router(scene, layout);
+  const picture = { scene, layout, router, wires: wiresOf(scene, layout, router) };
+  routedLayouts.set(layout, picture);
+  return picture;
 }
 
 interface CallInPicture extends DrawnCall {
@@ -25,22 +36,22 @@ interface CallInPicture extends DrawnCall {
   readonly wires: readonly Wire[];
   /** The ids of the parts that it has reached. None if it is outdated. */
   readonly passed: readonly string[];
-  /** The ids of the tiles among them. */
-  readonly tiles: readonly string[];
 }
 
-export function useCall({ scene, layout, paths, wires, showsCauses }: Picture, isHidden: boolean): CallInPicture | undefined {
+export function useCall(
+  { scene, layout, router, wires }: RoutedPicture,
+  showsCauses: boolean,
+  isHidden: boolean,
+): CallInPicture | undefined {
   const t = useClusterText();
   const failureText = useFailureText();
 
   return useMemo(() => {
-    const call = isHidden ? undefined : callOf(scene, paths, { t, failureText, showsCauses });
+    const call = isHidden ? undefined : callOf(scene, router, { t, failureText, showsCauses });
     if (!call) return undefined;
 
     const kept = wiresBeside(call, wires);
     const passed = call.request.isOutdated ? [] : call.legs.flatMap(({ from, to, stoppedAt }) => (to && !stoppedAt ? [from, to] : from));
-    const isPassed = (tile: Tile): boolean => [tile.id, ...podKeysOf(tile).map((key) => `pods/${key}`)].some((id) => passed.includes(id));
-    const tiles = scene.machines.flatMap((machine) => machine.tiles.filter(isPassed)).map(({ id }) => id);
-    return { call, passed, tiles, wires: kept, placed: layOutCall(call, layout, paths, obstaclesOf(scene, layout, kept, t)) };
-  }, [scene, layout, paths, wires, showsCauses, isHidden, t, failureText]);
+    return { call, passed, wires: kept, placed: layOutCall(call, layout, router, obstaclesOf({ scene, layout, t }, kept)) };
+  }, [scene, layout, router, wires, showsCauses, isHidden, t, failureText]);
 }

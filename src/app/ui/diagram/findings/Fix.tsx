@@ -73,7 +73,7 @@ export function Fix({ finding, place: { file, written: field }, value, onLeave }
   };
   const params = finding.cause?.params;
   const shown = String(params && 'meant' in params ? params.meant : value) || '""';
-  const isNew = locateFieldName(file.text, field)?.exact === false;
+  const isNew = !field.movesToStringData && locateFieldName(file.text, field)?.exact === false;
   const action = isNew ? t('add', { field: field.path.split('.').at(-1), value: shown }) : t('change', { value: shown });
   return (
     <Button small look="primary" data-testid="finding-fix" onClick={edit}>

@@ -1,6 +1,7 @@
 // The lanes of the open cluster. Put them last in a flex column, of whose height they take a share.
 import { useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isAboutTime } from '#app/scenes/lanes/about-time.ts';
 import { identityOf } from '#app/state/identity.ts';
 import { useKnobLanes } from '#app/state/knob-lanes.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
@@ -17,8 +18,8 @@ import styles from './Lanes.module.css';
 import './texts.ts';
 
 const FOLDED_KEY = 'lanes.folded';
-/** The greatest share of the view's height: usually, beside prose, and with the lanes of an earlier try. */
-const HEIGHT_SHARE = { usual: 0.38, illustration: 0.46, compared: 0.62 };
+/** The greatest share of the view's height: usually, beside prose, with the lanes of an earlier try, and without the picture. */
+const HEIGHT_SHARE = { usual: 0.38, illustration: 0.46, compared: 0.62, alone: 0.95 };
 /** The padding and the border of the panel, and the margin below it, in px. Keep in sync with the style sheet. */
 const CHROME = { width: 26, height: 16 };
 /** The axis and two rows. */
@@ -53,6 +54,8 @@ interface Room {
 interface LanesProps {
   /** The height in px that the picture above needs. The lanes show fewer rows to leave it free. */
   readonly keptFree?: number;
+  /** The lanes take the place of the picture, and cannot be folded. */
+  readonly isAlone?: boolean;
 }
 
 function chartHeight({ height, scale }: Room, keptFree: number, use: keyof typeof HEIGHT_SHARE): number {
@@ -86,23 +89,35 @@ interface PanelProps extends LanesProps {
   readonly seek: (atUs: number) => Promise<void>;
 }
 
-function Panel({ lanes, seek, keptFree = 0 }: PanelProps): React.JSX.Element {
-  const { t } = useTranslation('lanes');
+/** The lanes are open where time is the point, or where an explainer or a demo shows them. Lanes that the user has folded stay so. */
+function useFolding(lanes: LanesData): readonly [isFolded: boolean, toggle: () => void] {
   const isIllustration = useViewRules((rules) => rules.isIllustration);
-  // An explainer's text refers to its lanes, so the user's choice applies only elsewhere.
-  const [isFolded, setFolded] = useState(() => !isIllustration && readStored(FOLDED_KEY) === 'true');
-  const nowUs = useWorld((state) => state.model.nowUs);
-  const inputs = useWorld((state) => state.model.inputs);
-  const { earlier, goal } = useKnobLanes();
-  const ownUse = isIllustration ? 'illustration' : 'usual';
-  const panel = useRef<HTMLElement>(null);
-  const room = useRoom(panel);
-  const isCrowdedOut = useHasWideTerminal() && room !== undefined && room.height - keptFree / room.scale < ROOM_ABOVE_TERMINAL_PX;
+  const isAsked = useViewRules((rules) => rules.isIllustration || rules.opensLanes);
+  // An explainer's text refers to its lanes, so the stored choice applies only elsewhere.
+  const [choice, setChoice] = useState<'open' | 'folded' | undefined>(() =>
+    !isIllustration && readStored(FOLDED_KEY) === 'true' ? 'folded' : undefined,
+  );
+  const isFolded = choice === undefined ? !isAsked && !isAboutTime(lanes) : choice === 'folded';
 
   function toggle(): void {
     if (!isIllustration) writeStored(FOLDED_KEY, isFolded ? undefined : 'true');
-    setFolded(!isFolded);
+    setChoice(isFolded ? 'open' : 'folded');
   }
+  return [isFolded, toggle];
+}
+
+function Panel({ lanes, seek, keptFree = 0, isAlone }: PanelProps): React.JSX.Element {
+  const { t } = useTranslation('lanes');
+  const isIllustration = useViewRules((rules) => rules.isIllustration);
+  const [isFoldedByChoice, toggle] = useFolding(lanes);
+  const isFolded = isFoldedByChoice && !isAlone;
+  const nowUs = useWorld((state) => state.model.nowUs);
+  const inputs = useWorld((state) => state.model.inputs);
+  const { earlier, goal } = useKnobLanes();
+  const ownUse = isAlone ? 'alone' : isIllustration ? 'illustration' : 'usual';
+  const panel = useRef<HTMLElement>(null);
+  const room = useRoom(panel);
+  const isCrowdedOut = useHasWideTerminal() && room !== undefined && room.height - keptFree / room.scale < ROOM_ABOVE_TERMINAL_PX;
 
   return (
     <section
@@ -114,10 +129,12 @@ function Panel({ lanes, seek, keptFree = 0 }: PanelProps): React.JSX.Element {
       inert={isCrowdedOut}
       data-testid="lanes"
     >
-      <button type="button" className={styles['toggle']} aria-expanded={!isFolded} data-testid="lanes-toggle" onClick={toggle}>
-        <Icon name={isFolded ? 'chevronRight' : 'chevronDown'} />
-        {t('title')}
-      </button>
+      {!isAlone && (
+        <button type="button" className={styles['toggle']} aria-expanded={!isFolded} data-testid="lanes-toggle" onClick={toggle}>
+          <Icon name={isFolded ? 'chevronRight' : 'chevronDown'} />
+          {t('title')}
+        </button>
+      )}
       {!isFolded && !isCrowdedOut && room && room.width > CHROME.width && (
         <LanesChart
           lanes={lanes}
@@ -128,7 +145,7 @@ function Panel({ lanes, seek, keptFree = 0 }: PanelProps): React.JSX.Element {
           actionName={verbOf(lanes, inputs)}
           identityOf={identityOf}
           nowUs={nowUs}
-          onSeek={isIllustration ? undefined : seek}
+          onSeek={isIllustration || isAlone ? undefined : seek}
         />
       )}
     </section>

@@ -3,6 +3,7 @@ import { memo } from 'react';
 import { type Bar, BREAK_WIDTH, type Label, type LanesPicture, type SceneRow } from '#app/scenes/lanes/scene.ts';
 import { cx } from '#app/ui/kit/classNames.ts';
 import look from '../look.module.css';
+import { versionColor, versionMark } from '../shapes/versions.ts';
 import styles from './Lanes.module.css';
 
 type IdentityOf = (workload: string) => number;
@@ -10,30 +11,42 @@ type IdentityOf = (workload: string) => number;
 const POD_LOOKS: ReadonlySet<Bar['look']> = new Set(['ready', 'starting', 'pending', 'down', 'ghost']);
 /** The height of one tooth of a break's zigzag. */
 const TOOTH = 5;
+const MARK = { left: 4, size: 10 } as const;
 
 /** The scene's px grow with the root font, as in presenter mode. Inside a scaled canvas, `--lanes-px` keeps them as they are. */
 export const rem = (px: number): string => `calc(${Math.round(px * 100) / 100} * var(--lanes-px, 0.0625rem))`;
 
-function Text({ label: { text, x, y, tone } }: { readonly label: Label }): React.JSX.Element {
+/** @param shownFromX a motion shows it once the playhead has come this far */
+function Text({ label: { text, x, y, tone }, shownFromX }: { readonly label: Label; readonly shownFromX?: number }): React.JSX.Element {
   return (
-    <span className={styles['label']} data-tone={tone} style={{ left: rem(x), top: rem(y) }}>
+    <span className={styles['label']} data-tone={tone} data-shown-from={shownFromX} style={{ left: rem(x), top: rem(y) }}>
       {text}
     </span>
   );
 }
 
 function BarShape({ bar, identity }: { readonly bar: Bar; readonly identity: number | undefined }): React.JSX.Element {
-  const { x, y, width, height, label } = bar;
+  const { x, y, width, height, label, version } = bar;
+  const mark = bar.hasMark && versionMark(version);
   return (
     <div
       className={cx(POD_LOOKS.has(bar.look) && look['pod'], styles['bar'])}
       data-look={bar.look}
       data-tone={bar.look === 'goal' ? 'good' : undefined}
       data-identity={identity}
-      data-older={bar.isOlder || undefined}
+      data-version-color={versionColor(version)}
       style={{ left: rem(x), top: rem(y), width: rem(width), height: rem(height) }}
     >
-      {label && <span style={{ left: rem(label.x) }}>{label.text}</span>}
+      {mark && (
+        <svg viewBox="-10 -10 20 20" style={{ left: rem(MARK.left), width: rem(Math.min(MARK.size, height - 3)) }}>
+          <path d={mark} />
+        </svg>
+      )}
+      {label && (
+        <span style={{ left: rem(label.x) }} data-shown-from={x + label.x + label.width}>
+          {label.text}
+        </span>
+      )}
     </div>
   );
 }
@@ -41,8 +54,19 @@ function BarShape({ bar, identity }: { readonly bar: Bar; readonly identity: num
 function RowShapes({ row, scene, identityOf }: { row: SceneRow; scene: LanesPicture; identityOf: IdentityOf }): React.JSX.Element {
   const identity = (workload: string | undefined): number | undefined => (workload === undefined ? undefined : identityOf(workload));
   return (
-    <div data-identity={identity(row.workload)} data-testid="lane" data-name={row.name} data-earlier={row.isEarlier || undefined}>
-      <span className={styles['name']} data-detail={row.isDetail || undefined} style={{ top: rem(row.y + row.height / 2) }}>
+    <div
+      data-identity={identity(row.workload)}
+      data-testid="lane"
+      data-name={row.name}
+      data-earlier={row.isEarlier || undefined}
+      data-conclusion={row.conclusion}
+    >
+      <span
+        className={styles['name']}
+        data-detail={row.isDetail || undefined}
+        data-shown-from={row.bars[0]?.x}
+        style={{ top: rem(row.y + row.height / 2) }}
+      >
         {row.name}
         {row.note && <span className={styles['note']}>{row.note}</span>}
       </span>
@@ -51,13 +75,20 @@ function RowShapes({ row, scene, identityOf }: { row: SceneRow; scene: LanesPict
       ))}
       {row.figures.length > 0 && (
         <svg className={styles['figures']} viewBox={`0 0 ${scene.width} ${scene.height}`}>
-          {row.figures.map(({ path, paint, tone, workload }, index) => (
-            <path key={index} d={path} data-paint={paint} data-tone={tone} data-identity={identity(workload)} />
+          {row.figures.map(({ path, paint, tone, workload, version }, index) => (
+            <path
+              key={index}
+              d={path}
+              data-paint={paint}
+              data-tone={tone}
+              data-identity={identity(workload)}
+              data-version-color={versionColor(version)}
+            />
           ))}
         </svg>
       )}
       {row.labels.map((label, index) => (
-        <Text key={index} label={label} />
+        <Text key={index} label={label} shownFromX={label.x + label.width} />
       ))}
     </div>
   );

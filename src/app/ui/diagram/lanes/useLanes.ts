@@ -1,7 +1,9 @@
 // Keeps the lanes of the open cluster, and moves its playhead within them.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Model } from '#app/scenes/model.ts';
+import { useClock } from '#app/state/clock.ts';
 import { useWorld, world } from '#app/state/store.ts';
+import { whenPictureIsDrawn } from '#app/state/time-handle.ts';
 import { useActionStart } from '#app/ui/actions/useActionStart.ts';
 import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import type { Lanes } from '#protocol/lanes.ts';
@@ -34,7 +36,9 @@ function seekWithin({ to }: Lanes, atUs: number): Promise<void> {
   return world.seek({ timeUs: isBeforeAction ? to.atUs - 1 : to.atUs });
 }
 
+/** While a motion is on the clock, the lanes are those of its end, so that they keep their rows and their axis. */
 export function useLanes(): { readonly lanes: Lanes | undefined; readonly seek: (atUs: number) => Promise<void> } {
+  const motion = useClock((clock) => (clock.timeMs !== undefined && clock.motion?.start.cluster ? clock.motion : undefined));
   const model = useWorld((state) => state.model);
   const playing = useWorld((state) => state.playing);
   const isReady = useWorld((state) => state.status === 'ready');
@@ -47,7 +51,7 @@ export function useLanes(): { readonly lanes: Lanes | undefined; readonly seek: 
   const [draggedToUs, setDraggedToUs] = useState<number | 'moving'>();
 
   const isDragged = draggedToUs === 'moving' || draggedToUs === model.nowUs;
-  const isKept = known !== undefined && isBackWithin(known, model) && (!isRecorded || isDragged);
+  const isKept = motion !== undefined || (known !== undefined && isBackWithin(known, model) && (!isRecorded || isDragged));
   const { position, nowUs, isHeldBack, inputs } = model;
   const member = model.facts.federation?.entered;
 
@@ -67,8 +71,9 @@ export function useLanes(): { readonly lanes: Lanes | undefined; readonly seek: 
     return () => clearTimeout(timer);
   }, [isReady, isKept, isRecorded, playing, position, nowUs, isHeldBack, inputs, member, since]);
 
-  const lanes = known?.lanes;
-  // One seek runs at a time, and only the latest time that was asked for meanwhile follows it.
+  if (motion && known?.lanes !== motion.lanes) setKnown({ lanes: motion.lanes, inputs, member });
+  const lanes = motion ? motion.lanes : known?.lanes;
+  // One seek runs at a time, with its picture, and only the latest time that was asked for meanwhile follows it.
   const seek = useCallback(
     (atUs: number): Promise<void> => {
       const state = drag.current;
@@ -76,6 +81,7 @@ export function useLanes(): { readonly lanes: Lanes | undefined; readonly seek: 
         for (let reachedUs: number | undefined; lanes && state.wantedUs !== reachedUs;) {
           reachedUs = state.wantedUs;
           await seekWithin(lanes, reachedUs ?? atUs);
+          await whenPictureIsDrawn();
         }
         setDraggedToUs(useWorld.getState().model.nowUs);
       };

@@ -1,7 +1,7 @@
 import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
 import type { ContainerPart, PartProblem, PodPart, ProbePart } from '#protocol/index.ts';
-import { useWorld } from '#app/state/store.ts';
+import { useShown } from '#app/state/shown.ts';
 import { formatBytes } from '#app/scenes/node/units.ts';
 import { Note } from '../Card.tsx';
 import { Countdown, CountdownRing } from '../Countdown.tsx';
@@ -68,11 +68,11 @@ function Mount({ path, hasWritten }: { readonly path: string; readonly hasWritte
 /** The story's wait if it is about this container, or else the time left of its back-off or grace period. */
 function Deadline({ container: { deadline }, active }: ContainerProps): React.ReactNode {
   const { t } = useTranslation(['stage', 'story']);
-  const story = useWorld((state) => (active && state.story?.step.wait ? state.story : undefined));
-  if (story?.step.wait)
+  const story = useShown((state) => (active && state.story?.wait ? state.story : undefined));
+  if (story?.wait)
     return (
       <span className={styles['deadline']} data-waiting>
-        {t(`story:wait.${story.step.wait.reason}`)} <Countdown shown={story} />
+        {t(`story:wait.${story.wait.reason}`)} <Countdown step={story} />
       </span>
     );
   if (!deadline) return undefined;
@@ -85,6 +85,8 @@ function Deadline({ container: { deadline }, active }: ContainerProps): React.Re
 }
 
 interface ContainerBoxProps extends ContainerProps {
+  /** See `versionOf`. */
+  readonly version: number;
   readonly showsMounts: boolean;
   readonly showsProcessIds: boolean;
   readonly showsHostIds: boolean;
@@ -94,14 +96,14 @@ interface ContainerBoxProps extends ContainerProps {
 
 /** A container: its image, its state, its probes and its failure. */
 export function ContainerBox(props: ContainerBoxProps): React.JSX.Element {
-  const { container, active, showsMounts, showsProcessIds, showsHostIds, isDown } = props;
+  const { container, version, active, showsMounts, showsProcessIds, showsHostIds, isDown } = props;
   const { t } = useTranslation('stage');
   const { name, kind, image, imageState, pulledBytes, state, probes, problem, processes, mountPaths } = container;
   const [stateText, tone] = stateOf(container, t);
   const isEnding = state === 'preStop' || state === 'stopping' || state === 'exited';
   const shownProbes = probes.filter((probe) => !isEnding || (probe.state === 'failing' && probe.type !== 'readiness'));
   // A probe often fails while its container starts, which is no failure of the container yet.
-  const isStarting = useWorld(({ frame }) => active !== undefined && !frame?.rail.failure);
+  const isStarting = useShown(({ frame }) => active !== undefined && !frame?.rail.failure);
   const failsProbe = !isStarting && shownProbes.some((probe) => probe.state === 'failing');
   return (
     <div
@@ -114,7 +116,7 @@ export function ContainerBox(props: ContainerBoxProps): React.JSX.Element {
       data-testid="sandbox-container"
     >
       <span className={styles['title']}>
-        <KindIcon kind="Container" />
+        <KindIcon kind="Container" look={state === 'running' && !isDown ? 'ready' : 'notReady'} version={version} />
         <b title={name}>{name}</b>
         {kind !== 'container' && <Note>{t(`pod.kind.${kind}`)}</Note>}
       </span>

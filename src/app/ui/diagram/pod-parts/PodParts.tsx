@@ -1,9 +1,11 @@
 // One drawing of a pod for its whole life: its sandbox and address, its containers and its volumes. A part is dashed until it exists.
 import { useTranslation } from 'react-i18next';
 import type { ContainerPart, PodPart, PodParts as Parts, PodSummary, VolumePart } from '#protocol/index.ts';
+import { versionOf } from '#app/scenes/diagram/revisions.ts';
+import { useWorld } from '#app/state/store.ts';
 import { cx } from '../../kit/classNames.ts';
 import { Chip, Note } from '../Card.tsx';
-import { KindIcon } from '../icons.tsx';
+import { KindIcon, VolumeIcon } from '../icons.tsx';
 import { NamedPod } from '../NamedPod.tsx';
 import { inspectObject } from '../../actions/inspect.ts';
 import { VolumeFiles } from '../VolumeFiles.tsx';
@@ -45,6 +47,7 @@ export function PodParts(props: PodPartsProps): React.JSX.Element {
   const { pod, parts, active, isDown, isComplete = false, namesSandbox = true, showsFiles = false, children } = props;
   const { t } = useTranslation('stage');
   const status = pod.status === 'Running' ? t(pod.phase === 'Running' ? 'pod.ready' : 'pod.notReady') : pod.status;
+  const version = useWorld(({ model }) => versionOf(pod, model.objects));
   const volumes = parts?.volumes.filter(({ isToken }) => isComplete || !isToken) ?? [];
   return (
     <div className={styles['frame']} data-testid="pod-parts" data-part={active}>
@@ -53,6 +56,7 @@ export function PodParts(props: PodPartsProps): React.JSX.Element {
         objectKey={undefined}
         onSelect={() => inspectObject(`pods/${pod.key}`)}
         size="line"
+        isCapsule
         className={cx(styles['pod'], 'nowheel')}
         highlight={active === 'sandbox' ? 'now' : undefined}
         data-subject="now"
@@ -66,6 +70,7 @@ export function PodParts(props: PodPartsProps): React.JSX.Element {
             <ContainerBox
               key={container.name}
               container={container}
+              version={version}
               showsProcessIds={hasTellingIds(parts)}
               isDown={isDown === true}
               showsHostIds={props.showsHostIds === true}
@@ -141,8 +146,6 @@ function Sandbox({ parts, active, isComplete, isEnding, namesSandbox }: SandboxP
   );
 }
 
-const VOLUME_KINDS: Readonly<Record<string, string>> = { configMap: 'ConfigMap', secret: 'Secret' };
-
 interface VolumeBoxProps {
   readonly volume: VolumePart;
   readonly isNow: boolean;
@@ -163,7 +166,7 @@ function VolumeBox({ volume, isNow, showsFiles }: VolumeBoxProps): React.JSX.Ele
       data-failed={problem !== undefined}
       data-testid="sandbox-volume"
     >
-      <KindIcon kind={VOLUME_KINDS[source] ?? 'Volume'} />
+      <VolumeIcon type={source} />
       <b>{name}</b>
       {!volume.isToken && !problem && <Note>{origin}</Note>}
       {problem && <Problem problem={problem} />}

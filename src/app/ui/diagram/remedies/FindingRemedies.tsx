@@ -40,14 +40,25 @@ function FirstRemedy({ workload, isPending, hasFix, onLeave }: Props): React.Rea
     showView('scheduling');
     openComparison(workload, first.id);
   };
+  const compareButton = canAct && (
+    <Button small look="outlined" data-testid="finding-compare" onClick={compare}>
+      {others.length > 0 ? t('compareWithMore', { count: others.length }) : t('compare')}
+    </Button>
+  );
+
+  // The remedies that keep the pods beside their partner come first, so there is none.
+  if (first.leavesPartner)
+    return (
+      <>
+        <output>{t('onlyApart')}</output>
+        {compareButton}
+      </>
+    );
+
   return (
     <RemedyCard remedy={first} testId="finding-remedy">
       {canAct && !repeatsFix && <TakeRemedy remedy={first} look="primary" testIds={TEST_IDS} onLeave={onLeave} />}
-      {canAct && (
-        <Button small look="outlined" data-testid="finding-compare" onClick={compare}>
-          {others.length > 0 ? t('compareWithMore', { count: others.length }) : t('compare')}
-        </Button>
-      )}
+      {compareButton}
     </RemedyCard>
   );
 }

@@ -1,7 +1,8 @@
 import './texts.ts';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type Outline, titleOfStep } from '#app/explainers/outline.ts';
+import { type Outline, lessonsIn, titleOfStep } from '#app/explainers/outline.ts';
+import { LESSONS_PARAMETER } from '#app/lectures/following-lessons.ts';
 import { CORE_PATH, LESSON_IDS } from '#app/lessons/content/course.ts';
 import { dueCards } from '#app/lessons/review/due.ts';
 import { storedCards } from '#app/lessons/review/store.ts';
@@ -10,6 +11,7 @@ import { useIsReading } from '#app/state/mode.ts';
 import { reportFailure } from '../../actions/files/actions.ts';
 import { type OutlineProgress, isFinished, useOutlineSetting } from '../../kit/outline/context.ts';
 import { CorePath, type Suggestion, Suggestions, WholeCourse } from '../../kit/outline/Course.tsx';
+import { LessonRows } from '../../kit/outline/LessonRows.tsx';
 import { PageOutline } from '../../kit/outline/PageOutline.tsx';
 import styles from './Course.module.css';
 import { loadOutlineProgress } from './outline-progress.ts';
@@ -50,6 +52,23 @@ function ThingsToDo({ outline }: { readonly outline: Outline }): React.JSX.Eleme
   return <Suggestions suggestions={ordered.filter((each) => each !== undefined)} />;
 }
 
+/** The lessons that the link on a lecture's last screen names. */
+function LinkedLessons({ outline }: { readonly outline: Outline }): ReactNode {
+  const { t } = useTranslation('learn');
+  const ids = new URLSearchParams(globalThis.location.search).get(LESSONS_PARAMETER)?.split(',') ?? [];
+  const lessons = ids.flatMap((id) => lessonsIn(outline).find((lesson) => lesson.id === id) ?? []);
+  if (lessons.length === 0) return undefined;
+
+  return (
+    <section className="outline-part" data-testid="lecture-lessons">
+      <div className="outline-part-head">
+        <h2>{t('afterLecture')}</h2>
+      </div>
+      <LessonRows lessons={lessons} testIdPrefix="linked" hasDescriptions />
+    </section>
+  );
+}
+
 function Count({ isOfCore, isMain }: { readonly isOfCore: boolean; readonly isMain: boolean }): React.JSX.Element {
   const { t } = useTranslation('learn');
   const { progress } = useOutlineSetting();
@@ -86,6 +105,7 @@ export function CourseTab({ hasCorePath, children }: CourseTabProps): React.Reac
           <>
             <h2 className="outline-heading">{t('heading')}</h2>
             <p className="outline-summary">{t('summary')}</p>
+            <LinkedLessons outline={outline} />
             <ThingsToDo outline={outline} />
             {!isReading && progress.standings.size > 0 && <StorageNote />}
             {hasCorePath && (

@@ -1,14 +1,16 @@
 import './texts.ts';
+import '../../kit/texts/path.ts';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { EXPLAINER_IDS } from '#app/explainers/contents.ts';
-import type { Explainer } from '#app/explainers/explainer.ts';
+import type { CheckCase, Explainer } from '#app/explainers/explainer.ts';
 import { loadExplainer } from '#app/explainers/load.ts';
-import type { Lesson, Prediction } from '#app/lessons/lesson.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
+import type { Lesson, Prediction, Text } from '#app/lessons/lesson.ts';
 import { latestLessonFor, lessonFor, loadRevisions } from '#app/lessons/lookup.ts';
 import { type Card, keyOf } from '#app/lessons/review/cards.ts';
 import { mentionedFiles } from '#app/lessons/review/files.ts';
-import { explainerIdOf, noteReview, storedCards } from '#app/lessons/review/store.ts';
+import { caseIndexOf, explainerIdOf, noteReview, storedCards } from '#app/lessons/review/store.ts';
 import { cardTitle, numberRepeats } from '#app/lessons/review/titles.ts';
 import { variantId } from '#app/lessons/variant.ts';
 import type { ClusterInfo } from '#app/state/clusters/cluster.ts';
@@ -26,11 +28,17 @@ import { reportFailure } from '../../actions/files/actions.ts';
 
 type Start = (lesson: Lesson) => void;
 
-function Question({
-  card,
-  prediction,
-  files,
-}: Pick<EntryProps, 'card' | 'files'> & { readonly prediction: Prediction }): React.JSX.Element {
+interface QuestionProps {
+  readonly card: Card;
+  readonly prediction: Prediction;
+  /** The files that the question mentions. */
+  readonly files?: readonly FileText[] | undefined;
+}
+
+/** An explainer's names link to its picture, which is not here. */
+const withoutLinks = (text: Text): Text => inEachLanguage((language) => text[language].replaceAll(/\[([^\]]+)\]\([^)]+\)/g, '$1'));
+
+function Question({ card, prediction, files }: QuestionProps): React.JSX.Element {
   const [chosen, setChosen] = useState<number>();
   const option = prediction.options[chosen ?? -1];
   const choose = (index: number): void => {
@@ -52,17 +60,60 @@ function Question({
   );
 }
 
+/** A case of a check is passed with the right prediction and the right reason. Both are judged only once both are chosen. */
+function CaseQuestion({ card, asked }: { readonly card: Card; readonly asked: CheckCase }): React.JSX.Element {
+  const { t } = useTranslation('path');
+  const [chosen, setChosen] = useState<number>();
+  const [reason, setReason] = useState<number>();
+  const { situation, prediction, reasons, branch } = asked;
+  const [option, chosenReason] = [prediction.options[chosen ?? -1], reasons[reason ?? -1]];
+  const seed = String(card.dueAt + card.reviews);
+
+  function chooseReason(index: number): void {
+    if (chosenReason) return;
+    setReason(index);
+    noteReview(card, option?.right === true && reasons[index]?.right === true);
+  }
+
+  return (
+    <div className={lessonStyles['task']} aria-live="polite">
+      <p>
+        <Words text={withoutLinks(situation)} label /> <Words text={withoutLinks(prediction.ask)} label />
+      </p>
+      {branch.lines && <pre>{branch.lines}</pre>}
+      <Options
+        choice={{ ...prediction, shuffle: true }}
+        {...{ seed, chosen }}
+        testId="review-option"
+        onChoose={(index) => chosenReason ?? setChosen(index)}
+      />
+      {option && chosenReason && <Verdict option={option} options={prediction.options} />}
+      {option && (
+        <>
+          <p>{t('check.why')}</p>
+          <Options
+            choice={{ options: reasons, shuffle: true }}
+            seed={seed}
+            chosen={reason}
+            testId="review-reason"
+            onChoose={chooseReason}
+          />
+        </>
+      )}
+      {chosenReason && <Verdict option={chosenReason} options={reasons} />}
+    </div>
+  );
+}
+
 interface EntryProps {
   readonly card: Card;
   readonly title: React.ReactNode;
   /** Without a question, the card's button calls `onStart`. */
-  readonly prediction: Prediction | undefined;
-  /** The files that the question mentions. */
-  readonly files?: readonly FileText[];
+  readonly question: React.ReactNode;
   readonly onStart?: () => void;
 }
 
-function Entry({ card, title, prediction, files, onStart }: EntryProps): React.JSX.Element {
+function Entry({ card, title, question, onStart }: EntryProps): React.JSX.Element {
   const { t } = useTranslation('course');
   const language = usePreferences((state) => state.language);
   const [isDue] = useState(() => card.dueAt <= Date.now());
@@ -72,17 +123,13 @@ function Entry({ card, title, prediction, files, onStart }: EntryProps): React.J
       <h3>{title}</h3>
       <div className={styles['row']}>
         {isDue ? t('review.due') : t('review.dueOn', { date: new Date(card.dueAt).toLocaleDateString(language, { dateStyle: 'long' }) })}
-        {!(prediction && isOpen) && (
-          <Button
-            look={isDue ? 'primary' : 'outlined'}
-            data-testid="review-start"
-            onClick={() => (prediction ? setOpen(true) : onStart?.())}
-          >
-            {t(prediction ? 'review.answer' : 'review.variant')}
+        {!(question && isOpen) && (
+          <Button look={isDue ? 'primary' : 'outlined'} data-testid="review-start" onClick={() => (question ? setOpen(true) : onStart?.())}>
+            {t(question ? 'review.answer' : 'review.variant')}
           </Button>
         )}
       </div>
-      {prediction && isOpen && <Question card={card} prediction={prediction} files={files} />}
+      {isOpen && question}
     </section>
   );
 }
@@ -113,7 +160,8 @@ function LessonEntry({
   onStart,
 }: LessonCard & { readonly title: React.ReactNode; readonly onStart: Start }): React.JSX.Element {
   const files = prediction && mentionedFiles(lesson, card.task ?? 0, prediction);
-  return <Entry card={card} files={files} title={title} prediction={prediction} onStart={() => onStart(lesson)} />;
+  const question = prediction && <Question {...{ card, prediction, files }} />;
+  return <Entry card={card} title={title} question={question} onStart={() => onStart(lesson)} />;
 }
 
 function ExplainerEntry({ card, id }: { readonly card: Card; readonly id: string }): React.ReactNode {
@@ -133,7 +181,13 @@ function ExplainerEntry({ card, id }: { readonly card: Card; readonly id: string
       {explainer.question[language]}
     </a>
   );
-  return <Entry card={card} title={link} prediction={{ ...explainer.quiz, shuffle: true }} />;
+  const asked = explainer.cases?.[caseIndexOf(card) ?? -1];
+  const question = asked ? (
+    <CaseQuestion card={card} asked={asked} />
+  ) : (
+    <Question card={card} prediction={{ ...explainer.quiz, shuffle: true }} />
+  );
+  return <Entry card={card} title={link} question={question} />;
 }
 
 /** Missed predictions, the questions of explainers and variants of finished challenges, in the order in which they are due. */

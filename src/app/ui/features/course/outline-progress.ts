@@ -1,12 +1,14 @@
 // Loads the learner's progress in the form in which the Learn page draws it.
-import { LESSON_IDS } from '#app/lessons/content/course.ts';
+import { CHECK_LESSON_IDS, LESSON_IDS } from '#app/lessons/content/course.ts';
 import { lessonFor } from '#app/lessons/lookup.ts';
-import { findStep, stepToResume } from '#app/lessons/path.ts';
+import { stepOfLesson, stepToResume } from '#app/lessons/path.ts';
 import { loadCourseProgress } from '#app/lessons/standing.ts';
 import { isInTest } from '#app/lessons/state.ts';
-import { storedLastStep } from '#app/lessons/stored-place.ts';
+import { storedLastStep, withStoredWaivers } from '#app/lessons/stored-place.ts';
 import { type ClusterInfo, lastChanged } from '#app/state/clusters/cluster.ts';
 import type { OutlineProgress, TaskPlace } from '../../kit/outline/context.ts';
+
+const IDS = [...LESSON_IDS, ...CHECK_LESSON_IDS];
 
 /** Returns the task at which a lesson's cluster goes on, unless that is its start or its end. */
 function placeIn(cluster: ClusterInfo | undefined): TaskPlace | undefined {
@@ -17,7 +19,7 @@ function placeIn(cluster: ClusterInfo | undefined): TaskPlace | undefined {
 
 export async function loadOutlineProgress(): Promise<OutlineProgress> {
   const { clusters, ...progress } = await loadCourseProgress();
-  const ofCourse = clusters.filter(({ lesson }) => lesson && LESSON_IDS.includes(lesson.id) && !isInTest(lesson));
+  const ofCourse = clusters.filter(({ lesson }) => lesson && IDS.includes(lesson.id) && !isInTest(lesson));
 
   const places = new Map<string, TaskPlace>();
   for (const id of LESSON_IDS) {
@@ -26,8 +28,8 @@ export async function loadOutlineProgress(): Promise<OutlineProgress> {
   }
 
   // A finished lesson that is being done again counts as unfinished.
-  const finished = LESSON_IDS.filter((id) => (progress.standings.get(id) ?? 'started') !== 'started' && !places.has(id));
-  const last = storedLastStep() ?? findStep('practise', lastChanged(ofCourse)?.lesson?.id);
-  const next = stepToResume(last, { read: progress.read, practise: new Set(finished), check: progress.checked });
+  const finished = IDS.filter((id) => (progress.standings.get(id) ?? 'started') !== 'started' && !places.has(id));
+  const last = storedLastStep() ?? stepOfLesson(lastChanged(ofCourse)?.lesson?.id ?? '');
+  const next = stepToResume(last, withStoredWaivers({ read: progress.read, practise: new Set(finished), check: progress.checked }));
   return { ...progress, places, next };
 }

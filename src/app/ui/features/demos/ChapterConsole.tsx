@@ -1,6 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import { inputIndexesOf, isShownInConsole, isWaiting, titleOf } from '#app/scenes/story/chapters.ts';
+import { isWithinMotion, useClock } from '#app/state/clock.ts';
+import { isReading } from '#app/state/mode.ts';
 import { useDemo } from '#app/state/demo.ts';
+import { type ShownState, useShown } from '#app/state/shown.ts';
 import { useWorld } from '#app/state/store.ts';
 import { formatCommand, shortenImages } from '#app/terminal/format-command.ts';
 import type { UserInput } from '#protocol/index.ts';
@@ -11,6 +14,26 @@ function lineOf(input: UserInput): string {
   if (input.type === 'kubectl') return `$ ${shortenImages(formatCommand(input))}`;
   if (input.type === 'request') return `${input.http.method} ${input.http.url}`;
   return input.type === 'visit' ? `GET ${input.url}` : `# ${titleText(titleOf(input))}`;
+}
+
+/** While a motion plays, a command appears with the cue that sends it. */
+function countGivenInputs({ model, snapshot, cue }: ShownState): number {
+  if (!snapshot || !isReading()) return Infinity;
+
+  const reached = Math.max(model.position + 1, cue?.event.type === 'wait' ? 0 : (cue?.after.model.position ?? 0));
+  return model.inputs.filter(({ position }) => position < reached).length;
+}
+
+/** A slide draws an output of at most this size in large letters. */
+const SHORT = { lines: 3, letters: 320 };
+
+function Printed({ text }: { readonly text: string }): React.JSX.Element {
+  const isShort = text.length <= SHORT.letters && text.split('\n').length <= SHORT.lines;
+  return (
+    <pre data-short={isShort || undefined} data-testid="chapter-output">
+      {text}
+    </pre>
+  );
 }
 
 interface ChapterConsoleProps {
@@ -27,13 +50,16 @@ export function ChapterConsole({ onlyLast = false, isEmpty = false, leastHeightP
   const chapters = useChapters();
   const index = useDemo(({ stop }) => (isEmpty ? -1 : (stop?.index ?? -1)));
   const inputs = useWorld(({ model }) => model.inputs);
+  const givenCount = useShown(countGivenInputs);
 
   const own = inputIndexesOf(chapters, index, inputs).flatMap((inputIndex) => {
     const input = inputs[inputIndex]?.input;
     return input && isShownInConsole(input) ? { input, inputIndex } : [];
   });
   const printing = chapters[index]?.mark.read ? own[0] : own.findLast(({ input }) => !isWaiting(input));
-  const output = useWorld(({ model }) => model.outputs.find(({ inputIndex }) => inputIndex === printing?.inputIndex));
+  const printed = useWorld(({ model }) => model.outputs.find(({ inputIndex }) => inputIndex === printing?.inputIndex));
+  // The output is the last effect of a step.
+  const output = useClock((clock) => clock.isRunning || (isReading() && isWithinMotion(clock))) ? undefined : printed;
 
   return (
     <div
@@ -45,9 +71,11 @@ export function ChapterConsole({ onlyLast = false, isEmpty = false, leastHeightP
       data-testid="chapter-console"
     >
       {(onlyLast && printing ? [printing] : own).map(({ input, inputIndex }) => (
-        <p key={inputIndex}>{lineOf(input)}</p>
+        <p key={inputIndex} data-ahead={inputIndex >= givenCount || undefined}>
+          {lineOf(input)}
+        </p>
       ))}
-      {chapters[index]?.mark.output && output && <pre data-testid="chapter-output">{(output.stdout + output.stderr).trimEnd()}</pre>}
+      {chapters[index]?.mark.output && output && <Printed text={(output.stdout + output.stderr).trimEnd()} />}
     </div>
   );
 }

@@ -1,19 +1,23 @@
 // The knobs of a ready demo's stop, beside its picture. The teacher asks the class for a value.
 import i18next from 'i18next';
-import { useCallback, useEffect, useMemo } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
 import { fillText } from '#app/explainers/knobs/fill.ts';
 import { loadExplainer } from '#app/explainers/load.ts';
 import { plainText } from '#app/explainers/markup.ts';
 import { isOnOwnDetour, useDemo } from '#app/state/demo.ts';
+import { useLecture } from '#app/lectures/state.ts';
 import { world } from '#app/state/store.ts';
 import { useChapters, useCursor, useIsAnswered } from '../../actions/demos/chapters.ts';
 import { showKnobLines } from '../../actions/demos/panels.ts';
 import { changeKnob, forgetKnobResults, setKnobValues, useShownKnobs } from '../../actions/knobs.ts';
 import { useKnobTargets } from '../../actions/useKnobTargets.ts';
+import { Button } from '../../kit/Button.tsx';
 import { KnobControls } from '../../kit/knobs/KnobControls.tsx';
 import { KnobOutcome } from '../../kit/knobs/KnobOutcome.tsx';
 import { notify, reasonOf } from '../../kit/notices.ts';
 import { usePreferences } from '../../kit/preferences.ts';
+import '../../kit/texts/demos.ts';
 import { useKnobTexts } from '../../kit/texts/knobs.ts';
 import { useResolved } from '../../kit/useResolved.ts';
 import styles from './DemoKnobs.module.css';
@@ -56,11 +60,15 @@ function Panel({ knobStop, isReady }: { readonly knobStop: KnobStop; readonly is
 }
 
 export function DemoKnobs({ explainerId }: { readonly explainerId: string }): React.ReactNode {
+  const { t } = useTranslation('demos');
   const explainer = useResolved(useCallback(() => loadExplainer(explainerId), [explainerId]));
   const chapters = useChapters();
   const cursor = useCursor(chapters);
   const isAnswered = useIsAnswered(cursor);
   const isOnDetour = useDemo(isOnOwnDetour);
+  // The knobs need a pointer, so a lecture gives their room to the picture until the teacher asks for them.
+  const isInLecture = useLecture(({ lecture }) => lecture !== undefined);
+  const [openedAt, setOpenedAt] = useState<number>();
   const knobStop = useMemo(
     () => explainer && knobStopAt(explainer, chapters, cursor.index, world.config),
     [explainer, chapters, cursor.index],
@@ -68,5 +76,18 @@ export function DemoKnobs({ explainerId }: { readonly explainerId: string }): Re
 
   // The knobs could give away the answer to an open question.
   if (!knobStop || isOnDetour || cursor.phase === 'question') return undefined;
+  if (isInLecture && openedAt !== cursor.index)
+    return (
+      <Button
+        small
+        look="outlined"
+        className={styles['open']}
+        data-auto-hide
+        data-testid="demo-knobs-open"
+        onClick={() => setOpenedAt(cursor.index)}
+      >
+        {t('otherValues')}
+      </Button>
+    );
   return <Panel key={cursor.index} knobStop={knobStop} isReady={isAnswered} />;
 }

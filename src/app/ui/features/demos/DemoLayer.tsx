@@ -5,7 +5,7 @@ import { showDemoDialog, useDemoPanels } from '../../actions/demos/panels.ts';
 
 const DemoStrip = lazyComponent(async () => (await import('./DemoStrip.tsx')).DemoStrip);
 const SheetLayer = lazyComponent(async () => (await import('./sheets/SheetLayer.tsx')).SheetLayer, { preload: false });
-const DemoOffer = lazyComponent(async () => (await import('./DemoOffer.tsx')).DemoOffer);
+const DemoOffer = lazyComponent(async () => (await import('./DemoOffer.tsx')).DemoOffer, { preload: false });
 const ChaptersDialog = lazyComponent(async () => (await import('./ChaptersDialog.tsx')).ChaptersDialog);
 const QrDialog = lazyComponent(async () => (await import('./QrDialog.tsx')).QrDialog);
 const NotesWindow = lazyComponent(async () => (await import('./NotesWindow.tsx')).NotesWindow);

@@ -5,12 +5,11 @@ import { useWorld } from '#app/state/store.ts';
 import { focusStage, useActivity, useLayout } from '../../actions/layout.ts';
 import { IconButton } from '../../kit/Button.tsx';
 import { clickedAddress } from '../../kit/clicked-link.ts';
-import { Chapters } from '../../kit/outline/Chapters.tsx';
-import { PageOutline } from '../../kit/outline/PageOutline.tsx';
 import styles from './DemoOffer.module.css';
+import { LectureChooser } from './lectures/LectureChooser.tsx';
 import { openReadyDemo } from './open.ts';
 
-/** Offers the course's topics as demos, until the teacher begins something else. */
+/** Offers the lectures and the demos, until the teacher begins something else. */
 export function DemoOffer({ onClose }: { readonly onClose: () => void }): React.ReactNode {
   const { t } = useTranslation(['demos', 'shell']);
   const inputCount = useWorld(({ model }) => model.inputs.length);
@@ -40,11 +39,11 @@ export function DemoOffer({ onClose }: { readonly onClose: () => void }): React.
   return (
     <section className={styles['offer']} aria-label={t('choose')} data-testid="demos-offer">
       <header>
-        <h2>{t('choose')}</h2>
+        {t('choose')}
         <IconButton icon="close" label={t('shell:close')} data-testid="demos-offer-close" onClick={close} />
       </header>
       <div role="presentation" onClick={present}>
-        <PageOutline>{(outline) => <Chapters outline={outline} look="present" />}</PageOutline>
+        <LectureChooser />
       </div>
     </section>
   );

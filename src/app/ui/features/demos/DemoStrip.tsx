@@ -1,9 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import type { ChapterMark } from '#protocol/index.ts';
 import { isOnOwnDetour, useDemo } from '#app/state/demo.ts';
+import { useLecture } from '#app/lectures/state.ts';
 import { useWorld } from '#app/state/store.ts';
 import type { Chapter } from '#app/scenes/story/chapters.ts';
-import { type Cursor, stopAfter } from '#app/scenes/story/stops.ts';
+import { type Cursor, START, placeAmongShown, stopAfter } from '#app/scenes/story/stops.ts';
 import { shortenImages } from '#app/terminal/format-command.ts';
 import { Glossed } from '../../kit/Glossed.tsx';
 import { Button, IconButton } from '../../kit/Button.tsx';
@@ -20,6 +21,7 @@ import { useIsSummary } from '../../actions/demos/slide.ts';
 import { useShownStop } from '#app/state/demo-stop.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { ClosingProblem } from './ClosingProblem.tsx';
+import { DeeperButton } from './DeeperButton.tsx';
 import { Excerpt } from './Excerpt.tsx';
 import { ChapterCount, Strip } from './Strip.tsx';
 import { Tally } from './Tally.tsx';
@@ -48,8 +50,10 @@ function Detour(): React.JSX.Element {
 function Tools(): React.JSX.Element {
   const { t } = useTranslation('demos');
   const spotlight = useDemoPanels((state) => state.spotlight);
+  const isSlide = useViewRules((rules) => rules.isSlide);
   return (
     <>
+      {!isSlide && <DeeperButton />}
       <IconButton
         icon="fit"
         label={t('spotlight.label')}
@@ -104,13 +108,14 @@ function Heading({ chapters, cursor }: { readonly chapters: readonly Chapter[]; 
     );
 
   const { mark } = chapter;
+  const { number, count } = placeAmongShown(chapters, cursor);
   const isQuestionTitle = presenter && mark.question !== undefined;
-  const isAboveOutput = mark.output && chapter.lastJoinedIndex === undefined && mark.offset;
+  const isAboveOutput = mark.output && chapter.lastJoinedIndex === undefined && (mark.offset || (presenter && isAnswered));
   // The command could be the answer to an open question.
   const showsCommand = mark.name && command && cursor.phase !== 'question' && !isAboveOutput;
   return (
     <>
-      <ChapterCount chapter={cursor.index + 1} count={chapters.length} />
+      <ChapterCount chapter={mark.deeper ? `${number}+` : number} count={count} />
       <strong data-testid="demo-name" hidden={isQuestionTitle}>
         {chapterName(chapter)}
       </strong>
@@ -137,9 +142,10 @@ function Presentation(): React.JSX.Element | null {
   const isAnswered = useIsAnswered(cursor);
   const { step, hasStepsLeft } = useShownStop();
   const isDriving = useDemo((state) => state.isDriving);
-  if (isOpening || chapters.length === 0) return null;
+  const isInLecture = useLecture(({ lecture }) => lecture !== undefined);
+  if (!isInLecture && (isOpening || chapters.length === 0)) return null;
 
-  const { index, phase } = cursor;
+  const { index, phase } = isOpening ? START : cursor;
   const mark = isSummary ? undefined : chapters[index]?.mark;
   const hasNext = hasSummary ? !isSummary : hasStepsLeft || stopAfter(chapters, cursor) !== undefined;
   // Hide the notes from the audience in presenter mode, or when they have their own window.
@@ -147,7 +153,9 @@ function Presentation(): React.JSX.Element | null {
   return (
     <Strip
       label={t('strip')}
-      heading={isSummary ? <strong data-testid="demo-name">{t('summary.name')}</strong> : <Heading chapters={chapters} cursor={cursor} />}
+      heading={
+        isSummary ? <strong data-testid="demo-name">{t('summary.name')}</strong> : <Heading chapters={chapters} cursor={{ index, phase }} />
+      }
       chapter={index + 1}
       phase={isSummary ? 'summary' : phase}
       step={step}

@@ -1,7 +1,7 @@
 // The page of the notes window, for a demo and for a sheet.
 import type { ReactNode, Ref } from 'react';
 import { useTranslation } from 'react-i18next';
-import { nextStop, previousStop } from '../../actions/demos/present.ts';
+import { nextStop, previousStop } from '../../actions/demos/clicker.ts';
 import { Button } from '../../kit/Button.tsx';
 import styles from './NotesWindow.module.css';
 

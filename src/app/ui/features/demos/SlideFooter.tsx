@@ -1,6 +1,8 @@
 import { useTranslation } from 'react-i18next';
+import { placeAmongShown } from '#app/scenes/story/stops.ts';
 import { useChapters, useCursor, useIsAnswered } from '../../actions/demos/chapters.ts';
 import { useIsSummary } from '../../actions/demos/slide.ts';
+import { DeeperButton } from './DeeperButton.tsx';
 import styles from './SlideFooter.module.css';
 import { Tally } from './Tally.tsx';
 import { useAutoHide } from './useAutoHide.ts';
@@ -13,11 +15,13 @@ export function SlideFooter(): React.JSX.Element {
   const cursor = useCursor(chapters);
   const isAnswered = useIsAnswered(cursor);
   const isSummary = useIsSummary();
+  const { number, count } = placeAmongShown(chapters, cursor);
   useAutoHide();
   return (
     <footer className={styles['footer']} aria-label={t('hands.label')} aria-live="polite" data-testid="demo-footer">
       {!isSummary && <Tally mark={chapters[cursor.index]?.mark} cursor={cursor} showsRight={isAnswered} />}
-      <div className={styles['progress']} style={{ backgroundSize: `${(100 * (cursor.index + 1)) / (chapters.length || 1)}%` }} />
+      <DeeperButton className={styles['deeper']} />
+      <div className={styles['progress']} style={{ backgroundSize: `${(100 * number) / (count || 1)}%` }} />
     </footer>
   );
 }

@@ -3,7 +3,8 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { leaveDemo } from '#app/state/clusters/open.ts';
 import { isEmbedded } from '#app/state/embed.ts';
-import { nextStop, previousStop } from '../../actions/demos/present.ts';
+import { useLecture } from '#app/lectures/state.ts';
+import { leaveLecture, nextStop, previousStop, useIsPressPending } from '../../actions/demos/clicker.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
 import '../../kit/texts/demos.ts';
@@ -21,6 +22,7 @@ interface ButtonsProps {
 function Buttons({ tools, hasPrevious, hasNext, nextLabel }: ButtonsProps): React.JSX.Element {
   const { t } = useTranslation('demos');
   const canLeave = usePreferences(({ presenter }) => !presenter) && !isEmbedded;
+  const isInLecture = useLecture(({ lecture }) => lecture !== undefined) && !isEmbedded;
   return (
     <div className={styles['buttons']} data-auto-hide>
       <span className={styles['tools']}>
@@ -37,7 +39,32 @@ function Buttons({ tools, hasPrevious, hasNext, nextLabel }: ButtonsProps): Reac
       <Button look="outlined" hint={t('nextHint')} unavailable={!hasNext} data-testid="demo-next" onClick={() => void nextStop()}>
         {nextLabel}
       </Button>
-      {canLeave && <IconButton icon="close" label={t('leave')} data-testid="demo-leave" onClick={() => void leaveDemo()} />}
+      {isInLecture && <IconButton icon="close" label={t('lecture.leave')} data-testid="demo-leave" onClick={() => void leaveLecture()} />}
+      {canLeave && !isInLecture && <IconButton icon="close" label={t('leave')} data-testid="demo-leave" onClick={() => void leaveDemo()} />}
+    </div>
+  );
+}
+
+/** A bar with one part for each demo of the lecture. */
+function LecturePosition(): ReactNode {
+  const { t } = useTranslation('demos');
+  const { lecture, index, isOver } = useLecture();
+  if (!lecture) return undefined;
+
+  const { entries } = lecture;
+  const label = t('lecture.position', { number: index + 1, total: entries.length });
+  return (
+    <div
+      className={styles['lecture']}
+      role="img"
+      aria-label={label}
+      title={label}
+      data-testid="lecture-position"
+      data-demo={entries[index]?.id}
+    >
+      {entries.map((_, each) => (
+        <span key={each} data-state={each < index || isOver ? 'done' : each === index ? 'now' : undefined} />
+      ))}
     </div>
   );
 }
@@ -66,28 +93,33 @@ export function Strip({
   children,
   ...buttons
 }: StripProps): React.JSX.Element {
+  const { t } = useTranslation('demos');
+  const isPressPending = useIsPressPending();
+  const { lecture, index, isOver, isJoining } = useLecture();
   return (
     <section
       className={styles['strip']}
       aria-label={label}
       data-testid="demo-strip"
       data-chapter={chapter}
-      data-phase={phase}
+      data-phase={isOver ? 'end' : phase}
       data-step={step}
+      data-joining={isJoining || undefined}
       data-steps-left={hasStepsLeft || undefined}
-      data-moving={isMoving || undefined}
+      data-moving={isMoving || isPressPending || isJoining || undefined}
     >
       <div className={styles['row']}>
         <p className={styles['heading']} aria-live="polite">
-          {heading}
+          {isOver ? <strong data-testid="demo-name">{t('lecture.afterwards')}</strong> : heading}
         </p>
-        <Buttons {...buttons} />
+        <Buttons {...buttons} {...(lecture && { hasPrevious: buttons.hasPrevious || index > 0, hasNext: !isOver })} />
       </div>
-      {children}
+      {!isOver && children}
+      <LecturePosition />
     </section>
   );
 }
 
-export function ChapterCount({ chapter, count }: Readonly<Record<'chapter' | 'count', number>>): React.JSX.Element {
+export function ChapterCount({ chapter, count }: { readonly chapter: number | string; readonly count: number }): React.JSX.Element {
   return <span className={styles['count']}>{`${chapter} / ${count}`}</span>;
 }

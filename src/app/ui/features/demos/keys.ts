@@ -2,15 +2,18 @@
 import { useLesson } from '#app/lessons/state.ts';
 import { handKeysBack, isInFrame } from '#app/state/embed.ts';
 import { setHands, useDemo } from '#app/state/demo.ts';
+import { useLecture } from '#app/lectures/state.ts';
 import { useSheet } from '#app/state/sheet.ts';
 import { useWorld } from '#app/state/store.ts';
-import { optionsOf, typeHands } from '#app/scenes/story/hands.ts';
+import { canVoteAgain, optionsOf, secondVote, typeHands } from '#app/scenes/story/hands.ts';
+import { deeperChapterAfter } from '#app/scenes/story/stops.ts';
 import { isImeKey } from '../../kit/ime.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 import { isTyping, listShortcuts } from '../../kit/shortcuts.ts';
 import { currentChapters, currentCursor } from '../../actions/demos/chapters.ts';
 import { showSpotlight, useDemoPanels } from '../../actions/demos/panels.ts';
-import { hasStop, nextStop, previousStop, returnToDemo } from '../../actions/demos/present.ts';
+import { goDeeper, nextStop, previousStop } from '../../actions/demos/clicker.ts';
+import { hasStop, returnToDemo } from '../../actions/demos/present.ts';
 
 listShortcuts([
   { group: 'demo', keys: ['PageDown'], text: 'nextStop' },
@@ -18,6 +21,8 @@ listShortcuts([
   { group: 'demo', keys: ['R'], text: 'returnToDemo' },
   { group: 'demo', keys: ['S'], text: 'spotlight' },
   { group: 'demo', keys: ['A–D', '0–9'], text: 'hands' },
+  { group: 'demo', keys: ['V'], text: 'voteAgain' },
+  { group: 'demo', keys: ['G'], text: 'goDeeper' },
 ]);
 
 const SCROLLED_PANELS = '#panel-inspector, #panel-terminal, #panel-lesson';
@@ -32,6 +37,7 @@ function takesPageKeys(target: Element | undefined): boolean {
 
 function pageAction(direction: 'next' | 'previous', target: Element | undefined): (() => unknown) | undefined {
   const move = direction === 'next' ? nextStop : previousStop;
+  if (useLecture.getState().lecture && usePreferences.getState().presenter) return move;
   // A sheet that is being studied is scrolled.
   if (useSheet.getState().saved) return usePreferences.getState().presenter ? move : undefined;
 
@@ -42,11 +48,20 @@ function pageAction(direction: 'next' | 'previous', target: Element | undefined)
   return isTaken ? move : undefined;
 }
 
+export function voteAgain(): void {
+  const { hands } = useDemo.getState();
+  const { index } = currentCursor();
+  const given = hands[index];
+  if (canVoteAgain(given)) setHands({ ...hands, [index]: secondVote(given, optionsOf(currentChapters()[index]?.mark)) });
+}
+
 function actionOf(key: string, target: Element | undefined): (() => unknown) | undefined {
   if (key === 'PageDown' || key === 'PageUp') return pageAction(key === 'PageDown' ? 'next' : 'previous', target);
   if (isTyping(target ?? null)) return undefined;
   const { demo, stop } = useDemo.getState();
   if (key.toLowerCase() === 'r' && (stop || demo.prepared)) return returnToDemo;
+  if (key.toLowerCase() === 'v' && stop?.phase === 'question' && !demo.prepared) return voteAgain;
+  if (key.toLowerCase() === 'g' && !demo.prepared && deeperChapterAfter(currentChapters(), currentCursor())) return goDeeper;
   return key.toLowerCase() === 's' ? () => showSpotlight(!useDemoPanels.getState().spotlight) : undefined;
 }
 
@@ -57,7 +72,10 @@ export function handleHandsKey(event: KeyboardEvent): void {
   const { index, phase } = currentCursor();
   const typed = phase === 'question' && typeHands(hands[index], optionsOf(currentChapters()[index]?.mark), event.key);
   if (!typed) return;
+
   event.preventDefault();
+  // A space between two counts must not reach playback, which would show the answer.
+  if (event.key === ' ') event.stopPropagation();
   setHands({ ...hands, [index]: typed });
 }
 
@@ -67,7 +85,8 @@ export function handleDemoKey(event: KeyboardEvent): void {
   if (!event.key || event.ctrlKey || event.metaKey || event.altKey || isImeKey(event)) return;
   const target = event.target instanceof Element ? event.target : undefined;
   const { status, preview } = useWorld.getState();
-  if (status !== 'ready' || preview || target?.closest('[role=dialog], [role=menu]')) return;
+  // A lecture keeps the presses that come while its next demo opens.
+  if ((status !== 'ready' && !useLecture.getState().lecture) || preview || target?.closest('[role=dialog], [role=menu]')) return;
   if (!isTyping(event.target)) handleHandsKey(event);
   const action = event.shiftKey ? undefined : actionOf(event.key, target);
   if (!action) return;

@@ -18,7 +18,7 @@ import '../../kit/texts/demos.ts';
 let requests = 0;
 
 /** Records a demo script in a separate worker, so that the page stays responsive. */
-async function recordInBackground(script: Explainer): Promise<SavedSession> {
+export async function recordInBackground(script: Explainer): Promise<SavedSession> {
   const worker = startWorker();
   const client = new WorldClient({ create: () => worker as unknown as WorkerLike, onDeath: () => undefined, onSlow: () => undefined });
   try {

@@ -100,6 +100,29 @@ function Links({ explainer, language, texts, hrefOf, linkTarget }: ArticleProps)
   );
 }
 
+function Deeper({
+  isFolded,
+  label,
+  children,
+}: {
+  readonly isFolded: boolean;
+  readonly label: string;
+  readonly children: ReactNode;
+}): ReactNode {
+  if (!isFolded) return <div className="explainer-deeper">{children}</div>;
+  return (
+    <details className="explainer-deeper" data-testid="explainer-aside">
+      <summary>{label}</summary>
+      {children}
+    </details>
+  );
+}
+
+interface Folding {
+  readonly isFolded: (paragraph: Paragraph, index: number) => boolean;
+  readonly unfold: (index: number) => void;
+}
+
 interface ArticleProps {
   readonly explainer: Explainer;
   readonly language: Language;
@@ -110,30 +133,38 @@ interface ArticleProps {
   readonly current?: number | 'summary';
   /** Whether a paragraph is covered by its question. */
   readonly isCovered?: (paragraph: Paragraph, index: number) => boolean;
+  /** Set if the details are behind “Go deeper”. */
+  readonly folding?: Folding | undefined;
   /** Renders what follows a paragraph's text, such as its choice and its lines of YAML. */
   readonly renderDetails: (paragraph: Paragraph, index: number) => ReactNode;
+  readonly belowTitle?: ReactNode;
   readonly quiz: ReactNode;
   readonly hrefOf: (kind: 'lesson' | 'explain', id: string) => string;
   readonly linkTarget?: '_blank' | undefined;
 }
 
-export function Article(props: ArticleProps): React.JSX.Element {
-  const { explainer, language, texts, step, current, isCovered, renderDetails, quiz } = props;
-  const answer = explainer.answer[language];
+function OpeningAnswer({ answer }: { readonly answer: string }): React.JSX.Element {
   const [firstSentence = answer] = FIRST_SENTENCE.exec(answer) ?? [];
+  return (
+    <p className="explainer-answer" data-testid="explainer-answer">
+      <Prose markup={firstSentence} />
+      <span className="explainer-more">
+        <Prose markup={answer.slice(firstSentence.length)} />
+      </span>
+    </p>
+  );
+}
+
+export function Article(props: ArticleProps): React.JSX.Element {
+  const { explainer, language, texts, step, current, isCovered, folding, renderDetails, quiz } = props;
+  const answer = explainer.answer[language];
 
   return (
     <article className="explainer" data-testid="explainer" data-id={explainer.id} data-form={step}>
       <p className="explainer-chapter">{`${explainer.chapter[language]} · ${texts.minutes}`}</p>
       <h1>{explainer.question[language]}</h1>
-      {step === 'question' && (
-        <p className="explainer-answer" data-testid="explainer-answer">
-          <Prose markup={firstSentence} />
-          <span className="explainer-more">
-            <Prose markup={answer.slice(firstSentence.length)} />
-          </span>
-        </p>
-      )}
+      {props.belowTitle}
+      {step === 'question' && <OpeningAnswer answer={answer} />}
       <ol className="explainer-stops">
         {paragraphsOf(explainer).map((paragraph, index) => (
           <li
@@ -142,13 +173,26 @@ export function Article(props: ArticleProps): React.JSX.Element {
             tabIndex={isCovered && -1}
             data-paragraph={index}
             data-covered={isCovered?.(paragraph, index) || undefined}
+            data-folded={folding?.isFolded(paragraph, index) || undefined}
             data-testid="explainer-stop"
           >
+            {folding?.isFolded(paragraph, index) && (
+              <button type="button" className="explainer-unfold" data-testid="explainer-deeper" onClick={() => folding.unfold(index)}>
+                <b>{texts.deeper}</b> {paragraph.name[language]}
+              </button>
+            )}
             <h2>{paragraph.name[language]}</h2>
             <p inert={isCovered?.(paragraph, index)}>
               <Prose markup={paragraph.text[language]} />
             </p>
             {renderDetails(paragraph, index)}
+            {paragraph.aside && !isCovered?.(paragraph, index) && (
+              <Deeper isFolded={folding !== undefined} label={texts.deeper}>
+                <p>
+                  <Prose markup={paragraph.aside[language]} />
+                </p>
+              </Deeper>
+            )}
           </li>
         ))}
       </ol>
@@ -159,7 +203,11 @@ export function Article(props: ArticleProps): React.JSX.Element {
             <Prose markup={answer} />
           </p>
         </section>
-        <Table {...props} />
+        {explainer.table && (
+          <Deeper isFolded={folding !== undefined && explainer.cases !== undefined} label={texts.deeper}>
+            <Table {...props} />
+          </Deeper>
+        )}
         <section className="explainer-check">
           <h2 id={CHECK_ID} tabIndex={-1}>
             {texts.quiz}

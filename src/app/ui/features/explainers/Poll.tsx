@@ -4,7 +4,8 @@ import type { Stop } from '#app/explainers/explainer.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 import { Prose } from './Article.tsx';
 import styles from './Reader.module.css';
-import { answerPoll, useReader } from '../../actions/reading/reader.ts';
+import { answerPoll } from '../../actions/reading/reader.ts';
+import { useReader } from '../../actions/reading/reader-state.ts';
 
 interface PollProps {
   readonly poll: NonNullable<Stop['poll']>;
@@ -46,7 +47,7 @@ export function PollCard({ poll, index }: PollProps): React.JSX.Element {
   );
 }
 
-export function PollVerdict({ poll: { question, options, right }, index }: PollProps): React.ReactNode {
+export function PollVerdict({ poll: { question, options, right, whyNot }, index }: PollProps): React.ReactNode {
   const { t } = useTranslation('explainer');
   const language = usePreferences((state) => state.language);
   const chosen = useReader(({ guesses }) => guesses[index]);
@@ -59,6 +60,9 @@ export function PollVerdict({ poll: { question, options, right }, index }: PollP
       {!isRight && (
         <span>
           <b>{t('guessed')}</b> <Prose markup={options[chosen]?.[language] ?? ''} />
+          <span data-testid="poll-because">
+            <Prose markup={whyNot[chosen < right ? chosen : chosen - 1]?.[language] ?? ''} />
+          </span>
         </span>
       )}
       <span>

@@ -1,17 +1,16 @@
 import { useTranslation } from 'react-i18next';
 import type { Explainer } from '#app/explainers/explainer.ts';
 import { noteExplainerAnswer } from '#app/lessons/review/store.ts';
-import { addIds } from '#app/lessons/stored-progress.ts';
 import { isEmbedded } from '#app/state/embed.ts';
-import { chooseQuizOption, useReader } from '../../actions/reading/reader.ts';
+import { chooseQuizOption, useReader } from '../../actions/reading/reader-state.ts';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
 import { Prose } from './Article.tsx';
 import styles from './Reader.module.css';
 
-const TopicEnd = lazyComponent(async () => (await import('./TopicEnd.tsx')).TopicEnd, { preload: false });
+const TopicEnd = lazyComponent(async () => (await import('../../kit/TopicEnd.tsx')).TopicEnd, { preload: false });
 
-/** The closing question. The first answer counts for the Review, and the reader may then read about the other options. */
+/** The closing question. Only the first answer counts, and the reader may then read about the other options. */
 export function Quiz({ explainer }: { readonly explainer: Explainer }): React.JSX.Element {
   const { t } = useTranslation('explainer');
   const language = usePreferences((state) => state.language);
@@ -24,7 +23,6 @@ export function Quiz({ explainer }: { readonly explainer: Explainer }): React.JS
   function choose(index: number): void {
     const isRight = quiz.options[index]?.right === true;
     if (!chosen) noteExplainerAnswer(id, isRight);
-    if (isRight) addIds('checked', [id]);
     chooseQuizOption(index);
   }
 
@@ -50,7 +48,7 @@ export function Quiz({ explainer }: { readonly explainer: Explainer }): React.JS
         {chosen && <Prose markup={`**${t(chosen.right ? 'right' : 'wrong')}** ${chosen.because[language]}`} />}
       </p>
       {chosen && !isEmbedded && <p className={styles['aside']}>{t('inReview')}</p>}
-      {isCheck && chosen?.right && <TopicEnd explainer={explainer} />}
+      {isCheck && chosen && <TopicEnd topic={id} />}
     </div>
   );
 }

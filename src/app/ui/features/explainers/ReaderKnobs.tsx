@@ -9,7 +9,8 @@ import { usePreferences } from '../../kit/preferences.ts';
 import { useKnobTexts } from '../../kit/texts/knobs.ts';
 import { Prose } from './Article.tsx';
 import { KnobLines } from './KnobLines.tsx';
-import { showParagraph, useReader } from '../../actions/reading/reader.ts';
+import { showParagraph } from '../../actions/reading/reader.ts';
+import { useReader } from '../../actions/reading/reader-state.ts';
 import '../../kit/knobs/knobs.css';
 
 interface ReaderKnobsProps {
@@ -29,8 +30,8 @@ export function ReaderKnobs({ knobSet, index, says }: ReaderKnobsProps): React.J
   const values = isShown ? ownValues : startValues(knobSet.knobs);
 
   function change(name: string, value: string): void {
-    if (useReader.getState().paragraph !== index) void showParagraph(index, 0, false);
-    changeKnob(knobSet, name, value, () => void showParagraph(index, 0, false));
+    if (useReader.getState().paragraph !== index) void showParagraph(index, 0, 'result');
+    changeKnob(knobSet, name, value, () => void showParagraph(index, 0, 'result'));
   }
   useKnobTargets(knobSet, isShown, change);
 

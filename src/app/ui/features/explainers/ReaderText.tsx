@@ -1,33 +1,38 @@
 // The column of text, whose paragraphs drive the picture.
+import '../../kit/texts/touch.ts';
 import { useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type Explainer, type Paragraph, paragraphsOf } from '#app/explainers/explainer.ts';
+import { type Explainer, type Paragraph } from '#app/explainers/explainer.ts';
+import { isWithinMotion, useClock } from '#app/state/clock.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { explainerAddress, pageAddress } from '#app/state/reading.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 import { isTyping } from '../../kit/shortcuts.ts';
 import { Article, type ArticleTexts, DecidingLines, Prose } from './Article.tsx';
-import { HandoutQuiz, HandoutStop } from './Handout.tsx';
+import { CaseCheck } from './CaseCheck.tsx';
+import { HandoutQuiz, HandoutStop, useHandout } from './Handout.tsx';
 import { lightNames, nameAt } from './lighting.ts';
 import { PollCard, PollVerdict } from './Poll.tsx';
 import { Quiz } from './Quiz.tsx';
 import styles from './Reader.module.css';
-import { isUnasked, showParagraph, useReader } from '../../actions/reading/reader.ts';
+import { showParagraph } from '../../actions/reading/reader.ts';
+import { isFolded, isUnasked, useReader } from '../../actions/reading/reader-state.ts';
 import { ReaderKnobs } from './ReaderKnobs.tsx';
-import { TEXT_ID, followScrolling, restoreScrollPosition, stepParagraph } from './scrolling.ts';
+import { TEXT_ID, followScrolling, restoreScrollPosition, stepParagraph, unfoldParagraph } from './scrolling.ts';
+import { SkipDocker } from './SkipDocker.tsx';
 import './article.css';
 import './handout.css';
 
 const DIRECTIONS: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
-function handleKey(event: KeyboardEvent, count: number): void {
+function handleKey(event: KeyboardEvent): void {
   const direction = DIRECTIONS[event.key];
   const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
   const isElsewhere = event.target instanceof Element && event.target.closest('[role=dialog], [role=menu], #panel-inspector') !== null;
   if (!direction || hasModifier || isElsewhere || event.defaultPrevented || isTyping(event.target)) return;
 
   event.preventDefault();
-  stepParagraph(direction, count);
+  stepParagraph(direction);
 }
 
 /** A click or the focus chooses a paragraph. The buttons of a choice do that themselves. */
@@ -35,7 +40,7 @@ function chooseParagraph(event: Event): void {
   if (nameAt(event)) event.preventDefault();
   if (!(event.target instanceof Element) || event.target.closest('button')) return;
 
-  const index = event.target.closest<HTMLElement>('[data-paragraph]')?.dataset['paragraph'];
+  const index = event.target.closest<HTMLElement>('[data-paragraph]:not([data-folded])')?.dataset['paragraph'];
   if (index !== undefined && Number(index) !== useReader.getState().paragraph) void showParagraph(Number(index));
 }
 
@@ -49,6 +54,7 @@ function Branches({ paragraph: { branches, knobSet }, index }: DetailsProps): Re
   const language = usePreferences((state) => state.language);
   const chosen = useReader(({ paragraph, branch }) => (paragraph === index ? branch : -1));
   const branch = branches[chosen] ?? branches[0];
+  const isDue = useClock(isWithinMotion);
   if (knobSet) return <ReaderKnobs knobSet={knobSet} index={index} says={branch.says} />;
   if (branches.length === 1) return <DecidingLines branch={branch} />;
 
@@ -62,14 +68,14 @@ function Branches({ paragraph: { branches, knobSet }, index }: DetailsProps): Re
             type="button"
             aria-pressed={each === chosen}
             data-testid="explainer-choice"
-            onClick={() => void showParagraph(index, each, true)}
+            onClick={() => void showParagraph(index, each, 'playing')}
           >
             {label?.[language]}
           </button>
         ))}
       </div>
       <DecidingLines branch={branch} />
-      <p role="status" className={styles['result']} data-testid="explainer-result">
+      <p role="status" className={styles['result']} data-testid="explainer-result" data-due={isDue || undefined}>
         <Prose markup={branch.says[language]} />
       </p>
     </>
@@ -77,13 +83,20 @@ function Branches({ paragraph: { branches, knobSet }, index }: DetailsProps): Re
 }
 
 function Details({ paragraph, index }: DetailsProps): React.JSX.Element {
+  const { t } = useTranslation('touch');
   const { poll } = paragraph;
+  const hasActed = useReader(({ firstActed }) => firstActed === index);
   const isCovered = useReader(({ revealedThrough }) => isUnasked(paragraph, index, revealedThrough));
   return (
     <>
       <div className="explainer-details" inert={isCovered}>
         {poll && <PollVerdict poll={poll} index={index} />}
         <Branches paragraph={paragraph} index={index} />
+        {hasActed && (
+          <p className={styles['aside']} data-testid="touch-hint">
+            {t('hint')}
+          </p>
+        )}
       </div>
       {poll && isCovered && <PollCard poll={poll} index={index} />}
     </>
@@ -96,6 +109,10 @@ export function ReaderText({ explainer }: { readonly explainer: Explainer }): Re
   const current = useReader((state) => (state.isAtSummary && state.step === 'read' ? 'summary' : state.paragraph));
   const revealedThrough = useReader((state) => state.revealedThrough);
   const step = useReader((state) => state.step);
+  const unfolded = useReader((state) => state.unfolded);
+  const stops = useReader(({ variant }) => variant?.stops ?? explainer.stops);
+  const checkCase = useReader((state) => state.checkCase);
+  const isForPaper = useHandout((state) => state.isNeeded);
   const ref = useRef<HTMLElement>(null);
 
   useLayoutEffect(() => {
@@ -109,28 +126,38 @@ export function ReaderText({ explainer }: { readonly explainer: Explainer }): Re
     followScrolling(column, signal);
     lightNames(column, signal);
     for (const type of ['click', 'focusin']) column.addEventListener(type, chooseParagraph, { signal });
-    globalThis.addEventListener('keydown', (event) => handleKey(event, paragraphsOf(explainer).length), { signal });
+    globalThis.addEventListener('keydown', handleKey, { signal });
     return () => mounted.abort();
   }, [explainer, step]);
 
+  const folding = {
+    isFolded: (paragraph: Paragraph, index: number) => isFolded(paragraph, index, { step, unfolded }),
+    unfold: unfoldParagraph,
+  };
   return (
     <section ref={ref} id={TEXT_ID} className={styles['text']} aria-label={t('text')}>
       <Article
-        explainer={explainer}
+        explainer={{ ...explainer, stops: checkCase === undefined ? stops : [] }}
         language={language}
         texts={i18n.getResourceBundle(i18n.language, 'explainer') as ArticleTexts}
         step={step}
         current={current}
         isCovered={(paragraph, index) => isUnasked(paragraph, index, revealedThrough)}
+        folding={step === 'read' && !isForPaper ? folding : undefined}
         renderDetails={(paragraph, index) => (
           <>
             <Details paragraph={paragraph} index={index} />
             <HandoutStop paragraph={paragraph} index={index} />
           </>
         )}
+        belowTitle={step === 'read' && !isForPaper && <SkipDocker topic={explainer.id} />}
         quiz={
           <>
-            <Quiz explainer={explainer} />
+            {checkCase === undefined ? (
+              <Quiz explainer={explainer} />
+            ) : (
+              <CaseCheck key={checkCase} explainer={explainer} index={checkCase} />
+            )}
             <HandoutQuiz quiz={explainer.quiz} />
           </>
         }

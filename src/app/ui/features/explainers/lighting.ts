@@ -1,6 +1,6 @@
 // Lights the thing in the picture whose name the reader points at.
 import { targetSelector } from '#app/explainers/targets.ts';
-import { useReader } from '../../actions/reading/reader.ts';
+import { useReader } from '../../actions/reading/reader-state.ts';
 
 const LIGHT = `outline: 3px solid var(--now) !important; outline-offset: 1px;
   box-shadow: 0 0 0 9px color-mix(in srgb, var(--now) 30%, transparent) !important; opacity: 1 !important`;

@@ -1,6 +1,9 @@
 // Keeps the current paragraph and the text's scroll position together.
+import { flushSync } from 'react-dom';
+import { isWithinMotion, useClock } from '#app/state/clock.ts';
 import { CHECK_ID } from '#app/state/reading.ts';
-import { answerPoll, showParagraph, showSummary, useReader } from '../../actions/reading/reader.ts';
+import { answerPoll, playOn, showParagraph } from '../../actions/reading/reader.ts';
+import { showSummary, shownIndexes, useReader } from '../../actions/reading/reader-state.ts';
 
 export const TEXT_ID = 'explainer-text';
 
@@ -31,12 +34,12 @@ export function paragraphInSight(column: HTMLElement): number {
   );
 }
 
-/** Scrolls a paragraph onto the reading line. The index after the last one stands for the part that follows them. */
-function scrollToParagraph(index: number, behavior: ScrollBehavior = 'smooth'): void {
+/** Scrolls a paragraph onto the reading line. Without an index, that is the part that follows them. */
+function scrollToParagraph(index: number | undefined, behavior: ScrollBehavior = 'smooth'): void {
   const column = document.getElementById(TEXT_ID);
   if (!column) return;
 
-  const [top = 0, bottom = column.scrollHeight] = offsetsIn(column).slice(index);
+  const [top = 0, bottom = column.scrollHeight] = offsetsIn(column).slice(index ?? -1);
   const spare = Math.max(0, column.clientHeight - (bottom - top));
   ownTarget = Math.max(0, Math.min(top - READING_LINE * spare, column.scrollHeight - column.clientHeight));
   column.scrollTo({ top: ownTarget, behavior: matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : behavior });
@@ -60,17 +63,26 @@ export function restoreScrollPosition(column: HTMLElement): void {
   else if (paragraph > 0) scrollToParagraph(paragraph, 'instant');
 }
 
-/** Goes to the next or the previous of `count` paragraphs. At an open question, going on skips the question and not the paragraph. */
-export function stepParagraph(direction: 1 | -1, count: number): void {
-  const { paragraph, isAsking, step } = useReader.getState();
+/** Goes to the next or the previous paragraph that is not folded. Going on first skips an open question, or plays the stop to its end. */
+export function stepParagraph(direction: 1 | -1): void {
+  const { paragraph, isAsking, isBehind, step, touches } = useReader.getState();
   if (step === 'check') return;
   if (direction === 1 && isAsking) return answerPoll(paragraph, undefined);
+  if (direction === 1 && !isBehind && touches.length === 0 && isWithinMotion(useClock.getState())) return playOn();
 
-  const index = paragraph + direction;
-  if (index < 0) return document.getElementById(TEXT_ID)?.scrollTo({ top: 0 });
+  const shown = shownIndexes(useReader.getState());
+  const index = shown[shown.indexOf(paragraph) + direction];
+  if (index === undefined && direction === -1) return document.getElementById(TEXT_ID)?.scrollTo({ top: 0 });
 
-  if (index < count) void showParagraph(index);
-  else showSummary();
+  if (index === undefined) showSummary();
+  else void showParagraph(index, 0, direction === 1 ? 'waiting' : 'result');
+  scrollToParagraph(index);
+}
+
+/** Opens a paragraph that is behind “Go deeper”. */
+export function unfoldParagraph(index: number): void {
+  flushSync(() => void showParagraph(index, 0, 'waiting'));
+  document.querySelector<HTMLElement>(`[data-paragraph="${index}"]`)?.focus({ preventScroll: true });
   scrollToParagraph(index);
 }
 
@@ -85,7 +97,8 @@ export function followScrolling(column: HTMLElement, signal: AbortSignal): void 
     lastTop = column.scrollTop;
     ownTarget = undefined;
 
-    const index = paragraphInSight(column);
+    const inSight = paragraphInSight(column);
+    const index = shownIndexes(useReader.getState()).findLast((each) => each <= inSight) ?? 0;
     const isScrolledByReader = !isOwn && useReader.getState().step !== 'check' && !signal.aborted;
     if (isScrolledByReader && direction * (index - useReader.getState().paragraph) > 0) void showParagraph(index);
   }

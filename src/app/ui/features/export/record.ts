@@ -1,6 +1,8 @@
-// Records a chapter step by step. Each step gets its reading time in the video, however long the computer takes to draw it.
+// Records a chapter step by step, on the page's own clock. Each step gets its reading time in the video, however long the computer takes to draw it.
 import i18next from 'i18next';
 import { shownCaption } from '../../actions/findings.ts';
+import type { Cue } from '#app/scenes/motion/motion.ts';
+import { currentFrame, setClock, useClock } from '#app/state/clock.ts';
 import { useDemo } from '#app/state/demo.ts';
 import { showStep } from '#app/state/demo-stop.ts';
 import { useWorld, world } from '#app/state/store.ts';
@@ -18,23 +20,48 @@ const SETTLE_MS = 350;
 /** Limits the video's length if a chapter never becomes idle. */
 const MAX_STEPS = 200;
 
+/** A picture takes long to copy, so a video has few of them in a second. */
+const FRAME_MS = 160;
+/** The longest that an effect is held before the step's final picture. */
+const HOLD_MS = 400;
+
+const nextFrame = (): Promise<void> => new Promise((resolve) => void setTimeout(resolve));
+
+/** Lists the times at which a cue looks different: its start, the frames of its travel, and its arrival. */
+function frameTimesOf({ startMs, departureMs, arrivalMs }: Cue): readonly number[] {
+  const travel = Array.from({ length: Math.ceil((arrivalMs - departureMs) / FRAME_MS) }, (_, index) => departureMs + 1 + index * FRAME_MS);
+  return [
+    ...(departureMs > startMs ? [startMs + 1] : []),
+    ...travel.filter((timeMs) => timeMs < arrivalMs),
+    Math.max(arrivalMs, startMs + 1),
+  ];
+}
+
 const delay = (ms: number): Promise<void> => new Promise((resolve) => void setTimeout(resolve, ms));
 
-/** Records the current step: as many frames of its animation as can be captured, then its final state. */
-async function recordStep(video: VideoWriter, camera: Camera): Promise<void> {
-  const { frame, story } = useWorld.getState();
+/** Records the step that has just begun, by setting the clock to each frame of its motion, and then its final state. */
+async function recordStep(video: VideoWriter, camera: Camera, signal: AbortSignal): Promise<void> {
+  const { frame } = useWorld.getState();
   const parts = frame ? captionParts(shownCaption(frame), i18next) : [];
   const caption = parts.map(({ text }) => text).join('');
-  const arrivalMs = story ? story.startedMs + story.travelMs : 0;
+  const { motion } = useClock.getState();
+  const step = currentFrame()?.cue?.step ?? -1;
   let movedMs = 0;
-  for (let takenMs = performance.now(); takenMs < arrivalMs; takenMs = performance.now()) {
-    const picture = await camera.take(caption);
-    const durationMs = Math.min(performance.now(), arrivalMs) - takenMs;
-    await video.add(picture, durationMs);
-    movedMs += durationMs;
-    // Let the page render the next frame.
-    await delay(0);
+
+  for (const cue of motion?.cues.filter((each) => each.step === step) ?? []) {
+    const times = frameTimesOf(cue);
+    for (const [index, timeMs] of times.entries()) {
+      signal.throwIfAborted();
+      setClock(timeMs);
+      await nextFrame();
+
+      const durationMs = (times[index + 1] ?? Math.min(cue.endMs, cue.arrivalMs + HOLD_MS)) - timeMs;
+      if (durationMs > 1) await video.add(await camera.take(caption), durationMs);
+      movedMs += durationMs;
+    }
   }
+
+  setClock(motion?.steps[step]?.endMs);
   await delay(SETTLE_MS);
   await camera.focus();
   await video.add(await camera.take(caption), Math.max(TITLE_MS, readingMs(parts) - movedMs));
@@ -70,7 +97,7 @@ async function recordSteps(camera: Camera, index: number, onStep: (step: number)
       onStep(step);
       await world.step();
       const isSkipped = plays?.includes(useWorld.getState().frame?.caption.code ?? '') === false;
-      if (!isSkipped) await recordStep(video, camera);
+      if (!isSkipped) await recordStep(video, camera, signal);
     }
     if (plays ?? output) await recordEnd(video, camera, index, signal);
     signal.throwIfAborted();

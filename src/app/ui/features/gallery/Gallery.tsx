@@ -5,6 +5,7 @@ import { Segments } from '../../diagram/ViewHeader.tsx';
 import { type Theme, setPreference, shownTheme, usePreferences } from '../../kit/preferences.ts';
 import styles from './Gallery.module.css';
 import { TEXTS } from './samples.ts';
+import { Shapes } from './Shapes.tsx';
 import { Specimens } from './Specimens.tsx';
 
 const optionsOf = <const Id extends string>(ids: readonly Id[]): readonly { id: Id; label: string }[] =>
@@ -33,6 +34,7 @@ export function Gallery(): React.JSX.Element {
           Card width <input type="range" min={100} max={400} value={width} onChange={({ target }) => setWidth(Number(target.value))} />
         </label>
       </header>
+      <Shapes />
       {Object.entries(TEXTS).map(([title, texts]) => (
         <section key={title} className={styles['column']} aria-label={`With ${title} texts`}>
           <Specimens {...texts} />

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { type Outline, type OutlineChapter, lessonsIn } from '#app/explainers/outline.ts';
 import { useOutlineSetting } from './context.ts';
-import { LessonRows } from './LessonRows.tsx';
+import { DeeperLessons, LessonRows } from './LessonRows.tsx';
 import { type CardLook, TopicCard } from './TopicCard.tsx';
 
 /** A card has room for the descriptions of this many lessons. */
@@ -43,6 +43,7 @@ export function Chapters({ outline, look }: { readonly outline: Outline; readonl
                   testIdPrefix={look === 'core' ? 'core' : 'lesson'}
                   hasDescriptions={chapter.closing.length <= DESCRIBED_MAX}
                 />
+                <DeeperLessons lessons={chapter.deeperClosing} />
               </li>
             )}
           </ul>

@@ -34,7 +34,7 @@ function Standing({ id }: { readonly id: string }): React.ReactNode {
 interface LessonRowsProps {
   readonly lessons: readonly OutlineItem[];
   /** A lesson may be listed more than once, and has another test id in each list. */
-  readonly testIdPrefix: 'core' | 'lesson' | 'borrowed';
+  readonly testIdPrefix: 'core' | 'lesson' | 'borrowed' | 'linked';
   readonly hasDescriptions?: boolean;
 }
 
@@ -54,5 +54,18 @@ export function LessonRows({ lessons, testIdPrefix, hasDescriptions }: LessonRow
         </li>
       ))}
     </ol>
+  );
+}
+
+/** The lessons that the core path leaves out. */
+export function DeeperLessons({ lessons = [] }: { readonly lessons: readonly OutlineItem[] | undefined }): React.ReactNode {
+  const { t } = useTranslation('learn');
+  if (lessons.length === 0) return undefined;
+
+  return (
+    <div className="outline-deeper">
+      <small>{t('goDeeper')}</small>
+      <LessonRows lessons={lessons} testIdPrefix="core" />
+    </div>
   );
 }

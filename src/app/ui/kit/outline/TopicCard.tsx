@@ -1,9 +1,9 @@
-import type { ComponentProps } from 'react';
+import { type ComponentProps, use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { linkParametersOf } from '#app/explainers/examples/example.ts';
 import type { OutlineItem, Topic } from '#app/explainers/outline.ts';
-import { type OutlineProgress, isFinished, useOutlineSetting } from './context.ts';
-import { LessonRows } from './LessonRows.tsx';
+import { type OutlineProgress, TickContext, isFinished, useOutlineSetting } from './context.ts';
+import { DeeperLessons, LessonRows } from './LessonRows.tsx';
 
 /** `core` lists only the three steps, and `all` also the topic's other material. `present` is a teacher's card. */
 export type CardLook = 'core' | 'all' | 'present';
@@ -104,6 +104,25 @@ function Face({ topic, ...link }: ComponentProps<'a'> & { readonly topic: Topic 
   );
 }
 
+function Tick({ topic }: { readonly topic: Topic }): React.ReactNode {
+  const { t } = useTranslation('learn');
+  const { language } = useOutlineSetting();
+  const ticks = use(TickContext);
+  if (!ticks) return undefined;
+
+  return (
+    <label className="outline-tick">
+      <input
+        type="checkbox"
+        checked={ticks.ticked.includes(topic.id)}
+        aria-label={t('addToLecture', { title: topic.question[language] })}
+        data-testid={`lecture-tick-${topic.id}`}
+        onChange={() => ticks.toggle(topic.id)}
+      />
+    </label>
+  );
+}
+
 export function TopicCard({ topic, look }: { readonly topic: Topic; readonly look: CardLook }): React.JSX.Element {
   const { t } = useTranslation('learn');
   const { links } = useOutlineSetting();
@@ -112,10 +131,12 @@ export function TopicCard({ topic, look }: { readonly topic: Topic; readonly loo
   if (look === 'present')
     return (
       <li className="outline-card">
+        <Tick topic={topic} />
         <Face topic={topic} href={links.page({ demo: id })} data-testid={`demo-${id}`} />
         <div className="outline-steps">
           <Step topic={topic} step={t('present')} href={links.page({ demo: id })} tabIndex={-1} />
           <Step topic={topic} step={t('read')} href={links.explainer(id, 'read')} target={links.target} data-testid={`read-${id}`} />
+          <span className="outline-minutes">{t('minutes', { minutes: topic.minutes })}</span>
         </div>
       </li>
     );
@@ -133,6 +154,7 @@ export function TopicCard({ topic, look }: { readonly topic: Topic; readonly loo
       />
       <Steps topic={topic} hasTestId={isWhole} />
       <LessonRows lessons={lessonsOf(topic)} testIdPrefix={borrowed ? 'borrowed' : isWhole ? 'lesson' : 'core'} />
+      <DeeperLessons lessons={topic.deeper} />
       {isWhole && <Material topic={topic} />}
     </li>
   );

@@ -34,6 +34,11 @@ export interface OutlineSetting {
 
 export const OutlineContext = createContext<OutlineSetting | undefined>(undefined);
 
+/** The demos that a teacher has ticked for a lecture. */
+export const TickContext = createContext<{ readonly ticked: readonly string[]; readonly toggle: (id: string) => void } | undefined>(
+  undefined,
+);
+
 export function useOutlineSetting(): OutlineSetting {
   const setting = useContext(OutlineContext);
   if (!setting) throw new Error('the outline is drawn outside its context');

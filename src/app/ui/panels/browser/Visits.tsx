@@ -4,7 +4,8 @@ import type { BrowserAnswer, VisitRun, VisitServer, VisitedPage } from '#protoco
 import { identityOf } from '#app/state/identity.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import { chipsOf, countFailures } from '#app/scenes/browser/strip.ts';
-import { isOlderPod, revisionBadge } from '#app/scenes/diagram/revisions.ts';
+import { revisionBadge, versionOf } from '#app/scenes/diagram/revisions.ts';
+import { versionColor } from '#app/ui/diagram/shapes/versions.ts';
 import { isInThePast, keepReloading } from '../../actions/browser.ts';
 import { inspectObject } from '../../actions/inspect.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -50,7 +51,7 @@ function VisitChip({ run }: { readonly run: VisitRun }): React.JSX.Element {
   const { t } = useTranslation('browser');
   const { server, status, error, isFailure, count } = run;
   const badge = useWorld(({ model }) => server && revisionBadge(server, model.objects));
-  const isOlder = useWorld(({ model }) => server !== undefined && isOlderPod(server, model.objects));
+  const version = useWorld(({ model }) => server && versionOf(server, model.objects));
   const code = status.split(' ')[0];
   const result = error ? t(`status.${error}`) : status;
   return (
@@ -58,7 +59,7 @@ function VisitChip({ run }: { readonly run: VisitRun }): React.JSX.Element {
       className={styles['chip']}
       title={[result, server?.workload ?? server?.name].filter(Boolean).join(' · ')}
       data-identity={isFailure ? undefined : identityFor(server)}
-      data-older={isOlder || undefined}
+      data-version-color={versionColor(version)}
       data-failed={isFailure || undefined}
       data-testid="browser-visit"
     >

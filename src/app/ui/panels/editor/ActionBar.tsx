@@ -117,7 +117,12 @@ function TaskFileButton({ action, label }: { readonly action: Action; readonly l
     hint: connected ? (fileAction?.hint ?? t(`${label}Title`)) : t('notConnected'),
   };
   const apply = (): void => void applyFile(false);
-  if (isFileMain) return <ContinueButton {...state} label={text} testId={testId} onPress={apply} />;
+  if (isFileMain)
+    return (
+      <InTaskBar slot="tabBar">
+        <ContinueButton {...state} label={text} testId={testId} onPress={apply} />
+      </InTaskBar>
+    );
 
   return (
     <Button {...state} className={styles['project']} data-testid={testId} onClick={apply}>

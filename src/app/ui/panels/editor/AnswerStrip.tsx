@@ -197,18 +197,23 @@ function AnswerLines({ answer, review }: { readonly answer: ShownAnswer; readonl
   );
 }
 
+/** A single line of success takes too little room to need a button that clears it. */
+const isPlainSuccess = ({ lines, problems, dryRun }: ShownAnswer): boolean =>
+  !dryRun && problems.length === 0 && lines.length === 1 && countResults(lines).results.length === 1;
+
 /** Shows the API server's response verbatim, after the advice on it. Problems link to their lines. */
 export function AnswerStrip({ answer }: { readonly answer: ShownAnswer }): React.JSX.Element {
   const { t } = useTranslation('editor');
   const review = useReview(answer);
+  const canClear = !isPlainSuccess(answer) || Boolean(review?.mistakes.length);
   return (
     <div className={styles['strip']} data-testid="answer">
-      <div className={styles['head']}>
+      <div className={canClear ? styles['head'] : undefined}>
         <h2 className={answer.dryRun ? styles['title'] : 'sr-only'}>
           {t('outcome.heading')}
           {answer.dryRun && ` · ${t('outcome.dryRunSuffix')}`}
         </h2>
-        <IconButton small icon="close" label={t('outcome.clear')} onClick={clearAnswer} />
+        {canClear && <IconButton small icon="close" label={t('outcome.clear')} onClick={clearAnswer} />}
       </div>
       {review && review.mistakes.length > 0 && <Mistakes fileId={answer.fileId} review={review} />}
       <AnswerLines answer={answer} review={review} />

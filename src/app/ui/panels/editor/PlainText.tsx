@@ -30,6 +30,12 @@ export function PlainText({ file }: { readonly file: EditorFile }): React.JSX.El
   useEffect(() => {
     const field = area.current;
     if (field === null || reveal?.fileId !== file.id) return;
+    if (reveal.onlyScrolls) {
+      const lineHeight = Number.parseFloat(getComputedStyle(field).lineHeight);
+      field.scrollTop = reveal.range.startLine * lineHeight - field.clientHeight / 2;
+      return;
+    }
+
     field.focus();
     field.setSelectionRange(...offsetsOf(field.value, reveal.range));
   }, [reveal, file.id]);

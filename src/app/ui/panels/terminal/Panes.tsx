@@ -2,10 +2,12 @@
 import '../../actions/terminal/texts.ts';
 import { useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { shortPodName } from '#app/scenes/diagram/names.ts';
 import { type PaneTable, paneTable, tableHeading } from '#app/terminal/pane-table.ts';
 import { type Entry, changeEntry, isFullScreen, isInPane, useLog } from '../../actions/terminal/log.ts';
 import { stop } from '../../actions/terminal/session.ts';
 import { IconButton } from '../../kit/Button.tsx';
+import { usePreferences } from '../../kit/preferences.ts';
 import { Output } from './LogEntry.tsx';
 import styles from './Panes.module.css';
 import { PodSwatch } from './PodSwatch.tsx';
@@ -18,6 +20,10 @@ const WATCH_HEADER = /^Every [\d.]+s: .*\n\n/;
 const NEAR_PX = 40;
 
 function Table({ table: { headings, rows } }: { readonly table: PaneTable }): React.JSX.Element {
+  // On a projector, a generated name would push the status out of the pane.
+  const isProjected = usePreferences((state) => state.presenter);
+  const shortened = (text: string, column: number): string => (isProjected && headings[column] === 'NAME' ? shortPodName(text) : text);
+
   return (
     <table className={styles['table']}>
       <thead>
@@ -33,7 +39,7 @@ function Table({ table: { headings, rows } }: { readonly table: PaneTable }): Re
             {cells.map(({ text, isChanged }, column) => (
               <td key={column} data-changed={isChanged || undefined}>
                 {column === 0 && <PodSwatch line={line} />}
-                {text}
+                {shortened(text, column)}
               </td>
             ))}
           </tr>

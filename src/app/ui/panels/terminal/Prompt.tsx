@@ -132,7 +132,9 @@ export function Prompt(props: PromptProps): React.JSX.Element {
   // Focus the prompt if the user opened the panel, but not if a reload or a demo did. An on-screen keyboard would cover the output.
   useEffect(() => {
     const isOpenedByUser = globalThis.navigator.userActivation?.isActive && !useLayout.getState().isArrangedByDemo;
-    if (wantsFocus && isOpenedByUser) field.current?.focus({ preventScroll: true });
+    // A card's button also opens the panel, and the keyboard should keep its place in the picture.
+    const isInPicture = document.activeElement?.matches('#view-panel button:focus-visible');
+    if (wantsFocus && isOpenedByUser && !isInPicture) field.current?.focus({ preventScroll: true });
   }, [wantsFocus]);
   const offered = useOfferedLine((state) => state.text);
   useEffect(() => {

@@ -1,10 +1,14 @@
 import { useTranslation } from 'react-i18next';
 import { useOpenedAttempt } from '#app/marking/opened-attempt.ts';
 import { useLesson } from '#app/lessons/state.ts';
+import { useHasDemo } from '#app/state/demo.ts';
 import { type Sequence, useToldSequence } from '#app/state/sequence.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import type { WorldState } from '#app/state/store.ts';
-import type { Narration, StoryFrame } from '#protocol/index.ts';
+import { formatCommand, shortenImages } from '#app/terminal/format-command.ts';
+import { type Narration, type StoryFrame, type UserInput, isQuiet } from '#protocol/index.ts';
+import { useActivity, useLayout } from '../../actions/layout.ts';
+import { titleText } from '../../actions/demos/chapters.ts';
 import { Glossed } from '../../kit/Glossed.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { inspectMessage } from '../../actions/inspect.ts';
@@ -19,7 +23,7 @@ import { useSentence } from '../../actions/sentence.ts';
 import styles from './Narrator.module.css';
 import { useShownStop } from '#app/state/demo-stop.ts';
 import { captionParts, fitsTwoLines } from '#app/scenes/story/caption.ts';
-import { textIn } from '#app/scenes/story/chapters.ts';
+import { textIn, titleOf } from '#app/scenes/story/chapters.ts';
 import { useTabbed } from '../../kit/screen.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 
@@ -28,6 +32,13 @@ interface CaptionState {
   /** The captioned message, which "Why?" explains. */
   readonly message?: Narration;
   readonly isWelcome?: boolean;
+}
+
+/** Returns what the user did, unless the input only continues an earlier one or reads for a client. */
+function nameAction(input: UserInput): { readonly kind: 'command' | 'visit' | 'other'; readonly name: string } | undefined {
+  if (input.type === 'kubectl') return { kind: 'command', name: shortenImages(formatCommand(input)) };
+  if (input.type === 'visit') return { kind: 'visit', name: input.url };
+  return isQuiet(input) ? undefined : { kind: 'other', name: titleText(titleOf(input)) };
 }
 
 function useCaptionState(): CaptionState {
@@ -39,6 +50,9 @@ function useCaptionState(): CaptionState {
   const isWelcome = useIsWelcome();
   const isTabbed = useTabbed();
   const hasSheet = useHasSheet();
+  const hasDemo = useHasDemo();
+  const isEditorFolded = useLayout((layout) => layout.editorFolded);
+  const isApplyHidden = useActivity() === 'presenting' && isEditorFolded && !hasLesson;
   const isAsking = useShownStop((shown) => shown.isAsking);
   const isBetween = useShownStop((shown) => shown.isBetween);
   const state = useWorld();
@@ -56,6 +70,7 @@ function useCaptionState(): CaptionState {
   if (isFresh(state) && model.facts.setup?.controlPlane === '') return { text: t('freshBare') };
   if (isFresh(state) && !hasLesson && model.facts.federation) return { text: t('say.federationIdle', { ns: 'story' }) };
   if (isFresh(state) && hasSheet) return { text: t('idle') };
+  if (isFresh(state) && (hasDemo || isApplyHidden) && model.nodes.size > 0) return { text: t('freshPresenter') };
   if (isFresh(state)) return { text: t(hasLesson ? 'freshLesson' : model.nodes.size === 0 ? 'freshEmpty' : 'fresh') };
   // The outcome comes from the worker. A lesson's set-up has none, because it may give away the solution.
   if (model.inputs.length < (setUpInputs ?? 0)) return { text: t('preparing') };
@@ -63,8 +78,13 @@ function useCaptionState(): CaptionState {
   if (state.isCaptionDue) return { text: '' };
   if (told) return { text: sentence(told), message: told };
   if (model.nowUs === 0) return { text: t(model.position === 0 ? 'off' : 'on') };
-  // The last input has been shown, but none of its effects have been shown yet.
-  return { text: t(model.inputs.length > 0 && (playing || !model.quiet) ? (playing ? 'givenPlaying' : 'given') : 'idle') };
+  if (model.inputs.length === 0 || (!playing && model.quiet)) return { text: t('idle') };
+
+  // The last input has been shown, but none of its effects have been shown yet. A lesson's set-up is not the user's action.
+  const last = model.inputs.slice(setUpInputs).findLast(({ position, skipped }) => position <= model.position && !skipped);
+  const named = last && nameAction(last.input);
+  const action = named ? t(`did.${named.kind}`, { name: named.name }) : '';
+  return { text: playing ? action : t('given', { action }).trim() };
 }
 
 const isResponsive = ({ status, slow, downloading }: WorldState): boolean => status === 'ready' && !slow && !downloading;

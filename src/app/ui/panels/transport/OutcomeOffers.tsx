@@ -8,30 +8,24 @@ import { isFresh, useIsNewcomer } from '../../actions/newcomer.ts';
 import { useOfferName } from '../../actions/screen/main-offer.ts';
 import { showDecision } from '../../actions/show-decision.ts';
 import { Button } from '../../kit/Button.tsx';
-import styles from './Narrator.module.css';
 
 async function startCourse(): Promise<void> {
   const { startFirstLesson } = await import('../../actions/start-lesson.ts');
   await startFirstLesson();
 }
 
-/** The way to the course, until the main button leads there itself. */
+/** The way to the course, until the main button leads there itself. After the first story, the question about the nodes has its place. */
 export function FirstLessonOffer(): React.ReactNode {
   const { t } = useTranslation('narrator');
   const offer = useOfferName();
   const isNewcomer = useIsNewcomer();
   // At the deeper levels, the caption's own buttons need the room once a message has been played.
   const hasRoom = useWorld((state) => state.status === 'ready' && (state.level === 'story' || isFresh(state)));
-  const isBetweenOffers = (offer === 'powerOff' || offer === 'newVersion') && !hasFinishedLessons();
+  const isBetweenOffers = offer === 'newVersion' && !hasFinishedLessons();
   if (!(isNewcomer || isBetweenOffers) || !hasRoom) return undefined;
 
   return (
-    <Button
-      look="outlined"
-      className={offer === 'powerOff' ? styles['optional'] : undefined}
-      data-testid="first-lesson"
-      onClick={() => void startCourse().catch(reportFailure)}
-    >
+    <Button look="outlined" data-testid="first-lesson" onClick={() => void startCourse().catch(reportFailure)}>
       {t('firstLesson')}
     </Button>
   );

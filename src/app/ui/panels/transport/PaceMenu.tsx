@@ -1,12 +1,14 @@
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { BEAT_SPEEDS, GRANULARITIES, REALTIME_SPEEDS, paceOf } from '#app/state/player.ts';
+import { GRANULARITIES } from '#app/state/player.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import { LEVELS } from '#app/state/level.ts';
 import { foldTimeline } from '../../actions/layout.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/Icon.tsx';
-import { Menu, MenuChoices, MenuHeading, MenuItem, MenuLine } from '../../kit/Menu.tsx';
+import { Menu, MenuChoices, MenuField, MenuHeading, MenuItem, MenuLine, MenuRow } from '../../kit/Menu.tsx';
+import { ChapterItems, JumpItems } from './JumpItems.tsx';
+import { Speed } from './Speed.tsx';
 
 export function LevelItems(): React.JSX.Element {
   const { t } = useTranslation('story');
@@ -16,24 +18,22 @@ export function LevelItems(): React.JSX.Element {
 }
 
 interface PaceMenuProps {
-  /** Whether the speed and the step size are in the menu, because the transport has no room for their fields. */
+  /** Whether the speed and the step size are in the menu. Only the deeper levels have them in the transport, if there is room. */
   readonly hasFields: boolean;
+  /** Whether the jumps to either end and the fork are in the menu. */
+  readonly hasJumps: boolean;
   /** Whether the button has room for only one word. */
   readonly isTight: boolean;
   readonly onList: (asList: boolean) => void;
 }
 
-/** Chooses the level of detail of playback. */
-export const PaceMenu = memo(function PaceMenu({ hasFields, isTight, onList }: PaceMenuProps): React.JSX.Element {
+/** The transport's menu: the chapters, the jumps, the speed and the level of detail. */
+export const PaceMenu = memo(function PaceMenu({ hasFields, hasJumps, isTight, onList }: PaceMenuProps): React.JSX.Element {
   const { t } = useTranslation(['timeline', 'story']);
   const level = useWorld((state) => state.level);
   const granularity = useWorld((state) => state.granularity);
   const { mode, speed } = useWorld((state) => state.pace);
   const shown = [!isTight && t(`story:level.${level}`), hasFields && t(mode === 'beats' ? 'beats' : 'realtime', { speed })].filter(Boolean);
-  const speeds = [
-    ...BEAT_SPEEDS.map((each) => ({ value: `beats ${each}`, label: t('beats', { speed: each }) })),
-    ...REALTIME_SPEEDS.map((each) => ({ value: `realtime ${each}`, label: t('realtime', { speed: each }) })),
-  ];
   const showMessages = (asList: boolean): void => {
     world.setLevel('messages');
     onList(asList);
@@ -43,12 +43,21 @@ export const PaceMenu = memo(function PaceMenu({ hasFields, isTight, onList }: P
     <Menu
       align="end"
       trigger={
-        <Button data-testid="pace" aria-label={`${shown.join(' ')} · ${t('story:levels')}`}>
+        <Button data-testid="pace" aria-label={`${shown.join(' ')} · ${t('options')}`}>
           {shown.join(' ')}
           <Icon name="chevronDown" />
         </Button>
       }
     >
+      {level === 'story' && <ChapterItems />}
+      {hasJumps && <JumpItems />}
+      {hasFields && (
+        <MenuRow label={t('speed')}>
+          <MenuField>
+            <Speed />
+          </MenuField>
+        </MenuRow>
+      )}
       <MenuHeading>{t('story:levels')}</MenuHeading>
       <LevelItems />
       {level === 'story' && (
@@ -71,13 +80,6 @@ export const PaceMenu = memo(function PaceMenu({ hasFields, isTight, onList }: P
             options={GRANULARITIES.map((value) => ({ value, label: t(`granularity.${value}`) }))}
             onChoose={(value) => world.setGranularity(value)}
           />
-        </>
-      )}
-      {hasFields && (
-        <>
-          <MenuLine />
-          <MenuHeading>{t('speed')}</MenuHeading>
-          <MenuChoices value={`${mode} ${speed}`} options={speeds} onChoose={(value) => world.setPace(paceOf(value))} />
         </>
       )}
     </Menu>

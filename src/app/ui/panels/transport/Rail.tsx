@@ -2,13 +2,12 @@ import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { RAIL_STAGES } from '#protocol/index.ts';
 import type { RailStage, StoryFrame } from '#protocol/index.ts';
+import { useShown } from '#app/state/shown.ts';
 import { select } from '#app/state/selection.ts';
-import { useWorld } from '#app/state/store.ts';
 import { railSequenceOf } from '#app/scenes/flow/rail-sequence.ts';
 import { PHASES } from '#app/scenes/flow/stages.ts';
 import { openInspector } from '../../actions/layout.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
-import { useJobName } from '../../diagram/useJobName.ts';
 import styles from './Rail.module.css';
 import { useFrame } from '../../actions/useFrame.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
@@ -29,7 +28,7 @@ const WORDED_FAILURES = ['refused', 'stopped', 'quorum', 'error'] as const;
 
 /** Returns the component that performs a stage. Node stages use the current step's node, or else the first node. */
 function actorOf(stage: RailStage): string {
-  const { frame, model } = useWorld.getState();
+  const { frame, model } = useShown.getState();
   const { nodes } = model;
   const hop = frame?.step.waves.flat().find(({ to }) => nodes.has(to.split('/')[1] ?? ''));
   const node = hop?.to.split('/')[1] ?? nodes.keys().next().value ?? '';
@@ -58,7 +57,6 @@ const Stage = memo(function Stage({ stage, state, failure }: StageProps): React.
   const { t: ts } = useTranslation('stage');
   // An explainer numbers its own stops, which are not these stages.
   const hidesNumber = useViewRules((rules) => rules.isIllustration);
-  const job = useJobName(stage === 'controllers' ? 'kube-controller-manager' : '');
   const reason = failure?.reason ?? '';
   const worded = WORDED_FAILURES.find((each) => each === reason);
   const refusedAt = reason && PHASES.find((phase) => phase === failure?.refusedAt);
@@ -77,7 +75,7 @@ const Stage = memo(function Stage({ stage, state, failure }: StageProps): React.
         onClick={inspect}
       >
         {NUMBERS[stage] && <b hidden={hidesNumber}>{NUMBERS[stage]}</b>}
-        <span className={styles['name']}>{refusedAt ? ts(`apiserver.phaseName.${refusedAt}`) : (job ?? t(`stage.${stage}`))}</span>
+        <span className={styles['name']}>{refusedAt ? ts(`apiserver.phaseName.${refusedAt}`) : t(`stage.${stage}`)}</span>
         {reason && <span className={styles['reason']}>✕ {worded ? t(`failure.${worded}`) : reason}</span>}
         <span className="sr-only">{t(`state.${state}`)}</span>
       </button>
@@ -88,7 +86,7 @@ const Stage = memo(function Stage({ stage, state, failure }: StageProps): React.
 /** The seven steps of a deployment. They keep their room while they wait for the first story. */
 export function Rail(): React.JSX.Element | null {
   const { t } = useTranslation('story');
-  const isStory = useWorld((state) => state.level === 'story');
+  const isStory = useShown((state) => state.level === 'story');
   const frame = useFrame();
   const states = frame ? railSequenceOf(frame.rail.states, frame.step.part) : [];
   const hasBegun = states.some((state) => state !== 'todo');

@@ -63,10 +63,10 @@ export function CaptionSign({ frame }: { readonly frame: StoryFrame }): React.JS
   const shown = useWorld((state) => state.story);
   const { note, leftovers, preempted } = frame.caption;
   const hasNote = useHasNoteInEditor(frame) || (frame.result === 'done' && Boolean(note ?? leftovers ?? preempted));
-  if (shown?.step.wait)
+  if (shown?.wait)
     return (
       <span className={styles['sign']}>
-        <Countdown shown={shown} />
+        <Countdown step={shown} />
       </span>
     );
   if (!frame.result) return null;

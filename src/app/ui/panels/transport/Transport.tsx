@@ -12,14 +12,15 @@ import { useSize } from '../../kit/useSize.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { foldTimeline, useLayout } from '../../actions/layout.ts';
 import { formatVirtualTime } from '../../kit/virtualTime.ts';
-import { ChapterBar, SequenceBar } from './ChapterBar.tsx';
+import { TimeHandle } from '../../diagram/TimeHandle.tsx';
+import { SequenceBar } from './SequenceBar.tsx';
 import { PaceMenu } from './PaceMenu.tsx';
 import { Speed } from './Speed.tsx';
 import { hasNothingToPlay, useMoves } from './useMoves.ts';
 import styles from './Timeline.module.css';
 
-/** Below these widths, the fields move into the menu. The deeper levels have two fields, and a story has one. */
-const FIELDS_FROM_PX = { story: 640, deeper: 840 } as const;
+/** Below this width, the fields of the deeper levels move into the menu. */
+const FIELDS_FROM_PX = 840;
 const BARE_PX = 520;
 /** The minimum width at which the clock is shown. */
 const CLOCK_PX = 360;
@@ -35,7 +36,7 @@ interface Room {
   readonly roomy: boolean;
 }
 
-function useRoom(bar: RefObject<HTMLDivElement | null>, isStory: boolean): Room {
+function useRoom(bar: RefObject<HTMLDivElement | null>): Room {
   const presenter = usePreferences((state) => state.presenter);
   const { width } = useSize(bar);
   const scale = useUiScale();
@@ -46,7 +47,7 @@ function useRoom(bar: RefObject<HTMLDivElement | null>, isStory: boolean): Room 
   return {
     tight: !isWider(BARE_PX * scale * fingers),
     told: isWider(CLOCK_PX * scale),
-    roomy: !presenter && isWider(FIELDS_FROM_PX[isStory ? 'story' : 'deeper'] * fingers),
+    roomy: !presenter && isWider(FIELDS_FROM_PX * fingers),
   };
 }
 
@@ -74,20 +75,21 @@ function namer(prefix: string | undefined): (move: string, button: React.JSX.Ele
     );
 }
 
-/** The playback controls of every view: play and step, the chapters or a view's own steps, the speed, the clock and the level. */
+/** The playback controls of every view: back, play, forward and a menu. The deeper levels add the controls of their timeline. */
 export function Transport({ asList, onList }: TransportProps): React.JSX.Element {
   const { t } = useTranslation('timeline');
   const past = useWorld((state) => state.model.position < state.model.endPosition);
   const isStory = useWorld((state) => state.level === 'story');
-  const hasInputs = useWorld((state) => state.model.inputs.length > 0);
   const folded = useLayout((state) => state.timelineFolded);
   const presenter = usePreferences((state) => state.presenter);
   const sequence = useToldSequence();
   const { playing, toStart, back, toggle, next, toEnd } = useMoves();
   const bar = useRef<HTMLDivElement>(null);
-  const { tight, told, roomy } = useRoom(bar, isStory);
-  const hasEnds = !tight && (hasInputs || past || !isStory || sequence !== undefined);
-  const hasBar = !tight && (isStory || sequence !== undefined);
+  const { tight, told, roomy } = useRoom(bar);
+  const hasEnds = !isStory && !tight;
+  const hasFields = !isStory && roomy;
+  const hasHandle = isStory || sequence !== undefined;
+  const hasBar = !tight && sequence !== undefined;
   const named = namer(useSequencePlayer((state) => state.sequence?.movesTestId));
   const hasRunningClock = useWorld(isClockRunning) && !sequence;
   const action = playing || hasRunningClock ? 'pause' : 'play';
@@ -115,14 +117,15 @@ export function Transport({ asList, onList }: TransportProps): React.JSX.Element
       )}
       {named('forward', <IconButton icon="step" label={t('step')} {...moveProps('step', next)} />)}
       {hasEnds && named('start', <IconButton icon="toStart" label={t('start')} {...moveProps('to-start', toStart)} />)}
-      {hasBar && (sequence ? <SequenceBar sequence={sequence} /> : <ChapterBar />)}
+      {hasBar && <SequenceBar sequence={sequence} />}
+      {hasHandle && <TimeHandle isUnavailable={isEmpty} />}
       {hasEnds && named('end', <IconButton icon="toEnd" label={t('end')} {...moveProps('to-end', toEnd)} />)}
-      {roomy && !isStory && <StepBy />}
-      {roomy && <Speed />}
-      {told && <Clock brief={hasBar || !roomy} />}
-      {!hasBar && <span className={styles['room']} />}
-      {past && <Fork />}
-      <PaceMenu hasFields={!roomy} isTight={tight} onList={onList} />
+      {hasFields && <StepBy />}
+      {hasFields && <Speed />}
+      {!hasHandle && <span className={styles['room']} />}
+      {told && <Clock brief={hasBar || !hasFields} />}
+      {past && hasEnds && <Fork />}
+      <PaceMenu hasFields={!hasFields} hasJumps={!hasEnds} isTight={tight} onList={onList} />
       {!isStory && !presenter && !tight && (
         <IconButton
           icon="list"

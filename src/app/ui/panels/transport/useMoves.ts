@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { useSequenceClock } from '#app/state/sequence-clock.ts';
 import { advanceSequence, goToStep, hasNextStep, playSequence, useSequencePlayer } from '#app/state/sequence.ts';
 import { type WorldState, useWorld, world } from '#app/state/store.ts';
 import { readingMs } from '#app/scenes/story/caption.ts';
@@ -72,6 +73,7 @@ export function useSequenceTimer(): void {
   const { sequence, playing } = useSequencePlayer();
   const speed = useWorld(({ pace }) => (pace.mode === 'beats' ? pace.speed : 1));
   const { step, caption } = sequence ?? {};
+  useSequenceClock();
   useEffect(() => {
     if (!playing) return undefined;
     const delayMs = caption === undefined ? readingMs([]) : readingMs([{ text: caption }]) / speed;

@@ -6,10 +6,12 @@ import { ROW_ROLES, isRetired } from '#app/scenes/apps/rows.ts';
 import type { Density } from '#app/scenes/apps/scene.ts';
 import { formatWait } from '#app/scenes/apps/schedule.ts';
 import { shortTag, shortVolumeName } from '#app/scenes/diagram/names.ts';
-import { revisionsOf } from '#app/scenes/diagram/revisions.ts';
+import { revisionsOf, versionOf } from '#app/scenes/diagram/revisions.ts';
 import { Chip, Note, ObjectCard } from '../../diagram/Card.tsx';
 import { Gauge } from '../../diagram/Gauge.tsx';
 import { OpenInBrowser, opensInBrowser } from '../../diagram/OpenInBrowser.tsx';
+import { ShapeIcon } from '../../diagram/icons.tsx';
+import { PodIcon } from '../../diagram/PodIcon.tsx';
 import styles from './Apps.module.css';
 import { ActionMenu, Controls } from './Controls.tsx';
 import { cardProps, useSelectedKey } from './parts.tsx';
@@ -37,10 +39,12 @@ export function BaseCard({ object, children, ...rest }: Props & Partial<React.Co
   const { t } = useTranslation('apps');
   const format = useFormat();
   const { key, kind, name, problem, controller, address } = object;
+  const pod = useWorld(({ model }) => (kind === 'Pod' ? model.pods.get(`${object.namespace}/${name}`) : undefined));
   const hasOutsideAddress = opensInBrowser(kind) && (kind !== 'Service' || address?.entrance !== undefined);
   return (
     <ObjectCard
       {...cardProps(object)}
+      {...(pod && { icon: <PodIcon pod={pod} /> })}
       {...(kind === 'PersistentVolume' && { name: shortVolumeName(name) })}
       {...(object.terminating && { kind: `${kind} · ${t('deleting')}`, isAbsent: true })}
       title={`${kind} ${name}`}
@@ -111,10 +115,13 @@ export function ManagerCard({ object, density }: Props & { readonly density: Den
   const format = useFormat();
   const { namespace, name, facts, controller } = object;
   const badge = useWorld(({ model }) => revisionsOf(model.objects).get(`${namespace}/${name}`)?.badge);
+  const version = useWorld(({ model }) => versionOf({ namespace, revisionName: name }, model.objects));
+  const hasSiblings = controller?.revision !== undefined && (version > 0 || object.outdated === true);
+  const icon = <ShapeIcon kind="container" version={version} />;
   const suffix = name.replace(/^.+-/, '…-');
   const revision = controller?.revision && t('revision', { number: controller.revision.number });
   return (
-    <BaseCard object={object} size="line" name={badge ? shortTag(badge) : suffix} data-older={object.outdated}>
+    <BaseCard object={object} size="line" name={badge ? shortTag(badge) : suffix} {...(hasSiblings && { icon })}>
       {badge && density === 'large' && <b>{suffix}</b>}
       <Note>{[revision, ...(isRetired(object) ? [t('noPods')] : facts.map(format))].filter(Boolean).join(' · ')}</Note>
     </BaseCard>

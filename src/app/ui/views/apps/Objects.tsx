@@ -57,7 +57,7 @@ function useScene(graph: AppsAnswer, room: Room): RowsScene {
 
 function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const selected = useSelectedKey();
-  const focus = useWorld(({ story }) => story?.step.focus);
+  const focus = useWorld(({ story }) => story?.focus);
   const visited = useLitPath().keys;
   const links = scene.edges.flatMap((edge) => lookOf(edge, [...(focus ?? []), ...visited], selected) ?? []);
   return <Edges links={links}>{(pathOf) => <SceneDots anchors={scene.anchors} between={pathOf} />}</Edges>;

@@ -1,16 +1,46 @@
 // A Deployment's pods by revision over time, between the bounds that maxSurge and maxUnavailable set.
-import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppObject } from '#protocol/index.ts';
 import { identityOf } from '#app/state/identity.ts';
 import { useWorld } from '#app/state/store.ts';
 import { chartOf, legendOf, totalsOf, withoutFirstStart } from '#app/scenes/apps/chart.ts';
+import type { Box } from '#app/scenes/diagram/curve.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { Chart } from '../../diagram/Chart.tsx';
+import { ShapeIcon } from '../../diagram/icons.tsx';
+import { versionColor, versionMark } from '../../diagram/shapes/versions.ts';
 import styles from './Apps.module.css';
 
 /** The width reserved for the labels of the bounds, in em. */
 const LABEL_EM = 8.4;
+
+/** The size of a version's mark, and the least size of a block that has one, in px. */
+const MARK = { size: 9, from: 11 } as const;
+
+interface BlockProps {
+  readonly box: Box;
+  /** Undefined for a revision that is too old for the legend. */
+  readonly version: number | undefined;
+  readonly isStarting: boolean;
+}
+
+function Block({ box, version, isStarting }: BlockProps): React.JSX.Element {
+  const { t } = useTranslation('apps');
+  const mark = Math.min(box.width, box.height) >= MARK.from && versionMark(version);
+  const centre = `${box.x + box.width / 2} ${box.y + box.height / 2}`;
+
+  return (
+    <g
+      className={styles['revision']}
+      data-version-color={versionColor(version)}
+      data-unnamed={version === undefined || undefined}
+      data-starting={isStarting || undefined}
+    >
+      <rect {...box}>{isStarting && <title>{t('chart.starting')}</title>}</rect>
+      {mark && <path d={mark} transform={`translate(${centre}) scale(${MARK.size / 20})`} />}
+    </g>
+  );
+}
 
 export function RolloutChart({ deployment }: { readonly deployment: AppObject }): React.JSX.Element {
   const { t } = useTranslation('apps');
@@ -18,21 +48,19 @@ export function RolloutChart({ deployment }: { readonly deployment: AppObject })
   const { revisions = [], samples: history = [] } = useAnswer({ type: 'rollout', key }) ?? {};
   const samples = withoutFirstStart(history);
   const objects = useWorld(({ model }) => model.objects);
-  const stripesId = useId();
   const totals = totalsOf(samples);
-  const legend = legendOf(deployment, revisions, objects).map(({ label, age }) => (
+  const charted = legendOf(deployment, revisions, objects);
+  const legend = charted.map(({ label, age, version }) => (
     <span key={age}>
-      <i data-age={age} /> {label}
+      <ShapeIcon kind="container" version={version} /> {label}
     </span>
   ));
   return (
     <Chart
-      className={styles['rollout']}
       title={`${t('chart.title')} · ${name}`}
       aside={legend}
       summary={t('chart.summary', { name, ...totals })}
       data-identity={identityOf(workload)}
-      style={{ '--older-fill': `url(#${stripesId})` } as React.CSSProperties}
       data-testid="rollout-chart"
       data-samples={samples.length}
     >
@@ -43,14 +71,8 @@ export function RolloutChart({ deployment }: { readonly deployment: AppObject })
         return (
           samples.length > 0 && (
             <>
-              <pattern id={stripesId} width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                <path d="M0 0h5v5H0Z" fill="var(--identity-soft)" />
-                <path d="M0 0h2.5v5H0Z" fill="var(--identity)" />
-              </pattern>
               {blocks.map(({ id, box, age, starting }) => (
-                <rect key={id} {...box} data-age={Math.min(age, 2)} data-starting={starting || undefined}>
-                  {starting && <title>{t('chart.starting')}</title>}
-                </rect>
+                <Block key={id} box={box} version={charted.find((each) => each.age === age)?.version} isStarting={starting} />
               ))}
               <path d={max.path + min.path} data-mark="level" />
               <text x={x} y={max.labelY}>

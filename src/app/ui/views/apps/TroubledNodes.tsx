@@ -18,11 +18,10 @@ function TroubledNode({ node }: { readonly node: NodeSummary }): React.JSX.Eleme
       name={node.name}
       objectKey={`nodes//${node.name}`}
       state={nodeState(node)}
-      plate="left"
+      aside={isAlsoNotReady(node) && <Chip tone="bad">NotReady</Chip>}
       className={styles['node']}
       data-testid={`apps-node-${node.name}`}
     >
-      {isAlsoNotReady(node) && <Chip tone="bad">NotReady</Chip>}
       {taints[0] && (
         <Chip tone="warn" className={styles['taint']} title={taints.join('\n')}>
           {t('node.taint', { taint: shortTaint(taints[0]) })}

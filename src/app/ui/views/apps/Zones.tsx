@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { AppObject } from '#protocol/index.ts';
 import type { Row } from '#app/scenes/apps/rows.ts';
 import { type Density, type Scene, gridOf, sharesLine } from '#app/scenes/apps/scene.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
 import { Note, Zone } from '../../diagram/Card.tsx';
 import styles from './Apps.module.css';
 import { AppCard, ManagerCard } from './Cards.tsx';
@@ -55,10 +56,13 @@ function LonePods({ rows }: { readonly rows: readonly Row[] }): React.ReactNode 
 export const Zones = memo(function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const { t } = useTranslation('apps');
   const { zones, density, shape, isFramed } = scene;
+
+  const namesDefault = useViewRules((rules) => rules.namesDefaultNamespace);
+  const isNamed = isFramed && (namesDefault || zones.some(({ namespace }) => namespace !== 'default'));
   return (
     <div className={styles['zones']} data-density={density} data-layout={shape} data-framed={isFramed}>
       {zones.map(({ namespace, rows, loose }) => (
-        <Zone key={namespace} label={isFramed && <NamespaceLabel namespace={namespace} />} data-testid={`zone-${namespace}`}>
+        <Zone key={namespace} label={isNamed && <NamespaceLabel namespace={namespace} />} data-testid={`zone-${namespace}`}>
           {rows.length > 0 && (
             <div className={styles['rows']}>
               {rows

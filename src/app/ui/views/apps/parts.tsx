@@ -27,7 +27,15 @@ export function cardProps({
 }: Named): Pick<Named, 'kind' | 'name'> & CardProps & { readonly icon: React.ReactNode } {
   const testId = missing ? `missing-${kind}${name && `-${name}`}` : `object-${kind}-${name}`;
   const data = { 'data-testid': testId, 'data-namespace': namespace };
-  return { kind, name, icon: <KindIcon kind={kind} />, anchor: key, objectKey: missing ? undefined : key, isAbsent: missing, ...data };
+  return {
+    kind,
+    name,
+    icon: <KindIcon kind={kind} isAbsent={missing} />,
+    anchor: key,
+    objectKey: missing ? undefined : key,
+    isAbsent: missing,
+    ...data,
+  };
 }
 
 export function NamespaceLabel({ namespace }: { readonly namespace: string }): React.ReactNode {

@@ -1,67 +1,142 @@
 // The Cluster view: machines with their pods, and below them the lanes of what has happened.
-import { use, useMemo, useState } from 'react';
+import { use, useMemo, useRef, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { LayerChoices } from '#app/scenes/cluster/layers.ts';
+import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
 import type { SlotMemory } from '#app/scenes/cluster/slots.ts';
+import type { Frame, Motion } from '#app/scenes/motion/motion.ts';
+import { useClock } from '#app/state/clock.ts';
+import { useLecture } from '#app/lectures/state.ts';
+import { useShown } from '#app/state/shown.ts';
+import { useLastRead } from '#app/state/last-read.ts';
 import { useSelection } from '#app/state/selection.ts';
+import { useIsDragged } from '#app/state/time-handle.ts';
 import { useViews } from '#app/state/views.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { FittedCluster } from '../../diagram/cluster/FittedCluster.tsx';
 import { KeptRoomContext } from '../../diagram/cluster/kept-room.ts';
 import { Lanes } from '../../diagram/lanes/Lanes.tsx';
 import { ViewHeader } from '../../diagram/ViewHeader.tsx';
+import { usePreferences } from '../../kit/preferences.ts';
+import { useSize } from '../../kit/useSize.ts';
 import styles from './ClusterView.module.css';
 import { CONTROLS } from './controls.tsx';
 import { LayersMenu } from './LayersMenu.tsx';
+import { useDeferredInDrag } from './useDeferredInDrag.ts';
 import { useSnapshot } from './useSnapshot.ts';
 
 /** The share of the view that the lanes never take. */
-const PICTURE_SHARE = '62%';
+const PICTURE_SHARE = 0.62;
 
 /** Pods keep their places while another view is open. */
 const memory: { slots: SlotMemory } = { slots: new Map() };
 
-function Picture({ onLeastHeight }: { readonly onLeastHeight: (height: number) => void }): React.JSX.Element {
-  const showSystem = useViews((state) => state.showSystem);
+/** The generated ends of the pods' names come when a command has listed pods, whose rows the user then has to find. */
+function useLayerChoices(): LayerChoices {
   const chosen = useViews((state) => state.clusterLayers);
   const implied = useViews((state) => state.impliedLayers);
-  const choices = useMemo(() => ({ ...Object.fromEntries(implied.map((layer) => [layer, true])), ...chosen }), [implied, chosen]);
+  const hasListedPods = useLastRead(({ litKeys }) => [...litKeys].some((key) => key.startsWith('pods/')));
+
+  return useMemo(() => {
+    const wanted = [...implied, ...(hasListedPods ? ['names'] : [])];
+    return { ...Object.fromEntries(wanted.map((layer) => [layer, true])), ...chosen };
+  }, [implied, hasListedPods, chosen]);
+}
+
+/** Returns the motion of this view that is on the clock, with its frame. */
+function usePlaying(): (Frame & { readonly motion: Motion }) | undefined {
+  const motion = useClock((clock) => clock.motion);
+  const { snapshot, cue, phase } = useShown(useShallow((shown) => ({ snapshot: shown.snapshot, cue: shown.cue, phase: shown.phase })));
+  return useMemo(
+    () => (motion && snapshot?.cluster && phase ? { motion, snapshot, cue, phase } : undefined),
+    [motion, snapshot, cue, phase],
+  );
+}
+
+const renderHeader = ({ layers }: ClusterScene): React.ReactNode => (
+  <ViewHeader>
+    <LayersMenu shown={layers} />
+  </ViewHeader>
+);
+
+interface PictureProps {
+  readonly onLeastHeight: (height: number) => void;
+  readonly steadyHeightPx: number | undefined;
+  readonly isForBackRow: boolean;
+}
+
+function Picture({ onLeastHeight, steadyHeightPx, isForBackRow }: PictureProps): React.JSX.Element {
+  const showSystem = useViews((state) => state.showSystem);
+  const choices = useLayerChoices();
   const selected = useSelection(({ selection }) => (selection?.type === 'object' ? selection.key : undefined));
   const showsCauses = useViewRules((rules) => !rules.hidesCauses);
   const canAct = useViewRules((rules) => rules.canAct);
-  const { model, answer: full } = useSnapshot(showSystem);
+  const { model, answer: full } = useSnapshot();
+  const playing = usePlaying();
   // A stop that wants no arrow does not want that of an earlier request or of one to localhost either.
-  const isMinor = full.request?.isOutdated === true || full.request?.loopback !== undefined;
-  const dropsRequest = useViewRules((rules) => rules.cause?.kind === 'none') && isMinor;
+  const isOutdated = full.request?.isOutdated === true;
+  const isMinor = isOutdated || full.request?.loopback !== undefined;
+  const dropsRequest = (useViewRules((rules) => rules.cause?.kind === 'none') && isMinor) || (isForBackRow && isOutdated);
   const answer = useMemo(() => (dropsRequest ? { ...full, request: undefined } : full), [full, dropsRequest]);
-  const kept = use(KeptRoomContext)?.footprint;
+  const { footprint: kept, heightPx: plannedHeightPx } = use(KeptRoomContext) ?? {};
+  const mayBePost = useViewRules((rules) => rules.isIllustration || rules.hasIdleControlPlane);
+  const moment = useDeferredInDrag(useMemo(() => ({ model, answer, playing }), [model, answer, playing]));
 
   return (
     <FittedCluster
-      {...{ model, answer, choices, showSystem, showsCauses, selected, kept, memory, onLeastHeight }}
+      {...{
+        ...moment,
+        choices,
+        showSystem,
+        showsCauses,
+        selected,
+        kept,
+        mayBePost,
+        isForBackRow,
+        memory,
+        onLeastHeight,
+        steadyHeightPx,
+        plannedHeightPx,
+      }}
       controls={canAct ? CONTROLS : undefined}
     >
-      {({ layers }) => (
-        <ViewHeader>
-          <LayersMenu shown={layers} />
-        </ViewHeader>
-      )}
+      {renderHeader}
     </FittedCluster>
   );
 }
 
 export function ClusterView(): React.JSX.Element {
   const [leastHeight, setLeastHeight] = useState(0);
-  const keptHeight = use(KeptRoomContext)?.heightPx;
-  const mayHaveLanes = useViewRules((rules) => rules.isSimulated && rules.showsLanes && !rules.hidesCauses);
+  const view = useRef<HTMLDivElement>(null);
+  const { height: viewHeight } = useSize(view);
+  const { heightPx: keptHeight, steadyHeightPx } = use(KeptRoomContext) ?? {};
+  const isDragged = useIsDragged();
+  const isSlide = useViewRules((rules) => rules.isSlide);
+  // A lecture shows either the picture or its lanes, so that each is large enough for the back row.
+  const isProjected = usePreferences((state) => state.presenter);
+  const alone = useLecture(({ lecture, showsLanes }) => (lecture && isProjected ? (showsLanes ? 'lanes' : 'picture') : undefined));
+  const mayHaveLanes = useViewRules((rules) => rules.isSimulated && rules.showsLanes && !rules.hidesCauses) && !alone;
 
-  // The picture leaves the lanes their room whether they use it or not, so that the machines stay where they are.
-  const usualHeight = mayHaveLanes ? PICTURE_SHARE : '100%';
-  const height = `max(${leastHeight}px, ${keptHeight === undefined ? usualHeight : `${keptHeight}px`})`;
+  // Open lanes have a fixed share, whether they use it or not, so that the picture does not shrink with each row that they gain.
+  const besideLanes = keptHeight === undefined && mayHaveLanes ? Math.floor(viewHeight * PICTURE_SHARE) : undefined;
+  const height = Math.max(leastHeight, keptHeight ?? besideLanes ?? 0);
   return (
-    <div className={styles['view']} data-testid="cluster-view">
-      <div className={styles['picture']} style={{ flexBasis: height }}>
-        <Picture onLeastHeight={setLeastHeight} />
+    <div ref={view} className={styles['view']} data-testid="cluster-view" data-dragged={isDragged || undefined} data-alone={alone}>
+      <div className={styles['picture']} style={{ flexBasis: height }} data-planned={keptHeight !== undefined || undefined}>
+        {viewHeight > 0 && (
+          <Picture
+            onLeastHeight={setLeastHeight}
+            steadyHeightPx={steadyHeightPx ?? besideLanes}
+            isForBackRow={isSlide || alone !== undefined}
+          />
+        )}
       </div>
-      <Lanes keptFree={Math.max(leastHeight, keptHeight ?? 0)} />
+      {!alone && <Lanes keptFree={Math.max(leastHeight, keptHeight ?? 0)} />}
+      {alone === 'lanes' && (
+        <div className={styles['enlarged']}>
+          <Lanes isAlone />
+        </div>
+      )}
     </div>
   );
 }

@@ -28,12 +28,18 @@ function useDistinctSenders(senders: readonly RequestSender[]): readonly Request
   return own.filter((sender, index) => own.findIndex((each) => workloadOf(each) === workloadOf(sender)) === index).slice(0, ITEMS_MAX);
 }
 
-function VisitorsItem({ bar, traffic }: { readonly bar: ClusterService | ClusterRouter; readonly traffic: TrafficAnswer }): ReactNode {
+function VisitorsItem({
+  entrance,
+  traffic,
+}: {
+  readonly entrance: ClusterService | ClusterRouter;
+  readonly traffic: TrafficAnswer;
+}): ReactNode {
   const t = useClusterText();
-  const { key, namespace, name } = bar;
+  const { key, namespace, name } = entrance;
   const hasVisitors = traffic.visitors.some(({ target, rate }) => target === key && rate > 0);
-  const kind = 'rules' in bar ? bar.kind : 'Service';
-  if (kind === 'HTTPRoute' || kind === 'Gateway' || ('type' in bar && bar.type === 'ExternalName')) return undefined;
+  const kind = 'rules' in entrance ? entrance.kind : 'Service';
+  if (kind === 'HTTPRoute' || kind === 'Gateway' || ('type' in entrance && entrance.type === 'ExternalName')) return undefined;
 
   const stop = (): void => void world.input({ type: 'visitors', kind, namespace, name, rate: 0, remove: true });
   return (
@@ -43,7 +49,7 @@ function VisitorsItem({ bar, traffic }: { readonly bar: ClusterService | Cluster
   );
 }
 
-export function SendToItems({ bar }: { readonly bar: ClusterService | ClusterRouter }): ReactNode {
+export function SendToItems({ entrance }: { readonly entrance: ClusterService | ClusterRouter }): ReactNode {
   const t = useClusterText();
   const { t: shellText } = useTranslation('shell');
   const answer = useAnswer({ type: 'network' });
@@ -52,7 +58,7 @@ export function SendToItems({ bar }: { readonly bar: ClusterService | ClusterRou
   // Items that came one after another would move under the pointer.
   if (!answer || !traffic) return undefined;
 
-  const targets = answer.targets.filter(({ key }) => key === bar.key);
+  const targets = answer.targets.filter(({ key }) => key === entrance.key);
   const outside = targetsFor(targets, undefined).slice(0, ITEMS_MAX);
 
   const fromPod = (sender: RequestSender): ReactNode => {
@@ -75,10 +81,10 @@ export function SendToItems({ bar }: { readonly bar: ClusterService | ClusterRou
       {senders.map(fromPod)}
       {outside.length + senders.length === 0 && <MenuHeading>{t('action.noSender')}</MenuHeading>}
       <MenuLine />
-      <MenuItem testId="cluster-open-in-browser" onSelect={() => openObject(bar.key)}>
+      <MenuItem testId="cluster-open-in-browser" onSelect={() => openObject(entrance.key)}>
         {shellText('browser.open')}
       </MenuItem>
-      <VisitorsItem bar={bar} traffic={traffic} />
+      <VisitorsItem entrance={entrance} traffic={traffic} />
     </>
   );
 }

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import type { ClusterRouter, ClusterService, ClusterWorkload } from '#protocol/cluster.ts';
 import type { PodSummary } from '#protocol/index.ts';
 import { deleteCommand } from '#app/scenes/apps/commands.ts';
+import type { ControlPlaneMachine } from '#app/scenes/cluster/control-plane.ts';
 import type { Machine } from '#app/scenes/cluster/machines.ts';
 import { select } from '#app/state/selection.ts';
 import { chooseClusterLayers, useViews } from '#app/state/views.ts';
@@ -88,25 +89,20 @@ function ScaleControls({ workload, replicas }: { readonly workload: ClusterWorkl
   );
 }
 
-function SendControl({ bar, hasRoom }: { readonly bar: ClusterService | ClusterRouter; readonly hasRoom: boolean }): React.JSX.Element {
+function SendControl({ entrance }: { readonly entrance: ClusterService | ClusterRouter }): React.JSX.Element {
   const t = useClusterText();
-  const label = t('action.sendTo', { name: bar.name });
-  const trigger = (
-    <Button small square={!hasRoom} icon="send" aria-label={label} data-testid="cluster-send" data-no-export>
-      {hasRoom && t('action.send')}
-    </Button>
-  );
+  const label = t('action.sendTo', { name: entrance.name });
+  const trigger = <Button small square icon="send" aria-label={label} data-testid="cluster-send" data-no-export />;
   return (
     <Menu trigger={trigger} align="end">
-      <SendToItems bar={bar} />
+      <SendToItems entrance={entrance} />
     </Menu>
   );
 }
 
-function ControlPlaneSwitch({ machine: { id, name, state } }: { readonly machine: Machine }): React.JSX.Element {
+function ControlPlaneSwitch({ machine: { id, name, isOff } }: { readonly machine: ControlPlaneMachine }): React.JSX.Element {
   const t = useClusterText();
   const inject = useInject();
-  const isOff = state === 'off';
   return (
     <IconButton
       small
@@ -122,7 +118,6 @@ function ControlPlaneSwitch({ machine: { id, name, state } }: { readonly machine
 
 function machineControls(machine: Machine): ReactNode {
   const { type, name, state, node } = machine;
-  if (type === 'controlPlane' && name !== '') return <ControlPlaneSwitch machine={machine} />;
   if (type !== 'node' || state === 'gone') return undefined;
   return <NodeControls node={node ?? { name, up: state !== 'off', unschedulable: false }} isNode={node !== undefined} />;
 }
@@ -130,6 +125,7 @@ function machineControls(machine: Machine): ReactNode {
 export const CONTROLS: ClusterControls = {
   pod: (pod, isOpen) => <PodControls pod={pod} isOpen={isOpen} />,
   machine: machineControls,
+  controlPlaneMachine: (machine) => <ControlPlaneSwitch machine={machine} />,
   workload: (workload) => workload.replicas !== undefined && <ScaleControls workload={workload} replicas={workload.replicas} />,
-  bar: (bar, hasRoom) => <SendControl bar={bar} hasRoom={hasRoom} />,
+  entrance: (entrance) => <SendControl entrance={entrance} />,
 };

@@ -1,15 +1,17 @@
 // Keeps the worker's answer together with the page's copy of the cluster at the same moment.
 //
 // If the two were read apart, a deleted pod would vanish before its ghost had arrived, and another pod could take its place.
-import { useEffect, useState } from 'react';
+import { useEffect, useState, useSyncExternalStore } from 'react';
 import type { CauseChoice } from '#protocol/cluster-cause.ts';
 import type { ClusterAnswer, ClusterQuery } from '#protocol/cluster.ts';
 import { causeChoice } from '#app/scenes/cluster/cause/choice.ts';
 import { NO_ANSWER } from '#app/scenes/cluster/scene.ts';
 import type { Model } from '#app/scenes/model.ts';
+import { useShown } from '#app/state/shown.ts';
 import { rememberAnswer, useSavedPicture } from '#app/state/clusters/saved-picture.ts';
 import { useWorld, world } from '#app/state/store.ts';
-import { useActionStart } from '../../actions/useActionStart.ts';
+import { useViews } from '#app/state/views.ts';
+import { currentClusterQuery } from '../../actions/cluster-query.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 
 function currentChoice(): CauseChoice {
@@ -36,7 +38,16 @@ function followCluster(query: ClusterQuery, report: (snapshot: Snapshot) => void
 
   const ask = async (): Promise<void> => {
     const asked = useWorld.getState();
-    if (state !== 'idle' || asked.status !== 'ready') return;
+    const { snapshot: keyframe } = useShown.getState();
+    if (state === 'ended' || asked.status !== 'ready') return;
+
+    // A motion needs no answers. Its last keyframe stays until the resting picture has arrived.
+    if (keyframe?.cluster) {
+      if (keyframe.model !== reported?.model) report({ model: keyframe.model, answer: keyframe.cluster });
+      reported = { model: keyframe.model, choice: '' };
+      return;
+    }
+    if (state === 'busy') return;
 
     const cause = currentChoice();
     const choice = JSON.stringify(cause);
@@ -49,9 +60,10 @@ function followCluster(query: ClusterQuery, report: (snapshot: Snapshot) => void
 
     // The worker replies in order, so every update before this answer has been applied, and none after it.
     const { model, playing } = useWorld.getState();
-    reported = { model, choice };
+    const isOvertaken = useShown.getState().snapshot?.cluster !== undefined;
+    if (!isOvertaken) reported = { model, choice };
     if (answer) rememberAnswer(JSON.stringify(query), model.position, answer);
-    if (answer) report({ model, answer });
+    if (answer && !isOvertaken) report({ model, answer });
 
     const pauseMs = playing ? Math.max(PLAYING.pauseMs, Math.min(1000, (performance.now() - startedMs) / PLAYING.share)) : SEEKING_PAUSE_MS;
     timer = setTimeout(() => {
@@ -60,7 +72,7 @@ function followCluster(query: ClusterQuery, report: (snapshot: Snapshot) => void
     }, pauseMs);
   };
 
-  const subscriptions = [useWorld.subscribe(() => void ask()), useViewRules.subscribe(() => void ask())];
+  const subscriptions = [useShown.subscribe(() => void ask()), useViewRules.subscribe(() => void ask())];
   void ask();
   return () => {
     state = 'ended';
@@ -69,13 +81,17 @@ function followCluster(query: ClusterQuery, report: (snapshot: Snapshot) => void
   };
 }
 
-/** Until the worker has answered, the picture has the machines and pods alone, or the answer that was saved with them. */
-export function useSnapshot(showSystem: boolean): Snapshot {
-  const [snapshot, setSnapshot] = useState<Snapshot>();
-  const since = useActionStart();
-  useEffect(() => followCluster({ type: 'cluster', showSystem, since }, setSnapshot), [showSystem, since]);
+function onQueryChange(listener: () => void): () => void {
+  const subscriptions = [useViews.subscribe(listener), useViewRules.subscribe(listener), useWorld.subscribe(listener)];
+  return () => subscriptions.forEach((unsubscribe) => unsubscribe());
+}
 
-  const id = JSON.stringify({ type: 'cluster', showSystem, since });
+/** Until the worker has answered, the picture has the machines and pods alone, or the answer that was saved with them. */
+export function useSnapshot(): Snapshot {
+  const [snapshot, setSnapshot] = useState<Snapshot>();
+  const id = useSyncExternalStore(onQueryChange, () => JSON.stringify(currentClusterQuery()));
+  useEffect(() => followCluster(JSON.parse(id) as ClusterQuery, setSnapshot), [id]);
+
   const model = useWorld((state) => snapshot?.model ?? state.model);
   const saved = useSavedPicture(({ picture }) => (picture?.model.position === model.position ? picture.answers.get(id) : undefined));
   return snapshot ?? { model, answer: saved?.type === 'cluster' ? saved : NO_ANSWER };

@@ -57,7 +57,7 @@ function linksOf({ members, visitors }: FederationAnswer, path: PropagationPath 
 export function FederationView(): React.JSX.Element {
   const { t } = useTranslation('federation');
   const federation = useAnswer({ type: 'federation' });
-  const focus = useWorld((state) => state.story?.step.focus) ?? NO_FOCUS;
+  const focus = useWorld((state) => state.story?.focus) ?? NO_FOCUS;
   const isIllustration = useViewRules((rules) => rules.isIllustration);
   const [chosen, choose] = useState('');
   if (!federation) return <div />;

@@ -3,14 +3,15 @@ import { memo, useEffect, useState } from 'react';
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { RequestExplanation, StageOutcome } from '#sim/apiserver/explanations.ts';
-import { useWorld, world } from '#app/state/store.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
+import { useShown } from '#app/state/shown.ts';
+import { world } from '#app/state/store.ts';
 import { PHASES, outcomeOf, stagesIn } from '#app/scenes/flow/stages.ts';
 import type { RequestPhase } from '#app/scenes/flow/stages.ts';
 import { overlays } from '../../kit/overlays.ts';
 import tooltip from '../../kit/Tooltip.module.css';
 import { READABLE_MS } from './BeatMessages.tsx';
 import styles from './Card.module.css';
-import { useJobName } from '../../diagram/useJobName.ts';
 import { Card } from './Card.tsx';
 import type { CardData } from './flow-nodes.ts';
 import { useFocus, useIsDetailed } from './focus.ts';
@@ -36,11 +37,11 @@ async function requestBehind(messageId: number | undefined): Promise<Request | u
 function useMessageAt(actor: string): number | undefined {
   const arrived = useFocus((state) => state.arrived);
   const markId = useFocus(({ marks }) => marks.find(({ from, to }) => from === actor || to === actor)?.id);
-  return useWorld(({ story, flight, frame }) => {
+  return useShown(({ story, flight, frame }) => {
     // Shorter beats are too fast to read, and querying their stages would slow the worker.
     if (!story) return (flight?.durationMs ?? 0) >= READABLE_MS ? markId : undefined;
-    if (story.step.submission) return frame?.messageId;
-    const hops = story.step.waves.slice(0, arrived).flat();
+    if (story.submission) return frame?.messageId;
+    const hops = story.waves.slice(0, arrived).flat();
     const refusal = hops.find(({ from, to, failed }) => failed && (from === actor || to === actor));
     return (refusal ?? hops.find(({ to, kind }) => to === actor && kind === 'read'))?.messageId;
   });
@@ -49,7 +50,7 @@ function useMessageAt(actor: string): number | undefined {
 function useRequest(actor: string): Request | undefined {
   const messageId = useMessageAt(actor);
   // The object passes the stages in the step after its arrival. Asking early loads the worker's code for that step.
-  const isArriving = useWorld(({ story }) => story?.step.submission?.state === 'sent');
+  const isArriving = useShown(({ story }) => story?.submission?.state === 'sent');
   const [request, setRequest] = useState<Request>();
   useEffect(() => {
     let current = true;
@@ -70,11 +71,13 @@ function useRequest(actor: string): Request | undefined {
 export function ApiServerCard({ actor }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
   const isDetailed = useIsDetailed();
-  const objects = useWorld((state) => (isDetailed ? state.model.facts.etcd.keys : 0));
-  const hasCard = useWorld(({ story }) => story?.step.submission !== undefined);
+  const objects = useShown((state) => (isDetailed ? state.model.facts.etcd.keys : 0));
+  const hasCard = useShown(({ story }) => story?.submission !== undefined);
   const request = useRequest(actor);
   const stages = request?.stages ?? NO_STAGES;
-  const hasStages = useIsReached('stages', useIsStageReached('store') || request !== undefined);
+  const isReached = useIsReached('stages', useIsStageReached('store') || request !== undefined);
+  // A slide names the stages only while a request passes them.
+  const hasStages = useViewRules((rules) => rules.isSlide) ? request !== undefined : isReached;
 
   // A refusal stays marked after its message has gone, for as long as the rail shows it.
   const refusedAt = useFrame()?.rail.failure?.refusedAt;
@@ -113,7 +116,7 @@ export function ApiServerCard({ actor }: CardData): React.JSX.Element {
 /** Names the request, and the stage that decided it. */
 function RequestLine({ messageId, stages }: Request): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const label = useWorld((state) => state.marks.byId(messageId)?.label);
+  const label = useShown((state) => state.marks.byId(messageId)?.label);
   const decisive =
     stages.find(({ outcome }) => outcome === 'refused' || outcome === 'waiting') ?? stages.findLast((stage) => stage.outcome === 'changed');
   return (
@@ -143,7 +146,7 @@ interface PhaseButtonProps {
 /** Explains a phase on hover, focus and tap, and lists what its finer stages did to the request on screen. */
 const PhaseButton = memo(function PhaseButton({ phase, stages }: PhaseButtonProps): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const isUnnamed = useJobName('kube-apiserver') !== undefined;
+  const isNew = useViewRules(({ newComponents }) => newComponents.includes('kube-apiserver'));
   const [open, setOpen] = useState(false);
   const onClick = (event: React.MouseEvent): void => {
     // Open the tooltip explicitly, because a click would close it and a touch screen has no hover.
@@ -152,7 +155,7 @@ const PhaseButton = memo(function PhaseButton({ phase, stages }: PhaseButtonProp
   };
   return (
     <Tooltip.Root open={open} onOpenChange={setOpen}>
-      <Tooltip.Trigger onClick={onClick}>{t(`apiserver.${isUnnamed ? 'phaseJob' : 'phaseName'}.${phase}`)}</Tooltip.Trigger>
+      <Tooltip.Trigger onClick={onClick}>{t(`apiserver.${isNew ? 'phaseJob' : 'phaseName'}.${phase}`)}</Tooltip.Trigger>
       <Tooltip.Portal container={overlays()}>
         <Tooltip.Content className={tooltip['tooltip']} side="bottom" sideOffset={6} collisionPadding={8}>
           <p>{t(`apiserver.phase.${phase}`)}</p>

@@ -7,7 +7,7 @@ import type { Curve } from '#app/scenes/diagram/curve.ts';
 import { visiblePods } from '#app/scenes/diagram/pods.ts';
 import type { Scene } from '#app/scenes/flow/scene.ts';
 import { curveBetween } from '#app/scenes/flow/routes.ts';
-import { useWorld } from '#app/state/store.ts';
+import { useShown } from '#app/state/shown.ts';
 import { useViews } from '#app/state/views.ts';
 import { Edge, EdgeLayer } from '../../diagram/Edge.tsx';
 import { useFocus } from './focus.ts';
@@ -23,7 +23,7 @@ export const READABLE_MS = 140;
 
 /** How many pods are drawn on a node now. */
 export const podCount = (node: string): number =>
-  visiblePods(useWorld.getState().model.podsByNode.get(node), useViews.getState().showSystem).length;
+  visiblePods(useShown.getState().model.podsByNode.get(node), useViews.getState().showSystem).length;
 
 interface Hop {
   readonly mark: Mark;
@@ -37,8 +37,8 @@ function labelBoxOf({ mark, curve }: Hop, scale: number): LabelBox {
 /** The lines of the current beat with their labels. The labels stand still so that they can be read and clicked; MessageLayer moves the dots. */
 export function BeatMessages({ scene, wholeZoom }: { readonly scene: Scene; readonly wholeZoom: number }): React.JSX.Element | null {
   const { t } = useTranslation('stage');
-  const playing = useWorld((state) => state.playing);
-  const readable = useWorld((state) => (state.flight?.durationMs ?? 0) >= READABLE_MS);
+  const playing = useShown((state) => state.playing);
+  const readable = useShown((state) => (state.flight?.durationMs ?? 0) >= READABLE_MS);
   const marks = useFocus((state) => state.marks);
   const zoom = useViewportStore((state) => state.transform[2]);
   if (!readable || marks.length === 0) return null;

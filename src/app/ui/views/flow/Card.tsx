@@ -1,14 +1,13 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { instanceOf, kindOf } from '#lib/kubernetes/actor-id.ts';
-import { useWorld } from '#app/state/store.ts';
+import { useShown } from '#app/state/shown.ts';
 import { ExplorerLink } from '../../diagram/ExplorerLink.tsx';
 import { explorerOf } from '../../actions/open-explorer.ts';
 import { ObjectCard } from '../../diagram/Card.tsx';
 import { cx } from '../../kit/classNames.ts';
 import styles from './Card.module.css';
 import { ActorIcon } from '../../diagram/icons.tsx';
-import { useJobName } from '../../diagram/useJobName.ts';
 import { useHighlight } from './focus.ts';
 import { inspectComponent } from '../../actions/inspect.ts';
 
@@ -23,6 +22,8 @@ interface CardProps {
   readonly aside?: ReactNode;
   /** Whether the card lists the members of etcd. */
   readonly hasMembers?: boolean;
+  /** The heading stands beside the contents, because the card is too low for both. */
+  readonly isSideways?: boolean;
   readonly children?: ReactNode;
 }
 
@@ -39,18 +40,17 @@ const canStop = (kind: string): kind is keyof typeof STOPPED => kind in STOPPED;
 const SHORT_NAME_LETTERS = 12;
 
 /** The frame of a component: its name, purpose and contents. A stopped component shows the consequence of stopping it. */
-export function Card({ actor, title, icon, hint, purpose, aside, hasMembers, children }: CardProps): React.JSX.Element {
+export function Card({ actor, title, icon, hint, purpose, aside, hasMembers, isSideways, children }: CardProps): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const stopped = useWorld(({ model }) => model.facts.parts.some((part) => part.id === actor && part.stopped));
+  const stopped = useShown(({ model }) => model.facts.parts.some((part) => part.id === actor && part.stopped));
   const highlight = useHighlight(actor);
   const kind = kindOf(actor);
   const panel = explorerOf(actor);
-  const job = useJobName(kind);
-  const name = `${job ?? title} ${instanceOf(actor)}`.trim();
+  const name = `${title} ${instanceOf(actor)}`.trim();
   return (
     <ObjectCard
       size="line"
-      icon={icon ?? <ActorIcon actor={actor} />}
+      icon={icon ?? <ActorIcon actor={actor} state={stopped ? 'stopped' : highlight === 'now' ? 'acting' : 'idle'} />}
       name={<span title={hint}>{name}</span>}
       className={cx(styles['card'], 'nopan')}
       highlight={highlight}
@@ -58,6 +58,7 @@ export function Card({ actor, title, icon, hint, purpose, aside, hasMembers, chi
       aria-label={name}
       data-kind={kind}
       data-members={(hasMembers && !stopped) || undefined}
+      data-sideways={(isSideways && !stopped) || undefined}
       data-long-name={name.length > SHORT_NAME_LETTERS || undefined}
       data-stopped={stopped || undefined}
       data-testid={`component-${actor}`}
@@ -68,7 +69,7 @@ export function Card({ actor, title, icon, hint, purpose, aside, hasMembers, chi
           {!stopped && panel && <ExplorerLink panel={panel} />}
         </>
       }
-      controls={!stopped && !job && purpose !== undefined && <span className={styles['purpose']}>{purpose}</span>}
+      controls={!stopped && purpose !== undefined && <span className={styles['purpose']}>{purpose}</span>}
     >
       {stopped && canStop(kind) ? <p className={styles['consequence']}>{t(STOPPED[kind])}</p> : children}
     </ObjectCard>

@@ -5,8 +5,8 @@ import { kindOf } from '#lib/kubernetes/actor-id.ts';
 import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import { API_EXPLORER } from '#protocol/explorers.ts';
 import type { ObjectSummary } from '#protocol/index.ts';
+import { useShown } from '#app/state/shown.ts';
 import { identityOf } from '#app/state/identity.ts';
-import { useWorld } from '#app/state/store.ts';
 import type { Model } from '#app/scenes/model.ts';
 import { ApiServerCard } from './ApiServerCard.tsx';
 import styles from './Card.module.css';
@@ -17,7 +17,6 @@ import { Part } from './Part.tsx';
 import { SchedulerCard } from './SchedulerCard.tsx';
 import type { CardData } from './flow-nodes.ts';
 import { MissingCard } from './setup/lazy.ts';
-import { useViewRules } from '../../actions/useViewRules.ts';
 import { ComponentIcon } from '../../diagram/icons.tsx';
 import { Name } from '../../diagram/Name.tsx';
 
@@ -32,7 +31,7 @@ const CARDS: Readonly<Record<string, ComponentType<CardData>>> = {
 
 export function ComponentCard({ data }: NodeProps): React.JSX.Element {
   const props = data as CardData;
-  const isMissing = useWorld(({ model }) => model.facts.setup?.missing.includes(props.actor));
+  const isMissing = useShown(({ model }) => model.facts.setup?.missing.includes(props.actor));
   if (isMissing) return <MissingCard actor={props.actor} />;
   const Drawn = CARDS[kindOf(props.actor)] ?? Chip;
   return <Drawn {...props} />;
@@ -41,12 +40,12 @@ export function ComponentCard({ data }: NodeProps): React.JSX.Element {
 /** The user, and the command that is waiting for its response. */
 function ClientCard({ actor, scene }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const command = useWorld(({ model }) => {
+  const command = useShown(({ model }) => {
     const running = model.outputs.findLast((output) => output.exitCode === undefined);
     const input = running && model.inputs[running.inputIndex]?.input;
     return input?.type === 'kubectl' ? [...(input.program ? [input.program] : []), ...input.args].join(' ') : '';
   });
-  const otherClient = useWorld(({ model }) => {
+  const otherClient = useShown(({ model }) => {
     const input = model.inputs.findLast(({ position }) => position <= model.position)?.input;
     if (input?.type === 'kubectl' && input.program === 'helm') return 'helm';
     return input?.type === 'request' && input.http.headers['user-agent'] === API_EXPLORER ? 'HTTP' : undefined;
@@ -81,16 +80,14 @@ function reconciledWorkload({ objects, pods }: Model, focus: ReadonlySet<string>
   );
 }
 
-function ControllersCard({ actor, scene }: CardData): React.JSX.Element {
+function ControllersCard({ actor }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const count = useWorld(({ model }) => model.facts.controllers.length);
+  const count = useShown(({ model }) => model.facts.controllers.length);
   const isDetailed = useIsDetailed();
-  const showsAllParts = useViewRules((rules) => rules.showsAllParts);
-  const hasFullName = (isDetailed || showsAllParts) && !scene.open;
   return (
     <Card
       actor={actor}
-      title={t(hasFullName ? 'name.kube-controller-manager' : 'controllers.short')}
+      title={t('name.kube-controller-manager')}
       hint={`${t('controllers.hint')}\n${t('controllers.count', { count })}`}
       purpose={t('purpose.kube-controller-manager')}
     >
@@ -102,8 +99,8 @@ function ControllersCard({ actor, scene }: CardData): React.JSX.Element {
 function Reconciled(): React.ReactNode {
   const { t } = useTranslation('stage');
   const focus = useFocus((state) => state.objects);
-  const object = useWorld(({ model }) => reconciledWorkload(model, focus));
-  const pods = useWorld(({ model }) => model.pods);
+  const object = useShown(({ model }) => reconciledWorkload(model, focus));
+  const pods = useShown(({ model }) => model.pods);
   if (!object?.replicas) return null;
 
   // Count the pods directly, because the workload's status lags behind.
@@ -124,7 +121,7 @@ function Reconciled(): React.ReactNode {
 /** Names the first controller that has work, and lists all of them on hover. */
 function BusyControllers(): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const controllers = useWorld((state) => state.model.facts.controllers);
+  const controllers = useShown((state) => state.model.facts.controllers);
   const busy = controllers
     .filter(({ waiting, working }) => waiting > 0 || working.length > 0)
     .map(({ name, waiting, working }) => ({
@@ -158,7 +155,7 @@ export function Chip({ actor }: { readonly actor: string }): React.JSX.Element {
   const { t } = useTranslation('stage');
   const kind = kindOf(actor);
   const [name, hint] = hasTexts(kind) ? [t(`${CHIP_TEXTS[kind]}.title`), t(`${CHIP_TEXTS[kind]}.hint`)] : [actor, actor];
-  const isStopped = useWorld(({ model }) => model.facts.parts.some((part) => part.id === actor && part.stopped));
+  const isStopped = useShown(({ model }) => model.facts.parts.some((part) => part.id === actor && part.stopped));
   const isMinor = actor === MINOR_CHIP && !isStopped;
   return <Part actor={actor} name={name} title={hint} isMinor={isMinor} className="nopan" data-testid={`component-${actor}`} />;
 }

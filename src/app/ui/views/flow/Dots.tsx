@@ -3,12 +3,12 @@ import { useEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodSummary } from '#protocol/index.ts';
+import { useShown } from '#app/state/shown.ts';
 import { identityOf } from '#app/state/identity.ts';
-import { useWorld } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import type { Tile } from '#app/scenes/flow/grid.ts';
-import { isOlderPod } from '#app/scenes/diagram/revisions.ts';
+import { versionOf } from '#app/scenes/diagram/revisions.ts';
 import { nodeState, podLook, visiblePods } from '#app/scenes/diagram/pods.ts';
 import type { NodeState } from '#app/scenes/diagram/pods.ts';
 import type { Scene } from '#app/scenes/flow/scene.ts';
@@ -16,6 +16,7 @@ import { usePreferences } from '../../kit/preferences.ts';
 import type { DotsData } from './flow-nodes.ts';
 import { useFocus } from './focus.ts';
 import { inspectNode } from '../../actions/inspect.ts';
+import { versionColor } from '../../diagram/shapes/versions.ts';
 import styles from './Dots.module.css';
 import { openInNodeView } from '../../actions/open-node.ts';
 
@@ -25,7 +26,7 @@ export function Dots({ data, width = 0, height = 0 }: NodeProps): React.JSX.Elem
   const { t } = useTranslation('stage');
   const canvas = useRef<HTMLCanvasElement>(null);
   const [pointed, setPointed] = useState<Tile>();
-  const podsByNode = useWorld((state) => state.model.podsByNode);
+  const podsByNode = useShown((state) => state.model.podsByNode);
   const origin = scene.nodeArea;
   useDots(canvas, scene);
   const find = (event: React.MouseEvent): Tile | undefined => {
@@ -71,8 +72,8 @@ export function Dots({ data, width = 0, height = 0 }: NodeProps): React.JSX.Elem
 
 /** Repaints the squares, and frames those in focus. */
 function useDots(canvas: RefObject<HTMLCanvasElement | null>, scene: Scene): void {
-  const nodes = useWorld((state) => state.model.nodes);
-  const podsByNode = useWorld((state) => state.model.podsByNode);
+  const nodes = useShown((state) => state.model.nodes);
+  const podsByNode = useShown((state) => state.model.podsByNode);
   const showSystem = useViews((state) => state.showSystem);
   const theme = usePreferences((state) => state.theme);
   const lit = useFocus((state) => state.nodes);
@@ -127,7 +128,7 @@ const insetOf = (side: number): number => (side > 10 ? 2 : 1);
 const perRow = (side: number, pitch: number): number => Math.floor((side - 2 * insetOf(side) + 1) / pitch);
 const tokenOf = (pod: PodSummary): string => (pod.phase === 'Failed' ? '--phase-failed' : `--identity-${identityOf(pod.workload)}`);
 
-/** Draws a small square for each pod: solid if it is ready, a bar if it has failed, and otherwise hollow. An older one has a stripe. */
+/** Draws a small square for each pod: solid if it is ready, a bar if it has failed, and otherwise hollow. A later version has its colour inside. */
 function drawPods(
   context: CanvasRenderingContext2D,
   box: Box,
@@ -139,7 +140,7 @@ function drawPods(
   const columns = perRow(box.width, pitch);
   const edge = (box.width - columns * pitch + 1) / 2;
   const side = pitch - 1;
-  const { objects } = useWorld.getState().model;
+  const { objects } = useShown.getState().model;
   for (const [i, pod] of pods.entries()) {
     const [x, y] = [box.x + edge + (i % columns) * pitch, box.y + edge + Math.floor(i / columns) * pitch];
     const look = podLook(pod.phase, isOff);
@@ -152,11 +153,12 @@ function drawPods(
       context.fillStyle = color('--surface');
       context.fillRect(x + 1, y + 1, side - 2, side - 2);
     }
-    if (isOlderPod(pod, objects)) {
-      context.fillStyle = color('--older-stripe');
-      context.fill(
-        new Path2D(`M${x} ${y + side}v${-side / 3}L${x + (2 * side) / 3} ${y}h${side / 3}v${side / 3}L${x + side / 3} ${y + side}Z`),
-      );
+
+    const version = versionColor(versionOf(pod, objects));
+    if (version !== undefined) {
+      const inset = side / 4;
+      context.fillStyle = color(`--version-${version}`);
+      context.fillRect(x + inset, y + inset, side - 2 * inset, side - 2 * inset);
     }
   }
 }

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
+import { useShown } from '#app/state/shown.ts';
 import { keyOfEtcdKey } from '#app/state/objects.ts';
-import { useWorld } from '#app/state/store.ts';
 import { lacksQuorum, runningMembers } from '#app/scenes/diagram/quorum.ts';
 import { MEMBERS } from '#app/scenes/flow/scene.ts';
 import { Note } from '../../diagram/Card.tsx';
@@ -14,20 +14,25 @@ import { Members } from './Members.tsx';
 import { ObjectTree } from './ObjectTree.tsx';
 
 /** The height taken by the card's border, padding and header. */
-const FRAME = { roomy: 62, tight: 38, low: 28 } as const;
+const FRAME = { roomy: 62, tight: 38, low: 28, sideways: 5 } as const;
+/** In a card that is lower than `below`, the heading takes this width beside the objects. */
+const SIDEWAYS = { below: 100, headingWidth: 62 } as const;
 
 /** etcd, with the user's objects. At the deeper levels it also shows its revision and the last key written. */
 export function EtcdCard({ actor, box, scene }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
   const isDetailed = useIsDetailed();
   const hasMembers = scene.members.length > 0;
-  const frame = FRAME[scene.variant === 'low' ? 'low' : scene.isTight ? 'tight' : 'roomy'];
+  const isLow = scene.variant === 'low';
+  const isSideways = isLow && box.height < SIDEWAYS.below && !hasMembers && !isDetailed && !scene.open;
+  const frame = isSideways ? FRAME.sideways : FRAME[isLow ? 'low' : scene.isTight ? 'tight' : 'roomy'];
   const taken = hasMembers ? MEMBERS.top + MEMBERS.height + MEMBERS.lane + 8 : frame;
   return (
     <Card
       actor={actor}
       title="etcd"
       hasMembers={hasMembers}
+      isSideways={isSideways}
       hint={t('etcd.hint')}
       purpose={isDetailed ? <LastWrite /> : <Purpose isReplicated={scene.plane !== undefined} />}
       aside={
@@ -38,7 +43,7 @@ export function EtcdCard({ actor, box, scene }: CardData): React.JSX.Element {
       }
     >
       {hasMembers && <Members />}
-      {box.height > taken && <ObjectTree height={box.height - taken} width={box.width} />}
+      {box.height > taken && <ObjectTree height={box.height - taken} width={box.width - (isSideways ? SIDEWAYS.headingWidth : 0)} />}
     </Card>
   );
 }
@@ -46,7 +51,7 @@ export function EtcdCard({ actor, box, scene }: CardData): React.JSX.Element {
 /** Says what etcd is for or, once a member has stopped, whether the others are enough. */
 function Purpose({ isReplicated }: { readonly isReplicated: boolean }): React.ReactNode {
   const { t } = useTranslation('stage');
-  const members = useWorld((state) => state.model.facts.etcd.members);
+  const members = useShown((state) => state.model.facts.etcd.members);
   const running = runningMembers(members);
   if (running === members.length) return t(isReplicated ? 'etcd.replicated' : 'purpose.etcd');
 
@@ -60,7 +65,7 @@ function Purpose({ isReplicated }: { readonly isReplicated: boolean }): React.Re
 
 function Counters(): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const { members, revision } = useWorld((state) => state.model.facts.etcd);
+  const { members, revision } = useShown((state) => state.model.facts.etcd);
   const term = Math.max(...members.map((member) => member.term));
   const counters = [
     ...(members.length > 0 ? [{ text: t('etcd.term', { term }), hint: t('etcd.termHint') }] : []),
@@ -72,11 +77,11 @@ function Counters(): React.JSX.Element {
 /** Shows the last key written, and earlier keys on hover. */
 function LastWrite(): React.ReactNode {
   const { t } = useTranslation('stage');
-  const recent = useWorld((state) => state.model.facts.etcd.recent);
+  const recent = useShown((state) => state.model.facts.etcd.recent);
   const [last] = recent;
   if (!last) return t('purpose.etcd');
   const open = (): void => {
-    const key = keyOfEtcdKey(useWorld.getState().model, last.key);
+    const key = keyOfEtcdKey(useShown.getState().model, last.key);
     if (key === undefined) inspectComponent('etcd');
     else inspectObject(key);
   };

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { podLook } from '#app/scenes/diagram/pods.ts';
-import { Pod } from '../../diagram/Pod.tsx';
+import { Shape } from '../../diagram/shapes/Shape.tsx';
 import { IconButton } from '../../kit/Button.tsx';
 import { PHASES } from '../../kit/phases.ts';
 import { isTyping, listShortcuts } from '../../kit/shortcuts.ts';
@@ -12,11 +12,52 @@ const MARKS = ['input', 'arrival', 'watch', 'milestone', 'node', 'refused', 'cha
 listShortcuts([{ group: 'page', keys: ['L'], text: 'legend' }]);
 
 const KINDS = ['write', 'watch', 'read', 'node'] as const;
+const SHAPES = [
+  'record',
+  'service',
+  'ingress',
+  'policy',
+  'volume',
+  'claim',
+  'configMap',
+  'secret',
+  'identity',
+  'permission',
+  'binding',
+] as const;
+
+function ShapeLists(): React.JSX.Element {
+  const { t } = useTranslation(['stage', 'phases']);
+  return (
+    <>
+      <ul aria-label={t('legend.heading.pods')} data-identity={0}>
+        {PHASES.map((phase) => (
+          <li key={phase}>
+            <Shape kind="pod" className={styles['shape']} look={podLook(phase, false)} />
+            <PhaseGlyph phase={phase} size={10} decorative />
+            {t(`phases:${phase}`)}
+          </li>
+        ))}
+      </ul>
+      <ul aria-label={t('legend.heading.kinds')} className={styles['kinds']} data-identity={0}>
+        <li>
+          <Shape kind="pod" className={styles['shape']} version={1} />
+          {t('legend.shape.version')}
+        </li>
+        {SHAPES.map((kind) => (
+          <li key={kind}>
+            <Shape kind={kind} className={styles['shape']} />
+            {t(`legend.shape.${kind}`)}
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
 
 /** Explains the symbols. L toggles the legend and Esc closes it. */
 export function Legend({ Place }: { readonly Place: React.ComponentType<{ readonly children: React.ReactNode }> }): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const { t: tp } = useTranslation('phases');
   const [open, setOpen] = useState(false);
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
@@ -62,16 +103,7 @@ export function Legend({ Place }: { readonly Place: React.ComponentType<{ readon
               </li>
             ))}
           </ul>
-          <ul aria-label={t('legend.heading.pods')}>
-            {PHASES.map((phase) => (
-              <li key={phase}>
-                <Pod className={styles['pod']} look={podLook(phase, false)} data-identity={0}>
-                  <PhaseGlyph phase={phase} size={10} decorative />
-                </Pod>
-                {tp(phase)}
-              </li>
-            ))}
-          </ul>
+          <ShapeLists />
           <p>{t('legend.colours')}</p>
         </div>
       )}

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { useWorld } from '#app/state/store.ts';
+import { useShown } from '#app/state/shown.ts';
 import { centreOf, pointAt, sideways } from '#app/scenes/diagram/curve.ts';
 import { partOf } from '#app/scenes/flow/machines.ts';
 import { curveBetween, trunkOf } from '#app/scenes/flow/routes.ts';
@@ -15,10 +15,10 @@ import { API_LOAD_BALANCER } from '#lib/kubernetes/control-plane.ts';
 
 /** The idle connections: every component talks to the API server, and only the API server talks to etcd. */
 export function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
-  const faults = useWorld((state) => state.model.facts.faults);
-  const member = useWorld((state) => state.model.facts.etcd.members.find(({ serves }) => serves)?.id);
-  const setup = useWorld((state) => state.model.facts.setup);
-  const servers = useWorld((state) => state.model.facts.controlPlane?.servers);
+  const faults = useShown((state) => state.model.facts.faults);
+  const member = useShown((state) => state.model.facts.etcd.members.find(({ serves }) => serves)?.id);
+  const setup = useShown((state) => state.model.facts.setup);
+  const servers = useShown((state) => state.model.facts.controlPlane?.servers);
   const clients = [
     ...scene.cards
       .filter(({ role }) => role !== 'api' && !(scene.plane && role === 'store'))
@@ -28,7 +28,9 @@ export function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const pairs = [
     ...(scene.plane || scene.cards.some(({ role }) => role === 'api') ? clients.map((client) => [client, 'kube-apiserver'] as const) : []),
     ...(scene.plane?.machines ?? []).flatMap(({ name, parts }) =>
-      parts.map(({ id }, row) => (row === 0 ? ([API_LOAD_BALANCER, id] as const) : ([id, `kube-apiserver/${name}`] as const))),
+      parts.map(({ id }) =>
+        kindOf(id) === 'kube-apiserver' ? ([API_LOAD_BALANCER, id] as const) : ([id, `kube-apiserver/${name}`] as const),
+      ),
     ),
   ];
   const isChipReached = useIsPartReached(MINOR_CHIP);
@@ -74,7 +76,7 @@ export function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
 function FaultTags({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const { t } = useTranslation('faults');
   const inject = useInject();
-  const faults = useWorld((state) => state.model.facts.faults);
+  const faults = useShown((state) => state.model.facts.faults);
   return (
     <>
       {faults.map((fault) => {

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { instanceOf } from '#lib/kubernetes/actor-id.ts';
 import type { MemberFacts } from '#protocol/index.ts';
-import { useWorld } from '#app/state/store.ts';
+import { useShown } from '#app/state/shown.ts';
 import { ElectionTimer } from './ElectionTimer.tsx';
 import { Part } from './Part.tsx';
 import styles from './Members.module.css';
@@ -12,7 +12,7 @@ const BEHIND_FROM = 3;
 /** The etcd members side by side, showing which one leads and which are lagging or stopped. */
 export function Members(): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const members = useWorld((state) => state.model.facts.etcd.members);
+  const members = useShown((state) => state.model.facts.etcd.members);
   return (
     <ul className={styles['members']} aria-label={t('etcd.members')}>
       {members.map((member) => (

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { useWorld } from '#app/state/store.ts';
+import { useShown } from '#app/state/shown.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import { Chip } from '../../diagram/Card.tsx';
 import { KindIcon } from '../../diagram/icons.tsx';
@@ -10,14 +10,14 @@ const DISK_HEIGHT = 18;
 
 /** Returns the part of a node's room for pods that is left while a disk is drawn. */
 export function useRoomAboveDisk(node: string, box: Box): Box {
-  const hasDisk = useWorld(({ story }) => story?.step.disks?.nodes.includes(node));
+  const hasDisk = useShown(({ story }) => story?.disks?.nodes.includes(node));
   return hasDisk ? { ...box, height: Math.max(DISK_HEIGHT, box.height - DISK_HEIGHT) } : box;
 }
 
 /** The disk that the story's step attaches to this node or detaches from it. */
 export function NodeDisks({ node }: { readonly node: string }): React.ReactNode {
   const { t } = useTranslation('stage');
-  const change = useWorld(({ story }) => (story?.step.disks?.nodes.includes(node) ? story.step.disks.change : undefined));
+  const change = useShown(({ story }) => (story?.disks?.nodes.includes(node) ? story.disks.change : undefined));
   if (!change) return undefined;
   return (
     <Chip tone="now" highlight="now" className={styles['disk']} data-testid="attached-disk">

@@ -2,12 +2,12 @@ import type { NodeProps } from '@xyflow/react';
 import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeSummary, PodSummary } from '#protocol/index.ts';
+import { useShown } from '#app/state/shown.ts';
 import { useIsListed } from '#app/state/last-read.ts';
-import { useWorld } from '#app/state/store.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import { type Density, insideFits, podGridFor, stripGridFor } from '#app/scenes/flow/density.ts';
 import { nameOnTile } from '#app/scenes/flow/grid.ts';
-import { type TileLayout, partName, plateSideOf, verdictLayoutOf } from '#app/scenes/flow/tile.ts';
+import { type TileLayout, partName, verdictLayoutOf } from '#app/scenes/flow/tile.ts';
 import { hasTaintsRow } from '#app/scenes/flow/taints.ts';
 import { tileLayoutOf } from '#app/scenes/flow/scene.ts';
 import { useOpenPod } from '#app/state/followed-pod.ts';
@@ -18,13 +18,14 @@ import { PodDetails } from './PodDetail.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
 import type { TileData } from './flow-nodes.ts';
 import { useFocus, useWait } from './focus.ts';
+import { ActorIcon } from '../../diagram/icons.tsx';
 import { Machine } from '../../diagram/Machine.tsx';
 import { NodeTaints } from './NodeTaints.tsx';
-import { useJobName } from '../../diagram/useJobName.ts';
 import { Part } from './Part.tsx';
 import { inspectNode } from '../../actions/inspect.ts';
 import { NodeBars } from '../../diagram/NodeBars.tsx';
 import { NodeControls, runInTerminal } from '../../diagram/NodeControls.tsx';
+import { cx } from '../../kit/classNames.ts';
 import styles from './NodeTile.module.css';
 import { PodList, usePodsOn } from './PodList.tsx';
 import { openInNodeView } from '../../actions/open-node.ts';
@@ -63,7 +64,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const decision = useDecision();
   const isOutcome = useIsOutcome();
   const { t } = useTranslation('stage');
-  const summary = useWorld((state) => state.model.nodes.get(node));
+  const summary = useShown((state) => state.model.nodes.get(node));
   const pods = usePodsOn(node);
   const isListed = useIsListed(`nodes//${node}`);
   const isLit = useFocus(({ nodes }) => nodes.has(node)) || isListed;
@@ -79,7 +80,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const waitsForPods = useWaitsForPods(pods, grid.density);
   const wait = useWait();
   const [isVisited, setVisited] = useState(false);
-  const countdown = hasParts && !open && wait && !isFocused && waitsForPods && <Countdown shown={wait} />;
+  const countdown = hasParts && !open && wait && !isFocused && waitsForPods && <Countdown step={wait} />;
   const showsTaints = !status && !hasVerdict && hasTaintsRow(tile.pods, podBox);
   const condition = hasParts && isAlsoNotReady(summary) && !showsTaints && <Chip tone="bad">NotReady</Chip>;
   const hasBars = tile.style === 'stacked' && summary && state === 'ready' && !(wait && isFocused) && verdict?.hasParts !== false;
@@ -90,7 +91,6 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
       objectKey={`nodes//${node}`}
       state={state}
       size={hasParts ? 'card' : 'tile'}
-      plate={plateSideOf(tile.style)}
       className={`${styles['tile']} nopan`}
       style={tileStyle(tile, nearness)}
       highlight={(isLit && !open) || decision?.node === node ? 'now' : undefined}
@@ -162,18 +162,20 @@ function NodeParts({ parts, stopped, absent, ...rest }: PartsProps): React.React
 const NodePart = memo(function NodePart({ kind, node, box, isStopped, isAbsent, isVisited }: PartProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const actor = `${kind}/${node}`;
-  const job = useJobName(kind);
+  const hasFigure = kind === 'kubelet';
   const explained = EXPLAINED.find((each) => each === kind);
   return (
     <Part
       actor={actor}
-      name={job ?? partName(kind, box.width)}
+      name={partName(kind, box.width)}
+      icon={hasFigure && <ActorIcon actor={actor} state={isAbsent ? 'absent' : isStopped ? 'stopped' : undefined} />}
+      className={cx(hasFigure && styles['kubelet'])}
       style={{ position: 'absolute', left: box.x - 1, top: box.y - 1, width: box.width, height: box.height }}
       isAbsent={isAbsent || isStopped}
       isMinor={kind !== 'kubelet'}
       isLabel={kind === 'kubelet' && !isVisited}
       data-stopped={isStopped || undefined}
-      aria-label={[job ?? partName(kind, Infinity), node, ...(isStopped || isAbsent ? [t('node.stopped')] : [])].join(' ')}
+      aria-label={[partName(kind, Infinity), node, ...(isStopped || isAbsent ? [t('node.stopped')] : [])].join(' ')}
       title={explained ? t(`part.${explained}`) : kind}
       data-testid={`part-${actor}`}
     />

@@ -1,22 +1,22 @@
 import { memo, useEffect, useMemo, useRef } from 'react';
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useShown } from '#app/state/shown.ts';
 import { identityOf } from '#app/state/identity.ts';
 import { useFollowedPod } from '#app/state/followed-pod.ts';
-import { useWorld } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
 import { objectTree } from '#app/scenes/flow/tree.ts';
 import type { TreeRow } from '#app/scenes/flow/tree.ts';
 import type { Model } from '#app/scenes/model.ts';
-import { podLook } from '#app/scenes/diagram/pods.ts';
-import look from '../../diagram/look.module.css';
+import { versionOf } from '#app/scenes/diagram/revisions.ts';
 import { cx } from '../../kit/classNames.ts';
 import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
 import { useIsOutcome } from './decision.ts';
-import { useFocus, useWait } from './focus.ts';
+import { useFocus, useWait, useStored } from './focus.ts';
 import { ObjectCard } from '../../diagram/Card.tsx';
-import { KindIcon } from '../../diagram/icons.tsx';
+import { KindIcon, ShapeIcon } from '../../diagram/icons.tsx';
+import { PodIcon } from '../../diagram/PodIcon.tsx';
 import { useIsInspected } from '../../diagram/subject.ts';
 import { inspectComponent, inspectObject } from '../../actions/inspect.ts';
 import { PodName } from '../../diagram/Name.tsx';
@@ -32,8 +32,8 @@ const PITCH = { least: 18, comfortable: 21, most: 30 } as const;
 export function ObjectTree({ width, height }: { readonly width: number; readonly height: number }): React.ReactNode {
   const { t } = useTranslation('stage');
   // The rows change one frame after the rest of a step, because together they would make one long frame.
-  const objects = useAfterPaint(useWorld((state) => state.model.objects));
-  const pods = useAfterPaint(useWorld((state) => state.model.pods));
+  const objects = useAfterPaint(useStored((model) => model.objects));
+  const pods = useAfterPaint(useStored((model) => model.pods));
   const showSystem = useViews((state) => state.showSystem);
   const recent = useAfterPaint(useFocus((state) => state.recent));
   const focus = useAfterPaint(useFocus((state) => state.objects));
@@ -101,6 +101,25 @@ function cardKeyOf(row: TreeRow): string | undefined {
   return row.type === 'group' || isOnNode ? undefined : row.key;
 }
 
+/** Returns the version of a ReplicaSet's pods, or the one that the pods of a group share. */
+function versionOfRow(row: TreeRow, { objects, pods }: Model): number {
+  if (row.type === 'object') return versionOf({ namespace: row.object.namespace, revisionName: row.object.name }, objects);
+
+  const versions = new Set(row.covers.map((key) => versionOf(pods.get(key.slice('pods/'.length)) ?? {}, objects)));
+  const [version = 0] = versions;
+  return versions.size === 1 ? version : 0;
+}
+
+function RowIcon({ row }: { readonly row: TreeRow }): React.JSX.Element {
+  const hasVersion = row.kind === 'ReplicaSet' || (row.kind === 'Pod' && row.type === 'group');
+  const version = useShown(({ model }) => (hasVersion ? versionOfRow(row, model) : 0));
+
+  if (row.type === 'pod') return <PodIcon pod={row.pod} />;
+  if (row.type === 'group') return <KindIcon kind={row.kind} version={version} look={row.ready === row.count ? 'ready' : 'notReady'} />;
+  if (row.kind === 'ReplicaSet' && (version > 0 || row.isOlder)) return <ShapeIcon kind="container" version={version} />;
+  return <KindIcon kind={row.kind} />;
+}
+
 const Row = memo(function Row({
   row,
   isFocused,
@@ -114,15 +133,15 @@ const Row = memo(function Row({
   const cardKey = cardKeyOf(row);
   const isSubject = useIsSubject(cardKey);
   const wait = useWait();
-  const isOnNode = useWorld(({ story }) => story?.step.opensNode && story.step.part && row.kind === 'Pod');
-  const isCreated = useWorld(({ story }) => story?.step.submission?.state === 'stored' && story.step.submission.isCreation);
+  const isOnNode = useShown(({ story }) => story?.opensNode && story.part && row.kind === 'Pod');
+  const isCreated = useShown(({ story }) => story?.submission?.state === 'stored' && story.submission.isCreation);
   const isArriving = useFocus(({ arrived }) => isCreated && arrived === 0);
   const fullName = nameOf(row);
   const detail = useDetail(row, isNarrow);
   const isStatus = detail.length <= (isNarrow ? STATUS_LETTERS.narrow : STATUS_LETTERS.wide);
   // A scheduled pod shows its countdown on its node instead.
   const hasCountdown =
-    wait && isFocused && (row.type === 'pod' ? row.pod.node === '' : wait.step.focus.every((key) => !/^(?:pods|nodes)\//.test(key)));
+    wait && isFocused && (row.type === 'pod' ? row.pod.node === '' : wait.focus.every((key) => !/^(?:pods|nodes)\//.test(key)));
   return (
     <li
       style={{ '--depth': row.depth, '--reach': row.ownerDistance, '--lines': row.lines } as CSSProperties}
@@ -133,23 +152,21 @@ const Row = memo(function Row({
     >
       <ObjectCard
         size="line"
-        icon={<KindIcon kind={row.kind} />}
+        icon={<RowIcon row={row} />}
         kind={((isNarrow || fullName.length > LEAST_LETTERS) && SHORT_KINDS[row.kind]) || row.kind}
         name={row.type === 'pod' ? <PodName name={fullName} /> : fullName.replace(VOLUME_UID, '…')}
-        className={cx(styles['row'], row.type === 'pod' && look['pod'])}
+        className={styles['row']}
         highlight={isSubject || (isFocused && !isOnNode) ? 'now' : inspected ? 'selected' : undefined}
         data-key={cardKey}
         data-type={row.type}
         data-kind={row.kind}
-        data-look={row.type === 'pod' ? podLook(row.pod.phase, false) : undefined}
-        data-older={row.isOlder || undefined}
         data-testid={`stored-${row.kind}-${fullName}`}
         title={`${row.kind} ${fullName}`}
         onSelect={() => (row.type === 'group' ? inspectComponent('etcd') : inspectObject(row.key))}
         extra={!hasCountdown && !isStatus && detail}
         aside={
           <>
-            {hasCountdown ? <Countdown shown={wait} /> : isStatus && detail}
+            {hasCountdown ? <Countdown step={wait} /> : isStatus && detail}
             {row.type === 'pod' && <PhaseGlyph phase={row.pod.phase} />}
           </>
         }
@@ -174,13 +191,13 @@ function countReady(pods: Model['pods'], workload: string): number {
 function useDetail(row: TreeRow, isNarrow: boolean): string {
   const { t } = useTranslation('stage');
   const ready = (count: number, desired: number): string => (isNarrow ? `${count}/${desired}` : t('tree.ready', { ready: count, desired }));
-  const attachedTo = useWorld(({ model }) =>
+  const attachedTo = useShown(({ model }) =>
     row.kind === 'PersistentVolume'
       ? [...model.objects.values()].find(({ attached }) => attached?.volume === nameOf(row))?.attached?.node
       : undefined,
   );
   // During a story, count the pods that are drawn, because a workload's status lags behind them.
-  const readyPods = useWorld(({ model, story }) =>
+  const readyPods = useShown(({ model, story }) =>
     story && row.type === 'object' && row.object.replicas ? countReady(model.pods, row.workload) : undefined,
   );
   if (attachedTo) return isNarrow ? attachedTo : t('tree.attached', { node: attachedTo });

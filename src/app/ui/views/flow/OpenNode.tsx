@@ -2,8 +2,8 @@
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodPart, PodSummary } from '#protocol/index.ts';
+import { useShown } from '#app/state/shown.ts';
 import { closePod, followPod, useOpenPod } from '#app/state/followed-pod.ts';
-import { useWorld } from '#app/state/store.ts';
 import { between } from '#app/scenes/diagram/curve.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import type { OpenTile } from '#app/scenes/flow/open-node.ts';
@@ -18,7 +18,6 @@ import { IconButton } from '../../kit/Button.tsx';
 import { cx } from '../../kit/classNames.ts';
 import { ActorIcon } from '../../diagram/icons.tsx';
 import { useFocus, useHighlight } from './focus.ts';
-import { useJobName } from '../../diagram/useJobName.ts';
 import styles from './OpenNode.module.css';
 import { usePodsOn } from './PodList.tsx';
 import { useViewRules } from '../../actions/useViewRules.ts';
@@ -44,12 +43,10 @@ interface OpenNodeProps {
 
 export function OpenNode({ tile, pod, stopped, isOff }: OpenNodeProps): React.JSX.Element {
   const parts = useAnswer({ type: 'podParts', pod: pod.key })?.parts;
-  const active = useWorld(({ story }) =>
-    story?.step.part === 'endpoint' || story?.step.focus.includes(`pods/${pod.key}`) ? story.step.part : undefined,
-  );
+  const active = useShown(({ story }) => (story?.part === 'endpoint' || story?.focus.includes(`pods/${pod.key}`) ? story.part : undefined));
   const actors = useFocus((state) => state.actors);
   // A story brings the plugins when it calls them. A node that the user opens has them at once.
-  const isTold = useWorld(({ story }) => story?.step.part !== undefined);
+  const isTold = useShown(({ story }) => story?.part !== undefined);
   const isIllustration = useViewRules((rules) => rules.isIllustration);
   const hasPlugins = useIsPartReached('cni') || isIllustration || !isTold || isOff || stopped.length > 0;
   const shown = tile.parts.filter(({ kind }) => hasPlugins || kind === 'kubelet' || kind === 'container-runtime');
@@ -92,15 +89,14 @@ const Component = memo(function Component({ kind, node, box, isStopped }: Compon
   const actor = `${kind}/${node}`;
   const highlight = useHighlight(actor);
   // A step on the node without any call is the kubelet's own work or wait. A failed call is not the kubelet's failure.
-  const actsAlone = useWorld(({ story }) => story?.step.part !== undefined && story.step.waves.length === 0);
-  const job = useJobName(kind);
+  const actsAlone = useShown(({ story }) => story?.part !== undefined && story.waves.length === 0);
   const hasRole = box.width >= ROLE_FROM.width && box.height >= ROLE_FROM.height;
   return (
     <ObjectCard
       size="line"
-      name={job ?? partName(kind)}
+      name={partName(kind)}
       icon={box.width >= 72 && <ActorIcon actor={actor} />}
-      aside={hasRole && !job && t(isStopped ? 'node.stopped' : `role.${kind}`)}
+      aside={hasRole && t(isStopped ? 'node.stopped' : `role.${kind}`)}
       className={styles['component']}
       style={placed(box)}
       highlight={kind === 'kubelet' && (actsAlone || highlight === 'refused') ? 'now' : highlight}
@@ -117,8 +113,8 @@ const Component = memo(function Component({ kind, node, box, isStopped }: Compon
 export function FollowControls({ scene: { workers, titleHeight } }: { readonly scene: Scene }): React.JSX.Element {
   const pod = useOpenPod();
   const key = `pods/${pod?.key}`;
-  const all = useWorld(({ model }) => model.pods);
-  const ofStep = useWorld(({ story }) => story?.step.pods)?.filter((each) => all.get(each.slice('pods/'.length))?.node);
+  const all = useShown(({ model }) => model.pods);
+  const ofStep = useShown(({ story }) => story?.pods)?.filter((each) => all.get(each.slice('pods/'.length))?.node);
   const ofNode = usePodsOn(pod?.node ?? '').map((each) => `pods/${each.key}`);
   const keys = ofStep?.includes(key) ? ofStep : ofNode;
   const index = keys.indexOf(key);

@@ -1,12 +1,13 @@
 import { memo, useDeferredValue, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useShown } from '#app/state/shown.ts';
 import { followPod, openPod, useFollowedPod } from '#app/state/followed-pod.ts';
 import { Icon } from '../../kit/Icon.tsx';
 import type { PodSummary } from '#protocol/index.ts';
-import { useWorld, world } from '#app/state/store.ts';
+import { world } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
-import { CHOICE_FROM } from '#app/scenes/flow/density.ts';
+import { CHOICE_FROM, shapeHeightIn } from '#app/scenes/flow/density.ts';
 import type { Density, PodGrid } from '#app/scenes/flow/density.ts';
 import { visiblePods } from '#app/scenes/diagram/pods.ts';
 import { NamedPod } from '../../diagram/NamedPod.tsx';
@@ -16,7 +17,7 @@ import styles from './PodList.module.css';
 
 /** Returns the pods to draw on a node. Pass `''` for unscheduled pods. */
 export function usePodsOn(node: string): readonly PodSummary[] {
-  const pods = useWorld((state) => state.model.podsByNode.get(node));
+  const pods = useShown((state) => state.model.podsByNode.get(node));
   const showSystem = useViews((state) => state.showSystem);
   return useMemo(() => visiblePods(pods, showSystem), [pods, showSystem]);
 }
@@ -94,12 +95,13 @@ const ListedPod = memo(function ListedPod({ pod, density, width, height, isFollo
   const isTravelling = useFocus(({ travellers }) => travellers.some((each) => each.pod.key === pod.key));
   // A pod is hidden here while it travels, so its card need not be built in the frame in which it sets off.
   const isBuilt = useDeferredValue(true, isTravelling ? false : undefined);
-  const isStuck = useWorld(
+  const isStuck = useShown(
     ({ model, story }) =>
-      pod.node === '' && !story?.step.focus.includes(`pods/${pod.key}`) && model.facts.scheduler.unschedulable.includes(pod.key),
+      pod.node === '' && !story?.focus.includes(`pods/${pod.key}`) && model.facts.scheduler.unschedulable.includes(pod.key),
   );
   const key = `pods/${pod.key}`;
-  const decision = useWorld(({ story }) => story?.step.decisions?.find((each) => each.key === key));
+  // The choice appears together with the nodes' verdicts, which are deferred.
+  const decision = useDeferredValue(useShown(({ story }) => story?.decisions?.find((each) => each.key === key)));
   const choice = decision?.node ? `→ ${decision.node}` : decision || isStuck ? pod.status : undefined;
   const [reason, setReason] = useState('');
   const askReason = (): void => {
@@ -115,13 +117,15 @@ const ListedPod = memo(function ListedPod({ pod, density, width, height, isFollo
     <NamedPod
       pod={pod}
       size={SIZES[density] ?? 'dot'}
+      isCapsule={density === 'crowd' || density === 'specks'}
       hint={reason}
       detail={note}
-      hasBadge={!note || width >= NOTE_AND_BADGE_WIDTH}
+      hasBadge={(!note && pod.node !== '') || width >= NOTE_AND_BADGE_WIDTH}
       aside={density === 'line' && (width >= CHOICE_FROM.width || height >= CHOICE_FROM.height) ? choice : undefined}
       onSelect={decision && !isFollowed ? () => followPod(key) : undefined}
       highlight={decision && !isFollowed ? 'faint' : undefined}
       className={styles['pod']}
+      style={{ '--shape-height': `${shapeHeightIn(density, width, height)}px` } as React.CSSProperties}
       data-testid={`pod-${pod.name}`}
       data-two-lines={(density === 'line' && height >= CHOICE_FROM.height) || undefined}
       data-low={height < (density === 'card' ? LOW_BELOW.card : LOW_BELOW.line) || undefined}

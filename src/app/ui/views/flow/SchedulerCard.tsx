@@ -1,8 +1,10 @@
 import { useTranslation } from 'react-i18next';
-import { useWorld } from '#app/state/store.ts';
+import { useClock } from '#app/state/clock.ts';
+import { type ShownState, useShown } from '#app/state/shown.ts';
 import { queueGridFor } from '#app/scenes/flow/density.ts';
 import { trayOf } from '#app/scenes/flow/scene.ts';
 import { showDecision } from '../../actions/show-decision.ts';
+import { Icon } from '../../kit/Icon.tsx';
 import styles from './Card.module.css';
 import { Card } from './Card.tsx';
 import { openDecision, useDecision } from './decision.ts';
@@ -12,10 +14,20 @@ import { PodList, usePodsOn } from './PodList.tsx';
 
 const QUEUES = ['active', 'backoff', 'unschedulable'] as const;
 
+/** The scheduler hears of a pod when the messages of the step that tells so have arrived. */
+function unnoticedPods({ story, cue, phase, snapshot }: ShownState): readonly string[] | undefined {
+  if (!snapshot || (cue && phase === 'arrived')) return story?.unnoticed;
+
+  const steps = useClock.getState().motion?.steps ?? [];
+  const index = cue?.step ?? 0;
+  const { caption, step } = steps[index]?.frame ?? {};
+  return caption?.code === 'notice' ? step?.focus : (story?.unnoticed ?? steps[index - 1]?.frame?.step.unnoticed);
+}
+
 /** The scheduler, with the pods that have no node yet. */
 export function SchedulerCard({ actor, box, scene }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const unnoticed = useWorld(({ story }) => story?.step.unnoticed);
+  const unnoticed = useShown(unnoticedPods);
   const pods = usePodsOn('').filter(({ key }) => !unnoticed?.includes(`pods/${key}`));
   const decision = useDecision();
   const isDetailed = useIsDetailed();
@@ -27,14 +39,16 @@ export function SchedulerCard({ actor, box, scene }: CardData): React.JSX.Elemen
       type="button"
       className={styles['link']}
       title={t('scheduler.openHint')}
+      aria-label={t('scheduler.open')}
       data-testid="open-scheduling-card"
       data-no-export
       data-secondary
       onClick={() =>
-        decision ? openDecision(decision) : showDecision({ pod: useWorld.getState().model.facts.scheduler.unschedulable[0] ?? '' })
+        decision ? openDecision(decision) : showDecision({ pod: useShown.getState().model.facts.scheduler.unschedulable[0] ?? '' })
       }
     >
-      {t('scheduler.open')}
+      <span className={styles['linkWords']}>{t('scheduler.open')}</span>
+      <Icon name="chevronRight" />
     </button>
   );
   return (
@@ -61,7 +75,7 @@ export function SchedulerCard({ actor, box, scene }: CardData): React.JSX.Elemen
 /** The lengths of the scheduler's queues that are not empty. */
 function Queues(): React.ReactNode {
   const { t } = useTranslation('stage');
-  const queues = useWorld((state) => state.model.facts.scheduler);
+  const queues = useShown((state) => state.model.facts.scheduler);
   const filled = QUEUES.filter((name) => queues[name].length > 0);
   const counts = filled.map((name) => `${queues[name].length} ${t(`scheduler.${name}`)}`);
   if (queues.gated.length > 0) counts.push(t('scheduler.gated', { count: queues.gated.length }));

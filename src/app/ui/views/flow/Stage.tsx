@@ -127,7 +127,7 @@ function Flow({ openNode }: FlowProps): React.JSX.Element {
   const wrapper = useRef<HTMLDivElement>(null);
   const { scene, view, fit, lookInside, leave } = useFittedScene(wrapper, openNode);
   const nodes = useMemo(() => flowNodes(scene, lookInside), [scene, lookInside]);
-  const isQuiet = useViewRules((rules) => rules.isIllustration || !rules.showsAllParts);
+  const isQuiet = useViewRules((rules) => rules.isIllustration || rules.isSlide || !rules.showsAllParts);
   const isDetailed = useIsDetailed();
   const { zoom } = view;
   return (

@@ -1,8 +1,9 @@
 import { useMemo } from 'react';
-import { useWorld } from '#app/state/store.ts';
-import type { ShownStep } from '#app/state/store.ts';
+import { useShown } from '#app/state/shown.ts';
+import type { StoryStep } from '#protocol/index.ts';
+import { travelOf } from '#app/scenes/motion/motion.ts';
 import type { Scene } from '#app/scenes/flow/scene.ts';
-import { arrowsOf, labelsOf, waveDuration } from '#app/scenes/flow/story.ts';
+import { arrowsOf, labelsOf, spanOfWaves } from '#app/scenes/flow/story.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { Edge, EdgeLayer } from '../../diagram/Edge.tsx';
 import { podCount } from './BeatMessages.tsx';
@@ -13,18 +14,21 @@ import styles from './Stage.module.css';
 
 /** The arrows of the story step, drawn wave by wave. They stay until the step changes. */
 export function StoryArrows({ scene }: { readonly scene: Scene }): React.JSX.Element | null {
-  const story = useWorld((state) => state.story);
+  const story = useShown((state) => state.story);
   // The arrows of the step before a demo's question often point at its answer.
   const isAsking = useViewRules((rules) => rules.isAsking);
-  return story && !isAsking ? <Step key={`${story.step.toPosition} ${story.startedMs}`} scene={scene} story={story} /> : null;
+  return story && !isAsking ? <Step key={story.toPosition} scene={scene} step={story} /> : null;
 }
 
-function Step({ scene, story: { step, travelMs } }: { readonly scene: Scene; readonly story: ShownStep }): React.JSX.Element {
+function Step({ scene, step }: { readonly scene: Scene; readonly step: StoryStep }): React.JSX.Element {
+  const cue = useShown((state) => state.cue);
+  const hasArrived = useShown(({ phase }) => phase === undefined || phase === 'arrived');
+  const travel = cue && travelOf(cue);
   const arrived = useFocus((state) => state.arrived);
-  const playing = useWorld((state) => state.playing);
+  const playing = useShown((state) => state.playing);
   const arrows = useMemo(() => arrowsOf(scene, step.waves), [scene, step]);
   const labels = useMemo(() => (step.submission ? [] : labelsOf(scene, arrows, podCount)), [scene, arrows, step]);
-  const hasLanded = step.submission?.state === 'stored' && arrived >= step.waves.length;
+  const hasLanded = step.submission?.state === 'stored' && hasArrived;
   const scale = 1 / scene.nearness;
   return (
     <>
@@ -37,7 +41,7 @@ function Step({ scene, story: { step, travelMs } }: { readonly scene: Scene; rea
               curve={curve}
               state={hop.failed ? 'refused' : 'now'}
               scale={scale}
-              drawMs={wave === arrived ? waveDuration(step.waves, travelMs) : undefined}
+              drawnIn={wave === arrived && travel ? spanOfWaves(step.waves, travel, wave) : undefined}
               testId="story-arrow"
               data-from={hop.from}
               data-to={hop.to}
@@ -45,7 +49,7 @@ function Step({ scene, story: { step, travelMs } }: { readonly scene: Scene; rea
             />
           ))}
       </EdgeLayer>
-      {step.submission && !hasLanded && <SubmittedCard scene={scene} submission={step.submission} travelMs={travelMs} />}
+      {step.submission && !hasLanded && <SubmittedCard scene={scene} submission={step.submission} cue={cue} />}
       {labels
         .filter(({ arrow }) => arrow.wave <= arrived)
         .map(({ arrow: { key, hop }, x, y }) => (

@@ -3,20 +3,24 @@ import { useTranslation } from 'react-i18next';
 import type { Submission } from '#protocol/index.ts';
 import type { Scene } from '#app/scenes/flow/scene.ts';
 import { submissionPath } from '#app/scenes/flow/submission.ts';
+import type { Cue } from '#app/scenes/motion/motion.ts';
 import { ObjectCard } from '../../diagram/Card.tsx';
-import { KindIcon } from '../../diagram/icons.tsx';
+import { KindIcon, ShapeIcon } from '../../diagram/icons.tsx';
+import { animateWith, useHasTravel } from '../../diagram/useProgress.ts';
 import styles from './Stage.module.css';
 
 interface SubmittedCardProps {
   readonly scene: Scene;
   readonly submission: Submission;
-  readonly travelMs: number;
+  /** Without one, the card stands at the end of its way. */
+  readonly cue: Cue | undefined;
 }
 
 /** The user's object, as a card that travels to the API server, through its stages and into etcd. */
-export function SubmittedCard({ scene, submission, travelMs }: SubmittedCardProps): React.JSX.Element {
+export function SubmittedCard({ scene, submission, cue }: SubmittedCardProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const { state, kind, name, count, isDeletion } = submission;
+  const hasTravel = useHasTravel();
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const card = element.current;
@@ -24,10 +28,8 @@ export function SubmittedCard({ scene, submission, travelMs }: SubmittedCardProp
     const path = submissionPath(scene, submission, card.offsetWidth);
     const frames = path.map(({ x, y }) => ({ transform: `translate(${x}px, ${y}px) translate(-50%, -50%)` }));
     card.style.transform = frames.at(-1)?.transform ?? '';
-    if (matchMedia('(prefers-reduced-motion: reduce)').matches) return undefined;
-    const animation = card.animate(frames, { duration: travelMs, easing: 'ease-in-out' });
-    return () => animation.cancel();
-  }, [scene, submission, travelMs]);
+    return cue && hasTravel ? animateWith(cue, card, frames) : undefined;
+  }, [scene, submission, cue, hasTravel]);
   return (
     <div
       ref={element}
@@ -38,7 +40,7 @@ export function SubmittedCard({ scene, submission, travelMs }: SubmittedCardProp
     >
       <ObjectCard
         size="line"
-        icon={<KindIcon kind={kind} />}
+        icon={kind === 'Pod' ? <ShapeIcon kind="record" /> : <KindIcon kind={kind} />}
         kind={isDeletion ? t('deletionOf', { kind }) : kind}
         name={name}
         aside={state === 'refused' ? '✕' : count > 1 && `+${count - 1}`}

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { useWorld } from '#app/state/store.ts';
+import { useShown } from '#app/state/shown.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import type { Scene } from '#app/scenes/flow/scene.ts';
 import { useInject } from '../../actions/useInject.ts';
@@ -26,8 +26,8 @@ export function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const isSimulated = useViewRules((rules) => rules.isSimulated);
   const wait = useWait();
   const actors = useFocus((state) => state.actors);
-  const isBare = useWorld(({ model }) => model.facts.setup !== undefined);
-  const hiddenNodes = useWorld(({ model }) => model.nodes.size) - scene.tiles.length;
+  const isBare = useShown(({ model }) => model.facts.setup !== undefined);
+  const hiddenNodes = useShown(({ model }) => model.nodes.size) - scene.tiles.length;
   const decision = useDecision();
   const title = { height: scene.titleHeight };
   // Components with the same role share one position, so draw only the first.
@@ -53,7 +53,7 @@ export function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
             !scene.open &&
             ` · ${t('verdict.about', { pod: fittedPodName(decision.key.split('/')[2] ?? '', inLetters(POD_LETTERS)) })}`}
           {/* Small tiles have no room for a countdown. */}
-          {wait && scene.shown !== 'parts' && wait.step.focus.some((key) => /^(?:pods|nodes)\//.test(key)) && <Countdown shown={wait} />}
+          {wait && scene.shown !== 'parts' && wait.focus.some((key) => /^(?:pods|nodes)\//.test(key)) && <Countdown step={wait} />}
         </p>
       </Zone>
       {scene.zones.map(({ zone, nodes, box }) => (
@@ -76,7 +76,7 @@ function NoNodes({ box }: { readonly box: Box }): React.JSX.Element | null {
   const { t } = useTranslation('stage');
   const { t: tf } = useTranslation('faults');
   const inject = useInject();
-  const ready = useWorld((state) => state.status === 'ready');
+  const ready = useShown((state) => state.status === 'ready');
   if (!ready) return null;
   return (
     <div className={styles['noNodes']} style={placed(box)} data-testid="stage-no-nodes">

@@ -1,21 +1,22 @@
 import { useDeferredValue } from 'react';
 import type { PodDecision } from '#protocol/index.ts';
+import { useShown } from '#app/state/shown.ts';
 import { useFollowedPod } from '#app/state/followed-pod.ts';
-import { useWorld, world } from '#app/state/store.ts';
+import { world } from '#app/state/store.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { showDecision } from '../../actions/show-decision.ts';
 
 /** Returns the scheduler's decision about the followed pod during the step that tells it, or that about an outcome's Pending pod. */
 export function useDecision(): PodDecision | undefined {
   const followed = useFollowedPod();
-  const ofStep = useWorld(({ story }) => story?.step.decisions?.find(({ key, messageId }) => key === followed && messageId > 0));
+  const ofStep = useShown(({ story }) => story?.decisions?.find(({ key, messageId }) => key === followed && messageId > 0));
   const ofOutcome = useViewRules(({ frame }) => (frame?.result ? frame.step.decisions?.[0] : undefined));
   // A decision rearranges every node, which would be too much for the frame that shows the step.
   return useDeferredValue(ofStep ?? ofOutcome);
 }
 
 /** Whether the step is the outcome, in which the nodes keep their components and only add their reasons. */
-export const useIsOutcome = (): boolean => useWorld(({ frame }) => frame?.result !== undefined);
+export const useIsOutcome = (): boolean => useShown(({ frame }) => frame?.result !== undefined);
 
 /** Pauses the story, and opens the same decision in the Scheduling view. */
 export function openDecision({ key, messageId }: PodDecision): void {

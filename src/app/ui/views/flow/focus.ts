@@ -3,21 +3,24 @@ import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
 import { instanceOf, kindOf } from '#lib/kubernetes/actor-id.ts';
 import { isBuiltInWorkload } from '#lib/kubernetes/workload.ts';
-import type { PodSummary } from '#protocol/index.ts';
-import { useWorld } from '#app/state/store.ts';
-import type { Flight, ShownStep, WorldState } from '#app/state/store.ts';
+import type { PodSummary, StoryStep } from '#protocol/index.ts';
+import { useClock } from '#app/state/clock.ts';
+import { type ShownState, useShown } from '#app/state/shown.ts';
+import type { Flight, WorldState } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
-import { podTravel, waveDuration, wavesArrived } from '#app/scenes/flow/story.ts';
+import { podTravel, wavesArrived } from '#app/scenes/flow/story.ts';
 import type { Mark, MarkStore } from '#app/scenes/mark-store.ts';
+import { type Span, travelOf } from '#app/scenes/motion/motion.ts';
 import type { Model } from '#app/scenes/model.ts';
 import { type Highlight, useIsInspected } from '../../diagram/subject.ts';
 import { useIsSubject, useViewRules } from '../../actions/useViewRules.ts';
 
-/** A pod on its way from the scheduler to its node. */
+/** A pod's record on its way from the API server to its node. */
 export interface Traveller {
   readonly pod: PodSummary;
-  readonly delayMs: number;
-  readonly durationMs: number;
+  readonly span: Span;
+  /** The cluster once it has arrived. */
+  readonly after: Model;
 }
 
 interface Focus {
@@ -58,7 +61,6 @@ const MARKS_MAX = 64;
 /** Beats shorter than this would only make the highlight flicker. */
 const FOCUS_MS = 150;
 const TRAVELLERS_MAX = 12;
-const TRAVEL_MS = 600;
 
 /** Returns the messages of a beat that can be drawn. */
 export function marksOf({ ids }: Flight, marks: MarkStore): readonly Mark[] {
@@ -81,71 +83,67 @@ function showBeat({ flight, marks }: WorldState): void {
   useFocus.setState({ marks: found, arrived: 0, objects: NONE, ...highlightsOf(ends, []) });
 }
 
-let waveTimer: ReturnType<typeof setTimeout> | undefined;
+/** Returns how many waves of the story step on screen have arrived. */
+function arrivedNow({ story, cue }: ShownState): number {
+  const waves = story?.waves ?? [];
+  return cue ? wavesArrived(waves, travelOf(cue), useClock.getState().timeMs ?? 0) : waves.length;
+}
 
 /** Highlights the sender when a wave leaves, and the receiver when it arrives. */
-function showWaves(story: ShownStep): void {
-  const { step, startedMs, travelMs } = story;
-  const elapsedMs = performance.now() - startedMs;
-  const arrived = wavesArrived(step.waves, travelMs, travelMs === 0 ? 0 : elapsedMs);
-  const done = step.waves.slice(0, arrived).flat();
-  const senders = step.actor ? [step.actor] : (step.waves[arrived] ?? []).map(({ from }) => from);
+function showWaves({ waves, actor }: StoryStep, arrived: number): void {
+  const done = waves.slice(0, arrived).flat();
+  const senders = actor ? [actor] : (waves[arrived] ?? []).map(({ from }) => from);
   const failed = done.filter((hop) => hop.failed).flatMap(({ from, to }) => [from, to]);
   useFocus.setState({ marks: NO_MARKS, arrived, ...highlightsOf([...done.flatMap(({ from, to }) => [from, to]), ...senders], failed) });
-  if (arrived < step.waves.length)
-    waveTimer = setTimeout(() => showWaves(story), (arrived + 1) * waveDuration(step.waves, travelMs) - elapsedMs + 1);
 }
 
-function show(state: WorldState): void {
-  clearTimeout(waveTimer);
+function show(state: ShownState): void {
   if (!state.story) return showBeat(state);
-  const objects = new Set(state.story.step.focus);
+
+  const objects = new Set(state.story.focus);
   useFocus.setState({ objects, ...(objects.size > 0 && { recent: objects }) });
-  showWaves(state.story);
+  showWaves(state.story, arrivedNow(state));
 }
 
-/** Returns the pods that were bound to a node in the last update. */
-function newlyBound(model: Model, before: Model): readonly PodSummary[] {
-  if (model.pods === before.pods || model.position < before.position) return [];
-  return [...model.changed].flatMap((key) => {
-    const pod = model.pods.get(key);
-    const old = before.pods.get(key);
+/** Lists the pods that the cue on the clock binds to a node, from the moment in which their kubelets are told. */
+function travellersOf({ cue, phase, story }: ShownState): readonly Traveller[] {
+  const isSlowEnough = cue !== undefined && cue.arrivalMs - cue.departureMs >= FOCUS_MS;
+  if (!isSlowEnough || phase === 'arrived' || cue.before.model.pods === cue.after.model.pods) return NO_TRAVELLERS;
+  if (matchMedia('(prefers-reduced-motion: reduce)').matches) return NO_TRAVELLERS;
+
+  const after = cue.after.model;
+  const bound = [...after.changed].flatMap((key) => {
+    const [old, pod] = [cue.before.model.pods.get(key), after.pods.get(key)];
     const isBound = old ? old.node === '' : pod?.phase === 'Creating';
     return pod && pod.node !== '' && isBound && !isBuiltInWorkload(pod.workload) ? [pod] : [];
   });
-}
-
-function travellersOf(bound: readonly PodSummary[], { story, flight, passing }: WorldState): readonly Traveller[] {
-  if (bound.length === 0 || matchMedia('(prefers-reduced-motion: reduce)').matches) return NO_TRAVELLERS;
-  const beatMs = (passing ?? flight)?.durationMs ?? 0;
-  if (story ? story.travelMs === 0 : beatMs < FOCUS_MS) return NO_TRAVELLERS;
-  return bound
+  const travellers = bound
     .slice(0, TRAVELLERS_MAX)
-    .map((pod) => ({ pod, ...(story ? podTravel(story.step.waves, story.travelMs, pod.node) : { delayMs: 0, durationMs: TRAVEL_MS }) }));
-}
-
-/** Shows a pod on its node again, once its travel has ended. */
-export function endTravel(traveller: Traveller): void {
-  useFocus.setState(({ travellers }) => ({ travellers: travellers.filter((each) => each !== traveller) }));
+    .map((pod) => ({ pod, after, span: podTravel(story?.waves ?? [], travelOf(cue), pod.node) }))
+    .filter(({ span }) => span.startMs <= (useClock.getState().timeMs ?? 0));
+  return travellers.length > 0 ? travellers : NO_TRAVELLERS;
 }
 
 /** Keeps `useFocus` in sync with playback while the view is mounted. */
 export function useFollowPlayback(): void {
   useLayoutEffect(() => {
-    let bound: readonly PodSummary[] = [];
-    show(useWorld.getState());
-    const unsubscribe = useWorld.subscribe((state, before) => {
-      const hasMoved = state.model.position !== before.model.position;
-      const isNewStep = state.story !== before.story;
-      if (isNewStep || state.flight !== before.flight) show(state);
-      if (hasMoved) bound = newlyBound(state.model, before.model);
-      // Check both, because the model and its step may be set in separate updates.
-      if (hasMoved || isNewStep) useFocus.setState({ travellers: travellersOf(bound, state) });
-      if (state.story?.step.toPosition === state.model.position) bound = [];
-    });
+    show(useShown.getState());
+    const subscriptions = [
+      useShown.subscribe((state, before) => {
+        if (state.story !== before.story || state.flight !== before.flight) show(state);
+        if (state.cue !== before.cue || state.phase !== before.phase) useFocus.setState({ travellers: travellersOf(state) });
+      }),
+      useClock.subscribe(() => {
+        const state = useShown.getState();
+        if (!state.story || arrivedNow(state) === useFocus.getState().arrived) return;
+
+        showWaves(state.story, arrivedNow(state));
+        useFocus.setState({ travellers: travellersOf(state) });
+      }),
+    ];
+
     return () => {
-      unsubscribe();
-      clearTimeout(waveTimer);
+      for (const unsubscribe of subscriptions) unsubscribe();
       useFocus.setState(AT_REST);
     };
   }, []);
@@ -163,12 +161,22 @@ export function useHighlight(actor: string): Highlight | undefined {
   return isAsking ? resting : highlight;
 }
 
+/** Reads the cluster as etcd has it. That changes when a step's last write has arrived there, which may be before the step's end. */
+export function useStored<T>(select: (model: Model) => T): T {
+  const arrived = useFocus((state) => state.arrived);
+
+  return useShown(({ model, cue, story }) => {
+    const lastWrite = story?.waves.findLastIndex((hops) => hops.some(({ to }) => kindOf(to) === 'etcd')) ?? -1;
+    return select(cue?.event.type === 'story' && lastWrite >= 0 && arrived > lastWrite ? cue.after.model : model);
+  });
+}
+
 /** Whether playback is at a deeper level, where revisions, keys and queues are shown. */
 export function useIsDetailed(): boolean {
-  return useWorld((state) => state.level !== 'story');
+  return useShown((state) => state.level !== 'story');
 }
 
 /** Returns the current story step if it is a wait. */
-export function useWait(): ShownStep | undefined {
-  return useWorld(({ story }) => (story?.step.wait ? story : undefined));
+export function useWait(): StoryStep | undefined {
+  return useShown(({ story }) => (story?.wait ? story : undefined));
 }

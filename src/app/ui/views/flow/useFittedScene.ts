@@ -1,7 +1,7 @@
 import { useReactFlow, useViewportStore } from '@xyflow/react';
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
-import { useWorld } from '#app/state/store.ts';
+import { useShown } from '#app/state/shown.ts';
 import { frameFor, portraitFrameFor } from '#app/scenes/flow/layout.ts';
 import type { Frame } from '#app/scenes/flow/layout.ts';
 import { openSceneFor, zoomStepAt, sceneFor, viewInto } from '#app/scenes/flow/scene.ts';
@@ -14,11 +14,11 @@ import { useViewRules } from '../../actions/useViewRules.ts';
 
 /** Returns the components and nodes. The result keeps its identity until one is added, removed or changes zone. */
 function useCluster(): Cluster {
-  const nodes = useWorld((state) => state.model.nodes);
-  const componentsJson = useWorld(({ model: { facts } }) =>
+  const nodes = useShown((state) => state.model.nodes);
+  const componentsJson = useShown(({ model: { facts } }) =>
     JSON.stringify({ components: facts.components, nodeComponents: facts.nodeComponents }),
   );
-  const machines = useWorld(({ model }) => model.facts.setup?.machines);
+  const machines = useShown(({ model }) => model.facts.setup?.machines);
   const nodesJson = useMemo(
     () =>
       JSON.stringify(machines?.map(({ name }) => ({ name, zone: '' })) ?? [...nodes.values()].map(({ name, zone }) => ({ name, zone }))),

@@ -1,6 +1,6 @@
 import { kindOf } from '#lib/kubernetes/actor-id.ts';
 import type { RailStage } from '#protocol/index.ts';
-import { useWorld } from '#app/state/store.ts';
+import { useShown } from '#app/state/shown.ts';
 import { useIsReached, useIsStageReached } from '../../actions/useIsReached.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { useFocus } from './focus.ts';
@@ -18,7 +18,7 @@ export function useIsPartReached(actor: string): boolean {
   const isInvolved = useFocus(({ actors }) => actors.has(kind));
   const isReached = useIsReached(kind, isAtStage || isInvolved);
 
-  const isIllustration = useViewRules((rules) => rules.isIllustration);
-  const isSetUp = useWorld(({ model }) => model.facts.setup !== undefined && kind !== 'csi-controller');
-  return isIllustration && !isSetUp ? isInvolved : isReached;
+  const isSparse = useViewRules((rules) => rules.isIllustration || rules.isSlide);
+  const isSetUp = useShown(({ model }) => model.facts.setup !== undefined && kind !== 'csi-controller');
+  return isSparse && !isSetUp ? isInvolved : isReached;
 }

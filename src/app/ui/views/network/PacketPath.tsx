@@ -129,7 +129,7 @@ function Column({
         name={name}
         objectKey={`nodes//${name}`}
         state={nodeState(summary)}
-        plate="top"
+        className={styles['column']}
         aside={column.hiddenPods > 0 && t('morePods', { count: column.hiddenPods })}
         extra={column.hiddenPods === 0 && podBlock}
         {...place(column, name)}
@@ -140,6 +140,7 @@ function Column({
         <Pod
           key={card.key}
           id={card.pod?.key ?? card.key}
+          className={styles['pathPod']}
           detail={card.address}
           aside={card.share !== undefined && `${Math.round(card.share * 100)}%`}
           {...place(card, `pod ${card.key}`)}

@@ -75,10 +75,12 @@ export function Backoff({ backoff }: { readonly backoff: NonNullable<NodeContain
 interface ContainerBoxProps {
   readonly container: ContainerScene;
   /** False while the pod's title shows the countdown instead. */
+  /** See `versionOf`. */
+  readonly version: number | undefined;
   readonly showsBackoff: boolean;
 }
 
-export function ContainerBox({ container, showsBackoff }: ContainerBoxProps): React.JSX.Element {
+export function ContainerBox({ container, version, showsBackoff }: ContainerBoxProps): React.JSX.Element {
   const { t } = useTranslation('node');
   const { name, kind, image, state, own, processes, listeners, probes, backoff, mounts, memoryLimitBytes = 0 } = container;
   const showsSandbox = useShowsSandbox();
@@ -93,7 +95,7 @@ export function ContainerBox({ container, showsBackoff }: ContainerBoxProps): Re
     <ObjectCard
       size="line"
       kind={kind !== 'container' && kind}
-      icon={<KindIcon kind="Container" />}
+      icon={<KindIcon kind="Container" look={container.state === 'running' ? 'ready' : 'notReady'} version={version} />}
       name={name}
       anchor={name}
       title={image}
@@ -126,7 +128,7 @@ export function PauseBox({ workload: { pause, isCreatingSandbox } }: { readonly 
     <ObjectCard
       size="line"
       name="pause"
-      icon={<KindIcon kind="Container" />}
+      icon={<KindIcon kind="Container" look={pause ? 'ready' : 'notReady'} />}
       aside={pause && <Namespaces label={t('own')} types={pause.own} />}
       className={styles['container']}
       data-testid="sandbox"

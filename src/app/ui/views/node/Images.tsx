@@ -1,9 +1,12 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { FollowedImage, FollowedLayer, ImagesAnswer } from '#protocol/index.ts';
+import { currentFrame, useClock } from '#app/state/clock.ts';
 import { useWorld } from '#app/state/store.ts';
 import { fittedName, inLetters } from '#app/scenes/diagram/names.ts';
 import { nodeState } from '#app/scenes/diagram/pods.ts';
+import { shareOf } from '#app/scenes/motion/motion.ts';
+import { isBuild } from '#app/scenes/motion/story-cues.ts';
 import { formatBytes } from '#app/scenes/node/units.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
@@ -19,6 +22,7 @@ import { KindIcon } from '../../diagram/icons.tsx';
 import styles from './NodeView.module.css';
 import { useMachines } from './useMachines.ts';
 
+const HIDDEN = { visibility: 'hidden' } as const;
 const NODES_MAX = 3;
 const LABEL_LETTERS = 32;
 
@@ -35,12 +39,28 @@ function labelOf({ id, createdBy, isBase }: NamedLayer): string {
   return file && file.length <= FILE_LETTERS ? file : id.slice('sha256:'.length, 14);
 }
 
-function Layer({ layer }: { readonly layer: FollowedLayer }): React.JSX.Element {
+/** Returns how many of an image's layers the build on the clock has made. */
+function useBuiltCount(count: number): number {
+  return useClock((clock) => {
+    const { cue } = currentFrame(clock) ?? {};
+    if (!cue || !isBuild(clock.motion?.steps[cue.step]?.frame)) return count;
+    return Math.floor(shareOf(clock.timeMs ?? 0, cue.startMs, cue.endMs) * (count + 1));
+  });
+}
+
+function Layer({ layer, isBuilt }: { readonly layer: FollowedLayer; readonly isBuilt: boolean }): React.JSX.Element {
   const { id, createdBy, sizeBytes, isCached, sharedWith } = layer;
   const { t } = useTranslation('node');
   const isShared = sharedWith.length > 0;
   return (
-    <Row anchor={`layer ${id}`} tone="identity" title={createdBy} data-testid="image-layer" data-shared={isShared || undefined}>
+    <Row
+      anchor={`layer ${id}`}
+      tone="identity"
+      title={createdBy}
+      style={isBuilt ? undefined : HIDDEN}
+      data-testid="image-layer"
+      data-shared={isShared || undefined}
+    >
       <code>{labelOf(layer)}</code>
       {isCached && <Chip tone="good">{t('images.cached')}</Chip>}
       {isShared && <Chip title={t('images.sharedWith', { names: sharedWith.join(', ') })}>{t('images.shared')}</Chip>}
@@ -198,13 +218,18 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
   const isPortrait = usePortrait();
   const [chosen, choose] = useState('');
   const answer = useAnswer({ type: 'images', name: chosen, nodes }, true);
+  const layers = answer?.image?.layers.filter(({ hasFiles }) => hasFiles) ?? [];
+  const built = layers.slice(0, useBuiltCount(layers.length));
   if (!answer?.image) return answer && <EmptyState title={t('images.empty')} text={t('images.hint')} />;
   const { image, names } = answer;
   const { name, build, isInRegistry, earlierCopies } = image;
-  const layers = image.layers.filter(({ hasFiles }) => hasFiles);
   const picker = !isIllustration && names.length > 1 && <ImagePicker names={names} name={name} choose={choose} />;
+  // The registry and the nodes are drawn as they compare with the finished image.
+  const isBuilding = built.length < layers.length;
+  const afterBuild = isBuilding ? HIDDEN : undefined;
+  const links = linksOf({ ...image, layers: built }, nodes, isPortrait).filter(({ end }) => !isBuilding || end !== 'arrow');
   return (
-    <Canvas label={t('section.images')} className={styles['images']} data-testid="image-path" data-identity={0}>
+    <Canvas label={t('section.images')} className={styles['images']} mayEnlarge data-testid="image-path" data-identity={0}>
       {build && <Dockerfile base={build.base} layers={image.layers} overrides={answer.overrides} />}
       <ObjectCard
         anchor="image"
@@ -214,12 +239,12 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
         style={{ gridArea: 'image' }}
       >
         {layers.map((layer) => (
-          <Layer key={layer.id} layer={layer} />
+          <Layer key={layer.id} layer={layer} isBuilt={built.includes(layer)} />
         ))}
       </ObjectCard>
       <ObjectCard
         anchor="registry"
-        style={{ gridArea: 'registry', alignSelf: 'center' }}
+        style={{ gridArea: 'registry', alignSelf: 'center', ...afterBuild }}
         kind={t(isInRegistry ? 'images.inRegistry' : 'images.notPushed')}
         name={t('images.registry')}
         isAbsent={!isInRegistry}
@@ -227,7 +252,7 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
       >
         <Copies layers={layers} has={(layer) => layer.isInRegistry} />
       </ObjectCard>
-      <div className={styles['pullers']}>
+      <div className={styles['pullers']} style={afterBuild}>
         {nodes.map((each) => (
           <Machine
             key={each}
@@ -248,7 +273,7 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
         ))}
       </div>
       {!isIllustration && <Note>{t('images.idea')}</Note>}
-      <Edges links={linksOf(image, nodes, isPortrait)} />
+      <Edges links={links} />
     </Canvas>
   );
 }

@@ -111,7 +111,7 @@ function useRecent(workloads: readonly WorkloadScene[], selected: string): reado
   const [state, setState] = useState({ selected: '', focused: '', recent: [] as readonly string[] });
   const focused = useWorld(({ story }) => {
     const keys = workloads.map(({ namespace, name }) => `${namespace}/${name}`);
-    return keys.find((key) => story?.step.focus.includes(`pods/${key}`)) ?? '';
+    return keys.find((key) => story?.focus.includes(`pods/${key}`)) ?? '';
   });
   const open = (key: string): void => setState({ selected, focused, recent: [...new Set([key, ...state.recent])] });
   if (selected !== state.selected) open(selected);

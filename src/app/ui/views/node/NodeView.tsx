@@ -108,25 +108,31 @@ function Inside({ node, section }: { readonly node: string; readonly section: ke
   const showsCgroups = useIsDetailShown('cgroups');
   const idea = section === 'processes' && !showsCgroups ? 'plainIdea' : IDEAS[section];
   if (!answer) return null;
+
+  // The page's picture may have to be panned, so its controls are at the top and not on the plate.
+  const controls = (
+    <>
+      {section === 'processes' && <HostSwitch />}
+      <NodePicker node={node} />
+    </>
+  );
   return (
     <Canvas key={section} label={t(section === 'docker' ? 'section.docker' : 'label')}>
       {(room) => (
         <Machine
           name={node}
           state={summary ? nodeState(summary) : 'bare'}
-          // The page's picture may have to be panned, and the name and the controls stay in sight at its top.
-          plate={isIllustration ? 'bottom' : 'top'}
           className={styles['machine']}
           data-compact={isIllustration || undefined}
           aside={summary?.up && room.width > 1.5 * BARS_WIDTH && <NodeBars summary={summary} width={BARS_WIDTH} />}
-          controls={
-            <>
-              {section === 'processes' && <HostSwitch />}
-              <NodePicker node={node} />
-            </>
-          }
+          controls={isIllustration && controls}
         >
-          {!isIllustration && room.height > IDEA_FROM_HEIGHT && <Note>{t(idea)}</Note>}
+          {!isIllustration && (
+            <div className={styles['toolbar']}>
+              {room.height > IDEA_FROM_HEIGHT && <Note>{t(idea)}</Note>}
+              {controls}
+            </div>
+          )}
           {answer.linux ? <Contents key={answer.node} answer={answer} linux={answer.linux} room={room} /> : <p>{t('off', { node })}</p>}
         </Machine>
       )}

@@ -1,12 +1,13 @@
 import { useTranslation } from 'react-i18next';
 import { useWorld } from '#app/state/store.ts';
 import { fidelityLabel } from '#app/scenes/diagram/pods.ts';
+import { versionOf } from '#app/scenes/diagram/revisions.ts';
 import { describeFiles } from '#app/scenes/node/docker.ts';
 import type { StartStage, WorkloadScene } from '#app/scenes/node/scene.ts';
 import { type CardProps, Chip, Note, ObjectCard, Row } from '../../diagram/Card.tsx';
 import { Edges } from '../../diagram/Edge.tsx';
 import { NamedPod } from '../../diagram/NamedPod.tsx';
-import { KindIcon } from '../../diagram/icons.tsx';
+import { KindIcon, VolumeIcon } from '../../diagram/icons.tsx';
 import { ContainerBox, PauseBox } from './ContainerBox.tsx';
 import { DockerChips } from './Docker.tsx';
 import styles from './NodeView.module.css';
@@ -40,7 +41,7 @@ function Volumes({ workload: { kind, volumes, containers } }: { readonly workloa
     return (
       <Row key={name} anchor={`volume ${name}`} className={styles['volume']} data-testid="sandbox-volume" data-phase={phase}>
         <span>
-          <KindIcon kind="Volume" /> {type} <b>{source ?? name}</b>
+          <VolumeIcon type={type} /> {type} <b>{source ?? name}</b>
         </span>
         <Note>{hasFiles ? describeFiles(each) : t(`volume.${phase === 'mounted' && !isUsed ? 'unused' : phase}`)}</Note>
       </Row>
@@ -55,7 +56,7 @@ export function WorkloadCard({ workload, ...rest }: Omit<CardProps, 'workload'> 
   const pod = usePod(workload);
   const props = { size: 'line', 'data-testid': `${kind}-${name}`, ...rest } as const;
   return pod ? (
-    <NamedPod pod={pod} {...props} />
+    <NamedPod pod={pod} isCapsule={rest.children !== undefined} {...props} />
   ) : (
     <ObjectCard kind={t(`kind.${kind}`)} icon={<KindIcon kind={kind === 'pod' ? 'Pod' : 'Container'} />} name={name} {...props} />
   );
@@ -66,7 +67,8 @@ export function WorkloadBox({ workload }: { readonly workload: WorkloadScene }):
   const { t } = useTranslation(['node', 'stage']);
   const { id, kind, containers, network, hostNetwork, stages, shared, ofHost } = workload;
   const pod = usePod(workload);
-  const isWaiting = useWorld(({ story }) => story?.step.wait !== undefined && story.step.focus.includes(`pods/${pod?.key}`));
+  const isWaiting = useWorld(({ story }) => story?.wait !== undefined && story.focus.includes(`pods/${pod?.key}`));
+  const version = useWorld(({ model }) => pod && versionOf(pod, model.objects));
   const showsVeth = useIsDetailShown('veth');
   const showsSandbox = useShowsSandbox();
   const fidelity = pod && fidelityLabel(pod);
@@ -89,7 +91,7 @@ export function WorkloadBox({ workload }: { readonly workload: WorkloadScene }):
       <div className={styles['containers']}>
         {kind === 'pod' && showsSandbox && <PauseBox workload={workload} />}
         {containers.map((container) => (
-          <ContainerBox key={container.name} container={container} showsBackoff={!isWaiting} />
+          <ContainerBox key={container.name} container={container} version={version} showsBackoff={!isWaiting} />
         ))}
       </div>
       <div className={styles['line']}>

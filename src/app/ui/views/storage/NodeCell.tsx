@@ -51,9 +51,9 @@ export function PodChip({ pod }: { readonly pod: StoragePod }): React.JSX.Elemen
 /** Counts down to the controller's deadline. While the story shows this wait, the ring runs with the step. */
 function DetachCountdown({ wait }: { readonly wait: NonNullable<StorageLink['forceDetach']> }): React.JSX.Element {
   const { t } = useTranslation('story');
-  const step = useWorld(({ story }) => (story?.step.wait?.reason === 'unmount' ? story : undefined));
+  const step = useWorld(({ story }) => (story?.wait?.reason === 'unmount' ? story : undefined));
   const seconds = useWorld(({ model }) => Math.max(0, Math.round((wait.untilUs - model.nowUs) / 1e6)));
-  if (step) return <Countdown shown={step} />;
+  if (step) return <Countdown step={step} />;
   return (
     <CountdownRing left={(seconds * 1e6) / (wait.untilUs - wait.fromUs)} seconds={seconds} title={t('wait.unmount')} reason="unmount" />
   );

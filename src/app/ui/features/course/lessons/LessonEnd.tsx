@@ -7,20 +7,22 @@ import { builtInLesson } from '#app/lessons/content/built-in.ts';
 import { CORE_PATH, LESSON_IDS } from '#app/lessons/content/course.ts';
 import { seedOf } from '#app/lessons/drills/seed.ts';
 import type { Lesson } from '#app/lessons/lesson.ts';
-import { findStep, lessonsAfter, nextStep } from '#app/lessons/path.ts';
+import { lessonsAfter, nextStep, stepOfLesson, topicCheckedBy } from '#app/lessons/path.ts';
 import { records } from '#app/lessons/progress.ts';
 import { type LessonStanding, standingIn } from '#app/lessons/standing.ts';
 import { isOnPath, useLesson } from '#app/lessons/state.ts';
 import { storedPathProgress } from '#app/lessons/stored-place.ts';
+import { storedIds } from '#app/lessons/stored-progress.ts';
 import { splitVariantId } from '#app/lessons/variant.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
 import { openLessonMenu } from '#app/ui/actions/course-menu.ts';
-import { goToStep, labelOfStep } from '#app/ui/actions/reading/go-to-step.ts';
+import { goToCheckTask, goToStep, labelOfStep } from '#app/ui/actions/reading/go-to-step.ts';
 import { leaveLesson, restartLesson, startLesson } from '#app/ui/actions/start-lesson.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
 import { ExplainerLink } from '#app/ui/kit/ExplainerLink.tsx';
 import { lazyComponent } from '#app/ui/kit/lazy.tsx';
 import { usePreferences } from '#app/ui/kit/preferences.ts';
+import { TopicEnd } from '#app/ui/kit/TopicEnd.tsx';
 import { BackToAssignment } from '../homework/BackToAssignment.tsx';
 import { CorePlace, DueReview } from './CourseStanding.tsx';
 import styles from './Lessons.module.css';
@@ -33,7 +35,7 @@ const DrillEnd = lazyComponent(async () => (await import('../drills/DrillEnd.tsx
 /** The main button, which goes on along the path. */
 function WayOn({ id }: Pick<Lesson, 'id'>): React.ReactNode {
   const { t } = useTranslation('path');
-  const from = findStep('practise', splitVariantId(id).baseId);
+  const from = stepOfLesson(splitVariantId(id).baseId);
   if (!useLesson(isOnPath) || !from) return null;
 
   const to = nextStep(from, storedPathProgress());
@@ -152,11 +154,37 @@ function Summary({ lesson, standing, children }: EndProps & { readonly children?
   );
 }
 
+/** The task of a core topic's check ends that topic. */
+function CheckEnd({ lesson, topic }: { readonly lesson: Lesson; readonly topic: string }): React.JSX.Element {
+  const { t } = useTranslation('path');
+  return (
+    <>
+      {lesson.debrief && (
+        <p data-testid="lesson-debrief">
+          <Words text={lesson.debrief} />
+        </p>
+      )}
+      <TopicEnd topic={topic} ability={lesson.ability && <Words text={lesson.ability} label />} />
+      <div className={styles['help']}>
+        <WayOn id={lesson.id} />
+        {!storedIds('solved').has(topic) && (
+          <Button look="outlined" data-testid="check-retry" onClick={() => goToCheckTask(topic)}>
+            {t('check.anotherTask')}
+          </Button>
+        )}
+      </div>
+    </>
+  );
+}
+
 /** A student who has just finished sees the way on first. One who returns to the lesson sees their notes first. */
 export function LessonEnd({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
   const { t } = useTranslation('course');
   const hasJustFinished = useLesson((state) => state.hasJustFinished);
   const [standing] = useState(() => currentStanding(lesson));
+  const checkedTopic = useLesson(isOnPath) ? topicCheckedBy(splitVariantId(lesson.id).baseId) : undefined;
+  if (checkedTopic) return <CheckEnd lesson={lesson} topic={checkedTopic} />;
+
   return hasJustFinished ? (
     <>
       <Summary lesson={lesson} standing={standing}>

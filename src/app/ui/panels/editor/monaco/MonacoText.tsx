@@ -143,8 +143,10 @@ function useAnswerMarks(editor: CodeEditor | undefined, file: EditorFile): void 
     if (editor === undefined || reveal?.fileId !== file.id) return;
     const { startLine, startColumn, endLine, endColumn } = reveal.range;
     const range = new monaco.Range(startLine, startColumn, endLine, endColumn);
-    editor.setSelection(range);
     editor.revealRangeInCenterIfOutsideViewport(range);
+    if (reveal.onlyScrolls) return;
+
+    editor.setSelection(range);
     editor.focus();
   }, [editor, reveal, file.id]);
 }

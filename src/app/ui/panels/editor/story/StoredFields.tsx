@@ -1,8 +1,8 @@
 import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useShown } from '#app/state/shown.ts';
 import { useFollowedPod } from '#app/state/followed-pod.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
-import { useWorld } from '#app/state/store.ts';
 import { storedFields } from '#app/scenes/file/stored-fields.ts';
 import { useAnswer } from '#app/ui/actions/useAnswer.ts';
 import { useFrame } from '#app/ui/actions/useFrame.ts';
@@ -19,7 +19,7 @@ function useShownPod(): string | undefined {
   const [last, setLast] = useState({ key: followed, inputIndex });
   if (followed !== undefined && (followed !== last.key || inputIndex !== last.inputIndex)) setLast({ key: followed, inputIndex });
   const key = followed ?? (inputIndex !== undefined && inputIndex === last.inputIndex ? last.key : undefined);
-  return useWorld(({ model }) => (key !== undefined && model.pods.has(key.slice('pods/'.length)) ? key : undefined));
+  return useShown(({ model }) => (key !== undefined && model.pods.has(key.slice('pods/'.length)) ? key : undefined));
 }
 
 function Rows({ podKey }: { readonly podKey: string }): React.JSX.Element {

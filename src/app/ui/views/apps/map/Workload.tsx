@@ -131,7 +131,7 @@ export function Workload({ card, edges, isCalled, callFindings }: WorkloadProps)
   const { id, root, services, attachments, folded } = card;
   const { kind, name, controller, isReadOnly } = root;
 
-  const isNow = useWorld(({ story }) => folded.some((key) => story?.step.focus.includes(key)));
+  const isNow = useWorld(({ story }) => folded.some((key) => story?.focus.includes(key)));
   const isStandIn = useWorld(({ model }) => card.pods.some((pod) => model.pods.get(`${pod.namespace}/${pod.name}`)?.standIn));
   const problem = useProblem(id);
   const isAboutCall = problem !== undefined && callFindings.includes(problem.id);

@@ -27,7 +27,7 @@ function fittedViewport({ width, height }: Size, view: Size, least: number, most
 
 /** Returns the ids of the cards that the selection, a broken edge, the demo, the story or its outcome is about. */
 function useSubjects({ cards, cardIds, edges }: AppMap): readonly string[] {
-  const focus = useWorld(({ story }) => story?.step.focus);
+  const focus = useWorld(({ story }) => story?.focus);
   const demoSubject = useViewRules((rules) => rules.subjects);
   const named = useViewRules(({ frame }) => (frame?.result ? frame.caption.workloads : undefined));
   const selected = useSelectedKey();

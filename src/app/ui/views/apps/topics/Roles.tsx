@@ -58,7 +58,7 @@ export function Roles(): React.ReactNode {
   if (!answer || answer.subjects.length + answer.roles.length === 0) return answer && <Empty picture="roles" />;
   const { subjects, bindings, roles, request } = answer;
   const none = (kind: string): React.JSX.Element => (
-    <ObjectCard isAbsent kind={kind} icon={<KindIcon kind={kind} />} name={t('roles.none')} />
+    <ObjectCard isAbsent kind={kind} icon={<KindIcon kind={kind} isAbsent />} name={t('roles.none')} />
   );
   return (
     <Topic picture="roles" links={accessLinks(answer)} more={answer.more}>

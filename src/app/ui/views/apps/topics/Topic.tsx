@@ -1,7 +1,6 @@
 import type { ComponentProps, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppPicture } from '#app/state/view-sections.ts';
-import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Canvas } from '#app/ui/diagram/Canvas.tsx';
 import { Edges, type Link } from '#app/ui/diagram/Edge.tsx';
 import { NamedPod } from '#app/ui/diagram/NamedPod.tsx';
@@ -18,17 +17,9 @@ interface TopicProps {
 /** The picture of one topic. Each child is a column of cards. */
 export function Topic({ picture, links, more = 0, children }: TopicProps): React.JSX.Element {
   const { t } = useTranslation('apps');
-  const isIllustration = useViewRules((rules) => rules.isIllustration);
   return (
-    <Canvas
-      label={t(`${picture}.name`)}
-      className={styles['topic']}
-      data-anchored={(isIllustration && picture === 'settings') || undefined}
-      data-testid={`apps-${picture}`}
-    >
-      <div className={styles[picture]} data-illustration={isIllustration || undefined}>
-        {children}
-      </div>
+    <Canvas label={t(`${picture}.name`)} className={styles['topic']} mayEnlarge data-testid={`apps-${picture}`}>
+      <div className={styles[picture]}>{children}</div>
       <More count={more} />
       <Edges links={links} />
     </Canvas>

@@ -10,14 +10,14 @@ import styles from './Traffic.module.css';
 function Verdict({ facts: { calculation, bound, stableUntilUs } }: { readonly facts: AutoscalerFacts }): React.JSX.Element {
   const { t } = useTranslation('traffic');
   // The Story level skips the wait in a single step, so use that step's countdown.
-  const step = useWorld(({ story }) => (story?.step.wait?.reason === 'stabilization' ? story : undefined));
+  const step = useWorld(({ story }) => (story?.wait?.reason === 'stabilization' ? story : undefined));
   const seconds = useWorld(({ model }) => Math.max(0, Math.ceil(((stableUntilUs ?? 0) - model.nowUs) / 1e6)));
   if (!calculation) return <Note>{t('autoscaler.measuring')}</Note>;
   if (stableUntilUs === undefined && !(step && calculation.replicas < calculation.pods))
     return <Note>{bound ? t(`autoscaler.${bound.kind}`, { replicas: bound.replicas }) : t(`autoscaler.${calculation.rule}`)}</Note>;
   return (
     <Note tone="warn" title={t('autoscaler.stabilizingHint')} data-testid="autoscaler-countdown">
-      {t('autoscaler.stabilizing')} {step ? <Countdown shown={step} /> : formatClock(seconds)}
+      {t('autoscaler.stabilizing')} {step ? <Countdown step={step} /> : formatClock(seconds)}
     </Note>
   );
 }

@@ -51,7 +51,7 @@ export function FuturePicture({ name, frame: { pods, morePods, requests }, rows,
               )
             }
             controls={traffic && <Share traffic={traffic} />}
-            data-older={isOriginal || undefined}
+            version={isOriginal ? 0 : 1}
             onDoubleClick={undefined}
           />
         ))}

@@ -83,7 +83,6 @@ function NodeRow({ node: { name, isOn, files, moreFiles, collector } }: { readon
       name={name}
       objectKey={`nodes//${name}`}
       size="tile"
-      plate="left"
       state={isOn ? state : 'off'}
       className={styles['node']}
       data-testid={`logs-node-${name}`}

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { LeaseFacts } from '#protocol/index.ts';
-import { useWorld } from '#app/state/store.ts';
+import { useShown } from '#app/state/shown.ts';
 import { Countdown, CountdownRing } from '#app/ui/diagram/Countdown.tsx';
 import { useWait } from '../focus.ts';
 import { Note, ObjectCard } from '#app/ui/diagram/Card.tsx';
@@ -9,7 +9,7 @@ import styles from './Machines.module.css';
 
 /** The Leases of the controller manager and the scheduler, each with its holder and the time until it expires. */
 export function Leases(): React.JSX.Element {
-  const leases = useWorld(({ model }) => model.facts.controlPlane?.leases);
+  const leases = useShown(({ model }) => model.facts.controlPlane?.leases);
   return (
     <>
       {leases?.map((lease) => (
@@ -20,14 +20,14 @@ export function Leases(): React.JSX.Element {
 }
 
 function LeaseCard({ lease }: { readonly lease: LeaseFacts }): React.JSX.Element {
-  const { t } = useTranslation('machines');
+  const { t } = useTranslation(['machines', 'stage']);
   const { kind, holder, isHeld } = lease;
   return (
     <ObjectCard
       size="line"
       kind={
         <>
-          {t(`part.${kind}`, kind)} <span>Lease</span>
+          {t(`stage:name.${kind}`, kind)} <span>Lease</span>
         </>
       }
       name={
@@ -49,10 +49,10 @@ function LeaseCard({ lease }: { readonly lease: LeaseFacts }): React.JSX.Element
 
 function TimeLeft({ lease: { isHeld, expiresUs, durationUs } }: { readonly lease: LeaseFacts }): React.JSX.Element {
   const { t } = useTranslation('machines');
-  const leftUs = useWorld(({ model }) => Math.min(durationUs, Math.max(0, expiresUs - model.nowUs)));
+  const leftUs = useShown(({ model }) => Math.min(durationUs, Math.max(0, expiresUs - model.nowUs)));
   const shown = useWait();
   // A story step shows the state at the end of its wait, so the ring replays the wait instead.
-  if (shown?.step.wait?.reason === 'lease' && !isHeld) return <Countdown shown={shown} />;
+  if (shown?.wait?.reason === 'lease' && !isHeld) return <Countdown step={shown} />;
   if (leftUs === 0) return <Note tone="bad">{t('lease.expired')}</Note>;
   return <CountdownRing left={leftUs / durationUs} seconds={Math.ceil(leftUs / 1e6)} title={t('lease.left')} reason="lease" />;
 }

@@ -2,7 +2,7 @@ import i18next from 'i18next';
 import { useTranslation } from 'react-i18next';
 import { API_LOAD_BALANCER, machineId } from '#lib/kubernetes/control-plane.ts';
 import en from '#app/i18n/en/machines.ts';
-import { useWorld } from '#app/state/store.ts';
+import { useShown } from '#app/state/shown.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import { podGridFor } from '#app/scenes/flow/density.ts';
 import type { MachinesLayout, PlacedMachine } from '#app/scenes/flow/machines.ts';
@@ -41,7 +41,7 @@ export function Machines({ plane }: { readonly plane: MachinesLayout }): React.J
 
 function Balancer({ box }: { readonly box: Box }): React.JSX.Element {
   const { t } = useTranslation('machines');
-  const count = useWorld(({ model }) => model.facts.controlPlane?.servers.filter(({ isHealthy }) => isHealthy).length ?? 0);
+  const count = useShown(({ model }) => model.facts.controlPlane?.servers.filter(({ isHealthy }) => isHealthy).length ?? 0);
   return (
     <ObjectCard
       size="line"
@@ -56,6 +56,9 @@ function Balancer({ box }: { readonly box: Box }): React.JSX.Element {
   );
 }
 
+/** In a narrower machine, the components have room only for their names. */
+const FIGURES_FROM_WIDTH = 116;
+
 function PlaneMachine({ machine, plane }: { readonly machine: PlacedMachine; readonly plane: MachinesLayout }): React.JSX.Element {
   const { t } = useTranslation('stage');
   const { name, box, parts } = machine;
@@ -65,7 +68,6 @@ function PlaneMachine({ machine, plane }: { readonly machine: PlacedMachine; rea
   return (
     <Machine
       size="tile"
-      plate="top"
       name={name}
       state={isOff ? 'off' : 'ready'}
       className={styles['machine']}
@@ -90,6 +92,7 @@ function PlaneMachine({ machine, plane }: { readonly machine: PlacedMachine; rea
           id={id}
           isOff={isOff}
           hasTwoLines={plane.hasTwoLines}
+          hasFigure={box.width >= FIGURES_FROM_WIDTH}
           style={placed({ ...part, x: part.x - box.x - 1, y: part.y - box.y - 1 })}
         />
       ))}
@@ -111,7 +114,7 @@ function PendingPods({ box }: { readonly box: Box }): React.JSX.Element {
         title={t('scheduler.openHint')}
         data-testid="open-scheduling-card"
         data-no-export
-        onClick={() => showDecision({ pod: useWorld.getState().model.facts.scheduler.unschedulable[0] ?? '' })}
+        onClick={() => showDecision({ pod: useShown.getState().model.facts.scheduler.unschedulable[0] ?? '' })}
       >
         {t('scheduler.open')}
       </button>

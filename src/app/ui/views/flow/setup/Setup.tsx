@@ -2,9 +2,10 @@
 import { useTranslation } from 'react-i18next';
 import type { CaptionCode } from '#protocol/index.ts';
 import type { MachineSummary } from '#protocol/setup.ts';
-import { useWorld } from '#app/state/store.ts';
+import { useShown } from '#app/state/shown.ts';
 import { Tooltip } from '#app/ui/kit/Tooltip.tsx';
 import { Note, ObjectCard } from '#app/ui/diagram/Card.tsx';
+import { ActorIcon } from '#app/ui/diagram/icons.tsx';
 import { runInTerminal } from '#app/ui/diagram/NodeControls.tsx';
 import type { StatusProps } from './machines.ts';
 import styles from './Setup.module.css';
@@ -12,9 +13,16 @@ import './texts.ts';
 
 export function MissingCard({ actor }: { readonly actor: string }): React.JSX.Element {
   const { t } = useTranslation(['setup', 'stage']);
-  const isInitialized = useWorld(({ model }) => Boolean(model.facts.setup?.controlPlane));
+  const isInitialized = useShown(({ model }) => Boolean(model.facts.setup?.controlPlane));
   return (
-    <ObjectCard isAbsent size="line" name={t(`stage:name.${actor}`, actor)} className={styles['missing']} data-testid={`missing-${actor}`}>
+    <ObjectCard
+      isAbsent
+      size="line"
+      icon={<ActorIcon actor={actor} state="absent" />}
+      name={t(`stage:name.${actor}`, actor)}
+      className={styles['missing']}
+      data-testid={`missing-${actor}`}
+    >
       <Note>{t(isInitialized ? 'notRunning' : 'startsWith')}</Note>
     </ObjectCard>
   );
@@ -22,7 +30,7 @@ export function MissingCard({ actor }: { readonly actor: string }): React.JSX.El
 
 export function ZoneTitle({ zone }: { readonly zone: 'controlPlane' | 'workers' }): React.JSX.Element {
   const { t } = useTranslation('setup');
-  const node = useWorld(({ model }) => model.facts.setup?.controlPlane);
+  const node = useShown(({ model }) => model.facts.setup?.controlPlane);
   if (zone === 'workers') return <>{t('machines')}</>;
   return <span className={styles['zoneTitle']}>{node ? t('controlPlaneOn', { node }) : t('noControlPlane')}</span>;
 }
@@ -46,7 +54,7 @@ interface SettingProps {
 function Setting({ machine: { name, ports, selinux, revertsOnBoot }, setting, state, label }: SettingProps): React.JSX.Element {
   const { t } = useTranslation('setup');
   const reverts = revertsOnBoot.includes(setting);
-  const caption = useWorld(({ frame }) => frame?.caption);
+  const caption = useShown(({ frame }) => frame?.caption);
   const isBlamed = caption && BLAMED[setting].includes(caption.code) && (caption.params['target'] ?? caption.params['node']) === name;
   const about = [
     t(`about.${setting}`, { mode: selinux }),

@@ -2,7 +2,7 @@
 import { instanceOf, kindOf } from '#lib/kubernetes/actor-id.ts';
 import type { NodeSummary } from '#protocol/index.ts';
 import type { MachineSummary, SetupFacts } from '#protocol/setup.ts';
-import { useWorld } from '#app/state/store.ts';
+import { useShown } from '#app/state/shown.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import { nodeState } from '#app/scenes/diagram/pods.ts';
 import type { NodeState } from '#app/scenes/diagram/pods.ts';
@@ -32,7 +32,7 @@ interface MachineTile {
 }
 
 export function useMachineTile(node: string, summary: NodeSummary | undefined, tile: TileLayout, podCount: number): MachineTile {
-  const machine = useWorld(({ model }) => model.facts.setup?.machines.find(({ name }) => name === node));
+  const machine = useShown(({ model }) => model.facts.setup?.machines.find(({ name }) => name === node));
   if (!machine) {
     const podBox = areaAboveTaints(tile.pods, countBelowPods(summary, tile.style), podCount);
     return { state: nodeState(summary), podBox, stopped: summary?.stopped ?? [], absent: [], controlled: summary };

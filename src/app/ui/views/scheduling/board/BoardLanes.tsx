@@ -5,13 +5,15 @@ import { type LanesInput, layOutBoardLanes } from '#app/scenes/board/lanes.ts';
 import { type LifelineRow, lifelineRows } from '#app/scenes/board/lifelines.ts';
 import { nameInKey, removalRule } from '#app/scenes/board/words.ts';
 import { clamp } from '#app/scenes/diagram/curve.ts';
+import { revisionKey } from '#app/scenes/diagram/revisions.ts';
 import { identityOf } from '#app/state/identity.ts';
+import { ShapeIcon } from '#app/ui/diagram/icons.tsx';
 import { LanesDrawing } from '#app/ui/diagram/lanes/LanesDrawing.tsx';
 import { cx } from '#app/ui/kit/classNames.ts';
 import type { Board } from '#protocol/board.ts';
 import lanes from '../../../diagram/lanes/Lanes.module.css';
-import look from '../../../diagram/look.module.css';
 import styles from './BoardLanes.module.css';
+import { useBoardVersions } from './useBoardVersions.ts';
 
 /** The padding of the scene and of the panel. */
 const MARGIN = { width: 48, height: 18 };
@@ -23,8 +25,11 @@ export const lanesHeight = (roomHeight: number): number => clamp(Math.round(room
 
 const Legend = memo(function Legend({ board, rows }: { readonly board: Board; readonly rows: readonly LifelineRow[] }) {
   const { t } = useTranslation('board');
+  const versions = useBoardVersions(board);
   const all = rows.flatMap(({ lines }) => lines);
-  const looks = [...new Map(all.map((line) => [`${identityOf(line.pod.workload)} ${line.isOlder}`, line])).values()];
+  const looks = [
+    ...new Map(all.map((line) => [`${identityOf(line.pod.workload)} ${versions[revisionKey(line.pod)] ?? 0}`, line])).values(),
+  ];
   const hasRevisions = looks.some(({ isOlder }) => isOlder);
   const removals = board.moves.flatMap(({ event }) => (event.type === 'removed' ? event.removal : []));
   const causes = new Set(removals.map(({ type }) => type));
@@ -36,10 +41,10 @@ const Legend = memo(function Legend({ board, rows }: { readonly board: Board; re
   return (
     <div className={styles['legend']}>
       <b>{t('lines.title')}</b>
-      {looks.slice(0, LEGEND.entriesMax).map(({ pod: { uid, workload }, isOlder }) => (
-        <span key={uid}>
-          <i className={look['pod']} data-look="ready" data-identity={identityOf(workload)} data-older={isOlder || undefined} />
-          {nameInKey(workload)} {hasRevisions && workload === board.workload && t(isOlder ? 'lines.old' : 'lines.new')}
+      {looks.slice(0, LEGEND.entriesMax).map(({ pod, isOlder }) => (
+        <span key={pod.uid} data-identity={identityOf(pod.workload)}>
+          <ShapeIcon kind="container" version={versions[revisionKey(pod)]} /> {nameInKey(pod.workload)}{' '}
+          {hasRevisions && pod.workload === board.workload && t(isOlder ? 'lines.old' : 'lines.new')}
         </span>
       ))}
       {causes.size > 0 && (
@@ -61,7 +66,7 @@ const KEY_STEPS: Readonly<Record<string, number>> = {
   End: Infinity,
 };
 
-interface Props extends LanesInput {
+interface Props extends Omit<LanesInput, 'versions'> {
   readonly index: number;
   readonly onStep: (step: number) => void;
 }
@@ -69,11 +74,12 @@ interface Props extends LanesInput {
 export function BoardLanes({ board, steps, names, ruleNumber, width, height, index, onStep }: Props): React.JSX.Element {
   const { t } = useTranslation('board');
   const rows = useMemo(() => lifelineRows(board, steps, ruleNumber), [board, steps, ruleNumber]);
+  const versions = useBoardVersions(board);
   const hasLegend = height >= LEGEND_FROM_HEIGHT;
   const scene = useMemo(() => {
     const room = { width: width - MARGIN.width, height: height - MARGIN.height - (hasLegend ? LEGEND.height : 0) };
-    return layOutBoardLanes({ board, steps, names, ruleNumber, ...room }, rows, t);
-  }, [board, steps, names, ruleNumber, width, height, hasLegend, rows, t]);
+    return layOutBoardLanes({ board, steps, names, ruleNumber, versions, ...room }, rows, t);
+  }, [board, steps, names, ruleNumber, versions, width, height, hasLegend, rows, t]);
 
   const stepWidth = (scene.width - scene.nameWidth) / steps.length;
   const goTo = (step: number): void => onStep(clamp(step, 0, steps.length - 1));

@@ -5,6 +5,7 @@ import type { StepContext } from '#app/scenes/board/caption.ts';
 import { exceedsSkew } from '#app/scenes/board/frame.ts';
 import { queueAt } from '#app/scenes/board/queue.ts';
 import { fitInRow, nodeRow } from '#app/scenes/scheduling/arrangement.ts';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import type { Room } from '#app/ui/diagram/Canvas.tsx';
 import { Chip, Note } from '#app/ui/diagram/Card.tsx';
 import { Edges, type Link } from '#app/ui/diagram/Edge.tsx';
@@ -15,6 +16,7 @@ import { BoardQueue } from './BoardQueue.tsx';
 import { MoveNodes } from './MoveNodes.tsx';
 import { NodeTally } from './NodeTally.tsx';
 import { type Needs, type ShownStep, needsOf, shownStep } from './shown-step.ts';
+import { useBoardVersions } from './useBoardVersions.ts';
 import styles from './Board.module.css';
 
 /** The room that the bars of a large cluster do not get, in px of the scene. */
@@ -22,6 +24,7 @@ const MARGINS = { width: 20, height: 126 };
 
 function RuleLine({ frame: { rules, counts }, onRule }: Pick<Props, 'frame' | 'onRule'>): React.JSX.Element {
   const { t } = useTranslation('board');
+  const isSlide = useViewRules((rules) => rules.isSlide);
   if (!counts) return <div className={styles['rule']} />;
 
   function labelOf({ kind, topologyKey, maxSkew, isRequired }: BoardRule): string {
@@ -39,7 +42,7 @@ function RuleLine({ frame: { rules, counts }, onRule }: Pick<Props, 'frame' | 'o
       ) : (
         <b>{labelOf(rule)}</b>
       )}
-      <Note title={selector}>{t('rule.counts', { selector: selector || '–' })}</Note>
+      {!isSlide && <Note title={selector}>{t('rule.counts', { selector: selector || '–' })}</Note>}
       {minDomains > 1 && domains.size < minDomains && <Chip tone="warn">{t('rule.minDomains', { minDomains })}</Chip>}
       {skew !== undefined && (
         <Chip tone={exceedsSkew(counts) ? 'warn' : 'soft'}>
@@ -47,7 +50,7 @@ function RuleLine({ frame: { rules, counts }, onRule }: Pick<Props, 'frame' | 'o
           {exceedsSkew(counts) && ` > ${rule.maxSkew}`}
         </Chip>
       )}
-      {onRule && exceedsSkew(counts) && <Note>{t('rule.onlyAtPlacement')}</Note>}
+      {onRule && !isSlide && exceedsSkew(counts) && <Note>{t('rule.onlyAtPlacement')}</Note>}
     </div>
   );
 }
@@ -80,7 +83,7 @@ interface Props extends StepContext, React.PropsWithChildren {
 export function BoardPicture({ board, step, frame, room, hasFoot = false, onRule, children }: Props): React.JSX.Element {
   const { t } = useTranslation('board');
   const needs = useMemo(() => needsOf(board), [board]);
-  const shown = shownStep({ board, step, frame }, needs);
+  const shown = shownStep({ board, step, frame }, needs, useBoardVersions(board));
   const { event, grouping, removals } = shown;
 
   const isPlacement = event?.type === 'placed' && event.attempt !== undefined;

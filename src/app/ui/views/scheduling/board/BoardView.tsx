@@ -6,6 +6,7 @@ import { type BoardFrame, frameAt, leadingRule } from '#app/scenes/board/frame.t
 import { type BoardStep, boardSteps, stepWithMove } from '#app/scenes/board/steps.ts';
 import { noteShownMove, showBoardStep, unfoldRun, useBoard } from '#app/state/board.ts';
 import { highlightFields } from '#app/state/highlighted-fields.ts';
+import { useLecture } from '#app/lectures/state.ts';
 import { RESULT_STEP } from '#app/state/scheduling.ts';
 import { type Sequence, goToStep } from '#app/state/sequence.ts';
 import { Canvas } from '#app/ui/diagram/Canvas.tsx';
@@ -80,7 +81,9 @@ function SteppedBoard({ board, actions }: { readonly board: BoardAnswer; readonl
   const { t } = useTranslation('board');
   const offersRemedies = useViewRules((rules) => rules.offersBoardRemedies);
   const hasLanes = useBoard((state) => state.hasLanes);
-  const showsLanes = useViewRules((rules) => rules.showsLanes);
+  // A lecture's slide has no room for lanes that the back row can read.
+  const isInLecture = useLecture(({ lecture }) => lecture !== undefined);
+  const showsLanes = useViewRules((rules) => rules.showsLanes && !(rules.isSlide && isInLecture));
   const { steps, index } = useSteps(board, hasLanes);
   const [chosenRule, setChosenRule] = useState<number>();
   const ruleNumber = useMemo(() => chosenRule ?? leadingRule(board), [board, chosenRule]);

@@ -8,9 +8,11 @@ import { type PodContext, isQuietPod } from '#app/scenes/board/nodes.ts';
 import { distinctNames } from '#app/scenes/diagram/distinct-names.ts';
 import { fittedName, inLetters } from '#app/scenes/diagram/names.ts';
 import { nodeState } from '#app/scenes/diagram/pods.ts';
+import { revisionKey } from '#app/scenes/diagram/revisions.ts';
 import { identityOf } from '#app/state/identity.ts';
 import type { Room } from '#app/ui/diagram/Canvas.tsx';
 import { Note, Zone } from '#app/ui/diagram/Card.tsx';
+import { versionColor } from '#app/ui/diagram/shapes/versions.ts';
 import type { BoardNode, BoardPod } from '#protocol/board.ts';
 import { type ShownStep, nodeOfMove } from './shown-step.ts';
 import { Count, WIDE_COUNT_PX } from './Count.tsx';
@@ -73,7 +75,7 @@ interface Props extends ShownStep {
   readonly unnamedZone: string;
 }
 
-export function NodeTally({ frame, grouping, context, counts, event, room, peak, unnamedZone }: Props): React.JSX.Element {
+export function NodeTally({ frame, grouping, context, counts, event, versions, room, peak, unnamedZone }: Props): React.JSX.Element {
   const { t } = useTranslation('board');
   const { by, groups } = grouping;
   const { rows, rowHeight, groupColumns, nodeWidth } = tallyLayout(grouping, room);
@@ -121,9 +123,21 @@ export function NodeTally({ frame, grouping, context, counts, event, room, peak,
     );
   }
 
+  const olderPod = frame.pods.find((pod) => isOlder(pod, context));
+  const newerPod = frame.pods.find((pod) => pod.workload === frame.workload && !isOlder(pod, context));
+  const colorOf = (pod: BoardPod | undefined): string => {
+    const color = pod && versionColor(versions[revisionKey(pod)]);
+    return color === undefined ? 'var(--identity)' : `var(--version-${color})`;
+  };
+  const colors = { '--newer': colorOf(newerPod), '--older': colorOf(olderPod) };
+
   const columns = groups.slice(0, groupColumns).map((group) => `minmax(0, ${columnsOf(group)}fr)`);
   return (
-    <div className={styles['zones']} style={{ gridTemplateColumns: columns.join(' ') }} data-identity={identityOf(frame.workload)}>
+    <div
+      className={styles['zones']}
+      style={{ gridTemplateColumns: columns.join(' '), ...colors }}
+      data-identity={identityOf(frame.workload)}
+    >
       {groups.map(by === 'nothing' ? cells : zone)}
     </div>
   );

@@ -8,6 +8,7 @@ import { boardPodNotes } from '#app/scenes/board/pod-words.ts';
 import type { BoardText } from '#app/scenes/board/words.ts';
 import { nameParts } from '#app/scenes/cluster/tiles.ts';
 import { podLook } from '#app/scenes/diagram/pods.ts';
+import { type Versions, revisionKey } from '#app/scenes/diagram/revisions.ts';
 import type { Board, BoardPod, MoveEvent } from '#protocol/board.ts';
 import type { PodDrawing } from '../picture/PodTiles.tsx';
 
@@ -18,6 +19,7 @@ export interface ShownStep {
   readonly counts: ReadonlyMap<string | undefined, ShownCount>;
   readonly event: MoveEvent | undefined;
   readonly removals: readonly RemovalEvent[];
+  readonly versions: Versions;
 }
 
 /** The space that the board needs across all its steps, so that one layout serves them all. */
@@ -40,7 +42,7 @@ export function needsOf(board: Board): Needs {
   };
 }
 
-export function shownStep({ board, step, frame }: StepContext, { hasVersions, hasPriorities }: Needs): ShownStep {
+export function shownStep({ board, step, frame }: StepContext, { hasVersions, hasPriorities }: Needs, versions: Versions): ShownStep {
   const { workload, involved, moves } = board;
   const last = step.isRun ? undefined : moves[step.last]?.event;
 
@@ -49,6 +51,7 @@ export function shownStep({ board, step, frame }: StepContext, { hasVersions, ha
   const budgeted = mayEvict && moves[step.last]?.action === moves.at(-1)?.action ? board.budgeted : undefined;
   return {
     frame,
+    versions,
     removals: step.isRun ? [] : shownRemovals(board, step.last, frame),
     grouping: groupNodes(frame),
     counts: shownCounts({ board, step, frame }),
@@ -61,7 +64,7 @@ export const nodeOfMove = (event: MoveEvent | undefined): string | undefined => 
 
 const HIGHLIGHTS = { queued: 'now', placed: 'now', notPlaced: 'refused', removed: undefined, node: undefined } as const;
 
-export function drawingOf(pod: BoardPod, { context, event, removals }: ShownStep, t: BoardText): PodDrawing {
+export function drawingOf(pod: BoardPod, { context, event, removals, versions }: ShownStep, t: BoardText): PodDrawing {
   const own = event?.pod?.uid === pod.uid ? event : removals.find((removal) => removal.pod.uid === pod.uid);
   const { title, id } = nameParts(pod);
   const notes = boardPodNotes(pod, context, own, t);
@@ -74,6 +77,8 @@ export function drawingOf(pod: BoardPod, { context, event, removals }: ShownStep
     workload: pod.workload,
     look: own?.type === 'removed' ? 'ghost' : podLook(pod.phase, false),
     isOlder: isOlder(pod, context),
+    contents: { containers: pod.containers, readyContainers: pod.ready, version: versions[revisionKey(pod)] },
+    isRecord: pod.node === '',
     badge: isRevised ? pod.version : '',
     notes: [...notes, age || id || ''].filter(Boolean),
     highlight: own && HIGHLIGHTS[own.type],

@@ -9,12 +9,16 @@ import { podLook } from '#app/scenes/diagram/pods.ts';
 import { Pod } from '#app/ui/diagram/Pod.tsx';
 import type { SceneNode } from '#app/scenes/scheduling/scene.ts';
 import { type PodDrawing, podProps } from './PodTiles.tsx';
+import { Shape } from '#app/ui/diagram/shapes/Shape.tsx';
+import { type PodContents, usePodContents } from './usePodContents.ts';
 import styles from './Picture.module.css';
 
 /** The pod to be placed, and how the columns of all nodes are drawn. */
 export interface Ghost extends Readonly<Record<Resource, number>> {
   /** Empty if no pod is to be placed. The requests then only choose the units. */
   readonly workload: string;
+  /** The pod's `namespace/name`. */
+  readonly podKey?: string;
   readonly priority?: number | undefined;
   /** The attempt preempts pods, so a block's priority matters more than its amount. */
   readonly isPreempting?: boolean;
@@ -121,9 +125,11 @@ interface BlockProps extends Omit<Props, 'scene'>, Omit<React.ComponentProps<typ
   /** The block is drawn tall enough for its name, however little it requests. */
   readonly isEnlarged?: boolean;
   readonly badge?: string | undefined;
+  readonly contents?: PodContents | undefined;
 }
 
-function PodBlock({ block, below = 0, isEnlarged, badge, ghost, resource, request, top, ...rest }: BlockProps): React.JSX.Element {
+function PodBlock(props: BlockProps): React.JSX.Element {
+  const { block, below = 0, isEnlarged, badge, contents, ghost, resource, request, top, ...rest } = props;
   const { t } = useTranslation('scheduling');
   const { letters = DEFAULT_LETTERS, isPreempting, hasPriorities } = ghost;
   const { amount, priority = 0 } = block;
@@ -138,6 +144,7 @@ function PodBlock({ block, below = 0, isEnlarged, badge, ghost, resource, reques
     >
       {amount > 0 && (isEnlarged || !isThin(amount, top, ghost.thinShare)) && (
         <>
+          <Shape kind="podContents" look={rest.look} {...contents} />
           <span>{[blockName(block, letters), badge].filter(Boolean).join(' ')}</span>
           <small>{quantityText({ resource, request }, amount)}</small>
           {namesPriority && <i>{t('picture.tag.priority', { text: priority })}</i>}
@@ -149,11 +156,13 @@ function PodBlock({ block, below = 0, isEnlarged, badge, ghost, resource, reques
 
 function ResidentBlock({ block, ...scale }: Omit<Props, 'scene'> & { readonly block: Block }): React.JSX.Element {
   const { key, workload, victim, isReady } = block;
+  const known = usePodContents(key);
   const drawing = scale.ghost.drawings?.get(key);
-  if (drawing) return <PodBlock {...scale} block={block} badge={drawing.badge} {...podProps(drawing)} />;
+  if (drawing)
+    return <PodBlock {...scale} block={block} badge={drawing.badge} contents={drawing.contents ?? known} {...podProps(drawing)} />;
 
   const look = victim ? 'failed' : podLook(isReady ? 'Running' : 'Creating', false);
-  return <PodBlock {...scale} block={block} workload={workload} look={look} data-state={victim ? 'victim' : 'placed'} />;
+  return <PodBlock {...scale} block={block} contents={known} workload={workload} look={look} data-state={victim ? 'victim' : 'placed'} />;
 }
 
 /** Marks the node's capacity on the block that exceeds it. */
@@ -170,6 +179,7 @@ function Column({ scene, ...scale }: Props): React.JSX.Element {
   const { ghost, resource, request, top } = scale;
   const { all, free } = roomOn(scene.node, resource);
   const onResize = isCpuOrMemory(resource) ? ghost.onResize?.bind(undefined, resource) : undefined;
+  const { containers, version } = usePodContents(ghost.podKey ?? '');
   const blocks = blocksOf(scene, resource, top);
   const lacksRoom = scene.rejection?.plugin === 'NodeResourcesFit';
   const hasGhost = (!scene.rejection || lacksRoom) && request > 0 && ghost.workload !== '';
@@ -193,6 +203,7 @@ function Column({ scene, ...scale }: Props): React.JSX.Element {
             <PodBlock
               {...scale}
               block={{ ...ghost, pods: 1, amount: request }}
+              contents={{ containers, version }}
               below={all - free}
               isEnlarged
               workload={ghost.workload}

@@ -49,6 +49,7 @@ function ghostOf({ pod, requests, attempt }: FoundAttempt, tops: Ghost['tops']):
   return {
     ...requests,
     workload: workloadOf(pod),
+    podKey: `${pod.metadata.namespace}/${pod.metadata.name}`,
     priority: pod.spec?.priority,
     hasPriorities: Boolean(pod.spec?.priority),
     isPreempting: Boolean(attempt.preemption?.nominated),

@@ -2,9 +2,11 @@
 import type { PodLook } from '#app/scenes/diagram/pods.ts';
 import { shortTag } from '#app/scenes/diagram/names.ts';
 import { Pod, PodBadge } from '#app/ui/diagram/Pod.tsx';
+import { Shape } from '#app/ui/diagram/shapes/Shape.tsx';
 import type { Highlight } from '#app/ui/diagram/subject.ts';
 import { cx } from '#app/ui/kit/classNames.ts';
 import styles from './PodTiles.module.css';
+import { type PodContents, usePodContents } from './usePodContents.ts';
 
 /** How one pod is drawn, as a tile or as a block. */
 export interface PodDrawing {
@@ -13,6 +15,10 @@ export interface PodDrawing {
   readonly workload: string;
   readonly look: PodLook;
   readonly isOlder?: boolean;
+  /** By default the pod has the containers that it has in the open cluster. */
+  readonly contents?: PodContents;
+  /** It has no node. */
+  readonly isRecord?: boolean;
   readonly badge?: string;
   readonly notes?: readonly string[];
   readonly highlight?: Highlight | undefined;
@@ -38,12 +44,17 @@ export function podProps({
 }
 
 export function PodTile({ pod, isSmall }: { readonly pod: PodDrawing; readonly isSmall?: boolean }): React.JSX.Element {
-  const { title, badge, notes = [] } = pod;
+  const { title, look, badge, notes = [] } = pod;
+  const known = usePodContents(pod.key);
+  const shape = <Shape kind={pod.isRecord ? 'record' : 'pod'} look={look} {...(pod.contents ?? known)} />;
+
   return (
-    <Pod className={styles['tile']} data-small={isSmall || undefined} {...podProps(pod)}>
+    <Pod hasShape className={styles['tile']} data-small={isSmall || undefined} {...podProps(pod)}>
+      {isSmall && shape}
       {!isSmall && (
         <>
           <span>
+            {shape}
             <b>{title}</b>
             {badge && <PodBadge>{shortTag(badge)}</PodBadge>}
           </span>

@@ -10,6 +10,7 @@ import { countedPods, lacksCountedPods, selectorOn } from '#app/scenes/schedulin
 import { Chip, Note } from '#app/ui/diagram/Card.tsx';
 import type { Ghost } from './Columns.tsx';
 import { type PodDrawing, PodTiles } from './PodTiles.tsx';
+import { usePodContents } from './usePodContents.ts';
 import styles from './Picture.module.css';
 
 /** A generated name would not fit on a tile, so such a pod has the name of its workload. */
@@ -69,11 +70,13 @@ interface ResidentsProps extends Props {
 /** All pods of a node as tiles, and the new one on the node that gets it. */
 export function Residents({ scene, step, isSmall, incoming: { key, workload } }: ResidentsProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
+  const { containers, version } = usePodContents(key);
   const arrival: PodDrawing = {
     key: `${key} `,
     workload,
     title: titleOf(key, workload),
     look: podLook('Creating', false),
+    contents: { containers, version },
     highlight: 'now',
     notes: [t('picture.placed')],
     attributes: { 'data-incoming': 'none' },

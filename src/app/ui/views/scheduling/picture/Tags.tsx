@@ -9,6 +9,7 @@ import { Chip } from '#app/ui/diagram/Card.tsx';
 import { KindIcon } from '#app/ui/diagram/icons.tsx';
 import { Pod } from '#app/ui/diagram/Pod.tsx';
 import type { Highlight } from '#app/ui/diagram/subject.ts';
+import { Shape } from '#app/ui/diagram/shapes/Shape.tsx';
 import styles from './Picture.module.css';
 
 export function useTagText(): (tag: CardTag) => string {
@@ -97,6 +98,7 @@ export function WaitingPod({ found, step, controls, children, ...rest }: Props):
     <Pod
       as="div"
       look="pending"
+      hasShape
       workload={workloadOf(found.pod)}
       className={styles['pod']}
       data-testid="decision-pod"
@@ -105,6 +107,7 @@ export function WaitingPod({ found, step, controls, children, ...rest }: Props):
       data-editable={controls && ''}
       {...rest}
     >
+      <Shape kind="record" />
       <b>{found.pod.metadata.name}</b>
       {controls ? controls.requests(amounts) : <Tags tags={amounts} />}
       {children}

@@ -1,22 +1,25 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
+import { useShown } from '#app/state/shown.ts';
+import { animateWith, useHasTravel } from '../../../diagram/useProgress.ts';
 
-const TRAVEL_MS = 600;
-
-/** Moves the pod from its waiting card into the chosen node. Returns the ref for the element around the nodes. */
-export function useArrival(hasArrived: boolean): RefObject<HTMLDivElement | null> {
+/** Moves the pod from its waiting card into the chosen node, while the clock plays that step. Returns the ref for the element around the nodes. */
+export function useArrival(isResult: boolean): RefObject<HTMLDivElement | null> {
   const cluster = useRef<HTMLDivElement>(null);
+  const cue = useShown((state) => (state.cue?.event.type === 'viewStep' && state.phase !== 'arrived' ? state.cue : undefined));
+  const hasTravel = useHasTravel();
+
   useLayoutEffect(() => {
     const nodes = cluster.current;
     const waiting = nodes?.parentElement?.querySelector('[data-anchor=pod]');
-    if (!hasArrived || !nodes || !waiting || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+    if (!isResult || !cue || !nodes || !waiting || !hasTravel) return undefined;
 
     const from = waiting.getBoundingClientRect();
     const scale = nodes.getBoundingClientRect().width / nodes.offsetWidth;
-    for (const pod of nodes.querySelectorAll('[data-verdict=chosen] [data-incoming]')) {
+    const ends = [...nodes.querySelectorAll('[data-verdict=chosen] [data-incoming]')].map((pod) => {
       const to = pod.getBoundingClientRect();
-      const translate = [`${(from.x - to.x) / scale}px ${(from.y - to.y) / scale}px`, '0 0'];
-      pod.animate({ translate, zIndex: [3, 3] }, { duration: TRAVEL_MS, easing: 'ease-in-out' });
-    }
-  }, [hasArrived]);
+      return animateWith(cue, pod, { translate: [`${(from.x - to.x) / scale}px ${(from.y - to.y) / scale}px`, '0 0'], zIndex: [3, 3] });
+    });
+    return () => ends.forEach((end) => end());
+  }, [isResult, cue, hasTravel]);
   return cluster;
 }

@@ -5,7 +5,7 @@ import { InTaskBar } from '#app/ui/diagram/InTaskBar.tsx';
 import { ContinueButton } from '#app/ui/kit/ContinueButton.tsx';
 
 interface MainButtonProps extends ButtonAction {
-  /** The label is short, so a phone has the button in the lesson's header, beside the help. */
+  /** The label is short, so a phone in landscape has the button in the lesson's header, beside the help. */
   readonly isShort?: boolean;
 }
 
@@ -14,11 +14,11 @@ export function MainButton({ label, hint, testId, run, isShort = false }: MainBu
   // After a reload, the task is shown while the cluster is still being replayed.
   const isReady = useWorld(({ status }) => status === 'ready');
   const isBusy = useLesson((state) => state.isBusy);
-  const hasBar = useTaskBarSlots(({ main }) => Boolean(main));
-  if (!run && !hasBar) return null;
+  const slot = useTaskBarSlots(({ main, tabBar }) => (main ? 'main' : tabBar ? 'tabBar' : undefined));
+  if (!run && !slot) return null;
 
   return (
-    <InTaskBar slot={isShort && !hasBar ? 'help' : 'main'}>
+    <InTaskBar slot={slot ?? (isShort ? 'help' : 'main')}>
       <ContinueButton label={label} hint={hint} unavailable={!isReady || isBusy} testId={testId} onPress={run} />
     </InTaskBar>
   );

@@ -5,6 +5,7 @@ import { hasCondition } from '#app/lessons/goals/goal.ts';
 import { type Lesson, type Task, writtenFiles } from '#app/lessons/lesson.ts';
 import { actionToRepeat, nextAction } from '#app/lessons/main-button/next-action.ts';
 import { type TaskAction, filesToEdit, taskActions } from '#app/lessons/main-button/task-actions.ts';
+import { hasSameTextAsLesson } from '#app/lessons/site-words.ts';
 import { useIsHidden, useLesson } from '#app/lessons/state.ts';
 import type { Tool } from '#app/lessons/tools.ts';
 import { useWorld, world } from '#app/state/store.ts';
@@ -43,7 +44,7 @@ function useEditedAction(actions: readonly TaskAction[], lesson: Lesson): TaskAc
   return useFiles(({ files }) => {
     const sent = [...lesson.files, ...inputs.flatMap(({ input }) => (input.type === 'kubectl' ? input.files : []))];
     const isEdited = ({ name }: { readonly name: string }): boolean =>
-      files.some((file) => file.name === name && file.text !== sent.findLast((each) => each.name === name)?.text);
+      files.some((file) => file.name === name && !hasSameTextAsLesson(file.text, sent.findLast((each) => each.name === name)?.text));
     return actions.find(({ kind, act }) => kind !== 'type' && act && writtenFiles(act, lesson.files).some(isEdited));
   });
 }
@@ -62,7 +63,7 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
   const tool = useShownTool(hasEditor);
   const openName = useFiles((state) => activeFile(state)?.name);
   const { submitLine, fileAction } = useTaskBar();
-  const hasBar = useTaskBarSlots(({ main }) => Boolean(main));
+  const hasBar = useTaskBarSlots(({ main, tabBar }) => Boolean(main ?? tabBar));
   const areTrialsShown = useViews(({ main, appPicture }) => main === 'apps' && appPicture === 'trials');
 
   const buttonFor = (action: TaskAction): ButtonAction | 'editor' => {
@@ -74,7 +75,7 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
     return tool === 'editor' && isOfOpenFile ? 'editor' : actionButton(action, t);
   };
   const play = { label: t('main.play'), testId: 'lesson-play', run: () => world.play() };
-  // A small screen has only the transport's Pause.
+  // A phone in landscape has only the transport's Pause.
   const pause = { label: t('main.pause'), testId: 'lesson-play', ...(hasBar && { run: () => world.pause() }) };
   const next = nextAction(actions, work);
 

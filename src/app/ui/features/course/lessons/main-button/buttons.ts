@@ -6,7 +6,7 @@ import type { TaskAction } from '#app/lessons/main-button/task-actions.ts';
 import { isHidden, useLesson } from '#app/lessons/state.ts';
 import { select } from '#app/state/selection.ts';
 import { useWorld, world } from '#app/state/store.ts';
-import { openInBrowser } from '#app/ui/actions/browser.ts';
+import { keepReloading, openInBrowser } from '#app/ui/actions/browser.ts';
 import { reportFailure } from '#app/ui/actions/files/actions.ts';
 import { applyTarget } from '#app/ui/actions/files/answers.ts';
 import { activateFile, fileNamed } from '#app/ui/actions/files/files.ts';
@@ -61,6 +61,12 @@ function inputButton(input: UserInput, t: Translate): ButtonAction {
         label: t(input.rate > 0 ? 'main.sendVisitors' : 'main.stopVisitors'),
         testId: 'lesson-visitors',
         run: () => void world.input(input),
+      };
+    case 'visitRepeat':
+      return {
+        label: t(input.isOn ? 'main.keepReloading' : 'main.stopReloading'),
+        testId: 'lesson-visitors',
+        run: () => keepReloading(input.isOn),
       };
     case 'visit':
       return { label: t('main.browse'), testId: 'lesson-browse', run: focusBrowser };

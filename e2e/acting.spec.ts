@@ -1,0 +1,118 @@
+// What a student does in an explainer's picture, and in a topic's check.
+import { expectStop } from './explainer-stops.ts';
+import { test } from './journey.ts';
+import { Student } from './main-buttons.ts';
+import { answerCase, check, practise, read } from './path-steps.ts';
+import { expect, expectAccessible } from './support.ts';
+import { readLesson } from './walk/course.ts';
+import { openLessonAt, setSpeed, writeFile } from './world.ts';
+
+test.beforeEach(async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+});
+
+test('a reader pulls the plug of any node, and the next step goes on about that node', async ({ page }) => {
+  await page.goto('./?explain=self-healing&stop=3&lang=en#read');
+  await expectStop(page, 3);
+  await page.getByTestId('continue').click();
+  await page.locator('[aria-current] [data-testid=poll-option]').first().click();
+  await expect(page.getByTestId('poll-because')).toContainText('brief network fault');
+
+  await expect(page.getByTestId('cluster-invite')).toHaveCount(3);
+  await expect(page.getByTestId('continue')).toHaveText('Pull the plug');
+  await expectAccessible(page, '[data-testid=explainer-figure]');
+  await page.getByRole('button', { name: 'Pull the plug: node-3' }).click();
+  await expect(page.getByTestId('chapter-console')).toContainText('Power off node-3');
+  await expectStop(page, 4);
+
+  await page.getByTestId('continue').click();
+  await expectStop(page, 5);
+  await expect(page.locator('[data-testid=cluster-machine][data-name=node-3]')).toContainText('no power');
+  await expect(page.locator('[data-testid=cluster-machine][data-name=node-2]')).not.toContainText('no power');
+});
+
+test('a reader goes on touching after a step, and the next step has the explainer’s own cluster', async ({ page }) => {
+  await page.goto('./?explain=self-healing&stop=2&lang=en#read');
+  await expectStop(page, 2);
+
+  await page.getByTestId('cluster-workload').click();
+  await page.getByTestId('thing-scaleUp').click();
+  await expect(page.getByTestId('chapter-console')).toContainText('kubectl scale deployment/web --replicas=4');
+  await expectStop(page, 2);
+  await expect(page.getByTestId('touch-outcome')).toContainText('4 pods are running');
+  await expect(page.getByTestId('cluster-pod')).toHaveCount(4);
+
+  await page.getByTestId('continue').click();
+  await expect(page.getByTestId('cluster-invite')).toHaveCount(3);
+  await expect(page.getByTestId('cluster-pod')).toHaveCount(3);
+});
+
+test('Go deeper opens a folded step, and a released link to that step opens it too', async ({ page }) => {
+  await page.goto('./?explain=what-is-kubernetes&lang=en#read');
+  await expect(page.getByTestId('explainer-count')).toHaveText('1 / 5');
+  await page.getByTestId('explainer-deeper').click();
+  await expectStop(page, 6);
+
+  await page.reload();
+  await expectStop(page, 6);
+  await expect(page.locator('[data-testid=explainer-stop][aria-current] h2')).toBeVisible();
+});
+
+test('someone who knows Docker skips its two topics with one press', async ({ page }) => {
+  await page.goto('./?explain=containers&lang=en#read');
+  await page.getByTestId('skip-docker').click();
+  await expect(page.getByTestId('explainer')).toHaveAttribute('data-id', 'labels');
+});
+
+test('the first topic is read by touching, practised and checked', async ({ page }) => {
+  test.setTimeout(240_000);
+  await openLessonAt(page, '?lesson=first-pod&lang=en');
+  await setSpeed(page, 'beats 256');
+  await page.getByTestId('topic-step-read').click();
+
+  expect(await read(page, 'what-is-kubernetes', 'touch')).toBeGreaterThanOrEqual(3);
+  await page.getByTestId('continue').click();
+  await practise(page, 'first-pod');
+  await page.getByTestId('continue').click();
+  await check(page, 'what-is-kubernetes');
+
+  await page.getByTestId('continue').click();
+  await expect(page.getByTestId('explainer')).toHaveAttribute('data-id', 'pod');
+});
+
+test('a miss is explained and retried with another case, and what needed help goes to the Review', async ({ page }) => {
+  await page.goto('./?explain=flow&lang=en#check');
+  await answerCase(page, 'flow', false);
+  await expect(page.getByTestId('explainer-verdict')).toContainText('The prediction is right, but not the reason');
+  await expectAccessible(page);
+
+  await page.getByTestId('check-retry').click();
+  await expect(page.getByTestId('explainer-quiz')).toHaveAttribute('data-case', '2');
+  await answerCase(page, 'flow', false);
+  await page.getByTestId('check-task').click();
+
+  const lesson = readLesson('check-flow');
+  await page.getByTestId('lesson-hint').click();
+  await setSpeed(page, 'beats 256');
+  await new Student(page, lesson).finishTask(lesson.tasks[0]!);
+  await expect(page.getByTestId('topic-review').getByRole('listitem')).toHaveCount(2);
+  await expect(page.getByTestId('topic-end')).not.toContainText('You can now');
+
+  await page.getByTestId('check-retry').click();
+  await expect(page).toHaveURL(/lesson=check-flow\.v1/);
+});
+
+test('the student’s own words are on their site in the later lessons', async ({ page }) => {
+  await openLessonAt(page, '?lesson=site-pod&lang=en');
+  await setSpeed(page, 'beats 256');
+  await writeFile(page, readLesson('site-pod').files[0]!.text.replace('Hello from my site', 'Ada’s bakery'));
+  await page.getByTestId('apply').click();
+  await page.getByTestId('lesson-next').click();
+
+  await openLessonAt(page, '?lesson=check-flow&lang=en');
+  await expect(page.getByTestId('lesson-title')).toContainText('Check');
+  await page.locator('[data-testid=cluster-pod][data-name^=site-][data-look=ready]').first().click();
+  await page.getByTestId('inspector-tab-yaml').click();
+  await expect(page.locator('#panel-inspector')).toContainText('Ada’s bakery');
+});

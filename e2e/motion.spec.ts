@@ -1,0 +1,100 @@
+import type { Page } from '@playwright/test';
+import { isBeforeEnd } from './explainer-stops.ts';
+import { expect, expectAccessible, openPage, test } from './support.ts';
+
+const placedPods = (page: Page) => page.getByTestId('cluster-machine').getByTestId('cluster-pod');
+
+/** Runs in the page. Lists each state of the picture, from the next one until a pod on a machine is ready. */
+function watchUntilReady(): Promise<readonly { words: string; hasToken: boolean; placed: number }[]> {
+  const states: { words: string; hasToken: boolean; placed: number }[] = [];
+  const count = (selector: string) => document.querySelectorAll(selector).length;
+
+  return new Promise((resolve) => {
+    const observer = new MutationObserver(() => {
+      states.push({
+        words: document.querySelector('[data-testid=cluster-words]')?.textContent ?? '',
+        hasToken: count('[data-testid=cluster-token]') > 0,
+        placed: count('[data-testid=cluster-machine] [data-testid=cluster-pod]'),
+      });
+      if (count('[data-testid=cluster-pod][data-look=ready]') < 4) return;
+
+      observer.disconnect();
+      resolve(states);
+    });
+    observer.observe(document.body, { subtree: true, childList: true, characterData: true, attributeFilter: ['data-look'] });
+  });
+}
+
+async function openThreePods(page: Page) {
+  await openPage(page, '?view=cluster&lang=en');
+  await page.getByTestId('apply').click();
+  await page.getByTestId('skip-to-result').click();
+  await expect(page.getByTestId('narrator')).toHaveAttribute('data-result');
+  await expect(placedPods(page)).toHaveCount(3);
+}
+
+for (const reducedMotion of ['no-preference', 'reduce'] as const)
+  test(`a new pod is created, scheduled and then started, with motion set to ${reducedMotion}`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion });
+    await openThreePods(page);
+
+    const [states] = await Promise.all([page.evaluate(watchUntilReady), page.getByTestId('scale-up').press('Enter')]);
+    const beforeArrival = states.filter(({ placed }) => placed === 3);
+    const afterArrival = states.filter(({ placed }) => placed === 4);
+
+    expect(states).toEqual([...beforeArrival, ...afterArrival]);
+    expect(beforeArrival.map(({ words }) => words).join('\n')).toMatch(/ReplicaSet controller[^]*picks node-\d/);
+    expect(afterArrival.map(({ words }) => words).join('\n')).toMatch(/starts/);
+    expect(beforeArrival.at(-1)?.hasToken).toBe(reducedMotion !== 'reduce');
+  });
+
+test('the handle moves a command’s time both ways', async ({ page }) => {
+  const handle = page.getByTestId('time-handle');
+  await openThreePods(page);
+
+  await handle.press('Home');
+  await expect(handle).toHaveAttribute('aria-valuenow', '0');
+  await expect(page.getByTestId('cluster-pod')).toHaveCount(0);
+
+  await handle.press('ArrowRight');
+  await expect(handle).not.toHaveAttribute('aria-valuenow', '0');
+  await expect(placedPods(page)).toHaveCount(0);
+  await handle.press('ArrowLeft');
+  await expect(handle).toHaveAttribute('aria-valuenow', '0');
+
+  const { x = 0, y = 0, width = 0, height = 0 } = (await handle.boundingBox()) ?? {};
+  for (const [fromX, toX, podCount] of [
+    [x + 1, x + width + 5, 3],
+    [x + width - 1, x - 5, 0],
+    [x + 1, x + width + 5, 3],
+  ] as const) {
+    await page.mouse.move(fromX, y + height / 2);
+    await page.mouse.down();
+    await page.mouse.move(toX, y + height / 2, { steps: 8 });
+    await expect(placedPods(page)).toHaveCount(podCount);
+    await page.mouse.up();
+  }
+  await expect(page.getByTestId('narrator')).toHaveAttribute('data-result');
+  await expectAccessible(page, '#view-panel');
+});
+
+test('an explainer’s step waits at its beginning, and Next in mid-step finishes it', async ({ page }) => {
+  const [figure, main] = [page.getByTestId('explainer-figure'), page.getByTestId('continue')];
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto('./?explain=self-healing&lang=en');
+
+  expect(await isBeforeEnd(page, 1)).toBe(true);
+  await expect(main).toHaveText('Show me');
+  await expect(page.getByTestId('cluster-pod')).toHaveCount(0);
+
+  await main.click();
+  await page.getByTestId('cluster-token').first().waitFor();
+  await main.click();
+  await expect(figure).not.toHaveAttribute('data-before-end');
+  await expect(figure).toHaveAttribute('data-stop', '1');
+  await expect(placedPods(page)).not.toHaveCount(0);
+
+  await page.getByTestId('time-handle').press('Home');
+  await expect(page.getByTestId('cluster-pod')).toHaveCount(0);
+  await expect(main).toHaveText('Show me');
+});

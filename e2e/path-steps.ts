@@ -1,0 +1,76 @@
+/** Takes the steps of the core path as a student does. */
+import type { Page } from '@playwright/test';
+import { type Question, paragraphsOf } from '#app/explainers/explainer.ts';
+import { plainText } from '#app/explainers/markup.ts';
+import { checkLessonId } from '#app/lessons/content/course.ts';
+import { readCases, readExplainer } from '../tools/explainer-files.ts';
+import { expectStop, isBeforeEnd } from './explainer-stops.ts';
+import { Student } from './main-buttons.ts';
+import { expectIntroducedTerms } from './path-terms.ts';
+import { expect, test } from './support.ts';
+import { readLesson } from './walk/course.ts';
+
+/** With `touch`, the student acts on the last thing that the picture invites them to. Returns how often they did. */
+export async function read(page: Page, topic: string, way: 'button' | 'touch' = 'button'): Promise<number> {
+  const figure = page.getByTestId('explainer-figure');
+  let touches = 0;
+
+  for (const [index, { poll, isDeeper }] of paragraphsOf(readExplainer(topic)).entries()) {
+    if (isDeeper) continue;
+    if (poll && index > 0) {
+      await page.locator(`[data-paragraph="${index}"]`).getByTestId('poll-option').nth(poll.right).click();
+      await expect(figure).not.toHaveAttribute('data-asking');
+    }
+
+    const isWaiting = (await isBeforeEnd(page, index + 1)) && (await figure.getAttribute('data-status')) === 'shown';
+    const invitation = page.getByTestId('cluster-invite').last();
+    const isInvited = isWaiting && (await page.getByTestId('continue').innerText()) !== 'Show me';
+    if (isInvited && way === 'touch') {
+      await invitation.click();
+      touches++;
+    } else if (isWaiting) await page.getByTestId('continue').click();
+
+    await expectStop(page, index + 1);
+    await expectIntroducedTerms(page, { topic, stop: index + 1 });
+    await page.getByTestId('continue').click();
+  }
+
+  await expect(page.getByTestId('explainer-answer')).toBeInViewport();
+  return touches;
+}
+
+export async function practise(page: Page, id: string): Promise<void> {
+  const lesson = readLesson(id);
+  const student = new Student(page, lesson);
+  await expect(page.getByTestId('lesson-title')).toHaveText(lesson.title.en);
+
+  for (const [at, task] of lesson.tasks.entries()) {
+    const checkPicture = () => expectIntroducedTerms(page, { lesson: id, task: at + 1 });
+    await test.step(`task ${at + 1}`, () => student.finishTask(task, checkPicture));
+  }
+}
+
+async function choose(page: Page, testId: string, options: Question['options'], isRight: boolean): Promise<void> {
+  const text = plainText(options.find(({ right = false }) => right === isRight)?.text.en ?? '');
+  await page
+    .getByTestId(testId)
+    .and(page.getByRole('button', { name: text, exact: true }))
+    .click();
+}
+
+/** Answers the case on screen with its right prediction, and the right reason or a wrong one. */
+export async function answerCase(page: Page, topic: string, hasRightReason = true): Promise<void> {
+  const number = Number(await page.getByTestId('explainer-quiz').getAttribute('data-case'));
+  const { prediction, reasons } = readCases(topic)![number - 1]!;
+
+  await choose(page, 'explainer-option', prediction.options, true);
+  await choose(page, 'check-reason', reasons, hasRightReason);
+  await expectStop(page, 1);
+}
+
+export async function check(page: Page, topic: string): Promise<void> {
+  await answerCase(page, topic);
+  await page.getByTestId('check-task').click();
+  await practise(page, checkLessonId(topic));
+  await expect(page.getByTestId('topic-abilities').getByRole('listitem')).toHaveCount(2);
+}

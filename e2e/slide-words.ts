@@ -1,0 +1,89 @@
+// Measures the words on a presented slide as the back row sees them.
+import type { Page } from '@playwright/test';
+
+const READABLE_PX = 24;
+
+/** The words that matter: the title, the caption, the options, the summary, and a picture's names, states, verdicts and deeds. */
+const MATTERS = `[data-testid=demo-name], [data-testid=demo-question], [data-testid=demo-option], [data-testid=demo-summary], #panel-narrator,
+  [data-role=name], [data-role=state], [data-testid=cluster-words] > b, [data-testid^=component-] [title], [data-testid=lanes],
+  [data-testid^=decision-node-] b, [data-testid^=decision-node-] strong`;
+
+export interface SlideWords {
+  readonly pictureWords: number;
+  readonly leastPx: number;
+  /** The words that matter and are drawn smaller than 24 px, each with its size. */
+  readonly smallMatters: readonly string[];
+  /** The texts that are cut by their box or by the window. */
+  readonly cut: readonly string[];
+}
+
+export function measureSlide(page: Page): Promise<SlideWords> {
+  return page.evaluate(
+    ({ readablePx, matters }) => {
+      const stage = document.querySelector('#panel-stage');
+      const segmenter = new Intl.Segmenter(document.documentElement.lang, { granularity: 'word' });
+
+      /** A name such as node-1 or an address is one word. */
+      const countWords = (text: string): number =>
+        text
+          .split(/\s+/)
+          .map((part) =>
+            /\p{Script=Han}/u.test(part)
+              ? [...segmenter.segment(part)].filter((each) => each.isWordLike).length
+              : Number(/[\p{L}\d]/u.test(part)),
+          )
+          .reduce((sum, count) => sum + count, 0);
+
+      function drawnPx(element: Element): number {
+        let box = element as HTMLElement | null;
+        while (box && !(box.offsetWidth > 100)) box = box.parentElement;
+
+        const scale =
+          element instanceof SVGGraphicsElement
+            ? (element.getScreenCTM()?.a ?? 1)
+            : box?.offsetWidth
+              ? box.getBoundingClientRect().width / box.offsetWidth
+              : 1;
+        return Math.round(Number.parseFloat(getComputedStyle(element).fontSize) * scale);
+      }
+
+      const texts: { text: string; element: Element; box: DOMRect }[] = [];
+      const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+      for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+        const [text, element] = [node.textContent?.trim() ?? '', node.parentElement];
+        const range = document.createRange();
+        range.selectNodeContents(node);
+        const box = range.getBoundingClientRect();
+        const isShown =
+          element?.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
+          !element.closest('.sr-only, [inert], a[href^="#panel"], #top-bar');
+        if (element && isShown && box.width > 0 && countWords(text) > 0) texts.push({ text, element, box });
+      }
+
+      function isCut({ element, box }: (typeof texts)[number]): boolean {
+        for (let each: Element | null = element; each; each = each.parentElement) {
+          const { overflowX, overflowY, display } = getComputedStyle(each);
+          const { left, right, top, bottom } = each.getBoundingClientRect();
+          if (display === 'contents' || display === 'inline') continue;
+          if (overflowX !== 'visible' && (box.left < left - 2 || box.right > right + 2)) return true;
+          // A text's box is higher than its letters.
+          if (overflowY !== 'visible' && (box.top < top - box.height / 4 || box.bottom > bottom + box.height / 4)) return true;
+        }
+        return false;
+      }
+
+      const inPicture = texts.filter(
+        ({ element }) => stage?.contains(element) && !element.closest('[data-testid=demo-summary], [data-testid=lecture-end]'),
+      );
+      return {
+        pictureWords: inPicture.reduce((sum, { text }) => sum + countWords(text), 0),
+        leastPx: Math.min(...texts.map(({ element }) => drawnPx(element))),
+        smallMatters: texts.flatMap(({ text, element }) =>
+          element.closest(matters) && drawnPx(element) < readablePx ? `${text} (${drawnPx(element)})` : [],
+        ),
+        cut: texts.filter(isCut).map(({ text }) => text),
+      };
+    },
+    { readablePx: READABLE_PX, matters: MATTERS },
+  );
+}

@@ -1,0 +1,70 @@
+import type { Page } from '@playwright/test';
+import { CORE_PATH, CORE_TOPICS, LESSON_IDS } from '#app/lessons/content/course.ts';
+import { CORE_STEPS, idOfStep } from '#app/lessons/path.ts';
+import { test } from './journey.ts';
+import { check, practise, read } from './path-steps.ts';
+import { expect, expectAccessible } from './support.ts';
+import { openWorld, setSpeed } from './world.ts';
+
+async function expectEndOfLastLesson(page: Page) {
+  await expect(page.getByTestId('lesson-debrief')).toContainText('the last lesson of the core path');
+  for (const testId of ['lesson-debrief', 'lesson-again']) await expect(page.getByTestId(testId)).toBeInViewport({ ratio: 1 });
+
+  const count = CORE_PATH.length;
+  await expect(page.getByTestId('lesson-ability')).toContainText('You can now: Try an application against failures');
+  await expect(page.getByTestId('lesson-core-place')).toContainText(`lesson ${count} of ${count}, with ${count} finished`);
+  await expect(page.getByTestId('lesson-due')).toContainText('Due for review: 1 from “A first pod”');
+  await expectAccessible(page, '[data-testid=lesson]');
+
+  await page.getByTestId('lesson-review').click();
+  await page.getByTestId('review-option-1').click();
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('lesson-due')).toContainText('Your next review is due on');
+}
+
+test.beforeEach(async ({ page }) => {
+  test.setTimeout(1_500_000);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+});
+
+test('a student goes through the whole core path with one button in one place, and ends with every topic done', async ({ page }) => {
+  await openWorld(page, '?lang=en');
+  await setSpeed(page, 'beats 256');
+  let loads = 0;
+  page.on('load', () => loads++);
+  await page.getByTestId('lessons').click();
+  await page.getByTestId('course-next').click();
+
+  const card = { lesson: 'first-pod', revision: 2, task: 1, prediction: 0, streak: 0, reviews: 0, dueAt: 1 };
+  const places = new Set<string>();
+  for (const step of CORE_STEPS) {
+    const id = idOfStep(step);
+    const isLastLesson = step.kind === 'practise' && id === CORE_PATH.at(-1);
+    if (isLastLesson) await page.evaluate((cards) => localStorage.setItem('wheelhouse.lessons.review', cards), JSON.stringify([card]));
+
+    await test.step(`${step.kind} ${id}`, async () => {
+      await expect(page.getByTestId('topic-step')).toHaveAttribute('data-step', step.kind);
+      await { read, practise, check }[step.kind](page, id);
+      if (isLastLesson) await expectEndOfLastLesson(page);
+
+      places.add(JSON.stringify(await page.getByTestId('continue').boundingBox()));
+      await page.getByTestId('continue').click();
+    });
+  }
+
+  expect([places.size, loads]).toEqual([1, 0]);
+  await expect(page.getByTestId('course-progress')).toContainText(`${CORE_PATH.length} of ${LESSON_IDS.length} lessons finished`);
+  await expect(page.getByTestId('course-core').locator('.outline-steps > a[data-state=done]')).toHaveCount(3 * CORE_TOPICS.length);
+});
+
+test('a student reads the core path by touching its pictures', async ({ page }) => {
+  let touches = 0;
+  for (const topic of CORE_TOPICS)
+    await test.step(topic, async () => {
+      await page.goto(`./?explain=${topic}&lang=en#read`);
+      touches += await read(page, topic, 'touch');
+    });
+
+  expect(touches).toBeGreaterThanOrEqual(CORE_TOPICS.length);
+});

@@ -1,0 +1,108 @@
+cases:
+  - cluster: { nodes: 2 }
+    setup:
+      - run: kubectl create deployment shop --image=nginx:1.27 --replicas=2
+      - fault: { type: componentStop, component: kube-scheduler }
+    situation:
+      en: The Deployment `shop` has two running pods. The scheduler has stopped, and everything else works.
+      zh-CN: Deployment `shop` 有两个正在运行的 Pod。调度器停了，其他部分都正常。
+    prediction:
+      ask:
+        en: You delete one of the pods. What happens next?
+        zh-CN: 你删除其中一个 Pod。接下来会怎样？
+      options:
+        - text: { en: No new pod is created, zh-CN: 不会创建新的 Pod }
+          because:
+            en: The ReplicaSet is one pod short, and its controller still works.
+            zh-CN: ReplicaSet 少了一个 Pod，而它的控制器还在工作。
+        - text: { en: A new pod runs on the node of the old one, zh-CN: 新 Pod 在旧 Pod 的节点上运行 }
+          because:
+            en: A new pod does not inherit a node. It needs the scheduler, like any other.
+            zh-CN: 新 Pod 不会继承节点，它和别的 Pod 一样需要调度器。
+        - text: { en: 'A new pod is created, but does not run', zh-CN: 有了新 Pod，但运行不起来 }
+          right: true
+          because:
+            en: A controller creates the pod, and it then waits for the scheduler to pick a node.
+            zh-CN: 控制器创建了 Pod，然后它就等着调度器来选节点。
+    reasons:
+      - text: { en: The scheduler is the part that creates pods, zh-CN: Pod 是由调度器创建的 }
+        because:
+          en: The scheduler only picks a node for a pod that already exists.
+          zh-CN: 调度器只为已经存在的 Pod 挑选节点。
+      - text: { en: 'A controller creates pods, and the scheduler picks nodes', zh-CN: 控制器创建 Pod，调度器挑选节点 }
+        right: true
+        because:
+          en: Each part does one job, so the work gets as far as the part that is missing.
+          zh-CN: 每个部分只做一件事，所以工作会停在缺席的那个部分面前。
+      - text: { en: The scheduler is the part that starts a pod’s containers, zh-CN: Pod 里的容器是由调度器启动的 }
+        because:
+          en: The kubelet starts containers. It cannot begin until the pod has been given its node.
+          zh-CN: 启动容器的是 kubelet，但要等 Pod 分到它的节点上才能开始。
+      - text: { en: A kubelet replaces the pods that its node has lost, zh-CN: 节点上少了 Pod，kubelet 会自己补上 }
+        because:
+          en: A kubelet runs the pods that it is given. It does not count a Deployment’s pods.
+          zh-CN: kubelet 只运行分给它的 Pod，不管 Deployment 的 Pod 够不够数。
+    do:
+      - run: kubectl delete pod $POD(shop)
+    view: { name: cluster, layers: [control-plane], without: [lanes] }
+    subject: [newPods, kube-scheduler]
+    goal:
+      - objects: { kind: pods, count: 2 }
+      - objects: { kind: pods, count: 1, where: { spec.nodeName: { exists: false } } }
+    says:
+      en: The new pod exists, but has no node. It waits for the scheduler.
+      zh-CN: 新 Pod 已经有了，但还没有节点，正在等调度器。
+
+  - cluster: { nodes: 2 }
+    setup:
+      - fault: { type: componentStop, component: kube-controller-manager }
+    situation:
+      en: The controllers have stopped. The API server, the scheduler and the kubelets work.
+      zh-CN: 控制器都停了。API 服务器、调度器和各个 kubelet 都正常。
+    prediction:
+      ask:
+        en: You create a Deployment `shop`, and also a single pod `solo`. What runs?
+        zh-CN: 你创建了 Deployment `shop`，又单独创建了一个 Pod `solo`。哪些会运行起来？
+      options:
+        - text: { en: Only solo, zh-CN: 只有 solo }
+          right: true
+          because:
+            en: You created `solo` yourself. Nobody is there to create the pod of `shop`.
+            zh-CN: '`solo` 是你自己创建的，而 `shop` 的 Pod 没有谁来创建。'
+        - text: { en: Both solo and a pod of shop, zh-CN: solo 和 shop 的 Pod 都会 }
+          because:
+            en: A Deployment is only a record until controllers make a ReplicaSet and pods for it.
+            zh-CN: 在控制器为它创建 ReplicaSet 和 Pod 之前，Deployment 只是一条记录。
+        - text: { en: Nothing, zh-CN: 都不会 }
+          because:
+            en: A pod that exists needs only the scheduler and a kubelet, and both work.
+            zh-CN: 已经存在的 Pod 只需要调度器和 kubelet，它们都正常。
+    reasons:
+      - text: { en: Every pod must pass through a controller before it can start, zh-CN: 每个 Pod 都要经过控制器才能启动 }
+        because:
+          en: The scheduler and the kubelets learn of a pod from the API server, whoever created it.
+          zh-CN: 不管 Pod 是谁创建的，调度器和 kubelet 都从 API 服务器得知它。
+      - text: { en: The API server makes the pods when it stores a Deployment, zh-CN: API 服务器保存 Deployment 时就会生成 Pod }
+        because:
+          en: The API server only stores the Deployment. Controllers do the rest.
+          zh-CN: API 服务器只保存 Deployment，后面的事由控制器来做。
+      - text: { en: 'Controllers create pods, and other parts get them running', zh-CN: 控制器负责创建 Pod，运行靠其他部分 }
+        right: true
+        because:
+          en: Without controllers, only the step from a Deployment to its pods is missing.
+          zh-CN: 没有控制器，缺的只是从 Deployment 到 Pod 这一步。
+      - text: { en: kubectl sends a single pod straight to a node, zh-CN: kubectl 把单独的 Pod 直接发给节点 }
+        because:
+          en: kubectl talks only to the API server. A single pod needs the scheduler too.
+          zh-CN: kubectl 只和 API 服务器打交道，单独的 Pod 也需要调度器。
+    do:
+      - run: kubectl create deployment shop --image=nginx:1.27
+      - run: kubectl run solo --image=nginx:1.27
+    view: { name: cluster, layers: [control-plane], without: [lanes] }
+    subject: [pods/default/solo, deployments.apps/default/shop]
+    goal:
+      - objects: { kind: pods, count: 1 }
+      - objects: { kind: pod, name: solo, where: { status.phase: Running } }
+    says:
+      en: solo runs. The Deployment is stored, but nobody creates its pod.
+      zh-CN: solo 在运行。Deployment 已经保存，但没有谁为它创建 Pod。

@@ -1,0 +1,121 @@
+cases:
+  - cluster: { nodes: 2 }
+    files:
+      - name: shop.yaml
+        text: |
+          apiVersion: v1
+          kind: Pod
+          metadata:
+            name: shop
+          spec:
+            containers:
+              - name: front
+                image: nginx:1.27
+              - name: admin
+                image: nginx:1.27
+    situation:
+      en: A cluster has two empty nodes. Your file asks for one pod with two containers. Each is a web server that wants to listen on port 80.
+      zh-CN: 集群有两个空节点。你的文件要求运行一个 Pod，里面有两个容器，都是想监听 80 端口的 Web 服务器。
+    prediction:
+      ask:
+        en: You apply the file. What happens to the two servers?
+        zh-CN: 你应用这个文件。这两个服务器会怎样？
+      options:
+        - text: { en: 'One runs, and the other fails', zh-CN: 一个运行，另一个失败 }
+          right: true
+          because:
+            en: The first takes port 80 of the pod’s address, and the second finds it in use.
+            zh-CN: 第一个占用了 Pod 地址上的 80 端口，第二个就用不了了。
+        - text: { en: 'Both run, on the same node', zh-CN: 两个都运行，在同一节点上 }
+          because:
+            en: They would if they used different ports.
+            zh-CN: 要是用不同的端口，就会这样。
+        - text: { en: 'Both run, on different nodes', zh-CN: 两个都运行，在不同节点上 }
+          because:
+            en: A pod is never split between nodes, even if its containers get in each other’s way.
+            zh-CN: 就算容器互相妨碍，Pod 也不会被拆到不同的节点上。
+    reasons:
+      - text: { en: Each container has an address of its own, zh-CN: 每个容器都有自己的地址 }
+        because:
+          en: The address belongs to the pod, not to a container.
+          zh-CN: 地址属于 Pod，不属于某个容器。
+      - text: { en: Kubernetes spreads containers over the free nodes, zh-CN: Kubernetes 会把容器分散到空闲的节点上 }
+        because:
+          en: It can spread pods, but never the containers of one pod.
+          zh-CN: 它可以分散 Pod，但不会分散同一个 Pod 里的容器。
+      - text: { en: Only one container of a pod can run at a time, zh-CN: 一个 Pod 同一时间只能运行一个容器 }
+        because:
+          en: They all run together. Only the port is the trouble here.
+          zh-CN: 它们是一起运行的，这里的问题只出在端口上。
+      - text: { en: The containers of a pod share one address, zh-CN: 同一个 Pod 里的容器共用一个地址 }
+        right: true
+        because:
+          en: At one address, each port can lead to only one program.
+          zh-CN: 在同一个地址上，一个端口只能对应一个程序。
+    do:
+      - apply: shop.yaml
+      - run: kubectl logs shop -c admin --tail=3
+    view: { name: cluster, layers: [inside], without: [lanes], nodeDetails: [] }
+    output: true
+    subject: [pods/default/shop]
+    goal:
+      - output: { of: kubectl get pod shop, contains: 1/2 }
+      - output: { of: kubectl logs shop -c admin, contains: in use }
+    says:
+      en: One server has port 80. The other keeps failing, because the port is in use.
+      zh-CN: 一个服务器占用了 80 端口，另一个因为端口被占而不断失败。
+
+  - cluster: { nodes: 1 }
+    setup:
+      - run: kubectl run blog --image=nginx:1.27
+    situation:
+      en: The pod `blog` runs a web server on the only node. You start a second pod there, `wiki`, with another web server. Both listen on port 80.
+      zh-CN: Pod `blog` 在唯一的节点上运行着一个 Web 服务器。你在这个节点上再启动一个 Pod `wiki`，运行另一个 Web 服务器。两个服务器都监听 80 端口。
+    prediction:
+      ask:
+        en: Inside `blog`, you then ask `localhost` for its page. Which server answers?
+        zh-CN: 接着你在 `blog` 里访问 `localhost`。哪个服务器会应答？
+      options:
+        - text: { en: Always that of wiki, zh-CN: 总是 wiki 的 }
+          because:
+            en: A new pod takes nothing over. `wiki` has its own address and its own `localhost`.
+            zh-CN: 新 Pod 不会接管什么。`wiki` 有自己的地址，也有自己的 `localhost`。
+        - text: { en: Always that of blog, zh-CN: 总是 blog 的 }
+          right: true
+          because:
+            en: Inside a pod, `localhost` means that pod.
+            zh-CN: 在 Pod 里，`localhost` 指的就是这个 Pod。
+        - text: { en: 'Either, by chance', zh-CN: 不一定，两个都有可能 }
+          because:
+            en: The pods share a node, but not a `localhost`.
+            zh-CN: 这两个 Pod 共用节点，但不共用 `localhost`。
+    reasons:
+      - text: { en: Each pod has a network of its own, zh-CN: 每个 Pod 都有自己的网络 }
+        right: true
+        because:
+          en: So two pods can run the same kind of server on one node, and never get in each other’s way.
+          zh-CN: 所以两个 Pod 可以在同一个节点上运行同类服务器，互不干扰。
+      - text: { en: All pods on a node share one address, zh-CN: 同一节点上的 Pod 共用一个地址 }
+        because:
+          en: Only the containers of one pod share an address. Each pod gets its own.
+          zh-CN: 只有同一个 Pod 里的容器才共用地址，每个 Pod 各有各的地址。
+      - text: { en: The first server on a node blocks later ones, zh-CN: 节点上先启动的服务器会挡住后来的 }
+        because:
+          en: Both servers run. Inside `wiki`, `localhost` would give you the page of `wiki`.
+          zh-CN: 两个服务器都在运行。在 `wiki` 里访问 `localhost`，得到的就是 `wiki` 的页面。
+      - text: { en: The newest server on a node takes over, zh-CN: 节点上最新的服务器会接手 }
+        because:
+          en: Starting a pod changes nothing inside the other pods.
+          zh-CN: 启动一个 Pod，不会改变其他 Pod 里的任何东西。
+    do:
+      - run: kubectl run wiki --image=httpd:2.4
+      - run: kubectl exec blog -- curl -s localhost
+    view: { name: cluster, layers: [addresses], without: [lanes] }
+    output: true
+    subject: [pods/default/blog]
+    goal:
+      - objects: { kind: pods, count: 2, where: { 'status.conditions[type=Ready].status': 'True' } }
+      - ran: { command: curl, output: { contains: Welcome to nginx } }
+    says:
+      en: Both pods run, each with its own address. In blog, localhost gives blog’s own page.
+      zh-CN: 两个 Pod 都在运行，各有各的地址。在 blog 里访问 localhost，得到的是 blog 自己的页面。

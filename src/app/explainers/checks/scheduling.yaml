@@ -1,0 +1,140 @@
+cases:
+  - cluster:
+      nodes: [{ name: node-1, memory: 8Gi }, { name: node-2, memory: 8Gi }]
+    files:
+      - name: idle.yaml
+        text: |
+          apiVersion: v1
+          kind: Pod
+          metadata:
+            name: ant
+          spec:
+            containers:
+              - name: app
+                image: nginx:1.27
+                resources:
+                  requests: {memory: 6Gi}
+    setup:
+      - apply: idle.yaml
+      - apply: idle.yaml
+        replace: [{ from: 'name: ant', to: 'name: bee' }]
+    situation:
+      en: Two nodes have 8 GiB of memory each. On each runs a pod that requests 6 GiB, but uses almost none.
+      zh-CN: 两个节点各有 8 GiB 内存。每个节点上有一个 Pod，请求了 6 GiB，实际几乎没用。
+    prediction:
+      ask:
+        en: You add the pod `cat`, which requests 3 GiB. What happens to it?
+        zh-CN: 你再添加一个 Pod `cat`，它请求 3 GiB。它会怎样？
+      options:
+        - text: { en: It runs on one of the nodes, zh-CN: 在其中一个节点上运行 }
+          because:
+            en: The memory is unused, but it is reserved for the other pods.
+            zh-CN: 那些内存虽然没人用，却已经预留给别的 Pod 了。
+        - text: { en: It runs with memory from both nodes, zh-CN: 同时用两个节点的内存运行 }
+          because:
+            en: 4 GiB are left in all, but a pod must fit on one node.
+            zh-CN: 总共是还剩 4 GiB，但 Pod 必须放得进一个节点。
+        - text: { en: It waits without a node, zh-CN: 分不到节点，一直等着 }
+          right: true
+          because:
+            en: Each node has only 2 GiB that nobody has requested.
+            zh-CN: 每个节点都只剩 2 GiB 没被请求。
+    reasons:
+      - text: { en: The scheduler measures how much memory is really in use, zh-CN: 调度器测量的是实际用掉了多少内存 }
+        because:
+          en: It counts what pods have requested, because they may need it at any time.
+          zh-CN: 它算的是 Pod 请求了多少，因为 Pod 随时可能用到。
+      - text: { en: A request must fit beside the other requests on one node, zh-CN: 请求值要和同一节点上已有的请求值加起来算 }
+        right: true
+        because:
+          en: The scheduler adds up requests, node by node. 6 and 3 are more than 8.
+          zh-CN: 调度器逐个节点累加请求值，6 加 3 超过了 8。
+      - text: { en: The scheduler adds up the free memory of the whole cluster, zh-CN: 调度器把整个集群的空闲内存加在一起算 }
+        because:
+          en: It tests each node alone, because a pod is never split.
+          zh-CN: 它对每个节点单独判断，因为 Pod 从不拆开。
+      - text: { en: A node takes only one pod that requests memory, zh-CN: 一个节点只能放一个请求内存的 Pod }
+        because:
+          en: A node takes as many as fit. A request of 1 GiB would have found room.
+          zh-CN: 放得下多少就放多少。如果只请求 1 GiB，就有位置。
+    do:
+      - apply: idle.yaml
+        replace: [{ from: 'name: bee', to: 'name: cat' }, { from: 6Gi, to: 3Gi }]
+    view: { name: cluster, layers: [requests], without: [lanes] }
+    subject: [pods/default/cat]
+    goal:
+      - objects: { kind: pods, count: 2, where: { status.phase: Running } }
+      - objects: { kind: pod, name: cat, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
+    says:
+      en: No node has 3 GiB left to reserve, so cat waits.
+      zh-CN: 没有哪个节点还能预留 3 GiB，所以 cat 只能等着。
+
+  - cluster: { nodes: 2 }
+    files:
+      - name: big.yaml
+        text: |
+          apiVersion: v1
+          kind: Pod
+          metadata:
+            name: ant
+          spec:
+            containers:
+              - name: app
+                image: nginx:1.27
+                resources:
+                  requests: {cpu: 3}
+    setup:
+      - apply: big.yaml
+      - apply: big.yaml
+        replace: [{ from: 'name: ant', to: 'name: bee' }]
+      - apply: big.yaml
+        replace: [{ from: 'name: bee', to: 'name: cat' }, { from: 'cpu: 3', to: 'cpu: 2' }]
+    situation:
+      en: Two nodes have 4 CPUs each. The pods `ant` and `bee` request 3 each, and run on different nodes. The pod `cat` requests 2, and is waiting for a node.
+      zh-CN: 两个节点各有 4 个 CPU。Pod `ant` 和 `bee` 各请求 3 个，分别运行在两个节点上。Pod `cat` 请求 2 个，正在等节点。
+    prediction:
+      ask:
+        en: You delete `ant`, and do nothing else. What happens to `cat`?
+        zh-CN: 你删除了 `ant`，别的什么都没做。`cat` 会怎样？
+      options:
+        - text: { en: It starts where ant ran, zh-CN: 在 ant 原来的节点上启动 }
+          right: true
+          because:
+            en: That node now has room, and the scheduler notices.
+            zh-CN: 那个节点现在有位置了，调度器会发现。
+        - text: { en: It starts beside bee, zh-CN: 在 bee 所在的节点上启动 }
+          because:
+            en: That node still has only 1 CPU left.
+            zh-CN: 那个节点仍然只剩 1 个 CPU。
+        - text: { en: It waits until you apply it again, zh-CN: 继续等，直到你重新应用它 }
+          because:
+            en: Your pod is still stored, so you need not ask again.
+            zh-CN: 你的 Pod 一直保存着，不用再提一次。
+    reasons:
+      - text: { en: The scheduler decides only once about each pod, zh-CN: 对每个 Pod，调度器只判断一次 }
+        because:
+          en: The decision is final only once the pod has a node.
+          zh-CN: 要等 Pod 分到了节点，决定才不再改变。
+      - text: { en: The scheduler fills one node before it uses another, zh-CN: 调度器先填满一个节点，再用下一个 }
+        because:
+          en: By default it prefers emptier nodes, and it never picks one without room.
+          zh-CN: 它默认更喜欢空一些的节点，而且绝不会选放不下的。
+      - text: { en: The scheduler tries again when room becomes free, zh-CN: 有位置空出来时，调度器会再试 }
+        right: true
+        because:
+          en: A waiting pod gets another turn after any change that could help it.
+          zh-CN: 只要出现可能有帮助的变化，等待中的 Pod 就会再轮到一次。
+      - text: { en: A waiting pod takes the place of any deleted pod, zh-CN: 只要有 Pod 被删，等待的 Pod 就会顶上 }
+        because:
+          en: It must still fit. If too little had been freed, it would go on waiting.
+          zh-CN: 前提是放得下。如果空出来的不够，它还得接着等。
+    do:
+      - run: kubectl delete pod ant
+    view: { name: cluster, layers: [requests], without: [lanes] }
+    subject: [pods/default/cat]
+    goal:
+      - objects: { kind: pod, name: cat, where: { status.phase: Running } }
+      - objects: { kind: pods, count: 1, where: { spec.nodeName: node-1 } }
+    says:
+      en: Deleting ant freed its CPUs, and the scheduler gave cat that node.
+      zh-CN: 删除 ant 腾出了 CPU，调度器把 cat 分到了那个节点。

@@ -1,0 +1,3 @@
+import { testLessons } from '#testing/course-suite.ts';
+
+testLessons('checks');

@@ -1,0 +1,142 @@
+// Gives a cause the lines of its route, and its words a free place beside whoever acts.
+import { memoize } from '#lib/base/memoize.ts';
+import type { CauseStop, ClusterCause } from '#protocol/cluster-cause.ts';
+import type { Box } from '../../diagram/curve.ts';
+import { distanceBetween } from '../boxes.ts';
+import { type Obstacles, placeNear, withArrow, withSolid } from '../label-placement.ts';
+import type { ClusterLayout } from '../layout.ts';
+import type { Line } from '../lines.ts';
+import type { Router } from '../router.ts';
+import { containerId } from '../tiles.ts';
+import { type Bubble, type CauseText, bubblesOf } from './words.ts';
+
+export interface CauseLeg {
+  readonly from: CauseStop;
+  readonly to: CauseStop;
+  readonly points: Line;
+}
+
+export interface PlacedCause {
+  /** The home of the part that has acted, and its figure there. */
+  readonly actor: CauseStop;
+  readonly figure: Box;
+  readonly legs: readonly CauseLeg[];
+  /** Undefined if the picture has no room for its words. */
+  readonly bubble: (Bubble & { readonly box: Box }) | undefined;
+}
+
+/** A bubble with fewer words, or in more rows, costs as much as being this far from its actor. */
+const LESSER_FORM_COST_PX = 36;
+/** Further from its actor, a bubble without the actor's name would read as a neighbour's. */
+const UNNAMED = { reachPx: 32, costPx: 1000 };
+const TOP_INSET_PX = 24;
+
+/** A refusal is the API server's deed, whoever has sent the request. */
+export function actorOf({ kind, route }: ClusterCause): CauseStop | undefined {
+  return kind === 'refuse' ? route.at(-1) : route[0];
+}
+
+/** Returns the id of the tile, the workload or the machine that a cause acts on. */
+export function targetId({ target }: ClusterCause): string | undefined {
+  switch (target.type) {
+    case 'pod':
+      return target.uid;
+    case 'container':
+      return containerId(target.node, target.name);
+    case 'workload':
+      return target.workload;
+    case 'node':
+      return `nodes//${target.name}`;
+    case 'other':
+    case 'refusedPod':
+      return undefined;
+  }
+}
+
+interface Search {
+  readonly anchor: Box;
+  readonly forms: readonly Bubble[];
+  readonly obstacles: Obstacles;
+}
+
+/**
+ * Example: the whole text has a place that costs 90, and a form with one loss has one that costs 10. The latter wins, at 10 + 36.
+ */
+function placeBubble({ anchor, forms, obstacles }: Search): PlacedCause['bubble'] {
+  let best: { readonly bubble: PlacedCause['bubble']; readonly cost: number } | undefined;
+
+  for (const form of forms) {
+    const formCost = form.losses * LESSER_FORM_COST_PX;
+    if (best && formCost >= best.cost) continue;
+
+    const place = placeNear(anchor, form, obstacles);
+    if (!place) continue;
+
+    const isMisleading = form.actor.length === 0 && distanceBetween(place.box, anchor) > UNNAMED.reachPx;
+    const cost = place.cost + formCost + (isMisleading ? UNNAMED.costPx : 0);
+    if (!best || cost < best.cost) best = { bubble: { ...form, box: place.box }, cost };
+  }
+  return best?.bubble;
+}
+
+/** Most moments of a playback change no box, and a drag passes the same ones again. */
+const placeBubbleOnce = memoize((search: string) => ({ bubble: placeBubble(JSON.parse(search) as Search) }), 200);
+
+export interface Picture {
+  readonly layout: ClusterLayout;
+  readonly router: Router;
+  readonly obstacles: Obstacles;
+}
+
+function legsOf({ route }: ClusterCause, router: Router): readonly CauseLeg[] {
+  return route.slice(1).flatMap((to, index) => {
+    const from = route[index] ?? to;
+    const points = router.leg(from, to);
+    return points ? { from, to, points } : [];
+  });
+}
+
+/** Returns the lines of a cause without its words. Undefined if the actor is not drawn. */
+export function routeCause(cause: ClusterCause, router: Router): PlacedCause | undefined {
+  const actor = actorOf(cause);
+  const figure = actor && router.boxOf(actor);
+  return actor && figure && { actor, figure, legs: legsOf(cause, router), bubble: undefined };
+}
+
+/** The place of words that belong to no single thing: the top of the machines. */
+export const topOfMachines = ({ area }: ClusterLayout): Box => ({
+  x: area.x + area.width / 2,
+  y: area.y + TOP_INSET_PX,
+  width: 0,
+  height: 0,
+});
+
+/** Returns the box beside which the words go. A plate has no room around it, so those of a node's part go beside the pod. */
+function anchorOf({ route }: ClusterCause, { actor, figure }: PlacedCause, router: Router): Box {
+  const target = 'node' in actor ? route.at(-1) : undefined;
+  const isMachine = actor.type === 'object' && actor.key.startsWith('nodes/');
+  return (target && router.boxOf(target)) ?? (isMachine ? { ...figure, height: TOP_INSET_PX } : figure);
+}
+
+/** Finds a place for the words of a cause, clear of the lines of all causes that are drawn with it. */
+export function placeWords(
+  cause: ClusterCause,
+  text: CauseText,
+  legs: readonly CauseLeg[],
+  { layout, router, obstacles }: Picture,
+): PlacedCause['bubble'] {
+  const routed = routeCause(cause, router);
+  const withClient = cause.route[0]?.type === 'client' ? withSolid(obstacles, layout.controlPlane.homes.client.box) : obstacles;
+  const search: Search = {
+    anchor: routed ? anchorOf(cause, routed, router) : topOfMachines(layout),
+    forms: bubblesOf(cause, text, layout.controlPlane.queue.width),
+    obstacles: legs.reduce((all, { points }) => withArrow(all, points), withClient),
+  };
+  return placeBubbleOnce(JSON.stringify(search)).bubble;
+}
+
+/** Returns undefined if the actor is not drawn. */
+export function layOutCause(cause: ClusterCause, text: CauseText, picture: Picture): PlacedCause | undefined {
+  const routed = routeCause(cause, picture.router);
+  return routed && { ...routed, bubble: placeWords(cause, text, routed.legs, picture) };
+}

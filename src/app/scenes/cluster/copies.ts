@@ -1,0 +1,42 @@
+// Places the copies of settings inside the opened pod: one box for its variables, and one for each mount.
+import type { CopyGroup } from '#protocol/app-topics.ts';
+import type { Box } from '../diagram/curve.ts';
+import type { ClusterLayout } from './layout.ts';
+import type { ClusterScene } from './scene.ts';
+import { podIn } from './shelf.ts';
+
+export interface PlacedCopies {
+  readonly group: CopyGroup;
+  readonly box: Box;
+  /** The number of its copies that have a row. */
+  readonly rows: number;
+}
+
+/** Copies.module.css draws the parts at these heights. */
+const HEIGHT_PX = { name: 36, heading: 26, copy: 24, gap: 6, bottom: 16 };
+const INSET_PX = 26;
+
+/** Returns the copies in the opened pod, if it is opened for them and not for its containers. */
+export function copiesOf({ opened, shelf, layers }: ClusterScene): readonly CopyGroup[] {
+  const showsContainers = layers.has('inside') || layers.has('processes') || layers.has('process-ids');
+  return (!showsContainers && shelf.copies.find(({ key }) => podIn(key) === opened?.pod.key)?.groups) || [];
+}
+
+export function placeCopies(scene: ClusterScene, { machines }: ClusterLayout): readonly PlacedCopies[] {
+  const pod = machines.find(({ inside }) => inside)?.inside;
+  if (!pod) return [];
+
+  const { name, heading, copy, gap, bottom } = HEIGHT_PX;
+  const room = pod.height - name - bottom + gap;
+  const groups = copiesOf(scene).slice(0, Math.max(1, Math.floor(room / (heading + copy + gap))));
+  let spareRows = Math.floor((room - groups.length * (heading + copy + gap)) / copy);
+
+  let y = pod.y + name;
+  return groups.map((group) => {
+    const rows = Math.min(group.copies.length, 1 + Math.max(0, spareRows));
+    const box = { x: pod.x + INSET_PX, y, width: pod.width - 2 * INSET_PX, height: heading + rows * copy };
+    spareRows -= rows - 1;
+    y += box.height + gap;
+    return { group, box, rows };
+  });
+}

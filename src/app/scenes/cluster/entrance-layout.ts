@@ -1,0 +1,188 @@
+// Lays out what is drawn above the machines: the outside, the routers, the Services and DNS.
+//
+//     ┌ outside ┄┄┄┄┄┄┄┄┄┄┐
+//     ┆ visitors  balancer ┆  router   Service   Service   DNS
+//     └┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┘               ▼         ▼
+//
+// Each has a slot, with its shape at the bottom and its words above or beside, so that lines can leave it downwards. If one row would be
+// too narrow for the Services' names, the last Services and DNS form a second row.
+import { type Box, clamp } from '../diagram/curve.ts';
+import { FUNNEL_PX } from '../diagram/shape-sizes.ts';
+import { bottomOf, boundsOf, rightOf, spreadOut } from './boxes.ts';
+import { DNS, FOLDED_SERVICES, type Outsider } from './entrances.ts';
+import { ROW_PX } from './fit-words.ts';
+import { footprintOf } from './measure.ts';
+import type { ClusterScene } from './scene.ts';
+
+type EntranceType = 'outsider' | 'router' | 'service' | 'dns';
+
+export interface PlacedEntrance {
+  readonly id: string;
+  readonly type: EntranceType;
+  /** Its slot. */
+  readonly box: Box;
+  readonly shape: Box;
+  readonly words: Box;
+  /** Counted from the top. */
+  readonly row: number;
+}
+
+export interface EntranceLayout {
+  readonly entrances: ReadonlyMap<string, PlacedEntrance>;
+  /** The area around the things that are outside the cluster. */
+  readonly outside: Box | undefined;
+}
+
+/** A slot without an id is kept for another scene. */
+interface Slot {
+  readonly type: EntranceType;
+  readonly id: string | undefined;
+  readonly width: number;
+}
+
+/** The slots and their heights, before they have a place. */
+export interface EntranceRows {
+  readonly rows: readonly { readonly slots: readonly Slot[]; readonly height: number }[];
+  readonly height: number;
+  readonly serviceWidth: number;
+  readonly isLow: boolean;
+}
+
+const SLOT_PX = { outsider: 102, router: 186, dns: 76 };
+const NARROW_SLOT_PX = { outsider: 72, router: 130, dns: 50 };
+const SERVICE_PX = { widest: 260, named: 112, shapeWidest: 176 };
+/** The space between two slots, through which the lines of an upper row pass. */
+const GAP_PX = 10;
+const ROW_GAP_PX = 30;
+const WORDS_GAP_PX = 4;
+const OUTSIDE_LABEL_PX = 17;
+/** The height of a Service without its funnel, and of the figures beside it. */
+const SHAPE_PX = { usual: 32, low: 24 };
+const SIGNPOST_PX = { usual: 56, low: 34 };
+const FIGURE_WIDTH_PX = { outsider: 64, dns: 46 };
+/** In a lower room, the shapes are smaller and have fewer words. A second row needs the greater height. */
+const ROOM_PX = { low: 400, secondRow: 440 };
+
+const slotWidths = (width: number): typeof SLOT_PX => (width < 4 * SLOT_PX.outsider ? NARROW_SLOT_PX : SLOT_PX);
+
+function slotsOf(scene: ClusterScene, widths: typeof SLOT_PX): Readonly<Record<'fixed' | 'services' | 'dns', readonly Slot[]>> {
+  const footprint = footprintOf(scene);
+  const filled = (type: EntranceType, count: number, ids: readonly string[]): readonly Slot[] =>
+    Array.from({ length: count }, (_, index) => ({ type, id: ids[index], width: type === 'service' ? 0 : widths[type] }));
+  const outsiders = (count: number, ...types: readonly Outsider['type'][]): readonly Slot[] =>
+    filled(
+      'outsider',
+      count,
+      scene.outsiders.filter(({ type }) => types.includes(type)).map(({ id }) => id),
+    );
+
+  const serviceIds = [...scene.services.map(({ key }) => key), ...(scene.foldedServices.length > 0 ? [FOLDED_SERVICES] : [])];
+  return {
+    fixed: [
+      ...outsiders(footprint.hosts, 'external'),
+      ...outsiders(footprint.clients, 'client', 'visitors'),
+      ...outsiders(footprint.balancers, 'balancer'),
+      ...filled(
+        'router',
+        footprint.routers,
+        scene.routers.map(({ key }) => key),
+      ),
+    ],
+    services: filled('service', footprint.services, serviceIds),
+    dns: filled('dns', footprint.dns, scene.hasDns ? [DNS] : []),
+  };
+}
+
+const widthOf = (slots: readonly Slot[]): number => slots.reduce((sum, { width }) => sum + width, 0);
+
+/** Gives the Services of a row the width that the other slots leave. If that is too little, those get narrower too. */
+function fitRow(slots: readonly Slot[], width: number, serviceWidth: number): readonly Slot[] {
+  const sized = slots.map((slot) => (slot.type === 'service' ? { ...slot, width: Math.max(serviceWidth, 2 * GAP_PX + 14) } : slot));
+  const scale = Math.min(1, width / widthOf(sized));
+  return sized.map((slot) => ({ ...slot, width: Math.floor(slot.width * scale) }));
+}
+
+/** Returns the width of the things outside, which may be drawn above the control plane where that leaves room. */
+export function outsideWidth(scene: ClusterScene, width: number): number {
+  const { hosts, clients, balancers } = footprintOf(scene);
+  return (hosts + clients + balancers) * slotWidths(width).outsider;
+}
+
+export function entranceRowsOf(scene: ClusterScene, width: number, roomHeight: number, shelfHeight: number): EntranceRows {
+  const isLow = roomHeight < ROOM_PX.low;
+  const { fixed, services, dns } = slotsOf(scene, slotWidths(width));
+  const share = (others: readonly Slot[], count: number): number => (width - widthOf(others)) / Math.max(1, count);
+
+  // With two rows, the first takes as many Services as make all of them widest.
+  const splits = services.map((_, upper) => ({
+    upper,
+    width: Math.min(upper === 0 ? Infinity : share(fixed, upper), share(dns, services.length - upper)),
+  }));
+  const [split] = splits.toSorted((a, b) => b.width - a.width);
+  const inOneRow = share([...fixed, ...dns], services.length);
+  const hasHeight = roomHeight - shelfHeight >= ROOM_PX.secondRow;
+  const hasTwoRows = split !== undefined && inOneRow < SERVICE_PX.named && split.width > inOneRow && hasHeight;
+
+  const serviceWidth = Math.floor(Math.min(SERVICE_PX.widest, hasTwoRows ? split.width : inOneRow));
+  const upper = hasTwoRows ? [...fixed, ...services.slice(0, split.upper)] : [];
+  const lower = hasTwoRows ? [...services.slice(split.upper), ...dns] : [...fixed, ...services, ...dns];
+
+  const shape = SHAPE_PX[isLow ? 'low' : 'usual'] + FUNNEL_PX;
+  const factRows = Math.min(footprintOf(scene).facts, hasTwoRows ? 1 : isLow ? 2 : 3);
+  const heights = {
+    outsider: shape + 2 * ROW_PX + (isLow ? 0 : OUTSIDE_LABEL_PX) + WORDS_GAP_PX,
+    router: shape + (isLow ? 1 : 2) * ROW_PX + 3,
+    service: shape + factRows * ROW_PX + WORDS_GAP_PX,
+    dns: shape + ROW_PX + WORDS_GAP_PX,
+  };
+  const rows = [upper, lower]
+    .filter((slots) => slots.length > 0)
+    .map((slots) => ({ slots: fitRow(slots, width, serviceWidth), height: Math.max(...slots.map(({ type }) => heights[type])) }));
+  const height = rows.reduce((sum, row) => sum + row.height, 0) + Math.max(0, rows.length - 1) * ROW_GAP_PX;
+  return { rows, height, serviceWidth, isLow };
+}
+
+function partsOf(type: EntranceType, box: Box, isLow: boolean): Pick<PlacedEntrance, 'shape' | 'words'> {
+  const size = isLow ? 'low' : 'usual';
+  if (type === 'router') {
+    const side = Math.min(SIGNPOST_PX[size], box.width);
+    const shape = { x: box.x, y: bottomOf(box) - side, width: side, height: side };
+    return { shape, words: { ...box, x: box.x + side + 4, width: box.width - side - 4 } };
+  }
+
+  const width = Math.min(box.width, type === 'service' ? SERVICE_PX.shapeWidest : FIGURE_WIDTH_PX[type]);
+  const y = bottomOf(box) - FUNNEL_PX - SHAPE_PX[size];
+  const shape = { x: box.x + (box.width - width) / 2, y, width, height: SHAPE_PX[size] + (type === 'service' ? FUNNEL_PX : 0) };
+  const top = box.y + (type === 'outsider' && !isLow ? OUTSIDE_LABEL_PX : 0);
+  return { shape, words: { ...box, y: top, height: y - top - WORDS_GAP_PX } };
+}
+
+/**
+ * @param area the rows end at its bottom
+ * @param machines the Services spread over the width of these
+ */
+export function layOutEntrances({ rows, isLow }: EntranceRows, area: Box, machines: Box): EntranceLayout {
+  const entrances = new Map<string, PlacedEntrance>();
+  let { y } = area;
+
+  for (const [row, { slots, height }] of rows.entries()) {
+    const services = slots.filter(({ type }) => type === 'service');
+    const wantedStart = (slot: Slot): number => {
+      if (slot.type === 'dns') return rightOf(machines) - slot.width;
+      if (slot.type !== 'service') return area.x;
+      return machines.x + (machines.width * (services.indexOf(slot) + 0.5)) / services.length - slot.width / 2;
+    };
+    const wanted = slots.map((slot) => ({ start: Math.round(wantedStart(slot)), length: slot.width }));
+    const starts = spreadOut(wanted, area.x, clamp(area.x + widthOf(slots), rightOf(machines), rightOf(area)));
+
+    for (const [index, { id, type, width }] of slots.entries()) {
+      const box = { x: (starts[index] ?? 0) + GAP_PX / 2, y, width: width - GAP_PX, height };
+      if (id !== undefined) entrances.set(id, { id, type, box, row, ...partsOf(type, box, isLow) });
+    }
+    y += height + ROW_GAP_PX;
+  }
+
+  const outsiders = [...entrances.values()].filter(({ type }) => type === 'outsider').map(({ box }) => box);
+  const around = outsiders.length > 0 ? boundsOf(outsiders) : undefined;
+  return { entrances, outside: around && { x: around.x - 3, y: around.y - 2, width: around.width + 6, height: around.height - 1 } };
+}

@@ -1,0 +1,44 @@
+// Lays out every snapshot of a motion before it plays. All of them share one room and one camera, so only what happens moves.
+import type { Box } from '../diagram/curve.ts';
+import type { Motion, Snapshot } from '../motion/motion.ts';
+import { boundsOf } from './boxes.ts';
+import { mergeFootprints } from './footprint.ts';
+import { type ClusterLayout, layOut } from './layout.ts';
+import { footprintOf } from './measure.ts';
+import { type ClusterScene, NO_ANSWER, type SceneOptions, clusterScene } from './scene.ts';
+
+export interface LaidOutScene {
+  readonly scene: ClusterScene;
+  readonly layout: ClusterLayout;
+}
+
+export interface LaidOutMotion {
+  readonly scenes: ReadonlyMap<Snapshot, LaidOutScene>;
+  /** The area that any of them uses. */
+  readonly bounds: Box;
+}
+
+export function layOutMotion({ start, cues }: Motion, options: SceneOptions): LaidOutMotion {
+  const snapshots = [...new Set([start, ...cues.flatMap(({ before, after }) => [before, after])])];
+
+  // Each scene passes its slots on to the next, whichever way the motion is then played.
+  let { slots } = options;
+  const alone = snapshots.map(({ model, cluster = NO_ANSWER }) => {
+    const scene = clusterScene(model, cluster, { ...options, slots });
+    ({ slots } = scene);
+    return scene;
+  });
+
+  // A record that only passes the scheduler does not widen the control plane, or the room below the scheduler.
+  const [first = {}, last = {}] = [alone[0], alone.at(-1)].map((scene) => scene && footprintOf(scene));
+  const { controlPlane, waiting } = mergeFootprints([first, last]);
+  const shared = { ...mergeFootprints(alone.map(footprintOf)), controlPlane, waiting };
+
+  const laidOut = alone.map((own): LaidOutScene => {
+    const scene = { ...own, shared };
+    return { scene, layout: layOut(scene, options.room) };
+  });
+  const bounds = boundsOf(laidOut.map(({ layout }) => layout.bounds));
+  const framed = laidOut.map(({ scene, layout }) => ({ scene, layout: { ...layout, bounds } }));
+  return { scenes: new Map(framed.map((each, index) => [snapshots[index] as Snapshot, each])), bounds };
+}

@@ -1,0 +1,127 @@
+// The words of the objects on the shelf.
+import type { AccessRole, Named } from '#protocol/app-topics.ts';
+import type { ClusterDisk, ClusterPolicy } from '#protocol/cluster.ts';
+import { shortVolumeName } from '../diagram/names.ts';
+import { type Text, textOf, textsOf } from './fit-words.ts';
+import type { ClusterScene } from './scene.ts';
+import type { ShelfItem } from './shelf.ts';
+import { type ClusterText, nameForms } from './tile-words.ts';
+
+const MASK = '••••••';
+
+export const isDirectory = ({ claim, volume, name }: ClusterDisk): boolean => !claim && !volume && name.startsWith('/');
+
+/** Says how many files a disk has. It is called empty only if nothing that is not simulated can have written to it. */
+function filesText({ fileCount, beganEmpty, users }: ClusterDisk, { pods }: ClusterScene, t: ClusterText): string | false {
+  const hasUnknownWriter = users.some(({ pod }) => pods.get(pod)?.standIn === true || pods.get(pod)?.partlySimulated === true);
+  return (fileCount > 0 || (beganEmpty && !hasUnknownWriter)) && t('disk.files', { count: fileCount });
+}
+
+function diskFacts(disk: ClusterDisk, scene: ClusterScene, t: ClusterText): readonly Text[] {
+  const { reach, zone, size, files, fileCount } = disk;
+  const place = reach?.length === 1 && zone === undefined ? reach[0] : zone;
+  const isListed = files.length > 0 && files.length === fileCount;
+
+  return [
+    ...textOf(isListed ? 'note' : 'fact', filesText(disk, scene, t)),
+    ...textOf('fact', place !== undefined && t(isDirectory(disk) ? 'disk.directoryOf' : 'disk.only', { place })),
+    ...textOf('note', size),
+  ];
+}
+
+function diskName({ name }: ClusterDisk, scene: ClusterScene): readonly string[] {
+  // The claim `data-db-0` of a StatefulSet is known by its ordinal, and a directory by its last part.
+  const forms = nameForms(shortVolumeName(name), scene, /-\d{1,3}$/.test(name));
+  return name.startsWith('/') ? [...forms, `…${name.slice(name.lastIndexOf('/'))}`] : forms;
+}
+
+function diskWords(disk: ClusterDisk, scene: ClusterScene, showsCauses: boolean, t: ClusterText): readonly Text[] {
+  const { state, missingClass } = disk;
+  const reason = showsCauses && missingClass !== undefined && t('disk.missingClass', { name: missingClass });
+
+  return [
+    ...textOf('name', diskName(disk, scene)),
+    ...textOf('state', state !== 'bound' && t(`disk.${state}`), { tone: state === 'failed' ? 'bad' : 'warn' }),
+    ...textOf('alert', reason),
+    ...(state === 'pending' ? textOf('note', disk.size) : diskFacts(disk, scene, t)),
+  ];
+}
+
+function claimWords({ name, claim }: ClusterDisk, t: ClusterText): readonly Text[] {
+  const { phase = '', size = '', accessModes = [] } = claim ?? {};
+  return [
+    ...textOf('name', [`${t('disk.claim')} ${name}`, name]),
+    ...textOf('state', [`${phase} · ${size}`, phase], { tone: phase === 'Bound' ? undefined : 'warn' }),
+    ...accessModes.flatMap((mode) => textOf('version', mode)),
+  ];
+}
+
+function volumeWords(disk: ClusterDisk, scene: ClusterScene, t: ClusterText): readonly Text[] {
+  const { volume, claim } = disk;
+  if (!volume) {
+    const reason = claim?.className ? [t(claim.waitsForPod ? 'disk.waitsForPod' : 'disk.noVolumeOf', { name: claim.className })] : [];
+    return textOf('reason', [...reason, t('disk.pending')]);
+  }
+
+  const { name, phase, reclaimPolicy } = volume;
+  const isGenerated = shortVolumeName(name) !== name && !scene.layers.has('names');
+  return [
+    ...textOf('name', isGenerated ? ['PersistentVolume', 'PV'] : [`PV ${shortVolumeName(name)}`, 'PV']),
+    ...textOf('state', claim ? phase : [`${phase} · ${reclaimPolicy}`, phase], { tone: phase === 'Bound' ? undefined : 'warn' }),
+    ...textOf('note', disk.files.length === 0 && filesText(disk, scene, t)),
+  ];
+}
+
+function namedWords({ kind, name, missing }: Named, t: ClusterText): readonly Text[] {
+  if (name === '') return textOf('state', t(kind === 'Role' ? 'access.noRole' : 'access.noBinding'), { tone: 'bad' });
+  return [...textOf('kind', kind), ...textOf('name', name), ...textOf('state', missing === true && t('missing'), { tone: 'bad' })];
+}
+
+/** Writes a role's rules as `pods: get, list`, and what the refused request would have needed as `✕ delete pods`. */
+function ruleWords({ rows, verbs }: AccessRole): readonly Text[] {
+  return rows.flatMap(({ resource, cells }) => {
+    const granted = verbs.filter((_, index) => cells[index] !== 'no' && cells[index] !== 'refused');
+    const refused = verbs.find((_, index) => cells[index] === 'refused');
+    return [
+      ...textOf('fact', granted.length > 0 && [`${resource}: ${granted.join(', ')}`, resource], {
+        tone: cells.includes('used') ? 'now' : 'good',
+      }),
+      ...textOf('reason', refused !== undefined && `✕ ${refused} ${resource}`, { tone: 'bad' }),
+    ];
+  });
+}
+
+function policyWords(policy: ClusterPolicy, t: ClusterText): readonly Text[] {
+  const limits = policy.kind === 'ResourceQuota' ? policy.limits.map((limit) => t('cause.detail.quotaUsed', limit)) : [];
+  return [...namedWords(policy, t), ...textsOf('note', limits)];
+}
+
+export function shelfWords(item: ShelfItem, scene: ClusterScene, showsCauses: boolean, t: ClusterText): readonly Text[] {
+  switch (item.type) {
+    case 'disk':
+      return diskWords(item.object, scene, showsCauses, t);
+    case 'claim':
+      return claimWords(item.object, t);
+    case 'volume':
+      return volumeWords(item.object, scene, t);
+    case 'identity':
+      return namedWords(item.object, t);
+    case 'binding': {
+      const { name, namespace, isRefusing } = item.object;
+      const reach = namespace === '' ? t('access.everywhere') : t('access.in', { namespace });
+      return [...namedWords(item.object, t), ...textOf('note', name !== '' && reach, { tone: isRefusing ? 'bad' : undefined })];
+    }
+    case 'role':
+      return item.object.missing
+        ? namedWords(item.object, t)
+        : [...textOf('name', [`${item.object.kind} ${item.object.name}`, item.object.name]), ...ruleWords(item.object)];
+    case 'policy':
+      return policyWords(item.object, t);
+    case 'setting': {
+      const keys = item.object.entries.flatMap(({ name, value = MASK }) =>
+        textOf('note', [`${name}: ${value}`, name], { testId: `key-${name}` }),
+      );
+      return [...namedWords(item.object, t), ...keys];
+    }
+  }
+}

@@ -1,0 +1,51 @@
+// Divides a tile's slot between its words and its levels.
+import type { Box } from '../diagram/curve.ts';
+import { bottomOf, boundsOf, rightOf } from './boxes.ts';
+import { type Text, fitWords, wordsHeight, wordsWidth } from './fit-words.ts';
+
+export interface TileBoxes {
+  /** Its slot, with its shape at the top and its words below. */
+  readonly box: Box;
+  readonly shape: Box;
+}
+
+export interface TileParts {
+  readonly words: Box;
+  readonly levels: Box | undefined;
+  /** The levels are drawn below the words, and have their own. Otherwise they are narrow gauges beside the shape. */
+  readonly hasLevelWords: boolean;
+}
+
+const WORDS_GAP_PX = 3;
+/** The least size of a level with its words, the height of the pod's own words above it, and the width of a gauge. */
+export const LEVEL_PX = { width: 150, height: 76, words: 50, gauge: 15 };
+const LEVEL_PADDING_PX = 4;
+
+export function tileParts({ box, shape }: TileBoxes, levelCount: number): TileParts {
+  const top = bottomOf(shape) + WORDS_GAP_PX;
+  const below = { ...box, y: top, height: bottomOf(box) - top };
+  if (levelCount === 0) return { words: below, levels: undefined, hasLevelWords: false };
+
+  if (box.width >= levelCount * LEVEL_PX.width && below.height >= LEVEL_PX.words + LEVEL_PX.height) {
+    const levels = { ...below, y: top + LEVEL_PX.words, height: below.height - LEVEL_PX.words - LEVEL_PADDING_PX };
+    return { words: { ...below, height: LEVEL_PX.words }, levels, hasLevelWords: true };
+  }
+
+  const width = levelCount * LEVEL_PX.gauge;
+  return {
+    words: below,
+    levels: { ...shape, x: Math.min(rightOf(shape) + LEVEL_PADDING_PX, rightOf(box) - width), width },
+    hasLevelWords: false,
+  };
+}
+
+/** Returns the part of a slot that a tile really covers. The rest is free for a label. */
+export function usedBox(placed: TileBoxes, texts: readonly Text[], levelCount: number): Box {
+  const { words, levels } = tileParts(placed, levelCount);
+  const fitted = fitWords(texts, words);
+  const widths = fitted.flatMap(({ role, rows, fontPx }) => (role === 'wait' ? words.width : rows.map((row) => wordsWidth(row, fontPx))));
+
+  const width = Math.max(0, ...widths);
+  const used = { x: words.x + (words.width - width) / 2, y: words.y, width, height: wordsHeight(fitted) };
+  return boundsOf([placed.shape, used, levels ?? used]);
+}

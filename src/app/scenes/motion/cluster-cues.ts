@@ -1,0 +1,244 @@
+// The motion of the Cluster view: a cue for each act, each request of the user's, and each wait.
+import type { ClusterCause } from '#protocol/cluster-cause.ts';
+import type { ClusterAnswer, ClusterRequest } from '#protocol/cluster.ts';
+import type { Lanes } from '#protocol/lanes.ts';
+import {
+  type CueEvent,
+  type CueLengths,
+  type DraftCue,
+  type DraftStep,
+  type Motion,
+  type Snapshot,
+  lengthOf,
+  motionOf,
+  scaled,
+} from './motion.ts';
+import { isJudgedByRbac } from '../cluster/cause/together.ts';
+import { PASSING_SHARE, type Pacing, isDweltOn, lastingAtLeast, withinWantedLength } from './pacing.ts';
+import type { Snapshots } from './snapshots.ts';
+
+/** A cue before it has a length. */
+interface Untimed extends Pick<DraftCue, 'event' | 'before' | 'after'> {
+  readonly step: number;
+}
+
+/** A failure is put into words only when it has arrived, so it is held for longer. */
+const ACT_MS = { say: 600, leg: 430, hold: 400, holdFailure: 1_000 };
+const CALL_MS = { say: 250, leg: 650, hold: 900 };
+const CHANGE_MS = 450;
+/** An idle time gets just long enough for the lanes to fill. */
+const IDLE = { fromUs: 1_000_000, ms: 90 };
+/** A wait of `longUs` or more gets `long`. Shorter ones get less, down to `short`. */
+const WAIT_MS = { short: 450, long: 2_000, longUs: 30_000_000 };
+/** Each further cue of a kind has this share of the length of the one before, down to the least share of the first. */
+const REPEAT = { share: 0.7, leastShare: 0.34 };
+const PREPARATION_SHARE = 0.25;
+/** The words beside the actor say the same as the caption, so a step lasts only this share of the caption's reading time. */
+const READING_SHARE = 0.4;
+/** The words of these acts stay while their pod waits. */
+const BEGINS_WAIT: ReadonlySet<ClusterCause['kind']> = new Set(['probe', 'pull', 'signal', 'restart'] as const);
+
+const NO_TIME: CueLengths = { sayMs: 0, travelMs: 0, holdMs: 0 };
+const CHANGE: CueEvent = { type: 'change' };
+
+/** Returns a text that differs between two snapshots if their pictures do, apart from times and levels. */
+function appearanceOf({ model, cluster }: Snapshot): string {
+  const { workloads, services, routers, disks, containers, ghosts, settings, policies } = cluster ?? {};
+  const pods = [...model.pods.values()].map(({ uid, node, phase, ready, restarts }) => [uid, node, phase, ready, restarts]);
+  const nodes = [...model.nodes.values()].map((node) => ({ ...node, images: 0 }));
+  const traffic = cluster?.traffic.map(({ rate, failing }) => [rate, failing > 0]);
+  return JSON.stringify([pods, nodes, traffic, workloads, services, routers, disks, containers, ghosts?.length, settings, policies]);
+}
+
+function withRequest(snapshot: Snapshot, request: ClusterAnswer['request']): Snapshot {
+  const { cluster } = snapshot;
+  return !cluster || cluster.request === request ? snapshot : { ...snapshot, cluster: { ...cluster, request } };
+}
+
+/** Whether the user sends a request whose verdict the barrier before the API server shows. */
+const isJudged = (event: CueEvent): boolean => event.type === 'act' && event.causes.some(isJudgedByRbac);
+
+/** The worker judges the last request by the present permissions. Until another is sent, the picture keeps the verdict that it had. */
+function withVerdictOf(earlier: Snapshot, snapshot: Snapshot): Snapshot {
+  const { cluster } = snapshot;
+  return cluster?.access
+    ? { ...snapshot, cluster: { ...cluster, access: { ...cluster.access, request: earlier.cluster?.access?.request } } }
+    : snapshot;
+}
+
+/** A program takes its memory in one message with its death. This is the moment between the two, in which its level is at the limit. */
+function withMemoryAtEnd(before: Snapshot, after: Snapshot): Snapshot {
+  if (!before.cluster) return before;
+
+  const pods = before.cluster.pods.map((pod) => {
+    const used = after.cluster?.pods.find(({ key }) => key === pod.key)?.levels?.memory.endedAt;
+    return pod.levels && used ? { ...pod, levels: { ...pod.levels, memory: { ...pod.levels.memory, used } } } : pod;
+  });
+  return { ...before, cluster: { ...before.cluster, pods } };
+}
+
+const requestIdOf = (request: ClusterRequest | undefined): string | undefined => request && `${request.id} ${request.address}`;
+
+/**
+ * Lists the cues in order. A request gets its own when it has ended, because only then is its route known. Until that cue it is not
+ * drawn, and from the next act on neither.
+ */
+function listCues({ start, steps }: Snapshots): readonly Untimed[] {
+  const cues: Untimed[] = [];
+  let playedId = requestIdOf(start.cluster?.request);
+  let before = withRequest(start, undefined);
+  const add = (step: number, event: CueEvent, after: Snapshot): void => {
+    cues.push({ step, event, before, after });
+    before = after;
+  };
+
+  for (const [step, { reached }] of steps.entries()) {
+    for (const { snapshot, event } of reached) {
+      const { request } = snapshot.cluster ?? {};
+      const isNew = request && request.result !== 'pending' && requestIdOf(request) !== playedId;
+      const kept = event?.type === 'act' ? undefined : before.cluster?.request;
+      const own: CueEvent = event?.type === 'wait' ? { type: 'wait', fromUs: 0, untilUs: 0, causes: [] } : (event ?? CHANGE);
+
+      const isOnlyCall = isNew && (own.type !== 'act' || isExec(own));
+      if (own.type === 'act') before = withRequest(before, undefined);
+      if (own.type === 'act' && own.causes[0]?.kind === 'outOfMemory') add(step, CHANGE, withMemoryAtEnd(before, snapshot));
+      if (!isOnlyCall) add(step, own, withRequest(isJudged(own) ? snapshot : withVerdictOf(before, snapshot), kept));
+      if (!isNew) continue;
+
+      playedId = requestIdOf(request);
+      const call = { ...request, isOutdated: false };
+      before = withRequest(before, { ...call, shares: undefined });
+      add(step, { type: 'call', request: call }, withRequest(snapshot, call));
+    }
+  }
+  return cues;
+}
+
+const isExec = (event: CueEvent): boolean => event.type === 'act' && event.causes[0]?.deed.code === 'exec';
+const isUsersDeed = (event: CueEvent | undefined): boolean =>
+  event?.type === 'call' || (event?.type === 'act' && event.inputIndex !== undefined);
+const hasFailed = (event: CueEvent): boolean => event.type === 'act' && event.causes.some(({ tone }) => tone === 'bad');
+const isShown = ({ event }: Untimed): boolean => event.type === 'act' || event.type === 'call';
+
+/** The `kubectl exec` that only sends a request from a pod is not played, because the request is the point. */
+function withoutExecOfCalls(cues: readonly Untimed[]): readonly Untimed[] {
+  return cues.map((cue, index) =>
+    isExec(cue.event) && cues.slice(index + 1).find(isShown)?.event.type === 'call' ? { ...cue, event: CHANGE } : cue,
+  );
+}
+
+const hasChanged = ({ before, after }: Untimed): boolean => appearanceOf(before) !== appearanceOf(after);
+
+/** The length that an act has announced would be wrong beside the running clock. */
+function wordsDuringWait(cause: ClusterCause): ClusterCause | [] {
+  if (!BEGINS_WAIT.has(cause.kind)) return [];
+  return cause.detail?.params?.['lengthUs'] === undefined ? cause : { ...cause, detail: undefined };
+}
+
+/**
+ * Joins the parts of each wait, and cuts off those after which the cluster only lies idle. The time before the user's next deed is
+ * a wait only as far as something changes in it.
+ */
+function withWholeWaits(cues: readonly Untimed[]): readonly Untimed[] {
+  return cues.map((cue, index) => {
+    if (cue.event.type !== 'wait') return cue;
+
+    const first = cues.findLastIndex((other, at) => at < index && isShown(other)) + 1;
+    const next = cues.findIndex((other, at) => at > index && isShown(other));
+    const parts = cues.slice(first, next < 0 ? undefined : next);
+    const isIdleAfter = next < 0 || isUsersDeed(cues[next]?.event);
+    const last = isIdleAfter ? parts.findLastIndex(hasChanged) : parts.length - 1;
+    if (index - first > last) return { ...cue, event: CHANGE };
+
+    const act = cues[first - 1]?.event;
+    const causes = act?.type === 'act' && !isIdleAfter ? act.causes.flatMap(wordsDuringWait) : [];
+    const [fromUs = 0, untilUs = 0] = [parts[0]?.before.model.nowUs, parts[last]?.after.model.nowUs];
+    return { ...cue, event: { type: 'wait', fromUs, untilUs, causes } };
+  });
+}
+
+const wordsOf = (event: CueEvent | undefined): string | undefined =>
+  event?.type === 'act' ? JSON.stringify(event.causes.map(({ actor, deed }) => [actor, deed])) : undefined;
+
+/** Returns the lengths of the first cue of its kind. */
+function fullLengthsOf(cue: Untimed, previous: Untimed | undefined): CueLengths {
+  const { event, before, after } = cue;
+
+  switch (event.type) {
+    case 'act': {
+      const legs = Math.max(0, ...event.causes.map(({ route }) => route.length - 1));
+      const hasSaidIt = wordsOf(event) === wordsOf(previous?.event);
+      const isOnlyDecision = legs === 0 && !hasChanged(cue);
+      const holdMs = hasFailed(event) ? ACT_MS.holdFailure : isOnlyDecision ? ACT_MS.hold / 2 : ACT_MS.hold;
+      return { sayMs: hasSaidIt ? 0 : ACT_MS.say, travelMs: legs * ACT_MS.leg, holdMs };
+    }
+    case 'call': {
+      const { route, lookup } = event.request;
+      return {
+        sayMs: CALL_MS.say,
+        travelMs: Math.max(1, route.length - 1 + Number(lookup !== undefined)) * CALL_MS.leg,
+        holdMs: CALL_MS.hold,
+      };
+    }
+    case 'wait': {
+      const wholeUs = Math.max(1, event.untilUs - event.fromUs);
+      const wholeMs = WAIT_MS.short + (WAIT_MS.long - WAIT_MS.short) * Math.min(1, wholeUs / WAIT_MS.longUs);
+      return { ...NO_TIME, travelMs: (wholeMs * (after.model.nowUs - before.model.nowUs)) / wholeUs };
+    }
+    default:
+      if (hasChanged(cue)) return { ...NO_TIME, holdMs: CHANGE_MS };
+      return after.model.nowUs - before.model.nowUs > IDLE.fromUs ? { ...NO_TIME, holdMs: IDLE.ms } : NO_TIME;
+  }
+}
+
+/** Cues with the same key repeat each other. The parts of one wait have the same `instance`. */
+function repetitionOf({ event }: Untimed, index: number): { readonly key: string; readonly instance: number } {
+  if (event.type === 'wait') return { key: `wait ${Math.round(Math.log10(event.untilUs - event.fromUs + 1) * 2)}`, instance: event.fromUs };
+  if (event.type !== 'act') return { key: event.type, instance: event.type === 'call' ? index : 0 };
+
+  const cause = event.causes.at(0);
+  const deed = cause?.kind === 'create' ? undefined : cause?.deed.code;
+  return { key: `${cause?.kind} ${deed} ${cause?.route.length}`, instance: index };
+}
+
+/** What goes wrong, and what the user does, is always dwelt on. */
+function isNotable({ event }: Untimed): boolean {
+  return isUsersDeed(event) || hasFailed(event);
+}
+
+/** The motion ends on the resting picture, which has whatever request the worker reports. */
+function endingAt(cues: readonly Untimed[], end: Snapshot | undefined): readonly Untimed[] {
+  const last = cues.at(-1);
+  return last && end ? [...cues, { step: last.step, event: CHANGE, before: last.after, after: end }] : cues;
+}
+
+export function clusterMotion(snapshots: Snapshots, lanes: Lanes | undefined, pacing: Pacing): Motion {
+  const end = snapshots.steps.at(-1)?.reached.at(-1)?.snapshot;
+  const untimed = endingAt(withWholeWaits(withoutExecOfCalls(listCues(snapshots))), end);
+  const seen = new Map<string, Set<number>>();
+
+  const cues = untimed.map((cue, index) => {
+    const { key, instance } = repetitionOf(cue, index);
+    const lengths = fullLengthsOf(
+      cue,
+      untimed.slice(0, index).findLast(({ event }) => event.type !== 'change'),
+    );
+    const instances = seen.get(key) ?? new Set();
+    if (lengthOf(lengths) > 0) seen.set(key, instances.add(instance));
+
+    const frame = snapshots.steps[cue.step]?.frame;
+    const isPreparation = cue.after.model.position <= (pacing.dwellsFrom ?? 0);
+    if (isPreparation) seen.delete(key);
+
+    const isDwelt = isNotable(cue) || (frame !== undefined && isDweltOn(frame, pacing));
+    const share = Math.max(REPEAT.leastShare, REPEAT.share ** Math.max(0, instances.size - 1) * (isDwelt ? 1 : PASSING_SHARE));
+    return scaled({ ...cue, ...lengths }, isPreparation ? PREPARATION_SHARE : share);
+  });
+
+  const steps = snapshots.steps.map(({ frame }, index): DraftStep => {
+    const own = cues.filter(({ step }) => step === index);
+    const isRead = !frame.result && isDweltOn(frame, pacing) && own.some((cue) => lengthOf(cue) > IDLE.ms);
+    return lastingAtLeast({ frame, cues: own }, isRead ? READING_SHARE * (pacing.readingMs?.(frame) ?? 0) : 0);
+  });
+  return motionOf(withRequest(snapshots.start, undefined), withinWantedLength(steps, pacing), lanes);
+}

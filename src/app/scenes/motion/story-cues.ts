@@ -1,0 +1,81 @@
+// The motion of any view but Cluster: one cue for each story step, in which its messages travel wave by wave.
+import { instanceOf } from '#lib/kubernetes/actor-id.ts';
+import type { StoryFrame, StoryStep, ViewId } from '#protocol/index.ts';
+import { type DraftStep, type Motion, type Snapshot, motionOf, scaled } from './motion.ts';
+import { PASSING_SHARE, type Pacing, isDweltOn, lastingAtLeast, withinWantedLength } from './pacing.ts';
+import type { Snapshots } from './snapshots.ts';
+
+/** The travel of one wave of messages, and that of an object through the API server's stages. */
+const TRAVEL_MS = { wave: 700, apiStages: 1_800 };
+/** The sender lights up before its messages leave. The page also draws the step's caption and marks in this time. */
+const SAY_MS = 400;
+const HOLD_MS = { usual: 600, withoutTravel: 1_100, unseen: 120, wait: 2_000, build: 3_000 };
+/** The messages arrive within this share of the time in which their caption is read. */
+const TRAVEL_SHARE = 0.7;
+
+function travelMsOf({ submission, waves }: StoryStep): number {
+  return submission && submission.state !== 'sent' ? TRAVEL_MS.apiStages : waves.length * TRAVEL_MS.wave;
+}
+
+/** A step inside a node ends with the waves that report it to the control plane. */
+function reportShareOf({ part, waves }: StoryStep): number | undefined {
+  const last = waves.findLastIndex((hops) => hops.some(({ from, to }) => instanceOf(to) !== '' && instanceOf(to) === instanceOf(from)));
+  return part && last >= 0 ? (last + 1) / waves.length : undefined;
+}
+
+/** Whether a view without messages has anything of a step to show. The last step before the outcome brings whatever is left. */
+function isSeenIn(view: ViewId, { step, number, count = 0 }: StoryFrame): boolean {
+  return step.view === view || step.wait !== undefined || (view === 'node' && step.part !== undefined) || number >= count - 1;
+}
+
+/** An image's layers appear one after another, in the step that says that it has been built. */
+export const isBuild = (frame: StoryFrame | undefined): boolean => frame?.caption.code === 'machine_built';
+
+function holdMsOf(frame: StoryFrame, view: ViewId): number {
+  if (view === 'node' && isBuild(frame)) return HOLD_MS.build;
+  if (frame.result) return 0;
+  if (frame.step.wait) return HOLD_MS.wait;
+  return view === 'flow' ? HOLD_MS.usual : isSeenIn(view, frame) ? HOLD_MS.withoutTravel : HOLD_MS.unseen;
+}
+
+function storyStep(frame: StoryFrame, before: Snapshot, after: Snapshot, pacing: Pacing): DraftStep {
+  const { view = 'flow' } = pacing;
+  const isDwelt = isDweltOn(frame, pacing);
+  const readingMs = isDwelt && !frame.result ? pacing.readingMs?.(frame) : undefined;
+
+  const travelMs = view === 'flow' ? Math.min(travelMsOf(frame.step), (readingMs ?? Infinity) * TRAVEL_SHARE) : 0;
+  const holdMs = readingMs === undefined ? holdMsOf(frame, view) : 0;
+  const lengths = scaled({ sayMs: travelMs > 0 ? SAY_MS : 0, travelMs, holdMs }, isDwelt ? 1 : PASSING_SHARE);
+  const cue = { event: { type: 'story' } as const, before, after, ...lengths, reportShare: reportShareOf(frame.step) };
+  return lastingAtLeast({ frame, cues: [cue] }, readingMs ?? 0);
+}
+
+export function storyMotion({ start, steps }: Snapshots, pacing: Pacing): Motion {
+  const ends = steps.map(({ reached }) => reached.at(-1)?.snapshot ?? start);
+  const drafts = steps.map(({ frame }, index) => storyStep(frame, ends[index - 1] ?? start, ends[index] ?? start, pacing));
+  return motionOf(start, withinWantedLength(drafts, pacing));
+}
+
+/** The longest travel of a beat's messages, and the pulse with which they arrive. */
+const BEAT_MS = { travel: 450, pulse: 150, leastTravel: 40 };
+
+/** Returns the motion of one beat at the levels that play message by message. */
+export function beatMotion(before: Snapshot, after: Snapshot, lengthMs: number): Motion {
+  const travelMs = Math.min(BEAT_MS.travel, lengthMs, Math.max(BEAT_MS.leastTravel, lengthMs - BEAT_MS.pulse));
+  const cue = { event: { type: 'beat' } as const, before, after, sayMs: 0, travelMs, holdMs: Math.min(BEAT_MS.pulse, lengthMs - travelMs) };
+  return motionOf(before, [{ frame: undefined, cues: [cue] }]);
+}
+
+const VIEW_STEP_MS = { travel: 600, hold: 800 };
+
+/** Returns the motion through a view's own steps, which change nothing in the cluster. Those before `first` are its start. */
+export function viewStepsMotion(snapshot: Snapshot, count: number, pacing: Pacing, first = 1): Motion {
+  const drafts = Array.from({ length: count - first }, (_, index): DraftStep => {
+    const lengths = { sayMs: 0, travelMs: VIEW_STEP_MS.travel, holdMs: VIEW_STEP_MS.hold };
+    return {
+      frame: undefined,
+      cues: [{ event: { type: 'viewStep', index: first + index }, before: snapshot, after: snapshot, ...lengths }],
+    };
+  });
+  return motionOf(snapshot, withinWantedLength(drafts, pacing));
+}

@@ -1,0 +1,37 @@
+// What the Cluster view asks the worker for. A motion asks for the same.
+import type { ClusterQuery } from '#protocol/cluster.ts';
+import { clearClock, useClock } from '#app/state/clock.ts';
+import { isReading } from '#app/state/mode.ts';
+import { provideClusterQuery } from '#app/state/motion.ts';
+import { useWorld } from '#app/state/store.ts';
+import { useViews } from '#app/state/views.ts';
+import { actionStartOf } from './useActionStart.ts';
+import { useViewRules } from './useViewRules.ts';
+
+/** The layers whose objects the worker sends only when it is asked, or when the action is about them. */
+const ASKED_LAYERS = ['settings', 'access', 'policies', 'processes', 'process-ids'] as const;
+
+export function currentClusterQuery(): ClusterQuery {
+  const { showSystem, clusterLayers, impliedLayers } = useViews.getState();
+  const rules = useViewRules.getState();
+
+  const layers = ASKED_LAYERS.filter((layer) => clusterLayers[layer] ?? impliedLayers.includes(layer));
+  return {
+    type: 'cluster',
+    showSystem,
+    since: actionStartOf(rules, useWorld.getState().model),
+    layers,
+    revealsSecrets: rules.revealsSecrets,
+  };
+}
+
+provideClusterQuery(() =>
+  useViews.getState().main === 'cluster' && useViewRules.getState().isSimulated ? currentClusterQuery() : undefined,
+);
+
+// A motion has the answers for one view with its layers. A reader's stop sets those before it prepares its own.
+useViews.subscribe((views, before) => {
+  const isOtherQuestion =
+    views.main !== before.main || views.showSystem !== before.showSystem || views.clusterLayers !== before.clusterLayers;
+  if (isOtherQuestion && !isReading() && useClock.getState().motion?.steps[0]?.frame) clearClock();
+});

@@ -1,0 +1,47 @@
+// The presses of the clicker, for a demo, a sheet, and a lecture that is made of them.
+import { create } from 'zustand';
+import { leaveDemo } from '#app/state/clusters/open.ts';
+import { useLecture } from '#app/lectures/state.ts';
+import { currentMode } from '#app/state/mode.ts';
+import { showDemoDialog } from './panels.ts';
+import { nextDemoStop, previousDemoStop } from './present.ts';
+
+export type Direction = 'next' | 'previous';
+
+const usePresses = create<{ readonly pending: number }>()(() => ({ pending: 0 }));
+
+/** Whether a press has yet to be carried out. It counts from the key on, also while its code is being downloaded. */
+export const useIsPressPending = (): boolean => usePresses(({ pending }) => pending > 0);
+
+function countPress(press: Promise<void>): Promise<void> {
+  usePresses.setState(({ pending }) => ({ pending: pending + 1 }));
+  return press.finally(() => usePresses.setState(({ pending }) => ({ pending: pending - 1 })));
+}
+
+/** Moves within the open demo or sheet. The stops of a sheet are not recorded, but run when they are reached. */
+export async function moveWithin(direction: Direction): Promise<void> {
+  if (currentMode().name !== 'sheet') return direction === 'next' ? nextDemoStop() : previousDemoStop();
+
+  const { nextSheetStop, previousSheetStop } = await import('../sheets/run.ts');
+  return direction === 'next' ? nextSheetStop() : previousSheetStop();
+}
+
+let moveInLecture = moveWithin;
+
+/** The player of lectures is downloaded with the first lecture, and takes the presses while one is open. */
+export function setLecturePlayer(player: typeof moveWithin): void {
+  moveInLecture = player;
+}
+
+const move = (direction: Direction): Promise<void> => (useLecture.getState().lecture ? moveInLecture(direction) : moveWithin(direction));
+
+export const nextStop = (): Promise<void> => countPress(move('next'));
+
+export const previousStop = (): Promise<void> => countPress(move('previous'));
+
+export const goDeeper = (): Promise<void> => countPress(nextDemoStop(true));
+
+/** Returns to the teacher's own cluster, with the list of lectures and demos beside it. */
+export async function leaveLecture(): Promise<void> {
+  if ((await leaveDemo()) === 'opened') showDemoDialog('offer');
+}

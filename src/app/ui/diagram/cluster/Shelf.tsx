@@ -1,0 +1,201 @@
+// The objects below the machines, and the barrier at which the API server judges a request.
+import type { ComponentProps, ReactNode } from 'react';
+import type { ClusterDisk } from '#protocol/cluster.ts';
+import { boundsOf, rightOf } from '#app/scenes/cluster/boxes.ts';
+import { fitWords, textOf, wordsHeight } from '#app/scenes/cluster/fit-words.ts';
+import { CORNER_PX, pathText } from '#app/scenes/cluster/lines.ts';
+import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
+import type { PlacedItem } from '#app/scenes/cluster/shelf-layout.ts';
+import { isDirectory, shelfWords } from '#app/scenes/cluster/shelf-words.ts';
+import { type ShelfItem, volumeId } from '#app/scenes/cluster/shelf.ts';
+import type { Box } from '#app/scenes/diagram/curve.ts';
+import { identityOf } from '#app/state/identity.ts';
+import { inspectObject } from '../../actions/inspect.ts';
+import { Shape } from '../shapes/Shape.tsx';
+import { highlightAttributes, useObjectHighlight } from '../subject.ts';
+import { VolumeFiles } from '../VolumeFiles.tsx';
+import { gateLine } from '#app/scenes/cluster/wires.ts';
+import { Arrow } from './Arrow.tsx';
+import { ORIGIN, boxStyle, useDrawing } from './context.ts';
+import styles from './Shelf.module.css';
+import { useClusterText } from './texts.ts';
+import { Words, allWords } from './Words.tsx';
+
+/** The room that the files of a volume need below its words. */
+const FILES_PX = { width: 150, height: 36 };
+
+function diskShape(disk: ClusterDisk): ComponentProps<typeof Shape> {
+  if (disk.state === 'pending') return { kind: 'claim', isAbsent: true };
+  return isDirectory(disk) ? { kind: 'directory' } : { kind: 'volume', files: disk.fileCount };
+}
+
+function shapeOf(item: ShelfItem): ComponentProps<typeof Shape> {
+  switch (item.type) {
+    case 'disk':
+      return diskShape(item.object);
+    case 'claim':
+      return { kind: 'claim' };
+    case 'volume':
+      return { kind: 'volume', files: item.object.fileCount, isAbsent: !item.object.volume };
+    case 'setting':
+      return { kind: item.object.kind === 'Secret' ? 'secret' : 'configMap', isAbsent: item.object.missing };
+    case 'role':
+      return { kind: 'permission', isOpen: !item.object.missing, isAbsent: item.object.missing };
+    case 'policy': {
+      const { object } = item;
+      if (object.kind === 'NetworkPolicy') return { kind: 'policy', isOpen: object.hasRules };
+
+      const [first] = object.limits;
+      return { kind: 'quota', fill: Number.parseFloat(first?.used ?? '') / Number.parseFloat(first?.limit ?? '') || 0 };
+    }
+    default:
+      return { kind: item.type, isAbsent: item.object.missing };
+  }
+}
+
+/** Returns the key of the object that an item draws, if there is one. A directory belongs to its node. */
+function objectKeyOf(item: ShelfItem): string | undefined {
+  if (item.type === 'volume') return item.object.volume && `persistentvolumes//${item.object.volume.name}`;
+  if (item.type === 'disk' && isDirectory(item.object)) return `nodes//${item.object.reach?.[0]}`;
+  return /^[\w.]+\//.test(item.id) ? item.id : undefined;
+}
+
+function testAttributes(item: ShelfItem): Readonly<Record<string, string | undefined>> {
+  switch (item.type) {
+    case 'disk':
+      return { 'data-testid': 'cluster-disk', 'data-name': item.object.name, 'data-state': item.object.state };
+    case 'claim':
+      return { 'data-testid': 'cluster-claim', 'data-phase': item.object.claim?.phase };
+    case 'volume':
+      return { 'data-testid': item.object.volume && 'cluster-volume', 'data-phase': item.object.volume?.phase };
+    default:
+      return { 'data-testid': `object-${item.object.kind}-${item.object.name}` };
+  }
+}
+
+/** An object has the colour of the first pod that uses it. */
+function colourOf(item: ShelfItem, { pods }: ClusterScene): number | undefined {
+  const users = item.type === 'volume' ? item.object.users : item.users;
+  const workload = pods.get(users[0]?.pod ?? '')?.workload;
+  return workload === undefined ? undefined : identityOf(workload);
+}
+
+function Item({ placed, origin }: { readonly placed: PlacedItem; readonly origin?: Box | undefined }): React.JSX.Element {
+  const t = useClusterText();
+  const { scene, showsCauses } = useDrawing();
+  const { item, box, shape, words, hasWordsBelow } = placed;
+  const key = objectKeyOf(item);
+  const highlight = useObjectHighlight(key?.startsWith('nodes/') ? undefined : key);
+
+  const texts = shelfWords(item, scene, showsCauses, t);
+  const files = item.type === 'disk' || item.type === 'volume' ? item.object.files : [];
+  const hasFiles = files.length > 0 && words.width >= FILES_PX.width && words.height >= FILES_PX.height + 33;
+  const room = { ...words, height: words.height - (hasFiles ? FILES_PX.height : 0) };
+  const used = wordsHeight(fitWords(texts, room));
+  const wordsBox = hasWordsBelow ? room : { ...room, height: Math.max(used, hasFiles ? 0 : shape.height) };
+
+  const shapeProps = shapeOf(item);
+  const isMissing = 'missing' in item.object && item.object.missing === true;
+  return (
+    <button
+      type="button"
+      className={styles['item']}
+      style={boxStyle(box, origin)}
+      title={allWords(texts).join('\n')}
+      aria-label={allWords(texts).join(', ')}
+      data-key={key}
+      data-identity={colourOf(item, scene)}
+      data-tone={isMissing ? 'bad' : shapeProps.isAbsent ? 'warn' : undefined}
+      data-shape="object"
+      {...testAttributes(item)}
+      {...highlightAttributes(highlight)}
+      onClick={() => key !== undefined && inspectObject(key)}
+    >
+      <i className={styles['ring']} style={boxStyle(shape, box)} />
+      <Shape {...shapeProps} className={styles['shape']} style={boxStyle(shape, box)} />
+      <Words texts={texts} box={wordsBox} origin={box} side={hasWordsBelow ? 'below' : 'beside'} />
+      {hasFiles && (
+        <span className={styles['files']} style={boxStyle({ ...words, y: words.y + used + 2, height: FILES_PX.height - 2 }, box)}>
+          <VolumeFiles files={files} lines={2} />
+        </span>
+      )}
+    </button>
+  );
+}
+
+/** A claim and its volume are one disk. */
+function Pair({ claim, volume }: { readonly claim: PlacedItem; readonly volume: PlacedItem | undefined }): React.JSX.Element {
+  const box = boundsOf([claim.box, (volume ?? claim).box]);
+  const disk = claim.item.type === 'claim' ? claim.item.object : undefined;
+
+  return (
+    <div className={styles['pair']} style={boxStyle(box)} data-testid="cluster-disk" data-name={disk?.name} data-state={disk?.state}>
+      <Item placed={claim} origin={box} />
+      {volume && <Item placed={volume} origin={box} />}
+    </div>
+  );
+}
+
+/** The latest request that RBAC has judged comes from its identity, and passes the barrier or stops at it. */
+function Gate(): ReactNode {
+  const t = useClusterText();
+  const { scene, layout, travel, actors } = useDrawing();
+  const { request } = scene.shelf;
+  const { gate } = layout.controlPlane;
+  // While another command is played, the last verdict would seem to be about that.
+  const isOtherCommand = scene.shared !== undefined && (travel !== undefined || actors.some(({ type }) => type === 'client'));
+  if (!request || isOtherCommand) return undefined;
+
+  const isRefused = request.result === 'refused';
+  const line = gateLine(layout, request);
+
+  // The verdict stands below the control plane, where no cord passes. Beside etcd there is no room for it.
+  const words = { ...gate, x: rightOf(gate) + 6, width: Math.max(0, layout.area.x - rightOf(gate) - 16) };
+  const verdict = textOf('state', t(`access.${request.result}`, { action: request.action }), { tone: isRefused ? 'bad' : 'good' });
+  const box = boundsOf([gate, words]);
+  return (
+    <>
+      <svg className={styles['lines']} style={boxStyle(ORIGIN)} aria-hidden>
+        <Arrow path={pathText(line, CORNER_PX.square)} tone={isRefused ? 'bad' : 'now'} isCable />
+      </svg>
+      <div
+        className={styles['gate']}
+        style={boxStyle(box)}
+        role="status"
+        title={allWords(verdict).join()}
+        data-testid="access-request"
+        data-result={request.result}
+      >
+        <Shape kind="permission" className={styles['shape']} isOpen={!isRefused} style={boxStyle(gate, box)} />
+        <Words texts={verdict} box={words} origin={box} side="beside" />
+      </div>
+    </>
+  );
+}
+
+export function Shelf(): React.JSX.Element {
+  const { items, more } = useDrawing().layout.shelf;
+  const volumeOf = ({ item }: PlacedItem): PlacedItem | undefined =>
+    items.find((other) => item.type === 'claim' && other.item.id === volumeId(item.object));
+  const paired = new Set(items.map(volumeOf));
+
+  return (
+    <>
+      <Gate />
+      {items
+        .filter((placed) => !paired.has(placed))
+        .map((placed) =>
+          placed.item.type === 'claim' ? (
+            <Pair key={placed.item.id} claim={placed} volume={volumeOf(placed)} />
+          ) : (
+            <Item key={placed.item.id} placed={placed} />
+          ),
+        )}
+      {more && (
+        <span className={styles['more']} style={boxStyle(more.box)}>
+          +{more.count}
+        </span>
+      )}
+    </>
+  );
+}

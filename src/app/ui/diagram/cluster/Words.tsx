@@ -1,0 +1,67 @@
+// The words of a shape, as far as they fit into their box.
+import type { ReactNode } from 'react';
+import { type FittedText, type Text, fitWords } from '#app/scenes/cluster/fit-words.ts';
+import type { Box } from '#app/scenes/diagram/curve.ts';
+import { FONT_PX } from '#app/scenes/diagram/type-scale.ts';
+import { identityOf } from '#app/state/identity.ts';
+import { boxStyle } from './context.ts';
+import styles from './Words.module.css';
+
+/** Draws rows that have been measured already, so that the browser breaks none of them. */
+export function Rows({ rows }: { readonly rows: readonly string[] }): ReactNode {
+  return rows.map((row, index) => (
+    <span key={index} className={styles['row']}>
+      {row}
+    </span>
+  ));
+}
+
+interface WordsProps {
+  readonly texts: readonly Text[];
+  readonly box: Box;
+  /** The box of its positioned parent. */
+  readonly origin: Box;
+  /** Where the words stand in relation to their shape. */
+  readonly side: 'below' | 'above' | 'beside' | 'inside';
+  /** Follows the words of a wait. */
+  readonly clock?: ReactNode;
+}
+
+export function Words({ texts, box, origin, side, clock }: WordsProps): ReactNode {
+  const draw = ({ role, rows, fontPx, tone, workload, testId }: FittedText, index: number): ReactNode => (
+    <span
+      key={index}
+      className={styles['text']}
+      style={{ fontSize: fontPx }}
+      data-role={role}
+      data-large={fontPx === FONT_PX.name || undefined}
+      data-tone={tone ?? (workload === undefined ? undefined : 'identity')}
+      data-identity={workload === undefined ? undefined : identityOf(workload)}
+      data-testid={testId}
+    >
+      <span>
+        <Rows rows={rows} />
+      </span>
+      {role === 'wait' && clock}{' '}
+    </span>
+  );
+
+  const fitted = fitWords(texts, box);
+  // A text with a test id stays in the document without room too.
+  const unseen = texts.filter(({ testId }) => testId !== undefined && !fitted.some((text) => text.testId === testId));
+  return (
+    fitted.length + unseen.length > 0 && (
+      <span className={styles['words']} style={boxStyle(box, origin)} data-side={side}>
+        {fitted.map(draw)}
+        {unseen.map(({ testId, forms }) => (
+          <span key={testId} className="sr-only" data-testid={testId}>
+            {forms[0]}
+          </span>
+        ))}
+      </span>
+    )
+  );
+}
+
+/** Returns all of a shape's words, for its tooltip and for a screen reader. */
+export const allWords = (texts: readonly Text[]): readonly string[] => texts.flatMap(({ forms }) => forms[0] ?? []);

@@ -1,0 +1,177 @@
+// What a teacher can present: the ready lectures, and the one list of demos, from which they tick and order a lecture of their own.
+import '../../../kit/texts/demos.ts';
+import { type ReactNode, useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type Outline, topicsIn } from '#app/explainers/outline.ts';
+import { type Lecture, READY_LECTURE_IDS, type ReadyLectureId, readyLecture } from '#app/lectures/lecture.ts';
+import { writeLecture } from '#app/lectures/link.ts';
+import { pageAddress } from '#app/state/reading.ts';
+import { closeLessonMenu } from '../../../actions/course-menu.ts';
+import { reportFailure } from '../../../actions/files/actions.ts';
+import { Button, IconButton } from '../../../kit/Button.tsx';
+import { copyText } from '../../../kit/clipboard.ts';
+import { Menu, MenuItem } from '../../../kit/Menu.tsx';
+import { notify } from '../../../kit/notices.ts';
+import { Chapters } from '../../../kit/outline/Chapters.tsx';
+import { TickContext, useOutlineSetting } from '../../../kit/outline/context.ts';
+import { PageOutline } from '../../../kit/outline/PageOutline.tsx';
+import { useResolved } from '../../../kit/useResolved.ts';
+import { type OwnMaterials, isAvailable, lectureOf, loadOwnMaterials, swapInDraft, toggleInDraft, useDraft } from './draft.ts';
+import styles from './LectureChooser.module.css';
+import { minutesOfEntry } from './parts.ts';
+import { printLecture } from './print.ts';
+
+const NO_MATERIALS: OwnMaterials = new Map();
+
+function start(lecture: Lecture): void {
+  closeLessonMenu();
+  import('./play.ts').then(({ startLecture }) => startLecture(lecture)).catch(reportFailure);
+}
+
+interface LectureProps {
+  readonly lecture: Lecture;
+  readonly outline: Outline;
+}
+
+function Actions({ lecture, outline, title }: LectureProps & { readonly title: string }): React.JSX.Element {
+  const { t } = useTranslation('demos');
+  const id = lecture.readyId ?? 'own';
+  const minutes = lecture.entries.reduce((sum, entry) => sum + minutesOfEntry(entry, outline), 0);
+
+  function copyLink(): void {
+    const address = pageAddress();
+    writeLecture(address, lecture);
+    copyText(address.href).then(() => notify(t('lecture.copied')), reportFailure);
+  }
+
+  return (
+    <div className={styles['actions']}>
+      <Button
+        look="primary"
+        icon="play"
+        aria-label={t('lecture.startNamed', { title })}
+        data-testid={`lecture-${id}`}
+        onClick={() => start(lecture)}
+      >
+        {t('start')}
+      </Button>
+      <span>{t('lecture.minutes', { minutes })}</span>
+      <Menu
+        align="end"
+        trigger={<Button square icon="print" aria-label={t('lecture.printNamed', { title })} data-testid={`lecture-print-${id}`} />}
+      >
+        <MenuItem testId="lecture-plan" onSelect={() => printLecture(lecture, 'plan')}>
+          {t('lecture.plan')}
+        </MenuItem>
+        <MenuItem testId="lecture-worksheet" onSelect={() => printLecture(lecture, 'worksheet')}>
+          {t('lecture.worksheet')}
+        </MenuItem>
+      </Menu>
+      <IconButton icon="share" label={t('lecture.copyLink')} data-testid={`lecture-link-${id}`} onClick={copyLink} />
+    </div>
+  );
+}
+
+function ReadyLecture({ id, outline }: { readonly id: ReadyLectureId; readonly outline: Outline }): React.JSX.Element {
+  const { t } = useTranslation('demos');
+  const title = t(`lecture.ready.${id}.title`);
+  return (
+    <li className={styles['lecture']}>
+      <strong>{title}</strong>
+      <p>{t(`lecture.ready.${id}.about`)}</p>
+      <Actions lecture={readyLecture(id)} outline={outline} title={title} />
+    </li>
+  );
+}
+
+interface OwnProps {
+  readonly ids: readonly string[];
+  readonly materials: OwnMaterials;
+}
+
+/** The ticked demos in their order. It stays in sight while the list scrolls. */
+function OwnLecture({ ids, materials, outline }: OwnProps & { readonly outline: Outline }): ReactNode {
+  const { t } = useTranslation('demos');
+  const { language } = useOutlineSetting();
+  if (ids.length === 0) return undefined;
+
+  const titleOf = (id: string): string =>
+    topicsIn(outline).find((topic) => topic.id === id)?.question[language] ?? (materials.get(id)?.title || t('untitled'));
+  const moveButton = (id: string, other: string | undefined, way: 'up' | 'down'): ReactNode => (
+    <IconButton
+      small
+      icon="chevronDown"
+      className={way === 'up' ? styles['up'] : undefined}
+      label={t(`lecture.${way}`, { title: titleOf(id) })}
+      unavailable={other === undefined}
+      data-testid={`lecture-${way}`}
+      onClick={() => swapInDraft(id, other ?? id)}
+    />
+  );
+
+  return (
+    <section className={styles['own']} aria-label={t('lecture.own')} data-testid="lecture-draft">
+      <strong>{t('lecture.own')}</strong>
+      <ol>
+        {ids.map((id, index) => (
+          <li key={id} data-demo={id}>
+            <span title={titleOf(id)}>{`${index + 1}. ${titleOf(id)}`}</span>
+            {moveButton(id, ids[index - 1], 'up')}
+            {moveButton(id, ids[index + 1], 'down')}
+            <IconButton small icon="close" label={t('lecture.remove', { title: titleOf(id) })} onClick={() => toggleInDraft(id)} />
+          </li>
+        ))}
+      </ol>
+      <Actions lecture={lectureOf(ids, materials)} outline={outline} title={t('lecture.own')} />
+    </section>
+  );
+}
+
+function OwnMaterialList({ ids, materials }: OwnProps): ReactNode {
+  const { t } = useTranslation('demos');
+  if (materials.size === 0) return undefined;
+
+  return (
+    <fieldset className={styles['materials']}>
+      <legend>{t('lecture.materials')}</legend>
+      {[...materials].map(([id, { title }]) => (
+        <label key={id}>
+          <input type="checkbox" checked={ids.includes(id)} data-testid="lecture-tick-own" onChange={() => toggleInDraft(id)} />
+          {title || t('untitled')}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+export function LectureChooser(): React.JSX.Element {
+  const { t } = useTranslation('demos');
+  const materials = useResolved(loadOwnMaterials) ?? NO_MATERIALS;
+  const drafted = useDraft((state) => state.ids);
+  const ticks = useMemo(
+    () => ({ ticked: drafted.filter((id) => isAvailable(id, materials)), toggle: toggleInDraft }),
+    [drafted, materials],
+  );
+
+  return (
+    <PageOutline>
+      {(outline) => (
+        <div className={styles['chooser']}>
+          <h2>{t('lecture.readyHeading')}</h2>
+          <ul className={styles['lectures']}>
+            {READY_LECTURE_IDS.map((id) => (
+              <ReadyLecture key={id} id={id} outline={outline} />
+            ))}
+          </ul>
+          <h2>{t('lecture.demosHeading')}</h2>
+          <p>{t('lecture.tickHint')}</p>
+          <OwnMaterialList ids={ticks.ticked} materials={materials} />
+          <TickContext value={ticks}>
+            <Chapters outline={outline} look="present" />
+          </TickContext>
+          <OwnLecture ids={ticks.ticked} materials={materials} outline={outline} />
+        </div>
+      )}
+    </PageOutline>
+  );
+}

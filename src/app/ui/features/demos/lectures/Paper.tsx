@@ -1,0 +1,139 @@
+// A lecture on paper: the teacher's plan with its notes and answers, and the class's worksheet with its questions.
+import i18next from 'i18next';
+import type { ReactNode } from 'react';
+import { flushSync } from 'react-dom';
+import { createRoot } from 'react-dom/client';
+import { useTranslation } from 'react-i18next';
+import { loadOutline } from '#app/explainers/load.ts';
+import { plainText } from '#app/explainers/markup.ts';
+import type { OutlineItem } from '#app/explainers/outline.ts';
+import { followingLessons, lessonsLink } from '#app/lectures/following-lessons.ts';
+import type { Lecture } from '#app/lectures/lecture.ts';
+import { optionsOf } from '#app/scenes/story/hands.ts';
+import { siteAddress } from '#app/state/reading.ts';
+import type { DemoText } from '#protocol/index.ts';
+import { demoText } from '../../../actions/demos/chapters.ts';
+import { usePreferences } from '../../../kit/preferences.ts';
+import { QrCode } from '../../../kit/QrCode.tsx';
+import css from './paper.css?inline';
+import { type Part, type PrintedStep, loadPart } from './parts.ts';
+
+export type PaperKind = 'plan' | 'worksheet';
+
+/** A ready demo's questions may have an explainer's markup. A teacher's own text is a plain string, and stays as it is. */
+const textOf = (text: DemoText | undefined): string => (typeof text === 'string' ? text : plainText(demoText(text)));
+
+function Question({ step, hasAnswer }: { readonly step: PrintedStep; readonly hasAnswer: boolean }): ReactNode {
+  const { t } = useTranslation('demos');
+  const { question, right = -1, answer, whyNot } = step;
+  if (!question) return undefined;
+
+  return (
+    <div className="question">
+      <b>{hasAnswer ? t('notes.ask', { question: textOf(question) }) : textOf(question)}</b>
+      {optionsOf(step).map(({ index, letter, text }) => (
+        <p key={letter}>
+          {`${hasAnswer ? '' : '☐ '}${letter}. ${textOf(text)}`}{' '}
+          {hasAnswer && (index === right ? <b>✓</b> : <i>{textOf(whyNot?.[index < right ? index : index - 1])}</i>)}
+        </p>
+      ))}
+      {hasAnswer ? answer && <p>{textOf(answer)}</p> : <p className="line">{t('lecture.paper.because')}</p>}
+    </div>
+  );
+}
+
+function Still({ part: { stillId } }: { readonly part: Part }): ReactNode {
+  const language = usePreferences((state) => state.language);
+  return stillId && <img src={siteAddress(`explain/${language}/${stillId}.svg`).href} alt="" />;
+}
+
+function PlanPart({ part, startMinute }: { readonly part: Part; readonly startMinute: number }): React.JSX.Element {
+  const { t } = useTranslation('demos');
+  const deeper = part.steps.filter((step) => step.deeper).map(({ name }) => textOf(name));
+  return (
+    <section>
+      <h2>
+        {textOf(part.title)} <small>{t('lecture.paper.time', { from: startMinute, to: startMinute + part.minutes })}</small>
+      </h2>
+      <Still part={part} />
+      <ol>
+        {part.steps
+          .filter((step) => !step.deeper)
+          .map((step, index) => (
+            <li key={index}>
+              <b>{textOf(step.name)}</b>
+              <Question step={step} hasAnswer />
+              <p>{textOf(step.note ?? step.closing)}</p>
+            </li>
+          ))}
+      </ol>
+      {part.summary && (
+        <p>
+          <b>{t('lecture.paper.summary')}</b> {textOf(part.summary)}
+        </p>
+      )}
+      {deeper.length > 0 && <p className="aside">{t('lecture.paper.deeper', { names: deeper.join(' · ') })}</p>}
+    </section>
+  );
+}
+
+function WorksheetPart({ part }: { readonly part: Part }): React.JSX.Element {
+  const { t } = useTranslation('demos');
+  return (
+    <section>
+      <h2>{textOf(part.title)}</h2>
+      <Still part={part} />
+      {part.steps.map((step, index) => !step.deeper && <Question key={index} step={step} hasAnswer={false} />)}
+      <p className="line">{t('lecture.paper.ownWords')}</p>
+      <p className="line" />
+    </section>
+  );
+}
+
+interface PaperProps {
+  readonly title: string;
+  readonly kind: PaperKind;
+  readonly parts: readonly Part[];
+  readonly lessons: readonly OutlineItem[];
+}
+
+function Paper({ title, kind, parts, lessons }: PaperProps): React.JSX.Element {
+  const { t } = useTranslation('demos');
+  const link = lessonsLink(lessons);
+  const startOf = (index: number): number => parts.slice(0, index).reduce((sum, { minutes }) => sum + minutes, 0);
+
+  return (
+    <main data-testid={`lecture-${kind}-page`}>
+      <h1>{title}</h1>
+      <p className={kind === 'plan' ? 'aside' : 'line'}>{t(kind === 'plan' ? 'lecture.paper.keys' : 'lecture.paper.name')}</p>
+      {parts.map((part, index) =>
+        kind === 'plan' ? <PlanPart key={index} part={part} startMinute={startOf(index)} /> : <WorksheetPart key={index} part={part} />,
+      )}
+      <section className="after">
+        <h2>{t('lecture.afterwards')}</h2>
+        <QrCode className="code" text={link} label={t('qr.title')} />
+        <p>{lessons.map((lesson) => textOf(lesson.title)).join(' · ')}</p>
+        <p className="aside">{link}</p>
+      </section>
+    </main>
+  );
+}
+
+export async function printIn(popup: Window, lecture: Lecture, kind: PaperKind): Promise<void> {
+  const [outline, parts] = await Promise.all([loadOutline(), Promise.all(lecture.entries.map(loadPart))]);
+  const t = i18next.getFixedT(null, 'demos');
+  const title = `${lecture.readyId ? t(`lecture.ready.${lecture.readyId}.title`) : t('lecture.paper.untitled')} · ${t(`lecture.${kind}`)}`;
+
+  const { document: paper } = popup;
+  paper.title = title;
+  paper.documentElement.lang = i18next.language;
+  paper.head.append(Object.assign(paper.createElement('style'), { textContent: css }));
+
+  const root = createRoot(paper.body.appendChild(paper.createElement('div')));
+  flushSync(() => root.render(<Paper {...{ title, kind, parts }} lessons={followingLessons(lecture, outline)} />));
+  popup.addEventListener('pagehide', () => root.unmount());
+
+  // A still that cannot be downloaded leaves a gap.
+  await Promise.allSettled([...paper.images].map((image) => image.decode()));
+  popup.print();
+}

@@ -1,0 +1,50 @@
+// Gathers what a lecture's entries hold for paper: their steps, notes and questions.
+import type { Explainer } from '#app/explainers/explainer.ts';
+import { loadExplainer } from '#app/explainers/load.ts';
+import { type Outline, topicsIn } from '#app/explainers/outline.ts';
+import { withoutMarkup } from '#app/explainers/recorder.ts';
+import { type LectureEntry, type OwnMaterial, minutesOf, minutesOfDemo } from '#app/lectures/lecture.ts';
+import type { ChapterMark, DemoText } from '#protocol/index.ts';
+
+export type PrintedStep = Pick<ChapterMark, 'name' | 'note' | 'question' | 'options' | 'right' | 'answer' | 'closing' | 'deeper'> & {
+  /** For each wrong option in order, why it is wrong. */
+  readonly whyNot?: readonly DemoText[] | undefined;
+};
+
+export interface Part {
+  readonly title: DemoText;
+  readonly minutes: number;
+  /** The id of the explainer whose still stands for it. */
+  readonly stillId?: string;
+  readonly steps: readonly PrintedStep[];
+  readonly summary: DemoText | undefined;
+}
+
+/** A sheet is not read for this estimate. Each of its headings counts as a step. */
+const headingsOf = (sheet: string): readonly string[] =>
+  [...sheet.replaceAll(/^```[^]*?^```/gm, '').matchAll(/^#{2,3} +(.+)$/gm)].map(([, heading = '']) => heading);
+
+function ownPart({ title, session: { demo, sheet } }: OwnMaterial): Part {
+  const steps: readonly PrintedStep[] = demo?.marks.length
+    ? demo.marks.filter(({ joined }) => !joined)
+    : headingsOf(sheet?.text ?? '').map((name) => ({ name }));
+  return { title, minutes: minutesOf(steps.length, steps.filter(({ question }) => question).length), steps, summary: demo?.summary?.text };
+}
+
+function readyPart(explainer: Explainer): Part {
+  const { id, question, answer, stops } = explainer;
+  const steps = stops.map(({ name, text, note = text, isDeeper, poll, branches }): PrintedStep => ({
+    ...poll,
+    name,
+    note: note && withoutMarkup(note),
+    closing: withoutMarkup(branches[0].says),
+    deeper: isDeeper || !text || undefined,
+  }));
+  return { title: question, minutes: minutesOfDemo(explainer), stillId: id, steps, summary: withoutMarkup(answer) };
+}
+
+export const loadPart = async ({ id, own }: LectureEntry): Promise<Part> => (own ? ownPart(own) : readyPart(await loadExplainer(id)));
+
+export function minutesOfEntry({ id, own }: LectureEntry, outline: Outline): number {
+  return own ? ownPart(own).minutes : (topicsIn(outline).find((topic) => topic.id === id)?.minutes ?? 0);
+}

@@ -1,0 +1,37 @@
+// Keeps the place in a lecture for this tab, so that a reload goes on from it.
+import { isObject } from '#lib/base/is-object.ts';
+import type { Lecture } from '#app/lectures/lecture.ts';
+import { type SharedStop, checkSharedStop } from '#app/state/saved-demo.ts';
+import { readStored, writeStored } from '#app/state/storage.ts';
+
+const KEY = 'lecture.place';
+
+interface Place {
+  readonly index: number;
+  readonly isOver: boolean;
+  readonly clusterIds: Partial<Record<number, string>>;
+  readonly stop: SharedStop;
+}
+
+const listOf = ({ entries }: Lecture): string => entries.map(({ id }) => id).join();
+
+export function storePlace(lecture: Lecture, place: Place): void {
+  writeStored(KEY, JSON.stringify({ ...place, list: listOf(lecture) }), 'tab');
+}
+
+function readPlace(): unknown {
+  try {
+    return JSON.parse(readStored(KEY, 'tab') ?? '');
+  } catch {
+    return undefined;
+  }
+}
+
+export function storedPlace(lecture: Lecture): Place | undefined {
+  const value = readPlace();
+  if (!isObject(value) || value['list'] !== listOf(lecture)) return undefined;
+
+  const { index, isOver, clusterIds, stop } = value;
+  if (typeof index !== 'number' || !lecture.entries[index] || !isObject(clusterIds) || !isObject(stop)) return undefined;
+  return { index, isOver: isOver === true, clusterIds: clusterIds as Place['clusterIds'], stop: checkSharedStop(stop) };
+}

@@ -1,0 +1,49 @@
+// A part of the history as keyframes, from which the page draws any moment in between without asking the worker again.
+import type { ClusterCause } from './cluster-cause.ts';
+import type { ClusterAnswer, ClusterQuery } from './cluster.ts';
+import type { Lanes } from './lanes.ts';
+import type { ComponentFacts, PictureChange } from './picture.ts';
+import type { StoryFrame } from './story.ts';
+
+export interface MotionQuery {
+  readonly type: 'motion';
+  /** The positions at which it begins and ends, or the episode of the story step that is on screen or comes next. */
+  readonly range: { readonly from: number; readonly to: number } | 'current' | 'next';
+  /** Asks for the Cluster picture, with a keyframe for each of its events. Without it, each story step has only its end. */
+  readonly cluster?: ClusterQuery | undefined;
+}
+
+/** What leads to a keyframe. The causes of an `act` happen together. */
+export type MotionEvent =
+  | { readonly type: 'act'; readonly causes: readonly ClusterCause[]; readonly inputIndex: number | undefined }
+  | { readonly type: 'wait' };
+
+/** A real state of every object, although some pods may be shown as they were a moment earlier. */
+export interface Keyframe {
+  readonly position: number;
+  readonly nowUs: number;
+  /** The difference to the keyframe before. */
+  readonly change: PictureChange;
+  readonly facts: ComponentFacts;
+  readonly cluster: ClusterAnswer | undefined;
+  readonly event: MotionEvent | undefined;
+}
+
+export interface MotionStep {
+  readonly frame: StoryFrame;
+  /** The last one of the last step is the state that the page shows when it rests there. */
+  readonly keyframes: readonly Keyframe[];
+}
+
+export interface MotionRecord {
+  readonly start: Keyframe;
+  readonly steps: readonly MotionStep[];
+  /** The lanes as they are at the end. */
+  readonly lanes: Lanes | undefined;
+}
+
+export interface MotionAnswer {
+  readonly type: 'motion';
+  /** Undefined if the range has no story step, or the cluster is too large to be followed pod by pod. */
+  readonly motion: MotionRecord | undefined;
+}

@@ -1,0 +1,110 @@
+// The order and the lengths of the cues in everyday situations.
+import { expect, test } from 'vitest';
+import { beforeArrival, summaryOf } from '#app/scenes/cluster/cause/together.ts';
+import { type Motion, clusterTimeAt, frameAt, motionOf, stopsOf, timeOfClusterTime } from '#app/scenes/motion/motion.ts';
+import type { UserInput } from '#protocol/index.ts';
+import { textOf } from '../cluster-picture/cause-geometry.ts';
+import { yamlOf } from '../diagnosis/student.ts';
+import { pod } from '../page-cluster.ts';
+import { apply, command } from '../story.ts';
+import { effectsBeforeCauses } from './order.ts';
+import { PlayedCluster } from './played-cluster.ts';
+
+function play(cluster: PlayedCluster, input: UserInput, readingMs = 0): Motion {
+  cluster.submitInput(input);
+  const motion = cluster.nextMotion('cluster', { readingMs: () => readingMs })!;
+  cluster.moveStory('result');
+  return motion;
+}
+
+function clusterWithWeb() {
+  const cluster = new PlayedCluster();
+  const motion = play(cluster, command('create deployment web --image=nginx:1.27 --replicas=3'));
+  return { cluster, motion };
+}
+
+const actsOf = ({ cues }: Motion) =>
+  cues.flatMap((cue) => (cue.event.type === 'act' ? { ...cue, cause: summaryOf(cue.event.causes)! } : []));
+const deedsOf = (motion: Motion) => actsOf(motion).map(({ cause }) => textOf(cause).deed);
+
+test('pods that overlap in time are created, placed and started together', () => {
+  const { motion } = clusterWithWeb();
+  const place = 'picks node-1, node-2, node-3';
+
+  expect(deedsOf(motion)).toEqual(['creates Deployment web', 'creates 3 pods', place, place, 'pulls nginx:1.27', 'starts nginx']);
+  expect(actsOf(motion).map(({ cause }) => cause.route.map(({ type }) => type).join(' '))).toEqual([
+    'client apiServer',
+    'controllers apiServer scheduler',
+    'scheduler',
+    'scheduler apiServer kubelet',
+    'kubelet pod',
+    'kubelet pod',
+  ]);
+});
+
+test('the check of the order notices an effect that comes one cue early', () => {
+  const { motion } = clusterWithWeb();
+  const cues = motion.cues.map((cue) => ({ ...cue, before: cue.after, sayMs: 100, travelMs: 100, holdMs: 100 }));
+
+  expect(effectsBeforeCauses(motion)).toEqual([]);
+  expect(effectsBeforeCauses(motionOf(motion.start, [{ frame: undefined, cues }])).join()).toMatch(/exists .* is on a node .* is ready/);
+});
+
+test('scaling by one takes at most ten seconds, and a step that shows nothing is not dwelt on', () => {
+  const { cluster } = clusterWithWeb();
+  const { durationMs, steps, cues } = play(cluster, command('scale deployment web --replicas=4'), 4_500);
+  const silent = steps.filter((_, index) => !cues.some(({ step, event }) => step === index && event.type === 'act'));
+
+  expect(durationMs).toBeLessThanOrEqual(10_000);
+  expect(silent.length).toBeGreaterThan(0);
+  expect(Math.max(...silent.map(({ startMs, endMs }) => endMs - startMs))).toBeLessThan(200);
+});
+
+test('failed probes count up, each faster than the one before, and an answer is not told before it has arrived', () => {
+  const livenessProbe = { httpGet: { path: '/missing', port: 80 }, periodSeconds: 5, initialDelaySeconds: 2 };
+  const motion = play(new PlayedCluster(), apply(yamlOf(pod('web', { image: 'nginx:1.27', livenessProbe }))));
+  const probes = actsOf(motion)
+    .filter(({ cause }) => cause.kind === 'probe')
+    .slice(0, 3);
+  const lengths = probes.map(({ startMs, endMs }) => endMs - startMs);
+
+  expect(probes.map(({ cause }) => cause.amount?.value)).toEqual([1, 2, 3]);
+  expect(lengths).toEqual([...new Set(lengths)].sort((a, b) => b - a));
+  expect(textOf(beforeArrival(probes[1]!.cause)!)).toMatchObject({ deed: 'GET /missing?', detail: 'failure 1 of 3' });
+  expect(frameAt(motion, probes[2]!.endMs).snapshot.model.pods.get('default/web')?.restarts).toBe(0);
+});
+
+test('a long wait takes about two seconds, in which the cluster’s time runs', () => {
+  const { cluster } = clusterWithWeb();
+  const motion = play(cluster, { type: 'nodeStop', node: 'node-2' });
+  const parts = motion.cues.filter(({ event }) => event.type === 'wait' && event.untilUs - event.fromUs > 250e6);
+  const [startMs, endMs] = [parts[0]!.startMs, parts.at(-1)!.endMs];
+  const middleMs = (startMs + endMs) / 2;
+
+  expect(deedsOf(motion).slice(0, 4)).toEqual(['power off node-2', 'marks node-2 NotReady', 'evicts the pod', 'creates a replacement']);
+  expect(endMs - startMs).toBeCloseTo(2_000, -2);
+  expect(clusterTimeAt(motion, middleMs) - clusterTimeAt(motion, startMs)).toBeCloseTo(150e6, -7);
+  expect(timeOfClusterTime(motion, clusterTimeAt(motion, middleMs))).toBeCloseTo(middleMs, 0);
+  expect(stopsOf(motion).filter((timeMs) => timeMs > startMs && timeMs <= endMs)).toEqual([endMs]);
+});
+
+test('a request is played as a call, and the command that only sends it is not', () => {
+  const { cluster } = clusterWithWeb();
+  play(cluster, command('expose deployment web --port=80'));
+  play(cluster, command('run client --image=busybox:1.36 -- sleep 3600'));
+  const motion = play(cluster, command('exec client -- wget -qO- web'));
+
+  expect(motion.cues.filter(({ event }) => event.type !== 'change').map(({ event }) => event)).toMatchObject([
+    { type: 'call', request: { status: '200 OK' } },
+  ]);
+  expect(motion.start.cluster?.request).toBeUndefined();
+});
+
+test('preparing a motion leaves the playhead and the saved work as they are', () => {
+  const { cluster } = clusterWithWeb();
+  cluster.submitInput(command('set image deployment/web nginx=nginx:1.28'));
+  const saved = cluster.host.save();
+
+  expect(cluster.nextMotion('cluster')?.cues.length).toBeGreaterThan(20);
+  expect(cluster.host.save()).toEqual(saved);
+});
