@@ -472,18 +472,23 @@ async function runCheck(): Promise<void> {
   else if (!useWorld.getState().playing) setJudging(false);
 }
 
+/** Whether a command is on its way to the worker, or playback has yet to take the first step, which brings the command's answer. */
+function awaitsAnswer({ busy, playing, model }: WorldState): boolean {
+  return busy || (playing && model.position === model.inputs.at(-1)?.position);
+}
+
 function checkSoon(): void {
   if (!taskOf(useLesson.getState())) return;
   isStale = true;
-  if (!isChecking && !useWorld.getState().busy) checkTimer ??= setTimeout(() => void runCheck(), CHECK_MS);
+  if (!isChecking && !awaitsAnswer(useWorld.getState())) checkTimer ??= setTimeout(() => void runCheck(), CHECK_MS);
 }
 
 /** Moves a due check behind the student's command. The first check waits for downloads, and the command's answer must not wait with it. */
-function yieldToCommand({ busy }: WorldState, before: WorldState): void {
-  if (busy) {
+function yieldToCommand(state: WorldState, before: WorldState): void {
+  if (awaitsAnswer(state)) {
     clearTimeout(checkTimer);
     checkTimer = undefined;
-  } else if (before.busy && isStale) checkSoon();
+  } else if (awaitsAnswer(before) && isStale) checkSoon();
 }
 
 useWorld.subscribe(yieldToCommand);
