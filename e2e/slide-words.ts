@@ -1,12 +1,14 @@
 // Measures the words on a presented slide as the back row sees them.
 import type { Page } from '@playwright/test';
+import { settled } from './support.ts';
 
 const READABLE_PX = 24;
 
-/** The words that matter: the title, the caption, the options, the summary, and a picture's names, states, verdicts and deeds. */
+/** The words that matter: the title, the caption, the options, the summary, and a picture's names, states, verdicts, deeds, rules and labels. */
 const MATTERS = `[data-testid=demo-name], [data-testid=demo-question], [data-testid=demo-option], [data-testid=demo-summary], #panel-narrator,
   [data-role=name], [data-role=state], [data-testid=cluster-words] > b, [data-testid^=component-] [title], [data-testid=lanes],
-  [data-testid^=decision-node-] b, [data-testid^=decision-node-] strong`;
+  [data-testid^=decision-node-] b, [data-testid^=decision-node-] strong, [data-testid=decision-pod], [data-anchor^='tag '] > span,
+  [data-testid=cluster-leg] > b, [data-testid=cluster-request] > b, [data-testid=cluster-pod] [data-heading], [data-testid=sandbox-container] > :first-child b`;
 
 export interface SlideWords {
   readonly pictureWords: number;
@@ -15,9 +17,21 @@ export interface SlideWords {
   readonly smallMatters: readonly string[];
   /** The texts that are cut by their box or by the window. */
   readonly cut: readonly string[];
+  /** The texts of the picture that lie on another. */
+  readonly covered: readonly string[];
 }
 
-export function measureSlide(page: Page): Promise<SlideWords> {
+/** A picture may get a part from the worker after it has come to rest, so it is measured until two results agree. */
+export async function measureSlide(page: Page): Promise<SlideWords> {
+  for (let last = ''; ;) {
+    await settled(page);
+    const words = await measureOnce(page);
+    if (JSON.stringify(words) === last) return words;
+    last = JSON.stringify(words);
+  }
+}
+
+function measureOnce(page: Page): Promise<SlideWords> {
   return page.evaluate(
     ({ readablePx, matters }) => {
       const stage = document.querySelector('#panel-stage');
@@ -75,6 +89,13 @@ export function measureSlide(page: Page): Promise<SlideWords> {
       const inPicture = texts.filter(
         ({ element }) => stage?.contains(element) && !element.closest('[data-testid=demo-summary], [data-testid=lecture-end]'),
       );
+      const isCovered = ({ box, element }: (typeof texts)[number]): boolean =>
+        inPicture.some(({ box: other, element: otherElement }) => {
+          const width = Math.min(box.right, other.right) - Math.max(box.left, other.left);
+          const height = Math.min(box.bottom, other.bottom) - Math.max(box.top, other.top);
+          return otherElement !== element && width > 4 && height > box.height / 2;
+        });
+
       return {
         pictureWords: inPicture.reduce((sum, { text }) => sum + countWords(text), 0),
         leastPx: Math.min(...texts.map(({ element }) => drawnPx(element))),
@@ -82,6 +103,7 @@ export function measureSlide(page: Page): Promise<SlideWords> {
           element.closest(matters) && drawnPx(element) < readablePx ? `${text} (${drawnPx(element)})` : [],
         ),
         cut: texts.filter(isCut).map(({ text }) => text),
+        covered: inPicture.filter(isCovered).map(({ text }) => text),
       };
     },
     { readablePx: READABLE_PX, matters: MATTERS },

@@ -150,6 +150,7 @@ export default {
   fact: {
     free: '{{percent}}% left free',
     freeCpu: '{{percent}}% of CPU left free',
+    freeCpuBrief: '{{percent}}% CPU free',
     freeWithDefaults: 'about {{percent}}% left free',
     full: '{{percent}}% full',
     moreEven: 'CPU and memory {{percent}}% more even',

@@ -149,6 +149,7 @@ export default {
   fact: {
     free: '还剩 {{percent}}% 空闲',
     freeCpu: 'CPU 还剩 {{percent}}%',
+    freeCpuBrief: 'CPU 剩 {{percent}}%',
     freeWithDefaults: '约剩 {{percent}}% 空闲',
     full: '将占用 {{percent}}%',
     moreEven: 'CPU 与内存差距缩小 {{percent}}%',

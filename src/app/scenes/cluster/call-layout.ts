@@ -1,6 +1,7 @@
 // Gives the legs of a call their lines, and its labels their places. Each label keeps clear of those that were placed before.
 import { memoize } from '#lib/base/memoize.ts';
 import type { Box, Point } from '../diagram/curve.ts';
+import { FONT_PX } from '../diagram/type-scale.ts';
 import { type Label, labelsOf } from './arrow-label.ts';
 import { contains, squareAround } from './boxes.ts';
 import type { Call, CallLeg } from './call-legs.ts';
@@ -9,7 +10,7 @@ import type { ClusterLayout } from './layout.ts';
 import { type Line, lineLength, splitLine } from './lines.ts';
 import type { Router } from './router.ts';
 
-export interface PlacedLabel extends Pick<Label, 'text' | 'rows'> {
+export interface PlacedLabel extends Pick<Label, 'text' | 'rows' | 'fontPx'> {
   readonly box: Box;
 }
 
@@ -38,11 +39,12 @@ interface Plan {
   readonly outcome: string | undefined;
   readonly hasWords: boolean;
   readonly obstacles: Obstacles;
+  readonly backRowPx: number | undefined;
 }
 
 /** The widths of what is drawn before the words of a leg and of a policy's verdict. */
 const PREFIX_PX = { number: 15, policy: 22 };
-const NUMBER_ONLY: Label = { text: '', rows: [], width: 20, height: 20 };
+const NUMBER_ONLY: Label = { text: '', rows: [], fontPx: FONT_PX.tightName, width: 20, height: 20 };
 /** A call that its own pod's policy stops gets this far. */
 const LEAVING_PX = 30;
 /** The room around the end of a call, for the sign of a failure. */
@@ -92,7 +94,7 @@ class LabelPlacer {
 
   private take(label: Label, box: Box): PlacedLabel {
     this.fixed = withSolid(this.fixed, box);
-    return { text: label.text, rows: label.rows, box };
+    return { text: label.text, rows: label.rows, fontPx: label.fontPx, box };
   }
 
   private takeBest(forms: readonly Label[], placeOf: (label: Label) => Candidate | undefined): PlacedLabel | undefined {
@@ -132,8 +134,7 @@ class LabelPlacer {
   }
 
   /** The outcome is never left out. Without room beside its line it moves away, and at last it covers something. */
-  outcome(text: string, line: Line): PlacedLabel | undefined {
-    const forms = labelsOf(text);
+  outcome(forms: readonly Label[], line: Line): PlacedLabel | undefined {
     const end: Point = line.at(-1) ?? this.obstacles.bounds;
     const beside = this.beside(forms, line, 1);
     if (beside) return beside;
@@ -150,16 +151,16 @@ class LabelPlacer {
 
 /** Places the outcome first, then the verdicts of policies, and then the words of the legs. */
 function placeLabels(plan: Plan): Omit<CallLayout, 'bridges'> {
-  const { lines, hasWords } = plan;
+  const { lines, hasWords, backRowPx } = plan;
   const placer = new LabelPlacer(plan);
   const last = lines.at(-1);
-  const outcome = last && placer.outcome(plan.outcome ?? last.leg.words[0] ?? '', last.points);
+  const outcome = last && placer.outcome(labelsOf(plan.outcome ?? last.leg.words[0] ?? '', 0, backRowPx), last.points);
 
   const policies = lines.map(({ leg, points }) =>
-    hasWords && leg.policy ? placer.beside(labelsOf(leg.policy.text, PREFIX_PX.policy), points, 1) : undefined,
+    hasWords && leg.policy ? placer.beside(labelsOf(leg.policy.text, PREFIX_PX.policy, backRowPx), points, 1) : undefined,
   );
   const legs = lines.map((line, index): PlacedLeg => {
-    const forms = line.leg.words.flatMap((text) => labelsOf(text, PREFIX_PX.number));
+    const forms = line.leg.words.flatMap((text) => labelsOf(text, PREFIX_PX.number, backRowPx));
 
     // After a lookup alone, the words of its only leg are the outcome.
     const isNumbered = hasWords && (line !== last || plan.outcome !== undefined);
@@ -177,6 +178,7 @@ export function layOutCall(
   layout: ClusterLayout,
   router: Router,
   obstacles: Obstacles,
+  backRowPx?: number,
 ): CallLayout {
   const placedBridges = bridges.flatMap((bridge) => {
     const box = router.placeOf(bridge.id)?.box;
@@ -185,6 +187,6 @@ export function layOutCall(
 
   const lines = legs.map((leg) => lineOf(leg, layout, router));
   const withBridges = placedBridges.reduce((all, { box }) => withSolid(all, box), obstacles);
-  const plan: Plan = { lines, outcome, hasWords: !request.isOutdated, obstacles: withBridges };
+  const plan: Plan = { lines, outcome, hasWords: !request.isOutdated, obstacles: withBridges, backRowPx };
   return { ...placeLabelsOnce(JSON.stringify(plan)), bridges: placedBridges };
 }

@@ -7,6 +7,7 @@
 // Each has a slot, with its shape at the bottom and its words above or beside, so that lines can leave it downwards. If one row would be
 // too narrow for the Services' names, the last Services and DNS form a second row.
 import { type Box, clamp } from '../diagram/curve.ts';
+import { FONT_PX } from '../diagram/type-scale.ts';
 import { FUNNEL_PX } from '../diagram/shape-sizes.ts';
 import { bottomOf, boundsOf, rightOf, spreadOut } from './boxes.ts';
 import { DNS, FOLDED_SERVICES, type Outsider } from './entrances.ts';
@@ -63,7 +64,12 @@ const FIGURE_WIDTH_PX = { outsider: 64, dns: 46 };
 /** In a lower room, the shapes are smaller and have fewer words. A second row needs the greater height. */
 const ROOM_PX = { low: 400, secondRow: 440 };
 
-const slotWidths = (width: number): typeof SLOT_PX => (width < 4 * SLOT_PX.outsider ? NARROW_SLOT_PX : SLOT_PX);
+function slotWidths(width: number, { backRowPx = FONT_PX.text }: ClusterScene): typeof SLOT_PX {
+  if (width < 4 * SLOT_PX.outsider) return NARROW_SLOT_PX;
+
+  // A slide's larger words need a wider slot.
+  return { ...SLOT_PX, outsider: Math.round((SLOT_PX.outsider * backRowPx) / FONT_PX.text) };
+}
 
 function slotsOf(scene: ClusterScene, widths: typeof SLOT_PX): Readonly<Record<'fixed' | 'services' | 'dns', readonly Slot[]>> {
   const footprint = footprintOf(scene);
@@ -105,12 +111,12 @@ function fitRow(slots: readonly Slot[], width: number, serviceWidth: number): re
 /** Returns the width of the things outside, which may be drawn above the control plane where that leaves room. */
 export function outsideWidth(scene: ClusterScene, width: number): number {
   const { hosts, clients, balancers } = footprintOf(scene);
-  return (hosts + clients + balancers) * slotWidths(width).outsider;
+  return (hosts + clients + balancers) * slotWidths(width, scene).outsider;
 }
 
 export function entranceRowsOf(scene: ClusterScene, width: number, roomHeight: number, shelfHeight: number): EntranceRows {
   const isLow = roomHeight < ROOM_PX.low;
-  const { fixed, services, dns } = slotsOf(scene, slotWidths(width));
+  const { fixed, services, dns } = slotsOf(scene, slotWidths(width, scene));
   const share = (others: readonly Slot[], count: number): number => (width - widthOf(others)) / Math.max(1, count);
 
   // With two rows, the first takes as many Services as make all of them widest.

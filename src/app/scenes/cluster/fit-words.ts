@@ -36,6 +36,7 @@ export interface Text {
 export interface FittedText extends Text {
   readonly rows: readonly string[];
   readonly fontPx: number;
+  readonly rowPx: number;
 }
 
 export const ROW_PX = 15;
@@ -55,6 +56,9 @@ const REGULAR: ReadonlySet<Role> = new Set(['kind', 'id', 'reason', 'wait', 'fac
 const REGULAR_SHARE = 0.975;
 /** The name of a kind is known only whole. */
 const ONE_ROW: ReadonlySet<Role> = new Set(['kind', 'version']);
+
+/** The words that the back row must be able to read. */
+const ESSENTIAL: ReadonlySet<Role> = new Set(['name', 'count', 'state']);
 
 /** Returns the width of words in either language. */
 export function wordsWidth(text: string, sizePx: number = FONT_PX.text, isBold = true): number {
@@ -91,20 +95,22 @@ export const textsOf = (role: Role, texts: readonly (string | false | undefined)
 
 export const wordsHeight = (texts: readonly FittedText[]): number => texts.reduce((sum, text) => sum + heightOf(text), 0);
 
-const heightOf = ({ rows, fontPx }: FittedText): number => rows.length * (fontPx === FONT_PX.name ? NAME_ROW_PX : ROW_PX);
+const heightOf = ({ rows, rowPx }: FittedText): number => rows.length * rowPx;
 
 /** A name gets smaller before it takes a second row, and takes a second row before it is shortened. */
-function fitText(text: Text, { width, height }: Size): FittedText | undefined {
+function fitText(text: Text, { width, height }: Size, leastPx: number): FittedText | undefined {
   const isName = text.role === 'name';
   const isBold = !REGULAR.has(text.role) || text.tone !== undefined || text.workload !== undefined;
   const rowsMax = ONE_ROW.has(text.role) ? 1 : ROWS_MAX[isName ? 'name' : 'other'];
   const room = text.role === 'wait' ? width - WAIT_PX : width;
+  const fonts = [FONT_PX.name, FONT_PX.tightName].filter((fontPx) => isName && fontPx >= leastPx && fontPx <= (text.largestPx ?? fontPx));
 
   for (const form of text.forms) {
-    const fonts = isName ? [FONT_PX.name, FONT_PX.tightName].filter((fontPx) => fontPx <= (text.largestPx ?? fontPx)) : [];
-    const inOneRow = fonts.filter((fontPx) => wordsWidth(form, fontPx) <= room).map((fontPx) => ({ rows: [form], fontPx }));
-    const rows = room < 0 ? undefined : wrap(form, room, FONT_PX.text, isBold);
-    const wrapped = rows && rows.length <= rowsMax ? [{ rows, fontPx: FONT_PX.text }] : [];
+    const inOneRow = fonts
+      .filter((fontPx) => wordsWidth(form, fontPx) <= room)
+      .map((fontPx) => ({ rows: [form], fontPx, rowPx: fontPx === FONT_PX.name ? NAME_ROW_PX : ROW_PX }));
+    const rows = room < 0 ? undefined : wrap(form, room, leastPx, isBold);
+    const wrapped = rows && rows.length <= rowsMax ? [{ rows, fontPx: leastPx, rowPx: ROW_PX }] : [];
 
     const fitted = [...inOneRow, ...wrapped].map((each) => ({ ...text, ...each })).find((each) => heightOf(each) <= height);
     if (fitted) return fitted;
@@ -112,18 +118,12 @@ function fitText(text: Text, { width, height }: Size): FittedText | undefined {
   return undefined;
 }
 
-/**
- * Returns the texts that fit into a box, from top to bottom.
- *
- * Example: of a name, a state and a reason, a box with room for two rows keeps the state and the name, whose ranks are lowest. It draws the
- * name first.
- */
-export function fitWords(texts: readonly Text[], box: Size): readonly FittedText[] {
+function fitByRank(texts: readonly Text[], box: Size, essentialPx: number): readonly FittedText[] {
   const fitted = new Map<Text, FittedText>();
   let { height } = box;
 
   for (const text of texts.toSorted((a, b) => RANKS[a.role] - RANKS[b.role])) {
-    const own = fitText(text, { width: box.width, height });
+    const own = fitText(text, { width: box.width, height }, ESSENTIAL.has(text.role) ? essentialPx : FONT_PX.text);
     if (!own) continue;
 
     fitted.set(text, own);
@@ -132,4 +132,22 @@ export function fitWords(texts: readonly Text[], box: Size): readonly FittedText
 
   const roles = Object.keys(RANKS);
   return texts.toSorted((a, b) => roles.indexOf(a.role) - roles.indexOf(b.role)).flatMap((text) => fitted.get(text) ?? []);
+}
+
+const countEssential = (texts: readonly Text[]): number => texts.filter(({ role }) => ESSENTIAL.has(role)).length;
+
+/**
+ * Returns the texts that fit into a box, from top to bottom.
+ *
+ * Example: of a name, a state and a reason, a box with room for two rows keeps the state and the name, whose ranks are lowest. It draws the
+ * name first.
+ *
+ * @param backRowPx on a slide, the least size of names, counts and states. They stay smaller if one of them would otherwise be left out.
+ */
+export function fitWords(texts: readonly Text[], box: Size, backRowPx?: number): readonly FittedText[] {
+  const usual = fitByRank(texts, box, FONT_PX.text);
+  if (backRowPx === undefined) return usual;
+
+  const enlarged = fitByRank(texts, box, backRowPx);
+  return countEssential(enlarged) >= countEssential(usual) ? enlarged : usual;
 }

@@ -13,10 +13,13 @@ export interface Flag {
 }
 
 /** @param hasStateOnPlate the plate is wide enough to name the machine's state */
-export function flagsOf({ node, state, address, podRange }: Machine, { layers }: ClusterScene, hasStateOnPlate: boolean): readonly Flag[] {
+export function flagsOf({ node, state, address, podRange }: Machine, scene: ClusterScene, hasStateOnPlate: boolean): readonly Flag[] {
+  const { layers, backRowPx, doors } = scene;
   const flags = (kind: Flag['type'], texts: readonly string[] = []): readonly Flag[] => texts.map((text) => ({ type: kind, text }));
   // Kubernetes' own taints repeat the state.
   const taints = drawnTaints(node).filter((taint) => !taint.startsWith('node.kubernetes.io/'));
+  // A slide has a node's address only where a visitor can use it.
+  const hasAddress = layers.has('addresses') && address !== '' && (backRowPx === undefined || doors.length > 0);
 
   return [
     ...flags('state', state !== 'ready' && !hasStateOnPlate ? [state] : []),
@@ -24,7 +27,7 @@ export function flagsOf({ node, state, address, podRange }: Machine, { layers }:
     ...flags('taint', taints),
     ...flags('label', layers.has('labels') ? node?.labels : []),
     ...flags('podRange', showsPodRanges(layers) && podRange ? [podRange] : []),
-    ...flags('address', layers.has('addresses') && address !== '' ? [address] : []),
+    ...flags('address', hasAddress ? [address] : []),
   ];
 }
 

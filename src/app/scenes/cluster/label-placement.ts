@@ -43,7 +43,8 @@ interface WordedPicture {
 /** Lists what is drawn with shapes or words. */
 function solidsOf({ scene, layout, t }: WordedPicture): readonly Box[] {
   const { machines, entrances, shelf, controlPlane } = layout;
-  const boxOf = (placed: PlacedTile): Box => usedBox(placed, tileWords(placed.tile, scene, true, t), levelsOf(placed.tile, scene).length);
+  const boxOf = (placed: PlacedTile): Box =>
+    usedBox(placed, tileWords(placed.tile, scene, true, t), levelsOf(placed.tile, scene).length, scene.backRowPx);
 
   const recordBox = ({ tile, box, shape }: PlacedRecord): Box => {
     const widths = recordWords(tileWords(tile, scene, true, t)).map(({ forms }) => wordsWidth(forms[0] ?? '', FONT_PX.name));

@@ -36,6 +36,8 @@ export interface SceneOptions {
   readonly kept?: Partial<Footprint> | undefined;
   /** The control plane is a narrow post while none of its components has anything to show. */
   readonly mayBePost?: boolean | undefined;
+  /** Set on a slide, which has fewer words: the font size that the back row can read at the slide's scale. */
+  readonly backRowPx?: number | undefined;
 }
 
 export interface DrawnWorkload extends ClusterWorkload {
@@ -47,7 +49,7 @@ export interface DrawnWorkload extends ClusterWorkload {
 export interface ClusterScene
   extends
     Pick<ClusterAnswer, 'routers' | 'disks' | 'cause' | 'request' | 'traffic' | 'unknownNodes'>,
-    Pick<SceneOptions, 'kept' | 'mayBePost'> {
+    Pick<SceneOptions, 'kept' | 'mayBePost' | 'backRowPx'> {
   readonly workloads: readonly DrawnWorkload[];
   readonly layers: Layers;
   readonly nowUs: number;
@@ -263,7 +265,7 @@ function inZones(machines: readonly Machine[], { choices }: SceneOptions): reado
 }
 
 export function clusterScene(model: Model, answer: ClusterAnswer, options: SceneOptions): ClusterScene {
-  const { choices, showsCauses, selected, kept, mayBePost } = options;
+  const { choices, showsCauses, selected, kept, mayBePost, backRowPx } = options;
   const pods = drawnPods(model, answer, options);
   const layers = withChoices(decidingLayers(model, answer, pods, showsCauses), choices);
   const shelf = shelfOf(answer, layers);
@@ -306,6 +308,7 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
     shelf,
     kept,
     mayBePost,
+    backRowPx,
     nowUs: model.nowUs,
     controlPlane: controlPlaneOf(model.facts),
     hidesKubernetes: choices['control-plane'] === false && answer.containers.length > 0 && tiles.length + answer.workloads.length === 0,

@@ -1,7 +1,7 @@
 // Divides a tile's slot between its words and its levels.
 import type { Box } from '../diagram/curve.ts';
 import { bottomOf, boundsOf, rightOf } from './boxes.ts';
-import { type Text, fitWords, wordsHeight, wordsWidth } from './fit-words.ts';
+import { ROW_PX, type Text, fitWords, wordsHeight, wordsWidth } from './fit-words.ts';
 
 export interface TileBoxes {
   /** Its slot, with its shape at the top and its words below. */
@@ -11,6 +11,8 @@ export interface TileBoxes {
 
 export interface TileParts {
   readonly words: Box;
+  /** The words are at the right of the shape, and not below it. */
+  readonly isBeside?: boolean;
   readonly levels: Box | undefined;
   /** The levels are drawn below the words, and have their own. Otherwise they are narrow gauges beside the shape. */
   readonly hasLevelWords: boolean;
@@ -21,9 +23,16 @@ const WORDS_GAP_PX = 3;
 export const LEVEL_PX = { width: 150, height: 76, words: 50, gauge: 15 };
 const LEVEL_PADDING_PX = 4;
 
-export function tileParts({ box, shape }: TileBoxes, levelCount: number): TileParts {
+/** @param isSlide a slot that is too low for a name below its shape has the name beside it */
+export function tileParts({ box, shape }: TileBoxes, levelCount: number, isSlide = false): TileParts {
   const top = bottomOf(shape) + WORDS_GAP_PX;
   const below = { ...box, y: top, height: bottomOf(box) - top };
+
+  if (isSlide && levelCount === 0 && below.height < ROW_PX) {
+    const x = rightOf(shape) + WORDS_GAP_PX;
+    const words = { x, y: shape.y, width: rightOf(box) - x, height: Math.max(shape.height, ROW_PX) };
+    return { words, isBeside: true, levels: undefined, hasLevelWords: false };
+  }
   if (levelCount === 0) return { words: below, levels: undefined, hasLevelWords: false };
 
   if (box.width >= levelCount * LEVEL_PX.width && below.height >= LEVEL_PX.words + LEVEL_PX.height) {
@@ -40,12 +49,12 @@ export function tileParts({ box, shape }: TileBoxes, levelCount: number): TilePa
 }
 
 /** Returns the part of a slot that a tile really covers. The rest is free for a label. */
-export function usedBox(placed: TileBoxes, texts: readonly Text[], levelCount: number): Box {
-  const { words, levels } = tileParts(placed, levelCount);
-  const fitted = fitWords(texts, words);
+export function usedBox(placed: TileBoxes, texts: readonly Text[], levelCount: number, backRowPx?: number): Box {
+  const { words, isBeside, levels } = tileParts(placed, levelCount, backRowPx !== undefined);
+  const fitted = fitWords(texts, words, backRowPx);
   const widths = fitted.flatMap(({ role, rows, fontPx }) => (role === 'wait' ? words.width : rows.map((row) => wordsWidth(row, fontPx))));
 
   const width = Math.max(0, ...widths);
-  const used = { x: words.x + (words.width - width) / 2, y: words.y, width, height: wordsHeight(fitted) };
+  const used = isBeside ? { ...words, width } : { x: words.x + (words.width - width) / 2, y: words.y, width, height: wordsHeight(fitted) };
   return boundsOf([placed.shape, used, levels ?? used]);
 }

@@ -43,8 +43,9 @@ const VARIANTS = [
   { variant: 'low', width: 520, height: 230 },
 ] as const;
 const LARGEST = { width: 1280, height: 820, zoom: 1.6 } as const;
-/** Enlarges 12 px text to 18 px. */
-const PRESENTER_ZOOM = 1.5;
+/** Enlarges 12 px text to 18 px for a presenter, and to 24 px on a slide. */
+const AUDIENCE_ZOOMS = { desk: 1, presenter: 1.5, backRow: 2 } as const;
+export type Audience = keyof typeof AUDIENCE_ZOOMS;
 /** Below this the scene is panned instead of shrunk. */
 const SMALLEST_ZOOM = 0.75;
 
@@ -69,9 +70,9 @@ export function portraitFrameFor(width: number, height: number): Frame {
 }
 
 /** Chooses the variant that keeps text largest in a space of `width` × `height` screen px. */
-export function frameFor(width: number, height: number, presenter: boolean): Frame {
+export function frameFor(width: number, height: number, audience: Audience): Frame {
   // Text keeps its size on a large screen, as in the other views.
-  const wanted = presenter ? PRESENTER_ZOOM : 1;
+  const wanted = AUDIENCE_ZOOMS[audience];
   // In a tall space the low variant would be a row of thin columns.
   const suitable = VARIANTS.filter(({ variant }) => variant !== 'low' || height < width);
   const best = suitable

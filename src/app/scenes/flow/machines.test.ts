@@ -15,7 +15,7 @@ const CLUSTER: Cluster = {
   nodes: [{ name: 'node-1', zone: 'a' }],
 };
 const ORDER = ['kube-controller-manager', 'kube-scheduler', 'kube-apiserver', 'etcd'];
-const FRAMES = { desktop: frameFor(1008, 660, false), presenter: frameFor(885, 294, true), phone: portraitFrameFor(390, 420) };
+const FRAMES = { desktop: frameFor(1008, 660, 'desk'), presenter: frameFor(885, 294, 'presenter'), phone: portraitFrameFor(390, 420) };
 
 const contains = (outer: Box, { x, y, width, height }: Box): boolean =>
   x >= outer.x && y >= outer.y && x + width <= outer.x + outer.width + 0.01 && y + height <= outer.y + outer.height + 0.01;

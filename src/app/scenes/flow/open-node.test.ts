@@ -18,10 +18,10 @@ const misplaced = (boxes: readonly Box[], { width, height }: Pick<Box, 'width' |
   );
 
 describe.each([
-  ['a laptop', frameFor(956, 530, false)],
-  ['a lesson', frameFor(700, 530, false)],
-  ['a projector', frameFor(1280, 470, true)],
-  ['a low window', frameFor(600, 220, false)],
+  ['a laptop', frameFor(956, 530, 'desk')],
+  ['a lesson', frameFor(700, 530, 'desk')],
+  ['a projector', frameFor(1280, 470, 'presenter')],
+  ['a low window', frameFor(600, 220, 'desk')],
   ['a phone', portraitFrameFor(390, 520)],
 ])('an open node on %s', (_, frame) => {
   it.each([1, 3, 8, 300])('fits among %i nodes, which keep their order', (count) => {

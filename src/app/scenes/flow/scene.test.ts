@@ -22,14 +22,15 @@ const cluster = (count: number, plane = PLANE): Cluster => ({
 });
 
 const SCREENS = [
-  ['a laptop', frameFor(1008, 620, false), 12],
-  ['a laptop beside the inspector', frameFor(628, 604, false), 12],
-  ['a small laptop', frameFor(716, 471, false), 12],
-  ['a low window', frameFor(956, 380, false), 12],
-  ['a projector', frameFor(1344, 700, true), 18],
-  ['a small projector beside the editor', frameFor(895, 425, true), 18],
-  ['a small projector with a lesson', frameFor(1220, 330, true), 18],
-  ['a small projector beside a lesson', frameFor(800, 470, true), 18],
+  ['a laptop', frameFor(1008, 620, 'desk'), 12],
+  ['a laptop beside the inspector', frameFor(628, 604, 'desk'), 12],
+  ['a small laptop', frameFor(716, 471, 'desk'), 12],
+  ['a low window', frameFor(956, 380, 'desk'), 12],
+  ['a projector', frameFor(1344, 700, 'presenter'), 18],
+  ['a slide', frameFor(1280, 450, 'backRow'), 24],
+  ['a small projector beside the editor', frameFor(895, 425, 'presenter'), 18],
+  ['a small projector with a lesson', frameFor(1220, 330, 'presenter'), 18],
+  ['a small projector beside a lesson', frameFor(800, 470, 'presenter'), 18],
   ['a phone', portraitFrameFor(390, 530), 12],
   ['a tablet in portrait', portraitFrameFor(820, 890), 15],
 ] as const;
@@ -84,7 +85,7 @@ describe.each(SCREENS)('on %s', (_, frame, letterPx) => {
 });
 
 it('keeps 18 px text, and the components and a named pod on three nodes, beside both the editor and a lesson', () => {
-  const frame = frameFor(895, 298, true);
+  const frame = frameFor(895, 298, 'presenter');
   const { level, tile } = sceneFor(cluster(3), frame);
   expect([12 * frame.viewport.zoom, level, podGridFor(1, tile.pods).density]).toEqual([18, 'parts', 'line']);
 });

@@ -24,6 +24,7 @@ import { TrialsOffer } from '../panels/transport/TrialsOffer.tsx';
 import { markTapped, useIsQuiet } from '../diagram/quiet.ts';
 import { usePictureKeys } from '../diagram/usePictureKeys.ts';
 import { useIsSummary } from '../actions/demos/slide.ts';
+import { useViewRules } from '../actions/useViewRules.ts';
 import { useOfferName } from '../actions/screen/main-offer.ts';
 import { useHasMainBar } from '../actions/task-bar.ts';
 import { isInPane, useLog } from '../actions/terminal/log.ts';
@@ -126,6 +127,9 @@ export function StageRegion({ hasTabs: wantsTabs = true, hasRail = true }: Stage
   const isFederation = useWorld((state) => state.model.facts.federation !== undefined);
   const hasEntered = useWorld((state) => state.model.facts.federation?.entered !== undefined);
   const isSummary = useIsSummary();
+  // A lecture's slide has a numbered title, and the rail would number its steps a second time.
+  const isInLecture = useLecture(({ lecture }) => lecture !== undefined);
+  const isLectureSlide = useViewRules((rules) => rules.isSlide) && isInLecture;
   const endedLecture = useLecture(({ lecture, isOver }) => (isOver ? lecture : undefined));
   const hasPanes = useLog(({ entries }) => entries.some(isInPane));
   const explainerId = useDemo(({ demo }) => demo.readyId);
@@ -149,7 +153,7 @@ export function StageRegion({ hasTabs: wantsTabs = true, hasRail = true }: Stage
       {knobs}
       {hasEntered && <ClusterBar />}
       {hasTabs ? <ViewTabs hasSystemSwitch={isEmbedded} /> : <ViewButtons />}
-      {view === 'flow' && hasRail && <Rail />}
+      {view === 'flow' && hasRail && !isLectureSlide && <Rail />}
       <div className={styles['viewAndPanes']} onClickCapture={({ nativeEvent }) => notePictureClick(nativeEvent)}>
         <StageArea hasTabs={hasTabs} />
         {hasPanes && <Panes />}

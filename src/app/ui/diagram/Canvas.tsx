@@ -28,7 +28,7 @@ interface CanvasProps extends Omit<ComponentProps<'div'>, 'children' | 'ref'> {
   readonly label: string;
   /** Leaves out the zoom controls, for a canvas that is not the view's main picture. */
   readonly isSecondary?: boolean;
-  /** Beside prose, a small scene is enlarged to fill the view. It must not depend on its `Room`. */
+  /** Beside prose and on a slide, a small scene is enlarged to fill the view. It must not depend on its `Room`. */
   readonly mayEnlarge?: boolean;
   readonly children: ReactNode | ((room: Room) => ReactNode);
 }
@@ -57,7 +57,7 @@ export function Canvas({ label, isSecondary, mayEnlarge = false, className, chil
   const [frame, viewport, scene] = [useRef<HTMLDivElement>(null), useRef<HTMLDivElement>(null), useRef<HTMLDivElement>(null)];
   const fitter = useRef<Fitter>(undefined);
   const scale = useSceneScale();
-  const isEnlarged = useViewRules((rules) => mayEnlarge && rules.isIllustration);
+  const isEnlarged = useViewRules((rules) => mayEnlarge && (rules.isIllustration || rules.isSlide));
   const isTouch = useTouch();
   const { width, height } = useSize(frame);
   useLayoutEffect(() => {

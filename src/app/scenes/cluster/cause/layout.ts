@@ -5,6 +5,7 @@ import type { Box } from '../../diagram/curve.ts';
 import { distanceBetween } from '../boxes.ts';
 import { type Obstacles, placeNear, withArrow, withSolid } from '../label-placement.ts';
 import type { ClusterLayout } from '../layout.ts';
+import type { ClusterScene } from '../scene.ts';
 import type { Line } from '../lines.ts';
 import type { Router } from '../router.ts';
 import { containerId } from '../tiles.ts';
@@ -83,6 +84,7 @@ function placeBubble({ anchor, forms, obstacles }: Search): PlacedCause['bubble'
 const placeBubbleOnce = memoize((search: string) => ({ bubble: placeBubble(JSON.parse(search) as Search) }), 200);
 
 export interface Picture {
+  readonly scene: Pick<ClusterScene, 'backRowPx'>;
   readonly layout: ClusterLayout;
   readonly router: Router;
   readonly obstacles: Obstacles;
@@ -123,13 +125,13 @@ export function placeWords(
   cause: ClusterCause,
   text: CauseText,
   legs: readonly CauseLeg[],
-  { layout, router, obstacles }: Picture,
+  { scene, layout, router, obstacles }: Picture,
 ): PlacedCause['bubble'] {
   const routed = routeCause(cause, router);
   const withClient = cause.route[0]?.type === 'client' ? withSolid(obstacles, layout.controlPlane.homes.client.box) : obstacles;
   const search: Search = {
     anchor: routed ? anchorOf(cause, routed, router) : topOfMachines(layout),
-    forms: bubblesOf(cause, text, layout.controlPlane.queue.width),
+    forms: bubblesOf(cause, text, layout.controlPlane.queue.width, scene.backRowPx),
     obstacles: legs.reduce((all, { points }) => withArrow(all, points), withClient),
   };
   return placeBubbleOnce(JSON.stringify(search)).bubble;

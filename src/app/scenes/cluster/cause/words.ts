@@ -16,6 +16,7 @@ export interface CauseText {
 /** The words of a cause as rows. */
 export interface Bubble extends Size, Readonly<Record<'actor' | 'deed' | 'detail', readonly string[]>> {
   readonly amount: CauseAmount | undefined;
+  readonly deedPx: number;
   /** How much less it says than the fullest form. */
   readonly losses: number;
 }
@@ -87,35 +88,34 @@ export function causeText(cause: ClusterCause, t: ClusterText, newComponents: re
 const drawnAmount = ({ amount }: ClusterCause): CauseAmount | undefined =>
   amount && amount.limit > 0 && (amount.type === 'level' || amount.limit <= PLACES_MAX) ? amount : undefined;
 
-function bubbleOf(cause: ClusterCause, words: Partial<CauseText>, widthMax: number, losses: number): Bubble | [] {
+function bubbleOf(cause: ClusterCause, words: Partial<CauseText>, widthMax: number, losses: number, deedPx: number): Bubble | [] {
   const room = widthMax - 2 * PADDING_PX.x;
   const rowsOf = (text: string | undefined, fontPx: number): readonly string[] | undefined => (text ? wrap(text, room, fontPx) : []);
-  const [actor, deed, detail] = [
-    rowsOf(words.actor, FONT_PX.text),
-    rowsOf(words.deed, FONT_PX.tightName),
-    rowsOf(words.detail, FONT_PX.text),
-  ];
+  const [actor, deed, detail] = [rowsOf(words.actor, FONT_PX.text), rowsOf(words.deed, deedPx), rowsOf(words.detail, FONT_PX.text)];
   if (!actor || !deed || !detail || Math.max(actor.length, deed.length, detail.length) > ROWS_MAX) return [];
 
   const amount = words.detail === undefined ? undefined : drawnAmount(cause);
   const amountWidth = amount ? (amount.type === 'level' ? AMOUNT_PX.level : amount.limit * AMOUNT_PX.place) : 0;
-  const widths = [...[...actor, ...detail].map((row) => wordsWidth(row)), ...deed.map((row) => wordsWidth(row, FONT_PX.tightName))];
+  const widths = [...[...actor, ...detail].map((row) => wordsWidth(row)), ...deed.map((row) => wordsWidth(row, deedPx))];
 
   const width = Math.max(amountWidth, ...widths) + 2 * PADDING_PX.x;
   const height = (actor.length + detail.length) * ROW_PX + deed.length * DEED_ROW_PX + (amount ? AMOUNT_PX.height : 0) + 2 * PADDING_PX.y;
-  return { actor, deed, detail, amount, losses, width, height };
+  return { actor, deed, detail, amount, deedPx, losses, width, height };
 }
 
 /**
  * Lists the ways to draw the words of a cause, from the fullest to the smallest.
  * @param narrowWidth the width of the room below the scheduler
  */
-export function bubblesOf(cause: ClusterCause, { actor, deed, detail }: CauseText, narrowWidth: number): readonly Bubble[] {
+export function bubblesOf(cause: ClusterCause, { actor, deed, detail }: CauseText, narrowWidth: number, backRowPx = 0): readonly Bubble[] {
+  const deedPx = Math.max(FONT_PX.tightName, backRowPx);
   const wordings = [
     { words: { actor, deed, detail }, losses: 0 },
     { words: { deed, detail }, losses: 3 },
     { words: { deed }, losses: 6 },
   ];
   const widths = [BUBBLE_WIDTH_MAX_PX, Math.max(narrowWidth, BUBBLE_WIDTH_LEAST_PX)];
-  return wordings.flatMap(({ words, losses }) => widths.flatMap((width, index) => bubbleOf(cause, words, width, losses + index / 4)));
+  return wordings.flatMap(({ words, losses }) =>
+    widths.flatMap((width, index) => bubbleOf(cause, words, width, losses + index / 4, deedPx)),
+  );
 }

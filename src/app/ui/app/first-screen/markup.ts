@@ -44,5 +44,5 @@ export function pictureKind({ isStacked, variant, tile, isTight }: Scene): strin
 
 /** Returns the frame that Flow chooses for an element's size. */
 export function frameIn({ clientWidth: width, clientHeight: height }: Element): Frame {
-  return matches(TABBED) && isPortraitSize(width, height) ? portraitFrameFor(width, height) : frameFor(width, height, false);
+  return matches(TABBED) && isPortraitSize(width, height) ? portraitFrameFor(width, height) : frameFor(width, height, 'desk');
 }

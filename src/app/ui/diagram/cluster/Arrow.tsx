@@ -1,6 +1,6 @@
 // An arrow of the Cluster picture, and the label that says in a few words what it stands for.
 import { type HTMLAttributes, type SVGAttributes, useId } from 'react';
-import type { Box } from '#app/scenes/diagram/curve.ts';
+import type { PlacedLabel } from '#app/scenes/cluster/call-layout.ts';
 import styles from './Arrow.module.css';
 import { boxStyle } from './context.ts';
 
@@ -41,16 +41,15 @@ export function Arrow({ path, tone = 'now', isCable = false, ...attributes }: Ar
 }
 
 interface ArrowLabelProps extends HTMLAttributes<HTMLElement> {
-  /** `labelsOf` gives the size that its words need. */
-  readonly box: Box;
+  readonly label: PlacedLabel;
   readonly tone?: Tone;
   /** The arrow's place among the legs of a call. */
   readonly number?: number | undefined;
 }
 
-export function ArrowLabel({ box, tone = 'now', number, children, ...attributes }: ArrowLabelProps): React.JSX.Element {
+export function ArrowLabel({ label: { box, fontPx }, tone = 'now', number, children, ...attributes }: ArrowLabelProps): React.JSX.Element {
   return (
-    <span className={styles['label']} style={boxStyle(box)} data-tone={tone} {...attributes}>
+    <span className={styles['label']} style={{ ...boxStyle(box), fontSize: fontPx }} data-tone={tone} {...attributes}>
       {number !== undefined && <i>{number}</i>}
       {children}
     </span>

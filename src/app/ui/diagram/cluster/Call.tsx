@@ -31,7 +31,7 @@ function LegLabels({ placed: { leg, label, policy }, number }: { readonly placed
     <>
       {label && (
         <ArrowLabel
-          box={label.box}
+          label={label}
           number={number}
           title={leg.words[0]}
           data-wordless={label.text === '' || undefined}
@@ -43,7 +43,7 @@ function LegLabels({ placed: { leg, label, policy }, number }: { readonly placed
         </ArrowLabel>
       )}
       {policy && (
-        <ArrowLabel box={policy.box} tone={leg.policy?.tone ?? 'good'} data-testid="cluster-leg-policy">
+        <ArrowLabel label={policy} tone={leg.policy?.tone ?? 'good'} data-testid="cluster-leg-policy">
           <Shape kind="policy" />
           <b>
             <Rows rows={policy.rows} />
@@ -107,7 +107,7 @@ function Outcome({
 
   return (
     <ArrowLabel
-      box={outcome.box}
+      label={outcome}
       tone={isOutdated ? 'soft' : RESULT_TONES[result]}
       role="status"
       title={`${t('request.label')}: ${address}\n${outcome.text}`}

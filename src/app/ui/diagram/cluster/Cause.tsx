@@ -123,7 +123,7 @@ function Bubble({ cause, bubble }: NonNullable<DrawnCauses['words']>): ReactNode
         <span className={styles['actor']}>
           <Rows rows={bubble.actor} />
         </span>{' '}
-        <b>
+        <b style={{ fontSize: bubble.deedPx }}>
           <Rows rows={bubble.deed} />
         </b>{' '}
         {bubble.amount && <Amount amount={bubble.amount} />}

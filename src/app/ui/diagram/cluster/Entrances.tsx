@@ -83,7 +83,7 @@ function Service({ service, placed }: { readonly service: ClusterService; readon
   const fullName = `${plainKind} ${names[0]}`;
   const facts = [...textOf('kind', kind !== plainKind && [kind, service.type]), ...serviceFacts(service, scene, showsCauses, t)];
 
-  const hasButton = controls !== undefined && shape.width >= BUTTON_FROM_PX;
+  const hasButton = controls !== undefined && shape.width >= BUTTON_FROM_PX && scene.backRowPx === undefined;
   const badge = { ...shape, height: shape.height - FUNNEL_PX };
   const inside = { ...badge, x: badge.x + 4, width: badge.width - 8 - (hasButton ? BUTTON_PX : 0) };
   const withKind = wordsWidth(fullName) <= inside.width ? [fullName] : [];

@@ -1,7 +1,7 @@
 // Fits the Cluster picture to the space that it is given, and keeps each tile's slot from one moment to the next.
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import type { ClusterAnswer } from '#protocol/cluster.ts';
-import { backRowScale } from '#app/scenes/cluster/back-row.ts';
+import { backRowFont, backRowScale } from '#app/scenes/cluster/back-row.ts';
 import type { Size } from '#app/scenes/cluster/boxes.ts';
 import { cameraFor } from '#app/scenes/cluster/camera.ts';
 import { type LaidOutMotion, type LaidOutScene, layOutMotion } from '#app/scenes/cluster/frames.ts';
@@ -15,8 +15,9 @@ import { useSceneScale } from '../Canvas.tsx';
 import styles from './Cluster.module.css';
 import { ClusterPicture } from './ClusterPicture.tsx';
 import type { ClusterControls } from './context.ts';
+import { useClusterText } from './texts.ts';
 
-interface FittedClusterProps extends Omit<SceneOptions, 'room' | 'slots'> {
+interface FittedClusterProps extends Omit<SceneOptions, 'room' | 'slots' | 'backRowPx'> {
   readonly model: Model;
   readonly answer: ClusterAnswer;
   /** The motion on the clock, and its frame. While there is one, it is drawn in place of `model` and `answer`. */
@@ -55,6 +56,7 @@ function remember(memory: { slots: SlotMemory }, { slots }: ClusterScene): void 
 
 /** Returns the scale of the scene. On a slide it only steps down while the room stays the same, so that a step does not go to and fro. */
 function useScale({ model, answer, playing, isForBackRow, ...options }: FittedClusterProps, space: Size): number {
+  const t = useClusterText();
   const usual = useSceneScale();
   const { choices, showSystem, showsCauses, selected, mayBePost } = options;
   const end = playing?.motion.cues.at(-1)?.after;
@@ -62,8 +64,8 @@ function useScale({ model, answer, playing, isForBackRow, ...options }: FittedCl
 
   const fitting = useMemo(() => {
     if (!isForBackRow || space.width === 0) return usual;
-    return backRowScale(endModel, endAnswer, { choices, showSystem, showsCauses, selected, mayBePost }, space) ?? usual;
-  }, [isForBackRow, usual, endModel, endAnswer, choices, showSystem, showsCauses, selected, mayBePost, space]);
+    return backRowScale(endModel, endAnswer, { choices, showSystem, showsCauses, selected, mayBePost }, space, t) ?? usual;
+  }, [isForBackRow, usual, endModel, endAnswer, choices, showSystem, showsCauses, selected, mayBePost, space, t]);
 
   const [kept, setKept] = useState({ space, scale: fitting });
   if (kept.space !== space || fitting < kept.scale) setKept({ space, scale: fitting });
@@ -77,6 +79,7 @@ export const FittedCluster = memo(function FittedCluster(props: FittedClusterPro
   const frame = useRef<HTMLDivElement>(null);
   const space = useSize(frame);
   const scale = useScale(props, space);
+  const backRowPx = props.isForBackRow ? backRowFont(scale) : undefined;
 
   const width = Math.floor(space.width / scale);
   const viewHeight = Math.floor(space.height / scale);
@@ -86,9 +89,9 @@ export const FittedCluster = memo(function FittedCluster(props: FittedClusterPro
   const options = useMemo(
     () =>
       width > 0 && height > 0
-        ? { room: { width, height, steadyHeight }, choices, showSystem, showsCauses, selected, kept, mayBePost }
+        ? { room: { width, height, steadyHeight }, choices, showSystem, showsCauses, selected, kept, mayBePost, backRowPx }
         : undefined,
-    [width, height, steadyHeight, choices, showSystem, showsCauses, selected, kept, mayBePost],
+    [width, height, steadyHeight, choices, showSystem, showsCauses, selected, kept, mayBePost, backRowPx],
   );
   const { motion, cue, phase, snapshot } = props.playing ?? {};
   const frames = useMemo(() => motion && options && motionFrom(motion, options, memory), [motion, options, memory]);

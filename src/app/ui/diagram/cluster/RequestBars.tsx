@@ -42,8 +42,11 @@ export function RequestBar({ machine, resource, width }: RequestBarProps): React
   const isShort = waiting !== undefined && requestOf(waiting, resource) > capacity - requested;
   const amounts = { amount: amountText(resource, Math.max(0, capacity - requested)), capacity: amountText(resource, capacity) };
   // Beside a level of use, “free” would be taken for “unused”.
-  const long = t(scene.layers.has(`${resource}-use`) ? 'machine.unrequestedOf' : 'machine.freeOf', amounts);
-  const forms = [isShort ? t('machine.onlyFree', amounts) : long, t('machine.free', amounts), amounts.amount];
+  const hasUse = scene.layers.has(`${resource}-use`);
+  const long = t(hasUse ? 'machine.unrequestedOf' : 'machine.freeOf', amounts);
+  const short = t('machine.free', amounts);
+  const preferred = scene.backRowPx === undefined || hasUse ? long : short;
+  const forms = [isShort ? t('machine.onlyFree', amounts) : preferred, short, amounts.amount];
   const words = forms.find((form) => wordsWidth(form) <= width - BAR_MARGINS_PX);
   return (
     <div

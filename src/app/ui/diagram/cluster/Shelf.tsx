@@ -91,7 +91,7 @@ function Item({ placed, origin }: { readonly placed: PlacedItem; readonly origin
   const files = item.type === 'disk' || item.type === 'volume' ? item.object.files : [];
   const hasFiles = files.length > 0 && words.width >= FILES_PX.width && words.height >= FILES_PX.height + 33;
   const room = { ...words, height: words.height - (hasFiles ? FILES_PX.height : 0) };
-  const used = wordsHeight(fitWords(texts, room));
+  const used = wordsHeight(fitWords(texts, room, scene.backRowPx));
   const wordsBox = hasWordsBelow ? room : { ...room, height: Math.max(used, hasFiles ? 0 : shape.height) };
 
   const shapeProps = shapeOf(item);

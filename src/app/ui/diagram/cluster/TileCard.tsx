@@ -76,11 +76,12 @@ interface BodyProps {
 }
 
 function WordsAndLevels({ placed, texts, levels, clock }: BodyProps): ReactNode {
-  const { words, levels: box, hasLevelWords } = tileParts(placed, levels.length);
+  const { backRowPx } = useDrawing().scene;
+  const { words, isBeside, levels: box, hasLevelWords } = tileParts(placed, levels.length, backRowPx !== undefined);
 
   return (
     <>
-      <Words texts={texts} box={words} origin={placed.box} side="below" clock={clock} />
+      <Words texts={texts} box={words} origin={placed.box} side={isBeside ? 'beside' : 'below'} clock={clock} />
       {box && (
         <span className={styles['levels']} style={boxStyle(box, placed.box)} data-words={hasLevelWords || undefined}>
           {levels.map((level) => (

@@ -1,10 +1,9 @@
 // The words of a shape, as far as they fit into their box.
 import type { ReactNode } from 'react';
-import { type FittedText, type Text, fitWords } from '#app/scenes/cluster/fit-words.ts';
+import { type FittedText, type Text, NAME_ROW_PX, fitWords } from '#app/scenes/cluster/fit-words.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
-import { FONT_PX } from '#app/scenes/diagram/type-scale.ts';
 import { identityOf } from '#app/state/identity.ts';
-import { boxStyle } from './context.ts';
+import { boxStyle, useDrawing } from './context.ts';
 import styles from './Words.module.css';
 
 /** Draws rows that have been measured already, so that the browser breaks none of them. */
@@ -28,13 +27,13 @@ interface WordsProps {
 }
 
 export function Words({ texts, box, origin, side, clock }: WordsProps): ReactNode {
-  const draw = ({ role, rows, fontPx, tone, workload, testId }: FittedText, index: number): ReactNode => (
+  const draw = ({ role, rows, fontPx, rowPx, tone, workload, testId }: FittedText, index: number): ReactNode => (
     <span
       key={index}
       className={styles['text']}
       style={{ fontSize: fontPx }}
       data-role={role}
-      data-large={fontPx === FONT_PX.name || undefined}
+      data-large={rowPx === NAME_ROW_PX || undefined}
       data-tone={tone ?? (workload === undefined ? undefined : 'identity')}
       data-identity={workload === undefined ? undefined : identityOf(workload)}
       data-testid={testId}
@@ -46,7 +45,7 @@ export function Words({ texts, box, origin, side, clock }: WordsProps): ReactNod
     </span>
   );
 
-  const fitted = fitWords(texts, box);
+  const fitted = fitWords(texts, box, useDrawing().scene.backRowPx);
   // A text with a test id stays in the document without room too.
   const unseen = texts.filter(({ testId }) => testId !== undefined && !fitted.some((text) => text.testId === testId));
   return (

@@ -23,14 +23,14 @@ const BUTTONS_PX = 52;
 const BUTTONS_FROM_PX = 150;
 const NAME_GAP_PX = 3;
 
-const countsWidthOf = ({ progress }: DrawnWorkload): number => wordsWidth(countsOf(progress)) + 2;
+const countsWidthOf = ({ progress }: DrawnWorkload, { backRowPx }: ClusterScene): number => wordsWidth(countsOf(progress), backRowPx) + 2;
 const rowOf = (area: Box, y: number, height: number): Box => ({ ...area, y, height });
 const narrowed = (box: Box, px: number): Box => ({ ...box, width: box.width - px });
 
 /** Returns the width that a short card has left beside its name and its counts. */
 function spareWidth(workload: DrawnWorkload, scene: ClusterScene, area: Box): number {
   const nameWidths = workloadNames(workload, scene).map((name) => wordsWidth(name, FONT_PX.tightName));
-  return area.width - Math.min(...nameWidths) - countsWidthOf(workload) - NAME_GAP_PX;
+  return area.width - Math.min(...nameWidths) - countsWidthOf(workload, scene) - NAME_GAP_PX;
 }
 
 function FullCard({ placed: { workload, box }, area, hasButtons }: CardProps): ReactNode {
@@ -76,7 +76,7 @@ function ShortCard({ placed: { workload, box, form }, area, hasButtons }: CardPr
   // The places show the same as the counts, so a long name may take their room.
   const hasCounts = form === 'line' || spareWidth(workload, scene, area) >= 0;
   const counts = hasCounts && countsOf(workload.progress);
-  const countsWidth = hasCounts ? countsWidthOf(workload) : 0;
+  const countsWidth = hasCounts ? countsWidthOf(workload, scene) : 0;
 
   const top = rowOf(area, area.y, form === 'line' ? area.height : CARD_PX.name);
   const places = rowOf(narrowed(area, hasButtons ? BUTTONS_PX : 0), bottomOf(top), workload.groups.length * CARD_PX.shortPlaces);

@@ -52,6 +52,11 @@ export function useCall(
 
     const kept = wiresBeside(call, wires);
     const passed = call.request.isOutdated ? [] : call.legs.flatMap(({ from, to, stoppedAt }) => (to && !stoppedAt ? [from, to] : from));
-    return { call, passed, wires: kept, placed: layOutCall(call, layout, router, obstaclesOf({ scene, layout, t }, kept)) };
+    return {
+      call,
+      passed,
+      wires: kept,
+      placed: layOutCall(call, layout, router, obstaclesOf({ scene, layout, t }, kept), scene.backRowPx),
+    };
   }, [scene, layout, router, wires, showsCauses, isHidden, t, failureText]);
 }

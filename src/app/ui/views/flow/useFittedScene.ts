@@ -36,6 +36,9 @@ function coveredPx(place: HTMLElement | null): number {
   return Math.max(0, (place?.getBoundingClientRect().right ?? 0) - innerWidth + inspector);
 }
 
+/** A slide with more nodes needs the room for them. */
+const BACK_ROW_NODES_MAX = 3;
+
 const MOVE_MS = 200;
 const moveMs = (): number => (matchMedia('(prefers-reduced-motion: reduce)').matches ? 0 : MOVE_MS);
 
@@ -54,10 +57,12 @@ export function useFittedScene(place: RefObject<HTMLDivElement | null>, openNode
   const { width, height } = useSize(place);
   const presenter = usePreferences((state) => state.presenter);
   const cluster = useCluster();
+  const isForBackRow = useViewRules((rules) => rules.isSlide) && cluster.nodes.length <= BACK_ROW_NODES_MAX;
+  const audience = isForBackRow ? 'backRow' : presenter ? 'presenter' : 'desk';
   const isPortrait = usePortrait();
   const frame = useMemo(
-    () => ({ ...(isPortrait ? portraitFrameFor(width, height) : frameFor(width, height, presenter)), isNodesOnly: !isSimulated }),
-    [width, height, presenter, isPortrait, isSimulated],
+    () => ({ ...(isPortrait ? portraitFrameFor(width, height) : frameFor(width, height, audience)), isNodesOnly: !isSimulated }),
+    [width, height, audience, isPortrait, isSimulated],
   );
   const view = frame.viewport;
   const whole = useMemo(() => sceneFor(cluster, frame), [cluster, frame]);

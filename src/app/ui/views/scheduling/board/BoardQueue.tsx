@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { QueueEntry } from '#app/scenes/board/queue.ts';
 import { waitText } from '#app/scenes/board/words.ts';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Note } from '#app/ui/diagram/Card.tsx';
 import type { MoveEvent } from '#protocol/board.ts';
 import { type PodDrawing, PodTile } from '../picture/PodTiles.tsx';
@@ -22,6 +23,7 @@ interface Props {
 export function BoardQueue({ entries, shown, width }: Props): React.JSX.Element {
   const { t } = useTranslation('board');
   const words = useWords();
+  const isSlide = useViewRules((rules) => rules.isSlide);
   const drawn = entries.slice(0, Math.max(1, Math.floor((width - FIXED_WIDTH) / ENTRY_WIDTH)));
 
   function noteOf({ pod, wokenBy }: QueueEntry, own: MoveEvent | undefined): string {
@@ -50,7 +52,7 @@ export function BoardQueue({ entries, shown, width }: Props): React.JSX.Element 
           <div key={place} className={styles['entry']}>
             {entries.length > 1 && <b>{place + 1}</b>}
             <PodTile pod={pod} />
-            <Note title={note}>{note}</Note>
+            {(place === 0 || own || !isSlide) && <Note title={note}>{note}</Note>}
           </div>
         );
       })}

@@ -76,6 +76,8 @@ function MoveNode({ node, name, pods, columns, shown, needs, row, hasFoot }: Mov
   const { t } = useTranslation('board');
   // A larger node scores better, and tiles do not show its size.
   const hasOtherSize = shown.frame.nodes.some(({ cpuMilli }) => cpuMilli !== node.cpuMilli);
+  const amount = capacityText('cpu', node.cpuMilli);
+  const isSlide = useViewRules((rules) => rules.isSlide);
   const scene: SceneNode = { node: drawnNode(node, pods), verdict: 'pending', victims: [] };
   const isCurrent = node.name === nodeOfMove(shown.event);
   const drawings = pods.map((pod): PodDrawing => {
@@ -86,7 +88,7 @@ function MoveNode({ node, name, pods, columns, shown, needs, row, hasFoot }: Mov
   const tags = (
     <>
       <NodeTags scene={scene} />
-      {!columns && hasOtherSize && <Note>{t('picture.holds', { ns: 'scheduling', amount: capacityText('cpu', node.cpuMilli) })}</Note>}
+      {!columns && hasOtherSize && <Note>{isSlide ? amount : t('picture.holds', { ns: 'scheduling', amount })}</Note>}
       {columns && <Unmetered scene={scene} ghost={columns} />}
     </>
   );

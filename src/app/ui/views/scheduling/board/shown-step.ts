@@ -80,7 +80,8 @@ export function drawingOf(pod: BoardPod, { context, event, removals, versions }:
     contents: { containers: pod.containers, readyContainers: pod.ready, version: versions[revisionKey(pod)] },
     isRecord: pod.node === '',
     badge: isRevised ? pod.version : '',
-    notes: [...notes, age || id || ''].filter(Boolean),
+    notes: [...notes, age || ''].filter(Boolean),
+    id,
     highlight: own && HIGHLIGHTS[own.type],
     attributes: {
       'data-testid': 'board-pod',

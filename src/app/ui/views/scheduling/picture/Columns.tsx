@@ -6,6 +6,7 @@ import { type Resource, RESOURCES, capacityText } from '#app/scenes/scheduling/r
 import { type Comparison, comparedQuantity } from '#protocol/pending/compared-quantity.ts';
 import { comparedAmount, isCpuOrMemory, roomOn } from '#app/scenes/scheduling/resources.ts';
 import { podLook } from '#app/scenes/diagram/pods.ts';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Pod } from '#app/ui/diagram/Pod.tsx';
 import type { SceneNode } from '#app/scenes/scheduling/scene.ts';
 import { type PodDrawing, podProps } from './PodTiles.tsx';
@@ -98,6 +99,11 @@ function Capacity({ scene, resource, request, top }: Omit<Props, 'ghost'>): Reac
   const { t } = useTranslation('scheduling');
   const { all, free } = roomOn(scene.node, resource);
   const capacity = comparedAmount({ resource, request }, all);
+
+  // A slide leaves out the size of a node that was ruled out for another reason.
+  const isSlide = useViewRules((rules) => rules.isSlide);
+  if (isSlide && scene.rejection && scene.rejection.plugin !== 'NodeResourcesFit') return <span>&nbsp;</span>;
+
   if (isCpuOrMemory(resource) && top >= all)
     return (
       <span>

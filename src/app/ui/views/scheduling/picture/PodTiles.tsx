@@ -1,6 +1,7 @@
 // Pods as tiles of one size, for a picture in which their requests do not matter.
 import type { PodLook } from '#app/scenes/diagram/pods.ts';
 import { shortTag } from '#app/scenes/diagram/names.ts';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Pod, PodBadge } from '#app/ui/diagram/Pod.tsx';
 import { Shape } from '#app/ui/diagram/shapes/Shape.tsx';
 import type { Highlight } from '#app/ui/diagram/subject.ts';
@@ -21,6 +22,8 @@ export interface PodDrawing {
   readonly isRecord?: boolean;
   readonly badge?: string;
   readonly notes?: readonly string[];
+  /** The end of the pod's generated name. A tile shows it in place of a note, except on a slide. */
+  readonly id?: string | undefined;
   readonly highlight?: Highlight | undefined;
   /** The tile's place on its node. By default tiles follow each other. */
   readonly slot?: number | undefined;
@@ -44,7 +47,9 @@ export function podProps({
 }
 
 export function PodTile({ pod, isSmall }: { readonly pod: PodDrawing; readonly isSmall?: boolean }): React.JSX.Element {
-  const { title, look, badge, notes = [] } = pod;
+  const { title, look, badge, notes = [], id } = pod;
+  const isSlide = useViewRules((rules) => rules.isSlide);
+  const note = notes[0] ?? (isSlide ? undefined : id);
   const known = usePodContents(pod.key);
   const shape = <Shape kind={pod.isRecord ? 'record' : 'pod'} look={look} {...(pod.contents ?? known)} />;
 
@@ -58,7 +63,7 @@ export function PodTile({ pod, isSmall }: { readonly pod: PodDrawing; readonly i
             <b>{title}</b>
             {badge && <PodBadge>{shortTag(badge)}</PodBadge>}
           </span>
-          {notes[0] && <small>{notes[0]}</small>}
+          {note && <small>{note}</small>}
         </>
       )}
     </Pod>

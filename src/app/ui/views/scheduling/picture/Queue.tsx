@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { openScheduling } from '#app/state/scheduling.ts';
 import { playSequence } from '#app/state/sequence.ts';
 import { useWorld } from '#app/state/store.ts';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Segments } from '#app/ui/diagram/ViewHeader.tsx';
 import { IconButton } from '#app/ui/kit/Button.tsx';
 import { useAllAttempts } from '../data.ts';
@@ -24,7 +25,9 @@ interface Props {
 
 export function Queue({ keys, current }: Props): React.ReactNode {
   const { t } = useTranslation('scheduling');
-  if (keys.length < 2 || current === -1) return undefined;
+  const isSlide = useViewRules((rules) => rules.isSlide);
+  if (keys.length < 2 || current === -1 || isSlide) return undefined;
+
   const playAll = (): void => {
     openScheduling({ pod: keys[0] ?? '' });
     playSequence(true);

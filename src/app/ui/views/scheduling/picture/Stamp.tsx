@@ -80,13 +80,17 @@ export function Stamp({ scene, frame }: { readonly scene: SceneNode; readonly fr
   // Lessons ask about the plugins by name.
   const namesPlugin = useViewRules(({ driver }) => driver === 'lesson');
   const quotesReason = useIsSubject('#decision-reason');
+  const isSlide = useViewRules((rules) => rules.isSlide);
   if (frame && scene.tally?.parts.length) return <Score frame={frame} scene={scene} tally={scene.tally} />;
 
   const { step, preempting } = frame ?? {};
   const verdict = (preempting && preemptionVerdict(preempting, scene.node.name, t)) ?? filterVerdict(scene, frame, t);
   if (!verdict) return undefined;
 
-  const detail = verdict.detail ?? (namesPlugin && scene.rejection?.plugin);
+  // A slide that compares several reasons has no room for the details of one.
+  const reasons = new Set(frame?.scene.flatMap(({ rejection }) => rejection?.plugin ?? []));
+  const isBrief = isSlide && !preempting && reasons.size > 1;
+  const detail = !isBrief && (verdict.detail ?? (namesPlugin && scene.rejection?.plugin));
   const isNow = step?.kind === 'filter' && (!scene.rejection || scene.rejection.plugin === step.plugin);
   return (
     <Row className={styles['stamp']} tone={verdict.tone} title={scene.rejection?.plugin} data-subject={isNow ? 'now' : undefined}>

@@ -67,7 +67,10 @@ function CappedTags({ tags, max, ...rest }: TagsProps & { readonly max: number }
 }
 
 export function NodeTags({ scene, linked }: Pick<TagsProps, 'linked'> & { readonly scene: SceneNode }): React.JSX.Element {
-  return <CappedTags tags={nodeTags(scene)} max={MAX_TAGS.node} node={scene.node.name} linked={linked} />;
+  // On a slide, the words of a node's score already say which preferred labels it lacks.
+  const isSlide = useViewRules((rules) => rules.isSlide);
+  const tags = nodeTags(scene).filter(({ code }) => !(isSlide && code === 'noLabel' && scene.tally?.parts.length));
+  return <CappedTags tags={tags} max={MAX_TAGS.node} node={scene.node.name} linked={linked} />;
 }
 
 /** The controls with which the pod is edited on its card. */
@@ -90,9 +93,9 @@ export function WaitingPod({ found, step, controls, children, ...rest }: Props):
   const tags = podTags(found, step);
   const isRule = ({ plugin, code }: CardTag): boolean => plugin !== undefined || code === 'priority';
   const rules = tags.filter(isRule);
-  // Beside prose, a request that is not there is no subject.
-  const isIllustration = useViewRules((view) => view.isIllustration);
-  const amounts = tags.filter((tag) => !isRule(tag) && !(isIllustration && tag.code === 'noRequests'));
+  // Beside prose and on a slide, a request that is not there is no subject.
+  const isSparse = useViewRules((view) => view.isIllustration || view.isSlide);
+  const amounts = tags.filter((tag) => !isRule(tag) && !(isSparse && tag.code === 'noRequests'));
 
   return (
     <Pod
