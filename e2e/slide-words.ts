@@ -3,6 +3,8 @@ import type { Page } from '@playwright/test';
 import { settled } from './support.ts';
 
 const READABLE_PX = 24;
+const LEAST_PX = 18;
+const WORDS_MAX = 40;
 
 /** The words that matter: the title, the caption, the options, the summary, and a picture's names, states, verdicts, deeds, rules and labels. */
 const MATTERS = `[data-testid=demo-name], [data-testid=demo-question], [data-testid=demo-option], [data-testid=demo-summary], #panel-narrator,
@@ -108,4 +110,15 @@ function measureOnce(page: Page): Promise<SlideWords> {
     },
     { readablePx: READABLE_PX, matters: MATTERS },
   );
+}
+
+/** Lists what keeps the back row from reading a slide. */
+export function backRowFaults({ pictureWords, leastPx, smallMatters, cut, covered }: SlideWords): readonly string[] {
+  return [
+    ...(pictureWords > WORDS_MAX ? [`${pictureWords} words`] : []),
+    ...(leastPx < LEAST_PX ? [`a text of ${leastPx} px`] : []),
+    ...smallMatters.map((text) => `small: ${text}`),
+    ...cut.map((text) => `cut: ${text}`),
+    ...covered.map((text) => `covered: ${text}`),
+  ];
 }

@@ -29,7 +29,7 @@ export function backRowFont(scale: number): number {
 function countWords(scene: ClusterScene, { machines, entrances }: ClusterLayout, t: ClusterText): number {
   const ofTiles = machines
     .flatMap(({ tiles }) => tiles)
-    .flatMap((placed) => fitWords(tileWords(placed.tile, scene, true, t), tileParts(placed, 0, true).words, scene.backRowPx));
+    .flatMap((placed) => fitWords(tileWords(placed.tile, scene, true, t), tileParts(placed, 0).words, scene.backRowPx));
   const ofServices = scene.services.filter(
     ({ key, name }) => wordsWidth(name, scene.backRowPx) + SERVICE_PADDING_PX <= (entrances.get(key)?.shape.width ?? 0),
   );

@@ -8,7 +8,7 @@ import type { Machine } from './machines.ts';
 import { footprintOf, slotOf } from './measure.ts';
 import type { ClusterScene } from './scene.ts';
 import type { Sizes } from './sizes.ts';
-import { LEVEL_PX, type TileBoxes } from './tile-layout.ts';
+import { LEVEL_PX, type TileBoxes, WORDS_GAP_PX } from './tile-layout.ts';
 import type { Tile } from './tiles.ts';
 
 export interface PlacedTile extends TileBoxes {
@@ -53,6 +53,7 @@ export interface MachineLayout {
   readonly hasStateOnPlate: boolean;
 }
 
+const BESIDE_MARGIN_PX = 4;
 export const FLAG_ROW_PX = 19;
 export const REQUEST_BAR_PX = 34;
 /** A door lies across the top of its machine. */
@@ -232,11 +233,15 @@ function fitArrangement(scene: ClusterScene, columns: Columns, wantedHeight: num
 function placeTiles(scene: ClusterScene, machine: Machine, box: Box, { grid, footer, lift, width }: Arrangement): readonly PlacedTile[] {
   const area = { ...box, width: Math.min(box.width, width), height: box.height - footer - lift };
   const used = footprintOf(scene).slotsOn[machine.id] ?? 0;
+  // On a slide, a slot that is too low for a name below its shape has the name beside it.
+  const isLow = grid.height - grid.shape.height < WORDS_GAP_PX + ROW_PX;
+  const hasWordsBeside = isLow && scene.backRowPx !== undefined && footprintOf(scene).levels === 0;
 
   return machine.tiles.map((tile) => {
     const band = bandOf(scene, tile.namespace);
     const own = slotBox(grid, area, { slot: slotOf(scene, machine, tile), band, labelHeight: labelHeightOf(scene), used });
-    return { tile, box: own, shape: { x: own.x + (own.width - grid.shape.width) / 2, y: own.y, ...grid.shape } };
+    const x = own.x + (hasWordsBeside ? BESIDE_MARGIN_PX : (own.width - grid.shape.width) / 2);
+    return { tile, box: own, shape: { x, y: own.y, ...grid.shape }, ...(hasWordsBeside && { hasWordsBeside }) };
   });
 }
 

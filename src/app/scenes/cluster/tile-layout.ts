@@ -7,31 +7,30 @@ export interface TileBoxes {
   /** Its slot, with its shape at the top and its words below. */
   readonly box: Box;
   readonly shape: Box;
+  /** The shape is at the left of its slot instead, with its words beside it. */
+  readonly hasWordsBeside?: boolean;
 }
 
 export interface TileParts {
   readonly words: Box;
-  /** The words are at the right of the shape, and not below it. */
-  readonly isBeside?: boolean;
   readonly levels: Box | undefined;
   /** The levels are drawn below the words, and have their own. Otherwise they are narrow gauges beside the shape. */
   readonly hasLevelWords: boolean;
 }
 
-const WORDS_GAP_PX = 3;
+export const WORDS_GAP_PX = 3;
 /** The least size of a level with its words, the height of the pod's own words above it, and the width of a gauge. */
 export const LEVEL_PX = { width: 150, height: 76, words: 50, gauge: 15 };
 const LEVEL_PADDING_PX = 4;
 
-/** @param isSlide a slot that is too low for a name below its shape has the name beside it */
-export function tileParts({ box, shape }: TileBoxes, levelCount: number, isSlide = false): TileParts {
+export function tileParts({ box, shape, hasWordsBeside }: TileBoxes, levelCount: number): TileParts {
   const top = bottomOf(shape) + WORDS_GAP_PX;
   const below = { ...box, y: top, height: bottomOf(box) - top };
 
-  if (isSlide && levelCount === 0 && below.height < ROW_PX) {
+  if (hasWordsBeside) {
     const x = rightOf(shape) + WORDS_GAP_PX;
     const words = { x, y: shape.y, width: rightOf(box) - x, height: Math.max(shape.height, ROW_PX) };
-    return { words, isBeside: true, levels: undefined, hasLevelWords: false };
+    return { words, levels: undefined, hasLevelWords: false };
   }
   if (levelCount === 0) return { words: below, levels: undefined, hasLevelWords: false };
 
@@ -50,11 +49,13 @@ export function tileParts({ box, shape }: TileBoxes, levelCount: number, isSlide
 
 /** Returns the part of a slot that a tile really covers. The rest is free for a label. */
 export function usedBox(placed: TileBoxes, texts: readonly Text[], levelCount: number, backRowPx?: number): Box {
-  const { words, isBeside, levels } = tileParts(placed, levelCount, backRowPx !== undefined);
+  const { words, levels } = tileParts(placed, levelCount);
   const fitted = fitWords(texts, words, backRowPx);
   const widths = fitted.flatMap(({ role, rows, fontPx }) => (role === 'wait' ? words.width : rows.map((row) => wordsWidth(row, fontPx))));
 
   const width = Math.max(0, ...widths);
-  const used = isBeside ? { ...words, width } : { x: words.x + (words.width - width) / 2, y: words.y, width, height: wordsHeight(fitted) };
+  const used = placed.hasWordsBeside
+    ? { ...words, width }
+    : { x: words.x + (words.width - width) / 2, y: words.y, width, height: wordsHeight(fitted) };
   return boundsOf([placed.shape, used, levels ?? used]);
 }

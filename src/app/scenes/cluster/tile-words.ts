@@ -113,7 +113,9 @@ const tagOf = ({ badge }: Tile): readonly Text[] => textOf('version', badge !== 
 
 function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: ClusterText): readonly Text[] {
   const { pod, details, ghost, look } = tile;
-  const isOwnerless = pod.owner === '' && (scene.workloads.length > 0 || details?.isOrphan === true);
+  // A slide with a Service is about traffic, where it does not matter that a client has no owner.
+  const isOwnerTold = scene.workloads.length > 0 && (scene.backRowPx === undefined || scene.services.length === 0);
+  const isOwnerless = pod.owner === '' && (isOwnerTold || details?.isOrphan === true);
   const { title, id } = nameParts(pod);
   const isStored = scene.pods.get(pod.key)?.uid === pod.uid;
   const isDead = look === 'down' || look === 'ghost';

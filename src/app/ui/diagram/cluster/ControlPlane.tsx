@@ -156,6 +156,8 @@ export function ControlPlane(): React.JSX.Element {
   const { box, title, homes, members } = layout.controlPlane;
   const { node } = scene.controlPlane;
   const name = t('controlPlane.name');
+  // A slide that follows a request needs its few words for that.
+  const hasTitle = scene.backRowPx === undefined || scene.request === undefined;
 
   // etcd lies below the API server, within the same area.
   const depth = homes.etcd ? bottomOf(homes.etcd.box) + 5 : 0;
@@ -173,7 +175,7 @@ export function ControlPlane(): React.JSX.Element {
           style={{ width: rightOf(homes.etcd.box), height: depth + layout.sizes.plate / 2, bottom: -depth }}
         />
       )}
-      {title && (
+      {title && hasTitle && (
         <Words
           texts={textOf('kind', node ? [t('controlPlane.on', { node }), name] : name, { tone: 'soft' })}
           box={{ ...title, x: title.x + 6, width: title.width - 6 }}

@@ -76,12 +76,11 @@ interface BodyProps {
 }
 
 function WordsAndLevels({ placed, texts, levels, clock }: BodyProps): ReactNode {
-  const { backRowPx } = useDrawing().scene;
-  const { words, isBeside, levels: box, hasLevelWords } = tileParts(placed, levels.length, backRowPx !== undefined);
+  const { words, levels: box, hasLevelWords } = tileParts(placed, levels.length);
 
   return (
     <>
-      <Words texts={texts} box={words} origin={placed.box} side={isBeside ? 'beside' : 'below'} clock={clock} />
+      <Words texts={texts} box={words} origin={placed.box} side={placed.hasWordsBeside ? 'beside' : 'below'} clock={clock} />
       {box && (
         <span className={styles['levels']} style={boxStyle(box, placed.box)} data-words={hasLevelWords || undefined}>
           {levels.map((level) => (

@@ -110,10 +110,15 @@ function versionOfRow(row: TreeRow, { objects, pods }: Model): number {
   return versions.size === 1 ? version : 0;
 }
 
+const areUnscheduled = (keys: readonly string[], { pods }: Model): boolean =>
+  keys.every((key) => pods.get(key.slice('pods/'.length))?.node === '');
+
 function RowIcon({ row }: { readonly row: TreeRow }): React.JSX.Element {
   const hasVersion = row.kind === 'ReplicaSet' || (row.kind === 'Pod' && row.type === 'group');
   const version = useShown(({ model }) => (hasVersion ? versionOfRow(row, model) : 0));
+  const hasNoNode = useShown(({ model }) => row.type === 'group' && row.kind === 'Pod' && areUnscheduled(row.covers, model));
 
+  if (hasNoNode) return <ShapeIcon kind="record" />;
   if (row.type === 'pod') return <PodIcon pod={row.pod} />;
   if (row.type === 'group') return <KindIcon kind={row.kind} version={version} look={row.ready === row.count ? 'ready' : 'notReady'} />;
   if (row.kind === 'ReplicaSet' && (version > 0 || row.isOlder)) return <ShapeIcon kind="container" version={version} />;
