@@ -77,15 +77,16 @@ function belowFloor(scene: ClusterScene, sizes: Sizes, roomHeight: number): Belo
   return { depth, fanY, shelfY, shelfHeight, total: shelfHeight > 0 ? shelfY + shelfHeight : depth };
 }
 
-/** A plan knows how much room the workloads will need, so the scheduler's queue gets the rest. */
+/** A plan knows how much room the workloads will need, so the scheduler's queue gets the rest. So does a slide on which pods wait. */
 function withPlannedQueue(scene: ClusterScene, sizes: Sizes, steadyHeight: number): Sizes {
-  if (!scene.kept) return sizes;
-
   const { workloadsPx, waiting } = footprintOf(scene);
+  const isWaitingOnSlide = scene.backRowPx !== undefined && waiting > 0;
+  if (!scene.kept && !isWaitingOnSlide) return sizes;
+
   const aboveFloor = steadyHeight - 2 * sizes.margin - belowFloor(scene, sizes, steadyHeight).total;
-  const left = aboveFloor - homesHeight({ ...sizes, queue: 0 }) - workloadsPx - TITLE_PX - 2;
+  const left = aboveFloor - homesHeight({ ...sizes, queue: 0 }) - workloadsPx - (isWaitingOnSlide ? 0 : TITLE_PX) - 2;
   const { least, most } = PLANNED_QUEUE_PX[waiting > 0 ? 'waiting' : 'empty'];
-  return { ...sizes, queue: clamp(left, least, most) };
+  return { ...sizes, queue: clamp(left, scene.kept ? least : sizes.queue, most) };
 }
 
 function usedBounds(scene: ClusterScene, layout: Omit<ClusterLayout, 'bounds'>, depth: number): Box {

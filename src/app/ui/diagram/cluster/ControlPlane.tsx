@@ -105,10 +105,13 @@ function Queue(): ReactNode {
     wait && wait.type !== 'untried' && wait.type !== 'binding' && waitText({ ...pod, wait }, boardText),
   ];
   const why = showsCauses ? reasons.find(Boolean) : undefined;
-  const texts = textOf('reason', why && [why, t('machine.waiting')], { tone: 'warn' });
+  const inBrief = wait?.type === 'rejected' ? [boardText('wait.rejected', { needs: boardText('need.other') })] : [];
+  // On a slide, the reason is as large as a state.
+  const isSlide = scene.backRowPx !== undefined;
+  const texts = textOf(isSlide ? 'state' : 'reason', why && [why, ...inBrief, t('machine.waiting')], { tone: 'warn' });
 
   const [resource] = drawnResources(scene);
-  const hasBar = resource !== undefined && reason.height >= REQUEST_BAR_PX + 30;
+  const hasBar = resource !== undefined && !isSlide && reason.height >= REQUEST_BAR_PX + 30;
   const words = hasBar ? { ...reason, height: reason.height - REQUEST_BAR_PX } : reason;
   return (
     <div
@@ -156,8 +159,8 @@ export function ControlPlane(): React.JSX.Element {
   const { box, title, homes, members } = layout.controlPlane;
   const { node } = scene.controlPlane;
   const name = t('controlPlane.name');
-  // A slide that follows a request needs its few words for that.
-  const hasTitle = scene.backRowPx === undefined || scene.request === undefined;
+  // A slide that follows a request, or on which a pod waits, needs its few words for that.
+  const hasTitle = scene.backRowPx === undefined || (scene.request === undefined && scene.waiting.length === 0);
 
   // etcd lies below the API server, within the same area.
   const depth = homes.etcd ? bottomOf(homes.etcd.box) + 5 : 0;
