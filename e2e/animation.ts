@@ -1,8 +1,12 @@
 /** Joins screenshots into an animated WebP, as the container specification of that format describes. */
 
+export type Area = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;
+
 export interface Frame {
-  /** A lossy WebP file of the animation's size. */
+  /** A lossy WebP file of the animation's size, or of the area's. */
   readonly picture: Buffer;
+  /** The part that has changed since the previous frame. Its `x` and `y` are even. */
+  readonly area?: Area;
   readonly durationMs: number;
 }
 
@@ -25,10 +29,13 @@ function imageChunkOf(picture: Buffer): Buffer {
   return chunk('VP8 ', picture.subarray(start, start + picture.readUInt32LE(start - 4)));
 }
 
+const sizeOf = (width: number, height: number): Buffer => Buffer.concat([littleEndian(width - 1, 3), littleEndian(height - 1, 3)]);
+
 export function animatedWebP(frames: readonly Frame[], width: number, height: number): Buffer {
-  const size = Buffer.concat([littleEndian(width - 1, 3), littleEndian(height - 1, 3)]);
-  const topLeft = Buffer.alloc(6);
   const endlessLoop = chunk('ANIM', Buffer.alloc(6));
-  const chunks = frames.map(({ picture, durationMs }) => chunk('ANMF', topLeft, size, littleEndian(durationMs, 4), imageChunkOf(picture)));
-  return chunk('RIFF', Buffer.from('WEBP'), chunk('VP8X', littleEndian(HAS_ANIMATION, 4), size), endlessLoop, ...chunks);
+  const chunks = frames.map(({ picture, durationMs, area = { x: 0, y: 0, width, height } }) => {
+    const place = [littleEndian(area.x / 2, 3), littleEndian(area.y / 2, 3), sizeOf(area.width, area.height)];
+    return chunk('ANMF', ...place, littleEndian(durationMs, 4), imageChunkOf(picture));
+  });
+  return chunk('RIFF', Buffer.from('WEBP'), chunk('VP8X', littleEndian(HAS_ANIMATION, 4), sizeOf(width, height)), endlessLoop, ...chunks);
 }

@@ -15,6 +15,7 @@ import { LANGUAGES, type Language, SOURCE_LANGUAGE } from '#lib/base/languages.t
 import { LAUNCH_OPTIONS } from './browser.ts';
 import { clickOnce, stopOf } from './demo-stops.ts';
 import { expectStop } from './explainer-stops.ts';
+import { NAME_HELPER, film } from './film.ts';
 import { fileOf, handIn, openHomework } from './homework.ts';
 import { clickControl } from './controls.ts';
 import { clearStorage, settled } from './support.ts';
@@ -24,7 +25,7 @@ import { applyAndRun, openWorld, setSpeed, writeFile } from './world.ts';
 const STUDENTS: Readonly<Record<Language, readonly [string, string]>> = { en: ['Student A', 'Student B'], 'zh-CN': ['学生甲', '学生乙'] };
 
 const VIEWPORT = { width: 1366, height: 768 };
-/** The time for which the README's animation shows each step. */
+/** The time for which the README's animations show a result. */
 const STEP_MS = 2_000;
 const ACTION_TIMEOUT_MS = 120_000;
 
@@ -74,19 +75,32 @@ async function flow(page: Page, language: Language): Promise<void> {
   await page.getByTestId('apply').click();
   await page.locator('[data-testid=play][data-playing=true]').click();
   await page.keyboard.press('Escape');
-  const frames: Frame[] = [];
-  for (;;) {
-    await page.locator('[data-testid=story-arrow][data-moving]').first().waitFor({ state: 'detached' });
-    frames.push({ picture: await capture(page), durationMs: STEP_MS });
-    if ((await page.locator('[data-step=network]').count()) > 0) {
-      await save(page, 'flow', language);
-      if (language === SOURCE_LANGUAGE) await page.screenshot({ path: 'public/preview.jpg', quality: 70 });
-    }
-    if ((await page.locator('[data-testid=narrator][data-result=done]').count()) > 0) break;
-    await step(page, 'ArrowRight');
-  }
+  while ((await page.locator('[data-step=network]').count()) === 0) await step(page, 'ArrowRight');
+
+  await page.locator('[data-testid=story-arrow][data-moving]').first().waitFor({ state: 'detached' });
+  await save(page, 'flow', language);
+  if (language === SOURCE_LANGUAGE) await page.screenshot({ path: 'public/preview.jpg', quality: 70 });
+}
+
+/** Films the first story for the README. The film has a page of its own, because that page's clock is stopped. */
+async function firstStory(shared: Page, language: Language): Promise<void> {
+  const browser = shared.context().browser()!;
+  const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
+  await page.addInitScript(NAME_HELPER);
+  await page.clock.install();
+  await page.goto(new URL(`./?lang=${language}`, shared.url()).href);
+  await page.locator('main[data-booted]').waitFor();
+  await page.getByTestId('monaco-editor').locator('.view-lines').waitFor();
+
+  await page.clock.pauseAt(Date.now() + ACTION_TIMEOUT_MS);
+  await page.getByTestId('apply').click();
+  const frames = await film(page, async () => (await page.locator('[data-testid=narrator][data-result=done]').count()) > 0);
+  await page.clock.resume();
+  const result = { picture: await capture(page), durationMs: STEP_MS };
+  await page.close();
+
   // Help bundles docs/pictures, and does not show the animation.
-  writeFileSync(`docs/flow.${language}.webp`, animatedWebP(frames, VIEWPORT.width, VIEWPORT.height));
+  writeFileSync(`docs/flow.${language}.webp`, animatedWebP([...frames, result], VIEWPORT.width, VIEWPORT.height));
 }
 
 /** Follows the README's steps. The project's DB_HOST lacks a letter, so that the picture has a diagnosis. */
@@ -269,6 +283,7 @@ async function projectMarks(page: Page, language: Language): Promise<void> {
 
 const SCENES = [
   flow,
+  firstStory,
   project,
   visit,
   trials,
@@ -292,8 +307,7 @@ try {
   const baseURL = server.resolvedUrls?.local[0];
   const page = await browser.newPage({ baseURL, viewport: VIEWPORT, reducedMotion: 'reduce', serviceWorkers: 'block' });
   page.setDefaultTimeout(ACTION_TIMEOUT_MS);
-  // tsx wraps named functions in this helper, including those that are evaluated in the page.
-  await page.addInitScript('globalThis.__name = (named) => named');
+  await page.addInitScript(NAME_HELPER);
   for (const language of LANGUAGES)
     for (const scene of scenes) {
       await clearStorage(page);
