@@ -14,6 +14,8 @@ export interface NodeRow {
   readonly isWide: boolean;
   /** How many pods fit on a node as tiles with their names. */
   readonly namedPods: number;
+  /** The room that a node has for its tiles. */
+  readonly podsRoom: Room;
   readonly nameLetters: number;
   /** How many letters fit in a block, if there are two columns. */
   readonly letters: number;
@@ -107,10 +109,21 @@ export function nodeRow(
     isShort,
     isWide,
     namedPods: clamp(Math.floor(podsPx / TILE_PX.width), 1, 2) * Math.max(1, tileRows),
+    podsRoom: { width: podsPx, height: Math.max(1, tileRows) * TILE_PX.height },
     nameLetters: Math.max('node-1'.length, Math.floor((cardPx - NAME_PX.rest) / NAME_PX.letter)),
     letters: Math.floor(podsPx / 2 / LETTER_PX),
     thinShare: sparePx > COLUMN_PX.min ? THIN_SHARE_IF_TALL : undefined,
   };
+}
+
+/** The sizes of a tile without words, from the largest down. Each includes the gap to the next tile. */
+const SHAPE_SIZES = [72, 60, 48, 36].map((width) => ({ width, height: Math.max(30, Math.round(0.6 * width)) }));
+const SHAPE_GAP_PX = 6;
+
+/** Returns the largest size at which this many tiles without words fit on a node, or undefined if they need the smallest. */
+export function shapeSize(count: number, { podsRoom }: NodeRow): Room | undefined {
+  const size = SHAPE_SIZES.find(({ width, height }) => Math.floor(podsRoom.width / width) * Math.floor(podsRoom.height / height) >= count);
+  return size && { width: size.width - SHAPE_GAP_PX, height: size.height - SHAPE_GAP_PX };
 }
 
 /** `picked` is the node that the user has chosen, and `rival` the one that the caption compares with the winner. */

@@ -7,7 +7,7 @@ import { nameInKey } from '#app/scenes/board/words.ts';
 import { distinctNames } from '#app/scenes/diagram/distinct-names.ts';
 import { shortPodName } from '#app/scenes/diagram/names.ts';
 import { nodeState } from '#app/scenes/diagram/pods.ts';
-import type { NodeRow } from '#app/scenes/scheduling/arrangement.ts';
+import { type NodeRow, shapeSize } from '#app/scenes/scheduling/arrangement.ts';
 import { columnTops, magnifiedTops, requestedResources, steadyTops } from '#app/scenes/scheduling/blocks.ts';
 import type { SceneNode } from '#app/scenes/scheduling/scene.ts';
 import { capacityText } from '#app/scenes/scheduling/requests.ts';
@@ -112,6 +112,7 @@ function MoveNode({ node, name, pods, columns, shown, needs, row, hasFoot }: Mov
           className={picture['pods']}
           pods={drawings.filter(({ slot }) => slot !== undefined)}
           isSmall={needs.peak > row.namedPods}
+          shapeSize={shapeSize(needs.peak, row)}
         />
       )}
     </NodeCard>

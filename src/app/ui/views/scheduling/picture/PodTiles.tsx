@@ -2,6 +2,7 @@
 import type { PodLook } from '#app/scenes/diagram/pods.ts';
 import { shortTag } from '#app/scenes/diagram/names.ts';
 import { useViewRules } from '#app/ui/actions/useViewRules.ts';
+import type { Room } from '#app/ui/diagram/Canvas.tsx';
 import { Pod, PodBadge } from '#app/ui/diagram/Pod.tsx';
 import { Shape } from '#app/ui/diagram/shapes/Shape.tsx';
 import type { Highlight } from '#app/ui/diagram/subject.ts';
@@ -76,16 +77,19 @@ interface Props extends React.PropsWithChildren {
   readonly pods: readonly PodDrawing[];
   /** There are too many pods for their names. */
   readonly isSmall: boolean;
+  /** The size of a tile without a name, if it can be larger than the smallest. */
+  readonly shapeSize?: Room | undefined;
   readonly className?: string | undefined;
 }
 
-export function PodTiles({ pods, isSmall, className, children }: Props): React.JSX.Element {
+export function PodTiles({ pods, isSmall, shapeSize, className, children }: Props): React.JSX.Element {
   const bySlot = new Map(pods.map((pod, index) => [pod.slot ?? index, pod]));
   const slots = Math.min(MAX_TILES, Math.max(-1, ...bySlot.keys()) + 1);
   const hidden = [...bySlot.keys()].filter((slot) => slot >= slots).length;
+  const sizes = shapeSize && { '--shape-width': `${shapeSize.width}px`, '--shape-height': `${shapeSize.height}px` };
 
   return (
-    <div className={cx(styles['tiles'], className)}>
+    <div className={cx(styles['tiles'], className)} style={sizes as React.CSSProperties | undefined}>
       {Array.from({ length: slots }, (_, slot) => {
         const pod = bySlot.get(slot);
         return pod ? (
