@@ -92,7 +92,7 @@ stops:
       zh-CN: 可见短名字指的是谁，要看是谁在问。[第二个客户端](pods/team/guest)运行在命名空间 `team` 里。对它来说，`web` 指的是 `team` 里的 Service，[DNS](#cluster-dns) 自然查不到。要访问[我们的 Service](services/default/web)，就得把名字写得更完整一些。
     keywords: [bad address, NXDOMAIN, no such host, Could not resolve host, 跨命名空间]
     poll:
-      question: { en: A pod in another namespace calls web. What happens?, zh-CN: 另一个命名空间里的 Pod 访问 web，会怎样？ }
+      question: { en: A pod in another namespace calls just “web”. What happens?, zh-CN: 另一个命名空间里的 Pod 只用 web 这个名字访问，会怎样？ }
       options:
         - { en: It gets an answer, zh-CN: 得到响应 }
         - { en: The name is not found, zh-CN: 查不到名字 }

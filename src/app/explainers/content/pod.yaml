@@ -5,7 +5,7 @@ wordings:
   en: [How does a pod differ from a container?, How do containers in one pod communicate?, What is an init container?, What is a sidecar container?, Why would a pod have several containers?, What is the smallest unit in Kubernetes?, How do I run a task before my container starts?, How do containers in a pod share files?]
   zh-CN: [Pod 和容器的区别, 同一个 Pod 里的容器如何通信, Init 容器有什么用, 什么是边车容器, Pod 内的容器共享哪些资源, Kubernetes 的最小调度单位, 如何在容器启动前执行初始化任务, 一个 Pod 里为什么要放多个容器]
 answer:
-  en: 'It is a small group of programs, often just one, that always run together on one machine. Pods exist because some containers must work side by side: they share one IP address, and can share files. Kubernetes starts, copies and deletes whole pods, never single containers.'
+  en: 'It is a small group of programs, often just one, that always run together on one machine. Pods exist because some containers must work side by side: they share one IP address, and can share files. Kubernetes places, copies and deletes whole pods, never single containers.'
   zh-CN: 它是总在同一台机器上一起运行的一小组程序，往往只有一个。之所以要有 Pod，是因为有些容器必须紧挨着工作：它们共用一个 IP 地址，还可以共用文件。Kubernetes 部署、复制和删除的都是整个 Pod，而不是单个容器。
 
 cluster: { nodes: 1 }
