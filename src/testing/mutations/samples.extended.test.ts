@@ -14,9 +14,12 @@ const SEEDS = Array.from({ length: LAST_SEED - FIRST_SEED + 1 }, (_, index) => F
 
 beforeAll(startAdvice);
 
-test('sound files and commands get no advice, except on the images that are wrong on purpose', () => {
+test('sound files and commands get no advice, except on the images that are wrong on purpose and the gaps to fill', () => {
   const sentences = FILES.flatMap(({ name, text }) => findMistakes(text, true).map(({ sentence }) => `${name}: ${sentence}`));
-  expect(sentences.filter((sentence) => !sentence.includes('The image ngnix'))).toEqual([]);
+  expect(sentences.filter((sentence) => !sentence.includes('The image ngnix'))).toEqual([
+    expect.stringMatching(/^site-deployment\/site.yaml: Line \d+ still says TODO/),
+    expect.stringMatching(/^site-service\/site.yaml: Line \d+ still says TODO/),
+  ]);
   expect(LESSONS.flatMap(commandsOf).filter((line) => adviseOnText(line))).toEqual([]);
 });
 
