@@ -108,6 +108,8 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
   await test.step('a second pod gets the student’s name', async () => {
     await tap('lesson-predict-1');
     await tap('lesson-watch');
+    // Without this tap, the next one would be the second of a double tap on the main button.
+    await editor.tap();
     await editor.fill(text.replace('name: hello', 'name: li-hua'));
     await tap('apply');
     await expect(page.getByTestId('pod-li-hua')).toHaveAttribute('data-phase', 'Running');
@@ -189,7 +191,7 @@ for (const { viewport, lang } of [
 
     await tap('task-toggle');
     await expectRoomForBoth(page);
-    await expect(page.getByTestId('lesson-play')).toHaveCount(0);
+    await expect(page.getByTestId('lesson-play')).toHaveAttribute('data-main');
     await expect(page.getByTestId('lesson-counter').getByRole('button')).toHaveCount(0);
     await tap('task-toggle');
 

@@ -71,7 +71,7 @@ test(
       await page.getByTestId('lessons').click();
       await page.getByTestId('lessons-tab-test').click();
       await results.first().getByTestId('test-repeat').click();
-      await expect(page).toHaveURL(/lesson=writing-a-manifest/);
+      await expect(page).toHaveURL(/lesson=site-deployment/);
     },
   }),
 );
