@@ -28,6 +28,8 @@ interface PathProps extends HopCursor {
 }
 
 const PADDING = 16;
+/** A narrower column would cut large names. */
+const LARGE_NAMES_FROM_PX = 185;
 
 export function PacketPath(props: PathProps): React.JSX.Element {
   const { t } = useTranslation('network');
@@ -121,6 +123,7 @@ function Column({
       ...place(column[kind], `${kind} ${name}`),
       size: 'line',
       className: styles['part'],
+      'data-narrow': column.width < LARGE_NAMES_FROM_PX || undefined,
       'data-testid': `network-${kind}-${name}`,
     }) as const;
   return (
