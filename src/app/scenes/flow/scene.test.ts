@@ -27,7 +27,7 @@ const SCREENS = [
   ['a small laptop', frameFor(716, 471, 'desk'), 12],
   ['a low window', frameFor(956, 380, 'desk'), 12],
   ['a projector', frameFor(1344, 700, 'presenter'), 18],
-  ['a slide', frameFor(1280, 450, 'backRow'), 24],
+  ['a slide', frameFor(1280, 520, 'backRow'), 24],
   ['a small projector beside the editor', frameFor(895, 425, 'presenter'), 18],
   ['a small projector with a lesson', frameFor(1220, 330, 'presenter'), 18],
   ['a small projector beside a lesson', frameFor(800, 470, 'presenter'), 18],
