@@ -160,3 +160,23 @@ test(
     },
   }),
 );
+
+test('every workload with a long name is named in a crowded presentation', async ({ page }) => {
+  const names = ['checkout-payment-gateway', 'inventory-reservation-api', 'recommendation-engine', 'notification-dispatcher', 'storefront'];
+  const [deployment = ''] = APPLICATION.split('---\n');
+
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openWorld(page, '?nodes=9');
+  await page.getByTestId('view-tab-cluster').click();
+  await setSpeed(page, 'beats 64');
+  await writeFile(page, names.map((name) => deployment.replaceAll('web', name)).join('---\n'));
+  await page.getByTestId('apply').click();
+  await waitForOutcome(page);
+  await page.getByRole('button', { name: 'Present' }).click();
+  await settled(page);
+
+  for (const name of names) {
+    const drawn = page.locator(`[data-testid=cluster-workload][data-name=${name}] [data-role=name]`);
+    await expect(drawn).toContainText(name.slice(0, 8));
+  }
+});

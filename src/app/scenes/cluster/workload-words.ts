@@ -1,5 +1,7 @@
 // The words of a workload's card.
 import type { WorkloadProgress } from '#protocol/cluster.ts';
+import { fittedName } from '../diagram/names.ts';
+import { wordsWidth } from './fit-words.ts';
 import type { ClusterScene, DrawnWorkload } from './scene.ts';
 import { type ClusterText, nameForms } from './tile-words.ts';
 
@@ -7,6 +9,13 @@ export function workloadNames({ namespace, name }: DrawnWorkload, scene: Cluster
   const needsNamespace =
     namespace !== 'default' && (scene.workloads.length === 1 || scene.workloads.some((other) => other.namespace !== namespace));
   return [...(needsNamespace ? [`${namespace}/${name}`] : []), ...nameForms(name, scene)];
+}
+
+/** Lists the names for a card's one row. The last is shortened to the row's width, because a card without a name tells nothing. */
+export function cardNames(workload: DrawnWorkload, scene: ClusterScene, width: number): readonly string[] {
+  const names = workloadNames(workload, scene);
+  const shortened = fittedName(names.at(-1) ?? workload.name, (name) => wordsWidth(name) <= width);
+  return [...names, shortened];
 }
 
 function sentenceOf(progress: WorkloadProgress, t: ClusterText): string {

@@ -4,7 +4,7 @@ import { bottomOf, rightOf } from '#app/scenes/cluster/boxes.ts';
 import { CARD_PX, type PlacedWorkload } from '#app/scenes/cluster/workload-cards.ts';
 import { ROW_PX, textOf, wordsWidth } from '#app/scenes/cluster/fit-words.ts';
 import type { ClusterScene, DrawnWorkload } from '#app/scenes/cluster/scene.ts';
-import { countsOf, fullText, noteOf, toneOf, wishOf, workloadNames } from '#app/scenes/cluster/workload-words.ts';
+import { cardNames, countsOf, fullText, noteOf, toneOf, wishOf, workloadNames } from '#app/scenes/cluster/workload-words.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import { FONT_PX } from '#app/scenes/diagram/type-scale.ts';
 import { identityOf } from '#app/state/identity.ts';
@@ -37,7 +37,7 @@ function FullCard({ placed: { workload, box }, area, hasButtons }: CardProps): R
   const t = useClusterText();
   const { scene, showsCauses } = useDrawing();
   const { kind, groups, progress } = workload;
-  const names = workloadNames(workload, scene);
+  const names = cardNames(workload, scene, area.width);
 
   const name = rowOf(area, area.y, CARD_PX.name);
   const wish = rowOf(area, bottomOf(name), CARD_PX.wish);
@@ -82,14 +82,10 @@ function ShortCard({ placed: { workload, box, form }, area, hasButtons }: CardPr
   const places = rowOf(narrowed(area, hasButtons ? BUTTONS_PX : 0), bottomOf(top), workload.groups.length * CARD_PX.shortPlaces);
   const note = rowOf(area, bottomOf(places), bottomOf(area) - bottomOf(places));
   const count = { ...top, x: rightOf(top) - countsWidth - (hasButtons ? BUTTONS_PX : 0), width: countsWidth };
+  const name = { ...top, width: count.x - top.x - NAME_GAP_PX };
   return (
     <>
-      <Words
-        texts={textOf('name', workloadNames(workload, scene))}
-        box={{ ...top, width: count.x - top.x - NAME_GAP_PX }}
-        origin={box}
-        side="beside"
-      />
+      <Words texts={textOf('name', cardNames(workload, scene, name.width))} box={name} origin={box} side="beside" />
       <Words texts={textOf('state', counts, { tone: toneOf(workload) })} box={count} origin={box} side="beside" />
       {form === 'short' && <Places workload={workload} box={places} origin={box} />}
       <Words texts={textOf('alert', workload.refusal && noteOf(workload, showsCauses, t))} box={note} origin={box} side="beside" />
