@@ -11,7 +11,8 @@ import { usePorts } from '../actions/ports.ts';
 import { lazyComponent } from '../kit/lazy.tsx';
 import { OVERLAYS_ID } from '../kit/overlays.ts';
 import { usePreferences } from '../kit/preferences.ts';
-import { useTabbed, useTouchAttribute } from '../kit/screen.ts';
+import { useTabbed, useTouch } from '../kit/screen.ts';
+import { useRootFlag } from '../kit/useRootFlag.ts';
 import { useMediaQuery } from '../kit/useMediaQuery.ts';
 import styles from './AppLayout.module.css';
 import { Columns } from './Columns.tsx';
@@ -139,7 +140,8 @@ export function AppLayout(): React.JSX.Element {
   const isBooted = useWorld((state) => state.marksVersion > 0);
   const isPreview = useWorld(({ preview }) => preview !== undefined);
   const isTabbed = useTabbed();
-  useTouchAttribute();
+  // Dialogs are outside the page's own element.
+  useRootFlag('data-touch', useTouch());
   const hasColumns = !isTabbed && !isEmbedded;
   const isDocked = useInspectorDocking(hasColumns && activity === 'lesson');
   const isSlide = useViewRules((rules) => rules.isSlide);

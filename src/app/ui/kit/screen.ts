@@ -1,5 +1,4 @@
 // Detects the type of screen.
-import { useLayoutEffect } from 'react';
 import { isEmbedded } from '#app/state/embed.ts';
 import { COARSE, PHONE, TABBED } from './breakpoints.ts';
 import { useMediaQuery } from './useMediaQuery.ts';
@@ -21,12 +20,4 @@ export function useTouchScreen(): boolean {
 export function useTouch(): boolean {
   const isCoarse = useMediaQuery(COARSE);
   return useTabbed() && (isCoarse || !isEmbedded);
-}
-
-/** Sets `data-touch` on the root element for the style sheets. Dialogs are outside the page's own element. */
-export function useTouchAttribute(): void {
-  const isTouch = useTouch();
-  useLayoutEffect(() => {
-    document.documentElement.toggleAttribute('data-touch', isTouch);
-  }, [isTouch]);
 }

@@ -17,6 +17,7 @@ const SELECTORS = SHEETS.flatMap(selectorsOf);
 test.each([
   ['a sibling of any element', /\* [+~] \*/],
   ['any element below a :has()', /:has\([^()]*\)[^,]* \*(?:[,)]|$)/],
+  ['by a :has() on the root', /(?::root|(?:^|[ ,])(?:html|body))\S*:has\(/],
 ])('no rule selects %s', (_, pattern) => {
   expect(SELECTORS.length).toBeGreaterThan(0);
   expect(SELECTORS.filter((selector) => pattern.test(selector))).toEqual([]);

@@ -31,6 +31,7 @@ import { lazyComponent } from '../../kit/lazy.tsx';
 import { OVERLAYS_ID } from '../../kit/overlays.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 import { useMediaQuery } from '../../kit/useMediaQuery.ts';
+import { useRootFlag } from '../../kit/useRootFlag.ts';
 import { useSize } from '../../kit/useSize.ts';
 import frame from '../AppLayout.module.css';
 import { Browser, InspectorRegion, Region, StageRegion } from '../Regions.tsx';
@@ -126,12 +127,11 @@ function useIsComplete(explainer: Explainer, stage: React.RefObject<HTMLElement 
 }
 
 function useHandoutForPrinting(): void {
+  useRootFlag('data-handout');
   useEffect(() => {
     const prepare = (): void => flushSync(requestHandout);
     addEventListener('beforeprint', prepare);
-    document.documentElement.toggleAttribute('data-handout', true);
     return () => {
-      document.documentElement.toggleAttribute('data-handout', false);
       removeEventListener('beforeprint', prepare);
       forgetHandout();
     };

@@ -8,6 +8,7 @@ import { leaveLecture, nextStop, previousStop, useIsPressPending } from '../../a
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
 import '../../kit/texts/demos.ts';
+import { useRootFlag } from '../../kit/useRootFlag.ts';
 import styles from './DemoStrip.module.css';
 import { openNotesWindow } from './notes-window.ts';
 
@@ -72,7 +73,7 @@ function LecturePosition(): ReactNode {
 interface StripProps extends ButtonsProps {
   readonly label: string;
   readonly heading: ReactNode;
-  /** Counted from 1. */
+  /** Counted from 1. The screen before the first chapter has 0. */
   readonly chapter: number;
   readonly phase: string;
   readonly step: number;
@@ -96,6 +97,8 @@ export function Strip({
   const { t } = useTranslation('demos');
   const isPressPending = useIsPressPending();
   const { lecture, index, isOver, isJoining } = useLecture();
+  useRootFlag('data-joining', isJoining);
+  useRootFlag('data-demo-opening', chapter === 0);
   return (
     <section
       className={styles['strip']}
@@ -104,7 +107,6 @@ export function Strip({
       data-chapter={chapter}
       data-phase={isOver ? 'end' : phase}
       data-step={step}
-      data-joining={isJoining || undefined}
       data-steps-left={hasStepsLeft || undefined}
       data-moving={isMoving || isPressPending || isJoining || undefined}
     >

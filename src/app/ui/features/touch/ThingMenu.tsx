@@ -11,6 +11,7 @@ import { showDetails } from '../../actions/inspect.ts';
 import { type OpenMenu, closeThingMenu } from '../../actions/thing-menu.ts';
 import { AnchoredMenu, MenuHeading, MenuItem, MenuLine, loadMenus } from '../../kit/Menu.tsx';
 import { useResolved } from '../../kit/useResolved.ts';
+import { useRootFlag } from '../../kit/useRootFlag.ts';
 import { VERB_ICONS } from '../../kit/verb-icons.ts';
 import { findFacts } from './facts.ts';
 
@@ -26,6 +27,7 @@ export function ThingMenu({ thing, anchor }: OpenMenu): ReactNode {
   const model = useWorld((state) => state.model);
   // Items that came one after another would move under the pointer.
   const facts = useResolved(useCallback(async () => (await Promise.all([findFacts(thing), loadMenus()]))[0], [thing]));
+  useRootFlag('data-thing-menu', facts !== undefined);
   if (!facts) return undefined;
 
   const item = ({ verb, input, detail }: ThingAction): ReactNode => (
