@@ -5,8 +5,13 @@ import { fileURLToPath } from 'node:url';
 import { inflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { parseHandIn } from '#app/marking/hand-in.ts';
-import { type ProgressFile, parseProgress } from '#app/lessons/homework/progress-file.ts';
+import { readLecture } from '#app/lectures/link.ts';
+import type { Lecture, OwnMaterial } from '#app/lectures/lecture.ts';
+import { type IdLists, type ProgressFile, type StartedLesson, parseProgress } from '#app/lessons/homework/progress-file.ts';
+import { PROGRESS_LISTS } from '#app/lessons/stored-progress.ts';
 import { parseEarlierSheet } from '#app/sheets/compat/parse.ts';
+import { parseSavedSheet } from '#app/sheets/read/revisions.ts';
+import type { Sheet } from '#app/sheets/sheet.ts';
 import { readLinkedWhatIf } from '#app/state/what-if-link.ts';
 import { loadLessonFor } from '#app/lessons/lookup.ts';
 import type { Call, CallsAnswer } from '#protocol/calls.ts';
@@ -38,10 +43,12 @@ interface Expected {
   readonly demo?: { readonly title: string; readonly chapters: readonly object[]; readonly summary: object };
   /** The what-if of a link, with the CPU request in millicores. */
   readonly whatIf?: { readonly cpu: string };
-  /** The contents of a progress file. `outputs` are those of its last lesson, and `finishedCluster` those of its first. */
-  readonly imported?: {
-    readonly begun?: readonly string[];
-    readonly read?: readonly string[];
+  /** The ids of a lecture's entries. `outputs` are those at the end of its last entry. */
+  readonly parts?: readonly string[];
+  /** The teacher's texts that a lecture shows. */
+  readonly shownTexts?: readonly string[];
+  /** The contents of a progress file. `outputs` are those of the continued lesson, and `finishedCluster` those of the first. */
+  readonly imported?: IdLists & {
     readonly finished: readonly string[];
     readonly attempts: readonly { readonly id: string; readonly task: number }[];
     readonly cards: readonly object[];
@@ -61,6 +68,9 @@ const LATER_EDITS: Readonly<Record<string, { readonly file: string; readonly fro
   'd7d1b53c/5-topic-half-way.progress.json': { file: 'hello.yaml', from: 'name: hello', to: 'name: heron' },
 };
 
+/** The index of the attempt that a student continued after importing a progress file, where it is not the last. */
+const CONTINUED_ATTEMPTS: Readonly<Record<string, number>> = { 'f62edf0c/4-two-topics.progress.json': 3 };
+
 const read = (name: string): string => readFileSync(new URL(name, FOLDER), 'utf8');
 const sibling = (name: string, ending: string): string => name.replace(/\..*/, `.${ending}.json`);
 const expectedOf = (name: string): Expected => JSON.parse(read(sibling(name, 'expected'))) as Expected;
@@ -73,16 +83,33 @@ function outputsIn({ outputs }: Expected): readonly (readonly string[])[] {
 
 const progressIn = (name: string): ProgressFile => accepted(parseProgress(read(name)));
 
+const continuedAttemptIn = (name: string): StartedLesson =>
+  accepted(progressIn(name).started.at(CONTINUED_ATTEMPTS[name] ?? -1) ?? 'it has no lesson');
+
+const isLecture = (name: string): boolean => expectedOf(name).parts !== undefined;
+
+function lectureIn(name: string): Lecture {
+  const lecture = readLecture(new URL(read(name).trim(), 'http://localhost'));
+  return accepted('problem' in lecture ? lecture.problem : lecture);
+}
+
+const lastMaterialIn = (name: string): OwnMaterial => accepted(lectureIn(name).entries.at(-1)?.own ?? 'it ends with a ready demo');
+
+const sheetOf = ({ name, text, reading }: SavedSheet): Sheet =>
+  accepted(reading ? parseSavedSheet(text, name, reading) : parseEarlierSheet(text, name));
+
 async function sessionOf(name: string): Promise<SavedSession> {
+  if (isLecture(name)) return lastMaterialIn(name).session;
   if (name.endsWith('.link')) return sessionInLink(read(name));
   if (name.endsWith('.attempt.json')) return (await attemptIn(read(name))).session;
-  if (name.endsWith('.progress.json')) return accepted(progressIn(name).started.at(-1)?.session ?? 'it has no lesson');
+  if (name.endsWith('.progress.json')) return continuedAttemptIn(name).session;
   if (name.endsWith('.hand-in.json')) return accepted(accepted(parseHandIn(read(name))).attempts.at(-1)?.session ?? 'it has no attempt');
   return accepted(accepted(parseSessionFile(read(name))).clusters[0]?.session ?? 'it has no cluster');
 }
 
-/** A session file and a progress file have the editor's files. Other saved work has those that its commands read. */
+/** A session file, a progress file and a lecture have the editor's files. Other saved work has those that its commands read. */
 function filesOf(name: string, { inputs }: SavedSession): readonly { name: string; text: string }[] {
+  if (isLecture(name)) return lastMaterialIn(name).files ?? [];
   if (name.endsWith('.wheelhouse.json')) return accepted(parseSessionFile(read(name))).files;
   if (name.endsWith('.progress.json')) return progressIn(name).files ?? [];
   return inputs.flatMap(({ input }) => (input.type === 'kubectl' ? input.files : []));
@@ -118,9 +145,9 @@ async function markedRows(assignment: string): Promise<readonly string[]> {
   return csv.trimEnd().split('\r\n').slice(1);
 }
 
-/** Takes a sheet's steps from where it was saved, up to the one at index `end`. */
-async function continueSheet(terminal: PageTerminal, { name, text, next }: SavedSheet, end: number): Promise<void> {
-  for (const step of accepted(parseEarlierSheet(text, name)).steps.slice(next, end)) {
+/** Takes a sheet's steps from where it was saved, up to the one at index `end`, or to its last. */
+async function continueSheet(terminal: PageTerminal, sheet: SavedSheet, end: number | undefined): Promise<void> {
+  for (const step of sheetOf(sheet).steps.slice(sheet.next, end)) {
     if (step.kind === 'file') terminal.files.set(step.name, step.text);
     else await terminal.type(step.text);
   }
@@ -141,7 +168,7 @@ async function runAgain(name: string, session: SavedSession, outputs: readonly (
   expect(terminal.cluster.host.restore(session)).toBeUndefined();
   for (const file of filesOf(name, session)) terminal.files.set(file.name, file.text);
   if (session.demo) playToEnd(terminal, session);
-  if (session.sheet) await continueSheet(terminal, session.sheet, expectedOf(name).continued?.sheet?.next ?? 0);
+  if (session.sheet) await continueSheet(terminal, session.sheet, expectedOf(name).continued?.sheet?.next);
   await continueLesson(terminal, name, session);
 
   const results: string[][] = [];
@@ -160,13 +187,13 @@ function testSessions(names: readonly string[]): void {
 
   test.each(names.filter((name) => expectedOf(name).imported))('%s keeps its lessons, cards, files and finished cluster', async (name) => {
     const { imported, finishedCluster = [] } = expectedOf(name);
-    const { begun, read: readTopics, finished, started, review, files } = progressIn(name);
+    const progress = progressIn(name);
+    const { finished, started, review, files } = progress;
 
     const listed = (attempts: readonly { id: string; task: number }[] = []) => attempts.map(({ id, task }) => `${id} ${task}`).sort();
     expect(finished.toSorted()).toEqual(imported?.finished.toSorted());
-    expect(begun).toEqual(expect.arrayContaining([...(imported?.begun ?? [])]));
-    expect(readTopics).toEqual(expect.arrayContaining([...(imported?.read ?? [])]));
-    expect(listed(started.map(({ progress }) => progress))).toEqual(listed(imported?.attempts));
+    for (const list of PROGRESS_LISTS) expect(progress[list] ?? []).toEqual(expect.arrayContaining([...(imported?.[list] ?? [])]));
+    expect(listed(started.map((attempt) => attempt.progress))).toEqual(listed(imported?.attempts));
     expect(review).toEqual(expect.arrayContaining([...(imported?.cards ?? [])]));
     for (const file of [...(imported?.editedFiles ?? []), ...(imported?.lessonFiles ?? [])])
       expect(files).toContainEqual(expect.objectContaining(file));
@@ -209,6 +236,20 @@ function testSessions(names: readonly string[]): void {
   });
 }
 
+function testLectures(names: readonly string[]): void {
+  test.each(names)('%s keeps its entries and their texts', (name) => {
+    const { entries } = lectureIn(name);
+    const sessions = entries.flatMap(({ own }) => own?.session ?? []);
+    const demoTexts = sessions.flatMap(({ inputs, demo }) =>
+      demo ? [demo.title, ...chaptersOf(inputs, demo.marks).flatMap(({ mark }): unknown[] => Object.values(fieldsOf(mark)))] : [],
+    );
+    const sheetHeadings = sessions.flatMap(({ sheet }) => (sheet ? sheetOf(sheet).chapters.map(({ title }) => title) : []));
+
+    expect(entries.map(({ id }) => id)).toEqual(expectedOf(name).parts);
+    expect([...demoTexts, ...sheetHeadings]).toEqual(expect.arrayContaining([...(expectedOf(name).shownTexts ?? [])]));
+  });
+}
+
 function testMarks(names: readonly string[], projects: readonly string[], files: readonly string[]): void {
   test.each(names.filter((name) => solvedIn(expectedOf(name))))('%s keeps its marks, also in a changed simulator', async (name) => {
     const marks = await marksOf(read(name), loadLessonFor);
@@ -245,5 +286,6 @@ export function testFilesFromPage(isIncluded: (commit: string) => boolean): void
   const sessions = saved.filter((name) => !projects.includes(name));
 
   testSessions(sessions);
+  testLectures(sessions.filter(isLecture));
   testMarks(sessions, projects, files);
 }
