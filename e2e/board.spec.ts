@@ -1,8 +1,8 @@
 import { ZONE, deployment, spread } from '#testing/board.ts';
 import { clickControl } from './controls.ts';
-import { apply } from './decisions.ts';
+import { apply, pod } from './decisions.ts';
 import { expect, expectAccessible, test } from './support.ts';
-import { openWorld } from './world.ts';
+import { applyAndPause, moved, openMessages, openWorld, writeFile } from './world.ts';
 
 test('the board plays a scale-down, and leads to a decision and back', async ({ page }) => {
   const [board, caption] = [page.getByTestId('board'), page.getByTestId('board-caption')];
@@ -75,4 +75,18 @@ test('correcting a Pending pod starts at the filters of its successor, on one ti
   await expect(page.getByTestId('board-caption')).toContainText('web has its node');
   await page.getByTestId('sequence-step').first().click();
   await expect(page.getByTestId('decision-pod')).toContainText('needs 1 CPU');
+});
+
+test('a pod that is shown in the queue opens into its decision once that is made', async ({ page }) => {
+  await openMessages(page);
+  await page.getByTestId('view-tab-scheduling').click();
+  await writeFile(page, JSON.stringify(pod('web', '500m')));
+  await applyAndPause(page);
+  await page.getByTestId('decision').focus();
+
+  while ((await page.getByTestId('scheduling-pod').count()) === 0) await moved(page, () => page.keyboard.press('Alt+ArrowRight'));
+  await expect(page.getByTestId('board')).toHaveAttribute('data-move', 'queued');
+
+  await page.keyboard.press('q');
+  await expect(page.getByTestId('decision-pod')).toContainText('500m CPU');
 });

@@ -123,7 +123,8 @@ test('a decision is drawn on the nodes and stepped with the arrow keys', async (
   await page.getByTestId('decision-apply').click();
   await expect(page.getByText('node/node-1 untainted').first()).toBeAttached();
   await expect(page.getByText('pod/web replaced').first()).toBeAttached({ timeout: 30_000 });
-  await expect(page.getByTestId('decision-pod')).toContainText('500m CPU');
+  // The earlier decision, about 1500m, is on screen until the view has followed the commands.
+  await expect(page.getByTestId('decision-pod')).toContainText(/(?<!\d)500m CPU/);
   await expect(page.getByTestId('decision-apply')).toHaveCount(0);
 });
 

@@ -14,7 +14,7 @@ import { groupNodes } from './layout.ts';
 import { lifelineRows } from './lifelines.ts';
 import { boardSlots, podsOn, shownRemovals } from './nodes.ts';
 import { boardSteps, stepWithMove } from './steps.ts';
-import { actionTimeline } from './timeline.ts';
+import { actionTimeline, findLateDecision } from './timeline.ts';
 
 const i18n = createInstance();
 await i18n.init({ lng: 'en', resources: { en: { board: en } }, interpolation: { escapeValue: false } });
@@ -290,4 +290,16 @@ describe('a loop of placements and removals', () => {
   test('is not seen in replicas that one taint evicts together', () => {
     expect(captions(play([deployment('web', 12, '100m')], PAINT_TAINT))).not.toMatch(/repeats|loop/);
   });
+});
+
+test('a decision takes the place of its pod’s arrival and of the result, but not of a removal', () => {
+  const { moves } = boardOf(play([deployment('web', 2, '100m')], 'delete pods --all'));
+  const own = moves.flatMap(({ action, event }, index) => (action === moves.at(-1)?.action ? { event, index } : []));
+  const ofType = (type: string) => own.filter(({ event }) => event.type === type);
+  const [first, second] = ofType('placed').map(({ index }) => index);
+
+  expect(ofType('queued').map(({ index }) => findLateDecision(moves, index)?.index)).toEqual([first, second]);
+  expect(findLateDecision(moves, moves.length)?.index).toBe(first);
+  expect(ofType('removed').map(({ index }) => findLateDecision(moves, index))).toEqual([undefined, undefined]);
+  expect(findLateDecision(moves.slice(0, first), ofType('queued')[0]!.index)).toBeUndefined();
 });

@@ -52,6 +52,19 @@ export function actionTimeline(moves: readonly Move[], action: number): readonly
   return timeline;
 }
 
+/**
+ * Returns the decision that takes the place of the move at `index`, which was opened before the scheduler had decided. That move is either
+ * the result of the latest action, which any index beyond the last move stands for, or a pod's arrival in the queue.
+ */
+export function findLateDecision(moves: readonly Move[], index: number): TimelineMove | undefined {
+  const timeline = actionTimeline(moves, moves.at(-1)?.action ?? 0);
+  const decisions = timeline.filter(({ messageId }) => messageId !== 0);
+
+  const event = moves[index]?.event;
+  if (!event) return decisions[0];
+  return event.type === 'queued' ? decisions.find((decision) => decision.event.pod?.uid === event.pod.uid) : undefined;
+}
+
 /** Returns the index of the move that an attempt decided, or -1. */
 export function moveOfAttempt(moves: readonly Move[], messageId: number): number {
   return messageId === 0 ? -1 : moves.findIndex(({ event }) => attemptOf(event) === messageId);

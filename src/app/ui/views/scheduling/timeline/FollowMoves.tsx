@@ -1,6 +1,6 @@
 // Opens the first move of the user's latest action. A problem that lasts comes before it, unless the user has watched the action.
 import { useEffect, useRef } from 'react';
-import { actionTimeline } from '#app/scenes/board/timeline.ts';
+import { actionTimeline, findLateDecision } from '#app/scenes/board/timeline.ts';
 import { openBoard, useBoard } from '#app/state/board.ts';
 import { currentPlaybackDriver } from '#app/state/playback-driver.ts';
 import { RESULT_STEP, noteFollowing, openScheduling, resetScheduling, useScheduling } from '#app/state/scheduling.ts';
@@ -40,15 +40,15 @@ function useLastingProblem({ position, isWatched }: Props): void {
   }, [problem, position, isWatched, isFollowing]);
 }
 
-/** Where the cluster plays slowly, the moves may have played to their end before the action's first decision is made. */
+/** Where the cluster plays slowly, the moves may have played up to a waiting pod, or to their end, before the scheduler decides. */
 function useLateDecision({ isWatched }: Props): void {
   const moves = useLoadedMoves(({ board }) => board?.moves);
   const isOnBoard = useScheduling(({ isFollowing, place }) => isFollowing && place.tab === 'board');
-  const isAtEnd = useBoard(({ step }) => step === RESULT_STEP) && isOnBoard && isWatched;
+  const step = useBoard((state) => (isOnBoard && isWatched ? state.step : undefined));
   useEffect(() => {
-    const decision = isAtEnd && moves && actionTimeline(moves, moves.at(-1)?.action ?? 0).find(({ messageId }) => messageId !== 0);
+    const decision = moves && step !== undefined && findLateDecision(moves, step);
     if (decision) void openMove(decision, 0, true).then((isOpen) => isOpen && playSequence(true));
-  }, [isAtEnd, moves]);
+  }, [step, moves]);
 }
 
 const isMove = ({ event }: Move): boolean => event.type !== 'before' && event.type !== 'end';
