@@ -28,17 +28,26 @@ function expectWithin(limit: keyof typeof DOWNLOAD_LIMITS_KIB, subject: string, 
 }
 
 const APPLIES = [
-  { limit: 'firstApply', subject: 'the first Apply', query: '', shown: ['node-node-3'], answer: 'deployment.apps/web created' },
+  {
+    limit: 'firstApply',
+    subject: 'the first Apply',
+    query: '',
+    shown: ['node-node-3'],
+    // A stopped clock gives no animation frames, so the first screen may still cover the live page. Whichever is shown has this button.
+    button: 'main-action',
+    answer: 'deployment.apps/web created',
+  },
   {
     limit: 'firstLesson',
     subject: 'the first lesson',
     query: '?lesson=first-pod',
     shown: ['lesson', 'topic-step'],
+    button: 'apply',
     answer: 'pod/hello created',
   },
 ] as const;
 
-for (const { limit, subject, query, shown, answer } of APPLIES)
+for (const { limit, subject, query, shown, button, answer } of APPLIES)
   test(`${subject} is answered within its limit`, async ({ page }) => {
     // Timers start the downloads that can wait. While the clock stands, the speed of the machine cannot add any of them.
     await page.clock.install({ time: 0 });
@@ -52,7 +61,7 @@ for (const { limit, subject, query, shown, answer } of APPLIES)
     expectWithin(limit, subject, paths);
 
     await holdBack(page, () => true);
-    await page.getByTestId('apply').click();
+    await page.getByTestId(button).click();
     await page.clock.resume();
     await expect(page.getByTestId('answer')).toContainText(answer);
   });
