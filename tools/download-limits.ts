@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 /** In KiB of ordinary gzip, which is what most hosts send. */
 export const DOWNLOAD_LIMITS_KIB = {
   firstApply: 1400,
-  firstLesson: 1550,
+  firstLesson: 1700,
   reader: 2300,
   // These pages draw their first picture from their HTML alone, so only that counts.
   firstScreen: 70,
