@@ -92,15 +92,17 @@ test('the map names each call, goes to its line, keeps its cards in place and op
   await expect(page.getByTestId('monaco-editor').getByRole('textbox')).toBeFocused();
   await page.keyboard.type('http://app-1:81');
   await expect(page.getByTestId('monaco-editor')).toContainText('app-1:81');
+  const callers = () =>
+    runningPods(page)
+      .and(page.getByTestId(/^object-Pod-app-0-/))
+      .evaluateAll((all) => all.map(({ dataset }) => dataset['testid']));
+  const [oldCaller] = await callers();
   await page.getByTestId('apply').click();
   await expect(map.locator('[data-setting=APP_1_URL]')).toContainText('app-1:81', SLOW);
   // The findings are those of the paused cluster, which has none until the pod with the new setting runs.
-  await expect(async () => {
-    if ((await page.getByTestId('play').innerText()).includes('Play')) await page.getByTestId('play').click();
-    await page.waitForTimeout(500);
-    await pause(page);
-    await expect(page.getByTestId('file-findings')).toContainText('81', { timeout: 3_000 });
-  }).toPass({ timeout: 90_000 });
+  await expect.poll(callers).toEqual([expect.not.stringContaining(oldCaller!)]);
+  await pause(page);
+  await expect(page.getByTestId('file-findings')).toContainText('81');
   await expect(map.getByTestId('call-reason')).toHaveText('Has a problem');
   await expect(map.locator('[data-testid=link][data-state=refused]')).toHaveCount(1);
   await expectAccessible(page, '[data-testid=apps]');

@@ -173,6 +173,18 @@ test('no other address shows the first screen', async ({ page }) => {
   await page.addInitScript(noteBarePage);
   await holdBack(page, SCRIPTS);
 
+  async function notedAt(query: string): Promise<string[]> {
+    await page.goto(`./${query}`, { waitUntil: 'commit' });
+    await expect(page.locator('#default-picture')).toBeAttached();
+    await page.evaluate(async () => {
+      // The first screen waits for this answer. It may then need a frame to find its element, and is drawn at the end of the next.
+      await indexedDB.databases();
+      for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+    });
+    return noted(page);
+  }
+
+  expect(await notedAt('')).toEqual(['still']);
   for (const query of [
     '?demo=flow',
     '?explain=flow',
@@ -182,13 +194,8 @@ test('no other address shows the first screen', async ({ page }) => {
     '?view=apps',
     '?nodes=30',
     '?lang=en#s=a',
-  ]) {
-    await page.goto(`./${query}`, { waitUntil: 'commit' });
-    await expect(page.locator('#default-picture')).toBeAttached();
-    // The first screen waits for this answer, and then for a frame.
-    await page.evaluate(() => indexedDB.databases().then(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done, 100)))));
-    expect(await noted(page), query).toEqual([]);
-  }
+  ])
+    expect(await notedAt(query), query).toEqual([]);
 });
 
 test('a returning user’s cluster opens without the first screen, also if only its database is left', async ({ page }) => {

@@ -1,8 +1,7 @@
 import type { Page } from '@playwright/test';
 import { decodeSession, encodeSession } from '#app/state/share.ts';
 import type { SavedSession } from '#protocol/index.ts';
-import { test } from './journey.ts';
-import { expect, expectAccessible } from './support.ts';
+import { expect, expectAccessible, expectStored, test } from './support.ts';
 import { applyAndRun, openMessages, openWorld, pause, playheadSaved, pods } from './world.ts';
 
 /** Opens a link in the same tab. Goes through about:blank, because changing only the fragment would not reload the page. */
@@ -65,10 +64,16 @@ test('a session of another simulator says that it may differ, and one that canno
 
   await store(page, impossible);
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await context.clock.install();
   const tab = await context.newPage();
   await openMessages(tab);
-  // There is no signal for a save that does not happen, so wait longer than the save delay.
-  await tab.waitForTimeout(1000);
+
+  // Start any delayed save. The worker answers in order, so it has answered that save once the link is there.
+  await tab.clock.fastForward('01:00');
+  await tab.getByTestId('share').click();
+  await expect(tab.getByTestId('share-address')).toHaveValue(/#s=/);
+  await expectStored(tab, '"etcd.members":"7"');
+
   await tab.reload();
   await expect(tab.getByTestId('notice')).toContainText('cannot replay your saved cluster');
   await tab.getByRole('button', { name: 'Copy its link' }).click();

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import type { Page, ViewportSize } from '@playwright/test';
 import { type IllegibleText, findIllegibleText } from './legibility.ts';
+import { waitForStillPicture } from './wait.ts';
 
 export interface Screen {
   readonly viewport: ViewportSize;
@@ -17,8 +18,6 @@ export interface Look {
 
 /** The smallest text that the design allows. */
 export const MINIMUM_PX = { usual: 12, presenter: 18 };
-/** Time for a layout change and the fit that follows it. */
-const SETTLE_MS = 700;
 
 export const screenName = ({ viewport, isPresenter }: Screen): string =>
   `${viewport.width}x${viewport.height}${isPresenter ? '-presenter' : ''}`;
@@ -48,7 +47,7 @@ export async function lookNow(page: Page, screenshot: string): Promise<Look> {
 }
 
 async function look(page: Page, folder: string, screenshot: string): Promise<Look> {
-  await page.waitForTimeout(SETTLE_MS);
+  await waitForStillPicture(page);
   await page.screenshot({ path: join(folder, screenshot), quality: 80 });
   return lookNow(page, screenshot);
 }

@@ -13,6 +13,10 @@ const STALL_TICKS = 15 * TICKS_PER_SECOND;
 /** How much playback the student watches before the next action, and before giving up. */
 const PATIENCE = { captions: 30, silentTicks: 15 * TICKS_PER_SECOND };
 const ENDLESS = { captions: 120, silentTicks: 180 * TICKS_PER_SECOND };
+/** Longer than the gap between two waves of arrows, and than the delay before a picture is fitted to a new layout. */
+const STILL_TICKS = TICKS_PER_SECOND;
+/** Some pictures never stand still. During playback, the wait for one must also end before its step does. */
+const MOVING_TICKS = { paused: 6 * TICKS_PER_SECOND, playing: 1.5 * TICKS_PER_SECOND };
 
 export const isPaused = ({ restTicks }: PageState): boolean => restTicks >= PAUSE_TICKS;
 
@@ -42,6 +46,30 @@ export async function waitUntil(page: Page, problem: string, holds: (state: Page
 /** Watches what the last action caused, until its story ends or playback stops. */
 export async function watchPlayback(page: Page): Promise<void> {
   await waitUntil(page, 'The story has no end', (state) => state.hasOutcome || isPaused(state) || exceeds(state, PATIENCE));
+}
+
+/** Waits until the DOM has stopped changing and the simulator has answered. Unlike `settled`, it requests no frames, which saves CPU. */
+export async function waitForStillPicture(page: Page): Promise<void> {
+  await page.evaluate(
+    async ([wantedTicks, limits, tickMs]) => {
+      const isPlaying = document.querySelector('[data-testid=play][data-playing]') !== null;
+      const limit = isPlaying ? limits.playing : limits.paused;
+
+      let stillTicks = 0;
+      const observer = new MutationObserver(() => void (stillTicks = 0));
+      observer.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
+
+      for (let tick = 0; tick < limit && stillTicks < wantedTicks; tick++) {
+        await new Promise((resolve) => setTimeout(resolve, tickMs));
+        const isAnimated = document
+          .getAnimations()
+          .some(({ playState, effect }) => playState === 'running' && effect?.getComputedTiming().endTime !== Infinity);
+        stillTicks = isAnimated || walkProbe.isBusy() ? 0 : stillTicks + 1;
+      }
+      observer.disconnect();
+    },
+    [STILL_TICKS, MOVING_TICKS, 1000 / TICKS_PER_SECOND] as const,
+  );
 }
 
 export async function restartCounts(page: Page): Promise<void> {

@@ -121,7 +121,7 @@ it.each([1, 2, 3])('gives the same replies when modules arrive late, in random o
   const random = (): number => (state = (state * 48_271) % 2_147_483_647) / 2_147_483_647;
   // A module that has not arrived when its command starts is missed in the middle of that command, or of a later one.
   unloadModules(async (module) => {
-    await new Promise((resolve) => void setTimeout(resolve, random() * 5));
+    for (let turns = Math.floor(random() * 5); turns >= 0; turns--) await new Promise(setImmediate);
     for (const each of MODULES) if (random() < (each === module ? 0.4 : 0.02)) arrive(each);
   });
   const runner = newRunner();

@@ -90,6 +90,10 @@ const CASES: Record<string, { source: string; rules: readonly string[] }> = {
   },
   'src/app/scenes/language-table.ts': { source: "export const x = { en: 'Students', 'zh-CN': '学生' };\n", rules: [] },
   'src/app/ui/kit/allowed.ts': { source: 'export async function x() { return Date.now(); }\n', rules: [] },
+  'e2e/sleep.ts': {
+    source: 'export const x = (page: { waitForTimeout: (ms: number) => void }) => page.waitForTimeout(1);\n',
+    rules: ['eslint(no-restricted-properties)'],
+  },
   'src/app/ui/kit/silenced.ts': { source: '// @ts-expect-error\nexport const x: number = 1;\n', rules: ['house(no-suppressions)'] },
   'src/app/ui/kit/long-function.ts': {
     source: `export function x(): number {\n${'  Math.abs(1);\n'.repeat(70)}  return 1;\n}\n`,

@@ -249,7 +249,7 @@ describe('limits', () => {
   ])('an interrupt ends %s', async (line) => {
     const control = new AbortController();
     // The timer fires only if the loop returns to the event loop.
-    setTimeout(() => control.abort(), 20);
+    setTimeout(() => control.abort());
     await type(line, control.signal);
     expect(await type('echo $?')).toBe('130\n');
   });
