@@ -3,6 +3,7 @@
  * another's. The last line is "N passed, N failed, N skipped": the tests of the test runners, and one for each other step.
  * `--landing` runs what .ci/run adds to it, and `--extended` every test file that it leaves out (see test-suites.ts).
  * `--release [PART…]` runs everything, or the named parts.
+ * `--repeat [PART…]` looks for unsteady tests: it repeats the main suite, and runs the named parts once beside a busy core.
  * `--changed [BASE]` runs only the static checks and the unit tests that a change affects.
  * WHEELHOUSE_REUSE_BUILD=1 tests the page that is already in dist/.
  */
@@ -10,6 +11,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, cpus, totalmem } from 'node:os';
 import { delimiter, resolve } from 'node:path';
+import { Worker } from 'node:worker_threads';
 import { changedSources } from './changed-files.mjs';
 import { outcomeOfPlaywright, outcomeOfVitest } from './test-reports.mjs';
 import { PARTS, PART_NAMES, listTestFiles } from './test-suites.ts';
@@ -43,6 +45,9 @@ const HAS_FEW_CORES = availableParallelism() <= 2;
 const GO_SETTINGS = { ...(HAS_FEW_CORES && { GOMAXPROCS: '1' }), ...(totalmem() > 16 * 2 ** 30 && { GOGC: '300' }) };
 const TSC = ['tsc', '--noEmit', ...(HAS_FEW_CORES ? ['--singleThreaded'] : [])];
 const SLOWEST_FILES_SHOWN = 15;
+/** `--repeat` runs each browser test this often beside a busy core, and as often again without one. */
+const BROWSER_REPEATS = 10;
+const UNIT_REPEATS = 3;
 const REPORTS = { unit: '.cache/reports/unit.json', e2e: '.cache/reports/e2e.json' };
 
 /** A runner's report, or undefined if the runner ended before it wrote one. */
@@ -135,8 +140,11 @@ async function run({ title, command, env, count }) {
   return { title, ...counts, failed: Math.max(counts.failed, Number(!ok)), ...time };
 }
 
-rmSync('.cache/reports', { recursive: true, force: true });
-mkdirSync('.cache/reports', { recursive: true });
+/** Keeps a runner that crashes from being counted by the report of an earlier run. */
+function clearReports() {
+  rmSync('.cache/reports', { recursive: true, force: true });
+  mkdirSync('.cache/reports', { recursive: true });
+}
 
 /** @returns {Result} */
 const notRun = ({ title }) => ({ title: `${title} (not run: no build)`, passed: 0, failed: 1, skipped: 0, failures: [], seconds: 0 });
@@ -146,6 +154,7 @@ const notRun = ({ title }) => ({ title: `${title} (not run: no build)`, passed: 
  * @param {readonly string[]} programs the tests in .ci/programs to run at the end
  */
 async function runParts(parts, programs = []) {
+  clearReports();
   process.env['TEST_SUITE'] = parts.join();
   const files = listTestFiles();
   const afterBuild = [
@@ -167,19 +176,67 @@ async function runParts(parts, programs = []) {
   return finished;
 }
 
-function runRelease(names) {
+function checkPartNames(names) {
   const unknown = names.find((name) => !PART_NAMES.includes(name));
-  if (unknown !== undefined) {
-    console.error(`The release suite has no part "${unknown}". Its parts are ${PART_NAMES.join(', ')}.`);
-    process.exit(2);
-  }
+  if (unknown === undefined) return;
+
+  console.error(`The release suite has no part "${unknown}". Its parts are ${PART_NAMES.join(', ')}.`);
+  process.exit(2);
+}
+
+function runRelease(names) {
+  checkPartNames(names);
 
   const parts = names.length > 0 ? names : PART_NAMES;
   const programs = parts.flatMap((name) => PARTS[name].programs ?? []);
   return runParts(parts, programs);
 }
 
+/** Runs `work` while a thread of this process keeps one core busy. */
+async function besideBusyCore(work) {
+  const spinner = new Worker('for (;;);', { eval: true, execArgv: [] });
+  try {
+    return await work();
+  } finally {
+    await spinner.terminate();
+  }
+}
+
+/** @param {'busy' | 'idle'} load also names the folder for the screenshots of failures, because Playwright empties that folder first */
+function repeatedBrowserTests(load) {
+  const command = [...BROWSER_TESTS.command, `--repeat-each=${BROWSER_REPEATS}`, `--output=.cache/repeat/${load}`];
+  return { ...BROWSER_TESTS, title: `${BROWSER_TESTS.title}, ${BROWSER_REPEATS} times, ${load}`, command };
+}
+
+/** @param {readonly Step[]} steps of the main suite */
+async function runInTurn(steps) {
+  process.env['TEST_SUITE'] = 'main';
+
+  const finished = [];
+  for (const step of steps) {
+    clearReports();
+    finished.push(await run(step));
+  }
+  return finished;
+}
+
+async function runRepeatedly(otherParts) {
+  checkPartNames(otherParts);
+
+  const build = await run(BUILD);
+  if (build.failed > 0) return [build];
+  process.env['WHEELHOUSE_REUSE_BUILD'] = '1';
+
+  const unitRuns = Array.from({ length: UNIT_REPEATS }, (_, index) => ({ ...UNIT_TESTS, title: `Unit tests, run ${index + 1}, busy` }));
+  const busy = await besideBusyCore(() => runInTurn([repeatedBrowserTests('busy'), ...unitRuns, ...STATIC_CHECKS]));
+  const idle = await runInTurn([repeatedBrowserTests('idle')]);
+  const others = otherParts.length > 0 ? await besideBusyCore(() => runRelease(otherParts)) : [];
+
+  return [build, ...busy, ...idle, ...others.map((result) => ({ ...result, title: `${result.title}, other parts, busy` }))];
+}
+
 function runChanged(base) {
+  clearReports();
   const sources = changedSources(base);
   const command = ['vitest', 'related', '--run', '--passWithNoTests', ...VITEST_REPORTERS, ...sources];
   const unitTests = sources.length > 0 ? [{ title: 'Unit tests that the change affects', command, count: countVitest }] : [];
@@ -189,6 +246,7 @@ function runChanged(base) {
 function runCommand([flag, ...args]) {
   if (flag === '--changed') return runChanged(args[0]);
   if (flag === '--release') return runRelease(args);
+  if (flag === '--repeat') return runRepeatedly(args);
   if (flag === '--landing') return runParts(['landing']);
   if (flag === '--extended') return runParts(PART_NAMES.filter((name) => name !== 'main'));
   return runParts(['main']);
