@@ -1,23 +1,32 @@
-// Finds the things in the picture that a name in the text stands for.
+// Finds the elements that draw the things which a text names.
 import { cardSelector } from '#app/lessons/pointing.ts';
+import { PARTS, type PartMark } from '#app/scenes/parts.ts';
+import { type MarkedElement, type Part, parseThing } from '#app/scenes/things.ts';
 
 /** As a target or a subject, the pods that the stop has created. */
 export const NEW_PODS = 'newPods';
 
-const PART = /^#([\w./-]+)(\*)?(?::([a-z-]+)=([\w./-]+))?$/;
+/** Whether a target is a part of something, and so has no card that highlights itself. */
+export const isPart = (target: string): boolean => ['part', 'element'].includes(parseThing(target).type);
 
-/** Whether a target is `#` and a test id, perhaps with the value of a data attribute, as in `#packet-hop:code=dnat`. */
-export const isPart = (target: string): boolean => PART.test(target);
-
-function selectorOf(target: string): string {
-  const [, testId, wildcard, attribute, value] = PART.exec(target) ?? [];
-  if (testId === undefined) return cardSelector(target);
-
-  const filter = attribute ? `[data-${attribute}="${value}"]` : '';
-  return `[data-testid${wildcard ? '^=' : '='}"${testId}"]${filter}`;
+function elementOf({ kind, name }: Part): MarkedElement {
+  const { testId, nameIn }: PartMark = PARTS[kind];
+  if (nameIn === 'testId') return { type: 'element', testId: `${testId}-${name ?? '*'}` };
+  return { type: 'element', testId, attribute: name && nameIn, value: name };
 }
 
-/** A target is an object's key, a component, `newPods`, or a part. A final `*` matches the rest of a generated name. */
+function elementSelector({ testId, attribute, value }: MarkedElement): string {
+  const id = testId.endsWith('*') ? `[data-testid^="${testId.slice(0, -1)}"]` : `[data-testid="${testId}"]`;
+  return attribute ? `${id}[data-${attribute}="${value}"]` : id;
+}
+
+function selectorOf(target: string): string {
+  const thing = parseThing(target);
+  if (thing.type === 'part') return elementSelector(elementOf(thing));
+  return thing.type === 'element' ? elementSelector(thing) : cardSelector(target);
+}
+
+/** A target is `newPods`, or a thing as scenes/things.ts writes it. */
 export function targetSelector(targets: readonly string[], newPods: readonly string[]): string {
   const selectors = targets.flatMap((target) => (target === NEW_PODS ? newPods : target)).map(selectorOf);
   return `:is(${selectors.join(', ')})`;

@@ -68,7 +68,7 @@ cases:
       - run: sleep 300
       - run: kubectl scale deployment shop --replicas=2
     view: { name: cluster, layers: [settings], without: [lanes, versions] }
-    subject: ['#copy-PRICE']
+    subject: [variable:PRICE]
     goal:
       - objects: { kind: pods, count: 2, where: { status.phase: Running } }
       - exec: { selector: app=shop, command: printenv PRICE, matches: '^[12]0$' }
@@ -129,7 +129,7 @@ cases:
       - run: kubectl exec deployment/shop -- printenv PRICE
     view: { name: cluster, layers: [settings], without: [lanes, versions] }
     output: true
-    subject: ['#copy-PRICE']
+    subject: [variable:PRICE]
     goal:
       - objects: { kind: pods, count: 1, where: { 'status.containerStatuses[0].restartCount': 1 } }
       - ran: { command: printenv, output: { equals: '20' } }

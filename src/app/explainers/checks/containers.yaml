@@ -103,7 +103,7 @@ cases:
       - run: kubectl exec new -- uname -r
     view: { name: node, section: virtual-machines, select: nodes//node-1 }
     output: true
-    subject: ['#shared-kernel']
+    subject: [sharedKernel]
     goal:
       - ran: { command: exec new, output: { contains: deb13 } }
       - output: { of: kubectl exec old -- uname -r, contains: deb13 }

@@ -57,7 +57,7 @@ cases:
       - run: kubectl logs cafe
     view: { name: node, section: images }
     output: true
-    subject: ['#image-registry']
+    subject: [registry]
     goal:
       ran: { command: logs, output: { equals: Tea } }
     says:
@@ -112,7 +112,7 @@ cases:
       - run: docker rmi student/cafe:v1
       - run: kubectl create deployment cafe --image=student/cafe:v1 --replicas=2
     view: { name: node, section: images }
-    subject: ['#image-registry', '#image-node-node-2']
+    subject: [registry, imagesOn:node-2]
     goal:
       - ran: { command: rmi, exitCode: 0 }
       - objects: { kind: pods, count: 1, where: { spec.nodeName: node-1, status.phase: Running } }

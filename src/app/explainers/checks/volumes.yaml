@@ -87,7 +87,7 @@ cases:
       - run: kubectl exec deployment/notes -- ls /data/note /cache/note
     view: { name: cluster, layers: [inside, claims], without: [lanes, labels, zones, versions], nodeDetails: [] }
     output: true
-    subject: ['#sandbox-volume']
+    subject: [podVolume]
     goal:
       - exec: { selector: app=notes, command: test -f /data/note }
       - ran: { command: ' ls ', output: { contains: '/cache/note: No such file' } }
@@ -160,7 +160,7 @@ cases:
       - run: kubectl exec notes -- ls /cache/note /home/note
     view: { name: cluster, layers: [inside], without: [lanes, labels], nodeDetails: [] }
     output: true
-    subject: ['#sandbox-volume']
+    subject: [podVolume]
     goal:
       - output: { of: kubectl exec notes -- ls /cache, equals: note }
       - ran: { command: ' ls ', output: { contains: '/home/note: No such file' } }

@@ -23,7 +23,7 @@ stops:
     do:
       - request: { url: &web /apis/apps/v1/namespaces/default/deployments/web }
     view: &api { name: flow, explorer: api }
-    subject: ['#api-sent-url']
+    subject: [sentUrl]
     says:
       en: An object is a document at a URL. Most have a spec and a status.
       zh-CN: 对象就是某个 URL 上的文档，大多带有 spec 和 status。
@@ -86,7 +86,7 @@ stops:
     do:
       - request: { method: PATCH, url: *web, body: '{ "spec": { "replicas": -1 } }' }
     view: *api
-    subject: ['#api-sent-body']
+    subject: [sentBody]
     says:
       en: Field validation, drawn here as part of Admit, refuses −1 replicas with 422.
       zh-CN: 副本数为 −1 通不过字段校验（视图中归入准入阶段），返回 422。
@@ -95,7 +95,7 @@ stops:
       - label: { en: A missing namespace, zh-CN: 命名空间不存在 }
         do:
           - request: { method: POST, url: /api/v1/namespaces/nowhere/configmaps, body: '{ "metadata": { "name": "theme" } }' }
-        subject: ['#api-sent-url']
+        subject: [sentUrl]
         says:
           en: The object is valid, but an admission plugin finds that its namespace does not exist.
           zh-CN: 对象本身合法，但准入插件发现它的命名空间不存在。
@@ -121,7 +121,7 @@ stops:
     do:
       - request: { method: PATCH, url: *web, body: '{ "spec": { "replicas": 3 } }' }
     view: *api
-    subject: ['#json-spec', '#json-status']
+    subject: [field:spec, field:status]
     says:
       en: 200 OK means that the change is stored, not that the pods are running.
       zh-CN: 200 OK 只表示修改已经存下，不表示 Pod 已经运行。

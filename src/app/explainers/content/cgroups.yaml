@@ -147,7 +147,7 @@ stops:
     view: *cpu
     cause: throttle
     output: true
-    subject: ['#chapter-output']
+    subject: [output]
     says:
       en: To the kernel, 500m is 50,000 microseconds of CPU time in every 100,000.
       zh-CN: 在内核看来，500m 就是每 100000 微秒可用 50000 微秒。

@@ -55,7 +55,7 @@ stops:
     play: [setup_manifestsWritten, setup_etcdStarted, setup_apiServerStarted]
     view: *flow
     output: true
-    subject: ['#chapter-output']
+    subject: [output]
     says:
       en: kubeadm wrote four files, and the kubelet started the control plane from them.
       zh-CN: kubeadm 写下四个文件，kubelet 照着它们启动了控制平面。

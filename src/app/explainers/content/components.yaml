@@ -73,7 +73,7 @@ stops:
       - fault: { type: componentStart, component: kube-scheduler }
     play: [launch]
     view: { name: network, section: kube-proxy }
-    subject: ['#network-proxy-process']
+    subject: [proxy]
     says:
       en: Without kube-proxy, a node sends nothing to a Service’s new pods.
       zh-CN: 没有 kube-proxy，节点就不会把请求发给 Service 的新 Pod。

@@ -56,7 +56,7 @@ stops:
     play: [start]
     view: &settings { name: cluster, layers: [settings], without: [lanes, versions] }
     cause: none
-    subject: ['#copy-THEME']
+    subject: [variable:THEME]
     lines: |
       env:
         - name: THEME
@@ -95,7 +95,7 @@ stops:
                         configMap: {name: settings}
     view: *settings
     cause: none
-    subject: ['#copies:form=files', '#copies:form=subPath']
+    subject: [copies:files, copies:subPath]
     lines: |
       volumeMounts:
         - name: settings
@@ -131,7 +131,7 @@ stops:
     play: [store]
     view: *settings
     cause: none
-    subject: ['#copies:form=files']
+    subject: [copies:files]
     says:
       en: Only the mounted folder follows. The variable and the subPath file keep the old value.
       zh-CN: 只有挂载的目录更新了，环境变量和 subPath 文件还是旧值。
@@ -161,7 +161,7 @@ stops:
         do:
           - apply: web.yaml
         cause: none
-        subject: ['#copy-THEME', '#copies:form=subPath']
+        subject: [variable:THEME, copies:subPath]
         says:
           en: The Deployment itself is unchanged, so the old pod stays, with its old values.
           zh-CN: Deployment 本身没有变化，旧 Pod 带着旧值继续运行。
@@ -182,7 +182,7 @@ stops:
     view: *settings
     cause: none
     output: true
-    subject: [secrets/default/db, '#copy-PASSWORD']
+    subject: [secrets/default/db, variable:PASSWORD]
     says:
       en: A Secret reaches the container like a ConfigMap. Base64 is not encryption.
       zh-CN: Secret 进入容器的方式和 ConfigMap 一样，base64 并不是加密。

@@ -75,7 +75,7 @@ stops:
     do:
       - apply: two-containers.yaml
     play: [startMany]
-    subject: ['#shared-kernel']
+    subject: [sharedKernel]
     view: { name: node, section: virtual-machines, select: nodes//node-1 }
     says:
       en: Containers share the node’s kernel. Each virtual machine would need its own.
@@ -96,7 +96,7 @@ stops:
     note:
       en: Namespaces decide what a process sees. Each container has its own mnt and pid namespaces, so its own files and process list, in which it is PID 1. The two share net, ipc and uts, so they have one IP address and one host name. A third process, pause, was started first and holds these shared namespaces.
       zh-CN: 命名空间决定进程能看到什么。每个容器有自己的 mnt 和 pid 命名空间，所以文件和进程列表各自独立，在容器里它就是 PID 1。两个容器共用 net、ipc 和 uts，所以 IP 和主机名相同。第三个进程 pause 最先启动，这些共用的命名空间由它持有。
-    subject: ['#inner-pid']
+    subject: [innerPid]
     view: { name: cluster, layers: [process-ids], without: [lanes], nodeDetails: [] }
     unnamed: all
     cause: none
@@ -111,7 +111,7 @@ stops:
         do:
           - run: kubectl exec web -c shell -- ps -o pid,comm
         output: true
-        subject: ['#process-sleep']
+        subject: [process:sleep]
         says:
           en: The container named shell sees only its own sleep, as PID 1, and ps, our command that lists processes.
           zh-CN: 名为 shell 的容器只看得到自己的 sleep（PID 1），以及我们用来列出进程的 ps。
@@ -121,7 +121,7 @@ stops:
         do:
           - run: ssh node-1 'ps -eo pid,comm | grep -E "kubelet|hello-app|sleep"'
         output: true
-        subject: ['#host-pid']
+        subject: [hostPid]
         says:
           en: The host lists the processes of both containers beside its own.
           zh-CN: 在宿主机上，两个容器的进程和宿主机自己的进程列在一起。
@@ -158,7 +158,7 @@ stops:
     do:
       - run: ssh node-1 pkill -9 hello-app
     play: [crash, restart]
-    subject: ['#sandbox-container:name=app']
+    subject: [container:app]
     view: &inside { name: cluster, layers: [process-ids], nodeDetails: [] }
     unnamed: all
     says:
@@ -193,7 +193,7 @@ stops:
     do:
       - run: ssh node-1 pkill -9 pause
     play: [crash, prepare]
-    subject: ['#sandbox']
+    subject: [sandbox]
     view: *inside
     unnamed: all
     says:

@@ -57,7 +57,7 @@ stops:
       - run: sleep 70
     play: [pullFailed, wait_pullBackOff, pullFailedAgain]
     view: &pod { name: cluster, layers: [inside], nodeDetails: [] }
-    subject: ['#container-image']
+    subject: [containerImage]
     says:
       en: The image cannot be pulled, and the kubelet waits before each new attempt.
       zh-CN: 镜像拉取失败，kubelet 每次重试前都要等一段时间。
@@ -88,7 +88,7 @@ stops:
       - run: kubectl events --for pod/db --types=Warning
     view: &plain { name: cluster, layers: [inside], without: [lanes], nodeDetails: [] }
     output: true
-    subject: ['#chapter-output']
+    subject: [output]
     says:
       en: 'The events give the cause: postgres:177 was not found.'
       zh-CN: 事件给出了原因：找不到 postgres:177。
@@ -98,7 +98,7 @@ stops:
       - label: { en: The log, zh-CN: 查日志 }
         do:
           - run: kubectl logs db
-        subject: ['#chapter-output']
+        subject: [output]
         says:
           en: There is no log, because no program has run yet.
           zh-CN: 程序还没运行过，自然没有日志。
@@ -114,7 +114,7 @@ stops:
       - run: kubectl set image pod/db db=postgres:17
     play: [crash, wait_crashBackOff, crashAgain]
     view: *pod
-    subject: ['#container-deadline']
+    subject: [deadline]
     says:
       en: The container keeps exiting, and each wait is twice as long as the last.
       zh-CN: 容器反复退出，每次等待的时间都比上一次长一倍。
@@ -133,7 +133,7 @@ stops:
       - run: kubectl logs db
     view: *plain
     output: true
-    subject: ['#chapter-output']
+    subject: [output]
     says:
       en: 'The log gives the cause: the variable POSTGRES_PASSWORD is missing.'
       zh-CN: 日志给出了原因：缺少环境变量 POSTGRES_PASSWORD。
@@ -153,7 +153,7 @@ stops:
     since: 2
     play: [start]
     view: { name: cluster, layers: [inside], without: [lanes], nodeDetails: [] }
-    subject: ['#sandbox-container']
+    subject: [container]
     lines: |
       env:
         - name: POSTGRES_PASSWORD
@@ -168,7 +168,7 @@ stops:
       - label: { en: Wait six minutes, zh-CN: 再等六分钟 }
         do:
           - run: sleep 360
-        subject: ['#container-deadline']
+        subject: [deadline]
         says:
           en: It still fails, and the back-off has reached its maximum of 300 seconds.
           zh-CN: 容器依然失败，退避时间已达到最长的 300 秒。

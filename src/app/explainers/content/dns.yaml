@@ -62,7 +62,7 @@ stops:
       - &byName
         run: kubectl exec client -- wget -qO- web
     view: &cluster { name: cluster, layers: [addresses, namespaces], without: [lanes] }
-    subject: &dns ['#cluster-dns']
+    subject: &dns [nameLookup]
     says:
       en: DNS turns the name web into the Service’s cluster IP.
       zh-CN: DNS 把 web 这个名字解析成了 Service 的集群 IP。

@@ -41,7 +41,7 @@ stops:
       - run: kubectl patch configmap theme -p '{"data":{"colour":"$KNOB(colour)"}}'
     play: [store]
     view: { name: flow, explorer: etcd, select: /registry/configmaps/default/theme }
-    subject: ['#key-revisions', '#json-other']
+    subject: [keyRevisions, field:other]
     says:
       en: Each object is one key, and each write gives it a new revision.
       zh-CN: 一个对象就是一个键，每写一次就多一个修订版本。
@@ -73,7 +73,7 @@ stops:
       - run: kubectl run shop --image=nginx:1.27
     play: [store]
     view: { name: flow, explorer: etcd, select: /registry/pods/default/ }
-    subject: ['#key-servers']
+    subject: [keyServers]
     says:
       en: The scheduler, controllers, kubelets and others watch pods, all through the API server.
       zh-CN: 调度器、控制器和 kubelet 等都通过 API 服务器监视 Pod。
@@ -85,7 +85,7 @@ stops:
           - run: kubectl create deployment shop --image=nginx:1.27
         play: [store]
         view: { name: flow, explorer: etcd, select: /registry/deployments/default/ }
-        subject: ['#key-servers']
+        subject: [keyServers]
         says:
           en: Only controllers watch Deployments. The nodes hear just of the pods that result.
           zh-CN: 只有控制器监视 Deployment，节点只会得知由它产生的 Pod。

@@ -60,7 +60,7 @@ stops:
       - run: kubectl create deployment web --image=nginx:1.27 --replicas=4
     play: [federationTemplate]
     view: &overview { name: apps }
-    subject: ['#federation-template']
+    subject: [federationTemplate]
     says:
       en: The host stores the Deployment as a template, and runs no pod itself.
       zh-CN: 联邦只把 Deployment 存为模板，自己不运行 Pod。
@@ -86,7 +86,7 @@ stops:
       weight: $KNOB(weight)
     play: [federationDivide, federationDuplicate, federationWork, federationApply]
     view: *overview
-    subject: ['#federation-binding']
+    subject: [federationBinding]
     says:
       en: Our policy gives member1 double weight, so the four pods are divided 2, 1 and 1.
       zh-CN: 策略给了 member1 双倍权重，四个 Pod 按 2、1、1 分配。
@@ -131,7 +131,7 @@ stops:
       - fault: { type: clusterCut, member: member1 }
     play: [clusterCut, federationReroute, federationNotReady]
     view: *overview
-    subject: ['#member-member1']
+    subject: [member:member1]
     says:
       en: Visitors avoid member1, but its two pods are not replaced.
       zh-CN: 访客绕开了 member1，但它的两个 Pod 没有人补上。
@@ -149,7 +149,7 @@ stops:
       - apply: failover.yaml
     play: [federationTaint, federationEvict, federationApply]
     view: *overview
-    subject: ['#federation-binding']
+    subject: [federationBinding]
     says:
       en: The other members now run four pods, while member1 still runs its two.
       zh-CN: 其他成员凑齐了四个 Pod，而 member1 上的两个仍在运行。
@@ -166,7 +166,7 @@ stops:
       - fault: { type: clusterRestore, member: member1 }
     play: [federationReady, federationRemove]
     view: *overview
-    subject: ['#member-member1']
+    subject: [member:member1]
     says:
       en: member1 is back and its old pods are removed. Nothing moves back.
       zh-CN: member1 恢复了，旧 Pod 被清理，份额不会迁回。

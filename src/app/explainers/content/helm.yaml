@@ -50,7 +50,7 @@ stops:
     do:
       - run: helm install shop ./web
     view: &release { name: apps, section: release }
-    subject: ['#release-object']
+    subject: [releaseObject]
     says:
       en: Helm fills the template with values. The cluster gets an ordinary Deployment.
       zh-CN: Helm 把值填进模板，集群收到的是普通的 Deployment。
@@ -68,7 +68,7 @@ stops:
     do:
       - run: helm upgrade shop ./web --set $KNOB(key)=$KNOB(count)
     view: *release
-    subject: ['#revision-2']
+    subject: [revision:2]
     says:
       en: Our value overrides the chart’s default, and the release is at revision 2.
       zh-CN: 我们的值覆盖了 Chart 的默认值，Release 的修订版本变为 2。
@@ -102,7 +102,7 @@ stops:
     do:
       - run: helm upgrade shop ./web --set image=nginx:1.28
     view: *release
-    subject: ['#revision-3']
+    subject: [revision:3]
     says:
       en: The image is new, but `replicas` fell back to 1. We lost two pods by accident.
       zh-CN: 镜像换了，`replicas` 却退回到 1，无意中少了两个 Pod。
@@ -112,7 +112,7 @@ stops:
       - label: { en: With it, zh-CN: 加上它 }
         do:
           - run: helm upgrade shop ./web --set image=nginx:1.28 --reuse-values
-        subject: ['#revision-3']
+        subject: [revision:3]
         says:
           en: Only the image changes, and the shop keeps its three replicas.
           zh-CN: 只有镜像变了，副本仍然是三个。
@@ -127,7 +127,7 @@ stops:
     do:
       - run: helm rollback shop 2
     view: *release
-    subject: ['#revision-4']
+    subject: [revision:4]
     says:
       en: The rollback is a new revision, with the objects of revision 2.
       zh-CN: 回滚产生一个新的修订版本，内容与修订版本 2 相同。

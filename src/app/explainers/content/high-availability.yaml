@@ -39,7 +39,7 @@ stops:
     until: takeover
     play: [componentStop, wait_lease, takeover]
     view: *flow
-    subject: ['#lease-kube-scheduler']
+    subject: [lease:kube-scheduler]
     says:
       en: The Lease runs out, and a standby takes it and becomes the leader.
       zh-CN: Lease 到期，一个备用实例接手，成为新的领导者。
@@ -50,7 +50,7 @@ stops:
         do:
           - fault: { type: componentStop, component: kube-scheduler/cp-3 }
         play: [componentStop]
-        subject: ['#lease-kube-scheduler']
+        subject: [lease:kube-scheduler]
         says:
           en: The standby was only waiting. cp-1 keeps the Lease and works on.
           zh-CN: 备用实例本来就只是在等待。cp-1 仍持有 Lease，照常工作。

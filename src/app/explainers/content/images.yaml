@@ -74,7 +74,7 @@ stops:
       - run: docker build -t student/cafe:v1 .
     play: [machine_built]
     view: &images { name: node, section: images }
-    subject: ['#image-layer']
+    subject: [imageLayer]
     says:
       en: The base and the two COPY lines have become the image’s three layers.
       zh-CN: 基础镜像加上两条 COPY，构成了镜像的三个层。
@@ -98,7 +98,7 @@ stops:
     play: [machine_pushed, pull]
     view: *images
     output: true
-    subject: ['#image-node-node-2']
+    subject: [imagesOn:node-2]
     says:
       en: node-2 pulled the three layers. The container printed its menu, Noodles, and ended.
       zh-CN: node-2 拉取了三个层，容器打印出菜单 Noodles 后结束。
@@ -110,7 +110,7 @@ stops:
           - apply: first.yaml
           - run: kubectl logs first
         play: [pullFailed]
-        subject: ['#image-registry']
+        subject: [registry]
         says:
           en: The registry does not have the image, so the pull fails and nothing starts.
           zh-CN: 仓库里没有这个镜像，拉取失败，容器无法启动。
@@ -150,7 +150,7 @@ stops:
       - *push
     play: [machine_built, machine_pushed]
     view: *images
-    subject: ['#image-registry']
+    subject: [registry]
     says:
       en: Only the last layer is new. The registry’s v1 says Dumplings, but node-2 still has the old v1.
       zh-CN: 只有最后一层是新的。仓库里的 v1 已经换成 Dumplings，node-2 上还是旧的。
@@ -188,7 +188,7 @@ stops:
         start: IfNotPresent
       - name: node
         label: { en: The pod’s node (or click it), zh-CN: Pod 所在的节点（也可以在视图中点击） }
-        options: [{ value: node-1, target: '#image-node-node-1' }, { value: node-2, target: '#image-node-node-2' }]
+        options: [{ value: node-1, target: imagesOn:node-1 }, { value: node-2, target: imagesOn:node-2 }]
         start: node-2
     do:
       - run: kubectl delete pod first
@@ -197,7 +197,7 @@ stops:
     play: [pull, start]
     view: *images
     output: true
-    subject: ['#image-node-$KNOB(node)', '#chapter-output']
+    subject: [imagesOn:$KNOB(node), output]
     lines: 'imagePullPolicy: $KNOB(policy)'
     says:
       en: The node already had a v1, so the pod printed the old menu, Noodles.
@@ -229,15 +229,15 @@ stops:
       zh-CN: 同一个镜像可以做不同的事。在 [Dockerfile](#image-dockerfile) 里，**ENTRYPOINT** 是要运行的程序，**CMD** 是默认参数，所以前面的容器执行的都是 `cat /menu.txt`。Pod 的 `args` 只覆盖 `CMD`；`command` 虽然名字像 `CMD`，覆盖的却是 `ENTRYPOINT`，而且会让 `CMD` 一并失效。我们再启动一个 Pod，看看[它的输出](#chapter-output)。
     keywords: [ENTRYPOINT, CMD, command, args]
     knobs:
-      - { name: command, label: { en: Set command, zh-CN: 设置 command }, switch: { on: { line: 'command: [echo, Closed]', suffix: -with-command, program: '#instruction-ENTRYPOINT', arguments: '#instruction-CMD' } }, start: 'off' }
-      - { name: args, label: { en: Set args, zh-CN: 设置 args }, switch: { on: { line: 'args: [/about.txt]', suffix: -with-args, arguments: '#instruction-CMD' } }, start: 'on' }
+      - { name: command, label: { en: Set command, zh-CN: 设置 command }, switch: { on: { line: 'command: [echo, Closed]', suffix: -with-command, program: instruction:ENTRYPOINT, arguments: instruction:CMD } }, start: 'off' }
+      - { name: args, label: { en: Set args, zh-CN: 设置 args }, switch: { on: { line: 'args: [/about.txt]', suffix: -with-args, arguments: instruction:CMD } }, start: 'on' }
     do:
       - run: kubectl delete pod pull-if-not-present
       - apply: third.yaml
       - run: kubectl logs third$KNOB(command.suffix)$KNOB(args.suffix)
     view: *images
     output: true
-    subject: [$KNOB(command.program), $KNOB(command.arguments), $KNOB(args.arguments), '#chapter-output']
+    subject: [$KNOB(command.program), $KNOB(command.arguments), $KNOB(args.arguments), output]
     lines: |
       image: student/cafe:v1
       $KNOB(command.line)

@@ -253,7 +253,7 @@ stops:
     since: 3
     cause: none
     view: *cluster
-    subject: ['#cluster-router']
+    subject: [router]
     play: [balancer]
     says:
       en: The Gateway has an address, but no rules yet.

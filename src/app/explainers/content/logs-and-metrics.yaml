@@ -64,7 +64,7 @@ stops:
       - &logs { run: kubectl logs pay }
     view: &pipeline { name: dashboard, section: logs }
     output: true
-    subject: ['#logs-file:pod=pay']
+    subject: [logFile:pay]
     says:
       en: kubectl logs reads a file on the pod’s node. There is no other copy.
       zh-CN: kubectl logs 读的是 Pod 所在节点上的文件，别处没有副本。
@@ -80,7 +80,7 @@ stops:
       - apply: logging.yaml
     play: [logsFlowing]
     view: *pipeline
-    subject: ['#logs-collector']
+    subject: [logCollector]
     says:
       en: A Fluentd on each node copies the lines to Elasticsearch, where one search finds them all.
       zh-CN: 各节点的 Fluentd 把日志复制到 Elasticsearch，在一处就能查到全部。
@@ -109,7 +109,7 @@ stops:
     play: [gone]
     view: *pipeline
     output: true
-    subject: ['#logs-hit:pod=pay']
+    subject: [foundLog:pay]
     says:
       en: The file went with the pod, but Elasticsearch still has the line.
       zh-CN: 文件随 Pod 一起消失了，Elasticsearch 里的记录还在。
@@ -125,7 +125,7 @@ stops:
       - apply: busy.yaml
       - run: sleep 60
     view: &monitoring { name: dashboard, section: monitoring, select: pods/default/busy }
-    subject: ['#metrics-kubelet', '#metrics-server']
+    subject: [kubeletMetrics, metricsServer]
     says:
       en: The kubelets measure, and metrics-server collects. The busy pod uses 0.6 cores.
       zh-CN: kubelet 负责测量，metrics-server 负责汇总。繁忙的 Pod 用了 0.6 核。
@@ -142,7 +142,7 @@ stops:
       - &top { run: kubectl top pod busy }
     view: *monitoring
     output: true
-    subject: ['#metrics-top']
+    subject: [kubectlTop]
     says:
       en: kubectl top prints the latest measurement, about 600m.
       zh-CN: kubectl top 显示最近一次的测量值，约 600m。
@@ -153,7 +153,7 @@ stops:
         do:
           - run: kubectl delete apiservice v1beta1.metrics.k8s.io
           - *top
-        subject: ['#metrics-server']
+        subject: [metricsServer]
         says:
           en: We disconnect metrics-server. The pods run on, but kubectl top gets no numbers.
           zh-CN: 断开 metrics-server 后，Pod 照常运行，kubectl top 却拿不到数据了。

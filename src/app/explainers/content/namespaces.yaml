@@ -68,7 +68,7 @@ stops:
       - run: kubectl get namespaces --no-headers
     view: &cluster { name: cluster, layers: [namespaces], without: [lanes] }
     output: true
-    subject: ['#cluster-namespace:name=dev', '#cluster-namespace:name=prod']
+    subject: [namespace:dev, namespace:prod]
     says:
       en: Four namespaces are built in, and we have added dev and prod.
       zh-CN: 集群自带四个命名空间，dev 和 prod 是我们加的。
@@ -186,7 +186,7 @@ stops:
     do:
       - run: kubectl delete namespace dev
     view: *cluster
-    subject: ['#cluster-namespace:name=prod']
+    subject: [namespace:prod]
     play: [collectPods, gone]
     says:
       en: Deleting a namespace deletes everything in it. Only prod’s objects are left.

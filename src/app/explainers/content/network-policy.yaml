@@ -164,7 +164,7 @@ stops:
       - &fromShop
         run: kubectl exec shop -- wget -qO- -T 3 api
     view: *cluster
-    subject: ['#cluster-request']
+    subject: [request]
     lines: |
       podSelector:
         matchLabels: {app: api}
@@ -181,7 +181,7 @@ stops:
           - apply: deny.yaml
             replace: [{ from: "podSelector:\n    matchLabels: {app: api}", to: 'podSelector: {}' }]
           - *fromShop
-        subject: ['#cluster-request']
+        subject: [request]
         lines: |
           podSelector: {}
           policyTypes: [Ingress]
@@ -213,7 +213,7 @@ stops:
     label: { en: from shop, zh-CN: 从 shop 访问 }
     do: [{ apply: allow.yaml }, *fromShop]
     view: *cluster
-    subject: ['#cluster-leg-policy']
+    subject: [policyCheck]
     lines: &allow |
       ingress:
         - from:
@@ -243,7 +243,7 @@ stops:
     keywords: [Calico, policy has no effect, 策略不生效]
     do: [*fromGuest]
     view: { name: cluster, layers: [labels, pod-network], without: [lanes, addresses] }
-    subject: ['#cluster-leg-policy']
+    subject: [policyCheck]
     says:
       en: Calico drops the guest’s packet on the node where the API runs.
       zh-CN: Calico 在 API 所在的节点上丢弃了 guest 的数据包。
@@ -257,7 +257,7 @@ stops:
     label: { en: only the API, zh-CN: 只放行 API }
     do: [{ apply: egress.yaml }, *fromShop]
     view: *cluster
-    subject: ['#cluster-dns']
+    subject: [nameLookup]
     lines: |
       policyTypes: [Egress]
       egress:
@@ -276,7 +276,7 @@ stops:
           - apply: egress.yaml
             replace: [{ from: 'egress:', to: "egress:\n    - ports:\n        - {port: 53, protocol: UDP}\n        - {port: 53, protocol: TCP}" }]
           - *fromShop
-        subject: ['#cluster-dns']
+        subject: [nameLookup]
         lines: |
           - ports:
               - {port: 53, protocol: UDP}

@@ -66,7 +66,7 @@ stops:
     until: store
     play: [store]
     view: *flow
-    subject: ['#stored-Website-blog']
+    subject: [stored:Website-blog]
     says:
       en: The Website is stored, but a definition alone starts no pod.
       zh-CN: Website 存下了，但光有定义不会启动任何 Pod。

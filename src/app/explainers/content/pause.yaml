@@ -36,7 +36,7 @@ stops:
       zh-CN: 两个程序共用一个地址，又都随时可能崩溃，地址交给谁保管？看看节点：除了 `app` 和 `shell`，还多出一个容器 [pause](#sandbox)。它持有两者共用的 Linux **网络命名空间**，也就是一套独立的网卡和端口，[Pod 的 IP 地址](#sandbox-address)就配在里面。pause 一直休眠，几乎不会出错。
     view: &processes { name: cluster, layers: [processes], without: [lanes], nodeDetails: [] }
     cause: none
-    subject: ['#sandbox']
+    subject: [sandbox]
     says:
       en: pause holds the pod’s network namespace, and app and shell have joined it.
       zh-CN: pause 持有 Pod 的网络命名空间，app 和 shell 都加入其中。
@@ -54,7 +54,7 @@ stops:
       - &call
         run: ssh node-1 curl -sm 3 10.244.1.253:8080
     play: [crash, restart]
-    subject: ['#sandbox-address']
+    subject: [podAddress]
     view: &inside { name: cluster, layers: [processes], without: [addresses], nodeDetails: [] }
     says:
       en: Only app was restarted, and the pod has kept its address.
@@ -85,9 +85,9 @@ stops:
       - name: victims
         label: { en: Kill (or click it in the view), zh-CN: 杀死谁（也可以在视图中点击） }
         set:
-          - { value: pause, target: '#sandbox' }
-          - { value: app, target: '#sandbox-container:name=app' }
-          - { value: shell, target: '#sandbox-container:name=shell' }
+          - { value: pause, target: sandbox }
+          - { value: app, target: container:app }
+          - { value: shell, target: container:shell }
         start: pause
     do:
       - { when: { victims: app }, run: ssh node-1 pkill -9 hello-app }
@@ -95,7 +95,7 @@ stops:
       - { when: { victims: pause }, run: ssh node-1 pkill -9 -n pause }
       - *call
     play: [crash, prepare, restart]
-    subject: ['#sandbox-address']
+    subject: [podAddress]
     view: *inside
     says:
       en: Both containers were restarted in a new sandbox, and the address is no longer 10.244.1.253.
@@ -135,7 +135,7 @@ stops:
         run: sleep 3
     view: *processes
     cause: none
-    subject: ['#process-sleep:state=Z']
+    subject: [processInState:Z]
     says:
       en: PID 1 in shell is sleep, which collects no exit codes, so a zombie remains.
       zh-CN: shell 里的 1 号进程是 sleep，它不回收子进程，于是留下了一个僵尸。
@@ -159,7 +159,7 @@ stops:
     view: *processes
     cause: none
     output: true
-    subject: ['#process-pause']
+    subject: [process:pause]
     lines: 'shareProcessNamespace: true'
     says:
       en: With a shared process namespace, pause is PID 1, and no zombie remains.
@@ -171,7 +171,7 @@ stops:
       - label: { en: Not shared, zh-CN: 不共享 }
         do: [{ run: kubectl delete pod web }, { apply: web.yaml }, *orphan, *wait, *list]
         since: 2
-        subject: ['#process-sleep:state=Z']
+        subject: [processInState:Z]
         lines: 'shareProcessNamespace: false'
         says:
           en: shell sees only its own processes, and the zombie, marked Z, is among them.

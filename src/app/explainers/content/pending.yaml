@@ -118,7 +118,7 @@ stops:
     view: &nodes { name: cluster, layers: [ requests ], without: [ lanes ] }
     cause: none
     output: true
-    subject: [ '#chapter-output' ]
+    subject: [ output ]
     says:
       en: Each number in the message counts the nodes that failed for one reason.
       zh-CN: 消息里的每个数字，是因该原因被排除的节点数。

@@ -224,7 +224,7 @@ stops:
           - *powerOff
           - run: kubectl delete pod cache-2 --force
         since: 2
-        subject: ['#chapter-output']
+        subject: [output]
         says:
           en: cache-2’s record is gone, although the cluster cannot know whether the program has stopped.
           zh-CN: cache-2 的记录删掉了，但集群并不知道程序究竟停了没有。

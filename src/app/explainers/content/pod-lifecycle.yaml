@@ -61,7 +61,7 @@ stops:
     until: network
     play: [sandbox, network]
     view: { name: cluster, layers: [inside], without: [lanes] }
-    subject: ['#pod-phase']
+    subject: [podPhase]
     says:
       en: The pod has a node, but it is Pending until its container starts.
       zh-CN: Pod 已经有了节点，但容器启动之前仍然是 Pending。
@@ -74,7 +74,7 @@ stops:
       zh-CN: 镜像下载完毕，负责在本节点运行 Pod 的 **kubelet** 启动了[容器](#sandbox-container)，[阶段](#pod-phase)变成 **Running**。这只说明容器都已创建，且至少有一个在运行或重启。至于 Pod 能不能处理请求，要另看它是否就绪（Ready）。
     play: [pull, start]
     view: &opened { name: cluster, layers: [inside] }
-    subject: ['#pod-phase']
+    subject: [podPhase]
     says:
       en: The container has started, so the pod is Running.
       zh-CN: 容器启动了，Pod 进入 Running。
@@ -145,7 +145,7 @@ stops:
     since: 2
     play: [start, crash]
     view: *opened
-    subject: ['#pod-phase']
+    subject: [podPhase]
     says:
       en: The container keeps failing, and yet the pod’s phase is Running.
       zh-CN: 容器不停地失败，Pod 的阶段却仍然是 Running。
@@ -166,7 +166,7 @@ stops:
     play: [nodeLost]
     view: *opened
     output: true
-    subject: ['#chapter-output']
+    subject: [output]
     says:
       en: The node is off, but the pod’s phase is still the last one reported, Running.
       zh-CN: 节点已经断电，Pod 的阶段仍是最后上报的 Running。
@@ -189,7 +189,7 @@ stops:
     play: [start, exit, crash, complete]
     cause: none
     view: { name: cluster, layers: [inside], without: [lanes] }
-    subject: ['#pod-phase']
+    subject: [podPhase]
     lines: |
       restartPolicy: $KNOB(policy)
       command: [sh, -c, 'sleep $KNOB(runs); exit $KNOB(code)']

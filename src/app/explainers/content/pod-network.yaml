@@ -79,7 +79,7 @@ stops:
     do:
       - run: kubectl exec client -- wget -qO- $IP(near):8080
     view: *cluster
-    subject: ['#cluster-bridge']
+    subject: [bridge]
     says:
       en: Between pods on one node, the packet only crosses the bridge.
       zh-CN: 同一节点上的 Pod 通信，数据包只经过网桥。
@@ -96,7 +96,7 @@ stops:
       - &callFar
         run: kubectl exec client -- wget -qO- $IP(far):8080
     view: *cluster
-    subject: ['#cluster-tunnel']
+    subject: [tunnel]
     says:
       en: The outer packet has the nodes’ addresses, and the inner one has the pods’.
       zh-CN: 外层数据包写的是节点的地址，内层写的是 Pod 的地址。
@@ -108,7 +108,7 @@ stops:
       - label: Calico
         cluster: &calico { nodes: 2, options: { network.plugin: calico } }
         do: [*callFar]
-        subject: ['#cluster-tunnel']
+        subject: [tunnel]
         says:
           en: Calico only adds an IP header. Within one subnet, its tunnel can be turned off.
           zh-CN: Calico 只多加一个 IP 头。节点同在一个子网时，还可以关掉隧道。
@@ -136,7 +136,7 @@ stops:
     label: { en: to a pod, zh-CN: 访问 Pod }
     do: [*callFar]
     view: *cluster
-    subject: ['#cluster-leg']
+    subject: [leg]
     says:
       en: The packet arrives with both pods’ addresses unchanged.
       zh-CN: 数据包到达时，两个 Pod 的地址都没有变。
@@ -145,7 +145,7 @@ stops:
       - label: { en: to the internet, zh-CN: 访问互联网 }
         do:
           - run: kubectl exec client -- wget -qO- example.com
-        subject: ['#cluster-leg']
+        subject: [leg]
         says:
           en: The packet leaves the cluster with node-1’s address as its source.
           zh-CN: 数据包离开集群时，源地址换成了 node-1 的地址。
@@ -162,7 +162,7 @@ stops:
       - apply: deny-all.yaml
       - run: kubectl exec client -- wget -qO- -T 3 $IP(far):8080
     view: *cluster
-    subject: ['#cluster-leg-policy']
+    subject: [policyCheck]
     says:
       en: Flannel ignores the NetworkPolicy. Enforcing it takes a plugin such as Calico.
       zh-CN: Flannel 不理会 NetworkPolicy，要让它生效，得用 Calico 这样的插件。
@@ -173,7 +173,7 @@ stops:
       - label: Calico
         cluster: *calico
         do: *denyAndCall
-        subject: ['#cluster-leg-policy']
+        subject: [policyCheck]
         says:
           en: Calico enforces the same policy, and drops the packet on node-2.
           zh-CN: Calico 执行了同一条策略，在 node-2 上丢弃了数据包。

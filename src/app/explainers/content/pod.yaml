@@ -75,7 +75,7 @@ stops:
     play: [startMany]
     view: &pod { name: cluster, layers: [inside], without: [lanes], nodeDetails: [] }
     cause: none
-    subject: ['#sandbox-container']
+    subject: [container]
     says:
       en: One pod holds two containers, each with its own image, on one node.
       zh-CN: 一个 Pod 里有两个容器，镜像各不相同，运行在同一个节点上。
@@ -110,7 +110,7 @@ stops:
         run: kubectl exec shop -c helper -- wget -qO- localhost
     view: *pod
     output: true
-    subject: ['#sandbox-address']
+    subject: [podAddress]
     says:
       en: helper reached web on localhost, and got the page, Welcome.
       zh-CN: helper 通过 localhost 访问到了 web，得到页面 Welcome。
@@ -121,7 +121,7 @@ stops:
         do:
           - run: kubectl run other --image=busybox:1.36 -- sleep infinity
           - run: kubectl exec other -- wget -qO- localhost
-        subject: ['#sandbox-address']
+        subject: [podAddress]
         says:
           en: The call is refused. Even on the same node, another pod has its own localhost.
           zh-CN: 连接被拒绝。即使在同一个节点上，别的 Pod 也有自己的 localhost。
@@ -141,7 +141,7 @@ stops:
     view: *pod
     cause: none
     output: true
-    subject: ['#sandbox-volume']
+    subject: [podVolume]
     lines: 'volumeMounts: [{name: site, mountPath: /site}]'
     says:
       en: helper wrote a file into the shared volume, and web served it.
@@ -159,7 +159,7 @@ stops:
       - { name: takes, label: { en: prepare takes, zh-CN: prepare 的耗时 }, min: 5, max: 20, step: 5, unit: s, start: 5 }
       - name: fails
         label: { en: prepare fails, zh-CN: 让 prepare 失败 }
-        switch: { off: { end: echo Tea > /site/index.html }, on: { end: exit 1 }, target: '#sandbox-container:name=prepare' }
+        switch: { off: { end: echo Tea > /site/index.html }, on: { end: exit 1 }, target: container:prepare }
         start: 'off'
     do:
       - run: kubectl delete pod shop
@@ -168,7 +168,7 @@ stops:
     play: [network, init, start]
     view: &overTime { name: cluster, layers: [inside], nodeDetails: [] }
     cause: none
-    subject: ['#sandbox-container:name=prepare']
+    subject: [container:prepare]
     lines: |
       initContainers:
         - name: prepare
@@ -198,7 +198,7 @@ stops:
     play: [sidecar, start]
     view: *overTime
     cause: none
-    subject: ['#sandbox-container:name=log-reader']
+    subject: [container:log-reader]
     lines: |
       initContainers:
         - name: log-reader

@@ -180,7 +180,7 @@ stops:
       - apply: batch.yaml
       - apply: mail.yaml
     view: { name: scheduling, section: board, without: [ lanes ] }
-    subject: [ '#board-queue' ]
+    subject: [ queue ]
     lines: |
       kind: PriorityClass
       metadata:

@@ -115,7 +115,7 @@ stops:
           zh-CN: 这与 Pod 何时启动无关。只有把 Role 授予它的账号，它才有这些权限。
     do: [{ apply: role.yaml }, *list]
     view: *roles
-    subject: ['#object-Role-reader']
+    subject: [roles.rbac.authorization.k8s.io/default/reader]
     lines: |
       - apiGroups: [""]
         resources: [pods]
@@ -135,7 +135,7 @@ stops:
       - run: kubectl create rolebinding reads --role=reader --serviceaccount=default:robot
       - *list
     view: *roles
-    subject: ['#object-RoleBinding-reads']
+    subject: [rolebindings.rbac.authorization.k8s.io/default/reads]
     play: [access_granted]
     says:
       en: The binding gives the Role to robot, which may now list pods.
@@ -191,7 +191,7 @@ stops:
       - apply: cluster-role.yaml
       - *listElsewhere
     view: *roles
-    subject: ['#object-ClusterRoleBinding-reads']
+    subject: [clusterrolebindings.rbac.authorization.k8s.io//reads]
     play: [doneDeleted, store]
     says:
       en: With a ClusterRoleBinding, robot may list pods in every namespace.

@@ -139,7 +139,7 @@ stops:
         replace: [{ from: 'type: ClusterIP', to: 'type: NodePort' }, { from: '8080', to: "8080\n      nodePort: 30080" }]
       - run: curl 172.18.0.2:30080
     view: *cluster
-    subject: ['#cluster-node-port']
+    subject: [nodePort]
     lines: 'type: NodePort'
     play: [service_nodePort]
     says:
@@ -170,7 +170,7 @@ stops:
       - { when: { outage: 'on' }, run: sleep 60 }
       - run: curl -sS -m 3 $KNOB(address)
     view: *cluster
-    subject: ['#cluster-balancer']
+    subject: [balancer]
     lines: 'type: LoadBalancer'
     play: [balancer, service_balancer]
     says:
@@ -217,7 +217,7 @@ stops:
       - run: kubectl exec client -- wget -qO- web
     since: 3
     view: *cluster
-    subject: ['#cluster-external']
+    subject: [externalHost]
     lines: |
       type: ExternalName
       externalName: example.com

@@ -205,7 +205,7 @@ stops:
         - en: Kubernetes does not wait for the repair. After some minutes, it starts a new pod on another node.
           zh-CN: Kubernetes 不会等节点修好，几分钟后就会在别的节点上启动新 Pod。
     view: { name: apps, section: trials }
-    subject: ['#trial-row:target=mysql', '#trial-row:kind=nodeLoss']
+    subject: [trialOf:mysql, trialOfKind:nodeLoss]
     says:
       en: A lost node stops the shop for six minutes, and any new pod of mysql loses the data.
       zh-CN: 节点断电会让网店中断六分钟；mysql 每换一次 Pod，数据就丢一次。
@@ -278,7 +278,7 @@ stops:
         - en: The node is still working, so it releases the disk, and the database soon starts on another node.
           zh-CN: 节点还在正常工作，会把磁盘让出来，数据库很快就能在别的节点上启动。
     view: { name: apps, section: trials }
-    subject: ['#trial-row:result=failed']
+    subject: [trialWithResult:failed]
     says:
       en: No data is lost now. The shop still fails under a crowd, and when mysql’s node loses power.
       zh-CN: 数据不会再丢了。但访客暴增，或 mysql 的节点断电时，网店仍然扛不住。

@@ -127,7 +127,7 @@ stops:
       - run: kubectl exec first -- cat /data/diary
     view: { name: cluster, layers: [inside], without: [lanes, labels, zones], nodeDetails: [] }
     output: true
-    subject: ['#sandbox-volume']
+    subject: [podVolume]
     lines: &emptyDir |
       volumes:
         - name: data
@@ -145,7 +145,7 @@ stops:
           - { apply: pod.yaml, replace: [{ from: first, to: second }] }
           - run: kubectl exec second -- cat /data/diary
         view: { name: cluster, layers: [inside], without: [lanes, labels, zones], nodeDetails: [] }
-        subject: ['#sandbox-volume']
+        subject: [podVolume]
         lines: *emptyDir
         play: [teardown, volume, start]
         says:
@@ -169,7 +169,7 @@ stops:
     since: 2
     view: &storage { name: cluster, layers: [claims], without: [lanes, labels, zones] }
     cause: none
-    subject: ['#cluster-claim']
+    subject: [claim]
     lines: |
       storageClassName: cloud-disk
       accessModes: [ReadWriteOnce]
@@ -196,7 +196,7 @@ stops:
       - { apply: pod.yaml, replace: [{ from: 'emptyDir: {}', to: 'persistentVolumeClaim: {claimName: data}' }] }
     view: *storage
     cause: none
-    subject: ['#cluster-volume']
+    subject: [volume]
     lines: 'persistentVolumeClaim: {claimName: data}'
     play: [provisionDynamic, attach, start]
     says:
@@ -230,7 +230,7 @@ stops:
       - { apply: pod.yaml, replace: [{ from: first, to: second }, { from: node-1, to: node-2 }] }
     view: *storage
     cause: none
-    subject: ['#cluster-volume']
+    subject: [volume]
     play: [detach, attach, start]
     says:
       en: A new pod on another node finds what the first pod wrote.
@@ -291,7 +291,7 @@ stops:
       - apply: claim.yaml
     view: *storage
     cause: none
-    subject: ['#cluster-volume']
+    subject: [volume]
     play: [gone, detach]
     says:
       en: With Retain, the PV is Released and keeps the diary. Delete would have destroyed it.
@@ -302,7 +302,7 @@ stops:
       - label: Delete
         cause: none
         do: [*deleteAll, { apply: claim.yaml }]
-        subject: ['#cluster-claim']
+        subject: [claim]
         play: [gone, detach]
         says:
           en: The PV, the disk and the diary are gone. The new claim starts with nothing.

@@ -84,7 +84,7 @@ const branch = z.strictObject({
   browser: z.literal(true).optional(),
   /** Shows what the last command printed. */
   output: z.literal(true).optional(),
-  /** The things that stay highlighted, as targets (see ../targets.ts). An object's key must be exact here, without `*`. */
+  /** The things that the stop is about, as scenes/things.ts writes them, or `newPods`. A key must be exact here, without `*`. */
   subject: z.array(z.string()).default([]),
   /** The lines of YAML that cause the result. They must be in a file that the explainer has used. */
   lines: z.string().optional(),
