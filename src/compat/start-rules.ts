@@ -38,6 +38,7 @@ export function olderStartRules(options: ClusterOptions): StartRules {
     ...(!hasRule(options, 'shellExec') && OLDER_EXEC),
     hasFlatPlaceholders: !hasRule(options, 'nestedPlaceholders'),
     callsSwitches: !hasRule(options, 'switchValues'),
+    ignoresServiceNames: !hasRule(options, 'serviceNameValues'),
     checksEveryTag: !hasRule(options, 'earlyTags'),
     runsKubectl: hasRule(options, 'podKubectl'),
     multipliesStressMemory: !hasRule(options, 'stressMemory'),

@@ -5,6 +5,8 @@ export interface CallsQuery {
   readonly type: 'calls';
 }
 
+export type CallFault = 'unresolved' | 'wrongPort' | 'blocked' | 'denied' | 'noAnswer';
+
 /** A workload's call to a Service or a pod of the cluster. Calls to outside hosts and to the caller's own pod are not listed. */
 export interface Call {
   /** Stays the same while the setting exists, also when its address is edited or pods come and go. */
@@ -24,12 +26,16 @@ export interface Call {
   readonly isFromBrowser: boolean;
   /** A pod has really made this call. Otherwise it is only inferred from the settings. */
   readonly isMade: boolean;
+  /** The address is in a ConfigMap or Secret that several workloads load whole, so it may be meant for another of them. */
+  readonly isPossible?: boolean;
   /** The Service that the call reaches, or was probably meant to reach. */
   readonly service: ObjectName | undefined;
   /** The workloads behind that Service. Empty if it selects none, or if nothing shows what the address was meant to be. */
   readonly targets: readonly ObjectName[];
   /** The call would fail. It may have no finding, for example while its target is still starting. */
   readonly isBroken: boolean;
+  /** Why it would fail, if that is known. */
+  readonly fault?: CallFault | undefined;
   /** A stand-in has made the call, and a failure of it fails no request. */
   readonly isOnlyLogged?: boolean;
   /** The id of the problem or note that explains why the call fails. */
@@ -59,4 +65,6 @@ export interface CallsAnswer {
   /** A caller may have several calls to one Service, one for each setting. */
   readonly calls: readonly Call[];
   readonly readings: readonly Reading[];
+  /** The number of the user's workloads that are behind a Service. */
+  readonly tierCount: number;
 }

@@ -52,6 +52,10 @@ const NAMES_ADDRESS =
   /(?:hosts?|host ?name|addrs?|address(?:es)?|ur[li]s?|endpoints?|dsn|\bservers?|\bbrokers?|\bnodes|\bseeds|\bupstream|\btargets|\bconnection ?string)(?: \d+)?$/;
 const MAY_NAME_HOST = /\b(?:service|svc|service name|backend|api|ip|connect|replicaof|slaveof)$/;
 
+/** Settings that name something other than a server, although a Service may have the same name. */
+const NAMES_OTHER_THING =
+  /\b(?:name|id|app|application|role|tier|component|mode|env|environment|profiles?|active|schema|namespace|queue|topic|exchange|group|bucket|index|table|collection|prefix|label|tag|title|dir|path)$/;
+
 const HOST_AND_PORT = /^([a-z\d](?:[\w.-]*[a-z\d.])?)(?::(\d{1,5}))?$/i;
 /** `jdbc:mysql://user:password@a:3306,b:3306/shop?useSSL=false` */
 const URL_PARTS =
@@ -71,6 +75,12 @@ export function wordsOfName(name: string): string {
 }
 
 export const isForBrowser = (name: string): boolean => /^[A-Z\d_]+$/.test(name) && FOR_BROWSER.test(wordsOfName(name));
+
+/** Whether a variable may hold a host although its name does not say so. `REDIS` may, and `APP_NAME` or `DB_USER` may not. */
+export function mayHoldHost(name: string): boolean {
+  const words = wordsOfName(name);
+  return ![NOT_CALLED, CREDENTIAL, NAMES_OTHER_THING].some((pattern) => pattern.test(words));
+}
 
 function keywordsIn(text: string): (...names: readonly string[]) => string | undefined {
   const pairs = [...text.matchAll(KEYWORD)];

@@ -30,6 +30,8 @@ export interface ContainerSources<P extends Place = Place> {
   readonly variables: ReadonlyMap<string, Setting<P>>;
   /** Returns a variable that the kubelet defines for a Service, such as `DB_SERVICE_HOST`. */
   readonly serviceVariable: (name: string) => string | undefined;
+  /** Returns the ports of the Service with this name in the pod's namespace, if there is one. */
+  readonly portsOfService?: ((name: string) => readonly number[] | undefined) | undefined;
   /** The command, followed by its arguments. */
   readonly words: readonly P[];
   readonly files: readonly { readonly file: string; readonly place: P }[];

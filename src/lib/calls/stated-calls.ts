@@ -1,6 +1,6 @@
 // Turns a container's settings into the calls that it is set to make, by joining settings such as DB_HOST, DB_PORT and DB_PASSWORD.
 import { groupBy } from '#lib/base/group-by.ts';
-import { SCHEME_PORTS, addressesIn, isForBrowser, wordsOfName } from './addresses.ts';
+import { SCHEME_PORTS, addressesIn, isForBrowser, mayHoldHost, wordsOfName } from './addresses.ts';
 import type { Address, Login } from './addresses.ts';
 import { annotatedCalls } from './annotation.ts';
 import { plainName } from './entry.ts';
@@ -29,6 +29,7 @@ export interface StatedCall<P extends Place = Place> extends Pick<Address, 'sche
 }
 
 const ADDRESS_SUFFIX = /(?:jdbc)?(?:hostname|hosts?|addr|address|url|uri|server|endpoint|ip)$/;
+const DATABASE_SCHEMES = ['mysql', 'postgres', 'mongodb', 'redis'];
 const SUFFIXES = {
   port: ['port'],
   user: ['user', 'username', 'adminusername'],
@@ -90,14 +91,36 @@ function withoutOptionLists<P extends Place>(setting: Setting<P>): readonly Sett
   return [...setting.value.matchAll(/(?:^|\s)(?:-D|--)([\w.-]+)=(\S+)/g)].map(([, name = '', value = '']) => ({ ...setting, name, value }));
 }
 
-function statedCalls<P extends Place>(all: readonly Setting<P>[]): readonly StatedCall<P>[] {
+/** Finds the address in a variable whose whole value is the name of a Service, as in `REDIS=counts`. */
+function namedService({ name, value, source }: Setting, portsOfService: ContainerSources['portsOfService']): readonly Address[] {
+  const isVariable = source === 'variable' || source === 'shared';
+  const ports = isVariable && mayHoldHost(name) ? portsOfService?.(value) : undefined;
+  if (!ports) return [];
+
+  // `MYSQL_DATABASE=shop` names a database, unless Service shop is itself a database server.
+  const mayNameDatabase = /(?:db|database)$/i.test(name);
+  const isDatabaseServer = DATABASE_SCHEMES.some((scheme) => ports.some((port) => port === SCHEME_PORTS[scheme]));
+  return mayNameDatabase && !isDatabaseServer ? [] : [{ host: value, port: undefined, scheme: '', isCertain: false }];
+}
+
+function statedCalls<P extends Place>(
+  all: readonly Setting<P>[],
+  portsOfService: ContainerSources['portsOfService'],
+): readonly StatedCall<P>[] {
   const settings = all.flatMap(withoutOptionLists);
   // If several files or profiles disagree about a setting, only the program knows which one counts.
   const agreed = [...groupBy(settings, ({ name }) => plainName(name))].filter(([, group]) =>
     group.every(({ value }) => value === group[0]?.value),
   );
   const byName = new Map(agreed.map(([name, [first]]) => [name, first]));
-  return settings.flatMap((setting) => addressesIn(setting).map((address) => callOf(setting, address, byName)));
+  const written = settings.flatMap((setting) => addressesIn(setting).map((address) => callOf(setting, address, byName)));
+
+  // Beside `DB_HOST=postgres`, the variable `DB_CLIENT=postgres` adds nothing.
+  const called = new Set(written.map(({ host }) => host.value.split('.')[0]));
+  const named = settings
+    .filter(({ value }) => !called.has(value))
+    .flatMap((setting) => namedService(setting, portsOfService).map((address) => callOf(setting, address, byName)));
+  return [...written, ...named];
 }
 
 /** The values of a switch whose name ends like that of an address, as in `LOG_HOSTNAME=true` or `HTTP_Server On`. */
@@ -112,5 +135,6 @@ export function containerCalls<P extends Place>(sources: ContainerSources<P>): r
   const { removed } = annotatedCalls(sources.annotation?.text ?? '');
   const isRemoved = ({ source, host }: StatedCall<P>): boolean =>
     source !== 'annotation' && (removed.includes(host.value) || removed.includes(host.setting));
-  return statedCalls(containerSettings(sources)).filter((call) => !isRemoved(call) && (sources.callsSwitches || !isSwitch(call)));
+  const calls = statedCalls(containerSettings(sources), sources.portsOfService);
+  return calls.filter((call) => !isRemoved(call) && (sources.callsSwitches || !isSwitch(call)));
 }

@@ -26,6 +26,7 @@ const SIXTH = '4a8b049c';
 const SEVENTH = 'f80fc7fa';
 const EIGHTH = 'aeebd697';
 const NINTH = 'd7d1b53c';
+const TENTH = 'f62edf0c';
 
 const kubectl = (line: string, ...more: readonly string[]): CommandLine => ({ args: [...line.split(' '), ...more], files: [] });
 const apply = (text: string): CommandLine => ({ args: ['apply', '-f', 'file.yaml'], files: [{ name: 'file.yaml', text }] });
@@ -399,6 +400,14 @@ export const RULE_SCENARIOS: Readonly<Record<string, RuleScenario>> = {
     ],
   },
   earlyTags: { savedBy: NINTH, commands: [kubectl('run db --image=postgres:10.4 --restart=Never')] },
+  serviceNameValues: {
+    savedBy: TENTH,
+    commands: [
+      kubectl('create service clusterip counts --tcp=6379'),
+      kubectl('run poll --image=anna/poll:v1 --env=REDIS=counts --port=80 --expose'),
+      runOnce('wget -T 5 -O- poll'),
+    ],
+  },
   nfsVolumes: {
     savedBy: FOURTH,
     commands: [

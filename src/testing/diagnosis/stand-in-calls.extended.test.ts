@@ -283,3 +283,48 @@ test('a name that goes into a certificate is no call', () => {
   });
   expect(new Shop(job, ...tier('api', { TLS_CERT_HOSTS: 'front' }), ...tier('front', {})).calls).toEqual([]);
 });
+
+describe('a variable whose whole value is the name of a Service', () => {
+  const COUNTS = [deployment('counts', { image: 'redis:7' }), service('counts', 6379)];
+
+  test('is a call, which a request makes and needs', () => {
+    const shop = new Shop(...tier('front', { REDIS: 'counts', CATALOG: 'books' }), ...tier('books', {}), ...COUNTS);
+    expect(shop.calls.map(({ setting, service }) => [setting, service?.name])).toEqual([
+      ['REDIS', 'counts'],
+      ['CATALOG', 'books'],
+    ]);
+    expect(shop.curl()).toContain('status=200');
+
+    shop.run('kubectl', 'scale deployment counts --replicas=0');
+    expect(shop.curl()).toContain('status=500');
+    expect(shop.calls[0]).toMatchObject({ isBroken: true, fault: 'noAnswer' });
+  });
+
+  test('is no call if it names something else, or repeats an address', () => {
+    const variables = {
+      APP_NAME: 'books',
+      DB_USER: 'books',
+      MYSQL_DATABASE: 'books',
+      SELF: 'front',
+      REDIS_HOST: 'counts',
+      CACHE: 'counts',
+    };
+    const shop = new Shop(...tier('front', variables), ...tier('books', {}), ...COUNTS);
+    expect(shop.calls.map(({ setting }) => setting)).toEqual(['REDIS_HOST']);
+  });
+});
+
+test('an address in a ConfigMap is only a possible call once a second tier loads it, also after a stand-in has tried it', () => {
+  const addresses = configMap({ ROOMS_ADDR: 'rooms:80', KEYS_ADDR: 'keys:80' });
+  const shop = new Shop(addresses, ...tier('front', {}, FROM_SETTINGS), ...tier('rooms', {}), ...tier('keys', {}));
+  expect(shop.calls.map(({ isPossible }) => isPossible)).toEqual([false, false]);
+
+  shop.apply(...tier('rooms', { LOBBY_URL: 'http://front' }, FROM_SETTINGS));
+  shop.curl();
+  expect(shop.calls.map(({ caller, setting, isPossible }) => `${caller.name} ${setting} ${isPossible}`).toSorted()).toEqual([
+    'front KEYS_ADDR true',
+    'front ROOMS_ADDR true',
+    'rooms KEYS_ADDR true',
+    'rooms LOBBY_URL false',
+  ]);
+});

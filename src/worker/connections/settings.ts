@@ -67,6 +67,7 @@ class SettingsReader {
       image,
       variables: this.variables,
       serviceVariable: this.serviceVariable,
+      portsOfService: clusterHasRule(this.cluster, 'serviceNameValues') ? this.portsOfService : undefined,
       words: [
         ...command.map((text, index) => this.ownPlace(`command[${index}]`, text)),
         ...args.map((text, index) => this.ownPlace(`args[${index}]`, text)),
@@ -150,6 +151,9 @@ class SettingsReader {
     const known = { variables: this.variables, serviceVariable: this.serviceVariable };
     return { value: expandVariables(value, (each) => settings.lookUpVariable(known, each, places)), places };
   }
+
+  private readonly portsOfService = (name: string): readonly number[] | undefined =>
+    (this.find('services/specs', name) as Service | undefined)?.spec?.ports?.map(({ port }) => port);
 
   /** The kubelet defines these for every Service. The name leads to the same Service as its IP would. */
   private readonly serviceVariable = (name: string): string | undefined => {

@@ -139,6 +139,8 @@ export const RULES = {
   switchValues: 11,
   /** PostgreSQL needs a password even in the images from before February 2020. */
   earlyTags: 11,
+  /** A variable such as `REDIS=counts` is no call, although its whole value is the name of a Service. */
+  serviceNameValues: 12,
 } satisfies Record<string, BehaviorVersion>;
 
 export type Rule = keyof typeof RULES;

@@ -19,6 +19,8 @@ export interface StartRules {
   readonly hasFlatPlaceholders: boolean;
   /** A stand-in takes the value of `LOG_HOSTNAME=true` for a host. */
   readonly callsSwitches: boolean;
+  /** A stand-in does not call the Service that a variable such as `REDIS=counts` names. */
+  readonly ignoresServiceNames: boolean;
   /** An entrypoint's checks also apply to the tags that were built before them. */
   readonly checksEveryTag: boolean;
   /** kubectl is simulated in the images that have it. */
@@ -42,6 +44,7 @@ export const START_RULES: StartRules = {
   directorySettings: ({ directorySettings, ignoredSettings = [] }) => directorySettings.filter((name) => !ignoredSettings.includes(name)),
   hasFlatPlaceholders: false,
   callsSwitches: false,
+  ignoresServiceNames: false,
   checksEveryTag: false,
   runsKubectl: true,
   multipliesStressMemory: false,

@@ -4,6 +4,7 @@
 // A call that connects fails only if its status is 500 or above, or if it times out.
 import { SECOND_US } from '#lib/base/time.ts';
 import { engineOf } from '#lib/calls/engines.ts';
+import type { ContainerSources } from '#lib/calls/settings.ts';
 import { containerCalls } from '#lib/calls/stated-calls.ts';
 import type { StatedCall } from '#lib/calls/stated-calls.ts';
 import { pulledImage } from '#lib/catalog/images/registry.ts';
@@ -48,6 +49,20 @@ function probePathsOf({ startupProbe, readinessProbe, livenessProbe }: Container
   return [startupProbe, readinessProbe, livenessProbe].flatMap((probe) => probe?.httpGet?.path ?? []).filter((path) => path !== '/');
 }
 
+function servicesBeside({ metadata }: Pod, ctx: Context): readonly Service[] {
+  return (ctx.readStore(`/registry/services/specs/${metadata.namespace}/`) ?? []) as readonly Service[];
+}
+
+/** A pod does not call its own Service. */
+function portsOfServicesBeside(pod: Pod, ctx: Context): ContainerSources['portsOfService'] {
+  let services: readonly Service[] | undefined;
+  return (name) => {
+    services ??= servicesBeside(pod, ctx);
+    const named = services.find((service) => service.metadata.name === name && !selects(service, pod));
+    return named?.spec?.ports?.map(({ port }) => port);
+  };
+}
+
 export function onStart(state: RuntimeState, record: ContainerRecord, ctx: Context): void {
   const { container, config, plan } = record;
   const pod = podOf(state, record, ctx);
@@ -55,7 +70,9 @@ export function onStart(state: RuntimeState, record: ContainerRecord, ctx: Conte
   if (!pod || !spec || engineOf(spec) !== undefined) return;
 
   const isWellKnown = !pulledImage(config.image).isStandIn && !plan.unsimulated?.some(({ kind }) => kind === 'code');
-  const stated = containerCalls(containerSources(state, record, pod, spec)).filter((call) => isOwnCall(call, isWellKnown));
+  const portsOfService = state.startRules?.ignoresServiceNames ? undefined : portsOfServicesBeside(pod, ctx);
+  const sources = { ...containerSources(state, record, pod, spec), portsOfService };
+  const stated = containerCalls(sources).filter((call) => isOwnCall(call, isWellKnown));
   if (stated.length === 0) return;
 
   const caller = `${pod.metadata.namespace}/${controllerOf(pod)?.name ?? pod.metadata.name}/${container.name}`;
@@ -118,8 +135,7 @@ function onCallsDue(state: RuntimeState, containerId: string, ctx: Context): voi
   const pod = record && podOf(state, record, ctx);
   if (!record?.calls || !pod) return;
 
-  const services = (ctx.readStore(`/registry/services/specs/${pod.metadata.namespace}/`) ?? []) as readonly Service[];
-  if (services.some((service) => selects(service, pod) && service.spec?.ports?.length)) return;
+  if (servicesBeside(pod, ctx).some((service) => selects(service, pod) && service.spec?.ports?.length)) return;
 
   proceed(state, makeCalls(state, record, replanned(state, record, record.calls, ctx), undefined, ctx), ctx);
   setTimer(ctx, CALL_INTERVAL_US, { type: 'calls-due', containerId });
