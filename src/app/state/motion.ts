@@ -48,7 +48,7 @@ let prepared: Prepared | undefined;
 
 const choicesOf = ({ dwellsOn }: Pacing): string => JSON.stringify([useViews.getState().main, clusterQuery(), dwellsOn]);
 
-function stepOf(motion: Motion | undefined, wanted: StoryFrame | undefined): MotionStep | undefined {
+export function stepOf(motion: Motion | undefined, wanted: StoryFrame | undefined): MotionStep | undefined {
   return motion?.steps.find(({ frame }) => wanted && frame?.step.toPosition === wanted.step.toPosition && frame.number === wanted.number);
 }
 

@@ -50,14 +50,68 @@ test('the check of the order notices an effect that comes one cue early', () => 
   expect(effectsBeforeCauses(motionOf(motion.start, [{ frame: undefined, cues }])).join()).toMatch(/exists .* is on a node .* is ready/);
 });
 
-test('scaling by one takes at most ten seconds, and a step that shows nothing is not dwelt on', () => {
+test('scaling by one takes at most ten seconds, and a step that shows nothing has no caption', () => {
   const { cluster } = clusterWithWeb();
   const { durationMs, steps, cues } = play(cluster, command('scale deployment web --replicas=4'), 4_500);
   const silent = steps.filter((_, index) => !cues.some(({ step, event }) => step === index && event.type === 'act'));
 
   expect(durationMs).toBeLessThanOrEqual(10_000);
   expect(silent.length).toBeGreaterThan(0);
-  expect(Math.max(...silent.map(({ startMs, endMs }) => endMs - startMs))).toBeLessThan(200);
+  expect(silent.filter(({ frame, told }) => told === frame && !frame?.result)).toEqual([]);
+});
+
+test('the scheduling and the start of a replacement take a second together, and those of a pod that was asked for are dwelt on', () => {
+  const { cluster, motion: created } = clusterWithWeb();
+  const [name] = [...cluster.model.pods.values()].filter(({ namespace }) => namespace === 'default').map((each) => each.name);
+  const { cues } = play(cluster, command(`delete pod ${name} --wait=false`));
+  const brief = cues.filter(({ isBrief }) => isBrief);
+
+  expect(created.cues.filter(({ isBrief }) => isBrief)).toEqual([]);
+  expect(new Set(actsOf({ ...created, cues: brief }).map(({ cause }) => cause.kind))).toEqual(new Set(['schedule', 'start']));
+  expect(brief.reduce((sum, { startMs, endMs }) => sum + endMs - startMs, 0)).toBeLessThanOrEqual(1_010);
+});
+
+test('a step that names its subject gives the other events a second, and a wait that it names gets time', () => {
+  const { cluster } = clusterWithWeb();
+  cluster.submitInput({ type: 'nodeStop', node: 'node-2' });
+  const subject = { things: [{ type: 'object', key: 'nodes//node-2' } as const], causeKind: undefined };
+  const motion = cluster.nextMotion('cluster', { dwellsOn: ['wait_nodeGrace'], subject })!;
+  const wait = motion.steps.find(({ frame }) => frame?.caption.code === 'wait_nodeGrace')!;
+  const worded = actsOf(motion).filter(({ isBrief }) => !isBrief);
+
+  expect(wait.endMs - wait.startMs).toBeGreaterThan(2_700);
+  expect(worded.map(({ cause }) => cause.deed.code)).toEqual(['nodeStop', 'markNotReady', 'evict']);
+});
+
+test('a caption stands for as long as it takes to read, or is not shown', () => {
+  const cluster = new PlayedCluster();
+  const manifests = ['menu', 'tabs'].flatMap((name) => [
+    pod(name, { image: name === 'menu' ? 'nginx:1.27' : 'redis:7' }),
+    {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name },
+      spec: { type: 'LoadBalancer', selector: { app: name }, ports: [{ port: 80 }] },
+    },
+  ]);
+  const inputs = [
+    apply(manifests.map((each) => yamlOf(each)).join('\n---\n')),
+    command('create deployment web --image=nginx:1.27 --replicas=3'),
+    command('set image deployment/web nginx=nginx:1.28'),
+    command('set image deployment/web nginx=nginx:9.99'),
+  ];
+
+  for (const input of inputs) {
+    const { steps } = play(cluster, input, 3_600);
+    const told = [...new Set(steps.flatMap((step) => (step.told && !step.told.result ? [step.told] : [])))];
+    const shownMs = told.map((frame) =>
+      steps.filter((step) => step.told === frame).reduce((sum, step) => sum + step.endMs - step.startMs, 0),
+    );
+
+    expect(told.length).toBeGreaterThan(0);
+    expect(Math.min(...shownMs)).toBeGreaterThan(3_590);
+    expect(steps.at(-1)?.told?.result).toBeDefined();
+  }
 });
 
 test('failed probes count up, each faster than the one before, and an answer is not told before it has arrived', () => {

@@ -2,19 +2,12 @@
 import type { ClusterCause } from '#protocol/cluster-cause.ts';
 import type { ClusterAnswer, ClusterRequest } from '#protocol/cluster.ts';
 import type { Lanes } from '#protocol/lanes.ts';
-import {
-  type CueEvent,
-  type CueLengths,
-  type DraftCue,
-  type DraftStep,
-  type Motion,
-  type Snapshot,
-  lengthOf,
-  motionOf,
-  scaled,
-} from './motion.ts';
+import { type CueEvent, type CueLengths, type DraftCue, type DraftStep, type Motion, type Snapshot, motionOf } from './motion.ts';
 import { isJudgedByRbac } from '../cluster/cause/together.ts';
-import { PASSING_SHARE, type Pacing, isDweltOn, lastingAtLeast, withinWantedLength } from './pacing.ts';
+import { isUsersDeed } from './attention.ts';
+import { timed } from './cue-timing.ts';
+import { type Pacing, withinWantedLength } from './pacing.ts';
+import { withReadableCaptions } from './readable-captions.ts';
 import type { Snapshots } from './snapshots.ts';
 
 /** A cue before it has a length. */
@@ -30,11 +23,6 @@ const CHANGE_MS = 450;
 const IDLE = { fromUs: 1_000_000, ms: 90 };
 /** A wait of `longUs` or more gets `long`. Shorter ones get less, down to `short`. */
 const WAIT_MS = { short: 450, long: 2_000, longUs: 30_000_000 };
-/** Each further cue of a kind has this share of the length of the one before, down to the least share of the first. */
-const REPEAT = { share: 0.7, leastShare: 0.34 };
-const PREPARATION_SHARE = 0.25;
-/** The words beside the actor say the same as the caption, so a step lasts only this share of the caption's reading time. */
-const READING_SHARE = 0.4;
 /** The words of these acts stay while their pod waits. */
 const BEGINS_WAIT: ReadonlySet<ClusterCause['kind']> = new Set(['probe', 'pull', 'signal', 'restart'] as const);
 
@@ -115,8 +103,6 @@ function listCues({ start, steps }: Snapshots): readonly Untimed[] {
 }
 
 const isExec = (event: CueEvent): boolean => event.type === 'act' && event.causes[0]?.deed.code === 'exec';
-const isUsersDeed = (event: CueEvent | undefined): boolean =>
-  event?.type === 'call' || (event?.type === 'act' && event.inputIndex !== undefined);
 const hasFailed = (event: CueEvent): boolean => event.type === 'act' && event.causes.some(({ tone }) => tone === 'bad');
 const isShown = ({ event }: Untimed): boolean => event.type === 'act' || event.type === 'call';
 
@@ -191,21 +177,6 @@ function fullLengthsOf(cue: Untimed, previous: Untimed | undefined): CueLengths 
   }
 }
 
-/** Cues with the same key repeat each other. The parts of one wait have the same `instance`. */
-function repetitionOf({ event }: Untimed, index: number): { readonly key: string; readonly instance: number } {
-  if (event.type === 'wait') return { key: `wait ${Math.round(Math.log10(event.untilUs - event.fromUs + 1) * 2)}`, instance: event.fromUs };
-  if (event.type !== 'act') return { key: event.type, instance: event.type === 'call' ? index : 0 };
-
-  const cause = event.causes.at(0);
-  const deed = cause?.kind === 'create' ? undefined : cause?.deed.code;
-  return { key: `${cause?.kind} ${deed} ${cause?.route.length}`, instance: index };
-}
-
-/** What goes wrong, and what the user does, is always dwelt on. */
-function isNotable({ event }: Untimed): boolean {
-  return isUsersDeed(event) || hasFailed(event);
-}
-
 /** The motion ends on the resting picture, which has whatever request the worker reports. */
 function endingAt(cues: readonly Untimed[], end: Snapshot | undefined): readonly Untimed[] {
   const last = cues.at(-1);
@@ -215,30 +186,14 @@ function endingAt(cues: readonly Untimed[], end: Snapshot | undefined): readonly
 export function clusterMotion(snapshots: Snapshots, lanes: Lanes | undefined, pacing: Pacing): Motion {
   const end = snapshots.steps.at(-1)?.reached.at(-1)?.snapshot;
   const untimed = endingAt(withWholeWaits(withoutExecOfCalls(listCues(snapshots))), end);
-  const seen = new Map<string, Set<number>>();
 
-  const cues = untimed.map((cue, index) => {
-    const { key, instance } = repetitionOf(cue, index);
-    const lengths = fullLengthsOf(
-      cue,
-      untimed.slice(0, index).findLast(({ event }) => event.type !== 'change'),
-    );
-    const instances = seen.get(key) ?? new Set();
-    if (lengthOf(lengths) > 0) seen.set(key, instances.add(instance));
-
-    const frame = snapshots.steps[cue.step]?.frame;
+  const full = untimed.map((cue, index) => {
+    const previous = untimed.slice(0, index).findLast(({ event }) => event.type !== 'change');
     const isPreparation = cue.after.model.position <= (pacing.dwellsFrom ?? 0);
-    if (isPreparation) seen.delete(key);
-
-    const isDwelt = isNotable(cue) || (frame !== undefined && isDweltOn(frame, pacing));
-    const share = Math.max(REPEAT.leastShare, REPEAT.share ** Math.max(0, instances.size - 1) * (isDwelt ? 1 : PASSING_SHARE));
-    return scaled({ ...cue, ...lengths }, isPreparation ? PREPARATION_SHARE : share);
+    return { ...cue, ...fullLengthsOf(cue, previous), frame: snapshots.steps[cue.step]?.frame, isPreparation };
   });
+  const cues = timed(full, pacing);
 
-  const steps = snapshots.steps.map(({ frame }, index): DraftStep => {
-    const own = cues.filter(({ step }) => step === index);
-    const isRead = !frame.result && isDweltOn(frame, pacing) && own.some((cue) => lengthOf(cue) > IDLE.ms);
-    return lastingAtLeast({ frame, cues: own }, isRead ? READING_SHARE * (pacing.readingMs?.(frame) ?? 0) : 0);
-  });
-  return motionOf(withRequest(snapshots.start, undefined), withinWantedLength(steps, pacing), lanes);
+  const steps = snapshots.steps.map(({ frame }, index): DraftStep => ({ frame, cues: cues.filter(({ step }) => step === index) }));
+  return motionOf(withRequest(snapshots.start, undefined), withReadableCaptions(withinWantedLength(steps, pacing), pacing), lanes);
 }

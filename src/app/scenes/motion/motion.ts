@@ -44,6 +44,8 @@ export interface DraftCue extends CueLengths {
   readonly after: Snapshot;
   /** The share of the travel after which a node has done its part, and only its report is still under way. */
   readonly reportShare?: number | undefined;
+  /** It is not the point of its step, and is over before any words could be read. */
+  readonly isBrief?: boolean | undefined;
 }
 
 export interface Span {
@@ -51,7 +53,7 @@ export interface Span {
   readonly endMs: number;
 }
 
-export interface Cue extends Span, Pick<DraftCue, 'event' | 'before' | 'after'> {
+export interface Cue extends Span, Pick<DraftCue, 'event' | 'before' | 'after' | 'isBrief'> {
   /** The index of its step. */
   readonly step: number;
   readonly departureMs: number;
@@ -62,6 +64,8 @@ export interface Cue extends Span, Pick<DraftCue, 'event' | 'before' | 'after'> 
 /** One press of forward in the page: a story step, or one of a view's own. */
 export interface MotionStep extends Span {
   readonly frame: StoryFrame | undefined;
+  /** The story step whose caption stands while this one plays: its own, an earlier one that is still being read, or none. */
+  readonly told: StoryFrame | undefined;
 }
 
 export interface Motion {
@@ -85,7 +89,7 @@ export interface Frame {
   readonly snapshot: Snapshot;
 }
 
-export interface DraftStep {
+export interface DraftStep extends Partial<Pick<MotionStep, 'told'>> {
   readonly frame: StoryFrame | undefined;
   readonly cues: readonly DraftCue[];
 }
@@ -105,17 +109,18 @@ export function motionOf(start: Snapshot, drafts: readonly DraftStep[], lanes?: 
   const cues: Cue[] = [];
   let timeMs = 0;
 
-  const steps = drafts.map(({ frame, cues: own }, step) => {
+  const steps = drafts.map((draft, step) => {
+    const { frame, cues: own } = draft;
     const stepStartMs = timeMs;
-    for (const { event, before, after, sayMs, travelMs, holdMs, reportShare = 1 } of own) {
+    for (const { event, before, after, sayMs, travelMs, holdMs, isBrief, reportShare = 1 } of own) {
       const startMs = timeMs;
       const departureMs = startMs + Math.round(sayMs);
       const arrivalMs = departureMs + Math.round(travelMs);
       const reportMs = departureMs + Math.round(travelMs * reportShare);
       timeMs = Math.max(startMs + 1, arrivalMs + Math.round(holdMs));
-      cues.push({ event, before, after, step, startMs, departureMs, reportMs, arrivalMs, endMs: timeMs });
+      cues.push({ event, before, after, isBrief, step, startMs, departureMs, reportMs, arrivalMs, endMs: timeMs });
     }
-    return { frame, startMs: stepStartMs, endMs: timeMs };
+    return { frame, told: 'told' in draft ? draft.told : frame, startMs: stepStartMs, endMs: timeMs };
   });
   return { start, cues, steps, durationMs: timeMs, lanes };
 }

@@ -1,10 +1,13 @@
 import type { StoryFrame, ViewId } from '#protocol/index.ts';
+import type { Thing } from '../things.ts';
 import { type DraftStep, lengthOf, scaled } from './motion.ts';
 
 /** The choices of whoever plays a motion. They change how long things take, and never what happens. */
 export interface Pacing {
   /** The caption codes of the story steps to dwell on. The others are played faster. Without any, all are alike. */
   readonly dwellsOn?: readonly string[] | undefined;
+  /** What a step of an explainer is about: things of the scene, and perhaps a kind of event. */
+  readonly subject?: { readonly things: readonly Thing[]; readonly causeKind: string | undefined } | undefined;
   /** What happens up to this position only prepares the point, and is played fastest. */
   readonly dwellsFrom?: number | undefined;
   /** Returns the time in which a step's caption is read. Without it there are no captions. */
@@ -23,7 +26,7 @@ export function isDweltOn({ caption }: StoryFrame, { dwellsOn = [] }: Pacing): b
   return dwellsOn.length === 0 || dwellsOn.includes(caption.code);
 }
 
-const lengthOfStep = ({ cues }: DraftStep): number => cues.reduce((sum, cue) => sum + lengthOf(cue), 0);
+export const lengthOfStep = ({ cues }: DraftStep): number => cues.reduce((sum, cue) => sum + lengthOf(cue), 0);
 
 /** Holds the end of a step for as long as it takes to give the step a length. */
 export function lastingAtLeast(step: DraftStep, leastMs: number): DraftStep {

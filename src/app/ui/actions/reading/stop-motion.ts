@@ -3,6 +3,7 @@ import type { Branch } from '#app/explainers/explainer.ts';
 import type { Recorder } from '#app/explainers/recorder.ts';
 import { type Motion, hasReachedNode } from '#app/scenes/motion/motion.ts';
 import { viewStepsMotion } from '#app/scenes/motion/story-cues.ts';
+import { parseThing } from '#app/scenes/things.ts';
 import { clearClock, currentFrame, isWithinMotion, pauseClock, runClock, setClock, useClock } from '#app/state/clock.ts';
 import { type PictureSteps, useDemo } from '#app/state/demo.ts';
 import { showStep } from '#app/state/demo-stop.ts';
@@ -105,6 +106,7 @@ export async function loadMotion(stop: RecordedStop, at: 'start' | 'end', signal
     ? viewStepsMotion({ model }, steps?.count ?? 1, { wantedMs: WANTED_MS.viewSteps }, startsBefore ? 0 : 1)
     : await fetchMotion(range, {
         dwellsOn: branch.scene.plays,
+        subject: { things: (recorder.lastMark?.subject ?? []).map(parseThing), causeKind: branch.scene.cause?.kind },
         dwellsFrom: model.inputs[recorder.lastMark?.fromInput ?? -1]?.position,
         wantedMs: WANTED_MS.story,
       });

@@ -104,7 +104,9 @@ export function ClusterPicture({ scene, layout, camera, width, showsCauses, cont
           <Connections router={picture.router} wires={wires} stepsBack={(call?.passed.length ?? 0) > 0 && !scene.request?.shares} />
           {call && <Call {...call} />}
           {causes && <Causes {...causes} hasLeft={phase === 'travels'} />}
-          {cue?.event.type === 'wait' && <WaitClock wait={cue.event} picture={picture} bubble={causes?.words?.bubble?.box} />}
+          {cue?.event.type === 'wait' && !cue.isBrief && (
+            <WaitClock wait={cue.event} picture={picture} bubble={causes?.words?.bubble?.box} />
+          )}
         </div>
       </div>
     </DrawingContext>

@@ -57,13 +57,15 @@ interface Wording {
   readonly newComponents: readonly string[];
   readonly hasArrived: boolean;
   readonly isAtRest: boolean;
+  /** The causes are over before their words could be read. */
+  readonly isBrief: boolean;
 }
 
 /** @param pictures the scene after the causes, and then the one before them if that is another */
 function layOutCauses(
   causes: readonly ClusterCause[],
   pictures: readonly RoutedPicture[],
-  { t, newComponents, hasArrived, isAtRest }: Wording,
+  { t, newComponents, hasArrived, isAtRest, isBrief }: Wording,
 ): DrawnCauses {
   const routes = causes.flatMap((cause) => routeIn(pictures, cause));
   const actorOf = ({ cause, placed }: RoutedCause): CauseStop | [] =>
@@ -80,7 +82,7 @@ function layOutCauses(
   const cause = summary && (hasArrived ? summary : beforeArrival(summary));
   const picture = pictures.find(({ router }) => cause && routeCause(cause, router)) ?? pictures[0];
   const isHidden = picture?.scene.hidesKubernetes && cause?.actor.type === 'controller';
-  if (!cause || !picture || isHidden || (hasArrived && routes[0]?.passesGate)) return { ...drawn, words: undefined };
+  if (!cause || !picture || isHidden || isBrief || (hasArrived && routes[0]?.passesGate)) return { ...drawn, words: undefined };
 
   // The words keep clear of both scenes, so that they stay where they are when the effect appears.
   const all = pictures.map((each) => obstaclesOf({ ...each, t }, each.wires));
@@ -106,7 +108,8 @@ export function useCauses(picture: RoutedPicture, played: PlayedCue | undefined,
   return useMemo(() => {
     const causes = cue ? causesOf(cue, showsCauses) : [(resting && drawnCause(resting.scene)) ?? []].flat();
     const pictures = before && after ? [routed(after), routed(before)] : [resting ?? []].flat();
-    const drawn = causes.length > 0 ? layOutCauses(causes, pictures, { t, newComponents, hasArrived, isAtRest: !cue }) : undefined;
+    const wording = { t, newComponents, hasArrived, isAtRest: !cue, isBrief: cue?.isBrief === true };
+    const drawn = causes.length > 0 ? layOutCauses(causes, pictures, wording) : undefined;
     return cue || drawn?.routes.length ? drawn : undefined;
   }, [cue, before, after, resting, hasArrived, showsCauses, t, newComponents]);
 }

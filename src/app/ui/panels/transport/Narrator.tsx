@@ -1,6 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import { useOpenedAttempt } from '#app/marking/opened-attempt.ts';
 import { useLesson } from '#app/lessons/state.ts';
+import { useClock } from '#app/state/clock.ts';
+import { stepOf } from '#app/state/motion.ts';
 import { useHasDemo } from '#app/state/demo.ts';
 import { type Sequence, useToldSequence } from '#app/state/sequence.ts';
 import { useWorld, world } from '#app/state/store.ts';
@@ -104,6 +106,13 @@ function useVisibleFrame(): StoryFrame | undefined {
   return isSpoiler ? { ...frame, caption: { ...frame.caption, code: 'workload_hiddenCause' } } : frame;
 }
 
+/** Returns the story step whose caption stands. While the story plays, that may be an earlier one which is still being read, or none. */
+function useToldFrame(frame: StoryFrame | undefined): StoryFrame | undefined {
+  const isPlaying = useWorld((state) => state.playing);
+  const step = useClock(({ motion }) => stepOf(motion, frame));
+  return isPlaying && step && step.told !== step.frame ? step.told : frame;
+}
+
 /** Returns the sentence that a demo has for its current stop, or ''. */
 function useClosing(): string {
   const language = usePreferences((state) => state.language);
@@ -175,20 +184,21 @@ function Caption({ offer }: NarratorProps): React.JSX.Element {
   const isTabbed = useTabbed();
   const slow = useWorld((state) => state.slow && state.status === 'ready');
   const frame = useVisibleFrame();
+  const told = useToldFrame(frame);
   const attemptEnd = useAttemptEnd(frame);
   const closing = useClosing() || attemptEnd;
   return (
     <div className={styles['narrator']}>
-      {frame && !closing && <CaptionSign frame={frame} />}
+      {told && !closing && <CaptionSign frame={told} />}
       <p
         className={styles['sentence']}
         aria-live="polite"
         title={frame || closing ? undefined : text}
         data-testid="narrator"
-        data-step={frame?.caption.code}
+        data-step={told?.caption.code}
         data-result={frame?.result}
       >
-        {frame && !closing ? <CaptionText frame={frame} /> : isWelcome ? text : <Glossed text={closing || text} />}
+        {told && !closing ? <CaptionText frame={told} /> : isWelcome ? text : <Glossed text={closing || text} />}
         {isWelcome && !hasPlayback && <span className={styles['secondLine']}>{t(isTabbed ? 'simulated' : 'simulatedAndDemos')}</span>}
       </p>
       {slow && (
