@@ -41,7 +41,12 @@ export interface PodSummary {
   readonly standIn: boolean;
   /** A container has a configuration or a program that is not simulated. */
   readonly partlySimulated?: boolean;
+  /** It is ready or has completed only because the simulator has assumed something about its programs. */
+  readonly isAssumed?: boolean;
 }
+
+/** How closely the simulator follows a pod's programs. */
+export type PodFidelity = Pick<PodSummary, 'standIn' | 'partlySimulated' | 'isAssumed'>;
 
 export interface NodeSummary {
   readonly name: string;

@@ -31,7 +31,7 @@ import { WorkloadOrder } from './reading/workload-order.ts';
 import { nodeUsageAnswer } from './queries/node/usage.ts';
 import type { ObservedSession } from './session/observe.ts';
 import { Replay, momentOf } from './session/replay.ts';
-import { runsStandIn } from './reading/stand-ins.ts';
+import { fidelityOf } from './reading/fidelity.ts';
 import { advance, describePlayhead, lastShown, stepBack, stepForward } from './session/stepper.ts';
 import type { Moved } from './session/stepper.ts';
 import { withSystemPods } from './reading/system-pods.ts';
@@ -57,7 +57,6 @@ import type {
   UserInput,
   WorldConfig,
 } from '#protocol/index.ts';
-import { isPartlySimulated } from './reading/unsimulated.ts';
 import { VERSION_OPTIONS } from '#lib/base/compat/versions.ts';
 import { NOTES_OPTIONS } from '#lib/kubernetes/simulation-notes.ts';
 import type { TrialReport } from '#protocol/trials.ts';
@@ -236,7 +235,7 @@ export class WorldHost {
       etcd,
       (kernel.config.epochUs + kernel.nowUs) / 1000,
       (node) => ({ up: isPowered(cluster, node), stopped: stoppedServices(kernel, node) }),
-      (pod) => ({ standIn: runsStandIn(kernel, pod), ...(isPartlySimulated(kernel, pod) && { partlySimulated: true }) }),
+      (pod) => fidelityOf(kernel, pod),
       told?.hidden,
     );
   }

@@ -1,5 +1,6 @@
 import { prefixEnd } from '#lib/kubernetes/key-space.ts';
 import { findCondition } from '#sim/api/conditions.ts';
+import type { PodFidelity } from '#protocol/picture.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import type { Node, Pod } from '#sim/api/generated/types.ts';
 import { milliValue, value } from '#sim/api/quantity.ts';
@@ -22,7 +23,7 @@ const isCore = ({ group, plural }: PictureKind, resource: string): boolean => gr
 type Change = Pick<EtcdEvent, 'kv'>;
 type Machine = Pick<NodeSummary, 'up' | 'stopped'>;
 type MachineOf = (node: string) => Machine;
-type FidelityOf = (pod: Pod) => Pick<PodSummary, 'standIn' | 'partlySimulated'>;
+type FidelityOf = (pod: Pod) => PodFidelity;
 const isSameMachine = (a: Machine, b: Machine): boolean => a.up === b.up && a.stopped.join() === b.stopped.join();
 
 /** With fewer objects, a seek sends the whole picture, which also refreshes the cells that depend on the time. */

@@ -1,6 +1,7 @@
 import { isSystemNamespace, workloadOf } from '#lib/kubernetes/workload.ts';
 import { versionOf } from '#lib/catalog/images/reference.ts';
 import { isPodReady } from '#sim/api/conditions.ts';
+import type { PodFidelity } from '#protocol/picture.ts';
 import type { Pod } from '#sim/api/generated/types.ts';
 import { podSummary } from '#sim/api/kinds/pod-row.ts';
 import { controllerOf } from '#sim/api/meta.ts';
@@ -30,7 +31,7 @@ export function podCaptionParams(pod: Pod): {
 /** Whether the key of a label or a taint has one of the prefixes that Kubernetes reserves. */
 export const isKubernetesKey = (key: string): boolean => /(?:^|\.)(?:kubernetes|k8s)\.io\//.test(key);
 
-export function summarisePod(pod: Pod, fidelity: Pick<PodSummary, 'standIn' | 'partlySimulated'> = { standIn: false }): PodSummary {
+export function summarisePod(pod: Pod, fidelity: PodFidelity = { standIn: false }): PodSummary {
   const { metadata, spec, status } = pod;
   const { requests } = podInfoOf(pod);
   const statuses = status?.containerStatuses ?? [];

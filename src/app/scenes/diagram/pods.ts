@@ -13,9 +13,9 @@ export function fittedCaption(text: string): string {
 }
 
 /** Names the label of a pod that does not behave exactly as a real one would. */
-export function fidelityLabel({ standIn, partlySimulated }: Partial<PodSummary>): 'standIn' | 'partlySimulated' | undefined {
+export function fidelityLabel({ standIn, partlySimulated, isAssumed }: Partial<PodSummary>): 'standIn' | 'partlySimulated' | undefined {
   if (standIn) return 'standIn';
-  return partlySimulated ? 'partlySimulated' : undefined;
+  return partlySimulated || isAssumed ? 'partlySimulated' : undefined;
 }
 
 /** Returns kubectl's READY column, such as `1/2`, for a pod that has several containers. */

@@ -7,6 +7,7 @@ import { type PodLook, fidelityLabel, isPodDown, podLook, readyContainers } from
 import { shortTag } from '#app/scenes/diagram/names.ts';
 import { isOlderPod, revisionBadge, versionOf } from '#app/scenes/diagram/revisions.ts';
 import { openInNodeView } from '../actions/open-node.ts';
+import { Icon } from '../kit/Icon.tsx';
 import { PhaseGlyph } from '../kit/PhaseGlyph.tsx';
 import styles from './Card.module.css';
 import { type CardProps, useCard } from './Card.tsx';
@@ -47,6 +48,7 @@ function Heading({ pod, look, size, isCapsule, version: ownVersion }: HeadingPro
 
   return (
     <>
+      {isCapsule && look === 'ready' && pod.isAssumed && size !== 'dot' && <Icon name="help" />}
       {hasGlyph && <PhaseGlyph phase={look === 'down' ? 'Unknown' : pod.phase} decorative />}
       {!isCapsule && (
         <Shape
@@ -55,6 +57,7 @@ function Heading({ pod, look, size, isCapsule, version: ownVersion }: HeadingPro
           look={look}
           containers={pod.containers}
           readyContainers={pod.ready}
+          isAssumed={pod.isAssumed}
           version={version}
         />
       )}

@@ -10,5 +10,7 @@ export function PodIcon({ pod }: { readonly pod: PodSummary }): React.JSX.Elemen
   const look = useWorld(({ model }) => podLook(pod.phase, isPodDown(pod, model)));
 
   if (pod.node === '') return <ShapeIcon kind="record" />;
-  return <ShapeIcon kind="pod" look={look} containers={pod.containers} readyContainers={pod.ready} version={version} />;
+  return (
+    <ShapeIcon kind="pod" look={look} containers={pod.containers} readyContainers={pod.ready} isAssumed={pod.isAssumed} version={version} />
+  );
 }

@@ -110,7 +110,7 @@ function Drawing({ name, path }: { readonly name: string; readonly path: string 
   );
 }
 
-type ShapeState = Pick<ShapeProps, 'look' | 'version' | 'containers' | 'readyContainers' | 'isAbsent'>;
+type ShapeState = Pick<ShapeProps, 'look' | 'version' | 'isAssumed' | 'containers' | 'readyContainers' | 'isAbsent'>;
 
 /** Draws a shape at the size of the text around it. A card enlarges the one in its heading. */
 export function ShapeIcon(props: ShapeState & { readonly kind: ShapeKind }): React.JSX.Element {

@@ -61,7 +61,14 @@ function TileShape({ placed: { tile, box, shape }, isRecord }: { readonly placed
         {isRecord ? (
           <Shape kind="record" isAbsent={look === 'ghost'} />
         ) : (
-          <Shape kind={kind} look={look} version={version} containers={pod?.containers} readyContainers={pod?.ready} />
+          <Shape
+            kind={kind}
+            look={look}
+            version={version}
+            containers={pod?.containers}
+            readyContainers={pod?.ready}
+            isAssumed={pod?.isAssumed}
+          />
         )}
       </span>
     </>

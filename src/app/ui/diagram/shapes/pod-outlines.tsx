@@ -11,6 +11,8 @@ export interface PodShapeProps {
   readonly readyContainers?: number | undefined;
   /** The place of its revision among those of its workload, from 0. See `versionOf`. */
   readonly version?: number | undefined;
+  /** It runs only by assumption. */
+  readonly isAssumed?: boolean | undefined;
 }
 
 export const POD_SIZE = { width: 100, height: 56 };
@@ -71,12 +73,26 @@ function Crates(props: PodShapeProps & Pick<CrateProps, 'centre' | 'size'>): Rea
   });
 }
 
+const QUESTION_MARK = 'M-4.5-3.5a4.5 4.5 0 1 1 6.5 4c-1.4.8-2 1.4-2 2.5M0 7.5v.1';
+
+/** A grey disc with a question mark. Only a success is ever assumed, so no other look has it. */
+function AssumedMark({ look = 'ready', isAssumed, x, y }: PodShapeProps & CrateProps['centre']): ReactNode {
+  if (!isAssumed || (look !== 'ready' && look !== 'finished')) return undefined;
+  return (
+    <g className={styles['assumed']} transform={`translate(${x} ${y})`} data-testid="pod-assumed">
+      <ellipse rx={14} ry={14} />
+      <path d={QUESTION_MARK} />
+    </g>
+  );
+}
+
 export function PodOutline(props: PodShapeProps): ReactNode {
   const size = CONTAINER_SIZES[drawnCount(props.containers) - 1] ?? CONTAINER_SIZES[0];
   return (
     <>
       <rect className={styles['capsule']} x={1.5} y={1.5} width={97} height={53} rx={26.5} />
       <Crates {...props} centre={{ x: POD_SIZE.width / 2, y: POD_SIZE.height / 2 }} size={size} />
+      <AssumedMark {...props} x={POD_SIZE.width - 13} y={13} />
     </>
   );
 }
@@ -89,7 +105,12 @@ export function contentsSize(containers: number | undefined): CrateProps['size']
 /** The containers of a pod whose capsule is a box of the view, such as a block that has the size of its request. */
 export function ContentsOutline(props: PodShapeProps): React.JSX.Element {
   const { width, height } = contentsSize(props.containers);
-  return <Crates {...props} centre={{ x: width / 2, y: height / 2 }} size={CONTAINER_SIZES[0]} />;
+  return (
+    <>
+      <Crates {...props} centre={{ x: width / 2, y: height / 2 }} size={CONTAINER_SIZES[0]} />
+      <AssumedMark {...props} x={width - 6} y={10} />
+    </>
+  );
 }
 
 /** A container without a pod, as Docker runs it. */

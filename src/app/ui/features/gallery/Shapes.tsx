@@ -22,6 +22,7 @@ const GROUPS: Readonly<Record<string, readonly ShapeProps[]>> = {
     { kind: 'pod', containers: 2 },
     { kind: 'pod', containers: 3, version: 2 },
     { kind: 'pod', containers: 2, readyContainers: 1, look: 'notReady' },
+    { kind: 'pod', isAssumed: true },
     { kind: 'podContents', containers: 2 },
     { kind: 'container' },
     { kind: 'container', look: 'notReady' },

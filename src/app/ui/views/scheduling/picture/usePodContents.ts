@@ -10,7 +10,9 @@ export function usePodContents(key: string): PodContents {
   return useWorld(
     useShallow(({ model }): PodContents => {
       const pod = model.pods.get(key);
-      return pod ? { containers: pod.containers, readyContainers: pod.ready, version: versionOf(pod, model.objects) } : {};
+      return pod
+        ? { containers: pod.containers, readyContainers: pod.ready, isAssumed: pod.isAssumed, version: versionOf(pod, model.objects) }
+        : {};
     }),
   );
 }
