@@ -2,10 +2,10 @@
 import type { Box } from '../diagram/curve.ts';
 import type { Motion, Snapshot } from '../motion/motion.ts';
 import { boundsOf } from './boxes.ts';
-import { mergeFootprints } from './footprint.ts';
+import { type Footprint, mergeFootprints } from './footprint.ts';
 import { type ClusterLayout, layOut } from './layout.ts';
 import { footprintOf } from './measure.ts';
-import { type ClusterScene, NO_ANSWER, type SceneOptions, clusterScene } from './scene.ts';
+import { type ClusterScene, NO_ANSWER, type Room, type SceneOptions, clusterScene } from './scene.ts';
 
 export interface LaidOutScene {
   readonly scene: ClusterScene;
@@ -16,6 +16,8 @@ export interface LaidOutMotion {
   readonly scenes: ReadonlyMap<Snapshot, LaidOutScene>;
   /** The area that any of them uses. */
   readonly bounds: Box;
+  readonly shared: Footprint;
+  readonly room: Room;
 }
 
 export function layOutMotion({ start, cues }: Motion, options: SceneOptions): LaidOutMotion {
@@ -40,5 +42,13 @@ export function layOutMotion({ start, cues }: Motion, options: SceneOptions): La
   });
   const bounds = boundsOf(laidOut.map(({ layout }) => layout.bounds));
   const framed = laidOut.map(({ scene, layout }) => ({ scene, layout: { ...layout, bounds } }));
-  return { scenes: new Map(framed.map((each, index) => [snapshots[index] as Snapshot, each])), bounds };
+  return { scenes: new Map(framed.map((each, index) => [snapshots[index] as Snapshot, each])), bounds, shared, room: options.room };
+}
+
+/** Lays out the resting picture in which a motion has ended. It keeps the motion's room and camera, so that nothing shifts at the end. */
+export function layOutAfter({ shared, bounds, room: before }: LaidOutMotion, own: ClusterScene, room: Room): LaidOutScene {
+  const scene = { ...own, shared: mergeFootprints([footprintOf(own), shared]) };
+  const layout = layOut(scene, room);
+  const isSameRoom = room.width === before.width && room.height === before.height;
+  return { scene, layout: isSameRoom ? { ...layout, bounds: boundsOf([bounds, layout.bounds]) } : layout };
 }

@@ -64,7 +64,7 @@ function targetName(target: CauseTarget): string {
 }
 
 /** These go on in the resting picture. Any other cause is over by then. */
-const LASTING: ReadonlySet<ClusterCause['kind']> = new Set(['probe', 'throttle', 'measure', 'refuse'] as const);
+export const LASTING: ReadonlySet<ClusterCause['kind']> = new Set(['probe', 'throttle', 'measure', 'refuse'] as const);
 
 /**
  * A reader to whom the controller manager is new gets its name in place of a controller's.

@@ -137,12 +137,12 @@ function Bubble({ cause, bubble }: NonNullable<DrawnCauses['words']>): ReactNode
 
 /** @param hasLeft the tokens are under way */
 export function Causes({ routes, words, actors, hasLeft }: DrawnCauses & { readonly hasLeft: boolean }): React.JSX.Element {
-  const { layout, scene, travel } = useDrawing();
+  const { layout, scene, travel, isPlayed } = useDrawing();
   const { bounds, controlPlane } = layout;
   const [first] = routes;
   const { kind, actor, messageIds } = words?.cause ?? first?.cause ?? {};
 
-  const hasClient = first?.cause.route[0]?.type === 'client' && !first.passesGate && (scene.shared !== undefined || !scene.shelf.request);
+  const hasClient = first?.cause.route[0]?.type === 'client' && !first.passesGate && (isPlayed || !scene.shelf.request);
   const agents = routes.flatMap(({ placed: { actor: own, figure } }) =>
     own.type === 'kernel' || own.type === 'runtime' ? { type: own.type, figure } : [],
   );
@@ -164,7 +164,7 @@ export function Causes({ routes, words, actors, hasLeft }: DrawnCauses & { reado
         {agents.map(({ type, figure }, index) => (
           <ActorFigure key={index} kind={type} state="acting" style={boxStyle(figure)} />
         ))}
-        {words && first && (isActor || !scene.shared) && (
+        {words && first && (isActor || !isPlayed) && (
           <button
             type="button"
             className={styles['figure']}

@@ -4,7 +4,8 @@ import type { ClusterAnswer } from '#protocol/cluster.ts';
 import { backRowFont, backRowScale } from '#app/scenes/cluster/back-row.ts';
 import type { Size } from '#app/scenes/cluster/boxes.ts';
 import { cameraFor } from '#app/scenes/cluster/camera.ts';
-import { type LaidOutMotion, type LaidOutScene, layOutMotion } from '#app/scenes/cluster/frames.ts';
+import { isOvertaken } from '#app/scenes/cluster/cause/recall.ts';
+import { type LaidOutMotion, type LaidOutScene, layOutAfter, layOutMotion } from '#app/scenes/cluster/frames.ts';
 import { layOut, leastHeight } from '#app/scenes/cluster/layout.ts';
 import { type ClusterScene, type SceneOptions, clusterScene } from '#app/scenes/cluster/scene.ts';
 import type { SlotMemory } from '#app/scenes/cluster/slots.ts';
@@ -22,6 +23,8 @@ interface FittedClusterProps extends Omit<SceneOptions, 'room' | 'slots' | 'back
   readonly answer: ClusterAnswer;
   /** The motion on the clock, and its frame. While there is one, it is drawn in place of `model` and `answer`. */
   readonly playing?: (Frame & { readonly motion: Motion }) | undefined;
+  /** The step names its cause, which therefore stays in the resting picture whatever has followed it. */
+  readonly keepsCause?: boolean;
   readonly controls?: ClusterControls | undefined;
   /** The height in px that the picture keeps when the lanes open. */
   readonly steadyHeightPx?: number | undefined;
@@ -37,14 +40,35 @@ interface FittedClusterProps extends Omit<SceneOptions, 'room' | 'slots' | 'back
   readonly children?: (scene: ClusterScene) => React.ReactNode;
 }
 
+/** The motion that was on screen last. */
+interface Watched {
+  readonly motion: Motion;
+  readonly frames: LaidOutMotion;
+  readonly choices: string;
+}
+
+/** The ends of the pods' names come by themselves after a command that lists pods. Any other choice asks for a picture of its own. */
+const choicesOf = ({ choices, selected }: Pick<SceneOptions, 'choices' | 'selected'>): string =>
+  JSON.stringify([{ ...choices, names: undefined }, selected]);
+
+/** Returns the motion that has ended at the moment on screen, as long as the user has not asked for another picture. */
+function useEndedMotion(props: FittedClusterProps, frames: LaidOutMotion | undefined): Watched | undefined {
+  const [watched, setWatched] = useState<Watched>();
+  const [motion, choices] = [props.playing?.motion, choicesOf(props)];
+  if (motion && frames && watched?.frames !== frames) setWatched({ motion, frames, choices });
+
+  const isAtEnd = watched?.motion.cues.at(-1)?.after.model.position === props.model.position;
+  return !motion && isAtEnd && watched.choices === choices ? watched : undefined;
+}
+
 function restingScene(
-  model: Model,
-  answer: ClusterAnswer,
-  options: Omit<SceneOptions, 'slots'>,
-  memory: { slots: SlotMemory },
+  { model, answer, keepsCause }: Pick<FittedClusterProps, 'model' | 'answer' | 'keepsCause'>,
+  options: SceneOptions,
+  ended: Watched | undefined,
 ): LaidOutScene {
-  const scene = clusterScene(model, answer, { ...options, slots: memory.slots });
-  return { scene, layout: layOut(scene, options.room) };
+  const dropsCause = ended && answer.cause && !keepsCause && isOvertaken(answer.cause, ended.motion);
+  const scene = clusterScene(model, dropsCause ? { ...answer, cause: undefined } : answer, options);
+  return ended ? layOutAfter(ended.frames, scene, options.room) : { scene, layout: layOut(scene, options.room) };
 }
 
 const motionFrom = (motion: Motion, options: Omit<SceneOptions, 'slots'>, { slots }: { slots: SlotMemory }): LaidOutMotion =>
@@ -73,7 +97,8 @@ function useScale({ model, answer, playing, isForBackRow, ...options }: FittedCl
 }
 
 export const FittedCluster = memo(function FittedCluster(props: FittedClusterProps): React.JSX.Element {
-  const { model, answer, choices, showSystem, showsCauses, selected, kept, mayBePost, controls, onLeastHeight, children } = props;
+  const { model, answer, choices, showSystem, showsCauses, selected, kept, mayBePost, keepsCause, controls, onLeastHeight, children } =
+    props;
   const [ownMemory] = useState<{ slots: SlotMemory }>(() => ({ slots: new Map() }));
   const memory = props.memory ?? ownMemory;
   const frame = useRef<HTMLDivElement>(null);
@@ -95,9 +120,10 @@ export const FittedCluster = memo(function FittedCluster(props: FittedClusterPro
   );
   const { motion, cue, phase, snapshot } = props.playing ?? {};
   const frames = useMemo(() => motion && options && motionFrom(motion, options, memory), [motion, options, memory]);
+  const ended = useEndedMotion(props, frames);
   const resting = useMemo(
-    () => (options && !frames ? restingScene(model, answer, options, memory) : undefined),
-    [model, answer, options, frames, memory],
+    () => (options && !frames ? restingScene({ model, answer, keepsCause }, { ...options, slots: memory.slots }, ended) : undefined),
+    [model, answer, keepsCause, options, frames, ended, memory],
   );
   const drawn = (snapshot && frames?.scenes.get(snapshot)) ?? resting;
   useEffect(() => drawn && remember(memory, drawn.scene), [drawn, memory]);

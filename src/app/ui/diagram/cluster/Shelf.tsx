@@ -139,11 +139,11 @@ function Pair({ claim, volume }: { readonly claim: PlacedItem; readonly volume: 
 /** The latest request that RBAC has judged comes from its identity, and passes the barrier or stops at it. */
 function Gate(): ReactNode {
   const t = useClusterText();
-  const { scene, layout, travel, actors } = useDrawing();
+  const { scene, layout, travel, actors, isPlayed } = useDrawing();
   const { request } = scene.shelf;
   const { gate } = layout.controlPlane;
   // While another command is played, the last verdict would seem to be about that.
-  const isOtherCommand = scene.shared !== undefined && (travel !== undefined || actors.some(({ type }) => type === 'client'));
+  const isOtherCommand = isPlayed && (travel !== undefined || actors.some(({ type }) => type === 'client'));
   if (!request || isOtherCommand) return undefined;
 
   const isRefused = request.result === 'refused';

@@ -29,6 +29,8 @@ export interface Drawing {
   readonly targets: readonly string[];
   /** The time of the clock in which the token of the cue on screen travels. Undefined once it has arrived. */
   readonly travel: Span | undefined;
+  /** A cue is on screen. Otherwise the picture rests. */
+  readonly isPlayed: boolean;
   readonly controls: ClusterControls | undefined;
 }
 

@@ -80,6 +80,7 @@ function Picture({ onLeastHeight, steadyHeightPx, isForBackRow }: PictureProps):
   const answer = useMemo(() => (dropsRequest ? { ...full, request: undefined } : full), [full, dropsRequest]);
   const { footprint: kept, heightPx: plannedHeightPx } = use(KeptRoomContext) ?? {};
   const mayBePost = useViewRules((rules) => rules.isIllustration || rules.hasIdleControlPlane);
+  const keepsCause = useViewRules((rules) => rules.cause !== undefined);
   const moment = useDeferredInDrag(useMemo(() => ({ model, answer, playing }), [model, answer, playing]));
 
   return (
@@ -92,6 +93,7 @@ function Picture({ onLeastHeight, steadyHeightPx, isForBackRow }: PictureProps):
         selected,
         kept,
         mayBePost,
+        keepsCause,
         isForBackRow,
         memory,
         onLeastHeight,

@@ -1,0 +1,28 @@
+// Decides whether the resting picture still recalls its cause, once the user has watched the action.
+import type { ClusterCause } from '#protocol/cluster-cause.ts';
+import type { Cue, Motion } from '../../motion/motion.ts';
+import { LASTING } from './words.ts';
+
+const causesOf = ({ event }: Cue): readonly ClusterCause[] => (event.type === 'act' ? event.causes : []);
+
+/** Whether a cue is a sound result of the cluster's own. A failure, or a restart after one, still needs its reason. */
+function isResult(cue: Cue): boolean {
+  const [cause] = causesOf(cue);
+  const isSound = cause?.tone === 'now' || cause?.tone === 'good';
+  return !cue.isBrief && isSound && cause.kind !== 'command' && cause.kind !== 'restart';
+}
+
+/**
+ * Whether a motion has gone on from a cause to a result, so that recalling the cause would lead back to an earlier moment.
+ *
+ * Example: a pod is evicted and replaced. The picture ends on the new pod, and not on “Why: evicts the pod”.
+ */
+export function isOvertaken(cause: ClusterCause, { cues }: Motion): boolean {
+  if (LASTING.has(cause.kind)) return false;
+
+  const isSame = (other: ClusterCause): boolean =>
+    other.kind === cause.kind && other.messageIds.some((id) => cause.messageIds.includes(id));
+  const index = cues.findLastIndex((cue) => causesOf(cue).some(isSame));
+  const wasBrief = cues[index]?.isBrief === true && cause.tone !== 'bad' && cause.tone !== 'warn';
+  return wasBrief || cues.slice(index + 1).some(isResult);
+}
