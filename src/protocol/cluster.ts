@@ -29,6 +29,8 @@ export interface ClusterWorkload {
   /** As in the summaries of its pods. */
   readonly workload: string;
   readonly progress: WorkloadProgress;
+  /** It has been written since the current action began, if only in its status. */
+  readonly isChanged?: boolean;
   /** Set if `kubectl scale` applies. */
   readonly replicas?: number;
   /** A StatefulSet updates only the pods from this ordinal on. Undefined if it updates all. */
@@ -203,6 +205,10 @@ export interface ClusterPodDetails {
   /** Its name is generated, as by a controller, but it has no owner. */
   readonly isOrphan?: boolean;
   readonly hasEmptyDir?: boolean;
+  /** The names of its containers and sidecars, if it has several. */
+  readonly containers?: readonly string[];
+  /** The names of the writable volumes that several of those mount. */
+  readonly sharedFolders?: readonly string[];
   /** The names of the newest files in its emptyDirs. */
   readonly emptyDirFiles?: readonly string[];
   /** Set in a cluster with few pods. */
@@ -336,7 +342,7 @@ export interface ClusterTraffic {
 
 export interface ClusterAnswer {
   readonly type: 'cluster';
-  /** All lists are in the order of creation. */
+  /** The Services are in the order of their tiers, and all other lists in the order of creation. */
   readonly workloads: readonly ClusterWorkload[];
   /** The Services of an ingress controller or a Gateway are part of their routers, and not listed. */
   readonly services: readonly ClusterService[];

@@ -32,7 +32,11 @@ function tileCards(placed: PlacedTile, scene: ClusterScene): readonly NamedBox[]
   const fitted = fitWords(tileWords(tile, scene, true, textIn()), words);
 
   const width = Math.max(0, ...fitted.flatMap(({ rows, fontPx }) => rows.map((row) => wordsWidth(row.trimEnd(), fontPx, false))));
-  const used = { x: words.x + (words.width - width) / 2, y: words.y, width, height: wordsHeight(fitted) };
+  const height = wordsHeight(fitted);
+  const corner = placed.hasWordsBeside
+    ? { x: words.x, y: words.y + (words.height - height) / 2 }
+    : { x: words.x + (words.width - width) / 2, y: words.y };
+  const used = { ...corner, width, height };
   return [[tile.name, shape], ...(fitted.length > 0 ? [[`the words of ${tile.name}`, used] as const] : [])];
 }
 

@@ -104,7 +104,7 @@ test('an Ingress whose Service is in another namespace names both', () => {
   expect(said(routerWords(scene.routers[0]!, scene, t))).toMatch(/^Ingress site\.gateway .* no Service blog in gateway$/);
 });
 
-test('words are drawn whole or not at all, and a StatefulSet’s pods keep their ordinals', () => {
+test('words other than names are drawn whole or not at all, and a StatefulSet’s pods keep their ordinals', () => {
   const cluster = new DrawnCluster(3);
   const ready = { readinessProbe: { tcpSocket: { port: 9 } } };
   cluster.apply(
@@ -122,7 +122,7 @@ test('words are drawn whole or not at all, and a StatefulSet’s pods keep their
   ]) {
     const { scene, tiles } = cluster.draw({ room });
     const drawn = tiles.map((placed) => fitWords(tileWords(placed.tile, scene, true, t), tileParts(placed, 0).words));
-    for (const { forms, rows } of drawn.flat()) expect(forms).toContain(rows.join(''));
+    for (const { forms, rows } of drawn.flat().filter(({ role }) => role !== 'name')) expect(forms).toContain(rows.join(''));
 
     const names = drawn.flat().filter(({ role, forms }) => role === 'name' && forms[0]!.startsWith('inventory'));
     expect(new Set(names.map(({ rows }) => rows.join('').at(-1)))).toEqual(new Set(['0', '1', '2']));

@@ -93,6 +93,7 @@ export default {
     zombie: 'zombie: ended, but not collected',
     holdsNetwork: 'holds the network:',
     emptyDir: 'emptyDir: {{files}}',
+    sharedFolders: 'shared folder: {{names}}',
     starting: 'starting',
     notReady: 'not ready',
 

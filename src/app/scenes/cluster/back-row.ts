@@ -3,7 +3,7 @@ import type { ClusterAnswer } from '#protocol/cluster.ts';
 import { FONT_PX } from '../diagram/type-scale.ts';
 import type { Model } from '../model.ts';
 import type { Size } from './boxes.ts';
-import { fitWords, wordsWidth } from './fit-words.ts';
+import { fitWords, isShortened, wordsWidth } from './fit-words.ts';
 import { type ClusterLayout, layOut, leastHeight } from './layout.ts';
 import { type ClusterScene, type SceneOptions, clusterScene } from './scene.ts';
 import { tileParts } from './tile-layout.ts';
@@ -33,7 +33,7 @@ function countWords(scene: ClusterScene, { machines, entrances }: ClusterLayout,
   const ofServices = scene.services.filter(
     ({ key, name }) => wordsWidth(name, scene.backRowPx) + SERVICE_PADDING_PX <= (entrances.get(key)?.shape.width ?? 0),
   );
-  return ofTiles.filter(({ role }) => role !== 'note').length + ofServices.length;
+  return ofTiles.filter((text) => text.role !== 'note' && !isShortened(text)).length + ofServices.length;
 }
 
 /**

@@ -14,6 +14,7 @@ import { ROW_PX } from './fit-words.ts';
 import { footprintOf } from './measure.ts';
 import type { ClusterScene } from './scene.ts';
 import { CABLE_MARGIN_PX, type Sizes } from './sizes.ts';
+import { type TileBoxes, WORDS_GAP_PX } from './tile-layout.ts';
 import type { Tile } from './tiles.ts';
 import { type WorkloadCards, cardsHeight, formFor, layOutWorkloads } from './workload-cards.ts';
 
@@ -23,11 +24,8 @@ export interface PlacedHome {
   readonly figure: Box;
 }
 
-/** A tile's box holds its shape and its words. */
-export interface PlacedRecord {
+export interface PlacedRecord extends TileBoxes {
   readonly tile: Tile;
-  readonly box: Box;
-  readonly shape: Box;
 }
 
 export interface ControlPlaneLayout extends WorkloadCards {
@@ -54,19 +52,24 @@ const RECORD_ROW_PX = { oneText: 22, twoTexts: 33 };
 const GATE_PX = { width: 54, height: 46, top: 12, left: 33 };
 const CLIENT_CABLE_PX = 14;
 
-/** Puts the records in one row. A single one has the whole width for its words. */
+/** Puts the records in one row. A single one has the whole width for its words, and more than two have their names below them. */
 function layOutRecords(tiles: readonly Tile[], queue: Box): Pick<ControlPlaneLayout, 'records' | 'reason'> {
   const step = Math.floor(queue.width / Math.max(1, tiles.length));
   const byHeight = clamp(Math.round(queue.height * 0.4), RECORD.leastPx, RECORD.mostPx);
-  const height = Math.min(byHeight, Math.floor((step - RECORD.gapPx) / RECORD.aspect));
   const rowHeight = Math.min(
     queue.height,
     Math.max(byHeight, queue.height < RECORD_ROW_PX.twoTexts + ROW_PX ? RECORD_ROW_PX.oneText : RECORD_ROW_PX.twoTexts),
   );
 
+  const hasWordsBeside = tiles.length <= 2 || rowHeight < RECORD_ROW_PX.twoTexts;
+  const highest = hasWordsBeside ? byHeight : rowHeight - WORDS_GAP_PX - ROW_PX;
+  const height = Math.min(highest, Math.floor((step - RECORD.gapPx) / RECORD.aspect));
+  const width = Math.round(height * RECORD.aspect);
+
   const records = tiles.map((tile, index) => {
     const box = { x: queue.x + index * step, y: queue.y, width: step - RECORD.gapPx, height: rowHeight };
-    return { tile, box, shape: { x: box.x, y: box.y + (rowHeight - height) / 2, width: Math.round(height * RECORD.aspect), height } };
+    const corner = hasWordsBeside ? { x: box.x, y: box.y + (rowHeight - height) / 2 } : { x: box.x + (box.width - width) / 2, y: box.y };
+    return { tile, box, hasWordsBeside, shape: { ...corner, width, height } };
   });
   return { records, reason: { ...queue, y: queue.y + rowHeight + 2, height: Math.max(0, queue.height - rowHeight - 2) } };
 }

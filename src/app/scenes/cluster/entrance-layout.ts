@@ -5,12 +5,12 @@
 //     └┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┘               ▼         ▼
 //
 // Each has a slot, with its shape at the bottom and its words above or beside, so that lines can leave it downwards. If one row would be
-// too narrow for the Services' names, the last Services and DNS form a second row.
+// too narrow for the Services' names, the last Services and DNS form further rows.
 import { type Box, clamp } from '../diagram/curve.ts';
 import { FONT_PX } from '../diagram/type-scale.ts';
 import { FUNNEL_PX } from '../diagram/shape-sizes.ts';
 import { bottomOf, boundsOf, rightOf, spreadOut } from './boxes.ts';
-import { DNS, FOLDED_SERVICES, type Outsider } from './entrances.ts';
+import { DNS, FEW_SERVICES, FOLDED_SERVICES, type Outsider } from './entrances.ts';
 import { ROW_PX } from './fit-words.ts';
 import { footprintOf } from './measure.ts';
 import type { ClusterScene } from './scene.ts';
@@ -47,14 +47,19 @@ export interface EntranceRows {
   readonly height: number;
   readonly serviceWidth: number;
   readonly isLow: boolean;
+  readonly rowGap: number;
 }
 
 const SLOT_PX = { outsider: 102, router: 186, dns: 76 };
 const NARROW_SLOT_PX = { outsider: 72, router: 130, dns: 50 };
 const SERVICE_PX = { widest: 260, named: 112, shapeWidest: 176 };
+/** In a low room, a further row comes only if a Service's slot would be narrower than its name, within these limits. */
+const LOW_SERVICE_PX = { least: 56, most: 100, letter: 7, padding: 18 };
+const ROWS_MAX = 3;
 /** The space between two slots, through which the lines of an upper row pass. */
 const GAP_PX = 10;
-const ROW_GAP_PX = 30;
+/** Few lines pass between the rows of many Services. */
+const ROW_GAP_PX = { usual: 30, many: 9 };
 const WORDS_GAP_PX = 4;
 const OUTSIDE_LABEL_PX = 17;
 /** The height of a Service without its funnel, and of the figures beside it. */
@@ -114,38 +119,64 @@ export function outsideWidth(scene: ClusterScene, width: number): number {
   return (hosts + clients + balancers) * slotWidths(width, scene).outsider;
 }
 
+interface Split {
+  readonly rows: readonly (readonly Slot[])[];
+  readonly serviceWidth: number;
+}
+
+/** Divides the slots into a number of rows. The first takes as many Services as make all of them widest, and the others share the rest. */
+function splitInto(rowCount: number, { fixed, services, dns }: ReturnType<typeof slotsOf>, width: number): Split {
+  const share = (others: readonly Slot[], count: number): number => (count === 0 ? Infinity : (width - widthOf(others)) / count);
+  const inOneRow = { rows: [[...fixed, ...services, ...dns]], serviceWidth: share([...fixed, ...dns], Math.max(1, services.length)) };
+  if (rowCount === 1) return inOneRow;
+
+  const splits = services.map((_, upper): Split => {
+    const perRow = Math.ceil((services.length - upper) / (rowCount - 1));
+    const lower = Array.from({ length: rowCount - 1 }, (__, row) => services.slice(upper + row * perRow, upper + (row + 1) * perRow));
+    const rows = [[...fixed, ...services.slice(0, upper)], ...lower.slice(0, -1), [...(lower.at(-1) ?? []), ...dns]];
+    return { rows, serviceWidth: Math.min(share(fixed, upper), share(dns, perRow)) };
+  });
+  return splits.toSorted((a, b) => b.serviceWidth - a.serviceWidth)[0] ?? inOneRow;
+}
+
+/** Takes the fewest rows in which the Services have room for their names, or else those in which they have the most. */
+function chooseRows(scene: ClusterScene, width: number, hasHeight: boolean): Split {
+  const { least, most, letter, padding } = LOW_SERVICE_PX;
+  const letters = Math.max(0, ...scene.services.map(({ name }) => name.length));
+  const wantedWidth = hasHeight ? SERVICE_PX.named : clamp(letters * letter + padding, least, most);
+
+  const slots = slotsOf(scene, slotWidths(width, scene));
+  const splits = Array.from({ length: ROWS_MAX }, (_, index) => splitInto(index + 1, slots, width));
+  const widest = splits.reduce((best, split) => (split.serviceWidth > best.serviceWidth ? split : best));
+  return splits.find(({ serviceWidth }) => serviceWidth >= wantedWidth) ?? widest;
+}
+
+/** Several rows of many Services have words above them only for a layer. */
+function factRowsMax({ layers }: ClusterScene, rowCount: number, hasMany: boolean, isLow: boolean): number {
+  if (rowCount === 1) return isLow ? 2 : 3;
+  return !hasMany || layers.has('labels') || layers.has('addresses') ? 1 : 0;
+}
+
 export function entranceRowsOf(scene: ClusterScene, width: number, roomHeight: number, shelfHeight: number): EntranceRows {
   const isLow = roomHeight < ROOM_PX.low;
-  const { fixed, services, dns } = slotsOf(scene, slotWidths(width, scene));
-  const share = (others: readonly Slot[], count: number): number => (width - widthOf(others)) / Math.max(1, count);
-
-  // With two rows, the first takes as many Services as make all of them widest.
-  const splits = services.map((_, upper) => ({
-    upper,
-    width: Math.min(upper === 0 ? Infinity : share(fixed, upper), share(dns, services.length - upper)),
-  }));
-  const [split] = splits.toSorted((a, b) => b.width - a.width);
-  const inOneRow = share([...fixed, ...dns], services.length);
-  const hasHeight = roomHeight - shelfHeight >= ROOM_PX.secondRow;
-  const hasTwoRows = split !== undefined && inOneRow < SERVICE_PX.named && split.width > inOneRow && hasHeight;
-
-  const serviceWidth = Math.floor(Math.min(SERVICE_PX.widest, hasTwoRows ? split.width : inOneRow));
-  const upper = hasTwoRows ? [...fixed, ...services.slice(0, split.upper)] : [];
-  const lower = hasTwoRows ? [...services.slice(split.upper), ...dns] : [...fixed, ...services, ...dns];
+  const hasMany = footprintOf(scene).services > FEW_SERVICES;
+  const split = chooseRows(scene, width, roomHeight - shelfHeight >= ROOM_PX.secondRow);
+  const serviceWidth = Math.floor(Math.min(SERVICE_PX.widest, split.serviceWidth));
 
   const shape = SHAPE_PX[isLow ? 'low' : 'usual'] + FUNNEL_PX;
-  const factRows = Math.min(footprintOf(scene).facts, hasTwoRows ? 1 : isLow ? 2 : 3);
+  const factRows = Math.min(footprintOf(scene).facts, factRowsMax(scene, split.rows.length, hasMany, isLow));
   const heights = {
     outsider: shape + 2 * ROW_PX + (isLow ? 0 : OUTSIDE_LABEL_PX) + WORDS_GAP_PX,
     router: shape + (isLow ? 1 : 2) * ROW_PX + 3,
     service: shape + factRows * ROW_PX + WORDS_GAP_PX,
     dns: shape + ROW_PX + WORDS_GAP_PX,
   };
-  const rows = [upper, lower]
+  const rows = split.rows
     .filter((slots) => slots.length > 0)
     .map((slots) => ({ slots: fitRow(slots, width, serviceWidth), height: Math.max(...slots.map(({ type }) => heights[type])) }));
-  const height = rows.reduce((sum, row) => sum + row.height, 0) + Math.max(0, rows.length - 1) * ROW_GAP_PX;
-  return { rows, height, serviceWidth, isLow };
+  const rowGap = ROW_GAP_PX[hasMany ? 'many' : 'usual'];
+  const height = rows.reduce((sum, row) => sum + row.height, 0) + Math.max(0, rows.length - 1) * rowGap;
+  return { rows, height, serviceWidth, isLow, rowGap };
 }
 
 function partsOf(type: EntranceType, box: Box, isLow: boolean): Pick<PlacedEntrance, 'shape' | 'words'> {
@@ -167,7 +198,7 @@ function partsOf(type: EntranceType, box: Box, isLow: boolean): Pick<PlacedEntra
  * @param area the rows end at its bottom
  * @param machines the Services spread over the width of these
  */
-export function layOutEntrances({ rows, isLow }: EntranceRows, area: Box, machines: Box): EntranceLayout {
+export function layOutEntrances({ rows, isLow, rowGap }: EntranceRows, area: Box, machines: Box): EntranceLayout {
   const entrances = new Map<string, PlacedEntrance>();
   let { y } = area;
 
@@ -185,7 +216,7 @@ export function layOutEntrances({ rows, isLow }: EntranceRows, area: Box, machin
       const box = { x: (starts[index] ?? 0) + GAP_PX / 2, y, width: width - GAP_PX, height };
       if (id !== undefined) entrances.set(id, { id, type, box, row, ...partsOf(type, box, isLow) });
     }
-    y += height + ROW_GAP_PX;
+    y += height + rowGap;
   }
 
   const outsiders = [...entrances.values()].filter(({ type }) => type === 'outsider').map(({ box }) => box);

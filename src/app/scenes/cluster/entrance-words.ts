@@ -1,8 +1,15 @@
 // The words of Services and routers.
 import type { ClusterRouter, ClusterService } from '#protocol/cluster.ts';
-import { type Text, textOf, textsOf } from './fit-words.ts';
+import type { Box } from '../diagram/curve.ts';
+import { FUNNEL_PX } from '../diagram/shape-sizes.ts';
+import type { PlacedEntrance } from './entrance-layout.ts';
+import { FEW_SERVICES } from './entrances.ts';
+import { ROW_PX, type Text, textOf, textsOf, wordsWidth } from './fit-words.ts';
+import { neighboursIn } from './neighbours.ts';
 import type { ClusterScene } from './scene.ts';
 import type { ClusterText } from './tile-words.ts';
+
+const SERVICE_PADDING_PX = 4;
 
 /** Writes a rule as `example.com/cart`, or `/cart 10%` if it takes any host and has other backends too. */
 export function ruleText({ match, share }: Pick<ClusterRouter['rules'][number], 'match' | 'share'>): string {
@@ -45,6 +52,33 @@ export function serviceFacts(service: ClusterService, { layers }: ClusterScene, 
   ];
 }
 
+/**
+ * Returns what is written inside a Service, and the box for it. A Service with no room above it says inside that it has no endpoints.
+ * @param buttonWidth the room that a button takes at its right
+ */
+export function serviceTitle(
+  service: ClusterService,
+  { shape, words }: PlacedEntrance,
+  scene: ClusterScene,
+  t: ClusterText,
+  buttonWidth = 0,
+): { readonly texts: readonly Text[]; readonly box: Box } {
+  const width = shape.width - 2 * SERVICE_PADDING_PX - buttonWidth;
+  const box = { x: shape.x + SERVICE_PADDING_PX, y: shape.y, width, height: shape.height - FUNNEL_PX };
+
+  // Among many Services, the kind would be on some and not on others.
+  const names = entranceNames(service, scene);
+  const fullName = `${t('service.kind.ClusterIP')} ${names[0]}`;
+  const withKind = scene.services.length <= FEW_SERVICES && wordsWidth(fullName) <= width ? [fullName] : [];
+
+  const isEmpty = words.height < ROW_PX && service.type !== 'ExternalName' && readyCount(service) === 0;
+  const texts = [
+    ...textOf('name', [...withKind, ...names], { neighbours: neighboursIn(scene).entrances }),
+    ...textOf('alert', isEmpty && t('service.endpoints', { count: 0 })),
+  ];
+  return { texts, box };
+}
+
 /** Says what a rule's Service lacks. A Service of that name in another namespace is of no use to the rule. */
 function missingText(key: string, { services, foldedServices }: ClusterScene, t: ClusterText): string {
   const [, namespace = '', name = ''] = key.split('/');
@@ -71,7 +105,7 @@ export function routerWords(router: ClusterRouter, scene: ClusterScene, t: Clust
 
   const names = entranceNames(router, scene);
   return [
-    ...textOf('name', [...names.map((name) => `${kind} ${name}`), ...names]),
+    ...textOf('name', [...names.map((name) => `${kind} ${name}`), ...names], { neighbours: neighboursIn(scene).entrances }),
     ...textOf('state', address === '' && controllerPods.length === 0 && t('router.noController'), { tone: 'bad' }),
     ...(kind === 'Gateway' ? textOf('fact', t('router.routes', { count: routeCount })) : ofRules),
   ];

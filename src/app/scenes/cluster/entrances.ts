@@ -6,6 +6,8 @@ export const CLIENT = 'client';
 export const DNS = 'dns';
 /** The one place of the Services that have none of their own. */
 export const FOLDED_SERVICES = 'folded';
+/** The lines of more Services than this would hide each other. */
+export const FEW_SERVICES = 3;
 
 /** A thing outside the cluster. `entrance` is the key of the Service or the router that it belongs to. */
 export type Outsider = { readonly id: string; readonly entrance: string | undefined } & (

@@ -1,12 +1,15 @@
-// Fits the words of a shape into the room beside it. A text is drawn whole, in one row or several, or not at all.
+// Fits the words of a shape into the room beside it. A name is shortened if it must be. Any other text is drawn whole or not at all.
+import { fittedName } from '../diagram/names.ts';
+import { shortForms } from '../diagram/short-names.ts';
 import { textWidth } from '../diagram/text-width.ts';
 import { FONT_PX } from '../diagram/type-scale.ts';
 import type { Size } from './boxes.ts';
 
-/** The kinds of text, from top to bottom, each with its rank. Where room is short, those of the lowest ranks stay. */
+/** The kinds of text, from top to bottom, each with its rank. Where room is short, a row of the name stays, and then the lowest ranks. */
 const RANKS = {
   kind: 3,
   name: 2,
+  containers: 4,
   version: 3,
   count: 0,
   id: 5,
@@ -29,6 +32,8 @@ export interface Text {
   /** The key of the workload whose colour it has. */
   readonly workload?: string | undefined;
   readonly testId?: string | undefined;
+  /** Set on a name that is shortened if none of its forms fits: the names from which it must still differ. */
+  readonly neighbours?: readonly string[];
   /** A name that is never larger than this. */
   readonly largestPx?: number;
 }
@@ -37,12 +42,16 @@ export interface FittedText extends Text {
   readonly rows: readonly string[];
   readonly fontPx: number;
   readonly rowPx: number;
+  /** It follows the name in that name's row. */
+  readonly isInline?: boolean;
 }
 
 export const ROW_PX = 15;
 export const NAME_ROW_PX = 18;
 /** A wait has a ring and the time left after its words. */
 const WAIT_PX = 56;
+/** The space between a name and a text in its row, and the least width that the name keeps there. */
+const INLINE_PX = { gap: 5, name: 56 };
 const ROWS_MAX = { name: 2, other: 3 };
 
 /** Chinese letters and their punctuation are as wide as they are high, in every font. */
@@ -52,7 +61,7 @@ const WORD_ENDS = /(?<= )|(?<=[\u3000-\u9fff\uff00-\uffef])(?![ ，。：）、]
 /** A word that is too long for a row is divided into its parts: `Crash|Loop|Back|Off`, `shop-|api`, `shop.test|/blog`, `cart|service`. */
 const PART_ENDS = /(?<=[-_:,=])|(?=[/.][a-z])|(?<=[a-z])(?=[A-Z]|(?:service|server|controller|manager|generator|worker)$)/;
 /** Words.module.css draws these roles in regular letters, which are at most this share as wide as bold ones. */
-const REGULAR: ReadonlySet<Role> = new Set(['kind', 'id', 'reason', 'wait', 'fact', 'note']);
+const REGULAR: ReadonlySet<Role> = new Set(['kind', 'containers', 'id', 'reason', 'wait', 'fact', 'note']);
 const REGULAR_SHARE = 0.975;
 /** The name of a kind is known only whole. */
 const ONE_ROW: ReadonlySet<Role> = new Set(['kind', 'version']);
@@ -95,10 +104,13 @@ export const textsOf = (role: Role, texts: readonly (string | false | undefined)
 
 export const wordsHeight = (texts: readonly FittedText[]): number => texts.reduce((sum, text) => sum + heightOf(text), 0);
 
-const heightOf = ({ rows, rowPx }: FittedText): number => rows.length * rowPx;
+const heightOf = ({ rows, rowPx, isInline }: FittedText): number => (isInline ? 0 : rows.length * rowPx);
 
-/** A name gets smaller before it takes a second row, and takes a second row before it is shortened. */
-function fitText(text: Text, { width, height }: Size, leastPx: number): FittedText | undefined {
+/** Whether a name has lost some of its letters. */
+export const isShortened = ({ role, rows }: FittedText): boolean => role === 'name' && rows.some((row) => row.includes('…'));
+
+/** Fits the first of a text's forms that has room. A name gets smaller before it takes a second row. */
+function fitForms(text: Text, { width, height }: Size, leastPx: number): FittedText | undefined {
   const isName = text.role === 'name';
   const isBold = !REGULAR.has(text.role) || text.tone !== undefined || text.workload !== undefined;
   const rowsMax = ONE_ROW.has(text.role) ? 1 : ROWS_MAX[isName ? 'name' : 'other'];
@@ -118,12 +130,43 @@ function fitText(text: Text, { width, height }: Size, leastPx: number): FittedTe
   return undefined;
 }
 
+/** A name is shortened only if none of its forms fits. Where not even the letters that tell it from its neighbours fit, it is cut. */
+function fitText(text: Text, box: Size, leastPx: number): FittedText | undefined {
+  const { forms, neighbours } = text;
+  const whole = fitForms(text, box, leastPx);
+  if (whole || !neighbours || box.height < ROW_PX) return whole;
+
+  const shorter = shortForms(forms.at(-1) ?? '', neighbours);
+  const cut = (): string => fittedName(forms.at(-1) ?? '', (form) => wordsWidth(form, leastPx) <= box.width);
+  const fitted = fitForms({ ...text, forms: shorter }, box, leastPx) ?? fitForms({ ...text, forms: [cut()] }, box, leastPx);
+  return fitted && { ...fitted, forms };
+}
+
+/** Puts a count or a state after the name, in a box that has only one row. */
+function fitInOneRow(name: Text, other: Text, { width }: Size, fontPx: number): readonly FittedText[] | undefined {
+  const nameWidth = Math.min(INLINE_PX.name, wordsWidth(name.forms.at(-1) ?? '', fontPx));
+  const after = fitText(other, { width: width - nameWidth - INLINE_PX.gap, height: ROW_PX }, fontPx);
+  if (!after) return undefined;
+
+  const left = width - wordsWidth(after.rows.join(''), fontPx) - INLINE_PX.gap;
+  const before = fitText({ ...name, largestPx: fontPx }, { width: left, height: ROW_PX }, fontPx);
+  return before && [before, { ...after, isInline: true }];
+}
+
 function fitByRank(texts: readonly Text[], box: Size, essentialPx: number): readonly FittedText[] {
+  const ranked = texts.toSorted((a, b) => RANKS[a.role] - RANKS[b.role]);
+  const name = ranked.find(({ role, neighbours }) => role === 'name' && neighbours);
+  const [first] = ranked;
+
+  const isOneRow = box.height >= ROW_PX && box.height < 2 * ROW_PX;
+  const together = isOneRow && name && first && first !== name ? fitInOneRow(name, first, box, essentialPx) : undefined;
+  if (together) return together;
+
   const fitted = new Map<Text, FittedText>();
   let { height } = box;
-
-  for (const text of texts.toSorted((a, b) => RANKS[a.role] - RANKS[b.role])) {
-    const own = fitText(text, { width: box.width, height }, ESSENTIAL.has(text.role) ? essentialPx : FONT_PX.text);
+  for (const text of ranked) {
+    const keptForName = name && RANKS[text.role] < RANKS.name ? ROW_PX : 0;
+    const own = fitText(text, { width: box.width, height: height - keptForName }, ESSENTIAL.has(text.role) ? essentialPx : FONT_PX.text);
     if (!own) continue;
 
     fitted.set(text, own);
@@ -134,7 +177,9 @@ function fitByRank(texts: readonly Text[], box: Size, essentialPx: number): read
   return texts.toSorted((a, b) => roles.indexOf(a.role) - roles.indexOf(b.role)).flatMap((text) => fitted.get(text) ?? []);
 }
 
-const countEssential = (texts: readonly Text[]): number => texts.filter(({ role }) => ESSENTIAL.has(role)).length;
+/** A shortened name counts as half. */
+const countEssential = (texts: readonly FittedText[]): number =>
+  texts.filter(({ role }) => ESSENTIAL.has(role)).length - texts.filter(isShortened).length / 2;
 
 /**
  * Returns the texts that fit into a box, from top to bottom.
@@ -142,7 +187,7 @@ const countEssential = (texts: readonly Text[]): number => texts.filter(({ role 
  * Example: of a name, a state and a reason, a box with room for two rows keeps the state and the name, whose ranks are lowest. It draws the
  * name first.
  *
- * @param backRowPx on a slide, the least size of names, counts and states. They stay smaller if one of them would otherwise be left out.
+ * @param backRowPx on a slide, the least size of names, counts and states. They stay smaller if one of them would otherwise be left out or shortened.
  */
 export function fitWords(texts: readonly Text[], box: Size, backRowPx?: number): readonly FittedText[] {
   const usual = fitByRank(texts, box, FONT_PX.text);

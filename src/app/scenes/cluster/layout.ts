@@ -50,6 +50,15 @@ const UNCRAMPED = {
 /** The limits of the room below the scheduler in an explainer, with pods that wait there, and with only a cause's words. */
 const PLANNED_QUEUE_PX = { waiting: { least: 44, most: 120 }, empty: { least: 54, most: 70 } };
 
+const NAMES = {
+  /** With less of each name, the other parts are tried at the sizes that they have in rooms of these heights. */
+  goodShare: 0.8,
+  partsHeightsPx: [440, 380, 240],
+  /** The picture grows by this much to name its pods, if they take no more slots than this. */
+  extraPx: { step: 20, most: 400 },
+  slotsMax: 56,
+};
+
 function gutterHeight(scene: ClusterScene, roomHeight: number, hasEntrances: boolean): number {
   const { call, doors } = footprintOf(scene);
   const forDoors = doors > 0 ? DOOR_PX.height / 2 : 0;
@@ -110,7 +119,8 @@ interface Attempt {
   readonly isCramped: boolean;
 }
 
-function layOutIn(scene: ClusterScene, room: Room): Attempt {
+/** @param partsHeight the shelf, the entrances and the gutter have the sizes that suit a room of this height */
+function layOutIn(scene: ClusterScene, room: Room, partsHeight = room.height): Attempt {
   const { steadyHeight = room.height } = room;
   const footprint = footprintOf(scene);
   const sizes = withPlannedQueue(scene, sizesFor(scene, room), steadyHeight);
@@ -118,15 +128,15 @@ function layOutIn(scene: ClusterScene, room: Room): Attempt {
   const left = sizes.controlPlaneWidth + sizes.trunkGap;
 
   // What lies above and below the machines decides how high they can be.
-  const below = belowFloor(scene, sizes, room.height);
+  const below = belowFloor(scene, sizes, partsHeight);
   const aboveFloor = room.height - 2 * sizes.margin - below.total;
   const controlPlaneHeight =
     homesHeight(sizes) + footprint.workloadsPx + TITLE_PX + (scene.controlPlane.machines.length > 0 ? TITLE_PX : 0);
-  const besideIt = entranceRowsOf(scene, width - left, room.height, below.shelfHeight);
+  const besideIt = entranceRowsOf(scene, width - left, partsHeight, below.shelfHeight);
   const hasRoomAbove = besideIt.rows.length > 1 && controlPlaneHeight < aboveFloor - besideIt.height;
   const overhang = hasRoomAbove ? Math.min(left, outsideWidth(scene, width - left)) : 0;
-  const rows = overhang > 0 ? entranceRowsOf(scene, width - left + overhang, room.height, below.shelfHeight) : besideIt;
-  const gutterPx = gutterHeight(scene, room.height, rows.height > 0);
+  const rows = overhang > 0 ? entranceRowsOf(scene, width - left + overhang, partsHeight, below.shelfHeight) : besideIt;
+  const gutterPx = gutterHeight(scene, partsHeight, rows.height > 0);
 
   const columns = columnsOf(scene, width - left, steadyHeight, sizes);
   const machines = layOutMachines(scene, columns, { x: left, height: aboveFloor - rows.height - gutterPx - 2, steadyHeight }, sizes);
@@ -154,9 +164,40 @@ function layOutIn(scene: ClusterScene, room: Room): Attempt {
   return { layout: { ...placed, bounds: usedBounds(scene, placed, below.depth) }, isCramped };
 }
 
+/** Lays a scene out with smaller parts above and below its machines, if those would otherwise take the room of the pods' names. */
+function layOutForNames(scene: ClusterScene, room: Room): ClusterLayout {
+  let best = layOutIn(scene, room).layout;
+  for (const partsHeight of NAMES.partsHeightsPx.filter((height) => height < room.height)) {
+    if (best.grid.nameShare >= NAMES.goodShare) break;
+
+    const { layout } = layOutIn(scene, room, partsHeight);
+    if (layout.grid.nameShare > best.grid.nameShare) best = layout;
+  }
+  return best;
+}
+
+/** Returns the room, made higher if its pods would otherwise have no names. A crowd of pods does without. */
+function roomForNames(scene: ClusterScene, room: Room): Room {
+  const { nodes, slots, bands, bandSlots, letters } = footprintOf(scene);
+  if (letters === 0 || nodes * Math.max(slots, bands * bandSlots) > NAMES.slotsMax) return room;
+
+  for (let extra = 0; extra <= NAMES.extraPx.most; extra += NAMES.extraPx.step) {
+    const higher = { ...room, height: room.height + extra, steadyHeight: room.steadyHeight ?? room.height };
+    if (layOutForNames(scene, higher).grid.nameShare > 0) return higher;
+  }
+  return room;
+}
+
+function layOutNamed(scene: ClusterScene, room: Room): ClusterLayout {
+  const layout = layOutForNames(scene, room);
+  return layout.grid.nameShare > 0 ? layout : layOutForNames(scene, roomForNames(scene, room));
+}
+
 /** Returns the height that a scene needs in order not to scroll, and to name its pods. */
 export function leastHeight(scene: ClusterScene, room: Room): number {
-  const at = (height: number): ClusterLayout => layOutIn(scene, { ...room, height, steadyHeight: room.steadyHeight ?? room.height }).layout;
+  // The estimate is for words below the shapes, which a scene without letters always has.
+  const plain = { ...scene, shared: { ...footprintOf(scene), letters: 0 } };
+  const at = (height: number): ClusterLayout => layOutIn(plain, { ...room, height, steadyHeight: room.steadyHeight ?? room.height }).layout;
   const { bounds, grid } = at(0);
   const rows = Math.min(
     3,
@@ -166,7 +207,8 @@ export function leastHeight(scene: ClusterScene, room: Room): number {
 
   // The entrances and the gutter take some of that height too.
   const { height, shape } = at(estimate).grid;
-  return estimate + rows * Math.max(0, NAME_ROW_PX + 3 - (height - shape.height));
+  const withWords = estimate + rows * Math.max(0, NAME_ROW_PX + 3 - (height - shape.height));
+  return roomForNames(scene, { ...room, height: withWords, steadyHeight: room.steadyHeight ?? room.height }).height;
 }
 
 function reduced({ width, height, steadyHeight = height }: Room, zoom: number): Room {
@@ -179,13 +221,13 @@ function reduced({ width, height, steadyHeight = height }: Room, zoom: number): 
  * The room for other scenes is given up if the picture would otherwise scroll.
  */
 export function layOut(scene: ClusterScene, room: Room): ClusterLayout {
-  if (!scene.kept) return layOutIn(scene, room).layout;
+  if (!scene.kept) return layOutNamed(scene, room);
 
   const steadyRoom = { ...room, height: room.steadyHeight ?? room.height };
   const zoom = ENLARGEMENTS.find((each) => !layOutIn(scene, reduced(steadyRoom, each)).isCramped) ?? 1;
-  const { layout } = layOutIn(scene, reduced(room, zoom));
+  const layout = layOutNamed(scene, reduced(room, zoom));
   if (layout.bounds.height <= room.height) return layout;
 
-  const alone = layOutIn({ ...scene, kept: undefined }, room).layout;
+  const alone = layOutNamed({ ...scene, kept: undefined }, room);
   return alone.bounds.height < layout.bounds.height ? alone : layout;
 }

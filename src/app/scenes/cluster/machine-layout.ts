@@ -1,5 +1,6 @@
 // Arranges the machines on the floor beside the control plane, and the tiles on each machine.
 import { type Box, clamp } from '../diagram/curve.ts';
+import { FONT_PX } from '../diagram/type-scale.ts';
 import { type Size, bottomOf, boundsOf, grown, rightOf, squareAround } from './boxes.ts';
 import { type Door, doorId } from './entrances.ts';
 import { NAME_ROW_PX, ROW_PX } from './fit-words.ts';
@@ -8,7 +9,7 @@ import type { Machine } from './machines.ts';
 import { footprintOf, slotOf } from './measure.ts';
 import type { ClusterScene } from './scene.ts';
 import type { Sizes } from './sizes.ts';
-import { LEVEL_PX, type TileBoxes, WORDS_GAP_PX } from './tile-layout.ts';
+import { LEVEL_PX, type TileBoxes } from './tile-layout.ts';
 import type { Tile } from './tiles.ts';
 
 export interface PlacedTile extends TileBoxes {
@@ -53,7 +54,6 @@ export interface MachineLayout {
   readonly hasStateOnPlate: boolean;
 }
 
-const BESIDE_MARGIN_PX = 4;
 export const FLAG_ROW_PX = 19;
 export const REQUEST_BAR_PX = 34;
 /** A door lies across the top of its machine. */
@@ -66,6 +66,8 @@ const ROW_GAP_PX = 26;
 export const SIDE_LANE_PX = 16;
 
 const WORDS = { leastWidth: 84, widthWithFacts: 104, widest: 150, letter: 7.4 };
+/** The width of a name's letter as a share of its font's size, and the most letters for which a name asks room. */
+const NAME = { letterEm: 0.58, lettersMax: 22 };
 /** The size that a level with its words should have. */
 const LEVEL = { width: 160, height: 170 };
 const SHAPE_HEIGHT_MAX = { usual: 68, withLevels: 44 };
@@ -132,7 +134,15 @@ const labelHeightOf = ({ bands }: ClusterScene): number => (bands.length > 0 ? B
 
 function fitTiles(scene: ClusterScene, body: Size, levels = footprintOf(scene).levels): Grid {
   const shapeHeightMax = SHAPE_HEIGHT_MAX[footprintOf(scene).levels > 0 ? 'withLevels' : 'usual'];
-  const content = { slots: slotCounts(scene), words: wordsSize(scene, levels), labelHeight: labelHeightOf(scene), shapeHeightMax };
+  const letters = levels > 0 ? 0 : Math.min(NAME.lettersMax, footprintOf(scene).letters);
+  const nameWidth = letters * NAME.letterEm * (scene.backRowPx ?? FONT_PX.text);
+  const content = {
+    slots: slotCounts(scene),
+    words: wordsSize(scene, levels),
+    nameWidth,
+    labelHeight: labelHeightOf(scene),
+    shapeHeightMax,
+  };
   const full = fitGrid(body, content);
 
   // Levels without room for their words are narrow gauges beside the shapes.
@@ -143,7 +153,8 @@ function fitTiles(scene: ClusterScene, body: Size, levels = footprintOf(scene).l
   // The names of namespaces take the height that would be left free.
   for (const headroom of scene.bands.length > 0 ? [] : HEADROOM.heightsPx) {
     const grid = fitGrid({ ...body, height: body.height - headroom }, content);
-    if (grid.score >= HEADROOM.leastScore * full.score && holdsLevels(grid)) return grid;
+    const isAsGood = grid.score >= HEADROOM.leastScore * full.score && grid.nameShare >= full.nameShare;
+    if (isAsGood && holdsLevels(grid)) return grid;
   }
   return full;
 }
@@ -233,15 +244,15 @@ function fitArrangement(scene: ClusterScene, columns: Columns, wantedHeight: num
 function placeTiles(scene: ClusterScene, machine: Machine, box: Box, { grid, footer, lift, width }: Arrangement): readonly PlacedTile[] {
   const area = { ...box, width: Math.min(box.width, width), height: box.height - footer - lift };
   const used = footprintOf(scene).slotsOn[machine.id] ?? 0;
-  // On a slide, a slot that is too low for a name below its shape has the name beside it.
-  const isLow = grid.height - grid.shape.height < WORDS_GAP_PX + ROW_PX;
-  const hasWordsBeside = isLow && scene.backRowPx !== undefined && footprintOf(scene).levels === 0;
+  const { shape, hasWordsBeside } = grid;
 
   return machine.tiles.map((tile) => {
     const band = bandOf(scene, tile.namespace);
     const own = slotBox(grid, area, { slot: slotOf(scene, machine, tile), band, labelHeight: labelHeightOf(scene), used });
-    const x = own.x + (hasWordsBeside ? BESIDE_MARGIN_PX : (own.width - grid.shape.width) / 2);
-    return { tile, box: own, shape: { x, y: own.y, ...grid.shape }, ...(hasWordsBeside && { hasWordsBeside }) };
+    const corner = hasWordsBeside
+      ? { x: own.x, y: own.y + (own.height - shape.height) / 2 }
+      : { x: own.x + (own.width - shape.width) / 2, y: own.y };
+    return { tile, box: own, shape: { ...corner, ...shape }, hasWordsBeside };
   });
 }
 

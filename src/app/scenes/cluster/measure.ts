@@ -7,7 +7,7 @@ import type { Machine } from './machines.ts';
 import { type ClusterScene, areaOf, drawnCause } from './scene.ts';
 import type { ShelfItem } from './shelf.ts';
 import { slotKey } from './slots.ts';
-import { type Tile, nameParts } from './tiles.ts';
+import { type Tile, nameOfTile } from './tiles.ts';
 import { cardsHeight } from './workload-cards.ts';
 
 export function slotOf({ slots, bands }: ClusterScene, machine: Machine, { id, namespace }: Tile): number {
@@ -24,7 +24,7 @@ function usualLines({ layers, bands }: ClusterScene): number {
 /** The number of letters of the longest name of a tile on a node. */
 function longestName({ machines }: ClusterScene): number {
   const tiles = machines.flatMap((machine) => machine.tiles);
-  return Math.max(0, ...tiles.map((tile) => (tile.type === 'pod' ? nameParts(tile.pod).title : tile.name).length));
+  return Math.max(0, ...tiles.map((tile) => nameOfTile(tile).length));
 }
 
 /** Among more pods, a level is only a narrow gauge. */

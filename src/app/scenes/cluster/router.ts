@@ -102,6 +102,10 @@ export class Router {
     return this.places.get(id);
   }
 
+  private hasWordsBeside({ machine, box }: OnMachine): boolean {
+    return this.layout.grid.hasWordsBeside && machine.inside !== box;
+  }
+
   /** Whether another tile is above a tile, or at one of its sides. */
   private hasNeighbour({ machine, box }: OnMachine, side: 'above' | 'left' | 'right'): boolean {
     const others = [...machine.tiles.map((tile) => tile.box), ...(machine.inside ? [machine.inside] : [])];
@@ -178,22 +182,26 @@ export class Router {
   }
 
   /**
-   * Returns the line from an entrance down to the gutter. From the upper row, it takes the gap in the lower row that suits its goal.
+   * Continues a line from the bottom of an entrance's slot through the rows below it. In each, it takes the gap that suits its goal.
    *
    * Example: a line begins at x = 100, its goal is at 400, and there are gaps at 60 and 180. It takes the gap at 180, whose detour is
    * 2 × 80 + 220 = 380, against 2 × 40 + 340 = 420.
    */
-  private downToGutter(entrance: PlacedEntrance, port: Port, goalX: number): Line {
-    const own = this.downFromShape(entrance, port);
-    const start = own.at(-1) ?? entrance.box;
-    const below = this.entrancesIn(entrance.row + 1);
-    const gutterTop = this.layout.gutter.y;
-    if (!below[0]) return [...own, { x: start.x, y: gutterTop }];
+  private downThroughRows(line: Line, row: number, endRow: number, goalX: number): Line {
+    const below = row + 1 < endRow ? this.entrancesIn(row + 1) : [];
+    const start = line.at(-1);
+    if (!below[0] || !start) return line;
 
     const detour = (x: number): number => 2 * Math.abs(x - start.x) + Math.abs(x - goalX);
     const gaps = below.flatMap(({ box }) => [box.x - CLEARANCE_PX + 1, rightOf(box) + CLEARANCE_PX - 1]);
     const [x = start.x] = gaps.toSorted((a, b) => detour(a) - detour(b));
-    return [...own, ...bend(start, { x, y: below[0].box.y }), { x, y: gutterTop }];
+    const longer = [...line, ...bend(start, { x, y: below[0].box.y }), { x, y: bottomOf(below[0].box) }];
+    return this.downThroughRows(longer, row + 1, endRow, goalX);
+  }
+
+  private downToGutter(entrance: PlacedEntrance, port: Port, goalX: number): Line {
+    const line = this.downThroughRows(this.downFromShape(entrance, port), entrance.row, Infinity, goalX);
+    return [...line, { x: line.at(-1)?.x ?? goalX, y: this.layout.gutter.y }];
   }
 
   /** Returns the point in the middle of the left or the right side of an entrance's shape. */
@@ -204,7 +212,8 @@ export class Router {
   private betweenEntrances(from: PlacedEntrance, to: PlacedEntrance): Line {
     if (from.row > to.row) return this.betweenEntrances(to, from).toReversed();
 
-    const [start, end] = [this.downFromShape(from, 'departure'), this.downFromShape(to, 'arrival')];
+    const start = this.downThroughRows(this.downFromShape(from, 'departure'), from.row, to.row, centreOf(to.shape).x);
+    const end = this.downFromShape(to, 'arrival');
     const [first, last] = [start.at(-1) ?? from.box, end.at(-1) ?? to.box];
     if (from.row < to.row) {
       const isRight = first.x > rightOf(to.box);
@@ -291,10 +300,11 @@ export class Router {
     const distance = Math.min(CLEARANCE_PX, sizes.machineGap / 2) + lane * LANE_STEP_PX;
     const outsideX = isRight ? rightOf(machine.box) + distance : machine.box.x - distance;
 
-    // Behind a neighbour, it first goes down to the floor.
-    const gapX = isRight ? rightOf(box) + grid.gap * 0.3 : box.x - grid.gap * 0.3;
-    const floorY = machine.footer.y - Math.min(4, grid.gap / 2);
-    const isBlocked = this.hasNeighbour(place, isRight ? 'right' : 'left');
+    // Behind a neighbour or its own words, it first goes down to the floor.
+    const leavesRight = isRight && !this.hasWordsBeside(place);
+    const gapX = leavesRight ? rightOf(box) + grid.gap * 0.3 : box.x - grid.gap * 0.3;
+    const floorY = machine.footer.y - Math.min(4, grid.rowGap / 2);
+    const isBlocked = leavesRight !== isRight || this.hasNeighbour(place, isRight ? 'right' : 'left');
     const toWall = isBlocked
       ? [
           { x: gapX, y },
@@ -302,7 +312,7 @@ export class Router {
           { x: outsideX, y: floorY },
         ]
       : [{ x: outsideX, y }];
-    return [{ x: isRight ? rightOf(shape) : shape.x, y }, ...toWall, { x: outsideX, y: endY }];
+    return [{ x: leavesRight ? rightOf(shape) : shape.x, y }, ...toWall, { x: outsideX, y: endY }];
   }
 
   /**
@@ -383,18 +393,19 @@ export class Router {
     }
   }
 
-  /** Returns the line from a figure on a machine's plate to the right side of a tile, or to the bottom of an opened pod. */
+  /** Returns the line from a figure on a machine's plate to the side of a tile, or to the bottom of an opened pod. */
   private withinMachine(figure: Box, place: OnMachine): Line {
     const { box, shape, machine } = place;
-    const { gap } = this.layout.grid;
+    const { gap, rowGap } = this.layout.grid;
     const start = { x: centreOf(figure).x, y: figure.y };
     if (machine.inside === box) return [start, { x: start.x, y: bottomOf(box) }];
 
     const { y } = centreOf(shape);
     const isClear = start.x > rightOf(box) + 2 && !this.hasNeighbour(place, 'right');
-    const gapX = isClear ? start.x : Math.min(rightOf(box) + gap * 0.4, rightOf(machine.box) - 2);
-    const laneY = machine.footer.y - gap / 2;
-    return [start, { x: start.x, y: laneY }, { x: gapX, y: laneY }, { x: gapX, y }, { x: rightOf(shape), y }];
+    const rightX = isClear ? start.x : Math.min(rightOf(box) + gap * 0.4, rightOf(machine.box) - 2);
+    const [gapX, endX] = this.hasWordsBeside(place) ? [box.x - gap * 0.8, shape.x] : [rightX, rightOf(shape)];
+    const laneY = machine.footer.y - rowGap / 2;
+    return [start, { x: start.x, y: laneY }, { x: gapX, y: laneY }, { x: gapX, y }, { x: endX, y }];
   }
 
   /** Returns the line of one message of a cause. Undefined if one of its ends is not drawn. */

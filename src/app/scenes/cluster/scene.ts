@@ -111,7 +111,9 @@ const GHOSTS_MAX = 12;
 const BANDS_MAX = 4;
 const ROUTERS_MAX = 2;
 /** Each Service needs this much of the picture's width. */
-const WIDTH_PER_SERVICE_PX = 62;
+const WIDTH_PER_SERVICE_PX = 56;
+/** A picture can name one tile for this much of its width. */
+const WIDTH_PER_NAMED_TILE_PX = 20;
 
 function drawnPods({ pods }: Model, answer: ClusterAnswer, { showSystem }: SceneOptions): readonly PodSummary[] {
   const { hiddenPods, ownSystemWorkloads, pods: details } = answer;
@@ -259,6 +261,12 @@ function machineLimit({ room }: SceneOptions, opened: PodTile | undefined): numb
   return room.width < NARROW_BELOW_PX ? MACHINES_MAX.besideOpenPodIfNarrow : MACHINES_MAX.besideOpenPod;
 }
 
+/** The pods of several workloads are stacked before they lose their names. Those of a single one are named by its card. */
+function tilesPerMachine(machineCount: number, { workloads }: ClusterAnswer, { room }: SceneOptions): number {
+  const all = workloads.length > 1 ? Math.min(TILES_MAX.all, room.width / WIDTH_PER_NAMED_TILE_PX) : TILES_MAX.all;
+  return Math.min(TILES_MAX.most, Math.max(TILES_MAX.least, Math.floor(all / machineCount)));
+}
+
 /** Sorts the machines by their zones if the user has asked for those. Zones that come by themselves move nothing. */
 function inZones(machines: readonly Machine[], { choices }: SceneOptions): readonly Machine[] {
   return choices.zones === true ? machines.toSorted((a, b) => a.zone.localeCompare(b.zone)) : machines;
@@ -281,7 +289,7 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
 
   const wanted = new Set(opened ? [opened.pod.node] : nodesOnRoute(answer.request, model));
   const grouped = groupMachines(listMachines(model, answer, byNode), machineLimit(options, opened), wanted, layers.has('zones'));
-  const tileLimit = Math.min(TILES_MAX.most, Math.max(TILES_MAX.least, Math.floor(TILES_MAX.all / grouped.length)));
+  const tileLimit = tilesPerMachine(grouped.length, answer, options);
   const machines = inZones(grouped, options).map((machine) => {
     const closed = machine.tiles.filter((tile) => tile !== opened);
     return { ...machine, tiles: stackTiles(closed, machine.type === 'group' ? TILES_MAX.group : tileLimit, machine.id) };

@@ -1,6 +1,6 @@
 // Lays the shelf's objects out in one row: permissions below the API server, and settings and disks below the machines that use them.
 import type { ClusterDisk } from '#protocol/cluster.ts';
-import { type Box, centreOf } from '../diagram/curve.ts';
+import { type Box, centreOf, clamp } from '../diagram/curve.ts';
 import { rightOf, spreadOut } from './boxes.ts';
 import type { MachineLayout } from './machine-layout.ts';
 import { footprintOf } from './measure.ts';
@@ -32,10 +32,14 @@ interface Slot {
 }
 
 const GROUPS = ['access', 'policies', 'settings', 'disks'] as const;
-const SLOT_PX = { least: 40, identity: 120, claim: 150, usual: 200, widest: 290, gap: 4 };
+const SLOT_PX = { least: 64, identity: 120, claim: 150, usual: 200, widest: 290, gap: 4 };
 /** From this width on, a slot has its words beside its shape. */
 const WORDS_BESIDE_FROM_PX = 170;
-const SHAPE_PX = { tallest: 52, aboveWords: 42 };
+/** In a narrower slot, the words are below the shape however low the shelf is. */
+const WORDS_ALWAYS_BELOW_PX = 110;
+const SHAPE_PX = { tallest: 52, aboveWords: 42, least: 16 };
+/** The room that is kept for the words below a shape, and the gap before them. */
+const WORDS_PX = { below: 42, gap: 3 };
 const SHAPE_ASPECT = 1.25;
 const MORE_PX = 36;
 
@@ -56,13 +60,15 @@ export function shelfHeights(scene: ClusterScene, roomHeight: number): { readonl
 function partsOf(item: ShelfItem, box: Box): Omit<PlacedItem, 'item' | 'box'> {
   // The links of a chain run from side to side, so its words go below.
   const isChained = item.group === 'access' || item.type === 'claim';
-  const hasWordsBelow = box.height > 2 * SHAPE_PX.aboveWords - 10 && (isChained || box.width < WORDS_BESIDE_FROM_PX);
+  const isHigh = box.height > 2 * SHAPE_PX.aboveWords - 10;
+  const hasWordsBelow = box.width < WORDS_ALWAYS_BELOW_PX || (isHigh && (isChained || box.width < WORDS_BESIDE_FROM_PX));
 
-  const tallest = hasWordsBelow ? Math.min(SHAPE_PX.aboveWords, box.height - 42) : Math.min(SHAPE_PX.tallest, box.height);
+  const aboveWords = clamp(box.height - WORDS_PX.below, SHAPE_PX.least, SHAPE_PX.aboveWords);
+  const tallest = hasWordsBelow ? aboveWords : Math.min(SHAPE_PX.tallest, box.height);
   const height = Math.floor(Math.min(tallest, box.width / SHAPE_ASPECT));
   const width = Math.round(height * SHAPE_ASPECT);
   if (hasWordsBelow) {
-    const words = { ...box, y: box.y + height + 3, height: box.height - height - 3 };
+    const words = { ...box, y: box.y + height + WORDS_PX.gap, height: box.height - height - WORDS_PX.gap };
     return { hasWordsBelow, words, shape: { x: box.x + (box.width - width) / 2, y: box.y, width, height } };
   }
   return { hasWordsBelow, shape: { ...box, width, height }, words: { ...box, x: box.x + width + 7, width: box.width - width - 7 } };
@@ -97,11 +103,17 @@ function wantedSlot(
   return { item, start: machine.x - 2 * SLOT_PX.gap, length: Math.min(length, Math.max(SLOT_PX.usual, machine.width + SLOT_PX.gap)) };
 }
 
+/** Keeps `count` of the items. Settings give way first, because the disks show where the data is. */
+function keptItems(items: readonly ShelfItem[], count: number): readonly ShelfItem[] {
+  const kept = items.toSorted((a, b) => Number(a.group === 'settings') - Number(b.group === 'settings')).slice(0, count);
+  return items.filter((item) => kept.includes(item));
+}
+
 export function layOutShelf(scene: ClusterScene, area: Box, fanY: number, machines: MachineLayout): ShelfLayout {
   const footprint = footprintOf(scene);
   const fitting = Math.floor((area.width - MORE_PX) / SLOT_PX.least);
   const isCrowded = slotCount(scene) > fitting;
-  const shown = scene.shelf.items.slice(0, fitting);
+  const shown = keptItems(scene.shelf.items, fitting);
   const room = area.width - (isCrowded ? MORE_PX : 0);
   const slotWidth = Math.floor(Math.min(SLOT_PX.widest, room / Math.min(fitting, Math.max(1, slotCount(scene)))));
 

@@ -3,9 +3,10 @@ import type { AccessRole, Named } from '#protocol/app-topics.ts';
 import type { ClusterDisk, ClusterPolicy } from '#protocol/cluster.ts';
 import { shortVolumeName } from '../diagram/names.ts';
 import { type Text, textOf, textsOf } from './fit-words.ts';
+import { neighboursIn } from './neighbours.ts';
 import type { ClusterScene } from './scene.ts';
 import type { ShelfItem } from './shelf.ts';
-import { type ClusterText, nameForms } from './tile-words.ts';
+import type { ClusterText } from './tile-words.ts';
 
 const MASK = '••••••';
 
@@ -29,10 +30,10 @@ function diskFacts(disk: ClusterDisk, scene: ClusterScene, t: ClusterText): read
   ];
 }
 
-function diskName({ name }: ClusterDisk, scene: ClusterScene): readonly string[] {
-  // The claim `data-db-0` of a StatefulSet is known by its ordinal, and a directory by its last part.
-  const forms = nameForms(shortVolumeName(name), scene, /-\d{1,3}$/.test(name));
-  return name.startsWith('/') ? [...forms, `…${name.slice(name.lastIndexOf('/'))}`] : forms;
+/** A directory is known by its last part. */
+function diskName({ name }: ClusterDisk): readonly string[] {
+  const isNested = name.startsWith('/') && name.lastIndexOf('/') > 0;
+  return isNested ? [name, `…${name.slice(name.lastIndexOf('/'))}`] : [shortVolumeName(name)];
 }
 
 function diskWords(disk: ClusterDisk, scene: ClusterScene, showsCauses: boolean, t: ClusterText): readonly Text[] {
@@ -40,7 +41,7 @@ function diskWords(disk: ClusterDisk, scene: ClusterScene, showsCauses: boolean,
   const reason = showsCauses && missingClass !== undefined && t('disk.missingClass', { name: missingClass });
 
   return [
-    ...textOf('name', diskName(disk, scene)),
+    ...textOf('name', diskName(disk)),
     ...textOf('state', state !== 'bound' && t(`disk.${state}`), { tone: state === 'failed' ? 'bad' : 'warn' }),
     ...textOf('alert', reason),
     ...(state === 'pending' ? textOf('note', disk.size) : diskFacts(disk, scene, t)),
@@ -96,7 +97,7 @@ function policyWords(policy: ClusterPolicy, t: ClusterText): readonly Text[] {
   return [...namedWords(policy, t), ...textsOf('note', limits)];
 }
 
-export function shelfWords(item: ShelfItem, scene: ClusterScene, showsCauses: boolean, t: ClusterText): readonly Text[] {
+function itemWords(item: ShelfItem, scene: ClusterScene, showsCauses: boolean, t: ClusterText): readonly Text[] {
   switch (item.type) {
     case 'disk':
       return diskWords(item.object, scene, showsCauses, t);
@@ -124,4 +125,9 @@ export function shelfWords(item: ShelfItem, scene: ClusterScene, showsCauses: bo
       return [...namedWords(item.object, t), ...keys];
     }
   }
+}
+
+export function shelfWords(item: ShelfItem, scene: ClusterScene, showsCauses: boolean, t: ClusterText): readonly Text[] {
+  const neighbours = neighboursIn(scene).shelf;
+  return itemWords(item, scene, showsCauses, t).map((text) => (text.role === 'name' ? { ...text, neighbours } : text));
 }

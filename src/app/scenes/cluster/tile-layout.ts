@@ -1,7 +1,7 @@
 // Divides a tile's slot between its words and its levels.
 import type { Box } from '../diagram/curve.ts';
 import { bottomOf, boundsOf, rightOf } from './boxes.ts';
-import { ROW_PX, type Text, fitWords, wordsHeight, wordsWidth } from './fit-words.ts';
+import { type Text, fitWords, wordsHeight, wordsWidth } from './fit-words.ts';
 
 export interface TileBoxes {
   /** Its slot, with its shape at the top and its words below. */
@@ -18,7 +18,9 @@ export interface TileParts {
   readonly hasLevelWords: boolean;
 }
 
+/** The space between a shape and the words below it, and those beside it. */
 export const WORDS_GAP_PX = 3;
+export const BESIDE_GAP_PX = 5;
 /** The least size of a level with its words, the height of the pod's own words above it, and the width of a gauge. */
 export const LEVEL_PX = { width: 150, height: 76, words: 50, gauge: 15 };
 const LEVEL_PADDING_PX = 4;
@@ -28,9 +30,9 @@ export function tileParts({ box, shape, hasWordsBeside }: TileBoxes, levelCount:
   const below = { ...box, y: top, height: bottomOf(box) - top };
 
   if (hasWordsBeside) {
-    const x = rightOf(shape) + WORDS_GAP_PX;
-    const words = { x, y: shape.y, width: rightOf(box) - x, height: Math.max(shape.height, ROW_PX) };
-    return { words, levels: undefined, hasLevelWords: false };
+    const gauges = { ...shape, x: rightOf(shape) + BESIDE_GAP_PX, width: levelCount * LEVEL_PX.gauge };
+    const words = { ...box, x: rightOf(gauges), width: rightOf(box) - rightOf(gauges) };
+    return { words, levels: levelCount > 0 ? gauges : undefined, hasLevelWords: false };
   }
   if (levelCount === 0) return { words: below, levels: undefined, hasLevelWords: false };
 
@@ -53,7 +55,7 @@ export function usedBox(placed: TileBoxes, texts: readonly Text[], levelCount: n
   const fitted = fitWords(texts, words, backRowPx);
   const widths = fitted.flatMap(({ role, rows, fontPx }) => (role === 'wait' ? words.width : rows.map((row) => wordsWidth(row, fontPx))));
 
-  const width = Math.max(0, ...widths);
+  const width = fitted.some(({ isInline }) => isInline) ? words.width : Math.max(0, ...widths);
   const used = placed.hasWordsBeside
     ? { ...words, width }
     : { x: words.x + (words.width - width) / 2, y: words.y, width, height: wordsHeight(fitted) };

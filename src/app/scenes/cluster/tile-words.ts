@@ -4,12 +4,13 @@ import type { Removal } from '#protocol/board.ts';
 import type { ClusterPodDetails, DockerContainer } from '#protocol/cluster.ts';
 import type { PodSummary } from '#protocol/index.ts';
 import { nameInKey } from '../board/words.ts';
-import { shortTag, withoutSharedStart } from '../diagram/names.ts';
+import { shortTag } from '../diagram/names.ts';
 import { readyContainers } from '../diagram/pods.ts';
 import { type Text, textOf, textsOf } from './fit-words.ts';
 import { amountText, drawnResources, requestOf } from './footer.ts';
 import { footprintOf } from './measure.ts';
 import { levelsOf } from './levels.ts';
+import { neighboursIn } from './neighbours.ts';
 import type { ClusterScene } from './scene.ts';
 import { type PodTile, type Tile, nameParts } from './tiles.ts';
 
@@ -102,11 +103,16 @@ function shareText({ pod, look }: PodTile, { request, services }: ClusterScene, 
   return count === undefined ? undefined : t('pod.requests', { count });
 }
 
-/** Lists the ways to write a name: whole, without the words that it shares with other workloads, and as a StatefulSet's ordinal. */
-export function nameForms(name: string, { workloads }: ClusterScene, isOrdinal = false): readonly string[] {
-  const names = workloads.map((workload) => workload.name);
-  const ordinal = isOrdinal ? [name.slice(name.lastIndexOf('-') + 1)] : [];
-  return [...new Set([name, withoutSharedStart(name, names), ...ordinal])];
+const nameText = (name: string, scene: ClusterScene): readonly Text[] =>
+  textOf('name', name, { neighbours: neighboursIn(scene).workloads });
+
+/** Names the containers of a pod that has several, and the folders that they share. */
+function containerTexts({ details, look }: PodTile, t: ClusterText): readonly Text[] {
+  const { containers, sharedFolders } = (look !== 'ghost' && details) || {};
+  return [
+    ...textOf('containers', containers?.join(' + ')),
+    ...textOf('note', sharedFolders && t('pod.sharedFolders', { names: sharedFolders.join(', ') })),
+  ];
 }
 
 const tagOf = ({ badge }: Tile): readonly Text[] => textOf('version', badge !== '' && shortTag(badge));
@@ -135,7 +141,7 @@ function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: C
 
   const wait = details?.wait && details.wait.untilUs > scene.nowUs ? [t(`pod.wait.${details.wait.reason}`), ''] : undefined;
   return [
-    ...textOf('name', nameForms(title, scene, pod.owner.startsWith('StatefulSet/'))),
+    ...nameText(title, scene),
     ...tagOf(tile),
     ...textOf('id', scene.layers.has('names') && id),
     ...textOf('state', state ?? (details?.endedRuns && restarts)),
@@ -144,12 +150,14 @@ function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: C
     ...textOf('wait', wait),
     ...textOf('share', shareText(tile, scene, t) ?? (scene.layers.has('qos') && details?.qosClass)),
     ...textsOf('fact', layerFacts(tile, scene, t)),
+    ...containerTexts(tile, t),
     ...textsOf('note', [isOwnerless && look !== 'ghost' && t('pod.noOwner'), ...podNotes(tile, scene, t), believed]),
     ...textOf('note', !state && !details?.endedRuns && restarts),
   ];
 }
 
-function containerWords(container: DockerContainer, { layers }: ClusterScene, t: ClusterText): readonly Text[] {
+function containerWords(container: DockerContainer, scene: ClusterScene, t: ClusterText): readonly Text[] {
+  const { layers } = scene;
   const { name, state, exitCode = 0, ip, image } = container;
   // Docker counts a restart as soon as it has decided on it.
   const restarts = container.restarts - Number(state === 'restarting');
@@ -161,7 +169,7 @@ function containerWords(container: DockerContainer, { layers }: ClusterScene, t:
     exited: t('pod.exited', { code: exitCode }),
   };
   return [
-    ...textOf('name', name),
+    ...nameText(name, scene),
     ...textOf('state', states[state]),
     ...textsOf('reason', [t('pod.docker'), restarts > 0 && t('pod.restarts', { count: restarts })]),
     ...textsOf('fact', [layers.has('addresses') && ip, layers.has('versions') && image]),
@@ -178,7 +186,7 @@ export function tileWords(tile: Tile, scene: ClusterScene, showsCauses: boolean,
       const [pod] = tile.pods;
       const first: PodTile | undefined = pod && tile.workload ? { ...tile, type: 'pod', pod } : undefined;
       return [
-        ...textOf('name', nameForms(tile.name || t('pod.others'), scene)),
+        ...nameText(tile.name || t('pod.others'), scene),
         ...tagOf(tile),
         ...textOf('count', [t('pod.count', { number: tile.pods.length }), String(tile.pods.length)]),
         ...textOf('state', first && stateText(first, scene, t)),

@@ -122,3 +122,6 @@ export function nameParts({ name, namespace, workload, owner }: PodSummary): { r
   const isGenerated = owner !== '' && !owner.startsWith('StatefulSet/') && !owner.startsWith('Node/');
   return isGenerated ? { title: workload.slice(namespace.length + 1), id: `…${name.slice(-5)}` } : { title: name };
 }
+
+/** Returns the name that is written at a tile. */
+export const nameOfTile = (tile: Tile): string => (tile.type === 'pod' ? nameParts(tile.pod).title : tile.name);

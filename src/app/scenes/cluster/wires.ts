@@ -4,7 +4,7 @@ import { centreOf } from '../diagram/curve.ts';
 import { bottomOf, rightOf } from './boxes.ts';
 import type { Call } from './call-legs.ts';
 import { placeCopies } from './copies.ts';
-import { CLIENT, balancerId } from './entrances.ts';
+import { CLIENT, FEW_SERVICES, balancerId } from './entrances.ts';
 import type { ClusterLayout } from './layout.ts';
 import { type Line, arch, lineLength, splitLine } from './lines.ts';
 import { type Router, isOnMachine } from './router.ts';
@@ -25,6 +25,8 @@ export interface Wire {
   readonly type: 'live' | 'cut' | 'possible' | 'traffic' | 'used' | 'refused';
   readonly points: Line;
   readonly workload: string | undefined;
+  /** The key of the Service to which it belongs, if it is drawn only while that Service is of concern. */
+  readonly service?: string;
 }
 
 /** The line to a pod that is no endpoint ends after this share of its way. */
@@ -41,7 +43,7 @@ function endpointWires({ key, endpoints, workload }: ClusterService, router: Rou
   for (const { id, isReady } of endpoints.toSorted((a, b) => Number(a.isReady) - Number(b.isReady))) {
     for (const wire of visitorWire(router, [key, `pods/${id}`], isReady ? 'live' : 'cut', workload)) {
       const [stub] = splitLine(wire.points, lineLength(wire.points) * STUB_SHARE);
-      wires.set(JSON.stringify(wire.points.at(-1)), isReady ? wire : { ...wire, points: stub });
+      wires.set(JSON.stringify(wire.points.at(-1)), { ...wire, service: key, points: isReady ? wire.points : stub });
     }
   }
   return [...wires.values()];
@@ -66,13 +68,17 @@ function routerWires({ routers, services }: ClusterScene, router: Router): reado
   return routers.flatMap(({ key, gateway = '', controllerPods, rules }) => {
     const proxy = controllerPods.map((pod) => `pods/${pod}`).find((id) => router.placeOf(id));
     const backends = services.filter((service) => rules.some((rule) => rule.service === service.key));
+    const toBackend = (service: ClusterService): readonly Wire[] => {
+      const wires = visitorWire(router, [proxy ?? key, service.key], proxy ? 'live' : 'possible', service.workload);
+      return backends.length > FEW_SERVICES ? wires.map((wire) => ({ ...wire, service: service.key })) : wires;
+    };
 
     return [
       ...visitorWire(router, [key, router.placeOf(gateway) ? gateway : (proxy ?? '')], 'live').map((wire): Wire => ({
         ...wire,
         kind: 'pole',
       })),
-      ...backends.flatMap((service) => visitorWire(router, [proxy ?? key, service.key], proxy ? 'live' : 'possible', service.workload)),
+      ...backends.flatMap(toBackend),
     ];
   });
 }

@@ -23,6 +23,9 @@ const GAP_PX = { full: 5, short: 4, line: 2 };
 /** The heights of the parts of a workload's card. ui/diagram/cluster/Workloads.tsx draws them. */
 export const CARD_PX = { padding: 8, name: 18, wish: 24, places: 22, shortPlaces: 17, line: 22 };
 
+/** Lines get this low before any of them is left out. */
+const TIGHT_LINE_PX = { height: 16, gap: 2 };
+
 function hasNote({ refusal, autoscaler, budget, progress, partition }: DrawnWorkload): boolean {
   const isSpecialJob = progress.type === 'job' && (progress.parallelism > 1 || (progress.failed > 0 && progress.state !== 'failed'));
   return [refusal, autoscaler, budget, partition].some((each) => each !== undefined) || isSpecialJob;
@@ -47,16 +50,27 @@ export function formFor(workloads: readonly DrawnWorkload[], height: number): Wo
   return (['full', 'short'] as const).find((form) => cardsHeight(workloads, form) <= height) ?? 'line';
 }
 
+/** Keeps `count` of the workloads, in their own order. Those that the action has changed come first, and then those that fail. */
+function mostRelevant(all: readonly DrawnWorkload[], count: number): readonly DrawnWorkload[] {
+  const isFailing = ({ refusal, groups }: DrawnWorkload): boolean =>
+    refusal !== undefined || groups.some(({ places }) => places.some(({ state }) => state === 'failing'));
+  const weightOf = (workload: DrawnWorkload): number => (workload.isChanged ? 2 : 0) + Number(isFailing(workload));
+
+  const kept = all.toSorted((a, b) => weightOf(b) - weightOf(a)).slice(0, count);
+  return all.filter((workload) => kept.includes(workload));
+}
+
 /** Stacks the workloads upwards from the bottom of an area, all in the fullest form that fits. */
 export function layOutWorkloads(all: readonly DrawnWorkload[], area: Box): WorkloadCards {
   const form = formFor(all, area.height);
-  const gap = GAP_PX[form];
+  const isTight = all.length > 2 && cardsHeight(all, form) > area.height;
+  const gap = isTight ? TIGHT_LINE_PX.gap : GAP_PX[form];
 
-  const rows = form === 'line' ? Math.max(2, Math.floor(area.height / (CARD_PX.line + gap))) : all.length;
-  const shown = all.length > rows ? all.slice(0, rows - 1) : all;
+  const rows = isTight ? Math.max(2, Math.floor(area.height / (TIGHT_LINE_PX.height + gap))) : all.length;
+  const shown = all.length > rows ? mostRelevant(all, rows - 1) : all;
   let y = bottomOf(area);
   const workloads = shown.map((workload) => {
-    const height = cardHeight(workload, form);
+    const height = isTight ? TIGHT_LINE_PX.height : cardHeight(workload, form);
     y -= height + gap;
     return { workload, form, box: { ...area, y, height } };
   });

@@ -1,21 +1,19 @@
 // The words of a workload's card.
 import type { WorkloadProgress } from '#protocol/cluster.ts';
-import { fittedName } from '../diagram/names.ts';
-import { wordsWidth } from './fit-words.ts';
+import { type Text, textOf } from './fit-words.ts';
+import { neighboursIn } from './neighbours.ts';
 import type { ClusterScene, DrawnWorkload } from './scene.ts';
-import { type ClusterText, nameForms } from './tile-words.ts';
+import type { ClusterText } from './tile-words.ts';
 
 export function workloadNames({ namespace, name }: DrawnWorkload, scene: ClusterScene): readonly string[] {
   const needsNamespace =
     namespace !== 'default' && (scene.workloads.length === 1 || scene.workloads.some((other) => other.namespace !== namespace));
-  return [...(needsNamespace ? [`${namespace}/${name}`] : []), ...nameForms(name, scene)];
+  return [...(needsNamespace ? [`${namespace}/${name}`] : []), name];
 }
 
-/** Lists the names for a card's one row. The last is shortened to the row's width, because a card without a name tells nothing. */
-export function cardNames(workload: DrawnWorkload, scene: ClusterScene, width: number): readonly string[] {
-  const names = workloadNames(workload, scene);
-  const shortened = fittedName(names.at(-1) ?? workload.name, (name) => wordsWidth(name) <= width);
-  return [...names, shortened];
+/** @param longer forms that come before the name, if there is room for them */
+export function cardName(workload: DrawnWorkload, scene: ClusterScene, longer: readonly string[] = []): readonly Text[] {
+  return textOf('name', [...longer, ...workloadNames(workload, scene)], { neighbours: neighboursIn(scene).workloads });
 }
 
 function sentenceOf(progress: WorkloadProgress, t: ClusterText): string {

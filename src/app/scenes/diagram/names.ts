@@ -56,18 +56,6 @@ export function fittedName(name: string, fits: Fits): string {
   return shortened(kept);
 }
 
-/** Elides the first words that a name shares with another one: beside `shop-api`, `shop-web` becomes `…web`. */
-export function withoutSharedStart(name: string, others: readonly string[]): string {
-  const words = name.split('-');
-  const unrelated = others.filter((other) => !`${name}-`.startsWith(`${other}-`));
-
-  for (let count = words.length - 1; count > 0; count--) {
-    const start = `${words.slice(0, count).join('-')}-`;
-    if (unrelated.some((other) => other.startsWith(start))) return `…${name.slice(start.length)}`;
-  }
-  return name;
-}
-
 /**
  * Returns the longest form of a pod's name that fits. An ellipsis replaces the hash first, then the end of a long application name, then
  * the start of the random suffix, and then more of the application's name. An ordinal and the end of a suffix stay, so that siblings differ.

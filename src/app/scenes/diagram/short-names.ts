@@ -6,7 +6,8 @@ interface Word {
   readonly text: string;
   /** The separator before it, if it has one. */
   readonly separator: string;
-  /** The number of its first letters that are still written. */
+  /** The letters that are still written: `kept` of them, after the first `skipped`. */
+  skipped: number;
   kept: number;
 }
 
@@ -23,13 +24,16 @@ const READABLE_LETTERS = 3;
 function wordsOf(name: string): Word[] {
   return name.split(WORD_STARTS).map((part) => {
     const text = part.replace(/^[-._/]/, '');
-    return { text, separator: part.slice(0, part.length - text.length), kept: text.length };
+    return { text, separator: part.slice(0, part.length - text.length), skipped: 0, kept: text.length };
   });
 }
 
 /** Writes the kept letters, with one ellipsis for each gap. */
 function formOf(words: readonly Word[]): string {
-  const parts = words.map(({ text, separator, kept }) => separator + text.slice(0, kept) + (kept < text.length ? '…' : ''));
+  const parts = words.map(({ text, separator, skipped, kept }) => {
+    const [before, after] = [skipped > 0, skipped + kept < text.length].map((isGap) => (isGap ? '…' : ''));
+    return `${separator}${before}${text.slice(skipped, skipped + kept)}${after}`;
+  });
   return parts.join('').replaceAll(/(?:[-._/]?…[-._/]?)+/g, '…');
 }
 
@@ -66,13 +70,13 @@ class Shortening {
   }
 
   /** Cuts a word down to some letters, unless the name could then be a rival's. */
-  private cut(word: Word, letters: number): void {
-    const before = word.kept;
-    word.kept = Math.min(before, letters);
+  private cut(word: Word, letters: number, skipped = word.skipped): void {
+    const before = { ...word };
+    Object.assign(word, { kept: Math.min(word.kept, letters), skipped });
 
     const form = formOf(this.words);
     const isTelling = this.words.some(({ kept }) => kept > 0) && !this.rivals.some((rival) => couldBe(form, rival));
-    if (!isTelling) word.kept = before;
+    if (!isTelling) Object.assign(word, before);
     else if (form.length < (this.forms.at(-1) ?? '').length) this.forms.push(form);
   }
 
@@ -101,6 +105,13 @@ class Shortening {
       if (this.isReadableWithout(word)) this.cut(word, 0);
     }
   }
+
+  /** Takes letters from the start too, which leaves only those at which the name differs. */
+  trimStarts(): void {
+    for (const word of this.words) {
+      for (let letters = word.kept - 1; letters >= 0; letters--) this.cut(word, letters, word.skipped + word.kept - letters);
+    }
+  }
 }
 
 /** The key is a name and then its neighbours, each on a line. */
@@ -111,6 +122,7 @@ const formsByKey = memoize((key: string): readonly string[] => {
   shortening.dropSharedWords();
   shortening.trimWords(READABLE_LETTERS);
   shortening.trimWords(1);
+  shortening.trimStarts();
   return shortening.forms;
 }, 1000);
 
@@ -118,7 +130,7 @@ const formsByKey = memoize((key: string): readonly string[] => {
  * Lists the ways to write a name, from the whole name to the shortest. No neighbour has any of these forms, so each thing may take the
  * longest that fits its own room. An ordinal always stays. The name itself may be among the neighbours.
  *
- * Example: beside `shop-cart-service`, `shop-checkout-service` has `…checkout-service`, `…checkout…`, `…checko…` and at last `…ch…`.
+ * Example: beside `shop-cart-service`, `shop-checkout-service` has `…checkout-service`, `…checkout…`, `…checko…` and so on.
  */
 export function shortForms(name: string, neighbours: readonly string[]): readonly string[] {
   const [ordinal = ''] = ORDINAL.exec(name) ?? [];

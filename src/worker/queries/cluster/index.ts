@@ -30,7 +30,7 @@ export function clusterAnswer(session: Session, picture: Picture, query: Cluster
   // The limit leaves as much room again for the pods that the action has removed.
   const effects = actionEffects(session, told, sources.isDetailed ? 2 * DETAILED_PODS_MAX : 0, since);
   const routing = readRouting(sources);
-  const workloads = listWorkloads(sources, routing.folded);
+  const workloads = listWorkloads(sources, routing.folded, effects.from?.position);
   const disks = listDisks(sources);
   const containers = listContainers(sources);
   const routes = new RouteReader(new Places(sources, routing, containers));

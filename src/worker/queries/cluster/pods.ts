@@ -1,4 +1,5 @@
 // Reads the facts about pods that their summaries lack.
+import { isSidecar } from '#lib/kubernetes/sidecars.ts';
 import type { PodWait } from '#protocol/board.ts';
 import type { ClusterPodDetails } from '#protocol/cluster.ts';
 import type { ActionEffects } from '#protocol/lanes.ts';
@@ -60,6 +61,17 @@ function specFacts({ metadata, spec }: Pod): Pick<ClusterPodDetails, 'nodeSelect
   };
 }
 
+function containerFacts({ spec }: Pod): Pick<ClusterPodDetails, 'containers' | 'sharedFolders'> {
+  const containers = [...(spec?.containers ?? []), ...(spec?.initContainers ?? []).filter(isSidecar)];
+  if (containers.length < 2) return {};
+
+  const isShared = (name: string): boolean =>
+    containers.filter(({ volumeMounts }) => volumeMounts?.some((mount) => mount.name === name)).length > 1;
+  const writable = (spec?.volumes ?? []).filter((volume) => !(volume.configMap ?? volume.secret ?? volume.projected ?? volume.downwardAPI));
+  const sharedFolders = writable.map(({ name }) => name).filter(isShared);
+  return { containers: containers.map(({ name }) => name), ...(sharedFolders.length > 0 && { sharedFolders }) };
+}
+
 function emptyDirFilesOf({ kernel, cluster }: Sources, pod: Pod): readonly string[] {
   const names = (pod.spec?.volumes ?? []).filter(({ emptyDir }) => emptyDir).map(({ name }) => name);
   const worker = names.length > 0 ? podWorkerOf(kernel, pod) : undefined;
@@ -88,6 +100,7 @@ export function listPods(sources: Sources, effects: ActionEffects): readonly Clu
       ...(!pod.spec?.nodeName && { queued: queuedOf(kernel, pod) }),
       ...eventsOf(pod),
       ...specFacts(pod),
+      ...containerFacts(pod),
       ...(emptyDirFiles.length > 0 && { emptyDirFiles }),
       ...(levels && { levels }),
       qosClass: pod.status?.qosClass as ClusterPodDetails['qosClass'],

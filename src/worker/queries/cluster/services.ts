@@ -7,6 +7,7 @@ import { type ApiObject, keyOf } from '#sim/api/meta.ts';
 import { hasLabels } from '#sim/api/selectors.ts';
 import { SERVICE_NAME } from '#sim/client/service-slices.ts';
 import { isTerminal } from '#sim/controllers/pods.ts';
+import { serviceDepths } from '../../connections/tier-order.ts';
 import { templateOf } from '../apps/cluster.ts';
 import { isApiServer, serviceOf } from '../network/map.ts';
 import { type Sources, workloadOfPods } from './sources.ts';
@@ -32,6 +33,15 @@ function workloadBehind({ cluster, workloads }: Sources, service: Service, first
   return pod && workloadOf(pod);
 }
 
+/** Sorts Services from the visitor inward. Of the ways in, those with a load balancer come first, because that is drawn beside them. */
+function inTierOrder({ cluster }: Sources, services: readonly Service[]): readonly Service[] {
+  if (services.length < 2) return services;
+
+  const depths = serviceDepths(cluster);
+  const depthOf = (service: Service): number => (service.spec?.type === 'LoadBalancer' ? -1 : (depths.get(keyOf(service)) ?? depths.size));
+  return services.toSorted((a, b) => depthOf(a) - depthOf(b));
+}
+
 export function listServices(sources: Sources, folded: ReadonlySet<ApiObject>): readonly ClusterService[] {
   const { cluster, showSystem, isDetailed, isShown } = sources;
   const services = sources.services.filter((each) => isShown(each) && !folded.has(each) && (showSystem || !isApiServer(each)));
@@ -42,7 +52,7 @@ export function listServices(sources: Sources, folded: ReadonlySet<ApiObject>): 
     ({ metadata }) => `${metadata.namespace}/${metadata.labels?.[SERVICE_NAME]}`,
   );
 
-  return services.slice(0, SERVICES_MAX).map((service) => {
+  return inTierOrder(sources, services.slice(0, SERVICES_MAX)).map((service) => {
     const own = slices.get(keyOf(service)) ?? [];
     const listed = isDetailed ? own : own.slice(0, SLICES_MAX);
     const unlisted = own.slice(listed.length).flatMap(({ endpoints }) => endpoints ?? []);

@@ -18,6 +18,7 @@ import { refusalsOf } from '../../diagnosis/workloads/refusals.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
 import { summaryKey } from '../../reading/object-summary.ts';
 import { templateOf } from '../apps/cluster.ts';
+import { firstRevisionAfter } from './labels.ts';
 import { type Sources, workloadOfPods } from './sources.ts';
 
 const WORKLOADS_MAX = 100;
@@ -106,9 +107,12 @@ function describeWorkload({ cluster, isDetailed }: Sources, workload: ApiObject)
   };
 }
 
-export function listWorkloads(sources: Sources, folded: ReadonlySet<ApiObject>): readonly ClusterWorkload[] {
+export function listWorkloads(sources: Sources, folded: ReadonlySet<ApiObject>, actionPosition?: number): readonly ClusterWorkload[] {
+  const firstRevision = actionPosition === undefined ? undefined : firstRevisionAfter(sources.kernel, actionPosition);
+  const isChanged = ({ metadata }: ApiObject): boolean => firstRevision !== undefined && Number(metadata.resourceVersion) >= firstRevision;
+
   return sources.workloads
     .filter((workload) => sources.isShown(workload) && !folded.has(workload))
     .slice(0, WORKLOADS_MAX)
-    .map((workload) => describeWorkload(sources, workload));
+    .map((workload) => ({ ...describeWorkload(sources, workload), ...(isChanged(workload) && { isChanged: true }) }));
 }

@@ -6,24 +6,10 @@ import type { Router } from '#app/scenes/cluster/router.ts';
 import { tripsOf } from '#app/scenes/cluster/traffic.ts';
 import { type Wire, cablesOf } from '#app/scenes/cluster/wires.ts';
 import { dotCounts } from '#app/scenes/traffic/dots.ts';
-import { identityOf } from '#app/state/identity.ts';
 import { Dots, useMotion } from '../Dots.tsx';
 import styles from './Cluster.module.css';
 import { ORIGIN, boxStyle, useDrawing } from './context.ts';
-
-function WireLine({ wire: { kind, type, points, workload } }: { readonly wire: Wire }): React.JSX.Element {
-  const path = pathText(points);
-  return (
-    <path
-      className={styles['wire']}
-      d={path}
-      style={{ d: `path("${path}")` } as React.CSSProperties}
-      data-kind={kind}
-      data-type={type}
-      data-identity={workload === undefined ? undefined : identityOf(workload)}
-    />
-  );
-}
+import { StandingWires } from './StandingWires.tsx';
 
 function TrafficDots({ router }: { readonly router: Router }): ReactNode {
   const { scene } = useDrawing();
@@ -57,9 +43,7 @@ export function Connections({ router, wires, stepsBack }: ConnectionsProps): Rea
           <path d={cables} />
           <path d={cables} />
         </g>
-        {wires.map((wire) => (
-          <WireLine key={wire.id} wire={wire} />
-        ))}
+        <StandingWires wires={wires} />
       </svg>
       <div className={styles['dots']}>
         <TrafficDots router={router} />

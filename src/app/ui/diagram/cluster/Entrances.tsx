@@ -3,10 +3,9 @@ import type { ReactNode } from 'react';
 import type { ClusterRouter, ClusterService } from '#protocol/cluster.ts';
 import type { Call } from '#app/scenes/cluster/call-legs.ts';
 import type { PlacedEntrance } from '#app/scenes/cluster/entrance-layout.ts';
-import { entranceNames, routerWords, serviceFacts, serviceKind } from '#app/scenes/cluster/entrance-words.ts';
-import { DNS, FOLDED_SERVICES } from '#app/scenes/cluster/entrances.ts';
+import { entranceNames, routerWords, serviceFacts, serviceKind, serviceTitle } from '#app/scenes/cluster/entrance-words.ts';
+import { DNS, FEW_SERVICES, FOLDED_SERVICES } from '#app/scenes/cluster/entrances.ts';
 import { textOf, wordsWidth } from '#app/scenes/cluster/fit-words.ts';
-import { nameForms } from '#app/scenes/cluster/tile-words.ts';
 import { FUNNEL_PX } from '#app/scenes/diagram/shape-sizes.ts';
 import { identityOf } from '#app/state/identity.ts';
 import { select } from '#app/state/selection.ts';
@@ -22,6 +21,7 @@ import { Tools, useTools } from './Tools.tsx';
 import { Words, allWords } from './Words.tsx';
 
 const BUTTON_PX = 28;
+const NAME_MARGINS_PX = 8;
 /** A narrower entrance shows its button on hover and focus. */
 const BUTTON_FROM_PX = 132;
 
@@ -48,6 +48,7 @@ function Entrance({ object, placed, label, button, children }: EntranceProps): R
       data-identity={!isRouter && object.workload !== undefined ? identityOf(object.workload) : undefined}
       data-testid={isRouter ? 'cluster-router' : 'cluster-service'}
       data-name={object.name}
+      data-wired={object.key}
       data-shape="object"
       {...highlightAttributes(highlight)}
       {...tools.handlers}
@@ -83,18 +84,19 @@ function Service({ service, placed }: { readonly service: ClusterService; readon
   const fullName = `${plainKind} ${names[0]}`;
   const facts = [...textOf('kind', kind !== plainKind && [kind, service.type]), ...serviceFacts(service, scene, showsCauses, t)];
 
-  const hasButton = controls !== undefined && shape.width >= BUTTON_FROM_PX && scene.backRowPx === undefined;
+  // Among many Services, the button does not take the room of a name.
+  const nameWidth = scene.services.length > FEW_SERVICES ? wordsWidth(service.name) + NAME_MARGINS_PX : 0;
+  const hasRoom = shape.width >= Math.max(BUTTON_FROM_PX, nameWidth + BUTTON_PX);
+  const hasButton = controls !== undefined && hasRoom && scene.backRowPx === undefined;
   const badge = { ...shape, height: shape.height - FUNNEL_PX };
-  const inside = { ...badge, x: badge.x + 4, width: badge.width - 8 - (hasButton ? BUTTON_PX : 0) };
-  const withKind = wordsWidth(fullName) <= inside.width ? [fullName] : [];
-  const title = textOf('name', [...withKind, ...names, ...nameForms(service.name, scene)]);
+  const title = serviceTitle(service, placed, scene, t, hasButton ? BUTTON_PX : 0);
   const button = hasButton ? { top: badge.y - box.y + (badge.height - 24) / 2, right: (box.width - shape.width) / 2 + 4 } : undefined;
   return (
     <Entrance object={service} placed={placed} label={[fullName, ...allWords(facts)]} button={button}>
       <Words texts={facts} box={words} origin={box} side="above" />
       <i className={styles['ring']} style={boxStyle(badge, box)} />
       <Shape kind="service" className={styles['shape']} width={shape.width} height={shape.height} style={boxStyle(shape, box)} />
-      <Words texts={title} box={inside} origin={box} side="inside" />
+      <Words texts={title.texts} box={title.box} origin={box} side="inside" />
     </Entrance>
   );
 }

@@ -17,6 +17,7 @@ import styles from './Cluster.module.css';
 import { ClusterPicture } from './ClusterPicture.tsx';
 import type { ClusterControls } from './context.ts';
 import { useClusterText } from './texts.ts';
+import { type LanesCostRequest, useLanesCost } from './useLanesCost.ts';
 
 interface FittedClusterProps extends Omit<SceneOptions, 'room' | 'slots' | 'backRowPx'> {
   readonly model: Model;
@@ -36,6 +37,7 @@ interface FittedClusterProps extends Omit<SceneOptions, 'room' | 'slots' | 'back
   readonly memory?: { slots: SlotMemory };
   /** Reports the height in px that the picture needs, so that its neighbours can leave it that much. */
   readonly onLeastHeight?: (height: number) => void;
+  readonly lanesCost?: LanesCostRequest | undefined;
   /** Renders what depends on the scene, such as the menu of its layers. */
   readonly children?: (scene: ClusterScene) => React.ReactNode;
 }
@@ -137,6 +139,7 @@ export const FittedCluster = memo(function FittedCluster(props: FittedClusterPro
   const [before, after] = [cue && frames?.scenes.get(cue.before), cue && frames?.scenes.get(cue.after)];
   const played = useMemo(() => cue && phase && before && after && { cue, phase, before, after }, [cue, phase, before, after]);
   useEffect(() => onLeastHeight?.(neededPx), [neededPx, onLeastHeight]);
+  useLanesCost(measured?.scene, { width, height, steadyHeight }, scale, props.lanesCost);
 
   const camera = drawn && cameraFor(drawn.layout.bounds, { width, height: viewHeight });
   return (

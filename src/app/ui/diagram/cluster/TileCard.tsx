@@ -1,7 +1,7 @@
 // A pod, its ghost, its record or a Docker container: a shape with its words.
 import type { MouseEvent, ReactNode } from 'react';
 import type { ClusterWait } from '#protocol/cluster.ts';
-import { grown, rightOf } from '#app/scenes/cluster/boxes.ts';
+import { grown } from '#app/scenes/cluster/boxes.ts';
 import type { Text } from '#app/scenes/cluster/fit-words.ts';
 import { type Level, levelsOf } from '#app/scenes/cluster/levels.ts';
 import type { PlacedTile } from '#app/scenes/cluster/machine-layout.ts';
@@ -47,6 +47,7 @@ function TileShape({ placed: { tile, box, shape }, isRecord }: { readonly placed
   const { look, version } = tile;
   const [pod] = podsOf(tile);
   const isolation = look === 'ghost' || isRecord ? undefined : detailsOf(tile)?.isolation;
+  const hasSharedFolder = look !== 'ghost' && detailsOf(tile)?.sharedFolders !== undefined;
   const own = isolation ? grown(shape, -Math.round(shape.height * FENCE_SHARE)) : shape;
   const kind = isRecord ? 'record' : tile.type === 'container' ? 'container' : 'pod';
 
@@ -68,6 +69,7 @@ function TileShape({ placed: { tile, box, shape }, isRecord }: { readonly placed
             containers={pod?.containers}
             readyContainers={pod?.ready}
             isAssumed={pod?.isAssumed}
+            hasSharedFolder={hasSharedFolder}
           />
         )}
       </span>
@@ -117,7 +119,7 @@ interface TileCardProps {
 
 export function TileCard({ placed, origin, isRecord = false }: TileCardProps): React.JSX.Element {
   const t = useClusterText();
-  const { tile, box, shape } = placed;
+  const { tile, box } = placed;
   const { scene, showsCauses, controls, targets, travel } = useDrawing();
   const pod = tile.type === 'pod' && tile.look !== 'ghost' ? tile.pod : undefined;
   const highlight = useObjectHighlight(pod && `pods/${pod.key}`) ?? (targets.includes(tile.id) ? 'now' : undefined);
@@ -149,12 +151,11 @@ export function TileCard({ placed, origin, isRecord = false }: TileCardProps): R
   };
 
   const wait = detailsOf(tile)?.wait;
-  const beside = { ...box, x: rightOf(shape) + 5, width: rightOf(box) - rightOf(shape) - 5 };
   const content = (
     <>
       <TileShape placed={placed} isRecord={isRecord} />
       {isRecord ? (
-        <Words texts={recordWords(texts)} box={beside} origin={box} side="beside" />
+        <Words texts={recordWords(texts)} box={tileParts(placed, 0).words} origin={box} side={placed.hasWordsBeside ? 'beside' : 'below'} />
       ) : (
         <WordsAndLevels {...{ placed, texts, levels }} clock={wait && <Wait wait={wait} />} />
       )}
@@ -169,6 +170,7 @@ export function TileCard({ placed, origin, isRecord = false }: TileCardProps): R
       className={styles['slot']}
       style={boxStyle(box, origin)}
       data-identity={tile.workload === undefined ? undefined : identityOf(tile.workload)}
+      data-wired={tile.workload}
       data-leaving={(isRecord && travel !== undefined && travel.endMs > travel.startMs && targets.includes(tile.id)) || undefined}
       {...tools.handlers}
     >

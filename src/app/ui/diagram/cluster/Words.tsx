@@ -27,12 +27,13 @@ interface WordsProps {
 }
 
 export function Words({ texts, box, origin, side, clock }: WordsProps): ReactNode {
-  const draw = ({ role, rows, fontPx, rowPx, tone, workload, testId }: FittedText, index: number): ReactNode => (
+  const draw = ({ role, rows, fontPx, rowPx, tone, workload, testId, isInline }: FittedText, index: number): ReactNode => (
     <span
       key={index}
       className={styles['text']}
       style={{ fontSize: fontPx }}
       data-role={role}
+      data-inline={isInline}
       data-large={rowPx === NAME_ROW_PX || undefined}
       data-tone={tone ?? (workload === undefined ? undefined : 'identity')}
       data-identity={workload === undefined ? undefined : identityOf(workload)}

@@ -4,7 +4,7 @@ import { bottomOf, rightOf } from '#app/scenes/cluster/boxes.ts';
 import { CARD_PX, type PlacedWorkload } from '#app/scenes/cluster/workload-cards.ts';
 import { ROW_PX, textOf, wordsWidth } from '#app/scenes/cluster/fit-words.ts';
 import type { ClusterScene, DrawnWorkload } from '#app/scenes/cluster/scene.ts';
-import { cardNames, countsOf, fullText, noteOf, toneOf, wishOf, workloadNames } from '#app/scenes/cluster/workload-words.ts';
+import { cardName, countsOf, fullText, noteOf, toneOf, wishOf, workloadNames } from '#app/scenes/cluster/workload-words.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import { FONT_PX } from '#app/scenes/diagram/type-scale.ts';
 import { identityOf } from '#app/state/identity.ts';
@@ -37,7 +37,7 @@ function FullCard({ placed: { workload, box }, area, hasButtons }: CardProps): R
   const t = useClusterText();
   const { scene, showsCauses } = useDrawing();
   const { kind, groups, progress } = workload;
-  const names = cardNames(workload, scene, area.width);
+  const [fullName] = workloadNames(workload, scene);
 
   const name = rowOf(area, area.y, CARD_PX.name);
   const wish = rowOf(area, bottomOf(name), CARD_PX.wish);
@@ -50,7 +50,7 @@ function FullCard({ placed: { workload, box }, area, hasButtons }: CardProps): R
   const wishes = [wishOf(progress, t), countsOf(progress)];
   return (
     <>
-      <Words texts={textOf('name', [`${kind} ${names[0]}`, ...names])} box={name} origin={box} side="beside" />
+      <Words texts={cardName(workload, scene, [`${kind} ${fullName}`])} box={name} origin={box} side="beside" />
       <Words
         texts={textOf('state', wishes, { tone: toneOf(workload) })}
         box={narrowed(wish, hasButtons ? BUTTONS_PX : 0)}
@@ -85,7 +85,7 @@ function ShortCard({ placed: { workload, box, form }, area, hasButtons }: CardPr
   const name = { ...top, width: count.x - top.x - NAME_GAP_PX };
   return (
     <>
-      <Words texts={textOf('name', cardNames(workload, scene, name.width))} box={name} origin={box} side="beside" />
+      <Words texts={cardName(workload, scene)} box={name} origin={box} side="beside" />
       <Words texts={textOf('state', counts, { tone: toneOf(workload) })} box={count} origin={box} side="beside" />
       {form === 'short' && <Places workload={workload} box={places} origin={box} />}
       <Words texts={textOf('alert', workload.refusal && noteOf(workload, showsCauses, t))} box={note} origin={box} side="beside" />
@@ -127,6 +127,7 @@ function WorkloadCard({ placed }: { readonly placed: PlacedWorkload }): React.JS
       data-identity={identityOf(workload.workload)}
       data-testid="cluster-workload"
       data-name={name}
+      data-wired={workload.workload}
       data-shape="object"
       {...highlightAttributes(highlight)}
       {...tools.handlers}
@@ -152,7 +153,7 @@ export function Workloads(): React.JSX.Element {
   const t = useClusterText();
   const { scene, layout } = useDrawing();
   const { workloads, more, box } = layout.controlPlane;
-  const hidden = scene.workloads.slice(workloads.length);
+  const hidden = scene.workloads.filter((each) => !workloads.some(({ workload }) => workload === each));
 
   return (
     <>

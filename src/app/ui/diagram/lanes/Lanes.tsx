@@ -54,6 +54,8 @@ interface Room {
 interface LanesProps {
   /** The height in px that the picture above needs. The lanes show fewer rows to leave it free. */
   readonly keptFree?: number;
+  /** The picture would lose a name to open lanes. */
+  readonly costsNames?: boolean;
   /** The lanes take the place of the picture, and cannot be folded. */
   readonly isAlone?: boolean;
 }
@@ -89,15 +91,23 @@ interface PanelProps extends LanesProps {
   readonly seek: (atUs: number) => Promise<void>;
 }
 
-/** The lanes are open where time is the point, or where an explainer or a demo shows them. Lanes that the user has folded stay so. */
-function useFolding(lanes: LanesData): readonly [isFolded: boolean, toggle: () => void] {
+/**
+ * The lanes are open where an explainer or a demo shows them, and where time is the point unless that costs a name. Lanes that the user
+ * has folded stay so.
+ */
+function useFolding(lanes: LanesData, costsNames: boolean): readonly [isFolded: boolean, toggle: () => void] {
   const isIllustration = useViewRules((rules) => rules.isIllustration);
   const isAsked = useViewRules((rules) => rules.isIllustration || rules.opensLanes);
   // An explainer's text refers to its lanes, so the stored choice applies only elsewhere.
   const [choice, setChoice] = useState<'open' | 'folded' | undefined>(() =>
     !isIllustration && readStored(FOLDED_KEY) === 'true' ? 'folded' : undefined,
   );
-  const isFolded = choice === undefined ? !isAsked && !isAboutTime(lanes) : choice === 'folded';
+
+  // The lanes do not open late in an action, when its old pods have gone and left room.
+  const [crowdedAction, setCrowdedAction] = useState<number>();
+  if (costsNames && crowdedAction !== lanes.from.position) setCrowdedAction(lanes.from.position);
+  const opensByItself = isAboutTime(lanes) && !costsNames && crowdedAction !== lanes.from.position;
+  const isFolded = choice === undefined ? !isAsked && !opensByItself : choice === 'folded';
 
   function toggle(): void {
     if (!isIllustration) writeStored(FOLDED_KEY, isFolded ? undefined : 'true');
@@ -106,10 +116,10 @@ function useFolding(lanes: LanesData): readonly [isFolded: boolean, toggle: () =
   return [isFolded, toggle];
 }
 
-function Panel({ lanes, seek, keptFree = 0, isAlone }: PanelProps): React.JSX.Element {
+function Panel({ lanes, seek, keptFree = 0, costsNames = false, isAlone }: PanelProps): React.JSX.Element {
   const { t } = useTranslation('lanes');
   const isIllustration = useViewRules((rules) => rules.isIllustration);
-  const [isFoldedByChoice, toggle] = useFolding(lanes);
+  const [isFoldedByChoice, toggle] = useFolding(lanes, costsNames);
   const isFolded = isFoldedByChoice && !isAlone;
   const nowUs = useWorld((state) => state.model.nowUs);
   const inputs = useWorld((state) => state.model.inputs);

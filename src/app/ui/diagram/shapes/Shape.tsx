@@ -25,7 +25,7 @@ export interface ShapeProps
 
 /** Draws a kind in the identity colour of what is around it. */
 export function Shape(props: ShapeProps): React.JSX.Element {
-  const { look, containers, readyContainers, version, isAssumed, ...others } = props;
+  const { look, containers, readyContainers, version, isAssumed, hasSharedFolder, ...others } = props;
   const { kind, width, height, className, isOpen, isAbsent, files, signs, fill, ...rest } = others;
 
   const svg = (size: { readonly width: number; readonly height: number }, content: ReactNode): React.JSX.Element => (
@@ -44,7 +44,7 @@ export function Shape(props: ShapeProps): React.JSX.Element {
     </svg>
   );
 
-  const pod = { look, containers, readyContainers, version, isAssumed };
+  const pod = { look, containers, readyContainers, version, isAssumed, hasSharedFolder };
   if (kind === 'pod') return svg(POD_SIZE, <PodOutline {...pod} />);
   if (kind === 'podContents') return svg(contentsSize(containers), <ContentsOutline {...pod} />);
   if (kind === 'container') return svg(CONTAINER_SIZE, <ContainerOutline look={look} version={version} />);

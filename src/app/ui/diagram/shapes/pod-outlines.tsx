@@ -13,6 +13,7 @@ export interface PodShapeProps {
   readonly version?: number | undefined;
   /** It runs only by assumption. */
   readonly isAssumed?: boolean | undefined;
+  readonly hasSharedFolder?: boolean | undefined;
 }
 
 export const POD_SIZE = { width: 100, height: 56 };
@@ -29,6 +30,9 @@ const CONTAINER_GAP = 4;
 /** The marks are drawn around the origin, in a square of 20 units. The first version has ribs. */
 const RIBS = 'M-9-8v16M-3-8v16M3-8v16M9-8v16';
 const END_MARKS: Readonly<Partial<Record<PodLook, string>>> = { failed: 'm-7-7 14 14m0-14-14 14', finished: 'm-8 0 5.5 6L8-7' };
+
+/** A folder on the capsule's lower edge, and a line to it from the container at each side. */
+const SHARED_FOLDER = { outline: 'M40 43h8l2.5 3H60v12H40Z', lines: 'M30 41v9h10M70 41v9H60' };
 
 interface CrateProps {
   readonly centre: { readonly x: number; readonly y: number };
@@ -93,6 +97,12 @@ export function PodOutline(props: PodShapeProps): ReactNode {
       <rect className={styles['capsule']} x={1.5} y={1.5} width={97} height={53} rx={26.5} />
       <Crates {...props} centre={{ x: POD_SIZE.width / 2, y: POD_SIZE.height / 2 }} size={size} />
       <AssumedMark {...props} x={POD_SIZE.width - 13} y={13} />
+      {props.hasSharedFolder && (
+        <g className={styles['sharedFolder']} data-testid="shared-folder">
+          <path d={SHARED_FOLDER.lines} />
+          <path className={styles['tinted']} d={SHARED_FOLDER.outline} />
+        </g>
+      )}
     </>
   );
 }

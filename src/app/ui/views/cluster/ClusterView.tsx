@@ -15,6 +15,7 @@ import { useViews } from '#app/state/views.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { FittedCluster } from '../../diagram/cluster/FittedCluster.tsx';
 import { KeptRoomContext } from '../../diagram/cluster/kept-room.ts';
+import type { LanesCostRequest } from '../../diagram/cluster/useLanesCost.ts';
 import { Lanes } from '../../diagram/lanes/Lanes.tsx';
 import { ViewHeader } from '../../diagram/ViewHeader.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
@@ -27,6 +28,7 @@ import { useSnapshot } from './useSnapshot.ts';
 
 /** The share of the view that the lanes never take. */
 const PICTURE_SHARE = 0.62;
+const FOLDED_LANES_PX = 34;
 
 /** Pods keep their places while another view is open. */
 const memory: { slots: SlotMemory } = { slots: new Map() };
@@ -63,9 +65,10 @@ interface PictureProps {
   readonly onLeastHeight: (height: number) => void;
   readonly steadyHeightPx: number | undefined;
   readonly isForBackRow: boolean;
+  readonly lanesCost: LanesCostRequest | undefined;
 }
 
-function Picture({ onLeastHeight, steadyHeightPx, isForBackRow }: PictureProps): React.JSX.Element {
+function Picture({ onLeastHeight, steadyHeightPx, isForBackRow, lanesCost }: PictureProps): React.JSX.Element {
   const showSystem = useViews((state) => state.showSystem);
   const choices = useLayerChoices();
   const selected = useSelection(({ selection }) => (selection?.type === 'object' ? selection.key : undefined));
@@ -99,6 +102,7 @@ function Picture({ onLeastHeight, steadyHeightPx, isForBackRow }: PictureProps):
         onLeastHeight,
         steadyHeightPx,
         plannedHeightPx,
+        lanesCost,
       }}
       controls={canAct ? CONTROLS : undefined}
     >
@@ -122,6 +126,12 @@ export function ClusterView(): React.JSX.Element {
   // Open lanes have a fixed share, whether they use it or not, so that the picture does not shrink with each row that they gain.
   const besideLanes = keptHeight === undefined && mayHaveLanes ? Math.floor(viewHeight * PICTURE_SHARE) : undefined;
   const height = Math.max(leastHeight, keptHeight ?? besideLanes ?? 0);
+
+  const [costsNames, setCostsNames] = useState(false);
+  const lanesCost = useMemo(
+    () => (besideLanes === undefined ? undefined : { foldedHeightPx: viewHeight - FOLDED_LANES_PX, report: setCostsNames }),
+    [besideLanes, viewHeight],
+  );
   return (
     <div ref={view} className={styles['view']} data-testid="cluster-view" data-dragged={isDragged || undefined} data-alone={alone}>
       <div className={styles['picture']} style={{ flexBasis: height }} data-planned={keptHeight !== undefined || undefined}>
@@ -130,10 +140,11 @@ export function ClusterView(): React.JSX.Element {
             onLeastHeight={setLeastHeight}
             steadyHeightPx={steadyHeightPx ?? besideLanes}
             isForBackRow={isSlide || alone !== undefined}
+            lanesCost={lanesCost}
           />
         )}
       </div>
-      {!alone && <Lanes keptFree={Math.max(leastHeight, keptHeight ?? 0)} />}
+      {!alone && <Lanes keptFree={Math.max(leastHeight, keptHeight ?? 0)} costsNames={lanesCost !== undefined && costsNames} />}
       {alone === 'lanes' && (
         <div className={styles['enlarged']}>
           <Lanes isAlone />

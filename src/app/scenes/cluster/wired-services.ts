@@ -1,0 +1,42 @@
+// Chooses the Services whose wires are drawn. Among many, colour and name tie the others to their pods.
+import type { ClusterService } from '#protocol/cluster.ts';
+import { FEW_SERVICES } from './entrances.ts';
+import type { ClusterScene } from './scene.ts';
+import { type Tile, detailsOf, podKeysOf } from './tiles.ts';
+
+/** A pod that is only starting has no fault. */
+const hasFault = (tile: Tile): boolean =>
+  tile.look === 'failed' || tile.look === 'down' || (tile.look === 'notReady' && detailsOf(tile)?.failingProbe === 'readiness');
+
+/** Lists the Services that the last request and the repeated ones pass. */
+function visitedKeys({ request, traffic }: ClusterScene): readonly string[] {
+  const routes = [...(request && !request.isOutdated ? [request] : []), ...traffic.flatMap((each) => each.routes)];
+  return routes.flatMap(({ route }) => route.flatMap((stop) => (stop.type === 'service' ? stop.key : [])));
+}
+
+/**
+ * Returns the keys of the Services that a request, the pointer, the step or a fault concerns. A step or a fault that concerns many of
+ * them, such as the start of a whole application, singles out none.
+ *
+ * @param targets the keys of objects and workloads, and the uids of pods, that the step acts on
+ * @param pointed the key of the object or the workload that has the pointer or the focus
+ */
+export function wiredServices(scene: ClusterScene, targets: readonly string[], pointed: string | undefined): ReadonlySet<string> {
+  const { services, routers, machines } = scene;
+  if (services.length <= FEW_SERVICES) return new Set(services.map(({ key }) => key));
+
+  const tiles = machines.flatMap((machine) => machine.tiles);
+  const selecting = (chosen: readonly Tile[]): readonly ClusterService[] => {
+    const pods = new Set(chosen.flatMap(podKeysOf));
+    return services.filter(({ endpoints }) => endpoints.some(({ id }) => pods.has(id)));
+  };
+  const concerning = (ids: readonly string[]): readonly ClusterService[] => {
+    const ofPods = selecting(tiles.filter(({ id, workload = '' }) => ids.includes(id) || ids.includes(workload)));
+    return services.filter((service) => ids.includes(service.key) || ofPods.includes(service));
+  };
+
+  const ofStepAndFaults = [concerning(targets), selecting(tiles.filter(hasFault))].filter(({ length }) => length <= FEW_SERVICES);
+  const ofPointer = concerning(pointed === undefined ? [] : [pointed]);
+  const backends = routers.find(({ key }) => key === pointed)?.rules.map(({ service }) => service) ?? [];
+  return new Set([...[...ofStepAndFaults.flat(), ...ofPointer].map(({ key }) => key), ...backends, ...visitedKeys(scene)]);
+}
