@@ -19,8 +19,9 @@ export const textOf = (cause: ClusterCause, language?: Language): CauseText => c
 
 export function placed(cause: ClusterCause, scene: ClusterScene, layout: ClusterLayout, language?: Language): PlacedCause | undefined {
   const router = new Router(scene, layout);
-  const obstacles = obstaclesOf({ scene, layout, t: textIn(language) }, wiresOf(scene, layout, router));
-  return layOutCause(cause, textOf(cause, language), { scene, layout, router, obstacles });
+  const wires = wiresOf(scene, layout, router);
+  const obstacles = obstaclesOf({ scene, layout, t: textIn(language) }, wires);
+  return layOutCause(cause, textOf(cause, language), { scene, layout, router, obstacles, wires });
 }
 
 function endFaults({ from, to, points }: CauseLeg, layout: ClusterLayout, router: Router): readonly string[] {

@@ -1,5 +1,8 @@
 // The order and the lengths of the cues in everyday situations.
 import { expect, test } from 'vitest';
+import { isOvertaken } from '#app/scenes/cluster/cause/recall.ts';
+import { layOutAfter, layOutMotion } from '#app/scenes/cluster/frames.ts';
+import { clusterScene } from '#app/scenes/cluster/scene.ts';
 import { beforeArrival, summaryOf } from '#app/scenes/cluster/cause/together.ts';
 import { type Motion, clusterTimeAt, frameAt, motionOf, stopsOf, timeOfClusterTime } from '#app/scenes/motion/motion.ts';
 import type { UserInput } from '#protocol/index.ts';
@@ -81,6 +84,25 @@ test('a step that names its subject gives the other events a second, and a wait 
 
   expect(wait.endMs - wait.startMs).toBeGreaterThan(2_700);
   expect(worded.map(({ cause }) => cause.deed.code)).toEqual(['nodeStop', 'markNotReady', 'evict']);
+});
+
+test('a watched action ends on its result, in the room in which it was played', () => {
+  const { cluster } = clusterWithWeb();
+  const motion = play(cluster, { type: 'nodeStop', node: 'node-2' });
+  const causeOf = (code: string) => actsOf(motion).find(({ cause }) => cause.deed.code === code)!.cause;
+
+  expect(isOvertaken(causeOf('evict'), motion, false)).toBe(true);
+  expect([false, true].map((hasText) => isOvertaken(causeOf('replace'), motion, hasText))).toEqual([false, true]);
+
+  const room = { width: 900, height: 500 };
+  const options = { room, choices: {}, showSystem: false, showsCauses: true, selected: undefined, slots: new Map() };
+  const frames = layOutMotion(motion, options);
+  const last = [...frames.scenes.values()].at(-1)!;
+  const { model, cluster: answer } = cluster.resting;
+  const { layout } = layOutAfter(frames, clusterScene(model, answer!, { ...options, slots: last.scene.slots }), room);
+
+  const boxesOf = ({ bounds, machines }: typeof layout) => [bounds, machines.map(({ box, tiles }) => [box, tiles.map((tile) => tile.box)])];
+  expect(boxesOf(layout)).toEqual(boxesOf(last.layout));
 });
 
 test('a caption stands for as long as it takes to read, or is not shown', () => {

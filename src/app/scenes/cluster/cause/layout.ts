@@ -2,13 +2,15 @@
 import { memoize } from '#lib/base/memoize.ts';
 import type { CauseStop, ClusterCause } from '#protocol/cluster-cause.ts';
 import type { Box } from '../../diagram/curve.ts';
-import { distanceBetween } from '../boxes.ts';
+import { distanceBetween, grown, rightOf } from '../boxes.ts';
 import { type Obstacles, placeNear, withArrow, withSolid } from '../label-placement.ts';
 import type { ClusterLayout } from '../layout.ts';
 import type { ClusterScene } from '../scene.ts';
 import type { Line } from '../lines.ts';
 import type { Router } from '../router.ts';
 import { containerId } from '../tiles.ts';
+import type { Wire } from '../wires.ts';
+import { type Tail, tailOf } from './tail.ts';
 import { type Bubble, type CauseText, bubblesOf } from './words.ts';
 
 export interface CauseLeg {
@@ -23,7 +25,7 @@ export interface PlacedCause {
   readonly figure: Box;
   readonly legs: readonly CauseLeg[];
   /** Undefined if the picture has no room for its words. */
-  readonly bubble: (Bubble & { readonly box: Box }) | undefined;
+  readonly bubble: (Bubble & { readonly box: Box; readonly tail?: Tail | undefined }) | undefined;
 }
 
 /** A bubble with fewer words, or in more rows, costs as much as being this far from its actor. */
@@ -31,6 +33,8 @@ const LESSER_FORM_COST_PX = 36;
 /** Further from its actor, a bubble without the actor's name would read as a neighbour's. */
 const UNNAMED = { reachPx: 32, costPx: 1000 };
 const TOP_INSET_PX = 24;
+/** The space that a bubble leaves for its tail. */
+const TAIL_ROOM_PX = 7;
 
 /** A refusal is the API server's deed, whoever has sent the request. */
 export function actorOf({ kind, route }: ClusterCause): CauseStop | undefined {
@@ -84,10 +88,11 @@ function placeBubble({ anchor, forms, obstacles }: Search): PlacedCause['bubble'
 const placeBubbleOnce = memoize((search: string) => ({ bubble: placeBubble(JSON.parse(search) as Search) }), 200);
 
 export interface Picture {
-  readonly scene: Pick<ClusterScene, 'backRowPx'>;
+  readonly scene: Pick<ClusterScene, 'backRowPx' | 'traffic'>;
   readonly layout: ClusterLayout;
   readonly router: Router;
   readonly obstacles: Obstacles;
+  readonly wires: readonly Wire[];
 }
 
 function legsOf({ route }: ClusterCause, router: Router): readonly CauseLeg[] {
@@ -113,28 +118,49 @@ export const topOfMachines = ({ area }: ClusterLayout): Box => ({
   height: 0,
 });
 
-/** Returns the box beside which the words go. A plate has no room around it, so those of a node's part go beside the pod. */
-function anchorOf({ route }: ClusterCause, { actor, figure }: PlacedCause, router: Router): Box {
-  const target = 'node' in actor ? route.at(-1) : undefined;
+/** Lists the boxes beside which the words may go: the actor, and for a part of a node also the pod on which it acts. */
+function anchorsOf({ route }: ClusterCause, { actor, figure }: PlacedCause, { layout, router }: Picture): readonly Box[] {
+  // The controllers' name fills their row. Words near the figure would stand below it, beside the scheduler.
+  const { box: row } = layout.controlPlane.homes.controllers;
+  if (actor.type === 'controllers') return [{ ...row, x: rightOf(row), width: 0 }];
+
   const isMachine = actor.type === 'object' && actor.key.startsWith('nodes/');
-  return (target && router.boxOf(target)) ?? (isMachine ? { ...figure, height: TOP_INSET_PX } : figure);
+  const target = 'node' in actor ? route.at(-1) : undefined;
+  const targetBox = target && router.boxOf(target);
+  return [isMachine ? { ...figure, height: TOP_INSET_PX } : figure, ...(targetBox ? [targetBox] : [])];
 }
 
-/** Finds a place for the words of a cause, clear of the lines of all causes that are drawn with it. */
-export function placeWords(
-  cause: ClusterCause,
-  text: CauseText,
-  legs: readonly CauseLeg[],
-  { scene, layout, router, obstacles }: Picture,
-): PlacedCause['bubble'] {
+/** The words of a node's part keep off the other machines if they can, where they would read as those of a neighbour. */
+function otherMachines(actor: CauseStop | undefined, { machines }: ClusterLayout): readonly Box[] {
+  if (!actor || !('node' in actor)) return [];
+  return machines.filter(({ machine }) => !machine.members.includes(actor.node)).map(({ box }) => box);
+}
+
+/** Whether requests take a line now. While there are visitors, that is each line to a ready pod. */
+function isLit({ type }: Wire, { traffic }: Picture['scene']): boolean {
+  return type === 'traffic' || type === 'used' || type === 'refused' || (type === 'live' && traffic.length > 0);
+}
+
+/** Finds a place for the words of a cause, clear of the lit lines and of those of all causes that are drawn with it. */
+export function placeWords(cause: ClusterCause, text: CauseText, legs: readonly CauseLeg[], picture: Picture): PlacedCause['bubble'] {
+  const { scene, layout, router, obstacles, wires } = picture;
   const routed = routeCause(cause, router);
   const withClient = cause.route[0]?.type === 'client' ? withSolid(obstacles, layout.controlPlane.homes.client.box) : obstacles;
-  const search: Search = {
-    anchor: routed ? anchorOf(cause, routed, router) : topOfMachines(layout),
+  const lines = [...legs, ...wires.filter((wire) => isLit(wire, scene))];
+  const [speaker = topOfMachines(layout), target] = routed ? anchorsOf(cause, routed, picture) : [];
+  const clear = lines.reduce((all, { points }) => withArrow(all, points), withSolid(withClient, grown(speaker, TAIL_ROOM_PX)));
+  const search = {
     forms: bubblesOf(cause, text, layout.controlPlane.queue.width, scene.backRowPx),
-    obstacles: legs.reduce((all, { points }) => withArrow(all, points), withClient),
+    obstacles: { ...clear, wires: [...clear.wires, ...otherMachines(routed?.actor, layout)] },
   };
-  return placeBubbleOnce(JSON.stringify(search)).bubble;
+
+  const placeBy = (anchor: Box): PlacedCause['bubble'] => placeBubbleOnce(JSON.stringify({ anchor, ...search } satisfies Search)).bubble;
+  const bySpeaker = placeBy(speaker);
+  const tail = routed && bySpeaker && tailOf(bySpeaker.box, speaker, obstacles.solids);
+  if (tail) return { ...bySpeaker, tail };
+
+  // A crowded machine has no room beside its kubelet. The words then name their speaker, beside the pod.
+  return (target && placeBy(target)) ?? bySpeaker;
 }
 
 /** Returns undefined if the actor is not drawn. */

@@ -9,20 +9,22 @@ const causesOf = ({ event }: Cue): readonly ClusterCause[] => (event.type === 'a
 function isResult(cue: Cue): boolean {
   const [cause] = causesOf(cue);
   const isSound = cause?.tone === 'now' || cause?.tone === 'good';
-  return !cue.isBrief && isSound && cause.kind !== 'command' && cause.kind !== 'restart';
+  return isSound && cause.kind !== 'command' && cause.kind !== 'restart';
 }
 
 /**
  * Whether a motion has gone on from a cause to a result, so that recalling the cause would lead back to an earlier moment.
  *
  * Example: a pod is evicted and replaced. The picture ends on the new pod, and not on “Why: evicts the pod”.
+ * @param hasText a paragraph beside the picture names the cause. Otherwise the brief way of a new pod still belongs to its creation.
  */
-export function isOvertaken(cause: ClusterCause, { cues }: Motion): boolean {
-  if (LASTING.has(cause.kind)) return false;
+export function isOvertaken(cause: ClusterCause, { cues }: Motion, hasText: boolean): boolean {
+  // The autoscaler's sum is itself a result.
+  if (LASTING.has(cause.kind) || cause.kind === 'autoscale') return false;
 
   const isSame = (other: ClusterCause): boolean =>
     other.kind === cause.kind && other.messageIds.some((id) => cause.messageIds.includes(id));
   const index = cues.findLastIndex((cue) => causesOf(cue).some(isSame));
   const wasBrief = cues[index]?.isBrief === true && cause.tone !== 'bad' && cause.tone !== 'warn';
-  return wasBrief || cues.slice(index + 1).some(isResult);
+  return wasBrief || cues.slice(index + 1).some((cue) => isResult(cue) && (hasText || !cue.isBrief));
 }

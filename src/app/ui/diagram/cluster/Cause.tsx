@@ -116,6 +116,16 @@ function Travel({ routes }: Pick<DrawnCauses, 'routes'>): ReactNode {
   );
 }
 
+function BubbleTail({ cause, bubble }: NonNullable<DrawnCauses['words']>): ReactNode {
+  return (
+    bubble?.tail && (
+      <svg className={styles['tail']} style={boxStyle(ORIGIN)} data-tone={cause.tone} aria-hidden>
+        <polygon points={bubble.tail.map(({ x, y }) => `${x},${y}`).join(' ')} />
+      </svg>
+    )
+  );
+}
+
 function Bubble({ cause, bubble }: NonNullable<DrawnCauses['words']>): ReactNode {
   return (
     bubble && (
@@ -175,6 +185,7 @@ export function Causes({ routes, words, actors, hasLeft }: DrawnCauses & { reado
             onClick={() => inspectMessage(messageIds?.at(-1) ?? 0)}
           />
         )}
+        {words && <BubbleTail {...words} />}
         {words && <Bubble {...words} />}
       </div>
     </div>

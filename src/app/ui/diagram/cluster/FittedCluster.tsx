@@ -24,8 +24,8 @@ interface FittedClusterProps extends Omit<SceneOptions, 'room' | 'slots' | 'back
   readonly answer: ClusterAnswer;
   /** The motion on the clock, and its frame. While there is one, it is drawn in place of `model` and `answer`. */
   readonly playing?: (Frame & { readonly motion: Motion }) | undefined;
-  /** The step names its cause, which therefore stays in the resting picture whatever has followed it. */
-  readonly keepsCause?: boolean;
+  /** The picture illustrates a paragraph. */
+  readonly hasText?: boolean;
   readonly controls?: ClusterControls | undefined;
   /** The height in px that the picture keeps when the lanes open. */
   readonly steadyHeightPx?: number | undefined;
@@ -64,11 +64,11 @@ function useEndedMotion(props: FittedClusterProps, frames: LaidOutMotion | undef
 }
 
 function restingScene(
-  { model, answer, keepsCause }: Pick<FittedClusterProps, 'model' | 'answer' | 'keepsCause'>,
+  { model, answer, hasText }: Pick<FittedClusterProps, 'model' | 'answer' | 'hasText'>,
   options: SceneOptions,
   ended: Watched | undefined,
 ): LaidOutScene {
-  const dropsCause = ended && answer.cause && !keepsCause && isOvertaken(answer.cause, ended.motion);
+  const dropsCause = ended && answer.cause && isOvertaken(answer.cause, ended.motion, hasText === true);
   const scene = clusterScene(model, dropsCause ? { ...answer, cause: undefined } : answer, options);
   return ended ? layOutAfter(ended.frames, scene, options.room) : { scene, layout: layOut(scene, options.room) };
 }
@@ -99,8 +99,7 @@ function useScale({ model, answer, playing, isForBackRow, ...options }: FittedCl
 }
 
 export const FittedCluster = memo(function FittedCluster(props: FittedClusterProps): React.JSX.Element {
-  const { model, answer, choices, showSystem, showsCauses, selected, kept, mayBePost, keepsCause, controls, onLeastHeight, children } =
-    props;
+  const { model, answer, choices, showSystem, showsCauses, selected, kept, mayBePost, hasText, controls, onLeastHeight, children } = props;
   const [ownMemory] = useState<{ slots: SlotMemory }>(() => ({ slots: new Map() }));
   const memory = props.memory ?? ownMemory;
   const frame = useRef<HTMLDivElement>(null);
@@ -124,8 +123,8 @@ export const FittedCluster = memo(function FittedCluster(props: FittedClusterPro
   const frames = useMemo(() => motion && options && motionFrom(motion, options, memory), [motion, options, memory]);
   const ended = useEndedMotion(props, frames);
   const resting = useMemo(
-    () => (options && !frames ? restingScene({ model, answer, keepsCause }, { ...options, slots: memory.slots }, ended) : undefined),
-    [model, answer, keepsCause, options, frames, ended, memory],
+    () => (options && !frames ? restingScene({ model, answer, hasText }, { ...options, slots: memory.slots }, ended) : undefined),
+    [model, answer, hasText, options, frames, ended, memory],
   );
   const drawn = (snapshot && frames?.scenes.get(snapshot)) ?? resting;
   useEffect(() => drawn && remember(memory, drawn.scene), [drawn, memory]);

@@ -34,7 +34,7 @@ export function WaitClock({ wait: { fromUs, untilUs }, picture, bubble }: WaitCl
   const label = t('cause.timePasses');
 
   const box = useMemo(() => {
-    const obstacles = obstaclesOf({ ...picture, t }, []);
+    const obstacles = obstaclesOf({ ...picture, t }, picture.wires);
     const size = { width: CLOCK_PX.withoutWords + wordsWidth(label, FONT_PX.tightName), height: CLOCK_PX.height };
     return placeNear(bubble ?? topOfMachines(picture.layout), size, bubble ? withSolid(obstacles, bubble) : obstacles)?.box;
   }, [picture, bubble, label, t]);

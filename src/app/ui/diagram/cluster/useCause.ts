@@ -86,10 +86,11 @@ function layOutCauses(
 
   // The words keep clear of both scenes, so that they stay where they are when the effect appears.
   const all = pictures.map((each) => obstaclesOf({ ...each, t }, each.wires));
-  const obstacles = { ...obstaclesOf({ ...picture, t }, picture.wires), solids: all.flatMap(({ solids }) => solids) };
+  const wires = pictures.flatMap((each) => each.wires);
+  const obstacles = { ...obstaclesOf({ ...picture, t }, wires), solids: all.flatMap(({ solids }) => solids) };
   const text = causeText(cause, t, newComponents, isAtRest);
   const legs = routes.flatMap(({ placed }) => placed.legs);
-  return { ...drawn, words: { cause, text, bubble: placeWords(cause, text, legs, { ...picture, obstacles }) } };
+  return { ...drawn, words: { cause, text, bubble: placeWords(cause, text, legs, { ...picture, obstacles, wires }) } };
 }
 
 /** Where finding the fault is the exercise, only the user's own deeds are played with words. */

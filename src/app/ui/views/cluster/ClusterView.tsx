@@ -83,7 +83,7 @@ function Picture({ onLeastHeight, steadyHeightPx, isForBackRow, lanesCost }: Pic
   const answer = useMemo(() => (dropsRequest ? { ...full, request: undefined } : full), [full, dropsRequest]);
   const { footprint: kept, heightPx: plannedHeightPx } = use(KeptRoomContext) ?? {};
   const mayBePost = useViewRules((rules) => rules.isIllustration || rules.hasIdleControlPlane);
-  const keepsCause = useViewRules((rules) => rules.cause !== undefined);
+  const hasText = useViewRules((rules) => rules.isIllustration);
   const moment = useDeferredInDrag(useMemo(() => ({ model, answer, playing }), [model, answer, playing]));
 
   return (
@@ -96,7 +96,7 @@ function Picture({ onLeastHeight, steadyHeightPx, isForBackRow, lanesCost }: Pic
         selected,
         kept,
         mayBePost,
-        keepsCause,
+        hasText,
         isForBackRow,
         memory,
         onLeastHeight,
