@@ -222,7 +222,8 @@ export type ClusterPolicy = { readonly key: string; readonly namespace: string; 
   | { readonly kind: 'NetworkPolicy'; readonly hasRules: boolean }
   | {
       readonly kind: 'ResourceQuota';
-      readonly limits: readonly { readonly resource: string; readonly used: string; readonly limit: string }[];
+      /** `share` is the used part of the limit, such as 0.25 for `500m` of `2`. */
+      readonly limits: readonly { readonly resource: string; readonly used: string; readonly limit: string; readonly share: number }[];
     }
 );
 

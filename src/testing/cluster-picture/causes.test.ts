@@ -181,6 +181,22 @@ test('a quota refuses a workload’s pod and a bare one', () => {
   expect(cluster.answer.cause?.target).toEqual({ type: 'refusedPod', name: 'extra' });
 });
 
+test('a quota’s gauge compares amounts that are written in different units', () => {
+  const cluster = new CausedCluster();
+  cluster.apply([behaving('small', 'memory=1Mi', { resources: { requests: { cpu: '500m', memory: '128Mi' } } })], 5);
+  cluster.type('kubectl create quota team --hard=requests.cpu=2,requests.memory=1Gi', 5);
+
+  const { policies } = cluster.query<'cluster'>({ type: 'cluster', showSystem: false, layers: ['policies'] });
+  expect(policies).toMatchObject([
+    {
+      limits: [
+        { used: '500m', limit: '2', share: 0.25 },
+        { used: '128Mi', limit: '1Gi', share: 0.125 },
+      ],
+    },
+  ]);
+});
+
 test('the autoscaler shows the measurement by which it has scaled', () => {
   const cluster = new CausedCluster();
   cluster.type('kubectl create deployment web --image=nginx:1.27 --replicas=1', 5);

@@ -4,6 +4,7 @@ import type { ClusterAnswer, ClusterPolicy, ClusterQuery } from '#protocol/clust
 import type { ClusterLayer } from '#protocol/cluster-layers.ts';
 import type { NetworkPolicy, Pod, ResourceQuota } from '#sim/api/generated/types.ts';
 import { type ApiObject, keyOf } from '#sim/api/meta.ts';
+import { milliValue } from '#sim/api/quantity.ts';
 import { etcdIn } from '#sim/etcd/members.ts';
 import type { Session } from '#sim/session.ts';
 import type { KeyValue } from '#sim/wire/etcd.ts';
@@ -58,7 +59,13 @@ function isAboutAccess(session: Session): boolean {
 
 function describeQuota(quota: ResourceQuota): ClusterPolicy {
   const { hard = {}, used = {} } = quota.status ?? {};
-  const limits = Object.entries(hard).map(([resource, limit]) => ({ resource, used: String(used[resource] ?? 0), limit: String(limit) }));
+  const limits = Object.entries(hard).map(([resource, limit]) => {
+    const amount = used[resource] ?? 0;
+    // A quota of zero is always used up.
+    const share = milliValue(limit) > 0 ? milliValue(amount) / milliValue(limit) : 1;
+    return { resource, used: String(amount), limit: String(limit), share };
+  });
+
   const { namespace = '', name = '' } = quota.metadata;
   return { kind: 'ResourceQuota', key: `resourcequotas/${keyOf(quota)}`, namespace, name, limits };
 }

@@ -45,8 +45,8 @@ function shapeOf(item: ShelfItem): ComponentProps<typeof Shape> {
       const { object } = item;
       if (object.kind === 'NetworkPolicy') return { kind: 'policy', isOpen: object.hasRules };
 
-      const [first] = object.limits;
-      return { kind: 'quota', fill: Number.parseFloat(first?.used ?? '') / Number.parseFloat(first?.limit ?? '') || 0 };
+      // The fullest limit is the one that refuses first.
+      return { kind: 'quota', fill: Math.max(0, ...object.limits.map(({ share }) => share)) };
     }
     default:
       return { kind: item.type, isAbsent: item.object.missing };
