@@ -64,6 +64,7 @@ export default {
     cordoned: 'cordoned',
     pressure: '{{detail}}|pressure',
     pending: 'Pending: no node|Pending',
+    scheduling: 'being scheduled|new',
     creating: 'starting',
     notStarted: 'waits to start, for {{lasted}}|waits to start|waits',
     pulling: 'pulling the image|pulling|pull',

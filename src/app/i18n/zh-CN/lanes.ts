@@ -53,6 +53,7 @@ export default {
     cordoned: '禁止调度',
     pressure: '{{detail}}|有压力',
     pending: 'Pending：没有节点|Pending',
+    scheduling: '正在调度|新建',
     creating: '启动中',
     notStarted: '等待启动，已有 {{lasted}}|等待启动|等待',
     pulling: '正在拉取镜像|拉取镜像|拉取',

@@ -13,6 +13,7 @@ export type StateWord =
   | 'deadEndpoint'
   | 'hangsReady'
   | 'hangsNotReady'
+  | 'scheduling'
   | 'notStarted'
   | 'stoppingInGrace'
   | 'stoppingShell'
@@ -49,9 +50,13 @@ export function clockText(us: number): string {
   return hours > 0 ? `${hours}:${padded(minutes)}:${padded(seconds % 60)}` : `${minutes}:${padded(seconds % 60)}`;
 }
 
+/** Every new pod is without a node for a moment. After this long, it has found none. */
+const SLOW_SCHEDULING_US = SECOND_US;
+
 export function intervalForms(interval: Interval, t: LanesText, word: StateWord = interval.state): Forms {
   const { detail = '', count = 0, lengthUs = 0, fromUs, toUs } = interval;
-  const state = DETAILED_WORDS[`${word} ${detail}`] ?? word;
+  const isBeingScheduled = word === 'pending' && toUs - fromUs < SLOW_SCHEDULING_US;
+  const state = isBeingScheduled ? 'scheduling' : (DETAILED_WORDS[`${word} ${detail}`] ?? word);
   const values = { detail, replicas: count, rate: count, length: lengthText(lengthUs, t), lasted: lengthText(toUs - fromUs, t) };
   return formsOf(t(`state.${state}`, values));
 }
