@@ -36,7 +36,7 @@ test(
       await stepTo(page, 'schedule');
       await expect(page.getByTestId('pending-pods').getByRole('button')).toHaveText([/→ node-/, /→ node-/, /→ node-/]);
       await expect(page.getByTestId('verdict-node-1')).toContainText('A tie');
-      await expect(page.getByTestId('verdict-node-1')).not.toContainText('Score');
+      await expect(page.getByTestId('verdict-node-1')).toContainText(/Score \d+/);
       await expect(page.getByTestId('verdict-node-2')).toContainText('Already chosen for another pod of web');
       await settled(page);
       await expectAccessible(page);

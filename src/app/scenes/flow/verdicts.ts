@@ -10,6 +10,8 @@ export interface NodeVerdict {
   /** `picked` won a tie at random, and `tied` lost it. An `unchecked` node was not reached by the search. */
   readonly result: 'rejected' | 'unchecked' | 'only' | 'best' | 'picked' | 'tied' | 'lower';
   readonly rejection: SceneNode['rejection'];
+  /** The sum of its scores, if it was scored. */
+  readonly score: number | undefined;
   /** The score in which the winner leads this node most; for the winner, the one in which it leads the runner-up. */
   readonly measure: string;
   /** The node wins by its free room, and leads every other scored node in that. */
@@ -46,6 +48,6 @@ export function verdictsOf({ attempt, nodes, filters }: FoundAttempt): readonly 
     const siblings = losesBySpread && hasMoreSiblings ? siblingsOn(node) : [];
     const measure = measureOf(attempt, lead?.plugin ?? '');
     const hasMostRoom = result === 'best' && measure === 'LeastAllocated' && leadsAll(attempt, node.name, lead?.plugin);
-    return { node, result, rejection, measure, hasMostRoom, siblings };
+    return { node, result, rejection, score: tally?.total, measure, hasMostRoom, siblings };
   });
 }

@@ -205,6 +205,8 @@ function useDetail(row: TreeRow, isNarrow: boolean): string {
   const readyPods = useShown(({ model, story }) =>
     story && row.type === 'object' && row.object.replicas ? countReady(model.pods, row.workload) : undefined,
   );
+  // The rows come a frame late, but a pod must not be on its node before its record says so.
+  const storedNode = useStored(({ pods }) => (row.type === 'pod' ? pods.get(row.pod.key)?.node : undefined));
   if (attachedTo) return isNarrow ? attachedTo : t('tree.attached', { node: attachedTo });
   if (row.type === 'object' && row.object.budget) return t('tree.budget', row.object.budget);
   if (row.type === 'group') {
@@ -213,7 +215,7 @@ function useDetail(row: TreeRow, isNarrow: boolean): string {
     return pods > 0 ? `Pod ×${pods}` : '';
   }
   if (row.type === 'pod') {
-    const { node } = row.pod;
+    const node = storedNode ?? row.pod.node;
     if (row.pod.phase === 'Terminating') return row.pod.phase;
     if (isNarrow && node !== '' && /^Init:\d/.test(row.pod.status)) return row.pod.status;
     if (isNarrow) return node;

@@ -58,7 +58,7 @@ function useVerdictText({ result, rejection, measure, siblings, hasMostRoom }: N
 
 function Verdict({ scene, decision, verdict, requests }: VerdictsProps & RequestProps): React.ReactNode {
   const { t } = useTranslation('stage');
-  const { node, result } = verdict;
+  const { node, result, score } = verdict;
   const text = useVerdictText(verdict, decision.node);
   const box = verdictLayoutOf(scene.tile, usePodsOn(node.name).length > 0, useIsOutcome()).verdict;
   const tile = scene.tileOf.get(node.name)?.box;
@@ -82,7 +82,7 @@ function Verdict({ scene, decision, verdict, requests }: VerdictsProps & Request
       <span className={styles['rows']}>
         {isRoomRelevant && <Request verdict={verdict} requests={requests} />}
         <span className={styles['result']}>
-          {sign} <span>{text}</span>
+          {sign} {score !== undefined && <b data-testid="decision-score">{t('verdict.score', { score })}</b>} <span>{text}</span>
         </span>
       </span>
     </button>
