@@ -97,8 +97,8 @@ tasks:
           - *call
           - { apply: service.yaml, replace: [{ from: 'app: website', to: 'app: web' }] }
     learned:
-      en: 'The name `web` exists, but the Service has no endpoints: its selector matches no pod. The request never leaves node-1.'
-      zh-CN: '`web` 这个名字是有的，但 Service 没有端点：它的选择算符没有匹配到任何 Pod。请求没能离开 node-1。'
+      en: 'The name `web` exists, but the Service has no endpoints: its selector matches no pod. The request ends there, and reaches no pod.'
+      zh-CN: '`web` 这个名字是有的，但 Service 没有端点：它的选择算符没有匹配到任何 Pod。请求到此为止，到不了任何 Pod。'
 
   - ask:
       en: Make the selector in `service.yaml` match the web pods, and change nothing else. Apply it, and send the request again.

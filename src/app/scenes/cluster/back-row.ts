@@ -5,6 +5,7 @@ import type { Model } from '../model.ts';
 import type { Size } from './boxes.ts';
 import { fitWords, isShortened, wordsWidth } from './fit-words.ts';
 import { type ClusterLayout, layOut, leastHeight } from './layout.ts';
+import { levelsOf } from './levels.ts';
 import { type ClusterScene, type SceneOptions, clusterScene } from './scene.ts';
 import { tileParts } from './tile-layout.ts';
 import { type ClusterText, tileWords } from './tile-words.ts';
@@ -25,15 +26,15 @@ export function backRowFont(scale: number): number {
   return [FONT_PX.text, FONT_PX.tightName].find((fontPx) => fontPx * scale >= READABLE_PX) ?? FONT_PX.name;
 }
 
-/** Counts the words of pods, other than notes, and the names of Services that a layout has room for. */
+/** Counts the words of pods, other than notes, the figures of their levels and the names of Services that a layout has room for. */
 function countWords(scene: ClusterScene, { machines, entrances }: ClusterLayout, t: ClusterText): number {
-  const ofTiles = machines
-    .flatMap(({ tiles }) => tiles)
-    .flatMap((placed) => fitWords(tileWords(placed.tile, scene, true, t), tileParts(placed, 0).words, scene.backRowPx));
+  const tiles = machines.flatMap((machine) => machine.tiles);
+  const withLevels = tiles.filter((placed) => tileParts(placed, levelsOf(placed.tile, scene).length).hasLevelWords);
+  const ofTiles = tiles.flatMap((placed) => fitWords(tileWords(placed.tile, scene, true, t), tileParts(placed, 0).words, scene.backRowPx));
   const ofServices = scene.services.filter(
     ({ key, name }) => wordsWidth(name, scene.backRowPx) + SERVICE_PADDING_PX <= (entrances.get(key)?.shape.width ?? 0),
   );
-  return ofTiles.filter((text) => text.role !== 'note' && !isShortened(text)).length + ofServices.length;
+  return ofTiles.filter((text) => text.role !== 'note' && !isShortened(text)).length + withLevels.length + ofServices.length;
 }
 
 /**
