@@ -6,7 +6,7 @@ import { Recorder } from '#app/explainers/recorder.ts';
 import { changeDemo, setDemoScene, setTryingKnobs, useDemo } from '#app/state/demo.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import { worker } from '#app/state/world.ts';
-import type { Chapter } from '#app/scenes/story/chapters.ts';
+import { type Chapter, inputIndexesOf } from '#app/scenes/story/chapters.ts';
 import { demoSupportsKnobs } from '#lib/base/compat/demos.ts';
 import { LANGUAGES } from '#lib/base/languages.ts';
 import type { DemoText, WorldConfig } from '#protocol/index.ts';
@@ -19,8 +19,9 @@ export interface KnobStop {
   readonly explainer: Explainer;
   readonly stop: Stop;
   readonly knobSet: KnobSet;
-  /** The number of inputs before the stop. */
-  readonly inputCount: number;
+  readonly chapters: readonly Chapter[];
+  /** The index of the stop's chapter. */
+  readonly index: number;
 }
 
 let latestTry = new AbortController();
@@ -31,18 +32,19 @@ const isSavedName = (saved: DemoText | undefined, name: Stop['name']): boolean =
 
 /** Returns undefined unless the chapter has knobs, and the demo still has the explainer's stops. A teacher may have changed them. */
 export function knobStopAt(explainer: Explainer, chapters: readonly Chapter[], index: number, config: WorldConfig): KnobStop | undefined {
-  const { setup, stops } = explainer;
+  const { stops } = explainer;
   const stop = stops[index];
   const isUnchanged = chapters.length === stops.length && stops.every(({ name }, at) => isSavedName(chapters[at]?.mark.name, name));
   if (!stop?.knobSet || !isUnchanged || !demoSupportsKnobs(config.options)) return undefined;
 
-  const inputCount = setup.length + stops.slice(0, index).flatMap(({ branches }) => branches[0].inputs).length;
-  return { explainer, stop, knobSet: stop.knobSet, inputCount };
+  return { explainer, stop, knobSet: stop.knobSet, chapters, index };
 }
 
-async function playTry({ explainer, stop, knobSet, inputCount }: KnobStop, signal: AbortSignal): Promise<void> {
+async function playTry({ explainer, stop, knobSet, chapters, index }: KnobStop, signal: AbortSignal): Promise<void> {
   world.pause();
   const prepared = useDemo.getState().demo.prepared ?? (await worker().save());
+  // A saved demo has the inputs of its release, which may not be those of today's explainer.
+  const [inputCount = 0] = inputIndexesOf(chapters, index, prepared.inputs);
   const endPosition = prepared.inputs[inputCount]?.position ?? 0;
   setTryingKnobs(true);
   changeDemo({ prepared });
