@@ -63,13 +63,13 @@ function workloadKey(words: readonly string[], namespace: string): string {
   return `${WORKLOAD_RESOURCES[kind]}/${namespace}/${name}`;
 }
 
-function inviteToWorkload(verb: Verb, key: string, { objects }: Model): Invitation | undefined {
+function inviteToObject(verb: Verb, key: string, { objects }: Model): Invitation | undefined {
   return objects.has(key) ? { verb, things: [objectThing(key)] } : undefined;
 }
 
 function inviteToScale(args: readonly string[], key: string, model: Model): Invitation | undefined {
   const wanted = Number(args.find((arg) => arg.startsWith('--replicas='))?.split('=')[1]);
-  return inviteToWorkload(wanted < (model.objects.get(key)?.replicas?.desired ?? 0) ? 'scaleDown' : 'scaleUp', key, model);
+  return inviteToObject(wanted < (model.objects.get(key)?.replicas?.desired ?? 0) ? 'scaleDown' : 'scaleUp', key, model);
 }
 
 function kubectlInvitation(args: readonly string[], model: Model): Invitation | undefined {
@@ -83,8 +83,8 @@ function kubectlInvitation(args: readonly string[], model: Model): Invitation | 
   if (verb === 'scale') return inviteToScale(args, workloadKey(args.slice(1), namespace), model);
 
   const key = workloadKey(args.slice(2), namespace);
-  if (verb === 'set' && second === 'image') return inviteToWorkload('newImage', key, model);
-  if (verb === 'rollout' && (second === 'restart' || second === 'undo')) return inviteToWorkload(second, key, model);
+  if (verb === 'set' && second === 'image') return inviteToObject('newImage', key, model);
+  if (verb === 'rollout' && (second === 'restart' || second === 'undo')) return inviteToObject(second, key, model);
   return undefined;
 }
 
@@ -108,7 +108,7 @@ function invitationTo(input: UserInput, model: Model): Invitation | undefined {
       return { verb: input.type === 'componentStop' ? 'stop' : 'start', things: [{ target: input.component, name: input.component }] };
     case 'visitors': {
       const resource = input.kind === 'Service' ? 'services' : 'ingresses.networking.k8s.io';
-      return input.rate > 0 ? { verb: 'visitors', things: [objectThing(`${resource}/${input.namespace}/${input.name}`)] } : undefined;
+      return input.rate > 0 ? inviteToObject('visitors', `${resource}/${input.namespace}/${input.name}`, model) : undefined;
     }
     case 'visit':
       return inviteToCall(model);

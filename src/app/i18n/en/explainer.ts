@@ -3,6 +3,7 @@ export default {
   text: 'Explainer',
   tryIt: 'Try it',
   stops: 'Steps',
+  announcedStep: 'Step {{number}} of {{count}}: {{name}}',
   previous: 'Previous step (←)',
   next: 'Next',
   sumUp: 'Sum it up',

@@ -3,6 +3,7 @@ export default {
   text: '图解',
   tryIt: '试一试',
   stops: '步骤',
+  announcedStep: '第 {{number}} 步，共 {{count}} 步：{{name}}',
   previous: '上一步（←）',
   next: '下一步',
   sumUp: '小结',

@@ -17,11 +17,13 @@ import { useFindingsUpdates } from '../../actions/findings.ts';
 import { closeInspector, useLayout } from '../../actions/layout.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { type KeptRoom, KeptRoomContext } from '../../diagram/cluster/kept-room.ts';
+import { SceneOverlayContext } from '../../diagram/cluster/overlay.ts';
 import { ChapterConsole } from '../../features/demos/ChapterConsole.tsx';
 import { keepStopInAddress } from '../../actions/reading/address.ts';
 import { useReader } from '../../actions/reading/reader-state.ts';
 import { forgetHandout, requestHandout } from '../../features/explainers/Handout.tsx';
-import { InvitationRings, useIsInvited } from '../../features/explainers/Invitation.tsx';
+import { CardRings, SceneRings, useIsInvited } from '../../features/explainers/Invitation.tsx';
+import { StepAnnouncement } from '../../features/explainers/StepAnnouncement.tsx';
 import { Stepper } from '../../features/explainers/Stepper.tsx';
 import { ReaderControls } from '../../features/explainers/ReaderControls.tsx';
 import { ReaderText } from '../../features/explainers/ReaderText.tsx';
@@ -44,6 +46,8 @@ import { Still } from './Still.tsx';
 const TouchOutcome = lazyComponent(async () => (await import('../../features/explainers/TouchOutcome.tsx')).TouchOutcome, {
   preload: false,
 });
+
+const SCENE_RINGS = <SceneRings />;
 
 /** The picture stands above the text. Keep in sync with the style sheet. */
 const STACKED = '(max-width: 899px) and (orientation: portrait)';
@@ -81,7 +85,7 @@ function useKeptRoom(plan: RoomPlan | undefined, stage: React.RefObject<HTMLElem
 }
 
 /** The view comes first, so that it stays in its place whatever a stop has below it. */
-function Picture({ hasRail, plan }: { readonly hasRail: boolean; readonly plan: RoomPlan | undefined }): React.JSX.Element {
+export function Picture({ hasRail, plan }: { readonly hasRail: boolean; readonly plan: RoomPlan | undefined }): React.JSX.Element {
   const hasBrowser = useDemo(({ scene }) => scene?.browser === true);
   const isCluster = useDemo(({ scene }) => scene?.view === 'cluster');
   const isInspecting = useLayout((state) => state.inspectorOpen);
@@ -141,7 +145,7 @@ function useHandoutForPrinting(): void {
 function Reading({ explainer }: { readonly explainer: Explainer }): React.JSX.Element {
   const { t } = useTranslation(['explainer', 'shell', 'path']);
   const language = usePreferences((state) => state.language);
-  const { paragraph, branch, recordedBranch, status, failure, isAsking, isBehind, isOtherCluster, touches } = useReader();
+  const { step, paragraph, branch, recordedBranch, status, failure, isAsking, isBehind, isOtherCluster, touches } = useReader();
   const isBeforeEnd = useClock(isWithinMotion);
   const hasFailed = useWorld((state) => state.status === 'dead') || status === 'failed';
   const stage = useRef<HTMLDivElement>(null);
@@ -163,6 +167,7 @@ function Reading({ explainer }: { readonly explainer: Explainer }): React.JSX.El
     <main className={styles['columns']}>
       <div className={styles['column']}>
         <ReaderText explainer={explainer} />
+        {step !== 'check' && <StepAnnouncement explainer={explainer} />}
         {!isStacked && <Stepper explainer={explainer} />}
       </div>
       <div
@@ -182,10 +187,12 @@ function Reading({ explainer }: { readonly explainer: Explainer }): React.JSX.El
               <p className={styles['message']}>{t(status === 'closed' ? 'path:opening' : 'starting')}</p>
             ) : (
               <KeptRoomContext value={keptRoom}>
-                <Picture key={recordedBranch} hasRail={hasRail} plan={explainer.plan} />
+                <SceneOverlayContext value={SCENE_RINGS}>
+                  <Picture key={recordedBranch} hasRail={hasRail} plan={explainer.plan} />
+                </SceneOverlayContext>
               </KeptRoomContext>
             ))}
-          <InvitationRings />
+          <CardRings />
           {isOtherCluster && isBeforeEnd && (
             <p className={styles['otherCluster']} role="status" data-testid="explainer-other-cluster">
               {t('otherCluster')}

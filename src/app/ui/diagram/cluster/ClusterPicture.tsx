@@ -1,5 +1,5 @@
 // Draws a laid-out scene as the camera sees it.
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, use, useMemo } from 'react';
 import type { Camera } from '#app/scenes/cluster/camera.ts';
 import type { ClusterLayout } from '#app/scenes/cluster/layout.ts';
 import { piecesOf } from '#app/scenes/cluster/lines.ts';
@@ -17,6 +17,7 @@ import { type ClusterControls, DrawingContext, useDrawing } from './context.ts';
 import { ControlPlane } from './ControlPlane.tsx';
 import { Entrances } from './Entrances.tsx';
 import { Machines } from './Machines.tsx';
+import { SceneOverlayContext } from './overlay.ts';
 import { Shelf } from './Shelf.tsx';
 import { useClusterText } from './texts.ts';
 import { routed, useCall } from './useCall.ts';
@@ -117,6 +118,7 @@ export function ClusterPicture({ scene, layout, camera, width, showsCauses, cont
           {cue?.event.type === 'wait' && !cue.isBrief && (
             <WaitClock wait={cue.event} picture={picture} bubble={causes?.words?.bubble?.box} />
           )}
+          {use(SceneOverlayContext)}
         </div>
       </div>
     </DrawingContext>

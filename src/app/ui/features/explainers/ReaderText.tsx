@@ -75,7 +75,7 @@ function Branches({ paragraph: { branches, knobSet }, index }: DetailsProps): Re
         ))}
       </div>
       <DecidingLines branch={branch} />
-      <p role="status" className={styles['result']} data-testid="explainer-result" data-due={isDue || undefined}>
+      <p className={styles['result']} data-testid="explainer-result" data-due={isDue || undefined}>
         <Prose markup={branch.says[language]} />
       </p>
     </>

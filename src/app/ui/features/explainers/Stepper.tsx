@@ -102,7 +102,7 @@ export function Stepper({ explainer }: { readonly explainer: Explainer }): React
             data-testid="explainer-previous"
             onClick={() => stepParagraph(-1)}
           />
-          <output data-testid="explainer-count">{`${shown.indexOf(paragraph) + 1} / ${shown.length}`}</output>
+          <span data-testid="explainer-count">{`${shown.indexOf(paragraph) + 1} / ${shown.length}`}</span>
         </>
       )}
       {isAboveQuiz && (
