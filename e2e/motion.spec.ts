@@ -78,14 +78,23 @@ test('the handle moves a command’s time both ways', async ({ page }) => {
   await expectAccessible(page, '#view-panel');
 });
 
-test('an explainer’s step waits at its beginning, and Next in mid-step finishes it', async ({ page }) => {
+test('an explainer opens on what its text describes, a screen reader hears each step, and Next in mid-step finishes it', async ({
+  page,
+}) => {
   const [figure, main] = [page.getByTestId('explainer-figure'), page.getByTestId('continue')];
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('./?explain=self-healing&lang=en');
 
-  expect(await isBeforeEnd(page, 1)).toBe(true);
+  expect(await isBeforeEnd(page, 1)).toBe(false);
+  await expect(placedPods(page)).toHaveCount(3);
+
+  const announced = page.getByTestId('explainer-announcement').getByRole('paragraph');
+  await expect(announced).toHaveText(['Step 1 of 7: Three replicas', /^Three replicas are running/]);
+
+  await page.getByTestId('time-handle').press('Home');
   await expect(main).toHaveText('Show me');
   await expect(page.getByTestId('cluster-pod')).toHaveCount(0);
+  await expect(announced).toHaveText(['Step 1 of 7: Three replicas']);
 
   await main.click();
   await page.getByTestId('cluster-token').first().waitFor();
@@ -94,7 +103,6 @@ test('an explainer’s step waits at its beginning, and Next in mid-step finishe
   await expect(figure).toHaveAttribute('data-stop', '1');
   await expect(placedPods(page)).not.toHaveCount(0);
 
-  await page.getByTestId('time-handle').press('Home');
-  await expect(page.getByTestId('cluster-pod')).toHaveCount(0);
-  await expect(main).toHaveText('Show me');
+  await main.click();
+  await expect(announced).toHaveText(['Step 2 of 7: A container dies', /^What happens when/]);
 });

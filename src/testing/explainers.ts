@@ -104,9 +104,9 @@ interface PlayedExplainer {
 /** Plays every stop and choice as a reader does. `onPlayed` sees the end of each. */
 export async function playExplainer(
   explainer: Explainer,
-  onPlayed?: (place: string, recorder: Recorder, cluster: ClusterDriver) => Promise<void>,
+  onPlayed?: (place: string, recorder: Recorder, cluster: ClusterDriver, branch: Branch) => Promise<void>,
+  cluster = hostDriver(),
 ): Promise<PlayedExplainer> {
-  const cluster = hostDriver();
   let model = EMPTY_MODEL;
   const send: ClusterDriver['update'] = async (command) => {
     const update = await cluster.update(command);
@@ -146,14 +146,14 @@ export async function playExplainer(
 
   for (const [index, stop] of explainer.stops.entries())
     // The first branch comes last, because the next stop goes on from it.
-    for (const branch of [...stop.branches.keys()].toReversed()) {
+    for (const [branch, played] of [...stop.branches.entries()].toReversed()) {
       const place = `${stop.name.en}, branch ${branch + 1}`;
-      await recorder.recordThrough(index, stop.branches[branch]);
+      await recorder.recordThrough(index, played);
       if (branch === 0) checkRestarts(stop);
 
       const problem = await problemAt(index);
       if (problem) problems.push(`${place}: ${problem}`);
-      await onPlayed?.(place, recorder, cluster);
+      await onPlayed?.(place, recorder, cluster, played);
     }
   return { problems, demo: await saveDemo(explainer, recorder.marks, cluster) };
 }

@@ -2,12 +2,14 @@
 //
 // For a reader, the recorder runs only as far as the current stop, and forks the session to go back or to try a choice. The first picture
 // therefore waits only for its own inputs, and a stop looks the same however the reader reached it.
+import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import type { Text } from '#app/lessons/lesson.ts';
 import { EMPTY_MODEL, type Model, applyUpdate } from '#app/scenes/model.ts';
 import { chaptersOf, isWaiting, markAt } from '#app/scenes/story/chapters.ts';
 import type { ClusterDriver } from '#app/state/driver.ts';
 import {
   type ChapterMark,
+  type PodSummary,
   type SavedDemo,
   type SavedSession,
   type StoryFrame,
@@ -62,6 +64,13 @@ function firstShownInput({ inputs, since }: Branch): number | undefined {
   return index < 0 ? undefined : index;
 }
 
+const keyOfPod = ({ key }: PodSummary): string => `pods/${key}`;
+
+/** Replaces a subject such as `pods/default/web-*` with the keys of those pods. */
+function withPodsMatching(subject: string, pods: readonly PodSummary[]): readonly string[] {
+  return subject.endsWith('*') ? pods.map(keyOfPod).filter((key) => key.startsWith(subject.slice(0, -1))) : [subject];
+}
+
 export class Recorder {
   private readonly explainer: Explainer;
   private readonly cluster: RecordedCluster;
@@ -88,6 +97,15 @@ export class Recorder {
   /** The position at which the last recorded stop begins. */
   get lastStartPosition(): number {
     return this.recorded.at(-2)?.endPosition ?? 0;
+  }
+
+  /** The position after the inputs that only prepare the last recorded stop, if it has any. A reader finds these done. */
+  get lastPreparedPosition(): number | undefined {
+    const { since = 1 } = this.recorded.at(-1)?.branch ?? {};
+    const action = this.model.inputs[this.lastMark?.fromInput ?? -1];
+    // Before a command that only reads, the changes are what the stop shows.
+    const isPrepared = since > 1 && action !== undefined && !isQuiet(action.input) && action.position > this.lastStartPosition;
+    return isPrepared ? action.position : undefined;
   }
 
   get lastEndPosition(): number {
@@ -204,7 +222,8 @@ export class Recorder {
     const ownInput = firstShownInput(branch);
     const fromInput = ownInput === undefined ? undefined : this.model.inputs.length + ownInput;
     const actions = await this.give(branch.inputs, branch.until);
-    const newPods = [...this.model.pods.values()].filter(({ uid }) => !oldUids.has(uid)).map(({ key }) => `pods/${key}`);
+    const shownPods = [...this.model.pods.values()].filter(({ namespace }) => branch.scene.system || !isSystemNamespace(namespace));
+    const newPods = shownPods.filter(({ uid }) => !oldUids.has(uid)).map(keyOfPod);
 
     const beginsWithAction = branch.inputs[0] !== undefined && !isQuiet(branch.inputs[0]);
     const [anchor = start, ...joined] = beginsWithAction ? actions : [start, ...actions];
@@ -217,7 +236,7 @@ export class Recorder {
       fromInput,
       name,
       closing: withoutMarkup(branch.says),
-      subject: withPodNames(branch.subject, this.model).flatMap((id) => (id === NEW_PODS ? newPods : id)),
+      subject: withPodNames(branch.subject, this.model).flatMap((id) => (id === NEW_PODS ? newPods : withPodsMatching(id, shownPods))),
       check: JSON.stringify(withPodNames(branch.goal, this.model)),
     };
     this.keep(branch, [mark, ...joined], newPods);

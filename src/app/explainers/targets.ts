@@ -9,6 +9,9 @@ export const NEW_PODS = 'newPods';
 /** Whether a target is a part of something, and so has no card that highlights itself. */
 export const isPart = (target: string): boolean => ['part', 'element'].includes(parseThing(target).type);
 
+/** Matches `pods/default/web-0`, but not `pods/default/web-*`. */
+const ONE_POD = /^pods\/[\w-]+\/([\w.-]+)$/;
+
 function elementOf({ kind, name }: Part): MarkedElement {
   const { testId, nameIn }: PartMark = PARTS[kind];
   if (nameIn === 'testId') return { type: 'element', testId: `${testId}-${name ?? '*'}` };
@@ -23,7 +26,11 @@ function elementSelector({ testId, attribute, value }: MarkedElement): string {
 function selectorOf(target: string): string {
   const thing = parseThing(target);
   if (thing.type === 'part') return elementSelector(elementOf(thing));
-  return thing.type === 'element' ? elementSelector(thing) : cardSelector(target);
+  if (thing.type === 'element') return elementSelector(thing);
+
+  // A pod that was removed, or that only waits to be, is still the one that its name means.
+  const [, podName] = ONE_POD.exec(target) ?? [];
+  return podName ? `${cardSelector(target)}, [data-testid="cluster-ghost"][data-name="${podName}"]` : cardSelector(target);
 }
 
 /** A target is `newPods`, or a thing as scenes/things.ts writes it. */

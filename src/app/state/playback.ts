@@ -8,6 +8,7 @@ import { captionParts, readingMs } from '#app/scenes/story/caption.ts';
 import { CaptionPacer } from '#app/scenes/caption-pacer.ts';
 import type { CaptionWeight } from '#app/scenes/caption-pacer.ts';
 import type { Pacing } from '#app/scenes/motion/pacing.ts';
+import type { Moment } from '#app/scenes/story/chapters.ts';
 import { hurryClock, pauseClock, runClock, setClockSpeed, useClock, whenClockRests } from './clock.ts';
 import { interruptedStep, playStep, prepareEpisode } from './motion.ts';
 import { rememberLevel } from './level.ts';
@@ -441,9 +442,20 @@ export const playback = {
   async passStep(): Promise<void> {
     await moveStory('next');
   },
-  /** At the Story level, goes to the end of the step that the playhead is in. */
-  async snapToStep(): Promise<void> {
-    if (isStory()) await moveStory('snap');
+  /** Seeks and, at the Story level, goes to the end of that step. The exact state, which may be ahead of the story, is never shown. */
+  async seekToStep(to: Moment): Promise<void> {
+    if (!isStory()) return playback.seek(to);
+
+    pauseForInteraction();
+    const move = async (): Promise<Update> => {
+      const [sought, snapped] = await Promise.all([
+        worker().update({ type: 'seek', to }),
+        worker().update({ type: 'story', move: 'snap', playing: false }),
+      ]);
+      commitUpdate(sought, 0);
+      return snapped;
+    };
+    await run(move, 0, ({ story }) => story && shownStepOf(story));
   },
   /** Lets time pass in a cluster at rest, and keeps the last action's outcome on screen. Any activity starts playback. */
   async passTime(us: number): Promise<void> {

@@ -48,8 +48,7 @@ export async function goToMotionStep({ steps, start }: Motion, index: number): P
   const isNext = wanted && model.position === wanted.step.fromPosition && (!previous || frame?.number === previous.number);
   if (isNext) return playback.passStep();
 
-  await playback.seek({ position });
-  if (wanted) await playback.snapToStep();
+  await (wanted ? playback.seekToStep({ position }) : playback.seek({ position }));
 
   // An outcome may end where the step before it does, and a seek finds the later one.
   if (wanted && (useWorld.getState().frame?.number ?? 0) > wanted.number) await playback.stepBack('story');

@@ -67,7 +67,7 @@ const branch = z.strictObject({
   do: z.array(stopAction).default([]),
   /**
    * The action, counted from 1, from which the timeline and the removed pods are drawn; by default the first. With 0, or if the stop only
-   * waits, they are drawn from the last change before the stop.
+   * waits, they are drawn from the last change before the stop. The actions before it only prepare the stop, and a reader finds them done.
    */
   since: z.int().min(0).optional(),
   /** The caption code of the story step at which the stop ends. By default it ends at the outcome. */
@@ -84,7 +84,7 @@ const branch = z.strictObject({
   browser: z.literal(true).optional(),
   /** Shows what the last command printed. */
   output: z.literal(true).optional(),
-  /** The things that the stop is about, as scenes/things.ts writes them, or `newPods`. A key must be exact here, without `*`. */
+  /** The things that the stop is about, as scenes/things.ts writes them, or `newPods`. Only a pod's key may end in `*` here. */
   subject: z.array(z.string()).default([]),
   /** The lines of YAML that cause the result. They must be in a file that the explainer has used. */
   lines: z.string().optional(),

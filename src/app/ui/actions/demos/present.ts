@@ -75,9 +75,9 @@ async function jumpToEnd(chapters: readonly Chapter[], index: number): Promise<v
   const target = (chapters[index + 1] ?? chapters[index])?.start;
   if (!target) return;
   const { generation } = useCluster.getState();
-  await world.seek(target);
-  if (index < 0 && !hasSetUp(useDemo.getState().demo)) return;
-  await world.snapToStep();
+  if (index < 0 && !hasSetUp(useDemo.getState().demo)) return world.seek(target);
+
+  await world.seekToStep(target);
   const isLeft = (): boolean => useCluster.getState().generation === generation && !hasEnded(chapters, index);
   for (let step = 0; step < MAX_JUMP_STEPS && isLeft(); step++)
     await world.step(useWorld.getState().level === 'story' ? 'story' : chapters[index + 1] ? 'phase' : 'quiet');
@@ -103,7 +103,8 @@ function arrive(stop: Cursor, end: ChapterEnd, step: number): void {
   setStop(stop, false, end);
 }
 
-async function jumpTo(stop: Cursor, step = LAST_STEP): Promise<void> {
+/** @param preparedAt the position after the inputs that only prepare the chapter, where it then begins */
+async function jumpTo(stop: Cursor, step = LAST_STEP, preparedAt?: number): Promise<void> {
   const chapters = currentChapters();
   const isOver = watchPresentationEnd();
   const needsEnd = stop.phase === 'done' || (stop.phase === 'question' && asksAboutDecision(chapters[stop.index]));
@@ -112,7 +113,8 @@ async function jumpTo(stop: Cursor, step = LAST_STEP): Promise<void> {
   // Leave the other view first, where the jump would show the answer.
   if (needsEnd && stop.phase === 'question') showScene(chapters, stop.index);
   if (step === 0 && chapters[stop.index]?.mark.section === 'board') holdBoard();
-  await jumpToEnd(chapters, needsEnd ? stop.index : stop.index - 1);
+  if (needsEnd || preparedAt === undefined) await jumpToEnd(chapters, needsEnd ? stop.index : stop.index - 1);
+  else await world.seekToStep({ position: preparedAt });
   const end = needsEnd ? await findEnd(chapters, stop.index) : {};
   if (isOver()) return;
 
@@ -264,9 +266,9 @@ export function hasStop(direction: 'next' | 'previous'): boolean {
 }
 
 /** Goes to the start of a chapter and shows its view and selection. */
-export function rewindToChapter(index: number): Promise<void> {
+export function rewindToChapter(index: number, preparedAt?: number): Promise<void> {
   return enqueueMove(async () => {
-    await jumpTo({ index, phase: 'playing' });
+    await jumpTo({ index, phase: 'playing' }, LAST_STEP, preparedAt);
     // A video does not step through a decision.
     showPictureStep(LAST_STEP);
   });
@@ -278,14 +280,14 @@ export function showChapterEnd(index: number, step = LAST_STEP): Promise<void> {
 }
 
 /** Goes to a chapter's question or, without one, to its first step. */
-export function openChapter(index: number): Promise<void> {
+export function openChapter(index: number, preparedAt?: number): Promise<void> {
   return enqueueMove(async () => {
     const chapters = currentChapters();
     const chapter = chapters[index];
     if (!chapter) return;
     if (useDemo.getState().demo.marks.length === 0 && 'position' in chapter.start) return world.openChapter(chapter.start.position);
     if (!chapter.mark.question && chapter.mark.plays?.length === 0) return jumpTo({ index, phase: 'done' }, 0);
-    await jumpTo({ index, phase: chapter.mark.question ? 'question' : 'playing' });
+    await jumpTo({ index, phase: chapter.mark.question ? 'question' : 'playing' }, LAST_STEP, preparedAt);
     if (chapter.mark.question) return;
     if (!hasEnded(chapters, index)) await world.step();
     if (!hasEnded(chapters, index)) return void setStop({ index, phase: 'playing' }, false);

@@ -67,7 +67,11 @@ function enqueue(work: () => Promise<void>): Promise<void> {
 async function record({ recorder, index, branch }: RecordedStop, stops: readonly Stop[], playhead: 'start' | 'end'): Promise<void> {
   await recordUnseen(async () => {
     await recorder.recordThrough(index, branch, stops);
-    if (playhead === 'start') await sendUnseen({ type: 'seek', to: { position: recorder.lastStartPosition } });
+    if (playhead === 'end') return;
+
+    await sendUnseen({ type: 'seek', to: { position: recorder.lastPreparedPosition ?? recorder.lastStartPosition } });
+    // The exact state may be ahead of the step that the reader has seen last.
+    if (index > 0) await sendUnseen({ type: 'story', move: 'snap', playing: false });
   });
 
   // The picture must not draw the new cluster with the ghosts of the stop before.
@@ -81,7 +85,7 @@ async function ask({ recorder, stops }: OpenExplainer, { index, branches }: Para
   await record({ recorder, index, branch: branches[0] }, stops, 'start');
   if (opened?.recorder !== recorder) return;
 
-  await openChapter(index);
+  await openChapter(index, recorder.lastPreparedPosition);
   if (!signal.aborted) changeReader({ status: 'shown', isBehind: false, recordedBranch: 0 });
 }
 
@@ -90,15 +94,15 @@ function showMoving(recorder: Recorder, signal: AbortSignal): void {
 }
 
 /**
- * How a stop comes on screen: as its result, playing, or at its beginning, where it waits for the reader. With `onward` it waits if it
- * invites the reader to act, and otherwise plays.
+ * How a stop comes on screen: as its result, playing, or at its beginning, where it waits for the reader. With `onward` and `opening`, it
+ * waits if it invites the reader to act. Otherwise `onward` plays it, and `opening` shows its result, which its actions only set up.
  */
-export type Entrance = 'result' | 'playing' | 'waiting' | 'onward';
+export type Entrance = 'result' | 'playing' | 'waiting' | 'onward' | 'opening';
 
 /** Shows the beginning of a stop, and puts its motion on the clock. Resolves with false if nothing moves in it. */
 async function prepareBeginning(stop: RecordedStop, signal: AbortSignal): Promise<boolean> {
   if (hasViewSteps(stop)) await showChapterEnd(stop.index, 0);
-  else await rewindToChapter(stop.index);
+  else await rewindToChapter(stop.index, stop.recorder.lastPreparedPosition);
   return !signal.aborted && loadMotion(stop, 'start', signal);
 }
 
@@ -122,9 +126,10 @@ async function show(
   onRecorded?.();
   takeHandle(() => enqueue(async () => void (signal.aborted || (await loadMotion(stop, 'end', signal)))));
 
-  const mayInvite = (entrance === 'waiting' || entrance === 'onward') && !hasViewSteps(stop);
+  const mayInvite = mayMove && entrance !== 'playing' && !hasViewSteps(stop);
   const invitation = mayInvite ? invitationOf(stops[index] as Stop, branch, useWorld.getState().model) : undefined;
-  const hasMotion = mayMove && (await prepareBeginning(stop, signal));
+  const isSetUp = entrance === 'opening' && !invitation;
+  const hasMotion = mayMove && !isSetUp && (await prepareBeginning(stop, signal));
   if (signal.aborted) return;
 
   if (hasMotion) changeReader({ invitation });
@@ -328,8 +333,8 @@ function nextCase({ id, cases }: Explainer): number | undefined {
 }
 
 /**
- * Boots the explainer's cluster, or that of a case of its check. A reader who begins finds the first stop waiting. A link to a stop shows
- * its result, and so does a static page, whose still has that result.
+ * Boots the explainer's cluster, or that of a case of its check. A reader who begins finds what the first paragraph describes. A link to
+ * a stop shows its result, and so does a static page, whose still has that result.
  */
 export function openExplainer(topic: Explainer, { step, stop }: Omit<ReadingPlace, 'id'>, paragraph: number): Promise<void> {
   // The moves of this explainer queue up behind the end of the one before.
@@ -343,5 +348,5 @@ export function openExplainer(topic: Explainer, { step, stop }: Omit<ReadingPlac
   if (asked) return showParagraph(0, 0, 'waiting');
 
   const isBeginning = paragraph === 0 && stop === undefined && step !== 'check' && !isStaticPage;
-  return showParagraph(paragraph, 0, isBeginning ? 'waiting' : 'result');
+  return showParagraph(paragraph, 0, isBeginning ? 'opening' : 'result');
 }

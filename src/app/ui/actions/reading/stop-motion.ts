@@ -99,7 +99,7 @@ export async function loadMotion(stop: RecordedStop, at: 'start' | 'end', signal
   const { recorder, index, branch } = stop;
   const { model } = useWorld.getState();
   const steps = hasViewSteps(stop) ? useDemo.getState().stop?.steps : undefined;
-  const range = { from: recorder.lastStartPosition, to: recorder.lastEndPosition };
+  const range = { from: recorder.lastPreparedPosition ?? recorder.lastStartPosition, to: recorder.lastEndPosition };
 
   const startsBefore = steps?.of === 'decision' && changesDecision(stop);
   const motion = hasViewSteps(stop)
