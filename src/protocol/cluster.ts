@@ -7,6 +7,7 @@ import type { ActionStart } from './lanes.ts';
 import type { HopCode } from './network.ts';
 import type { PodSummary } from './picture.ts';
 import type { PodParts, VolumeFile } from './pod-parts.ts';
+import type { VisitLog, VisitReply } from './visits.ts';
 
 export interface ClusterQuery {
   readonly type: 'cluster';
@@ -316,6 +317,8 @@ export interface ClusterRequest {
   readonly result: 'pending' | 'answered' | 'failed';
   /** Such as `200 OK`; '' if there was no HTTP response. */
   readonly status: string;
+  /** The first lines of the response. */
+  readonly lines?: readonly string[];
   readonly failure: RequestFailure | undefined;
   /** Set for a request to localhost, whose route is its pod alone. `to` is the container that listens, if any does. */
   readonly loopback?: { readonly from: string; readonly to: string | undefined; readonly port: number };
@@ -325,11 +328,32 @@ export interface ClusterRequest {
   readonly isOutdated: boolean;
 }
 
-/** The recent requests of a group of visitors, or of a pod's own program. */
+/** One of the requests that keep coming, after it has ended. */
+export interface ClusterVisit {
+  /** Grows from one visit of a source to the next. */
+  readonly number: number;
+  readonly route: readonly RequestStop[];
+  readonly failure: RequestFailure | undefined;
+  /** Undefined for a pod's request. */
+  readonly reply: VisitReply | undefined;
+  /** It ended at a pod that is no longer a ready endpoint of its Service. */
+  readonly isLate: boolean;
+  /** It is of the last second, and nothing has happened since that would make it end differently. */
+  readonly isCurrent: boolean;
+}
+
+/** The recent requests of a group of visitors, of the browser, or of a pod's own program. */
 export interface ClusterTraffic {
-  /** The key of the Service or Ingress that visitors call; undefined for a pod's requests. */
+  readonly source: 'visitors' | 'browser' | 'pod';
+  /** The key of the Service or Ingress that visitors call. */
   readonly target: string | undefined;
-  /** Requests per second. */
+  /** Undefined for a pod's requests. */
+  readonly log: VisitLog | undefined;
+  /** The current visits, and the last one that failed and the last one that was late. Oldest first. */
+  readonly visits: readonly ClusterVisit[];
+  /** The number of the visitors' requests that have failed since the current action began. */
+  readonly failed: number;
+  /** Requests per second. It is 0 for a browser that does not keep reloading. */
   readonly rate: number;
   /** The fraction of the last few seconds' requests that failed, from 0 to 1. */
   readonly failing: number;

@@ -2,6 +2,7 @@
 import type { CommandLine } from '#workstation/kubectl/messages.ts';
 import type { TrafficSecond } from '#sim/addons/visitors/history.ts';
 import type { PodSummary } from './picture.ts';
+import type { VisitLog } from './visits.ts';
 
 export type { TrafficSecond };
 
@@ -76,7 +77,9 @@ export interface VisitorsTraffic {
 export interface TrafficAnswer {
   readonly type: 'traffic';
   readonly nowUs: number;
-  readonly visitors: readonly VisitorsTraffic[];
+  readonly visitors: readonly (VisitorsTraffic & { readonly log: VisitLog })[];
+  /** Set if the browser has a page. */
+  readonly browser: VisitLog | undefined;
   readonly sources: readonly TrafficSource[];
   readonly pods: readonly PodTraffic[];
 }

@@ -178,7 +178,7 @@ export function answer(session: Session, picture: Picture, query: PlayheadQuery,
     case 'proxyRules':
       return proxyRulesAnswer(session.kernel, query);
     case 'traffic':
-      return trafficAnswer(session.kernel);
+      return trafficAnswer(session);
     case 'futures':
       return futuresAnswer(session.kernel, query);
     case 'rollout':

@@ -1,19 +1,32 @@
-// The routes of the requests that keep coming, such as those of visitors.
-import type { ClusterTraffic } from '#protocol/cluster.ts';
-import type { TracedRequest } from '#protocol/index.ts';
-import { CLIENT, drawnStops, visitorsId } from './entrances.ts';
+// The ways of the requests that keep coming, such as those of visitors.
+import type { ClusterTraffic, ClusterVisit, RequestStop } from '#protocol/cluster.ts';
+import { drawnStops, senderId } from './entrances.ts';
+import type { Line } from './lines.ts';
+import type { Router } from './router.ts';
 import type { ClusterScene } from './scene.ts';
 
-/** The routes of one source are dealt out over this many trips, by their shares. */
-const TRIPS = 24;
+/** Returns the ids of the stops of a route. A pod that has been removed is met at its ghost. */
+export function stopIdsOf(route: readonly RequestStop[], traffic: ClusterTraffic, scene: ClusterScene): readonly string[] {
+  const ghostOf = (key: string): string | undefined =>
+    scene.machines.flatMap(({ tiles }) => tiles).findLast((tile) => tile.type === 'pod' && tile.look === 'ghost' && tile.pod.key === key)?.id;
 
-/** Lists a source's trips so that neighbours take different routes, and each route comes as often as its share says. */
-export function tripsOf({ target, routes }: ClusterTraffic, scene: ClusterScene): readonly TracedRequest[] {
-  const client = target === undefined ? CLIENT : visitorsId(target);
-  const trips = routes.flatMap(({ route, share, failure }) => {
-    const request = { route: drawnStops(route, client, scene).map(({ id }) => id), failed: failure !== undefined };
-    const count = Math.max(1, Math.round(share * TRIPS));
-    return Array.from({ length: count }, (_, index) => ({ request, turn: (index + 0.5) / count }));
+  return drawnStops(route, senderId(traffic), scene).map((stop) => {
+    const isReplaced = stop.type === 'pod' && scene.pods.get(stop.key)?.phase === 'Running';
+    return (stop.type === 'pod' && !isReplaced && ghostOf(stop.key)) || stop.id;
   });
-  return trips.sort((a, b) => a.turn - b.turn).map(({ request }) => request);
+}
+
+/**
+ * Returns the lines of a visit, up to the place that answered it or at which it failed. Empty if its sender is not drawn.
+ * One that failed at its sender, or at a pod that is not drawn, ends in the open.
+ */
+export function wayOf({ route, failure }: ClusterVisit, traffic: ClusterTraffic, scene: ClusterScene, router: Router): readonly Line[] {
+  const ids = stopIdsOf(route, traffic, scene);
+  const drawn = ids.filter((id) => router.placeOf(id));
+  const last = router.placeOf(drawn.at(-1) ?? '');
+  if (!last || drawn[0] !== ids[0]) return [];
+
+  const hasLostPod = route.at(-1)?.type === 'pod' && drawn.at(-1) !== ids.at(-1);
+  const endsInOpen = failure !== undefined && (drawn.length === 1 || hasLostPod);
+  return [...router.through(drawn), ...(endsInOpen ? [router.outOf(last)] : [])];
 }

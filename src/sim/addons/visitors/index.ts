@@ -15,6 +15,7 @@ import { ingressEntrances, serviceEntrance } from './entrances.ts';
 import type { Entrance } from './entrances.ts';
 import { NO_HISTORY, withResult } from './history.ts';
 import type { TrafficHistory } from './history.ts';
+import { type LatestVisits, NO_VISITS, withVisit } from './latest.ts';
 import { reportFact } from '../../wire/facts.ts';
 
 export interface VisitorsTarget {
@@ -44,9 +45,15 @@ export interface VisitorGroup extends VisitorsTarget {
   /** The number of samples so far. */
   readonly sent: number;
   readonly history: TrafficHistory;
+  /** Undefined until a visit has ended, and for the visitors of a whole federation. */
+  readonly latest?: LatestVisits | undefined;
 }
 
 interface OpenRequest {
+  /** Undefined if it has no address to be sent to. */
+  readonly id: number | undefined;
+  /** The host and the path. */
+  readonly asked: string;
   readonly key: string;
   readonly sentUs: number;
   readonly weight: number;
@@ -95,10 +102,10 @@ function setRate(state: VisitorsState, input: SetVisitors, ctx: Context): void {
   if (state.client.informers.size === 0) state.client.watchWarm(ctx, INFORMERS);
   const { kind, namespace, name, rate } = input;
   const key = targetKey(input);
-  const { timer = 0, sent = 0, history = NO_HISTORY } = state.groups.get(key) ?? {};
+  const { timer = 0, sent = 0, history = NO_HISTORY, latest } = state.groups.get(key) ?? {};
   if (timer !== 0) ctx.cancel(timer);
   if (input.remove) state.groups.delete(key);
-  else state.groups.set(key, { kind, namespace, name, rate, sent, history, timer: rate > 0 ? scheduleNext(key, rate, ctx) : 0 });
+  else state.groups.set(key, { kind, namespace, name, rate, sent, history, latest, timer: rate > 0 ? scheduleNext(key, rate, ctx) : 0 });
   reportFact(ctx, { type: 'visitRate', target: key, rate: input.remove ? 0 : rate });
   const changed: VisitorsChanged = { ...input, type: 'visitors-changed' };
   ctx.after(CHANGED_US, changed);
@@ -113,11 +120,17 @@ export function entrancesOf({ client }: Pick<VisitorsState, 'client'>, group: Vi
   return [serviceEntrance(object as Service, nodes[group.sent % nodes.length])];
 }
 
-function record(state: VisitorsState, { key, sentUs, weight }: OpenRequest, failure: string | undefined, ctx: Context): void {
+function record(state: VisitorsState, request: OpenRequest, failure: string | undefined, ctx: Context, text = ''): void {
+  const { id, key, asked, sentUs, weight } = request;
   const group = state.groups.get(key);
   if (!group) return;
+
   reportFact(ctx, { type: 'visit', target: key, sentUs, weight, hasFailed: failure !== undefined });
-  state.groups.set(key, { ...group, history: withResult(group.history, ctx.nowUs, { weight, latencyUs: ctx.nowUs - sentUs, failure }) });
+  state.groups.set(key, {
+    ...group,
+    history: withResult(group.history, ctx.nowUs, { weight, latencyUs: ctx.nowUs - sentUs, failure }),
+    latest: withVisit(group.latest ?? NO_VISITS, { requestId: id, endUs: ctx.nowUs, asked, failure, text }),
+  });
 }
 
 /** Fails the requests that nothing has responded to, as when a load balancer drops them. */
@@ -136,10 +149,11 @@ function sendRequest(state: VisitorsState, key: string, ctx: Context): void {
   const entrances = state.client.allSynced ? entrancesOf(state, group, ctx) : undefined;
   state.groups.set(key, { ...group, sent: sent + 1, timer: scheduleNext(key, rate, ctx) });
   if (!entrances) return;
-  const request = { key, sentUs: ctx.nowUs, weight: Math.max(1, rate / SAMPLES_PER_SECOND) };
-  if (sendSample(state.client, group, entrances, { id: state.nextId, weight: request.weight }, ctx))
-    state.open.set(state.nextId++, request);
-  else record(state, request, 'noAddress', ctx);
+
+  const { host = '', path = '' } = entrances[sent % entrances.length] ?? {};
+  const request = { id: state.nextId, key, asked: host && host + path, sentUs: ctx.nowUs, weight: Math.max(1, rate / SAMPLES_PER_SECOND) };
+  if (sendSample(state.client, group, entrances, request, ctx)) state.open.set(state.nextId++, request);
+  else record(state, { ...request, id: undefined }, 'noAddress', ctx);
 }
 
 /** Sends a group's next request, which represents `weight` real ones. Returns false if its entrance has no address. */
@@ -198,7 +212,7 @@ export const visitors: Actor<VisitorsState, SetVisitors | VisitorsChanged | Next
       case 'net-dial-response': {
         const request = state.open.get(message.requestId);
         state.open.delete(message.requestId);
-        return request && record(state, request, failureOf(message), ctx);
+        return request && record(state, request, failureOf(message), ctx, message.text);
       }
       default:
         state.client.receive(ctx, message);

@@ -12,6 +12,7 @@ import { KUBECTL } from '#workstation/kubectl/messages.ts';
 import type { Connection } from '../../connections/network-state.ts';
 import { isUsersOwn, writtenAddress } from '../../connections/request.ts';
 import { httpStatusOf } from '../../reading/http-status.ts';
+import { responseWords } from '../../reading/page-words.ts';
 import { internalTarget } from '../../reading/visits.ts';
 import { lastTypedLookup, lookupOf } from './lookups.ts';
 import { machinesIn } from './machines.ts';
@@ -209,6 +210,7 @@ export function lastRequest(routes: RouteReader, changedUs: number | undefined):
     lookup: connection && lookupOf(connection),
     result: failure ? 'failed' : ending,
     status: httpStatusOf(result?.text ?? ''),
+    lines: dial.asked && result?.outcome === 'answered' ? responseWords(result.text) : [],
     failure,
     ...(loopback && { loopback: { ...loopback, port: dial.port } }),
     ...(shares && { shares }),

@@ -7,7 +7,13 @@ import type { Kernel } from '#sim/kernel/kernel.ts';
 import { cpuTimeNs } from '#sim/node/process/process.ts';
 import { flowCpuMilli } from '#sim/node/runtime/flows.ts';
 import type { RuntimeState } from '#sim/node/runtime/state.ts';
+import type { Session } from '#sim/session.ts';
 import { runtimeId } from '#sim/wire/actors.ts';
+import { browserOf } from '../../reading/browser.ts';
+import { ClusterReader } from '../../reading/cluster-reader.ts';
+import { currentAction } from '../../reading/lanes/action.ts';
+import { historyOf } from '../../reading/lanes/history.ts';
+import { browserLog, visitorsLog } from '../../reading/visit-log.ts';
 import { LATEST_US, visitorGroups, visitorsTraffic } from '../../reading/visitors.ts';
 import { keyOf, podAt, podsBehind, visitorsKey } from './cluster.ts';
 import { type EndedRequest, recentRequests } from './requests.ts';
@@ -107,9 +113,16 @@ function sourcesOf(requests: readonly EndedRequest[], visitors: readonly Visitor
   return [...cards, ...pods];
 }
 
-export function trafficAnswer(kernel: Kernel): TrafficAnswer {
+export function trafficAnswer(session: Session): TrafficAnswer {
+  const { kernel } = session;
   const { nowUs } = kernel;
-  const visitors = [...visitorGroups(kernel)].map(([target, group]) => visitorsTraffic(target, group, nowUs));
+  const groups = [...visitorGroups(kernel)];
+  const hasVisits = groups.length > 0 || browserOf(kernel)?.isRepeating === true;
+  const sinceUs = (hasVisits && currentAction(session, historyOf(session))?.from.atUs) || 0;
+
+  const cluster = new ClusterReader(kernel);
+  const visitors = groups.map(([target, group]) => ({ ...visitorsTraffic(target, group, nowUs), log: visitorsLog(cluster, group, sinceUs) }));
+  const browser = browserLog(browserOf(kernel), sinceUs);
   const requests = recentRequests(kernel, WINDOW_US);
-  return { type: 'traffic', nowUs, visitors, sources: sourcesOf(requests, visitors, nowUs), pods: podTraffic(kernel, requests) };
+  return { type: 'traffic', nowUs, visitors, browser, sources: sourcesOf(requests, visitors, nowUs), pods: podTraffic(kernel, requests) };
 }

@@ -1,0 +1,127 @@
+// What the visitor's window shows.
+//
+//     ┌────────────────────┐
+//     │ ( 203.0.113.2    ) │   the address
+//     │   The noodle bar   │   the first words of the latest answer
+//     │     today: 10      │
+//     │ ▮▮▮▮▮▮▮▮✕✕▮▮▮▮▮▮   │   the recent visits
+//     └────────────────────┘
+import type { TFunction } from 'i18next';
+import type { VisitLog, VisitReply } from '#protocol/visits.ts';
+import { wordsWidth } from '../cluster/fit-words.ts';
+import { FONT_PX } from '../diagram/type-scale.ts';
+
+/** The outer size of the window, and the height of its words. VisitorWindow.module.css divides the rest. */
+export const WINDOW_PX = {
+  usual: { width: 180, height: 98, words: 48 },
+  compact: { width: 156, height: 72, words: 31 },
+} as const;
+
+export type WindowSize = keyof typeof WINDOW_PX;
+
+export interface WindowRow {
+  readonly text: string;
+  readonly fontPx: number;
+  /** It belongs to the answer's first line. */
+  readonly isTitle: boolean;
+}
+
+export interface VisitorWindowScene {
+  readonly address: string;
+  readonly state: 'waiting' | 'answered' | 'failed';
+  /** The whole of what the rows may have shortened. */
+  readonly lines: readonly string[];
+  readonly rows: readonly WindowRow[];
+  readonly marks: VisitLog['marks'];
+}
+
+/** The border and the padding, of both sides together. */
+const SIDES_PX = 18;
+const ROW_PX = 15;
+const ELLIPSIS = '…';
+
+/** The letters of a text as a reader counts them, so that no emoji is cut in two. */
+const lettersOf = (text: string): readonly string[] => text.match(/\P{M}\p{M}*/gu) ?? [];
+
+export const hasFailed = ({ error, status }: VisitReply): boolean => error !== undefined || /^[45]/.test(status);
+
+/** Returns how many of the first letters fit into a row. */
+function fittingCount(letters: readonly string[], width: number, fontPx: number): number {
+  let [low, high] = [0, letters.length];
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2);
+    if (wordsWidth(letters.slice(0, middle).join(''), fontPx) <= width) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
+
+/** Divides a text into its first row and the rest, after a word if the row then keeps at least half of its letters. */
+function breakRow(text: string, width: number, fontPx: number): readonly [string, string] {
+  const letters = lettersOf(text);
+  const count = Math.max(1, fittingCount(letters, width, fontPx));
+  const space = letters.lastIndexOf(' ', count);
+  const at = count < letters.length && space >= count / 2 ? space : count;
+  return [letters.slice(0, at).join(''), letters.slice(at).join('').trim()];
+}
+
+/** Shortens a text to one row, with an ellipsis in place of its start or its end. */
+function shortened(text: string, width: number, fontPx: number, kept: 'start' | 'end'): string {
+  if (wordsWidth(text, fontPx) <= width) return text;
+
+  const room = width - wordsWidth(ELLIPSIS, fontPx);
+  if (kept === 'start') return breakRow(text, room, fontPx)[0] + ELLIPSIS;
+
+  const [end] = breakRow(lettersOf(text).toReversed().join(''), room, fontPx);
+  return ELLIPSIS + lettersOf(end).toReversed().join('');
+}
+
+/** The last row of an answer's only line shows its end, where a value such as a price is likely to be. */
+function wrapped(text: string, width: number, count: number, kept: 'start' | 'end'): readonly string[] {
+  if (count <= 1) return [shortened(text, width, FONT_PX.tightName, kept)];
+
+  const [row, rest] = breakRow(text, width, FONT_PX.tightName);
+  return rest === '' ? [row] : [row, ...wrapped(rest, width, count - 1, kept)];
+}
+
+/**
+ * The first line gets smaller before it takes a second row, and always leaves one to the second line.
+ *
+ * Example: in three rows, `The noodle bar` and `today: 10` take a large row and a small one.
+ */
+function rowsOf([title = '', ...others]: readonly string[], width: number, count: number): readonly WindowRow[] {
+  const isLarge = wordsWidth(title, FONT_PX.name) <= width;
+  const titles = isLarge ? [title] : wrapped(title, width, count - Math.min(1, others.length), others.length > 0 ? 'start' : 'end');
+  const details = others.slice(0, count - titles.length).map((line) => shortened(line, width, FONT_PX.tightName, 'start'));
+
+  return [
+    ...titles.map((text) => ({ text, fontPx: isLarge ? FONT_PX.name : FONT_PX.tightName, isTitle: true })),
+    ...details.map((text) => ({ text, fontPx: FONT_PX.tightName, isTitle: false })),
+  ];
+}
+
+function linesOf(reply: VisitReply | undefined, t: TFunction<'visits'>): readonly string[] {
+  if (!reply) return [ELLIPSIS];
+
+  const { error, status, lines } = reply;
+  if (error) return [t('noAnswer'), t(`error.${error}`)];
+  if (!hasFailed(reply)) return lines.length > 0 ? lines : [status, t('empty')].filter(Boolean);
+
+  // A server's error page often repeats the status, and then names the server.
+  const [code = '', ...reason] = status.split(' ');
+  const [own = reason.join(' ')] = lines.slice(0, 1).filter((line) => !line.startsWith(code));
+  return [t('status', { code }), own].filter(Boolean);
+}
+
+/** @param width the window's outer width, if it has less room than its size wants */
+export function visitorWindowOf(
+  { address, latest, marks }: VisitLog,
+  t: TFunction<'visits'>,
+  size: WindowSize = 'usual',
+  width: number = WINDOW_PX[size].width,
+): VisitorWindowScene {
+  const lines = linesOf(latest, t);
+  const ending = latest && hasFailed(latest) ? 'failed' : 'answered';
+  const rows = rowsOf(lines, width - SIDES_PX, Math.floor(WINDOW_PX[size].words / ROW_PX));
+  return { address: latest?.address ?? address, state: latest ? ending : 'waiting', lines, rows, marks };
+}

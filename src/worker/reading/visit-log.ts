@@ -1,0 +1,111 @@
+// Reads what the visitors and the browser have been answered.
+import { MARKS_MAX, type NoReply, type VisitLog, type VisitReply } from '#protocol/visits.ts';
+import { ingressEntrances, serviceEntrance } from '#sim/addons/visitors/entrances.ts';
+import type { VisitorGroup } from '#sim/addons/visitors/index.ts';
+import type { EndedVisit, VisitRun } from '#sim/addons/visitors/latest.ts';
+import type { Ingress, Node, Service } from '#sim/api/generated/types.ts';
+import { CONNECTION_RESET } from '#sim/wire/network.ts';
+import type { BrowserState, Page, Visit } from '#workstation/browser/state.ts';
+import { isFailedVisit } from './browser.ts';
+import type { ClusterReader } from './cluster-reader.ts';
+import { httpStatusOf } from './http-status.ts';
+import { pageWords, responseWords } from './page-words.ts';
+
+const HTTP_PORT = 80;
+/** Failures that ended this long before the current action are not what it has met. */
+const EARLIER_US = 1_500_000;
+
+/**
+ * Samples the visits since a time. Of a run, it takes the 1st, 2nd, 4th, 8th and so on, so that a short outage stays in sight.
+ * The answered visits before the first failure fill what is left.
+ *
+ * Example: 200 answered, 5 failed and 70 answered visits have 6, 3 and 7 marks.
+ */
+export function marksOf(runs: readonly VisitRun[], sinceUs: number): VisitLog['marks'] {
+  const lastEarlier = runs.findLastIndex(({ hasFailed, endUs }) => hasFailed && endUs < sinceUs - EARLIER_US);
+
+  const marks = runs.slice(lastEarlier + 1).flatMap(({ hasFailed, count }, index) => {
+    const length = index === 0 ? Math.min(count, MARKS_MAX) : 1 + Math.floor(Math.log2(count));
+    return Array.from({ length }, () => (hasFailed ? 'failed' : 'answered'));
+  });
+  return marks.slice(-MARKS_MAX);
+}
+
+const withoutRoot = (address: string): string => address.replace(/^([^/]*)\/$/, '$1');
+
+/** Returns one address of the visitors' target. Those of a NodePort Service take turns among the nodes, and the first stands for all. */
+function addressOf(cluster: ClusterReader, { kind, namespace, name }: VisitorGroup): string {
+  if (kind === 'Ingress') {
+    const ingress = cluster.get(`/registry/ingress/${namespace}/${name}`) as Ingress | undefined;
+    const [entrance] = ingress ? ingressEntrances(ingress) : [];
+    return entrance?.host ? withoutRoot(entrance.host + entrance.path) : name;
+  }
+
+  const service = cluster.get(`/registry/services/specs/${namespace}/${name}`) as Service | undefined;
+  if (!service) return name;
+
+  const { address, node, port } = serviceEntrance(service, cluster.listAll('minions')[0] as Node | undefined);
+  const host = node === undefined ? (address ?? name) : name;
+  return port === HTTP_PORT ? host : `${host}:${port}`;
+}
+
+const knownWords = new WeakMap<EndedVisit | Page, readonly string[]>();
+
+function wordsOf(answer: EndedVisit | Page): readonly string[] {
+  const words = knownWords.get(answer) ?? ('text' in answer ? responseWords(answer.text) : pageWords(answer.type, answer.body));
+  knownWords.set(answer, words);
+  return words;
+}
+
+function errorOf({ failure, text }: EndedVisit): NoReply | undefined {
+  if (text === CONNECTION_RESET) return 'reset';
+  return httpStatusOf(text) === '' ? (failure as NoReply | undefined) : undefined;
+}
+
+/** @param address that of the visitors' target. The rules of an Ingress each have their own. */
+export function replyOf(visit: EndedVisit, { kind }: VisitorGroup, address: string): VisitReply {
+  const error = errorOf(visit);
+  return {
+    address: (kind === 'Ingress' && withoutRoot(visit.asked)) || address,
+    error,
+    status: httpStatusOf(visit.text),
+    lines: error ? [] : wordsOf(visit),
+  };
+}
+
+/** @param sinceUs the start of the current action */
+export function visitorsLog(cluster: ClusterReader, group: VisitorGroup, sinceUs: number): VisitLog {
+  const { visits = [], runs = [] } = group.latest ?? {};
+  const address = addressOf(cluster, group);
+  const last = visits.at(-1);
+  return { address, latest: last && replyOf(last, group, address), marks: marksOf(runs, sinceUs) };
+}
+
+export function pageReply(page: Page): VisitReply {
+  const { url, error, status } = page.visit;
+  const address = withoutRoot(url.replace(/^https?:\/\//, ''));
+  return { address, error: error === 'empty' ? 'reset' : error, status, lines: error ? [] : wordsOf(page) };
+}
+
+function runsOf(visits: readonly Visit[]): readonly VisitRun[] {
+  const runs: VisitRun[] = [];
+  for (const visit of visits) {
+    const hasFailed = isFailedVisit(visit);
+    const continued = runs.at(-1)?.hasFailed === hasFailed ? runs.pop() : undefined;
+    runs.push({ hasFailed, count: (continued?.count ?? 0) + 1, endUs: visit.atUs });
+  }
+  return runs;
+}
+
+/** Returns undefined if the browser has no page. Its marks are those of the visits to that page's site. */
+export function browserLog(browser: BrowserState | undefined, sinceUs: number): VisitLog | undefined {
+  if (!browser?.page) return undefined;
+
+  const { page, visits, isRepeating } = browser;
+  const site = `${new URL(page.visit.url).origin}/`;
+  const latest = pageReply(page);
+  const runs = runsOf(visits.filter(({ url }) => url.startsWith(site)));
+
+  // A page that is not reloaded keeps its marks, whatever has happened since.
+  return { address: latest.address, latest, marks: marksOf(runs, isRepeating ? sinceUs : 0) };
+}
