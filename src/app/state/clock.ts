@@ -101,3 +101,32 @@ export function onTick(draw: (timeMs: number) => void): () => void {
   drawNow(useClock.getState());
   return useClock.subscribe(drawNow);
 }
+
+/** While no motion is under way, the last second of the visits repeats. This time runs on from the clock's for as long as anything draws it. */
+const rest = { timeMs: 0, frame: 0, drawers: new Set<(timeMs: number) => void>() };
+
+export const restTimeMs = (): number => rest.timeMs;
+
+useClock.subscribe(({ timeMs }, before) => {
+  if (timeMs !== undefined && timeMs !== before.timeMs && rest.drawers.size === 0) rest.timeMs = timeMs;
+});
+
+function runAtRest(lastMs?: number): void {
+  rest.frame = requestAnimationFrame((nowMs) => {
+    rest.timeMs += Math.min(LONGEST_FRAME_MS, nowMs - (lastMs ?? nowMs));
+    runAtRest(nowMs);
+    for (const draw of rest.drawers) draw(rest.timeMs);
+  });
+}
+
+/** Calls back now and in each frame. Returns a function that ends this. */
+export function onRestTick(draw: (timeMs: number) => void): () => void {
+  if (rest.drawers.size === 0) runAtRest();
+  rest.drawers.add(draw);
+  draw(rest.timeMs);
+
+  return () => {
+    rest.drawers.delete(draw);
+    if (rest.drawers.size === 0) cancelAnimationFrame(rest.frame);
+  };
+}

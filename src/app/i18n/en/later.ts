@@ -46,6 +46,7 @@ export { default as terminal } from './terminal.ts';
 export { default as traffic } from './traffic.ts';
 export { default as trials } from './trials.ts';
 export { default as machines } from './machines.ts';
+export { default as visits } from './visits.ts';
 export { default as web } from './web.ts';
 export { default as path } from './path.ts';
 export { default as touch } from './touch.ts';

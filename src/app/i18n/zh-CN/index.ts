@@ -41,4 +41,5 @@ export { default as story } from './story.ts';
 export { default as work } from './work.ts';
 export { default as traffic } from './traffic.ts';
 export { default as machines } from './machines.ts';
+export { default as visits } from './visits.ts';
 export { default as web } from './web.ts';

@@ -4,7 +4,7 @@
 // answer. A load balancer is drawn through the node port of the node that it chose, although the simulated packet keeps its address.
 import type { Arrival, ClusterRequest, NameLookup, RequestFailure, RequestStop } from '#protocol/cluster.ts';
 import { ruleText } from './entrance-words.ts';
-import { CLIENT, DNS, LOOKUP_FAILURES, drawnStops } from './entrances.ts';
+import { DNS, LOOKUP_FAILURES, clientIdOf, drawnStops } from './entrances.ts';
 import { type Router, bridgeId } from './router.ts';
 import type { ClusterScene } from './scene.ts';
 import type { ClusterText } from './tile-words.ts';
@@ -164,7 +164,7 @@ export function callOf(scene: ClusterScene, router: Router, words: CallWords): C
 
   const { failure, result, isOutdated } = request;
   // A port without a door, such as a closed one, is drawn as its machine.
-  const all = drawnStops(request.route, CLIENT, scene).map((stop) =>
+  const all = drawnStops(request.route, clientIdOf(request), scene).map((stop) =>
     stop.type === 'nodePort' && !router.placeOf(stop.id) ? { ...stop, id: `nodes//${stop.node}` } : stop,
   );
   const stops = all.filter(({ id }) => router.placeOf(id));

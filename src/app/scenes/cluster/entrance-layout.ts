@@ -9,13 +9,14 @@
 import { type Box, clamp } from '../diagram/curve.ts';
 import { FONT_PX } from '../diagram/type-scale.ts';
 import { FUNNEL_PX } from '../diagram/shape-sizes.ts';
+import { WINDOW_PX } from '../visits/window.ts';
 import { bottomOf, boundsOf, rightOf, spreadOut } from './boxes.ts';
 import { DNS, FEW_SERVICES, FOLDED_SERVICES, type Outsider } from './entrances.ts';
 import { ROW_PX } from './fit-words.ts';
 import { footprintOf } from './measure.ts';
 import type { ClusterScene } from './scene.ts';
 
-type EntranceType = 'outsider' | 'router' | 'service' | 'dns';
+type EntranceType = 'window' | 'outsider' | 'router' | 'service' | 'dns';
 
 export interface PlacedEntrance {
   readonly id: string;
@@ -50,8 +51,10 @@ export interface EntranceRows {
   readonly rowGap: number;
 }
 
-const SLOT_PX = { outsider: 102, router: 186, dns: 76 };
-const NARROW_SLOT_PX = { outsider: 72, router: 130, dns: 50 };
+/** A window leaves this much of its slot to the line that its visits take, and this much to the outline of the outside. */
+const WINDOW_MARGIN_PX = { line: 30, outline: 7 };
+const SLOT_PX = { window: WINDOW_PX.usual.width + WINDOW_MARGIN_PX.line, outsider: 102, router: 186, dns: 76 };
+const NARROW_SLOT_PX = { window: WINDOW_PX.compact.width, outsider: 72, router: 130, dns: 50 };
 const SERVICE_PX = { widest: 260, named: 112, shapeWidest: 176 };
 /** In a low room, a further row comes only if a Service's slot would be narrower than its name, within these limits. */
 const LOW_SERVICE_PX = { least: 56, most: 100, letter: 7, padding: 18 };
@@ -87,11 +90,16 @@ function slotsOf(scene: ClusterScene, widths: typeof SLOT_PX): Readonly<Record<'
       scene.outsiders.filter(({ type }) => types.includes(type)).map(({ id }) => id),
     );
 
+  // The windows come first, so each has one of the wider slots.
+  const clients = outsiders(footprint.clients, 'client', 'visitors').map((slot, index): Slot => {
+    const isWindow = scene.outsiders.some(({ id, log }) => id === slot.id && log) || (slot.id === undefined && index < footprint.windows);
+    return { ...slot, type: isWindow ? 'window' : 'outsider', width: index < footprint.windows ? widths.window : slot.width };
+  });
   const serviceIds = [...scene.services.map(({ key }) => key), ...(scene.foldedServices.length > 0 ? [FOLDED_SERVICES] : [])];
   return {
     fixed: [
       ...outsiders(footprint.hosts, 'external'),
-      ...outsiders(footprint.clients, 'client', 'visitors'),
+      ...clients,
       ...outsiders(footprint.balancers, 'balancer'),
       ...filled(
         'router',
@@ -115,8 +123,9 @@ function fitRow(slots: readonly Slot[], width: number, serviceWidth: number): re
 
 /** Returns the width of the things outside, which may be drawn above the control plane where that leaves room. */
 export function outsideWidth(scene: ClusterScene, width: number): number {
-  const { hosts, clients, balancers } = footprintOf(scene);
-  return (hosts + clients + balancers) * slotWidths(width, scene).outsider;
+  const { hosts, clients, windows, balancers } = footprintOf(scene);
+  const widths = slotWidths(width, scene);
+  return windows * widths.window + (hosts + clients - windows + balancers) * widths.outsider;
 }
 
 interface Split {
@@ -165,8 +174,10 @@ export function entranceRowsOf(scene: ClusterScene, width: number, roomHeight: n
 
   const shape = SHAPE_PX[isLow ? 'low' : 'usual'] + FUNNEL_PX;
   const factRows = Math.min(footprintOf(scene).facts, factRowsMax(scene, split.rows.length, hasMany, isLow));
+  const windowPx = WINDOW_PX[isLow ? 'compact' : 'usual'].height + ROW_PX + WORDS_GAP_PX + WINDOW_MARGIN_PX.outline;
   const heights = {
-    outsider: shape + 2 * ROW_PX + (isLow ? 0 : OUTSIDE_LABEL_PX) + WORDS_GAP_PX,
+    window: windowPx,
+    outsider: footprintOf(scene).windows > 0 ? windowPx : shape + 2 * ROW_PX + (isLow ? 0 : OUTSIDE_LABEL_PX) + WORDS_GAP_PX,
     router: shape + (isLow ? 1 : 2) * ROW_PX + 3,
     service: shape + factRows * ROW_PX + WORDS_GAP_PX,
     dns: shape + ROW_PX + WORDS_GAP_PX,
@@ -179,7 +190,17 @@ export function entranceRowsOf(scene: ClusterScene, width: number, roomHeight: n
   return { rows, height, serviceWidth, isLow, rowGap };
 }
 
+function windowParts(box: Box, isLow: boolean): Pick<PlacedEntrance, 'shape' | 'words'> {
+  const { width: widest, height } = WINDOW_PX[isLow ? 'compact' : 'usual'];
+  const inset = WINDOW_MARGIN_PX.outline - 3;
+  const width = Math.min(widest, box.width - 2 * inset);
+  const shape = { x: box.x + inset, y: bottomOf(box) - WINDOW_MARGIN_PX.outline - height, width, height };
+  return { shape, words: { ...shape, y: box.y, height: shape.y - box.y - 2 } };
+}
+
 function partsOf(type: EntranceType, box: Box, isLow: boolean): Pick<PlacedEntrance, 'shape' | 'words'> {
+  if (type === 'window') return windowParts(box, isLow);
+
   const size = isLow ? 'low' : 'usual';
   if (type === 'router') {
     const side = Math.min(SIGNPOST_PX[size], box.width);
@@ -219,7 +240,7 @@ export function layOutEntrances({ rows, isLow, rowGap }: EntranceRows, area: Box
     y += height + rowGap;
   }
 
-  const outsiders = [...entrances.values()].filter(({ type }) => type === 'outsider').map(({ box }) => box);
+  const outsiders = [...entrances.values()].filter(({ type }) => type === 'outsider' || type === 'window').map(({ box }) => box);
   const around = outsiders.length > 0 ? boundsOf(outsiders) : undefined;
   return { entrances, outside: around && { x: around.x - 3, y: around.y - 2, width: around.width + 6, height: around.height - 1 } };
 }

@@ -1,16 +1,18 @@
 // The ways into the cluster: the clients and hosts outside it, load balancers, and the ports that machines open.
 import type { ClusterAnswer, ClusterRequest, ClusterTraffic, RequestStop } from '#protocol/cluster.ts';
+import type { VisitLog } from '#protocol/visits.ts';
 import { containerId } from './tiles.ts';
 
 export const CLIENT = 'client';
+export const BROWSER = 'browser';
 export const DNS = 'dns';
 /** The one place of the Services that have none of their own. */
 export const FOLDED_SERVICES = 'folded';
 /** The lines of more Services than this would hide each other. */
 export const FEW_SERVICES = 3;
 
-/** A thing outside the cluster. `entrance` is the key of the Service or the router that it belongs to. */
-export type Outsider = { readonly id: string; readonly entrance: string | undefined } & (
+/** A thing outside the cluster. `entrance` is the key of the Service or the router that it belongs to. One with a `log` is a window. */
+export type Outsider = { readonly id: string; readonly entrance: string | undefined; readonly log?: VisitLog | undefined } & (
   | { readonly type: 'client'; readonly client: ClusterRequest['client'] | undefined }
   | { readonly type: 'visitors'; readonly traffic: ClusterTraffic }
   | { readonly type: 'balancer'; readonly address: string }
@@ -38,9 +40,17 @@ export function asksDns({ lookup, failure, route, isOutdated, loopback }: Cluste
 }
 
 export const doorId = (node: string, port: number): string => `ports/${node}/${port}`;
-export const visitorsId = (target: string): string => `visitors/${target}`;
 export const balancerId = (of: string): string => `balancers/${of}`;
 const externalId = (host: string): string => `hosts/${host}`;
+
+/** Returns the id of whoever sends some traffic. */
+export function senderId({ source, target, routes }: ClusterTraffic): string {
+  const [sender] = routes[0]?.route ?? [];
+  if (sender?.type === 'pod') return `pods/${sender.key}`;
+  return source === 'browser' ? BROWSER : `visitors/${target}`;
+}
+
+export const clientIdOf = ({ client }: ClusterRequest): string => (client === 'browser' ? BROWSER : CLIENT);
 
 /** Returns the id by which the layout knows a stop. `client` is the id of the one who sends from outside. */
 function stopId(stop: RequestStop, client: string): string {
@@ -131,12 +141,22 @@ function externalHosts({ services, request }: Shown): readonly Outsider[] {
   return [...hosts.values()].slice(0, EXTERNAL_HOSTS_MAX);
 }
 
+/** Lists the browser and the visitors. The first few are windows. */
+function visitorsOf({ request, traffic }: Shown, windowsMax: number): readonly Outsider[] {
+  const loading = request?.client === 'browser' ? { address: request.address, latest: undefined, marks: [] } : undefined;
+  const log = traffic.find(({ source }) => source === 'browser')?.log ?? loading;
+  const browser: readonly Outsider[] = log ? [{ type: 'client', id: BROWSER, entrance: undefined, client: 'browser', log }] : [];
+
+  const visitors = traffic
+    .filter(({ source }) => source === 'visitors')
+    .map((each): Outsider => ({ type: 'visitors', id: senderId(each), entrance: each.target, traffic: each, log: each.log }));
+  return [...visitors, ...browser].map((each, index) => (index < windowsMax ? each : { ...each, log: undefined }));
+}
+
 /** Lists what is outside the cluster, from the clients to the hosts that the cluster calls. */
-export function outsidersOf(shown: Shown, doors: readonly Door[]): readonly Outsider[] {
-  const { services, routers, request, traffic } = shown;
-  const visitors = traffic.flatMap((each): Outsider[] =>
-    each.target === undefined ? [] : [{ type: 'visitors', id: visitorsId(each.target), entrance: each.target, traffic: each }],
-  );
+export function outsidersOf(shown: Shown, doors: readonly Door[], windowsMax: number): readonly Outsider[] {
+  const { services, routers, request } = shown;
+  const visitors = visitorsOf(shown, windowsMax);
   const balanced = [
     ...routers.flatMap(({ key, address, hasBalancer }) => (hasBalancer ? { key, address } : [])),
     ...services.flatMap(({ key, balancer }) => (balancer === undefined ? [] : { key, address: balancer })),
@@ -146,9 +166,9 @@ export function outsidersOf(shown: Shown, doors: readonly Door[]): readonly Outs
     .filter(({ address }, index) => address === '' || balanced.findIndex((each) => each.address === address) === index)
     .map(({ key, address }): Outsider => ({ type: 'balancer', id: balancerId(key), entrance: key, address }));
 
-  const client = request?.route[0]?.type === 'outside' ? request.client : undefined;
+  const client = request?.route[0]?.type === 'outside' && request.client === 'terminal' ? request.client : undefined;
   const hasEntrance = doors.length > 0 || balancers.length > 0 || routers.length > 0;
   const isClientShown = client !== undefined || (hasEntrance && visitors.length === 0);
   const clients: readonly Outsider[] = isClientShown ? [{ type: 'client', id: CLIENT, entrance: undefined, client }] : [];
-  return [...clients, ...visitors, ...balancers, ...externalHosts(shown)];
+  return [...visitors, ...clients, ...balancers, ...externalHosts(shown)];
 }

@@ -11,6 +11,8 @@ const NO_COUNTS = {
   // Above the machines
   hosts: 0,
   clients: 0,
+  /** Those of the clients that are drawn as windows. */
+  windows: 0,
   balancers: 0,
   routers: 0,
   services: 0,

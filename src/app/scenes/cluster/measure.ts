@@ -57,6 +57,7 @@ function entranceCounts(scene: ClusterScene): Partial<Footprint> {
   return {
     hosts: count('external'),
     clients: count('client', 'visitors'),
+    windows: outsiders.filter(({ log }) => log).length,
     balancers: count('balancer'),
     routers: routers.length,
     services: services.length + Math.min(1, foldedServices.length),

@@ -225,8 +225,11 @@ export class Router {
     // A router's words are at its right, in the way of a straight line.
     const [left, right] = from.box.x < to.box.x ? [from, to] : [to, from];
     const areNeighbours = !this.entrancesIn(from.row).some(({ box }) => box.x > left.box.x && box.x < right.box.x);
-    if (areNeighbours && left.type !== 'router' && right.type !== 'router')
-      return [this.sideOf(from, from === left), this.sideOf(to, to === left)];
+    if (areNeighbours && left.type !== 'router' && right.type !== 'router') {
+      // A window is higher than its neighbour, whose middle gives the line its height.
+      const { y } = this.sideOf(from.type === 'window' ? to : from, false);
+      return [from, to].map((each) => ({ x: this.sideOf(each, each === left).x, y }));
+    }
 
     const room = (this.entrancesIn(from.row + 1)[0]?.box.y ?? this.floor) - first.y - CLEARANCE_PX;
     return [...start, ...arch(first, last, first.y + Math.min(ARCH_PX / 2, room)), ...end.toReversed()];

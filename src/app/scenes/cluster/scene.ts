@@ -110,6 +110,7 @@ const TILES_MAX = { all: 120, least: 9, most: 64, group: 6, waiting: 4 };
 const GHOSTS_MAX = 12;
 const BANDS_MAX = 4;
 const ROUTERS_MAX = 2;
+const SECOND_WINDOW_FROM_PX = 760;
 /** Each Service needs this much of the picture's width. */
 const WIDTH_PER_SERVICE_PX = 56;
 /** A picture can name one tile for this much of its width. */
@@ -325,7 +326,7 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
     waiting: stackTiles(unplaced, options.room.width < NARROW_BELOW_PX ? 2 : TILES_MAX.waiting, ''),
     slots: slotsOf(machines, bands, options.slots),
     plannedSlots: opened ? 0 : plannedSlots(wantedPods - stuck.length, model.nodes.size, tileLimit),
-    outsiders: outsidersOf({ ...answer, ...entrances }, doors),
+    outsiders: outsidersOf({ ...answer, ...entrances }, doors, options.room.width < SECOND_WINDOW_FROM_PX ? 1 : 2),
     hasDns: request !== undefined && asksDns(request),
     pods: model.pods,
     podsByNode: model.podsByNode,

@@ -8,7 +8,8 @@ import type { ClusterScene } from './scene.ts';
 /** Returns the ids of the stops of a route. A pod that has been removed is met at its ghost. */
 export function stopIdsOf(route: readonly RequestStop[], traffic: ClusterTraffic, scene: ClusterScene): readonly string[] {
   const ghostOf = (key: string): string | undefined =>
-    scene.machines.flatMap(({ tiles }) => tiles).findLast((tile) => tile.type === 'pod' && tile.look === 'ghost' && tile.pod.key === key)?.id;
+    scene.machines.flatMap(({ tiles }) => tiles).findLast((tile) => tile.type === 'pod' && tile.look === 'ghost' && tile.pod.key === key)
+      ?.id;
 
   return drawnStops(route, senderId(traffic), scene).map((stop) => {
     const isReplaced = stop.type === 'pod' && scene.pods.get(stop.key)?.phase === 'Running';

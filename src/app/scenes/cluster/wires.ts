@@ -11,7 +11,7 @@ import { type Router, isOnMachine } from './router.ts';
 import type { ClusterScene } from './scene.ts';
 import type { PlacedItem } from './shelf-layout.ts';
 import type { Shelf } from './shelf.ts';
-import { tripsOf } from './traffic.ts';
+import { stopIdsOf } from './traffic.ts';
 
 export interface Wire {
   /** The ids of its two ends, with a space between them. */
@@ -51,9 +51,9 @@ function endpointWires({ key, endpoints, workload }: ClusterService, router: Rou
 
 /** Lists the lines that the recent requests take. Those from a Service to its pods are permanent lines already. */
 function trafficWires(scene: ClusterScene, router: Router): readonly Wire[] {
-  const routes = new Set(scene.traffic.flatMap((traffic) => tripsOf(traffic, scene).map(({ route }) => route)));
+  const routes = scene.traffic.flatMap((traffic) => traffic.routes.map(({ route }) => stopIdsOf(route, traffic, scene)));
 
-  return [...routes].flatMap((route) => {
+  return routes.flatMap((route) => {
     const ids = route.filter((id) => router.placeOf(id));
     return router.through(ids).flatMap((points, index): Wire | [] => {
       const [from = '', to = ''] = [ids[index], ids[index + 1]];

@@ -79,3 +79,12 @@ export function viewStepsMotion(snapshot: Snapshot, count: number, pacing: Pacin
   });
   return motionOf(snapshot, withinWantedLength(drafts, pacing));
 }
+
+/** Returns the motion through frames of equal length, such as those of two futures. The first frame is its start. */
+export function framesMotion(snapshot: Snapshot, count: number, frameMs: number): Motion {
+  const cues = Array.from({ length: count - 1 }, (_, index) => {
+    const event = { type: 'viewStep', index: index + 1 } as const;
+    return { event, before: snapshot, after: snapshot, sayMs: 0, travelMs: frameMs, holdMs: 0 };
+  });
+  return motionOf(snapshot, [{ frame: undefined, cues }]);
+}

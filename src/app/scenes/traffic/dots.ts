@@ -4,15 +4,6 @@ import type { AppLink, AppsAnswer, TracedRequest, TrafficSource } from '#protoco
 /** Returns the SVG path from one card to the next, by their keys. */
 export type Legs = (from: string, to: string) => string | undefined;
 
-const MAX_DOTS = 48;
-
-/** Returns how many dots each source gets: more for a higher rate, on a logarithmic scale. */
-export function dotCounts(sources: readonly TrafficSource[]): readonly number[] {
-  const wanted = sources.map(({ rate, requests }) => (requests.length === 0 ? 0 : Math.max(1, Math.round(2 + 2.5 * Math.log10(rate)))));
-  const scale = Math.min(1, MAX_DOTS / wanted.reduce((sum, count) => sum + count, 0));
-  return wanted.map((count, index) => (index < MAX_DOTS ? Math.ceil(count * scale) : 0));
-}
-
 /** Joins the legs of a request. The dot jumps over the cards between them, and stops where a link is not drawn. */
 export function pathOf({ route }: TracedRequest, legs: Legs): string {
   let path = '';

@@ -12,14 +12,11 @@ import { wordsWidth } from '../cluster/fit-words.ts';
 import { FONT_PX } from '../diagram/type-scale.ts';
 
 /** The outer size of the window, and the height of its words. VisitorWindow.module.css divides the rest. */
-export const WINDOW_PX = {
-  usual: { width: 180, height: 98, words: 48 },
-  compact: { width: 156, height: 72, words: 31 },
-} as const;
+export const WINDOW_PX = { usual: { width: 180, height: 98, words: 48 }, compact: { width: 156, height: 72, words: 31 } } as const;
 
 export type WindowSize = keyof typeof WINDOW_PX;
 
-export interface WindowRow {
+interface WindowRow {
   readonly text: string;
   readonly fontPx: number;
   /** It belongs to the answer's first line. */
@@ -43,7 +40,7 @@ const ELLIPSIS = '…';
 /** The letters of a text as a reader counts them, so that no emoji is cut in two. */
 const lettersOf = (text: string): readonly string[] => text.match(/\P{M}\p{M}*/gu) ?? [];
 
-export const hasFailed = ({ error, status }: VisitReply): boolean => error !== undefined || /^[45]/.test(status);
+const hasFailed = ({ error, status }: VisitReply): boolean => error !== undefined || /^[45]/.test(status);
 
 /** Returns how many of the first letters fit into a row. */
 function fittingCount(letters: readonly string[], width: number, fontPx: number): number {

@@ -1,45 +1,117 @@
-// Requests as dots. Each dot repeats its trip in CSS, and takes another recent request for each trip while playback runs.
-import { useState } from 'react';
+// Requests as dots. A dot goes out along its path. Its answer comes back, or it drops where it has failed.
+import { type ReactNode, useCallback, useState } from 'react';
 import type { TracedRequest } from '#protocol/index.ts';
+import type { Span } from '#app/scenes/motion/motion.ts';
+import { poseAt, repeatedIn, slotsUnderWay } from '#app/scenes/visits/trips.ts';
+import { useShown } from '#app/state/shown.ts';
 import { useWorld } from '#app/state/store.ts';
 import styles from './Dots.module.css';
+import { useProgress } from './useProgress.ts';
+import { ON_TRIP_TICK, type TripTime, useStartedSlot, useTripTime } from './useTripTime.ts';
 
-/** `resting`: the clock has stopped, and the dots repeat the latest requests. `frozen`: the user has paused. */
-type Motion = 'playing' | 'resting' | 'frozen';
+/** A failed request drops this far before the place at which it has failed. */
+const SHORT_PX = 9;
+/** The fall from the end of the path, and the cross in which it ends. Dots.module.css moves the cross along the same curve. */
+const FALL = 'M0 0Q-11 0-22 30';
+const CROSS = 'm-6-6 12 12m0-12L-6 6';
 
-interface DotsProps {
-  readonly requests: readonly TracedRequest[];
-  readonly count: number;
-  /** Returns a request's SVG path, or '' if it is not drawn. */
-  readonly pathOf: (request: TracedRequest) => string;
-  readonly motion: Motion;
+interface DotProps {
+  readonly slot: number;
+  readonly time: TripTime;
+  /** SVG path data. */
+  readonly path: string;
+  /** The ids of the places that it passes. */
+  readonly route: readonly string[];
+  readonly hasFailed: boolean;
+  /** The words that its answer carries. */
+  readonly words?: string | undefined;
 }
 
-function Dot({ requests, count, pathOf, motion, index }: DotsProps & { readonly index: number }): React.JSX.Element | undefined {
-  // A dot finishes its trip even if newer requests arrive meanwhile.
-  const [trip, setTrip] = useState<{ readonly number: number; readonly request: TracedRequest | undefined }>();
-  const requestOf = (number: number): TracedRequest | undefined => requests.at(-1 - ((number * count + index) % requests.length));
-  const kept = motion === 'playing' ? trip?.request : undefined;
-  const request = kept && pathOf(kept) !== '' ? kept : requestOf(0);
-  const path = request && pathOf(request);
-  if (!path) return undefined;
-  const next = (): void => setTrip({ number: (trip?.number ?? 0) + 1, request: requestOf((trip?.number ?? 0) + 1) });
+export function Dot({ slot, time, path, route, hasFailed, words }: DotProps): React.JSX.Element {
+  const follow = useCallback(
+    (element: HTMLElement | null) => {
+      if (!element) return undefined;
+
+      return ON_TRIP_TICK[time]((timeMs) => {
+        const { phase, along, fallen } = poseAt(slot, hasFailed, timeMs);
+        element.style.offsetDistance = `calc(${along.toFixed(4)} * (100% - ${hasFailed ? SHORT_PX : 0}px))`;
+        if (element.dataset['phase'] !== phase) element.dataset['phase'] = phase;
+        if (hasFailed) element.style.setProperty('--fallen', fallen.toFixed(3));
+      });
+    },
+    [slot, time, hasFailed],
+  );
+
   return (
     <i
+      ref={follow}
       className={styles['dot']}
-      style={{ offsetPath: `path("${path}")`, '--progress': (index + 0.5) / count } as React.CSSProperties}
+      style={{ offsetPath: `path("${path}")` }}
       data-testid="request-dot"
-      data-from={request.route[0]}
-      data-to={request.route.at(-1)}
-      data-failed={request.failed || undefined}
-      data-frozen={motion === 'frozen' || undefined}
-      onAnimationIteration={motion === 'playing' ? next : undefined}
-    />
+      data-from={route[0]}
+      data-to={route.at(-1)}
+      data-failed={hasFailed || undefined}
+      data-time={time}
+      aria-hidden
+    >
+      {hasFailed ? (
+        <svg className={styles['drop']}>
+          <path d={FALL} />
+          <g>
+            <path d={CROSS} />
+            <path d={CROSS} />
+          </g>
+        </svg>
+      ) : (
+        words && <b className={styles['words']}>{words}</b>
+      )}
+    </i>
   );
 }
 
-export function Dots(props: DotsProps): React.ReactNode {
-  return Array.from({ length: props.count }, (_, index) => <Dot key={`${props.count} ${index}`} {...props} index={index} />);
+/** An answer that travels along its path within a span of the clock. */
+export function Answer({ path, span, words }: Pick<DotProps, 'path' | 'words'> & { readonly span: Span }): React.JSX.Element {
+  const style = { offsetPath: `path("${path}")`, offsetDistance: 'calc(var(--progress) * 100%)', zIndex: 6 };
+  return (
+    <i
+      ref={useProgress(span)}
+      className={styles['dot']}
+      style={style}
+      data-testid="request-answer"
+      data-phase="back"
+      data-time="clock"
+      aria-hidden
+    >
+      {words && <b className={styles['words']}>{words}</b>}
+    </i>
+  );
 }
 
-export const useMotion = (): Motion => useWorld(({ playing, held }) => (playing ? 'playing' : held ? 'frozen' : 'resting'));
+/** Returns what a trip set out with for as long as the cluster's time runs, so that it ends its way although newer requests arrive. */
+export function useKeptWhilePlaying<T>(current: T): T {
+  const [first] = useState(current);
+  return useWorld(({ playing }) => playing) ? first : current;
+}
+
+interface DotsProps {
+  readonly requests: readonly TracedRequest[];
+  /** The number of slots from one dot to the next. */
+  readonly stride: number;
+  /** Returns a request's SVG path, or '' if it is not drawn. */
+  readonly pathOf: (request: TracedRequest) => string;
+  readonly time: TripTime;
+}
+
+function RequestDot({ slot, requests, stride, pathOf, time }: DotsProps & { readonly slot: number }): ReactNode {
+  const request = useKeptWhilePlaying(repeatedIn(slot, requests, stride));
+  const path = request && pathOf(request);
+  return path ? <Dot slot={slot} time={time} path={path} route={request.route} hasFailed={request.failed} /> : undefined;
+}
+
+export function Dots(props: DotsProps): ReactNode {
+  const slots = slotsUnderWay(useStartedSlot(props.time)).filter((slot) => slot % props.stride === 0);
+  return props.requests.length > 0 && slots.map((slot) => <RequestDot key={slot} {...props} slot={slot} />);
+}
+
+/** Returns the time of a view whose motions are the steps of a story. */
+export const useStoryTripTime = (): TripTime => useTripTime(useShown(({ cue }) => cue?.event.type === 'story'));

@@ -4,6 +4,7 @@ import type { ClusterAnswer, ClusterQuery } from '#protocol/cluster.ts';
 import type { Session } from '#sim/session.ts';
 import { actionEffects } from '../../reading/lanes/effects.ts';
 import { historyOf } from '../../reading/lanes/history.ts';
+import { Scope } from '../../reading/lanes/scope.ts';
 import type { Picture } from '../../reading/picture.ts';
 import type { ToldCluster } from '../../story/told-cluster.ts';
 import { readCause } from './cause.ts';
@@ -36,12 +37,14 @@ export function clusterAnswer(session: Session, picture: Picture, query: Cluster
   const routes = new RouteReader(new Places(sources, routing, containers));
   const pods = listPods(sources, effects);
   const unknownNodes = sources.isDetailed ? listUnknownNodes(sources, effects, historyOf(session)) : [];
+  const services = listServices(sources, routing.folded);
+  const request = asItHappened(session, lastRequest(routes, effects.from?.atUs));
   const inSystemNamespaces = sources.pods.filter(({ metadata }) => isSystemNamespace(metadata.namespace ?? ''));
 
   return {
     type: 'cluster',
     workloads,
-    services: listServices(sources, routing.folded),
+    services,
     routers: routing.routers,
     disks,
     containers,
@@ -56,7 +59,7 @@ export function clusterAnswer(session: Session, picture: Picture, query: Cluster
     usesNodeLabels: sources.pods.some(namesNodeLabels),
     hasChangedLabels: effects.from !== undefined && hasChangedLabels(sources, effects.from.position),
     cause: readCause(session, query, told, sources, { workloads, pods, hiddenPods: routing.hiddenPods, unknownNodes }),
-    request: asItHappened(session, lastRequest(routes, effects.from?.atUs)),
-    traffic: listTraffic(routes),
+    request,
+    traffic: listTraffic({ routes, services, request, scopeOf: () => Scope.of(session, told, { since }) }),
   };
 }

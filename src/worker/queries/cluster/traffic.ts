@@ -94,7 +94,12 @@ function endedVisits(
   });
 }
 
-function trafficOfVisitors(sources: TrafficSources, target: string, group: VisitorGroup, connections: readonly Connection[]): ClusterTraffic {
+function trafficOfVisitors(
+  sources: TrafficSources,
+  target: string,
+  group: VisitorGroup,
+  connections: readonly Connection[],
+): ClusterTraffic {
   const { routes, services } = sources;
   const { kernel, cluster } = routes.places.sources;
   const { rate, failing, lastFailure } = visitorsTraffic(target, group, kernel.nowUs);
@@ -165,7 +170,9 @@ function trafficOfPod({ routes, services }: TrafficSources, key: string, connect
 
   const ended = connections.slice(-SAMPLES_MAX).flatMap((connection): EndedRequest | [] => {
     const leg = legOf(routes, connection);
-    return leg ? { number: connection.id, endUs: connection.atUs, route: [client, ...leg.stops], failure: leg.failure, reply: undefined } : [];
+    return leg
+      ? { number: connection.id, endUs: connection.atUs, route: [client, ...leg.stops], failure: leg.failure, reply: undefined }
+      : [];
   });
   const visits = chooseVisits(ended, services, routes.places);
   const failing = found.reduce((sum, { share, failure }) => sum + (failure ? share : 0), 0);

@@ -49,7 +49,11 @@ function hasLostServer({ route, failure }: EndedRequest, places: Places): boolea
 }
 
 /** @param requests oldest first */
-export function chooseVisits(requests: readonly EndedRequest[], services: readonly ClusterService[], places: Places): readonly ClusterVisit[] {
+export function chooseVisits(
+  requests: readonly EndedRequest[],
+  services: readonly ClusterService[],
+  places: Places,
+): readonly ClusterVisit[] {
   const lastUs = requests.at(-1)?.endUs ?? 0;
 
   const visits = requests.flatMap((request, index): ClusterVisit | [] => {

@@ -121,7 +121,10 @@ export function trafficAnswer(session: Session): TrafficAnswer {
   const sinceUs = (hasVisits && currentAction(session, historyOf(session))?.from.atUs) || 0;
 
   const cluster = new ClusterReader(kernel);
-  const visitors = groups.map(([target, group]) => ({ ...visitorsTraffic(target, group, nowUs), log: visitorsLog(cluster, group, sinceUs) }));
+  const visitors = groups.map(([target, group]) => ({
+    ...visitorsTraffic(target, group, nowUs),
+    log: visitorsLog(cluster, group, sinceUs),
+  }));
   const browser = browserLog(browserOf(kernel), sinceUs);
   const requests = recentRequests(kernel, WINDOW_US);
   return { type: 'traffic', nowUs, visitors, browser, sources: sourcesOf(requests, visitors, nowUs), pods: podTraffic(kernel, requests) };

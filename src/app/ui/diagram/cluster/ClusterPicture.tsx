@@ -22,6 +22,7 @@ import { Shelf } from './Shelf.tsx';
 import { useClusterText } from './texts.ts';
 import { routed, useCall } from './useCall.ts';
 import { type DrawnCauses, type PlayedCue, useCauses } from './useCause.ts';
+import { CallAnswer } from './Visits.tsx';
 import { WaitClock } from './WaitClock.tsx';
 
 const NONE: readonly never[] = [];
@@ -114,6 +115,7 @@ export function ClusterPicture({ scene, layout, camera, width, showsCauses, cont
           <Shelf />
           <Connections router={picture.router} wires={wires} stepsBack={(call?.passed.length ?? 0) > 0 && !scene.request?.shares} />
           {call && <Call {...call} />}
+          {call && <CallAnswer {...call} />}
           {causes && <Causes {...causes} hasLeft={phase === 'travels'} />}
           {cue?.event.type === 'wait' && !cue.isBrief && (
             <WaitClock wait={cue.event} picture={picture} bubble={causes?.words?.bubble?.box} />

@@ -1,27 +1,11 @@
 // The standing lines of the picture, and the dots of the requests that keep coming.
-import type { ReactNode } from 'react';
-import type { TracedRequest } from '#protocol/index.ts';
-import { CORNER_PX, pathText, routeText } from '#app/scenes/cluster/lines.ts';
+import { CORNER_PX, pathText } from '#app/scenes/cluster/lines.ts';
 import type { Router } from '#app/scenes/cluster/router.ts';
-import { tripsOf } from '#app/scenes/cluster/traffic.ts';
 import { type Wire, cablesOf } from '#app/scenes/cluster/wires.ts';
-import { dotCounts } from '#app/scenes/traffic/dots.ts';
-import { Dots, useMotion } from '../Dots.tsx';
 import styles from './Cluster.module.css';
 import { ORIGIN, boxStyle, useDrawing } from './context.ts';
 import { StandingWires } from './StandingWires.tsx';
-
-function TrafficDots({ router }: { readonly router: Router }): ReactNode {
-  const { scene } = useDrawing();
-  const motion = useMotion();
-  const sources = scene.traffic.map((traffic) => ({ key: '', rate: traffic.rate, requests: tripsOf(traffic, scene) }));
-  const counts = dotCounts(sources);
-  const pathOf = ({ route }: TracedRequest): string => routeText(router.through(route));
-
-  return sources.map(({ requests }, index) => (
-    <Dots key={index} requests={requests} count={counts[index] ?? 0} pathOf={pathOf} motion={motion} />
-  ));
-}
+import { Visits } from './Visits.tsx';
 
 interface ConnectionsProps {
   readonly router: Router;
@@ -45,9 +29,7 @@ export function Connections({ router, wires, stepsBack }: ConnectionsProps): Rea
         </g>
         <StandingWires wires={wires} />
       </svg>
-      <div className={styles['dots']}>
-        <TrafficDots router={router} />
-      </div>
+      <Visits />
     </>
   );
 }

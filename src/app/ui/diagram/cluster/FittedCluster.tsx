@@ -18,6 +18,7 @@ import { ClusterPicture } from './ClusterPicture.tsx';
 import type { ClusterControls } from './context.ts';
 import { useClusterText } from './texts.ts';
 import { type LanesCostRequest, useLanesCost } from './useLanesCost.ts';
+import { PlayedMotionContext } from './Visits.tsx';
 
 interface FittedClusterProps extends Omit<SceneOptions, 'room' | 'slots' | 'backRowPx'> {
   readonly model: Model;
@@ -137,6 +138,7 @@ export const FittedCluster = memo(function FittedCluster(props: FittedClusterPro
   );
   const [before, after] = [cue && frames?.scenes.get(cue.before), cue && frames?.scenes.get(cue.after)];
   const played = useMemo(() => cue && phase && before && after && { cue, phase, before, after }, [cue, phase, before, after]);
+  const playedMotion = useMemo(() => motion && cue && frames && { motion, cue, scenes: frames.scenes }, [motion, cue, frames]);
   useEffect(() => onLeastHeight?.(neededPx), [neededPx, onLeastHeight]);
   useLanesCost(measured?.scene, { width, height, steadyHeight }, scale, props.lanesCost);
 
@@ -147,7 +149,7 @@ export const FittedCluster = memo(function FittedCluster(props: FittedClusterPro
         <div className={styles['viewport']} data-canvas data-pans={camera.height > viewHeight || undefined}>
           <div style={{ height: camera.height * scale }}>
             <div className={styles['scaled']} style={scale === 1 ? undefined : { transform: `scale(${scale})` }}>
-              <ClusterPicture scene={drawn.scene} layout={drawn.layout} {...{ camera, width, showsCauses, controls, played }} />
+              <PlayedMotionContext value={playedMotion}><ClusterPicture scene={drawn.scene} layout={drawn.layout} {...{ camera, width, showsCauses, controls, played }} /></PlayedMotionContext>
             </div>
           </div>
         </div>

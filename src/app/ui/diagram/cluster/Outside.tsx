@@ -1,23 +1,25 @@
 // The things outside the cluster: clients, visitors, load balancers and other hosts.
 import type { ReactNode } from 'react';
+import type { VisitLog } from '#protocol/visits.ts';
+import { boundsOf, grown } from '#app/scenes/cluster/boxes.ts';
 import type { PlacedEntrance } from '#app/scenes/cluster/entrance-layout.ts';
 import type { Outsider } from '#app/scenes/cluster/entrances.ts';
-import { textOf } from '#app/scenes/cluster/fit-words.ts';
+import { type Text, textOf } from '#app/scenes/cluster/fit-words.ts';
+import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
 import type { ClusterText } from '#app/scenes/cluster/tile-words.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import { formatCount } from '#app/scenes/traffic/format.ts';
+import { WINDOW_PX } from '#app/scenes/visits/window.ts';
+import { VisitorWindow } from '../VisitorWindow.tsx';
 import { boxStyle, useDrawing } from './context.ts';
 import styles from './Entrances.module.css';
 import { useFailureText } from './Request.tsx';
 import { useClusterText } from './texts.ts';
+import { type Landed, useLanded } from './Visits.tsx';
 import { Words } from './Words.tsx';
-
-const person = (x: number): string => `M${x} 3a5 5 0 1 1 0 10 5 5 0 0 1 0-10ZM${x - 9} 25v-1a9 9 0 0 1 18 0v1Z`;
 
 /** Each is filled, in a box of 64 by 28 units. */
 const FIGURES = {
-  person: person(32),
-  people: [12, 32, 52].map(person).join(''),
   browser:
     'M17 1h30a3 3 0 0 1 3 3v20a3 3 0 0 1-3 3H17a3 3 0 0 1-3-3V4a3 3 0 0 1 3-3Zm-.5 8v15.5h31V9ZM18 3.8v2.4h2.4V3.8Zm4 0v2.4h2.4V3.8Z',
   terminal:
@@ -37,11 +39,11 @@ interface Description {
 function describe(outsider: Outsider, t: ClusterText): Description {
   switch (outsider.type) {
     case 'client':
-      return { figure: outsider.client ?? 'person', name: t(`outsider.${outsider.client ?? 'client'}`) };
+      return { figure: outsider.client ?? 'browser', name: t(`outsider.${outsider.client ?? 'client'}`) };
     case 'visitors': {
       const { rate, failing } = outsider.traffic;
       const detail = failing > 0 ? t('outsider.failing', { percent: Math.max(1, Math.round(failing * 100)) }) : undefined;
-      return { figure: 'people', name: t('outsider.visitors', { rate: formatCount(rate) }), detail, tone: detail ? 'bad' : undefined };
+      return { figure: 'browser', name: t('outsider.visitors', { rate: formatCount(rate) }), detail, tone: detail ? 'bad' : undefined };
     }
     case 'balancer': {
       const { address } = outsider;
@@ -89,6 +91,35 @@ function OutsiderFigure({ outsider, placed, origin }: OutsiderProps): React.JSX.
   );
 }
 
+/** Names the browser or the visitors above their window, and counts the visits that have failed. */
+function windowTitle(outsider: Outsider, landed: Landed, { request }: ClusterScene, t: ClusterText): readonly Text[] {
+  const { rate = 0, failed = 0 } = landed.traffic ?? {};
+  if (outsider.type !== 'visitors') {
+    const isCurrent = request?.client === 'browser' && !request.isOutdated;
+    return textOf('kind', t(`outsider.${rate > 0 ? 'reloading' : isCurrent ? 'browser' : 'earlier'}`));
+  }
+
+  const visitors = t('outsider.visitors', { rate: formatCount(outsider.traffic.rate) });
+  const failures = t('outsider.failed', { number: formatCount(failed) });
+  return failed > 0 ? textOf('state', [`${visitors} · ${failures}`, failures], { tone: 'bad' }) : textOf('kind', visitors);
+}
+
+function OutsiderWindow({ outsider, placed, origin, log }: OutsiderProps & { readonly log: VisitLog }): React.JSX.Element {
+  const t = useClusterText();
+  const { scene } = useDrawing();
+  const landed = useLanded(outsider.id, log);
+  const { box, shape, words } = placed;
+
+  return (
+    <div className={styles['outsider']} style={boxStyle(box, origin)} data-testid={`cluster-${outsider.type}`} data-type={outsider.type}>
+      <Words texts={windowTitle(outsider, landed, scene, t)} box={words} origin={box} side="above" />
+      <div className={styles['window']} style={boxStyle(shape, box)}>
+        <VisitorWindow log={landed.log} size={shape.height < WINDOW_PX.usual.height ? 'compact' : 'usual'} width={shape.width} />
+      </div>
+    </div>
+  );
+}
+
 export function Outside(): ReactNode {
   const t = useClusterText();
   const { scene, layout } = useDrawing();
@@ -99,13 +130,35 @@ export function Outside(): ReactNode {
     const own = entrances.get(outsider.id);
     return own ? { outsider, placed: own } : [];
   });
-  const label = { ...outside, y: outside.y + 2, height: (placed[0]?.placed.words.y ?? outside.y) - outside.y - 2 };
+
+  // Windows alone need no outline, unless a request has been stopped at it. The visitors of a ClusterIP Service are inside the cluster.
+  const figures = placed.filter(({ outsider }) => !outsider.log).map((each) => each.placed);
+  const isOutlined = figures.length > 0 || scene.request?.failure?.code === 'internal';
+
+  // The outline's name stands above the figures at the right of the windows.
+  const lastWindowX = placed.findLast(({ outsider }) => outsider.log)?.placed.box.x ?? -Infinity;
+  const adjoining = figures.filter(({ box }) => box.x > lastWindowX);
+  const area = adjoining.length > 0 ? grown(boundsOf(adjoining.map(({ box }) => box)), 3) : undefined;
+  const label = area && { ...area, y: outside.y + 2, height: (adjoining[0]?.words.y ?? outside.y) - outside.y - 2 };
+
   return (
-    <div className={styles['outside']} style={boxStyle(outside)} role="group" aria-label={t('outside')} data-testid="cluster-outside">
-      <Words texts={textOf('kind', [t('outside'), t('outsideShort')])} box={label} origin={outside} side="inside" />
-      {placed.map((each) => (
-        <OutsiderFigure key={each.outsider.id} {...each} origin={outside} />
-      ))}
+    <div
+      className={styles['outside']}
+      style={boxStyle(outside)}
+      role="group"
+      aria-label={t('outside')}
+      data-testid="cluster-outside"
+      data-outlined={isOutlined || undefined}
+    >
+      {label && <Words texts={textOf('kind', [t('outside'), t('outsideShort')])} box={label} origin={outside} side="inside" />}
+      {placed.map((each) => {
+        const { id, log } = each.outsider;
+        return log ? (
+          <OutsiderWindow key={id} {...each} origin={outside} log={log} />
+        ) : (
+          <OutsiderFigure key={id} {...each} origin={outside} />
+        );
+      })}
     </div>
   );
 }

@@ -18,8 +18,6 @@ import styles from './Map.module.css';
 import { showSetting } from './show-setting.ts';
 
 const STATES = { ok: undefined, idle: 'faint', broken: 'refused' } as const;
-/** The edges of the map are short, so each has fewer dots than a whole route in a row. */
-const MAX_DOTS = 3;
 
 function Requests({ edge, path }: { readonly edge: MapEdge; readonly path: string }): React.ReactNode {
   const cardIds = use(CardIdsContext);
@@ -27,7 +25,7 @@ function Requests({ edge, path }: { readonly edge: MapEdge; readonly path: strin
   return (
     sources.length > 0 && (
       <EdgeLabelRenderer>
-        <SourceDots sources={sources} legs={() => path} limit={MAX_DOTS} />
+        <SourceDots sources={sources} legs={() => path} isSparse />
       </EdgeLabelRenderer>
     )
   );

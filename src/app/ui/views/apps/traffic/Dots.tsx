@@ -1,29 +1,34 @@
 // The dots of the requests that travel along the links of the Apps view.
 import { use } from 'react';
 import type { TrafficSource } from '#protocol/index.ts';
-import { type Legs, dotCounts, pathOf } from '#app/scenes/traffic/dots.ts';
-import { Dots, useMotion } from '#app/ui/diagram/Dots.tsx';
+import { type Legs, pathOf } from '#app/scenes/traffic/dots.ts';
+import { strideOf } from '#app/scenes/visits/trips.ts';
+import { Dots, useStoryTripTime } from '#app/ui/diagram/Dots.tsx';
 import { TrafficContext } from './context.ts';
 
 interface SourceDotsProps {
   readonly sources: readonly TrafficSource[];
   readonly legs: Legs;
-  /** The most dots that one source gets. */
-  readonly limit?: number;
+  /** The legs are short, so each has fewer dots than a whole route. */
+  readonly isSparse?: boolean;
 }
 
-export function SourceDots({ sources, legs, limit = Infinity }: SourceDotsProps): React.ReactNode {
-  const motion = useMotion();
-  const counts = dotCounts(sources);
-  return sources.map(({ key, requests }, index) => (
-    <Dots
-      key={key}
-      requests={requests}
-      count={Math.min(limit, counts[index] ?? 0)}
-      pathOf={(request) => pathOf(request, legs)}
-      motion={motion}
-    />
-  ));
+/** More sources than this have no dots. */
+const SOURCES_MAX = 48;
+
+export function SourceDots({ sources, legs, isSparse }: SourceDotsProps): React.ReactNode {
+  const time = useStoryTripTime();
+  return sources
+    .slice(0, SOURCES_MAX)
+    .map(({ key, rate, requests }) => (
+      <Dots
+        key={key}
+        requests={requests}
+        stride={strideOf(isSparse ? 1 : rate, sources.length)}
+        pathOf={(request) => pathOf(request, legs)}
+        time={time}
+      />
+    ));
 }
 
 export function SceneDots({

@@ -10,17 +10,14 @@ import { pathOf as tripOf } from '#app/scenes/traffic/dots.ts';
 import styles from './Futures.module.css';
 import { Cpu, Share } from './PodLoad.tsx';
 
-const DOTS = 8;
-
 interface Props {
   readonly name: string;
   readonly frame: FutureFrame;
   /** The maximum number of pods in either future. */
   readonly rows: number;
-  readonly isPlaying: boolean;
 }
 
-export function FuturePicture({ name, frame: { pods, morePods, requests }, rows, isPlaying }: Props): React.JSX.Element {
+export function FuturePicture({ name, frame: { pods, morePods, requests }, rows }: Props): React.JSX.Element {
   const { t } = useTranslation('traffic');
   // Only the last leg is drawn.
   const drawn = requests
@@ -61,9 +58,9 @@ export function FuturePicture({ name, frame: { pods, morePods, requests }, rows,
           // A request that reached no pod ends just outside the card.
           <Dots
             requests={drawn}
-            count={DOTS}
+            stride={1}
             pathOf={(request) => tripOf(request, (from, to) => pathOf(from, to) ?? pathOf(from, pods[0]?.key ?? '')?.replace(/C.*/, 'h14'))}
-            motion={isPlaying ? 'playing' : 'frozen'}
+            time="clock"
           />
         )}
       </Edges>

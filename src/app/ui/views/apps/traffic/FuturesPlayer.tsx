@@ -7,7 +7,7 @@ import { formatClock } from '#app/scenes/traffic/format.ts';
 import { FuturePicture } from './FuturePicture.tsx';
 import styles from './Futures.module.css';
 import { RequestsPlot } from './RequestsChart.tsx';
-import { useFramePlayer } from './useFutures.ts';
+import { useFramePlayer } from './useFramePlayer.ts';
 
 interface Props {
   readonly name: string;
@@ -35,7 +35,7 @@ export function FuturesPlayer({ name, titles, futures, seconds }: Props): React.
             <section key={side} className={styles['future']} aria-label={titles[side]} data-testid="future" data-failed={frame.failed}>
               <h3>{titles[side]}</h3>
               {future.errors.length > 0 && <p className={styles['error']}>{future.errors.join('\n')}</p>}
-              <FuturePicture name={name} frame={frame} rows={rows} isPlaying={player.isPlaying} />
+              <FuturePicture name={name} frame={frame} rows={rows} />
               <RequestsPlot {...frame} title={t('chart.title')} name={name} columns={columns} from={0} span={seconds} scale={scale} />
             </section>
           );

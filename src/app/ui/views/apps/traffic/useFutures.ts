@@ -1,4 +1,4 @@
-// Computes two futures in the worker, and plays their frames.
+// Computes two futures in the worker.
 import { useEffect, useState } from 'react';
 import { commandLineOf, splitCommand } from '#app/state/command-line.ts';
 import type { CommandLine, Future } from '#protocol/index.ts';
@@ -37,37 +37,4 @@ export function useFutures(target: string, request: FuturesRequest): readonly Fu
     );
   }, [target, request]);
   return result?.request === request ? result.futures : undefined;
-}
-
-const FRAME_MS = 500;
-
-export interface FramePlayer {
-  readonly index: number;
-  readonly isPlaying: boolean;
-  seek(index: number): void;
-  toggle(): void;
-}
-
-/** Plays from the first frame to the last. */
-export function useFramePlayer(count: number): FramePlayer {
-  const [index, setIndex] = useState(0);
-  const [isPaused, setPaused] = useState(false);
-  const isAtEnd = index >= count - 1;
-  const isPlaying = !isPaused && !isAtEnd;
-  useEffect(() => {
-    const timer = isPlaying ? setInterval(() => setIndex((current) => current + 1), FRAME_MS) : undefined;
-    return () => clearInterval(timer);
-  }, [isPlaying]);
-  return {
-    index: Math.min(index, count - 1),
-    isPlaying,
-    seek(next) {
-      setPaused(true);
-      setIndex(next);
-    },
-    toggle() {
-      setPaused(isPlaying);
-      if (isAtEnd) setIndex(0);
-    },
-  };
 }
