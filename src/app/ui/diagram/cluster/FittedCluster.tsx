@@ -149,7 +149,9 @@ export const FittedCluster = memo(function FittedCluster(props: FittedClusterPro
         <div className={styles['viewport']} data-canvas data-pans={camera.height > viewHeight || undefined}>
           <div style={{ height: camera.height * scale }}>
             <div className={styles['scaled']} style={scale === 1 ? undefined : { transform: `scale(${scale})` }}>
-              <PlayedMotionContext value={playedMotion}><ClusterPicture scene={drawn.scene} layout={drawn.layout} {...{ camera, width, showsCauses, controls, played }} /></PlayedMotionContext>
+              <PlayedMotionContext value={playedMotion}>
+                <ClusterPicture scene={drawn.scene} layout={drawn.layout} {...{ camera, width, showsCauses, controls, played }} />
+              </PlayedMotionContext>
             </div>
           </div>
         </div>
