@@ -336,6 +336,8 @@ export interface ClusterVisit {
   readonly failure: RequestFailure | undefined;
   /** Undefined for a pod's request. */
   readonly reply: VisitReply | undefined;
+  /** Set for a visitor's request that is not current: the marks of the log when it had ended. */
+  readonly marks?: VisitLog['marks'];
   /** It ended at a pod that is no longer a ready endpoint of its Service. */
   readonly isLate: boolean;
   /** It is of the last second, and nothing has happened since that would make it end differently. */
@@ -349,7 +351,7 @@ export interface ClusterTraffic {
   readonly target: string | undefined;
   /** Undefined for a pod's requests. */
   readonly log: VisitLog | undefined;
-  /** The current visits, and the last one that failed and the last one that was late. Oldest first. */
+  /** The current visits, the last few that failed, and the last that was late. Oldest first. */
   readonly visits: readonly ClusterVisit[];
   /** The number of the visitors' requests that have failed since the current action began. */
   readonly failed: number;

@@ -31,6 +31,18 @@ export function marksOf(runs: readonly VisitRun[], sinceUs: number): VisitLog['m
   return marks.slice(-MARKS_MAX);
 }
 
+/** Returns the marks as they were when a visit had ended. */
+export function marksUpTo({ latest }: VisitorGroup, number: number, sinceUs: number): VisitLog['marks'] {
+  const runs: VisitRun[] = [];
+  let later = (latest?.count ?? 0) - number;
+
+  for (const run of (latest?.runs ?? []).toReversed()) {
+    if (run.count > later) runs.unshift({ ...run, count: run.count - later });
+    later = Math.max(0, later - run.count);
+  }
+  return marksOf(runs, sinceUs);
+}
+
 const withoutRoot = (address: string): string => address.replace(/^([^/]*)\/$/, '$1');
 
 /** Returns one address of the visitors' target. Those of a NodePort Service take turns among the nodes, and the first stands for all. */

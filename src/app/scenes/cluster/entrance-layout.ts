@@ -9,7 +9,7 @@
 import { type Box, clamp } from '../diagram/curve.ts';
 import { FONT_PX } from '../diagram/type-scale.ts';
 import { FUNNEL_PX } from '../diagram/shape-sizes.ts';
-import { WINDOW_PX } from '../visits/window.ts';
+import { WINDOW_PX, type WindowSize } from '../visits/window.ts';
 import { bottomOf, boundsOf, rightOf, spreadOut } from './boxes.ts';
 import { DNS, FEW_SERVICES, FOLDED_SERVICES, type Outsider } from './entrances.ts';
 import { ROW_PX } from './fit-words.ts';
@@ -48,6 +48,7 @@ export interface EntranceRows {
   readonly height: number;
   readonly serviceWidth: number;
   readonly isLow: boolean;
+  readonly windowSize: WindowSize;
   readonly rowGap: number;
 }
 
@@ -70,7 +71,7 @@ const SHAPE_PX = { usual: 32, low: 24 };
 const SIGNPOST_PX = { usual: 56, low: 34 };
 const FIGURE_WIDTH_PX = { outsider: 64, dns: 46 };
 /** In a lower room, the shapes are smaller and have fewer words. A second row needs the greater height. */
-const ROOM_PX = { low: 400, secondRow: 440 };
+const ROOM_PX = { lowWindow: 330, low: 400, secondRow: 440 };
 
 function slotWidths(width: number, { backRowPx = FONT_PX.text }: ClusterScene): typeof SLOT_PX {
   if (width < 4 * SLOT_PX.outsider) return NARROW_SLOT_PX;
@@ -174,7 +175,8 @@ export function entranceRowsOf(scene: ClusterScene, width: number, roomHeight: n
 
   const shape = SHAPE_PX[isLow ? 'low' : 'usual'] + FUNNEL_PX;
   const factRows = Math.min(footprintOf(scene).facts, factRowsMax(scene, split.rows.length, hasMany, isLow));
-  const windowPx = WINDOW_PX[isLow ? 'compact' : 'usual'].height + ROW_PX + WORDS_GAP_PX + WINDOW_MARGIN_PX.outline;
+  const windowSize = roomHeight - shelfHeight / 2 < ROOM_PX.lowWindow || split.rows.length > 1 ? 'compact' : 'usual';
+  const windowPx = WINDOW_PX[windowSize].height + ROW_PX + WORDS_GAP_PX + WINDOW_MARGIN_PX.outline;
   const heights = {
     window: windowPx,
     outsider: footprintOf(scene).windows > 0 ? windowPx : shape + 2 * ROW_PX + (isLow ? 0 : OUTSIDE_LABEL_PX) + WORDS_GAP_PX,
@@ -187,20 +189,18 @@ export function entranceRowsOf(scene: ClusterScene, width: number, roomHeight: n
     .map((slots) => ({ slots: fitRow(slots, width, serviceWidth), height: Math.max(...slots.map(({ type }) => heights[type])) }));
   const rowGap = ROW_GAP_PX[hasMany ? 'many' : 'usual'];
   const height = rows.reduce((sum, row) => sum + row.height, 0) + Math.max(0, rows.length - 1) * rowGap;
-  return { rows, height, serviceWidth, isLow, rowGap };
+  return { rows, height, serviceWidth, isLow, windowSize, rowGap };
 }
 
-function windowParts(box: Box, isLow: boolean): Pick<PlacedEntrance, 'shape' | 'words'> {
-  const { width: widest, height } = WINDOW_PX[isLow ? 'compact' : 'usual'];
+function windowParts(box: Box, size: WindowSize): Pick<PlacedEntrance, 'shape' | 'words'> {
+  const { width: widest, height } = WINDOW_PX[size];
   const inset = WINDOW_MARGIN_PX.outline - 3;
   const width = Math.min(widest, box.width - 2 * inset);
   const shape = { x: box.x + inset, y: bottomOf(box) - WINDOW_MARGIN_PX.outline - height, width, height };
   return { shape, words: { ...shape, y: box.y, height: shape.y - box.y - 2 } };
 }
 
-function partsOf(type: EntranceType, box: Box, isLow: boolean): Pick<PlacedEntrance, 'shape' | 'words'> {
-  if (type === 'window') return windowParts(box, isLow);
-
+function partsOf(type: Exclude<EntranceType, 'window'>, box: Box, isLow: boolean): Pick<PlacedEntrance, 'shape' | 'words'> {
   const size = isLow ? 'low' : 'usual';
   if (type === 'router') {
     const side = Math.min(SIGNPOST_PX[size], box.width);
@@ -219,7 +219,7 @@ function partsOf(type: EntranceType, box: Box, isLow: boolean): Pick<PlacedEntra
  * @param area the rows end at its bottom
  * @param machines the Services spread over the width of these
  */
-export function layOutEntrances({ rows, isLow, rowGap }: EntranceRows, area: Box, machines: Box): EntranceLayout {
+export function layOutEntrances({ rows, isLow, windowSize, rowGap }: EntranceRows, area: Box, machines: Box): EntranceLayout {
   const entrances = new Map<string, PlacedEntrance>();
   let { y } = area;
 
@@ -235,7 +235,8 @@ export function layOutEntrances({ rows, isLow, rowGap }: EntranceRows, area: Box
 
     for (const [index, { id, type, width }] of slots.entries()) {
       const box = { x: (starts[index] ?? 0) + GAP_PX / 2, y, width: width - GAP_PX, height };
-      if (id !== undefined) entrances.set(id, { id, type, box, row, ...partsOf(type, box, isLow) });
+      const parts = type === 'window' ? windowParts(box, windowSize) : partsOf(type, box, isLow);
+      if (id !== undefined) entrances.set(id, { id, type, box, row, ...parts });
     }
     y += height + rowGap;
   }

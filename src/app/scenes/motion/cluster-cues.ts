@@ -8,6 +8,7 @@ import { isUsersDeed } from './attention.ts';
 import { timed } from './cue-timing.ts';
 import { type Pacing, withinWantedLength } from './pacing.ts';
 import { withReadableCaptions } from './readable-captions.ts';
+import { withTimeForVisits } from '../visits/news.ts';
 import type { Snapshots } from './snapshots.ts';
 
 /** A cue before it has a length. */
@@ -195,5 +196,6 @@ export function clusterMotion(snapshots: Snapshots, lanes: Lanes | undefined, pa
   const cues = timed(full, pacing);
 
   const steps = snapshots.steps.map(({ frame }, index): DraftStep => ({ frame, cues: cues.filter(({ step }) => step === index) }));
-  return motionOf(withRequest(snapshots.start, undefined), withReadableCaptions(withinWantedLength(steps, pacing), pacing), lanes);
+  const paced = withTimeForVisits(withinWantedLength(steps, pacing), pacing);
+  return motionOf(withRequest(snapshots.start, undefined), withReadableCaptions(paced, pacing), lanes);
 }

@@ -4,8 +4,8 @@
 // arrives after it drops, and no answer comes from a pod that is drawn as dead.
 import type { ClusterTraffic, ClusterVisit } from '#protocol/cluster.ts';
 import { senderId } from '../cluster/entrances.ts';
-import { type Motion, type Snapshot, frameAt } from '../motion/motion.ts';
-import { lastLandedSlot, repeatedIn, slotsBetween, startedSlotAt, strideOf, turnOf } from './trips.ts';
+import { type Cue, type Motion, type Snapshot, frameAt } from '../motion/motion.ts';
+import { lastLandedSlot, repeatedIn, slotsBetween, startOf, startedSlotAt, strideOf, turnOf } from './trips.ts';
 
 export interface Trip {
   readonly slot: number;
@@ -26,7 +26,17 @@ type VisitPlan = ReadonlyMap<string, readonly PlannedTrip[]>;
 const FIRST_SLOT = 2 * lastLandedSlot(0);
 
 const trafficIn = ({ cluster }: Snapshot): readonly ClusterTraffic[] => cluster?.traffic ?? [];
-const isNotable = ({ failure, isLate }: ClusterVisit): boolean => failure !== undefined || isLate;
+const lastNumberOf = (traffic: ClusterTraffic | undefined): number => Math.max(0, ...(traffic?.visits ?? []).map(({ number }) => number));
+
+/** The most visits that wait for a trip. */
+const DUE_MAX = 3;
+
+/** Lists the visits after a number that the last second would not show, or not soon. */
+function notableSince(last: number, { visits }: ClusterTraffic): readonly ClusterVisit[] {
+  const notable = visits.filter(({ number, failure, isLate }) => number > last && (failure !== undefined || isLate));
+  const isOngoing = notable.some(({ isCurrent }) => isCurrent);
+  return isOngoing ? notable.slice(-1) : notable;
+}
 
 /** Returns the trip of a slot in which the last second repeats. */
 export function repeatedTrip(slot: number, traffic: ClusterTraffic, sources: number): Trip | undefined {
@@ -36,34 +46,37 @@ export function repeatedTrip(slot: number, traffic: ClusterTraffic, sources: num
 }
 
 /**
- * Plans one sender's trips. A visit that has failed or come late is played once even if it is over, unless the trip before was one too.
+ * Plans one sender's trips. The visits that have failed or come late, and are over by the next snapshot, are played once each.
+ * A failure that goes on is played at once, and then takes its turns.
  *
- * Example: one of thirty visits between two snapshots has failed. The first trip that turns in the second snapshot drops.
+ * Example: two of thirty visits between two snapshots have failed. The first two trips that turn in the second snapshot drop.
  */
 function planTrips(motion: Motion, id: string): readonly PlannedTrip[] {
   const ownIn = (snapshot: Snapshot): ClusterTraffic | undefined => trafficIn(snapshot).find((each) => senderId(each) === id);
   const trips: PlannedTrip[] = [];
-  const atStart = Math.max(0, ...(ownIn(motion.start)?.visits ?? []).map(({ number }) => number));
-  const played = { failed: atStart, late: atStart };
+  let lastPlayed = lastNumberOf(ownIn(motion.start));
+  let due: readonly Omit<PlannedTrip, 'slot'>[] = [];
 
+  const cues = [...motion.cues];
   for (const slot of slotsBetween(FIRST_SLOT, startedSlotAt(motion.durationMs))) {
+    // A snapshot may be drawn too briefly for any trip to turn in it.
+    while (cues[0] && Math.max(cues[0].arrivalMs, cues[0].startMs + 1) <= turnOf(slot)) {
+      const { after } = cues.shift() as Cue;
+      const own = ownIn(after);
+      due = [...due, ...(own ? notableSince(lastPlayed, own).map((visit) => ({ visit, traffic: own, snapshot: after })) : [])].slice(-DUE_MAX);
+      lastPlayed = Math.max(lastPlayed, lastNumberOf(own));
+    }
+
     const { snapshot } = frameAt(motion, turnOf(slot));
     const traffic = ownIn(snapshot);
     const sources = trafficIn(snapshot).length;
-    if (!traffic || slot % strideOf(traffic.rate, sources) !== 0) continue;
+    const hasSetOut = ownIn(frameAt(motion, startOf(slot)).snapshot) !== undefined;
+    if (!traffic || !hasSetOut || slot % strideOf(traffic.rate, sources) !== 0) continue;
 
-    const last = trips.at(-1)?.visit;
-    const unplayed =
-      traffic.visits.findLast(({ failure, number }) => failure && number > played.failed) ??
-      traffic.visits.findLast(({ isLate, number }) => isLate && number > played.late);
-    const repeated = repeatedTrip(slot, traffic, sources)?.visit;
-    const isDue = !last || !isNotable(last) || (unplayed?.failure !== undefined && !last.failure);
-    const visit = isDue ? (unplayed ?? repeated) : (repeated ?? unplayed);
-    if (!visit) continue;
-
-    if (visit.failure) played.failed = Math.max(played.failed, ...traffic.visits.map(({ number }) => number));
-    if (visit.isLate) played.late = Math.max(played.late, visit.number);
-    trips.push({ slot, visit, traffic, snapshot });
+    const [first, ...later] = due;
+    const trip = first ?? repeatedTrip(slot, traffic, sources);
+    if (trip) trips.push({ snapshot, ...trip, slot });
+    due = later;
   }
   return trips;
 }

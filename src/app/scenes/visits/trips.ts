@@ -11,14 +11,14 @@ import { shareOf } from '../motion/motion.ts';
 const SLOT_MS = 240;
 /** A trip takes this many slots for each direction. */
 const WAY_SLOTS = 4;
-const TRIP_MS = { out: WAY_SLOTS * SLOT_MS, back: WAY_SLOTS * SLOT_MS, fall: 300 };
+export const TRIP_MS = { out: WAY_SLOTS * SLOT_MS, back: WAY_SLOTS * SLOT_MS, fall: 300 };
 
 /** Requests per second. */
 const RATES = { low: 3, high: 40 };
 /** More sources than this send fewer trips each. */
 const FEW_SOURCES = 6;
 
-const startOf = (slot: number): number => slot * SLOT_MS;
+export const startOf = (slot: number): number => slot * SLOT_MS;
 export const turnOf = (slot: number): number => startOf(slot) + TRIP_MS.out;
 
 /** Returns the number of slots from one trip of a source to its next. */

@@ -12,7 +12,7 @@ import { wordsWidth } from '../cluster/fit-words.ts';
 import { FONT_PX } from '../diagram/type-scale.ts';
 
 /** The outer size of the window, and the height of its words. VisitorWindow.module.css divides the rest. */
-export const WINDOW_PX = { usual: { width: 180, height: 98, words: 48 }, compact: { width: 156, height: 72, words: 31 } } as const;
+export const WINDOW_PX = { usual: { width: 180, height: 100, words: 55 }, compact: { width: 160, height: 76, words: 35 } } as const;
 
 export type WindowSize = keyof typeof WINDOW_PX;
 
@@ -89,7 +89,10 @@ function wrapped(text: string, width: number, count: number, kept: 'start' | 'en
 function rowsOf([title = '', ...others]: readonly string[], width: number, count: number): readonly WindowRow[] {
   const isLarge = wordsWidth(title, FONT_PX.name) <= width;
   const titles = isLarge ? [title] : wrapped(title, width, count - Math.min(1, others.length), others.length > 0 ? 'start' : 'end');
-  const details = others.slice(0, count - titles.length).map((line) => shortened(line, width, FONT_PX.tightName, 'start'));
+
+  // The first line that has to be shortened is the last.
+  const fitting = others.slice(0, count - titles.length).map((line) => shortened(line, width, FONT_PX.tightName, 'start'));
+  const details = fitting.slice(0, fitting.findIndex((text, index) => text !== others[index]) + 1 || undefined);
 
   return [
     ...titles.map((text) => ({ text, fontPx: isLarge ? FONT_PX.name : FONT_PX.tightName, isTitle: true })),

@@ -15,7 +15,7 @@ const CROSS = 'm1 1.2 6.5 7.6m0-7.6L1 8.8';
 
 function Marks({ marks, width }: Pick<VisitLog, 'marks'> & { readonly width: number }): React.JSX.Element {
   const { t } = useTranslation('visits');
-  const shown = marks.slice(-Math.floor((width + 2) / MARK_PX.pitch));
+  const shown = marks.slice(-Math.floor((width + 3) / MARK_PX.pitch));
   const failed = shown.filter((mark) => mark === 'failed').length;
 
   return (
@@ -46,7 +46,7 @@ interface VisitorWindowProps {
 }
 
 /** The border and the padding beside the marks, of both sides together. */
-const SIDES_PX = 20;
+const SIDES_PX = 22;
 
 export const VisitorWindow = memo(function VisitorWindow(props: VisitorWindowProps): React.JSX.Element {
   const { log, size = 'usual', width = WINDOW_PX[size].width } = props;

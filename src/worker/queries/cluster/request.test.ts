@@ -196,7 +196,7 @@ describe('a request to a Service or a pod', () => {
   it("shows a pod's steady requests as traffic", () => {
     cluster.apply([pod('loop', { image: 'busybox:1.36', command: ['sh', '-c', 'while true; do wget -qO- web; sleep 1; done'] })], 8);
 
-    const own = cluster.answer.traffic.find(({ target }) => target === undefined);
+    const own = cluster.answer.traffic.find(({ source }) => source === 'pod');
     expect(own?.routes.map(routeText)).toEqual(['pod loop > service web > pod web']);
     expect(own?.rate).toBeCloseTo(1, 1);
   });

@@ -10,10 +10,10 @@ import { KUBECTL } from '#workstation/kubectl/messages.ts';
 import type { Connection } from '../../connections/network-state.ts';
 import { browserOf, isFailedVisit } from '../../reading/browser.ts';
 import type { Scope } from '../../reading/lanes/scope.ts';
-import { browserLog, pageReply, replyOf, visitorsLog } from '../../reading/visit-log.ts';
+import { browserLog, marksUpTo, pageReply, replyOf, visitorsLog } from '../../reading/visit-log.ts';
 import { LATEST_US, visitorGroups, visitorsTraffic } from '../../reading/visitors.ts';
 import type { Leg, RouteReader } from './routes.ts';
-import { type EndedRequest, chooseVisits } from './visits.ts';
+import { type EndedRequest, FAILURES_MAX, chooseVisits } from './visits.ts';
 
 const SAMPLES_MAX = 30;
 const SENDING_PODS_MAX = 12;
@@ -70,7 +70,7 @@ function unroutedLeg(target: string, { kind, name }: VisitorGroup, failure: stri
   return { stops: [stop], failure: { code: isUnsent ? 'unknownHost' : 'timeout', params: { host: name } } };
 }
 
-/** Lists the visitors' latest requests, and the last one that failed, as far as their routes are known. */
+/** Lists the visitors' latest requests, and the last few that failed, as far as their routes are known. */
 function endedVisits(
   routes: RouteReader,
   [target, group]: readonly [string, VisitorGroup],
@@ -78,13 +78,13 @@ function endedVisits(
   address: string,
 ): readonly EndedRequest[] {
   const { visits = [], count = 0 } = group.latest ?? {};
-  const lastFailed = visits.findLast(({ failure }) => failure !== undefined);
+  const lastFailed = visits.filter(({ failure }) => failure !== undefined).slice(-FAILURES_MAX);
   const byId = new Map(connections.map((connection) => [connection.request.requestId, connection]));
 
   return visits.flatMap((visit, index): EndedRequest | [] => {
     const { requestId = 0, endUs, failure } = visit;
     const later = visits.length - 1 - index;
-    if (later >= SAMPLES_MAX && visit !== lastFailed) return [];
+    if (later >= SAMPLES_MAX && !lastFailed.includes(visit)) return [];
 
     const isUnrouted = failure !== undefined && !byId.has(requestId) && later < SAMPLES_MAX;
     const leg = isUnrouted ? unroutedLeg(target, group, failure) : legOf(routes, byId.get(requestId));
@@ -105,8 +105,11 @@ function trafficOfVisitors(
   const { rate, failing, lastFailure } = visitorsTraffic(target, group, kernel.nowUs);
   const scope = group.history.failed > 0 ? sources.scopeOf() : undefined;
 
-  const log = visitorsLog(cluster, group, scope?.span.from.atUs ?? 0);
-  const visits = chooseVisits(endedVisits(routes, [target, group], connections, log.address), services, routes.places);
+  const sinceUs = scope?.span.from.atUs ?? 0;
+  const log = visitorsLog(cluster, group, sinceUs);
+  const chosen = chooseVisits(endedVisits(routes, [target, group], connections, log.address), services, routes.places);
+  const visits = chosen.map((visit) => (visit.isCurrent ? visit : { ...visit, marks: marksUpTo(group, visit.number, sinceUs) }));
+
   const outages = scope?.subjects.visitors.get(target)?.life.outages(scope.span) ?? [];
   const failed = outages.reduce((sum, outage) => sum + outage.failed, 0);
   const traffic = { source: 'visitors', target, rate, failing, failed, log, visits } as const;

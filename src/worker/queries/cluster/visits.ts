@@ -8,6 +8,8 @@ export interface EndedRequest extends Omit<ClusterVisit, 'isLate' | 'isCurrent'>
   readonly endUs: number;
 }
 
+export const FAILURES_MAX = 3;
+
 /** The server was reached, and another request to it may well end differently. */
 const isErrorPage = ({ failure }: EndedRequest): boolean => failure?.code === 'status';
 
@@ -68,6 +70,6 @@ export function chooseVisits(
     return { ...visit, isLate: late, isCurrent };
   });
 
-  const notable = [visits.findLast(({ failure }) => failure), visits.findLast((visit) => visit.isLate)];
+  const notable = [...visits.filter(({ failure }) => failure).slice(-FAILURES_MAX), visits.findLast((visit) => visit.isLate)];
   return visits.filter((visit) => visit.isCurrent || notable.includes(visit));
 }

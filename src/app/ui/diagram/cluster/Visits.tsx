@@ -4,7 +4,7 @@ import type { ClusterRequest, ClusterTraffic } from '#protocol/cluster.ts';
 import type { VisitLog } from '#protocol/visits.ts';
 import { BROWSER, DNS, senderId } from '#app/scenes/cluster/entrances.ts';
 import type { LaidOutMotion } from '#app/scenes/cluster/frames.ts';
-import { routeText } from '#app/scenes/cluster/lines.ts';
+import { pathText, routeText } from '#app/scenes/cluster/lines.ts';
 import { stopIdsOf, wayOf } from '#app/scenes/cluster/traffic.ts';
 import type { Cue, Motion } from '#app/scenes/motion/motion.ts';
 import { answerSpanOf, carriedWords, firstWords } from '#app/scenes/visits/answers.ts';
@@ -16,7 +16,7 @@ import { Answer, Dot, useKeptWhilePlaying } from '../Dots.tsx';
 import { type TripTime, useStartedSlot, useTripTime } from '../useTripTime.ts';
 import type { DrawnCall } from './Call.tsx';
 import styles from './Cluster.module.css';
-import { useDrawing } from './context.ts';
+import { ORIGIN, boxStyle, useDrawing } from './context.ts';
 import { type RoutedPicture, routed } from './useCall.ts';
 
 /** The motion on the clock, once it has begun. */
@@ -42,13 +42,24 @@ interface TripProps {
   readonly among: readonly Pick<Trip, 'visit'>[];
 }
 
+/** A late request takes a line that its Service no longer has, so that line is drawn with it. */
 function TripDot({ trip: { slot, visit, traffic }, picture: { scene, router }, time, among }: TripProps): ReactNode {
-  const path = useMemo(() => routeText(wayOf(visit, traffic, scene, router)), [visit, traffic, scene, router]);
+  const way = useMemo(() => wayOf(visit, traffic, scene, router), [visit, traffic, scene, router]);
+  const path = useMemo(() => routeText(way), [way]);
   if (path === '') return undefined;
 
   const visits = among.map((each) => each.visit);
   const route = stopIdsOf(visit.route, traffic, scene);
-  return <Dot {...{ slot, time, path, route }} hasFailed={visit.failure !== undefined} words={carriedWords(visit, visits)} />;
+  return (
+    <>
+      {visit.isLate && (
+        <svg className={styles['lines']} style={boxStyle(ORIGIN)} aria-hidden>
+          <path className={styles['wire']} d={pathText(way.at(-1) ?? [])} data-type={visit.failure ? 'refused' : 'possible'} />
+        </svg>
+      )}
+      <Dot {...{ slot, time, path, route }} hasFailed={visit.failure !== undefined} words={carriedWords(visit, visits)} />
+    </>
+  );
 }
 
 function RepeatedDot({ trip, ...rest }: Omit<TripProps, 'among'>): ReactNode {
@@ -142,7 +153,7 @@ export function useLanded(id: string, latest: VisitLog): Landed {
 
   const planned = played && visitPlanOf(played.motion).get(id);
   const trip = planned ? planned.findLast(({ slot }) => slot <= landed) : landedAtRest(traffic, landed, scene.traffic.length);
-  if (trip?.traffic.log) return { log: { ...trip.traffic.log, latest: trip.visit.reply }, traffic: trip.traffic };
+  if (trip?.traffic.log) return { log: { ...trip.traffic.log, latest: trip.visit.reply, marks: trip.visit.marks ?? trip.traffic.log.marks }, traffic: trip.traffic };
 
   // Visitors who have only just come wait for their first answer.
   return planned?.length
