@@ -52,7 +52,7 @@ export function withTimeForVisits(steps: readonly DraftStep[], { dwellsFrom = 0 
     return { ...cue, holdMs: Math.max(cue.holdMs, HOLD_MS[news === 'arrival' ? 'arrival' : 'change']) };
   };
 
-  const all = steps.map((step) => ({ ...step, cues: step.cues.map(withHold) }));
+  const all = steps.map((step): DraftStep => ({ ...step, cues: step.cues.map(withHold) }));
   const last = all.at(-1);
   return last ? all.with(-1, lastingAtLeast(last, lengthOfStep(last) + TRIP_MS.back - sinceNewsMs)) : all;
 }

@@ -63,7 +63,9 @@ function planTrips(motion: Motion, id: string): readonly PlannedTrip[] {
     while (cues[0] && Math.max(cues[0].arrivalMs, cues[0].startMs + 1) <= turnOf(slot)) {
       const { after } = cues.shift() as Cue;
       const own = ownIn(after);
-      due = [...due, ...(own ? notableSince(lastPlayed, own).map((visit) => ({ visit, traffic: own, snapshot: after })) : [])].slice(-DUE_MAX);
+      due = [...due, ...(own ? notableSince(lastPlayed, own).map((visit) => ({ visit, traffic: own, snapshot: after })) : [])].slice(
+        -DUE_MAX,
+      );
       lastPlayed = Math.max(lastPlayed, lastNumberOf(own));
     }
 

@@ -153,7 +153,11 @@ export function useLanded(id: string, latest: VisitLog): Landed {
 
   const planned = played && visitPlanOf(played.motion).get(id);
   const trip = planned ? planned.findLast(({ slot }) => slot <= landed) : landedAtRest(traffic, landed, scene.traffic.length);
-  if (trip?.traffic.log) return { log: { ...trip.traffic.log, latest: trip.visit.reply, marks: trip.visit.marks ?? trip.traffic.log.marks }, traffic: trip.traffic };
+  if (trip?.traffic.log)
+    return {
+      log: { ...trip.traffic.log, latest: trip.visit.reply, marks: trip.visit.marks ?? trip.traffic.log.marks },
+      traffic: trip.traffic,
+    };
 
   // Visitors who have only just come wait for their first answer.
   return planned?.length
