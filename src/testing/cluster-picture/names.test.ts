@@ -5,7 +5,7 @@ import { fitWords } from '#app/scenes/cluster/fit-words.ts';
 import type { Room } from '#app/scenes/cluster/scene.ts';
 import { tileParts } from '#app/scenes/cluster/tile-layout.ts';
 import { tileWords } from '#app/scenes/cluster/tile-words.ts';
-import { wiredServices } from '#app/scenes/cluster/wired-services.ts';
+import { type Concerns, wiredServices } from '#app/scenes/cluster/wired-services.ts';
 import { Dice } from '../diagnosis/generated-apps.ts';
 import { seedsIn } from '../diagnosis/generated-checks.ts';
 import { pod } from '../page-cluster.ts';
@@ -119,20 +119,25 @@ test('Services stand in the order of their tiers, and among many only those of c
     { name: 'logic', container: calling('archive') },
     { name: 'portal', type: 'LoadBalancer', container: calling('logic') },
   ]);
-  const wired = (targets: readonly string[] = [], pointed?: string) =>
-    [...wiredServices(cluster.draw().scene, targets, pointed)].map((key) => key.replace('services/default/', ''));
+  const wired = (concerns: Concerns = {}) =>
+    [...wiredServices(cluster.draw().scene, concerns)].map((key) => key.replace('services/default/', ''));
   expect(wired()).toEqual(['portal', 'logic', 'archive']);
 
   cluster.apply(objectsOf({ name: 'search' }), 20);
-  const { tiles } = cluster.draw();
-  const uids = tiles.map(({ tile }) => tile.id);
+  expect(wired()).toEqual(['search']);
+
+  cluster.type('kubectl rollout restart deployment', 20);
   expect(wired()).toEqual([]);
-  expect(wired([], 'services/default/logic')).toEqual(['logic']);
-  expect(wired([], 'default/archive')).toEqual(['archive']);
-  expect(wired([tiles.find(({ tile }) => tile.workload === 'default/search')!.tile.id])).toEqual(['search']);
-  expect(wired(uids)).toEqual([]);
+  expect(wired({ pointed: 'services/default/logic' })).toEqual(['logic']);
+  expect(wired({ pointed: 'default/archive' })).toEqual(['archive']);
+  expect(wired({ faulty: ['services/default/portal'] })).toEqual(['portal']);
+
+  cluster.type('kubectl cordon node-1');
+  const search = cluster.draw().tiles.find(({ tile }) => tile.workload === 'default/search')!;
+  expect(wired({ targets: [search.tile.id] })).toEqual(['search']);
 
   cluster.type('kubectl set image deployment/logic main=nginx:missing', 20);
+  cluster.type('kubectl uncordon node-1');
   expect(wired()).toEqual(['logic']);
 });
 

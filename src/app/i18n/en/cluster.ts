@@ -93,6 +93,8 @@ export default {
     zombie: 'zombie: ended, but not collected',
     holdsNetwork: 'holds the network:',
     emptyDir: 'emptyDir: {{files}}',
+    callFailsTo: '✕ call to {{host}} fails',
+    callFails: '✕ a call fails',
     sharedFolders: 'shared folder: {{names}}',
     starting: 'starting',
     notReady: 'not ready',

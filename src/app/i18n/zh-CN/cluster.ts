@@ -91,6 +91,8 @@ export default {
     newSandbox: '✕ 曾经退出，沙箱已重建',
     zombie: '僵尸进程：已结束，无人回收',
     holdsNetwork: '持有网络：',
+    callFailsTo: '✕ 调用 {{host}} 失败',
+    callFails: '✕ 调用失败',
     sharedFolders: '共享目录：{{names}}',
     emptyDir: 'emptyDir：{{files}}',
     starting: '启动中',

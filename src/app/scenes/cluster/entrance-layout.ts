@@ -62,7 +62,7 @@ const LOW_SERVICE_PX = { least: 56, most: 100, letter: 7, padding: 18 };
 const ROWS_MAX = 3;
 /** The space between two slots, through which the lines of an upper row pass. */
 const GAP_PX = 10;
-/** Few lines pass between the rows of many Services. */
+/** Few lines pass between the rows of many Services, unless several load balancers each have one. */
 const ROW_GAP_PX = { usual: 30, many: 9 };
 const WORDS_GAP_PX = 4;
 const OUTSIDE_LABEL_PX = 17;
@@ -161,10 +161,10 @@ function chooseRows(scene: ClusterScene, width: number, hasHeight: boolean): Spl
   return splits.find(({ serviceWidth }) => serviceWidth >= wantedWidth) ?? widest;
 }
 
-/** Several rows of many Services have words above them only for a layer. */
+/** In a low room, several rows of many Services have words above them only for a layer. */
 function factRowsMax({ layers }: ClusterScene, rowCount: number, hasMany: boolean, isLow: boolean): number {
   if (rowCount === 1) return isLow ? 2 : 3;
-  return !hasMany || layers.has('labels') || layers.has('addresses') ? 1 : 0;
+  return !hasMany || !isLow || layers.has('labels') || layers.has('addresses') ? 1 : 0;
 }
 
 export function entranceRowsOf(scene: ClusterScene, width: number, roomHeight: number, shelfHeight: number): EntranceRows {
@@ -187,7 +187,7 @@ export function entranceRowsOf(scene: ClusterScene, width: number, roomHeight: n
   const rows = split.rows
     .filter((slots) => slots.length > 0)
     .map((slots) => ({ slots: fitRow(slots, width, serviceWidth), height: Math.max(...slots.map(({ type }) => heights[type])) }));
-  const rowGap = ROW_GAP_PX[hasMany ? 'many' : 'usual'];
+  const rowGap = ROW_GAP_PX[hasMany && footprintOf(scene).balancers < 2 ? 'many' : 'usual'];
   const height = rows.reduce((sum, row) => sum + row.height, 0) + Math.max(0, rows.length - 1) * rowGap;
   return { rows, height, serviceWidth, isLow, windowSize, rowGap };
 }
@@ -227,7 +227,7 @@ export function layOutEntrances({ rows, isLow, windowSize, rowGap }: EntranceRow
     const services = slots.filter(({ type }) => type === 'service');
     const wantedStart = (slot: Slot): number => {
       if (slot.type === 'dns') return rightOf(machines) - slot.width;
-      if (slot.type !== 'service') return area.x;
+      if (slot.type !== 'service' || (row === 0 && rows.length > 1)) return area.x;
       return machines.x + (machines.width * (services.indexOf(slot) + 0.5)) / services.length - slot.width / 2;
     };
     const wanted = slots.map((slot) => ({ start: Math.round(wantedStart(slot)), length: slot.width }));

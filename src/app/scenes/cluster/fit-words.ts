@@ -52,6 +52,7 @@ export const NAME_ROW_PX = 18;
 const WAIT_PX = 56;
 /** The space between a name and a text in its row, and the least width that the name keeps there. */
 const INLINE_PX = { gap: 5, name: 56 };
+const LONG_NAMES = { count: 5, letters: 16 };
 const ROWS_MAX = { name: 2, other: 3 };
 
 /** Chinese letters and their punctuation are as wide as they are high, in every font. */
@@ -130,6 +131,13 @@ function fitForms(text: Text, { width, height }: Size, leastPx: number): FittedT
   return undefined;
 }
 
+/** Among many long names, all have the smaller font. Each would otherwise have a size of its own. */
+function withEvenSize(text: Text): Text {
+  const { neighbours = [] } = text;
+  const isAmongLongNames = neighbours.length >= LONG_NAMES.count && neighbours.some(({ length }) => length >= LONG_NAMES.letters);
+  return isAmongLongNames ? { largestPx: FONT_PX.tightName, ...text } : text;
+}
+
 /** A name is shortened only if none of its forms fits. Where not even the letters that tell it from its neighbours fit, it is cut. */
 function fitText(text: Text, box: Size, leastPx: number): FittedText | undefined {
   const { forms, neighbours } = text;
@@ -166,7 +174,11 @@ function fitByRank(texts: readonly Text[], box: Size, essentialPx: number): read
   let { height } = box;
   for (const text of ranked) {
     const keptForName = name && RANKS[text.role] < RANKS.name ? ROW_PX : 0;
-    const own = fitText(text, { width: box.width, height: height - keptForName }, ESSENTIAL.has(text.role) ? essentialPx : FONT_PX.text);
+    const own = fitText(
+      withEvenSize(text),
+      { width: box.width, height: height - keptForName },
+      ESSENTIAL.has(text.role) ? essentialPx : FONT_PX.text,
+    );
     if (!own) continue;
 
     fitted.set(text, own);

@@ -16,6 +16,8 @@ export interface Grid extends Size {
   readonly gap: number;
   readonly rowGap: number;
   readonly hasWordsBeside: boolean;
+  /** The space at the left of a shape in a list, which sets it off from the lines that pass. */
+  readonly indent: number;
   /** The number of rows in each band. */
   readonly rows: readonly number[];
   readonly shape: Size;
@@ -57,7 +59,7 @@ const NAMED_PX = { words: 60, inNarrowMachine: 44, shape: 12 };
 /** Two rows hold a name of this many times their width, because it breaks only between its words. */
 const TWO_ROWS = 1.35;
 /** The limits of a list's row and its shape in px, and the shape's greatest share of the row's width. */
-const LIST = { widest: 250, highest: 48, shapeHighest: 34, shapeShare: 0.3, rowGap: { wide: 6, narrow: 2 } };
+const LIST = { widest: 250, highest: 48, shapeHighest: 34, shapeShare: 0.3, indent: 7, indentFrom: 150, rowGap: { wide: 6, narrow: 2 } };
 
 type Slots = Omit<Grid, 'score' | 'nameShare'>;
 
@@ -67,9 +69,9 @@ function gapFor({ width, height }: Size): number {
 }
 
 function scored(slots: Slots, { words, nameWidth }: GridContent): Grid {
-  const { columns, width, height, shape, hasWordsBeside } = slots;
+  const { columns, width, height, shape, hasWordsBeside, indent } = slots;
   const room = hasWordsBeside
-    ? { width: width - shape.width - BESIDE_GAP_PX, height: height + WORDS_GAP_PX }
+    ? { width: width - indent - shape.width - BESIDE_GAP_PX, height: height + WORDS_GAP_PX }
     : { width, height: height - shape.height };
 
   const forShape = Math.min(1, shape.height / SHAPE_PX.good) ** 0.7;
@@ -106,7 +108,7 @@ function gridWith(columns: number, area: Size, content: GridContent, keptForName
   const besideWords = Math.min(Math.max(0, room - keptForName), Math.max(SHAPE_PX.least, room - words.height));
   const shapeHeight = Math.floor(Math.min(shapeHeightMax, (0.94 * width) / POD_ASPECT, besideWords));
   const height = Math.min(room, shapeHeight + words.height + SPARE.height);
-  return scored({ columns, gap, rowGap, rows, width, height, shape: shapeOf(shapeHeight), hasWordsBeside: false }, content);
+  return scored({ columns, gap, rowGap, rows, width, height, shape: shapeOf(shapeHeight), hasWordsBeside: false, indent: 0 }, content);
 }
 
 function listWith(columns: number, area: Size, content: GridContent): Grid {
@@ -116,9 +118,11 @@ function listWith(columns: number, area: Size, content: GridContent): Grid {
 
   const width = Math.min(LIST.widest, slotLength(area.width, columns, WIRED_GAP_PX));
   const height = Math.min(LIST.highest, slotLength(free, rowCount, rowGap));
-  const shapeWidth = Math.min(LIST.shapeShare * width, Math.max(SHAPE_PX.least, width - BESIDE_GAP_PX - content.nameWidth));
+  const indent = width >= LIST.indentFrom ? LIST.indent : 0;
+  const besideName = width - indent - BESIDE_GAP_PX - content.nameWidth;
+  const shapeWidth = Math.min(LIST.shapeShare * width, Math.max(SHAPE_PX.least, besideName));
   const shape = shapeOf(Math.floor(Math.min(height, LIST.shapeHighest, shapeWidth / POD_ASPECT)));
-  return scored({ columns, gap: WIRED_GAP_PX, rowGap, rows, width, height, shape, hasWordsBeside: true }, content);
+  return scored({ columns, gap: WIRED_GAP_PX, rowGap, rows, width, height, shape, hasWordsBeside: true, indent }, content);
 }
 
 /** Returns the first of the grids with the highest value. */

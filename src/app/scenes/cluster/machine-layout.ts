@@ -250,7 +250,7 @@ function placeTiles(scene: ClusterScene, machine: Machine, box: Box, { grid, foo
     const band = bandOf(scene, tile.namespace);
     const own = slotBox(grid, area, { slot: slotOf(scene, machine, tile), band, labelHeight: labelHeightOf(scene), used });
     const corner = hasWordsBeside
-      ? { x: own.x, y: own.y + (own.height - shape.height) / 2 }
+      ? { x: own.x + grid.indent, y: own.y + (own.height - shape.height) / 2 }
       : { x: own.x + (own.width - shape.width) / 2, y: own.y };
     return { tile, box: own, shape: { ...corner, ...shape }, hasWordsBeside };
   });

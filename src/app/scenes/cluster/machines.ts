@@ -1,6 +1,7 @@
 // Decides which machines the picture draws, and which it groups.
 import type { ClusterAnswer } from '#protocol/cluster.ts';
 import type { NodeSummary } from '#protocol/index.ts';
+import { distinctForms } from '../diagram/distinct-names.ts';
 import { type NodeState, nodeState } from '../diagram/pods.ts';
 import type { Model } from '../model.ts';
 import type { Tile } from './tiles.ts';
@@ -112,12 +113,12 @@ export function groupMachines(all: readonly Machine[], limit: number, wanted: Re
   return [...all.filter((machine) => kept.has(machine)), ...groups.filter(({ members }) => members.length > 0)];
 }
 
-/** Lists the ways to write a machine's name: whole, and then only its last words, for as long as they tell it from the others. */
+/** Lists the ways to write a machine's name: whole, only its last words for as long as they tell it from the others, and what differs. */
 export function machineNames(name: string, all: readonly string[]): readonly string[] {
   const words = name.split(/(?<=[-.])/);
   const ends = words.slice(1).map((_, index) => words.slice(index + 1).join(''));
   const distinct = ends.filter(
     (end) => !all.some((other) => other !== name && /[-.]$/.test(other.slice(0, -end.length)) && other.endsWith(end)),
   );
-  return [name, ...distinct.map((end) => (/^\d+$/.test(end) ? end : `…${end}`))];
+  return [name, ...distinct.map((end) => (/^\d+$/.test(end) ? end : `…${end}`)), ...distinctForms(name, all).slice(1)];
 }

@@ -4,6 +4,16 @@ import { FEW_SERVICES } from './entrances.ts';
 import type { ClusterScene } from './scene.ts';
 import { type Tile, detailsOf, podKeysOf } from './tiles.ts';
 
+/** Each is named by the key of an object or a workload, or by the uid of a pod. */
+export interface Concerns {
+  /** What the step acts on. */
+  readonly targets?: readonly string[];
+  /** What the diagnosis has found at fault. */
+  readonly faulty?: readonly string[];
+  /** What has the pointer or the focus. */
+  readonly pointed?: string | undefined;
+}
+
 /** A pod that is only starting has no fault. */
 const hasFault = (tile: Tile): boolean =>
   tile.look === 'failed' || tile.look === 'down' || (tile.look === 'notReady' && detailsOf(tile)?.failingProbe === 'readiness');
@@ -17,12 +27,9 @@ function visitedKeys({ request, traffic }: ClusterScene): readonly string[] {
 /**
  * Returns the keys of the Services that a request, the pointer, the step or a fault concerns. A step or a fault that concerns many of
  * them, such as the start of a whole application, singles out none.
- *
- * @param targets the keys of objects and workloads, and the uids of pods, that the step acts on
- * @param pointed the key of the object or the workload that has the pointer or the focus
  */
-export function wiredServices(scene: ClusterScene, targets: readonly string[], pointed: string | undefined): ReadonlySet<string> {
-  const { services, routers, machines } = scene;
+export function wiredServices(scene: ClusterScene, { targets = [], faulty = [], pointed }: Concerns): ReadonlySet<string> {
+  const { services, routers, machines, workloads } = scene;
   if (services.length <= FEW_SERVICES) return new Set(services.map(({ key }) => key));
 
   const tiles = machines.flatMap((machine) => machine.tiles);
@@ -35,7 +42,9 @@ export function wiredServices(scene: ClusterScene, targets: readonly string[], p
     return services.filter((service) => ids.includes(service.key) || ofPods.includes(service));
   };
 
-  const ofStepAndFaults = [concerning(targets), selecting(tiles.filter(hasFault))].filter(({ length }) => length <= FEW_SERVICES);
+  const changed = workloads.filter(({ isChanged }) => isChanged).map(({ workload }) => workload);
+  const groups = [concerning([...changed, ...targets]), concerning(faulty), selecting(tiles.filter(hasFault))];
+  const ofStepAndFaults = groups.filter(({ length }) => length <= FEW_SERVICES);
   const ofPointer = concerning(pointed === undefined ? [] : [pointed]);
   const backends = routers.find(({ key }) => key === pointed)?.rules.map(({ service }) => service) ?? [];
   return new Set([...[...ofStepAndFaults.flat(), ...ofPointer].map(({ key }) => key), ...backends, ...visitedKeys(scene)]);

@@ -96,7 +96,12 @@ function outsideWires({ outsiders, routers, services }: ClusterScene, { machines
   const firstDoors = doors.filter(({ door }, index) => doors.findIndex((other) => other.door.target === door.target) === index);
   const toDoors = firstDoors.flatMap(({ id, door }) => {
     const from = router.placeOf(balancerId(door.target)) ? balancerId(door.target) : client;
-    return [...visitorWire(router, [from, id], 'possible'), ...visitorWire(router, [id, proxyOf(door.target)], 'possible', door.workload)];
+    const wires = [
+      ...visitorWire(router, [from, id], 'possible'),
+      ...visitorWire(router, [id, proxyOf(door.target)], 'possible', door.workload),
+    ];
+    const isFurtherWayIn = services.findIndex(({ key }) => key === door.target) > 0;
+    return isFurtherWayIn ? wires.map((wire) => ({ ...wire, service: door.target })) : wires;
   });
 
   const own = outsiders.flatMap((outsider): readonly Wire[] => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { distinctNames } from './distinct-names.ts';
+import { distinctForms, distinctNames } from './distinct-names.ts';
 
 const forms = (names: readonly string[], letters: number): readonly string[] => [...distinctNames(names, letters).values()];
 
@@ -16,6 +16,14 @@ test('a shared domain goes first, and then a shared start', () => {
 test('names that differ in two places keep both', () => {
   const names = ['blue', 'gray'].flatMap((pool) => [0, 1].map((i) => `aks-${pool}-31415926-vmss00000${i}`));
   expect(forms(names, 10)).toEqual(['…blue…0000', '…blue…0001', '…gray…0000', '…gray…0001']);
+});
+
+test('every form of a name keeps the part that differs', () => {
+  const names = ['gke-shop-default-pool-3f9a1c2e-k7xq', 'gke-shop-default-pool-3f9a1c2e-m2zd'];
+  const own = distinctForms(names[0]!, names);
+  expect(own[0]).toBe(names[0]);
+  expect(own.filter(({ length }) => length >= 5).every((form) => form.endsWith('k7xq'))).toBe(true);
+  expect(own.at(-1)!.length).toBeLessThan(5);
 });
 
 test.each([9, 12, 20])('300 names stay distinct in %i letters', (letters) => {

@@ -1,4 +1,5 @@
 // Shortens the names of nodes, which often differ in only a few letters.
+import { memoize } from '#lib/base/memoize.ts';
 
 /** Splits a name after each separator: `ip-10.ec2` gives `ip-`, `10.` and `ec2`. */
 const wordsOf = (name: string): readonly string[] => name.split(/(?<=[-.])/);
@@ -70,4 +71,14 @@ export function distinctNames(names: readonly string[], maxLetters: number): Rea
   const uses = new Map<string, number>();
   for (const form of forms) uses.set(form, (uses.get(form) ?? 0) + 1);
   return new Map(sorted.map((name, i) => [name, uses.get(forms[i] ?? '') === 1 ? (forms[i] ?? name) : name]));
+}
+
+const FORM_LETTERS = [32, 28, 24, 20, 18, 16, 14, 12, 10, 9, 8, 7, 6, 5, 4, 3];
+
+/** The key has each name on a line. */
+const formsByNames = memoize((key: string) => FORM_LETTERS.map((letters) => distinctNames(key.split('\n'), letters)), 4);
+
+/** Lists the ways to write a node's name that tell it from the others, from the whole name to the shortest. */
+export function distinctForms(name: string, all: readonly string[]): readonly string[] {
+  return [...new Set([name, ...formsByNames(all.join('\n')).map((forms) => forms.get(name) ?? name)])];
 }

@@ -1,5 +1,6 @@
 // Names and statuses that shorten themselves to the room that the layout gives them.
 import { type ReactNode, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import { distinctForms } from '#app/scenes/diagram/distinct-names.ts';
 import {
   type Fits,
   LEAST_LETTERS,
@@ -50,6 +51,20 @@ function Fitted({ text, widest = text, short = widest, least, shorten }: FittedP
 export function Name({ name }: { readonly name: string }): ReactNode {
   if (name.length <= LEAST_LETTERS) return name;
   return <Fitted text={name} least={leastName(name)} shorten={(fits) => fittedName(name, fits)} />;
+}
+
+/** Every plate that shows a node's name has room for this many letters. */
+const NODE_LETTERS = 8;
+
+/** @param listAll returns the names of all nodes. A long name keeps the part in which it differs from them. */
+export function NodeName({ name, listAll }: { readonly name: string; readonly listAll: () => readonly string[] }): ReactNode {
+  if (name.length <= NODE_LETTERS) return name;
+
+  const shorten = (fits: Fits): string => {
+    const forms = distinctForms(name, listAll());
+    return forms.find(fits) ?? forms.at(-1) ?? name;
+  };
+  return <Fitted text={name} short="…" least="…" shorten={shorten} />;
 }
 
 export function PodName({ name }: { readonly name: string }): React.JSX.Element {

@@ -7,6 +7,7 @@ import { identityOf } from '#app/state/identity.ts';
 import { useObjectHighlight } from '../subject.ts';
 import styles from './Cluster.module.css';
 import { useDrawing } from './context.ts';
+import { useFaultyIds } from './problems.ts';
 
 /** Returns the `data-wired` attribute of the part of the picture that has the pointer or the focus. */
 function usePointed(inPicture: RefObject<Element | null>): string | undefined {
@@ -48,7 +49,8 @@ export function StandingWires({ wires }: { readonly wires: readonly Wire[] }): R
   const { scene, targets } = useDrawing();
   const group = useRef<SVGGElement>(null);
   const pointed = usePointed(group);
-  const wired = useMemo(() => wiredServices(scene, targets, pointed), [scene, targets, pointed]);
+  const faulty = useFaultyIds();
+  const wired = useMemo(() => wiredServices(scene, { targets, faulty, pointed }), [scene, targets, faulty, pointed]);
 
   return (
     <g ref={group}>

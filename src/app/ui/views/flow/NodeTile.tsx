@@ -26,6 +26,8 @@ import { inspectNode } from '../../actions/inspect.ts';
 import { NodeBars } from '../../diagram/NodeBars.tsx';
 import { NodeControls, runInTerminal } from '../../diagram/NodeControls.tsx';
 import { cx } from '../../kit/classNames.ts';
+import card from '../../diagram/Card.module.css';
+import { NodeName } from '../../diagram/Name.tsx';
 import styles from './NodeTile.module.css';
 import { PodList, usePodsOn } from './PodList.tsx';
 import { openInNodeView } from '../../actions/open-node.ts';
@@ -52,6 +54,16 @@ function useOpenPodOn(node: string): PodSummary | undefined {
   const [last, setLast] = useState<PodSummary>();
   if (pod?.node === node && pod !== last) setLast(pod);
   return last;
+}
+
+const listNodes = (): readonly string[] => [...useShown.getState().model.nodes.keys()];
+
+function TileName({ name }: { readonly name: string }): React.JSX.Element {
+  return (
+    <b className={card['name']}>
+      <NodeName name={name} listAll={listNodes} />
+    </b>
+  );
 }
 
 /** One node: its state, how full it is, its components and its pods. */
@@ -87,7 +99,8 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const isNear = isSimulated && !hasVerdict && hasParts && nearness > 1 && state !== 'off' && insideFits(pods.length, tile.pods);
   return (
     <Machine
-      name={nameOnTile(node, tile.width)}
+      name={node}
+      heading={<TileName name={nameOnTile(node, tile.width)} />}
       objectKey={`nodes//${node}`}
       state={state}
       size={hasParts ? 'card' : 'tile'}

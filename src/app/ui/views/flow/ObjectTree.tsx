@@ -48,7 +48,9 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
     [objects, pods, showSystem, room, width, recent, followed, isAtRest],
   );
   const lines = rows.reduce((sum, row) => sum + row.lines, 0);
+  // A list that scrolls shows a whole number of rows.
   const pitch = Math.max(least, Math.min(PITCH.most, Math.floor(height / Math.max(1, lines))));
+  const listHeight = lines > room ? Math.max(1, room) * pitch : height;
   const isFocused = (row: TreeRow): boolean => focus.size > 0 && row.covers.some((key) => focus.has(key));
   const firstFocused = rows.findIndex(isFocused);
   const overflows = lines > room;
@@ -63,7 +65,7 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
     <ul
       ref={list}
       className={cx(styles['tree'], overflows && 'nowheel')}
-      style={{ '--pitch': `${pitch}px`, height } as CSSProperties}
+      style={{ '--pitch': `${pitch}px`, height: listHeight } as CSSProperties}
       data-narrow={isNarrow || undefined}
       aria-label={t('tree.label')}
       data-testid="etcd-tree"
