@@ -46,8 +46,13 @@ export interface CopyGroup {
 export interface SettingsAnswer {
   readonly type: 'appSettings';
   readonly sources: readonly SettingsSource[];
-  /** One pod stands for the `count` pods of its workload whose copies are in the same state. */
-  readonly pods: readonly { readonly key: string; readonly count: number; readonly groups: readonly CopyGroup[] }[];
+  /** One pod stands for the `count` pods of its workload whose copies are in the same state. `keys` names the first of them. */
+  readonly pods: readonly {
+    readonly key: string;
+    readonly keys: readonly string[];
+    readonly count: number;
+    readonly groups: readonly CopyGroup[];
+  }[];
   /** The number of sources and pods that are left out. */
   readonly more: number;
 }

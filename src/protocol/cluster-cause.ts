@@ -25,6 +25,23 @@ export const CAUSE_KINDS = [
 ] as const;
 export type CauseKind = (typeof CAUSE_KINDS)[number];
 
+/** The kinds of event in which the application's own things move: a value, a file, an address, a disk, a permission or a figure. */
+export const APPLICATION_KINDS = [
+  'copy',
+  'write',
+  'select',
+  'endpoint',
+  'provision',
+  'mount',
+  'grant',
+  'reading',
+  'sum',
+  'grow',
+  'answer',
+  'heartbeat',
+] as const;
+export type ApplicationKind = (typeof APPLICATION_KINDS)[number];
+
 /** The event that a stop is about. `of` is the name of a pod, a workload or a node. The kind `none` asks for no arrow. */
 export interface NamedCause {
   readonly kind: string;
@@ -51,10 +68,13 @@ export type CauseActor =
         | 'podSecurity'
         | 'apiServer'
         | 'user'
-        | 'program';
+        | 'program'
+        | 'metrics';
     }
   /** A controller is named by the kind that it looks after, a client or an operator by its program, and a quota by its object. */
-  | { readonly type: 'controller' | 'client' | 'operator' | 'quota'; readonly name: string };
+  | { readonly type: 'controller' | 'client' | 'operator' | 'quota'; readonly name: string }
+  /** An object that the words are about, such as `Service web`. */
+  | { readonly type: 'object'; readonly name: string };
 
 export type CauseTarget =
   | { readonly type: 'pod'; readonly uid: string; readonly key: string; readonly workload: string }
@@ -67,14 +87,21 @@ export type CauseTarget =
   /** Anything else that a command or a fault names. */
   | { readonly type: 'other'; readonly name: string };
 
+/** A place inside a pod. `ownFiles` are those of a container that lie in no volume. `path` is empty for a variable. */
+export type PlaceInPod =
+  | { readonly type: 'container' | 'ownFiles' | 'volume'; readonly name: string }
+  | { readonly type: 'copy'; readonly name: string; readonly container: string; readonly path: string };
+
 /** A place that the messages of a cause pass: the home of an actor, or what a part of a node acts on. */
 export type CauseStop =
   | { readonly type: 'client' | 'apiServer' | 'controllers' | 'scheduler' }
   | { readonly type: 'kubelet' | 'kernel' | 'runtime'; readonly node: string }
-  | { readonly type: 'pod'; readonly uid: string }
+  | { readonly type: 'pod'; readonly uid: string; readonly place?: PlaceInPod | undefined }
   | { readonly type: 'container'; readonly node: string; readonly name: string }
-  /** A machine or a Service, by its key. */
-  | { readonly type: 'object'; readonly key: string };
+  /** A machine, a Service or an object below the machines, by its key. */
+  | { readonly type: 'object'; readonly key: string }
+  /** The barrier at which the API server judges a request. */
+  | { readonly type: 'gate' };
 
 export type DeedCode =
   | 'create'
@@ -132,7 +159,32 @@ export type DeedCode =
   | 'read'
   | 'exec'
   | 'runCommand'
-  | FaultDeed;
+  | FaultDeed
+  | ApplicationDeed;
+
+type ApplicationDeed =
+  | 'setVariable'
+  | 'copyValues'
+  | 'rewriteFiles'
+  | 'writeFile'
+  | 'createFile'
+  | 'findLabel'
+  | 'findNoPod'
+  | 'gainEndpoint'
+  | 'loseEndpoint'
+  | 'getNewDisk'
+  | 'getVolume'
+  | 'mount'
+  | 'failToMount'
+  | 'grant'
+  | 'revoke'
+  | 'reading'
+  | 'sum'
+  | 'wholeSum'
+  | 'nearSum'
+  | 'takeMemory'
+  | 'answer'
+  | 'heartbeat';
 
 export type FaultDeed =
   | 'nodeStop'
@@ -191,7 +243,22 @@ export type DetailCode =
   | 'succeeded'
   | 'failed'
   | 'noHeartbeat'
-  | 'refused';
+  | 'refused'
+  | 'copiedAtStart'
+  | 'onlyFolder'
+  | 'onDisk'
+  | 'inVolume'
+  | 'inContainer'
+  | 'readyWithLabel'
+  | 'podEnds'
+  | 'podNotReady'
+  | 'labelGone'
+  | 'diskHeld'
+  | 'roundedUp'
+  | 'withinTolerance'
+  | 'atMost'
+  | 'atLeast'
+  | 'silentNode';
 
 /** A parameter whose name ends in `Us` is a length of time. */
 export interface CauseWords<Code> {
@@ -207,14 +274,18 @@ export interface CauseAmount {
 }
 
 export interface ClusterCause {
-  /** A command, a fault and an exit are played, but never stay in the resting picture. */
-  readonly kind: CauseKind | 'command' | 'fault' | 'exit';
+  /** A command, a fault, an exit and the application's events are played, but never stay in the resting picture. */
+  readonly kind: CauseKind | ApplicationKind | 'command' | 'fault' | 'exit';
   readonly actor: CauseActor;
   readonly target: CauseTarget;
   readonly deed: CauseWords<DeedCode>;
   /** The reason for the deed, or what follows from it. */
   readonly detail?: CauseWords<DetailCode> | undefined;
   readonly amount?: CauseAmount | undefined;
+  /** The calculation behind an autoscaler's decision. */
+  readonly sum?: CauseWords<'sum' | 'wholeSum' | 'nearSum'> | undefined;
+  /** The content of its token, such as a value, an address or a line of a file. */
+  readonly carries?: string | undefined;
   readonly tone: 'now' | 'good' | 'warn' | 'bad';
   /** The messages that it stands for, the earliest first. */
   readonly messageIds: readonly number[];

@@ -212,6 +212,8 @@ export interface ClusterPodDetails {
   readonly sharedFolders?: readonly string[];
   /** The names of the newest files in its emptyDirs. */
   readonly emptyDirFiles?: readonly string[];
+  /** The names of the newest files that its containers have written outside any volume. */
+  readonly ownFiles?: readonly string[];
   /** Set in a cluster with few pods. */
   readonly levels?: PodLevels;
   readonly qosClass?: 'Guaranteed' | 'Burstable' | 'BestEffort';

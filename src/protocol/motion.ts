@@ -13,9 +13,14 @@ export interface MotionQuery {
   readonly cluster?: ClusterQuery | undefined;
 }
 
-/** What leads to a keyframe. The causes of an `act` happen together. */
+/** What leads to a keyframe. The causes of an `act` happen together. `printed` is the start of the output of a user's command. */
 export type MotionEvent =
-  | { readonly type: 'act'; readonly causes: readonly ClusterCause[]; readonly inputIndex: number | undefined }
+  | {
+      readonly type: 'act';
+      readonly causes: readonly ClusterCause[];
+      readonly inputIndex: number | undefined;
+      readonly printed?: string | undefined;
+    }
   | { readonly type: 'wait' };
 
 /** A real state of every object, although some pods may be shown as they were a moment earlier. */

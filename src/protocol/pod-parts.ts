@@ -59,6 +59,8 @@ export interface ContainerPart {
   readonly mountPaths: readonly string[];
   /** One of its processes has written the newest file in the pod's own volumes. */
   readonly isLastWriter: boolean;
+  /** The newest few files that its present run has written outside any volume. */
+  readonly ownFiles: readonly VolumeFile[];
   /** Empty unless the query asks for them. */
   readonly processes: readonly ProcessPart[];
 }

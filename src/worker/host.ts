@@ -218,7 +218,8 @@ export class WorldHost {
 
     // A federation's story spans several clusters, of which a picture has one.
     const steps = this.federation ? [] : this.story.stepsOf(query.range);
-    return motionAnswer({ session, inputs, changeFor }, steps, query);
+    const printedBy: MotionSource['printedBy'] = (inputIndex) => this.outputOf(inputIndex)?.stdout;
+    return motionAnswer({ session, inputs, printedBy, changeFor }, steps, query);
   }
 
   /** Returns what has changed at the playhead since a picture was last asked. */

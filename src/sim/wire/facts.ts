@@ -41,6 +41,8 @@ export interface AutoscalerFact {
   readonly load: number;
   readonly target: number;
   readonly isUtilization: boolean;
+  /** The pods that were measured, the rule by which their load was judged, and the size that this gives before any limit. */
+  readonly calculation: { readonly pods: number; readonly rule: 'ratio' | 'tolerance' | 'cautious'; readonly replicas: number };
   /** The size that the workload had. */
   readonly current: number;
   /** The size that the autoscaler has chosen. */

@@ -203,8 +203,8 @@ test('the autoscaler shows the measurement by which it has scaled', () => {
   cluster.type('kubectl set resources deployment web --requests=memory=1Mi', 20);
   cluster.type('kubectl autoscale deployment web --max=3 --memory=50%', 70);
 
-  expect(cluster.told()).toMatch(/^autoscaler \| scales from \d to 3 \| Memory was \d+%, target 50%$/);
-  expect(cluster.named('measure')).toMatch(/^autoscaler \| keeps 3 pods/);
+  expect(cluster.told()).toMatch(/^autoscaler \| \d × \d+% ÷ 50% = \d+ \| scales from \d to 3 \(Memory was \d+%, target 50%\)$/);
+  expect(cluster.named('measure')).toMatch(/^autoscaler \| .*keeps 3 pods/);
 });
 
 test('an operator creates a Deployment, and undoes a change that the user makes to it', () => {

@@ -4,6 +4,7 @@ import { layOutMotion } from '#app/scenes/cluster/frames.ts';
 import type { Model } from '#app/scenes/model.ts';
 import { type Motion, type Snapshot, clusterTimeAt, frameAt } from '#app/scenes/motion/motion.ts';
 import { currentFrame, setClock } from '#app/state/clock.ts';
+import { CAUSE_KINDS } from '#protocol/cluster-cause.ts';
 import type { UserInput } from '#protocol/index.ts';
 import { pickFault } from '../cluster-picture/generated-faults.ts';
 import { geometryFaults, homesOf } from '../cluster-picture/geometry.ts';
@@ -83,7 +84,7 @@ test.each(SEEDS)(
       expect(drawn(frameAt(motion, motion.durationMs).snapshot)).toEqual(drawn(cluster.resting));
 
       const causes = motion.cues.flatMap(({ event }) => (event.type === 'act' ? event.causes : []));
-      const ofPods = causes.filter(({ kind, target }) => target.type === 'pod' && kind !== 'exit');
+      const ofPods = causes.filter(({ kind, target }) => target.type === 'pod' && CAUSE_KINDS.some((each) => each === kind));
       expect(ofPods.flatMap((cause) => routeDisagreements(cause, cluster.host['session'].kernel))).toEqual([]);
     };
 

@@ -83,7 +83,7 @@ test('a step that names its subject gives the other events a second, and a wait 
   const worded = actsOf(motion).filter(({ isBrief }) => !isBrief);
 
   expect(wait.endMs - wait.startMs).toBeGreaterThan(2_700);
-  expect(worded.map(({ cause }) => cause.deed.code)).toEqual(['nodeStop', 'markNotReady', 'evict']);
+  expect(worded.map(({ cause }) => cause.deed.code)).toEqual(['nodeStop', 'heartbeat', 'heartbeat', 'markNotReady', 'evict']);
 });
 
 test('a watched action ends on its result, in the room in which it was played', () => {
@@ -157,7 +157,7 @@ test('a long wait takes about two seconds, in which the cluster’s time runs', 
   const [startMs, endMs] = [parts[0]!.startMs, parts.at(-1)!.endMs];
   const middleMs = (startMs + endMs) / 2;
 
-  expect(deedsOf(motion).slice(0, 4)).toEqual(['power off node-2', 'marks node-2 NotReady', 'evicts the pod', 'creates a replacement']);
+  expect(deedsOf(motion).slice(3, 6)).toEqual(['marks node-2 NotReady', 'evicts the pod', 'creates a replacement']);
   expect(endMs - startMs).toBeCloseTo(2_000, -2);
   expect(clusterTimeAt(motion, middleMs) - clusterTimeAt(motion, startMs)).toBeCloseTo(150e6, -7);
   expect(timeOfClusterTime(motion, clusterTimeAt(motion, middleMs))).toBeCloseTo(middleMs, 0);

@@ -25,7 +25,7 @@ import { containerStatusesOf } from '../story/pod-milestones.ts';
 import { reasonOf } from '../diagnosis/reasons.ts';
 import { ClusterReader } from '../reading/cluster-reader.ts';
 import { podWorkerOf, probeStates, uidOnNode } from '../reading/probes.ts';
-import { drawnFiles, filesInPod, filesOf } from './storage/files.ts';
+import { drawnFiles, filesInContainer, filesInPod, filesOf } from './storage/files.ts';
 
 interface PodSources {
   readonly cluster: ClusterReader;
@@ -134,6 +134,7 @@ function containerPart(sources: PodSources, view: ContainerView, index: number):
       name.startsWith(TOKEN_PREFIX) ? [] : mountPath,
     ),
     isLastWriter: runs.some(({ id }) => sources.lastWriter?.startsWith(id)),
+    ownFiles: run && !isExited(run) ? drawnFiles(filesInContainer(sources.cluster, sources.pod.spec?.nodeName ?? '', run.id)) : [],
     processes: processParts(sources.processes.filter(({ containerId }) => containerId === run?.id)),
   };
 }

@@ -1,9 +1,10 @@
 // Places the copies of settings inside the opened pod: one box for its variables, and one for each mount.
 import type { CopyGroup } from '#protocol/app-topics.ts';
+import type { PlaceInPod } from '#protocol/cluster-cause.ts';
 import type { Box } from '../diagram/curve.ts';
+import { copyGroupsIn } from './copy-values.ts';
 import type { ClusterLayout } from './layout.ts';
 import type { ClusterScene } from './scene.ts';
-import { podIn } from './shelf.ts';
 
 export interface PlacedCopies {
   readonly group: CopyGroup;
@@ -19,7 +20,7 @@ const INSET_PX = 26;
 /** Returns the copies in the opened pod, if it is opened for them and not for its containers. */
 export function copiesOf({ opened, shelf, layers }: ClusterScene): readonly CopyGroup[] {
   const showsContainers = layers.has('inside') || layers.has('processes') || layers.has('process-ids');
-  return (!showsContainers && shelf.copies.find(({ key }) => podIn(key) === opened?.pod.key)?.groups) || [];
+  return opened && !showsContainers ? copyGroupsIn(shelf.copies, opened.pod.key) : [];
 }
 
 export function placeCopies(scene: ClusterScene, { machines }: ClusterLayout): readonly PlacedCopies[] {
@@ -39,4 +40,14 @@ export function placeCopies(scene: ClusterScene, { machines }: ClusterLayout): r
     y += box.height + gap;
     return { group, box, rows };
   });
+}
+
+/** Returns the row of a copy, or the last row of its group if it has none. */
+export function copyRowOf(place: Extract<PlaceInPod, { type: 'copy' }>, scene: ClusterScene, layout: ClusterLayout): Box | undefined {
+  const placed = placeCopies(scene, layout).find(({ group }) => group.container === place.container && group.path === place.path);
+  if (!placed) return undefined;
+
+  const { group, box, rows } = placed;
+  const index = group.copies.findIndex(({ name }) => name === place.name);
+  return { ...box, y: box.y + HEIGHT_PX.heading + Math.min(index, rows - 1) * HEIGHT_PX.copy, height: HEIGHT_PX.copy };
 }

@@ -6,6 +6,7 @@ import { kindOf } from '#lib/kubernetes/actor-id.ts';
 import type { ClusterLayer } from '#protocol/cluster-layers.ts';
 import { wasUpdated } from '../diagram/revisions.ts';
 import type { Model } from '../model.ts';
+import { nameParts } from './tiles.ts';
 
 export type Layers = ReadonlySet<ClusterLayer>;
 
@@ -54,6 +55,11 @@ function isAboutAddresses({ request }: ClusterAnswer): boolean {
   return isToPodAddress || ADDRESS_FAILURES.has(request.failure?.code ?? '');
 }
 
+/** Whether a pod that has been deleted gets a successor. Without their whole names, the two would look like one pod. */
+function hasReplacedDeletedPod({ ghosts }: ClusterAnswer): boolean {
+  return ghosts.some(({ pod, removal }) => removal.type === 'deleted' && nameParts(pod).id !== undefined);
+}
+
 function spansNamespaces({ services, routers }: ClusterAnswer, pods: readonly PodSummary[]): boolean {
   const proxies = new Set(routers.flatMap(({ controllerPods }) => controllerPods));
   const named = [...pods.filter(({ key }) => !proxies.has(key)), ...services, ...routers];
@@ -92,7 +98,7 @@ export function decidingLayers(model: Model, answer: ClusterAnswer, pods: readon
     settings: showsCauses && (answer.settings?.sources.length ?? 0) > 0,
     access: showsCauses && answer.access !== undefined,
     policies: showsCauses && (answer.policies?.length ?? 0) > 0,
-    names: false,
+    names: hasReplacedDeletedPod(answer),
     'cpu-use': showsCauses && answer.pods.some(({ levels }) => levels?.cpu.isThrottled),
     'memory-use': showsCauses && answer.pods.some(({ levels }) => levels?.memory.endedAt !== undefined),
   };

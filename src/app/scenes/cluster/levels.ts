@@ -2,6 +2,7 @@
 //
 // Levels use the scale of their node, so that pods can be compared.
 import type { UseLevel } from '#protocol/cluster.ts';
+import type { Cue, Snapshot, Span } from '../motion/motion.ts';
 import type { Resource } from '../scheduling/requests.ts';
 import type { ClusterScene } from './scene.ts';
 import type { Tile } from './tiles.ts';
@@ -44,4 +45,22 @@ export function marksOf({ request, limit, capacity }: UseLevel): readonly LevelM
     { type: 'node', amount: hasOwnScale ? 0 : capacity },
   ];
   return marks.filter(({ amount }) => amount > 0).toSorted((a, b) => a.amount - b.amount);
+}
+
+interface LevelChange {
+  readonly from: number;
+  readonly to: number;
+  /** The time of the clock in which the level moves. */
+  readonly span: Span;
+}
+
+/** A level moves all through a wait, and while its program is said to grow. In any other cue it follows the arrival. */
+export function levelChange(cue: Cue, podKey: string, resource: Resource): LevelChange | undefined {
+  const usedIn = ({ cluster }: Snapshot): number | undefined => cluster?.pods.find(({ key }) => key === podKey)?.levels?.[resource].used;
+  const [from, to] = [usedIn(cue.before), usedIn(cue.after)];
+  if (from === undefined || to === undefined || from === to) return undefined;
+
+  const { event, startMs, arrivalMs, endMs } = cue;
+  const isGradual = event.type === 'wait' || (event.type === 'act' && event.causes[0]?.kind === 'grow');
+  return { from, to, span: isGradual ? { startMs, endMs: arrivalMs } : { startMs: arrivalMs, endMs } };
 }

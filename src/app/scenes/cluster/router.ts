@@ -56,12 +56,14 @@ const LANE_STEP_PX = 9;
 const LANE_ABOVE_PX = 8;
 
 export class Router {
-  private readonly layout: ClusterLayout;
+  readonly scene: ClusterScene;
+  readonly layout: ClusterLayout;
   private readonly places = new Map<string, Place>();
   /** The height down to which the curves in the gutter may reach. */
   private readonly floor: number;
 
   constructor(scene: ClusterScene, layout: ClusterLayout) {
+    this.scene = scene;
     this.layout = layout;
     const hasBridges = scene.layers.has('pod-network');
 
@@ -345,10 +347,16 @@ export class Router {
     return place && isOnMachine(place) ? place : undefined;
   }
 
+  /** Returns the shape of an object below the machines. Where a claim and its volume are drawn apart, it is the volume's. */
+  shelfShapeOf(key: string): Box | undefined {
+    return this.layout.shelf.items.findLast(({ item }) => item.object.key === key)?.shape;
+  }
+
   /** Returns the figure of an actor, or the shape of what it acts on. */
   boxOf(stop: CauseStop): Box | undefined {
     if (stop.type === 'pod' || stop.type === 'container') return this.tileOf(stop)?.shape;
-    if (stop.type === 'object') return this.places.get(stop.key)?.shape;
+    if (stop.type === 'object') return this.places.get(stop.key)?.shape ?? this.shelfShapeOf(stop.key);
+    if (stop.type === 'gate') return this.layout.controlPlane.gate;
     if ('node' in stop) return this.machineOf(stop.node)?.[stop.type === 'kubelet' ? 'kubelet' : 'agent'];
     return this.layout.controlPlane.homes[stop.type].figure;
   }

@@ -2,15 +2,16 @@
 import { groupBy } from '#lib/base/group-by.ts';
 import { isBuiltInWorkload, isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import type { ClusterAnswer, ClusterRequest, ClusterService, ClusterWorkload } from '#protocol/cluster.ts';
-import type { PodSummary } from '#protocol/index.ts';
+import type { PodParts, PodSummary } from '#protocol/index.ts';
 import { wasUpdated } from '../diagram/revisions.ts';
 import type { Model } from '../model.ts';
 import { type ControlPlane, controlPlaneOf } from './control-plane.ts';
+import { copyGroupsIn } from './copy-values.ts';
 import { type Door, type Outsider, asksDns, doorsOf, outsidersOf } from './entrances.ts';
 import type { Footprint } from './footprint.ts';
 import { type LayerChoices, type Layers, decidingLayers, hasSeveralVersions, podWithLastingFiles, withChoices } from './layers.ts';
 import { type Machine, groupMachines, listMachines } from './machines.ts';
-import { type Shelf, podIn, proxyNamespacesOf, shelfOf } from './shelf.ts';
+import { type Shelf, proxyNamespacesOf, shelfOf } from './shelf.ts';
 import { type SlotMemory, assignSlots } from './slots.ts';
 import { type PodTile, type Tile, containerTile, podTile, stackTiles } from './tiles.ts';
 import { type PlaceGroup, placesOf } from './workload-places.ts';
@@ -62,6 +63,8 @@ export interface ClusterScene
   readonly waiting: readonly Tile[];
   /** The pod whose containers and volumes, or whose settings, are drawn. */
   readonly opened: PodTile | undefined;
+  /** The inside of that pod, if a keyframe has it. */
+  readonly openedParts?: PodParts | undefined;
   /** The namespaces that lie across the machines as bands. Empty if there are none or too many. */
   readonly bands: readonly string[];
   readonly slots: SlotMemory;
@@ -177,11 +180,12 @@ function podToOpen(tiles: readonly PodTile[], answer: ClusterAnswer, selected: s
   );
 }
 
-/** Settings open the only pod that has any, so that each of its copies can be seen. */
-function podWithCopies(tiles: readonly PodTile[], { copies }: Shelf, layers: Layers): PodTile | undefined {
-  const [only, ...others] = copies;
-  const isAlone = only?.count === 1 && others.length === 0 && !layers.has('claims');
-  return tiles.find(({ look, pod }) => isAlone && look !== 'ghost' && pod.node !== '' && pod.key === podIn(only.key));
+/** Settings open the only pod that has any, so that each of its copies can be seen. A replacement takes over once it is on a node. */
+function podWithCopies(tiles: readonly PodTile[], { workloads }: ClusterAnswer, { copies }: Shelf, layers: Layers): PodTile | undefined {
+  const users = tiles.filter(({ look, pod }) => look !== 'ghost' && copyGroupsIn(copies, pod.key).length > 0);
+  const { replicas } = workloads.find(({ workload }) => users.every((tile) => tile.workload === workload)) ?? {};
+  const isAlone = users.length === 1 || replicas === 1;
+  return isAlone && !layers.has('claims') ? users.findLast(({ pod }) => pod.node !== '') : undefined;
 }
 
 function nodesOnRoute(request: ClusterRequest | undefined, { pods }: Model): readonly string[] {
@@ -285,7 +289,11 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
   const tiles = podTiles(model, answer, pods, hasVersion);
   const looksInside = layers.has('inside') || layers.has('processes') || layers.has('process-ids');
   const opensForSettings = choices.settings === true;
-  const opened = looksInside ? podToOpen(tiles, answer, selected) : opensForSettings ? podWithCopies(tiles, shelf, layers) : undefined;
+  const opened = looksInside
+    ? podToOpen(tiles, answer, selected)
+    : opensForSettings
+      ? podWithCopies(tiles, answer, shelf, layers)
+      : undefined;
   const byNode = tilesByNode(tiles, answer);
 
   const wanted = new Set(opened ? [opened.pod.node] : nodesOnRoute(answer.request, model));
@@ -312,6 +320,7 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
     unknownNodes,
     machines,
     opened,
+    openedParts: opened && answer.parts?.[opened.pod.key],
     bands,
     doors,
     shelf,

@@ -91,7 +91,7 @@ function accessItems({ subjects, bindings, roles, request }: RolesAnswer): Pick<
 function settingItems({ sources, pods }: SettingsAnswer): readonly ShelfItem[] {
   const items = sources.map((object): ShelfItem => {
     const own = pods.filter(({ groups }) => groups.some(({ copies }) => copies.some(({ source }) => source === object.key)));
-    const users = own.map(({ key }) => ({ pod: podIn(key), isLive: !object.missing }));
+    const users = own.flatMap(({ keys }) => keys).map((key) => ({ pod: podIn(key), isLive: !object.missing }));
     return { type: 'setting', group: 'settings', id: object.key, object, users };
   });
 

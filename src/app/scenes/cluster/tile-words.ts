@@ -6,6 +6,7 @@ import type { PodSummary } from '#protocol/index.ts';
 import { nameInKey } from '../board/words.ts';
 import { shortTag } from '../diagram/names.ts';
 import { readyContainers } from '../diagram/pods.ts';
+import { copyGroupsIn, copyWords } from './copy-values.ts';
 import { type Text, textOf, textsOf } from './fit-words.ts';
 import { amountText, drawnResources, requestOf } from './footer.ts';
 import { footprintOf } from './measure.ts';
@@ -77,6 +78,7 @@ function podNotes({ pod, details }: PodTile, scene: ClusterScene, t: ClusterText
   const hasTaints = scene.machines.some(({ node }) => node?.taints.some((taint) => taint.startsWith(pod.tolerates ?? ' ')));
   return [
     details?.emptyDirFiles !== undefined && t('pod.emptyDir', { files: details.emptyDirFiles.join(', ') }),
+    details?.ownFiles !== undefined && t('pod.ownFiles', { files: details.ownFiles.join(', ') }),
     served !== undefined && t(served.kind === 'Ingress' ? 'pod.proxy' : 'pod.gatewayProxy'),
     hasTaints && t('stage:pod.tolerates', { taint: pod.tolerates }),
   ].filter((note) => note !== false);
@@ -149,6 +151,7 @@ function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: C
     ...textsOf('reason', [...reasons, successorText(tile, scene, t)]),
     ...textOf('wait', wait),
     ...textOf('share', shareText(tile, scene, t) ?? (scene.layers.has('qos') && details?.qosClass)),
+    ...copyWords(look === 'ghost' ? [] : copyGroupsIn(scene.shelf.copies, pod.key)),
     ...textsOf('fact', layerFacts(tile, scene, t)),
     ...containerTexts(tile, t),
     ...textsOf('note', [isOwnerless && look !== 'ghost' && t('pod.noOwner'), ...podNotes(tile, scene, t), believed]),

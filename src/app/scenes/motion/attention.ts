@@ -35,15 +35,33 @@ const STEPS_ABOUT: Readonly<Partial<Record<Kind, readonly CaptionCode[]>>> = {
 
 const STEPS_ABOUT_STOPPING: readonly CaptionCode[] = ['stop', 'wait_termination', 'teardown'];
 
+/** These events of the application happen only where the picture draws what they move, so they are always the point. */
+const ALWAYS_POINT: ReadonlySet<Kind> = new Set(['copy', 'grant', 'sum', 'grow', 'answer'] as const);
+
+/** The story steps that are about the other events of the application, which may be played a little before or after those steps. */
+const STEPS_ABOUT_APPLICATION: Readonly<Partial<Record<Kind, readonly CaptionCode[]>>> = {
+  select: ['endpoints'],
+  endpoint: ['endpoints', 'endpointRemoved', 'notReady', 'roundReplace'],
+  provision: ['provisionDynamic'],
+  mount: ['attach', 'multiAttach'],
+  heartbeat: ['wait_nodeGrace'],
+};
+
 /** The events that change a part, by the part's topic. */
 const KINDS_OF_TOPICS: Readonly<Partial<Record<PartMark['topic'], readonly Kind[]>>> = {
   container: ['restart', 'exit', 'probe', 'signal', 'outOfMemory', 'throttle'],
   image: ['pull'],
+  setting: ['copy'],
+  storage: ['provision', 'mount', 'write'],
+  request: ['select', 'endpoint'],
   scheduling: ['schedule'],
 };
 
 const REPLACING_DEEDS: ReadonlySet<ClusterCause['deed']['code']> = new Set(['replace', 'createNew', 'createAgain'] as const);
 
+const WORKLOAD_KEY = /^\w+\.(apps|batch)\//;
+
+const isWorkload = (thing: Thing): boolean => thing.type === 'object' && WORKLOAD_KEY.test(thing.key);
 const causesOf = (event: CueEvent): readonly ClusterCause[] => (event.type === 'act' ? event.causes : []);
 const isReplacement = ({ deed }: ClusterCause): boolean => REPLACING_DEEDS.has(deed.code);
 const workloadIn = ({ target }: ClusterCause): string | undefined => ('workload' in target ? target.workload : undefined);
@@ -67,8 +85,7 @@ function isOnObject(cause: ClusterCause, key: string): boolean {
   if (target.type === 'node') return matches(`nodes//${target.name}`);
   if (key.startsWith('pods/')) return target.type === 'pod' && matches(`pods/${target.key}`);
 
-  const isWorkload = /^\w+\.(apps|batch)\//.test(key);
-  return isWorkload && key.endsWith(`/${workloadIn(cause)}`);
+  return WORKLOAD_KEY.test(key) && key.endsWith(`/${workloadIn(cause)}`);
 }
 
 function isAbout(cause: ClusterCause, thing: Thing): boolean {
@@ -106,7 +123,12 @@ function isPoint(cause: ClusterCause, frame: StoryFrame | undefined, { steps, ki
   const isInNamedStep = code !== undefined && steps.includes(code);
   const isOnSubject = things.some((thing) => isAbout(cause, thing));
   const hasNamedNothing = steps.length === 0 && things.length === 0 && kind === undefined;
-  if (cause.kind === kind) return true;
+  if (cause.kind === kind || ALWAYS_POINT.has(cause.kind)) return true;
+  if (STEPS_ABOUT_APPLICATION[cause.kind]?.some((each) => steps.includes(each))) return true;
+
+  // Endpoints and heartbeats go with every pod and node, so they are the point only if a step is about them or their own object.
+  if (cause.kind === 'select' || cause.kind === 'endpoint' || cause.kind === 'heartbeat')
+    return hasNamedNothing || things.some((thing) => !isWorkload(thing) && isAbout(cause, thing));
 
   if (isRoutine(cause)) {
     if (steps.length > 0) return isInNamedStep && (STEPS_ABOUT[cause.kind]?.includes(code) ?? true);

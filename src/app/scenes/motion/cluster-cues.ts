@@ -4,8 +4,11 @@ import type { ClusterAnswer, ClusterRequest } from '#protocol/cluster.ts';
 import type { Lanes } from '#protocol/lanes.ts';
 import { type CueEvent, type CueLengths, type DraftCue, type DraftStep, type Motion, type Snapshot, motionOf } from './motion.ts';
 import { isJudgedByRbac } from '../cluster/cause/together.ts';
+import { clamp } from '../diagram/curve.ts';
+import { withApplicationEvents } from './application/index.ts';
 import { isUsersDeed } from './attention.ts';
 import { timed } from './cue-timing.ts';
+import { endedRuns } from './deaths.ts';
 import { type Pacing, withinWantedLength } from './pacing.ts';
 import { withReadableCaptions } from './readable-captions.ts';
 import { withTimeForVisits } from '../visits/news.ts';
@@ -18,6 +21,10 @@ interface Untimed extends Pick<DraftCue, 'event' | 'before' | 'after'> {
 
 /** A failure is put into words only when it has arrived, so it is held for longer. */
 const ACT_MS = { say: 600, leg: 430, hold: 400, holdFailure: 1_000 };
+/** The content of a token is read on its way. A sum or a level takes its time where nothing travels. */
+const CONTENT_MS = { say: 350, leg: 620, leastTravel: 1_000, mostTravel: 1_600, inPlace: 1_500, hold: 600, holdSum: 1_100 };
+/** The time in which a container that has failed topples, or one that has ended shrinks. */
+const ENDING_MS = { failed: 1_000, clean: 550 };
 const CALL_MS = { say: 250, leg: 650, hold: 900 };
 const CHANGE_MS = 450;
 /** An idle time gets just long enough for the lanes to fill. */
@@ -44,8 +51,9 @@ function withRequest(snapshot: Snapshot, request: ClusterAnswer['request']): Sna
   return !cluster || cluster.request === request ? snapshot : { ...snapshot, cluster: { ...cluster, request } };
 }
 
-/** Whether the user sends a request whose verdict the barrier before the API server shows. */
-const isJudged = (event: CueEvent): boolean => event.type === 'act' && event.causes.some(isJudgedByRbac);
+/** Whether the user sends a request whose verdict the barrier before the API server shows, or a binding changes that verdict. */
+const isJudged = (event: CueEvent): boolean =>
+  event.type === 'act' && event.causes.some((cause) => isJudgedByRbac(cause) || cause.kind === 'grant');
 
 /** The worker judges the last request by the present permissions. Until another is sent, the picture keeps the verdict that it had. */
 function withVerdictOf(earlier: Snapshot, snapshot: Snapshot): Snapshot {
@@ -53,17 +61,6 @@ function withVerdictOf(earlier: Snapshot, snapshot: Snapshot): Snapshot {
   return cluster?.access
     ? { ...snapshot, cluster: { ...cluster, access: { ...cluster.access, request: earlier.cluster?.access?.request } } }
     : snapshot;
-}
-
-/** A program takes its memory in one message with its death. This is the moment between the two, in which its level is at the limit. */
-function withMemoryAtEnd(before: Snapshot, after: Snapshot): Snapshot {
-  if (!before.cluster) return before;
-
-  const pods = before.cluster.pods.map((pod) => {
-    const used = after.cluster?.pods.find(({ key }) => key === pod.key)?.levels?.memory.endedAt;
-    return pod.levels && used ? { ...pod, levels: { ...pod.levels, memory: { ...pod.levels.memory, used } } } : pod;
-  });
-  return { ...before, cluster: { ...before.cluster, pods } };
 }
 
 const requestIdOf = (request: ClusterRequest | undefined): string | undefined => request && `${request.id} ${request.address}`;
@@ -90,7 +87,6 @@ function listCues({ start, steps }: Snapshots): readonly Untimed[] {
 
       const isOnlyCall = isNew && (own.type !== 'act' || isExec(own));
       if (own.type === 'act') before = withRequest(before, undefined);
-      if (own.type === 'act' && own.causes[0]?.kind === 'outOfMemory') add(step, CHANGE, withMemoryAtEnd(before, snapshot));
       if (!isOnlyCall) add(step, own, withRequest(isJudged(own) ? snapshot : withVerdictOf(before, snapshot), kept));
       if (!isNew) continue;
 
@@ -147,17 +143,34 @@ function withWholeWaits(cues: readonly Untimed[]): readonly Untimed[] {
 const wordsOf = (event: CueEvent | undefined): string | undefined =>
   event?.type === 'act' ? JSON.stringify(event.causes.map(({ actor, deed }) => [actor, deed])) : undefined;
 
+function actLengthsOf(cue: Untimed, causes: readonly ClusterCause[]): CueLengths {
+  const legs = Math.max(0, ...causes.map(({ route }) => route.length - 1));
+  const { say, leg, leastTravel, mostTravel, inPlace, hold, holdSum } = CONTENT_MS;
+  const [first] = causes;
+
+  if (first?.kind === 'sum' || first?.kind === 'grow')
+    return { sayMs: inPlace, travelMs: 0, holdMs: first.kind === 'sum' ? holdSum : hold };
+  if (first?.kind === 'measure' && first.sum) return { sayMs: ACT_MS.say, travelMs: 0, holdMs: holdSum };
+  if (first?.carries !== undefined && legs > 0) {
+    const holdMs = hasFailed(cue.event) ? ACT_MS.holdFailure : hold;
+    return { sayMs: say, travelMs: clamp(legs * leg, leastTravel, mostTravel), holdMs };
+  }
+
+  const isOnlyDecision = legs === 0 && !hasChanged(cue);
+  const holdMs = hasFailed(cue.event) ? ACT_MS.holdFailure : isOnlyDecision ? ACT_MS.hold / 2 : ACT_MS.hold;
+  return { sayMs: ACT_MS.say, travelMs: legs * ACT_MS.leg, holdMs };
+}
+
 /** Returns the lengths of the first cue of its kind. */
 function fullLengthsOf(cue: Untimed, previous: Untimed | undefined): CueLengths {
   const { event, before, after } = cue;
 
   switch (event.type) {
     case 'act': {
-      const legs = Math.max(0, ...event.causes.map(({ route }) => route.length - 1));
+      const { sayMs, travelMs, holdMs } = actLengthsOf(cue, event.causes);
       const hasSaidIt = wordsOf(event) === wordsOf(previous?.event);
-      const isOnlyDecision = legs === 0 && !hasChanged(cue);
-      const holdMs = hasFailed(event) ? ACT_MS.holdFailure : isOnlyDecision ? ACT_MS.hold / 2 : ACT_MS.hold;
-      return { sayMs: hasSaidIt ? 0 : ACT_MS.say, travelMs: legs * ACT_MS.leg, holdMs };
+      const endingsMs = endedRuns(before, after).map((run) => ENDING_MS[run.hasFailed ? 'failed' : 'clean']);
+      return { sayMs: hasSaidIt ? 0 : sayMs, travelMs, holdMs: Math.max(holdMs, ...endingsMs) };
     }
     case 'call': {
       const { route, lookup } = event.request;
@@ -186,7 +199,7 @@ function endingAt(cues: readonly Untimed[], end: Snapshot | undefined): readonly
 
 export function clusterMotion(snapshots: Snapshots, lanes: Lanes | undefined, pacing: Pacing): Motion {
   const end = snapshots.steps.at(-1)?.reached.at(-1)?.snapshot;
-  const untimed = endingAt(withWholeWaits(withoutExecOfCalls(listCues(snapshots))), end);
+  const untimed = endingAt(withWholeWaits(withoutExecOfCalls(listCues(withApplicationEvents(snapshots)))), end);
 
   const full = untimed.map((cue, index) => {
     const previous = untimed.slice(0, index).findLast(({ event }) => event.type !== 'change');

@@ -220,10 +220,22 @@ function applyScalingBehavior(
   for (const condition of conditions) report.set(condition);
 
   if (request.calculation) {
-    const { resource, ratio, target, isUtilization } = request.calculation;
+    const { resource, ratio, target, isUtilization, pods, rule } = request.calculation;
+    const calculation = { pods, rule, replicas: request.calculation.replicas };
     const workload = `${metadata.namespace}/${spec.scaleTargetRef.name}`;
     const window = holdingWindow(memory, replicas, request.min);
-    steps.fact({ type: 'autoscale', workload, resource, load: ratio * target, target, isUtilization, current, replicas, window });
+    steps.fact({
+      type: 'autoscale',
+      workload,
+      resource,
+      load: ratio * target,
+      target,
+      isUtilization,
+      calculation,
+      current,
+      replicas,
+      window,
+    });
   }
   return replicas;
 }

@@ -10,6 +10,7 @@ import { type Cluster, namedOf, userObjects } from './cluster.ts';
 import { runningContainers } from '../../reading/ports.ts';
 
 const MAX_PODS = 8;
+const MAX_ALIKE_PODS = 12;
 const MAX_SOURCES = 12;
 const MAX_ENTRIES = 8;
 const MAX_VALUE_LENGTH = 20;
@@ -161,7 +162,8 @@ export function settingsAnswer(cluster: Cluster, showSystem: boolean, reveal: bo
     const groups = reader.groupsOf(object as Pod);
     const id = `${workloadOf(object)} ${JSON.stringify(groups)}`;
     const first = alike.get(id);
-    if (groups.length > 0) alike.set(id, { key: first?.key ?? key, count: (first?.count ?? 0) + 1, groups });
+    const keys = [...(first?.keys ?? []), key].slice(0, MAX_ALIKE_PODS);
+    if (groups.length > 0) alike.set(id, { key: first?.key ?? key, keys, count: (first?.count ?? 0) + 1, groups });
   }
   const pods = [...alike.values()]
     .slice(0, MAX_PODS)

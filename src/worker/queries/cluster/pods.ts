@@ -15,7 +15,7 @@ import { isKubernetesKey } from '../../reading/pod-summary.ts';
 import { podWorkerOf } from '../../reading/probes.ts';
 import { podsOf } from '../network/map.ts';
 import { rejectedWait } from '../scheduling/board/recorder.ts';
-import { drawnFiles, filesInPod } from '../storage/files.ts';
+import { drawnFiles, filesInContainer, filesInPod } from '../storage/files.ts';
 import { podEvents } from './effects.ts';
 import { podLevels } from './levels.ts';
 import type { Sources } from './sources.ts';
@@ -79,6 +79,14 @@ function emptyDirFilesOf({ kernel, cluster }: Sources, pod: Pod): readonly strin
   return drawnFiles(files ?? []).map(({ path }) => path.replace(/^.*\//, ''));
 }
 
+function ownFilesOf({ cluster }: Sources, { spec, status }: Pod): readonly string[] {
+  const running = (status?.containerStatuses ?? []).filter(({ state }) => state?.running);
+  const files = running.flatMap(({ containerID = '' }) =>
+    filesInContainer(cluster, spec?.nodeName ?? '', containerID.replace(/^.*\//, '')),
+  );
+  return drawnFiles(files).map(({ path }) => path.replace(/^.*\//, ''));
+}
+
 export function listPods(sources: Sources, effects: ActionEffects): readonly ClusterPodDetails[] {
   const { kernel, cluster, pods, isDetailed } = sources;
   if (!isDetailed) return [];
@@ -93,6 +101,7 @@ export function listPods(sources: Sources, effects: ActionEffects): readonly Clu
     const { labels = [], policies = [] } = described[index] ?? {};
     const failingProbe = failingProbeOf(kernel, pod);
     const emptyDirFiles = emptyDirFilesOf(sources, pod);
+    const ownFiles = ownFilesOf(sources, pod);
     const levels = levelsOf(pod);
     return {
       key: keyOf(pod),
@@ -102,6 +111,7 @@ export function listPods(sources: Sources, effects: ActionEffects): readonly Clu
       ...specFacts(pod),
       ...containerFacts(pod),
       ...(emptyDirFiles.length > 0 && { emptyDirFiles }),
+      ...(ownFiles.length > 0 && { ownFiles }),
       ...(levels && { levels }),
       qosClass: pod.status?.qosClass as ClusterPodDetails['qosClass'],
       ...(failingProbe && { failingProbe }),

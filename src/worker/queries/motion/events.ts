@@ -11,6 +11,7 @@ import { placement } from '../../reading/cause/decisions.ts';
 import { nodeAgentEvents } from '../../reading/cause/node-agents.ts';
 import { API_SERVER, SCHEDULER, kubeletAfter, routeOf } from '../../reading/cause/route.ts';
 import type { ScopedPod } from '../../reading/lanes/scope.ts';
+import { heartbeatEvents } from './heartbeats.ts';
 import { type TimedEvent } from './timed-event.ts';
 import { userEvents } from './user-events.ts';
 
@@ -20,8 +21,11 @@ const RUN_MAX: Readonly<Partial<Record<ClusterCause['kind'], number>>> = { probe
 const STARTING_US = 4_000_000;
 const ACTS_MAX = 300;
 
-function causeOf({ kind, actor, target, deed, detail, amount, tone, messageIds }: Candidate, route: ClusterCause['route']): ClusterCause {
-  return { kind, actor, target, deed, detail, amount, tone, messageIds, route };
+function causeOf(
+  { kind, actor, target, deed, detail, amount, sum, tone, messageIds }: Candidate,
+  route: ClusterCause['route'],
+): ClusterCause {
+  return { kind, actor, target, deed, detail, amount, sum, tone, messageIds, route };
 }
 
 /** A new pod's record travels as far as whoever acts on it next. */
@@ -144,5 +148,6 @@ export function listEvents(sources: CauseSources, inputs: readonly SessionInput[
   const inputOf = ({ position }: TimedEvent): number => inputs.findLastIndex((input) => input.position < position);
   const withInput = (event: TimedEvent): TimedEvent =>
     event.cause.route[0]?.type === 'client' ? { ...event, inputIndex: inputOf(event) } : event;
-  return withShortRuns([...ofUser, ...ofCluster.map(withInput)].sort((a, b) => a.position - b.position));
+  const events = [...ofUser, ...ofCluster.map(withInput)].sort((a, b) => a.position - b.position);
+  return withShortRuns([...events, ...heartbeatEvents(events, sources)].sort((a, b) => a.position - b.position));
 }

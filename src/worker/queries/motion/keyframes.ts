@@ -11,6 +11,8 @@ import { ToldCluster } from '../../story/told-cluster.ts';
 export interface MotionSource {
   readonly session: Session;
   readonly inputs: readonly SessionInput[];
+  /** Returns what a command has printed up to the playhead. */
+  readonly printedBy: (inputIndex: number) => string | undefined;
   /** Returns what has changed at the playhead since `picture` was last asked. */
   readonly changeFor: (
     picture: Picture,

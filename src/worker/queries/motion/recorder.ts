@@ -20,6 +20,7 @@ const SAMPLED = { fromUs: 8_000_000, parts: 4, waits: 5 };
 /** A wait has keyframes for this many changes that no event has caused, such as a pod's end. */
 const CHANGES_MAX = 3;
 const OPENABLE_PODS_MAX = 8;
+const PRINTED_LETTERS_MAX = 4_000;
 
 export const NO_CAUSE = { named: { kind: 'none' } };
 const WAIT: MotionEvent = { type: 'wait' };
@@ -59,6 +60,7 @@ export class ClusterRecorder {
   /** The waves that are yet to be recorded. */
   waves: readonly Wave[] = [];
   private readonly session: Session;
+  private readonly printedBy: MotionSource['printedBy'];
   private readonly reader: KeyframeReader;
   private readonly query: ClusterQuery;
   private readonly startPosition: number;
@@ -66,6 +68,7 @@ export class ClusterRecorder {
 
   constructor(source: MotionSource, query: ClusterQuery) {
     this.session = source.session;
+    this.printedBy = source.printedBy;
     this.reader = new KeyframeReader(source);
     this.query = query;
     this.startPosition = source.session.position;
@@ -96,7 +99,9 @@ export class ClusterRecorder {
     const end = Math.max(session.position, ...wave.map(({ position }) => position));
     const next = Math.min(limit + 1, ...later.flat().flatMap(({ position }) => (position > end ? position : [])));
     session.skipTo(Math.max(end, positionAt(session, timeAt(session, end) + SETTLE_US, next - 1)));
-    return [...waiting, this.take({ type: 'act', causes: wave.map(({ cause }) => cause), inputIndex })];
+
+    const printed = inputIndex === undefined ? undefined : this.printedBy(inputIndex)?.slice(0, PRINTED_LETTERS_MAX);
+    return [...waiting, this.take({ type: 'act', causes: wave.map(({ cause }) => cause), inputIndex, printed })];
   }
 
   /**

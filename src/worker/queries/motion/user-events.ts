@@ -13,6 +13,7 @@ import { API_SERVER } from '../../reading/cause/route.ts';
 import { changesObject } from '../../reading/lanes/history.ts';
 import type { ScopedPod } from '../../reading/lanes/scope.ts';
 import { isUserClient, writesRevision } from '../../reading/user-clients.ts';
+import { patchedField } from './patched-field.ts';
 import type { TimedEvent } from './timed-event.ts';
 
 interface Exchange {
@@ -22,7 +23,7 @@ interface Exchange {
   code?: number;
 }
 
-type Deed = Pick<ClusterCause, 'deed' | 'route'>;
+type Deed = Pick<ClusterCause, 'deed' | 'route' | 'carries'>;
 
 const CLIENT: CauseStop = { type: 'client' };
 const FIRST_ERROR_CODE = 400;
@@ -81,7 +82,10 @@ function changeOf({ request }: Exchange): Deed {
   const object = body as Partial<ApiObject> | undefined;
   const kind = byResource(group, version, resource)?.kind ?? (verb === 'delete' ? undefined : object?.kind) ?? resource;
   const code: DeedCode = verb === 'create' ? 'createObject' : verb.startsWith('delete') ? 'deleteObject' : 'changeObject';
-  return { deed: { code, params: { kind, name: request.name || (object?.metadata?.name ?? '') } }, route: [CLIENT, API_SERVER] };
+  const name = request.name || (object?.metadata?.name ?? '');
+
+  const carries = verb === 'create' ? `${kind} ${name}` : verb === 'patch' && kind !== 'Secret' ? patchedField(body) : undefined;
+  return { deed: { code, params: { kind, name } }, route: [CLIENT, API_SERVER], carries };
 }
 
 function readOf({ request, position, code = 0 }: Exchange, args: readonly string[], pods: readonly ScopedPod[]): Deed {
@@ -93,7 +97,7 @@ function readOf({ request, position, code = 0 }: Exchange, args: readonly string
   };
 }
 
-function requestEvent({ entry, position, code = 0 }: Exchange, { deed, route }: Deed): TimedEvent {
+function requestEvent({ entry, position, code = 0 }: Exchange, { deed, route, carries }: Deed): TimedEvent {
   const isRefused = code >= FIRST_ERROR_CODE;
   const cause: ClusterCause = {
     kind: 'command',
@@ -104,6 +108,7 @@ function requestEvent({ entry, position, code = 0 }: Exchange, { deed, route }: 
     tone: isRefused ? 'bad' : 'now',
     messageIds: [entry.id],
     route,
+    carries,
   };
   return { cause, position };
 }
@@ -151,7 +156,7 @@ function commandOnMachine(input: UserInput): Deed | undefined {
   const [node = '', ...remote] = input.args;
   if (input.program === 'docker') return { deed: { code: 'runCommand', params: { text: quoted(['docker', ...input.args]) } }, route: [] };
   return {
-    deed: { code: 'runCommand', params: { text: quoted(remote.join(' ').split(' ')) } },
+    deed: { code: 'runCommand', params: { text: quoted(['--', ...remote.join(' ').split(' ')]) } },
     route: [{ type: 'object', key: `nodes//${node}` }],
   };
 }

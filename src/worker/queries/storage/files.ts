@@ -61,6 +61,15 @@ export function filesOf({ kernel, unixUs }: ClusterReader, { spec }: PersistentV
 export const drawnFiles = (files: readonly StorageFile[]): readonly VolumeFile[] =>
   files.slice(0, DRAWN_FILES_MAX).map(({ path, lastLines }) => ({ path, lastLines }));
 
+/** Lists the files that a container's processes have written outside its volumes, newest first. They are lost when it ends. */
+export function filesInContainer({ kernel, unixUs }: ClusterReader, node: string, containerId: string): readonly StorageFile[] {
+  const events = (kernel.stateOf(runtimeId(node)) as RuntimeState | undefined)?.volumes.get(containerId) ?? NO_FILES;
+  const written = events.filter(({ by, is, content }) => by.startsWith(containerId) && (is === undefined || content !== undefined));
+
+  // The file with a server's process ID would tell a student nothing.
+  return listFiles(written, unixUs).filter(({ path }) => !path.endsWith('.pid'));
+}
+
 /** Lists the files that programs have written to one of a pod's volumes, newest first. */
 export function filesInPod({ kernel, unixUs }: ClusterReader, worker: Readonly<PodWorker>, view: VolumeView): readonly StorageFile[] {
   const { name, driver, handle, pvName } = view;

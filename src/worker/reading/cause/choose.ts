@@ -140,7 +140,7 @@ export function chooseCause(sources: CauseSources, choice: CauseChoice, notBefor
   const chosen = byName ?? (step ? findForStep(current, step) : weightiest(current));
   if (!chosen) return undefined;
 
-  const { kind, actor, target, deed, amount, tone, messageIds } = chosen;
+  const { kind, actor, target, deed, amount, sum, tone, messageIds } = chosen;
   const detail = !step && isFirstCount(chosen) ? undefined : chosen.detail;
-  return { kind, actor, target, deed, detail, amount, tone, messageIds, route: routeOf(chosen, sources.pods, sources.kernel) };
+  return { kind, actor, target, deed, detail, amount, sum, tone, messageIds, route: routeOf(chosen, sources.pods, sources.kernel) };
 }

@@ -1,5 +1,5 @@
 // The events in which the control plane decides something: where a pod goes, how many there are, and what becomes of a Job or a node.
-import type { CauseTarget } from '#protocol/cluster-cause.ts';
+import type { CauseTarget, ClusterCause } from '#protocol/cluster-cause.ts';
 import { findCondition } from '#sim/api/conditions.ts';
 import type { Job, Node } from '#sim/api/generated/types.ts';
 import { controllerOf } from '#sim/api/meta.ts';
@@ -37,6 +37,16 @@ export function placement(record: AttemptRecord, pod: ScopedPod): Candidate | []
   return eventAt(record, podTarget(pod), { ...common, detail: undefined, deed: { code: 'findNoNode' }, tone: 'bad', weight });
 }
 
+/** While some pods have no reading, the autoscaler corrects its result, which the plain formula then does not give. */
+function sumOf(fact: AutoscalerFact): ClusterCause['sum'] {
+  const { pods, rule, replicas: result } = fact.calculation;
+  if (rule === 'cautious') return undefined;
+
+  const exact = Number(((pods * fact.load) / fact.target).toFixed(1));
+  const rounding = exact === result ? 'wholeSum' : 'sum';
+  return { code: rule === 'tolerance' ? 'nearSum' : rounding, params: { ...measurementOf(fact), pods, exact, result } };
+}
+
 function describeAutoscaling(fact: AutoscalerFact): Description {
   const { load, target, current, replicas, window } = fact;
   const measured = measurementOf(fact);
@@ -49,6 +59,7 @@ function describeAutoscaling(fact: AutoscalerFact): Description {
     deed: { code: hasScaled ? 'scale' : 'keepSize', params: { from: current, count: replicas } },
     detail: { code: hasScaled ? 'measuredBefore' : standing, params: measured },
     amount: { type: 'level', value: load, limit: target },
+    sum: sumOf(fact),
     tone: 'now',
     weight: hasScaled ? 'intervention' : 'request',
   };

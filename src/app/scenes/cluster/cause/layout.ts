@@ -11,6 +11,7 @@ import type { Router } from '../router.ts';
 import { containerId } from '../tiles.ts';
 import type { Wire } from '../wires.ts';
 import { type Tail, tailOf } from './tail.ts';
+import { legBetween } from './legs.ts';
 import { type Bubble, type CauseText, bubblesOf } from './words.ts';
 
 export interface CauseLeg {
@@ -36,9 +37,10 @@ const TOP_INSET_PX = 24;
 /** The space that a bubble leaves for its tail. */
 const TAIL_ROOM_PX = 7;
 
-/** A refusal is the API server's deed, whoever has sent the request. */
-export function actorOf({ kind, route }: ClusterCause): CauseStop | undefined {
-  return kind === 'refuse' ? route.at(-1) : route[0];
+/** A refusal is the API server's deed, whoever has sent the request. A kubelet or an object may also act on what comes to it. */
+export function actorOf({ kind, actor, route }: ClusterCause): CauseStop | undefined {
+  if (kind === 'refuse') return route.at(-1);
+  return (actor.type === 'kubelet' || actor.type === 'object' ? route.find(({ type }) => type === actor.type) : undefined) ?? route[0];
 }
 
 /** Returns the id of the tile, the workload or the machine that a cause acts on. */
@@ -98,7 +100,7 @@ export interface Picture {
 function legsOf({ route }: ClusterCause, router: Router): readonly CauseLeg[] {
   return route.slice(1).flatMap((to, index) => {
     const from = route[index] ?? to;
-    const points = router.leg(from, to);
+    const points = legBetween(from, to, router);
     return points ? { from, to, points } : [];
   });
 }

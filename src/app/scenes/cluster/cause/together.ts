@@ -31,6 +31,7 @@ export function beforeArrival(cause: ClusterCause): ClusterCause | undefined {
   const { kind, deed, amount } = cause;
   if (kind === 'refuse') return undefined;
   if (kind === 'command') return { ...cause, detail: undefined, tone: 'now' };
+  if (deed.code === 'failToMount') return { ...cause, deed: { ...deed, code: 'mount' }, detail: undefined, tone: 'now' };
   if (deed.code === 'failToPull') return { ...cause, deed: { ...deed, code: 'pull' }, detail: undefined, tone: 'now' };
   if (deed.code === 'failToStart') return { ...cause, deed: { code: 'run' }, detail: undefined, tone: 'now' };
   if (kind !== 'probe') return cause;

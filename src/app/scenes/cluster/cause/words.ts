@@ -37,7 +37,7 @@ const OWN_NAMES = ['node', 'eviction', 'garbage'] as const;
 function actorText(actor: CauseActor, t: ClusterText): string {
   if (actor.type === 'kubelet' && actor.probe) return t(`cause.probe.${actor.probe}`);
   if (!('name' in actor)) return t(`cause.actor.${actor.type}`);
-  if (actor.type === 'client' || actor.type === 'operator') return actor.name;
+  if (actor.type === 'client' || actor.type === 'operator' || actor.type === 'object') return actor.name;
 
   const ownName = actor.type === 'controller' && OWN_NAMES.find((name) => name === actor.name);
   return t(`cause.actor.${ownName || actor.type}`, { name: actor.name });
@@ -77,8 +77,12 @@ export function causeText(cause: ClusterCause, t: ClusterText, newComponents: re
   const isDetailPast = isAtRest && cause.detail?.code === 'grace';
 
   const actor = isNewController ? t('stage:name.kube-controller-manager') : actorText(cause.actor, t);
-  const deed = wordsText('deed', cause.deed, t);
-  const detail = cause.detail && !isDetailPast ? wordsText('detail', cause.detail, t) : undefined;
+  const own = wordsText('deed', cause.deed, t);
+  const reason = cause.detail && !isDetailPast ? wordsText('detail', cause.detail, t) : undefined;
+
+  // Where there is room for only one line, a sum says more than the decision that follows from it.
+  const deed = cause.sum ? wordsText('deed', cause.sum, t) : own;
+  const detail = cause.sum && reason ? t('cause.withDetail', { sentence: own, detail: reason }) : reason;
   const sentence = t('cause.sentence', { actor, target: targetName(cause.target), deed });
   const heading = isAtRest && !LASTING.has(cause.kind) ? t('cause.recalled', { actor }) : actor;
   return { actor: heading, deed, detail, sentence: detail ? t('cause.withDetail', { sentence, detail }) : sentence };
@@ -108,7 +112,7 @@ function bubbleOf(cause: ClusterCause, words: Partial<CauseText>, widthMax: numb
  * @param narrowWidth the width of the room below the scheduler
  */
 export function bubblesOf(cause: ClusterCause, { actor, deed, detail }: CauseText, narrowWidth: number, backRowPx = 0): readonly Bubble[] {
-  const deedPx = Math.max(FONT_PX.tightName, backRowPx);
+  const deedPx = Math.max(cause.kind === 'sum' ? FONT_PX.name : FONT_PX.tightName, backRowPx);
   const wordings = [
     { words: { actor, deed, detail }, losses: 0 },
     { words: { deed, detail }, losses: 3 },

@@ -1,15 +1,18 @@
 // The causes on screen: who acts, the way of its messages, what travels along that way, and its words.
 import type { ReactNode } from 'react';
-import type { CauseAmount, CauseStop, ClusterCause } from '#protocol/cluster-cause.ts';
+import type { CauseAmount, CauseStop } from '#protocol/cluster-cause.ts';
 import type { CauseLeg } from '#app/scenes/cluster/cause/layout.ts';
+import { tokenOf, wayWithin } from '#app/scenes/cluster/cause/tokens.ts';
 import { CORNER_PX, lineLength, pathText } from '#app/scenes/cluster/lines.ts';
+import type { Span } from '#app/scenes/motion/motion.ts';
 import { identityOf } from '#app/state/identity.ts';
 import { inspectMessage } from '../../actions/inspect.ts';
 import { ActorFigure } from '../shapes/ActorFigure.tsx';
+import { useProgress } from '../useProgress.ts';
 import { Arrow } from './Arrow.tsx';
 import styles from './Cause.module.css';
 import { ORIGIN, boxStyle, useDrawing } from './context.ts';
-import { Token, type TokenKind, Trail } from './Token.tsx';
+import { Token, Trail } from './Token.tsx';
 import type { DrawnCauses, RoutedCause } from './useCause.ts';
 import { Rows } from './Words.tsx';
 
@@ -43,14 +46,6 @@ function Amount({ amount: { type, value, limit } }: { readonly amount: CauseAmou
 const stopText = (stop: CauseStop): string => ('node' in stop ? `${stop.type}/${stop.node}` : stop.type);
 const isCable = ({ from, to }: CauseLeg): boolean => from.type === 'apiServer' || to.type === 'apiServer';
 
-function tokenOf({ kind, deed }: ClusterCause): TokenKind {
-  if (kind === 'create' || kind === 'schedule') return 'record';
-  if (kind === 'probe') return 'probe';
-  if (kind === 'outOfMemory' || deed.code === 'killSignal') return 'kill';
-  if (kind === 'signal' || kind === 'delete' || kind === 'evict' || deed.code === 'deleteObject' || deed.code === 'backOff') return 'stop';
-  return kind === 'start' || kind === 'restart' || kind === 'pull' || kind === 'fault' ? 'start' : 'object';
-}
-
 /** Returns the shares of a token's whole way at which one of its legs begins and ends. Between two legs it crosses the API server. */
 function partOf(legs: readonly CauseLeg[], index: number): readonly [number, number] {
   const lengthThrough = (count: number): number => lineLength(legs.slice(0, count).flatMap(({ points }) => points));
@@ -59,7 +54,10 @@ function partOf(legs: readonly CauseLeg[], index: number): readonly [number, num
 }
 
 function Arrows({ cause: { kind, deed, tone }, placed, passesGate }: RoutedCause): ReactNode {
-  return (passesGate ? [] : placed.legs).map((leg, index) => (
+  // An arrow to a copy or a file would strike through the value that has just arrived.
+  const endsOnValue = ({ to }: CauseLeg): boolean => to.type === 'pod' && to.place !== undefined && to.place.type !== 'container';
+
+  return (passesGate ? [] : placed.legs.filter((leg) => !endsOnValue(leg))).map((leg, index) => (
     <g key={index} data-from={stopText(leg.from)} data-to={stopText(leg.to)}>
       <Arrow
         path={pathText(leg.points, CORNER_PX.square)}
@@ -69,6 +67,14 @@ function Arrows({ cause: { kind, deed, tone }, placed, passesGate }: RoutedCause
       />
     </g>
   ));
+}
+
+function CauseToken({ route: { cause, placed }, span }: { readonly route: RoutedCause; readonly span: Span }): React.JSX.Element {
+  const { scene, layout } = useDrawing();
+  const look = tokenOf(cause, scene.layers);
+  const line = placed.legs.flatMap(({ points }) => points);
+  const path = pathText(wayWithin(layout.bounds, look, line), CORNER_PX.square);
+  return <Token {...look} path={path} span={span} identity={'workload' in cause.target ? identityOf(cause.target.workload) : undefined} />;
 }
 
 /** The tokens of all causes. Those that take the same way are one. */
@@ -103,14 +109,8 @@ function Travel({ routes }: Pick<DrawnCauses, 'routes'>): ReactNode {
             )),
         )}
       </svg>
-      {[...ways].map(([path, { cause }]) => (
-        <Token
-          key={path}
-          kind={tokenOf(cause)}
-          path={path}
-          span={travel}
-          identity={'workload' in cause.target ? identityOf(cause.target.workload) : undefined}
-        />
+      {[...ways].map(([path, route]) => (
+        <CauseToken key={path} route={route} span={travel} />
       ))}
     </>
   );
@@ -126,6 +126,21 @@ function BubbleTail({ cause, bubble }: NonNullable<DrawnCauses['words']>): React
   );
 }
 
+/** Writes a sum from left to right while its cue begins. */
+function WrittenRows({ rows }: { readonly rows: readonly string[] }): React.JSX.Element {
+  const { cue } = useDrawing();
+
+  return (
+    <span
+      ref={useProgress(cue && { startMs: cue.startMs, endMs: cue.departureMs })}
+      className={styles['written']}
+      data-testid="cluster-sum"
+    >
+      <Rows rows={rows} />
+    </span>
+  );
+}
+
 function Bubble({ cause, bubble }: NonNullable<DrawnCauses['words']>): ReactNode {
   return (
     bubble && (
@@ -133,9 +148,7 @@ function Bubble({ cause, bubble }: NonNullable<DrawnCauses['words']>): ReactNode
         <span className={styles['actor']}>
           <Rows rows={bubble.actor} />
         </span>{' '}
-        <b style={{ fontSize: bubble.deedPx }}>
-          <Rows rows={bubble.deed} />
-        </b>{' '}
+        <b style={{ fontSize: bubble.deedPx }}>{cause.kind === 'sum' ? <WrittenRows rows={bubble.deed} /> : <Rows rows={bubble.deed} />}</b>{' '}
         {bubble.amount && <Amount amount={bubble.amount} />}
         <span>
           <Rows rows={bubble.detail} />
@@ -152,7 +165,8 @@ export function Causes({ routes, words, actors, hasLeft }: DrawnCauses & { reado
   const [first] = routes;
   const { kind, actor, messageIds } = words?.cause ?? first?.cause ?? {};
 
-  const hasClient = first?.cause.route[0]?.type === 'client' && !first.passesGate && (isPlayed || !scene.shelf.request);
+  const hasClient =
+    first?.cause.route.some(({ type }) => type === 'client') === true && !first.passesGate && (isPlayed || !scene.shelf.request);
   const agents = routes.flatMap(({ placed: { actor: own, figure } }) =>
     own.type === 'kernel' || own.type === 'runtime' ? { type: own.type, figure } : [],
   );

@@ -15,6 +15,7 @@ import styles from './Cluster.module.css';
 import { Connections } from './Connections.tsx';
 import { type ClusterControls, DrawingContext, useDrawing } from './context.ts';
 import { ControlPlane } from './ControlPlane.tsx';
+import { EndedRuns } from './EndedRuns.tsx';
 import { Entrances } from './Entrances.tsx';
 import { Machines } from './Machines.tsx';
 import { SceneOverlayContext } from './overlay.ts';
@@ -87,6 +88,7 @@ export function ClusterPicture({ scene, layout, camera, width, showsCauses, cont
       actors,
       targets,
       travel,
+      cue,
       isPlayed: cue !== undefined,
     };
   }, [scene, layout, showsCauses, controls, call, causes, cue, phase]);
@@ -116,6 +118,7 @@ export function ClusterPicture({ scene, layout, camera, width, showsCauses, cont
           <Connections router={picture.router} wires={wires} stepsBack={(call?.passed.length ?? 0) > 0 && !scene.request?.shares} />
           {call && <Call {...call} />}
           {call && <CallAnswer {...call} />}
+          {played && <EndedRuns played={played} />}
           {causes && <Causes {...causes} hasLeft={phase === 'travels'} />}
           {cue?.event.type === 'wait' && !cue.isBrief && (
             <WaitClock wait={cue.event} picture={picture} bubble={causes?.words?.bubble?.box} />

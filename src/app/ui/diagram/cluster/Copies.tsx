@@ -1,17 +1,17 @@
 // The opened pod with its copies of settings: its variables, and the files of each mount.
 import type { SettingCopy } from '#protocol/app-topics.ts';
 import { type PlacedCopies, placeCopies } from '#app/scenes/cluster/copies.ts';
+import { COPY_TONES, shownValue } from '#app/scenes/cluster/copy-values.ts';
 import { wordsWidth } from '#app/scenes/cluster/fit-words.ts';
-import { type PodTile, nameParts } from '#app/scenes/cluster/tiles.ts';
+import type { PodTile } from '#app/scenes/cluster/tiles.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
+import { shortPodName } from '#app/scenes/diagram/names.ts';
 import { identityOf } from '#app/state/identity.ts';
 import { highlightAttributes, useObjectHighlight } from '../subject.ts';
 import { boxStyle, useDrawing } from './context.ts';
 import styles from './Copies.module.css';
 import { useClusterText } from './texts.ts';
 
-const MASK = '••••••';
-const TONES = { current: undefined, unknown: undefined, updated: 'now', stale: 'warn', missing: 'bad' } as const;
 const PADDING_PX = 44;
 
 /** Returns the first of the texts that fit side by side. */
@@ -20,14 +20,20 @@ function fitting(texts: readonly (string | false)[], { width }: Box): readonly s
   return kept.filter((_, index) => wordsWidth(kept.slice(0, index + 1).join('  ')) <= width - PADDING_PX);
 }
 
-function Copy({ copy: { name, source, value, state }, box }: { readonly copy: SettingCopy; readonly box: Box }): React.JSX.Element {
+function Copy({ copy, box }: { readonly copy: SettingCopy; readonly box: Box }): React.JSX.Element {
   const t = useClusterText();
-  const isMasked = source.startsWith('secrets/') && state !== 'missing' && state !== 'unknown';
-  const shown = value ?? (isMasked ? MASK : '');
+  const { name, state } = copy;
+  const shown = shownValue(copy);
   const [text, note] = fitting([`${name} = ${shown}`, state !== 'current' && state !== 'unknown' && t(`copies.${state}`)], box);
 
   return (
-    <span className={styles['copy']} title={`${name} = ${shown}`} data-tone={TONES[state]} data-testid={`copy-${name}`} data-state={state}>
+    <span
+      className={styles['copy']}
+      title={`${name} = ${shown}`}
+      data-tone={COPY_TONES[state]}
+      data-testid={`copy-${name}`}
+      data-state={state}
+    >
       <b>{text ?? fitting([name], box)}</b> <span>{note}</span>
     </span>
   );
@@ -82,7 +88,7 @@ export function PodWithCopies({
       data-look={look}
       {...highlightAttributes(highlight)}
     >
-      <b className={styles['name']}>{nameParts(pod).title}</b>
+      <b className={styles['name']}>{shortPodName(pod.name)}</b>
       {groups.map((placed) => (
         <Group key={placed.group.container + placed.group.path} placed={placed} origin={box} hasRule={hasChanged} />
       ))}

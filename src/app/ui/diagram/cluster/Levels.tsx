@@ -1,8 +1,10 @@
 // Draws a pod's CPU or memory usage as a level, with lines for its request and its limit.
 import { spreadOut } from '#app/scenes/cluster/boxes.ts';
-import { type Level, marksOf } from '#app/scenes/cluster/levels.ts';
+import { type Level, levelChange, marksOf } from '#app/scenes/cluster/levels.ts';
 import type { ClusterText } from '#app/scenes/cluster/tile-words.ts';
 import { formatBytes } from '#app/scenes/node/units.ts';
+import { useProgress } from '../useProgress.ts';
+import { useDrawing } from './context.ts';
 import styles from './Levels.module.css';
 import { useClusterText } from './texts.ts';
 
@@ -23,19 +25,24 @@ export function levelHeading(level: Level, t: ClusterText): string {
 
 interface LevelProps {
   readonly level: Level;
+  /** The pod's `namespace/name`. */
+  readonly podKey: string | undefined;
   readonly height: number;
   /** Without words, it is a narrow gauge. */
   readonly hasWords: boolean;
 }
 
-export function LevelGauge({ level, height, hasWords }: LevelProps): React.JSX.Element {
+export function LevelGauge({ level, podKey, height, hasWords }: LevelProps): React.JSX.Element {
   const t = useClusterText();
   const { resource, used, isThrottled, endedAt } = level;
+  const { cue } = useDrawing();
+  const { from = used, to = used, span } = (cue && podKey && levelChange(cue, podKey, resource)) || {};
   const marks = marksOf(level);
   const room = hasWords ? height - HEIGHT.heading - HEIGHT.bottom : height;
-  const scale = (room - (hasWords ? HEIGHT.top : 3)) / Math.max(used, endedAt ?? 0, marks.at(-1)?.amount ?? 1);
+  const scale = (room - (hasWords ? HEIGHT.top : 3)) / Math.max(from, to, endedAt ?? 0, marks.at(-1)?.amount ?? 1);
   const labels = marks.map(({ amount }) => ({ start: amount * scale - HEIGHT.label / 2, length: HEIGHT.label }));
   const labelBottoms = spreadOut(labels, 0, room);
+  const heightOf = (amount: number): number => Math.max(amount > 0 ? 2 : 0, amount * scale);
   const isTroubled = isThrottled === true || isAtEnd(level);
 
   return (
@@ -44,7 +51,12 @@ export function LevelGauge({ level, height, hasWords }: LevelProps): React.JSX.E
       <span className={styles['scale']} style={{ height: room }}>
         <i className={styles['vessel']} />
         {endedAt !== undefined && <i className={styles['ended']} style={{ height: endedAt * scale }} />}
-        <i className={styles['used']} style={{ height: Math.max(used > 0 ? 2 : 0, used * scale) }} />
+        <i
+          ref={useProgress(span)}
+          className={styles['used']}
+          style={{ height: `calc(${heightOf(from)}px + ${heightOf(to) - heightOf(from)}px * var(--progress, 1))` }}
+          data-played={cue !== undefined || undefined}
+        />
         {marks.map(({ type, amount }) => (
           <i key={type} className={styles['line']} data-type={type} style={{ bottom: amount * scale - 1 }} />
         ))}

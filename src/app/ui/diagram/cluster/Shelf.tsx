@@ -1,9 +1,8 @@
-// The objects below the machines, and the barrier at which the API server judges a request.
-import type { ComponentProps, ReactNode } from 'react';
+// The objects below the machines.
+import type { ComponentProps } from 'react';
 import type { ClusterDisk } from '#protocol/cluster.ts';
-import { boundsOf, rightOf } from '#app/scenes/cluster/boxes.ts';
-import { fitWords, textOf, wordsHeight } from '#app/scenes/cluster/fit-words.ts';
-import { CORNER_PX, pathText } from '#app/scenes/cluster/lines.ts';
+import { boundsOf } from '#app/scenes/cluster/boxes.ts';
+import { fitWords, wordsHeight } from '#app/scenes/cluster/fit-words.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
 import type { PlacedItem } from '#app/scenes/cluster/shelf-layout.ts';
 import { isDirectory, shelfWords } from '#app/scenes/cluster/shelf-words.ts';
@@ -14,9 +13,8 @@ import { inspectObject } from '../../actions/inspect.ts';
 import { Shape } from '../shapes/Shape.tsx';
 import { highlightAttributes, useObjectHighlight } from '../subject.ts';
 import { VolumeFiles } from '../VolumeFiles.tsx';
-import { gateLine } from '#app/scenes/cluster/wires.ts';
-import { Arrow } from './Arrow.tsx';
-import { ORIGIN, boxStyle, useDrawing } from './context.ts';
+import { boxStyle, useDrawing } from './context.ts';
+import { Gate } from './Gate.tsx';
 import styles from './Shelf.module.css';
 import { useClusterText } from './texts.ts';
 import { Words, allWords } from './Words.tsx';
@@ -133,43 +131,6 @@ function Pair({ claim, volume }: { readonly claim: PlacedItem; readonly volume: 
       <Item placed={claim} origin={box} />
       {volume && <Item placed={volume} origin={box} />}
     </div>
-  );
-}
-
-/** The latest request that RBAC has judged comes from its identity, and passes the barrier or stops at it. */
-function Gate(): ReactNode {
-  const t = useClusterText();
-  const { scene, layout, travel, actors, isPlayed } = useDrawing();
-  const { request } = scene.shelf;
-  const { gate } = layout.controlPlane;
-  // While another command is played, the last verdict would seem to be about that.
-  const isOtherCommand = isPlayed && (travel !== undefined || actors.some(({ type }) => type === 'client'));
-  if (!request || isOtherCommand) return undefined;
-
-  const isRefused = request.result === 'refused';
-  const line = gateLine(layout, request);
-
-  // The verdict stands below the control plane, where no cord passes. Beside etcd there is no room for it.
-  const words = { ...gate, x: rightOf(gate) + 6, width: Math.max(0, layout.area.x - rightOf(gate) - 16) };
-  const verdict = textOf('state', t(`access.${request.result}`, { action: request.action }), { tone: isRefused ? 'bad' : 'good' });
-  const box = boundsOf([gate, words]);
-  return (
-    <>
-      <svg className={styles['lines']} style={boxStyle(ORIGIN)} aria-hidden>
-        <Arrow path={pathText(line, CORNER_PX.square)} tone={isRefused ? 'bad' : 'now'} isCable />
-      </svg>
-      <div
-        className={styles['gate']}
-        style={boxStyle(box)}
-        role="status"
-        title={allWords(verdict).join()}
-        data-testid="access-request"
-        data-result={request.result}
-      >
-        <Shape kind="permission" className={styles['shape']} isOpen={!isRefused} style={boxStyle(gate, box)} />
-        <Words texts={verdict} box={words} origin={box} side="beside" />
-      </div>
-    </>
   );
 }
 

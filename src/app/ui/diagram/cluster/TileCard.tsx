@@ -94,7 +94,13 @@ function WordsAndLevels({ placed, texts, levels, clock }: BodyProps): ReactNode 
       {box && (
         <span className={styles['levels']} style={boxStyle(box, placed.box)} data-words={hasLevelWords || undefined}>
           {levels.map((level) => (
-            <LevelGauge key={level.resource} level={level} height={box.height} hasWords={hasLevelWords} />
+            <LevelGauge
+              key={level.resource}
+              level={level}
+              podKey={podsOf(placed.tile)[0]?.key}
+              height={box.height}
+              hasWords={hasLevelWords}
+            />
           ))}
         </span>
       )}

@@ -7,7 +7,7 @@ import type { ClusterLayout } from '#app/scenes/cluster/layout.ts';
 import type { Machine } from '#app/scenes/cluster/machines.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
-import type { Span } from '#app/scenes/motion/motion.ts';
+import type { Cue, Span } from '#app/scenes/motion/motion.ts';
 
 /** The buttons that a view puts on the picture. */
 export interface ClusterControls {
@@ -31,6 +31,8 @@ export interface Drawing {
   readonly travel: Span | undefined;
   /** A cue is on screen. Otherwise the picture rests. */
   readonly isPlayed: boolean;
+  /** The cue on screen. */
+  readonly cue: Cue | undefined;
   readonly controls: ClusterControls | undefined;
 }
 

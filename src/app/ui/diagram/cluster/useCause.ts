@@ -69,7 +69,11 @@ function layOutCauses(
 ): DrawnCauses {
   const routes = causes.flatMap((cause) => routeIn(pictures, cause));
   const actorOf = ({ cause, placed }: RoutedCause): CauseStop | [] =>
-    cause.actor.type === 'user' && cause.route.length < 2 ? [] : hasArrived ? placed.actor : (cause.route[0] ?? []);
+    cause.actor.type === 'user' && cause.route.length < 2
+      ? []
+      : hasArrived || cause.kind !== 'refuse'
+        ? placed.actor
+        : (cause.route[0] ?? []);
   const targets = causes.flatMap((cause) =>
     [
       targetId(cause) ?? [],

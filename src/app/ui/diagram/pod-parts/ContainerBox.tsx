@@ -9,6 +9,7 @@ import { KindIcon } from '../icons.tsx';
 import { PROBE_LOOKS } from '../probe-looks.ts';
 import type { Tone } from '../subject.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
+import { VolumeFiles } from '../VolumeFiles.tsx';
 import styles from './PodParts.module.css';
 import { ProcessIds, Processes } from './Processes.tsx';
 
@@ -87,6 +88,7 @@ function Deadline({ container: { deadline }, active }: ContainerProps): React.Re
 interface ContainerBoxProps extends ContainerProps {
   /** See `versionOf`. */
   readonly version: number;
+  readonly showsFiles: boolean;
   readonly showsMounts: boolean;
   readonly showsProcessIds: boolean;
   readonly showsHostIds: boolean;
@@ -96,9 +98,9 @@ interface ContainerBoxProps extends ContainerProps {
 
 /** A container: its image, its state, its probes and its failure. */
 export function ContainerBox(props: ContainerBoxProps): React.JSX.Element {
-  const { container, version, active, showsMounts, showsProcessIds, showsHostIds, isDown } = props;
-  const { t } = useTranslation('stage');
-  const { name, kind, image, imageState, pulledBytes, state, probes, problem, processes, mountPaths } = container;
+  const { container, version, active, showsFiles, showsMounts, showsProcessIds, showsHostIds, isDown } = props;
+  const { t } = useTranslation(['stage', 'cluster']);
+  const { name, kind, image, imageState, pulledBytes, state, probes, problem, processes, mountPaths, ownFiles } = container;
   const [stateText, tone] = stateOf(container, t);
   const isEnding = state === 'preStop' || state === 'stopping' || state === 'exited';
   const shownProbes = probes.filter((probe) => !isEnding || (probe.state === 'failing' && probe.type !== 'readiness'));
@@ -141,6 +143,12 @@ export function ContainerBox(props: ContainerBoxProps): React.JSX.Element {
       </span>
       {showsHostIds && processes[0] && <ProcessIds process={processes[0]} />}
       {!showsHostIds && processes.length > 0 && <Processes processes={processes} showsIds={showsProcessIds} />}
+      {showsFiles && ownFiles.length > 0 && !isDown && (
+        <span className={styles['ownFiles']} data-testid="container-files">
+          <Note>{t('cluster:pod.ownFilesHeading')}</Note>
+          <VolumeFiles files={ownFiles} lines={2} />
+        </span>
+      )}
       <span className={styles['facts']}>
         {stateText && !isDown && (
           <Note tone={tone} className={styles['state']}>

@@ -74,6 +74,7 @@ export function PodParts(props: PodPartsProps): React.JSX.Element {
               showsProcessIds={hasTellingIds(parts)}
               isDown={isDown === true}
               showsHostIds={props.showsHostIds === true}
+              showsFiles={showsFiles}
               showsMounts={showsFiles && volumes.length === 1}
               active={isActive(container, parts.containers, active) ? active : undefined}
             />
