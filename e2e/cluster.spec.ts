@@ -180,3 +180,60 @@ test('every workload with a long name is named in a crowded presentation', async
     await expect(drawn).toContainText(name.slice(0, 8));
   }
 });
+
+const TIERS = [
+  'storefront',
+  'recommendations',
+  'product-catalog',
+  'checkout',
+  'payments',
+  'shipping',
+  'currency',
+  'notifications',
+  'search',
+];
+
+const tier = (name: string): string => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}-deployment}
+spec:
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec: {containers: [{name: main, image: "nginx:1.27"}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: ${name}-internal-service}
+spec: {selector: {app: ${name}}, ports: [{port: 80}]}
+`;
+
+test('a large application keeps its names, and has wires only where the pointer or the step is', async ({ page }) => {
+  const wires = page.locator('[data-testid=cluster-picture] path[data-service]');
+  const services = page.getByTestId('cluster-service');
+
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openWorld(page);
+  await setSpeed(page, 'beats 64');
+  await page.getByTestId('view-tab-cluster').click();
+  await writeFile(page, TIERS.map(tier).join('---\n'));
+  await page.getByTestId('apply').click();
+  await expect(readyPods(page)).toHaveCount(TIERS.length, { timeout: 90_000 });
+  await waitForOutcome(page);
+  await expect(readyPods(page).locator('[data-role=name]')).toHaveCount(TIERS.length);
+  await expect(services.locator('[data-role=name]')).toContainText(TIERS.map((name) => name.slice(0, 6)));
+  await expect(wires).toHaveCount(0);
+
+  await services.nth(3).hover();
+  await expect(wires).toHaveAttribute('data-service', 'services/default/checkout-internal-service');
+  await page.getByTestId('apply').hover();
+  await expect(wires).toHaveCount(0);
+
+  await writeFile(page, tier('search').replace('1.27', '1.28'));
+  await page.getByTestId('apply').click();
+  await expect(page.getByTestId('cluster-ghost')).toHaveCount(1);
+  await waitForOutcome(page);
+  await expect(wires).toHaveAttribute('data-service', 'services/default/search-internal-service');
+  await expect(page.getByTestId('lanes-toggle')).toHaveAttribute('aria-expanded', 'false');
+  await expectAccessible(page, '#view-panel');
+});

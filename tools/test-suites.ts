@@ -70,6 +70,7 @@ export const PARTS = {
       'src/testing/cluster-picture/calls.test.',
       'src/testing/cluster-picture/causes.test.',
       'src/testing/cluster-picture/generated.test.',
+      'src/testing/cluster-picture/names.test.',
       'src/testing/cluster-picture/situations.test.',
       'src/testing/course-cluster.test.',
       'src/testing/kubernetes-version.test.',
