@@ -59,7 +59,7 @@ function duringRollout(size: SizeName, measure: (page: Page) => Promise<readonly
   });
 }
 
-export const playingFrameMs = (): Promise<number> => duringRollout('large', (page) => frameTimes(page, FRAMES_MS));
+export const playingFrameMs = (size: SizeName): Promise<number> => duringRollout(size, (page) => frameTimes(page, FRAMES_MS));
 
 async function dragToAndFro(page: Page): Promise<void> {
   const box = await page.getByTestId('lanes-playhead').boundingBox();

@@ -3,11 +3,10 @@ import { type ReactNode, useCallback, useState } from 'react';
 import type { TracedRequest } from '#protocol/index.ts';
 import type { Span } from '#app/scenes/motion/motion.ts';
 import { poseAt, repeatedIn, slotsUnderWay } from '#app/scenes/visits/trips.ts';
-import { useShown } from '#app/state/shown.ts';
 import { useWorld } from '#app/state/store.ts';
 import styles from './Dots.module.css';
 import { useProgress } from './useProgress.ts';
-import { ON_TRIP_TICK, type TripTime, useStartedSlot, useTripTime } from './useTripTime.ts';
+import { ON_TRIP_TICK, type TripTime, useStartedSlot } from './useTripTime.ts';
 
 /** A failed request drops this far before the place at which it has failed. */
 const SHORT_PX = 9;
@@ -112,6 +111,3 @@ export function Dots(props: DotsProps): ReactNode {
   const slots = slotsUnderWay(useStartedSlot(props.time)).filter((slot) => slot % props.stride === 0);
   return props.requests.length > 0 && slots.map((slot) => <RequestDot key={slot} {...props} slot={slot} />);
 }
-
-/** Returns the time of a view whose motions are the steps of a story. */
-export const useStoryTripTime = (): TripTime => useTripTime(useShown(({ cue }) => cue?.event.type === 'story'));

@@ -1,11 +1,12 @@
 // The one family of arrows.
-import { type ComponentProps, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import { type ComponentProps, type ReactNode, useCallback, useLayoutEffect, useRef, useState } from 'react';
 import { identityOf } from '#app/state/identity.ts';
 import { type Box, type Curve, endAngle, endOf, pointAt, svgPath } from '#app/scenes/diagram/curve.ts';
 import { type Route, connect } from '#app/scenes/diagram/edges.ts';
 import { cx } from '../kit/classNames.ts';
 import type { Span } from '#app/scenes/motion/motion.ts';
 import { useProgress } from './useProgress.ts';
+import { ON_TRIP_TICK, useStoryTripTime } from './useTripTime.ts';
 import styles from './Edge.module.css';
 import type { Highlight } from './subject.ts';
 import { watchLayout } from './watch-layout.ts';
@@ -29,6 +30,19 @@ const DEFAULT_ENDS: Readonly<Record<string, EdgeLook['end']>> = { now: 'arrow', 
 /** An SVG that covers its positioned parent and holds edges. */
 export function EdgeLayer({ className, ...rest }: ComponentProps<'svg'>): React.JSX.Element {
   return <svg aria-hidden="true" {...rest} className={cx(styles['layer'], className)} />;
+}
+
+/** The time that the dot of a busy edge takes along it. */
+const BUSY_MS = 1_400;
+
+function BusyDot({ path, scale }: { readonly path: string; readonly scale: number }): React.JSX.Element {
+  const time = useStoryTripTime();
+  const follow = useCallback(
+    (dot: SVGElement | null) =>
+      dot ? ON_TRIP_TICK[time]((timeMs) => void (dot.style.offsetDistance = `${((100 * timeMs) / BUSY_MS) % 100}%`)) : undefined,
+    [time],
+  );
+  return <circle ref={follow} r={4.5 * scale} className={styles['dot']} style={{ offsetPath: `path('${path}')` }} />;
 }
 
 interface EdgeProps extends EdgeLook, Omit<ComponentProps<'g'>, 'end'> {
@@ -69,7 +83,8 @@ export function Edge(props: EdgeProps): React.JSX.Element {
           <path d="m-3-3 6 6m0-6-6 6" className={styles['cross']} />
         </g>
       )}
-      {(isBusy || isDrawing) && <circle r={4.5 * scale} className={styles['dot']} style={{ offsetPath: `path('${path}')` }} />}
+      {isBusy && !isDrawing && <BusyDot path={path} scale={scale} />}
+      {isDrawing && <circle r={4.5 * scale} className={styles['dot']} style={{ offsetPath: `path('${path}')` }} />}
       {label && (
         <text {...pointAt(curve, 0.5)} dy={-6}>
           {label}

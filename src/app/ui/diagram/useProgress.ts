@@ -1,7 +1,8 @@
 // Lets an element follow the clock without being rendered again.
 import { type RefCallback, useCallback } from 'react';
-import { type Cue, type Span, shareOf, travelShare } from '#app/scenes/motion/motion.ts';
+import { type Cue, type Span, shareOf, travelOf, travelShare } from '#app/scenes/motion/motion.ts';
 import { onTick } from '#app/state/clock.ts';
+import { useShown } from '#app/state/shown.ts';
 import { useMediaQuery } from '../kit/useMediaQuery.ts';
 
 /** Starts and ends gently. */
@@ -33,6 +34,19 @@ export function animateWith(cue: Cue, element: Element, keyframes: Keyframe[] | 
     end();
     animation.cancel();
   };
+}
+
+/** Returns the cue of one of a view's own steps, until what travels in it has arrived. */
+export const useTravellingViewStep = (): Cue | undefined =>
+  useShown(({ cue, phase }) => (cue?.event.type === 'viewStep' && phase !== 'arrived' ? cue : undefined));
+
+/** A span that is over at any time. */
+const PAST: Span = { startMs: -1, endMs: -1 };
+
+/** Like `useProgress`, for the travel of the view's step that is on the clock. Without one, the progress is 1. */
+export function useViewStepProgress(): RefCallback<HTMLElement | SVGElement> {
+  const cue = useTravellingViewStep();
+  return useProgress(useHasTravel() && cue ? travelOf(cue) : PAST);
 }
 
 /** Whether things travel. If not, the same things happen in the same order, and the ends light up in turn. */

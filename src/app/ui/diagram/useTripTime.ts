@@ -2,6 +2,7 @@
 import { useSyncExternalStore } from 'react';
 import { startedSlotAt } from '#app/scenes/visits/trips.ts';
 import { onRestTick, onTick, restTimeMs, useClock } from '#app/state/clock.ts';
+import { useShown } from '#app/state/shown.ts';
 import { useWorld } from '#app/state/store.ts';
 import { useHasTravel } from './useProgress.ts';
 
@@ -30,3 +31,6 @@ export function useTripTime(isInMotion: boolean): TripTime {
 export function useStartedSlot(time: TripTime): number {
   return useSyncExternalStore(ON_TRIP_TICK[time], () => startedSlotAt(time === 'clock' ? (useClock.getState().timeMs ?? 0) : restTimeMs()));
 }
+
+/** Returns the time of a view whose motions are the steps of a story. */
+export const useStoryTripTime = (): TripTime => useTripTime(useShown(({ cue }) => cue?.event.type === 'story'));

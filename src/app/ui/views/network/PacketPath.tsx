@@ -16,6 +16,7 @@ import { Edge, EdgeLayer } from '../../diagram/Edge.tsx';
 import { Name } from '../../diagram/Name.tsx';
 import { Machine } from '../../diagram/Machine.tsx';
 import type { Highlight } from '../../diagram/subject.ts';
+import { useViewStepProgress } from '../../diagram/useProgress.ts';
 import { CurrentHop, HopDetail, HopList } from './Hops.tsx';
 import styles from './Network.module.css';
 import { Pod } from './Pods.tsx';
@@ -180,6 +181,7 @@ interface TrailProps extends Pick<PathProps, 'active' | 'isOld'> {
 function Trail({ scene, hops, active, isOld }: TrailProps): React.JSX.Element {
   const trail = trailOf(hops.slice(0, active + 1), scene);
   const current = isOld ? undefined : trail[active];
+  const progress = useViewStepProgress();
   return (
     <EdgeLayer>
       {cablesOf(scene).map((curve, index) => (
@@ -200,7 +202,7 @@ function Trail({ scene, hops, active, isOld }: TrailProps): React.JSX.Element {
       })}
       {current && !hops[active]?.failed && (
         <circle
-          key={active}
+          ref={progress}
           r={7}
           className={styles['packet']}
           style={{ offsetPath: `path('${svgPath(current.curve)}')` }}

@@ -3,7 +3,8 @@ import { use } from 'react';
 import type { TrafficSource } from '#protocol/index.ts';
 import { type Legs, pathOf } from '#app/scenes/traffic/dots.ts';
 import { strideOf } from '#app/scenes/visits/trips.ts';
-import { Dots, useStoryTripTime } from '#app/ui/diagram/Dots.tsx';
+import { Dots } from '#app/ui/diagram/Dots.tsx';
+import { useStoryTripTime } from '#app/ui/diagram/useTripTime.ts';
 import { TrafficContext } from './context.ts';
 
 interface SourceDotsProps {

@@ -17,6 +17,7 @@ import { MoveNodes } from './MoveNodes.tsx';
 import { NodeTally } from './NodeTally.tsx';
 import { type Needs, type ShownStep, needsOf, shownStep } from './shown-step.ts';
 import { useBoardVersions } from './useBoardVersions.ts';
+import { usePlacement } from './usePlacement.ts';
 import styles from './Board.module.css';
 
 /** The room that the bars of a large cluster do not get, in px of the scene. */
@@ -85,6 +86,7 @@ export function BoardPicture({ board, step, frame, room, hasFoot = false, onRule
   const needs = useMemo(() => needsOf(board), [board]);
   const shown = shownStep({ board, step, frame }, needs, useBoardVersions(board));
   const { event, grouping, removals } = shown;
+  const queue = usePlacement(step.last);
 
   const isPlacement = event?.type === 'placed' && event.attempt !== undefined;
   const isFirstInQueue = isPlacement || (event?.type !== 'queued' && event?.pod?.node === '');
@@ -112,7 +114,7 @@ export function BoardPicture({ board, step, frame, room, hasFoot = false, onRule
   return (
     <>
       <SchedulerBand room={room} isNameless={isOnlyRemoval} before={<Note>{t('queue')}</Note>} after={after} data-testid="board-queue">
-        <div className={styles['waiting']}>
+        <div ref={queue} className={styles['waiting']}>
           {hasRules && <RuleLine frame={frame} onRule={onRule} />}
           {isOnlyRemoval ? (
             <div className={styles['queue']}>{remover}</div>

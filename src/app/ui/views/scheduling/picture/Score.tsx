@@ -3,6 +3,7 @@ import type { DecisionFrame, SceneNode } from '#app/scenes/scheduling/scene.ts';
 import { factsOf } from '#app/scenes/scheduling/score-facts.ts';
 import { type Tally, decidingScores } from '#app/scenes/scheduling/scores.ts';
 import { useViewRules } from '#app/ui/actions/useViewRules.ts';
+import { useViewStepProgress } from '#app/ui/diagram/useProgress.ts';
 import styles from './Score.module.css';
 
 interface Props {
@@ -15,6 +16,7 @@ interface Props {
 export function Score({ frame: { found, step }, scene: { node, verdict }, tally }: Props): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const isSlide = useViewRules((rules) => rules.isSlide);
+  const progress = useViewStepProgress();
   const { attempt } = found;
   const isChosen = verdict === 'chosen';
   const isTied = step.kind === 'result' && attempt.tied > 1 && tally.total === attempt.total;
@@ -37,9 +39,14 @@ export function Score({ frame: { found, step }, scene: { node, verdict }, tally 
           </span>
         );
       })}
-      <div className={styles['bar']}>
+      <div ref={progress} className={styles['bar']}>
         {tally.parts.map(({ plugin, share }, index) => (
-          <i key={plugin} data-part={index} style={{ width: `${ownPercent ?? 100 * share}%` }} />
+          <i
+            key={plugin}
+            data-part={index}
+            data-grows={step.plugin === plugin || undefined}
+            style={{ width: `${ownPercent ?? 100 * share}%` }}
+          />
         ))}
       </div>
     </div>

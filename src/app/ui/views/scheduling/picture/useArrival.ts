@@ -1,11 +1,10 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import { useShown } from '#app/state/shown.ts';
-import { animateWith, useHasTravel } from '../../../diagram/useProgress.ts';
+import { animateWith, useHasTravel, useTravellingViewStep } from '../../../diagram/useProgress.ts';
 
 /** Moves the pod from its waiting card into the chosen node, while the clock plays that step. Returns the ref for the element around the nodes. */
 export function useArrival(isResult: boolean): RefObject<HTMLDivElement | null> {
   const cluster = useRef<HTMLDivElement>(null);
-  const cue = useShown((state) => (state.cue?.event.type === 'viewStep' && state.phase !== 'arrived' ? state.cue : undefined));
+  const cue = useTravellingViewStep();
   const hasTravel = useHasTravel();
 
   useLayoutEffect(() => {
