@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { layOutMotion } from '#app/scenes/cluster/frames.ts';
 import type { Model } from '#app/scenes/model.ts';
 import { type Motion, type Snapshot, clusterTimeAt, frameAt } from '#app/scenes/motion/motion.ts';
+import { poseAt, slotsUnderWay, startedSlotAt } from '#app/scenes/visits/trips.ts';
 import { currentFrame, setClock } from '#app/state/clock.ts';
 import { CAUSE_KINDS } from '#protocol/cluster-cause.ts';
 import type { UserInput } from '#protocol/index.ts';
@@ -15,6 +16,7 @@ import { makeMistake } from '../diagnosis/generated-mistakes.ts';
 import { apply } from '../story.ts';
 import { effectsBeforeCauses, timesOf } from './order.ts';
 import { PlayedCluster } from './played-cluster.ts';
+import { tripsOf, visitFaults } from './visit-faults.ts';
 
 const SEEDS = seedsIn(process.env['MOTION_SEEDS'] ?? '1-4');
 const FAULTS_PER_SEED = 3;
@@ -34,7 +36,11 @@ function framesAt(motion: Motion, times: readonly number[]) {
     const tiles = scenes
       .get(snapshot)!
       .layout.machines.flatMap((machine) => machine.tiles.map(({ tile, box }) => [tile.id, tile.look, box]));
-    return JSON.stringify([cue?.startMs, phase, clusterTimeAt(motion, timeMs), tiles]);
+    const slots = slotsUnderWay(startedSlotAt(timeMs));
+    const visits = tripsOf(motion)
+      .filter(({ slot }) => slots.includes(slot))
+      .map(({ slot, visit }) => [visit.number, poseAt(slot, visit.failure !== undefined, timeMs)]);
+    return JSON.stringify([cue?.startMs, phase, clusterTimeAt(motion, timeMs), tiles, visits]);
   });
 }
 
@@ -63,13 +69,13 @@ function expectFlowFollowsStory(cluster: PlayedCluster, motion: Motion) {
 }
 
 test.each(SEEDS)(
-  'seed %i: causes arrive before their effects, the last frame is the resting picture, and a frame is the same from either direction',
+  'seed %i: causes arrive before their effects, the visits are real ones, the last frame is the resting picture, and a frame is the same from either direction',
   (seed) => {
     const dice = new Dice(seed, 'motion');
     const app = generateApplication(seed);
     if (dice.oneIn(2)) makeMistake(app, dice);
     const cluster = new PlayedCluster(app.tiers.some(({ ingress }) => ingress) ? 'ingress' : '');
-    let played = 0;
+    let [played, trips] = [0, 0];
 
     const play = (input: UserInput) => {
       cluster.submitInput(input);
@@ -83,13 +89,20 @@ test.each(SEEDS)(
       expectFlowFollowsStory(cluster, inFlow);
       expect(drawn(frameAt(motion, motion.durationMs).snapshot)).toEqual(drawn(cluster.resting));
 
+      trips += tripsOf(motion).length;
+      expect(visitFaults(motion, layOutMotion(motion, OPTIONS), cluster.host['session'])).toEqual([]);
+
       const causes = motion.cues.flatMap(({ event }) => (event.type === 'act' ? event.causes : []));
       const ofPods = causes.filter(({ kind, target }) => target.type === 'pod' && CAUSE_KINDS.some((each) => each === kind));
       expect(ofPods.flatMap((cause) => routeDisagreements(cause, cluster.host['session'].kernel))).toEqual([]);
     };
 
     play(apply(manifestOf(app)));
+    const name = app.tiers.find(({ service }) => service)?.service?.metadata.name;
+    if (name) play({ type: 'visitors', kind: 'Service', namespace: app.namespace, name, rate: 2 });
+
     for (let fault = 0; fault < FAULTS_PER_SEED; fault++) play(pickFault(cluster.model, app, dice));
     expect(played).toBeGreaterThan(1);
+    expect(trips > 0 || name === undefined).toBe(true);
   },
 );

@@ -75,7 +75,9 @@ function planTrips(motion: Motion, id: string): readonly PlannedTrip[] {
     const hasSetOut = ownIn(frameAt(motion, startOf(slot)).snapshot) !== undefined;
     if (!traffic || !hasSetOut || slot % strideOf(traffic.rate, sources) !== 0) continue;
 
-    const [first, ...later] = due;
+    // An answer that has waited for a trip may have lost its pod meanwhile.
+    const isKnown = ({ number }: ClusterVisit): boolean => traffic.visits.some((each) => each.number === number);
+    const [first, ...later] = due.filter(({ visit }) => visit.failure || isKnown(visit));
     const trip = first ?? repeatedTrip(slot, traffic, sources);
     if (trip) trips.push({ snapshot, ...trip, slot });
     due = later;
