@@ -1,8 +1,10 @@
 import type { Locator, Page } from '@playwright/test';
 import { BROKEN, STATEFUL, deployment, service, standInTiers, tiers } from '#testing/apps-manifests.ts';
+import { Dice } from '#testing/diagnosis/generated-apps.ts';
+import { generateLargeApplication } from '#testing/large-apps.ts';
 import { test } from './journey.ts';
 import { FILE_START_KEY, expect, expectAccessible, openPage } from './support.ts';
-import { pause, setSpeed, writeFile } from './world.ts';
+import { openWorld, pause, setSpeed, writeFile } from './world.ts';
 
 const SLOW = { timeout: 30_000 };
 
@@ -52,14 +54,17 @@ test('the controls on a card scale, update, undo and label through visible comma
 test('the partition can be dragged, broken links are explained, and selection follows the editor', async ({ page }) => {
   await applyInAppsView(page, STATEFUL + BROKEN);
   await expect(page.getByTestId('object-Pod-db-2')).toHaveAttribute('data-phase', 'Running', SLOW);
+  await expect(page.getByTestId('object-PersistentVolumeClaim-data-db-0')).toContainText('+2');
   await expect(page.getByTestId('missing-Pod')).toContainText('Nearest: app=api in Deployment api');
   await expect(page.getByTestId('missing-ConfigMap-absent')).toContainText('Does not exist');
   await expect(page.getByTestId('object-Service-closed')).toContainText('Nothing listens on port 8080');
   await expectAccessible(page, '[data-testid=apps]');
 
+  await page.getByTestId('object-StatefulSet-db').getByTestId('map-open').press('Enter');
   await page.getByTestId('partition-db').dragTo(page.getByTestId('object-Pod-db-2'), { targetPosition: { x: 60, y: 1 } });
   await expect(page.getByTestId('terminal-log')).toContainText('{"partition":2}');
   await expect(page.getByTestId('partition-db')).toHaveAttribute('aria-valuenow', '2', SLOW);
+  await page.getByTestId('map-back').click();
 
   const editor = page.getByTestId('monaco-editor');
   await editor.click();
@@ -105,6 +110,7 @@ test('the map names each call, goes to its line, keeps its cards in place and op
   await expect(page.getByTestId('file-findings')).toContainText('81');
   await expect(map.getByTestId('call-reason')).toHaveText('Has a problem');
   await expect(map.locator('[data-testid=link][data-state=refused]')).toHaveCount(1);
+  await expect(map.getByTestId('link-mark')).toHaveText('no such port');
   await expectAccessible(page, '[data-testid=apps]');
 
   const open = page.getByTestId('object-Deployment-app-1').getByTestId('map-open');
@@ -130,6 +136,36 @@ test('the map names each call, goes to its line, keeps its cards in place and op
   });
 });
 
+test('several tiers give Apps a tab and an offer, a problem between two opens there, and no name is cut', async ({ page }) => {
+  const { text, names } = generateLargeApplication(new Dice(2, 'map'), 14);
+  const tab = page.getByRole('tab', { name: 'Apps' });
+  const map = page.getByTestId('apps-map');
+  const applyToResult = async (file: string) => {
+    await writeFile(page, file);
+    await page.getByTestId('apply').click();
+    await page.getByTestId('skip-to-result').click(SLOW);
+  };
+
+  await openWorld(page);
+  await expect(tab).toHaveCount(0);
+  await applyToResult(text);
+  await expect(tab).toHaveAttribute('aria-selected', 'false', SLOW);
+  await page.getByTestId('apps-offer').click();
+
+  const headings = map.locator('[data-type=workload] [data-heading] b').filter({ visible: true });
+  await expect(map.locator('[data-type=workload]')).toHaveCount(names.length);
+  for (const card of await map.getByTestId('map-card').all()) await expect(card).toBeInViewport({ ratio: 0.99 });
+  const cut = await headings.evaluateAll((all) =>
+    all.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.textContent),
+  );
+  expect(cut).toEqual([]);
+
+  await page.getByTestId('view-tab-cluster').click();
+  await applyToResult(standInTiers(2).replace('//app-1', '//apq-1'));
+  await expect(tab).toHaveAttribute('aria-selected', 'true', SLOW);
+  await expect(map.getByTestId('link-mark')).toHaveText('no such name');
+});
+
 test('a visit and visitors go through the tiers, and the link that fails is marked', async ({ page }) => {
   await applyInAppsView(
     page,
@@ -142,10 +178,11 @@ test('a visit and visitors go through the tiers, and the link that fails is mark
   const calls = page.frameLocator('[data-testid=browser-page]').getByTestId('browser-call');
   await expect(runningPods(page)).toHaveCount(3, SLOW);
 
-  await page.getByTestId('object-Service-app-0').getByTestId('open-in-browser').click();
+  await map.getByTestId('map-visit').click();
   await expect(calls).toHaveText([/app-1.*200 OK/, /app-2.*200 OK/], SLOW);
   await expect(page.getByTestId('browser-stand-in')).toHaveCount(1);
   await expect(map.locator('[data-testid=link][data-state=now]')).toHaveCount(3, SLOW);
+  await expect(map.getByTestId('visitor-window')).toHaveAttribute('data-state', 'answered', SLOW);
 
   await page.getByTestId('object-Deployment-app-2').getByTestId('card-menu').click();
   await page.getByRole('menuitem', { name: 'Remove a replica' }).click();

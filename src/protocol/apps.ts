@@ -135,11 +135,15 @@ export interface AppObject {
   readonly selector?: readonly string[];
   /** Set for a Service: its ports, such as `80, 443`, and how it is reached from outside, such as `NodePort 30080`. */
   readonly address?: { readonly ports: string; readonly entrance?: string };
+  /** The host and port that a visitor would type, for a Service or an Ingress that has an address outside the cluster. */
+  readonly outsideAddress?: string | undefined;
   /** The pod port of a Service's first port. */
   readonly targetPort?: string | number | undefined;
   readonly controller?: Controller;
   /** Set for a database that is not only a cache. */
   readonly dataPlace?: DataPlace;
+  /** Set for a database, a cache or a message broker. `hasDisk`: one of its volumes outlives a pod. */
+  readonly store?: { readonly hasDisk: boolean };
   readonly gauges?: readonly Gauge[];
   readonly autoscaler?: AutoscalerFacts;
   /** True for a Service or an Ingress that has no visitors yet. */

@@ -9,22 +9,29 @@ import { templateOf } from '#sim/api/pod-template.ts';
 const OTHER_STORES: Readonly<Record<string, number>> = {
   activemq: 61_616,
   cassandra: 9042,
+  clickhouse: 8123,
   couchdb: 5984,
+  documentdb: 10_260,
   elasticsearch: 9200,
+  influxdb: 8086,
   kafka: 9092,
   memcached: 11_211,
-  mssql: 1433,
   nats: 4222,
   neo4j: 7687,
+  opensearch: 9200,
   rabbitmq: 5672,
   zookeeper: 2181,
 };
-const STORE_PORTS: ReadonlySet<number> = new Set([...Object.values(ENGINE_PORTS), ...Object.values(OTHER_STORES)]);
+/** Other programs have no use for these ports. The last is SQL Server's. */
+const DATABASE_PORTS: ReadonlySet<number> = new Set([...Object.values(ENGINE_PORTS), 1433]);
 
 function runsStore(container: Container): boolean {
   const [imageName = ''] = lastPartOf(container.image ?? '').split(/[:@]/);
-  const hasStorePort = container.ports?.some(({ containerPort }) => STORE_PORTS.has(containerPort)) ?? false;
-  return engineOf(container) !== undefined || Object.hasOwn(OTHER_STORES, imageName) || hasStorePort;
+  const ports = (container.ports ?? []).map(({ containerPort }) => containerPort);
+  const isNamedStore = Object.entries(OTHER_STORES).some(
+    ([name, port]) => imageName === name || (container.image?.includes(name) && ports.includes(port)),
+  );
+  return engineOf(container) !== undefined || isNamedStore || ports.some((port) => DATABASE_PORTS.has(port));
 }
 
 /** Only the first container counts, because a site may have its cache or a database proxy beside it. */

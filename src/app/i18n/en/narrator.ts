@@ -25,6 +25,7 @@ export default {
   newVersionHint: 'Powers every node on, sends visitors through a Service, and applies the file with a newer image',
   whatIfOff: 'What if a machine fails?',
   loseNone: 'The course shows how to lose none.',
+  whoCallsWhom: 'Who calls whom?',
   whyNodes: 'Why these nodes?',
   fresh: 'The cluster is up. Apply the open file and watch it become running pods.',
   handedIn: 'This is the cluster as it was handed in.',

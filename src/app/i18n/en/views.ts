@@ -13,7 +13,7 @@ export default {
   hint: {
     flow: 'Which component does what',
     cluster: 'The machines, their pods, and what has happened to them',
-    apps: 'Your objects and how they are connected',
+    apps: 'Your application: who calls whom, and where its data is',
     scheduling: 'How the scheduler chooses a node',
     network: 'Services, policies and the path of a request',
     node: 'The processes, namespaces and cgroups on one node',

@@ -25,6 +25,7 @@ export default {
   newVersionHint: '给所有节点通电，通过 Service 引入访客，再把文件里的镜像换成新版本并应用',
   whatIfOff: '如果一台机器坏了呢？',
   loseNone: '课程会教你怎样一个也不丢。',
+  whoCallsWhom: '谁调用谁？',
   whyNodes: '为什么是这些节点？',
   fresh: '集群已就绪。应用打开的文件，看看 Pod 是怎样运行起来的。',
   handedIn: '这是交作业时集群的样子。',

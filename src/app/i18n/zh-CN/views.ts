@@ -13,7 +13,7 @@ export default {
   hint: {
     flow: '各个组件分别做了什么',
     cluster: '机器、机器上的 Pod，以及它们经历了什么',
-    apps: '你的对象以及它们之间的关系',
+    apps: '你的应用：谁调用谁，数据在哪里',
     scheduling: '调度器如何选择节点',
     network: 'Service、网络策略和请求经过的路径',
     node: '一个节点上的进程、命名空间和 cgroup',

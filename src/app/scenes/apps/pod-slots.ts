@@ -98,16 +98,17 @@ export function podSlotsOf(root: AppObject | undefined, members: readonly AppObj
   return { height: Math.max(top, count * PITCH[full]), slots };
 }
 
-/** The line of dots on a card of the map. The widths are in px, and the dot's is also in the map's style sheet. */
-const DOT_LINE = { maxDots: 4, dotWidth: 20, letterWidth: 8 } as const;
+/** The line of pods on a card of the map. The lengths are in px, and agree with the map's style sheet. */
+const DOT_LINE = { maxDots: 8, margins: 6, proportion: 100 / 56, letterWidth: 8 } as const;
 
-/** Returns how many of `total` pods get a dot in a line. If some do not, it leaves room for their number, such as "+3". */
-export function dotsInLine(total: number, widthPx: number): number {
-  const { maxDots, dotWidth, letterWidth } = DOT_LINE;
+/** Returns how many of `total` pods get a shape in a line. If some do not, it leaves room for their number, such as "+3". */
+export function dotsInLine(total: number, widthPx: number, heightPx = 20): number {
+  const { maxDots, margins, proportion, letterWidth } = DOT_LINE;
+  const dotWidth = Math.round((heightPx - margins) * proportion) + 1;
   if (total <= maxDots && total * dotWidth <= widthPx) return total;
 
   const fitting = Math.floor((widthPx - `+${total}`.length * letterWidth) / dotWidth);
-  return Math.max(0, Math.min(fitting, maxDots - 2));
+  return Math.max(0, Math.min(fitting, maxDots - 1));
 }
 
 interface Dots {

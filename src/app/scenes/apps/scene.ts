@@ -54,7 +54,14 @@ interface NameSize {
   /** The room for the rest of the name's line: padding, and for a pod also its glyph and suffix. */
   readonly beside: number;
 }
-const NAMES = { card: { fontPx: FONT_PX.name, beside: 30 }, pod: { fontPx: FONT_PX.text, beside: 95 } } as const;
+const NAMES = {
+  card: { fontPx: FONT_PX.name, beside: 30 },
+  /** A Service or an Ingress has its shape beside its name. */
+  shaped: { fontPx: FONT_PX.name, beside: 66 },
+  /** One that is reached from outside also has the button that opens it. */
+  opened: { fontPx: FONT_PX.name, beside: 96 },
+  pod: { fontPx: FONT_PX.text, beside: 95 },
+} as const;
 
 /** The widths up to which names may widen their columns. The shape is chosen for the usual one. */
 const WIDEST = { usual: 200, choices: [320, 240, 200, 0] } as const;
@@ -102,8 +109,8 @@ function columnsOf({ objects }: AppsAnswer, foldsManager: boolean, widest: numbe
     objects.some(({ role }) => role === 'owner') ? 165 : 0,
   );
   return [
-    widthOf('entry', objects.some(({ role, visitors }) => role === 'entry' && !visitors) ? 150 : 120, NAMES.card),
-    widthOf('service', 128, NAMES.card),
+    widthOf('entry', objects.some(({ role, visitors }) => role === 'entry' && !visitors) ? 150 : 120, NAMES.opened),
+    widthOf('service', 128, objects.some(({ address }) => address?.entrance) ? NAMES.opened : NAMES.shaped),
     hasPods ? Math.max(least, widthOf('owner', 0, NAMES.pod, roots)) : 0,
     hasManagers || (!foldsManager && roots.some(({ kind }) => kind === 'Deployment')) ? 118 : 0,
     objects.some(({ autoscaler }) => autoscaler) ? Math.max(owner, 235) : owner,

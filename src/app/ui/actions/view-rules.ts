@@ -83,6 +83,8 @@ export interface ViewRules extends TaskRules, StopRules {
   readonly showsPodPhase: boolean;
   /** `default` is named also where it is the only namespace. A lesson's student may not have met namespaces yet. */
   readonly namesDefaultNamespace: boolean;
+  /** Apps begins with the tiers also where no call is known. A lesson or a demo that was written for the chain of objects keeps it. */
+  readonly opensOnTiers: boolean;
   /** The user only steps forward, so the picture must fit without panning. */
   readonly isUnpanned: boolean;
   /** The details that the Node view draws. */
@@ -193,6 +195,7 @@ export function viewRulesOf(mode: Mode, { lesson, demo, stop, playback, layout }
     offersExamples: base !== 'lesson' && base !== 'sheet',
     offersLessons: layout.activity === 'exploring' && !layout.isEmbedded,
     isSlide,
+    opensOnTiers: base === 'exploring' || base === 'marking' || base === 'sheet',
     isUnpanned: isSlide || base === 'reading' || (isPresenting && mode.name === 'trialPreview'),
     nodeDetails: nodeDetailsOf(lesson, demo),
     showsPodPhase: demo.scene?.nodeDetails?.length !== 0 && lesson.lesson?.isQuiet !== true,

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFindings, useFindingsUpdates } from '../actions/findings.ts';
+import { useTierUpdates } from '../actions/screen/tiers.ts';
 import { Button, IconButton } from '../kit/Button.tsx';
 import { Icon, type IconName } from '../kit/Icon.tsx';
 import { lazyComponent } from '../kit/lazy.tsx';
@@ -147,6 +148,7 @@ const VerdictUpdates = lazyComponent(async () => (await import('./VerdictUpdates
 
 function OpenProblems({ isShort }: { readonly isShort: boolean }): React.JSX.Element {
   useFindingsUpdates();
+  useTierUpdates();
   const isTest = useLesson(isInTest);
   const isAsking = useViewRules((rules) => rules.isAsking);
   const hasFindings = useFindings(({ findings }) => findings.length > 0);

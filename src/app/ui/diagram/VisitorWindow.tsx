@@ -43,13 +43,15 @@ interface VisitorWindowProps {
   readonly size?: WindowSize;
   /** Its width in px, where it has less room than its size wants. */
   readonly width?: number;
+  /** Takes the place of the words and the marks, such as a button that makes the first visit. */
+  readonly children?: React.ReactNode;
 }
 
 /** The border and the padding beside the marks, of both sides together. */
 const SIDES_PX = 22;
 
 export const VisitorWindow = memo(function VisitorWindow(props: VisitorWindowProps): React.JSX.Element {
-  const { log, size = 'usual', width = WINDOW_PX[size].width } = props;
+  const { log, children, size = 'usual', width = WINDOW_PX[size].width } = props;
   const { t } = useTranslation('visits');
   const { address, state, lines, rows, marks } = visitorWindowOf(log, t, size, width);
 
@@ -68,13 +70,14 @@ export const VisitorWindow = memo(function VisitorWindow(props: VisitorWindowPro
         {address}
       </span>
       <span className={styles['words']} data-testid="visitor-words">
-        {rows.map(({ text, fontPx, isTitle }, index) => (
-          <span key={index} style={{ fontSize: fontPx }} data-title={isTitle || undefined}>
-            {text}{' '}
-          </span>
-        ))}
+        {children ||
+          rows.map(({ text, fontPx, isTitle }, index) => (
+            <span key={index} style={{ fontSize: fontPx }} data-title={isTitle || undefined}>
+              {text}{' '}
+            </span>
+          ))}
       </span>
-      <Marks marks={marks} width={width - SIDES_PX} />
+      {!children && <Marks marks={marks} width={width - SIDES_PX} />}
     </div>
   );
 });

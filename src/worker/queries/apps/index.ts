@@ -5,12 +5,12 @@ import type { Kernel } from '#sim/kernel/kernel.ts';
 import type { Picture } from '../../reading/picture.ts';
 import { roleOf } from './cards.ts';
 import { Cluster, type Stored, isSystem } from './cluster.ts';
-import { addDataPlaces } from './data-places.ts';
+import { addDataPlaces, addStores } from './data-places.ts';
 import { Graph } from './graph.ts';
 import { foldIngressControllers } from './ingress-controller.ts';
 import { linkAutoscaler, linkBinding, linkClaim, linkPodReferences } from './references.ts';
 import { linkBudget, linkIngress, linkRoute, linkService } from './traffic.ts';
-import { addVisitors } from './visitors.ts';
+import { addOutsideAddresses, addVisitors } from './visitors.ts';
 import { builtInKindOf } from '../../reading/picture-kinds.ts';
 import { Diagnosis } from '../../diagnosis/diagnosis.ts';
 import { ClusterReader } from '../../reading/cluster-reader.ts';
@@ -56,6 +56,8 @@ export function appsAnswer(kernel: Kernel, picture: Picture, showSystem: boolean
   for (const stored of graph.shown) linkObject(graph, stored);
   markProblems(graph, new Diagnosis(new ClusterReader(kernel), 'underWay'));
   addDataPlaces(graph, new ClusterReader(kernel));
+  addOutsideAddresses(graph);
+  addStores(graph);
   addVisitors(graph);
   const emptied = showSystem ? undefined : foldIngressControllers(graph);
   return {

@@ -1,9 +1,40 @@
 // Adds the Visitors cards to the Apps view, and marks the Services and Ingresses that can get one.
+import { serviceEntrance } from '#sim/addons/visitors/entrances.ts';
 import { targetKey } from '#sim/addons/visitors/index.ts';
-import type { Service } from '#sim/api/generated/types.ts';
+import { isConditionTrue } from '#sim/api/conditions.ts';
+import type { Ingress, Node, Service } from '#sim/api/generated/types.ts';
+import type { ApiObject } from '#sim/api/meta.ts';
 import type { Graph } from './graph.ts';
 import { visitorGroups } from '../../reading/visitors.ts';
 import { visitorsKey } from '../traffic/cluster.ts';
+
+const HTTP_PORT = 80;
+
+interface GatewayStatus {
+  readonly status?: { readonly addresses?: readonly { readonly value?: string }[] };
+}
+
+function outsideAddressOf(object: ApiObject, node: Node | undefined): string | undefined {
+  if (object.kind === 'Service') {
+    const { address, port } = serviceEntrance(object as Service, node);
+    return address && (port === HTTP_PORT ? address : `${address}:${port}`);
+  }
+  if (object.kind !== 'Ingress') return (object as GatewayStatus).status?.addresses?.[0]?.value;
+
+  const { spec, status } = object as Ingress;
+  return spec?.rules?.find(({ host }) => host)?.host ?? status?.loadBalancer?.ingress?.[0]?.ip;
+}
+
+/** Gives each way in the address that a visitor would type. */
+export function addOutsideAddresses(graph: Graph): void {
+  const nodes = graph.cluster.list('Node').map(({ object }) => object as Node);
+  const node = nodes.find(({ status }) => isConditionTrue(status?.conditions, 'Ready'));
+
+  for (const { key, object } of graph.shown) {
+    const { role, address } = graph.objects.get(key) ?? {};
+    if (role === 'entry' || address?.entrance !== undefined) graph.update(key, { outsideAddress: outsideAddressOf(object, node) });
+  }
+}
 
 export function addVisitors(graph: Graph): void {
   const groups = visitorGroups(graph.cluster.kernel);

@@ -190,8 +190,8 @@ describe('a request through three tiers', () => {
     cluster.playToOutcome(typed('sleep 70'));
 
     const litBy = (path: string) => cluster.litEdges(cluster.visit(`http://shop.example${path}`).path);
-    expect(litBy('/')).toEqual(['shop front ok', 'front api ok', 'api mysql ok']);
-    expect(litBy('/api')).toEqual(['shop api ok', 'api mysql ok']);
+    expect(litBy('/')).toEqual(['outside shop ok', 'shop front ok', 'front api ok', 'api mysql ok']);
+    expect(litBy('/api')).toEqual(['outside shop ok', 'shop api ok', 'api mysql ok']);
   });
 
   it('begins behind an ingress controller, which has no card while it works', () => {

@@ -9,6 +9,12 @@ interface CardBase {
   readonly namespace: string;
 }
 
+/** A claim. That of a StatefulSet's first pod stands for those of the others, so that scaling does not resize the card. */
+export interface Disk {
+  readonly claim: AppObject;
+  readonly count: number;
+}
+
 export interface WorkloadCard extends CardBase {
   readonly type: 'workload';
   /** A workload, or a pod without an owner. */
@@ -18,6 +24,8 @@ export interface WorkloadCard extends CardBase {
   readonly pods: readonly AppObject[];
   /** Includes those that the workload shares with others. */
   readonly attachments: readonly AppObject[];
+  /** Its claims, which are not among the attachments. */
+  readonly disks: readonly Disk[];
   /** The keys of the objects that only the workload's row draws, such as ReplicaSets. */
   readonly folded: readonly string[];
 }
@@ -28,11 +36,13 @@ interface ObjectCard extends CardBase {
   readonly object: AppObject;
 }
 
-/** The entrance through NodePort and LoadBalancer Services, and the start of the calls that a visitor's browser makes. */
-interface OutsideCard extends CardBase {
+/** The visitor, who comes in through an Ingress or a Service, and whose browser may make calls of its own. */
+export interface OutsideCard extends CardBase {
   readonly type: 'outside';
   /** The last visit of the user's browser came in here. */
   readonly isBrowser: boolean;
+  /** What a first visit would open. Undefined if a Visitors card has the window. */
+  readonly wayIn?: AppObject | undefined;
 }
 
 /** The end of a call that leads to no card. */
@@ -54,6 +64,11 @@ export interface MapCards {
 const MAX_WORKLOADS = 60;
 const MAX_OBJECTS = 60;
 const MAX_ATTACHMENTS = 4;
+const MAX_DISKS = 3;
+
+export const isEntrance = (card: MapCard): boolean => card.type === 'outside' || (card.type === 'object' && card.object.role === 'entry');
+
+export const isStore = (card: MapCard): boolean => card.type === 'workload' && card.root.store !== undefined;
 
 const isWorkload = (root: AppObject | undefined): root is AppObject => root?.controller !== undefined || root?.role === 'pod';
 
@@ -72,12 +87,20 @@ function standsAlone(object: AppObject, members: ReadonlySet<AppObject>, index: 
   return users.length > 0 && users.every(({ role }) => role === 'entry');
 }
 
-/** Whether a workload's card names an object. Of a StatefulSet's claims it names the first pod's, so that scaling does not resize it. */
-function isAttachment(object: AppObject, root: AppObject): boolean {
-  const slot = claimSlot(object, root);
-  if (slot) return slot.ordinal === root.controller?.ordinals?.start;
-  if (object.role === 'policy' || object.role === 'config' || object.role === 'claim') return true;
-  return object.problem !== undefined && !ROW_ROLES.has(object.role);
+function isAttachment({ role, problem }: AppObject): boolean {
+  if (role === 'policy' || role === 'config') return true;
+  return problem !== undefined && role !== 'claim' && !ROW_ROLES.has(role);
+}
+
+function disksOf(root: AppObject, related: readonly AppObject[]): readonly Disk[] {
+  const claims = related.filter(({ role }) => role === 'claim');
+  return claims.flatMap((claim) => {
+    const slot = claimSlot(claim, root);
+    if (!slot) return { claim, count: 1 };
+
+    const count = claims.filter((each) => claimSlot(each, root)?.template === slot.template).length;
+    return slot.ordinal === root.controller?.ordinals?.start ? { claim, count } : [];
+  });
 }
 
 function workloadCard(root: AppObject, members: readonly AppObject[], index: LinkIndex): WorkloadCard {
@@ -86,13 +109,15 @@ function workloadCard(root: AppObject, members: readonly AppObject[], index: Lin
   const pods = members.filter(({ role }) => role === 'pod');
 
   const related = [...new Set([...others, ...index.targets(root, 'uses')])];
-  const attachments = inChainOrder(related.filter((each) => isAttachment(each, root)))
+  const attachments = inChainOrder(related.filter(isAttachment))
     .toSorted((a, b) => Number(b.problem !== undefined) - Number(a.problem !== undefined))
     .slice(0, MAX_ATTACHMENTS);
 
-  const drawn = new Set([...services, ...pods, ...attachments]);
+  const disks = disksOf(root, related).slice(0, MAX_DISKS);
+
+  const drawn = new Set([...services, ...pods, ...attachments, ...disks.map(({ claim }) => claim)]);
   const folded = others.filter((each) => !drawn.has(each)).map(({ key }) => key);
-  return { type: 'workload', id: root.key, namespace: root.namespace, root, services, pods, attachments, folded };
+  return { type: 'workload', id: root.key, namespace: root.namespace, root, services, pods, attachments, disks, folded };
 }
 
 export function mapCardsOf(graph: AppsAnswer, index: LinkIndex): MapCards {
@@ -122,9 +147,10 @@ export function mapCardsOf(graph: AppsAnswer, index: LinkIndex): MapCards {
 }
 
 /** Keeps the objects of one workload's row: those of its card, what it uses, and the way from the entrances to its pods. */
-export function graphOfCard(graph: AppsAnswer, { root, services, pods, attachments, folded }: WorkloadCard): AppsAnswer {
+export function graphOfCard(graph: AppsAnswer, { root, services, pods, attachments, disks, folded }: WorkloadCard): AppsAnswer {
   const index = new LinkIndex(graph);
-  const own = [root, ...services, ...pods, ...attachments, ...folded.flatMap((key) => index.get(key) ?? [])];
+  const claims = disks.map(({ claim }) => claim);
+  const own = [root, ...services, ...pods, ...attachments, ...claims, ...folded.flatMap((key) => index.get(key) ?? [])];
   const kept = new Set([...own, ...index.targets(root, 'uses')]);
   for (const object of kept) for (const source of index.sources(object, 'routes')) kept.add(source);
 

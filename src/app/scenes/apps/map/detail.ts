@@ -3,8 +3,11 @@ import { type MapLayout, isColumn, layOutMap } from './layout.ts';
 import type { AppMap } from './map.ts';
 import { type Size, scaleToFit } from './tiers.ts';
 
-/** How much the cards show, from the most to the least. A `stacked` card has its status below its name, which makes it narrow. */
-export type Detail = 'large' | 'card' | 'line' | 'service' | 'name' | 'stacked';
+/**
+ * How much the cards show, from the most to the least. A `stacked` card has its pods below its name, which makes it narrow.
+ * A `tight` one also wraps its name, and leaves the counting to the pods' shapes.
+ */
+export type Detail = 'large' | 'card' | 'line' | 'service' | 'name' | 'stacked' | 'tight';
 
 export interface Arrangement {
   readonly detail: Detail;
@@ -14,7 +17,9 @@ export interface Arrangement {
 /** An overview leaves out the images, the attachments and the settings' names. */
 export const isOverview = (detail: Detail | undefined): boolean => detail === 'service' || hidesServices(detail);
 
-export const hidesServices = (detail: Detail | undefined): boolean => detail === 'name' || detail === 'stacked';
+export const hidesServices = (detail: Detail | undefined): boolean => detail === 'name' || isStacked(detail);
+
+export const isStacked = (detail: Detail | undefined): boolean => detail === 'stacked' || detail === 'tight';
 
 /** Cards that cover more than this share of the room leave too little of it for the gaps and edges. */
 const MAX_COVERAGE = 0.8;
@@ -33,7 +38,7 @@ export function arrangeMap(
 ): Arrangement {
   // A column is meant to be scrolled.
   const mayOverflow = wantsDetails || isColumn(room);
-  const details: readonly Detail[] = mayOverflow ? ['large', 'card'] : ['large', 'card', 'line', 'service', 'name', 'stacked'];
+  const details: readonly Detail[] = mayOverflow ? ['large', 'card'] : ['large', 'card', 'line', 'service', 'name', 'stacked', 'tight'];
   const overviews: Arrangement[] = [];
 
   for (const detail of details) {

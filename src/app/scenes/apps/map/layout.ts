@@ -1,6 +1,8 @@
-// Lays out the map from the measured sizes of its cards: each connected part in tiers, and the parts side by side in their namespaces.
-import { type Box, type Curve, type Piece, type Point, sideways, through } from '../../diagram/curve.ts';
-import type { AppMap, MapEdge } from './map.ts';
+// Lays out the map from the measured sizes of its cards: in each namespace the application in tiers, and other objects beside it.
+import { type Box, type Curve, type Piece, type Point, pointAt, sideways, through } from '../../diagram/curve.ts';
+import { type MapCard, isEntrance } from './cards.ts';
+import type { MapEdge } from './edge.ts';
+import type { AppMap } from './map.ts';
 import { type Block, type EdgeRoute, type Part, type Size, type Span, columnOf, staggeredTiersOf, tiersOf } from './tiers.ts';
 
 export interface Frame extends Box {
@@ -36,6 +38,17 @@ function partsOf({ cards, edges }: AppMap): readonly Part[] {
   return connectedSets(ids, pairs)
     .map((set) => ({ cards: cards.filter(({ id }) => set.includes(id)), edges: edges.filter(({ from }) => set.includes(from)) }))
     .sort((a, b) => b.cards.length - a.cards.length);
+}
+
+const isService = (card: MapCard): boolean =>
+  card.type === 'workload' ? card.services.length > 0 : card.type === 'object' && card.object.role === 'service';
+
+/** Joins the parts that have a workload or a way in, so that they share their tiers. Workloads form no tiers if none has a Service. */
+function withOneApplication(parts: readonly Part[]): readonly Part[] {
+  const joined = parts.filter(({ cards }) => cards.some((card) => card.type === 'workload' || isEntrance(card)));
+  const cards = joined.flatMap((part) => part.cards);
+  if (!cards.some(isService)) return parts;
+  return [{ cards, edges: joined.flatMap(({ edges }) => edges) }, ...parts.filter((part) => !joined.includes(part))];
 }
 
 function movedRoute(route: EdgeRoute, by: Point): EdgeRoute {
@@ -91,7 +104,7 @@ function framed(content: MapLayout, namespaces: readonly string[]): MapLayout {
 function blockOf(part: Part, sizes: ReadonlyMap<string, Size>, room: Size, mayStagger: boolean): MapLayout {
   const [{ id } = { id: '' }] = part.cards;
   const inTiers = mayStagger ? staggeredTiersOf : tiersOf;
-  if (part.edges.length > 0) return { ...(isColumn(room) ? columnOf : inTiers)(part, sizes, room), frames: [] };
+  if (part.edges.length > 0 || part.cards.length > 1) return { ...(isColumn(room) ? columnOf : inTiers)(part, sizes, room), frames: [] };
 
   const size = sizes.get(id) ?? { width: 0, height: 0 };
   return { ...size, boxes: new Map([[id, { x: 0, y: 0, ...size }]]), routes: new Map(), frames: [] };
@@ -101,17 +114,17 @@ function blockOf(part: Part, sizes: ReadonlyMap<string, Size>, room: Size, maySt
 export function layOutMap(map: AppMap, sizes: ReadonlyMap<string, Size>, room: Size, mayStagger = false): MapLayout {
   const isFramed = [...map.namespaces, ...map.cards.map(({ namespace }) => namespace)].some((name) => name !== 'default');
   const inner = { width: room.width - 2 * FRAME.side, height: room.height - FRAME.top - FRAME.bottom };
-  const parts = partsOf(map).map((part) => ({
-    block: blockOf(part, sizes, isFramed && !isColumn(inner) ? inner : room, mayStagger),
-    namespaces: [...new Set(part.cards.map(({ namespace }) => namespace))],
-  }));
+  const blockRoom = isFramed && !isColumn(inner) ? inner : room;
+  const parts = partsOf(map);
 
   // A part lies in the frame of its namespaces, also if it has cluster-scoped objects. Those without a namespace come last.
-  const named = parts.map(({ namespaces }) => namespaces.filter(Boolean));
+  const named = parts.map(({ cards }) => [...new Set(cards.map(({ namespace }) => namespace))].filter(Boolean));
   const names = [...new Set([...named.flat(), ...map.namespaces]), ...(named.some(({ length }) => length === 0) ? [''] : [])];
   const pairs = named.flatMap(([first = '', ...rest]) => rest.map((other) => [first, other] as const));
-  const blocksIn = (namespaces: readonly string[]): readonly MapLayout[] =>
-    parts.filter((_, index) => namespaces.includes(named[index]?.[0] ?? '')).map(({ block }) => block);
+  const blocksIn = (namespaces: readonly string[]): readonly MapLayout[] => {
+    const own = parts.filter((_, index) => namespaces.includes(named[index]?.[0] ?? ''));
+    return withOneApplication(own).map((part) => blockOf(part, sizes, blockRoom, mayStagger));
+  };
 
   if (!isFramed) return packed(blocksIn(names), room.width, PART_GAP);
 
@@ -121,7 +134,7 @@ export function layOutMap(map: AppMap, sizes: ReadonlyMap<string, Size>, room: S
 
 /** Describes everything but the sizes that a layout depends on. Pods are not part of it. */
 export function structureOf({ cards, edges, namespaces }: AppMap): string {
-  const ends = ({ id, from, to, outlet }: MapEdge): unknown => [id, from, to, outlet?.finding && !outlet.isTargetAtFault];
+  const ends = ({ id, from, to, outlet, mark }: MapEdge): unknown => [id, from, to, mark?.code, outlet?.finding && !outlet.isTargetAtFault];
   return JSON.stringify([cards.map(({ id }) => id), edges.map(ends), namespaces]);
 }
 
@@ -138,6 +151,11 @@ export const isBackward = (route: EdgeRoute): boolean => route.type === 'across'
 
 /** The length of the straight end of an edge, which its arrowhead needs. */
 const ARROW_ROOM = 9;
+
+/** Returns the middle of an edge's last bend, which lies in the gap before its card. */
+export function lastBendOf({ pieces }: Curve): Point {
+  return pointAt({ pieces: [pieces.at(-2) ?? pieces[0]] }, 0.5);
+}
 
 export function curveOf(route: EdgeRoute, start: Point, end: Point): Curve {
   if (route.type === 'beside') return through(start, { x: route.x, y: start.y }, { x: route.x, y: end.y }, end);

@@ -1,6 +1,7 @@
 // Decides which edges of the map a request has taken.
 import type { TierLink, TierPath } from '#protocol/tiers.ts';
-import type { AppMap, MapEdge } from './map.ts';
+import type { MapEdge } from './edge.ts';
+import { type AppMap, isFromOutside } from './map.ts';
 
 /** The depth is 0 for the way in, and counts the calls from there. */
 export type Passage = Pick<TierLink, 'depth' | 'failure'>;
@@ -12,6 +13,7 @@ export function passageAlong(edge: MapEdge, { keys, entrance, links }: TierPath,
   const { from, to, service, type, outlet } = edge;
   const end = service ?? to;
   if (outlet?.entrance !== undefined) return entrance === end ? WAY_IN : undefined;
+  if (isFromOutside(edge) && type === 'routes') return keys.includes(end) ? WAY_IN : undefined;
 
   const isNamedBy = (link: TierLink): boolean =>
     link.setting === '' ? link.service === end : (outlet?.calls.some(({ setting }) => setting === link.setting) ?? false);

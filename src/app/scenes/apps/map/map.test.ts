@@ -3,11 +3,12 @@ import type { Finding } from '#protocol/diagnosis.ts';
 import type { AppsAnswer, Call } from '#protocol/index.ts';
 import { AppsCluster } from '#testing/apps-cluster.ts';
 import { BATCH, BROKEN, STATEFUL, WEB, deployment, service } from '#testing/apps-manifests.ts';
-import { type Box, pointAt } from '../../diagram/curve.ts';
+import { collisions } from '#testing/map-collisions.ts';
 import { graphOfCard } from './cards.ts';
 import { type Detail, arrangeMap } from './detail.ts';
-import { type MapLayout, curveOf, holdsCards, isBackward, layOutMap, structureOf } from './layout.ts';
-import { type AppMap, hasTiers, mapOf, trafficAlong } from './map.ts';
+import { hasTiers } from './first-picture.ts';
+import { holdsCards, layOutMap, structureOf } from './layout.ts';
+import { type AppMap, mapOf, trafficAlong } from './map.ts';
 import type { Size } from './tiers.ts';
 
 const LAPTOP = { width: 900, height: 500 };
@@ -43,26 +44,6 @@ function call(from: string, to: string, more: Partial<Call> = {}): Call {
 /** Gives the cards unequal sizes, as names of different lengths do. */
 const sizesOf = ({ cards }: AppMap): ReadonlyMap<string, Size> =>
   new Map(cards.map(({ id }, index) => [id, { width: 144 + ((index * 13) % 41), height: 60 + ((index * 29) % 90) }]));
-
-const overlap = (a: Box, b: Box): boolean => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-
-/** Lists the cards that overlap, and the edges that pass through a card. */
-function collisions({ edges }: AppMap, { boxes, routes }: MapLayout): readonly string[] {
-  const all = [...boxes];
-  const found = all.flatMap(([id, box], index) => all.slice(0, index).flatMap(([other, each]) => (overlap(box, each) ? id + other : [])));
-
-  for (const { id, from, to } of edges) {
-    const [route, a, b] = [routes.get(id), boxes.get(from), boxes.get(to)];
-    if (!route || !a || !b) throw new Error(`${id} is not placed`);
-
-    const start = { x: isBackward(route) ? a.x - 1 : a.x + a.width + 1, y: a.y + a.height - 12 };
-    const end = { x: isBackward(route) || route.type === 'beside' ? b.x + b.width + 1 : b.x - 1, y: b.y + 10 };
-    const curve = curveOf(route, start, end);
-    const points = Array.from({ length: 101 }, (_, step) => ({ ...pointAt(curve, step / 100), width: 0, height: 0 }));
-    found.push(...all.flatMap(([card, box]) => (points.some((point) => overlap(point, box)) ? `${id} through ${card}` : [])));
-  }
-  return found;
-}
 
 describe('the map of an application', () => {
   const NAMES = ['api', 'cache', 'mail', 'queue', 'search', 'store'];
@@ -101,7 +82,7 @@ describe('the map of an application', () => {
     const xs = [ingress, ...['web', 'api', 'store'].map((name) => workload(name).key)].map((id) => boxes.get(id)?.x ?? NaN);
 
     expect([...new Set(xs)].toSorted((a, b) => a - b)).toEqual(xs);
-    expect(boxes.get('outside:default')?.x).toBe(xs[0]);
+    expect(boxes.get('outside:default')?.x).toBeLessThan(xs[0] ?? 0);
   });
 
   test.each([LAPTOP, PHONE])('keeps cards and edges apart whoever calls whom, at $width×$height', (room) => {
@@ -201,6 +182,7 @@ describe('a map of twelve workloads', () => {
     service: { width: 200, height: 48 },
     name: { width: 200, height: 28 },
     stacked: { width: 110, height: 38 },
+    tight: { width: 90, height: 38 },
   };
   let graph: AppsAnswer;
 

@@ -2,62 +2,27 @@
 //
 // A call is named on a line of the caller's card, where its edge starts. A label in the middle of an edge would need a gap as wide as
 // `SPRING_DATASOURCE_URL` between every two tiers, and four tiers would then not fit beside a lesson.
+import { groupBy } from '#lib/base/group-by.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
-import type { AppLink, AppsAnswer, Call, TrafficSource } from '#protocol/index.ts';
+import type { AppObject, AppsAnswer, Call, TrafficSource } from '#protocol/index.ts';
 import type { TracedCall } from '#protocol/traffic.ts';
 import { LinkIndex } from '../bands.ts';
 import { BROWSER_KEY } from '../browser-card.ts';
 import { STATE_RANK } from '../edges.ts';
 import { type MapCard, type MapCards, mapCardsOf } from './cards.ts';
-
-/** A line of a card, at which edges start. */
-export interface Outlet {
-  readonly id: string;
-  /** The call, and any others that differ from it only in their setting. Empty for an entrance. */
-  readonly calls: readonly Call[];
-  /** Names an entrance, such as `NodePort 30080`. */
-  readonly entrance?: string;
-  readonly finding?: Finding | undefined;
-  /** The finding is about the workload or Service that is called, whose card explains it. */
-  readonly isTargetAtFault?: boolean;
-}
-
-export interface MapEdge {
-  readonly id: string;
-  /** The ids of two cards. */
-  readonly from: string;
-  readonly to: string;
-  /** Without an outlet, the edge starts at the card's side. */
-  readonly outlet?: Outlet;
-  /** The key of the Service, in a workload's card, at which the edge ends. */
-  readonly service?: string | undefined;
-  readonly type: AppLink['type'];
-  readonly state: AppLink['state'];
-  /** Only a setting names the call. No pod has been seen to make it. */
-  readonly isStated?: boolean;
-}
+import type { MapEdge, Outlet } from './edge.ts';
+import { withMarks } from './marks.ts';
+import { withFewPossibleCalls } from './possible-calls.ts';
 
 export interface AppMap extends MapCards {
   readonly edges: readonly MapEdge[];
+  /** The number of possible calls that are not drawn. */
+  readonly morePossible: number;
   /** The namespaces that the user created, which are drawn even when empty. */
   readonly namespaces: readonly string[];
 }
 
 export const isProblem = (finding: Finding | undefined): finding is Finding => finding?.verdict === 'problem';
-
-/**
- * Whether the settings say that one workload calls another. A lone pod that only runs a command against a Service, such as a load
- * generator, is a client and not a tier.
- */
-export function hasTiers(calls: readonly Call[]): boolean {
-  return calls.some(({ caller, setting, field, service, targets }) => {
-    const isInCommand = ['.command', '.args'].some((name) => field?.path.includes(name));
-    const isClient = caller.kind === 'Pod' && isInCommand;
-    // A Service that has lost its pods is still a tier, so the picture does not change with the fault.
-    const callsAnother = targets.length === 0 ? service !== undefined : targets.some(({ key }) => key !== caller.key);
-    return setting !== undefined && !isClient && callsAnother;
-  });
-}
 
 /** Joins two cards for each link between their objects. References are drawn only between objects that have cards of their own. */
 function linkEdges({ links }: AppsAnswer, { cards, cardIds }: MapCards, index: LinkIndex): readonly MapEdge[] {
@@ -84,27 +49,46 @@ interface Addition {
 
 const outsideId = (namespace: string): string => `outside:${namespace}`;
 
-/** Returns the key of the NodePort or LoadBalancer Service through which the browser's last visit came in. */
-function visitedEntrance({ links }: AppsAnswer, index: LinkIndex): string | undefined {
-  const key = links.find(({ from }) => from === BROWSER_KEY)?.to;
-  return key !== undefined && index.get(key)?.address?.entrance !== undefined ? key : undefined;
+export const isFromOutside = ({ from }: MapEdge): boolean => from.startsWith(outsideId(''));
+
+/** Whether an object is an Ingress or a Gateway, and not a route behind one or a card for visitors. */
+function isOutermostEntry(object: AppObject, index: LinkIndex): boolean {
+  const isProxy = ({ key, role, visitors }: AppObject): boolean => role === 'entry' && !visitors && key !== BROWSER_KEY;
+  return isProxy(object) && !object.missing && !index.sources(object, 'routes').some(isProxy);
 }
 
-/** Gives each namespace one card for the outside, with an edge to every NodePort and LoadBalancer Service. */
-function entrances({ objects }: AppsAnswer, { cardIds }: MapCards, visited: string | undefined): Addition {
-  const cards = new Map<string, MapCard>();
-  const edges: MapEdge[] = [];
+/** Returns the key of the Ingress, Gateway or Service through which the browser's last visit came in from outside. */
+function visitedEntrance({ links }: AppsAnswer, index: LinkIndex): string | undefined {
+  const object = index.get(links.find(({ from }) => from === BROWSER_KEY)?.to ?? '');
+  return object && (object.address?.entrance !== undefined || isOutermostEntry(object, index)) ? object.key : undefined;
+}
 
-  for (const { key, namespace, address } of objects) {
-    const to = cardIds.get(key);
-    if (address?.entrance === undefined || to === undefined) continue;
+/** A site is more likely behind an Ingress than behind a load balancer, and a node port is often only for administration. */
+function mainWayIn(waysIn: readonly AppObject[]): AppObject | undefined {
+  const working = waysIn.filter(({ problem }) => !problem);
+  const entry = working.find(({ role }) => role === 'entry');
+  const balancer = working.find(({ address }) => address?.entrance === 'LoadBalancer');
+  const ofWebPort = working.find(({ address }) => address?.ports === '80');
+  return entry ?? balancer ?? ofWebPort ?? working[0] ?? waysIn[0];
+}
 
-    const from = outsideId(namespace);
-    const outlet = { id: `outside:${key}`, calls: [], entrance: address.entrance };
-    if (key === visited || !cards.has(from)) cards.set(from, { type: 'outside', id: from, namespace, isBrowser: key === visited });
-    edges.push({ id: outlet.id, from, to, outlet, service: to === key ? undefined : key, type: 'routes', state: 'ok' });
-  }
-  return { cards: [...cards.values()], edges };
+/** Gives each namespace one card for the outside, with an edge to every Ingress, Gateway, and NodePort or LoadBalancer Service. */
+function entrances({ objects }: AppsAnswer, { cardIds }: MapCards, index: LinkIndex, visited: string | undefined): Addition {
+  const waysIn = objects.filter((each) => cardIds.has(each.key) && (each.address?.entrance !== undefined || isOutermostEntry(each, index)));
+  const visitorTargets = new Set(objects.map(({ visitors }) => visitors?.target));
+
+  const cards = [...groupBy(waysIn, ({ namespace }) => namespace)].map(([namespace, own]): MapCard => {
+    const wayIn = own.some(({ key }) => visitorTargets.has(key)) ? undefined : mainWayIn(own);
+    return { type: 'outside', id: outsideId(namespace), namespace, isBrowser: own.some(({ key }) => key === visited), wayIn };
+  });
+
+  const edges = waysIn.map(({ key, namespace, address, problem }): MapEdge => {
+    const [id, to] = [`outside:${key}`, cardIds.get(key) ?? key];
+    const outlet = address?.entrance === undefined ? undefined : { id, calls: [], entrance: address.entrance };
+    const state = problem?.code === 'untaken' ? 'broken' : 'ok';
+    return { id, from: outsideId(namespace), to, ...(outlet && { outlet }), service: to === key ? undefined : key, type: 'routes', state };
+  });
+  return { cards, edges };
 }
 
 /** Callers that read one wrong address share a finding, whose sentence names only the first. This makes it name the given one. */
@@ -149,6 +133,7 @@ function callEdges(calls: readonly Call[], findings: readonly Finding[], { cardI
 
     if (isFromBrowser) cards.set(from, { type: 'outside', id: from, namespace: caller.namespace, isBrowser: false });
 
+    const isPossible = group.every((call) => call.isPossible);
     const name = end?.name ?? address;
     const to = known ?? `address:${caller.namespace}/${name || id}`;
     if (known === undefined) cards.set(to, { type: 'address', id: to, namespace: caller.namespace, address: name });
@@ -161,7 +146,8 @@ function callEdges(calls: readonly Call[], findings: readonly Finding[], { cardI
       service: known !== undefined && known !== service?.key ? service?.key : undefined,
       type: 'calls',
       state: isProblem(outlet.finding) ? 'broken' : isBroken ? 'idle' : 'ok',
-      isStated: !group.some(({ isMade }) => isMade),
+      isStated: !isPossible && !group.some(({ isMade }) => isMade),
+      isPossible,
     });
   }
   return { cards: [...cards.values()], edges };
@@ -175,14 +161,19 @@ export function mapOf(graph: AppsAnswer, calls: readonly Call[], findings: reado
   const objects = graph.objects.filter(({ key }) => visited === undefined || key !== BROWSER_KEY);
   const grouped = mapCardsOf({ ...graph, objects }, visited === undefined ? index : new LinkIndex({ ...graph, objects }));
 
-  const outside = entrances(graph, grouped, visited);
+  const outside = entrances(graph, grouped, index, visited);
   const called = callEdges(calls, findings, grouped);
   const added = called.cards.filter(({ id }) => !outside.cards.some((card) => card.id === id));
 
+  const cards = [...outside.cards, ...grouped.cards, ...added];
+  const edges = [...outside.edges, ...linkEdges(graph, grouped, index), ...called.edges];
+  const drawn = withFewPossibleCalls(cards, edges);
+
   return {
     ...grouped,
-    cards: [...outside.cards, ...grouped.cards, ...added],
-    edges: [...outside.edges, ...linkEdges(graph, grouped, index), ...called.edges],
+    cards,
+    edges: withMarks(drawn, index, findings),
+    morePossible: edges.length - drawn.length,
     namespaces: graph.namespaces.map(({ name }) => name),
   };
 }

@@ -17,7 +17,7 @@ import { type PageTool, type ShownControls, type Situation, dueControls, shownCo
 let hasOtherClusters = false;
 let lastView: ViewId | undefined;
 
-function hasService(): boolean {
+export function hasService(): boolean {
   for (const { kind, builtIn, namespace } of useWorld.getState().model.objects.values())
     if (kind === 'Service' && !builtIn && !namespace.startsWith('kube-')) return true;
   return false;

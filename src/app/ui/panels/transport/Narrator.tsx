@@ -17,7 +17,7 @@ import { inspectMessage } from '../../actions/inspect.ts';
 import { useHasSheet } from '#app/state/sheet.ts';
 import { isFresh, useIsWelcome } from '../../actions/newcomer.ts';
 import { useHasTool } from '../../actions/screen/shown-controls.ts';
-import { FirstLessonOffer, WhyNodesOffer } from './OutcomeOffers.tsx';
+import { AppsOffer, FirstLessonOffer, WhyNodesOffer } from './OutcomeOffers.tsx';
 import { BackToStory, CaptionSign, CaptionText, ResultSign, SkipButton, StoryActions } from './StoryCaption.tsx';
 import { Tour } from './Tour.tsx';
 import { useFrame } from '../../actions/useFrame.ts';
@@ -208,6 +208,7 @@ function Caption({ offer }: NarratorProps): React.JSX.Element {
       )}
       {frame ? (
         <StoryActions frame={frame}>
+          <AppsOffer />
           {offer}
           <WhyNodesOffer />
           <FirstLessonOffer />

@@ -6,6 +6,7 @@ import { useCurrentView } from '#app/state/views.ts';
 import { reportFailure } from '../../actions/files/actions.ts';
 import { isFresh, useIsNewcomer } from '../../actions/newcomer.ts';
 import { useOfferName } from '../../actions/screen/main-offer.ts';
+import { closesDeployment, showTiers, useTiers } from '../../actions/screen/tiers.ts';
 import { showDecision } from '../../actions/show-decision.ts';
 import { Button } from '../../kit/Button.tsx';
 
@@ -27,6 +28,21 @@ export function FirstLessonOffer(): React.ReactNode {
   return (
     <Button look="outlined" data-testid="first-lesson" onClick={() => void startCourse().catch(reportFailure)}>
       {t('firstLesson')}
+    </Button>
+  );
+}
+
+/** Leads from the Apply of several tiers to the view that draws them. */
+export function AppsOffer(): React.ReactNode {
+  const { t } = useTranslation('narrator');
+  const hasTiers = useTiers((state) => state.hasTiers);
+  const isAfterApply = useWorld(closesDeployment);
+  const isInApps = useCurrentView() === 'apps';
+  if (!hasTiers || !isAfterApply || isInApps) return undefined;
+
+  return (
+    <Button small look="outlined" data-testid="apps-offer" onClick={showTiers}>
+      {t('whoCallsWhom')}
     </Button>
   );
 }

@@ -6,13 +6,12 @@ import { type WorldState, useWorld } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
 import { useAnswers } from '../../actions/files/answers.ts';
 import { useActivity } from '../../actions/layout.ts';
+import { isDeployment } from '../../actions/screen/tiers.ts';
 import { offerTrials } from '../../actions/trials/offer.ts';
 import { Button } from '../../kit/Button.tsx';
 
-const DEPLOYING_VERBS = new Set(['apply', 'install', 'upgrade']);
-
 function deploysProject({ input }: SessionInput): boolean {
-  if (input.type !== 'kubectl' || input.looks || !input.args.some((arg) => DEPLOYING_VERBS.has(arg))) return false;
+  if (input.type !== 'kubectl' || !isDeployment(input)) return false;
   return input.files.length > 1 || input.files.some(({ name }) => name.includes('/'));
 }
 

@@ -6,8 +6,9 @@ import { useWorld } from '#app/state/store.ts';
 import { useLitPath } from '#app/state/visit-path.ts';
 import { lookOf } from '#app/scenes/apps/edges.ts';
 import { graphOfCard } from '#app/scenes/apps/map/cards.ts';
+import { hasServedTiers, hasTiers } from '#app/scenes/apps/map/first-picture.ts';
 import { structureOf } from '#app/scenes/apps/map/layout.ts';
-import { type AppMap, hasTiers, mapOf } from '#app/scenes/apps/map/map.ts';
+import { type AppMap, mapOf } from '#app/scenes/apps/map/map.ts';
 import { NARROW_BELOW, type Room, type Scene, sceneOf } from '#app/scenes/apps/scene.ts';
 import { clamp } from '#app/scenes/diagram/curve.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
@@ -153,7 +154,9 @@ const MapOrRow = memo(function MapOrRow({ graph, room, calls }: PictureProps & {
 /** The queries render `Objects` at every move of the playhead, which can be every frame. Their answers change far less often. */
 const Picture = memo(function Picture({ graph, room, calls }: PictureProps & { readonly calls: readonly Call[] }): React.JSX.Element {
   const rows = useScene(graph, room);
-  if (rows.scene.isCrowded || hasTiers(calls)) return <MapOrRow graph={graph} room={room} calls={calls} />;
+  const opensOnTiers = useViewRules((rules) => rules.opensOnTiers);
+  const isMap = rows.scene.isCrowded || hasTiers(calls) || (opensOnTiers && hasServedTiers(graph));
+  if (isMap) return <MapOrRow graph={graph} room={room} calls={calls} />;
   return <Rows graph={graph} room={room} {...rows} />;
 });
 

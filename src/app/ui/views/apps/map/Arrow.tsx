@@ -4,9 +4,10 @@ import { memo, use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CallFailure } from '#protocol/tiers.ts';
 import { useLitPath, useVisitPath } from '#app/state/visit-path.ts';
-import { curveOf } from '#app/scenes/apps/map/layout.ts';
+import { curveOf, lastBendOf } from '#app/scenes/apps/map/layout.ts';
 import { passageAlong } from '#app/scenes/apps/map/lit-edges.ts';
-import { type MapEdge, trafficAlong } from '#app/scenes/apps/map/map.ts';
+import type { EdgeMark, MapEdge } from '#app/scenes/apps/map/edge.ts';
+import { trafficAlong } from '#app/scenes/apps/map/map.ts';
 import { type Point, pointAt, svgPath } from '#app/scenes/diagram/curve.ts';
 import { Edge } from '#app/ui/diagram/Edge.tsx';
 import { useViewRules } from '#app/ui/actions/useViewRules.ts';
@@ -21,7 +22,9 @@ const STATES = { ok: undefined, idle: 'faint', broken: 'refused' } as const;
 
 function Requests({ edge, path }: { readonly edge: MapEdge; readonly path: string }): React.ReactNode {
   const cardIds = use(CardIdsContext);
-  const sources = trafficAlong(edge, use(TrafficContext)?.sources ?? [], cardIds).filter(({ requests }) => requests.length > 0);
+  const sent = trafficAlong(edge, use(TrafficContext)?.sources ?? [], cardIds);
+  // A stand-in tries every possible call, which does not show that the real program would make it.
+  const sources = sent.filter(({ requests }) => requests.some(({ failed }) => failed || !edge.isPossible));
   return (
     sources.length > 0 && (
       <EdgeLabelRenderer>
@@ -61,6 +64,18 @@ function FailureLabel({ failure, at, width }: FailureProps): React.JSX.Element {
   );
 }
 
+function MarkLabel({ mark, at }: { readonly mark: EdgeMark; readonly at: Point }): React.JSX.Element {
+  const { t } = useTranslation('apps');
+  const isDoubt = mark.code === 'targetPort' && mark.isDoubt;
+  return (
+    <EdgeLabelRenderer>
+      <span className={styles['mark']} style={{ left: at.x, top: at.y }} data-doubt={isDoubt || undefined} data-testid="link-mark">
+        {mark.code === 'targetPort' ? t(isDoubt ? 'map.doubtfulPort' : 'map.wrongPort', { port: mark.port }) : t(`map.fault.${mark.code}`)}
+      </span>
+    </EdgeLabelRenderer>
+  );
+}
+
 export const Arrow = memo(function Arrow({ data, sourceX, sourceY, targetX, targetY }: EdgeProps<RoutedEdge>): React.ReactNode {
   const visited = useLitPath();
   const cardIds = use(CardIdsContext);
@@ -68,7 +83,7 @@ export const Arrow = memo(function Arrow({ data, sourceX, sourceY, targetX, targ
   if (!data) return undefined;
 
   const { edge, route, workload } = data;
-  const { from, to, service, type, state, isStated, outlet } = edge;
+  const { from, to, service, type, state, isStated, isPossible, outlet, mark } = edge;
   const curve = curveOf(route, { x: sourceX, y: sourceY }, { x: targetX, y: targetY });
   const path = svgPath(curve);
   const call = outlet?.calls[0];
@@ -86,12 +101,13 @@ export const Arrow = memo(function Arrow({ data, sourceX, sourceY, targetX, targ
         state={look}
         workload={workload}
         end={isBroken ? 'cross' : type === 'uses' ? 'none' : 'arrow'}
-        isDashed={(isStated && !passage) || type === 'uses'}
+        isDashed={(isStated && !passage) || isPossible || type === 'uses'}
         className={styles['arrow']}
         testId="link"
         data-from={from}
         data-to={service ?? to}
         data-type={type}
+        data-possible={isPossible || undefined}
       >
         {passage && <VisitDot path={path} depth={passage.depth} />}
         {outlet && call && (
@@ -101,6 +117,7 @@ export const Arrow = memo(function Arrow({ data, sourceX, sourceY, targetX, targ
         )}
       </Edge>
       {failure && <FailureLabel failure={failure} at={pointAt(curve, 0.45)} width={Math.abs(targetX - sourceX)} />}
+      {mark && !failure && <MarkLabel mark={mark} at={lastBendOf(curve)} />}
       <Requests edge={edge} path={path} />
     </>
   );

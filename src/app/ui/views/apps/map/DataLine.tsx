@@ -1,7 +1,13 @@
-// Says on a database's card where its data lives, and whether it outlives the pod.
+// Shows on a workload's card where its data lives, and whether it outlives the pod.
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { outlivesPod } from '#protocol/databases.ts';
 import type { DataPlace } from '#protocol/databases.ts';
+import type { Disk, WorkloadCard } from '#app/scenes/apps/map/cards.ts';
+import { ShapeIcon } from '#app/ui/diagram/icons.tsx';
+import { BaseCard } from '../Cards.tsx';
+import { CardName } from './CardName.tsx';
+import { CardIdsContext } from './context.ts';
 import styles from './DataLine.module.css';
 
 function fateOf(place: DataPlace): 'lost' | 'onNode' | 'kept' {
@@ -9,14 +15,51 @@ function fateOf(place: DataPlace): 'lost' | 'onNode' | 'kept' {
   return place.type === 'hostPath' ? 'onNode' : 'kept';
 }
 
-export function DataLine({ place }: { readonly place: DataPlace }): React.JSX.Element {
+function DataLine({ place, hasDisk }: { readonly place: DataPlace; readonly hasDisk: boolean }): React.JSX.Element {
   const { t } = useTranslation('apps');
   const fate = fateOf(place);
+  const isShownByDisk = hasDisk && fate === 'kept';
   return (
-    <div className={styles['data']} data-testid="data-place" data-fate={fate}>
+    <div className={styles['data']} data-testid="data-place" data-fate={fate} data-optional={isShownByDisk || undefined}>
       <span>{t(`data.place.${place.type}`)}</span>
       {fate === 'lost' && <b>{t('data.lost')}</b>}
       {place.type === 'hostPath' && <b>{t('data.onNode', { node: place.node })}</b>}
     </div>
+  );
+}
+
+/** A claim that several workloads share has its test id on only one of their cards. */
+function DiskLine({ disk: { claim, count }, cardId }: { readonly disk: Disk; readonly cardId: string }): React.JSX.Element {
+  const isOwn = use(CardIdsContext).get(claim.key) === cardId;
+  return (
+    <BaseCard
+      object={claim}
+      size="line"
+      kind={undefined}
+      icon={<ShapeIcon kind="volume" isAbsent={claim.missing} />}
+      name={<CardName object={claim} />}
+      aside={count > 1 ? `+${count - 1}` : undefined}
+      controls={undefined}
+      className={styles['disk']}
+      {...(!isOwn && { 'data-testid': undefined })}
+    />
+  );
+}
+
+export function DataLines({ card: { id, root, disks } }: { readonly card: WorkloadCard }): React.JSX.Element {
+  const { t } = useTranslation('apps');
+  const { dataPlace, store } = root;
+  return (
+    <>
+      {disks.map((disk) => (
+        <DiskLine key={disk.claim.key} disk={disk} cardId={id} />
+      ))}
+      {dataPlace && <DataLine place={dataPlace} hasDisk={disks.length > 0} />}
+      {!dataPlace && store?.hasDisk === false && (
+        <div className={styles['data']} data-testid="data-without-disk" data-fate="passing">
+          {t('data.noDisk')}
+        </div>
+      )}
+    </>
   );
 }

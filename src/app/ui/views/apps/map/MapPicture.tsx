@@ -1,26 +1,26 @@
 // The map of an application: entrances on the left, then the workloads in the order of their calls.
-import { type NodeChangeset, ReactFlow, ReactFlowProvider, ViewportPortal, useReactFlow, useViewportStore } from '@xyflow/react';
+import { type NodeChangeset, ReactFlow, ReactFlowProvider, ViewportPortal, useReactFlow } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
 import { type RefObject, useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useLitPath } from '#app/state/visit-path.ts';
-import { hasOnlyLoggedFailures } from '#app/scenes/apps/map/lit-edges.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
 import { isOverview } from '#app/scenes/apps/map/detail.ts';
+import { labelsOf } from '#app/scenes/apps/map/labels.ts';
 import type { MapLayout } from '#app/scenes/apps/map/layout.ts';
 import type { AppMap } from '#app/scenes/apps/map/map.ts';
 import type { Size } from '#app/scenes/apps/map/tiers.ts';
 import { deselect } from '#app/ui/actions/objects.ts';
 import { useSceneScale } from '#app/ui/diagram/Canvas.tsx';
-import { Note, Zone } from '#app/ui/diagram/Card.tsx';
+import { Zone } from '#app/ui/diagram/Card.tsx';
 import { ViewHeader, ZoomControls } from '#app/ui/diagram/ViewHeader.tsx';
 import { useSize } from '#app/ui/kit/useSize.ts';
-import { useViewRules } from '#app/ui/actions/useViewRules.ts';
-import { More, NamespaceLabel } from '../parts.tsx';
+import { useStableValue } from '#app/ui/kit/useStableValue.ts';
+import { NamespaceLabel } from '../parts.tsx';
 import { Arrow } from './Arrow.tsx';
 import { Card } from './Card.tsx';
-import { CardIdsContext, MapContext } from './context.ts';
+import { CardIdsContext, LabelsContext, MapContext } from './context.ts';
 import { type CardNode, edgesOf, nodesOf } from './elements.ts';
+import { Footer } from './Footer.tsx';
 import styles from './Map.module.css';
 import { useMapLayout } from './useMapLayout.ts';
 import { MARGIN, useViewport } from './useViewport.ts';
@@ -68,51 +68,6 @@ function Frames({ frames }: Pick<MapLayout, 'frames'>): React.ReactNode {
       ))}
     />
   ));
-}
-
-interface FooterProps {
-  readonly map: AppMap;
-  readonly layout: MapLayout | undefined;
-  readonly onShowAll: () => void;
-  /** Set while the map is an overview. */
-  readonly onShowDetails: (() => void) | undefined;
-}
-
-/** Explains the edges of calls, and counts the cards that are out of sight. */
-function Footer({ map, layout, onShowAll, onShowDetails }: FooterProps): React.JSX.Element {
-  const { t } = useTranslation('apps');
-  const litPath = useLitPath();
-  const hidesCauses = useViewRules((rules) => rules.hidesCauses);
-  const hidden = useViewportStore(({ transform: [left, top, zoom], width, height }) => {
-    const isShown = (start: number, length: number, offset: number, room: number): boolean =>
-      start * zoom + offset >= -1 && (start + length) * zoom + offset <= room + 1;
-    const boxes = [...(layout?.boxes.values() ?? [])];
-    return boxes.filter((box) => !isShown(box.x, box.width, left, width) || !isShown(box.y, box.height, top, height)).length;
-  });
-
-  return (
-    <div className={styles['footer']}>
-      {map.edges.some(({ isStated }) => isStated) && (
-        <Note className={styles['legend']} data-stated>
-          {t('map.stated')}
-        </Note>
-      )}
-      {map.edges.some(({ type, isStated }) => type === 'calls' && !isStated) && <Note className={styles['legend']}>{t('map.made')}</Note>}
-      {!hidesCauses && hasOnlyLoggedFailures(map, litPath) && <Note tone="bad">{t('map.logged')}</Note>}
-      <Note className={styles['limit']}>{t('map.notInCode')}</Note>
-      <More count={map.more} />
-      {onShowDetails && (
-        <button type="button" data-testid="map-show-details" data-no-export onClick={onShowDetails}>
-          {t('map.showDetails')}
-        </button>
-      )}
-      {hidden > 0 && (
-        <button type="button" data-testid="map-show-all" data-no-export onClick={onShowAll}>
-          {t('map.showAll', { count: hidden })}
-        </button>
-      )}
-    </div>
-  );
 }
 
 /** Keeps the sizes that React Flow reports for the nodes. */
@@ -202,9 +157,15 @@ function Flow({ map, findings, focusedId, onOpen, onOverflow }: MapProps): React
 }
 
 export function MapPicture(props: MapProps): React.JSX.Element {
+  const { cards } = props.map;
+  // Every name reads the labels, and they change far less often than the cards.
+  const entries = useStableValue(useMemo(() => [...labelsOf(cards)], [cards]));
+  const labels = useMemo(() => new Map(entries), [entries]);
   return (
     <ReactFlowProvider>
-      <Flow {...props} />
+      <LabelsContext value={labels}>
+        <Flow {...props} />
+      </LabelsContext>
     </ReactFlowProvider>
   );
 }

@@ -1,7 +1,7 @@
 // The lines at the bottom of a card, each of which names the edge that starts at it.
 import { useTranslation } from 'react-i18next';
 import type { Call } from '#protocol/index.ts';
-import type { MapEdge, Outlet } from '#app/scenes/apps/map/map.ts';
+import type { MapEdge, Outlet } from '#app/scenes/apps/map/edge.ts';
 import { Breakable } from '#app/ui/diagram/Breakable.tsx';
 import { PictureReason } from '#app/ui/diagram/findings/PictureReason.tsx';
 import { wordsOf } from '#app/ui/diagram/findings/texts.ts';
@@ -25,7 +25,8 @@ function CallOutlet({ edge, outlet, call }: CallProps): React.JSX.Element {
   // With a wrong password the address is right, so the line names the setting that is not.
   const password = finding?.cause?.code === 'callPassword' ? finding.cause.params.setting : undefined;
   const settings = password ? [password] : [...new Set(calls.flatMap((each) => each.setting ?? []))];
-  const ownSentence = edge.isStated ? 'map.setToCall' : 'map.calls';
+  const certainSentence = edge.isStated ? 'map.setToCall' : 'map.calls';
+  const ownSentence = edge.isPossible ? 'map.mayCall' : certainSentence;
   const sentence = t(isFromBrowser ? 'map.browserCalls' : ownSentence, { caller: caller.name, address });
   const hint = [settings.join(', '), sentence, reason, setting && t('map.goToLine')].filter(Boolean).join('\n');
 

@@ -1,28 +1,27 @@
-// A workload's card in the map: its Services on top, then its pods and attachments, and its calls at the bottom.
-import { use, useRef } from 'react';
+// A workload's card in the map: its Services on top, then its pods, disks and attachments, and its calls at the bottom.
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Finding } from '#protocol/diagnosis.ts';
 import type { AppObject } from '#protocol/index.ts';
 import { useSelection } from '#app/state/selection.ts';
 import { useWorld } from '#app/state/store.ts';
 import type { WorkloadCard } from '#app/scenes/apps/map/cards.ts';
-import { type MapEdge, isProblem } from '#app/scenes/apps/map/map.ts';
-import { dotsInLine, dotsOf } from '#app/scenes/apps/pod-slots.ts';
+import type { MapEdge } from '#app/scenes/apps/map/edge.ts';
+import { isProblem } from '#app/scenes/apps/map/map.ts';
 import { Note } from '#app/ui/diagram/Card.tsx';
 import { PictureReason } from '#app/ui/diagram/findings/PictureReason.tsx';
-import { Name } from '#app/ui/diagram/Name.tsx';
-import { useSize } from '#app/ui/kit/useSize.ts';
 import { CallSourcesLine } from '../call-sources/CallSourcesLine.tsx';
 import { BaseCard } from '../Cards.tsx';
 import { ActionMenu, Control, Controls } from '../Controls.tsx';
-import { Dot } from '../Pods.tsx';
 import { useFormat } from '../texts.ts';
 import { SendVisitors } from '../traffic/VisitorsCard.tsx';
+import { CardName } from './CardName.tsx';
 import { CardIdsContext, MapContext } from './context.ts';
-import { DataLine } from './DataLine.tsx';
+import { DataLines } from './DataLine.tsx';
 import { Handles } from './Handles.tsx';
 import styles from './Map.module.css';
 import { Outlets } from './Outlets.tsx';
+import { PodLine } from './PodLine.tsx';
 
 /** Of several problems, prefers that of a failed pod, whose status the card shows. */
 function useProblem(key: string): Finding | undefined {
@@ -55,10 +54,8 @@ function ServiceTab({ object, children }: ServiceProps): React.JSX.Element {
   const ports = object.address?.ports;
   const name = (
     <>
-      <span>
-        <Name name={object.name} />
-      </span>
-      {ports && <span>:{ports}</span>}
+      <CardName object={object} />
+      {ports && <span className={styles['ports']}>:{ports}</span>}
     </>
   );
   return (
@@ -67,38 +64,6 @@ function ServiceTab({ object, children }: ServiceProps): React.JSX.Element {
       <Reason object={object} finding={problem} />
       {children}
     </BaseCard>
-  );
-}
-
-/** The pods as dots beside their count, and below them the status of one that has failed. Only these texts can widen the card. */
-function PodLine({ card: { root, pods } }: { readonly card: WorkloadCard }): React.JSX.Element {
-  const { t } = useTranslation('apps');
-  const format = useFormat();
-  const summaries = useWorld(({ model }) => model.pods);
-  const line = useRef<HTMLSpanElement>(null);
-  // The line has no width while an overview hides it.
-  const widthPx = useSize(line).width || Infinity;
-  const { shown, total, ready, failure } = dotsOf({ pods, capacity: dotsInLine(pods.length, widthPx) }, summaries);
-
-  const [fact] = root.facts;
-  const count = fact ? format(fact) : t('phrase.ready', { ready, desired: total });
-  return (
-    <div className={styles['pods']} data-testid="pod-grid" data-failed={failure && ''}>
-      <span ref={line} className={styles['dots']} data-extras>
-        {shown.map((pod) => (
-          <Dot key={pod.key} pod={pod} />
-        ))}
-        {shown.length > 0 && total > shown.length && <Note>{`+${total - shown.length}`}</Note>}
-      </span>
-      <Note className={styles['count']} data-status>
-        {count}
-      </Note>
-      {failure && (
-        <Note tone="bad" data-status>
-          {failure}
-        </Note>
-      )}
-    </div>
   );
 }
 
@@ -118,6 +83,17 @@ function Attachment({ object, cardId }: { readonly object: AppObject; readonly c
   );
 }
 
+function Attachments({ card: { id, attachments } }: { readonly card: WorkloadCard }): React.ReactNode {
+  if (attachments.length === 0) return undefined;
+  return (
+    <div className={styles['attachments']}>
+      {attachments.map((object) => (
+        <Attachment key={object.key} object={object} cardId={id} />
+      ))}
+    </div>
+  );
+}
+
 interface WorkloadProps {
   readonly card: WorkloadCard;
   readonly edges: readonly MapEdge[];
@@ -128,7 +104,7 @@ interface WorkloadProps {
 export function Workload({ card, edges, isCalled, callFindings }: WorkloadProps): React.JSX.Element {
   const { t } = useTranslation(['apps', 'stage']);
   const { open } = use(MapContext);
-  const { id, root, services, attachments, folded } = card;
+  const { id, root, services, folded } = card;
   const { kind, name, controller, isReadOnly } = root;
 
   const isNow = useWorld(({ story }) => folded.some((key) => story?.focus.includes(key)));
@@ -139,7 +115,7 @@ export function Workload({ card, edges, isCalled, callFindings }: WorkloadProps)
 
   // The calls matter most on the card of a tier, so it has its controls only while it is selected. A cursor in the editor resizes no card.
   const isChosen = useSelection(({ selection, fromEditor }) => !fromEditor && selection?.type === 'object' && selection.key === root.key);
-  const isTier = isCalled || edges.length > 0;
+  const isTier = isCalled || root.store !== undefined || edges.length > 0;
   const hasControls = (isChosen || !isTier) && !isReadOnly && controller?.containers !== undefined;
 
   const controls = (
@@ -153,7 +129,7 @@ export function Workload({ card, edges, isCalled, callFindings }: WorkloadProps)
     <>
       {services.map((service) => (
         <ServiceTab key={service.key} object={service}>
-          {!isCalled && service.acceptsVisitors && (
+          {!isCalled && !root.store && service.acceptsVisitors && (
             <div className={styles['controls']} data-optional={edges.length === 0 || undefined}>
               <SendVisitors object={service} />
             </div>
@@ -164,6 +140,7 @@ export function Workload({ card, edges, isCalled, callFindings }: WorkloadProps)
         object={root}
         size="line"
         kind={undefined}
+        name={<CardName object={root} />}
         workload={root.workload}
         className={styles['workload']}
         controls={controls}
@@ -175,15 +152,9 @@ export function Workload({ card, edges, isCalled, callFindings }: WorkloadProps)
           {[isStandIn && t('stage:pod.standIn'), kind !== 'Deployment' && kind, images].filter(Boolean).join(' · ')}
         </Note>
         <PodLine card={card} />
-        {root.dataPlace && <DataLine place={root.dataPlace} />}
+        <DataLines card={card} />
         {!isAboutCall && <Reason object={root} finding={problem} />}
-        {attachments.length > 0 && (
-          <div className={styles['attachments']}>
-            {attachments.map((object) => (
-              <Attachment key={object.key} object={object} cardId={id} />
-            ))}
-          </div>
-        )}
+        <Attachments card={card} />
         {hasControls && (
           <div className={styles['controls']} data-optional={!isChosen || undefined} data-chosen={isChosen || undefined}>
             <Controls object={root} />

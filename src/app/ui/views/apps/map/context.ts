@@ -12,3 +12,6 @@ export const MapContext = createContext<MapContextValue>({ findings: [], open: (
 
 /** The id of each object's card. It changes with every answer of the worker, so only the few parts that need it subscribe. */
 export const CardIdsContext = createContext<ReadonlyMap<string, string>>(new Map());
+
+/** The shortened names, by the objects' keys. */
+export const LabelsContext = createContext<ReadonlyMap<string, string>>(new Map());

@@ -1,9 +1,10 @@
 // Turns the map and its layout into React Flow's nodes and edges.
 import type { Edge, Node } from '@xyflow/react';
 import type { MapCard } from '#app/scenes/apps/map/cards.ts';
-import { type Detail, hidesServices, isOverview } from '#app/scenes/apps/map/detail.ts';
+import { type Detail, hidesServices, isOverview, isStacked } from '#app/scenes/apps/map/detail.ts';
 import { type MapLayout, isBackward } from '#app/scenes/apps/map/layout.ts';
-import type { AppMap, MapEdge } from '#app/scenes/apps/map/map.ts';
+import type { MapEdge } from '#app/scenes/apps/map/edge.ts';
+import type { AppMap } from '#app/scenes/apps/map/map.ts';
 import type { EdgeRoute, Size } from '#app/scenes/apps/map/tiers.ts';
 
 export type CardNode = Node<{
@@ -78,7 +79,7 @@ export function edgesOf({ cards, edges }: AppMap, layout: MapLayout | undefined,
 
     const startSide = isBackward(route) ? 'left' : 'right';
     const endSide = route.type === 'beside' || isBackward(route) ? 'right' : 'left';
-    const isOptional = detail === 'stacked' ? edge.state !== 'broken' : !edge.outlet?.finding;
+    const isOptional = isStacked(detail) ? edge.state !== 'broken' : !edge.outlet?.finding;
     const isOutletHidden = isOverview(detail) && edge.type === 'calls' && isOptional;
     return [
       {

@@ -1,4 +1,5 @@
-import { type Outlet, isProblem } from '#app/scenes/apps/map/map.ts';
+import type { Outlet } from '#app/scenes/apps/map/edge.ts';
+import { isProblem } from '#app/scenes/apps/map/map.ts';
 import { inspectObject } from '#app/ui/actions/inspect.ts';
 import { lineOf, showLine } from '../call-sources/actions.ts';
 import { openCallSources } from '../call-sources/state.ts';
