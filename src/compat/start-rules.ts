@@ -36,6 +36,8 @@ export function olderStartRules(options: ClusterOptions): StartRules {
     ...(!hasRule(options, 'containerStarts') && OLDER_STARTS),
     ...(!hasRule(options, 'databaseScripts') && OLDER_DATABASES),
     ...(!hasRule(options, 'shellExec') && OLDER_EXEC),
+    ...(!hasRule(options, 'impossiblePrograms') && { nameProblem: () => undefined }),
+    checksServers: hasRule(options, 'serverSettings'),
     hasFlatPlaceholders: !hasRule(options, 'nestedPlaceholders'),
     callsSwitches: !hasRule(options, 'switchValues'),
     ignoresServiceNames: !hasRule(options, 'serviceNameValues'),

@@ -17,6 +17,8 @@ interface Causes {
   ingressPort: { service: string; port: Port; ports: string };
   ingressClass: { class: string; classes: string };
   ingressNoClass: { classes: string };
+  ingressOtherController: { class: string };
+  ingressMisspelt: { class: string; meant: string };
   ingressNoController: NoParams;
   ingressRewrite: { group: number };
   ingressPageFiles: { path: string; file: string };
@@ -24,6 +26,7 @@ interface Causes {
 
   // Services.
   targetPort: { port: number; listening: string };
+  headlessTarget: { port: number; target: number };
   headlessPort: { port: number; listening: string };
   declaredPort: { port: number; container: string; meant: number };
   exposedPort: { port: number; meant: number };
@@ -73,6 +76,9 @@ interface Causes {
   probeStatus: { probe: ProbeName; path: string; port: Port; status: string };
   probePort: { probe: ProbeName; port: Port };
   probePortName: { probe: ProbeName; port: Port };
+  probeNoShell: { probe: ProbeName; word: string };
+  probeNotHttp: { probe: ProbeName; port: number | string };
+  probeTooEarly: { probe: ProbeName; seconds: number };
   probeMissing: { probe: ProbeName; path: string };
 
   // Images that are built into a cluster.
@@ -89,6 +95,14 @@ interface Causes {
   memoryMilli: { limit: string; meant: string };
   memoryBytes: { limit: string; meant: string };
   commandQuotes: NoParams;
+  commandOption: { option: string };
+  commandNoShell: { word: string };
+  commandMisspelt: { program: string; meant: string };
+  commandBackground: { setting: string };
+  commandSkipsEntrypoint: NoParams;
+  processFile: { path: string };
+  processSetting: { setting: string; reason: string };
+  imageSimilar: { image: string; meant: string };
   commandString: NoParams;
   commandUnknown: { program: string };
   commandIdle: NoParams;
@@ -229,6 +243,7 @@ interface Causes {
   nfsRefused: { account: string; verb: string; resource: string };
 
   // Access.
+  quotaBeforePriority: { quota: string };
   noAccount: { account: string };
   ruleGroup: { resource: string; group: string; groups: string };
   ruleResource: { resource: string; plural: string };

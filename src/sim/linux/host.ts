@@ -73,6 +73,8 @@ export interface ShellHost {
   readonly session?: Session;
   /** Its servers start even if they are only asked for their version. */
   readonly ignoresQueries?: boolean;
+  /** It is a container's own command, whose servers check their settings. */
+  readonly checksServers?: boolean;
   /** It is a container's own command, whose SQL is assumed to succeed. */
   readonly runsDatabaseScripts?: boolean;
   /** kubectl is simulated in its container. */
@@ -257,6 +259,10 @@ export class HostedProcess {
 
   get misreadsNetcatDelay(): boolean {
     return this.host.misreadsNetcatDelay === true;
+  }
+
+  get checksServers(): boolean {
+    return this.host.checksServers === true;
   }
 
   get ignoresQueries(): boolean {

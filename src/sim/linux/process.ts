@@ -30,6 +30,7 @@ export interface ToolProcess extends Host, LoopHost {
   /** Whether that image has GNU's tools and procps in place of busybox. */
   readonly hasGnuTools: boolean;
   readonly ignoresQueries: boolean;
+  readonly checksServers: boolean;
   readonly runsDatabaseScripts: boolean;
   readonly runsKubectl: boolean;
   readonly multipliesStressMemory: boolean;
@@ -145,6 +146,8 @@ export type ServerProcess = Pick<
   | 'user'
   | 'isCapable'
   | 'guessed'
+  | 'folder'
+  | 'checksServers'
   | 'hasImageContents'
   | keyof Connections
 >;

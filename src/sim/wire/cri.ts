@@ -301,7 +301,7 @@ export interface ConnectRequest extends Request<'connect'> {
   readonly timeoutSeconds: number;
 }
 export interface ConnectResponse extends Response<'connect-response'> {
-  readonly outcome: 'answered' | 'refused' | 'timeout' | 'notTls';
+  readonly outcome: 'answered' | 'refused' | 'timeout' | 'notTls' | 'closed';
   /** HTTP status; 200 for an accepted TCP connection or a serving gRPC server. */
   readonly statusCode: number;
 }

@@ -408,6 +408,16 @@ export const RULE_SCENARIOS: Readonly<Record<string, RuleScenario>> = {
       runOnce('wget -T 5 -O- poll'),
     ],
   },
+  impossiblePrograms: { savedBy: TENTH, commands: [pod('api', 'image: "anna/api:v1", command: ["python app.py"]')] },
+  serverSettings: {
+    savedBy: TENTH,
+    commands: [
+      pod('cache', 'image: redis, args: [--daemonize, "yes"]'),
+      pod('probed', 'image: redis, readinessProbe: {httpGet: {port: 6379}}'),
+      pod('db', 'image: postgres, command: [postgres], env: [{name: POSTGRES_PASSWORD, value: walnut}]'),
+    ],
+  },
+  similarImages: { savedBy: TENTH, commands: [pod('basket', 'image: "weaveworksdemos/cart:0.4.0"')] },
   nfsVolumes: {
     savedBy: FOURTH,
     commands: [

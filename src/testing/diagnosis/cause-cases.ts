@@ -4,6 +4,7 @@ import {
   API,
   BUILD,
   CLAIMED,
+  FULL_QUOTA,
   GROUPED_PATH,
   IDLE_ABOVE_TARGET,
   INGRESS_CLASS,
@@ -23,7 +24,9 @@ import {
   SERVER_DOCKERFILE,
   SERVICE,
   SITES,
+  SLOW_STARTER,
   TOKEN,
+  URGENT_WORKLOAD,
   WAIT_FOR_TABLE,
   WEB,
   WRITE_STATIC_POD,
@@ -153,6 +156,8 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
   ingressPort: [marks('81', [INGRESS_CLASS, ...WEB, ingress({ ingressClassName: 'nginx' }, 81)])],
   ingressClass: [marks('public', [INGRESS_CLASS, ...WEB, ingress({ ingressClassName: 'public' })])],
   ingressNoClass: [marks('spec', [INGRESS_CLASS, ...WEB, ingress({})])],
+  ingressOtherController: [steps([...WEB, ingress({ ingressClassName: 'alb' })])],
+  ingressMisspelt: [marks('ngnix', [...WEB, ingress({ ingressClassName: 'ngnix' })])],
   ingressNoController: [steps([...WEB, ingress({})])],
   ingressRewrite: [
     marks('rewrite-target', [
@@ -186,6 +191,12 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
 
   // Services.
   targetPort: [marks('targetPort', [pod({}), service('menu', 81)])],
+  headlessTarget: [
+    marks('targetPort', [
+      pod({}),
+      object('v1', 'Service', { spec: { clusterIP: 'None', selector: SELECTOR.matchLabels, ports: [{ port: 8080, targetPort: 80 }] } }),
+    ]),
+  ],
   headlessPort: [
     marks('81', [pod({}), object('v1', 'Service', { spec: { clusterIP: 'None', selector: SELECTOR.matchLabels, ports: [{ port: 81 }] } })]),
   ],
@@ -331,6 +342,9 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
   probeStatus: [marks('/alive', [pod({ readinessProbe: { httpGet: { path: '/alive', port: 80 } } })])],
   probePort: [marks('81', [pod({ readinessProbe: { httpGet: { port: 81 } } })])],
   probePortName: [marks('port: web', [pod({ readinessProbe: { httpGet: { port: 'web' } } })])],
+  probeNoShell: [marks('command', [pod({ image: 'astudent/menu:v1', readinessProbe: { exec: { command: ['exit', '0'] } } })])],
+  probeNotHttp: [marks('httpGet', [pod({ image: 'redis:7', readinessProbe: { httpGet: { port: 6379 } } })])],
+  probeTooEarly: [marks('livenessProbe', [SLOW_STARTER])],
   probeMissing: [marks('command', [pod({ readinessProbe: { exec: { command: ['cat', '/ready'] } } })])],
 
   // Images that are built into a cluster.
@@ -347,6 +361,14 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
   memoryMilli: [marks('400m', [pod({ resources: { limits: { memory: '400m' } } })])],
   memoryBytes: [marks('400', [pod({ resources: { limits: { memory: '400' } } })])],
   commandQuotes: [marks('command', [pod({ command: ['“sleep”', '“900”'] })])],
+  commandOption: [marks('command', [pod({ image: 'astudent/menu:v1', command: ['--workers', '2'] })])],
+  commandNoShell: [marks('command', [pod({ image: 'astudent/menu:v1', command: ['exec', 'serve-all'] })])],
+  commandMisspelt: [marks('pyhton', [pod({ image: 'astudent/menu:v1', command: ['pyhton', 'app.py'] })])],
+  commandBackground: [marks('command', [pod({ command: ['nginx'] })])],
+  commandSkipsEntrypoint: [marks('command', [pod({ ...postgres(17), command: ['postgres'] })])],
+  processFile: [marks('command', [pod({ image: 'redis:7', command: ['redis-server', '/etc/redis/redis.conf'] })])],
+  processSetting: [marks('args', [pod({ image: 'redis:7', args: ['--maxmemory', '100Mi'] })])],
+  imageSimilar: [marks('whoam', [pod({ image: 'traefik/whoam' })])],
   commandString: [marks('command', [pod({ command: ['sleep 900'] })])],
   commandUnknown: [marks('command', [pod({ image: 'alpine', command: ['/bin/bash'] })])],
   commandIdle: [marks('image', [pod({ image: 'bitnami/kubectl' })])],
@@ -615,6 +637,7 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
   nfsRefused: [steps([...NFS_CLAIM, nfsProvisioner('fuseim.pri/ifs')], 'sleep 40')],
 
   // Access.
+  quotaBeforePriority: [steps(FULL_QUOTA, [URGENT_WORKLOAD])],
   noAccount: [marks('cook', granting({}, { kind: 'ServiceAccount', name: 'cook' }))],
   ruleGroup: [marks('""', granting({ resources: ['jobs'] }))],
   ruleResource: [marks('pod', granting({ resources: ['pod'] }))],

@@ -153,3 +153,17 @@ export const IDLE_ABOVE_TARGET: readonly object[] = [
 export const MANIFESTS = '/etc/kubernetes/manifests';
 const STATIC_POD = '{apiVersion: v1, kind: Pod, metadata: {name: menu}, spec: {containers: [{name: main, image: nginx}]}}';
 export const WRITE_STATIC_POD = `ssh node-1 'echo "${STATIC_POD}" > ${MANIFESTS}/menu.yaml'`;
+
+export const SLOW_STARTER = {
+  ...pod({ livenessProbe: { tcpSocket: { port: 80 }, periodSeconds: 2 } }),
+  metadata: { name: 'menu', annotations: { 'wheelhouse.dev/behavior': 'ready-after=20s' } },
+};
+
+export const FULL_QUOTA: readonly object[] = [
+  object('scheduling.k8s.io/v1', 'PriorityClass', { value: 9000 }, 'urgent'),
+  object('v1', 'ResourceQuota', { spec: { hard: { pods: '1' } } }),
+  pod({}, {}, 'batch'),
+];
+export const URGENT_WORKLOAD = object('apps/v1', 'Deployment', {
+  spec: { ...REPLICATED, template: { ...REPLICATED.template, spec: { priorityClassName: 'urgent', containers: [NGINX] } } },
+});

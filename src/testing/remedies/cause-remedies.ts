@@ -126,6 +126,8 @@ export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
   ingressPort: [follow(retype('"number":81', '"number":80'), ...ADD_INGRESS)],
   ingressClass: [follow(ingressSpec({ ingressClassName: 'nginx' }), ...ADD_INGRESS)],
   ingressNoClass: [follow(ingressSpec({ ingressClassName: 'nginx' }), ...ADD_INGRESS)],
+  ingressOtherController: [follow(runOfferedCommand, wait(60))],
+  ingressMisspelt: [follow(retype('ngnix', 'nginx'), ...ADD_INGRESS)],
   ingressNoController: [follow(...ADD_INGRESS)],
   ingressRewrite: [follow(retype('/$2', '/$1'), WEB, ...ADD_INGRESS)],
   ingressPageFiles: [
@@ -140,6 +142,7 @@ export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
 
   // Services.
   targetPort: [follow(ports(81, 80))],
+  headlessTarget: [follow(retype('8080', '80'))],
   headlessPort: [follow(ports(80, 80))],
   declaredPort: [follow(ports(80, 8000))],
   exposedPort: [follow(ports(8083, 8080))],
@@ -208,6 +211,9 @@ export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
   probeStatus: [follow(retype('/alive', '/'))],
   probePort: [follow(retype('"port":81', '"port":80'))],
   probePortName: [follow(container({ ports: [{ name: 'web', containerPort: 80 }] })), follow(retype('"port":"web"', '"port":80'))],
+  probeNoShell: [follow(container({ readinessProbe: { exec: { command: ['sh', '-c', 'exit 0'] } } }))],
+  probeNotHttp: [follow(container({ readinessProbe: { httpGet: null, tcpSocket: { port: 6379 } } }))],
+  probeTooEarly: [follow(container({ startupProbe: { tcpSocket: { port: 80 }, periodSeconds: 2, failureThreshold: 30 } }), wait(30))],
   probeMissing: [follow(retype('/ready', '/etc/hostname'))],
 
   // Images that are built into a cluster.
@@ -227,6 +233,14 @@ export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
   memoryMilli: [follow(retype('400m', '400Mi'))],
   memoryBytes: [follow(retype('"400"', '"400Mi"'))],
   commandQuotes: [follow(container({ command: SLEEP }))],
+  commandOption: [follow(container({ command: null, args: ['--workers', '2'] }))],
+  commandNoShell: [follow(container({ command: ['sh', '-c', 'exec serve-all'] }))],
+  commandMisspelt: [follow(retype('pyhton', 'python'))],
+  commandBackground: [follow(container({ command: ['nginx', '-g', 'daemon off;'] }))],
+  commandSkipsEntrypoint: [follow(container({ command: null, args: ['postgres'] }))],
+  processFile: [follow(container({ command: ['redis-server'] }))],
+  processSetting: [follow(retype('100Mi', '100mb'))],
+  imageSimilar: [follow(retype('traefik/whoam', 'traefik/whoami'))],
   commandString: [follow(container({ command: SLEEP }))],
   commandUnknown: [follow(container({ command: ['/bin/sh'], stdin: true })), follow(container({ image: 'debian', stdin: true }))],
   commandIdle: [follow(container({ command: SLEEP }))],
@@ -420,6 +434,7 @@ export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
   nfsRefused: [follow(grant('cluster-admin'))],
 
   // Access.
+  quotaBeforePriority: [follow(change('ResourceQuota', { spec: { hard: { pods: '5' } } }), wait(90))],
   noAccount: [follow('kubectl create serviceaccount cook'), follow(retype('"cook"', '"default"'))],
   ruleGroup: [follow(retype('[""]', '["batch"]'))],
   ruleResource: [follow(retype('"pod"', '"pods"'))],

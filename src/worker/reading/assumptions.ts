@@ -1,9 +1,10 @@
 // Lists what the simulator has assumed about a pod's containers, because it does not run their programs or know all their files.
 import { pulledImage } from '#lib/catalog/images/registry.ts';
 import type { Assumption } from '#lib/kubernetes/assumptions.ts';
-import type { Pod } from '#sim/api/generated/types.ts';
+import type { Container, Pod } from '#sim/api/generated/types.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
 import { isWithin } from '#sim/linux/files.ts';
+import { serverOf } from '#sim/node/process/image-software.ts';
 import { hasKnownPorts, unknownProgramOf } from '#sim/node/process/process.ts';
 import { documentRoot } from '#sim/node/process/server-responses.ts';
 import { filesOf } from '#sim/node/runtime/serving.ts';
@@ -30,6 +31,13 @@ function programAssumptions({ config, plan, probeAssumedFor }: ContainerRecord):
   const isFinishedTask = config.isTask && exit?.exitCode === 0 && !isStandIn;
   if (isFinishedTask && guesses?.server) assumptions.push({ kind: 'succeeds', program: guesses.server.name });
   return assumptions;
+}
+
+/** How most databases answer an HTTP request is not known, so their probes pass. */
+function httpProbeAssumptions({ readinessProbe, livenessProbe, startupProbe, image = '' }: Container): readonly Assumption[] {
+  const hasHttpProbe = [readinessProbe, livenessProbe, startupProbe].some((probe) => probe?.httpGet);
+  const { httpPorts, closesOnHttp } = hasHttpProbe ? serverOf(pulledImage(image)) : {};
+  return httpPorts?.length === 0 && !closesOnHttp ? [{ kind: 'passesProbe', program: image }] : [];
 }
 
 function fileAssumptions({ volumes }: RuntimeState, { container, config }: ContainerRecord): readonly Assumption[] {
@@ -61,12 +69,20 @@ export function assumptionsIn(kernel: Kernel, pod: Pod): readonly Assumption[] {
   return [...containers, ...initContainers]
     .flatMap(({ name }) => latestRun(kernel, pod, name) ?? [])
     .flatMap((run) => [...programAssumptions(run), ...fileAssumptions(runtime, run), ...pageAssumptions(runtime, run)])
+    .concat(containers.flatMap(httpProbeAssumptions))
     .sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind));
 }
 
 /** Whether a container's script has used an output or a file whose content is not known, so that its fate is not known either. */
 export function usesUnknownInput(kernel: Kernel, pod: Pod, container: string): boolean {
   return latestRun(kernel, pod, container)?.plan.guesses?.input !== undefined;
+}
+
+/** Whether a container has started in an image whose programs are not all known. */
+export function mayHaveAnyProgram(kernel: Kernel, pod: Pod, container: string): boolean {
+  const run = latestRun(kernel, pod, container);
+  if (run?.plan.startError !== '') return false;
+  return pulledImage(run.config.image).bringsPrograms === true || run.plan.guesses?.program !== undefined;
 }
 
 /** Names a program that a pod runs or has run, and that is not simulated. Undefined in a cluster that makes no assumptions. */

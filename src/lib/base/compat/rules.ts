@@ -139,6 +139,15 @@ export const RULES = {
   switchValues: 11,
   /** PostgreSQL needs a password even in the images from before February 2020. */
   earlyTags: 11,
+  /** In an image whose files are not known, `--workers`, `python app.py` and `exit` are taken for the names of programs. */
+  impossiblePrograms: 12,
+  /**
+   * Redis and PostgreSQL start whatever their command lines and files say, and pass an HTTP probe. Redis takes a `.conf` file as its first
+   * argument for a program.
+   */
+  serverSettings: 12,
+  /** An image whose name is one slip from a known one cannot be pulled, whoever publishes it. */
+  similarImages: 12,
   /** A variable such as `REDIS=counts` is no call, although its whole value is the name of a Service. */
   serviceNameValues: 12,
 } satisfies Record<string, BehaviorVersion>;

@@ -4,7 +4,7 @@ import { MARIADB_CHECKS, MONGO_CHECKS, MYSQL_CHECKS, POSTGRES_CHECKS } from './d
 import type { CatalogueImage } from './entry.ts';
 import { INSTALLED } from './installed.ts';
 
-const ENTRYPOINT = 'docker-entrypoint.sh';
+export const ENTRYPOINT = 'docker-entrypoint.sh';
 const MB = 1_000_000;
 const VERSION = String.raw`v?\d+(?:\.\d+){0,3}`;
 const tags = (variants: string): RegExp => new RegExp(`^(?:latest|(?:${VERSION})(?:-(?:${variants})[\\w.]*)*|(?:${variants})[\\w.-]*)$`);

@@ -6,7 +6,7 @@ import { currentRepository, findRepository } from './aliases.ts';
 import { possibleOriginals, upstreamRepository } from './mirrors.ts';
 import { closest, isNonexistentName } from './mistakes.ts';
 import { OTHER_OFFICIAL_IMAGES } from './official.ts';
-import { isOfficial, lastPartOf, parseImage, shortName } from './reference.ts';
+import { isOfficial, lastPartOf, parseImage, registryOf, shortName } from './reference.ts';
 import type { ImageReference } from './reference.ts';
 import { correctTag, isPlaceholderTag, tagCanExist } from './tags.ts';
 
@@ -15,8 +15,11 @@ export interface ImageMistake {
   readonly mistake: 'format' | 'typo' | 'official' | 'name' | 'tag';
   /** The reference that was probably meant. */
   readonly suggestion?: string;
+  /** The name is near a known one, but its publisher has images that the catalogue lacks. */
+  readonly mayExist?: boolean;
 }
 
+const OWN_REGISTRY = 'wheelhouse.dev';
 const KNOWN = [...CATALOGUE.map(({ repository }) => repository), ...OTHER_OFFICIAL_IMAGES];
 /** Looks up an image. Memoised, because the search for near misses reads the whole catalogue. */
 export const lookUpImage = memoize((name: string): CatalogueImage | ImageMistake => {
@@ -57,7 +60,12 @@ function nameMistake({ repository: written, tag }: ImageReference, repository: s
   const meant = closest(repository, KNOWN, isOfficialName && shortName(repository).length > 5 ? 2 : 1);
   if (meant === undefined) return isOfficialName ? { mistake: 'official' } : undefined;
   const suggested = shortName(keepMirror(written, repository, meant));
-  return { mistake: 'typo', suggestion: tag === '' || tag === 'latest' ? suggested : `${suggested}:${tag}` };
+  const suggestion = tag === '' || tag === 'latest' ? suggested : `${suggested}:${tag}`;
+
+  // All official images are listed, and so are those of Wheelhouse. A misspelt registry has no images at all.
+  const registry = registryOf(repository);
+  const isListWhole = isOfficialName || registry === OWN_REGISTRY || !KNOWN.some((each) => registryOf(each) === registry);
+  return { mistake: 'typo', suggestion, ...(!isListWhole && !isPlaceholderTag(tag) && { mayExist: true }) };
 }
 
 /** Keeps the registry that the user wrote if only the last part of the name is wrong. */

@@ -82,3 +82,5 @@ export const digestOf = memoize((text: string): string => {
   for (let i = 0; i < 8; i++) digest += fnv1a(`${i} ${text}`).toString(16).padStart(8, '0');
   return digest;
 });
+
+export const registryOf = (repository: string): string => repository.slice(0, repository.indexOf('/'));

@@ -9,11 +9,9 @@ import type { ImageMistake } from './lookup.ts';
 import { ingressNginxOriginal } from './mirrors.ts';
 import { isNonexistentName } from './mistakes.ts';
 import { hasStandIns } from './option.ts';
-import { digestOf, parseImage } from './reference.ts';
+import { digestOf, parseImage, registryOf } from './reference.ts';
 import type { ImageReference } from './reference.ts';
 import { isNegatedTag } from './tags.ts';
-
-const registryOf = (repository: string): string => repository.slice(0, repository.indexOf('/'));
 
 /** When stand-in images are disabled, only these registries' host names resolve. */
 const REGISTRIES = new Set([
@@ -42,8 +40,11 @@ export function resolveImage(name: string, options: Readonly<Record<string, stri
   if (typeof reference === 'string') return { code: 'Unknown', message: `failed to parse image reference "${name}": ${reference}` };
   if (hasStandIns(options)) {
     const found = lookUpImage(name);
-    if ('mistake' in found) return mistakeError(reference, found);
-    return isNegatedTag(reference.tag) && hasRule(options, 'negatedTags') ? notFound(reference) : { image: found, reference };
+    const isMissing = 'mistake' in found && !(found.mayExist && hasRule(options, 'similarImages'));
+    if (isMissing) return mistakeError(reference, found);
+
+    const image = 'mistake' in found ? standIn(reference.repository) : found;
+    return isNegatedTag(reference.tag) && hasRule(options, 'negatedTags') ? notFound(reference) : { image, reference };
   }
   const image = findRepository(reference.repository);
   if (!image) return unknownRepository(reference);

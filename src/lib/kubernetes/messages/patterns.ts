@@ -110,6 +110,7 @@ export const ERROR_PATTERNS = [
   ),
   pattern('httpStatus', /statuscode: (\d+)/, 'status'),
   pattern('connectionRefused', /connection refused/i),
+  pattern('noHttpAnswer', /Get "http:\S+": EOF$/),
   pattern('mountOnFile', /error mounting.*not a directory/),
   pattern('noProgram', NO_EXECUTABLE, 'program'),
   pattern('unknownUpstream', /host not found in upstream "([^":]+)/, 'host'),
@@ -125,6 +126,9 @@ export const ERROR_PATTERNS = [
 ] as const;
 
 export const LOG_PATTERNS = [
+  pattern('rootServer', /^"root" execution of the PostgreSQL server/m),
+  pattern('noSettingsFile', /(?:can't open config file|could not access the server configuration file) ['"](.+)['"]: No such file/, 'path'),
+  pattern('refusedSetting', /^>>> '(.*)'\n(.+)/m, 'setting', 'reason'),
   pattern('rootUser', /((?:MYSQL|MARIADB)_USER)="root"/, 'variable'),
   pattern('rootUserExists', /CREATE USER failed for 'root'/),
   pattern('halfOfPair', /^error: missing '(\w+)' or '(\w+)'/m, 'first', 'second'),

@@ -185,6 +185,7 @@ function probeOutcome(worker: PodWorker, view: ContainerView, spec: Probe, respo
   if (!spec.httpGet) return response.outcome === 'answered' ? SUCCESS : { kind: 'failure', text: refused };
   const path = spec.httpGet.path ?? '';
   const url = `${(spec.httpGet.scheme ?? 'HTTP').toLowerCase()}://${address}${path.startsWith('/') ? path : `/${path}`}`;
+  if (response.outcome === 'closed') return { kind: 'failure', text: `Get "${url}": EOF` };
   if (response.outcome !== 'answered') {
     const problem = response.outcome === 'notTls' ? 'http: server gave HTTP response to HTTPS client' : refused;
     return { kind: 'failure', text: `Get "${url}": ${problem}` };

@@ -1,4 +1,5 @@
 // Runs the start-up of an image's default server, which needs no shell.
+import { ENTRYPOINT } from '#lib/catalog/images/catalogue.ts';
 import type { CatalogueImage } from '#lib/catalog/images/entry.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { NO_MISSING_FILES, missingFiles } from '../../linux/assumed-files.ts';
@@ -23,11 +24,13 @@ class DefaultServer extends StreamedProcess {
 
   start(image: CatalogueImage, config: ContainerConfig): DefaultServerRun {
     this.nowUs = SETUP_US;
-    const exitCode = serverOf(image).run?.(this, config, image) ?? startServer(image, [...config.command, ...config.args], this);
+    const words = [...config.command, ...config.args];
+    const argv = config.command.length > 0 ? words : [ENTRYPOINT, ...words];
+    const exitCode = serverOf(image).run?.(this, config, image) ?? startServer(image, words, this, argv);
     const { serving, wanted, parts, unsimulated } = this;
     const end = this.forever || this.waiting ? undefined : { atUs: this.nowUs, exitCode };
     const missing = end ? missingFiles(this.files, undefined) : NO_MISSING_FILES;
-    return { end, serving: end ? undefined : serving, wanted, parts, unsimulated, missing, files: this.files.made };
+    return { end, serving, wanted, parts, unsimulated, missing, files: this.files.made };
   }
 }
 

@@ -44,6 +44,10 @@ interface Application {
 export interface Server {
   /** Replaces the whole start-up, for a server that reads its configuration files. */
   readonly run?: (process: ServerProcess, config: ContainerConfig, image: CatalogueImage) => number;
+  /** Acts on its command line and files. `argv` begins with the entrypoint, unless a command has replaced that. */
+  readonly readSettings?: (argv: Words, process: ServerProcess) => StartMode;
+  /** Whether its entrypoint passes a first argument to it, although that is no option. */
+  readonly takesArgument?: (word: string) => boolean;
   /** Runs before it binds its ports. */
   readonly prepare?: (process: ServerProcess) => number | undefined;
   /** Returns the ports that it binds if no flag names one, or undefined if they are unknown. Defaults to the entry's first port. */
@@ -60,12 +64,17 @@ export interface Server {
   readonly shutdownLines?: (unixUs: number) => readonly string[];
   /** The only ports on which it speaks HTTP. If absent, it does on all. */
   readonly httpPorts?: readonly number[];
+  /** It closes a connection that brings an HTTP request, without an answer. */
+  readonly closesOnHttp?: boolean;
   /** Its response to a request that succeeds and that no file answers. */
   readonly page?: (asked: RawHttpRequest, from: ServerContext) => Omit<HttpAnswer, 'status'>;
   /** The title of its directory listings, if it shows any, and its status for a directory without a trailing slash (302 by default). */
   readonly listingTitle?: string;
   readonly redirectStatus?: number;
 }
+
+/** How a server starts, or the error with which it exits. */
+export type StartMode = 'foreground' | 'background' | { readonly lines: readonly string[]; readonly exitCode: number };
 
 export type ImageSoftware = Contents & Server;
 

@@ -15,7 +15,7 @@ import { type MissingFile, NO_MISSING_FILES, attemptWithAssumedFiles, missingFil
 import type { Guesses } from '../../linux/guesses.ts';
 import { HostedProcess, SHELL_PROCESS, type TermTrapResult, filesFor } from '../../linux/host.ts';
 import type { PrintedPart, ShellHost, ShellRun, Userland } from '../../linux/host.ts';
-import { NO_VOLUMES } from '../../linux/files.ts';
+import { NO_VOLUMES, absolute } from '../../linux/files.ts';
 import { NO_FILES, type Mount } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import { EMPTY_HISTORY } from '../../linux/history.ts';
@@ -24,7 +24,7 @@ import type { BusySpan } from '../../linux/load.ts';
 import { programName } from '../../linux/names.ts';
 import { outOfMemoryUs } from '../../linux/memory.ts';
 import type { MemoryStep } from '../../linux/memory.ts';
-import { contentsOf } from './image-software.ts';
+import { contentsOf, serverOf } from './image-software.ts';
 import { NO_INPUT, OPEN_INPUT } from '../../linux/input.ts';
 import type { ProcessInput } from '../../linux/input.ts';
 import type { Unsimulated } from '#lib/kubernetes/unsimulated.ts';
@@ -56,6 +56,8 @@ export interface ProcessPlan extends ServerSetup {
   readonly isStandInServer?: boolean;
   /** True for a stand-in that exits successfully without doing anything. */
   readonly isStandInTask?: boolean;
+  /** It ends after it has started a server in the background. */
+  readonly leavesServer?: boolean;
   readonly guesses?: Guesses;
   /** The program of a script that is not simulated, and that a stand-in server replaces. */
   readonly assumedServer?: string;
@@ -231,7 +233,9 @@ function argvOf(image: CatalogueImage, config: ContainerConfig, rules: StartRule
     return image.isStandIn && config.containerPorts.length === 0 ? ['sh'] : defaultShell(image, config);
   if (argument === undefined || image.entrypoint) return undefined;
   if (argument.startsWith('-')) return config.hasGenericImage ? undefined : commandOfOptions(image, config.args);
-  return image.kind === 'server' && isServerOf(argument, image, config) ? undefined : config.args;
+
+  const isForServer = isServerOf(argument, image, config) || (rules.checksServers && serverOf(image).takesArgument?.(argument) === true);
+  return image.kind === 'server' && isForServer ? undefined : config.args;
 }
 
 /** The plan of a container that has not started. */
@@ -299,7 +303,10 @@ function planDefaultServer(image: CatalogueImage, config: ContainerConfig, input
     ...(unsimulated.length > 0 && { unsimulated }),
   };
   const startUs = image.startMs * 1000;
-  if (!serving) return planOf(image, config, { ...shared, ports: [], wanted, exit: end && exitOf(end.atUs + startUs, end.exitCode) });
+  if (!serving || end) {
+    const exit = end && exitOf(end.atUs + startUs, end.exitCode);
+    return planOf(image, config, { ...shared, ports: [], wanted, exit, ...(serving && { leavesServer: true }) });
+  }
 
   const sockets = socketsOf(serving, image, config);
   const furtherPorts = rulesOf(inputs).configuredPorts(image, config);
@@ -385,6 +392,7 @@ function hostOf(image: CatalogueImage, config: ContainerConfig, inputs: Received
     ...inputs,
     ...containerEnvironment(config, inputs.by ?? '', config.tty),
     ignoresQueries: rulesOf(inputs).ignoresQueries,
+    checksServers: rulesOf(inputs).checksServers,
     runsDatabaseScripts: rulesOf(inputs).runsDatabaseScripts,
     runsKubectl: rulesOf(inputs).runsKubectl,
     multipliesStressMemory: rulesOf(inputs).multipliesStressMemory,
@@ -397,11 +405,21 @@ function hostOf(image: CatalogueImage, config: ContainerConfig, inputs: Received
   };
 }
 
+/** Whether a volume or a build has supplied a file, which may have any name. */
+export function isGivenFile(name: string, { files, folder, nowUs }: HostedProcess): boolean {
+  return name.includes('/') && files.isUserProvided(absolute(name, folder), nowUs);
+}
+
 function planCommand(image: CatalogueImage, config: ContainerConfig, argv: readonly string[], inputs: ReceivedInputs): ProcessPlan {
   const host = hostOf(image, config, inputs);
   const runc = new HostedProcess(host);
   const problem = inputs.from ? undefined : installedShell.get().execProblem({ ...userlandOf(config), image }, argv[0] ?? '', runc);
   if (problem !== undefined) return { ...NOT_STARTED, startError: problem, missing: missingFiles(runc.files, undefined) };
+
+  // Without a command, the words may be meant for an entrypoint.
+  const [program] = config.command;
+  const nameProblem = program === undefined || isGivenFile(program, runc) ? undefined : rulesOf(inputs).nameProblem(program);
+  if (nameProblem !== undefined) return { ...NOT_STARTED, startError: nameProblem };
 
   const run = serverPlanOf(installedShell.get().runCommand(argv, host), image, config);
   const server = assumedServerOf(run, config);
@@ -450,6 +468,7 @@ function planOfRun(
       // A server in the background ends with the script that started it.
       exit: run.end && (!config.hasGenericImage || image.isOfficialNginx) ? exitOf(run.end.atUs, run.end.exitCode) : undefined,
       root: run.serving.root,
+      ...(run.end && { leavesServer: true }),
       ...(image.isStandIn &&
         (run.guessedArgs !== undefined || run.serving.ports.length === 0) &&
         standInSockets(image, config, run.guessedArgs ?? [])),

@@ -29,14 +29,21 @@ function noteUnsimulated(image: CatalogueImage, words: readonly string[], proces
   else if (isRestricted && image.writesUnknownFiles) unsimulated.push({ kind: 'restrictions', name });
 }
 
-/** Returns the exit code. A server that has started keeps its process running. */
-export function startServer(image: CatalogueImage, words: readonly string[], process: ServerProcess): number {
+/** Returns the exit code. A server that has started keeps its process running. `argv` also has the program that has received the `words`. */
+export function startServer(image: CatalogueImage, words: readonly string[], process: ServerProcess, argv: readonly string[]): number {
   noteUnsimulated(image, words, process);
   if (hasUnknownProgram(image)) process.files.markUnknownWriter(process.image, process.nowUs);
   const server = isApproximate(image) ? undefined : serverOf(image);
+
+  const start = process.checksServers ? server?.readSettings?.(argv, process) : undefined;
+  if (typeof start === 'object') {
+    process.emit(`${start.lines.join('\n')}\n`, 'err');
+    return start.exitCode;
+  }
+
   const setup = { bound: boundPorts(image, words, process), loopback: loopbackOf(words) };
   const failure = server?.prepare?.(process) ?? bindPorts(process, setup, server?.bindError) ?? writeServerFiles(process, server?.writes);
   const port = image.bringsPrograms ? undefined : portFlag(words);
-  if (failure === undefined) process.serve(port === undefined ? [] : [port], undefined, false, setup);
+  if (failure === undefined) process.serve(port === undefined ? [] : [port], undefined, start === 'background', setup);
   return failure ?? 0;
 }

@@ -1,6 +1,7 @@
 // The rules by which a container's image and command line decide how it starts. An older cluster replaces them.
 import type { DatabaseImage } from '#lib/catalog/images/databases.ts';
 import type { CatalogueImage } from '#lib/catalog/images/entry.ts';
+import { impossibleName } from '#lib/kubernetes/program-names.ts';
 import type { ExecRules } from '../../linux/host.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { mountProblem } from './mount-conflicts.ts';
@@ -34,6 +35,16 @@ export interface StartRules {
   readonly execRules?: ExecRules;
   /** The list of processes shows the last command of a script as PID 1, although the shell has stayed. */
   readonly hidesShells: boolean;
+  /** Returns runc's error for a program that no image has. */
+  readonly nameProblem: (program: string) => string | undefined;
+  /** Servers check their command lines and files, and answer an HTTP probe only if they speak HTTP. */
+  readonly checksServers: boolean;
+}
+
+function nameProblem(program: string): string | undefined {
+  if (impossibleName(program) === undefined) return undefined;
+  const reason = program.includes('/') ? `stat ${program}: no such file or directory` : 'executable file not found in $PATH';
+  return `exec: ${JSON.stringify(program)}: ${reason}`;
 }
 
 export const START_RULES: StartRules = {
@@ -51,4 +62,6 @@ export const START_RULES: StartRules = {
   misreadsNetcatDelay: false,
   signalsPassShells: false,
   hidesShells: false,
+  nameProblem,
+  checksServers: true,
 };

@@ -1,4 +1,5 @@
 // Container lifecycle: create, start, stop and exit, plus connections from the kubelet.
+import { serverOf } from '../process/image-software.ts';
 import { hasRule } from '#lib/base/compat/rules.ts';
 import { NEW_CONTAINER } from './defaults.ts';
 import { newId } from './ids.ts';
@@ -245,6 +246,13 @@ function isPlain({ config, plan }: ContainerRecord, port: number): boolean {
   return port % 1000 !== 443 && plan.assumedServer === undefined && !pulledImage(config.image).bringsPrograms;
 }
 
+/** Whether a port is that of the image's own server, and that server gives an HTTP request no answer. */
+function closesOnHttp({ startRules }: RuntimeState, { config, plan }: ContainerRecord, port: number): boolean {
+  const image = pulledImage(config.image);
+  const isOwnServer = plan.assumedServer === undefined && plan.root === undefined && (plan.bound ?? image.ports).includes(port);
+  return startRules?.checksServers !== false && isOwnServer && serverOf(image).closesOnHttp === true;
+}
+
 /** Returns the HTTP status that the kubelet gets for a path, following redirects. */
 function statusAt(
   state: RuntimeState,
@@ -270,6 +278,9 @@ export function connect(state: RuntimeState, request: ConnectRequest, ctx: Conte
   const found = connectToPort(isHidden ? undefined : record, ctx.unixUs, handler, port, path);
   if (record && request.handler === 'httpsGet' && found.outcome === 'answered' && isPlain(record, port))
     return sendToKubelet(state, ctx, { type: 'connect-response', requestId, outcome: 'notTls', statusCode: 0 }, CONNECT_US);
+  if (record && handler === 'httpGet' && found.outcome === 'answered' && closesOnHttp(state, record, port))
+    return sendToKubelet(state, ctx, { type: 'connect-response', requestId, outcome: 'closed', statusCode: 0 }, CONNECT_US);
+
   let statusCode = found.outcome === 'answered' ? found.statusCode : 0;
   if (record && handler === 'httpGet' && found.outcome === 'answered') {
     const client = state.networks.get(record.container.sandboxId)?.gateway ?? LOCALHOST;

@@ -2,7 +2,8 @@
 import { randomId } from '#lib/base/hex.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { HOST } from '../../linux/files.ts';
-import { runningCommandsAt, containerEnvironment, userlandOf } from '../process/process.ts';
+import { runningCommandsAt, containerEnvironment, isGivenFile, userlandOf } from '../process/process.ts';
+import { START_RULES } from '../process/start-rules.ts';
 import { type Attempt, NO_MISSING_FILES, missingFiles } from '../../linux/assumed-files.ts';
 import { HostedProcess, type ShellHost } from '../../linux/host.ts';
 import type { MachineView, NodeLogs, ServicesView } from '../../linux/process.ts';
@@ -79,6 +80,7 @@ export function attemptExec(
   record: ContainerRecord,
   program: string,
   ctx: Context,
+  { nameProblem } = START_RULES,
 ): Attempt<string | undefined> {
   const { container, config } = record;
   const runc = new HostedProcess({
@@ -91,7 +93,8 @@ export function attemptExec(
   });
 
   const result = installedShell.get().execProblem(userlandOf(config), program, runc);
-  if (result === undefined) return { result, failsAtUs: undefined, missing: NO_MISSING_FILES };
+  if (result === undefined)
+    return { result: isGivenFile(program, runc) ? undefined : nameProblem(program), failsAtUs: undefined, missing: NO_MISSING_FILES };
   return { result, failsAtUs: 0, missing: missingFiles(runc.files, undefined) };
 }
 
@@ -102,7 +105,7 @@ export function execError(
   [program = '']: readonly string[],
   ctx: Context,
 ): string | undefined {
-  const problem = attemptExec(state.volumes, record, program, ctx).result;
+  const problem = attemptExec(state.volumes, record, program, ctx, state.startRules).result;
   return (
     problem &&
     `failed to exec in container: failed to start exec "${randomId(ctx.random)}": OCI runtime exec failed: exec failed: unable to start container process: ${problem}`

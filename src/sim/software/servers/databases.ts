@@ -2,6 +2,9 @@
 import { formatTime } from '#lib/base/time.ts';
 import { dateParts } from '../../net/http-text.ts';
 import type { ImageSoftware, ServerFile } from '../../node/process/image-software.ts';
+import { readPostgresSettings } from './postgres.ts';
+import { isRedisFile, readRedisSettings } from './redis.ts';
+import { assumeOptions } from './settings.ts';
 
 const RABBITMQ_MANAGEMENT_PORT = 15_672;
 
@@ -13,6 +16,7 @@ const mysqlFileError: ServerFile['text'] = (path, reason, errno) =>
 const mongoError = (reason: string): string => `Error setting up listener: ${reason}`;
 
 const MYSQL: ImageSoftware = {
+  readSettings: assumeOptions,
   httpPorts: [],
   bindError: { text: ({ reason }) => `[ERROR] Can't start server: Bind on TCP/IP port: ${reason}` },
   writes: [
@@ -26,6 +30,9 @@ export const DATABASES: Readonly<Record<string, ImageSoftware>> = {
     layout: 'public',
     title: 'redis-server *:6379',
     entrypoint: 'redis-server',
+    readSettings: readRedisSettings,
+    takesArgument: isRedisFile,
+    closesOnHttp: true,
     httpPorts: [],
     bindError: {
       text: ({ port, reason }) =>
@@ -36,8 +43,14 @@ export const DATABASES: Readonly<Record<string, ImageSoftware>> = {
       return [`1:M ${day} ${month} ${year} ${time}.000 * Ready to accept connections tcp`];
     },
   },
-  memcached: { httpPorts: [], bindError: { exitCode: 71, text: ({ port, reason }) => `failed to listen on TCP port ${port}: ${reason}` } },
+  memcached: {
+    readSettings: assumeOptions,
+    httpPorts: [],
+    bindError: { exitCode: 71, text: ({ port, reason }) => `failed to listen on TCP port ${port}: ${reason}` },
+  },
   postgres: {
+    readSettings: readPostgresSettings,
+    closesOnHttp: true,
     httpPorts: [],
     bindError: {
       text: ({ address, reason }) =>
@@ -62,6 +75,7 @@ export const DATABASES: Readonly<Record<string, ImageSoftware>> = {
   mongo: {
     title: 'mongod --bind_ip_all',
     entrypoint: 'mongod',
+    readSettings: assumeOptions,
     httpPorts: [],
     bindError: { exitCode: 48, text: ({ reason }) => mongoError(reason) },
     writes: [{ path: '/tmp/mongodb-27017.sock', isOpen: true, text: (_, reason) => mongoError(reason) }],

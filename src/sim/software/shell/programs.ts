@@ -68,7 +68,7 @@ function runServer(name: string, args: readonly string[], process: ProgramProces
   if (output !== undefined) return print(process, output);
 
   if (image.isOfficialNginx) return startNginx([name, ...args], process, name.endsWith('entrypoint.sh'));
-  if (image.kind === 'server') return startServer(image, args, process);
+  if (image.kind === 'server') return startServer(image, args, process, [name, ...args]);
   process.serve([]);
   return 0;
 }

@@ -15,11 +15,28 @@ import { classifyMessage } from '#lib/kubernetes/messages/classify.ts';
 import { shortLookupCause } from './lookup-causes.ts';
 import { staleImageCause } from './stale-images.ts';
 import type { ExaminedContainer } from '../storage/mount-causes.ts';
+import { impossibleName } from '#lib/kubernetes/program-names.ts';
+import { SECOND_US } from '#lib/base/time.ts';
+import { latestRun } from '../../reading/latest-run.ts';
+import { containerStatuses } from '../../reading/logs.ts';
 import { usesUnknownInput } from '../../reading/assumptions.ts';
 import { runsUnsimulatedCode } from '../../reading/unsimulated.ts';
 import { imageUse } from '../../reading/stand-ins.ts';
 
 type Locate = (path: string) => FieldName;
+
+/** Explains a container that would open the probe's port, but only after the probe has had it killed. */
+function slowStartCause({ cluster, pod, container, at }: ExaminedContainer, probe: ProbeName, port: number): Details | undefined {
+  const plan = latestRun(cluster.kernel, pod, container.name)?.plan;
+  if (!plan || probe === 'readinessProbe' || !(plan.ports.includes(port) || plan.isStandInServer)) return undefined;
+
+  const { state, lastState } = containerStatuses(pod).find(({ name }) => name === container.name) ?? {};
+  const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = container[probe] ?? {};
+  const seconds = Math.ceil(plan.listensFromUs / SECOND_US);
+  const isTooSlow = seconds < Infinity && seconds > initialDelaySeconds + (failureThreshold - 1) * periodSeconds;
+  if (!isTooSlow || !(state?.terminated ?? lastState?.terminated)) return undefined;
+  return { cause: { code: 'probeTooEarly', params: { probe, seconds } }, fields: [at(probe)] };
+}
 
 function probeCause(failed: ExaminedContainer, probe: ProbeName, message: string | undefined): Details {
   const { cluster, pod, container, at } = failed;
@@ -29,6 +46,13 @@ function probeCause(failed: ExaminedContainer, probe: ProbeName, message: string
 
   if (exec) {
     const isProgram = error?.code === 'noProgram' || error?.code === 'noCommand';
+    const [word = ''] = exec.command ?? [];
+    if (isProgram && impossibleName(word) !== undefined)
+      return {
+        cause: { code: 'probeNoShell', params: { probe, word: word.trim().replace(/\n.*/s, ' …') } },
+        fields: [at(`${probe}.exec.command`)],
+      };
+
     const path = isProgram ? error.params.program : error?.code === 'noFile' && error.params.path;
     return { cause: path ? { code: 'probeMissing', params: { probe, path } } : undefined, fields: [at(`${probe}.exec.command`)] };
   }
@@ -41,11 +65,15 @@ function probeCause(failed: ExaminedContainer, probe: ProbeName, message: string
 
   const port = (httpGet ?? tcpSocket)?.port;
   if (port === undefined) return { fields: [at(probe)] };
+  if (error?.code === 'noHttpAnswer') return { cause: { code: 'probeNotHttp', params: { probe, port } }, fields: [at(`${probe}.httpGet`)] };
 
   const fields = [at(`${probe}.${httpGet ? 'httpGet' : 'tcpSocket'}.port`)];
   const listening = listeningPorts(runningContainers(cluster.kernel, pod)) ?? [];
   const number = container.ports?.find(({ name }) => name === port)?.containerPort ?? Number(port);
   if (Number.isNaN(number)) return { cause: { code: 'probePortName', params: { probe, port } }, fields, fix: listening[0] };
+
+  const ofStart = error?.code === 'connectionRefused' ? slowStartCause(failed, probe, number) : undefined;
+  if (ofStart) return ofStart;
   if (listening.includes(number) || error?.code !== 'connectionRefused') return { fields: [at(probe)] };
 
   // A container that waits for its restart has no listeners.
@@ -105,6 +133,9 @@ const OF_IMAGE: ReadonlySet<CauseCode> = new Set([
   'unsimulatedProgram',
 ]);
 
+/** These causes hold whatever the container's program does. */
+const OF_MANIFEST: ReadonlySet<CauseCode | undefined> = new Set(['probePortName', 'probeNoShell', 'probeNotHttp', 'commandSplit']);
+
 function mayComeFromImage({ code }: Symptom, { cause }: Details): boolean {
   return cause ? OF_IMAGE.has(cause.code) : code !== 'outOfMemory' && code !== 'containerConfig' && code !== 'killed';
 }
@@ -134,7 +165,7 @@ export function containerCause(cluster: ClusterReader, workload: ApiObject, pod:
 
   // Code that is not run here cannot keep a container alive, write a file or serve a path, although it may on a real cluster.
   const dependsOnProgram = ['exitsAtOnce', 'initRunning', 'livenessProbe', 'readinessProbe', 'startupProbe'].includes(symptom.code);
-  const isInManifest = details.cause?.code === 'probePortName' || details.cause?.code === 'commandSplit';
+  const isInManifest = OF_MANIFEST.has(details.cause?.code);
   const isLimited = runsUnsimulatedCode(cluster.kernel, pod, container.name) || (symptom.code === 'initRunning' && readsTables(container));
   return dependsOnProgram && !isInManifest && isLimited ? unsimulatedProgramCause(failed) : details;
 }

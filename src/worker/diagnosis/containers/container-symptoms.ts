@@ -166,7 +166,17 @@ function probeSymptom(cluster: ClusterReader, pod: Pod, { name, state, lastState
   const recentUs = lastState?.terminated ? STABLE_US : (2 * periodSeconds + timeoutSeconds) * SECOND_US;
   const unhealthy = failedProbe(cluster, pod, name, since, ['livenessProbe'], cluster.unixUs - recentUs);
   const unready = ready ? undefined : failedProbe(cluster, pod, name, startedAt, [started ? 'readinessProbe' : 'startupProbe']);
-  return lastState?.terminated ? (unhealthy ?? unready) : (unready ?? unhealthy);
+  if (!lastState?.terminated) return unready ?? unhealthy;
+
+  const isRepeating = !ready && !hasOutlived(cluster, startedAt, lastState.terminated);
+  const killer = isRepeating ? failedProbe(cluster, pod, name, since, ['livenessProbe', 'startupProbe']) : undefined;
+  return unhealthy ?? killer ?? unready;
+}
+
+/** Whether a container has run clearly longer than its previous run, and so has escaped whatever ended that. */
+function hasOutlived({ unixUs }: ClusterReader, startedAt: string | undefined, previous: ContainerStateTerminated): boolean {
+  const timeOf = (text = ''): number => parseTime(text) ?? 0;
+  return unixUs - timeOf(startedAt) > timeOf(previous.finishedAt) - timeOf(previous.startedAt) + STABLE_US;
 }
 
 /** Finds the latest failure of one of a container's probes since it started. */

@@ -9,6 +9,8 @@ import type { Details } from '../finding.ts';
 import { mountedFileCause, originOfFile } from '../storage/mount-causes.ts';
 import type { ExaminedContainer } from '../storage/mount-causes.ts';
 import { hiddenFileCause, lineEndsCause } from './program-files.ts';
+import { backgroundCause, serverCause } from './server-causes.ts';
+import { impossibleName } from '#lib/kubernetes/program-names.ts';
 import { misspeltVariableCause } from '../calls/variable-names.ts';
 import type { ConfigMap } from '#sim/api/generated/types.ts';
 
@@ -51,11 +53,29 @@ function configurationCause(failed: ExaminedContainer, text: string, error: Know
   return { cause: { code: 'processConfig', params: { path, line } }, fields };
 }
 
+/** Explains a container that has not started, if no image could run the first word of its command. */
+function impossibleCommandCause({ container: { command, args }, at }: ExaminedContainer): Details | undefined {
+  const [word = ''] = command ?? args ?? [];
+  const fields = [at(command ? 'command' : 'args')];
+  switch (impossibleName(word)) {
+    case 'curlyQuotes':
+      return { cause: { code: 'commandQuotes', params: {} }, fields };
+    case 'commandLine':
+      return { cause: { code: 'commandString', params: {} }, fields };
+    case 'shellWord':
+      return { cause: { code: 'commandNoShell', params: { word } }, fields };
+    case 'option':
+      // Options in `args` fail only in an image without an entrypoint, where they need a program before them.
+      return command && { cause: { code: 'commandOption', params: { option: word } }, fields };
+    case undefined:
+      return undefined;
+  }
+}
+
 function commandCause({ container: { command, args }, at }: ExaminedContainer, error: KnownError): Details {
   const fields = [at(command ? 'command' : args ? 'args' : 'image')];
   const [first = '', option, script = '', ...ignored] = [...(command ?? []), ...(args ?? [])];
   if (/^[“”‘’]/.test(first)) return { cause: { code: 'commandQuotes', params: {} }, fields };
-  if (error?.code === 'noProgram' && first.includes(' ')) return { cause: { code: 'commandString', params: {} }, fields };
 
   const scriptFields = args ? [at('args')] : fields;
   if (error?.code === 'noProgram' || error?.code === 'noCommand')
@@ -133,7 +153,10 @@ export const unsimulatedProgramCause = ({ container, at }: ExaminedContainer): D
 export function processCause(failed: ExaminedContainer, { code, message = '', logLines = [] }: Symptom): Details {
   const ofScript = lineEndsCause(failed);
   if (ofScript) return ofScript;
-  if (code === 'exitsAtOnce') return commandCause(failed, undefined);
+  if (code === 'exitsAtOnce') {
+    const ofCommand = commandCause(failed, undefined);
+    return (ofCommand.cause ? undefined : backgroundCause(failed)) ?? ofCommand;
+  }
 
   const line = logLines.at(-1) ?? message;
   const error = classifyMessage('error', line);
@@ -141,7 +164,9 @@ export function processCause(failed: ExaminedContainer, { code, message = '', lo
 
   const missesFile = error?.code === 'noFile' || error?.code === 'noProgram' || error?.code === 'noCommand';
   return (
+    (code === 'startError' && missesFile ? impossibleCommandCause(failed) : undefined) ??
     dataDirectoryCause(failed) ??
+    serverCause(failed, logLines) ??
     startUpCause(failed, logLines) ??
     (missesFile ? hiddenFileCause(failed, line) : undefined) ??
     fileCause(failed, line, error) ??

@@ -113,6 +113,17 @@ function isCalledDirectly(cluster: ClusterReader, { metadata, spec }: Service): 
   return spec?.clusterIP === 'None' && cluster.list('ingress', metadata.namespace).length === 0;
 }
 
+/** Notes a headless Service whose pods do not listen on the port that it names, but on its target port. */
+function unmappedPortNotes(cluster: ClusterReader, service: Service, index: number, [backend]: readonly Backend[]): readonly Finding[] {
+  const port = service.spec?.ports?.[index]?.port;
+  if (!backend || port === undefined || backend.target.state === 'noSuchName' || !isCalledDirectly(cluster, service)) return [];
+
+  const { port: target, listening } = backend.target;
+  if (port === target || listening.includes(port)) return [];
+  const fields = [fieldOf(service, `spec.ports[${index}].targetPort`), fieldOf(service, 'spec.clusterIP')];
+  return [findingOf(service, { verdict: 'note', cause: { code: 'headlessTarget', params: { port, target } }, fields })];
+}
+
 /** `pods` are the ready pods that the Service selects. */
 export function portFindings(cluster: ClusterReader, service: Service, pods: readonly Pod[]): readonly Finding[] {
   const byPort = (service.spec?.ports ?? []).map((port) => backendsOf(cluster, port, pods));
@@ -123,7 +134,7 @@ export function portFindings(cluster: ClusterReader, service: Service, pods: rea
 
     // The endpoints leave out a pod that has no port of that name, which does no harm while another pod has it.
     const failing = backends.filter((each) => !accepts(each) && (each.target.state !== 'noSuchName' || !backends.some(accepts)));
-    if (!failing[0]) return [];
+    if (!failing[0]) return unmappedPortNotes(cluster, service, index, backends);
 
     const details = { ...targetCause(cluster, service, index, failing[0]), pods: keysOf(failing) };
     if (details.cause?.code === 'targetPort' && isCalledDirectly(cluster, service))

@@ -1,10 +1,10 @@
 // Tells a workload that is too large for its quota from one whose rollout only lacks room for an extra pod.
-import type { Deployment, Pod, ResourceQuota } from '#sim/api/generated/types.ts';
+import type { Deployment, Pod, PriorityClass, ResourceQuota } from '#sim/api/generated/types.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import { milliValue } from '#sim/api/quantity.ts';
-import { censusOf } from '../../reading/census.ts';
+import { censusOf, isActive } from '../../reading/census.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
-import { type Details, fieldOf, patchArgs } from '../finding.ts';
+import { type Details, fieldOf, patchArgs, specField, templateOf } from '../finding.ts';
 
 const POD_COUNTS: ReadonlySet<string> = new Set(['pods', 'count/pods']);
 const ONE_AT_A_TIME = { spec: { strategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } } } };
@@ -51,6 +51,14 @@ function lacksOnlySurge(cluster: ClusterReader, workload: ApiObject, demands: re
   return outdated > 0 && pods.length >= wanted && demands.every(fitsAfterwards);
 }
 
+/** Whether a workload's pods have a higher priority than some that use up the quota. */
+function outranksOthers(cluster: ClusterReader, workload: ApiObject): boolean {
+  const name = templateOf(workload).spec?.priorityClassName;
+  const { value = 0 } = (cluster.get(`/registry/priorityclasses/${name}`) as PriorityClass | undefined) ?? {};
+  const pods = (cluster.list('pods', workload.metadata.namespace) as readonly Pod[]).filter(isActive);
+  return name !== undefined && pods.some(({ spec }) => (spec?.priority ?? 0) < value);
+}
+
 export function exceededQuota(
   cluster: ClusterReader,
   workload: ApiObject,
@@ -70,5 +78,9 @@ export function exceededQuota(
     };
 
   const hasTooManyPods = demands.some((demand) => POD_COUNTS.has(demand.resource) && isExceeded(demand));
-  return { symptom: hasTooManyPods ? { ...symptom, variant: 'podCount' } : symptom, fields: [fieldOf(workload, 'spec.replicas'), hard] };
+  const shown = hasTooManyPods ? ({ ...symptom, variant: 'podCount' } as const) : symptom;
+
+  if (!outranksOthers(cluster, workload)) return { symptom: shown, fields: [fieldOf(workload, 'spec.replicas'), hard] };
+  const cause = { code: 'quotaBeforePriority', params: symptom.params } as const;
+  return { symptom: shown, cause, fields: [specField(workload, 'priorityClassName'), hard] };
 }

@@ -17,6 +17,7 @@ import { fileMountNote, mountedFileCause } from '../storage/mount-causes.ts';
 import { passwordSpaceNotes } from '../calls/password-spaces.ts';
 import { misspeltVariables } from '../calls/variable-names.ts';
 import { lineEndsCause } from '../containers/program-files.ts';
+import { imageSpellingNotes, programSpellingNotes } from '../containers/spelling-notes.ts';
 import { staleImageCause } from '../containers/stale-images.ts';
 import { isActive } from '../../reading/census.ts';
 import type { ExaminedContainer } from '../storage/mount-causes.ts';
@@ -51,9 +52,14 @@ function variableNotes({ env = [], command = [], args = [] }: Container, at: Exa
   });
 }
 
-function containersOf(cluster: ClusterReader, workload: ApiObject, pod: Pod): readonly ExaminedContainer[] {
-  return (pod.spec?.containers ?? []).map((container) => {
-    const at: ExaminedContainer['at'] = (path) => specField(workload, `containers[name="${container.name}"].${path}`);
+function containersOf(
+  cluster: ClusterReader,
+  workload: ApiObject,
+  pod: Pod,
+  list: 'containers' | 'initContainers' = 'containers',
+): readonly ExaminedContainer[] {
+  return (pod.spec?.[list] ?? []).map((container) => {
+    const at: ExaminedContainer['at'] = (path) => specField(workload, `${list}[name="${container.name}"].${path}`);
     return { cluster, workload, pod, container, at };
   });
 }
@@ -69,6 +75,11 @@ function containerNotes(examined: ExaminedContainer): readonly Details[] {
     (mount) => mountedFileCause(examined, mount.mountPath, undefined) ?? (hasStarted ? fileMountNote(examined, mount) : undefined) ?? [],
   );
   return [...ofMounts, ...variableNotes(container, at), ...misspeltVariables(examined), ...passwordSpaceNotes(examined)];
+}
+
+function spellingNotes(cluster: ClusterReader, workload: ApiObject, pod: Pod): readonly Details[] {
+  const containers = [...containersOf(cluster, workload, pod), ...containersOf(cluster, workload, pod, 'initContainers')];
+  return containers.flatMap((examined) => [...programSpellingNotes(examined), ...imageSpellingNotes(examined)]);
 }
 
 /** Each node has its own copy of an image, so replicas may run different builds. */
@@ -94,7 +105,7 @@ function refusalNotes(cluster: ClusterReader, workload: ApiObject, pod: Pod): re
   });
 }
 
-function causeOfAssumption(assumption: Assumption): RuleCause {
+export function causeOfAssumption(assumption: Assumption): RuleCause {
   // It is not known in which directory of PATH the image has a program.
   if (assumption.kind === 'imageHasFile')
     return { code: 'assumedImageFile', params: { path: assumption.path.replace(/^.*\/s?bin\//, '') } };
@@ -151,6 +162,7 @@ export function workloadNotes({ cluster }: Examination, examined: ApiObject): re
   const notes = [
     ...(workload.kind === 'StatefulSet' ? headlessNotes(cluster, workload as StatefulSet, pod) : []),
     ...containersOf(cluster, workload, pod).flatMap(containerNotes),
+    ...spellingNotes(cluster, workload, pod),
     ...buildNotes(cluster, workload, pods),
     ...refusalNotes(cluster, workload, pod),
     ...oldProvisionerNotes(workload, pod),
