@@ -207,6 +207,8 @@ export type DetailCode =
   | 'wanted'
   | 'cpuQuota'
   | 'perNode'
+  | 'perNodeUntainted'
+  | 'perSelectedNode'
   | 'forOwner'
   | 'quotaUsed'
   | 'quotaNeeds'

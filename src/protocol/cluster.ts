@@ -46,7 +46,7 @@ export interface ClusterWorkload {
 
 /** The state that a workload wants, and the one that it has. The counts are those that `kubectl get` prints. */
 export type WorkloadProgress =
-  | { readonly type: 'replicas' | 'perNode'; readonly wanted: number; readonly ready: number }
+  | { readonly type: 'replicas' | 'perNode'; readonly wanted: number; readonly ready: number; readonly skipped?: string }
   | {
       readonly type: 'job';
       readonly wanted: number;
@@ -246,6 +246,8 @@ export interface Arrival {
   readonly asked?: string;
   /** The router's rule that led here, and this backend's share of its requests. */
   readonly rule?: { readonly match: string; readonly share: number };
+  /** The router has changed the request's path on the way here. */
+  readonly rewrite?: PathRewrite | undefined;
   /** The server's port, and the number of endpoints among which its Service chose. */
   readonly port?: number;
   readonly among?: number | undefined;
@@ -409,4 +411,11 @@ export interface ClusterAnswer {
   readonly parts?: Readonly<Record<string, PodParts | undefined>>;
   readonly request: ClusterRequest | undefined;
   readonly traffic: readonly ClusterTraffic[];
+}
+
+export interface PathRewrite {
+  readonly asked: string;
+  readonly path: string;
+  /** What followed the rule's own path is gone, so every request under that rule gets the same answer. */
+  readonly losesPath: boolean;
 }

@@ -88,6 +88,9 @@ export interface Finding {
   readonly commands: readonly string[];
 }
 
+/** Whether a finding is only a note because the file may be right, although requests fail in this cluster. */
+export const isLackOfCluster = ({ verdict, symptom }: Finding): boolean => verdict === 'note' && symptom?.code === 'ingressUntaken';
+
 export interface ImageUse {
   readonly image: string;
   readonly standIn: boolean;

@@ -290,3 +290,17 @@ export type RuleCause = Coded<Causes>;
 
 /** `kind` and `name` are those of the finding's subject, which the cause's sentence names. */
 export type Cause = RuleCause & { readonly kind: string; readonly name: string };
+
+const GUESSES: ReadonlySet<CauseCode> = new Set([
+  'assumedRunning',
+  'assumedSuccess',
+  'assumedProbe',
+  'assumedFile',
+  'assumedPages',
+  'assumedImageFile',
+  'standInProbes',
+  'unsimulated',
+] as const);
+
+/** Whether a cause says only that the simulator has guessed what a program does. */
+export const isGuessCause = ({ code }: Cause): boolean => GUESSES.has(code);

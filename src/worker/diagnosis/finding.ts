@@ -3,7 +3,7 @@ import { editDistance } from '#lib/base/edit-distance.ts';
 import { groupBy } from '#lib/base/group-by.ts';
 import { isObject } from '#lib/base/is-object.ts';
 import type { RuleCause } from '#protocol/root-causes.ts';
-import { COMPONENT_KIND } from '#protocol/diagnosis.ts';
+import { COMPONENT_KIND, isLackOfCluster } from '#protocol/diagnosis.ts';
 import type { FieldName, Finding, ObjectName } from '#protocol/diagnosis.ts';
 import type { Symptom, SymptomCode } from '#protocol/symptoms.ts';
 import { byKind } from '#sim/api/kinds/index.ts';
@@ -100,6 +100,9 @@ export function findingOfSubject(subject: ObjectName, { cause, fields = [], ...d
 
 /** Whether a finding keeps its objects from working here: it is a problem, or a limit of the simulator that has a symptom. */
 export const isBlocking = ({ verdict, symptom }: Finding): boolean => verdict === 'problem' || (verdict === 'notSimulated' && !!symptom);
+
+/** Whether requests fail because of a finding, also if only this cluster lacks something. */
+export const stopsRequests = (finding: Finding): boolean => isBlocking(finding) || isLackOfCluster(finding);
 
 /** Adds an object that fails because of a finding. */
 export function affecting(finding: Finding, object: ApiObject): Finding {

@@ -1,6 +1,6 @@
 // Brings a copy of the cluster to rest, and finds out what the trials need to know about the application in it.
 import { SECOND_US } from '#lib/base/time.ts';
-import { COMPONENT_KIND, type Finding } from '#protocol/diagnosis.ts';
+import { COMPONENT_KIND, isLackOfCluster, type Finding } from '#protocol/diagnosis.ts';
 import { TRIAL_LIMITS } from '#protocol/trials.ts';
 import type { AssumedProgram, TrialObstacle, TrialSettings } from '#protocol/trials.ts';
 import type { Ingress } from '#sim/api/generated/types.ts';
@@ -66,7 +66,10 @@ function findFault(diagnosis: Diagnosis, workloads: readonly ApiObject[]): Trial
   const broken = workloads.find((workload) => !stateOf(diagnosis.cluster, workload).isWhole);
   const keys = new Set(workloads.map((workload) => objectName(workload).key));
   const isEachServed = workloads.every((workload) => servicesOf(diagnosis.cluster, workload).length > 0);
-  const stopsApplication = ({ verdict, subject, symptom, affected }: Finding): boolean => {
+  const stopsApplication = (finding: Finding): boolean => {
+    const { verdict, subject, symptom, affected } = finding;
+    if (isLackOfCluster(finding)) return true;
+
     // If every workload has a Service, one that selects nothing and has no client belongs to something else.
     const isLeftOver = symptom?.code === 'selectsNothing' && affected.length === 0 && isEachServed;
     return verdict === 'problem' && !isLeftOver && (ON_THE_WAY.has(subject.kind) || keys.has(subject.key));

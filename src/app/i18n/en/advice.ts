@@ -171,6 +171,9 @@ export default {
     noKind: '{{found}} is the name of an object. Write its kind before it: {{meant}}',
     shortName: '{{found}} is only part of a name. kubectl needs all of it: {{meant}}',
     similarNames: 'Nothing of that kind is named exactly {{found}}. Similar names: {{meant}}',
+    previousRemoved:
+      'The kubelet keeps only the last container that has ended. Until the next one starts, that is the current one, so leave out --previous.',
+    noPrevious: 'This container has not been restarted, so there is no earlier log. Leave out --previous.',
     createdImage: 'The image {{found}} looks misspelt. If you meant {{meant}}, change it with kubectl set image.',
   },
   mark: {

@@ -13,6 +13,8 @@ export default {
   consequence: '{{subject}} needs {{refused}}, which was refused.',
   mark: 'Has a problem',
   inFile: 'Problems and notes in this file',
+  moreGuesses_one: ' It also guesses about {{count}} other workload.',
+  moreGuesses_other: ' It also guesses about {{count}} other workloads.',
   affects: 'Also affects {{objects}}.',
   line: 'Line {{line}}',
   inImage:

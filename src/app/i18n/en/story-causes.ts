@@ -22,7 +22,7 @@ export default {
   nfsRefused: 'Claim {{name}} stays Pending, because the NFS provisioner may not {{verb}} {{resource}}.',
   ingressOtherController: 'Ingress {{name}} has no effect here, because this cluster has no ingress controller of class {{class}}.',
   ingressMisspelt: 'Ingress {{name}} asks for class {{class}}, which looks like a misspelling of {{meant}}.',
-  ingressNoController: 'Ingress {{name}} has no effect, because the cluster has no ingress controller.',
+  ingressNoController: 'Ingress {{name}} has no effect here, because this cluster has no ingress controller.',
   targetPort: 'Service {{name}} sends to port {{port}}, but its pods listen on {{listening}}.',
   headlessTarget: 'Service {{name}} is headless, so nothing turns port {{port}} into targetPort {{target}}.',
   headlessPort: 'Headless Service {{name}} names port {{port}}, but its pods listen on {{listening}}.',

@@ -169,6 +169,7 @@ export default {
   visit_empty: '{{host}} accepted the connection, but sent no page.',
   visit_filesOutside: 'The page arrived without {{file}}, which lies outside its Ingress path {{path}}.',
   request_status: 'Done: {{host}} answered with {{status}}.',
+  request_status_lostPath: 'The answer was {{status}}, but for {{path}}: rewrite-target has replaced the whole path {{asked}}.',
   request_status_tiers: 'The request went all the way, {{chain}}, and was answered with {{status}}.',
   request_status_logged: 'The answer was {{status}}, but a call from {{caller}} to {{callee}} failed. The stand-in only logs that.',
   request_status_firstStored: 'The request went all the way, {{chain}}, and is the first visit stored there.',
@@ -184,6 +185,8 @@ export default {
   request_proxyNoEndpoints: 'The proxy itself answered 503: the {{kind}} rule {{rule}} leads to no ready pod.',
   request_someFailed: '{{failed}} of {{total}} requests failed, and the others were answered.',
   request_refused: 'The connection to {{host}} was refused: nothing listens on the port that it leads to.',
+  request_refused_headless:
+    'The connection was refused: Service {{service}} is headless, so port {{port}} never becomes targetPort {{target}}.',
   request_refused_port: 'The connection was refused: it reached port {{port}} of {{pod}}, where nothing listens.',
   request_refused_setting:
     'Port {{port}} of {{pod}} is closed here, but may be open on a real cluster: the setting that names it is not simulated.',

@@ -157,6 +157,7 @@ export default {
   service_unclaimed: '{{kind}} {{name}} has no effect yet, because it belongs to no existing Service.',
   service_deleted: 'Done: Service {{name}} is deleted, with its name and address. No pod is deleted with it.',
   service_noVisitors: 'No visitors send requests to {{kind}} {{name}} now.',
+  ingress_noController_stored: 'Ingress {{name}} is stored.',
   ingress_noController: 'Ingress {{name}} has no effect yet, because the cluster has no ingress controller.',
   ingress_noClass: 'No controller has taken Ingress {{name}}. Set its ingressClassName to {{classes}}.',
   ingress_noAddress: 'Ingress {{name}} has no address, because the controller of its class has not reported one.',

@@ -429,6 +429,13 @@ export default {
   },
   preempted: 'Preempted: {{pods}}.',
   preemptedForGood: 'The scheduler preempted {{pods}}, which nothing recreates.',
+  skippedNodes: 'The DaemonSet leaves out {{nodes}}: it does not tolerate the taint {{taint}}.',
+  shouldRun: {
+    one: '{{app}} should run: {{count}} pod is ready here.',
+    other: '{{app}} should run: {{count}} pods are ready here.',
+    updated: '{{app}} should run with {{image}}, and no other version is left.',
+    several: 'Wheelhouse does not run the programs of {{count}} workloads, and assumes that they work.',
+  },
   onlyPermits: 'A toleration only permits {{nodes}}; it does not draw a pod there.',
   evictedAfter: '{{node}} was silent for {{time}}, so its pods were evicted.',
   measured: 'The autoscaler measures {{resource}} at {{load}}, for a target of {{target}}.',

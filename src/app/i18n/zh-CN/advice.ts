@@ -159,6 +159,8 @@ export default {
     noKind: '{{found}} 是对象的名字，前面还要写上它的类型：{{meant}}',
     shortName: '{{found}} 只是名称的一部分。kubectl 需要完整的名称：{{meant}}',
     similarNames: '找不到 {{found}}。相近的名称有：{{meant}}',
+    previousRemoved: 'kubelet 只保留最近结束的那个容器。在下一个容器启动之前，它就是当前容器，所以请去掉 --previous。',
+    noPrevious: '这个容器还没有重启过，所以没有更早的日志。请去掉 --previous。',
     createdImage: '镜像 {{found}} 像是拼错了。如果应为 {{meant}}，请用 kubectl set image 修改。',
   },
   mark: { type: '这里需要：{{what}}', missing: '缺少字段 {{what}}。', unknown: '这里没有字段 {{what}}。', values: '只能是 {{what}}。' },

@@ -6,6 +6,8 @@ export default {
   consequence: '{{subject}} 依赖的 {{refused}} 被拒绝了。',
   mark: '有问题',
   inFile: '这个文件的问题与提醒',
+  moreGuesses_one: '另有 {{count}} 个工作负载也依赖假定。',
+  moreGuesses_other: '另有 {{count}} 个工作负载也依赖假定。',
   affects: '还影响 {{objects}}。',
   line: '第 {{line}} 行',
   inImage: '这一行在镜像里。修改之后，如果镜像是在这里构建的，请构建新镜像；否则请替换 Pod，例如运行 kubectl rollout restart。',

@@ -22,7 +22,7 @@ export default {
   nfsRefused: 'NFS 制备器无权对 {{resource}} 执行 {{verb}}，所以 PVC {{name}} 一直是 Pending。',
   ingressOtherController: '这个集群没有 {{class}} 类的 Ingress 控制器，所以 Ingress {{name}} 在这里不起作用。',
   ingressMisspelt: 'Ingress {{name}} 指定的类 {{class}} 像是 {{meant}} 的拼写错误。',
-  ingressNoController: '集群里没有 Ingress 控制器，所以 Ingress {{name}} 不起作用。',
+  ingressNoController: '这个集群没有 Ingress 控制器，所以 Ingress {{name}} 在这里不起作用。',
   targetPort: 'Service {{name}} 转发到端口 {{port}}，但它的 Pod 监听的是 {{listening}}。',
   headlessTarget: 'Service {{name}} 是无头 Service，所以端口 {{port}} 不会被转换成 targetPort {{target}}。',
   headlessPort: '无头 Service {{name}} 写的端口是 {{port}}，但它的 Pod 监听的是 {{listening}}。',

@@ -137,6 +137,7 @@ export default {
   service_unclaimed: '{{kind}} {{name}} 暂时不起作用，因为它不属于任何现有的 Service。',
   service_deleted: '完成：Service {{name}} 连同它的名字和地址已删除，Pod 不会随之删除。',
   service_noVisitors: '现在没有访客向 {{kind}} {{name}} 发送请求。',
+  ingress_noController_stored: 'Ingress {{name}} 已保存。',
   ingress_noController: 'Ingress {{name}} 暂时不起作用，因为集群里没有 Ingress 控制器。',
   ingress_noClass: '没有控制器接手 Ingress {{name}}。请把它的 ingressClassName 设为 {{classes}}。',
   ingress_noAddress: 'Ingress {{name}} 没有地址，因为对应的 Ingress 控制器还没有上报。',

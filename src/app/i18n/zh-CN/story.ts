@@ -385,6 +385,13 @@ export default {
   },
   preempted: '被抢占的 Pod：{{pods}}。',
   preemptedForGood: '调度器抢占了 {{pods}}，且没有控制器负责重建。',
+  skippedNodes: 'DaemonSet 跳过了 {{nodes}}，因为它不容忍污点 {{taint}}。',
+  shouldRun: {
+    one: '{{app}} 应该能运行：这里有 {{count}} 个 Pod 已就绪。',
+    other: '{{app}} 应该能运行：这里有 {{count}} 个 Pod 已就绪。',
+    updated: '{{app}} 应该能用 {{image}} 运行，其他版本都已移除。',
+    several: 'Wheelhouse 不运行其中 {{count}} 个工作负载的程序，假定它们能正常工作。',
+  },
   onlyPermits: '容忍度只是允许 Pod 使用 {{nodes}}，并不会把它吸引过去。',
   evictedAfter: '{{node}} 失联 {{time}}后，上面的 Pod 被驱逐。',
   measured: '自动扩缩器测得 {{resource}} 用量为 {{load}}，目标是 {{target}}。',

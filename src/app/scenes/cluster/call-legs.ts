@@ -84,11 +84,12 @@ function choiceWords({ among = 1, port }: Arrival, t: ClusterText): readonly str
 
 function legWords(from: Stop, to: Stop, t: ClusterText): readonly string[] {
   const { arrival = {} } = to;
-  const { address, asked, rule } = arrival;
+  const { address, asked, rule, rewrite } = arrival;
 
   // A load balancer and a node's port show their own addresses.
   if (to.type === 'balancer' || from.type === 'nodePort') return asked === undefined ? [] : [asked];
   if (asked !== undefined) return [asked];
+  if (rewrite) return [t('call.rewrite', { ...rewrite }), `${rewrite.asked} → ${rewrite.path}`, `→ ${rewrite.path}`];
   if (rule) return [t('call.rule', { rule: ruleText(rule) }), ruleText(rule)];
   if (from.type === 'service') return choiceWords(arrival, t);
   if (from.type === 'balancer' && to.type === 'nodePort') return [t('call.picks', { node: to.node })];

@@ -33,6 +33,7 @@ function sentenceOf(progress: WorkloadProgress, t: ClusterText): string {
 
 /** The places show what a workload has, so the words say only what it wants. */
 export function wishOf(progress: WorkloadProgress, t: ClusterText): string {
+  if (progress.type === 'perNode' && progress.skipped) return t('workload.wants.perNodeBut', { nodes: progress.skipped });
   if (progress.type === 'replicas' || progress.type === 'perNode') return t(`workload.wants.${progress.type}`, { ...progress });
   return sentenceOf(progress, t);
 }

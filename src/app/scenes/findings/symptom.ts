@@ -32,11 +32,12 @@ const STEP_SYMPTOMS: Partial<Readonly<Record<Caption['code'], string>>> = {
 const EXITS: ReadonlySet<Caption['code']> = new Set(['exit', 'crash', 'crashFinal', 'crashAgain']);
 
 /** Returns a step's caption without the cause of a problem, for exercises in which the student has to find it. */
-export function symptomOf({ caption: { code, params, workloads, eviction }, result, findingId }: StoryFrame): Caption {
+export function symptomOf({ caption: { code, params, workloads, eviction, assumed }, result, findingId }: StoryFrame): Caption {
   const symptom = EXITS.has(code) && 'why' in params ? 'stop' : STEP_SYMPTOMS[code];
   if (symptom) return { code: 'problem_hidden', params: { variant: symptom }, workloads };
   if (TRACED_REQUESTS.has(code)) return { code: 'problem_hidden', params: { variant: 'request' }, workloads };
   if (code === 'visitorsFailing') return { code, params: { ...params, variant: '' }, workloads: [] };
-  if (result !== 'problem' || findingId === undefined) return { code, params, workloads, ...(eviction && { eviction }) };
+  if (result !== 'problem' || findingId === undefined)
+    return { code, params, workloads, ...(eviction && { eviction }), ...(assumed && { assumed }) };
   return { code: 'problem_hidden', params: { variant: workloads.length > 0 ? 'app' : '' }, workloads };
 }

@@ -1,7 +1,7 @@
 // Picks the finding that the Scheduling view shows in place of a decision that went well.
 import type { Finding } from '#protocol/diagnosis.ts';
 
-/** A problem of a node, such as a blocked drain, is seen on the board. A pod without a node has a decision. */
+/** A problem of a node, such as a blocked drain, is seen on the board, and so is a quota's refusal. A pod without a node has a decision. */
 export type PresentProblem = { readonly type: 'node'; readonly finding: Finding } | { readonly type: 'pending'; readonly pod: string };
 
 const POD_PREFIX = 'pods/';
@@ -16,5 +16,9 @@ export function presentProblem(findings: readonly Finding[], waitingPods: readon
 
   const troubled = new Set(problems.flatMap(({ pods }) => pods));
   const pod = waitingPods.find((key) => troubled.has(POD_PREFIX + key));
-  return pod === undefined ? undefined : { type: 'pending', pod };
+  if (pod !== undefined) return { type: 'pending', pod };
+
+  // The scheduler never sees a pod that a quota refuses.
+  const refusal = problems.find(({ symptom }) => symptom?.code === 'quota');
+  return refusal && { type: 'node', finding: refusal };
 }

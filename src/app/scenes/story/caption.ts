@@ -46,11 +46,9 @@ export const causeText = ({ code, params, kind, name }: Cause, i18n: Pick<I18n, 
   i18n.t(`cause.${code}`, { ns: 'story', replace: { kind, name, ...params } });
 
 /** With `isPlain`, the sentence has no term but the components' names, if the lessons' texts have such a one. */
-export function captionParts(
-  { code, params, workloads, cause, note, rejections, isNotSimulated, eviction, preempted, toleratedNodes, measured, leftovers }: Caption,
-  i18n: I18n,
-  isPlain = false,
-): readonly CaptionPart[] {
+export function captionParts(caption: Caption, i18n: I18n, isPlain = false): readonly CaptionPart[] {
+  const { code, params, workloads, cause, note, rejections, isNotSimulated, assumed } = caption;
+  const { eviction, preempted, toleratedNodes, skippedNodes, measured, leftovers } = caption;
   const t = i18n.t as unknown as (key: string | readonly string[], values?: object) => string;
   const values: Record<string, string | number> = { ...params };
   const names = workloads.slice(0, workloads.length === NAMED_WORKLOADS + 1 ? undefined : NAMED_WORKLOADS).map((_, index) => mark(index));
@@ -71,7 +69,7 @@ export function captionParts(
   if (typeof params['milli'] === 'number') values['cpu'] = formatCpu(params['milli']);
   const lead = isNotSimulated ? 'notSimulated' : params['variant'] === 'ready' ? 'readyBut' : 'stuckBecause';
   const key = keyOf(captionKey(code), params, i18n);
-  const keys = [...(isPlain ? [`lessons:plainCaption.${key}`] : []), `story:say.${key}`];
+  const keys = [...shouldRunKeys(caption), ...(isPlain ? [`lessons:plainCaption.${key}`] : []), `story:say.${key}`];
   const sentence = cause
     ? t(`story:${lead}`) + causeText(lead === 'readyBut' ? { ...cause, name: String(values['name']) } : cause, i18n)
     : t(keys, { replace: values });
@@ -80,8 +78,11 @@ export function captionParts(
   const toleration = toleratedNodes && t('story:onlyPermits', { nodes: toleratedNodes });
   const metric = measured && t('story:measured', measured);
   const reported = leftovers && leftoversText(leftovers, t);
-  const own = reported ? beforeLeftovers(sentence, reported, code, i18n) : sentence;
-  const text = [wait, own, victims, toleration, metric, reported, note && t('story:note') + causeText(note, i18n)]
+  const skipped = skippedNodes && t('story:skippedNodes', skippedNodes);
+  const guess = assumed && (assumed.count > 1 ? t('story:shouldRun.several', { count: assumed.count }) : causeText(assumed.cause, i18n));
+  const undecided = guess && withoutDone([{ text: sentence }], i18n)[0]?.text;
+  const own = undecided ?? (reported ? beforeLeftovers(sentence, reported, code, i18n) : sentence);
+  const text = [wait, own, guess, victims, toleration, skipped, metric, reported, note && t('story:note') + causeText(note, i18n)]
     .filter(Boolean)
     .join(' ');
   return fittedCaption(tidy(text))
@@ -91,6 +92,12 @@ export function captionParts(
       return workload === undefined ? { text: piece } : { text: nameOf(workload), workload };
     })
     .filter((part) => part.text !== '');
+}
+
+/** Returns the key of the sentence that replaces a success which rests on a guess, if there is one. */
+function shouldRunKeys({ code, params, assumed }: Caption): readonly string[] {
+  if (assumed && code === 'doneUpdated') return ['story:shouldRun.updated'];
+  return assumed && code === 'doneRunning' ? [`story:shouldRun.${params['count'] === 1 ? 'one' : 'other'}`] : [];
 }
 
 /** These outcomes say only that the pods are ready, which the picture shows too. */

@@ -7,6 +7,7 @@ import { useLesson } from '#app/lessons/state.ts';
 import type { DiagnosisAnswer, Finding } from '#protocol/diagnosis.ts';
 import type { Caption, StoryFrame } from '#protocol/index.ts';
 import { useWorld, world } from '#app/state/store.ts';
+import { withOneGuessNote } from '#app/scenes/findings/guesses.ts';
 import { symptomOf } from '#app/scenes/findings/symptom.ts';
 import { withoutLongNote } from '#app/scenes/story/caption.ts';
 import { useViewRules } from './useViewRules.ts';
@@ -64,7 +65,7 @@ export function useFindingsUpdates(): void {
     if (!isUsed || !rest) return undefined;
     const ask = (): void =>
       void world.query<'findings'>({ type: 'findings', isUnderWay: rest === 'paused' }).then(
-        ({ findings }) => useFindings.setState({ findings: findings.length > 0 ? findings : NONE, position }),
+        ({ findings }) => useFindings.setState({ findings: findings.length > 0 ? withOneGuessNote(findings) : NONE, position }),
         () => undefined,
       );
     const timer = setTimeout(ask, rest === 'paused' ? PAUSE_MS : 0);

@@ -1,6 +1,6 @@
 // Reads the command line and the configuration file of Redis. server-starts.test.ts has what the real server does.
 import { versionNumberOf } from '#lib/catalog/images/reference.ts';
-import { absolute } from '../../linux/files.ts';
+import { absolute, isWithin } from '../../linux/files.ts';
 import type { ServerProcess } from '../../linux/process.ts';
 import { dateParts } from '../../net/http-text.ts';
 import type { StartMode } from '../../node/process/image-software.ts';
@@ -28,8 +28,14 @@ const evictionPolicy: ValueCheck = (value) =>
   EVICTION_POLICIES.split(', ').includes(value.toLowerCase())
     ? undefined
     : `argument(s) must be one of the following: ${EVICTION_POLICIES}`;
-const directory: ValueCheck = (value, { files, folder, nowUs }) =>
-  files.exists(absolute(value, folder), nowUs) ? undefined : 'No such file or directory';
+
+const directory: ValueCheck = (value, process) => {
+  const { files, folder } = process;
+  const path = absolute(value, folder);
+  const isInImage = files.layout?.kindAt(path.slice(1)) !== undefined;
+  const holdsMount = files.mounted.some(({ containerPath }) => isWithin(containerPath, path));
+  return isInImage || holdsMount || hasSettingsFile(path, process) ? undefined : 'No such file or directory';
+};
 
 const VALUE_CHECKS: ReadonlyMap<string, ValueCheck> = new Map([
   ['appendonly', yesOrNo],
@@ -44,6 +50,8 @@ const VALUE_CHECKS: ReadonlyMap<string, ValueCheck> = new Map([
 
 /** These take any number of values, and have an effect here. */
 const LISTS: ReadonlySet<string> = new Set(['bind', 'save']);
+
+const isUnknown = ({ name }: Directive): boolean => !VALUE_CHECKS.has(name) && !LISTS.has(name);
 
 const WORD = /"(?:\\.|[^"\\])*"|'[^']*'|\S+/g;
 
@@ -92,16 +100,18 @@ export function readRedisSettings(argv: readonly string[], process: ServerProces
   const path = file === undefined ? undefined : absolute(file, process.folder);
   if (path !== undefined && !hasSettingsFile(path, process)) return missingFile(path, process);
 
-  const lines = (path === undefined ? '' : (process.files.contentOf(path, process.nowUs) ?? '')).split('\n');
+  const text = path === undefined ? '' : process.files.contentOf(path, process.nowUs);
+  const lines = (text ?? '').split('\n');
+  const ofFile = directivesOfFile(lines);
   const options = directivesOfOptions(words.slice(file === undefined ? 0 : 1), lines.length + 1);
-  const directives = [...directivesOfFile(lines), ...options];
+  const directives = [...ofFile, ...options];
   for (const directive of directives) {
     const error = errorOf(directive, process);
     if (error !== undefined) return refusal(directive, error, process);
   }
 
-  for (const { name } of options) if (!VALUE_CHECKS.has(name) && !LISTS.has(name)) assumeSetting(`--${name}`, process);
-  if (path !== undefined && !process.files.isMounted(path)) assumeSetting(path, process);
+  for (const { name } of options.filter(isUnknown)) assumeSetting(`--${name}`, process);
+  if (path !== undefined && (text === undefined || ofFile.some(isUnknown))) assumeSetting(path, process);
 
   const daemonize = directives.findLast(({ name }) => name === 'daemonize');
   return daemonize?.values[0]?.toLowerCase() === 'yes' ? 'background' : 'foreground';

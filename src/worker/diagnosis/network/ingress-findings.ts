@@ -1,20 +1,16 @@
 // Follows an Ingress, a Gateway or a route to its controller and its Services.
-import { kindOf } from '#lib/kubernetes/actor-id.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
-import { isServed } from '#sim/addons/ingress-nginx/configuration.ts';
-import type { ClassFlags } from '#sim/addons/ingress-nginx/configuration.ts';
-import type { Ingress, IngressBackend, IngressClass, Service } from '#sim/api/generated/types.ts';
+import type { Ingress, IngressBackend, Service } from '#sim/api/generated/types.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
-import { type Examination, isRealCluster } from '../examination.ts';
-import { affecting, describeCommand, fieldOf, findingOf, isBlocking, missingTarget, namesOf, objectName } from '../finding.ts';
+import type { Examination } from '../examination.ts';
+import { affecting, describeCommand, fieldOf, findingOf, isBlocking, missingTarget, objectName } from '../finding.ts';
 import { conditionFinding, conditionFindings } from '../cluster/object-findings.ts';
 import type { Condition } from '../cluster/object-findings.ts';
+import { classFindings } from './ingress-classes.ts';
 import { pageFilesNote } from './page-files.ts';
 
-const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 const REWRITE_ANNOTATION = 'nginx.ingress.kubernetes.io/rewrite-target';
-const SIMULATED_CONTROLLER = 'k8s.io/ingress-nginx';
 
 /** A reference to a port of a Service, with the paths of its two fields. */
 interface Backend {
@@ -71,58 +67,6 @@ function backendsOf({ metadata, spec }: Ingress): readonly Backend[] {
     (http?.paths ?? []).flatMap(({ backend }, index) => backendAt(backend, `spec.rules[${rule}].http.paths[${index}].backend`)),
   );
   return [...ofRules, ...backendAt(spec?.defaultBackend, 'spec.defaultBackend')];
-}
-
-const classNamed = (cluster: ClusterReader, name: string): IngressClass | undefined =>
-  cluster.get(`/registry/ingressclasses/${name}`) as IngressClass | undefined;
-
-/** Whether a running controller routes for an Ingress. It publishes the address up to a minute later. */
-function hasController(cluster: ClusterReader, ingress: Ingress): boolean {
-  return [...cluster.kernel.actorIds()].some((id) => {
-    const state = kindOf(id) === 'ingress-nginx' && (cluster.kernel.stateOf(id) as { readonly flags: ClassFlags } | undefined);
-    return state && isServed(ingress, (name) => classNamed(cluster, name), state.flags);
-  });
-}
-
-function classFindings({ cluster, isAtRest }: Examination, ingress: Ingress): readonly Finding[] {
-  if (hasController(cluster, ingress)) return [];
-  const wanted = ingress.spec?.ingressClassName ?? ingress.metadata.annotations?.[CLASS_ANNOTATION] ?? '';
-  const commands = [describeCommand(ingress), 'kubectl get ingressclasses'];
-
-  const controller = classNamed(cluster, wanted)?.spec?.controller;
-  if (controller !== undefined) {
-    if (!isAtRest || ingress.status?.loadBalancer?.ingress?.length) return [];
-    const symptom = { code: 'noAddress', params: {} } as const;
-    if (controller === SIMULATED_CONTROLLER) return [findingOf(ingress, { symptom, commands })];
-    return [
-      findingOf(ingress, {
-        verdict: 'notSimulated',
-        symptom,
-        cause: { code: 'unsimulatedController', params: { controller } },
-        fields: [fieldOf(ingress, 'spec.ingressClassName')],
-      }),
-    ];
-  }
-
-  const names = namesOf(cluster.listAll('ingressclasses'));
-  const classes = names.join(', ');
-  const symptom = { code: 'ingressUntaken', params: { classes } } as const;
-  if (names.length === 0) {
-    const isForAddon = (wanted === '' || wanted === 'nginx') && !isRealCluster(cluster);
-    const remedy = isForAddon && { remedyCommand: 'minikube addons enable ingress' };
-    return [findingOf(ingress, { symptom, cause: { code: 'ingressNoController', params: {} }, commands, ...remedy })];
-  }
-
-  const isAnnotated = wanted !== '' && ingress.spec?.ingressClassName === undefined;
-  return [
-    findingOf(ingress, {
-      symptom,
-      cause: wanted ? { code: 'ingressClass', params: { class: wanted, classes } } : { code: 'ingressNoClass', params: { classes } },
-      fields: [fieldOf(ingress, isAnnotated ? `metadata.annotations["${CLASS_ANNOTATION}"]` : 'spec.ingressClassName')],
-      fix: names[0],
-      commands,
-    }),
-  ];
 }
 
 function certificateNotes(cluster: ClusterReader, ingress: Ingress): readonly Finding[] {

@@ -1,5 +1,5 @@
 // Marks the cards and links of the Apps view with the findings of their objects.
-import type { Finding } from '#protocol/diagnosis.ts';
+import { type Finding, isLackOfCluster } from '#protocol/diagnosis.ts';
 import type { Phrase } from '#protocol/index.ts';
 import { commandFindings } from '../../diagnosis/access/command-findings.ts';
 import type { Diagnosis } from '../../diagnosis/diagnosis.ts';
@@ -80,6 +80,6 @@ export function markProblems(graph: Graph, diagnosis: Diagnosis): void {
     if (!isTopWorkload && role !== 'service' && role !== 'entry' && role !== 'binding') continue;
 
     const findings = isTopWorkload ? [...diagnosis.failuresOf(object), ...commandFindings(diagnosis, object)] : diagnosis.of(object);
-    for (const finding of findings) if (finding.verdict === 'problem') markFinding(graph, finding);
+    for (const finding of findings) if (finding.verdict === 'problem' || isLackOfCluster(finding)) markFinding(graph, finding);
   }
 }

@@ -12,7 +12,7 @@ import type { BrowserMessage, BrowserState, Page, Visit } from '#workstation/bro
 import { type FollowedCall, failedCall, followCalls, isProxied, withoutSecrets } from '../../connections/tiers.ts';
 import { callFindings, checkedCalls, findingsOfCall } from '../../diagnosis/calls/call-findings.ts';
 import { Diagnosis } from '../../diagnosis/diagnosis.ts';
-import { isBlocking, merged } from '../../diagnosis/finding.ts';
+import { isBlocking, merged, stopsRequests } from '../../diagnosis/finding.ts';
 import { pageFilesNote } from '../../diagnosis/network/page-files.ts';
 import { ClusterReader } from '../../reading/cluster-reader.ts';
 import { topOwnerOf } from '../../reading/owners.ts';
@@ -113,7 +113,7 @@ function findingsOf(diagnosis: Diagnosis, visit: Visit, calls: readonly Followed
   if (failed) return findingsOfFailedCall(diagnosis, failed);
 
   const examined = objectsOnPath(cluster, visit).map((object) => (object.kind === 'Pod' ? topOwnerOf(cluster, object) : object));
-  return merged(examined.flatMap((object) => diagnosis.of(object))).filter(isBlocking);
+  return merged(examined.flatMap((object) => diagnosis.of(object))).filter(stopsRequests);
 }
 
 /** `isCurrent` is false once the user has done something else, which may have repaired a failed link. */

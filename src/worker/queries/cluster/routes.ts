@@ -7,6 +7,7 @@ import { LOAD_BALANCER } from '#sim/wire/actors.ts';
 import type { Dial } from '#sim/wire/network.ts';
 import type { Connection } from '../../connections/network-state.ts';
 import { decisiveConnection, failedHopOf, proxyExplanationOf } from '../../connections/request.ts';
+import { rewriteOf } from '../../connections/rewrites.ts';
 import { podAt } from '../../connections/service-hops.ts';
 import { withArrivals } from './arrivals.ts';
 import { type Places, serviceKeyOf } from './places.ts';
@@ -159,7 +160,8 @@ export class RouteReader {
     passed.push(...routers.map((key, index): RequestStop => ({ type: 'router', key, arrival: index === 0 ? { asked } : {} })));
     if (!('status' in decision)) {
       const { share = 1 } = decision.rule ?? {};
-      if (service) passed.push({ type: 'service', key: service, arrival: { rule: { match, share } } });
+      const rewrite = rewriteOf(this.places.sources.kernel, connectId, request.dial.asked?.path ?? '');
+      if (service) passed.push({ type: 'service', key: service, arrival: { rule: { match, share }, ...(rewrite && { rewrite }) } });
       return { stops: passed, failure: undefined };
     }
 

@@ -1,4 +1,6 @@
 // Describes what each top-level workload wants, and what it has.
+import { listOf } from '#lib/base/short-list.ts';
+import { taintedNodes } from '../../reading/daemon-nodes.ts';
 import { classifyMessage } from '#lib/kubernetes/messages/classify.ts';
 import type { ClusterWorkload, WorkloadProgress } from '#protocol/cluster.ts';
 import { isConditionTrue } from '#sim/api/conditions.ts';
@@ -32,7 +34,7 @@ function jobProgress({ spec, status }: Job): WorkloadProgress {
   return { ...counts, state: spec?.suspend ? 'suspended' : 'active' };
 }
 
-export function progressOf(workload: ApiObject): WorkloadProgress {
+export function progressOf(cluster: ClusterReader, workload: ApiObject): WorkloadProgress {
   switch (workload.kind) {
     case 'Job':
       return jobProgress(workload as Job);
@@ -42,7 +44,9 @@ export function progressOf(workload: ApiObject): WorkloadProgress {
     }
     case 'DaemonSet': {
       const { status } = workload as DaemonSet;
-      return { type: 'perNode', wanted: status?.desiredNumberScheduled ?? 0, ready: status?.numberReady ?? 0 };
+      const tainted = taintedNodes(cluster, workload as DaemonSet);
+      const skipped = tainted && { skipped: listOf(tainted.nodes) };
+      return { type: 'perNode', wanted: status?.desiredNumberScheduled ?? 0, ready: status?.numberReady ?? 0, ...skipped };
     }
     default: {
       const { spec, status } = workload as Deployment;
@@ -82,7 +86,7 @@ function budgetOf(cluster: ClusterReader, workload: ApiObject): ClusterWorkload[
 
 function describeWorkload({ cluster, isDetailed }: Sources, workload: ApiObject): ClusterWorkload {
   const { apiVersion, kind, metadata } = workload;
-  const progress = progressOf(workload);
+  const progress = progressOf(cluster, workload);
   const autoscaler = autoscalerOf(cluster, workload);
   const budget = budgetOf(cluster, workload);
   const partition = kind === 'StatefulSet' ? (workload as StatefulSet).spec?.updateStrategy?.rollingUpdate?.partition : undefined;

@@ -1,5 +1,5 @@
 // Judges findings, and decides which of them must not cost a mark.
-import type { Finding } from '#protocol/diagnosis.ts';
+import { type Finding, isLackOfCluster } from '#protocol/diagnosis.ts';
 import type { Judgement, Reason } from '#protocol/review.ts';
 import type { CauseCode } from '#protocol/root-causes.ts';
 import type { SymptomCode } from '#protocol/symptoms.ts';
@@ -31,6 +31,7 @@ const OF_ABSENCE: ReadonlySet<CauseCode | SymptomCode | undefined> = new Set([
 const OF_OWN_CLUSTER: ReadonlySet<CauseCode | SymptomCode | undefined> = new Set([
   'ingressClass',
   'ingressNoController',
+  'ingressOtherController',
   'nodeLabel',
   'nodeLabelPrefix',
   'unknownNode',
@@ -89,6 +90,9 @@ export function doubtAbout(examination: Examination, finding: Finding): Reason |
   const ofAbsence = OF_ABSENCE.has(code) || OF_ABSENCE.has(symptom?.code) ? doubtAboutAbsence(examination, finding) : undefined;
   if (ofAbsence) return ofAbsence.reason;
 
+  // Without a controller, no class has been put to the test.
+  if (code === 'ingressMisspelt') return { code: 'ownCluster', params: {} };
+
   // A finding that knows the value which was meant is a slip.
   const isSlip =
     finding.fix !== undefined && (cause?.code !== 'ingressClass' || nearest(cause.params.class, [String(finding.fix)]) !== undefined);
@@ -101,6 +105,7 @@ export function judgeFindings(examination: Examination, findings: readonly Findi
   // The findings of a single call have not been compared with the skipped steps yet.
   const explained = countsSkippedSteps ? findings.map((finding) => withSkippedStep(examination.cluster, finding)) : findings;
   const stopping = explained.filter((finding) => {
+    if (isLackOfCluster(finding)) return true;
     // A fault in a guessed folder is only a note, and would be a problem if the guess were right.
     if (finding.verdict === 'note') return doubtAbout(examination, finding)?.code === 'guessedCall';
     const isSkipped = countsSkippedSteps && finding.cause?.code === 'skippedStep';

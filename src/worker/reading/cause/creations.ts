@@ -1,7 +1,9 @@
 // The events in which a controller or the user creates pods.
 import { groupBy } from '#lib/base/group-by.ts';
+import { listOf } from '#lib/base/short-list.ts';
 import { workloadOf } from '#lib/kubernetes/workload.ts';
 import type { CauseActor, CauseWords, DeedCode } from '#protocol/cluster-cause.ts';
+import type { DaemonSet } from '#sim/api/generated/types.ts';
 import { controllerOf } from '#sim/api/meta.ts';
 import type { PlanExplanation } from '#sim/controllers/controller.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
@@ -9,6 +11,8 @@ import type { TraceEntry } from '#sim/kernel/trace.ts';
 import type { ApiRequest } from '#sim/wire/api.ts';
 import { nearestCause } from '../causes.ts';
 import { messageBeingHandled } from '../causing-request.ts';
+import { ClusterReader } from '../cluster-reader.ts';
+import { taintedNodes } from '../daemon-nodes.ts';
 import type { PodWrite } from '../lanes/records.ts';
 import { replacementsOf } from '../lanes/replacements.ts';
 import type { ScopedPod } from '../lanes/scope.ts';
@@ -97,7 +101,7 @@ export function creations(pods: readonly ScopedPod[], kernel: Kernel, which: 'al
         actor: kind ? { type: 'controller', name: kind } : clientOf(requestOf(kernel, firstWriteOf(last)?.messageId)),
         target: podTarget(last),
         deed: deedOf(last, batch.length, isNewVersion, isReplacement),
-        detail: kind === 'DaemonSet' ? { code: 'perNode' } : wanted,
+        detail: kind === 'DaemonSet' ? daemonDetail(kernel, last) : wanted,
         tone: 'now',
         weight: kind ? 'change' : 'request',
         position: last.created.position,
@@ -109,4 +113,15 @@ export function creations(pods: readonly ScopedPod[], kernel: Kernel, which: 'al
 /** Whether a pod existed when another was created. */
 function isLivingAt({ life }: ScopedPod, { created }: ScopedPod): boolean {
   return life.versions.at(created.position)?.value.after !== undefined;
+}
+
+/** Says which nodes a DaemonSet has made pods for. */
+function daemonDetail(kernel: Kernel, { write: { object } }: ScopedPod): Candidate['detail'] {
+  const cluster = new ClusterReader(kernel);
+  const daemonSet = cluster.get(`/registry/daemonsets/${object.metadata.namespace}/${controllerOf(object)?.name}`) as DaemonSet | undefined;
+  const tainted = daemonSet && taintedNodes(cluster, daemonSet);
+  if (tainted) return { code: 'perNodeUntainted', params: { nodes: listOf(tainted.nodes) } };
+
+  const { nodeSelector, affinity } = daemonSet?.spec?.template.spec ?? {};
+  return { code: (nodeSelector ?? affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution) ? 'perSelectedNode' : 'perNode' };
 }

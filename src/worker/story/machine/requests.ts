@@ -1,8 +1,8 @@
 // The outcome of the network requests that a user's command made.
 import { resolveLink } from '#lib/base/web-address.ts';
-import type { CaptionCode, HopCode } from '#protocol/index.ts';
+import type { CaptionCode, CaptionParams, HopCode } from '#protocol/index.ts';
 import type { LoadBalancerState } from '#sim/addons/load-balancer.ts';
-import type { Pod } from '#sim/api/generated/types.ts';
+import type { Pod, Service } from '#sim/api/generated/types.ts';
 import { headerOf } from '#sim/net/http-text.ts';
 import { isAddress } from '#sim/net/names.ts';
 import { ClusterReader } from '../../reading/cluster-reader.ts';
@@ -15,6 +15,7 @@ import type { Dial, DialResult } from '#sim/wire/network.ts';
 import { findCausingRequest } from '../../reading/causing-request.ts';
 import { type Connection, NetworkState } from '../../connections/network-state.ts';
 import { pathOf } from '../../connections/request.ts';
+import { rewriteOf } from '../../connections/rewrites.ts';
 import { followCalls } from '../../connections/tiers.ts';
 import { classifyMessage } from '#lib/kubernetes/messages/classify.ts';
 import { httpStatusOf } from '../../reading/http-status.ts';
@@ -101,8 +102,29 @@ function routeFailure(kernel: Kernel, exchange: Exchange | undefined): Outcome |
 
   const hop = pathOf(connection, state).hops.at(-1);
   const variant = exchange.result.missing === '' ? 'port' : 'setting';
-  if (hop?.code === 'portClosed') return problem('request_refused', { ...hop.params, host: exchange.dial.host, variant });
-  return hopFailure(state, connection, httpStatusOf(exchange.result.text));
+  if (hop?.code !== 'portClosed') return hopFailure(state, connection, httpStatusOf(exchange.result.text));
+  return problem('request_refused', { ...hop.params, host: exchange.dial.host, variant, ...unmappedPort(kernel, exchange) });
+}
+
+/** Chooses the sentence for a call to a headless Service's port, which does not lead to its target port. */
+function unmappedPort(kernel: Kernel, { dial, client }: Exchange): CaptionParams {
+  // The name is `store`, `store.shop` or `store-0.store.shop`, perhaps with the cluster's domain.
+  const labels = dial.host.split('.');
+  const isCalled = ({ metadata: { name = '', namespace = '' }, spec }: Service): boolean =>
+    spec?.clusterIP === 'None' && labels.includes(name) && (labels.includes(namespace) || client.startsWith(`${namespace}/`));
+  const service = (new ClusterReader(kernel).listAll('services/specs') as readonly Service[]).find(isCalled);
+
+  const target = service?.spec?.ports?.find(({ port }) => port === dial.port)?.targetPort ?? dial.port;
+  return target === dial.port ? {} : { variant: 'headless', service: service?.metadata.name ?? '', target };
+}
+
+/** Says so if an Ingress has sent the same path to the pod, whatever was asked for. */
+function withLostPath(kernel: Kernel, outcome: Outcome, { id, dial }: Exchange): Outcome {
+  if (outcome.caption.code !== 'request_status' || !dial.asked) return outcome;
+
+  const connectId = new NetworkState(kernel).connections.find((each) => each.id === id)?.connectId;
+  const rewrite = connectId === undefined ? undefined : rewriteOf(kernel, connectId, dial.asked.path);
+  return rewrite?.losesPath ? about(outcome, [], { variant: 'lostPath', asked: rewrite.asked, path: rewrite.path }) : outcome;
 }
 
 /** Explains a failed connection by its last hop. `status` is that of its response, if it got one. */
@@ -184,7 +206,7 @@ export function requestOutcome(kernel: Kernel, entries: readonly TraceEntry[]): 
 
   const last = connections.at(-1);
   const outcome = routeFailure(kernel, last) ?? outcomes.at(-1);
-  const described = last && outcome ? withTiers(kernel, outcome, last) : lookupOutcome(exchanges);
+  const described = last && outcome ? withLostPath(kernel, withTiers(kernel, outcome, last), last) : lookupOutcome(exchanges);
   return asRequest(withPodNameReason(kernel, described));
 }
 

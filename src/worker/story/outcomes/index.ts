@@ -16,6 +16,7 @@ import { done } from '../outcome.ts';
 import type { Outcome } from '../outcome.ts';
 import type { Scan } from '../scan.ts';
 import { withTraffic } from '../traffic.ts';
+import { withAssumption } from './assumed.ts';
 import { withAutoscaler } from './autoscalers.ts';
 import { commandOutcome, passTime, requestOutcome, sideEffects, typedOutcome } from './commands.ts';
 import { apiOutage, lossOf, redundancyOf, returnOf } from './control-plane.ts';
@@ -27,7 +28,7 @@ import { withManifestNote } from './manifests.ts';
 import { nodeState, withEviction, withNodePressure } from './nodes.ts';
 import { withoutOlderFinding } from './older-findings.ts';
 import { withOtherFindings } from './other-findings.ts';
-import { withPreemptedPods, withUnusedToleration } from './placement.ts';
+import { withPreemptedPods, withSkippedNodes, withUnusedToleration } from './placement.ts';
 import { setupOutcome } from './setup.ts';
 import { afterSkippedStep, skippedStepOutcome } from './skipped-steps.ts';
 import { combine, statesOf } from './workload-state.ts';
@@ -142,6 +143,8 @@ export function outcomeOf(kernel: Kernel, { input, ...story }: Story): Outcome {
     withEviction,
     withPreemptedPods,
     withUnusedToleration,
+    withSkippedNodes,
+    withAssumption,
     withAutoscaler,
     withManifestNote,
   ];

@@ -101,6 +101,9 @@ function outcomesOfChanges(changes: readonly Change[], ending: Ending): readonly
   );
 }
 
+/** States what the changes mean for their own objects, whatever else is wrong in the cluster. */
+export const ownOutcome = (ending: Ending, changes: readonly Change[]): Outcome | undefined => combine(outcomesOfChanges(changes, ending));
+
 /** Names the pods that a deletion or a change of labels has let start, or has taken off a node. */
 function resultForOthers({ caption: { code, params } }: Outcome, changes: readonly Change[], ending: Ending): Outcome | undefined {
   const statesAfter = (type: 'ready' | 'delete'): readonly Outcome[] => {

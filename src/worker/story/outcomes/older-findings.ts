@@ -1,10 +1,10 @@
-// Keeps a problem that is older than the action from leading the outcome of an action that has caused or removed another one.
+// Keeps a problem that is older than the action from replacing the action's own result.
 import type { Finding, ObjectName } from '#protocol/diagnosis.ts';
 import { isPodReady } from '#sim/api/conditions.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import { outageFinding } from '../../diagnosis/cluster/component-findings.ts';
 import { Diagnosis } from '../../diagnosis/diagnosis.ts';
-import { isBlocking } from '../../diagnosis/finding.ts';
+import { isBlocking, objectName } from '../../diagnosis/finding.ts';
 import { isActive, workloadsNamed } from '../../reading/census.ts';
 import { ClusterReader } from '../../reading/cluster-reader.ts';
 import { isWorkloadKind } from '../../reading/owners.ts';
@@ -12,6 +12,7 @@ import { about, stuckOn } from '../outcome.ts';
 import type { Outcome } from '../outcome.ts';
 import type { Ending } from './ending.ts';
 import { findingOutcome } from './finding-outcome.ts';
+import { changesOf, ownOutcome } from './objects.ts';
 import { stateOf } from './workload-state.ts';
 
 /** One object that a finding stops. A lost node is one finding, however its workloads come and go. */
@@ -47,7 +48,24 @@ function repairOutcome(ending: Ending, workload: ApiObject, remaining: Finding):
   return about(stuckOn(remaining, 'problem_gone', { ready: pods.filter(isPodReady).length, count: pods.length }), state.caption.workloads);
 }
 
-/** Replaces an outcome that states an older problem with the problem that the action has caused, or else with the one that it has removed. */
+/**
+ * Returns the result of an action that has succeeded, and that has nothing to do with an older finding. After an edit of a ConfigMap that a
+ * failing pod mounts, for example, the failure is still the result.
+ */
+function unrelatedResult(ending: Ending, { subject, affected, fields }: Finding): Outcome | undefined {
+  const changes = changesOf(ending);
+  const own = ownOutcome(ending, changes);
+  if (!own || own.isProblem) return undefined;
+
+  // A workload whose labels a Service misses is not itself failing.
+  const involved = [subject, ...affected, ...fields.filter(({ kind }) => !isWorkloadKind(kind))];
+  const isChanged = ({ key }: ObjectName): boolean => changes.some(({ object }) => objectName(object).key === key);
+  const isStated = ({ kind, namespace, name }: ObjectName): boolean =>
+    isWorkloadKind(kind) && own.caption.workloads.includes(`${namespace}/${name}`);
+  return involved.some((each) => isChanged(each) || isStated(each)) ? undefined : own;
+}
+
+/** Replaces an outcome that states an older problem: with the problem that the action has caused or removed, or else with its own result. */
 export function withoutOlderFinding(outcome: Outcome, ending: Ending): Outcome {
   const { finding } = outcome;
   // While the API stores nothing, no other problem can be solved.
@@ -64,6 +82,7 @@ export function withoutOlderFinding(outcome: Outcome, ending: Ending): Outcome {
     .filter(({ object }) => isWorkloadKind(object.kind))
     .flatMap(({ object }) => workloadsNamed(ending.cluster, `${object.namespace}/${object.name}`));
   const openProblems = ending.diagnosis.all().filter(({ verdict }) => verdict === 'problem').length;
-  if (!repaired || openProblems === 0) return outcome;
+  if (!repaired) return unrelatedResult(ending, finding) ?? outcome;
+  if (openProblems === 0) return outcome;
   return { caption: { ...repairOutcome(ending, repaired, finding).caption, openProblems }, finding, isProblem: true };
 }

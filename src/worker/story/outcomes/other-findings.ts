@@ -31,6 +31,7 @@ const TAKES_NOTE: ReadonlySet<CaptionCode> = new Set([
   'service_balancer',
   'service_selectsNothing',
   'ingress_routes',
+  'ingress_noController',
   'access_granted',
   'access_grantedEverywhere',
   'config_unused',

@@ -1,8 +1,10 @@
 // Adds what the scheduler did during a story to its outcome, where the state at rest does not show it.
+import { workloadOf } from '#lib/kubernetes/workload.ts';
 import { groupBy } from '#lib/base/group-by.ts';
-import type { Node, Pod, Taint } from '#sim/api/generated/types.ts';
+import type { DaemonSet, Node, Pod, Taint } from '#sim/api/generated/types.ts';
 import { requiredNodeAffinityMatches } from '#sim/api/node-affinity.ts';
 import { hasForbiddingTaint, tolerationOf } from '#sim/api/taints.ts';
+import { taintedNodes } from '../../reading/daemon-nodes.ts';
 import { ofType } from '../milestone.ts';
 import { type Outcome, listOf } from '../outcome.ts';
 import { type Ending, nameOf } from './ending.ts';
@@ -50,4 +52,14 @@ export function withUnusedToleration(outcome: Outcome, { cluster, milestones }: 
     if (unused.length > 0) return { ...outcome, caption: { ...caption, toleratedNodes: listOf(unused) } };
   }
   return outcome;
+}
+
+/** A DaemonSet that leaves out a tainted node is sound, and so has no finding. Its author often expects a pod there. */
+export function withSkippedNodes(outcome: Outcome, { cluster }: Ending): Outcome {
+  const { caption } = outcome;
+  if (caption.code !== 'doneRunning') return outcome;
+
+  const daemonSets = (cluster.listAll('daemonsets') as readonly DaemonSet[]).filter((each) => caption.workloads.includes(workloadOf(each)));
+  const [tainted] = daemonSets.flatMap((daemonSet) => taintedNodes(cluster, daemonSet) ?? []);
+  return tainted ? { ...outcome, caption: { ...caption, skippedNodes: { nodes: listOf(tainted.nodes), taint: tainted.taint } } } : outcome;
 }

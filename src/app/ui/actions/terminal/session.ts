@@ -148,10 +148,10 @@ const ADVISED_LENGTH_MAX = 10_000;
 /** Adds advice below an entry's output. The output is complete without it, so a failed download or query is ignored. */
 function advise(entry: number, typed: string, said: readonly ProgramOutput[]): void {
   if (typed.length > ADVISED_LENGTH_MAX || !toolsExplain(useLesson.getState())) return;
-  const stderr = said.map((output) => output.stderr).join('');
+  const printed = { stdout: said.map(({ stdout }) => stdout).join(''), stderr: said.map(({ stderr }) => stderr).join('') };
   adviser
     .load()
-    .then(() => adviser.value?.adviseOnLine(typed, stderr, useWorld.getState().model, environmentFor(entry, { isTyped: false })))
+    .then(() => adviser.value?.adviseOnLine(typed, printed, useWorld.getState().model, environmentFor(entry, { isTyped: false })))
     .then((advice) => changeEntry(entry, { advice }))
     .catch(() => undefined);
 }

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { explainerOfFinding } from '#app/explainers/links/findings.ts';
 import { translateHints } from '#app/i18n/hints.ts';
+import { isGuessNote } from '#app/scenes/findings/guesses.ts';
 import { subjectPrefix } from '#app/scenes/findings/words.ts';
 import { COMPONENT_KIND } from '#protocol/diagnosis.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
@@ -143,6 +144,7 @@ export function FindingCard({ startsOpen, ...props }: ActionsProps & { readonly 
       <summary>
         {verdict === 'notSimulated' && t('story:notSimulated')}
         {subjectPrefix(props.finding) + headline}
+        {isGuessNote(props.finding) && affected.length > 0 && t('moreGuesses', { count: affected.length })}
       </summary>
       <Reasons finding={props.finding} />
       {(isOpen || props.finding.triedWorkload === undefined) && (

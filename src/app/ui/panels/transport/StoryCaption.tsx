@@ -61,8 +61,9 @@ export const CaptionText = memo(function CaptionText({ frame }: { readonly frame
 /** The icon before the caption: a wait's countdown, or the chapter's success or failure. */
 export function CaptionSign({ frame }: { readonly frame: StoryFrame }): React.JSX.Element | null {
   const shown = useWorld((state) => state.story);
-  const { note, leftovers, preempted } = frame.caption;
-  const hasNote = useHasNoteInEditor(frame) || (frame.result === 'done' && Boolean(note ?? leftovers ?? preempted));
+  const { note, leftovers, preempted, assumed } = frame.caption;
+  const hasCaveat = Boolean(note ?? leftovers ?? preempted) || frame.caption.params['variant'] === 'lostPath';
+  const hasNote = useHasNoteInEditor(frame) || (frame.result === 'done' && hasCaveat);
   if (shown?.wait)
     return (
       <span className={styles['sign']}>
@@ -71,7 +72,8 @@ export function CaptionSign({ frame }: { readonly frame: StoryFrame }): React.JS
     );
   if (!frame.result) return null;
 
-  return <ResultSign result={frame.caption.openProblems ? 'problem' : hasNote ? 'note' : frame.result} />;
+  const result = assumed ? 'notSimulated' : frame.result;
+  return <ResultSign result={frame.caption.openProblems ? 'problem' : hasNote ? 'note' : result} />;
 }
 
 const RESULT_ICONS = { done: 'check', note: 'alert', problem: 'alert', notSimulated: 'help' } as const;
