@@ -92,7 +92,7 @@ describe('diagnosis', () => {
     ['persistentvolumeclaims/default/unused', [{ code: 'claimWaitsForPod' }]],
     ['persistentvolumeclaims/default/no-class', [{ code: 'claimNoClass' }]],
     ['persistentvolumeclaims/default/no-volume', [{ code: 'claimNoVolume' }]],
-    ['ingresses.networking.k8s.io/default/front', [{ code: 'ingressUntaken' }, { code: 'missingService', params: { name: 'gone' } }]],
+    ['ingresses.networking.k8s.io/default/front', [{ code: 'missingService', params: { name: 'gone' } }, { code: 'ingressUntaken' }]],
   ])('reports the problems of %s', (key, problems) => {
     expect(problemsOf(key)).toMatchObject(problems);
   });

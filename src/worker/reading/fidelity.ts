@@ -9,8 +9,8 @@ import { assumptionsIn } from './assumptions.ts';
 import { imageUse, imagesOf, runsStandIn } from './stand-ins.ts';
 import { isPartlySimulated, unsimulatedIn } from './unsimulated.ts';
 
-/** An assumption, or a setting that a simulated server is taken to accept. */
-type Guess = Assumption | { readonly kind: 'accepts'; readonly setting: string };
+/** An assumption, or a setting or a step of a script that is taken to do no harm. */
+type Guess = Assumption | { readonly kind: 'harmless'; readonly item: string };
 
 /** Returns the first guess without which a pod would not be known to work. Undefined if it needs none, or does not work. */
 export function guessBehind(kernel: Kernel, pod: Pod): Guess | undefined {
@@ -27,8 +27,7 @@ export function guessBehind(kernel: Kernel, pod: Pod): Guess | undefined {
   // nginx's directives are known to be valid, also those that have no effect here.
   const item = unsimulatedIn(kernel, [pod]).find((each) => each.kind !== 'directive');
   if (!item) return undefined;
-  if (item.kind === 'configuration') return { kind: 'accepts', setting: item.name };
-  return { kind: item.kind === 'command' ? 'succeeds' : kind, program: item.name };
+  return item.kind === 'program' || item.kind === 'code' ? { kind, program: item.name } : { kind: 'harmless', item: item.name };
 }
 
 export function fidelityOf(kernel: Kernel, pod: Pod): PodFidelity {

@@ -124,9 +124,15 @@ describe('container behaviour', () => {
     expect(
       plan('node', { command: ['node', '/app/server.js'], mounts: [mount('/app', fileFromStart('server.js', ''))] }).exit,
     ).toBeUndefined();
-    expect(portResponse(plan('redis', { command: ['sh', '-c', 'redis-server /conf'] }), 1_000_000, 'tcpSocket', 6379, '')).toMatchObject({
-      outcome: 'answered',
-    });
+    expect(
+      portResponse(
+        plan('redis', { command: ['sh', '-c', 'redis-server /conf/r.conf'], mounts: [mount('/conf', fileFromStart('r.conf', ''))] }),
+        1_000_000,
+        'tcpSocket',
+        6379,
+        '',
+      ),
+    ).toMatchObject({ outcome: 'answered' });
     expect(portResponse(plan('python', { command: ['python', '-m', 'http.server', '9000'] }), 1_000_000, 'httpGet', 9000, '/')).toEqual({
       outcome: 'answered',
       statusCode: 200,

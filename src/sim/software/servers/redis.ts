@@ -21,6 +21,9 @@ type ValueCheck = (value: string, process: ServerProcess) => string | undefined;
 const EVICTION_POLICIES =
   'volatile-lru, volatile-lfu, volatile-random, volatile-ttl, volatile-lrm, allkeys-lru, allkeys-lfu, allkeys-random, allkeys-lrm, noeviction';
 
+/** A container that names no working directory starts in that of the image. */
+const resolve = (path: string, { folder }: ServerProcess): string => absolute(path, folder === '/' ? '/data' : folder);
+
 const anyValue: ValueCheck = () => undefined;
 const yesOrNo: ValueCheck = (value) => (/^(?:yes|no)$/i.test(value) ? undefined : "argument must be 'yes' or 'no'");
 const memoryAmount: ValueCheck = (value) => (/^\d+[kmg]?b?$/i.test(value) ? undefined : 'argument must be a memory value');
@@ -30,8 +33,8 @@ const evictionPolicy: ValueCheck = (value) =>
     : `argument(s) must be one of the following: ${EVICTION_POLICIES}`;
 
 const directory: ValueCheck = (value, process) => {
-  const { files, folder } = process;
-  const path = absolute(value, folder);
+  const { files } = process;
+  const path = resolve(value, process);
   const isInImage = files.layout?.kindAt(path.slice(1)) !== undefined;
   const holdsMount = files.mounted.some(({ containerPath }) => isWithin(containerPath, path));
   return isInImage || holdsMount || hasSettingsFile(path, process) ? undefined : 'No such file or directory';
@@ -97,7 +100,7 @@ export function readRedisSettings(argv: readonly string[], process: ServerProces
   // The entrypoint runs any other first word as a program.
   if (usesEntrypoint(argv) && file !== undefined && file === argv[1] && !isRedisFile(file)) return 'foreground';
 
-  const path = file === undefined ? undefined : absolute(file, process.folder);
+  const path = file === undefined ? undefined : resolve(file, process);
   if (path !== undefined && !hasSettingsFile(path, process)) return missingFile(path, process);
 
   const text = path === undefined ? '' : process.files.contentOf(path, process.nowUs);

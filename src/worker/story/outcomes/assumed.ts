@@ -32,7 +32,7 @@ function guessAbout(cluster: ClusterReader, workload: ApiObject): Cause | undefi
   if (!guess) return undefined;
 
   const subject = { kind: workload.kind, name: nameOf(workload) };
-  if (guess.kind === 'accepts') return { code: 'unsimulated', params: { item: guess.setting }, ...subject };
+  if (guess.kind === 'harmless') return { code: 'unsimulated', params: { item: guess.item }, ...subject };
   return { ...causeOfAssumption(guess), ...subject };
 }
 
