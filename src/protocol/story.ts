@@ -147,8 +147,8 @@ export interface Caption {
   readonly leftovers?: readonly Leftover[];
   /** Follows the sentence, if a DaemonSet leaves out these nodes because of a taint. */
   readonly skippedNodes?: { readonly nodes: string; readonly taint: string };
-  /** The success rests on guesses about this many workloads. `cause` is the first guess. */
-  readonly assumed?: { readonly cause: Cause; readonly count: number };
+  /** The success rests on guesses about this many workloads. `cause` is the first guess, unless causes are hidden. */
+  readonly assumed?: { readonly cause?: Cause; readonly count: number };
   /** Follows the sentence of a success. */
   readonly note?: Cause;
   /** The number of problems that are open although the action succeeded. */

@@ -41,6 +41,7 @@ const REDIS: readonly (readonly [args: readonly string[], Result, file?: string]
   [['--maxmemory-policy', 'lru'], REFUSED('argument(s) must be one of the following: volatile-lru')],
   [['--dir', '/nowhere'], REFUSED('No such file or directory')],
   [['--save', ''], 'runs'],
+  [['--replicaof', '127.0.0.1', '7000', '--masterauth', 'walnut'], 'runs'],
   [[FILE], 'detaches', 'daemonize yes\n'],
   [[FILE], 'detaches', 'DAEMONIZE "yes"\n'],
   [[FILE], 'detaches', 'daemonize yes\r\n'],

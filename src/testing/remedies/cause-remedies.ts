@@ -3,6 +3,7 @@ import type findings from '#app/i18n/en/findings.ts';
 import {
   CLAIMED,
   IDLE_ABOVE_TARGET,
+  INGRESS_CLASS,
   MANIFESTS,
   MYSQL_DIRECTORY,
   BUILD,
@@ -126,7 +127,7 @@ export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
   ingressPort: [follow(retype('"number":81', '"number":80'), ...ADD_INGRESS)],
   ingressClass: [follow(ingressSpec({ ingressClassName: 'nginx' }), ...ADD_INGRESS)],
   ingressNoClass: [follow(ingressSpec({ ingressClassName: 'nginx' }), ...ADD_INGRESS)],
-  ingressOtherController: [follow(runOfferedCommand, wait(60))],
+  ingressOtherController: [follow([{ ...INGRESS_CLASS, metadata: { name: 'alb' } }], ...ADD_INGRESS)],
   ingressMisspelt: [follow(retype('ngnix', 'nginx'), ...ADD_INGRESS)],
   ingressNoController: [follow(...ADD_INGRESS)],
   ingressRewrite: [follow(retype('/$2', '/$1'), WEB, ...ADD_INGRESS)],

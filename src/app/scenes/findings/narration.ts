@@ -108,9 +108,9 @@ export function narrateRefusal({ code }: Caption, accepted: number, total: numbe
 
 export function narrateFinding(frame: StoryFrame, finding: Finding | undefined): Caption {
   const { caption, result, findingId, step } = frame;
-  // No other place tells the leftovers.
-  const { leftovers } = caption;
-  if (result === 'done' || findingId === undefined) return { ...symptomOf(frame), ...(leftovers && { leftovers }) };
+  // No other place tells the leftovers, or what was assumed.
+  const { leftovers, assumed } = caption;
+  if (result === 'done' || findingId === undefined) return { ...symptomOf(frame), ...(leftovers && { leftovers }), ...(assumed && { assumed }) };
 
   // A stopped component or node is the event itself.
   const { kind = '', name = '' } = finding?.subject ?? {};

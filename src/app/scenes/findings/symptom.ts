@@ -38,6 +38,6 @@ export function symptomOf({ caption: { code, params, workloads, eviction, assume
   if (TRACED_REQUESTS.has(code)) return { code: 'problem_hidden', params: { variant: 'request' }, workloads };
   if (code === 'visitorsFailing') return { code, params: { ...params, variant: '' }, workloads: [] };
   if (result !== 'problem' || findingId === undefined)
-    return { code, params, workloads, ...(eviction && { eviction }), ...(assumed && { assumed }) };
+    return { code, params, workloads, ...(eviction && { eviction }), ...(assumed && { assumed: { count: assumed.count } }) };
   return { code: 'problem_hidden', params: { variant: workloads.length > 0 ? 'app' : '' }, workloads };
 }

@@ -44,6 +44,7 @@ const VALUE_CHECKS: ReadonlyMap<string, ValueCheck> = new Map([
   ['appendonly', yesOrNo],
   ['daemonize', yesOrNo],
   ['dir', directory],
+  ['masterauth', anyValue],
   ['maxmemory', memoryAmount],
   ['maxmemory-policy', evictionPolicy],
   ['port', anyValue],
@@ -51,8 +52,8 @@ const VALUE_CHECKS: ReadonlyMap<string, ValueCheck> = new Map([
   ['requirepass', anyValue],
 ]);
 
-/** These take any number of values, and have an effect here. */
-const LISTS: ReadonlySet<string> = new Set(['bind', 'save']);
+/** These take several values, which are not checked. */
+const LISTS: ReadonlySet<string> = new Set(['bind', 'replicaof', 'save']);
 
 const isUnknown = ({ name }: Directive): boolean => !VALUE_CHECKS.has(name) && !LISTS.has(name);
 

@@ -34,7 +34,7 @@ function jobProgress({ spec, status }: Job): WorkloadProgress {
   return { ...counts, state: spec?.suspend ? 'suspended' : 'active' };
 }
 
-export function progressOf(cluster: ClusterReader, workload: ApiObject): WorkloadProgress {
+export function progressOf(workload: ApiObject): WorkloadProgress {
   switch (workload.kind) {
     case 'Job':
       return jobProgress(workload as Job);
@@ -44,9 +44,7 @@ export function progressOf(cluster: ClusterReader, workload: ApiObject): Workloa
     }
     case 'DaemonSet': {
       const { status } = workload as DaemonSet;
-      const tainted = taintedNodes(cluster, workload as DaemonSet);
-      const skipped = tainted && { skipped: listOf(tainted.nodes) };
-      return { type: 'perNode', wanted: status?.desiredNumberScheduled ?? 0, ready: status?.numberReady ?? 0, ...skipped };
+      return { type: 'perNode', wanted: status?.desiredNumberScheduled ?? 0, ready: status?.numberReady ?? 0 };
     }
     default: {
       const { spec, status } = workload as Deployment;
@@ -86,7 +84,8 @@ function budgetOf(cluster: ClusterReader, workload: ApiObject): ClusterWorkload[
 
 function describeWorkload({ cluster, isDetailed }: Sources, workload: ApiObject): ClusterWorkload {
   const { apiVersion, kind, metadata } = workload;
-  const progress = progressOf(cluster, workload);
+  const tainted = kind === 'DaemonSet' ? taintedNodes(cluster, workload as DaemonSet) : undefined;
+  const progress = { ...progressOf(workload), ...(tainted && { skipped: listOf(tainted.nodes) }) };
   const autoscaler = autoscalerOf(cluster, workload);
   const budget = budgetOf(cluster, workload);
   const partition = kind === 'StatefulSet' ? (workload as StatefulSet).spec?.updateStrategy?.rollingUpdate?.partition : undefined;
