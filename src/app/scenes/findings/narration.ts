@@ -110,7 +110,8 @@ export function narrateFinding(frame: StoryFrame, finding: Finding | undefined):
   const { caption, result, findingId, step } = frame;
   // No other place tells the leftovers, or what was assumed.
   const { leftovers, assumed } = caption;
-  if (result === 'done' || findingId === undefined) return { ...symptomOf(frame), ...(leftovers && { leftovers }), ...(assumed && { assumed }) };
+  if (result === 'done' || findingId === undefined)
+    return { ...symptomOf(frame), ...(leftovers && { leftovers }), ...(assumed && { assumed }) };
 
   // A stopped component or node is the event itself.
   const { kind = '', name = '' } = finding?.subject ?? {};

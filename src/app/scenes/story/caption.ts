@@ -79,7 +79,8 @@ export function captionParts(caption: Caption, i18n: I18n, isPlain = false): rea
   const metric = measured && t('story:measured', measured);
   const reported = leftovers && leftoversText(leftovers, t);
   const skipped = skippedNodes && t('story:skippedNodes', skippedNodes);
-  const guess = assumed?.cause && (assumed.count > 1 ? t('story:shouldRun.several', { count: assumed.count }) : causeText(assumed.cause, i18n));
+  const guess =
+    assumed?.cause && (assumed.count > 1 ? t('story:shouldRun.several', { count: assumed.count }) : causeText(assumed.cause, i18n));
   const undecided = assumed && withoutDone([{ text: sentence }], i18n)[0]?.text;
   const own = undecided ?? (reported ? beforeLeftovers(sentence, reported, code, i18n) : sentence);
   const text = [wait, own, guess, victims, toleration, skipped, metric, reported, note && t('story:note') + causeText(note, i18n)]
