@@ -4,6 +4,8 @@ import type { Size } from './boxes.ts';
 import { type Text, fitWords } from './fit-words.ts';
 import { type ClusterLayout, layOut, leastHeight } from './layout.ts';
 import { levelsOf } from './levels.ts';
+import { footprintOf } from './measure.ts';
+import { neighboursIn } from './neighbours.ts';
 import type { ClusterScene, Room } from './scene.ts';
 import { shelfWords } from './shelf-words.ts';
 import { tileParts } from './tile-layout.ts';
@@ -50,11 +52,7 @@ function countLostNames(scene: ClusterScene, layout: ClusterLayout, t: ClusterTe
   return lost.length + scene.workloads.length - layout.controlPlane.workloads.length;
 }
 
-/**
- * Tells whether open lanes would cost a name, or push it out of sight.
- * @param room the room while they are folded
- */
-export function lanesCostNames(scene: ClusterScene, room: Room, t: ClusterText): boolean {
+function compareWithOpenLanes(scene: ClusterScene, room: Room, t: ClusterText): boolean {
   const wantedHeight = Math.max(room.steadyHeight ?? 0, leastHeight(scene, room));
   const height = Math.min(wantedHeight, room.height - LEAST_LANES_PX);
   const aboveLanes = layOut(scene, { ...room, height });
@@ -63,4 +61,17 @@ export function lanesCostNames(scene: ClusterScene, room: Room, t: ClusterText):
 
   const lostCount = countLostNames(scene, aboveLanes, t);
   return lostCount > 0 && lostCount > countLostNames(scene, layOut(scene, room), t);
+}
+
+/** While time is dragged, scene after scene has the same names and needs the same room. */
+let latest: { readonly key: string; readonly costsNames: boolean } | undefined;
+
+/**
+ * Tells whether open lanes would cost a name, or push it out of sight.
+ * @param room the room while they are folded
+ */
+export function lanesCostNames(scene: ClusterScene, room: Room, t: ClusterText): boolean {
+  const key = JSON.stringify([footprintOf(scene), neighboursIn(scene), room, scene.backRowPx]);
+  if (latest?.key !== key) latest = { key, costsNames: compareWithOpenLanes(scene, room, t) };
+  return latest.costsNames;
 }
