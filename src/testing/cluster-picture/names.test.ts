@@ -101,6 +101,25 @@ test.each(SEEDS)('seed %i: every pod, Service and disk has a name that tells it 
   expect(cluster.draw({ room: OPEN }).layout.controlPlane.workloads.map(({ workload }) => workload.name)).toContain(changed.name);
 });
 
+test('nine disks and directories keep their names above open lanes', () => {
+  const cluster = clusterWith([{ name: 'vault-ring', replicas: 3, hasDisks: true }]);
+  const labels = { app: 'courier' };
+  const volumes = ['/var/log', '/var/lib/courier/positions'].map((path, index) => ({ name: `v${index}`, hostPath: { path } }));
+  const template = { metadata: { labels }, spec: { volumes, containers: [{ name: 'main', image: 'nginx:1.27' }] } };
+  cluster.apply(
+    [{ apiVersion: 'apps/v1', kind: 'DaemonSet', metadata: { name: 'courier' }, spec: { selector: { matchLabels: labels }, template } }],
+    15,
+  );
+
+  const { scene, layout } = cluster.draw({ room: OPEN });
+  const drawn = drawnNames(scene, layout, t).flatMap((each) => (each.kind === 'shelf' ? each.drawn : []));
+  expect([...new Set(drawn)]).toEqual([
+    ...[0, 1, 2].map((ordinal) => expect.stringMatching(`^journal.*${ordinal}$`)),
+    '/var/log',
+    '…/positions',
+  ]);
+});
+
 test('the lanes cost a large application its names, and a small one none', () => {
   const large = clusterWith(STEMS.slice(0, 10).map((name) => ({ name })));
   expect(lanesCostNames(large.draw({ room: FOLDED }).scene, FOLDED, t)).toBe(true);
