@@ -33,7 +33,9 @@ stops:
     do:
       - run: kubectl create deployment web --image=nginx:1.27
     view: { name: cluster }
-    # The result in one sentence.
+    # The things that the stop is about. The picture must draw them.
+    subject: [newPods]
+    # The result in one sentence. The picture must draw each value that it quotes, such as `node-2` or 1.27.
     says: { en: One pod is running., zh-CN: 有一个 Pod 在运行。 }
     # The state of the cluster that makes these texts true, as in a lesson. The tests check it.
     goal:
@@ -56,6 +58,7 @@ stops:
     do:
       - run: kubectl scale deployment web --replicas=3
     view: { name: cluster }
+    subject: [newPods]
     says: { en: Two new pods have joined the first., zh-CN: 在第一个 Pod 之外又多了两个。 }
     goal:
       objects: { kind: pods, count: 3, where: { status.phase: Running } }
@@ -69,6 +72,7 @@ stops:
     do:
       - run: kubectl scale deployment web --replicas=1
     view: { name: cluster }
+    subject: [deployments.apps/default/web]
     says: { en: One pod is left., zh-CN: 只剩下一个 Pod。 }
     goal:
       objects: { kind: pods, count: 1 }
@@ -76,6 +80,7 @@ stops:
       - label: { en: No replicas, zh-CN: 零个副本 }
         do:
           - run: kubectl scale deployment web --replicas=0
+        subject: [deployments.apps/default/web]
         says: { en: Only the Deployment is left., zh-CN: 只剩下 Deployment。 }
         goal:
           - objects: { kind: pods, count: 0 }

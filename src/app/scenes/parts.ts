@@ -31,6 +31,8 @@ export const PARTS = {
   // The Cluster view: around the machines
   lanes: { topic: 'report', testId: 'lanes' },
   namespace: { topic: 'record', testId: 'cluster-namespace', nameIn: 'name' },
+  dockerContainer: { topic: 'container', testId: 'cluster-container', nameIn: 'name' },
+  removedPod: { topic: 'container', testId: 'cluster-ghost', nameIn: 'name' },
   accessCheck: { topic: 'record', testId: 'access-request' },
   claim: { topic: 'storage', testId: 'cluster-claim' },
   volume: { topic: 'storage', testId: 'cluster-volume' },
@@ -51,6 +53,7 @@ export const PARTS = {
   hostPid: { topic: 'container', testId: 'host-pid' },
 
   // The Flow view and its explorers
+  machine: { topic: 'record', testId: 'node', nameIn: 'testId' },
   stored: { topic: 'record', testId: 'stored', nameIn: 'testId' },
   lease: { topic: 'record', testId: 'lease', nameIn: 'testId' },
   etcdMajority: { topic: 'record', testId: 'etcd-majority' },
@@ -81,6 +84,7 @@ export const PARTS = {
   // The Network view
   proxy: { topic: 'request', testId: 'network-proxy-process' },
   proxyRule: { topic: 'request', testId: 'network-rule' },
+  packetPath: { topic: 'request', testId: 'packet-hop' },
   rewrite: { topic: 'request', testId: 'network-rewrite' },
 
   // The Node view

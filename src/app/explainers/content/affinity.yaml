@@ -146,6 +146,7 @@ stops:
       - apply: db.yaml
     view: { name: scheduling, select: pods/default/db }
     lines: 'nodeSelector: {disk: ssd}'
+    subject: [podToPlace]
     says:
       en: Only node-2 has the label disk=ssd, so db goes there.
       zh-CN: 只有 node-2 带着 disk=ssd 标签，db 就去了那里。
@@ -183,6 +184,7 @@ stops:
           - key: disk
             operator: In
             values: [nvme]
+    subject: [podToPlace]
     says:
       en: No node earns the points of the preference, and the pod is placed anyway.
       zh-CN: 没有节点拿到这项加分，Pod 照样被调度。
@@ -199,6 +201,7 @@ stops:
               - key: disk
                 operator: In
                 values: [nvme]
+        subject: [podToPlace]
         says:
           en: Every node is ruled out, and the pod stays Pending.
           zh-CN: 所有节点都被排除，Pod 一直处于 Pending。
@@ -219,6 +222,7 @@ stops:
       - topologyKey: kubernetes.io/hostname
         labelSelector:
           matchLabels: {app: db}
+    subject: [podToPlace]
     says:
       en: Only node-2 has a pod labelled app=db, so api joins it.
       zh-CN: 只有 node-2 上有 app=db 的 Pod，api 也就去了那里。
@@ -275,6 +279,7 @@ stops:
     lines: |
       # affinity.podAntiAffinity
       $KNOB(rule.lines)
+    subject: [podToPlace]
     says:
       en: Each node takes one pod of web, and the fourth stays Pending.
       zh-CN: 每个节点各得一个 web Pod，第四个一直 Pending。
@@ -310,6 +315,7 @@ stops:
       - weight: $KNOB(ssd)
       # price=low
       - weight: $KNOB(cheap)
+    subject: [score]
     says:
       en: The SSD weighs twice as much as the price, so node-2 wins.
       zh-CN: SSD 的权重是低价的两倍，node-2 胜出。

@@ -40,6 +40,7 @@ stops:
     do:
       - request: { method: DELETE, url: *web, token: made-up }
     view: *api
+    subject: [apiStatus]
     says:
       en: The API server cannot tell who sent this token, and answers 401.
       zh-CN: API 服务器认不出这个令牌属于谁，返回 401。
@@ -64,6 +65,7 @@ stops:
       - { when: { method: PATCH }, request: { method: PATCH, url: *web, body: '{ "spec": { "replicas": 2 } }', user: alice } }
       - { when: { method: DELETE }, request: { method: DELETE, url: *web, user: alice } }
     view: *api
+    subject: [apiStatus]
     says:
       en: No rule lets alice delete a Deployment, so she gets 403 Forbidden.
       zh-CN: 没有规则允许 alice 删除 Deployment，她得到 403 Forbidden。

@@ -80,6 +80,7 @@ stops:
     do:
       - apply: busy-server.yaml
     view: &plain { name: cluster, layers: [cpu-use], without: [lanes] }
+    subject: [pods/default/web-*]
     says:
       en: One pod stands behind the Service, and has nothing to do yet.
       zh-CN: Service 后面只有一个 Pod，它暂时无事可做。
@@ -165,8 +166,8 @@ stops:
     cause: measure
     subject: ['pods/default/$POD(web)']
     says:
-      en: One pod takes 100% of the traffic, at 120% CPU. The autoscaler still has its old reading, 0%.
-      zh-CN: 一个 Pod 承担 100% 的流量，CPU 达到 120%。自动扩缩器的读数还是之前的 0%。
+      en: One pod takes all the traffic, at 120% CPU. The autoscaler has not measured that yet.
+      zh-CN: 一个 Pod 承担全部流量，CPU 用量达到 120%，而自动扩缩器还没有测到。
     goal:
       - objects: { kind: pods, count: 1 }
       - objects: { kind: hpa, name: web, where: { 'status.currentMetrics[0].resource.current.averageUtilization': { max: 10 } } }
@@ -259,6 +260,7 @@ stops:
     play: [visitorsStop]
     view: *cluster
     cause: measure
+    subject: [pods/default/web-*]
     says:
       en: The requests have just stopped. The autoscaler still has its last measurement.
       zh-CN: 请求刚刚停止，自动扩缩器的读数还是上一次的测量值。
@@ -320,6 +322,7 @@ stops:
     view: *cluster
     cause: measure
     lines: 'averageUtilization: $KNOB(target)'
+    subject: [deployments.apps/default/web]
     says:
       en: Sixteen visitors a second need four pods at a target of 50%.
       zh-CN: 目标为 50% 时，每秒十六个访客需要四个 Pod。

@@ -124,8 +124,8 @@ stops:
     subject: [pods/default/busy]
     lines: 'resources: {limits: {cpu: $KNOB(cpu)m}}'
     says:
-      en: The four loops share 50 ms in every 100 ms. They are slower, but alive.
-      zh-CN: 四个循环每 100 ms 合用 50 ms，变慢了，但仍在运行。
+      en: The four loops share 0.5 CPU. They are slower, but alive.
+      zh-CN: 四个循环分用 0.5 个 CPU，变慢了，但都还活着。
     goal:
       output: { of: ssh node-1 top -bn1, matches: 'R +50\.0 .*stress' }
     measures:
@@ -149,8 +149,8 @@ stops:
     output: true
     subject: [output]
     says:
-      en: To the kernel, 500m is 50,000 microseconds of CPU time in every 100,000.
-      zh-CN: 在内核看来，500m 就是每 100000 微秒可用 50000 微秒。
+      en: To the kernel, 0.5 CPU is 50,000 microseconds of CPU time in every 100,000.
+      zh-CN: 对内核来说，0.5 个 CPU 就是每 100000 微秒里有 50000 微秒的 CPU 时间。
     goal:
       ran: { command: cpu.max, output: { contains: 50000 100000 } }
 
@@ -169,8 +169,8 @@ stops:
     subject: [pods/default/cache]
     lines: 'resources: {limits: {memory: 100Mi}}'
     says:
-      en: cache holds about 80 of its 100 MiB, and runs undisturbed.
-      zh-CN: cache 用了 100 MiB 中的约 80 MiB，运行不受影响。
+      en: cache stays below its limit of 100 MiB, and runs undisturbed.
+      zh-CN: cache 没有达到 100 MiB 的限制，运行不受影响。
     goal:
       - output: { of: kubectl exec cache -- cat /sys/fs/cgroup/memory.max, equals: '104857600' }
       - objects: { kind: pod, name: cache, where: { 'status.containerStatuses[0].restartCount': 0, 'status.conditions[type=Ready].status': 'True' } }
@@ -190,6 +190,7 @@ stops:
     view: { name: cluster, layers: [memory-use] }
     cause: outOfMemory
     lines: 'resources: {limits: {memory: $KNOB(memory)Mi}}'
+    subject: [pods/default/leak]
     says:
       en: The kernel kills the container at 100 MiB, and again after every restart.
       zh-CN: 容器一到 100 MiB 就被内核杀死，每次重启都是如此。
@@ -217,6 +218,7 @@ stops:
     view: { name: cluster, layers: [cpu-use, memory-use], without: [lanes] }
     cause: throttle
     lines: 'resources: {limits: {cpu: 2500m, memory: 200Mi}}'
+    subject: [pods/default/both]
     says:
       en: Below both limits, the program is neither throttled nor killed.
       zh-CN: 两项用量都没到限制值，程序既不会被限流，也不会被杀死。

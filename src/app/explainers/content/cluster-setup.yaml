@@ -25,6 +25,7 @@ stops:
       - run: kubectl get nodes
     view: &flow { name: flow }
     output: true
+    subject: [output]
     says:
       en: Without a control plane there is no cluster, and kubectl has nobody to talk to.
       zh-CN: 没有控制平面就没有集群，kubectl 也无处可连。
@@ -123,6 +124,7 @@ stops:
         run: ssh node-2 kubeadm join 172.18.0.2:6443 --token 2ac193.ce98084ebd2c5295 --discovery-token-ca-cert-hash sha256:d04af036959fd8d76c59093cab2b56352d28423256fb6603ed80dd7852712021
     play: [setup_kubeletSwap, setup_joined]
     view: *flow
+    subject: [machine:node-2]
     says:
       en: With swap on, the kubelet does not start, so node-2 never becomes a node.
       zh-CN: swap 开着，kubelet 无法启动，node-2 也就成不了节点。

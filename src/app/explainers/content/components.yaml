@@ -21,6 +21,7 @@ stops:
     keywords: [master, worker, minion, architecture, 架构]
     view: &cluster { name: cluster, layers: [control-plane], without: [lanes] }
     cause: schedule
+    subject: [pods/default/web-*]
     says:
       en: The control plane decides, and the worker nodes run the pods.
       zh-CN: 控制平面负责决策，工作节点负责运行 Pod。
@@ -140,6 +141,7 @@ stops:
     play: [componentStop, unreachable, createPods]
     view: *cluster
     output: true
+    subject: [kube-apiserver, visitorWindow]
     says:
       en: Nobody answers kubectl, but the pods still answer their visitors.
       zh-CN: 没有谁应答 kubectl，Pod 却仍在响应访客。

@@ -218,8 +218,8 @@ stops:
     view: { name: cluster, layers: [cpu-use], without: [lanes] }
     unnamed: all
     says:
-      en: 'busy is still asleep. The red line is its limit: 50% of one CPU.'
-      zh-CN: busy 还在休眠。红线是它的限制值：一个 CPU 的 50%。
+      en: 'busy is still asleep. The red line is its limit: 0.5 CPU.'
+      zh-CN: busy 还在休眠。红线是它的限制：0.5 个 CPU。
     goal:
       objects: { kind: pod, name: busy, where: { status.phase: Running, 'spec.containers[0].resources.limits.cpu': 500m } }
 
@@ -256,8 +256,8 @@ stops:
     view: { name: cluster, layers: [cpu-use], without: [lanes] }
     unnamed: all
     says:
-      en: The kernel holds busy at 50% of one CPU, although the node has CPUs to spare.
-      zh-CN: 尽管节点还有空闲的 CPU，内核仍把 busy 限制在一个 CPU 的 50%。
+      en: The kernel holds busy at 0.5 CPU, although the node has CPUs to spare.
+      zh-CN: 尽管节点还有空闲的 CPU，内核仍把 busy 压在 0.5 个 CPU。
     goal:
       objects: { kind: pod, name: busy, where: { status.phase: Running, 'spec.containers[0].resources.limits.cpu': 500m } }
     lines: |

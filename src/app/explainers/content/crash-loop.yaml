@@ -86,6 +86,7 @@ stops:
     label: { en: The events, zh-CN: 查事件 }
     do:
       - run: kubectl events --for pod/db --types=Warning
+    until: exchange
     view: &plain { name: cluster, layers: [inside], without: [lanes], nodeDetails: [] }
     output: true
     subject: [output]
@@ -131,6 +132,7 @@ stops:
     keywords: [kubectl logs --previous, Last State]
     do:
       - run: kubectl logs db
+    until: stream
     view: *plain
     output: true
     subject: [output]
@@ -190,6 +192,7 @@ stops:
     since: 2
     play: [crash]
     view: { name: cluster, without: [inside] }
+    subject: [pods/default/worker]
     says:
       en: A program that fails every three minutes waits longer each time, up to five minutes.
       zh-CN: 程序每三分钟失败一次，等待时间就越来越长，最长五分钟。

@@ -41,7 +41,7 @@ stops:
       - run: kubectl run one --image=nginx:1.27
       - run: kubectl run two --image=nginx:1.27
     play: [store]
-    view: &plain { name: cluster, without: [lanes] }
+    view: &plain { name: cluster, layers: [names], without: [lanes] }
     cause: create
     subject: [newPods]
     says:

@@ -45,6 +45,17 @@ files:
                   periodSeconds: 2
                 resources:
                   requests: {cpu: 500m}
+                lifecycle:
+                  preStop:
+                    sleep: {seconds: 2}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: web
+      spec:
+        selector: {app: web}
+        ports: [{port: 80}]
   - name: budget.yaml
     text: |
       apiVersion: policy/v1
@@ -57,6 +68,7 @@ files:
           matchLabels: {app: web}
 setup:
   - apply: web.yaml
+  - visitors: { service: web, rate: 3 }
 
 thumbnail: 4
 stops:
@@ -144,6 +156,7 @@ stops:
       kind: PodDisruptionBudget
       spec:
         minAvailable: $KNOB(budget)
+    subject: [nodes//node-2]
     says:
       en: The second pod is evicted only after the first one’s replacement is ready.
       zh-CN: 等第一个 Pod 的替补就绪之后，第二个才被驱逐。

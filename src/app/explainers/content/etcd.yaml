@@ -133,6 +133,7 @@ stops:
     play: [componentStop]
     view: *flow
     output: true
+    subject: [output]
     says:
       en: Without a majority of etcd’s members, requests fail, but the pods keep running.
       zh-CN: 在线的 etcd 成员不过半，请求就会失败，但 Pod 仍在运行。

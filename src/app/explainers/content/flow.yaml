@@ -152,6 +152,7 @@ stops:
     until: schedule
     unnamed: [kube-apiserver, kubelet, cni, csi-node]
     play: all
+    subject: [kube-scheduler, score]
     says:
       en: It scores the nodes for each pod. The node that got the first pod scores lower for the second.
       zh-CN: 每调度一个 Pod，都要给节点打分。分到第一个 Pod 的节点，轮到第二个时得分就低了。
@@ -171,6 +172,7 @@ stops:
     until: bind
     unnamed: [kube-apiserver, cni, csi-node]
     play: all
+    subject: [etcd]
     says:
       en: The API server stores each pod’s node in etcd, and informs that node’s kubelet.
       zh-CN: API 服务器把每个 Pod 的节点存入 etcd，并通知该节点的 kubelet。
@@ -191,6 +193,7 @@ stops:
       zh-CN: 每个 kubelet 只关注绑定到本节点的 Pod。它让容器运行时创建沙箱，再由网络插件为沙箱分配 IP。
     until: network
     play: all
+    subject: [podAddress]
     says:
       en: The pod gets a sandbox and an IP address before its container starts.
       zh-CN: 容器启动之前，Pod 先得到沙箱和 IP 地址。
@@ -213,6 +216,7 @@ stops:
     until: start
     unnamed: [kube-apiserver, cni, csi-node]
     play: all
+    subject: [container]
     says:
       en: The image is downloaded, and the kubelet has started the container.
       zh-CN: 镜像已下载，kubelet 启动了容器。
@@ -227,6 +231,7 @@ stops:
       zh-CN: 其他节点也做了同样的事，每个 kubelet 都已上报状态。
     deeper: true
     play: all
+    subject: [pods/default/web-*]
     says:
       en: All three pods are running, one on each node.
       zh-CN: 三个 Pod 都在运行，每个节点一个。

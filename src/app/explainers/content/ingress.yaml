@@ -170,6 +170,7 @@ stops:
       - path: /blog
         pathType: $KNOB(pathType)
     play: [connect]
+    subject: [router]
     says:
       en: Both rules match, and the longer one sends the request to the blog.
       zh-CN: 两条规则都匹配，较长的那条把请求交给了博客。

@@ -179,6 +179,7 @@ stops:
     play: [createReplicaSet, createPods]
     view: { name: cluster, layers: [versions, namespaces], without: [lanes] }
     cause: create
+    subject: [deployments.apps/default/shop]
     says:
       en: We wrote one Deployment. Kubernetes added a ReplicaSet and two Pods.
       zh-CN: 我们只写了一个 Deployment，Kubernetes 添上了一个 ReplicaSet 和两个 Pod。

@@ -73,6 +73,7 @@ stops:
       zh-CN: 热线只有一个号码，每通电话都会转给某个人。[Service](services/default/web) 的地址，即**集群 IP**，也是这样：没有任何程序在上面监听。读一读 [kube-proxy](#network-proxy-process) 写到各节点的[规则](#network-rule)：第一条拿走三分之一的连接，第二条拿走剩下的一半，其余归最后一条，[每个 Pod](pods/default/web-*) 平均各得三分之一。
     keywords: [iptables, cluster IP, virtual IP, 虚拟 IP]
     view: &rules { name: network, section: kube-proxy }
+    subject: [proxyRule]
     says:
       en: The Service’s address exists only in rules, one for each ready pod.
       zh-CN: Service 的地址只存在于规则中，每个就绪的 Pod 对应一条。
@@ -90,6 +91,7 @@ stops:
       - &request
         run: kubectl exec client -- wget -qO- web
     view: *rules
+    subject: [rewrite]
     says:
       en: Still on node-1, the kernel replaces the Service’s address with a pod’s.
       zh-CN: 还在 node-1 上，内核就把 Service 的地址换成了 Pod 的地址。
@@ -118,6 +120,7 @@ stops:
       - run: kubectl exec client -- sh -c 'wget -qO- web | grep title'
     view: *rules
     output: true
+    subject: [proxyRule]
     says:
       en: The request is answered. kube-proxy only writes the rules, and the kernel applies them.
       zh-CN: 请求得到了响应：kube-proxy 只负责写规则，执行规则的是内核。
@@ -165,6 +168,7 @@ stops:
         run: kubectl -n kube-system rollout restart daemonset/kube-proxy
     view: *rules
     lines: 'mode: nftables'
+    subject: [proxyRule]
     says:
       en: nftables finds the Service in a map, and picks a pod with one random number.
       zh-CN: nftables 用映射表查找 Service，再用一个随机数选出 Pod。
@@ -174,6 +178,7 @@ stops:
       - label: IPVS
         do: [*start, { apply: kube-proxy.yaml, replace: [{ from: iptables, to: ipvs }] }, *restart]
         lines: 'mode: ipvs'
+        subject: [proxyRule]
         says:
           en: IPVS finds the Service in a hash table, and by default takes the pods in turn.
           zh-CN: IPVS 用哈希表查找 Service，默认轮流选择各个 Pod。
@@ -182,6 +187,7 @@ stops:
       - label: iptables
         do: [*start, { apply: kube-proxy.yaml }, *restart]
         lines: 'mode: iptables'
+        subject: [proxyRule]
         says:
           en: iptables tries its rules in order, and each matches with a set probability.
           zh-CN: iptables 按顺序尝试各条规则，每条以一定的概率命中。

@@ -117,6 +117,7 @@ stops:
     do:
       - run: kubectl get pods --selector=$KNOB(conditions)
     view: &labels { name: apps, section: labels }
+    subject: [pods/default/apple, pods/default/berry]
     says:
       en: Two pods have `app=shop`. Their other labels do not matter.
       zh-CN: 两个 Pod 带有 `app=shop`，其余标签不影响结果。

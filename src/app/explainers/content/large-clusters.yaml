@@ -31,6 +31,7 @@ stops:
       - { when: { nodes: [8] }, fault: { type: nodeAdd, node: { name: node-8 } } }
       - run: sleep 60
     view: &load { name: flow, explorer: load }
+    subject: [serverLoad]
     says:
       en: Each idle node sends about six heartbeats a minute, so the load grows with every node.
       zh-CN: 每个空闲节点每分钟约发六次心跳，所以每多一个节点，负载就多一分。
@@ -52,6 +53,7 @@ stops:
     do:
       - run: kubectl run web --image=nginx:1.27
     view: *load
+    subject: [serverLoad]
     says:
       en: Only the node that runs the new pod is told about it.
       zh-CN: 只有运行新 Pod 的那个节点收到了通知。
@@ -61,6 +63,7 @@ stops:
       - label: { en: A pod with a Service, zh-CN: Pod 加上 Service }
         do:
           - run: kubectl run web --image=nginx:1.27 --port=80 --expose
+        subject: [serverLoad]
         says:
           en: Every node is told about the Service, so such a change costs more in a larger cluster.
           zh-CN: 每个节点都收到了 Service 的通知，所以集群越大，这类变化的开销也越大。
@@ -80,6 +83,7 @@ stops:
       - fault: { type: nodeAdd, node: { name: node-8 } }
       - run: sleep 60
     view: *load
+    subject: [serverLoad]
     says:
       en: Two API servers share the messages of eight nodes.
       zh-CN: 两个 API 服务器分担八个节点的消息。

@@ -127,8 +127,8 @@ stops:
     view: &monitoring { name: dashboard, section: monitoring, select: pods/default/busy }
     subject: [kubeletMetrics, metricsServer]
     says:
-      en: The kubelets measure, and metrics-server collects. The busy pod uses 0.6 cores.
-      zh-CN: kubelet 负责测量，metrics-server 负责汇总。繁忙的 Pod 用了 0.6 核。
+      en: The kubelets measure, and metrics-server collects. The busy pod uses 600m of CPU.
+      zh-CN: kubelet 负责测量，metrics-server 负责汇总。Pod busy 用了 600m 的 CPU。
     goal:
       output: { of: kubectl top pod busy, matches: &used '(59\d|60\d)m' }
 

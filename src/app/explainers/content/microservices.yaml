@@ -147,6 +147,7 @@ stops:
     play: [schedule]
     view: &sizes { name: cluster, layers: [requests], without: [lanes] }
     cause: none
+    subject: [pods/default/whole-shop-*]
     says:
       en: Three copies of search mean three whole shops, and each takes most of a machine.
       zh-CN: 要三份搜索，就得运行三个完整的网店，每个都占去大半台机器。
@@ -172,6 +173,7 @@ stops:
     play: [exit]
     view: &cluster { name: cluster }
     cause: none
+    subject: [pods/default/whole-shop-*, visitorWindow]
     says:
       en: A bug in the reviews has stopped the whole shop.
       zh-CN: 评论部分的一个错误，让整个网店都停了。
@@ -193,6 +195,7 @@ stops:
     play: [schedule]
     view: *sizes
     cause: none
+    subject: [pods/default/search-*]
     says:
       en: Only search is copied, so the same machines have room to spare.
       zh-CN: 只有搜索被复制，同样的机器还空出不少位置。
@@ -227,6 +230,7 @@ stops:
     play: [exit]
     view: *cluster
     cause: none
+    subject: [pods/default/reviews-*, visitorWindow]
     says:
       en: Only the reviews are down. Every visitor can still pay.
       zh-CN: 只有评论停了，每位访客都还能付款。
@@ -247,6 +251,7 @@ stops:
     since: 3
     view: { name: cluster, without: [lanes] }
     cause: none
+    subject: [deployments.apps/default/search, visitorWindow]
     says:
       en: Checkout runs, but its call to search fails, and so do its visitors.
       zh-CN: 结账还在运行，但它调用搜索失败，访客的请求也跟着失败。
@@ -257,6 +262,7 @@ stops:
       - label: { en: Stop reviews, zh-CN: 停掉评论 }
         do:
           - run: kubectl delete deployment reviews
+        subject: [deployments.apps/default/checkout, visitorWindow]
         says:
           en: Checkout does not call the reviews, so its visitors notice nothing.
           zh-CN: 结账不调用评论，所以它的访客毫无察觉。
@@ -276,6 +282,7 @@ stops:
     play: [nodeStop, evictAndReplace, launch]
     view: { name: cluster, without: [lanes] }
     cause: create
+    subject: [newPods]
     says:
       en: Kubernetes replaced the copies of the lost machine, and nobody had to step in.
       zh-CN: 故障机器上的副本由 Kubernetes 补齐，不用任何人插手。

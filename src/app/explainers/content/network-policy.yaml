@@ -318,6 +318,7 @@ stops:
       ingress:
         - from:
             - podSelector: $KNOB(admitted.selector)
+    subject: [pods/default/payments]
     says:
       en: The wall stands around the shop, so the guest still reaches payments.
       zh-CN: 墙围住的是商店，guest 照样能访问 payments。

@@ -86,6 +86,7 @@ stops:
     play: [operatorCreates]
     view: &cluster { name: cluster, without: [lanes, namespaces] }
     cause: operate
+    subject: [deployments.apps/default/blog]
     says:
       en: The operator turns the Website into a Deployment with two pods, and a Service.
       zh-CN: Operator 把 Website 变成了一个两副本的 Deployment 和一个 Service。
@@ -110,6 +111,7 @@ stops:
     play: [operatorUpdates]
     view: *cluster
     cause: operate
+    subject: [deployments.apps/default/blog]
     says:
       en: We scale the Deployment to three, and the operator sets it back to the Website’s two.
       zh-CN: 我们把 Deployment 扩到三个副本，Operator 又按 Website 改回了两个。

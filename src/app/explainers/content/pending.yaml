@@ -102,6 +102,7 @@ stops:
       nodeSelector: {disk: ssd}
       # …
       requests: {cpu: 3}
+    subject: [podToPlace]
     says:
       en: Each node fails a different filter, so web stays Pending.
       zh-CN: 三个节点各被一项过滤挡住，web 只能 Pending。
@@ -133,6 +134,7 @@ stops:
     do:
       - run: kubectl label node node-2 disk=ssd --overwrite
     view: { name: scheduling, select: pods/default/web }
+    subject: [nodes//node-2]
     says:
       en: 'With the right label, node-2 fails the next filter: it has too little CPU.'
       zh-CN: 标签对了，node-2 又卡在下一项：CPU 不够。
@@ -171,6 +173,7 @@ stops:
       - label: { en: Remove the taint, zh-CN: 去掉污点 }
         do:
           - run: kubectl taint node node-1 team-
+        subject: [pods/default/web]
         says:
           en: web goes to node-1, which is now open to every other pod too.
           zh-CN: web 去了 node-1，不过其他 Pod 从此也都能进去了。
@@ -213,6 +216,7 @@ stops:
       nodeSelector: {disk: $KNOB(disk)}
       $KNOB(tolerates.line)
       requests: {cpu: $KNOB(cpu)}
+    subject: [podToPlace]
     says:
       en: A taint and the node selector rule out every node, before the request is even checked.
       zh-CN: 污点和 nodeSelector 已经排除了所有节点，还没轮到检查资源请求。

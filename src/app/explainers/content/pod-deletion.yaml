@@ -23,7 +23,7 @@ files:
         terminationGracePeriodSeconds: 30
         containers:
           - name: app
-            image: redis:7
+            image: nginx:1.27
             lifecycle:
               preStop:
                 sleep: {seconds: 10}
@@ -38,7 +38,7 @@ files:
         tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists}]
         containers:
           - name: app
-            image: redis:7
+            image: nginx:1.27
       ---
       apiVersion: v1
       kind: Service
@@ -46,7 +46,7 @@ files:
         name: cache
       spec:
         selector: {app: cache}
-        ports: [{port: 6379}]
+        ports: [{port: 80}]
   - name: web.yaml
     text: |
       apiVersion: apps/v1
@@ -97,6 +97,7 @@ setup:
   - run: ssh node-1 crictl pull nginx:1.27
   - run: ssh node-2 crictl pull nginx:1.27
   - apply: cache.yaml
+  - visitors: { service: cache, rate: 20 }
 
 thumbnail: 4
 stops:
@@ -127,7 +128,7 @@ stops:
     until: wait_termination
     play: [wait_termination]
     view: &cluster { name: cluster }
-    subject: [pods/default/cache-1]
+    subject: [pods/default/cache-1, visitorWindow]
     lines: |
       lifecycle:
         preStop:
@@ -135,7 +136,9 @@ stops:
     says:
       en: The preStop hook keeps the server running while the nodes stop sending to it.
       zh-CN: preStop 回调让服务器继续运行，等各节点不再向它转发请求。
-    goal: *terminating
+    goal:
+      - *terminating
+      - traffic: { service: cache, failed: { max: 0 } }
 
   - name: { en: SIGTERM, zh-CN: 发送 SIGTERM }
     text:
@@ -148,8 +151,8 @@ stops:
     subject: [pods/default/cache-1]
     lines: 'terminationGracePeriodSeconds: 30'
     says:
-      en: SIGTERM asks the program to exit. The hook has used 10 of its 30 seconds.
-      zh-CN: SIGTERM 请程序退出。30 秒的宽限期已被回调用掉 10 秒。
+      en: SIGTERM asks the program to exit. After the hook, 20 seconds are left.
+      zh-CN: SIGTERM 请程序退出。回调结束后，只剩 20 秒。
     goal: *terminating
 
   - name: { en: 'Exit, or be killed', zh-CN: 自己退出，或被杀死 }
@@ -160,6 +163,7 @@ stops:
     label: { en: SIGTERM is ignored, zh-CN: 忽略 SIGTERM }
     play: [wait_termination, teardown, gone]
     view: *cluster
+    subject: [removedPod:cache-1]
     says:
       en: cache-1 ran until the deadline, and was killed.
       zh-CN: cache-1 一直运行到期限，然后被杀死。
@@ -175,8 +179,8 @@ stops:
         play: [stop, teardown]
         subject: [pods/default/cache-2]
         says:
-          en: We delete cache-2 too. It exits at once with code 0, and needs no SIGKILL.
-          zh-CN: 我们把 cache-2 也删除。它立即以退出码 0 结束，用不着 SIGKILL。
+          en: We delete cache-2 too. It exits at once, and needs no SIGKILL.
+          zh-CN: 再删除 cache-2。它立即退出，用不着 SIGKILL。
         goal:
           objects: { kind: pod, name: cache-2, where: { 'status.containerStatuses[0].state.terminated.exitCode': 0 } }
 
@@ -201,19 +205,22 @@ stops:
           zh-CN: 宽限期结束并不会删除记录，还得由 kubelet 来确认，可它所在的节点断电了。
     label: { en: Node off, zh-CN: 节点断电 }
     do:
+      - &noVisitors
+        visitors: { service: cache, rate: 0 }
       - &powerOff
         fault: { type: nodeStop, node: node-2 }
       - run: kubectl delete pod cache-2 --wait=false
       - run: sleep 60
       - run: kubectl get pods
+    since: 2
     cause: { kind: delete, of: cache-2 }
     play: [nodeStop, storeTerminate]
     view: *cluster
     output: true
     subject: [pods/default/cache-2]
     says:
-      en: cache-1 is gone. On node-2 nobody can confirm the end, so cache-2 stays Terminating.
-      zh-CN: cache-1 已经消失。node-2 上没有人来确认，cache-2 就一直是 Terminating。
+      en: On node-2 nobody can confirm the end, so cache-2 stays Terminating.
+      zh-CN: node-2 上没人能确认程序已经结束，所以 cache-2 一直是 Terminating。
     goal:
       - objects: { kind: pod, name: cache-1, count: 0 }
       - &stuck
@@ -221,9 +228,10 @@ stops:
     choices:
       - label: { en: 'Off, and forced', zh-CN: 断电后强制删除 }
         do:
+          - *noVisitors
           - *powerOff
           - run: kubectl delete pod cache-2 --force
-        since: 2
+        since: 3
         subject: [output]
         says:
           en: cache-2’s record is gone, although the cluster cannot know whether the program has stopped.
@@ -232,10 +240,11 @@ stops:
           objects: { kind: pods, count: 0 }
       - label: { en: A finalizer, zh-CN: 带有 Finalizer }
         do:
+          - *noVisitors
           - run: kubectl patch pod cache-2 -p '{"metadata":{"finalizers":["example.com/backup"]}}'
           - run: kubectl delete pod cache-2 --wait=false
           - run: kubectl get pods -o custom-columns=NAME:.metadata.name,FINALIZERS:.metadata.finalizers
-        since: 2
+        since: 3
         view: { name: cluster, without: [lanes, labels] }
         subject: [pods/default/cache-2]
         says:
@@ -262,6 +271,7 @@ stops:
     lines: |
       preStop:
         sleep: {seconds: $KNOB(pause)}
+    subject: [deployments.apps/default/web, visitorWindow]
     says:
       en: Without a pause, some requests reach the pod after its server has stopped.
       zh-CN: 不作等待的话，有些请求到达时，服务器已经停了。
@@ -291,9 +301,10 @@ stops:
     play: [storeTerminate, stop, wait_termination]
     view: *cluster
     lines: 'terminationGracePeriodSeconds: $KNOB(grace)'
+    subject: [removedPod:worker]
     says:
-      en: The hook and the program need 32 seconds together, so SIGKILL comes first.
-      zh-CN: 回调和程序一共需要 32 秒，SIGKILL 先到了一步。
+      en: The hook and the program need more than 30 seconds together, so SIGKILL comes first.
+      zh-CN: 回调和程序加起来超过 30 秒，所以 SIGKILL 先到了。
     goal:
       objects: { kind: pods, count: 0 }
     measures:

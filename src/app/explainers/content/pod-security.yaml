@@ -193,9 +193,10 @@ stops:
       securityContext:
         runAsUser: 1000
         runAsNonRoot: true
+    subject: [pods/default/as-root, pods/default/as-user]
     says:
-      en: As root, the intruder breaks the server. As user 1000, the same deletion is denied.
-      zh-CN: 以 root 运行，入侵者弄坏了服务器；以用户 1000 运行，同样的删除被拒绝。
+      en: As root, the intruder breaks the server. As an ordinary user, the same deletion is denied.
+      zh-CN: 以 root 运行时，入侵者弄坏了服务器；以普通用户运行时，同样的删除被拒绝。
     goal:
       - objects: { kind: pod, name: as-root, where: { 'status.conditions[type=Ready].status': 'False' } }
       - objects: { kind: pod, name: as-user, where: { 'status.conditions[type=Ready].status': 'True' } }
@@ -250,6 +251,7 @@ stops:
       command: [$KNOB(deed.command)]
       # only in drop-all
       capabilities: {drop: [ALL]}
+    subject: [pods/default/drop-all]
     says:
       en: Without its capabilities, root may not even change a file’s owner.
       zh-CN: 去掉权能之后，root 连文件的属主都改不了。
@@ -293,6 +295,7 @@ stops:
       - apply: three.yaml
     since: 2
     view: &unlabelled { name: cluster, without: [lanes, labels] }
+    subject: [deployments.apps/default/privileged]
     says:
       en: The level baseline admits ordinary pods, and refuses the privileged one.
       zh-CN: baseline 级别放行普通的 Pod，拒绝特权 Pod。
@@ -332,6 +335,7 @@ stops:
     lines: |
       securityContext:
         $KNOB(settings.line)
+    subject: [deployments.apps/default/yours]
     says:
       en: The pod is refused until its security context has everything that the level demands.
       zh-CN: 安全上下文满足该级别的全部要求之前，Pod 一直会被拒绝。

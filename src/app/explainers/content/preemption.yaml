@@ -246,6 +246,7 @@ stops:
       - apply: pay.yaml
     view: &victims { name: scheduling, select: pods/default/pay, lastStep: 3 }
     lines: 'priorityClassName: high'
+    subject: [podToPlace]
     says:
       en: The scheduler deletes batch, the least important pod, to make room for pay.
       zh-CN: 调度器删除了最不重要的 batch，给 pay 腾位置。
@@ -261,6 +262,7 @@ stops:
         lines: |
           kind: PriorityClass
           preemptionPolicy: Never
+        subject: [podToPlace]
         says:
           en: pay has the highest priority, but it waits until a node is free.
           zh-CN: pay 的优先级最高，但要等到有节点空出来。
@@ -287,6 +289,7 @@ stops:
       value: $KNOB(db)
       # PriorityClass pay
       value: $KNOB(pay)
+    subject: [podToPlace]
     says:
       en: Two less important pods are preempted, rather than one that is more important.
       zh-CN: 宁可抢占两个次要的 Pod，也不动一个更重要的。

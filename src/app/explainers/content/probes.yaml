@@ -67,6 +67,7 @@ files:
       kind: Pod
       metadata:
         name: slow
+        labels: {app: web}
         annotations: {wheelhouse.dev/behavior: ready-after=$KNOB(needs)s}
       spec:
         containers:
@@ -85,6 +86,7 @@ files:
       kind: Pod
       metadata:
         name: hangs
+        labels: {app: web}
         annotations: {wheelhouse.dev/behavior: 'ready-after=30s,unhealthy-after=50s'}
       spec:
         containers:
@@ -130,10 +132,10 @@ files:
       spec:
         replicas: 3
         selector:
-          matchLabels: {app: shop}
+          matchLabels: {app: web}
         template:
           metadata:
-            labels: {app: shop}
+            labels: {app: web}
           spec:
             containers:
               - name: app
@@ -156,8 +158,10 @@ stops:
     keywords: [httpGet, tcpSocket, exec, grpc, periodSeconds, health check]
     do:
       - apply: web.yaml
+      - visitors: { service: web, rate: 3 }
     view: &cluster { name: cluster }
     cause: probe
+    subject: [pods/default/readiness, pods/default/liveness, pods/default/startup]
     says:
       en: Three servers have the same check, each as a different kind of probe.
       zh-CN: 三个服务器做同样的检查，只是探针的种类不同。
@@ -240,10 +244,9 @@ stops:
       - run: kubectl delete pod startup
       - apply: web.yaml
       - run: kubectl exec startup -- mv index.html hidden
-      - run: ssh node-1 curl -s $IP(startup)/index.html
     since: 2
     view: { name: cluster, without: [addresses] }
-    subject: [pods/default/startup]
+    subject: [pods/default/startup, visitorWindow]
     says:
       en: Readiness stopped the traffic, liveness restarted the container, and startup did not notice.
       zh-CN: 就绪探针切断了流量，存活探针重启了容器，启动探针则毫无察觉。
@@ -260,7 +263,7 @@ stops:
       - { name: needs, label: { en: 'The program needs, to start', zh-CN: 程序启动所需的时间 }, min: 5, max: 40, step: 5, unit: s, start: 30 }
       - { name: failures, label: { en: Liveness acts after this many failures, zh-CN: 存活探针连续失败几次才重启 }, min: 1, max: 15, start: 3 }
     do:
-      - run: kubectl delete -f web.yaml
+      - run: kubectl delete pods -l app=web
       - apply: slow.yaml
     since: 2
     play: [start, exit, crashAgain]
@@ -269,6 +272,7 @@ stops:
       livenessProbe:
         periodSeconds: 3
         failureThreshold: $KNOB(failures)
+    subject: [pods/default/slow]
     says:
       en: The liveness probe fails first every time, so the server never finishes starting.
       zh-CN: 服务器每次还没启动完，就因存活探针失败而被重启。
@@ -307,6 +311,7 @@ stops:
       livenessProbe:
         periodSeconds: $KNOB(period)
       $KNOB(startup.probe)
+    subject: [pods/default/hangs]
     says:
       en: With a slow liveness probe the server starts, but it hangs for long before it is restarted.
       zh-CN: 存活探针很慢时，服务器能启动，但卡死后要过很久才会被重启。
@@ -354,18 +359,19 @@ stops:
       - run: kubectl scale deployment db --replicas=0
       - run: sleep $KNOB(outage.sleep)
       - run: kubectl scale deployment db --replicas=1
-      - run: kubectl wait --for=condition=Ready pod -l app=shop --timeout=300s
+      - run: kubectl wait --for=condition=Ready pod -l app=web --timeout=300s
     since: 3
     play: [exit]
     view: *cluster
     lines: |
       livenessProbe:
         $KNOB(asks.check)
+    subject: [pods/default/shop-*]
     says:
       en: All three servers were restarted, and stayed down after the database had returned.
       zh-CN: 三个服务器全被重启，数据库恢复之后它们仍迟迟不能工作。
     goal:
-      objects: { kind: pods, selector: app=shop, count: 3, where: { 'status.containerStatuses[0].restartCount': { min: 3 } } }
+      objects: { kind: pods, selector: app=web, count: 3, where: { 'status.containerStatuses[0].restartCount': { min: 3 } } }
     measures:
       kills: { count: killed, of: shop }
       back: { first: ready, of: db }

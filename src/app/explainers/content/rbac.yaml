@@ -234,6 +234,7 @@ stops:
       resources: [$KNOB(resources)]
       verbs: [$KNOB(verbs)]
     play: [refused]
+    subject: [accessCheck]
     says:
       en: robot may read the pod, but its log needs a permission of its own.
       zh-CN: robot 可以读取 Pod，但读日志还需要单独授权。

@@ -51,6 +51,7 @@ stops:
     output: true
     view: &plain { name: cluster, without: [ lanes ] }
     cause: schedule
+    subject: [nodes//node-1, nodes//node-2]
     says:
       en: Six pods are bound to the two nodes that exist, three to each.
       zh-CN: 六个 Pod 绑定到现有的两个节点，一边三个。

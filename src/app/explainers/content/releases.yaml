@@ -93,6 +93,7 @@ stops:
     play: [createReplicaSet, roundReplace, roundLast]
     view: &overTime { name: cluster, layers: [versions] }
     lines: 'strategy: {type: RollingUpdate}'
+    subject: [deployments.apps/default/shop, visitorWindow]
     says:
       en: No request failed, but for a while both versions were answering.
       zh-CN: 没有请求失败，但有一段时间新旧版本同时在应答。
@@ -115,6 +116,7 @@ stops:
     play: [replace, launch]
     view: *overTime
     lines: 'strategy: {type: Recreate}'
+    subject: [deployments.apps/default/shop, visitorWindow]
     says:
       en: The versions never ran together, and in the gap between them the shop was down.
       zh-CN: 两个版本从未同时运行，而在它们之间的空档里，商店无法访问。
@@ -138,9 +140,10 @@ stops:
     play: [launch]
     view: &tracks { name: cluster, layers: [versions, labels], without: [lanes, addresses] }
     lines: 'selector: {app: shop, track: old}'
+    subject: [services/default/shop]
     says:
-      en: Both versions are ready, but all 24 requests go to 1.0.
-      zh-CN: 两个版本都已就绪，但 24 个请求全部由 1.0 应答。
+      en: Both versions are ready, but every request goes to 1.0.
+      zh-CN: 两个版本都已就绪，但请求全都发给了 1.0。
     goal:
       - &sixReady
         objects: { kind: pods, count: 6, where: { 'status.conditions[type=Ready].status': 'True' } }
@@ -170,9 +173,10 @@ stops:
     play: [endpoints]
     view: *tracks
     lines: 'selector: {app: shop, track: new}'
+    subject: [services/default/shop]
     says:
-      en: All 24 requests now go to 2.0, and the old pods stand by.
-      zh-CN: 24 个请求现在全部由 2.0 应答，旧 Pod 留作后备。
+      en: Every request now goes to 2.0, and the old pods stand by.
+      zh-CN: 现在请求全都发给 2.0，旧 Pod 留着备用。
     goal:
       - *sixReady
       - ran: { command: curl, output: { contains: '24 Version: 2.0.0' } }
@@ -194,6 +198,7 @@ stops:
     play: [endpoints]
     view: *tracks
     lines: 'selector: {app: shop}'
+    subject: [services/default/shop]
     says:
       en: One pod in four runs 2.0, so on average it gets a quarter of the requests.
       zh-CN: 四个 Pod 里有一个是 2.0，它平均得到四分之一的请求。

@@ -108,6 +108,7 @@ stops:
     lines: |
       resources:
         requests: {cpu: 2}
+    subject: [pods/default/web]
     says:
       en: The node is almost idle, but its CPUs are reserved, so web does not fit.
       zh-CN: 节点几乎空闲，但 CPU 已被预留，web 放不下。

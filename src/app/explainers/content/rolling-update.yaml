@@ -65,6 +65,7 @@ stops:
     do:
       - apply: web-service.yaml
     view: &cluster { name: cluster, layers: [versions] }
+    subject: [pods/default/web-*]
     says:
       en: Three pods run nginx 1.27 behind one Service.
       zh-CN: 三个 nginx 1.27 的 Pod 运行在同一个 Service 后面。
@@ -85,6 +86,7 @@ stops:
       - visitors: { service: web, rate: 10 }
     play: [visitorsSet]
     view: *cluster
+    subject: [services/default/web, visitorWindow]
     says:
       en: The Service spreads ten requests a second over three pods of nginx 1.27, and none fails.
       zh-CN: Service 把每秒十个请求分给三个 nginx 1.27 的 Pod，没有一个失败。
@@ -197,6 +199,7 @@ stops:
         preStop:
           sleep:
             seconds: 2
+    subject: [pods/default/web-*, visitorWindow]
     says:
       en: All three pods now run 1.28, and no request has failed.
       zh-CN: 三个 Pod 都换成了 1.28，没有任何请求失败。
@@ -267,6 +270,7 @@ stops:
           - { apply: web-service.yaml, replace: [{ from: 'nginx:1.27', to: 'nginx:9.99' }, *recreate] }
         play: [replace, pullFailed]
         lines: 'strategy: {type: Recreate}'
+        subject: [deployments.apps/default/web, visitorWindow]
         says:
           en: The working pods were stopped first, so every request now fails.
           zh-CN: 正常的 Pod 已经先被停掉，现在所有请求都失败了。
@@ -310,6 +314,7 @@ stops:
     play: [deletePods]
     view: { name: cluster, layers: [versions], without: [lanes] }
     output: true
+    subject: [deployments.apps/default/web]
     says:
       en: Only the broken pod was removed. The three good pods never stopped.
       zh-CN: 回滚只删掉了出错的 Pod，三个正常的 Pod 从未停止。
@@ -353,6 +358,7 @@ stops:
       rollingUpdate:
         maxSurge: $KNOB(surge)
         maxUnavailable: $KNOB(missing)
+    subject: [deployments.apps/default/web]
     says:
       en: With one extra pod and none missing, five pods take five rounds.
       zh-CN: 只许多一个、不许缺时，五个 Pod 要换五轮。

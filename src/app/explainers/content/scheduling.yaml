@@ -80,6 +80,7 @@ stops:
       - apply: big.yaml
     until: schedule
     view: { name: scheduling, select: pods/default/big }
+    subject: [podToPlace]
     says:
       en: big requests 3 CPUs. Every node has room and the same score, so one is picked at random.
       zh-CN: big 请求 3 个 CPU。三个节点都放得下，得分也相同，于是随机选一个。
@@ -129,6 +130,7 @@ stops:
     do:
       - apply: medium.yaml
     view: { name: scheduling, select: pods/default/medium }
+    subject: [nodes//node-2]
     says:
       en: 'Requests count, not use: node-2 is filtered out, and medium goes to node-3.'
       zh-CN: 调度看的是请求而不是用量：node-2 被过滤掉，medium 去了 node-3。
@@ -185,6 +187,7 @@ stops:
     lines: |
       # the scheduler’s strategy: $KNOB(strategy)
       requests: {cpu: $KNOB(cpu), memory: 2Gi}
+    subject: [score]
     says:
       en: node-1 has the most room left, so it scores highest and gets small.
       zh-CN: node-1 剩余的资源最多，得分最高，所以 small 去了那里。
@@ -234,6 +237,7 @@ stops:
     do:
       - apply: huge.yaml
     view: { name: scheduling, select: pods/default/huge }
+    subject: [podToPlace]
     says:
       en: A pod must fit on one node. None has 4 CPUs free, so huge stays Pending.
       zh-CN: 一个 Pod 必须整个放进一个节点。哪个节点都没有 4 个空闲的 CPU，所以 huge 一直 Pending。
@@ -263,6 +267,7 @@ stops:
     do:
       - fault: { type: nodeAdd, node: { name: node-4, cpu: '8', memory: 16Gi, pods: 110, zone: zone-a } }
     view: { name: scheduling, select: pods/default/huge }
+    subject: [nodes//node-4]
     says:
       en: The scheduler tried again, and huge runs on node-4. No other pod has moved.
       zh-CN: 调度器自动重试，huge 在 node-4 上运行。其他 Pod 都没有动。

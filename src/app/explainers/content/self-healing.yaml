@@ -34,6 +34,14 @@ files:
                 resources:
                   requests:
                     cpu: 100m
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: web
+      spec:
+        selector: {app: web}
+        ports: [{port: 80}]
 
 thumbnail: 5
 stops:
@@ -48,9 +56,10 @@ stops:
       zh-CN: 我们要求三个副本，每个节点上各有一个。Kubernetes 会不断把这个数字与实际情况比较。接下来制造三次故障，一次比一次大，看看分别由谁发现。
     do:
       - apply: three-servers.yaml
+      - visitors: { service: web, rate: 3 }
     lines: 'replicas: 3'
-    subject: [ newPods ]
-    view: { name: cluster, without: [lanes] }
+    subject: [pods/default/web-*]
+    view: &named { name: cluster, layers: [names, addresses], without: [lanes] }
     says:
       en: Three replicas are running, one on each node.
       zh-CN: 三个副本都在运行，每个节点一个。
@@ -89,7 +98,7 @@ stops:
       - fault: { type: containerKill, namespace: default, pod: $POD(web@node-2), container: web }
     play: [ containerKill, crash, restart ]
     subject: [ pods/default/$POD(web@node-2) ]
-    view: &plain { name: cluster, without: [lanes] }
+    view: *named
     says:
       en: The kubelet on node-2 restarted the container in the same pod.
       zh-CN: node-2 的 kubelet 在原来的 Pod 里重启了容器。
@@ -109,7 +118,7 @@ stops:
       - run: kubectl delete pod $POD(web@node-2)
     play: [ storeTerminate, recreate ]
     subject: [ newPods ]
-    view: *plain
+    view: *named
     says:
       en: The ReplicaSet was one short, so it got a new pod with a new name.
       zh-CN: ReplicaSet 少了一个副本，于是补上一个名字不同的新 Pod。
@@ -179,8 +188,8 @@ stops:
     subject: [ newPods ]
     view: *cluster
     says:
-      en: After five minutes a new pod runs elsewhere. The old one stays Terminating, which means on its way out.
-      zh-CN: 五分钟后，新 Pod 在别的节点上运行，旧 Pod 停在 Terminating。
+      en: After five minutes the pod is evicted, and a new one runs on another node.
+      zh-CN: 五分钟后，这个 Pod 被驱逐，新 Pod 在另一个节点上运行。
     goal:
       - objects: { kind: pods, count: 3, where: { 'status.conditions[type=Ready].status': 'True' } }
       - objects: { kind: pods, count: 1, where: { metadata.deletionTimestamp: { exists: true } } }
@@ -228,7 +237,7 @@ stops:
       - fault: { type: nodeStart, node: node-2 }
     play: [ nodeStart, nodeReady, gone ]
     subject: [ nodes//node-2 ]
-    view: *plain
+    view: { name: cluster, without: [lanes] }
     says:
       en: node-2 is back but has none of our pods, because running pods are never moved.
       zh-CN: node-2 恢复了，但上面没有我们的 Pod：运行中的 Pod 不会被搬动。
@@ -267,6 +276,7 @@ stops:
     lines: |
       - key: node.kubernetes.io/unreachable
         tolerationSeconds: $KNOB(tolerates)
+    subject: [newPods]
     says:
       en: With a toleration of two minutes, the pod is replaced after about three.
       zh-CN: 容忍时长为两分钟时，Pod 在大约三分钟后被替换。

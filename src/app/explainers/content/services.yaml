@@ -31,6 +31,11 @@ files:
                 resources:
                   requests:
                     cpu: 100m
+                readinessProbe:
+                  httpGet: {path: /, port: 80}
+                lifecycle:
+                  preStop:
+                    sleep: {seconds: 2}
       ---
       apiVersion: v1
       kind: Service
@@ -77,6 +82,7 @@ stops:
         app: $KNOB(selector)
     cause: none
     play: [endpoints]
+    subject: [services/default/web]
     says:
       en: The Service web selects three pods. A fourth pod, client, will send the requests.
       zh-CN: Service web 选中了三个 Pod。第四个 Pod client 负责发送请求。
@@ -155,6 +161,7 @@ stops:
     lines: |
       - port: $KNOB(port)
         targetPort: $KNOB(target)
+    subject: [request]
     says:
       en: The request goes to the Service’s address, and one of its pods answers.
       zh-CN: 请求发往 Service 的地址，由其中一个 Pod 应答。
@@ -208,8 +215,10 @@ stops:
         - en: DNS holds only the Service’s cluster IP, and that has not changed.
           zh-CN: DNS 里记的只是 Service 的集群 IP，而它并没有变。
     do:
+      - visitors: { service: web, rate: 3 }
       - run: kubectl delete pod $POD(web)
-    view: *addresses
+    since: 2
+    view: { name: cluster, layers: [addresses, labels], without: [lanes] }
     subject: [ newPods ]
     play: [endpointRemoved, launch]
     says:
@@ -218,6 +227,7 @@ stops:
     goal:
       - objects: { kind: pods, count: 4, where: { 'status.conditions[type=Ready].status': 'True' } }
       - output: { of: ssh node-1 "iptables-save | grep -c 'default/web.*-j KUBE-SEP'", equals: 3 }
+      - traffic: { service: web, failed: { max: 0 }, seconds: 120 }
 
   - name:
       en: Stop kube-proxy
@@ -227,9 +237,11 @@ stops:
       zh-CN: 每个节点上，kube-proxy 负责把端点写成转发规则。我们停掉 node-1 上的 kube-proxy，client 就在这个节点上。
     deeper: true
     do:
+      - visitors: { service: web, rate: 0 }
       - fault: { type: componentStop, component: kube-proxy/node-1 }
     view: { name: network, section: kube-proxy }
     play: [componentStop]
+    subject: [proxy]
     says:
       en: kube-proxy has stopped on node-1, our client’s node. Nothing updates these rules now.
       zh-CN: client 所在的 node-1 上，kube-proxy 已停止，这些规则不再更新。
@@ -263,6 +275,7 @@ stops:
     do:
       - run: kubectl exec client -- wget -qO- web:8080
     view: { name: network, section: path }
+    subject: [packetPath]
     says:
       en: 'The request is answered: kube-proxy only writes the rules, and the kernel applies them.'
       zh-CN: 请求得到了响应：kube-proxy 只负责写规则，执行规则的是内核。
@@ -298,6 +311,7 @@ stops:
     do:
       - fault: { type: componentStart, component: kube-proxy/node-1 }
     play: [componentStart]
+    subject: [proxyRule]
     says:
       en: 'kube-proxy is back and has added the missing rule: four pods, four rules.'
       zh-CN: kube-proxy 恢复后，补上了缺少的规则：四个 Pod，四条规则。

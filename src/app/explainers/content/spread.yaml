@@ -57,6 +57,7 @@ stops:
           whenUnsatisfiable: DoNotSchedule
           labelSelector:
             matchLabels: {app: web}
+    subject: [podCount]
     says:
       en: The rule was checked for each pod, and each zone has two.
       zh-CN: 每放一个 Pod 都检查一次约束，两个可用区各得两个。
@@ -72,6 +73,7 @@ stops:
     do:
       - { apply: web.yaml, replace: [{ from: '1.27', to: '1.28' }] }
     view: { name: scheduling, section: board, lastStep: 8 }
+    subject: [podCount]
     says:
       en: Old and new pods count together, so every placement obeys the rule.
       zh-CN: 新旧 Pod 一起计数，所以每一次放置都合乎约束。
@@ -83,6 +85,7 @@ stops:
       en: Then that old pod is removed, and nobody checks the rule at a removal. The rollout has succeeded, yet it ends [one to three](#board-count). Below the nodes, [each line](#board-lines) is one pod from its placement to its removal, so you can see which ones overlapped.
       zh-CN: 接着那个旧 Pod 被删掉了，而删除时没有谁会检查约束。更新成功了，结果却是[一比三](#board-count)。节点下方的[每条线](#board-lines)是一个 Pod 从落位到删除的过程，可以看出哪些新旧 Pod 曾经并存。
     view: *board
+    subject: [podCount]
     says:
       en: The old pods counted while the new ones were placed, so the rollout ends one to three.
       zh-CN: 放置新 Pod 时旧 Pod 也被计入，结果更新完成后是一比三。
@@ -101,6 +104,7 @@ stops:
         replace: [{ from: DoNotSchedule, to: "DoNotSchedule\n          matchLabelKeys: [pod-template-hash]" }]
     view: *board
     lines: 'matchLabelKeys: [pod-template-hash]'
+    subject: [podCount]
     says:
       en: With matchLabelKeys only the new pods count, and the rollout ends two and two.
       zh-CN: 加上 matchLabelKeys 后只统计新 Pod，更新完成后是二比二。
@@ -109,6 +113,7 @@ stops:
       - label: { en: Wait five minutes, zh-CN: 等五分钟 }
         do:
           - run: sleep 300
+        subject: [podCount]
         says:
           en: It is still one to three, because the scheduler never moves a running pod.
           zh-CN: 仍然是一比三，因为调度器从不挪动正在运行的 Pod。
@@ -135,6 +140,7 @@ stops:
     do:
       - run: kubectl scale deployment web --replicas=2
     view: *board
+    subject: [podCount]
     says:
       en: The ReplicaSet controller ignores zones. It removed both pods of zone-b.
       zh-CN: ReplicaSet 控制器不考虑可用区，把 zone-b 的两个 Pod 都删了。
@@ -161,6 +167,7 @@ stops:
       replicas: $KNOB(replicas)
       # …
       - maxSkew: $KNOB(skew)
+    subject: [podCount]
     says:
       en: With a maxSkew of 3, four of the five pods share one zone.
       zh-CN: maxSkew 为 3 时，五个 Pod 有四个挤在同一个可用区。

@@ -59,8 +59,8 @@ stops:
     view: &cluster { name: cluster, layers: [versions] }
     subject: [newPods]
     says:
-      en: The pods start in the order 0, 1, 2, each with its own disk.
-      zh-CN: Pod 按 0、1、2 的顺序启动，各有一块磁盘。
+      en: The pods start in the order `db-0`, `db-1`, `db-2`, each with its own disk.
+      zh-CN: Pod 按 `db-0`、`db-1`、`db-2` 的顺序启动，各有自己的磁盘。
     goal:
       - &allOld
         output:

@@ -169,6 +169,7 @@ stops:
       zh-CN: 很多人的第一个项目就是这个样子：状态全绿，每次访问都有响应。但这并不能说明 Pod 或节点出事时会怎样。
     do:
       - apply: shop.yaml
+      - visitors: { service: web, rate: 3 }
     cause: none
     subject: [deployments.apps/default/web, deployments.apps/default/mysql]
     view: &plain { name: cluster, without: [lanes] }

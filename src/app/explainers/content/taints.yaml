@@ -109,6 +109,7 @@ stops:
       - run: kubectl taint node node-2 team=data:NoSchedule
       - apply: web.yaml
     view: { name: scheduling, select: pods/default/web }
+    subject: [nodes//node-2]
     says:
       en: The taint rules node-2 out for web. The pod that already runs there stays.
       zh-CN: 污点把 web 挡在 node-2 之外，已经在上面运行的 Pod 不受影响。
@@ -120,6 +121,7 @@ stops:
         do:
           - run: kubectl taint node node-2 team=data:PreferNoSchedule
           - apply: web.yaml
+        subject: [nodes//node-2]
         says:
           en: node-2 only loses points. It would still take web if node-1 were full.
           zh-CN: node-2 只是得分变低了。要是 node-1 满了，web 仍然可以去那里。
@@ -150,6 +152,7 @@ stops:
     lines: |
       tolerations:
         - {key: team, value: data}
+    subject: [nodes//node-1]
     says:
       en: report may use node-2, but node-1 scores higher and gets it.
       zh-CN: report 可以去 node-2，但 node-1 得分更高。
@@ -167,6 +170,7 @@ stops:
       tolerations:
         - {key: team, value: data}
       nodeSelector: {team: data}
+    subject: [nodes//node-2]
     says:
       en: With a toleration and a node selector, train can go only to node-2.
       zh-CN: 有了容忍度和 nodeSelector，train 只能去 node-2。
@@ -215,6 +219,7 @@ stops:
       spec:
         $KNOB(tolerates.line)
         $KNOB(selects.line)
+    subject: [pods/default/yours]
     says:
       en: The selector allows only node-2, where the taint keeps your pod out. old stays.
       zh-CN: nodeSelector 只允许 node-2，污点却不让你的 Pod 进去；old 仍在原处。

@@ -288,6 +288,7 @@ stops:
       ports:
         - port: 80
           targetPort: $KNOB(target)
+    subject: [request]
     says:
       en: The Service still selects the old label, so the request stops there.
       zh-CN: Service 选择的还是旧标签，请求到它那里就停了。

@@ -316,7 +316,10 @@ stops:
     do:
       - run: kubectl patch pv pvc-27de0303-a9ab-4c0a-9ab0-5a965fbdf500 -p '{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}'
       - run: kubectl delete pvc data
+      - run: kubectl get pv
     view: *storage
+    output: true
+    subject: [output]
     says:
       en: With the policy Delete, the released PV and its disk are removed.
       zh-CN: 回收策略改回 Delete 后，已释放的 PV 连同磁盘都被删除了。
@@ -357,6 +360,7 @@ stops:
     lines: |
       - name: data
         $KNOB(volume.source)
+    subject: [deployments.apps/default/diary]
     says:
       en: The local PV is on the dead node, so the new pod cannot start anywhere.
       zh-CN: 本地 PV 在断电的节点上，新 Pod 在哪里都启动不了。

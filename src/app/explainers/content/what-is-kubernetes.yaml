@@ -26,6 +26,7 @@ stops:
       - run: ssh node-1 pkill -9 nginx
     play: [machine_killed]
     view: &plain { name: cluster, without: [lanes, control-plane] }
+    subject: [dockerContainer]
     says:
       en: Docker alone can restart a crashed container on the same machine, if it is asked to.
       zh-CN: 只要事先设置，容器崩溃后 Docker 自己就能在同一台机器上重启它。
@@ -39,14 +40,15 @@ stops:
       zh-CN: 运行容器的机器叫**节点**。拔掉 [node-1](nodes//node-1) 的电源。网站停了，同一台机器上的 Docker 也停了。[node-2](nodes//node-2) 一切正常，却始终空着，因为只有 node-1 知道有这个网站。只能等人半夜爬起来，手动启动它。
     do:
       - fault: { type: nodeStop, node: node-1 }
+    until: nodeStop
     play: [nodeStop]
     view: *plain
     cause: none
+    subject: [nodes//node-1]
     says:
       en: With only Docker, the server is lost with its machine, and node-2 stays empty.
       zh-CN: 只用 Docker 时，机器一坏服务就停了，node-2 始终空着。
     goal:
-      - fault: { type: nodeStop, node: node-1 }
       - not: { output: { of: ssh node-2 pgrep nginx, matches: '\d' } }
 
   - name: { en: Tell the cluster instead, zh-CN: 改为告诉集群 }
@@ -105,6 +107,7 @@ stops:
     view: &cluster { name: cluster, layers: [control-plane] }
     unnamed: all
     cause: create
+    subject: [newPods]
     says:
       en: With Kubernetes, a new server starts on node-2 without anybody’s help.
       zh-CN: 有了 Kubernetes，不用人插手，服务就在 node-2 上恢复了。
@@ -179,6 +182,7 @@ stops:
     unnamed: all
     cause: run
     output: true
+    subject: [output]
     says:
       en: The nodes run their containers with containerd, and do not need Docker.
       zh-CN: 节点用 containerd 运行容器，不需要 Docker。

@@ -72,7 +72,7 @@ stops:
     do:
       - run: kubectl create deployment web --image=nginx:1.27 --replicas=2
     play: [createReplicaSet]
-    view: &cluster { name: cluster, without: [lanes] }
+    view: &cluster { name: cluster, layers: [names], without: [lanes] }
     subject: [newPods]
     says:
       en: A Deployment keeps a number of identical pods, whose names do not matter.
@@ -87,7 +87,7 @@ stops:
     do:
       - apply: db.yaml
     play: [createPods, roundNext]
-    view: { name: cluster }
+    view: { name: cluster, layers: [names] }
     subject: [newPods]
     says:
       en: A StatefulSet numbers its pods, and gives each a disk of its own.

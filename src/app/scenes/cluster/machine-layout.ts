@@ -193,10 +193,11 @@ export function columnsOf(scene: ClusterScene, areaWidth: number, steadyHeight: 
   const insideShare = gridColumns === 0 ? 1 : areaWidth < INSIDE.width || wideCount > 1 ? INSIDE.narrowShare : INSIDE.share;
   const insideWidth = wideCount > 0 ? Math.floor(Math.min((free * insideShare) / wideCount, INSIDE.widest)) : 0;
 
-  // A plan knows how many pods there will be.
+  // A plan knows how many pods there will be, unless there are too many to keep their slots.
+  const hasPlannedPods = scene.kept?.slots !== undefined || scene.kept?.openNodes !== undefined;
   const forPlannedPods = Math.max(MACHINE_WIDTH.planned, Math.max(footprint.slots, footprint.bandSlots) * (wordsSize(scene).width + 70));
   const isBesideWideRow = footprint.routers > 0;
-  const widest = scene.kept && !isBesideWideRow ? forPlannedPods : MACHINE_WIDTH[count === 1 ? 'only' : 'most'];
+  const widest = hasPlannedPods && !isBesideWideRow ? forPlannedPods : MACHINE_WIDTH[count === 1 ? 'only' : 'most'];
   const width = gridColumns === 0 ? 0 : Math.floor(Math.min(widest, (free - wideCount * insideWidth) / gridColumns));
 
   const total = gridColumns * width + wideCount * insideWidth + (columns - 1) * machineGap;
