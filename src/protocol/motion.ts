@@ -1,9 +1,15 @@
 // A part of the history as keyframes, from which the page draws any moment in between without asking the worker again.
+import type { AppTopicQuery, LabelsAnswer } from './app-topics.ts';
 import type { ClusterCause } from './cluster-cause.ts';
 import type { ClusterAnswer, ClusterQuery } from './cluster.ts';
 import type { Lanes } from './lanes.ts';
+import type { ImagesAnswer, ImagesQuery } from './node-internals.ts';
 import type { ComponentFacts, PictureChange } from './picture.ts';
 import type { StoryFrame } from './story.ts';
+
+/** The sections of other views than Cluster in which things travel. */
+export type SectionQuery = Extract<AppTopicQuery, { readonly type: 'appLabels' }> | ImagesQuery;
+export type SectionAnswer = LabelsAnswer | ImagesAnswer;
 
 export interface MotionQuery {
   readonly type: 'motion';
@@ -11,6 +17,8 @@ export interface MotionQuery {
   readonly range: { readonly from: number; readonly to: number } | 'current' | 'next';
   /** Asks for the Cluster picture, with a keyframe for each of its events. Without it, each story step has only its end. */
   readonly cluster?: ClusterQuery | undefined;
+  /** Asks for a section's answer at the end of each story step. */
+  readonly section?: SectionQuery | undefined;
 }
 
 /** What leads to a keyframe. The causes of an `act` happen together. `printed` is the start of the output of a user's command. */
@@ -31,6 +39,7 @@ export interface Keyframe {
   readonly change: PictureChange;
   readonly facts: ComponentFacts;
   readonly cluster: ClusterAnswer | undefined;
+  readonly section?: SectionAnswer | undefined;
   readonly event: MotionEvent | undefined;
 }
 

@@ -219,7 +219,9 @@ export class WorldHost {
     // A federation's story spans several clusters, of which a picture has one.
     const steps = this.federation ? [] : this.story.stepsOf(query.range);
     const printedBy: MotionSource['printedBy'] = (inputIndex) => this.outputOf(inputIndex)?.stdout;
-    return motionAnswer({ session, inputs, printedBy, changeFor }, steps, query);
+    const answerFor: MotionSource['answerFor'] = (section, picture, told) =>
+      queries.get().answer(session, picture, section, told) as ReturnType<MotionSource['answerFor']>;
+    return motionAnswer({ session, inputs, answerFor, printedBy, changeFor }, steps, query);
   }
 
   /** Returns what has changed at the playhead since a picture was last asked. */

@@ -1,12 +1,13 @@
 // Prepares the motion of a story before it plays, and keeps the clock in step with the worker's playhead.
 import type { ClusterQuery } from '#protocol/cluster.ts';
 import { type SessionInput, type StoryFrame, isQuiet } from '#protocol/index.ts';
-import type { MotionQuery } from '#protocol/motion.ts';
+import type { MotionQuery, SectionQuery } from '#protocol/motion.ts';
 import type { Model } from '#app/scenes/model.ts';
 import type { Motion, MotionStep } from '#app/scenes/motion/motion.ts';
 import type { Pacing } from '#app/scenes/motion/pacing.ts';
 import { snapshotsOf } from '#app/scenes/motion/snapshots.ts';
 import { beatMotion, storyMotion } from '#app/scenes/motion/story-cues.ts';
+import { imageNodes } from '#app/scenes/node/image-nodes.ts';
 import { clearClock, currentFrame, runClock, setClock, useClock } from './clock.ts';
 import { useViews } from './views.ts';
 import { type WorldState, useWorld, worker } from './world.ts';
@@ -18,6 +19,13 @@ export function provideClusterQuery(read: typeof clusterQuery): void {
   clusterQuery = read;
 }
 
+/** Returns the query of the open section, if things travel in it. */
+function sectionQuery(): SectionQuery | undefined {
+  const { main, appPicture, nodeSection, showSystem } = useViews.getState();
+  if (main === 'apps' && appPicture === 'labels') return { type: 'appLabels', showSystem };
+  return main === 'node' && nodeSection === 'images' ? { type: 'images', name: '', nodes: imageNodes(useWorld.getState().model.nodes.keys()) } : undefined;
+}
+
 const inOpenView = (pacing: Pacing): Pacing => ({ ...pacing, view: useViews.getState().main });
 
 /** Asks the worker for a motion of the open view. Resolves with undefined if there is none, or if the history has changed meanwhile. */
@@ -27,7 +35,7 @@ export async function fetchMotion(range: MotionQuery['range'], pacing: Pacing): 
 
   // Ignore an error. The story then plays step by step, and the next command reports a dead worker.
   const [answer, cues] = await Promise.all([
-    worker().query({ type: 'motion', range, cluster }),
+    worker().query({ type: 'motion', range, cluster, section: sectionQuery() }),
     cluster && import('#app/scenes/motion/cluster-cues.ts'),
   ]).catch(() => []);
   const { model } = useWorld.getState();
@@ -46,7 +54,7 @@ interface Prepared {
 
 let prepared: Prepared | undefined;
 
-const choicesOf = ({ dwellsOn }: Pacing): string => JSON.stringify([useViews.getState().main, clusterQuery(), dwellsOn]);
+const choicesOf = ({ dwellsOn }: Pacing): string => JSON.stringify([useViews.getState().main, clusterQuery(), sectionQuery(), dwellsOn]);
 
 export function stepOf(motion: Motion | undefined, wanted: StoryFrame | undefined): MotionStep | undefined {
   return motion?.steps.find(({ frame }) => wanted && frame?.step.toPosition === wanted.step.toPosition && frame.number === wanted.number);

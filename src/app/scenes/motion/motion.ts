@@ -9,6 +9,7 @@ import type { ClusterCause } from '#protocol/cluster-cause.ts';
 import type { ClusterAnswer, ClusterRequest } from '#protocol/cluster.ts';
 import type { StoryFrame } from '#protocol/index.ts';
 import type { Lanes } from '#protocol/lanes.ts';
+import type { SectionAnswer } from '#protocol/motion.ts';
 import { clamp } from '../diagram/curve.ts';
 import type { Model } from '../model.ts';
 
@@ -16,6 +17,8 @@ import type { Model } from '../model.ts';
 export interface Snapshot {
   readonly model: Model;
   readonly cluster?: ClusterAnswer | undefined;
+  /** Set in a motion of the views Labels and Images. */
+  readonly section?: SectionAnswer | undefined;
 }
 
 export type CueEvent =

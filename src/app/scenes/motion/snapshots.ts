@@ -17,11 +17,11 @@ export interface Snapshots {
 /** @param live gives what keyframes lack, such as the inputs */
 export function snapshotsOf(record: MotionRecord, live: Model): Snapshots {
   let model = live;
-  const snapshotOf = ({ position, nowUs, change, facts, cluster }: Keyframe): Snapshot => {
+  const snapshotOf = ({ position, nowUs, change, facts, cluster, section }: Keyframe): Snapshot => {
     const { endPosition, endUs, epochUs, outputs } = live;
     const rest = { endPosition, endUs, epochUs, outputs, inputs: undefined, narration: undefined, quiet: false };
     model = applyUpdate(model, { ...change, ...rest, position, nowUs, facts });
-    return { model, cluster };
+    return { model, cluster, section };
   };
 
   const start = snapshotOf(record.start);

@@ -3,6 +3,7 @@ import { instanceOf } from '#lib/kubernetes/actor-id.ts';
 import type { StoryFrame, StoryStep, ViewId } from '#protocol/index.ts';
 import { type DraftStep, type Motion, type Snapshot, motionOf, scaled } from './motion.ts';
 import { PASSING_SHARE, type Pacing, isDweltOn, lastingAtLeast, withinWantedLength } from './pacing.ts';
+import { sectionChangeMs } from './section-changes.ts';
 import type { Snapshots } from './snapshots.ts';
 
 /** The travel of one wave of messages, and that of an object through the API server's stages. */
@@ -47,7 +48,7 @@ function storyStep(frame: StoryFrame, before: Snapshot, after: Snapshot, pacing:
   const holdMs = readingMs === undefined ? holdMsOf(frame, view) : 0;
   const lengths = scaled({ sayMs: travelMs > 0 ? SAY_MS : 0, travelMs, holdMs }, isDwelt ? 1 : PASSING_SHARE);
   const cue = { event: { type: 'story' } as const, before, after, ...lengths, reportShare: reportShareOf(frame.step) };
-  return lastingAtLeast({ frame, cues: [cue] }, readingMs ?? 0);
+  return lastingAtLeast({ frame, cues: [cue] }, Math.max(readingMs ?? 0, sectionChangeMs(before.section, after.section)));
 }
 
 export function storyMotion({ start, steps }: Snapshots, pacing: Pacing): Motion {

@@ -100,6 +100,7 @@ export interface Link extends EdgeLook {
   readonly from: string;
   readonly to: string;
   readonly route?: Route | undefined;
+  readonly drawnIn?: EdgeProps['drawnIn'];
 }
 
 /** Returns the boxes of the anchors inside an element, in that element's own px. */

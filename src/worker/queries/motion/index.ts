@@ -13,8 +13,8 @@ function isSmall({ session }: MotionSource): boolean {
   return cluster.listAll('minions').length <= LIMITS.nodes && cluster.listAll('pods').length <= LIMITS.pods;
 }
 
-function stepEnds(source: MotionSource, steps: readonly ListedStep[]): MotionRecord {
-  const reader = new KeyframeReader(source);
+function stepEnds(source: MotionSource, steps: readonly ListedStep[], section: MotionQuery['section']): MotionRecord {
+  const reader = new KeyframeReader(source, section);
   const start = reader.take(steps[0]?.previous?.heldBack);
 
   const ends = steps.map(({ step, heldBack, describe }) => {
@@ -24,7 +24,7 @@ function stepEnds(source: MotionSource, steps: readonly ListedStep[]): MotionRec
   return { start, steps: ends, lanes: undefined };
 }
 
-export function motionAnswer(source: MotionSource, steps: readonly ListedStep[], { range, cluster }: MotionQuery): MotionAnswer {
+export function motionAnswer(source: MotionSource, steps: readonly ListedStep[], { range, cluster, section }: MotionQuery): MotionAnswer {
   const { session } = source;
   const from = typeof range === 'object' ? range.from : (steps[0]?.step.fromPosition ?? 0);
   const to = steps.at(-1)?.step.toPosition ?? 0;
@@ -34,6 +34,6 @@ export function motionAnswer(source: MotionSource, steps: readonly ListedStep[],
   const isShort = steps.length > 0 && steps.length <= LIMITS.steps && to - from <= LIMITS.messages;
   if (!isShort || !isSmall(source) || !session.lookAhead(() => isSmall(source), to)) return { type: 'motion', motion: undefined };
 
-  const record = (): MotionRecord => (cluster ? clusterMotion.get().recordCluster(source, steps, cluster) : stepEnds(source, steps));
+  const record = (): MotionRecord => (cluster ? clusterMotion.get().recordCluster(source, steps, cluster) : stepEnds(source, steps, section));
   return { type: 'motion', motion: session.lookAhead(record, from) };
 }

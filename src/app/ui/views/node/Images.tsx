@@ -7,11 +7,12 @@ import { fittedName, inLetters } from '#app/scenes/diagram/names.ts';
 import { nodeState } from '#app/scenes/diagram/pods.ts';
 import { shareOf } from '#app/scenes/motion/motion.ts';
 import { isBuild } from '#app/scenes/motion/story-cues.ts';
+import { imageNodes } from '#app/scenes/node/image-nodes.ts';
 import { formatBytes } from '#app/scenes/node/units.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
-import { useAnswer } from '../../actions/useAnswer.ts';
 import { Canvas } from '../../diagram/Canvas.tsx';
 import { Chip, Note, ObjectCard, Row } from '../../diagram/Card.tsx';
+import { Token } from '../../diagram/cluster/Token.tsx';
 import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { Status } from '../../diagram/Name.tsx';
 import { Machine } from '../../diagram/Machine.tsx';
@@ -20,10 +21,10 @@ import { EmptyState } from '../../kit/EmptyState.tsx';
 import { usePortrait } from '../../kit/portrait.ts';
 import { KindIcon } from '../../diagram/icons.tsx';
 import styles from './NodeView.module.css';
+import { type LayerUnderWay, useImages } from './useImages.ts';
 import { useMachines } from './useMachines.ts';
 
 const HIDDEN = { visibility: 'hidden' } as const;
-const NODES_MAX = 3;
 const LABEL_LETTERS = 32;
 
 const FILE_LETTERS = 16;
@@ -186,6 +187,18 @@ function linksOf({ layers, isInRegistry, onNodes }: FollowedImage, nodes: readon
   ];
 }
 
+interface LayerTokenProps {
+  readonly move: LayerUnderWay;
+  readonly layers: readonly FollowedLayer[];
+  readonly pathOf: (from: string, to: string) => string | undefined;
+}
+
+function LayerToken({ move: { layer: id, node, span }, layers, pathOf }: LayerTokenProps): React.ReactNode {
+  const layer = layers.find((each) => each.id === id);
+  const path = node === undefined ? pathOf('image', 'registry') : pathOf('registry', `nodes//${node}`);
+  return layer && path && <Token kind="value" text={labelOf(layer)} path={path} span={span} />;
+}
+
 interface ImagePickerProps {
   readonly names: readonly string[];
   readonly name: string;
@@ -213,11 +226,11 @@ function ImagePicker({ names, name, choose }: ImagePickerProps): React.JSX.Eleme
 export function Images({ node }: { readonly node: string }): React.ReactNode {
   const { t } = useTranslation('node');
   const isIllustration = useViewRules((rules) => rules.isIllustration);
-  const nodes = [...new Set([node, ...useMachines().keys()])].slice(0, NODES_MAX).toSorted();
+  const nodes = imageNodes([node, ...useMachines().keys()]);
   const summaries = useWorld(({ model }) => model.nodes);
   const isPortrait = usePortrait();
   const [chosen, choose] = useState('');
-  const answer = useAnswer({ type: 'images', name: chosen, nodes }, true);
+  const { answer, underWay } = useImages(chosen, nodes);
   const layers = answer?.image?.layers.filter(({ hasFiles }) => hasFiles) ?? [];
   const built = layers.slice(0, useBuiltCount(layers.length));
   if (!answer?.image) return answer && <EmptyState title={t('images.empty')} text={t('images.hint')} />;
@@ -273,7 +286,7 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
         ))}
       </div>
       {!isIllustration && <Note>{t('images.idea')}</Note>}
-      <Edges links={links} />
+      <Edges links={links}>{(pathOf) => underWay && <LayerToken move={underWay} layers={layers} pathOf={pathOf} />}</Edges>
     </Canvas>
   );
 }

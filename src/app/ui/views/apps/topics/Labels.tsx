@@ -1,22 +1,71 @@
 // Selectors beside the labels of the pods. One selector is lit, together with the labels that it matches.
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { LabelSelectorFacts, LabelsAnswer } from '#protocol/index.ts';
 import { useViews } from '#app/state/views.ts';
 import { litSelector, selectorLinks } from '#app/scenes/apps/topics.ts';
+import { selectorText } from '#app/scenes/motion/section-changes.ts';
 import { useAnswer } from '#app/ui/actions/useAnswer.ts';
 import { Chip, Note, ObjectCard } from '#app/ui/diagram/Card.tsx';
+import { Token } from '#app/ui/diagram/cluster/Token.tsx';
+import type { Link } from '#app/ui/diagram/Edge.tsx';
 import { Empty, cardProps } from '../parts.tsx';
 import { Topic, TopicPod } from './Topic.tsx';
+import { type PlayedChecks, useSelectorChecks } from './useSelectorChecks.ts';
+
+/** A link that is found is drawn behind its token. One that is missed or lost ends in a cross once the token has arrived. */
+function checkLinks({ checks, phase, travel }: PlayedChecks): readonly Link[] {
+  return checks.flatMap(({ selector, pod, result }): Link | [] => {
+    const ends = { from: selector.key, to: pod };
+    if (result === 'lost') return { ...ends, state: phase === 'arrived' ? 'refused' : 'now' };
+    if (phase === 'says') return [];
+    if (phase === 'travels') return { ...ends, state: 'now', drawnIn: travel };
+    return { ...ends, state: result === 'found' ? 'now' : 'refused', isDashed: result === 'missed' };
+  });
+}
+
+interface PodLabelsProps {
+  readonly pod: LabelsAnswer['pods'][number];
+  readonly lit: LabelSelectorFacts | undefined;
+  readonly former: readonly string[];
+}
+
+function PodLabels({ pod: { key, count, labels }, lit, former }: PodLabelsProps): React.JSX.Element {
+  return (
+    <TopicPod podKey={key} count={count} size="line">
+      {former.map((label) => (
+        <Chip key={label} tone="bad">
+          <s>{label}</s>
+        </Chip>
+      ))}
+      {labels.map(([name, value]) => {
+        const isLit = lit?.pods.includes(key) && lit.requirements.some((each) => each.key === name);
+        return <Chip key={name} tone={isLit ? 'now' : 'soft'}>{`${isLit ? '✓ ' : ''}${name}=${value}`}</Chip>;
+      })}
+    </TopicPod>
+  );
+}
 
 export function Labels(): React.ReactNode {
   const { t } = useTranslation('apps');
-  const answer = useAnswer({ type: 'appLabels', showSystem: useViews((state) => state.showSystem) }, true);
+  const asked = useAnswer({ type: 'appLabels', showSystem: useViews((state) => state.showSystem) }, true);
+  const { answer = asked, played } = useSelectorChecks();
   const [choice, choose] = useState<{ readonly key: string; readonly newest: string | undefined }>();
   if (!answer || answer.pods.length + answer.selectors.length === 0) return answer && <Empty picture="labels" />;
+
   const { selectors, pods } = answer;
   const lit = litSelector(selectors, choice);
+  const isChecked = ({ from, to }: Link): boolean => played?.checks.some(({ selector, pod }) => selector.key === from && pod === to) === true;
+  const links = [...selectorLinks(selectors, lit).filter((link) => !isChecked(link)), ...(played ? checkLinks(played) : [])];
+
+  const tokens = (pathOf: (from: string, to: string) => string | undefined): React.ReactNode =>
+    played?.phase === 'travels' &&
+    played.checks.map(({ selector, pod }) => {
+      const path = pathOf(selector.key, pod);
+      return path && <Token key={selector.key + pod} kind="value" text={`${selectorText(selector)}?`} path={path} span={played.travel} />;
+    });
   return (
-    <Topic picture="labels" links={selectorLinks(selectors, lit)} more={answer.more}>
+    <Topic picture="labels" links={links} more={answer.more} alongLinks={tokens}>
       <div>
         {selectors.map((each) => (
           <ObjectCard
@@ -31,19 +80,18 @@ export function Labels(): React.ReactNode {
                 {text}
               </Chip>
             ))}
-            <Note tone={each.count === 0 ? 'bad' : undefined}>{t('labels.selects', { count: each.count })}</Note>
+            {played?.searching.includes(each.key) ? (
+              <Note>{t('labels.searches')}</Note>
+            ) : (
+              <Note tone={each.count === 0 ? 'bad' : undefined}>{t('labels.selects', { count: each.count })}</Note>
+            )}
           </ObjectCard>
         ))}
         {selectors.length === 0 && <ObjectCard isAbsent name={t('labels.noSelector')} />}
       </div>
       <div>
-        {pods.map(({ key, count, labels }) => (
-          <TopicPod key={key} podKey={key} count={count} size="line">
-            {labels.map(([name, value]) => {
-              const isLit = lit?.pods.includes(key) && lit.requirements.some((each) => each.key === name);
-              return <Chip key={name} tone={isLit ? 'now' : 'soft'}>{`${isLit ? '✓ ' : ''}${name}=${value}`}</Chip>;
-            })}
-          </TopicPod>
+        {pods.map((pod) => (
+          <PodLabels key={pod.key} pod={pod} lit={lit} former={played?.formerLabelsOf(pod.key) ?? []} />
         ))}
       </div>
     </Topic>

@@ -11,17 +11,18 @@ interface TopicProps {
   readonly picture: Exclude<AppPicture, 'objects' | 'release' | 'trials'>;
   readonly links: readonly Link[];
   readonly more?: number;
+  readonly alongLinks?: ComponentProps<typeof Edges>['children'];
   readonly children: ReactNode;
 }
 
 /** The picture of one topic. Each child is a column of cards. */
-export function Topic({ picture, links, more = 0, children }: TopicProps): React.JSX.Element {
+export function Topic({ picture, links, more = 0, alongLinks, children }: TopicProps): React.JSX.Element {
   const { t } = useTranslation('apps');
   return (
     <Canvas label={t(`${picture}.name`)} className={styles['topic']} mayEnlarge data-testid={`apps-${picture}`}>
       <div className={styles[picture]}>{children}</div>
       <More count={more} />
-      <Edges links={links} />
+      <Edges links={links}>{alongLinks}</Edges>
     </Canvas>
   );
 }
