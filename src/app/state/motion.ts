@@ -23,7 +23,9 @@ export function provideClusterQuery(read: typeof clusterQuery): void {
 function sectionQuery(): SectionQuery | undefined {
   const { main, appPicture, nodeSection, showSystem } = useViews.getState();
   if (main === 'apps' && appPicture === 'labels') return { type: 'appLabels', showSystem };
-  return main === 'node' && nodeSection === 'images' ? { type: 'images', name: '', nodes: imageNodes(useWorld.getState().model.nodes.keys()) } : undefined;
+  return main === 'node' && nodeSection === 'images'
+    ? { type: 'images', name: '', nodes: imageNodes(useWorld.getState().model.nodes.keys()) }
+    : undefined;
 }
 
 const inOpenView = (pacing: Pacing): Pacing => ({ ...pacing, view: useViews.getState().main });

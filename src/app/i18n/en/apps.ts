@@ -31,6 +31,7 @@ export default {
     empty: 'Labels and selectors appear here',
     hint: 'Create pods to see their labels, and the selectors that match them.',
     command: 'Your command',
+    owned: 'owned by {{name}}',
     searches: 'checks the pods…',
     noSelector: 'No selector yet',
     selects_one: 'selects {{count}} pod',

@@ -98,6 +98,7 @@ export default {
     sharedFolders: 'shared folder: {{names}}',
     ownFiles: 'in its container: {{files}}',
     ownFilesHeading: 'its own files',
+    load: 'CPU {{percent}}%',
     lostFile: '{{file}} is lost',
     starting: 'starting',
     notReady: 'not ready',

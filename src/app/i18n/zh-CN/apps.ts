@@ -27,6 +27,7 @@ export default {
     empty: '标签和选择算符会显示在这里',
     hint: '创建 Pod 后，可以看到它们的标签以及与之匹配的选择算符。',
     command: '你的命令',
+    owned: '属于 {{name}}',
     searches: '正在检查 Pod…',
     noSelector: '暂无选择算符',
     selects_other: '选中 {{count}} 个 Pod',

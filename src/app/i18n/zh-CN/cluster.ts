@@ -97,6 +97,7 @@ export default {
     emptyDir: 'emptyDir：{{files}}',
     ownFiles: '容器内：{{files}}',
     ownFilesHeading: '自己的文件',
+    load: 'CPU {{percent}}%',
     lostFile: '{{file}} 丢失',
     starting: '启动中',
     notReady: '未就绪',

@@ -105,6 +105,14 @@ function shareText({ pod, look }: PodTile, { request, services }: ClusterScene, 
   return count === undefined ? undefined : t('pod.requests', { count });
 }
 
+/** Says which share of its CPU request a pod uses, where an autoscaler may go by that. */
+function loadText({ workload, details, look }: PodTile, { workloads, layers }: ClusterScene, t: ClusterText): string | undefined {
+  const { used = 0, request = 0 } = details?.levels?.cpu ?? {};
+  const isScaled = workloads.some((each) => each.workload === workload && each.autoscaler);
+  const isShown = isScaled && layers.has('cpu-use') && look === 'ready' && request > 0;
+  return isShown ? t('pod.load', { percent: Math.round((100 * used) / request) }) : undefined;
+}
+
 const nameText = (name: string, scene: ClusterScene): readonly Text[] =>
   textOf('name', name, { neighbours: neighboursIn(scene).workloads });
 
@@ -151,6 +159,7 @@ function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: C
     ...textsOf('reason', [...reasons, successorText(tile, scene, t)]),
     ...textOf('wait', wait),
     ...textOf('share', shareText(tile, scene, t) ?? (scene.layers.has('qos') && details?.qosClass)),
+    ...textOf('share', loadText(tile, scene, t)),
     ...copyWords(look === 'ghost' ? [] : copyGroupsIn(scene.shelf.copies, pod.key)),
     ...textsOf('fact', layerFacts(tile, scene, t)),
     ...containerTexts(tile, t),

@@ -34,6 +34,7 @@ export function motionAnswer(source: MotionSource, steps: readonly ListedStep[],
   const isShort = steps.length > 0 && steps.length <= LIMITS.steps && to - from <= LIMITS.messages;
   if (!isShort || !isSmall(source) || !session.lookAhead(() => isSmall(source), to)) return { type: 'motion', motion: undefined };
 
-  const record = (): MotionRecord => (cluster ? clusterMotion.get().recordCluster(source, steps, cluster) : stepEnds(source, steps, section));
+  const record = (): MotionRecord =>
+    cluster ? clusterMotion.get().recordCluster(source, steps, cluster) : stepEnds(source, steps, section);
   return { type: 'motion', motion: session.lookAhead(record, from) };
 }

@@ -12,7 +12,8 @@ export interface TokenLook {
   readonly text: string | undefined;
 }
 
-const LETTERS_MAX = 36;
+/** A label has one or two rows. */
+const ROW_LETTERS = 40;
 /** Token.module.css draws a label's letters at this width, with this much around them. */
 const LABEL_PX = { letter: 9, padding: 26 };
 const SIGNALS: Readonly<Partial<Record<DeedCode, string>>> = { preStop: 'preStop', stopSignal: 'SIGTERM', killSignal: 'SIGKILL' };
@@ -38,16 +39,28 @@ function contentOf({ kind, deed, target, carries }: ClusterCause, layers: Layers
   return isNamedRecord && target.type === 'pod' ? shortPodName(target.key.slice(target.key.indexOf('/') + 1)) : SIGNALS[deed.code];
 }
 
+/** Example: with rows of 12 letters, `Error: the password is missing` becomes `Error: the` and `password is…`. */
+function inRows(text: string): string {
+  const first = Array.from(text)
+    .slice(0, ROW_LETTERS + 1)
+    .join('');
+  if (first === text) return text;
+
+  const end = first.lastIndexOf(' ');
+  const [head, rest] = end > ROW_LETTERS / 2 ? [[first.slice(0, end)], Array.from(text.slice(end + 1))] : [[], Array.from(text)];
+  const last = rest.length > ROW_LETTERS ? [...rest.slice(0, ROW_LETTERS - 1), '…'] : rest;
+  return [...head, last.join('')].join('\n');
+}
+
 export function tokenOf(cause: ClusterCause, layers: Layers): TokenLook {
-  const letters = Array.from((contentOf(cause, layers) ?? '').trim().replaceAll(/\s+/g, ' '));
-  const text = letters.length > LETTERS_MAX ? `${letters.slice(0, LETTERS_MAX - 1).join('')}…` : letters.join('');
-  return { kind: kindOf(cause), text: text || undefined };
+  const text = (contentOf(cause, layers) ?? '').trim().replaceAll(/\s+/g, ' ');
+  return { kind: kindOf(cause), text: text === '' ? undefined : inRows(text) };
 }
 
 /** Returns the way of a token's middle. A label keeps far enough from the sides of the picture to be read whole. */
 export function wayWithin(bounds: Box, { kind, text }: TokenLook, line: Line): Line {
   if (text === undefined || kind === 'record') return line;
 
-  const reach = Math.min(bounds.width, text.length * LABEL_PX.letter + LABEL_PX.padding) / 2;
+  const reach = Math.min(bounds.width, Math.min(text.length, ROW_LETTERS) * LABEL_PX.letter + LABEL_PX.padding) / 2;
   return line.map(({ x, y }) => ({ x: clamp(x, bounds.x + reach, bounds.x + bounds.width - reach), y }));
 }

@@ -58,7 +58,8 @@ export function answerEffects({ before, after, acts: [act], printed = '' }: Chan
   if (!isQuestion || isCall || after.cluster.access?.request) return [];
 
   const carries = tellingLine(printed);
-  const actor = { type: act.route.at(-1)?.type === 'pod' ? 'program' : 'apiServer' } as const;
+  const atPod = act.deed.code === 'exec' ? 'program' : 'kubelet';
+  const actor = { type: act.route.at(-1)?.type === 'pod' ? atPod : 'apiServer' } as const;
   const answer: ClusterCause = { ...act, kind: 'answer', actor, deed: { code: 'answer' }, route: act.route.toReversed(), carries };
   return [{ causes: carries === undefined ? [] : [answer], when: 'after' }];
 }

@@ -14,7 +14,7 @@ import { answerEffects, withWholeRoute } from './commands.ts';
 import { diskEffects } from './disks.ts';
 import type { Change, ClusterSnapshot, Effect } from './effect.ts';
 import { endpointEffects } from './endpoints.ts';
-import { autoscalerEffects, memoryEffects } from './resources.ts';
+import { autoscalerEffects, memoryEffects, withinMemoryLimits } from './resources.ts';
 import { copyEffects } from './settings.ts';
 import { writeEffects } from './writes.ts';
 
@@ -78,9 +78,10 @@ export function withApplicationEvents(snapshots: Snapshots): Snapshots {
   let before = start;
 
   const split = (reached: ReachedSnapshot): readonly ReachedSnapshot[] => {
-    const { snapshot: after, event } = reached;
-    if (!hasCluster(after)) return [reached];
+    const { snapshot, event } = reached;
+    if (!hasCluster(snapshot)) return [reached];
 
+    const after = event?.type === 'wait' ? withinMemoryLimits(snapshot, before) : snapshot;
     const { causes: acts = [], inputIndex, printed } = event?.type === 'act' ? event : {};
     const change = { start, before, after, acts, inputIndex, printed };
     before = after;

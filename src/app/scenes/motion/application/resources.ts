@@ -1,7 +1,7 @@
 // A reading reaches the autoscaler, which does its sum. A program's memory grows up to its limit.
 import type { CauseStop, ClusterCause } from '#protocol/cluster-cause.ts';
-import type { ClusterAnswer } from '#protocol/cluster.ts';
-import { type Change, type Effect, PLAIN, kubeletOf, stopAt } from './effect.ts';
+import type { ClusterAnswer, ClusterPodDetails } from '#protocol/cluster.ts';
+import { type Change, type ClusterSnapshot, type Effect, PLAIN, kubeletOf, stopAt } from './effect.ts';
 
 const CONTROLLERS: CauseStop = { type: 'controllers' };
 const MEASURED_PODS_MAX = 4;
@@ -42,6 +42,17 @@ export function autoscalerEffects(change: Change): readonly Effect[] {
       { causes: act.kind === 'autoscale' ? [sum] : [], when: 'before' },
     ];
   });
+}
+
+/** The simulator lets a program pass its limit for the instant before its death. A wait that ends in that instant keeps the earlier level. */
+export function withinMemoryLimits(after: ClusterSnapshot, before: ClusterSnapshot): ClusterSnapshot {
+  const isOver = ({ levels }: ClusterPodDetails): boolean =>
+    levels !== undefined && levels.memory.limit > 0 && levels.memory.used > levels.memory.limit;
+  if (!after.cluster.pods.some(isOver)) return after;
+
+  const earlierLevels = (key: string): ClusterPodDetails['levels'] => before.cluster.pods.find((pod) => pod.key === key)?.levels;
+  const pods = after.cluster.pods.map((pod) => (isOver(pod) ? { ...pod, levels: earlierLevels(pod.key) } : pod));
+  return { ...after, cluster: { ...after.cluster, pods } };
 }
 
 function withMemoryAtEnd(base: ClusterAnswer, source: ClusterAnswer): ClusterAnswer {

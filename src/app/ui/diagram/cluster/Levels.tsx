@@ -2,14 +2,18 @@
 import { spreadOut } from '#app/scenes/cluster/boxes.ts';
 import { type Level, levelChange, marksOf } from '#app/scenes/cluster/levels.ts';
 import type { ClusterText } from '#app/scenes/cluster/tile-words.ts';
+import { shareOf } from '#app/scenes/motion/motion.ts';
 import { formatBytes } from '#app/scenes/node/units.ts';
-import { useProgress } from '../useProgress.ts';
+import { useClock } from '#app/state/clock.ts';
 import { useDrawing } from './context.ts';
 import styles from './Levels.module.css';
 import { useClusterText } from './texts.ts';
 
 /** The heights in px of the words above a level, of a mark's label, and of the room above the highest mark. */
 const HEIGHT = { heading: 21, label: 14, top: 9, bottom: 5 };
+
+/** A level and its figure change in this many steps while a cue moves them. */
+const STEPS = 40;
 
 const amountText = ({ resource }: Level, amount: number): string =>
   resource === 'cpu' ? String(Number((amount / 1000).toFixed(2))) : formatBytes(amount);
@@ -34,27 +38,28 @@ interface LevelProps {
 
 export function LevelGauge({ level, podKey, height, hasWords }: LevelProps): React.JSX.Element {
   const t = useClusterText();
-  const { resource, used, isThrottled, endedAt } = level;
+  const { resource, isThrottled, endedAt } = level;
   const { cue } = useDrawing();
-  const { from = used, to = used, span } = (cue && podKey && levelChange(cue, podKey, resource)) || {};
+  const { from = level.used, to = level.used, span } = (cue && podKey && levelChange(cue, podKey, resource)) || {};
+  const step = useClock(({ timeMs = 0 }) => (span ? Math.round(STEPS * shareOf(timeMs, span.startMs, span.endMs)) : 0));
+  const used = from + ((to - from) * step) / STEPS;
+
   const marks = marksOf(level);
   const room = hasWords ? height - HEIGHT.heading - HEIGHT.bottom : height;
   const scale = (room - (hasWords ? HEIGHT.top : 3)) / Math.max(from, to, endedAt ?? 0, marks.at(-1)?.amount ?? 1);
   const labels = marks.map(({ amount }) => ({ start: amount * scale - HEIGHT.label / 2, length: HEIGHT.label }));
   const labelBottoms = spreadOut(labels, 0, room);
-  const heightOf = (amount: number): number => Math.max(amount > 0 ? 2 : 0, amount * scale);
   const isTroubled = isThrottled === true || isAtEnd(level);
 
   return (
     <span className={styles['level']} style={{ height }} data-testid={`gauge-${resource}`} data-words={hasWords || undefined}>
-      {hasWords && <b data-troubled={isTroubled || undefined}>{levelHeading(level, t)}</b>}
+      {hasWords && <b data-troubled={isTroubled || undefined}>{levelHeading(isAtEnd(level) ? level : { ...level, used }, t)}</b>}
       <span className={styles['scale']} style={{ height: room }}>
         <i className={styles['vessel']} />
         {endedAt !== undefined && <i className={styles['ended']} style={{ height: endedAt * scale }} />}
         <i
-          ref={useProgress(span)}
           className={styles['used']}
-          style={{ height: `calc(${heightOf(from)}px + ${heightOf(to) - heightOf(from)}px * var(--progress, 1))` }}
+          style={{ height: Math.max(used > 0 ? 2 : 0, used * scale) }}
           data-played={cue !== undefined || undefined}
         />
         {marks.map(({ type, amount }) => (

@@ -9,7 +9,7 @@ import { useAnswer } from '#app/ui/actions/useAnswer.ts';
 import { Chip, Note, ObjectCard } from '#app/ui/diagram/Card.tsx';
 import { Token } from '#app/ui/diagram/cluster/Token.tsx';
 import type { Link } from '#app/ui/diagram/Edge.tsx';
-import { Empty, cardProps } from '../parts.tsx';
+import { Empty, cardProps, usePod } from '../parts.tsx';
 import { Topic, TopicPod } from './Topic.tsx';
 import { type PlayedChecks, useSelectorChecks } from './useSelectorChecks.ts';
 
@@ -26,13 +26,19 @@ function checkLinks({ checks, phase, travel }: PlayedChecks): readonly Link[] {
 
 interface PodLabelsProps {
   readonly pod: LabelsAnswer['pods'][number];
+  readonly selectors: readonly LabelSelectorFacts[];
   readonly lit: LabelSelectorFacts | undefined;
   readonly former: readonly string[];
 }
 
-function PodLabels({ pod: { key, count, labels }, lit, former }: PodLabelsProps): React.JSX.Element {
+function PodLabels({ pod: { key, count, labels }, selectors, lit, former }: PodLabelsProps): React.JSX.Element {
+  const { t } = useTranslation('apps');
+  const owner = usePod(key)?.owner;
+  const owning = selectors.find(({ kind, name }) => `${kind}/${name}` === owner);
+
   return (
     <TopicPod podKey={key} count={count} size="line">
+      {owning && <Note>{t('labels.owned', { name: owning.kind })}</Note>}
       {former.map((label) => (
         <Chip key={label} tone="bad">
           <s>{label}</s>
@@ -55,7 +61,8 @@ export function Labels(): React.ReactNode {
 
   const { selectors, pods } = answer;
   const lit = litSelector(selectors, choice);
-  const isChecked = ({ from, to }: Link): boolean => played?.checks.some(({ selector, pod }) => selector.key === from && pod === to) === true;
+  const isChecked = ({ from, to }: Link): boolean =>
+    played?.checks.some(({ selector, pod }) => selector.key === from && pod === to) === true;
   const links = [...selectorLinks(selectors, lit).filter((link) => !isChecked(link)), ...(played ? checkLinks(played) : [])];
 
   const tokens = (pathOf: (from: string, to: string) => string | undefined): React.ReactNode =>
@@ -91,7 +98,7 @@ export function Labels(): React.ReactNode {
       </div>
       <div>
         {pods.map((pod) => (
-          <PodLabels key={pod.key} pod={pod} lit={lit} former={played?.formerLabelsOf(pod.key) ?? []} />
+          <PodLabels key={pod.key} pod={pod} selectors={selectors} lit={lit} former={played?.formerLabelsOf(pod.key) ?? []} />
         ))}
       </div>
     </Topic>
