@@ -33,6 +33,7 @@ export const APPLICATION_KINDS = [
   'endpoint',
   'provision',
   'mount',
+  'isolate',
   'grant',
   'reading',
   'sum',
@@ -176,6 +177,8 @@ type ApplicationDeed =
   | 'getVolume'
   | 'mount'
   | 'failToMount'
+  | 'allowNone'
+  | 'allowSome'
   | 'grant'
   | 'revoke'
   | 'reading'

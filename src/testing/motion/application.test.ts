@@ -144,6 +144,13 @@ test('a selector finds its labels, and an address joins or leaves only with its 
   ]);
 });
 
+test('a policy reaches its pod before the fence appears', () => {
+  const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'closed' }, spec: { podSelector: {} } };
+  const cue = cueWith(play(new PlayedCluster(), apply(yamlOf(pod('api', SLEEPER))), apply(yamlOf(policy))), 'allowNone');
+
+  expect([cue.before, cue.after].map(({ cluster }) => cluster?.pods[0]?.isolation?.isOpen)).toEqual([undefined, false]);
+});
+
 test('the barrier opens when the binding has arrived', () => {
   const cluster = new PlayedCluster();
   play(cluster, 'create role reader --verb=list --resource=pods', 'get pods --as=mei');

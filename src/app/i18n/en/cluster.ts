@@ -263,6 +263,8 @@ export default {
       getVolume: 'gets an existing volume',
       mount: 'mounts the disk {{name}}',
       failToMount: 'cannot mount the disk {{name}}',
+      allowNone: 'selects the pod, and lists no connection',
+      allowSome: 'selects the pod, and lists what may pass',
       grant: 'allows: {{action}}',
       revoke: 'no longer allows: {{action}}',
       reading: '{{resource}} reads {{load}} on average',

@@ -236,6 +236,8 @@ export default {
       getVolume: '得到一个已有的卷',
       mount: '挂载磁盘 {{name}}',
       failToMount: '无法挂载磁盘 {{name}}',
+      allowNone: '选中这个 Pod，但没有列出任何连接',
+      allowSome: '选中这个 Pod，并列出允许的连接',
       grant: '允许：{{action}}',
       revoke: '不再允许：{{action}}',
       reading: '{{resource}} 平均读数为 {{load}}',

@@ -176,7 +176,9 @@ function eventsOfInput(
   }
 
   const changes = exchanges.filter(({ request }) => request.verb !== 'watch' && changesObject(request));
-  if (changes.length > 0) return changes.filter(({ entry }) => !covered.has(entry.id)).map((each) => requestEvent(each, changeOf(each)));
+  // An eviction without an event of its own is that of a pod which is not drawn.
+  const uncovered = changes.filter(({ entry, request }) => !covered.has(entry.id) && request.subresource !== 'eviction');
+  if (changes.length > 0) return uncovered.map((each) => requestEvent(each, changeOf(each)));
 
   // `kubectl exec` and `kubectl logs` fetch the pod first.
   const read = exchanges.find(({ request }) => POD_STREAMS.has(request.subresource)) ?? exchanges.at(0);

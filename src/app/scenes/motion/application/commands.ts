@@ -3,8 +3,8 @@ import type { ClusterCause } from '#protocol/cluster-cause.ts';
 import type { ClusterAnswer } from '#protocol/cluster.ts';
 import { type Change, type Effect, objectStop } from './effect.ts';
 
-const TABLE_HEADING = /^[A-Z][A-Z -]+$/;
-const SHORT_OUTPUT_LETTERS = 34;
+const TABLE_HEADING = /^[A-Z][A-Z ()-]+$/;
+const SHORT_OUTPUT_LETTERS = 80;
 const TROUBLE = /error|fail/i;
 
 /** Lists the objects that lie below the machines. */
@@ -20,7 +20,7 @@ function shelfObjects(cluster: ClusterAnswer): readonly { readonly key: string; 
 }
 
 /** Leads a cause on to where its effect appears: an object below the machines, or one of a pod's containers. */
-export function withWholeRoute(cause: ClusterCause, { after }: Change): ClusterCause {
+export function withWholeRoute(cause: ClusterCause, { after, acts }: Change): ClusterCause {
   const { deed, route, tone } = cause;
   const { kind, name, container } = deed.params ?? {};
   const last = route.at(-1);
@@ -33,21 +33,26 @@ export function withWholeRoute(cause: ClusterCause, { after }: Change): ClusterC
 
   const isStored = (deed.code === 'createObject' || deed.code === 'changeObject') && tone !== 'bad';
   const object = isStored ? shelfObjects(after.cluster).find((each) => each.kind === kind && each.name === name) : undefined;
-  return object ? { ...cause, route: [...route, objectStop(object.key)] } : cause;
+  if (object) return { ...cause, route: [...route, objectStop(object.key)] };
+
+  // The objects that end at the API server share one token.
+  const sent = acts.flatMap(({ carries }) => carries ?? []);
+  return sent.length > 1 ? { ...cause, carries: sent.join(', ') } : cause;
 }
 
 /**
- * Returns the first line that reports trouble, or else the last. A very short output is returned whole. Of a table with messages, it is only the message.
+ * Returns the first line that reports trouble, or else a short output whole. A long table gives its first column, and a long text its start.
  *
- * Example: the row `43s   Warning   Failed   Pod/db   Failed to pull image` has `Failed to pull image`.
+ * Example: the row `43s   Warning   Failed   Pod/db   Failed to pull image` of a table with messages gives `Failed to pull image`.
  */
-function tellingLine(output: string): string | undefined {
-  const lines = output.split('\n').filter((line) => line.trim() !== '');
-  const heading = TABLE_HEADING.test(lines[0] ?? '') && lines.length > 1 ? lines.shift() : undefined;
-  if (!heading && lines.length === 2 && output.length < SHORT_OUTPUT_LETTERS) return lines.join(' / ');
+function summaryOfOutput(output: string): string | undefined {
+  const all = output.split('\n').filter((line) => line.trim() !== '');
+  const heading = all.length > 1 ? all.slice(0, 1).find((line) => TABLE_HEADING.test(line)) : undefined;
+  const lines = all.slice(heading ? 1 : 0).map((line) => line.slice(Math.max(0, heading?.indexOf('MESSAGE') ?? 0)).trim());
 
-  const line = lines.find((each) => TROUBLE.test(each)) ?? lines.at(-1);
-  return heading?.endsWith('MESSAGE') ? line?.slice(heading.indexOf('MESSAGE')) : line;
+  const whole = lines.join(' / ').replaceAll(/\s+/g, ' ');
+  const names = heading && lines.length > 1 ? lines.map((line) => line.split(' ')[0]).join(', ') : undefined;
+  return lines.find((line) => TROUBLE.test(line)) ?? (whole.length > SHORT_OUTPUT_LETTERS ? (names ?? whole) : whole || undefined);
 }
 
 /** A request from a pod is played as a call, and one that RBAC judges ends at the barrier. Neither needs an answer of this kind. */
@@ -57,7 +62,7 @@ export function answerEffects({ before, after, acts: [act], printed = '' }: Chan
   const isCall = request !== undefined && (request.id !== earlier?.id || request.address !== earlier.address);
   if (!isQuestion || isCall || after.cluster.access?.request) return [];
 
-  const carries = tellingLine(printed);
+  const carries = summaryOfOutput(printed);
   const atPod = act.deed.code === 'exec' ? 'program' : 'kubelet';
   const actor = { type: act.route.at(-1)?.type === 'pod' ? atPod : 'apiServer' } as const;
   const answer: ClusterCause = { ...act, kind: 'answer', actor, deed: { code: 'answer' }, route: act.route.toReversed(), carries };

@@ -14,12 +14,13 @@ import { answerEffects, withWholeRoute } from './commands.ts';
 import { diskEffects } from './disks.ts';
 import type { Change, ClusterSnapshot, Effect } from './effect.ts';
 import { endpointEffects } from './endpoints.ts';
+import { policyEffects } from './policies.ts';
 import { autoscalerEffects, memoryEffects, withinMemoryLimits } from './resources.ts';
 import { copyEffects } from './settings.ts';
 import { writeEffects } from './writes.ts';
 
 /** In the order in which the effects of one change are played. */
-const FINDERS = [autoscalerEffects, memoryEffects, diskEffects, copyEffects, writeEffects, endpointEffects, accessEffects, answerEffects];
+const FINDERS = [autoscalerEffects, memoryEffects, diskEffects, copyEffects, writeEffects, endpointEffects, policyEffects, accessEffects, answerEffects];
 
 /** A program may write, and an autoscaler may read the same figure, without end. Only the first times are played. */
 const REPEATS_MAX: Readonly<Partial<Record<ClusterCause['kind'], number>>> = { write: 2, reading: 1 };

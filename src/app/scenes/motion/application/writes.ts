@@ -17,10 +17,10 @@ interface Write {
   readonly earlier: readonly VolumeFile[];
 }
 
-/** Returns no cause if the newest file is as it was, or has only lost lines. */
+/** Returns no cause if the newest file is as it was, has only lost lines, or holds a server's process ID. */
 function causeOf({ pod, container, to, detail, files: [file], earlier }: Write): ClusterCause | [] {
   const old = earlier.find(({ path }) => path === file?.path);
-  if (!file || (old && file.lastLines.every((line, index) => line === old.lastLines[index]))) return [];
+  if (!file || file.path.endsWith('.pid') || (old && file.lastLines.every((line, index) => line === old.lastLines[index]))) return [];
 
   const isWholeFile = !old && file.lastLines.length !== 1;
   return {
