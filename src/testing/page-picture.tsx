@@ -35,7 +35,7 @@ const { usePreferences } = await import('#app/ui/kit/preferences.ts');
 const { TooltipProvider } = await import('#app/ui/kit/Tooltip.tsx');
 
 /** The room of a view in px: beside the text at 1366×768, and on a slide at 1280×720. */
-const ROOM = { reading: { width: 888, height: 580 }, slide: { width: 1280, height: 500 } };
+const ROOM = { reading: { width: 888, height: 580 }, slide: { width: 1280, height: 550 } };
 const FIGURE_HEIGHT_PX = 672;
 /** A view is complete once it has not changed during this many answers of the worker. */
 const QUIET_ROUNDS = 2;

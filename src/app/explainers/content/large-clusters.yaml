@@ -131,7 +131,7 @@ stops:
       - run: kubectl create configmap theme --from-literal=colour=red
     play: [componentStop, store]
     view: *flow
-    subject: [etcdMajority]
+    subject: [etcd/cp-1, etcd/cp-2]
     says:
       en: Every write needs a majority of etcd’s members, so adding members adds no speed.
       zh-CN: 每次写入都需要 etcd 的多数成员参与，所以增加成员并不能提速。

@@ -213,7 +213,7 @@ stops:
     label: { en: from shop, zh-CN: 从 shop 访问 }
     do: [{ apply: allow.yaml }, *fromShop]
     view: *cluster
-    subject: [policyCheck]
+    subject: [networkpolicies.networking.k8s.io/default/from-shop]
     lines: &allow |
       ingress:
         - from:

@@ -11,10 +11,15 @@ export interface PlacedCopies {
   readonly box: Box;
   /** The number of its copies that have a row. */
   readonly rows: number;
+  /** The pod is too low for all copies at their usual heights. */
+  readonly isTight: boolean;
 }
 
 /** Copies.module.css draws the parts at these heights. */
-const HEIGHT_PX = { name: 36, heading: 26, copy: 24, gap: 6, bottom: 16 };
+const HEIGHTS_PX = {
+  usual: { name: 36, heading: 26, copy: 24, gap: 6, bottom: 16 },
+  tight: { name: 22, heading: 17, copy: 19, gap: 3, bottom: 8 },
+};
 const INSET_PX = 26;
 
 /** Returns the copies in the opened pod, if it is opened for them and not for its containers. */
@@ -23,13 +28,20 @@ export function copiesOf({ opened, shelf, layers }: ClusterScene): readonly Copy
   return opened && !showsContainers ? copyGroupsIn(shelf.copies, opened.pod.key) : [];
 }
 
+function usualHeightOf(groups: readonly CopyGroup[]): number {
+  const { name, heading, copy, gap, bottom } = HEIGHTS_PX.usual;
+  return groups.reduce((sum, { copies }) => sum + heading + copies.length * copy + gap, name + bottom - gap);
+}
+
 export function placeCopies(scene: ClusterScene, { machines }: ClusterLayout): readonly PlacedCopies[] {
   const pod = machines.find(({ inside }) => inside)?.inside;
   if (!pod) return [];
 
-  const { name, heading, copy, gap, bottom } = HEIGHT_PX;
+  const all = copiesOf(scene);
+  const isTight = usualHeightOf(all) > pod.height;
+  const { name, heading, copy, gap, bottom } = HEIGHTS_PX[isTight ? 'tight' : 'usual'];
   const room = pod.height - name - bottom + gap;
-  const groups = copiesOf(scene).slice(0, Math.max(1, Math.floor(room / (heading + copy + gap))));
+  const groups = all.slice(0, Math.max(1, Math.floor(room / (heading + copy + gap))));
   let spareRows = Math.floor((room - groups.length * (heading + copy + gap)) / copy);
 
   let y = pod.y + name;
@@ -38,7 +50,7 @@ export function placeCopies(scene: ClusterScene, { machines }: ClusterLayout): r
     const box = { x: pod.x + INSET_PX, y, width: pod.width - 2 * INSET_PX, height: heading + rows * copy };
     spareRows -= rows - 1;
     y += box.height + gap;
-    return { group, box, rows };
+    return { group, box, rows, isTight };
   });
 }
 
@@ -47,7 +59,8 @@ export function copyRowOf(place: Extract<PlaceInPod, { type: 'copy' }>, scene: C
   const placed = placeCopies(scene, layout).find(({ group }) => group.container === place.container && group.path === place.path);
   if (!placed) return undefined;
 
-  const { group, box, rows } = placed;
+  const { group, box, rows, isTight } = placed;
+  const { heading, copy } = HEIGHTS_PX[isTight ? 'tight' : 'usual'];
   const index = group.copies.findIndex(({ name }) => name === place.name);
-  return { ...box, y: box.y + HEIGHT_PX.heading + Math.min(index, rows - 1) * HEIGHT_PX.copy, height: HEIGHT_PX.copy };
+  return { ...box, y: box.y + heading + Math.min(index, rows - 1) * copy, height: copy };
 }

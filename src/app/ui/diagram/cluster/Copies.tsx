@@ -86,6 +86,7 @@ export function PodWithCopies({
       data-name={pod.name}
       data-phase={pod.phase}
       data-look={look}
+      data-tight={groups[0]?.isTight || undefined}
       {...highlightAttributes(highlight)}
     >
       <b className={styles['name']}>{shortPodName(pod.name)}</b>

@@ -19,6 +19,7 @@ import { KindIcon, ShapeIcon } from '../../diagram/icons.tsx';
 import { PodIcon } from '../../diagram/PodIcon.tsx';
 import { useIsInspected } from '../../diagram/subject.ts';
 import { inspectComponent, inspectObject } from '../../actions/inspect.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
 import { PodName } from '../../diagram/Name.tsx';
 import { useAfterPaint } from '../../kit/useAfterPaint.ts';
 import styles from './ObjectTree.module.css';
@@ -53,13 +54,17 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
   const listHeight = lines > room ? Math.max(1, room) * pitch : height;
   const isFocused = (row: TreeRow): boolean => focus.size > 0 && row.covers.some((key) => focus.has(key));
   const firstFocused = rows.findIndex(isFocused);
+  const subjects = useViewRules((rules) => rules.subjects);
+  const firstSubject = rows.findIndex(({ covers }) => covers.some((key) => subjects?.includes(key)));
+  // At rest the list shows its top, unless a demo's step is about another row.
+  const rowInSight = firstSubject >= 0 ? firstSubject : isAtRest ? 0 : firstFocused;
   const overflows = lines > room;
   const list = useRef<HTMLUListElement>(null);
   useEffect(() => {
-    const row = list.current?.children[firstFocused];
-    if (overflows && isAtRest) list.current?.scrollTo({ top: 0, behavior: 'smooth' });
-    else if (overflows && row instanceof HTMLElement) list.current?.scrollTo({ top: row.offsetTop - pitch, behavior: 'smooth' });
-  }, [overflows, isAtRest, firstFocused, pitch]);
+    const row = list.current?.children[rowInSight];
+    const aboveRowPx = rowInSight === 0 || room > 1 ? pitch : 0;
+    if (overflows && row instanceof HTMLElement) list.current?.scrollTo({ top: row.offsetTop - aboveRowPx, behavior: 'smooth' });
+  }, [overflows, rowInSight, room, pitch]);
   if (rows.length === 0) return null;
   return (
     <ul
