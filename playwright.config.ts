@@ -47,6 +47,7 @@ const ANIMATED = [
   'story.spec.ts',
   'three-uses.spec.ts',
   'traffic.spec.ts',
+  'visitor-window.spec.ts',
 ];
 const REDUCED_MOTION = { contextOptions: { reducedMotion: 'reduce' } } as const;
 
