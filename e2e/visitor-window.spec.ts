@@ -30,7 +30,9 @@ async function apply(page: Page, text: string): Promise<void> {
 const waitForOutcome = (page: Page): Promise<void> => expect(page.getByTestId('narrator')).toHaveAttribute('data-result', SLOW);
 
 const dotPlaces = (page: Page): Promise<string> =>
-  page.getByTestId('request-dot').evaluateAll((dots) => dots.map(({ dataset, style }) => `${dataset['to']} ${style.offsetDistance}`).join());
+  page
+    .getByTestId('request-dot')
+    .evaluateAll((dots) => dots.map(({ dataset, style }) => `${dataset['to']} ${style.offsetDistance}`).join());
 
 test(
   'the visitor’s window',
@@ -59,7 +61,10 @@ test(
       await expect(page.getByTestId('visitor-words')).toContainText('no answer', SLOW);
       await waitForOutcome(page);
 
-      await expect(page.locator('[data-testid=request-dot][data-phase=dropped]').first()).toHaveAttribute('data-to', 'services/default/site');
+      await expect(page.locator('[data-testid=request-dot][data-phase=dropped]').first()).toHaveAttribute(
+        'data-to',
+        'services/default/site',
+      );
       await expect(page.getByTestId('visitor-marks').locator('[data-mark]').last()).toHaveAttribute('data-mark', 'failed');
     },
     async 'the handle for time takes the visits back with it'(page) {

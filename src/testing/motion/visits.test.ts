@@ -115,6 +115,14 @@ test('a late request drops at the pod that has stopped, and its cross stays unti
   expect(logOf(cluster).marks).not.toContain('failed');
 });
 
+test('the outcome and the window count the same failures, although visits were failing before the action', () => {
+  const cluster = visitedSite('Hello', 1);
+  cluster.outcomeOf(apply(site('Hello', 1).replace('targetPort: 5678', 'targetPort: 80')));
+  const { caption } = cluster.outcomeOf(apply(site('Hello again', 1)));
+
+  expect(caption.params['lost']).toBe(String(cluster.resting.cluster!.traffic[0]!.failed));
+});
+
 test('an open browser has a window, which keeps its page until it reloads', () => {
   const cluster = new PlayedCluster();
   cluster.outcomeOf(apply(site('today: 10')));

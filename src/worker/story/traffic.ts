@@ -1,6 +1,9 @@
 // Summarises the visitors' requests in a story's outcome.
-import type { Caption } from '#protocol/index.ts';
+import { SECOND_US } from '#lib/base/time.ts';
+import type { Caption, VisitorsTraffic } from '#protocol/index.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
+import type { TraceEntry } from '#sim/kernel/trace.ts';
+import { isFactReport } from '#sim/wire/facts.ts';
 import { browserOf, isFailedVisit } from '../reading/browser.ts';
 import { sumOf, visitorGroups, visitorsTraffic } from '../reading/visitors.ts';
 import { machineOutcomes } from './lazy-modules.ts';
@@ -11,6 +14,20 @@ import { type Outcome, about } from './outcome.ts';
 /** Generic outcomes, which a summary of the traffic may replace. */
 const PLAIN_OUTCOMES: ReadonlySet<Caption['code']> = new Set(['settled', 'service_noVisitors']);
 const REPLACEMENTS: ReadonlySet<Caption['code']> = new Set(['doneUpdated', 'workload_reconfigured', 'workload_restarted', 'pod_replaced']);
+
+/** Counts the requests that failed before a message, but within its second. The visitors' history has only whole seconds. */
+function failedJustBefore({ trace }: Kernel, { id, deliverUs }: TraceEntry, active: readonly VisitorsTraffic[]): number {
+  const fromUs = deliverUs - (deliverUs % SECOND_US);
+  let failed = 0;
+
+  for (let entry = trace.get(id - 1); entry && entry.sentUs >= fromUs - SECOND_US; entry = trace.get(entry.id - 1)) {
+    const reports = entry.deliverUs >= fromUs && entry.deliverUs < deliverUs ? entry.explanations.filter(isFactReport) : [];
+    for (const { fact } of reports) {
+      if (fact.type === 'visit' && fact.hasFailed && active.some(({ target }) => target === fact.target)) failed += fact.weight;
+    }
+  }
+  return failed;
+}
 
 /**
  * Restates an outcome in terms of visitors' requests, if the story was about the visitors or pods were replaced while they were active.
@@ -31,7 +48,9 @@ export function withTraffic(outcome: Outcome, kernel: Kernel, milestones: readon
   if (active.length + reloads.length > 0 && first && REPLACEMENTS.has(caption.code)) {
     const fromSecond = Math.floor(first.entry.deliverUs / 1e6);
     const { failed } = sumOf(active.flatMap(({ seconds }) => seconds.filter(({ second }) => second >= fromSecond)));
-    const lost = Math.round(failed) + reloads.filter((visit) => visit.atUs >= first.entry.deliverUs && isFailedVisit(visit)).length;
+    const lost =
+      Math.round(failed - failedJustBefore(kernel, first.entry, active)) +
+      reloads.filter((visit) => visit.atUs >= first.entry.deliverUs && isFailedVisit(visit)).length;
     if (caption.code === 'pod_replaced' && lost === 0) return outcome;
     if (caption.code !== 'doneUpdated')
       return say(lost > 0 ? 'workload_lossy' : 'workload_lossless', { lost: lost.toLocaleString('en') }, lost > 0);

@@ -56,6 +56,8 @@ export interface EntranceRows {
 const WINDOW_MARGIN_PX = { line: 30, outline: 7 };
 const SLOT_PX = { window: WINDOW_PX.usual.width + WINDOW_MARGIN_PX.line, outsider: 102, router: 186, dns: 76 };
 const NARROW_SLOT_PX = { window: WINDOW_PX.compact.width, outsider: 72, router: 130, dns: 50 };
+/** The most of a row that its windows take from the other slots. */
+const WINDOWS_SHARE_MAX = 0.68;
 const SERVICE_PX = { widest: 260, named: 112, shapeWidest: 176 };
 /** In a low room, a further row comes only if a Service's slot would be narrower than its name, within these limits. */
 const LOW_SERVICE_PX = { least: 56, most: 100, letter: 7, padding: 18 };
@@ -119,7 +121,14 @@ const widthOf = (slots: readonly Slot[]): number => slots.reduce((sum, { width }
 function fitRow(slots: readonly Slot[], width: number, serviceWidth: number): readonly Slot[] {
   const sized = slots.map((slot) => (slot.type === 'service' ? { ...slot, width: Math.max(serviceWidth, 2 * GAP_PX + 14) } : slot));
   const scale = Math.min(1, width / widthOf(sized));
-  return sized.map((slot) => ({ ...slot, width: Math.floor(slot.width * scale) }));
+
+  // A narrower window could not be read, so the other slots give way to it.
+  const windows = sized.filter(({ type }) => type === 'window');
+  const leastPx = Math.min(NARROW_SLOT_PX.window, (WINDOWS_SHARE_MAX * width) / windows.length);
+  const windowWidthOf = (slot: Slot): number => Math.max(slot.width * scale, Math.min(slot.width, leastPx));
+  const left = width - windows.reduce((sum, slot) => sum + windowWidthOf(slot), 0);
+  const othersScale = Math.min(1, left / (widthOf(sized) - widthOf(windows)));
+  return sized.map((slot) => ({ ...slot, width: Math.floor(slot.type === 'window' ? windowWidthOf(slot) : slot.width * othersScale) }));
 }
 
 /** Returns the width of the things outside, which may be drawn above the control plane where that leaves room. */

@@ -97,11 +97,19 @@ export function drawnStops(
 
 type Shown = Pick<ClusterAnswer, 'services' | 'routers' | 'containers' | 'request' | 'traffic'>;
 
+const hasVisitors = ({ traffic }: Shown): boolean => traffic.some(({ source }) => source === 'visitors');
+
+/** Visitors show what happens now, so an earlier request from outside gets neither a client nor doors beside them. */
+const requestBesideVisitors = (shown: Shown): Shown['request'] =>
+  shown.request?.isOutdated && hasVisitors(shown) ? undefined : shown.request;
+
 /**
  * A NodePort Service has doors. The node ports of a LoadBalancer Service, and those that visitors keep coming through, get doors only once
  * a single request has passed one, or with `showsPorts`. Visitors' lines through every door would hide those to the pods.
  */
-export function doorsOf({ services, routers, containers, request, traffic }: Shown, showsPorts: boolean): readonly Door[] {
+export function doorsOf(shown: Shown, showsPorts: boolean): readonly Door[] {
+  const { services, routers, containers, traffic } = shown;
+  const request = requestBesideVisitors(shown);
   const [, entered, next] = request?.route ?? [];
   const ofServices = services.flatMap(({ key, type, ports, workload }) =>
     ports.flatMap(({ nodePort }): Door[] => {
@@ -141,10 +149,13 @@ function externalHosts({ services, request }: Shown): readonly Outsider[] {
   return [...hosts.values()].slice(0, EXTERNAL_HOSTS_MAX);
 }
 
-/** Lists the browser and the visitors. The first few are windows. */
-function visitorsOf({ request, traffic }: Shown, windowsMax: number): readonly Outsider[] {
+/** Lists the visitors and the browser. The first few are windows. Beside visitors, a page that is no longer loaded is left out. */
+function visitorsOf(shown: Shown, windowsMax: number): readonly Outsider[] {
+  const { traffic } = shown;
+  const request = requestBesideVisitors(shown);
   const loading = request?.client === 'browser' ? { address: request.address, latest: undefined, marks: [] } : undefined;
-  const log = traffic.find(({ source }) => source === 'browser')?.log ?? loading;
+  const page = traffic.find(({ source, rate }) => source === 'browser' && (rate > 0 || loading || !hasVisitors(shown)));
+  const log = page?.log ?? loading;
   const browser: readonly Outsider[] = log ? [{ type: 'client', id: BROWSER, entrance: undefined, client: 'browser', log }] : [];
 
   const visitors = traffic
@@ -155,7 +166,8 @@ function visitorsOf({ request, traffic }: Shown, windowsMax: number): readonly O
 
 /** Lists what is outside the cluster, from the clients to the hosts that the cluster calls. */
 export function outsidersOf(shown: Shown, doors: readonly Door[], windowsMax: number): readonly Outsider[] {
-  const { services, routers, request } = shown;
+  const { services, routers } = shown;
+  const request = requestBesideVisitors(shown);
   const visitors = visitorsOf(shown, windowsMax);
   const balanced = [
     ...routers.flatMap(({ key, address, hasBalancer }) => (hasBalancer ? { key, address } : [])),

@@ -25,7 +25,7 @@ const ACT_MS = { say: 600, leg: 430, hold: 400, holdFailure: 1_000 };
 const CONTENT_MS = { say: 350, leg: 620, leastTravel: 1_000, mostTravel: 1_600, inPlace: 1_500, hold: 600, holdSum: 1_100 };
 /** The time in which a container that has failed topples, or one that has ended shrinks. */
 const ENDING_MS = { failed: 1_000, clean: 550 };
-const CALL_MS = { say: 250, leg: 650, hold: 900 };
+const CALL_MS = { say: 250, leg: 650, hold: 900, answerLeg: 450 };
 const CHANGE_MS = 450;
 /** An idle time gets just long enough for the lanes to fill. */
 const IDLE = { fromUs: 1_000_000, ms: 90 };
@@ -177,7 +177,7 @@ function fullLengthsOf(cue: Untimed, previous: Untimed | undefined): CueLengths 
       return {
         sayMs: CALL_MS.say,
         travelMs: Math.max(1, route.length - 1 + Number(lookup !== undefined)) * CALL_MS.leg,
-        holdMs: CALL_MS.hold,
+        holdMs: Math.max(CALL_MS.hold, event.request.result === 'answered' ? (route.length - 1) * CALL_MS.answerLeg : 0),
       };
     }
     case 'wait': {

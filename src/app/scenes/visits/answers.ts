@@ -4,6 +4,7 @@ import type { Cue, Span } from '../motion/motion.ts';
 
 const WORD = /[\p{Script=Han}]|[\p{L}\p{N}]+(?:[.,]\d+)?|./gu;
 const CARRIED_LETTERS_MAX = 8;
+const POD_SUFFIX_LETTERS = 5;
 
 /**
  * Returns the words by which an answer differs from the other answers. It carries these on its way back.
@@ -24,10 +25,12 @@ function differingWords(own: string, all: readonly string[]): string {
       .join('')
       .trim(),
   );
-  if (letters.length <= CARRIED_LETTERS_MAX) return letters.join('');
+  // A Chinese letter is twice as wide.
+  const most = /\p{Script=Han}/u.test(letters.join('')) ? CARRIED_LETTERS_MAX / 2 + 1 : CARRIED_LETTERS_MAX;
+  if (letters.length <= most) return letters.join('');
 
   // Names that differ in a long part, as those of pods do, are known by their ends.
-  return first > 0 ? `…${letters.slice(-5).join('')}` : `${letters.slice(0, CARRIED_LETTERS_MAX - 1).join('')}…`;
+  return first > 0 ? `…${letters.slice(-Math.min(POD_SUFFIX_LETTERS, most - 1)).join('')}` : `${letters.slice(0, most - 1).join('')}…`;
 }
 
 const textOf = ({ reply }: ClusterVisit): string => reply?.lines.join(' ') ?? '';
