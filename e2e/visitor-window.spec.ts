@@ -38,7 +38,8 @@ test(
   'the visitor’s window',
   steps({
     async 'it shows the address and the answer as text, and the last second repeats'(page) {
-      await openWorld(page, '?view=cluster');
+      await openWorld(page);
+      await page.getByTestId('view-tab-cluster').click();
       await setSpeed(page, 'beats 64');
       await apply(page, site(10));
       await expect(page.getByTestId('cluster-service')).toContainText('2 endpoints', SLOW);
