@@ -15,6 +15,13 @@ import { type Outcome, about } from './outcome.ts';
 const PLAIN_OUTCOMES: ReadonlySet<Caption['code']> = new Set(['settled', 'service_noVisitors']);
 const REPLACEMENTS: ReadonlySet<Caption['code']> = new Set(['doneUpdated', 'workload_reconfigured', 'workload_restarted', 'pod_replaced']);
 
+/** Returns the input that has caused a message within the last second, or else the message itself. */
+function inputBehind(kernel: Kernel, entry: TraceEntry): TraceEntry {
+  let first = entry;
+  for (let cause = kernel.trace.get(first.cause); cause; cause = kernel.trace.get(cause.cause)) first = cause;
+  return entry.deliverUs - first.deliverUs < SECOND_US ? first : entry;
+}
+
 /** Counts the requests that failed before a message, but within its second. The visitors' history has only whole seconds. */
 function failedJustBefore({ trace }: Kernel, { id, deliverUs }: TraceEntry, active: readonly VisitorsTraffic[]): number {
   const fromUs = deliverUs - (deliverUs % SECOND_US);
@@ -46,10 +53,11 @@ export function withTraffic(outcome: Outcome, kernel: Kernel, milestones: readon
   const browser = browserOf(kernel);
   const reloads = browser?.isRepeating ? browser.visits : [];
   if (active.length + reloads.length > 0 && first && REPLACEMENTS.has(caption.code)) {
-    const fromSecond = Math.floor(first.entry.deliverUs / 1e6);
+    const start = inputBehind(kernel, first.entry);
+    const fromSecond = Math.floor(start.deliverUs / SECOND_US);
     const { failed } = sumOf(active.flatMap(({ seconds }) => seconds.filter(({ second }) => second >= fromSecond)));
     const lost =
-      Math.round(failed - failedJustBefore(kernel, first.entry, active)) +
+      Math.round(failed - failedJustBefore(kernel, start, active)) +
       reloads.filter((visit) => visit.atUs >= first.entry.deliverUs && isFailedVisit(visit)).length;
     if (caption.code === 'pod_replaced' && lost === 0) return outcome;
     if (caption.code !== 'doneUpdated')

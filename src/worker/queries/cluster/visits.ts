@@ -1,6 +1,7 @@
 // Chooses the visits that the Cluster picture plays: those of the last second, and the last that failed or came late.
 import { SECOND_US } from '#lib/base/time.ts';
 import type { ClusterService, ClusterVisit, RequestStop } from '#protocol/cluster.ts';
+import { isLateRoute } from '#protocol/late-requests.ts';
 import type { Pod } from '#sim/api/generated/types.ts';
 import type { Places } from './places.ts';
 
@@ -31,16 +32,6 @@ function overtakes(later: EndedRequest, earlier: EndedRequest): boolean {
   return hasOtherWords && JSON.stringify(later.route.at(-1)) === JSON.stringify(earlier.route.at(-1));
 }
 
-function isLate({ route }: EndedRequest, services: readonly ClusterService[]): boolean {
-  return route.some((stop, index) => {
-    const next = route[index + 1];
-    const service = stop.type === 'service' ? services.find(({ key }) => key === stop.key) : undefined;
-    if (!service || next?.type !== 'pod' || service.unlistedReady !== undefined) return false;
-
-    return !service.endpoints.some(({ id, isReady }) => id === next.key && isReady);
-  });
-}
-
 /** Whether a request was answered by a pod that has gone since, or has lost its machine. */
 function hasLostServer({ route, failure }: EndedRequest, places: Places): boolean {
   const isLost = (key: string): boolean => {
@@ -62,10 +53,10 @@ export function chooseVisits(
     if (hasLostServer(request, places)) return [];
 
     const { endUs, ...visit } = request;
-    const late = isLate(request, services);
+    const late = isLateRoute(request.route, services);
     const isOfLastSecond = endUs > lastUs - SECOND_US;
     // A Service without ready endpoints keeps using those that terminate, so a late request is over only if another has followed it.
-    const isPast = late && requests.slice(index + 1).some((later) => !isLate(later, services));
+    const isPast = late && requests.slice(index + 1).some((later) => !isLateRoute(later.route, services));
     const isCurrent = isOfLastSecond && !isPast && !requests.slice(index + 1).some((later) => overtakes(later, request));
     return { ...visit, isLate: late, isCurrent };
   });

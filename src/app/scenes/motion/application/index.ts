@@ -7,6 +7,7 @@
 //
 // Each snapshot in between has every part as it is in one of the two keyframes.
 import type { ClusterCause } from '#protocol/cluster-cause.ts';
+import { trafficBetween } from '../../visits/between.ts';
 import type { Snapshot } from '../motion.ts';
 import type { ReachedSnapshot, Snapshots } from '../snapshots.ts';
 import { accessEffects } from './access.ts';
@@ -20,7 +21,17 @@ import { copyEffects } from './settings.ts';
 import { writeEffects } from './writes.ts';
 
 /** In the order in which the effects of one change are played. */
-const FINDERS = [autoscalerEffects, memoryEffects, diskEffects, copyEffects, writeEffects, endpointEffects, policyEffects, accessEffects, answerEffects];
+const FINDERS = [
+  autoscalerEffects,
+  memoryEffects,
+  diskEffects,
+  copyEffects,
+  writeEffects,
+  endpointEffects,
+  policyEffects,
+  accessEffects,
+  answerEffects,
+];
 
 /** A program may write, and an autoscaler may read the same figure, without end. Only the first times are played. */
 const REPEATS_MAX: Readonly<Partial<Record<ClusterCause['kind'], number>>> = { write: 2, reading: 1 };
@@ -58,7 +69,7 @@ function followUp(effects: readonly Effect[], { before, after }: Change, own: Re
 
     // A request that has ended meanwhile is played after the last effect.
     const undone = effect.copyPart?.(snapshot.cluster, before.cluster) ?? snapshot.cluster;
-    snapshot = { model: after.model, cluster: { ...undone, request: before.cluster.request } };
+    snapshot = { model: after.model, cluster: { ...undone, request: before.cluster.request, traffic: trafficBetween(before, after) } };
   }
   return [{ snapshot, event: own }, ...reached];
 }

@@ -1,6 +1,7 @@
 // The visits on their ways, and what each visitor's window has got back so far.
 import { type ReactNode, createContext, use, useMemo } from 'react';
 import type { ClusterRequest, ClusterTraffic } from '#protocol/cluster.ts';
+import { isLateRoute } from '#protocol/late-requests.ts';
 import type { VisitLog } from '#protocol/visits.ts';
 import { BROWSER, DNS, senderId } from '#app/scenes/cluster/entrances.ts';
 import type { LaidOutMotion } from '#app/scenes/cluster/frames.ts';
@@ -52,7 +53,7 @@ function TripDot({ trip: { slot, visit, traffic }, picture: { scene, router }, t
   const route = stopIdsOf(visit.route, traffic, scene);
   return (
     <>
-      {visit.isLate && (
+      {isLateRoute(visit.route, scene.services) && (
         <svg className={styles['lines']} style={boxStyle(ORIGIN)} aria-hidden>
           <path className={styles['wire']} d={pathText(way.at(-1) ?? [])} data-type={visit.failure ? 'refused' : 'possible'} />
         </svg>
