@@ -206,6 +206,8 @@ export interface ClusterPodDetails {
   /** Its name is generated, as by a controller, but it has no owner. */
   readonly isOrphan?: boolean;
   readonly hasEmptyDir?: boolean;
+  /** It runs a database, a cache or a broker, and has no volume that outlives it. */
+  readonly keepsDataInPod?: boolean;
   /** The names of its containers and sidecars, if it has several. */
   readonly containers?: readonly string[];
   /** The names of the writable volumes that several of those mount. */

@@ -131,7 +131,7 @@ test('the lanes cost a large application its names, and a small one none', () =>
   expect(lanesCostNames(scene, FOLDED, t)).toBe(false);
 });
 
-test('Services stand in the order of their tiers, and among many only those of concern have wires', () => {
+test('Services stand in the order of their tiers, and among many only the way in and those of concern have wires', () => {
   const calling = (host: string) => ({ env: [{ name: 'BACKEND_URL', value: `http://${host}` }] });
   const cluster = clusterWith([
     { name: 'archive' },
@@ -143,21 +143,33 @@ test('Services stand in the order of their tiers, and among many only those of c
   expect(wired()).toEqual(['portal', 'logic', 'archive']);
 
   cluster.apply(objectsOf({ name: 'search' }), 20);
-  expect(wired()).toEqual(['search']);
+  expect(wired()).toEqual(['portal', 'search']);
 
   cluster.type('kubectl rollout restart deployment', 20);
-  expect(wired()).toEqual([]);
-  expect(wired({ pointed: 'services/default/logic' })).toEqual(['logic']);
-  expect(wired({ pointed: 'default/archive' })).toEqual(['archive']);
-  expect(wired({ faulty: ['services/default/portal'] })).toEqual(['portal']);
+  expect(wired()).toEqual(['portal']);
+  expect(wired({ pointed: 'services/default/logic' })).toEqual(['portal', 'logic']);
+  expect(wired({ pointed: 'default/archive' })).toEqual(['portal', 'archive']);
+  expect(wired({ faulty: ['services/default/search'] })).toEqual(['portal', 'search']);
 
   cluster.type('kubectl cordon node-1');
   const search = cluster.draw().tiles.find(({ tile }) => tile.workload === 'default/search')!;
-  expect(wired({ targets: [search.tile.id] })).toEqual(['search']);
+  expect(wired({ targets: [search.tile.id] })).toEqual(['portal', 'search']);
 
   cluster.type('kubectl set image deployment/logic main=nginx:missing', 20);
   cluster.type('kubectl uncordon node-1');
-  expect(wired()).toEqual(['logic']);
+  expect(wired()).toEqual(['portal', 'logic']);
+});
+
+test('joined words take two rows, doors without room are counted, and a store without a disk says so', () => {
+  const names = ['customermanagementapi', 'workshopmanagementapi', 'vehiclemanagementapi', 'logserver', 'mailserver', 'webapp', 'rabbitmq'];
+  const cluster = clusterWith([...names.map((name) => ({ name, type: 'NodePort' })), { name: 'cache', container: { image: 'redis:7' } }]);
+  const { scene, layout, tiles } = cluster.draw({ room: FOLDED });
+
+  expect(drawnNames(scene, layout, t).filter(({ name, drawn }) => drawn !== name)).toEqual([]);
+  expect(layout.machines.map(({ doors, moreDoors }) => doors.length + moreDoors!.count)).toEqual([7, 7, 7]);
+
+  const noted = tiles.filter(({ tile }) => tileWords(tile, scene, true, t).some(({ forms }) => forms[0] === 'data only in the pod'));
+  expect(noted.map(({ tile }) => tile.workload)).toEqual(['default/cache']);
 });
 
 test('a pod names its containers, and the folder that they share', () => {

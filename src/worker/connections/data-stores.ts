@@ -1,7 +1,7 @@
 // Tells the workloads that hold an application's data: databases, caches and message brokers.
 import { ENGINE_PORTS, engineOf } from '#lib/calls/engines.ts';
 import { lastPartOf } from '#lib/catalog/images/reference.ts';
-import type { Container } from '#sim/api/generated/types.ts';
+import type { Container, StatefulSet, Volume } from '#sim/api/generated/types.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import { templateOf } from '#sim/api/pod-template.ts';
 
@@ -38,4 +38,13 @@ function runsStore(container: Container): boolean {
 export function isDataStore(workload: ApiObject): boolean {
   const [first] = templateOf(workload).spec?.containers ?? [];
   return first !== undefined && runsStore(first);
+}
+
+const PASSING_VOLUMES = ['emptyDir', 'configMap', 'secret', 'projected', 'downwardAPI', 'ephemeral'] as const;
+
+export function hasDisk(workload: ApiObject): boolean {
+  const { volumes = [] } = templateOf(workload).spec ?? {};
+  const hasClaimTemplates = ((workload as StatefulSet).spec?.volumeClaimTemplates ?? []).length > 0;
+  const isPassing = (volume: Volume): boolean => PASSING_VOLUMES.some((type) => volume[type] !== undefined);
+  return hasClaimTemplates || !volumes.every(isPassing);
 }

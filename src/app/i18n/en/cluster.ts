@@ -95,6 +95,8 @@ export default {
     emptyDir: 'emptyDir: {{files}}',
     callFailsTo: '✕ call to {{host}} fails',
     callFails: '✕ a call fails',
+    cannotStart: 'cannot start',
+    dataInPod: 'data only in the pod',
     sharedFolders: 'shared folder: {{names}}',
     ownFiles: 'in its container: {{files}}',
     ownFilesHeading: 'its own files',

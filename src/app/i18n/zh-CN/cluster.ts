@@ -93,6 +93,8 @@ export default {
     holdsNetwork: '持有网络：',
     callFailsTo: '✕ 调用 {{host}} 失败',
     callFails: '✕ 调用失败',
+    cannotStart: '无法启动',
+    dataInPod: '数据只在 Pod 里',
     sharedFolders: '共享目录：{{names}}',
     emptyDir: 'emptyDir：{{files}}',
     ownFiles: '容器内：{{files}}',

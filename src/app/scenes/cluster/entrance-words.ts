@@ -9,7 +9,7 @@ import { neighboursIn } from './neighbours.ts';
 import type { ClusterScene } from './scene.ts';
 import type { ClusterText } from './tile-words.ts';
 
-const SERVICE_PADDING_PX = 4;
+const SERVICE_PADDING_PX = 5;
 
 /** Writes a rule as `example.com/cart`, or `/cart 10%` if it takes any host and has other backends too. */
 export function ruleText({ match, share }: Pick<ClusterRouter['rules'][number], 'match' | 'share'>): string {
@@ -25,6 +25,14 @@ export function entranceNames({ name, namespace }: ClusterService | ClusterRoute
 /** The default type is named only when it has kept a request out. */
 export function serviceKind({ type }: ClusterService, { request }: ClusterScene, t: ClusterText): string {
   return type === 'ClusterIP' && request?.failure?.code === 'internal' ? t('service.internalKind') : t(`service.kind.${type}`);
+}
+
+/** Among many Services, colours repeat and doors are left out, so a NodePort Service names its ports. */
+export function kindWithPorts({ type, ports }: ClusterService, { services }: ClusterScene): readonly string[] {
+  if (type !== 'NodePort' || services.length <= FEW_SERVICES) return [];
+
+  const numbers = ports.flatMap(({ nodePort }) => nodePort ?? []);
+  return [`${type} ${numbers.join(', ')}`, `${type} ${numbers[0]}…`];
 }
 
 const readyCount = ({ endpoints, unlistedReady = 0 }: ClusterService): number =>

@@ -1,5 +1,5 @@
 // The ways into the cluster: the clients and hosts outside it, load balancers, and the ports that machines open.
-import type { ClusterAnswer, ClusterRequest, ClusterTraffic, RequestStop } from '#protocol/cluster.ts';
+import type { ClusterAnswer, ClusterRequest, ClusterService, ClusterTraffic, RequestStop } from '#protocol/cluster.ts';
 import type { VisitLog } from '#protocol/visits.ts';
 import { containerId } from './tiles.ts';
 
@@ -38,6 +38,8 @@ export function asksDns({ lookup, failure, route, isOutdated, loopback }: Cluste
   const hasOwnLookup = lookup !== undefined && (route.length === 1 || !isOutdated);
   return !loopback && (hasOwnLookup || LOOKUP_FAILURES.has(failure?.code ?? ''));
 }
+
+export const isWayIn = ({ type }: ClusterService): boolean => type === 'LoadBalancer' || type === 'NodePort';
 
 export const doorId = (node: string, port: number): string => `ports/${node}/${port}`;
 export const balancerId = (of: string): string => `balancers/${of}`;

@@ -61,6 +61,7 @@ const FULL_WIDTH = /[\u3000-\u9fff\uff00-\uffef]/g;
 const WORD_ENDS = /(?<= )|(?<=[\u3000-\u9fff\uff00-\uffef])(?![ ，。：）、])/;
 /** A word that is too long for a row is divided into its parts: `Crash|Loop|Back|Off`, `shop-|api`, `shop.test|/blog`, `cart|service`. */
 const PART_ENDS = /(?<=[-_:,=])|(?=[/.][a-z])|(?<=[a-z])(?=[A-Z]|(?:service|server|controller|manager|generator|worker)$)/;
+const COMMON_WORDS = /(?<=-)|service|server|manage|control|handler|event|gateway|catalog|history|worker|proxy|api/g;
 /** Words.module.css draws these roles in regular letters, which are at most this share as wide as bold ones. */
 const REGULAR: ReadonlySet<Role> = new Set(['kind', 'containers', 'id', 'reason', 'wait', 'fact', 'note']);
 const REGULAR_SHARE = 0.975;
@@ -138,11 +139,24 @@ function withEvenSize(text: Text): Text {
   return isAmongLongNames ? { largestPx: FONT_PX.tightName, ...text } : text;
 }
 
+/** Breaks a name whose words are joined into two rows: before a common word if it can, as in `customer|managementapi`. */
+function fitBroken(text: Text, { width, height }: Size, fontPx: number): FittedText | undefined {
+  const name = text.forms.at(-1) ?? '';
+  const fitsAt = (at: number): boolean => [name.slice(0, at), name.slice(at)].every((row) => wordsWidth(row, fontPx) <= width);
+  const wordStarts = Array.from(name.matchAll(COMMON_WORDS), ({ index }) => index);
+
+  const at = height < 2 * ROW_PX ? undefined : [...wordStarts.toReversed(), Math.ceil(name.length / 2)].find(fitsAt);
+  return at === undefined ? undefined : { ...text, rows: [name.slice(0, at), name.slice(at)], fontPx, rowPx: ROW_PX };
+}
+
 /** A name is shortened only if none of its forms fits. Where not even the letters that tell it from its neighbours fit, it is cut. */
 function fitText(text: Text, box: Size, leastPx: number): FittedText | undefined {
   const { forms, neighbours } = text;
   const whole = fitForms(text, box, leastPx);
   if (whole || !neighbours || box.height < ROW_PX) return whole;
+
+  const broken = fitBroken(text, box, leastPx);
+  if (broken) return broken;
 
   const shorter = shortForms(forms.at(-1) ?? '', neighbours);
   const cut = (): string => fittedName(forms.at(-1) ?? '', (form) => wordsWidth(form, leastPx) <= box.width);

@@ -119,7 +119,7 @@ function listWith(columns: number, area: Size, content: GridContent): Grid {
   const width = Math.min(LIST.widest, slotLength(area.width, columns, WIRED_GAP_PX));
   const height = Math.min(LIST.highest, slotLength(free, rowCount, rowGap));
   const indent = width >= LIST.indentFrom ? LIST.indent : 0;
-  const besideName = width - indent - BESIDE_GAP_PX - content.nameWidth;
+  const besideName = width - indent - BESIDE_GAP_PX - content.nameWidth / (hasTwoTextRows ? TWO_ROWS : 1);
   const shapeWidth = Math.min(LIST.shapeShare * width, Math.max(SHAPE_PX.least, besideName));
   const shape = shapeOf(Math.floor(Math.min(height, LIST.shapeHighest, shapeWidth / POD_ASPECT)));
   return scored({ columns, gap: WIRED_GAP_PX, rowGap, rows, width, height, shape, hasWordsBeside: true, indent }, content);

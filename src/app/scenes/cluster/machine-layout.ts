@@ -36,6 +36,8 @@ export interface PlacedMachine {
   readonly kubelet: Box;
   readonly agent: Box;
   readonly doors: readonly PlacedDoor[];
+  /** The count of the doors for which there is no room. */
+  readonly moreDoors: { readonly count: number; readonly box: Box } | undefined;
 }
 
 export interface Labelled {
@@ -57,7 +59,7 @@ export interface MachineLayout {
 export const FLAG_ROW_PX = 19;
 export const REQUEST_BAR_PX = 34;
 /** A door lies across the top of its machine. */
-export const DOOR_PX = { width: 50, height: 20, gap: 4, inset: 8 };
+export const DOOR_PX = { width: 50, height: 20, gap: 4, inset: 8, more: 28 };
 /** A bridge is drawn at the top of its machine, with the lines to its pods below it. */
 const BRIDGE_ROOM_PX = 56;
 /** Between two rows of machines run the upper row's cable and the lower row's visitors. */
@@ -67,7 +69,7 @@ export const SIDE_LANE_PX = 16;
 
 const WORDS = { leastWidth: 84, widthWithFacts: 104, widest: 150, letter: 7.4 };
 /** The width of a name's letter as a share of its font's size, and the most letters for which a name asks room. */
-const NAME = { letterEm: 0.58, lettersMax: 22 };
+const NAME = { letterEm: 0.58, lettersMax: 28 };
 /** The size that a level with its words should have. */
 const LEVEL = { width: 160, height: 170 };
 const SHAPE_HEIGHT_MAX = { usual: 68, withLevels: 44 };
@@ -266,7 +268,7 @@ function insideOf(scene: ClusterScene, box: Box, { footer, insideWidth }: Arrang
   return { x, y: box.y + body - height, width: insideWidth - 2 * INSIDE.padding, height };
 }
 
-function placeDoors({ doors }: ClusterScene, machine: Machine, box: Box): readonly PlacedDoor[] {
+function placeDoors({ doors }: ClusterScene, machine: Machine, box: Box): Pick<PlacedMachine, 'doors' | 'moreDoors'> {
   const isNode = machine.node !== undefined || machine.type === 'group';
   const own = doors.filter(({ node }) => (node === undefined ? isNode : node === machine.name));
   const { height, gap } = DOOR_PX;
@@ -274,13 +276,17 @@ function placeDoors({ doors }: ClusterScene, machine: Machine, box: Box): readon
   // The lines to the pods pass at the right of the doors.
   const inset = clamp(box.width - DOOR_PX.width - 14, 2, DOOR_PX.inset);
   const width = Math.min(DOOR_PX.width, box.width - 14);
-  return own
+  const placed = own
     .slice(0, Math.max(1, Math.floor((box.width * 0.7) / (width + gap))))
     .map((door, index) => ({
       id: doorId(machine.name, door.port),
       door,
       box: { x: box.x + inset + index * (width + gap), y: box.y - height / 2, width, height },
     }));
+
+  const more = { x: box.x + inset + placed.length * (width + gap), y: box.y - height / 2, width: DOOR_PX.more, height };
+  const count = own.length - placed.length;
+  return { doors: placed, moreDoors: count > 0 && rightOf(more) <= rightOf(box) ? { count, box: more } : undefined };
 }
 
 function placeMachine(
@@ -303,7 +309,7 @@ function placeMachine(
     footer: { ...box, y: bottomOf(box) - fitted.footer, height: fitted.footer },
     kubelet,
     agent: { ...kubelet, x: kubelet.x - side - 5 },
-    doors: placeDoors(scene, machine, box),
+    ...placeDoors(scene, machine, box),
   };
 }
 

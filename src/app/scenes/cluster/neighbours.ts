@@ -15,9 +15,12 @@ function listNeighbours({ workloads, machines, waiting, services, routers, shelf
   const tiles = [...machines.flatMap((machine) => machine.tiles), ...waiting];
   const names = [...workloads.map(({ name }) => name), ...tiles.map(nameOfTile)];
 
+  // A Service must not be taken for that of a workload which has none.
+  const unserved = workloads.filter(({ workload }) => !services.some((service) => service.workload === workload));
+
   return {
     workloads: [...new Set(names)].filter(Boolean),
-    entrances: [...services, ...routers].map(({ name }) => name),
+    entrances: [...services, ...routers, ...unserved].map(({ name }) => name),
     shelf: shelf.items.map(({ object }) => object.name),
   };
 }

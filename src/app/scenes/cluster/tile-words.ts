@@ -75,9 +75,12 @@ function layerFacts(tile: PodTile, scene: ClusterScene, t: ClusterText): readonl
 
 function podNotes({ pod, details }: PodTile, scene: ClusterScene, t: ClusterText): readonly string[] {
   const served = scene.routers.find(({ controllerPods }) => controllerPods.includes(pod.key));
+  // Among the tiers of an application, the note shows where its data is. A slide has no room for it.
+  const isDataInPod = details?.keepsDataInPod === true && scene.workloads.length > 1 && scene.backRowPx === undefined;
   const hasTaints = scene.machines.some(({ node }) => node?.taints.some((taint) => taint.startsWith(pod.tolerates ?? ' ')));
   return [
-    details?.emptyDirFiles !== undefined && t('pod.emptyDir', { files: details.emptyDirFiles.join(', ') }),
+    isDataInPod && t('pod.dataInPod'),
+    !isDataInPod && details?.emptyDirFiles !== undefined && t('pod.emptyDir', { files: details.emptyDirFiles.join(', ') }),
     details?.ownFiles !== undefined && t('pod.ownFiles', { files: details.ownFiles.join(', ') }),
     served !== undefined && t(served.kind === 'Ingress' ? 'pod.proxy' : 'pod.gatewayProxy'),
     hasTaints && t('stage:pod.tolerates', { taint: pod.tolerates }),

@@ -1,6 +1,6 @@
 // Chooses the Services whose wires are drawn. Among many, colour and name tie the others to their pods.
 import type { ClusterService } from '#protocol/cluster.ts';
-import { FEW_SERVICES } from './entrances.ts';
+import { FEW_SERVICES, isWayIn } from './entrances.ts';
 import type { ClusterScene } from './scene.ts';
 import { type Tile, detailsOf, podKeysOf } from './tiles.ts';
 
@@ -26,7 +26,7 @@ function visitedKeys({ request, traffic }: ClusterScene): readonly string[] {
 
 /**
  * Returns the keys of the Services that a request, the pointer, the step or a fault concerns. A step or a fault that concerns many of
- * them, such as the start of a whole application, singles out none.
+ * them, such as the start of a whole application, singles out none. The visitor's own way in is always wired.
  */
 export function wiredServices(scene: ClusterScene, { targets = [], faulty = [], pointed }: Concerns): ReadonlySet<string> {
   const { services, routers, machines, workloads } = scene;
@@ -47,5 +47,6 @@ export function wiredServices(scene: ClusterScene, { targets = [], faulty = [], 
   const ofStepAndFaults = groups.filter(({ length }) => length <= FEW_SERVICES);
   const ofPointer = concerning(pointed === undefined ? [] : [pointed]);
   const backends = routers.find(({ key }) => key === pointed)?.rules.map(({ service }) => service) ?? [];
-  return new Set([...[...ofStepAndFaults.flat(), ...ofPointer].map(({ key }) => key), ...backends, ...visitedKeys(scene)]);
+  const ofVisitor = services.filter(isWayIn).slice(0, 1);
+  return new Set([...[...ofVisitor, ...ofStepAndFaults.flat(), ...ofPointer].map(({ key }) => key), ...backends, ...visitedKeys(scene)]);
 }

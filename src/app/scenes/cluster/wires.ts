@@ -4,7 +4,7 @@ import { centreOf } from '../diagram/curve.ts';
 import { bottomOf, rightOf } from './boxes.ts';
 import type { Call } from './call-legs.ts';
 import { placeCopies } from './copies.ts';
-import { CLIENT, FEW_SERVICES, balancerId } from './entrances.ts';
+import { CLIENT, FEW_SERVICES, balancerId, isWayIn } from './entrances.ts';
 import type { ClusterLayout } from './layout.ts';
 import { type Line, arch, lineLength, splitLine } from './lines.ts';
 import { type Router, isOnMachine } from './router.ts';
@@ -29,8 +29,8 @@ export interface Wire {
   readonly service?: string;
 }
 
-/** The line to a pod that is no endpoint ends after this share of its way. */
-const STUB_SHARE = 0.55;
+/** The line to a pod that is no endpoint ends after this share of its way, but near enough to show which pod is meant. */
+const STUB = { share: 0.55, longestGapPx: 70 };
 const LINK_ARCH_PX = 9;
 
 function visitorWire(router: Router, [from, to]: readonly [string, string], type: Wire['type'], workload?: string): readonly Wire[] {
@@ -42,7 +42,8 @@ function endpointWires({ key, endpoints, workload }: ClusterService, router: Rou
   const wires = new Map<string, Wire>();
   for (const { id, isReady } of endpoints.toSorted((a, b) => Number(a.isReady) - Number(b.isReady))) {
     for (const wire of visitorWire(router, [key, `pods/${id}`], isReady ? 'live' : 'cut', workload)) {
-      const [stub] = splitLine(wire.points, lineLength(wire.points) * STUB_SHARE);
+      const length = lineLength(wire.points);
+      const [stub] = splitLine(wire.points, Math.max(length * STUB.share, length - STUB.longestGapPx));
       wires.set(JSON.stringify(wire.points.at(-1)), { ...wire, service: key, points: isReady ? wire.points : stub });
     }
   }
@@ -86,6 +87,7 @@ function routerWires({ routers, services }: ClusterScene, router: Router): reado
 function outsideWires({ outsiders, routers, services }: ClusterScene, { machines }: ClusterLayout, router: Router): readonly Wire[] {
   const client = outsiders.find(({ type }) => type === 'client' || type === 'visitors')?.id ?? CLIENT;
   const doors = machines.flatMap((machine) => machine.doors);
+  const waysIn = services.filter(isWayIn);
   const workloadOf = (key: string): string | undefined => services.find((service) => service.key === key)?.workload;
   const proxyOf = (key: string): string => {
     const pods = routers.find((each) => each.key === key)?.controllerPods ?? [];
@@ -100,7 +102,7 @@ function outsideWires({ outsiders, routers, services }: ClusterScene, { machines
       ...visitorWire(router, [from, id], 'possible'),
       ...visitorWire(router, [id, proxyOf(door.target)], 'possible', door.workload),
     ];
-    const isFurtherWayIn = services.findIndex(({ key }) => key === door.target) > 0;
+    const isFurtherWayIn = waysIn.length > FEW_SERVICES && waysIn.findIndex(({ key }) => key === door.target) > 0;
     return isFurtherWayIn ? wires.map((wire) => ({ ...wire, service: door.target })) : wires;
   });
 

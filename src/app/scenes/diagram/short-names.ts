@@ -16,7 +16,7 @@ const KIND_WORDS: ReadonlySet<string> = new Set(
   'service svc server deployment deploy depl statefulset daemonset app pod pvc pv claim volume data'.split(' '),
 );
 /** A word begins at a separator, or is an ending that is often joined on: `shop|-api`, `cart|service`. */
-const WORD_STARTS = /(?=[-._/])|(?<=[a-z]{2})(?=(?:service|server)$)/;
+const WORD_STARTS = /(?=[-._/])|(?<=[a-z]{2})(?=(?:service|server|api)$)/;
 const ORDINAL = /-\d{1,3}$/;
 /** Fewer letters cannot be recognised as a word, so they are the last resort. */
 const READABLE_LETTERS = 3;

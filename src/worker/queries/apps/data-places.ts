@@ -1,9 +1,6 @@
 // Adds to the card of a database's workload where its data lives.
 import { by } from '#lib/base/order.ts';
-import type { StatefulSet, Volume } from '#sim/api/generated/types.ts';
-import type { ApiObject } from '#sim/api/meta.ts';
-import { templateOf } from '#sim/api/pod-template.ts';
-import { isDataStore } from '../../connections/data-stores.ts';
+import { hasDisk, isDataStore } from '../../connections/data-stores.ts';
 import { objectName } from '../../diagnosis/finding.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
 import { readDatabases } from '../../reading/databases.ts';
@@ -11,15 +8,6 @@ import type { Database } from '../../reading/databases.ts';
 import { isWorkloadKind } from '../../reading/owners.ts';
 import { builtInKindOf } from '../../reading/picture-kinds.ts';
 import type { Graph } from './graph.ts';
-
-const PASSING_VOLUMES = ['emptyDir', 'configMap', 'secret', 'projected', 'downwardAPI', 'ephemeral'] as const;
-
-function hasDisk(workload: ApiObject): boolean {
-  const { volumes = [] } = templateOf(workload).spec ?? {};
-  const hasClaimTemplates = ((workload as StatefulSet).spec?.volumeClaimTemplates ?? []).length > 0;
-  const isPassing = (volume: Volume): boolean => PASSING_VOLUMES.some((type) => volume[type] !== undefined);
-  return hasClaimTemplates || !volumes.every(isPassing);
-}
 
 /** Marks the workloads that are data stores. Only a built-in workload has a pod template that can be read. */
 export function addStores(graph: Graph): void {

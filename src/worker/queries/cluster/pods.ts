@@ -10,6 +10,7 @@ import { activeInstance } from '#sim/control-plane.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
 import { probeOf } from '#sim/node/kubelet/containers.ts';
 import { NAME, type SchedulerState } from '#sim/scheduler/state.ts';
+import { hasDisk, isDataStore } from '../../connections/data-stores.ts';
 import { ZONE_LABEL } from '../../diagnosis/storage/volume-symptoms.ts';
 import { isKubernetesKey } from '../../reading/pod-summary.ts';
 import { podWorkerOf } from '../../reading/probes.ts';
@@ -110,6 +111,7 @@ export function listPods(sources: Sources, effects: ActionEffects): readonly Clu
       ...eventsOf(pod),
       ...specFacts(pod),
       ...containerFacts(pod),
+      ...(!hasDisk(pod) && isDataStore(pod) && { keepsDataInPod: true }),
       ...(emptyDirFiles.length > 0 && { emptyDirFiles }),
       ...(ownFiles.length > 0 && { ownFiles }),
       ...(levels && { levels }),

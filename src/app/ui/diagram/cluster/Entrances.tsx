@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { ClusterRouter, ClusterService } from '#protocol/cluster.ts';
 import type { Call } from '#app/scenes/cluster/call-legs.ts';
 import type { PlacedEntrance } from '#app/scenes/cluster/entrance-layout.ts';
-import { entranceNames, routerWords, serviceFacts, serviceKind, serviceTitle } from '#app/scenes/cluster/entrance-words.ts';
+import { entranceNames, kindWithPorts, routerWords, serviceFacts, serviceKind, serviceTitle } from '#app/scenes/cluster/entrance-words.ts';
 import { DNS, FEW_SERVICES, FOLDED_SERVICES } from '#app/scenes/cluster/entrances.ts';
 import { textOf, wordsWidth } from '#app/scenes/cluster/fit-words.ts';
 import { FUNNEL_PX } from '#app/scenes/diagram/shape-sizes.ts';
@@ -82,7 +82,10 @@ function Service({ service, placed }: { readonly service: ClusterService; readon
   const plainKind = t('service.kind.ClusterIP');
   const names = entranceNames(service, scene);
   const fullName = `${plainKind} ${names[0]}`;
-  const facts = [...textOf('kind', kind !== plainKind && [kind, service.type]), ...serviceFacts(service, scene, showsCauses, t)];
+  const facts = [
+    ...textOf('kind', kind !== plainKind && [...kindWithPorts(service, scene), kind, service.type]),
+    ...serviceFacts(service, scene, showsCauses, t),
+  ];
 
   // Among many Services, the button does not take the room of a name.
   const nameWidth = scene.services.length > FEW_SERVICES ? wordsWidth(service.name) + NAME_MARGINS_PX : 0;

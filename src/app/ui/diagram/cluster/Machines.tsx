@@ -52,6 +52,14 @@ export const Machines = memo(function Machines({ obstacles }: { readonly obstacl
       {bands.map((band, index) => (
         <Band key={index} band={band} obstacles={obstacles} />
       ))}
+      {machines.map(
+        ({ machine, moreDoors }) =>
+          moreDoors && (
+            <span key={machine.id} className={styles['door']} style={boxStyle(moreDoors.box)} data-testid="cluster-more-ports">
+              +{moreDoors.count}
+            </span>
+          ),
+      )}
       {machines.flatMap(({ machine, doors }) =>
         doors.map(({ id, door: { port, workload }, box }) => (
           <span

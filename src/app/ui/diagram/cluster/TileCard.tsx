@@ -18,7 +18,7 @@ import { Shape } from '../shapes/Shape.tsx';
 import { highlightAttributes, useObjectHighlight } from '../subject.ts';
 import { boxStyle, useDrawing } from './context.ts';
 import { LevelGauge, levelHeading } from './Levels.tsx';
-import { useFailedCallWords } from './problems.ts';
+import { useWordsWithProblems } from './problems.ts';
 import { useClusterText } from './texts.ts';
 import styles from './Tile.module.css';
 import { Tools, useTools } from './Tools.tsx';
@@ -132,7 +132,7 @@ export function TileCard({ placed, origin, isRecord = false }: TileCardProps): R
   const highlight = useObjectHighlight(pod && `pods/${pod.key}`) ?? (targets.includes(tile.id) ? 'now' : undefined);
   const tools = useTools();
 
-  const texts = [...tileWords(tile, scene, showsCauses, t), ...useFailedCallWords(tile)];
+  const texts = useWordsWithProblems(tile, tileWords(tile, scene, showsCauses, t));
   const levels = levelsOf(tile, scene);
   const told = texts.filter(({ role }) => role !== 'id' && role !== 'wait' && (role !== 'name' || tile.type !== 'pod'));
   const states = [

@@ -2,7 +2,8 @@
 import { useMemo } from 'react';
 import type { Finding } from '#protocol/diagnosis.ts';
 import { type Text, textOf } from '#app/scenes/cluster/fit-words.ts';
-import type { Tile } from '#app/scenes/cluster/tiles.ts';
+import { type Tile, podKeysOf } from '#app/scenes/cluster/tiles.ts';
+import { useShown } from '#app/state/shown.ts';
 import { useShownFindings } from '../../actions/findings.ts';
 import { useDrawing } from './context.ts';
 import { useClusterText } from './texts.ts';
@@ -13,7 +14,11 @@ const subjectIdOf = ({ subject }: Finding): string => (subject.kind === 'Service
 function useProblems(): readonly Finding[] {
   const findings = useShownFindings();
   const { showsCauses } = useDrawing();
-  return useMemo(() => findings.filter(({ verdict }) => showsCauses && verdict === 'problem'), [findings, showsCauses]);
+  // The findings are those of the last rest, and the action under way may be their cure.
+  const isUnderWay = useShown(({ frame }) => frame !== undefined && frame.result === undefined);
+
+  const isShown = showsCauses && !isUnderWay;
+  return useMemo(() => findings.filter(({ verdict }) => isShown && verdict === 'problem'), [findings, isShown]);
 }
 
 /** Lists the Services and the workloads that are at fault. */
@@ -22,13 +27,18 @@ export function useFaultyIds(): readonly string[] {
   return useMemo(() => problems.map(subjectIdOf), [problems]);
 }
 
-/** Says that a ready pod cannot reach a host that its settings name. */
-export function useFailedCallWords({ look, workload }: Tile): readonly Text[] {
+/** Adds to a tile's words that a ready pod cannot reach a host that its settings name, or that one which seems to be starting is stuck. */
+export function useWordsWithProblems(tile: Tile, texts: readonly Text[]): readonly Text[] {
   const t = useClusterText();
-  const own = useProblems().filter(
-    (problem) => look === 'ready' && subjectIdOf(problem) === workload && problem.subject.kind !== 'Ingress',
-  );
-  const [host] = own.flatMap(({ cause }) => (cause && 'host' in cause.params ? (cause.params.host ?? []) : []));
+  const problems = useProblems();
 
-  return textOf('state', host !== undefined && [t('pod.callFailsTo', { host }), t('pod.callFails')], { tone: 'bad' });
+  const isStuck = problems.some(({ pods }) => podKeysOf(tile).some((key) => pods.includes(`pods/${key}`)));
+  const own = texts.flatMap((text) =>
+    isStuck && text.forms[0] === t('pod.starting') ? textOf('state', t('pod.cannotStart'), { tone: 'bad' }) : text,
+  );
+
+  const ofWorkload = problems.filter((problem) => subjectIdOf(problem) === tile.workload && problem.subject.kind !== 'Ingress');
+  const [host] = ofWorkload.flatMap(({ cause }) => (cause && 'host' in cause.params ? (cause.params.host ?? []) : []));
+  const hasFailedCall = tile.look === 'ready' && host !== undefined;
+  return [...own, ...textOf('state', hasFailedCall && [t('pod.callFailsTo', { host }), t('pod.callFails')], { tone: 'bad' })];
 }
