@@ -286,7 +286,7 @@ function placeDoors({ doors }: ClusterScene, machine: Machine, box: Box): Pick<P
 
   const more = { x: box.x + inset + placed.length * (width + gap), y: box.y - height / 2, width: DOOR_PX.more, height };
   const count = own.length - placed.length;
-  return { doors: placed, moreDoors: count > 0 && rightOf(more) <= rightOf(box) ? { count, box: more } : undefined };
+  return { doors: placed, moreDoors: count > 0 && rightOf(more) + 2 * gap <= rightOf(box) ? { count, box: more } : undefined };
 }
 
 function placeMachine(

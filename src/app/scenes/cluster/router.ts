@@ -144,7 +144,8 @@ export class Router {
   /** Returns the line from a thing on a machine up to the top of that machine, or of its doors. */
   private upToRoof(place: OnMachine, port: Port): Line {
     const { machine, shape } = place;
-    const pastDoors = Math.max(machine.box.x, ...machine.doors.map(({ box }) => rightOf(box) + CLEARANCE_PX));
+    const doors = [...machine.doors, ...(machine.moreDoors ? [machine.moreDoors] : [])];
+    const pastDoors = Math.max(machine.box.x, ...doors.map(({ box }) => rightOf(box) + CLEARANCE_PX));
     if (place.type === 'door' || place.type === 'bridge')
       return [{ x: centreOf(shape).x + PORT_SHARE.other * shape.width * (port === 'departure' ? 1 : -1), y: shape.y }];
 

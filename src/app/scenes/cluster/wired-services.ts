@@ -26,7 +26,7 @@ function visitedKeys({ request, traffic }: ClusterScene): readonly string[] {
 
 /**
  * Returns the keys of the Services that a request, the pointer, the step or a fault concerns. A step or a fault that concerns many of
- * them, such as the start of a whole application, singles out none. The visitor's own way in is always wired.
+ * them, such as the start of a whole application, singles out none. The ways in are always wired, or the first of many.
  */
 export function wiredServices(scene: ClusterScene, { targets = [], faulty = [], pointed }: Concerns): ReadonlySet<string> {
   const { services, routers, machines, workloads } = scene;
@@ -47,6 +47,7 @@ export function wiredServices(scene: ClusterScene, { targets = [], faulty = [], 
   const ofStepAndFaults = groups.filter(({ length }) => length <= FEW_SERVICES);
   const ofPointer = concerning(pointed === undefined ? [] : [pointed]);
   const backends = routers.find(({ key }) => key === pointed)?.rules.map(({ service }) => service) ?? [];
-  const ofVisitor = services.filter(isWayIn).slice(0, 1);
+  const waysIn = services.filter(isWayIn);
+  const ofVisitor = waysIn.length <= FEW_SERVICES ? waysIn : waysIn.slice(0, 1);
   return new Set([...[...ofVisitor, ...ofStepAndFaults.flat(), ...ofPointer].map(({ key }) => key), ...backends, ...visitedKeys(scene)]);
 }
