@@ -3,7 +3,8 @@ import type { ClusterCause } from '#protocol/cluster-cause.ts';
 import type { ClusterAnswer, ClusterPodDetails } from '#protocol/cluster.ts';
 import { type Change, type Effect, PLAIN, objectStop, stopAt, targetOf } from './effect.ts';
 
-const isolationIn = ({ pods }: ClusterAnswer, key: string): ClusterPodDetails['isolation'] => pods.find((pod) => pod.key === key)?.isolation;
+const isolationIn = ({ pods }: ClusterAnswer, key: string): ClusterPodDetails['isolation'] =>
+  pods.find((pod) => pod.key === key)?.isolation;
 
 export function policyEffects({ before, after }: Change): readonly Effect[] {
   const causes = after.cluster.pods.flatMap(({ key, isolation }): ClusterCause | [] => {
