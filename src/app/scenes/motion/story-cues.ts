@@ -1,6 +1,7 @@
 // The motion of any view but Cluster: one cue for each story step, in which its messages travel wave by wave.
 import { instanceOf } from '#lib/kubernetes/actor-id.ts';
 import type { StoryFrame, StoryStep, ViewId } from '#protocol/index.ts';
+import { NEW_ROW_MS, newOwnedKeys } from '../flow/new-rows.ts';
 import { type DraftStep, type Motion, type Snapshot, motionOf, scaled } from './motion.ts';
 import { PASSING_SHARE, type Pacing, isDweltOn, lastingAtLeast, withinWantedLength } from './pacing.ts';
 import { sectionChangeMs } from './section-changes.ts';
@@ -45,7 +46,8 @@ function storyStep(frame: StoryFrame, before: Snapshot, after: Snapshot, pacing:
   const readingMs = isDwelt && !frame.result ? pacing.readingMs?.(frame) : undefined;
 
   const travelMs = view === 'flow' ? Math.min(travelMsOf(frame.step), (readingMs ?? Infinity) * TRAVEL_SHARE) : 0;
-  const holdMs = readingMs === undefined ? holdMsOf(frame, view) : 0;
+  const newRowsMs = view === 'flow' ? newOwnedKeys(before.model, after.model).length * NEW_ROW_MS : 0;
+  const holdMs = readingMs === undefined ? holdMsOf(frame, view) + newRowsMs : 0;
   const lengths = scaled({ sayMs: travelMs > 0 ? SAY_MS : 0, travelMs, holdMs }, isDwelt ? 1 : PASSING_SHARE);
   const cue = { event: { type: 'story' } as const, before, after, ...lengths, reportShare: reportShareOf(frame.step) };
   return lastingAtLeast({ frame, cues: [cue] }, Math.max(readingMs ?? 0, sectionChangeMs(before.section, after.section)));
@@ -67,7 +69,7 @@ export function beatMotion(before: Snapshot, after: Snapshot, lengthMs: number):
   return motionOf(before, [{ frame: undefined, cues: [cue] }]);
 }
 
-const VIEW_STEP_MS = { travel: 600, hold: 800 };
+const VIEW_STEP_MS = { travel: 900, hold: 900 };
 
 /** Returns the motion through a view's own steps, which change nothing in the cluster. Those before `first` are its start. */
 export function viewStepsMotion(snapshot: Snapshot, count: number, pacing: Pacing, first = 1): Motion {

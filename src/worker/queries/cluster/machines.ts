@@ -74,9 +74,10 @@ function describeContainer(node: string, found: FoundContainer, hasPower: boolea
 
 export function listContainers({ kernel }: Sources): readonly DockerContainer[] {
   const containers: DockerContainer[] = [];
-  for (const node of machinesIn(kernel).keys()) {
+  for (const [node, { up }] of machinesIn(kernel)) {
+    // The runtime learns of a power cut one message after its machine.
     const runtime = kernel.stateOf(runtimeId(node)) as RuntimeState | undefined;
-    if (runtime) containers.push(...dockerContainers(runtime).map((found) => describeContainer(node, found, runtime.on)));
+    if (runtime) containers.push(...dockerContainers(runtime).map((found) => describeContainer(node, found, up && runtime.on)));
   }
   return containers.slice(0, CONTAINERS_MAX);
 }

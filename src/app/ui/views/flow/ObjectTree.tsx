@@ -7,6 +7,8 @@ import { useFollowedPod } from '#app/state/followed-pod.ts';
 import { useViews } from '#app/state/views.ts';
 import { objectTree } from '#app/scenes/flow/tree.ts';
 import type { TreeRow } from '#app/scenes/flow/tree.ts';
+import { newRowSpans } from '#app/scenes/flow/new-rows.ts';
+import type { Span } from '#app/scenes/motion/motion.ts';
 import type { Model } from '#app/scenes/model.ts';
 import { versionOf } from '#app/scenes/diagram/revisions.ts';
 import { cx } from '../../kit/classNames.ts';
@@ -18,6 +20,7 @@ import { ObjectCard } from '../../diagram/Card.tsx';
 import { KindIcon, ShapeIcon } from '../../diagram/icons.tsx';
 import { PodIcon } from '../../diagram/PodIcon.tsx';
 import { useIsInspected } from '../../diagram/subject.ts';
+import { useHasTravel, useProgress } from '../../diagram/useProgress.ts';
 import { inspectComponent, inspectObject } from '../../actions/inspect.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { PodName } from '../../diagram/Name.tsx';
@@ -28,6 +31,21 @@ import { useIsSubject } from '../../actions/useViewRules.ts';
 
 /** The minimum, preferred and maximum height of a row, including its gap. */
 const PITCH = { least: 18, comfortable: 21, most: 30 } as const;
+
+function useNewRowSpans(rows: readonly TreeRow[]): ReadonlyMap<string, Span> | undefined {
+  const cue = useShown((state) => (state.cue?.event.type === 'story' ? state.cue : undefined));
+  const hasTravel = useHasTravel();
+  return useMemo(
+    () =>
+      cue && hasTravel
+        ? newRowSpans(
+            rows.map(({ key }) => key),
+            cue,
+          )
+        : undefined,
+    [cue, hasTravel, rows],
+  );
+}
 
 /** The user's objects by owner, in `height` px. A narrow tree has shorter details. */
 export function ObjectTree({ width, height }: { readonly width: number; readonly height: number }): React.ReactNode {
@@ -65,6 +83,7 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
     const aboveRowPx = rowInSight === 0 || room > 1 ? pitch : 0;
     if (overflows && row instanceof HTMLElement) list.current?.scrollTo({ top: row.offsetTop - aboveRowPx, behavior: 'smooth' });
   }, [overflows, rowInSight, room, pitch]);
+  const entries = useNewRowSpans(rows);
   if (rows.length === 0) return null;
   return (
     <ul
@@ -76,7 +95,7 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
       data-testid="etcd-tree"
     >
       {rows.map((row) => (
-        <Row key={row.key} row={row} isFocused={isFocused(row)} isNarrow={isNarrow} />
+        <Row key={row.key} row={row} isFocused={isFocused(row)} isNarrow={isNarrow} entry={entries?.get(row.key)} />
       ))}
     </ul>
   );
@@ -136,11 +155,15 @@ const Row = memo(function Row({
   row,
   isFocused,
   isNarrow,
+  entry,
 }: {
   readonly row: TreeRow;
   readonly isFocused: boolean;
   readonly isNarrow: boolean;
+  /** The time in which a new row comes out of its owner's. */
+  readonly entry: Span | undefined;
 }): React.JSX.Element {
+  const progress = useProgress(entry);
   const inspected = useIsInspected(row.key) && row.type !== 'group';
   const cardKey = cardKeyOf(row);
   const isSubject = useIsSubject(cardKey);
@@ -156,6 +179,8 @@ const Row = memo(function Row({
     wait && isFocused && (row.type === 'pod' ? row.pod.node === '' : wait.focus.every((key) => !/^(?:pods|nodes)\//.test(key)));
   return (
     <li
+      ref={progress}
+      data-entering={entry !== undefined || undefined}
       style={{ '--depth': row.depth, '--reach': row.ownerDistance, '--lines': row.lines } as CSSProperties}
       data-named={(row.type === 'group' && row.named.length > 0) || undefined}
       data-arriving={(isFocused && isArriving) || undefined}

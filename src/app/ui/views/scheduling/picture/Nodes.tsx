@@ -21,6 +21,7 @@ import { RegionZone } from './RegionZone.tsx';
 import { BoardContext, Slots } from './Target.tsx';
 import { Tiles } from './Tiles.tsx';
 import { NodeGrid } from './Stage.tsx';
+import { useTravellingViewStep } from '../../../diagram/useProgress.ts';
 import { useArrival } from './useArrival.ts';
 import styles from './Picture.module.css';
 
@@ -101,7 +102,8 @@ export function Nodes({ frame, room, isExample, onResize, guess, onGuess }: Prop
   const layout = arrange(scene, room, { picked: edited || picked, rival });
   const { cards, tiles, cardsPerRow, namedPods, letters, thinShare } = layout;
   const names = useShortNames(found.nodes, layout.nameLetters);
-  const cluster = useArrival(step.kind === 'result' && !onResize);
+  const cluster = useArrival(onResize ? undefined : step.kind);
+  const isTrying = useTravellingViewStep() !== undefined && step.kind === 'filter';
 
   const tops = useTops(frame, onResize !== undefined);
   const ghost = { ...ghostOf(found, tops), resources, others, letters, thinShare, onResize };
@@ -136,7 +138,7 @@ export function Nodes({ frame, room, isExample, onResize, guess, onGuess }: Prop
   const picker = { nodes: byName(found.nodes), label: t(onGuess ? 'picture.predict' : 'picture.enlarge'), onPick: pick };
   return (
     <>
-      <div ref={cluster} className={styles['cluster']} data-tiles={tiles}>
+      <div ref={cluster} className={styles['cluster']} data-tiles={tiles} data-trying={isTrying || undefined}>
         <NodeGrid row={layout} parts={parts} hasZones={zones.length > 0}>
           {zones.length === 0 && cards.map(card)}
           {zones.map((region) => (

@@ -1,8 +1,12 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
+import type { SceneStep } from '#app/scenes/scheduling/scene.ts';
 import { animateWith, useHasTravel, useTravellingViewStep } from '../../../diagram/useProgress.ts';
 
-/** Moves the pod from its waiting card into the chosen node, while the clock plays that step. Returns the ref for the element around the nodes. */
-export function useArrival(isResult: boolean): RefObject<HTMLDivElement | null> {
+/** The pod's outline tries every node in the first step, and the pod itself goes to the chosen one in the last. */
+const ARRIVING = { filter: '[data-incoming]', result: '[data-verdict=chosen] [data-incoming]' };
+
+/** Moves the pod from its waiting card into the nodes, while the clock plays such a step. Returns the ref for the element around the nodes. */
+export function useArrival(kind: SceneStep['kind'] | undefined): RefObject<HTMLDivElement | null> {
   const cluster = useRef<HTMLDivElement>(null);
   const cue = useTravellingViewStep();
   const hasTravel = useHasTravel();
@@ -10,15 +14,16 @@ export function useArrival(isResult: boolean): RefObject<HTMLDivElement | null> 
   useLayoutEffect(() => {
     const nodes = cluster.current;
     const waiting = nodes?.parentElement?.querySelector('[data-anchor=pod]');
-    if (!isResult || !cue || !nodes || !waiting || !hasTravel) return undefined;
+    const isFirstFilter = kind === 'filter' && cue?.event.type === 'viewStep' && cue.event.index === 1;
+    if (!(isFirstFilter || kind === 'result') || !cue || !nodes || !waiting || !hasTravel) return undefined;
 
     const from = waiting.getBoundingClientRect();
     const scale = nodes.getBoundingClientRect().width / nodes.offsetWidth;
-    const ends = [...nodes.querySelectorAll('[data-verdict=chosen] [data-incoming]')].map((pod) => {
+    const ends = [...nodes.querySelectorAll(ARRIVING[kind])].map((pod) => {
       const to = pod.getBoundingClientRect();
       return animateWith(cue, pod, { translate: [`${(from.x - to.x) / scale}px ${(from.y - to.y) / scale}px`, '0 0'], zIndex: [3, 3] });
     });
     return () => ends.forEach((end) => end());
-  }, [isResult, cue, hasTravel]);
+  }, [kind, cue, hasTravel]);
   return cluster;
 }
