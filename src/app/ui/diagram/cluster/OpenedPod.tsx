@@ -3,6 +3,8 @@ import { type CSSProperties, useLayoutEffect, useRef, useState } from 'react';
 import type { ClusterRequest } from '#protocol/cluster.ts';
 import { pathText } from '#app/scenes/cluster/lines.ts';
 import type { PodTile } from '#app/scenes/cluster/tiles.ts';
+import { answerSpanOf, firstWords } from '#app/scenes/visits/answers.ts';
+import { useClock } from '#app/state/clock.ts';
 import { useShown } from '#app/state/shown.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
@@ -31,6 +33,14 @@ interface LoopbackProps {
   readonly containerCount: number;
 }
 
+/** The first words of the answer, on their way back to the calling container. */
+function LoopbackAnswer({ request: { lines }, path }: { readonly request: ClusterRequest; readonly path: string }): React.ReactNode {
+  const { cue } = useDrawing();
+  const span = cue?.event.type === 'call' ? answerSpanOf(cue) : undefined;
+  const isUnderWay = useClock(({ timeMs = 0 }) => span !== undefined && timeMs >= span.startMs && timeMs < span.endMs);
+  return span && isUnderWay && lines?.[0] && <Token kind="value" text={firstWords(lines)} path={path} span={span} />;
+}
+
 function Loopback({ request, loopback: { from, to }, containerCount }: LoopbackProps): React.JSX.Element {
   const strip = useRef<HTMLDivElement>(null);
   const { width } = useSize(strip);
@@ -46,13 +56,15 @@ function Loopback({ request, loopback: { from, to }, containerCount }: LoopbackP
   const endX = isApart ? (ends.to ?? 0) : ends.from + LOOP.sideways;
   const end = { x: endX, y: ends.to === undefined ? LOOP.depth - 4 : 0 };
   const turnY = ends.to === undefined ? end.y : LOOP.depth;
-  const path = pathText([start, { x: start.x, y: turnY }, { x: endX, y: turnY }, end]);
+  const line = [start, { x: start.x, y: turnY }, { x: endX, y: turnY }, end];
+  const path = pathText(line);
   return (
     <div ref={strip} className={styles['loopback']} data-testid="cluster-loopback">
       <svg aria-hidden>
         <RequestLine request={request} path={path} start={start} />
       </svg>
       {travel && <Token kind="request" path={path} span={travel} />}
+      <LoopbackAnswer request={request} path={pathText(line.toReversed())} />
       {!travel && request.result === 'failed' && <RequestSign request={request} at={end} />}
       {!travel && <RequestNote request={request} area={{ x: 0, y: LOOP.noteTop, width, height: 0 }} fromX={endX} toX={start.x} />}
     </div>

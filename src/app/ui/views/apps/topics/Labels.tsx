@@ -9,6 +9,7 @@ import { useAnswer } from '#app/ui/actions/useAnswer.ts';
 import { Chip, Note, ObjectCard } from '#app/ui/diagram/Card.tsx';
 import { Token } from '#app/ui/diagram/cluster/Token.tsx';
 import type { Link } from '#app/ui/diagram/Edge.tsx';
+import { KindIcon } from '#app/ui/diagram/icons.tsx';
 import { Empty, cardProps, usePod } from '../parts.tsx';
 import { Topic, TopicPod } from './Topic.tsx';
 import { type PlayedChecks, useSelectorChecks } from './useSelectorChecks.ts';
@@ -38,7 +39,11 @@ function PodLabels({ pod: { key, count, labels }, selectors, lit, former }: PodL
 
   return (
     <TopicPod podKey={key} count={count} size="line">
-      {owning && <Note>{t('labels.owned', { name: owning.kind })}</Note>}
+      {owning && (
+        <Note title={owner}>
+          <KindIcon kind={owning.kind} /> {t('labels.owned')}
+        </Note>
+      )}
       {former.map((label) => (
         <Chip key={label} tone="bad">
           <s>{label}</s>

@@ -11,6 +11,7 @@ import { Pod } from '#app/ui/diagram/Pod.tsx';
 import type { SceneNode } from '#app/scenes/scheduling/scene.ts';
 import { type PodDrawing, podProps } from './PodTiles.tsx';
 import { Shape } from '#app/ui/diagram/shapes/Shape.tsx';
+import { useTravellingViewStep } from '#app/ui/diagram/useProgress.ts';
 import { type PodContents, usePodContents } from './usePodContents.ts';
 import styles from './Picture.module.css';
 
@@ -189,7 +190,10 @@ function Column({ scene, ...scale }: Props): React.JSX.Element {
   const blocks = blocksOf(scene, resource, top);
   const lacksRoom = scene.rejection?.plugin === 'NodeResourcesFit';
   const hasGhost = (!scene.rejection || lacksRoom) && request > 0 && ghost.workload !== '';
-  const isTooLarge = lacksRoom && request > free && scene.victims.length === 0;
+  // The outline is on its way to the node in the first step, and has not failed before it is there.
+  const { event } = useTravellingViewStep() ?? {};
+  const isTrying = event?.type === 'viewStep' && event.index === 1;
+  const isTooLarge = !isTrying && lacksRoom && request > free && scene.victims.length === 0;
   const isChosen = scene.verdict === 'chosen';
   const percent = (amount: number): string => `${(100 * amount) / top}%`;
 
