@@ -40,6 +40,14 @@ interface WordedPicture {
   readonly t: ClusterText;
 }
 
+const HOME_NAMES = { scheduler: 'stage:name.kube-scheduler', controllers: 'stage:name.kube-controller-manager' } as const;
+
+/** Returns the part of a home's row that its figure and its name take. The rest of the row is the best place for its words. */
+function namedHome(home: keyof typeof HOME_NAMES, { controlPlane }: ClusterLayout, t: ClusterText): Box {
+  const { box, figure } = controlPlane.homes[home];
+  return { ...box, width: Math.min(box.width, figure.width + wordsWidth(t(HOME_NAMES[home]), FONT_PX.tightName) + 2 * GAP_PX.line) };
+}
+
 /** Lists what is drawn with shapes or words. */
 function solidsOf({ scene, layout, t }: WordedPicture): readonly Box[] {
   const { machines, entrances, shelf, controlPlane } = layout;
@@ -60,15 +68,9 @@ function solidsOf({ scene, layout, t }: WordedPicture): readonly Box[] {
   ]);
   const inControlPlane = [title, members, more, records.length > 0 ? controlPlane.reason : undefined, ...records.map(recordBox)];
 
-  // The scheduler's name is short, and the rest of its row is the best place for its words.
-  const nameWidth = wordsWidth(t('stage:name.kube-scheduler'), FONT_PX.tightName);
-  const scheduler = {
-    ...homes.scheduler.box,
-    width: Math.min(homes.scheduler.box.width, homes.scheduler.figure.width + nameWidth + 2 * GAP_PX.line),
-  };
-
-  const placed = [...entrances.values(), ...shelf.items, ...workloads, homes.controllers, homes.apiServer, homes.etcd];
-  return [...onMachines, ...inControlPlane, scheduler, ...placed.map((each) => each?.box)].filter((box) => box !== undefined);
+  const named = [namedHome('scheduler', layout, t), namedHome('controllers', layout, t)];
+  const placed = [...entrances.values(), ...shelf.items, ...workloads, homes.apiServer, homes.etcd];
+  return [...onMachines, ...inControlPlane, ...named, ...placed.map((each) => each?.box)].filter((box) => box !== undefined);
 }
 
 const knownSolids = new WeakMap<ClusterLayout, { readonly t: ClusterText; readonly solids: readonly Box[] }>();

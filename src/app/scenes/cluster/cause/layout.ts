@@ -1,8 +1,8 @@
 // Gives a cause the lines of its route, and its words a free place beside whoever acts.
 import { memoize } from '#lib/base/memoize.ts';
 import type { CauseStop, ClusterCause } from '#protocol/cluster-cause.ts';
-import type { Box } from '../../diagram/curve.ts';
-import { distanceBetween, grown, rightOf } from '../boxes.ts';
+import { type Box, centreOf } from '../../diagram/curve.ts';
+import { contains, distanceBetween, grown, rightOf, squareAround } from '../boxes.ts';
 import { type Obstacles, placeNear, withArrow, withSolid } from '../label-placement.ts';
 import type { ClusterLayout } from '../layout.ts';
 import type { ClusterScene } from '../scene.ts';
@@ -121,10 +121,10 @@ export const topOfMachines = ({ area }: ClusterLayout): Box => ({
 });
 
 /** Lists the boxes beside which the words may go: the actor, and for a part of a node also the pod on which it acts. */
-function anchorsOf({ route }: ClusterCause, { actor, figure }: PlacedCause, { layout, router }: Picture): readonly Box[] {
-  // The controllers' name fills their row. Words near the figure would stand below it, beside the scheduler.
-  const { box: row } = layout.controlPlane.homes.controllers;
-  if (actor.type === 'controllers') return [{ ...row, x: rightOf(row), width: 0 }];
+function anchorsOf({ route }: ClusterCause, { actor, figure }: PlacedCause, { obstacles, router }: Picture): readonly Box[] {
+  // The words go to the end of the controllers' name. Near the figure, they would stand below it, beside the scheduler.
+  const named = actor.type === 'controllers' && obstacles.solids.find((solid) => contains(solid, squareAround(centreOf(figure), 0)));
+  if (named) return [{ x: rightOf(named), y: centreOf(named).y, width: 0, height: 0 }];
 
   const isMachine = actor.type === 'object' && actor.key.startsWith('nodes/');
   const target = 'node' in actor ? route.at(-1) : undefined;
