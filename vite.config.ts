@@ -18,6 +18,7 @@ import { generateDescriptions } from './tools/generate-descriptions.mjs';
 import { lessonSchemaFile } from './tools/lesson-schema-plugin.ts';
 import { chapterChunkOf, compiledLessons } from './tools/lessons-plugin.ts';
 import { oneDomPurify } from './tools/one-dompurify-plugin.ts';
+import { oneFileList } from './tools/one-file-plugin.ts';
 import { precompress } from './tools/precompress-plugin.ts';
 import { FIRST_VIEW, preloadFirstView } from './tools/preload-plugin.ts';
 import { unusedReactFlowParts } from './tools/react-flow-plugin.ts';
@@ -133,6 +134,7 @@ export default defineConfig({
     // A reader downloads no manifests, so these pages need not change for `--no-fetch` or `--mirror`.
     explainerPages(CONTENT_SECURITY_POLICY.join('; ').replace(` ${WEB_ORIGIN}`, '')),
     defaultPicture(),
+    oneFileList(),
     serviceWorker(),
     precompress(),
     bridge(),

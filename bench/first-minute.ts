@@ -37,6 +37,8 @@ const SCENARIOS = {
   lesson: { search: '?lesson=first-pod', fileText: 'name: hello', addition: '', answer: 'pod/hello created' },
 } as const satisfies Record<string, Scenario>;
 
+type Link = Pick<SlowLink, 'start' | 'stop' | 'sent'>;
+
 interface Visit {
   readonly viewSeconds: number;
   readonly answerSeconds: number;
@@ -70,7 +72,7 @@ function applyAtOnce({ search, fileText, addition, answer }: Scenario): void {
 }
 
 /** Visits a built site with an empty cache. It relies only on test ids that every release has. */
-async function visit(browser: Browser, link: SlowLink, scenario: Scenario): Promise<Visit> {
+async function visit(browser: Browser, link: Link, scenario: Scenario): Promise<Visit> {
   const page = await browser.newPage({ viewport: VIEWPORT, locale: 'en-GB' });
   try {
     await page.addInitScript(applyAtOnce, scenario);
@@ -88,7 +90,7 @@ async function visit(browser: Browser, link: SlowLink, scenario: Scenario): Prom
   }
 }
 
-export async function firstApplySeconds(browser: Browser, link: SlowLink): Promise<number> {
+export async function firstApplySeconds(browser: Browser, link: Link): Promise<number> {
   return (await visit(browser, link, SCENARIOS.deployment)).answerSeconds;
 }
 

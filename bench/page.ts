@@ -28,6 +28,13 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => (await import('./first-screen.ts')).firstScreen(),
   },
   {
+    name: 'one file: time from opening it to the first Apply’s answer, against a local server',
+    unit: '×',
+    limit: 2,
+    better: 'lower',
+    run: async () => (await import('./one-file.ts')).oneFileStart(),
+  },
+  {
     name: 'slow link: bytes until a Deployment with a Service is answered, gzipped',
     unit: 'KiB',
     better: 'lower',

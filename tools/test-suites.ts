@@ -207,6 +207,8 @@ export const PARTS = {
 
   browsers: { files: ['e2e/older-browsers.'], programs: ['firefox', 'old-firefox', 'webkit'] },
 
+  'one-file': { files: ['e2e/one-file-sharing.'], programs: ['one-file'] },
+
   'real-cluster': { programs: ['real-cluster', 'recorder'] },
 } satisfies Record<string, Part>;
 

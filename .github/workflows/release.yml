@@ -24,6 +24,6 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm run release -- --tag "$GITHUB_REF_NAME"
-      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes .cache/release/*.zip .cache/release/*.tgz
+      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes .cache/release/*.zip .cache/release/*.html .cache/release/*.tgz
         env:
           GH_TOKEN: ${{ github.token }}

@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path';
 import { launch } from 'puppeteer-core';
 import { type Driver, TIMEOUT_MS, WINDOW_SIZE } from './driver.ts';
 
-function findFirefox(): string {
+export function findFirefox(): string {
   const folders = process.env['PATH']?.split(delimiter) ?? [];
   const candidates = ['firefox-esr', 'firefox'].flatMap((name) => folders.map((folder) => join(folder, name)));
   const found = process.env['FIREFOX_PATH'] ?? candidates.find((path) => existsSync(path));

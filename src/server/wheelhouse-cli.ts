@@ -45,21 +45,36 @@ const USAGE = `Usage:
   wheelhouse export DIR [--no-fetch | --mirror URL]
       Write the page to DIR as a static site.
 
+  wheelhouse export --one-file FILE [--no-fetch | --mirror URL]
+      Write the page as one HTML file, which opens from a disk.
+
   wheelhouse --version`;
 
 const EXPORT_USAGE = `Usage: wheelhouse export DIR [--no-fetch | --mirror URL]
+       wheelhouse export --one-file FILE [--no-fetch | --mirror URL]
 
 Writes the page to DIR as a static site that works under any path of any web server.
 DIR is created if needed. An earlier export is updated, and no other file is overwritten.
+With --one-file, it writes one HTML file, which opens from a disk or from any web server.
 With --no-fetch, the page cannot download manifests from GitHub. With --mirror, it downloads them from that address.`;
 
-function runExport(args: string[], packageRoot: string): void {
-  const { values, positionals } = parseArgs({ args, options: { ...HELP, ...DOWNLOADS }, allowPositionals: true });
+async function runExport(args: string[], packageRoot: string): Promise<void> {
+  const options = { ...HELP, ...DOWNLOADS, 'one-file': { type: 'boolean' } } as const;
+  const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
   if (values.help) return console.log(EXPORT_USAGE);
+
   const [target, ...extra] = positionals;
-  if (!target || extra.length > 0) throw new UsageError('expected one directory: wheelhouse export DIR');
+  const expected = values['one-file'] ? 'one file: wheelhouse export --one-file wheelhouse.html' : 'one directory: wheelhouse export DIR';
+  if (!target || extra.length > 0) throw new UsageError(`expected ${expected}`);
+
   const site = join(packageRoot, 'dist');
-  const count = exportSite(site, target, filesForFlags(site, values));
+  const replaced = filesForFlags(site, values);
+  if (values['one-file']) {
+    const bytes = await (await import('./export-one-file.ts')).exportOneFile(site, target, replaced);
+    return console.log(`Wrote ${resolve(target)} (${(bytes / 1e6).toFixed(1)} MB). Open it in a browser, or hand it out.`);
+  }
+
+  const count = exportSite(site, target, replaced);
   console.log(`Wrote ${count} files to ${resolve(target)}. Upload them to any web server.`);
 }
 
@@ -105,7 +120,7 @@ export async function main(packageRoot: string): Promise<void> {
       // These subcommands are separate programs that read process.argv when imported.
       process.argv.splice(2, 1);
       await PROGRAMS[command]();
-    } else if (command === 'export') runExport(args, packageRoot);
+    } else if (command === 'export') await runExport(args, packageRoot);
     else if (command === 'watch') await (await import('./watch/watch-cli.ts')).runWatch(args, join(packageRoot, 'dist'));
     else if (command === 'check') process.exitCode = await (await import('./check-lesson.ts')).checkLessons(args);
     else if (command === 'mark') process.exitCode = await (await import('./mark-cli.ts')).markHandIns(args);

@@ -18,6 +18,7 @@ const SIMULATOR = ['sim', 'workstation/kubectl', 'workstation/helm', 'workstatio
 const LAYERS = {
   'lib/base': { values: [], types: [] },
   'lib/polyfills': { values: [], types: [] },
+  'lib/one-file': { values: [], types: [] },
   'lib/kubernetes': { values: ['lib/base'], types: [] },
   'lib/yaml': { values: ['lib/base', 'lib/kubernetes'], types: [] },
   'lib/go': { values: SHARED, types: [] },
@@ -47,6 +48,7 @@ const LAYERS = {
       'app/sheets',
       'app/lessons',
       'app/marking',
+      'lib/one-file',
     ],
     types: [],
   },
@@ -89,6 +91,7 @@ const LAYERS = {
       'app/marking',
       'app/i18n',
       'lib/polyfills',
+      'lib/one-file',
     ],
     types: SIMULATOR,
   },

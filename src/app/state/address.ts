@@ -1,5 +1,8 @@
 // Changes the page's address without loading the page again.
 
+/** The page was opened from a disk, so its address is of no use to anyone else. */
+export const isOnDisk: boolean = globalThis.location?.protocol === 'file:';
+
 type AddressEdit = (address: URL) => void;
 
 /** The edits that wait for `releaseAddress`; undefined unless the address is held. */

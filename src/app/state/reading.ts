@@ -42,7 +42,8 @@ export function siteAddress(path: string): URL {
 
 /** Returns an address of the site with some parameters. It keeps the language and the theme that the present address asks for. */
 export function pageAddress(parameters: Readonly<Record<string, string>> = {}): URL {
-  const address = siteAddress('');
+  // The page may have any name, as the one file has.
+  const address = isStaticPage ? siteAddress('') : new URL(globalThis.location.pathname, globalThis.location.href);
   const present = new URLSearchParams(globalThis.location.search);
   const language = staticLanguage ?? present.get('lang');
 

@@ -2,7 +2,7 @@ import type { ApiSchema } from './schema.ts';
 
 async function readText(url: URL): Promise<string> {
   // Node cannot fetch a file.
-  if (url.protocol === 'file:') return process.getBuiltinModule('node:fs').readFileSync(url, 'utf8');
+  if (url.protocol === 'file:' && 'process' in globalThis) return process.getBuiltinModule('node:fs').readFileSync(url, 'utf8');
   return (await fetch(url)).text();
 }
 

@@ -46,6 +46,7 @@ export default {
   allQuestions: 'Learn',
   share: 'Share',
   copyLink: 'Copy the link to this step',
+  saveLink: 'Save this step as a small file',
   copyEmbed: 'Copy the HTML that embeds it',
   copied: 'Copied.',
 } as const;

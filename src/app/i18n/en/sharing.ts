@@ -7,6 +7,31 @@ export default {
     sourceExplain:
       'They may hold passwords. Without them, a command that read them may replay differently. A build always keeps its Dockerfiles.',
   },
+  oneFile: {
+    title: 'Hand out Wheelhouse as one file',
+    explain: 'It opens with a double-click, and needs no server and no network.',
+    include: {
+      cluster: 'Include this cluster, and open on it',
+      lesson: 'Include this lesson, and open on it',
+      sheet: 'Include these instructions, and open on them',
+      lecture: 'Include this lecture, and open on it',
+    },
+    save: 'Save as one file',
+    saveNamed: 'Save as one file: {{title}}',
+    packing: 'Packing Wheelhouse',
+    saved: 'Saved.',
+    notRead: '{{path}} could not be downloaded. Check the connection, reload the page and try again.',
+    notBuilt: 'the development server has no build to pack. Run “npm run build” and “npm run preview”, and save it there.',
+    tooLarge: 'what is open is too large to include. Download it as a file of its own.',
+  },
+  linkFile: {
+    title: 'Share this exact moment',
+    explain: 'A link to your disk would not work for anyone else. Send a small file, which opens when it is dropped on Wheelhouse.',
+    save: 'Save as a small file',
+    saved: 'Saved. Whoever gets the file drops it on Wheelhouse.',
+    damaged: '{{name}} is damaged. Ask for it again.',
+    newer: '{{name}} was saved by a newer Wheelhouse. Open it there.',
+  },
   embed: {
     title: 'Embed in slides or a course page',
     explain: 'The embed shows this view at this moment, with its caption and playback controls. It saves nothing.',

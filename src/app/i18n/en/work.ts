@@ -3,6 +3,8 @@ export default {
   clusters: {
     title: 'My clusters',
     explain: 'Saved in this browser. Links, lessons and Reset each open a new cluster, so none is ever replaced.',
+    explainOnDisk:
+      'Saved in this browser, not in the file. Moving or renaming the file may lose them, so download those that you need first.',
     none: 'Nothing is saved yet. Your cluster appears here once you change it.',
     lessons: 'Lessons',
     numbered: 'Cluster {{number}}',

@@ -46,6 +46,7 @@ export default {
   allQuestions: '学习',
   share: '分享',
   copyLink: '复制这一步的链接',
+  saveLink: '把这一步存成小文件',
   copyEmbed: '复制用于嵌入的 HTML',
   copied: '已复制。',
 };

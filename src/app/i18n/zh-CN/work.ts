@@ -3,6 +3,7 @@ export default {
   clusters: {
     title: '我的集群',
     explain: '都保存在这个浏览器里。打开链接、开始课程或重置时都会新建集群，不会覆盖已有的。',
+    explainOnDisk: '集群保存在浏览器里，不在这个文件里。移动或重命名文件后，它们可能会丢失，请先下载要保留的集群。',
     none: '还没有保存的集群。改动当前集群后，它就会出现在这里。',
     lessons: '课程',
     numbered: '集群 {{number}}',

@@ -1,8 +1,14 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isOnDisk } from '#app/state/address.ts';
+import { writeLecture } from '#app/lectures/link.ts';
+import { useLecture } from '#app/lectures/state.ts';
+import { pageAddress } from '#app/state/reading.ts';
+import { type Handout, saveLinkFile } from '../actions/files/hand-out.ts';
+import { OneFileSection } from '../features/export/OneFileSection.tsx';
 import { EmbedSection } from '../features/export/EmbedSection.tsx';
 import { ExportSection } from '../features/export/ExportSection.tsx';
-import { download } from '../actions/files/actions.ts';
+import { download, reportFailure } from '../actions/files/actions.ts';
 import { Button } from '../kit/Button.tsx';
 import { CopyButton } from '../kit/CopyButton.tsx';
 import { Dialog } from '../kit/Dialog.tsx';
@@ -45,14 +51,30 @@ function useLink(choices: LinkChoices, isSheetAtStart: boolean): Link {
   return link;
 }
 
-function LinkLine({ link }: { readonly link: Link }): React.JSX.Element {
-  const { t } = useTranslation('shell');
+/** Returns what a file hands out. A lecture outlasts the cluster that is open in it. */
+function useHandout(address: string | undefined, shared: 'cluster' | 'lesson' | 'sheet'): Handout | undefined {
+  const lecture = useLecture((state) => state.lecture);
+  if (!lecture) return address === undefined ? undefined : { link: new URL(address), name: shared };
+
+  const link = pageAddress();
+  writeLecture(link, lecture);
+  return { link, name: `lecture${lecture.readyId ? `-${lecture.readyId}` : ''}` };
+}
+
+function LinkLine({ link, handout }: { readonly link: Link; readonly handout: Handout | undefined }): React.JSX.Element {
+  const { t } = useTranslation(['shell', 'sharing']);
   if (link === undefined) return <p className={styles['note']}>{t('share.preparing')}</p>;
   if ('problem' in link)
     return (
       <p className={styles['problem']} role="alert">
         {t('share.failed', { reason: link.problem })}
       </p>
+    );
+  if (isOnDisk && handout)
+    return (
+      <Button look="primary" icon="download" data-testid="share-link-file" onClick={() => void saveLinkFile(handout).catch(reportFailure)}>
+        {t('sharing:linkFile.save')}
+      </Button>
     );
   return (
     <>
@@ -109,7 +131,7 @@ function LessonChoice({ of, links, chosen, onChoose }: LessonChoiceProps): React
 
 /** Shares the current session as a link, file, embed or image, or a chapter as a video. */
 export function ShareDialog({ onClose }: { readonly onClose: () => void }): React.JSX.Element {
-  const { t } = useTranslation(['shell', 'work']);
+  const { t } = useTranslation(['shell', 'work', 'sharing']);
   const lesson = useCluster(({ info }) => info?.lesson);
   const [choices, setChoices] = useState(DEFAULT_CHOICES);
   const hasSheet = useHasSheet();
@@ -121,10 +143,14 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
   const address = addressOf(link);
   const shared = lesson ? 'lesson' : hasSheet ? 'sheet' : undefined;
   const texts = shared ? (`share.${shared}` as const) : 'share';
+  const handout = useHandout(address, shared ?? 'cluster');
+  const hasLecture = useLecture(({ lecture }) => lecture !== undefined);
+  const title = isOnDisk && !shared ? t('sharing:linkFile.title') : t(`${texts}.title`);
+  const explain = isOnDisk ? t('sharing:linkFile.explain') : t(`${texts}.explain`);
   return (
-    <Dialog open onClose={onClose} title={t(`${texts}.title`)} explain={t(`${texts}.explain`)} testId="share-dialog">
+    <Dialog open onClose={onClose} title={title} explain={explain} testId="share-dialog">
       {shared && <LessonChoice of={shared} links={links} chosen={chosen} onChoose={setChosen} />}
-      <LinkLine link={link} />
+      <LinkLine link={link} handout={handout} />
       {link && 'address' in link && <LinkFiles {...link} choices={choices} onChange={setChoices} />}
       <div className={styles['file']}>
         <p className={styles['note']}>{t('work:files.sessionHint')}</p>
@@ -132,8 +158,9 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
           {t('work:files.downloadSession')}
         </Button>
       </div>
+      <OneFileSection open={hasLecture ? 'lecture' : (shared ?? 'cluster')} handout={handout} />
       <KindExportSection />
-      {address !== undefined && <EmbedSection link={address} />}
+      {address !== undefined && !isOnDisk && <EmbedSection link={address} />}
       <ExportSection />
     </Dialog>
   );

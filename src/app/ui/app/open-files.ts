@@ -13,6 +13,7 @@ import { type Notice, notify, notifyUntilRead } from '../kit/notices.ts';
 import { type Listing, type PickedFile, filesInFolders, listFiles } from '#app/project/open/list-files.ts';
 import { MAX_FILES, MAX_FILE_MB, MAX_TOTAL_MB, type ReadFiles } from '#app/project/open/read-files.ts';
 import { startDemo } from '../actions/demos/present.ts';
+import { LINK_FILE_EXTENSION, LINK_FILE_FORMAT } from '#app/state/files/link-file.ts';
 import type { SessionFile } from '#app/state/files/session-file.ts';
 import { mainSheetOf, withSheetFiles } from '#app/project/open/sheets.ts';
 import { openListing } from '#app/project/open/open.ts';
@@ -116,7 +117,10 @@ async function readListing(listing: Listing): Promise<Opened | undefined> {
 
 async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
   const [only] = picked !== 'tooMany' && picked.length === 1 ? picked : [];
-  if (only && (await readFormat(only.blob)) === ASSIGNMENT_FORMAT)
+  const format = only && (await readFormat(only.blob));
+  if (only && (format === LINK_FILE_FORMAT || only.path.endsWith(LINK_FILE_EXTENSION)))
+    return (await import('../actions/files/hand-out.ts')).openLinkFile(only.blob, only.path);
+  if (only && format === ASSIGNMENT_FORMAT)
     return void (await (await import('../features/course/homework/assignments.ts')).openAssignment(only.blob));
 
   const listing = picked === 'tooMany' ? undefined : await listFiles(picked);

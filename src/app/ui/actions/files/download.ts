@@ -31,6 +31,10 @@ export function downloadText(name: string, text: string): void {
   save(pathParts(name).join('-'), text);
 }
 
+export function downloadPieces(name: string, pieces: readonly string[]): void {
+  save(pathParts(name).join('-'), new Blob([...pieces]));
+}
+
 function editorFiles(): readonly EditorFile[] {
   flushEdits();
   return allFiles();

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { isOnDisk } from '#app/state/address.ts';
 import { type Explainer, paragraphsOf } from '#app/explainers/explainer.ts';
 import type { Language } from '#app/i18n/index.ts';
 import { embedSnippet, isEmbedded } from '#app/state/embed.ts';
@@ -33,6 +34,12 @@ function linkTo(explainer: Explainer): string {
   return address.href;
 }
 
+function saveLink(explainer: Explainer): void {
+  import('../../actions/files/hand-out.ts')
+    .then(({ saveLinkFile }) => saveLinkFile({ link: new URL(linkTo(explainer)), name: explainer.id }))
+    .catch((error: unknown) => notify(reasonOf(error), { kind: 'problem' }));
+}
+
 function ShareMenu({ explainer }: { readonly explainer: Explainer }): React.JSX.Element {
   const { t } = useTranslation('explainer');
   const language = usePreferences((state) => state.language);
@@ -53,12 +60,14 @@ function ShareMenu({ explainer }: { readonly explainer: Explainer }): React.JSX.
         </Button>
       }
     >
-      <MenuItem testId="explainer-copy-link" onSelect={() => copy(linkTo(explainer))}>
-        {t('copyLink')}
+      <MenuItem testId="explainer-copy-link" onSelect={() => (isOnDisk ? saveLink(explainer) : copy(linkTo(explainer)))}>
+        {t(isOnDisk ? 'saveLink' : 'copyLink')}
       </MenuItem>
-      <MenuItem testId="explainer-copy-embed" onSelect={() => copy(embedSnippet(linkTo(explainer), [], explainer.question[language]))}>
-        {t('copyEmbed')}
-      </MenuItem>
+      {!isOnDisk && (
+        <MenuItem testId="explainer-copy-embed" onSelect={() => copy(embedSnippet(linkTo(explainer), [], explainer.question[language]))}>
+          {t('copyEmbed')}
+        </MenuItem>
+      )}
     </Menu>
   );
 }

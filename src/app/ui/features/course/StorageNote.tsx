@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isOnDisk } from '#app/state/address.ts';
 import { isStoragePersistent, readStored, writeStored } from '#app/state/storage.ts';
 import { reportFailure } from '../../actions/files/actions.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -13,7 +14,7 @@ export function StorageNote(): React.ReactNode {
   const { t } = useTranslation('course');
   const [isShown, setShown] = useState(false);
   useEffect(() => {
-    if (readStored(NOTE_READ) === undefined) void isStoragePersistent().then((isPersistent) => setShown(!isPersistent));
+    if (readStored(NOTE_READ) === undefined) void isStoragePersistent().then((isPersistent) => setShown(isOnDisk || !isPersistent));
   }, []);
   const dismiss = (): void => {
     writeStored(NOTE_READ, 'true');
@@ -22,7 +23,7 @@ export function StorageNote(): React.ReactNode {
   if (!isShown) return null;
   return (
     <div className={styles['row']} role="note" data-testid="storage-note">
-      <span className={styles['note']}>{t('mayBeDeleted')}</span>
+      <span className={styles['note']}>{t(isOnDisk ? 'keptForThisFile' : 'mayBeDeleted')}</span>
       <Button
         look="outlined"
         icon="download"

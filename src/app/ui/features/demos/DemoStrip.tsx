@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { isOnDisk } from '#app/state/address.ts';
 import type { ChapterMark } from '#protocol/index.ts';
 import { isOnOwnDetour, useDemo } from '#app/state/demo.ts';
 import { useLecture } from '#app/lectures/state.ts';
@@ -61,7 +62,7 @@ function Tools(): React.JSX.Element {
         data-testid="demo-spotlight"
         onClick={() => showSpotlight(!spotlight)}
       />
-      <IconButton icon="qr" label={t('qr.title')} data-testid="demo-qr" onClick={() => showDemoDialog('qr')} />
+      {!isOnDisk && <IconButton icon="qr" label={t('qr.title')} data-testid="demo-qr" onClick={() => showDemoDialog('qr')} />}
     </>
   );
 }

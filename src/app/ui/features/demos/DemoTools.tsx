@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { isOnDisk } from '#app/state/address.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { showDemoDialog } from '../../actions/demos/panels.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -24,9 +25,11 @@ export function DemoTools({ onDone }: { readonly onDone: () => void }): React.JS
       <Button look="outlined" icon="file" data-testid="demos-notes" onClick={leaveFor(openNotesWindow)}>
         {t('notes.open')}
       </Button>
-      <Button look="outlined" icon="qr" data-testid="demos-qr" onClick={leaveFor(() => showDemoDialog('qr'))}>
-        {t('qr.title')}
-      </Button>
+      {!isOnDisk && (
+        <Button look="outlined" icon="qr" data-testid="demos-qr" onClick={leaveFor(() => showDemoDialog('qr'))}>
+          {t('qr.title')}
+        </Button>
+      )}
     </>
   );
 }

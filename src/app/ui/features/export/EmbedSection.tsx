@@ -1,4 +1,4 @@
-import './texts.ts';
+import '../../kit/texts/sharing.ts';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { EMBED_PANELS, embedPanelsOf, embedSnippet } from '#app/state/embed.ts';

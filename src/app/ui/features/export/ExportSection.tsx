@@ -1,4 +1,4 @@
-import './texts.ts';
+import '../../kit/texts/sharing.ts';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useCurrentView } from '#app/state/views.ts';

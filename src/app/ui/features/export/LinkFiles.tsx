@@ -1,4 +1,4 @@
-import './texts.ts';
+import '../../kit/texts/sharing.ts';
 import { useTranslation } from 'react-i18next';
 import type { LinkChoices } from '#app/project/link-contents.ts';
 import { FileChoice } from '../../kit/FileChoice.tsx';

@@ -1,5 +1,8 @@
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isOnDisk } from '#app/state/address.ts';
+import { saveOneFile } from '#app/ui/actions/files/hand-out.ts';
+import { OneFileButton } from '#app/ui/kit/OneFileButton.tsx';
 import { formatAssignment } from '#app/lessons/homework/assignment.ts';
 import { type BookHead, isOwnLessonId } from '#app/marking/book.ts';
 import { sentences } from '#app/marking/remarks.ts';
@@ -25,7 +28,7 @@ export function GiveOut({ title, text }: { readonly title: string; readonly text
   const { t } = useTranslation('homework');
   const [showsCode, setShowsCode] = useState(false);
   const link = useMemo(() => linkWith(text), [text]);
-  const fitsCode = link.length <= MAX_BYTES;
+  const fitsCode = link.length <= MAX_BYTES && !isOnDisk;
   const warning = sentences([
     link.length > CHAT_MAX && t('set.tooLongForChat', { length: link.length, max: CHAT_MAX }),
     link.length > DENSE_BYTES && t(fitsCode ? 'set.denseCode' : 'set.tooLongForCode'),
@@ -34,15 +37,19 @@ export function GiveOut({ title, text }: { readonly title: string; readonly text
   return (
     <>
       <div className={course['row']}>
-        <input
-          readOnly
-          className={course['field']}
-          aria-label={t('set.link')}
-          value={link}
-          data-testid="assignment-link"
-          onFocus={({ target }) => target.select()}
-        />
-        <CopyButton main text={link} label={t('set.copy')} />
+        {!isOnDisk && (
+          <>
+            <input
+              readOnly
+              className={course['field']}
+              aria-label={t('set.link')}
+              value={link}
+              data-testid="assignment-link"
+              onFocus={({ target }) => target.select()}
+            />
+            <CopyButton main text={link} label={t('set.copy')} />
+          </>
+        )}
         <Button
           look="outlined"
           icon="download"
@@ -51,13 +58,14 @@ export function GiveOut({ title, text }: { readonly title: string; readonly text
         >
           {t('set.download')}
         </Button>
+        <OneFileButton testId="assignment-one-file" save={(onProgress) => saveOneFile({ link: new URL(link), name: title }, onProgress)} />
         {fitsCode && (
           <Button look="outlined" icon="qr" aria-expanded={showsCode} data-testid="assignment-qr" onClick={() => setShowsCode(!showsCode)}>
             {t('set.code')}
           </Button>
         )}
         <output className={course['outcome']} data-problem data-testid="assignment-warning">
-          {warning}
+          {!isOnDisk && warning}
         </output>
       </div>
       {showsCode && fitsCode && <QrCode className={styles['code']} text={link} label={t('set.code')} />}

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isOnDisk } from '#app/state/address.ts';
 import type { Recording } from '#app/lessons/author/recording.ts';
 import { writeLesson } from '#app/lessons/author/write.ts';
 import type { Lesson } from '#app/lessons/lesson.ts';
@@ -113,8 +114,8 @@ function Finished({ lesson, onClose }: { readonly lesson: Lesson; readonly onClo
   };
   return (
     <div className={styles['row']}>
-      <input className={styles['link']} aria-label={t('make.link')} data-testid="make-link" readOnly value={link} />
-      <CopyButton main text={link} />
+      {!isOnDisk && <input className={styles['link']} aria-label={t('make.link')} data-testid="make-link" readOnly value={link} />}
+      {!isOnDisk && <CopyButton main text={link} />}
       <Button
         look="outlined"
         icon="download"

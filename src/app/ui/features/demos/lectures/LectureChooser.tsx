@@ -2,16 +2,17 @@
 import '../../../kit/texts/demos.ts';
 import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isOnDisk } from '#app/state/address.ts';
 import { type Outline, topicsIn } from '#app/explainers/outline.ts';
 import { type Lecture, READY_LECTURE_IDS, type ReadyLectureId, readyLecture } from '#app/lectures/lecture.ts';
 import { writeLecture } from '#app/lectures/link.ts';
 import { pageAddress } from '#app/state/reading.ts';
 import { closeLessonMenu } from '../../../actions/course-menu.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
+import { type Handout, saveOneFile, shareLink } from '../../../actions/files/hand-out.ts';
 import { Button, IconButton } from '../../../kit/Button.tsx';
-import { copyText } from '../../../kit/clipboard.ts';
 import { Menu, MenuItem } from '../../../kit/Menu.tsx';
-import { notify } from '../../../kit/notices.ts';
+import { OneFileButton } from '../../../kit/OneFileButton.tsx';
 import { Chapters } from '../../../kit/outline/Chapters.tsx';
 import { TickContext, useOutlineSetting } from '../../../kit/outline/context.ts';
 import { PageOutline } from '../../../kit/outline/PageOutline.tsx';
@@ -34,14 +35,14 @@ interface LectureProps {
 }
 
 function Actions({ lecture, outline, title }: LectureProps & { readonly title: string }): React.JSX.Element {
-  const { t } = useTranslation('demos');
+  const { t } = useTranslation(['demos', 'sharing']);
   const id = lecture.readyId ?? 'own';
   const minutes = lecture.entries.reduce((sum, entry) => sum + minutesOfEntry(entry, outline), 0);
 
-  function copyLink(): void {
-    const address = pageAddress();
-    writeLecture(address, lecture);
-    copyText(address.href).then(() => notify(t('lecture.copied')), reportFailure);
+  function handout(): Handout {
+    const link = pageAddress();
+    writeLecture(link, lecture);
+    return { link, name: title };
   }
 
   return (
@@ -67,7 +68,17 @@ function Actions({ lecture, outline, title }: LectureProps & { readonly title: s
           {t('lecture.worksheet')}
         </MenuItem>
       </Menu>
-      <IconButton icon="share" label={t('lecture.copyLink')} data-testid={`lecture-link-${id}`} onClick={copyLink} />
+      <IconButton
+        icon="share"
+        label={t(isOnDisk ? 'sharing:linkFile.save' : 'lecture.copyLink')}
+        data-testid={`lecture-link-${id}`}
+        onClick={() => void shareLink(handout(), t('lecture.copied')).catch(reportFailure)}
+      />
+      <OneFileButton
+        label={t('sharing:oneFile.saveNamed', { title })}
+        testId={`lecture-one-file-${id}`}
+        save={(onProgress) => saveOneFile(handout(), onProgress)}
+      />
     </div>
   );
 }

@@ -1,6 +1,7 @@
 // The last screen of a lecture: the lessons that follow it, as a list, a link and a QR code.
 import '../../../kit/texts/demos.ts';
 import { useTranslation } from 'react-i18next';
+import { isOnDisk } from '#app/state/address.ts';
 import { loadOutline } from '#app/explainers/load.ts';
 import { followingLessons, lessonsLink } from '#app/lectures/following-lessons.ts';
 import type { Lecture } from '#app/lectures/lecture.ts';
@@ -20,7 +21,7 @@ export function LectureEnd({ lecture }: { readonly lecture: Lecture }): React.JS
         const link = lessonsLink(lessons);
         return (
           <div className={styles['slide']} role="region" aria-label={t('lecture.afterwards')} tabIndex={0} data-testid="lecture-end">
-            <QrCode className={styles['code']} text={link} label={t('qr.title')} />
+            {!isOnDisk && <QrCode className={styles['code']} text={link} label={t('qr.title')} />}
             <div>
               <ol>
                 {lessons.map(({ id, title }) => (
@@ -28,7 +29,7 @@ export function LectureEnd({ lecture }: { readonly lecture: Lecture }): React.JS
                 ))}
               </ol>
               <a href={link} target="_blank" rel="noreferrer" data-testid="lecture-lessons-link">
-                {link}
+                {isOnDisk ? t('lecture.afterwards') : link}
               </a>
               {isLocalLink(link) && <p>{t('lecture.local')}</p>}
               <Button look="outlined" data-testid="lecture-leave" onClick={() => void leaveLecture()}>

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { useTranslation } from 'react-i18next';
+import { isOnDisk } from '#app/state/address.ts';
 import { loadOutline } from '#app/explainers/load.ts';
 import { plainText } from '#app/explainers/markup.ts';
 import type { OutlineItem } from '#app/explainers/outline.ts';
@@ -111,9 +112,9 @@ function Paper({ title, kind, parts, lessons }: PaperProps): React.JSX.Element {
       )}
       <section className="after">
         <h2>{t('lecture.afterwards')}</h2>
-        <QrCode className="code" text={link} label={t('qr.title')} />
+        {!isOnDisk && <QrCode className="code" text={link} label={t('qr.title')} />}
         <p>{lessons.map((lesson) => textOf(lesson.title)).join(' · ')}</p>
-        <p className="aside">{link}</p>
+        {!isOnDisk && <p className="aside">{link}</p>}
       </section>
     </main>
   );

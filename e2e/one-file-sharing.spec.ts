@@ -1,0 +1,147 @@
+/** What differs in the one file: its loader, and sharing. e2e/other-browsers/one-file.ts plays the three uses in each browser. */
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Page } from '@playwright/test';
+import { NEWEST_RELEASE_KEY } from '#lib/one-file/loader/saved-work.ts';
+import { reassignedExportsInWorkers } from './built-modules.ts';
+import { expectStop } from './explainer-stops.ts';
+import { type OneFile, writeOneFile } from './one-file.ts';
+import { expect, expectAccessible, expectStored, openPage, test } from './support.ts';
+import { pods } from './world.ts';
+
+let file: OneFile;
+test.beforeAll(async () => void (file = await writeOneFile()));
+
+async function applyDefaultFile(page: Page) {
+  await page.getByTestId('main-action').click();
+  await page.getByTestId('skip-to-result').click();
+  await expect(pods(page, 'Running')).toHaveCount(3);
+}
+
+async function savedBy(page: Page, testId: string) {
+  const [download] = await Promise.all([page.waitForEvent('download', { timeout: 120_000 }), page.getByTestId(testId).click()]);
+  const path = join(file.folder, download.suggestedFilename());
+  await download.saveAs(path);
+  return path;
+}
+
+test('on a disk, Share saves a small file that the site opens, and offers no link, QR code or embed', async ({ page }) => {
+  await page.goto(file.url);
+  await applyDefaultFile(page);
+  await page.getByTestId('share').click();
+  const path = await savedBy(page, 'share-link-file');
+
+  expect(readFileSync(path, 'utf8')).not.toContain('file:');
+  await expect(page.locator('[data-testid=share-address], [data-testid=embed-snippet]')).toHaveCount(0);
+  await expectAccessible(page, '[data-testid=share-dialog]');
+
+  await openPage(page);
+  const drop = await page.evaluateHandle(
+    (text) => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([text], 'cluster (1).json'));
+      return transfer;
+    },
+    readFileSync(path, 'utf8'),
+  );
+  await page.dispatchEvent('body', 'drop', { dataTransfer: drop });
+  await expect(pods(page, 'Running')).toHaveCount(3);
+
+  await page.goto(`${file.url}?demo=flow`);
+  await expect(page.getByTestId('demo-name')).toBeVisible();
+  await expect(page.getByTestId('demo-qr')).toHaveCount(0);
+});
+
+test('the site saves a file that opens on a lesson, and continues it after a reload', async ({ page }) => {
+  await page.goto('./?lesson=first-deployment');
+  await expect(page.getByTestId('lesson')).toContainText('Task 1 of 4');
+  await page.getByTestId('share').click();
+  await page.getByTestId('share-from-start').check();
+  const saving = savedBy(page, 'one-file-save');
+  await expect(page.getByTestId('one-file-progress')).toBeVisible();
+  const path = await saving;
+
+  await page.goto(`${pathToFileURL(path).href}?lang=zh-CN`);
+  await expect(page.getByTestId('lesson')).toContainText('任务');
+  await page.getByTestId('apply').click();
+  await page.getByTestId('lesson-next').click();
+  await expect(page.getByTestId('lesson-option-2')).toBeVisible();
+  await page.reload();
+  await expect(page.getByTestId('lesson-option-2')).toBeVisible();
+});
+
+test('the file shows the stills of the course, and prints a worksheet with its pictures', async ({ page }) => {
+  const areLoaded = (images: HTMLImageElement[]) => images.length > 0 && images.every(({ naturalWidth }) => naturalWidth > 0);
+
+  await page.goto(`${file.url}?explain=self-healing&stop=2`);
+  await expectStop(page, 2);
+  expect(await page.evaluate(() => [...document.fonts].some(({ status }) => status === 'loaded'))).toBe(true);
+
+  await page.goto(file.url);
+  await page.getByTestId('presenter').click();
+  await page.getByTestId('lecture-tick-pod').check();
+  await page.getByTestId('lecture-print-own').click();
+  const [paper] = await Promise.all([page.waitForEvent('popup'), page.getByTestId('lecture-worksheet').click()]);
+  await expect.poll(() => paper.locator('img').evaluateAll(areLoaded)).toBe(true);
+  await expect(paper.getByTestId('qr-code')).toHaveCount(0);
+});
+
+test('a web server can send the file as it is, and its links then work', async ({ page }) => {
+  const paths: (string | undefined)[] = [];
+  const server = createServer((request, response) => {
+    paths.push(request.url?.split('?')[0]);
+    response.setHeader('Content-Type', 'text/html').end(readFileSync(file.path));
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/files/7/download`;
+
+  try {
+    await page.goto(url);
+    await applyDefaultFile(page);
+    await page.getByTestId('share').click();
+    await expect(page.getByTestId('share-address')).toHaveValue(new RegExp(`^${url}[?#]`));
+    expect(paths).toEqual(['/files/7/download']);
+  } finally {
+    server.close().closeAllConnections();
+  }
+});
+
+test('no module of a worker changes an export, which its importers would miss in WebKit', () => {
+  expect(reassignedExportsInWorkers()).toEqual([]);
+});
+
+test('a file that was cut short says so', async ({ page }) => {
+  for (const bytes of [40_000, 5_000_000, file.bytes - 200]) {
+    const path = join(file.folder, `cut-${bytes}.html`);
+    writeFileSync(path, readFileSync(file.path).subarray(0, bytes));
+    await page.goto(pathToFileURL(path).href);
+    await expect(page.getByTestId('one-file-cut-short')).toContainText(/cut short.*文件不完整/);
+  }
+});
+
+test('an older file leaves the work of a newer one alone', async ({ page }) => {
+  const newer = join(file.folder, 'newer.html');
+  writeFileSync(newer, readFileSync(file.path, 'utf8').replace(/\{"release":"[\d.]+"/, '{"release":"99.0.0"'));
+  const newestRelease = () => page.evaluate((key) => localStorage.getItem(key), NEWEST_RELEASE_KEY);
+
+  await page.goto(file.url);
+  await applyDefaultFile(page);
+  await expectStored(page, 'kind: Deployment');
+  await page.goto(pathToFileURL(newer).href);
+  await expect(pods(page, 'Running')).toHaveCount(3);
+  expect(await newestRelease()).toBe('99.0.0');
+
+  await page.goto(file.url);
+  await page.getByTestId('one-file-older').getByRole('button').click();
+  await expect(page.getByTestId('main-action')).toBeVisible();
+  await expect(pods(page, 'Running')).toHaveCount(0);
+  await expect(page.getByTestId('save-failed')).toBeVisible();
+
+  await page.goto(pathToFileURL(newer).href);
+  await expect(pods(page, 'Running')).toHaveCount(3);
+  expect(await newestRelease()).toBe('99.0.0');
+});

@@ -1,0 +1,68 @@
+// The loader of Wheelhouse as one file. It stands where the web server stood, and hands out the same files. It also starts each worker.
+import { END_ID, PATH_ATTRIBUTE, START_ID, type Start } from '../format.ts';
+import { answerElements } from './elements.ts';
+import { CUT_SHORT, confirmMessage, olderThan, showMessage } from './messages.ts';
+import { claimStorage } from './saved-work.ts';
+import { runModule, startWorker } from './scope.ts';
+import { type PackedFiles, PackedSite } from './site.ts';
+
+/** Set in the tab's storage, so that a reload continues the work and does not open the file's address again. */
+const OPENED_KEY = 'wheelhouse-one-file.opened';
+const PREFERENCES: ReadonlySet<string> = new Set(['lang', 'theme']);
+
+function isFirstLoadInTab(): boolean {
+  try {
+    const wasOpened = sessionStorage.getItem(OPENED_KEY) === location.pathname;
+    sessionStorage.setItem(OPENED_KEY, location.pathname);
+    return !wasOpened;
+  } catch {
+    return true;
+  }
+}
+
+/** Goes to the address that the file includes, unless it was opened with one of its own. */
+function openIncluded(address: string): void {
+  const given = [...new URLSearchParams(location.search)];
+  const isBare = location.hash === '' && given.every(([name]) => PREFERENCES.has(name));
+  if (address === '' || !isFirstLoadInTab() || !isBare) return;
+
+  const { search, hash } = new URL(address, location.href);
+  const included = Object.assign(new URL(location.href), { search, hash });
+  for (const [name, value] of given) included.searchParams.set(name, value);
+  history.replaceState(null, '', included);
+}
+
+/** Takes the files out of the document, which would otherwise have a thousand more elements. */
+function takeFiles(): PackedFiles {
+  const files = new Map<string, string>();
+  for (const element of document.querySelectorAll(`script[${PATH_ATTRIBUTE}]`)) {
+    files.set(element.getAttribute(PATH_ATTRIBUTE) ?? '', element.textContent);
+    element.remove();
+  }
+  return files;
+}
+
+async function startPage(loader: string): Promise<void> {
+  if (!document.getElementById(END_ID)) return void showMessage(CUT_SHORT);
+
+  const { release, entry, address } = JSON.parse(document.getElementById(START_ID)?.textContent ?? '') as Start;
+  const newer = claimStorage(release);
+  if (newer) await confirmMessage(olderThan(newer, release));
+  openIncluded(address);
+
+  // The file is its own offline copy, and a service worker beside it would belong to another site.
+  Reflect.deleteProperty(Navigator.prototype, 'serviceWorker');
+  const site = new PackedSite(takeFiles(), new URL('./', location.href).href);
+  answerElements(site);
+  await runModule(site, entry, loader);
+}
+
+function reportDamage(error: unknown): void {
+  showMessage(CUT_SHORT);
+  reportError(error);
+}
+
+if ('document' in globalThis) {
+  const loader = document.currentScript?.textContent ?? '';
+  addEventListener('DOMContentLoaded', () => void startPage(loader).catch(reportDamage));
+} else startWorker();
