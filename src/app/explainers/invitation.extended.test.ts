@@ -36,9 +36,11 @@ test.each(readExplainers().filter(({ stops }) => stops.some(mayHaveChoice)))(
 
     for (const [index, stop] of explainer.stops.entries()) {
       if (!mayHaveChoice(stop)) continue;
-      await recorder.recordThrough(index - 1);
+      await recorder.recordThrough(index);
+      const position = recorder.lastPreparedPosition ?? recorder.lastStartPosition;
+      const waiting = applyUpdate(state.model, await cluster.update({ type: 'seek', to: { position } }));
 
-      for (const thing of invitationOf(stop, stop.branches[0], state.model)?.things.slice(1) ?? []) {
+      for (const thing of invitationOf(stop, stop.branches[0], waiting)?.things.slice(1) ?? []) {
         const { stops, from, to } = variantWith(explainer.stops, index, thing);
         for (let each = from; each <= to; each++) {
           await recorder.recordThrough(each, undefined, stops);

@@ -130,7 +130,7 @@ const isApply = (input: UserInput): boolean => input.type === 'kubectl' && input
 /**
  * Returns the invitation to a branch's first action, if that is done to a thing. The inputs before `since` only prepare the stop, and so
  * does a file that is applied first.
- * @param model the cluster before the stop
+ * @param model the cluster in which the stop waits
  */
 export function invitationOf({ knobSet }: Stop, { inputs, since = 1 }: Branch, model: Model): Invitation | undefined {
   // A knob may leave out the inputs that prepare.
