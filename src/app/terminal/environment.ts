@@ -67,7 +67,7 @@ export function environmentOf(page: Page): TerminalEnvironment {
   return {
     ...page,
     say: (key, values) => terminalText(key, { node: page.firstNode() ?? 'NODE', ...values }),
-    async kubectl(line, hear, signal) {
+    async kubectl(line, hear, signal, isSubstituted) {
       const { program, args } = line;
       if (program) {
         const said = await page.kubectl(line, hear, signal);
@@ -79,7 +79,7 @@ export function environmentOf(page: Page): TerminalEnvironment {
       const told = (said: ProgramOutput): void =>
         hear(said.exitCode === undefined && said.stdout !== '' ? withHint(said, terminalText('listens')) : { ...said, follows: false });
       const run = (asked: readonly string[]): Promise<ProgramOutput> =>
-        page.kubectl({ ...line, args: asked }, LISTENERS.has(args[at] ?? '') ? told : hear, signal);
+        page.kubectl({ ...line, args: asked }, LISTENERS.has(args[at] ?? '') ? told : hear, signal, isSubstituted);
       const editFlag = args[at] === 'create' && args[at + 1]?.startsWith('-') ? args.indexOf('--edit') : -1;
       if (editFlag >= 0) return editNew(args.toSpliced(editFlag, 1), run, page.addFile);
       return args[at] === 'edit' ? edit(line, (asked) => page.runReadOnly(asked), page.addFile) : run(args);

@@ -213,7 +213,9 @@ class Frame implements InterpreterHost, AsyncScope {
   }
 
   async outputOf(script: string): Promise<string> {
-    const { said } = await this.capture(parseShell(script, 'bash'), this.stdin, () => undefined);
+    const outer = this.line.around;
+    const around: TerminalEnvironment = { ...outer, kubectl: (line, hear, signal) => outer.kubectl(line, hear, signal, true) };
+    const { said } = await this.capture(parseShell(script, 'bash'), this.stdin, () => undefined, { ...this.line, around });
     if (said.stderr !== '') this.transcript.open().finish({ ...NO_OUTPUT, stderr: said.stderr });
     return said.stdout.replace(/\n+$/, '');
   }

@@ -18,8 +18,13 @@ export type TextKey = { [K in keyof Texts]: Texts[K] extends string ? K : `${K}.
 
 /** The page, as the terminal's programs see it. */
 export interface TerminalEnvironment {
-  /** `hear` gets the output as it grows. Rejects with a message for the user. */
-  kubectl(line: CommandLine, hear: (programOutput: ProgramOutput) => void, signal: AbortSignal): Promise<ProgramOutput>;
+  /** `hear` gets the output as it grows. `isSubstituted`: the line is inside `$(…)`. Rejects with a message for the user. */
+  kubectl(
+    line: CommandLine,
+    hear: (programOutput: ProgramOutput) => void,
+    signal: AbortSignal,
+    isSubstituted?: boolean,
+  ): Promise<ProgramOutput>;
   /** The editor's tabs. Programs use `Process.files`, which follows the current directory. */
   readonly files: Files;
   /** Without it, a URL refers to the file of the same name. */

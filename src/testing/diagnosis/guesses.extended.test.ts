@@ -63,7 +63,7 @@ describe('a success that rests on a guess', () => {
     const cluster = new DiagnosedCluster();
     const workloads = Array.from({ length: 12 }, (_, index) => own({ command: [`worker-${index}`] }, `part-${index}`));
 
-    expect(captionText(cluster.outcomeOf(fileOf(...workloads)))).toMatch(/should run: 12 pods .* programs of 12 workloads, and assumes/);
+    expect(captionText(cluster.outcomeOf(fileOf(...workloads)))).toMatch(/10 more should run\. .* the programs of 12 workloads work\.$/);
     expect(withOneGuessNote(cluster.findings).map(({ affected }) => affected.length)).toEqual([11]);
   });
 });

@@ -98,7 +98,8 @@ export function captionParts(caption: Caption, i18n: I18n, isPlain = false): rea
 /** Returns the key of the sentence that replaces a success which rests on a guess, if there is one. */
 function shouldRunKeys({ code, params, assumed }: Caption): readonly string[] {
   if (assumed && code === 'doneUpdated') return ['story:shouldRun.updated'];
-  return assumed && code === 'doneRunning' ? [`story:shouldRun.${params['count'] === 1 ? 'one' : 'other'}`] : [];
+  if (!assumed || code !== 'doneRunning') return [];
+  return [`story:shouldRun.${assumed.count > 1 ? 'many' : params['count'] === 1 ? 'one' : 'other'}`];
 }
 
 /** These outcomes say only that the pods are ready, which the picture shows too. */

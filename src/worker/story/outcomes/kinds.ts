@@ -12,7 +12,7 @@ import { nodeMeaning, nodeState } from './nodes.ts';
 import * as others from './others.ts';
 import { podMeaning } from './pods.ts';
 import { policyMeaning } from './policies.ts';
-import { endpointsMeaning, gatewayMeaning, ingressMeaning, routeMeaning, serviceMeaning } from './services.ts';
+import { endpointsMeaning, gatewayMeaning, ingressClassMeaning, ingressMeaning, routeMeaning, serviceMeaning } from './services.ts';
 import { configMeaning, configRemoval, namespaceMeaning, quotaMeaning } from './settings.ts';
 import { autoscalerMeaning, budgetMeaning, replicatedMeaning, stateMeaning, workloadRemoval } from './workloads.ts';
 
@@ -91,7 +91,7 @@ const BUILT_IN: Readonly<Record<BuiltInKind, KindEntry>> = {
   FlowSchema: API_SETTING,
   PriorityLevelConfiguration: API_SETTING,
   ServiceCIDR: API_SETTING,
-  IngressClass: NAMED_BY_OTHERS,
+  IngressClass: entry(MINOR, ingressClassMeaning),
   RuntimeClass: NAMED_BY_OTHERS,
   DeviceClass: NAMED_BY_OTHERS,
   ResourceClaimTemplate: NAMED_BY_OTHERS,

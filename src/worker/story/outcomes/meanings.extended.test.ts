@@ -97,7 +97,8 @@ it('says who may do what, what a node keeps out, and why an object has no effect
   expect(run('create role reader --verb=get,list --resource=pods').outcome).toBe('In namespace default, User mei may now get, list pods.');
   expect(run('taint node node-1 team=data:NoSchedule').outcome).toMatch(/^Only new pods that tolerate team=data may now go to node-1/);
   expect(run('cordon node-2').outcome).toMatch(/^node-2 is cordoned/);
-  expect(run('create ingress web --rule=/*=web:80').outcome).toMatch(/no ingress controller/);
+  expect(run('create ingress web --rule=/*=web:80').outcome).toMatch(/Service web, which does not exist/);
+  expect(run('create ingress bare --class=nginx --rule=/*=kubernetes:443').outcome).toMatch(/no ingress controller/);
   expect(run('create configmap a --dry-run=server').outcome).toMatch(/dry run/);
   expect(run('create deployment Web --image=nginx').outcome).toMatch(
     /nothing was stored: the value of the field name under metadata is not valid/,

@@ -57,6 +57,13 @@ export const ingressMeaning: Meaning<Ingress> = ({ object }, { diagnosis }) => {
   return done('ingress_routes', { ...params, services, ...(address ? { address } : { variant: 'unpublished' }) });
 };
 
+/** Describes an IngressClass by the first Ingress that names it. */
+export const ingressClassMeaning: Meaning = ({ object }, ending) => {
+  const ingress = (ending.cluster.listAll('ingress') as readonly Ingress[]).find(({ spec }) => spec?.ingressClassName === nameOf(object));
+  if (!ingress) return done('object_namedByOthers', { ...named(object), count: 1 });
+  return failureOutcome(ending, ingress) ?? ingressMeaning({ object: ingress, before: ingress, written: ingress }, ending);
+};
+
 interface Gateway extends ApiObject {
   readonly status?: { readonly addresses?: readonly { readonly value: string }[] };
 }

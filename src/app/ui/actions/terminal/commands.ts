@@ -251,18 +251,20 @@ export async function kubectl(
   line: CommandLine,
   onOutput: (said: ProgramOutput) => void,
   signal: AbortSignal,
+  isSubstituted = false,
 ): Promise<ProgramOutput> {
   const beforeInput = upcomingInputIndex();
   const { output, follows, changes, ahead, effect } = await world.query({ ...line, type: 'look', isPrinted: true, beforeInput });
   rememberListedPods(effect);
   // A loop in the background must not take the picture from the commands at the prompt.
-  if (effect && !findEntry(entry)?.isDetached) noteRead(effect, output !== undefined);
+  if (effect && !isSubstituted && !findEntry(entry)?.isDetached) noteRead(effect, output !== undefined);
 
   const input: Kubectl = changes ? await withFactsOfProjects({ ...line, type: 'kubectl' }) : { ...line, type: 'kubectl', looks: true };
   const before = useWorld.getState();
   if (output) {
     // `date` sends nothing that could be animated, and playing it would move the clock that it reads.
-    const isAnimated = line.program ? line.program !== 'date' : !ahead;
+    // A read inside `$(…)` only serves the command around it, which the caption should be about.
+    const isAnimated = line.program ? line.program !== 'date' : !ahead && !isSubstituted;
     const isRecorded = useLesson.getState().countsCommands || isRecordingDemo();
     if (!isInThePast(before) && (isAnimated || isRecorded)) void submitCommand(input, entry, false).catch(() => undefined);
     return output;

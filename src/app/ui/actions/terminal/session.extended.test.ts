@@ -90,6 +90,11 @@ it('frees the prompt for a background job, and gives panes to the lines that kee
   followByDefault(false);
 }, 60_000);
 
+it('plays the command around a substitution, and not the read inside it', async () => {
+  await type('kubectl create configmap $(kubectl get nodes -o jsonpath={.items[0].metadata.name})');
+  expect(useWorld.getState().model.inputs.map(({ input }) => input)).toMatchObject([{ args: ['create', 'configmap', 'node-1'] }]);
+}, 60_000);
+
 it('lights what a read lists, until the next change', async () => {
   await type('kubectl get nodes');
   expect([...useLastRead.getState().litKeys]).toEqual(['nodes//node-1']);

@@ -120,7 +120,7 @@ function environmentFor(entry: number, { isTyped, onlyFiles }: Origin): Terminal
       return facts.setup?.machines[0]?.name ?? nodes.keys().next().value;
     },
     clusterOptions: () => world.config.options,
-    kubectl: (line, hear, signal) => kubectl(entry, line, hear, signal),
+    kubectl: (line, hear, signal, isSubstituted) => kubectl(entry, line, hear, signal, isSubstituted),
     recordSkipped,
     addNode: isHidden(useLesson.getState(), 'faults') ? undefined : addNode,
     async runReadOnly(line) {
