@@ -21,6 +21,7 @@ interface Causes {
   ingressMisspelt: { class: string; meant: string };
   ingressNoController: NoParams;
   ingressRewrite: { group: number };
+  ingressRewriteDrops: { group: number };
   ingressPageFiles: { path: string; file: string };
   ingressSecret: { secret: string };
 
@@ -103,6 +104,7 @@ interface Causes {
   processFile: { path: string };
   processSetting: { setting: string; reason: string };
   imageSimilar: { image: string; meant: string };
+  commandNoOption: NoParams;
   commandString: NoParams;
   commandUnknown: { program: string };
   commandIdle: NoParams;
@@ -267,6 +269,7 @@ interface Causes {
   // Limits of the simulator.
   unsimulated: { item: string };
   standInProbes: { container: string };
+  assumedTag: { image: string };
   assumedRunning: { program: string };
   assumedSuccess: { program: string };
   assumedProbe: { program: string };
@@ -298,6 +301,7 @@ const GUESSES: ReadonlySet<CauseCode> = new Set([
   'assumedFile',
   'assumedPages',
   'assumedImageFile',
+  'assumedTag',
   'standInProbes',
   'unsimulated',
 ] as const);

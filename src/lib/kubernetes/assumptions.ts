@@ -5,4 +5,6 @@ export type Assumption =
   /** Such a program has written a file, or every page that is requested from a directory. */
   | { readonly kind: 'writesFile' | 'writesPages'; readonly program: string; readonly path: string }
   /** An image whose files are known only in part has a file. */
-  | { readonly kind: 'imageHasFile'; readonly path: string };
+  | { readonly kind: 'imageHasFile'; readonly path: string }
+  /** A well-known image has a tag that is not among its usual ones. */
+  | { readonly kind: 'hasTag'; readonly image: string };

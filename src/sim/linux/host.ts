@@ -75,6 +75,8 @@ export interface ShellHost {
   readonly ignoresQueries?: boolean;
   /** It is a container's own command, whose servers check their settings. */
   readonly checksServers?: boolean;
+  /** Returns an error for a name that no image has a program of. */
+  readonly nameProblem?: (name: string) => string | undefined;
   /** It is a container's own command, whose SQL is assumed to succeed. */
   readonly runsDatabaseScripts?: boolean;
   /** kubectl is simulated in its container. */

@@ -167,6 +167,14 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
       },
     ]),
   ],
+  ingressRewriteDrops: [
+    marks('rewrite-target', [
+      {
+        ...object('networking.k8s.io/v1', 'Ingress', { spec: { rules: [{ http: { paths: [GROUPED_PATH] } }] } }),
+        metadata: { name: 'menu', annotations: { 'nginx.ingress.kubernetes.io/rewrite-target': '/start' } },
+      },
+    ]),
+  ],
   ingressPageFiles: [
     async (student) => {
       const backend = { service: { name: 'menu', port: { number: 80 } } };
@@ -369,6 +377,7 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
   processFile: [marks('command', [pod({ image: 'redis:7', command: ['redis-server', '/etc/redis/redis.conf'] })])],
   processSetting: [marks('args', [pod({ image: 'redis:7', args: ['--maxmemory', '100Mi'] })])],
   imageSimilar: [marks('whoam', [pod({ image: 'traefik/whoam' })])],
+  commandNoOption: [marks('command', [pod({ image: 'astudent/menu:v1', command: ['sh', 'sleep 5; serve-all'] })])],
   commandString: [marks('command', [pod({ command: ['sleep 900'] })])],
   commandUnknown: [marks('command', [pod({ image: 'alpine', command: ['/bin/bash'] })])],
   commandIdle: [marks('image', [pod({ image: 'bitnami/kubectl' })])],
@@ -686,6 +695,7 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
   skippedStep: [steps([pod({ image: 'menu-api:v1' })], 'docker compose build')],
   unsimulated: [steps([pod({ image: 'alpine/helm', command: ['sh', '-c', 'helm version; sleep 900'] })])],
   standInProbes: [steps([pod({ image: 'astudent/menu:v1', livenessProbe: { httpGet: { path: '/health', port: 80 } } })])],
+  assumedTag: [steps([pod({ ...mysql(), image: 'mysql:8.0-alpine' })])],
   assumedRunning: [steps([pod({ image: 'redis:7', command: ['redis-sentinel'] })])],
   assumedSuccess: [steps([pod({}, { initContainers: [{ name: 'dump', image: 'postgres:16', command: ['pg_dump'] }] })])],
   assumedProbe: [steps([pod({ image: 'astudent/menu:v1', readinessProbe: { exec: { command: ['pgrep', 'celery'] } } })])],

@@ -20,6 +20,7 @@ test('what no image could run is a problem, and a slip in a name is a note', () 
     [{ command: ['/bin/sh -c ./run'] }, 'problem commandString'],
     [{ command: ['cd', '/app', '&&', 'npm', 'start'] }, 'problem commandNoShell'],
     [{ command: ['PORT=80', 'serve-all'] }, 'problem commandNoShell'],
+    [{ command: ['sh'], args: ['sleep 5; serve-all'] }, 'problem commandNoOption'],
     [probed('exit', '0'), 'problem probeNoShell'],
     [probed('curl -f localhost/health'), 'problem probeNoShell'],
     [{ command: ['pyhton', 'app.py'] }, 'note commandMisspelt'],
@@ -57,6 +58,12 @@ describe('a success that rests on a guess', () => {
     );
     const marked = cluster.host.fullUpdate().pods.filter(({ isAssumed }) => isAssumed);
     expect(marked.map(({ workload }) => workload)).toEqual(['default/api']);
+  });
+
+  test('includes a probe that runs a program which is not simulated', () => {
+    const container = { image: 'redis:7', ...probed('redis-benchmark', '-n', '1') };
+    const outcome = new DiagnosedCluster().outcomeOf(fileOf(deployment('cache', { container })));
+    expect(outcome.caption.assumed?.cause).toMatchObject({ code: 'assumedProbe', params: { program: 'redis-benchmark' } });
   });
 
   test('has one sentence and one note for twelve workloads', () => {

@@ -131,6 +131,7 @@ export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
   ingressMisspelt: [follow(retype('ngnix', 'nginx'), ...ADD_INGRESS)],
   ingressNoController: [follow(...ADD_INGRESS)],
   ingressRewrite: [follow(retype('/$2', '/$1'), WEB, ...ADD_INGRESS)],
+  ingressRewriteDrops: [follow(retype('/start', '/$1'), WEB, ...ADD_INGRESS)],
   ingressPageFiles: [
     follow(change('Ingress', { metadata: { annotations: null } }), retype('/kitchen(/|$)(.*)', '/'), {
       type: 'visit',
@@ -242,6 +243,7 @@ export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
   processFile: [follow(container({ command: ['redis-server'] }))],
   processSetting: [follow(retype('100Mi', '100mb'))],
   imageSimilar: [follow(retype('traefik/whoam', 'traefik/whoami'))],
+  commandNoOption: [follow(container({ command: ['sh', '-c', 'sleep 5; serve-all'] }))],
   commandString: [follow(container({ command: SLEEP }))],
   commandUnknown: [follow(container({ command: ['/bin/sh'], stdin: true })), follow(container({ image: 'debian', stdin: true }))],
   commandIdle: [follow(container({ command: SLEEP }))],
@@ -459,6 +461,7 @@ export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
   // Limits of the simulator.
   unsimulated: NO_ADVICE,
   standInProbes: NO_ADVICE,
+  assumedTag: NO_ADVICE,
   assumedRunning: NO_ADVICE,
   assumedSuccess: NO_ADVICE,
   assumedProbe: NO_ADVICE,

@@ -1,4 +1,5 @@
 // Lists what the simulator has assumed about a pod's containers, because it does not run their programs or know all their files.
+import { isOfficial, parseImage } from '#lib/catalog/images/reference.ts';
 import { pulledImage } from '#lib/catalog/images/registry.ts';
 import type { Assumption } from '#lib/kubernetes/assumptions.ts';
 import type { Container, Pod } from '#sim/api/generated/types.ts';
@@ -14,7 +15,15 @@ import { latestRun } from './latest-run.ts';
 import { runningContainers } from './ports.ts';
 
 /** From the assumption that a user would least expect. */
-const ORDER: readonly Assumption['kind'][] = ['imageHasFile', 'writesFile', 'writesPages', 'keepsRunning', 'passesProbe', 'succeeds'];
+const ORDER: readonly Assumption['kind'][] = [
+  'hasTag',
+  'imageHasFile',
+  'writesFile',
+  'writesPages',
+  'keepsRunning',
+  'passesProbe',
+  'succeeds',
+];
 
 function programAssumptions({ config, plan, probeAssumedFor }: ContainerRecord): readonly Assumption[] {
   const { assumedServer, guesses, exit, listensFromUs } = plan;
@@ -38,6 +47,15 @@ function httpProbeAssumptions({ readinessProbe, livenessProbe, startupProbe, ima
   const hasHttpProbe = [readinessProbe, livenessProbe, startupProbe].some((probe) => probe?.httpGet);
   const { httpPorts, closesOnHttp } = hasHttpProbe ? serverOf(pulledImage(image)) : {};
   return httpPorts?.length === 0 && !closesOnHttp ? [{ kind: 'passesProbe', program: image }] : [];
+}
+
+/** The catalogue lists the variants of the official images, but lets an unusual one be pulled. */
+function tagAssumptions({ config: { image, baseImage } }: ContainerRecord): readonly Assumption[] {
+  const reference = parseImage(image);
+  if (typeof reference === 'string' || reference.tag === '' || baseImage !== undefined) return [];
+
+  const { repository, tags } = pulledImage(image);
+  return isOfficial(repository) && !tags.test(reference.tag) ? [{ kind: 'hasTag', image }] : [];
 }
 
 function fileAssumptions({ volumes }: RuntimeState, { container, config }: ContainerRecord): readonly Assumption[] {
@@ -68,7 +86,12 @@ export function assumptionsIn(kernel: Kernel, pod: Pod): readonly Assumption[] {
 
   return [...containers, ...initContainers]
     .flatMap(({ name }) => latestRun(kernel, pod, name) ?? [])
-    .flatMap((run) => [...programAssumptions(run), ...fileAssumptions(runtime, run), ...pageAssumptions(runtime, run)])
+    .flatMap((run) => [
+      ...tagAssumptions(run),
+      ...programAssumptions(run),
+      ...fileAssumptions(runtime, run),
+      ...pageAssumptions(runtime, run),
+    ])
     .concat(containers.flatMap(httpProbeAssumptions))
     .sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind));
 }

@@ -90,6 +90,7 @@ export default {
     processFile: 'Mount a ConfigMap that has the file, correct the path, or leave it out.',
     processSetting: 'Correct the value. The server says: {{reason}}',
     imageSimilar: 'Wheelhouse assumes that this image exists. If its name is a slip, a real cluster cannot pull it.',
+    commandNoOption: 'Put -c into the list, between the shell and the line.',
     commandString: 'Make the program and each argument an item of the list.',
     noClaim: 'Create the claim in the same namespace, or correct claimName.',
     noClass: 'Name a class that exists, or leave the field out to get the default class.',
@@ -280,6 +281,7 @@ export default {
     policyPeer: 'The nearest value is {{meant}}.',
     policyNoDns: 'Allow egress to port 53, over UDP and TCP.',
     ingressRewrite: 'That part of the new path is always empty. Count the groups in parentheses from the left, starting at 1.',
+    ingressRewriteDrops: 'That group holds what follows the prefix. Put ${{group}} into rewrite-target.',
     ingressPageFiles:
       'A rewrite does not change a page’s links. Give the application a host of its own with the path / and no rewrite, or make its links begin with {{path}}/. Then reload the page.',
     policyNamespace: 'It selects by label. To select by name, use the label kubernetes.io/metadata.name.',
@@ -314,6 +316,7 @@ export default {
     unsimulatedController: 'To go on here, install the add-on for ingress-nginx, which is retired, and set ingressClassName to nginx.',
     standInProbes:
       'Wheelhouse neither runs this image nor asks a registry for its tag. The real program may fail these probes. To see one fail here, use nginx and a path that it lacks.',
+    assumedTag: 'Look the tag up in the image’s registry. A real cluster cannot pull a tag that was never published.',
     assumedRunning: 'A stand-in runs in its place. On a real cluster, a program that ends is restarted again and again.',
     assumedSuccess: 'Its work is not done here, and it may fail on a real cluster.',
     assumedProbe: 'The probe or hook depends on the real program, and may fail on a real cluster.',

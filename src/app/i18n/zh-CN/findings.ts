@@ -80,6 +80,7 @@ export default {
     processFile: '请挂载包含这个文件的 ConfigMap，或者改正路径，或者去掉这个参数。',
     processSetting: '请改正这个值。服务器的提示是：{{reason}}',
     imageSimilar: 'Wheelhouse 假定这个镜像存在。如果名字写错了，真实集群就拉取不到它。',
+    commandNoOption: '请在列表里 shell 和这行命令之间加上 -c。',
     commandString: '把程序和每个参数分别写成列表的一项。',
     noClaim: '在同一个命名空间里创建它，或者改正 claimName。',
     noClass: '改用已有的 StorageClass，或者删掉这个字段以使用默认值。',
@@ -242,6 +243,7 @@ export default {
     policyPeer: '最接近的值是 {{meant}}。',
     policyNoDns: '请放行发往 53 端口的 UDP 和 TCP 出站流量。',
     ingressRewrite: '新路径的这一部分永远是空的。括号分组从左往右数，从 1 开始。',
+    ingressRewriteDrops: '这个分组里是前缀之后的部分。请在 rewrite-target 里写上 ${{group}}。',
     ingressPageFiles:
       '重写不会改变页面里的链接。请给应用单独分配一个主机名，使用路径 / 且不重写；或者让它的链接以 {{path}}/ 开头，然后刷新页面。',
     policyNamespace: '它是按标签选择的。要按名字选择，请用标签 kubernetes.io/metadata.name。',
@@ -274,6 +276,7 @@ export default {
     unsimulatedController: '想在这里继续，请安装附加组件 ingress-nginx（已停止维护），并把 ingressClassName 设为 nginx。',
     standInProbes:
       'Wheelhouse 不运行这个镜像，也不向镜像仓库核对它的标签。真正的程序可能通不过这些探针。想在这里看到探针失败，可以改用 nginx 并探测一个不存在的路径。',
+    assumedTag: '请到镜像仓库里查一下这个标签。真实集群拉取不到从未发布的标签。',
     assumedRunning: '这里由替身代为运行。在真实集群上，程序一旦结束就会被反复重启。',
     assumedSuccess: '它在这里不做实际工作，在真实集群上也可能失败。',
     assumedProbe: '这个探针或回调取决于真正的程序，在真实集群上可能失败。',

@@ -81,6 +81,9 @@ export function runAssumingSoundness(
   storeAssumedFiles(state, record, assumedFiles, ctx);
 
   const { end } = run;
+  const isGuessedPass = isProbe && end?.exitCode === 0 && run.guesses.program !== undefined;
+  if (isGuessedPass && record.probeAssumedFor === undefined)
+    state.containers.set(container.id, { ...(state.containers.get(container.id) ?? record), probeAssumedFor: run.guesses.program });
   if (!end || [0, NOT_EXECUTABLE, NOT_FOUND].includes(end.exitCode)) return run;
   if (hasCalledOtherHost(state, record, call) && run.guesses.program === undefined) return run;
 

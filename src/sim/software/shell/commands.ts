@@ -733,8 +733,17 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     if (flag >= 0) return this.script(settings + script, given[0] ?? 'sh', given.slice(1), options.join(''), 'option');
     const [file, ...rest] = args.filter((word) => !/^-\w*$/.test(word));
     if (file === undefined) return this.prompt();
+    if (this.isCommandLine(file)) {
+      this.printShellError(`can't open '${file}': No such file or directory`);
+      return 2;
+    }
     if (this.isUnknownScript(file)) return runUnknownScript(absolute(file, this.folder), rest, this);
     return this.readScript(file, (text) => this.script(text, file, rest, options.join(''), 'file')) ?? 2;
+  }
+
+  /** Whether the name of a script is a command line that lacks the `-c` before it. */
+  private isCommandLine(file: string): boolean {
+    return /\s/.test(file) && this.host.nameProblem?.(file) !== undefined && !this.files.isKnown(absolute(file, this.folder), this.nowUs);
   }
 
   private isUnknownScript(file: string): boolean {

@@ -78,6 +78,8 @@ function commandCause({ container: { command, args }, at }: ExaminedContainer, e
   if (/^[“”‘’]/.test(first)) return { cause: { code: 'commandQuotes', params: {} }, fields };
 
   const scriptFields = args ? [at('args')] : fields;
+  const lacksOption = first.endsWith('sh') && impossibleName(option ?? '') === 'commandLine';
+  if (lacksOption) return { cause: { code: 'commandNoOption', params: {} }, fields: scriptFields };
   if (error?.code === 'noProgram' || error?.code === 'noCommand')
     return { cause: { code: 'commandUnknown', params: error.params }, fields: error.params.program === first ? fields : scriptFields };
 

@@ -77,16 +77,23 @@ function certificateNotes(cluster: ClusterReader, ingress: Ingress): readonly Fi
   });
 }
 
-/** Notes a rewrite such as `/$2`, if no path has that many groups. */
+/** A group opens with a parenthesis that is not escaped, and is not followed by a question mark. */
+const groupCount = (path: string): number => path.match(/(?<!\\)\((?!\?)/g)?.length ?? 0;
+
+/** Notes a rewrite such as `/$2` if no path has that many groups, and one that leaves out the `(.*)` in which a path ends. */
 function rewriteNotes(ingress: Ingress): readonly Finding[] {
-  const target = ingress.metadata.annotations?.[REWRITE_ANNOTATION] ?? '';
-  const group = Math.max(0, ...[...target.matchAll(/\$(\d)/g)].map(([, number]) => Number(number)));
-  const paths = (ingress.spec?.rules ?? []).flatMap(({ http }) => http?.paths ?? []);
-  // A group opens with a parenthesis that is not escaped, and is not followed by a question mark.
-  if (paths.length === 0 || paths.some(({ path = '' }) => (path.match(/(?<!\\)\((?!\?)/g)?.length ?? 0) >= group)) return [];
+  const target = ingress.metadata.annotations?.[REWRITE_ANNOTATION];
+  const paths = (ingress.spec?.rules ?? []).flatMap(({ http }) => http?.paths ?? []).map(({ path = '' }) => path);
+  if (target === undefined || paths.length === 0) return [];
 
   const fields = [fieldOf(ingress, `metadata.annotations["${REWRITE_ANNOTATION}"]`), fieldOf(ingress, 'spec.rules[0].http.paths[0].path')];
-  return [findingOf(ingress, { verdict: 'note', cause: { code: 'ingressRewrite', params: { group } }, fields })];
+  const group = Math.max(0, ...[...target.matchAll(/\$(\d)/g)].map(([, number]) => Number(number)));
+  if (paths.every((path) => groupCount(path) < group))
+    return [findingOf(ingress, { verdict: 'note', cause: { code: 'ingressRewrite', params: { group } }, fields })];
+
+  const cut = paths.find((path) => /\(\.[*+]\)\$?$/.test(path) && groupCount(path) > group);
+  if (cut === undefined) return [];
+  return [findingOf(ingress, { verdict: 'note', cause: { code: 'ingressRewriteDrops', params: { group: groupCount(cut) } }, fields })];
 }
 
 const shownPageNote = ({ cluster }: Examination): Finding | undefined => pageFilesNote(cluster);

@@ -106,6 +106,7 @@ function refusalNotes(cluster: ClusterReader, workload: ApiObject, pod: Pod): re
 }
 
 export function causeOfAssumption(assumption: Assumption): RuleCause {
+  if (assumption.kind === 'hasTag') return { code: 'assumedTag', params: { image: programLabel(assumption.image) } };
   // It is not known in which directory of PATH the image has a program.
   if (assumption.kind === 'imageHasFile')
     return { code: 'assumedImageFile', params: { path: assumption.path.replace(/^.*\/s?bin\//, '') } };
