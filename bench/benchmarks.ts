@@ -14,6 +14,7 @@ import { benchmarks as projects } from './projects.ts';
 import { benchmarks as realCluster } from './real-cluster.ts';
 import { benchmarks as scale } from './scale.ts';
 import { benchmarks as scheduler } from './scheduler.ts';
+import { benchmarks as seats } from './seats.ts';
 import { benchmarks as sheets } from './sheets.ts';
 import { benchmarks as tiers } from './tiers.ts';
 import { benchmarks as knobs } from './knobs.ts';
@@ -46,6 +47,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   ...helm,
   ...pastedNodes,
   ...sheets,
+  ...seats,
   ...realCluster,
   ...scheduler,
 ];

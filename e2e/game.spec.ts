@@ -1,27 +1,43 @@
 import { practise } from './decisions.ts';
 import { test } from './journey.ts';
-import { expect, expectAccessible, openPage } from './support.ts';
+import { chooseItem, expect, expectAccessible, openPage } from './support.ts';
 
 test('the student places a queue by dragging and by keyboard, and is compared with the scheduler', async ({ page }) => {
   await openPage(page, '?view=scheduling');
   await practise(page, 'open-game');
-  const target = (pod: string, node: string) => page.getByRole('button', { name: `Place ${pod} on ${node}` });
+  await expect(page.getByTestId('game-pod')).toContainText('site');
+  await chooseItem(page, 'game-round-resources', 'seat-rounds');
+
+  const target = (node: string) => page.getByRole('button', { name: `Bind to ${node}` });
+  const turnOf = (pod: string) => expect(page.getByTestId('seat-question')).toHaveText(`Which node gets ${pod}?`);
   const feedback = page.getByTestId('game-feedback');
-  await page.getByTestId('game-pod').dragTo(target('web-1', 'node-1'));
-  await target('web-2', 'node-1').press('Enter');
-  await expect(feedback).toContainText('node-2 / node-3 scored 25 more');
-  await expect(target('web-3', 'node-1')).toBeFocused();
+  await turnOf('web-1');
+  await page.getByTestId('game-pod').dragTo(target('node-1'));
+  await turnOf('web-2');
+  await target('node-1').press('Enter');
+  await expect(feedback).toContainText(/node-2 \/ node-3 scored \d+ more/);
+  await turnOf('web-3');
   await page.keyboard.press('Space');
-  await target('cache', 'node-1').click();
-  await expect(feedback).toContainText('The pod requests 5Gi memory; 6Gi of 8Gi is already allocated. NodeResourcesFit');
-  await expectAccessible(page, '[data-testid=game]');
+
+  await turnOf('cache');
   await page.getByTestId('game-skip').click();
-  await expect(feedback).toContainText('can still take cache');
-  await target('cache', 'node-2').click();
-  await target('db', 'node-3').click();
+  await expect(feedback).toContainText('A node can still take it');
+  await expectAccessible(page, '[data-testid=game]');
+  await page.getByTestId('game-undo').click();
+  await turnOf('cache');
+  await target('node-2').click();
+  await turnOf('db');
+  await target('node-3').click();
+  await expect(page.getByTestId('seat-question')).toContainText('Wait');
+  await page.getByRole('button', { name: 'Wait' }).click();
+
   await expect(page.getByTestId('game-student')).toContainText('5 of 5 placed');
   await expect(page.getByTestId('game-scheduler')).toContainText('Pending: db');
+  await expect(page.getByTestId('game-result')).toContainText('You placed more pods');
   await expectAccessible(page, '[data-testid=game]');
+
+  await chooseItem(page, 'game-round-generated', 'seat-rounds');
+  await expect(page).toHaveURL(/game=filter&round=1/);
   await page.getByTestId('game-leave').click();
   await expect(page.getByTestId('scheduling-practise')).toBeFocused();
 });

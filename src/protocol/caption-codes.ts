@@ -40,6 +40,7 @@ export type CaptionCode =
   | 'linkSlow'
   | 'linkRestore'
   | 'schedulerConfigure'
+  | 'seat'
   | 'imageRemove'
   | 'imageRestore'
   | 'imageLoad'

@@ -42,6 +42,8 @@ function effectDelayUs(input: SessionInput['input']): number {
     case 'nodeStart':
     case 'kubeletStart':
       return 60_000_000;
+    case 'seat':
+      return input.action.type === 'leave' ? PROBE_FAILURE_DELAY_US : 0;
     case 'kubectl':
     case 'request':
       return isQuiet(input) ? 0 : PROBE_FAILURE_DELAY_US;

@@ -6,6 +6,7 @@ import type { HttpRequest } from '#sim/rest/request.ts';
 import type { Assumptions, ProgramAssumption } from '#sim/wire/assumptions.ts';
 import type { MachineSpec } from '#sim/wire/machine.ts';
 import type { ClientData } from '#sim/wire/streams.ts';
+import type { SeatAction } from './seat-inputs.ts';
 
 export type { Assumptions, ProgramAssumption };
 
@@ -70,6 +71,8 @@ export type UserInput =
   | { readonly type: 'clusterCut' | 'clusterRestore'; readonly member: string }
   /** Applies a KubeSchedulerConfiguration from the next scheduling attempt on. An invalid configuration is rejected. */
   | { readonly type: 'schedulerConfigure'; readonly yaml: string }
+  /** Takes the seat of a component, makes one of its moves, or leaves it. */
+  | { readonly type: 'seat'; readonly action: SeatAction<UserInput> }
   /** An external client's API request, stream data or disconnection. `messageId` identifies the message that carried the request. */
   | {
       readonly type: 'request';

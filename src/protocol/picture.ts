@@ -1,5 +1,6 @@
 import type { ControlPlaneFacts } from './control-plane.ts';
 // Summaries of the cluster's state at the playhead.
+import type { SeatFacts } from './seat-inputs.ts';
 import type { SetupFacts } from './setup.ts';
 
 /** The phase a pod is drawn in (kubectl's STATUS column reduced to eight). */
@@ -134,6 +135,8 @@ export interface ComponentSummary {
 export interface ComponentFacts {
   /** Present if the cluster started as bare machines. */
   readonly setup?: SetupFacts;
+  /** The seat that the user took last. */
+  readonly seat?: SeatFacts | undefined;
   /** Absent in a single cluster. */
   readonly federation?: {
     readonly members: readonly string[];

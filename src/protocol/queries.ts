@@ -14,7 +14,8 @@ import type { CheckFixAnswer, DiagnosisAnswer, DiagnosisQuery, FindingsAnswer, L
 import type { DrillCausesAnswer, DrillCausesQuery } from './drills.ts';
 import type { ExplorerAnswer, ExplorerQuery } from './explorers.ts';
 import type { FederationAnswer } from './federation.ts';
-import type { GameAnswer, GameQuery, GeneratedRoundAnswer, GeneratedRoundQuery } from './game.ts';
+import type { SeatAnswer, SeatQuery } from './seats.ts';
+import type { GeneratedRoundAnswer, GeneratedRoundQuery } from './game.ts';
 import type { PermissionsAnswer, PermissionsQuery, PodCommandAnswer, PodCommandQuery } from './goals.ts';
 import type { UserInput } from './inputs.ts';
 import type { LanesAnswer, LanesQuery } from './lanes.ts';
@@ -63,7 +64,7 @@ export type Query =
   | { readonly type: 'podParts'; readonly pod: string; readonly withProcesses?: boolean }
   | DrillCausesQuery
   | ExplorerQuery
-  | GameQuery
+  | SeatQuery
   | GeneratedRoundQuery
   | NodeTableQuery
   | RealClusterQuery
@@ -388,7 +389,7 @@ export type Answer =
   | EditedAttemptAnswer
   | SchedulingChoicesAnswer
   | ExplorerAnswer
-  | GameAnswer
+  | SeatAnswer
   | GeneratedRoundAnswer
   | NodeTableAnswer
   | SnapshotAnswer

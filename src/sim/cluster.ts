@@ -42,6 +42,8 @@ import { SETUP } from './wire/setup.ts';
 import type { RebootMachine, SetupArgs } from './wire/setup.ts';
 import { MACHINE } from '#lib/kubernetes/control-plane.ts';
 import type { ControlPlaneHost, JoinMachines } from './control-plane-machines.ts';
+import type { SeatInput } from './wire/seat.ts';
+import { relaySeatInput } from './with-seat.ts';
 import { controlPlaneMachines } from './lazy-modules.ts';
 import type { SchedulerConfigure } from './wire/scheduler.ts';
 import { dockerDaemon } from './software/lazy-modules.ts';
@@ -100,6 +102,8 @@ interface Machine {
 export interface ClusterState {
   /** The facts of the images of the user's project. */
   imageFacts?: FactsByImage;
+  /** The worker's record of the seat that the user took last. */
+  seat?: unknown;
   boot: Boot | undefined;
   machines: Map<string, Machine>;
   /** The machines that have been removed. */
@@ -141,6 +145,7 @@ export const clusterActor: Actor<
   | BootStep
   | JoinMachines
   | SchedulerConfigure
+  | SeatInput
   | Assume
   | Install
   | NetDial
@@ -180,6 +185,8 @@ export const clusterActor: Actor<
         return controlPlaneMachines.get().join(hostOf(state, ctx), ctx);
       case 'scheduler-configure':
         return instancesOf('kube-scheduler').forEach((scheduler) => send(ctx, scheduler, message));
+      case 'seat-input':
+        return relaySeatInput(state, message, ctx);
       case 'assume':
         return assume(state, message, ctx);
       case 'node-add':
@@ -192,11 +199,7 @@ export const clusterActor: Actor<
         return removeMachine(state, message.node, ctx);
       case 'kubelet-stop':
       case 'kubelet-start':
-        return send(ctx, runtimeId(message.node), {
-          type: 'switch-service',
-          service: 'kubelet',
-          verb: message.type === 'kubelet-stop' ? 'stop' : 'start',
-        });
+        return switchKubelet(message.node, message.type === 'kubelet-stop' ? 'stop' : 'start', ctx);
       case 'container-kill':
         return send(ctx, runtimeId(message.node), {
           type: 'kill-container',
@@ -324,6 +327,10 @@ function assume(state: ClusterState, message: Assume, ctx: Context): void {
 function registerImage(state: ClusterState, image: UserImage, ctx: Context): void {
   state.userImages = dockerDaemon.get().withUserImage(state.userImages, image);
   for (const node of state.machines.keys()) send(ctx, runtimeId(node), { type: 'set-user-images', images: state.userImages });
+}
+
+function switchKubelet(node: string, verb: 'stop' | 'start', ctx: Context): void {
+  send(ctx, runtimeId(node), { type: 'switch-service', service: 'kubelet', verb });
 }
 
 function switchImage(state: ClusterState, image: string, isMissing: boolean, ctx: Context): void {

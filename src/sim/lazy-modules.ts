@@ -10,5 +10,6 @@ export const dashboard = lazyModule(() => import('./addons/dashboard/index.ts'))
 export const logging = lazyModule(() => import('./addons/logging/index.ts'));
 export const clusterSetup = lazyModule(() => import('./software/bare-machine/index.ts'));
 export const nodeAdmin = lazyModule(() => import('./software/system/index.ts'));
+export const seats = lazyModule(() => import('./seats/index.ts'));
 export const apiBalancer = lazyModule(() => import('./addons/api-load-balancer.ts'));
 export const controlPlaneMachines = lazyModule(() => import('./control-plane-machines.ts'));

@@ -22,8 +22,21 @@ import type { Actor } from './kernel/actor.ts';
 import { Kernel } from './kernel/kernel.ts';
 import type { LatencyTable } from './kernel/latency.ts';
 import { lazyActor } from './kernel/lazy-actor.ts';
-import { apiBalancer, clusterSetup, dashboard, deviceDriver, gateway, ingress, logging, nodeAdmin, nfs, operator } from './lazy-modules.ts';
+import {
+  apiBalancer,
+  clusterSetup,
+  dashboard,
+  deviceDriver,
+  gateway,
+  ingress,
+  logging,
+  nodeAdmin,
+  nfs,
+  operator,
+  seats,
+} from './lazy-modules.ts';
 import { withMachines } from './software/machines.ts';
+import { withSeat } from './with-seat.ts';
 import { SETUP } from './wire/setup.ts';
 import { API_LOAD_BALANCER } from '#lib/kubernetes/control-plane.ts';
 import { API_SERVER, INGRESS_NGINX, NGINX_GATEWAY } from './wire/actors.ts';
@@ -33,9 +46,9 @@ const ACTORS = [
   clusterActor,
   etcdActor,
   apiServerActor(allKinds),
-  controllerManager,
-  schedulerActor,
-  kubelet,
+  withSeat(controllerManager, () => seats.get().receiveAsController),
+  withSeat(schedulerActor, () => seats.get().receiveAsScheduler),
+  withSeat(kubelet, () => seats.get().receiveAsKubelet),
   withMachines(
     containerRuntime(PROXY_PROGRAMS),
     () => clusterSetup.get().receiveOnBareMachine,

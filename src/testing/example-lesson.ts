@@ -8,6 +8,9 @@ export const EXAMPLE_LESSON = /```yaml\n(.*?)```/s.exec(MANUAL)?.[1] ?? '';
 /** The manual's question with an experiment, which can follow the tasks of that lesson. */
 export const EXAMPLE_QUESTION = /## Experiments.*?```yaml\n(.*?)```/s.exec(MANUAL)?.[1] ?? '';
 
+/** The manual's lesson whose task is a seat. */
+export const EXAMPLE_SEAT_LESSON = /## Seats.*?```yaml\n(.*?)```/s.exec(MANUAL)?.[1] ?? '';
+
 /** A short lesson with a question. Fixtures name it by the hash of this exact text. */
 export const QUIZ_LESSON = `
 id: quiz

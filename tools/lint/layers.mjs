@@ -147,7 +147,8 @@ const simFolderOf = (path) => /^src\/sim\/([^/]+)\//.exec(path)?.[1];
 /** Inside the simulator, a type import counts like any other. */
 function simViolation(from, to) {
   const [source, target] = [simFolderOf(from), simFolderOf(to)];
-  if (source === undefined || source === target) return undefined;
+  // The seats stop and drive components, so they may import any, as the files directly in src/sim do.
+  if (source === undefined || source === 'seats' || source === target) return undefined;
   const isComponent = SIM_COMPONENTS.includes(source);
   if (!isComponent && !SIM_SHARED.includes(source)) return `src/sim/${source} is not a known layer: name it in tools/lint/layers.mjs.`;
   const allowed = isComponent ? SIM_SHARED : SIM_SHARED.slice(0, SIM_SHARED.indexOf(source));

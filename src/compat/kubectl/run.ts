@@ -1,4 +1,4 @@
-// kubectl before version 8, and the runs that have an older helm, curl and wget.
+// kubectl before version 12, and the runs that have an older helm, curl and wget.
 import { hasRule } from '#lib/base/compat/rules.ts';
 import type { ClusterOptions } from '#lib/base/compat/versions.ts';
 import type { JsonObject } from '#lib/base/json.ts';
@@ -15,7 +15,11 @@ import { buildUnchecked } from './kustomization.ts';
 import { LISTS_ONLY, isDefaultFile, readUnchecked, writeToFirstFile } from './kubeconfig.ts';
 import { clockRandomShell, olderShells } from '../shell/lazy-modules.ts';
 
-class Version7Shell extends Shell {
+class Version11Shell extends Shell {
+  override readonly unstoredKinds = [];
+}
+
+class Version7Shell extends Version11Shell {
   override runKustomize = buildUnchecked;
 }
 
@@ -29,7 +33,11 @@ class Version4Shell extends Version6Shell {
   }
 }
 
-class Version7Run extends Run {
+class Version11Run extends Run {
+  static override readonly Shell = Version11Shell;
+}
+
+class Version7Run extends Version11Run {
   static override readonly Shell = Version7Shell;
   static override readonly readConfig: typeof Run.readConfig = (source) => Run.readConfig({ ...source, type: LISTS_ONLY });
   static override readonly writeConfig: typeof Run.writeConfig = (source, written) =>
@@ -102,5 +110,6 @@ export function runClassOf(options: ClusterOptions): typeof Run {
   if (!hasRule(options, 'kubectlChecks')) return UncheckedRun;
   if (!hasRule(options, 'recreateSavedObjects')) return Version4Run;
   if (!hasRule(options, 'helmCharts')) return Version6Run;
-  return hasRule(options, 'fileShapes') ? Run : Version7Run;
+  if (!hasRule(options, 'fileShapes')) return Version7Run;
+  return hasRule(options, 'bindingFiles') ? Run : Version11Run;
 }

@@ -25,6 +25,7 @@ import { OptionError } from '#lib/base/option-error.ts';
 import { DEFINITIONS, customResources } from './discovery.ts';
 import { CUSTOM_INDEXERS, INFORMERS } from './informers.ts';
 import { CONTROLLERS } from './index.ts';
+import type { SeatWatch } from '../wire/seat.ts';
 import type { Assume } from '../wire/assumptions.ts';
 import { parseOptions } from './options.ts';
 import type { Options } from './options.ts';
@@ -74,6 +75,8 @@ export class ControllerManagerState {
   readonly runs = new Map<string, ControllerRun>();
   leader: LeaderLoop | undefined;
   leaseEvents: EventRecorder;
+  /** Set while the user does the job of the ReplicaSet controller. */
+  seat: SeatWatch | undefined;
   /** Controller runs by the name of the informer that they watch. */
   readonly listeners = new Map<string, ControllerRun[]>();
   /** Controller runs that watch custom resources. */
@@ -115,6 +118,7 @@ export class ControllerManagerState {
       [...this.runs.values()].map((run) => run.clone()),
     );
     copy.leader = this.leader?.clone();
+    copy.seat = this.seat;
     copy.leaseEvents = this.leaseEvents.clone();
     return copy;
   }
@@ -211,6 +215,10 @@ function init(id: ActorId, program: ManagerProgram, args: ControllerManagerArgs)
   );
 }
 
+export function runContextOf(state: ControllerManagerState, ctx: Context): RunContext {
+  return { ctx, scope: new CacheScope(state, ctx), client: state.client };
+}
+
 /** Handles one message. */
 class Handler {
   private readonly state: ControllerManagerState;
@@ -220,7 +228,7 @@ class Handler {
 
   constructor(state: ControllerManagerState, ctx: Context) {
     this.state = state;
-    this.around = { ctx, scope: new CacheScope(state, ctx), client: state.client };
+    this.around = runContextOf(state, ctx);
   }
 
   private delayEndpoints(delayUs: number): void {
@@ -382,6 +390,8 @@ class Handler {
             break;
           case 'event':
             this.onEventAnswer(tag.controller, event);
+            break;
+          case 'seat':
             break;
           case 'lease':
             this.onLeadership(

@@ -14,6 +14,7 @@ import { reportFact } from '../wire/facts.ts';
 export type Tag =
   | { readonly kind: 'write'; readonly controller: string; readonly key: string; readonly index: number }
   | { readonly kind: 'event'; readonly controller: string }
+  | { readonly kind: 'seat' }
   | { readonly kind: 'lease'; readonly attempt: number };
 
 /** The manager sends this to itself when a worker takes a key, so that the sync gets its own timed entry in the trace. */

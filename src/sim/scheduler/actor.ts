@@ -231,7 +231,7 @@ function onEventAnswer(state: SchedulerState, attempt: EventAttempt, code: numbe
 // ---- the queue's clock ----
 
 /** Starts a cycle if a pod is waiting and none is running, and schedules the backoff timer. */
-function scheduleNextCycle(state: SchedulerState, ctx: Context): void {
+export function scheduleNextCycle(state: SchedulerState, ctx: Context): void {
   if (!state.working || !state.client.allSynced) return;
   if (!state.cycling && state.queue.hasWaiting()) {
     state.cycling = true;

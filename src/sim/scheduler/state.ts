@@ -5,6 +5,7 @@ import { SeriesRecorder } from '../client/event-series.ts';
 import type { EventAttempt } from '../client/event-series.ts';
 import type { LeaderLoop } from '../client/leader-loop.ts';
 import type { ActorId, Context, TimerId } from '../kernel/actor.ts';
+import type { SeatWatch } from '../wire/seat.ts';
 import { SchedulerCache } from './cache.ts';
 import { frameworksOf } from './config/configuration.ts';
 import type { SchedulerConfiguration } from './config/configuration.ts';
@@ -76,6 +77,8 @@ export class SchedulerState {
   working = false;
   /** A cycle is under way; there is never more than one. */
   cycling = false;
+  /** Set while the user does the scheduler's job. */
+  seat: SeatWatch | undefined;
   startNodeIndex = 0;
   bindings = new Map<string, Binding>();
   backoffTimer: TimerId = 0;
@@ -125,6 +128,7 @@ export class SchedulerState {
     copy.recorder = this.recorder.clone();
     copy.leader = this.leader?.clone();
     copy.working = this.working;
+    copy.seat = this.seat;
     copy.cycling = this.cycling;
     copy.startNodeIndex = this.startNodeIndex;
     copy.bindings = new Map(this.bindings);

@@ -181,6 +181,8 @@ export type UpdateRuntimeConfigResponse = Response<'cri-update-runtime-config-re
 
 export interface RunPodSandboxRequest extends Request<'cri-run-pod-sandbox'> {
   readonly config: PodSandboxConfig;
+  /** A user in the kubelet's seat has asked, perhaps for the second time. */
+  readonly isByHand?: true;
 }
 /** Includes the sandbox's status, which saves a PodSandboxStatus call. */
 export interface RunPodSandboxResponse extends Response<'cri-run-pod-sandbox-response'> {
@@ -211,6 +213,7 @@ export interface PullImageResponse extends Response<'cri-pull-image-response'> {
 export interface CreateContainerRequest extends Request<'cri-create-container'> {
   readonly sandboxId: string;
   readonly config: ContainerConfig;
+  readonly isByHand?: true;
 }
 export interface CreateContainerResponse extends Response<'cri-create-container-response'> {
   readonly containerId: string;

@@ -27,6 +27,7 @@ import type {
 import type { ReadStorage, StorageContent, StorageWritten, VolumeMessage, VolumeWritten, WriteStorage } from './volumes.ts';
 import type { SetupMessage } from './setup.ts';
 import type { SchedulerConfigure } from './scheduler.ts';
+import type { SeatOrder } from './seat.ts';
 
 type ApiMessage = ToApiServer | FromApiServer | AggregatedRequest | AggregatedResponse | ApiExit | ApiClientGone;
 type EtcdMessage = ToEtcd | FromEtcd | MemberMessage | EtcdCrash | EtcdWake;
@@ -44,6 +45,7 @@ export type Message =
   | StartMessage
   | ApiMessage
   | SchedulerConfigure
+  | SeatOrder
   | EtcdMessage
   | CriMessage
   | PluginMessage

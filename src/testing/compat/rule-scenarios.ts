@@ -418,6 +418,16 @@ export const RULE_SCENARIOS: Readonly<Record<string, RuleScenario>> = {
     ],
   },
   similarImages: { savedBy: TENTH, commands: [pod('basket', 'image: "weaveworksdemos/cart:0.4.0"')] },
+  bindingFiles: {
+    savedBy: TENTH,
+    commands: [
+      apply('{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {schedulerName: none, containers: [{name: a, image: nginx}]}}'),
+      {
+        args: ['create', '-f', 'binding.yaml'],
+        files: [{ name: 'binding.yaml', text: '{apiVersion: v1, kind: Binding, metadata: {name: a}, target: {name: node-1}}' }],
+      },
+    ],
+  },
   nfsVolumes: {
     savedBy: FOURTH,
     commands: [

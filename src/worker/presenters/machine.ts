@@ -8,6 +8,7 @@ export const MACHINE_PRESENTERS = {
   'power-off': internal('power-off'),
   'power-on': internal('power-on'),
   'scheduler-configure': internal('scheduler-configure'),
+  'seat-order': internal('seat-order'),
   assume: internal('assume'),
   'kill-container': internal('kill-container'),
   'set-missing-images': internal('set-missing-images'),

@@ -39,7 +39,7 @@ import { logsAnswer } from '../reading/logs.ts';
 import { drillCausesAnswer } from './drill-causes.ts';
 import { explorers } from './explorers/lazy-modules.ts';
 import { roundGenerator } from './scheduling/generated-rounds/lazy-modules.ts';
-import { attemptQueries, editQueries, gameQueries } from './scheduling/lazy-modules.ts';
+import { attemptQueries, editQueries } from './scheduling/lazy-modules.ts';
 import { laneQueries } from './lanes/lazy-modules.ts';
 import { loggingQueries } from './logging/lazy-modules.ts';
 import { machineFileAnswer } from './machine-file.ts';
@@ -58,6 +58,7 @@ import { configurationAnswer } from './scheduling/configuration.ts';
 import { releaseQueries } from './releases/lazy-modules.ts';
 import { withOrigins } from './releases/origins.ts';
 import { reviewQueries } from './rubric/lazy-modules.ts';
+import { seatQueries } from './seats/lazy-modules.ts';
 import { storageQueries } from './storage/lazy-modules.ts';
 import { permissionsAnswer } from './permissions.ts';
 import { podCommandAnswer } from './pod-command.ts';
@@ -204,8 +205,8 @@ export function answer(session: Session, picture: Picture, query: PlayheadQuery,
       return editQueries.get().editedAttemptAnswer(session, query);
     case 'schedulingChoices':
       return editQueries.get().choicesAnswer(session, query.messageId, query.isAtAttempt);
-    case 'game':
-      return gameQueries.get().gameAnswer(query);
+    case 'seat':
+      return seatQueries.get().seatAnswer(session, query);
     case 'generatedRound':
       return roundGenerator.get().generatedRoundAnswer(query);
     case 'configuration':

@@ -35,6 +35,7 @@ import type { NodeInspection } from '#sim/node/inspect.ts';
 import type { RuntimeState } from '#sim/node/runtime/state.ts';
 import { queueFacts } from '#sim/scheduler/actor.ts';
 import type { SchedulerState } from '#sim/scheduler/actor.ts';
+import { seatIn } from './seat.ts';
 import { listComponents } from './component-list.ts';
 import { memberFacts, memberRows } from './members.ts';
 import type { ComponentAnswer, ComponentFacts, NodeSummary } from '#protocol/index.ts';
@@ -59,10 +60,12 @@ function commonFacts(kernel: Kernel): ComponentFacts {
   const manager = kernel.stateOf(activeInstance(kernel, 'kube-controller-manager')) as ControllerManagerState | undefined;
   const scheduler = kernel.stateOf(activeInstance(kernel, 'kube-scheduler')) as SchedulerState | undefined;
   const controlPlane = controlPlaneFacts(kernel);
+  const seat = seatIn(kernel)?.facts;
   return {
     ...listComponents(kernel.actorIds()),
     parts: stoppableComponents(kernel).map((id) => ({ id, stopped: isStopped(kernel, id) })),
     ...(controlPlane && { controlPlane }),
+    ...(seat && { seat }),
     etcd: { ...etcdFacts(etcdIn(kernel)), members: memberFacts(kernel) },
     scheduler: scheduler ? queueFacts(scheduler) : NO_QUEUE,
     controllers: [...(manager?.runs.values() ?? [])].map(({ controller, queue }) => ({

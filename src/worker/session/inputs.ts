@@ -19,6 +19,7 @@ import type { Configure } from '#sim/scheduler/actor.ts';
 import { NAME as SCHEDULER } from '#sim/scheduler/state.ts';
 import type { EditProblem, HttpRequest, UserInput } from '#protocol/index.ts';
 import { configurationOf } from '../queries/scheduling/configuration.ts';
+import { seatQueries } from '../queries/seats/lazy-modules.ts';
 import { isServed } from '../reading/dry-run.ts';
 import type { DashboardAction } from '#sim/addons/dashboard/index.ts';
 import { MAX_RATE, type SetVisitors } from '#sim/addons/visitors/index.ts';
@@ -78,6 +79,8 @@ export function translate(input: UserInput, session: Session, given: readonly Me
       return translateCut(input, session);
     case 'schedulerConfigure':
       return translateConfiguration(input.yaml, session);
+    case 'seat':
+      return seatQueries.get().translateSeat(input.action, session.kernel, (event) => translate(event, session, given));
     case 'assume':
       return isObject(input.programs) && input.endpointDelayMs >= 0
         ? inputTo(CLUSTER, input)
@@ -87,10 +90,9 @@ export function translate(input: UserInput, session: Session, given: readonly Me
     case 'visit':
     case 'visitRepeat':
       return translateVisit(input);
-    case 'request': {
+    case 'request':
       if (input.client === 'dashboard') return translateDashboard([input.http, ...(input.followUps ?? [])], session);
       return inputTo(TERMINAL, terminalRequest(input.http));
-    }
     case 'requestSend':
       return inputTo(TERMINAL, { type: 'terminal-sent', requestId: input.messageId, sent: input.sent });
     case 'requestEnd':

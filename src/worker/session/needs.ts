@@ -24,7 +24,7 @@ import { federationModule, openApiDocuments, queries, snapshotLoader } from './l
 import { LAZY_RULES, accessRules, autoscalerRules, networkRules, placementRules, storageRules } from '../diagnosis/lazy-modules.ts';
 import { federationReader, setupFacts } from '../reading/lazy-modules.ts';
 import { browserModule } from '#workstation/browser/lazy-modules.ts';
-import { attemptQueries, editQueries, gameQueries } from '../queries/scheduling/lazy-modules.ts';
+import { attemptQueries, editQueries } from '../queries/scheduling/lazy-modules.ts';
 import { boardQueries } from '../queries/scheduling/board/lazy-modules.ts';
 import { browserQueries } from '../queries/browser/lazy-modules.ts';
 import { clusterQueries } from '../queries/cluster/lazy-modules.ts';
@@ -37,6 +37,7 @@ import { nodeTableQueries } from '../queries/node-table/lazy-modules.ts';
 import { releaseQueries } from '../queries/releases/lazy-modules.ts';
 import { reviewQueries } from '../queries/rubric/lazy-modules.ts';
 import { roundGenerator } from '../queries/scheduling/generated-rounds/lazy-modules.ts';
+import { seatQueries } from '../queries/seats/lazy-modules.ts';
 import { storageQueries } from '../queries/storage/lazy-modules.ts';
 import { experimentQueries } from '../queries/scheduling/remedies/lazy-modules.ts';
 import { trialQueries } from '../queries/trials/lazy-modules.ts';
@@ -74,7 +75,6 @@ const BY_QUERY: Table<Query['type']> = {
   nodeObject: [queries, attemptQueries],
   editedAttempt: [queries, attemptQueries, editQueries],
   schedulingChoices: [queries, attemptQueries, editQueries],
-  game: [queries, gameQueries],
   board: [queries, boardQueries],
   browser: [queries, browserQueries, ...BROWSER],
   browserAddress: [queries, browserQueries],
@@ -100,6 +100,7 @@ const BY_QUERY: Table<Query['type']> = {
   releaseTrace: [queries, releaseQueries],
   chartCheck: [queries, releaseQueries, re2],
   generatedRound: [queries, roundGenerator],
+  seat: [queries, seatQueries],
   snapshot: [queries, snapshotReader],
   storage: [queries, storageQueries],
   trialPlan: TRIALS,
@@ -226,6 +227,8 @@ function requestNeeds({ url }: HttpRequest): Needs {
 
 function inputNeeds(input: UserInput): Needs {
   if (input.type === 'kubectl') return [...commandLineNeeds(input), ...(input.imageFacts ? [imageFactsModule] : [])];
+  if (input.type === 'seat')
+    return [sim.seats, seatQueries, ...(('events' in input.action && input.action.events) || []).flatMap(inputNeeds)];
   if (input.type === 'visit' || input.type === 'visitRepeat') return BROWSER;
   return input.type === 'request' ? [...requestNeeds(input.http), ...(input.client ? [sim.dashboard] : [])] : [];
 }

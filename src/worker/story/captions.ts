@@ -45,6 +45,7 @@ const FAULTS: Readonly<Record<string, CaptionCode>> = {
   link: 'linkSlow',
   'link-restore': 'linkRestore',
   'scheduler-configure': 'schedulerConfigure',
+  'seat-input': 'seat',
   'image-remove': 'imageRemove',
   'image-restore': 'imageRestore',
   'image-load': 'imageLoad',

@@ -136,6 +136,9 @@ export class LiveStory {
     if (input.type === 'visit' && !this.isInPast) finishVisit(this.session.kernel, () => this.session.step());
     const isNewPage = input.type === 'visit' && input.via !== 'reload';
     if (this.isLive && (isNewPage || ['kubectl', 'kubectlType', 'request'].includes(input.type))) this.skipToPresent();
+    // A move in a seat is judged by what the one before it has done.
+    else if (input.type === 'seat' && !this.isInPast && this.source.inputs().at(-1)?.input.type === 'seat')
+      this.session.skipTo(this.teller.endPosition() ?? this.session.position);
     if (!isRead) this.reachPrinted();
     else if (failedRead && !this.isInPast) this.previews.set(this.source.inputs().length, failedRead);
     this.failedRead = undefined;

@@ -18,6 +18,7 @@ import { API_EXPLORER } from '#protocol/explorers.ts';
 import { isUserClient, writesRevision } from '../reading/user-clients.ts';
 import { nearestCause } from '../reading/causes.ts';
 import type { LoadImageResponse } from '#sim/wire/image-load.ts';
+import type { SeatInput } from '#sim/wire/seat.ts';
 import { NOTHING, nodeKey, podKey } from './milestone.ts';
 import type { Occurrence } from './milestone.ts';
 import { podFields } from './pod-milestones.ts';
@@ -142,9 +143,17 @@ export function readImageLoad(_kernel: Kernel, { body }: TraceEntry): readonly O
 /** Commands and requests need no milestone of their own, because the messages that they cause have them. */
 const COMMAND_INPUT = /^(?:kubectl|terminal|dashboard|browser)-/;
 
+/** A move in a seat needs no milestone either. */
+function readSeatInput({ type, action }: SeatInput): readonly Occurrence[] {
+  return action === 'take' || action === 'leave'
+    ? [{ type: 'fault', key: '', action: type, component: '', names: { variant: action } }]
+    : NOTHING;
+}
+
 /** Reads a fault or another change that the user made directly. */
 export function readInput({ body }: TraceEntry): readonly Occurrence[] {
   if (COMMAND_INPUT.test(body.type) || body.type === 'visitors-set' || body.type === 'assume') return NOTHING;
+  if (body.type === 'seat-input') return readSeatInput(body as SeatInput);
   const fields = body as unknown as Readonly<Record<string, unknown>>;
   const names = Object.fromEntries(Object.entries(fields).filter(([, value]) => typeof value === 'string')) as Record<string, string>;
   const { namespace, pod, component = '' } = names;

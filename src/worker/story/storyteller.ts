@@ -19,6 +19,7 @@ import { outcomeOf, withQuorum } from './outcomes/index.ts';
 import { withoutUnrelatedWorkloads } from './phases.ts';
 import { progressCaption } from './progress.ts';
 import { railOf } from './rail.ts';
+import { withSeatMove } from './seat-captions.ts';
 import { scan } from './scan.ts';
 import type { Scan } from './scan.ts';
 import type { TrialStory } from './trial-story.ts';
@@ -358,7 +359,7 @@ export class Storyteller {
     }
     const rail = railOf(passedStages, stages, failure);
     if (caption === 'progress') return { ...common, rail, caption: progressCaption(kernel, milestones()) };
-    return { ...common, rail, caption: withQuorum(caption, kernel) };
+    return { ...common, rail, caption: withSeatMove(withQuorum(caption, kernel), this.source.inputs()[segment.inputIndex]?.input) };
   }
 }
 

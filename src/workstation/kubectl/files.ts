@@ -203,7 +203,8 @@ function* itemOf(shell: Shell, { object, ...place }: ManifestDocument, isPlain: 
   const kind =
     apiVersion === ''
       ? mappingWithoutVersion(kindName)
-      : (mappingFor(apiVersion, kindName, shell.custom ?? []) ?? mappingFor(apiVersion, kindName, yield* customKinds(shell)));
+      : (mappingFor(apiVersion, kindName, [...shell.unstoredKinds, ...(shell.custom ?? [])]) ??
+        mappingFor(apiVersion, kindName, yield* customKinds(shell)));
   if (!kind)
     return objectError(
       `resource mapping not found for name: "${name}" namespace: "${stringOrEmpty(metadata['namespace'])}" from "${file}": no matches for kind "${kindName}" in version "${apiVersion}"\nensure CRDs are installed first`,

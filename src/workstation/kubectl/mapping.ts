@@ -67,20 +67,22 @@ function mappingOf(
   };
 }
 
+export const BINDING: Mapping = {
+  group: '',
+  version: 'v1',
+  kind: 'Binding',
+  plural: 'bindings',
+  singular: 'binding',
+  shortNames: [],
+  categories: [],
+  namespaced: true,
+  subresources: [],
+  schema: undefined,
+};
+
 /** Kinds of the core group that the API serves without storing them. */
 const VIRTUAL_KINDS: readonly Mapping[] = [
-  {
-    group: '',
-    version: 'v1',
-    kind: 'Binding',
-    plural: 'bindings',
-    singular: 'binding',
-    shortNames: [],
-    categories: [],
-    namespaced: true,
-    subresources: [],
-    schema: undefined,
-  },
+  BINDING,
   {
     group: '',
     version: 'v1',

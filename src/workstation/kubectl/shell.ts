@@ -10,7 +10,7 @@ import { type KubeConfig, type User, serversOf } from './default-config.ts';
 import { KubectlError, isErrorResponse, serverError } from './errors.ts';
 import type { Status } from './errors.ts';
 import type { Flags, ParsedLine } from './flags.ts';
-import type { Mapping } from './mapping.ts';
+import { BINDING, type Mapping } from './mapping.ts';
 import type { FileText, ObjectDiff, Progress, RunCommand, RunOutput } from './messages.ts';
 import { fileNamed } from './paths.ts';
 import type { Task } from './program.ts';
@@ -49,6 +49,8 @@ export class Shell {
   kubernetes: KubernetesVersion = currentKubernetes();
   /** Custom kinds, cached after discovery. */
   custom: readonly Mapping[] | undefined;
+  /** The kinds that a file may have although the API server does not store them. */
+  readonly unstoredKinds: readonly Mapping[] = [BINDING];
   stdout = '';
   stderr = '';
   /** The command has used a stand-in, or something that is not simulated. */

@@ -37,6 +37,8 @@ export default {
   stopThisKubelet: 'Stop its kubelet',
   startThisKubelet: 'Start its kubelet',
   stopKubeletHint: 'The machine and its containers keep running',
+  takeSeat: 'Take this seat',
+  takeSeatHint: 'The real part stops, and you do its job',
   stopThisComponent: 'Stop it',
   startThisComponent: 'Start it',
   cutThis: 'Cut off from the API server',

@@ -82,6 +82,7 @@ export default {
   browser: { open: 'Open in browser', noAddress: 'This object has no address yet, so the browser cannot open it.' },
   panels: {
     lesson: 'Lesson',
+    seat: 'Your seat',
     sheet: 'Instructions',
     editor: 'Editor',
     terminal: 'Terminal',

@@ -6,7 +6,15 @@ import { type Fact, type Snapshot, factsBetween, takeSnapshot } from './facts.ts
 export interface RecordedAction {
   readonly input: Exclude<
     UserInput,
-    { readonly type: `kubectl${'Stop' | 'Type'}` | `request${'' | 'Send' | 'End'}` | `visit${'' | 'Repeat'}` | 'stepSkipped' | 'assume' }
+    {
+      readonly type:
+        | `kubectl${'Stop' | 'Type'}`
+        | `request${'' | 'Send' | 'End'}`
+        | `visit${'' | 'Repeat'}`
+        | 'stepSkipped'
+        | 'assume'
+        | 'seat';
+    }
   >;
   readonly position: number;
   /** The virtual time until the next action, or the end. */
@@ -16,12 +24,12 @@ export interface RecordedAction {
 export interface Recording {
   readonly session: SavedSession;
   readonly actions: readonly RecordedAction[];
-  /** The number of actions that a lesson cannot replay: interactive shells and requests from external clients. */
+  /** The number of actions that a lesson cannot replay: interactive shells, moves in a seat, and requests from external clients. */
   readonly omitted: number;
 }
 
 function isRepeatable(input: UserInput): input is RecordedAction['input'] {
-  return !isQuiet(input) && input.type !== 'request';
+  return !isQuiet(input) && input.type !== 'request' && input.type !== 'seat';
 }
 
 /** Extracts a session's actions, omitting read-only and failed commands. */

@@ -7,7 +7,7 @@ import type { Refusal } from '#app/advice/refusal.ts';
 import type { ObservedInput } from '#protocol/index.ts';
 import { type GoalCheck, checkGoals, holdsFor, willHold } from '../goals/check.ts';
 import { type ItemCheck, stepGoalsOf } from '../goals/checklist.ts';
-import { type Goal, conditionsOf, entriesOf } from '../goals/goal.ts';
+import { type Goal, conditionsOf, entriesOf, hasCondition } from '../goals/goal.ts';
 import {
   afterQuestions,
   changedBy,
@@ -235,11 +235,23 @@ async function judge(work: Work, observer: Observer): Promise<Feedback> {
   return miss ?? (isProgress ? { state: 'onTheWay' } : adviseOnLook(latest, work));
 }
 
+/** The seat's panel comments on each move, so the task speaks only once the student has left the seat. */
+async function feedbackOnSeat(open: OpenTask): Promise<Feedback> {
+  const { seat } = await open.cluster.query({ type: 'seat' });
+  const { culprit, finding } = (await checkParts(open)).first ?? {};
+  const isOfTask = seat !== undefined && seat.position >= open.context.fromPosition;
+  if (!isOfTask || !seat.isLeft) return { state: 'untouched' };
+
+  return { state: 'missed', unmet: culprit && finding && { condition: culprit, now: finding } };
+}
+
 /** Judges a task whose goal does not hold, with the cluster at rest. */
 export async function feedbackOn(open: OpenTask, observed: readonly ObservedInput[], observer: Observer): Promise<Feedback> {
   const { lesson, at, context, localLine } = open;
   const inputs = afterQuestions(lesson, at, observed).filter(({ input }) => input.type !== 'kubectlStop');
   if (inputs.length === 0 && context.answer === undefined && !localLine) return { state: 'untouched' };
+
+  if (hasCondition(open.task.goal, 'seat')) return feedbackOnSeat(open);
 
   const all = attemptsOf(inputs, open);
   const cleanUp = (await Promise.all(all.map((each) => isCleanUp(each, all, open)))).lastIndexOf(true);

@@ -157,6 +157,10 @@ const project = z
   .union([z.enum(PROJECT_CHECKS), z.strictObject({ ready: z.int().min(1).describe('The least number of ready workloads.') })])
   .describe('A check of the student’s own application, in all namespaces.');
 
+const seat = z
+  .strictObject({ maxMistakes: z.int().min(0).optional() })
+  .describe('The student has played a seat’s round to its end during this task, and has left the seat.');
+
 export const CONDITION_SCHEMAS = {
   objects,
   output,
@@ -173,6 +177,7 @@ export const CONDITION_SCHEMAS = {
   survives,
   trials,
   project,
+  seat,
 };
 
 export type KindName = keyof typeof CONDITION_SCHEMAS;

@@ -1,10 +1,10 @@
 // Converts a valid document to a Lesson: fills in defaults and the missing languages.
-import type { FileText, WorldConfig } from '#protocol/index.ts';
+import type { FileText, UserInput, WorldConfig } from '#protocol/index.ts';
 import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import { LANGUAGES } from '#lib/base/languages.ts';
 import { configOf, withControlPlanes, withEtcdMembers } from '#app/state/config.ts';
 import { DEFAULT_DRAFT, type RequestDraft, httpRequestOf } from '#app/scenes/explorers/http.ts';
-import { type Goal, entriesOf } from '../goals/goal.ts';
+import { type Goal, entriesOf, hasCondition } from '../goals/goal.ts';
 import {
   type Act,
   type Choice,
@@ -19,6 +19,7 @@ import {
 } from '../lesson.ts';
 import { includes } from './lazy-modules.ts';
 import type { ValidRequest } from './request.ts';
+import { seatInputOf } from './seat.ts';
 import type { ValidDocument } from './schema.ts';
 import { type BehaviorVersion, CURRENT_BEHAVIOR, UNNAMED_LESSON_BEHAVIOR, behaviorOf, withBehavior } from '#lib/base/compat/versions.ts';
 
@@ -76,6 +77,10 @@ export function fileOf({ name, text, include }: Written<'files'>[number], versio
   return { name: name ?? include ?? '', text: text ?? includes.get().includedText(include, version) ?? '' };
 }
 
+function faultOf(fault: NonNullable<Written<'setup'>[number]['fault']>): UserInput {
+  return fault.type === 'nodeAdd' ? { ...fault, node: machineOf(fault.node, 0) } : fault;
+}
+
 export function actOf({
   run,
   files,
@@ -87,6 +92,7 @@ export function actOf({
   visitors,
   visit,
   keepReloading,
+  seat,
 }: Written<'setup'>[number]): Act {
   if (run !== undefined) return { command: run, files };
   if (request) return { input: { type: 'request', http: httpRequestOf(draftOf(request)) } };
@@ -96,7 +102,8 @@ export function actOf({
     const { service, ingress = '', namespace, rate } = visitors;
     return { input: { type: 'visitors', kind: service === undefined ? 'Ingress' : 'Service', namespace, name: service ?? ingress, rate } };
   }
-  if (fault) return { input: fault.type === 'nodeAdd' ? { ...fault, node: machineOf(fault.node, 0) } : fault };
+  if (fault) return { input: faultOf(fault) };
+  if (seat) return { input: seatInputOf(seat, faultOf) };
   return { apply, text, changes: replace?.map(({ from, to }) => [from, to]) };
 }
 
@@ -141,19 +148,23 @@ function taskOf(written: WrittenTask, isPassingByDefault: boolean): Task {
   const checklist = written.checklist?.map(itemOf);
   const goal = written.goal ?? checklist?.filter(({ after }) => after.length === 0).map((item) => item.goal);
   if (!goal) return { ...common, kind: 'question', ...choiceOf(written) };
+
+  const { seat } = written;
+  const solutionOf = (acts: WrittenTask['solution'] = []): readonly Act[] =>
+    actsOf(seat ? [{ seat }, ...[acts].flat(), { seat: 'leave' }] : acts);
   return {
     ...common,
     kind: 'deed',
-    goal,
+    goal: seat && !hasCondition(goal, 'seat') ? [...entriesOf(goal), { seat: {} }] : goal,
     wanted: optionalText(written.wanted),
     checklist,
     steps: written.steps?.map((step) => stepOf(step, goal)),
     clues: written.clues,
     isPassing: written.passing ?? isPassingByDefault,
     predictions: predict.map((each) => ({ before: each.before, ask: textOf(each.ask), ...choiceOf(each) })),
-    solution: actsOf(written.solution),
-    alternatives: written.alternatives?.map(actsOf),
-    nearMisses: written.nearMisses?.map(({ actions, fails }) => ({ actions: actsOf(actions), fails })),
+    solution: solutionOf(written.solution),
+    alternatives: written.alternatives?.map(solutionOf),
+    nearMisses: written.nearMisses?.map(({ actions, fails }) => ({ actions: solutionOf(actions), fails })),
   };
 }
 

@@ -11,6 +11,7 @@ import { NODE_DETAILS } from '../node-details.ts';
 import { command, fault, machine, oneOf, onlyWith, report, scalar, someOf, word } from './fields.ts';
 import { goalSchema } from './goal-schema.ts';
 import { requestSchema } from './request.ts';
+import { seatActionSchema, takeSchema } from './seat.ts';
 import { variablesSchema } from './variables.ts';
 import { STEP_NAMES } from './step-names.ts';
 import { BEHAVIOR_VERSIONS, CURRENT_BEHAVIOR } from '#lib/base/compat/versions.ts';
@@ -147,8 +148,9 @@ const action = z
       .optional()
       .describe('Opens this address in the browser.'),
     keepReloading: z.boolean().optional().describe('Makes the browser repeat its visit, or ends that.'),
+    seat: seatActionSchema.optional(),
   })
-  .superRefine(oneOf('run', 'apply', 'fault', 'visitors', 'request', 'visit', 'keepReloading'))
+  .superRefine(oneOf('run', 'apply', 'fault', 'visitors', 'request', 'visit', 'keepReloading', 'seat'))
   .superRefine(onlyWith('run', 'files'))
   .superRefine(onlyWith('apply', 'text', 'replace'))
   .meta({ id: 'action' });
@@ -235,6 +237,9 @@ const task = z
     view: view.optional(),
     browser: z.boolean().optional().describe('Shows the browser below the task, in place of the editor or the terminal.'),
     nodeDetails,
+    seat: takeSchema
+      .optional()
+      .describe('The student does this part’s job. The solution lists the moves between taking and leaving the seat.'),
     goal: goalSchema.optional(),
     wanted: text.optional().describe('The goal in words, shown after an attempt that misses.'),
     steps: z.array(step).min(2).max(8).optional().describe('A tick list for a task with several actions.'),
@@ -267,7 +272,7 @@ const task = z
       'passing',
     )({ ...written, goal: written.goal ?? written.checklist }, context),
   )
-  .superRefine(onlyWith('goal', 'steps', 'clues'))
+  .superRefine(onlyWith('goal', 'steps', 'clues', 'seat'))
   .superRefine(({ goal = [], steps = [] }, context) => {
     const max = entriesOf(goal).length;
     for (const [index, { entries = [] }] of steps.entries())

@@ -111,6 +111,7 @@ function judge(goal: Goal, observed: ObserveAnswer, typedAnswer: string | undefi
   const isRunning = observed.inputs.some(({ output }) => output !== undefined && output.exitCode === undefined);
   const canHold = (condition: SingleGoal): boolean => {
     if (condition.answer) return typedAnswer !== undefined;
+    if (condition.seat) return holds(condition);
     return answersOf.get(condition)?.length !== 0 || (condition.ran !== undefined && isRunning) || holds(condition);
   };
   const { position, atUs } = observed;

@@ -10,6 +10,7 @@ import { permissions } from './permissions.ts';
 import { placement } from './placement.ts';
 import { project } from './project.ts';
 import { request } from './request.ts';
+import { seat } from './seat.ts';
 import { survives } from './survives.ts';
 import { traffic } from './traffic.ts';
 import { trials } from './trials.ts';
@@ -32,4 +33,5 @@ export const GOAL_KINDS: { readonly [Name in KindName]: GoalKind<SpecOf<Name>> }
   survives,
   trials,
   project,
+  seat,
 };

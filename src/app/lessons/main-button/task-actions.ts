@@ -82,12 +82,17 @@ export function offsetOf(act: Act, text: string): number {
   return offset < 0 ? Infinity : offset;
 }
 
+const isWait = (act: Act): boolean => 'command' in act && WAIT.test(act.command);
+
+/** The moves in a seat have buttons of their own. */
+const isSeatMove = (act: Act): boolean => 'input' in act && act.input.type === 'seat' && act.input.action.type !== 'take';
+
 /**
  * Returns a task's actions in order. For "Delete a pod. `kubectl get pods` lists them", with the solution `kubectl delete pod web`, they
  * are to run the first command and to type the second.
  */
 export function taskActions(task: Task, lesson: Pick<Lesson, 'files'>): readonly TaskAction[] {
-  const solution = task.kind === 'deed' ? task.solution.filter((act) => !('command' in act && WAIT.test(act.command))) : [];
+  const solution = task.kind === 'deed' ? task.solution.filter((act) => !isWait(act) && !isSeatMove(act)) : [];
   const actions: TaskAction[] = [];
   let quotes = quotesIn(task);
 

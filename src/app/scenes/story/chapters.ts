@@ -208,6 +208,8 @@ export function titleOf(input: UserInput): ChapterTitle {
     case 'link':
     case 'linkRestore':
       return { key: 'link', name: '' };
+    case 'seat':
+      return { key: input.action.type === 'leave' ? 'seatLeft' : 'seat', name: '' };
     default:
       return { key: 'setting', name: '' };
   }

@@ -103,7 +103,7 @@ export function useHasWideTerminal(): boolean {
   return useLayout(({ tool, editorFolded }) => tool === 'terminal' && !editorFolded) && isPresenting;
 }
 
-type FoldRequester = 'decision' | 'inspector' | 'requests';
+type FoldRequester = 'decision' | 'inspector' | 'requests' | 'seat';
 /** The features that have temporarily folded the editor. It unfolds when none is left, unless the user has toggled it meanwhile. */
 const foldRequesters = new Set<FoldRequester>();
 
@@ -327,6 +327,12 @@ export function hasRoomBesideFlow(): boolean {
 export function makeRoomBesideFlow(): void {
   // The editor may be folded for the inspector, which is about to close.
   if (foldRequesters.size > 0 || widthOf('stage') < besideFlowPx()) requestEditorFold('decision', true);
+}
+
+/** Folds the editor while a seat's panel is beside it. Returns a function that unfolds it. */
+export function makeRoomForSeat(): () => void {
+  requestEditorFold('seat', true);
+  return () => requestEditorFold('seat', false);
 }
 
 export function releaseRoomForDecision(): void {

@@ -18,6 +18,7 @@ import styles from './AppLayout.module.css';
 import { Columns } from './Columns.tsx';
 import { PANEL_IDS, arrangePanels, dockInspector, focusStage, showHelp, showSearch, useActivity, useLayout } from '../actions/layout.ts';
 import { InspectorRegion, LessonRegion } from './Regions.tsx';
+import { SeatRegion } from './SeatRegion.tsx';
 import { SessionBanner } from './SessionBanner.tsx';
 import { DemoLayer, OfferedDemos } from '../features/demos/DemoLayer.tsx';
 import { useIsSummary } from '../actions/demos/slide.ts';
@@ -171,6 +172,7 @@ export function AppLayout(): React.JSX.Element {
       {isPreview && <TrialBanner />}
       {port !== undefined && <SessionBanner port={port} />}
       {activity === 'lesson' && !hasColumns && <LessonRegion />}
+      {!hasColumns && <SeatRegion place="above" />}
       <main
         className={styles['work']}
         data-booted={isBooted || undefined}

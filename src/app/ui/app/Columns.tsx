@@ -32,6 +32,7 @@ import { Browser, InspectorRegion, LessonRegion, NarratorRegion, Region, StageRe
 import { cx } from '../kit/classNames.ts';
 import { COLUMN_REM, lessonColumnRem, sheetColumnRem } from './lesson-column.ts';
 import { MainButton } from './MainButton.tsx';
+import { SeatRegion } from './SeatRegion.tsx';
 import { MainBar, TaskBar } from './TaskBar.tsx';
 
 /** Stores panel sizes under the page's key prefix, tolerating unavailable storage. */
@@ -281,6 +282,7 @@ export function Columns({ hasInspector }: ColumnsProps): React.JSX.Element {
   useColumnWidth(fold.ref, activity === 'exploring' ? undefined : toolWidth, folded && !inLesson);
   return (
     <div ref={page} className={styles['columns']}>
+      {!inLesson && <SeatRegion place="beside" />}
       {folded && activity === 'exploring' && (
         <div className={styles['rail']}>
           <UnfoldButton />
@@ -307,6 +309,7 @@ export function Columns({ hasInspector }: ColumnsProps): React.JSX.Element {
             {hasTaskBar && <TaskBar />}
             {activity === 'exploring' && !folded && !hasDemo && <MainBar />}
             {inLesson && folded && <UnfoldButton />}
+            {inLesson && <SeatRegion place="lesson" />}
             {activity === 'exploring' ? <StackedTools /> : <TabbedTools hasInspector={hasInspector} />}
           </div>
         </Panel>

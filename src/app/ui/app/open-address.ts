@@ -29,6 +29,7 @@ const CREATORS: Readonly<Record<string, (value: string, parameters: URLSearchPar
   scenario: async (id, parameters) => (await import('../actions/examples/open.ts')).openLinkedExample('cluster', id, linkedTab(parameters)),
   sample: async (id) => (await import('../actions/examples/open.ts')).openLinkedExample('file', id),
   try: async (id) => (await import('../features/course/recipes/try.ts')).tryRecipe(id),
+  seat: async (name) => (await import('../actions/seat-rounds.ts')).openRound(name),
   snapshot: async (pod) => (await import('../actions/open-snapshot.ts')).openWatchedCluster(pod),
 };
 

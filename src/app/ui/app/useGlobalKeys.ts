@@ -1,5 +1,6 @@
 // Shortcuts that work anywhere on the page. A panel overrides one by calling preventDefault first.
 import { useEffect } from 'react';
+import { SEAT_PANEL_ID } from '#app/state/seat.ts';
 import { handleDemoKey } from '../features/demos/keys.ts';
 import { showSpotlight } from '../actions/demos/panels.ts';
 import { setPreference, usePreferences } from '../kit/preferences.ts';
@@ -20,7 +21,7 @@ listShortcuts([
 
 /** Moves the focus to the panel after (or before) the one that has it. */
 function cyclePanels(step: 1 | -1): void {
-  const panels = [TOP_BAR_ID, ...Object.values(PANEL_IDS)]
+  const panels = [TOP_BAR_ID, SEAT_PANEL_ID, ...Object.values(PANEL_IDS)]
     .map((id) => document.getElementById(id))
     .filter((panel) => panel !== null && !panel.closest('[inert]'));
   const current = panels.findIndex((panel) => panel?.contains(document.activeElement));

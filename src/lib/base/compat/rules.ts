@@ -150,6 +150,8 @@ export const RULES = {
   similarImages: 12,
   /** A variable such as `REDIS=counts` is no call, although its whole value is the name of a Service. */
   serviceNameValues: 12,
+  /** kubectl knows no kind Binding, so a file with one binds no pod. */
+  bindingFiles: 12,
 } satisfies Record<string, BehaviorVersion>;
 
 export type Rule = keyof typeof RULES;

@@ -146,6 +146,7 @@ function newState(nodeName: string, args: NodeArgs): KubeletState {
     started: { pods: 0, init: 0, sidecar: 0, container: 0, ephemeral: 0 },
     measured: undefined,
     visitors: new LazyMap(),
+    seat: undefined,
   };
 }
 

@@ -132,7 +132,8 @@ function onImage(state: KubeletState, worker: PodWorker, index: number, outcome:
       setStep(worker, outcome.step);
       return;
     case 'present':
-      create(state, worker, index, ctx);
+      if (state.seat) started(worker, index);
+      else createContainer(state, worker, index, ctx);
       return;
     case 'failed': {
       containerEvent(state, ctx, worker.pod, worker.containers[index] as ContainerView, 'Warning', 'Failed', `Error: ${outcome.reason}`);
@@ -168,7 +169,7 @@ export function onPullResponse(state: KubeletState, call: Call, response: PullIm
 }
 
 /** Creates the container once all references in its environment are resolved. */
-function create(state: KubeletState, worker: PodWorker, index: number, ctx: Context): void {
+export function createContainer(state: KubeletState, worker: PodWorker, index: number, ctx: Context): void {
   const view = worker.containers[index] as ContainerView;
   const spec = specOf(worker.pod, view);
   const environment = environmentOf(state, worker, spec, ctx);
@@ -190,13 +191,14 @@ function create(state: KubeletState, worker: PodWorker, index: number, ctx: Cont
     requestId: newCall(state, ctx, 'create', worker.uid, index),
     sandboxId: worker.sandbox?.id ?? '',
     config,
+    ...(state.seat && { isByHand: true }),
   });
 }
 
 /** Resumes creating the container when an object that its environment refers to arrives. */
 export function onEnvironmentFetched(state: KubeletState, worker: PodWorker, ctx: Context): void {
   const index = worker.start?.queue[0];
-  if (index !== undefined && worker.start?.step === 'resolvingEnvironment') create(state, worker, index, ctx);
+  if (index !== undefined && worker.start?.step === 'resolvingEnvironment') createContainer(state, worker, index, ctx);
 }
 
 const NO_ARGS: readonly string[] = [];

@@ -9,6 +9,7 @@ import type { DeviceClaimReference } from '../../wire/dra.ts';
 import type { ListContainerStatsResponse, RuntimeContainer, RuntimeImage, RuntimeSandbox, Variable, KillReason } from '../../wire/cri.ts';
 import type { CsiDriverInfo } from '../../wire/csi-node.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
+import type { SeatWatch } from '../../wire/seat.ts';
 import { CowRecords } from './cow-records.ts';
 import type { Owned } from './cow-records.ts';
 
@@ -380,6 +381,8 @@ export interface KubeletState {
   measured: ListContainerStatsResponse | undefined;
   /** Requests that came over the network. */
   readonly visitors: LazyMap<number, HttpClient>;
+  /** Set while the user does the kubelet's job. No step of a pod's start then leads to the next, and nothing is reported unasked. */
+  seat: SeatWatch | undefined;
 }
 
 /** Start counts for sandboxes and for each kind of container. */

@@ -88,8 +88,14 @@ export function terminateStatus(state: KubeletState, worker: PodWorker, ctx: Con
 }
 
 export function queueStatus(state: KubeletState, uid: string, ctx: Context): void {
-  if (!state.statusQueue.has(uid)) state.statusQueue.set(uid, ctx.cause);
+  if (!state.statusQueue.has(uid) && !isReportedByUser(state, uid)) state.statusQueue.set(uid, ctx.cause);
   writeNext(state, ctx);
+}
+
+/** A user in the kubelet's seat reports on the pods that are meant to run. */
+function isReportedByUser({ seat, pods }: KubeletState, uid: string): boolean {
+  const worker = seat && pods.get(uid);
+  return worker !== undefined && !worker.endRequested && !isTerminal(worker.status?.phase);
 }
 
 /** Writes the status of the first queued pod that has one, unless a write is in flight. */

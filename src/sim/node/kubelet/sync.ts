@@ -79,6 +79,10 @@ function sync(state: KubeletState, worker: PodWorker, ctx: Context, again = fals
     tearDownCompleted(state, worker, ctx);
     return;
   }
+  if (state.seat) {
+    worker.busy = false;
+    return;
+  }
   if (state.networkTrouble !== '' && !isHostNetwork(worker.pod)) {
     podEvent(state, ctx, worker.pod, 'Warning', 'NetworkNotReady', `${NETWORK_NOT_READY}: ${state.networkTrouble}`);
     endSync(state, worker, ctx, TRANSIENT_BACKOFF_US);
@@ -238,6 +242,7 @@ function continueActions(state: KubeletState, worker: PodWorker, ctx: Context): 
 }
 
 function runActions(state: KubeletState, worker: PodWorker, actions: PodActions, ctx: Context): void {
+  if (state.seat) return endSync(state, worker, ctx);
   if (actions.createSandbox) {
     createSandbox(state, worker, actions.attempt, ctx);
     return;
@@ -274,7 +279,7 @@ export function onClaimsFetched(state: KubeletState, worker: PodWorker, error: R
   else createSandbox(state, worker, planActions(worker).attempt, ctx);
 }
 
-function createSandbox(state: KubeletState, worker: PodWorker, attempt: number, ctx: Context): void {
+export function createSandbox(state: KubeletState, worker: PodWorker, attempt: number, ctx: Context): void {
   worker.phase = 'creatingSandbox';
   if (worker.pod.spec?.resourceClaims !== undefined && !hasDevices(state, worker, ctx)) return;
   const handler = runtimeHandler(state, worker, ctx);
@@ -285,6 +290,7 @@ function createSandbox(state: KubeletState, worker: PodWorker, attempt: number, 
   toRuntime(state, ctx, {
     type: 'cri-run-pod-sandbox',
     requestId: newCall(state, ctx, 'run-sandbox', worker.uid, 0),
+    ...(state.seat && { isByHand: true }),
     config: {
       podUid: worker.uid,
       namespace,

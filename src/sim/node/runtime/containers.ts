@@ -44,6 +44,7 @@ import { onContainerExit } from '../os/sessions.ts';
 import { isLoopbackOnly } from '../../linux/listeners.ts';
 import { replanLaterBinders } from './ports.ts';
 import { localConnection, passToUpstream } from './proxies.ts';
+import { containerNameConflict } from './reserved-names.ts';
 import { serveRequest } from './requests.ts';
 import { newContainerRecord, withExitIn } from './records.ts';
 import { kubernetesOf, releaseName } from '#lib/kubernetes/version.ts';
@@ -54,7 +55,8 @@ const START_US = 50_000;
 const START_JITTER_US = 60_000;
 const CONNECT_US = 800;
 
-export function createContainer(state: RuntimeState, { requestId, sandboxId, config: given }: CreateContainerRequest, ctx: Context): void {
+export function createContainer(state: RuntimeState, request: CreateContainerRequest, ctx: Context): void {
+  const { requestId, sandboxId, config: given, isByHand } = request;
   const fail = (code: RpcError['code'], message: string): void =>
     sendToKubelet(state, ctx, { type: 'cri-create-container-response', requestId, containerId: '', error: { code, message } });
   const config = given.fileVariables ? withFileVariables(state, given, ctx) : given;
@@ -65,6 +67,8 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
   if (profileProblem !== undefined) return fail('Unknown', profileProblem);
   const sandbox = state.sandboxes.get(sandboxId);
   if (sandbox?.state !== 'SANDBOX_READY') return fail('Unknown', `sandbox container "${sandboxId}" is not running`);
+  const conflict = isByHand && containerNameConflict(state, sandboxId, config.name);
+  if (conflict) return fail('Unknown', conflict);
   const id = newId(`container/${sandbox.podUid}/${config.name}`, ctx);
   const container: RuntimeContainer = {
     ...NEW_CONTAINER,

@@ -15,6 +15,7 @@ import type {
 import type { CniAddRequest, CniConfigRequest, CniDelRequest, CniResponse, CniResult } from '../../wire/cni.ts';
 import type { RpcError } from '../../wire/rpc.ts';
 import { endProcess } from './containers.ts';
+import { sandboxNameConflict } from './reserved-names.ts';
 import { sendToKubelet, EXIT_CODE_SIGKILL } from './state.ts';
 import type { CniCall, RuntimeState } from './state.ts';
 import { removePodVolumes } from './volumes.ts';
@@ -37,9 +38,9 @@ function sandboxError({ runtimeHandler = 'runc', groupAlone }: PodSandboxConfig,
   return `failed to start sandbox "${id}": failed to generate sandbox container spec options: failed to generate user string: user group "${groupAlone}" is specified without user`;
 }
 
-export function runPodSandbox(state: RuntimeState, { requestId, config }: RunPodSandboxRequest, ctx: Context): void {
+export function runPodSandbox(state: RuntimeState, { requestId, config, isByHand }: RunPodSandboxRequest, ctx: Context): void {
   const id = newId(`sandbox/${config.podUid}`, ctx);
-  const problem = sandboxError(config, id);
+  const problem = sandboxError(config, id) ?? (isByHand && sandboxNameConflict(state, config));
   if (problem !== undefined) return sandboxFailed(state, requestId, problem, ctx);
   const sandbox: RuntimeSandbox = {
     id,

@@ -15,6 +15,7 @@ import { lanesAnswer } from '../lanes/answer.ts';
 import { listEvents } from './events.ts';
 import type { MotionSource } from './keyframes.ts';
 import { ClusterRecorder, NO_CAUSE, timeAt } from './recorder.ts';
+import { seatEvents } from './seat-events.ts';
 import type { TimedEvent } from './timed-event.ts';
 import { wavesOf } from './waves.ts';
 
@@ -66,7 +67,8 @@ function drawnEvents(
   const workloads = new Map(
     answers.flatMap((answer) => answer.workloads).map(({ workload, refusal }) => [workload, { isRefused: refusal !== undefined }]),
   );
-  return listEvents({ kernel: session.kernel, history: historyOf(session), scope, pods, workloads }, inputs);
+  const sources = { kernel: session.kernel, history: historyOf(session), scope, pods, workloads };
+  return [...seatEvents(sources), ...listEvents(sources, inputs)].sort((a, b) => a.position - b.position);
 }
 
 /** Records the waves up to the last one that a step has told, and then the time up to the step's end or the next wave. */

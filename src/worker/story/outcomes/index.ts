@@ -15,6 +15,7 @@ import type { Milestone } from '../milestone.ts';
 import { done } from '../outcome.ts';
 import type { Outcome } from '../outcome.ts';
 import type { Scan } from '../scan.ts';
+import { seatOutcome } from '../seat-captions.ts';
 import { withTraffic } from '../traffic.ts';
 import { withAssumption } from './assumed.ts';
 import { withAutoscaler } from './autoscalers.ts';
@@ -93,6 +94,7 @@ const INPUTS: Entries = {
   imageRemove: (ending, { image }) => effectsOr(ending, done('image_removed', { image })),
   imageRestore: (ending, { image }) => effectsOr(ending, done('image_restored', { image })),
   schedulerConfigure: (ending) => effectsOr(ending, done('plane_configured')),
+  seat: (ending) => effectsOr(ending, done('seat', { variant: 'left' })),
   visitors: (ending, { kind, name }) => effectsOr(ending, done('service_noVisitors', { kind, name })),
   assume: (ending) => passTime(ending),
   visit: browserOutcome,
@@ -125,6 +127,9 @@ export interface Story {
 
 /** Call it with the playhead at the end of the story. */
 export function outcomeOf(kernel: Kernel, { input, ...story }: Story): Outcome {
+  const inSeat = story.output?.exitCode ? undefined : seatOutcome(kernel);
+  if (inSeat) return inSeat;
+
   const cluster = new ClusterReader(kernel);
   const diagnosis = new Diagnosis(cluster, 'atRest');
   const ending: Ending = { ...story, cluster, diagnosis, facts: componentFacts(kernel), states: new Map() };

@@ -19,6 +19,7 @@ const NOT_FAULTS: ReadonlySet<UserInput['type']> = new Set([
   'visitRepeat',
   'visitors',
   'schedulerConfigure',
+  'seat',
 ]);
 
 /** The state of the page and its cluster at one moment. */

@@ -44,7 +44,7 @@ function currentOffer(): Offer | undefined {
   const state = useWorld.getState();
   const { inputs, outputs, nodes, pods, objects, facts } = state.model;
   const isExploring = currentMode().name === 'exploring' && currentActivity() === 'exploring' && !isEmbedded;
-  const isOrdinaryCluster = facts.federation === undefined && facts.setup === undefined;
+  const isOrdinaryCluster = facts.federation === undefined && facts.setup === undefined && facts.seat === undefined;
   if (!isExploring || !isOrdinaryCluster || inputs.length > INPUTS_MAX) return undefined;
 
   // Until saved work has been replayed, its cluster looks like a new one.

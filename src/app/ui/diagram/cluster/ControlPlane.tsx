@@ -18,6 +18,7 @@ import { highlightAttributes } from '../subject.ts';
 import { boxStyle, useDrawing } from './context.ts';
 import styles from './ControlPlane.module.css';
 import { NeededBar } from './RequestBars.tsx';
+import { SeatMark } from './SeatMark.tsx';
 import { useClusterText } from './texts.ts';
 import { TileCard } from './TileCard.tsx';
 import { Words, allWords } from './Words.tsx';
@@ -81,6 +82,9 @@ function Home({ home, placed: { box, figure } }: { readonly home: ComponentHome;
           state={actors.some(({ type }) => type === home) ? 'acting' : FIGURE_STATES[state]}
           style={boxStyle(figure, box)}
         />
+        {(home === 'controllers' || home === 'scheduler') && (
+          <SeatMark part={home === 'scheduler' ? home : 'controller'} style={boxStyle(figure, box)} />
+        )}
         {/* On a slide, the shortest name can be the largest. */}
         <Words texts={isSlide ? textsWith(names.slice(-1)) : texts} box={words} origin={box} side="beside" />
       </button>

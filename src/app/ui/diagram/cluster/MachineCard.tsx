@@ -19,6 +19,7 @@ import { PodWithCopies } from './Copies.tsx';
 import styles from './Machine.module.css';
 import { OpenedPod } from './OpenedPod.tsx';
 import { RequestBar } from './RequestBars.tsx';
+import { SeatMark } from './SeatMark.tsx';
 import { useClusterText } from './texts.ts';
 import { TileCard } from './TileCard.tsx';
 import { Tools, useTools } from './Tools.tsx';
@@ -179,6 +180,7 @@ function Kubelet({ placed: { machine, box, kubelet }, spare }: { readonly placed
         data-name={machine.name}
       >
         <ActorFigure kind="kubelet" state={figureState} />
+        <SeatMark part="kubelet" node={machine.name} />
       </span>
     </>
   );

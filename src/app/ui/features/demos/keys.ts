@@ -3,6 +3,7 @@ import { useLesson } from '#app/lessons/state.ts';
 import { handKeysBack, isInFrame } from '#app/state/embed.ts';
 import { setHands, useDemo } from '#app/state/demo.ts';
 import { useLecture } from '#app/lectures/state.ts';
+import { hasSeatClicker } from '#app/state/seat.ts';
 import { useSheet } from '#app/state/sheet.ts';
 import { useWorld } from '#app/state/store.ts';
 import { canVoteAgain, optionsOf, secondVote, typeHands } from '#app/scenes/story/hands.ts';
@@ -85,6 +86,8 @@ export function handleDemoKey(event: KeyboardEvent): void {
   if (!event.key || event.ctrlKey || event.metaKey || event.altKey || isImeKey(event)) return;
   const target = event.target instanceof Element ? event.target : undefined;
   const { status, preview } = useWorld.getState();
+  // The keys belong to the vote on a seat's next move.
+  if (hasSeatClicker() && usePreferences.getState().presenter) return;
   // A lecture keeps the presses that come while its next demo opens.
   if ((status !== 'ready' && !useLecture.getState().lecture) || preview || target?.closest('[role=dialog], [role=menu]')) return;
   if (!isTyping(event.target)) handleHandsKey(event);

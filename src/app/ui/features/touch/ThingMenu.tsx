@@ -4,10 +4,12 @@ import { type ReactNode, useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Thing, type ThingAction, actionsOn } from '#app/scenes/touch/actions.ts';
 import { isReading } from '#app/state/mode.ts';
+import { isInSeat, takeActionFor } from '#app/state/seat.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import type { UserInput } from '#protocol/index.ts';
 import { reportFailure } from '../../actions/files/actions.ts';
 import { showDetails } from '../../actions/inspect.ts';
+import { takeSeat } from '../../actions/take-seat.ts';
 import { type OpenMenu, closeThingMenu } from '../../actions/thing-menu.ts';
 import { AnchoredMenu, MenuHeading, MenuItem, MenuLine, loadMenus } from '../../kit/Menu.tsx';
 import { useResolved } from '../../kit/useResolved.ts';
@@ -21,6 +23,20 @@ async function act(input: UserInput): Promise<void> {
 }
 
 const nameOf = (thing: Thing): string => (thing.type === 'object' ? thing.key.slice(thing.key.lastIndexOf('/') + 1) : thing.actor);
+
+/** Offers the seat of a component, or of a node's kubelet. An explainer has no room for one. */
+function SeatItem({ thing }: { readonly thing: Thing }): ReactNode {
+  const { t } = useTranslation('faults');
+  const action = takeActionFor(thing.type === 'component' ? thing.actor : thing.key.replace(/^nodes\/\//, 'kubelet/'));
+  const isTaken = useWorld(({ model }) => isInSeat(model, action?.parts[0], action?.node));
+  if (!action || isTaken || isReading()) return undefined;
+
+  return (
+    <MenuItem icon="play" aside={thing.type === 'object' ? 'kubelet' : undefined} testId="take-seat" onSelect={() => void takeSeat(action)}>
+      {t('takeSeat')}
+    </MenuItem>
+  );
+}
 
 export function ThingMenu({ thing, anchor }: OpenMenu): ReactNode {
   const { t } = useTranslation('touch');
@@ -45,6 +61,7 @@ export function ThingMenu({ thing, anchor }: OpenMenu): ReactNode {
     <AnchoredMenu anchor={anchor} label={nameOf(thing)} testId="thing-menu" onClose={closeThingMenu}>
       <MenuHeading>{nameOf(thing)}</MenuHeading>
       {actionsOn(thing, model, facts).map(item)}
+      <SeatItem thing={thing} />
       <MenuLine />
       <MenuItem icon="list" testId="thing-details" onSelect={() => showDetails(thing)}>
         {t('details')}

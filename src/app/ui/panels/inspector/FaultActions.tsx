@@ -1,10 +1,12 @@
 import { useTranslation } from 'react-i18next';
 import { kindOf } from '#lib/kubernetes/actor-id.ts';
+import { isInSeat, takeActionFor } from '#app/state/seat.ts';
 import { useWorld } from '#app/state/store.ts';
 import { Button, type ButtonProps } from '../../kit/Button.tsx';
 import { useInject } from '../../actions/useInject.ts';
 import styles from '../../diagram/explanation/Details.module.css';
 import type { Fault } from '../../actions/session/frame-port.ts';
+import { takeSeat } from '../../actions/take-seat.ts';
 import { linkFault } from '../../actions/faults.ts';
 
 const SERVER = 'kube-apiserver';
@@ -17,6 +19,22 @@ function FaultButton({ fault, ...button }: ButtonProps & { readonly fault: Fault
   return inject && <Button small look="outlined" icon="fault" {...button} onClick={() => inject(fault)} />;
 }
 
+/** Offers the seat of an actor that has one. `name` tells the actor from the thing that the inspector shows. */
+function TakeSeatButton({ actor, name }: { readonly actor: string; readonly name?: string }): React.ReactNode {
+  const { t } = useTranslation('faults');
+  const action = takeActionFor(actor);
+  const isTaken = useWorld(({ model }) => isInSeat(model, action?.parts[0], action?.node));
+  const isSimulated = useInject() !== undefined;
+  if (!action || isTaken || !isSimulated) return undefined;
+
+  return (
+    <Button small look="outlined" hint={t('takeSeatHint')} data-testid="take-seat" onClick={() => void takeSeat(action)}>
+      {t('takeSeat')}
+      {name && ` (${name})`}
+    </Button>
+  );
+}
+
 /** The fault and repair actions for a node. */
 export function NodeFaults({ node }: { readonly node: string }): React.JSX.Element | null {
   const { t } = useTranslation('faults');
@@ -26,6 +44,7 @@ export function NodeFaults({ node }: { readonly node: string }): React.JSX.Eleme
   if (!canInject || up === undefined) return null;
   return (
     <p className={styles['actions']}>
+      {up && hasKubelet && <TakeSeatButton actor={`kubelet/${node}`} name="kubelet" />}
       <FaultButton data-testid="node-power" fault={{ type: up ? 'nodeStop' : 'nodeStart', node }}>
         {t(up ? 'stopThis' : 'startThis')}
       </FaultButton>
@@ -52,9 +71,10 @@ export function ComponentFaults({ actor }: { readonly actor: string }): React.JS
   const stopped = useWorld(({ model }) => model.facts.parts.find(({ id }) => id === actor)?.stopped);
   const isPart = stopped !== undefined;
   const isCuttable = CUTTABLE.test(actor) && (isPart || kindOf(actor) === 'kubelet');
-  if (!isPart && !isCuttable) return null;
+  if (!isPart && !isCuttable && !takeActionFor(actor)) return null;
   return (
     <p className={styles['actions']}>
+      {!stopped && <TakeSeatButton actor={actor} />}
       {isPart && (
         <FaultButton data-testid="component-power" fault={{ type: stopped ? 'componentStart' : 'componentStop', component: actor }}>
           {t(stopped ? 'startThisComponent' : 'stopThisComponent')}

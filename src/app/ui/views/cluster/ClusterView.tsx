@@ -16,6 +16,8 @@ import { useViewRules } from '../../actions/useViewRules.ts';
 import { FittedCluster } from '../../diagram/cluster/FittedCluster.tsx';
 import { KeptRoomContext } from '../../diagram/cluster/kept-room.ts';
 import type { LanesCostRequest } from '../../diagram/cluster/useLanesCost.ts';
+import { useWorld } from '#app/state/store.ts';
+import { isInSeat } from '#app/state/seat.ts';
 import { Lanes } from '../../diagram/lanes/Lanes.tsx';
 import { ViewHeader } from '../../diagram/ViewHeader.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
@@ -121,7 +123,9 @@ export function ClusterView(): React.JSX.Element {
   // A lecture shows either the picture or its lanes, so that each is large enough for the back row.
   const isProjected = usePreferences((state) => state.presenter);
   const alone = useLecture(({ lecture, showsLanes }) => (lecture && isProjected ? (showsLanes ? 'lanes' : 'picture') : undefined));
-  const mayHaveLanes = useViewRules((rules) => rules.isSimulated && rules.showsLanes && !rules.hidesCauses) && !alone;
+  // Beside a seat's panel, the picture needs all the room.
+  const isSeated = useWorld(({ model }) => isInSeat(model));
+  const mayHaveLanes = useViewRules((rules) => rules.isSimulated && rules.showsLanes && !rules.hidesCauses) && !alone && !isSeated;
 
   // Open lanes have a fixed share, whether they use it or not, so that the picture does not shrink with each row that they gain.
   const besideLanes = keptHeight === undefined && mayHaveLanes ? Math.floor(viewHeight * PICTURE_SHARE) : undefined;
@@ -144,7 +148,9 @@ export function ClusterView(): React.JSX.Element {
           />
         )}
       </div>
-      {!alone && <Lanes keptFree={Math.max(leastHeight, keptHeight ?? 0)} costsNames={lanesCost !== undefined && costsNames} />}
+      {!alone && !isSeated && (
+        <Lanes keptFree={Math.max(leastHeight, keptHeight ?? 0)} costsNames={lanesCost !== undefined && costsNames} />
+      )}
       {alone === 'lanes' && (
         <div className={styles['enlarged']}>
           <Lanes isAlone />

@@ -10,6 +10,7 @@ import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/Icon.tsx';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import { Menu, MenuItem, MenuSwitch } from '../../kit/Menu.tsx';
+import { takeSchedulerSeat } from './game/Game.tsx';
 
 const ExamplesDialog = lazyComponent(async () => (await import('./ExamplesDialog.tsx')).ExamplesDialog, { preload: false });
 
@@ -65,7 +66,10 @@ function PractiseMenu({ hasDecision, hasLeftGame, onGame }: Props): React.JSX.El
           {t('picture.predict')}
         </MenuSwitch>
       )}
-      <MenuItem testId="open-game" onSelect={onGame}>
+      <MenuItem testId="open-game" onSelect={takeSchedulerSeat}>
+        {t('game:takeSeat')}
+      </MenuItem>
+      <MenuItem testId="open-questions" onSelect={onGame}>
         {t('game:title')}
       </MenuItem>
     </Menu>

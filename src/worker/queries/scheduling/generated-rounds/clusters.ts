@@ -3,7 +3,7 @@
 import type { Prng } from '#lib/base/prng.ts';
 import type { GameTopic } from '#protocol/index.ts';
 import type { Node, Pod, PodSpec, Taint } from '#sim/api/generated/types.ts';
-import { HOSTNAME, node, replicas, sameNodeAs } from '../game-rounds.ts';
+import { HOSTNAME, node, replicas, sameNodeAs } from './objects.ts';
 
 export interface PracticeCluster {
   readonly nodes: readonly Node[];

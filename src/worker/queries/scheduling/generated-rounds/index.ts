@@ -1,4 +1,4 @@
-// Generates a round of "Be the scheduler" from its number. The default profile decides it.
+// Generates a scheduling question from its number. The default profile decides it.
 import { Prng } from '#lib/base/prng.ts';
 import { identityTieBreaker } from '#lib/base/tie-breaker.ts';
 import type { FoundAttempt, GameTopic, GeneratedRoundAnswer, GeneratedRoundQuery } from '#protocol/index.ts';

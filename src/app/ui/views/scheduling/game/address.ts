@@ -9,11 +9,13 @@ const pageAddress = (): URL => new URL(globalThis.location.href);
 
 export const isGameInAddress = (): boolean => asksForRound(pageAddress());
 
-/** The open generated round, if any. The address follows it, so that a reload or a shared link opens it again. */
-export function useAddressedRound(): readonly [RoundId | undefined, (id: RoundId | undefined) => void] {
-  const [id, setId] = useState(() => roundInAddress(pageAddress()));
+const FIRST_ROUND: RoundId = { topic: 'filter', number: 1 };
+
+/** The open generated round. The address follows it, so that a reload or a shared link opens it again. */
+export function useAddressedRound(): readonly [RoundId, (id: RoundId) => void] {
+  const [id, setId] = useState(() => roundInAddress(pageAddress()) ?? FIRST_ROUND);
   useEffect(() => {
-    if (!id && isGameInAddress())
+    if (isGameInAddress() && !roundInAddress(pageAddress()))
       notifyUntilRead({ kind: 'problem', text: i18next.t('game:generated.badLink', { topics: GAME_TOPICS.join(', '), max: MAX_ROUND }) });
 
     editAddress((address) => setRoundInAddress(address, id));

@@ -4,6 +4,7 @@ import { type Look, filesBefore } from '#app/lessons/lesson.ts';
 import { fileCommandOf } from '#app/lessons/main-button/file-command.ts';
 import type { TaskAction } from '#app/lessons/main-button/task-actions.ts';
 import { isHidden, useLesson } from '#app/lessons/state.ts';
+import { SEAT_PANEL_ID, isInSeat } from '#app/state/seat.ts';
 import { select } from '#app/state/selection.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import { keepReloading, openInBrowser } from '#app/ui/actions/browser.ts';
@@ -16,6 +17,7 @@ import { runLessonCommand } from '#app/ui/actions/lesson-command.ts';
 import { openExplorer } from '#app/ui/actions/open-explorer.ts';
 import { showDecision } from '#app/ui/actions/show-decision.ts';
 import { showInEditor } from '#app/ui/actions/start-lesson.ts';
+import { takeSeat } from '#app/ui/actions/take-seat.ts';
 import type { ButtonAction } from '#app/ui/actions/task-bar.ts';
 import { fileTarget } from '#app/project/targets.ts';
 import { resolveLink } from '#lib/base/web-address.ts';
@@ -53,6 +55,8 @@ function sendRequest(): void {
 const typeButton = (t: Translate): ButtonAction => ({ label: t('main.type'), testId: 'lesson-type', run: focusTerminal });
 const pictureButton = (t: Translate): ButtonAction => ({ label: t('main.usePicture'), testId: 'lesson-use-picture' });
 
+const focusSeatMoves = (): void => document.querySelector<HTMLElement>(`#${SEAT_PANEL_ID} [data-move]`)?.focus();
+
 function inputButton(input: UserInput, t: Translate): ButtonAction {
   const state = useLesson.getState();
   switch (input.type) {
@@ -72,6 +76,10 @@ function inputButton(input: UserInput, t: Translate): ButtonAction {
       return { label: t('main.browse'), testId: 'lesson-browse', run: focusBrowser };
     case 'request':
       return { label: t('main.sendRequest'), testId: 'lesson-request', run: sendRequest };
+    case 'seat':
+      return isInSeat(useWorld.getState().model)
+        ? { label: t('main.seatMove'), testId: 'lesson-seat-move', run: focusSeatMoves }
+        : { label: t('main.takeSeat'), testId: 'lesson-take-seat', run: () => void takeSeat(input.action) };
     case 'nodeRemove':
     case 'clusterCut':
     case 'clusterRestore':

@@ -1,0 +1,65 @@
+import type { Page } from '@playwright/test';
+import { EXAMPLE_SEAT_LESSON } from '#testing/example-lesson.ts';
+import { expect, expectAccessible, openPage, test } from './support.ts';
+import { applyAndRun, openWorld, setSpeed } from './world.ts';
+
+const move = (page: Page, name: string) => page.getByTestId('seat-move').filter({ hasText: name });
+const verdict = (page: Page) => page.getByTestId('seat-verdict');
+
+test('a link opens a round, a mistake has its consequence, and the class votes with a clicker', async ({ page }) => {
+  await openPage(page, '?seat=controller');
+  await setSpeed(page, 'SPEED');
+  const known = page.getByTestId('seat-known');
+  await expect(known).toContainText('site wants 3 · You know of 2');
+
+  await move(page, 'Create a pod').click();
+  await expect(verdict(page)).toContainText('would have done the same');
+  await move(page, 'Create a pod').press('Enter');
+  await expect(verdict(page)).toContainText('a pod too many');
+  await expectAccessible(page, '[data-testid=seat-panel]');
+
+  await page.keyboard.press('Alt+Shift+P');
+  await expect(move(page, 'Wait')).toHaveAttribute('aria-keyshortcuts', 'C');
+  await page.keyboard.press('c');
+  await expect(known).toContainText('You know of 4');
+  for (const name of ['Create a pod', 'Delete a pod']) {
+    await page.keyboard.press('PageUp');
+    await expect(move(page, name)).toHaveAttribute('data-chosen');
+  }
+  await page.keyboard.press('PageDown');
+  await expect(page.getByTestId('game-feedback')).toContainText('DELETE /api/v1/namespaces/default/pods/site-');
+});
+
+test('a seat is taken in the user’s own cluster, and leaving it shows the comparison', async ({ page }) => {
+  await openWorld(page);
+  await applyAndRun(page, 3);
+  await page.locator('#view-tab-cluster').click();
+  await page.locator('[data-testid=cluster-component][data-name=kube-controller-manager]').click();
+  await page.getByTestId('take-seat').click();
+
+  await move(page, 'Delete a pod').click();
+  await expect(verdict(page)).toContainText('too few pods');
+  await page.getByTestId('seat-leave').click();
+  await expect(page.getByTestId('game-student')).toContainText('1 move');
+  await expect(page.getByTestId('game-scheduler')).toContainText('0 moves');
+  await page.getByTestId('seat-close').click();
+  await expect(page.getByTestId('seat-panel')).toBeHidden();
+  await expect(page.getByTestId('panel-editor')).toBeVisible();
+});
+
+test('a lesson’s task is a seat', async ({ page }) => {
+  await openWorld(page);
+  await setSpeed(page, 'SPEED');
+  await page.getByTestId('lessons').click();
+  const file = { name: 'lesson.yaml', mimeType: 'text/yaml', buffer: Buffer.from(EXAMPLE_SEAT_LESSON) };
+  await page.getByTestId('open-lesson-input').setInputFiles(file);
+  await page.getByTestId('lesson-take-seat').click();
+
+  await expect(page.getByTestId('seat-known')).toContainText('You know of 0');
+  await move(page, 'Create a pod').click();
+  await expect(verdict(page)).toBeVisible();
+  await move(page, 'Wait').click();
+  await expect(page.getByTestId('seat-comparison')).toBeVisible();
+  await page.getByTestId('seat-leave').click();
+  await expect(page.getByTestId('lesson-debrief')).toBeVisible();
+});

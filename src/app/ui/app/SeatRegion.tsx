@@ -1,0 +1,34 @@
+// The place of a seat's panel, which is downloaded when a seat is first taken.
+import { type ReactNode, useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { SEAT_PANEL_ID, useShownSeat } from '#app/state/seat.ts';
+import { useWorld } from '#app/state/store.ts';
+import { makeRoomForSeat, useActivity } from '../actions/layout.ts';
+import { lazyComponent } from '../kit/lazy.tsx';
+import { PanelBoundary } from '../kit/PanelBoundary.tsx';
+import styles from './SeatRegion.module.css';
+
+const SeatPanel = lazyComponent(async () => (await import('../features/seats/SeatPanel.tsx')).SeatPanel, { preload: false });
+
+interface Props {
+  /** Left of the tools, below a lesson's task, or above the one panel of a small screen. */
+  readonly place: 'beside' | 'lesson' | 'above';
+}
+
+export function SeatRegion({ place }: Props): ReactNode {
+  const { t } = useTranslation('shell');
+  const activity = useActivity();
+  // A lesson and a presentation go on as soon as the seat is left.
+  const seat = useShownSeat(activity === 'exploring');
+  const isShown = useWorld(({ preview }) => !preview) && seat !== undefined;
+  useEffect(() => (isShown && place === 'beside' ? makeRoomForSeat() : undefined), [isShown, place, activity]);
+  if (!isShown) return undefined;
+
+  return (
+    <section id={SEAT_PANEL_ID} className={styles[place]} aria-label={t('panels.seat')} tabIndex={-1} data-seat-place={place}>
+      <PanelBoundary name={t('panels.seat')}>
+        <SeatPanel key={seat} />
+      </PanelBoundary>
+    </section>
+  );
+}

@@ -1,0 +1,140 @@
+// The seat's question and its moves. On the projector they are the options of a vote.
+import type { TFunction } from 'i18next';
+import { useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { roundAfter, roundNamed } from '#app/lessons/seats/round-names.ts';
+import { shortPodName } from '#app/scenes/diagram/names.ts';
+import { amountsText } from '#app/scenes/seats/amounts.ts';
+import { type OfferedMove, offeredMoves } from '#app/scenes/seats/moves.ts';
+import { useWorld, world } from '#app/state/store.ts';
+import type { KnownNode, SeatState } from '#protocol/seats.ts';
+import { closeRound, hasOwnCluster, openRound } from '../../actions/seat-rounds.ts';
+import { actInSeat } from '../../actions/take-seat.ts';
+import { usePreferences } from '../../kit/preferences.ts';
+import { DRAG_TYPE } from './Knowledge.tsx';
+import { type Option, letterOf, useVote } from './useVote.ts';
+import styles from './Seat.module.css';
+
+type Translate = TFunction<'seats'>;
+
+const NAMED_PODS_MAX = 4;
+
+function questionOf(seat: SeatState, isAtWork: boolean, isPlaying: boolean, t: Translate): string {
+  const { knowledge, hasWork, isWatchBehind, round } = seat;
+  const [item] = knowledge.items;
+  if (!isAtWork) return t(seat.isLost ? 'ask.lost' : seat.isLeft ? 'ask.left' : 'ask.over');
+  if (hasWork) return t(`ask.${knowledge.part}`, { name: item && 'name' in item ? shortPodName(item.name) : '' });
+  if (isWatchBehind) return t('ask.behind');
+  if (isPlaying) return t('ask.playing');
+  return t(round !== undefined || seat.hasEvents ? 'ask.idle' : 'ask.free');
+}
+
+function nodeFacts({ free, taints, labels, pods }: KnownNode, t: Translate): string {
+  const names = [...pods.slice(0, NAMED_PODS_MAX).map((name) => shortPodName(name)), ...(pods.length > NAMED_PODS_MAX ? ['…'] : [])];
+  return [
+    t('free', { amounts: amountsText(free) }),
+    ...taints.map((taint) => t('taint', { taint })),
+    ...labels,
+    ...(names.length > 0 ? [t('has', { pods: names.join(', ') })] : []),
+  ].join('; ');
+}
+
+function moveOption({ id, move, lacksTarget, node }: OfferedMove, { hasWork, isWatchBehind }: SeatState, t: Translate): Option {
+  function run(): void {
+    // The event that is being played may still bring work, which the user has had no chance to see.
+    const isEarly = move.type === 'wait' && useWorld.getState().playing && !hasWork && !isWatchBehind;
+    void (isEarly ? world.skipToResult() : actInSeat(move));
+  }
+
+  return {
+    id,
+    label: t(`move.${move.type}`, { node: node?.name ?? '' }),
+    detail: node && nodeFacts(node, t),
+    hint: move.type === 'sandbox' ? t('sandboxHint') : undefined,
+    testId: 'seat-move',
+    outerTestId: move.type === 'leavePending' ? 'game-skip' : undefined,
+    isMain: move.type === 'wait' && !hasWork,
+    run: lacksTarget ? undefined : run,
+  };
+}
+
+/** The ways on from a round that is over, or from a seat that has been left or lost. */
+function endOptions({ round, isLeft }: SeatState, t: Translate): readonly Option[] {
+  const name = roundNamed(round);
+  const next = name && roundAfter(name);
+  const close = { id: 'close', label: t(name && hasOwnCluster() ? 'back' : 'close'), testId: 'seat-close', run: () => void closeRound() };
+  const leave = { id: 'leave', label: t('leave'), testId: 'seat-leave', run: () => void actInSeat({ type: 'leave' }) };
+
+  const options: readonly Option[] = [
+    ...(next ? [{ id: 'next', label: t('next'), testId: 'game-next', run: () => void openRound(next) }] : []),
+    isLeft ? close : { ...leave, outerTestId: 'game-leave' },
+    ...(name ? [{ id: 'again', label: t('again'), testId: 'game-again', run: () => void openRound(name) }] : []),
+  ];
+  return options.map((option, index) => ({ ...option, isMain: index === 0 }));
+}
+
+interface OptionProps {
+  readonly option: Option;
+  readonly letter: string | undefined;
+  readonly isChosen: boolean;
+}
+
+function OptionButton({ option, letter, isChosen }: OptionProps): React.JSX.Element {
+  const { id, label, detail, hint, testId, outerTestId, isMain, run } = option;
+  // A pod can be dragged onto a node.
+  const takesDrop = (event: React.DragEvent): boolean => detail !== undefined && event.dataTransfer.types.includes(DRAG_TYPE);
+  return (
+    <li data-testid={outerTestId} data-wide={detail !== undefined || undefined}>
+      <button
+        type="button"
+        title={hint}
+        aria-disabled={run ? undefined : true}
+        aria-keyshortcuts={letter}
+        data-testid={testId}
+        data-move={id}
+        data-suggested={(isMain && !letter) || undefined}
+        data-chosen={isChosen || undefined}
+        onClick={run}
+        onDragOver={(event) => takesDrop(event) && event.preventDefault()}
+        onDrop={(event) => takesDrop(event) && run?.()}
+      >
+        {letter && <kbd>{letter}</kbd>}
+        <b>{label}</b>
+        {detail && <small>{detail}</small>}
+      </button>
+    </li>
+  );
+}
+
+/** Keeps the focus in the panel when the button that had it gives way to other moves. */
+function useKeptFocus(kind: string): React.RefObject<HTMLHeadingElement | null> {
+  const question = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    if (document.activeElement === document.body) question.current?.focus({ preventScroll: true });
+  }, [kind]);
+  return question;
+}
+
+export function Moves({ seat, isAtWork }: { readonly seat: SeatState; readonly isAtWork: boolean }): React.JSX.Element {
+  const { t } = useTranslation('seats');
+  const isPlaying = useWorld(({ playing }) => playing);
+  const isVote = usePreferences(({ presenter }) => presenter) && !seat.isLeft;
+  const question = useKeptFocus(`${seat.knowledge.part} ${isAtWork} ${seat.isLeft}`);
+
+  const moves = isAtWork ? offeredMoves(seat.knowledge).map((move) => moveOption(move, seat, t)) : endOptions(seat, t);
+  // A teacher who has only a clicker needs a way out too.
+  const options = isVote && isAtWork ? [...moves, ...endOptions({ ...seat, round: undefined }, t)] : moves;
+  const chosenId = useVote(options, isVote);
+  return (
+    <div className={styles['section']}>
+      <h3 ref={question} className={styles['question']} tabIndex={-1} aria-live="polite" data-testid="seat-question">
+        {questionOf(seat, isAtWork, isPlaying, t)}
+      </h3>
+      <ul className={styles['moves']}>
+        {options.map((option, index) => (
+          <OptionButton key={option.id} option={option} letter={isVote ? letterOf(index) : undefined} isChosen={option.id === chosenId} />
+        ))}
+      </ul>
+    </div>
+  );
+}

@@ -1,0 +1,46 @@
+// What came of the last move: the cluster's answer, and one sentence on what the real part would have done.
+import type { TFunction } from 'i18next';
+import { useTranslation } from 'react-i18next';
+import { shortPodName } from '#app/scenes/diagram/names.ts';
+import { callOf } from '#app/scenes/seats/moves.ts';
+import type { SeatDeed, SeatState, SeatTurn } from '#protocol/seats.ts';
+import { usePreferences } from '../../kit/preferences.ts';
+import styles from './Seat.module.css';
+
+/** The runtime's ids, and the UIDs in its names. */
+const LONG_ID = /([0-9a-f]{8})[0-9a-f-]{28,}/g;
+
+export function deedText(deed: SeatDeed | undefined, t: TFunction<'seats'>): string {
+  return t(`did.${deed?.type ?? 'nothing'}`, { name: shortPodName(deed?.name ?? ''), node: deed?.node ?? '' });
+}
+
+function Sentence({ turn: { part, verdict } }: { readonly turn: SeatTurn }): React.JSX.Element {
+  const { t } = useTranslation('seats');
+  const { t: scheduling } = useTranslation('scheduling');
+  const { code, real, params = {} } = verdict;
+  const score = scheduling(`picture.score.${params['plugin']}`, { defaultValue: String(params['plugin']) });
+  const values = { ...params, score, part: t(`part.${part}`), real: deedText(real, t) };
+  return (
+    <p data-testid="seat-verdict" data-code={code}>
+      {t(`verdict.${code}`, { replace: values, defaultValue: '' })}
+    </p>
+  );
+}
+
+export function Verdict({ seat: { turns, refusal, knowledge } }: { readonly seat: SeatState }): React.JSX.Element {
+  const { t } = useTranslation('seats');
+  const turn = turns.at(-1);
+  const isVote = usePreferences(({ presenter }) => presenter);
+  return (
+    <div className={styles['verdict']} aria-live="polite" data-testid="game-feedback" data-mistake={turn?.verdict.isMistake}>
+      {refusal ? (
+        <p data-testid="seat-refusal">
+          <b>{t(`refused.${refusal.by}`)}</b> <samp>{refusal.text.replaceAll(LONG_ID, '$1…')}</samp>
+        </p>
+      ) : (
+        turn?.deed && <code>{callOf(turn.deed)}</code>
+      )}
+      {turn ? <Sentence turn={turn} /> : <p className={styles['firstWords']}>{t(isVote ? 'voteHint' : `job.${knowledge.part}`)}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,62 @@
+// The keys with which a teacher makes the class's move. A clicker has only two, and sends PageUp and PageDown.
+import { useEffect, useState } from 'react';
+import { hasSeatClicker } from '#app/state/seat.ts';
+import { isImeKey } from '../../kit/ime.ts';
+import { isTyping } from '../../kit/shortcuts.ts';
+
+export interface Option {
+  readonly id: string;
+  readonly label: string;
+  readonly detail?: string | undefined;
+  readonly hint?: string | undefined;
+  readonly testId: string;
+  /** A second test id, for the element around the button. */
+  readonly outerTestId?: string | undefined;
+  readonly isMain?: boolean;
+  /** Undefined while the option cannot be used. */
+  readonly run: (() => void) | undefined;
+}
+
+const LETTERS = 'ABCDEFGHIJKLMNOPQ';
+
+export const letterOf = (index: number): string | undefined => LETTERS[index];
+
+/** Returns the id of the option that the clicker has chosen. Back chooses the next one, and forward plays it. */
+export function useVote(options: readonly Option[], isOn: boolean): string | undefined {
+  const [chosenId, setChosenId] = useState<string>();
+  const usable = options.filter(({ run }) => run);
+  const chosen = usable.find(({ id }) => id === chosenId);
+
+  function play(option: Option): void {
+    setChosenId(undefined);
+    option.run?.();
+  }
+
+  function actionOf({ key, target }: KeyboardEvent): (() => void) | undefined {
+    if (key === 'PageDown' && chosen) return () => play(chosen);
+    if ((key === 'PageDown' || key === 'PageUp') && hasSeatClicker())
+      return () => setChosenId(usable[(usable.findIndex((each) => each === chosen) + 1) % usable.length]?.id);
+
+    const option = isTyping(target) ? undefined : options.find((_, index) => letterOf(index) === key.toUpperCase());
+    return option && (() => play(option));
+  }
+
+  useEffect(() => {
+    if (!isOn) return undefined;
+
+    function onKeyDown(event: KeyboardEvent): void {
+      const isInDialog = event.target instanceof Element && event.target.closest('[role=dialog], [role=menu]') !== null;
+      const isPlain = Boolean(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey && !isImeKey(event);
+      const action = isPlain && !isInDialog ? actionOf(event) : undefined;
+      if (!action) return;
+
+      event.preventDefault();
+      event.stopPropagation();
+      if (!event.repeat) action();
+    }
+
+    globalThis.addEventListener('keydown', onKeyDown, { capture: true });
+    return () => globalThis.removeEventListener('keydown', onKeyDown, { capture: true });
+  });
+  return isOn ? chosen?.id : undefined;
+}

@@ -1,0 +1,3 @@
+export { receiveAsController } from './controller.ts';
+export { receiveAsKubelet } from './kubelet.ts';
+export { receiveAsScheduler } from './scheduler.ts';

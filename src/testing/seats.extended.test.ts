@@ -1,0 +1,224 @@
+import { describe, expect, test } from 'vitest';
+import { ROUND_NAMES, type RoundName } from '#app/lessons/seats/round-names.ts';
+import { roundOf } from '#app/lessons/seats/rounds.ts';
+import { DEFAULT_CONFIG, configOf, withControlPlanes } from '#app/state/config.ts';
+import { Prng } from '#lib/base/prng.ts';
+import type { StoryFrame, UserInput } from '#protocol/index.ts';
+import type { SeatAction, SeatMove } from '#protocol/seat-inputs.ts';
+import type { SeatAnswer, SeatState } from '#protocol/seats.ts';
+import { WorldHost } from '#worker/host.ts';
+import { StoryPlayer, apply, captionFaults, captionText } from './story.ts';
+
+class SeatPlayer extends StoryPlayer {
+  readonly frames: StoryFrame[] = [];
+
+  static inRound(name: RoundName) {
+    const { config, setup, take } = roundOf(name);
+    const player = new SeatPlayer(config);
+    for (const input of setup) player.settle(input);
+    player.frames.push(...player.playToOutcome(take));
+    return player;
+  }
+
+  settle(input: UserInput | string) {
+    this.submitInput(input);
+    this.send({ type: 'step', granularity: 'quiet', background: false, horizonUs: 600e6 });
+  }
+
+  get seat() {
+    return (this.host.handle({ type: 'query', query: { type: 'seat', compares: true } }) as SeatAnswer).seat as SeatState;
+  }
+
+  get pods() {
+    return [...this.model.pods.values()].filter(({ namespace }) => namespace === 'default');
+  }
+
+  get sitePhases() {
+    return this.pods.filter(({ name }) => name.startsWith('site')).map(({ phase }) => phase);
+  }
+
+  /** Plays the moves, and returns the verdict on the last. A node's name stands for a binding. */
+  play(...moves: readonly (SeatAction<UserInput> | string)[]) {
+    for (const move of moves) {
+      const named = typeof move === 'string' && (move.startsWith('node-') ? { type: 'bind', node: move } : { type: move });
+      this.frames.push(...this.playToOutcome({ type: 'seat', action: (named || move) as SeatAction<UserInput> }));
+    }
+    return this.seat.turns.at(-1)?.verdict;
+  }
+}
+
+const types = (deeds: readonly { type: string }[] = []) => deeds.map(({ type }) => type);
+const running = (count: number) => Array(count).fill('Running');
+
+describe('the ReplicaSet controller', () => {
+  test('creating again before the watch has answered gives a pod too many, which the real one deletes', () => {
+    const player = SeatPlayer.inRound('controller');
+    expect(player.sitePhases).toEqual(running(2));
+    expect(player.play('create')).toMatchObject({ code: 'same' });
+    expect(player.seat.knowledge.items[0]).toMatchObject({ wanted: 3, pods: { length: 2 } });
+
+    expect(player.play('create')).toMatchObject({ code: 'createdAgain', isMistake: true });
+    expect(player.sitePhases).toEqual(running(4));
+    player.play('wait');
+    expect(player.seat.knowledge.items[0]).toMatchObject({ wanted: 3, pods: { length: 4 } });
+
+    player.play('leave');
+    expect(player.sitePhases).toEqual(running(3));
+    expect(types(player.seat.comparison?.user.deeds)).toEqual(['create', 'create']);
+    expect(types(player.seat.comparison?.real.deeds)).toEqual(['create']);
+    expect(captionFaults(player.frames)).toEqual([]);
+  });
+
+  test('doing nothing leaves fewer pods, and undo takes a move back', () => {
+    const player = SeatPlayer.inRound('controller');
+    expect(player.play('wait')).toMatchObject({ code: 'idle', real: { type: 'create', name: 'site' } });
+    expect(player.seat.knowledge.items[0]).toMatchObject({ wanted: 4 });
+    expect(player.sitePhases).toEqual(running(2));
+
+    player.send({ type: 'undo' });
+    expect(player.seat).toMatchObject({ turns: [], knowledge: { items: [{ wanted: 3 }] } });
+  });
+});
+
+describe('the scheduler', () => {
+  test('the kubelet refuses a pod that does not fit, and a second binding gets 409', () => {
+    const player = SeatPlayer.inRound('scheduler');
+    expect(player.play('node-1')).toMatchObject({ code: 'ruledOut', real: { node: 'node-3' }, params: { reason: 'Insufficient cpu' } });
+    expect(player.seat.refusal).toEqual({ by: 'kubelet', text: 'OutOfcpu' });
+
+    expect(player.play('node-3')).toMatchObject({ code: 'boundAgain' });
+    expect(player.seat.refusal?.text).toMatch(/^409 .* is already assigned to node "node-1"/);
+    expect(captionFaults(player.frames)).toEqual([]);
+  });
+
+  test('a NoSchedule taint stops nobody but the scheduler', () => {
+    const player = SeatPlayer.inRound('scheduler');
+    expect(player.play('node-2')).toMatchObject({ code: 'ignoredTaint' });
+    expect(player.pods.find(({ node }) => node === 'node-2')?.phase).toBe('Running');
+    expect(player.frames.map((frame) => captionText(frame))).toContain('You bind the pod to node-2, whose kubelet takes it from there.');
+  });
+
+  test('packing places a pod that the real one leaves Pending, although it scores lower', () => {
+    const player = SeatPlayer.inRound('resources');
+    expect(player.play('node-1', 'node-1')).toMatchObject({ code: 'lowerScore', params: { best: 'node-2 / node-3' } });
+    player.play('node-1', 'node-2', 'node-3', 'wait');
+
+    const pending = (side: 'user' | 'real') =>
+      player.seat.comparison?.[side].pods.filter(({ node }) => node === '').map(({ name }) => name);
+    expect([pending('user'), pending('real')]).toEqual([[], ['db']]);
+  });
+});
+
+describe('the kubelet', () => {
+  test('the runtime needs an image and a sandbox, and the pod is ready only with the report', () => {
+    const player = SeatPlayer.inRound('kubelet');
+    expect(player.play('start')).toMatchObject({ code: 'tooEarly', real: { type: 'mount' } });
+    expect(player.seat.refusal?.text).toContain('failed to resolve image');
+    player.play('pull', 'start');
+    expect(player.seat.refusal?.text).toContain('sandbox container "" is not running');
+
+    expect(player.play('mount', 'sandbox', 'sandbox')).toMatchObject({ code: 'repeated' });
+    expect(player.seat.refusal?.text).toContain('failed to reserve sandbox name');
+    player.play('start');
+    expect(player.seat.knowledge.items[0]).toMatchObject({ done: { start: true, report: false } });
+    expect(player.sitePhases).not.toContain('Running');
+
+    player.play('report');
+    expect(player.sitePhases).toEqual(running(1));
+    expect(types(player.seat.comparison?.real.deeds)).toEqual(['mount', 'sandbox', 'pull', 'start', 'report']);
+    expect(captionFaults(player.frames)).toEqual([]);
+  });
+});
+
+test.each(ROUND_NAMES)('doing what the real parts would do finishes the round %s without a mistake', (name) => {
+  const player = SeatPlayer.inRound(name);
+  for (let turn = 0; turn < 30 && !player.seat.isOver; turn++) {
+    const { real, code } = player.play('wait') ?? {};
+    if (code !== 'idle' || !real) continue;
+
+    player.send({ type: 'undo' });
+    player.play({ type: real.type, target: real.key, node: real.node } as SeatMove);
+  }
+
+  const { isOver, turns, comparison } = player.seat;
+  expect(isOver).toBe(true);
+  expect(turns.filter(({ verdict }) => verdict.isMistake)).toEqual([]);
+  expect(types(comparison?.user.deeds)).toEqual(types(comparison?.real.deeds));
+  expect(captionFaults(player.frames)).toEqual([]);
+});
+
+test('a seat can be taken with three control planes, and is lost when its part stops', () => {
+  const player = new SeatPlayer(withControlPlanes(DEFAULT_CONFIG, 3));
+  player.play({ type: 'take', parts: ['scheduler'] });
+  player.settle('run a --image=nginx');
+  player.play('node-2');
+  expect(player.pods).toMatchObject([{ node: 'node-2', phase: 'Running' }]);
+
+  for (const { id } of player.model.facts.parts.filter((part) => part.id.startsWith('kube-scheduler')))
+    player.settle({ type: 'componentStop', component: id });
+  expect(player.seat.isLost).toBe(true);
+
+  const take: UserInput = { type: 'seat', action: { type: 'take', parts: ['scheduler'] } };
+  expect(player.host.handle({ type: 'input', input: take })).toMatchObject({ type: 'failure', what: 'seatUnavailable' });
+});
+
+test('kubectl creates a Binding once, also for a node that does not exist', () => {
+  const player = new SeatPlayer(configOf(1));
+  const bind = (name: string, node: string) => {
+    const text = `{apiVersion: v1, kind: Binding, metadata: {name: ${name}}, target: {apiVersion: v1, kind: Node, name: ${node}}}`;
+    player.submitInput({ type: 'kubectl', args: ['create', '-f', 'b.yaml'], files: [{ name: 'b.yaml', text }] });
+    const frames = player.finishStory();
+    expect(captionFaults(frames)).toEqual([]);
+    return player.model.outputs.at(-1);
+  };
+  for (const name of ['a', 'b'])
+    player.settle(
+      apply(`{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {schedulerName: none, containers: [{name: a, image: nginx}]}}`),
+    );
+
+  expect(bind('a', 'node-1')?.stdout).toBe('status/<unknown> created\n');
+  expect(player.pods[0]).toMatchObject({ node: 'node-1', phase: 'Running' });
+  expect(bind('a', 'node-1')?.stderr).toContain(
+    'Operation cannot be fulfilled on pods/binding "a": pod a is already assigned to node "node-1"',
+  );
+  expect(bind('b', 'nowhere')?.stdout).toBe('status/<unknown> created\n');
+});
+
+const MOVES = ['create', 'delete', 'bind', 'leavePending', 'mount', 'sandbox', 'pull', 'start', 'report', 'wait'] as const;
+const PAUSES_US = [0, 500, 30_000, 1e6, 20e6];
+const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['SEAT_SEEDS'] ?? '1-2').split('-').map(Number);
+const SEEDS = Array.from({ length: LAST_SEED - FIRST_SEED + 1 }, (_, index) => FIRST_SEED + index);
+
+describe.each(['controller', 'scheduler', 'kubelet', 'flow'] as const)('random moves in the round %s', (name) => {
+  test.each(SEEDS)('end in the wanted state and replay alike, with seed %i', (seed) => {
+    const random = Prng.stream(seed, name);
+    const pick = <T>(items: readonly T[]) => items[random.below(items.length)] as T;
+    const player = SeatPlayer.inRound(name);
+    const pass = (us: number) => player.send({ type: 'advance', us, maxMessages: Infinity });
+
+    for (let made = 0; made < 14;) {
+      const action = { type: pick(MOVES), node: pick([...player.model.nodes.keys()]) } as SeatMove;
+      const reply = player.host.handle({ type: 'input', input: { type: 'seat', action } });
+      if (reply.type !== 'update') continue;
+
+      made++;
+      pass(pick(PAUSES_US));
+      if (random.below(8) === 0) player.submitInput('delete pod -l app=site --wait=false');
+    }
+    // The scheduler's round ends with more pods than fit.
+    if (name === 'scheduler') player.submitInput('scale deployment site --replicas=2');
+    player.submitInput({ type: 'seat', action: { type: 'leave' } });
+    pass(600e6);
+
+    const { pods, objects } = player.host.fullUpdate();
+    const wanted = objects.find(({ kind, name: own }) => kind === 'Deployment' && own === 'site')?.replicas?.desired ?? -1;
+    const site = pods.filter((pod) => pod.name.startsWith('site') && pod.phase !== 'Failed');
+    expect(site.map(({ phase }) => phase)).toEqual(running(wanted));
+
+    const saved = JSON.parse(JSON.stringify(player.host.save()));
+    const replayed = new WorldHost(saved.config);
+    expect(replayed.restore(saved)).toBeUndefined();
+    expect(replayed.save().savedAt).toEqual(saved.savedAt);
+    expect(replayed.fullUpdate().pods).toEqual(pods);
+  });
+});

@@ -1,0 +1,2 @@
+export { seatAnswer } from './answer.ts';
+export { translateSeat } from './input.ts';
