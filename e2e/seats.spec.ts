@@ -8,7 +8,7 @@ const verdict = (page: Page) => page.getByTestId('seat-verdict');
 
 test('a link opens a round, a mistake has its consequence, and the class votes with a clicker', async ({ page }) => {
   await openPage(page, '?seat=controller');
-  await setSpeed(page, 'SPEED');
+  await setSpeed(page, 'beats 256');
   const known = page.getByTestId('seat-known');
   await expect(known).toContainText('site wants 3 · You know of 2');
 
@@ -40,8 +40,8 @@ test('a seat is taken in the user’s own cluster, and leaving it shows the comp
   await move(page, 'Delete a pod').click();
   await expect(verdict(page)).toContainText('too few pods');
   await page.getByTestId('seat-leave').click();
-  await expect(page.getByTestId('game-student')).toContainText('1 move');
-  await expect(page.getByTestId('game-scheduler')).toContainText('0 moves');
+  await expect(page.getByTestId('game-student')).toContainText('1 action');
+  await expect(page.getByTestId('game-scheduler')).toContainText('0 actions');
   await page.getByTestId('seat-close').click();
   await expect(page.getByTestId('seat-panel')).toBeHidden();
   await expect(page.getByTestId('panel-editor')).toBeVisible();
@@ -49,7 +49,7 @@ test('a seat is taken in the user’s own cluster, and leaving it shows the comp
 
 test('a lesson’s task is a seat', async ({ page }) => {
   await openWorld(page);
-  await setSpeed(page, 'SPEED');
+  await setSpeed(page, 'beats 256');
   await page.getByTestId('lessons').click();
   const file = { name: 'lesson.yaml', mimeType: 'text/yaml', buffer: Buffer.from(EXAMPLE_SEAT_LESSON) };
   await page.getByTestId('open-lesson-input').setInputFiles(file);
@@ -61,5 +61,5 @@ test('a lesson’s task is a seat', async ({ page }) => {
   await move(page, 'Wait').click();
   await expect(page.getByTestId('seat-comparison')).toBeVisible();
   await page.getByTestId('seat-leave').click();
-  await expect(page.getByTestId('lesson-debrief')).toBeVisible();
+  await expect(page.getByTestId('lesson-again')).toBeVisible();
 });

@@ -6,7 +6,7 @@ import type { PodSummary } from '#protocol/index.ts';
 const COLOURS = 6;
 /** The colours of the session's workloads. */
 let ordered: ReadonlyMap<string, number> = new Map();
-/** The colours of workloads that no session has created, such as those of the game or of a real cluster. */
+/** The colours of workloads that no session has created, such as those of a real cluster. */
 const assigned = new Map<string, number>();
 /** The application whose colour a bare pod takes, both as `namespace/name`. */
 const applications = new Map<string, string>();

@@ -139,6 +139,14 @@ function assumedPrograms(user: User): void {
   user.kubectl(`delete pod ${user.podName('lookout', 1)}`, 45);
 }
 
+function seats(user: User): void {
+  user.submitInput({ type: 'seat', action: { type: 'take', parts: ['controller', 'scheduler', 'kubelet'] } }, 1);
+  user.kubectl('create deployment web --image=nginx:1.27 --replicas=2');
+  const moves = [{ type: 'create' }, { type: 'bind', node: 'node-3' }, { type: 'sandbox' }, { type: 'wait' }] as const;
+  for (const action of moves) user.submitInput({ type: 'seat', action }, 5);
+  user.submitInput({ type: 'seat', action: { type: 'leave' } }, 60);
+}
+
 const COURSE_CHANGE = planClusterChange(configOf(3), { nodeNames: ['master', 'worker01'], isPromptOnNode: true });
 
 interface Scenario {
@@ -155,6 +163,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   'replaced-machine': { config: configOf(3), play: replacedMachine },
   'course-cluster': { config: changedConfig(configOf(3), COURSE_CHANGE), play: courseCluster },
   'assumed-programs': { config: configOf(3), play: assumedPrograms },
+  seats: { config: configOf(3), play: seats },
 };
 
 export function playScenario({ config, play }: Scenario): WorldHost {

@@ -46,7 +46,7 @@ export default {
     nodeExists: 'A node with this name already exists.',
     seatUnavailable: 'This part is not running, so it has no seat to take. Start it first.',
     seatNotTaken: 'You are in no seat at this moment. Take one first.',
-    seatNoTarget: 'Your seat knows nothing that this move could be about. Wait for your watch, or choose another move.',
+    seatNoTarget: 'Your seat knows of nothing to do that to. Wait for your watch, or choose another move.',
     podNotRunning: 'This pod is not on any node at this moment.',
     invalidConfiguration: 'This configuration is invalid, so the scheduler keeps its current one: {{detail}}',
     watchedTrial: 'This copy only shows a simulated failure, and cannot be changed. Go back to your own cluster first.',

@@ -309,7 +309,7 @@ export default {
       visit: 'Open {{url}} in the browser',
       clusterCut: 'Cut off a cluster',
       clusterRestore: 'Reconnect a cluster',
-      seat: 'A move in a seat',
+      seat: 'An action in a seat',
       schedulerConfigure: 'Configure the scheduler',
     },
   },

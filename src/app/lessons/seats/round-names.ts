@@ -1,7 +1,7 @@
 // The rounds of the seats, as `?seat=` names them.
 
 /** Within each list, a round leads to the next. */
-export const ROUND_SERIES = [
+const ROUND_SERIES = [
   ['controller', 'scheduler', 'kubelet', 'flow'],
   ['resources', 'taints', 'affinity'],
 ] as const;
