@@ -61,5 +61,5 @@ test('a lesson’s task is a seat', async ({ page }) => {
   await move(page, 'Wait').click();
   await expect(page.getByTestId('seat-comparison')).toBeVisible();
   await page.getByTestId('seat-leave').click();
-  await expect(page.getByTestId('lesson-again')).toBeVisible();
+  await expect(page.getByText('Done.', { exact: true })).toBeVisible();
 });
