@@ -1,5 +1,6 @@
 // Measures the frames of the Cluster picture with a visitor's window, and what many steps leave behind in the DOM.
 import type { Page } from '@playwright/test';
+import { clickControl } from '../e2e/controls.ts';
 import { expectStop } from '../e2e/explainer-stops.ts';
 import { writeFile } from '../e2e/world.ts';
 import { deployment, service } from '#testing/apps-manifests.ts';
@@ -79,7 +80,7 @@ export async function nodesLeftBySteps(page: Page): Promise<number> {
   let before = 0;
   for (let step = -WARM_UP_STEPS; step < STEPS; step++) {
     if (step === 0) before = await detachedNodes(page);
-    await page.getByTestId(`view-tab-${VIEWS.at(step % VIEWS.length)}`).click();
+    await clickControl(page, `view-tab-${VIEWS.at(step % VIEWS.length)}`);
     await applyReplicas(page, step % 2 === 0 ? 2 : 3);
   }
   return (await detachedNodes(page)) - before;

@@ -55,7 +55,7 @@ function TripDot({ trip: { slot, visit, traffic }, picture: { scene, router }, t
     <>
       {isLateRoute(visit.route, scene.services) && (
         <svg className={styles['lines']} style={boxStyle(ORIGIN)} aria-hidden>
-          <path className={styles['wire']} d={pathText(way.at(-1) ?? [])} data-type={visit.failure ? 'refused' : 'possible'} />
+          <path className={styles['wire']} d={pathText(way.at(-1) ?? [])} data-type="possible" />
         </svg>
       )}
       <Dot {...{ slot, time, path, route }} hasFailed={visit.failure !== undefined} words={carriedWords(visit, visits)} />
