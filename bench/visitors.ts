@@ -70,7 +70,7 @@ async function detachedNodes(page: Page): Promise<number> {
 }
 
 /** Scales a Deployment under visitors up and down, in three views. Returns the number of detached nodes that the steps have added. */
-export async function nodesLeftBySteps(page: Page): Promise<number> {
+async function nodesLeftBySteps(page: Page): Promise<number> {
   await waitUntilUsable(page);
   await applyReplicas(page, 3);
   await page.getByTestId('cluster-send').click();
