@@ -85,8 +85,8 @@ async function saveOneFile(browser: ProfileDriver, path: string): Promise<void> 
     };
   }, 'savedFile');
 
-  const openMenu = (one: string): unknown => document.querySelector(one)?.dispatchEvent(new PointerEvent('pointerdown', { bubbles: true }));
-  if ((await countOf(browser, byId('share'))) === 0) await browser.evaluate(openMenu, byId('more'));
+  // A lecture is presented, and the presenter's bar has Share in its menu.
+  await click(browser, 'more');
   await click(browser, 'share');
   await click(browser, 'one-file-save');
   await expectCount(browser, 'output[data-status="saved"]');
