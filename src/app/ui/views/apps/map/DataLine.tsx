@@ -23,6 +23,7 @@ function DataLine({ place, hasDisk }: { readonly place: DataPlace; readonly hasD
     <div className={styles['data']} data-testid="data-place" data-fate={fate} data-optional={isShownByDisk || undefined}>
       <span>{t(`data.place.${place.type}`)}</span>
       {fate === 'lost' && <b>{t('data.lost')}</b>}
+      {fate === 'lost' && <b data-brief>{t('data.noDisk')}</b>}
       {place.type === 'hostPath' && <b>{t('data.onNode', { node: place.node })}</b>}
     </div>
   );
