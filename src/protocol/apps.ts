@@ -142,8 +142,8 @@ export interface AppObject {
   readonly controller?: Controller;
   /** Set for a database that is not only a cache. */
   readonly dataPlace?: DataPlace;
-  /** Set for a database, a cache or a message broker. `hasDisk`: one of its volumes outlives a pod. */
-  readonly store?: { readonly hasDisk: boolean };
+  /** Set for a database, a cache or a message broker. `place` is set if none of its volumes outlives a pod. */
+  readonly store?: { readonly place: DataPlace | undefined };
   readonly gauges?: readonly Gauge[];
   readonly autoscaler?: AutoscalerFacts;
   /** True for a Service or an Ingress that has no visitors yet. */

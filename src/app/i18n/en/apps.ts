@@ -144,6 +144,8 @@ export default {
     doubtfulPort: 'targetPort {{port}}?',
     possible: 'A possible call, from shared settings',
     somePossible: 'A possible call ({{more}} more not drawn)',
+    noService: 'no such Service',
+    tier: { front: 'Open to visitors', inner: 'Inside only', data: 'Data' },
     noWayIn: 'No way in from outside.',
     noCalls: 'The settings name no calls. The code may make some.',
     stated: 'A call that the settings name',

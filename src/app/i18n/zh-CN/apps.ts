@@ -122,6 +122,8 @@ export default {
     doubtfulPort: 'targetPort {{port}}？',
     possible: '可能的调用，来自共用的配置',
     somePossible: '可能的调用（另有 {{more}} 个未画出）',
+    noService: '没有这个 Service',
+    tier: { front: '对访客开放', inner: '仅限集群内', data: '数据' },
     noWayIn: '集群外部没有入口。',
     noCalls: '配置里没有写明调用，代码里可能有。',
     stated: '配置中写明的调用',

@@ -107,7 +107,7 @@ test('the legend of a rollout numbers a revision whose image name is invalid', (
 });
 
 test('a line has a dot for every pod, or leaves room for the number of the others', () => {
-  expect([1, 4, 5, 100].map((total) => dotsInLine(total, 104))).toEqual([1, 4, 3, 2]);
-  expect([3, 4, 10, 100].map((total) => dotsInLine(total, 78))).toEqual([3, 2, 2, 1]);
-  expect([1, 2, 100].map((total) => dotsInLine(total, 26))).toEqual([1, 0, 0]);
+  expect([1, 4, 5, 100].map((total) => dotsInLine(total, 112))).toEqual([1, 4, 3, 2]);
+  expect([3, 4, 10, 100].map((total) => dotsInLine(total, 84))).toEqual([3, 2, 2, 1]);
+  expect([1, 2, 100].map((total) => dotsInLine(total, 28))).toEqual([1, 0, 0]);
 });

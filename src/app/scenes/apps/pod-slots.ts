@@ -99,12 +99,12 @@ export function podSlotsOf(root: AppObject | undefined, members: readonly AppObj
 }
 
 /** The line of pods on a card of the map. The lengths are in px, and agree with the map's style sheet. */
-const DOT_LINE = { maxDots: 8, margins: 6, proportion: 100 / 56, letterWidth: 8 } as const;
+const DOT_LINE = { maxDots: 8, margins: 6, gap: 3, proportion: 100 / 56, letterWidth: 8 } as const;
 
 /** Returns how many of `total` pods get a shape in a line. If some do not, it leaves room for their number, such as "+3". */
 export function dotsInLine(total: number, widthPx: number, heightPx = 20): number {
-  const { maxDots, margins, proportion, letterWidth } = DOT_LINE;
-  const dotWidth = Math.round((heightPx - margins) * proportion) + 1;
+  const { maxDots, margins, gap, proportion, letterWidth } = DOT_LINE;
+  const dotWidth = Math.round((heightPx - margins) * proportion) + gap;
   if (total <= maxDots && total * dotWidth <= widthPx) return total;
 
   const fitting = Math.floor((widthPx - `+${total}`.length * letterWidth) / dotWidth);

@@ -5,6 +5,7 @@ import type { Call, CallFault, CallsAnswer } from '#protocol/calls.ts';
 import { ServiceDirectory } from '#sim/net/service-directory.ts';
 import type { CallEnd } from '../../connections/call-end.ts';
 import type { CheckedCall } from '../../connections/calls.ts';
+import { isDataStore } from '../../connections/data-stores.ts';
 import { type StatedCall, containersOf } from '../../connections/settings.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
 import { userWorkloads } from '../../reading/owners.ts';
@@ -48,7 +49,14 @@ function possibleCalls(cluster: ClusterReader, calls: readonly CheckedCall[]): R
     const isLoadedWhole = stated?.source === 'shared' || (stated?.source === 'file' && stated.role !== 'address');
     return isLoadedWhole ? stated.host.place?.object : undefined;
   });
-  const shared = [...bySource.values()].filter((group) => new Set(group.map(({ caller }) => caller)).size > 1).flat();
+  const programs = bySource.size === 0 ? 0 : userWorkloads(cluster).filter((workload) => !isDataStore(workload)).length;
+  const isInDoubt = (group: readonly CheckedCall[]): boolean => {
+    const callers = new Set(group.map(({ caller }) => caller)).size;
+    // A ConfigMap about one server that only a few programs load was written for its clients.
+    const isForClients = new Set(group.map(({ service }) => service)).size === 1 && callers <= programs / 2;
+    return callers > 1 && !isForClients;
+  };
+  const shared = [...bySource.values()].filter(isInDoubt).flat();
 
   // A stand-in tries every address that it is given, so only the call of a simulated program proves anything.
   const isProven = (call: CheckedCall): boolean => (call.made !== undefined && !call.made.stated) || isSourceRead(cluster, call);

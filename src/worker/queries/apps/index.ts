@@ -9,7 +9,7 @@ import { addDataPlaces, addStores } from './data-places.ts';
 import { Graph } from './graph.ts';
 import { foldIngressControllers } from './ingress-controller.ts';
 import { linkAutoscaler, linkBinding, linkClaim, linkPodReferences } from './references.ts';
-import { linkBudget, linkIngress, linkRoute, linkService } from './traffic.ts';
+import { linkBudget, linkIngress, linkNetworkPolicy, linkRoute, linkService } from './traffic.ts';
 import { addOutsideAddresses, addVisitors } from './visitors.ts';
 import { builtInKindOf } from '../../reading/picture-kinds.ts';
 import { Diagnosis } from '../../diagnosis/diagnosis.ts';
@@ -34,6 +34,7 @@ const HIDDEN_KINDS = new Set([
 const LINKERS: Readonly<Record<string, (graph: Graph, stored: Stored) => void>> = {
   Service: linkService,
   Ingress: linkIngress,
+  NetworkPolicy: linkNetworkPolicy,
   PodDisruptionBudget: linkBudget,
   HorizontalPodAutoscaler: linkAutoscaler,
   PersistentVolumeClaim: linkClaim,

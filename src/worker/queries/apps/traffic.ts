@@ -81,6 +81,15 @@ export function linkBudget(graph: Graph, budget: Stored): void {
   for (const { key } of workloads.length > 0 ? workloads : matches) graph.link(budget.key, key, 'governs');
 }
 
+/** A policy that selects nothing yet is no mistake, so it gets no broken link. */
+export function linkNetworkPolicy(graph: Graph, policy: Stored): void {
+  const selector = selectorOf((policy.object as Api.NetworkPolicy).spec?.podSelector ?? {});
+  const guarded = candidates(graph, policy).filter(
+    (stored) => !graph.cluster.controller(stored) && matchesSelector(selector, podLabels(stored)),
+  );
+  for (const { key } of guarded) graph.link(policy.key, key, 'governs');
+}
+
 export function linkIngress(graph: Graph, ingress: Stored): void {
   const { spec, metadata } = ingress.object as Api.Ingress;
   const namespace = metadata.namespace ?? '';

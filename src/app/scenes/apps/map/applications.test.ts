@@ -88,3 +88,37 @@ test('the visitor stands before an Ingress, and the opened row has room for the 
   );
   expect(sceneOf(graph, LAPTOP).columns[1]).toBeGreaterThan(170);
 });
+
+test('a workload without edges stands between the front and a store that the front calls, and the tiers get headings', () => {
+  const front = exposed(tier('front', calling('redis://counts')));
+  const { layout, boxOf } = applied(front + tier('counts', '', 'redis:7') + deployment('worker', 1));
+  const headings = layout.headings.toSorted((a, b) => a.x - b.x);
+  expect(headings).toMatchObject([
+    { name: 'front', x: boxOf('front').x },
+    { name: 'inner', x: boxOf('worker').x },
+    { name: 'data', x: boxOf('counts').x },
+  ]);
+});
+
+test('the visitor stays outside a namespace, and the page’s own call passes the Ingress', () => {
+  const rules = '[{host: shop.example, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: api, port: {number: 80}}}}]}}]';
+  const ingress = `{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: door, namespace: shop}, spec: {rules: ${rules}}}`;
+  const page = tier('page', "env: [{name: REACT_APP_API_URL, value: 'http://shop.example/api'}],", 'anna/page:1');
+  const objects = (page + tier('api')).replaceAll(/^metadata: \{/gm, 'metadata: {namespace: shop, ');
+  const { map, layout } = applied(`{apiVersion: v1, kind: Namespace, metadata: {name: shop}}\n---\n${objects}${ingress}`);
+
+  const visitor = layout.boxes.get('outside:shop')!;
+  expect(layout.frames[0]?.x).toBeGreaterThan(visitor.x + visitor.width);
+  expect(map.edges.filter(({ type }) => type === 'calls').map(({ to }) => to)).toEqual(['ingresses.networking.k8s.io/shop/door']);
+});
+
+test('a NetworkPolicy is on the card of each workload that it guards', () => {
+  const selector = '{matchExpressions: [{key: app, operator: In, values: [api, mail]}]}';
+  const policy = `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: shield}, spec: {podSelector: ${selector}}}`;
+  const { map } = applied(tier('web') + tier('api') + tier('mail') + policy);
+  expect(map.cards.map((card) => card.type === 'workload' && card.attachments.map(({ name }) => name))).toEqual([
+    [],
+    ['shield'],
+    ['shield'],
+  ]);
+});

@@ -49,6 +49,8 @@ export interface OutsideCard extends CardBase {
 interface AddressCard extends CardBase {
   readonly type: 'address';
   readonly address: string;
+  /** No Service has that name. */
+  readonly isUnknown: boolean;
 }
 
 export type MapCard = WorkloadCard | ObjectCard | OutsideCard | AddressCard;
@@ -87,8 +89,11 @@ function standsAlone(object: AppObject, members: ReadonlySet<AppObject>, index: 
   return users.length > 0 && users.every(({ role }) => role === 'entry');
 }
 
-function isAttachment({ role, problem }: AppObject): boolean {
-  if (role === 'policy' || role === 'config') return true;
+const isNetworkPolicy = ({ kind }: AppObject): boolean => kind === 'NetworkPolicy';
+
+function isAttachment(object: AppObject): boolean {
+  const { role, problem } = object;
+  if (role === 'policy' || role === 'config' || isNetworkPolicy(object)) return true;
   return problem !== undefined && role !== 'claim' && !ROW_ROLES.has(role);
 }
 
@@ -108,7 +113,7 @@ function workloadCard(root: AppObject, members: readonly AppObject[], index: Lin
   const services = others.filter(({ role }) => role === 'service');
   const pods = members.filter(({ role }) => role === 'pod');
 
-  const related = [...new Set([...others, ...index.targets(root, 'uses')])];
+  const related = [...new Set([...others, ...index.targets(root, 'uses'), ...index.sources(root, 'governs').filter(isNetworkPolicy)])];
   const attachments = inChainOrder(related.filter(isAttachment))
     .toSorted((a, b) => Number(b.problem !== undefined) - Number(a.problem !== undefined))
     .slice(0, MAX_ATTACHMENTS);

@@ -15,6 +15,8 @@ export interface Outlet {
   readonly calls: readonly Call[];
   /** Names an entrance, such as `NodePort 30080`. */
   readonly entrance?: string;
+  /** A load balancer's address, if there are several. */
+  readonly address?: string | undefined;
   readonly finding?: Finding | undefined;
   /** The finding is about the workload or Service that is called, whose card explains it. */
   readonly isTargetAtFault?: boolean;
@@ -35,5 +37,7 @@ export interface MapEdge {
   readonly isStated?: boolean;
   /** The address may be meant for another workload that loads the same settings. */
   readonly isPossible?: boolean;
+  /** Of several ways in, the one that the visitor's window opens. */
+  readonly isMainWayIn?: boolean;
   readonly mark?: EdgeMark;
 }

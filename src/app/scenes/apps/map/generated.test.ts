@@ -36,7 +36,7 @@ test.each(seedsIn(process.env['NAME_SEEDS'] ?? '1-4'))('seed %i: the map tells a
   const kinds = [cards.map(({ root }) => root), withRole('service'), cards.flatMap(({ disks }) => disks.map(({ claim }) => claim))];
   for (const objects of kinds) {
     const words = objects.map(({ key }) => labels.get(key) ?? '');
-    expect(words.filter((each) => !/[a-z]{3}/.test(each) || each.length > 24)).toEqual([]);
+    expect(words.filter((each) => !/[a-z]{3}/.test(each) || each.length > 32)).toEqual([]);
     expect(new Set(words).size).toBe(objects.length);
   }
 

@@ -6,8 +6,13 @@ import type { MapCard } from './cards.ts';
 
 const MAX_LETTERS = { workload: 24, service: 24, disk: 18 } as const;
 
-function labelsAmong(objects: readonly AppObject[], letters: number): readonly (readonly [string, string])[] {
+/** So few long names cost the map little room, and may have more letters. */
+const FEW_LONG_NAMES = { count: 2, moreLetters: 8 } as const;
+
+function labelsAmong(objects: readonly AppObject[], usual: number): readonly (readonly [string, string])[] {
   const names = objects.map(({ name }) => name);
+  const areFew = names.filter(({ length }) => length > usual).length <= FEW_LONG_NAMES.count;
+  const letters = usual + (areFew ? FEW_LONG_NAMES.moreLetters : 0);
   return objects.map(({ key, name }) => [key, name.length <= letters ? name : shortName(name, names, inLetters(letters))]);
 }
 

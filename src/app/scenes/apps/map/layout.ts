@@ -3,7 +3,8 @@ import { type Box, type Curve, type Piece, type Point, pointAt, sideways, throug
 import { type MapCard, isEntrance } from './cards.ts';
 import type { MapEdge } from './edge.ts';
 import type { AppMap } from './map.ts';
-import { type Block, type EdgeRoute, type Part, type Size, type Span, columnOf, staggeredTiersOf, tiersOf } from './tiers.ts';
+import type { Part } from './placement.ts';
+import { type Block, type EdgeRoute, type Size, type Span, columnOf, staggeredTiersOf, tiersOf } from './tiers.ts';
 
 export interface Frame extends Box {
   /** Namespaces that call each other share a frame. */
@@ -65,6 +66,7 @@ function movedBy(layout: MapLayout, by: Point): MapLayout {
     boxes: new Map([...layout.boxes].map(([id, box]) => [id, moved(box)])),
     routes: new Map([...layout.routes].map(([id, route]) => [id, movedRoute(route, by)])),
     frames: layout.frames.map(moved),
+    headings: layout.headings.map(moved),
   };
 }
 
@@ -92,13 +94,29 @@ function packed(blocks: readonly MapLayout[], roomWidth: number, gap: number): M
     boxes: new Map(placed.flatMap(({ boxes }) => [...boxes])),
     routes: new Map(placed.flatMap(({ routes }) => [...routes])),
     frames: placed.flatMap(({ frames }) => frames),
+    headings: placed.flatMap(({ headings }) => headings),
   };
 }
 
-function framed(content: MapLayout, namespaces: readonly string[]): MapLayout {
-  const width = Math.max(FRAME.minWidth, content.width + 2 * FRAME.side);
+/** Returns where a frame begins so that the visitor stays outside it, or 0 if another card shares the visitor's tier. */
+function frameLeftOf({ boxes }: MapLayout, { cards }: AppMap): number {
+  const boxesOf = (isOutside: boolean): readonly Box[] =>
+    cards.filter(({ type }) => (type === 'outside') === isOutside).flatMap(({ id }) => boxes.get(id) ?? []);
+  const outsideRight = Math.max(...boxesOf(true).map(({ x, width }) => x + width));
+  const insideLeft = Math.min(...boxesOf(false).map(({ x }) => x));
+  return Number.isFinite(insideLeft - outsideRight) && insideLeft > outsideRight ? insideLeft : 0;
+}
+
+function framed(content: MapLayout, namespaces: readonly string[], map: AppMap): MapLayout {
+  const left = frameLeftOf(content, map);
+  const width = Math.max(left + FRAME.minWidth, content.width + 2 * FRAME.side);
   const height = content.height + FRAME.top + FRAME.bottom;
-  return { ...movedBy(content, { x: FRAME.side, y: FRAME.top }), width, height, frames: [{ x: 0, y: 0, width, height, namespaces }] };
+  return {
+    ...movedBy(content, { x: FRAME.side, y: FRAME.top }),
+    width,
+    height,
+    frames: [{ x: left, y: 0, width: width - left, height, namespaces }],
+  };
 }
 
 function blockOf(part: Part, sizes: ReadonlyMap<string, Size>, room: Size, mayStagger: boolean): MapLayout {
@@ -107,7 +125,7 @@ function blockOf(part: Part, sizes: ReadonlyMap<string, Size>, room: Size, maySt
   if (part.edges.length > 0 || part.cards.length > 1) return { ...(isColumn(room) ? columnOf : inTiers)(part, sizes, room), frames: [] };
 
   const size = sizes.get(id) ?? { width: 0, height: 0 };
-  return { ...size, boxes: new Map([[id, { x: 0, y: 0, ...size }]]), routes: new Map(), frames: [] };
+  return { ...size, boxes: new Map([[id, { x: 0, y: 0, ...size }]]), routes: new Map(), headings: [], frames: [] };
 }
 
 /** With `mayStagger`, a tier that is too tall may be spread over two. */
@@ -128,7 +146,7 @@ export function layOutMap(map: AppMap, sizes: ReadonlyMap<string, Size>, room: S
 
   if (!isFramed) return packed(blocksIn(names), room.width, PART_GAP);
 
-  const frames = connectedSets(names, pairs).map((set) => framed(packed(blocksIn(set), inner.width, PART_GAP), set));
+  const frames = connectedSets(names, pairs).map((set) => framed(packed(blocksIn(set), inner.width, PART_GAP), set, map));
   return packed(frames, room.width, FRAME.gap);
 }
 

@@ -9,7 +9,7 @@ import type { TracedCall } from '#protocol/traffic.ts';
 import { LinkIndex } from '../bands.ts';
 import { BROWSER_KEY } from '../browser-card.ts';
 import { STATE_RANK } from '../edges.ts';
-import { type MapCard, type MapCards, mapCardsOf } from './cards.ts';
+import { type MapCard, type MapCards, type OutsideCard, mapCardsOf } from './cards.ts';
 import type { MapEdge, Outlet } from './edge.ts';
 import { withMarks } from './marks.ts';
 import { withFewPossibleCalls } from './possible-calls.ts';
@@ -63,13 +63,18 @@ function visitedEntrance({ links }: AppsAnswer, index: LinkIndex): string | unde
   return object && (object.address?.entrance !== undefined || isOutermostEntry(object, index)) ? object.key : undefined;
 }
 
+const isBalancer = ({ address }: AppObject): boolean => address?.entrance === 'LoadBalancer';
+
+/** Matches `store-front`, `webapp` and `yelb-ui`. */
+const FRONT_END_NAME = /\b(?:front(?:end)?|web(?:app|ui)?|ui)\b/;
+
 /** A site is more likely behind an Ingress than behind a load balancer, and a node port is often only for administration. */
 function mainWayIn(waysIn: readonly AppObject[]): AppObject | undefined {
   const working = waysIn.filter(({ problem }) => !problem);
   const entry = working.find(({ role }) => role === 'entry');
-  const balancer = working.find(({ address }) => address?.entrance === 'LoadBalancer');
+  const named = working.find(({ name }) => FRONT_END_NAME.test(name));
   const ofWebPort = working.find(({ address }) => address?.ports === '80');
-  return entry ?? balancer ?? ofWebPort ?? working[0] ?? waysIn[0];
+  return entry ?? named ?? working.find(isBalancer) ?? ofWebPort ?? working[0] ?? waysIn[0];
 }
 
 /** Gives each namespace one card for the outside, with an edge to every Ingress, Gateway, and NodePort or LoadBalancer Service. */
@@ -77,16 +82,29 @@ function entrances({ objects }: AppsAnswer, { cardIds }: MapCards, index: LinkIn
   const waysIn = objects.filter((each) => cardIds.has(each.key) && (each.address?.entrance !== undefined || isOutermostEntry(each, index)));
   const visitorTargets = new Set(objects.map(({ visitors }) => visitors?.target));
 
-  const cards = [...groupBy(waysIn, ({ namespace }) => namespace)].map(([namespace, own]): MapCard => {
+  const cards = [...groupBy(waysIn, ({ namespace }) => namespace)].map(([namespace, own]): OutsideCard => {
     const wayIn = own.some(({ key }) => visitorTargets.has(key)) ? undefined : mainWayIn(own);
     return { type: 'outside', id: outsideId(namespace), namespace, isBrowser: own.some(({ key }) => key === visited), wayIn };
   });
 
-  const edges = waysIn.map(({ key, namespace, address, problem }): MapEdge => {
+  const hasSeveralBalancers = waysIn.filter(isBalancer).length > 1;
+  const edges = waysIn.map((wayIn): MapEdge => {
+    const { key, namespace, address: { entrance } = {}, outsideAddress, problem } = wayIn;
     const [id, to] = [`outside:${key}`, cardIds.get(key) ?? key];
-    const outlet = address?.entrance === undefined ? undefined : { id, calls: [], entrance: address.entrance };
+    const address = hasSeveralBalancers && isBalancer(wayIn) ? outsideAddress : undefined;
+    const outlet = entrance === undefined ? undefined : { id, calls: [], entrance, address };
+    const isMainWayIn = waysIn.length > 1 && cards.some((card) => card.wayIn === wayIn);
     const state = problem?.code === 'untaken' ? 'broken' : 'ok';
-    return { id, from: outsideId(namespace), to, ...(outlet && { outlet }), service: to === key ? undefined : key, type: 'routes', state };
+    return {
+      id,
+      from: outsideId(namespace),
+      to,
+      ...(outlet && { outlet }),
+      service: to === key ? undefined : key,
+      type: 'routes',
+      state,
+      isMainWayIn,
+    };
   });
   return { cards, edges };
 }
@@ -118,12 +136,20 @@ function groupCalls(calls: readonly Call[]): readonly (readonly [Call, ...Call[]
   return [...groups.values()];
 }
 
-function callEdges(calls: readonly Call[], findings: readonly Finding[], { cardIds }: MapCards): Addition {
+/** Finds the Ingress or the route that a browser's call passes, because its Service has no way in of its own. */
+function entryOnTheWay({ isFromBrowser, isBroken, service }: Call, index: LinkIndex): AppObject | undefined {
+  const object = isFromBrowser && !isBroken ? index.get(service?.key ?? '') : undefined;
+  if (!object || object.address?.entrance !== undefined) return undefined;
+  return index.sources(object, 'routes').find(({ role, visitors, key }) => role === 'entry' && !visitors && key !== BROWSER_KEY);
+}
+
+function callEdges(calls: readonly Call[], findings: readonly Finding[], { cardIds }: MapCards, index: LinkIndex): Addition {
   const cards = new Map<string, MapCard>();
   const edges: MapEdge[] = [];
 
   for (const group of groupCalls(calls)) {
-    const [{ id, caller, service, targets, address, isBroken, isFromBrowser }] = group;
+    const [{ id, caller, targets, address, isBroken, isFromBrowser, fault }] = group;
+    const service = entryOnTheWay(group[0], index) ?? group[0].service;
     const from = isFromBrowser && cardIds.has(caller.key) ? outsideId(caller.namespace) : cardIds.get(caller.key);
     const end = service ?? targets[0];
     const known = end && cardIds.get(end.key);
@@ -136,7 +162,8 @@ function callEdges(calls: readonly Call[], findings: readonly Finding[], { cardI
     const isPossible = group.every((call) => call.isPossible);
     const name = end?.name ?? address;
     const to = known ?? `address:${caller.namespace}/${name || id}`;
-    if (known === undefined) cards.set(to, { type: 'address', id: to, namespace: caller.namespace, address: name });
+    if (known === undefined)
+      cards.set(to, { type: 'address', id: to, namespace: caller.namespace, address: name, isUnknown: fault === 'unresolved' });
 
     edges.push({
       id,
@@ -162,7 +189,7 @@ export function mapOf(graph: AppsAnswer, calls: readonly Call[], findings: reado
   const grouped = mapCardsOf({ ...graph, objects }, visited === undefined ? index : new LinkIndex({ ...graph, objects }));
 
   const outside = entrances(graph, grouped, index, visited);
-  const called = callEdges(calls, findings, grouped);
+  const called = callEdges(calls, findings, grouped, index);
   const added = called.cards.filter(({ id }) => !outside.cards.some((card) => card.id === id));
 
   const cards = [...outside.cards, ...grouped.cards, ...added];

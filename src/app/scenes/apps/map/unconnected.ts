@@ -19,15 +19,19 @@ interface Placing {
   readonly firstTier: number;
   readonly maxHeight: number;
   readonly gap: number;
+  /** A full tier may continue among the data stores, because the cards cannot become smaller. */
+  readonly mayMix: boolean;
   readonly heightOf: (card: MapCard) => number;
 }
 
 const middleOf = ({ top, height }: Occupant): number => top + height / 2;
 const nameOf = (card: MapCard | undefined): string | undefined => (card?.type === 'workload' ? card.root.name : undefined);
 
-/** Finds the workload that a store is named after, as `carts` for `carts-db`. */
+/** `carts-db` is named after `carts`, and `orders-mongo-depl` after `orders-depl`. */
+const isNamedAfter = (store: MapCard, card: MapCard): boolean => nameOf(store)?.split('-')[0] === nameOf(card)?.split('-')[0];
+
 function namesakeOf(store: MapCard, placed: readonly Occupant[]): Occupant | undefined {
-  return placed.findLast(({ card }) => card !== undefined && !isStore(card) && nameOf(store)?.startsWith(`${nameOf(card)}-`));
+  return placed.findLast(({ card }) => card !== undefined && !isStore(card) && isNamedAfter(store, card));
 }
 
 /** Returns the free place of a tier that is closest to a height, unless the picture would grow too tall with it. */
@@ -54,13 +58,22 @@ export function withUnconnected(connected: readonly Occupant[], cards: readonly 
 
   const add = (card: MapCard, firstTier: number, middle: number): void => {
     const height = placing.heightOf(card);
+    const wanted = { card, tier: firstTier, height, top: Math.round(middle - height / 2) };
+    const isBarred = (tier: number): boolean =>
+      tier > firstTier && !placing.mayMix && !isStore(card) && placed.some((each) => each.tier === tier && each.card && isStore(each.card));
+
     let place: Occupant | undefined;
     for (let tier = firstTier; !place; tier++)
-      place = freePlace({ card, tier, height, top: Math.round(middle - height / 2) }, placed, placing);
+      place = isBarred(tier)
+        ? freePlace(wanted, placed, { ...placing, maxHeight: Infinity })
+        : freePlace({ ...wanted, tier }, placed, placing);
     placed.push(place);
   };
 
-  for (const card of cards.filter((each) => !isStore(each))) add(card, placing.firstTier, centre);
+  // The workloads that a store is named after come first, so that the pairs stay close to each other.
+  const hasStore = (card: MapCard): boolean => cards.some((store) => isStore(store) && isNamedAfter(store, card));
+  const workloads = cards.filter((each) => !isStore(each)).sort((a, b) => Number(hasStore(b)) - Number(hasStore(a)));
+  for (const card of workloads) add(card, placing.firstTier, centre);
 
   const storeTier = Math.max(-1, ...placed.flatMap(({ card, tier }) => (card && !isStore(card) ? tier : []))) + 1;
   const stores = cards.filter(isStore).map((card) => ({ card, namesake: namesakeOf(card, placed) }));

@@ -82,9 +82,9 @@ export const Arrow = memo(function Arrow({ data, sourceX, sourceY, targetX, targ
   const hidesCauses = useViewRules((rules) => rules.hidesCauses);
   if (!data) return undefined;
 
-  const { edge, route, workload } = data;
+  const { edge, route, workload, offsets } = data;
   const { from, to, service, type, state, isStated, isPossible, outlet, mark } = edge;
-  const curve = curveOf(route, { x: sourceX, y: sourceY }, { x: targetX, y: targetY });
+  const curve = curveOf(route, { x: sourceX, y: sourceY + offsets[0] }, { x: targetX, y: targetY + offsets[1] });
   const path = svgPath(curve);
   const call = outlet?.calls[0];
 
@@ -107,6 +107,7 @@ export const Arrow = memo(function Arrow({ data, sourceX, sourceY, targetX, targ
         data-from={from}
         data-to={service ?? to}
         data-type={type}
+        data-main={edge.isMainWayIn || undefined}
         data-possible={isPossible || undefined}
       >
         {passage && <VisitDot path={path} depth={passage.depth} />}

@@ -28,7 +28,9 @@ function Content({ card, edges, isCalled, callFindings }: CardNode['data']): Rea
       return <WayIn card={card} edges={edges} />;
     case 'address':
       return (
-        <ObjectCard size="line" isAbsent name={<Breakable text={card.address || t('map.secretAddress')} />} data-testid="map-address" />
+        <ObjectCard size="line" isAbsent name={<Breakable text={card.address || t('map.secretAddress')} />} data-testid="map-address">
+          {card.isUnknown && <Note>{t('map.noService')}</Note>}
+        </ObjectCard>
       );
   }
 }

@@ -48,19 +48,13 @@ function DiskLine({ disk: { claim, count }, cardId }: { readonly disk: Disk; rea
 }
 
 export function DataLines({ card: { id, root, disks } }: { readonly card: WorkloadCard }): React.JSX.Element {
-  const { t } = useTranslation('apps');
-  const { dataPlace, store } = root;
+  const place = root.dataPlace ?? root.store?.place;
   return (
     <>
       {disks.map((disk) => (
         <DiskLine key={disk.claim.key} disk={disk} cardId={id} />
       ))}
-      {dataPlace && <DataLine place={dataPlace} hasDisk={disks.length > 0} />}
-      {!dataPlace && store?.hasDisk === false && (
-        <div className={styles['data']} data-testid="data-without-disk" data-fate="passing">
-          {t('data.noDisk')}
-        </div>
-      )}
+      {place && <DataLine place={place} hasDisk={disks.length > 0} />}
     </>
   );
 }

@@ -47,7 +47,11 @@ function Limits({ map: { cards, edges } }: Pick<FooterProps, 'map'>): React.JSX.
   const hasSeveral = cards.filter(({ type }) => type === 'workload').length > 1;
   return (
     <>
-      {!hidesCauses && !cards.some(isEntrance) && <Note data-testid="map-no-way-in">{t('map.noWayIn')}</Note>}
+      {!hidesCauses && !cards.some(isEntrance) && (
+        <b className={styles['noWayIn']} data-testid="map-no-way-in">
+          {t('map.noWayIn')}
+        </b>
+      )}
       <Note className={styles['limit']}>{t(hasSeveral && !hasCalls && !hidesCauses ? 'map.noCalls' : 'map.notInCode')}</Note>
     </>
   );

@@ -11,7 +11,7 @@ import type { AppMap } from '#app/scenes/apps/map/map.ts';
 import type { Size } from '#app/scenes/apps/map/tiers.ts';
 import { deselect } from '#app/ui/actions/objects.ts';
 import { useSceneScale } from '#app/ui/diagram/Canvas.tsx';
-import { Zone } from '#app/ui/diagram/Card.tsx';
+import { Note, Zone } from '#app/ui/diagram/Card.tsx';
 import { ViewHeader, ZoomControls } from '#app/ui/diagram/ViewHeader.tsx';
 import { useSize } from '#app/ui/kit/useSize.ts';
 import { useStableValue } from '#app/ui/kit/useStableValue.ts';
@@ -70,6 +70,15 @@ function Frames({ frames }: Pick<MapLayout, 'frames'>): React.ReactNode {
   ));
 }
 
+function Headings({ headings }: Pick<MapLayout, 'headings'>): React.ReactNode {
+  const { t } = useTranslation('apps');
+  return headings.map(({ name, x, y }) => (
+    <Note key={`${x} ${y}`} className={styles['heading']} style={{ left: x, top: y }} data-testid="tier-heading">
+      {t(`map.tier.${name}`)}
+    </Note>
+  ));
+}
+
 /** Keeps the sizes that React Flow reports for the nodes. */
 function useMeasured(): readonly [ReadonlyMap<string, Size>, (changes: NodeChangeset<CardNode>) => void] {
   const [measured, setMeasured] = useState<ReadonlyMap<string, Size>>(new Map());
@@ -103,7 +112,8 @@ function Flow({ map, findings, focusedId, onOpen, onOverflow }: MapProps): React
   const { layout, detail } = arrangement ?? {};
   const nodes = useMemo(() => nodesOf(map, layout, measured), [map, layout, measured]);
   const edges = useMemo(() => edgesOf(map, layout, detail), [map, layout, detail]);
-  const context = useMemo(() => ({ findings, open: onOpen }), [findings, onOpen]);
+  const hasWayIn = map.cards.some(({ type }) => type === 'outside');
+  const context = useMemo(() => ({ findings, hasWayIn, open: onOpen }), [findings, hasWayIn, onOpen]);
 
   const { zoomTo, getZoom } = useReactFlow();
   const viewport = useViewport(map, layout, view, scale);
@@ -147,7 +157,10 @@ function Flow({ map, findings, focusedId, onOpen, onOverflow }: MapProps): React
             panOnScroll
             aria-label={t('map.label')}
           >
-            <ViewportPortal>{layout && <Frames frames={layout.frames} />}</ViewportPortal>
+            <ViewportPortal>
+              {layout && <Frames frames={layout.frames} />}
+              {layout && <Headings headings={layout.headings} />}
+            </ViewportPortal>
           </ReactFlow>
         </CardIdsContext>
       </div>

@@ -68,9 +68,10 @@ export function Outlets({ edges }: { readonly edges: readonly MapEdge[] }): Reac
     if (outlet && call) return <CallOutlet key={edge.id} edge={edge} outlet={outlet} call={call} />;
 
     return (
-      <div key={edge.id} className={styles['outlet']}>
+      <div key={edge.id} className={styles['outlet']} data-main={edge.isMainWayIn || undefined}>
         <span>
           {outlet?.entrance}
+          {outlet?.address && <span className={styles['address']}>{outlet.address}</span>}
           <Handles type="source" of={edge.id} />
         </span>
       </div>

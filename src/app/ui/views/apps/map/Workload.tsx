@@ -8,6 +8,7 @@ import { useWorld } from '#app/state/store.ts';
 import type { WorkloadCard } from '#app/scenes/apps/map/cards.ts';
 import type { MapEdge } from '#app/scenes/apps/map/edge.ts';
 import { isProblem } from '#app/scenes/apps/map/map.ts';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Note } from '#app/ui/diagram/Card.tsx';
 import { PictureReason } from '#app/ui/diagram/findings/PictureReason.tsx';
 import { CallSourcesLine } from '../call-sources/CallSourcesLine.tsx';
@@ -67,6 +68,20 @@ function ServiceTab({ object, children }: ServiceProps): React.JSX.Element {
   );
 }
 
+/** Beside a real way in, the button on an inner Service would look like a second one. That Service still has it in its menu. */
+function VisitorsButton({ service, isOptional }: { readonly service: AppObject; readonly isOptional: boolean }): React.ReactNode {
+  const { hasWayIn } = use(MapContext);
+  const opensOnTiers = useViewRules((rules) => rules.opensOnTiers);
+  const isInner = opensOnTiers && hasWayIn && service.address?.entrance === undefined;
+  if (!service.acceptsVisitors || isInner) return undefined;
+
+  return (
+    <div className={styles['controls']} data-optional={isOptional || undefined}>
+      <SendVisitors object={service} />
+    </div>
+  );
+}
+
 /** An attachment that several workloads share has its test id on only one of their cards. */
 function Attachment({ object, cardId }: { readonly object: AppObject; readonly cardId: string }): React.JSX.Element {
   const format = useFormat();
@@ -75,7 +90,7 @@ function Attachment({ object, cardId }: { readonly object: AppObject; readonly c
     <BaseCard
       object={object}
       size="line"
-      kind={object.role === 'config' ? object.kind : object.autoscaler && 'HPA'}
+      kind={object.autoscaler ? 'HPA' : object.role !== 'policy' && object.kind}
       extra={object.autoscaler && object.facts.slice(0, 1).map(format)}
       controls={undefined}
       {...(!isOwn && { 'data-testid': undefined })}
@@ -129,11 +144,7 @@ export function Workload({ card, edges, isCalled, callFindings }: WorkloadProps)
     <>
       {services.map((service) => (
         <ServiceTab key={service.key} object={service}>
-          {!isCalled && !root.store && service.acceptsVisitors && (
-            <div className={styles['controls']} data-optional={edges.length === 0 || undefined}>
-              <SendVisitors object={service} />
-            </div>
-          )}
+          {!isCalled && !root.store && <VisitorsButton service={service} isOptional={edges.length === 0} />}
         </ServiceTab>
       ))}
       <BaseCard
@@ -152,8 +163,8 @@ export function Workload({ card, edges, isCalled, callFindings }: WorkloadProps)
           {[isStandIn && t('stage:pod.standIn'), kind !== 'Deployment' && kind, images].filter(Boolean).join(' · ')}
         </Note>
         <PodLine card={card} />
-        <DataLines card={card} />
         {!isAboutCall && <Reason object={root} finding={problem} />}
+        <DataLines card={card} />
         <Attachments card={card} />
         {hasControls && (
           <div className={styles['controls']} data-optional={!isChosen || undefined} data-chosen={isChosen || undefined}>

@@ -4,11 +4,13 @@ import type { Finding } from '#protocol/diagnosis.ts';
 
 interface MapContextValue {
   readonly findings: readonly Finding[];
+  /** A visitor can come in from outside the cluster. */
+  readonly hasWayIn: boolean;
   /** Shows a workload's row in place of the map. */
   readonly open: (id: string) => void;
 }
 
-export const MapContext = createContext<MapContextValue>({ findings: [], open: () => undefined });
+export const MapContext = createContext<MapContextValue>({ findings: [], hasWayIn: false, open: () => undefined });
 
 /** The id of each object's card. It changes with every answer of the worker, so only the few parts that need it subscribe. */
 export const CardIdsContext = createContext<ReadonlyMap<string, string>>(new Map());

@@ -5,6 +5,7 @@ import { type Detail, hidesServices, isOverview, isStacked } from '#app/scenes/a
 import { type MapLayout, isBackward } from '#app/scenes/apps/map/layout.ts';
 import type { MapEdge } from '#app/scenes/apps/map/edge.ts';
 import type { AppMap } from '#app/scenes/apps/map/map.ts';
+import { portOffsets } from '#app/scenes/apps/map/ports.ts';
 import type { EdgeRoute, Size } from '#app/scenes/apps/map/tiers.ts';
 
 export type CardNode = Node<{
@@ -22,8 +23,10 @@ export type CardNode = Node<{
 export type RoutedEdge = Edge<{
   readonly edge: MapEdge;
   readonly route: EdgeRoute;
-  /** The workload at its end, whose colour the edge has. */
+  /** A call has the colour of its caller, whom its arrowhead does not show. A route has that of the workload at its end. */
   readonly workload: string | undefined;
+  /** How far below its two handles the edge starts and ends. */
+  readonly offsets: readonly [start: number, end: number];
 }>;
 
 /** Compares the props of a node or an edge. Every answer of the worker has new objects, although few of them have changed. */
@@ -73,24 +76,34 @@ export function nodesOf(map: AppMap, layout: MapLayout | undefined, measured: Re
 /** An overview hides the calls that have no finding, and the smallest ones the Services too. Those edges join the cards themselves. */
 export function edgesOf({ cards, edges }: AppMap, layout: MapLayout | undefined, detail: Detail | undefined): RoutedEdge[] {
   const workloads = new Map(cards.flatMap((card) => (card.type === 'workload' ? [[card.id, card.root.workload]] : [])));
+  if (!layout) return [];
+
+  const startOf = (edge: MapEdge): string | undefined => {
+    const isOptional = isStacked(detail) ? edge.state !== 'broken' : !edge.outlet?.finding;
+    return isOverview(detail) && edge.type === 'calls' && isOptional ? undefined : edge.outlet?.id;
+  };
+  const endOf = (edge: MapEdge): string | undefined => (hidesServices(detail) ? undefined : edge.service);
+  const fromCards = edges.filter((edge) => startOf(edge) === undefined);
+  const toCards = edges.filter((edge) => endOf(edge) === undefined);
+  const [starts, ends] = [portOffsets(fromCards, 'from', layout), portOffsets(toCards, 'to', layout)];
+
   return edges.flatMap((edge): RoutedEdge[] => {
-    const route = layout?.routes.get(edge.id);
-    if (!route || !layout?.boxes.has(edge.to)) return [];
+    const route = layout.routes.get(edge.id);
+    if (!route || !layout.boxes.has(edge.to)) return [];
 
     const startSide = isBackward(route) ? 'left' : 'right';
     const endSide = route.type === 'beside' || isBackward(route) ? 'right' : 'left';
-    const isOptional = isStacked(detail) ? edge.state !== 'broken' : !edge.outlet?.finding;
-    const isOutletHidden = isOverview(detail) && edge.type === 'calls' && isOptional;
+    const workload = workloads.get(edge.from) ?? workloads.get(edge.to);
     return [
       {
         id: edge.id,
         type: 'routed',
         source: edge.from,
         target: edge.to,
-        sourceHandle: handleId(startSide, isOutletHidden ? undefined : edge.outlet?.id),
-        targetHandle: handleId(endSide, hidesServices(detail) ? undefined : edge.service),
+        sourceHandle: handleId(startSide, startOf(edge)),
+        targetHandle: handleId(endSide, endOf(edge)),
         domAttributes: { 'aria-hidden': true },
-        data: { edge, route, workload: workloads.get(edge.to) },
+        data: { edge, route, workload, offsets: [starts.get(edge.id) ?? 0, ends.get(edge.id) ?? 0] },
       },
     ];
   });
