@@ -48,6 +48,32 @@ for (const reducedMotion of ['no-preference', 'reduce'] as const)
     expect(beforeArrival.at(-1)?.hasToken).toBe(reducedMotion !== 'reduce');
   });
 
+/** Runs in the page. Lists the contents of the tokens, until the story has its outcome again. */
+function watchTokens(): Promise<readonly string[]> {
+  const texts = new Set<string>();
+
+  return new Promise((resolve) => {
+    const observer = new MutationObserver(() => {
+      for (const token of document.querySelectorAll('[data-testid=cluster-token]')) texts.add(token.textContent);
+      if (texts.size === 0 || !document.querySelector('[data-testid=narrator][data-result]')) return;
+
+      observer.disconnect();
+      resolve([...texts]);
+    });
+    observer.observe(document.body, { subtree: true, childList: true, attributeFilter: ['data-result'] });
+  });
+}
+
+test('after a user’s own command, the selector goes to the pods and their addresses come back', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await openThreePods(page);
+  await page.getByTestId('terminal-toggle').click();
+  await page.getByTestId('terminal-input').fill('kubectl expose deployment web --port=80');
+
+  const [texts] = await Promise.all([page.evaluate(watchTokens), page.getByTestId('terminal-input').press('Enter')]);
+  expect(texts.join()).toMatch(/^Service web,app=web(,10\.244\.[\d.]+){3}$/);
+});
+
 test('the handle moves a command’s time both ways', async ({ page }) => {
   const handle = page.getByTestId('time-handle');
   await openThreePods(page);
