@@ -73,6 +73,17 @@ test('the kubelet carries a changed value to its file, and the variable keeps th
   );
 });
 
+test('a new pod gets the present value, and the old one keeps its own', () => {
+  const cluster = new PlayedCluster();
+  play(cluster, 'create deployment web --image=nginx:1.27', 'create configmap prices --from-literal=PRICE=10');
+  expect(cueWith(play(cluster, 'set env deployment/web --from=configmap/prices'), 'setVariable').token).toBe('10');
+
+  const scaled = play(cluster, 'patch configmap prices -p {"data":{"PRICE":"20"}}', 'scale deployment web --replicas=2');
+  const { token, after } = cueWith(scaled, 'setVariable');
+  expect(token).toBe('20');
+  expect(after.cluster?.settings?.pods.map(({ groups }) => groups[0]?.copies[0]?.value)).toEqual(['10', '20']);
+});
+
 test('no token shows the value of a Secret', () => {
   const cluster = new PlayedCluster();
   const motions = [

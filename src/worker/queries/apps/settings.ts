@@ -18,7 +18,7 @@ const MAX_VALUE_LENGTH = 20;
 type Values = Readonly<Record<string, string>>;
 
 /** A reference from a container to one key, or to all keys if `entry` is absent. */
-interface Use {
+export interface SettingUse {
   readonly kind: string;
   readonly source: string;
   readonly entry?: string;
@@ -35,24 +35,29 @@ function shorten(value: string): string {
   return line.length > MAX_VALUE_LENGTH ? `${line.slice(0, MAX_VALUE_LENGTH - 1)}…` : line;
 }
 
-function variableUses({ env = [], envFrom = [] }: Container): readonly Use[] {
-  const whole = envFrom.flatMap(({ prefix = '', configMapRef, secretRef }): Use[] => {
+function variableUses({ env = [], envFrom = [] }: Container): readonly SettingUse[] {
+  const whole = envFrom.flatMap(({ prefix = '', configMapRef, secretRef }): SettingUse[] => {
     const { name, optional } = configMapRef ?? secretRef ?? {};
     return name ? [{ kind: configMapRef ? 'ConfigMap' : 'Secret', source: name, name: prefix, optional }] : [];
   });
-  const single = env.flatMap(({ name, valueFrom: { configMapKeyRef, secretKeyRef } = {} }): Use[] => {
+  const single = env.flatMap(({ name, valueFrom: { configMapKeyRef, secretKeyRef } = {} }): SettingUse[] => {
     const { name: source, key = '', optional } = configMapKeyRef ?? secretKeyRef ?? {};
     return source ? [{ kind: configMapKeyRef ? 'ConfigMap' : 'Secret', source, entry: key, name, optional }] : [];
   });
   return [...whole, ...single];
 }
 
-function fileUses({ spec }: Pod, mount: VolumeMount): readonly Use[] {
+function fileUses({ spec }: Pod, mount: VolumeMount): readonly SettingUse[] {
   const volume = spec?.volumes?.find(({ name }) => name === mount.name);
-  return (volume ? referencesOf(volume) : []).flatMap(({ gvr, name: source, items, optional }): Use[] => {
+  return (volume ? referencesOf(volume) : []).flatMap(({ gvr, name: source, items, optional }): SettingUse[] => {
     const use = { kind: gvr.resource === 'secrets' ? 'Secret' : 'ConfigMap', source, optional };
     return items?.map(({ key, path }) => ({ ...use, entry: key, name: path })) ?? [{ ...use, name: '' }];
   });
+}
+
+export function settingUses(pod: Pod): readonly SettingUse[] {
+  const containers = pod.spec?.containers ?? [];
+  return containers.flatMap((spec) => [...variableUses(spec), ...(spec.volumeMounts ?? []).flatMap((mount) => fileUses(pod, mount))]);
 }
 
 class SettingsReader {
@@ -115,7 +120,7 @@ class SettingsReader {
   }
 
   /** A later use replaces an earlier one of the same name, as in the kubelet. */
-  private copiesOf(pod: Pod, uses: readonly Use[], read: () => History | undefined): readonly SettingCopy[] {
+  private copiesOf(pod: Pod, uses: readonly SettingUse[], read: () => History | undefined): readonly SettingCopy[] {
     const history = uses.length > 0 ? read() : undefined;
     const copies = new Map<string, SettingCopy>();
     for (const { kind, source: sourceName, entry: only, name: target, optional } of uses) {

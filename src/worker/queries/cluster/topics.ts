@@ -13,7 +13,7 @@ import { isBuiltIn } from '../../reading/object-summary.ts';
 import type { Picture } from '../../reading/picture.ts';
 import { Cluster } from '../apps/cluster.ts';
 import { rolesAnswer } from '../apps/roles.ts';
-import { settingsAnswer } from '../apps/settings.ts';
+import { type SettingUse, settingUses, settingsAnswer } from '../apps/settings.ts';
 import { lastCommand } from './cause.ts';
 import { firstRevisionAfter } from './labels.ts';
 import type { Sources } from './sources.ts';
@@ -44,6 +44,28 @@ function writtenTopics({ kernel }: Sources, actionPosition: number): readonly To
 
   const topics = (Object.keys(RESOURCES) as Topic[]).filter(isWritten);
   return topics.length > 0 && hasAny(WORKLOADS, ({ createRevision }) => createRevision >= first) ? [] : topics;
+}
+
+/** Whether the action has created a pod that copies from a ConfigMap or a Secret whose values have been edited at some time. */
+function copiesEditedSetting({ kernel, pods }: Sources, actionPosition: number): boolean {
+  const store = etcdIn(kernel)?.store;
+  const first = firstRevisionAfter(kernel, actionPosition);
+  if (!store || first === undefined) return false;
+
+  const stored = (resource: string): readonly KeyValue[] => store.range(`/registry/${resource}/`, `/registry/${resource}0`, 0, 0).kvs;
+  const edited = RESOURCES.settings.flatMap(stored).filter(({ createRevision, modRevision }) => modRevision > createRevision);
+  if (edited.length === 0) return false;
+
+  const isEdited = (pod: Pod, { kind, source }: SettingUse): boolean =>
+    edited.some(({ value }) => value.kind === kind && keyOf(value) === `${pod.metadata.namespace}/${source}`);
+  const created = new Set(stored('pods').flatMap(({ createRevision, value }) => (createRevision >= first ? keyOf(value) : [])));
+  return pods.some((pod) => created.has(keyOf(pod)) && settingUses(pod).some((use) => isEdited(pod, use)));
+}
+
+/** Whether the last command is `kubectl set env … --from=…`. */
+function importsSettings(session: Session): boolean {
+  const { args = [] } = lastCommand(session) ?? {};
+  return args[0] === 'set' && args[1] === 'env' && args.some((word) => word === '--from' || word.startsWith('--from='));
 }
 
 const lacksSetting = ({ status }: Pod): boolean =>
@@ -98,7 +120,7 @@ export function readTopics(query: ClusterQuery, from: TopicSources): Pick<Cluste
 
   if (sources.isDetailed && actionPosition !== undefined) {
     for (const topic of writtenTopics(sources, actionPosition)) topics.add(topic);
-    if (sources.pods.some(lacksSetting)) topics.add('settings');
+    if (sources.pods.some(lacksSetting) || importsSettings(session) || copiesEditedSetting(sources, actionPosition)) topics.add('settings');
     if (isAboutAccess(session)) topics.add('access');
   }
 
