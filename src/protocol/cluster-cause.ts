@@ -26,22 +26,20 @@ export const CAUSE_KINDS = [
 export type CauseKind = (typeof CAUSE_KINDS)[number];
 
 /** The kinds of event in which the application's own things move: a value, a file, an address, a disk, a permission or a figure. */
-export const APPLICATION_KINDS = [
-  'copy',
-  'write',
-  'select',
-  'endpoint',
-  'provision',
-  'mount',
-  'isolate',
-  'grant',
-  'reading',
-  'sum',
-  'grow',
-  'answer',
-  'heartbeat',
-] as const;
-export type ApplicationKind = (typeof APPLICATION_KINDS)[number];
+type ApplicationKind =
+  | 'copy'
+  | 'write'
+  | 'select'
+  | 'endpoint'
+  | 'provision'
+  | 'mount'
+  | 'isolate'
+  | 'grant'
+  | 'reading'
+  | 'sum'
+  | 'grow'
+  | 'answer'
+  | 'heartbeat';
 
 /** The event that a stop is about. `of` is the name of a pod, a workload or a node. The kind `none` asks for no arrow. */
 export interface NamedCause {

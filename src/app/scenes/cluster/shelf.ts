@@ -41,7 +41,7 @@ const BINDINGS_MAX = 3;
 const OBJECTS_MAX = 6;
 
 /** Returns `namespace/name` for a key such as `pods/default/web`. */
-export const podIn = (key: string): string => key.replace(/^pods\//, '');
+const podIn = (key: string): string => key.replace(/^pods\//, '');
 
 /** Lists the namespaces that hold a router's proxy, and none of the routers. */
 export function proxyNamespacesOf({ routers }: Pick<ClusterAnswer, 'routers'>): ReadonlySet<string> {

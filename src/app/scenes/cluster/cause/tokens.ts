@@ -7,7 +7,7 @@ import type { Line } from '../lines.ts';
 
 export type TokenKind = 'record' | 'object' | 'request' | 'probe' | 'start' | 'stop' | 'kill' | 'heartbeat' | 'value' | 'removed';
 
-export interface TokenLook {
+interface TokenLook {
   readonly kind: TokenKind;
   readonly text: string | undefined;
 }

@@ -160,7 +160,8 @@ function Bubble({ cause, bubble }: NonNullable<DrawnCauses['words']>): ReactNode
 
 /** @param hasLeft the tokens are under way */
 export function Causes({ routes, words, actors, hasLeft }: DrawnCauses & { readonly hasLeft: boolean }): React.JSX.Element {
-  const { layout, scene, travel, isPlayed } = useDrawing();
+  const { layout, scene, travel, cue } = useDrawing();
+  const isPlayed = cue !== undefined;
   const { bounds, controlPlane } = layout;
   const [first] = routes;
   const { kind, actor, messageIds } = words?.cause ?? first?.cause ?? {};

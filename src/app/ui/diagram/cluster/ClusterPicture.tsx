@@ -79,18 +79,7 @@ export function ClusterPicture({ scene, layout, camera, width, showsCauses, cont
     const isTravelling = cue !== undefined && phase !== 'arrived' && cue.event.type !== 'wait';
     const travel = isTravelling ? travelOf(cue) : undefined;
     const { actors = NONE, targets = NONE } = causes ?? {};
-    return {
-      scene,
-      layout,
-      showsCauses,
-      controls,
-      passed: (!travel && call?.passed) || NONE,
-      actors,
-      targets,
-      travel,
-      cue,
-      isPlayed: cue !== undefined,
-    };
+    return { scene, layout, showsCauses, controls, passed: (!travel && call?.passed) || NONE, actors, targets, travel, cue };
   }, [scene, layout, showsCauses, controls, call, causes, cue, phase]);
 
   // A call's legs take the place of standing lines only once they are drawn.

@@ -29,9 +29,7 @@ export interface Drawing {
   readonly targets: readonly string[];
   /** The time of the clock in which the token of the cue on screen travels. Undefined once it has arrived. */
   readonly travel: Span | undefined;
-  /** A cue is on screen. Otherwise the picture rests. */
-  readonly isPlayed: boolean;
-  /** The cue on screen. */
+  /** The cue on screen. Without one, the picture rests. */
   readonly cue: Cue | undefined;
   readonly controls: ClusterControls | undefined;
 }
