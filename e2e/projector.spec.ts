@@ -144,13 +144,13 @@ async function prepareDemo(page: Page): Promise<void> {
     ),
   );
   await page.getByTestId('apply').click();
-  await expect(narrator).toContainText('2 pods are running', { timeout: 60_000 });
+  await expect(narrator).toContainText('should run', { timeout: 60_000 });
   await enter('terminal-input', 'kubectl get pods', 'This lists 2 pods');
   await enter('terminal-input', 'kubectl taint node node-2 dedicated=machine-learning:NoSchedule', 'tolerate');
-  await enter('terminal-input', 'kubectl scale deployment app-0 --replicas=2', '2 pods are running');
+  await enter('terminal-input', 'kubectl scale deployment app-0 --replicas=2', '2 pods are ready here');
   await enter('terminal-input', 'kubectl scale deployment app-1 --replicas=0', 'zero replicas');
   await enter('browser-address', 'http://172.18.0.2:30080', 'no ready pod');
-  await enter('terminal-input', 'kubectl scale deployment app-1 --replicas=1', '1 pod is running');
+  await enter('terminal-input', 'kubectl scale deployment app-1 --replicas=1', '1 pod is ready here');
 
   await clickControl(page, 'edit-chapters');
   const edit = (index: number): Promise<void> => page.getByTestId('chapter-item').nth(index).click();
@@ -211,7 +211,7 @@ test('each stop of a teacher’s own demo tells its own chapter, on screen and i
 
   await test.step('a read does not take the caption of its chapter', async () => {
     await goTo('1-done-0');
-    await expect(narrator).toContainText('2 pods are running');
+    await expect(narrator).toContainText('should run');
   });
 
   await test.step('a tainted node keeps its name under a question', async () => {

@@ -114,7 +114,7 @@ export function routerWords(router: ClusterRouter, scene: ClusterScene, t: Clust
   const names = entranceNames(router, scene);
   return [
     ...textOf('name', [...names.map((name) => `${kind} ${name}`), ...names], { neighbours: neighboursIn(scene).entrances }),
-    ...textOf('state', address === '' && controllerPods.length === 0 && t('router.noController'), { tone: 'bad' }),
+    ...textOf('state', address === '' && controllerPods.length === 0 && t('router.noController'), { tone: 'warn' }),
     ...(kind === 'Gateway' ? textOf('fact', t('router.routes', { count: routeCount })) : ofRules),
   ];
 }

@@ -79,8 +79,8 @@ export function captionParts(caption: Caption, i18n: I18n, isPlain = false): rea
   const metric = measured && t('story:measured', measured);
   const reported = leftovers && leftoversText(leftovers, t);
   const skipped = skippedNodes && t('story:skippedNodes', skippedNodes);
-  const guess =
-    assumed?.cause && (assumed.count > 1 ? t('story:shouldRun.several', { count: assumed.count }) : causeText(assumed.cause, i18n));
+  // What Kubernetes has reported matters more than a guess, and both would not fit.
+  const guess = reported ? undefined : guessText(caption, i18n);
   const undecided = assumed && withoutDone([{ text: sentence }], i18n)[0]?.text;
   const own = undecided ?? (reported ? beforeLeftovers(sentence, reported, code, i18n) : sentence);
   const text = [wait, own, guess, victims, toleration, skipped, metric, reported, note && t('story:note') + causeText(note, i18n)]
@@ -93,6 +93,11 @@ export function captionParts(caption: Caption, i18n: I18n, isPlain = false): rea
       return workload === undefined ? { text: piece } : { text: nameOf(workload), workload };
     })
     .filter((part) => part.text !== '');
+}
+
+function guessText({ assumed }: Caption, i18n: I18n): string | undefined {
+  if (!assumed?.cause) return undefined;
+  return assumed.count > 1 ? i18n.t('shouldRun.several', { ns: 'story', count: assumed.count }) : causeText(assumed.cause, i18n);
 }
 
 /** Returns the key of the sentence that replaces a success which rests on a guess, if there is one. */

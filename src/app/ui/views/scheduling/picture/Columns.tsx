@@ -166,7 +166,7 @@ function ResidentBlock({ block, ...scale }: Omit<Props, 'scene'> & { readonly bl
   const known = usePodContents(key);
   const drawing = scale.ghost.drawings?.get(key);
   if (drawing)
-    return <PodBlock {...scale} block={block} badge={drawing.badge} contents={drawing.contents ?? known} {...podProps(drawing)} />;
+    return <PodBlock {...scale} block={block} badge={drawing.badge} contents={{ ...known, ...drawing.contents }} {...podProps(drawing)} />;
 
   const look = victim ? 'failed' : podLook(isReady ? 'Running' : 'Creating', false);
   return <PodBlock {...scale} block={block} contents={known} workload={workload} look={look} data-state={victim ? 'victim' : 'placed'} />;

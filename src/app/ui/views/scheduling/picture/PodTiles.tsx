@@ -52,7 +52,7 @@ export function PodTile({ pod, isSmall }: { readonly pod: PodDrawing; readonly i
   const isSlide = useViewRules((rules) => rules.isSlide);
   const note = notes[0] ?? (isSlide ? undefined : id);
   const known = usePodContents(pod.key);
-  const shape = <Shape kind={pod.isRecord ? 'record' : 'pod'} look={look} {...(pod.contents ?? known)} />;
+  const shape = <Shape kind={pod.isRecord ? 'record' : 'pod'} look={look} {...known} {...pod.contents} />;
 
   return (
     <Pod hasShape className={styles['tile']} data-small={isSmall || undefined} {...podProps(pod)}>
