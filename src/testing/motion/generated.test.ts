@@ -18,7 +18,7 @@ import { effectsBeforeCauses, timesOf } from './order.ts';
 import { PlayedCluster } from './played-cluster.ts';
 import { tripsOf, visitFaults } from './visit-faults.ts';
 
-const SEEDS = seedsIn(process.env['MOTION_SEEDS'] ?? '1-4');
+const SEEDS = seedsIn(process.env['MOTION_SEEDS'] ?? '1-5');
 const FAULTS_PER_SEED = 3;
 const ROOM = { width: 1000, height: 420 };
 const OPTIONS = { room: ROOM, choices: {}, showSystem: false, showsCauses: true, selected: undefined, slots: new Map() };

@@ -36,7 +36,8 @@ function overtakes(later: EndedRequest, earlier: EndedRequest): boolean {
 function hasLostServer({ route, failure }: EndedRequest, places: Places): boolean {
   const isLost = (key: string): boolean => {
     const pod = places.sources.cluster.get(`/registry/pods/${key}`) as Pod | undefined;
-    return !pod || places.isOff(pod.spec?.nodeName ?? '');
+    // A StatefulSet's replacement has the same name, and no address at first.
+    return pod?.status?.podIP === undefined || places.isOff(pod.spec?.nodeName ?? '');
   };
   return !failure && route.some((stop) => stop.type === 'pod' && isLost(stop.key));
 }
