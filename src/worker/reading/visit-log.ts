@@ -14,18 +14,24 @@ import { pageWords, responseWords } from './page-words.ts';
 const HTTP_PORT = 80;
 /** Failures that ended this long before the current action are not what it has met. */
 const EARLIER_US = 1_500_000;
+/** A long run has one mark for each of these times. */
+const MARK_US = { answered: 4_000_000, failed: 1_000_000 };
 
 /**
  * Samples the visits since a time. Of a run, it takes the 1st, 2nd, 4th, 8th and so on, so that a short outage stays in sight.
- * The answered visits before the first failure fill what is left.
+ * A run that lasts gains marks with time, and so fills the strip. The visits of the first run fill what is left.
  *
- * Example: 200 answered, 5 failed and 70 answered visits have 6, 3 and 7 marks.
+ * Example: at ten a second, 200 answered, 5 failed and 70 answered visits have 6, 3 and 7 marks. A minute later all marks are ticks.
  */
 export function marksOf(runs: readonly VisitRun[], sinceUs: number): VisitLog['marks'] {
   const lastEarlier = runs.findLastIndex(({ hasFailed, endUs }) => hasFailed && endUs < sinceUs - EARLIER_US);
 
-  const marks = runs.slice(lastEarlier + 1).flatMap(({ hasFailed, count }, index) => {
-    const length = index === 0 ? Math.min(count, MARKS_MAX) : 1 + Math.floor(Math.log2(count));
+  const shown = runs.slice(lastEarlier + 1);
+
+  const marks = shown.flatMap(({ hasFailed, count, endUs }, index) => {
+    const lengthUs = endUs - (shown[index - 1]?.endUs ?? -Infinity);
+    const byTime = Math.floor(lengthUs / MARK_US[hasFailed ? 'failed' : 'answered']);
+    const length = Math.min(count, MARKS_MAX, Math.max(1 + Math.floor(Math.log2(count)), byTime));
     return Array.from({ length }, () => (hasFailed ? 'failed' : 'answered'));
   });
   return marks.slice(-MARKS_MAX);
@@ -35,9 +41,10 @@ export function marksOf(runs: readonly VisitRun[], sinceUs: number): VisitLog['m
 export function marksUpTo({ latest }: VisitorGroup, number: number, sinceUs: number): VisitLog['marks'] {
   const runs: VisitRun[] = [];
   let later = (latest?.count ?? 0) - number;
+  const { endUs = Infinity } = latest?.visits.at(-1 - later) ?? {};
 
   for (const run of (latest?.runs ?? []).toReversed()) {
-    if (run.count > later) runs.unshift({ ...run, count: run.count - later });
+    if (run.count > later) runs.unshift({ ...run, count: run.count - later, endUs: Math.min(run.endUs, endUs) });
     later = Math.max(0, later - run.count);
   }
   return marksOf(runs, sinceUs);

@@ -106,7 +106,7 @@ function outageShapes({ outages, hasStrip }: VisitorsRow, frame: RowFrame, flowY
   for (const [index, outage] of shown.entries()) {
     const [x, end] = ranges[index] as Range;
     const forms = outageForms(outage, frame.t);
-    const inside = hasStrip ? undefined : placeLabel(forms, freeParts([x, end], frame.obstacles), 7);
+    const inside = hasStrip && !isComplete(outage) ? undefined : placeLabel(forms, freeParts([x, end], frame.obstacles), 7);
     const after = freeParts([end, ranges[index + 1]?.[0] ?? frame.right], frame.obstacles).slice(0, 2);
     const beside = inside ? undefined : placeLabel(forms, after, 6);
 
@@ -136,6 +136,9 @@ function outageShapes({ outages, hasStrip }: VisitorsRow, frame: RowFrame, flowY
   return { bars, labels };
 }
 
+/** An outage ends with the sending of its last failed visit, which may have waited for three seconds since. */
+const STILL_FAILING_US = 4_500_000;
+
 export function drawVisitors(row: VisitorsRow, frame: RowFrame): Shapes {
   const strip = row.hasStrip ? OUTAGE_HEIGHT : 0;
   const height = barHeightIn(frame.height - strip - 2);
@@ -143,12 +146,17 @@ export function drawVisitors(row: VisitorsRow, frame: RowFrame): Shapes {
   const failures = outageShapes(row, frame, y, height);
   const taken = [...frame.obstacles, ...failures.bars.filter((bar) => bar.y + bar.height > y).map(rangeOf)];
 
+  // While every visit fails, the rate's words must not lengthen the bar beyond the outage, which would look like a recovery.
+  const last = row.outages.at(-1);
+  const isFailing = last !== undefined && isComplete(last) && (row.intervals.at(-1)?.toUs ?? 0) - last.toUs < STILL_FAILING_US;
+  const failingUntilX = isFailing ? xAt(frame.scale, last.toUs) : Infinity;
+
   const flow = row.intervals.flatMap((interval, index): Bar | [] => {
     const [x, end] = barRange(interval, frame);
     const room: Range = [x, end - 1.5];
     const isServed = row.outages.length === 0 && interval.isOpen;
     const forms = intervalForms(interval, frame.t, isServed ? 'visitorsServed' : 'visitors');
-    const label = placeLabel(forms, freeParts(room, taken), 7);
+    const label = placeLabel(forms, freeParts([x, Math.min(room[1], failingUntilX)], taken), 7);
     const width = drawnWidth(interval, room, label, frame);
     return width > 0 ? { id: String(index), x, y, width, height, look: 'visitors', label: label && { ...label, x: label.x - x } } : [];
   });

@@ -107,9 +107,9 @@ function linesOf(reply: VisitReply | undefined, t: TFunction<'visits'>): readonl
   if (error) return [t('noAnswer'), t(`error.${error}`)];
   if (!hasFailed(reply)) return lines.length > 0 ? lines : [status, t('empty')].filter(Boolean);
 
-  // A server's error page often repeats the status, and then names the server.
+  // An error's one line of text says more than its status. A longer page begins with a greeting, or with the status again.
   const [code = '', ...reason] = status.split(' ');
-  const [own = reason.join(' ')] = lines.slice(0, 1).filter((line) => !line.startsWith(code));
+  const [own = reason.join(' ')] = lines.filter((line) => lines.length === 1 && !line.startsWith(code));
   return [t('status', { code }), own].filter(Boolean);
 }
 

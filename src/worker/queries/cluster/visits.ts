@@ -32,12 +32,13 @@ function overtakes(later: EndedRequest, earlier: EndedRequest): boolean {
   return hasOtherWords && JSON.stringify(later.route.at(-1)) === JSON.stringify(earlier.route.at(-1));
 }
 
-/** Whether a request was answered by a pod that has gone since, or has lost its machine. */
+/** Whether a request was answered by a pod that has stopped since, or has lost its machine. */
 function hasLostServer({ route, failure }: EndedRequest, places: Places): boolean {
   const isLost = (key: string): boolean => {
     const pod = places.sources.cluster.get(`/registry/pods/${key}`) as Pod | undefined;
-    // A StatefulSet's replacement has the same name, and no address at first.
-    return pod?.status?.podIP === undefined || places.isOff(pod.spec?.nodeName ?? '');
+    // A StatefulSet's replacement has the same name, and nothing runs in it at first.
+    const isRunning = pod?.status?.containerStatuses?.some(({ state }) => state?.running) === true;
+    return !isRunning || places.isOff(pod?.spec?.nodeName ?? '');
   };
   return !failure && route.some((stop) => stop.type === 'pod' && isLost(stop.key));
 }
